@@ -5,12 +5,12 @@ import { cpus, loadavg, totalmem } from "node:os";
 import { fileURLToPath } from "node:url";
 import { describeCommit } from "../scripts/commit.ts";
 
-export function say(line: string): void {
+export function print(line: string): void {
   process.stdout.write(`${line}\n`);
 }
 
 /** Returns the first line of each benchmark: the date, the commit, and the machine with its load. */
-export function machine(): string {
+export function describeMachine(): string {
   const memoryGib = Math.round(totalmem() / 2 ** 30);
   const load = loadavg()[0]?.toFixed(2);
   const sources = `${new Date().toISOString().slice(0, 10)}, commit ${describeCommit()}`;
@@ -22,20 +22,20 @@ export function median(all: readonly number[]): number {
 }
 
 /** Returns the processor time of this process with all its threads. It does not grow while other programs have the processor. */
-export function cpuMs(): number {
+export function readCpuMs(): number {
   const { user, system } = process.cpuUsage();
   return (user + system) / 1000;
 }
 
 /** Runs a script, whose last line must be a JSON object. */
-export async function figuresOf<T>(script: URL, ...args: ReadonlyArray<string | number>): Promise<T> {
-  const words = ["--conditions=storm-lab-source", fileURLToPath(script), ...args.map(String)];
-  const child = spawn(process.execPath, words, { stdio: ["ignore", "pipe", "inherit"] });
+export async function runForFigures<T>(script: URL, ...args: ReadonlyArray<string | number>): Promise<T> {
+  const nodeArgs = ["--conditions=storm-lab-source", fileURLToPath(script), ...args.map(String)];
+  const child = spawn(process.execPath, nodeArgs, { stdio: ["ignore", "pipe", "inherit"] });
   let text = "";
   child.stdout.setEncoding("utf8").on("data", (more: string) => {
     text += more;
   });
   const [code, signal] = (await once(child, "close")) as [number | null, string | null];
-  if (code !== 0) throw new Error(`${[...words.slice(1)].join(" ")} ended with ${code ?? signal}`);
+  if (code !== 0) throw new Error(`${[...nodeArgs.slice(1)].join(" ")} ended with ${code ?? signal}`);
   return JSON.parse(text.trim().split("\n").at(-1) ?? "") as T;
 }

@@ -1,14 +1,14 @@
 /** All labs, sorted by number. */
 import { ownAcker } from "./acker/lab.ts";
 import { atLeastOnce } from "./acking/lab.ts";
-import { nothingInTheDaemons } from "./daemons/lab.ts";
+import { daemonsLab } from "./daemons/lab.ts";
 import { functionCallsInJava } from "./drpc/in-java.ts";
 import { functionCalls } from "./drpc/lab.ts";
 import { ownElection } from "./election/lab.ts";
 import { type Lab, withJava } from "./engine/index.ts";
 import { exactlyOnce } from "./exactly-once/lab.ts";
 import { fiveMinutes } from "./five-minutes/lab.ts";
-import { whoGetsTheTuple } from "./groupings/lab.ts";
+import { groupingsLab } from "./groupings/lab.ts";
 import { workersExecutorsTasks } from "./parallelism/lab.ts";
 import { boltInPython } from "./python/lab.ts";
 import { realThing } from "./real-thing/lab.ts";
@@ -20,17 +20,17 @@ import { threeHosts } from "./three-hosts/lab.ts";
 import { wordCountInJava } from "./word-count/in-java.ts";
 import { wordCountTraps } from "./word-count/lab.ts";
 import { zeromqPatterns } from "./zeromq/lab.ts";
-import { zooKeeperByHand } from "./zookeeper/lab.ts";
+import { zooKeeperLab } from "./zookeeper/lab.ts";
 
 export const labTable: readonly Lab[] = [
   fiveMinutes,
   withJava(wordCountTraps, wordCountInJava),
-  whoGetsTheTuple,
+  groupingsLab,
   workersExecutorsTasks,
   atLeastOnce,
   withJava(functionCalls, functionCallsInJava),
-  zooKeeperByHand,
-  nothingInTheDaemons,
+  zooKeeperLab,
+  daemonsLab,
   zeromqPatterns,
   simulated,
   threeHosts,

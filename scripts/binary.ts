@@ -7,9 +7,9 @@ import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { joinFiles } from "../src/base/index.ts";
-import { licences } from "./binary/licences.ts";
-import { type Architecture, architectures, nodeFor, zeromqAddon } from "./binary/native-files.ts";
-import { programFiles, startScript } from "./binary/program-files.ts";
+import { collectLicences } from "./binary/licences.ts";
+import { type Architecture, architectures, readZeromqAddon, resolveNode } from "./binary/native-files.ts";
+import { buildProgramFiles, startScript } from "./binary/program-files.ts";
 import { runTool, withFolder } from "./binary/tools.ts";
 
 /** Node searches itself for this text to see whether it is such an executable. */
@@ -22,7 +22,7 @@ const { values } = parseArgs({
 const arch = architectures.find((each) => each === values.arch);
 if (arch === undefined) throw new Error(`--arch ${values.arch}: there are ${architectures.join(", ")}`);
 await withFolder(async (folder) => {
-  const file = await executable(folder, arch);
+  const file = await buildExecutable(folder, arch);
   const target = values.output ?? join(root, "dist", arch === process.arch ? "storm-lab" : `storm-lab-${arch}`);
   // A program that runs from the old file keeps it.
   copyFileSync(file, `${target}.${process.pid}`);
@@ -33,20 +33,20 @@ await withFolder(async (folder) => {
 });
 
 /** Names are relative to the folder, since Node writes them into its output. */
-async function executable(folder: string, arch: Architecture): Promise<string> {
-  const node = nodeFor(root, folder, arch);
-  const { files, packages } = await programFiles(root);
+async function buildExecutable(folder: string, arch: Architecture): Promise<string> {
+  const node = resolveNode(root, folder, arch);
+  const { files, packages } = await buildProgramFiles(root);
   const isMap = (name: string) => name.endsWith(".map");
   const carried = {
     program: joinFiles(new Map([...files].filter(([name]) => !isMap(name)))),
     "source-maps": joinFiles(new Map([...files].filter(([name]) => isMap(name)))),
     package: joinFiles(
       new Map([
-        ...packageFiles(),
-        ["LICENSES", licences([...packages.map((folder) => join(root, folder)), dirname(dirname(node))])],
+        ...readPackageFiles(),
+        ["LICENSES", collectLicences([...packages.map((folder) => join(root, folder)), dirname(dirname(node))])],
       ]),
     ),
-    "zeromq.node": zeromqAddon(root, arch),
+    "zeromq.node": readZeromqAddon(root, arch),
     // Further threads begin with this script, too.
     "start.cjs": await startScript(root),
   };
@@ -60,7 +60,11 @@ async function executable(folder: string, arch: Architecture): Promise<string> {
     assets: Object.fromEntries(Object.keys(carried).map((name) => [name, name])),
   };
   writeFileSync(join(folder, "config.json"), JSON.stringify(config));
-  runTool(nodeFor(root, folder, process.arch as Architecture), ["--experimental-sea-config", "config.json"], folder);
+  runTool(
+    resolveNode(root, folder, process.arch as Architecture),
+    ["--experimental-sea-config", "config.json"],
+    folder,
+  );
   const file = join(folder, "storm-lab");
   copyFileSync(node, file);
   chmodSync(file, 0o755);
@@ -70,7 +74,7 @@ async function executable(folder: string, arch: Architecture): Promise<string> {
 }
 
 /** Returns the files that the program reads by path. */
-function packageFiles(): [string, Uint8Array][] {
+function readPackageFiles(): [string, Uint8Array][] {
   const names = globSync(["labs/**/*", "dist/page.*", "dist/playground.html", "package.json", "LICENSE", "NOTICE"], {
     cwd: root,
   });

@@ -17,7 +17,7 @@ import {
 import { basename, dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
-import { licences, packageFolders } from "./binary/licences.ts";
+import { collectLicences, listPackageFolders } from "./binary/licences.ts";
 import { packagesOutside, wasmInside, withRequire } from "./bundled-packages.ts";
 import { buildPlayground } from "./playground/build.ts";
 import { buildInputsDigest } from "./prepare.mjs";
@@ -84,13 +84,15 @@ const programFiles = result.outputFiles.map(({ path, contents }) => ({
   path,
   contents: path.endsWith(".js") ? withRequire(contents) : contents,
 }));
-const entriesLast = [...page.outputFiles, ...pageFiles, ...programFiles].sort((a, b) => rank(a.path) - rank(b.path));
+const entriesLast = [...page.outputFiles, ...pageFiles, ...programFiles].sort(
+  (a, b) => getRank(a.path) - getRank(b.path),
+);
 for (const file of entriesLast) {
   replace(file.path, file.contents);
   written.add(basename(file.path));
 }
-const inside = packageFolders({ ...result.metafile.inputs, ...page.metafile.inputs });
-replace(join(dist, "LICENSES"), licences(inside.map((folder) => join(root, folder))));
+const inside = listPackageFolders({ ...result.metafile.inputs, ...page.metafile.inputs });
+replace(join(dist, "LICENSES"), collectLicences(inside.map((folder) => join(root, folder))));
 written.add("LICENSES");
 for (const name of readdirSync(dist)) {
   const path = join(dist, name);
@@ -102,7 +104,7 @@ for (const name of readdirSync(dist)) {
 linkCommand();
 replace(join(dist, ".inputs"), Buffer.from(inputs));
 
-function rank(path: string): number {
+function getRank(path: string): number {
   return basename(path).startsWith("chunk-") ? 0 : 1;
 }
 

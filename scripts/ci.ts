@@ -28,13 +28,13 @@ const { values } = parseArgs({
 });
 
 const gate: readonly Step[] = [
-  testStep("npm test"),
+  createTestStep("npm test"),
   { title: "npm run lint", command: ["npm", "run", "lint"], runsTestFiles: false },
-  testStep("one short run of each other kind", "--gate"),
+  createTestStep("one short run of each other kind", "--gate"),
 ];
 const full: readonly Step[] = [
   ...gate,
-  testStep("all other tests", "--all"),
+  createTestStep("all other tests", "--all"),
   { title: "npm run bench -- --check", command: ["npm", "run", "bench", "--", "--check"], runsTestFiles: false },
 ];
 
@@ -83,6 +83,6 @@ async function runSteps(steps: readonly Step[], resultsFile: string): Promise<Co
   return { passed: sum("passed"), failed: sum("failed") };
 }
 
-function testStep(title: string, ...options: string[]): Step {
+function createTestStep(title: string, ...options: string[]): Step {
   return { title, command: ["npm", "test", "--", "--forbid-skips", ...options], runsTestFiles: true };
 }

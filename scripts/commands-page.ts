@@ -1,6 +1,6 @@
 /** Writes docs/commands.md and commands.zh.md from the table of commands. */
 import type { CommandSpec, OptionSpec } from "../src/cli/index.ts";
-import { type Catalogue, type Language, type Say, speaker, type Text } from "../src/language/index.ts";
+import { type Catalogue, createTranslator, type Language, type Text, type Translate } from "../src/language/index.ts";
 
 const texts = {
   title: { en: "Commands", zh: "命令" },
@@ -19,31 +19,31 @@ const texts = {
 
 interface Page {
   readonly language: Language;
-  readonly say: Say<keyof typeof texts>;
+  readonly t: Translate<keyof typeof texts>;
 }
 
-export function commandsPage(
+export function renderCommandsPage(
   table: readonly CommandSpec[],
   globalOptions: readonly OptionSpec[],
   language: Language,
 ): string {
   const commands = table.filter(({ hidden }) => hidden !== true);
-  const page: Page = { language, say: speaker(texts, language) };
-  return `# ${page.say("title")}
+  const page: Page = { language, t: createTranslator(texts, language) };
+  return `# ${page.t("title")}
 
-${page.say("about")}
+${page.t("about")}
 
 ${commands.map(({ name, summary }) => `- [\`${name}\`](#${name}) – ${summary[language]}`).join("\n")}
 
-${page.say("everyCommand")}
+${page.t("everyCommand")}
 
-${optionTable(globalOptions, page)}
+${renderOptionTable(globalOptions, page)}
 
-${commands.map((spec) => section(spec, [], page)).join("\n")}`;
+${commands.map((spec) => renderSection(spec, [], page)).join("\n")}`;
 }
 
-function section(spec: CommandSpec, above: readonly string[], page: Page): string {
-  const { language, say } = page;
+function renderSection(spec: CommandSpec, above: readonly string[], page: Page): string {
+  const { language, t } = page;
   const path = [...above, spec.name];
   const args = (spec.args ?? []).map(({ name }) => name);
   const usage = ["storm-lab", ...path, ...args, ...(spec.options === undefined ? [] : ["[options]"])].join(" ");
@@ -51,50 +51,50 @@ function section(spec: CommandSpec, above: readonly string[], page: Page): strin
   const isCallable = spec.run !== undefined;
   const parts = [
     `${"#".repeat(path.length + 1)} ${path.join(" ")}`,
-    sentence(spec.summary, language),
+    toSentence(spec.summary, language),
     spec.description?.[language] ?? "",
-    isCallable ? fenced([usage]) : "",
+    isCallable ? renderCodeBlock([usage]) : "",
     isCallable
-      ? table(
-          say("argument"),
+      ? renderTable(
+          t("argument"),
           (spec.args ?? []).map(({ name, summary }) => [name, summary[language]] as const),
         )
       : "",
-    isCallable && spec.options !== undefined ? optionTable(spec.options, page) : "",
-    fenced(exampleLines(spec, language)),
-    ...subcommands.map((sub) => section(sub, path, page).trimEnd()),
+    isCallable && spec.options !== undefined ? renderOptionTable(spec.options, page) : "",
+    renderCodeBlock(renderExamples(spec, language)),
+    ...subcommands.map((sub) => renderSection(sub, path, page).trimEnd()),
   ];
   return `${parts.filter((part) => part !== "").join("\n\n")}\n`;
 }
 
-function exampleLines({ examples = [] }: CommandSpec, language: Language): string[] {
-  const width = Math.max(0, ...examples.map(([words]) => words.length));
-  return examples.map(([words, meaning]) => `storm-lab ${words.padEnd(width)}   # ${meaning[language]}`);
+function renderExamples({ examples = [] }: CommandSpec, language: Language): string[] {
+  const width = Math.max(0, ...examples.map(([commandLine]) => commandLine.length));
+  return examples.map(([commandLine, meaning]) => `storm-lab ${commandLine.padEnd(width)}   # ${meaning[language]}`);
 }
 
-function fenced(lines: readonly string[]): string {
+function renderCodeBlock(lines: readonly string[]): string {
   return lines.length === 0 ? "" : `\`\`\`\n${lines.join("\n")}\n\`\`\``;
 }
 
-function optionTable(options: readonly OptionSpec[], page: Page): string {
-  return table(
-    page.say("option"),
-    options.map((option) => [option.flags, summaryOf(option, page)] as const),
+function renderOptionTable(options: readonly OptionSpec[], page: Page): string {
+  return renderTable(
+    page.t("option"),
+    options.map((option) => [option.flags, formatSummary(option, page)] as const),
   );
 }
 
-function summaryOf({ summary, choices, default: preset }: OptionSpec, { language, say }: Page): string {
-  const oneOf = choices === undefined ? "" : say("choices", { choices: choices.join(", ") });
-  return `${summary[language]}${oneOf}${preset === undefined ? "" : say("preset", { preset: String(preset) })}`;
+function formatSummary({ summary, choices, default: preset }: OptionSpec, { language, t }: Page): string {
+  const oneOf = choices === undefined ? "" : t("choices", { choices: choices.join(", ") });
+  return `${summary[language]}${oneOf}${preset === undefined ? "" : t("preset", { preset: String(preset) })}`;
 }
 
-function table(head: string, rows: readonly (readonly [string, string])[]): string {
+function renderTable(head: string, rows: readonly (readonly [string, string])[]): string {
   if (rows.length === 0) return "";
   const lines = rows.map(([name, summary]) => `| \`${name}\` | ${summary.replaceAll("|", "\\|")} |`);
   return [`| ${head} | |`, "|---|---|", ...lines].join("\n");
 }
 
-function sentence(summary: Text, language: Language): string {
+function toSentence(summary: Text, language: Language): string {
   const text = summary[language];
   return language === "zh" ? `${text}。` : `${text.charAt(0).toUpperCase()}${text.slice(1)}.`;
 }

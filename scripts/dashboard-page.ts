@@ -1,9 +1,9 @@
 /** Writes docs/dashboard.md. The keys come from the sources. */
-import { dashboardKeys, dashboardWords } from "../src/tui/dashboard/index.ts";
+import { dashboardKeys, dashboardMessages } from "../src/tui/dashboard/index.ts";
 
-export function dashboardPage(): string {
+export function renderDashboardPage(): string {
   const keys = dashboardKeys.map(
-    ([key, word]) => `| \`${key}\` | ${dashboardWords[word].en} | ${dashboardWords[word].zh} |`,
+    ([key, messageKey]) => `| \`${key}\` | ${dashboardMessages[messageKey].en} | ${dashboardMessages[messageKey].zh} |`,
   );
   return `# The dashboard
 

@@ -17,7 +17,7 @@ const inJava: Readonly<Record<string, string>> = {
   metrics: `${yes}: metrics consumers get them with \`topology.enable.v2.metrics.tick\``,
 } satisfies Record<keyof typeof allFeatures, string>;
 
-export function enginesPage(features: Readonly<Record<string, Feature>>): string {
+export function renderEnginesPage(features: Readonly<Record<string, Feature>>): string {
   return `# Where a topology runs
 
 Made by \`npm run docs\` from the table that \`storm-lab submit\` uses.
@@ -29,7 +29,7 @@ Storm's multilang protocol. The middle column shows what works that way. The las
 
 | | on Apache Storm | Java on our cluster |
 |---|---|---|
-${Object.entries(features).map(row).join("\n")}
+${Object.entries(features).map(renderRow).join("\n")}
 
 \`submit\` refuses a topology that uses a feature marked **no** (\`SL-ENGINE-LACKS\`). It accepts a feature marked **less**, and warns if
 it finds that feature in your source files.
@@ -151,7 +151,7 @@ The blob stays when its topologies are gone: \`storm blobstore list\` shows it, 
 `;
 }
 
-function row([key, feature]: [string, Feature]): string {
+function renderRow([key, feature]: [string, Feature]): string {
   const why = feature.onApacheStorm === "yes" ? "" : `: ${feature.why.en}`;
   return `| ${feature.name.en} | **${feature.onApacheStorm}**${why} | ${inJava[key]} |`;
 }

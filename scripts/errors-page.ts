@@ -1,6 +1,6 @@
 /** Writes docs/errors.md and errors.zh.md. */
 import { type Explanation, exitCodes } from "../src/base/index.ts";
-import { type Catalogue, type Language, type Say, speaker } from "../src/language/index.ts";
+import { type Catalogue, createTranslator, type Language, type Translate } from "../src/language/index.ts";
 
 const exitMeanings: Catalogue<keyof typeof exitCodes> = {
   done: { en: "done", zh: "完成" },
@@ -44,20 +44,20 @@ An error is three lines: what happened, why, and what to try. \`--verbose\` adds
   try: { en: "Try:", zh: "办法：" },
 } satisfies Catalogue<string>;
 
-export function errorsPage(codes: Readonly<Record<string, Explanation>>, language: Language): string {
-  const say = speaker(texts, language);
-  return `# ${say("title")}
+export function renderErrorsPage(codes: Readonly<Record<string, Explanation>>, language: Language): string {
+  const t = createTranslator(texts, language);
+  return `# ${t("title")}
 
-${say("about")}
+${t("about")}
 
-## ${say("codes")}
+## ${t("codes")}
 
 ${Object.entries(codes)
-  .map((entry) => section(entry, say))
+  .map((entry) => renderSection(entry, t))
   .join("\n")}
-## ${say("exitCodes")}
+## ${t("exitCodes")}
 
-| ${say("code")} | ${say("meaning")} |
+| ${t("code")} | ${t("meaning")} |
 |---|---|
 ${Object.entries(exitCodes)
   .map(([name, code]) => `| ${code} | ${exitMeanings[name as keyof typeof exitCodes][language]} |`)
@@ -65,6 +65,6 @@ ${Object.entries(exitCodes)
 `;
 }
 
-function section([code, { meaning, hint }]: [string, Explanation], say: Say<keyof typeof texts>): string {
-  return `### ${code}\n\n${meaning}\n\n*${say("try")}* ${hint}\n`;
+function renderSection([code, { meaning, hint }]: [string, Explanation], t: Translate<keyof typeof texts>): string {
+  return `### ${code}\n\n${meaning}\n\n*${t("try")}* ${hint}\n`;
 }

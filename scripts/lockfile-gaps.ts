@@ -24,7 +24,7 @@ export interface Absent {
 }
 
 /** Returns the packages that others need but the lockfile lacks. */
-export function absentFrom({ packages }: Lockfile): Absent[] {
+export function findAbsent({ packages }: Lockfile): Absent[] {
   const known = new Set(
     Object.keys(packages).map((key) => key.slice(key.lastIndexOf("node_modules/") + "node_modules/".length)),
   );

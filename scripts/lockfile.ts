@@ -8,31 +8,31 @@ import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { absentFrom, type Lockfile } from "./lockfile-gaps.ts";
+import { findAbsent, type Lockfile } from "./lockfile-gaps.ts";
 
 const root = join(dirname(fileURLToPath(import.meta.url)), "..");
 const folder = mkdtempSync(join(tmpdir(), "storm-lab-lockfile-"));
 try {
   for (const name of ["package.json", "package-lock.json"]) copyFileSync(join(root, name), join(folder, name));
-  const words = [
+  const args = [
     "install",
     "--package-lock-only",
     "--ignore-scripts",
     "--omit-lockfile-registry-resolved",
     "--loglevel=error",
   ];
-  const { status } = spawnSync("npm", words, { cwd: folder, stdio: "inherit" });
+  const { status } = spawnSync("npm", args, { cwd: folder, stdio: "inherit" });
   if (status !== 0) throw new Error(`npm install ended with code ${status}`);
   const lockfile = JSON.parse(readFileSync(join(folder, "package-lock.json"), "utf8")) as Lockfile;
-  writeFileSync(join(root, "package-lock.json"), `${JSON.stringify(filled(lockfile), null, 2)}\n`);
+  writeFileSync(join(root, "package-lock.json"), `${JSON.stringify(fillGaps(lockfile), null, 2)}\n`);
 } finally {
   rmSync(folder, { recursive: true });
 }
 
 /** Adds an entry for each absent package, with what npm needs to skip it on other platforms. */
-function filled(lockfile: Lockfile): Lockfile {
+function fillGaps(lockfile: Lockfile): Lockfile {
   const packages = { ...lockfile.packages };
-  for (const { name, version, parent } of absentFrom(lockfile)) {
+  for (const { name, version, parent } of findAbsent(lockfile)) {
     const platform = /-(aix|android|darwin|freebsd|linux|netbsd|openbsd|sunos|win32)-([a-z0-9]+)(-musl)?$/.exec(name);
     if (platform === null) throw new Error(`${parent} wants ${name}, which names no platform`);
     const [, os = "", cpu = "", musl] = platform;

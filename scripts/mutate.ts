@@ -58,7 +58,7 @@ for (const signal of ["SIGINT", "SIGTERM"]) process.once(signal, () => process.e
 // Tests that fail without a fault would catch every fault.
 const suites: { readonly module: string; readonly files: readonly string[]; readonly durationMs: number }[] = [];
 const groups = [...new Set(faults.map(({ module }) => module))].flatMap((module) =>
-  groupFiles(quickFiles.filter((file) => isTestOf(file, module))).map((files) => ({ module, files })),
+  groupFiles(quickFiles.filter((file) => isModuleTest(file, module))).map((files) => ({ module, files })),
 );
 await forEachInWorkspaces(groups, async (group, workspace) => {
   const startMs = performance.now();
@@ -88,7 +88,7 @@ function drawFaults(module: string): Omit<Fault, "number">[] {
 }
 
 /** The scenarios run topologies in one process, so they test the executor. */
-function isTestOf(file: string, module: string): boolean {
+function isModuleTest(file: string, module: string): boolean {
   return file.split("/")[2] === module || (module === "executor" && file.startsWith("test/scenarios/"));
 }
 

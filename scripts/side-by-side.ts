@@ -15,7 +15,7 @@ const jobsPerCoreMax = 4;
 const loadPerCoreMax = 3;
 
 /** `isHeavy`: the job may need all cores at any moment, however long it has waited. No further job runs beside it. */
-export async function sideBySide<T>(
+export async function runInParallel<T>(
   jobs: readonly T[],
   run: (job: T) => Promise<void>,
   isHeavy: (job: T) => boolean = () => false,
@@ -23,12 +23,12 @@ export async function sideBySide<T>(
   const cores = availableParallelism();
   const waiting = [...jobs];
   const running = new Map<Promise<void>, T>();
-  const free = freeCores();
+  const free = createFreeCoreMeter();
   while (waiting.length > 0 || running.size > 0) {
     const jobsMax = (loadavg()[0] ?? 0) > loadPerCoreMax * cores ? cores + 1 : jobsPerCoreMax * cores;
     const isFull = free() < freeCoresMin || [...running.values(), ...waiting.slice(0, 1)].some(isHeavy);
-    const room = isFull ? 0 : Math.min(running.size + 1, jobsMax);
-    while (waiting.length > 0 && running.size < Math.max(cores, room)) {
+    const capacity = isFull ? 0 : Math.min(running.size + 1, jobsMax);
+    while (waiting.length > 0 && running.size < Math.max(cores, capacity)) {
       const job = waiting.shift() as T;
       const ended = run(job).finally(() => running.delete(ended));
       running.set(ended, job);
@@ -41,10 +41,10 @@ export async function sideBySide<T>(
 }
 
 /** Says how many cores were free since it was last asked, and 0 when that is less than half a look ago. */
-function freeCores(): () => number {
-  let before = times();
+function createFreeCoreMeter(): () => number {
+  let before = readCpuTimes();
   return () => {
-    const now = times();
+    const now = readCpuTimes();
     const passed = now.all - before.all;
     if (passed < (cpus().length * lookMs) / 2) return 0;
     const free = ((now.idle - before.idle) / passed) * cpus().length;
@@ -53,7 +53,7 @@ function freeCores(): () => number {
   };
 }
 
-function times(): { readonly idle: number; readonly all: number } {
+function readCpuTimes(): { readonly idle: number; readonly all: number } {
   const each = cpus().map((cpu) => cpu.times);
   const all = each.flatMap((one) => Object.values(one)).reduce((total, ms) => total + ms, 0);
   return { idle: each.reduce((total, one) => total + one.idle, 0), all };

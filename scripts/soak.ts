@@ -16,24 +16,24 @@ interface Soak {
   readonly env: Readonly<Record<string, string>>;
 }
 
-function ofSeeds(what: string, tests: string, seeds: number): Soak {
+function createSeedSoak(what: string, tests: string, seeds: number): Soak {
   return { what, kind: "sim", tests, measure: `seeds 1 to ${seeds}`, env: { STORM_LAB_SEEDS: String(seeds) } };
 }
 
 const soaks: Readonly<Record<string, Soak>> = {
-  "word-count-kills": ofSeeds("a tracked word count whose workers are killed", "sim/executor/word-count", 1000),
-  threads: ofSeeds("a worker whose threads stall and die", "sim/worker/threads", 300),
-  "zookeeper-seeds": ofSeeds(
+  "word-count-kills": createSeedSoak("a tracked word count whose workers are killed", "sim/executor/word-count", 1000),
+  threads: createSeedSoak("a worker whose threads stall and die", "sim/worker/threads", 300),
+  "zookeeper-seeds": createSeedSoak(
     "ensembles of three and five under crashes, power cuts, pauses, partitions and bad networks",
     "sim/zookeeper/ensemble-seeds",
     2000,
   ),
-  "cluster-seeds": ofSeeds(
+  "cluster-seeds": createSeedSoak(
     "clusters of 3 to 1000 nodes under crashes, pauses, partitions, ended sessions and wrong clocks",
     "sim/simulate/cluster-seeds",
     1000,
   ),
-  decoders: ofSeeds("every decoder before changed, cut, joined and made-up messages", "sim/wire", 2000),
+  decoders: createSeedSoak("every decoder before changed, cut, joined and made-up messages", "sim/wire", 2000),
   "drpc-calls": {
     what: "calls at two real DRPC servers that are killed in turn, every answer checked",
     kind: "e2e",
@@ -41,12 +41,12 @@ const soaks: Readonly<Record<string, Soak>> = {
     measure: "1000000 calls",
     env: { STORM_LAB_DRPC_CALLS: "1000000" },
   },
-  "drpc-seeds": ofSeeds(
+  "drpc-seeds": createSeedSoak(
     "a DRPC server, its clients and its topologies, killed all the time",
     "sim/drpc/calls-seeds",
     500,
   ),
-  "drpc-topology-seeds": ofSeeds(
+  "drpc-topology-seeds": createSeedSoak(
     "a DRPC topology on three workers before two servers, all of them killed",
     "sim/drpc/topology-seeds",
     1000,
@@ -72,7 +72,7 @@ const soaks: Readonly<Record<string, Soak>> = {
     measure: "seeds 1 to 50",
     env: { STORM_LAB_SEEDS: "50" },
   },
-  "playground-acts": ofSeeds("a person's faults, repeated by their command", "sim/simulate/playground", 100),
+  "playground-acts": createSeedSoak("a person's faults, repeated by their command", "sim/simulate/playground", 100),
   "cluster-kills": {
     what: "a tracked word count on a cluster all parts of which are killed, one at a time and in pairs",
     kind: "e2e",
@@ -94,7 +94,7 @@ const soaks: Readonly<Record<string, Soak>> = {
     measure: "600 seconds",
     env: { STORM_LAB_HOSTILE_SECONDS: "600" },
   },
-  "trident-seeds": ofSeeds(
+  "trident-seeds": createSeedSoak(
     "words counted through Trident while workers and the database are killed, with spouts of both kinds",
     "sim/trident",
     2000,

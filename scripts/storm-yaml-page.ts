@@ -1,9 +1,9 @@
 /** Writes docs/storm-yaml.md. */
-import type { Honoured, KeySpec, Keys } from "../src/conf/index.ts";
+import type { KeySpec, KeySupport, Keys } from "../src/conf/index.ts";
 
-const honouredWords: Readonly<Record<Honoured, string>> = { yes: "yes", no: "no", refused: "refused" };
+const supportLabels: Readonly<Record<KeySupport, string>> = { yes: "yes", no: "no", refused: "refused" };
 
-export function stormYamlPage(keys: Keys): string {
+export function renderStormYamlPage(keys: Keys): string {
   const families = Map.groupBy(Object.entries(keys), ([key]) => key.split(".")[0] ?? key);
   return `# storm.yaml
 
@@ -48,20 +48,20 @@ engine.
 | 3.2 | gone | \`storm.metrics.reporters\`, \`topology.backpressure.enable\`, \`nimbus.supervisor.timeout.secs\` |
 | 3.2 | gone | \`blobstore.hdfs.principal\`, \`blobstore.hdfs.keytab\` |
 
-${[...families].map(([family, entries]) => section(family, entries)).join("\n")}`;
+${[...families].map(([family, entries]) => renderSection(family, entries)).join("\n")}`;
 }
 
-function section(family: string, entries: readonly (readonly [string, KeySpec])[]): string {
+function renderSection(family: string, entries: readonly (readonly [string, KeySpec])[]): string {
   return `## ${family}
 
 | key | default | what it is | honoured |
 |---|---|---|---|
-${entries.map(([key, spec]) => row(key, spec)).join("\n")}
+${entries.map(([key, spec]) => renderRow(key, spec)).join("\n")}
 `;
 }
 
-function row(key: string, { default: byDefault, meaning, honoured, why }: KeySpec): string {
-  const word = honouredWords[honoured] + (why === "" ? "" : `: ${why}`);
+function renderRow(key: string, { default: byDefault, meaning, honoured, why }: KeySpec): string {
+  const label = supportLabels[honoured] + (why === "" ? "" : `: ${why}`);
   const shown = byDefault === undefined ? "–" : `\`${JSON.stringify(byDefault)}\``;
-  return `| \`${key}\` | ${shown} | ${meaning} | ${word} |`;
+  return `| \`${key}\` | ${shown} | ${meaning} | ${label} |`;
 }

@@ -40,22 +40,22 @@ export class Tally {
   }
 
   begin(path: string): void {
-    this.#running.set(this.#shown(path), performance.now());
+    this.#running.set(this.#toDisplayPath(path), performance.now());
     this.#awaitSilence();
   }
 
   /** Returns the file's counts. */
   end(path: string): { readonly passed: number; readonly failed: number } {
-    this.#running.delete(this.#shown(path));
+    this.#running.delete(this.#toDisplayPath(path));
     if (this.#running.size === 0) clearTimeout(this.#silence);
-    const { passed, failed } = this.#file(path);
+    const { passed, failed } = this.#getFile(path);
     return { passed, failed };
   }
 
   add(event: TestEvent): void {
     switch (event.type) {
       case "test:pass":
-        this.#pass(event.data);
+        this.#onPass(event.data);
         break;
       case "test:fail":
         this.#fail(event.data);
@@ -87,14 +87,14 @@ export class Tally {
     return failed === 0 && passed > 0;
   }
 
-  #pass(data: EventOf<"test:pass">): void {
+  #onPass(data: EventOf<"test:pass">): void {
     if (data.details.type === "suite") return;
-    const path = pathOf(data);
-    const file = this.#file(path);
-    if (isWholeFile(data)) {
-      this.#failed(path, "the file holds no test", undefined);
+    const path = getTestPath(data);
+    const file = this.#getFile(path);
+    if (isFileLevel(data)) {
+      this.#onFail(path, "the file holds no test", undefined);
     } else if (data.todo !== undefined && data.todo !== false) {
-      this.#failed(path, data.name, "unfinished tests are not accepted");
+      this.#onFail(path, data.name, "unfinished tests are not accepted");
     } else if (data.skip !== undefined && data.skip !== false) {
       this.#skip(path, data.name, data.skip);
     } else {
@@ -105,12 +105,12 @@ export class Tally {
   #skip(path: string, name: string, skip: string | boolean): void {
     const reason = typeof skip === "string" && skip !== "" ? skip : undefined;
     if (reason === undefined) {
-      this.#failed(path, name, "skipped without a reason");
+      this.#onFail(path, name, "skipped without a reason");
     } else if (this.#options.forbidSkips) {
-      this.#failed(path, name, `skipped here, where nothing may be: ${reason}`);
+      this.#onFail(path, name, `skipped here, where nothing may be: ${reason}`);
     } else {
-      this.#file(path).skipped += 1;
-      this.#options.write(`- skipped  ${this.#shown(path)} › ${name}: ${reason.split("\n")[0]}\n`);
+      this.#getFile(path).skipped += 1;
+      this.#options.write(`- skipped  ${this.#toDisplayPath(path)} › ${name}: ${reason.split("\n")[0]}\n`);
     }
   }
 
@@ -118,46 +118,52 @@ export class Tally {
     const error = data.details.error as Error & { failureType?: string };
     // The failed tests inside were counted already.
     if (error.failureType === "subtestsFailed") return;
-    this.#failed(pathOf(data), isWholeFile(data) ? "the file did not run to its end" : data.name, error.cause ?? error);
-    if (isWholeFile(data)) this.#closeFile(pathOf(data), data.details.duration_ms);
+    this.#onFail(
+      getTestPath(data),
+      isFileLevel(data) ? "the file did not run to its end" : data.name,
+      error.cause ?? error,
+    );
+    if (isFileLevel(data)) this.#closeFile(getTestPath(data), data.details.duration_ms);
   }
 
-  #failed(path: string, name: string, error: unknown): void {
-    this.#file(path).failed += 1;
-    const detail = textOf(error);
+  #onFail(path: string, name: string, error: unknown): void {
+    this.#getFile(path).failed += 1;
+    const detail = formatError(error);
     const indented = detail === "" ? "" : `    ${stripVTControlCharacters(detail).replaceAll("\n", "\n    ")}\n`;
-    this.#options.write(`✗ FAILED   ${this.#shown(path)} › ${name}\n${indented}`);
+    this.#options.write(`✗ FAILED   ${this.#toDisplayPath(path)} › ${name}\n${indented}`);
   }
 
   #keepOutput(path: string | undefined, text: string): void {
     if (path === undefined) return;
-    const file = this.#file(path);
+    const file = this.#getFile(path);
     file.output = (file.output + text).slice(-outputShownChars);
   }
 
   #closeFile(path: string, durationMs: number): void {
-    const file = this.#file(path);
+    const file = this.#getFile(path);
     if (file.failed > 0 && file.output !== "") this.#options.write(`    it printed:\n${file.output}\n`);
     file.output = "";
     if (file.passed + file.failed + file.skipped === 0) return;
     const mark = file.failed === 0 ? "✓" : "✗";
     const counts = `${file.passed} passed${file.failed === 0 ? "" : `, ${file.failed} failed`}`;
-    const place = `${this.#closed.add(path).size}/${this.#options.files}`;
-    this.#options.write(`${mark} ${place} ${this.#shown(path)}  ${counts}  ${(durationMs / 1000).toFixed(2)} s\n`);
+    const position = `${this.#closed.add(path).size}/${this.#options.files}`;
+    this.#options.write(
+      `${mark} ${position} ${this.#toDisplayPath(path)}  ${counts}  ${(durationMs / 1000).toFixed(2)} s\n`,
+    );
     this.#awaitSilence();
   }
 
   #awaitSilence(): void {
     clearTimeout(this.#silence);
     this.#silence = setTimeout(() => {
-      const files = [...this.#running].map(([file, sinceMs]) => `${file} (${secondsSince(sinceMs)} s)`);
+      const files = [...this.#running].map(([file, sinceMs]) => `${file} (${formatElapsedSecs(sinceMs)} s)`);
       this.#options.write(`… ${this.#closed.size}/${this.#options.files} done, at work: ${files.join(", ")}\n`);
       this.#awaitSilence();
     }, silenceMaxMs).unref();
   }
 
-  #file(path: string): FileTally {
-    const key = this.#shown(path);
+  #getFile(path: string): FileTally {
+    const key = this.#toDisplayPath(path);
     const known = this.#files.get(key);
     if (known !== undefined) return known;
     const fresh: FileTally = { passed: 0, failed: 0, skipped: 0, output: "" };
@@ -165,18 +171,18 @@ export class Tally {
     return fresh;
   }
 
-  #shown(path: string): string {
+  #toDisplayPath(path: string): string {
     return path.startsWith("/") ? relative(this.#options.root, path) : path;
   }
 }
 
 /** An assertion's stack contains the difference, so the values need not be shown again. */
-function textOf(error: unknown): string {
+function formatError(error: unknown): string {
   if (error === undefined || typeof error === "string") return error ?? "";
   // An error of the test hides behind an error of its clean-up.
-  if (isSuppressing(error)) return `${textOf(error.suppressed)}\nand then: ${textOf(error.error)}`;
+  if (isSuppressing(error)) return `${formatError(error.suppressed)}\nand then: ${formatError(error.error)}`;
   if (!(error instanceof Error) || error.stack === undefined) return inspect(error, { depth: 4 });
-  return error.cause === undefined ? error.stack : `${error.stack}\ncaused by: ${textOf(error.cause)}`;
+  return error.cause === undefined ? error.stack : `${error.stack}\ncaused by: ${formatError(error.cause)}`;
 }
 
 /** Errors of another process have lost their class. */
@@ -187,20 +193,20 @@ function isSuppressing(error: unknown): error is SuppressedError {
 type EventOf<T extends TestEvent["type"]> = Extract<TestEvent, { type: T }>["data"];
 
 /** The runner reports a file that crashed or has no test as one test with the file's name. */
-function isWholeFile(data: EventOf<"test:pass"> | EventOf<"test:fail">): boolean {
-  return entryFileOf(data) === undefined;
+function isFileLevel(data: EventOf<"test:pass"> | EventOf<"test:fail">): boolean {
+  return findEntryFile(data) === undefined;
 }
 
 /** Returns the test file; `file` alone may be the module that has registered a hook. */
-function pathOf(data: EventOf<"test:pass"> | EventOf<"test:fail">): string {
-  return entryFileOf(data) ?? data.file ?? data.name;
+function getTestPath(data: EventOf<"test:pass"> | EventOf<"test:fail">): string {
+  return findEntryFile(data) ?? data.file ?? data.name;
 }
 
-function entryFileOf(data: object): string | undefined {
+function findEntryFile(data: object): string | undefined {
   return "entryFile" in data && typeof data.entryFile === "string" ? data.entryFile : undefined;
 }
 
-function secondsSince(startMs: number): string {
+function formatElapsedSecs(startMs: number): string {
   return ((performance.now() - startMs) / 1000).toFixed(0);
 }
 

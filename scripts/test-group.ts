@@ -38,11 +38,11 @@ export async function runGroup(
   /** Files whose end the summary of the run knows. */
   const closed = new Set<string>();
   let current = files[0] ?? "";
-  let isWhole = false;
+  let isComplete = false;
   let hasFailed = false;
   const add = (event: object) => onEvent(event as TestEvent);
   child.on("message", ({ type, data }: { type: string; data: TestData }) => {
-    if (type === "test:summary") isWhole = true;
+    if (type === "test:summary") isComplete = true;
     if (type === "test:diagnostic") add({ type, data });
     if (type !== "test:pass" && type !== "test:fail") return;
     hasFailed ||= type === "test:fail";
@@ -62,7 +62,7 @@ export async function runGroup(
   for (const file of files) {
     if (closed.has(file)) continue;
     const durationMs = durations.get(file);
-    const isCut = !isWhole && (durationMs === undefined || (file === current && !hasFailed));
+    const isCut = !isComplete && (durationMs === undefined || (file === current && !hasFailed));
     const error = new Error(`its process ended with code ${code} before the last test`);
     const data = { name: file, file, nesting: 0, details: { duration_ms: 0, ...(isCut ? { error } : {}) } };
     if (isCut || durationMs === undefined) add({ type: isCut ? "test:fail" : "test:pass", data });

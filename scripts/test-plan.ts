@@ -7,19 +7,26 @@ const furtherKinds = ["binary", "interop", "hosts", "web", "tui"];
 
 /** `npm test` leaves these out, although they need only Node. The longest come first, because they would run alone at the end. */
 const longFiles: readonly string[] = [
-  ...inFolder("e2e", ["labs", "install", "cluster-commands", "quickstart", "local-processes", "cluster-kills"]),
-  ...inFolder("e2e", ["class-plays", "hosts-cluster", "cluster-upgrade", "doctor", "hangs", "drpc-labs"]),
-  ...inFolder("e2e", ["local-bad-input", "bundle", "ensemble-command", "trident-kills", "simulate", "hostile-ports"]),
-  ...inFolder("e2e", ["completion", "stateful-bolts", "submitting-program", "local-word-count", "ui-daemon"]),
-  ...inFolder("sim", ["simulate/cluster-seeds", "zookeeper/ensemble-seeds", "simulate/planted-bugs"]),
-  ...inFolder("sim", ["drpc/topology-seeds", "trident/exactly-once", "stateful/checkpoints"]),
-  ...inFolder("e2e", ["nimbus", "zk-command", "doctor-topologies", "local-terminal", "topology-commands"]),
-  ...inFolder("e2e", ["local-author-errors", "yaml-topology", "logs-command", "migrate", "metrics", "drpc-calls"]),
-  ...inFolder("e2e", ["zookeeper-server", "zookeeper-leader-kill", "class", "part-labs", "doctor-files"]),
-  ...inFolder("sim", ["simulate/playground", "drpc/calls-seeds", "zookeeper/planted-bugs"]),
-  ...inFolder("contract", ["zookeeper/ensemble", "transport/zeromq-ipc"]),
-  ...inFolder("sim", ["connectors/file-spout", "state/leader-latch"]),
-  ...inFolder("e2e", ["zookeeper-hostile", "threads", "zookeeper-troubles", "jump-host", "doctor-multilang"]),
+  ...toTestPaths("e2e", ["labs", "install", "cluster-commands", "quickstart", "local-processes", "cluster-kills"]),
+  ...toTestPaths("e2e", ["class-plays", "hosts-cluster", "cluster-upgrade", "doctor", "hangs", "drpc-labs"]),
+  ...toTestPaths("e2e", [
+    "local-bad-input",
+    "bundle",
+    "ensemble-command",
+    "trident-kills",
+    "simulate",
+    "hostile-ports",
+  ]),
+  ...toTestPaths("e2e", ["completion", "stateful-bolts", "submitting-program", "local-word-count", "ui-daemon"]),
+  ...toTestPaths("sim", ["simulate/cluster-seeds", "zookeeper/ensemble-seeds", "simulate/planted-bugs"]),
+  ...toTestPaths("sim", ["drpc/topology-seeds", "trident/exactly-once", "stateful/checkpoints"]),
+  ...toTestPaths("e2e", ["nimbus", "zk-command", "doctor-topologies", "local-terminal", "topology-commands"]),
+  ...toTestPaths("e2e", ["local-author-errors", "yaml-topology", "logs-command", "migrate", "metrics", "drpc-calls"]),
+  ...toTestPaths("e2e", ["zookeeper-server", "zookeeper-leader-kill", "class", "part-labs", "doctor-files"]),
+  ...toTestPaths("sim", ["simulate/playground", "drpc/calls-seeds", "zookeeper/planted-bugs"]),
+  ...toTestPaths("contract", ["zookeeper/ensemble", "transport/zeromq-ipc"]),
+  ...toTestPaths("sim", ["connectors/file-spout", "state/leader-latch"]),
+  ...toTestPaths("e2e", ["zookeeper-hostile", "threads", "zookeeper-troubles", "jump-host", "doctor-multilang"]),
 ];
 
 /** One short real run of each kind that needs more than Node. The longest come first. */
@@ -64,7 +71,7 @@ export function planTests(allFiles: readonly string[], { set, kinds, filters }: 
   if (unknown.length > 0) throw new Error(`no such kind: ${unknown.join(", ")}; there are ${known.join(", ")}`);
 
   const reached = kinds === undefined && filters.some((filter) => filter.startsWith("test/")) ? known : asked;
-  const byKind = known.flatMap((kind) => allFiles.filter((file) => kindOf(file) === kind).sort());
+  const byKind = known.flatMap((kind) => allFiles.filter((file) => getKind(file) === kind).sort());
   const isNamed = kinds !== undefined || filters.length > 0;
   const sets = {
     quick: isNamed ? byKind : byKind.filter((file) => !longFiles.includes(file)),
@@ -73,7 +80,7 @@ export function planTests(allFiles: readonly string[], { set, kinds, filters }: 
     all: [...new Set([...longFiles, ...byKind])],
   };
   const files = sets[set]
-    .filter((file) => reached.includes(kindOf(file)))
+    .filter((file) => reached.includes(getKind(file)))
     .filter((file) => filters.length === 0 || filters.some((filter) => file.includes(filter)));
   const enabledKinds = furtherKinds.filter((kind) => asked.includes(kind));
   return { files, enabledKinds, leftOut: set === "quick" && !isNamed ? longFiles.length : 0 };
@@ -81,7 +88,7 @@ export function planTests(allFiles: readonly string[], { set, kinds, filters }: 
 
 /** Puts the unit tests of each room into one group, and each other file into a group of its own. A group is one process. */
 export function groupFiles(files: readonly string[]): string[][] {
-  const isShared = (file: string) => kindOf(file) === "unit" && !aloneFiles.includes(file);
+  const isShared = (file: string) => getKind(file) === "unit" && !aloneFiles.includes(file);
   return [...Map.groupBy(files, (file) => (isShared(file) ? file.split("/")[2] : file)).values()];
 }
 
@@ -90,10 +97,10 @@ export function startsJavaClusters(file: string): boolean {
   return /^test\/interop\/(engines|kafka|labs|multilang|nimbus)\//.test(file);
 }
 
-function kindOf(file: string): string {
+function getKind(file: string): string {
   return file.split("/")[1] ?? "";
 }
 
-function inFolder(folder: string, names: readonly string[]): string[] {
+function toTestPaths(folder: string, names: readonly string[]): string[] {
   return names.map((name) => `test/${folder}/${name}.test.ts`);
 }

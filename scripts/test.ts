@@ -22,7 +22,7 @@ import { join } from "node:path";
 import { run } from "node:test";
 import { parseArgs } from "node:util";
 import { measureTimeoutFactor } from "./machine-speed.ts";
-import { sideBySide } from "./side-by-side.ts";
+import { runInParallel } from "./side-by-side.ts";
 import { Tally } from "./tally.ts";
 import { runGroup } from "./test-group.ts";
 import { groupFiles, planTests, startsJavaClusters } from "./test-plan.ts";
@@ -82,7 +82,7 @@ if (plan.enabledKinds.some((kind) => ["binary", "hosts", "interop"].includes(kin
 const tally = new Tally({ write, root, files: files.length, forbidSkips: values["forbid-skips"], notes: values.notes });
 const timeoutMs = timeouts.test + (Number(values.minutes ?? 0) + Number(values.patience ?? 0)) * 60_000;
 const execArgv = ["--conditions=storm-lab-source", "--import", join(root, "test", "kit", "leaks.ts")];
-await sideBySide(groupFiles(files), runFiles, ([file = ""]) => startsJavaClusters(file));
+await runInParallel(groupFiles(files), runFiles, ([file = ""]) => startsJavaClusters(file));
 if (plan.leftOut > 0) write(`\n${plan.leftOut} longer files are left out: npm run long\n`);
 process.exitCode = tally.finish() ? 0 : 1;
 

@@ -6,7 +6,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { parseArgs } from "node:util";
 import { describeCommit } from "../../scripts/commit.ts";
-import { machine, median, say } from "../kit.ts";
+import { describeMachine, median, print } from "../kit.ts";
 import { buildCommit } from "./baseline.ts";
 import { judge, type Verdict } from "./judge.ts";
 import { Rival } from "./rival.ts";
@@ -33,7 +33,7 @@ if (values.record) {
   const commit = describeCommit();
   if (!/^[0-9a-f]+$/.test(commit)) throw new Error(`the baseline must be a commit, but the sources are ${commit}`);
   writeFileSync(baselineFile, `${JSON.stringify({ commit }, null, 2)}\n`);
-  say(`the baseline is ${commit} now`);
+  print(`the baseline is ${commit} now`);
   process.exit(0);
 }
 const names = positionals.length === 0 ? Object.keys(cases) : positionals;
@@ -42,7 +42,7 @@ if (unknown !== undefined) throw new Error(`no case is called ${unknown}: ${Obje
 for (const signal of ["SIGINT", "SIGTERM"]) process.once(signal, () => process.exit(1));
 
 const commit = values.baseline ?? (JSON.parse(readFileSync(baselineFile, "utf8")) as { commit: string }).commit;
-say(`${machine()}, beside commit ${commit}`);
+print(`${describeMachine()}, beside commit ${commit}`);
 const scripts = [
   new URL("endless.ts", import.meta.url),
   new URL("bench/check/endless.ts", buildCommit(commit)),
@@ -55,10 +55,10 @@ for (const name of names) {
     ratios.push(await measurePair(cases[name] ?? []));
     verdict = judge(name, ratios);
   }
-  say(verdict.line);
+  print(verdict.line);
   if (!verdict.passed) failed++;
 }
-say(`${names.length - failed} passed, ${failed} failed`);
+print(`${names.length - failed} passed, ${failed} failed`);
 process.exit(failed === 0 ? 0 : 1);
 
 /** Starts both builds anew, and returns the median of the present speed divided by the baseline's. */

@@ -2,15 +2,15 @@
  * A case of the check: an endless word count that answers each message with the number of finished sentences. Arguments: workers, then
  * those of the topology.
  */
-import { running, sentencesDone } from "../word-count/cases.ts";
+import { countSentences, withTopology } from "../word-count/cases.ts";
 
 const [workers = "1", ...args] = process.argv.slice(2);
-await running("topology.ts", Number(workers), args, async (run) => {
-  const answer = async (): Promise<void> => {
+await withTopology("topology.ts", Number(workers), args, async (run) => {
+  const respond = async (): Promise<void> => {
     const report = await run.report(false);
-    process.send?.({ done: sentencesDone(report, args), atMs: performance.now() });
+    process.send?.({ done: countSentences(report, args), atMs: performance.now() });
   };
-  process.on("message", () => void answer());
+  process.on("message", () => void respond());
   process.send?.("ready");
   await new Promise((resolve) => process.once("disconnect", resolve));
 });

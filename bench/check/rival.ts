@@ -25,12 +25,12 @@ export class Rival implements Disposable {
 
   /** Runs for `warmUpMs`, then stops. */
   static async start(script: URL, args: readonly string[], warmUpMs: number): Promise<Rival> {
-    const words = ["--conditions=storm-lab-source", fileURLToPath(script), ...args];
+    const nodeArgs = ["--conditions=storm-lab-source", fileURLToPath(script), ...args];
     // The child has its own process group, so that a signal reaches its workers, too.
-    const child = spawn(process.execPath, words, { detached: true, stdio: ["ignore", "inherit", "inherit", "ipc"] });
+    const child = spawn(process.execPath, nodeArgs, { detached: true, stdio: ["ignore", "inherit", "inherit", "ipc"] });
     const rival = new Rival(child);
     process.once("exit", rival[Symbol.dispose]);
-    await rival.message();
+    await rival.nextMessage();
     await sleep(warmUpMs);
     rival.signal("SIGSTOP");
     return rival;
@@ -40,9 +40,9 @@ export class Rival implements Disposable {
   async run(ms: number): Promise<number> {
     this.signal("SIGCONT");
     await sleep(settleMs);
-    const before = await this.progress();
+    const before = await this.fetchProgress();
     await sleep(ms);
-    const after = await this.progress();
+    const after = await this.fetchProgress();
     this.signal("SIGSTOP");
     return ((after.done - before.done) / (after.atMs - before.atMs)) * 1000;
   }
@@ -52,13 +52,13 @@ export class Rival implements Disposable {
     if (this.child.exitCode === null && this.child.signalCode === null) this.signal("SIGKILL");
   };
 
-  private async progress(): Promise<Progress> {
+  private async fetchProgress(): Promise<Progress> {
     this.child.send("progress");
-    return (await this.message()) as Progress;
+    return (await this.nextMessage()) as Progress;
   }
 
   /** Returns the next message. Rejects when the process has ended, or is silent for long. */
-  private async message(): Promise<unknown> {
+  private async nextMessage(): Promise<unknown> {
     const silent = new AbortController();
     const signal = AbortSignal.any([silent.signal, AbortSignal.timeout(answerLimitMs)]);
     try {

@@ -9,9 +9,9 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
-import { figuresOf, machine, median, say } from "../kit.ts";
-import { sentencesDone } from "../word-count/cases.ts";
-import { BenchCluster, idleCost, type Row, sizeOf, untilLarger } from "./lab.ts";
+import { describeMachine, median, print, runForFigures } from "../kit.ts";
+import { countSentences } from "../word-count/cases.ts";
+import { BenchCluster, getFileSize, measureIdleCost, type Row, waitForGrowth } from "./lab.ts";
 
 type Figures = Record<string, number>;
 
@@ -40,24 +40,24 @@ const recorded = fileURLToPath(new URL("../../test/kit/recorded-word-count/topol
 const wordCount = fileURLToPath(new URL("../word-count/topology.ts", import.meta.url));
 const wordCountCase = new URL("../word-count/case.ts", import.meta.url);
 
-say(machine());
+print(describeMachine());
 const found = new Map<string, number[]>();
 for (let round = 0; round < Number(values.rounds); round++) {
   for (const [figure, value] of Object.entries(await measure()))
     found.set(figure, [...(found.get(figure) ?? []), value]);
 }
-say("");
-for (const [figure, all] of found) say(`${figure.padEnd(56)}${spread(all).padStart(36)}`);
-say("");
+print("");
+for (const [figure, all] of found) print(`${figure.padEnd(56)}${formatSpread(all).padStart(36)}`);
+print("");
 for (const [figure, goal, better] of goals) {
   const sign = better === "less" ? "≤" : "≥";
-  say(
+  print(
     `${figure.padEnd(56)}${median(found.get(figure) ?? [])
       .toFixed(2)
       .padStart(10)}   goal ${sign} ${goal}`,
   );
 }
-say(JSON.stringify({ figures: Object.fromEntries(found), load: loadavg() }));
+print(JSON.stringify({ figures: Object.fromEntries(found), load: loadavg() }));
 
 async function measure(): Promise<Figures> {
   await using lab = await BenchCluster.make();
@@ -65,39 +65,39 @@ async function measure(): Promise<Figures> {
   await lab.run("up", "--ports", "free");
   const figures: Figures = { "up until it takes a topology, s": (performance.now() - startMs) / 1000 };
   // A cluster without DRPC has ZooKeeper, nimbus and supervisors.
-  const idle = await idleCost(
+  const idle = await measureIdleCost(
     (await lab.processes()).filter(({ role }) => role !== "drpc"),
     idleMs,
   );
   figures["idle: PSS of all processes, MB"] = idle.pssMb;
   figures["idle: RSS of all processes, MB"] = idle.rssMb;
   figures["idle: share of a core, %"] = idle.cpu * 100;
-  await failovers(lab, figures);
-  for (const acked of [false, true]) await throughput(lab, acked, figures);
+  await measureFailovers(lab, figures);
+  for (const acked of [false, true]) await measureThroughput(lab, acked, figures);
   return figures;
 }
 
 /** The files of the recorded word count show when something was acked. The worker that gets the tuples of spout task 0 is known. */
-async function failovers(lab: BenchCluster, figures: Figures): Promise<void> {
+async function measureFailovers(lab: BenchCluster, figures: Figures): Promise<void> {
   const folder = join(lab.home, "records");
   const acks = join(folder, "acks-0");
   const startMs = performance.now();
   const submitted = lab.run("submit", recorded, "--folder", folder, "--sentences", "1000000", "--rate", "500");
-  figures["submit to first acked tuple, s"] = (await untilLarger(acks, 0, startMs)) / 1000;
+  figures["submit to first acked tuple, s"] = (await waitForGrowth(acks, 0, startMs)) / 1000;
   await submitted;
-  const { worker } = await ofSpout(lab, folder);
-  figures["killed worker to tuples again, s"] = await afterKill([worker], acks);
+  const { worker } = await findSpoutProcesses(lab, folder);
+  figures["killed worker to tuples again, s"] = await measureRecovery([worker], acks);
   // Within its launch timeout, an executor counts as alive even without a heartbeat.
   await sleep(taskLaunchMs);
-  const { node } = await ofSpout(lab, folder);
+  const { node } = await findSpoutProcesses(lab, folder);
   const all = node.filter(({ role }) => role === "supervisor" || role === "worker");
-  figures["killed supervisor and its workers to tuples again, s"] = await afterKill(all, acks);
+  figures["killed supervisor and its workers to tuples again, s"] = await measureRecovery(all, acks);
   await lab.run("start");
   await lab.run("kill", "recorded-word-count", "-w", "0");
 }
 
 /** Returns the worker that has spout task 0, which records its process, and everything on its node. */
-async function ofSpout(
+async function findSpoutProcesses(
   lab: BenchCluster,
   folder: string,
 ): Promise<{ readonly worker: Row; readonly node: readonly Row[] }> {
@@ -109,33 +109,33 @@ async function ofSpout(
   return { worker, node: rows.filter(({ node }) => node === worker.node) };
 }
 
-async function afterKill(rows: readonly Row[], acks: string): Promise<number> {
+async function measureRecovery(rows: readonly Row[], acks: string): Promise<number> {
   for (const { pid } of rows) process.kill(pid, "SIGKILL");
   const startMs = performance.now();
-  return (await untilLarger(acks, await sizeOf(acks), startMs)) / 1000;
+  return (await waitForGrowth(acks, await getFileSize(acks), startMs)) / 1000;
 }
 
-async function throughput(lab: BenchCluster, acked: boolean, figures: Figures): Promise<void> {
-  const words = acked ? ["--acked"] : [];
+async function measureThroughput(lab: BenchCluster, acked: boolean, figures: Figures): Promise<void> {
+  const args = acked ? ["--acked"] : [];
   const suffix = acked ? ", acked" : "";
-  const processes = await figuresOf<Figures>(wordCountCase, `two processes${suffix}`, warmUpMs, measureMs);
+  const processes = await runForFigures<Figures>(wordCountCase, `two processes${suffix}`, warmUpMs, measureMs);
   const local = processes.sentencesPerSecond ?? 0;
-  const text = await lab.run("submit", wordCount, "--workers", "2", ...words);
+  const text = await lab.run("submit", wordCount, "--workers", "2", ...args);
   const id = /as (bench-word-count-\S+)/.exec(text)?.[1] ?? "";
   await sleep(warmUpMs);
-  const before = await lab.snapshot(id, 2);
+  const before = await lab.readSnapshot(id, 2);
   await sleep(measureMs);
-  const after = await lab.snapshot(id, 2);
+  const after = await lab.readSnapshot(id, 2);
   await lab.run("kill", "bench-word-count", "-w", "0");
   if (before === null || after === null) throw new Error("the workers have told nothing");
-  const done = sentencesDone(after.report, words) - sentencesDone(before.report, words);
+  const done = countSentences(after.report, args) - countSentences(before.report, args);
   const rate = done / ((after.atMs - before.atMs) / 1000);
   figures[`two workers${suffix}, sentences/s`] = rate;
   figures[`two local processes${suffix}, sentences/s`] = local;
   figures[`two workers / two local processes${suffix}`] = rate / local;
 }
 
-function spread(all: readonly number[]): string {
-  const text = (value: number) => value.toLocaleString("en-US", { maximumFractionDigits: value < 100 ? 2 : 0 });
-  return `${text(median(all))} (${text(Math.min(...all))} – ${text(Math.max(...all))})`;
+function formatSpread(all: readonly number[]): string {
+  const format = (value: number) => value.toLocaleString("en-US", { maximumFractionDigits: value < 100 ? 2 : 0 });
+  return `${format(median(all))} (${format(Math.min(...all))} – ${format(Math.max(...all))})`;
 }

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { mergeReports, type TopologyReport, type WorkerReport } from "../../src/worker/index.ts";
-import { cpuSeconds, memoryMb } from "../processes.ts";
+import { readCpuSeconds, readMemoryMb } from "../processes.ts";
 
 const program = fileURLToPath(new URL("../../bin/storm-lab.mjs", import.meta.url));
 const lookMs = 5;
@@ -45,15 +45,15 @@ export class BenchCluster implements AsyncDisposable {
     return join(this.home, "clusters", "classroom");
   }
 
-  async run(...words: string[]): Promise<string> {
+  async run(...args: string[]): Promise<string> {
     const env = { ...process.env, STORM_LAB_HOME: this.home, STORM_LAB_CLUSTER: "" };
-    const child = spawn(process.execPath, [program, ...words], { env, stdio: ["ignore", "pipe", "inherit"] });
+    const child = spawn(process.execPath, [program, ...args], { env, stdio: ["ignore", "pipe", "inherit"] });
     let text = "";
     child.stdout.setEncoding("utf8").on("data", (chunk: string) => {
       text += chunk;
     });
     const code = await new Promise((resolve) => child.on("close", resolve));
-    if (code !== 0) throw new Error(`storm-lab ${words.join(" ")} ended with ${code}`);
+    if (code !== 0) throw new Error(`storm-lab ${args.join(" ")} ended with ${code}`);
     return text;
   }
 
@@ -63,21 +63,21 @@ export class BenchCluster implements AsyncDisposable {
   }
 
   /** Returns the mean of the workers' last reports about a topology, which come at different moments. Null before all have reported. */
-  async snapshot(topologyId: string, workers: number): Promise<Snapshot | null> {
-    const told: { atMs: number; report: WorkerReport }[] = [];
+  async readSnapshot(topologyId: string, workers: number): Promise<Snapshot | null> {
+    const reports: { atMs: number; report: WorkerReport }[] = [];
     for (const node of await readdir(this.folder)) {
       const slots = join(this.folder, node, "logs", "workers-artifacts", topologyId);
       for (const port of await readdir(slots).catch(() => [])) {
         const text = await readFile(join(slots, port, "results.json"), "utf8").catch(() => null);
-        if (text !== null) told.push(JSON.parse(text) as (typeof told)[number]);
+        if (text !== null) reports.push(JSON.parse(text) as (typeof reports)[number]);
       }
     }
-    if (told.length < workers) return null;
-    const atMs = told.reduce((sum, each) => sum + each.atMs, 0) / told.length;
+    if (reports.length < workers) return null;
+    const atMs = reports.reduce((sum, each) => sum + each.atMs, 0) / reports.length;
     return {
       atMs,
       report: mergeReports(
-        told.map(({ report }) => report),
+        reports.map(({ report }) => report),
         1,
       ),
     };
@@ -90,35 +90,35 @@ export class BenchCluster implements AsyncDisposable {
 }
 
 /** Returns the milliseconds from `startMs` until the file has grown. */
-export async function untilLarger(file: string, size: number, startMs: number, limitMs = 60_000): Promise<number> {
+export async function waitForGrowth(file: string, size: number, startMs: number, limitMs = 60_000): Promise<number> {
   while (performance.now() - startMs < limitMs) {
-    if ((await sizeOf(file)) > size) return performance.now() - startMs;
+    if ((await getFileSize(file)) > size) return performance.now() - startMs;
     await sleep(lookMs);
   }
   throw new Error(`${file} did not grow within ${limitMs} ms`);
 }
 
-export async function sizeOf(file: string): Promise<number> {
+export async function getFileSize(file: string): Promise<number> {
   return (await stat(file).catch(() => null))?.size ?? 0;
 }
 
 /** Measures all processes together: proportional and resident memory in MB, and the share of one core over a while. */
-export async function idleCost(
+export async function measureIdleCost(
   rows: readonly Row[],
   forMs: number,
 ): Promise<{ pssMb: number; rssMb: number; cpu: number }> {
-  const memory = await Promise.all(rows.map(({ pid }) => memoryMb(pid)));
-  const before = await cpuOf(rows);
+  const memory = await Promise.all(rows.map(({ pid }) => readMemoryMb(pid)));
+  const before = await sumCpuSeconds(rows);
   const startMs = performance.now();
   await sleep(forMs);
   const seconds = (performance.now() - startMs) / 1000;
   return {
     pssMb: memory.reduce((sum, { pss }) => sum + pss, 0),
     rssMb: memory.reduce((sum, { rss }) => sum + rss, 0),
-    cpu: ((await cpuOf(rows)) - before) / seconds,
+    cpu: ((await sumCpuSeconds(rows)) - before) / seconds,
   };
 }
 
-export async function cpuOf(rows: readonly Row[]): Promise<number> {
-  return (await Promise.all(rows.map(({ pid }) => cpuSeconds(pid)))).reduce((sum, seconds) => sum + seconds, 0);
+export async function sumCpuSeconds(rows: readonly Row[]): Promise<number> {
+  return (await Promise.all(rows.map(({ pid }) => readCpuSeconds(pid)))).reduce((sum, seconds) => sum + seconds, 0);
 }

@@ -9,8 +9,8 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { TestTerminal } from "../../test/tui/terminal.ts";
-import { BenchCluster, idleCost } from "../cluster/lab.ts";
-import { machine, say } from "../kit.ts";
+import { BenchCluster, measureIdleCost } from "../cluster/lab.ts";
+import { describeMachine, print } from "../kit.ts";
 
 const { values } = parseArgs({
   allowPositionals: true,
@@ -39,7 +39,7 @@ const keys = [
   ["1", "▸overview"],
 ] as const;
 
-say(machine());
+print(describeMachine());
 
 await using lab = await BenchCluster.make();
 const slots = String(Math.ceil((topologies + wordCountWorkers) / 2));
@@ -47,56 +47,58 @@ const size = ["--supervisors", "2", "--slots", slots, "--ports", "free"];
 await lab.run("init", "--yes", ...size, "--file", join(lab.home, "cluster.yaml"), "--up");
 await lab.run("submit", wordCount, "--workers", String(wordCountWorkers), "--acked", "--rate", String(rate));
 await sleep(settleMs);
-say(`\nword count at ${rate} sentences/s`);
+print(`\nword count at ${rate} sentences/s`);
 for (let round = 1; round <= Number(values.rounds); round++) {
-  await using terminal = await dashboard();
+  await using terminal = await openDashboard();
   await sleep(settleMs);
   const times: number[] = [];
   for (let press = 0; press < presses; press++) {
     const [key, shown] = keys[press % keys.length] ?? keys[0];
-    times.push(await answerMs(terminal, key, shown));
+    times.push(await measureResponseMs(terminal, key, shown));
     await sleep(pressEveryMs);
   }
   times.sort((a, b) => a - b);
-  const at = (share: number) => (times[Math.floor((times.length - 1) * share)] ?? Number.NaN).toFixed(2);
-  say(`round ${round}: a key is answered after ${at(0.5)} ms (p50), ${at(0.99)} ms (p99), ${at(1)} ms (longest)`);
+  const formatQuantile = (share: number) => (times[Math.floor((times.length - 1) * share)] ?? Number.NaN).toFixed(2);
+  print(
+    `round ${round}: a key is answered after ${formatQuantile(0.5)} ms (p50), ${formatQuantile(0.99)} ms (p99), ${formatQuantile(1)} ms (longest)`,
+  );
 }
 await lab.run("kill", "bench-word-count", "--wait-time-secs", "0");
 
 for (let number = 1; number <= topologies; number++) await lab.run("submit", small, `small-${number}`);
 await sleep(settleMs);
-say(`\n${topologies} topologies`);
+print(`\n${topologies} topologies`);
 for (let round = 1; round <= Number(values.rounds); round++) {
-  await using terminal = await dashboard();
+  await using terminal = await openDashboard();
   await sleep(settleMs);
-  const rows = terminal.processes().map((pid) => ({ id: String(pid), role: "dashboard", node: "", pid }));
-  const { pssMb, cpu } = await idleCost(rows, costMs);
-  say(
+  const rows = terminal.listPids().map((pid) => ({ id: String(pid), role: "dashboard", node: "", pid }));
+  const { pssMb, cpu } = await measureIdleCost(rows, costMs);
+  print(
     `round ${round}: ${(cpu * 100).toFixed(2)} % of a core, ${pssMb.toFixed(1)} MB PSS in ${rows.length} process(es)`,
   );
 }
-say("\ngoal: ≤ 3 % of a core, ≤ 120 MB; p99 ≤ 50 ms");
+print("\ngoal: ≤ 3 % of a core, ≤ 120 MB; p99 ≤ 50 ms");
 
-async function dashboard(): Promise<TestTerminal> {
+async function openDashboard(): Promise<TestTerminal> {
   const env = { STORM_LAB_HOME: lab.home, STORM_LAB_CLUSTER: "", STORM_LAB_LANG: "en" };
-  const terminal = new TestTerminal([nodeOfShell(), program, "dashboard"], env);
-  await terminal.until(/● live/);
+  const terminal = new TestTerminal([findShellNode(), program, "dashboard"], env);
+  await terminal.waitFor(/● live/);
   return terminal;
 }
 
 /** npm scripts put another Node first in the path than a shell finds. */
-function nodeOfShell(): string {
+function findShellNode(): string {
   const folders = (process.env.PATH ?? "").split(":").filter((folder) => !folder.includes("node_modules"));
   return folders.map((folder) => join(folder, "node")).find((path) => existsSync(path)) ?? process.execPath;
 }
 
-async function answerMs(terminal: TestTerminal, key: string, shown: string): Promise<number> {
+async function measureResponseMs(terminal: TestTerminal, key: string, shown: string): Promise<number> {
   const { promise, resolve } = Promise.withResolvers<number>();
   const startMs = performance.now();
-  let heard = "";
+  let output = "";
   const stop = terminal.onOutput((text) => {
-    heard += text;
-    if (heard.includes(shown)) resolve(performance.now() - startMs);
+    output += text;
+    if (output.includes(shown)) resolve(performance.now() - startMs);
   });
   terminal.type(key);
   const ms = await promise;

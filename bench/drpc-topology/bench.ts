@@ -6,7 +6,7 @@
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { BenchCluster } from "../cluster/lab.ts";
-import { machine, say } from "../kit.ts";
+import { describeMachine, print } from "../kit.ts";
 
 interface Figures {
   readonly callsPerSecond: number;
@@ -29,33 +29,33 @@ const loads: ReadonlyArray<readonly [clients: number, calls: number]> = [
 ];
 const workerCounts = ["1", "2"] as const;
 const reachCases = [
-  { name: "reach, 1 task on 1 worker", words: ["--tasks", "1", "--workers", "1"] },
-  { name: "reach, 4 tasks on 2 workers", words: ["--tasks", "4", "--workers", "2"] },
+  { name: "reach, 1 task on 1 worker", submitArgs: ["--tasks", "1", "--workers", "1"] },
+  { name: "reach, 4 tasks on 2 workers", submitArgs: ["--tasks", "4", "--workers", "2"] },
 ] as const;
 const reachCalls = 1000 * scale;
 /** This many clients keep both workers busy. */
 const reachClients = 16;
 
 const found = new Map<string, Figures[]>();
-say(machine());
+print(describeMachine());
 for (let round = 0; round < Number(values.rounds); round++) await measure();
-say(`\n${"".padEnd(46)}${"calls/s".padStart(10)}${"p50 ms".padStart(10)}${"p99 ms".padStart(10)}`);
+print(`\n${"".padEnd(46)}${"calls/s".padStart(10)}${"p50 ms".padStart(10)}${"p99 ms".padStart(10)}`);
 for (const name of found.keys())
-  say(
-    `${name.padEnd(46)}${figure(name, "callsPerSecond").toFixed(0).padStart(10)}${cell(name, "p50Ms")}${cell(name, "p99Ms")}`,
+  print(
+    `${name.padEnd(46)}${getFigure(name, "callsPerSecond").toFixed(0).padStart(10)}${formatCell(name, "p50Ms")}${formatCell(name, "p99Ms")}`,
   );
-say("");
+print("");
 const goals: readonly (readonly [what: string, value: number, goal: string])[] = [
-  ["1 worker, sequential p50, ms", figure("1 worker, 1 client", "p50Ms"), "≤ 0.5"],
-  ["1 worker, sequential p99, ms", figure("1 worker, 1 client", "p99Ms"), "≤ 3"],
-  ["1 worker, 32 clients, calls/s", figure("1 worker, 32 clients", "callsPerSecond"), "≥ 18000"],
-  ["2 workers, sequential p50, ms", figure("2 workers, 1 client", "p50Ms"), "≤ 1"],
-  ["2 workers, 32 clients, calls/s", figure("2 workers, 32 clients", "callsPerSecond"), "≥ 12000"],
-  ["1 worker, 1000 clients / 32 clients", ratio("1 worker, 1000 clients", "1 worker, 32 clients"), "≥ 1"],
-  ["reach, 4 tasks on 2 workers / 1 task on 1", ratio(reachCases[1].name, reachCases[0].name), "> 1"],
+  ["1 worker, sequential p50, ms", getFigure("1 worker, 1 client", "p50Ms"), "≤ 0.5"],
+  ["1 worker, sequential p99, ms", getFigure("1 worker, 1 client", "p99Ms"), "≤ 3"],
+  ["1 worker, 32 clients, calls/s", getFigure("1 worker, 32 clients", "callsPerSecond"), "≥ 18000"],
+  ["2 workers, sequential p50, ms", getFigure("2 workers, 1 client", "p50Ms"), "≤ 1"],
+  ["2 workers, 32 clients, calls/s", getFigure("2 workers, 32 clients", "callsPerSecond"), "≥ 12000"],
+  ["1 worker, 1000 clients / 32 clients", computeRatio("1 worker, 1000 clients", "1 worker, 32 clients"), "≥ 1"],
+  ["reach, 4 tasks on 2 workers / 1 task on 1", computeRatio(reachCases[1].name, reachCases[0].name), "> 1"],
 ];
-for (const [what, value, goal] of goals) say(`${what.padEnd(46)}${value.toFixed(2).padStart(10)}   goal ${goal}`);
-say(JSON.stringify(Object.fromEntries(found)));
+for (const [what, value, goal] of goals) print(`${what.padEnd(46)}${value.toFixed(2).padStart(10)}   goal ${goal}`);
+print(JSON.stringify(Object.fromEntries(found)));
 
 async function measure(): Promise<void> {
   await using lab = await BenchCluster.make();
@@ -65,14 +65,14 @@ async function measure(): Promise<void> {
     await warmUp(lab, "exclamation", "hello", 5000 * scale);
     for (const [clients, calls] of loads) {
       const name = `${workers} worker${workers === "1" ? "" : "s"}, ${clients} client${clients === 1 ? "" : "s"}`;
-      await note(lab, name, "exclamation", "hello", clients, calls);
+      await measureCase(lab, name, "exclamation", "hello", clients, calls);
     }
     await lab.run("kill", "exclamation-drpc", "-w", "0");
   }
-  for (const { name, words } of reachCases) {
-    await lab.run("submit", reach, ...words);
+  for (const { name, submitArgs } of reachCases) {
+    await lab.run("submit", reach, ...submitArgs);
     await warmUp(lab, "reach", "http://baidu.com", 100 * scale);
-    await note(lab, name, "reach", "http://baidu.com", reachClients, reachCalls);
+    await measureCase(lab, name, "reach", "http://baidu.com", reachClients, reachCalls);
     await lab.run("kill", "reach-drpc", "-w", "0");
   }
 }
@@ -81,7 +81,7 @@ async function warmUp(lab: BenchCluster, name: string, args: string, calls: numb
   await lab.run("drpc", "bench", "-f", name, "-a", args, "--clients", "4", "--calls", String(calls));
 }
 
-async function note(
+async function measureCase(
   lab: BenchCluster,
   label: string,
   name: string,
@@ -89,20 +89,20 @@ async function note(
   clients: number,
   calls: number,
 ): Promise<void> {
-  const words = ["-f", name, "-a", args, "--clients", String(clients), "--calls", String(calls), "-o", "json"];
-  const figures = JSON.parse(await lab.run("drpc", "bench", ...words)) as Figures;
+  const cliArgs = ["-f", name, "-a", args, "--clients", String(clients), "--calls", String(calls), "-o", "json"];
+  const figures = JSON.parse(await lab.run("drpc", "bench", ...cliArgs)) as Figures;
   found.set(label, [...(found.get(label) ?? []), figures]);
 }
 
-function figure(name: string, which: keyof Figures): number {
+function getFigure(name: string, which: keyof Figures): number {
   const sorted = (found.get(name) ?? []).map((each) => each[which]).sort((a, b) => a - b);
   return sorted[Math.floor(sorted.length / 2)] ?? Number.NaN;
 }
 
-function ratio(name: string, other: string): number {
-  return figure(name, "callsPerSecond") / figure(other, "callsPerSecond");
+function computeRatio(name: string, other: string): number {
+  return getFigure(name, "callsPerSecond") / getFigure(other, "callsPerSecond");
 }
 
-function cell(name: string, which: keyof Figures): string {
-  return figure(name, which).toFixed(3).padStart(10);
+function formatCell(name: string, which: keyof Figures): string {
+  return getFigure(name, which).toFixed(3).padStart(10);
 }

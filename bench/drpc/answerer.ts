@@ -1,11 +1,11 @@
 /** Answers calls of `exclamation` without a topology. Calls are pushed to it, or it polls like Storm's spout. Arguments: port, way. */
-import { realRuntime } from "../../src/base/index.ts";
+import { createRealRuntime } from "../../src/base/index.ts";
 import { connectThrift } from "../../src/rpc/index.ts";
 import { DistributedRPCInvocations } from "../../src/wire/thrift/index.ts";
 
 const functionName = "exclamation";
 const [port = "", way = "push"] = process.argv.slice(2);
-const runtime = realRuntime({ name: "answerer", self: { command: [] } });
+const runtime = createRealRuntime({ name: "answerer", self: { command: [] } });
 const { calls } = await connectThrift({
   runtime,
   host: "127.0.0.1",
@@ -14,7 +14,7 @@ const { calls } = await connectThrift({
 });
 process.stdout.write("ready\n");
 if (way === "push") await push();
-else await ask();
+else await poll();
 
 async function push(): Promise<never> {
   for (;;) {
@@ -25,7 +25,7 @@ async function push(): Promise<never> {
 }
 
 /** Storm's spout sleeps for a millisecond when there is no call. */
-async function ask(): Promise<never> {
+async function poll(): Promise<never> {
   for (;;) {
     const { request_id: id, func_args } = await calls.fetchRequest({ functionName });
     if (id === "") await new Promise<void>((resolve) => runtime.timers.after(1, resolve));

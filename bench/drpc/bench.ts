@@ -9,7 +9,7 @@ import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
-import { machine, median, say } from "../kit.ts";
+import { describeMachine, median, print } from "../kit.ts";
 
 interface Figures {
   readonly callsPerSecond: number;
@@ -32,23 +32,23 @@ const ways = ["pushed", "asked for, as Storm's spout"] as const;
 const program = fileURLToPath(new URL("../../bin/storm-lab.mjs", import.meta.url));
 const answerer = fileURLToPath(new URL("answerer.ts", import.meta.url));
 
-say(machine());
+print(describeMachine());
 const found = new Map<string, Figures[]>();
 for (let round = 0; round < Number(values.rounds); round++) for (const way of ways) await measure(way);
-say(`\n${"".padEnd(46)}${"calls/s".padStart(10)}${"p50 ms".padStart(10)}${"p99 ms".padStart(10)}`);
+print(`\n${"".padEnd(46)}${"calls/s".padStart(10)}${"p50 ms".padStart(10)}${"p99 ms".padStart(10)}`);
 for (const [name, figures] of found) {
-  const cell = (figure: keyof Figures, digits: number) =>
+  const formatCell = (figure: keyof Figures, digits: number) =>
     median(figures.map((each) => each[figure]))
       .toFixed(digits)
       .padStart(10);
-  say(`${name.padEnd(46)}${cell("callsPerSecond", 0)}${cell("p50Ms", 3)}${cell("p99Ms", 3)}`);
+  print(`${name.padEnd(46)}${formatCell("callsPerSecond", 0)}${formatCell("p50Ms", 3)}${formatCell("p99Ms", 3)}`);
 }
-say(JSON.stringify(Object.fromEntries(found)));
+print(JSON.stringify(Object.fromEntries(found)));
 
 async function measure(way: (typeof ways)[number]): Promise<void> {
-  const conf = ["drpc.port=0", "drpc.invocations.port=0", "drpc.http.port=-1"].flatMap((word) => ["-c", word]);
+  const conf = ["drpc.port=0", "drpc.invocations.port=0", "drpc.http.port=-1"].flatMap((setting) => ["-c", setting]);
   const server = start([program, "drpc", "--standalone", "-o", "json", ...conf]);
-  const { port, invocationsPort } = JSON.parse(await firstLine(server)) as Record<string, number>;
+  const { port, invocationsPort } = JSON.parse(await readFirstLine(server)) as Record<string, number>;
   const answering = start([
     "--conditions=storm-lab-source",
     answerer,
@@ -56,10 +56,12 @@ async function measure(way: (typeof ways)[number]): Promise<void> {
     way === "pushed" ? "push" : "ask",
   ]);
   try {
-    await firstLine(answering);
+    await readFirstLine(answering);
     for (const [clients, calls] of loads) {
-      const words = ["--server", `127.0.0.1:${port}`, "--clients", String(clients), "--calls", String(calls)];
-      const figures = JSON.parse(await firstLine(start([program, "drpc", "bench", "-o", "json", ...words]))) as Figures;
+      const args = ["--server", `127.0.0.1:${port}`, "--clients", String(clients), "--calls", String(calls)];
+      const figures = JSON.parse(
+        await readFirstLine(start([program, "drpc", "bench", "-o", "json", ...args])),
+      ) as Figures;
       const name = `${way}, ${clients} client${clients === 1 ? "" : "s"}`;
       found.set(name, [...(found.get(name) ?? []), figures]);
     }
@@ -71,11 +73,11 @@ async function measure(way: (typeof ways)[number]): Promise<void> {
   }
 }
 
-function start(words: readonly string[]): ChildProcess {
-  return spawn(process.execPath, words, { cwd: join(tmpdir()), stdio: ["ignore", "pipe", "inherit"] });
+function start(args: readonly string[]): ChildProcess {
+  return spawn(process.execPath, args, { cwd: join(tmpdir()), stdio: ["ignore", "pipe", "inherit"] });
 }
 
-async function firstLine(child: ChildProcess): Promise<string> {
+async function readFirstLine(child: ChildProcess): Promise<string> {
   if (child.stdout === null) throw new Error("it has no output");
   for await (const line of createInterface({ input: child.stdout })) return line;
   throw new Error(`it ended without a word (${child.exitCode ?? child.signalCode})`);

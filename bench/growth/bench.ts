@@ -6,7 +6,7 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
-import { figuresOf, machine, median, say } from "../kit.ts";
+import { describeMachine, median, print, runForFigures } from "../kit.ts";
 import { type Part, parts } from "./parts.ts";
 import { plot } from "./plot.ts";
 
@@ -21,40 +21,40 @@ const { values } = parseArgs({
   },
 });
 const names = values.only === undefined ? Object.keys(parts) : [values.only];
-say(machine());
+print(describeMachine());
 for (const name of names) {
   const part = parts[name];
   if (part === undefined) throw new Error(`nothing is called ${name}: ${Object.keys(parts).join(", ")}`);
-  const steps = await measured(name, part);
+  const steps = await measurePart(name, part);
   show(part, steps);
   if (values.write) write(name, part, steps);
 }
-say("\ngoal: nimbus places 1,000 topologies on 1,000 supervisors in ≤ 2,000 ms");
+print("\ngoal: nimbus places 1,000 topologies on 1,000 supervisors in ≤ 2,000 ms");
 
-async function measured(name: string, { steps }: Part): Promise<ReadonlyMap<number, Figures>> {
+async function measurePart(name: string, { steps }: Part): Promise<ReadonlyMap<number, Figures>> {
   const all = steps.map((step) => ({ step, rounds: [] as Figures[] }));
   const script = new URL("case.ts", import.meta.url);
   for (let round = 0; round < Number(values.rounds); round++)
-    for (const { step, rounds } of all) rounds.push(await figuresOf<Figures>(script, name, step));
-  return new Map(all.map(({ step, rounds }) => [step, medians(rounds)]));
+    for (const { step, rounds } of all) rounds.push(await runForFigures<Figures>(script, name, step));
+  return new Map(all.map(({ step, rounds }) => [step, computeMedians(rounds)]));
 }
 
-function medians(rounds: readonly Figures[]): Figures {
+function computeMedians(rounds: readonly Figures[]): Figures {
   const names = Object.keys(rounds[0] ?? {});
   return Object.fromEntries(names.map((name) => [name, median(rounds.map((figures) => figures[name] ?? Number.NaN))]));
 }
 
 function show({ grows, units }: Part, steps: ReadonlyMap<number, Figures>): void {
-  const cell = (text: string) => text.padStart(24);
-  say(`\n${grows}`);
-  say(
+  const formatCell = (text: string) => text.padStart(24);
+  print(`\n${grows}`);
+  print(
     `${"".padStart(8)}${Object.entries(units)
-      .map(([name, unit]) => cell(`${name}, ${unit}`))
+      .map(([name, unit]) => formatCell(`${name}, ${unit}`))
       .join("")}`,
   );
   for (const [step, figures] of steps) {
-    const cells = Object.keys(units).map((name) => cell(numberText(figures[name] ?? Number.NaN)));
-    say(`${numberText(step).padStart(8)}${cells.join("")}`);
+    const cells = Object.keys(units).map((name) => formatCell(formatNumber(figures[name] ?? Number.NaN)));
+    print(`${formatNumber(step).padStart(8)}${cells.join("")}`);
   }
 }
 
@@ -68,6 +68,6 @@ function write(name: string, { grows, units }: Part, steps: ReadonlyMap<number, 
   writeFileSync(`${folder}${name}.svg`, plot(grows, panels));
 }
 
-function numberText(value: number): string {
+function formatNumber(value: number): string {
   return value.toLocaleString("en-US", { maximumFractionDigits: value < 10 ? 1 : 0 });
 }

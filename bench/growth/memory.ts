@@ -1,14 +1,14 @@
 /** Measures the memory of this process and its children, and counts each page once. */
 import { readdir, readFile } from "node:fs/promises";
-import { memoryMb } from "../processes.ts";
+import { readMemoryMb } from "../processes.ts";
 
-export async function pssMb(): Promise<number> {
-  const pids = [process.pid, ...(await childrenOf(process.pid))];
-  const memory = await Promise.all(pids.map(memoryMb));
+export async function readPssMb(): Promise<number> {
+  const pids = [process.pid, ...(await listChildren(process.pid))];
+  const memory = await Promise.all(pids.map(readMemoryMb));
   return memory.reduce((sum, { pss }) => sum + pss, 0);
 }
 
-async function childrenOf(parent: number): Promise<number[]> {
+async function listChildren(parent: number): Promise<number[]> {
   const pids = (await readdir("/proc")).map(Number).filter((pid) => pid > 0);
   const parents = await Promise.all(
     pids.map(async (pid) => {

@@ -1,10 +1,10 @@
 /** The parts of the growth benchmark: what grows, in which steps, and what each step measures. */
 import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
-import { BenchCluster, idleCost } from "../cluster/lab.ts";
-import { running } from "../word-count/cases.ts";
-import { pssMb } from "./memory.ts";
-import { scheduling } from "./scheduling.ts";
+import { BenchCluster, measureIdleCost } from "../cluster/lab.ts";
+import { withTopology } from "../word-count/cases.ts";
+import { readPssMb } from "./memory.ts";
+import { measureScheduling } from "./scheduling.ts";
 
 export interface Part {
   /** What grows. */
@@ -25,63 +25,63 @@ export const parts: Readonly<Record<string, Part>> = {
     grows: "executors of a bolt",
     steps: [1, 10, 100, 300, 1000],
     units: lineUnits,
-    measure: (step) => line(1, { executors: step, tasks: step }),
+    measure: (step) => measureLine(1, { executors: step, tasks: step }),
   },
   tasks: {
     grows: "tasks of two bolts, in up to ten executors each",
     steps: [2, 20, 200, 2000, 10_000],
     units: lineUnits,
-    measure: (step) => line(1, { components: 2, executors: Math.min(10, step / 2), tasks: step / 2 }),
+    measure: (step) => measureLine(1, { components: 2, executors: Math.min(10, step / 2), tasks: step / 2 }),
   },
   components: {
     grows: "bolts in a line",
     steps: [1, 10, 100, 300, 500],
     units: lineUnits,
-    measure: (step) => line(1, { components: step }),
+    measure: (step) => measureLine(1, { components: step }),
   },
   workers: {
     grows: "workers, each a process with one spout and two bolts",
     steps: [1, 2, 4, 8, 16],
     units: lineUnits,
-    measure: (step) => line(step, { components: 2, spouts: step, executors: step, tasks: step }),
+    measure: (step) => measureLine(step, { components: 2, spouts: step, executors: step, tasks: step }),
   },
   topologies: {
     grows: "topologies on a cluster of real processes, one worker each",
     steps: [1, 10, 30, 100],
     units: { memory: "MB", cpu: "% of a core", submit: "ms" },
-    measure: topologies,
+    measure: measureTopologies,
   },
   scheduling: {
     grows: "topologies that wait for slots on as many simulated supervisors",
     steps: [1, 10, 100, 300, 1000],
     units: { nimbus: "ms", scheduler: "ms" },
-    measure: scheduling,
+    measure: measureScheduling,
   },
 };
 
 /** Measures the tuples that bolts execute in a second, the memory of all processes, and the time until the spouts are open. */
-async function line(workers: number, options: Readonly<Record<string, number>>) {
+async function measureLine(workers: number, options: Readonly<Record<string, number>>) {
   const file = new URL("line-topology.ts", import.meta.url).href;
   const args = Object.entries(options).flatMap(([name, value]) => [`--${name}`, String(value)]);
   const beginMs = performance.now();
-  return running(file, workers, args, async (run) => {
+  return withTopology(file, workers, args, async (run) => {
     const start = performance.now() - beginMs;
-    const executed = async () => {
+    const countExecuted = async () => {
       const { components } = await run.report(false);
       return Object.values(components).reduce((sum, component) => sum + component.executed, 0);
     };
     await sleep(warmUpMs);
-    const before = await executed();
+    const before = await countExecuted();
     const startMs = performance.now();
     await sleep(measureMs);
-    const done = (await executed()) - before;
+    const done = (await countExecuted()) - before;
     const throughput = done / ((performance.now() - startMs) / 1000);
-    return { throughput, memory: await pssMb(), start };
+    return { throughput, memory: await readPssMb(), start };
   });
 }
 
 /** Measures the memory and cpu of the whole cluster when all topologies run, and how long the last submission took. */
-async function topologies(count: number) {
+async function measureTopologies(count: number) {
   const small = fileURLToPath(new URL("../dashboard/small-topology.ts", import.meta.url));
   await using lab = await BenchCluster.make();
   // A hundred workers on a few cores are sometimes late. Storm's timeouts allow that; those of a classroom do not.
@@ -94,6 +94,6 @@ async function topologies(count: number) {
     submit = performance.now() - startMs;
   }
   await sleep(settleMs);
-  const { pssMb: memory, cpu } = await idleCost(await lab.processes(), settleMs);
+  const { pssMb: memory, cpu } = await measureIdleCost(await lab.processes(), settleMs);
   return { memory, cpu: cpu * 100, submit };
 }

@@ -25,54 +25,58 @@ const style = `text { font: 11px system-ui, sans-serif; fill: #444 } .title { fo
 /** `grows`: the label of the x axes. */
 export function plot(grows: string, panels: readonly Panel[]): string {
   const width = panelWidth * panels.length;
-  const name = escaped(`How cost grows with ${grows}`);
+  const name = escapeXml(`How cost grows with ${grows}`);
   return [
     `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${width} ${height}" width="${width}" role="img">`,
     `<title>${name}</title>`,
     `<style>${style}</style>`,
-    ...panels.flatMap((panel, index) => [`<g transform="translate(${index * panelWidth})">`, ...drawn(panel), "</g>"]),
-    `<text x="${width / 2}" y="${height - 6}" text-anchor="middle">${escaped(grows)}</text>`,
+    ...panels.flatMap((panel, index) => [
+      `<g transform="translate(${index * panelWidth})">`,
+      ...renderPanel(panel),
+      "</g>",
+    ]),
+    `<text x="${width / 2}" y="${height - 6}" text-anchor="middle">${escapeXml(grows)}</text>`,
     "</svg>\n",
   ].join("\n");
 }
 
-function drawn({ title, points }: Panel): string[] {
+function renderPanel({ title, points }: Panel): string[] {
   const xs = points.map(([x]) => x);
-  const across = scale(Math.min(...xs), Math.max(...xs), margin.left, margin.left + fieldWidth);
-  const [lowest, highest] = decades(points.map(([, y]) => y));
-  const up = scale(lowest, highest, margin.top + fieldHeight, margin.top);
-  const places = points.map(([x, y]) => [round(across(x)), round(up(y))] as const);
-  const lines = [`<text class="title" x="${margin.left}" y="16">${escaped(title)}</text>`];
+  const across = createScale(Math.min(...xs), Math.max(...xs), margin.left, margin.left + fieldWidth);
+  const [lowest, highest] = findDecades(points.map(([, y]) => y));
+  const up = createScale(lowest, highest, margin.top + fieldHeight, margin.top);
+  const coordinates = points.map(([x, y]) => [round(across(x)), round(up(y))] as const);
+  const lines = [`<text class="title" x="${margin.left}" y="16">${escapeXml(title)}</text>`];
   for (let tick = lowest; tick <= highest * 1.001; tick *= 10) {
     const y = round(up(tick));
     lines.push(`<path class="grid" d="M${margin.left} ${y}h${fieldWidth}"/>`);
-    lines.push(`<text x="${margin.left - 5}" y="${y + 4}" text-anchor="end">${short(tick)}</text>`);
+    lines.push(`<text x="${margin.left - 5}" y="${y + 4}" text-anchor="end">${formatShort(tick)}</text>`);
   }
   for (const [index, x] of xs.entries())
     lines.push(
-      `<text x="${places[index]?.[0]}" y="${margin.top + fieldHeight + 15}" text-anchor="middle">${short(x)}</text>`,
+      `<text x="${coordinates[index]?.[0]}" y="${margin.top + fieldHeight + 15}" text-anchor="middle">${formatShort(x)}</text>`,
     );
-  lines.push(`<path class="line" d="M${places.map((place) => place.join(" ")).join("L")}"/>`);
-  for (const [index, [x, y]] of places.entries())
+  lines.push(`<path class="line" d="M${coordinates.map((point) => point.join(" ")).join("L")}"/>`);
+  for (const [index, [x, y]] of coordinates.entries())
     lines.push(
-      `<circle class="dot" cx="${x}" cy="${y}" r="3"><title>${short(points[index]?.[1] ?? 0)}</title></circle>`,
+      `<circle class="dot" cx="${x}" cy="${y}" r="3"><title>${formatShort(points[index]?.[1] ?? 0)}</title></circle>`,
     );
   return lines;
 }
 
 /** Returns powers of ten that enclose the values, at least one decade apart. */
-function decades(values: readonly number[]): [number, number] {
+function findDecades(values: readonly number[]): [number, number] {
   const low = Math.floor(Math.log10(Math.min(...values)));
   return [10 ** low, 10 ** Math.max(low + 1, Math.ceil(Math.log10(Math.max(...values))))];
 }
 
-function scale(from: number, to: number, start: number, end: number): (value: number) => number {
+function createScale(from: number, to: number, start: number, end: number): (value: number) => number {
   const span = Math.log(to / from) || 1;
   return (value) => start + ((end - start) * Math.log(value / from)) / span;
 }
 
 /** Writes 1,500 as 1.5k. */
-function short(value: number): string {
+function formatShort(value: number): string {
   const [size, suffix] = value >= 1e6 ? [1e6, "M"] : value >= 1e3 ? [1e3, "k"] : [1, ""];
   return `${Number((value / size).toPrecision(3))}${suffix}`;
 }
@@ -81,6 +85,6 @@ function round(value: number): number {
   return Math.round(value * 10) / 10;
 }
 
-function escaped(text: string): string {
+function escapeXml(text: string): string {
   return text.replaceAll("&", "&amp;").replaceAll("<", "&lt;");
 }

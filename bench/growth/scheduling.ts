@@ -4,8 +4,8 @@
  */
 import { NimbusClient, uploadFile } from "../../src/client/index.ts";
 import { topologyToThrift } from "../../src/code/index.ts";
-import { type ClusterSnapshot, type ComponentDetails, schedulerOf } from "../../src/schedule/index.ts";
-import { paceFor, SimulatedCluster, slotPorts } from "../../src/simulate/index.ts";
+import { type ClusterSnapshot, type ComponentDetails, createScheduler } from "../../src/schedule/index.ts";
+import { getTiming, SimulatedCluster, slotPorts } from "../../src/simulate/index.ts";
 import smallTopology from "../dashboard/small-topology.ts";
 
 /** In virtual time. */
@@ -13,18 +13,18 @@ const deadlineMs = 3_600_000;
 /** How many topologies are submitted at the same time. */
 const submitters = 32;
 
-export async function scheduling(count: number): Promise<{ nimbus: number; scheduler: number }> {
-  return { nimbus: await nimbusRound(count), scheduler: schedulerAlone(count) };
+export async function measureScheduling(count: number): Promise<{ nimbus: number; scheduler: number }> {
+  return { nimbus: await measureNimbusRound(count), scheduler: measureScheduler(count) };
 }
 
 /** Measures from the last submission, which starts the round, until all assignments are written. */
-async function nimbusRound(count: number): Promise<number> {
-  const pace = paceFor(count);
+async function measureNimbusRound(count: number): Promise<number> {
+  const pace = getTiming(count);
   let [begunMs, placed, placedMs] = [0, 0, 0];
   const cluster = new SimulatedCluster({
     ...{ seed: 1, nodes: count, nimbuses: 1, zooKeepers: 1 },
     // Only a submission may start a round.
-    pace: { ...pace, conf: { ...pace.conf, "nimbus.monitor.freq.secs": 3600 } },
+    timing: { ...pace, conf: { ...pace.conf, "nimbus.monitor.freq.secs": 3600 } },
     log: ({ message }) => {
       if (message.startsWith("Activating ")) begunMs = performance.now();
       if (!message.startsWith("Setting new assignment ")) return;
@@ -33,17 +33,17 @@ async function nimbusRound(count: number): Promise<number> {
     },
   });
   const { world } = cluster;
-  await cluster.zooKeeper.untilWhole();
+  await cluster.zooKeeper.waitUntilHealthy();
   cluster.start("nimbus1");
   await world.until(() => cluster.leaders.length === 1, { what: "nimbus leads" });
   const { runtime } = world.start({ host: "client", name: "client" });
-  const client = new NimbusClient({ runtime, conf: cluster.conf("client"), retryTimes: 0 });
+  const client = new NimbusClient({ runtime, conf: cluster.createConf("client"), retryTimes: 0 });
   const waiting = Array.from({ length: count }, (_, index) => `small-${index}`);
   const last = waiting.pop() as string;
-  const submitting = async () => {
+  const submitAll = async () => {
     for (let name = waiting.pop(); name !== undefined; name = waiting.pop()) await submit(client, name);
   };
-  const submitted = Promise.all(Array.from({ length: submitters }, submitting));
+  const submitted = Promise.all(Array.from({ length: submitters }, submitAll));
   await world.finish(submitted, { what: "all but one are submitted", deadlineMs });
   // Lets the round end that the last submission has started; it finds no supervisor.
   await world.run({ forMs: 10_000 });
@@ -65,9 +65,9 @@ async function submit(client: NimbusClient, name: string): Promise<void> {
   await client.calls.submitTopologyWithOpts({ name, uploadedJarLocation, jsonConf: "{}", topology, options });
 }
 
-function schedulerAlone(count: number): number {
-  const scheduler = schedulerOf({});
-  const snapshot = snapshotOf(count);
+function measureScheduler(count: number): number {
+  const scheduler = createScheduler({});
+  const snapshot = createSnapshot(count);
   const startMs = performance.now();
   const { assignments } = scheduler.schedule(snapshot);
   const tookMs = performance.now() - startMs;
@@ -75,9 +75,9 @@ function schedulerAlone(count: number): number {
   return tookMs;
 }
 
-function snapshotOf(count: number): ClusterSnapshot {
+function createSnapshot(count: number): ClusterSnapshot {
   const numbers = Array.from({ length: count }, (_, index) => index);
-  const component = (id: string, task: number): ComponentDetails => {
+  const createComponent = (id: string, task: number): ComponentDetails => {
     return { id, kind: id === "numbers" ? "spout" : "bolt", executors: [[task, task]], inputs: [], conf: {} };
   };
   return {
@@ -86,7 +86,7 @@ function snapshotOf(count: number): ClusterSnapshot {
     }),
     topologies: numbers.map((number) => ({
       ...{ id: `small-${number}`, name: `small-${number}`, owner: "student", numWorkers: 1, conf: {} },
-      components: [component("__acker", 1), component("acks", 2), component("numbers", 3)],
+      components: [createComponent("__acker", 1), createComponent("acks", 2), createComponent("numbers", 3)],
       launchTimeSecs: number,
     })),
     assignments: new Map(),

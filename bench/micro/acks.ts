@@ -1,27 +1,27 @@
 /** Measures the cost of tracking: the XORs that a worker collects and sends, and the acker's ledger. */
 import { Acker } from "../../src/executor/acker.ts";
-import { Acks, ackStreamsOf } from "../../src/executor/acks.ts";
+import { AckBatcher, findAckStreams } from "../../src/executor/acks.ts";
 import { ackAck, ackFail, ackInit, ackResetTimeout } from "../../src/executor/plan.ts";
 import { Root, TaskTuple } from "../../src/executor/tuple.ts";
 import type { OutputCollector, TopologyContext } from "../../src/topology/index.ts";
 import type { MicroCase, MicroCases } from "./harness.ts";
-import { batch, loop, manyIds, newQueue, stream } from "./parts.ts";
+import { batch, createIdBatch, createQueue, loop, stream } from "./parts.ts";
 
 const init = stream(1, ackInit, 5);
 const ack = stream(2, ackAck, 4);
 const words = stream(0, "default", 1);
 
 export const ackCases: MicroCases = {
-  "acks: a root begun, acked and told": tellsRoots,
-  "acker: init and ack of a root": keepsLedger,
+  "acks: a root begun, acked and told": createAckBatchCase,
+  "acker: init and ack of a root": createAckerCase,
 };
 
-function tellsRoots(): MicroCase {
-  const ids = manyIds();
-  const queue = newQueue();
-  const acks = new Acks({ send: () => {} }, loop, () => {});
+function createAckBatchCase(): MicroCase {
+  const ids = createIdBatch();
+  const queue = createQueue();
+  const acks = new AckBatcher({ send: () => {} }, loop, () => {});
   acks.setAckers([{ taskId: 9, queue, only: [9] }]);
-  const streams = ackStreamsOf([init, ack, stream(3, ackFail, 2), stream(4, ackResetTimeout, 2)]);
+  const streams = findAckStreams([init, ack, stream(3, ackFail, 2), stream(4, ackResetTimeout, 2)]);
   for (const task of [1, 2]) acks.addTask(task, streams);
   const values = ["word"];
   const run = () => {
@@ -31,15 +31,15 @@ function tellsRoots(): MicroCase {
       acks.ack(new TaskTuple(values, words, 1, 2, root, lo, hi), 2);
     }
     acks.flush();
-    let told = 0;
-    while (queue.shift() !== undefined) told++;
-    return told;
+    let sent = 0;
+    while (queue.shift() !== undefined) sent++;
+    return sent;
   };
   return { operations: batch, run };
 }
 
-function keepsLedger(): MicroCase {
-  const ids = manyIds();
+function createAckerCase(): MicroCase {
+  const ids = createIdBatch();
   let complete = 0;
   const acker = new Acker(() => 0);
   const collector: Partial<OutputCollector> = { emitDirect: () => void complete++, ack: () => {} };
@@ -50,10 +50,10 @@ function keepsLedger(): MicroCase {
     return complete;
   };
   const ledger = new Map<number, number>();
-  const bare = () => {
+  const runBare = () => {
     for (const [hi, lo] of ids) ledger.set(lo, hi);
     for (const [hi, lo] of ids) if (((ledger.get(lo) as number) ^ hi) === 0 && ledger.delete(lo)) complete++;
     return complete;
   };
-  return { operations: batch, run, bare: ["a Map of XORs", bare] };
+  return { operations: batch, run, bare: ["a Map of XORs", runBare] };
 }

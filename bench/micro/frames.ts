@@ -17,31 +17,31 @@ const contents: readonly (readonly [name: string, rows: Rows])[] = [
 
 export const frameCases: MicroCases = Object.fromEntries(
   contents.flatMap(([name, each]) => [
-    [`frame written: ${name}`, () => writes(each)],
-    [`frame read: ${name}`, () => reads(each)],
-    [`frame there and back: ${name}`, () => passes(each)],
+    [`frame written: ${name}`, () => createWriteCase(each)],
+    [`frame read: ${name}`, () => createReadCase(each)],
+    [`frame there and back: ${name}`, () => createRoundTripCase(each)],
   ]),
 );
 
-function writes(all: Rows): MicroCase {
-  const write = writerOf(all);
-  return { operations: all.length, run: () => write().length, bare: ["JSON", () => jsonOf(all).length] };
+function createWriteCase(all: Rows): MicroCase {
+  const write = createWriter(all);
+  return { operations: all.length, run: () => write().length, bare: ["JSON", () => toJson(all).length] };
 }
 
-function reads(all: Rows): MicroCase {
-  const read = readerOf();
-  const frame = writerOf(all)();
-  const json = jsonOf(all);
-  return { operations: all.length, run: () => read(frame), bare: ["JSON", () => valuesIn(json)] };
+function createReadCase(all: Rows): MicroCase {
+  const read = createReader();
+  const frame = createWriter(all)();
+  const json = toJson(all);
+  return { operations: all.length, run: () => read(frame), bare: ["JSON", () => countValues(json)] };
 }
 
-function passes(all: Rows): MicroCase {
-  const write = writerOf(all);
-  const read = readerOf();
-  return { operations: all.length, run: () => read(write()), bare: ["JSON", () => valuesIn(jsonOf(all))] };
+function createRoundTripCase(all: Rows): MicroCase {
+  const write = createWriter(all);
+  const read = createReader();
+  return { operations: all.length, run: () => read(write()), bare: ["JSON", () => countValues(toJson(all))] };
 }
 
-function writerOf(all: Rows): () => Uint8Array {
+function createWriter(all: Rows): () => Uint8Array {
   const writer = new FrameWriter({ topology: 1, session: 2, sender: 3 });
   return () => {
     const way = { targetTask: 2, sourceTask: 1, stream: 0, rootHi: 0, rootLo: 0, edgeHi: 0, edgeLo: 0, more: null };
@@ -51,11 +51,11 @@ function writerOf(all: Rows): () => Uint8Array {
 }
 
 /** Counts the values. */
-function readerOf(): (frame: Uint8Array) => number {
+function createReader(): (frame: Uint8Array) => number {
   const reader = new FrameReader();
   let count = 0;
   const sink = {
-    tuple: ({ values }: { readonly values: readonly unknown[] }) => {
+    onTuple: ({ values }: { readonly values: readonly unknown[] }) => {
       count += values.length;
     },
   };
@@ -65,11 +65,11 @@ function readerOf(): (frame: Uint8Array) => number {
   };
 }
 
-function jsonOf(all: Rows): Buffer {
+function toJson(all: Rows): Buffer {
   return Buffer.from(JSON.stringify(all));
 }
 
-function valuesIn(json: Buffer): number {
+function countValues(json: Buffer): number {
   let count = 0;
   for (const values of JSON.parse(json.toString()) as Rows) count += values.length;
   return count;

@@ -11,9 +11,9 @@ import {
   ShuffleRoute,
   type Target,
 } from "../../src/executor/routes.ts";
-import { javaHash, stringHash } from "../../src/topology/index.ts";
+import { hashString, javaHashCode } from "../../src/topology/index.ts";
 import type { MicroCase, MicroCases } from "./harness.ts";
-import { batch, newIds, rows, words } from "./parts.ts";
+import { batch, createIds, rows, words } from "./parts.ts";
 
 const targets: readonly Target[] = Array.from({ length: 8 }, (_, index) => ({
   taskId: index + 1,
@@ -24,25 +24,26 @@ const mixed: ReadonlyArray<readonly unknown[]> = words.map((word, index) => [wor
 const chosen = [3];
 
 export const groupingCases: MicroCases = {
-  "grouping: fields": () => picks(new FieldsRoute(targets, [0])),
-  "grouping: fields, four mixed ones": () => picks(new FieldsRoute(targets, [0, 1, 2, 3]), mixed),
-  "grouping: shuffle": () => picks(new ShuffleRoute(targets, newIds())),
+  "grouping: fields": () => createPickCase(new FieldsRoute(targets, [0])),
+  "grouping: fields, four mixed ones": () => createPickCase(new FieldsRoute(targets, [0, 1, 2, 3]), mixed),
+  "grouping: shuffle": () => createPickCase(new ShuffleRoute(targets, createIds())),
   "grouping: load-aware shuffle": () =>
-    picks(new LoadAwareShuffleRoute(targets, newIds(), { higher: 0.8, lower: 0.2 })),
-  "grouping: all": () => picks(new AllRoute(targets)),
-  "grouping: global": () => picks(new GlobalRoute(targets)),
-  "grouping: none": () => picks(new NoneRoute(targets, newIds())),
-  "grouping: partial key": () => picks(new PartialKeyRoute(targets, [0])),
-  "grouping: custom": () => picks(new CustomRoute(targets, { prepare: () => {}, chooseTasks: () => chosen }, 1)),
-  "hash: a word": () => sums(words, stringHash),
-  "hash: a list of four": () => sums(mixed, javaHash),
+    createPickCase(new LoadAwareShuffleRoute(targets, createIds(), { higher: 0.8, lower: 0.2 })),
+  "grouping: all": () => createPickCase(new AllRoute(targets)),
+  "grouping: global": () => createPickCase(new GlobalRoute(targets)),
+  "grouping: none": () => createPickCase(new NoneRoute(targets, createIds())),
+  "grouping: partial key": () => createPickCase(new PartialKeyRoute(targets, [0])),
+  "grouping: custom": () =>
+    createPickCase(new CustomRoute(targets, { prepare: () => {}, chooseTasks: () => chosen }, 1)),
+  "hash: a word": () => createSumCase(words, hashString),
+  "hash: a list of four": () => createSumCase(mixed, javaHashCode),
 };
 
-function picks(route: Route, values = rows): MicroCase {
-  return sums(values, (row) => route.pick(row));
+function createPickCase(route: Route, values = rows): MicroCase {
+  return createSumCase(values, (row) => route.pick(row));
 }
 
-function sums<T>(items: readonly T[], numberOf: (item: T) => number): MicroCase {
+function createSumCase<T>(items: readonly T[], numberOf: (item: T) => number): MicroCase {
   const run = () => {
     let sum = 0;
     for (let i = 0; i < batch; i++) sum = (sum + numberOf(items[i] as T)) | 0;

@@ -2,7 +2,7 @@
  * Times a small piece of work in turns with a plain version of the same. It measures processor time, so other programs on the machine do
  * not matter.
  */
-import { cpuMs, median } from "../kit.ts";
+import { median, readCpuMs } from "../kit.ts";
 
 export interface MicroCase {
   /** How many operations one call of `run` makes. A call for each operation would be measured, too. */
@@ -34,11 +34,11 @@ const warmUpMs = 150;
 const roundMs = 20;
 const rounds = 9;
 
-export async function time(micro: MicroCase): Promise<Timing> {
+export async function timeCase(micro: MicroCase): Promise<Timing> {
   const { operations, run, bare, bytes = null } = micro;
-  const clock = bytes === null ? cpuMs : () => performance.now();
+  const clock = bytes === null ? readCpuMs : () => performance.now();
   let kept = 0;
-  const msOf = async (work: MicroCase["run"], times: number): Promise<number> => {
+  const measureMs = async (work: MicroCase["run"], times: number): Promise<number> => {
     const startMs = clock();
     for (let i = 0; i < times; i++) {
       const result = work();
@@ -46,23 +46,23 @@ export async function time(micro: MicroCase): Promise<Timing> {
     }
     return clock() - startMs;
   };
-  const timesOf = async (work: MicroCase["run"]): Promise<number> => {
+  const calibrate = async (work: MicroCase["run"]): Promise<number> => {
     let times = 1;
     for (let warmMs = 0; warmMs < warmUpMs; ) {
-      const ms = await msOf(work, times);
+      const ms = await measureMs(work, times);
       warmMs += ms;
       if (ms < roundMs) times *= 2;
     }
     return times;
   };
-  const times = await timesOf(run);
-  const bareTimes = bare === undefined ? 0 : await timesOf(bare[1]);
+  const times = await calibrate(run);
+  const bareTimes = bare === undefined ? 0 : await calibrate(bare[1]);
   const ns: number[] = [];
   const ratios: number[] = [];
   for (let round = 0; round < rounds; round++) {
-    const each = (await msOf(run, times)) / times;
+    const each = (await measureMs(run, times)) / times;
     ns.push((each * 1e6) / operations);
-    if (bare !== undefined) ratios.push((await msOf(bare[1], bareTimes)) / bareTimes / each);
+    if (bare !== undefined) ratios.push((await measureMs(bare[1], bareTimes)) / bareTimes / each);
   }
   return { ns, bytes, bareName: bare?.[0] ?? null, ratio: bare === undefined ? null : median(ratios), kept };
 }

@@ -19,12 +19,12 @@ const noTimer = { cancel: () => {} };
 /** It is never idle, so nothing has to wake it. */
 export const loop = new Loop({ after: () => noTimer, every: () => noTimer, soon: () => {} }, () => false);
 
-export function newIds(): EdgeIds {
+export function createIds(): EdgeIds {
   return new EdgeIds(new SeededRandom(1));
 }
 
-export function newQueue(): ExecutorQueue {
-  return new ExecutorQueue(16 * batch, { full: () => {}, drained: () => {} }, loop);
+export function createQueue(): ExecutorQueue {
+  return new ExecutorQueue(16 * batch, { onFull: () => {}, onDrained: () => {} }, loop);
 }
 
 export function stream(index: number, streamId: string, fields: number): StreamInfo {
@@ -33,8 +33,8 @@ export function stream(index: number, streamId: string, fields: number): StreamI
 }
 
 /** Returns as many ids as a batch has operations, as pairs of halves. */
-export function manyIds(): ReadonlyArray<readonly [hi: number, lo: number]> {
-  const ids = newIds();
+export function createIdBatch(): ReadonlyArray<readonly [hi: number, lo: number]> {
+  const ids = createIds();
   return words.map(() => {
     ids.next();
     return [ids.hi, ids.lo];

@@ -1,8 +1,8 @@
 /** The other process of `zeromq.ts`: pushes as many frames as it is told to, until the first process ends. */
-import { zeromqLinks } from "../../src/transport/index.ts";
+import { createZeromqLinks } from "../../src/transport/index.ts";
 
 const [address = "", bytes] = process.argv.slice(2);
-const link = zeromqLinks().push(address);
+const link = createZeromqLinks().push(address);
 const frame = Buffer.alloc(Number(bytes), 1);
 
 process.on("message", (frames) => void push(Number(frames)));

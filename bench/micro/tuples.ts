@@ -8,58 +8,62 @@ import { GlobalRoute } from "../../src/executor/routes.ts";
 import { Sampler } from "../../src/executor/stats.ts";
 import { Root, TaskTuple } from "../../src/executor/tuple.ts";
 import type { MicroCase, MicroCases } from "./harness.ts";
-import { batch, loop, manyIds, newIds, newQueue, rows, stream } from "./parts.ts";
+import { batch, createIdBatch, createIds, createQueue, loop, rows, stream } from "./parts.ts";
 
 const words = stream(0, "default", 1);
 
 export const tupleCases: MicroCases = {
-  "tuple: emitted, taken from its queue": () => emits((outputs, out, values) => outputs.untracked(out, values)),
+  "tuple: emitted, taken from its queue": () =>
+    createEmitCase((outputs, out, values) => outputs.emitUntracked(out, values)),
   "tuple: the same, anchored": () => {
     const anchor = new TaskTuple(["sentence"], words, 1, 2, new Root(1, 2), 3, 4);
-    return emits((outputs, out, values) => outputs.anchored(out, values, anchor));
+    return createEmitCase((outputs, out, values) => outputs.emitAnchored(out, values, anchor));
   },
   "queue: push and shift": () => {
-    const queue = newQueue();
+    const queue = createQueue();
     const tuple = new TaskTuple(["word"], words, 1, 2, null, 0, 0);
     const run = () => {
       for (let i = 0; i < batch; i++) queue.push(tuple);
-      return drained(queue);
+      return drain(queue);
     };
-    return { operations: batch, run, bare: ["an array", () => throughArray(() => tuple)] };
+    return { operations: batch, run, bare: ["an array", () => passThroughArray(() => tuple)] };
   },
-  "map of ids: set, get, take": () => looksUp(new LongMap<object>()),
-  "rotating map of ids: set, get, take": () => looksUp(new RotatingMap<object>(3)),
+  "map of ids: set, get, take": () => createLookupCase(new LongMap<object>()),
+  "rotating map of ids: set, get, take": () => createLookupCase(new RotatingMap<object>(3)),
   "id of an edge": () => {
-    const ids = newIds();
+    const ids = createIds();
     const next = () => {
       ids.next();
       return ids.hi ^ ids.lo;
     };
     const random = () => (Math.random() * 2 ** 32) ^ (Math.random() * 2 ** 32);
-    return { operations: batch, run: () => folded(next), bare: ["Math.random, twice", () => folded(random)] };
+    return { operations: batch, run: () => fold(next), bare: ["Math.random, twice", () => fold(random)] };
   },
   "sampler: hit, one in twenty": () => {
     const random = new SeededRandom(1);
     const sampler = new Sampler(0.05, (bound) => random.below(bound));
-    return { operations: batch, run: () => folded(() => (sampler.hit() ? 1 : 0)) };
+    return { operations: batch, run: () => fold(() => (sampler.shouldSample() ? 1 : 0)) };
   },
 };
 
 /** Emits one tuple after the other to a task in the same worker. */
-function emits(emit: (outputs: TaskOutputs, out: OutStream, values: readonly unknown[]) => unknown): MicroCase {
-  const queue = newQueue();
+function createEmitCase(
+  emit: (outputs: TaskOutputs, out: OutStream, values: readonly unknown[]) => unknown,
+): MicroCase {
+  const queue = createQueue();
   const out = new OutStream(words, [new GlobalRoute([{ taskId: 2, queue, only: [2] }])], new Map());
-  const outputs = new TaskOutputs(1, { send: () => {} }, newIds(), loop);
+  const outputs = new TaskOutputs(1, { send: () => {} }, createIds(), loop);
   outputs.connect([out]);
   const run = () => {
     for (let i = 0; i < batch; i++) emit(outputs, out, rows[i] as readonly unknown[]);
-    return drained(queue);
+    return drain(queue);
   };
-  const bare = () => throughArray((i) => ({ size: 1, values: rows[i], stream: words, sourceTask: 1, targetTask: 2 }));
-  return { operations: batch, run, bare: ["plain objects in an array", bare] };
+  const runBare = () =>
+    passThroughArray((i) => ({ size: 1, values: rows[i], stream: words, sourceTask: 1, targetTask: 2 }));
+  return { operations: batch, run, bare: ["plain objects in an array", runBare] };
 }
 
-function drained(queue: ExecutorQueue): number {
+function drain(queue: ExecutorQueue): number {
   let size = 0;
   for (let tuple = queue.shift(); tuple !== undefined; tuple = queue.shift()) size += tuple.size;
   return size;
@@ -67,7 +71,7 @@ function drained(queue: ExecutorQueue): number {
 
 const list: Array<{ readonly size: number }> = [];
 
-function throughArray(make: (index: number) => { readonly size: number }): number {
+function passThroughArray(make: (index: number) => { readonly size: number }): number {
   for (let i = 0; i < batch; i++) list.push(make(i));
   let size = 0;
   for (let i = 0; i < batch; i++) size += (list[i] as { readonly size: number }).size;
@@ -75,8 +79,8 @@ function throughArray(make: (index: number) => { readonly size: number }): numbe
   return size;
 }
 
-function looksUp(map: LongMap<object> | RotatingMap<object>): MicroCase {
-  const ids = manyIds();
+function createLookupCase(map: LongMap<object> | RotatingMap<object>): MicroCase {
+  const ids = createIdBatch();
   const value = {};
   const run = () => {
     let found = 0;
@@ -86,17 +90,17 @@ function looksUp(map: LongMap<object> | RotatingMap<object>): MicroCase {
     return found;
   };
   const plain = new Map<number, object>();
-  const bare = () => {
+  const runBare = () => {
     let found = 0;
     for (const [, lo] of ids) plain.set(lo, value);
     for (const [, lo] of ids) if (plain.get(lo) === value) found++;
     for (const [, lo] of ids) if (plain.delete(lo)) found++;
     return found;
   };
-  return { operations: batch, run, bare: ["a Map of half the id", bare] };
+  return { operations: batch, run, bare: ["a Map of half the id", runBare] };
 }
 
-function folded(next: () => number): number {
+function fold(next: () => number): number {
   let all = 0;
   for (let i = 0; i < batch; i++) all ^= next();
   return all;

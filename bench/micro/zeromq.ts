@@ -2,18 +2,18 @@
 import { fork } from "node:child_process";
 import { once } from "node:events";
 import { fileURLToPath } from "node:url";
-import { zeromqLinks } from "../../src/transport/index.ts";
+import { createZeromqLinks } from "../../src/transport/index.ts";
 import type { MicroCase, MicroCases } from "./harness.ts";
 
 const frameBytes = 64 * 1024;
 const frames = 256;
 
-export const zeromqCases: MicroCases = { "ZeroMQ alone: frames of 64 KiB": receives };
+export const zeromqCases: MicroCases = { "ZeroMQ alone: frames of 64 KiB": createReceiveCase };
 
-async function receives(): Promise<MicroCase> {
+async function createReceiveCase(): Promise<MicroCase> {
   let left = 0;
   let all: PromiseWithResolvers<number> | null = null;
-  const link = await zeromqLinks().pull("tcp://127.0.0.1:0", () => {
+  const link = await createZeromqLinks().pull("tcp://127.0.0.1:0", () => {
     if (--left === 0) all?.resolve(frames);
   });
   const pusher = fork(fileURLToPath(new URL("pusher.ts", import.meta.url)), [link.address, String(frameBytes)], {

@@ -5,32 +5,32 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { setTimeout as sleep } from "node:timers/promises";
 import { partTable } from "../../labs/part-table.ts";
-import { repositoryRoot, stormLabWords, temporaryDirectory } from "../../test/kit/index.ts";
+import { createTemporaryDirectory, getStormLabCommand, repositoryRoot } from "../../test/kit/index.ts";
 import { TestTerminal } from "../../test/tui/terminal.ts";
-import { machine, median, say } from "../kit.ts";
+import { describeMachine, median, print } from "../kit.ts";
 
 const rounds = 2;
 
-say(machine());
+print(describeMachine());
 for (const { lab, file, worlds, mistakes } of partTable.slice(0, 2)) {
-  await using home = await temporaryDirectory();
+  await using home = await createTemporaryDirectory();
   const path = home.join(`lab/${file}`);
   const solution = await readFile(`${repositoryRoot}/labs/${lab}/solution/${file}`, "utf8");
-  const command = [...stormLabWords(), "lab", "start", lab, "--folder", home.join("lab")];
+  const command = [...getStormLabCommand(), "lab", "start", lab, "--folder", home.join("lab")];
   await using terminal = new TestTerminal(command, { STORM_LAB_HOME: home.path, STORM_LAB_LANG: "en" });
-  const msUntil = async (shown: RegExp, act: () => unknown) => {
+  const measureUntil = async (shown: RegExp, act: () => unknown) => {
     const { promise, resolve } = Promise.withResolvers<void>();
     const startMs = performance.now();
-    let heard = "";
+    let output = "";
     const stop = terminal.onOutput((text) => {
-      heard += text;
-      if (shown.test(heard)) resolve();
+      output += text;
+      if (shown.test(output)) resolve();
     });
     await Promise.all([promise, act()]);
     stop();
     return performance.now() - startMs;
   };
-  const firstMs = (await msUntil(/Enter/, () => {})) + (await msUntil(/not yet/, () => terminal.type("\r")));
+  const firstMs = (await measureUntil(/Enter/, () => {})) + (await measureUntil(/not yet/, () => terminal.type("\r")));
   const times: number[] = [];
   for (const [index, world] of Object.keys(worlds).entries()) {
     const texts = mistakes
@@ -38,16 +38,18 @@ for (const { lab, file, worlds, mistakes } of partTable.slice(0, 2)) {
       .map(({ edits }) => edits.reduce((text, [from, to]) => text.replace(from, to), solution));
     if (index > 0) {
       await writeFile(path, texts[0] ?? "");
-      await msUntil(/not yet/, () => terminal.type("\r"));
+      await measureUntil(/not yet/, () => terminal.type("\r"));
     }
     for (const text of [...Array.from({ length: rounds }, () => texts).flat(), solution]) {
       // A save comes at any moment between two looks at the folder.
       await sleep(500 + Math.random() * 300);
-      times.push(await msUntil(/not yet|no promise was broken/, () => writeFile(path, `${text}// ${times.length}\n`)));
+      times.push(
+        await measureUntil(/not yet|no promise was broken/, () => writeFile(path, `${text}// ${times.length}\n`)),
+      );
     }
   }
   const p95 = times.toSorted((a, b) => a - b)[Math.ceil(times.length * 0.95) - 1] ?? Number.NaN;
   const saves = `${times.length} saves: ${median(times).toFixed(0)} ms (p50), ${p95.toFixed(0)} ms (p95)`;
-  say(`${lab}: first failing run after ${firstMs.toFixed(0)} ms; ${saves}`);
+  print(`${lab}: first failing run after ${firstMs.toFixed(0)} ms; ${saves}`);
 }
-say("\ngoal: first failing run ≤ 10 s; p95 ≤ 2 s");
+print("\ngoal: first failing run ≤ 10 s; p95 ≤ 2 s");

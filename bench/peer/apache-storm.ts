@@ -7,17 +7,17 @@ import { createInterface } from "node:readline";
 import { promisify } from "node:util";
 import { type ApacheStorm as Commands, prepareApacheStorm } from "../../scripts/interop/apache-storm.ts";
 import { type ApacheEnsemble, prepareApacheZooKeeper } from "../../scripts/interop/apache-zookeeper.ts";
-import { freePorts } from "../../scripts/interop/free-ports.ts";
-import { realRuntime } from "../../src/base/index.ts";
+import { findFreePorts } from "../../scripts/interop/free-ports.ts";
+import { createRealRuntime } from "../../src/base/index.ts";
 import { connectThrift } from "../../src/rpc/index.ts";
 import { Nimbus } from "../../src/wire/thrift/index.ts";
 import type { TopologyOptions } from "./options.ts";
-import { patienceMs, type Side, type SideProcess, slots, until, workersOf } from "./side.ts";
-import { topologyJar } from "./topology-jar.ts";
+import { type ClusterProcess, type ComparedCluster, listWorkers, slots, timeoutMs, waitUntil } from "./side.ts";
+import { buildTopologyJar } from "./topology-jar.ts";
 import { signalProcesses } from "./worker-processes.ts";
 
 const run = promisify(execFile);
-const runtime = realRuntime({ name: "bench", self: { command: [process.execPath] }, level: "error" });
+const runtime = createRealRuntime({ name: "bench", self: { command: [process.execPath] }, level: "error" });
 const host = "127.0.0.1";
 /** A log writer starts each worker, and its command line contains the worker's. */
 const roles = [
@@ -38,7 +38,7 @@ interface Parts {
   readonly commands: Commands;
 }
 
-export class ApacheStorm implements Side {
+export class ApacheStorm implements ComparedCluster {
   private readonly parts: Parts;
 
   private constructor(parts: Parts) {
@@ -48,7 +48,7 @@ export class ApacheStorm implements Side {
   /** Prepares everything, but starts no process. */
   static async prepare(): Promise<ApacheStorm> {
     const folder = await mkdtemp(join(tmpdir(), "storm-lab-peer-"));
-    const ports = await freePorts(5 + slots);
+    const ports = await findFreePorts(5 + slots);
     const [zooKeeperPort = 0, thriftPort = 0, supervisorPort = 0, callPort = 0, invocationPort = 0] = ports;
     const zooKeeper = await prepareApacheZooKeeper({
       folder: join(folder, "zookeeper"),
@@ -74,7 +74,7 @@ export class ApacheStorm implements Side {
     });
     return new ApacheStorm({
       folder,
-      jar: await topologyJar(folder),
+      jar: await buildTopologyJar(folder),
       thriftPort,
       callPorts: [callPort, invocationPort],
       zooKeeper,
@@ -89,35 +89,35 @@ export class ApacheStorm implements Side {
   async start(): Promise<void> {
     const { zooKeeper, commands, folder, jar, callPorts } = this.parts;
     for (const server of zooKeeper.servers) server.start();
-    await Promise.all(zooKeeper.servers.map((server) => server.served()));
-    const leads = this.daemon("nimbus", commands.nimbus, /gained leadership/);
+    await Promise.all(zooKeeper.servers.map((server) => server.waitUntilServing()));
+    const leads = this.startDaemon("nimbus", commands.nimbus, /gained leadership/);
     // Storm's own DRPC program is in no registry. This runs the same services without the HTTP port. It prints nothing when it is ready.
     const [program = "", ...args] = commands.submit(jar, "StockServer", callPorts.map(String));
     spawn(program, args, { cwd: folder, stdio: "ignore" });
-    await Promise.all([leads, this.daemon("supervisor", commands.supervisor, /Starting supervisor with id/)]);
+    await Promise.all([leads, this.startDaemon("supervisor", commands.supervisor, /Starting supervisor with id/)]);
   }
 
   async submit(options: TopologyOptions): Promise<void> {
     const [program = "", ...args] = this.parts.commands.submit(this.parts.jar, "PeerTopology", [
       JSON.stringify(options),
     ]);
-    await run(program, args, { timeout: patienceMs, cwd: this.parts.folder, maxBuffer: outputBytesMax });
+    await run(program, args, { timeout: timeoutMs, cwd: this.parts.folder, maxBuffer: outputBytesMax });
   }
 
   async kill(name: string): Promise<void> {
     const { thriftPort: port } = this.parts;
-    const client = await connectThrift({ runtime, host, port, service: Nimbus, timeoutMs: patienceMs });
+    const client = await connectThrift({ runtime, host, port, service: Nimbus, timeoutMs: timeoutMs });
     await client.calls.killTopologyWithOpts({ name, options: { wait_secs: 0 } }).finally(() => client.close());
-    await until("the end of the workers", async () => (await workersOf(this, name)).length === 0);
+    await waitUntil("the end of the workers", async () => (await listWorkers(this, name)).length === 0);
   }
 
-  localRun(options: TopologyOptions): readonly string[] {
+  getLocalCommand(options: TopologyOptions): readonly string[] {
     return this.parts.commands.submit(this.parts.jar, "PeerTopology", [JSON.stringify(options), "local"]);
   }
 
   /** Returns the processes whose command lines contain the folder of this run. */
-  async processes(): Promise<readonly SideProcess[]> {
-    const found: SideProcess[] = [];
+  async processes(): Promise<readonly ClusterProcess[]> {
+    const found: ClusterProcess[] = [];
     for (const { pid } of this.parts.zooKeeper.servers) if (pid !== null) found.push({ role: "zookeeper", pid });
     for (const pid of (await readdir("/proc")).filter((name) => /^\d+$/.test(name))) {
       const command = await readFile(`/proc/${pid}/cmdline`, "utf8").catch(() => "");
@@ -138,11 +138,11 @@ export class ApacheStorm implements Side {
   }
 
   /** Resolves when the daemon prints that it is ready. */
-  private async daemon(name: string, [program = "", ...args]: readonly string[], ready: RegExp): Promise<void> {
+  private async startDaemon(name: string, [program = "", ...args]: readonly string[], ready: RegExp): Promise<void> {
     const child = spawn(program, args, { cwd: this.parts.folder, stdio: ["ignore", "pipe", "ignore"] });
     let last = "";
     await new Promise<void>((resolve, reject) => {
-      const late = setTimeout(() => reject(new Error(`${name} is not ready: ${last}`)), patienceMs);
+      const late = setTimeout(() => reject(new Error(`${name} is not ready: ${last}`)), timeoutMs);
       child.once("error", reject).once("exit", (code) => reject(new Error(`${name} ended with ${code}: ${last}`)));
       createInterface({ input: child.stdout }).on("line", (line) => {
         last = line;

@@ -11,13 +11,13 @@ import { inspect, parseArgs } from "node:util";
 import { apacheStormVersion } from "../../scripts/interop/apache-storm-jars.ts";
 import { apacheZooKeeperVersion } from "../../scripts/interop/apache-zookeeper-jars.ts";
 import { unpackStormAdapters } from "../../scripts/interop/multilang.ts";
-import { shellWord } from "../../src/base/index.ts";
-import { machine, say } from "../kit.ts";
+import { quoteShellArg } from "../../src/base/index.ts";
+import { describeMachine, print } from "../kit.ts";
 import { ApacheStorm } from "./apache-storm.ts";
-import { measureByTurns } from "./by-turns.ts";
+import { measureInterleaved } from "./by-turns.ts";
 import { type OtherCase, otherCases, type TopologyCase, topologyCases } from "./cases.ts";
-import { type Column, columns, costs, type Entry, table, withOutput } from "./report.ts";
-import type { Side } from "./side.ts";
+import { type Column, columns, type Entry, formatCosts, formatTable, withOutput } from "./report.ts";
+import type { ComparedCluster } from "./side.ts";
 import { StormLab } from "./storm-lab.ts";
 import { repeatIfWorkerEnds } from "./worker-processes.ts";
 import { yardsticks } from "./yardsticks.ts";
@@ -35,8 +35,8 @@ const { values } = parseArgs({
 });
 if (values.peer !== "apache-storm") throw new Error(`no peer is called ${values.peer}: apache-storm`);
 const rounds = Number(values.rounds);
-const wanted = ({ name }: { readonly name: string }) => new RegExp(values.only).test(name);
-const [topologies, others] = [topologyCases.filter(wanted), [...yardsticks, ...otherCases].filter(wanted)];
+const isSelected = ({ name }: { readonly name: string }) => new RegExp(values.only).test(name);
+const [topologies, others] = [topologyCases.filter(isSelected), [...yardsticks, ...otherCases].filter(isSelected)];
 const scale = values.quick ? 0.3 : 1;
 const measureMs = 4000 * scale;
 /** Seen on two quiet cores: V8 has compiled the hot code after a few seconds, a JVM after half a minute. */
@@ -51,30 +51,30 @@ const [topologySeconds, otherSeconds] = [40, 45];
 const work = await mkdtemp(join(tmpdir(), "storm-lab-peers-"));
 if (topologies.some(({ topology: { shape } }) => ["python", "lab-python", "node"].includes(shape))) {
   const resources = join(work, "resources");
-  const here = (path: string) => fileURLToPath(new URL(path, import.meta.url));
+  const resolveHere = (path: string) => fileURLToPath(new URL(path, import.meta.url));
   await unpackStormAdapters(work);
-  await cp(here("splitters"), resources, { recursive: true });
-  await cp(here("splitters/split.py"), join(resources, "lab", "split.py"));
-  await cp(here("../../labs/python/starter/resources/storm.py"), join(resources, "lab", "storm.py"));
+  await cp(resolveHere("splitters"), resources, { recursive: true });
+  await cp(resolveHere("splitters/split.py"), join(resources, "lab", "split.py"));
+  await cp(resolveHere("../../labs/python/starter/resources/storm.py"), join(resources, "lab", "storm.py"));
 }
 const file = values.resume ?? join(tmpdir(), `storm-lab-peers-${Date.now()}.jsonl`);
 const entries = (await readFile(file, "utf8").catch(() => ""))
   .split("\n")
   .flatMap((text) => (text === "" ? [] : [JSON.parse(text) as Entry]));
-const sides: Side[] = [];
-const title = `${machine()}, Apache Storm ${apacheStormVersion} on ZooKeeper ${apacheZooKeeperVersion}`;
+const sides: ComparedCluster[] = [];
+const title = `${describeMachine()}, Apache Storm ${apacheStormVersion} on ZooKeeper ${apacheZooKeeperVersion}`;
 const ended = new Promise<string>((resolve) => {
   for (const name of ["SIGINT", "SIGTERM"]) process.once(name, () => resolve(name));
 });
 const givenUp: string[] = [];
 try {
   const reason = await Promise.race([compare().catch((error: unknown) => inspect(error)), ended]);
-  const text = `${title}\n\n${resultsText()}\n`;
-  say(`\n${text}`);
-  if (reason !== undefined) say(`ended before all was measured, by ${reason}`);
-  for (const name of givenUp) say(`not measured, because a worker ended in each attempt: ${name}`);
+  const text = `${title}\n\n${formatResults()}\n`;
+  print(`\n${text}`);
+  if (reason !== undefined) print(`ended before all was measured, by ${reason}`);
+  for (const name of givenUp) print(`not measured, because a worker ended in each attempt: ${name}`);
   if (reason !== undefined || givenUp.length > 0) {
-    say(`to go on: npm run bench -- ${resumeArgs().join(" ")}`);
+    print(`to go on: npm run bench -- ${resumeArgs().join(" ")}`);
     process.exitCode = 1;
   } else if (values.only === "" && !values.quick && rounds > 2)
     await writeFile(resultsFile, withOutput(await readFile(resultsFile, "utf8"), "Beside Apache Storm", command, text));
@@ -85,51 +85,52 @@ try {
 process.exit();
 
 async function compare(): Promise<void> {
-  const warmUpSeconds = topologies.flatMap(columnsOf).reduce((sum, column) => sum + warmUpMs[column] / 1000, 0);
+  const warmUpSeconds = topologies.flatMap(listColumns).reduce((sum, column) => sum + warmUpMs[column] / 1000, 0);
   const seconds = warmUpSeconds + topologies.length * topologySeconds + rounds * others.length * otherSeconds;
-  say(title);
-  say(`${topologies.length + others.length} cases, ${rounds} rounds: about ${Math.ceil(seconds / 60)} minutes`);
-  say(`each measurement goes to ${file}, from which --resume goes on\n`);
+  print(title);
+  print(`${topologies.length + others.length} cases, ${rounds} rounds: about ${Math.ceil(seconds / 60)} minutes`);
+  print(`each measurement goes to ${file}, from which --resume goes on\n`);
   // storm-lab gets Storm's timeouts, since its workers stand still between their turns.
   const clusters = { ours: await prepare("storm-lab", true), theirs: await prepare("Apache Storm") };
   await clusters.ours.start();
   await clusters.theirs.start();
-  const sideOf = (column: Column) => (column === "storm-lab" ? clusters.ours : clusters.theirs);
-  for (const each of topologies) await measureTopology(each, sideOf);
+  const getCluster = (column: Column) => (column === "storm-lab" ? clusters.ours : clusters.theirs);
+  for (const each of topologies) await measureTopology(each, getCluster);
   for (let round = 0; round < rounds; round++)
     for (const each of others)
-      for (const column of each.sides ?? columns.slice(0, 2)) await measureOther(sideOf(column), each, round, column);
+      for (const column of each.sides ?? columns.slice(0, 2))
+        await measureOther(getCluster(column), each, round, column);
 }
 
 function resumeArgs(): string[] {
-  const only = values.only === "" ? [] : ["--only", shellWord(values.only)];
+  const only = values.only === "" ? [] : ["--only", quoteShellArg(values.only)];
   const quick = values.quick ? ["--quick"] : [];
-  return ["--peer", values.peer, "--rounds", values.rounds, ...only, ...quick, "--resume", shellWord(file)];
+  return ["--peer", values.peer, "--rounds", values.rounds, ...only, ...quick, "--resume", quoteShellArg(file)];
 }
 
-function resultsText(): string {
+function formatResults(): string {
   const cases = [...topologies, ...others].filter(({ name }) => entries.some((entry) => entry.name === name));
   const lines = cases.flatMap(({ name, lines }) => lines.map((line) => ({ name, ...line })));
   const names = cases.map(({ name }) => name);
-  return `${table(lines, entries)}\n\n${costs(names, entries)}`;
+  return `${formatTable(lines, entries)}\n\n${formatCosts(names, entries)}`;
 }
 
 /** The cluster ends with all others. */
-async function prepare(column: Column, stormsPace = false): Promise<Side> {
+async function prepare(column: Column, stormsPace = false): Promise<ComparedCluster> {
   const side = column === "storm-lab" ? await StormLab.prepare(stormsPace) : await ApacheStorm.prepare();
   sides.push(side);
   return side;
 }
 
-function columnsOf({ tuned }: TopologyCase): Column[] {
+function listColumns({ tuned }: TopologyCase): Column[] {
   return columns.filter((column) => column !== "Storm, tuned" || tuned !== undefined);
 }
 
-async function measureTopology(each: TopologyCase, sideOf: (column: Column) => Side): Promise<void> {
+async function measureTopology(each: TopologyCase, sideOf: (column: Column) => ComparedCluster): Promise<void> {
   const { name, topology, perTuple, tuned = {} } = each;
   if (entries.some((entry) => entry.name === name)) return;
   // storm-lab starts last, since it starts fastest, and the others wait for it.
-  const contestants = columnsOf(each)
+  const contestants = listColumns(each)
     .reverse()
     .map((column) => ({
       column,
@@ -138,19 +139,28 @@ async function measureTopology(each: TopologyCase, sideOf: (column: Column) => S
       warmUpMs: warmUpMs[topology.isJar ? "Apache Storm" : column],
     }));
   const pace = { work, rounds, measureMs };
-  const measured = await repeatIfWorkerEnds(name, () => measureByTurns(contestants, topology, perTuple, pace), say);
+  const measured = await repeatIfWorkerEnds(
+    name,
+    () => measureInterleaved(contestants, topology, perTuple, pace),
+    print,
+  );
   if (measured === undefined) givenUp.push(name);
   for (const [column, all] of measured ?? [])
     for (const [round, measurement] of all.entries()) await keep({ round, name, column, ...measurement });
 }
 
-async function measureOther(side: Side, { name, measure }: OtherCase, round: number, column: Column): Promise<void> {
+async function measureOther(
+  side: ComparedCluster,
+  { name, measure }: OtherCase,
+  round: number,
+  column: Column,
+): Promise<void> {
   if (entries.some((entry) => entry.round === round && entry.name === name && entry.column === column)) return;
   const measured = await measure({
     column,
     side,
     work,
-    fresh: (stormsPace) => prepare(column, stormsPace),
+    createCluster: (stormsPace) => prepare(column, stormsPace),
     conf: {},
     warmUpMs: 8000 * scale,
     measureMs,
@@ -162,5 +172,5 @@ async function keep(entry: Entry): Promise<void> {
   entries.push(entry);
   await appendFile(file, `${JSON.stringify(entry)}\n`);
   const figures = Object.entries(entry.figures).map(([figure, value]) => `${figure} ${Number(value.toPrecision(3))}`);
-  say(`${entry.round + 1} ${entry.name}, ${entry.column}: ${figures.join(" · ")}`);
+  print(`${entry.round + 1} ${entry.name}, ${entry.column}: ${figures.join(" · ")}`);
 }

@@ -6,13 +6,13 @@ const perDoubling = 32;
 /** This covers 32 doublings of a microsecond, which is more than an hour. */
 export const bucketCount = 32 * perDoubling;
 
-export function bucketOf(milliseconds: number): number {
+export function toBucket(milliseconds: number): number {
   const index = Math.floor(Math.log2(milliseconds * 1000) * perDoubling);
   return index > 0 ? Math.min(index, bucketCount - 1) : 0;
 }
 
 /** Returns the quantile `share` of what came between two readings, accurate to half a bucket. NaN when nothing came. */
-export function quantileMs(readings: readonly { before: Buckets; after: Buckets }[], share: number): number {
+export function computeQuantileMs(readings: readonly { before: Buckets; after: Buckets }[], share: number): number {
   const counts = new Array<number>(bucketCount).fill(0);
   for (const { before, after } of readings)
     for (const [index, count] of Object.entries(after)) counts[Number(index)]! += count - (before[index] ?? 0);

@@ -3,24 +3,24 @@
  * whatever else it does, and a JVM gets the half minute of work after which its code is compiled.
  */
 import { setTimeout as sleep } from "node:timers/promises";
-import { firstTuple, memoryOf, optionsFor, type Topology, watchCosts } from "./measure.ts";
+import { createOptions, measureFirstTuple, sumMemoryMb, type Topology, watchCosts } from "./measure.ts";
 import type { TopologyOptions } from "./options.ts";
-import { latenciesOf, rateOf, readMeters } from "./readings.ts";
+import { computeLatencies, computeRate, readMeters } from "./readings.ts";
 import type { Column, Measurement } from "./report.ts";
-import { type Side, type SideProcess, workersOf } from "./side.ts";
+import { type ClusterProcess, type ComparedCluster, listWorkers } from "./side.ts";
 import { assertWorkersAlive, signalProcesses } from "./worker-processes.ts";
 
 export interface Contestant {
   readonly column: Column;
   /** A running cluster. */
-  readonly side: Side;
+  readonly side: ComparedCluster;
   /** Overrides the topology's conf. */
   readonly conf: TopologyOptions["conf"];
   /** How long it runs in total before it is measured. */
   readonly warmUpMs: number;
 }
 
-export interface Pace {
+export interface MeasureOptions {
   /** The folder for files. */
   readonly work: string;
   readonly rounds: number;
@@ -36,11 +36,11 @@ const settleMs = 1200;
  * Returns the measurements of each round. `perTuple`: how many tuples arrive at the last bolts for one tuple of the spout. Throws a
  * `WorkerEndedError` if a worker ends meanwhile, since all figures of its side are then worthless.
  */
-export async function measureByTurns(
+export async function measureInterleaved(
   contestants: readonly Contestant[],
   topology: Topology,
   perTuple: number,
-  { work, rounds, measureMs }: Pace,
+  { work, rounds, measureMs }: MeasureOptions,
 ): Promise<ReadonlyMap<Column, readonly Measurement[]>> {
   const runners: Runner[] = [];
   try {
@@ -50,11 +50,11 @@ export async function measureByTurns(
       runner.pause();
     }
     for (let turn = 0; turn < warmUpTurns; turn++)
-      for (const runner of runners) await runner.during(() => sleep(runner.contestant.warmUpMs / warmUpTurns));
+      for (const runner of runners) await runner.runResumed(() => sleep(runner.contestant.warmUpMs / warmUpTurns));
     const measured = new Map(contestants.map(({ column }) => [column, [] as Measurement[]]));
     for (let round = 0; round < rounds; round++) {
       for (const runner of runners) {
-        const one = await runner.during(() => runner.measure(measureMs, perTuple));
+        const one = await runner.runResumed(() => runner.measure(measureMs, perTuple));
         measured.get(runner.contestant.column)?.push(one);
       }
     }
@@ -72,20 +72,20 @@ export async function measureByTurns(
 class Runner {
   readonly contestant: Contestant;
   private readonly options: TopologyOptions;
-  private readonly workers: readonly SideProcess[];
+  private readonly workers: readonly ClusterProcess[];
 
-  private constructor(contestant: Contestant, options: TopologyOptions, workers: readonly SideProcess[]) {
+  private constructor(contestant: Contestant, options: TopologyOptions, workers: readonly ClusterProcess[]) {
     this.contestant = contestant;
     this.options = options;
     this.workers = workers;
   }
 
   static async start(contestant: Contestant, work: string, topology: Topology): Promise<Runner> {
-    const options = await optionsFor({ work, conf: contestant.conf }, topology);
+    const options = await createOptions({ work, conf: contestant.conf }, topology);
     const startMs = Date.now();
     await contestant.side.submit(options);
-    await firstTuple(options, startMs);
-    return new Runner(contestant, options, await workersOf(contestant.side, options.name));
+    await measureFirstTuple(options, startMs);
+    return new Runner(contestant, options, await listWorkers(contestant.side, options.name));
   }
 
   pause(): void {
@@ -97,7 +97,7 @@ class Runner {
     assertWorkersAlive(this.workers, `${this.options.name} on ${this.contestant.column}`);
   }
 
-  async during<T>(work: () => Promise<T>): Promise<T> {
+  async runResumed<T>(work: () => Promise<T>): Promise<T> {
     this.assertAlive();
     signalProcesses(this.workers, "SIGCONT");
     const result = await work();
@@ -115,9 +115,9 @@ class Runner {
     const after = await read();
     const processes = await costs();
     const figures = {
-      "1000/s": rateOf(before, after) / (acked ? 1 : perTuple),
-      ...(acked ? latenciesOf(before, after) : {}),
-      "workers, MB": memoryOf(processes),
+      "1000/s": computeRate(before, after) / (acked ? 1 : perTuple),
+      ...(acked ? computeLatencies(before, after) : {}),
+      "workers, MB": sumMemoryMb(processes),
     };
     return { figures, processes };
   }

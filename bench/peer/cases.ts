@@ -11,11 +11,11 @@ import {
   type Topology,
 } from "./measure.ts";
 import { measureCalls, measureLocal } from "./programs.ts";
-import type { Column, Measurement, Wanted } from "./report.ts";
+import type { Column, Measurement, ReportRow } from "./report.ts";
 
 interface Case {
   readonly name: string;
-  readonly lines: readonly Omit<Wanted, "name">[];
+  readonly lines: readonly Omit<ReportRow, "name">[];
 }
 
 /** Measures the speed of a topology and the latency of its tuples. */
@@ -52,29 +52,29 @@ const forLatency = {
 };
 
 export const topologyCases: readonly TopologyCase[] = [
-  wordCount(1, true, 8),
-  wordCount(1, false, 6),
-  wordCount(2, true, 7),
-  wordCount(2, false, 5),
-  heldRate(1000),
-  heldRate(20_000),
-  throughput("wide: 16 tasks get each tuple", "wide", 3),
-  throughput("deep: 10 bolts in a row", "deep", 3),
-  throughput("fat: tuples of 10 KB", "fat", 3),
-  throughput("many: 100 streams", "streams", 3),
+  wordCountCase(1, true, 8),
+  wordCountCase(1, false, 6),
+  wordCountCase(2, true, 7),
+  wordCountCase(2, false, 5),
+  fixedRateCase(1000),
+  fixedRateCase(20_000),
+  throughputCase("wide: 16 tasks get each tuple", "wide", 3),
+  throughputCase("deep: 10 bolts in a row", "deep", 3),
+  throughputCase("fat: tuples of 10 KB", "fat", 3),
+  throughputCase("many: 100 streams", "streams", 3),
   // The word count with other data and other bolts. Faster code must be faster here, too.
-  throughput("a million distinct words", "distinct", 7),
-  throughput("tuples of six mixed fields", "mixed", 7),
-  throughput("bolts that answer later", "async", 7),
+  throughputCase("a million distinct words", "distinct", 7),
+  throughputCase("tuples of six mixed fields", "mixed", 7),
+  throughputCase("bolts that answer later", "async", 7),
   compute(1),
   compute(2),
   compute(4),
-  exactlyOnce(1),
-  exactlyOnce(2),
+  exactlyOnceCase(1),
+  exactlyOnceCase(2),
   // Storm's storm.py waits for an answer after each word, so both sides wait.
-  splitters("Python splitters, Storm's adapter", "python", atLeast(2)),
-  splitters("Python splitters, our adapter", "lab-python", atLeast(2)),
-  splitters("Node splitters, Storm's adapter", "node", atLeast(2)),
+  splitterCase("Python splitters, Storm's adapter", "python", atLeast(2)),
+  splitterCase("Python splitters, our adapter", "lab-python", atLeast(2)),
+  splitterCase("Node splitters, Storm's adapter", "node", atLeast(2)),
   {
     name: "the same jar, 2 workers, acked",
     lines: [{ figure: "1000/s", goal: atLeast(0.97) }],
@@ -92,12 +92,12 @@ export const otherCases: readonly OtherCase[] = [
   { name: "submit to first acked tuple", lines: [{ figure: "seconds", goal: atMost(1 / 3) }], measure: measureSubmit },
   { name: "local run to first word", lines: [{ figure: "seconds", goal: atMost(1 / 10) }], measure: measureLocal },
   { name: "idle cluster", lines: [{ figure: "all, MB", goal: atMost(1 / 3) }], measure: measureCosts },
-  calls(1),
-  calls(2),
+  drpcCase(1),
+  drpcCase(2),
   {
     name: "killed worker to next acked tuple",
     lines: [{ figure: "own defaults, s" }, { figure: "equal time-outs, s", goal: atMost(1 / 3) }],
-    measure: recovery,
+    measure: runRecoveryCase,
   },
   {
     name: "the same jar, 1,000 sentences/s",
@@ -110,10 +110,10 @@ export const otherCases: readonly OtherCase[] = [
   },
 ];
 
-function wordCount(workers: number, acked: boolean, times: number): TopologyCase {
+function wordCountCase(workers: number, acked: boolean, times: number): TopologyCase {
   const latency: TopologyCase["lines"] = [{ figure: "p50 ms" }, { figure: "p99 ms", goal: atMost(1 / 4) }];
   return {
-    name: `word count, ${workersText(workers)}${acked ? ", acked" : ""}`,
+    name: `word count, ${formatWorkers(workers)}${acked ? ", acked" : ""}`,
     tuned: forThroughput,
     lines: [
       { figure: "1000/s", goal: atLeast(times) },
@@ -136,16 +136,16 @@ function compute(executors: number): TopologyCase {
 }
 
 /** Uses Trident, with the counts in memory. */
-function exactlyOnce(workers: number): TopologyCase {
+function exactlyOnceCase(workers: number): TopologyCase {
   return {
-    name: `exactly once, ${workersText(workers)}`,
+    name: `exactly once, ${formatWorkers(workers)}`,
     lines: [{ figure: "1000/s", goal: atLeast(3) }],
     topology: { ...plainWords, workers, shape: "trident" },
     perTuple: wordsPerSentence,
   };
 }
 
-function heldRate(rate: number): TopologyCase {
+function fixedRateCase(rate: number): TopologyCase {
   const latencies = ["p50 ms", "p99 ms", "p99.9 ms"].map((figure) => ({ figure, goal: atMost(1 / 3) }));
   return {
     name: `${rate.toLocaleString("en-US")} sentences/s, 2 workers`,
@@ -157,7 +157,7 @@ function heldRate(rate: number): TopologyCase {
 }
 
 /** Acked, on two workers. */
-function throughput(name: string, shape: Topology["shape"], times: number): TopologyCase {
+function throughputCase(name: string, shape: Topology["shape"], times: number): TopologyCase {
   return {
     name,
     lines: [{ figure: "1000/s", goal: atLeast(times) }],
@@ -167,7 +167,7 @@ function throughput(name: string, shape: Topology["shape"], times: number): Topo
 }
 
 /** Acked, on one worker. The splitters take most of the time. */
-function splitters(name: string, shape: Topology["shape"], goal: ReturnType<typeof atLeast> | null): TopologyCase {
+function splitterCase(name: string, shape: Topology["shape"], goal: ReturnType<typeof atLeast> | null): TopologyCase {
   return {
     name,
     lines: [{ figure: "1000/s", ...(goal === null ? {} : { goal }) }],
@@ -176,9 +176,9 @@ function splitters(name: string, shape: Topology["shape"], goal: ReturnType<type
   };
 }
 
-function calls(workers: number): OtherCase {
+function drpcCase(workers: number): OtherCase {
   return {
-    name: `DRPC, ${workersText(workers)}`,
+    name: `DRPC, ${formatWorkers(workers)}`,
     lines: [
       { figure: "p50 ms, 1 client", goal: atMost(1 / 3) },
       { figure: "1000/s, 32 clients", goal: atLeast(5) },
@@ -189,17 +189,17 @@ function calls(workers: number): OtherCase {
 }
 
 /** storm-lab has Storm's timeouts here. The shorter ones for a classroom are its default. */
-async function recovery(arena: Arena): Promise<Measurement> {
+async function runRecoveryCase(arena: Arena): Promise<Measurement> {
   const equal = await measureRecovery(arena, arena.side);
   if (arena.column !== "storm-lab")
     return { figures: { "own defaults, s": equal, "equal time-outs, s": equal }, processes: [] };
-  const side = await arena.fresh();
+  const side = await arena.createCluster();
   await side.start();
   const own = await measureRecovery(arena, side);
   await side.stop();
   return { figures: { "own defaults, s": own, "equal time-outs, s": equal }, processes: [] };
 }
 
-function workersText(workers: number): string {
+function formatWorkers(workers: number): string {
   return `${workers} worker${workers === 1 ? "" : "s"}`;
 }

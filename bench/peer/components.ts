@@ -13,7 +13,7 @@ import {
 } from "storm-lab";
 import { Meter } from "./meter.ts";
 import type { TopologyOptions } from "./options.ts";
-import { type Rows, rowsOf } from "./rows.ts";
+import { createRows, type Rows } from "./rows.ts";
 
 /**
  * Reading the clock costs time, so only one tuple in this many is timed at full speed. The number is prime, so that every stream is
@@ -39,7 +39,7 @@ export class RowSpout extends BaseRichSpout {
 
   override open(_conf: unknown, context: TopologyContext, collector: SpoutOutputCollector): void {
     this.collector = collector;
-    this.rows = rowsOf(this.options.shape);
+    this.rows = createRows(this.options.shape);
     this.meter = new Meter(this.options.folder, `spout-${context.thisTaskId}`);
     this.startMs = performance.now();
   }
@@ -53,7 +53,7 @@ export class RowSpout extends BaseRichSpout {
   }
 
   override ack(messageId: unknown): void {
-    this.meter.acked(messageId as number);
+    this.meter.recordAck(messageId as number);
   }
 
   /** Tuples that were missed while the process was stopped are not emitted later. */
@@ -177,7 +177,7 @@ export class SinkBolt extends PlainBolt {
 
   override execute(tuple: Tuple): void | Promise<void> {
     this.collector.ack(tuple);
-    this.meter.counted();
+    this.meter.recordTuples();
   }
 
   override cleanup(): void {

@@ -1,7 +1,7 @@
 /** Writes what one task of a measured topology has done into a file, twice a second. java/meter.java does the same. */
 import { renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { type Buckets, bucketCount, bucketOf } from "./buckets.ts";
+import { type Buckets, bucketCount, toBucket } from "./buckets.ts";
 
 export interface Reading {
   /** The time on a clock of the task's process. */
@@ -25,15 +25,15 @@ export class Meter {
     this.timer = setInterval(() => this.write(join(folder, name)), writeMs);
   }
 
-  counted(tuples = 1): void {
+  recordTuples(tuples = 1): void {
     if (this.count === 0) this.firstMs = Date.now();
     this.count += tuples;
   }
 
   /** `messageId` is the time of the emit, or 0 when the tuple's latency is not measured. */
-  acked(messageId: number): void {
-    this.counted();
-    if (messageId !== 0) this.buckets[bucketOf(performance.now() - messageId)]!++;
+  recordAck(messageId: number): void {
+    this.recordTuples();
+    if (messageId !== 0) this.buckets[toBucket(performance.now() - messageId)]!++;
   }
 
   close(): void {

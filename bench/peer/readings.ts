@@ -1,7 +1,7 @@
 /** Reads the meters' files: when the first tuples came, how many come in a second, and how long they take. */
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { quantileMs } from "./buckets.ts";
+import { computeQuantileMs } from "./buckets.ts";
 import type { Reading } from "./meter.ts";
 
 export type Readings = ReadonlyMap<string, Reading>;
@@ -17,30 +17,35 @@ export async function readMeters(folder: string, component: string): Promise<Rea
 }
 
 /** Returns when a process that counts now has first counted something after `sinceMs`. Undefined: none has. */
-export function firstAfter(readings: Readings, sinceMs: number): number | undefined {
+export function findFirstAfter(readings: Readings, sinceMs: number): number | undefined {
   const all = [...readings.values()].map(({ firstMs }) => firstMs).filter((ms) => ms > sinceMs);
   return all.length === 0 ? undefined : Math.min(...all);
 }
 
 /** Returns thousands of tuples a second. */
-export function rateOf(before: Readings, after: Readings): number {
-  const rates = pairsOf(before, after).map(({ first, last }) => (last.count - first.count) / (last.atMs - first.atMs));
+export function computeRate(before: Readings, after: Readings): number {
+  const rates = pairReadings(before, after).map(
+    ({ first, last }) => (last.count - first.count) / (last.atMs - first.atMs),
+  );
   return rates.reduce((sum, rate) => sum + rate, 0);
 }
 
-export function latenciesOf(before: Readings, after: Readings): Record<string, number> {
-  const buckets = pairsOf(before, after).map(({ first, last }) => ({ before: first.buckets, after: last.buckets }));
-  const latencies = Object.entries(percentiles((share) => quantileMs(buckets, share)));
+export function computeLatencies(before: Readings, after: Readings): Record<string, number> {
+  const buckets = pairReadings(before, after).map(({ first, last }) => ({
+    before: first.buckets,
+    after: last.buckets,
+  }));
+  const latencies = Object.entries(computePercentiles((share) => computeQuantileMs(buckets, share)));
   // Trident's batches have no latencies of their own.
   return Object.fromEntries(latencies.filter(([, ms]) => !Number.isNaN(ms)));
 }
 
 /** `at` gives the milliseconds that this share of all latencies stays below. */
-export function percentiles(at: (share: number) => number): Record<string, number> {
+export function computePercentiles(at: (share: number) => number): Record<string, number> {
   return { "p50 ms": at(0.5), "p99 ms": at(0.99), "p99.9 ms": at(0.999) };
 }
 
-function pairsOf(before: Readings, after: Readings): { first: Reading; last: Reading }[] {
+function pairReadings(before: Readings, after: Readings): { first: Reading; last: Reading }[] {
   return [...after].flatMap(([name, last]) => {
     const first = before.get(name);
     return first === undefined ? [] : [{ first, last }];

@@ -18,35 +18,35 @@ export interface Entry extends Measurement {
 }
 
 /** A line of the table. The goal is for storm-lab's figure divided by that of Apache Storm with its defaults. */
-export interface Wanted {
+export interface ReportRow {
   readonly name: string;
   readonly figure: string;
   readonly goal?: { readonly sign: "≥" | "≤"; readonly ratio: number };
 }
 
-export function table(lines: readonly Wanted[], entries: readonly Entry[]): string {
-  const header = line("", "", columns, ["ratio", "tuned"], "goal");
+export function formatTable(lines: readonly ReportRow[], entries: readonly Entry[]): string {
+  const header = formatLine("", "", columns, ["ratio", "tuned"], "goal");
   const rows = lines.map(({ name, figure, goal }, index) => {
-    const of = (column: Column) =>
+    const getValues = (column: Column) =>
       entries.flatMap((entry) =>
         entry.name === name && entry.column === column && figure in entry.figures ? [entry.figures[figure]!] : [],
       );
-    const ours = median(of("storm-lab"));
-    const ratios = [ours / median(of("Apache Storm")), ours / median(of("Storm, tuned"))];
+    const ours = median(getValues("storm-lab"));
+    const ratios = [ours / median(getValues("Apache Storm")), ours / median(getValues("Storm, tuned"))];
     const title = lines[index - 1]?.name === name ? "" : name;
-    return line(
+    return formatLine(
       title,
       figure,
-      columns.map((column) => spread(of(column))),
-      ratios.map((ratio) => short(ratio, 2)),
-      verdict(goal, ratios[0]!),
+      columns.map((column) => formatSpread(getValues(column))),
+      ratios.map((ratio) => formatShort(ratio, 2)),
+      formatVerdict(goal, ratios[0]!),
     );
   });
   return [header, ...rows].join("\n");
 }
 
 /** Returns the cost of each kind of process, added up. */
-export function costs(names: readonly string[], entries: readonly Entry[]): string {
+export function formatCosts(names: readonly string[], entries: readonly Entry[]): string {
   const sides = columns.slice(0, 2);
   const header = `${"".padEnd(56)}${sides.map((side) => `${side}, MB`.padStart(20) + "cores".padStart(8)).join("")}`;
   const rows = names.flatMap((name) => {
@@ -84,23 +84,29 @@ export function withOutput(results: string, title: string, command: string, text
   return `${results.slice(0, start + asked.length)}${text.trimEnd()}${results.slice(end)}`;
 }
 
-function line(name: string, figure: string, cells: readonly string[], ratios: readonly string[], goal: string): string {
+function formatLine(
+  name: string,
+  figure: string,
+  cells: readonly string[],
+  ratios: readonly string[],
+  goal: string,
+): string {
   const middle = cells.map((cell) => cell.padStart(19)).join("");
   return `${name.padEnd(34)}${figure.padEnd(21)}${middle}${ratios.map((text) => text.padStart(7)).join("")}  ${goal}`.trimEnd();
 }
 
-function verdict(goal: Wanted["goal"], ratio: number): string {
+function formatVerdict(goal: ReportRow["goal"], ratio: number): string {
   if (goal === undefined) return "";
   const reached = goal.sign === "≥" ? ratio >= goal.ratio : ratio <= goal.ratio;
-  return `${goal.sign} ${short(goal.ratio)} ${reached ? "✓" : "✗"}`;
+  return `${goal.sign} ${formatShort(goal.ratio)} ${reached ? "✓" : "✗"}`;
 }
 
-function spread(all: readonly number[]): string {
-  if (all.length < 2) return all.length === 0 ? "–" : short(all[0]!);
-  return `${short(median(all))} (${short(Math.min(...all))}–${short(Math.max(...all))})`;
+function formatSpread(all: readonly number[]): string {
+  if (all.length < 2) return all.length === 0 ? "–" : formatShort(all[0]!);
+  return `${formatShort(median(all))} (${formatShort(Math.min(...all))}–${formatShort(Math.max(...all))})`;
 }
 
 /** Keeps this many significant digits. */
-function short(value: number, digits = 3): string {
+function formatShort(value: number, digits = 3): string {
   return Number.isFinite(value) ? String(Number(value.toPrecision(digits))) : "–";
 }

@@ -9,22 +9,22 @@ const fatBytes = 10_240;
 const longText = "x".repeat(200);
 const numbers = [1, 2, 3, 4, 5];
 
-export function rowsOf(shape: Shape): Rows {
-  if (shape === "fat") return rowsFrom(sentences.map((text) => text.repeat(fatBytes).slice(0, fatBytes)));
-  if (shape === "distinct") return rowsFrom(distinctSentences());
+export function createRows(shape: Shape): Rows {
+  if (shape === "fat") return toRows(sentences.map((text) => text.repeat(fatBytes).slice(0, fatBytes)));
+  if (shape === "distinct") return toRows(createDistinctSentences());
   if (shape === "mixed")
     return (index) => [sentences[index % sentences.length], index, index / 3, index % 2 === 0, longText, numbers];
-  return rowsFrom(sentences);
+  return toRows(sentences);
 }
 
 /** Every text is made from bytes, like the sentences of ./word-count; the reason is explained there. */
-function rowsFrom(texts: readonly string[]): Rows {
+function toRows(texts: readonly string[]): Rows {
   const fresh = texts.map((text) => Buffer.from(text).toString("latin1"));
   return (index) => [fresh[index % fresh.length]];
 }
 
 /** The sentences have as many words as the five usual ones, but each word occurs once. */
-function distinctSentences(): string[] {
+function createDistinctSentences(): string[] {
   const texts: string[] = [];
   for (let word = 0; word < distinctWords; ) {
     const length = sentences[texts.length % sentences.length]!.split(" ").length;

@@ -2,13 +2,13 @@
 import { readFile } from "node:fs/promises";
 import type { TopologyOptions } from "./options.ts";
 
-export interface SideProcess {
+export interface ClusterProcess {
   /** zookeeper, nimbus, supervisor, worker … */
   readonly role: string;
   readonly pid: number;
 }
 
-export interface Side {
+export interface ComparedCluster {
   /** The path of its storm.yaml. */
   readonly config: string;
   /** Starts all processes. Resolves when nimbus takes topologies. */
@@ -17,20 +17,20 @@ export interface Side {
   submit(options: TopologyOptions): Promise<void>;
   /** Kills without a delay. Resolves when the workers have ended. */
   kill(name: string): Promise<void>;
-  processes(): Promise<readonly SideProcess[]>;
+  processes(): Promise<readonly ClusterProcess[]>;
   /** Returns a command that runs the topology in itself, without a daemon, until it is ended. */
-  localRun(options: TopologyOptions): readonly string[];
+  getLocalCommand(options: TopologyOptions): readonly string[];
   /** Ends every process and removes all files. */
   stop(): Promise<void>;
 }
 
 export const slots = 4;
 /** How long the benchmark waits for anything that a cluster should do. */
-export const patienceMs = 180_000;
+export const timeoutMs = 180_000;
 
 /** Returns the processes of a topology's workers: their command lines contain its name. */
-export async function workersOf(side: Side, name: string): Promise<SideProcess[]> {
-  const found: SideProcess[] = [];
+export async function listWorkers(side: ComparedCluster, name: string): Promise<ClusterProcess[]> {
+  const found: ClusterProcess[] = [];
   for (const each of await side.processes()) {
     const command = await readFile(`/proc/${each.pid}/cmdline`, "utf8").catch(() => "");
     if (command.includes(name)) found.push(each);
@@ -38,10 +38,10 @@ export async function workersOf(side: Side, name: string): Promise<SideProcess[]
   return found;
 }
 
-export async function until(what: string, holds: () => Promise<boolean>): Promise<void> {
-  const endMs = performance.now() + patienceMs;
+export async function waitUntil(what: string, holds: () => Promise<boolean>): Promise<void> {
+  const endMs = performance.now() + timeoutMs;
   while (!(await holds())) {
-    if (performance.now() > endMs) throw new Error(`waited ${patienceMs} ms for ${what}`);
+    if (performance.now() > endMs) throw new Error(`waited ${timeoutMs} ms for ${what}`);
     await new Promise((resolve) => setTimeout(resolve, lookMs));
   }
 }

@@ -3,14 +3,14 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { BenchCluster } from "../cluster/lab.ts";
 import type { TopologyOptions } from "./options.ts";
-import { type Side, type SideProcess, slots, until, workersOf } from "./side.ts";
-import { topologyJar } from "./topology-jar.ts";
+import { type ClusterProcess, type ComparedCluster, listWorkers, slots, waitUntil } from "./side.ts";
+import { buildTopologyJar } from "./topology-jar.ts";
 
 const program = fileURLToPath(new URL("../../bin/storm-lab.mjs", import.meta.url));
 const topology = fileURLToPath(new URL("topology.ts", import.meta.url));
 const sizes = ["--zookeeper", "1", "--nimbus", "1", "--supervisors", "1", "--slots", String(slots), "--ui", "0"];
 
-export class StormLab implements Side {
+export class StormLab implements ComparedCluster {
   private readonly lab: BenchCluster;
   private readonly file: string;
   private jar: Promise<string> | undefined;
@@ -38,21 +38,21 @@ export class StormLab implements Side {
   }
 
   async submit(options: TopologyOptions): Promise<void> {
-    if (options.isJar) this.jar ??= topologyJar(this.lab.home);
-    const words = options.isJar ? [`${await this.jar}`, "PeerTopology"] : [topology];
-    await this.lab.run("submit", ...words, JSON.stringify(options));
+    if (options.isJar) this.jar ??= buildTopologyJar(this.lab.home);
+    const args = options.isJar ? [`${await this.jar}`, "PeerTopology"] : [topology];
+    await this.lab.run("submit", ...args, JSON.stringify(options));
   }
 
   async kill(name: string): Promise<void> {
     await this.lab.run("kill", name, "-w", "0");
-    await until("the end of the workers", async () => (await workersOf(this, name)).length === 0);
+    await waitUntil("the end of the workers", async () => (await listWorkers(this, name)).length === 0);
   }
 
-  processes(): Promise<readonly SideProcess[]> {
+  processes(): Promise<readonly ClusterProcess[]> {
     return this.lab.processes();
   }
 
-  localRun(options: TopologyOptions): readonly string[] {
+  getLocalCommand(options: TopologyOptions): readonly string[] {
     return [process.execPath, program, "local", topology, JSON.stringify(options)];
   }
 

@@ -4,17 +4,17 @@ import { mkdir, readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
-import { apacheStormJars } from "../../scripts/interop/apache-storm-jars.ts";
+import { fetchStormJars } from "../../scripts/interop/apache-storm-jars.ts";
 
 const run = promisify(execFile);
 
-export async function topologyJar(folder: string): Promise<string> {
+export async function buildTopologyJar(folder: string): Promise<string> {
   const sources = fileURLToPath(new URL("java/", import.meta.url));
   const server = fileURLToPath(new URL("../../test/interop/drpc/stock-server.java", import.meta.url));
   const files = [...(await readdir(sources)).map((name) => join(sources, name)), server];
   const [classes, jar] = [join(folder, "classes"), join(folder, "topology.jar")];
   await mkdir(classes);
-  const classPath = join(await apacheStormJars(), "*");
+  const classPath = join(await fetchStormJars(), "*");
   await run("javac", ["-nowarn", "--release", "11", "-d", classes, "-cp", classPath, ...files]);
   await run("jar", ["--create", "--file", jar, "-C", classes, "."]);
   return jar;

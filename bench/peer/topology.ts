@@ -21,7 +21,7 @@ import {
   StreamsSpout,
 } from "./components.ts";
 import type { TopologyOptions } from "./options.ts";
-import { batchedWordCount } from "./trident.ts";
+import { buildTridentWordCount } from "./trident.ts";
 
 const maxPending = 1000;
 const batchesPending = 3;
@@ -38,21 +38,21 @@ export default function peerTopology([text = ""]: readonly string[]): TopologyDe
   if (options.shape === "trident")
     conf.setMaxSpoutPending(batchesPending).put("topology.trident.batch.emit.interval.millis", 1);
   for (const [key, value] of Object.entries(options.conf)) conf.put(key, value);
-  return { name: options.name, conf, topology: topologyOf(options) };
+  return { name: options.name, conf, topology: buildTopology(options) };
 }
 
-function topologyOf(options: TopologyOptions): StormTopology {
-  if (options.shape === "trident") return batchedWordCount(options);
-  return options.shape === "exclamation" ? exclamation() : streaming(options);
+function buildTopology(options: TopologyOptions): StormTopology {
+  if (options.shape === "trident") return buildTridentWordCount(options);
+  return options.shape === "exclamation" ? buildExclamation() : buildStreaming(options);
 }
 
-function exclamation(): StormTopology {
+function buildExclamation(): StormTopology {
   const builder = new LinearDRPCTopologyBuilder("exclamation");
   builder.addBolt(new ExclaimBolt(), 3);
   return builder.createRemoteTopology();
 }
 
-function streaming(options: TopologyOptions): StormTopology {
+function buildStreaming(options: TopologyOptions): StormTopology {
   const builder = new TopologyBuilder();
   wire(builder, options);
   return builder.createTopology();
@@ -61,29 +61,29 @@ function streaming(options: TopologyOptions): StormTopology {
 function wire(builder: TopologyBuilder, options: TopologyOptions): void {
   const { shape, folder } = options;
   builder.setSpout("spout", () => (shape === "streams" ? new StreamsSpout(options) : new RowSpout(options)));
-  const sink = () => new SinkBolt(folder);
+  const createSink = () => new SinkBolt(folder);
   switch (shape) {
     case "wide":
-      builder.setBolt("sink", sink, wideTasks).allGrouping("spout");
+      builder.setBolt("sink", createSink, wideTasks).allGrouping("spout");
       break;
     case "deep":
       for (let bolt = 1; bolt < deepBolts; bolt++)
         builder
           .setBolt(`pass-${bolt}`, () => new PassBolt())
           .shuffleGrouping(bolt === 1 ? "spout" : `pass-${bolt - 1}`);
-      builder.setBolt("sink", sink).shuffleGrouping(`pass-${deepBolts - 1}`);
+      builder.setBolt("sink", createSink).shuffleGrouping(`pass-${deepBolts - 1}`);
       break;
     case "fat":
       builder.setBolt("pass", () => new PassBolt(), 4).shuffleGrouping("spout");
-      builder.setBolt("sink", sink, 2).allGrouping("pass");
+      builder.setBolt("sink", createSink, 2).allGrouping("pass");
       break;
     case "compute":
       builder.setBolt("compute", () => new ComputeBolt(), options.executors).shuffleGrouping("spout");
-      builder.setBolt("sink", sink).shuffleGrouping("compute");
+      builder.setBolt("sink", createSink).shuffleGrouping("compute");
       break;
     case "streams":
       for (let bolt = 0; bolt < streamBolts; bolt++) {
-        const declarer = builder.setBolt(`sink-${bolt}`, sink);
+        const declarer = builder.setBolt(`sink-${bolt}`, createSink);
         StreamsSpout.streams.forEach((stream, index) => {
           if (index % streamBolts === bolt) declarer.shuffleGrouping("spout", stream);
         });

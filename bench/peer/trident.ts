@@ -11,11 +11,11 @@ import {
 } from "storm-lab/trident";
 import { Meter } from "./meter.ts";
 import type { TopologyOptions } from "./options.ts";
-import { rowsOf } from "./rows.ts";
+import { createRows } from "./rows.ts";
 
 const batchSize = 10_000;
 
-export function batchedWordCount(options: TopologyOptions): StormTopology {
+export function buildTridentWordCount(options: TopologyOptions): StormTopology {
   const topology = new TridentTopology();
   topology
     .newStream<"row">("rows", new RowBatchSpout(options))
@@ -52,13 +52,13 @@ class RowBatchSpout implements ITridentSpout<null> {
 
   getEmitter(_streamId: string, _conf: unknown, context: TopologyContext): Emitter<null> {
     const { folder, shape } = this.options;
-    const rows = rowsOf(shape);
+    const rows = createRows(shape);
     const meter = new Meter(folder, `spout-${context.thisTaskId}`);
     return {
       emitBatch: (_transaction, _metadata, collector: TridentCollector) => {
         for (let index = 0; index < batchSize; index++) collector.emit(rows(index));
       },
-      success: () => meter.counted(batchSize),
+      success: () => meter.recordTuples(batchSize),
       close: () => meter.close(),
     };
   }

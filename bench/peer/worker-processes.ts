@@ -1,13 +1,13 @@
 /** Signals the measured processes, and deals with one that has ended. A supervisor ends a worker that was paused for too long. */
 import { readFileSync } from "node:fs";
-import type { SideProcess } from "./side.ts";
+import type { ClusterProcess } from "./side.ts";
 
 const attemptsMax = 3;
 
 export class WorkerEndedError extends Error {}
 
 /** Leaves out the processes that have ended. */
-export function signalProcesses(processes: readonly SideProcess[], signal: NodeJS.Signals): void {
+export function signalProcesses(processes: readonly ClusterProcess[], signal: NodeJS.Signals): void {
   for (const { pid } of processes) {
     try {
       process.kill(pid, signal);
@@ -18,7 +18,7 @@ export function signalProcesses(processes: readonly SideProcess[], signal: NodeJ
 }
 
 /** Throws a `WorkerEndedError` that names the first process that has ended. `owner` is the topology and its side. */
-export function assertWorkersAlive(workers: readonly SideProcess[], owner: string): void {
+export function assertWorkersAlive(workers: readonly ClusterProcess[], owner: string): void {
   const ended = workers.find(({ pid }) => !isAlive(pid));
   if (ended !== undefined) throw new WorkerEndedError(`the ${ended.role} with pid ${ended.pid} of ${owner} has ended`);
 }

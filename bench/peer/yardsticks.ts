@@ -1,26 +1,26 @@
 /** Measures what no runtime on this machine can surpass: the counting alone, the codec alone, the wire alone. */
-import { figuresOf, median } from "../kit.ts";
+import { median, runForFigures } from "../kit.ts";
 import type { Timing } from "../micro/harness.ts";
-import { bareAckedLoop, bareLoop } from "../word-count/bare.ts";
+import { runBareAckedLoop, runBareLoop } from "../word-count/bare.ts";
 import type { OtherCase } from "./cases.ts";
-import { roundTrips } from "./round-trips.ts";
+import { measureRoundTrips } from "./round-trips.ts";
 
 const loopMs = 500;
 
 export const yardsticks: readonly OtherCase[] = [
-  loop("bare loop, 1 thread", bareLoop),
-  loop("bare loop, 1 thread, acked", bareAckedLoop),
-  micro("codec alone, there and back", "frame there and back: words"),
-  micro("ZeroMQ alone, 64 KiB frames", "ZeroMQ alone: frames of 64 KiB"),
+  loopCase("bare loop, 1 thread", runBareLoop),
+  loopCase("bare loop, 1 thread, acked", runBareAckedLoop),
+  microCase("codec alone, there and back", "frame there and back: words"),
+  microCase("ZeroMQ alone, 64 KiB frames", "ZeroMQ alone: frames of 64 KiB"),
   {
     name: "ZeroMQ alone, round trips",
     sides: ["storm-lab"],
     lines: [{ figure: "p50 ms" }, { figure: "p99 ms" }, { figure: "p99.9 ms" }],
-    measure: async () => ({ figures: await roundTrips(), processes: [] }),
+    measure: async () => ({ figures: await measureRoundTrips(), processes: [] }),
   },
 ];
 
-function loop(name: string, run: (ms: number) => number): OtherCase {
+function loopCase(name: string, run: (ms: number) => number): OtherCase {
   const measure = () => {
     run(loopMs);
     return Promise.resolve({ figures: { "1000/s": run(loopMs) / 1000 }, processes: [] });
@@ -29,10 +29,10 @@ function loop(name: string, run: (ms: number) => number): OtherCase {
 }
 
 /** Uses a case of `npm run bench -- micro`. */
-function micro(name: string, of: string): OtherCase {
+function microCase(name: string, of: string): OtherCase {
   const script = new URL("../micro/case.ts", import.meta.url);
   const measure = async () => {
-    const { ns } = await figuresOf<Timing>(script, of);
+    const { ns } = await runForFigures<Timing>(script, of);
     return { figures: { "1000/s": 1e6 / median(ns) }, processes: [] };
   };
   return { name, sides: ["storm-lab"], lines: [{ figure: "1000/s" }], measure };

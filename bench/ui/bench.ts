@@ -6,7 +6,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { BenchCluster } from "../cluster/lab.ts";
-import { machine, say } from "../kit.ts";
+import { describeMachine, print } from "../kit.ts";
 
 const { values } = parseArgs({
   allowPositionals: true,
@@ -19,18 +19,18 @@ const rate = 20_000;
 const everyMs = 1000;
 const wordCount = fileURLToPath(new URL("../word-count/topology.ts", import.meta.url));
 
-say(machine());
+print(describeMachine());
 const titles = ["p50 ms", "p99 ms", "p99.9 ms", "answers", "sentences/s", "without pollers"];
-say(`\n${"".padEnd(8)}${titles.map((title) => title.padStart(16)).join("")}`);
+print(`\n${"".padEnd(8)}${titles.map((title) => title.padStart(16)).join("")}`);
 for (let round = 1; round <= Number(values.rounds); round++) {
   const { times, polled, alone } = await measure();
-  const at = (share: number) =>
+  const formatQuantile = (share: number) =>
     (times[Math.min(times.length - 1, Math.floor(times.length * share))] ?? Number.NaN).toFixed(2);
-  const quantiles = [at(0.5), at(0.99), at(0.999)];
+  const quantiles = [formatQuantile(0.5), formatQuantile(0.99), formatQuantile(0.999)];
   const figures = [...quantiles, String(times.length), polled.toFixed(0), alone.toFixed(0)];
-  say(`round ${round} ${figures.map((figure) => figure.padStart(16)).join("")}`);
+  print(`round ${round} ${figures.map((figure) => figure.padStart(16)).join("")}`);
 }
-say(`\ngoal: p99 ≤ 20 ms, and the topology keeps ${rate} sentences/s`);
+print(`\ngoal: p99 ≤ 20 ms, and the topology keeps ${rate} sentences/s`);
 
 async function measure(): Promise<{ times: number[]; polled: number; alone: number }> {
   await using lab = await BenchCluster.make();
@@ -38,21 +38,21 @@ async function measure(): Promise<{ times: number[]; polled: number; alone: numb
   const url = (await lab.run("open", "--print")).trim();
   const text = await lab.run("submit", wordCount, "--workers", "2", "--acked", "--rate", String(rate));
   const id = /as (bench-word-count-\S+)/.exec(text)?.[1] ?? "";
-  const acked = async () => {
-    const told = await lab.snapshot(id, 2);
-    if (told === null) throw new Error("the workers have told nothing");
-    return { atMs: told.atMs, count: told.report.components.spout?.acked ?? 0 };
+  const readAcked = async () => {
+    const snapshot = await lab.readSnapshot(id, 2);
+    if (snapshot === null) throw new Error("the workers have told nothing");
+    return { atMs: snapshot.atMs, count: snapshot.report.components.spout?.acked ?? 0 };
   };
-  const rateWhile = async (work: () => Promise<void>) => {
-    const before = await acked();
+  const measureRate = async (work: () => Promise<void>) => {
+    const before = await readAcked();
     await work();
-    const after = await acked();
+    const after = await readAcked();
     return (after.count - before.count) / ((after.atMs - before.atMs) / 1000);
   };
   await sleep(warmUpMs);
-  const alone = await rateWhile(() => sleep(measureMs));
+  const alone = await measureRate(() => sleep(measureMs));
   const times: number[] = [];
-  const polled = await rateWhile(async () => {
+  const polled = await measureRate(async () => {
     const endMs = performance.now() + measureMs;
     await Promise.all(
       Array.from({ length: pollers }, (_, number) => poll(`${url}api/v1/topology/${id}`, number, endMs, times)),

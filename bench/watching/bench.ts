@@ -12,9 +12,9 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
-import { BenchCluster, cpuOf, idleCost, type Row } from "../cluster/lab.ts";
-import { machine, median, say } from "../kit.ts";
-import { sentencesDone } from "../word-count/cases.ts";
+import { BenchCluster, measureIdleCost, type Row, sumCpuSeconds } from "../cluster/lab.ts";
+import { describeMachine, median, print } from "../kit.ts";
+import { countSentences } from "../word-count/cases.ts";
 
 const { values } = parseArgs({ allowPositionals: true, options: { rounds: { type: "string", default: "8" } } });
 const wordCount = fileURLToPath(new URL("../word-count/topology.ts", import.meta.url));
@@ -53,7 +53,7 @@ interface Running {
   readonly workers: readonly Row[];
 }
 
-say(machine());
+print(describeMachine());
 await using lab = await BenchCluster.make();
 const file = join(lab.home, "plan.yaml");
 await writeFile(file, "zookeeper: { servers: 1 }\nstorm:\n  storm-lab.worker.metrics.port.offset: -1\n");
@@ -64,11 +64,11 @@ let uiShare = 0;
 for (let round = 0; round < Number(values.rounds); round++) {
   const running = await submitAll(round);
   await Promise.all(running.map(warmUp));
-  const [{ cpu }, ...figures] = await Promise.all([idleCost(ui, measureMs), ...running.map(measure)]);
+  const [{ cpu }, ...figures] = await Promise.all([measureIdleCost(ui, measureMs), ...running.map(measure)]);
   rounds.push(figures);
   uiShare += cpu / Number(values.rounds);
   await lab.run("kill", ...running.map(({ name }) => name), "-w", "0");
-  await untilWorkers(0);
+  await waitForWorkers(0);
 }
 collector.close();
 for (const [index, name] of Object.keys(cases).entries()) {
@@ -78,27 +78,27 @@ for (const [index, name] of Object.keys(cases).entries()) {
   const [rate, mb] = (["rate", "mb"] as const).map((figure) => median(rounds.map((all) => all[index]?.[figure] ?? 0)));
   const each = index === 0 ? "" : `  rounds: ${shares.map((share) => share.toFixed(2)).join(" ")}`;
   const figures = `${rate?.toFixed(0)} sentences a processor second  ${mb?.toFixed(1)} MB a worker`;
-  say(`${name.padEnd(10)} ${mean.toFixed(3)} ± ${error.toFixed(3)}  ${figures}${each}`);
+  print(`${name.padEnd(10)} ${mean.toFixed(3)} ± ${error.toFixed(3)}  ${figures}${each}`);
 }
-say(
+print(
   `± is the standard error. The ui daemon took ${(uiShare * 100).toFixed(1)} % of a core, with the curves of all cases.`,
 );
-say(`The collector got ${(spanBytes / 1e6).toFixed(1)} MB of spans.`);
+print(`The collector got ${(spanBytes / 1e6).toFixed(1)} MB of spans.`);
 
 async function submitAll(round: number): Promise<Running[]> {
   const submitted = await Promise.all(
-    Object.entries(cases).map(async ([word, conf]) => {
-      const name = `${word}${round}`;
+    Object.entries(cases).map(async ([caseName, conf]) => {
+      const name = `${caseName}${round}`;
       const options = ["--name", name, ...conf.flatMap((one) => ["--conf", one])];
       const text = await lab.run("submit", wordCount, "--workers", "1", "--acked", ...options);
       return { name, id: new RegExp(`as (${name}-\\S+)`).exec(text)?.[1] ?? "" };
     }),
   );
-  const rows = await untilWorkers(submitted.length);
+  const rows = await waitForWorkers(submitted.length);
   return submitted.map((one) => ({ ...one, workers: rows.filter(({ topology }) => topology === one.id) }));
 }
 
-async function untilWorkers(count: number): Promise<Row[]> {
+async function waitForWorkers(count: number): Promise<Row[]> {
   for (let look = 0; look < looksMax; look++) {
     const workers = (await lab.processes()).filter(({ role }) => role === "worker");
     if (workers.length === count) return workers;
@@ -109,8 +109,8 @@ async function untilWorkers(count: number): Promise<Row[]> {
 async function warmUp(running: Running): Promise<void> {
   const { id } = running;
   for (let look = 0; look < looksMax; look++) {
-    const told = await lab.snapshot(id, 1);
-    if (told !== null && sentencesDone(told.report, ["--acked"]) >= warmUpSentences) return scrape(running);
+    const snapshot = await lab.readSnapshot(id, 1);
+    if (snapshot !== null && countSentences(snapshot.report, ["--acked"]) >= warmUpSentences) return scrape(running);
     await sleep(warmUpLookMs);
   }
   throw new Error(`${id} acks too little`);
@@ -129,22 +129,22 @@ async function measure(running: Running): Promise<{ rate: number; mb: number }> 
   await scrape(running);
   await sleep(measureMs);
   const after = await nextCount(running);
-  const { rssMb } = await idleCost(workers, 0);
+  const { rssMb } = await measureIdleCost(workers, 0);
   return { rate: (after.done - before.done) / (after.seconds - before.seconds), mb: rssMb };
 }
 
 /** Waits for the spout's next report, so that its count and the workers' processor time are those of one moment. */
 async function nextCount({ id, workers }: Running): Promise<{ done: number; seconds: number }> {
   const count = async () => {
-    const told = await lab.snapshot(id, 1);
-    if (told === null || workers.length !== 1) throw new Error(`${id} does not run on one worker`);
-    return sentencesDone(told.report, ["--acked"]);
+    const snapshot = await lab.readSnapshot(id, 1);
+    if (snapshot === null || workers.length !== 1) throw new Error(`${id} does not run on one worker`);
+    return countSentences(snapshot.report, ["--acked"]);
   };
   const old = await count();
   for (let waitedMs = 0; waitedMs < measureMs; waitedMs += lookMs) {
     await sleep(lookMs);
     const done = await count();
-    if (done !== old) return { done, seconds: await cpuOf(workers) };
+    if (done !== old) return { done, seconds: await sumCpuSeconds(workers) };
   }
   throw new Error(`${id} acks nothing`);
 }

@@ -2,9 +2,9 @@
 import { sentences } from "./sentences.ts";
 
 /** Returns sentences a second. */
-export function bareLoop(measureMs: number): number {
+export function runBareLoop(measureMs: number): number {
   const counts = new Map<string, number>();
-  return rate(measureMs, (sentence) => {
+  return measureRate(measureMs, (sentence) => {
     for (const word of sentence.split(" ")) counts.set(word, (counts.get(word) ?? 0) + 1);
   });
 }
@@ -13,12 +13,12 @@ export function bareLoop(measureMs: number): number {
  * The same loop with Storm's acking by hand: a random root, a random edge for each delivery, and a ledger of XORs that finds completed
  * trees.
  */
-export function bareAckedLoop(measureMs: number): number {
+export function runBareAckedLoop(measureMs: number): number {
   const counts = new Map<string, number>();
   const ledger = new Map<number, number>();
   let completed = 0;
   let emitted = 0;
-  const perSecond = rate(measureMs, (sentence) => {
+  const perSecond = measureRate(measureMs, (sentence) => {
     const root = randomId();
     const edge = randomId();
     emitted++;
@@ -40,7 +40,7 @@ export function bareAckedLoop(measureMs: number): number {
 
 const batch = 1000;
 
-function rate(measureMs: number, count: (sentence: string) => void): number {
+function measureRate(measureMs: number, count: (sentence: string) => void): number {
   let done = 0;
   const startMs = performance.now();
   let nowMs = startMs;

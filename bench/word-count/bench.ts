@@ -4,7 +4,7 @@
  */
 import { loadavg } from "node:os";
 import { parseArgs } from "node:util";
-import { figuresOf, machine, median, say } from "../kit.ts";
+import { describeMachine, median, print, runForFigures } from "../kit.ts";
 
 interface Row {
   readonly name: string;
@@ -28,24 +28,26 @@ const { values } = parseArgs({
 const scale = values.quick ? 0.2 : 1;
 const rounds = Number(values.rounds);
 
-say(machine());
+print(describeMachine());
 const throughput = await runAlternating(throughputCases, rounds, 3000 * scale, 5000 * scale);
 const latency = await runAlternating(["two processes, 1,000/s"], rounds, 3000 * scale, 10_000 * scale);
 const memory = await runAlternating(["slow bolt, two processes"], 1, 10_000 * scale, 60_000 * scale);
-for (const row of throughput) say(`${row.name.padEnd(26)} ${spread(row, "sentencesPerSecond", 0)} sentences/s`);
+for (const row of throughput) print(`${row.name.padEnd(26)} ${formatSpread(row, "sentencesPerSecond", 0)} sentences/s`);
 for (const [name, yardstick, goal] of goals) {
-  const ratio = median(valuesOf(name)) / median(valuesOf(yardstick));
-  say(`${`${name} / ${yardstick}`.padEnd(46)} ${ratio.toFixed(2)}   goal ${goal}`);
+  const ratio = median(listValues(name)) / median(listValues(yardstick));
+  print(`${`${name} / ${yardstick}`.padEnd(46)} ${ratio.toFixed(2)}   goal ${goal}`);
 }
 for (const row of latency)
-  say(`${row.name.padEnd(26)} p99 ${spread(row, "p99Ms", 2)} ms, mean ${spread(row, "meanMs", 2)} ms   goal p99 5`);
+  print(
+    `${row.name.padEnd(26)} p99 ${formatSpread(row, "p99Ms", 2)} ms, mean ${formatSpread(row, "meanMs", 2)} ms   goal p99 5`,
+  );
 for (const { name, figures } of memory) {
   const { firstMb = 0, lastMb = 0, slopeKbPerSecond = 0, waiting = 0 } = figures[0] ?? {};
-  say(
+  print(
     `${name}   ${firstMb.toFixed(0)} MB → ${lastMb.toFixed(0)} MB, ${slopeKbPerSecond.toFixed(1)} kB/s, ${waiting} tuples wait`,
   );
 }
-say(JSON.stringify({ throughput, latency, memory, load: loadavg() }));
+print(JSON.stringify({ throughput, latency, memory, load: loadavg() }));
 
 /** Runs the cases A B C, A B C …, so that other programs on the machine affect all alike. */
 async function runAlternating(
@@ -57,16 +59,16 @@ async function runAlternating(
   const script = new URL("case.ts", import.meta.url);
   const rows = names.map((name) => ({ name, figures: [] as Array<Readonly<Record<string, number>>> }));
   for (let round = 0; round < times; round++)
-    for (const { name, figures } of rows) figures.push(await figuresOf(script, name, warmUpMs, measureMs));
+    for (const { name, figures } of rows) figures.push(await runForFigures(script, name, warmUpMs, measureMs));
   return rows;
 }
 
-function valuesOf(name: string): number[] {
+function listValues(name: string): number[] {
   return throughput.find((row) => row.name === name)?.figures.map((figures) => figures.sentencesPerSecond ?? 0) ?? [];
 }
 
-function spread(row: Row, figure: string, digits: number): string {
+function formatSpread(row: Row, figure: string, digits: number): string {
   const all = row.figures.map((figures) => figures[figure] ?? 0);
-  const text = (value: number) => value.toLocaleString("en-US", { maximumFractionDigits: digits });
-  return `${text(median(all))} (${text(Math.min(...all))} – ${text(Math.max(...all))})`;
+  const format = (value: number) => value.toLocaleString("en-US", { maximumFractionDigits: digits });
+  return `${format(median(all))} (${format(Math.min(...all))} – ${format(Math.max(...all))})`;
 }

@@ -1,9 +1,9 @@
 /** The measured cases. Each runs in its own process and prints one JSON object. */
 import { fileURLToPath } from "node:url";
-import { outputSink, realRuntime } from "../../src/base/index.ts";
+import { createOutputSink, createRealRuntime } from "../../src/base/index.ts";
 import { type LocalRun, loadLocalRun, type TopologyReport } from "../../src/local/index.ts";
-import { zeromqLinks } from "../../src/transport/index.ts";
-import { bareAckedLoop, bareLoop } from "./bare.ts";
+import { createZeromqLinks } from "../../src/transport/index.ts";
+import { runBareAckedLoop, runBareLoop } from "./bare.ts";
 import { wordsPerSentence } from "./sentences.ts";
 
 export interface CaseOptions {
@@ -14,40 +14,40 @@ export interface CaseOptions {
 export type CaseFigures = Readonly<Record<string, number>>;
 
 export const cases: Readonly<Record<string, (options: CaseOptions) => Promise<CaseFigures>>> = {
-  "bare loop": async (options) => ({ sentencesPerSecond: warm(bareLoop, options) }),
-  "bare loop, acked": async (options) => ({ sentencesPerSecond: warm(bareAckedLoop, options) }),
-  "one process": (options) => throughput(1, [], options),
-  "one process, acked": (options) => throughput(1, ["--acked"], options),
-  "two processes": (options) => throughput(2, [], options),
-  "two processes, acked": (options) => throughput(2, ["--acked"], options),
-  "two processes, 1,000/s": (options) => latency(2, options),
-  "slow bolt, two processes": (options) => memory(2, options),
+  "bare loop": async (options) => ({ sentencesPerSecond: runWarm(runBareLoop, options) }),
+  "bare loop, acked": async (options) => ({ sentencesPerSecond: runWarm(runBareAckedLoop, options) }),
+  "one process": (options) => measureThroughput(1, [], options),
+  "one process, acked": (options) => measureThroughput(1, ["--acked"], options),
+  "two processes": (options) => measureThroughput(2, [], options),
+  "two processes, acked": (options) => measureThroughput(2, ["--acked"], options),
+  "two processes, 1,000/s": (options) => measureLatency(2, options),
+  "slow bolt, two processes": (options) => measureMemory(2, options),
 };
 
-function warm(loop: (ms: number) => number, { warmUpMs, measureMs }: CaseOptions): number {
+function runWarm(loop: (ms: number) => number, { warmUpMs, measureMs }: CaseOptions): number {
   loop(warmUpMs);
   return loop(measureMs);
 }
 
-async function throughput(workers: number, args: readonly string[], options: CaseOptions): Promise<CaseFigures> {
-  return running("topology.ts", workers, args, async (run) => {
+async function measureThroughput(workers: number, args: readonly string[], options: CaseOptions): Promise<CaseFigures> {
+  return withTopology("topology.ts", workers, args, async (run) => {
     await sleep(options.warmUpMs);
     const before = await run.report(true);
     const startMs = performance.now();
     await sleep(options.measureMs);
     const after = await run.report(true);
     const seconds = (performance.now() - startMs) / 1000;
-    return { sentencesPerSecond: (sentencesDone(after, args) - sentencesDone(before, args)) / seconds };
+    return { sentencesPerSecond: (countSentences(after, args) - countSentences(before, args)) / seconds };
   });
 }
 
 /** An acked run counts completed sentences, an unacked one those that the last bolt has counted. */
-export function sentencesDone({ components: { spout, count } }: TopologyReport, args: readonly string[]): number {
+export function countSentences({ components: { spout, count } }: TopologyReport, args: readonly string[]): number {
   return args.includes("--acked") ? (spout?.acked ?? 0) : (count?.executed ?? 0) / wordsPerSentence;
 }
 
-async function latency(workers: number, { warmUpMs, measureMs }: CaseOptions): Promise<CaseFigures> {
-  return running("topology.ts", workers, ["--acked", "--rate", "1000"], async (run) => {
+async function measureLatency(workers: number, { warmUpMs, measureMs }: CaseOptions): Promise<CaseFigures> {
+  return withTopology("topology.ts", workers, ["--acked", "--rate", "1000"], async (run) => {
     await sleep(warmUpMs + measureMs);
     const { spout } = (await run.report(true)).components;
     return {
@@ -59,8 +59,8 @@ async function latency(workers: number, { warmUpMs, measureMs }: CaseOptions): P
 }
 
 /** Samples the resident memory of both processes. The slope is that of a straight line through the samples after the warm-up. */
-async function memory(workers: number, { warmUpMs, measureMs }: CaseOptions): Promise<CaseFigures> {
-  return running("slow-bolt-topology.ts", workers, [], async (run) => {
+async function measureMemory(workers: number, { warmUpMs, measureMs }: CaseOptions): Promise<CaseFigures> {
+  return withTopology("slow-bolt-topology.ts", workers, [], async (run) => {
     await sleep(warmUpMs);
     const samples: Array<[number, number]> = [];
     const startMs = performance.now();
@@ -75,23 +75,23 @@ async function memory(workers: number, { warmUpMs, measureMs }: CaseOptions): Pr
       waiting: (report.components.spout?.emitted ?? 0) - (report.components.slow?.executed ?? 0),
       firstMb: samples[0]?.[1] ?? 0,
       lastMb: samples.at(-1)?.[1] ?? 0,
-      slopeKbPerSecond: slope(samples) * 1024,
+      slopeKbPerSecond: computeSlope(samples) * 1024,
     };
   });
 }
 
-export async function running<T>(
+export async function withTopology<T>(
   file: string,
   workers: number,
   args: readonly string[],
   measure: (run: LocalRun) => Promise<T>,
 ): Promise<T> {
   const program = fileURLToPath(new URL("../../bin/storm-lab.mjs", import.meta.url));
-  const runtime = realRuntime({
+  const runtime = createRealRuntime({
     name: "bench",
     self: { command: [process.execPath, program] },
-    links: zeromqLinks(),
-    sink: outputSink("stderr", "plain"),
+    links: createZeromqLinks(),
+    sink: createOutputSink("stderr", "plain"),
   });
   const run = await loadLocalRun({
     runtime,
@@ -114,7 +114,7 @@ function assertEndless(): never {
   throw new Error("a benchmark's topology does not end by itself");
 }
 
-function slope(samples: ReadonlyArray<readonly [number, number]>): number {
+function computeSlope(samples: ReadonlyArray<readonly [number, number]>): number {
   const mean = (index: 0 | 1) => samples.reduce((sum, sample) => sum + sample[index], 0) / samples.length;
   const [meanX, meanY] = [mean(0), mean(1)];
   const covariance = samples.reduce((sum, [x, y]) => sum + (x - meanX) * (y - meanY), 0);

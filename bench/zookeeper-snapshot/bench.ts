@@ -3,28 +3,29 @@
  * follower. Each round kills the follower, changes every znode, and starts the follower again. Apache ZooKeeper runs for comparison.
  */
 import { parseArgs } from "node:util";
-import { must, realRuntime } from "../../src/base/index.ts";
+import { createRealRuntime, must } from "../../src/base/index.ts";
 import { openZooKeeper, type ZooKeeperClient } from "../../src/zookeeper/index.ts";
-import { machine, say } from "../kit.ts";
-import { type Engine, modes, prepareEnsemble, whole } from "../zookeeper/ensembles.ts";
+import { describeMachine, print } from "../kit.ts";
+import { type Engine, fetchModes, prepareEnsemble, waitUntilHealthy } from "../zookeeper/ensembles.ts";
 
 const { values } = parseArgs({ allowPositionals: true, options: { nodes: { type: "string", default: "500000" } } });
 const nodesInMulti = 500;
 const batches = Math.ceil(Number(values.nodes) / nodesInMulti);
 const rounds = 3;
 const data = Buffer.alloc(100, "x");
-const runtime = realRuntime({ name: "bench", self: { command: [process.execPath] }, level: "error" });
+const runtime = createRealRuntime({ name: "bench", self: { command: [process.execPath] }, level: "error" });
 
-say(machine());
-say(`\nthe longest read at the leader, in ms, while a follower gets ${batches * nodesInMulti} znodes`);
-for (const engine of ["storm-lab", "apache"] as const) say(`${engine.padEnd(12)}${(await measure(engine)).join("  ")}`);
+print(describeMachine());
+print(`\nthe longest read at the leader, in ms, while a follower gets ${batches * nodesInMulti} znodes`);
+for (const engine of ["storm-lab", "apache"] as const)
+  print(`${engine.padEnd(12)}${(await measure(engine)).join("  ")}`);
 
 async function measure(engine: Engine): Promise<number[]> {
   const ensemble = await prepareEnsemble(engine);
   try {
     for (const server of ensemble.servers) server.start();
-    await whole(ensemble);
-    const found = await modes(ensemble);
+    await waitUntilHealthy(ensemble);
+    const found = await fetchModes(ensemble);
     const leader = must(ensemble.servers[found.indexOf("leader")], "a leader");
     const follower = must(ensemble.servers[found.indexOf("follower")], "a follower");
     const client = openZooKeeper(runtime, { servers: `127.0.0.1:${leader.clientPort}`, sessionTimeoutMs: 40_000 });
@@ -33,7 +34,7 @@ async function measure(engine: Engine): Promise<number[]> {
       await follower.kill();
       await writeAll(client, round === 0 ? "create" : "setData");
       follower.start();
-      waitsMs.push(await readUntil(client, whole(ensemble)));
+      waitsMs.push(await readUntil(client, waitUntilHealthy(ensemble)));
     }
     await client.close();
     return waitsMs;

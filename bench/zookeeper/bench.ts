@@ -8,8 +8,15 @@ import { createInterface } from "node:readline";
 import { setTimeout as pause } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
-import { machine, median, say } from "../kit.ts";
-import { type BenchEnsemble, type Engine, memoryOf, modes, prepareEnsemble, whole } from "./ensembles.ts";
+import { describeMachine, median, print } from "../kit.ts";
+import {
+  type BenchEnsemble,
+  type Engine,
+  fetchModes,
+  prepareEnsemble,
+  readMemory,
+  waitUntilHealthy,
+} from "./ensembles.ts";
 
 type Figures = Readonly<Record<string, number>>;
 
@@ -39,7 +46,7 @@ const startUpPollMs = 10;
 const measureMs = values.quick ? 1000 : 5000;
 const loadFile = fileURLToPath(new URL("load.ts", import.meta.url));
 
-say(machine());
+print(describeMachine());
 const found: Record<Engine, Map<string, number[]>> = { "storm-lab": new Map(), apache: new Map() };
 for (let round = 0; round < Number(values.rounds); round++) {
   for (const engine of round % 2 === 0 ? engines : [...engines].reverse()) {
@@ -50,18 +57,20 @@ for (let round = 0; round < Number(values.rounds); round++) {
     }
   }
 }
-say(`\n${"".padEnd(40)}${engines.map((engine) => engine.padStart(24)).join("")}`);
+print(`\n${"".padEnd(40)}${engines.map((engine) => engine.padStart(24)).join("")}`);
 for (const figure of found["storm-lab"].keys()) {
-  say(`${figure.padEnd(40)}${engines.map((engine) => spread(found[engine].get(figure) ?? []).padStart(24)).join("")}`);
+  print(
+    `${figure.padEnd(40)}${engines.map((engine) => formatSpread(found[engine].get(figure) ?? []).padStart(24)).join("")}`,
+  );
 }
-say("");
+print("");
 for (const [figure, goal, better] of goals) {
   const ratio = median(found["storm-lab"].get(figure) ?? []) / median(found.apache.get(figure) ?? []);
-  say(
+  print(
     `${figure.padEnd(40)} ours / Apache's ${ratio.toFixed(2)}   goal ${better === "less" ? "≤" : "≥"} ${goal.toFixed(2)}`,
   );
 }
-say(
+print(
   JSON.stringify({ figures: Object.fromEntries(engines.map((engine) => [engine, Object.fromEntries(found[engine])])) }),
 );
 
@@ -71,14 +80,14 @@ async function measure(engine: Engine): Promise<Figures> {
   const figures: Record<string, number> = {};
   try {
     figures["start-up to quorum, ms"] = await startUp(ensemble);
-    await whole(ensemble);
+    await waitUntilHealthy(ensemble);
     for (const name of loads) {
       for (const [key, value] of Object.entries(await runLoad(name, ensemble))) figures[`${name} ${key}`] = value;
     }
-    const { pss, rss } = await memoryOf(ensemble);
+    const { pss, rss } = await readMemory(ensemble);
     figures["memory a server, PSS MB"] = mean(pss) / 1e6;
     figures["memory a server, RSS MB"] = mean(rss) / 1e6;
-    figures["failover to the next write, ms"] = await failover(ensemble);
+    figures["failover to the next write, ms"] = await measureFailover(ensemble);
   } finally {
     await ensemble.stop();
   }
@@ -89,15 +98,15 @@ async function measure(engine: Engine): Promise<Figures> {
 async function startUp(ensemble: BenchEnsemble): Promise<number> {
   const startMs = performance.now();
   for (const server of ensemble.servers) server.start();
-  while (!(await modes(ensemble)).includes("leader")) await pause(startUpPollMs);
+  while (!(await fetchModes(ensemble)).includes("leader")) await pause(startUpPollMs);
   return performance.now() - startMs;
 }
 
 /** Measures from kill -9 of the leader to the next acknowledged write of a client that writes all the time. */
-async function failover(ensemble: BenchEnsemble): Promise<number> {
+async function measureFailover(ensemble: BenchEnsemble): Promise<number> {
   await using writer = startWriter(ensemble);
   await writer.next();
-  const leader = ensemble.servers[(await modes(ensemble)).indexOf("leader")];
+  const leader = ensemble.servers[(await fetchModes(ensemble)).indexOf("leader")];
   const killMs = Date.now();
   await leader?.kill();
   for (;;) {
@@ -111,7 +120,7 @@ interface Writer extends AsyncDisposable {
 }
 
 function startWriter(ensemble: BenchEnsemble): Writer {
-  const child = spawn(process.execPath, [loadFile, "writing", portsOf(ensemble)], {
+  const child = spawn(process.execPath, [loadFile, "writing", formatPorts(ensemble)], {
     stdio: ["ignore", "pipe", "inherit"],
   });
   const lines = createInterface({ input: child.stdout })[Symbol.asyncIterator]();
@@ -129,7 +138,7 @@ function startWriter(ensemble: BenchEnsemble): Writer {
 }
 
 async function runLoad(name: string, ensemble: BenchEnsemble): Promise<Figures> {
-  const args = [loadFile, name, portsOf(ensemble), String(measureMs)];
+  const args = [loadFile, name, formatPorts(ensemble), String(measureMs)];
   const child = spawn(process.execPath, args, { stdio: ["ignore", "pipe", "inherit"] });
   let output = "";
   child.stdout.setEncoding("utf8").on("data", (text: string) => {
@@ -140,11 +149,11 @@ async function runLoad(name: string, ensemble: BenchEnsemble): Promise<Figures> 
   return JSON.parse(output);
 }
 
-function portsOf(ensemble: BenchEnsemble): string {
+function formatPorts(ensemble: BenchEnsemble): string {
   return ensemble.servers.map(({ clientPort }) => clientPort).join(",");
 }
 
-function spread(list: readonly number[]): string {
+function formatSpread(list: readonly number[]): string {
   const digits = median(list) < 100 ? 2 : 0;
   const text = median(list).toFixed(digits);
   return list.length < 2 ? text : `${text} (${Math.min(...list).toFixed(digits)}–${Math.max(...list).toFixed(digits)})`;

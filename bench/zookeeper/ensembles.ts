@@ -6,8 +6,8 @@ import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { type ApacheEnsemble, prepareApacheZooKeeper } from "../../scripts/interop/apache-zookeeper.ts";
-import { type ServerMode, serverMode } from "../../scripts/interop/four-letter-word.ts";
-import { freePorts } from "../../scripts/interop/free-ports.ts";
+import { fetchServerMode, type ServerMode } from "../../scripts/interop/four-letter-word.ts";
+import { findFreePorts } from "../../scripts/interop/free-ports.ts";
 
 export type Engine = "storm-lab" | "apache";
 
@@ -33,16 +33,16 @@ export function prepareEnsemble(engine: Engine): Promise<BenchEnsemble> {
 }
 
 /** Returns the mode that each server reports. */
-export function modes(ensemble: BenchEnsemble): Promise<(ServerMode | null)[]> {
+export function fetchModes(ensemble: BenchEnsemble): Promise<(ServerMode | null)[]> {
   return Promise.all(
-    ensemble.servers.map(({ clientPort, pid }) => (pid === null ? Promise.resolve(null) : serverMode(clientPort))),
+    ensemble.servers.map(({ clientPort, pid }) => (pid === null ? Promise.resolve(null) : fetchServerMode(clientPort))),
   );
 }
 
 /** Resolves when one server leads and the others follow. */
-export async function whole(ensemble: BenchEnsemble): Promise<void> {
+export async function waitUntilHealthy(ensemble: BenchEnsemble): Promise<void> {
   for (let attempt = 0; attempt < 1200; attempt++) {
-    const now = await modes(ensemble);
+    const now = await fetchModes(ensemble);
     if (now.includes("leader") && now.every((mode) => mode !== null)) return;
     await pause(50);
   }
@@ -50,10 +50,11 @@ export async function whole(ensemble: BenchEnsemble): Promise<void> {
 }
 
 /** Returns the proportional and resident memory of all servers, in bytes. */
-export async function memoryOf(ensemble: BenchEnsemble): Promise<{ pss: number[]; rss: number[] }> {
+export async function readMemory(ensemble: BenchEnsemble): Promise<{ pss: number[]; rss: number[] }> {
   const rollups = await Promise.all(ensemble.servers.map(({ pid }) => readFile(`/proc/${pid}/smaps_rollup`, "utf8")));
-  const bytes = (text: string, key: string) => 1024 * Number(new RegExp(`^${key}:\\s+(\\d+) kB$`, "m").exec(text)?.[1]);
-  return { pss: rollups.map((text) => bytes(text, "Pss")), rss: rollups.map((text) => bytes(text, "Rss")) };
+  const parseBytes = (text: string, key: string) =>
+    1024 * Number(new RegExp(`^${key}:\\s+(\\d+) kB$`, "m").exec(text)?.[1]);
+  return { pss: rollups.map((text) => parseBytes(text, "Pss")), rss: rollups.map((text) => parseBytes(text, "Rss")) };
 }
 
 async function prepareApache(): Promise<BenchEnsemble> {
@@ -70,7 +71,7 @@ async function prepareApache(): Promise<BenchEnsemble> {
 
 async function prepareOurs(): Promise<BenchEnsemble> {
   const folder = await mkdtemp(join(tmpdir(), "storm-lab-bench-"));
-  const ports = await freePorts(9);
+  const ports = await findFreePorts(9);
   const lines = [0, 1, 2].map((index) => `server.${index + 1}=127.0.0.1:${ports[3 + index]}:${ports[6 + index]}`);
   const servers: OurServer[] = [];
   for (let index = 0; index < 3; index++) {

@@ -2,7 +2,7 @@
  * Produces the load of one case: `node bench/zookeeper/load.ts CASE PORTS MEASURE_MS` prints one JSON object. The same client code, without
  * a session loop, serves both engines, so its share of the machine is the same.
  */
-import { realRuntime } from "../../src/base/index.ts";
+import { createRealRuntime } from "../../src/base/index.ts";
 import type { ClientReplies, ClientRequest } from "../../src/wire/zookeeper/index.ts";
 import { Connection, openZooKeeper } from "../../src/zookeeper/index.ts";
 
@@ -10,7 +10,7 @@ const [name = "", portText = "", measureText = "3000"] = process.argv.slice(2);
 const ports = portText.split(",").map(Number);
 const measureMs = Number(measureText);
 const warmUpMs = measureMs / 3;
-const runtime = realRuntime({ name: "bench", self: { command: [process.execPath] }, level: "error" });
+const runtime = createRealRuntime({ name: "bench", self: { command: [process.execPath] }, level: "error" });
 const anyone = [{ perms: 31, scheme: "world", id: "anyone" }] as const;
 /** A heartbeat or an assignment of Storm has about this size. */
 const payload = Buffer.alloc(100, 7);
@@ -39,13 +39,13 @@ class Caller {
         runtime,
         { host: { host: "127.0.0.1", port }, connectTimeoutMs: 30_000, handshake },
         {
-          opened: () => {
+          onOpen: () => {
             caller = new Caller(connection);
             resolve(caller);
           },
-          confirmed: () => {},
-          event: () => caller?.onEvent(),
-          closed: (reason) => reject(new Error(reason)),
+          onConfirm: () => {},
+          onEvent: () => caller?.onEvent(),
+          onClose: (reason) => reject(new Error(reason)),
         },
       );
     });
@@ -61,13 +61,16 @@ class Caller {
   }
 }
 
-async function callers(count: number): Promise<Caller[]> {
+async function openCallers(count: number): Promise<Caller[]> {
   return Promise.all(Array.from({ length: count }, (_, index) => Caller.open(ports[index % ports.length] ?? 0)));
 }
 
 /** Each caller sends one request after the other. Returns answered requests a second. */
-async function closedLoop(count: number, request: (path: string) => ClientRequest): Promise<Record<string, number>> {
-  const all = await callers(count);
+async function measureClosedLoop(
+  count: number,
+  request: (path: string) => ClientRequest,
+): Promise<Record<string, number>> {
+  const all = await openCallers(count);
   const top = `/bench-${process.pid}`;
   await all[0]?.call({ op: "create", path: top, data: null, acl: anyone, flags: 0 });
   await Promise.all(all.map((caller) => caller.call({ op: "sync", path: "/" })));
@@ -102,16 +105,16 @@ async function closedLoop(count: number, request: (path: string) => ClientReques
 }
 
 /** Returns the milliseconds from a change until the last of a thousand watchers, each with its own session, has heard of it. */
-async function fanOut(): Promise<Record<string, number>> {
-  const watchers = await callers(1000);
-  const [writer] = await callers(1);
+async function measureFanOut(): Promise<Record<string, number>> {
+  const watchers = await openCallers(1000);
+  const [writer] = await openCallers(1);
   const path = `/fan-${process.pid}`;
   await writer?.call({ op: "create", path, data: payload, acl: anyone, flags: 0 });
   await Promise.all(watchers.map((watcher) => watcher.call({ op: "sync", path })));
   const tookMs: number[] = [];
   for (let round = 0; round < 10; round++) {
     await Promise.all(watchers.map((watcher) => watcher.call({ op: "getData", path, watch: true })));
-    const told = Promise.all(
+    const notified = Promise.all(
       watchers.map(
         (watcher) =>
           new Promise<void>((resolve) => {
@@ -121,7 +124,7 @@ async function fanOut(): Promise<Record<string, number>> {
     );
     const startMs = performance.now();
     await writer?.call({ op: "setData", path, data: payload, version: -1 });
-    await told;
+    await notified;
     tookMs.push(performance.now() - startMs);
   }
   tookMs.sort((a, b) => a - b);
@@ -129,11 +132,11 @@ async function fanOut(): Promise<Record<string, number>> {
 }
 
 /** Measures from no connection to the first answer in a new session. */
-async function connecting(): Promise<Record<string, number>> {
+async function measureConnect(): Promise<Record<string, number>> {
   const tookMs: number[] = [];
   for (let count = 0; count < 50; count++) {
     const startMs = performance.now();
-    const [caller] = await callers(1);
+    const [caller] = await openCallers(1);
     await caller?.call({ op: "exists", path: "/", watch: false });
     tookMs.push(performance.now() - startMs);
   }
@@ -142,9 +145,9 @@ async function connecting(): Promise<Record<string, number>> {
 }
 
 /** Prints a line when a write is acknowledged, and one after every later gap of more than 100 ms, until the process is ended. */
-async function writing(): Promise<never> {
+async function writeForever(): Promise<never> {
   const servers = ports.map((port) => `127.0.0.1:${port}`).join(",");
-  const client = openZooKeeper(runtime, { servers, sessionTimeoutMs: 6000, patienceMs: 60_000 });
+  const client = openZooKeeper(runtime, { servers, sessionTimeoutMs: 6000, connectionTimeoutMs: 60_000 });
   let lastMs = Number.NEGATIVE_INFINITY;
   for (let count = 0; ; count++) {
     const done = await client.create(`/writing-${process.pid}-${count}`).then(
@@ -170,14 +173,14 @@ function quantile(sorted: readonly number[], part: number): number {
 const write = (path: string): ClientRequest => ({ op: "setData", path, data: payload, version: -1 });
 const read = (path: string): ClientRequest => ({ op: "getData", path, watch: false });
 const cases: Readonly<Record<string, () => Promise<Record<string, number>>>> = {
-  "writes, 1 client": () => closedLoop(1, write),
-  "writes, 16 clients": () => closedLoop(16, write),
-  "writes, 64 clients": () => closedLoop(64, write),
-  "reads, 1 client": () => closedLoop(1, read),
-  "reads, 64 clients": () => closedLoop(64, read),
-  "fan-out, 1000 watchers": fanOut,
-  "connect to first reply": connecting,
-  writing,
+  "writes, 1 client": () => measureClosedLoop(1, write),
+  "writes, 16 clients": () => measureClosedLoop(16, write),
+  "writes, 64 clients": () => measureClosedLoop(64, write),
+  "reads, 1 client": () => measureClosedLoop(1, read),
+  "reads, 64 clients": () => measureClosedLoop(64, read),
+  "fan-out, 1000 watchers": measureFanOut,
+  "connect to first reply": measureConnect,
+  writing: writeForever,
 };
 
 const run = cases[name];

@@ -1,5 +1,5 @@
 /** Lab 15: the student writes Storm's acker. */
-import { listPartMistakes, partSteps } from "../checker/index.ts";
+import { createPartSteps, listPartMistakes } from "../checker/index.ts";
 import type { FolderLab } from "../engine/index.ts";
 import { ackerPart } from "./part.ts";
 
@@ -9,5 +9,5 @@ export const ownAcker: FolderLab = {
   minutes: 30,
   needs: null,
   mistakes: listPartMistakes(ackerPart),
-  steps: [{ id: "ledger", kind: "read" }, ...partSteps(ackerPart)],
+  steps: [{ id: "ledger", kind: "read" }, ...createPartSteps(ackerPart)],
 };

@@ -1,7 +1,7 @@
 /** The acker as a part: its worlds, its promises, and the mistakes that students make. */
 import { mistake, type Part } from "../checker/index.ts";
 import { type Acker, AckerRun } from "./run.ts";
-import { type Scenario, scenario, smaller } from "./word-count.ts";
+import { createScenario, type Scenario, shrink } from "./word-count.ts";
 
 const world = { seeds: 500, starter: /^You ack s\d, but its word "\w+" is not counted yet/ };
 const fold = "  else entry.xor ^= message.xor;";
@@ -80,13 +80,13 @@ export const ackerPart: Part<Scenario, Acker> = {
       /never got its init/,
     ),
   ],
-  scenario,
-  smaller,
-  processes: ({ sentences }) => [
+  createScenario,
+  shrink,
+  listProcesses: ({ sentences }) => [
     ...new Set(sentences.map(({ spout }) => `spout${spout}`).sort()),
     "split",
     "count",
     "acker",
   ],
-  run: (acker, whole, tell, show) => new AckerRun(acker, tell, show).run(whole),
+  run: (acker, scenario, onEvent, show) => new AckerRun(acker, onEvent, show).run(scenario),
 };

@@ -1,6 +1,6 @@
 /** A model of a word count: which messages its sentences cause, and in which order they may arrive. The acker's answers change nothing. */
 
-import { type SeededRandom, without } from "../checker/index.ts";
+import { type SeededRandom, shrinkList } from "../checker/index.ts";
 import type { Message } from "./solution/acker.ts";
 
 export interface Scenario {
@@ -24,24 +24,24 @@ export interface Tuple {
 }
 
 /** A message on its way: a tuple for a bolt, or news for the acker. */
-export interface Post {
+export interface Envelope {
   readonly name: string;
   readonly from: string;
   readonly to: string;
   readonly sentence: Sentence;
   readonly carries: Tuple | Exclude<Message, { kind: "tick" }>;
   /** What the receiver sends then. */
-  readonly causes: readonly Post[];
+  readonly causes: readonly Envelope[];
 }
 
 const texts = ["storm counts words", "bolts ack tuples", "spouts emit lines"];
 
 /** Each world has the troubles of those before it. */
-export function scenario(random: SeededRandom, world: string): Scenario {
+export function createScenario(random: SeededRandom, world: string): Scenario {
   const level = ["calm", "fails", "overtaking", "losses"].indexOf(world);
   const sentences = texts.slice(random.below(texts.length)).map((text, index) => {
     const words = ["", ...text.split(" ").slice(0, 1 + random.below(3))];
-    const ids = idsOf(random, words.length);
+    const ids = generateIds(random, words.length);
     const tuples = words.map((word, at) => ({
       text: word,
       id: ids[at] ?? 0,
@@ -50,33 +50,39 @@ export function scenario(random: SeededRandom, world: string): Scenario {
     return { root: `s${index + 1}`, spout: 1 + random.below(2), tuples };
   });
   const steps: Scenario["steps"][number][] = [];
-  for (const way = level >= 2 ? sentences.flatMap(postsOf) : []; way.length > 0; ) {
+  for (const inFlight = level >= 2 ? sentences.flatMap(createEnvelopes) : []; inFlight.length > 0; ) {
     if (level >= 3 && random.chance(0.1)) steps.push("tick");
-    const [post] = way.splice(random.below(way.length), 1) as [Post];
+    const [post] = inFlight.splice(random.below(inFlight.length), 1) as [Envelope];
     const isLost = level >= 3 && random.chance(0.06);
     steps.push({ name: post.name, isLost });
-    if (!isLost) way.push(...post.causes);
+    if (!isLost) inFlight.push(...post.causes);
   }
   return { sentences, steps, hasTicks: level >= 3 };
 }
 
-export function* smaller(whole: Scenario): Iterable<Scenario> {
-  for (const sentences of without(whole.sentences)) yield { ...whole, sentences };
-  for (const steps of without(whole.steps)) yield { ...whole, steps };
-  for (const [index, sentence] of whole.sentences.entries()) {
+export function* shrink(scenario: Scenario): Iterable<Scenario> {
+  for (const sentences of shrinkList(scenario.sentences)) yield { ...scenario, sentences };
+  for (const steps of shrinkList(scenario.steps)) yield { ...scenario, steps };
+  for (const [index, sentence] of scenario.sentences.entries()) {
     const { tuples } = sentence;
     const fewer = tuples.length > 2 ? tuples.slice(1).map((_, at) => tuples.toSpliced(at + 1, 1)) : [];
     const mended = tuples.flatMap((tuple, at) => (tuple.fails ? [tuples.with(at, { ...tuple, fails: false })] : []));
     for (const each of [...fewer, ...mended])
-      yield { ...whole, sentences: whole.sentences.with(index, { ...sentence, tuples: each }) };
+      yield { ...scenario, sentences: scenario.sentences.with(index, { ...sentence, tuples: each }) };
   }
 }
 
 /** What the spout sends for a sentence. */
-export function postsOf(sentence: Sentence): Post[] {
+export function createEnvelopes(sentence: Sentence): Envelope[] {
   const { root, spout } = sentence;
-  const [whole, ...words] = sentence.tuples as [Tuple, ...Tuple[]];
-  const post = (from: string, to: string, about: Tuple, carries: Post["carries"], causes: Post[] = []): Post => ({
+  const [sentenceTuple, ...words] = sentence.tuples as [Tuple, ...Tuple[]];
+  const createEnvelope = (
+    from: string,
+    to: string,
+    about: Tuple,
+    carries: Envelope["carries"],
+    causes: Envelope[] = [],
+  ): Envelope => ({
     name: `${root} ${about.id} ${from} ${to}`,
     from,
     to,
@@ -85,17 +91,20 @@ export function postsOf(sentence: Sentence): Post[] {
     causes,
   });
   const report = (bolt: string, tuple: Tuple, xor: number) =>
-    post(bolt, "acker", tuple, tuple.fails ? { kind: "fail", root } : { kind: "ack", root, xor });
-  const emitted = words.map((word) => post("split", "count", word, word, [report("count", word, word.id)]));
+    createEnvelope(bolt, "acker", tuple, tuple.fails ? { kind: "fail", root } : { kind: "ack", root, xor });
+  const emitted = words.map((word) => createEnvelope("split", "count", word, word, [report("count", word, word.id)]));
   const all = sentence.tuples.reduce((xor, { id }) => xor ^ id, 0);
   return [
-    post(`spout${spout}`, "acker", whole, { kind: "init", root, xor: whole.id, spout }),
-    post(`spout${spout}`, "split", whole, whole, [report("split", whole, all), ...(whole.fails ? [] : emitted)]),
+    createEnvelope(`spout${spout}`, "acker", sentenceTuple, { kind: "init", root, xor: sentenceTuple.id, spout }),
+    createEnvelope(`spout${spout}`, "split", sentenceTuple, sentenceTuple, [
+      report("split", sentenceTuple, all),
+      ...(sentenceTuple.fails ? [] : emitted),
+    ]),
   ];
 }
 
 /** Storm's ids have 64 bits, so that some of them hardly ever cancel out by chance. These are short, and chosen so that none do. */
-function idsOf(random: SeededRandom, count: number): number[] {
+function generateIds(random: SeededRandom, count: number): number[] {
   const ids: number[] = [];
   for (let sums = [0]; ids.length < count; ) {
     const id = 1 + random.below(99);

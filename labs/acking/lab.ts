@@ -1,18 +1,18 @@
 /** Lab 5: what happens to a tuple that fails, to one that nobody acks, and to those that wait behind it. */
-import type { Act, Check, EditAct, Evidence, Lab } from "../engine/index.ts";
+import type { Action, Check, EditAction, Evidence, Lab } from "../engine/index.ts";
 import { mistakes } from "./mistakes.ts";
 
 const topology = "acking";
 const orders = 20;
 /** The step `forgotten` sets this message timeout. */
 const shortTimeoutSecs = 5;
-const submit: Act = ["submit", "topology.ts"];
-const again: readonly Act[] = [["kill", topology, "-w", "0"], submit];
-const where = 'storm-lab logs acking   storm-lab logs acking --grep "order 7:"';
+const submit: Action = ["submit", "topology.ts"];
+const again: readonly Action[] = [["kill", topology, "-w", "0"], submit];
+const whereToLook = 'storm-lab logs acking   storm-lab logs acking --grep "order 7:"';
 const ackIt = "    this.collector.ack(tuple);\n";
 const forgetIt = "    if (order !== 13) this.collector.ack(tuple);\n";
-const sendAgain: EditAct = { edit: "order-spout.ts", from: " s`);\n", to: " s`);\n    this.send(order);\n" };
-const bookOnce: EditAct = {
+const sendAgain: EditAction = { edit: "order-spout.ts", from: " s`);\n", to: " s`);\n    this.send(order);\n" };
+const bookOnce: EditAction = {
   edit: "book-bolt.ts",
   from: "    this.book(order);\n",
   to: "    if (!this.bookings.has(order)) this.book(order);\n",
@@ -36,11 +36,11 @@ export const atLeastOnce: Lab = {
     {
       id: "fail",
       kind: "do",
-      check: ofBooks(
+      check: createOrderCheck(
         { en: "one order has failed, and its mail is missing", zh: "有一个订单失败了，它的邮件没有发出" },
-        (books) => {
-          const met = books.failed === 1 && books.acked === orders - 1 && countOf(books.mails) === orders - 1;
-          return { met, seen: told(books), ...(met ? { reality: "3" } : {}) };
+        (stats) => {
+          const met = stats.failed === 1 && stats.acked === orders - 1 && countOrders(stats.mails) === orders - 1;
+          return { met, seen: describeStats(stats), ...(met ? { reality: "3" } : {}) };
         },
       ),
       reveals: "guess-fail",
@@ -50,16 +50,16 @@ export const atLeastOnce: Lab = {
     {
       id: "again",
       kind: "do",
-      check: ofBooks(
+      check: createOrderCheck(
         {
           en: "an order has failed, and every customer has a mail",
           zh: "有订单失败过，但每个顾客都收到了邮件",
         },
-        (books) => {
-          const isTwice = Object.values(books.bookings).some((count) => count > 1);
-          const met = books.failed > 0 && countOf(books.mails) === orders && books.waiting === 0;
-          if (met && books.acked < orders) return { met: false, seen: describeUntracked(books) };
-          return { met, seen: told(books), ...(isTwice ? { reality: "2" } : {}) };
+        (stats) => {
+          const isTwice = Object.values(stats.bookings).some((count) => count > 1);
+          const met = stats.failed > 0 && countOrders(stats.mails) === orders && stats.waiting === 0;
+          if (met && stats.acked < orders) return { met: false, seen: describeUntracked(stats) };
+          return { met, seen: describeStats(stats), ...(isTwice ? { reality: "2" } : {}) };
         },
       ),
       reveals: "guess-again",
@@ -71,12 +71,12 @@ export const atLeastOnce: Lab = {
     {
       id: "once",
       kind: "do",
-      check: ofBooks(
+      check: createOrderCheck(
         {
           en: "an order has failed, every customer has a mail, every order is booked once",
           zh: "有订单失败过，每个顾客都收到了邮件，每个订单只扣款一次",
         },
-        (books) => ({ met: books.failed > 0 && isClean(books), seen: told(books) }),
+        (stats) => ({ met: stats.failed > 0 && isClean(stats), seen: describeStats(stats) }),
       ),
       proof: {
         fails: /^mails for 20 of 20 orders; booked twice: 7; 20 acked, 1 failed, 0 waiting$/,
@@ -87,14 +87,14 @@ export const atLeastOnce: Lab = {
     {
       id: "forgotten",
       kind: "break",
-      check: ofBooks(
+      check: createOrderCheck(
         { en: "an order has failed because nobody acked it", zh: "有一个订单因为没人 ack 而失败" },
-        (books) => {
-          const { timeoutSecs, failures } = books;
+        (stats) => {
+          const { timeoutSecs, failures } = stats;
           const late = Object.entries(failures).find(([, seconds]) => seconds >= timeoutSecs * 0.9);
-          const said = told(books);
+          const summary = describeStats(stats);
           if (late === undefined)
-            return { met: false, seen: { en: `${said.en}; none timed out`, zh: `${said.zh}；没有超时的` } };
+            return { met: false, seen: { en: `${summary.en}; none timed out`, zh: `${summary.zh}；没有超时的` } };
           const [order, seconds] = late;
           return {
             met: true,
@@ -121,12 +121,12 @@ export const atLeastOnce: Lab = {
       id: "stuck",
       kind: "break",
       // True only when the first order has timed out and still no later one has left.
-      check: ofBooks(
+      check: createOrderCheck(
         { en: "one order waits, and none behind it is sent", zh: "一个订单在等待，后面的都没有发出" },
-        (books) => {
-          const hasTimedOut = Object.values(books.failures).some((seconds) => seconds >= books.timeoutSecs * 0.9);
-          const met = hasTimedOut && books.waiting === 1 && countOf(books.bookings) < orders;
-          return { met, seen: told(books), ...(met ? { reality: "3" } : {}) };
+        (stats) => {
+          const hasTimedOut = Object.values(stats.failures).some((seconds) => seconds >= stats.timeoutSecs * 0.9);
+          const met = hasTimedOut && stats.waiting === 1 && countOrders(stats.bookings) < orders;
+          return { met, seen: describeStats(stats), ...(met ? { reality: "3" } : {}) };
         },
       ),
       reveals: "guess-pending",
@@ -138,21 +138,21 @@ export const atLeastOnce: Lab = {
     {
       id: "repaired",
       kind: "do",
-      check: ofBooks(
+      check: createOrderCheck(
         {
           en: "every order is booked once, mailed and acked; max spout pending 10",
           zh: "每个订单都扣款一次、发了邮件、得到 ack；max spout pending 为 10",
         },
-        (books) => {
-          const { en, zh } = told(books);
-          const pending = `max spout pending ${books.maxPending}`;
-          const isShort = books.timeoutSecs <= shortTimeoutSecs;
+        (stats) => {
+          const { en, zh } = describeStats(stats);
+          const pending = `max spout pending ${stats.maxPending}`;
+          const isShort = stats.timeoutSecs <= shortTimeoutSecs;
           const rest =
-            isShort && isClean(books)
-              ? { en: `; the timeout is still ${books.timeoutSecs} s`, zh: `；超时仍然是 ${books.timeoutSecs} 秒` }
+            isShort && isClean(stats)
+              ? { en: `; the timeout is still ${stats.timeoutSecs} s`, zh: `；超时仍然是 ${stats.timeoutSecs} 秒` }
               : { en: "", zh: "" };
           return {
-            met: isClean(books) && books.maxPending === 10 && !isShort,
+            met: isClean(stats) && stats.maxPending === 10 && !isShort,
             seen: { en: `${en}; ${pending}${rest.en}`, zh: `${zh}；${pending}${rest.zh}` },
           };
         },
@@ -166,7 +166,7 @@ export const atLeastOnce: Lab = {
 };
 
 /** What has happened to the orders, as the tasks report it. */
-interface Books {
+interface OrderStats {
   /** How often each order was booked. */
   readonly bookings: Readonly<Record<string, number>>;
   readonly mails: Readonly<Record<string, number>>;
@@ -180,31 +180,31 @@ interface Books {
   readonly maxPending: unknown;
 }
 
-function isClean({ bookings, mails, acked, waiting }: Books): boolean {
-  const isOnce = countOf(bookings) === orders && Object.values(bookings).every((count) => count === 1);
-  return isOnce && countOf(mails) === orders && acked === orders && waiting === 0;
+function isClean({ bookings, mails, acked, waiting }: OrderStats): boolean {
+  const isOnce = countOrders(bookings) === orders && Object.values(bookings).every((count) => count === 1);
+  return isOnce && countOrders(mails) === orders && acked === orders && waiting === 0;
 }
 
 /** An order that the student's code has made up does not count. */
-function countOf(byOrder: Readonly<Record<string, number>>): number {
+function countOrders(byOrder: Readonly<Record<string, number>>): number {
   return Object.keys(byOrder).filter((order) => Number(order) >= 1 && Number(order) <= orders).length;
 }
 
-function describeUntracked(books: Books): Evidence["seen"] {
-  const { en, zh } = told(books);
+function describeUntracked(stats: OrderStats): Evidence["seen"] {
+  const { en, zh } = describeStats(stats);
   return {
     en: `${en}. An order was sent again without its message id, so it could be lost now`,
     zh: `${zh}。有订单重发时没有带消息 id，再丢就不会有人发现`,
   };
 }
 
-function told({ bookings, mails, acked, failed, waiting }: Books): Evidence["seen"] {
+function describeStats({ bookings, mails, acked, failed, waiting }: OrderStats): Evidence["seen"] {
   const twice = Object.entries(bookings).flatMap(([order, count]) => (count > 1 ? [order] : []));
-  const mailed = countOf(mails);
+  const mailed = countOrders(mails);
   const often = twice.join(", ");
   const once =
-    countOf(bookings) < mailed
-      ? { en: `only ${countOf(bookings)} booked`, zh: `只有 ${countOf(bookings)} 个扣了款` }
+    countOrders(bookings) < mailed
+      ? { en: `only ${countOrders(bookings)} booked`, zh: `只有 ${countOrders(bookings)} 个扣了款` }
       : { en: "booked once each", zh: "各扣款一次" };
   return {
     en:
@@ -216,29 +216,32 @@ function told({ bookings, mails, acked, failed, waiting }: Books): Evidence["see
   };
 }
 
-function ofBooks(expected: Evidence["expected"], judge: (books: Books) => Omit<Evidence, "expected" | "where">): Check {
+function createOrderCheck(
+  expected: Evidence["expected"],
+  judge: (stats: OrderStats) => Omit<Evidence, "expected" | "where">,
+): Check {
   return async ({ cluster }) => {
-    const running = await cluster.topology(topology);
-    const [report] = running === null ? [] : await cluster.published(running.id);
+    const running = await cluster.findTopology(topology);
+    const [report] = running === null ? [] : await cluster.readPublished(running.id);
     if (running === null || report === undefined) {
       const seen =
         running === null
           ? { en: "no topology acking runs", zh: "没有名为 acking 的 topology 在运行" }
           : { en: "acking has not reported anything yet", zh: "acking 还没有报告任何结果" };
-      return { met: false, expected, seen, where };
+      return { met: false, expected, seen, where: whereToLook };
     }
-    const published = (name: string) => (report.results[name]?.[0] ?? {}) as Readonly<Record<string, number>>;
+    const getPublished = (name: string) => (report.results[name]?.[0] ?? {}) as Readonly<Record<string, number>>;
     const spout = report.tasks.find(({ kind }) => kind === "spout");
-    const books: Books = {
-      bookings: published("bookings"),
-      mails: published("mails"),
-      failures: published("failed"),
+    const stats: OrderStats = {
+      bookings: getPublished("bookings"),
+      mails: getPublished("mails"),
+      failures: getPublished("failed"),
       acked: spout?.acked ?? 0,
       failed: spout?.failed ?? 0,
       waiting: spout?.pending ?? 0,
       timeoutSecs: running.msgTimeout,
       maxPending: running.configuration["topology.max.spout.pending"] ?? null,
     };
-    return { expected, where, ...judge(books) };
+    return { expected, where: whereToLook, ...judge(stats) };
   };
 }

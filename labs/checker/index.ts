@@ -1,7 +1,7 @@
 /** Tries a part that the student has written on many seeds, and shows the shortest run that breaks a promise. */
 export type { SeededRandom } from "../../src/base/index.ts";
-export { diagram, diagramColumns, plainDiagram } from "./diagram.ts";
-export { type Broken, broken, mistake, type Part, type RunEvent, type Words } from "./part.ts";
-export { listPartMistakes, type Order, partSteps, runFile } from "./part-steps.ts";
+export { diagramColumns, renderDiagram, toAsciiDiagram } from "./diagram.ts";
+export { type Label, mistake, type Part, type RunEvent, type Violation, violation } from "./part.ts";
+export { type CheckerRequest, createPartSteps, listPartMistakes, runFile } from "./part-steps.ts";
 export { type Run, Trial, type Verdict, withVariable } from "./trial.ts";
-export { without } from "./without.ts";
+export { shrinkList } from "./without.ts";

@@ -1,14 +1,14 @@
 /** Makes the steps of a lab from a part. A check tries the student's file in a thread, and leaves the failing run in the folder. */
-import { namesIn, type Runtime, textOf, within } from "../../src/base/index.ts";
-import { type Language, languages, type Text, wrapped } from "../../src/language/index.ts";
-import type { Evidence, FolderAsked, LabStep, Mistakes } from "../engine/index.ts";
-import { diagram, diagramColumns } from "./diagram.ts";
+import { listFolderIfExists, type Runtime, readTextIfExists, withTimeout } from "../../src/base/index.ts";
+import { type Language, languages, type Text, wrapText } from "../../src/language/index.ts";
+import type { Evidence, FolderCheckContext, LabStep, Mistakes } from "../engine/index.ts";
+import { diagramColumns, renderDiagram } from "./diagram.ts";
 import type { Part } from "./part.ts";
-import { picture } from "./picture.ts";
+import { renderSvg } from "./picture.ts";
 import { codePromises, type Run, type Verdict } from "./trial.ts";
 
 /** What the checker's thread is told to do. */
-export interface Order {
+export interface CheckerRequest {
   readonly lab: string;
   readonly path: string;
   readonly world: string;
@@ -17,7 +17,7 @@ export interface Order {
 
 /** This file in the student's folder has the failing `run`, and its `promise` in words. */
 export const runFile = "failing-run.json";
-const pictureFiles: Text = { en: "failing-run.svg", zh: "failing-run.zh.svg" };
+const diagramFiles: Text = { en: "failing-run.svg", zh: "failing-run.zh.svg" };
 const stepCommand = "storm-lab simulate --step failure";
 const heapMbMax = 512;
 /** A terminal shows the end of a longer run. */
@@ -26,84 +26,84 @@ const rowsMax = 40;
 const waitMs = (seeds: number) => 60_000 + seeds * 50;
 
 /** Returns one `do` step for each world of the part, with the world's name. */
-export function partSteps(part: Part): LabStep<FolderAsked>[] {
+export function createPartSteps(part: Part): LabStep<FolderCheckContext>[] {
   return Object.entries(part.worlds).map(([world, { seeds, provenSeeds = 10_000, starter }]) => ({
     id: world,
     kind: "do",
     promises: { ...codePromises, ...part.promises },
-    check: checkOf(part, world, seeds),
+    check: createCheck(part, world, seeds),
     proof: {
       starter: ["starter"],
       fails: starter,
       solution: ["solution"],
-      thorough: checkOf(part, world, provenSeeds),
+      thorough: createCheck(part, world, provenSeeds),
     },
   }));
 }
 
-/** Returns the part's mistakes for the steps of `partSteps`. Each is an edit of the solution. */
+/** Returns the part's mistakes for the steps of `createPartSteps`. Each is an edit of the solution. */
 export function listPartMistakes({ worlds, mistakes, file }: Part): Mistakes {
   const list = (world: string) =>
     mistakes
       .filter((mistake) => mistake.world === world)
-      .map(({ name, edits, says }) => ({
+      .map(({ name, edits, expected }) => ({
         name,
-        acts: ["solution" as const, ...edits.map(([from, to]) => ({ edit: file, from, to }))],
-        fails: says,
+        actions: ["solution" as const, ...edits.map(([from, to]) => ({ edit: file, from, to }))],
+        fails: expected,
         holdMs: 0,
       }));
   return Object.fromEntries(Object.keys(worlds).map((world) => [world, list(world)]));
 }
 
 /** Checks come every two seconds, and the same files always get the same answer. */
-function checkOf(part: Part, world: string, seeds: number): (asked: FolderAsked) => Promise<Evidence> {
+function createCheck(part: Part, world: string, seeds: number): (context: FolderCheckContext) => Promise<Evidence> {
   let last: { readonly sources: string; readonly evidence: Promise<Evidence> } | null = null;
   return async ({ runtime, folder }) => {
-    const names = (await namesIn(runtime.fs, folder)).filter((name) => /^[^.].*\.m?[jt]s$/.test(name));
-    const texts = await Promise.all(names.map((name) => textOf(runtime.fs, `${folder}/${name}`)));
+    const names = (await listFolderIfExists(runtime.fs, folder)).filter((name) => /^[^.].*\.m?[jt]s$/.test(name));
+    const texts = await Promise.all(names.map((name) => readTextIfExists(runtime.fs, `${folder}/${name}`)));
     const sources = JSON.stringify([folder, names, texts]);
     const file = names.find((name) => name === part.file.replace(/ts$/, "js")) ?? part.file;
     const judge = async () => {
-      const verdict = await ask(runtime, { lab: part.lab, path: `${folder}/${file}`, world, seeds });
-      return evidenceOf({ runtime, folder }, part, verdict, file, seeds);
+      const verdict = await runInThread(runtime, { lab: part.lab, path: `${folder}/${file}`, world, seeds });
+      return toEvidence({ runtime, folder }, part, verdict, file, seeds);
     };
     if (last?.sources !== sources) last = { sources, evidence: judge() };
     return last.evidence;
   };
 }
 
-async function ask({ threads, timers }: Runtime, order: Order): Promise<Verdict> {
+async function runInThread({ threads, timers }: Runtime, order: CheckerRequest): Promise<Verdict> {
   const thread = threads.start({ name: "checker", heapMbMax });
   const answered = new Promise<Verdict>((resolve) => thread.onMessage((verdict) => resolve(verdict as Verdict)));
-  const none = (en: string, zh: string): Verdict => ({
+  const createHangVerdict = (en: string, zh: string): Verdict => ({
     broken: { promise: "hangs", at: "", sentence: { en, zh } },
     run: null,
     failed: 0,
   });
   const ended = thread.exited.then(({ isOutOfMemory, reason }) =>
     isOutOfMemory
-      ? none(
+      ? createHangVerdict(
           "Your code fills the memory: look for a loop that adds without end.",
           "你的代码把内存用完了：找找哪个循环在不停地添加东西。",
         )
-      : none(
+      : createHangVerdict(
           `The runs stopped (${reason}): does your code exit, or wait for a promise?`,
           `运行中断了（${reason}）：你的代码是不是退出了，或者在等一个 Promise？`,
         ),
   );
   const secs = waitMs(order.seeds) / 1000;
-  const late = () =>
-    none(`The runs did not end in ${secs} s. Save again.`, `运行在 ${secs} 秒内没有结束。请再保存一次。`);
+  const onTimeout = () =>
+    createHangVerdict(`The runs did not end in ${secs} s. Save again.`, `运行在 ${secs} 秒内没有结束。请再保存一次。`);
   thread.send(order);
   try {
-    return await within(timers, waitMs(order.seeds), Promise.race([answered, ended]), late);
+    return await withTimeout(timers, waitMs(order.seeds), Promise.race([answered, ended]), onTimeout);
   } finally {
     thread.kill();
   }
 }
 
-async function evidenceOf(
-  place: Pick<FolderAsked, "runtime" | "folder">,
+async function toEvidence(
+  context: Pick<FolderCheckContext, "runtime" | "folder">,
   part: Part,
   { broken, run, failed }: Verdict,
   file: string,
@@ -115,7 +115,7 @@ async function evidenceOf(
   };
   const promises: Part["promises"] = { ...codePromises, ...part.promises };
   const promise = promises[broken?.promise ?? ""] ?? expected;
-  await keep(place, run, promise);
+  await keep(context, run, promise);
   if (broken === null) {
     const seen = { en: `${seeds} runs, and no promise was broken`, zh: `${seeds} 次运行，没有违反任何保证` };
     return { met: true, expected, seen, where: file };
@@ -130,26 +130,26 @@ async function evidenceOf(
           zh: `${seeds} 次运行中有 ${failed} 次出错。最短的一次：`,
         };
   const feet = {
-    en: `Picture: ${pictureFiles.en}. Step by step: ${stepCommand}`,
-    zh: `图片：${pictureFiles.zh}。单步查看：${stepCommand}`,
+    en: `Picture: ${diagramFiles.en}. Step by step: ${stepCommand}`,
+    zh: `图片：${diagramFiles.zh}。单步查看：${stepCommand}`,
   };
-  const drawn = (language: Language) => {
-    const [names = [], ...rows] = diagram(run, promise[language], language);
+  const render = (language: Language) => {
+    const [names = [], ...rows] = renderDiagram(run, promise[language], language);
     const shown = rows.length > rowsMax ? [["    ..."], ...rows.slice(-rowsMax)] : rows;
-    return [heads[language], ...names, ...shown.flat(), ...wrapped(feet[language], diagramColumns)].join("\n");
+    return [heads[language], ...names, ...shown.flat(), ...wrapText(feet[language], diagramColumns)].join("\n");
   };
-  return { ...evidence, where: stepCommand, diagram: { en: drawn("en"), zh: drawn("zh") } };
+  return { ...evidence, where: stepCommand, diagram: { en: render("en"), zh: render("zh") } };
 }
 
 /** Without a failing run, the files of the last one are removed. */
 async function keep(
-  { runtime: { fs }, folder }: Pick<FolderAsked, "runtime" | "folder">,
+  { runtime: { fs }, folder }: Pick<FolderCheckContext, "runtime" | "folder">,
   run: Run | null,
   promise: Text,
 ) {
   const files = [
     [runFile, run && JSON.stringify({ run, promise })],
-    ...languages.map((language) => [pictureFiles[language], run && picture(run, promise[language], language)]),
+    ...languages.map((language) => [diagramFiles[language], run && renderSvg(run, promise[language], language)]),
   ];
   for (const [name, text] of files) {
     const path = `${folder}/${name}`;

@@ -19,22 +19,22 @@ export interface Part<Scenario = unknown, Code = unknown> {
   readonly promises: Readonly<Record<string, Text>>;
   /** At least six. */
   readonly mistakes: readonly Mistake[];
-  scenario(random: SeededRandom, world: string): Scenario;
+  createScenario(random: SeededRandom, world: string): Scenario;
   /** The lines of the diagram, from left to right: at most seven short names. */
-  processes(scenario: Scenario): readonly string[];
+  listProcesses(scenario: Scenario): readonly string[];
   /**
-   * Runs the code, calls `tell` for each thing that happens, and stops at the first broken promise. Null: all are kept. It lets the code's
+   * Runs the code, calls `onEvent` for each thing that happens, and stops at the first broken promise. Null: all are kept. It lets the code's
    * exceptions pass, checks the shape of what the code returns, and gives it no piece of the scenario that it could change. `show` says
    * what the processes hold after the last event, a line each. Only stepping shows that, and it costs nothing in other runs.
    */
   run(
     code: Code,
     scenario: Scenario,
-    tell: (event: RunEvent) => void,
-    show: (state: () => readonly Words[]) => void,
-  ): MaybeAsync<Broken | null>;
+    onEvent: (event: RunEvent) => void,
+    show: (state: () => readonly Label[]) => void,
+  ): MaybeAsync<Violation | null>;
   /** Scenarios that are a little simpler, the boldest first. The checker goes on from the first one that breaks the same promise. */
-  smaller(scenario: Scenario): Iterable<Scenario>;
+  shrink(scenario: Scenario): Iterable<Scenario>;
 }
 
 export interface World {
@@ -53,15 +53,15 @@ export interface Mistake {
   /** Each `from` must occur exactly once in the solution's file. */
   readonly edits: readonly (readonly [from: string, to: string])[];
   /** Must match the sentence, in English. */
-  readonly says: RegExp;
+  readonly expected: RegExp;
 }
 
 /** Returns a mistake that is one edit. */
-export function mistake(name: string, world: string, from: string, to: string, says: RegExp): Mistake {
-  return { name, world, edits: [[from, to]], says };
+export function mistake(name: string, world: string, from: string, to: string, expected: RegExp): Mistake {
+  return { name, world, edits: [[from, to]], expected };
 }
 
-export interface Broken {
+export interface Violation {
   /** A key of `promises`. */
   readonly promise: string;
   /** One sentence that names the mistake, with the values of this run. */
@@ -70,12 +70,12 @@ export interface Broken {
   readonly at: string;
 }
 
-export function broken(promise: string, at: string, en: string, zh: string): Broken {
+export function violation(promise: string, at: string, en: string, zh: string): Violation {
   return { promise, at, sentence: { en, zh } };
 }
 
 /** A plain string is the same in each language. */
-export type Words = string | Text;
+export type Label = string | Text;
 
 /** One row of the diagram, and one step of `simulate --step`. */
 export type RunEvent =
@@ -84,9 +84,9 @@ export type RunEvent =
       readonly kind: "message" | "lost";
       readonly from: string;
       readonly to: string;
-      readonly text: Words;
+      readonly text: Label;
       /** How many events had been told when it was sent. The picture then slants its arrow. */
       readonly sent?: number;
     }
   /** After a `death` the process has no line, until its `start`. */
-  | { readonly kind: "note" | "death" | "start"; readonly at: string; readonly text: Words };
+  | { readonly kind: "note" | "death" | "start"; readonly at: string; readonly text: Label };

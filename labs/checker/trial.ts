@@ -1,21 +1,21 @@
 /** Runs the student's code on one scenario for each seed, and shortens a run that breaks a promise. */
-import { isStormLabError, messageOf, SeededRandom, visibleText } from "../../src/base/index.ts";
-import { type Text, textIn } from "../../src/language/index.ts";
-import type { Broken, Part, RunEvent, Words } from "./part.ts";
+import { escapeControls, getErrorMessage, isStormLabError, SeededRandom } from "../../src/base/index.ts";
+import { localize, type Text } from "../../src/language/index.ts";
+import type { Label, Part, RunEvent, Violation } from "./part.ts";
 
 /** A run that has broken a promise, as plain data. */
 export interface Run {
   readonly processes: readonly string[];
   readonly rows: readonly Row[];
-  readonly broken: Broken;
+  readonly broken: Violation;
 }
 
 /** An event, the lines that the student's code has printed after it, and what the processes hold then. */
-export type Row = RunEvent & { readonly printed?: readonly string[]; readonly state?: readonly Words[] };
+export type Row = RunEvent & { readonly printed?: readonly string[]; readonly state?: readonly Label[] };
 
 export interface Verdict {
   /** Null: every promise was kept. */
-  readonly broken: Broken | null;
+  readonly broken: Violation | null;
   /** Null also when the code did not get as far as a run. */
   readonly run: Run | null;
   /** How many seeds broke a promise. 0 also when the search did not end. */
@@ -47,7 +47,7 @@ export function withVariable(verdict: Verdict, variable: string | null): Verdict
 type Exports = Readonly<Record<string, unknown>>;
 
 /** Finds the lines of the student's file in a stack, the innermost first. */
-type LinesOf = (thrown: unknown) => readonly string[];
+type StackLineFinder = (thrown: unknown) => readonly string[];
 
 interface Failure {
   readonly scenario: unknown;
@@ -61,12 +61,12 @@ const triesMin = 400;
 const shortenedMax = 8;
 const printedMax = 3;
 const printedLengthMax = 200;
-const placesMax = 3;
+const stackLinesMax = 3;
 
 export class Trial {
   readonly #part: Part;
   readonly #file: string;
-  readonly #linesOf: LinesOf;
+  readonly #linesOf: StackLineFinder;
   readonly #onRun: () => void;
   /** The present run. */
   #processes: readonly string[] = [];
@@ -75,7 +75,7 @@ export class Trial {
   #tries = 0;
 
   /** `file`: the name of the student's file. `onRun` is called before each run. */
-  constructor(part: Part, file = part.file, linesOf: LinesOf = () => [], onRun: () => void = () => {}) {
+  constructor(part: Part, file = part.file, linesOf: StackLineFinder = () => [], onRun: () => void = () => {}) {
     this.#part = part;
     this.#file = file;
     this.#linesOf = linesOf;
@@ -83,7 +83,7 @@ export class Trial {
   }
 
   /** `again` loads the file anew, with fresh variables. */
-  async verdict(
+  async judge(
     load: () => Promise<Exports>,
     again: () => Promise<Exports>,
     world: string,
@@ -91,99 +91,101 @@ export class Trial {
   ): Promise<Verdict> {
     const { exported } = this.#part;
     const code = await load().then(
-      (module) => (typeof module[exported] === "function" ? module[exported] : this.#unexported()),
-      (thrown: unknown) => this.#unloaded(thrown),
+      (module) => (typeof module[exported] === "function" ? module[exported] : this.#createExportViolation()),
+      (thrown: unknown) => this.#createLoadViolation(thrown),
     );
-    if (typeof code !== "function") return { broken: code as Broken, run: null, failed: 0 };
+    if (typeof code !== "function") return { broken: code as Violation, run: null, failed: 0 };
     const failures: Failure[] = [];
     // An exception ends the search: it needs no second example, and an endless recursion is slow.
     const hasThrown = () => failures.at(-1)?.promise === "throws";
     for (let seed = 1; seed <= seeds && !hasThrown(); seed++) {
-      const failure = await this.#failure(code, this.#part.scenario(new SeededRandom(seed, world), world));
+      const failure = await this.#findFailure(code, this.#part.createScenario(new SeededRandom(seed, world), world));
       if (failure !== null) failures.push(failure);
     }
     if (failures.length === 0) return { broken: null, run: null, failed: 0 };
-    const { scenario, promise } = await this.#shortest(code, hasThrown() ? failures.slice(-1) : failures, seeds);
+    const { scenario, promise } = await this.#findShortest(code, hasThrown() ? failures.slice(-1) : failures, seeds);
     const failed = hasThrown() ? 0 : failures.length;
     const broken = await this.#run((await again())[exported], scenario, true);
-    if (broken?.promise !== promise) return { broken: this.#unrepeatable(), run: null, failed };
+    if (broken?.promise !== promise) return { broken: this.#createRepeatViolation(), run: null, failed };
     return { broken, run: this.#runWith(broken), failed };
   }
 
   /** The verdict in the middle of a run that will not end by itself. `thrown` has the stack. */
-  stoppedBy(promise: "throws" | "hangs", thrown: unknown): Verdict {
-    const broken = this.#fault(promise, thrown);
+  abort(promise: "throws" | "hangs", thrown: unknown): Verdict {
+    const broken = this.#toViolation(promise, thrown);
     return { broken, run: this.#rows.length === 0 ? null : this.#runWith(broken), failed: 0 };
   }
 
-  printed(line: string): void {
+  recordOutput(line: string): void {
     const last = this.#rows.at(-1);
-    const printed = [...(last?.printed ?? this.#early), visibleText(line.slice(0, printedLengthMax))];
+    const printed = [...(last?.printed ?? this.#early), escapeControls(line.slice(0, printedLengthMax))];
     if (printed.length > printedMax) return;
     if (last === undefined) this.#early = printed;
     else this.#rows[this.#rows.length - 1] = { ...last, printed };
   }
 
-  async #shortest(code: unknown, failures: readonly Failure[], seeds: number): Promise<Failure> {
+  async #findShortest(code: unknown, failures: readonly Failure[], seeds: number): Promise<Failure> {
     const byLength = (a: Failure, b: Failure) => a.length - b.length;
     const shortened: Failure[] = [];
     this.#tries = Math.max(triesMin, seeds * triesPerSeed);
     for (let failure of failures.toSorted(byLength).slice(0, shortenedMax)) {
-      for (let next: Failure | null = failure; next !== null; next = await this.#smaller(code, next)) failure = next;
+      for (let next: Failure | null = failure; next !== null; next = await this.#shrink(code, next)) failure = next;
       shortened.push(failure);
     }
     return shortened.toSorted(byLength)[0] as Failure;
   }
 
-  async #smaller(code: unknown, { scenario, promise, length }: Failure): Promise<Failure | null> {
-    for (const smaller of this.#part.smaller(scenario)) {
+  async #shrink(code: unknown, { scenario, promise, length }: Failure): Promise<Failure | null> {
+    for (const smaller of this.#part.shrink(scenario)) {
       if (this.#tries-- <= 0) break;
-      const failure = await this.#failure(code, smaller);
+      const failure = await this.#findFailure(code, smaller);
       if (failure?.promise === promise && failure.length <= length) return failure;
     }
     return null;
   }
 
-  async #failure(code: unknown, scenario: unknown): Promise<Failure | null> {
+  async #findFailure(code: unknown, scenario: unknown): Promise<Failure | null> {
     const broken = await this.#run(code, scenario, false);
     return broken === null ? null : { scenario, promise: broken.promise, length: this.#rows.length };
   }
 
-  async #run(code: unknown, scenario: unknown, isShown: boolean): Promise<Broken | null> {
+  async #run(code: unknown, scenario: unknown, isShown: boolean): Promise<Violation | null> {
     const rows: Row[] = [];
-    [this.#processes, this.#rows, this.#early] = [this.#part.processes(scenario), rows, []];
-    const tell = (event: RunEvent) =>
+    [this.#processes, this.#rows, this.#early] = [this.#part.listProcesses(scenario), rows, []];
+    const onEvent = (event: RunEvent) =>
       void rows.push(rows.length === 0 && this.#early.length > 0 ? { ...event, printed: this.#early } : event);
-    const show = (state: () => readonly Words[]) => {
+    const show = (state: () => readonly Label[]) => {
       if (isShown && rows.length > 0) rows.push({ ...(rows.pop() as Row), state: state() });
     };
     const [{ random }, seeded] = [Math, new SeededRandom(1)];
     Object.assign(Math, { random: () => seeded.float() });
     this.#onRun();
     try {
-      return await this.#part.run(code, scenario, tell, show);
+      return await this.#part.run(code, scenario, onEvent, show);
     } catch (thrown) {
-      return this.#fault("throws", thrown);
+      return this.#toViolation("throws", thrown);
     } finally {
       Object.assign(Math, { random });
     }
   }
 
-  #runWith(broken: Broken): Run {
+  #runWith(broken: Violation): Run {
     return { processes: this.#processes, rows: this.#rows, broken };
   }
 
-  #fault(promise: "throws" | "hangs", thrown: unknown): Broken {
+  #toViolation(promise: "throws" | "hangs", thrown: unknown): Violation {
     const last = this.#rows.at(-1);
     const at = last === undefined ? "" : "to" in last ? last.to : last.at;
-    const { en, zh } = this.#placeOf(thrown);
+    const { en, zh } = this.#describeLocation(thrown);
     if (promise === "hangs")
       return {
         promise,
         at,
         sentence: { en: `Your code loops without end in ${en}.`, zh: `你的代码在 ${zh}陷入了死循环。` },
       };
-    const what = visibleText(thrown instanceof Error ? `${thrown.name}: ${thrown.message}` : messageOf(thrown));
+    const what = escapeControls(
+      thrown instanceof Error ? `${thrown.name}: ${thrown.message}` : getErrorMessage(thrown),
+    );
     return {
       promise,
       at,
@@ -191,8 +193,8 @@ export class Trial {
     };
   }
 
-  #placeOf(thrown: unknown): Text {
-    const [line, ...callers] = [...new Set(this.#linesOf(thrown))].slice(0, placesMax);
+  #describeLocation(thrown: unknown): Text {
+    const [line, ...callers] = [...new Set(this.#linesOf(thrown))].slice(0, stackLinesMax);
     const file = this.#file;
     if (line === undefined) return { en: file, zh: `${file} 里` };
     const [en, zh] = [`${file}, line ${line}`, `${file} 第 ${line} 行`];
@@ -200,18 +202,18 @@ export class Trial {
     return { en: `${en} (called from line ${callers.join(", ")})`, zh: `${zh}（由第 ${callers.join("、")} 行调用）` };
   }
 
-  #unloaded(thrown: unknown): Broken {
-    if (!isStormLabError(thrown)) return this.#fault("throws", thrown);
-    if (thrown.trace.length > 0) return this.#fault("throws", thrown.cause);
+  #createLoadViolation(thrown: unknown): Violation {
+    if (!isStormLabError(thrown)) return this.#toViolation("throws", thrown);
+    if (thrown.trace.length > 0) return this.#toViolation("throws", thrown.cause);
     const { what, hint } = thrown.words;
-    const say = (language: keyof Text, stop: string) =>
-      visibleText(
-        `${textIn(language, what).replace(/^\/.*?\/(?=[^/]+\.[jt]s\b)/, "")}${stop}${textIn(language, hint)}`,
+    const describe = (language: keyof Text, stop: string) =>
+      escapeControls(
+        `${localize(language, what).replace(/^\/.*?\/(?=[^/]+\.[jt]s\b)/, "")}${stop}${localize(language, hint)}`,
       );
-    return { promise: "loads", at: "", sentence: { en: say("en", "; "), zh: say("zh", "；") } };
+    return { promise: "loads", at: "", sentence: { en: describe("en", "; "), zh: describe("zh", "；") } };
   }
 
-  #unexported(): Broken {
+  #createExportViolation(): Violation {
     const { exported } = this.#part;
     const sentence = {
       en: `${this.#file} must export "${exported}": keep the starter's line that begins with "export".`,
@@ -220,7 +222,7 @@ export class Trial {
     return { promise: "loads", at: "", sentence };
   }
 
-  #unrepeatable(): Broken {
+  #createRepeatViolation(): Violation {
     const sentence = {
       en: "The same run ends differently the second time: use no clock, and no variable outside the function that changes.",
       zh: "同一次运行，第二遍的结果不一样：不要用时钟，也不要用函数外面会变的变量。",

@@ -6,17 +6,17 @@ const inside = /^(docker|br-|veth|virbr|vmnet|vboxnet|cni|flannel|utun|tailscale
 const usual = [/^192\.168\./, /^10\./, /^172\.(1[6-9]|2\d|3[01])\./];
 
 /** Returns IPv4 addresses, the most likely first. Without a network, only the machine's own loopback address is left. */
-export function reachableAddresses(interfaces: NodeJS.Dict<NetworkInterfaceInfo[]>): string[] {
+export function listReachableAddresses(interfaces: NodeJS.Dict<NetworkInterfaceInfo[]>): string[] {
   const found = Object.entries(interfaces).flatMap(([name, addresses = []]) =>
     addresses
       .filter(({ family, internal }) => family === "IPv4" && !internal)
-      .map(({ address }) => ({ address, rank: (inside.test(name) ? usual.length + 1 : 0) + rankOf(address) })),
+      .map(({ address }) => ({ address, rank: (inside.test(name) ? usual.length + 1 : 0) + rankAddress(address) })),
   );
   const sorted = found.toSorted((a, b) => a.rank - b.rank).map(({ address }) => address);
   return sorted.length === 0 ? ["127.0.0.1"] : sorted;
 }
 
-function rankOf(address: string): number {
+function rankAddress(address: string): number {
   const rank = usual.findIndex((network) => network.test(address));
   return rank < 0 ? usual.length : rank;
 }

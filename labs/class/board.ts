@@ -60,7 +60,7 @@ export interface Board {
   readonly medianMs: readonly (number | null)[];
 }
 
-export interface BoardChoice {
+export interface BoardOptions {
   readonly nowMs: number;
   readonly stuckMs: number;
   readonly order: BoardOrder;
@@ -69,32 +69,34 @@ export interface BoardChoice {
 /** `stuck`: the student who has been at a step longest comes first. `steps`: the most advanced student comes last. */
 export type BoardOrder = "stuck" | "name" | "steps";
 
-export function boardOf(students: readonly Student[], lab: BoardLab, choice: BoardChoice): Board {
-  const rows = students.map((student) => rowOf(student, lab, choice));
+export function buildBoard(students: readonly Student[], lab: BoardLab, choice: BoardOptions): Board {
+  const rows = students.map((student) => buildRow(student, lab, choice));
   return {
     lab,
     rows: rows.toSorted(orders[choice.order]),
     histogram: lab.steps.map((_, index) => rows.filter(({ step }) => step === index).length),
     finished: rows.filter(({ isFinished }) => isFinished).length,
     stuck: rows.filter(({ isStuck }) => isStuck).length,
-    medianMs: lab.steps.map(({ id }) => median(students.flatMap((student) => timeOf(progressIn(student, lab), id)))),
+    medianMs: lab.steps.map(({ id }) =>
+      median(students.flatMap((student) => getStepDurations(findProgress(student, lab), id))),
+    ),
   };
 }
 
 /** Returns the lab that most students work on now, or the first lab when nobody works on any. */
-export function busiestLab(students: readonly Student[], labs: readonly BoardLab[]): BoardLab {
+export function findBusiestLab(students: readonly Student[], labs: readonly BoardLab[]): BoardLab {
   const count = ({ id }: BoardLab) => students.filter(({ progress }) => progress.current === id).length;
   return labs.reduce((best, lab) => (count(lab) > count(best) ? lab : best));
 }
 
 const orders: Readonly<Record<BoardOrder, (a: BoardRow, b: BoardRow) => number>> = {
-  stuck: (a, b) => urgency(b) - urgency(a) || byName(a, b),
+  stuck: (a, b) => computeUrgency(b) - computeUrgency(a) || byName(a, b),
   name: byName,
   steps: (a, b) => a.doneSteps - b.doneSteps || byName(a, b),
 };
 
 /** The longest wait comes first. Students at other labs follow, then those who have finished, then those who have left. */
-function urgency({ student, atStepMs, isFinished, concern }: BoardRow): number {
+function computeUrgency({ student, atStepMs, isFinished, concern }: BoardRow): number {
   if (student.hasLeft) return -4;
   return atStepMs ?? concern?.forMs ?? (isFinished ? -3 : -2);
 }
@@ -103,8 +105,8 @@ function byName(a: BoardRow, b: BoardRow): number {
   return a.student.name.localeCompare(b.student.name) || (a.student.id < b.student.id ? -1 : 1);
 }
 
-function rowOf(student: Student, lab: BoardLab, { nowMs, stuckMs }: BoardChoice): BoardRow {
-  const progress = progressIn(student, lab);
+function buildRow(student: Student, lab: BoardLab, { nowMs, stuckMs }: BoardOptions): BoardRow {
+  const progress = findProgress(student, lab);
   const isFinished = progress?.finishedMs != null;
   const index = isFinished ? -1 : lab.steps.findIndex(({ id }) => id === progress?.step);
   const current = progress?.steps.get(lab.steps[index]?.id ?? "");
@@ -130,11 +132,11 @@ function rowOf(student: Student, lab: BoardLab, { nowMs, stuckMs }: BoardChoice)
     seen: current?.seen ?? "",
     seenZh: current?.seenZh ?? "",
     broken: isAtIt ? (lab.steps[index]?.promises?.get(current.broken ?? "") ?? null) : null,
-    concern: concernOf(student, isAtIt, nowMs),
+    concern: findConcern(student, isAtIt, nowMs),
   };
 }
 
-function concernOf(
+function findConcern(
   { progress, hasLeft, lastMs, silentSinceMs }: Student,
   isAtIt: boolean,
   nowMs: number,
@@ -144,11 +146,11 @@ function concernOf(
   return kind === null || nowMs - lastMs <= idleMsMax ? null : { kind, forMs: nowMs - lastMs };
 }
 
-function progressIn({ progress }: Student, { id }: BoardLab): LabProgress | undefined {
+function findProgress({ progress }: Student, { id }: BoardLab): LabProgress | undefined {
   return progress.labs.get(id);
 }
 
-function timeOf(progress: LabProgress | undefined, step: string): number[] {
+function getStepDurations(progress: LabProgress | undefined, step: string): number[] {
   const { begunMs = 0, doneMs = null } = progress?.steps.get(step) ?? {};
   return doneMs === null ? [] : [Math.max(0, doneMs - begunMs)];
 }

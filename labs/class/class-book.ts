@@ -4,12 +4,12 @@
  */
 import { makeDurableDirectory, type Runtime } from "../../src/base/index.ts";
 import { LineFile } from "../engine/index.ts";
-import { type Note, noteOf } from "./note.ts";
+import { type Note, parseNote } from "./note.ts";
 import { readRecord, writeRecord } from "./record-file.ts";
-import { wholeOf, wordOf } from "./shared-event.ts";
-import { parsed, type Student, type StudentLine, studentAfter, studentLineOf } from "./student.ts";
+import { parseCount, parseToken } from "./shared-event.ts";
+import { applyStudentLine, parseJson, parseStudentLine, type Student, type StudentLine } from "./student.ts";
 
-export interface ClassFacts {
+export interface ClassInfo {
   readonly id: string;
   readonly port: number;
   readonly startedMs: number;
@@ -25,15 +25,15 @@ export type NewNote = Note extends infer N ? (N extends Note ? Omit<N, "v" | "at
 const factsFile = "class.json";
 const studentIdBytes = 8;
 
-export class ClassBook {
+export class ClassStore {
   readonly #runtime: Runtime;
   readonly #folder: string;
   readonly #students = new Map<string, { readonly file: LineFile; student: Student | null }>();
   #notesFile: LineFile;
   #notes: (Note | null)[] = [];
-  #facts: ClassFacts;
+  #facts: ClassInfo;
 
-  private constructor(runtime: Runtime, folder: string, facts: ClassFacts) {
+  private constructor(runtime: Runtime, folder: string, facts: ClassInfo) {
     this.#runtime = runtime;
     this.#folder = folder;
     this.#facts = facts;
@@ -41,23 +41,23 @@ export class ClassBook {
   }
 
   /** Returns null when no class was served here. */
-  static async open(runtime: Runtime, folder: string): Promise<ClassBook | null> {
+  static async open(runtime: Runtime, folder: string): Promise<ClassStore | null> {
     const facts = await readFacts(runtime, folder);
     if (facts === null) return null;
-    const book = new ClassBook(runtime, folder, facts);
-    await book.refresh();
-    return book;
+    const store = new ClassStore(runtime, folder, facts);
+    await store.refresh();
+    return store;
   }
 
-  static async create(runtime: Runtime, folder: string, port: number): Promise<ClassBook> {
-    const facts = { id: newId(runtime), port, startedMs: runtime.clock.nowMs(), words: [], server: "" };
+  static async create(runtime: Runtime, folder: string, port: number): Promise<ClassStore> {
+    const facts = { id: generateId(runtime), port, startedMs: runtime.clock.nowMs(), words: [], server: "" };
     await makeDurableDirectory(runtime.fs, `${folder}/students`);
-    const book = new ClassBook(runtime, folder, facts);
-    await book.keep({});
-    return book;
+    const store = new ClassStore(runtime, folder, facts);
+    await store.keep({});
+    return store;
   }
 
-  get facts(): ClassFacts {
+  get facts(): ClassInfo {
     return this.#facts;
   }
 
@@ -72,7 +72,7 @@ export class ClassBook {
     return this.#notes;
   }
 
-  student(id: string): Student | null {
+  findStudent(id: string): Student | null {
     return this.#students.get(id)?.student ?? null;
   }
 
@@ -81,14 +81,14 @@ export class ClassBook {
     return this.#notes.some((note) => note?.kind === "remove" && note.student === id);
   }
 
-  async keep(facts: Partial<Pick<ClassFacts, "port" | "words" | "server">>): Promise<void> {
+  async keep(facts: Partial<Pick<ClassInfo, "port" | "words" | "server">>): Promise<void> {
     this.#facts = { ...this.#facts, ...facts };
     await writeRecord(this.#runtime, this.#folder, factsFile, this.#facts);
   }
 
   get isServed(): boolean {
     const [pid = "", identity] = this.#facts.server.split(" ");
-    return identity !== undefined && this.#runtime.processes.identity(Number(pid)) === identity;
+    return identity !== undefined && this.#runtime.processes.getIdentity(Number(pid)) === identity;
   }
 
   /** Reads what other processes have written. Another class may have replaced this one. */
@@ -110,39 +110,39 @@ export class ClassBook {
   }
 
   async readNotes(): Promise<void> {
-    this.#notes.push(...(await this.#notesFile.read()).map((line) => noteOf(parsed(line))));
+    this.#notes.push(...(await this.#notesFile.read()).map((line) => parseNote(parseJson(line))));
   }
 
-  async say(note: NewNote): Promise<void> {
+  async postNote(note: NewNote): Promise<void> {
     await this.#notesFile.append([JSON.stringify({ v: 1, atMs: this.#runtime.clock.nowMs(), ...note })]);
     await this.readNotes();
   }
 
   /** Only the process that serves the class may call it. */
   async add(id: string, lines: readonly StudentLine[]): Promise<void> {
-    await this.#entry(id).file.append(lines.map((line) => JSON.stringify(line)));
+    await this.#getEntry(id).file.append(lines.map((line) => JSON.stringify(line)));
     await this.#read(id);
   }
 
   /** Returns everything that is stored of a student, unchanged. */
-  async linesOf(id: string): Promise<string[]> {
-    return new LineFile(this.#runtime, this.#entry(id).file.path).read();
+  async readLines(id: string): Promise<string[]> {
+    return new LineFile(this.#runtime, this.#getEntry(id).file.path).read();
   }
 
   async forget(id: string): Promise<void> {
-    await this.#runtime.fs.remove(this.#entry(id).file.path);
+    await this.#runtime.fs.remove(this.#getEntry(id).file.path);
     this.#students.delete(id);
   }
 
   async #read(id: string): Promise<void> {
-    const entry = this.#entry(id);
+    const entry = this.#getEntry(id);
     for (const text of await entry.file.read()) {
-      const line = studentLineOf(text);
-      if (line !== null) entry.student = studentAfter(id, entry.student, line);
+      const line = parseStudentLine(text);
+      if (line !== null) entry.student = applyStudentLine(id, entry.student, line);
     }
   }
 
-  #entry(id: string) {
+  #getEntry(id: string) {
     const known = this.#students.get(id);
     if (known !== undefined) return known;
     const entry = { file: new LineFile(this.#runtime, `${this.#folder}/students/${id}.ndjson`), student: null };
@@ -152,14 +152,14 @@ export class ClassBook {
 }
 
 /** Makes the id of a class or a student: 16 hexadecimal digits. */
-export function newId({ random }: Runtime): string {
+export function generateId({ random }: Runtime): string {
   return Buffer.from(random.bytes(studentIdBytes)).toString("hex");
 }
 
-async function readFacts(runtime: Runtime, folder: string): Promise<ClassFacts | null> {
+async function readFacts(runtime: Runtime, folder: string): Promise<ClassInfo | null> {
   const value = await readRecord(runtime, `${folder}/${factsFile}`);
-  const [id, port, startedMs] = [wordOf(value?.id), wholeOf(value?.port), wholeOf(value?.startedMs)];
-  const words = Array.isArray(value?.words) ? value.words.flatMap((word) => wordOf(word) ?? []) : [];
+  const [id, port, startedMs] = [parseToken(value?.id), parseCount(value?.port), parseCount(value?.startedMs)];
+  const words = Array.isArray(value?.words) ? value.words.flatMap((code) => parseToken(code) ?? []) : [];
   const server = typeof value?.server === "string" ? value.server : "";
   return id === null || port === null || startedMs === null ? null : { id, port, startedMs, words, server };
 }

@@ -4,15 +4,15 @@ export {
   type BoardLab,
   type BoardOrder,
   type BoardRow,
-  boardOf,
-  busiestLab,
+  buildBoard,
+  findBusiestLab,
   type StepState,
 } from "./board.ts";
-export { ClassBook, type NewNote } from "./class-book.ts";
-export { joinWord, meetingOf } from "./join-word.ts";
-export { ClassMember, type MemberPlace } from "./member.ts";
-export { type ClassFault, classFaults, type Note, noteLength, type ToldNote } from "./note.ts";
+export { ClassStore, type NewNote } from "./class-book.ts";
+export { parseClassAddress, toJoinCode } from "./join-word.ts";
+export { ClassMember, type MemberContext } from "./member.ts";
+export { type ClassFault, classFaults, type Note, noteLength, type SentNote } from "./note.ts";
 export { openJoinedClass, openServedClass, readBoardLabs } from "./open-class.ts";
 export { forgetClasses, serveClass } from "./server.ts";
-export { type Student, studentAlone } from "./student.ts";
-export { classTable, resultsTable } from "./table.ts";
+export { createLocalStudent, type Student } from "./student.ts";
+export { formatResultsCsv, formatStepsCsv } from "./table.ts";

@@ -7,7 +7,7 @@
  */
 import { exitCodes, StormLabError } from "../../src/base/index.ts";
 
-export interface Meeting {
+export interface ClassAddress {
   readonly host: string;
   readonly port: number;
 }
@@ -15,16 +15,16 @@ export interface Meeting {
 export const usualPort = 7800;
 
 /** Crockford's base 32: no I, L, O and U. */
-const letters = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
-const letterBits = 5;
-const groupLetters = 4;
+const alphabet = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
+const bitsPerChar = 5;
+const groupLength = 4;
 const portBits = 16;
 
 /** Private networks (RFC 1918), whose first bits need not be part of the word. The last entry stands for any other network. */
 const networks: readonly { readonly prefix: string }[] = [
-  { prefix: bits(192, 8) + bits(168, 8) },
-  { prefix: bits(10, 8) },
-  { prefix: bits(172, 8) + bits(1, 4) },
+  { prefix: toBits(192, 8) + toBits(168, 8) },
+  { prefix: toBits(10, 8) },
+  { prefix: toBits(172, 8) + toBits(1, 4) },
   { prefix: "" },
 ];
 
@@ -33,72 +33,72 @@ const checkPolynomial = 0b11000110011;
 const checkBits = 10;
 
 /** Returns null when the address is not IPv4. */
-export function joinWord({ host, port }: Meeting): string | null {
+export function toJoinCode({ host, port }: ClassAddress): string | null {
   const parts = host.split(".").map(Number);
   if (parts.length !== 4 || parts.some((part) => !(part >= 0 && part <= 255))) return null;
-  const address = parts.map((part) => bits(part, 8)).join("");
+  const address = parts.map((part) => toBits(part, 8)).join("");
   const network = networks.findIndex(({ prefix }) => address.startsWith(prefix));
   const isUsual = port === usualPort;
-  const said =
-    bits(network, 2) +
+  const payload =
+    toBits(network, 2) +
     (isUsual ? "0" : "1") +
     address.slice(networks[network]?.prefix.length) +
-    (isUsual ? "" : bits(port, portBits));
-  const whole = said + checkSum(said);
-  const padded = whole.padEnd(Math.ceil(whole.length / letterBits) * letterBits, "0");
-  const word = padded.replace(/.{5}/g, (five) => letters[Number.parseInt(five, 2)] ?? "");
-  return grouped(word);
+    (isUsual ? "" : toBits(port, portBits));
+  const allBits = payload + checkSum(payload);
+  const padded = allBits.padEnd(Math.ceil(allBits.length / bitsPerChar) * bitsPerChar, "0");
+  const code = padded.replace(/.{5}/g, (five) => alphabet[Number.parseInt(five, 2)] ?? "");
+  return formatGroups(code);
 }
 
 /** Also accepts a plain address, `192.168.1.20:7800` or a name. Throws SL-CLASS-WORD. */
-export function meetingOf(typed: string): Meeting {
+export function parseClassAddress(typed: string): ClassAddress {
   const [, host, port] = /^([\w.-]+\.[\w.-]+|localhost)(?::(\d{1,5}))?$/.exec(typed.trim()) ?? [];
   if (host !== undefined) return { host, port: port === undefined ? usualPort : Number(port) };
-  const meeting = decoded(typed);
-  if (meeting === null) throw notAWord(typed);
+  const meeting = decodeJoinCode(typed);
+  if (meeting === null) throw invalidJoinCodeError(typed);
   return meeting;
 }
 
-function decoded(typed: string): Meeting | null {
-  const word = typed.toUpperCase().replaceAll(/[\s-]/g, "").replaceAll("O", "0").replaceAll(/[IL]/g, "1");
-  if (!/^[0-9A-HJKMNP-TV-Z]{6,13}$/.test(word)) return null;
-  const whole = [...word].map((letter) => bits(letters.indexOf(letter), letterBits)).join("");
-  const prefix = networks[Number.parseInt(whole.slice(0, 2), 2)]?.prefix ?? "";
+function decodeJoinCode(typed: string): ClassAddress | null {
+  const code = typed.toUpperCase().replaceAll(/[\s-]/g, "").replaceAll("O", "0").replaceAll(/[IL]/g, "1");
+  if (!/^[0-9A-HJKMNP-TV-Z]{6,13}$/.test(code)) return null;
+  const allBits = [...code].map((letter) => toBits(alphabet.indexOf(letter), bitsPerChar)).join("");
+  const prefix = networks[Number.parseInt(allBits.slice(0, 2), 2)]?.prefix ?? "";
   const addressEnd = 3 + 32 - prefix.length;
-  const saidEnd = addressEnd + (whole[2] === "1" ? portBits : 0);
-  const isWhole = Math.ceil((saidEnd + checkBits) / letterBits) * letterBits === whole.length;
-  const said = whole.slice(0, saidEnd);
-  const rest = checkSum(said).padEnd(whole.length - saidEnd, "0");
-  if (!isWhole || whole.slice(saidEnd) !== rest) return null;
-  const address = prefix + whole.slice(3, addressEnd);
+  const payloadEnd = addressEnd + (allBits[2] === "1" ? portBits : 0);
+  const hasRightLength = Math.ceil((payloadEnd + checkBits) / bitsPerChar) * bitsPerChar === allBits.length;
+  const payload = allBits.slice(0, payloadEnd);
+  const rest = checkSum(payload).padEnd(allBits.length - payloadEnd, "0");
+  if (!hasRightLength || allBits.slice(payloadEnd) !== rest) return null;
+  const address = prefix + allBits.slice(3, addressEnd);
   return {
     host: (address.match(/.{8}/g) ?? []).map((eight) => Number.parseInt(eight, 2)).join("."),
-    port: whole[2] === "1" ? Number.parseInt(whole.slice(addressEnd, saidEnd), 2) : usualPort,
+    port: allBits[2] === "1" ? Number.parseInt(allBits.slice(addressEnd, payloadEnd), 2) : usualPort,
   };
 }
 
 /** Returns the remainder of a division without carries (CRC). The division begins with a one, so that leading zeros count. */
-function checkSum(said: string): string {
+function checkSum(payload: string): string {
   let rest = 1;
-  for (const bit of said + bits(0, checkBits)) {
+  for (const bit of payload + toBits(0, checkBits)) {
     rest = (rest << 1) | Number(bit);
     if (rest >> checkBits) rest ^= checkPolynomial;
   }
-  return bits(rest, checkBits);
+  return toBits(rest, checkBits);
 }
 
 /** Writes groups of three or four letters. */
-function grouped(word: string): string {
-  const count = Math.ceil(word.length / groupLetters);
-  const size = Math.ceil(word.length / count);
-  return (word.match(new RegExp(`.{1,${size}}`, "g")) ?? []).join("-");
+function formatGroups(code: string): string {
+  const count = Math.ceil(code.length / groupLength);
+  const size = Math.ceil(code.length / count);
+  return (code.match(new RegExp(`.{1,${size}}`, "g")) ?? []).join("-");
 }
 
-function bits(value: number, width: number): string {
+function toBits(value: number, width: number): string {
   return value.toString(2).padStart(width, "0");
 }
 
-function notAWord(typed: string): StormLabError {
+function invalidJoinCodeError(typed: string): StormLabError {
   return new StormLabError({
     code: "SL-CLASS-WORD",
     what: { en: `"${typed}" is not the word of a class`, zh: `“${typed}”不是课堂口令` },

@@ -7,19 +7,26 @@ import {
   exitCodes,
   FsError,
   isRecord,
+  quoteShellArg,
   type RequestLink,
   type Runtime,
   StormLabError,
-  shellWord,
 } from "../../src/base/index.ts";
 import { LineFile } from "../engine/index.ts";
-import { newId } from "./class-book.ts";
-import type { Meeting } from "./join-word.ts";
-import { encoded, messageBytes, type Question, type Refusal, type Reply, replyOf } from "./messages.ts";
-import type { ToldNote } from "./note.ts";
+import { generateId } from "./class-book.ts";
+import type { ClassAddress } from "./join-word.ts";
+import {
+  type ClassRequest,
+  encodeMessage,
+  messageBytes,
+  parseReply,
+  type RefusalReason,
+  type Reply,
+} from "./messages.ts";
+import type { SentNote } from "./note.ts";
 import { readRecord, writeRecord } from "./record-file.ts";
-import { sharedEvent, wholeOf, wordOf } from "./shared-event.ts";
-import { parsed } from "./student.ts";
+import { parseCount, parseToken, toSharedEvent } from "./shared-event.ts";
+import { parseJson } from "./student.ts";
 
 /** The student's identity in every class. */
 interface Identity {
@@ -29,14 +36,14 @@ interface Identity {
 }
 
 export interface Membership extends Identity {
-  readonly meeting: Meeting;
+  readonly meeting: ClassAddress;
   readonly name: string;
   readonly takesFaults: boolean;
   /** The number of the last note that was shown. */
   readonly note: number;
 }
 
-export interface MemberPlace {
+export interface MemberContext {
   readonly runtime: Runtime;
   /** The folder that stores the membership. */
   readonly folder: string;
@@ -46,15 +53,19 @@ export interface MemberPlace {
   readonly home: string;
 }
 
-export type Heard =
+export type SyncResult =
   /** `waiting`: the number of events that the class does not have yet. */
-  | { readonly kind: "heard"; readonly notes: readonly ToldNote[]; readonly waiting: number }
+  | { readonly kind: "heard"; readonly notes: readonly SentNote[]; readonly waiting: number }
   | { readonly kind: "away"; readonly waiting: number }
   /** Another command has left the class meanwhile. */
   | { readonly kind: "left" }
-  | { readonly kind: "refused"; readonly why: Refusal };
+  | { readonly kind: "refused"; readonly why: RefusalReason };
 
-type Asked = Question extends infer Q ? (Q extends Question ? Omit<Q, "v" | "id" | "key"> : never) : never;
+type RequestBody = ClassRequest extends infer Q
+  ? Q extends ClassRequest
+    ? Omit<Q, "v" | "id" | "key">
+    : never
+  : never;
 
 const membershipFile = "joined.json";
 /** A student who has left keeps this, so that they can still see and delete their data. */
@@ -65,7 +76,7 @@ const batchEvents = 200;
 const batchBytes = 40 * 1024;
 
 export class ClassMember implements AsyncDisposable {
-  readonly #place: MemberPlace;
+  readonly #context: MemberContext;
   readonly #events: LineFile;
   readonly #lines: string[] = [];
   #membership: Membership;
@@ -75,46 +86,46 @@ export class ClassMember implements AsyncDisposable {
   /** The last note that this process has received. The student's other processes continue at `Membership.note`. */
   #note: number;
 
-  private constructor(place: MemberPlace, membership: Membership) {
-    this.#place = place;
+  private constructor(context: MemberContext, membership: Membership) {
+    this.#context = context;
     this.#membership = membership;
     this.#note = membership.note;
-    this.#events = new LineFile(place.runtime, place.eventsPath);
+    this.#events = new LineFile(context.runtime, context.eventsPath);
   }
 
   /** Returns null when no class was joined. */
-  static async open(place: MemberPlace): Promise<ClassMember | null> {
-    const membership = await readMembership(place);
-    return membership === null ? null : new ClassMember(place, membership);
+  static async open(context: MemberContext): Promise<ClassMember | null> {
+    const membership = await readMembership(context);
+    return membership === null ? null : new ClassMember(context, membership);
   }
 
   /** Opens the class that the student is in, or else the one that they have left. Returns null when there is neither. */
-  static async openLast(place: MemberPlace): Promise<ClassMember | null> {
-    const membership = (await readMembership(place)) ?? (await readMembership(place, formerFile));
-    return membership === null ? null : new ClassMember(place, membership);
+  static async openLast(context: MemberContext): Promise<ClassMember | null> {
+    const membership = (await readMembership(context)) ?? (await readMembership(context, formerFile));
+    return membership === null ? null : new ClassMember(context, membership);
   }
 
   /** A student who was in the class before gets the same row again. Throws SL-CLASS-AWAY and SL-CLASS-REFUSED. */
   static async join(
-    place: MemberPlace,
+    context: MemberContext,
     wanted: Pick<Membership, "meeting" | "name" | "takesFaults">,
   ): Promise<ClassMember> {
     const { meeting, name, takesFaults } = wanted;
-    const identity = await identityOf(place);
-    const member = new ClassMember(place, { meeting, name, takesFaults, ...identity, note: 0 });
-    const reply = await member.#ask({ ask: "join", name, takesFaults }, joinMs);
+    const identity = await loadIdentity(context);
+    const member = new ClassMember(context, { meeting, name, takesFaults, ...identity, note: 0 });
+    const reply = await member.#request({ ask: "join", name, takesFaults }, joinMs);
     if (reply?.said === "welcome") {
-      await forgetClaims(place);
+      await forgetClaims(context);
       await member.#keep({ note: reply.note });
       member.#note = reply.note;
       return member;
     }
     await member[Symbol.asyncDispose]();
-    if (reply?.said !== "refused") throw awayError(meeting);
+    if (reply?.said !== "refused") throw unreachableError(meeting);
     if (reply.why !== "unknown") throw refusedError(reply.why, name);
     // The teacher has removed this student's row, so joining begins a new one.
-    await place.runtime.fs.remove(place.folder);
-    return ClassMember.join(place, wanted);
+    await context.runtime.fs.remove(context.folder);
+    return ClassMember.join(context, wanted);
   }
 
   get membership(): Membership {
@@ -122,27 +133,27 @@ export class ClassMember implements AsyncDisposable {
   }
 
   /** Sends all new events, and receives new notes. Other commands of the student may show the same notes again until `keepNotes`. */
-  async sync(timeoutMs: number): Promise<Heard> {
-    const { clock } = this.#place.runtime;
+  async sync(timeoutMs: number): Promise<SyncResult> {
+    const { clock } = this.#context.runtime;
     const endMs = clock.monotonicMs() + timeoutMs;
     if (!(await this.#isStillIn())) return { kind: "left" };
     const lines = await this.#events.read();
     // An event must not be sent before it is on stable storage: after a power failure, the next event would get its number.
     if (lines.length > 0) await this.#events.sync();
     this.#lines.push(...lines);
-    const notes: ToldNote[] = [];
+    const notes: SentNote[] = [];
     for (;;) {
       const before = this.#next;
       const note = this.#note;
-      const reply = await this.#ask(this.#newEvents(), endMs - clock.monotonicMs());
+      const reply = await this.#request(this.#buildEventsRequest(), endMs - clock.monotonicMs());
       if (reply?.said === "refused") return { kind: "refused", why: reply.why };
       if (reply?.said !== "heard")
-        return notes.length > 0 ? this.#heard(notes) : { kind: "away", waiting: this.#waiting };
+        return notes.length > 0 ? this.#toSyncResult(notes) : { kind: "away", waiting: this.#waiting };
       this.#next = reply.next;
       this.#note = reply.note;
       notes.push(...reply.notes);
-      const saysMore = this.#waiting > 0 && before !== reply.next;
-      if (!saysMore && reply.note <= note) return this.#heard(notes);
+      const hasMore = this.#waiting > 0 && before !== reply.next;
+      if (!hasMore && reply.note <= note) return this.#toSyncResult(notes);
     }
   }
 
@@ -152,11 +163,11 @@ export class ClassMember implements AsyncDisposable {
   }
 
   /** Returns everything that the class stores of this student, line by line. Throws SL-CLASS-AWAY and SL-CLASS-REFUSED. */
-  async data(): Promise<string[]> {
+  async fetchData(): Promise<string[]> {
     const lines: string[] = [];
     for (let from: number | null = 0; from !== null; ) {
-      const reply: Reply | null = await this.#ask({ ask: "data", from }, joinMs);
-      if (reply?.said !== "data") throw this.#failure(reply);
+      const reply: Reply | null = await this.#request({ ask: "data", from }, joinMs);
+      if (reply?.said !== "data") throw this.#toError(reply);
       lines.push(...reply.lines);
       from = reply.next;
     }
@@ -168,24 +179,24 @@ export class ClassMember implements AsyncDisposable {
    * SL-CLASS-REFUSED, and nothing changes.
    */
   async leave(forget: boolean): Promise<void> {
-    const reply = await this.#ask({ ask: "leave", forget }, joinMs);
-    if (forget && reply?.said !== "bye") throw this.#failure(reply);
+    const reply = await this.#request({ ask: "leave", forget }, joinMs);
+    if (forget && reply?.said !== "bye") throw this.#toError(reply);
     if (forget) return this.end();
-    const { runtime, folder } = this.#place;
+    const { runtime, folder } = this.#context;
     await writeRecord(runtime, folder, formerFile, this.#membership);
     await runtime.fs.remove(`${folder}/${membershipFile}`);
   }
 
   /** Removes the membership on this side. */
   async end(): Promise<void> {
-    await this.#place.runtime.fs.remove(this.#place.folder);
+    await this.#context.runtime.fs.remove(this.#context.folder);
   }
 
   /** Returns true for one caller only, in whichever process, so that a fault happens only once. */
-  async claims(note: number): Promise<boolean> {
-    const { fs } = this.#place.runtime;
+  async claim(note: number): Promise<boolean> {
+    const { fs } = this.#context.runtime;
     try {
-      await (await fs.open(`${this.#place.folder}/fault-${note}`, "create-new")).close();
+      await (await fs.open(`${this.#context.folder}/fault-${note}`, "create-new")).close();
       return true;
     } catch (error) {
       if (error instanceof FsError && error.code === "EEXIST") return false;
@@ -204,7 +215,7 @@ export class ClassMember implements AsyncDisposable {
 
   /** Another command may have left the class, or joined it again. */
   async #isStillIn(): Promise<boolean> {
-    const kept = await readMembership(this.#place);
+    const kept = await readMembership(this.#context);
     if (kept === null) return false;
     const isSame = JSON.stringify({ ...kept, note: 0 }) === JSON.stringify({ ...this.#membership, note: 0 });
     this.#membership = kept;
@@ -215,18 +226,18 @@ export class ClassMember implements AsyncDisposable {
     return true;
   }
 
-  #heard(notes: readonly ToldNote[]): Heard {
+  #toSyncResult(notes: readonly SentNote[]): SyncResult {
     return { kind: "heard", notes, waiting: this.#waiting };
   }
 
   /** Sends no events the first time; the answer says which are wanted. */
-  #newEvents(): Asked {
-    const { runtime, home } = this.#place;
+  #buildEventsRequest(): RequestBody {
+    const { runtime, home } = this.#context;
     const from = this.#next ?? 0;
     const events: unknown[] = [];
     let bytes = 0;
     for (const line of this.#next === null ? [] : this.#lines.slice(from, from + batchEvents)) {
-      const event = sharedEvent(parsed(line), home);
+      const event = toSharedEvent(parseJson(line), home);
       bytes += Buffer.byteLength(JSON.stringify(event));
       if (bytes > batchBytes) break;
       events.push(event);
@@ -236,23 +247,23 @@ export class ClassMember implements AsyncDisposable {
     return { ask: "events", nowMs: runtime.clock.nowMs(), log, from, events, note: this.#note };
   }
 
-  async #ask(question: Asked, timeoutMs: number): Promise<Reply | null> {
+  async #request(question: RequestBody, timeoutMs: number): Promise<Reply | null> {
     if (timeoutMs <= 0) return null;
     const { meeting, id, key } = this.#membership;
-    this.#link ??= this.#place.runtime.links.request(`tcp://${meeting.host}:${meeting.port}`, messageBytes);
-    const answer = await this.#link.ask(encoded({ v: 1, id, key, ...question } as Question), timeoutMs);
-    return answer === null ? null : replyOf(answer);
+    this.#link ??= this.#context.runtime.links.request(`tcp://${meeting.host}:${meeting.port}`, messageBytes);
+    const answer = await this.#link.call(encodeMessage({ v: 1, id, key, ...question } as ClassRequest), timeoutMs);
+    return answer === null ? null : parseReply(answer);
   }
 
   async #keep(change: Partial<Membership>): Promise<void> {
     this.#membership = { ...this.#membership, ...change };
-    const { runtime, folder } = this.#place;
+    const { runtime, folder } = this.#context;
     await writeRecord(runtime, folder, membershipFile, this.#membership);
   }
 
-  #failure(reply: Reply | null): StormLabError {
+  #toError(reply: Reply | null): StormLabError {
     const { meeting, name } = this.#membership;
-    return reply?.said === "refused" ? refusedError(reply.why, name) : awayError(meeting);
+    return reply?.said === "refused" ? refusedError(reply.why, name) : unreachableError(meeting);
   }
 }
 
@@ -260,31 +271,31 @@ export class ClassMember implements AsyncDisposable {
  * The identity is stored before it is first sent. Otherwise, after a lost answer, students would find their own rows taken by somebody
  * else.
  */
-async function identityOf(place: MemberPlace): Promise<Identity> {
-  const { runtime, folder } = place;
+async function loadIdentity(context: MemberContext): Promise<Identity> {
+  const { runtime, folder } = context;
   const value = await readRecord(runtime, `${folder}/identity.json`);
-  const [known, secret] = [wordOf(value?.id), wordOf(value?.key)];
+  const [known, secret] = [parseToken(value?.id), parseToken(value?.key)];
   if (known !== null && secret !== null) return { id: known, key: secret };
-  const identity = { id: newId(runtime), key: Buffer.from(runtime.random.bytes(keyBytes)).toString("hex") };
+  const identity = { id: generateId(runtime), key: Buffer.from(runtime.random.bytes(keyBytes)).toString("hex") };
   await writeRecord(runtime, folder, "identity.json", identity);
   return identity;
 }
 
-async function forgetClaims({ runtime, folder }: MemberPlace): Promise<void> {
+async function forgetClaims({ runtime, folder }: MemberContext): Promise<void> {
   for (const name of await runtime.fs.list(folder))
     if (name.startsWith("fault-")) await runtime.fs.remove(`${folder}/${name}`);
 }
 
-async function readMembership({ runtime, folder }: MemberPlace, file = membershipFile): Promise<Membership | null> {
+async function readMembership({ runtime, folder }: MemberContext, file = membershipFile): Promise<Membership | null> {
   const value = await readRecord(runtime, `${folder}/${file}`);
   if (value === null || !isRecord(value.meeting)) return null;
-  const [host, name, id, key] = [value.meeting.host, value.name, value.id, value.key].map(wordOf);
-  const [port, note] = [wholeOf(value.meeting.port), wholeOf(value.note)];
+  const [host, name, id, key] = [value.meeting.host, value.name, value.id, value.key].map(parseToken);
+  const [port, note] = [parseCount(value.meeting.port), parseCount(value.note)];
   if (host == null || name == null || id == null || key == null || port === null || note === null) return null;
   return { meeting: { host, port }, name, takesFaults: value.takesFaults === true, id, key, note };
 }
 
-function awayError({ host, port }: Meeting): StormLabError {
+function unreachableError({ host, port }: ClassAddress): StormLabError {
   return new StormLabError({
     code: "SL-CLASS-AWAY",
     what: { en: `no class answers at ${host}:${port}`, zh: `${host}:${port} 没有课堂应答` },
@@ -301,7 +312,7 @@ function awayError({ host, port }: Meeting): StormLabError {
   });
 }
 
-function refusedError(why: Refusal, name: string): StormLabError {
+function refusedError(why: RefusalReason, name: string): StormLabError {
   return new StormLabError({
     code: "SL-CLASS-REFUSED",
     what: {
@@ -320,8 +331,8 @@ function refusedError(why: Refusal, name: string): StormLabError {
     }[why],
     hint: {
       name: {
-        en: `join again with another name: add --name ${shellWord(`${name}2`)}`,
-        zh: `换个名字再加入：加上 --name ${shellWord(`${name}2`)}`,
+        en: `join again with another name: add --name ${quoteShellArg(`${name}2`)}`,
+        zh: `换个名字再加入：加上 --name ${quoteShellArg(`${name}2`)}`,
       },
       full: { en: "ask your teacher to remove a row from the board", zh: "请老师从看板上移除一条记录" },
       address: {

@@ -3,14 +3,14 @@
  * network can send. This code is pure.
  */
 import { isRecord } from "../../src/base/index.ts";
-import { noteOf, type ToldNote } from "./note.ts";
-import { wholeOf, wordOf } from "./shared-event.ts";
-import { parsed } from "./student.ts";
+import { parseNote, type SentNote } from "./note.ts";
+import { parseCount, parseToken } from "./shared-event.ts";
+import { parseJson } from "./student.ts";
 
 /** The largest frame in both directions. Whoever sends more is disconnected. */
 export const messageBytes = 64 * 1024;
 
-export type Question = { readonly v: 1; readonly id: string; readonly key: string } & (
+export type ClassRequest = { readonly v: 1; readonly id: string; readonly key: string } & (
   | { readonly ask: "join"; readonly name: string; readonly takesFaults: boolean }
   | {
       readonly ask: "events";
@@ -28,28 +28,28 @@ export type Question = { readonly v: 1; readonly id: string; readonly key: strin
   | { readonly ask: "leave"; readonly forget: boolean }
 );
 
-export type Refusal = "unreadable" | "unknown" | "name" | "full" | "address";
+export type RefusalReason = "unreadable" | "unknown" | "name" | "full" | "address";
 
 export type Reply = { readonly v: 1 } & (
   | { readonly said: "welcome"; readonly note: number }
   /** `next`: the event that the class wants now. `note`: the number of the last note. */
-  | { readonly said: "heard"; readonly next: number; readonly note: number; readonly notes: readonly ToldNote[] }
+  | { readonly said: "heard"; readonly next: number; readonly note: number; readonly notes: readonly SentNote[] }
   /** `next`: the line to continue with. Null: these were the last lines. */
   | { readonly said: "data"; readonly lines: readonly string[]; readonly next: number | null }
   | { readonly said: "bye" }
-  | { readonly said: "refused"; readonly why: Refusal }
+  | { readonly said: "refused"; readonly why: RefusalReason }
 );
 
 /** Returns null when the frame is no question of this version. */
-export function questionOf(frame: Uint8Array): Question | null {
-  const value = parsed(new TextDecoder().decode(frame));
+export function parseRequest(frame: Uint8Array): ClassRequest | null {
+  const value = parseJson(new TextDecoder().decode(frame));
   if (!isRecord(value) || value.v !== 1 || typeof value.id !== "string" || !/^[0-9a-f]{16}$/.test(value.id))
     return null;
-  const key = wordOf(value.key);
+  const key = parseToken(value.key);
   if (key === null) return null;
   const head = { v: 1, id: value.id, key } as const;
-  const [from, nowMs, note] = [wholeOf(value.from), wholeOf(value.nowMs), wholeOf(value.note)];
-  const log = wordOf(value.log);
+  const [from, nowMs, note] = [parseCount(value.from), parseCount(value.nowMs), parseCount(value.note)];
+  const log = parseToken(value.log);
   switch (value.ask) {
     case "join":
       return typeof value.name === "string"
@@ -69,17 +69,17 @@ export function questionOf(frame: Uint8Array): Question | null {
 }
 
 /** Returns null when the frame is no answer of a class. */
-export function replyOf(frame: Uint8Array): Reply | null {
-  const value = parsed(new TextDecoder().decode(frame));
+export function parseReply(frame: Uint8Array): Reply | null {
+  const value = parseJson(new TextDecoder().decode(frame));
   if (!isRecord(value) || value.v !== 1) return null;
-  const [next, note] = [wholeOf(value.next), wholeOf(value.note)];
+  const [next, note] = [parseCount(value.next), parseCount(value.note)];
   switch (value.said) {
     case "welcome":
       return note === null ? null : { v: 1, said: "welcome", note };
     case "heard":
       return next === null || note === null || !Array.isArray(value.notes)
         ? null
-        : { v: 1, said: "heard", next, note, notes: value.notes.flatMap(toldNoteOf) };
+        : { v: 1, said: "heard", next, note, notes: value.notes.flatMap(parseSentNote) };
     case "data": {
       const lines = Array.isArray(value.lines) ? value.lines.filter((line) => typeof line === "string") : [];
       return { v: 1, said: "data", lines, next };
@@ -93,14 +93,14 @@ export function replyOf(frame: Uint8Array): Reply | null {
   }
 }
 
-export function encoded(message: Question | Reply): Uint8Array {
+export function encodeMessage(message: ClassRequest | Reply): Uint8Array {
   return new TextEncoder().encode(JSON.stringify(message));
 }
 
-const refusals: readonly Refusal[] = ["unreadable", "unknown", "name", "full", "address"];
+const refusals: readonly RefusalReason[] = ["unreadable", "unknown", "name", "full", "address"];
 
-function toldNoteOf(value: unknown): ToldNote[] {
+function parseSentNote(value: unknown): SentNote[] {
   if (!isRecord(value)) return [];
-  const [n, ageMs, note] = [wholeOf(value.n), wholeOf(value.ageMs), noteOf(value.note)];
+  const [n, ageMs, note] = [parseCount(value.n), parseCount(value.ageMs), parseNote(value.note)];
   return n === null || ageMs === null || note === null ? [] : [{ n, ageMs, note }];
 }

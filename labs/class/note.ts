@@ -1,6 +1,6 @@
 /** What a teacher can send to everyone: a text, permission to skip a step, or a fault for each student's own cluster. This code is pure. */
 import { isRecord } from "../../src/base/index.ts";
-import { shortText, wholeOf, wordOf } from "./shared-event.ts";
+import { parseCount, parseToken, shortenText } from "./shared-event.ts";
 
 export type Note = { readonly v: 1; readonly atMs: number } & (
   | { readonly kind: "text"; readonly text: string }
@@ -11,7 +11,7 @@ export type Note = { readonly v: 1; readonly atMs: number } & (
 );
 
 /** A note as it is sent to a student. */
-export interface ToldNote {
+export interface SentNote {
   /** Counted from 1. */
   readonly n: number;
   /** The time since the teacher has sent it, since the machines' clocks differ. */
@@ -35,14 +35,14 @@ export type ClassFault = keyof typeof classFaults;
 export const noteLength = 300;
 
 /** Returns null for anything else, and for notes of a later version. */
-export function noteOf(value: unknown): Note | null {
+export function parseNote(value: unknown): Note | null {
   if (!isRecord(value) || value.v !== 1) return null;
   const { kind, text, fault } = value;
-  const atMs = wholeOf(value.atMs);
+  const atMs = parseCount(value.atMs);
   if (atMs === null) return null;
   const head = { v: 1, atMs } as const;
-  const [lab, step, student] = [value.lab, value.step, value.student].map(wordOf);
-  if (kind === "text" && typeof text === "string") return { ...head, kind, text: shortText(text, noteLength) };
+  const [lab, step, student] = [value.lab, value.step, value.student].map(parseToken);
+  if (kind === "text" && typeof text === "string") return { ...head, kind, text: shortenText(text, noteLength) };
   if (kind === "unlock" && lab != null && step != null) return { ...head, kind, lab, step };
   if (kind === "fault" && isClassFault(fault)) return { ...head, kind, fault };
   if (kind === "remove" && student != null) return { ...head, kind, student };

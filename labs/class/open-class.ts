@@ -3,21 +3,21 @@ import { exitCodes, type Runtime, StormLabError } from "../../src/base/index.ts"
 import type { Language, Text } from "../../src/language/index.ts";
 import { type Lab, readLabTexts } from "../engine/index.ts";
 import type { BoardLab } from "./board.ts";
-import { ClassBook } from "./class-book.ts";
-import { ClassMember, type MemberPlace } from "./member.ts";
+import { ClassStore } from "./class-book.ts";
+import { ClassMember, type MemberContext } from "./member.ts";
 
 /** Throws SL-CLASS-NONE. */
-export async function openServedClass(runtime: Runtime, folder: string): Promise<ClassBook> {
-  const book = await ClassBook.open(runtime, folder);
+export async function openServedClass(runtime: Runtime, folder: string): Promise<ClassStore> {
+  const book = await ClassStore.open(runtime, folder);
   if (book !== null) return book;
-  throw noClass({ en: "no class was served on this machine", zh: "本机没有开放过课堂" }, "storm-lab class serve");
+  throw noClassError({ en: "no class was served on this machine", zh: "本机没有开放过课堂" }, "storm-lab class serve");
 }
 
 /** Throws SL-CLASS-NONE. */
-export async function openJoinedClass(files: MemberPlace): Promise<ClassMember> {
+export async function openJoinedClass(files: MemberContext): Promise<ClassMember> {
   const member = await ClassMember.openLast(files);
   if (member !== null) return member;
-  throw noClass(
+  throw noClassError(
     { en: "you are in no class", zh: "你没有加入课堂" },
     {
       en: "join with the word on the teacher's screen: storm-lab class join WORD",
@@ -39,14 +39,14 @@ export function readBoardLabs(
       const steps = lab.steps.map(({ id, promises = {} }) => ({
         id,
         title: text.steps.get(id)?.title ?? id,
-        promises: new Map(Object.entries(promises).map(([name, words]) => [name, words[language]])),
+        promises: new Map(Object.entries(promises).map(([name, message]) => [name, message[language]])),
       }));
       return { id: lab.id, number: lab.number, title: text.title, steps };
     }),
   );
 }
 
-function noClass(what: Text, hint: string | Text): StormLabError {
+function noClassError(what: Text, hint: string | Text): StormLabError {
   const why = {
     en: "the teacher's machine serves a class, the students' machines join it",
     zh: "老师的电脑开放课堂，学生的电脑加入课堂",

@@ -1,11 +1,11 @@
 /** Stores one small record as JSON. The file is complete even after a power failure. */
 import { isRecord, makeDurableDirectory, type Runtime, replaceFile } from "../../src/base/index.ts";
-import { parsed } from "./student.ts";
+import { parseJson } from "./student.ts";
 
 /** Returns null when there is no file, or one of a later version. */
 export async function readRecord({ fs }: Runtime, path: string): Promise<Readonly<Record<string, unknown>> | null> {
   if ((await fs.stat(path)) === null) return null;
-  const value = parsed(new TextDecoder().decode(await fs.readFile(path)));
+  const value = parseJson(new TextDecoder().decode(await fs.readFile(path)));
   return isRecord(value) && value.v === 1 ? value : null;
 }
 

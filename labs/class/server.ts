@@ -4,17 +4,17 @@ import { basename, dirname, join } from "node:path";
 import {
   exitCodes,
   isLoopback,
+  listFolderIfExists,
   NetError,
-  namesIn,
   pause,
   type ReplyLink,
   type Runtime,
   StormLabError,
 } from "../../src/base/index.ts";
-import { reachableAddresses } from "./addresses.ts";
-import { type AnswerOptions, answersOf } from "./answers.ts";
-import { ClassBook } from "./class-book.ts";
-import { joinWord, usualPort } from "./join-word.ts";
+import { listReachableAddresses } from "./addresses.ts";
+import { type ClassHandlerOptions, createClassHandler } from "./answers.ts";
+import { ClassStore } from "./class-book.ts";
+import { toJoinCode, usualPort } from "./join-word.ts";
 import { messageBytes } from "./messages.ts";
 
 /** A teacher may join a network, or change it, while the class is open. */
@@ -55,12 +55,12 @@ export interface ClassAccess {
 /** Resolves after the signal has aborted. Throws SL-CLASS-PORT. */
 export async function serveClass(runtime: Runtime, options: ServeOptions): Promise<void> {
   const { folder, address, perAddress, signal } = options;
-  const former = await ClassBook.open(runtime, folder);
+  const former = await ClassStore.open(runtime, folder);
   // A second server would write into the same files and take the class away from the first.
   if (former?.isServed === true) throw isServed(former);
   const isNew = former === null || options.startNew;
-  if (isNew) await putAway(runtime, folder);
-  const book = isNew ? await ClassBook.create(runtime, folder, options.port ?? usualPort) : former;
+  if (isNew) await archiveFormerClass(runtime, folder);
+  const book = isNew ? await ClassStore.create(runtime, folder, options.port ?? usualPort) : former;
   const served = new AbortController();
   using _watching = { [Symbol.dispose]: () => served.abort() };
   const link = await listen(runtime, book, address ?? "0.0.0.0", options.port, {
@@ -72,14 +72,14 @@ export async function serveClass(runtime: Runtime, options: ServeOptions): Promi
     const { port } = book.facts;
     const { pid } = runtime.processes;
     for (let announced = ""; !signal.aborted; await pause(runtime.timers, addressesEveryMs, signal)) {
-      const hosts = address === null ? reachableAddresses(options.networkInterfaces()) : [address];
-      const joinCodes = hosts.map((host) => joinWord({ host, port }) ?? `${host}:${port}`);
+      const hosts = address === null ? listReachableAddresses(options.networkInterfaces()) : [address];
+      const joinCodes = hosts.map((host) => toJoinCode({ host, port }) ?? `${host}:${port}`);
       const [first = ""] = joinCodes;
       if (first === announced) continue;
       announced = first;
       const isAlone = address === null && isLoopback(hosts[0] ?? "");
       const hasMoved = book.students.length > 0 && !book.facts.words.includes(first);
-      await book.keep({ words: joinCodes, server: `${pid} ${runtime.processes.identity(pid)}` });
+      await book.keep({ words: joinCodes, server: `${pid} ${runtime.processes.getIdentity(pid)}` });
       options.onOpen({ joinCodes, port, isAlone, hasMoved });
     }
   } finally {
@@ -96,10 +96,10 @@ export async function forgetClasses(
   folder: string,
   confirm: (folders: readonly string[]) => Promise<void>,
 ): Promise<string[]> {
-  const book = await ClassBook.open(runtime, folder);
+  const book = await ClassStore.open(runtime, folder);
   if (book?.isServed === true) throw isServed(book);
   const [parent, prefix] = [dirname(folder), basename(folder)];
-  const folders = (await namesIn(runtime.fs, parent))
+  const folders = (await listFolderIfExists(runtime.fs, parent))
     .filter((name) => name === prefix || name.startsWith(`${prefix}-until-`))
     .map((name) => join(parent, name));
   if (folders.length > 0) await confirm(folders);
@@ -110,32 +110,32 @@ export async function forgetClasses(
 /** Listens on the port that the class had before. A class without students may take another port. */
 async function listen(
   runtime: Runtime,
-  book: ClassBook,
+  store: ClassStore,
   host: string,
   wanted: number | null,
-  answering: AnswerOptions,
+  answering: ClassHandlerOptions,
 ): Promise<ReplyLink> {
   const bind = (port: number): Promise<ReplyLink> =>
-    runtime.links.reply(`tcp://${host}:${port}`, answersOf(runtime, book, answering), messageBytes);
-  const port = wanted ?? book.facts.port;
+    runtime.links.reply(`tcp://${host}:${port}`, createClassHandler(runtime, store, answering), messageBytes);
+  const port = wanted ?? store.facts.port;
   const link = await bind(port).catch((error: unknown) => {
     if (!(error instanceof NetError)) throw error;
-    const isFree = error.code === "EADDRINUSE" && wanted === null && book.students.length === 0;
+    const isFree = error.code === "EADDRINUSE" && wanted === null && store.students.length === 0;
     if (isFree) return bind(0);
-    throw cannotListen(host, port, error);
+    throw listenError(host, port, error);
   });
-  await book.keep({ port: Number(link.address.slice(link.address.lastIndexOf(":") + 1)) });
+  await store.keep({ port: Number(link.address.slice(link.address.lastIndexOf(":") + 1)) });
   return link;
 }
 
 /** Renames the folder of the former class. The new name holds the current date and time. */
-async function putAway({ fs, clock }: Runtime, folder: string): Promise<void> {
+async function archiveFormerClass({ fs, clock }: Runtime, folder: string): Promise<void> {
   if ((await fs.stat(folder)) === null) return;
   const time = new Date(clock.nowMs()).toISOString().slice(0, 19).replaceAll(":", "-");
   await fs.rename(folder, `${folder}-until-${time}`);
 }
 
-function isServed({ facts: { port, server } }: ClassBook): StormLabError {
+function isServed({ facts: { port, server } }: ClassStore): StormLabError {
   const [pid = ""] = server.split(" ");
   return new StormLabError({
     code: "SL-CLASS-PORT",
@@ -152,7 +152,7 @@ function isServed({ facts: { port, server } }: ClassBook): StormLabError {
   });
 }
 
-function cannotListen(host: string, port: number, cause: NetError): StormLabError {
+function listenError(host: string, port: number, cause: NetError): StormLabError {
   const isBusy = cause.code === "EADDRINUSE";
   return new StormLabError({
     code: "SL-CLASS-PORT",

@@ -1,7 +1,7 @@
 /** One student as the class knows them, computed from the lines of their file. Lines are only ever added. This code is pure. */
 import { isRecord } from "../../src/base/index.ts";
-import { type LabEvent, noProgress, type Progress, progressAfter } from "../engine/index.ts";
-import { sharedEvent, shortText, wholeOf, wordOf } from "./shared-event.ts";
+import { applyEvent, type LabEvent, noProgress, type Progress } from "../engine/index.ts";
+import { parseCount, parseToken, shortenText, toSharedEvent } from "./shared-event.ts";
 
 export type StudentLine = { readonly v: 1 } & (
   | {
@@ -44,7 +44,7 @@ export interface Student {
 export const nameLength = 24;
 
 /** Returns null when nobody has joined yet. */
-export function studentAfter(id: string, student: Student | null, line: StudentLine): Student | null {
+export function applyStudentLine(id: string, student: Student | null, line: StudentLine): Student | null {
   if (line.line === "joined") {
     const { name, keyHash, takesFaults, from, atMs } = line;
     const fresh = { id, joinedMs: atMs, log: "", next: 0, lastMs: atMs, progress: noProgress };
@@ -64,13 +64,13 @@ export function studentAfter(id: string, student: Student | null, line: StudentL
       if (n !== student.next) return student;
       if (event === null) return { ...student, next: n + 1 };
       const lastMs = Math.max(student.lastMs, event.atMs);
-      return { ...student, next: n + 1, lastMs, progress: progressAfter(student.progress, event) };
+      return { ...student, next: n + 1, lastMs, progress: applyEvent(student.progress, event) };
     }
   }
 }
 
 /** Returns the student as their own machine knows them, without a class. */
-export function studentAlone(
+export function createLocalStudent(
   { id, name, takesFaults }: Pick<Student, "id" | "name" | "takesFaults">,
   progress: Progress,
 ): Student {
@@ -91,22 +91,22 @@ export function studentAlone(
 }
 
 /** Returns null when the text is no line of a student's file. */
-export function studentLineOf(text: string): StudentLine | null {
-  const value = parsed(text);
+export function parseStudentLine(text: string): StudentLine | null {
+  const value = parseJson(text);
   if (!isRecord(value) || value.v !== 1) return null;
-  const [atMs, n] = [wholeOf(value.atMs), wholeOf(value.n)];
-  const [keyHash, log] = [wordOf(value.keyHash), wordOf(value.log)];
-  if (value.line === "event" && n !== null) return { v: 1, line: "event", n, event: sharedEvent(value.event) };
+  const [atMs, n] = [parseCount(value.atMs), parseCount(value.n)];
+  const [keyHash, log] = [parseToken(value.keyHash), parseToken(value.log)];
+  if (value.line === "event" && n !== null) return { v: 1, line: "event", n, event: toSharedEvent(value.event) };
   if (value.line === "log" && log !== null) return { v: 1, line: "log", log };
   const timed = (["left", "silent", "heard"] as const).find((line) => line === value.line);
   if (timed !== undefined && atMs !== null) return { v: 1, line: timed, atMs };
   if (value.line !== "joined" || atMs === null || keyHash === null || typeof value.name !== "string") return null;
-  const name = shortText(value.name, nameLength);
+  const name = shortenText(value.name, nameLength);
   const from = typeof value.from === "string" ? value.from : "";
   return { v: 1, line: "joined", atMs, name, keyHash, takesFaults: value.takesFaults === true, from };
 }
 
-export function parsed(text: string): unknown {
+export function parseJson(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {

@@ -19,13 +19,13 @@ const head = [
 ];
 
 /** Has a line for each student, and columns for each lab that somebody has begun. `nameOf` returns the student's name on the board. */
-export function resultsTable(
+export function formatResultsCsv(
   students: readonly Student[],
   labs: readonly BoardLab[],
   nameOf: (student: Student) => string,
 ): string {
   const begun = labs.filter(({ id }) => students.some(({ progress }) => progress.labs.has(id)));
-  const titles = ({ number, steps }: BoardLab) =>
+  const getTitles = ({ number, steps }: BoardLab) =>
     [`steps_done_of_${steps.length}`, "minutes", "hints", "solutions_shown"].map((title) => `lab${number}_${title}`);
   const rows = students.map((student) => [
     nameOf(student),
@@ -42,11 +42,11 @@ export function resultsTable(
       ];
     }),
   ]);
-  return csvOf([["student", ...begun.flatMap(titles)], ...rows]);
+  return toCsv([["student", ...begun.flatMap(getTitles)], ...rows]);
 }
 
 /** Has a line for each step that a student has begun. */
-export function classTable(
+export function formatStepsCsv(
   students: readonly Student[],
   labs: readonly BoardLab[],
   nameOf: (student: Student) => string,
@@ -64,15 +64,15 @@ export function classTable(
       }),
     ),
   );
-  return csvOf([head, ...rows]);
+  return toCsv([head, ...rows]);
 }
 
-function csvOf(rows: readonly (readonly (string | number)[])[]): string {
-  return rows.map((row) => `${row.map(cellOf).join(",")}\r\n`).join("");
+function toCsv(rows: readonly (readonly (string | number)[])[]): string {
+  return rows.map((row) => `${row.map(formatCell).join(",")}\r\n`).join("");
 }
 
 /** A spreadsheet would run a text that begins like a formula. */
-function cellOf(value: string | number): string {
+function formatCell(value: string | number): string {
   const text = String(value);
   const safe = typeof value === "string" && /^[=+\-@\t]/.test(text) ? `'${text}` : text;
   return /[",\r\n]/.test(safe) ? `"${safe.replaceAll('"', '""')}"` : safe;

@@ -1,22 +1,22 @@
 /** Lab 8: Storm's daemons keep their state in ZooKeeper. Each is killed while a topology runs on, and continues where it was. */
-import type { Act, ClusterLab } from "../engine/index.ts";
+import type { Action, ClusterLab } from "../engine/index.ts";
 import {
-  counts,
-  goesOnWithoutNimbus,
-  goesOnWithoutSupervisor,
+  checkCounting,
+  checkRecovered,
+  checkRunsWithoutNimbus,
+  checkRunsWithoutSupervisor,
   isKnownAgain,
-  isMended,
   isMoved,
-  placesOf,
+  listWorkerAddresses,
+  listWorkerPids,
   topology,
-  workerPids,
 } from "./checks.ts";
 import { mistakes } from "./mistakes.ts";
 
-const kill = (what: string): Act => ["fault", "kill", what];
+const kill = (what: string): Action => ["fault", "kill", what];
 const choices = ["1", "2", "3"];
 
-export const nothingInTheDaemons: ClusterLab = {
+export const daemonsLab: ClusterLab = {
   id: "daemons",
   number: 8,
   minutes: 20,
@@ -30,15 +30,15 @@ export const nothingInTheDaemons: ClusterLab = {
     {
       id: "count",
       kind: "do",
-      check: counts,
+      check: checkCounting,
       proof: { fails: /^no topology words runs/, solution: [["submit", "topology.ts", "--name", topology]] },
     },
     { id: "guess-nimbus", kind: "predict", choices },
     {
       id: "kill-nimbus",
       kind: "break",
-      baseline: ({ cluster }) => workerPids(cluster),
-      check: goesOnWithoutNimbus,
+      baseline: ({ cluster }) => listWorkerPids(cluster),
+      check: checkRunsWithoutNimbus,
       reveals: "guess-nimbus",
       proof: { fails: /^nimbus lives/, solution: [kill("nimbus")] },
     },
@@ -48,7 +48,7 @@ export const nothingInTheDaemons: ClusterLab = {
     {
       id: "back",
       kind: "do",
-      baseline: ({ cluster }) => workerPids(cluster),
+      baseline: ({ cluster }) => listWorkerPids(cluster),
       check: isKnownAgain,
       reveals: "guess-back",
       proof: { fails: /^no nimbus/, solution: [["start", "nimbus"]] },
@@ -57,8 +57,8 @@ export const nothingInTheDaemons: ClusterLab = {
     {
       id: "kill-supervisor",
       kind: "break",
-      baseline: ({ cluster }) => workerPids(cluster),
-      check: goesOnWithoutSupervisor,
+      baseline: ({ cluster }) => listWorkerPids(cluster),
+      check: checkRunsWithoutSupervisor,
       reveals: "guess-supervisor",
       proof: { fails: /^every supervisor lives/, solution: [kill("supervisor1")] },
     },
@@ -66,7 +66,7 @@ export const nothingInTheDaemons: ClusterLab = {
     {
       id: "kill-workers",
       kind: "break",
-      baseline: ({ cluster }) => placesOf(cluster),
+      baseline: ({ cluster }) => listWorkerAddresses(cluster),
       check: isMoved,
       reveals: "guess-moved",
       proof: { fails: /^no worker has moved/, solution: [kill("worker")] },
@@ -74,7 +74,7 @@ export const nothingInTheDaemons: ClusterLab = {
     {
       id: "mend",
       kind: "do",
-      check: isMended,
+      check: checkRecovered,
       proof: {
         fails: /^not running: supervisor1; words is ACTIVE/,
         solution: [["start"], ["kill", topology, "-w", "0"]],

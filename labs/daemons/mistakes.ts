@@ -5,17 +5,17 @@ export const mistakes: Mistakes = {
   count: [
     {
       name: "forgets --name",
-      acts: [["submit", "topology.ts"]],
+      actions: [["submit", "topology.ts"]],
       fails: /^no topology words/,
       undo: [["kill", "five-minutes", "-w", "0"]],
     },
   ],
-  "kill-nimbus": [{ name: "pauses nimbus", acts: [["fault", "pause", "nimbus"]], fails: /^nimbus is only paused/ }],
-  back: [{ name: "starts the supervisors", acts: [["start", "supervisor"]], fails: /^no nimbus runs/ }],
+  "kill-nimbus": [{ name: "pauses nimbus", actions: [["fault", "pause", "nimbus"]], fails: /^nimbus is only paused/ }],
+  back: [{ name: "starts the supervisors", actions: [["start", "supervisor"]], fails: /^no nimbus runs/ }],
   "kill-supervisor": [
     {
       name: "kills all supervisors",
-      acts: [["fault", "kill", "supervisor"]],
+      actions: [["fault", "kill", "supervisor"]],
       fails: /^all supervisors are dead/,
       undo: [["start", "supervisor"]],
     },
@@ -23,10 +23,10 @@ export const mistakes: Mistakes = {
   "kill-workers": [
     {
       name: "starts the supervisor first",
-      acts: [["start", "supervisor1"]],
+      actions: [["start", "supervisor1"]],
       fails: /Every supervisor lives/,
       undo: [["fault", "kill", "supervisor1"]],
     },
   ],
-  mend: [{ name: "leaves the topology running", acts: [["start"]], fails: /^every daemon runs; words is ACTIVE/ }],
+  mend: [{ name: "leaves the topology running", actions: [["start"]], fails: /^every daemon runs; words is ACTIVE/ }],
 };

@@ -1,7 +1,7 @@
 /** What differs when lab 6 is done in Java. */
 import { type JavaParts, javaEdit, mavenBuild } from "../engine/index.ts";
-import { outlivesWorkers } from "./lab.ts";
-import { answersHere } from "./local-run.ts";
+import { checkOutlivesWorkers } from "./lab.ts";
+import { createLocalRunCheck } from "./local-run.ts";
 import { mistakes } from "./mistakes.ts";
 
 const exclamation = ["target/drpc.jar", "org.example.Exclamation"] as const;
@@ -24,14 +24,18 @@ export const functionCallsInJava: JavaParts = {
     here: [
       {
         name: "puts the mark first",
-        acts: [{ ...mark, to: `"!" + ${mark.from}` }, mavenBuild],
+        actions: [{ ...mark, to: `"!" + ${mark.from}` }, mavenBuild],
         fails: /: !hello$/,
       },
     ],
     answer: [
       {
         name: "always answers hello!",
-        acts: [{ ...mark, from: mark.to, to: '"hello!"' }, mavenBuild, ["submit", ...exclamation, "exclamation-drpc"]],
+        actions: [
+          { ...mark, from: mark.to, to: '"hello!"' },
+          mavenBuild,
+          ["submit", ...exclamation, "exclamation-drpc"],
+        ],
         fails: /must come from the argument/,
         undo: [["kill", "exclamation-drpc", "-w", "0"], mavenBuild],
       },
@@ -39,7 +43,7 @@ export const functionCallsInJava: JavaParts = {
     once: [
       {
         name: "groups by id alone",
-        acts: [
+        actions: [
           { ...once, to: once.to.replace(', "follower"', "") },
           ["kill", "reach-drpc", "-w", "0"],
           mavenBuild,
@@ -51,10 +55,10 @@ export const functionCallsInJava: JavaParts = {
   },
   steps: {
     here: {
-      check: answersHere(...exclamation),
+      check: createLocalRunCheck(...exclamation),
       proof: { starter: [mavenBuild], fails: /^Results for 'hello': hello$/, solution: [mark, mavenBuild] },
     },
-    answer: {
+    response: {
       proof: {
         fails: /^no topology exclamation-drpc runs/,
         solution: [["submit", ...exclamation, "exclamation-drpc"]],
@@ -73,6 +77,6 @@ export const functionCallsInJava: JavaParts = {
         solution: [once, ["kill", "reach-drpc", "-w", "0"], mavenBuild, reach],
       },
     },
-    kill: { check: (asked) => outlivesWorkers(asked, "lost") },
+    kill: { check: (context) => checkOutlivesWorkers(context, "lost") },
   },
 };

@@ -1,6 +1,6 @@
 /** Lab 6: a topology answers function calls: in the student's program, on the cluster, with many tasks, and while its workers die. */
-import type { Asked, ClusterLab, Evidence } from "../engine/index.ts";
-import { answersHere } from "./local-run.ts";
+import type { CheckContext, ClusterLab, Evidence } from "../engine/index.ts";
+import { createLocalRunCheck } from "./local-run.ts";
 import { mistakes } from "./mistakes.ts";
 import { reachOf } from "./solution/follower-graph.ts";
 
@@ -29,7 +29,7 @@ export const functionCalls: ClusterLab = {
     {
       id: "here",
       kind: "do",
-      check: answersHere("exclamation.ts"),
+      check: createLocalRunCheck("exclamation.ts"),
       proof: { fails: /^Results for 'hello': hello$/, solution: ["solution"] },
     },
     { id: "guess-nobody", kind: "predict", choices: ["1", "2", "3"] },
@@ -46,7 +46,7 @@ export const functionCalls: ClusterLab = {
     {
       id: "answer",
       kind: "do",
-      check: isAnswered,
+      check: checkExclamation,
       proof: { fails: /^no topology exclamation-drpc runs/, solution: [["submit", "exclamation.ts", exclamation]] },
     },
     { id: "http", kind: "read" },
@@ -65,7 +65,7 @@ export const functionCalls: ClusterLab = {
     {
       id: "once",
       kind: "do",
-      check: countsOnce,
+      check: checkCountsOnce,
       proof: {
         fails: /^reach says [1-9]\d*, by 4 tasks$/,
         solution: [["kill", reach, "-w", "0"], "solution", ["submit", "reach-topology.ts"]],
@@ -75,8 +75,8 @@ export const functionCalls: ClusterLab = {
     {
       id: "kill",
       kind: "break",
-      baseline: beforeTheKill,
-      check: outlivesWorkers,
+      baseline: readKillBaseline,
+      check: checkOutlivesWorkers,
       reveals: "guess-kill",
       proof: {
         fails: /^no worker of reach-drpc has ended/,
@@ -86,12 +86,12 @@ export const functionCalls: ClusterLab = {
   ],
 };
 
-function notRunning(name: string): Evidence["seen"] {
+function describeNotRunning(name: string): Evidence["seen"] {
   return { en: `no topology ${name} runs`, zh: `没有名为 ${name} 的 topology 在运行` };
 }
 
-async function callWaits({ cluster }: Asked): Promise<Evidence> {
-  const { waiting } = await cluster.calls("exclamation");
+async function callWaits({ cluster }: CheckContext): Promise<Evidence> {
+  const { waiting } = await cluster.fetchDrpcCounts("exclamation");
   const met = waiting > 0;
   return {
     met,
@@ -102,11 +102,11 @@ async function callWaits({ cluster }: Asked): Promise<Evidence> {
   };
 }
 
-async function isAnswered({ cluster }: Asked): Promise<Evidence> {
+async function checkExclamation({ cluster }: CheckContext): Promise<Evidence> {
   const expected = { en: 'exclamation("hello") is hello!', zh: 'exclamation("hello") 的结果是 hello!' };
   const where = "storm-lab list   storm-lab drpc call exclamation hello";
-  if ((await cluster.topology(exclamation)) === null)
-    return { met: false, expected, seen: notRunning(exclamation), where };
+  if ((await cluster.findTopology(exclamation)) === null)
+    return { met: false, expected, seen: describeNotRunning(exclamation), where };
   const answer = await cluster.call("exclamation", "hello");
   const seen =
     answer === null
@@ -122,20 +122,20 @@ async function isAnswered({ cluster }: Asked): Promise<Evidence> {
 }
 
 /** Returns how many tuples each task of the counting bolt has got. Null: the topology does not run. */
-async function followersByTask({ cluster }: Asked): Promise<readonly number[] | null> {
-  const running = await cluster.topology(reach);
+async function countFollowersByTask({ cluster }: CheckContext): Promise<readonly number[] | null> {
+  const running = await cluster.findTopology(reach);
   if (running === null) return null;
   if (await cluster.isJava(running.id))
-    return (await cluster.ui.component(running.id, uniquer)).executorStats.map(({ executed = 0 }) => executed);
-  const tasks = (await cluster.published(running.id)).flatMap((worker) => worker.tasks);
+    return (await cluster.ui.getComponent(running.id, uniquer)).executorStats.map(({ executed = 0 }) => executed);
+  const tasks = (await cluster.readPublished(running.id)).flatMap((worker) => worker.tasks);
   return tasks.filter(({ componentId }) => componentId === uniquer).map(({ executed }) => executed);
 }
 
-async function isShared(asked: Asked): Promise<Evidence> {
+async function isShared(context: CheckContext): Promise<Evidence> {
   const expected = { en: "reach was called, and several tasks have counted", zh: "调用了 reach，有多个 task 参与计数" };
   const where = "storm-lab list   storm-lab open";
-  const counted = await followersByTask(asked);
-  if (counted === null) return { met: false, expected, seen: notRunning(reach), where };
+  const counted = await countFollowersByTask(context);
+  if (counted === null) return { met: false, expected, seen: describeNotRunning(reach), where };
   const busy = counted.filter((followers) => followers > fewTuples);
   const met = busy.length > 1;
   return {
@@ -150,15 +150,15 @@ async function isShared(asked: Asked): Promise<Evidence> {
   };
 }
 
-async function countsOnce({ cluster }: Asked): Promise<Evidence> {
+async function checkCountsOnce({ cluster }: CheckContext): Promise<Evidence> {
   const people = reachOf(url);
   const expected = {
     en: `reach says ${people}, by 2 tasks or more`,
     zh: `reach 的结果是 ${people}，由至少 2 个 task 计数`,
   };
   const where = `storm-lab drpc call reach ${url}`;
-  const running = await cluster.topology(reach);
-  if (running === null) return { met: false, expected, seen: notRunning(reach), where };
+  const running = await cluster.findTopology(reach);
+  if (running === null) return { met: false, expected, seen: describeNotRunning(reach), where };
   const answer = await cluster.call("reach", url);
   const tasks = running.bolts.find(({ boltId }) => boltId === uniquer)?.tasks ?? 0;
   const isRight = answer === String(people) && tasks > 1;
@@ -181,7 +181,7 @@ async function countsOnce({ cluster }: Asked): Promise<Evidence> {
   };
 }
 
-interface BeforeTheKill {
+interface KillBaseline {
   readonly pids: readonly (number | null)[];
   readonly late: number;
   readonly failed: number;
@@ -189,18 +189,21 @@ interface BeforeTheKill {
   readonly lost: number;
 }
 
-async function beforeTheKill({ cluster }: Asked): Promise<BeforeTheKill> {
+async function readKillBaseline({ cluster }: CheckContext): Promise<KillBaseline> {
   const [workers, { late, failed, executed, answered, waiting }] = await Promise.all([
-    cluster.workers(reach),
-    cluster.calls("reach"),
+    cluster.listWorkers(reach),
+    cluster.fetchDrpcCounts("reach"),
   ]);
   return { pids: workers.map(({ pid }) => pid), late, failed, lost: executed - answered - waiting };
 }
 
 /** The server does not give the calls of a Java spout to another one, so they are lost with it. */
-export async function outlivesWorkers(asked: Asked, bad: "failed" | "lost" = "failed"): Promise<Evidence> {
-  const before = asked.baselines.get("kill") as BeforeTheKill | undefined;
-  const now = await beforeTheKill(asked);
+export async function checkOutlivesWorkers(
+  context: CheckContext,
+  bad: "failed" | "lost" = "failed",
+): Promise<Evidence> {
+  const before = context.baselines.get("kill") as KillBaseline | undefined;
+  const now = await readKillBaseline(context);
   const ended = (before?.pids ?? []).filter((pid) => !now.pids.includes(pid));
   const late = now.late - (before?.late ?? 0);
   const failed = now[bad] - (before?.[bad] ?? 0);

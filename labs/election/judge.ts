@@ -1,35 +1,40 @@
 /** Says in one sentence why an election has gone wrong, from the votes that the servers have really got. This code is pure. */
-import type { Broken } from "../checker/index.ts";
+import type { Violation } from "../checker/index.ts";
 import type { Candidate, Server, Vote } from "./solution/election.ts";
 
 export interface Member extends Candidate {
   /** What the student's function reads and changes. */
   readonly me: Server;
   isUp: boolean;
-  readonly heard: Vote[];
+  readonly received: Vote[];
   /** How often its vote has changed in this epoch. */
   changes: number;
 }
 
 /** A server at the moment when it began to lead. */
-export interface Reign {
+export interface Leadership {
   readonly leader: number;
   readonly vote: Vote;
-  readonly heard: readonly Vote[];
+  readonly received: readonly Vote[];
 }
 
-export type Both = readonly [en: string, zh: string];
+export type Bilingual = readonly [en: string, zh: string];
 
-export function wrong(promise: "single" | "newest" | "elected" | "honest", at: number, en: string, zh: string): Broken {
+export function createViolation(
+  promise: "single" | "newest" | "elected" | "honest",
+  at: number,
+  en: string,
+  zh: string,
+): Violation {
   return { promise, at: `zk${at}`, sentence: { en, zh } };
 }
 
-export function bestOf(members: readonly Member[]): Member {
+export function findBest(members: readonly Member[]): Member {
   return members.reduce((best, each) => (each.zxid >= best.zxid ? each : best));
 }
 
 /** Returns the words for a server that has changed to a worse choice within an epoch, and null for any other change. */
-export function describeWorseChoice(before: Vote, { from, choice, epoch }: Vote): Both | null {
+export function describeWorseChoice(before: Vote, { from, choice, epoch }: Vote): Bilingual | null {
   const old = before.choice;
   if (epoch !== before.epoch || choice.zxid > old.zxid || (choice.zxid === old.zxid && choice.id >= old.id))
     return null;
@@ -40,22 +45,31 @@ export function describeWorseChoice(before: Vote, { from, choice, epoch }: Vote)
 }
 
 /** Two servers lead in one epoch. `worseChoice` is the run's first one, which is an earlier mistake than any about final votes. */
-export function rivals(first: Reign, second: Reign, servers: number, worseChoice: Both | null): Broken {
+export function explainTwoLeaders(
+  first: Leadership,
+  second: Leadership,
+  servers: number,
+  worseChoice: Bilingual | null,
+): Violation {
   const [a, b, { epoch }] = [`zk${first.leader}`, `zk${second.leader}`, first.vote];
-  const voters = (reign: Reign, isFinal: boolean) =>
-    votersOf(reign, (vote) => vote.epoch === epoch && (vote.isFinal || !isFinal));
-  const both = (isFinal: boolean) => voters(first, isFinal).find((id) => voters(second, isFinal).includes(id));
+  const getVoters = (reign: Leadership, isFinal: boolean) =>
+    listVoters(reign, (vote) => vote.epoch === epoch && (vote.isFinal || !isFinal));
+  const findSharedVoter = (isFinal: boolean) =>
+    getVoters(first, isFinal).find((id) => getVoters(second, isFinal).includes(id));
   const [en, zh] =
-    unbacked(second, servers) ??
-    unbacked(first, servers) ??
+    checkQuorum(second, servers) ??
+    checkQuorum(first, servers) ??
     worseChoice ??
-    (both(true) === undefined
+    (findSharedVoter(true) === undefined
       ? [
-          `zk${both(false)} voted for one, then for the other, and a vote that was not final was counted`,
-          `zk${both(false)} 先后投了它们两个，其中一票不是最终票，却也被算上了`,
+          `zk${findSharedVoter(false)} voted for one, then for the other, and a vote that was not final was counted`,
+          `zk${findSharedVoter(false)} 先后投了它们两个，其中一票不是最终票，却也被算上了`,
         ]
-      : [`zk${both(true)} changed a vote that was final`, `zk${both(true)} 改掉了已经投出的最终票`]);
-  return wrong(
+      : [
+          `zk${findSharedVoter(true)} changed a vote that was final`,
+          `zk${findSharedVoter(true)} 改掉了已经投出的最终票`,
+        ]);
+  return createViolation(
     "single",
     second.leader,
     `${a} and ${b} both lead in epoch ${epoch}: ${en}.`,
@@ -64,15 +78,15 @@ export function rivals(first: Reign, second: Reign, servers: number, worseChoice
 }
 
 /** A write that a majority has was confirmed to its client. Null: the leader has all such writes. */
-export function stale(reign: Reign, zxids: readonly number[]): Broken | null {
+export function checkStaleLeader(reign: Leadership, zxids: readonly number[]): Violation | null {
   const { leader } = reign;
   const confirmed = zxids.toSorted((a, b) => a - b)[(zxids.length - 1) / 2] ?? 0;
   if ((zxids[leader - 1] ?? 0) >= confirmed) return null;
-  const [en, zh] = unbacked(reign, zxids.length) ?? [
+  const [en, zh] = checkQuorum(reign, zxids.length) ?? [
     "a server with a higher zxid voted for it",
     "zxid 更大的服务器投了它",
   ];
-  return wrong(
+  return createViolation(
     "newest",
     leader,
     `zk${leader} leads without write ${confirmed}, which a majority has: ${en}.`,
@@ -81,42 +95,42 @@ export function stale(reign: Reign, zxids: readonly number[]): Broken | null {
 }
 
 /** These servers are a majority and can talk. All their votes have arrived. */
-export function leaderless(members: readonly Member[], servers: number): Broken {
-  const best = bestOf(members);
-  const none = ({ id }: Member, en: string, zh: string) =>
-    wrong("elected", id, `Nobody leads: ${en}.`, `没有选出 leader：${zh}。`);
+export function explainNoLeader(members: readonly Member[], servers: number): Violation {
+  const best = findBest(members);
+  const createNoLeader = ({ id }: Member, en: string, zh: string) =>
+    createViolation("elected", id, `Nobody leads: ${en}.`, `没有选出 leader：${zh}。`);
   const { epoch } = best.me;
   for (const member of members.toSorted((a, b) => a.me.choice.zxid - b.me.choice.zxid)) {
     const [name, { choice, isFinal, epoch: own }] = [`zk${member.id}`, member.me];
     if (own < epoch)
-      return none(
+      return createNoLeader(
         member,
         `${name} stays in epoch ${own}, though it has got a vote of epoch ${epoch}`,
         `${name} 收到了 epoch ${epoch} 的选票，却还停在 epoch ${own}`,
       );
     if (choice.id === best.id) continue;
     if (!members.some(({ id }) => id === choice.id))
-      return none(
+      return createNoLeader(
         member,
         `in epoch ${epoch}, me.choice of ${name} is zk${choice.id}, which is gone: some server has kept its choice of an earlier epoch`,
         `到了 epoch ${epoch}，${name} 的 me.choice 还是已经不在的 zk${choice.id}：有服务器进入新的 epoch 时没有重置 me.choice`,
       );
     if (
       isFinal &&
-      votersOf({ leader: choice.id, heard: member.heard }, (vote) => vote.epoch === epoch).length <= servers / 2
+      listVoters({ leader: choice.id, received: member.received }, (vote) => vote.epoch === epoch).length <= servers / 2
     )
-      return none(
+      return createNoLeader(
         member,
         `the vote of ${name} is final, though no majority shares it in epoch ${epoch}`,
         `在 epoch ${epoch} 里没有过半数和 ${name} 投得一样，它的票却已经是最终票`,
       );
     if (choice.zxid === best.zxid)
-      return none(
+      return createNoLeader(
         member,
         `zk${choice.id} and zk${best.id} have the same zxid, and ${name} does not take the higher id`,
         `zk${choice.id} 和 zk${best.id} 的 zxid 相同，${name} 没有改投 id 更大的那个`,
       );
-    return none(
+    return createNoLeader(
       member,
       `${name} votes for zk${choice.id}, though it has heard of zk${best.id} with a higher zxid`,
       `${name} 已经知道 zk${best.id} 的 zxid 更大，却还投 zk${choice.id}`,
@@ -129,7 +143,7 @@ export function leaderless(members: readonly Member[], servers: number): Broken 
     some: [" (not all votes are final)", "（不全是最终票）"],
     none: [" (no vote is final)", "（没有一张是最终票）"],
   }[finals];
-  return none(
+  return createNoLeader(
     best,
     `${count} of ${servers} servers vote for zk${best.id}${en}, but it does not return true`,
     `${servers} 个服务器中有 ${count} 个投 zk${best.id}${zh}，它却没有返回 true`,
@@ -137,14 +151,14 @@ export function leaderless(members: readonly Member[], servers: number): Broken 
 }
 
 /** Null: a majority has voted for the leader in its epoch. */
-function unbacked(reign: Reign, servers: number): Both | null {
+function checkQuorum(reign: Leadership, servers: number): Bilingual | null {
   const { leader, vote } = reign;
   const name = `zk${leader}`;
   if (vote.choice.id !== leader)
     return [`${name} itself votes for zk${vote.choice.id}`, `${name} 自己投的是 zk${vote.choice.id}`];
-  const count = votersOf(reign, ({ epoch }) => epoch === vote.epoch).length;
+  const count = listVoters(reign, ({ epoch }) => epoch === vote.epoch).length;
   if (count > servers / 2) return null;
-  return votersOf(reign, () => true).length > servers / 2
+  return listVoters(reign, () => true).length > servers / 2
     ? [`${name} has counted a vote of another epoch`, `${name} 把别的 epoch 的票也算上了`]
     : [
         `${name} has ${count} of ${servers} votes, which is no majority`,
@@ -152,9 +166,9 @@ function unbacked(reign: Reign, servers: number): Both | null {
       ];
 }
 
-export function votersOf(
-  { leader, heard }: Pick<Reign, "leader" | "heard">,
+export function listVoters(
+  { leader, received }: Pick<Leadership, "leader" | "received">,
   counts: (vote: Vote) => boolean,
 ): number[] {
-  return [...new Set(heard.filter((vote) => vote.choice.id === leader && counts(vote)).map(({ from }) => from))];
+  return [...new Set(received.filter((vote) => vote.choice.id === leader && counts(vote)).map(({ from }) => from))];
 }

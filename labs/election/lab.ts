@@ -1,5 +1,5 @@
 /** Lab 16: the student writes what a ZooKeeper server does with a vote. */
-import { listPartMistakes, partSteps } from "../checker/index.ts";
+import { createPartSteps, listPartMistakes } from "../checker/index.ts";
 import type { FolderLab } from "../engine/index.ts";
 import { electionPart } from "./part.ts";
 
@@ -9,5 +9,5 @@ export const ownElection: FolderLab = {
   minutes: 40,
   needs: null,
   mistakes: listPartMistakes(electionPart),
-  steps: [{ id: "votes", kind: "read" }, ...partSteps(electionPart)],
+  steps: [{ id: "votes", kind: "read" }, ...createPartSteps(electionPart)],
 };

@@ -1,7 +1,7 @@
 /** The election as a part: its worlds, its promises, and the mistakes that students make. */
 import { mistake, type Part } from "../checker/index.ts";
 import { ElectionRun, type OnVote } from "./run.ts";
-import { type Scenario, scenario, smaller } from "./scenario.ts";
+import { createScenario, type Scenario, shrink } from "./scenario.ts";
 
 const world = { seeds: 500, starter: /^Nobody leads: / };
 /** Some mistakes show in only one of a hundred runs. */
@@ -36,7 +36,7 @@ export const electionPart: Part<Scenario, OnVote> = {
       name: "takes a higher zxid or a higher id",
       world: "better",
       edits: [[order, "a.zxid > b.zxid || a.id > b.id"], ...withoutFinalVotes],
-      says: /gave up zk\d \(zxid \d\) for zk\d \(zxid \d\), which is worse/,
+      expected: /gave up zk\d \(zxid \d\) for zk\d \(zxid \d\), which is worse/,
     },
     mistake("breaks no tie", "better", order, "a.zxid > b.zxid", /the same zxid, and zk\d does not take the higher id/),
     mistake(
@@ -60,7 +60,7 @@ export const electionPart: Part<Scenario, OnVote> = {
       name: "gives no final vote",
       world: "late",
       edits: withoutFinalVotes,
-      says: /a vote that was not final was counted/,
+      expected: /a vote that was not final was counted/,
     },
     mistake("changes a final vote", "late", "!me.isFinal && ", "", /changed a vote that was final/),
     mistake(
@@ -94,8 +94,8 @@ export const electionPart: Part<Scenario, OnVote> = {
     ),
     mistake("stays final", "epochs", "    me.isFinal = false;\n", "", /is final, though no majority shares it/),
   ],
-  scenario,
-  smaller,
-  processes: ({ zxids }) => zxids.map((_, index) => `zk${index + 1}`),
-  run: (onVote, whole, tell, show) => new ElectionRun(onVote, whole, tell, show).run(),
+  createScenario,
+  shrink,
+  listProcesses: ({ zxids }) => zxids.map((_, index) => `zk${index + 1}`),
+  run: (onVote, scenario, onEvent, show) => new ElectionRun(onVote, scenario, onEvent, show).run(),
 };

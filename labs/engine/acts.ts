@@ -1,12 +1,12 @@
 /** Does what a student would do, to prove a lab: types commands, keeps some of them running, and writes files. */
 import { type Child, pause, type Runtime } from "../../src/base/index.ts";
 import type { Text } from "../../src/language/index.ts";
-import { actFailed, edited } from "./edited.ts";
-import type { Act, EditAct, Lab, StartAct } from "./lab.ts";
-import { labFiles, layFiles } from "./lab-files.ts";
+import { actionFailedError, applyEdit } from "./edited.ts";
+import type { Action, EditAction, Lab, StartAction } from "./lab.ts";
+import { installFiles, readLabFiles } from "./lab-files.ts";
 import { movePorts } from "./lab-ports.ts";
 
-export interface ActPlace {
+export interface ActionContext {
   readonly runtime: Runtime;
   readonly lab: Lab;
   /** `labs/` of the installed package. */
@@ -26,31 +26,31 @@ const endMs = 10_000;
 const linesMax = 20;
 
 /** Disposing of it ends everything that it has started. */
-export class Acts implements AsyncDisposable {
-  readonly #place: ActPlace;
-  readonly #running = new Map<string, Typed>();
+export class ActionRunner implements AsyncDisposable {
+  readonly #context: ActionContext;
+  readonly #running = new Map<string, RunningCommand>();
 
-  constructor(place: ActPlace) {
-    this.#place = place;
+  constructor(context: ActionContext) {
+    this.#context = context;
   }
 
   /** Throws SL-LAB-VERIFY when the command does not do what the author says. */
-  async do(act: Act): Promise<void> {
-    if (typeof act === "string") await this.#lay(act);
-    else if ("start" in act) await this.#start(act);
-    else if ("stop" in act) await this.#stop(act.stop);
-    else if ("write" in act) await this.#write(act.write, act.text);
-    else if ("edit" in act) await this.#edit(act);
-    else if ("shell" in act) await this.#finish(["bash", "-c", act.shell]);
-    else if ("hands" in act) this.#place.onHands(act.hands);
-    else await this.#finish(["storm-lab", ...act]);
+  async run(action: Action): Promise<void> {
+    if (typeof action === "string") await this.#installFiles(action);
+    else if ("start" in action) await this.#start(action);
+    else if ("stop" in action) await this.#stop(action.stop);
+    else if ("write" in action) await this.#write(action.write, action.text);
+    else if ("edit" in action) await this.#edit(action);
+    else if ("shell" in action) await this.#finish(["bash", "-c", action.shell]);
+    else if ("hands" in action) this.#context.onHands(action.hands);
+    else await this.#finish(["storm-lab", ...action]);
   }
 
   /** Saves the files that these acts would write. The returned function restores them, and removes those that were not there. */
-  async snapshot(acts: readonly Act[]): Promise<() => Promise<void>> {
-    const { runtime, folder } = this.#place;
+  async snapshot(acts: readonly Action[]): Promise<() => Promise<void>> {
+    const { runtime, folder } = this.#context;
     const { fs } = runtime;
-    const names = (await Promise.all(acts.map((act) => this.#listWritten(act)))).flat();
+    const names = (await Promise.all(acts.map((action) => this.#listWritten(action)))).flat();
     const saved = new Map<string, Uint8Array | null>();
     for (const path of names.map((name) => `${folder}/${name}`))
       saved.set(path, (await fs.stat(path)) === null ? null : await fs.readFile(path));
@@ -63,65 +63,68 @@ export class Acts implements AsyncDisposable {
     await Promise.all([...this.#running.keys()].map((name) => this.#stop(name)));
   }
 
-  async #listWritten(act: Act): Promise<string[]> {
-    const { runtime, root, lab, move } = this.#place;
-    if (typeof act === "string") return [...(await labFiles(runtime, root, lab, act, move)).keys()];
-    if ("write" in act) return [this.#moved(act.write)];
-    return "edit" in act ? [this.#moved(act.edit)] : [];
+  async #listWritten(action: Action): Promise<string[]> {
+    const { runtime, root, lab, move } = this.#context;
+    if (typeof action === "string") return [...(await readLabFiles(runtime, root, lab, action, move)).keys()];
+    if ("write" in action) return [this.#movePorts(action.write)];
+    return "edit" in action ? [this.#movePorts(action.edit)] : [];
   }
 
-  async #lay(which: "starter" | "solution"): Promise<void> {
-    const { runtime, root, lab, folder, move } = this.#place;
-    await layFiles(runtime, await labFiles(runtime, root, lab, which, move), folder);
+  async #installFiles(which: "starter" | "solution"): Promise<void> {
+    const { runtime, root, lab, folder, move } = this.#context;
+    await installFiles(runtime, await readLabFiles(runtime, root, lab, which, move), folder);
   }
 
   async #write(name: string, text: string): Promise<void> {
-    const { runtime, folder } = this.#place;
-    const path = `${folder}/${this.#moved(name)}`;
+    const { runtime, folder } = this.#context;
+    const path = `${folder}/${this.#movePorts(name)}`;
     await runtime.fs.makeDirectory(path.slice(0, path.lastIndexOf("/")));
-    await runtime.fs.writeFile(path, new TextEncoder().encode(this.#moved(text)));
+    await runtime.fs.writeFile(path, new TextEncoder().encode(this.#movePorts(text)));
   }
 
-  async #edit(act: EditAct): Promise<void> {
-    const { runtime, folder } = this.#place;
-    const text = new TextDecoder().decode(await runtime.fs.readFile(`${folder}/${this.#moved(act.edit)}`));
-    await this.#write(act.edit, edited(text, { ...act, from: this.#moved(act.from) }));
+  async #edit(action: EditAction): Promise<void> {
+    const { runtime, folder } = this.#context;
+    const text = new TextDecoder().decode(await runtime.fs.readFile(`${folder}/${this.#movePorts(action.edit)}`));
+    await this.#write(action.edit, applyEdit(text, { ...action, from: this.#movePorts(action.from) }));
   }
 
-  async #finish(words: readonly string[]): Promise<void> {
-    const { child, lines } = await this.#type(words);
+  async #finish(command: readonly string[]): Promise<void> {
+    const { child, lines } = await this.#spawn(command);
     const { code } = await child.exited;
-    if (code !== 0) throw actFailed(words, lines);
+    if (code !== 0) throw actionFailedError(command, lines);
   }
 
-  async #start({ start: words, name, ready }: StartAct): Promise<void> {
+  async #start({ start: command, name, ready }: StartAction): Promise<void> {
     if (this.#running.has(name)) await this.#stop(name);
     const isReady = Promise.withResolvers<true>();
-    const typed = await this.#type(
-      ["storm-lab", ...words],
+    const typed = await this.#spawn(
+      ["storm-lab", ...command],
       (line) => ready?.test(line) === true && isReady.resolve(true),
     );
     this.#running.set(name, typed);
     if (ready === undefined) return;
     const ended = typed.child.exited.then(() => false);
-    if (!(await this.#within(readyMs, Promise.race([isReady.promise, ended]))))
-      throw actFailed(["storm-lab", ...words], typed.lines);
+    if (!(await this.#withTimeout(readyMs, Promise.race([isReady.promise, ended]))))
+      throw actionFailedError(["storm-lab", ...command], typed.lines);
   }
 
   async #stop(name: string): Promise<void> {
     const typed = this.#running.get(name);
-    if (typed === undefined) throw actFailed(["stop", name], ["nothing of this name was started"]);
+    if (typed === undefined) throw actionFailedError(["stop", name], ["nothing of this name was started"]);
     this.#running.delete(name);
     typed.child.signal("SIGINT");
     const ended = typed.child.exited.then(() => true);
-    if (await this.#within(endMs, ended)) return;
+    if (await this.#withTimeout(endMs, ended)) return;
     typed.child.signal("SIGKILL");
     await ended;
   }
 
-  async #type([program = "", ...words]: readonly string[], onLine: (line: string) => void = () => {}): Promise<Typed> {
-    const { runtime, folder, env } = this.#place;
-    const args = words.map((word) => this.#moved(word));
+  async #spawn(
+    [program = "", ...rawArgs]: readonly string[],
+    onLine: (line: string) => void = () => {},
+  ): Promise<RunningCommand> {
+    const { runtime, folder, env } = this.#context;
+    const args = rawArgs.map((arg) => this.#movePorts(arg));
     const options = { program, args, cwd: folder, env, output: "pipe" } as const;
     const child = await runtime.processes.spawn(options);
     const lines: string[] = [];
@@ -132,21 +135,21 @@ export class Acts implements AsyncDisposable {
     return { child, lines };
   }
 
-  #moved(text: string): string {
-    return movePorts(text, this.#place.lab, this.#place.move);
+  #movePorts(text: string): string {
+    return movePorts(text, this.#context.lab, this.#context.move);
   }
 
   /** Returns false when it takes longer. */
-  async #within(limitMs: number, wanted: Promise<boolean>): Promise<boolean> {
+  async #withTimeout(limitMs: number, wanted: Promise<boolean>): Promise<boolean> {
     const isOver = new AbortController();
-    const tooLong = pause(this.#place.runtime.timers, limitMs, isOver.signal).then(() => false);
+    const tooLong = pause(this.#context.runtime.timers, limitMs, isOver.signal).then(() => false);
     const came = await Promise.race([wanted, tooLong]);
     isOver.abort();
     return came;
   }
 }
 
-interface Typed {
+interface RunningCommand {
   readonly child: Child;
   /** The last lines of output. */
   readonly lines: readonly string[];

@@ -1,5 +1,5 @@
 /** Makes the Java form of a lab. It has the same steps and checks, texts of its own, and a Maven project in the lab's folder `java`. */
-import type { Act, ClusterLab, EditAct, LabStep } from "./lab.ts";
+import type { Action, ClusterLab, EditAction, LabStep } from "./lab.ts";
 
 export interface JavaParts
   extends Required<Pick<ClusterLab, "edits" | "files" | "mistakes">>,
@@ -8,7 +8,7 @@ export interface JavaParts
   readonly steps: Readonly<Record<string, Pick<LabStep, "check" | "proof">>>;
 }
 
-export const mavenBuild = { shell: "mvn -q package" } as const satisfies Act;
+export const mavenBuild = { shell: "mvn -q package" } as const satisfies Action;
 
 export function withJava(lab: ClusterLab, parts: JavaParts): ClusterLab {
   const java: ClusterLab = {
@@ -25,10 +25,10 @@ export function withJava(lab: ClusterLab, parts: JavaParts): ClusterLab {
   return { ...lab, java };
 }
 
-function javaFile(className: string): string {
+function getJavaPath(className: string): string {
   return `src/main/java/org/example/${className}.java`;
 }
 
-export function javaEdit(className: string, from: string, to: string): EditAct {
-  return { edit: javaFile(className), from, to };
+export function javaEdit(className: string, from: string, to: string): EditAction {
+  return { edit: getJavaPath(className), from, to };
 }

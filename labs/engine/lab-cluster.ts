@@ -1,18 +1,18 @@
 /** The live cluster as checks see it: Storm's REST API, its processes, the workers' published values and logs, and function calls. */
 import {
   type ClusterLayout,
-  newestError,
-  type Place,
+  createSite,
+  fetchNewestError,
+  listUiUrls,
   type ProcessRow,
-  siteOf,
-  uiUrls,
-  workerResults,
+  type ProvisionContext,
+  readWorkerResults,
 } from "../../provision/index.ts";
-import { errorHeadline, exitCodes, isStormLabError, StormLabError } from "../../src/base/index.ts";
+import { exitCodes, getErrorHeadline, isStormLabError, StormLabError } from "../../src/base/index.ts";
 import {
   DRPCClient,
   type DRPCCounts,
-  drpcCounts,
+  fetchDrpcCounts,
   getRefusalStatus,
   NimbusClient,
   UiClient,
@@ -46,17 +46,17 @@ const callMs = 10_000;
 const logBytes = 512 * 1024;
 
 /** Returns the spouts' last error in one line; empty: none. */
-export function spoutError({ spouts }: UiTopology): string {
-  return spouts.map(({ lastError }) => errorHeadline(lastError)).find((line) => line !== "") ?? "";
+export function getSpoutError({ spouts }: UiTopology): string {
+  return spouts.map(({ lastError }) => getErrorHeadline(lastError)).find((line) => line !== "") ?? "";
 }
 
 export class LabCluster {
-  readonly place: Place;
+  readonly context: ProvisionContext;
   readonly layout: ClusterLayout;
   readonly #signal: AbortSignal;
 
-  constructor(place: Place, layout: ClusterLayout, signal: AbortSignal) {
-    this.place = place;
+  constructor(context: ProvisionContext, layout: ClusterLayout, signal: AbortSignal) {
+    this.context = context;
     this.layout = layout;
     this.#signal = signal;
   }
@@ -67,35 +67,35 @@ export class LabCluster {
 
   /** Throws SL-LAB-NEEDS when the cluster has no ui daemon. */
   get ui(): UiClient {
-    const [url] = uiUrls(this.layout);
-    if (url === undefined) throw noUi(this.name);
-    return new UiClient({ runtime: this.place.runtime, url });
+    const [url] = listUiUrls(this.layout);
+    if (url === undefined) throw noUiError(this.name);
+    return new UiClient({ runtime: this.context.runtime, url });
   }
 
-  processes(): Promise<ProcessRow[]> {
-    return siteOf(this.place, this.layout).list();
+  listProcesses(): Promise<ProcessRow[]> {
+    return createSite(this.context, this.layout).list();
   }
 
   /** Returns the workers of a topology that is not being killed, or all workers. */
-  async workers(topology: string): Promise<ProcessRow[]> {
-    const running = await this.topology(topology);
+  async listWorkers(topology: string): Promise<ProcessRow[]> {
+    const running = await this.findTopology(topology);
     if (running === null) return [];
-    return (await this.processes()).filter((row) => row.topology === running.id && row.state !== "stopped");
+    return (await this.listProcesses()).filter((row) => row.topology === running.id && row.state !== "stopped");
   }
 
   /** True: the topology runs in Java workers. They publish nothing, so checks read their logs and Storm's own numbers. */
   async isJava(topologyId: string): Promise<boolean> {
-    return (await this.processes()).some(({ topology, isJava }) => topology === topologyId && isJava === true);
+    return (await this.listProcesses()).some(({ topology, isJava }) => topology === topologyId && isJava === true);
   }
 
   /** Returns null when no topology with this name runs. */
-  async topology(name: string): Promise<UiTopology | null> {
+  async findTopology(name: string): Promise<UiTopology | null> {
     const { ui } = this;
     const { topologies } = await ui.get("topology/summary", { signal: this.#signal });
     const found = topologies.find((each) => each.name === name && each.status !== "KILLED");
     if (found === undefined) return null;
     try {
-      return await ui.topology(found.id, { signal: this.#signal });
+      return await ui.getTopology(found.id, { signal: this.#signal });
     } catch (error) {
       // The topology was killed between the two calls.
       if (isStormLabError(error, "SL-UI-REFUSED")) return null;
@@ -105,7 +105,7 @@ export class LabCluster {
 
   /** Returns the fields by which a bolt's input from `source` is grouped. Null: it has another grouping. REST does not name the fields. */
   async readGroupingFields(topologyId: string, boltId: string, source: string): Promise<readonly string[] | null> {
-    const { runtime } = this.place;
+    const { runtime } = this.context;
     const { clientYaml } = this.layout;
     const yaml = new TextDecoder().decode(await runtime.fs.readFile(clientYaml));
     const conf = new StormConf(parseStormYaml(yaml, clientYaml).values);
@@ -117,29 +117,34 @@ export class LabCluster {
   }
 
   /** The newest error of the topologies with these names. Null: they had none lately. */
-  newestError(topologies: readonly string[]): Promise<string | null> {
-    return newestError(this.place, this.layout, topologies);
+  findNewestError(topologies: readonly string[]): Promise<string | null> {
+    return fetchNewestError(this.context, this.layout, topologies);
   }
 
   /** Returns what the running workers of a topology have published, one entry for each. */
-  async published(topologyId: string): Promise<WorkerCounts[]> {
-    const [texts, rows] = await Promise.all([workerResults(this.place, this.layout, topologyId), this.processes()]);
+  async readPublished(topologyId: string): Promise<WorkerCounts[]> {
+    const [texts, rows] = await Promise.all([
+      readWorkerResults(this.context, this.layout, topologyId),
+      this.listProcesses(),
+    ]);
     const running = new Set(rows.flatMap(({ topology, pid }) => (topology === topologyId ? [pid] : [])));
     const reports = texts
       .map((text) => JSON.parse(text) as { readonly pid: number; readonly report: WorkerCounts })
       .filter(({ pid }) => running.has(pid));
     // Apache Storm's workers write a report for each task.
-    return [...Map.groupBy(reports, ({ pid }) => pid).values()].map((of) => together(of.map(({ report }) => report)));
+    return [...Map.groupBy(reports, ({ pid }) => pid).values()].map((of) =>
+      mergeCounts(of.map(({ report }) => report)),
+    );
   }
 
   /** Returns the sum of the numbers that the tasks of a topology have published under this name. */
-  async sumOf(name: string, topologyId: string): Promise<number> {
-    const values = (await this.published(topologyId)).flatMap(({ results }) => results[name] ?? []);
+  async sumPublished(name: string, topologyId: string): Promise<number> {
+    const values = (await this.readPublished(topologyId)).flatMap(({ results }) => results[name] ?? []);
     return values.reduce<number>((sum, value) => sum + Number(value), 0);
   }
 
   /** Returns the end of a worker's log, and nothing while the worker has not begun one. */
-  async workerLog(topologyId: string, host: string, port: number): Promise<string> {
+  async readWorkerLog(topologyId: string, host: string, port: number): Promise<string> {
     const query = { file: `${topologyId}/${port}/worker.log`, host, length: String(logBytes) };
     try {
       return (await this.ui.log("log", { query, signal: this.#signal })).text;
@@ -150,9 +155,9 @@ export class LabCluster {
   }
 
   /** Returns how the calls of a function ended. Rejects with NetError when the DRPC server is away. */
-  calls(fn: string): Promise<DRPCCounts> {
+  fetchDrpcCounts(fn: string): Promise<DRPCCounts> {
     const { nodes, ports } = this.layout;
-    return drpcCounts(this.place.runtime, nodes[0]?.address ?? "127.0.0.1", ports.drpcHttp, fn);
+    return fetchDrpcCounts(this.context.runtime, nodes[0]?.address ?? "127.0.0.1", ports.drpcHttp, fn);
   }
 
   /** Returns the result of a function call; null when none came. */
@@ -164,14 +169,14 @@ export class LabCluster {
   }
 }
 
-function together(reports: readonly WorkerCounts[]): WorkerCounts {
+function mergeCounts(reports: readonly WorkerCounts[]): WorkerCounts {
   const results: Record<string, unknown[]> = {};
   for (const report of reports)
     for (const [name, values] of Object.entries(report.results)) results[name] = [...(results[name] ?? []), ...values];
   return { results, tasks: reports.flatMap(({ tasks }) => tasks) };
 }
 
-function noUi(name: string): StormLabError {
+function noUiError(name: string): StormLabError {
   return new StormLabError({
     code: "SL-LAB-NEEDS",
     what: `the cluster ${name} has no UI`,

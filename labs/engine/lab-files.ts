@@ -2,9 +2,9 @@
 
 import { createHash } from "node:crypto";
 import { dirname } from "node:path";
-import { exitCodes, type Runtime, StormLabError, shellWord } from "../../src/base/index.ts";
+import { exitCodes, quoteShellArg, type Runtime, StormLabError } from "../../src/base/index.ts";
 import { type Language, languages } from "../../src/language/index.ts";
-import { edited } from "./edited.ts";
+import { applyEdit } from "./edited.ts";
 import type { Lab } from "./lab.ts";
 import { movePorts } from "./lab-ports.ts";
 import { type LabText, parseLabText } from "./lab-text.ts";
@@ -30,7 +30,7 @@ export async function readLabTexts(runtime: Runtime, root: string, lab: Lab, mov
 }
 
 /** Returns the files of the starter or the solution, by their paths in the student's folder. */
-export async function labFiles(
+export async function readLabFiles(
   { fs }: Runtime,
   root: string,
   lab: Lab,
@@ -45,8 +45,8 @@ export async function labFiles(
     if (kind === "directory") for (const each of await fs.list(path)) await add(from, `${name}/${each}`);
     else if (kind === "file") files.set(movePorts(name, lab, move), withMovedPorts(await fs.readFile(path), lab, move));
   };
-  const folderOf = (kind: typeof which) => `${root}/${lab[kind] ?? `${lab.id}/${kind}`}`;
-  for (const folder of edits === undefined ? [folderOf(which)] : [folderOf("starter"), folderOf(which)])
+  const getFolder = (kind: typeof which) => `${root}/${lab[kind] ?? `${lab.id}/${kind}`}`;
+  for (const folder of edits === undefined ? [getFolder(which)] : [getFolder("starter"), getFolder(which)])
     for (const name of (await fs.stat(folder)) === null ? [] : await fs.list(folder)) await add(folder, name);
   for (const path of which === "starter" ? (lab.files ?? []) : []) {
     const slash = path.lastIndexOf("/");
@@ -54,7 +54,7 @@ export async function labFiles(
   }
   for (const edit of (which === "starter" ? lab.starterEdits : edits) ?? []) {
     const text = new TextDecoder().decode(files.get(edit.edit));
-    files.set(edit.edit, new TextEncoder().encode(edited(text, edit)));
+    files.set(edit.edit, new TextEncoder().encode(applyEdit(text, edit)));
   }
   return files;
 }
@@ -64,18 +64,18 @@ function withMovedPorts(bytes: Uint8Array, lab: Lab, move: number): Uint8Array {
 }
 
 /** Returns a hash of everything that a student sees of the lab, to tell its versions apart. */
-export async function labContent(runtime: Runtime, root: string, lab: Lab): Promise<string> {
+export async function hashLabContent(runtime: Runtime, root: string, lab: Lab): Promise<string> {
   const hash = createHash("sha256");
   for (const language of languages)
     hash.update(await runtime.fs.readFile(`${root}/${lab.id}/${textFileName(lab, language)}`));
   for (const which of ["starter", "solution"] as const)
-    for (const [name, bytes] of await labFiles(runtime, root, lab, which))
+    for (const [name, bytes] of await readLabFiles(runtime, root, lab, which))
       hash.update(`${which} ${name}\n`).update(bytes);
   return hash.digest("hex").slice(0, 16);
 }
 
 /** Writes files into a folder. An existing file with other contents is moved to `before-reset/`, and its new place is returned. */
-export async function layFiles(
+export async function installFiles(
   { fs }: Runtime,
   files: ReadonlyMap<string, Uint8Array>,
   folder: string,
@@ -112,12 +112,12 @@ export async function clearFolder(
 /** Returns the file's new place. */
 async function keep(fs: Runtime["fs"], folder: string, name: string): Promise<string> {
   for (let time = 1; ; time++) {
-    const place = `${keptFolder}${time === 1 ? "" : `-${time}`}/${name}`;
-    const path = `${folder}/${place}`;
+    const backupPath = `${keptFolder}${time === 1 ? "" : `-${time}`}/${name}`;
+    const path = `${folder}/${backupPath}`;
     if ((await fs.stat(path)) !== null) continue;
     await fs.makeDirectory(dirname(path));
     await fs.rename(`${folder}/${name}`, path);
-    return place;
+    return backupPath;
   }
 }
 
@@ -132,13 +132,13 @@ export async function requireEmpty({ fs }: Runtime, folder: string, { number, in
       en: "a new or finished lab begins at its first step, and needs an empty folder for its files",
       zh: "新的实验和已完成的实验都从第一步开始，需要一个空文件夹来放文件",
     },
-    hint: `storm-lab lab start ${number}${language === undefined ? "" : ` --in ${language}`} --folder ${shellWord(`${folder}-again`)}`,
+    hint: `storm-lab lab start ${number}${language === undefined ? "" : ` --in ${language}`} --folder ${quoteShellArg(`${folder}-again`)}`,
     exitCode: exitCodes.conflict,
   });
 }
 
 /** Returns when a file in the folder last changed; 0: there is none. */
-export async function lastChangeMs({ fs }: Runtime, folder: string): Promise<number> {
+export async function findLastChangeMs({ fs }: Runtime, folder: string): Promise<number> {
   if ((await fs.stat(folder))?.kind !== "directory") return 0;
   const stats = await Promise.all((await fs.list(folder)).map((name) => fs.stat(`${folder}/${name}`)));
   return Math.max(0, ...stats.flatMap((stat) => (stat?.kind === "file" ? [stat.modifiedMs] : [])));

@@ -13,13 +13,13 @@ const choices = 12_000;
 const triesMax = 50;
 
 /** Returns how far the ports move; 0: they are free. */
-export async function portsMove(runtime: Runtime, { ports = [] }: Lab): Promise<number> {
+export async function findPortOffset(runtime: Runtime, { ports = [] }: Lab): Promise<number> {
   for (const move of readable) if (await areFree(runtime, ports, move)) return move;
-  return freeMove(runtime, ports);
+  return findRandomPortOffset(runtime, ports);
 }
 
 /** For proofs. Several may run at once, and none may take the port of a student or a cluster. */
-export async function freeMove(runtime: Runtime, ports: readonly number[]): Promise<number> {
+export async function findRandomPortOffset(runtime: Runtime, ports: readonly number[]): Promise<number> {
   if (ports.length === 0) return 0;
   let move = 0;
   for (let attempt = 0; attempt < triesMax; attempt++) {

@@ -2,7 +2,7 @@
  * Reads a lab's text in one language from Markdown: `# Title`, an introduction, and its goals as a list. Then each step has `## step:
  * Title`, its text, three `### hint`, and possibly `### why` for after the step. This code is pure.
  */
-import { joinedLines, wrapped } from "../../src/language/index.ts";
+import { unwrapLines, wrapText } from "../../src/language/index.ts";
 
 export interface LabText {
   readonly title: string;
@@ -31,25 +31,25 @@ export function parseLabText(markdown: string): LabText {
     .filter((line) => !line.startsWith("- "))
     .join("\n")
     .trim();
-  return { title, about, goals, steps: new Map(parts.map(stepOf)) };
+  return { title, about, goals, steps: new Map(parts.map(parseStep)) };
 }
 
-function stepOf(part: string): [string, StepText] {
+function parseStep(part: string): [string, StepText] {
   const [heading = "", ...rest] = part.split("\n");
   const colon = heading.indexOf(":");
   const id = heading.slice(0, colon < 0 ? undefined : colon).trim();
   const title = colon < 0 ? "" : heading.slice(colon + 1).trim();
   const [body = "", ...sections] = rest.join("\n").split(/^### /m);
-  const named = (name: string) =>
+  const findSections = (name: string) =>
     sections.flatMap((section) => {
       const [first = "", ...text] = section.split("\n");
-      return first.trim() === name ? [trimmed(text.join("\n"))] : [];
+      return first.trim() === name ? [trimText(text.join("\n"))] : [];
     });
-  return [id, { title, body: trimmed(body), hints: named("hint"), why: named("why").join("\n\n") }];
+  return [id, { title, body: trimText(body), hints: findSections("hint"), why: findSections("why").join("\n\n") }];
 }
 
 /** A block at the beginning keeps its indentation. */
-function trimmed(text: string): string {
+function trimText(text: string): string {
   return text.replace(/^\n+/, "").trimEnd();
 }
 
@@ -71,11 +71,11 @@ export function setText(text: string, width: number): TextLine[] {
 }
 
 function setBlock(block: string, width: number): string[] {
-  if (!/^(\d+\.|-) /.test(block)) return wrapped(joinedLines(block.split("\n")), width);
+  if (!/^(\d+\.|-) /.test(block)) return wrapText(unwrapLines(block.split("\n")), width);
   const entries: string[][] = [];
   for (const line of block.split("\n")) {
     if (/^(\d+\.|-) /.test(line) || entries.length === 0) entries.push([line]);
     else entries.at(-1)?.push(line.trim());
   }
-  return entries.flatMap((lines) => wrapped(joinedLines(lines), width, { indent: "   " }));
+  return entries.flatMap((lines) => wrapText(unwrapLines(lines), width, { indent: "   " }));
 }

@@ -6,7 +6,7 @@ import type { LabCluster } from "./lab-cluster.ts";
 export type Lab = ClusterLab | FolderLab;
 
 /** A lab whose checks need a Storm cluster. */
-export interface ClusterLab extends LabParts<Asked> {
+export interface ClusterLab extends LabParts<CheckContext> {
   /** What must exist before the first step. */
   readonly needs: LabNeeds;
   /** The topologies that the lab submits, by name. A reset kills them. */
@@ -14,11 +14,11 @@ export interface ClusterLab extends LabParts<Asked> {
 }
 
 /** A lab without a Storm cluster. The checks look at the student's folder, and at programs that the student runs. */
-export interface FolderLab extends LabParts<FolderAsked> {
+export interface FolderLab extends LabParts<FolderCheckContext> {
   readonly needs: null;
 }
 
-interface LabParts<Given extends FolderAsked> {
+interface LabParts<Given extends FolderCheckContext> {
   /** Also the name of the lab's folder in `labs/`. */
   readonly id: string;
   readonly number: number;
@@ -28,7 +28,7 @@ interface LabParts<Given extends FolderAsked> {
   readonly starter?: string;
   readonly solution?: string;
   /** What the solution changes in the starter's files. Without it, the solution has only the files of its own folder. */
-  readonly edits?: readonly EditAct[];
+  readonly edits?: readonly EditAction[];
   /** Further files for the student, in `labs/`. */
   readonly files?: readonly string[];
   /** The ports that the lab's texts and files name. When one is taken, all of them move wherever they are written. */
@@ -47,7 +47,7 @@ interface LabParts<Given extends FolderAsked> {
   /** Absent: the student's programs are in TypeScript. */
   readonly in?: "java";
   /** Changes that fit the shared `files` to this lab's starter. */
-  readonly starterEdits?: readonly EditAct[];
+  readonly starterEdits?: readonly EditAction[];
   readonly steps: readonly LabStep<Given>[];
   readonly mistakes: Mistakes;
 }
@@ -57,18 +57,18 @@ export type Mistakes = Readonly<Record<string, readonly Mistake[] | { readonly n
 
 /**
  * A half-right answer. `lab verify` gives it after the step's `starter` and before its `solution`, and the check must never succeed. The
- * files that `acts` write are restored afterwards. What they change on the cluster stays, unless `undo` takes it back.
+ * files that `actions` write are restored afterwards. What they change on the cluster stays, unless `undo` takes it back.
  */
 export interface Mistake {
   /** What the student does, such as "anchors no word". */
   readonly name: string;
-  readonly acts: readonly Act[];
+  readonly actions: readonly Action[];
   /** Must match what the check reports in the end, in English. */
   readonly fails: RegExp;
   /** How long the check must go on reporting this. Default: 1000. With 0 it is asked once: it reads only files. */
   readonly holdMs?: number;
   /** Runs after the files are restored. */
-  readonly undo?: readonly Act[];
+  readonly undo?: readonly Action[];
   /** True: the step begins again after `undo`, with a new baseline, as after `lab reset step`. */
   readonly resetsStep?: boolean;
 }
@@ -86,13 +86,13 @@ export interface LabNeeds {
  */
 type StepKind = "read" | "do" | "predict" | "break" | "observe";
 
-export interface LabStep<Given extends FolderAsked = Asked> {
+export interface LabStep<Given extends FolderCheckContext = CheckContext> {
   readonly id: string;
   readonly kind: StepKind;
   /** The possible answers of a predict step. The step's text explains them. */
   readonly choices?: readonly string[];
   /** Called when the step begins. The check gets the result, to compare it with the present. */
-  readonly baseline?: (asked: Given) => Promise<unknown>;
+  readonly baseline?: (context: Given) => Promise<unknown>;
   /** Steps of the kinds do, break and observe must have one. */
   readonly check?: Check<Given>;
   /** What the student's code must keep in this step, by name, in a few words each. */
@@ -104,9 +104,9 @@ export interface LabStep<Given extends FolderAsked = Asked> {
 }
 
 /** Looks at what really exists. It never relies on what the student says. */
-export type Check<Given extends FolderAsked = Asked> = (asked: Given) => Promise<Evidence>;
+export type Check<Given extends FolderCheckContext = CheckContext> = (context: Given) => Promise<Evidence>;
 
-export interface FolderAsked {
+export interface FolderCheckContext {
   readonly runtime: Runtime;
   /** The student's working folder. */
   readonly folder: string;
@@ -114,7 +114,7 @@ export interface FolderAsked {
   readonly baselines: ReadonlyMap<string, unknown>;
 }
 
-export interface Asked extends FolderAsked {
+export interface CheckContext extends FolderCheckContext {
   readonly cluster: LabCluster;
 }
 
@@ -134,29 +134,29 @@ export interface Evidence {
 
 export interface Proof {
   /** Brings the cluster to the state of a student who has not done the step. */
-  readonly starter?: readonly Act[];
+  readonly starter?: readonly Action[];
   /** Must match what the check then reports, in English. The lab's ports have moved in it. */
   readonly fails: RegExp;
   /** Does the step. */
-  readonly solution: readonly Act[];
+  readonly solution: readonly Action[];
   /** A more thorough check than the step's own, which the solution must pass, too. It is asked once. */
-  readonly thorough?: Check<FolderAsked>;
+  readonly thorough?: Check<FolderCheckContext>;
 }
 
 /** An action of a student: a storm-lab command that runs to its end, the lab's files written into the folder, or one of these. */
-export type Act =
+export type Action =
   | readonly string[]
   | "starter"
   | "solution"
-  | StartAct
-  | StopAct
-  | WriteAct
-  | EditAct
-  | ShellAct
-  | HandsAct;
+  | StartAction
+  | StopAction
+  | WriteAction
+  | EditAction
+  | ShellAction
+  | ManualAction;
 
 /** Starts a command that keeps running, as in a terminal of its own, until it is stopped or the proof ends. */
-export interface StartAct {
+export interface StartAction {
   readonly start: readonly string[];
   /** The name by which it is stopped. */
   readonly name: string;
@@ -167,18 +167,18 @@ export interface StartAct {
 }
 
 /** Presses Ctrl-C in that terminal. */
-export interface StopAct {
+export interface StopAction {
   readonly stop: string;
 }
 
 /** Writes this text into a file in the student's folder. */
-export interface WriteAct {
+export interface WriteAction {
   readonly write: string;
   readonly text: string;
 }
 
 /** Changes lines of a file in the student's folder, as the lab's text tells the student to. */
-export interface EditAct {
+export interface EditAction {
   readonly edit: string;
   /** The old text, which must occur exactly once in the file. */
   readonly from: string;
@@ -186,11 +186,11 @@ export interface EditAct {
 }
 
 /** Runs a shell command in the student's folder to its end, when storm-lab has no command for it. */
-export interface ShellAct {
+export interface ShellAction {
   readonly shell: string;
 }
 
 /** Asks a person to do what no command can, such as pressing a switch. The check waits for it. */
-export interface HandsAct {
+export interface ManualAction {
   readonly hands: Text;
 }

@@ -19,7 +19,7 @@ export class LineFile {
     const { fs } = this.#runtime;
     const size = (await fs.stat(this.path))?.size ?? 0;
     if (size <= this.#readBytes) return [];
-    const bytes = await this.#bytes(this.#readBytes, size);
+    const bytes = await this.#readRange(this.#readBytes, size);
     const end = bytes.lastIndexOf(lineEnd) + 1;
     this.#readBytes += end;
     return new TextDecoder().decode(bytes.subarray(0, end)).split("\n").slice(0, -1);
@@ -30,7 +30,7 @@ export class LineFile {
     const { fs } = this.#runtime;
     const stat = await fs.stat(this.path);
     const size = stat?.size ?? 0;
-    const isTorn = size > 0 && (await this.#bytes(size - 1, size))[0] !== lineEnd;
+    const isTorn = size > 0 && (await this.#readRange(size - 1, size))[0] !== lineEnd;
     const handle = await fs.open(this.path, "append");
     try {
       const text = `${isTorn ? "\n" : ""}${lines.map((line) => `${line}\n`).join("")}`;
@@ -52,7 +52,7 @@ export class LineFile {
     }
   }
 
-  async #bytes(from: number, to: number): Promise<Uint8Array> {
+  async #readRange(from: number, to: number): Promise<Uint8Array> {
     const bytes = new Uint8Array(to - from);
     const handle = await this.#runtime.fs.open(this.path, "read");
     try {

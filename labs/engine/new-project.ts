@@ -4,7 +4,7 @@ import { copyFolder, type FileSystem } from "../../src/base/index.ts";
 import type { LabLanguage } from "./catalog.ts";
 
 /** The name that the projects have in `labs/projects`. */
-const nameThere = "word-count";
+const templateName = "word-count";
 
 /** `root` is the package's folder `labs/`. `name` is the project's name, and its new folder in the working directory. */
 export async function createProject(fs: FileSystem, root: string, language: LabLanguage, name: string): Promise<void> {
@@ -13,6 +13,6 @@ export async function createProject(fs: FileSystem, root: string, language: LabL
     const path = join(name, file);
     if ((await fs.stat(path))?.kind !== "file") continue;
     const text = Buffer.from(await fs.readFile(path)).toString("utf8");
-    await fs.writeFile(path, Buffer.from(text.replaceAll(nameThere, name)));
+    await fs.writeFile(path, Buffer.from(text.replaceAll(templateName, name)));
   }
 }

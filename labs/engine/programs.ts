@@ -1,21 +1,21 @@
 /** Checks that this machine has the tools that a lab needs. */
 import { delimiter, join } from "node:path";
-import { javaHere, javaMin } from "../../provision/index.ts";
+import { findLocalJava, javaMin } from "../../provision/index.ts";
 import { exitCodes, type Runtime, StormLabError } from "../../src/base/index.ts";
 import type { Lab } from "./lab.ts";
 
 /** Returns the missing programs that the lab needs besides storm-lab. */
-export async function absentPrograms(runtime: Runtime, lab: Lab): Promise<string[]> {
+export async function findMissingPrograms(runtime: Runtime, lab: Lab): Promise<string[]> {
   const absent: string[] = [];
   for (const program of lab.programs ?? []) if (!(await isOnPath(runtime, program))) absent.push(program);
   if (absent.length > 0 || lab.in !== "java") return absent;
-  const java = await javaHere(runtime);
+  const java = await findLocalJava(runtime);
   return typeof java === "string" || java.version < javaMin ? [`Java ${javaMin}`] : [];
 }
 
 /** Throws SL-LAB-NEEDS. */
 export async function requirePrograms(runtime: Runtime, lab: Lab): Promise<void> {
-  const absent = await absentPrograms(runtime, lab);
+  const absent = await findMissingPrograms(runtime, lab);
   if (absent.length === 0) return;
   const packages = lab.programs?.includes("mvn") ? `openjdk-${javaMin}-jdk-headless maven` : absent.join(" ");
   throw new StormLabError({

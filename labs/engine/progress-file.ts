@@ -1,7 +1,7 @@
 /** The file of a student's events, with one in each line. A line that a crash has cut short is skipped, which loses no work. */
 import type { Runtime } from "../../src/base/index.ts";
 import { LineFile } from "./line-file.ts";
-import { type LabEvent, noProgress, type Progress, progressAfter } from "./progress.ts";
+import { applyEvent, type LabEvent, noProgress, type Progress } from "./progress.ts";
 
 /** An event without its time and the version of its format. */
 export type NewLabEvent = LabEvent extends infer E ? (E extends LabEvent ? Omit<E, "v" | "atMs"> : never) : never;
@@ -21,7 +21,7 @@ export class ProgressFile {
   /** The first event makes the folder. */
   static async open(runtime: Runtime, folder: string): Promise<ProgressFile> {
     const file = new ProgressFile(runtime, folder);
-    file.#progress = (await file.#file.read()).flatMap(parsed).reduce(progressAfter, noProgress);
+    file.#progress = (await file.#file.read()).flatMap(parseEvent).reduce(applyEvent, noProgress);
     return file;
   }
 
@@ -34,14 +34,14 @@ export class ProgressFile {
   }
 
   async add(event: NewLabEvent): Promise<void> {
-    const whole = { v: 1, atMs: this.#runtime.clock.nowMs(), ...event } as LabEvent;
+    const fullEvent = { v: 1, atMs: this.#runtime.clock.nowMs(), ...event } as LabEvent;
     await this.#runtime.fs.makeDirectory(this.#folder);
-    await this.#file.append([JSON.stringify(whole)]);
-    this.#progress = progressAfter(this.#progress, whole);
+    await this.#file.append([JSON.stringify(fullEvent)]);
+    this.#progress = applyEvent(this.#progress, fullEvent);
   }
 }
 
-function parsed(line: string): LabEvent[] {
+function parseEvent(line: string): LabEvent[] {
   try {
     const event = JSON.parse(line) as LabEvent;
     return event.v === 1 && typeof event.lab === "string" ? [event] : [];

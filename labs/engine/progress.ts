@@ -73,7 +73,7 @@ export interface StepProgress {
 
 export const noProgress: Progress = { current: null, labs: new Map(), unlocked: new Set() };
 
-export function progressAfter(progress: Progress, event: LabEvent): Progress {
+export function applyEvent(progress: Progress, event: LabEvent): Progress {
   const { lab } = event;
   const before = progress.labs.get(lab);
   if (event.event === "started") {
@@ -84,10 +84,10 @@ export function progressAfter(progress: Progress, event: LabEvent): Progress {
   }
   if (event.event === "unlocked")
     return { ...progress, unlocked: new Set([...progress.unlocked, `${lab}/${event.step}`]) };
-  return before === undefined ? progress : withLab(progress, lab, labAfter(before, event));
+  return before === undefined ? progress : withLab(progress, lab, applyLabEvent(before, event));
 }
 
-function labAfter(lab: LabProgress, event: LabEvent): LabProgress {
+function applyLabEvent(lab: LabProgress, event: LabEvent): LabProgress {
   switch (event.event) {
     case "started":
       return lab;
@@ -97,10 +97,10 @@ function labAfter(lab: LabProgress, event: LabEvent): LabProgress {
       return { ...lab, startedMs: event.atMs, finishedMs: null, step: null, steps: new Map() };
     case "step-begun": {
       const { step, atMs, baseline = null } = event;
-      return withStep({ ...lab, step }, step, { ...(lab.steps.get(step) ?? newStep(atMs)), baseline });
+      return withStep({ ...lab, step }, step, { ...(lab.steps.get(step) ?? createStep(atMs)), baseline });
     }
     case "step-reset":
-      return withStep(lab, event.step, { ...newStep(event.atMs), hints: lab.steps.get(event.step)?.hints ?? 0 });
+      return withStep(lab, event.step, { ...createStep(event.atMs), hints: lab.steps.get(event.step)?.hints ?? 0 });
     default: {
       const step = lab.steps.get(event.step);
       return step === undefined ? lab : withStep(lab, event.step, stepAfter(step, event));
@@ -135,7 +135,7 @@ function stepAfter(step: StepProgress, event: LabEvent): StepProgress {
   }
 }
 
-function newStep(begunMs: number): StepProgress {
+function createStep(begunMs: number): StepProgress {
   const nothing = {
     baseline: null,
     doneMs: null,
@@ -161,10 +161,10 @@ function withStep(lab: LabProgress, id: string, step: StepProgress): LabProgress
  * started last. A lab that was started from within another lab's folder counts there, too. Null: none was started.
  */
 export function findLabAt({ current, labs }: Progress, directory: string): string | null {
-  const holds = (folder: string, path: string) => `${path}/`.startsWith(`${folder}/`);
-  if (holds(directory, labs.get(current ?? "")?.folder ?? "")) return current;
+  const contains = (folder: string, path: string) => `${path}/`.startsWith(`${folder}/`);
+  if (contains(directory, labs.get(current ?? "")?.folder ?? "")) return current;
   const around = [...labs].filter(
-    ([id, lab]) => holds(lab.folder, directory) && (id === current || lab.finishedMs === null),
+    ([id, lab]) => contains(lab.folder, directory) && (id === current || lab.finishedMs === null),
   );
   const [innermost] = around.sort(([, a], [, b]) => b.folder.length - a.folder.length);
   return innermost?.[0] ?? current;

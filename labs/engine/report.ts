@@ -2,9 +2,9 @@
  * Reports what a student has done in a lab, as data, Markdown and HTML: times, hints, and predictions with the right answers. This code is
  * pure.
  */
-import { markupText } from "../../src/base/index.ts";
+import { escapeMarkup } from "../../src/base/index.ts";
 import type { Language } from "../../src/language/index.ts";
-import { type Say, speaker } from "../../src/language/index.ts";
+import { createTranslator, type Translate } from "../../src/language/index.ts";
 import type { Lab } from "./lab.ts";
 import type { LabText } from "./lab-text.ts";
 import type { LabProgress } from "./progress.ts";
@@ -38,7 +38,7 @@ export interface ReportedStep {
   readonly reality: string | null;
 }
 
-const words = {
+const messages = {
   step: { en: "step", zh: "步骤" },
   time: { en: "time", zh: "用时" },
   hints: { en: "hints", zh: "提示" },
@@ -54,7 +54,7 @@ const words = {
   withSolution: { en: "solution seen", zh: "看过答案" },
 } as const;
 
-export function labReport(
+export function buildLabReport(
   lab: Lab,
   text: LabText,
   progress: LabProgress,
@@ -98,16 +98,16 @@ export function labReport(
 }
 
 export function reportMarkdown(report: LabReport, language: Language): string {
-  const say = speaker(words, language);
-  const rows = reportRows(report, say).map((row) => `| ${row.map(escaped).join(" | ")} |`);
+  const t = createTranslator(messages, language);
+  const rows = reportRows(report, t).map((row) => `| ${row.map(escapeCell).join(" | ")} |`);
   return `# ${report.number} · ${report.title}
 
-${facts(report, say)
+${listFacts(report, t)
   .map((line) => `- ${line}`)
   .join("\n")}
 
-| ${headings(say).join(" | ")} |
-|${headings(say)
+| ${getHeadings(t).join(" | ")} |
+|${getHeadings(t)
     .map(() => "---")
     .join("|")}|
 ${rows.join("\n")}
@@ -115,64 +115,65 @@ ${rows.join("\n")}
 }
 
 export function reportHtml(report: LabReport, language: Language): string {
-  const say = speaker(words, language);
-  const cells = (row: readonly string[], tag: string) =>
-    row.map((cell) => `<${tag}>${markupText(cell)}</${tag}>`).join("");
+  const t = createTranslator(messages, language);
+  const renderCells = (row: readonly string[], tag: string) =>
+    row.map((cell) => `<${tag}>${escapeMarkup(cell)}</${tag}>`).join("");
   return `<!doctype html>
-<html lang="${language}"><meta charset="utf-8"><title>${markupText(report.title)}</title>
+<html lang="${language}"><meta charset="utf-8"><title>${escapeMarkup(report.title)}</title>
 <style>
 body{font:16px sans-serif;margin:2em}table{border-collapse:collapse}
 td,th{border:1px solid #999;padding:.3em .6em;text-align:left}
 </style>
-<h1>${report.number} · ${markupText(report.title)}</h1>
-<ul>${facts(report, say)
-    .map((line) => `<li>${markupText(line)}</li>`)
+<h1>${report.number} · ${escapeMarkup(report.title)}</h1>
+<ul>${listFacts(report, t)
+    .map((line) => `<li>${escapeMarkup(line)}</li>`)
     .join("")}</ul>
-<table><tr>${cells(headings(say), "th")}</tr>
-${reportRows(report, say)
-  .map((row) => `<tr>${cells(row, "td")}</tr>`)
+<table><tr>${renderCells(getHeadings(t), "th")}</tr>
+${reportRows(report, t)
+  .map((row) => `<tr>${renderCells(row, "td")}</tr>`)
   .join("\n")}
 </table></html>
 `;
 }
 
-function headings(say: Say<keyof typeof words>): string[] {
-  return [say("step"), say("time"), say("hints"), say("prediction"), say("reality"), say("seen")];
+function getHeadings(t: Translate<keyof typeof messages>): string[] {
+  return [t("step"), t("time"), t("hints"), t("prediction"), t("reality"), t("seen")];
 }
 
-function reportRows({ steps }: LabReport, say: Say<keyof typeof words>): string[][] {
+function reportRows({ steps }: LabReport, t: Translate<keyof typeof messages>): string[][] {
   return steps.map(({ title, done, seconds, hints, solutionShown, prediction, reality, seen }) => [
     `${done ? "✓" : "·"} ${title}`,
-    seconds === null ? "" : duration(seconds, say),
-    [hints === 0 ? "" : String(hints), solutionShown ? say("withSolution") : ""]
-      .filter((part) => part !== "")
-      .join(", "),
+    seconds === null ? "" : formatDuration(seconds, t),
+    [hints === 0 ? "" : String(hints), solutionShown ? t("withSolution") : ""].filter((part) => part !== "").join(", "),
     prediction ?? "",
     reality ?? "",
     seen ?? "",
   ]);
 }
 
-function facts({ startedMs, finishedMs, minutesStated, version, content }: LabReport, say: Say<keyof typeof words>) {
+function listFacts(
+  { startedMs, finishedMs, minutesStated, version, content }: LabReport,
+  t: Translate<keyof typeof messages>,
+) {
   const seconds = finishedMs === null ? 0 : Math.round((finishedMs - startedMs) / 1000);
-  const end = finishedMs === null ? say("notYet") : `${moment(finishedMs)} (${duration(seconds, say)})`;
+  const end = finishedMs === null ? t("notYet") : `${formatTime(finishedMs)} (${formatDuration(seconds, t)})`;
   return [
-    `${say("started")} ${moment(startedMs)}`,
-    `${say("finished")} ${end}`,
-    say("minutes", { n: minutesStated }),
+    `${t("started")} ${formatTime(startedMs)}`,
+    `${t("finished")} ${end}`,
+    t("minutes", { n: minutesStated }),
     `storm-lab ${version}, ${content}`,
   ];
 }
 
-function moment(atMs: number): string {
+function formatTime(atMs: number): string {
   return `${new Date(atMs).toISOString().slice(0, 19).replace("T", " ")} UTC`;
 }
 
-function duration(seconds: number, say: Say<keyof typeof words>): string {
-  if (seconds < 60) return say("seconds", { seconds });
-  return say("minutesAndSeconds", { minutes: Math.floor(seconds / 60), seconds: seconds % 60 });
+function formatDuration(seconds: number, t: Translate<keyof typeof messages>): string {
+  if (seconds < 60) return t("seconds", { seconds });
+  return t("minutesAndSeconds", { minutes: Math.floor(seconds / 60), seconds: seconds % 60 });
 }
 
-function escaped(cell: string): string {
+function escapeCell(cell: string): string {
   return cell.replaceAll("|", "\\|").replaceAll("\n", " ");
 }

@@ -1,11 +1,17 @@
 /** Takes a lab back: it restores the student's files, and repairs the cluster. */
-import { healNetwork, healProcesses, siteOf, type UpCallbacks, useDefaultScheduler } from "../../provision/index.ts";
+import {
+  createSite,
+  healNetwork,
+  healProcesses,
+  type UpCallbacks,
+  useDefaultScheduler,
+} from "../../provision/index.ts";
 import { isStormLabError, type Runtime } from "../../src/base/index.ts";
 import { hasSchedulerIn } from "../../src/conf/index.ts";
 import type { OpenCluster } from "./asking.ts";
 import type { ClusterLab, Lab } from "./lab.ts";
 import type { LabCluster } from "./lab-cluster.ts";
-import { clearFolder, labFiles, layFiles } from "./lab-files.ts";
+import { clearFolder, installFiles, readLabFiles } from "./lab-files.ts";
 import type { LabSession } from "./session.ts";
 
 export interface ResetOptions {
@@ -35,9 +41,9 @@ export async function resetLab(runtime: Runtime, session: LabSession, options: R
   const healed = await healCluster(lab, options.openCluster);
   const killed = isWhole ? await killOwn(lab, options.openCluster) : [];
   const schedulerRemoved = isWhole && (await removeScheduler(runtime, lab, folder, options));
-  const files = await labFiles(runtime, options.root, lab, "starter", move);
+  const files = await readLabFiles(runtime, options.root, lab, "starter", move);
   const added = isWhole ? await clearFolder(runtime, files, folder) : [];
-  const kept = [...added, ...(await layFiles(runtime, files, folder))];
+  const kept = [...added, ...(await installFiles(runtime, files, folder))];
   if (isWhole) await session.resetLab();
   else await session.resetStep();
   return { healed, killed, schedulerRemoved, kept };
@@ -47,9 +53,9 @@ export async function resetLab(runtime: Runtime, session: LabSession, options: R
 export async function killTopologies({ topologies }: ClusterLab, cluster: LabCluster): Promise<string[]> {
   const killed: string[] = [];
   for (const name of topologies) {
-    const running = await cluster.topology(name);
+    const running = await cluster.findTopology(name);
     if (running === null) continue;
-    await cluster.ui.act(`topology/${encodeURIComponent(running.id)}/kill/0`);
+    await cluster.ui.post(`topology/${encodeURIComponent(running.id)}/kill/0`);
     killed.push(name);
   }
   return killed;
@@ -57,9 +63,9 @@ export async function killTopologies({ topologies }: ClusterLab, cluster: LabClu
 
 /** Removes network faults, resumes paused processes, and starts daemons that do not run. Without a cluster there is nothing to repair. */
 export function healCluster(lab: Lab, open: OpenCluster): Promise<string[]> {
-  return onCluster(lab, open, [], async ({ place, layout }) => {
-    const network = await healNetwork(place, layout, null);
-    const processes = await healProcesses(place, layout, await siteOf(place, layout).list());
+  return onCluster(lab, open, [], async ({ context, layout }) => {
+    const network = await healNetwork(context, layout, null);
+    const processes = await healProcesses(context, layout, await createSite(context, layout).list());
     return [...network.map(({ kind, a, b }) => `${kind} ${a.join()} ${b.join()}`), ...processes];
   });
 }
@@ -80,10 +86,10 @@ function removeScheduler(
   folder: string,
   { openCluster: open, up }: ResetOptions,
 ): Promise<boolean> {
-  return onCluster(lab, open, false, async ({ place, layout, name }) => {
+  return onCluster(lab, open, false, async ({ context, layout, name }) => {
     const folders = [folder, (await fs.realPath(folder)) ?? ""];
     if (!folders.some((each) => hasSchedulerIn(layout.spec.storm, each))) return false;
-    await useDefaultScheduler(place, name, up);
+    await useDefaultScheduler(context, name, up);
     return true;
   });
 }

@@ -2,10 +2,10 @@
  * Leads a student through a lab: begin, check, predict, hint, go on, begin again. It records what happens and asks the cluster, but prints
  * nothing.
  */
-import { isStormLabError, messageOf, type Runtime, type StormLabError } from "../../src/base/index.ts";
-import { textIn } from "../../src/language/index.ts";
-import { givenTo, type OpenCluster } from "./asking.ts";
-import type { Asked, Evidence, Lab, LabStep } from "./lab.ts";
+import { getErrorMessage, isStormLabError, type Runtime, type StormLabError } from "../../src/base/index.ts";
+import { localize } from "../../src/language/index.ts";
+import { createCheckContext, type OpenCluster } from "./asking.ts";
+import type { CheckContext, Evidence, Lab, LabStep } from "./lab.ts";
 import type { LabProgress, StepProgress } from "./progress.ts";
 import type { ProgressFile } from "./progress-file.ts";
 
@@ -69,14 +69,17 @@ export class LabSession {
   async check(): Promise<Evidence | null> {
     const { step } = this;
     if (step.check === undefined) return null;
-    const evidence = await this.#ask(step);
+    const evidence = await this.#runCheck(step);
     const { met, reality, broken } = evidence;
     const { en: seen, zh: seenZh } = evidence.seen;
     const before = this.stepProgress;
     // Checks run every two seconds, so an unchanged result is not recorded again.
     if (before?.seen === seen && (before.doneMs !== null || !met)) return evidence;
-    const told = { ...(reality === undefined ? {} : { reality }), ...(broken === undefined ? {} : { broken }) };
-    await this.#file.add({ lab: this.lab.id, event: "checked", step: step.id, met, seen, seenZh, ...told });
+    const optionalFields = {
+      ...(reality === undefined ? {} : { reality }),
+      ...(broken === undefined ? {} : { broken }),
+    };
+    await this.#file.add({ lab: this.lab.id, event: "checked", step: step.id, met, seen, seenZh, ...optionalFields });
     return evidence;
   }
 
@@ -101,7 +104,7 @@ export class LabSession {
   }
 
   /** Returns the number of the next hint. After the last one, returns that one again. */
-  async hint(): Promise<number> {
+  async takeHint(): Promise<number> {
     const hint = Math.min((this.stepProgress?.hints ?? 0) + 1, hintsPerStep);
     await this.#file.add({ lab: this.lab.id, event: "hinted", step: this.step.id, hint });
     return hint;
@@ -131,37 +134,37 @@ export class LabSession {
   }
 
   async #begin(step: LabStep): Promise<void> {
-    const baseline = await this.#baseline(step);
+    const baseline = await this.#readBaseline(step);
     await this.#file.add({ lab: this.lab.id, event: "step-begun", step: step.id, ...baseline });
   }
 
   /** If the cluster cannot be asked now, there was nothing before. */
-  async #baseline({ baseline }: LabStep): Promise<{ readonly baseline?: unknown }> {
+  async #readBaseline({ baseline }: LabStep): Promise<{ readonly baseline?: unknown }> {
     if (baseline === undefined) return {};
     try {
-      return { baseline: await baseline(await this.#given()) };
+      return { baseline: await baseline(await this.#createContext()) };
     } catch (error) {
-      this.#runtime.log.debug(`the cluster could not be asked: ${messageOf(error)}`);
+      this.#runtime.log.debug(`the cluster could not be asked: ${getErrorMessage(error)}`);
       return {};
     }
   }
 
-  async #ask({ check }: LabStep): Promise<Evidence> {
+  async #runCheck({ check }: LabStep): Promise<Evidence> {
     try {
-      const given = await this.#given();
+      const given = await this.#createContext();
       const evidence = await (check as NonNullable<LabStep["check"]>)(given);
       if (evidence.met || this.lab.needs === null) return evidence;
-      return withError(evidence, await given.cluster.newestError(this.lab.topologies));
+      return withError(evidence, await given.cluster.findNewestError(this.lab.topologies));
     } catch (error) {
       if (!isStormLabError(error)) throw error;
-      return unanswered(this.lab, error);
+      return toErrorEvidence(this.lab, error);
     }
   }
 
-  #given(): Promise<Asked> {
+  #createContext(): Promise<CheckContext> {
     const { folder = "", steps = [] } = this.progress ?? {};
     const baselines = new Map([...steps].map(([id, { baseline }]) => [id, baseline]));
-    return givenTo(this.lab, { runtime: this.#runtime, folder, baselines }, this.#open);
+    return createCheckContext(this.lab, { runtime: this.#runtime, folder, baselines }, this.#open);
   }
 }
 
@@ -173,15 +176,15 @@ function withError(evidence: Evidence, error: string | null): Evidence {
 }
 
 /** The cluster could not be asked; the error says why. */
-function unanswered({ needs }: Lab, { code, message, words, hint }: StormLabError): Evidence {
+function toErrorEvidence({ needs }: Lab, { code, message, words, hint }: StormLabError): Evidence {
   const expected =
     needs === null ? { en: "an answer", zh: "有应答" } : { en: "a cluster that answers", zh: "一个有应答的集群" };
   const seen =
     code === "SL-UI-AWAY"
       ? {
           en: `${message}; is the cluster restarting?`,
-          zh: `集群没有应答，可能正在重启（${textIn("zh", words.what)}）`,
+          zh: `集群没有应答，可能正在重启（${localize("zh", words.what)}）`,
         }
-      : { en: message, zh: textIn("zh", words.what) };
+      : { en: message, zh: localize("zh", words.what) };
   return { met: false, expected, seen, where: hint };
 }

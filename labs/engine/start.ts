@@ -1,11 +1,11 @@
 /** Starts a lab, or resumes it: it checks the machine, has the cluster prepared, and writes the starter files. */
 import { resolve } from "node:path";
-import { type Place, requireProgram } from "../../provision/index.ts";
+import { type ProvisionContext, requireProgram } from "../../provision/index.ts";
 import { exitCodes, type Runtime, StormLabError } from "../../src/base/index.ts";
 import type { ClusterLab } from "./lab.ts";
 import type { LabCluster } from "./lab-cluster.ts";
-import { labContent, labFiles, layFiles, requireEmpty } from "./lab-files.ts";
-import { portsMove } from "./lab-ports.ts";
+import { hashLabContent, installFiles, readLabFiles, requireEmpty } from "./lab-files.ts";
+import { findPortOffset } from "./lab-ports.ts";
 import { requirePrograms } from "./programs.ts";
 import type { LabSession } from "./session.ts";
 
@@ -21,14 +21,14 @@ export interface StartOptions {
 
 /** `resumed` is true if an unfinished attempt continues with its files. Throws SL-LAB-NEEDS, and refuses a folder that is not empty. */
 export async function startLab(
-  context: Place,
+  context: ProvisionContext,
   session: LabSession,
   options: StartOptions,
 ): Promise<{ readonly resumed: boolean }> {
   const { runtime } = context;
   const { root, workingDirectory } = options;
   const { lab } = session;
-  const resumed = options.folder === undefined && (await isUnderWay(runtime, session));
+  const resumed = options.folder === undefined && (await isInProgress(runtime, session));
   if (lab.machines !== undefined) await requireProgram(context);
   await requirePrograms(runtime, lab);
   const folder = resumed
@@ -37,15 +37,15 @@ export async function startLab(
   if (!resumed) await requireEmpty(runtime, folder, lab);
   const cluster = await options.prepareCluster();
   // If the student continues a lab, the lab's own processes may use the ports.
-  const move = resumed ? (session.progress?.move ?? 0) : await portsMove(runtime, lab);
-  if (!resumed) await layFiles(runtime, await labFiles(runtime, root, lab, "starter", move), folder);
+  const move = resumed ? (session.progress?.move ?? 0) : await findPortOffset(runtime, lab);
+  if (!resumed) await installFiles(runtime, await readLabFiles(runtime, root, lab, "starter", move), folder);
   if (session.isFinished || (!resumed && session.progress !== null)) await session.resetLab();
-  await session.start({ folder, cluster, content: await labContent(runtime, root, lab), move });
+  await session.start({ folder, cluster, content: await hashLabContent(runtime, root, lab), move });
   return { resumed };
 }
 
 /** True: the lab is not finished, its folder still exists, and the user names no other language. */
-async function isUnderWay({ fs }: Runtime, { lab, progress }: LabSession): Promise<boolean> {
+async function isInProgress({ fs }: Runtime, { lab, progress }: LabSession): Promise<boolean> {
   if (progress === null || progress.finishedMs !== null) return false;
   if (progress.isJava !== (lab.in === "java")) return false;
   return (await fs.stat(progress.folder))?.kind === "directory";
@@ -55,13 +55,18 @@ async function isUnderWay({ fs }: Runtime, { lab, progress }: LabSession): Promi
 export async function requireCapacity(lab: ClusterLab, cluster: LabCluster): Promise<void> {
   const { supervisors, slotsFree } = await cluster.ui.get("cluster/summary");
   // Slots of the lab's own topologies do not count as missing, since the student continues with them.
-  const own = await Promise.all(lab.topologies.map((topology) => cluster.workers(topology)));
+  const own = await Promise.all(lab.topologies.map((topology) => cluster.listWorkers(topology)));
   const slots = slotsFree + own.flat().length;
   if (supervisors < lab.needs.supervisors || slots < lab.needs.freeSlots)
-    throw needs(lab, cluster.name, supervisors, slots);
+    throw clusterTooSmallError(lab, cluster.name, supervisors, slots);
 }
 
-function needs({ needs: wanted, number }: ClusterLab, name: string, supervisors: number, slots: number): StormLabError {
+function clusterTooSmallError(
+  { needs: wanted, number }: ClusterLab,
+  name: string,
+  supervisors: number,
+  slots: number,
+): StormLabError {
   return new StormLabError({
     code: "SL-LAB-NEEDS",
     what:

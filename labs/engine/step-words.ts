@@ -1,7 +1,7 @@
 /** Words about steps that several views use. */
 import type { Catalogue } from "../../src/language/index.ts";
 
-export const stepWords = {
+export const stepMessages = {
   expected: { en: "expected", zh: "期望" },
   seen: { en: "seen", zh: "实际" },
   look: { en: "look", zh: "查看" },

@@ -1,35 +1,38 @@
 /** Verifies labs: it checks their texts and imports, and then solves each for real. Labs that need a Storm cluster share one. */
-import { loadCluster, type Place, requireProgram } from "../../provision/index.ts";
+import { loadCluster, type ProvisionContext, requireProgram } from "../../provision/index.ts";
 import { createTemporaryFolder, type Runtime } from "../../src/base/index.ts";
 import type { Text } from "../../src/language/index.ts";
 import { findJavaLab, type LabLanguage } from "./catalog.ts";
 import type { Lab } from "./lab.ts";
 import { LabCluster } from "./lab-cluster.ts";
-import { labFiles, readLabTexts } from "./lab-files.ts";
-import { freeMove } from "./lab-ports.ts";
-import { absentPrograms, requirePrograms } from "./programs.ts";
+import { readLabFiles, readLabTexts } from "./lab-files.ts";
+import { findRandomPortOffset } from "./lab-ports.ts";
+import { findMissingPrograms, requirePrograms } from "./programs.ts";
 import { killTopologies } from "./reset.ts";
-import { foreignImports, labFaults, proveLab, type StageReport } from "./verify.ts";
+import { listForeignImports, proveLab, type StageReport, validateLabs } from "./verify.ts";
 
 /** Returns what is wrong in the texts and imports of the labs and of their Java versions. `root` is the package's folder `labs/`. */
 export async function lintLabs(runtime: Runtime, root: string, labs: readonly Lab[]): Promise<string[]> {
   const inJava = labs.flatMap(({ java }) => java ?? []);
-  return [...(await writtenFaults(runtime, root, labs)), ...(await writtenFaults(runtime, root, inJava))];
+  return [
+    ...(await findDefinitionProblems(runtime, root, labs)),
+    ...(await findDefinitionProblems(runtime, root, inJava)),
+  ];
 }
 
-async function writtenFaults(runtime: Runtime, root: string, labs: readonly Lab[]): Promise<string[]> {
+async function findDefinitionProblems(runtime: Runtime, root: string, labs: readonly Lab[]): Promise<string[]> {
   const texts = new Map(
     await Promise.all(labs.map(async (lab) => [lab.id, await readLabTexts(runtime, root, lab)] as const)),
   );
   const foreign = await Promise.all(
     labs.map(async (lab) => {
       const files = await Promise.all(
-        (["starter", "solution"] as const).map((which) => labFiles(runtime, root, lab, which)),
+        (["starter", "solution"] as const).map((which) => readLabFiles(runtime, root, lab, which)),
       );
-      return files.flatMap(foreignImports).map((found) => `${lab.id}: ${found}`);
+      return files.flatMap(listForeignImports).map((found) => `${lab.id}: ${found}`);
     }),
   );
-  return [...labFaults(labs, texts), ...foreign.flat()];
+  return [...validateLabs(labs, texts), ...foreign.flat()];
 }
 
 export interface VerifyOptions {
@@ -60,7 +63,7 @@ const ownCluster = "lab-verify";
 
 /** Returns every stage that was tried. Throws SL-LAB-NEEDS and SL-LAB-UNKNOWN for a named lab that cannot be solved here. */
 export async function verifyLabs(
-  context: Place,
+  context: ProvisionContext,
   options: VerifyOptions,
   callbacks: VerifyCallbacks,
 ): Promise<StageReport[]> {
@@ -101,7 +104,7 @@ async function selectLabs(
     if (language === "java" || (areNamed && lab.in === undefined)) await requirePrograms(runtime, lab);
     const fetched = lab.fetches === undefined ? [] : [lab.fetches];
     const unasked = areNamed || language === "java" ? [] : [...(lab.machines ?? []), ...fetched];
-    const needs = [...(await absentPrograms(runtime, lab)), ...unasked];
+    const needs = [...(await findMissingPrograms(runtime, lab)), ...unasked];
     if (needs.length === 0) selected.push(lab);
     else callbacks.onSkipped(lab, needs);
   }
@@ -109,7 +112,7 @@ async function selectLabs(
 }
 
 async function solveLab(
-  context: Place,
+  context: ProvisionContext,
   lab: Lab,
   { root, cluster, signal: interrupted }: VerifyOptions & { readonly cluster: string },
   onStage: (stage: StageReport) => void,
@@ -125,7 +128,7 @@ async function solveLab(
     ...(lab.machines === undefined ? {} : { STORM_LAB_EXECUTABLE: await requireProgram(context) }),
   };
   const open = async () => new LabCluster(context, await loadCluster(context, cluster), interrupted);
-  const move = await freeMove(runtime, lab.ports ?? []);
+  const move = await findRandomPortOffset(runtime, lab.ports ?? []);
   const ok = await proveLab({ runtime, lab, root, folder: work.path, env, move, open, interrupted, onStage, onHands });
   if (lab.needs !== null) await killTopologies(lab, await open());
   return ok;

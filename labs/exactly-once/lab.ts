@@ -1,23 +1,23 @@
 /** Lab 14: the same text is counted at most once, at least once and exactly once, while the worker dies at the same places. */
-import type { Act, Asked, ClusterLab, Evidence } from "../engine/index.ts";
+import type { Action, CheckContext, ClusterLab, Evidence } from "../engine/index.ts";
 import { mistakes } from "./mistakes.ts";
 
 /** Source: starter/text.ts. */
 const lines = 2000;
 const words = 4 * lines;
 
-const ways = ["most", "least", "once"] as const;
-type Way = (typeof ways)[number];
+const guarantees = ["most", "least", "once"] as const;
+type Guarantee = (typeof guarantees)[number];
 
-const killed = (way: Way): Act => ["kill", way, "-w", "0"];
-const submit = (way: Way, run: string): Act => ["submit", `${way}.ts`, run];
+const killAction = (guarantee: Guarantee): Action => ["kill", guarantee, "-w", "0"];
+const submit = (guarantee: Guarantee, run: string): Action => ["submit", `${guarantee}.ts`, run];
 
 export const exactlyOnce: ClusterLab = {
   id: "exactly-once",
   number: 14,
   minutes: 20,
   needs: { cluster: true, supervisors: 1, freeSlots: 3 },
-  topologies: ways,
+  topologies: guarantees,
   edits: [{ edit: "once.ts", from: '"words", "none"', to: '"words", "opaque"' }],
   mistakes,
   steps: [
@@ -25,7 +25,7 @@ export const exactlyOnce: ClusterLab = {
     {
       id: "most",
       kind: "do",
-      check: (asked) => isCounted(asked, "most", (counted) => counted < words),
+      check: (context) => isCounted(context, "most", (counted) => counted < words),
       reveals: "guess-most",
       proof: { fails: /^no topology most runs/, solution: [submit("most", "1")] },
     },
@@ -33,28 +33,28 @@ export const exactlyOnce: ClusterLab = {
     {
       id: "least",
       kind: "do",
-      check: (asked) => isCounted(asked, "least", (counted) => counted > words),
+      check: (context) => isCounted(context, "least", (counted) => counted > words),
       reveals: "guess-least",
       proof: { fails: /^no topology least runs/, solution: [submit("least", "1")] },
     },
     {
       id: "once",
       kind: "do",
-      check: (asked) => isCounted(asked, "once", (counted) => counted === words),
+      check: (context) => isCounted(context, "once", (counted) => counted === words),
       proof: {
         starter: [submit("once", "1")],
         fails: /^once: all 2000 lines are sent; 8800 words counted, the text has 8000$/,
-        solution: [killed("once"), "solution", submit("once", "2")],
+        solution: [killAction("once"), "solution", submit("once", "2")],
       },
     },
     {
       id: "together",
       kind: "observe",
-      check: areCountedTogether,
+      check: checkAllCounts,
       proof: {
-        starter: [killed("most")],
+        starter: [killAction("most")],
         fails: /^no topology most runs/,
-        solution: [killed("least"), killed("once"), ...ways.map((way) => submit(way, "3"))],
+        solution: [killAction("least"), killAction("once"), ...guarantees.map((guarantee) => submit(guarantee, "3"))],
       },
     },
   ],
@@ -68,34 +68,39 @@ interface Count {
 }
 
 /** Returns null when the topology does not run. */
-async function countOf({ cluster }: Asked, way: Way): Promise<Count | null> {
-  const running = await cluster.topology(way);
+async function readCount({ cluster }: CheckContext, guarantee: Guarantee): Promise<Count | null> {
+  const running = await cluster.findTopology(guarantee);
   if (running === null) return null;
-  const published = await cluster.published(running.id);
-  const highest = (name: string) => Math.max(0, ...published.flatMap(({ results }) => results[name] ?? []).map(Number));
-  return { sent: highest("sent"), counted: highest("counted"), run: highest("run") };
+  const published = await cluster.readPublished(running.id);
+  const getHighest = (name: string) =>
+    Math.max(0, ...published.flatMap(({ results }) => results[name] ?? []).map(Number));
+  return { sent: getHighest("sent"), counted: getHighest("counted"), run: getHighest("run") };
 }
 
-async function isCounted(asked: Asked, way: Way, holds: (counted: number) => boolean): Promise<Evidence> {
+async function isCounted(
+  context: CheckContext,
+  guarantee: Guarantee,
+  holds: (counted: number) => boolean,
+): Promise<Evidence> {
   const expected = {
     most: { en: "the whole text is sent, but words are missing", zh: "文本已经发完，但漏数了一些词" },
     least: { en: "the whole text is sent, but words are counted twice", zh: "文本已经发完，但有些词数了两次" },
     once: { en: `the whole text is sent, and ${words} words are counted`, zh: `文本已经发完，正好数了 ${words} 个词` },
-  }[way];
-  const where = `storm-lab logs ${way} --grep dies`;
-  const count = await countOf(asked, way);
-  if (count === null) return { met: false, expected, seen: notRunning(way), where };
+  }[guarantee];
+  const where = `storm-lab logs ${guarantee} --grep dies`;
+  const count = await readCount(context, guarantee);
+  if (count === null) return { met: false, expected, seen: describeNotRunning(guarantee), where };
   const met = count.sent === lines && holds(count.counted);
   const reality = count.counted < words ? "1" : count.counted === words ? "2" : "3";
-  return { met, expected, seen: told(way, count), where, ...(met ? { reality } : {}) };
+  return { met, expected, seen: describeCount(guarantee, count), where, ...(met ? { reality } : {}) };
 }
 
-async function areCountedTogether(asked: Asked): Promise<Evidence> {
+async function checkAllCounts(context: CheckContext): Promise<Evidence> {
   const expected = { en: "the three counts of one run", zh: "同一次运行的三个结果，放在一起" };
   const where = "storm-lab list   storm-lab lab check";
-  const counts = await Promise.all(ways.map((way) => countOf(asked, way)));
-  const absent = ways.find((_, index) => counts[index] === null);
-  if (absent !== undefined) return { met: false, expected, seen: notRunning(absent), where };
+  const counts = await Promise.all(guarantees.map((guarantee) => readCount(context, guarantee)));
+  const absent = guarantees.find((_, index) => counts[index] === null);
+  if (absent !== undefined) return { met: false, expected, seen: describeNotRunning(absent), where };
   const [most, least, once] = counts as [Count, Count, Count];
   const isOver = [most, least, once].every(({ sent }) => sent === lines);
   if (isOver && (most.run !== least.run || least.run !== once.run)) {
@@ -114,15 +119,18 @@ async function areCountedTogether(asked: Asked): Promise<Evidence> {
   return { met, expected, seen, where };
 }
 
-function told(way: Way, { sent, counted }: Count): Evidence["seen"] {
+function describeCount(guarantee: Guarantee, { sent, counted }: Count): Evidence["seen"] {
   if (sent < lines)
-    return { en: `${way}: ${sent} of ${lines} lines are sent`, zh: `${way}：${lines} 行中发出了 ${sent} 行` };
+    return {
+      en: `${guarantee}: ${sent} of ${lines} lines are sent`,
+      zh: `${guarantee}：${lines} 行中发出了 ${sent} 行`,
+    };
   return {
-    en: `${way}: all ${lines} lines are sent; ${counted} words counted, the text has ${words}`,
-    zh: `${way}：${lines} 行全部发出；数了 ${counted} 个词，文本有 ${words} 个`,
+    en: `${guarantee}: all ${lines} lines are sent; ${counted} words counted, the text has ${words}`,
+    zh: `${guarantee}：${lines} 行全部发出；数了 ${counted} 个词，文本有 ${words} 个`,
   };
 }
 
-function notRunning(way: Way): Evidence["seen"] {
-  return { en: `no topology ${way} runs`, zh: `没有名为 ${way} 的 topology 在运行` };
+function describeNotRunning(guarantee: Guarantee): Evidence["seen"] {
+  return { en: `no topology ${guarantee} runs`, zh: `没有名为 ${guarantee} 的 topology 在运行` };
 }

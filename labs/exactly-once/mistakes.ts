@@ -1,13 +1,13 @@
 /** The half-right answers that students give in lab 14. `lab verify` proves that each one fails. */
-import type { Act, Mistakes } from "../engine/index.ts";
+import type { Action, Mistakes } from "../engine/index.ts";
 
-const kill = (name: string): Act => ["kill", name, "-w", "0"];
+const kill = (name: string): Action => ["kill", name, "-w", "0"];
 
 export const mistakes: Mistakes = {
   most: [
     {
       name: "submits the other file",
-      acts: [["submit", "least.ts", "9"]],
+      actions: [["submit", "least.ts", "9"]],
       fails: /^no topology most/,
       undo: [kill("least")],
     },
@@ -15,16 +15,16 @@ export const mistakes: Mistakes = {
   least: [
     {
       name: "submits the other file",
-      acts: [["submit", "once.ts", "9"]],
+      actions: [["submit", "once.ts", "9"]],
       fails: /^no topology least/,
       undo: [kill("once")],
     },
   ],
-  once: [{ name: "does not submit again", acts: ["solution"], fails: /8800 words counted/ }],
+  once: [{ name: "does not submit again", actions: ["solution"], fails: /8800 words counted/ }],
   together: [
     {
       name: "compares different runs",
-      acts: [["submit", "most.ts", "1"]],
+      actions: [["submit", "most.ts", "1"]],
       fails: /^these are different runs: most 1, least 1, once 2/,
       undo: [kill("most")],
     },

@@ -1,10 +1,16 @@
 /** Lab 1: within five minutes, a cluster starts, counts words, loses its workers and gets them back. */
-import { type Asked, type ClusterLab, describeResubmit, type Evidence, type LabCluster } from "../engine/index.ts";
+import {
+  type CheckContext,
+  type ClusterLab,
+  describeResubmit,
+  type Evidence,
+  type LabCluster,
+} from "../engine/index.ts";
 import { mistakes } from "./mistakes.ts";
 
 const topology = "five-minutes";
-const workersWanted = 2;
-const supervisorsWanted = 2;
+const expectedWorkers = 2;
+const expectedSupervisors = 2;
 
 export const fiveMinutes: ClusterLab = {
   id: "five-minutes",
@@ -24,14 +30,14 @@ export const fiveMinutes: ClusterLab = {
     {
       id: "count",
       kind: "do",
-      check: counts,
+      check: checkCounting,
       proof: { fails: /^no topology five-minutes/, solution: [["submit", "topology.ts"]] },
     },
     { id: "guess", kind: "predict", choices: ["1", "2", "3"] },
     {
       id: "kill",
       kind: "break",
-      baseline: ({ cluster }) => seats(cluster),
+      baseline: ({ cluster }) => listWorkerSlots(cluster),
       check: isKilled,
       proof: { fails: /^no worker has ended/, solution: [["fault", "kill", "worker"]] },
     },
@@ -58,7 +64,7 @@ export const fiveMinutes: ClusterLab = {
   ],
 };
 
-async function isUp({ cluster }: Asked): Promise<Evidence> {
+async function isUp({ cluster }: CheckContext): Promise<Evidence> {
   const { ui } = cluster;
   const [{ members }, { nimbuses }, { supervisors }] = await Promise.all([
     ui.get("storm-lab/ensemble"),
@@ -68,7 +74,7 @@ async function isUp({ cluster }: Asked): Promise<Evidence> {
   const serving = members.filter(({ mode }) => ["leader", "follower", "standalone"].includes(mode)).length;
   const leads = nimbuses.some(({ status }) => status === "Leader");
   return {
-    met: leads && supervisors.length >= supervisorsWanted && serving * 2 > members.length,
+    met: leads && supervisors.length >= expectedSupervisors && serving * 2 > members.length,
     expected: {
       en: "2 supervisors, a nimbus that leads, a majority of the ZooKeeper servers serving",
       zh: "2 个 supervisor，一个当选 leader 的 nimbus，过半数的 ZooKeeper 服务器在服务",
@@ -81,47 +87,47 @@ async function isUp({ cluster }: Asked): Promise<Evidence> {
   };
 }
 
-async function counts({ cluster }: Asked): Promise<Evidence> {
+async function checkCounting({ cluster }: CheckContext): Promise<Evidence> {
   const expected = {
     en: "five-minutes runs on 2 workers and counts",
     zh: "five-minutes 在 2 个 worker 上运行并在计数",
   };
   const where = "storm-lab list   storm-lab open";
-  const running = await cluster.topology(topology);
+  const running = await cluster.findTopology(topology);
   if (running === null) {
     const seen = { en: "no topology five-minutes runs", zh: "没有名为 five-minutes 的 topology 在运行" };
     return { met: false, expected, seen, where };
   }
-  const total = await cluster.sumOf("counted", running.id);
-  const workers = (await cluster.workers(topology)).length;
+  const total = await cluster.sumPublished("counted", running.id);
+  const workers = (await cluster.listWorkers(topology)).length;
   const seen = { en: `${workers} workers, ${total} words counted`, zh: `${workers} 个 worker，已数出 ${total} 个单词` };
-  return { met: workers >= workersWanted && total > 0, expected, seen, where };
+  return { met: workers >= expectedWorkers && total > 0, expected, seen, where };
 }
 
-interface Seat {
+interface WorkerSlot {
   readonly pid: number;
   readonly place: string;
   readonly topologyId: string | undefined;
 }
 
-async function seats(cluster: LabCluster): Promise<Seat[]> {
-  const workers = await cluster.workers(topology);
+async function listWorkerSlots(cluster: LabCluster): Promise<WorkerSlot[]> {
+  const workers = await cluster.listWorkers(topology);
   return workers.flatMap(({ pid, node, ports, topology: id }) =>
     pid === null ? [] : [{ pid, place: `${node}:${ports[0]}`, topologyId: id ?? undefined }],
   );
 }
 
-function killedSeats(baselines: Asked["baselines"]): readonly Seat[] {
-  return (baselines.get("kill") ?? []) as readonly Seat[];
+function getKilledWorkers(baselines: CheckContext["baselines"]): readonly WorkerSlot[] {
+  return (baselines.get("kill") ?? []) as readonly WorkerSlot[];
 }
 
-async function isKilled({ cluster, baselines }: Asked): Promise<Evidence> {
-  const before = killedSeats(baselines).map(({ pid }) => pid);
-  const now = (await seats(cluster)).map(({ pid }) => pid);
+async function isKilled({ cluster, baselines }: CheckContext): Promise<Evidence> {
+  const before = getKilledWorkers(baselines).map(({ pid }) => pid);
+  const now = (await listWorkerSlots(cluster)).map(({ pid }) => pid);
   const ended = before.filter((pid) => !now.includes(pid));
   const expected = { en: "a worker process has ended", zh: "有一个 worker 进程结束了" };
-  const [first] = killedSeats(baselines);
-  const resubmit = describeResubmit(topology, first?.topologyId, (await cluster.topology(topology))?.id);
+  const [first] = getKilledWorkers(baselines);
+  const resubmit = describeResubmit(topology, first?.topologyId, (await cluster.findTopology(topology))?.id);
   if (resubmit !== null) return { met: false, expected, seen: resubmit, where: "storm-lab list" };
   return {
     met: ended.length > 0,
@@ -135,27 +141,27 @@ async function isKilled({ cluster, baselines }: Asked): Promise<Evidence> {
 }
 
 /** Choice 2: the workers were started again in the same places. Choice 3: in other places. */
-async function isBack({ cluster, baselines }: Asked): Promise<Evidence> {
-  const before = killedSeats(baselines);
-  const now = await seats(cluster);
-  const fresh = now.filter(({ pid }) => before.every((seat) => seat.pid !== pid));
-  const met = fresh.length > 0 && now.length >= workersWanted;
-  const isWhereItWas = fresh.every(({ place }) => before.some((seat) => seat.place === place));
-  const places = now.map(({ place, pid }) => `${place} (${pid})`).join(", ");
+async function isBack({ cluster, baselines }: CheckContext): Promise<Evidence> {
+  const before = getKilledWorkers(baselines);
+  const now = await listWorkerSlots(cluster);
+  const fresh = now.filter(({ pid }) => before.every((worker) => worker.pid !== pid));
+  const met = fresh.length > 0 && now.length >= expectedWorkers;
+  const isWhereItWas = fresh.every(({ place }) => before.some((worker) => worker.place === place));
+  const addresses = now.map(({ place, pid }) => `${place} (${pid})`).join(", ");
   return {
     met,
     expected: { en: "2 workers, at least one of them a new process", zh: "2 个 worker，其中至少一个是新进程" },
     seen: {
-      en: `${now.length} of ${workersWanted} workers run${places === "" ? "" : `: ${places}`}`,
-      zh: `${workersWanted} 个 worker 中有 ${now.length} 个在运行${places === "" ? "" : `：${places}`}`,
+      en: `${now.length} of ${expectedWorkers} workers run${addresses === "" ? "" : `: ${addresses}`}`,
+      zh: `${expectedWorkers} 个 worker 中有 ${now.length} 个在运行${addresses === "" ? "" : `：${addresses}`}`,
     },
     where: "storm-lab ps",
     ...(met ? { reality: isWhereItWas ? "2" : "3" } : {}),
   };
 }
 
-async function isGone({ cluster }: Asked): Promise<Evidence> {
-  const running = await cluster.topology(topology);
+async function isGone({ cluster }: CheckContext): Promise<Evidence> {
+  const running = await cluster.findTopology(topology);
   return {
     met: running === null,
     expected: { en: "five-minutes no longer runs", zh: "five-minutes 不再运行" },

@@ -32,14 +32,14 @@ interface ReaderTask {
 /**
  * Returns null when no such topology runs. It also waits until every worker has reported, since the tasks of the others would look idle.
  */
-export async function flowOf(cluster: LabCluster, name: string): Promise<Flow | null> {
-  const running = await cluster.topology(name);
+export async function readFlow(cluster: LabCluster, name: string): Promise<Flow | null> {
+  const running = await cluster.findTopology(name);
   if (running === null) return null;
-  const [graph, published] = await Promise.all([cluster.ui.graph(running.id), cluster.published(running.id)]);
+  const [graph, published] = await Promise.all([cluster.ui.getGraph(running.id), cluster.readPublished(running.id)]);
   if (published.length < running.workersTotal) return { topologyId: running.id, emitted: {}, readers: [] };
   const kept = Object.assign({}, ...published.flatMap(({ results }) => results.baskets ?? []));
   const tasks = published.flatMap((report, worker) => report.tasks.map((task) => ({ ...task, worker })));
-  const tasksOf = (bolt: string) =>
+  const getTasks = (bolt: string) =>
     tasks
       .filter(({ componentId }) => componentId === bolt)
       .map(({ taskId, worker, executed }) => {
@@ -53,7 +53,7 @@ export async function flowOf(cluster: LabCluster, name: string): Promise<Flow | 
         bolt,
         stream: input[":stream"],
         grouping: input[":grouping"],
-        tasks: tasksOf(bolt),
+        tasks: getTasks(bolt),
       })),
   );
   return {
@@ -63,35 +63,35 @@ export async function flowOf(cluster: LabCluster, name: string): Promise<Flow | 
   };
 }
 
-export function total({ tasks }: Reader): number {
+export function countTuples({ tasks }: Reader): number {
   return tasks.reduce((sum, { got }) => sum + got, 0);
 }
 
-export function workersReached({ tasks }: Reader): number {
+export function countWorkersReached({ tasks }: Reader): number {
   return new Set(tasks.flatMap(({ worker, got }) => (got > 0 ? [worker] : []))).size;
 }
 
 /** True when several tasks read the stream, and one has everything. */
-export function allInOneTask({ tasks, stream }: Reader, emitted: Flow["emitted"]): boolean {
+export function isAllInOneTask({ tasks, stream }: Reader, emitted: Flow["emitted"]): boolean {
   const busy = tasks.filter(({ got }) => got > 0);
   return tasks.length > 1 && busy.length === 1 && busy[0]?.got === emitted[stream];
 }
 
-export function spread(...readers: readonly Reader[]): Evidence["seen"] {
-  return inBoth(readers.map((reader) => line(reader, ({ got }) => String(got))).join("; "));
+export function describeSpread(...readers: readonly Reader[]): Evidence["seen"] {
+  return toText(readers.map((reader) => formatReader(reader, ({ got }) => String(got))).join("; "));
 }
 
-/** Works like `spread`, and shows the kinds of fruit. */
-export function baskets(reader: Reader): Evidence["seen"] {
-  const kinds = ({ basket }: ReaderTask) => Object.entries(basket).map(([kind, count]) => `${count} ${kind}`);
-  return inBoth(line(reader, (task) => kinds(task).join(" + ") || "0"));
+/** Works like `describeSpread`, and shows the kinds of fruit. */
+export function describeBaskets(reader: Reader): Evidence["seen"] {
+  const listKinds = ({ basket }: ReaderTask) => Object.entries(basket).map(([kind, count]) => `${count} ${kind}`);
+  return toText(formatReader(reader, (task) => listKinds(task).join(" + ") || "0"));
 }
 
-function line({ bolt, tasks }: Reader, what: (task: ReaderTask) => string): string {
+function formatReader({ bolt, tasks }: Reader, what: (task: ReaderTask) => string): string {
   return `${bolt}: ${tasks.map((task) => `task ${task.taskId} → ${what(task)}`).join(", ")}`;
 }
 
 /** Names and numbers are the same in every language. */
-function inBoth(text: string): Evidence["seen"] {
+function toText(text: string): Evidence["seen"] {
   return { en: text, zh: text };
 }

@@ -1,16 +1,25 @@
 /** Lab 3: which task gets a tuple, with shuffle, localOrShuffle, fields, all and global grouping, and with a named stream. */
-import type { Act, Check, Evidence, Lab, LabCluster } from "../engine/index.ts";
-import { allInOneTask, baskets, type Flow, flowOf, type Reader, spread, total, workersReached } from "./flow.ts";
+import type { Action, Check, Evidence, Lab, LabCluster } from "../engine/index.ts";
+import {
+  countTuples,
+  countWorkersReached,
+  describeBaskets,
+  describeSpread,
+  type Flow,
+  isAllInOneTask,
+  type Reader,
+  readFlow,
+} from "./flow.ts";
 import { mistakes } from "./mistakes.ts";
 
 type Verdict = Omit<Evidence, "expected" | "where">;
 
 const topology = "groupings";
-const submit: Act = ["submit", "topology.ts"];
-const kill: Act = ["kill", topology, "-w", "0"];
-const again: readonly Act[] = [kill, "starter", submit];
-const finished: readonly Act[] = [kill, "solution", submit];
-const where = 'storm-lab logs groupings   storm-lab logs groupings --grep "banana 13"';
+const submit: Action = ["submit", "topology.ts"];
+const kill: Action = ["kill", topology, "-w", "0"];
+const again: readonly Action[] = [kill, "starter", submit];
+const finished: readonly Action[] = [kill, "solution", submit];
+const whereToLook = 'storm-lab logs groupings   storm-lab logs groupings --grep "banana 13"';
 /** Source: starter/fruit-spout.ts. */
 const fruits = 100;
 
@@ -37,7 +46,7 @@ const advice = {
   },
 } as const;
 
-export const whoGetsTheTuple: Lab = {
+export const groupingsLab: Lab = {
   id: "groupings",
   number: 3,
   minutes: 20,
@@ -75,13 +84,13 @@ export const whoGetsTheTuple: Lab = {
       id: "shuffle",
       kind: "do",
       // In Storm 2, shuffle stays in the spout's worker as long as its tasks keep up.
-      check: ofFlow(
+      check: createFlowCheck(
         { en: "all fruits have arrived at shuffled", zh: "水果都送到了 shuffled" },
         ({ emitted, readers }) => {
-          const found = readerBy(readers, "shuffle");
-          if (found === undefined) return { met: false, seen: noReader("shuffle") };
-          const met = total(found) > 0 && total(found) === emitted[found.stream];
-          return { met, seen: spread(found), reality: workersReached(found) === 1 ? "2" : "1" };
+          const found = findReader(readers, "shuffle");
+          if (found === undefined) return { met: false, seen: describeNoReader("shuffle") };
+          const met = countTuples(found) > 0 && countTuples(found) === emitted[found.stream];
+          return { met, seen: describeSpread(found), reality: countWorkersReached(found) === 1 ? "2" : "1" };
         },
       ),
       reveals: "guess-shuffle",
@@ -90,20 +99,20 @@ export const whoGetsTheTuple: Lab = {
     {
       id: "near",
       kind: "do",
-      check: ofFlow(
+      check: createFlowCheck(
         {
           en: "shuffle reaches every task, localOrShuffle only those in the worker of the spout",
           zh: "shuffle 送到每个 task，localOrShuffle 只送到 spout 所在 worker 里的 task",
         },
         ({ readers }) => {
-          const near = readerBy(readers, "local_or_shuffle");
-          if (near === undefined) return { met: false, seen: noReader("localOrShuffle") };
-          const shuffled = readerBy(readers, "shuffle");
-          if (shuffled === undefined) return { met: false, seen: noReader("shuffle") };
+          const near = findReader(readers, "local_or_shuffle");
+          if (near === undefined) return { met: false, seen: describeNoReader("localOrShuffle") };
+          const shuffled = findReader(readers, "shuffle");
+          if (shuffled === undefined) return { met: false, seen: describeNoReader("shuffle") };
           const met =
-            workersReached(near) === 1 && shuffled.tasks.length > 1 && shuffled.tasks.every(({ got }) => got > 0);
-          const isLocal = workersReached(shuffled) === 1;
-          return { met, seen: advise(spread(shuffled, near), isLocal, advice.loadAware) };
+            countWorkersReached(near) === 1 && shuffled.tasks.length > 1 && shuffled.tasks.every(({ got }) => got > 0);
+          const isLocal = countWorkersReached(shuffled) === 1;
+          return { met, seen: advise(describeSpread(shuffled, near), isLocal, advice.loadAware) };
         },
       ),
       proof: { fails: /^no bolt reads by localOrShuffle/, solution: finished },
@@ -112,20 +121,20 @@ export const whoGetsTheTuple: Lab = {
     {
       id: "fields",
       kind: "do",
-      check: ofFlow(
+      check: createFlowCheck(
         { en: "each kind of fruit in one task only", zh: "每种水果只在一个 task 里" },
         async ({ topologyId, readers, emitted }, cluster) => {
           // Storm's protocol writes global grouping as fields grouping without fields.
-          const found = readers.find((reader) => reader.grouping === "fields" && !allInOneTask(reader, emitted));
-          if (found === undefined) return { met: false, seen: noReader("fields") };
+          const found = readers.find((reader) => reader.grouping === "fields" && !isAllInOneTask(reader, emitted));
+          if (found === undefined) return { met: false, seen: describeNoReader("fields") };
           const kinds = found.tasks.flatMap(({ basket }) => Object.keys(basket));
           // There are four kinds and four tasks, so a grouping by number keeps each kind together, too, by chance.
           const fields = await cluster.readGroupingFields(topologyId, found.bolt, "fruits");
           const isScattered = new Set(kinds).size < kinds.length || fields?.join() !== "kind";
           const isAlone = found.tasks.length === 1;
           return {
-            met: total(found) > 0 && total(found) === emitted[found.stream] && !isScattered && !isAlone,
-            seen: advise(advise(baskets(found), isScattered, advice.byKind), isAlone, advice.moreTasks),
+            met: countTuples(found) > 0 && countTuples(found) === emitted[found.stream] && !isScattered && !isAlone,
+            seen: advise(advise(describeBaskets(found), isScattered, advice.byKind), isAlone, advice.moreTasks),
             reality: found.tasks.some(({ got }) => got === 0) ? "2" : "1",
           };
         },
@@ -136,14 +145,14 @@ export const whoGetsTheTuple: Lab = {
     {
       id: "all",
       kind: "do",
-      check: ofFlow(
+      check: createFlowCheck(
         { en: "a bolt whose tasks all get every fruit", zh: "有一个 bolt，每个 task 都收到全部水果" },
         ({ readers, emitted }) => {
-          const found = readerBy(readers, "all");
-          if (found === undefined) return { met: false, seen: noReader("all") };
+          const found = findReader(readers, "all");
+          if (found === undefined) return { met: false, seen: describeNoReader("all") };
           const met =
             found.tasks.length > 1 && found.tasks.every(({ got }) => got > 0 && got === emitted[found.stream]);
-          return { met, seen: advise(spread(found), found.tasks.length === 1, advice.moreTasks) };
+          return { met, seen: advise(describeSpread(found), found.tasks.length === 1, advice.moreTasks) };
         },
       ),
       proof: { starter: again, fails: /^no bolt reads by all/, solution: finished },
@@ -151,18 +160,18 @@ export const whoGetsTheTuple: Lab = {
     {
       id: "global",
       kind: "do",
-      check: ofFlow(
+      check: createFlowCheck(
         {
           en: "a bolt with several tasks, but only one task gets fruits, and gets all",
           zh: "有一个 bolt，task 有好几个，全部水果却只送到其中一个",
         },
         ({ readers, emitted }) => {
-          const found = readers.filter((reader) => allInOneTask(reader, emitted));
+          const found = readers.filter((reader) => isAllInOneTask(reader, emitted));
           const global = found.find(({ grouping }) => !grouping.endsWith("shuffle"));
-          if (global !== undefined) return { met: true, seen: spread(global) };
-          if (found.length > 0) return { met: false, seen: advise(spread(...found), true, advice.byChance) };
+          if (global !== undefined) return { met: true, seen: describeSpread(global) };
+          if (found.length > 0) return { met: false, seen: advise(describeSpread(...found), true, advice.byChance) };
           const alone = readers.find(({ tasks }) => tasks.length === 1);
-          if (alone !== undefined) return { met: false, seen: advise(spread(alone), true, advice.moreTasks) };
+          if (alone !== undefined) return { met: false, seen: advise(describeSpread(alone), true, advice.moreTasks) };
           const seen = { en: "no bolt gets all in a single task", zh: "没有哪个 bolt 把全部水果收在一个 task 里" };
           return { met: false, seen };
         },
@@ -173,7 +182,7 @@ export const whoGetsTheTuple: Lab = {
     {
       id: "stream",
       kind: "do",
-      check: ofFlow(
+      check: createFlowCheck(
         { en: "a bolt reads a stream that has a name of its own", zh: "有一个 bolt 读取自己命名的 stream" },
         ({ readers, emitted }) => {
           const named = readers.find(({ stream }) => stream !== "default");
@@ -188,10 +197,12 @@ export const whoGetsTheTuple: Lab = {
             return { met: false, seen };
           }
           const sent = Object.values(emitted).reduce((sum, count) => sum + count, 0);
-          if (sent > fruits) return { met: false, seen: advise(spread(named), true, advice.bothStreams) };
-          const met = sent === fruits && total(named) > 0 && total(named) === emitted[named.stream];
-          const one = readers.find((reader) => reader.stream === "default" && allInOneTask(reader, emitted));
-          return one === undefined ? { met, seen: spread(named) } : { met, seen: spread(one, named), reality: "2" };
+          if (sent > fruits) return { met: false, seen: advise(describeSpread(named), true, advice.bothStreams) };
+          const met = sent === fruits && countTuples(named) > 0 && countTuples(named) === emitted[named.stream];
+          const one = readers.find((reader) => reader.stream === "default" && isAllInOneTask(reader, emitted));
+          return one === undefined
+            ? { met, seen: describeSpread(named) }
+            : { met, seen: describeSpread(one, named), reality: "2" };
         },
       ),
       reveals: "guess-stream",
@@ -205,28 +216,28 @@ function advise(seen: Evidence["seen"], applies: boolean, { en, zh }: Evidence["
 }
 
 /** Returns the reader of the stream without a name. */
-function readerBy(readers: readonly Reader[], grouping: string): Reader | undefined {
+function findReader(readers: readonly Reader[], grouping: string): Reader | undefined {
   return readers.find((reader) => reader.grouping === grouping && reader.stream === "default");
 }
 
-function noReader(grouping: string): Evidence["seen"] {
+function describeNoReader(grouping: string): Evidence["seen"] {
   return { en: `no bolt reads by ${grouping} grouping`, zh: `没有 bolt 使用 ${grouping} grouping` };
 }
 
 /** Nothing flows while no topology runs, or while its workers start. */
-function ofFlow(
+function createFlowCheck(
   expected: Evidence["expected"],
   judge: (flow: Flow, cluster: LabCluster) => Verdict | Promise<Verdict>,
 ): Check {
   return async ({ cluster }) => {
-    const flow = await flowOf(cluster, topology);
+    const flow = await readFlow(cluster, topology);
     if (flow === null || Object.keys(flow.emitted).length === 0) {
       const seen =
         flow === null
           ? { en: "no topology groupings runs", zh: "没有名为 groupings 的 topology 在运行" }
           : { en: "groupings has emitted nothing yet", zh: "groupings 还没有发出任何水果" };
-      return { met: false, expected, seen, where };
+      return { met: false, expected, seen, where: whereToLook };
     }
-    return { expected, where, ...(await judge(flow, cluster)) };
+    return { expected, where: whereToLook, ...(await judge(flow, cluster)) };
   };
 }

@@ -1,20 +1,20 @@
 /** Lab 4: workers, executors and tasks: what a rebalance can change, what it cannot change, and what too few slots look like. */
 
-import type { Act, Asked, Check, Evidence, Lab, LabCluster } from "../engine/index.ts";
+import type { Action, Check, CheckContext, Evidence, Lab, LabCluster } from "../engine/index.ts";
 import { translateScheduling } from "../engine/index.ts";
 import { mistakes } from "./mistakes.ts";
 
-type Found = Omit<Evidence, "expected" | "where">;
-type Running = NonNullable<Awaited<ReturnType<LabCluster["topology"]>>>;
+type Observation = Omit<Evidence, "expected" | "where">;
+type RunningTopology = NonNullable<Awaited<ReturnType<LabCluster["findTopology"]>>>;
 
 const topology = "parallelism";
 const second = "second";
 const primes = "primes";
-const submit: Act = ["submit", "topology.ts"];
-const kill: Act = ["kill", topology, "-w", "0"];
-const rebalance = (...words: readonly string[]): Act => ["rebalance", topology, ...words, "-w", "0"];
-const where = "storm-lab status   storm-lab list   storm-lab open";
-const tasksWanted = 8;
+const submit: Action = ["submit", "topology.ts"];
+const kill: Action = ["kill", topology, "-w", "0"];
+const rebalance = (...args: readonly string[]): Action => ["rebalance", topology, ...args, "-w", "0"];
+const whereToLook = "storm-lab status   storm-lab list   storm-lab open";
+const expectedTasks = 8;
 
 export const workersExecutorsTasks: Lab = {
   id: "parallelism",
@@ -34,7 +34,7 @@ export const workersExecutorsTasks: Lab = {
       id: "count",
       kind: "do",
       // Storm's own components have tasks, too: one acker for each worker by default.
-      check: ofTopology(
+      check: createTopologyCheck(
         { en: "parallelism runs", zh: "parallelism 在运行" },
         ({ tasksTotal, workersTotal, spouts, bolts }) => {
           const own = [
@@ -56,9 +56,9 @@ export const workersExecutorsTasks: Lab = {
     {
       id: "more",
       kind: "do",
-      check: ofTopology({ en: "work runs in 4 executors", zh: "work 在 4 个 executor 里运行" }, (running) => {
-        const { executors } = workOf(running);
-        return { met: executors === 4, seen: tasksIn(running) };
+      check: createTopologyCheck({ en: "work runs in 4 executors", zh: "work 在 4 个 executor 里运行" }, (running) => {
+        const { executors } = getWorkBolt(running);
+        return { met: executors === 4, seen: describeTasks(running) };
       }),
       proof: { fails: /^work: 4 tasks in 2 executors/, solution: [rebalance("-e", "work=4")] },
     },
@@ -66,17 +66,17 @@ export const workersExecutorsTasks: Lab = {
     {
       id: "eight",
       kind: "do",
-      check: wasAskedForEight,
+      check: checkEightRequested,
       reveals: "guess-eight",
       proof: { fails: /^asked for 4 executors; work: 4 tasks in 4 executors/, solution: [rebalance("-e", "work=8")] },
     },
     {
       id: "tasks",
       kind: "do",
-      check: ofTopology({ en: "work runs in 8 executors", zh: "work 在 8 个 executor 里运行" }, (running) => {
+      check: createTopologyCheck({ en: "work runs in 8 executors", zh: "work 在 8 个 executor 里运行" }, (running) => {
         // Just after a submit, nimbus names the executors that were asked for, even if there are fewer tasks.
-        const { executors, tasks } = workOf(running);
-        return { met: executors === tasksWanted && tasks >= tasksWanted, seen: tasksIn(running) };
+        const { executors, tasks } = getWorkBolt(running);
+        return { met: executors === expectedTasks && tasks >= expectedTasks, seen: describeTasks(running) };
       }),
       proof: {
         fails: /^work: 4 tasks in 4 executors/,
@@ -87,12 +87,12 @@ export const workersExecutorsTasks: Lab = {
     {
       id: "workers",
       kind: "do",
-      baseline: memory,
-      check: ofTopology(
+      baseline: takeSnapshot,
+      check: createTopologyCheck(
         { en: "parallelism is ACTIVE on 4 workers", zh: "parallelism 处于 ACTIVE，有 4 个 worker" },
-        async ({ status, workersTotal }, asked) => {
-          const before = asked.baselines.get("workers") as Memory | null | undefined;
-          const { pids, done } = await memory(asked);
+        async ({ status, workersTotal }, context) => {
+          const before = context.baselines.get("workers") as WorkSnapshot | null | undefined;
+          const { pids, done } = await takeSnapshot(context);
           const kept = pids.filter((pid) => before?.pids.includes(pid) === true).length;
           return {
             met: status === "ACTIVE" && workersTotal === 4 && pids.length === 4 && done > 0,
@@ -111,7 +111,7 @@ export const workersExecutorsTasks: Lab = {
     {
       id: "full",
       kind: "break",
-      check: findsNoSlot,
+      check: checkNoSlot,
       reveals: "guess-second",
       proof: {
         fails: /^no topology second runs; \d+ slots are free/,
@@ -121,13 +121,13 @@ export const workersExecutorsTasks: Lab = {
     {
       id: "share",
       kind: "do",
-      check: bothRun,
+      check: checkBothRun,
       proof: { fails: /^parallelism: 8 workers, second: 0 workers/, solution: [rebalance("-n", "2")] },
     },
     {
       id: "cores",
       kind: "do",
-      check: computesInThreads,
+      check: checkThreads,
       proof: {
         fails: /^no topology primes runs/,
         solution: [
@@ -140,49 +140,49 @@ export const workersExecutorsTasks: Lab = {
 };
 
 /** ZooKeeper has the requested number, nimbus the real one. */
-async function wasAskedForEight(asked: Asked): Promise<Evidence> {
+async function checkEightRequested(context: CheckContext): Promise<Evidence> {
   const expected = { en: "8 executors were asked for", zh: "要求过 8 个 executor" };
-  const running = await asked.cluster.topology(topology);
-  if (running === null) return { met: false, expected, seen: nothingRuns, where };
+  const running = await context.cluster.findTopology(topology);
+  if (running === null) return { met: false, expected, seen: notRunningText, where: whereToLook };
   const path = `/storm/storms/${running.id}`;
-  const { znode } = await asked.cluster.ui.get("storm-lab/znode", { query: { path } });
+  const { znode } = await context.cluster.ui.get("storm-lab/znode", { query: { path } });
   const wanted = (znode?.data as { component_executors?: Record<string, number> } | undefined)?.component_executors
     ?.work;
-  const { executors, tasks } = workOf(running);
-  const now = tasksIn(running);
+  const { executors, tasks } = getWorkBolt(running);
+  const now = describeTasks(running);
   return {
-    met: wanted === tasksWanted,
+    met: wanted === expectedTasks,
     expected,
     seen: { en: `asked for ${wanted} executors; ${now.en}`, zh: `要求 ${wanted} 个 executor；${now.zh}` },
     where: `storm-lab zk get ${path}`,
-    ...(wanted === tasksWanted ? { reality: executors === tasks ? "3" : "2" } : {}),
+    ...(wanted === expectedTasks ? { reality: executors === tasks ? "3" : "2" } : {}),
   };
 }
 
-interface Memory {
+interface WorkSnapshot {
   readonly pids: readonly number[];
   /** What all tasks of `work` together have done. */
   readonly done: number;
 }
 
-async function memory({ cluster }: Asked): Promise<Memory> {
-  const running = await cluster.topology(topology);
-  const published = running === null ? [] : await cluster.published(running.id);
+async function takeSnapshot({ cluster }: CheckContext): Promise<WorkSnapshot> {
+  const running = await cluster.findTopology(topology);
+  const published = running === null ? [] : await cluster.readPublished(running.id);
   const done = published.flatMap(({ results }) => (results.done ?? []) as readonly number[]);
-  const pids = (await cluster.workers(topology)).flatMap(({ pid }) => pid ?? []);
+  const pids = (await cluster.listWorkers(topology)).flatMap(({ pid }) => pid ?? []);
   return { pids, done: done.reduce((sum, count) => sum + count, 0) };
 }
 
-async function findsNoSlot({ cluster }: Asked): Promise<Evidence> {
+async function checkNoSlot({ cluster }: CheckContext): Promise<Evidence> {
   const expected = { en: "second is ACTIVE, without a worker", zh: "second 处于 ACTIVE，却没有 worker" };
-  const running = await cluster.topology(second);
+  const running = await cluster.findTopology(second);
   const { slotsFree } = await cluster.ui.get("cluster/summary");
   if (running === null) {
     const seen = {
       en: `no topology second runs; ${slotsFree} slots are free`,
       zh: `没有名为 second 的 topology 在运行；空闲 slot 有 ${slotsFree} 个`,
     };
-    return { met: false, expected, seen, where };
+    return { met: false, expected, seen, where: whereToLook };
   }
   const { status, workersTotal, schedulerInfo } = running;
   const met = workersTotal === 0 && slotsFree === 0;
@@ -198,14 +198,14 @@ async function findsNoSlot({ cluster }: Asked): Promise<Evidence> {
       en: `second is ${status} on ${workersTotal} workers: ${why.en}`,
       zh: `second 处于 ${status}，有 ${workersTotal} 个 worker：${why.zh}`,
     },
-    where,
+    where: whereToLook,
     ...(met ? { reality: "3" } : {}),
   };
 }
 
-async function bothRun({ cluster }: Asked): Promise<Evidence> {
+async function checkBothRun({ cluster }: CheckContext): Promise<Evidence> {
   const workers = await Promise.all(
-    [topology, second].map(async (name) => (await cluster.topology(name))?.workersTotal ?? 0),
+    [topology, second].map(async (name) => (await cluster.findTopology(name))?.workersTotal ?? 0),
   );
   const [first = 0, other = 0] = workers;
   return {
@@ -215,49 +215,53 @@ async function bothRun({ cluster }: Asked): Promise<Evidence> {
       en: `parallelism: ${first} workers, second: ${other} workers`,
       zh: `parallelism 有 ${first} 个 worker，second 有 ${other} 个`,
     },
-    where,
+    where: whereToLook,
   };
 }
 
 /** The number of threads depends on the machine, so the check only tells it. */
-async function computesInThreads({ cluster }: Asked): Promise<Evidence> {
+async function checkThreads({ cluster }: CheckContext): Promise<Evidence> {
   const expected = { en: "work of primes runs in several executors", zh: "primes 的 work 在多个 executor 里运行" };
-  const running = await cluster.topology(primes);
+  const running = await cluster.findTopology(primes);
   if (running === null)
     return {
       met: false,
       expected,
       seen: { en: "no topology primes runs", zh: "没有名为 primes 的 topology 在运行" },
-      where,
+      where: whereToLook,
     };
-  const { threads } = await cluster.ui.topologyMetrics(running.id);
+  const { threads } = await cluster.ui.getTopologyMetrics(running.id);
   const busy = threads.map(({ busyPercent }) => `${busyPercent}%`).join(", ");
-  const { en, zh } = tasksIn(running);
+  const { en, zh } = describeTasks(running);
   const seen =
     busy === "" ? { en, zh } : { en: `${en}; busy threads: ${busy}`, zh: `${zh}；各线程的忙碌程度：${busy}` };
-  return { met: workOf(running).executors > 1, expected, seen, where };
+  return { met: getWorkBolt(running).executors > 1, expected, seen, where: whereToLook };
 }
 
-function workOf({ bolts }: Running): { readonly executors: number; readonly tasks: number } {
+function getWorkBolt({ bolts }: RunningTopology): { readonly executors: number; readonly tasks: number } {
   return bolts.find(({ boltId }) => boltId === "work") ?? { executors: 0, tasks: 0 };
 }
 
-function tasksIn(running: Running): Evidence["seen"] {
-  const { executors, tasks } = workOf(running);
+function describeTasks(running: RunningTopology): Evidence["seen"] {
+  const { executors, tasks } = getWorkBolt(running);
   return {
     en: `work: ${tasks} tasks in ${executors} executors`,
     zh: `work：${tasks} 个 task，在 ${executors} 个 executor 里`,
   };
 }
 
-const nothingRuns = { en: "no topology parallelism runs", zh: "没有名为 parallelism 的 topology 在运行" };
+const notRunningText = { en: "no topology parallelism runs", zh: "没有名为 parallelism 的 topology 在运行" };
 
-function ofTopology(
+function createTopologyCheck(
   expected: Evidence["expected"],
-  judge: (running: Running, asked: Asked) => Found | Promise<Found>,
+  judge: (running: RunningTopology, context: CheckContext) => Observation | Promise<Observation>,
 ): Check {
-  return async (asked) => {
-    const running = await asked.cluster.topology(topology);
-    return { expected, where, ...(running === null ? { met: false, seen: nothingRuns } : await judge(running, asked)) };
+  return async (context) => {
+    const running = await context.cluster.findTopology(topology);
+    return {
+      expected,
+      where: whereToLook,
+      ...(running === null ? { met: false, seen: notRunningText } : await judge(running, context)),
+    };
   };
 }

@@ -1,16 +1,16 @@
 /** The half-right answers that students give in lab 4. `lab verify` proves that each one fails. */
-import type { Act, Mistakes } from "../engine/index.ts";
+import type { Action, Mistakes } from "../engine/index.ts";
 
 const submit = ["submit", "topology.ts"];
-const kill = (name: string): Act => ["kill", name, "-w", "0"];
-const rebalance = (name: string, ...args: readonly string[]): Act => ["rebalance", name, ...args, "-w", "0"];
+const kill = (name: string): Action => ["kill", name, "-w", "0"];
+const rebalance = (name: string, ...args: readonly string[]): Action => ["rebalance", name, ...args, "-w", "0"];
 const eightExecutors = rebalance("parallelism", "-e", "work=8");
 
 export const mistakes: Mistakes = {
   count: [
     {
       name: "submits the other file",
-      acts: [["submit", "primes-topology.ts"]],
+      actions: [["submit", "primes-topology.ts"]],
       fails: /^no topology parallelism/,
       undo: [kill("primes")],
     },
@@ -18,7 +18,7 @@ export const mistakes: Mistakes = {
   more: [
     {
       name: "asks for workers",
-      acts: [rebalance("parallelism", "-n", "4")],
+      actions: [rebalance("parallelism", "-n", "4")],
       fails: /^work: 4 tasks in 2 executors/,
       undo: [rebalance("parallelism", "-n", "2")],
     },
@@ -26,27 +26,27 @@ export const mistakes: Mistakes = {
   eight: [
     {
       name: "asks for the spout",
-      acts: [rebalance("parallelism", "-e", "numbers=8")],
+      actions: [rebalance("parallelism", "-e", "numbers=8")],
       fails: /^asked for [24] executors/,
     },
   ],
   tasks: [
-    { name: "does not submit again", acts: ["solution", eightExecutors], fails: /^work: 4 tasks in 4 executors/ },
+    { name: "does not submit again", actions: ["solution", eightExecutors], fails: /^work: 4 tasks in 4 executors/ },
     {
       name: "does not rebalance",
-      acts: [kill("parallelism"), "solution", submit],
+      actions: [kill("parallelism"), "solution", submit],
       fails: /^work: 8 tasks in 2 executors/,
     },
     {
       name: "raises the executors, not the tasks",
-      acts: [kill("parallelism"), { edit: "topology.ts", from: "WorkBolt(), 2)", to: "WorkBolt(), 8)" }, submit],
+      actions: [kill("parallelism"), { edit: "topology.ts", from: "WorkBolt(), 2)", to: "WorkBolt(), 8)" }, submit],
       fails: /^work: 4 tasks in 4 executors/,
     },
   ],
   workers: [
     {
       name: "asks for executors",
-      acts: [rebalance("parallelism", "-e", "work=4")],
+      actions: [rebalance("parallelism", "-e", "work=4")],
       fails: /^parallelism is ACTIVE on 2 workers/,
       undo: [eightExecutors],
     },
@@ -54,7 +54,7 @@ export const mistakes: Mistakes = {
   full: [
     {
       name: "leaves slots free",
-      acts: [[...submit, "--name", "second"]],
+      actions: [[...submit, "--name", "second"]],
       fails: /^second is ACTIVE on 2 workers/,
       undo: [kill("second")],
     },
@@ -62,14 +62,14 @@ export const mistakes: Mistakes = {
   share: [
     {
       name: "lets second ask for less",
-      acts: [rebalance("second", "-n", "1")],
+      actions: [rebalance("second", "-n", "1")],
       fails: /^parallelism: 8 workers, second: 0 workers/,
     },
   ],
   cores: [
     {
       name: "asks for workers",
-      acts: [["submit", "primes-topology.ts"], rebalance("primes", "-n", "2")],
+      actions: [["submit", "primes-topology.ts"], rebalance("primes", "-n", "2")],
       fails: /^work: 4 tasks in 1 executors/,
       undo: [kill("primes")],
     },

@@ -1,7 +1,7 @@
 /** Lab 12: a bolt in Python. It is a process beside the worker: what it says, and what happens to its tuples when it dies. */
 import {
-  type Act,
-  type Asked,
+  type Action,
+  type CheckContext,
   type ClusterLab,
   describeResubmit,
   type Evidence,
@@ -10,10 +10,10 @@ import {
 import { mistakes } from "./mistakes.ts";
 
 const topology = "python";
-const submit: Act = ["submit", "topology.ts"];
-const kill: Act = ["kill", topology, "-w", "0"];
+const submit: Action = ["submit", "topology.ts"];
+const kill: Action = ["kill", topology, "-w", "0"];
 const log = 'storm-lab logs python --grep "splitting in process"';
-const nothingRuns = { en: "no topology python runs", zh: "没有名为 python 的 topology 在运行" };
+const notRunningText = { en: "no topology python runs", zh: "没有名为 python 的 topology 在运行" };
 /** The splitter writes this into the worker's log, after the time. */
 const ofSplitter = "splitting in process [0-9]+";
 /** Source: starter/topology.ts. */
@@ -32,22 +32,22 @@ export const boltInPython: ClusterLab = {
     {
       id: "run",
       kind: "do",
-      check: runsBesideTheWorker,
+      check: checkSubprocess,
       reveals: "guess-place",
       proof: { fails: /^no topology python runs/, solution: [submit] },
     },
     {
       id: "split",
       kind: "do",
-      check: countsWords,
+      check: checkWordsCounted,
       proof: { fails: /^counted as one word: "[a-z]+ /, solution: [kill, "solution", submit] },
     },
     { id: "guess-death", kind: "predict", choices: ["1", "2", "3"] },
     {
       id: "death",
       kind: "break",
-      baseline: ({ cluster }) => splitterOf(cluster),
-      check: startsAgain,
+      baseline: ({ cluster }) => findSplitter(cluster),
+      check: checkRestarted,
       reveals: "guess-death",
       proof: {
         fails: /^process \d+ still splits/,
@@ -68,29 +68,30 @@ interface Splitter {
 }
 
 /** Returns the newest splitter. Null: none has reported. */
-async function splitterOf(cluster: LabCluster): Promise<Splitter | null> {
-  const running = await cluster.topology(topology);
-  const [worker] = await cluster.workers(topology);
+async function findSplitter(cluster: LabCluster): Promise<Splitter | null> {
+  const running = await cluster.findTopology(topology);
+  const [worker] = await cluster.listWorkers(topology);
   const [slot] = running?.workers ?? [];
   if (running === null || worker?.pid === undefined || worker.pid === null || slot === undefined) return null;
-  const text = await cluster.workerLog(running.id, slot.host, slot.port);
+  const text = await cluster.readWorkerLog(running.id, slot.host, slot.port);
   const pid = [...text.matchAll(new RegExp(ofSplitter, "g"))].at(-1)?.[0].match(/\d+$/)?.[0];
   return pid === undefined ? null : { worker: worker.pid, pid: Number(pid), topologyId: running.id };
 }
 
 /** Returns the count of each word. Null: no topology runs, or nothing was counted yet. */
-async function countsOf(cluster: LabCluster): Promise<Readonly<Record<string, number>> | null> {
-  const running = await cluster.topology(topology);
+async function readCounts(cluster: LabCluster): Promise<Readonly<Record<string, number>> | null> {
+  const running = await cluster.findTopology(topology);
   if (running === null) return null;
-  const published = await cluster.published(running.id);
+  const published = await cluster.readPublished(running.id);
   const [counts = {}] = published.flatMap(({ results }) => (results.counts ?? []) as Record<string, number>[]);
   return counts;
 }
 
-async function runsBesideTheWorker({ cluster }: Asked): Promise<Evidence> {
+async function checkSubprocess({ cluster }: CheckContext): Promise<Evidence> {
   const expected = { en: "a Python process works for the bolt split", zh: "有一个 Python 进程在为 bolt split 工作" };
-  if ((await cluster.topology(topology)) === null) return { met: false, expected, seen: nothingRuns, where: log };
-  const splitter = await splitterOf(cluster);
+  if ((await cluster.findTopology(topology)) === null)
+    return { met: false, expected, seen: notRunningText, where: log };
+  const splitter = await findSplitter(cluster);
   if (splitter === null) {
     const seen = { en: "it has not started yet", zh: "它还没有启动" };
     return { met: false, expected, seen, where: log };
@@ -100,15 +101,15 @@ async function runsBesideTheWorker({ cluster }: Asked): Promise<Evidence> {
   return { met: true, expected, seen, where: log, reality: "2" };
 }
 
-async function countsWords({ cluster }: Asked): Promise<Evidence> {
+async function checkWordsCounted({ cluster }: CheckContext): Promise<Evidence> {
   const expected = { en: "single words are counted", zh: "逐个单词计数" };
   const where = "storm-lab logs python   storm-lab open";
-  const counts = await countsOf(cluster);
-  if (counts === null) return { met: false, expected, seen: nothingRuns, where };
+  const counts = await readCounts(cluster);
+  if (counts === null) return { met: false, expected, seen: notRunningText, where };
   const words = Object.keys(counts);
-  const whole = words.find((word) => word.trim().includes(" "));
-  if (whole !== undefined) {
-    const seen = { en: `counted as one word: "${whole}"`, zh: `被当成一个单词来计数："${whole}"` };
+  const unsplit = words.find((word) => word.trim().includes(" "));
+  if (unsplit !== undefined) {
+    const seen = { en: `counted as one word: "${unsplit}"`, zh: `被当成一个单词来计数："${unsplit}"` };
     return { met: false, expected, seen, where };
   }
   const missing = words.length === 0 ? undefined : allWords.find((word) => !words.includes(word));
@@ -127,11 +128,11 @@ async function countsWords({ cluster }: Asked): Promise<Evidence> {
   return { met: words.length > 0, expected, seen, where };
 }
 
-async function startsAgain({ cluster, baselines }: Asked): Promise<Evidence> {
+async function checkRestarted({ cluster, baselines }: CheckContext): Promise<Evidence> {
   const expected = { en: "another process splits, and words are counted", zh: "换了一个进程在拆分，单词继续计数" };
   const before = baselines.get("death") as Splitter | null | undefined;
-  const running = await cluster.topology(topology);
-  const now = await splitterOf(cluster);
+  const running = await cluster.findTopology(topology);
+  const now = await findSplitter(cluster);
   // The step can begin again only when the new splitter has started.
   const resubmit =
     running !== null && now === null ? null : describeResubmit(topology, before?.topologyId, running?.id);
@@ -141,7 +142,7 @@ async function startsAgain({ cluster, baselines }: Asked): Promise<Evidence> {
     const seen = { en: `process ${now.pid} still splits`, zh: `还是进程 ${now.pid} 在拆分` };
     return { met: false, expected, seen, where: log };
   }
-  const isCounting = Object.keys((await countsOf(cluster)) ?? {}).length > 0;
+  const isCounting = Object.keys((await readCounts(cluster)) ?? {}).length > 0;
   const seen = {
     en: `process ${before.pid} of worker ${before.worker} has died; now ${now.pid} splits, in worker ${now.worker}`,
     zh: `worker ${before.worker} 的进程 ${before.pid} 死了；现在是 worker ${now.worker} 的进程 ${now.pid} 在拆分`,

@@ -2,15 +2,21 @@
  * Lab 13: the student's cluster becomes Apache Storm's, with its running topologies, and comes back. It shows what is the same and what
  * differs.
  */
-import { type Asked, type ClusterLab, describeResubmit, type Evidence, type LabCluster } from "../engine/index.ts";
+import {
+  type CheckContext,
+  type ClusterLab,
+  describeResubmit,
+  type Evidence,
+  type LabCluster,
+} from "../engine/index.ts";
 import { mistakes } from "./mistakes.ts";
 
-const words = "five-minutes";
+const wordsTopology = "five-minutes";
 const shouting = "exclamation-drpc";
 const choices = ["1", "2", "3"];
 /** Even a short benchmark makes this many calls. */
-const callsWanted = 20;
-const where = "storm-lab list   storm-lab drpc call exclamation hello";
+const expectedCalls = 20;
+const whereToLook = "storm-lab list   storm-lab drpc call exclamation hello";
 
 export const realThing: ClusterLab = {
   id: "real-thing",
@@ -19,7 +25,7 @@ export const realThing: ClusterLab = {
   needs: { cluster: true, supervisors: 1, freeSlots: 3 },
   programs: ["java", "mvn"],
   fetches: "Apache Storm",
-  topologies: [words, shouting],
+  topologies: [wordsTopology, shouting],
   starter: "five-minutes/starter",
   solution: "five-minutes/starter",
   files: ["drpc/solution/exclamation.ts", "drpc/solution/exclaim-bolt.ts"],
@@ -28,7 +34,7 @@ export const realThing: ClusterLab = {
     {
       id: "ours",
       kind: "do",
-      check: ({ cluster }) => worksOn(cluster, "storm-lab"),
+      check: ({ cluster }) => checkEngine(cluster, "storm-lab"),
       proof: {
         fails: /^engine storm-lab; no words counted; exclamation does not answer/,
         solution: [
@@ -42,7 +48,7 @@ export const realThing: ClusterLab = {
       id: "over",
       kind: "do",
       check: async ({ cluster }) => {
-        const evidence = await worksOn(cluster, "apache-storm");
+        const evidence = await checkEngine(cluster, "apache-storm");
         return { ...evidence, ...(evidence.met ? { reality: "2" } : {}) };
       },
       reveals: "guess-code",
@@ -52,15 +58,18 @@ export const realThing: ClusterLab = {
     {
       id: "death",
       kind: "break",
-      baseline: async ({ cluster }) => ({ pids: await pidsOf(cluster), id: (await cluster.topology(words))?.id }),
-      check: startsAgain,
+      baseline: async ({ cluster }) => ({
+        pids: await listPids(cluster),
+        id: (await cluster.findTopology(wordsTopology))?.id,
+      }),
+      check: checkRestarted,
       reveals: "guess-death",
       proof: { fails: /^the workers are still/, solution: [["fault", "kill", "worker"]] },
     },
     {
       id: "calls",
       kind: "do",
-      baseline: ({ cluster }) => answers(cluster),
+      baseline: ({ cluster }) => countAnsweredCalls(cluster),
       check: isMeasured,
       proof: {
         fails: /^0 calls answered/,
@@ -72,19 +81,19 @@ export const realThing: ClusterLab = {
     {
       id: "back",
       kind: "do",
-      check: ({ cluster }) => worksOn(cluster, "storm-lab"),
+      check: ({ cluster }) => checkEngine(cluster, "storm-lab"),
       proof: { fails: /^engine apache-storm;/, solution: [["migrate", "storm-lab", "--yes", "-w", "1"]] },
     },
     { id: "differs", kind: "read" },
   ],
 };
 
-async function worksOn(cluster: LabCluster, wanted: "storm-lab" | "apache-storm"): Promise<Evidence> {
+async function checkEngine(cluster: LabCluster, wanted: "storm-lab" | "apache-storm"): Promise<Evidence> {
   const { engine } = cluster.layout.spec;
-  const running = await cluster.topology(words);
-  const counted = running === null ? 0 : await cluster.sumOf("counted", running.id);
+  const running = await cluster.findTopology(wordsTopology);
+  const counted = running === null ? 0 : await cluster.sumPublished("counted", running.id);
   // Without a topology, the call would wait for one.
-  const answer = (await cluster.topology(shouting)) === null ? null : await cluster.call("exclamation", "hello");
+  const answer = (await cluster.findTopology(shouting)) === null ? null : await cluster.call("exclamation", "hello");
   const isAnswered = answer === "hello!";
   return {
     met: engine === wanted && counted > 0 && isAnswered,
@@ -96,26 +105,26 @@ async function worksOn(cluster: LabCluster, wanted: "storm-lab" | "apache-storm"
       en: `engine ${engine}; ${counted || "no"} words counted; exclamation ${isAnswered ? "answers hello!" : "does not answer"}`,
       zh: `引擎是 ${engine}；数出 ${counted} 个单词；exclamation ${isAnswered ? "回答 hello!" : "没有回答"}`,
     },
-    where,
+    where: whereToLook,
   };
 }
 
-async function pidsOf(cluster: LabCluster): Promise<number[]> {
-  return (await cluster.workers(words)).flatMap(({ pid }) => (pid === null ? [] : [pid]));
+async function listPids(cluster: LabCluster): Promise<number[]> {
+  return (await cluster.listWorkers(wordsTopology)).flatMap(({ pid }) => (pid === null ? [] : [pid]));
 }
 
-async function startsAgain({ cluster, baselines }: Asked): Promise<Evidence> {
+async function checkRestarted({ cluster, baselines }: CheckContext): Promise<Evidence> {
   const { pids: before = [], id } = (baselines.get("death") ?? {}) as {
     readonly pids?: readonly number[];
     readonly id?: string;
   };
-  const now = await pidsOf(cluster);
-  const running = await cluster.topology(words);
+  const now = await listPids(cluster);
+  const running = await cluster.findTopology(wordsTopology);
   const expected = { en: "new workers count words", zh: "新的 worker 在数单词" };
-  const resubmit = describeResubmit(words, id, running?.id);
+  const resubmit = describeResubmit(wordsTopology, id, running?.id);
   if (resubmit !== null) return { met: false, expected, seen: resubmit, where: "storm-lab list" };
   const isNew = now.length > 0 && now.every((pid) => !before.includes(pid));
-  const met = isNew && running !== null && (await cluster.sumOf("counted", running.id)) > 0;
+  const met = isNew && running !== null && (await cluster.sumPublished("counted", running.id)) > 0;
   const [old, fresh] = [before.join(", "), now.join(", ")];
   return {
     met,
@@ -128,15 +137,15 @@ async function startsAgain({ cluster, baselines }: Asked): Promise<Evidence> {
   };
 }
 
-async function answers(cluster: LabCluster): Promise<number> {
-  return (await cluster.calls("exclamation")).answered;
+async function countAnsweredCalls(cluster: LabCluster): Promise<number> {
+  return (await cluster.fetchDrpcCounts("exclamation")).answered;
 }
 
-async function isMeasured({ cluster, baselines }: Asked): Promise<Evidence> {
-  const answered = (await answers(cluster)) - Number(baselines.get("calls") ?? 0);
+async function isMeasured({ cluster, baselines }: CheckContext): Promise<Evidence> {
+  const answered = (await countAnsweredCalls(cluster)) - Number(baselines.get("calls") ?? 0);
   return {
-    met: answered >= callsWanted,
-    expected: { en: `${callsWanted} calls or more are answered`, zh: `至少 ${callsWanted} 个调用得到回答` },
+    met: answered >= expectedCalls,
+    expected: { en: `${expectedCalls} calls or more are answered`, zh: `至少 ${expectedCalls} 个调用得到回答` },
     seen: { en: `${answered} calls answered`, zh: `${answered} 个调用得到了回答` },
     where: "storm-lab drpc bench",
   };

@@ -1,17 +1,17 @@
 /** The half-right answers that students give in lab 17. `lab verify` proves that each one fails. */
 import { listPartMistakes } from "../checker/index.ts";
-import type { Act, Mistakes } from "../engine/index.ts";
+import type { Action, Mistakes } from "../engine/index.ts";
 import { schedulerPart } from "./part.ts";
 
 const body = "Record<string, string[]> {\n";
-const up = (scheduler: string): Act => ["up", "--scheduler", scheduler];
+const upWith = (scheduler: string): Action => ["up", "--scheduler", scheduler];
 
 export const mistakes: Mistakes = {
   ...listPartMistakes(schedulerPart),
   real: [
     {
       name: "does not give the file to nimbus",
-      acts: [["submit", "topology.ts", "--name", "placed"]],
+      actions: [["submit", "topology.ts", "--name", "placed"]],
       fails: /^nimbus uses Storm's scheduler/,
       undo: [["kill", "placed", "-w", "0"]],
     },
@@ -19,12 +19,12 @@ export const mistakes: Mistakes = {
   broken: [
     {
       name: "does not give the changed file to nimbus",
-      acts: [{ edit: "scheduler.ts", from: body, to: `${body}  throw new Error("oops");\n` }],
+      actions: [{ edit: "scheduler.ts", from: body, to: `${body}  throw new Error("oops");\n` }],
       fails: /the scheduler works$/,
     },
   ],
   back: [
-    { name: "only removes the throw", acts: ["solution"], fails: /^nimbus uses .*scheduler\.ts$/ },
-    { name: "leaves placed running", acts: [up("default")], fails: /but placed still runs/ },
+    { name: "only removes the throw", actions: ["solution"], fails: /^nimbus uses .*scheduler\.ts$/ },
+    { name: "leaves placed running", actions: [upWith("default")], fails: /but placed still runs/ },
   ],
 };

@@ -1,6 +1,6 @@
 /** The scheduler as a part: its worlds, its promises, and the mistakes that students make. */
-import { mistake, type Part, type SeededRandom, without } from "../checker/index.ts";
-import { type Change, nodeName, runRounds, type Scenario, type Schedule } from "./rounds.ts";
+import { mistake, type Part, type SeededRandom, shrinkList } from "../checker/index.ts";
+import { type Change, getNodeName, runRounds, type Scenario, type Schedule } from "./rounds.ts";
 
 const seeds = 300;
 const uneven = /^You fill node\d up to \d workers, but/;
@@ -73,31 +73,31 @@ export const schedulerPart: Part<Scenario, Schedule> = {
     },
     mistake("gives up a worker with its supervisor", "stay", kept, offered, /only its supervisor has died/),
   ],
-  scenario,
-  smaller,
-  processes: ({ nodes }) => ["nimbus", ...nodes.map((_, index) => nodeName(index))],
+  createScenario,
+  shrink,
+  listProcesses: ({ nodes }) => ["nimbus", ...nodes.map((_, index) => getNodeName(index))],
   run: runRounds,
 };
 
-function scenario(random: SeededRandom, world: string): Scenario {
-  const some = <T>(min: number, max: number, make: () => T) =>
+function createScenario(random: SeededRandom, world: string): Scenario {
+  const generateList = <T>(min: number, max: number, make: () => T) =>
     Array.from({ length: min + random.below(max - min + 1) }, make);
-  const nodes = some(1, 4, () => 1 + random.below(4));
+  const nodes = generateList(1, 4, () => 1 + random.below(4));
   const submit = (): Change => ["submit", 1 + random.below(world === "spread" ? 8 : 4)];
-  if (world !== "stay") return { nodes, rounds: [world === "spread" ? [submit()] : some(2, 4, submit)] };
+  if (world !== "stay") return { nodes, rounds: [world === "spread" ? [submit()] : generateList(2, 4, submit)] };
   const others = ["kill", "power", "supervisor"] as const;
   const change = (): Change => {
     const kind = others[random.below(2 * others.length)];
     return kind === undefined ? submit() : [kind, random.below(4)];
   };
-  return { nodes, rounds: [[submit()], ...some(2, 6, () => [change()])] };
+  return { nodes, rounds: [[submit()], ...generateList(2, 6, () => [change()])] };
 }
 
-function* smaller({ nodes, rounds }: Scenario): Iterable<Scenario> {
-  for (const fewer of without(rounds)) yield { nodes, rounds: fewer };
-  for (const fewer of without(nodes)) if (fewer.length > 0) yield { nodes: fewer, rounds };
+function* shrink({ nodes, rounds }: Scenario): Iterable<Scenario> {
+  for (const fewer of shrinkList(rounds)) yield { nodes, rounds: fewer };
+  for (const fewer of shrinkList(nodes)) if (fewer.length > 0) yield { nodes: fewer, rounds };
   for (const [at, changes] of rounds.entries()) {
-    for (const fewer of without(changes)) yield { nodes, rounds: rounds.with(at, fewer) };
+    for (const fewer of shrinkList(changes)) yield { nodes, rounds: rounds.with(at, fewer) };
     for (const [index, [kind, number]] of changes.entries())
       if (number > 1) yield { nodes, rounds: rounds.with(at, changes.with(index, [kind, number - 1])) };
   }

@@ -1,36 +1,42 @@
 /** Checks what has happened to the sentence that the student has stepped through a topology. */
-import type { Evidence, FolderAsked } from "../engine/index.ts";
-import { nothingIn, walkIn } from "./again.ts";
+import type { Evidence, FolderCheckContext } from "../engine/index.ts";
+import { createMissingFileEvidence, walkIn } from "./again.ts";
 
 /** Choice 3: the acker's value became 0 when it received an ack. */
-const whenTold = "3";
+const zeroOnAckChoice = "3";
 
-export async function isAcked(asked: FolderAsked): Promise<Evidence> {
+export async function isAcked(context: FolderCheckContext): Promise<Evidence> {
   const [file, where] = ["ack.steps", "storm-lab simulate --step ack --steps ack.steps"];
   const expected = { en: "the spout's ack() is called, its fail() is not", zh: "spout 的 ack() 被调用，fail() 没有" };
-  const walked = await walkIn(asked, file, "ack");
-  if (walked?.scene.name !== "ack") return nothingIn(file, expected, where);
+  const walked = await walkIn(context, file, "ack");
+  if (walked?.scene.name !== "ack") return createMissingFileEvidence(file, expected, where);
   const { acked, failed } = walked.scene.view;
   const met = acked > 0 && failed === 0;
-  const isZeroWhenTold = walked.news.some((each) => each.news === "told" && each.ledger === null);
-  return { met, expected, seen: calls(acked, failed), where, ...(met && isZeroWhenTold ? { reality: whenTold } : {}) };
+  const isZeroWhenAcked = walked.news.some((each) => each.news === "told" && each.ledger === null);
+  return {
+    met,
+    expected,
+    seen: describeCalls(acked, failed),
+    where,
+    ...(met && isZeroWhenAcked ? { reality: zeroOnAckChoice } : {}),
+  };
 }
 
 /** An ack was lost, not a word, so every word is counted again. */
-export async function isTwice(asked: FolderAsked): Promise<Evidence> {
+export async function isTwice(context: FolderCheckContext): Promise<Evidence> {
   const [file, where] = ["lost.steps", "storm-lab simulate --step ack --steps lost.steps"];
   const expected = {
     en: "an ack is lost: the spout's fail() is called, and later its ack()",
     zh: "丢了一个 ack：先调用 spout 的 fail()，后来调用 ack()",
   };
-  const walked = await walkIn(asked, file, "ack");
-  if (walked?.scene.name !== "ack") return nothingIn(file, expected, where);
+  const walked = await walkIn(context, file, "ack");
+  if (walked?.scene.name !== "ack") return createMissingFileEvidence(file, expected, where);
   const { acked, failed, counts } = walked.scene.view;
   const counted = counts.hello ?? 0;
-  const told = calls(acked, failed);
+  const callsText = describeCalls(acked, failed);
   const seen = {
-    en: `${told.en}; times that "hello" was counted: ${counted}`,
-    zh: `${told.zh}；“hello” 被数了 ${counted} 次`,
+    en: `${callsText.en}; times that "hello" was counted: ${counted}`,
+    zh: `${callsText.zh}；“hello” 被数了 ${counted} 次`,
   };
   const met = acked > 0 && failed > 0 && counted > 1;
   if (met && Object.values(counts).some((count) => count < 2)) {
@@ -43,7 +49,7 @@ export async function isTwice(asked: FolderAsked): Promise<Evidence> {
   return { met, expected, seen, where, ...(met ? { reality: "2" } : {}) };
 }
 
-function calls(acked: number, failed: number): Evidence["seen"] {
+function describeCalls(acked: number, failed: number): Evidence["seen"] {
   return {
     en: `calls of ack(): ${acked}, of fail(): ${failed}`,
     zh: `ack() 调用 ${acked} 次，fail() 调用 ${failed} 次`,

@@ -1,5 +1,5 @@
 /** Lab 10: an election and an ack, step by step, and simulated clusters that repeat from their seeds. */
-import type { Act, FolderLab } from "../engine/index.ts";
+import type { Action, FolderLab } from "../engine/index.ts";
 import { isAcked, isTwice } from "./acks.ts";
 import { isElected, isUpset } from "./elections.ts";
 import { mistakes } from "./mistakes.ts";
@@ -18,13 +18,13 @@ export const simulated: FolderLab = {
       kind: "do",
       check: isElected,
       reveals: "candidates",
-      proof: { starter: [begun("election", "election.steps")], fails: /^zk1 LOOKING/, solution: ["solution"] },
+      proof: { starter: [beginWalk("election", "election.steps")], fails: /^zk1 LOOKING/, solution: ["solution"] },
     },
     {
       id: "upset",
       kind: "break",
       check: isUpset,
-      proof: { starter: [begun("election", "upset.steps")], fails: /^zk1 LOOKING/, solution: ["solution"] },
+      proof: { starter: [beginWalk("election", "upset.steps")], fails: /^zk1 LOOKING/, solution: ["solution"] },
     },
     { id: "ledger", kind: "predict", choices: ["1", "2", "3"] },
     {
@@ -32,7 +32,7 @@ export const simulated: FolderLab = {
       kind: "do",
       check: isAcked,
       reveals: "ledger",
-      proof: { starter: [begun("ack", "ack.steps")], fails: /^calls of ack\(\): 0/, solution: ["solution"] },
+      proof: { starter: [beginWalk("ack", "ack.steps")], fails: /^calls of ack\(\): 0/, solution: ["solution"] },
     },
     { id: "twice", kind: "predict", choices: ["1", "2", "3"] },
     {
@@ -40,16 +40,16 @@ export const simulated: FolderLab = {
       kind: "break",
       check: isTwice,
       reveals: "twice",
-      proof: { starter: [begun("ack", "lost.steps")], fails: /fail\(\): 0;/, solution: ["solution"] },
+      proof: { starter: [beginWalk("ack", "lost.steps")], fails: /fail\(\): 0;/, solution: ["solution"] },
     },
     {
       id: "replay",
       kind: "do",
       check: isReplayed,
       proof: {
-        starter: [saved("5", "one.txt"), saved("6", "two.txt")],
+        starter: [saveRun("5", "one.txt"), saveRun("6", "two.txt")],
         fails: /^the two files differ/,
-        solution: [saved("5", "two.txt")],
+        solution: [saveRun("5", "two.txt")],
       },
     },
     {
@@ -57,19 +57,19 @@ export const simulated: FolderLab = {
       kind: "do",
       check: isFound,
       proof: {
-        starter: [[...saved("1", "found.txt"), "--faults", "crash"]],
+        starter: [[...saveRun("1", "found.txt"), "--faults", "crash"]],
         fails: /^with seed 1: nimbus\d$/,
-        solution: [[...saved("7", "found.txt"), "--faults", "crash"]],
+        solution: [[...saveRun("7", "found.txt"), "--faults", "crash"]],
       },
     },
   ],
 };
 
 /** Begins a walk without taking a step. */
-function begun(scene: "election" | "ack", file: string): Act {
+function beginWalk(scene: "election" | "ack", file: string): Action {
   return { write: file, text: `storm-lab simulate --step ${scene} --seed 3\n` };
 }
 
-function saved(seed: string, file: string): readonly string[] {
+function saveRun(seed: string, file: string): readonly string[] {
   return ["simulate", "--seed", seed, "--duration", "10", "--save", file];
 }

@@ -1,7 +1,7 @@
 /** The half-right answers that students give in lab 10. `lab verify` proves that each one fails. */
-import type { Act, Mistake, Mistakes } from "../engine/index.ts";
+import type { Action, Mistake, Mistakes } from "../engine/index.ts";
 
-const save = (file: string, ...args: readonly string[]): Act => ["simulate", ...args, "--save", file];
+const save = (file: string, ...args: readonly string[]): Action => ["simulate", ...args, "--save", file];
 
 export const mistakes: Mistakes = {
   elect: [
@@ -10,7 +10,7 @@ export const mistakes: Mistakes = {
   upset: [
     {
       name: "kills both others",
-      acts: [
+      actions: [
         { write: "upset.steps", text: "storm-lab simulate --step election --seed 3\nkill zk2\nkill zk3\nwait\nwait\n" },
       ],
       fails: /^zk1 LOOKING, zk2 down, zk3 down/,
@@ -18,7 +18,7 @@ export const mistakes: Mistakes = {
     },
     {
       name: "lets another one win",
-      acts: ["solution", { shell: "cp election.steps upset.steps" }],
+      actions: ["solution", { shell: "cp election.steps upset.steps" }],
       fails: /^zk1 FOLLOWING/,
       holdMs: 0,
     },
@@ -43,13 +43,13 @@ export const mistakes: Mistakes = {
   replay: [
     {
       name: "changes the duration",
-      acts: [save("two.txt", "--seed", "5", "--duration", "5")],
+      actions: [save("two.txt", "--seed", "5", "--duration", "5")],
       fails: /^the two files differ/,
       holdMs: 0,
     },
     {
       name: "writes the files by hand",
-      acts: ["one.txt", "two.txt"].map((write) => ({ write, text: "seed 5\n" })),
+      actions: ["one.txt", "two.txt"].map((write) => ({ write, text: "seed 5\n" })),
       fails: /^one.txt is not what/,
       holdMs: 0,
     },
@@ -57,7 +57,7 @@ export const mistakes: Mistakes = {
   search: [
     {
       name: "adds the line by hand",
-      acts: [{ shell: "echo 'nimbus2 gained leadership' >>found.txt" }],
+      actions: [{ shell: "echo 'nimbus2 gained leadership' >>found.txt" }],
       fails: /^found.txt is not what/,
       holdMs: 0,
     },
@@ -65,5 +65,5 @@ export const mistakes: Mistakes = {
 };
 
 function editSteps(name: string, fails: RegExp, edit: string, from: string, to: string): Mistake {
-  return { name, acts: ["solution", { edit, from, to }], fails, holdMs: 0 };
+  return { name, actions: ["solution", { edit, from, to }], fails, holdMs: 0 };
 }

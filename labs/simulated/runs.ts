@@ -1,23 +1,24 @@
 /** Checks that saved runs are what their seeds give, and what happened in them. */
-import type { Evidence, FolderAsked } from "../engine/index.ts";
-import { nothingIn, remembered, textIn } from "./again.ts";
+import type { Evidence, FolderCheckContext } from "../engine/index.ts";
+import { createMissingFileEvidence, memoize, readText } from "./again.ts";
 
-const leadersWanted = 2;
+const expectedLeaders = 2;
 
-async function repeated(name: string, text: string) {
-  const { repeat } = await import("../../src/simulate/index.ts");
-  return remembered(name, text, () => repeat(text));
+async function replayRun(name: string, text: string) {
+  const { replay } = await import("../../src/simulate/index.ts");
+  return memoize(name, text, () => replay(text));
 }
 
-export async function isReplayed(asked: FolderAsked): Promise<Evidence> {
+export async function isReplayed(context: FolderCheckContext): Promise<Evidence> {
   const where = "cmp one.txt two.txt";
   const expected = {
     en: "one.txt and two.txt are the same, and what their seed gives",
     zh: "one.txt 和 two.txt 完全相同，而且正是这个种子的结果",
   };
-  const [one, two] = [await textIn(asked, "one.txt"), await textIn(asked, "two.txt")];
-  if (one === null || two === null) return nothingIn(one === null ? "one.txt" : "two.txt", expected, where);
-  const again = await repeated("one.txt", one);
+  const [one, two] = [await readText(context, "one.txt"), await readText(context, "two.txt")];
+  if (one === null || two === null)
+    return createMissingFileEvidence(one === null ? "one.txt" : "two.txt", expected, where);
+  const again = await replayRun("one.txt", one);
   const lines = one.split("\n").length - 1;
   const isTrue = again?.isSame === true;
   const seen = !isTrue
@@ -31,12 +32,12 @@ export async function isReplayed(asked: FolderAsked): Promise<Evidence> {
   return { met: isTrue && one === two, expected, seen, where };
 }
 
-export async function isFound(asked: FolderAsked): Promise<Evidence> {
+export async function isFound(context: FolderCheckContext): Promise<Evidence> {
   const where = "grep leader found.txt";
   const expected = { en: "two nimbuses gain leadership, one after the other", zh: "先后有两个 nimbus 成为 leader" };
-  const text = await textIn(asked, "found.txt");
-  if (text === null) return nothingIn("found.txt", expected, where);
-  const again = await repeated("found.txt", text);
+  const text = await readText(context, "found.txt");
+  if (text === null) return createMissingFileEvidence("found.txt", expected, where);
+  const again = await replayRun("found.txt", text);
   if (again?.isSame !== true) {
     const seen = {
       en: "found.txt is not what storm-lab simulate --save writes",
@@ -48,5 +49,5 @@ export async function isFound(asked: FolderAsked): Promise<Evidence> {
   const { seed } = again.run;
   const names = leaders.join(", ");
   const seen = { en: `with seed ${seed}: ${names}`, zh: `种子 ${seed}：${names}` };
-  return { met: new Set(leaders).size >= leadersWanted, expected, seen, where };
+  return { met: new Set(leaders).size >= expectedLeaders, expected, seen, where };
 }

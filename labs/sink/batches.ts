@@ -1,5 +1,5 @@
 /** Sends batches to the student's sink, lets its worker die between any two operations, and compares the counts with the truth. */
-import { type Broken, broken, type RunEvent } from "../checker/index.ts";
+import { type RunEvent, type Violation, violation } from "../checker/index.ts";
 
 interface Store {
   get(key: string): unknown;
@@ -11,20 +11,20 @@ export type Sink = (batch: { txid: number; words: string[] }, store: Store, ack:
 export interface Batch {
   readonly words: readonly string[];
   /** What goes wrong in each try but the last. */
-  readonly mishaps: readonly Mishap[];
+  readonly mishaps: readonly Fault[];
 }
 
-export interface Mishap {
+export interface Fault {
   /** The worker dies after this many operations, if it does more. An ack is one, too. Null: the ack gets lost. */
   readonly after: number | null;
   /** The batch then comes again with these further words. */
   readonly more: readonly string[];
 }
 
-type Tell = (event: RunEvent) => void;
+type RunListener = (event: RunEvent) => void;
 
 /** What has happened to one batch. */
-interface Story {
+interface BatchHistory {
   tries: number;
   hasDied: boolean;
   hasGrown: boolean;
@@ -36,39 +36,39 @@ interface Story {
 export function runBatches(
   sink: Sink,
   batches: readonly Batch[],
-  tell: Tell,
+  onEvent: RunListener,
   show: (state: () => string[]) => void,
-): Broken | null {
+): Violation | null {
   const stored = new Map<string, string>();
   const truth = new Map<string, number>();
-  const told: Tell = (event) => {
-    tell(event);
-    show(() => [...stored].map(([key, json]) => `${key}: ${shown(json)}`));
+  const report: RunListener = (event) => {
+    onEvent(event);
+    show(() => [...stored].map(([key, json]) => `${key}: ${formatEntry(json)}`));
   };
   for (const [index, batch] of batches.entries()) {
     const txid = index + 1;
-    const story: Story = { tries: 0, hasDied: false, hasGrown: false, diedAfterAck: false, hasMark: false };
+    const history: BatchHistory = { tries: 0, hasDied: false, hasGrown: false, diedAfterAck: false, hasMark: false };
     let { words } = batch;
     for (const mishap of [...batch.mishaps, null]) {
-      const end = attempt(sink, { txid, words }, mishap, { stored, story, tell: told });
+      const end = runAttempt(sink, { txid, words }, mishap, { stored, history, onEvent: report });
       if (end === "acked") break;
       if (end === "silent")
-        return broken(
+        return violation(
           "acks",
           "sink",
           `You return from batch ${txid} without ack(), so no further batch comes.`,
           `处理批次 ${txid} 时你没有调用 ack() 就返回了，后面的批次不会再来。`,
         );
-      story.hasGrown ||= mishap?.more.length !== 0;
+      history.hasGrown ||= mishap?.more.length !== 0;
       words = [...words, ...(mishap?.more ?? [])];
     }
     for (const word of words) truth.set(word, (truth.get(word) ?? 0) + 1);
     for (const [word, right] of truth) {
       const count = JSON.parse(stored.get(word) ?? '{"count":0}')?.count;
       if (count !== right)
-        return wrongCount(
+        return explainWrongCount(
           { word, count, right, txid, isTwice: words.indexOf(word) !== words.lastIndexOf(word) },
-          story,
+          history,
         );
     }
   }
@@ -76,50 +76,55 @@ export function runBatches(
 }
 
 /** A dead worker's code goes on with a copy of the store, so that it can neither notice nor catch its death. */
-function attempt(
+function runAttempt(
   sink: Sink,
   { txid, words }: { readonly txid: number; readonly words: readonly string[] },
-  mishap: Mishap | null,
-  { stored, story, tell }: { readonly stored: Map<string, string>; readonly story: Story; readonly tell: Tell },
+  mishap: Fault | null,
+  {
+    stored,
+    history,
+    onEvent,
+  }: { readonly stored: Map<string, string>; readonly history: BatchHistory; readonly onEvent: RunListener },
 ): "acked" | "again" | "silent" {
   const now = { entries: stored, done: 0, isAcked: false, isLost: false };
-  const lives = (): boolean => {
+  const isStillAlive = (): boolean => {
     if (now.done++ === mishap?.after) {
-      tell({ kind: "death", at: "sink", text: "kill -9" });
-      [now.entries, story.hasDied, story.diedAfterAck] = [new Map(stored), true, now.isAcked];
+      onEvent({ kind: "death", at: "sink", text: "kill -9" });
+      [now.entries, history.hasDied, history.diedAfterAck] = [new Map(stored), true, now.isAcked];
     }
     return now.entries === stored;
   };
   const store: Store = {
     get: (key) => {
       const json = now.entries.get(String(key));
-      if (lives()) tell({ kind: "message", from: "store", to: "sink", text: `get ${key}: ${shown(json)}` });
+      if (isStillAlive())
+        onEvent({ kind: "message", from: "store", to: "sink", text: `get ${key}: ${formatEntry(json)}` });
       return json === undefined ? undefined : JSON.parse(json);
     },
     set: (key, entry) => {
-      const [isAlive, json] = [lives(), JSON.stringify(entry) ?? "null"];
+      const [isAlive, json] = [isStillAlive(), JSON.stringify(entry) ?? "null"];
       now.entries.set(String(key), json);
-      story.hasMark ||= !words.includes(key);
-      if (isAlive) tell({ kind: "message", from: "sink", to: "store", text: `set ${key}: ${shown(json)}` });
+      history.hasMark ||= !words.includes(key);
+      if (isAlive) onEvent({ kind: "message", from: "sink", to: "store", text: `set ${key}: ${formatEntry(json)}` });
     },
   };
   const ack = () => {
-    if (!lives()) return;
+    if (!isStillAlive()) return;
     now.isLost = mishap?.after === null;
     now.isAcked = !now.isLost;
-    tell({ kind: now.isLost ? "lost" : "message", from: "sink", to: "spout", text: `ack ${txid}` });
+    onEvent({ kind: now.isLost ? "lost" : "message", from: "sink", to: "spout", text: `ack ${txid}` });
   };
   const text = {
-    en: `batch ${txid}${story.tries++ > 0 ? " again" : ""}: ${words.join(" ")}`,
-    zh: `${story.tries > 1 ? "重发" : ""}批次 ${txid}：${words.join(" ")}`,
+    en: `batch ${txid}${history.tries++ > 0 ? " again" : ""}: ${words.join(" ")}`,
+    zh: `${history.tries > 1 ? "重发" : ""}批次 ${txid}：${words.join(" ")}`,
   };
-  tell({ kind: "message", from: "spout", to: "sink", text });
+  onEvent({ kind: "message", from: "spout", to: "sink", text });
   sink({ txid, words: [...words] }, store, ack);
-  if (now.entries !== stored) tell({ kind: "start", at: "sink", text: { en: "a new worker", zh: "新的 worker" } });
+  if (now.entries !== stored) onEvent({ kind: "start", at: "sink", text: { en: "a new worker", zh: "新的 worker" } });
   return now.isAcked ? "acked" : now.isLost || now.entries !== stored ? "again" : "silent";
 }
 
-interface Wrong {
+interface Mismatch {
   readonly word: string;
   readonly count: unknown;
   readonly right: number;
@@ -128,17 +133,17 @@ interface Wrong {
   readonly isTwice: boolean;
 }
 
-function wrongCount(wrong: Wrong, story: Story): Broken {
+function explainWrongCount(wrong: Mismatch, story: BatchHistory): Violation {
   const { word, count, right } = wrong;
   if (typeof count !== "number")
-    return broken(
+    return violation(
       "counts",
       "store",
       `The entry of "${word}" has no number in its field count.`,
       `"${word}" 这一项的 count 字段不是数字。`,
     );
-  const [en, zh] = reasonOf(wrong, count > right, story);
-  return broken(
+  const [en, zh] = describeReason(wrong, count > right, story);
+  return violation(
     "counts",
     "store",
     `The store has ${count} for "${word}", but the truth is ${right}: ${en}.`,
@@ -146,7 +151,11 @@ function wrongCount(wrong: Wrong, story: Story): Broken {
   );
 }
 
-function reasonOf({ txid, isTwice }: Wrong, isMore: boolean, story: Story): readonly [en: string, zh: string] {
+function describeReason(
+  { txid, isTwice }: Mismatch,
+  isMore: boolean,
+  story: BatchHistory,
+): readonly [en: string, zh: string] {
   if (story.diedAfterAck) return [`you acked batch ${txid} before it was stored`, `批次 ${txid} 还没存好，你就 ack 了`];
   if (story.tries === 1)
     return isTwice && !isMore
@@ -174,6 +183,6 @@ function reasonOf({ txid, isTwice }: Wrong, isMore: boolean, story: Story): read
       ];
 }
 
-function shown(json: string | undefined): string {
+function formatEntry(json: string | undefined): string {
   return json === undefined ? "undefined" : json.replaceAll('"', "").replaceAll(/[:,]/g, "$& ").slice(0, 80);
 }

@@ -1,9 +1,9 @@
 /** The half-right answers that students give in lab 19. `lab verify` proves that each one fails. */
 import { listPartMistakes } from "../checker/index.ts";
-import type { Act, Mistakes } from "../engine/index.ts";
+import type { Action, Mistakes } from "../engine/index.ts";
 import { sinkPart } from "./part.ts";
 
-const skipReplay: Act = {
+const skipReplay: Action = {
   edit: "sink.ts",
   from: "const before = old.txid === batch.txid ? old.before : old.count;",
   to: "if (old.txid === batch.txid) continue;\n    const before = old.count;",
@@ -14,7 +14,7 @@ export const mistakes: Mistakes = {
   real: [
     {
       name: "submits the code of the step crashes",
-      acts: [["kill", "sink", "-w", "0"], "solution", skipReplay, ["submit", "topology.ts"]],
+      actions: [["kill", "sink", "-w", "0"], "solution", skipReplay, ["submit", "topology.ts"]],
       fails: /^the worker was killed 2 times; .* Mend the sink/,
     },
   ],

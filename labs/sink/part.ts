@@ -1,5 +1,5 @@
 /** The sink as a part: its worlds, its promises, and the mistakes that students make. */
-import { mistake, type Part, type SeededRandom, without } from "../checker/index.ts";
+import { mistake, type Part, type SeededRandom, shrinkList } from "../checker/index.ts";
 import { type Batch, runBatches, type Sink } from "./batches.ts";
 
 const again = /came again, and you added it again/;
@@ -62,28 +62,28 @@ export const sinkPart: Part<readonly Batch[], Sink> = {
       /an earlier replay has overwritten/,
     ),
   ],
-  scenario,
-  smaller,
-  processes: () => ["spout", "sink", "store"],
+  createScenario,
+  shrink,
+  listProcesses: () => ["spout", "sink", "store"],
   run: runBatches,
 };
 
-function scenario(random: SeededRandom, name: string): Batch[] {
-  const some = <T>(min: number, max: number, make: () => T) =>
+function createScenario(random: SeededRandom, name: string): Batch[] {
+  const generateList = <T>(min: number, max: number, make: () => T) =>
     Array.from({ length: min + random.below(max - min + 1) }, make);
-  const word = () => ["cat", "dog", "owl"][random.below(3)] ?? "";
-  const mishap = () => ({
+  const pickWord = () => ["cat", "dog", "owl"][random.below(3)] ?? "";
+  const createFault = () => ({
     after: name === "replays" || random.chance(0.2) ? null : random.below(random.chance(0.7) ? 6 : 16),
-    more: name === "opaque" ? some(0, 1, word) : [],
+    more: name === "opaque" ? generateList(0, 1, pickWord) : [],
   });
-  return some(1, 3, () => ({ words: some(1, 4, word), mishaps: some(0, 3, mishap) }));
+  return generateList(1, 3, () => ({ words: generateList(1, 4, pickWord), mishaps: generateList(0, 3, createFault) }));
 }
 
-function* smaller(batches: readonly Batch[]): Iterable<readonly Batch[]> {
-  yield* without(batches);
+function* shrink(batches: readonly Batch[]): Iterable<readonly Batch[]> {
+  yield* shrinkList(batches);
   for (const [at, { words, mishaps }] of batches.entries()) {
-    for (const fewer of without(mishaps)) yield batches.with(at, { words, mishaps: fewer });
-    for (const fewer of without(words)) if (fewer.length > 0) yield batches.with(at, { words: fewer, mishaps });
+    for (const fewer of shrinkList(mishaps)) yield batches.with(at, { words, mishaps: fewer });
+    for (const fewer of shrinkList(words)) if (fewer.length > 0) yield batches.with(at, { words: fewer, mishaps });
     for (const [index, { after, more }] of mishaps.entries()) {
       const earlier = Array.from({ length: after ?? 0 }, (_, sooner) => ({ after: sooner, more }));
       for (const mishap of [...(more.length > 0 ? [{ after, more: [] }] : []), ...earlier])

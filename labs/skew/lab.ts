@@ -1,14 +1,14 @@
 /** Lab 18: the student writes a grouping for a text in which a few words are half of all. */
-import { partSteps } from "../checker/index.ts";
-import type { Act, Check, ClusterLab, Evidence } from "../engine/index.ts";
-import { flowOf, type Reader, total } from "../groupings/flow.ts";
+import { createPartSteps } from "../checker/index.ts";
+import type { Action, Check, ClusterLab, Evidence } from "../engine/index.ts";
+import { countTuples, type Reader, readFlow } from "../groupings/flow.ts";
 import { mistakes } from "./mistakes.ts";
 import { groupingPart } from "./part.ts";
 import { overloadMax, textLength } from "./sending.ts";
 
 const topology = "skew";
 const namedMax = 4;
-const submit: Act = ["submit", "topology.ts"];
+const submit: Action = ["submit", "topology.ts"];
 
 export const ownGrouping: ClusterLab = {
   id: "skew",
@@ -22,19 +22,19 @@ export const ownGrouping: ClusterLab = {
     {
       id: "fields",
       kind: "do",
-      check: ofBolts(["fields"], { en: "the whole text is counted", zh: "整段文本都数完了" }, ([fields]) => ({
+      check: createBoltsCheck(["fields"], { en: "the whole text is counted", zh: "整段文本都数完了" }, ([fields]) => ({
         met: true,
         reality: fields?.isEven === true ? "1" : "2",
       })),
       reveals: "guess-fields",
       proof: { fails: /^no topology skew runs/, solution: [submit] },
     },
-    ...partSteps(groupingPart),
+    ...createPartSteps(groupingPart),
     { id: "guess-partial", kind: "predict", choices: ["1", "2", "3"] },
     {
       id: "real",
       kind: "do",
-      check: ofBolts(
+      check: createBoltsCheck(
         ["yours", "partial", "fields"],
         {
           en: "yours: no task has more than 600 words, and no word is in two places",
@@ -51,12 +51,12 @@ export const ownGrouping: ClusterLab = {
   ],
 };
 
-function countsOf({ bolt, tasks }: Reader) {
-  const places = Map.groupBy(
+function summarizeCounts({ bolt, tasks }: Reader) {
+  const occurrences = Map.groupBy(
     tasks.flatMap(({ basket }) => Object.keys(basket)),
     (word) => word,
   );
-  const twice = [...places].flatMap(([word, { length }]) => (length > 1 ? [word] : []));
+  const twice = [...occurrences].flatMap(([word, { length }]) => (length > 1 ? [word] : []));
   const split = twice.length;
   const named = split === 0 ? "" : ` (${twice.slice(0, namedMax).join(", ")}${split > namedMax ? " …" : ""})`;
   const loads = tasks.map(({ got }) => got);
@@ -70,26 +70,26 @@ function countsOf({ bolt, tasks }: Reader) {
 }
 
 /** Judges the bolts with these names when each has got the whole text. */
-function ofBolts(
+function createBoltsCheck(
   names: readonly string[],
   expected: Evidence["expected"],
-  judge: (bolts: readonly ReturnType<typeof countsOf>[]) => Pick<Evidence, "met" | "reality">,
+  judge: (bolts: readonly ReturnType<typeof summarizeCounts>[]) => Pick<Evidence, "met" | "reality">,
 ): Check {
   return async ({ cluster }) => {
     const where = "storm-lab open";
-    const unmet = (en: string, zh: string) => ({ met: false, expected, seen: { en, zh }, where });
-    const flow = await flowOf(cluster, topology);
-    if (flow === null) return unmet("no topology skew runs", "没有名为 skew 的 topology 在运行");
+    const fail = (en: string, zh: string) => ({ met: false, expected, seen: { en, zh }, where });
+    const flow = await readFlow(cluster, topology);
+    if (flow === null) return fail("no topology skew runs", "没有名为 skew 的 topology 在运行");
     const readers = names.flatMap((name) => flow.readers.filter(({ bolt }) => bolt === name));
-    const got = readers.length < names.length ? 0 : Math.min(...readers.map(total));
+    const got = readers.length < names.length ? 0 : Math.min(...readers.map(countTuples));
     if (got < textLength)
-      return unmet(`${got} of ${textLength} words are counted`, `${textLength} 个词中数了 ${got} 个`);
-    const bolts = readers.map(countsOf);
+      return fail(`${got} of ${textLength} words are counted`, `${textLength} 个词中数了 ${got} 个`);
+    const bolts = readers.map(summarizeCounts);
     const judged = judge(bolts);
     const [en, zh] = [bolts.map(({ en }) => en).join("; "), bolts.map(({ zh }) => zh).join("；")];
-    if (judged.met) return { ...unmet(en, zh), ...judged };
+    if (judged.met) return { ...fail(en, zh), ...judged };
     const [first = ""] = names;
-    const wrong = unmet(
+    const wrong = fail(
       `${en}. ${first} is uneven or splits a word. Have you submitted your newest code?`,
       `${zh}。${first} 不均匀，或把一个词分到了两处。你提交最新的代码了吗？`,
     );

@@ -1,6 +1,6 @@
 /** The grouping as a part: its worlds, its promises, and the mistakes that students make. */
-import { mistake, type Part, type SeededRandom, without } from "../checker/index.ts";
-import { type Grouping, rareWords, type Scenario, Sending, textLength } from "./sending.ts";
+import { mistake, type Part, type SeededRandom, shrinkList } from "../checker/index.ts";
+import { type Grouping, GroupingRun, rareWords, type Scenario, textLength } from "./sending.ts";
 
 const world = { seeds: 200, starter: /^"\w+" is counted in task\d and in task\d/ };
 const chosen = "table.get(word) ?? buckets[hash(word) % 100] ?? 0";
@@ -50,17 +50,17 @@ export const groupingPart: Part<Scenario, Grouping> = {
       /^"(the|of)" is counted in task/,
     ),
   ],
-  scenario,
-  smaller: function* (whole) {
-    for (const first of without(whole.first)) yield { ...whole, first };
-    if (whole.tasks > 3) yield { ...whole, tasks: whole.tasks - 1 };
+  createScenario,
+  shrink: function* (scenario) {
+    for (const first of shrinkList(scenario.first)) yield { ...scenario, first };
+    if (scenario.tasks > 3) yield { ...scenario, tasks: scenario.tasks - 1 };
   },
-  processes: ({ tasks }) => ["split1", "split2", ...Array.from({ length: tasks }, (_, task) => `task${task}`)],
-  run: (grouping, whole, tell) => new Sending(grouping, whole, tell).run(),
+  listProcesses: ({ tasks }) => ["split1", "split2", ...Array.from({ length: tasks }, (_, task) => `task${task}`)],
+  run: (grouping, scenario, onEvent) => new GroupingRun(grouping, scenario, onEvent).run(),
 };
 
 /** No word is more than one task's fair share, so an answer exists. */
-function scenario(random: SeededRandom, name: string): Scenario {
+function createScenario(random: SeededRandom, name: string): Scenario {
   const tasks = 3 + random.below(3);
   const frequent: [string, number][] = [];
   let count = (textLength / tasks) * random.between(0.6, 0.95);

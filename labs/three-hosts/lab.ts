@@ -1,11 +1,11 @@
 /** Lab 11: a cluster on three machines of the student, as in the tutorial: first by hand, then with one command. */
-import type { Act, FolderLab } from "../engine/index.ts";
-import { areConfigured, areNamed, areOpen, haveProgram, knowEachOther } from "./by-hand.ts";
+import type { Action, FolderLab } from "../engine/index.ts";
+import { areConfigured, areNamed, areOpen, checkHostNames, checkProgram } from "./by-hand.ts";
 import {
-  countsByHand,
-  countsByUp,
-  fileIsMissing,
-  goesOnWithout,
+  checkFailover,
+  checkFileMissing,
+  checkManualCluster,
+  checkUpCluster,
   isGone,
   isUp,
   isUpByItself,
@@ -17,10 +17,10 @@ import { mistakes } from "./mistakes.ts";
 const choices = ["1", "2", "3"];
 const submit = ["submit", "driver.ts", "cluster", "--input", textFile];
 
-const copy = each("scp zoo.cfg storm.yaml $node:by-hand/");
+const copy = onEachMachine("scp zoo.cfg storm.yaml $node:by-hand/");
 
 /** Runs the script for each machine, whose name is in `$node`. */
-function each(script: string): Act {
+function onEachMachine(script: string): Action {
   return { shell: `for node in ${machines.join(" ")}; do ${script} || exit 1; done` };
 }
 
@@ -61,24 +61,26 @@ export const threeHosts: FolderLab = {
       id: "keys",
       kind: "do",
       check: areOpen,
-      proof: { fails: /^node1 asks for a password/, solution: [each("ssh-copy-id $node")] },
+      proof: { fails: /^node1 asks for a password/, solution: [onEachMachine("ssh-copy-id $node")] },
     },
     {
       id: "each-other",
       kind: "do",
-      check: knowEachOther,
+      check: checkHostNames,
       proof: {
         fails: /^node1 does not know node1/,
-        solution: [each("grep 'node[123]' /etc/hosts | ssh $node 'cat >>/etc/hosts'")],
+        solution: [onEachMachine("grep 'node[123]' /etc/hosts | ssh $node 'cat >>/etc/hosts'")],
       },
     },
     {
       id: "program",
       kind: "do",
-      check: haveProgram,
+      check: checkProgram,
       proof: {
         fails: /^node1: .*No such file/,
-        solution: [each(`ssh $node mkdir -p ${home}/bin && scp "$STORM_LAB_EXECUTABLE" $node:${home}/bin/storm-lab`)],
+        solution: [
+          onEachMachine(`ssh $node mkdir -p ${home}/bin && scp "$STORM_LAB_EXECUTABLE" $node:${home}/bin/storm-lab`),
+        ],
       },
     },
     {
@@ -86,7 +88,7 @@ export const threeHosts: FolderLab = {
       kind: "do",
       check: areConfigured,
       proof: {
-        starter: [each("ssh $node 'mkdir -p by-hand/zk-data; echo 1 >by-hand/zk-data/myid'"), copy],
+        starter: [onEachMachine("ssh $node 'mkdir -p by-hand/zk-data; echo 1 >by-hand/zk-data/myid'"), copy],
         fails: /^zoo.cfg on node1 has no server node2/,
         solution: [
           "solution",
@@ -106,7 +108,7 @@ export const threeHosts: FolderLab = {
     {
       id: "missing",
       kind: "do",
-      check: fileIsMissing,
+      check: checkFileMissing,
       reveals: "guess-file",
       proof: {
         fails: /^no topology wordcount2 runs/,
@@ -116,7 +118,7 @@ export const threeHosts: FolderLab = {
     {
       id: "found",
       kind: "do",
-      check: countsByHand,
+      check: checkManualCluster,
       proof: { fails: /^1 of 2 machines count/, solution: [{ shell: `scp sample.txt node3:${textFile}` }] },
     },
     {
@@ -128,14 +130,14 @@ export const threeHosts: FolderLab = {
     {
       id: "again",
       kind: "do",
-      check: countsByUp,
+      check: checkUpCluster,
       proof: { fails: /^no topology wordcount2 runs/, solution: [[...submit, "--cluster", "three"]] },
     },
     { id: "guess-off", kind: "predict", choices },
     {
       id: "off",
       kind: "break",
-      check: goesOnWithout,
+      check: checkFailover,
       reveals: "guess-off",
       proof: {
         fails: /^node3 is on; workers on node2, node3/,
@@ -161,7 +163,7 @@ export const threeHosts: FolderLab = {
       check: isGone,
       proof: {
         fails: /^node1: \/opt\/storm-lab by-hand/,
-        solution: [["down", "--cluster", "three", "--yes"], each(`ssh $node rm -rf by-hand ${textFile}`)],
+        solution: [["down", "--cluster", "three", "--yes"], onEachMachine(`ssh $node rm -rf by-hand ${textFile}`)],
       },
     },
   ],

@@ -1,28 +1,28 @@
 /** Asks the student's three machines with the same `ssh` that the student types. */
-import type { Evidence, FolderAsked } from "../engine/index.ts";
+import type { Evidence, FolderCheckContext } from "../engine/index.ts";
 
-type Runtime = FolderAsked["runtime"];
+type Runtime = FolderCheckContext["runtime"];
 type Text = Evidence["seen"];
 
 export const machines = ["node1", "node2", "node3"] as const;
 /** The folder of storm-lab on the machines, as cluster.yaml and the scripts name it. */
 export const home = "/opt/storm-lab";
 
-export interface Answer {
+export interface SshResult {
   readonly name: string;
   /** Null: the script has run there. */
-  readonly trouble: Trouble | null;
+  readonly trouble: SshProblem | null;
   readonly code: number | null;
   readonly stdout: string;
   readonly stderr: string;
 }
 
-type Trouble = "unnamed" | "refused" | "silent" | "changed" | "unseen" | "password" | "other";
+type SshProblem = "unnamed" | "refused" | "silent" | "changed" | "unseen" | "password" | "other";
 
 const connectSeconds = 3;
 /** ssh ends with code 255 when it cannot log in, and prints one of these. */
 const sshFailed = 255;
-const troubles: readonly (readonly [RegExp, Trouble])[] = [
+const troubles: readonly (readonly [RegExp, SshProblem])[] = [
   [/Could not resolve hostname/, "unnamed"],
   [/Connection refused/, "refused"],
   [/timed out|No route to host|unreachable/, "silent"],
@@ -35,44 +35,45 @@ const troubles: readonly (readonly [RegExp, Trouble])[] = [
  * sshd_config). So failed machines are asked less often.
  */
 const failedLoginMs = 10_000;
-const failedLogins = new Map<string, { readonly atMs: number; readonly answer: Answer }>();
+const failedLogins = new Map<string, { readonly atMs: number; readonly result: SshResult }>();
 
-export async function ask({ clock, processes }: Runtime, name: string, script: string): Promise<Answer> {
+export async function runRemote({ clock, processes }: Runtime, name: string, script: string): Promise<SshResult> {
   const failed = failedLogins.get(name);
-  if (failed !== undefined && clock.monotonicMs() - failed.atMs < failedLoginMs) return failed.answer;
+  if (failed !== undefined && clock.monotonicMs() - failed.atMs < failedLoginMs) return failed.result;
   const options = ["-n", "-o", "BatchMode=yes", "-o", `ConnectTimeout=${connectSeconds}`];
   const child = await processes.spawn({ program: "ssh", args: [...options, name, script], output: "pipe" });
-  const said = { stdout: "", stderr: "" };
+  const output = { stdout: "", stderr: "" };
   child.onOutput((stream, line) => {
-    said[stream] += `${line}\n`;
+    output[stream] += `${line}\n`;
   });
   const { code } = await child.exited;
-  const trouble = code === sshFailed ? (troubles.find(([words]) => words.test(said.stderr))?.[1] ?? "other") : null;
-  const answer = { name, trouble, code, ...said };
-  if (trouble === "password") failedLogins.set(name, { atMs: clock.monotonicMs(), answer });
-  return answer;
+  const trouble =
+    code === sshFailed ? (troubles.find(([pattern]) => pattern.test(output.stderr))?.[1] ?? "other") : null;
+  const result = { name, trouble, code, ...output };
+  if (trouble === "password") failedLogins.set(name, { atMs: clock.monotonicMs(), result });
+  return result;
 }
 
-export function askAll(runtime: Runtime, script: string): Promise<Answer[]> {
-  return Promise.all(machines.map((name) => ask(runtime, name, script)));
+export function runOnAll(runtime: Runtime, script: string): Promise<SshResult[]> {
+  return Promise.all(machines.map((name) => runRemote(runtime, name, script)));
 }
 
 /** Says why the first unreachable machine cannot be asked. Null: all can. */
-export function troubleAmong(answers: readonly Answer[]): Text | null {
+export function findSshProblem(answers: readonly SshResult[]): Text | null {
   for (const answer of answers) {
     const { name, trouble } = answer;
     if (trouble === "other")
-      return { en: `${name}: ${lastLine(answer.stderr)}`, zh: `${name}：${lastLine(answer.stderr)}` };
-    if (trouble !== null) return told[trouble](name);
+      return { en: `${name}: ${getLastLine(answer.stderr)}`, zh: `${name}：${getLastLine(answer.stderr)}` };
+    if (trouble !== null) return problemTexts[trouble](name);
   }
   return null;
 }
 
-export function lastLine(text: string): string {
+export function getLastLine(text: string): string {
   return text.trimEnd().split("\n").at(-1) ?? "";
 }
 
-const told: Readonly<Record<Exclude<Trouble, "other">, (name: string) => Text>> = {
+const problemTexts: Readonly<Record<Exclude<SshProblem, "other">, (name: string) => Text>> = {
   unnamed: (name) => ({ en: `this machine knows no ${name}`, zh: `这台机器不认识 ${name}` }),
   refused: (name) => ({ en: `${name} has no SSH server that answers`, zh: `${name} 上没有 SSH 服务器应答` }),
   silent: (name) => ({ en: `${name} does not answer`, zh: `${name} 没有应答` }),

@@ -1,14 +1,14 @@
 /** What differs when lab 2 is done in Java. Each repair builds on the one before, since Java workers are slow to start. */
-import { type Act, type JavaParts, javaEdit, mavenBuild } from "../engine/index.ts";
+import { type Action, type JavaParts, javaEdit, mavenBuild } from "../engine/index.ts";
 
 const program = ["submit", "target/word-count.jar", "org.example.WordCountTopology"];
-const kill: Act = ["kill", "wordcount2", "-w", "0"];
-const submit: Act = [...program, "sample.txt"];
+const kill: Action = ["kill", "wordcount2", "-w", "0"];
+const submit: Action = [...program, "sample.txt"];
 const again = [kill, mavenBuild, submit];
 
 const once = javaEdit("WordCountTopology", "new ReadFileSpout(file), 2)", "new ReadFileSpout(file), 1)");
-const together = [
-  added(
+const groupingEdits = [
+  addLine(
     "WordCountTopology",
     "import org.apache.storm.topology.TopologyBuilder;",
     "import org.apache.storm.tuple.Fields;",
@@ -16,13 +16,13 @@ const together = [
   javaEdit("WordCountTopology", '.shuffleGrouping("splitbolt")', '.fieldsGrouping("splitbolt", new Fields("word"))'),
 ];
 const acked = [
-  added("ReadFileSpout", "private final String file;", "    private long number;"),
+  addLine("ReadFileSpout", "private final String file;", "    private long number;"),
   javaEdit("ReadFileSpout", "emit(new Values(lines.next()));", "emit(new Values(lines.next()), number++);"),
   javaEdit("SplitBolt", 'emit(new Values(word, "1"));', 'emit(tuple, new Values(word, "1"));'),
-  added("SplitBolt", "        }", "        collector.ack(tuple);"),
-  added("WordCountBolt", "private int task;", "    private transient OutputCollector collector;"),
-  added("WordCountBolt", "context.getThisTaskId();", "        this.collector = collector;"),
-  added("WordCountBolt", "+ map);", "        collector.ack(tuple);"),
+  addLine("SplitBolt", "        }", "        collector.ack(tuple);"),
+  addLine("WordCountBolt", "private int task;", "    private transient OutputCollector collector;"),
+  addLine("WordCountBolt", "context.getThisTaskId();", "        this.collector = collector;"),
+  addLine("WordCountBolt", "+ map);", "        collector.ack(tuple);"),
 ];
 
 const noAnchor = javaEdit("SplitBolt", "emit(tuple, new Values", "emit(new Values");
@@ -31,18 +31,18 @@ const oneCounter = javaEdit("WordCountTopology", "new WordCountBolt(), 2)", "new
 
 export const wordCountInJava: JavaParts = {
   files: ["word-count/text/sample.txt"],
-  edits: [once, ...together, ...acked],
+  edits: [once, ...groupingEdits, ...acked],
   mistakes: {
     missing: [
-      { name: "names a file that exists", acts: [mavenBuild, submit], fails: /without an error$/, undo: [kill] },
+      { name: "names a file that exists", actions: [mavenBuild, submit], fails: /without an error$/, undo: [kill] },
     ],
-    count: [{ name: "misspells the file", acts: [kill, [...program, "sample"]], fails: /^0 different words/ }],
+    count: [{ name: "misspells the file", actions: [kill, [...program, "sample"]], fails: /^0 different words/ }],
     log: { none: "the student only reads a log" },
-    once: [{ name: "gives the counter one task", acts: [oneCounter, ...again], fails: /^118 words/ }],
+    once: [{ name: "gives the counter one task", actions: [oneCounter, ...again], fails: /^118 words/ }],
     together: [
-      { name: "groups by num", acts: [...together, byNum, ...again], fails: /^0 of 47 .* one task counts all/ },
+      { name: "groups by num", actions: [...groupingEdits, byNum, ...again], fails: /^0 of 47 .* one task counts all/ },
     ],
-    acked: [{ name: "anchors no word", acts: [...acked, noAnchor, ...again], fails: /^8 of 8 .* not anchored/ }],
+    acked: [{ name: "anchors no word", actions: [...acked, noAnchor, ...again], fails: /^8 of 8 .* not anchored/ }],
   },
   steps: {
     missing: {
@@ -54,7 +54,7 @@ export const wordCountInJava: JavaParts = {
     count: { proof: { fails: /^0 different words/, solution: [kill, submit] } },
     log: { proof: { starter: [kill], fails: /^no topology wordcount2 runs/, solution: [submit] } },
     once: { proof: { fails: /^118 words counted, the text has 59/, solution: [once, ...again] } },
-    together: { proof: { fails: /^\d+ of 47 words .*; grouping SHUFFLE/, solution: [...together, ...again] } },
+    together: { proof: { fails: /^\d+ of 47 words .*; grouping SHUFFLE/, solution: [...groupingEdits, ...again] } },
     acked: {
       proof: {
         fails: /^0 of 8 lines acked/,
@@ -64,6 +64,6 @@ export const wordCountInJava: JavaParts = {
   },
 };
 
-function added(className: string, after: string, line: string) {
+function addLine(className: string, after: string, line: string) {
   return javaEdit(className, after, `${after}\n${line}`);
 }

@@ -2,20 +2,27 @@
 
 import type { UiTopology } from "../../src/client/index.ts";
 import { isSystemId } from "../../src/client/ui-picture.ts";
-import { type Act, type Asked, type ClusterLab, type Evidence, type LabCluster, spoutError } from "../engine/index.ts";
-import { type BoltAcks, type Counted, countedBy, readBoltAcks } from "./counted.ts";
+import {
+  type Action,
+  type CheckContext,
+  type ClusterLab,
+  type Evidence,
+  getSpoutError,
+  type LabCluster,
+} from "../engine/index.ts";
+import { type BoltAcks, readBoltAcks, readCounts, type WordCounts } from "./counted.ts";
 import { mistakes } from "./mistakes.ts";
 
 const topology = "wordcount2";
 const text = "sample.txt";
-const kill: Act = ["kill", topology, "-w", "0"];
-const submit: Act = ["submit", "driver.ts", "cluster", "--input", text];
-const repaired: readonly Act[] = [kill, "solution", submit];
-const again: readonly Act[] = [kill, "starter", submit];
-const look = "storm-lab status   storm-lab logs wordcount2   storm-lab open";
+const kill: Action = ["kill", topology, "-w", "0"];
+const submit: Action = ["submit", "driver.ts", "cluster", "--input", text];
+const repaired: readonly Action[] = [kill, "solution", submit];
+const again: readonly Action[] = [kill, "starter", submit];
+const whereToLook = "storm-lab status   storm-lab logs wordcount2   storm-lab open";
 /** Java workers log their settings in braces, too, but not all of those are numbers. */
 const printedMap = /\{\S+=\d+(, \S+=\d+)*\}$/;
-const nothingRuns = { en: "no topology wordcount2 runs", zh: "没有名为 wordcount2 的 topology 在运行" };
+const notRunningText = { en: "no topology wordcount2 runs", zh: "没有名为 wordcount2 的 topology 在运行" };
 
 export const wordCountTraps: ClusterLab = {
   id: "word-count",
@@ -30,7 +37,7 @@ export const wordCountTraps: ClusterLab = {
     {
       id: "missing",
       kind: "do",
-      check: fileIsMissing,
+      check: checkFileMissing,
       reveals: "guess-file",
       proof: {
         fails: /^no topology wordcount2 runs/,
@@ -40,20 +47,20 @@ export const wordCountTraps: ClusterLab = {
     {
       id: "count",
       kind: "do",
-      check: counts,
+      check: checkCounting,
       proof: { fails: /^0 different words/, solution: [kill, submit] },
     },
     {
       id: "log",
       kind: "observe",
-      check: printsIntoLogs,
+      check: checkPrintsToLogs,
       proof: { starter: [kill], fails: /^no topology wordcount2 runs/, solution: [submit] },
     },
     { id: "guess-twice", kind: "predict", choices: ["1", "2", "3"] },
     {
       id: "once",
       kind: "do",
-      check: readsOnce,
+      check: checkReadsOnce,
       reveals: "guess-twice",
       proof: { starter: again, fails: /^118 words counted, the text has 59/, solution: repaired },
     },
@@ -61,7 +68,7 @@ export const wordCountTraps: ClusterLab = {
     {
       id: "together",
       kind: "do",
-      check: countsTogether,
+      check: checkFieldsGrouping,
       reveals: "guess-split",
       proof: {
         starter: again,
@@ -83,20 +90,20 @@ export const wordCountTraps: ClusterLab = {
 };
 
 /** Returns what the checks need of the running topology. Null: none runs. */
-async function runningOf({ cluster }: Asked): Promise<(Counted & { readonly page: UiTopology }) | null> {
-  const running = await cluster.topology(topology);
-  return running === null ? null : { page: running, ...(await countedBy(cluster, running)) };
+async function readRunning({ cluster }: CheckContext): Promise<(WordCounts & { readonly page: UiTopology }) | null> {
+  const running = await cluster.findTopology(topology);
+  return running === null ? null : { page: running, ...(await readCounts(cluster, running)) };
 }
 
-async function fileIsMissing({ cluster }: Asked): Promise<Evidence> {
+async function checkFileMissing({ cluster }: CheckContext): Promise<Evidence> {
   const expected = {
     en: "the spout's error on the cluster: no such file",
     zh: "集群上 spout 报错：没有这个文件（no such file）",
   };
   const where = "storm-lab get-errors wordcount2   storm-lab status";
-  const running = await cluster.topology(topology);
-  if (running === null) return { met: false, expected, seen: nothingRuns, where };
-  const error = spoutError(running);
+  const running = await cluster.findTopology(topology);
+  if (running === null) return { met: false, expected, seen: notRunningText, where };
+  const error = getSpoutError(running);
   const met = /ENOENT|NoSuchFileException|FileNotFoundException/.test(error);
   const seen = {
     en:
@@ -111,36 +118,36 @@ async function fileIsMissing({ cluster }: Asked): Promise<Evidence> {
   return { met, expected, seen, where, ...(met ? { reality: "2" } : {}) };
 }
 
-async function counts(asked: Asked): Promise<Evidence> {
+async function checkCounting(context: CheckContext): Promise<Evidence> {
   const expected = { en: "words are counted", zh: "单词有了计数" };
-  const running = await runningOf(asked);
-  if (running === null) return { met: false, expected, seen: nothingRuns, where: look };
+  const running = await readRunning(context);
+  if (running === null) return { met: false, expected, seen: notRunningText, where: whereToLook };
   // A later step asks for the total number.
   const different = new Set(running.counts.flatMap((task) => Object.keys(task))).size;
   return {
     met: different > 0,
     expected,
     seen: { en: `${different} different words counted`, zh: `数到了 ${different} 个不同的单词` },
-    where: look,
+    where: whereToLook,
   };
 }
 
 /** The tutorial's bolt prints `{the=1, cow=1}` for each word. */
-async function printsIntoLogs({ cluster }: Asked): Promise<Evidence> {
+async function checkPrintsToLogs({ cluster }: CheckContext): Promise<Evidence> {
   const expected = {
     en: "maps such as {the=1, cow=1} in a worker's log",
     zh: "worker 的日志里有 {the=1, cow=1} 这样的内容",
   };
-  const running = await cluster.topology(topology);
+  const running = await cluster.findTopology(topology);
   const where = "storm-lab logs wordcount2";
-  if (running === null) return { met: false, expected, seen: nothingRuns, where };
+  if (running === null) return { met: false, expected, seen: notRunningText, where };
   const logs = await Promise.all(
     running.workers.map(async ({ host, port }) => {
-      const log = await cluster.workerLog(running.id, host, port);
-      return { place: `${host}:${port}`, printed: log.split("\n").filter((line) => printedMap.test(line)).length };
+      const log = await cluster.readWorkerLog(running.id, host, port);
+      return { address: `${host}:${port}`, printed: log.split("\n").filter((line) => printedMap.test(line)).length };
     }),
   );
-  const found = logs.filter(({ printed }) => printed > 0).map(({ place }) => place);
+  const found = logs.filter(({ printed }) => printed > 0).map(({ address }) => address);
   return {
     met: found.length > 0,
     expected,
@@ -152,14 +159,14 @@ async function printsIntoLogs({ cluster }: Asked): Promise<Evidence> {
   };
 }
 
-async function readsOnce(asked: Asked): Promise<Evidence> {
-  const { lines, words } = await textOf(asked);
+async function checkReadsOnce(context: CheckContext): Promise<Evidence> {
+  const { lines, words } = await countText(context);
   const expected = {
     en: `${words} words counted: each word of ${text} once`,
     zh: `数出 ${words} 个单词：${text} 里的每个词恰好数一次`,
   };
-  const running = await runningOf(asked);
-  if (running === null) return { met: false, expected, seen: nothingRuns, where: look };
+  const running = await readRunning(context);
+  if (running === null) return { met: false, expected, seen: notRunningText, where: whereToLook };
   const total = sumCounts(running.counts);
   const { spouts } = running;
   const read = spouts.reduce((sum, { emitted }) => sum + emitted, 0);
@@ -169,28 +176,28 @@ async function readsOnce(asked: Asked): Promise<Evidence> {
       : { en: "", zh: "" };
   return {
     // A count that will be twice as large passes the right number on its way, and stays near it while one of two workers is still starting.
-    met: total === words && read === lines && running.isWhole,
+    met: total === words && read === lines && running.isComplete,
     expected,
     seen: {
       en: `${total} words counted, the text has ${words}${often.en}`,
       zh: `数出 ${total} 个单词，文本里有 ${words} 个${often.zh}`,
     },
-    where: look,
+    where: whereToLook,
     ...(total === words * 2 ? { reality: "2" } : {}),
   };
 }
 
-async function countsTogether(asked: Asked): Promise<Evidence> {
+async function checkFieldsGrouping(context: CheckContext): Promise<Evidence> {
   const expected = {
     en: "every word counted by one task only, by fields grouping",
     zh: "每个单词只由一个 task 计数，使用 fields grouping",
   };
-  const running = await runningOf(asked);
-  if (running === null) return { met: false, expected, seen: nothingRuns, where: look };
+  const running = await readRunning(context);
+  if (running === null) return { met: false, expected, seen: notRunningText, where: whereToLook };
   const tasks = running.counts;
   const words = new Set(tasks.flatMap((task) => Object.keys(task)));
   const torn = [...words].filter((word) => tasks.filter((task) => Object.hasOwn(task, word)).length > 1);
-  const grouping = await groupingOfCounter(asked.cluster, running.page.id);
+  const grouping = await fetchCounterGrouping(context.cluster, running.page.id);
   const example = torn[0] === undefined ? "" : ` ("${torn[0]}")`;
   // Global grouping, and a field that is the same in all tuples, keep each word in one place, too.
   const isOneTask = tasks.filter((task) => Object.keys(task).length > 0).length === 1;
@@ -201,36 +208,36 @@ async function countsTogether(asked: Asked): Promise<Evidence> {
       }
     : { en: "", zh: "" };
   // While the text is being read, a word may not have reached its second task yet.
-  const isWhole = sumCounts(tasks) >= (await textOf(asked)).words;
+  const isComplete = sumCounts(tasks) >= (await countText(context)).words;
   return {
-    met: torn.length === 0 && isWhole && !isOneTask && grouping.startsWith("FIELDS"),
+    met: torn.length === 0 && isComplete && !isOneTask && grouping.startsWith("FIELDS"),
     expected,
     seen: {
       en: `${torn.length} of ${words.size} words are counted in two places${example}; grouping ${grouping}${advice.en}`,
       zh: `${words.size} 个单词中有 ${torn.length} 个在两处计数${example}；grouping 是 ${grouping}${advice.zh}`,
     },
-    where: look,
+    where: whereToLook,
     ...(torn.length > 0 ? { reality: "3" } : {}),
   };
 }
 
-async function isAcked(asked: Asked): Promise<Evidence> {
-  const { lines } = await textOf(asked);
+async function isAcked(context: CheckContext): Promise<Evidence> {
+  const { lines } = await countText(context);
   const expected = {
     en: `${lines} of ${lines} lines acked with their words, none failed`,
     zh: `${lines} 行连同其中的单词全部 ack，没有失败`,
   };
-  const running = await runningOf(asked);
-  if (running === null) return { met: false, expected, seen: nothingRuns, where: look };
+  const running = await readRunning(context);
+  if (running === null) return { met: false, expected, seen: notRunningText, where: whereToLook };
   const { spouts } = running;
   const sum = (of: (task: (typeof spouts)[number]) => number) => spouts.reduce((total, task) => total + of(task), 0);
   const acked = sum((task) => task.acked);
   const failed = sum((task) => task.failed);
   const pending = sum((task) => task.pending);
-  const areLinesAcked = acked === lines && failed === 0 && pending === 0 && running.isWhole;
+  const areLinesAcked = acked === lines && failed === 0 && pending === 0 && running.isComplete;
   // Lines are acked also when no word is anchored to them.
   const untracked = areLinesAcked
-    ? (await readBoltAcks(asked.cluster, running.page)).find(({ tracked }) => tracked === 0)
+    ? (await readBoltAcks(context.cluster, running.page)).find(({ tracked }) => tracked === 0)
     : undefined;
   const gap = describeUntracked(untracked);
   return {
@@ -244,7 +251,7 @@ async function isAcked(asked: Asked): Promise<Evidence> {
   };
 }
 
-function sumCounts(tasks: Counted["counts"]): number {
+function sumCounts(tasks: WordCounts["counts"]): number {
   return tasks.flatMap((task) => Object.values(task)).reduce((sum, count) => sum + count, 0);
 }
 
@@ -259,15 +266,18 @@ function describeUntracked(bolt: BoltAcks | undefined): Evidence["seen"] {
 }
 
 /** Counts the text in another way than the topology. */
-async function textOf({ cluster, folder }: Asked): Promise<{ readonly lines: number; readonly words: number }> {
-  const content = new TextDecoder().decode(await cluster.place.runtime.fs.readFile(`${folder}/${text}`));
+async function countText({
+  cluster,
+  folder,
+}: CheckContext): Promise<{ readonly lines: number; readonly words: number }> {
+  const content = new TextDecoder().decode(await cluster.context.runtime.fs.readFile(`${folder}/${text}`));
   const lines = content.split("\n").filter((line) => line !== "").length;
   return { lines, words: (content.match(/[^ \r\n]+/g) ?? []).length };
 }
 
 /** Returns the grouping of the bolt that no other component reads. */
-async function groupingOfCounter(cluster: LabCluster, id: string): Promise<string> {
-  const graph = Object.entries(await cluster.ui.graph(id)).filter(([name]) => !isSystemId(name));
+async function fetchCounterGrouping(cluster: LabCluster, id: string): Promise<string> {
+  const graph = Object.entries(await cluster.ui.getGraph(id)).filter(([name]) => !isSystemId(name));
   const read = new Set(graph.flatMap(([, component]) => component[":inputs"].map((input) => input[":component"])));
   const last = graph.find(([name, component]) => component[":type"] === "bolt" && !read.has(name));
   const inputs = last?.[1][":inputs"].filter((input) => !isSystemId(input[":component"])) ?? [];

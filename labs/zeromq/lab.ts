@@ -1,12 +1,12 @@
 /** Lab 9: ZeroMQ's patterns, with a small program for each, and what Storm has used of them. */
-import type { Act, FolderLab } from "../engine/index.ts";
+import type { Action, FolderLab } from "../engine/index.ts";
 import { mistakes } from "./mistakes.ts";
-import { answersInStep, keepsWords, losesNews, usesIpc } from "./other-checks.ts";
+import { checkPubSub, checkRequestReply, checkWordRouting, usesIpc } from "./other-checks.ts";
 import { pushWaits, sharesTasks, standsStill } from "./pipeline-checks.ts";
 
-const push = program("push.ts", "push");
-const workers = [program("worker.ts", "worker 1", "1"), program("worker.ts", "worker 2", "2")];
-const stopWorkers: readonly Act[] = [{ stop: "worker 1" }, { stop: "worker 2" }];
+const push = startProgram("push.ts", "push");
+const workers = [startProgram("worker.ts", "worker 1", "1"), startProgram("worker.ts", "worker 2", "2")];
+const stopWorkers: readonly Action[] = [{ stop: "worker 1" }, { stop: "worker 2" }];
 
 export const zeromqPatterns: FolderLab = {
   id: "zeromq",
@@ -34,9 +34,9 @@ export const zeromqPatterns: FolderLab = {
       check: sharesTasks,
       reveals: "guess-share",
       proof: {
-        starter: [program("pull.ts", "pull 1")],
+        starter: [startProgram("pull.ts", "pull 1")],
         fails: /^1 other program pulls/,
-        solution: [program("pull.ts", "pull 2")],
+        solution: [startProgram("pull.ts", "pull 2")],
       },
     },
     { id: "guess-full", kind: "predict", choices: ["1", "2", "3"] },
@@ -45,23 +45,23 @@ export const zeromqPatterns: FolderLab = {
       kind: "do",
       check: standsStill,
       reveals: "guess-full",
-      proof: { fails: /^nothing came from tcp:/, solution: [program("flood.ts", "flood")] },
+      proof: { fails: /^nothing came from tcp:/, solution: [startProgram("flood.ts", "flood")] },
     },
     { id: "guess-late", kind: "predict", choices: ["1", "2", "3"] },
     {
       id: "late",
       kind: "do",
-      check: losesNews,
+      check: checkPubSub,
       reveals: "guess-late",
-      proof: { fails: /^nothing came from tcp:/, solution: [program("publish.ts", "publish")] },
+      proof: { fails: /^nothing came from tcp:/, solution: [startProgram("publish.ts", "publish")] },
     },
     { id: "guess-ask", kind: "predict", choices: ["1", "2", "3"] },
     {
       id: "ask",
       kind: "do",
-      check: answersInStep,
+      check: checkRequestReply,
       reveals: "guess-ask",
-      proof: { fails: /^no answer came from tcp:/, solution: [program("answer.ts", "answer")] },
+      proof: { fails: /^no answer came from tcp:/, solution: [startProgram("answer.ts", "answer")] },
     },
     { id: "guess-ways", kind: "predict", choices: ["1", "2", "3"] },
     {
@@ -74,7 +74,7 @@ export const zeromqPatterns: FolderLab = {
     {
       id: "workers",
       kind: "do",
-      check: keepsWords,
+      check: checkWordRouting,
       proof: {
         starter: ["starter", ...workers],
         fails: /^all 8 words come to worker 3/,
@@ -86,6 +86,6 @@ export const zeromqPatterns: FolderLab = {
 };
 
 /** Runs a program in a terminal of its own, and waits for its first line. */
-function program(file: string, name: string, ...args: readonly string[]): Act {
+function startProgram(file: string, name: string, ...args: readonly string[]): Action {
   return { start: ["run", file, ...args], name, ready: /^\w+/ };
 }

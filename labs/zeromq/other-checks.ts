@@ -1,28 +1,28 @@
 /** The checks of the other patterns, of the ways between programs, and of workers that push to each other. */
 
 import { pause } from "../engine/index.ts";
-import { type Found, joined, looking, next, nothingFrom } from "./looking.ts";
-import { numbersIn, pulled } from "./pipeline-checks.ts";
+import { createSocketCheck, describeSilence, next, type Observation, withSocket } from "./looking.ts";
+import { parseNumbers, pullTasks } from "./pipeline-checks.ts";
 
 /** How long to wait for something that comes at once, or never. */
-const patienceMs = 700;
+const timeoutMs = 700;
 /** How long the check leaves an answer unread. */
 const unreadMs = 300;
 /** How long to wait for the words that a worker shows. */
-const wordsMs = 2500;
+const wordsTimeoutMs = 2500;
 /** `worker.ts` sends this many words in turn. */
-const wordsInAll = 8;
+const wordsTotal = 8;
 
-export const losesNews = looking({
-  place: "news",
+export const checkPubSub = createSocketCheck({
+  addressName: "news",
   expected: { en: "news of publish.ts, but not the first ones", zh: "收到 publish.ts 的新闻，但不是从第一条开始" },
   where: "storm-lab run publish.ts   storm-lab run subscribe.ts",
   see: (zeromq, address) =>
-    joined(new zeromq.Subscriber(), async (socket) => {
+    withSocket(new zeromq.Subscriber(), async (socket) => {
       socket.connect(address);
       socket.subscribe("news");
-      const [number] = numbersIn(await next(socket, patienceMs));
-      if (number === undefined) return nothingFrom(address);
+      const [number] = parseNumbers(await next(socket, timeoutMs));
+      if (number === undefined) return describeSilence(address);
       const seen = {
         en: `this check subscribed late: it first got news ${number}, and missed the ${number - 1} before`,
         zh: `检查来晚了：收到的第一条是 news ${number}，之前的 ${number - 1} 条已经没有了`,
@@ -31,12 +31,12 @@ export const losesNews = looking({
     }),
 });
 
-export const answersInStep = looking({
-  place: "questions",
+export const checkRequestReply = createSocketCheck({
+  addressName: "questions",
   expected: { en: "an answer, and a second question that waits for it", zh: "收到答案，而第二个问题要等这个答案" },
   where: "storm-lab run answer.ts   storm-lab run ask.ts",
   see: (zeromq, address, { runtime }) =>
-    joined(new zeromq.Request({ linger: 0 }), async (socket): Promise<Found> => {
+    withSocket(new zeromq.Request({ linger: 0 }), async (socket): Promise<Observation> => {
       socket.connect(address);
       await socket.send("apple");
       let isSecondSent = false;
@@ -49,7 +49,7 @@ export const answersInStep = looking({
       );
       await pause(runtime.timers, unreadMs);
       const leftAtOnce = isSecondSent;
-      const answer = await next(socket, patienceMs);
+      const answer = await next(socket, timeoutMs);
       if (answer === null)
         return { met: false, seen: { en: `no answer came from ${address}`, zh: `${address} 没有回答` } };
       await second;
@@ -61,8 +61,8 @@ export const answersInStep = looking({
     }),
 });
 
-export const usesIpc = looking({
-  place: "tasks",
+export const usesIpc = createSocketCheck({
+  addressName: "tasks",
   expected: { en: "a task that comes by ipc", zh: "通过 ipc 收到任务" },
   where: "places.ts   storm-lab run push.ts",
   see: async (zeromq, address) => {
@@ -70,8 +70,8 @@ export const usesIpc = looking({
       const seen = { en: `places.ts has tasks at ${address}`, zh: `places.ts 里 tasks 的地址是 ${address}` };
       return { met: false, seen };
     }
-    const [task] = await pulled(zeromq, address, 1);
-    if (task === undefined) return nothingFrom(address);
+    const [task] = await pullTasks(zeromq, address, 1);
+    if (task === undefined) return describeSilence(address);
     const { capability, version } = zeromq;
     const hasMulticast = capability.pgm === true || capability.norm === true;
     const seen = {
@@ -82,23 +82,23 @@ export const usesIpc = looking({
   },
 });
 
-export const keepsWords = looking({
-  place: "workers",
+export const checkWordRouting = createSocketCheck({
+  addressName: "workers",
   expected: {
     en: "both workers push to worker 3, always the same words",
     zh: "两个 worker 都 push 给 worker 3，而且总是那几个单词",
   },
   where: "storm-lab run worker.ts 1   storm-lab run worker.ts 2",
   see: (zeromq, address, { runtime }) =>
-    joined(new zeromq.Pull(), async (socket) => {
+    withSocket(new zeromq.Pull(), async (socket) => {
       await socket.bind(address);
       const { clock } = runtime;
-      const endMs = clock.monotonicMs() + wordsMs;
+      const endMs = clock.monotonicMs() + wordsTimeoutMs;
       const sent = new Map<string, string[]>();
       // Each worker sends eight words in turn. If it deals them out, all of them arrive somewhere.
-      while (sent.size < 2 || [...sent.values()].some((words) => words.length < wordsInAll)) {
+      while (sent.size < 2 || [...sent.values()].some((words) => words.length < wordsTotal)) {
         const message = await next(socket, Math.max(1, endMs - clock.monotonicMs()));
-        if (message === null) return tooFew(sent);
+        if (message === null) return describeTooFew(sent);
         const [word = "", sender = ""] = message;
         sent.set(sender, [...(sent.get(sender) ?? []), word]);
       }
@@ -106,7 +106,7 @@ export const keepsWords = looking({
     }),
 });
 
-function tooFew(sent: ReadonlyMap<string, readonly string[]>): Found {
+function describeTooFew(sent: ReadonlyMap<string, readonly string[]>): Observation {
   const senders = [...sent.keys()].sort().join(", ");
   return {
     met: false,
@@ -118,12 +118,12 @@ function tooFew(sent: ReadonlyMap<string, readonly string[]>): Found {
 }
 
 /** If the word alone decides, each worker sends the same few words, again and again in the same order. */
-function judgeWords(bySender: readonly (readonly string[])[]): Found {
+function judgeWords(bySender: readonly (readonly string[])[]): Observation {
   const words = new Set(bySender.flat());
-  const met = words.size < wordsInAll;
-  const repeats = (sent: readonly string[]) =>
+  const met = words.size < wordsTotal;
+  const isRepeating = (sent: readonly string[]) =>
     new Set(sent.slice(0, words.size)).size === words.size && sent.every((word, at) => word === sent[at % words.size]);
-  if (met && !bySender.every(repeats)) {
+  if (met && !bySender.every(isRepeating)) {
     const seen = {
       en: "a word comes to worker 3 only sometimes, or only from one worker. Compute the place from the word alone",
       zh: "有的单词只是偶尔来到 worker 3，或者只来自一个 worker。请只根据单词来计算 place",
@@ -134,8 +134,8 @@ function judgeWords(bySender: readonly (readonly string[])[]): Found {
   return {
     met,
     seen: {
-      en: met ? `only ${list} come to worker 3, of ${wordsInAll} words` : `all ${wordsInAll} words come to worker 3`,
-      zh: met ? `${wordsInAll} 个单词中，只有 ${list} 来到 worker 3` : `全部 ${wordsInAll} 个单词都来到 worker 3`,
+      en: met ? `only ${list} come to worker 3, of ${wordsTotal} words` : `all ${wordsTotal} words come to worker 3`,
+      zh: met ? `${wordsTotal} 个单词中，只有 ${list} 来到 worker 3` : `全部 ${wordsTotal} 个单词都来到 worker 3`,
     },
   };
 }

@@ -1,7 +1,7 @@
 /** The checks of PUSH and PULL. */
 
 import { pause } from "../engine/index.ts";
-import { type Found, joined, type Library, looking, next, nothingFrom } from "./looking.ts";
+import { createSocketCheck, describeSilence, type Library, next, type Observation, withSocket } from "./looking.ts";
 
 /** How long to wait for the first task, which a pusher sends at once. */
 const firstMs = 700;
@@ -14,13 +14,13 @@ const heldMax = 1000;
 /** Other pullers may take a few tasks meanwhile. */
 const strayTasks = 3;
 
-export const pushWaits = looking({
-  place: "tasks",
+export const pushWaits = createSocketCheck({
+  addressName: "tasks",
   expected: { en: "task 1, which push.ts has kept", zh: "收到 push.ts 一直留着的 task 1" },
   where: "storm-lab run push.ts",
   see: async (zeromq, address) => {
-    const [task = null] = await pulled(zeromq, address, 1);
-    if (task === null) return nothingFrom(address);
+    const [task = null] = await pullTasks(zeromq, address, 1);
+    if (task === null) return describeSilence(address);
     if (task > 1) {
       const seen = {
         en: `task ${task} came, because other programs took those before. Stop them, and start push.ts again`,
@@ -33,16 +33,16 @@ export const pushWaits = looking({
   },
 });
 
-export const sharesTasks = looking({
-  place: "tasks",
+export const sharesTasks = createSocketCheck({
+  addressName: "tasks",
   expected: {
     en: "2 other programs pull, and each task goes to one",
     zh: "另外有 2 个程序在 pull，每个任务只给其中一个",
   },
   where: "storm-lab run pull.ts",
   see: async (zeromq, address) => {
-    const [first = null, second = null] = await pulled(zeromq, address, 2);
-    if (first === null || second === null) return nothingFrom(address);
+    const [first = null, second = null] = await pullTasks(zeromq, address, 2);
+    if (first === null || second === null) return describeSilence(address);
     const others = second - first - 1;
     const met = others >= 2;
     const seen = {
@@ -53,19 +53,19 @@ export const sharesTasks = looking({
   },
 });
 
-export const standsStill = looking({
-  place: "flood",
+export const standsStill = createSocketCheck({
+  addressName: "flood",
   expected: { en: "flood.ts stops while nobody takes tasks", zh: "没人取任务时，flood.ts 停下来" },
   where: "storm-lab run flood.ts   storm-lab run slow.ts",
   see: (zeromq, address, { runtime }) =>
-    joined(new zeromq.Pull({ receiveHighWaterMark: 1 }), async (socket) => {
+    withSocket(new zeromq.Pull({ receiveHighWaterMark: 1 }), async (socket) => {
       socket.connect(address);
-      let before = numbersIn(await next(socket, firstMs));
-      if (before.length === 0) return nothingFrom(address);
+      let before = parseNumbers(await next(socket, firstMs));
+      if (before.length === 0) return describeSilence(address);
       await pause(runtime.timers, idleMs);
       for (let count = 0; count < heldMax; count++) {
-        const task = numbersIn(await next(socket, nextMs));
-        const found = stoodStill(before, task);
+        const task = parseNumbers(await next(socket, nextMs));
+        const found = findStall(before, task);
         if (found !== null) return found;
         before = task;
       }
@@ -77,7 +77,7 @@ export const standsStill = looking({
 });
 
 /** Compares two tasks, each with its number and the time at which it was made. */
-function stoodStill([number = 0, madeMs = 0]: readonly number[], next: readonly number[]): Found | null {
+function findStall([number = 0, madeMs = 0]: readonly number[], next: readonly number[]): Observation | null {
   const [nextNumber = 0, nextMadeMs = 0] = next;
   const stillMs = nextMadeMs - madeMs;
   if (stillMs < idleMs / 2 || nextNumber - number > strayTasks) return null;
@@ -89,12 +89,12 @@ function stoodStill([number = 0, madeMs = 0]: readonly number[], next: readonly 
 }
 
 /** Returns the numbers of the next tasks; fewer when they do not come. */
-export function pulled(zeromq: Library, address: string, wanted: number): Promise<number[]> {
-  return joined(new zeromq.Pull({ receiveHighWaterMark: 1 }), async (socket) => {
+export function pullTasks(zeromq: Library, address: string, wanted: number): Promise<number[]> {
+  return withSocket(new zeromq.Pull({ receiveHighWaterMark: 1 }), async (socket) => {
     socket.connect(address);
     const numbers: number[] = [];
     while (numbers.length < wanted) {
-      const [number] = numbersIn(await next(socket, numbers.length === 0 ? firstMs : nextMs));
+      const [number] = parseNumbers(await next(socket, numbers.length === 0 ? firstMs : nextMs));
       if (number === undefined) break;
       numbers.push(number);
     }
@@ -103,6 +103,6 @@ export function pulled(zeromq: Library, address: string, wanted: number): Promis
 }
 
 /** Reads the numbers in a message's first part. */
-export function numbersIn(message: readonly string[] | null): number[] {
+export function parseNumbers(message: readonly string[] | null): number[] {
   return (message?.[0]?.match(/\d+/g) ?? []).map(Number);
 }

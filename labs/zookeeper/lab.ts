@@ -1,25 +1,25 @@
 /** Lab 7: ZooKeeper by hand, as in the tutorial: one server, then three, then fewer and fewer, and at last a program of one's own. */
 import type { FolderLab } from "../engine/index.ts";
-import { all, alone, candidate, sample, server } from "./acts.ts";
-import { takesOver } from "./election.ts";
+import { all, alone, sample, startCandidate, startServer } from "./acts.ts";
+import { checkTakeover } from "./election.ts";
 import { mistakes } from "./mistakes.ts";
-import { holdsNode, isRefused, keepsNode, saysImok, servesAlone } from "./one-server.ts";
+import { checkImok, checkNode, checkStandalone, isRefused, readNodeBaseline } from "./one-server.ts";
 import {
   areWritten,
-  followsToo,
+  checkFollower,
+  checkLeader,
+  checkStillWrites,
+  checkWaitsAlone,
   isBack,
   isCopied,
   isLost,
-  leads,
-  nodeOf,
   readEnsemble,
-  waitsAlone,
-  writesOn,
+  readEnsembleNode,
 } from "./three-servers.ts";
 
 const choices = ["1", "2", "3"];
 
-export const zooKeeperByHand: FolderLab = {
+export const zooKeeperLab: FolderLab = {
   id: "zookeeper",
   number: 7,
   minutes: 40,
@@ -48,7 +48,7 @@ export const zooKeeperByHand: FolderLab = {
       id: "one",
       kind: "do",
       baseline: isRefused,
-      check: servesAlone,
+      check: checkStandalone,
       reveals: "guess-refused",
       proof: {
         // A server without zoo.cfg ends at once. The student begins with that.
@@ -60,7 +60,7 @@ export const zooKeeperByHand: FolderLab = {
     {
       id: "node",
       kind: "do",
-      check: holdsNode,
+      check: checkNode,
       proof: {
         fails: /^there is no node \/lab/,
         solution: [["zk", "create", "/lab", "hello", "--server", "127.0.0.1:2181"]],
@@ -69,8 +69,8 @@ export const zooKeeperByHand: FolderLab = {
     {
       id: "ruok",
       kind: "do",
-      baseline: keepsNode,
-      check: saysImok,
+      baseline: readNodeBaseline,
+      check: checkImok,
       proof: {
         fails: /^ruok is not executed because it is not in the whitelist/,
         solution: [{ stop: "one" }, "solution", alone],
@@ -90,25 +90,25 @@ export const zooKeeperByHand: FolderLab = {
     {
       id: "alone",
       kind: "do",
-      check: waitsAlone,
+      check: checkWaitsAlone,
       reveals: "guess-alone",
-      proof: { fails: /^server 1 is silent/, solution: [server(1)] },
+      proof: { fails: /^server 1 is silent/, solution: [startServer(1)] },
     },
     { id: "guess-leader", kind: "predict", choices },
     {
       id: "leader",
       kind: "do",
-      check: leads,
+      check: checkLeader,
       reveals: "guess-leader",
-      proof: { fails: /^server 1 waits for others/, solution: [server(2)] },
+      proof: { fails: /^server 1 waits for others/, solution: [startServer(2)] },
     },
     { id: "guess-third", kind: "predict", choices: ["1", "2"] },
     {
       id: "third",
       kind: "do",
-      check: followsToo,
+      check: checkFollower,
       reveals: "guess-third",
-      proof: { fails: /^server 1 follows, 2 leads, 3 is silent/, solution: [server(3)] },
+      proof: { fails: /^server 1 follows, 2 leads, 3 is silent/, solution: [startServer(3)] },
     },
     {
       id: "copies",
@@ -124,7 +124,7 @@ export const zooKeeperByHand: FolderLab = {
       id: "lose-one",
       kind: "break",
       baseline: readEnsemble,
-      check: writesOn,
+      check: checkStillWrites,
       proof: {
         fails: /^server 1 follows, 2 leads, 3 follows/,
         solution: [{ stop: "8002" }, ["zk", "set", "/lab", "two are enough", "--server", all]],
@@ -133,7 +133,7 @@ export const zooKeeperByHand: FolderLab = {
     {
       id: "lose-two",
       kind: "break",
-      baseline: nodeOf,
+      baseline: readEnsembleNode,
       check: isLost,
       reveals: "guess-lost",
       proof: { fails: /^server 1 follows, 2 is silent, 3 leads/, solution: [{ stop: "8003" }] },
@@ -142,21 +142,21 @@ export const zooKeeperByHand: FolderLab = {
       id: "back",
       kind: "do",
       check: isBack,
-      proof: { fails: /^server 1 waits for others/, solution: [server(2)] },
+      proof: { fails: /^server 1 waits for others/, solution: [startServer(2)] },
     },
     {
       id: "election",
       kind: "do",
-      check: takesOver,
+      check: checkTakeover,
       proof: {
-        starter: ["starter", candidate("anna", /^anna leads/)],
+        starter: ["starter", startCandidate("anna", /^anna leads/)],
         fails: /^candidate-0+ stays when its program ends/,
         solution: [
           { stop: "anna" },
           ["zk", "delete", "/election", "-r", "--yes", "--server", all],
           "solution",
-          candidate("ben", /^ben leads/),
-          candidate("carla", /^carla waits/),
+          startCandidate("ben", /^ben leads/),
+          startCandidate("carla", /^carla waits/),
           { stop: "ben" },
         ],
       },

@@ -1,29 +1,33 @@
 /** The half-right answers that students give in lab 7. `lab verify` proves that each one fails. */
-import type { Act, Mistake, Mistakes } from "../engine/index.ts";
-import { all, alone, candidate, sample, server } from "./acts.ts";
+import type { Action, Mistake, Mistakes } from "../engine/index.ts";
+import { all, alone, sample, startCandidate, startServer } from "./acts.ts";
 
 const whitelist = "4lw.commands.whitelist=srvr,ruok\n";
-const create = (path: string): Act => ["zk", "create", path, "hello", "--server", "127.0.0.1:2181"];
-const deleteElection: Act = ["zk", "delete", "/election", "-r", "--yes", "--server", all];
-const benAndCarla = [candidate("ben", /^ben leads/), candidate("carla", /^carla waits/)];
-const backToAnna: readonly Act[] = [{ stop: "carla" }, deleteElection, candidate("anna", /^anna leads/)];
+const create = (path: string): Action => ["zk", "create", path, "hello", "--server", "127.0.0.1:2181"];
+const deleteElection: Action = ["zk", "delete", "/election", "-r", "--yes", "--server", all];
+const benAndCarla = [startCandidate("ben", /^ben leads/), startCandidate("carla", /^carla waits/)];
+const backToAnna: readonly Action[] = [{ stop: "carla" }, deleteElection, startCandidate("anna", /^anna leads/)];
 
 export const mistakes: Mistakes = {
   one: [
     {
       name: "misnames the file",
-      acts: [{ write: "zoo.conf", text: sample }],
+      actions: [{ write: "zoo.conf", text: sample }],
       fails: /^zoo.cfg does not exist/,
       holdMs: 0,
     },
-    { name: "starts no server", acts: [{ write: "zoo.cfg", text: sample }], fails: /^nothing answers/, holdMs: 0 },
+    { name: "starts no server", actions: [{ write: "zoo.cfg", text: sample }], fails: /^nothing answers/, holdMs: 0 },
   ],
-  node: [{ name: "writes a capital letter", acts: [create("/Lab")], fails: /^there is no node \/lab/ }],
+  node: [{ name: "writes a capital letter", actions: [create("/Lab")], fails: /^there is no node \/lab/ }],
   ruok: [
-    { name: "does not restart", acts: [{ write: "zoo.cfg", text: sample + whitelist }], fails: /not in the whitelist/ },
+    {
+      name: "does not restart",
+      actions: [{ write: "zoo.cfg", text: sample + whitelist }],
+      fails: /not in the whitelist/,
+    },
     {
       name: "restarts with other data",
-      acts: [{ stop: "one" }, { write: "zoo.cfg", text: sample.replaceAll("zk-data", "other") + whitelist }, alone],
+      actions: [{ stop: "one" }, { write: "zoo.cfg", text: sample.replaceAll("zk-data", "other") + whitelist }, alone],
       fails: /^imok; but \/lab is gone/,
     },
   ],
@@ -35,42 +39,42 @@ export const mistakes: Mistakes = {
     misconfigure("leaves a server out", /has 2 of 3 lines/, "8002/zoo.cfg", "server.3", "# server.3"),
     {
       name: "leaves the first server running",
-      acts: ["solution", alone],
+      actions: ["solution", alone],
       fails: /still runs/,
       undo: [{ stop: "one" }],
     },
   ],
-  alone: [{ name: "forgets --config", acts: [alone], fails: /^server 1 serves alone/, undo: [{ stop: "one" }] }],
+  alone: [{ name: "forgets --config", actions: [alone], fails: /^server 1 serves alone/, undo: [{ stop: "one" }] }],
   leader: [startTwice(1, /^server 1 waits for others, 2 is silent/)],
   third: [startTwice(2, /3 is silent/)],
-  copies: [{ name: "misspells the node", acts: [create("/labs")], fails: /^there is no node \/lab/ }],
+  copies: [{ name: "misspells the node", actions: [create("/labs")], fails: /^there is no node \/lab/ }],
   "lose-one": [
     {
       name: "stops a follower",
-      acts: [{ stop: "8001" }, ["zk", "set", "/lab", "a follower is gone", "--server", all]],
+      actions: [{ stop: "8001" }, ["zk", "set", "/lab", "a follower is gone", "--server", all]],
       fails: /You have stopped a follower/,
-      undo: [server(1)],
+      undo: [startServer(1)],
     },
   ],
   "lose-two": [
     {
       name: "stops both",
-      acts: [{ stop: "8001" }, { stop: "8003" }],
+      actions: [{ stop: "8001" }, { stop: "8003" }],
       fails: /^server 1 is silent, 2 is silent, 3 is silent/,
-      undo: [server(1), server(3)],
+      undo: [startServer(1), startServer(3)],
     },
   ],
   back: [startTwice(1, /^server 1 waits for others, 2 is silent, 3 is silent/)],
   election: [
     {
       name: "keeps the old nodes",
-      acts: [{ stop: "anna" }, "solution", candidate("carla", /^carla waits/)],
+      actions: [{ stop: "anna" }, "solution", startCandidate("carla", /^carla waits/)],
       fails: /stays when its program ends/,
       undo: backToAnna,
     },
     {
       name: "sets no watch",
-      acts: [
+      actions: [
         { stop: "anna" },
         deleteElection,
         { edit: "leader.ts", from: "PERSISTENT", to: "EPHEMERAL" },
@@ -82,7 +86,7 @@ export const mistakes: Mistakes = {
     },
     {
       name: "does not stop the leader",
-      acts: [{ stop: "anna" }, deleteElection, "solution", ...benAndCarla],
+      actions: [{ stop: "anna" }, deleteElection, "solution", ...benAndCarla],
       fails: /^ben leads, and nobody had to leave/,
       undo: [{ stop: "ben" }, ...backToAnna],
     },
@@ -90,11 +94,11 @@ export const mistakes: Mistakes = {
 };
 
 function misconfigure(name: string, fails: RegExp, edit: string, from: string, to: string): Mistake {
-  return { name, acts: ["solution", { edit, from, to }], fails, holdMs: 0 };
+  return { name, actions: ["solution", { edit, from, to }], fails, holdMs: 0 };
 }
 
 /** The second process ends by itself, because its ports are taken. */
 function startTwice(id: number, fails: RegExp): Mistake {
   const start = ["zookeeper", "--config", `800${id}/zoo.cfg`];
-  return { name: `starts server ${id} again`, acts: [{ start, name: "twice", ready: /SL-/ }], fails };
+  return { name: `starts server ${id} again`, actions: [{ start, name: "twice", ready: /SL-/ }], fails };
 }

@@ -1,17 +1,17 @@
 /** The checks of the lab's second half: three servers with a zoo.cfg in three folders. */
-import type { Evidence, FolderAsked } from "../engine/index.ts";
-import { goodSeats, mistakeAmong, readSeats, seatsWanted } from "./seats.ts";
-import { type Answer, answersOf, isServing, type Mode, modeOf, readNode } from "./servers.ts";
+import type { Evidence, FolderCheckContext } from "../engine/index.ts";
+import { expectedServers, findMistake, readServerConfigs, readValidConfigs } from "./seats.ts";
+import { fetchMode, fetchStatuses, isServing, type Mode, readNode, type ServerStatus } from "./servers.ts";
 
 const node = "/lab";
 
-export async function areWritten(asked: FolderAsked): Promise<Evidence> {
-  const found = await readSeats(asked);
-  const wrong = mistakeAmong(found);
-  const ports = found.flatMap((seat) => ("id" in seat ? [seat.clientPort] : []));
-  const modes = await Promise.all(ports.map((port) => modeOf(asked.runtime, port)));
+export async function areWritten(context: FolderCheckContext): Promise<Evidence> {
+  const found = await readServerConfigs(context);
+  const wrong = findMistake(found);
+  const ports = found.flatMap((server) => ("id" in server ? [server.clientPort] : []));
+  const modes = await Promise.all(ports.map((port) => fetchMode(context.runtime, port)));
   const old = ports[modes.indexOf("standalone")];
-  const count = `${found.length} of ${seatsWanted}`;
+  const count = `${found.length} of ${expectedServers}`;
   const seen =
     wrong !== null
       ? wrong.mistake
@@ -19,10 +19,10 @@ export async function areWritten(asked: FolderAsked): Promise<Evidence> {
         ? { en: `the first server still runs on port ${old}: Ctrl-C`, zh: `第一个服务器还占着端口 ${old}：请按 Ctrl-C` }
         : {
             en: `${count} configurations are right`,
-            zh: `${seatsWanted} 份配置中有 ${found.length} 份正确`,
+            zh: `${expectedServers} 份配置中有 ${found.length} 份正确`,
           };
   return {
-    met: wrong === null && old === undefined && found.length === seatsWanted,
+    met: wrong === null && old === undefined && found.length === expectedServers,
     expected: {
       en: "3 folders with a zoo.cfg, the same server lines in each, and 1, 2, 3 in their myid",
       zh: "3 个文件夹各有一个 zoo.cfg，server 行完全相同，myid 分别是 1、2、3",
@@ -32,27 +32,30 @@ export async function areWritten(asked: FolderAsked): Promise<Evidence> {
   };
 }
 
-export function waitsAlone(asked: FolderAsked): Promise<Evidence> {
-  return isAlone(asked, { en: "one server that runs, the others not yet", zh: "只有一个服务器在运行，其他的还没启动" });
+export function checkWaitsAlone(context: FolderCheckContext): Promise<Evidence> {
+  return isAlone(context, {
+    en: "one server that runs, the others not yet",
+    zh: "只有一个服务器在运行，其他的还没启动",
+  });
 }
 
-export function isLost(asked: FolderAsked): Promise<Evidence> {
-  return isAlone(asked, { en: "one server is left, and serves nobody", zh: "只剩一个服务器，而且不再提供服务" });
+export function isLost(context: FolderCheckContext): Promise<Evidence> {
+  return isAlone(context, { en: "one server is left, and serves nobody", zh: "只剩一个服务器，而且不再提供服务" });
 }
 
 /** One server runs, and serves nobody. */
-async function isAlone(asked: FolderAsked, expected: Evidence["expected"]): Promise<Evidence> {
-  const { answers, ...told } = await seen(asked);
-  const running = answers.filter(({ mode }) => mode !== "silent");
+async function isAlone(context: FolderCheckContext, expected: Evidence["expected"]): Promise<Evidence> {
+  const { statuses, ...observation } = await observeEnsemble(context);
+  const running = statuses.filter(({ mode }) => mode !== "silent");
   const met = running.length === 1 && running[0]?.mode === "waits";
-  return { ...told, met, expected, ...(met ? { reality: "2" } : {}) };
+  return { ...observation, met, expected, ...(met ? { reality: "2" } : {}) };
 }
 
-export async function leads(asked: FolderAsked): Promise<Evidence> {
-  const { answers, ...told } = await seen(asked);
-  const leader = answers.find(({ mode }) => mode === "leader");
+export async function checkLeader(context: FolderCheckContext): Promise<Evidence> {
+  const { statuses, ...observation } = await observeEnsemble(context);
+  const leader = statuses.find(({ mode }) => mode === "leader");
   return {
-    ...told,
+    ...observation,
     met: leader !== undefined,
     expected: { en: "a leader", zh: "选出一个 leader" },
     ...(leader === undefined ? {} : { reality: String(leader.id) }),
@@ -60,23 +63,23 @@ export async function leads(asked: FolderAsked): Promise<Evidence> {
 }
 
 /** The last server must not take over the lead, although its number is the highest. */
-export async function followsToo(asked: FolderAsked): Promise<Evidence> {
-  const { answers, ...told } = await seen(asked);
-  const met = answers.length === seatsWanted && answers.every(isServing);
+export async function checkFollower(context: FolderCheckContext): Promise<Evidence> {
+  const { statuses, ...observation } = await observeEnsemble(context);
+  const met = statuses.length === expectedServers && statuses.every(isServing);
   return {
-    ...told,
+    ...observation,
     met,
     expected: { en: "three servers, one of them leads", zh: "三个服务器，其中一个是 leader" },
-    ...(met ? { reality: answers.at(-1)?.mode === "leader" ? "1" : "2" } : {}),
+    ...(met ? { reality: statuses.at(-1)?.mode === "leader" ? "1" : "2" } : {}),
   };
 }
 
-export async function isCopied(asked: FolderAsked): Promise<Evidence> {
-  const { runtime } = asked;
-  const answers = (await answersOf(runtime, await goodSeats(asked))).filter(isServing);
+export async function isCopied(context: FolderCheckContext): Promise<Evidence> {
+  const { runtime } = context;
+  const answers = (await fetchStatuses(runtime, await readValidConfigs(context))).filter(isServing);
   const texts = await Promise.all(answers.map(({ port }) => readNode(runtime, port, node)));
   const [first = null] = texts;
-  const met = texts.length === seatsWanted && first !== null && texts.every((text) => text === first);
+  const met = texts.length === expectedServers && first !== null && texts.every((text) => text === first);
   return {
     met,
     expected: { en: `${node} on each of the three servers`, zh: `三个服务器上都有 ${node}` },
@@ -91,25 +94,25 @@ export async function isCopied(asked: FolderAsked): Promise<Evidence> {
 }
 
 /** Returns the ensemble's present value. Null: no server answers. */
-export async function nodeOf(asked: FolderAsked): Promise<string | null> {
-  const serving = (await answersOf(asked.runtime, await goodSeats(asked))).find(isServing);
-  return serving === undefined ? null : readNode(asked.runtime, serving.port, node);
+export async function readEnsembleNode(context: FolderCheckContext): Promise<string | null> {
+  const serving = (await fetchStatuses(context.runtime, await readValidConfigs(context))).find(isServing);
+  return serving === undefined ? null : readNode(context.runtime, serving.port, node);
 }
 
 /** Returns the ensemble's present value, and the number of its leader. */
 export async function readEnsemble(
-  asked: FolderAsked,
+  context: FolderCheckContext,
 ): Promise<{ readonly text: string | null; readonly leader?: number | undefined }> {
-  const { answers } = await seen(asked);
-  return { text: await nodeOf(asked), leader: answers.find(({ mode }) => mode === "leader")?.id };
+  const { statuses } = await observeEnsemble(context);
+  return { text: await readEnsembleNode(context), leader: statuses.find(({ mode }) => mode === "leader")?.id };
 }
 
-export async function writesOn(asked: FolderAsked): Promise<Evidence> {
-  const { answers, ...told } = await seen(asked);
-  const text = await nodeOf(asked);
-  const before = asked.baselines.get("lose-one") as Awaited<ReturnType<typeof readEnsemble>> | null | undefined;
-  const isLess = answers.filter(isServing).length === seatsWanted - 1;
-  const kept = answers.find(({ id, mode }) => id === before?.leader && mode === "leader");
+export async function checkStillWrites(context: FolderCheckContext): Promise<Evidence> {
+  const { statuses, ...observation } = await observeEnsemble(context);
+  const text = await readEnsembleNode(context);
+  const before = context.baselines.get("lose-one") as Awaited<ReturnType<typeof readEnsemble>> | null | undefined;
+  const isLess = statuses.filter(isServing).length === expectedServers - 1;
+  const kept = statuses.find(({ id, mode }) => id === before?.leader && mode === "leader");
   const advice =
     isLess && kept !== undefined
       ? {
@@ -118,44 +121,44 @@ export async function writesOn(asked: FolderAsked): Promise<Evidence> {
         }
       : { en: "", zh: "" };
   return {
-    ...told,
+    ...observation,
     met: isLess && kept === undefined && text !== null && text !== before?.text,
     expected: { en: `two servers, and another text in ${node}`, zh: `剩下两个服务器，并且 ${node} 有了新内容` },
     seen: {
-      en: `${told.seen.en}; ${node} holds "${text}"${advice.en}`,
-      zh: `${told.seen.zh}；${node} 的内容是 "${text}"${advice.zh}`,
+      en: `${observation.seen.en}; ${node} holds "${text}"${advice.en}`,
+      zh: `${observation.seen.zh}；${node} 的内容是 "${text}"${advice.zh}`,
     },
   };
 }
 
-export async function isBack(asked: FolderAsked): Promise<Evidence> {
-  const { answers, ...told } = await seen(asked);
-  const text = await nodeOf(asked);
-  const before = asked.baselines.get("lose-two") ?? null;
-  const isServed = answers.filter(isServing).length >= seatsWanted - 1;
+export async function isBack(context: FolderCheckContext): Promise<Evidence> {
+  const { statuses, ...observation } = await observeEnsemble(context);
+  const text = await readEnsembleNode(context);
+  const before = context.baselines.get("lose-two") ?? null;
+  const isServed = statuses.filter(isServing).length >= expectedServers - 1;
   const rest =
     text === null ? { en: "", zh: "" } : { en: `; ${node} holds "${text}"`, zh: `；${node} 的内容是 "${text}"` };
   return {
-    ...told,
+    ...observation,
     met: isServed && text !== null && text === before,
     expected: {
       en: `two servers that serve, and "${before}" still in ${node}`,
       zh: `两个服务器在服务，${node} 的内容仍是 "${before}"`,
     },
-    seen: { en: told.seen.en + rest.en, zh: told.seen.zh + rest.zh },
+    seen: { en: observation.seen.en + rest.en, zh: observation.seen.zh + rest.zh },
   };
 }
 
-async function seen(
-  asked: FolderAsked,
-): Promise<{ readonly answers: readonly Answer[] } & Pick<Evidence, "seen" | "where">> {
-  const answers = await answersOf(asked.runtime, await goodSeats(asked));
-  const hosts = answers.map(({ port }) => `127.0.0.1:${port}`).join(",");
+async function observeEnsemble(
+  context: FolderCheckContext,
+): Promise<{ readonly statuses: readonly ServerStatus[] } & Pick<Evidence, "seen" | "where">> {
+  const statuses = await fetchStatuses(context.runtime, await readValidConfigs(context));
+  const hosts = statuses.map(({ port }) => `127.0.0.1:${port}`).join(",");
   return {
-    answers,
+    statuses,
     seen: {
-      en: `server ${answers.map(({ id, mode }) => `${id} ${modes[mode].en}`).join(", ")}`,
-      zh: `服务器 ${answers.map(({ id, mode }) => `${id} ${modes[mode].zh}`).join("，")}`,
+      en: `server ${statuses.map(({ id, mode }) => `${id} ${modes[mode].en}`).join(", ")}`,
+      zh: `服务器 ${statuses.map(({ id, mode }) => `${id} ${modes[mode].zh}`).join("，")}`,
     },
     where: `storm-lab zk four-letter srvr --server ${hosts}`,
   };

@@ -6,9 +6,9 @@
 import { dirname } from "node:path";
 import { exitCodes, type Runtime, StormLabError } from "../../src/base/index.ts";
 import type { Text } from "../../src/language/index.ts";
-import { checksumOf } from "../machine/local-file.ts";
+import { computeChecksum } from "../machine/local-file.ts";
 import { runTool } from "../machine/tool.ts";
-import { type ApacheSoftware, titleOf } from "./software.ts";
+import { type ApacheSoftware, formatSoftwareTitle } from "./software.ts";
 
 /**
  * Unpacks into the existing, empty folder `into`. An archive from a URL must have a checksum beside it. A signature is checked if there is
@@ -20,23 +20,32 @@ export async function unpackArchive(runtime: Runtime, software: ApacheSoftware, 
   const beside = `${into}/.beside`;
   await fs.makeDirectory(beside);
   /** Returns the path of the file. Null: there is none. */
-  const get = async (place: string, name: string): Promise<string | null> => {
-    if (!isRemote) return (await fs.stat(place))?.kind === "file" ? place : null;
+  const get = async (location: string, name: string): Promise<string | null> => {
+    if (!isRemote) return (await fs.stat(location))?.kind === "file" ? location : null;
     const file = `${beside}/${name}`;
-    const run = await runTool(runtime, "curl", ["-fsSL", "--retry", "2", "--connect-timeout", "20", "-o", file, place]);
+    const run = await runTool(runtime, "curl", [
+      "-fsSL",
+      "--retry",
+      "2",
+      "--connect-timeout",
+      "20",
+      "-o",
+      file,
+      location,
+    ]);
     if (run === null)
-      throw wrong(software, { en: "this machine has no curl", zh: "本机没有 curl" }, "sudo apt install curl");
+      throw archiveError(software, { en: "this machine has no curl", zh: "本机没有 curl" }, "sudo apt install curl");
     if (run.code === 0) return file;
     if (run.code === refusedByServer) return null;
-    throw wrong(software, { en: run.said, zh: run.said });
+    throw archiveError(software, { en: run.output, zh: run.output });
   };
   const archive = await get(software.source, "archive.tar.gz");
-  if (archive === null) throw wrong(software, { en: "the file does not exist", zh: "没有这个文件" });
-  const published = software.source.replace(...besideMirrors);
+  if (archive === null) throw archiveError(software, { en: "the file does not exist", zh: "没有这个文件" });
+  const published = software.source.replace(...checksumServers);
   const checksum = await get(`${published}.sha512`, "sha512");
   if (checksum !== null) await checkSum(runtime, software, archive, checksum);
   else if (isRemote)
-    throw wrong(software, { en: "its checksum file .sha512 is missing", zh: "旁边没有校验和文件 .sha512" });
+    throw archiveError(software, { en: "its checksum file .sha512 is missing", zh: "旁边没有校验和文件 .sha512" });
   const signature = await get(`${published}.asc`, "asc");
   if (signature !== null) {
     // A project's keys are in the folder above its releases.
@@ -45,14 +54,14 @@ export async function unpackArchive(runtime: Runtime, software: ApacheSoftware, 
     await checkSignature(runtime, software, { archive, signature, keys, work: beside });
   }
   const run = await runTool(runtime, "tar", ["-xzf", archive, "-C", into, "--strip-components=1"]);
-  if (run?.code !== 0) throw wrong(software, { en: `tar says: ${run?.said}`, zh: `tar 报错：${run?.said}` });
+  if (run?.code !== 0) throw archiveError(software, { en: `tar says: ${run?.output}`, zh: `tar 报错：${run?.output}` });
   if ((await fs.stat(`${into}/lib`)) === null)
-    throw wrong(software, { en: "it has no folder lib", zh: "里面没有 lib 文件夹" });
+    throw archiveError(software, { en: "it has no folder lib", zh: "里面没有 lib 文件夹" });
   await fs.remove(beside);
 }
 
 /** The download page leads to mirrors, which have only the archives. The checksums and signatures are on Apache's own server. */
-const besideMirrors = ["//dlcdn.apache.org/", "//downloads.apache.org/"] as const;
+const checksumServers = ["//dlcdn.apache.org/", "//downloads.apache.org/"] as const;
 
 /** Source: curl(1), exit codes: with `-f`, the server has answered 400 or more. */
 const refusedByServer = 22;
@@ -61,11 +70,11 @@ const refusedByServer = 22;
 async function checkSum(runtime: Runtime, software: ApacheSoftware, archive: string, file: string): Promise<void> {
   const text = Buffer.from(await runtime.fs.readFile(file)).toString("latin1");
   const wanted = /[0-9a-f]{128}/i.exec(text.replaceAll(/\s/g, ""))?.[0]?.toLowerCase();
-  if (wanted !== (await checksumOf(runtime, archive, "sha512")))
-    throw wrong(software, { en: "its checksum differs from .sha512", zh: "它的校验和与 .sha512 不符" });
+  if (wanted !== (await computeChecksum(runtime, archive, "sha512")))
+    throw archiveError(software, { en: "its checksum differs from .sha512", zh: "它的校验和与 .sha512 不符" });
 }
 
-interface Signed {
+interface SignedArchive {
   readonly archive: string;
   readonly signature: string;
   readonly keys: string | null;
@@ -75,16 +84,19 @@ interface Signed {
 async function checkSignature(
   runtime: Runtime,
   software: ApacheSoftware,
-  { archive, signature, keys, work }: Signed,
+  { archive, signature, keys, work }: SignedArchive,
 ): Promise<void> {
   if (keys === null)
-    throw wrong(software, { en: "it is signed, but the file KEYS is missing", zh: "它有签名，但没有 KEYS 文件" });
+    throw archiveError(software, {
+      en: "it is signed, but the file KEYS is missing",
+      zh: "它有签名，但没有 KEYS 文件",
+    });
   const home = `${work}/keys`;
   await runTool(runtime, "mkdir", ["-m", "700", home]);
-  const words = ["--batch", "--homedir", home];
-  const imported = await runTool(runtime, "gpg", [...words, "--import", keys]);
+  const gpgArgs = ["--batch", "--homedir", home];
+  const imported = await runTool(runtime, "gpg", [...gpgArgs, "--import", keys]);
   if (imported === null)
-    throw wrong(
+    throw archiveError(
       software,
       {
         en: "it is signed, but this machine has no gpg to check the signature",
@@ -92,13 +104,16 @@ async function checkSignature(
       },
       "sudo apt install gnupg",
     );
-  const verified = await runTool(runtime, "gpg", [...words, "--verify", signature, archive]);
+  const verified = await runTool(runtime, "gpg", [...gpgArgs, "--verify", signature, archive]);
   if (verified?.code !== 0)
-    throw wrong(software, { en: "no key in KEYS belongs to its signature", zh: "它的签名不属于 KEYS 里的任何密钥" });
+    throw archiveError(software, {
+      en: "no key in KEYS belongs to its signature",
+      zh: "它的签名不属于 KEYS 里的任何密钥",
+    });
 }
 
-function wrong(software: ApacheSoftware, why: Text, hint?: string): StormLabError {
-  const title = titleOf(software);
+function archiveError(software: ApacheSoftware, why: Text, hint?: string): StormLabError {
+  const title = formatSoftwareTitle(software);
   return new StormLabError({
     code: "SL-APACHE-ARCHIVE",
     what: { en: `${title} cannot be unpacked`, zh: `无法解压 ${title}` },

@@ -4,7 +4,7 @@
  */
 import { exitCodes, type Runtime, StormLabError } from "../../src/base/index.ts";
 import type { ToolRun } from "../machine/tool.ts";
-import { type Artifact, type ArtifactRepository, mavenSays, projectFile, runMaven } from "./maven.ts";
+import { type Artifact, type ArtifactRepository, buildPom, describeMavenFailure, runMaven } from "./maven.ts";
 
 /** The file of each artifact, by its coordinates as Storm writes them: `redis.clients:jedis:jar:2.9.0`. */
 export type ArtifactFiles = Readonly<Record<string, string>>;
@@ -21,9 +21,9 @@ export async function getArtifacts(
   await fs.makeDirectory(work);
   try {
     const options = ["-DoutputAbsoluteArtifactFilename=true", `-DoutputFile=${list}`];
-    const run = await runMaven(runtime, work, projectFile(artifacts, repositories), "list", options);
-    if (run?.code !== 0) throw notGot(run);
-    return filesIn(Buffer.from(await fs.readFile(list)).toString("utf8"));
+    const run = await runMaven(runtime, work, buildPom(artifacts, repositories), "list", options);
+    if (run?.code !== 0) throw artifactDownloadError(run);
+    return parseArtifactList(Buffer.from(await fs.readFile(list)).toString("utf8"));
   } finally {
     await fs.remove(work);
   }
@@ -32,7 +32,7 @@ export async function getArtifacts(
 /** A line of Maven's list looks like ` redis.clients:jedis:jar:2.9.0:compile:/path/jedis-2.9.0.jar`; ` -- module jedis` may follow. */
 const listed = /^ +(\S+):(?:compile|runtime):(\/.+?)(?: -- module .*)?$/;
 
-export function filesIn(list: string): ArtifactFiles {
+export function parseArtifactList(list: string): ArtifactFiles {
   return Object.fromEntries(
     list.split("\n").flatMap((line) => {
       const [, coordinates, file] = listed.exec(line) ?? [];
@@ -41,11 +41,11 @@ export function filesIn(list: string): ArtifactFiles {
   );
 }
 
-function notGot(run: ToolRun | null): StormLabError {
+function artifactDownloadError(run: ToolRun | null): StormLabError {
   return new StormLabError({
     code: "SL-JAR-ARTIFACTS",
     what: { en: "the artifacts of --artifacts could not be downloaded", zh: "无法获取 --artifacts 写明的 artifact" },
-    why: mavenSays(run),
+    why: describeMavenFailure(run),
     hint:
       run === null
         ? { en: "install Maven, or name the files with --jars", zh: "安装 Maven；或用 --jars 直接指定这些 jar" }

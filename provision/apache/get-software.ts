@@ -2,9 +2,9 @@
 import { exitCodes, type Runtime, StormLabError } from "../../src/base/index.ts";
 import { unpackArchive } from "./archive.ts";
 import { assemble, type OnDownload } from "./maven.ts";
-import { type ApacheSoftware, kindOf, titleOf } from "./software.ts";
+import { type ApacheSoftware, formatSoftwareTitle, getSoftwareKind } from "./software.ts";
 
-export async function isThere({ fs }: Runtime, { home }: ApacheSoftware): Promise<boolean> {
+export async function isSoftwareInstalled({ fs }: Runtime, { home }: ApacheSoftware): Promise<boolean> {
   return (await fs.stat(`${home}/lib`))?.kind === "directory";
 }
 
@@ -14,9 +14,9 @@ export async function getSoftware(
   software: ApacheSoftware,
   onDownload: OnDownload = () => {},
 ): Promise<void> {
-  if (await isThere(runtime, software)) return;
-  const kind = kindOf(software.source);
-  if (kind === "folder") throw notThere(software);
+  if (await isSoftwareInstalled(runtime, software)) return;
+  const kind = getSoftwareKind(software.source);
+  if (kind === "folder") throw softwareMissingError(software);
   await install(runtime, software, (work) =>
     kind === "version" ? assemble(runtime, software, work, onDownload) : unpackArchive(runtime, software, work),
   );
@@ -36,7 +36,7 @@ export async function install(
   try {
     await fill(work);
     await fs.rename(work, home).catch(async (error: unknown) => {
-      if (!(await isThere(runtime, software))) throw error;
+      if (!(await isSoftwareInstalled(runtime, software))) throw error;
     });
   } finally {
     await fs.remove(work);
@@ -44,8 +44,8 @@ export async function install(
 }
 
 /** `nodes`: the nodes that lack it; empty: this machine does. */
-export function notThere(software: ApacheSoftware, nodes: readonly string[] = []): StormLabError {
-  const title = titleOf(software);
+export function softwareMissingError(software: ApacheSoftware, nodes: readonly string[] = []): StormLabError {
+  const title = formatSoftwareTitle(software);
   const [on, onInChinese] = nodes.length === 0 ? ["", ""] : [` on ${nodes.join(", ")}`, `${nodes.join("、")} 上`];
   return new StormLabError({
     code: "SL-APACHE-HOME",

@@ -13,7 +13,7 @@ export interface JavaProcess {
 /**
  * `config`: an absolute path, like all paths here. `flags`: further options of Java, which ZooKeeper's scripts take from SERVER_JVMFLAGS.
  */
-export function zooKeeperProcess(home: string, config: string, flags: readonly string[] = []): JavaProcess {
+export function buildZooKeeperProcess(home: string, config: string, flags: readonly string[] = []): JavaProcess {
   const conf = dirname(config);
   const main = "org.apache.zookeeper.server.quorum.QuorumPeerMain";
   const args = ["-cp", `${conf}:${home}/lib/*`, "-Xmx1000m", ...flags, main, config];
@@ -36,17 +36,17 @@ const mainClass = {
   supervisor: "org.apache.storm.daemon.supervisor.Supervisor",
 } as const;
 
-export function stormProcess(daemon: keyof typeof mainClass, options: StormProcessOptions): JavaProcess {
+export function describeStormProcess(daemon: keyof typeof mainClass, options: StormProcessOptions): JavaProcess {
   const { home, config, logFolder, childOptions, overrides } = options;
   const conf = dirname(config);
   const args = [
     "-server",
     `-Ddaemon.name=${daemon}`,
-    `-Dstorm.options=${overrides.map(formEncoded).join(",")}`,
+    `-Dstorm.options=${overrides.map(formEncode).join(",")}`,
     `-Dstorm.home=${home}`,
     `-Dstorm.log.dir=${logFolder}`,
     `-Dstorm.conf.file=${basename(config)}`,
-    ...["-cp", [...stormJars(home, "lib"), `${home}/extlib-daemon/*`, conf].join(":")],
+    ...["-cp", [...listStormJars(home, "lib"), `${home}/extlib-daemon/*`, conf].join(":")],
     ...childOptions,
     "-Djava.deserialization.disabled=true",
     `-Dlog4j.configurationFile=${conf}/log4j2/cluster.xml`,
@@ -79,12 +79,12 @@ export interface JarProcessOptions {
 }
 
 /** Runs a program that submits a topology. Storm's StormSubmitter reads from system properties what to upload. */
-export function jarProcess({ home, library, jar, jars, artifacts, ...rest }: JarProcessOptions): JavaProcess {
+export function buildJarProcess({ home, library, jar, jars, artifacts, ...rest }: JarProcessOptions): JavaProcess {
   const args = [
-    ...["-cp", [...stormJars(home, library), jar, ...jars, ...Object.values(artifacts), rest.launcher].join(":")],
+    ...["-cp", [...listStormJars(home, library), jar, ...jars, ...Object.values(artifacts), rest.launcher].join(":")],
     `-Dstorm.home=${home}`,
     `-Dstorm.conf.file=${rest.config ?? ""}`,
-    `-Dstorm.options=${rest.overrides.map(formEncoded).join(",")}`,
+    `-Dstorm.options=${rest.overrides.map(formEncode).join(",")}`,
     `-Dstorm.jar=${jar}`,
     `-Dstorm.dependency.jars=${jars.join(",")}`,
     `-Dstorm.dependency.artifacts=${JSON.stringify(artifacts)}`,
@@ -96,11 +96,11 @@ export function jarProcess({ home, library, jar, jars, artifacts, ...rest }: Jar
 }
 
 /** Storm 3 keeps the jars that daemons and workers share in `lib-common`. Java skips a folder that is missing. */
-function stormJars(home: string, library: JarProcessOptions["library"]): string[] {
+function listStormJars(home: string, library: JarProcessOptions["library"]): string[] {
   return ["", "/lib-common", `/${library}`, "/extlib"].map((folder) => `${home}${folder}/*`);
 }
 
 /** Encodes like Python's quote_plus, which Storm decodes. */
-function formEncoded(text: string): string {
+function formEncode(text: string): string {
   return new URLSearchParams([["", text]]).toString().slice(1);
 }

@@ -5,7 +5,7 @@
  */
 import { exitCodes, type Runtime, StormLabError } from "../../src/base/index.ts";
 import { runTool, type ToolRun } from "../machine/tool.ts";
-import { type ApacheProgram, type ApacheSoftware, titleOf } from "./software.ts";
+import { type ApacheProgram, type ApacheSoftware, formatSoftwareTitle } from "./software.ts";
 
 export interface Artifact {
   readonly group: string;
@@ -34,7 +34,7 @@ export interface ArtifactRepository {
 export const allThatItNeeds: readonly ArtifactName[] = [{ group: "*", artifact: "*" }];
 
 /** Returns the artifacts that a program's daemons need. Their own dependencies come with them. */
-export function artifactsOf(program: ApacheProgram, version: string): Artifact[] {
+export function listArtifacts(program: ApacheProgram, version: string): Artifact[] {
   if (program === "apache-storm")
     return [
       { group: "org.apache.storm", artifact: "storm-server", version },
@@ -66,7 +66,7 @@ export async function assemble(
   onDownload: OnDownload,
 ): Promise<void> {
   const { program, source } = software;
-  const project = projectFile(artifactsOf(program, source));
+  const project = buildPom(listArtifacts(program, source));
   let bytes = 0;
   const onLine = (line: string) => {
     const [, amount, unit = ""] = /Downloaded from .*\(([\d.]+) (B|kB|MB) at /.exec(line) ?? [];
@@ -76,7 +76,7 @@ export async function assemble(
   };
   const options = [`-DoutputDirectory=${into}/lib`];
   const run = await runMaven(runtime, into, project, "copy-dependencies", options, onLine);
-  if (run?.code !== 0) throw mavenFailed(software, run);
+  if (run?.code !== 0) throw mavenFailedError(software, run);
   // Storm's archive has a folder of its own for workers; here it is the same one.
   if (program === "apache-storm") await runtime.fs.link("lib", `${into}/lib-worker`);
 }
@@ -84,20 +84,25 @@ export async function assemble(
 const unitBytes: Readonly<Record<string, number>> = { B: 1, kB: 1000, MB: 1_000_000 };
 
 /** Returns the description of a Maven project that needs these artifacts. */
-export function projectFile(artifacts: readonly Artifact[], repositories: readonly ArtifactRepository[] = []): string {
+export function buildPom(artifacts: readonly Artifact[], repositories: readonly ArtifactRepository[] = []): string {
   const dependencies = artifacts.map(({ version, type = "jar", classifier, without = [], ...name }) => {
-    const kind = classifier === undefined ? [] : [element("classifier", escaped(classifier))];
-    const exclusions = without.map((one) => element("exclusion", nameOf(one)));
-    const parts = [nameOf(name), element("version", escaped(version)), element("type", escaped(type)), ...kind];
-    return element("dependency", `${parts.join("")}${element("exclusions", exclusions.join(""))}`);
+    const kind = classifier === undefined ? [] : [formatElement("classifier", escapeXml(classifier))];
+    const exclusions = without.map((one) => formatElement("exclusion", formatArtifactName(one)));
+    const parts = [
+      formatArtifactName(name),
+      formatElement("version", escapeXml(version)),
+      formatElement("type", escapeXml(type)),
+      ...kind,
+    ];
+    return formatElement("dependency", `${parts.join("")}${formatElement("exclusions", exclusions.join(""))}`);
   });
-  const places = repositories.map(({ id, url }) =>
-    element("repository", `${element("id", escaped(id))}${element("url", escaped(url))}`),
+  const repositoryElements = repositories.map(({ id, url }) =>
+    formatElement("repository", `${formatElement("id", escapeXml(id))}${formatElement("url", escapeXml(url))}`),
   );
   return `<project><modelVersion>4.0.0</modelVersion><groupId>storm-lab</groupId><artifactId>software</artifactId>
 <version>1</version><packaging>pom</packaging>
-${element("repositories", places.join("\n"))}
-${element("dependencies", dependencies.join("\n"))}</project>
+${formatElement("repositories", repositoryElements.join("\n"))}
+${formatElement("dependencies", dependencies.join("\n"))}</project>
 `;
 }
 
@@ -116,26 +121,26 @@ export async function runMaven(
   await runtime.fs.writeFile(pom, Buffer.from(project));
   const plugin = "org.apache.maven.plugins:maven-dependency-plugin";
   // -U searches again for artifacts that were missing before.
-  const words = ["-B", "-U", "-f", pom, `${plugin}:${goal}`, "-DincludeScope=runtime", ...options];
-  return runTool(runtime, "mvn", onLine === undefined ? ["-q", ...words] : words, onLine);
+  const mavenArgs = ["-B", "-U", "-f", pom, `${plugin}:${goal}`, "-DincludeScope=runtime", ...options];
+  return runTool(runtime, "mvn", onLine === undefined ? ["-q", ...mavenArgs] : mavenArgs, onLine);
 }
 
 /** Returns Maven's first complaint for an error, without hints that only a Java developer needs. */
-export function mavenSays(run: ToolRun | null): { readonly en: string; readonly zh: string } {
+export function describeMavenFailure(run: ToolRun | null): { readonly en: string; readonly zh: string } {
   if (run === null) return { en: "this machine has no mvn", zh: "本机没有 mvn" };
-  const complaint = /\[ERROR\] (?:.*storm-lab:software:pom:1: )?(.*?)(?: -> \[Help \d+\])?$/m.exec(run.said);
-  const reason = complaint?.[1] ?? run.said;
+  const complaint = /\[ERROR\] (?:.*storm-lab:software:pom:1: )?(.*?)(?: -> \[Help \d+\])?$/m.exec(run.output);
+  const reason = complaint?.[1] ?? run.output;
   return { en: `mvn says: ${reason}`, zh: `mvn 报错：${reason}` };
 }
 
-function mavenFailed(software: ApacheSoftware, run: ToolRun | null): StormLabError {
-  const title = titleOf(software);
+function mavenFailedError(software: ApacheSoftware, run: ToolRun | null): StormLabError {
+  const title = formatSoftwareTitle(software);
   const [first, firstZh] =
     run === null ? ["install Maven", "安装 Maven"] : ["check the version and the network", "检查版本和网络"];
   return new StormLabError({
     code: "SL-APACHE-MAVEN",
     what: { en: `${title} could not be downloaded from Maven Central`, zh: `无法从 Maven Central 获取 ${title}` },
-    why: mavenSays(run),
+    why: describeMavenFailure(run),
     hint: {
       en: `${first}, or name Apache's archive or folder: for a cluster below apache: in cluster.yaml, for a jar with --storm-home`,
       zh: `${firstZh}；或写出 Apache 压缩包或其文件夹的路径：集群写在 cluster.yaml 的 apache: 下，运行 jar 时用 --storm-home`,
@@ -144,14 +149,14 @@ function mavenFailed(software: ApacheSoftware, run: ToolRun | null): StormLabErr
   });
 }
 
-function nameOf({ group, artifact }: ArtifactName): string {
-  return `${element("groupId", escaped(group))}${element("artifactId", escaped(artifact))}`;
+function formatArtifactName({ group, artifact }: ArtifactName): string {
+  return `${formatElement("groupId", escapeXml(group))}${formatElement("artifactId", escapeXml(artifact))}`;
 }
 
-function element(name: string, content: string): string {
+function formatElement(name: string, content: string): string {
   return `<${name}>${content}</${name}>`;
 }
 
-function escaped(text: string): string {
+function escapeXml(text: string): string {
   return text.replaceAll("&", "&amp;").replaceAll("<", "&lt;");
 }

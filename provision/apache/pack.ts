@@ -14,13 +14,13 @@ export async function packSoftware(runtime: Runtime, home: string, file: string)
   const run = await runTool(runtime, "tar", ["-cf", file, "-C", home, ...folders]);
   if (run?.code === 0) return;
   await runtime.fs.remove(file);
-  throw tarFailed({ en: `${home} cannot be packed`, zh: `无法打包 ${home}` }, run?.said ?? "tar: not found");
+  throw tarFailedError({ en: `${home} cannot be packed`, zh: `无法打包 ${home}` }, run?.output ?? "tar: not found");
 }
 
 /** Unpacks `HOME.tar`, and removes it. Throws SL-HOST-FILE. */
 export async function unpackSoftware(runtime: Runtime, home: string): Promise<void> {
   const run = await runTool(runtime, "sh", ["-c", unpackScript, "sh", home]);
-  if (run?.code !== 0) throw notUnpacked(home, run?.said ?? "sh: not found");
+  if (run?.code !== 0) throw unpackError(home, run?.output ?? "sh: not found");
 }
 
 /** $1: the new folder, which appears whole or not at all. The archive lies beside it. */
@@ -28,16 +28,19 @@ export const unpackScript = `rm -rf "$1.new" "$1" && mkdir "$1.new" && tar -xof 
 mv "$1.new" "$1" && rm "$1.tar"`;
 
 /** `on`: the name of a host; absent: this machine. */
-export function notUnpacked(home: string, said: string, on?: string): StormLabError {
+export function unpackError(home: string, output: string, on?: string): StormLabError {
   const [where, whereInChinese] = on === undefined ? ["", ""] : [` on ${on}`, `在 ${on} 上`];
-  return tarFailed({ en: `${home}.tar cannot be unpacked${where}`, zh: `无法${whereInChinese}解压 ${home}.tar` }, said);
+  return tarFailedError(
+    { en: `${home}.tar cannot be unpacked${where}`, zh: `无法${whereInChinese}解压 ${home}.tar` },
+    output,
+  );
 }
 
-function tarFailed(what: Text, said: string): StormLabError {
+function tarFailedError(what: Text, output: string): StormLabError {
   return new StormLabError({
     code: "SL-HOST-FILE",
     what,
-    why: { en: `tar says: ${said}`, zh: `tar 报错：${said}` },
+    why: { en: `tar says: ${output}`, zh: `tar 报错：${output}` },
     hint: {
       en: "free some space on that disk, or install tar; then run the command again",
       zh: "腾出磁盘空间，或安装 tar，然后再运行一次",

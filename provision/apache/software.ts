@@ -5,7 +5,7 @@ import type { Text } from "../../src/language/index.ts";
 export const apacheStormVersion = "2.8.3";
 
 /** Nodes without Maven find a version in this blob, a tar archive. `submit` stores it for the cluster. */
-export function stormBlobKey(version: string): string {
+export function getStormBlobKey(version: string): string {
   return `storm-lab-apache-storm-${version}.tar`;
 }
 
@@ -26,7 +26,7 @@ const archiveName = /([^/]+)\.(?:tar\.gz|tgz)$/;
 /** Such as `2.8.3`, `3.0.0-SNAPSHOT`, or a vendor's `2.6.0-641`. */
 export const versionPattern = /^\d+(?:\.\d+)+(?:[.+-][\w.+-]+)?$/;
 
-export function kindOf(source: string): SoftwareKind {
+export function getSoftwareKind(source: string): SoftwareKind {
   if (archiveName.test(source)) return "archive";
   return versionPattern.test(source) ? "version" : "folder";
 }
@@ -34,8 +34,13 @@ export function kindOf(source: string): SoftwareKind {
 /**
  * `base`: STORM_LAB_HOME on the machine. An unpacked folder is used where it is. `isCopied`: the machine gets a copy from this one instead.
  */
-export function softwareIn(base: string, program: ApacheProgram, source: string, isCopied = false): ApacheSoftware {
-  const kind = kindOf(source);
+export function resolveSoftware(
+  base: string,
+  program: ApacheProgram,
+  source: string,
+  isCopied = false,
+): ApacheSoftware {
+  const kind = getSoftwareKind(source);
   if (kind === "folder" && !isCopied) return { program, source, home: source };
   const names = {
     version: () => `${program}-${source}`,
@@ -46,20 +51,20 @@ export function softwareIn(base: string, program: ApacheProgram, source: string,
 }
 
 /** Reads Storm's major version from a version, or from the name of an archive, a folder or Storm's own jar. Null: it does not tell. */
-export function stormMajorIn(name: string): number | null {
+export function parseStormMajorFromName(name: string): number | null {
   const major = /(?:^|storm(?:-client)?-)(\d+)\.\d[^/]*$/.exec(name)?.[1];
   return major === undefined ? null : Number(major);
 }
 
 /** Returns a title such as `Apache Storm 2.8.3`. */
-export function titleOf({ program, source }: ApacheSoftware): string {
+export function formatSoftwareTitle({ program, source }: ApacheSoftware): string {
   const name = program === "apache-storm" ? "Apache Storm" : "Apache ZooKeeper";
-  return kindOf(source) === "version" ? `${name} ${source}` : `${name} (${source})`;
+  return getSoftwareKind(source) === "version" ? `${name} ${source}` : `${name} (${source})`;
 }
 
 export function getText(software: ApacheSoftware): Text {
-  const title = titleOf(software);
-  return kindOf(software.source) === "version"
+  const title = formatSoftwareTitle(software);
+  return getSoftwareKind(software.source) === "version"
     ? { en: `get ${title} from Maven Central`, zh: `从 Maven Central 获取 ${title}` }
     : { en: `unpack ${title}`, zh: `解压 ${title}` };
 }

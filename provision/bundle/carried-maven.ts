@@ -1,8 +1,8 @@
 /** Carries what Maven needs to build the projects of `new java` and of the labs. `mvn package` then works without a network. */
 import { dirname, join } from "node:path";
 import { copyFolder, createTemporaryFolder, listFiles, type TarFile } from "../../src/base/index.ts";
-import { mavenSays, type Place, runTool } from "../index.ts";
-import { notBuilt } from "./errors.ts";
+import { describeMavenFailure, type ProvisionContext, runTool } from "../index.ts";
+import { notBuiltError } from "./errors.ts";
 import type { Installation } from "./installation.ts";
 
 export const mavenInBundle = "maven/";
@@ -16,7 +16,10 @@ const forOlderMaven = `<dependencies><dependency>
  * Builds the project with a repository of its own, which stays for the next export. Returns the source file for each path in the
  * bundle. Throws SL-APACHE-MAVEN.
  */
-export async function mavenFiles({ runtime, home }: Place, packageFolder: string): Promise<[string, string][]> {
+export async function listMavenFiles(
+  { runtime, home }: ProvisionContext,
+  packageFolder: string,
+): Promise<[string, string][]> {
   const { fs } = runtime;
   const repository = `${home}/apache/maven-repository`;
   await using work = await createTemporaryFolder(runtime, "storm-lab-");
@@ -30,15 +33,15 @@ export async function mavenFiles({ runtime, home }: Place, packageFolder: string
   // Maven fetches what runs tests even when no test has this tag.
   const options = ["-B", "-q", "-U", "-f", project, `-Dmaven.repo.local=${repository}`, "-Dgroups=nothing"];
   const run = await runTool(runtime, "mvn", [...options, "clean", "package"]);
-  if (run?.code !== 0) throw notBuilt(mavenSays(run));
+  if (run?.code !== 0) throw notBuiltError(describeMavenFailure(run));
   // The other files say where each one came from. A Maven with another mirror would then download it again.
   const paths = (await listFiles(fs, repository)).filter((path) => /\.(jar|pom)$/.test(path));
   return paths.sort().map((path) => [`${mavenInBundle}${path}`, join(repository, path)]);
 }
 
 /** Adds the files that this user's Maven lacks to its repository, and returns that folder. Null: the bundle has no such files. */
-export async function giveMaven(
-  { runtime }: Place,
+export async function installMavenFiles(
+  { runtime }: ProvisionContext,
   { fs, userHome, packageFolder }: Installation,
   files: readonly TarFile[],
 ): Promise<string | null> {

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import packageFile from "../../package.json" with { type: "json" };
 import { createTemporaryFolder, must, type Runtime } from "../../src/base/index.ts";
 import { runTool } from "../index.ts";
-import { noNode } from "./errors.ts";
+import { nodeUnavailableError } from "./errors.ts";
 
 /** Disposing removes the folder. */
 export interface FetchedNode extends AsyncDisposable {
@@ -15,13 +15,13 @@ export interface FetchedNode extends AsyncDisposable {
 const versions: Readonly<Record<string, string>> = packageFile.optionalDependencies;
 
 /** `system` is Node's name for a platform and a processor, such as `darwin-arm64`. */
-export function nodePackageOf(system: string): string | undefined {
+export function findNodePackage(system: string): string | undefined {
   return Object.keys(versions).find((name) => name.endsWith(`-${system}`));
 }
 
 /** Throws SL-BUNDLE-INCOMPLETE. */
-export async function fetchedNode(runtime: Runtime, system: string): Promise<FetchedNode> {
-  const name = must(nodePackageOf(system), `a Node for ${system}`);
+export async function fetchNode(runtime: Runtime, system: string): Promise<FetchedNode> {
+  const name = must(findNodePackage(system), `a Node for ${system}`);
   const { path: work, [Symbol.asyncDispose]: remove } = await createTemporaryFolder(runtime, "storm-lab-");
   // `npm install` would refuse a package of another system.
   const wanted = `${name}@${versions[name]}`;
@@ -30,5 +30,5 @@ export async function fetchedNode(runtime: Runtime, system: string): Promise<Fet
     run = await runTool(runtime, "tar", ["-xzf", join(work, `${name}-${versions[name]}.tgz`), "-C", work]);
   if (run?.code === 0) return { name, folder: join(work, "package"), [Symbol.asyncDispose]: remove };
   await remove();
-  throw noNode(system, run?.said.split("\n", 1)[0] ?? null);
+  throw nodeUnavailableError(system, run?.output.split("\n", 1)[0] ?? null);
 }

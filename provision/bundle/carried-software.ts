@@ -6,18 +6,18 @@ import type { TarFile } from "../../src/base/index.ts";
 import {
   type ApacheSoftware,
   apacheStormVersion,
-  clusterFileOf,
-  clusterNames,
+  createSite,
+  getClusterFilePath,
   getSoftware,
-  kindOf,
-  layoutOf,
-  type Place,
+  getSoftwareKind,
+  getWorkerStormVersion,
+  listClusterNames,
+  type ProvisionContext,
   packSoftware,
   readClusterFile,
-  siteOf,
-  softwareIn,
+  resolveClusterLayout,
+  resolveSoftware,
   unpackSoftware,
-  workersStormOf,
 } from "../index.ts";
 import { mavenInBundle } from "./carried-maven.ts";
 
@@ -27,11 +27,15 @@ const inBundle = /^apache\/(\w[^/]*)\.tar$/;
  * Packs the programs that the cluster of this file runs. A missing program is downloaded first. `packs` gets each archive by its path in
  * the bundle, and the caller deletes the archives.
  */
-export async function packFor(place: Place, clusterFile: string, packs: Map<string, string>): Promise<void> {
-  const spec = await readClusterFile(place.runtime, clusterFile);
-  for (const software of siteOf(place, await layoutOf(place, spec)).software) {
+export async function packFor(
+  provisionContext: ProvisionContext,
+  clusterFile: string,
+  packs: Map<string, string>,
+): Promise<void> {
+  const spec = await readClusterFile(provisionContext.runtime, clusterFile);
+  for (const software of createSite(provisionContext, await resolveClusterLayout(provisionContext, spec)).software) {
     // If a program is given as a folder, its owner puts it onto the other machine too.
-    if (kindOf(software.source) !== "folder") await pack(place, software, packs);
+    if (getSoftwareKind(software.source) !== "folder") await pack(provisionContext, software, packs);
   }
 }
 
@@ -39,15 +43,26 @@ export async function packFor(place: Place, clusterFile: string, packs: Map<stri
  * Packs the Apache Storm that runs Java topologies, like `packFor`: the usual one, which `local` and the labs use, and the one that a
  * cluster has chosen. That is the cluster of `clusterFile`; without a file, each cluster of this machine.
  */
-export async function packStorm(place: Place, clusterFile: string | null, packs: Map<string, string>): Promise<void> {
+export async function packStorm(
+  provisionContext: ProvisionContext,
+  clusterFile: string | null,
+  packs: Map<string, string>,
+): Promise<void> {
   const files =
-    clusterFile === null ? (await clusterNames(place)).map((name) => clusterFileOf(place, name)) : [clusterFile];
+    clusterFile === null
+      ? (await listClusterNames(provisionContext)).map((name) => getClusterFilePath(provisionContext, name))
+      : [clusterFile];
   const versions = new Set([apacheStormVersion]);
-  for (const file of files) versions.add(workersStormOf(await readClusterFile(place.runtime, file)));
-  for (const version of versions) await pack(place, softwareIn(place.home, "apache-storm", version), packs);
+  for (const file of files) versions.add(getWorkerStormVersion(await readClusterFile(provisionContext.runtime, file)));
+  for (const version of versions)
+    await pack(provisionContext, resolveSoftware(provisionContext.home, "apache-storm", version), packs);
 }
 
-async function pack({ runtime }: Place, software: ApacheSoftware, packs: Map<string, string>): Promise<void> {
+async function pack(
+  { runtime }: ProvisionContext,
+  software: ApacheSoftware,
+  packs: Map<string, string>,
+): Promise<void> {
   await getSoftware(runtime, software);
   const file = `${software.home}.${runtime.processes.pid}.tar`;
   packs.set(`apache/${basename(software.home)}.tar`, file);
@@ -55,7 +70,7 @@ async function pack({ runtime }: Place, software: ApacheSoftware, packs: Map<str
 }
 
 /** Returns the files of storm-lab itself, with a list of checksums that names only these. */
-export function withoutSoftware(files: readonly TarFile[]): TarFile[] {
+export function excludeSoftware(files: readonly TarFile[]): TarFile[] {
   const isSoftware = (path: string) => inBundle.test(path) || path.startsWith(mavenInBundle);
   return files.flatMap((file) => {
     if (isSoftware(file.path)) return [];
@@ -66,13 +81,19 @@ export function withoutSoftware(files: readonly TarFile[]): TarFile[] {
 }
 
 /** Unpacks the programs for the clusters of this machine, and leaves existing ones alone. Returns their folders. */
-export async function putInPlace(place: Place, files: readonly TarFile[]): Promise<string[]> {
+export async function installSoftware(
+  provisionContext: ProvisionContext,
+  files: readonly TarFile[],
+): Promise<string[]> {
   const homes: string[] = [];
-  for (const file of files) if (inBundle.test(file.path)) homes.push(await putOneInPlace(place, file));
+  for (const file of files) if (inBundle.test(file.path)) homes.push(await installSoftwarePack(provisionContext, file));
   return homes;
 }
 
-async function putOneInPlace({ runtime, home: base }: Place, { path, bytes }: TarFile): Promise<string> {
+async function installSoftwarePack(
+  { runtime, home: base }: ProvisionContext,
+  { path, bytes }: TarFile,
+): Promise<string> {
   const home = `${base}/apache/${inBundle.exec(path)?.[1]}`;
   if ((await runtime.fs.stat(`${home}/lib`)) !== null) return home;
   await runtime.fs.makeDirectory(`${base}/apache`);

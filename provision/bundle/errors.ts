@@ -2,7 +2,7 @@
 import { exitCodes, StormLabError } from "../../src/base/index.ts";
 import type { Text } from "../../src/language/index.ts";
 
-export function damaged(file: string, why: string): StormLabError {
+export function bundleDamagedError(file: string, why: string): StormLabError {
   return new StormLabError({
     code: "SL-BUNDLE-DAMAGED",
     what: `${file} was not unpacked: ${why}`,
@@ -12,7 +12,7 @@ export function damaged(file: string, why: string): StormLabError {
   });
 }
 
-export function inTheWay(path: string): StormLabError {
+export function pathOccupiedError(path: string): StormLabError {
   return new StormLabError({
     code: "SL-BUNDLE-EXISTS",
     what: { en: `${path} is there already`, zh: `${path} 已经存在` },
@@ -25,7 +25,7 @@ export function inTheWay(path: string): StormLabError {
   });
 }
 
-export function incomplete(name: string): StormLabError {
+export function bundleIncompleteError(name: string): StormLabError {
   return new StormLabError({
     code: "SL-BUNDLE-INCOMPLETE",
     what: {
@@ -41,7 +41,7 @@ export function incomplete(name: string): StormLabError {
   });
 }
 
-export function notBuilt(why: Text): StormLabError {
+export function notBuiltError(why: Text): StormLabError {
   return new StormLabError({
     code: "SL-APACHE-MAVEN",
     what: { en: "Maven could not get the files for Java projects", zh: "Maven 无法获取 Java 项目需要的文件" },
@@ -51,7 +51,7 @@ export function notBuilt(why: Text): StormLabError {
   });
 }
 
-export function needless(executable: string): StormLabError {
+export function bundleNotNeededError(executable: string): StormLabError {
   return new StormLabError({
     code: "SL-BUNDLE-NEEDLESS",
     what: { en: "this storm-lab is one file already", zh: "这个 storm-lab 本身就是单个文件" },
@@ -64,12 +64,12 @@ export function needless(executable: string): StormLabError {
   });
 }
 
-/** `said`: the first line of the program that has failed. Null: it is not installed. */
-export function noNode(system: string, said: string | null): StormLabError {
+/** `output`: the first line of the program that has failed. Null: it is not installed. */
+export function nodeUnavailableError(system: string, output: string | null): StormLabError {
   return new StormLabError({
     code: "SL-BUNDLE-INCOMPLETE",
     what: { en: `the Node for ${system} could not be fetched`, zh: `无法下载 ${system} 的 Node` },
-    why: said ?? { en: "npm or tar is not installed", zh: "没有安装 npm 或 tar" },
+    why: output ?? { en: "npm or tar is not installed", zh: "没有安装 npm 或 tar" },
     hint: { en: "export on a machine with npm, tar and a network", zh: "在有 npm、tar 和网络的机器上导出" },
     exitCode: exitCodes.preflight,
   });

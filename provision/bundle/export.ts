@@ -5,12 +5,12 @@ import { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import { createGzip } from "node:zlib";
 import packageFile from "../../package.json" with { type: "json" };
-import { type FileSystem, listFiles, type TarFile, tarEnd, tarEntry } from "../../src/base/index.ts";
-import type { Place } from "../index.ts";
-import { mavenFiles } from "./carried-maven.ts";
-import { type FetchedNode, fetchedNode, nodePackageOf } from "./carried-node.ts";
+import { encodeTarEntry, type FileSystem, listFiles, type TarFile, tarEnd } from "../../src/base/index.ts";
+import type { ProvisionContext } from "../index.ts";
+import { listMavenFiles } from "./carried-maven.ts";
+import { type FetchedNode, fetchNode, findNodePackage } from "./carried-node.ts";
 import { packFor, packStorm } from "./carried-software.ts";
-import { incomplete, inTheWay, needless } from "./errors.ts";
+import { bundleIncompleteError, bundleNotNeededError, pathOccupiedError } from "./errors.ts";
 import type { Installation } from "./installation.ts";
 
 /** The parts of the package that a bundle holds. A checkout has more. */
@@ -69,23 +69,23 @@ export interface ExportResult {
 
 /** Writes a bundle. Throws SL-BUNDLE-NEEDLESS, SL-BUNDLE-EXISTS, SL-BUNDLE-INCOMPLETE and SL-APACHE-MAVEN. */
 export async function exportBundle(
-  place: Place,
+  place: ProvisionContext,
   installation: Installation,
   options: ExportOptions,
 ): Promise<ExportResult> {
   const { fs, singleFile, packageFolder } = installation;
   const { file, system = installation.system, clusterFile = null, java = false } = options;
-  if (singleFile !== null) throw needless(singleFile);
-  if ((await fs.stat(file)) !== null) throw inTheWay(file);
+  if (singleFile !== null) throw bundleNotNeededError(singleFile);
+  if ((await fs.stat(file)) !== null) throw pathOccupiedError(file);
   const packs = new Map<string, string>();
   const partial = `${file}.${place.runtime.processes.pid}`;
   try {
-    await using node = system === installation.system ? null : await fetchedNode(place.runtime, system);
+    await using node = system === installation.system ? null : await fetchNode(place.runtime, system);
     if (clusterFile !== null) await packFor(place, clusterFile, packs);
     if (java) options.onJavaDownload?.();
-    const forMaven = java ? await mavenFiles(place, packageFolder) : [];
+    const forMaven = java ? await listMavenFiles(place, packageFolder) : [];
     if (java) await packStorm(place, clusterFile, packs);
-    const paths = new Map([...(await bundledFiles(installation, node)), ...packs, ...forMaven]);
+    const paths = new Map([...(await listBundleFiles(installation, node)), ...packs, ...forMaven]);
     const sizes = await writeArchive(fs, partial, paths, options.signal);
     await fs.rename(partial, file);
     const [platform = "", arch = ""] = system.split("-");
@@ -122,31 +122,31 @@ async function writeArchive(
 
 async function* archive(fs: FileSystem, paths: ReadonlyMap<string, string>): AsyncGenerator<Uint8Array> {
   const sums: string[] = [];
-  const entry = (one: TarFile): Uint8Array => {
+  const encodeEntry = (one: TarFile): Uint8Array => {
     sums.push(`${createHash("sha256").update(one.bytes).digest("hex")}  ${one.path}\n`);
-    return tarEntry(one);
+    return encodeTarEntry(one);
   };
-  yield entry({ path: "storm-lab", isExecutable: true, bytes: Buffer.from(starter) });
+  yield encodeEntry({ path: "storm-lab", isExecutable: true, bytes: Buffer.from(starter) });
   for (const [path, source] of paths) {
     const [stat, bytes] = await Promise.all([fs.stat(source), fs.readFile(source)]);
-    yield entry({ path, isExecutable: ((stat?.mode ?? 0) & 0o100) !== 0, bytes });
+    yield encodeEntry({ path, isExecutable: ((stat?.mode ?? 0) & 0o100) !== 0, bytes });
   }
-  yield tarEntry({ path: "SHA256SUMS", isExecutable: false, bytes: Buffer.from(sums.join("")) });
+  yield encodeTarEntry({ path: "SHA256SUMS", isExecutable: false, bytes: Buffer.from(sums.join("")) });
   yield tarEnd;
 }
 
 /** Returns the source file for each path in the bundle. `node` replaces this machine's Node. Throws SL-BUNDLE-INCOMPLETE. */
-async function bundledFiles(
+async function listBundleFiles(
   { fs, packageFolder: root, system }: Installation,
   node: FetchedNode | null,
 ): Promise<Map<string, string>> {
   const found = new Map<string, string>();
   for (const part of parts) await addFiles(fs, found, join(root, part), part);
-  for (const path of needed) if (!found.has(path)) throw incomplete(path);
+  for (const path of needed) if (!found.has(path)) throw bundleIncompleteError(path);
   const packages = new Map<string, string>();
   await addPackages(fs, packages, root, root);
   if (node !== null) {
-    packages.delete(`node_modules/${nodePackageOf(system)}`);
+    packages.delete(`node_modules/${findNodePackage(system)}`);
     packages.set(`node_modules/${node.name}`, node.folder);
   }
   for (const [path, folder] of packages) await addFiles(fs, found, folder, path);
@@ -168,8 +168,8 @@ async function addPackages(fs: FileSystem, found: Map<string, string>, root: str
   const manifest = Buffer.from(await fs.readFile(join(folder, "package.json"))).toString("utf8");
   const { dependencies = {}, optionalDependencies = {} } = JSON.parse(manifest) as Manifest;
   for (const name of Object.keys({ ...dependencies, ...optionalDependencies })) {
-    const source = await folderOfPackage(fs, name, folder);
-    if (source === null && !(name in optionalDependencies)) throw incomplete(name);
+    const source = await findPackageFolder(fs, name, folder);
+    if (source === null && !(name in optionalDependencies)) throw bundleIncompleteError(name);
     if (source === null) continue;
     const inside = relative(root, source);
     const path = inside.startsWith("..") ? `node_modules/${name}` : inside;
@@ -180,7 +180,7 @@ async function addPackages(fs: FileSystem, found: Map<string, string>, root: str
 }
 
 /** Looks for a package where Node does: next to the package that needs it, then further up. */
-async function folderOfPackage(fs: FileSystem, name: string, from: string): Promise<string | null> {
+async function findPackageFolder(fs: FileSystem, name: string, from: string): Promise<string | null> {
   for (let folder = from; ; folder = dirname(folder)) {
     const candidate = join(folder, "node_modules", name);
     if ((await fs.stat(join(candidate, "package.json")).catch(() => null)) !== null) return candidate;

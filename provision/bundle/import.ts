@@ -3,10 +3,10 @@ import { createHash } from "node:crypto";
 import { dirname, join } from "node:path";
 import { gunzipSync } from "node:zlib";
 import { exitCodes, type FileSystem, readTar, StormLabError, type TarFile } from "../../src/base/index.ts";
-import type { Place } from "../index.ts";
-import { giveMaven } from "./carried-maven.ts";
-import { putInPlace, withoutSoftware } from "./carried-software.ts";
-import { damaged, inTheWay } from "./errors.ts";
+import type { ProvisionContext } from "../index.ts";
+import { installMavenFiles } from "./carried-maven.ts";
+import { excludeSoftware, installSoftware } from "./carried-software.ts";
+import { bundleDamagedError, pathOccupiedError } from "./errors.ts";
 import type { Installation } from "./installation.ts";
 
 /** A bundle has some 200 MB, and 500 MB with Java's files. */
@@ -31,17 +31,17 @@ export interface ImportResult {
 
 /** Checks a bundle and unpacks it. Throws SL-BUNDLE-EXISTS and SL-BUNDLE-DAMAGED, in both cases before it writes anything. */
 export async function importBundle(
-  place: Place,
+  place: ProvisionContext,
   installation: Installation,
   { file, folder }: ImportOptions,
 ): Promise<ImportResult> {
   const { fs } = installation;
-  if ((await fs.stat(folder)) !== null && !(await isEmpty(fs, folder))) throw inTheWay(folder);
-  const archive = await fs.readFile(file).catch((error: Error) => Promise.reject(unreadable(file, error)));
-  const carried = checkedFiles(file, archive);
-  const software = await putInPlace(place, carried);
-  const maven = await giveMaven(place, installation, carried);
-  const files = withoutSoftware(carried);
+  if ((await fs.stat(folder)) !== null && !(await isEmpty(fs, folder))) throw pathOccupiedError(folder);
+  const archive = await fs.readFile(file).catch((error: Error) => Promise.reject(bundleUnreadableError(file, error)));
+  const carried = readVerifiedFiles(file, archive);
+  const software = await installSoftware(place, carried);
+  const maven = await installMavenFiles(place, installation, carried);
+  const files = excludeSoftware(carried);
   const partial = `${folder}.${place.runtime.processes.pid}`;
   try {
     for (const { path, isExecutable, bytes } of files) {
@@ -59,11 +59,12 @@ export async function importBundle(
 }
 
 /** Throws SL-BUNDLE-DAMAGED. */
-export function checkedFiles(file: string, archive: Uint8Array): TarFile[] {
-  const files = readTar(unpacked(file, archive));
-  if (files === null) throw damaged(file, "the archive does not end as it should, or holds more than plain files");
+export function readVerifiedFiles(file: string, archive: Uint8Array): TarFile[] {
+  const files = readTar(decompress(file, archive));
+  if (files === null)
+    throw bundleDamagedError(file, "the archive does not end as it should, or holds more than plain files");
   const sums = files.find(({ path }) => path === "SHA256SUMS");
-  if (sums === undefined) throw damaged(file, "it has no SHA256SUMS");
+  if (sums === undefined) throw bundleDamagedError(file, "it has no SHA256SUMS");
   const lines = Buffer.from(sums.bytes)
     .toString("utf8")
     .split("\n")
@@ -71,23 +72,24 @@ export function checkedFiles(file: string, archive: Uint8Array): TarFile[] {
   const expected = new Map(lines.map((line) => [line.slice(66), line.slice(0, 64)]));
   const carried = files.filter((one) => one !== sums);
   const unsafe = carried.find(({ path }) => !isSafe(path));
-  if (unsafe !== undefined) throw damaged(file, `${JSON.stringify(unsafe.path)} would lie outside of the folder`);
+  if (unsafe !== undefined)
+    throw bundleDamagedError(file, `${JSON.stringify(unsafe.path)} would lie outside of the folder`);
   const changed = carried.find(
     ({ path, bytes }) => expected.get(path) !== createHash("sha256").update(bytes).digest("hex"),
   );
-  if (changed !== undefined) throw damaged(file, `${changed.path} is not what was exported`);
+  if (changed !== undefined) throw bundleDamagedError(file, `${changed.path} is not what was exported`);
   const paths = new Set(carried.map(({ path }) => path));
   const missing = [...expected.keys()].find((path) => !paths.has(path));
-  if (missing !== undefined) throw damaged(file, `${missing} is missing`);
-  if (paths.size !== carried.length) throw damaged(file, "a file is in it twice");
+  if (missing !== undefined) throw bundleDamagedError(file, `${missing} is missing`);
+  if (paths.size !== carried.length) throw bundleDamagedError(file, "a file is in it twice");
   return files;
 }
 
-function unpacked(file: string, archive: Uint8Array): Uint8Array {
+function decompress(file: string, archive: Uint8Array): Uint8Array {
   try {
     return gunzipSync(archive, { maxOutputLength: bytesMax });
   } catch {
-    throw damaged(file, "it is not a complete gzip file");
+    throw bundleDamagedError(file, "it is not a complete gzip file");
   }
 }
 
@@ -102,7 +104,7 @@ function isEmpty(fs: FileSystem, folder: string): Promise<boolean> {
   );
 }
 
-function unreadable(file: string, error: NodeJS.ErrnoException): StormLabError {
+function bundleUnreadableError(file: string, error: NodeJS.ErrnoException): StormLabError {
   return new StormLabError({
     code: "SL-BUNDLE-DAMAGED",
     what: `${file} cannot be read (${error.code})`,

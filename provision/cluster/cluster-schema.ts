@@ -1,35 +1,35 @@
 /** Defines what cluster.yaml may contain. Only this file knows zod. Commands that read or write cluster files load it; daemons never do. */
 import * as z from "zod";
-import { schedulerFileOf } from "../../src/conf/index.ts";
+import { findSchedulerFile } from "../../src/conf/index.ts";
 import type { Text } from "../../src/language/index.ts";
 import { versionPattern } from "../apache/software.ts";
 import {
   type ClusterSpec,
   defaultSpec,
+  getDefaultSupervisorCount,
   isShortZooKeeper,
   needsMoreMachines,
   portsInBlock,
   supervisorsMax,
-  usualSupervisors,
 } from "./cluster-spec.ts";
-import { nodeCount } from "./layout.ts";
+import { countNodes } from "./layout.ts";
 
 /** One mistake: its place, and a sentence. */
-export interface SchemaFault {
+export interface SchemaIssue {
   readonly path: readonly (string | number)[];
   readonly message: Text;
 }
 
-const mapping = said("must be a mapping of keys to values", "必须是键值对");
+const mapping = encodeMessage("must be a mapping of keys to values", "必须是键值对");
 
 const highestPort = 65_535 - portsInBlock;
 
 /** The name becomes a folder, and a part of titles. */
 const name = z
-  .string(said("must be a text", "必须是文本"))
+  .string(encodeMessage("must be a text", "必须是文本"))
   .regex(
     /^[a-z0-9][a-z0-9-]{0,31}$/,
-    said(
+    encodeMessage(
       "must be 1 to 32 of a-z, 0-9 and -, and begin with a letter or digit",
       "必须是 1 到 32 个字符，只用 a-z、0-9 和 -，并以字母或数字开头",
     ),
@@ -37,25 +37,28 @@ const name = z
   .describe("The name of the cluster and of its folder.");
 
 /** A program that gets it as an argument must not take it for an option, or for two words. */
-const word = (message: string) => z.string(message).regex(/^[\w.:~/@%+][\w.:~/@%+-]*$/, message);
-const hostName = word(said("must be the name or address of a host", "必须是主机名或地址"));
+const safeArgument = (message: string) => z.string(message).regex(/^[\w.:~/@%+][\w.:~/@%+-]*$/, message);
+const hostName = safeArgument(encodeMessage("must be the name or address of a host", "必须是主机名或地址"));
 
-const memorySize = said("must be a size such as 512m or 2g", "必须是大小，例如 512m 或 2g");
-const processors = said("must be a number from 0.1", "必须是不小于 0.1 的数字");
+const memorySize = encodeMessage("must be a size such as 512m or 2g", "必须是大小，例如 512m 或 2g");
+const processors = encodeMessage("must be a number from 0.1", "必须是不小于 0.1 的数字");
 
-const serverAddress = said("must be a list of servers, host:port each", "必须是服务器的列表，每个写成 主机:端口");
+const serverAddress = encodeMessage(
+  "must be a list of servers, host:port each",
+  "必须是服务器的列表，每个写成 主机:端口",
+);
 
 const sshHost = z.union([
   hostName.transform((host) => ({ host })),
   z.strictObject(
     {
       host: hostName.describe("The name or address of the host. All machines must know it by this name."),
-      user: word(said("must be the name of a user", "必须是用户名")).optional(),
-      port: whole(1, 65_535).optional(),
-      identityFile: word(said("must be the path of a private key", "必须是私钥文件的路径")).optional(),
+      user: safeArgument(encodeMessage("must be the name of a user", "必须是用户名")).optional(),
+      port: integer(1, 65_535).optional(),
+      identityFile: safeArgument(encodeMessage("must be the path of a private key", "必须是私钥文件的路径")).optional(),
       proxyJump: hostName.optional(),
     },
-    { error: objectError },
+    { error: formatObjectIssue },
   ),
 ]);
 
@@ -64,26 +67,29 @@ const schema = z.strictObject(
     name: name.default(defaultSpec.name),
     target: z
       .enum(["processes", "ssh", "containers"], {
-        error: said('must be "processes", "ssh" or "containers"', "必须是 processes、ssh 或 containers"),
+        error: encodeMessage('must be "processes", "ssh" or "containers"', "必须是 processes、ssh 或 containers"),
       })
       .default(defaultSpec.target)
       .describe("Where the daemons run: as processes on this machine, on hosts over SSH, or in containers."),
     engine: z
       .enum(["storm-lab", "apache-storm"], {
-        error: said('must be "storm-lab" or "apache-storm"', "必须是 storm-lab 或 apache-storm"),
+        error: encodeMessage('must be "storm-lab" or "apache-storm"', "必须是 storm-lab 或 apache-storm"),
       })
       .default(defaultSpec.engine)
       .describe("Which nimbus, supervisors and workers run: storm-lab's own, or Apache Storm's."),
     hosts: z
-      .array(sshHost, said("must be a list of hosts", "必须是主机的列表"))
+      .array(sshHost, encodeMessage("must be a list of hosts", "必须是主机的列表"))
       .default([])
       .describe("The names or addresses of node1, node2 …, for the target ssh."),
     home: z
-      .string(said("must be a path", "必须是路径"))
-      .regex(/^(\/[\w.-]+)+$/, said("must be an absolute path of plain letters", "必须是只含普通字符的绝对路径"))
+      .string(encodeMessage("must be a path", "必须是路径"))
+      .regex(
+        /^(\/[\w.-]+)+$/,
+        encodeMessage("must be an absolute path of plain letters", "必须是只含普通字符的绝对路径"),
+      )
       .default(defaultSpec.home)
       .describe("The folder for storm-lab and its clusters on hosts and in containers."),
-    containers: part({
+    containers: section({
       memory: z
         .string(memorySize)
         .regex(/^[1-9]\d*[mg]$/, memorySize)
@@ -98,13 +104,13 @@ const schema = z.strictObject(
       .default(defaultSpec.containers)
       .describe("The limits of each node, for the target containers."),
     pace: z
-      .enum(["classroom", "storm"], said('must be "classroom" or "storm"', "必须是 classroom 或 storm"))
+      .enum(["classroom", "storm"], encodeMessage('must be "classroom" or "storm"', "必须是 classroom 或 storm"))
       .default(defaultSpec.pace)
       .describe("classroom: dead processes are replaced within seconds. storm: Storm's own timeouts."),
     ports: z
       .union(
-        [z.literal("classic"), whole(1024, highestPort)],
-        said(
+        [z.literal("classic"), integer(1024, highestPort)],
+        encodeMessage(
           `must be "classic", or a number from 1024 to ${highestPort}`,
           `必须是 classic，或 1024 到 ${highestPort} 之间的数字`,
         ),
@@ -113,10 +119,12 @@ const schema = z.strictObject(
       .describe(
         `classic: 2181, 8001, 9001, 3772, 6627, 6700 …. A number: the first port of a block of ${portsInBlock}.`,
       ),
-    zookeeper: part({
-      servers: counted(1, 9, defaultSpec.zookeeper.servers, "ZooKeeper servers: 1, 3 or 5."),
+    zookeeper: section({
+      servers: integerWithDefault(1, 9, defaultSpec.zookeeper.servers, "ZooKeeper servers: 1, 3 or 5."),
       engine: z
-        .enum(["storm-lab", "apache"], { error: said('must be "storm-lab" or "apache"', "必须是 storm-lab 或 apache") })
+        .enum(["storm-lab", "apache"], {
+          error: encodeMessage('must be "storm-lab" or "apache"', "必须是 storm-lab 或 apache"),
+        })
         .default(defaultSpec.zookeeper.engine)
         .describe("Which ZooKeeper runs: storm-lab's own, or Apache ZooKeeper."),
       existing: z
@@ -124,32 +132,39 @@ const schema = z.strictObject(
         .default([])
         .describe("ZooKeeper servers that run already, as host:port. The cluster then starts none."),
     }).default({ ...defaultSpec.zookeeper, existing: [] }),
-    nimbus: part({
-      count: counted(1, 5, defaultSpec.nimbus.count, "The number of nimbuses. One of them leads."),
+    nimbus: section({
+      count: integerWithDefault(1, 5, defaultSpec.nimbus.count, "The number of nimbuses. One of them leads."),
     }).default(defaultSpec.nimbus),
-    supervisors: part({
-      count: whole(0, supervisorsMax)
+    supervisors: section({
+      count: integer(0, supervisorsMax)
         .optional()
         .describe(
           "The number of supervisors. Each has a node of its own. The default is one on each host except the first; without hosts, 2.",
         ),
-      slots: counted(1, 50, defaultSpec.supervisors.slots, "How many workers each supervisor can run."),
+      slots: integerWithDefault(1, 50, defaultSpec.supervisors.slots, "How many workers each supervisor can run."),
     }).default({ slots: defaultSpec.supervisors.slots }),
-    drpc: part({
-      count: counted(0, 5, defaultSpec.drpc.count, "The number of DRPC servers. They run on the first nodes."),
+    drpc: section({
+      count: integerWithDefault(
+        0,
+        5,
+        defaultSpec.drpc.count,
+        "The number of DRPC servers. They run on the first nodes.",
+      ),
     }).default(defaultSpec.drpc),
-    ui: part({
-      count: counted(0, 5, defaultSpec.ui.count, "The number of UI servers. They run on the first nodes."),
+    ui: section({
+      count: integerWithDefault(0, 5, defaultSpec.ui.count, "The number of UI servers. They run on the first nodes."),
     }).default(defaultSpec.ui),
     prometheus: z
-      .enum(["file", "server"], said('must be "file" or "server"', "必须是 file 或 server"))
+      .enum(["file", "server"], encodeMessage('must be "file" or "server"', "必须是 file 或 server"))
       .optional()
       .describe("file: write files for Prometheus and Grafana. server: also run this machine's Prometheus."),
-    apache: part({
-      storm: software(defaultSpec.apache.storm).describe("A version of Apache Storm, its archive, or its folder."),
-      zookeeper: software(defaultSpec.apache.zookeeper)
+    apache: section({
+      storm: softwareSource(defaultSpec.apache.storm).describe(
+        "A version of Apache Storm, its archive, or its folder.",
+      ),
+      zookeeper: softwareSource(defaultSpec.apache.zookeeper)
         .refine((source) => !/(?:^|zookeeper-)3\.9\.3(?!\d)/.test(source), {
-          error: said(
+          error: encodeMessage(
             "must not be 3.9.3, which can lose data: write 3.9.7",
             "不能是 3.9.3，它可能丢失数据：请写 3.9.7",
           ),
@@ -160,18 +175,18 @@ const schema = z.strictObject(
       .describe("Where storm-lab gets Apache's programs."),
     storm: z.record(z.string(), z.unknown(), mapping).default({}).describe("Keys of storm.yaml for all daemons."),
   },
-  { error: objectError },
+  { error: formatObjectIssue },
 );
 
 /** Returns the cluster that the parsed cluster.yaml describes, or its mistakes. */
-export function checkClusterFile(value: unknown): ClusterSpec | readonly SchemaFault[] {
+export function checkClusterFile(value: unknown): ClusterSpec | readonly SchemaIssue[] {
   const written = isShortZooKeeper(value) ? { ...value, zookeeper: { engine: "apache" } } : value;
   const result = schema.safeParse(written ?? {});
   if (result.success) {
     const { target, hosts, supervisors } = result.data;
-    const count = supervisors.count ?? usualSupervisors({ target, hosts: hosts.length });
+    const count = supervisors.count ?? getDefaultSupervisorCount({ target, hosts: hosts.length });
     const spec: ClusterSpec = { ...result.data, supervisors: { ...supervisors, count } };
-    return hostsFault(spec) ?? nimbusFault(spec) ?? schedulerFault(spec) ?? spec;
+    return checkHosts(spec) ?? checkNimbus(spec) ?? checkScheduler(spec) ?? spec;
   }
   return result.error.issues.map((issue) => ({
     path: issue.path.filter((part): part is string | number => typeof part !== "symbol"),
@@ -179,7 +194,7 @@ export function checkClusterFile(value: unknown): ClusterSpec | readonly SchemaF
   }));
 }
 
-function nimbusFault(spec: ClusterSpec): readonly SchemaFault[] | null {
+function checkNimbus(spec: ClusterSpec): readonly SchemaIssue[] | null {
   if (!needsMoreMachines(spec)) return null;
   const message = {
     en: "must be 1: two nimbuses of Apache Storm need two machines (target: ssh or containers)",
@@ -188,8 +203,8 @@ function nimbusFault(spec: ClusterSpec): readonly SchemaFault[] | null {
   return [{ path: ["nimbus", "count"], message }];
 }
 
-function schedulerFault({ engine, storm }: ClusterSpec): readonly SchemaFault[] | null {
-  if (engine === "storm-lab" || schedulerFileOf(storm) === null) return null;
+function checkScheduler({ engine, storm }: ClusterSpec): readonly SchemaIssue[] | null {
+  if (engine === "storm-lab" || findSchedulerFile(storm) === null) return null;
   const message = {
     en: "must name a Java class: Apache Storm's nimbus cannot run a scheduler in TypeScript or JavaScript",
     zh: "必须是 Java 类名：Apache Storm 的 nimbus 不能运行 TypeScript 或 JavaScript 写的调度器",
@@ -197,8 +212,8 @@ function schedulerFault({ engine, storm }: ClusterSpec): readonly SchemaFault[] 
   return [{ path: ["storm", "storm.scheduler"], message }];
 }
 
-function hostsFault(spec: ClusterSpec): readonly SchemaFault[] | null {
-  const [wanted, there] = [nodeCount(spec), spec.hosts.length];
+function checkHosts(spec: ClusterSpec): readonly SchemaIssue[] | null {
+  const [wanted, there] = [countNodes(spec), spec.hosts.length];
   if (spec.target !== "ssh" || there >= wanted) return null;
   const message = {
     en: `has ${there} hosts, and the cluster needs ${wanted}: one for nimbus, one for each supervisor`,
@@ -208,14 +223,14 @@ function hostsFault(spec: ClusterSpec): readonly SchemaFault[] | null {
 }
 
 /** Returns the JSON Schema of cluster.yaml, for editors. */
-export function clusterJsonSchema(): unknown {
+export function buildClusterJsonSchema(): unknown {
   const { properties, ...rest } = z.toJSONSchema(schema, { io: "input" });
   const zookeeper = { anyOf: [{ const: "apache" }, properties?.zookeeper] };
   return { ...rest, properties: { ...properties, zookeeper } };
 }
 
-function software(byDefault: string) {
-  const error = said(
+function softwareSource(byDefault: string) {
+  const error = encodeMessage(
     "must be a version such as 2.8.3, the path or URL of a .tar.gz, or an absolute folder",
     "必须是版本号（例如 2.8.3）、.tar.gz 的路径或 URL，或文件夹的绝对路径",
   );
@@ -225,27 +240,27 @@ function software(byDefault: string) {
     .default(byDefault);
 }
 
-function whole(min: number, max: number) {
-  const error = said(`must be a whole number from ${min} to ${max}`, `必须是 ${min} 到 ${max} 的整数`);
+function integer(min: number, max: number) {
+  const error = encodeMessage(`must be a whole number from ${min} to ${max}`, `必须是 ${min} 到 ${max} 的整数`);
   return z.int({ error }).min(min, { error }).max(max, { error });
 }
 
-function counted(min: number, max: number, byDefault: number, meaning: string) {
-  return whole(min, max).default(byDefault).describe(meaning);
+function integerWithDefault(min: number, max: number, byDefault: number, meaning: string) {
+  return integer(min, max).default(byDefault).describe(meaning);
 }
 
-function part<T extends z.ZodRawShape>(shape: T) {
-  return z.strictObject(shape, { error: objectError });
+function section<T extends z.ZodRawShape>(shape: T) {
+  return z.strictObject(shape, { error: formatObjectIssue });
 }
 
-function objectError(issue: { readonly code?: string; readonly keys?: readonly string[] }): string {
+function formatObjectIssue(issue: { readonly code?: string; readonly keys?: readonly string[] }): string {
   if (issue.code !== "unrecognized_keys") return mapping;
   const keys = (issue.keys ?? []).map((key) => `"${key}"`).join(", ");
-  return said(`has the unknown key ${keys}`, `里有未知的键 ${keys}`);
+  return encodeMessage(`has the unknown key ${keys}`, `里有未知的键 ${keys}`);
 }
 
 /** Joins both languages in one string, since zod's messages are strings. */
-function said(en: string, zh: string): string {
+function encodeMessage(en: string, zh: string): string {
   const text: Text = { en, zh };
   return JSON.stringify(text);
 }

@@ -85,14 +85,17 @@ export const defaultSpec: ClusterSpec = {
 };
 
 /** Returns the number of supervisors when the file names none: with hosts, one on each after the first. */
-export function usualSupervisors({ target, hosts }: Pick<ClusterSpec, "target"> & { readonly hosts: number }): number {
+export function getDefaultSupervisorCount({
+  target,
+  hosts,
+}: Pick<ClusterSpec, "target"> & { readonly hosts: number }): number {
   return getTraits({ target }).usesHostList && hosts > 1
     ? Math.min(hosts - 1, supervisorsMax)
     : defaultSpec.supervisors.count;
 }
 
 /** Returns the version of Apache Storm whose worker runs Java topologies on storm-lab's own engine. */
-export function workersStormOf({ storm }: Pick<ClusterSpec, "storm">): string {
+export function getWorkerStormVersion({ storm }: Pick<ClusterSpec, "storm">): string {
   return String(storm["storm-lab.java.storm.version"] ?? apacheStormVersion);
 }
 

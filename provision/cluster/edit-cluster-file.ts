@@ -7,6 +7,6 @@ export function editClusterFile(text: string, path: readonly string[], value: un
   const [part, key] = path;
   if (part !== "zookeeper" || key === undefined || !isShortZooKeeper(parseYaml(text).value))
     return editYaml(text, path, value);
-  const isSaid = key === "engine" && value === "apache";
-  return isSaid ? text : editYaml(text, ["zookeeper"], { engine: "apache", [key]: value });
+  const isShorthand = key === "engine" && value === "apache";
+  return isShorthand ? text : editYaml(text, ["zookeeper"], { engine: "apache", [key]: value });
 }

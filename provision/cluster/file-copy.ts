@@ -16,7 +16,7 @@ const begin = "# A copy: it says what runs. The file to change is ";
 const firstLine = new RegExp(`^${begin}("(?:[^"\\\\\\n]|\\\\.)*")\\.\\n`);
 
 /** Returns the text for the file in the cluster's folder. */
-export function copyOf({ text, source }: ClusterFile): string {
+export function formatClusterFileCopy({ text, source }: ClusterFile): string {
   return source === null ? text : `${begin}${JSON.stringify(source)}.\n${text}`;
 }
 

@@ -3,51 +3,51 @@
 import { basename } from "node:path";
 import { writeJson } from "../../src/base/index.ts";
 import { clusterLogging, workerLogging } from "../apache/log-files.ts";
-import type { WantedFile } from "../machine/wanted-file.ts";
-import { ensembleFiles, ensembleFolders } from "../zookeeper-ensemble/tree.ts";
+import type { DesiredFile } from "../machine/wanted-file.ts";
+import { buildEnsembleFiles, listEnsembleFolders } from "../zookeeper-ensemble/tree.ts";
 import { startHostsScript, stopHostsScript } from "./hosts-scripts.ts";
 import type { ClusterLayout, Node } from "./layout.ts";
-import { monitoringFiles } from "./prometheus.ts";
+import { buildMonitoringFiles } from "./prometheus.ts";
 import { startAllScript, stopAllScript } from "./scripts.ts";
-import { clientStormYaml, hasNimbus, logFolderOf, nodeStormYaml } from "./storm-yaml.ts";
+import { buildClientStormYaml, buildNodeStormYaml, getLogFolder, hasNimbus } from "./storm-yaml.ts";
 import { getTraits } from "./target-traits.ts";
 
 /**
  * `clusterFile`: the text of cluster.yaml. `program`: the command that starts storm-lab. `part`: the layout of one node alone, on a machine
  * that has no other.
  */
-export function clusterFiles(
+export function buildClusterFiles(
   layout: ClusterLayout,
   clusterFile: string,
   program: readonly string[],
   part = layout,
-): WantedFile[] {
+): DesiredFile[] {
   const { folder } = layout;
   const { clientYaml } = part;
   const node = {
-    path: nodePartFile(folder),
+    path: getNodePartPath(folder),
     text: `${writeJson({ ...part, secret: null, schedulerCode: undefined }, 2)}\n`,
   };
   return [
     { path: `${folder}/cluster.yaml`, text: clusterFile },
     ...(part === layout ? [] : [node]),
-    ...ensembleFiles(layout.ensemble, program, part.ensemble.seats),
-    ...part.nodes.flatMap((each) => stormFiles(layout, each)),
-    ...(part === layout ? monitoringFiles(layout, folder) : []),
-    { path: clientYaml, text: clientStormYaml({ ...layout, clientYaml }), isPrivate: true },
+    ...buildEnsembleFiles(layout.ensemble, program, part.ensemble.seats),
+    ...part.nodes.flatMap((each) => buildStormFiles(layout, each)),
+    ...(part === layout ? buildMonitoringFiles(layout, folder) : []),
+    { path: clientYaml, text: buildClientStormYaml({ ...layout, clientYaml }), isPrivate: true },
     { path: `${folder}/start-all.sh`, text: startAllScript(part, program), executable: true },
     { path: `${folder}/stop-all.sh`, text: stopAllScript(part, program), executable: true },
   ];
 }
 
-function stormFiles(layout: ClusterLayout, node: Node): WantedFile[] {
-  const yaml: WantedFile = { path: node.stormYaml, text: nodeStormYaml(layout, node), isPrivate: true };
+function buildStormFiles(layout: ClusterLayout, node: Node): DesiredFile[] {
+  const yaml: DesiredFile = { path: node.stormYaml, text: buildNodeStormYaml(layout, node), isPrivate: true };
   if (layout.schedulerCode !== undefined && hasNimbus(layout, node)) {
     const name = basename(String(layout.spec.storm["storm.scheduler"]));
     return [{ path: `${node.folder}/conf/${name}`, text: layout.schedulerCode }, yaml];
   }
   if (layout.spec.engine === "storm-lab") return [yaml];
-  const logs = logFolderOf(node.folder);
+  const logs = getLogFolder(node.folder);
   return [
     yaml,
     { path: `${logs}/cluster.xml`, text: clusterLogging },
@@ -56,11 +56,11 @@ function stormFiles(layout: ClusterLayout, node: Node): WantedFile[] {
 }
 
 /** Returns the files of such a cluster on the machine that controls it. */
-export function clientFiles(layout: ClusterLayout, folder: string, clusterFile: string): WantedFile[] {
-  const files: WantedFile[] = [
+export function buildClientFiles(layout: ClusterLayout, folder: string, clusterFile: string): DesiredFile[] {
+  const files: DesiredFile[] = [
     { path: `${folder}/cluster.yaml`, text: clusterFile },
-    { path: layout.clientYaml, text: clientStormYaml(layout), isPrivate: true },
-    ...monitoringFiles(layout, folder),
+    { path: layout.clientYaml, text: buildClientStormYaml(layout), isPrivate: true },
+    ...buildMonitoringFiles(layout, folder),
   ];
   if (!getTraits(layout.spec).usesHostList) return files;
   return [
@@ -71,20 +71,20 @@ export function clientFiles(layout: ClusterLayout, folder: string, clusterFile: 
 }
 
 /** Describes the node on this machine, for commands that run there. It is missing when all nodes share one machine. */
-export function nodePartFile(folder: string): string {
+export function getNodePartPath(folder: string): string {
   return `${folder}/node.json`;
 }
 
-export function clusterFolders(layout: ClusterLayout): string[] {
+export function listClusterFolders(layout: ClusterLayout): string[] {
   return [
     layout.folder,
     `${layout.folder}/run`,
     `${layout.folder}/conf`,
-    ...ensembleFolders(layout.ensemble),
+    ...listEnsembleFolders(layout.ensemble),
     ...layout.nodes.flatMap(({ folder }) => [
       `${folder}/conf`,
       `${folder}/logs`,
-      ...(layout.spec.engine === "storm-lab" ? [] : [logFolderOf(folder)]),
+      ...(layout.spec.engine === "storm-lab" ? [] : [getLogFolder(folder)]),
     ]),
   ];
 }

@@ -13,14 +13,14 @@ const chosen = '{topology="$topology"}';
 const own = 'component!~"__.*",stream!~"__.*"';
 const chosenOwn = `{topology="$topology",${own}}`;
 
-const rate = (by: string, series: string) => `sum by (${by}) (rate(${series}[$__rate_interval]))`;
+const buildRateQuery = (by: string, series: string) => `sum by (${by}) (rate(${series}[$__rate_interval]))`;
 
-function counted(title: string, storms: string, ours: string): Panel {
+function createCountPanel(title: string, storms: string, ours: string): Panel {
   const queries = [`storm_${storms}_count_total${chosenOwn}`, `storm_topology_${ours}_total${chosen}`];
-  return [title, "ops", "{{component}}", ...queries.map((series) => rate("component", series))];
+  return [title, "ops", "{{component}}", ...queries.map((series) => buildRateQuery("component", series))];
 }
 
-function latency(title: string, name: string): Panel {
+function createLatencyPanel(title: string, name: string): Panel {
   const storms = `avg by (component) (storm_${name}_latency${chosenOwn})`;
   return [
     title,
@@ -31,30 +31,30 @@ function latency(title: string, name: string): Panel {
   ];
 }
 
-function ofTopologies(title: string, storms: string, ours: string): Panel {
+function createTopologyPanel(title: string, storms: string, ours: string): Panel {
   const queries = [`storm_${storms}_count_total{${own}}`, `storm_topology_${ours}_total`];
-  return [title, "ops", "{{topology}}", ...queries.map((series) => rate("topology", series))];
+  return [title, "ops", "{{topology}}", ...queries.map((series) => buildRateQuery("topology", series))];
 }
 
 /** A bolt counts a failed tuple, and its spout counts it again. Only spouts have a complete latency, so this keeps their counts. */
-function failedTrees(): Panel {
-  const ofSpouts = (series: string, latencies: string) =>
+function createFailedTreesPanel(): Panel {
+  const buildSpoutQuery = (series: string, latencies: string) =>
     `sum by (topology) (rate(${series}[$__rate_interval]) and on (topology, component) ${latencies})`;
   return [
     "Failed",
     "ops",
     "{{topology}}",
-    ofSpouts(`storm_fail_count_total{${own}}`, "storm_complete_latency"),
-    ofSpouts("storm_topology_failed_total", "storm_topology_complete_latency_seconds"),
+    buildSpoutQuery(`storm_fail_count_total{${own}}`, "storm_complete_latency"),
+    buildSpoutQuery("storm_topology_failed_total", "storm_topology_complete_latency_seconds"),
   ];
 }
 
 const topologyPanels: readonly Panel[] = [
-  counted("Emitted", "emit", "emitted"),
-  counted("Executed", "execute", "executed"),
-  counted("Acked", "ack", "acked"),
-  counted("Failed", "fail", "failed"),
-  latency("Complete latency", "complete"),
+  createCountPanel("Emitted", "emit", "emitted"),
+  createCountPanel("Executed", "execute", "executed"),
+  createCountPanel("Acked", "ack", "acked"),
+  createCountPanel("Failed", "fail", "failed"),
+  createLatencyPanel("Complete latency", "complete"),
   [
     "Capacity",
     "percentunit",
@@ -62,15 +62,20 @@ const topologyPanels: readonly Panel[] = [
     `max by (component) (storm_capacity${chosenOwn})`,
     `max by (component) (storm_topology_capacity${chosen})`,
   ],
-  latency("Execute latency", "execute"),
-  latency("Process latency", "process"),
+  createLatencyPanel("Execute latency", "execute"),
+  createLatencyPanel("Process latency", "process"),
   [
     "Executed by task",
     "ops",
     "{{component}} {{task}}",
-    rate("component, task", `storm_execute_count_total${chosenOwn}`),
+    buildRateQuery("component, task", `storm_execute_count_total${chosenOwn}`),
   ],
-  ["Transferred by worker", "ops", "{{host}}:{{port}}", rate("host, port", `storm_transfer_count_total${chosenOwn}`)],
+  [
+    "Transferred by worker",
+    "ops",
+    "{{host}}:{{port}}",
+    buildRateQuery("host, port", `storm_transfer_count_total${chosenOwn}`),
+  ],
 ];
 
 /** Apache's nimbus sends the numbers `summary_cluster_…` through a Pushgateway. */
@@ -85,8 +90,8 @@ const clusterPanels: readonly Panel[] = [
     "max(summary_cluster_num_total_used_workers) / max(summary_cluster_num_total_workers)",
   ],
   ["Leading nimbuses", "short", "leaders", "sum(storm_nimbus_leader)", "max(summary_cluster_num_nimbus_leaders)"],
-  ofTopologies("Executed", "execute", "executed"),
-  failedTrees(),
+  createTopologyPanel("Executed", "execute", "executed"),
+  createFailedTreesPanel(),
   [
     "Highest capacity",
     "percentunit",
@@ -95,21 +100,21 @@ const clusterPanels: readonly Panel[] = [
     "max by (topology) (storm_topology_capacity)",
   ],
   ["Nodes in ZooKeeper", "short", "{{instance}}", "znode_count"],
-  ["CPU", "percentunit", "{{job}} {{instance}}", rate("job, instance", "process_cpu_seconds_total")],
+  ["CPU", "percentunit", "{{job}} {{instance}}", buildRateQuery("job, instance", "process_cpu_seconds_total")],
   ["Memory", "bytes", "{{job}} {{instance}}", "process_resident_memory_bytes"],
 ];
 
 /** Returns the texts by file name. */
-export function grafanaDashboards(): Record<string, string> {
+export function buildGrafanaDashboards(): Record<string, string> {
   const names = 'label_values({__name__=~"storm_emit_count_total|storm_topology_emitted_total"}, topology)';
   const topology = { name: "topology", type: "query", datasource, query: names, refresh: 2, sort: 1 };
   return {
-    "storm-cluster.json": dashboard("cluster", clusterPanels, []),
-    "storm-topology.json": dashboard("topology", topologyPanels, [topology]),
+    "storm-cluster.json": buildDashboard("cluster", clusterPanels, []),
+    "storm-topology.json": buildDashboard("topology", topologyPanels, [topology]),
   };
 }
 
-function dashboard(of: string, panels: readonly Panel[], variables: readonly object[]): string {
+function buildDashboard(of: string, panels: readonly Panel[], variables: readonly object[]): string {
   const model = {
     uid: `storm-lab-${of}`,
     title: `Storm ${of}`,

@@ -2,19 +2,19 @@
  * Makes start-all.sh and stop-all.sh for the machine that controls a cluster on hosts. Like the tutorial's scripts, they log in to one host
  * after the other with plain `ssh`, and run the host's own script of the same name. This code is pure.
  */
-import { must, shellWord } from "../../src/base/index.ts";
+import { must, quoteShellArg } from "../../src/base/index.ts";
 import type { SshHostSpec } from "./cluster-spec.ts";
 import type { ClusterLayout, Node } from "./layout.ts";
 import { hasNimbus } from "./storm-yaml.ts";
 
 export function startHostsScript(layout: ClusterLayout): string {
-  return hostsScript(layout, "start-all.sh", "Starts", [listLogins(layout, layout.nodes)]);
+  return buildHostsScript(layout, "start-all.sh", "Starts", [listLogins(layout, layout.nodes)]);
 }
 
 /** Nimbus ends first on all hosts, or it would move all work to the last one. */
 export function stopHostsScript(layout: ClusterLayout): string {
   const nimbusNodes = layout.nodes.filter((node) => hasNimbus(layout, node));
-  return hostsScript(layout, "stop-all.sh", "Stops", [
+  return buildHostsScript(layout, "stop-all.sh", "Stops", [
     "# Nimbus ends first, so that every worker keeps its slot.",
     "only=nimbus",
     listLogins(layout, nimbusNodes),
@@ -26,15 +26,20 @@ export function stopHostsScript(layout: ClusterLayout): string {
 function listLogins({ spec, nodes }: ClusterLayout, order: readonly Node[]): string {
   const lines = order.map((node) => {
     const host = must(spec.hosts[nodes.indexOf(node)], `the host of ${node.name}`);
-    return `on ${node.name} ${loginWords(host).map(shellWord).join(" ")}`;
+    return `on ${node.name} ${buildLoginArgs(host).map(quoteShellArg).join(" ")}`;
   });
   return lines.join("\n");
 }
 
-function hostsScript({ spec, folder }: ClusterLayout, name: string, does: string, lines: readonly string[]): string {
+function buildHostsScript(
+  { spec, folder }: ClusterLayout,
+  name: string,
+  does: string,
+  lines: readonly string[],
+): string {
   return `#!/usr/bin/env bash
 # ${does} the cluster ${spec.name}: it runs ${name} on each host. storm-lab wrote this file. You can read and run it.
-script=${shellWord(`${folder}/${name}`)}
+script=${quoteShellArg(`${folder}/${name}`)}
 
 # on NODE WORDS…: WORDS are the arguments that ssh needs to log in there.
 on() {
@@ -58,7 +63,7 @@ exit $failed
 }
 
 /** Absent values come from ~/.ssh/config, as with `up`. */
-function loginWords({ host, user, port, identityFile, proxyJump }: SshHostSpec): string[] {
+function buildLoginArgs({ host, user, port, identityFile, proxyJump }: SshHostSpec): string[] {
   return [
     ...(port === undefined ? [] : ["-p", `${port}`]),
     ...(identityFile === undefined ? [] : ["-i", identityFile]),

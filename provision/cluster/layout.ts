@@ -9,8 +9,13 @@
  * machine has further loopback addresses (Linux), each node has its own. So every node has the same ports, as on real machines.
  */
 
-import { type ApacheSoftware, softwareIn } from "../apache/software.ts";
-import { type EnsembleLayout, layoutEnsemble, metricsPortOf, type Seat } from "../zookeeper-ensemble/layout.ts";
+import { type ApacheSoftware, resolveSoftware } from "../apache/software.ts";
+import {
+  type EnsembleLayout,
+  type EnsembleServer,
+  getMetricsPort,
+  layoutEnsemble,
+} from "../zookeeper-ensemble/layout.ts";
 import type { ClusterSpec } from "./cluster-spec.ts";
 import { getTraits } from "./target-traits.ts";
 
@@ -67,7 +72,7 @@ export interface ClusterLayout {
   /** The cluster's own ZooKeeper servers. Empty when the cluster uses existing ones. */
   readonly ensemble: EnsembleLayout;
   /** All ZooKeeper servers that the cluster uses, whoever runs them. */
-  readonly zooKeepers: readonly Pick<Seat, "id" | "host" | "clientPort">[];
+  readonly zooKeepers: readonly Pick<EnsembleServer, "id" | "host" | "clientPort">[];
   /** The text of the file that `storm.scheduler` names. Only a plan reads it. */
   readonly schedulerCode?: string;
   /** Apache's programs that the nodes need. */
@@ -110,12 +115,12 @@ export function layoutCluster(
   ownAddresses: boolean,
   hosts: readonly string[] = [],
 ): ClusterLayout {
-  const ports = portsOf(spec.ports);
-  const { storm, zookeeper } = softwareOf(spec, folder);
-  const numbers = Array.from({ length: nodeCount(spec) }, (_, index) => index + 1);
+  const ports = resolvePorts(spec.ports);
+  const { storm, zookeeper } = selectSoftware(spec, folder);
+  const numbers = Array.from({ length: countNodes(spec) }, (_, index) => index + 1);
   const addresses =
     storm !== null && ownAddresses && hosts.length === 0 ? numbers.map((number) => `127.0.0.${number}`) : hosts;
-  const ensemble = layoutEnsemble(folder, ownServers(spec), {
+  const ensemble = layoutEnsemble(folder, countOwnServers(spec), {
     portBase: spec.ports === "classic" ? null : spec.ports,
     tickTimeMs: tickTimeMs[spec.pace],
     // Apache ZooKeeper's artifacts lack the server for metrics.
@@ -125,17 +130,19 @@ export function layoutCluster(
     isOnePort: storm !== null && addresses.length > 0,
   });
   const nodes = numbers.map((number) => layoutNode(spec, folder, ports, number, hosts[number - 1] ?? ownAddresses));
-  const daemonsOn = (first: number, count: number, role: StormRole, engine: ApacheSoftware | null = null) =>
+  const createDaemons = (first: number, count: number, role: StormRole, engine: ApacheSoftware | null = null) =>
     nodes
       .slice(first - 1, first - 1 + count)
-      .map((node, index) => stormDaemon(folder, ports, node, role, index + 1, engine));
+      .map((node, index) => createStormDaemon(folder, ports, node, role, index + 1, engine));
   const daemons = [
-    ...ensemble.seats.map((seat) => zooKeeperDaemon(folder, ensemble, seat)),
-    ...daemonsOn(1, spec.nimbus.count, "nimbus", storm),
-    ...daemonsOn(firstSupervisorNode, spec.supervisors.count, "supervisor", storm),
-    ...daemonsOn(1, spec.drpc.count, "drpc"),
-    ...daemonsOn(1, spec.ui.count, "ui"),
-    ...(spec.prometheus === "server" && getTraits(spec).canRunPrometheus ? [prometheusDaemon(folder, ports)] : []),
+    ...ensemble.seats.map((server) => createZooKeeperDaemon(folder, ensemble, server)),
+    ...createDaemons(1, spec.nimbus.count, "nimbus", storm),
+    ...createDaemons(firstSupervisorNode, spec.supervisors.count, "supervisor", storm),
+    ...createDaemons(1, spec.drpc.count, "drpc"),
+    ...createDaemons(1, spec.ui.count, "ui"),
+    ...(spec.prometheus === "server" && getTraits(spec).canRunPrometheus
+      ? [createPrometheusDaemon(folder, ports)]
+      : []),
   ];
   const software = [storm, zookeeper].filter((one) => one !== null);
   const existing = spec.zookeeper.existing.map((address, index) => {
@@ -143,24 +150,24 @@ export function layoutCluster(
     return { id: index + 1, host, clientPort: Number(port) };
   });
   const zooKeepers = existing.length > 0 ? existing : ensemble.seats;
-  const clientYaml = clientYamlOf(folder);
+  const clientYaml = getClientYamlPath(folder);
   return { spec, folder, nodes, daemons, ensemble, zooKeepers, software, clientYaml, ports, secret: null };
 }
 
-function ownServers({ zookeeper: { servers, existing } }: ClusterSpec): number {
+function countOwnServers({ zookeeper: { servers, existing } }: ClusterSpec): number {
   return existing.length > 0 ? 0 : servers;
 }
 
 /** Apache's programs lie beside the folder `clusters`, and all clusters share them. */
-function softwareOf({ target, engine, zookeeper, apache }: ClusterSpec, folder: string) {
+function selectSoftware({ target, engine, zookeeper, apache }: ClusterSpec, folder: string) {
   const base = folder.slice(0, folder.lastIndexOf("/clusters/"));
   // Containers cannot see the folders of their machine.
   const isCopied = getTraits({ target }).createsMachines;
   return {
-    storm: engine === "apache-storm" ? softwareIn(base, "apache-storm", apache.storm, isCopied) : null,
+    storm: engine === "apache-storm" ? resolveSoftware(base, "apache-storm", apache.storm, isCopied) : null,
     zookeeper:
       zookeeper.engine === "apache" && zookeeper.existing.length === 0
-        ? softwareIn(base, "apache-zookeeper", apache.zookeeper, isCopied)
+        ? resolveSoftware(base, "apache-zookeeper", apache.zookeeper, isCopied)
         : null,
   };
 }
@@ -170,7 +177,7 @@ function softwareOf({ target, engine, zookeeper, apache }: ClusterSpec, folder: 
  * addresses. Hosts use the names in cluster.yaml, while ~/.ssh/config may have others here. A cluster of processes looks the same from
  * everywhere.
  */
-export function layoutWithin(layout: ClusterLayout): ClusterLayout {
+export function toInternalLayout(layout: ClusterLayout): ClusterLayout {
   const { spec, folder, nodes, clientYaml } = layout;
   if (getTraits(spec).sharesMachine) return layout;
   const names = getTraits(spec).usesHostList ? spec.hosts.map(({ host }) => host) : nodes.map(({ name }) => name);
@@ -180,21 +187,21 @@ export function layoutWithin(layout: ClusterLayout): ClusterLayout {
 }
 
 /** Returns the path on whichever machine has that folder. */
-export function clientYamlOf(folder: string): string {
+export function getClientYamlPath(folder: string): string {
   return `${folder}/conf/storm.yaml`;
 }
 
 /** The first node has only nimbus, as in the tutorial. */
 const firstSupervisorNode = 2;
 
-export function nodeCount(spec: ClusterSpec): number {
+export function countNodes(spec: ClusterSpec): number {
   const { nimbus, drpc, ui, supervisors } = spec;
   const lastSupervisorNode = firstSupervisorNode - 1 + supervisors.count;
-  return Math.max(ownServers(spec), nimbus.count, drpc.count, ui.count, lastSupervisorNode);
+  return Math.max(countOwnServers(spec), nimbus.count, drpc.count, ui.count, lastSupervisorNode);
 }
 
 /** In a block P, the ensemble uses the ports P+1 to P+29, like `zookeeper ensemble --port-base P`. */
-function portsOf(wanted: ClusterSpec["ports"]): Ports {
+function resolvePorts(wanted: ClusterSpec["ports"]): Ports {
   return wanted === "classic"
     ? {
         nimbus: 6627,
@@ -249,34 +256,34 @@ function layoutNode(spec: ClusterSpec, folder: string, ports: Ports, number: num
   };
 }
 
-function zooKeeperDaemon(folder: string, ensemble: EnsembleLayout, seat: Seat): Daemon {
-  const metricsPort = metricsPortOf(ensemble, seat);
-  const id = `zookeeper${seat.id}`;
-  const { host } = seat;
+function createZooKeeperDaemon(folder: string, ensemble: EnsembleLayout, server: EnsembleServer): Daemon {
+  const metricsPort = getMetricsPort(ensemble, server);
+  const id = `zookeeper${server.id}`;
+  const { host } = server;
   return {
     id,
     role: "zookeeper",
-    node: `node${seat.id}`,
+    node: `node${server.id}`,
     args: [
-      ...["zookeeper", "--config", seat.configFile],
+      ...["zookeeper", "--config", server.configFile],
       ...(ensemble.apacheHome === null ? [] : ["--apache", ensemble.apacheHome]),
     ],
-    folder: seat.home,
-    outputFile: seat.outputFile,
-    pidFile: seat.pidFile,
-    configFiles: [seat.configFile],
-    env: faultEnv(folder, `node${seat.id}`),
+    folder: server.home,
+    outputFile: server.outputFile,
+    pidFile: server.pidFile,
+    configFiles: [server.configFile],
+    env: buildFaultEnv(folder, `node${server.id}`),
     ports: [
-      { host, port: seat.clientPort, use: `clients of ZooKeeper server ${seat.id}` },
-      { host, port: seat.quorumPort, use: `the quorum, ZooKeeper server ${seat.id}`, isInner: true },
-      { host, port: seat.electionPort, use: `the election, ZooKeeper server ${seat.id}`, isInner: true },
-      ...(metricsPort === null ? [] : [{ host, port: metricsPort, use: `metrics of ZooKeeper server ${seat.id}` }]),
+      { host, port: server.clientPort, use: `clients of ZooKeeper server ${server.id}` },
+      { host, port: server.quorumPort, use: `the quorum, ZooKeeper server ${server.id}`, isInner: true },
+      { host, port: server.electionPort, use: `the election, ZooKeeper server ${server.id}`, isInner: true },
+      ...(metricsPort === null ? [] : [{ host, port: metricsPort, use: `metrics of ZooKeeper server ${server.id}` }]),
     ],
   };
 }
 
-function prometheusDaemon(folder: string, { prometheus: port }: Ports): Daemon {
-  const [host, config] = ["127.0.0.1", prometheusYamlOf(folder)];
+function createPrometheusDaemon(folder: string, { prometheus: port }: Ports): Daemon {
+  const [host, config] = ["127.0.0.1", getPrometheusYamlPath(folder)];
   return {
     id: "prometheus1",
     role: "prometheus",
@@ -291,7 +298,7 @@ function prometheusDaemon(folder: string, { prometheus: port }: Ports): Daemon {
   };
 }
 
-export function prometheusYamlOf(folder: string): string {
+export function getPrometheusYamlPath(folder: string): string {
   return `${folder}/conf/prometheus.yml`;
 }
 
@@ -299,7 +306,7 @@ export function prometheusYamlOf(folder: string): string {
  * Returns how far above its slot a worker serves metrics. In a block, Storm's 1000 would lead into the block of another cluster, so the
  * upper half of the node's ports is used. −1: nowhere, since that half has slots, or other machines could reach the port.
  */
-export function workerMetricsOffset({ target, ports, supervisors }: ClusterSpec): number {
+export function getWorkerMetricsOffset({ target, ports, supervisors }: ClusterSpec): number {
   if (!getTraits({ target }).sharesMachine) return -1;
   return ports === "classic" ? 1000 : supervisors.slots <= portsPerNode / 2 ? portsPerNode / 2 : -1;
 }
@@ -307,7 +314,7 @@ export function workerMetricsOffset({ target, ports, supervisors }: ClusterSpec)
 type StormRole = Exclude<Role, "zookeeper" | "prometheus">;
 
 /** The role is the daemon's command, too. `storm`: Apache Storm, when it runs this daemon. */
-function stormDaemon(
+function createStormDaemon(
   folder: string,
   ports: Ports,
   node: Node,
@@ -325,25 +332,28 @@ function stormDaemon(
     outputFile: `${node.folder}/logs/${role}.log`,
     pidFile: `${folder}/run/${id}.pid`,
     configFiles: [node.stormYaml],
-    env: faultEnv(folder, node.name),
-    ports: usesOf(node, ports, storm === null)[role].map((port) => ({ host: node.address, ...port })),
+    env: buildFaultEnv(folder, node.name),
+    ports: listPlannedPorts(node, ports, storm === null)[role].map((port) => ({ host: node.address, ...port })),
   };
 }
 
 /** `hasMetrics`: Apache's daemons serve none. */
-function usesOf(
+function listPlannedPorts(
   { name, nimbusPort, nimbusMetricsPort, supervisorPort, slotPorts, supervisorMetricsPort }: Node,
   ports: Ports,
   hasMetrics: boolean,
 ): Readonly<Record<StormRole, readonly Omit<PlannedPort, "host">[]>> {
-  const metrics = (port: number | null, of: string) =>
+  const planMetricsPort = (port: number | null, of: string) =>
     hasMetrics && port !== null ? [{ port, use: `metrics of ${of}` }] : [];
   return {
-    nimbus: [{ port: nimbusPort, use: `nimbus on ${name}` }, ...metrics(nimbusMetricsPort, `nimbus on ${name}`)],
+    nimbus: [
+      { port: nimbusPort, use: `nimbus on ${name}` },
+      ...planMetricsPort(nimbusMetricsPort, `nimbus on ${name}`),
+    ],
     supervisor: [
       { port: supervisorPort, use: `the supervisor of ${name}`, isInner: true },
       ...slotPorts.map((port) => ({ port, use: `a worker of ${name}`, isInner: true as const })),
-      ...metrics(supervisorMetricsPort, `the supervisor of ${name}`),
+      ...planMetricsPort(supervisorMetricsPort, `the supervisor of ${name}`),
     ],
     drpc: [
       { port: ports.drpc, use: `calls of functions on ${name}` },
@@ -358,22 +368,22 @@ function usesOf(
 }
 
 /** Returns the nodes that have a daemon of this role. */
-export function nodesWith({ nodes, daemons }: ClusterLayout, wanted: Role): Node[] {
+export function listNodesWithRole({ nodes, daemons }: ClusterLayout, wanted: Role): Node[] {
   return nodes.filter(({ name }) => daemons.some(({ role, node }) => role === wanted && node === name));
 }
 
 /** Returns the URLs for a browser. */
-export function uiUrls({ daemons }: Pick<ClusterLayout, "daemons">, of: "ui" | "prometheus" = "ui"): string[] {
+export function listUiUrls({ daemons }: Pick<ClusterLayout, "daemons">, of: "ui" | "prometheus" = "ui"): string[] {
   return daemons.flatMap(({ role, ports: [first] }) =>
     role === of && first !== undefined ? [`http://${first.host}:${first.port}`] : [],
   );
 }
 
 /** Returns the file that lists the faults on the network between the nodes. */
-export function faultFileOf(folder: string): string {
+export function getFaultFilePath(folder: string): string {
   return `${folder}/run/faults.json`;
 }
 
-function faultEnv(folder: string, node: string): Record<string, string> {
-  return { STORM_LAB_FAULTS: faultFileOf(folder), STORM_LAB_NODE: node };
+function buildFaultEnv(folder: string, node: string): Record<string, string> {
+  return { STORM_LAB_FAULTS: getFaultFilePath(folder), STORM_LAB_NODE: node };
 }

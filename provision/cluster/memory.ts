@@ -22,7 +22,7 @@ export interface Footprint {
 }
 
 /** `slots`: those of each supervisor. */
-export function footprint(
+export function estimateFootprint(
   counts: Readonly<Record<Exclude<keyof typeof mbOf, "shared" | "worker">, number>>,
   slots: number,
   { engine, zookeeper }: Pick<ClusterSpec, "engine" | "zookeeper">,

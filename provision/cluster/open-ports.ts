@@ -1,7 +1,7 @@
 /** Says which ports of a cluster other machines can reach, and which machines must. This code is pure. */
 
 import type { Text } from "../../src/language/index.ts";
-import { type ClusterLayout, layoutWithin, type PlannedPort } from "./layout.ts";
+import { type ClusterLayout, type PlannedPort, toInternalLayout } from "./layout.ts";
 import { getTraits } from "./target-traits.ts";
 
 /**
@@ -11,14 +11,14 @@ import { getTraits } from "./target-traits.ts";
 export function openPortLines(layout: ClusterLayout): Text[] {
   const { spec } = layout;
   const { usesHostList, sharesMachine } = getTraits(spec);
-  if (usesHostList) return [firewallLine(layoutWithin(layout))];
-  return sharesMachine && spec.engine === "apache-storm" ? [apacheLine(layout)] : [];
+  if (usesHostList) return [describeFirewallPorts(toInternalLayout(layout))];
+  return sharesMachine && spec.engine === "apache-storm" ? [describeApachePorts(layout)] : [];
 }
 
 /** Storm's Thrift servers and workers have no setting for an address. Source: SimpleTransportPlugin, netty.Server of Storm 2.8. */
-function apacheLine({ daemons }: ClusterLayout): Text {
+function describeApachePorts({ daemons }: ClusterLayout): Text {
   const ofStorm = daemons.filter(({ role }) => role === "nimbus" || role === "supervisor");
-  const ports = listed(ofStorm.flatMap((daemon) => daemon.ports));
+  const ports = formatPorts(ofStorm.flatMap((daemon) => daemon.ports));
   return {
     en:
       `Apache Storm always listens on every address of this machine: anybody who can connect to port ${ports} ` +
@@ -27,10 +27,10 @@ function apacheLine({ daemons }: ClusterLayout): Text {
   };
 }
 
-function firewallLine({ daemons }: ClusterLayout): Text {
+function describeFirewallPorts({ daemons }: ClusterLayout): Text {
   const ports = daemons.flatMap((daemon) => daemon.ports);
-  const all = listed(ports);
-  const users = listed(ports.filter(({ isInner }) => isInner !== true));
+  const all = formatPorts(ports);
+  const users = formatPorts(ports.filter(({ isInner }) => isInner !== true));
   return {
     en:
       `Firewall: open ports ${all} between the hosts, and ports ${users} for users of the cluster. ` +
@@ -40,13 +40,13 @@ function firewallLine({ daemons }: ClusterLayout): Text {
 }
 
 /** Writes a list such as `2181, 6700-6703`. */
-function listed(ports: readonly Pick<PlannedPort, "port">[]): string {
+function formatPorts(ports: readonly Pick<PlannedPort, "port">[]): string {
   const sorted = [...new Set(ports.map(({ port }) => port))].sort((a, b) => a - b);
-  return portRanges(sorted).join(", ");
+  return toPortRanges(sorted).join(", ");
 }
 
 /** Joins neighbours in the list, such as 6700 to 6703, into `6700-6703`. */
-export function portRanges(ports: readonly number[]): string[] {
+export function toPortRanges(ports: readonly number[]): string[] {
   const ranges: Array<{ first: number; last: number }> = [];
   for (const port of ports) {
     const before = ranges.at(-1);

@@ -10,34 +10,40 @@ export async function parseClusterFile(text: string, file: string | null): Promi
   const yaml = parseYaml(text);
   const [fault] = yaml.faults;
   if (fault !== undefined) {
-    const place = `${file}:${fault.line}:${fault.column}`;
-    throw wrong({ en: `${place} is not YAML: ${fault.message}`, zh: `${place} 不是合法的 YAML：${fault.message}` });
+    const location = `${file}:${fault.line}:${fault.column}`;
+    throw invalidFileError({
+      en: `${location} is not YAML: ${fault.message}`,
+      zh: `${location} 不是合法的 YAML：${fault.message}`,
+    });
   }
   const checked = checkClusterFile(yaml.value);
   if ("name" in checked) return checked;
-  const told = (language: Language, theFile: string) =>
+  const describeIssues = (language: Language, theFile: string) =>
     checked
       .map(({ path, message }) => {
-        const { line } = yaml.placeOf(path);
+        const { line } = yaml.locate(path);
         return `${file === null ? "" : `${file}:${line} `}${path.length === 0 ? theFile : path.join(".")} ${message[language]}`;
       })
       .join("; ");
-  throw (file === null ? wrongOption : wrong)({ en: told("en", "the file"), zh: told("zh", "文件") });
+  throw (file === null ? wrongOptionError : invalidFileError)({
+    en: describeIssues("en", "the file"),
+    zh: describeIssues("zh", "文件"),
+  });
 }
 
 /** Throws SL-CLUSTER-FILE-MISSING and SL-CLUSTER-FILE. */
 export async function readClusterFile(runtime: Runtime, file: string): Promise<ClusterSpec> {
-  return parseClusterFile(await clusterFileContent(runtime, file), file);
+  return parseClusterFile(await readClusterFileText(runtime, file), file);
 }
 
 /** Returns the file's text. Throws SL-CLUSTER-FILE-MISSING. */
-export async function clusterFileContent(runtime: Runtime, file: string): Promise<string> {
+export async function readClusterFileText(runtime: Runtime, file: string): Promise<string> {
   const stat = await runtime.fs.stat(file);
-  if (stat?.kind !== "file") throw missing(file, stat !== null);
+  if (stat?.kind !== "file") throw missingFileError(file, stat !== null);
   return Buffer.from(await runtime.fs.readFile(file)).toString("utf8");
 }
 
-function wrong(what: Text): StormLabError {
+function invalidFileError(what: Text): StormLabError {
   return new StormLabError({
     code: "SL-CLUSTER-FILE",
     what,
@@ -53,7 +59,7 @@ function wrong(what: Text): StormLabError {
   });
 }
 
-function wrongOption(what: Text): StormLabError {
+function wrongOptionError(what: Text): StormLabError {
   return new StormLabError({
     code: "SL-CLUSTER-FILE",
     what,
@@ -66,7 +72,7 @@ function wrongOption(what: Text): StormLabError {
   });
 }
 
-function missing(file: string, exists: boolean): StormLabError {
+function missingFileError(file: string, exists: boolean): StormLabError {
   return new StormLabError({
     code: "SL-CLUSTER-FILE-MISSING",
     what: { en: `there is no cluster file ${file}`, zh: `没有集群文件 ${file}` },

@@ -1,7 +1,7 @@
 /** Reads the scheduler that cluster.yaml names. Each nimbus gets a copy, wherever it runs. */
 import { dirname, resolve } from "node:path";
-import { exitCodes, type Runtime, StormLabError, textOf } from "../../src/base/index.ts";
-import { schedulerFileOf } from "../../src/conf/index.ts";
+import { exitCodes, type Runtime, readTextIfExists, StormLabError } from "../../src/base/index.ts";
+import { findSchedulerFile } from "../../src/conf/index.ts";
 import type { Text } from "../../src/language/index.ts";
 import type { ClusterLayout } from "./layout.ts";
 
@@ -11,12 +11,12 @@ export async function withScheduler(
   layout: ClusterLayout,
   source: string | null,
 ): Promise<ClusterLayout> {
-  const named = schedulerFileOf(layout.spec.storm);
+  const named = findSchedulerFile(layout.spec.storm);
   if (named === null) return layout;
   const path = resolve(source === null ? layout.folder : dirname(source), named);
-  const schedulerCode = await textOf(fs, path).catch(() => null);
+  const schedulerCode = await readTextIfExists(fs, path).catch(() => null);
   if (schedulerCode === null)
-    throw refused(
+    throw schedulerCodeError(
       { en: `the scheduler ${path} cannot be read`, zh: `读不到调度器 ${path}` },
       { en: "the path in --scheduler or storm.scheduler is wrong", zh: "--scheduler 或 storm.scheduler 里的路径不对" },
       { en: "give the path of your scheduler's .ts or .js file", zh: "写出你的调度器 .ts 或 .js 文件的路径" },
@@ -25,7 +25,7 @@ export async function withScheduler(
     schedulerCode,
   )?.[1];
   if (imported !== undefined)
-    throw refused(
+    throw schedulerCodeError(
       { en: `the scheduler ${path} imports ${imported}`, zh: `调度器 ${path} import 了 ${imported}` },
       { en: "nimbus gets a copy of this one file, and of no other", zh: "nimbus 只得到这一个文件的副本" },
       {
@@ -36,7 +36,7 @@ export async function withScheduler(
   return { ...layout, schedulerCode };
 }
 
-function refused(what: Text, why: Text, step: Text): StormLabError {
+function schedulerCodeError(what: Text, why: Text, step: Text): StormLabError {
   const hint = {
     en: `${step.en}, or go back to Storm's scheduler: storm-lab up --scheduler default`,
     zh: `${step.zh}，或换回 Storm 的调度器：storm-lab up --scheduler default`,

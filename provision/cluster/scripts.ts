@@ -3,8 +3,8 @@
  * beside it. They do the same as `up` and `down --keep-data`, without a plan. `ps`, `status` and `down` see what they start. This code is
  * pure.
  */
-import { shellWord } from "../../src/base/index.ts";
-import { workerFolderWord } from "../apache/workers.ts";
+import { quoteShellArg } from "../../src/base/index.ts";
+import { workerFolderProperty } from "../apache/workers.ts";
 import { pidFileFunctions } from "../machine/pid-file-script.ts";
 import type { ClusterLayout, Daemon } from "./layout.ts";
 
@@ -14,7 +14,7 @@ export function startAllScript(layout: ClusterLayout, program: readonly string[]
   return `#!/usr/bin/env bash
 # Starts the daemons of the cluster ${layout.spec.name}. storm-lab wrote this file. You can read and run it.
 cd "$(dirname "\${BASH_SOURCE[0]}")" || exit 1
-${programLines(program)}
+${buildProgramLines(program)}
 ${pidFileFunctions}
 export STORM_LAB_FAULTS=$PWD/run/faults.json
 # start NODE NAME PIDFILE FOLDER OUTPUT WORDS…: in the background, unless it runs.
@@ -67,7 +67,7 @@ export function stopAllScript(layout: ClusterLayout, program: readonly string[])
   return `#!/usr/bin/env bash
 # Stops the daemons and workers of the cluster ${layout.spec.name}, and keeps the data. storm-lab wrote this file. You can read and run it.
 cd "$(dirname "\${BASH_SOURCE[0]}")" || exit 1
-${programLines(program)}
+${buildProgramLines(program)}
 ${pidFileFunctions}
 # stop NAME PIDFILE: asks it to end, and after ten seconds makes it.
 stop() {
@@ -90,25 +90,27 @@ ${lines.join("\n")}
 `;
 }
 
-function programLines(program: readonly string[]): string {
+function buildProgramLines(program: readonly string[]): string {
   return `here=$PWD
-if [ -n "$STORM_LAB" ]; then storm_lab=("$STORM_LAB"); else storm_lab=(${program.map(shellWord).join(" ")}); fi`;
+if [ -n "$STORM_LAB" ]; then storm_lab=("$STORM_LAB"); else storm_lab=(${program.map(quoteShellArg).join(" ")}); fi`;
 }
 
 function startLine(layout: ClusterLayout, daemon: Daemon): string {
-  const places = [daemon.pidFile, daemon.folder, daemon.outputFile].map((path) => shellWord(inside(layout, path)));
-  const words = daemon.args.map((word) =>
-    word.startsWith(`${layout.folder}/`) ? `"$here"/${shellWord(inside(layout, word))}` : shellWord(word),
+  const paths = [daemon.pidFile, daemon.folder, daemon.outputFile].map((path) =>
+    quoteShellArg(toRelativePath(layout, path)),
   );
-  return `start ${daemon.node} ${daemon.id} ${places.join(" ")} ${words.join(" ")}`;
+  const quotedArgs = daemon.args.map((arg) =>
+    arg.startsWith(`${layout.folder}/`) ? `"$here"/${quoteShellArg(toRelativePath(layout, arg))}` : quoteShellArg(arg),
+  );
+  return `start ${daemon.node} ${daemon.id} ${paths.join(" ")} ${quotedArgs.join(" ")}`;
 }
 
 /** Like Storm's, a supervisor leaves its workers running when it ends. Storm's command `kill_workers` ends them. */
 function stopLines(layout: ClusterLayout, { id, role, node, pidFile, configFiles }: Daemon): string[] {
-  const stop = `stop ${id} ${shellWord(inside(layout, pidFile))}`;
+  const stop = `stop ${id} ${quoteShellArg(toRelativePath(layout, pidFile))}`;
   if (role !== "supervisor") return [stop];
-  if (layout.spec.engine === "apache-storm") return [stop, apacheWorkers(`"$here/${node}/storm-local"`)];
-  const config = configFiles.map((file) => `"$here"/${shellWord(inside(layout, file))}`).join(" ");
+  if (layout.spec.engine === "apache-storm") return [stop, buildApacheWorkersScript(`"$here/${node}/storm-local"`)];
+  const config = configFiles.map((file) => `"$here"/${quoteShellArg(toRelativePath(layout, file))}`).join(" ");
   return [stop, `"\${storm_lab[@]}" kill_workers --config ${config}`];
 }
 
@@ -116,11 +118,11 @@ function stopLines(layout: ClusterLayout, { id, role, node, pidFile, configFiles
  * Apache's own command misses workers that have not written their pid file yet. Their folder is in each worker's command line from the
  * start. A worker ends with the process that has started it, so one of them may be gone already.
  */
-function apacheWorkers(folder: string): string {
-  return `grep -lszxF -- "-D${workerFolderWord}="${folder} /proc/[0-9]*/cmdline | cut -d/ -f3 | xargs -r kill -9 2>/dev/null || :`;
+function buildApacheWorkersScript(folder: string): string {
+  return `grep -lszxF -- "-D${workerFolderProperty}="${folder} /proc/[0-9]*/cmdline | cut -d/ -f3 | xargs -r kill -9 2>/dev/null || :`;
 }
 
 /** Returns a path relative to the cluster's folder, which may be moved. */
-function inside(layout: ClusterLayout, path: string): string {
+function toRelativePath(layout: ClusterLayout, path: string): string {
   return path.startsWith(`${layout.folder}/`) ? path.slice(layout.folder.length + 1) : path;
 }

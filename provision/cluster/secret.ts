@@ -3,7 +3,7 @@
  * contains it. The servers know its digest, and let its owner change every node.
  */
 import type { Random } from "../../src/base/index.ts";
-import { digestId } from "../../src/zookeeper/index.ts";
+import { computeDigestId } from "../../src/zookeeper/index.ts";
 import type { ClusterLayout } from "./layout.ts";
 
 const payloadKey = "storm.zookeeper.auth.payload";
@@ -14,9 +14,9 @@ const payloadKey = "storm.zookeeper.auth.payload";
  */
 export function withSecret(layout: ClusterLayout, clientYaml: string | null, random: Random): ClusterLayout {
   const own = layout.spec.storm[payloadKey];
-  const made = () => `storm:${Buffer.from(random.bytes(secretBytes)).toString("hex")}`;
-  const secret = typeof own === "string" ? own : (readSecret(clientYaml) ?? made());
-  return { ...layout, secret, ensemble: { ...layout.ensemble, superDigest: digestId(secret) } };
+  const generateSecret = () => `storm:${Buffer.from(random.bytes(secretBytes)).toString("hex")}`;
+  const secret = typeof own === "string" ? own : (readSecret(clientYaml) ?? generateSecret());
+  return { ...layout, secret, ensemble: { ...layout.ensemble, superDigest: computeDigestId(secret) } };
 }
 
 /** Returns the `user:password` in a storm.yaml that `up` has written. Null: it has none. */
@@ -28,9 +28,9 @@ export function readSecret(yaml: string | null): string | null {
  * Apache's nimbus lets nobody else read the root node, but a worker checks that it exists. So workers use the cluster's own password, and
  * own the nodes that they make. Source: AclEnforcement and ZKStateStorage of Storm 2.8.
  */
-function keysOfApachesWorkers(secret: string): Readonly<Record<string, string>> {
+function buildApacheWorkerAuthConf(secret: string): Readonly<Record<string, string>> {
   return {
-    "storm.zookeeper.superACL": `digest:${digestId(secret)}`,
+    "storm.zookeeper.superACL": `digest:${computeDigestId(secret)}`,
     "storm.zookeeper.topology.auth.scheme": "digest",
     "storm.zookeeper.topology.auth.payload": secret,
   };
@@ -38,11 +38,11 @@ function keysOfApachesWorkers(secret: string): Readonly<Record<string, string>> 
 
 const secretBytes = 16;
 
-export function secretKeys({ spec, secret }: ClusterLayout): Readonly<Record<string, string>> {
+export function buildAuthConf({ spec, secret }: ClusterLayout): Readonly<Record<string, string>> {
   if (secret === null) return {};
   return {
     "storm.zookeeper.auth.scheme": "digest",
     [payloadKey]: secret,
-    ...(spec.engine === "apache-storm" ? keysOfApachesWorkers(secret) : {}),
+    ...(spec.engine === "apache-storm" ? buildApacheWorkerAuthConf(secret) : {}),
   };
 }

@@ -1,33 +1,33 @@
 /** Writes the storm.yaml of each node and the one for clients, like a person would, with a reason for each line. This code is pure. */
 import { basename } from "node:path";
 import { writeJson } from "../../src/base/index.ts";
-import { classroomTimeouts, schedulerFileOf, shortBlacklist } from "../../src/conf/index.ts";
+import { classroomTimeouts, findSchedulerFile, shortBlacklist } from "../../src/conf/index.ts";
 import type { ClusterSpec } from "./cluster-spec.ts";
-import { type ClusterLayout, layoutWithin, type Node, workerMetricsOffset } from "./layout.ts";
-import { secretKeys } from "./secret.ts";
+import { type ClusterLayout, getWorkerMetricsOffset, type Node, toInternalLayout } from "./layout.ts";
+import { buildAuthConf } from "./secret.ts";
 
 /** Returns the text for the daemons of a node. */
-export function nodeStormYaml(layout: ClusterLayout, node: Node): string {
+export function buildNodeStormYaml(layout: ClusterLayout, node: Node): string {
   const parts = [
     `# ${node.name} of the cluster ${layout.spec.name}. These are Storm's keys. All others have Storm's defaults.`,
-    memory(layout),
-    proof(layout),
-    seeds(layout),
-    section("The name of this node for other nodes, and the address where it listens.", {
+    formatZooKeeperSection(layout),
+    formatAuthSection(layout),
+    formatSeedsSection(layout),
+    formatSection("The name of this node for other nodes, and the address where it listens.", {
       "storm.local.hostname": node.address,
       "nimbus.thrift.port": node.nimbusPort,
       "supervisor.thrift.port": node.supervisorPort,
     }),
-    drpc(layout),
-    ui(layout, node),
-    layout.spec.engine === "apache-storm" ? apacheFolders(node) : metrics(layout.spec, node),
-    section("A slot for each port: one worker can run there.", { "supervisor.slots.ports": node.slotPorts }),
-    section("Folders for the state, the code and the logs of this node.", {
-      "storm.local.dir": localStateOf(node.folder),
+    formatDrpcSection(layout),
+    formatUiSection(layout, node),
+    layout.spec.engine === "apache-storm" ? formatApacheFoldersSection(node) : formatMetricsSection(layout.spec, node),
+    formatSection("A slot for each port: one worker can run there.", { "supervisor.slots.ports": node.slotPorts }),
+    formatSection("Folders for the state, the code and the logs of this node.", {
+      "storm.local.dir": getLocalStateFolder(node.folder),
       "storm.log.dir": `${node.folder}/logs`,
     }),
-    pace(layout.spec),
-    succession(layout.spec),
+    formatPaceSection(layout.spec),
+    formatFailoverSection(layout.spec),
   ];
   return withOwn(parts, layout.spec, hasNimbus(layout, node));
 }
@@ -37,94 +37,94 @@ export function hasNimbus({ daemons }: ClusterLayout, { name }: Node): boolean {
 }
 
 /** Returns the text for commands such as submit and list. */
-export function clientStormYaml(layout: ClusterLayout): string {
+export function buildClientStormYaml(layout: ClusterLayout): string {
   const parts = [
     `# For clients of the cluster ${layout.spec.name}: storm-lab list --config ${layout.clientYaml}`,
-    memory(layout),
-    proof(layout),
-    seeds(layout),
-    section("The port of nimbus.", { "nimbus.thrift.port": layout.ports.nimbus }),
-    names(layout),
-    drpc(layout),
+    formatZooKeeperSection(layout),
+    formatAuthSection(layout),
+    formatSeedsSection(layout),
+    formatSection("The port of nimbus.", { "nimbus.thrift.port": layout.ports.nimbus }),
+    formatHostNamesSection(layout),
+    formatDrpcSection(layout),
   ];
   return withOwn(parts, layout.spec, false);
 }
 
-function memory({ spec, zooKeepers }: ClusterLayout): string {
+function formatZooKeeperSection({ spec, zooKeepers }: ClusterLayout): string {
   const port = zooKeepers[0]?.clientPort ?? 0;
   // Apache Storm has a list of hosts, and one port for all of them.
   const servers =
     spec.engine === "apache-storm"
       ? zooKeepers.filter(({ clientPort }) => clientPort === port).map(({ host }) => host)
       : zooKeepers.map(({ host, clientPort }) => `${host}:${clientPort}`);
-  return section("The cluster's memory.", {
+  return formatSection("The cluster's memory.", {
     "storm.zookeeper.servers": servers,
     "storm.zookeeper.port": port,
     // Other clusters may use the same ZooKeeper.
-    ...(spec.zookeeper.existing.length > 0 ? { "storm.zookeeper.root": ownRootOf(spec.name) } : {}),
+    ...(spec.zookeeper.existing.length > 0 ? { "storm.zookeeper.root": getZooKeeperRoot(spec.name) } : {}),
   });
 }
 
-function proof(layout: ClusterLayout): string {
+function formatAuthSection(layout: ClusterLayout): string {
   if (layout.secret === null) return "";
-  return section(
+  return formatSection(
     "With this password anybody can change Storm's data in ZooKeeper: keep it secret.",
-    secretKeys(layout),
+    buildAuthConf(layout),
   );
 }
 
 /** Returns the root for a cluster that uses a foreign ZooKeeper. */
-export function ownRootOf(name: string): string {
+export function getZooKeeperRoot(name: string): string {
   return `/storm-${name}`;
 }
 
-function metrics(spec: ClusterSpec, { nimbusMetricsPort, supervisorMetricsPort }: Node): string {
-  return section("The port where Prometheus reads /metrics. -1: none.", {
+function formatMetricsSection(spec: ClusterSpec, { nimbusMetricsPort, supervisorMetricsPort }: Node): string {
+  return formatSection("The port where Prometheus reads /metrics. -1: none.", {
     "storm-lab.nimbus.metrics.port": nimbusMetricsPort,
     "storm-lab.supervisor.metrics.port": supervisorMetricsPort ?? -1,
-    "storm-lab.worker.metrics.port.offset": workerMetricsOffset(spec),
+    "storm-lab.worker.metrics.port.offset": getWorkerMetricsOffset(spec),
   });
 }
 
-function apacheFolders({ folder }: Node): string {
-  return section(
+function formatApacheFoldersSection({ folder }: Node): string {
+  return formatSection(
     "How workers write their logs, and where nimbus keeps metrics. Storm would keep them in its own folder.",
     {
-      "storm.log4j2.conf.dir": logFolderOf(folder),
-      "storm.metricstore.rocksdb.location": `${localStateOf(folder)}/storm_rocks`,
+      "storm.log4j2.conf.dir": getLogFolder(folder),
+      "storm.metricstore.rocksdb.location": `${getLocalStateFolder(folder)}/storm_rocks`,
     },
   );
 }
 
 /** `folder`: that of a node. */
-export function localStateOf(folder: string): string {
+export function getLocalStateFolder(folder: string): string {
   return `${folder}/storm-local`;
 }
 
 /** `folder`: that of a node. */
-export function logFolderOf(folder: string): string {
+export function getLogFolder(folder: string): string {
   return `${folder}/conf/log4j2`;
 }
 
-function seeds(layout: ClusterLayout): string {
+function formatSeedsSection(layout: ClusterLayout): string {
   const nimbuses = layout.nodes.slice(0, layout.spec.nimbus.count).map(({ address }) => address);
-  return section("The hosts where clients ask for the leading nimbus.", { "nimbus.seeds": nimbuses });
+  return formatSection("The hosts where clients ask for the leading nimbus.", { "nimbus.seeds": nimbuses });
 }
 
 /** A seed names the leader as the nodes know it. */
-function names(layout: ClusterLayout): string {
-  const within = layoutWithin(layout).nodes.slice(0, layout.spec.nimbus.count);
+function formatHostNamesSection(layout: ClusterLayout): string {
+  const within = toInternalLayout(layout).nodes.slice(0, layout.spec.nimbus.count);
   const known = within.map(({ address }, index) => [address, layout.nodes[index]?.address ?? address] as const);
   if (known.every(([name, address]) => name === address)) return "";
   const hosts = Object.fromEntries(known);
-  return section("The addresses of nimbuses whose names this machine cannot resolve.", {
+  return formatSection("The addresses of nimbuses whose names this machine cannot resolve.", {
     "storm-lab.client.hosts": hosts,
   });
 }
 
-function drpc({ spec, nodes, ports }: ClusterLayout): string {
+function formatDrpcSection({ spec, nodes, ports }: ClusterLayout): string {
   if (spec.drpc.count === 0) return "";
-  return section("The DRPC servers, and their ports: for clients, for topologies, and for calls over HTTP.", {
+  return formatSection("The DRPC servers, and their ports: for clients, for topologies, and for calls over HTTP.", {
     "drpc.servers": nodes.slice(0, spec.drpc.count).map(({ address }) => address),
     "drpc.port": ports.drpc,
     "drpc.invocations.port": ports.drpcInvocations,
@@ -132,9 +132,9 @@ function drpc({ spec, nodes, ports }: ClusterLayout): string {
   });
 }
 
-function ui({ spec, nodes, ports, folder }: ClusterLayout, node: Node): string {
+function formatUiSection({ spec, nodes, ports, folder }: ClusterLayout, node: Node): string {
   if (!nodes.slice(0, spec.ui.count).some(({ name }) => name === node.name)) return "";
-  return section("The ports of the UI with its REST API, and of the log viewer.", {
+  return formatSection("The ports of the UI with its REST API, and of the log viewer.", {
     "ui.host": node.address,
     "ui.port": ports.ui,
     "logviewer.port": ports.logviewer,
@@ -142,14 +142,14 @@ function ui({ spec, nodes, ports, folder }: ClusterLayout, node: Node): string {
   });
 }
 
-const classroomPace = { ...classroomTimeouts, ...shortBlacklist };
+const classroomTimings = { ...classroomTimeouts, ...shortBlacklist };
 
 /** The daemons do little work, so Java's second compiler and its parallel collector cost more than they bring. */
 const quickStart = "-XX:+UseSerialGC -XX:TieredStopAtLevel=1";
 
 /** A Java process takes seconds to start, and many at once take a minute. With shorter timeouts, ever more would be started. */
-const javaPace: Readonly<Record<string, unknown>> = {
-  ...classroomPace,
+const javaTimings: Readonly<Record<string, unknown>> = {
+  ...classroomTimings,
   "storm.zookeeper.session.timeout": 10_000,
   // A supervisor needs 20 s to start a killed worker again on a busy machine. Nimbus must not move the worker meanwhile.
   "nimbus.task.timeout.secs": 30,
@@ -163,12 +163,12 @@ const javaPace: Readonly<Record<string, unknown>> = {
   "topology.bolt.wait.progressive.level2.count": 100,
 };
 
-function pace({ pace: chosen, engine }: ClusterSpec): string {
+function formatPaceSection({ pace: chosen, engine }: ClusterSpec): string {
   return chosen === "storm"
     ? "# pace: storm. All timeouts are Storm's defaults."
-    : section(
+    : formatSection(
         "pace: classroom. The timeouts are shorter than Storm's: dead processes are replaced within seconds.",
-        engine === "apache-storm" ? javaPace : { ...classroomPace, "storm-lab.executor.hang.secs": 60 },
+        engine === "apache-storm" ? javaTimings : { ...classroomTimings, "storm-lab.executor.hang.secs": 60 },
       );
 }
 
@@ -177,9 +177,9 @@ function pace({ pace: chosen, engine }: ClusterSpec): string {
  * unless the conf says so, and a missing copy is repeated only two minutes later. Source: LeaderListenerCallback and LocalFsBlobStore, 2.6
  * to 2.8.
  */
-function succession({ engine, nimbus: { count } }: ClusterSpec): string {
+function formatFailoverSection({ engine, nimbus: { count } }: ClusterSpec): string {
   if (engine !== "apache-storm" || count === 1) return "";
-  return section("A submit waits until most nimbuses have the code. Without the code, none can take over.", {
+  return formatSection("A submit waits until most nimbuses have the code. Without the code, none can take over.", {
     "topology.min.replication.count": Math.floor(count / 2) + 1,
     "topology.max.replication.wait.time.sec": 20,
     "nimbus.code.sync.freq.secs": 5,
@@ -190,7 +190,7 @@ function succession({ engine, nimbus: { count } }: ClusterSpec): string {
 function withOwn(parts: readonly string[], spec: ClusterSpec, isForNimbus: boolean): string {
   const { "storm.scheduler": named, ...others } = spec.storm;
   // Only nimbus has a scheduler, so another one restarts no supervisor.
-  const file = schedulerFileOf(spec.storm);
+  const file = findSchedulerFile(spec.storm);
   const scheduler = { "storm.scheduler": file === null ? named : `./${basename(file)}` };
   const storm = isForNimbus && named !== undefined ? { ...others, ...scheduler } : others;
   const rest = parts.map((part) => {
@@ -199,10 +199,10 @@ function withOwn(parts: readonly string[], spec: ClusterSpec, isForNimbus: boole
     // Only the comment is left.
     return left.length === 1 && lines.length > 1 ? "" : left.join("\n");
   });
-  const own = Object.keys(storm).length === 0 ? "" : section("From cluster.yaml.", storm);
+  const own = Object.keys(storm).length === 0 ? "" : formatSection("From cluster.yaml.", storm);
   return `${[...rest, own].filter((part) => part !== "").join("\n\n")}\n`;
 }
 
-function section(comment: string, keys: Readonly<Record<string, unknown>>): string {
+function formatSection(comment: string, keys: Readonly<Record<string, unknown>>): string {
   return [`# ${comment}`, ...Object.entries(keys).map(([key, value]) => `${key}: ${writeJson(value)}`)].join("\n");
 }

@@ -1,22 +1,22 @@
 /** Writes cluster.yaml like a person would, with every key, its value and its meaning. This code is pure. */
 
 import { writeJson } from "../../src/base/index.ts";
-import { type ClusterSpec, usualSupervisors } from "./cluster-spec.ts";
+import { type ClusterSpec, getDefaultSupervisorCount } from "./cluster-spec.ts";
 import { getTraits } from "./target-traits.ts";
 
-export function clusterFileText(spec: ClusterSpec): string {
+export function formatClusterFile(spec: ClusterSpec): string {
   const own = Object.entries(spec.storm);
   return `# A Storm cluster. storm-lab up starts it, and storm-lab down removes it. To change it, edit this file and run storm-lab up again.
 
 # The name of the cluster and of its folder.
-name: ${plainName(spec.name)}
+name: ${toYamlScalar(spec.name)}
 
 # Where the daemons run. processes: on this machine. ssh: on the hosts below. containers: each node is a container.
 target: ${spec.target}
 
 # Which nimbus, supervisors and workers run. storm-lab: its own. apache-storm: those of Apache Storm, which need Java.
 engine: ${spec.engine}
-${hostLines(spec)}
+${formatHosts(spec)}
 # classroom: dead processes are replaced within seconds. storm: Storm's own timeouts.
 pace: ${spec.pace}
 
@@ -27,14 +27,14 @@ zookeeper:
   # The number of servers: 1, 3 or 5. A majority of them must run.
   servers: ${spec.zookeeper.servers}
   # Which ZooKeeper runs. storm-lab: its own. apache: Apache ZooKeeper.
-  engine: ${spec.zookeeper.engine}${existingLine(spec)}
+  engine: ${spec.zookeeper.engine}${formatExistingServers(spec)}
 
 nimbus:
   # One nimbus leads. If it dies and there is another one, that one takes over.
   count: ${spec.nimbus.count}
 
 supervisors:
-${supervisorLines(spec)}
+${formatSupervisors(spec)}
   # How many workers each supervisor can run.
   slots: ${spec.supervisors.slots}
 
@@ -46,30 +46,31 @@ ui:
   # The number of UI servers. They run on the first nodes.
   count: ${spec.ui.count}
 
-${prometheusLines(spec)}${apacheLines(spec)}# Any keys of Storm, for the storm.yaml of all daemons.
+${formatPrometheus(spec)}${formatApache(spec)}# Any keys of Storm, for the storm.yaml of all daemons.
 storm:${own.length === 0 ? " {}" : `\n${own.map(([key, value]) => `  ${key}: ${writeJson(value)}`).join("\n")}`}
 `;
 }
 
 /** With hosts, each further line in their list adds a supervisor. */
-function supervisorLines({ target, hosts, supervisors: { count } }: ClusterSpec): string {
-  const follows = getTraits({ target }).usesHostList && usualSupervisors({ target, hosts: hosts.length }) === count;
+function formatSupervisors({ target, hosts, supervisors: { count } }: ClusterSpec): string {
+  const follows =
+    getTraits({ target }).usesHostList && getDefaultSupervisorCount({ target, hosts: hosts.length }) === count;
   return follows
     ? "  # One runs on each host except the first. To choose the number, write count: 2."
     : `  # The number of supervisors. Each has a node of its own.\n  count: ${count}`;
 }
 
-function existingLine({ zookeeper: { existing } }: ClusterSpec): string {
+function formatExistingServers({ zookeeper: { existing } }: ClusterSpec): string {
   if (existing.length === 0) return "";
   return `\n  # These servers run already. The cluster starts none.\n  existing: ${JSON.stringify(existing)}`;
 }
 
-function prometheusLines({ prometheus }: ClusterSpec): string {
+function formatPrometheus({ prometheus }: ClusterSpec): string {
   if (prometheus === undefined) return "";
   return `# file: write files for Prometheus and Grafana. server: also run Prometheus.\nprometheus: ${prometheus}\n\n`;
 }
 
-function apacheLines({ engine, zookeeper, apache }: ClusterSpec): string {
+function formatApache({ engine, zookeeper, apache }: ClusterSpec): string {
   if (engine === "storm-lab" && zookeeper.engine === "storm-lab") return "";
   return `# Where storm-lab gets Apache's programs: a version (from Maven Central), the path or URL of a .tar.gz, or a folder.
 apache:
@@ -80,10 +81,10 @@ apache:
 }
 
 /** A cluster on this machine needs none of these lines. */
-function hostLines({ target, hosts, home, containers }: ClusterSpec): string {
+function formatHosts({ target, hosts, home, containers }: ClusterSpec): string {
   const { sharesMachine, usesHostList } = getTraits({ target });
   if (sharesMachine) return "";
-  const list = hosts.map((host) => `\n  - ${hostText(host)}`).join("");
+  const list = hosts.map((host) => `\n  - ${formatHost(host)}`).join("");
   const machines = `
 # The names or addresses of node1, node2 …. All hosts must know them. ~/.ssh/config can set user, port and key.
 hosts:${list}
@@ -98,17 +99,17 @@ home: ${home}
 `;
 }
 
-function hostText(spec: ClusterSpec["hosts"][number]): string {
+function formatHost(spec: ClusterSpec["hosts"][number]): string {
   const parts = Object.entries(spec).filter(([, value]) => value !== undefined);
-  const texts = parts.map(([key, value]) => `${key}: ${typeof value === "string" ? plainName(value) : value}`);
-  return parts.length === 1 ? plainName(spec.host) : `{ ${texts.join(", ")} }`;
+  const texts = parts.map(([key, value]) => `${key}: ${typeof value === "string" ? toYamlScalar(value) : value}`);
+  return parts.length === 1 ? toYamlScalar(spec.host) : `{ ${texts.join(", ")} }`;
 }
 
 /** Adds quotes where YAML would read a number or a boolean. */
-function plainName(name: string): string {
+function toYamlScalar(name: string): string {
   const isPlain = /^[a-z][\w.-]*$/i.test(name) || /^(?:\d+\.){3}\d+$/.test(name);
-  return isPlain && !yamlWords.has(name.toLowerCase()) ? name : JSON.stringify(name);
+  return isPlain && !yamlKeywords.has(name.toLowerCase()) ? name : JSON.stringify(name);
 }
 
 /** These include the words of YAML 1.1, since other programs read the file, too. */
-const yamlWords = new Set(["true", "false", "null", "yes", "no", "on", "off", "y", "n"]);
+const yamlKeywords = new Set(["true", "false", "null", "yes", "no", "on", "off", "y", "n"]);

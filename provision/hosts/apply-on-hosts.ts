@@ -4,14 +4,14 @@
  */
 import type { Text } from "../../src/language/index.ts";
 import { type Action, describeAction, type HostPart, onNode, type PlanStep } from "../plan/actions.ts";
-import type { Place } from "../site/place.ts";
-import { callNode, programOf } from "./call-node.ts";
-import { hostOfPart } from "./cluster-parts.ts";
+import type { ProvisionContext } from "../site/place.ts";
+import { callNode, getProgramPath } from "./call-node.ts";
+import { openPartHost } from "./cluster-parts.ts";
 import { changeService } from "./host-service.ts";
 import type { SoftwarePacks } from "./software-on-hosts.ts";
 
 export interface ApplyOnHostsOptions {
-  readonly steps: Steps;
+  readonly steps: StepReporter;
   /** Only for `up`. */
   readonly software?: SoftwarePacks;
   readonly signal?: AbortSignal;
@@ -19,17 +19,17 @@ export interface ApplyOnHostsOptions {
 
 /** Rejects with the first error when all hosts have finished. */
 export async function applyOnHosts(
-  place: Place,
+  context: ProvisionContext,
   { do: what, parts }: Extract<Action, { readonly kind: "hosts" }>,
   options: ApplyOnHostsOptions,
 ): Promise<void> {
-  const outcomes = await Promise.allSettled(parts.map((part) => applyPart(place, what, part, options)));
+  const outcomes = await Promise.allSettled(parts.map((part) => applyPart(context, what, part, options)));
   for (const outcome of outcomes) if (outcome.status === "rejected") throw outcome.reason;
 }
 
 /** The host gets the program first. Then it does by itself, in one go, what needs nothing from here. */
 async function applyPart(
-  place: Place,
+  context: ProvisionContext,
   what: "up" | "down",
   part: HostPart,
   { steps, software, signal }: ApplyOnHostsOptions,
@@ -37,27 +37,27 @@ async function applyPart(
   const own = part.actions.filter(({ kind }) => !["install", "put", "service", "left"].includes(kind));
   for (const action of part.actions) {
     const text = onNode(part.name, describeAction(action));
-    if (action.kind === "left") steps.left(text);
+    if (action.kind === "left") steps.reportSkipped(text);
     else if (action === own[0]) {
       const plan = { summary: { en: "", zh: "" }, actions: own };
-      const onStep = (step: PlanStep) => steps.pass({ ...step, text: onNode(part.name, step.text) });
-      await callNode(await hostOfPart(place, part), { do: what, layout: part.layout, plan }, { onStep, signal });
+      const onStep = (step: PlanStep) => steps.report({ ...step, text: onNode(part.name, step.text) });
+      await callNode(await openPartHost(context, part), { do: what, layout: part.layout, plan }, { onStep, signal });
     } else if (action.kind === "service") {
-      const trouble = await changeService(await hostOfPart(place, part), action);
-      if (trouble === null) steps.done(text);
-      else steps.left({ en: `${text.en}: ${trouble}`, zh: `${text.zh}：${trouble}` });
+      const trouble = await changeService(await openPartHost(context, part), action);
+      if (trouble === null) steps.reportDone(text);
+      else steps.reportSkipped({ en: `${text.en}: ${trouble}`, zh: `${text.zh}：${trouble}` });
     } else if (action.kind === "install" || action.kind === "put") {
-      const host = await hostOfPart(place, part);
+      const host = await openPartHost(context, part);
       const options = { onProgress: steps.begin(text), signal };
-      if (action.kind === "put") await software?.put(host, action.software, options);
-      else await host.upload(place.executable ?? "", programOf(host), { mode: 0o755, ...options });
-      steps.done(text);
+      if (action.kind === "put") await software?.install(host, action.software, options);
+      else await host.upload(context.executable ?? "", getProgramPath(host), { mode: 0o755, ...options });
+      steps.reportDone(text);
     }
   }
 }
 
 /** Counts the steps on all machines together. */
-export class Steps {
+export class StepReporter {
   #total: number;
   readonly #onStep: (step: PlanStep) => void;
   #step = 0;
@@ -72,29 +72,29 @@ export class Steps {
     this.#total = this.#step + count;
   }
 
-  pass(step: Omit<PlanStep, "step" | "total" | "files"> & { readonly files?: boolean }): void {
+  report(step: Omit<PlanStep, "step" | "total" | "files"> & { readonly files?: boolean }): void {
     if (step.state === "done" || step.state === "left") this.#step++;
     this.#onStep({ files: false, ...step, step: this.#step, total: this.#total });
   }
 
   /** Returns a function that takes the progress of the step. */
   begin(text: Text): (done: number, all: number) => void {
-    this.pass({ state: "begin", text });
-    let told = 0;
+    this.report({ state: "begin", text });
+    let lastReported = 0;
     return (done, all) => {
       const percent = Math.floor((done / all) * 100);
-      if (percent <= told) return;
-      told = percent;
-      this.pass({ state: "going", text, percent });
+      if (percent <= lastReported) return;
+      lastReported = percent;
+      this.report({ state: "going", text, percent });
     };
   }
 
-  done(text: Text): void {
-    this.pass({ state: "done", text });
+  reportDone(text: Text): void {
+    this.report({ state: "done", text });
   }
 
   /** Reports a step that is impossible now. */
-  left(text: Text): void {
-    this.pass({ state: "left", text });
+  reportSkipped(text: Text): void {
+    this.report({ state: "left", text });
   }
 }

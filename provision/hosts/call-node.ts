@@ -1,9 +1,9 @@
 /** Calls `storm-lab node` on a host. */
-import { errorFromData, exitCodes, readJson, StormLabError, writeJson } from "../../src/base/index.ts";
+import { exitCodes, fromErrorData, readJson, StormLabError, writeJson } from "../../src/base/index.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import type { PlanStep } from "../plan/actions.ts";
 import type { Host } from "../site/host.ts";
-import type { NodeAnswers, NodeLine, NodeRequest } from "./node-messages.ts";
+import type { NodeLine, NodeRequest, NodeResponses } from "./node-messages.ts";
 
 export interface CallOptions {
   readonly onStep?: (step: PlanStep) => void;
@@ -17,11 +17,11 @@ export async function callNode<R extends NodeRequest>(
   host: Host,
   request: R,
   { onStep, signal }: CallOptions = {},
-): Promise<NodeAnswers[R["do"]]> {
+): Promise<NodeResponses[R["do"]]> {
   let last: NodeLine | null = null;
   const { code, stderr } = await host.run(withProgram(host, request.layout, 'exec "$program" node'), {
     input: writeJson(request),
-    env: hostEnv(host),
+    env: buildHostEnv(host),
     signal,
     onLine: (text) => {
       const line = readJson(text) as NodeLine;
@@ -30,17 +30,17 @@ export async function callNode<R extends NodeRequest>(
     },
   });
   const end = last as NodeLine | null;
-  if (end !== null && "error" in end) throw errorFromData(end.error);
-  if (end !== null && "answer" in end) return end.answer as NodeAnswers[R["do"]];
-  throw noAnswer(host, code, stderr);
+  if (end !== null && "error" in end) throw fromErrorData(end.error);
+  if (end !== null && "answer" in end) return end.answer as NodeResponses[R["do"]];
+  throw noResponseError(host, code, stderr);
 }
 
 /** storm-lab on the host keeps everything in its home folder. */
-export function hostEnv({ home }: Pick<Host, "home">): Readonly<Record<string, string>> {
+export function buildHostEnv({ home }: Pick<Host, "home">): Readonly<Record<string, string>> {
   return { STORM_LAB_HOME: home, XDG_CACHE_HOME: `${home}/cache` };
 }
 
-export function programOf({ home }: Pick<Host, "home">): string {
+export function getProgramPath({ home }: Pick<Host, "home">): string {
   return `${home}/bin/storm-lab`;
 }
 
@@ -56,21 +56,25 @@ function withProgram(host: Host, { folder }: Pick<ClusterLayout, "folder">, scri
   exe=/proc/$(cat "$file" 2>/dev/null)/exe
   if [ "$(readlink "$exe")" = "$1 (deleted)" ]; then program=$exe; break; fi
 done`;
-  return ["sh", "-c", `${find}\n${script}`, "sh", programOf(host), folder];
+  return ["sh", "-c", `${find}\n${script}`, "sh", getProgramPath(host), folder];
 }
 
 /** Returns the command for scripts on the host. The program uses its home folder, whoever runs them. */
-export function programWords(host: Pick<Host, "home">): string[] {
-  return ["env", ...Object.entries(hostEnv(host)).map(([name, value]) => `${name}=${value}`), programOf(host)];
+export function buildProgramArgs(host: Pick<Host, "home">): string[] {
+  return [
+    "env",
+    ...Object.entries(buildHostEnv(host)).map(([name, value]) => `${name}=${value}`),
+    getProgramPath(host),
+  ];
 }
 
-function noAnswer(host: Host, code: number | null, stderr: string): StormLabError {
-  const said = stderr.trim().split("\n").slice(0, linesShown).join(" · ");
+function noResponseError(host: Host, code: number | null, stderr: string): StormLabError {
+  const output = stderr.trim().split("\n").slice(0, linesShown).join(" · ");
   return new StormLabError({
     code: "SL-HOST-PROGRAM",
     what: {
-      en: `storm-lab on ${host.name} (${host.address}) ended without an answer (code ${code}): ${said || "it said nothing"}`,
-      zh: `${host.name}（${host.address}）上的 storm-lab 没有应答就结束了（退出码 ${code}）：${said || "没有任何输出"}`,
+      en: `storm-lab on ${host.name} (${host.address}) ended without an answer (code ${code}): ${output || "it said nothing"}`,
+      zh: `${host.name}（${host.address}）上的 storm-lab 没有应答就结束了（退出码 ${code}）：${output || "没有任何输出"}`,
     },
     why: {
       en: "storm-lab is missing there, has another version, or cannot run on that machine",

@@ -1,7 +1,7 @@
 /** Chooses the folder of storm-lab on hosts without logging in to them. */
 import type { FileSystem } from "../../src/base/index.ts";
 import { defaultSpec, type SshHostSpec } from "../cluster/cluster-spec.ts";
-import { sshEntryOf } from "./host-pool.ts";
+import { toSshEntry } from "./host-pool.ts";
 import type { LocalUser } from "./ssh/target.ts";
 
 /**
@@ -15,7 +15,7 @@ export async function chooseDefaultHome(
   hosts: readonly SshHostSpec[],
 ): Promise<string | null> {
   const { resolveTarget } = await import("./ssh/target.ts");
-  const targets = await Promise.all(hosts.map((host) => resolveTarget(fs, localUser, sshEntryOf(host))));
+  const targets = await Promise.all(hosts.map((host) => resolveTarget(fs, localUser, toSshEntry(host))));
   const [user, ...others] = new Set(targets.map((target) => target.user).filter((name) => name !== "root"));
   if (user === undefined) return defaultSpec.home;
   return others.length === 0 && /^[\w.-]+$/.test(user) ? `/home/${user}/storm-lab` : null;

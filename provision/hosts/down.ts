@@ -5,36 +5,50 @@
 
 import { exitCodes, isStormLabError, StormLabError } from "../../src/base/index.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
-import { type ClusterPart, partsOf } from "../cluster/node-part.ts";
+import { type ClusterPart, listClusterParts } from "../cluster/node-part.ts";
 import { getTraits } from "../cluster/target-traits.ts";
-import { describeAction, type HostPart, type Plan, stepsOf } from "../plan/actions.ts";
+import { describeAction, type HostPart, listSteps, type Plan } from "../plan/actions.ts";
 import { planDown } from "../plan/make-plan.ts";
-import { folderOf, type Place } from "../site/place.ts";
+import { getClusterFolder, type ProvisionContext } from "../site/place.ts";
 import type { ApplyDownOptions } from "../site/site.ts";
-import { applyOnHosts, Steps } from "./apply-on-hosts.ts";
+import { applyOnHosts, StepReporter } from "./apply-on-hosts.ts";
 import { callNode, hasProgram } from "./call-node.ts";
-import { hostOfPart, leftParts } from "./cluster-parts.ts";
+import { findAbandonedParts, openPartHost } from "./cluster-parts.ts";
 import { planService } from "./host-service.ts";
-import { observedOf } from "./node-messages.ts";
+import { deserializeObserved } from "./node-messages.ts";
 
-export async function planDownOnHosts(place: Place, layout: ClusterLayout, keepData: boolean): Promise<Plan> {
+export async function planDownOnHosts(
+  context: ProvisionContext,
+  layout: ClusterLayout,
+  keepData: boolean,
+): Promise<Plan> {
   const { name } = layout.spec;
-  const all = [...partsOf(layout), ...(await leftParts(place, layout))];
+  const all = [...listClusterParts(layout), ...(await findAbandonedParts(context, layout))];
   const parts = await Promise.all(
-    all.map(async (part) => (await planPartDown(place, part, keepData)) ?? { ...part, actions: [] }),
+    all.map(async (part) => (await planPartDown(context, part, keepData)) ?? { ...part, actions: [] }),
   );
   const isIdle = parts.every(({ actions }) => actions.length === 0);
-  const own = planDown(name, folderOf(place, name), { running: new Map(), workers: new Map() }, keepData, isIdle);
+  const own = planDown(
+    name,
+    getClusterFolder(context, name),
+    { running: new Map(), workers: new Map() },
+    keepData,
+    isIdle,
+  );
   return { ...own, actions: [{ kind: "hosts", do: "down", parts }, ...own.actions] };
 }
 
 /** Returns null when the host cannot be reached. */
-export async function planPartDown(place: Place, part: ClusterPart, keepData: boolean): Promise<HostPart | null> {
+export async function planPartDown(
+  context: ProvisionContext,
+  part: ClusterPart,
+  keepData: boolean,
+): Promise<HostPart | null> {
   const { layout } = part;
   try {
-    const host = await hostOfPart(place, part);
+    const host = await openPartHost(context, part);
     if (!(await hasProgram(host, layout))) return { ...part, actions: [] };
-    const observed = observedOf(await callNode(host, { do: "observe", layout, files: [], folders: [] }));
+    const observed = deserializeObserved(await callNode(host, { do: "observe", layout, files: [], folders: [] }));
     const { actions } = planDown(layout.spec.name, layout.folder, observed, keepData);
     return { ...part, actions: [...(await planService(host, layout, "gone")), ...actions] };
   } catch (error) {
@@ -45,29 +59,29 @@ export async function planPartDown(place: Place, part: ClusterPart, keepData: bo
 
 /** Rejects with SL-HOST-LEFT when a part of the cluster is left. This machine then still knows the cluster. */
 export async function applyDownOnHosts(
-  place: Place,
+  context: ProvisionContext,
   layout: ClusterLayout,
   plan: Plan,
   { onStep, forget = false }: ApplyDownOptions,
 ): Promise<void> {
-  const steps = new Steps(stepsOf(plan).length, onStep);
+  const steps = new StepReporter(listSteps(plan).length, onStep);
   const removal = plan.actions.find((action) => action.kind === "remove");
   const hosts = plan.actions.find((action) => action.kind === "hosts");
-  if (hosts !== undefined) await applyOnHosts(place, hosts, { steps });
-  const left = await removePrograms(place, hosts?.parts ?? [], removal === undefined);
-  if (left.size > 0 && !forget) throw partsLeft(layout, left);
-  await place.hosts.release(layout.spec, removal === undefined).catch((error: unknown) => {
+  if (hosts !== undefined) await applyOnHosts(context, hosts, { steps });
+  const left = await removePrograms(context, hosts?.parts ?? [], removal === undefined);
+  if (left.size > 0 && !forget) throw partsLeftError(layout, left);
+  await context.hosts.release(layout.spec, removal === undefined).catch((error: unknown) => {
     // The hosts may never come back, and neither may the engine that makes machines.
     if (!forget || !isStormLabError(error)) throw error;
   });
   if (removal === undefined) return;
-  await place.runtime.fs.remove(removal.path);
-  steps.done(describeAction(removal));
+  await context.runtime.fs.remove(removal.path);
+  steps.reportDone(describeAction(removal));
 }
 
 /** Keeps the program where another cluster needs it, or where data is kept. Returns the parts whose hosts could not be reached. */
 export async function removePrograms(
-  place: Place,
+  context: ProvisionContext,
   parts: readonly ClusterPart[],
   keepData = false,
 ): Promise<ReadonlyMap<ClusterPart, StormLabError>> {
@@ -76,7 +90,7 @@ export async function removePrograms(
     parts.map(async (part) => {
       if (getTraits(part.spec).createsMachines) return;
       try {
-        const host = await hostOfPart(place, part);
+        const host = await openPartHost(context, part);
         if (!keepData) await host.run(["sh", "-c", removeScript, "sh", part.spec.home, part.layout.folder]);
       } catch (error) {
         if (!isStormLabError(error)) throw error;
@@ -93,7 +107,7 @@ rmdir "$1/clusters" 2>/dev/null
 [ -d "$1/clusters" ] || { rm -rf "$1/bin/storm-lab" "$1/apache" "$1/cache"; rmdir "$1/bin" "$1"; } 2>/dev/null
 :`;
 
-function partsLeft({ spec, folder }: ClusterLayout, left: ReadonlyMap<ClusterPart, StormLabError>): StormLabError {
+function partsLeftError({ spec, folder }: ClusterLayout, left: ReadonlyMap<ClusterPart, StormLabError>): StormLabError {
   const names = [...left.keys()].map(({ name }) => name).join(", ");
   const [problem] = left.values();
   const again = `storm-lab down --cluster ${spec.name}`;

@@ -3,9 +3,9 @@
  * cut can be repaired. The rules vanish when the host restarts.
  */
 import { createHash } from "node:crypto";
-import { gateBetween, type NetworkFault } from "../../src/base/index.ts";
+import { computeGateState, type NetworkFault } from "../../src/base/index.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
-import type { Place } from "../site/place.ts";
+import type { ProvisionContext } from "../site/place.ts";
 
 /**
  * $1: the chain of rules, then the names or addresses that are cut off. Only incoming packets are dropped: for an outgoing packet, the
@@ -34,8 +34,8 @@ done
 `;
 
 /** Makes the firewalls match the faults exactly. `layout`: as the hosts see it. Returns the nodes whose firewalls cut. */
-export async function cutHosts(
-  place: Place,
+export async function applyFirewallRules(
+  context: ProvisionContext,
   layout: ClusterLayout,
   faults: readonly NetworkFault[],
 ): Promise<ReadonlySet<string>> {
@@ -43,10 +43,10 @@ export async function cutHosts(
   const plan = { v: 1, nodes: [], faults } as const;
   const done = await Promise.all(
     nodes.map(async ({ name }, index) => {
-      const peers = nodes.filter((other) => gateBetween(plan, name, other.name).cut).map(({ address }) => address);
+      const peers = nodes.filter((other) => computeGateState(plan, name, other.name).cut).map(({ address }) => address);
       // An unreachable host is nobody's peer now.
-      const host = await place.hosts.hostOf(spec, index + 1).catch(() => null);
-      const ended = await host?.run(["sh", "-c", script, "sh", chainOf(spec.name), ...peers]).catch(() => null);
+      const host = await context.hosts.getHost(spec, index + 1).catch(() => null);
+      const ended = await host?.run(["sh", "-c", script, "sh", getChainName(spec.name), ...peers]).catch(() => null);
       return ended?.code === 0 && peers.length > 0 ? [name] : [];
     }),
   );
@@ -54,6 +54,6 @@ export async function cutHosts(
 }
 
 /** Firewalls allow at most 28 letters. */
-function chainOf(cluster: string): string {
+function getChainName(cluster: string): string {
   return `storm-lab-${createHash("sha256").update(cluster).digest("hex").slice(0, 8)}`;
 }

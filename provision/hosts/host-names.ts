@@ -20,7 +20,7 @@ export interface MissingNames {
 const mark = "# storm-lab";
 
 /** $@: names. Debian writes the machine's own name with 127.0.1.1, which is useless for others. Source of the address: ssh(1). */
-const askScript = `
+const probeScript = `
 echo "address $(echo "$SSH_CONNECTION" | cut -d ' ' -f 3)"
 for name; do
   case $(getent ahosts "$name" | head -n 1) in '' | 127.* | ::1*) echo "lacks $name" ;; esac
@@ -35,24 +35,24 @@ if [ -w /etc/hosts ]; then printf '%s\\n' "$text" >/etc/hosts; else printf '%s\\
 `;
 
 /** Returns an empty list when all hosts know all names. */
-export async function missingNames(all: readonly NamedHost[]): Promise<MissingNames[]> {
+export async function findMissingNames(all: readonly NamedHost[]): Promise<MissingNames[]> {
   const names = all.map(({ name }) => name);
-  const told = await Promise.all(
+  const responses = await Promise.all(
     all.map(async ({ host }) => {
-      const { stdout } = await host.run(["sh", "-c", askScript, "sh", ...names]);
-      const values = (key: string) =>
+      const { stdout } = await host.run(["sh", "-c", probeScript, "sh", ...names]);
+      const getValues = (key: string) =>
         stdout.split("\n").flatMap((line) => (line.startsWith(`${key} `) ? [line.slice(key.length + 1)] : []));
       return {
         host,
-        address: values("address")[0] ?? "",
-        lacks: values("lacks"),
-        mayWrite: values("writes").length > 0,
+        address: getValues("address")[0] ?? "",
+        lacks: getValues("lacks"),
+        mayWrite: getValues("writes").length > 0,
       };
     }),
   );
-  const lineOf = (name: string) => `${told[names.indexOf(name)]?.address} ${name} ${mark}`;
-  return told.flatMap(({ host, lacks, mayWrite }) =>
-    lacks.length === 0 ? [] : [{ host, lines: lacks.map(lineOf), mayWrite }],
+  const formatHostsLine = (name: string) => `${responses[names.indexOf(name)]?.address} ${name} ${mark}`;
+  return responses.flatMap(({ host, lacks, mayWrite }) =>
+    lacks.length === 0 ? [] : [{ host, lines: lacks.map(formatHostsLine), mayWrite }],
   );
 }
 
@@ -62,7 +62,7 @@ export async function writeNames({ host, lines }: MissingNames): Promise<boolean
 }
 
 /** Returns whether the logged-in user has this folder or may make it. */
-export async function couldMake(host: Host, path: string): Promise<boolean> {
+export async function canCreateFolder(host: Host, path: string): Promise<boolean> {
   const script = 'path=$1; while [ ! -e "$path" ]; do path=$(dirname "$path"); done; [ -d "$path" ] && [ -w "$path" ]';
   return (await host.run(["sh", "-c", script, "sh", path])).code === 0;
 }

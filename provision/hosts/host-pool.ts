@@ -17,9 +17,9 @@ type HostAccess = EngineAccess & Omit<ConnectContext, "name">;
 /** Connects to the host of a node, numbered from 1. Rejects when it cannot be reached. */
 type OpenHost = (spec: ClusterSpec, number: number, access: HostAccess) => Promise<Host>;
 
-const containers = () => import("./containers/containers.ts");
+const loadContainers = () => import("./containers/containers.ts");
 
-interface BehindJump {
+interface JumpRoute {
   readonly spec: ClusterSpec;
   /** The host's name in its own cluster. */
   readonly name: string;
@@ -30,7 +30,7 @@ export class HostPool implements Hosts, AsyncDisposable {
   readonly #access: HostAccess;
   readonly #hosts = new Map<string, Promise<Host>>();
   /** Hosts behind a jump host, by address and by name. */
-  readonly #behindJump = new Map<string, BehindJump>();
+  readonly #behindJump = new Map<string, JumpRoute>();
   /** The host from which the others are reached, by the cluster's name. */
   readonly #entries = new Map<string, Host>();
 
@@ -40,10 +40,10 @@ export class HostPool implements Hosts, AsyncDisposable {
   }
 
   /** Finds a host where `ssh` would find it. */
-  async addressOf(spec: ClusterSpec, number: number): Promise<string> {
+  async resolveAddress(spec: ClusterSpec, number: number): Promise<string> {
     const { resolveTarget } = await import("./ssh/target.ts");
     const { runtime, localUser } = this.#access;
-    const entry = entryOfNode(spec, number);
+    const entry = getNodeSshEntry(spec, number);
     const { host: address, through } = await resolveTarget(runtime.fs, localUser, entry);
     const name = entry.address;
     for (const one of [address, name]) {
@@ -56,41 +56,41 @@ export class HostPool implements Hosts, AsyncDisposable {
   async connect(options: ConnectOptions): Promise<Socket | null> {
     const there = this.#behindJump.get(options.host);
     if (there === undefined) return null;
-    const entry = await this.#entryOf(there.spec);
+    const entry = await this.#openEntryHost(there.spec);
     return must(entry.connect?.({ ...options, host: there.name }), "a way from a host over SSH");
   }
 
   async enter(spec: ClusterSpec): Promise<boolean> {
     const isBehindJump = spec.hosts.some(({ host }) => this.#behindJump.has(host));
-    if (isBehindJump) await this.#entryOf(spec);
+    if (isBehindJump) await this.#openEntryHost(spec);
     return isBehindJump;
   }
 
-  async missing(layout: ClusterLayout): Promise<readonly MissingMachine[]> {
+  async findMissing(layout: ClusterLayout): Promise<readonly MissingMachine[]> {
     if (!getTraits(layout.spec).createsMachines) return [];
-    const { containersOf, missingContainers } = await containers();
-    return missingContainers(await containersOf(this.#access, layout));
+    const { buildContainersOptions, findMissingContainers } = await loadContainers();
+    return findMissingContainers(await buildContainersOptions(this.#access, layout));
   }
 
   async make(layout: ClusterLayout, program: ProgramFile, onMade: (node: string) => void): Promise<void> {
-    const { containersOf, makeContainers } = await containers();
-    await makeContainers(await containersOf(this.#access, layout), program, onMade);
+    const { buildContainersOptions, makeContainers } = await loadContainers();
+    await makeContainers(await buildContainersOptions(this.#access, layout), program, onMade);
     // Some nodes have other machines now.
     await this[Symbol.asyncDispose]();
   }
 
   async drop(spec: ClusterSpec, number: number): Promise<void> {
     if (getTraits(spec).createsMachines)
-      await (await containers()).removeContainers(spec.name, { ...this.#access, node: `node${number}` });
+      await (await loadContainers()).removeContainers(spec.name, { ...this.#access, node: `node${number}` });
   }
 
   async release(spec: ClusterSpec, keepData: boolean): Promise<void> {
     await this[Symbol.asyncDispose]();
     if (getTraits(spec).createsMachines)
-      await (await containers()).removeContainers(spec.name, { ...this.#access, keepData });
+      await (await loadContainers()).removeContainers(spec.name, { ...this.#access, keepData });
   }
 
-  async hostOf(spec: ClusterSpec, number: number): Promise<Host> {
+  async getHost(spec: ClusterSpec, number: number): Promise<Host> {
     const { name, target, hosts, home } = spec;
     const key = JSON.stringify([name, target, home, hosts[number - 1], number]);
     const known = this.#hosts.get(key);
@@ -99,7 +99,7 @@ export class HostPool implements Hosts, AsyncDisposable {
       if (!host.isLost) return host;
       // Another caller may have opened a new connection meanwhile.
       if (this.#hosts.get(key) === known) this.#hosts.delete(key);
-      return this.hostOf(spec, number);
+      return this.getHost(spec, number);
     }
     const opening = this.#open(spec, number, this.#access);
     this.#hosts.set(key, opening);
@@ -109,13 +109,13 @@ export class HostPool implements Hosts, AsyncDisposable {
   }
 
   /** Returns the first host; when it is off, the first one that answers. */
-  async #entryOf(spec: ClusterSpec): Promise<Host> {
+  async #openEntryHost(spec: ClusterSpec): Promise<Host> {
     const known = this.#entries.get(spec.name);
     if (known?.isLost === false) return known;
-    const entry = await this.hostOf(spec, 1).catch((error: unknown) => {
+    const entry = await this.getHost(spec, 1).catch((error: unknown) => {
       // A refused login would be refused again.
       if (!isStormLabError(error) || error.retriable !== true) throw error;
-      const others = spec.hosts.slice(1).map((_, index) => this.hostOf(spec, index + 2));
+      const others = spec.hosts.slice(1).map((_, index) => this.getHost(spec, index + 2));
       return Promise.any(others).catch(() => Promise.reject(error));
     });
     this.#entries.set(spec.name, entry);
@@ -133,15 +133,15 @@ export class HostPool implements Hosts, AsyncDisposable {
 async function openHost(spec: ClusterSpec, number: number, access: HostAccess): Promise<Host> {
   const [name, { home }] = [`node${number}`, spec];
   if (getTraits(spec).createsMachines)
-    return (await containers()).reachContainer({ ...access, cluster: spec.name, home }, name);
-  return (await import("./ssh/ssh-host.ts")).openSshHost({ ...access, ...entryOfNode(spec, number), name, home });
+    return (await loadContainers()).reachContainer({ ...access, cluster: spec.name, home }, name);
+  return (await import("./ssh/ssh-host.ts")).openSshHost({ ...access, ...getNodeSshEntry(spec, number), name, home });
 }
 
-function entryOfNode({ hosts }: ClusterSpec, number: number): SshEntry {
-  return sshEntryOf(must(hosts[number - 1], `the host of node${number}`));
+function getNodeSshEntry({ hosts }: ClusterSpec, number: number): SshEntry {
+  return toSshEntry(must(hosts[number - 1], `the host of node${number}`));
 }
 
 /** Converts a host of cluster.yaml into the form that the SSH side needs. */
-export function sshEntryOf({ host: address, user, port, identityFile, proxyJump: jump }: SshHostSpec): SshEntry {
+export function toSshEntry({ host: address, user, port, identityFile, proxyJump: jump }: SshHostSpec): SshEntry {
   return { address, user, port, jump, identityFiles: identityFile === undefined ? [] : [identityFile] };
 }

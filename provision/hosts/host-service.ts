@@ -13,8 +13,8 @@ export async function planService(
   is: "there" | "gone",
 ): Promise<Action[]> {
   const unit = `storm-lab-${spec.name}.service`;
-  const { code, stdout } = await host.run(["sh", "-c", lookScript, "sh", unit]);
-  const text = is === "there" ? unitText(spec.name, folder) : "";
+  const { code, stdout } = await host.run(["sh", "-c", inspectScript, "sh", unit]);
+  const text = is === "there" ? buildSystemdUnit(spec.name, folder) : "";
   if (code !== 0 || stdout === text) return [];
   return [{ kind: "service", unit, text }];
 }
@@ -24,14 +24,14 @@ export async function changeService(
   host: Host,
   { unit, text }: Extract<Action, { readonly kind: "service" }>,
 ): Promise<string | null> {
-  const { code, stderr } = await host.run(["sh", "-c", text === "" ? removeScript : placeScript, "sh", unit], {
+  const { code, stderr } = await host.run(["sh", "-c", text === "" ? removeScript : installScript, "sh", unit], {
     input: text,
   });
   return code === 0 ? null : (stderr.trim().split("\n")[0] ?? "");
 }
 
 /** The daemons go on when the script that has started them ends. Source: systemd.service(5). */
-function unitText(cluster: string, folder: string): string {
+function buildSystemdUnit(cluster: string, folder: string): string {
   return `# Starts this host's part of the cluster ${cluster} when the host boots. storm-lab up wrote this file; storm-lab down removes it.
 [Unit]
 Description=Storm cluster ${cluster}
@@ -51,10 +51,10 @@ WantedBy=multi-user.target
 }
 
 /** Prints the unit $1, or "inactive" when it exists but systemd does not use it. Source: sd_booted(3). */
-const lookScript = `[ -d /run/systemd/system ] && [ -w /etc/systemd/system ] || exit 1
+const inspectScript = `[ -d /run/systemd/system ] && [ -w /etc/systemd/system ] || exit 1
 [ -e "/etc/systemd/system/$1" ] || exit 0
 if systemctl is-enabled --quiet "$1" && systemctl is-active --quiet "$1"; then cat "/etc/systemd/system/$1"; else echo inactive; fi`;
-const placeScript = `cat >"/etc/systemd/system/$1" && systemctl daemon-reload && systemctl enable --quiet "$1" && systemctl start "$1"`;
+const installScript = `cat >"/etc/systemd/system/$1" && systemctl daemon-reload && systemctl enable --quiet "$1" && systemctl start "$1"`;
 /** The daemons end with the unit. */
 const removeScript = `systemctl disable --now --quiet "$1"
 rm -f "/etc/systemd/system/$1" && systemctl daemon-reload`;

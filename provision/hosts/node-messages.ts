@@ -5,14 +5,14 @@
 import type { ErrorData, Signal } from "../../src/base/index.ts";
 import type { ClusterSpec } from "../cluster/cluster-spec.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
-import type { WantedFile } from "../machine/wanted-file.ts";
+import type { DesiredFile } from "../machine/wanted-file.ts";
 import type { Plan, PlanStep } from "../plan/actions.ts";
 import type { Observed } from "../plan/make-plan.ts";
 import type { ProcessRow } from "../site/site.ts";
 
 /** `layout`: the node's part of the cluster; for `verify`, the whole cluster. */
 export type NodeRequest = { readonly layout: ClusterLayout } & (
-  | { readonly do: "observe"; readonly files: readonly WantedFile[]; readonly folders: readonly string[] }
+  | { readonly do: "observe"; readonly files: readonly DesiredFile[]; readonly folders: readonly string[] }
   | { readonly do: "up" | "down"; readonly plan: Plan }
   | { readonly do: "verify"; readonly isUnchanged?: boolean }
   | { readonly do: "list" }
@@ -22,8 +22,8 @@ export type NodeRequest = { readonly layout: ClusterLayout } & (
   | { readonly do: "signal"; readonly rows: readonly ProcessRow[]; readonly signal: Signal }
 );
 
-export interface NodeAnswers {
-  observe: PlainObserved;
+export interface NodeResponses {
+  observe: SerializedObserved;
   up: null;
   down: null;
   verify: null;
@@ -38,11 +38,11 @@ export interface NodeAnswers {
 
 export type NodeLine =
   | { readonly step: PlanStep }
-  | { readonly answer: NodeAnswers[keyof NodeAnswers] }
+  | { readonly answer: NodeResponses[keyof NodeResponses] }
   | { readonly error: ErrorData };
 
 /** Turns maps and sets into lists, since JSON has neither. */
-export function plainObserved({ running, workers, files, folders, software, ...plain }: Observed) {
+export function serializeObserved({ running, workers, files, folders, software, ...plain }: Observed) {
   return {
     running: [...running],
     workers: [...workers],
@@ -53,9 +53,9 @@ export function plainObserved({ running, workers, files, folders, software, ...p
   };
 }
 
-type PlainObserved = ReturnType<typeof plainObserved>;
+type SerializedObserved = ReturnType<typeof serializeObserved>;
 
-export function observedOf({ folders, software, ...plain }: PlainObserved): Observed {
+export function deserializeObserved({ folders, software, ...plain }: SerializedObserved): Observed {
   return {
     ...plain,
     running: new Map(plain.running),

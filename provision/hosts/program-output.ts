@@ -3,7 +3,7 @@
  * line does not belong to the program's output, and neither does what the user's start files print before it.
  */
 import { StringDecoder } from "node:string_decoder";
-import { cutLines } from "../../src/base/index.ts";
+import { createLineSplitter } from "../../src/base/index.ts";
 
 export const groupMark = "storm-lab runs it in ";
 const preambleMax = 64 * 1024;
@@ -24,7 +24,7 @@ export class ProgramOutput {
     this.#stdout = new Collector(onLine);
   }
 
-  readonly stdout = (bytes: Uint8Array): void => this.#stdout.write(this.#withoutPreamble(bytes));
+  readonly stdout = (bytes: Uint8Array): void => this.#stdout.write(this.#stripPreamble(bytes));
 
   readonly stderr = (bytes: Uint8Array): void => this.#stderr.write(bytes);
 
@@ -35,7 +35,7 @@ export class ProgramOutput {
     return { stdout: this.#stdout.end(), stderr: this.#stderr.end() };
   }
 
-  #withoutPreamble(bytes: Uint8Array): Uint8Array {
+  #stripPreamble(bytes: Uint8Array): Uint8Array {
     if (this.#preamble === null) return bytes;
     const all = Buffer.concat([this.#preamble, bytes]);
     const start = all.indexOf(groupMark);
@@ -52,11 +52,11 @@ export class ProgramOutput {
 
 class Collector {
   readonly #decoder = new StringDecoder("utf8");
-  readonly #lines: ReturnType<typeof cutLines> | undefined;
+  readonly #lines: ReturnType<typeof createLineSplitter> | undefined;
   #text = "";
 
   constructor(onLine?: (line: string) => void) {
-    this.#lines = onLine === undefined ? undefined : cutLines(onLine);
+    this.#lines = onLine === undefined ? undefined : createLineSplitter(onLine);
   }
 
   write(bytes: Uint8Array): void {

@@ -1,36 +1,39 @@
 /** The storm-lab executable, for machines that have nothing else of storm-lab. */
 import { exitCodes, type Runtime, StormLabError } from "../../src/base/index.ts";
-import { checksumOf } from "../machine/local-file.ts";
+import { computeChecksum } from "../machine/local-file.ts";
 import { runTool } from "../machine/tool.ts";
 import type { Host, ProgramFile } from "../site/host.ts";
-import type { Place } from "../site/place.ts";
-import { programOf } from "./call-node.ts";
+import type { ProvisionContext } from "../site/place.ts";
+import { getProgramPath } from "./call-node.ts";
 
 /** Returns the path. Throws SL-HOST-EXECUTABLE. */
-export async function requireProgram({ runtime, executable }: Pick<Place, "runtime" | "executable">): Promise<string> {
+export async function requireProgram({
+  runtime,
+  executable,
+}: Pick<ProvisionContext, "runtime" | "executable">): Promise<string> {
   const stat = executable === null ? null : await runtime.fs.stat(executable);
-  if (executable === null || stat?.kind !== "file") throw notOneFile(executable);
+  if (executable === null || stat?.kind !== "file") throw notSingleFileError(executable);
   return executable;
 }
 
 /** Throws SL-HOST-EXECUTABLE. */
-export async function readProgram(place: Place): Promise<ProgramFile> {
-  const path = await requireProgram(place);
+export async function readProgram(context: ProvisionContext): Promise<ProgramFile> {
+  const path = await requireProgram(context);
   // This machine may itself be a host, whose cache has the checksum of another file.
-  const [program, ...args] = checksumWords(path, `${place.home}/cache/given`);
-  const known = /^[0-9a-f]{64}$/m.exec((await runTool(place.runtime, program, args))?.said ?? "");
-  return { path, checksum: known?.[0] ?? (await checksumOf(place.runtime, path)) };
+  const [program, ...args] = buildChecksumCommand(path, `${context.home}/cache/given`);
+  const known = /^[0-9a-f]{64}$/m.exec((await runTool(context.runtime, program, args))?.output ?? "");
+  return { path, checksum: known?.[0] ?? (await computeChecksum(context.runtime, path)) };
 }
 
 /** Returns whether the host has the same program. */
-export async function sameProgram(host: Host, program: Promise<ProgramFile>): Promise<boolean> {
+export async function hasSameProgram(host: Host, program: Promise<ProgramFile>): Promise<boolean> {
   // Both machines compute the checksum at the same time.
-  const words = checksumWords(programOf(host), `${host.home}/cache`);
-  const [{ stdout }, { checksum }] = await Promise.all([host.run(words), program]);
+  const argv = buildChecksumCommand(getProgramPath(host), `${host.home}/cache`);
+  const [{ stdout }, { checksum }] = await Promise.all([host.run(argv), program]);
   return stdout.startsWith(checksum);
 }
 
-function checksumWords(file: string, cache: string): [string, ...string[]] {
+function buildChecksumCommand(file: string, cache: string): [string, ...string[]] {
   return ["sh", "-c", checksumScript, "sh", file, cache];
 }
 
@@ -46,7 +49,7 @@ sum=$(sha256sum "$1") && sum=\${sum%% *} && echo "$sum"
 mkdir -p "$2" && echo "$sum $file" >"$2/program.sha256"`;
 
 /** Returns the processor that the program is for, as `uname -m` names it. Null: it is no Linux program. Source: elf(5), `e_machine`. */
-export async function processorOf({ fs }: Runtime, executable: string): Promise<string | null> {
+export async function readProcessorType({ fs }: Runtime, executable: string): Promise<string | null> {
   const header = Buffer.alloc(20);
   const file = await fs.open(executable, "read");
   try {
@@ -63,7 +66,7 @@ const processors = new Map([
   [183, "aarch64"],
 ]);
 
-function notOneFile(path: string | null): StormLabError {
+function notSingleFileError(path: string | null): StormLabError {
   return new StormLabError({
     code: "SL-HOST-EXECUTABLE",
     what:

@@ -1,9 +1,9 @@
 /** Reads from a host which node of a cluster it is. It needs only `sh`, so any version of storm-lab may have written the files. */
 import { readJson } from "../../src/base/index.ts";
 import type { ClusterSpec, Engine } from "../cluster/cluster-spec.ts";
-import { nodePartFile } from "../cluster/files.ts";
-import { type ClusterLayout, clientYamlOf } from "../cluster/layout.ts";
-import { logFolderOf } from "../cluster/storm-yaml.ts";
+import { getNodePartPath } from "../cluster/files.ts";
+import { type ClusterLayout, getClientYamlPath } from "../cluster/layout.ts";
+import { getLogFolder } from "../cluster/storm-yaml.ts";
 import type { Host } from "../site/host.ts";
 
 export interface HostState {
@@ -20,12 +20,12 @@ export interface HostState {
 /** Prints the files $2 …, each followed by a NUL, and then the folders of Apache Storm that exist. `$1` is the cluster's folder. */
 const script = `folder=$1; shift
 for file; do cat "$file" || exit 1; printf '\\0'; done
-ls -d "$folder"/${logFolderOf("node*")} 2>/dev/null || :`;
+ls -d "$folder"/${getLogFolder("node*")} 2>/dev/null || :`;
 
 /** Returns null if the host has no complete node of the cluster. Rejects with the host's error if the connection is lost. */
 export async function readHostState(host: Host, { home, name }: ClusterSpec): Promise<HostState | null> {
   const folder = `${home}/clusters/${name}`;
-  const files = [nodePartFile(folder), `${folder}/cluster.yaml`, clientYamlOf(folder)];
+  const files = [getNodePartPath(folder), `${folder}/cluster.yaml`, getClientYamlPath(folder)];
   const { code, stdout } = await host.run(["sh", "-c", script, "sh", folder, ...files]);
   if (code !== 0) return null;
   const [part = "", clusterFile = "", clientYaml = "", apacheFolders = ""] = stdout.split("\0");

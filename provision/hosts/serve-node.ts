@@ -1,15 +1,15 @@
 /** Runs `storm-lab node` on a host: it carries out one request, with the same code as on a machine that has a whole cluster. */
-import { assertNever, errorToData, isStormLabError, readJson } from "../../src/base/index.ts";
+import { assertNever, isStormLabError, readJson, toErrorData } from "../../src/base/index.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import type { PlanStep } from "../plan/actions.ts";
 import { LocalSite } from "../processes/local-site.ts";
 import { observe } from "../processes/observe.ts";
 import { verifyCluster } from "../processes/verify.ts";
-import type { Place } from "../site/place.ts";
-import { type NodeAnswers, type NodeLine, type NodeRequest, plainObserved } from "./node-messages.ts";
+import type { ProvisionContext } from "../site/place.ts";
+import { type NodeLine, type NodeRequest, type NodeResponses, serializeObserved } from "./node-messages.ts";
 
 export interface NodeServiceOptions {
-  readonly place: Place;
+  readonly context: ProvisionContext;
   readonly interrupted: AbortSignal;
   readonly write: (line: NodeLine) => void;
   /** Calls the doctor, which this room must not import. */
@@ -19,21 +19,24 @@ export interface NodeServiceOptions {
 /** `text`: the request. Every error is printed as a line. */
 export async function serveNode(options: NodeServiceOptions, text: string): Promise<void> {
   try {
-    options.write({ answer: await answer(options, readJson(text) as NodeRequest) });
+    options.write({ answer: await handleRequest(options, readJson(text) as NodeRequest) });
   } catch (error) {
     if (!isStormLabError(error)) throw error;
-    options.write({ error: errorToData(error) });
+    options.write({ error: toErrorData(error) });
   }
 }
 
-async function answer(options: NodeServiceOptions, request: NodeRequest): Promise<NodeAnswers[NodeRequest["do"]]> {
-  const { place, interrupted, write } = options;
+async function handleRequest(
+  options: NodeServiceOptions,
+  request: NodeRequest,
+): Promise<NodeResponses[NodeRequest["do"]]> {
+  const { context, interrupted, write } = options;
   const { layout } = request;
-  const site = new LocalSite(place, layout);
+  const site = new LocalSite(context, layout);
   const onStep = (step: PlanStep) => write({ step });
   switch (request.do) {
     case "observe":
-      return plainObserved(await observe(place.runtime, layout, request.files, request.folders));
+      return serializeObserved(await observe(context.runtime, layout, request.files, request.folders));
     case "up":
       await site.applyUp(request, { onStep, interrupted, retain: false });
       return null;
@@ -41,7 +44,7 @@ async function answer(options: NodeServiceOptions, request: NodeRequest): Promis
       await site.applyDown(request.plan, { onStep });
       return null;
     case "verify":
-      await verifyCluster(place.runtime, layout, { isUnchanged: request.isUnchanged === true });
+      await verifyCluster(context.runtime, layout, { isUnchanged: request.isUnchanged === true });
       return null;
     case "list":
       return site.list();

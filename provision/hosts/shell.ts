@@ -1,9 +1,9 @@
 /** Gives a person a shell on a host, in which storm-lab can be called. */
 import type { Duplex } from "node:stream";
-import type { PersonsTerminal, TerminalSize } from "../site/host.ts";
+import type { TerminalSize, UserTerminal } from "../site/host.ts";
 
 /** Returns the command for the user's own shell in storm-lab's folder. With a `line`, the shell runs it and ends. */
-export function shellWords(home: string, line?: string): string[] {
+export function buildShellCommand(home: string, line?: string): string[] {
   const begin = 'cd "$1"; export STORM_LAB_HOME="$1" PATH="$1/bin:$PATH"; ';
   return line === undefined
     ? ["sh", "-c", `${begin}exec "\${SHELL:-/bin/sh}" -i`, "sh", home]
@@ -13,7 +13,7 @@ export function shellWords(home: string, line?: string): string[] {
 /** Connects both directions until the other side ends. */
 export async function joinTerminal(
   channel: Duplex,
-  { input, output, size, onResize }: PersonsTerminal,
+  { input, output, size, onResize }: UserTerminal,
   resize: (size: TerminalSize) => unknown,
 ): Promise<void> {
   const { promise: closed, resolve } = Promise.withResolvers<void>();

@@ -2,16 +2,19 @@
  * Installs Apache's programs on the hosts of a cluster. This machine gets and packs each program once, and sends it to every host that
  * lacks it. It is stored in storm-lab's home folder there, and removed with the last cluster.
  */
-import { getSoftware, isThere, notThere } from "../apache/get-software.ts";
-import { notUnpacked, packSoftware, unpackScript } from "../apache/pack.ts";
-import { type ApacheSoftware, kindOf, softwareIn } from "../apache/software.ts";
+import { getSoftware, isSoftwareInstalled, softwareMissingError } from "../apache/get-software.ts";
+import { packSoftware, unpackError, unpackScript } from "../apache/pack.ts";
+import { type ApacheSoftware, getSoftwareKind, resolveSoftware } from "../apache/software.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import type { Action, HostPart } from "../plan/actions.ts";
 import type { Host, UploadOptions } from "../site/host.ts";
-import type { Place } from "../site/place.ts";
+import type { ProvisionContext } from "../site/place.ts";
 
 /** Returns the home folders of programs that the host has. storm-lab itself may be missing there, so a plain command asks. */
-export async function softwareOn(host: Host, wanted: readonly ApacheSoftware[]): Promise<ReadonlySet<string>> {
+export async function listInstalledSoftware(
+  host: Host,
+  wanted: readonly ApacheSoftware[],
+): Promise<ReadonlySet<string>> {
   if (wanted.length === 0) return new Set();
   const script = 'for home; do if [ -d "$home/lib" ]; then echo "$home"; fi; done';
   const { stdout } = await host.run(["sh", "-c", script, "sh", ...wanted.map(({ home }) => home)]);
@@ -19,55 +22,59 @@ export async function softwareOn(host: Host, wanted: readonly ApacheSoftware[]):
 }
 
 /** Plans what this machine must get before it can send it. Throws SL-APACHE-HOME when a given folder is not there. */
-export async function planSoftwareHere(place: Place, parts: readonly HostPart[]): Promise<Action[]> {
+export async function planSoftwareHere(context: ProvisionContext, parts: readonly HostPart[]): Promise<Action[]> {
   const puts = parts.flatMap(({ name: node, actions }) =>
     actions.flatMap((action) => (action.kind === "put" ? [{ node, software: action.software }] : [])),
   );
   const own = puts.find(({ software: { home, source } }) => home === source);
   if (own !== undefined) {
     const nodes = puts.filter(({ software }) => software.home === own.software.home).map(({ node }) => node);
-    throw notThere(own.software, nodes);
+    throw softwareMissingError(own.software, nodes);
   }
-  const wanted = new Map(puts.map(({ software }) => [software.home, hereOf(place, software)]));
+  const wanted = new Map(puts.map(({ software }) => [software.home, toLocalSoftware(context, software)]));
   const missing: ApacheSoftware[] = [];
-  for (const software of wanted.values()) if (!(await isThere(place.runtime, software))) missing.push(software);
-  const folder = missing.find(({ source }) => kindOf(source) === "folder");
-  if (folder !== undefined) throw notThere(folder);
+  for (const software of wanted.values())
+    if (!(await isSoftwareInstalled(context.runtime, software))) missing.push(software);
+  const folder = missing.find(({ source }) => getSoftwareKind(source) === "folder");
+  if (folder !== undefined) throw softwareMissingError(folder);
   return missing.map((software) => ({ kind: "software", software }));
 }
 
 /** Returns all programs that this machine must have so that the hosts can get them. A given folder is the host's own. */
-export function softwareFor(place: Place, { software }: ClusterLayout): readonly ApacheSoftware[] {
-  return software.filter(({ home, source }) => home !== source).map((one) => hereOf(place, one));
+export function listSoftwareToUpload(
+  context: ProvisionContext,
+  { software }: ClusterLayout,
+): readonly ApacheSoftware[] {
+  return software.filter(({ home, source }) => home !== source).map((one) => toLocalSoftware(context, one));
 }
 
-function hereOf({ home }: Place, { program, source }: ApacheSoftware): ApacheSoftware {
-  return softwareIn(home, program, source);
+function toLocalSoftware({ home }: ProvisionContext, { program, source }: ApacheSoftware): ApacheSoftware {
+  return resolveSoftware(home, program, source);
 }
 
 /** Packs each program into a file when the first host needs it, and removes the files at the end. */
 export class SoftwarePacks implements AsyncDisposable {
-  readonly #place: Place;
+  readonly #context: ProvisionContext;
   readonly #files = new Map<string, Promise<string>>();
 
-  constructor(place: Place) {
-    this.#place = place;
+  constructor(context: ProvisionContext) {
+    this.#context = context;
   }
 
   /** Gives the host the program, whole or not at all. Throws SL-HOST-FILE and errors of getting the program. */
-  async put(host: Host, software: ApacheSoftware, options: UploadOptions): Promise<void> {
+  async install(host: Host, software: ApacheSoftware, options: UploadOptions): Promise<void> {
     const { home } = software;
     const file = this.#files.get(home) ?? this.#pack(software);
     this.#files.set(home, file);
     await host.upload(await file, `${home}.tar`, options);
     const { code, stderr } = await host.run(["sh", "-c", unpackScript, "sh", home]);
     if (code === 0) return;
-    throw notUnpacked(home, stderr.trim(), host.name);
+    throw unpackError(home, stderr.trim(), host.name);
   }
 
   async #pack(software: ApacheSoftware): Promise<string> {
-    const { runtime, home: base } = this.#place;
-    const here = hereOf(this.#place, software);
+    const { runtime, home: base } = this.#context;
+    const here = toLocalSoftware(this.#context, software);
     await getSoftware(runtime, here);
     const file = `${base}/apache/${software.program}.${runtime.processes.pid}.tar`;
     await runtime.fs.makeDirectory(`${base}/apache`);
@@ -77,6 +84,6 @@ export class SoftwarePacks implements AsyncDisposable {
 
   async [Symbol.asyncDispose](): Promise<void> {
     for (const one of await Promise.allSettled(this.#files.values()))
-      if (one.status === "fulfilled") await this.#place.runtime.fs.remove(one.value);
+      if (one.status === "fulfilled") await this.#context.runtime.fs.remove(one.value);
   }
 }

@@ -3,9 +3,9 @@
  * continued.
  */
 import { must, type Runtime } from "../../src/base/index.ts";
-import { checksumOf, readFrom } from "../machine/local-file.ts";
-import type { Ended, RunOptions, UploadOptions } from "../site/host.ts";
-import { diskFull, refusedBecause } from "./ssh/errors.ts";
+import { computeChecksum, readFrom } from "../machine/local-file.ts";
+import type { RunOptions, RunResult, UploadOptions } from "../site/host.ts";
+import { diskFullError, writeRefusedError } from "./ssh/errors.ts";
 
 /** The input of a program: a text, or a stream of bytes. */
 export type Input = string | AsyncIterable<Uint8Array>;
@@ -13,14 +13,14 @@ export type RunWithBytes = Omit<RunOptions, "input"> & { readonly input?: Input 
 
 interface Runner {
   readonly name: string;
-  run(words: readonly string[], options?: RunWithBytes): Promise<Ended>;
+  run(args: readonly string[], options?: RunWithBytes): Promise<RunResult>;
 }
 
 /**
  * $1: the file, $2: its SHA-256, $3: its mode or nothing. Prints how many bytes are there already, and how many kilobytes are free; or
  * that the file is complete.
  */
-const lookScript = `if [ -f "$1" ] && echo "$2  $1" | sha256sum -c >/dev/null 2>&1; then
+const inspectScript = `if [ -f "$1" ] && echo "$2  $1" | sha256sum -c >/dev/null 2>&1; then
   [ -z "$3" ] || chmod "$3" "$1"
   echo same
   exit
@@ -32,7 +32,7 @@ if [ -f "$1.part" ]; then wc -c <"$1.part"; else echo 0; fi
 df -Pk "$folder" 2>/dev/null | tail -n 1 | { read -r _ _ _ free _; echo "$free"; }`;
 
 /** Ends with 9 when the file is not what was sent. Never replaces a folder. */
-const placeScript = `echo "$2  $1.part" | sha256sum -c >/dev/null 2>&1 || { rm "$1.part"; exit 9; }
+const installScript = `echo "$2  $1.part" | sha256sum -c >/dev/null 2>&1 || { rm "$1.part"; exit 9; }
 chmod "\${3:-644}" "$1.part" && mv -fT "$1.part" "$1"`;
 const isDamaged = 9;
 
@@ -45,27 +45,27 @@ export async function uploadFile(
   { mode, onProgress, signal }: UploadOptions,
 ): Promise<void> {
   const size = must(await runtime.fs.stat(local), local).size;
-  const words = [remote, await checksumOf(runtime, local), mode?.toString(8) ?? ""];
-  const shell = async (script: string, input?: AsyncIterable<Uint8Array>): Promise<Ended> => {
-    const ended = await host.run(["sh", "-c", script, "sh", ...words], { input, signal });
-    if (ended.code !== 0 && ended.code !== isDamaged) throw refusedBecause(host.name, remote, ended.stderr.trim());
+  const scriptArgs = [remote, await computeChecksum(runtime, local), mode?.toString(8) ?? ""];
+  const runScript = async (script: string, input?: AsyncIterable<Uint8Array>): Promise<RunResult> => {
+    const ended = await host.run(["sh", "-c", script, "sh", ...scriptArgs], { input, signal });
+    if (ended.code !== 0 && ended.code !== isDamaged) throw writeRefusedError(host.name, remote, ended.stderr.trim());
     return ended;
   };
 
   // A part of another file shows only at the end; then everything is sent once more.
   for (const isLastTry of [false, true]) {
-    const [there = "", free = ""] = (await shell(lookScript)).stdout.split("\n");
+    const [there = "", free = ""] = (await runScript(inspectScript)).stdout.split("\n");
     if (there === "same") return onProgress?.(size, size);
     const begin = Number(there) <= size ? Number(there) : 0;
     if (free !== "" && Number(free) * 1024 < size - begin)
-      throw diskFull(host.name, remote, size - begin, Number(free) * 1024);
-    const bytes = counted(readFrom(runtime, local, begin, size), begin);
-    await shell(begin === 0 ? 'cat >"$1.part"' : 'cat >>"$1.part"', bytes);
-    if ((await shell(placeScript)).code === 0) return;
-    if (isLastTry) throw refusedBecause(host.name, remote, "the file was damaged on its way");
+      throw diskFullError(host.name, remote, size - begin, Number(free) * 1024);
+    const bytes = trackProgress(readFrom(runtime, local, begin, size), begin);
+    await runScript(begin === 0 ? 'cat >"$1.part"' : 'cat >>"$1.part"', bytes);
+    if ((await runScript(installScript)).code === 0) return;
+    if (isLastTry) throw writeRefusedError(host.name, remote, "the file was damaged on its way");
   }
 
-  async function* counted(bytes: AsyncIterable<Uint8Array>, begin: number): AsyncGenerator<Uint8Array> {
+  async function* trackProgress(bytes: AsyncIterable<Uint8Array>, begin: number): AsyncGenerator<Uint8Array> {
     let sent = begin;
     onProgress?.(sent, size);
     for await (const chunk of bytes) {

@@ -41,7 +41,7 @@ export async function launchDaemon(
     heap: role === "drpc" ? "normal" : "small",
     output: { stdout: outputFile, stderr: outputFile },
   });
-  const identity = runtime.processes.identity(child.pid) ?? "ended";
+  const identity = runtime.processes.getIdentity(child.pid) ?? "ended";
   let ended = false;
   child.exited.then(() => (ended = true)).catch(() => {});
   const deadlineMs = runtime.clock.monotonicMs() + pidFileWaitMs;
@@ -59,7 +59,7 @@ const pidFilePollMs = 10;
 const pidFileWaitMs = 60_000;
 
 /** Returns why nobody can listen there now. Null: the port is free. */
-export async function portProblem({ net }: Runtime, host: string, port: number): Promise<NetError | null> {
+export async function probePort({ net }: Runtime, host: string, port: number): Promise<NetError | null> {
   try {
     const listener = await net.listen({ host, port }, (socket) => socket.destroy());
     await listener.close();

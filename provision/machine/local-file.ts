@@ -21,7 +21,7 @@ export async function* readFrom({ fs }: Runtime, path: string, start: number, en
 }
 
 /** Returns the checksum in hexadecimal. */
-export async function checksumOf(runtime: Runtime, path: string, algorithm = "sha256"): Promise<string> {
+export async function computeChecksum(runtime: Runtime, path: string, algorithm = "sha256"): Promise<string> {
   const hash = createHash(algorithm);
   const { size } = must(await runtime.fs.stat(path), path);
   for await (const bytes of readFrom(runtime, path, 0, size)) hash.update(bytes);

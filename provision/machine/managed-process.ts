@@ -4,7 +4,7 @@
  */
 
 import { dirname } from "node:path";
-import { exitCodes, pause, type Runtime, replaceFile, StormLabError, textOf } from "../../src/base/index.ts";
+import { exitCodes, pause, type Runtime, readTextIfExists, replaceFile, StormLabError } from "../../src/base/index.ts";
 
 export interface ManagedProcess {
   /** An id such as `nimbus1` or `worker node2:6700`. */
@@ -18,14 +18,14 @@ export interface ManagedProcess {
 export async function writePidFile(runtime: Runtime, path: string): Promise<void> {
   const { pid } = runtime.processes;
   const other = await readPidFile(runtime, "other", path);
-  if (other !== null && other.pid !== pid) throw daemonRuns(path, other.pid);
-  const identity = runtime.processes.identity(pid) ?? "ended";
+  if (other !== null && other.pid !== pid) throw daemonRunningError(path, other.pid);
+  const identity = runtime.processes.getIdentity(pid) ?? "ended";
   await runtime.fs.makeDirectory(dirname(path));
-  await replaceFile(runtime.fs, identityFile(path), Buffer.from(`${pid} ${identity}\n`));
+  await replaceFile(runtime.fs, getIdentityFilePath(path), Buffer.from(`${pid} ${identity}\n`));
   await replaceFile(runtime.fs, path, Buffer.from(`${pid}\n`));
 }
 
-function daemonRuns(path: string, pid: number): StormLabError {
+function daemonRunningError(path: string, pid: number): StormLabError {
   return new StormLabError({
     code: "SL-DAEMON-RUNS",
     what: { en: `${path} names process ${pid}, which still runs`, zh: `${path} 记录的进程 ${pid} 还在运行` },
@@ -49,18 +49,18 @@ export async function removePidFile(runtime: Runtime, path: string): Promise<voi
 
 /** Returns null when the files are missing or the process has ended; another process may have its id then. */
 export async function readPidFile(runtime: Runtime, id: string, pidFile: string): Promise<ManagedProcess | null> {
-  const text = await textOf(runtime.fs, identityFile(pidFile));
+  const text = await readTextIfExists(runtime.fs, getIdentityFilePath(pidFile));
   const [, pidText = "", identity = ""] = /^(\d{1,10}) (\S+)\s*$/.exec(text ?? "") ?? [];
   const pid = Number(pidText);
-  if (identity === "" || runtime.processes.identity(pid) !== identity) return null;
+  if (identity === "" || runtime.processes.getIdentity(pid) !== identity) return null;
   return { id, pid, identity, pidFile };
 }
 
-/** Sends SIGTERM, and SIGKILL after `patienceMs`. Resolves when the process has ended and its file is removed. */
-export async function endProcess(runtime: Runtime, target: ManagedProcess, patienceMs = stopPatienceMs): Promise<void> {
-  const deadlineMs = runtime.clock.monotonicMs() + patienceMs;
+/** Sends SIGTERM, and SIGKILL after `timeoutMs`. Resolves when the process has ended and its file is removed. */
+export async function endProcess(runtime: Runtime, target: ManagedProcess, timeoutMs = stopTimeoutMs): Promise<void> {
+  const deadlineMs = runtime.clock.monotonicMs() + timeoutMs;
   let sent: "SIGTERM" | "SIGKILL" | null = null;
-  while (runtime.processes.identity(target.pid) === target.identity) {
+  while (runtime.processes.getIdentity(target.pid) === target.identity) {
     const wanted = runtime.clock.monotonicMs() < deadlineMs ? "SIGTERM" : "SIGKILL";
     if (sent !== wanted) {
       runtime.processes.signal(target.pid, wanted);
@@ -71,20 +71,20 @@ export async function endProcess(runtime: Runtime, target: ManagedProcess, patie
     await pause(runtime.timers, stopPollMs);
   }
   // A restarted daemon may have written its own id meanwhile.
-  const text = (await textOf(runtime.fs, identityFile(target.pidFile))) ?? "";
+  const text = (await readTextIfExists(runtime.fs, getIdentityFilePath(target.pidFile))) ?? "";
   if (text.startsWith(`${target.pid} `)) await removeFiles(runtime, target.pidFile);
   else if (text === "") await runtime.fs.remove(target.pidFile);
 }
 
 export async function removeFiles(runtime: Runtime, pidFile: string): Promise<void> {
   await runtime.fs.remove(pidFile);
-  await runtime.fs.remove(identityFile(pidFile));
+  await runtime.fs.remove(getIdentityFilePath(pidFile));
 }
 
-function identityFile(pidFile: string): string {
+function getIdentityFilePath(pidFile: string): string {
   return `${pidFile}.identity`;
 }
 
 /** A daemon closes its files and connections within a second; on a busy machine it may take longer. */
-const stopPatienceMs = 10_000;
+const stopTimeoutMs = 10_000;
 const stopPollMs = 20;

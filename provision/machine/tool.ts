@@ -5,7 +5,7 @@ export interface ToolRun {
   /** Null: a signal has ended it. */
   readonly code: number | null;
   /** The last lines of both outputs. */
-  readonly said: string;
+  readonly output: string;
 }
 
 const linesKept = 20;
@@ -26,5 +26,5 @@ export async function runTool(
     if (lines.length > linesKept) lines.shift();
   });
   const { code } = await child.exited;
-  return { code, said: lines.join("\n") };
+  return { code, output: lines.join("\n") };
 }

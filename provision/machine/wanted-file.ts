@@ -1,7 +1,7 @@
 /** A file that a plan writes. */
 import type { Runtime } from "../../src/base/index.ts";
 
-export interface WantedFile {
+export interface DesiredFile {
   readonly path: string;
   readonly text: string;
   readonly executable?: boolean;

@@ -3,8 +3,8 @@
  * adds its own again. Changes of a rebalance stay. This code is pure.
  */
 import { isDeepStrictEqual } from "node:util";
-import { carried } from "../../src/code/index.ts";
-import { belongsToTopology } from "../../src/conf/index.ts";
+import { bundledProgram } from "../../src/code/index.ts";
+import { isTopologyKey } from "../../src/conf/index.ts";
 import type { Conf } from "../../src/topology/index.ts";
 import type { ComponentCommon, StormBase, StormTopology } from "../../src/wire/thrift/index.ts";
 
@@ -22,12 +22,16 @@ const ackers = "__acker";
 const kryoKey = "topology.kryo.register";
 const blobsKey = "topology.blobstore.map";
 
-type Running = Pick<StormBase, "num_workers" | "component_executors" | "owner">;
+type RuntimeSettings = Pick<StormBase, "num_workers" | "component_executors" | "owner">;
 
 /** `kept` is the topology's conf in nimbus, and `cluster` is nimbus' own conf. */
-export function confAsSubmitted(kept: Conf, cluster: Conf, { num_workers, component_executors, owner }: Running): Conf {
+export function restoreSubmittedConf(
+  kept: Conf,
+  cluster: Conf,
+  { num_workers, component_executors, owner }: RuntimeSettings,
+): Conf {
   const own = Object.entries(kept).filter(([key, value]) => {
-    return belongsToTopology(key) && !nimbusWrites.has(key) && !isDeepStrictEqual(value ?? null, cluster[key] ?? null);
+    return isTopologyKey(key) && !nimbusWrites.has(key) && !isDeepStrictEqual(value ?? null, cluster[key] ?? null);
   });
   const conf: Record<string, unknown> = { ...Object.fromEntries(own), "topology.workers": num_workers };
   const ackerCount = component_executors?.get(ackers);
@@ -37,36 +41,39 @@ export function confAsSubmitted(kept: Conf, cluster: Conf, { num_workers, compon
   if (Array.isArray(users)) conf["topology.users"] = users.filter((user) => user !== null && user !== owner);
   // Only Storm's keys are removed when they are empty. An author's own key may be empty on purpose.
   for (const [key, value] of Object.entries(conf))
-    if (key.startsWith("topology.") && isNothing(value)) delete conf[key];
+    if (key.startsWith("topology.") && isEmptyValue(value)) delete conf[key];
   // Nimbus stores the serializers by class, but Storm's takes only a list. Null: Kryo's own.
   const classes = conf[kryoKey];
   if (classes !== undefined && !Array.isArray(classes))
     conf[kryoKey] = Object.entries(classes as object).map(([name, own]) => (own === null ? name : { [name]: own }));
-  return withoutProgram(conf);
+  return omitProgramKeys(conf);
 }
 
-function isNothing(value: unknown): boolean {
+function isEmptyValue(value: unknown): boolean {
   return value === null || (typeof value === "object" && Object.keys(value).length === 0);
 }
 
 /** Removes the storm-lab program that was sent to Apache Storm. The next submit sends it again if it is needed. */
-function withoutProgram(conf: Conf): Conf {
+function omitProgramKeys(conf: Conf): Conf {
   const { [blobsKey]: blobs, ...rest } = conf;
   const others = Object.entries((blobs ?? {}) as Readonly<Record<string, { readonly localname?: unknown }>>).filter(
-    ([, { localname }]) => localname !== carried.program,
+    ([, { localname }]) => localname !== bundledProgram.program,
   );
   return others.length === 0 ? rest : { ...rest, [blobsKey]: Object.fromEntries(others) };
 }
 
 /** Sets the current number of executors. The number of tasks is in each component's conf. */
-export function topologyAsItRuns(topology: StormTopology, { component_executors: executors }: Running): StormTopology {
-  const common = (id: string, { common }: { readonly common: ComponentCommon }): ComponentCommon => {
+export function applyCurrentParallelism(
+  topology: StormTopology,
+  { component_executors: executors }: RuntimeSettings,
+): StormTopology {
+  const updateCommon = (id: string, { common }: { readonly common: ComponentCommon }): ComponentCommon => {
     const count = executors?.get(id);
     return count === undefined ? common : { ...common, parallelism_hint: count };
   };
   return {
     ...topology,
-    spouts: new Map([...topology.spouts].map(([id, spout]) => [id, { ...spout, common: common(id, spout) }])),
-    bolts: new Map([...topology.bolts].map(([id, bolt]) => [id, { ...bolt, common: common(id, bolt) }])),
+    spouts: new Map([...topology.spouts].map(([id, spout]) => [id, { ...spout, common: updateCommon(id, spout) }])),
+    bolts: new Map([...topology.bolts].map(([id, bolt]) => [id, { ...bolt, common: updateCommon(id, bolt) }])),
   };
 }

@@ -2,11 +2,11 @@
  * Stores on disk what neither engine has during a migration: the topologies as they were submitted, and people's own blobs. Each file is
  * deleted when the cluster has its content again. So a migration that fails halfway loses nothing.
  */
-import { namesIn, type Runtime, readJson, replaceFile, writeJson } from "../../src/base/index.ts";
+import { listFolderIfExists, type Runtime, readJson, replaceFile, writeJson } from "../../src/base/index.ts";
 import type { Conf } from "../../src/topology/index.ts";
 import { gzipThrift, StormTopology } from "../../src/wire/thrift/index.ts";
 
-export interface KeptTopology {
+export interface SavedTopology {
   readonly name: string;
   readonly status: "ACTIVE" | "INACTIVE";
   readonly conf: Conf;
@@ -16,14 +16,14 @@ export interface KeptTopology {
   readonly archive: Uint8Array<ArrayBuffer>;
 }
 
-type Said = Pick<KeptTopology, "status" | "conf" | "credentials">;
+type TopologyMetadata = Pick<SavedTopology, "status" | "conf" | "credentials">;
 
 const thrift = gzipThrift(StormTopology);
 /** Topology names have no dot, so no two topologies share a file. */
-const endings = { conf: ".conf.json", topology: ".topology", archive: ".jar" } as const;
+const extensions = { conf: ".conf.json", topology: ".topology", archive: ".jar" } as const;
 
-export class Kept {
-  /** The folder, with `topologies` and `blobs` below it. */
+export class MigrationStore {
+  /** The folder, with `listTopologies` and `listBlobs` below it. */
   readonly folder: string;
   readonly #runtime: Runtime;
 
@@ -34,31 +34,33 @@ export class Kept {
   }
 
   /** Returns the sorted names. */
-  async topologies(): Promise<string[]> {
+  async listTopologies(): Promise<string[]> {
     const names = await this.#list("topologies");
-    return names.flatMap((name) => (name.endsWith(endings.conf) ? [name.slice(0, -endings.conf.length)] : [])).sort();
+    return names
+      .flatMap((name) => (name.endsWith(extensions.conf) ? [name.slice(0, -extensions.conf.length)] : []))
+      .sort();
   }
 
   /** The conf file is written last. A topology without it does not count, so each is stored completely or not at all. */
-  async keepTopology({ name, topology, archive, ...said }: KeptTopology): Promise<void> {
-    await this.#write("topologies", `${name}${endings.archive}`, archive);
-    await this.#write("topologies", `${name}${endings.topology}`, thrift.encode(topology));
-    await this.#write("topologies", `${name}${endings.conf}`, Buffer.from(`${writeJson(said)}\n`));
+  async keepTopology({ name, topology, archive, ...metadata }: SavedTopology): Promise<void> {
+    await this.#write("topologies", `${name}${extensions.archive}`, archive);
+    await this.#write("topologies", `${name}${extensions.topology}`, thrift.encode(topology));
+    await this.#write("topologies", `${name}${extensions.conf}`, Buffer.from(`${writeJson(metadata)}\n`));
   }
 
-  async topology(name: string): Promise<KeptTopology> {
+  async readTopology(name: string): Promise<SavedTopology> {
     const read = (ending: string) => this.#read("topologies", `${name}${ending}`);
-    const said = readJson(Buffer.from(await read(endings.conf)).toString()) as Said;
-    const topology = thrift.decode(await read(endings.topology));
-    return { name, ...said, topology, archive: new Uint8Array(await read(endings.archive)) };
+    const metadata = readJson(Buffer.from(await read(extensions.conf)).toString()) as TopologyMetadata;
+    const topology = thrift.decode(await read(extensions.topology));
+    return { name, ...metadata, topology, archive: new Uint8Array(await read(extensions.archive)) };
   }
 
   async dropTopology(name: string): Promise<void> {
-    for (const ending of Object.values(endings)) await this.#remove("topologies", `${name}${ending}`);
+    for (const ending of Object.values(extensions)) await this.#remove("topologies", `${name}${ending}`);
   }
 
   /** Returns the keys. */
-  async blobs(): Promise<string[]> {
+  async listBlobs(): Promise<string[]> {
     const names = await this.#list("blobs");
     return names.flatMap((name) =>
       name.endsWith(".blob") ? [decodeURIComponent(name.slice(0, -".blob".length))] : [],
@@ -69,7 +71,7 @@ export class Kept {
     return this.#write("blobs", `${encodeURIComponent(key)}.blob`, bytes);
   }
 
-  blob(key: string): Promise<Uint8Array> {
+  readBlob(key: string): Promise<Uint8Array> {
     return this.#read("blobs", `${encodeURIComponent(key)}.blob`);
   }
 
@@ -83,7 +85,7 @@ export class Kept {
   }
 
   #list(what: string): Promise<string[]> {
-    return namesIn(this.#runtime.fs, `${this.folder}/${what}`);
+    return listFolderIfExists(this.#runtime.fs, `${this.folder}/${what}`);
   }
 
   #read(what: string, file: string): Promise<Uint8Array> {

@@ -2,18 +2,21 @@
 
 import { exitCodes, isStormLabError, StormLabError } from "../../src/base/index.ts";
 import { checkForApacheStorm, topologyFromThrift } from "../../src/code/index.ts";
-import { checkConf, forOwnEngine, StormConf } from "../../src/conf/index.ts";
-import { classesInJar, requireBytecode } from "../../src/java/index.ts";
+import { checkConf, checkForOwnEngine, StormConf } from "../../src/conf/index.ts";
+import { listJarClasses, requireBytecode } from "../../src/java/index.ts";
 import { validateTopology } from "../../src/nimbus/index.ts";
 import { InvalidTopologyException, isJavaTopology } from "../../src/wire/thrift/index.ts";
-import { javaFactsHere, javaMin, lookAtHosts, siteOf } from "../index.ts";
+import { createSite, inspectHosts, javaMin, readLocalJavaFacts } from "../index.ts";
 import type { Migration } from "./migration.ts";
-import { contentOf, type RunningTopology } from "./running.ts";
+import { type RunningTopology, readBlobContent } from "./running.ts";
 
 const lacks = new Set(["SL-TOPOLOGY-FOREIGN", "SL-ENGINE-LACKS", "SL-CONF-REFUSED", "SL-CONF-VALUE", "SL-JAR-JAVA"]);
 
 /** Returns why the other engine cannot run the topology. Null: it can. */
-export async function lackOf(migration: Migration, running: RunningTopology): Promise<StormLabError | null> {
+export async function findIncompatibility(
+  migration: Migration,
+  running: RunningTopology,
+): Promise<StormLabError | null> {
   const { topology, conf } = running;
   const isJava = isJavaTopology(topology);
   try {
@@ -22,23 +25,23 @@ export async function lackOf(migration: Migration, running: RunningTopology): Pr
       if (description !== null) checkForApacheStorm(description);
       return null;
     }
-    forOwnEngine(
+    checkForOwnEngine(
       checkConf(conf, () => "in its configuration"),
       isJava,
     );
-    const cluster = new StormConf(migration.wanted.spec.storm);
+    const cluster = new StormConf(migration.desiredLayout.spec.storm);
     validateTopology(topology, { ...cluster.values, ...conf }, cluster);
     if (isJava) await requireJavaOnNodes(migration, running);
     return null;
   } catch (error) {
     if (isStormLabError(error) && lacks.has(error.code)) return error;
     if (!InvalidTopologyException.is(error)) throw error;
-    const words = {
+    const messages = {
       what: "the new nimbus would refuse the topology",
       why: error.message,
       hint: "change it, and submit it again",
     };
-    return new StormLabError({ code: "SL-MIGRATE-LACKS", ...words, exitCode: exitCodes.unsupported });
+    return new StormLabError({ code: "SL-MIGRATE-LACKS", ...messages, exitCode: exitCodes.unsupported });
   }
 }
 
@@ -47,19 +50,19 @@ async function requireJavaOnNodes(migration: Migration, { id, base }: RunningTop
   const { place, layout, kept } = migration;
   const { fs } = place.runtime;
   const facts =
-    siteOf(place, layout).javaSource === "host"
-      ? (await lookAtHosts(place, layout)).flatMap(({ found }) => (isStormLabError(found) ? [] : [found]))
-      : [await javaFactsHere(place.runtime, [])];
+    createSite(place, layout).javaSource === "host"
+      ? (await inspectHosts(place, layout)).flatMap(({ found }) => (isStormLabError(found) ? [] : [found]))
+      : [await readLocalJavaFacts(place.runtime, [])];
   const versions = facts.flatMap(({ java, usualJava = java }) =>
     typeof usualJava === "string" ? [] : [usualJava.version],
   );
   const jar = `${kept.folder}.${base.name}.jar`;
   await using cluster = await migration.operations.connect();
   try {
-    await fs.writeFile(jar, await contentOf(cluster.client, `${id}-stormjar.jar`));
+    await fs.writeFile(jar, await readBlobContent(cluster.client, `${id}-stormjar.jar`));
     const fit = versions.filter((version) => version >= javaMin);
     const oldest = fit.length === 0 ? Math.max(0, ...versions) : Math.min(...fit);
-    requireBytecode(new Map([[`${base.name}.jar`, await classesInJar(fs, jar)]]), "", oldest, true);
+    requireBytecode(new Map([[`${base.name}.jar`, await listJarClasses(fs, jar)]]), "", oldest, true);
   } finally {
     await fs.remove(jar);
   }

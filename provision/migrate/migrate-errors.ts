@@ -1,9 +1,9 @@
 /** The errors that prevent a migration. */
-import { exitCodes, StormLabError, shellWord } from "../../src/base/index.ts";
+import { exitCodes, quoteShellArg, StormLabError } from "../../src/base/index.ts";
 import type { Text } from "../../src/language/index.ts";
 
 /** `reasons` holds a reason for each topology. */
-export function cannotRun(title: string, names: readonly string[], reasons: Text): StormLabError {
+export function cannotRunError(title: string, names: readonly string[], reasons: Text): StormLabError {
   return new StormLabError({
     code: "SL-MIGRATE-LACKS",
     what: {
@@ -12,15 +12,15 @@ export function cannotRun(title: string, names: readonly string[], reasons: Text
     },
     why: reasons,
     hint: {
-      en: `change them and submit them again, or kill them: storm-lab kill ${names.map(shellWord).join(" ")}`,
-      zh: `修改后重新提交，或终止它们：storm-lab kill ${names.map(shellWord).join(" ")}`,
+      en: `change them and submit them again, or kill them: storm-lab kill ${names.map(quoteShellArg).join(" ")}`,
+      zh: `修改后重新提交，或终止它们：storm-lab kill ${names.map(quoteShellArg).join(" ")}`,
     },
     exitCode: exitCodes.unsupported,
   });
 }
 
 /** `things` are topology ids and blob keys. */
-export function stillThere(things: readonly string[]): StormLabError {
+export function leftoversError(things: readonly string[]): StormLabError {
   return new StormLabError({
     code: "SL-MIGRATE-LEFT",
     what: {
@@ -36,7 +36,7 @@ export function stillThere(things: readonly string[]): StormLabError {
   });
 }
 
-export function unreadable(id: string): StormLabError {
+export function topologyUnreadableError(id: string): StormLabError {
   return new StormLabError({
     code: "SL-MIGRATE-LEFT",
     what: {
@@ -52,7 +52,7 @@ export function unreadable(id: string): StormLabError {
   });
 }
 
-export function notGone(ids: readonly string[]): StormLabError {
+export function stillRunningError(ids: readonly string[]): StormLabError {
   return new StormLabError({
     code: "SL-MIGRATE-LATE",
     what: { en: `${ids.join(", ")} did not end in time`, zh: `${ids.join(", ")} 没有按时结束` },
@@ -68,7 +68,7 @@ export function notGone(ids: readonly string[]): StormLabError {
   });
 }
 
-export function interrupted(): StormLabError {
+export function migrationInterruptedError(): StormLabError {
   return new StormLabError({
     code: "SL-MIGRATE-INTERRUPTED",
     what: { en: "the migration was interrupted", zh: "迁移被中断" },

@@ -2,26 +2,26 @@
 import { dirname } from "node:path";
 import { requireOwnKeys } from "../../src/doctor/preflight.ts";
 import {
-  clusterFileOf,
-  copyOf,
+  createSite,
   editClusterFile,
-  engineThere,
-  fileToChange,
-  layoutOf,
+  formatClusterFileCopy,
+  getClusterFilePath,
   loadCluster,
-  type Place,
+  type ProvisionContext,
   parseClusterFile,
   prepareChange,
-  runningFile,
-  siteOf,
+  readDeployedEngine,
+  readEditableFile,
+  readRunningFile,
+  resolveClusterLayout,
   withClusterLock,
 } from "../index.ts";
-import { carryOut } from "./carry-out.ts";
-import { Kept } from "./kept.ts";
+import { executeMigration } from "./carry-out.ts";
+import { MigrationStore } from "./kept.ts";
 import { createOperations, type Engine, type Migration, type MigrationProgress } from "./migration.ts";
-import { describeMigration, type MigrationPlan, type PersonsFile, requireRunnable } from "./plan.ts";
-import { type RunningTopology, runningTopologies } from "./running.ts";
-import { migrateText } from "./texts.ts";
+import { describeMigration, type MigrationPlan, requireRunnable, type UserClusterFile } from "./plan.ts";
+import { fetchRunningTopologies, type RunningTopology } from "./running.ts";
+import { getMigrateText } from "./texts.ts";
 
 export interface MigrateOptions {
   readonly engine: Engine;
@@ -50,7 +50,7 @@ export type MigrateResult =
  * `up`, and with SL-MIGRATE-LACKS, SL-MIGRATE-LEFT, SL-MIGRATE-LATE and SL-MIGRATE-INTERRUPTED.
  */
 export function migrateCluster(
-  context: Place,
+  context: ProvisionContext,
   name: string,
   options: MigrateOptions,
   callbacks: MigrateCallbacks,
@@ -65,22 +65,26 @@ async function migrate(
   options: MigrateOptions,
   callbacks: MigrateCallbacks,
 ): Promise<MigrateResult> {
-  const { place, from, to, layout, wanted, kept, clusterFile } = migration;
-  const isOpen = from !== to || (await kept.topologies()).length + (await kept.blobs()).length > 0;
-  if (!isOpen && layout.spec.zookeeper.engine === wanted.spec.zookeeper.engine) return { outcome: "unchanged" };
+  const { place, from, to, layout, desiredLayout, kept, clusterFile } = migration;
+  const isOpen = from !== to || (await kept.listTopologies()).length + (await kept.listBlobs()).length > 0;
+  if (!isOpen && layout.spec.zookeeper.engine === desiredLayout.spec.zookeeper.engine) return { outcome: "unchanged" };
   // Looks for problems on the new engine while the old one still runs.
   const fileName = clusterFile.source ?? "cluster.yaml";
-  requireOwnKeys(wanted.spec, fileName);
-  await callbacks.up.preflight.check(place, await prepareChange(place, wanted.spec, copyOf(clusterFile)), fileName);
-  await siteOf(place, layout).requireNewPorts(wanted);
+  requireOwnKeys(desiredLayout.spec, fileName);
+  await callbacks.up.preflight.check(
+    place,
+    await prepareChange(place, desiredLayout.spec, formatClusterFileCopy(clusterFile)),
+    fileName,
+  );
+  await createSite(place, layout).requireNewPorts(desiredLayout);
   const running = from === to ? null : await runningNow(migration);
   await requireRunnable(migration, running ?? []);
-  const copy = await personsFile(migration);
+  const copy = await updateUserFile(migration);
   if (options.dryRun === true)
     return { outcome: "planned", plan: await describeMigration(migration, running ?? [], copy) };
   if (options.yes !== true) await callbacks.confirm(await describeMigration(migration, running ?? [], copy));
-  await carryOut(migration, running).catch((error: unknown) => {
-    callbacks.up.onWarning(migrateText("broken", { to, from: to === "storm-lab" ? "apache-storm" : "storm-lab" }));
+  await executeMigration(migration, running).catch((error: unknown) => {
+    callbacks.up.onWarning(getMigrateText("broken", { to, from: to === "storm-lab" ? "apache-storm" : "storm-lab" }));
     throw error;
   });
   if (copy !== null) await place.runtime.fs.writeFile(copy.path, Buffer.from(copy.text));
@@ -88,20 +92,36 @@ async function migrate(
 }
 
 async function loadMigration(
-  place: Place,
+  place: ProvisionContext,
   name: string,
   options: MigrateOptions,
   progress: MigrationProgress,
 ): Promise<Migration> {
   const { engine: to, zookeeper = to === "storm-lab" ? to : "apache", waitSecs } = options;
   const layout = await loadCluster(place, name);
-  const formerFile = await runningFile(place, name);
+  const formerFile = await readRunningFile(place, name);
   const clusterFile = { ...formerFile, text: withEngines(formerFile.text, to, zookeeper) };
-  const wanted = await layoutOf(place, { ...(await parseClusterFile(clusterFile.text, "cluster.yaml")), name });
-  const from = (await engineThere(place, name)) ?? layout.spec.engine;
-  const kept = new Kept(place.runtime, dirname(clusterFileOf(place, name)));
+  const desiredLayout = await resolveClusterLayout(place, {
+    ...(await parseClusterFile(clusterFile.text, "cluster.yaml")),
+    name,
+  });
+  const from = (await readDeployedEngine(place, name)) ?? layout.spec.engine;
+  const kept = new MigrationStore(place.runtime, dirname(getClusterFilePath(place, name)));
   const operations = createOperations(place, layout, progress);
-  return { progress, operations, place, name, layout, from, to, wanted, formerFile, clusterFile, kept, waitSecs };
+  return {
+    progress,
+    operations,
+    place,
+    name,
+    layout,
+    from,
+    to,
+    desiredLayout,
+    formerFile,
+    clusterFile,
+    kept,
+    waitSecs,
+  };
 }
 
 function withEngines(text: string, engine: Engine, zookeeper: string): string {
@@ -113,11 +133,11 @@ async function runningNow({ operations }: Migration): Promise<RunningTopology[] 
   const rows = await operations.site.list();
   if (!rows.some(({ role, state }) => role === "nimbus" && state === "running")) return null;
   await using cluster = await operations.connect();
-  return await runningTopologies(cluster.state, cluster.client);
+  return await fetchRunningTopologies(cluster.state, cluster.client);
 }
 
 /** Returns the new text of the person's own file, from which the cluster was made. Null: there is none. */
-async function personsFile({ place, name, to, wanted }: Migration): Promise<PersonsFile | null> {
-  const { text, source } = await fileToChange(place, name);
-  return source === null ? null : { path: source, text: withEngines(text, to, wanted.spec.zookeeper.engine) };
+async function updateUserFile({ place, name, to, desiredLayout }: Migration): Promise<UserClusterFile | null> {
+  const { text, source } = await readEditableFile(place, name);
+  return source === null ? null : { path: source, text: withEngines(text, to, desiredLayout.spec.zookeeper.engine) };
 }

@@ -1,6 +1,6 @@
 /** Describes one migration: the cluster, its old and new engine, and the way to its daemons and its state. */
 import { NimbusClient } from "../../src/client/index.ts";
-import { memoryPlace } from "../../src/conf/index.ts";
+import { getZooKeeperSettings } from "../../src/conf/index.ts";
 import type { JavaEvent } from "../../src/java/index.ts";
 import { type ClusterState, openClusterState } from "../../src/state/index.ts";
 import type { SubmitEvent } from "../../src/submit/index.ts";
@@ -9,15 +9,15 @@ import {
   type ClusterLayout,
   type ClusterSpec,
   converge,
-  type Place,
+  createSite,
+  type ProvisionContext,
   prepareClient,
   type Site,
-  siteOf,
   type UpCallbacks,
   type UpOptions,
   type UpResult,
 } from "../index.ts";
-import type { Kept } from "./kept.ts";
+import type { MigrationStore } from "./kept.ts";
 
 export type Engine = ClusterSpec["engine"];
 
@@ -42,13 +42,13 @@ export interface ClusterOperations {
   /** Brings the cluster to the state in `file`. */
   converge(file: ClusterFile, options: UpOptions): Promise<void>;
   /** Opens the cluster with the current storm.yaml of its clients. */
-  connect(): Promise<Opened>;
+  connect(): Promise<ClusterConnection>;
 }
 
 export interface Migration {
   readonly progress: MigrationProgress;
   readonly operations: ClusterOperations;
-  readonly place: Place;
+  readonly place: ProvisionContext;
   readonly name: string;
   /** The cluster before the migration. */
   readonly layout: ClusterLayout;
@@ -56,38 +56,42 @@ export interface Migration {
   readonly from: Engine;
   readonly to: Engine;
   /** The cluster after the migration. */
-  readonly wanted: ClusterLayout;
+  readonly desiredLayout: ClusterLayout;
   /** The cluster.yaml before the migration. The next field is the one after it. */
   readonly formerFile: ClusterFile;
   readonly clusterFile: ClusterFile;
-  readonly kept: Kept;
+  readonly kept: MigrationStore;
   /** Undefined: each topology's own message timeout. */
   readonly waitSecs: number | undefined;
 }
 
-export interface Opened extends AsyncDisposable {
+export interface ClusterConnection extends AsyncDisposable {
   readonly client: NimbusClient;
   readonly state: ClusterState;
 }
 
 export function createOperations(
-  context: Place,
+  context: ProvisionContext,
   layout: ClusterLayout,
   progress: MigrationProgress,
 ): ClusterOperations {
   return {
-    site: siteOf(context, layout),
+    site: createSite(context, layout),
     converge: async (file, options) =>
       progress.onUp(await converge(context, layout.spec.name, file, options, progress.up)),
     connect: () => connect(context, layout, progress.up),
   };
 }
 
-async function connect(context: Place, layout: ClusterLayout, { signal, onWarning }: UpCallbacks): Promise<Opened> {
+async function connect(
+  context: ProvisionContext,
+  layout: ClusterLayout,
+  { signal, onWarning }: UpCallbacks,
+): Promise<ClusterConnection> {
   const { runtime } = context;
   const conf = await prepareClient(context, layout, onWarning);
   const client = new NimbusClient({ runtime, conf, signal });
-  const state = openClusterState(runtime, { ...memoryPlace(conf), patienceMs });
+  const state = openClusterState(runtime, { ...getZooKeeperSettings(conf), connectionTimeoutMs: patienceMs });
   return {
     client,
     state,

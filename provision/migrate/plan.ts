@@ -2,20 +2,33 @@
 
 import type { StormLabError } from "../../src/base/index.ts";
 import { topologyFromThrift } from "../../src/code/index.ts";
-import { type Language, type Text, textIn } from "../../src/language/index.ts";
+import { type Language, localize, type Text } from "../../src/language/index.ts";
 import { isJavaTopology } from "../../src/wire/thrift/index.ts";
-import { type ApacheSoftware, clusterFileOf, getText, isThere, siteOf, softwareIn, workersStormOf } from "../index.ts";
-import { lackOf } from "./lacks.ts";
-import { cannotRun } from "./migrate-errors.ts";
+import {
+  type ApacheSoftware,
+  createSite,
+  getClusterFilePath,
+  getText,
+  getWorkerStormVersion,
+  isSoftwareInstalled,
+  resolveSoftware,
+} from "../index.ts";
+import { findIncompatibility } from "./lacks.ts";
+import { cannotRunError } from "./migrate-errors.ts";
 import { type Migration, titles } from "./migration.ts";
 import type { RunningTopology } from "./running.ts";
-import { migrateText } from "./texts.ts";
+import { getMigrateText } from "./texts.ts";
 
 /** Returns Apache's programs that this machine needs after the migration. */
-export function softwareFor({ place, wanted, to }: Migration, running: readonly RunningTopology[]): ApacheSoftware[] {
+export function listRequiredSoftware(
+  { place, desiredLayout, to }: Migration,
+  running: readonly RunningTopology[],
+): ApacheSoftware[] {
   const hasWorkers = to === "storm-lab" && running.some(({ topology }) => isJavaTopology(topology));
-  const ofWorkers = hasWorkers ? [softwareIn(place.home, "apache-storm", workersStormOf(wanted.spec))] : [];
-  return [...siteOf(place, wanted).software, ...ofWorkers];
+  const ofWorkers = hasWorkers
+    ? [resolveSoftware(place.home, "apache-storm", getWorkerStormVersion(desiredLayout.spec))]
+    : [];
+  return [...createSite(place, desiredLayout).software, ...ofWorkers];
 }
 
 /** Throws SL-MIGRATE-LACKS, which names all topologies that cannot run. */
@@ -23,23 +36,25 @@ export async function requireRunnable(migration: Migration, running: readonly Ru
   const { to } = migration;
   const lacks: { readonly name: string; readonly lack: StormLabError }[] = [];
   for (const one of running) {
-    const lack = await lackOf(migration, one);
+    const lack = await findIncompatibility(migration, one);
     if (lack !== null) lacks.push({ name: one.base.name, lack });
   }
   if (lacks.length === 0) return;
-  const reasons = (language: Language) =>
+  const formatReasons = (language: Language) =>
     lacks
-      .map(({ name, lack: { words } }) => `${name}: ${textIn(language, words.what)}: ${textIn(language, words.why)}`)
+      .map(
+        ({ name, lack: { words } }) => `${name}: ${localize(language, words.what)}: ${localize(language, words.why)}`,
+      )
       .join("; ");
-  throw cannotRun(
+  throw cannotRunError(
     titles[to],
     lacks.map(({ name }) => name),
-    { en: reasons("en"), zh: reasons("zh") },
+    { en: formatReasons("en"), zh: formatReasons("zh") },
   );
 }
 
 /** The new version of the file from which a person has made the cluster. */
-export interface PersonsFile {
+export interface UserClusterFile {
   readonly path: string;
   readonly text: string;
 }
@@ -61,32 +76,34 @@ export interface MigrationPlan {
 export async function describeMigration(
   migration: Migration,
   running: readonly RunningTopology[],
-  own: PersonsFile | null,
+  own: UserClusterFile | null,
 ): Promise<MigrationPlan> {
-  const { place, name, layout, wanted, from, to, kept } = migration;
+  const { place, name, layout, desiredLayout, from, to, kept } = migration;
   const engine = titles[to];
   const software = await Promise.all(
-    softwareFor(migration, running).map(async (one) => ((await isThere(place.runtime, one)) ? [] : [one])),
+    listRequiredSoftware(migration, running).map(async (one) =>
+      (await isSoftwareInstalled(place.runtime, one)) ? [] : [one],
+    ),
   );
   const names = running.map(({ base }) => base.name);
-  const all = [...new Set([...(await kept.topologies()), ...names])].join(", ");
-  const zookeeper = wanted.spec.zookeeper.engine;
-  const file = `${clusterFileOf(place, name)}${own === null ? "" : `, ${own.path}`}`;
+  const all = [...new Set([...(await kept.listTopologies()), ...names])].join(", ");
+  const zookeeper = desiredLayout.spec.zookeeper.engine;
+  const file = `${getClusterFilePath(place, name)}${own === null ? "" : `, ${own.path}`}`;
   const lines: Text[] = [
     ...software.flat().map(getText),
-    ...(names.length === 0 ? [] : [migrateText("keep", { names: names.join(", ") })]),
-    ...(names.length === 0 ? [] : [migrateText("stop", { names: names.join(", ") })]),
-    ...(from === to ? [] : [migrateText("daemons")]),
-    migrateText("file", { file, engine: to, zookeeper }),
-    migrateText("start", { engine }),
-    ...(all === "" ? [] : [migrateText("submit", { names: all })]),
+    ...(names.length === 0 ? [] : [getMigrateText("keep", { names: names.join(", ") })]),
+    ...(names.length === 0 ? [] : [getMigrateText("stop", { names: names.join(", ") })]),
+    ...(from === to ? [] : [getMigrateText("daemons")]),
+    getMigrateText("file", { file, engine: to, zookeeper }),
+    getMigrateText("start", { engine }),
+    ...(all === "" ? [] : [getMigrateText("submit", { names: all })]),
   ];
   const isHalfDone = from === to && all !== "";
   const needsExecutable = ({ topology }: RunningTopology) =>
     !isJavaTopology(topology) && topologyFromThrift(topology).components.some(({ shell }) => shell === undefined);
   return {
-    action: migrateText("summary", { name, engine }),
-    summary: migrateText(isHalfDone ? "goOnSummary" : "summary", { name, engine }),
+    action: getMigrateText("summary", { name, engine }),
+    summary: getMigrateText(isHalfDone ? "goOnSummary" : "summary", { name, engine }),
     steps: lines,
     drpcAddresses: layout.nodes
       .slice(0, layout.spec.drpc.count)

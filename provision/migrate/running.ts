@@ -9,9 +9,9 @@ import type { ClusterState } from "../../src/state/index.ts";
 import { isProgramKey } from "../../src/submit/apache.ts";
 import type { Conf } from "../../src/topology/index.ts";
 import { gzipThrift, type StormBase, StormTopology } from "../../src/wire/thrift/index.ts";
-import { confAsSubmitted, topologyAsItRuns } from "./as-submitted.ts";
-import type { Kept } from "./kept.ts";
-import { unreadable } from "./migrate-errors.ts";
+import { applyCurrentParallelism, restoreSubmittedConf } from "./as-submitted.ts";
+import type { MigrationStore } from "./kept.ts";
+import { topologyUnreadableError } from "./migrate-errors.ts";
 
 export interface RunningTopology {
   readonly id: string;
@@ -26,29 +26,29 @@ export interface RunningTopology {
 const confBytesMax = 16 * 1024 * 1024;
 
 /** Topologies that are being killed are left out. */
-export async function runningTopologies(state: ClusterState, client: NimbusClient): Promise<RunningTopology[]> {
+export async function fetchRunningTopologies(state: ClusterState, client: NimbusClient): Promise<RunningTopology[]> {
   const cluster = readJson(await client.calls.getNimbusConf()) as Conf;
   const found: RunningTopology[] = [];
-  for (const id of await state.topologies()) {
-    const base = await state.storm(id);
-    if (base === null && (await state.topologies()).includes(id)) throw unreadable(id);
+  for (const id of await state.listTopologyIds()) {
+    const base = await state.getStormBase(id);
+    if (base === null && (await state.listTopologyIds()).includes(id)) throw topologyUnreadableError(id);
     if (base === null || base.status === "KILLED") continue;
     // Reads the blob that the workers read, since nimbus' answers leave out the secrets.
-    const topology = gzipThrift(StormTopology).decode(await contentOf(client, `${id}-stormcode.ser`));
-    const kept = gunzipSync(await contentOf(client, `${id}-stormconf.ser`), { maxOutputLength: confBytesMax });
-    const conf = confAsSubmitted(confFromJson(kept.toString("utf8"), `the conf of ${id}`), cluster, base);
-    const credentials = Object.fromEntries((await state.credentials(id))?.creds ?? []);
-    found.push({ id, base, topology: topologyAsItRuns(topology, base), conf, credentials });
+    const topology = gzipThrift(StormTopology).decode(await readBlobContent(client, `${id}-stormcode.ser`));
+    const kept = gunzipSync(await readBlobContent(client, `${id}-stormconf.ser`), { maxOutputLength: confBytesMax });
+    const conf = restoreSubmittedConf(confFromJson(kept.toString("utf8"), `the conf of ${id}`), cluster, base);
+    const credentials = Object.fromEntries((await state.getCredentials(id))?.creds ?? []);
+    found.push({ id, base, topology: applyCurrentParallelism(topology, base), conf, credentials });
   }
   return found;
 }
 
 export async function keepTopology(
-  kept: Kept,
+  kept: MigrationStore,
   client: NimbusClient,
   { id, base, topology, conf, credentials }: RunningTopology,
 ): Promise<void> {
-  const archive = await contentOf(client, `${id}-stormjar.jar`);
+  const archive = await readBlobContent(client, `${id}-stormjar.jar`);
   // After a rebalance, a topology returns to its earlier status.
   const status =
     (base.status === "REBALANCING" ? base.prev_status : base.status) === "INACTIVE" ? "INACTIVE" : "ACTIVE";
@@ -56,8 +56,8 @@ export async function keepTopology(
 }
 
 /** Stores people's own blobs. */
-export async function keepBlobs(kept: Kept, client: NimbusClient): Promise<void> {
-  const calls = await client.pinned();
+export async function keepBlobs(kept: MigrationStore, client: NimbusClient): Promise<void> {
+  const calls = await client.getPinnedCalls();
   const keys: string[] = [];
   for (let session = ""; ; ) {
     const { keys: more, session: next } = await calls.listBlobs({ session });
@@ -65,7 +65,7 @@ export async function keepBlobs(kept: Kept, client: NimbusClient): Promise<void>
     keys.push(...more);
     session = next;
   }
-  for (const key of keys.filter(isPeoplesBlob)) await kept.keepBlob(key, await contentOf(client, key));
+  for (const key of keys.filter(isPeoplesBlob)) await kept.keepBlob(key, await readBlobContent(client, key));
 }
 
 /** True: the blob belongs neither to a topology nor to a storm-lab program that was sent along. */
@@ -76,6 +76,6 @@ export function isPeoplesBlob(key: string): boolean {
 /** The keys of the blobs that nimbus stores for a topology. */
 const topologyBlob = /-\d+-\d+-storm(?:jar\.jar|code\.ser|conf\.ser)$/;
 
-export async function contentOf(client: NimbusClient, key: string): Promise<Uint8Array<ArrayBuffer>> {
+export async function readBlobContent(client: NimbusClient, key: string): Promise<Uint8Array<ArrayBuffer>> {
   return new Uint8Array(await buffer((await downloadBlob(client, key)).chunks));
 }

@@ -1,19 +1,19 @@
 /** Gives a migrated cluster its topologies and blobs again, in the form that its new engine needs. */
 
 import { keepBlob, type NimbusClient, uploadFile } from "../../src/client/index.ts";
-import { jsonConf, readArchive, topologyFromThrift, topologyToThrift } from "../../src/code/index.ts";
+import { confToJson, readArchive, topologyFromThrift, topologyToThrift } from "../../src/code/index.ts";
 import { installStorm, resolveStorm, uploadStorm } from "../../src/java/index.ts";
 import { createZooKeeperAuth, prepareForApacheStorm } from "../../src/submit/apache.ts";
 import { waitForAssignment } from "../../src/submit/index.ts";
 import { isJavaTopology } from "../../src/wire/thrift/index.ts";
-import { siteOf, workersStormOf } from "../index.ts";
-import type { KeptTopology } from "./kept.ts";
+import { createSite, getWorkerStormVersion } from "../index.ts";
+import type { SavedTopology } from "./kept.ts";
 import type { Migration } from "./migration.ts";
 
 /** Blobs come first, since topologies may refer to them. */
 export async function storeAgain({ kept }: Migration, client: NimbusClient): Promise<void> {
-  for (const key of await kept.blobs()) {
-    await keepBlob(client, key, () => kept.blob(key));
+  for (const key of await kept.listBlobs()) {
+    await keepBlob(client, key, () => kept.readBlob(key));
     await kept.dropBlob(key);
   }
 }
@@ -24,8 +24,8 @@ export async function submitAgain(migration: Migration, client: NimbusClient, na
   const { runtime } = place;
   const isFree = await client.calls.isTopologyNameAllowed({ name });
   if (isFree) {
-    const topology = await kept.topology(name);
-    const sent = await inWordsOf(migration, client, topology);
+    const topology = await kept.readTopology(name);
+    const sent = await prepareForTargetEngine(migration, client, topology);
     const uploadedJarLocation = await uploadFile(client, topology.archive);
     const creds = new Map(Object.entries(topology.credentials ?? {}));
     const options = { initial_status: topology.status, ...(creds.size === 0 ? {} : { creds: { creds } }) };
@@ -35,29 +35,33 @@ export async function submitAgain(migration: Migration, client: NimbusClient, na
   if (isFree) await waitForAssignment({ runtime, client, signal: progress.up.signal }, name);
 }
 
-async function inWordsOf({ progress, place, to, wanted }: Migration, client: NimbusClient, kept: KeptTopology) {
+async function prepareForTargetEngine(
+  { progress, place, to, desiredLayout }: Migration,
+  client: NimbusClient,
+  kept: SavedTopology,
+) {
   const { archive, conf, topology } = kept;
   const { runtime } = place;
   if (isJavaTopology(topology)) {
     if (to === "storm-lab") {
       // Apache's daemons may have had another version, and nodes have no Maven.
-      const version = workersStormOf(wanted.spec);
+      const version = getWorkerStormVersion(desiredLayout.spec);
       const java = { runtime, labHome: place.home, onEvent: progress.onJavaEvent };
       const { home } = await installStorm(java, resolveStorm(place.home, version));
-      if (!siteOf(place, wanted).sharesDownloads) await uploadStorm(java, client, home, version);
+      if (!createSite(place, desiredLayout).sharesDownloads) await uploadStorm(java, client, home, version);
     }
     // Storm 3 refuses a topology that names Storm 2. Each nimbus takes one without a version for its own.
     const { storm_version: _, ...anyVersion } = topology;
     // Storm's own client sends the proof to both engines.
     return {
       topology: anyVersion,
-      jsonConf: jsonConf({ ...createZooKeeperAuth({ runtime, client }), ...conf }, "the topology's conf"),
+      jsonConf: confToJson({ ...createZooKeeperAuth({ runtime, client }), ...conf }, "the topology's conf"),
     };
   }
   const description = topologyFromThrift(topology);
   const packed = await readArchive(archive);
   if (to === "storm-lab")
-    return { topology: topologyToThrift(description, packed.entry), jsonConf: jsonConf(conf, "the topology's conf") };
+    return { topology: topologyToThrift(description, packed.entry), jsonConf: confToJson(conf, "the topology's conf") };
   const onEvent = progress.onSubmitEvent;
   return prepareForApacheStorm(
     { runtime, client, onEvent },

@@ -1,5 +1,5 @@
 /** The texts of the steps of a migration. */
-import { type Catalogue, type Say, speaker, type Text } from "../../src/language/index.ts";
+import { type Catalogue, createTranslator, type Text, type Translate } from "../../src/language/index.ts";
 
 const texts = {
   summary: { en: "migrate the cluster {name} to {engine}", zh: "把集群 {name} 迁移到 {engine}" },
@@ -35,9 +35,9 @@ const texts = {
   },
 } satisfies Catalogue<string>;
 
-export type MigrateText = keyof typeof texts;
+export type MigrateMessageKey = keyof typeof texts;
 
 /** Returns a text in both languages, for steps. */
-export function migrateText(key: MigrateText, values: Parameters<Say<MigrateText>>[1] = {}): Text {
-  return { en: speaker(texts, "en")(key, values), zh: speaker(texts, "zh")(key, values) };
+export function getMigrateText(key: MigrateMessageKey, values: Parameters<Translate<MigrateMessageKey>>[1] = {}): Text {
+  return { en: createTranslator(texts, "en")(key, values), zh: createTranslator(texts, "zh")(key, values) };
 }

@@ -4,36 +4,42 @@ import { isStormLabError } from "../../src/base/index.ts";
 import type { Text } from "../../src/language/index.ts";
 import { editClusterFile } from "../cluster/edit-cluster-file.ts";
 import type { ClusterFile } from "../cluster/file-copy.ts";
-import { clusterFileContent, parseClusterFile } from "../cluster/read-cluster-file.ts";
+import { parseClusterFile, readClusterFileText } from "../cluster/read-cluster-file.ts";
 import { getTraits } from "../cluster/target-traits.ts";
-import { clusterNames, type Place } from "../site/place.ts";
+import { listClusterNames, type ProvisionContext } from "../site/place.ts";
 import { adoptCluster } from "./adopt.ts";
-import { fileAt, findLocalClusterFile, runningFile } from "./cluster-file.ts";
+import { findLocalClusterFile, readRunningFile, resolveClusterFile } from "./cluster-file.ts";
 import { withClusterLock } from "./lock.ts";
 
 /**
  * Looks for the cluster of a file on its hosts, unless this machine knows it. `path` is the value of `--file`. Without it, ./cluster.yaml
  * counts if it describes the `named` cluster, or if this machine has no cluster. Returns the cluster's name. Null: no file counts.
  */
-export async function adoptFromFile(place: Place, named: string | null, path: string | null): Promise<string | null> {
-  const names = await clusterNames(place);
+export async function adoptFromFile(
+  provisionContext: ProvisionContext,
+  named: string | null,
+  path: string | null,
+): Promise<string | null> {
+  const names = await listClusterNames(provisionContext);
   const isSettled = named === null ? names.length > 0 : names.includes(named);
-  if (path === null && (isSettled || (await findLocalClusterFile(place)) === null)) return null;
+  if (path === null && (isSettled || (await findLocalClusterFile(provisionContext)) === null)) return null;
   const file = resolve(path ?? "cluster.yaml");
-  const text = await clusterFileContent(place.runtime, file);
+  const text = await readClusterFileText(provisionContext.runtime, file);
   const spec = await parseClusterFile(text, path ?? "cluster.yaml");
   const { isShared } = getTraits(spec);
   if (path === null && (!isShared || (named ?? spec.name) !== spec.name)) return null;
   const name = named ?? spec.name;
   if (names.includes(name) || !isShared) return name;
-  const source = name === spec.name ? (await fileAt(place, name, file, text)).source : null;
-  await withClusterLock(place, name, () => adoptCluster(place, { ...spec, name }, { source, allowsLostHosts: true }));
+  const source = name === spec.name ? (await resolveClusterFile(provisionContext, name, file, text)).source : null;
+  await withClusterLock(provisionContext, name, () =>
+    adoptCluster(provisionContext, { ...spec, name }, { source, allowsLostHosts: true }),
+  );
   return name;
 }
 
 /** Returns the file with its hosts in the order of their nodes, and warns if they had another. The caller holds the lock. */
 export async function adoptBeforeUp(
-  place: Place,
+  place: ProvisionContext,
   name: string,
   file: ClusterFile,
   onWarning: (warning: Text) => void,
@@ -50,11 +56,11 @@ export async function adoptBeforeUp(
 }
 
 /** Learns of hosts that another machine has added. `down` itself reports an unreadable file or a lost host. The caller holds the lock. */
-export async function adoptBeforeDown(place: Place, name: string): Promise<void> {
+export async function adoptBeforeDown(provisionContext: ProvisionContext, name: string): Promise<void> {
   try {
-    const { text, source } = await runningFile(place, name);
+    const { text, source } = await readRunningFile(provisionContext, name);
     const spec = await parseClusterFile(text, "cluster.yaml");
-    await adoptCluster(place, { ...spec, name }, { source, allowsLostHosts: true });
+    await adoptCluster(provisionContext, { ...spec, name }, { source, allowsLostHosts: true });
   } catch (error) {
     if (!isStormLabError(error)) throw error;
   }

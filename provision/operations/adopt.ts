@@ -4,20 +4,20 @@
  */
 
 import { isDeepStrictEqual } from "node:util";
-import { isStormLabError, textOf } from "../../src/base/index.ts";
+import { isStormLabError, readTextIfExists } from "../../src/base/index.ts";
 import type { ClusterSpec, SshHostSpec } from "../cluster/cluster-spec.ts";
 import { editClusterFile } from "../cluster/edit-cluster-file.ts";
-import { type ClusterFile, copyOf, readCopy } from "../cluster/file-copy.ts";
-import { nodeCount } from "../cluster/layout.ts";
+import { type ClusterFile, formatClusterFileCopy, readCopy } from "../cluster/file-copy.ts";
+import { countNodes } from "../cluster/layout.ts";
 import { parseClusterFile } from "../cluster/read-cluster-file.ts";
 import { readSecret, withSecret } from "../cluster/secret.ts";
 import { getTraits } from "../cluster/target-traits.ts";
-import { formerSpecs, rememberSpecs } from "../hosts/cluster-parts.ts";
+import { readFormerSpecs, saveFormerSpecs } from "../hosts/cluster-parts.ts";
 import { type HostState, readHostState } from "../hosts/read-host-state.ts";
 import { planOwnFiles } from "../hosts/up.ts";
 import { applyPlan } from "../processes/apply.ts";
-import { clusterFileOf, layoutOf, type Place } from "../site/place.ts";
-import { engineThere } from "./refuse-move.ts";
+import { getClusterFilePath, type ProvisionContext, resolveClusterLayout } from "../site/place.ts";
+import { readDeployedEngine } from "./refuse-move.ts";
 
 export interface AdoptOptions {
   /** The file that `spec` comes from. */
@@ -39,16 +39,16 @@ interface Member extends HostState {
  * of a host that cannot be reached.
  */
 export async function adoptCluster(
-  place: Place,
+  context: ProvisionContext,
   spec: ClusterSpec,
   { source, allowsLostHosts }: AdoptOptions,
 ): Promise<readonly SshHostSpec[] | null> {
   if (!getTraits(spec).isShared) return null;
-  const former = await formerSpecs(place, spec.name);
-  const [last, knownEngine] = [former.at(-1), await engineThere(place, spec.name)];
+  const former = await readFormerSpecs(context, spec.name);
+  const [last, knownEngine] = [former.at(-1), await readDeployedEngine(context, spec.name)];
   // The cluster of this name is somewhere else, and `refuseMove` will say so.
   if (knownEngine !== null && (last === undefined || !getTraits(last).isShared || last.home !== spec.home)) return null;
-  const members = await findMembers(place, spec, allowsLostHosts);
+  const members = await findMembers(context, spec, allowsLostHosts);
   const [first] = members;
   if (first === undefined) return null;
   const { text } = readCopy(first.clusterFile);
@@ -58,22 +58,22 @@ export async function adoptCluster(
   const engine = members.every((one) => one.engine === first.engine) ? first.engine : (knownEngine ?? written.engine);
   const running = { ...written, name: spec.name, hosts, engine };
   const ownText = isDeepStrictEqual(hosts, written.hosts) ? text : editClusterFile(text, ["hosts"], hosts);
-  await writeClientFiles(place, running, copyOf({ text: ownText, source }), first.clientYaml);
-  await rememberSpecs(place, spec.name, [...former.filter((one) => !hasSameHosts(one, running)), running]);
-  const used = hosts.slice(0, nodeCount(running));
+  await writeClientFiles(context, running, formatClusterFileCopy({ text: ownText, source }), first.clientYaml);
+  await saveFormerSpecs(context, spec.name, [...former.filter((one) => !hasSameHosts(one, running)), running]);
+  const used = hosts.slice(0, countNodes(running));
   const isShuffled = members.some(({ entry, nodeNumber }) => spec.hosts[nodeNumber - 1] !== entry);
   if (!isShuffled || !used.every((host) => spec.hosts.includes(host))) return null;
   return [...used, ...spec.hosts.filter((host) => !used.includes(host))];
 }
 
 /** Returns the hosts that have a node of the cluster, in the order of their nodes. */
-async function findMembers(place: Place, spec: ClusterSpec, allowsLostHosts: boolean): Promise<Member[]> {
+async function findMembers(context: ProvisionContext, spec: ClusterSpec, allowsLostHosts: boolean): Promise<Member[]> {
   // A login makes the home folder, and a command that only looks for the cluster must leave nothing behind.
-  const isKnown = (await place.runtime.fs.stat(clusterFileOf(place, spec.name))) !== null;
+  const isKnown = (await context.runtime.fs.stat(getClusterFilePath(context, spec.name))) !== null;
   const login = allowsLostHosts && !isKnown ? { ...spec, home: "/" } : spec;
   const outcomes = await Promise.allSettled(
-    spec.hosts.slice(0, nodeCount(spec)).map(async (entry, index): Promise<Member[]> => {
-      const state = await readHostState(await place.hosts.hostOf(login, index + 1), spec);
+    spec.hosts.slice(0, countNodes(spec)).map(async (entry, index): Promise<Member[]> => {
+      const state = await readHostState(await context.hosts.getHost(login, index + 1), spec);
       return state === null ? [] : [{ ...state, entry }];
     }),
   );
@@ -96,18 +96,23 @@ function matchHosts(running: ClusterSpec, own: ClusterSpec, members: readonly Me
 }
 
 function hasSameHosts(one: ClusterSpec, other: ClusterSpec): boolean {
-  const list = (spec: ClusterSpec) => spec.hosts.slice(0, nodeCount(spec)).map(({ host, port }) => `${host}:${port}`);
+  const list = (spec: ClusterSpec) => spec.hosts.slice(0, countNodes(spec)).map(({ host, port }) => `${host}:${port}`);
   return isDeepStrictEqual(list(one), list(other));
 }
 
 /** Writes all files if this machine has none. Otherwise it writes only the storm.yaml for clients, if that has another password. */
-async function writeClientFiles(place: Place, running: ClusterSpec, clusterFile: string, hostYaml: string) {
-  const { runtime } = place;
-  const layout = withSecret(await layoutOf(place, running), hostYaml, runtime.random);
-  const isKnown = (await runtime.fs.stat(clusterFileOf(place, running.name))) !== null;
-  const secrets = [hostYaml, await textOf(runtime.fs, layout.clientYaml)].map(readSecret);
+async function writeClientFiles(
+  context: ProvisionContext,
+  running: ClusterSpec,
+  clusterFile: string,
+  hostYaml: string,
+) {
+  const { runtime } = context;
+  const layout = withSecret(await resolveClusterLayout(context, running), hostYaml, runtime.random);
+  const isKnown = (await runtime.fs.stat(getClusterFilePath(context, running.name))) !== null;
+  const secrets = [hostYaml, await readTextIfExists(runtime.fs, layout.clientYaml)].map(readSecret);
   if (isKnown && (secrets[0] === null || secrets[0] === secrets[1])) return;
-  const plan = await planOwnFiles(place, layout, clusterFile);
+  const plan = await planOwnFiles(context, layout, clusterFile);
   const actions = plan.actions.filter((one) => !isKnown || one.kind !== "file" || one.path === layout.clientYaml);
   await applyPlan(runtime, { ...plan, actions });
 }

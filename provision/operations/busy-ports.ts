@@ -3,9 +3,16 @@
 import type { ClusterSpec } from "../cluster/cluster-spec.ts";
 import { layoutCluster, type PlannedPort } from "../cluster/layout.ts";
 import { getTraits } from "../cluster/target-traits.ts";
-import { portProblem } from "../machine/launch-daemon.ts";
-import { clusterNames, folderOf, haveOwnAddresses, loadCluster, type Place, type PortHolder } from "../site/place.ts";
-import { siteOf } from "./site-of.ts";
+import { probePort } from "../machine/launch-daemon.ts";
+import {
+  getClusterFolder,
+  hasLoopbackAliases,
+  listClusterNames,
+  loadCluster,
+  type PortHolder,
+  type ProvisionContext,
+} from "../site/place.ts";
+import { createSite } from "./site-of.ts";
 
 export interface BusyPort extends PlannedPort {
   /** The daemon that needs the port, such as `zookeeper1`. */
@@ -15,26 +22,29 @@ export interface BusyPort extends PlannedPort {
 }
 
 /** Returns the first taken port. Null: all are free now. */
-export async function busyPort(place: Place, spec: ClusterSpec): Promise<BusyPort | null> {
-  const { runtime } = place;
-  const layout = layoutCluster(spec, folderOf(place, spec.name), await haveOwnAddresses(runtime));
+export async function findBusyPort(context: ProvisionContext, spec: ClusterSpec): Promise<BusyPort | null> {
+  const { runtime } = context;
+  const layout = layoutCluster(spec, getClusterFolder(context, spec.name), await hasLoopbackAliases(runtime));
   for (const planned of layout.daemons.flatMap(({ id, ports }) => ports.map((port) => ({ ...port, daemon: id })))) {
     const { host, port, isInner = false } = planned;
     // Containers use this machine's ports only for connections from outside.
     if (isInner && getTraits(spec).createsMachines) continue;
-    if ((await portProblem(runtime, host, port)) === null) continue;
-    const own = await holderOf(place, port);
+    if ((await probePort(runtime, host, port)) === null) continue;
+    const own = await findPortOwner(context, port);
     // A cluster may use its own ports.
-    if (own?.cluster !== spec.name) return { ...planned, holder: own ?? (await place.portHolder(host, port)) };
+    if (own?.cluster !== spec.name) return { ...planned, holder: own ?? (await context.portHolder(host, port)) };
   }
   return null;
 }
 
-async function holderOf(place: Place, port: number): Promise<{ cluster: string; daemon: string } | null> {
-  for (const cluster of await clusterNames(place)) {
-    const layout = await loadCluster(place, cluster).catch(() => null);
+async function findPortOwner(
+  context: ProvisionContext,
+  port: number,
+): Promise<{ cluster: string; daemon: string } | null> {
+  for (const cluster of await listClusterNames(context)) {
+    const layout = await loadCluster(context, cluster).catch(() => null);
     if (layout === null) continue;
-    const row = (await siteOf(place, layout).listPortHolders()).find(
+    const row = (await createSite(context, layout).listPortHolders()).find(
       ({ pid, ports }) => pid !== null && ports.includes(port),
     );
     if (row !== undefined) return { cluster, daemon: row.id };

@@ -1,16 +1,16 @@
 /** The ways to bring a cluster up or to change it. Each takes the cluster's lock, chooses the wanted file, and calls `converge`. */
 import { dirname, resolve } from "node:path";
-import { schedulerFileOf } from "../../src/conf/index.ts";
+import { findSchedulerFile } from "../../src/conf/index.ts";
 import { type ClusterSpec, defaultSpec } from "../cluster/cluster-spec.ts";
 import { editClusterFile } from "../cluster/edit-cluster-file.ts";
 import type { ClusterFile } from "../cluster/file-copy.ts";
-import { clusterFileContent, parseClusterFile } from "../cluster/read-cluster-file.ts";
+import { parseClusterFile, readClusterFileText } from "../cluster/read-cluster-file.ts";
 import { getTraits } from "../cluster/target-traits.ts";
-import { clusterFileText } from "../cluster/template.ts";
-import { clusterNames, type Place, requireCluster } from "../site/place.ts";
-import { fileAt, fileToChange, findLocalClusterFile, runningFile } from "./cluster-file.ts";
+import { formatClusterFile } from "../cluster/template.ts";
+import { listClusterNames, type ProvisionContext, requireCluster } from "../site/place.ts";
+import { findLocalClusterFile, readEditableFile, readRunningFile, resolveClusterFile } from "./cluster-file.ts";
 import { converge, type UpCallbacks, type UpOptions, type UpResult } from "./converge.ts";
-import { freePortBlock } from "./free-ports.ts";
+import { findFreePortBlock } from "./free-ports.ts";
 import { withClusterLock } from "./lock.ts";
 
 const schedulerKey = ["storm", "storm.scheduler"];
@@ -35,7 +35,7 @@ export interface ClusterRequest {
 
 /** Creates the cluster, or changes it to what the request describes. See `converge` for the errors. */
 export async function up(
-  place: Place,
+  place: ProvisionContext,
   request: ClusterRequest,
   options: UpOptions,
   callbacks: UpCallbacks,
@@ -46,27 +46,40 @@ export async function up(
 }
 
 /** Starts what is stopped in a cluster. If there is none of this name, it creates one of the default size on free ports. */
-export function ensureUp(place: Place, name: string, callbacks: UpCallbacks): Promise<UpResult> {
+export function ensureUp(place: ProvisionContext, name: string, callbacks: UpCallbacks): Promise<UpResult> {
   return withClusterLock(place, name, async () => {
-    const exists = (await clusterNames(place)).includes(name);
+    const exists = (await listClusterNames(place)).includes(name);
     const file = exists
-      ? await runningFile(place, name)
-      : { text: clusterFileText({ ...defaultSpec, name, ports: await freePortBlock(place.runtime) }), source: null };
+      ? await readRunningFile(place, name)
+      : {
+          text: formatClusterFile({ ...defaultSpec, name, ports: await findFreePortBlock(place.runtime) }),
+          source: null,
+        };
     return converge(place, name, file, { yes: !exists, skipIfUnchanged: true }, callbacks);
   });
 }
 
 /** Applies the edits in an existing cluster's file. Rejects with SL-CLUSTER-NONE. */
-export function reload(place: Place, name: string, options: UpOptions, callbacks: UpCallbacks): Promise<UpResult> {
+export function reload(
+  place: ProvisionContext,
+  name: string,
+  options: UpOptions,
+  callbacks: UpCallbacks,
+): Promise<UpResult> {
   return withExistingCluster(place, name, async () =>
-    converge(place, name, await fileToChange(place, name), options, callbacks),
+    converge(place, name, await readEditableFile(place, name), options, callbacks),
   );
 }
 
 /** Restarts the nodes one by one with this program. Edits in the person's file wait for the next `up`. Rejects with SL-CLUSTER-NONE. */
-export function upgrade(place: Place, name: string, options: UpOptions, callbacks: UpCallbacks): Promise<UpResult> {
+export function upgrade(
+  place: ProvisionContext,
+  name: string,
+  options: UpOptions,
+  callbacks: UpCallbacks,
+): Promise<UpResult> {
   return withExistingCluster(place, name, async () =>
-    converge(place, name, await runningFile(place, name), { ...options, upgrade: true }, callbacks),
+    converge(place, name, await readRunningFile(place, name), { ...options, upgrade: true }, callbacks),
   );
 }
 
@@ -87,15 +100,15 @@ export interface ScaleChange {
 }
 
 /** Writes new counts into an existing cluster's file, and applies it. Rejects with SL-CLUSTER-NONE, and with the file's errors. */
-export function scale(
-  place: Place,
+export function createScale(
+  place: ProvisionContext,
   name: string,
   changes: readonly ScaleChange[],
   options: UpOptions,
   callbacks: UpCallbacks,
 ): Promise<UpResult> {
   return withExistingCluster(place, name, async () => {
-    const file = await fileToChange(place, name);
+    const file = await readEditableFile(place, name);
     const spec = await parseClusterFile(file.text, file.source ?? "cluster.yaml");
     let { text } = file;
     for (const { role, count, isRelative } of changes)
@@ -106,22 +119,29 @@ export function scale(
 }
 
 /** Gives nimbus Storm's scheduler, and changes nothing else. Other edits in the person's file wait for the next `up`. */
-export function useDefaultScheduler(place: Place, name: string, callbacks: UpCallbacks): Promise<UpResult> {
+export function useDefaultScheduler(place: ProvisionContext, name: string, callbacks: UpCallbacks): Promise<UpResult> {
   const edit = ({ text }: ClusterFile) => editClusterFile(text, schedulerKey, defaultScheduler);
   return withClusterLock(place, name, async () => {
-    const [running, own] = [await runningFile(place, name), await fileToChange(place, name)];
+    const [running, own] = [await readRunningFile(place, name), await readEditableFile(place, name)];
     const result = await converge(place, name, { ...running, text: edit(running) }, { mayRestart: true }, callbacks);
     if (own.source !== null) await place.runtime.fs.writeFile(own.source, Buffer.from(edit(own)));
     return result;
   });
 }
 
-async function withExistingCluster(place: Place, name: string, work: () => Promise<UpResult>): Promise<UpResult> {
+async function withExistingCluster(
+  place: ProvisionContext,
+  name: string,
+  work: () => Promise<UpResult>,
+): Promise<UpResult> {
   await requireCluster(place, name);
   return withClusterLock(place, name, work);
 }
 
-async function resolveRequest(place: Place, request: ClusterRequest): Promise<{ name: string; file: ClusterFile }> {
+async function resolveRequest(
+  place: ProvisionContext,
+  request: ClusterRequest,
+): Promise<{ name: string; file: ClusterFile }> {
   const { pace, ports, supervisors, zooKeeperServers, scheduler, prometheus } = request;
   const base = await findClusterFile(place, request.name, request.file === null ? null : resolve(request.file));
   const spec = await parseClusterFile(base.text, base.source ?? request.file ?? "cluster.yaml");
@@ -129,7 +149,7 @@ async function resolveRequest(place: Place, request: ClusterRequest): Promise<{ 
   const edits: Array<[readonly string[], unknown]> = [];
   if (name !== spec.name) edits.push([["name"], name]);
   if (pace !== undefined) edits.push([["pace"], pace]);
-  if (ports !== undefined) edits.push([["ports"], ports === "free" ? await freePortBlock(place.runtime) : ports]);
+  if (ports !== undefined) edits.push([["ports"], ports === "free" ? await findFreePortBlock(place.runtime) : ports]);
   if (supervisors !== undefined) edits.push([counts.supervisors.path, supervisors]);
   if (zooKeeperServers !== undefined) edits.push([counts.zookeeper.path, zooKeeperServers]);
   if (scheduler !== undefined)
@@ -141,19 +161,24 @@ async function resolveRequest(place: Place, request: ClusterRequest): Promise<{ 
   return { name, file: edits.length === 0 ? base : { text, source: base.source, isEdited: true } };
 }
 
-async function findClusterFile(place: Place, named: string | null, path: string | null): Promise<ClusterFile> {
+async function findClusterFile(
+  place: ProvisionContext,
+  named: string | null,
+  path: string | null,
+): Promise<ClusterFile> {
   const file = path ?? (named === null ? await findLocalClusterFile(place) : null);
   if (file !== null) {
-    const text = await clusterFileContent(place.runtime, file);
+    const text = await readClusterFileText(place.runtime, file);
     const { name, storm } = await parseClusterFile(text, String(path ?? "cluster.yaml"));
-    const meant = named === null || named === name ? await fileAt(place, name, file, text) : { text, source: null };
-    const scheduler = schedulerFileOf(storm);
+    const meant =
+      named === null || named === name ? await resolveClusterFile(place, name, file, text) : { text, source: null };
+    const scheduler = findSchedulerFile(storm);
     if (meant.source !== null || scheduler === null) return meant;
     // The cluster will not remember where a template was.
     return { text: editClusterFile(meant.text, schedulerKey, resolve(dirname(file), scheduler)), source: null };
   }
-  const names = await clusterNames(place);
+  const names = await listClusterNames(place);
   const existing = named ?? (names.length === 1 ? (names[0] ?? null) : null);
-  if (existing !== null && names.includes(existing)) return fileToChange(place, existing);
-  return { text: clusterFileText(named === null ? defaultSpec : { ...defaultSpec, name: named }), source: null };
+  if (existing !== null && names.includes(existing)) return readEditableFile(place, existing);
+  return { text: formatClusterFile(named === null ? defaultSpec : { ...defaultSpec, name: named }), source: null };
 }

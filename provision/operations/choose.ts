@@ -4,16 +4,16 @@ import type { Text } from "../../src/language/index.ts";
 import type { ClusterLayout, Node } from "../cluster/layout.ts";
 import type { ProcessRow } from "../site/site.ts";
 
-/** `word`: a node (`node2`), a slot (`node2:6710`), a role (`worker`) or one process's id; absent: all. Throws SL-CLUSTER-TARGET. */
-export function chooseProcesses(rows: readonly ProcessRow[], word: string | undefined): ProcessRow[] {
-  if (word === undefined) return [...rows];
+/** `selector`: a node (`node2`), a slot (`node2:6710`), a role (`worker`) or one process's id; absent: all. Throws SL-CLUSTER-TARGET. */
+export function chooseProcesses(rows: readonly ProcessRow[], selector: string | undefined): ProcessRow[] {
+  if (selector === undefined) return [...rows];
   const chosen = rows.filter(
-    ({ id, node, role }) => [id, node, role, `${role}s`].includes(word) || id === `worker ${word}`,
+    ({ id, node, role }) => [id, node, role, `${role}s`].includes(selector) || id === `worker ${selector}`,
   );
   if (chosen.length > 0) return chosen;
   const names = [...new Set(rows.flatMap(({ id, node, role }) => [node, role, id]))];
-  throw unknownName(
-    { en: `the cluster has no process, node or role ${word}`, zh: `集群里没有叫 ${word} 的进程、节点或角色` },
+  throw unknownNameError(
+    { en: `the cluster has no process, node or role ${selector}`, zh: `集群里没有叫 ${selector} 的进程、节点或角色` },
     { en: `it has: ${names.join(", ")}`, zh: `它有：${names.join(", ")}` },
     { en: "storm-lab ps   shows the names of all processes", zh: "storm-lab ps   列出所有进程的名字" },
   );
@@ -24,13 +24,13 @@ export function requireNode({ nodes }: Pick<ClusterLayout, "nodes">, name: strin
   const node = nodes.find((one) => one.name === name);
   if (node !== undefined) return node;
   const names = nodes.map((one) => one.name).join(", ");
-  throw unknownName(
+  throw unknownNameError(
     { en: `the cluster has no node ${name}`, zh: `集群没有节点 ${name}` },
     { en: `its nodes are ${names}`, zh: `它的节点是 ${names}` },
     { en: "storm-lab ps   shows which daemon is on which node", zh: "storm-lab ps   显示哪个守护进程在哪个节点上" },
   );
 }
 
-export function unknownName(what: Text, why: Text, hint: Text): StormLabError {
+export function unknownNameError(what: Text, why: Text, hint: Text): StormLabError {
   return new StormLabError({ code: "SL-CLUSTER-TARGET", what, why, hint, exitCode: exitCodes.usage });
 }

@@ -3,32 +3,40 @@ import { resolve } from "node:path";
 import { type ClusterFile, readCopy } from "../cluster/file-copy.ts";
 import { parseClusterFile } from "../cluster/read-cluster-file.ts";
 import type { Plan } from "../plan/actions.ts";
-import { clusterFileOf, type Place } from "../site/place.ts";
+import { getClusterFilePath, type ProvisionContext } from "../site/place.ts";
 
 /** Returns the file of the cluster as it runs, even if the person's own file has changed since. */
-export async function runningFile(place: Place, name: string): Promise<ClusterFile> {
-  return readCopy(await readText(place, clusterFileOf(place, name)));
+export async function readRunningFile(provisionContext: ProvisionContext, name: string): Promise<ClusterFile> {
+  return readCopy(await readText(provisionContext, getClusterFilePath(provisionContext, name)));
 }
 
 /**
  * Returns the file that a person edits for an existing cluster. If it was deleted, or now describes another cluster, this is the copy in
  * the cluster's folder.
  */
-export async function fileToChange(place: Place, name: string): Promise<ClusterFile> {
-  const copy = await runningFile(place, name);
+export async function readEditableFile(provisionContext: ProvisionContext, name: string): Promise<ClusterFile> {
+  const copy = await readRunningFile(provisionContext, name);
   if (copy.source === null) return copy;
-  const text = await readText(place, copy.source).catch(() => null);
+  const text = await readText(provisionContext, copy.source).catch(() => null);
   if (text === null) return { ...copy, source: null };
   const { name: named } = await parseClusterFile(text, copy.source);
-  return named === name ? fileAt(place, name, copy.source, text) : { ...copy, source: null };
+  return named === name ? resolveClusterFile(provisionContext, name, copy.source, text) : { ...copy, source: null };
 }
 
 /** If the file cannot be written, or belongs to another cluster, it is only a template. Changes are then kept in the cluster's folder. */
-export async function fileAt(place: Place, name: string, path: string, text: string): Promise<ClusterFile> {
-  const source = await place.runtime.fs.realPath(path);
-  if (source === null || source === (await place.runtime.fs.realPath(clusterFileOf(place, name))))
+export async function resolveClusterFile(
+  provisionContext: ProvisionContext,
+  name: string,
+  path: string,
+  text: string,
+): Promise<ClusterFile> {
+  const source = await provisionContext.runtime.fs.realPath(path);
+  if (
+    source === null ||
+    source === (await provisionContext.runtime.fs.realPath(getClusterFilePath(provisionContext, name)))
+  )
     return { text: readCopy(text).text, source: null };
-  const isOurs = await place.runtime.fs.checkWritable(source).then(
+  const isOurs = await provisionContext.runtime.fs.checkWritable(source).then(
     () => true,
     () => false,
   );
@@ -37,7 +45,7 @@ export async function fileAt(place: Place, name: string, path: string, text: str
 
 /** Adds to the plan that the person's own file is written, if it was edited. */
 export async function withSource(
-  place: Place,
+  place: ProvisionContext,
   plan: Plan,
   { text, source, isEdited = false }: ClusterFile,
 ): Promise<Plan> {
@@ -48,11 +56,11 @@ export async function withSource(
 }
 
 /** Returns the absolute path of cluster.yaml in the working directory. Null: there is none. */
-export async function findLocalClusterFile({ runtime }: Place): Promise<string | null> {
+export async function findLocalClusterFile({ runtime }: ProvisionContext): Promise<string | null> {
   const path = resolve("cluster.yaml");
   return (await runtime.fs.stat(path).catch(() => null)) === null ? null : path;
 }
 
-async function readText({ runtime }: Place, path: string): Promise<string> {
+async function readText({ runtime }: ProvisionContext, path: string): Promise<string> {
   return Buffer.from(await runtime.fs.readFile(path)).toString("utf8");
 }

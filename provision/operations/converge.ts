@@ -1,16 +1,16 @@
 /** Brings a cluster to the state that its cluster.yaml describes. `up`, `scale`, `reload`, `upgrade` and `migrate` all end here. */
 import type { Text } from "../../src/language/index.ts";
-import { type ClusterFile, copyOf } from "../cluster/file-copy.ts";
+import { type ClusterFile, formatClusterFileCopy } from "../cluster/file-copy.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import { parseClusterFile } from "../cluster/read-cluster-file.ts";
 import { getTraits } from "../cluster/target-traits.ts";
-import { endingsOf, type Plan, type PlanStep, stepsOf } from "../plan/actions.ts";
-import type { Place } from "../site/place.ts";
+import { listDestructiveSteps, listSteps, type Plan, type PlanStep } from "../plan/actions.ts";
+import type { ProvisionContext } from "../site/place.ts";
 import type { PreparedUp } from "../site/site.ts";
 import { adoptBeforeUp } from "./adopt-from-file.ts";
 import { withSource } from "./cluster-file.ts";
 import { removeOldHeartbeats } from "./old-heartbeats.ts";
-import { siteOf } from "./site-of.ts";
+import { createSite } from "./site-of.ts";
 import { prepareUp } from "./up.ts";
 
 export interface UpOptions {
@@ -33,9 +33,9 @@ export interface UpOptions {
 /** The checks of the doctor, which `provision` cannot import. */
 export interface Preflight {
   /** Rejects with the first problem that would make the plan fail. */
-  check(place: Place, prepared: PreparedUp, fileName: string): Promise<void>;
+  check(place: ProvisionContext, prepared: PreparedUp, fileName: string): Promise<void>;
   /** Rejects with the cause of `error` if it finds one, and otherwise with `error`. */
-  diagnose(place: Place, layout: ClusterLayout, fileName: string, error: unknown): Promise<never>;
+  diagnose(place: ProvisionContext, layout: ClusterLayout, fileName: string, error: unknown): Promise<never>;
 }
 
 export interface UpCallbacks {
@@ -68,7 +68,7 @@ export interface UpResult {
  * of the file, of `preflight` and of hosts, and with SL-CLUSTER-MOVED, SL-PORT-BUSY, SL-DAEMON-ENDED and SL-UP-DEADLINE.
  */
 export async function converge(
-  place: Place,
+  place: ProvisionContext,
   name: string,
   wanted: ClusterFile,
   options: UpOptions,
@@ -80,7 +80,7 @@ export async function converge(
   const startedMs = clock.monotonicMs();
   const file = await adoptBeforeUp(place, name, wanted, onWarning);
   const spec = await parseClusterFile(file.text, file.source ?? "cluster.yaml");
-  const planned = await prepareUp(place, { ...spec, name }, copyOf(file), upgrade);
+  const planned = await prepareUp(place, { ...spec, name }, formatClusterFileCopy(file), upgrade);
   const prepared = { ...planned, plan: await withSource(place, planned.plan, file) };
   const { layout, plan } = prepared;
   const finish = (outcome: UpResult["outcome"]) => ({
@@ -91,13 +91,13 @@ export async function converge(
   });
   await preflight.check(place, prepared, fileName);
   if (options.dryRun === true) return finish("planned");
-  const steps = stepsOf(plan);
+  const steps = listSteps(plan);
   if (options.skipIfUnchanged === true && steps.length === 0) return finish("skipped");
-  const site = siteOf(place, layout);
+  const site = createSite(place, layout);
   // Daemons that run need not work, and "is up" must be true.
   if (steps.every(({ action }) => action.kind === "left"))
     await site.verify(signal).catch((error: unknown) => preflight.diagnose(place, layout, fileName, error));
-  const { all, forGood } = endingsOf(plan);
+  const { all, forGood } = listDestructiveSteps(plan);
   if (options.yes !== true && all.length > 0) {
     const critical = getTraits(spec).isShared && options.mayRestart !== true ? all : forGood;
     await callbacks.confirmStops(

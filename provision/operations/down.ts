@@ -1,12 +1,12 @@
 /** Stops a cluster, or removes it with everything that belongs to it. */
-import { messageOf } from "../../src/base/index.ts";
+import { getErrorMessage } from "../../src/base/index.ts";
 import type { Text } from "../../src/language/index.ts";
-import { ownRootOf } from "../cluster/storm-yaml.ts";
+import { getZooKeeperRoot } from "../cluster/storm-yaml.ts";
 import type { Plan, PlanStep } from "../plan/actions.ts";
-import { loadCluster, type Place, requireCluster } from "../site/place.ts";
+import { loadCluster, type ProvisionContext, requireCluster } from "../site/place.ts";
 import { adoptBeforeDown } from "./adopt-from-file.ts";
 import { withClusterLock } from "./lock.ts";
-import { siteToRemove } from "./site-of.ts";
+import { loadSiteForRemoval } from "./site-of.ts";
 import { prepareClient, withClusterState } from "./stored-state.ts";
 
 export interface DownOptions {
@@ -24,7 +24,7 @@ export interface DownCallbacks {
   /** Called before data is deleted. It rejects to refuse; then nothing has changed. */
   confirmRemoval(plan: Plan): Promise<void>;
   /** Opens connections that outlive those to the cluster's hosts. Called only for a cluster whose ZooKeeper is not its own. */
-  openClientContext(): Place;
+  openClientContext(): ProvisionContext;
   onStep(step: PlanStep): void;
   /** Called after the last step, also when one has failed. */
   onStepsEnd(): void;
@@ -34,12 +34,17 @@ export interface DownCallbacks {
 const zooKeeperTimeoutMs = 10_000;
 
 /** Takes the cluster's lock, and returns the plan that was carried out. Rejects with SL-CLUSTER-NONE, SL-CLUSTER-BUSY and SL-HOST-LEFT. */
-export async function down(place: Place, name: string, options: DownOptions, callbacks: DownCallbacks): Promise<Plan> {
+export async function down(
+  place: ProvisionContext,
+  name: string,
+  options: DownOptions,
+  callbacks: DownCallbacks,
+): Promise<Plan> {
   const { keepData = false, forget = false, dryRun = false, yes = false } = options;
   await requireCluster(place, name);
   return withClusterLock(place, name, async () => {
     await adoptBeforeDown(place, name);
-    const site = await siteToRemove(place, name);
+    const site = await loadSiteForRemoval(place, name);
     const plan = await site.planDown(keepData);
     if (dryRun) return plan;
     if (!keepData && !yes) await callbacks.confirmRemoval(plan);
@@ -55,7 +60,7 @@ export async function down(place: Place, name: string, options: DownOptions, cal
  * address is read now, while the cluster's files still exist. Null: there is nothing to delete.
  */
 async function prepareRootRemoval(
-  place: Place,
+  place: ProvisionContext,
   name: string,
   { openClientContext, onWarning }: DownCallbacks,
 ): Promise<(() => Promise<void>) | null> {
@@ -63,13 +68,13 @@ async function prepareRootRemoval(
   if (layout === null || layout.spec.zookeeper.existing.length === 0) return null;
   const client = openClientContext();
   const conf = await prepareClient(client, await loadCluster(client, name), onWarning);
-  const root = conf.text("storm.zookeeper.root");
+  const root = conf.getString("storm.zookeeper.root");
   // If a person has chosen the root, others may use it too.
-  if (root !== ownRootOf(name)) return null;
+  if (root !== getZooKeeperRoot(name)) return null;
   const warn = (error: unknown) =>
     onWarning({
-      en: `what Storm keeps below ${root} in ZooKeeper is still there: ${messageOf(error)}`,
-      zh: `Storm 在 ZooKeeper 的 ${root} 下的内容还在：${messageOf(error)}`,
+      en: `what Storm keeps below ${root} in ZooKeeper is still there: ${getErrorMessage(error)}`,
+      zh: `Storm 在 ZooKeeper 的 ${root} 下的内容还在：${getErrorMessage(error)}`,
     });
   return () => withClusterState(client, conf, zooKeeperTimeoutMs, (state) => state.forgetRoot().catch(warn));
 }

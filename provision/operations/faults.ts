@@ -4,11 +4,11 @@
  */
 import { exitCodes, type NetworkFault, StormLabError } from "../../src/base/index.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
-import { networkFaults } from "../processes/fault-file.ts";
-import type { Place } from "../site/place.ts";
+import { readNetworkFaults } from "../processes/fault-file.ts";
+import type { ProvisionContext } from "../site/place.ts";
 import type { ProcessRow, Site } from "../site/site.ts";
 import { requireNode } from "./choose.ts";
-import { siteOf } from "./site-of.ts";
+import { createSite } from "./site-of.ts";
 
 export interface AddedFault {
   readonly fault: NetworkFault;
@@ -21,16 +21,16 @@ export interface AddedFault {
  * SL-FAULT-APACHE.
  */
 export async function addNetworkFault(
-  place: Place,
+  context: ProvisionContext,
   layout: ClusterLayout,
   wanted: Pick<NetworkFault, "kind" | "a" | "b" | "delayMs">,
 ): Promise<AddedFault> {
   for (const name of [...wanted.a, ...wanted.b]) requireNode(layout, name);
-  const site = siteOf(place, layout);
-  requireDoors(layout, site, wanted.kind);
+  const site = createSite(context, layout);
+  requireFaultSupport(layout, site, wanted.kind);
   const names = layout.nodes.map(({ name }) => name);
   const b = wanted.b.length > 0 ? wanted.b : names.filter((name) => !wanted.a.includes(name));
-  const before = await networkFaults(place, layout);
+  const before = await readNetworkFaults(context, layout);
   const id = Math.max(0, ...before.map((fault) => fault.id)) + 1;
   const fault = { ...wanted, b, id };
   const walled = await site.setFaults([...before, fault]);
@@ -38,7 +38,7 @@ export async function addNetworkFault(
 }
 
 /** Network faults cannot act inside Apache's programs. Only a firewall between hosts can cut them, and nothing can slow them. */
-function requireDoors({ software }: ClusterLayout, { hasFirewalls }: Site, kind: NetworkFault["kind"]): void {
+function requireFaultSupport({ software }: ClusterLayout, { hasFirewalls }: Site, kind: NetworkFault["kind"]): void {
   if (software.length === 0 || (hasFirewalls && kind === "partition")) return;
   throw new StormLabError({
     code: "SL-FAULT-APACHE",
@@ -59,21 +59,25 @@ function requireDoors({ software }: ClusterLayout, { hasFirewalls }: Site, kind:
 }
 
 /** Returns the faults that are over now. Without `id` all of them end. */
-export async function healNetwork(place: Place, layout: ClusterLayout, id: number | null): Promise<NetworkFault[]> {
-  const before = await networkFaults(place, layout);
+export async function healNetwork(
+  context: ProvisionContext,
+  layout: ClusterLayout,
+  id: number | null,
+): Promise<NetworkFault[]> {
+  const before = await readNetworkFaults(context, layout);
   const healed = before.filter((fault) => id === null || fault.id === id);
-  await siteOf(place, layout).setFaults(before.filter((fault) => !healed.includes(fault)));
+  await createSite(context, layout).setFaults(before.filter((fault) => !healed.includes(fault)));
   return healed;
 }
 
 /** Paused ones go on, daemons that do not run are started. */
 export async function healProcesses(
-  place: Place,
+  context: ProvisionContext,
   layout: ClusterLayout,
   rows: readonly ProcessRow[],
 ): Promise<string[]> {
   const paused = rows.filter(({ state }) => state === "paused");
   const stopped = rows.filter(({ state, role }) => state === "stopped" && role !== "worker");
-  const site = siteOf(place, layout);
+  const site = createSite(context, layout);
   return [...(await site.signal(paused, "SIGCONT")), ...(await site.start(stopped))];
 }

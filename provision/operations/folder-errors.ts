@@ -18,7 +18,7 @@ const moreSpace: Text = {
   en: "free some space, or choose another folder with STORM_LAB_HOME",
   zh: "腾出一些空间，或用 STORM_LAB_HOME 换一个文件夹",
 };
-const fileInTheWay: Reason = {
+const blockedByFile: Reason = {
   why: { en: "there is a file with the name of the folder", zh: "应该是文件夹的地方有一个文件" },
   hint: {
     en: "move the file away, or choose another folder with STORM_LAB_HOME",
@@ -34,8 +34,8 @@ const reasons: Readonly<Record<string, Reason>> = {
   },
   ENOSPC: { why: { en: "the disk is full", zh: "磁盘满了" }, hint: moreSpace },
   EDQUOT: { why: { en: "this user's share of the disk is used up", zh: "这个用户的磁盘配额用完了" }, hint: moreSpace },
-  ENOTDIR: fileInTheWay,
-  EEXIST: fileInTheWay,
+  ENOTDIR: blockedByFile,
+  EEXIST: blockedByFile,
 };
 
 /** Runs `work`, and turns a file system's error into SL-CLUSTER-FOLDER. */

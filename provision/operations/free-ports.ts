@@ -1,7 +1,7 @@
 /** Finds a free block of ports, for a cluster that must not disturb others. */
 import { exitCodes, type Runtime, StormLabError } from "../../src/base/index.ts";
 import { portsInBlock } from "../cluster/cluster-spec.ts";
-import { portProblem } from "../machine/launch-daemon.ts";
+import { probePort } from "../machine/launch-daemon.ts";
 
 /** This is below the ports that systems use for outgoing connections (Linux: from 32768). */
 const lowest = 10_000;
@@ -12,11 +12,11 @@ const triesMax = 20;
  * Returns the first port of the block. No daemon uses that port. This process listens on it until it ends, so another storm-lab cannot
  * choose the same block while the daemons start. Other programs may still take a port, so `up` checks again. Throws SL-PORTS-TAKEN.
  */
-export async function freePortBlock(runtime: Runtime): Promise<number> {
+export async function findFreePortBlock(runtime: Runtime): Promise<number> {
   const blocks = Math.floor((highest - lowest) / portsInBlock);
   for (let attempt = 0; attempt < triesMax; attempt++) {
     const first = lowest + runtime.random.below(blocks) * portsInBlock;
-    if (await claims(runtime, first)) return first;
+    if (await tryClaimBlock(runtime, first)) return first;
   }
   throw new StormLabError({
     code: "SL-PORTS-TAKEN",
@@ -33,14 +33,14 @@ export async function freePortBlock(runtime: Runtime): Promise<number> {
   });
 }
 
-async function claims(runtime: Runtime, first: number): Promise<boolean> {
+async function tryClaimBlock(runtime: Runtime, first: number): Promise<boolean> {
   const host = "127.0.0.1";
   const claim = await runtime.net
     .listen({ host, port: first, isBackground: true }, (socket) => socket.destroy())
     .catch(() => null);
   if (claim === null) return false;
   for (let port = first + 1; port < first + portsInBlock; port++) {
-    if ((await portProblem(runtime, host, port)) === null) continue;
+    if ((await probePort(runtime, host, port)) === null) continue;
     await claim.close();
     return false;
   }

@@ -1,13 +1,13 @@
 /** Writes the cluster.yaml of `storm-lab init`, and the folder of the cluster that it describes. */
 import { dirname, resolve } from "node:path";
 import { exitCodes, FsError, StormLabError } from "../../src/base/index.ts";
-import { type ClusterFile, copyOf } from "../cluster/file-copy.ts";
-import { clusterFileContent, parseClusterFile } from "../cluster/read-cluster-file.ts";
-import type { Place } from "../site/place.ts";
-import { fileAt } from "./cluster-file.ts";
+import { type ClusterFile, formatClusterFileCopy } from "../cluster/file-copy.ts";
+import { parseClusterFile, readClusterFileText } from "../cluster/read-cluster-file.ts";
+import type { ProvisionContext } from "../site/place.ts";
+import { resolveClusterFile } from "./cluster-file.ts";
 import { converge, type UpCallbacks, type UpOptions, type UpResult } from "./converge.ts";
 import { withClusterLock } from "./lock.ts";
-import { layOut } from "./up.ts";
+import { writeClusterFolder } from "./up.ts";
 
 export interface InitRequest {
   readonly name: string;
@@ -18,15 +18,16 @@ export interface InitRequest {
 }
 
 /** Writes the file, and starts nothing. Unless the cluster `exists`, it also writes its folder with start-all.sh and stop-all.sh. */
-export async function saveCluster(place: Place, request: InitRequest, exists: boolean): Promise<void> {
+export async function saveCluster(place: ProvisionContext, request: InitRequest, exists: boolean): Promise<void> {
   const spec = await parseClusterFile(request.text, "cluster.yaml");
   const file = await writeClusterFile(place, request);
-  if (!exists) await withClusterLock(place, request.name, () => layOut(place, spec, copyOf(file)));
+  if (!exists)
+    await withClusterLock(place, request.name, () => writeClusterFolder(place, spec, formatClusterFileCopy(file)));
 }
 
 /** Writes the file, and brings the cluster up. See `converge` for the errors. */
 export async function saveAndStartCluster(
-  place: Place,
+  place: ProvisionContext,
   request: InitRequest,
   options: UpOptions,
   callbacks: UpCallbacks,
@@ -36,33 +37,33 @@ export async function saveAndStartCluster(
 }
 
 /** Reads a cluster.yaml that will be changed. Rejects with the file's errors, and with SL-INIT-FOLDER. */
-export async function readForEditing(place: Place, file: string) {
+export async function readForEditing(place: ProvisionContext, file: string) {
   const path = resolve(file);
-  const text = await clusterFileContent(place.runtime, path);
+  const text = await readClusterFileText(place.runtime, path);
   const spec = await parseClusterFile(text, file);
   await requireWritable(place, path);
   return { text, spec };
 }
 
 /** Checks that a new file can be created at `path`. Rejects with SL-CLUSTER-FILE-EXISTS and SL-INIT-FOLDER. */
-export async function requireCreatable(place: Place, path: string): Promise<void> {
-  if ((await place.runtime.fs.stat(path)) !== null) throw fileExists(path);
+export async function requireCreatable(place: ProvisionContext, path: string): Promise<void> {
+  if ((await place.runtime.fs.stat(path)) !== null) throw fileExistsError(path);
   await requireWritable(place, dirname(path));
 }
 
-async function writeClusterFile(place: Place, { name, text, path }: InitRequest): Promise<ClusterFile> {
+async function writeClusterFile(place: ProvisionContext, { name, text, path }: InitRequest): Promise<ClusterFile> {
   if (path === null) return { text, source: null };
   await place.runtime.fs.writeFile(path, Buffer.from(text));
-  return fileAt(place, name, path, text);
+  return resolveClusterFile(place, name, path, text);
 }
 
-function requireWritable({ runtime }: Place, path: string): Promise<void> {
+function requireWritable({ runtime }: ProvisionContext, path: string): Promise<void> {
   return runtime.fs.checkWritable(path).catch((error: unknown) => {
-    throw error instanceof FsError ? notWritable(path, error) : error;
+    throw error instanceof FsError ? notWritableError(path, error) : error;
   });
 }
 
-function notWritable(path: string, error: FsError): StormLabError {
+function notWritableError(path: string, error: FsError): StormLabError {
   return new StormLabError({
     code: "SL-INIT-FOLDER",
     what: { en: `nothing can be written to ${path} (${error.code})`, zh: `${path} 无法写入（${error.code}）` },
@@ -76,7 +77,7 @@ function notWritable(path: string, error: FsError): StormLabError {
   });
 }
 
-function fileExists(file: string): StormLabError {
+function fileExistsError(file: string): StormLabError {
   return new StormLabError({
     code: "SL-CLUSTER-FILE-EXISTS",
     what: { en: `${file} is there already`, zh: `${file} 已经存在` },

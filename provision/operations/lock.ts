@@ -1,18 +1,18 @@
 /** Lets only one command at a time change a cluster. */
-import { exitCodes, FsError, StormLabError, textOf } from "../../src/base/index.ts";
-import { folderOf, type Place } from "../site/place.ts";
+import { exitCodes, FsError, readTextIfExists, StormLabError } from "../../src/base/index.ts";
+import { getClusterFolder, type ProvisionContext } from "../site/place.ts";
 import { withFolderErrors } from "./folder-errors.ts";
 
 /**
  * Runs `work` while no other command changes the cluster. Takes over the lock of a command that has died. Rejects with SL-CLUSTER-BUSY and
  * SL-CLUSTER-FOLDER.
  */
-export async function withClusterLock<T>(place: Place, name: string, work: () => Promise<T>): Promise<T> {
-  const { fs } = place.runtime;
-  const path = `${folderOf(place, name)}.lock`;
+export async function withClusterLock<T>(context: ProvisionContext, name: string, work: () => Promise<T>): Promise<T> {
+  const { fs } = context.runtime;
+  const path = `${getClusterFolder(context, name)}.lock`;
   await withFolderErrors(async () => {
-    await fs.makeDirectory(`${place.home}/clusters`);
-    await take(place, name, path);
+    await fs.makeDirectory(`${context.home}/clusters`);
+    await take(context, name, path);
   });
   try {
     return await withFolderErrors(work);
@@ -21,28 +21,28 @@ export async function withClusterLock<T>(place: Place, name: string, work: () =>
   }
 }
 
-async function take(place: Place, name: string, path: string): Promise<void> {
-  const { fs, processes } = place.runtime;
+async function take(context: ProvisionContext, name: string, path: string): Promise<void> {
+  const { fs, processes } = context.runtime;
   for (let attempt = 0; attempt < attemptsMax; attempt++) {
     try {
       const handle = await fs.open(path, "create-new");
-      await handle.write(Buffer.from(`${processes.pid} ${processes.identity(processes.pid)}\n`), 0);
+      await handle.write(Buffer.from(`${processes.pid} ${processes.getIdentity(processes.pid)}\n`), 0);
       return await handle.close();
     } catch (error) {
       if (!(error instanceof FsError) || error.code !== "EEXIST") throw error;
     }
-    const [pid = "", identity = ""] = ((await textOf(place.runtime.fs, path)) ?? "").trim().split(" ");
-    const held = identity !== "" && processes.identity(Number(pid)) === identity;
-    if (held) throw busy(name, pid);
+    const [pid = "", identity = ""] = ((await readTextIfExists(context.runtime.fs, path)) ?? "").trim().split(" ");
+    const held = identity !== "" && processes.getIdentity(Number(pid)) === identity;
+    if (held) throw clusterBusyError(name, pid);
     await fs.remove(path);
   }
-  throw busy(name, "unknown");
+  throw clusterBusyError(name, "unknown");
 }
 
 /** Each further try means that a lock's owner has died between the look and the try. */
 const attemptsMax = 5;
 
-function busy(name: string, pid: string): StormLabError {
+function clusterBusyError(name: string, pid: string): StormLabError {
   return new StormLabError({
     code: "SL-CLUSTER-BUSY",
     what: { en: `process ${pid} is changing the cluster ${name}`, zh: `进程 ${pid} 正在修改集群 ${name}` },

@@ -11,7 +11,7 @@ export interface LogEntry {
   readonly text: string;
 }
 
-export type Admits = (entry: LogEntry) => boolean;
+export type LogFilter = (entry: LogEntry) => boolean;
 
 /** At most this many bytes of a log are searched, from its end. */
 const searchedBytesMax = 64 * 1024 * 1024;
@@ -31,8 +31,8 @@ export class LogReader {
     this.#path = path;
   }
 
-  /** Returns the last `count` entries that pass the filter, oldest first. `more` continues after them. */
-  async last(count: number, admits: Admits): Promise<LogEntry[]> {
+  /** Returns the last `count` entries that pass the filter, oldest first. `readNew` continues after them. */
+  async readLast(count: number, admits: LogFilter): Promise<LogEntry[]> {
     let found: LogEntry[] = [];
     let left = searchedBytesMax;
     for (let number = 0; found.length < count && left > 0; number++) {
@@ -40,9 +40,9 @@ export class LogReader {
       if (file === null) break;
       const { size, inode } = file;
       if (number === 0) this.#begin(inode, size);
-      const text = (await bytesOf(file.handle, Math.max(0, size - left), size)).toString("utf8");
+      const text = (await readRange(file.handle, Math.max(0, size - left), size)).toString("utf8");
       left -= size;
-      found = [...entriesOf(text.split("\n")).filter(admits), ...found];
+      found = [...parseLogEntries(text.split("\n")).filter(admits), ...found];
     }
     return found.slice(Math.max(0, found.length - count));
   }
@@ -51,20 +51,20 @@ export class LogReader {
    * Returns the entries that were appended since, whether they pass the filter or not. If the log was rotated, the rest of the old file
    * comes first.
    */
-  async more(): Promise<LogEntry[]> {
+  async readNew(): Promise<LogEntry[]> {
     const now = await this.#fs.stat(this.#path).catch(() => null);
     if (now === null) return [];
     const parts = [this.#begun];
     if (this.#inode !== "" && now.inode !== this.#inode) {
-      parts.push(await this.#rest(`${this.#path}.1`));
+      parts.push(await this.#readRemainder(`${this.#path}.1`));
       this.#begin(now.inode, 0);
     } else if (now.size < this.#position) this.#position = 0;
     this.#inode = now.inode;
-    parts.push(await this.#rest(this.#path));
+    parts.push(await this.#readRemainder(this.#path));
     const bytes = Buffer.concat(parts);
     const end = bytes.lastIndexOf("\n") + 1;
     this.#begun = bytes.subarray(end);
-    return entriesOf(bytes.subarray(0, end).toString("utf8").split("\n"));
+    return parseLogEntries(bytes.subarray(0, end).toString("utf8").split("\n"));
   }
 
   #begin(inode: string, position: number): void {
@@ -72,19 +72,19 @@ export class LogReader {
     this.#position = position;
   }
 
-  async #rest(path: string): Promise<Buffer> {
+  async #readRemainder(path: string): Promise<Buffer> {
     await using file = await openFile(this.#fs, path);
     if (file === null) return Buffer.alloc(0);
     const { size, inode } = file;
     if (inode !== this.#inode) return Buffer.alloc(0);
-    const bytes = await bytesOf(file.handle, this.#position, Math.min(size, this.#position + searchedBytesMax));
+    const bytes = await readRange(file.handle, this.#position, Math.min(size, this.#position + searchedBytesMax));
     this.#position += bytes.length;
     return bytes;
   }
 }
 
 /** Lines before the first time belong to no entry, so each becomes one of its own. */
-export function entriesOf(lines: readonly string[]): LogEntry[] {
+export function parseLogEntries(lines: readonly string[]): LogEntry[] {
   const entries: LogEntry[] = [];
   for (const line of lines) {
     const [, time, level] = head.exec(line) ?? [];
@@ -125,7 +125,7 @@ async function openFile(fs: FileSystem, path: string): Promise<OpenFile | null> 
   return null;
 }
 
-async function bytesOf(file: FileHandle, from: number, to: number): Promise<Buffer> {
+async function readRange(file: FileHandle, from: number, to: number): Promise<Buffer> {
   const buffer = Buffer.alloc(Math.max(0, to - from));
   return buffer.subarray(0, await file.read(buffer, from));
 }

@@ -1,34 +1,38 @@
 /** Finds the logs of a cluster: of every daemon, and of every worker that has ever run on its nodes. */
-import { namesIn } from "../../src/base/index.ts";
+import { listFolderIfExists } from "../../src/base/index.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
-import type { Place } from "../site/place.ts";
-import { unknownName } from "./choose.ts";
+import type { ProvisionContext } from "../site/place.ts";
+import { unknownNameError } from "./choose.ts";
 
 export interface LogSource {
   /** A name such as `nimbus1` or `node2:6700 word-count-1-1767225600`. */
   readonly name: string;
   readonly path: string;
   /** Words by which a user can select it: its node, its role, its id, its topology's id. */
-  readonly words: readonly string[];
+  readonly selectors: readonly string[];
   /** Only for workers. `second` and `submission` are those of the id. A restarted nimbus counts submissions anew. */
   readonly topology?: { readonly name: string; readonly second: number; readonly submission: number };
 }
 
 /**
- * Returns the logs that `word` selects, or all. A topology's name selects the one that was submitted last, since lines of earlier ones
+ * Returns the logs that `selector` selects, or all. A topology's name selects the one that was submitted last, since lines of earlier ones
  * would be confusing. Throws SL-CLUSTER-TARGET.
  */
-export async function logSources(place: Place, layout: ClusterLayout, word: string | undefined): Promise<LogSource[]> {
+export async function logSources(
+  context: ProvisionContext,
+  layout: ClusterLayout,
+  selector: string | undefined,
+): Promise<LogSource[]> {
   const daemons = layout.daemons.map(
     ({ id, node, role, outputFile }): LogSource => ({
       name: id,
       path: outputFile,
-      words: [id, node, role],
+      selectors: [id, node, role],
     }),
   );
-  const all = [...daemons, ...(await workerLogs(place, layout))];
-  if (word === undefined) return all;
-  const named = all.filter(({ topology }) => topology?.name === word);
+  const all = [...daemons, ...(await listWorkerLogs(context, layout))];
+  if (selector === undefined) return all;
+  const named = all.filter(({ topology }) => topology?.name === selector);
   const [newest] = named
     .flatMap(({ topology }) => topology ?? [])
     .sort((a, b) => b.second - a.second || b.submission - a.submission);
@@ -36,12 +40,14 @@ export async function logSources(place: Place, layout: ClusterLayout, word: stri
     return named.filter(
       ({ topology }) => topology?.second === newest.second && topology.submission === newest.submission,
     );
-  const meant = all.filter(({ words }) => words.includes(word) || words.includes(word.replace(/s$/, "")));
+  const meant = all.filter(
+    ({ selectors }) => selectors.includes(selector) || selectors.includes(selector.replace(/s$/, "")),
+  );
   if (meant.length > 0) return meant;
-  const known = all.flatMap(({ words, topology }) => (topology ? [...words, topology.name] : words));
+  const known = all.flatMap(({ selectors, topology }) => (topology ? [...selectors, topology.name] : selectors));
   const names = [...new Set(known)].join(", ");
-  throw unknownName(
-    { en: `the cluster has no log of ${word}`, zh: `集群里没有叫 ${word} 的日志` },
+  throw unknownNameError(
+    { en: `the cluster has no log of ${selector}`, zh: `集群里没有叫 ${selector} 的日志` },
     { en: `it has logs of ${names}`, zh: `现有的日志：${names}` },
     {
       en: "storm-lab list   shows the topologies, storm-lab ps   the processes; without a name you get all logs",
@@ -50,22 +56,22 @@ export async function logSources(place: Place, layout: ClusterLayout, word: stri
   );
 }
 
-async function workerLogs({ runtime }: Place, { nodes }: ClusterLayout): Promise<LogSource[]> {
+async function listWorkerLogs({ runtime }: ProvisionContext, { nodes }: ClusterLayout): Promise<LogSource[]> {
   const found: LogSource[] = [];
   for (const { name: node, folder } of nodes) {
     const artifacts = `${folder}/logs/workers-artifacts`;
-    for (const topologyId of await namesIn(runtime.fs, artifacts)) {
+    for (const topologyId of await listFolderIfExists(runtime.fs, artifacts)) {
       // An id consists of the name, the number of the submission, and its second.
       const [, name = topologyId, submission = 0, second = 0] = /^(.*)-(\d+)-(\d+)$/.exec(topologyId) ?? [];
       const topology = { name, second: Number(second), submission: Number(submission) };
-      for (const port of await namesIn(runtime.fs, `${artifacts}/${topologyId}`)) {
+      for (const port of await listFolderIfExists(runtime.fs, `${artifacts}/${topologyId}`)) {
         const path = `${artifacts}/${topologyId}/${port}/worker.log`;
         // Only Storm's own worker has this log.
         const isJava = (await runtime.fs.stat(`${path}.metrics`)) !== null;
         found.push({
           name: `${node}:${port} ${topologyId}${isJava ? " (Java)" : ""}`,
           path,
-          words: [`${node}:${port}`, node, "worker", topologyId],
+          selectors: [`${node}:${port}`, node, "worker", topologyId],
           topology,
         });
       }

@@ -1,8 +1,8 @@
 /** Finishes the change from Apache Storm 2 to 3, once no worker of Storm 2 runs on any node. */
-import { stormMajorIn } from "../apache/software.ts";
+import { parseStormMajorFromName } from "../apache/software.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
-import { askAnyNimbus } from "../processes/ask-nimbus.ts";
-import type { Place } from "../site/place.ts";
+import { callAnyNimbus } from "../processes/ask-nimbus.ts";
+import type { ProvisionContext } from "../site/place.ts";
 import { prepareClient, withClusterState } from "./stored-state.ts";
 
 /** Servers that have just started must elect a leader first, and Java's take longer. */
@@ -10,12 +10,12 @@ const timeoutMs = 60_000;
 
 /** Does nothing on Storm 2. It runs after every `up`, so the next one makes up for one that has failed. */
 export async function removeOldHeartbeats(
-  place: Place,
+  place: ProvisionContext,
   layout: ClusterLayout,
   onWarning: (warning: string) => void,
 ): Promise<void> {
-  const leader = await askAnyNimbus(place.runtime, layout, (calls) => calls.getLeader());
-  if ((stormMajorIn(leader?.version ?? "") ?? 0) < 3) return;
+  const leader = await callAnyNimbus(place.runtime, layout, (calls) => calls.getLeader());
+  if ((parseStormMajorFromName(leader?.version ?? "") ?? 0) < 3) return;
   const conf = await prepareClient(place, layout, onWarning);
   await withClusterState(place, conf, timeoutMs, (state) => state.forgetOldBeats());
 }

@@ -1,11 +1,11 @@
 /** Reads the logs of a cluster, merged by time. Where the nodes have machines of their own, each host reads its own logs. */
 import { pause } from "../../src/base/index.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
-import type { Place } from "../site/place.ts";
+import type { ProvisionContext } from "../site/place.ts";
 import type { Site } from "../site/site.ts";
-import { type Admits, type LogEntry, LogReader } from "./log-reader.ts";
+import { type LogEntry, type LogFilter, LogReader } from "./log-reader.ts";
 import { logSources } from "./log-sources.ts";
-import { siteOf } from "./site-of.ts";
+import { createSite } from "./site-of.ts";
 
 const pollMs = 200;
 /** How often it looks for new logs while it follows them. */
@@ -44,12 +44,12 @@ export interface LogsResult {
 
 /** Calls `onEntry` for each entry, oldest first. Rejects with SL-CLUSTER-TARGET, and with a host's error if the logs may be there. */
 export async function readLogs(
-  place: Place,
+  place: ProvisionContext,
   layout: ClusterLayout,
   query: LogQuery,
   onEntry: OnLogEntry,
 ): Promise<LogsResult> {
-  const result = await readOnHosts(siteOf(place, layout), query, onEntry);
+  const result = await readOnHosts(createSite(place, layout), query, onEntry);
   if (result === null) await readLocally(place, layout, query, onEntry);
   return result ?? { lostNodes: [], hostError: null };
 }
@@ -89,7 +89,12 @@ async function readOnHosts(site: Site, query: LogQuery, onEntry: OnLogEntry): Pr
   return { lostNodes: lost.map(({ node }) => node), hostError: isFound ? null : (ended[0]?.stderr ?? "") };
 }
 
-async function readLocally(place: Place, layout: ClusterLayout, query: LogQuery, onEntry: OnLogEntry): Promise<void> {
+async function readLocally(
+  place: ProvisionContext,
+  layout: ClusterLayout,
+  query: LogQuery,
+  onEntry: OnLogEntry,
+): Promise<void> {
   const { source, count, follow, signal } = query;
   const { fs, clock, timers } = place.runtime;
   const admits = createFilter(query);
@@ -105,10 +110,10 @@ async function readLocally(place: Place, layout: ClusterLayout, query: LogQuery,
     for (const entry of takeLast(all, max)) onEntry(entry, readers.size > 1);
   };
   await addNewLogs();
-  await report((reader) => reader.last(count, admits), count);
+  await report((reader) => reader.readLast(count, admits), count);
   let listedMs = clock.monotonicMs();
   while (follow && !signal.aborted) {
-    await report(async (reader) => (await reader.more()).filter(admits));
+    await report(async (reader) => (await reader.readNew()).filter(admits));
     if (clock.monotonicMs() - listedMs >= newSourcesMs) {
       listedMs = clock.monotonicMs();
       if ((await fs.stat(layout.folder)) === null) break;
@@ -132,7 +137,7 @@ function takeLast(entries: readonly NamedEntry[], count: number): NamedEntry[] {
     .map(({ named }) => named);
 }
 
-function createFilter({ grep, level }: LogQuery): Admits {
+function createFilter({ grep, level }: LogQuery): LogFilter {
   const pattern = grep === undefined ? null : new RegExp(grep, "u");
   const least = level === undefined ? 0 : levels.indexOf(level.toUpperCase());
   return (entry) => levels.indexOf(entry.level ?? "INFO") >= least && (pattern === null || pattern.test(entry.text));

@@ -5,37 +5,42 @@
 
 import { exitCodes, StormLabError } from "../../src/base/index.ts";
 import type { Text } from "../../src/language/index.ts";
-import { javaFactsHere } from "../apache/java.ts";
-import { kindOf, softwareIn, stormMajorIn } from "../apache/software.ts";
+import { readLocalJavaFacts } from "../apache/java.ts";
+import { getSoftwareKind, parseStormMajorFromName, resolveSoftware } from "../apache/software.ts";
 import type { ClusterSpec } from "../cluster/cluster-spec.ts";
-import { nodeCount } from "../cluster/layout.ts";
-import { logFolderOf } from "../cluster/storm-yaml.ts";
+import { countNodes } from "../cluster/layout.ts";
+import { getLogFolder } from "../cluster/storm-yaml.ts";
 import { getTraits } from "../cluster/target-traits.ts";
-import { formerSpecs } from "../hosts/cluster-parts.ts";
-import { folderOf, loadCluster, type Place } from "../site/place.ts";
+import { readFormerSpecs } from "../hosts/cluster-parts.ts";
+import { getClusterFolder, loadCluster, type ProvisionContext } from "../site/place.ts";
 
 /** Throws SL-CLUSTER-MOVED. */
-export async function refuseMove(place: Place, spec: ClusterSpec): Promise<void> {
-  const last = (await formerSpecs(place, spec.name)).at(-1);
-  const engine = await engineThere(place, spec.name);
+export async function refuseMove(context: ProvisionContext, spec: ClusterSpec): Promise<void> {
+  const last = (await readFormerSpecs(context, spec.name)).at(-1);
+  const engine = await readDeployedEngine(context, spec.name);
   if (engine === null) return;
-  const before: Seat = last ?? { target: "processes", home: "", engine };
-  if (whereOf(before) !== whereOf(spec)) throw movedAway(spec, before);
-  if (engine !== spec.engine) throw ofOtherEngine(spec, before);
+  const before: Deployment = last ?? { target: "processes", home: "", engine };
+  if (describeDeployment(before) !== describeDeployment(spec)) throw targetChangedError(spec, before);
+  if (engine !== spec.engine) throw engineChangedError(spec, before);
   if (last !== undefined) refuseOrder(last, spec);
   if (engine === "apache-storm")
-    await refuseOlderStorm(place, last ?? (await loadCluster(place, spec.name)).spec, spec);
+    await refuseOlderStorm(context, last ?? (await loadCluster(context, spec.name)).spec, spec);
 }
 
 /** Storm 3 compresses its data with zstd, which Storm 2 does not read. */
-async function refuseOlderStorm({ runtime, home }: Place, before: ClusterSpec, spec: ClusterSpec): Promise<void> {
+async function refuseOlderStorm(
+  { runtime, home }: ProvisionContext,
+  before: ClusterSpec,
+  spec: ClusterSpec,
+): Promise<void> {
   if (before.apache.storm === spec.apache.storm) return;
   const isStorm3 = async ({ apache }: ClusterSpec) =>
-    (await javaFactsHere(runtime, [softwareIn(home, "apache-storm", apache.storm)])).javaNeeded !== undefined;
+    (await readLocalJavaFacts(runtime, [resolveSoftware(home, "apache-storm", apache.storm)])).javaNeeded !== undefined;
   // The name of an archive may not tell its version. Then it is taken for a newer one.
-  const isUnknown = kindOf(spec.apache.storm) === "archive" && stormMajorIn(spec.apache.storm) === null;
+  const isUnknown =
+    getSoftwareKind(spec.apache.storm) === "archive" && parseStormMajorFromName(spec.apache.storm) === null;
   if (isUnknown || !(await isStorm3(before)) || (await isStorm3(spec))) return;
-  throw refusal(
+  throw moveRefusedError(
     {
       en: `the cluster ${spec.name} runs Apache Storm 3, and up does not take it back to Storm 2`,
       zh: `集群 ${spec.name} 运行的是 Apache Storm 3，up 不会把它退回 Storm 2`,
@@ -48,17 +53,17 @@ async function refuseOlderStorm({ runtime, home }: Place, before: ClusterSpec, s
   );
 }
 
-function refusal(what: Text, why: Text, hint: Text): StormLabError {
+function moveRefusedError(what: Text, why: Text, hint: Text): StormLabError {
   return new StormLabError({ code: "SL-CLUSTER-MOVED", what, why, hint, exitCode: exitCodes.conflict });
 }
 
 /** Throws for a host that would become another node. */
 function refuseOrder(last: ClusterSpec, spec: ClusterSpec): void {
-  const used = last.hosts.slice(0, nodeCount(last));
-  for (const [index, { host, port }] of spec.hosts.slice(0, nodeCount(spec)).entries()) {
+  const used = last.hosts.slice(0, countNodes(last));
+  for (const [index, { host, port }] of spec.hosts.slice(0, countNodes(spec)).entries()) {
     const before = used.findIndex((one) => one.host === host && one.port === port);
     if (before < 0 || before === index) continue;
-    throw refusal(
+    throw moveRefusedError(
       {
         en: `${host} is node${before + 1} of the cluster ${spec.name}, and cannot become node${index + 1}`,
         zh: `${host} 是集群 ${spec.name} 的 node${before + 1}，不能变成 node${index + 1}`,
@@ -75,11 +80,11 @@ function refuseOrder(last: ClusterSpec, spec: ClusterSpec): void {
   }
 }
 
-type Seat = Pick<ClusterSpec, "target" | "home" | "engine">;
+type Deployment = Pick<ClusterSpec, "target" | "home" | "engine">;
 
-function movedAway(spec: ClusterSpec, before: Seat): StormLabError {
-  const [there, here] = [whereOf(before), whereOf(spec)];
-  return refusal(
+function targetChangedError(spec: ClusterSpec, before: Deployment): StormLabError {
+  const [there, here] = [describeDeployment(before), describeDeployment(spec)];
+  return moveRefusedError(
     {
       en: `the cluster ${spec.name} is at ${there}, and cannot move to ${here}`,
       zh: `集群 ${spec.name} 在 ${there}，不能移到 ${here}`,
@@ -92,8 +97,8 @@ function movedAway(spec: ClusterSpec, before: Seat): StormLabError {
   );
 }
 
-function ofOtherEngine({ name, engine }: ClusterSpec, before: Seat): StormLabError {
-  return refusal(
+function engineChangedError({ name, engine }: ClusterSpec, before: Deployment): StormLabError {
+  return moveRefusedError(
     {
       en: `the cluster ${name} runs ${before.engine}, and up does not change it to ${engine}`,
       zh: `集群 ${name} 由 ${before.engine} 运行，up 不会把它变成 ${engine} 的集群`,
@@ -107,16 +112,19 @@ function ofOtherEngine({ name, engine }: ClusterSpec, before: Seat): StormLabErr
 }
 
 /** Returns the engine whose state the nodes hold, whatever the cluster's file says. Null: there is no such cluster yet. */
-export async function engineThere(place: Place, name: string): Promise<ClusterSpec["engine"] | null> {
-  const onHosts = (await formerSpecs(place, name)).at(-1);
+export async function readDeployedEngine(
+  context: ProvisionContext,
+  name: string,
+): Promise<ClusterSpec["engine"] | null> {
+  const onHosts = (await readFormerSpecs(context, name)).at(-1);
   if (onHosts !== undefined) return onHosts.engine;
-  const { fs } = place.runtime;
-  const node = `${folderOf(place, name)}/node1`;
+  const { fs } = context.runtime;
+  const node = `${getClusterFolder(context, name)}/node1`;
   if ((await fs.stat(node)) === null) return null;
-  return (await fs.stat(logFolderOf(node))) === null ? "storm-lab" : "apache-storm";
+  return (await fs.stat(getLogFolder(node))) === null ? "storm-lab" : "apache-storm";
 }
 
 /** Describes the place in the words of cluster.yaml. */
-function whereOf({ target, home }: Seat): string {
+function describeDeployment({ target, home }: Deployment): string {
   return getTraits({ target }).sharesMachine ? target : `${target}:${home}`;
 }

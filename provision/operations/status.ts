@@ -1,24 +1,24 @@
 /** Describes the state of a cluster: a sentence for each part, and the topologies. It asks the cluster itself. */
-import { diskFullPrefix, errorHeadline, notEnoughSlots, visibleText } from "../../src/base/index.ts";
-import { schedulerFailed, schedulerFaultIn } from "../../src/conf/index.ts";
+import { diskFullPrefix, escapeControls, getErrorHeadline, notEnoughSlots } from "../../src/base/index.ts";
+import { parseSchedulerFailure, schedulerFailed } from "../../src/conf/index.ts";
 import { type Language, type Text, translateScheduling } from "../../src/language/index.ts";
 import {
+  type Bottleneck,
   type ClusterSummary,
+  findBottlenecks,
   findFailingSpouts,
-  type HeldBack,
-  heldBack,
-  type ThreadOfWorker,
+  listWorkerThreads,
   type TopologyInfo,
   type TopologySummary,
-  threadsOf,
+  type WorkerThreadInfo,
 } from "../../src/wire/thrift/index.ts";
-import { type ClusterLayout, layoutWithin, uiUrls } from "../cluster/layout.ts";
-import { clusterSummary, topologyInfo } from "../processes/ask-nimbus.ts";
-import { silentDaemons } from "../processes/silent-daemons.ts";
-import type { Place } from "../site/place.ts";
+import { type ClusterLayout, listUiUrls, toInternalLayout } from "../cluster/layout.ts";
+import { fetchClusterSummary, fetchTopologyInfo } from "../processes/ask-nimbus.ts";
+import { findSilentDaemons } from "../processes/silent-daemons.ts";
+import type { ProvisionContext } from "../site/place.ts";
 import type { ProcessRow } from "../site/site.ts";
-import { roleOf } from "../zookeeper-ensemble/servers.ts";
-import { siteOf } from "./site-of.ts";
+import { fetchServerRole } from "../zookeeper-ensemble/servers.ts";
+import { createSite } from "./site-of.ts";
 
 export interface ClusterStatus {
   readonly name: string;
@@ -50,9 +50,9 @@ export interface TopologyStatus {
   readonly errors: readonly ComponentError[];
   /** The spouts whose tuples all fail. */
   readonly failingSpouts: readonly string[];
-  readonly threads: readonly ThreadOfWorker[];
+  readonly threads: readonly WorkerThreadInfo[];
   /** The bolts that one core holds back. */
-  readonly heldBack: readonly HeldBack[];
+  readonly heldBack: readonly Bottleneck[];
 }
 
 export interface ComponentError {
@@ -69,92 +69,95 @@ const freshSecs = 600;
 /** The workers of a topology may need this long after its submission to start. */
 const startingSecs = 30;
 
-export async function clusterStatus(place: Place, layout: ClusterLayout): Promise<ClusterStatus> {
+export async function fetchClusterStatus(context: ProvisionContext, layout: ClusterLayout): Promise<ClusterStatus> {
   const [rows, summary, zookeeper, drpc, ui] = await Promise.all([
-    siteOf(place, layout).list(),
-    clusterSummary(place.runtime, layout),
-    zooKeeperPart(place, layout),
-    drpcParts(place, layout),
-    uiParts(place, layout),
+    createSite(context, layout).list(),
+    fetchClusterSummary(context.runtime, layout),
+    checkZooKeeper(context, layout),
+    checkDrpc(context, layout),
+    checkUi(context, layout),
   ]);
   const topologies = await Promise.all(
-    (summary?.topologies ?? []).map((each) => topologyStatus(place, layout, each, rows)),
+    (summary?.topologies ?? []).map((each) => fetchTopologyStatus(context, layout, each, rows)),
   );
   const parts = [
     zookeeper,
-    nimbusPart(summary),
-    supervisorsPart(layout, summary),
+    checkNimbus(summary),
+    checkSupervisors(layout, summary),
     ...listSupervisorProblems(summary),
     ...drpc,
     ...ui,
-    processesPart(rows),
-    ...schedulerTrouble(topologies),
-    ...topologies.flatMap(topologyTroubles),
+    checkProcesses(rows),
+    ...describeSchedulerProblem(topologies),
+    ...topologies.flatMap(describeTopologyProblems),
   ];
   return { name: layout.spec.name, well: parts.every(({ well }) => well), parts, topologies };
 }
 
-async function topologyStatus(
-  { runtime }: Place,
+async function fetchTopologyStatus(
+  { runtime }: ProvisionContext,
   layout: ClusterLayout,
   { id, name, status, num_workers, num_executors, uptime_secs, sched_status = "" }: TopologySummary,
   rows: readonly ProcessRow[],
 ): Promise<TopologyStatus> {
-  const info = await topologyInfo(runtime, layout, id);
+  const info = await fetchTopologyInfo(runtime, layout, id);
   const isJava = rows.some((row) => row.topology === id && row.isJava);
-  const told = { name, id, status, workers: num_workers, isJava, executors: num_executors, uptimeSecs: uptime_secs };
-  const errors = info === null ? [] : freshErrors(info, runtime.clock.nowMs() / 1000);
-  const silent = info === null ? [] : silentSlots(info, runningWorkers(layout, rows));
-  const [threads, held] = info === null ? [[], []] : [threadsOf(info), heldBack(info)];
+  const basics = { name, id, status, workers: num_workers, isJava, executors: num_executors, uptimeSecs: uptime_secs };
+  const errors = info === null ? [] : listRecentErrors(info, runtime.clock.nowMs() / 1000);
+  const silent = info === null ? [] : findSilentSlots(info, listRunningWorkers(layout, rows));
+  const [threads, held] = info === null ? [[], []] : [listWorkerThreads(info), findBottlenecks(info)];
   const failingSpouts = info === null ? [] : findFailingSpouts(info);
-  return { ...told, scheduling: sched_status, silent, errors, failingSpouts, threads, heldBack: held };
+  return { ...basics, scheduling: sched_status, silent, errors, failingSpouts, threads, heldBack: held };
 }
 
 /** The newest error of these topologies, in one line; null: they have had none lately. */
-export async function newestError(
-  { runtime }: Place,
+export async function fetchNewestError(
+  { runtime }: ProvisionContext,
   layout: ClusterLayout,
   names: readonly string[],
 ): Promise<string | null> {
-  const all = (await clusterSummary(runtime, layout))?.topologies ?? [];
+  const all = (await fetchClusterSummary(runtime, layout))?.topologies ?? [];
   const wanted = all.filter(({ name, status }) => names.includes(name) && status !== "KILLED");
-  const infos = await Promise.all(wanted.map(({ id }) => topologyInfo(runtime, layout, id)));
-  const errors = infos.flatMap((info) => (info === null ? [] : freshErrors(info, runtime.clock.nowMs() / 1000)));
+  const infos = await Promise.all(wanted.map(({ id }) => fetchTopologyInfo(runtime, layout, id)));
+  const errors = infos.flatMap((info) => (info === null ? [] : listRecentErrors(info, runtime.clock.nowMs() / 1000)));
   const [newest] = errors.sort((a, b) => a.secondsAgo - b.secondsAgo);
   if (newest === undefined) return null;
   return `${newest.component === "__system" ? `worker ${newest.worker}` : newest.component}: ${newest.text}`;
 }
 
 /** Each worker that runs, as `topology-id host:port`. */
-function runningWorkers(layout: ClusterLayout, rows: readonly ProcessRow[]): Set<string> {
+function listRunningWorkers(layout: ClusterLayout, rows: readonly ProcessRow[]): Set<string> {
   // nimbus knows the nodes by the names that they have for each other.
-  const hosts = new Map(layoutWithin(layout).nodes.map(({ name, address }) => [name, address]));
+  const hosts = new Map(toInternalLayout(layout).nodes.map(({ name, address }) => [name, address]));
   const workers = rows.filter(({ role, state }) => role === "worker" && state === "running");
   return new Set(workers.map(({ topology, node, ports: [port] }) => `${topology} ${hosts.get(node)}:${port}`));
 }
 
 /** A worker that lives has a process, and has told nimbus of its executors; one that was killed has only told. */
-function silentSlots({ id, executors }: TopologyInfo, running: ReadonlySet<string>): string[] {
-  const slots = executors.map(({ host, port, stats }) => ({ slot: `${host}:${port}`, hasTold: stats !== undefined }));
-  const silent = slots.filter(({ slot, hasTold }) => !hasTold || !running.has(`${id} ${slot}`));
+function findSilentSlots({ id, executors }: TopologyInfo, running: ReadonlySet<string>): string[] {
+  const slots = executors.map(({ host, port, stats }) => ({
+    slot: `${host}:${port}`,
+    hasReported: stats !== undefined,
+  }));
+  const silent = slots.filter(({ slot, hasReported }) => !hasReported || !running.has(`${id} ${slot}`));
   return [...new Set(silent.map(({ slot }) => slot))].sort();
 }
 
 /** Returns the newest error of each component, if it is new. */
-export function freshErrors({ errors }: TopologyInfo, nowSecs: number): ComponentError[] {
+export function listRecentErrors({ errors }: TopologyInfo, nowSecs: number): ComponentError[] {
   return [...errors]
     .flatMap(([component, [newest]]) => (newest === undefined ? [] : [{ component, ...newest }]))
     .map(({ component, error, error_time_secs, host = "?", port = 0 }) => ({
       component,
       worker: `${host}:${port}`,
       secondsAgo: Math.max(0, Math.round(nowSecs - error_time_secs)),
-      text: visibleText(errorHeadline(error)),
+      text: escapeControls(getErrorHeadline(error)),
     }))
     .filter(({ secondsAgo }) => secondsAgo <= freshSecs);
 }
 
-function schedulerTrouble(topologies: readonly TopologyStatus[]): StatusPart[] {
-  const [fault] = topologies.flatMap(({ scheduling }) => schedulerFaultIn(scheduling) ?? []).map(visibleText);
+function describeSchedulerProblem(topologies: readonly TopologyStatus[]): StatusPart[] {
+  const [fault] = topologies.flatMap(({ scheduling }) => parseSchedulerFailure(scheduling) ?? []).map(escapeControls);
   if (fault === undefined) return [];
   return [
     { well: false, text: { en: `${schedulerFailed}${fault}`, zh: `调度器出错，改由 DefaultScheduler 决定：${fault}` } },
@@ -166,10 +169,10 @@ export function describeScheduling(scheduling: string, language: Language): stri
   return translateScheduling(scheduling.split(`. ${schedulerFailed}`)[0] ?? "", language);
 }
 
-function topologyTroubles(topology: TopologyStatus): StatusPart[] {
+function describeTopologyProblems(topology: TopologyStatus): StatusPart[] {
   const { name, status, workers, silent, errors, uptimeSecs, scheduling, failingSpouts } = topology;
-  const why = (language: Language) =>
-    scheduling === "" ? "" : ` (${visibleText(translateScheduling(scheduling, language))})`;
+  const describeReason = (language: Language) =>
+    scheduling === "" ? "" : ` (${escapeControls(translateScheduling(scheduling, language))})`;
   const isSilent = status === "ACTIVE" && (workers === 0 || silent.length > 0);
   const hasNoSlot = workers === 0 && scheduling.startsWith(notEnoughSlots);
   if (isSilent && !hasNoSlot && errors.length === 0 && uptimeSecs < startingSecs)
@@ -190,14 +193,14 @@ function topologyTroubles(topology: TopologyStatus): StatusPart[] {
   if (isSilent)
     troubles.unshift(
       workers === 0
-        ? { en: `${name}: it has no worker${why("en")}`, zh: `${name}：没有 worker${why("zh")}` }
+        ? { en: `${name}: it has no worker${describeReason("en")}`, zh: `${name}：没有 worker${describeReason("zh")}` }
         : {
             en: `${name}: no worker lives on ${silent.join(", ")}`,
             zh: `${name}：${silent.join("、")} 上没有存活的 worker`,
           },
     );
   if (status === "ACTIVE")
-    for (const spout of failingSpouts.map(visibleText))
+    for (const spout of failingSpouts.map(escapeControls))
       troubles.push({
         en: `${name}: the tuples of ${spout} fail or time out, and none is acked`,
         zh: `${name}：${spout} 的 tuple 不断失败或超时，没有一个被 ack`,
@@ -205,8 +208,10 @@ function topologyTroubles(topology: TopologyStatus): StatusPart[] {
   return troubles.map((text) => ({ well: false, text }));
 }
 
-async function zooKeeperPart({ runtime }: Place, { zooKeepers }: ClusterLayout): Promise<StatusPart> {
-  const roles = await Promise.all(zooKeepers.map(async (seat) => ({ id: seat.id, role: await roleOf(runtime, seat) })));
+async function checkZooKeeper({ runtime }: ProvisionContext, { zooKeepers }: ClusterLayout): Promise<StatusPart> {
+  const roles = await Promise.all(
+    zooKeepers.map(async (server) => ({ id: server.id, role: await fetchServerRole(runtime, server) })),
+  );
   const leader = roles.find(({ role }) => role === "leader" || role === "standalone");
   const serving = roles.filter(({ role }) => role !== "looking").length;
   const all = roles.length;
@@ -223,20 +228,20 @@ async function zooKeeperPart({ runtime }: Place, { zooKeepers }: ClusterLayout):
   return { well: leader !== undefined && serving === all, text };
 }
 
-function nimbusPart(summary: ClusterSummary | null): StatusPart {
+function checkNimbus(summary: ClusterSummary | null): StatusPart {
   const leader = summary?.nimbuses.find(({ isLeader }) => isLeader);
   if (summary === null || leader === undefined)
     return { well: false, text: { en: "nimbus: none leads", zh: "nimbus：没有 leader" } };
   const others = summary.nimbuses.length - 1;
-  const place = `${leader.host}:${leader.port}`;
+  const address = `${leader.host}:${leader.port}`;
   const waiting = others === 0 ? ["", ""] : [`, ${others} more can take over`, `，另有 ${others} 个随时接替`];
   return {
     well: true,
-    text: { en: `nimbus: ${place} leads${waiting[0]}`, zh: `nimbus：${place} 是 leader${waiting[1]}` },
+    text: { en: `nimbus: ${address} leads${waiting[0]}`, zh: `nimbus：${address} 是 leader${waiting[1]}` },
   };
 }
 
-function supervisorsPart({ spec }: ClusterLayout, summary: ClusterSummary | null): StatusPart {
+function checkSupervisors({ spec }: ClusterLayout, summary: ClusterSummary | null): StatusPart {
   const supervisors = summary?.supervisors ?? [];
   const slots = supervisors.reduce((sum, { num_workers }) => sum + num_workers, 0);
   const used = supervisors.reduce((sum, { num_used_workers }) => sum + num_used_workers, 0);
@@ -251,7 +256,7 @@ function supervisorsPart({ spec }: ClusterLayout, summary: ClusterSummary | null
 function listSupervisorProblems(summary: ClusterSummary | null): StatusPart[] {
   return (summary?.supervisors ?? []).flatMap(({ host, problem }) => {
     if (problem === undefined) return [];
-    const why = visibleText(problem);
+    const why = escapeControls(problem);
     const zh = why.replace(diskFullPrefix.en, diskFullPrefix.zh);
     const text = {
       en: `the supervisor on ${host} offers no slots: ${why}`,
@@ -261,35 +266,35 @@ function listSupervisorProblems(summary: ClusterSummary | null): StatusPart[] {
   });
 }
 
-async function drpcParts({ runtime }: Place, layout: ClusterLayout): Promise<StatusPart[]> {
+async function checkDrpc({ runtime }: ProvisionContext, layout: ClusterLayout): Promise<StatusPart[]> {
   const { count } = layout.spec.drpc;
   if (count === 0) return [];
-  const silent = await silentDaemons(runtime, layout, "drpc");
+  const silent = await findSilentDaemons(runtime, layout, "drpc");
   const taking = count - silent.length;
   const text = { en: `DRPC: ${taking} of ${count} take calls`, zh: `DRPC：${taking}/${count} 可以调用` };
   return [{ well: silent.length === 0, text }];
 }
 
-async function uiParts({ runtime }: Place, layout: ClusterLayout): Promise<StatusPart[]> {
-  const urls = uiUrls(layout);
+async function checkUi({ runtime }: ProvisionContext, layout: ClusterLayout): Promise<StatusPart[]> {
+  const urls = listUiUrls(layout);
   if (urls.length === 0) return [];
-  const silent = await silentDaemons(runtime, layout, "ui");
-  const shown = urls.filter((url) => !silent.some((place) => url.includes(place))).join("  ");
+  const silent = await findSilentDaemons(runtime, layout, "ui");
+  const shown = urls.filter((url) => !silent.some((address) => url.includes(address))).join("  ");
   const text =
     shown === "" ? { en: "UI: does not answer", zh: "UI：没有应答" } : { en: `UI: ${shown}`, zh: `UI：${shown}` };
   return [{ well: silent.length === 0, text }];
 }
 
-function processesPart(rows: readonly ProcessRow[]): StatusPart {
+function checkProcesses(rows: readonly ProcessRow[]): StatusPart {
   const bad = rows.filter(({ state }) => state !== "running");
   if (bad.length === 0)
     return { well: true, text: { en: `processes: ${rows.length} run`, zh: `进程：${rows.length} 个在运行` } };
-  const told = (words: (row: ProcessRow) => string) => bad.map(words).join(", ");
+  const joinRows = (describeRow: (row: ProcessRow) => string) => bad.map(describeRow).join(", ");
   return {
     well: false,
     text: {
-      en: `processes: ${told(({ id, state }) => `${id} is ${state}`)}`,
-      zh: `进程：${told(({ id, state }) => `${id} ${stateInChinese[state]}`)}`,
+      en: `processes: ${joinRows(({ id, state }) => `${id} is ${state}`)}`,
+      zh: `进程：${joinRows(({ id, state }) => `${id} ${stateInChinese[state]}`)}`,
     },
   };
 }

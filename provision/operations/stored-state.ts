@@ -1,12 +1,12 @@
 /** Opens what a cluster stores in ZooKeeper, as a client on this machine. */
-import { memoryPlace, readStormConf, type StormConf } from "../../src/conf/index.ts";
+import { getZooKeeperSettings, readStormConf, type StormConf } from "../../src/conf/index.ts";
 import type { ClusterState } from "../../src/state/index.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
-import type { Place } from "../site/place.ts";
+import type { ProvisionContext } from "../site/place.ts";
 
 /** Reads the storm.yaml of the cluster's clients, and logs in to the jump host if the cluster is behind one. */
 export async function prepareClient(
-  place: Place,
+  place: ProvisionContext,
   { spec, clientYaml }: ClusterLayout,
   onWarning: (warning: string) => void,
 ): Promise<StormConf> {
@@ -18,13 +18,13 @@ export async function prepareClient(
 
 /** Runs `work` and closes the connection. `timeoutMs`: how long to wait for a ZooKeeper that does not answer. */
 export async function withClusterState(
-  { runtime }: Place,
+  { runtime }: ProvisionContext,
   conf: StormConf,
   timeoutMs: number,
   work: (state: ClusterState) => Promise<unknown>,
 ): Promise<void> {
   // Few commands need this code.
   const { openClusterState } = await import("../../src/state/index.ts");
-  const state = openClusterState(runtime, { ...memoryPlace(conf), patienceMs: timeoutMs });
+  const state = openClusterState(runtime, { ...getZooKeeperSettings(conf), connectionTimeoutMs: timeoutMs });
   await work(state).finally(() => state.close());
 }

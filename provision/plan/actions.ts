@@ -1,10 +1,10 @@
 /** A plan consists of actions. Each can describe itself before it is done, and can be undone. */
 import type { Text } from "../../src/language/index.ts";
-import { type ApacheSoftware, getText, titleOf } from "../apache/software.ts";
+import { type ApacheSoftware, formatSoftwareTitle, getText } from "../apache/software.ts";
 import type { Daemon, Node } from "../cluster/layout.ts";
 import type { ClusterPart } from "../cluster/node-part.ts";
 import type { ManagedProcess } from "../machine/managed-process.ts";
-import type { WantedFile } from "../machine/wanted-file.ts";
+import type { DesiredFile } from "../machine/wanted-file.ts";
 
 export type Action =
   /** `isPrivate`: only its owner may enter the folder, even if the command shares its other files. */
@@ -12,7 +12,7 @@ export type Action =
   /** Older versions made a cluster's folder readable for all users. */
   | { readonly kind: "restrict"; readonly path: string }
   /** `before`: the present content; null: nothing is there. */
-  | ({ readonly kind: "file"; readonly before: string | null } & WantedFile)
+  | ({ readonly kind: "file"; readonly before: string | null } & DesiredFile)
   | { readonly kind: "remove"; readonly path: string; readonly what: Text }
   /** The program stays for other clusters. */
   | { readonly kind: "software"; readonly software: ApacheSoftware }
@@ -56,7 +56,7 @@ export interface PlannedStep {
   readonly text: Text;
 }
 
-export function stepsOf({ actions }: Plan): PlannedStep[] {
+export function listSteps({ actions }: Plan): PlannedStep[] {
   return actions.flatMap((action): PlannedStep[] =>
     action.kind === "hosts"
       ? action.parts.flatMap(({ name: node, actions: own }) =>
@@ -67,8 +67,8 @@ export function stepsOf({ actions }: Plan): PlannedStep[] {
 }
 
 /** Returns the steps that end something, and those among them whose loss is permanent. */
-export function endingsOf(plan: Plan): Readonly<Record<"all" | "forGood", readonly PlannedStep[]>> {
-  const steps = stepsOf(plan);
+export function listDestructiveSteps(plan: Plan): Readonly<Record<"all" | "forGood", readonly PlannedStep[]>> {
+  const steps = listSteps(plan);
   const forGood = steps.filter(
     ({ action }) => action.kind === "remove" || (action.kind === "stop" && action.isForGood === true),
   );
@@ -115,7 +115,7 @@ export function describeAction(action: Action): Text {
       };
     }
     case "start": {
-      const daemons = action.daemons.map(nameWithPort).join(", ");
+      const daemons = action.daemons.map(formatDaemonName).join(", ");
       return { en: `start ${daemons}`, zh: `启动 ${daemons}` };
     }
     case "workers":
@@ -131,7 +131,7 @@ export function describeAction(action: Action): Text {
     case "install":
       return { en: `put storm-lab at ${action.path}`, zh: `把 storm-lab 放到 ${action.path}` };
     case "put": {
-      const [title, { home }] = [titleOf(action.software), action.software];
+      const [title, { home }] = [formatSoftwareTitle(action.software), action.software];
       return { en: `put ${title} at ${home}`, zh: `把 ${title} 放到 ${home}` };
     }
     case "service":
@@ -153,7 +153,7 @@ export function onNode(node: string, { en, zh }: Text): Text {
   return { en: `${node}: ${en}`, zh: `${node}：${zh}` };
 }
 
-function nameWithPort({ id, ports }: Daemon): string {
+function formatDaemonName({ id, ports }: Daemon): string {
   const [first] = ports;
   return first === undefined ? id : `${id} (${first.host}:${first.port})`;
 }

@@ -2,14 +2,14 @@
  * Computes the actions that lead from the present state of a cluster to the wanted one. This code is pure, so the plan that is shown is the
  * one that is carried out.
  */
-import { shellWord } from "../../src/base/index.ts";
+import { quoteShellArg } from "../../src/base/index.ts";
 import type { Catalogue, Text } from "../../src/language/index.ts";
-import { titleOf } from "../apache/software.ts";
+import { formatSoftwareTitle } from "../apache/software.ts";
 import type { ClusterLayout, Daemon } from "../cluster/layout.ts";
-import { nodePart } from "../cluster/node-part.ts";
-import { localStateOf } from "../cluster/storm-yaml.ts";
+import { extractNodeLayout } from "../cluster/node-part.ts";
+import { getLocalStateFolder } from "../cluster/storm-yaml.ts";
 import type { ManagedProcess } from "../machine/managed-process.ts";
-import type { WantedFile } from "../machine/wanted-file.ts";
+import type { DesiredFile } from "../machine/wanted-file.ts";
 import type { Action, Plan } from "./actions.ts";
 
 /** The running processes. */
@@ -42,7 +42,7 @@ export interface Observed extends ObservedProcesses {
  */
 export function planUp(
   layout: ClusterLayout,
-  files: readonly WantedFile[],
+  files: readonly DesiredFile[],
   folders: readonly string[],
   observed: Observed,
   program: "same" | "other" = "same",
@@ -61,7 +61,7 @@ export function planUp(
     if (daemon === undefined)
       return stopWithWorkers(observed, process, reasons.gone).map((action) => ({ ...action, isForGood: true }));
     if (program === "other") return stopWithWorkers(observed, process, reasons.program);
-    if (replaced.includes(daemon)) return stopWithWorkers(observed, process, replacedBy(layout, daemon));
+    if (replaced.includes(daemon)) return stopWithWorkers(observed, process, describeReplacement(layout, daemon));
     if (observed.atOldAddress?.includes(process.id) === true) return [stop(process, reasons.address)];
     const isChanged = daemon.configFiles.some((file) => changed.has(file));
     return isChanged ? [stop(process, reasons.changed)] : [];
@@ -87,28 +87,28 @@ export function planUp(
       }),
     ),
     ...(starts.length === 0 ? [] : [{ kind: "start" as const, daemons: starts }]),
-    ...(program === "other" ? workersBack(layout, observed) : []),
+    ...(program === "other" ? planWorkerRecovery(layout, observed) : []),
   ];
   if (actions.length > 0) actions.push({ kind: "verify", what: verifyText(layout) });
-  return { summary: summaryOf(layout, observed, actions, starts), actions };
+  return { summary: summarizePlan(layout, observed, actions, starts), actions };
 }
 
 /** `startAll`: the script as it is now. It tells with which of Apache's programs the daemon was started last. */
 function hasOtherApache({ id, node, args }: Daemon, startAll: string | null | undefined): boolean {
   const line = startAll?.split("\n").find((each) => each.startsWith(`start ${node} ${id} `)) ?? "";
-  const now = ` --apache ${shellWord(args.at(-1) ?? "")}`;
+  const now = ` --apache ${quoteShellArg(args.at(-1) ?? "")}`;
   return args.includes("--apache") && line.includes(" --apache ") && !line.endsWith(now);
 }
 
-function replacedBy({ software }: ClusterLayout, { args }: Daemon): Text {
-  const title = software.filter(({ home }) => args.includes(home)).map(titleOf);
+function describeReplacement({ software }: ClusterLayout, { args }: Daemon): Text {
+  const title = software.filter(({ home }) => args.includes(home)).map(formatSoftwareTitle);
   return { en: `${title} replaces it`, zh: `由 ${title} 接替` };
 }
 
 /** A supervisor of Storm 3 ends when it finds the folder of a worker of Storm 2. */
 function forgetWorkers(observed: ObservedProcesses, { id, folder }: Daemon): Action[] {
   const orphans = observed.running.has(id) ? [] : (observed.workers.get(id) ?? []);
-  const path = `${localStateOf(folder)}/workers`;
+  const path = `${getLocalStateFolder(folder)}/workers`;
   const what = {
     en: `${path}/ and the old heartbeats in ZooKeeper: another Storm may not read them; the workers start again`,
     zh: `${path}/ 和 ZooKeeper 里的旧心跳：另一个 Storm 可能读不了它们；worker 会重新启动`,
@@ -117,25 +117,25 @@ function forgetWorkers(observed: ObservedProcesses, { id, folder }: Daemon): Act
 }
 
 /** Only daemons matter here; everything else is assumed to be right. */
-const nothingElse = { files: new Map<string, string>(), folders: new Set<string>(), spareNodes: [] } as const;
+const daemonsOnlyDefaults = { files: new Map<string, string>(), folders: new Set<string>(), spareNodes: [] } as const;
 
 /** For one machine: restarts the nodes one after the other, and waits each time until the cluster works again. */
 export function planUpgrade(layout: ClusterLayout, observed: ObservedProcesses): Plan {
   const actions = layout.nodes.flatMap(({ name }) => {
-    const part = nodePart(layout, name);
+    const part = extractNodeLayout(layout, name);
     const running = new Map([...observed.running].filter(([id]) => part.daemons.some((daemon) => daemon.id === id)));
     const software = new Set(part.software.map(({ home }) => home));
-    const own: Observed = { running, workers: observed.workers, software, ...nothingElse };
+    const own: Observed = { running, workers: observed.workers, software, ...daemonsOnlyDefaults };
     return running.size === 0 ? [] : planUp(part, [], [], own, "other").actions;
   });
-  return { summary: upgradeText(layout), actions };
+  return { summary: describeUpgrade(layout), actions };
 }
 
-export function upgradeText({ spec: { name } }: ClusterLayout): Text {
+export function describeUpgrade({ spec: { name } }: ClusterLayout): Text {
   return { en: `upgrade the cluster ${name}, node by node`, zh: `逐个节点升级集群 ${name}` };
 }
 
-function workersBack({ daemons, nodes }: ClusterLayout, observed: ObservedProcesses): Action[] {
+function planWorkerRecovery({ daemons, nodes }: ClusterLayout, observed: ObservedProcesses): Action[] {
   return [...observed.workers].flatMap(([id, { length: count }]): Action[] => {
     const node = nodes.find(({ name }) => name === daemons.find((daemon) => daemon.id === id)?.node);
     const isStopped = count > 0 && observed.running.has(id);
@@ -156,9 +156,9 @@ export function planDown(
   keepData: boolean,
   isIdle = true,
 ): Plan {
-  const rank = (id: string) => stopOrder.findIndex((role) => id.startsWith(role));
+  const getRank = (id: string) => stopOrder.findIndex((role) => id.startsWith(role));
   const stops = [...observed.running.values()]
-    .sort((a, b) => rank(a.id) - rank(b.id))
+    .sort((a, b) => getRank(a.id) - getRank(b.id))
     .flatMap((process) => stopWithWorkers(observed, process, keepData ? reasons.kept : reasons.removed));
   const orphans = [...observed.workers].flatMap(([id, workers]) =>
     observed.running.has(id) ? [] : workers.map((worker) => stop(worker, reasons.orphan)),
@@ -210,7 +210,7 @@ export function verifyText({ spec }: ClusterLayout): Text {
   };
 }
 
-function summaryOf(
+function summarizePlan(
   { spec }: ClusterLayout,
   observed: Observed,
   actions: readonly Action[],

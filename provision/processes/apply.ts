@@ -9,7 +9,7 @@ import type { Daemon } from "../cluster/layout.ts";
 import { endProcess, type ManagedProcess } from "../machine/managed-process.ts";
 import { makeExecutable, makeFolderPrivate, makePrivate } from "../machine/wanted-file.ts";
 import { type Action, describeAction, type Plan, type PlanStep } from "../plan/actions.ts";
-import { untilLaunched } from "./workers.ts";
+import { waitForWorkers } from "./workers.ts";
 
 export interface ApplyOptions {
   readonly onStep?: (step: PlanStep) => void;
@@ -34,7 +34,7 @@ export async function applyPlan(runtime: Runtime, plan: Plan, options: ApplyOpti
       const text = describeAction(action);
       const files = action.kind === "folder" || action.kind === "file";
       options.onStep?.({ step, total, state: "begin", text, files });
-      await carryOut(runtime, action, options, (undone, undo) =>
+      await executeAction(runtime, action, options, (undone, undo) =>
         undos.push({ step, total, text: undone, files, undo }),
       );
       options.onStep?.({ step, total, state: "done", text, files });
@@ -50,15 +50,20 @@ export async function applyPlan(runtime: Runtime, plan: Plan, options: ApplyOpti
   }
 }
 
-type Undoable = (text: Text, undo: () => Promise<void>) => void;
+type RegisterUndo = (text: Text, undo: () => Promise<void>) => void;
 
-async function carryOut(runtime: Runtime, action: Action, options: ApplyOptions, undoable: Undoable): Promise<void> {
+async function executeAction(
+  runtime: Runtime,
+  action: Action,
+  options: ApplyOptions,
+  undoable: RegisterUndo,
+): Promise<void> {
   const { fs } = runtime;
   switch (action.kind) {
     case "folder": {
-      const made = await firstMissing(runtime, action.path);
+      const made = await findFirstMissingFolder(runtime, action.path);
       await fs.makeDirectory(action.path);
-      if (made !== null) undoable(removed(`${made}/`), () => fs.remove(made));
+      if (made !== null) undoable(describeRemoval(`${made}/`), () => fs.remove(made));
       if (action.isPrivate === true) await makeFolderPrivate(runtime, action.path);
       return;
     }
@@ -66,7 +71,9 @@ async function carryOut(runtime: Runtime, action: Action, options: ApplyOptions,
       return makeFolderPrivate(runtime, action.path);
     case "file":
       undoable(
-        action.before === null ? removed(action.path) : { en: `restored ${action.path}`, zh: `已恢复 ${action.path}` },
+        action.before === null
+          ? describeRemoval(action.path)
+          : { en: `restored ${action.path}`, zh: `已恢复 ${action.path}` },
         () => (action.before === null ? fs.remove(action.path) : fs.writeFile(action.path, Buffer.from(action.before))),
       );
       await replaceFile(fs, action.path, Buffer.from(action.text));
@@ -82,7 +89,7 @@ async function carryOut(runtime: Runtime, action: Action, options: ApplyOptions,
     case "start":
       return startAll(runtime, action.daemons, options, undoable);
     case "workers":
-      return untilLaunched(runtime, action.node, action.count);
+      return waitForWorkers(runtime, action.node, action.count);
     case "verify":
       return options.verify?.();
     default:
@@ -94,7 +101,7 @@ async function startAll(
   runtime: Runtime,
   daemons: readonly Daemon[],
   options: ApplyOptions,
-  undoable: Undoable,
+  undoable: RegisterUndo,
 ): Promise<void> {
   const outcomes = await Promise.allSettled(
     daemons.map((daemon) => must(options.start, "a way to start daemons")(daemon)),
@@ -108,12 +115,12 @@ async function startAll(
   for (const outcome of outcomes) if (outcome.status === "rejected") throw outcome.reason;
 }
 
-function removed(path: string): Text {
+function describeRemoval(path: string): Text {
   return { en: `removed ${path}`, zh: `已删除 ${path}` };
 }
 
 /** Returns the highest missing folder of the path. Null: all exist. */
-async function firstMissing(runtime: Runtime, path: string): Promise<string | null> {
+async function findFirstMissingFolder(runtime: Runtime, path: string): Promise<string | null> {
   let missing: string | null = null;
   for (let at = path; at !== "" && at !== "."; at = at.slice(0, Math.max(0, at.lastIndexOf("/")))) {
     if ((await runtime.fs.stat(at)) !== null) return missing;

@@ -5,21 +5,21 @@ import { type ClusterSummary, Nimbus, type TopologyInfo } from "../../src/wire/t
 import type { ClusterLayout } from "../cluster/layout.ts";
 
 /** A starting nimbus is asked again soon, so no answer may delay that. */
-const answerMs = 2000;
+const responseTimeoutMs = 2000;
 
 /** Returns null when no nimbus can be reached, or none leads. */
-export function clusterSummary(runtime: Runtime, layout: ClusterLayout): Promise<ClusterSummary | null> {
-  return askAnyNimbus(runtime, layout, (calls) => calls.getClusterInfo());
+export function fetchClusterSummary(runtime: Runtime, layout: ClusterLayout): Promise<ClusterSummary | null> {
+  return callAnyNimbus(runtime, layout, (calls) => calls.getClusterInfo());
 }
 
 /** With the newest error of each component; null as above, or when there is no such topology. */
-export function topologyInfo(runtime: Runtime, layout: ClusterLayout, id: string): Promise<TopologyInfo | null> {
+export function fetchTopologyInfo(runtime: Runtime, layout: ClusterLayout, id: string): Promise<TopologyInfo | null> {
   const options = { num_err_choice: "ONE" as const };
-  return askAnyNimbus(runtime, layout, (calls) => calls.getTopologyInfoWithOpts({ id, options }));
+  return callAnyNimbus(runtime, layout, (calls) => calls.getTopologyInfoWithOpts({ id, options }));
 }
 
 /** Returns the answer of the first nimbus that gives one. Null: none does. */
-export async function askAnyNimbus<T>(
+export async function callAnyNimbus<T>(
   runtime: Runtime,
   layout: ClusterLayout,
   ask: (calls: Calls<typeof Nimbus.methods>) => Promise<T>,
@@ -31,8 +31,8 @@ export async function askAnyNimbus<T>(
         host: address,
         port: nimbusPort,
         service: Nimbus,
-        connectTimeoutMs: answerMs,
-        timeoutMs: answerMs,
+        connectTimeoutMs: responseTimeoutMs,
+        timeoutMs: responseTimeoutMs,
       });
       return await ask(nimbus.calls);
     } catch {

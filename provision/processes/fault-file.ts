@@ -4,13 +4,22 @@
  */
 
 import { dirname } from "node:path";
-import { type FaultPlan, type NetworkFault, parseFaultPlan, replaceFile, textOf } from "../../src/base/index.ts";
-import { type ClusterLayout, faultFileOf, layoutWithin } from "../cluster/layout.ts";
-import { folderOf, type Place } from "../site/place.ts";
+import {
+  type FaultPlan,
+  type NetworkFault,
+  parseFaultPlan,
+  readTextIfExists,
+  replaceFile,
+} from "../../src/base/index.ts";
+import { type ClusterLayout, getFaultFilePath, toInternalLayout } from "../cluster/layout.ts";
+import { getClusterFolder, type ProvisionContext } from "../site/place.ts";
 
 /** Returns the present network faults. */
-export async function networkFaults(place: Place, { spec }: ClusterLayout): Promise<readonly NetworkFault[]> {
-  const text = await textOf(place.runtime.fs, faultFileOf(folderOf(place, spec.name)));
+export async function readNetworkFaults(
+  context: ProvisionContext,
+  { spec }: ClusterLayout,
+): Promise<readonly NetworkFault[]> {
+  const text = await readTextIfExists(context.runtime.fs, getFaultFilePath(getClusterFolder(context, spec.name)));
   if (text === null) return [];
   try {
     return parseFaultPlan(text).faults;
@@ -21,20 +30,24 @@ export async function networkFaults(place: Place, { spec }: ClusterLayout): Prom
 }
 
 /** Returns the file's text, which is the same on all machines. */
-export function faultText(layout: ClusterLayout, faults: readonly NetworkFault[]): string {
-  const plan: FaultPlan = { v: 1, nodes: faultNodes(layoutWithin(layout)), faults };
+export function formatFaultFile(layout: ClusterLayout, faults: readonly NetworkFault[]): string {
+  const plan: FaultPlan = { v: 1, nodes: listFaultNodes(toInternalLayout(layout)), faults };
   return `${JSON.stringify(plan)}\n`;
 }
 
 /** Writes this machine's file. */
-export async function writeFaults(place: Place, layout: ClusterLayout, faults: readonly NetworkFault[]): Promise<void> {
-  const path = faultFileOf(folderOf(place, layout.spec.name));
-  await place.runtime.fs.makeDirectory(dirname(path));
-  await replaceFile(place.runtime.fs, path, Buffer.from(faultText(layout, faults)));
+export async function writeFaults(
+  context: ProvisionContext,
+  layout: ClusterLayout,
+  faults: readonly NetworkFault[],
+): Promise<void> {
+  const path = getFaultFilePath(getClusterFolder(context, layout.spec.name));
+  await context.runtime.fs.makeDirectory(dirname(path));
+  await replaceFile(context.runtime.fs, path, Buffer.from(formatFaultFile(layout, faults)));
 }
 
 /** ZooKeeper's servers share an address, so their ports identify them. A node with its own address is identified by that. */
-function faultNodes({ nodes, daemons }: ClusterLayout): FaultPlan["nodes"] {
+function listFaultNodes({ nodes, daemons }: ClusterLayout): FaultPlan["nodes"] {
   const shared = new Set(
     daemons.flatMap(({ role, ports }) => (role === "zookeeper" ? ports.map(({ host }) => host) : [])),
   );

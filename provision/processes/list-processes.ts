@@ -1,5 +1,5 @@
 /** Lists the processes of a cluster on this machine. */
-import { type Runtime, textOf } from "../../src/base/index.ts";
+import { type Runtime, readTextIfExists } from "../../src/base/index.ts";
 import type { ClusterLayout, Daemon } from "../cluster/layout.ts";
 import type { ManagedProcess } from "../machine/managed-process.ts";
 import type { ProcessRow } from "../site/site.ts";
@@ -10,32 +10,36 @@ export async function listProcesses(runtime: Runtime, layout: ClusterLayout): Pr
   const { running, workers } = await observeProcesses(runtime, layout.folder);
   const rows: ProcessRow[] = [];
   for (const daemon of layout.daemons) {
-    rows.push(await daemonRow(runtime, daemon, running.get(daemon.id)));
-    for (const worker of workers.get(daemon.id) ?? []) rows.push(await workerRow(runtime, daemon, worker));
+    rows.push(await buildDaemonRow(runtime, daemon, running.get(daemon.id)));
+    for (const worker of workers.get(daemon.id) ?? []) rows.push(await buildWorkerRow(runtime, daemon, worker));
   }
   return rows;
 }
 
-async function daemonRow(runtime: Runtime, daemon: Daemon, managed: ManagedProcess | undefined): Promise<ProcessRow> {
+async function buildDaemonRow(
+  runtime: Runtime,
+  daemon: Daemon,
+  managed: ManagedProcess | undefined,
+): Promise<ProcessRow> {
   const { id, role, node } = daemon;
   const ports = daemon.ports.map(({ port }) => port);
-  const state = await stateOf(runtime, managed);
+  const state = await readProcessState(runtime, managed);
   // An orderly end takes the file away.
-  const hasDied = managed === undefined && (await textOf(runtime.fs, daemon.pidFile)) !== null;
+  const hasDied = managed === undefined && (await readTextIfExists(runtime.fs, daemon.pidFile)) !== null;
   const row = { id, role, node, state, pid: managed?.pid ?? null, ports, topology: null };
   return hasDied ? { ...row, hasDied } : row;
 }
 
-async function workerRow(runtime: Runtime, { node }: Daemon, worker: WorkerProcess): Promise<ProcessRow> {
+async function buildWorkerRow(runtime: Runtime, { node }: Daemon, worker: WorkerProcess): Promise<ProcessRow> {
   const { id, pid, port, topologyId } = worker;
-  const state = await stateOf(runtime, worker);
+  const state = await readProcessState(runtime, worker);
   const java = worker.isJava ? { isJava: true as const } : {};
   return { id, role: "worker", node, state, pid, ports: [port], topology: topologyId, ...java };
 }
 
 /** The third field of `/proc/pid/stat` is T for a process that a signal has stopped. Source: proc(5). */
-async function stateOf(runtime: Runtime, managed: ManagedProcess | undefined): Promise<ProcessRow["state"]> {
+async function readProcessState(runtime: Runtime, managed: ManagedProcess | undefined): Promise<ProcessRow["state"]> {
   if (managed === undefined) return "stopped";
-  const stat = (await textOf(runtime.fs, `/proc/${managed.pid}/stat`).catch(() => null)) ?? "";
+  const stat = (await readTextIfExists(runtime.fs, `/proc/${managed.pid}/stat`).catch(() => null)) ?? "";
   return stat.slice(stat.lastIndexOf(")") + 2).startsWith("T") ? "paused" : "running";
 }

@@ -2,14 +2,14 @@
 import { exitCodes, type NetworkFault, type Signal, StormLabError } from "../../src/base/index.ts";
 import type { ApacheSoftware } from "../apache/software.ts";
 import type { ClusterSpec } from "../cluster/cluster-spec.ts";
-import { clusterFiles, clusterFolders } from "../cluster/files.ts";
+import { buildClusterFiles, listClusterFolders } from "../cluster/files.ts";
 import type { ClusterLayout, Node } from "../cluster/layout.ts";
-import { localStateOf, logFolderOf } from "../cluster/storm-yaml.ts";
+import { getLocalStateFolder, getLogFolder } from "../cluster/storm-yaml.ts";
 import { type LaunchedDaemon, launchDaemon } from "../machine/launch-daemon.ts";
 import { endProcess, type ManagedProcess } from "../machine/managed-process.ts";
 import type { Plan } from "../plan/actions.ts";
 import { planDown, planUp, planUpgrade, stopOrder } from "../plan/make-plan.ts";
-import type { Place } from "../site/place.ts";
+import type { ProvisionContext } from "../site/place.ts";
 import type { ApplyDownOptions, ApplyUpOptions, PreparedUp, ProcessRow, Site } from "../site/site.ts";
 import { applyPlan } from "./apply.ts";
 import { writeFaults } from "./fault-file.ts";
@@ -25,39 +25,39 @@ export class LocalSite implements Site {
   readonly installsProgram = false;
   readonly hasFirewalls = false;
   readonly localLayout: ClusterLayout;
-  readonly #place: Place;
+  readonly #context: ProvisionContext;
   readonly #layout: ClusterLayout;
 
-  constructor(place: Place, layout: ClusterLayout) {
-    this.#place = place;
+  constructor(context: ProvisionContext, layout: ClusterLayout) {
+    this.#context = context;
     this.#layout = layout;
     this.software = layout.software;
     this.localLayout = layout;
   }
 
   async planUp(clusterFile: string, upgrade = false): Promise<PreparedUp> {
-    const [layout, { runtime, program }] = [this.#layout, this.#place];
-    const files = clusterFiles(layout, clusterFile, program);
-    const folders = clusterFolders(layout);
+    const [layout, { runtime, program }] = [this.#layout, this.#context];
+    const files = buildClusterFiles(layout, clusterFile, program);
+    const folders = listClusterFolders(layout);
     const observed = await observe(runtime, layout, files, folders);
     const plan = planUp(layout, files, folders, observed);
     if (!upgrade) return { layout, plan };
     const { summary, actions } = planUpgrade(layout, observed);
-    return { layout, plan: { summary, actions: [...onlyFiles(plan).actions, ...actions] } };
+    return { layout, plan: { summary, actions: [...keepFileActions(plan).actions, ...actions] } };
   }
 
   async planFiles(clusterFile: string): Promise<Plan> {
-    return onlyFiles((await this.planUp(clusterFile)).plan);
+    return keepFileActions((await this.planUp(clusterFile)).plan);
   }
 
   /** Checks that ports are free. Undoes its steps when it fails. */
   async applyUp({ plan }: Pick<PreparedUp, "plan">, { onStep, interrupted, retain }: ApplyUpOptions): Promise<void> {
-    const [layout, { runtime }] = [this.#layout, this.#place];
+    const [layout, { runtime }] = [this.#layout, this.#context];
     const stops = new Set(plan.actions.flatMap((action) => (action.kind === "stop" ? [action.process.id] : [])));
     const starts = plan.actions.flatMap((action) => (action.kind === "start" ? action.daemons : []));
     // A daemon that is to be restarted may use its own ports.
     const fresh = starts.filter(({ id }) => !stops.has(id));
-    await requireFreePorts(this.#place, fresh, (await observeProcesses(runtime, layout.folder)).workers);
+    await requireFreePorts(this.#context, fresh, (await observeProcesses(runtime, layout.folder)).workers);
     const started: LaunchedDaemon[] = [];
     const checkpoint = createCheckpoint(interrupted);
     await applyPlan(runtime, plan, {
@@ -75,16 +75,16 @@ export class LocalSite implements Site {
 
   verify(interrupted: AbortSignal): Promise<void> {
     const checkpoint = createCheckpoint(interrupted);
-    return verifyCluster(this.#place.runtime, this.#layout, { checkpoint, isUnchanged: true });
+    return verifyCluster(this.#context.runtime, this.#layout, { checkpoint, isUnchanged: true });
   }
 
   async planDown(keepData: boolean): Promise<Plan> {
     const { spec, folder } = this.#layout;
-    return planDown(spec.name, folder, await observeProcesses(this.#place.runtime, folder), keepData);
+    return planDown(spec.name, folder, await observeProcesses(this.#context.runtime, folder), keepData);
   }
 
   async applyDown(plan: Plan, { onStep }: ApplyDownOptions): Promise<void> {
-    const { runtime } = this.#place;
+    const { runtime } = this.#context;
     /** Supervisors may have launched workers while the plan was shown and carried out. */
     const endLateWorkers = async (): Promise<void> => {
       const { workers } = await observeProcesses(runtime, this.#layout.folder);
@@ -96,7 +96,7 @@ export class LocalSite implements Site {
   }
 
   list(): Promise<ProcessRow[]> {
-    return listProcesses(this.#place.runtime, this.#layout);
+    return listProcesses(this.#context.runtime, this.#layout);
   }
 
   listPortHolders(): Promise<ProcessRow[]> {
@@ -104,7 +104,7 @@ export class LocalSite implements Site {
   }
 
   requireNewPorts(wanted: ClusterLayout): Promise<void> {
-    return requireNewPorts(this.#place, this.#layout, wanted);
+    return requireNewPorts(this.#context, this.#layout, wanted);
   }
 
   /** No node has a machine of its own. */
@@ -113,47 +113,47 @@ export class LocalSite implements Site {
   }
 
   async start(rows: readonly ProcessRow[]): Promise<string[]> {
-    const { runtime } = this.#place;
+    const { runtime } = this.#context;
     const wanted = new Set(rows.flatMap(({ id, state }) => (state === "stopped" ? [id] : [])));
     const daemons = this.#layout.daemons.filter(({ id }) => wanted.has(id));
-    await requireFreePorts(this.#place, daemons, (await observeProcesses(runtime, this.#layout.folder)).workers);
+    await requireFreePorts(this.#context, daemons, (await observeProcesses(runtime, this.#layout.folder)).workers);
     return (await Promise.all(daemons.map((daemon) => launchDaemon(runtime, daemon)))).map(({ id }) => id);
   }
 
   async stop(rows: readonly ProcessRow[]): Promise<string[]> {
     const stopped: string[] = [];
     for (const role of stopOrder) {
-      const processes = await this.#running(rows.filter((row) => row.role === role));
-      await Promise.all(processes.map((process) => endProcess(this.#place.runtime, process)));
+      const processes = await this.#findRunning(rows.filter((row) => row.role === role));
+      await Promise.all(processes.map((process) => endProcess(this.#context.runtime, process)));
       stopped.push(...processes.map(({ id }) => id));
     }
     return stopped;
   }
 
   async signal(rows: readonly ProcessRow[], signal: Signal): Promise<string[]> {
-    const processes = await this.#running(rows);
-    for (const { pid } of processes) this.#place.runtime.processes.signal(pid, signal);
+    const processes = await this.#findRunning(rows);
+    for (const { pid } of processes) this.#context.runtime.processes.signal(pid, signal);
     return processes.map(({ id }) => id);
   }
 
   async setFaults(faults: readonly NetworkFault[]): Promise<ReadonlySet<string>> {
-    await writeFaults(this.#place, this.#layout, faults);
+    await writeFaults(this.#context, this.#layout, faults);
     return new Set();
   }
 
   async changeEngine(engine: ClusterSpec["engine"]): Promise<void> {
-    const { fs } = this.#place.runtime;
+    const { fs } = this.#context.runtime;
     for (const { folder } of this.#layout.nodes) {
-      await fs.remove(localStateOf(folder));
-      if (engine === "storm-lab") await fs.remove(logFolderOf(folder));
-      else await fs.makeDirectory(logFolderOf(folder));
+      await fs.remove(getLocalStateFolder(folder));
+      if (engine === "storm-lab") await fs.remove(getLogFolder(folder));
+      else await fs.makeDirectory(getLogFolder(folder));
     }
   }
 
-  async workOn({ folder }: Node, line: string | null): Promise<number> {
+  async runOnNode({ folder }: Node, line: string | null): Promise<number> {
     const args = ["-c", line ?? `exec "\${SHELL:-/bin/sh}" -i`];
     const env = { STORM_LAB_CLUSTER: this.#layout.spec.name };
-    const { processes } = this.#place.runtime;
+    const { processes } = this.#context.runtime;
     const child = await processes.spawn({ program: "sh", args, cwd: folder, env, output: "terminal" });
     return (await child.exited).code ?? 0;
   }
@@ -163,14 +163,14 @@ export class LocalSite implements Site {
   }
 
   /** The processes are looked up again, so that none gets a signal that has ended since. */
-  async #running(rows: readonly ProcessRow[]): Promise<ManagedProcess[]> {
-    const { running, workers } = await observeProcesses(this.#place.runtime, this.#layout.folder);
+  async #findRunning(rows: readonly ProcessRow[]): Promise<ManagedProcess[]> {
+    const { running, workers } = await observeProcesses(this.#context.runtime, this.#layout.folder);
     const wanted = new Set(rows.map(({ id }) => id));
     return [...running.values(), ...[...workers.values()].flat()].filter(({ id }) => wanted.has(id));
   }
 }
 
-function onlyFiles({ summary, actions }: Plan): Plan {
+function keepFileActions({ summary, actions }: Plan): Plan {
   return {
     summary,
     actions: actions.filter(({ kind }) => kind === "folder" || kind === "restrict" || kind === "file"),
@@ -180,11 +180,11 @@ function onlyFiles({ summary, actions }: Plan): Plan {
 /** Returns a function that throws SL-UP-INTERRUPTED once the signal has aborted. */
 function createCheckpoint(interrupted: AbortSignal): () => void {
   return () => {
-    if (interrupted.aborted) throw upInterrupted();
+    if (interrupted.aborted) throw upInterruptedError();
   };
 }
 
-function upInterrupted(): StormLabError {
+function upInterruptedError(): StormLabError {
   return new StormLabError({
     code: "SL-UP-INTERRUPTED",
     what: { en: "the command was interrupted, and its changes were undone", zh: "命令被中断；已经做的都撤销了" },

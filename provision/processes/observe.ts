@@ -1,28 +1,30 @@
 /** Reads the present state of a cluster on this machine: the files of its folder, and the processes of its pid files. */
-import { isLoopback, namesIn, type Runtime, textOf } from "../../src/base/index.ts";
-import { isThere } from "../apache/get-software.ts";
+import { isLoopback, listFolderIfExists, type Runtime, readTextIfExists } from "../../src/base/index.ts";
+import { isSoftwareInstalled } from "../apache/get-software.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import { type ManagedProcess, readPidFile } from "../machine/managed-process.ts";
-import type { WantedFile } from "../machine/wanted-file.ts";
+import type { DesiredFile } from "../machine/wanted-file.ts";
 import type { Observed } from "../plan/make-plan.ts";
-import { clusterFolder, idOfFolder, seatFiles } from "../zookeeper-ensemble/layout.ts";
+import { clusterFolder, getServerPaths, parseServerId } from "../zookeeper-ensemble/layout.ts";
 import { findStaleListeners } from "./stale-listeners.ts";
-import { type WorkerProcess, workersOf } from "./workers.ts";
+import { findWorkers, type WorkerProcess } from "./workers.ts";
 
 const groupAndOthers = 0o077;
 
 export async function observe(
   runtime: Runtime,
   layout: ClusterLayout,
-  files: readonly WantedFile[],
+  files: readonly DesiredFile[],
   folders: readonly string[],
 ): Promise<Observed> {
-  const texts = await Promise.all(files.map(async ({ path }) => [path, await textOf(runtime.fs, path)] as const));
+  const texts = await Promise.all(
+    files.map(async ({ path }) => [path, await readTextIfExists(runtime.fs, path)] as const),
+  );
   const stats = await Promise.all(folders.map(async (path) => [path, await runtime.fs.stat(path)] as const));
   const software = await Promise.all(
-    layout.software.map(async (one) => ((await isThere(runtime, one)) ? one.home : "")),
+    layout.software.map(async (one) => ((await isSoftwareInstalled(runtime, one)) ? one.home : "")),
   );
-  const nodeNames = await existingNodes(runtime, layout.folder);
+  const nodeNames = await listExistingNodes(runtime, layout.folder);
   const wanted = new Set(layout.nodes.map(({ name }) => name));
   return {
     ...(await observeProcesses(runtime, layout.folder)),
@@ -44,30 +46,36 @@ async function findStuckDaemons(runtime: Runtime, { daemons }: ClusterLayout): P
 
 /** Returns what runs from this folder, whatever the cluster's file says now. */
 export async function observeProcesses(runtime: Runtime, folder: string) {
-  const [running, workers] = [await runningDaemons(runtime, folder), await workersBySupervisor(runtime, folder)];
+  const [running, workers] = [
+    await findRunningDaemons(runtime, folder),
+    await findWorkersBySupervisor(runtime, folder),
+  ];
   return { running, workers };
 }
 
 /** Returns the daemons whose processes still run, by id. */
-async function runningDaemons(runtime: Runtime, folder: string): Promise<Map<string, ManagedProcess>> {
-  const names = await namesIn(runtime.fs, `${folder}/run`);
-  const servers = await namesIn(runtime.fs, `${folder}/${clusterFolder}`);
+async function findRunningDaemons(runtime: Runtime, folder: string): Promise<Map<string, ManagedProcess>> {
+  const names = await listFolderIfExists(runtime.fs, `${folder}/run`);
+  const servers = await listFolderIfExists(runtime.fs, `${folder}/${clusterFolder}`);
   const found = await Promise.all([
     ...names
       .filter((name) => name.endsWith(".pid"))
       .map((name) => readPidFile(runtime, name.slice(0, -".pid".length), `${folder}/run/${name}`)),
     ...servers
-      .map(idOfFolder)
+      .map(parseServerId)
       .filter((id) => id !== null)
-      .map((id) => readPidFile(runtime, `zookeeper${id}`, seatFiles(folder, id).pidFile)),
+      .map((id) => readPidFile(runtime, `zookeeper${id}`, getServerPaths(folder, id).pidFile)),
   ]);
   return new Map(found.filter((one) => one !== null).map((one) => [one.id, one]));
 }
 
-async function workersBySupervisor(runtime: Runtime, folder: string): Promise<Map<string, readonly WorkerProcess[]>> {
+async function findWorkersBySupervisor(
+  runtime: Runtime,
+  folder: string,
+): Promise<Map<string, readonly WorkerProcess[]>> {
   const found = new Map<string, readonly WorkerProcess[]>();
-  for (const name of await existingNodes(runtime, folder)) {
-    const workers = await workersOf(runtime, `${folder}/${name}`, name);
+  for (const name of await listExistingNodes(runtime, folder)) {
+    const workers = await findWorkers(runtime, `${folder}/${name}`, name);
     // node2 has supervisor1, since the first node has none.
     if (workers.length > 0) found.set(`supervisor${Number(name.slice("node".length)) - 1}`, workers);
   }
@@ -75,6 +83,6 @@ async function workersBySupervisor(runtime: Runtime, folder: string): Promise<Ma
 }
 
 /** Returns the existing folders `node1`, `node2` … */
-async function existingNodes(runtime: Runtime, folder: string): Promise<string[]> {
-  return (await namesIn(runtime.fs, folder)).filter((name) => /^node[1-9]\d*$/.test(name));
+async function listExistingNodes(runtime: Runtime, folder: string): Promise<string[]> {
+  return (await listFolderIfExists(runtime.fs, folder)).filter((name) => /^node[1-9]\d*$/.test(name));
 }

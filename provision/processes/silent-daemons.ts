@@ -1,26 +1,26 @@
 /** Checks whether the daemons of a role answer. It asks them over HTTP, which all of them serve. */
 import type { Runtime } from "../../src/base/index.ts";
-import { type ClusterLayout, nodesWith } from "../cluster/layout.ts";
+import { type ClusterLayout, listNodesWithRole } from "../cluster/layout.ts";
 
 /** A starting daemon is asked again soon. */
-const answerMs = 2000;
-const question = "GET /metrics HTTP/1.1\r\nHost: storm-lab\r\nConnection: close\r\n\r\n";
+const responseTimeoutMs = 2000;
+const probeRequest = "GET /metrics HTTP/1.1\r\nHost: storm-lab\r\nConnection: close\r\n\r\n";
 
 /** Returns `host:port` of the daemons that do not answer. */
-export async function silentDaemons(
+export async function findSilentDaemons(
   runtime: Runtime,
   layout: ClusterLayout,
   wanted: "drpc" | "ui" | "prometheus",
 ): Promise<string[]> {
   const port = wanted === "drpc" ? layout.ports.drpcHttp : layout.ports[wanted];
-  const hosts = nodesWith(layout, wanted);
-  const answers = await Promise.all(hosts.map(({ address }) => answersAt(runtime, address, port)));
+  const hosts = listNodesWithRole(layout, wanted);
+  const answers = await Promise.all(hosts.map(({ address }) => isResponding(runtime, address, port)));
   return hosts.flatMap(({ address }, index) => (answers[index] === true ? [] : [`${address}:${port}`]));
 }
 
 /** An accepted connection proves nothing: where ports are published, the container engine accepts it. */
-async function answersAt({ net, timers }: Runtime, host: string, port: number): Promise<boolean> {
-  const socket = await net.connect({ host, port, timeoutMs: answerMs }).catch(() => null);
+async function isResponding({ net, timers }: Runtime, host: string, port: number): Promise<boolean> {
+  const socket = await net.connect({ host, port, timeoutMs: responseTimeoutMs }).catch(() => null);
   return (
     socket !== null &&
     new Promise((resolve) => {
@@ -29,9 +29,9 @@ async function answersAt({ net, timers }: Runtime, host: string, port: number): 
         socket.destroy();
         resolve(answered);
       };
-      const timer = timers.after(answerMs, () => end(false));
+      const timer = timers.after(responseTimeoutMs, () => end(false));
       socket.handle({ data: () => end(true), close: () => end(false) });
-      socket.write(Buffer.from(question));
+      socket.write(Buffer.from(probeRequest));
     })
   );
 }

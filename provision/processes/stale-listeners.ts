@@ -2,9 +2,9 @@
  * Finds daemons that listen at an old address: one that their machine no longer has, or a loopback address to which its name led before
  * somebody corrected /etc/hosts. Only Linux can be asked. Source: proc_net_tcp(5).
  */
-import { isLoopback, loopbackAddress, type Runtime, textOf } from "../../src/base/index.ts";
+import { isLoopback, loopbackAddress, type Runtime, readTextIfExists } from "../../src/base/index.ts";
 import type { Daemon } from "../cluster/layout.ts";
-import { portProblem } from "../machine/launch-daemon.ts";
+import { probePort } from "../machine/launch-daemon.ts";
 
 export interface StaleListener {
   /** The daemon's id, such as `zookeeper1`. */
@@ -20,7 +20,7 @@ const listenerLine = /^\s*\d+: (?:0{16}FFFF0000)?([\dA-F]{8}):([\dA-F]{4}) \S+ 0
 export async function findStaleListeners(runtime: Runtime, daemons: readonly Daemon[]): Promise<StaleListener[]> {
   const exposed = daemons.filter(({ ports }) => ports.some(({ host }) => !isLoopback(host)));
   if (exposed.length === 0) return [];
-  const tables = await Promise.all(["tcp", "tcp6"].map((name) => textOf(runtime.fs, `/proc/net/${name}`)));
+  const tables = await Promise.all(["tcp", "tcp6"].map((name) => readTextIfExists(runtime.fs, `/proc/net/${name}`)));
   const stale = new Map<string, StaleListener>();
   for (const [, hexAddress = "", hexPort = ""] of tables.join("\n").matchAll(listenerLine)) {
     const [address, port] = [Buffer.from(hexAddress, "hex").reverse().join("."), Number.parseInt(hexPort, 16)];
@@ -32,7 +32,7 @@ export async function findStaleListeners(runtime: Runtime, daemons: readonly Dae
 }
 
 async function isStale(runtime: Runtime, { role, ports: [first] }: Daemon, address: string): Promise<boolean> {
-  if (!isLoopback(address)) return (await portProblem(runtime, address, 0))?.code === "EADDRNOTAVAIL";
+  if (!isLoopback(address)) return (await probePort(runtime, address, 0))?.code === "EADDRNOTAVAIL";
   // The user may have chosen this address, with a key such as ui.host.
   if (first === undefined || (address === loopbackAddress && role !== "zookeeper")) return false;
   const listener = await runtime.net

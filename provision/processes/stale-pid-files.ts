@@ -1,17 +1,17 @@
 /** Removes pid files without a process, which a kill -9 or a power failure leaves behind. */
-import { namesIn, type Runtime, textOf } from "../../src/base/index.ts";
+import { listFolderIfExists, type Runtime, readTextIfExists } from "../../src/base/index.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import { readPidFile, removeFiles } from "../machine/managed-process.ts";
 
-export async function stalePidFiles(
+export async function findStalePidFiles(
   runtime: Runtime,
   { folder, ensemble }: ClusterLayout,
 ): Promise<{ readonly path: string; readonly pid: number }[]> {
-  const names = (await namesIn(runtime.fs, `${folder}/run`)).filter((name) => name.endsWith(".pid"));
+  const names = (await listFolderIfExists(runtime.fs, `${folder}/run`)).filter((name) => name.endsWith(".pid"));
   const paths = [...names.map((name) => `${folder}/run/${name}`), ...ensemble.seats.map(({ pidFile }) => pidFile)];
   const found = await Promise.all(
     paths.map(async (path) => {
-      const text = await textOf(runtime.fs, path);
+      const text = await readTextIfExists(runtime.fs, path);
       if (text === null || (await readPidFile(runtime, "", path)) !== null) return [];
       return [{ path, pid: Number.parseInt(text, 10) || 0 }];
     }),

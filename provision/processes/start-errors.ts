@@ -2,19 +2,23 @@
 
 import { exitCodes, type NetError, type Runtime, StormLabError } from "../../src/base/index.ts";
 import type { ClusterLayout, Daemon, PlannedPort } from "../cluster/layout.ts";
-import { lastWordsIn } from "../machine/last-output.ts";
-import { type LaunchedDaemon, portProblem } from "../machine/launch-daemon.ts";
+import { readExitReason } from "../machine/last-output.ts";
+import { type LaunchedDaemon, probePort } from "../machine/launch-daemon.ts";
 import type { ManagedProcess } from "../machine/managed-process.ts";
-import type { Place, PortHolder } from "../site/place.ts";
+import type { PortHolder, ProvisionContext } from "../site/place.ts";
 
 /** Throws SL-PORT-BUSY for a taken port that a cluster on this machine does not have yet. */
-export async function requireNewPorts(place: Place, now: ClusterLayout, wanted: ClusterLayout): Promise<void> {
+export async function requireNewPorts(
+  context: ProvisionContext,
+  now: ClusterLayout,
+  wanted: ClusterLayout,
+): Promise<void> {
   const own = new Set(now.daemons.flatMap(({ ports }) => ports.map(({ port }) => port)));
   const fresh = wanted.daemons.map((daemon) => ({
     ...daemon,
     ports: daemon.ports.filter(({ port }) => !own.has(port)),
   }));
-  await requireFreePorts(place, fresh, new Map());
+  await requireFreePorts(context, fresh, new Map());
 }
 
 /**
@@ -22,23 +26,26 @@ export async function requireNewPorts(place: Place, now: ClusterLayout, wanted: 
  * a supervisor takes over its workers.
  */
 export async function requireFreePorts(
-  { runtime, portHolder }: Pick<Place, "runtime" | "portHolder">,
+  { runtime, portHolder }: Pick<ProvisionContext, "runtime" | "portHolder">,
   daemons: readonly Daemon[],
   workers: ReadonlyMap<string, readonly ManagedProcess[]>,
 ): Promise<void> {
   for (const { id, ports } of daemons) {
     const taken = new Set(workers.get(id)?.map((worker) => Number(worker.id.slice(worker.id.lastIndexOf(":") + 1))));
     for (const { host, port, use } of ports) {
-      const problem = taken.has(port) ? null : await portProblem(runtime, host, port);
-      if (problem !== null) throw portBusy({ host, port, use, daemon: id }, await portHolder(host, port), problem);
+      const problem = taken.has(port) ? null : await probePort(runtime, host, port);
+      if (problem !== null) throw portBusyError({ host, port, use, daemon: id }, await portHolder(host, port), problem);
     }
   }
 }
 
 /** Returns the error for a daemon that ended but should have stayed. */
-export async function daemonEnded(runtime: Runtime, { id, outputFile, child }: LaunchedDaemon): Promise<StormLabError> {
+export async function daemonExitedError(
+  runtime: Runtime,
+  { id, outputFile, child }: LaunchedDaemon,
+): Promise<StormLabError> {
   const { code, signal } = await child.exited;
-  const { what, why, hint } = await lastWordsIn(runtime, outputFile);
+  const { what, why, hint } = await readExitReason(runtime, outputFile);
   return new StormLabError({
     code: "SL-DAEMON-ENDED",
     what: {
@@ -54,7 +61,7 @@ export async function daemonEnded(runtime: Runtime, { id, outputFile, child }: L
   });
 }
 
-function portBusy(
+function portBusyError(
   { host, port, use, daemon }: PlannedPort & { readonly daemon: string },
   holder: PortHolder | null,
   cause: NetError,

@@ -2,14 +2,14 @@
 import { exitCodes, pause, type Runtime, StormLabError } from "../../src/base/index.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import type { LaunchedDaemon } from "../machine/launch-daemon.ts";
-import { roleOf, type ServerRole } from "../zookeeper-ensemble/servers.ts";
-import { clusterSummary } from "./ask-nimbus.ts";
-import { silentDaemons } from "./silent-daemons.ts";
-import { daemonEnded } from "./start-errors.ts";
+import { fetchServerRole, type ServerRole } from "../zookeeper-ensemble/servers.ts";
+import { fetchClusterSummary } from "./ask-nimbus.ts";
+import { findSilentDaemons } from "./silent-daemons.ts";
+import { daemonExitedError } from "./start-errors.ts";
 
-const patienceMs = 30_000;
+const timeoutMs = 30_000;
 /** Java is slow to start, and Storm's supervisors are slow to register. */
-const javaPatienceMs = 120_000;
+const javaTimeoutMs = 120_000;
 const pollMs = 50;
 
 export interface VerifyOptions {
@@ -29,46 +29,58 @@ export async function verifyCluster(
 ): Promise<void> {
   const ended: LaunchedDaemon[] = [];
   for (const one of started) one.child.exited.then(() => ended.push(one)).catch(() => {});
-  const waitMs = layout.software.length === 0 ? patienceMs : javaPatienceMs;
+  const waitMs = layout.software.length === 0 ? timeoutMs : javaTimeoutMs;
   const deadlineMs = runtime.clock.monotonicMs() + waitMs;
   for (;;) {
     checkpoint();
     const [first] = ended;
-    if (first !== undefined) throw await daemonEnded(runtime, first);
-    const missing = await missingOf(runtime, layout, isUnchanged);
+    if (first !== undefined) throw await daemonExitedError(runtime, first);
+    const missing = await findUnmetCondition(runtime, layout, isUnchanged);
     // One check can last until the cluster works, and Ctrl-C may have come meanwhile.
     checkpoint();
     if (missing === null) return;
-    if (runtime.clock.monotonicMs() > deadlineMs) throw notInTime(missing, layout, waitMs, isUnchanged);
+    if (runtime.clock.monotonicMs() > deadlineMs) throw startTimeoutError(missing, layout, waitMs, isUnchanged);
     await pause(runtime.timers, pollMs);
   }
 }
 
 /** Says what is still missing. Null: nothing. */
-async function missingOf(runtime: Runtime, layout: ClusterLayout, needsAllServers: boolean): Promise<string | null> {
-  const roles = await Promise.all(layout.zooKeepers.map((server) => roleOf(runtime, server)));
-  if (!serves(roles)) return `a majority of the ZooKeeper servers (their states: ${roles.join(", ")})`;
+async function findUnmetCondition(
+  runtime: Runtime,
+  layout: ClusterLayout,
+  needsAllServers: boolean,
+): Promise<string | null> {
+  const roles = await Promise.all(layout.zooKeepers.map((server) => fetchServerRole(runtime, server)));
+  if (!isServing(roles)) return `a majority of the ZooKeeper servers (their states: ${roles.join(", ")})`;
   const idle = layout.ensemble.seats.find((_, index) => roles[index] === "stopped" || roles[index] === "looking");
   if (needsAllServers && idle !== undefined) return `ZooKeeper server ${idle.id} at ${idle.host}:${idle.clientPort}`;
-  const summary = await clusterSummary(runtime, layout);
+  const summary = await fetchClusterSummary(runtime, layout);
   const leader = summary?.nimbuses.find(({ isLeader }) => isLeader);
   if (summary === null || leader === undefined) return "a nimbus that leads";
   const wanted = layout.daemons.filter(({ role }) => role === "supervisor").length;
   const { length } = summary.supervisors;
   if (length < wanted) return `${wanted} supervisors at nimbus ${leader.host}:${leader.port}; it knows ${length}`;
-  const [drpc, ui] = await Promise.all([silentDaemons(runtime, layout, "drpc"), silentDaemons(runtime, layout, "ui")]);
+  const [drpc, ui] = await Promise.all([
+    findSilentDaemons(runtime, layout, "drpc"),
+    findSilentDaemons(runtime, layout, "ui"),
+  ]);
   if (drpc.length > 0) return `the DRPC server at ${drpc.join(", ")}`;
   if (ui.length > 0) return `the UI at ${ui.join(", ")}`;
-  const [prometheus] = await silentDaemons(runtime, layout, "prometheus");
+  const [prometheus] = await findSilentDaemons(runtime, layout, "prometheus");
   return prometheus === undefined ? null : `Prometheus at ${prometheus}`;
 }
 
-function serves(roles: readonly ServerRole[]): boolean {
+function isServing(roles: readonly ServerRole[]): boolean {
   const serving = roles.filter((role) => role !== "stopped" && role !== "looking");
   return serving.length > roles.length / 2 && serving.some((role) => role === "leader" || role === "standalone");
 }
 
-function notInTime(missing: string, layout: ClusterLayout, waitMs: number, isUnchanged: boolean): StormLabError {
+function startTimeoutError(
+  missing: string,
+  layout: ClusterLayout,
+  waitMs: number,
+  isUnchanged: boolean,
+): StormLabError {
   const doctor = `storm-lab doctor --cluster ${layout.spec.name}`;
   return new StormLabError({
     code: "SL-UP-DEADLINE",

@@ -2,10 +2,10 @@
  * Finds the workers that a node's supervisor has recorded, in the files `storm-local/workers/<worker id>/pids/<pid>` as in Storm. A file
  * contains what tells the process from a later one with the same id; Apache Storm's files are empty.
  */
-import { namesIn, pause, type Runtime, textOf } from "../../src/base/index.ts";
-import { apacheWorkersOf } from "../apache/workers.ts";
+import { listFolderIfExists, pause, type Runtime, readTextIfExists } from "../../src/base/index.ts";
+import { findApacheWorkers } from "../apache/workers.ts";
 import type { Node } from "../cluster/layout.ts";
-import { localStateOf, logFolderOf } from "../cluster/storm-yaml.ts";
+import { getLocalStateFolder, getLogFolder } from "../cluster/storm-yaml.ts";
 import type { ManagedProcess } from "../machine/managed-process.ts";
 
 export interface WorkerProcess extends ManagedProcess {
@@ -15,12 +15,12 @@ export interface WorkerProcess extends ManagedProcess {
   readonly isJava: boolean;
 }
 
-export async function workersOf(runtime: Runtime, nodeFolder: string, node: string): Promise<WorkerProcess[]> {
-  const local = localStateOf(nodeFolder);
+export async function findWorkers(runtime: Runtime, nodeFolder: string, node: string): Promise<WorkerProcess[]> {
+  const local = getLocalStateFolder(nodeFolder);
   const root = `${local}/workers`;
   const found: WorkerProcess[] = [];
-  if ((await runtime.fs.stat(logFolderOf(nodeFolder))) !== null) {
-    for (const { workerId, ...worker } of await apacheWorkersOf(runtime, local))
+  if ((await runtime.fs.stat(getLogFolder(nodeFolder))) !== null) {
+    for (const { workerId, ...worker } of await findApacheWorkers(runtime, local))
       found.push({
         ...worker,
         isJava: true,
@@ -29,17 +29,17 @@ export async function workersOf(runtime: Runtime, nodeFolder: string, node: stri
       });
     return found;
   }
-  for (const workerId of await namesIn(runtime.fs, root)) {
+  for (const workerId of await listFolderIfExists(runtime.fs, root)) {
     const home = `${root}/${workerId}`;
-    const port = Number(await textOf(runtime.fs, `${home}/port`));
+    const port = Number(await readTextIfExists(runtime.fs, `${home}/port`));
     // A worker in Java has a configuration of its own.
     const isJava = (await runtime.fs.stat(`${home}/storm.yaml`)) !== null;
-    const topologyId = ((await textOf(runtime.fs, `${home}/topology`)) ?? "").trim();
-    for (const name of await namesIn(runtime.fs, `${home}/pids`)) {
+    const topologyId = ((await readTextIfExists(runtime.fs, `${home}/topology`)) ?? "").trim();
+    for (const name of await listFolderIfExists(runtime.fs, `${home}/pids`)) {
       const pid = Number(name);
       const pidFile = `${home}/pids/${name}`;
-      const identity = ((await textOf(runtime.fs, pidFile)) ?? "").trim();
-      if (identity === "" || runtime.processes.identity(pid) !== identity) continue;
+      const identity = ((await readTextIfExists(runtime.fs, pidFile)) ?? "").trim();
+      if (identity === "" || runtime.processes.getIdentity(pid) !== identity) continue;
       found.push({ id: `worker ${node}:${port}`, pid, identity, pidFile, port, topologyId, isJava });
     }
   }
@@ -51,12 +51,12 @@ const launchMs = 15_000;
 const pollMs = 50;
 
 /** Resolves when this many workers of the node run, or after `launchMs`. */
-export async function untilLaunched(
+export async function waitForWorkers(
   runtime: Runtime,
   { name, folder }: Pick<Node, "name" | "folder">,
   count: number,
 ): Promise<void> {
   const endMs = runtime.clock.monotonicMs() + launchMs;
-  while ((await workersOf(runtime, folder, name)).length < count && runtime.clock.monotonicMs() < endMs)
+  while ((await findWorkers(runtime, folder, name)).length < count && runtime.clock.monotonicMs() < endMs)
     await pause(runtime.timers, pollMs);
 }

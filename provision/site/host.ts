@@ -21,9 +21,9 @@ export interface Host extends AsyncDisposable {
    * Runs a program with exactly these arguments; no shell splits them. Resolves when it has ended, whatever its exit code. Rejects when the
    * host is lost. Aborting `signal` ends the program and rejects, too.
    */
-  run(words: readonly string[], options?: RunOptions): Promise<Ended>;
+  run(argv: readonly string[], options?: RunOptions): Promise<RunResult>;
   /** Gives a person a shell there until it ends. Returns its exit code. Null: a signal has ended it, or the host was lost. */
-  shell(terminal: PersonsTerminal): Promise<number | null>;
+  openShell(terminal: UserTerminal): Promise<number | null>;
   /** Makes `remote` equal to `local`, whole or not at all. An interrupted transfer is continued. Does nothing when the checksums agree. */
   upload(local: string, remote: string, options?: UploadOptions): Promise<void>;
   /** Connects from the host, like `Net`. Only hosts that may have others behind them need it. */
@@ -31,7 +31,7 @@ export interface Host extends AsyncDisposable {
 }
 
 /** The person's terminal, which passes on every key unchanged. */
-export interface PersonsTerminal {
+export interface UserTerminal {
   readonly input: Readable;
   readonly output: Writable;
   /** The value of TERM. */
@@ -56,7 +56,7 @@ export interface RunOptions {
   readonly signal?: AbortSignal | undefined;
 }
 
-export interface Ended {
+export interface RunResult {
   /** Null: a signal has ended the program. */
   readonly code: number | null;
   /** Only the end of a very long output is kept; `onLine` gets everything. */
@@ -92,18 +92,18 @@ export interface MissingMachine {
 /** The machines of clusters that run elsewhere. */
 export interface Hosts {
   /** Returns the host of a node, numbered from 1. Rejects when it cannot be reached; it does not make one. */
-  hostOf(spec: ClusterSpec, number: number): Promise<Host>;
+  getHost(spec: ClusterSpec, number: number): Promise<Host>;
   /** Returns the address by which this machine reaches a node over SSH. The other nodes may use another name. */
-  addressOf(spec: ClusterSpec, number: number): Promise<string>;
+  resolveAddress(spec: ClusterSpec, number: number): Promise<string>;
   /**
-   * Connects to a daemon behind a jump host, from one of the cluster's hosts. Knows the addresses that `addressOf` has returned. Null: this
+   * Connects to a daemon behind a jump host, from one of the cluster's hosts. Knows the addresses that `resolveAddress` has returned. Null: this
    * machine can connect directly.
    */
   connect(options: ConnectOptions): Promise<Socket | null>;
   /** Logs in to a cluster behind a jump host, so that `connect` need not ask or wait for a login. False: it needs none. */
   enter(spec: ClusterSpec): Promise<boolean>;
   /** Returns what `make` would do; empty for machines that are simply there. */
-  missing(layout: ClusterLayout): Promise<readonly MissingMachine[]>;
+  findMissing(layout: ClusterLayout): Promise<readonly MissingMachine[]>;
   /** Gives every node its machine with this program. `onMade` is called for each node. */
   make(layout: ClusterLayout, program: ProgramFile, onMade: (node: string) => void): Promise<void>;
   /** Releases one machine that the cluster no longer uses. A machine that was made for it is removed with its data. */

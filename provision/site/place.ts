@@ -1,16 +1,16 @@
 /** All clusters of this machine are in one folder. Each has a folder in it, and stores nothing outside. */
 
-import { exitCodes, type Runtime, readJson, StormLabError, textOf } from "../../src/base/index.ts";
+import { exitCodes, type Runtime, readJson, readTextIfExists, StormLabError } from "../../src/base/index.ts";
 import type { ClusterSpec } from "../cluster/cluster-spec.ts";
-import { nodePartFile } from "../cluster/files.ts";
-import { type ClusterLayout, clientYamlOf, layoutCluster, nodeCount } from "../cluster/layout.ts";
+import { getNodePartPath } from "../cluster/files.ts";
+import { type ClusterLayout, countNodes, getClientYamlPath, layoutCluster } from "../cluster/layout.ts";
 import { readClusterFile } from "../cluster/read-cluster-file.ts";
 import { withSecret } from "../cluster/secret.ts";
 import { getTraits } from "../cluster/target-traits.ts";
-import { portProblem } from "../machine/launch-daemon.ts";
+import { probePort } from "../machine/launch-daemon.ts";
 import type { Hosts } from "./host.ts";
 
-export interface Place {
+export interface ProvisionContext {
   readonly runtime: Runtime;
   /** The folder that contains `clusters/NAME/`. */
   readonly home: string;
@@ -29,71 +29,72 @@ export interface PortHolder {
   readonly command: string;
 }
 
-export function folderOf({ home }: Place, name: string): string {
+export function getClusterFolder({ home }: ProvisionContext, name: string): string {
   return `${home}/clusters/${name}`;
 }
 
-export function clusterFileOf(place: Place, name: string): string {
-  return `${folderOf(place, name)}/cluster.yaml`;
+export function getClusterFilePath(context: ProvisionContext, name: string): string {
+  return `${getClusterFolder(context, name)}/cluster.yaml`;
 }
 
 /** Returns the names, sorted. */
-export async function clusterNames(place: Place): Promise<string[]> {
-  const { fs } = place.runtime;
-  const root = `${place.home}/clusters`;
+export async function listClusterNames(context: ProvisionContext): Promise<string[]> {
+  const { fs } = context.runtime;
+  const root = `${context.home}/clusters`;
   if ((await fs.stat(root))?.kind !== "directory") return [];
   const names = await fs.list(root);
-  const stats = await Promise.all(names.map((name) => fs.stat(clusterFileOf(place, name))));
+  const stats = await Promise.all(names.map((name) => fs.stat(getClusterFilePath(context, name))));
   return names.filter((_, index) => stats[index]?.kind === "file");
 }
 
 /** Throws SL-CLUSTER-NONE. */
-export async function requireCluster(place: Place, name: string): Promise<void> {
-  if ((await place.runtime.fs.stat(clusterFileOf(place, name))) === null) throw await noCluster(place, name);
+export async function requireCluster(context: ProvisionContext, name: string): Promise<void> {
+  if ((await context.runtime.fs.stat(getClusterFilePath(context, name))) === null)
+    throw await noClusterError(context, name);
 }
 
 /** Reads the cluster from its folder. Throws SL-CLUSTER-NONE. */
-export async function loadCluster(place: Place, name: string): Promise<ClusterLayout> {
-  await requireCluster(place, name);
-  const part = await textOf(place.runtime.fs, nodePartFile(folderOf(place, name)));
+export async function loadCluster(context: ProvisionContext, name: string): Promise<ClusterLayout> {
+  await requireCluster(context, name);
+  const part = await readTextIfExists(context.runtime.fs, getNodePartPath(getClusterFolder(context, name)));
   if (part !== null) return readJson(part) as ClusterLayout;
-  const file = clusterFileOf(place, name);
-  const spec = await readClusterFile(place.runtime, file);
+  const file = getClusterFilePath(context, name);
+  const spec = await readClusterFile(context.runtime, file);
   // The folder's name is the cluster's name, even if the file has been edited.
-  return layoutOf(place, { ...spec, name });
+  return resolveClusterLayout(context, { ...spec, name });
 }
 
 /** Computes where the nodes and daemons are, and their ports. */
-export async function layoutOf(place: Place, spec: ClusterSpec): Promise<ClusterLayout> {
-  const folder = folderOf(place, spec.name);
+export async function resolveClusterLayout(context: ProvisionContext, spec: ClusterSpec): Promise<ClusterLayout> {
+  const folder = getClusterFolder(context, spec.name);
   const { sharesMachine, usesHostList } = getTraits(spec);
-  if (sharesMachine) return layoutCluster(spec, folder, await haveOwnAddresses(place.runtime));
+  if (sharesMachine) return layoutCluster(spec, folder, await hasLoopbackAliases(context.runtime));
   // Containers publish the same ports that a cluster of processes has.
   const addresses = await Promise.all(
-    Array.from({ length: nodeCount(spec) }, async (_, index) =>
-      usesHostList ? place.hosts.addressOf(spec, index + 1) : `127.0.0.${index + 1}`,
+    Array.from({ length: countNodes(spec) }, async (_, index) =>
+      usesHostList ? context.hosts.resolveAddress(spec, index + 1) : `127.0.0.${index + 1}`,
     ),
   );
   const layout = layoutCluster(spec, `${spec.home}/clusters/${spec.name}`, true, addresses);
-  return { ...layout, clientYaml: clientYamlOf(folder) };
+  return { ...layout, clientYaml: getClientYamlPath(folder) };
 }
 
 /** Returns the layout with everything for its files. The cluster keeps its secret, or gets a new one. */
-export async function layoutToWrite(place: Place, spec: ClusterSpec): Promise<ClusterLayout> {
-  const layout = await layoutOf(place, spec);
-  return withSecret(layout, await textOf(place.runtime.fs, layout.clientYaml), place.runtime.random);
+export async function prepareLayout(context: ProvisionContext, spec: ClusterSpec): Promise<ClusterLayout> {
+  const layout = await resolveClusterLayout(context, spec);
+  return withSecret(layout, await readTextIfExists(context.runtime.fs, layout.clientYaml), context.runtime.random);
 }
 
 /** Returns whether nodes can have their own loopback addresses, such as 127.0.0.2. On Linux they always exist. */
-export async function haveOwnAddresses(runtime: Runtime): Promise<boolean> {
-  return (await portProblem(runtime, "127.0.0.2", 0)) === null;
+export async function hasLoopbackAliases(runtime: Runtime): Promise<boolean> {
+  return (await probePort(runtime, "127.0.0.2", 0)) === null;
 }
 
 /** Returns the only cluster, for commands that name none. Throws SL-CLUSTER-NONE and SL-CLUSTER-WHICH. */
-export async function onlyCluster(place: Place): Promise<string> {
-  const names = await clusterNames(place);
+export async function requireOnlyCluster(context: ProvisionContext): Promise<string> {
+  const names = await listClusterNames(context);
   const [first] = names;
-  if (first === undefined) throw await noCluster(place, null);
+  if (first === undefined) throw await noClusterError(context, null);
   if (names.length === 1) return first;
   throw new StormLabError({
     code: "SL-CLUSTER-WHICH",
@@ -107,8 +108,8 @@ export async function onlyCluster(place: Place): Promise<string> {
   });
 }
 
-async function noCluster(place: Place, name: string | null): Promise<StormLabError> {
-  const names = await clusterNames(place);
+async function noClusterError(context: ProvisionContext, name: string | null): Promise<StormLabError> {
+  const names = await listClusterNames(context);
   return new StormLabError({
     code: "SL-CLUSTER-NONE",
     what: {
@@ -116,8 +117,8 @@ async function noCluster(place: Place, name: string | null): Promise<StormLabErr
       zh: name === null ? "本机没有集群" : `本机没有集群 ${name}`,
     },
     why: {
-      en: names.length === 0 ? `${place.home}/clusters is empty` : `its clusters are: ${names.join(", ")}`,
-      zh: names.length === 0 ? `${place.home}/clusters 是空的` : `现有的集群：${names.join(", ")}`,
+      en: names.length === 0 ? `${context.home}/clusters is empty` : `its clusters are: ${names.join(", ")}`,
+      zh: names.length === 0 ? `${context.home}/clusters 是空的` : `现有的集群：${names.join(", ")}`,
     },
     hint:
       names.length === 0

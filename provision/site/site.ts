@@ -1,13 +1,13 @@
 /**
  * The site of a cluster: the machines that its nodes are on, and what can be done there. One kind has all nodes as processes of this
- * machine, the other has them on hosts. `siteOf` chooses, so nothing else needs to know where a cluster lives.
+ * machine, the other has them on hosts. `createSite` chooses, so nothing else needs to know where a cluster lives.
  */
 import type { NetworkFault, Signal } from "../../src/base/index.ts";
 import type { ApacheSoftware } from "../apache/software.ts";
 import type { ClusterSpec } from "../cluster/cluster-spec.ts";
 import type { ClusterLayout, Node, Role } from "../cluster/layout.ts";
 import type { Plan, PlanStep } from "../plan/actions.ts";
-import type { Ended, PersonsTerminal, RunOptions } from "./host.ts";
+import type { RunOptions, RunResult, UserTerminal } from "./host.ts";
 
 export interface Site {
   /** Apache's programs that this machine must have so that the cluster can run. */
@@ -55,12 +55,12 @@ export interface Site {
   /** Removes from the nodes what only the old engine can read. Logs stay. Nothing of the cluster may run. */
   changeEngine(engine: ClusterSpec["engine"]): Promise<void>;
   /** Lets a person work on a node. `line`: a command; null: a shell. Returns the exit code. Null: it was ended by a signal, or lost. */
-  workOn(node: Node, line: string | null, options: WorkOptions): Promise<number | null>;
+  runOnNode(node: Node, line: string | null, options: WorkOptions): Promise<number | null>;
   /**
    * Runs a storm-lab command on every host, which acts on the host's own node. Null: all nodes are here, so the command is for this
    * process. Rejects when no host can be reached.
    */
-  runOnHosts(words: readonly string[], options: Pick<RunOptions, "onLine" | "signal">): Promise<RanOnHosts | null>;
+  runOnHosts(argv: readonly string[], options: Pick<RunOptions, "onLine" | "signal">): Promise<HostsRunResult | null>;
 }
 
 export interface PreparedUp {
@@ -103,15 +103,15 @@ export interface ProcessRow {
 
 export interface WorkOptions {
   /** Used for a shell. */
-  readonly terminal: PersonsTerminal;
+  readonly terminal: UserTerminal;
   /** Used for a command, which gets no input. On this machine the command writes to this process's own output instead. */
   readonly onLine: (line: string) => void;
   readonly onError: (text: string) => void;
   readonly signal: AbortSignal;
 }
 
-export interface RanOnHosts {
-  readonly ended: readonly Ended[];
+export interface HostsRunResult {
+  readonly ended: readonly RunResult[];
   /** Hosts that could not be asked, with the errors. */
   readonly lost: readonly { readonly node: string; readonly error: unknown }[];
 }

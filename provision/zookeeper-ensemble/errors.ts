@@ -1,13 +1,13 @@
 /** The errors of an ensemble that runs by itself, outside of a cluster. */
-import { exitCodes, type Runtime, StormLabError, shellWord } from "../../src/base/index.ts";
-import { lastWordsIn } from "../machine/last-output.ts";
-import { connectString, type EnsembleLayout, type Seat } from "./layout.ts";
+import { exitCodes, quoteShellArg, type Runtime, StormLabError } from "../../src/base/index.ts";
+import { readExitReason } from "../machine/last-output.ts";
+import { connectString, type EnsembleLayout, type EnsembleServer } from "./layout.ts";
 import type { ServerStatus } from "./servers.ts";
 
 export function requireSame(found: EnsembleLayout, wanted: EnsembleLayout): void {
-  const ports = (layout: EnsembleLayout) =>
-    JSON.stringify(layout.seats.map((seat) => [seat.clientPort, seat.quorumPort, seat.electionPort]));
-  if (ports(found) === ports(wanted)) return;
+  const listPorts = (layout: EnsembleLayout) =>
+    JSON.stringify(layout.seats.map((server) => [server.clientPort, server.quorumPort, server.electionPort]));
+  if (listPorts(found) === listPorts(wanted)) return;
   throw new StormLabError({
     code: "SL-ZK-ENSEMBLE-EXISTS",
     what: {
@@ -19,15 +19,15 @@ export function requireSame(found: EnsembleLayout, wanted: EnsembleLayout): void
       zh: "它的服务器数或端口与要求的不同，而且里面可能有数据",
     },
     hint: {
-      en: `storm-lab zookeeper ensemble start --dir ${shellWord(found.dir)}   starts that one; or choose another folder with --dir`,
-      zh: `storm-lab zookeeper ensemble start --dir ${shellWord(found.dir)}   会启动它；或用 --dir 换一个文件夹`,
+      en: `storm-lab zookeeper ensemble start --dir ${quoteShellArg(found.dir)}   starts that one; or choose another folder with --dir`,
+      zh: `storm-lab zookeeper ensemble start --dir ${quoteShellArg(found.dir)}   会启动它；或用 --dir 换一个文件夹`,
     },
     exitCode: exitCodes.conflict,
   });
 }
 
-export function noEnsemble(dir: string, id?: number): StormLabError {
-  const there = shellWord(dir);
+export function noEnsembleError(dir: string, id?: number): StormLabError {
+  const there = quoteShellArg(dir);
   return new StormLabError({
     code: "SL-ZK-ENSEMBLE-NONE",
     what:
@@ -49,8 +49,8 @@ export function noEnsemble(dir: string, id?: number): StormLabError {
   });
 }
 
-export async function startFailed(runtime: Runtime, { id, outputFile }: Seat): Promise<StormLabError> {
-  const { what, why, hint } = await lastWordsIn(runtime, outputFile);
+export async function startFailed(runtime: Runtime, { id, outputFile }: EnsembleServer): Promise<StormLabError> {
+  const { what, why, hint } = await readExitReason(runtime, outputFile);
   return new StormLabError({
     code: "SL-ZK-ENSEMBLE-START",
     what: { en: `server ${id} ended while it started: ${what}`, zh: `服务器 ${id} 启动时退出了：${what}` },
@@ -60,7 +60,7 @@ export async function startFailed(runtime: Runtime, { id, outputFile }: Seat): P
   });
 }
 
-export function noQuorum(states: readonly ServerStatus[], timeoutMs: number): StormLabError {
+export function noQuorumError(states: readonly ServerStatus[], timeoutMs: number): StormLabError {
   const roles = states.map(({ id, role }) => `server ${id} ${role}`).join(", ");
   return new StormLabError({
     code: "SL-ZK-ENSEMBLE-QUORUM",

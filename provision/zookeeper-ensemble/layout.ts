@@ -12,13 +12,13 @@ export interface EnsembleLayout {
   readonly metricsBase: number | null;
   /** The home folder of Apache ZooKeeper, when the servers run it. Null: they run storm-lab. */
   readonly apacheHome: string | null;
-  readonly seats: readonly Seat[];
+  readonly seats: readonly EnsembleServer[];
   /** The `user:hash` that may change every node. Null: nobody may. */
   readonly superDigest: string | null;
 }
 
 /** One server, with its files and ports. */
-export interface Seat {
+export interface EnsembleServer {
   /** The server's id, as in its myid. */
   readonly id: number;
   /** The host by which the other servers and clients reach it. */
@@ -72,17 +72,20 @@ export function layoutEnsemble(dir: string, servers: number, options: EnsembleOp
     const host = hosts[index];
     const own = host !== undefined && portBase === null ? machinePorts : ports;
     const clientPort = isOnePort ? base.client + 1 : own.clientPort;
-    return { ...seatFiles(dir, id), host: host ?? "127.0.0.1", ...own, clientPort };
+    return { ...getServerPaths(dir, id), host: host ?? "127.0.0.1", ...own, clientPort };
   });
   return { dir, tickTimeMs, metricsBase, apacheHome, seats, superDigest: null };
 }
 
 /** Null: the server serves no metrics. */
-export function metricsPortOf({ metricsBase }: EnsembleLayout, { id }: Seat): number | null {
+export function getMetricsPort({ metricsBase }: EnsembleLayout, { id }: EnsembleServer): number | null {
   return metricsBase === null ? null : metricsBase + id;
 }
 
-export function seatFiles(dir: string, id: number): Omit<Seat, "host" | "clientPort" | "quorumPort" | "electionPort"> {
+export function getServerPaths(
+  dir: string,
+  id: number,
+): Omit<EnsembleServer, "host" | "clientPort" | "quorumPort" | "electionPort"> {
   const name = String(8000 + id);
   const home = `${dir}/${clusterFolder}/${name}`;
   const data = `${dir}/zk-data/${name}`;
@@ -99,21 +102,21 @@ export function seatFiles(dir: string, id: number): Omit<Seat, "host" | "clientP
 }
 
 /** Returns the id of the server with this folder. Null: the folder belongs to no server. */
-export function idOfFolder(name: string): number | null {
+export function parseServerId(name: string): number | null {
   return /^800[1-9]$/.test(name) ? Number(name.slice(-1)) : null;
 }
 
-export function connectString(seats: readonly Seat[]): string {
-  return seats.map(({ host, clientPort }) => `${host}:${clientPort}`).join(",");
+export function connectString(servers: readonly EnsembleServer[]): string {
+  return servers.map(({ host, clientPort }) => `${host}:${clientPort}`).join(",");
 }
 
 /** Returns the tutorial's text, followed by further settings for a classroom, each with its reason. */
-export function zooConfigText(layout: EnsembleLayout, seat: Seat): string {
+export function formatZooConfig(layout: EnsembleLayout, server: EnsembleServer): string {
   const servers = layout.seats.map(
     ({ id, host, quorumPort, electionPort }) => `server.${id}=${host}:${quorumPort}:${electionPort}`,
   );
-  const metricsPort = metricsPortOf(layout, seat);
-  return `# Server ${seat.id} of ${layout.seats.length}.
+  const metricsPort = getMetricsPort(layout, server);
+  return `# Server ${server.id} of ${layout.seats.length}.
 # The length of one tick in milliseconds.
 tickTime=${layout.tickTimeMs}
 # Ticks that a follower may take to connect to the leader and catch up with it.
@@ -121,15 +124,15 @@ initLimit=10
 # Ticks between a request and its acknowledgement.
 syncLimit=5
 # Snapshots and myid.
-dataDir=${seat.dataDir}
+dataDir=${server.dataDir}
 # The transaction log.
-dataLogDir=${seat.dataLogDir}
+dataLogDir=${server.dataLogDir}
 # The port for clients.
-clientPort=${seat.clientPort}
-${addressLines(seat)}# Every server: its number, its address, the port for followers, the port for electing a leader.
+clientPort=${server.clientPort}
+${formatAddressLines(server)}# Every server: its number, its address, the port for followers, the port for electing a leader.
 ${servers.join("\n")}
 
-${sessionText(layout)}# Allow all four-letter words: tools use srvr, mntr, cons and others. The default is only srvr.
+${formatSessionConfig(layout)}# Allow all four-letter words: tools use srvr, mntr, cons and others. The default is only srvr.
 4lw.commands.whitelist=*
 # Allow TTL nodes. The default is to refuse them.
 extendedTypesEnabled=true
@@ -137,22 +140,22 @@ extendedTypesEnabled=true
 maxClientCnxns=0
 # No HTTP port for administration. The default, 8080, is the port of Storm's UI.
 admin.enableServer=false
-${ownerText(layout)}${metricsPort === null ? "" : metricsText(seat.host, metricsPort)}`;
+${formatSuperDigest(layout)}${metricsPort === null ? "" : formatMetricsConfig(server.host, metricsPort)}`;
 }
 
 /** Without an address, ZooKeeper accepts everybody who reaches the machine, and /storm decides whose code runs. */
-function addressLines({ host }: Seat): string {
+function formatAddressLines({ host }: EnsembleServer): string {
   return listenHost(host) === null ? "" : `# Only clients on this machine can connect.\nclientPortAddress=${host}\n`;
 }
 
-function ownerText({ superDigest }: EnsembleLayout): string {
+function formatSuperDigest({ superDigest }: EnsembleLayout): string {
   if (superDigest === null) return "";
   return `# The digest of the password in the cluster's storm.yaml. With this password, a client may change every node.
 DigestAuthenticationProvider.superDigest=${superDigest}
 `;
 }
 
-function metricsText(host: string, port: number): string {
+function formatMetricsConfig(host: string, port: number): string {
   return `# The port where Prometheus reads /metrics.
 metricsProvider.className=org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider
 metricsProvider.httpHost=${host}
@@ -163,7 +166,7 @@ metricsProvider.httpPort=${port}
 /** The longest session with ZooKeeper's usual tick of 2 s. */
 const usualSessionMsMax = 40_000;
 
-function sessionText({ tickTimeMs }: EnsembleLayout): string {
+function formatSessionConfig({ tickTimeMs }: EnsembleLayout): string {
   if (20 * tickTimeMs >= usualSessionMsMax) return "";
   return `# Allow sessions of 40 s, as with the usual tick. The default is 20 ticks.\nmaxSessionTimeout=${usualSessionMsMax}\n`;
 }

@@ -1,19 +1,19 @@
 /** Creates, starts, watches and stops a ZooKeeper ensemble on this machine, outside of any cluster. */
 import { pause, type Runtime } from "../../src/base/index.ts";
-import { noEnsemble, noQuorum, requireSame, startFailed } from "./errors.ts";
-import type { EnsembleLayout, Seat } from "./layout.ts";
+import { noEnsembleError, noQuorumError, requireSame, startFailed } from "./errors.ts";
+import type { EnsembleLayout, EnsembleServer } from "./layout.ts";
 import {
+  fetchServerStatus,
+  findRunningPid,
   readEnsemble,
   requireFreePorts,
-  runningPid,
   type ServerStatus,
-  startSeat,
-  statusOf,
-  stopSeat,
+  startEnsembleServer,
+  stopEnsembleServer,
 } from "./servers.ts";
 import { writeEnsemble } from "./tree.ts";
 
-const quorumPatienceMs = 60_000;
+const quorumTimeoutMs = 60_000;
 const quorumPollMs = 100;
 /** How often the servers' roles are read in the foreground. */
 const frontPollMs = 500;
@@ -45,18 +45,18 @@ export async function launchEnsemble(
   const found = await readEnsemble(runtime, wanted.dir);
   if (found !== null) requireSame(found, wanted);
   const layout = found ?? wanted;
-  const idle = await stoppedSeats(runtime, layout.seats);
+  const idle = await listStoppedServers(runtime, layout.seats);
   await requireFreePorts(runtime, idle);
   if (found === null) await writeEnsemble(runtime, layout, options.program);
   options.onFiles(found === null);
-  for (const server of idle) await startSeat(runtime, server, options.background);
+  for (const server of idle) await startEnsembleServer(runtime, server, options.background);
   try {
     await awaitQuorum(runtime, layout, layout.seats, options.signal);
     const states = await ensembleStatus(runtime, layout);
     options.onReady(layout, states);
     if (!options.background) await watchRoles(runtime, layout, idle, states, options);
   } catch (error) {
-    for (const server of idle) await stopSeat(runtime, server);
+    for (const server of idle) await stopEnsembleServer(runtime, server);
     throw error;
   }
 }
@@ -64,15 +64,15 @@ export async function launchEnsemble(
 /** An existing ensemble, and the servers of it that an operation is for. */
 export interface ServerSelection {
   readonly layout: EnsembleLayout;
-  readonly servers: readonly Seat[];
+  readonly servers: readonly EnsembleServer[];
 }
 
 /** `dir` is absolute. Without an `id`, all servers are selected. Throws SL-ZK-ENSEMBLE-NONE. */
 export async function selectServers(runtime: Runtime, dir: string, id?: number): Promise<ServerSelection> {
   const layout = await readEnsemble(runtime, dir);
-  if (layout === null) throw noEnsemble(dir);
+  if (layout === null) throw noEnsembleError(dir);
   const servers = layout.seats.filter((server) => id === undefined || server.id === id);
-  if (servers.length === 0) throw noEnsemble(dir, id);
+  if (servers.length === 0) throw noEnsembleError(dir, id);
   return { layout, servers };
 }
 
@@ -82,9 +82,9 @@ export async function startServers(
   { layout, servers }: ServerSelection,
   signal: AbortSignal,
 ): Promise<void> {
-  const idle = await stoppedSeats(runtime, servers);
+  const idle = await listStoppedServers(runtime, servers);
   await requireFreePorts(runtime, idle);
-  for (const server of idle) await startSeat(runtime, server, true);
+  for (const server of idle) await startEnsembleServer(runtime, server, true);
   await awaitQuorum(runtime, layout, servers, signal);
 }
 
@@ -94,25 +94,25 @@ export async function stopServers(
   { servers }: ServerSelection,
   onStopped: (id: number, wasRunning: boolean) => void,
 ): Promise<void> {
-  await Promise.all(servers.map(async (server) => onStopped(server.id, await stopSeat(runtime, server))));
+  await Promise.all(servers.map(async (server) => onStopped(server.id, await stopEnsembleServer(runtime, server))));
 }
 
 /** Returns the role of each server, in the order of their ids. */
 export function ensembleStatus(runtime: Runtime, { seats }: EnsembleLayout): Promise<ServerStatus[]> {
-  return Promise.all(seats.map((seat) => statusOf(runtime, seat)));
+  return Promise.all(seats.map((server) => fetchServerStatus(runtime, server)));
 }
 
 /** Resolves when a majority of the ensemble serves, and every one of `seats` either belongs to it or is still starting. */
 async function awaitQuorum(
   runtime: Runtime,
   layout: EnsembleLayout,
-  seats: readonly Seat[],
+  servers: readonly EnsembleServer[],
   signal: AbortSignal,
 ): Promise<void> {
-  const deadlineMs = runtime.clock.monotonicMs() + quorumPatienceMs;
+  const deadlineMs = runtime.clock.monotonicMs() + quorumTimeoutMs;
   for (;;) {
     const states = await ensembleStatus(runtime, layout);
-    const ended = seats.find((seat) => states.some(({ id, role }) => role === "stopped" && seat.id === id));
+    const ended = servers.find((server) => states.some(({ id, role }) => role === "stopped" && server.id === id));
     if (ended !== undefined) throw await startFailed(runtime, ended);
     const running = states.filter(({ role }) => role !== "stopped").length;
     const serving = states.filter(({ role }) => role !== "stopped" && role !== "looking");
@@ -121,7 +121,7 @@ async function awaitQuorum(
     // Less than a majority runs, so waiting cannot help. The user must start the other servers.
     if (running <= layout.seats.length / 2) return;
     if (signal.aborted) return;
-    if (runtime.clock.monotonicMs() > deadlineMs) throw noQuorum(states, quorumPatienceMs);
+    if (runtime.clock.monotonicMs() > deadlineMs) throw noQuorumError(states, quorumTimeoutMs);
     await pause(runtime.timers, quorumPollMs);
   }
 }
@@ -130,7 +130,7 @@ async function awaitQuorum(
 async function watchRoles(
   runtime: Runtime,
   layout: EnsembleLayout,
-  started: readonly Seat[],
+  started: readonly EnsembleServer[],
   initial: readonly ServerStatus[],
   { signal, onRoleChange }: EnsembleOptions,
 ): Promise<void> {
@@ -142,10 +142,10 @@ async function watchRoles(
     before = now;
     if (now.every(({ role }) => role === "stopped")) return;
   }
-  await Promise.all(started.map((server) => stopSeat(runtime, server)));
+  await Promise.all(started.map((server) => stopEnsembleServer(runtime, server)));
 }
 
-async function stoppedSeats(runtime: Runtime, seats: readonly Seat[]): Promise<Seat[]> {
-  const pids = await Promise.all(seats.map((seat) => runningPid(runtime, seat)));
-  return seats.filter((_, index) => pids[index] === null);
+async function listStoppedServers(runtime: Runtime, servers: readonly EnsembleServer[]): Promise<EnsembleServer[]> {
+  const pids = await Promise.all(servers.map((server) => findRunningPid(runtime, server)));
+  return servers.filter((_, index) => pids[index] === null);
 }

@@ -2,20 +2,24 @@
  * Makes the zkServer.sh beside each server's configuration. It accepts the same commands as ZooKeeper's own, so the tutorial's lines work.
  */
 import { pidFileFunctions } from "../machine/pid-file-script.ts";
-import type { Seat } from "./layout.ts";
+import type { EnsembleServer } from "./layout.ts";
 
 /** `program`: the command that starts storm-lab; the variable STORM_LAB replaces it. `apacheHome`: see `EnsembleLayout`. */
-export function zkServerScript(seat: Seat, program: readonly string[], apacheHome: string | null): string {
-  const apache = apacheHome === null ? "" : ` --apache ${quoted(apacheHome)}`;
+export function buildZkServerScript(
+  server: EnsembleServer,
+  program: readonly string[],
+  apacheHome: string | null,
+): string {
+  const apache = apacheHome === null ? "" : ` --apache ${quoteArg(apacheHome)}`;
   return `#!/usr/bin/env bash
-# Server ${seat.id}: start, start-foreground, stop, restart, status. storm-lab wrote this file. You can read, edit and run it.
+# Server ${server.id}: start, start-foreground, stop, restart, status. storm-lab wrote this file. You can read, edit and run it.
 cd "$(dirname "\${BASH_SOURCE[0]}")/.." || exit 1
 config=conf/zoo.cfg
 value() { sed -n "s/^[[:space:]]*$1[[:space:]]*=[[:space:]]*//p" "$config" | tail -n 1; }
 pid_file="$(value dataDir)/zookeeper_server.pid"
 port="$(value clientPort)"
 address="$(value clientPortAddress)"
-if [ -n "$STORM_LAB" ]; then storm_lab=("$STORM_LAB"); else storm_lab=(${program.map(quoted).join(" ")}); fi
+if [ -n "$STORM_LAB" ]; then storm_lab=("$STORM_LAB"); else storm_lab=(${program.map(quoteArg).join(" ")}); fi
 
 ${pidFileFunctions}
 refuse_second() {
@@ -99,6 +103,6 @@ esac
 `;
 }
 
-function quoted(word: string): string {
-  return `'${word.replaceAll("'", "'\\''")}'`;
+function quoteArg(arg: string): string {
+  return `'${arg.replaceAll("'", "'\\''")}'`;
 }

@@ -1,9 +1,9 @@
 /** Starts, stops and observes the servers of an ensemble on this machine. */
 import { exitCodes, type NetError, type Runtime, StormLabError } from "../../src/base/index.ts";
-import { askFourLetterWord, loadZooKeeperServer } from "../../src/zookeeper/index.ts";
-import { launchDaemon, portProblem } from "../machine/launch-daemon.ts";
+import { loadZooKeeperServer, sendFourLetterWord } from "../../src/zookeeper/index.ts";
+import { launchDaemon, probePort } from "../machine/launch-daemon.ts";
 import { endProcess, type ManagedProcess, readPidFile } from "../machine/managed-process.ts";
-import { clusterFolder, type EnsembleLayout, idOfFolder, type Seat, seatFiles } from "./layout.ts";
+import { clusterFolder, type EnsembleLayout, type EnsembleServer, getServerPaths, parseServerId } from "./layout.ts";
 
 export type ServerRole = "leader" | "follower" | "observer" | "standalone" | "looking" | "stopped";
 
@@ -21,19 +21,19 @@ export interface ServerStatus {
 /** Reads the ensemble in `dir` from the present zoo.cfg of each server. Null: there is none. */
 export async function readEnsemble(runtime: Runtime, dir: string): Promise<EnsembleLayout | null> {
   const names = await runtime.fs.list(`${dir}/${clusterFolder}`).catch(() => []);
-  const ids = names.map(idOfFolder).filter((id) => id !== null);
+  const ids = names.map(parseServerId).filter((id) => id !== null);
   if (ids.length === 0) return null;
-  const { readZooConfig, nearClientHost } = await loadZooKeeperServer();
+  const { readZooConfig, getLocalClientHost } = await loadZooKeeperServer();
   let tickTimeMs = 0;
-  const seats: Seat[] = [];
+  const seats: EnsembleServer[] = [];
   for (const id of ids) {
-    const files = seatFiles(dir, id);
+    const files = getServerPaths(dir, id);
     const config = await readZooConfig(runtime, files.configFile);
     tickTimeMs = config.tickTimeMs;
     const spec = config.servers.get(id);
     seats.push({
       ...files,
-      host: nearClientHost(config, id),
+      host: getLocalClientHost(config, id),
       dataDir: config.dataDir,
       dataLogDir: config.dataLogDir,
       pidFile: `${config.dataDir}/zookeeper_server.pid`,
@@ -45,64 +45,64 @@ export async function readEnsemble(runtime: Runtime, dir: string): Promise<Ensem
   return { dir, tickTimeMs, metricsBase: null, apacheHome: null, seats, superDigest: null };
 }
 
-export async function statusOf(runtime: Runtime, seat: Seat): Promise<ServerStatus> {
-  const pid = await runningPid(runtime, seat);
-  const { id, clientPort: client, quorumPort: quorum, electionPort: election, dataDir } = seat;
-  const role = pid === null ? "stopped" : await roleOf(runtime, seat);
+export async function fetchServerStatus(runtime: Runtime, server: EnsembleServer): Promise<ServerStatus> {
+  const pid = await findRunningPid(runtime, server);
+  const { id, clientPort: client, quorumPort: quorum, electionPort: election, dataDir } = server;
+  const role = pid === null ? "stopped" : await fetchServerRole(runtime, server);
   return { id, role, pid, client, quorum, election, dataDir };
 }
 
 /** Returns the process in the pid file, if it still is this server. The system may have given its id to another process. */
-export async function runningPid(runtime: Runtime, seat: Seat): Promise<number | null> {
-  return (await runningSeat(runtime, seat))?.pid ?? null;
+export async function findRunningPid(runtime: Runtime, server: EnsembleServer): Promise<number | null> {
+  return (await findServerProcess(runtime, server))?.pid ?? null;
 }
 
 /** Starts the server with its own output file. `detached`: it goes on when this process ends. */
-export async function startSeat(runtime: Runtime, seat: Seat, detached: boolean): Promise<void> {
-  const daemon = { id: `zookeeper${seat.id}`, role: "zookeeper", folder: seat.home };
-  const args = ["zookeeper", "--config", seat.configFile];
-  await launchDaemon(runtime, { ...seat, ...daemon, args }, detached);
+export async function startEnsembleServer(runtime: Runtime, server: EnsembleServer, detached: boolean): Promise<void> {
+  const daemon = { id: `zookeeper${server.id}`, role: "zookeeper", folder: server.home };
+  const args = ["zookeeper", "--config", server.configFile];
+  await launchDaemon(runtime, { ...server, ...daemon, args }, detached);
 }
 
 /** Sends SIGTERM, and SIGKILL after 10 s. Returns false when the server did not run. */
-export async function stopSeat(runtime: Runtime, seat: Seat): Promise<boolean> {
-  const process = await runningSeat(runtime, seat);
+export async function stopEnsembleServer(runtime: Runtime, server: EnsembleServer): Promise<boolean> {
+  const process = await findServerProcess(runtime, server);
   if (process !== null) await endProcess(runtime, process);
   return process !== null;
 }
 
 /** Throws SL-ZK-PORT-BUSY for the first taken port. */
-export async function requireFreePorts(runtime: Runtime, seats: readonly Seat[]): Promise<void> {
-  for (const seat of seats) {
+export async function requireFreePorts(runtime: Runtime, servers: readonly EnsembleServer[]): Promise<void> {
+  for (const server of servers) {
     for (const [port, use] of [
-      [seat.clientPort, "clients"],
-      [seat.quorumPort, "the quorum"],
-      [seat.electionPort, "the election"],
+      [server.clientPort, "clients"],
+      [server.quorumPort, "the quorum"],
+      [server.electionPort, "the election"],
     ] as const) {
-      const problem = await portProblem(runtime, seat.host, port);
-      if (problem !== null) throw portBusy(port, `${use} of server ${seat.id}`, problem);
+      const problem = await probePort(runtime, server.host, port);
+      if (problem !== null) throw portBusyError(port, `${use} of server ${server.id}`, problem);
     }
   }
 }
 
-const answerMs = 2000;
+const responseTimeoutMs = 2000;
 
-function runningSeat(runtime: Runtime, { id, pidFile }: Seat): Promise<ManagedProcess | null> {
+function findServerProcess(runtime: Runtime, { id, pidFile }: EnsembleServer): Promise<ManagedProcess | null> {
   return readPidFile(runtime, `zookeeper${id}`, pidFile);
 }
 
 /** Also returns `looking` when nobody answers. */
-export async function roleOf(
+export async function fetchServerRole(
   runtime: Runtime,
-  { host, clientPort: port }: Pick<Seat, "host" | "clientPort">,
+  { host, clientPort: port }: Pick<EnsembleServer, "host" | "clientPort">,
 ): Promise<ServerRole> {
-  const place = { host, port };
-  const answer = await askFourLetterWord(runtime, place, "srvr", answerMs).catch(() => "");
+  const address = { host, port };
+  const answer = await sendFourLetterWord(runtime, address, "srvr", responseTimeoutMs).catch(() => "");
   const mode = /^Mode: (leader|follower|observer|standalone)$/m.exec(answer)?.[1];
   return mode === undefined ? "looking" : (mode as ServerRole);
 }
 
-function portBusy(port: number, use: string, cause: NetError): StormLabError {
+function portBusyError(port: number, use: string, cause: NetError): StormLabError {
   return new StormLabError({
     code: "SL-ZK-PORT-BUSY",
     what: {

@@ -3,27 +3,29 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 
 /** `folders`: the packages' folders. */
-export function licences(folders: readonly string[]): Uint8Array {
+export function collectLicences(folders: readonly string[]): Uint8Array {
   const texts = folders.flatMap((folder) =>
-    [...readdirSync(folder).filter((name) => /^(licen[cs]e|copying|notice)/i.test(name)), ...ofFonts(folder)]
+    [...readdirSync(folder).filter((name) => /^(licen[cs]e|copying|notice)/i.test(name)), ...findFontLicences(folder)]
       .sort()
-      .map((name) => `${"=".repeat(72)}\n${titleOf(folder)}: ${name}\n\n${readFileSync(join(folder, name), "utf8")}\n`),
+      .map(
+        (name) => `${"=".repeat(72)}\n${readTitle(folder)}: ${name}\n\n${readFileSync(join(folder, name), "utf8")}\n`,
+      ),
   );
   return Buffer.from(texts.join(""));
 }
 
 /** The font of `storm-lab plot` has a licence of its own. */
-function ofFonts(folder: string): string[] {
+function findFontLicences(folder: string): string[] {
   return folder.endsWith("/blessed") ? ["usr/fonts/LICENSE"] : [];
 }
 
-function titleOf(folder: string): string {
+function readTitle(folder: string): string {
   const { name, version } = JSON.parse(readFileSync(join(folder, "package.json"), "utf8")) as Record<string, string>;
   return `${name} ${version}`;
 }
 
 /** Returns the folders of the packages among esbuild's inputs, from the root. */
-export function packageFolders(inputs: Readonly<Record<string, unknown>>): string[] {
+export function listPackageFolders(inputs: Readonly<Record<string, unknown>>): string[] {
   const folders = Object.keys(inputs).map((path) => /^.*node_modules\/(@[^/]+\/)?[^/]+/.exec(path)?.[0]);
   return [...new Set(folders.filter((folder) => folder !== undefined))].sort();
 }

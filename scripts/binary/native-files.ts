@@ -14,7 +14,7 @@ const addonDigests: Record<Architecture, string> = {
   arm64: "f41356679c246f7d1c9789982ccd952a7a7ea821d5e662def69f1161a52f3158",
 };
 
-export function zeromqAddon(root: string, arch: Architecture): Uint8Array {
+export function readZeromqAddon(root: string, arch: Architecture): Uint8Array {
   const file = join(root, "node_modules", "zeromq", "build", "linux", arch, "node", addonBuild, "addon.node");
   const bytes = readFileSync(file);
   const digest = createHash("sha256").update(bytes).digest("hex");
@@ -30,7 +30,7 @@ interface Locked {
  * Returns Node's executable. npm has installed the one for this machine; another one is fetched into `folder`, and must be the one of the
  * lockfile.
  */
-export function nodeFor(root: string, folder: string, arch: Architecture): string {
+export function resolveNode(root: string, folder: string, arch: Architecture): string {
   const name = `node-linux-${arch}`;
   const installed = join(root, "node_modules", name, "bin", "node");
   if (existsSync(installed)) return installed;

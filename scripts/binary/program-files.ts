@@ -3,7 +3,7 @@ import { basename } from "node:path";
 import { type BuildOptions, build, type Plugin } from "esbuild";
 import * as zeromq from "storm-lab/zeromq";
 import { wasmInside, withRequire } from "../bundled-packages.ts";
-import { packageFolders } from "./licences.ts";
+import { listPackageFolders } from "./licences.ts";
 
 const common: BuildOptions = {
   bundle: true,
@@ -23,7 +23,7 @@ export interface ProgramFiles {
   readonly packages: readonly string[];
 }
 
-export async function programFiles(root: string): Promise<ProgramFiles> {
+export async function buildProgramFiles(root: string): Promise<ProgramFiles> {
   const { outputFiles = [], metafile } = await build({
     ...common,
     absWorkingDir: root,
@@ -47,11 +47,11 @@ export async function programFiles(root: string): Promise<ProgramFiles> {
     conditions: ["storm-lab-source"],
     // Older packages use `__dirname` to find files beside them; the executable has none.
     define: { __dirname: JSON.stringify("/") },
-    plugins: [zeromqInside(root), sshWithoutNativeParts, wasmInside],
+    plugins: [embeddedZeromqPlugin(root), sshWithoutNativeParts, wasmInside],
   });
   return {
     files: new Map(outputFiles.map(({ path, contents }) => [`dist/${basename(path)}`, withRequire(contents)])),
-    packages: packageFolders(metafile?.inputs ?? {}),
+    packages: listPackageFolders(metafile?.inputs ?? {}),
   };
 }
 
@@ -79,7 +79,7 @@ const sshWithoutNativeParts: Plugin = {
 };
 
 /** Loads ZeroMQ's native part from the executable. The package's exports are listed, since a module's exports must be known by name. */
-function zeromqInside(root: string): Plugin {
+function embeddedZeromqPlugin(root: string): Plugin {
   const names = Object.keys(zeromq).filter((name) => /^\w+$/.test(name) && name !== "default");
   const exports = `import zeromq from "zeromq";\nexport const { ${names.join(", ")} } = zeromq;\n`;
   return {

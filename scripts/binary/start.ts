@@ -10,11 +10,11 @@ import { pathToFileURL } from "node:url";
 import { isMainThread } from "node:worker_threads";
 import { wantsStacks } from "../../bin/wants-stacks.mjs";
 import packageFile from "../../package.json" with { type: "json" };
-import { asNodeVariable, carriedFiles, must } from "../../src/base/index.ts";
+import { asNodeVariable, must, readEmbeddedFiles } from "../../src/base/index.ts";
 
 const inside = `${pathToFileURL(process.execPath).href}/`;
-const program = carriedFiles("program");
-const sourceMaps = wantsStacks() ? carriedFiles("source-maps") : null;
+const program = readEmbeddedFiles("program");
+const sourceMaps = wantsStacks() ? readEmbeddedFiles("source-maps") : null;
 
 registerHooks({
   resolve: (specifier, context, next) => {
@@ -23,7 +23,7 @@ registerHooks({
   },
   load: (url, context, next) => {
     if (!url.startsWith(inside)) return next(url, context);
-    return { format: "module", source: sourceOf(url.slice(inside.length)), shortCircuit: true };
+    return { format: "module", source: readSource(url.slice(inside.length)), shortCircuit: true };
   },
 });
 
@@ -37,7 +37,7 @@ else if (["--version", "-V"].includes(file) && more.length === 0)
 else if (process.env[asNodeVariable] !== undefined && isFile(file)) void runAsNode(file);
 else void load("cli.js");
 
-function sourceOf(name: string): string {
+function readSource(name: string): string {
   const bytes = must(program.get(name), name);
   // Most code is ASCII, and takes half the memory when it is read as such.
   const code = bytes.toString(isAscii(bytes) ? "latin1" : "utf8");

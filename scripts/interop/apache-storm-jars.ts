@@ -1,6 +1,6 @@
 /** Fetches Apache Storm's jars for the interop tests and the benchmarks. */
 import { allThatItNeeds } from "../../provision/index.ts";
-import { bareMavenJars, mavenJars } from "./maven-jars.ts";
+import { fetchBareMavenJars, fetchMavenJars } from "./maven-jars.ts";
 
 export const apacheStormVersion = "2.8.3";
 
@@ -8,23 +8,23 @@ export const apacheStormVersion = "2.8.3";
 export const olderApacheStormVersion = "2.6.4";
 
 /** Returns the folder with everything that Storm's daemons and clients need. */
-export function apacheStormJars(version: string = apacheStormVersion): Promise<string> {
-  return mavenJars(`apache-storm-${version}`, [{ group: "org.apache.storm", artifact: "storm-server", version }]);
+export function fetchStormJars(version: string = apacheStormVersion): Promise<string> {
+  return fetchMavenJars(`apache-storm-${version}`, [{ group: "org.apache.storm", artifact: "storm-server", version }]);
 }
 
 /** Returns the classes of Storm's commands, such as `list` and `kill`. They also need the daemons' jars. */
-export function apacheStormCommandJars(): Promise<string> {
+export function fetchStormCommandJars(): Promise<string> {
   const alone = { without: allThatItNeeds };
   const core = { group: "org.apache.storm", artifact: "storm-core", version: apacheStormVersion, ...alone };
   const options = { group: "commons-cli", artifact: "commons-cli", version: "1.9.0" };
   const guava = { group: "com.google.guava", artifact: "guava", version: "33.3.1-jre", ...alone };
-  return mavenJars(`apache-storm-commands-${apacheStormVersion}`, [core, options, guava]);
+  return fetchMavenJars(`apache-storm-commands-${apacheStormVersion}`, [core, options, guava]);
 }
 
 /** Returns Flux, which reads topologies in YAML. It also needs the daemons' jars. */
-export function apacheStormFluxJars(): Promise<string> {
+export function fetchFluxJars(): Promise<string> {
   const [group, version] = ["org.apache.storm", apacheStormVersion];
-  return bareMavenJars(`apache-storm-flux-${version}`, [
+  return fetchBareMavenJars(`apache-storm-flux-${version}`, [
     { group, artifact: "flux-core", version },
     { group, artifact: "flux-wrappers", version },
   ]);

@@ -1,7 +1,7 @@
 /** Runs Apache Storm's daemons on loopback. They are the most important users of a ZooKeeper here. */
 import { mkdir, symlink, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { apacheStormJars } from "./apache-storm-jars.ts";
+import { fetchStormJars } from "./apache-storm-jars.ts";
 
 export interface ApacheStormOptions {
   /** The folder for configuration, data and logs. */
@@ -32,30 +32,33 @@ export interface ApacheStorm {
 
 /** Makes a home folder for the daemons of one node. */
 export async function prepareApacheStorm(options: ApacheStormOptions): Promise<ApacheStorm> {
-  const jars = await apacheStormJars(options.version);
+  const jars = await fetchStormJars(options.version);
   const conf = join(options.folder, "conf");
   const log4j = join(options.folder, "log4j2");
   for (const folder of [conf, log4j, join(options.folder, "logs")]) await mkdir(folder, { recursive: true });
   // A supervisor finds the jars of its workers there.
   await symlink(jars, join(options.folder, "lib-worker"));
   await writeFile(join(log4j, "worker.xml"), workerLogging);
-  await writeFile(join(conf, "storm.yaml"), stormYaml(options, log4j));
+  await writeFile(join(conf, "storm.yaml"), formatStormYaml(options, log4j));
   const properties = [
     `-Dstorm.home=${options.folder}`,
     `-Dstorm.log.dir=${join(options.folder, "logs")}`,
     "-Dstorm.options=",
     "-Dstorm.conf.file=",
   ];
-  const java = (classPath: string, stockJvm: readonly string[]): string[] => {
+  const buildJavaCommand = (classPath: string, stockJvm: readonly string[]): string[] => {
     const jvm = options.jvm === "stock" ? stockJvm : smallJvm;
     return ["java", "-cp", classPath, ...jvm, ...properties];
   };
   const daemons = `${join(jars, "*")}:${conf}`;
   return {
-    nimbus: [...java(daemons, ["-server", "-Xmx1024m"]), "org.apache.storm.daemon.nimbus.Nimbus"],
-    supervisor: [...java(daemons, ["-server", "-Xmx256m"]), "org.apache.storm.daemon.supervisor.Supervisor"],
+    nimbus: [...buildJavaCommand(daemons, ["-server", "-Xmx1024m"]), "org.apache.storm.daemon.nimbus.Nimbus"],
+    supervisor: [
+      ...buildJavaCommand(daemons, ["-server", "-Xmx256m"]),
+      "org.apache.storm.daemon.supervisor.Supervisor",
+    ],
     submit: (jar, mainClass, args) => [
-      ...java(`${join(jars, "*")}:${jar}:${conf}`, ["-client"]),
+      ...buildJavaCommand(`${join(jars, "*")}:${jar}:${conf}`, ["-client"]),
       `-Dstorm.jar=${jar}`,
       mainClass,
       ...args,
@@ -86,7 +89,7 @@ const workerLogging = `<configuration><appenders>
 </appenders><loggers><root level="info"><appender-ref ref="WORKER"/></root></loggers></configuration>
 `;
 
-function stormYaml(options: ApacheStormOptions, log4j: string): string {
+function formatStormYaml(options: ApacheStormOptions, log4j: string): string {
   const lines = {
     "storm.zookeeper.servers": options.zooKeeperHosts,
     "storm.zookeeper.port": options.zooKeeperPort,

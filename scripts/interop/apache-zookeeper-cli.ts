@@ -14,7 +14,7 @@ await using ensemble = await startApacheZooKeeper({
   ...(values.ports === undefined ? {} : { clientPorts: values.ports.split(",").map(Number) }),
   ...(values.folder === undefined ? {} : { folder: values.folder }),
 });
-const leader = await ensemble.leader();
+const leader = await ensemble.waitForLeader();
 process.stdout.write(
   `${ensemble.connectString} leader=${leader.id} pids=${ensemble.servers.map((one) => one.pid).join(",")}\n`,
 );

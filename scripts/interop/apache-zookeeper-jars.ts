@@ -1,7 +1,7 @@
 /** Fetches Apache ZooKeeper's jars for the interop tests and the benchmarks. */
 import { join } from "node:path";
-import { artifactsOf } from "../../provision/index.ts";
-import { mavenJars } from "./maven-jars.ts";
+import { listArtifacts } from "../../provision/index.ts";
+import { fetchMavenJars } from "./maven-jars.ts";
 
 export interface ApacheJars {
   readonly version: string;
@@ -20,11 +20,11 @@ const forAdminServer = [
   { group: "com.fasterxml.jackson.core", artifact: "jackson-databind", version: "2.22.3" },
 ];
 
-export async function adminServerJars(): Promise<string> {
-  return join(await mavenJars("apache-zookeeper-admin-3.10.0", forAdminServer), "*");
+export async function fetchAdminServerJars(): Promise<string> {
+  return join(await fetchMavenJars("apache-zookeeper-admin-3.10.0", forAdminServer), "*");
 }
 
-export async function apacheZooKeeperJars(version = apacheZooKeeperVersion): Promise<ApacheJars> {
-  const folder = await mavenJars(`apache-zookeeper-${version}`, artifactsOf("apache-zookeeper", version));
+export async function fetchZooKeeperJars(version = apacheZooKeeperVersion): Promise<ApacheJars> {
+  const folder = await fetchMavenJars(`apache-zookeeper-${version}`, listArtifacts("apache-zookeeper", version));
   return { version, classPath: join(folder, "*") };
 }

@@ -9,9 +9,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { timeouts } from "../../test/kit/timeouts.ts";
-import { type ApacheJars, apacheZooKeeperJars } from "./apache-zookeeper-jars.ts";
-import { fourLetterWord, type ServerMode, serverMode } from "./four-letter-word.ts";
-import { freePorts } from "./free-ports.ts";
+import { type ApacheJars, fetchZooKeeperJars } from "./apache-zookeeper-jars.ts";
+import { fetchServerMode, type ServerMode, sendFourLetterWord } from "./four-letter-word.ts";
+import { findFreePorts } from "./free-ports.ts";
 
 export interface ApacheEnsembleOptions {
   /** Default: `apacheZooKeeperVersion`. */
@@ -35,7 +35,7 @@ export interface ApacheEnsemble extends AsyncDisposable {
   readonly connectString: string;
   readonly servers: readonly ApacheServer[];
   /** Returns the leader, or the only server, once there is one. Rejects after `deadlineMs`. */
-  leader(deadlineMs?: number): Promise<ApacheServer>;
+  waitForLeader(deadlineMs?: number): Promise<ApacheServer>;
   /** Ends every server and removes its files. */
   stop(): Promise<void>;
 }
@@ -49,13 +49,13 @@ export interface ApacheServer {
   readonly dataDir: string;
   readonly pid: number | null;
   mode(): Promise<ServerMode | null>;
-  /** Starts the process. `served` waits until it answers. */
+  /** Starts the process. `waitUntilServing` waits until it answers. */
   start(): void;
   /**
    * Resolves when the server answers clients. Rejects after `deadlineMs` (default 30 s), or when the process ends, with the last lines of
    * its log.
    */
-  served(deadlineMs?: number): Promise<void>;
+  waitUntilServing(deadlineMs?: number): Promise<void>;
   /** Sends SIGKILL. Resolves when the process has ended. */
   kill(): Promise<void>;
   log(): Promise<string>;
@@ -66,7 +66,7 @@ export async function startApacheZooKeeper(options: ApacheEnsembleOptions = {}):
   const ensemble = await prepareApacheZooKeeper(options);
   try {
     for (const server of ensemble.servers) server.start();
-    await Promise.all(ensemble.servers.map((server) => server.served()));
+    await Promise.all(ensemble.servers.map((server) => server.waitUntilServing()));
   } catch (error) {
     await ensemble.stop();
     throw error;
@@ -76,12 +76,12 @@ export async function startApacheZooKeeper(options: ApacheEnsembleOptions = {}):
 
 /** Prepares the same ensemble without starting a server. */
 export async function prepareApacheZooKeeper(options: ApacheEnsembleOptions = {}): Promise<ApacheEnsemble> {
-  const own = await apacheZooKeeperJars(options.version);
+  const own = await fetchZooKeeperJars(options.version);
   const jars = { ...own, classPath: [own.classPath, options.classPath ?? []].flat().join(":") };
   const folder = options.folder ?? (await mkdtemp(join(tmpdir(), "storm-lab-apache-ensemble-")));
   const count = options.servers ?? 1;
-  const ports = await freePorts(3 * count);
-  const seats = Array.from({ length: count }, (_, index): Seat => {
+  const ports = await findFreePorts(3 * count);
+  const specs = Array.from({ length: count }, (_, index): ServerSpec => {
     const id = index + 1;
     const [clientPort, quorumPort, electionPort] = ports.slice(3 * index) as [number, number, number];
     return {
@@ -92,8 +92,8 @@ export async function prepareApacheZooKeeper(options: ApacheEnsembleOptions = {}
       folder: join(folder, String(id)),
     };
   });
-  await Promise.all(seats.map((seat) => writeConfiguration(seat, seats, options)));
-  const servers = seats.map((seat) => apacheServer(seat, jars, options.javaOptions ?? smallHeap));
+  await Promise.all(specs.map((spec) => writeConfiguration(spec, specs, options)));
+  const servers = specs.map((spec) => createServer(spec, jars, options.javaOptions ?? smallHeap));
   async function stop(): Promise<void> {
     await Promise.all(servers.map((server) => server.kill()));
     if (options.folder === undefined) await rm(folder, { recursive: true, force: true });
@@ -101,7 +101,7 @@ export async function prepareApacheZooKeeper(options: ApacheEnsembleOptions = {}
   return {
     connectString: servers.map((server) => `127.0.0.1:${server.clientPort}`).join(","),
     servers,
-    leader: (deadlineMs = timeouts.process) => findLeader(servers, deadlineMs),
+    waitForLeader: (deadlineMs = timeouts.process) => findLeader(servers, deadlineMs),
     stop,
     [Symbol.asyncDispose]: stop,
   };
@@ -115,7 +115,7 @@ process.on("exit", () => {
   for (const child of started) child.kill("SIGKILL");
 });
 
-interface Seat {
+interface ServerSpec {
   readonly id: number;
   readonly clientPort: number;
   readonly quorumPort: number;
@@ -123,15 +123,19 @@ interface Seat {
   readonly folder: string;
 }
 
-async function writeConfiguration(seat: Seat, seats: readonly Seat[], options: ApacheEnsembleOptions): Promise<void> {
-  const data = join(seat.folder, "data");
+async function writeConfiguration(
+  spec: ServerSpec,
+  specs: readonly ServerSpec[],
+  options: ApacheEnsembleOptions,
+): Promise<void> {
+  const data = join(spec.folder, "data");
   await mkdir(data, { recursive: true });
   const lines = [
     `tickTime=${options.tickTimeMs ?? 500}`,
     "initLimit=20",
     "syncLimit=10",
     `dataDir=${data}`,
-    `clientPort=${seat.clientPort}`,
+    `clientPort=${spec.clientPort}`,
     "maxClientCnxns=0",
     "4lw.commands.whitelist=*",
     "admin.enableServer=false",
@@ -139,37 +143,37 @@ async function writeConfiguration(seat: Seat, seats: readonly Seat[], options: A
     "preAllocSize=1024",
     ...(options.config ?? []),
   ];
-  if (seats.length > 1) {
-    await writeFile(join(data, "myid"), `${seat.id}\n`);
-    for (const { id, quorumPort, electionPort } of seats)
+  if (specs.length > 1) {
+    await writeFile(join(data, "myid"), `${spec.id}\n`);
+    for (const { id, quorumPort, electionPort } of specs)
       lines.push(`server.${id}=127.0.0.1:${quorumPort}:${electionPort}`);
   }
-  await writeFile(join(seat.folder, "zoo.cfg"), `${lines.join("\n")}\n`);
+  await writeFile(join(spec.folder, "zoo.cfg"), `${lines.join("\n")}\n`);
   await writeFile(
-    join(seat.folder, "logback.xml"),
+    join(spec.folder, "logback.xml"),
     `<configuration><appender name="OUT" class="ch.qos.logback.core.ConsoleAppender"><encoder><pattern>%d %-5p %c{1} - %m%n</pattern>
 </encoder></appender><root level="INFO"><appender-ref ref="OUT"/></root></configuration>\n`,
   );
 }
 
-function apacheServer(seat: Seat, jars: ApacheJars, javaOptions: readonly string[]): ApacheServer {
-  const logFile = join(seat.folder, "server.log");
+function createServer(spec: ServerSpec, jars: ApacheJars, javaOptions: readonly string[]): ApacheServer {
+  const logFile = join(spec.folder, "server.log");
   let child: ChildProcess | null = null;
   const log = () => readFile(logFile, "utf8").catch(() => "");
   return {
-    ...seat,
-    dataDir: join(seat.folder, "data"),
+    ...spec,
+    dataDir: join(spec.folder, "data"),
     get pid() {
       return child?.pid ?? null;
     },
-    mode: () => serverMode(seat.clientPort),
+    mode: () => fetchServerMode(spec.clientPort),
     start() {
-      if (child !== null) throw new Error(`server ${seat.id} runs already`);
-      const logging = `-Dlogback.configurationFile=${join(seat.folder, "logback.xml")}`;
+      if (child !== null) throw new Error(`server ${spec.id} runs already`);
+      const logging = `-Dlogback.configurationFile=${join(spec.folder, "logback.xml")}`;
       const main = "org.apache.zookeeper.server.quorum.QuorumPeerMain";
-      const java = ["-cp", jars.classPath, logging, ...javaOptions, main, join(seat.folder, "zoo.cfg")];
+      const java = ["-cp", jars.classPath, logging, ...javaOptions, main, join(spec.folder, "zoo.cfg")];
       const command = 'exec java "$@" >>"$0" 2>&1';
-      const process = spawn("/bin/sh", ["-c", command, logFile, ...java], { stdio: "ignore", cwd: seat.folder });
+      const process = spawn("/bin/sh", ["-c", command, logFile, ...java], { stdio: "ignore", cwd: spec.folder });
       child = process;
       started.add(process);
       process.once("exit", () => {
@@ -177,15 +181,15 @@ function apacheServer(seat: Seat, jars: ApacheJars, javaOptions: readonly string
         if (child === process) child = null;
       });
     },
-    async served(deadlineMs = timeouts.process) {
+    async waitUntilServing(deadlineMs = timeouts.process) {
       const attempts = Math.ceil(deadlineMs / pollMs);
       for (let attempt = 0; attempt < attempts; attempt++) {
-        if (child === null) throw new Error(`Apache ZooKeeper ${seat.id} ended:\n${(await log()).slice(-4000)}`);
-        if (await servesNow(seat.clientPort)) return;
+        if (child === null) throw new Error(`Apache ZooKeeper ${spec.id} ended:\n${(await log()).slice(-4000)}`);
+        if (await isServing(spec.clientPort)) return;
         await pause(pollMs);
       }
       throw new Error(
-        `Apache ZooKeeper ${seat.id} does not serve after ${deadlineMs} ms:\n${(await log()).slice(-4000)}`,
+        `Apache ZooKeeper ${spec.id} does not serve after ${deadlineMs} ms:\n${(await log()).slice(-4000)}`,
       );
     },
     async kill() {
@@ -199,8 +203,8 @@ function apacheServer(seat: Seat, jars: ApacheJars, javaOptions: readonly string
   };
 }
 
-async function servesNow(port: number): Promise<boolean> {
-  return (await fourLetterWord(port, "ruok")) === "imok" && (await serverMode(port)) !== null;
+async function isServing(port: number): Promise<boolean> {
+  return (await sendFourLetterWord(port, "ruok")) === "imok" && (await fetchServerMode(port)) !== null;
 }
 
 async function findLeader(servers: readonly ApacheServer[], deadlineMs: number): Promise<ApacheServer> {

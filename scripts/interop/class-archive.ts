@@ -17,12 +17,12 @@ timeout -s KILL ${makeSecs} java -XX:ArchiveClassesAtExit="$0.new" -Djava.io.tmp
  * Returns options for each Java whose class path begins with the jars in this folder. The first call on a machine runs `program`, and
  * keeps the classes that it loads. The archive only saves time, so there are no options if Java cannot make it.
  */
-export async function classArchiveOptions(jars: string, program: readonly string[]): Promise<string[]> {
+export async function prepareClassArchive(jars: string, program: readonly string[]): Promise<string[]> {
   const archive = `${jars}.jsa`;
   if (!existsSync(archive)) {
     const cwd = await mkdtemp(join(tmpdir(), "storm-lab-classes-"));
-    const words = [`${archive}.lock`, "sh", "-c", make, archive, "-cp", join(jars, "*"), ...program];
-    await promisify(execFile)("flock", words, { cwd }).catch(() => {});
+    const args = [`${archive}.lock`, "sh", "-c", make, archive, "-cp", join(jars, "*"), ...program];
+    await promisify(execFile)("flock", args, { cwd }).catch(() => {});
     await rm(cwd, { recursive: true, force: true });
   }
   // Java would warn on standard output when a program has other jars.

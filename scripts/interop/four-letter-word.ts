@@ -2,7 +2,7 @@
 import { connect } from "node:net";
 
 /** Returns the whole answer, or null when none comes within `deadlineMs`. */
-export function fourLetterWord(
+export function sendFourLetterWord(
   port: number,
   word: string,
   host = "127.0.0.1",
@@ -25,7 +25,9 @@ export function fourLetterWord(
 export type ServerMode = "leader" | "follower" | "observer" | "standalone";
 
 /** Returns the `Mode:` of `srvr`; null while the server does not answer clients. */
-export async function serverMode(port: number, host = "127.0.0.1"): Promise<ServerMode | null> {
-  const mode = /^Mode: (leader|follower|observer|standalone)$/m.exec((await fourLetterWord(port, "srvr", host)) ?? "");
+export async function fetchServerMode(port: number, host = "127.0.0.1"): Promise<ServerMode | null> {
+  const mode = /^Mode: (leader|follower|observer|standalone)$/m.exec(
+    (await sendFourLetterWord(port, "srvr", host)) ?? "",
+  );
   return mode === null ? null : (mode[1] as ServerMode);
 }

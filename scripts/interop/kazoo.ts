@@ -1,9 +1,9 @@
 /** Installs kazoo, the Python client of ZooKeeper. */
-import { pythonWith } from "./python-packages.ts";
+import { installPythonPackages } from "./python-packages.ts";
 
 const kazooVersion = "2.10.0";
 
 /** Returns a Python interpreter that has kazoo. */
-export function kazooPython(): Promise<string> {
-  return pythonWith("kazoo", kazooVersion);
+export function installKazoo(): Promise<string> {
+  return installPythonPackages("kazoo", kazooVersion);
 }

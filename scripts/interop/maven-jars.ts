@@ -1,5 +1,5 @@
 /**
- * Fetches jars with the ordinary `mvn` client into a folder below the system's temporary directory, never into the repository. Tests and
+ * Fetches jars with the ordinary `runMaven` client into a folder below the system's temporary directory, never into the repository. Tests and
  * benchmarks use them to run other people's programs.
  */
 
@@ -8,34 +8,34 @@ import { mkdir, mkdtemp, readdir, rename, rm, writeFile } from "node:fs/promises
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { type Artifact, projectFile } from "../../provision/index.ts";
+import { type Artifact, buildPom } from "../../provision/index.ts";
 import { timeouts } from "../../test/kit/timeouts.ts";
 
 /**
  * Returns the folder `name` with the artifacts and everything they need at run time. The first call on a machine fetches them. Rejects with
- * the last lines of `mvn` when it is missing or fails.
+ * the last lines of `runMaven` when it is missing or fails.
  */
-export function mavenJars(name: string, artifacts: readonly Artifact[]): Promise<string> {
-  return fetched(name, artifacts, async (work) => {
-    await writeFile(join(work, "pom.xml"), projectFile(artifacts));
-    await mvn(["-f", join(work, "pom.xml"), "dependency:copy-dependencies", "-DincludeScope=runtime"], work);
+export function fetchMavenJars(name: string, artifacts: readonly Artifact[]): Promise<string> {
+  return fetchOnce(name, artifacts, async (work) => {
+    await writeFile(join(work, "pom.xml"), buildPom(artifacts));
+    await runMaven(["-f", join(work, "pom.xml"), "dependency:copy-dependencies", "-DincludeScope=runtime"], work);
   });
 }
 
 /** Fetches artifacts without their dependencies, for artifacts whose descriptions name parents that no registry has. */
-export function bareMavenJars(name: string, artifacts: readonly Artifact[]): Promise<string> {
-  return fetched(name, artifacts, async (work) => {
+export function fetchBareMavenJars(name: string, artifacts: readonly Artifact[]): Promise<string> {
+  return fetchOnce(name, artifacts, async (work) => {
     for (const { group, artifact, version } of artifacts)
-      await mvn(["dependency:copy", `-Dartifact=${group}:${artifact}:${version}`], work);
+      await runMaven(["dependency:copy", `-Dartifact=${group}:${artifact}:${version}`], work);
   });
 }
 
-async function mvn(args: readonly string[], work: string): Promise<void> {
-  const words = ["-B", "-q", ...args, `-DoutputDirectory=${join(work, "jars")}`];
-  await promisify(execFile)("mvn", words, { cwd: work, timeout: timeouts.job });
+async function runMaven(args: readonly string[], work: string): Promise<void> {
+  const mvnArgs = ["-B", "-q", ...args, `-DoutputDirectory=${join(work, "jars")}`];
+  await promisify(execFile)("mvn", mvnArgs, { cwd: work, timeout: timeouts.job });
 }
 
-async function fetched(
+async function fetchOnce(
   name: string,
   artifacts: readonly Artifact[],
   fetch: (work: string) => Promise<void>,
@@ -43,15 +43,15 @@ async function fetched(
   const folder = join(tmpdir(), `storm-lab-${name}`);
   const first = artifacts[0];
   const wanted = `${first?.artifact}-${first?.version}.jar`;
-  const there = async () => (await readdir(folder).catch((): string[] => [])).includes(wanted);
-  if (await there()) return folder;
+  const isPresent = async () => (await readdir(folder).catch((): string[] => [])).includes(wanted);
+  if (await isPresent()) return folder;
   const work = await mkdtemp(`${folder}-`);
   try {
     await mkdir(join(work, "jars"));
     await fetch(work);
     // Two runs may fetch at the same time. The first to finish wins, and the other uses its jars.
     await rename(join(work, "jars"), folder).catch(async (error: unknown) => {
-      if (!(await there())) throw error;
+      if (!(await isPresent())) throw error;
     });
   } finally {
     await rm(work, { recursive: true, force: true });

@@ -10,29 +10,33 @@ import { timeouts } from "../../test/kit/timeouts.ts";
 const run = promisify(execFile);
 
 /** Returns a Python interpreter that has the packages. The first call on a machine installs them with the ordinary `pip`. */
-export async function pythonWith(name: string, version: string, further: readonly string[] = []): Promise<string> {
+export async function installPythonPackages(
+  name: string,
+  version: string,
+  further: readonly string[] = [],
+): Promise<string> {
   const folder = join(tmpdir(), `storm-lab-${name}-${version}`);
   const python = join("bin", "python3");
-  const there = () =>
+  const isPresent = () =>
     access(join(folder, "installed")).then(
       () => true,
       () => false,
     );
-  if (await there()) return join(folder, python);
+  if (await isPresent()) return join(folder, python);
   const work = await mkdtemp(`${folder}-`);
   try {
     await run("python3", ["-m", "venv", "--without-pip", work], { timeout: timeouts.job });
     const pip = ["-m", "pip", "--python", join(work, python), "install", "--quiet", "--no-compile"];
-    const words = [...pip, "--disable-pip-version-check", `${name}==${version}`, ...further];
-    await run("python3", words, { timeout: timeouts.job });
+    const args = [...pip, "--disable-pip-version-check", `${name}==${version}`, ...further];
+    await run("python3", args, { timeout: timeouts.job });
     await writeFile(join(work, "installed"), "");
     // The environment's commands contain the path of their folder, so the folder must not move. Two runs may install at the same time; the
     // first to finish wins. A cleanup may have left a link to nothing.
-    if (!(await there())) await rm(folder, { force: true });
+    if (!(await isPresent())) await rm(folder, { force: true });
     await symlink(work, folder);
   } catch (error) {
     await rm(work, { recursive: true, force: true });
-    if (!(await there())) throw error;
+    if (!(await isPresent())) throw error;
   }
   return join(folder, python);
 }

@@ -10,7 +10,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { timeouts } from "../../test/kit/timeouts.ts";
-import { apacheStormJars } from "./apache-storm-jars.ts";
+import { fetchStormJars } from "./apache-storm-jars.ts";
 
 const root = fileURLToPath(new URL("../../", import.meta.url));
 export const schedulesFixture = join(root, "test", "unit", "schedule", "storm-schedules.json");
@@ -21,7 +21,7 @@ export async function captureSchedules(): Promise<string> {
   try {
     const file = join(folder, "schedules.json");
     const program = join(root, "test", "interop", "schedule", "storm-schedules.java");
-    const java = ["-Dfile.encoding=UTF-8", "-cp", join(await apacheStormJars(), "*"), program, file];
+    const java = ["-Dfile.encoding=UTF-8", "-cp", join(await fetchStormJars(), "*"), program, file];
     await promisify(execFile)("java", java, { cwd: folder, timeout: timeouts.cluster, maxBuffer: outputBytesMax });
     return await readFile(file, "utf8");
   } finally {

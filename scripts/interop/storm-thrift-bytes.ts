@@ -10,7 +10,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { timeouts } from "../../test/kit/timeouts.ts";
-import { apacheStormJars } from "./apache-storm-jars.ts";
+import { fetchStormJars } from "./apache-storm-jars.ts";
 
 /** The text of each fixture file, with an item in each line. */
 export type GoldenFiles = ReadonlyMap<string, string>;
@@ -23,10 +23,10 @@ export async function captureGoldenFiles(): Promise<GoldenFiles> {
   try {
     const file = join(folder, "bytes.json");
     const program = join(root, "test", "interop", "thrift", "golden-bytes.java");
-    const java = ["-Dfile.encoding=UTF-8", "-cp", join(await apacheStormJars(), "*"), program, file];
+    const java = ["-Dfile.encoding=UTF-8", "-cp", join(await fetchStormJars(), "*"), program, file];
     await promisify(execFile)("java", java, { cwd: folder, timeout: timeouts.cluster, maxBuffer: outputBytesMax });
     const all = JSON.parse(await readFile(file, "utf8")) as Record<string, unknown[]>;
-    return new Map(Object.entries(all).map(([name, items]) => [`${name}.json`, textOf(items)]));
+    return new Map(Object.entries(all).map(([name, items]) => [`${name}.json`, formatJsonList(items)]));
   } finally {
     await rm(folder, { recursive: true, force: true });
   }
@@ -35,7 +35,7 @@ export async function captureGoldenFiles(): Promise<GoldenFiles> {
 /** Storm's loggers are not configured here, and its handlers fail on purpose. */
 const outputBytesMax = 16 * 1024 * 1024;
 
-function textOf(items: readonly unknown[]): string {
+function formatJsonList(items: readonly unknown[]): string {
   return `[\n${items.map((item) => JSON.stringify(item)).join(",\n")}\n]\n`;
 }
 

@@ -5,7 +5,7 @@ import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { timeouts } from "../../test/kit/timeouts.ts";
-import { apacheZooKeeperJars } from "./apache-zookeeper-jars.ts";
+import { fetchZooKeeperJars } from "./apache-zookeeper-jars.ts";
 
 export interface ShellRun {
   readonly code: number | null;
@@ -23,7 +23,7 @@ export async function runZooKeeperMain(
   commands: readonly string[],
   deadlineMs = timeouts.command,
 ): Promise<ShellRun> {
-  const { classPath } = await apacheZooKeeperJars();
+  const { classPath } = await fetchZooKeeperJars();
   const folder = await mkdtemp(join(tmpdir(), "storm-lab-zkcli-"));
   const silence = join(folder, "logback.xml");
   await writeFile(silence, '<configuration><root level="OFF"/></configuration>');

@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { type BuildOptions, build, type Plugin } from "esbuild";
-import { licences, packageFolders } from "../binary/licences.ts";
+import { collectLicences, listPackageFolders } from "../binary/licences.ts";
 
 /** Nothing may be loaded or sent. Source: Content Security Policy Level 3. */
 const policy =
@@ -10,17 +10,17 @@ const policy =
 
 export async function buildPlayground(root: string): Promise<Buffer<ArrayBuffer>> {
   const [page, world] = await Promise.all([
-    bundled(root, { entryPoints: ["src/page/playground/main.ts"] }),
-    bundled(root, {
+    bundle(root, { entryPoints: ["src/page/playground/main.ts"] }),
+    bundle(root, {
       entryPoints: ["scripts/playground/world.ts"],
       inject: ["scripts/playground/globals.ts"],
-      plugins: [withoutNode(root)],
+      plugins: [browserShimsPlugin(root)],
       // The code that loads an author's files is never called, but it looks at this when it is loaded.
       define: { "import.meta": JSON.stringify({ url: "file:///playground.js" }) },
     }),
   ]);
   const styles = ["page.css", "playground/playground.css"].map((name) => readFileSync(join(root, "src/page", name)));
-  const folders = packageFolders({ ...page.inputs, ...world.inputs }).map((folder) => join(root, folder));
+  const folders = listPackageFolders({ ...page.inputs, ...world.inputs }).map((folder) => join(root, folder));
   return Buffer.from(`<!doctype html>
 <html lang="en"><head><meta charset="utf-8"><title>storm-lab playground</title>
 <meta name="viewport" content="width=device-width, initial-scale=1"><meta name="color-scheme" content="light dark">
@@ -28,12 +28,12 @@ export async function buildPlayground(root: string): Promise<Buffer<ArrayBuffer>
 <style>${styles.join("")}</style></head><body><div id="root"></div>
 <script type="text/plain" id="world">${world.code}</script>
 <script>${page.code}</script>
-<script type="text/plain" id="licences">storm-lab: Apache License 2.0\n${Buffer.from(licences(folders))}</script>
+<script type="text/plain" id="licences">storm-lab: Apache License 2.0\n${Buffer.from(collectLicences(folders))}</script>
 </body></html>
 `);
 }
 
-async function bundled(root: string, options: BuildOptions) {
+async function bundle(root: string, options: BuildOptions) {
   const { outputFiles = [], metafile } = await build({
     ...{ absWorkingDir: root, bundle: true, minify: true, format: "iife", platform: "browser", target: "es2022" },
     ...{ charset: "utf8", legalComments: "none", metafile: true, write: false, logLevel: "warning" },
@@ -44,13 +44,13 @@ async function bundled(root: string, options: BuildOptions) {
 }
 
 /** Puts a browser's means in the place of Node's modules. The simulated world imports the others, but never calls them. */
-function withoutNode(root: string): Plugin {
-  const own = (name: string) => join(root, "scripts", "playground", name);
+function browserShimsPlugin(root: string): Plugin {
+  const resolveShim = (name: string) => join(root, "scripts", "playground", name);
   const packages: Readonly<Record<string, string>> = { "node:buffer": "buffer", "node:path": "path-browserify" };
   return {
     name: "without Node",
     setup: ({ onResolve, resolve }) => {
-      onResolve({ filter: /\/real\/settle\.ts$/ }, () => ({ path: own("settle.ts") }));
+      onResolve({ filter: /\/real\/settle\.ts$/ }, () => ({ path: resolveShim("settle.ts") }));
       // This leaves out each file whose exports nobody uses, such as the real Runtime.
       onResolve({ filter: /^\.\.?\/.*\.ts$/ }, ({ path, resolveDir }) => ({
         path: join(resolveDir, path),
@@ -60,7 +60,7 @@ function withoutNode(root: string): Plugin {
         { filter: /^(node:|(ioredis|msgpackr|node-zookeeper-client|snappyjs|tar|yaml|zeromq)\b)/ },
         ({ path }) =>
           packages[path] === undefined
-            ? { path: own("node-modules.cjs") }
+            ? { path: resolveShim("node-modules.cjs") }
             : resolve(packages[path], { kind: "import-statement", resolveDir: root }),
       );
     },

@@ -19,7 +19,9 @@ const target = join(here, "../../labs/word-count/text/text.txt.br");
 const folder = mkdtempSync(join(tmpdir(), "storm-lab-text-"));
 try {
   const text = Buffer.from(
-    [classics(), novel(unpack(novelPackage)), ...addresses(unpack(addressesPackage))].map(tidy).join("\n\n\n"),
+    [readClassics(), readNovel(unpack(novelPackage)), ...readAddresses(unpack(addressesPackage))]
+      .map(tidy)
+      .join("\n\n\n"),
   );
   const compressed = brotliCompressSync(text, {
     params: {
@@ -47,16 +49,16 @@ function unpack(name: string): string {
   return join(unpacked, "package", "data");
 }
 
-function classics(): string {
+function readClassics(): string {
   return readFileSync(join(here, "classics.txt"), "utf8");
 }
 
-function novel(data: string): string {
+function readNovel(data: string): string {
   return `MOBY-DICK; or, THE WHALE. By Herman Melville.\n\n${readFileSync(join(data, "data.txt"), "utf8")}`;
 }
 
 /** The files are named year_president_party.txt. */
-function addresses(data: string): string[] {
+function readAddresses(data: string): string[] {
   return readdirSync(data)
     .filter((name) => name.endsWith(".txt") && Number(name.slice(0, 4)) <= lastYear)
     .sort()

@@ -3,33 +3,33 @@
  * silent longest makes room for a new one, so idle clients keep nobody out.
  */
 import type { Listener, ListenOptions, Runtime, Socket, Timer } from "./runtime/runtime.ts";
-import { UnfinishedBytes } from "./unfinished-bytes.ts";
+import { RequestBufferBudget } from "./unfinished-bytes.ts";
 
-/** The connection of one client. `received` and what else a server does with it are in the server's own class. */
+/** The connection of one client. `onData` and what else a server does with it are in the server's own class. */
 export abstract class TableConnection {
   protected readonly table: ConnectionTable;
   protected readonly socket: Socket;
   /** True: nothing more is read or answered. The socket may still send what it has. */
   isOver = false;
   /** The value of `ConnectionTable.tick` when the connection last received something. */
-  heardTick: number;
+  lastReceivedTick: number;
   #isPaused = false;
 
   constructor(table: ConnectionTable, socket: Socket) {
     this.table = table;
     this.socket = socket;
-    this.heardTick = table.tick;
+    this.lastReceivedTick = table.tick;
     socket.handle({
       data: (bytes) => {
         if (this.isOver) return;
-        this.heardTick = table.tick;
-        this.received(bytes);
+        this.lastReceivedTick = table.tick;
+        this.onData(bytes);
       },
-      drain: () => this.drained(),
-      end: () => this.clientEnded(),
-      left: () => this.clientLeft(),
+      drain: () => this.onDrain(),
+      end: () => this.onClientEnd(),
+      peerClosed: () => this.onClientGone(),
       close: () => {
-        this.leave();
+        this.unregister();
         table.forget(this);
       },
     });
@@ -38,14 +38,14 @@ export abstract class TableConnection {
   /** True: the client waits for no answer. */
   abstract get isIdle(): boolean;
   /** Called at the table's regular checks. Ends the connection when its client has stood still for too long. */
-  abstract look(): void;
+  abstract checkIdle(): void;
   /** Called when there is room for unfinished requests again. */
   abstract resume(): void;
-  protected abstract received(bytes: Uint8Array): void;
-  protected abstract drained(): void;
-  protected abstract clientEnded(): void;
+  protected abstract onData(bytes: Uint8Array): void;
+  protected abstract onDrain(): void;
+  protected abstract onClientEnd(): void;
   /** Called once, when the connection is over. */
-  protected abstract ended(): void;
+  protected abstract onClose(): void;
 
   get remoteAddress(): string {
     return this.socket.remoteAddress;
@@ -57,19 +57,19 @@ export abstract class TableConnection {
 
   /** Sends what was answered, then closes. */
   end(): void {
-    this.leave();
+    this.unregister();
     this.socket.end();
     // What still comes is read and dropped; otherwise the client's own end would never show.
     this.pause(false);
   }
 
   /** The client is gone, but what it sent is still unread. */
-  protected clientLeft(): void {
+  protected onClientGone(): void {
     this.destroy();
   }
 
   destroy(): void {
-    this.leave();
+    this.unregister();
     this.socket.destroy();
   }
 
@@ -80,11 +80,11 @@ export abstract class TableConnection {
     else this.socket.resume();
   }
 
-  private leave(): void {
+  private unregister(): void {
     if (this.isOver) return;
     this.isOver = true;
-    this.table.unfinished.changed(this, 0);
-    this.ended();
+    this.table.unfinished.update(this, 0);
+    this.onClose();
   }
 }
 
@@ -92,8 +92,8 @@ export interface TableOptions {
   /** What is served, as the log calls it. */
   readonly name: string;
   readonly connectionsMax: number;
-  readonly lookEveryMs: number;
-  /** The most bytes of all unfinished requests; see `UnfinishedBytes`. */
+  readonly checkIntervalMs: number;
+  /** The most bytes of all unfinished requests; see `RequestBufferBudget`. */
   readonly unfinishedBytesMax: number;
 }
 
@@ -102,16 +102,16 @@ type TableRuntime = Pick<Runtime, "log" | "net" | "timers">;
 /** Closed connections get this long to deliver answers that are on their way. */
 const lingerMs = 1000;
 /** The log names this many closed connections between two checks; it only counts the rest. */
-const toldMax = 10;
+const loggedMax = 10;
 
 export class ConnectionTable {
   readonly #runtime: TableRuntime;
   readonly #options: TableOptions;
   readonly #connections = new Set<TableConnection>();
-  readonly unfinished: UnfinishedBytes<TableConnection>;
+  readonly unfinished: RequestBufferBudget<TableConnection>;
   #listener: Listener | null = null;
-  #looking: Timer | null = null;
-  #told = 0;
+  #checkTimer: Timer | null = null;
+  #loggedCount = 0;
   #lastGone: (() => void) | null = null;
   /** Counts the regular checks. */
   tick = 0;
@@ -119,7 +119,7 @@ export class ConnectionTable {
   constructor(runtime: TableRuntime, options: TableOptions) {
     this.#runtime = runtime;
     this.#options = options;
-    this.unfinished = new UnfinishedBytes(options.unfinishedBytesMax);
+    this.unfinished = new RequestBufferBudget(options.unfinishedBytesMax);
   }
 
   get size(): number {
@@ -131,21 +131,21 @@ export class ConnectionTable {
   }
 
   /** Rejects with `NetError`. */
-  async listen(place: ListenOptions, onConnection: (socket: Socket) => void): Promise<void> {
-    this.#listener = await this.#runtime.net.listen(place, onConnection);
-    this.#looking = this.#runtime.timers.every(this.#options.lookEveryMs, () => this.#look());
+  async listen(address: ListenOptions, onConnection: (socket: Socket) => void): Promise<void> {
+    this.#listener = await this.#runtime.net.listen(address, onConnection);
+    this.#checkTimer = this.#runtime.timers.every(this.#options.checkIntervalMs, () => this.#checkConnections());
   }
 
   /** Makes room for one more connection. False: all clients wait for answers, and `newcomer` has to go. The log tells both. */
-  makeRoom(newcomer: Pick<Socket, "remoteAddress" | "remotePort">): boolean {
+  admit(newcomer: Pick<Socket, "remoteAddress" | "remotePort">): boolean {
     const { connectionsMax } = this.#options;
     while (this.#connections.size >= connectionsMax) {
-      const idle = this.#mostIdle();
+      const idle = this.#findMostIdle();
       if (idle === undefined) {
-        this.tell(newcomer, "all connections wait for answers");
+        this.logClose(newcomer, "all connections wait for answers");
         return false;
       }
-      this.tell(idle, `it is the most idle of ${connectionsMax}, and another one wants to connect`);
+      this.logClose(idle, `it is the most idle of ${connectionsMax}, and another one wants to connect`);
       this.#connections.delete(idle);
       idle.destroy();
     }
@@ -163,8 +163,8 @@ export class ConnectionTable {
   }
 
   /** Logs why a connection is closed. Many in a short time are logged in one line. */
-  tell({ remoteAddress, remotePort }: Pick<Socket, "remoteAddress" | "remotePort">, reason: string): void {
-    if (++this.#told > toldMax) return;
+  logClose({ remoteAddress, remotePort }: Pick<Socket, "remoteAddress" | "remotePort">, reason: string): void {
+    if (++this.#loggedCount > loggedMax) return;
     this.#runtime.log.warn(
       `${this.#options.name}: closing the connection of ${remoteAddress}:${remotePort}: ${reason}`,
     );
@@ -178,7 +178,7 @@ export class ConnectionTable {
   }
 
   async #endAll(): Promise<void> {
-    this.#looking?.cancel();
+    this.#checkTimer?.cancel();
     for (const connection of this.#connections) connection.end();
     if (this.#connections.size === 0) return;
     const gone = new Promise<void>((resolve) => {
@@ -191,19 +191,22 @@ export class ConnectionTable {
     timer.cancel();
   }
 
-  #mostIdle(): TableConnection | undefined {
+  #findMostIdle(): TableConnection | undefined {
     let found: TableConnection | undefined;
     for (const connection of this.#connections) {
-      if (connection.isIdle && (found === undefined || connection.heardTick < found.heardTick)) found = connection;
+      if (connection.isIdle && (found === undefined || connection.lastReceivedTick < found.lastReceivedTick))
+        found = connection;
     }
     return found;
   }
 
-  #look(): void {
+  #checkConnections(): void {
     this.tick++;
-    if (this.#told > toldMax)
-      this.#runtime.log.warn(`${this.#options.name}: closed ${this.#told - toldMax} more connections for such reasons`);
-    this.#told = 0;
-    for (const connection of this.#connections) connection.look();
+    if (this.#loggedCount > loggedMax)
+      this.#runtime.log.warn(
+        `${this.#options.name}: closed ${this.#loggedCount - loggedMax} more connections for such reasons`,
+      );
+    this.#loggedCount = 0;
+    for (const connection of this.#connections) connection.checkIdle();
   }
 }

@@ -1,8 +1,8 @@
 /** A server that was started ends once, however often it is stopped. */
-export type Ending = Readonly<ReturnType<typeof endingBy>>;
+export type Shutdown = Readonly<ReturnType<typeof createShutdown>>;
 
 /** `close` does the work. */
-export function endingBy(close: () => Promise<void>) {
+export function createShutdown(close: () => Promise<void>) {
   const { promise: ended, resolve } = Promise.withResolvers<void>();
   let stopping: Promise<void> | null = null;
   return {

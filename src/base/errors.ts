@@ -75,12 +75,12 @@ export class StormLabError extends Error {
 
   /** Makes an error from its code, what happened, why, and what to try. */
   constructor(parts: ErrorParts) {
-    super(inEnglish(parts.what), parts.cause === undefined ? undefined : { cause: parts.cause });
+    super(toEnglish(parts.what), parts.cause === undefined ? undefined : { cause: parts.cause });
     const { what, why, hint } = parts;
     this.words = { what, why, hint };
     this.code = parts.code;
-    this.why = inEnglish(why);
-    this.hint = inEnglish(hint);
+    this.why = toEnglish(why);
+    this.hint = toEnglish(hint);
     this.exitCode = parts.exitCode ?? exitCodes.bug;
     this.retriable = parts.retriable ?? false;
     this.trace = parts.trace ?? [];
@@ -101,7 +101,7 @@ export function isStormLabError(error: unknown, code?: string): error is StormLa
   );
 }
 
-export function errorToData(error: StormLabError): ErrorData {
+export function toErrorData(error: StormLabError): ErrorData {
   const cause = error.cause instanceof Error ? error.cause : undefined;
   return {
     code: error.code,
@@ -114,7 +114,7 @@ export function errorToData(error: StormLabError): ErrorData {
   };
 }
 
-export function errorFromData(data: ErrorData): StormLabError {
+export function fromErrorData(data: ErrorData): StormLabError {
   const { cause, ...parts } = data;
   if (cause === undefined) return new StormLabError(parts);
   const original = new Error(cause.message);
@@ -123,19 +123,19 @@ export function errorFromData(data: ErrorData): StormLabError {
 }
 
 /** Returns the message of anything that was thrown. */
-export function messageOf(thrown: unknown): string {
+export function getErrorMessage(thrown: unknown): string {
   if (thrown instanceof Error) return String(thrown.message);
   return typeof thrown === "object" && thrown !== null ? inspect(thrown, { breakLength: Infinity }) : String(thrown);
 }
 
 /** Returns the whole error as one line of a log: `SL-CODE what. Why: why. Try: hint`. */
-export function errorLine({ code, message, why, hint }: StormLabError): string {
-  const ended = (text: string) => (text.endsWith(".") ? text : `${text}.`);
-  return `${code} ${ended(message)} Why: ${ended(why)} Try: ${hint}`;
+export function formatErrorLine({ code, message, why, hint }: StormLabError): string {
+  const withPeriod = (text: string) => (text.endsWith(".") ? text : `${text}.`);
+  return `${code} ${withPeriod(message)} Why: ${withPeriod(why)} Try: ${hint}`;
 }
 
-function inEnglish(words: string | Text): string {
-  return typeof words === "string" ? words : words.en;
+function toEnglish(text: string | Text): string {
+  return typeof text === "string" ? text : text.en;
 }
 
 /** What an error code means, and what to do about it. */

@@ -10,7 +10,7 @@ const notANumber = "\u0000storm-lab:NaN";
 
 /** Throws what JSON.parse throws. */
 export function readJson(text: string): unknown {
-  return longNumber.test(text) ? (JSON.parse(text, exact) as unknown) : JSON.parse(text);
+  return longNumber.test(text) ? (JSON.parse(text, reviveExact) as unknown) : JSON.parse(text);
 }
 
 /** Also takes the bare `NaN` and `Infinity` that Python writes. */
@@ -20,7 +20,7 @@ export function readPythonJson(text: string): unknown {
   } catch (error) {
     // Most texts that are no JSON contain neither of these names.
     if (!/NaN|Infinity/.test(text)) throw error;
-    return JSON.parse(text.replace(numberName, numberOf), exact);
+    return JSON.parse(text.replace(numberName, toJsonNumber), reviveExact);
   }
 }
 
@@ -31,12 +31,12 @@ export function writeJson(message: unknown, indent?: number): string {
   return JSON.stringify(message, isPlain(message) ? undefined : toPlain, indent);
 }
 
-function numberOf(found: string): string {
+function toJsonNumber(found: string): string {
   if (found.startsWith('"')) return found;
   return found === "NaN" ? JSON.stringify(notANumber) : found.replace("Infinity", "1e999");
 }
 
-function exact(_key: string, value: unknown, context?: { readonly source?: string }): unknown {
+function reviveExact(_key: string, value: unknown, context?: { readonly source?: string }): unknown {
   if (value === notANumber) return Number.NaN;
   const source = context?.source ?? "";
   const isRounded = typeof value === "number" && !Number.isSafeInteger(value) && /^-?\d+$/.test(source);
@@ -55,7 +55,7 @@ function isPlain(value: unknown): boolean {
 }
 
 function toPlain(_key: string, value: unknown): unknown {
-  if (typeof value === "bigint") return rawJson(value.toString());
+  if (typeof value === "bigint") return toRawJson(value.toString());
   if (value instanceof Map) return Object.fromEntries(value);
   if (value instanceof Set) return [...value];
   if (value instanceof Uint8Array) return [...value];
@@ -63,7 +63,7 @@ function toPlain(_key: string, value: unknown): unknown {
 }
 
 /** A text that `JSON.stringify` inserts unchanged; TypeScript does not know it yet. */
-function rawJson(text: string): unknown {
+function toRawJson(text: string): unknown {
   return (JSON as unknown as { rawJSON(text: string): unknown }).rawJSON(text);
 }
 

@@ -3,19 +3,19 @@
  * unfinished frame and what arrived with it. A frame is copied only if it came in pieces.
  */
 
-export class FrameCutter {
+export class FrameDecoder {
   readonly #maxBytes: number;
   readonly #minBytes: number;
   /** After `find` has returned true, the frame's body is `bytes` from `start` to `end`. */
-  bytes: Buffer = none;
+  bytes: Buffer = emptyBuffer;
   start = 0;
   end = 0;
   /** Why the stream cannot go on. Null: it can. */
   fault: string | null = null;
   #at = 0;
   /** Later pieces of an unfinished frame. They are joined once, when the frame is complete. */
-  #pieces: Buffer[] = [];
-  #pieceBytes = 0;
+  #chunks: Buffer[] = [];
+  #chunkBytes = 0;
 
   /** A body that is longer than `maxBytes`, or shorter than `minBytes`, is a fault. */
   constructor(maxBytes: number, minBytes = 0) {
@@ -25,19 +25,19 @@ export class FrameCutter {
 
   push(bytes: Uint8Array): void {
     const piece = Buffer.isBuffer(bytes) ? bytes : Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
-    if (this.#at === this.bytes.length && this.#pieces.length === 0) {
+    if (this.#at === this.bytes.length && this.#chunks.length === 0) {
       this.bytes = piece;
       this.#at = 0;
       return;
     }
-    if (this.#pieces.length >= piecesMax) this.#pieces = [Buffer.concat(this.#pieces, this.#pieceBytes)];
-    this.#pieces.push(piece);
-    this.#pieceBytes += piece.length;
+    if (this.#chunks.length >= chunksMax) this.#chunks = [Buffer.concat(this.#chunks, this.#chunkBytes)];
+    this.#chunks.push(piece);
+    this.#chunkBytes += piece.length;
   }
 
   /** Bytes that have arrived and were not taken. */
   get heldBytes(): number {
-    return this.bytes.length - this.#at + this.#pieceBytes;
+    return this.bytes.length - this.#at + this.#chunkBytes;
   }
 
   /** Returns true when a whole frame is there. The frame stays until `take`. For an impossible length it returns false and sets `fault`. */
@@ -68,7 +68,7 @@ export class FrameCutter {
   }
 
   /** Adds `bytes` and hands over each frame that is complete. False: `fault` says why the stream cannot go on. */
-  cut(bytes: Uint8Array, onFrame: (body: Buffer) => void): boolean {
+  decode(bytes: Uint8Array, onFrame: (body: Buffer) => void): boolean {
     this.push(bytes);
     for (let body = this.next(); body !== null; body = this.next()) onFrame(body);
     this.release();
@@ -84,20 +84,20 @@ export class FrameCutter {
 
   /** Frees a buffer that is read to its end, so that idle connections hold nothing. */
   release(): void {
-    if (this.#at < this.bytes.length || this.#pieces.length > 0) return;
-    this.bytes = none;
+    if (this.#at < this.bytes.length || this.#chunks.length > 0) return;
+    this.bytes = emptyBuffer;
     this.#at = 0;
   }
 
   #join(): void {
-    this.bytes = Buffer.concat([this.bytes.subarray(this.#at), ...this.#pieces]);
+    this.bytes = Buffer.concat([this.bytes.subarray(this.#at), ...this.#chunks]);
     this.#at = 0;
-    this.#pieces = [];
-    this.#pieceBytes = 0;
+    this.#chunks = [];
+    this.#chunkBytes = 0;
   }
 }
 
 const lengthBytes = 4;
 /** A frame that comes byte by byte must not need an object for each byte. */
-const piecesMax = 64;
-const none = Buffer.alloc(0);
+const chunksMax = 64;
+const emptyBuffer = Buffer.alloc(0);

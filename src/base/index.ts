@@ -1,31 +1,31 @@
 /** This room holds what every other room needs. Nothing here knows Storm. */
 export { AssertionFailure, assert, assertNever, must } from "./assert.ts";
 export { ConnectionTable, TableConnection } from "./connection-table.ts";
-export { type Ending, endingBy } from "./ending.ts";
-export { errorHeadline } from "./error-headline.ts";
+export { createShutdown, type Shutdown } from "./ending.ts";
+export { getErrorHeadline } from "./error-headline.ts";
 export {
   type ErrorCodes,
   type ErrorData,
   type ErrorParts,
   type ExitCode,
   type Explanation,
-  errorFromData,
-  errorLine,
-  errorToData,
   exitCodes,
+  formatErrorLine,
+  fromErrorData,
+  getErrorMessage,
   isStormLabError,
-  messageOf,
   StormLabError,
+  toErrorData,
 } from "./errors.ts";
 export { isRecord, readJson, readPythonJson, writeJson } from "./exact-json.ts";
 export { copyFolder, createTemporaryFolder, listFiles } from "./folders.ts";
-export { FrameCutter } from "./frame-cutter.ts";
+export { FrameDecoder } from "./frame-cutter.ts";
 export type { LogLine, LogSink } from "./log.ts";
 export { LongMap } from "./long-map.ts";
 export type { MaybeAsync } from "./maybe-async.ts";
-export { nearestWord } from "./nearest.ts";
-export { bytesOf, namesIn, textOf } from "./optional-files.ts";
-export { interruption, pause, within } from "./pause.ts";
+export { findNearest } from "./nearest.ts";
+export { listFolderIfExists, readBytesIfExists, readTextIfExists } from "./optional-files.ts";
+export { pause, waitForAbort, withTimeout } from "./pause.ts";
 export { type Property, parseProperties } from "./properties.ts";
 export { BoundedQueue } from "./queue.ts";
 export { SeededRandom } from "./random.ts";
@@ -36,28 +36,27 @@ export {
   isLoopback,
   listenHost,
   loopbackAddress,
-  plainAddress,
-  urlEncoded,
+  normalizeAddress,
+  urlEncode,
 } from "./runtime/addresses.ts";
 export { parseDatabaseAddress } from "./runtime/databases/address.ts";
 export { findRefusedStatements } from "./runtime/databases/errors.ts";
-export { type FaultPlan, gateBetween, type NetworkFault, parseFaultPlan } from "./runtime/faults/fault-plan.ts";
-export { faultyLinks, faultyNet } from "./runtime/faults/faulty-network.ts";
+export { computeGateState, type FaultPlan, type NetworkFault, parseFaultPlan } from "./runtime/faults/fault-plan.ts";
+export { createFaultyLinks, createFaultyNet } from "./runtime/faults/faulty-network.ts";
 export { Gates } from "./runtime/faults/gates.ts";
 export { ForwardingSocket } from "./runtime/forwarding-socket.ts";
-export { carriedFiles, joinFiles } from "./runtime/real/carried-files.ts";
+export { joinFiles, readEmbeddedFiles } from "./runtime/real/carried-files.ts";
 export { asNodeVariable } from "./runtime/real/environment.ts";
 export { realFileSystem } from "./runtime/real/file-system.ts";
-export { outputSink } from "./runtime/real/log-sinks.ts";
-export { networkOf } from "./runtime/real/network-of.ts";
-export { cutLines } from "./runtime/real/output-lines.ts";
-export { isSingleFile, ownCommand, packageFolder } from "./runtime/real/own-program.ts";
-export { type RealRuntimeOptions, realRuntime } from "./runtime/real/real-runtime.ts";
+export { createOutputSink } from "./runtime/real/log-sinks.ts";
+export { parseSubnet } from "./runtime/real/network-of.ts";
+export { createLineSplitter } from "./runtime/real/output-lines.ts";
+export { getPackageFolder, getSelfCommand, isSingleFile } from "./runtime/real/own-program.ts";
+export { createRealRuntime, type RealRuntimeOptions } from "./runtime/real/real-runtime.ts";
 export { openRotatingFile, type RotatingFile } from "./runtime/real/rotating-file.ts";
 export { startLoopWatchdog } from "./runtime/real/watchdogs.ts";
 export { makeDurableDirectory, replaceFile } from "./runtime/replace-file.ts";
 export {
-  type Answer,
   type Child,
   type Clock,
   type ConnectOptions,
@@ -77,6 +76,7 @@ export {
   type PushLink,
   type Random,
   type ReplyLink,
+  type RequestHandler,
   type RequestLink,
   type Runtime,
   type Signal,
@@ -94,8 +94,17 @@ export { redisServer } from "./runtime/simulated/redis-database.ts";
 export { SimulatedWorld } from "./runtime/simulated/world.ts";
 export type { Thread, ThreadEnd, Threads } from "./runtime/threads.ts";
 export { isSameSecret } from "./same-secret.ts";
-export { hiddenText, isSecretName, secretsIn, withoutSecrets } from "./secrets.ts";
-export { shellWord } from "./shell-word.ts";
-export { diskFullPrefix, notEnoughSlots, shortageOf } from "./shortage.ts";
-export { readTar, type TarContent, type TarEntry, type TarFile, tarEnd, tarEntry, tarOf, textFile } from "./tar.ts";
-export { markupText, shortened, visiblePrint, visibleText } from "./visible-text.ts";
+export { findSecrets, hiddenText, isSecretName, redactSecrets } from "./secrets.ts";
+export { quoteShellArg } from "./shell-word.ts";
+export { diskFullPrefix, notEnoughSlots, toShortageError } from "./shortage.ts";
+export {
+  encodeTarEntry,
+  readTar,
+  type TarContent,
+  type TarEntry,
+  type TarFile,
+  tarEnd,
+  toTarContent,
+  writeTar,
+} from "./tar.ts";
+export { escapeControls, escapeMarkup, sanitizeOutputLine, truncateText } from "./visible-text.ts";

@@ -4,12 +4,12 @@
  * The candidate with the smallest edit distance (letters to put in, take out or change; case does not count), if it is at most
  * `distanceMax`; null when none is near enough to be meant.
  */
-export function nearestWord(word: string, candidates: readonly string[], distanceMax: number): string | null {
+export function findNearest(input: string, candidates: readonly string[], distanceMax: number): string | null {
   let best: string | null = null;
   let bestDistance = distanceMax + 1;
   for (const candidate of candidates) {
-    if (Math.abs(candidate.length - word.length) >= bestDistance) continue;
-    const distance = editDistance(word.toLowerCase(), candidate.toLowerCase());
+    if (Math.abs(candidate.length - input.length) >= bestDistance) continue;
+    const distance = editDistance(input.toLowerCase(), candidate.toLowerCase());
     if (distance < bestDistance) [best, bestDistance] = [candidate, distance];
   }
   return best;

@@ -5,19 +5,19 @@ import type { Timers } from "./runtime/runtime.ts";
 export function pause(timers: Timers, delayMs: number, signal?: AbortSignal): Promise<void> {
   const { promise, resolve } = Promise.withResolvers<void>();
   if (signal?.aborted === true) return Promise.resolve();
-  const timer = timers.after(delayMs, over);
-  signal?.addEventListener("abort", over, { once: true });
+  const timer = timers.after(delayMs, finish);
+  signal?.addEventListener("abort", finish, { once: true });
   return promise;
 
-  function over(): void {
+  function finish(): void {
     timer.cancel();
-    signal?.removeEventListener("abort", over);
+    signal?.removeEventListener("abort", finish);
     resolve();
   }
 }
 
 /** Resolves when `signal` is aborted. */
-export function interruption(signal: AbortSignal): Promise<void> {
+export function waitForAbort(signal: AbortSignal): Promise<void> {
   const { promise, resolve } = Promise.withResolvers<void>();
   if (signal.aborted) resolve();
   else signal.addEventListener("abort", () => resolve(), { once: true });
@@ -25,7 +25,7 @@ export function interruption(signal: AbortSignal): Promise<void> {
 }
 
 /** Settles like `work`, or like `late` when `work` takes longer than `limitMs`. The work itself is not stopped. */
-export async function within<T>(timers: Timers, limitMs: number, work: Promise<T>, late: () => T): Promise<T> {
+export async function withTimeout<T>(timers: Timers, limitMs: number, work: Promise<T>, late: () => T): Promise<T> {
   const over = Promise.withResolvers<void>();
   const timer = timers.after(limitMs, () => over.resolve());
   try {

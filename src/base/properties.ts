@@ -18,11 +18,11 @@ export function parseProperties(text: string): Property[] {
     const start = index;
     let logical = trimStart(lines[index] ?? "");
     if (logical === "" || logical.startsWith("#") || logical.startsWith("!")) continue;
-    while (continues(logical) && index + 1 < lines.length) {
+    while (hasContinuation(logical) && index + 1 < lines.length) {
       index++;
       logical = logical.slice(0, -1) + trimStart(lines[index] ?? "");
     }
-    if (continues(logical)) logical = logical.slice(0, -1);
+    if (hasContinuation(logical)) logical = logical.slice(0, -1);
     properties.push({ ...splitLine(logical), line: start + 1 });
   }
   return properties;
@@ -33,7 +33,7 @@ function trimStart(line: string): string {
 }
 
 /** Returns whether the line ends with an odd number of backslashes. */
-function continues(line: string): boolean {
+function hasContinuation(line: string): boolean {
   return (/\\*$/.exec(line)?.[0].length ?? 0) % 2 === 1;
 }
 

@@ -10,7 +10,7 @@ export class BoundedQueue<T> {
   constructor(capacity: number) {
     if (!Number.isSafeInteger(capacity) || capacity < 1) throw new RangeError(`queue capacity ${capacity}: at least 1`);
     this.capacity = capacity;
-    this.#items = new Array<T | undefined>(Math.min(16, powerOfTwo(capacity)));
+    this.#items = new Array<T | undefined>(Math.min(16, roundUpToPowerOfTwo(capacity)));
   }
 
   get size(): number {
@@ -64,7 +64,7 @@ export class BoundedQueue<T> {
   }
 }
 
-function powerOfTwo(atLeast: number): number {
+function roundUpToPowerOfTwo(atLeast: number): number {
   let size = 1;
   while (size < atLeast) size *= 2;
   return size;

@@ -41,10 +41,10 @@ export function isSecretName(name: string): boolean {
 }
 
 /** `secrets` are hidden wherever they stand. */
-export function withoutSecrets(text: string, secrets: Iterable<string> = []): string {
-  let told = text;
-  for (const secret of secrets) told = told.replaceAll(secret, hiddenText);
-  return told
+export function redactSecrets(text: string, secrets: Iterable<string> = []): string {
+  let redacted = text;
+  for (const secret of secrets) redacted = redacted.replaceAll(secret, hiddenText);
+  return redacted
     .replace(privateKey, hiddenText)
     .replace(knownToken, hiddenText)
     .replace(inAddress, `$1${hiddenText}@`)
@@ -60,7 +60,7 @@ export function withoutSecrets(text: string, secrets: Iterable<string> = []): st
 const secretLengthMin = 6;
 
 /** Returns the values of a configuration's secret keys: a log may show them without their key. */
-export function secretsIn(text: string): string[] {
+export function findSecrets(text: string): string[] {
   const values = [...text.matchAll(keyWithValue)].map(([, , found = ""]) =>
     found.trim().replace(/^(["'])(.*)\1$/, "$2"),
   );

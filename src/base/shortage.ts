@@ -10,16 +10,16 @@ const diskCodes = ["ENOSPC", "EDQUOT"];
 const fileCodes = ["EMFILE", "ENFILE"];
 
 /** Returns the shortage, with what the system said, found in the error or in one of its causes. Null: the error is of another kind. */
-export function shortageOf(error: unknown): StormLabError | null {
+export function toShortageError(error: unknown): StormLabError | null {
   for (let at = error; at instanceof Error; at = at.cause) {
     const { code, path = "" } = at as Error & { readonly code?: unknown; readonly path?: string };
-    if (diskCodes.includes(String(code))) return diskFull(path, at);
-    if (fileCodes.includes(String(code))) return tooManyFiles(code === "ENFILE", at);
+    if (diskCodes.includes(String(code))) return diskFullError(path, at);
+    if (fileCodes.includes(String(code))) return tooManyFilesError(code === "ENFILE", at);
   }
   return null;
 }
 
-function diskFull(path: string, cause: Error): StormLabError {
+function diskFullError(path: string, cause: Error): StormLabError {
   return new StormLabError({
     code: "SL-DISK-FULL",
     what: { en: `${diskFullPrefix.en}${path}`, zh: `${diskFullPrefix.zh}${path}` },
@@ -30,7 +30,7 @@ function diskFull(path: string, cause: Error): StormLabError {
   });
 }
 
-function tooManyFiles(isMachine: boolean, cause: Error): StormLabError {
+function tooManyFilesError(isMachine: boolean, cause: Error): StormLabError {
   return new StormLabError({
     code: "SL-OPEN-FILES",
     what: isMachine

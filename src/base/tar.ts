@@ -30,7 +30,7 @@ export interface TarFile {
 /** What ends an archive. */
 export const tarEnd: Uint8Array = new Uint8Array(2 * blockBytes);
 
-export async function* tarOf(entries: readonly TarEntry[]): AsyncGenerator<Uint8Array> {
+export async function* writeTar(entries: readonly TarEntry[]): AsyncGenerator<Uint8Array> {
   for (const entry of entries) {
     yield encodeHeader(entry);
     if (entry.content.kind !== "file") continue;
@@ -40,13 +40,13 @@ export async function* tarOf(entries: readonly TarEntry[]): AsyncGenerator<Uint8
   yield tarEnd;
 }
 
-export function textFile(text: string): TarContent {
+export function toTarContent(text: string): TarContent {
   const bytes = Buffer.from(text);
   return { kind: "file", size: bytes.length, bytes: () => [bytes] };
 }
 
 /** One file of an archive, as a whole. */
-export function tarEntry({ path, isExecutable, bytes }: TarFile): Uint8Array {
+export function encodeTarEntry({ path, isExecutable, bytes }: TarFile): Uint8Array {
   const content = { kind: "file", size: bytes.length, bytes: () => [bytes] } as const;
   const padding = new Uint8Array(paddingBytes(bytes.length));
   return Buffer.concat([encodeHeader({ path, mode: isExecutable ? 0o755 : 0o644, content }), bytes, padding]);

@@ -2,7 +2,7 @@
  * Bounds the unfinished requests of all of a server's connections together. Above the bound, one connection at a time may finish its
  * request; the others are read again when there is room.
  */
-export class UnfinishedBytes<C extends { resume(): void }> {
+export class RequestBufferBudget<C extends { resume(): void }> {
   readonly #max: number;
   readonly #starved = new Set<C>();
   readonly #held = new Map<C, number>();
@@ -15,13 +15,13 @@ export class UnfinishedBytes<C extends { resume(): void }> {
   }
 
   /** `connection` now holds this many unfinished bytes. */
-  changed(connection: C, bytes: number): void {
+  update(connection: C, bytes: number): void {
     const more = bytes - (this.#held.get(connection) ?? 0);
     this.#bytes += more;
     if (bytes > 0) this.#held.set(connection, bytes);
     else this.#held.delete(connection);
     if (bytes === 0 && this.#favoured === connection) this.#favoured = null;
-    if (more < 0) this.feedSoon();
+    if (more < 0) this.resumeSoon();
   }
 
   mayFinish(connection: C): boolean {
@@ -37,10 +37,10 @@ export class UnfinishedBytes<C extends { resume(): void }> {
   }
 
   /** The connection itself waits for something else, so another one may go on in its place. */
-  giveWay(connection: C): void {
+  yieldPriority(connection: C): void {
     if (this.#favoured !== connection) return;
     this.#favoured = null;
-    this.feedSoon();
+    this.resumeSoon();
   }
 
   /** Calls `resume` once there is more room. */
@@ -53,7 +53,7 @@ export class UnfinishedBytes<C extends { resume(): void }> {
   }
 
   /** Lets connections that wait go on when there is room. */
-  feedSoon(): void {
+  resumeSoon(): void {
     if (this.#starved.size === 0) return;
     const starved = [...this.#starved];
     this.#starved.clear();

@@ -16,31 +16,31 @@ const colour = /\u001b\[[0-9:;]*m/g;
 const noColour = "\u001b[0m";
 
 /** Returns one line, with escapes as in JavaScript: `\n`, `\x1b`, `\u202e`. */
-export function visibleText(text: string): string {
-  return text.replace(steering, escaped);
+export function escapeControls(text: string): string {
+  return text.replace(steering, escapeCharacter);
 }
 
 /** Returns a line that a program printed for people. Tabs and colours stay, and the colour ends with the line. */
-export function visiblePrint(line: string): string {
+export function sanitizeOutputLine(line: string): string {
   const colours = line.match(colour);
-  const kept = line.split(colour).map((part) => part.replace(steeringButTabs, escaped));
+  const kept = line.split(colour).map((part) => part.replace(steeringButTabs, escapeCharacter));
   if (colours === null) return kept.join("");
   return `${kept.reduce((before, part, index) => `${before}${colours[index - 1]}${part}`)}${noColour}`;
 }
 
 /** Returns the first `lengthMax` characters, and `…` if there are more. */
-export function shortened(text: string, lengthMax: number): string {
+export function truncateText(text: string, lengthMax: number): string {
   return text.length > lengthMax ? `${text.slice(0, lengthMax)}…` : text;
 }
 
 /** Returns a text that can stand between two tags of XML, SVG or HTML. */
-export function markupText(text: string): string {
+export function escapeMarkup(text: string): string {
   return text.replaceAll(/[<>&]/g, (character) => `&#${character.charCodeAt(0)};`);
 }
 
 const short: Readonly<Record<string, string>> = { "\n": "\\n", "\r": "\\r", "\t": "\\t" };
 
-function escaped(character: string): string {
+function escapeCharacter(character: string): string {
   const code = character.charCodeAt(0);
   const hex = code < 0x100 ? `\\x${code.toString(16).padStart(2, "0")}` : `\\u${code.toString(16).padStart(4, "0")}`;
   return short[character] ?? hex;

@@ -1,11 +1,11 @@
 /** Hints keep the options that say where the cluster is, so that they work as printed. Pure. */
-import { shellWord } from "../base/index.ts";
+import { quoteShellArg } from "../base/index.ts";
 import type { CommandInput, CommandSpec } from "./command.ts";
 
 /** These options say where a cluster is. */
-const places = ["cluster", "config", "conf", "server", "file"];
+const addressOptions = ["cluster", "config", "conf", "server", "file"];
 /** These keys of `--conf` do so, too. Others are a topology's. */
-const placeKeys = /^(nimbus|drpc|storm\.zookeeper)\./;
+const addressKeys = /^(nimbus|drpc|storm\.zookeeper)\./;
 /** A command ends at three spaces, behind which its use is told, or with its sentence. */
 const command = /storm-lab( [a-z][\w-]*)( [a-z][\w-]*)?(?:(?! {3}|[;，；：]|storm-lab).)*/g;
 
@@ -15,18 +15,18 @@ export function withClusterOptions(
   options: CommandInput["options"],
   table: readonly CommandSpec[],
 ): string {
-  const given = places.flatMap((name) =>
+  const given = addressOptions.flatMap((name) =>
     [options[name] ?? []]
       .flat()
-      .filter((value) => typeof value === "string" && (name !== "conf" || placeKeys.test(value)))
-      .map((value) => ({ flag: `--${name} `, words: ` --${name} ${shellWord(String(value))}` })),
+      .filter((value) => typeof value === "string" && (name !== "conf" || addressKeys.test(value)))
+      .map((value) => ({ flag: `--${name} `, optionText: ` --${name} ${quoteShellArg(String(value))}` })),
   );
   return text.replaceAll(command, (all, first: string, second = "") => {
-    if (places.some((name) => all.includes(`--${name} `))) return all;
+    if (addressOptions.some((name) => all.includes(`--${name} `))) return all;
     const above = table.find(({ name }) => ` ${name}` === first);
     const below = above?.subcommands?.find(({ name }) => ` ${name}` === second);
     const taken = given.filter(({ flag }) => (below ?? above)?.options?.some(({ flags }) => flags.includes(flag)));
     const end = `storm-lab${first}${below === undefined ? "" : second}`.length;
-    return `${all.slice(0, end)}${taken.map(({ words }) => words).join("")}${all.slice(end)}`;
+    return `${all.slice(0, end)}${taken.map(({ optionText }) => optionText).join("")}${all.slice(end)}`;
   });
 }

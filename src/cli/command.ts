@@ -36,11 +36,11 @@ export interface ArgumentSpec {
   readonly name: string;
   readonly summary: Text;
   /** What a shell completes it with. */
-  readonly completes?: CompletedKind;
+  readonly completes?: CompletionKind;
 }
 
 /** The kinds of values that a shell can complete. */
-export type CompletedKind = "file" | "cluster" | "process" | "topology" | "error-code";
+export type CompletionKind = "file" | "cluster" | "process" | "topology" | "error-code";
 
 export interface OptionSpec {
   /** Such as `-w, --workers <count>`, or `--background` for a switch. */
@@ -50,7 +50,7 @@ export interface OptionSpec {
   /** Other values are an error. */
   readonly choices?: readonly string[];
   /** What a shell completes the value with. A `<file>` or `<folder>` does not need it. */
-  readonly completes?: CompletedKind;
+  readonly completes?: CompletionKind;
   /** True: the option may be given several times, and its value is a list. */
   readonly repeatable?: boolean;
   /** True: the option stays in `rest`, and whoever gets `rest` reads it. Help and completion still show it. */
@@ -110,7 +110,7 @@ export interface CommandContext {
   /** For the same commands: `claim` is called when such code ends the process. Null takes it back. */
   claimExit(claim: ExitClaim | null): void;
   /** Adds to each command in `text` the options that lead to the cluster of this command, or to `cluster`. */
-  hint(text: string, cluster?: string): string;
+  formatHint(text: string, cluster?: string): string;
   /** Opens the real runtime of this process. It may be called only once. `name` is the process's name in logs, such as `nimbus`. */
   openRuntime(options: Omit<RealRuntimeOptions, "self">): Runtime;
 }

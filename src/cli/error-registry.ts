@@ -85,7 +85,7 @@ export const allErrorCodes: ErrorCodes = Object.fromEntries(
     .sort(([a], [b]) => (a < b ? -1 : 1)),
 );
 
-export function errorCodesIn(language: Language): Readonly<Record<string, Explanation>> {
-  const inLanguage = ({ zh, meaning, hint }: ErrorCodes[string]) => (language === "zh" ? zh : { meaning, hint });
-  return Object.fromEntries(Object.entries(allErrorCodes).map(([code, explained]) => [code, inLanguage(explained)]));
+export function getErrorExplanations(language: Language): Readonly<Record<string, Explanation>> {
+  const localize = ({ zh, meaning, hint }: ErrorCodes[string]) => (language === "zh" ? zh : { meaning, hint });
+  return Object.fromEntries(Object.entries(allErrorCodes).map(([code, explained]) => [code, localize(explained)]));
 }

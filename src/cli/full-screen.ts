@@ -2,19 +2,19 @@
 import type { CommandContext } from "./command.ts";
 
 /** True: a person looks at the terminal, and keys can be read. */
-export function fillsTerminal({ stdout }: CommandContext): boolean {
+export function canUseFullScreen({ stdout }: CommandContext): boolean {
   const { TERM: term = "" } = process.env;
   return stdout.interactive && process.stdin.isTTY === true && term !== "dumb" && term !== "";
 }
 
 /** Returns `plain` if the user wants no colours. */
-export function themeOr<Wanted extends string>(wanted: Wanted): Wanted | "plain" {
+export function resolveTheme<Wanted extends string>(wanted: Wanted): Wanted | "plain" {
   const { NO_COLOR: noColour = "" } = process.env;
   return noColour !== "" || process.argv.includes("--no-color") ? "plain" : wanted;
 }
 
 /** Restores the terminal however the process ends, so that a last error appears on the person's own screen. */
-export function restoresAtEnd(context: CommandContext): (restore: () => void) => void {
+export function createRestoreHook(context: CommandContext): (restore: () => void) => void {
   return (restore) => {
     process.on("exit", restore);
     context.claimErrors(() => {

@@ -1,6 +1,6 @@
 /** The entry for scripts and tests. No other room imports this one. */
 export type { CommandSpec, OptionSpec, Terminal } from "./command.ts";
 export { commandTable } from "./command-table.ts";
-export { allErrorCodes, errorCodesIn } from "./error-registry.ts";
+export { allErrorCodes, getErrorExplanations } from "./error-registry.ts";
 export { globalOptionSpecs } from "./global-options.ts";
 export { parseCommandLine } from "./program.ts";

@@ -5,7 +5,7 @@ import { emitKeypressEvents } from "node:readline";
 const keysMax = 16;
 
 /** Reads key by key. Disposing of it returns the terminal to its former state. */
-export class Keys implements Disposable {
+export class KeyReader implements Disposable {
   readonly #queue: string[] = [];
   readonly #onKey: (text: string | undefined, key: { readonly name?: string; readonly ctrl?: boolean }) => void;
   #wake: () => void = () => {};

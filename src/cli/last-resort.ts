@@ -6,7 +6,7 @@ export type ErrorClaim = (thrown: unknown) => boolean;
 /** Called when other people's code ends the process. It returns the exit code to use instead. */
 export type ExitClaim = (exitCode: number) => number;
 
-export interface LastResort {
+export interface CrashHandler {
   /** `claim` is asked before an uncaught error ends the process. */
   claimErrors(claim: ErrorClaim): void;
   /** Null takes the claim back. */
@@ -19,7 +19,7 @@ export interface LastResort {
 const unsettledExitCode = 13;
 
 /** `render` writes the error and returns the exit code. */
-export function catchTheRest(process: NodeJS.Process, render: (error: unknown) => number): LastResort {
+export function installCrashHandler(process: NodeJS.Process, render: (error: unknown) => number): CrashHandler {
   let ending = false;
   let errorClaim: ErrorClaim = () => false;
   let exitClaim: ExitClaim | null = null;
@@ -27,14 +27,14 @@ export function catchTheRest(process: NodeJS.Process, render: (error: unknown) =
     ending = true;
     return process.exit(exitCode);
   };
-  const caught = (error: unknown): void => {
+  const onUncaught = (error: unknown): void => {
     // Writing the error may fail too, if nobody reads standard error.
     if (ending || errorClaim(error)) return;
     ending = true;
     process.exit(render(error));
   };
-  process.on("uncaughtException", caught);
-  process.on("unhandledRejection", caught);
+  process.on("uncaughtException", onUncaught);
+  process.on("unhandledRejection", onUncaught);
   process.on("exit", (code) => {
     if (code === unsettledExitCode && !ending)
       process.exitCode = render(new Error("the command waits for something that can no more come"));

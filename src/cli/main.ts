@@ -1,23 +1,23 @@
 /** The process `storm-lab`. It reads the command line, runs one command, and ends with its exit code. */
-import { exitCodes, ownCommand, type RealRuntimeOptions, type Runtime, realRuntime } from "../base/index.ts";
+import { createRealRuntime, exitCodes, getSelfCommand, type RealRuntimeOptions, type Runtime } from "../base/index.ts";
 import { withClusterOptions } from "./cluster-options.ts";
 import type { CommandContext, CommandInput } from "./command.ts";
 import { commandTable } from "./command-table.ts";
-import { commandSay, warn } from "./commands/texts.ts";
+import { getCommandTranslator, warn } from "./commands/texts.ts";
 import { version } from "./commands/version.ts";
 import { type Interruption, interruptedExitCode, watchForInterruption } from "./interruption.ts";
-import { catchTheRest } from "./last-resort.ts";
-import { shortOptionsIn } from "./ordered-words.ts";
-import { errorGlobalsOf, parseCommandLine } from "./program.ts";
-import { exitCodeOf, loadExplanations, renderError } from "./render-error.ts";
+import { installCrashHandler } from "./last-resort.ts";
+import { findMisplacedShortOptions } from "./ordered-words.ts";
+import { parseCommandLine, parseGlobalsForError } from "./program.ts";
+import { getExitCode, loadExplanations, renderError } from "./render-error.ts";
 import { openTerminal } from "./terminal.ts";
 
-const words = process.argv.slice(2);
-const allowColours = !words.includes("--no-color");
+const argv = process.argv.slice(2);
+const allowColours = !argv.includes("--no-color");
 const stdout = openTerminal(process.stdout, allowColours);
 const stderr = openTerminal(process.stderr, allowColours);
-const errorGlobals = errorGlobalsOf(words, process.env);
-const lastResort = catchTheRest(process, showError);
+const errorGlobals = parseGlobalsForError(argv, process.env);
+const lastResort = installCrashHandler(process, showError);
 /** These are the options of the command, once it is known. */
 let given: CommandInput["options"] = {};
 const interruption = watchForInterruption(process, () => performance.now(), lastResort.end);
@@ -25,19 +25,19 @@ const interruption = watchForInterruption(process, () => performance.now(), last
 await loadExplanations(errorGlobals.language);
 const exitCode = await runOnce(interruption);
 // A pipe takes only as much as its reader has room for. The rest would be lost when the process ends.
-await Promise.all([drained(process.stdout), drained(process.stderr)]);
+await Promise.all([waitForDrain(process.stdout), waitForDrain(process.stderr)]);
 lastResort.end(exitCode);
 
 function openRuntime(options: Omit<RealRuntimeOptions, "self">): Runtime {
-  return realRuntime({ ...options, self: { command: ownCommand() } });
+  return createRealRuntime({ ...options, self: { command: getSelfCommand() } });
 }
 
 async function runOnce({ signal }: Interruption): Promise<number> {
   try {
-    const invocation = await parseCommandLine(words, commandTable, version, stdout, process.env);
+    const invocation = await parseCommandLine(argv, commandTable, version, stdout, process.env);
     if (invocation?.spec.run === undefined) return interruption.exitCode ?? 0;
     given = invocation.input.options;
-    if (invocation.spec.hidden !== true) signal.addEventListener("abort", tellOfCtrlC);
+    if (invocation.spec.hidden !== true) signal.addEventListener("abort", printCtrlCNotice);
     const { claimErrors, claimExit } = lastResort;
     const context: CommandContext = {
       globals: invocation.globals,
@@ -46,13 +46,13 @@ async function runOnce({ signal }: Interruption): Promise<number> {
       interrupted: signal,
       claimErrors,
       claimExit,
-      hint,
+      formatHint,
       openRuntime,
     };
     // With `--`, the user has said which words are for the topology.
-    if (!words.includes("--"))
-      for (const [short = "", long = ""] of shortOptionsIn(invocation))
-        warn(context, commandSay(context)("shortOption", { short, long }));
+    if (!argv.includes("--"))
+      for (const [short = "", long = ""] of findMisplacedShortOptions(invocation))
+        warn(context, getCommandTranslator(context)("shortOption", { short, long }));
     const exitCode = await invocation.spec.run(context, invocation.input);
     return interruption.exitCode ?? (typeof exitCode === "number" ? exitCode : exitCodes.done);
   } catch (error) {
@@ -63,11 +63,11 @@ async function runOnce({ signal }: Interruption): Promise<number> {
 }
 
 function showError(error: unknown): number {
-  stderr.write(renderError(error, errorGlobals, stderr, hint));
-  return exitCodeOf(error);
+  stderr.write(renderError(error, errorGlobals, stderr, formatHint));
+  return getExitCode(error);
 }
 
-function hint(text: string, cluster?: string): string {
+function formatHint(text: string, cluster?: string): string {
   const commands = withClusterOptions(text, cluster === undefined ? given : { cluster }, commandTable);
   // A user who starts storm-lab by npx has no command storm-lab.
   if (process.env.npm_command !== "exec") return commands;
@@ -76,13 +76,13 @@ function hint(text: string, cluster?: string): string {
 }
 
 /** Tells a person once what Ctrl-C does. A process that storm-lab has started leaves this to the one in the foreground. */
-function tellOfCtrlC(): void {
+function printCtrlCNotice(): void {
   if (interruption.exitCode !== interruptedExitCode || !stderr.interactive) return;
-  stderr.write(`\n${commandSay({ globals: errorGlobals })("stopping")}\n`);
+  stderr.write(`\n${getCommandTranslator({ globals: errorGlobals })("stopping")}\n`);
 }
 
 /** Resolves when all output was taken, or when nobody reads it any more. */
-function drained(stream: NodeJS.WriteStream): Promise<void> {
+function waitForDrain(stream: NodeJS.WriteStream): Promise<void> {
   const { promise, resolve } = Promise.withResolvers<void>();
   if (!stream.writable) resolve();
   else stream.write("", () => resolve());

@@ -1,6 +1,14 @@
 /** Reads the command line with the table of commands. Only this file uses commander. */
 import { Argument, Command, CommanderError, Help as CommanderHelp, Option } from "commander";
-import { type Language, languageOf, languages, type Say, speaker, widthOf, wrapped } from "../language/index.ts";
+import {
+  createTranslator,
+  detectLanguage,
+  displayWidth,
+  type Language,
+  languages,
+  type Translate,
+  wrapText,
+} from "../language/index.ts";
 import type {
   CommandInput,
   CommandSpec,
@@ -12,8 +20,8 @@ import type {
 } from "./command.ts";
 import { type GlobalOptionSpec, globalOptionSpecs } from "./global-options.ts";
 import { helpTexts } from "./help-texts.ts";
-import { orderedWords } from "./ordered-words.ts";
-import { asTyped } from "./storm-script.ts";
+import { reorderArgs } from "./ordered-words.ts";
+import { normalizeScriptArgs } from "./storm-script.ts";
 import { usageError } from "./usage-error.ts";
 
 export interface Invocation {
@@ -27,28 +35,28 @@ export interface Invocation {
  * known word if there is one.
  */
 export async function parseCommandLine(
-  words: readonly string[],
+  argv: readonly string[],
   table: readonly CommandSpec[],
   version: string,
   stdout: Terminal,
   env: NodeJS.ProcessEnv,
 ): Promise<Invocation | undefined> {
   let invocation: Invocation | undefined;
-  const language = languageIn(words, env);
-  const help: Help = { stdout, language, say: speaker(helpTexts, language) };
-  const program = newCommand("storm-lab", help)
-    .description(help.say("about"))
+  const language = parseLanguageOption(argv, env);
+  const help: HelpContext = { stdout, language, t: createTranslator(helpTexts, language) };
+  const program = createCommand("storm-lab", help)
+    .description(help.t("about"))
     .usage("[options] <command>")
-    .version(`storm-lab ${version}`, "-V, --version", help.say("versionOption"))
-    .helpCommand("help [command]", help.say("helpCommand"));
-  for (const spec of globalOptionSpecs) program.addOption(optionFor(spec, help));
-  const chosen = (spec: CommandSpec, input: CommandInput): void => {
-    invocation = { spec, input, globals: globalsOf(program.opts(), env) };
+    .version(`storm-lab ${version}`, "-V, --version", help.t("versionOption"))
+    .helpCommand("help [command]", help.t("helpCommand"));
+  for (const spec of globalOptionSpecs) program.addOption(buildOption(spec, help));
+  const onSelect = (spec: CommandSpec, input: CommandInput): void => {
+    invocation = { spec, input, globals: toGlobalOptions(program.opts(), env) };
   };
-  for (const spec of table) program.addCommand(commandFor(spec, chosen, help), { hidden: spec.hidden ?? false });
+  for (const spec of table) program.addCommand(buildCommand(spec, onSelect, help), { hidden: spec.hidden ?? false });
   try {
-    if (words.length === 0) program.help();
-    await program.parseAsync([...orderedWords(asTyped(words), table)], { from: "user" });
+    if (argv.length === 0) program.help();
+    await program.parseAsync([...reorderArgs(normalizeScriptArgs(argv), table)], { from: "user" });
   } catch (error) {
     if (!(error instanceof CommanderError)) throw error;
     if (error.exitCode === 0) return undefined;
@@ -56,40 +64,40 @@ export async function parseCommandLine(
       program.outputHelp();
       return undefined;
     }
-    const { commandNames } = await import("./completion/candidates.ts");
-    throw usageError(error.message, error.code === "commander.help", commandNames(words, table));
+    const { findCommandNames } = await import("./completion/candidates.ts");
+    throw usageError(error.message, error.code === "commander.help", findCommandNames(argv, table));
   }
   return invocation;
 }
 
 /** Finds the flags that decide how an error is shown, even if the rest of the line cannot be understood. */
-export function errorGlobalsOf(
-  words: readonly string[],
+export function parseGlobalsForError(
+  argv: readonly string[],
   env: NodeJS.ProcessEnv,
 ): Pick<GlobalOptions, "ascii" | "verbose" | "language"> {
   return {
-    language: languageIn(words, env),
-    ascii: words.includes("--ascii") || isOn(env.STORM_LAB_ASCII),
-    verbose: words.includes("--verbose") || words.includes("-v") || isOn(env.STORM_LAB_VERBOSE),
+    language: parseLanguageOption(argv, env),
+    ascii: argv.includes("--ascii") || isOn(env.STORM_LAB_ASCII),
+    verbose: argv.includes("--verbose") || argv.includes("-v") || isOn(env.STORM_LAB_VERBOSE),
   };
 }
 
 /** Finds `--lang` before the words are read, since help and errors need it too. */
-function languageIn(words: readonly string[], env: NodeJS.ProcessEnv): Language {
-  const [, joined] = /^--lang=(.*)$/.exec(words.findLast((word) => word.startsWith("--lang=")) ?? "") ?? [];
-  const asked = joined ?? words[words.lastIndexOf("--lang") + 1];
-  return languageOf(
-    words.includes("--lang") || joined !== undefined ? languages.find((one) => one === asked) : undefined,
+function parseLanguageOption(argv: readonly string[], env: NodeJS.ProcessEnv): Language {
+  const [, joined] = /^--lang=(.*)$/.exec(argv.findLast((token) => token.startsWith("--lang=")) ?? "") ?? [];
+  const requested = joined ?? argv[argv.lastIndexOf("--lang") + 1];
+  return detectLanguage(
+    argv.includes("--lang") || joined !== undefined ? languages.find((one) => one === requested) : undefined,
     env,
   );
 }
 
-function globalsOf(options: Record<string, unknown>, env: NodeJS.ProcessEnv): GlobalOptions {
+function toGlobalOptions(options: Record<string, unknown>, env: NodeJS.ProcessEnv): GlobalOptions {
   return {
     output: options.output as OutputFormat,
     verbose: options.verbose === true || isOn(env.STORM_LAB_VERBOSE),
     ascii: options.ascii === true || isOn(env.STORM_LAB_ASCII),
-    language: languageOf(options.lang as Language | undefined, env),
+    language: detectLanguage(options.lang as Language | undefined, env),
   };
 }
 
@@ -98,36 +106,36 @@ function isOn(value: string | undefined): boolean {
   return value !== undefined && value !== "" && value !== "0" && value !== "false";
 }
 
-interface Help {
+interface HelpContext {
   readonly stdout: Terminal;
   readonly language: Language;
-  readonly say: Say<keyof typeof helpTexts>;
+  readonly t: Translate<keyof typeof helpTexts>;
 }
 
 /** `passedOn` are options that help shows, but that stay in `rest`. */
-function newCommand(name: string, { stdout, say }: Help, passedOn: readonly Option[] = []): Command {
+function createCommand(name: string, { stdout, t }: HelpContext, passedOn: readonly Option[] = []): Command {
   const titles = new Map([
-    ["Usage:", say("usage")],
-    ["Arguments:", say("arguments")],
-    ["Options:", say("options")],
-    ["Global Options:", say("globalOptions")],
-    ["Commands:", say("commands")],
+    ["Usage:", t("usage")],
+    ["Arguments:", t("arguments")],
+    ["Options:", t("options")],
+    ["Global Options:", t("globalOptions")],
+    ["Commands:", t("commands")],
   ]);
   return new Command(name)
     .exitOverride()
     .showSuggestionAfterError(true)
-    .helpOption("-h, --help", say("helpOption"))
+    .helpOption("-h, --help", t("helpOption"))
     .configureHelp({
       showGlobalOptions: true,
       styleTitle: (title) => titles.get(title) ?? title,
       optionDescription: ({ description }) => description,
       // The last option is help's own.
       visibleOptions: (command) => new CommanderHelp().visibleOptions(command).toSpliced(-1, 0, ...passedOn),
-      displayWidth: widthOf,
+      displayWidth: displayWidth,
       boxWrap: (text, columns) =>
         text
           .split("\n")
-          .flatMap((line) => wrapped(line, columns))
+          .flatMap((line) => wrapText(line, columns))
           .join("\n"),
     })
     .configureOutput({
@@ -137,40 +145,42 @@ function newCommand(name: string, { stdout, say }: Help, passedOn: readonly Opti
     });
 }
 
-type Chosen = (spec: CommandSpec, input: CommandInput) => void;
+type SelectHandler = (spec: CommandSpec, input: CommandInput) => void;
 
-function commandFor(spec: CommandSpec, chosen: Chosen, help: Help): Command {
+function buildCommand(spec: CommandSpec, chosen: SelectHandler, help: HelpContext): Command {
   const { language } = help;
   const { args = [], options = [] } = spec;
-  const passedOn = options.filter((option) => option.passedOn === true).map((option) => optionFor(option, help));
-  const command = newCommand(spec.name, help, passedOn)
+  const passedOn = options.filter((option) => option.passedOn === true).map((option) => buildOption(option, help));
+  const command = createCommand(spec.name, help, passedOn)
     .summary(spec.summary[language])
     .description((spec.description ?? spec.summary)[language]);
   for (const { name, summary } of args) command.addArgument(new Argument(name, summary[language]));
-  for (const option of options) if (option.passedOn !== true) command.addOption(optionFor(option, help));
-  if (spec.subcommands !== undefined) command.helpCommand("help [command]", help.say("helpCommand"));
+  for (const option of options) if (option.passedOn !== true) command.addOption(buildOption(option, help));
+  if (spec.subcommands !== undefined) command.helpCommand("help [command]", help.t("helpCommand"));
   for (const sub of spec.subcommands ?? [])
-    command.addCommand(commandFor(sub, chosen, help), { hidden: sub.hidden ?? false });
-  command.addHelpText("after", examplesText(spec.examples ?? [], help));
+    command.addCommand(buildCommand(sub, chosen, help), { hidden: sub.hidden ?? false });
+  command.addHelpText("after", formatExamples(spec.examples ?? [], help));
   if (spec.takesRest === true) command.allowUnknownOption();
-  if (takesMore(spec)) command.allowExcessArguments();
-  if (spec.run !== undefined) command.action(() => chosen(spec, inputOf(command, spec)));
+  if (acceptsExtraArgs(spec)) command.allowExcessArguments();
+  if (spec.run !== undefined) command.action(() => chosen(spec, toCommandInput(command, spec)));
   return command;
 }
 
-function examplesText(examples: readonly ExampleSpec[], { language, say }: Help): string {
+function formatExamples(examples: readonly ExampleSpec[], { language, t }: HelpContext): string {
   if (examples.length === 0) return "";
-  const width = Math.max(...examples.map(([words]) => words.length));
-  const lines = examples.map(([words, meaning]) => `  storm-lab ${words.padEnd(width)}  ${meaning[language]}`);
-  return `\n${say("examples")}\n${lines.join("\n")}`;
+  const width = Math.max(...examples.map(([commandLine]) => commandLine.length));
+  const lines = examples.map(
+    ([commandLine, meaning]) => `  storm-lab ${commandLine.padEnd(width)}  ${meaning[language]}`,
+  );
+  return `\n${t("examples")}\n${lines.join("\n")}`;
 }
 
-function optionFor(spec: OptionSpec | GlobalOptionSpec, { language, say }: Help): Option {
+function buildOption(spec: OptionSpec | GlobalOptionSpec, { language, t }: HelpContext): Option {
   const variable = "env" in spec ? spec.env : undefined;
   const notes = [
-    ...(spec.choices === undefined ? [] : [say("choices", { choices: spec.choices.join(", ") })]),
-    ...(spec.default === undefined ? [] : [say("preset", { preset: String(spec.default) })]),
-    ...(variable === undefined ? [] : [say("variable", { variable })]),
+    ...(spec.choices === undefined ? [] : [t("choices", { choices: spec.choices.join(", ") })]),
+    ...(spec.default === undefined ? [] : [t("preset", { preset: String(spec.default) })]),
+    ...(variable === undefined ? [] : [t("variable", { variable })]),
   ];
   const option = new Option(spec.flags, withNotes(spec.summary[language], notes, language));
   if (variable !== undefined) option.env(variable);
@@ -188,22 +198,22 @@ function withNotes(summary: string, notes: readonly string[], language: Language
   return `${before}${notes.join(between)}${close}`;
 }
 
-function takesMore({ takesRest = false, takesLine = false }: CommandSpec): boolean {
+function acceptsExtraArgs({ takesRest = false, takesLine = false }: CommandSpec): boolean {
   return takesRest || takesLine;
 }
 
-function inputOf(command: Command, spec: CommandSpec): CommandInput {
+function toCommandInput(command: Command, spec: CommandSpec): CommandInput {
   const declared = command.registeredArguments;
   const args = Object.fromEntries(declared.map((argument, index) => [argument.name(), command.processedArgs[index]]));
   return {
     args,
-    options: optionsOf(command),
-    rest: takesMore(spec) ? command.args.slice(declared.length) : [],
+    options: collectOptions(command),
+    rest: acceptsExtraArgs(spec) ? command.args.slice(declared.length) : [],
   };
 }
 
 /** If a command and its parent share an option, commander always gives it to the parent. */
-function optionsOf(command: Command): CommandInput["options"] {
+function collectOptions(command: Command): CommandInput["options"] {
   const options = { ...command.opts() };
   for (let above = command.parent; above?.parent; above = above.parent) {
     for (const name of command.options.map((option) => option.attributeName())) {

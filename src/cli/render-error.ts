@@ -2,13 +2,13 @@
 import {
   type ErrorParts,
   type Explanation,
+  escapeControls,
   exitCodes,
+  getErrorMessage,
   isStormLabError,
-  messageOf,
-  shortageOf,
-  visibleText,
+  toShortageError,
 } from "../base/index.ts";
-import { type Catalogue, type Language, speaker, textIn } from "../language/index.ts";
+import { type Catalogue, createTranslator, type Language, localize } from "../language/index.ts";
 import type { GlobalOptions, Terminal } from "./command.ts";
 
 /** What each error code means, in Chinese. Null: errors are told in English, or nobody has loaded it. */
@@ -16,7 +16,7 @@ let explanations: Readonly<Record<string, Explanation>> | null = null;
 
 /** Errors that were written in English alone need this before they are shown in another language. */
 export async function loadExplanations(language: Language): Promise<void> {
-  explanations = language === "en" ? null : (await import("./error-registry.ts")).errorCodesIn(language);
+  explanations = language === "en" ? null : (await import("./error-registry.ts")).getErrorExplanations(language);
 }
 
 export function renderError(
@@ -26,24 +26,24 @@ export function renderError(
   hinted: (hint: string) => string = (hint) => hint,
 ): string {
   const mark = terminal.style("red", globals.ascii ? "x" : "✗");
-  const say = speaker(texts, globals.language);
-  const { code, what, why, hint, original } = partsOf(error, globals.language);
-  const told = [
+  const t = createTranslator(texts, globals.language);
+  const { code, what, why, hint, original } = localizeError(error, globals.language);
+  const sections = [
     ["why", why],
     ["try", hinted(hint)],
     ...(original === null ? [] : [["original", hinted(original)] as const]),
   ] as const;
   const lines = [
-    `${mark} ${terminal.style("bold", visibleText(code))} ${oneLine(what)}`,
-    ...told.map(([name, text]) => `  ${terminal.style("dim", say(name))}  ${oneLine(text)}`),
+    `${mark} ${terminal.style("bold", escapeControls(code))} ${toSingleLine(what)}`,
+    ...sections.map(([name, text]) => `  ${terminal.style("dim", t(name))}  ${toSingleLine(text)}`),
   ];
-  const trace = isStormLabError(error) ? (error.trace ?? []).map((frame) => `       ${visibleText(frame)}`) : [];
-  return `${[...lines, ...trace, ...(globals.verbose ? stacksOf(error) : [])].join("\n")}\n`;
+  const trace = isStormLabError(error) ? (error.trace ?? []).map((frame) => `       ${escapeControls(frame)}`) : [];
+  return `${[...lines, ...trace, ...(globals.verbose ? collectStacks(error) : [])].join("\n")}\n`;
 }
 
 /** Returns the exit code for a process that ends with this error. */
-export function exitCodeOf(error: unknown): number {
-  return (isStormLabError(error) ? error : shortageOf(error))?.exitCode ?? exitCodes.bug;
+export function getExitCode(error: unknown): number {
+  return (isStormLabError(error) ? error : toShortageError(error))?.exitCode ?? exitCodes.bug;
 }
 
 const texts = {
@@ -52,24 +52,33 @@ const texts = {
   original: { en: "English", zh: "原文" },
 } satisfies Catalogue<string>;
 
-interface Told extends Readonly<Record<"code" | "what" | "why" | "hint", string>> {
+interface LocalizedError extends Readonly<Record<"code" | "what" | "why" | "hint", string>> {
   /** The English original with its details, if this language has only a general text. Null: there is none. */
   readonly original: string | null;
 }
 
-function partsOf(error: unknown, language: Language): Told {
-  const known = isStormLabError(error) ? error : shortageOf(error);
-  const { code, what, why, hint } = known === null ? bug(error) : { code: known.code, ...known.words };
-  const said = (words: ErrorParts["what"]): string => textIn(language, words);
+function localizeError(error: unknown, language: Language): LocalizedError {
+  const known = isStormLabError(error) ? error : toShortageError(error);
+  const { code, what, why, hint } = known === null ? describeBug(error) : { code: known.code, ...known.words };
+  const toReaderLanguage = (message: ErrorParts["what"]): string => localize(language, message);
   const explained = language === "zh" && typeof what === "string" ? explanations?.[code] : undefined;
-  if (explained === undefined) return { code, what: said(what), why: said(why), hint: said(hint), original: null };
-  const original = [said(why), said(hint)].join(/[.!?]$/.test(said(why)) ? " " : "; ");
-  return { code, what: said(what), why: explained.meaning, hint: explained.hint, original };
+  if (explained === undefined)
+    return {
+      code,
+      what: toReaderLanguage(what),
+      why: toReaderLanguage(why),
+      hint: toReaderLanguage(hint),
+      original: null,
+    };
+  const original = [toReaderLanguage(why), toReaderLanguage(hint)].join(
+    /[.!?]$/.test(toReaderLanguage(why)) ? " " : "; ",
+  );
+  return { code, what: toReaderLanguage(what), why: explained.meaning, hint: explained.hint, original };
 }
 
 /** An unexpected error. */
-function bug(error: unknown): Pick<ErrorParts, "code" | "what" | "why" | "hint"> {
-  const message = messageOf(error);
+function describeBug(error: unknown): Pick<ErrorParts, "code" | "what" | "why" | "hint"> {
+  const message = getErrorMessage(error);
   return {
     code: "SL-BUG",
     what: { en: message, zh: message },
@@ -81,13 +90,13 @@ function bug(error: unknown): Pick<ErrorParts, "code" | "what" | "why" | "hint">
   };
 }
 
-function stacksOf(error: unknown): string[] {
+function collectStacks(error: unknown): string[] {
   const stacks: string[] = [];
   for (let at = error; at instanceof Error && stacks.length < 10; at = at.cause) stacks.push(at.stack ?? at.message);
-  return ["", ...stacks.join("\ncaused by: ").split("\n").map(visibleText)];
+  return ["", ...stacks.join("\ncaused by: ").split("\n").map(escapeControls)];
 }
 
 /** Messages of other programs may have several lines, but the error must keep its three lines. */
-function oneLine(text: string): string {
-  return visibleText(text.replaceAll(/\s*\n\s*/g, " · "));
+function toSingleLine(text: string): string {
+  return escapeControls(text.replaceAll(/\s*\n\s*/g, " · "));
 }

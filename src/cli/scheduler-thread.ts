@@ -1,40 +1,40 @@
 /** The thread in which nimbus calls a user's scheduler. It answers one question, and nimbus then ends it. */
 import { basename } from "node:path";
-import { isStormLabError, messageOf } from "../base/index.ts";
-import { authorFrames, importModule } from "../code/index.ts";
+import { getErrorMessage, isStormLabError } from "../base/index.ts";
+import { importModule, listUserFrames } from "../code/index.ts";
 import type { FromScheduler, ToScheduler } from "../nimbus/index.ts";
-import { firstMessage, guardThread, placesOf, port } from "./author-thread.ts";
+import { findErrorLocations, guardThread, port, receiveFirstMessage } from "./author-thread.ts";
 
 const printedMax = 100;
 
-const say = (message: FromScheduler): void => port.postMessage(message);
-const { path, question } = await firstMessage<ToScheduler>();
+const send = (message: FromScheduler): void => port.postMessage(message);
+const { path, question } = await receiveFirstMessage<ToScheduler>();
 let printed = 0;
 const { runtime } = guardThread({
   cpuSecsMax: 2,
-  printed: (line) => {
-    if (printed++ < printedMax) say({ printed: line });
+  onPrint: (line) => {
+    if (printed++ < printedMax) send({ printed: line });
   },
-  threw: failed,
-  hangs: (here) => say({ fault: `${lineOf(here)} does not return` }),
+  onUncaught: reportFailure,
+  onHang: (here) => send({ fault: `${formatErrorLocation(here)} does not return` }),
 });
-await call().catch(failed);
+await call().catch(reportFailure);
 
 async function call(): Promise<void> {
   const module = await importModule(runtime, path, [path]);
   const schedule = module.schedule ?? module.default;
-  if (typeof schedule !== "function") return say({ fault: `${path} exports no function schedule` });
-  say({ answer: await schedule(question.supervisors, question.topologies) });
+  if (typeof schedule !== "function") return send({ fault: `${path} exports no function schedule` });
+  send({ answer: await schedule(question.supervisors, question.topologies) });
 }
 
-function failed(thrown: unknown): void {
-  const cause = isStormLabError(thrown) && authorFrames(thrown.cause).length > 0 ? thrown.cause : thrown;
-  const [first] = messageOf(cause).split("\n");
-  say({ fault: isStormLabError(cause) ? String(first) : `${lineOf(cause)} throws: ${first}` });
+function reportFailure(thrown: unknown): void {
+  const cause = isStormLabError(thrown) && listUserFrames(thrown.cause).length > 0 ? thrown.cause : thrown;
+  const [first] = getErrorMessage(cause).split("\n");
+  send({ fault: isStormLabError(cause) ? String(first) : `${formatErrorLocation(cause)} throws: ${first}` });
 }
 
 /** Returns the innermost place in the user's code, such as `scheduler.ts:12`. */
-function lineOf(thrown: unknown): string {
-  const [place] = placesOf(thrown);
-  return place === undefined ? basename(path) : `${decodeURIComponent(place.file)}:${place.line}`;
+function formatErrorLocation(thrown: unknown): string {
+  const [location] = findErrorLocations(thrown);
+  return location === undefined ? basename(path) : `${decodeURIComponent(location.file)}:${location.line}`;
 }

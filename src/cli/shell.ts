@@ -1,11 +1,11 @@
 /** Finds out how the person's shell can call `storm-lab`. */
 import { existsSync } from "node:fs";
 import { delimiter, join } from "node:path";
-import { must, ownCommand, shellWord } from "../base/index.ts";
+import { getSelfCommand, must, quoteShellArg } from "../base/index.ts";
 
 /** Returns the real file of the program. npx uses a link in a cache that may be deleted. */
-export function ownFile(): string {
-  return must(ownCommand().at(-1), "a program that can be started");
+export function getProgramFile(): string {
+  return must(getSelfCommand().at(-1), "a program that can be started");
 }
 
 /** Returns the program's file. Null: it is not on the PATH. */
@@ -18,8 +18,8 @@ export function isOnPath(program: string): boolean {
 }
 
 /** Returns an alias that makes `storm-lab` a command in every folder. Null: it already is one. */
-export function aliasFor(file: string, path = process.env.PATH ?? ""): string | null {
+export function buildAlias(file: string, path = process.env.PATH ?? ""): string | null {
   // npm and npx add folders to PATH that only their own children see.
   const own = path.split(delimiter).filter((folder) => !/[/\\]node_modules[/\\]/.test(`${folder}/`));
-  return onPath("storm-lab", own) === null ? `alias storm-lab=${shellWord(file)}` : null;
+  return onPath("storm-lab", own) === null ? `alias storm-lab=${quoteShellArg(file)}` : null;
 }

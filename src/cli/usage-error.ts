@@ -2,7 +2,7 @@
 import { exitCodes, StormLabError } from "../base/index.ts";
 
 /** Commander's sentences, and the same in Chinese. */
-const sentences: readonly (readonly [RegExp, string])[] = [
+const commanderMessages: readonly (readonly [RegExp, string])[] = [
   [/^unknown command '(.*)'$/, "没有命令 $1"],
   [/^unknown option '(.*)'$/, "没有选项 $1"],
   [/^missing required argument '(.*)'$/, "缺少参数 $1"],
@@ -39,19 +39,19 @@ export function usageError(message: string, isHelp: boolean, names: readonly str
     : /Did you mean (?:one of )?(.*?)[,?]/.exec(guess)?.[1];
   const program = ["storm-lab", ...names].join(" ");
   const help = names.length === 0 ? "storm-lab help" : `${program} --help`;
-  const way = nearest === undefined ? null : nearest.startsWith("-") ? nearest : `${program} ${nearest}`;
+  const suggestion = nearest === undefined ? null : nearest.startsWith("-") ? nearest : `${program} ${nearest}`;
   return new StormLabError({
     code: "SL-USAGE",
     what: isHelp
       ? { en: `${program} needs a subcommand`, zh: `缺少 ${program} 的子命令` }
-      : { en: sentence, zh: inChinese(sentence) },
+      : { en: sentence, zh: translateToChinese(sentence) },
     why: { en: "a word of the command is misspelt, missing or not needed", zh: "命令里有词写错了、漏掉了，或是多余的" },
-    hint: way === null ? help : { en: `${way}   or   ${help}`, zh: `${way}   或   ${help}` },
+    hint: suggestion === null ? help : { en: `${suggestion}   or   ${help}`, zh: `${suggestion}   或   ${help}` },
     exitCode: exitCodes.usage,
   });
 }
 
-function inChinese(sentence: string): string {
-  const [pattern, chinese] = sentences.find(([one]) => one.test(sentence)) ?? [];
+function translateToChinese(sentence: string): string {
+  const [pattern, chinese] = commanderMessages.find(([one]) => one.test(sentence)) ?? [];
   return pattern === undefined || chinese === undefined ? sentence : sentence.replace(pattern, chinese);
 }

@@ -1,17 +1,17 @@
 /** A further thread of a worker begins here. It loads nothing of the command line. */
-import { ownCommand, realRuntime, startLoopWatchdog } from "../base/index.ts";
+import { createRealRuntime, getSelfCommand, startLoopWatchdog } from "../base/index.ts";
 import { ExecutorThread } from "../worker/index.ts";
-import { catchPrints } from "./author-output.ts";
+import { captureOutput } from "./author-output.ts";
 
-const runtime = realRuntime({
+const runtime = createRealRuntime({
   name: "thread",
-  self: { command: ownCommand() },
+  self: { command: getSelfCommand() },
   // The first thread's log filters by level.
   level: "trace",
-  sink: ({ level, message }) => thread.said(level, message),
+  sink: ({ level, message }) => thread.forwardOutput(level, message),
 });
 const thread: ExecutorThread = new ExecutorThread(runtime);
-catchPrints(process, (stream, line) => thread.said(stream, line));
-process.on("uncaughtException", (thrown) => thread.uncaught(thrown));
-process.on("unhandledRejection", (thrown) => thread.uncaught(thrown));
+captureOutput(process, (stream, line) => thread.forwardOutput(stream, line));
+process.on("uncaughtException", (thrown) => thread.handleUncaught(thrown));
+process.on("unhandledRejection", (thrown) => thread.handleUncaught(thrown));
 startLoopWatchdog(thread.blocked);

@@ -6,7 +6,7 @@ export type BlobDownload = Awaited<ReturnType<typeof downloadBlob>>;
 
 /** Rejects with KeyNotFoundException, and like any call. You may stop reading early: nimbus drops the session. */
 export async function downloadBlob(client: NimbusClient, key: string) {
-  const calls = await client.pinned();
+  const calls = await client.getPinnedCalls();
   const { version, session, data_size } = await calls.beginBlobDownload({ key });
   const size = data_size ?? null;
   return {
@@ -14,11 +14,11 @@ export async function downloadBlob(client: NimbusClient, key: string) {
     /** Null: nimbus did not say. */
     size,
     /** Read them once. Throws SL-BLOB-CUT when the length is not the announced one. */
-    chunks: chunksOf(calls, session, key, size),
+    chunks: readChunks(calls, session, key, size),
   };
 }
 
-async function* chunksOf(
+async function* readChunks(
   calls: NimbusCalls,
   session: string,
   key: string,
@@ -29,13 +29,13 @@ async function* chunksOf(
     const chunk = await calls.downloadBlobChunk({ session });
     if (chunk.length === 0) break;
     received += chunk.length;
-    if (size !== null && received > size) throw cut(key, size, received);
+    if (size !== null && received > size) throw truncatedBlobError(key, size, received);
     yield chunk;
   }
-  if (size !== null && received !== size) throw cut(key, size, received);
+  if (size !== null && received !== size) throw truncatedBlobError(key, size, received);
 }
 
-function cut(key: string, size: number, received: number): StormLabError {
+function truncatedBlobError(key: string, size: number, received: number): StormLabError {
   return new StormLabError({
     code: "SL-BLOB-CUT",
     what: `the blob ${key} has ${received} bytes instead of ${size}`,

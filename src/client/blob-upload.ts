@@ -18,9 +18,9 @@ export async function keepBlob(
   content: () => Promise<Uint8Array>,
   progress: UploadProgress = () => {},
 ): Promise<boolean> {
-  if (await isWhole(await client.pinned(), key)) return false;
+  if (await isBlobComplete(await client.getPinnedCalls(), key)) return false;
   const bytes = await content();
-  const calls = await client.pinned();
+  const calls = await client.getPinnedCalls();
   const session = await beginUpload(calls, key);
   progress(0, bytes.length, key);
   for (let at = 0; at < bytes.length; at += chunkBytes) {
@@ -32,7 +32,7 @@ export async function keepBlob(
   return true;
 }
 
-async function isWhole(calls: NimbusCalls, key: string): Promise<boolean> {
+async function isBlobComplete(calls: NimbusCalls, key: string): Promise<boolean> {
   try {
     // The blob's description is no proof, since it exists before the content does.
     await calls.beginBlobDownload({ key });

@@ -1,5 +1,5 @@
 /** Lays out the curves of a topology as lines and texts. The page, SVG files and PNG files all show these. This code is pure. */
-import { shortNumber } from "./rates.ts";
+import { formatShortNumber } from "./rates.ts";
 import type { UiCurves } from "./ui-answers.ts";
 
 export type ChartPoint = readonly [x: number, y: number];
@@ -50,39 +50,39 @@ const spanMsMin = 60_000;
 /** Times on the axis are multiples of one of these. */
 const timeStepsMs = [15_000, 30_000, 60_000, 120_000, 300_000, 600_000, 900_000];
 
-export function chartsOf(curves: UiCurves): Chart[] {
-  const chart = (
+export function buildCharts(curves: UiCurves): Chart[] {
+  const buildChart = (
     title: Chart["title"],
     measure: "tuplesPerSecond" | "latencyMs" | "capacity",
     type?: string,
   ): Chart => {
     const series = curves.components.flatMap((each, index) =>
-      (type ?? each.type) === each.type ? [{ values: each[measure], colour: colourOf(index) }] : [],
+      (type ?? each.type) === each.type ? [{ values: each[measure], colour: getSeriesColour(index) }] : [],
     );
-    return { title, shapes: shapesOf(curves, series, measure === "capacity" ? 1 : 0) };
+    return { title, shapes: buildShapes(curves, series, measure === "capacity" ? 1 : 0) };
   };
   return [
-    chart("tuplesPerSecond", "tuplesPerSecond"),
-    chart("capacity", "capacity", "bolt"),
-    chart("completeMs", "latencyMs", "spout"),
-    chart("executeMs", "latencyMs", "bolt"),
+    buildChart("tuplesPerSecond", "tuplesPerSecond"),
+    buildChart("capacity", "capacity", "bolt"),
+    buildChart("completeMs", "latencyMs", "spout"),
+    buildChart("executeMs", "latencyMs", "bolt"),
   ];
 }
 
 /** Names the components, then the kinds of marks that occur. */
-export function legendOf(
+export function buildLegend(
   { components, marks }: UiCurves,
-  say: (word: keyof typeof chartTexts) => string,
+  t: (key: keyof typeof chartTexts) => string,
 ): LegendEntry[] {
   const kinds = [...new Set(marks.map(({ kind }) => kind))];
   return [
-    ...components.map(({ id }, index) => ({ text: id, colour: colourOf(index), isDashed: false })),
-    ...kinds.map((kind) => ({ text: say(`${kind}-mark`), colour: markColours[kind], isDashed: true })),
+    ...components.map(({ id }, index) => ({ text: id, colour: getSeriesColour(index), isDashed: false })),
+    ...kinds.map((kind) => ({ text: t(`${kind}-mark`), colour: markColours[kind], isDashed: true })),
   ];
 }
 
 /** Returns the local time, such as `14:05:30`. */
-export function clockText(timeMs: number): string {
+export function formatClockTime(timeMs: number): string {
   return new Date(timeMs).toTimeString().slice(0, 8);
 }
 
@@ -92,32 +92,38 @@ interface Series {
 }
 
 /** The axis of values reaches at least to `topMin`. */
-function shapesOf({ timesMs, marks }: UiCurves, series: readonly Series[], topMin: number): ChartShape[] {
+function buildShapes({ timesMs, marks }: UiCurves, series: readonly Series[], topMin: number): ChartShape[] {
   const endMs = Math.max(timesMs.at(-1) ?? 0, marks.at(-1)?.atMs ?? 0);
   const startMs = Math.min(timesMs[0] ?? endMs, endMs - spanMsMin);
   const highest = series.reduce((max, { values }) => Math.max(max, ...values.map((value) => value ?? 0)), topMin);
   const step = roundUp((highest || 1) / rows);
-  const x = (timeMs: number) => tenths(left + ((timeMs - startMs) / (endMs - startMs)) * (right - left));
-  const y = (value: number) => tenths(bottom - (value / (step * rows)) * (bottom - top));
-  const upright = (timeMs: number, from: number, to: number): ChartPoint[] => [from, to].map((at) => [x(timeMs), at]);
+  const toX = (timeMs: number) => roundToTenths(left + ((timeMs - startMs) / (endMs - startMs)) * (right - left));
+  const toY = (value: number) => roundToTenths(bottom - (value / (step * rows)) * (bottom - top));
+  const buildVerticalLine = (timeMs: number, from: number, to: number): ChartPoint[] =>
+    [from, to].map((at) => [toX(timeMs), at]);
   const shapes: ChartShape[] = [];
   for (let row = 0; row <= rows; row++) {
     const value = Number((row * step).toPrecision(3));
-    shapes.push({ points: [left, right].map((at) => [at, y(value)]) });
-    shapes.push({ text: value < 100 ? `${value}` : shortNumber(value), at: [left - 6, y(value) + 4], anchor: "end" });
+    shapes.push({ points: [left, right].map((at) => [at, toY(value)]) });
+    shapes.push({
+      text: value < 100 ? `${value}` : formatShortNumber(value),
+      at: [left - 6, toY(value) + 4],
+      anchor: "end",
+    });
   }
   const tickMs = timeStepsMs.find((ms) => ms * columns >= endMs - startMs) ?? (endMs - startMs) / columns;
   for (let timeMs = Math.ceil(startMs / tickMs) * tickMs; timeMs <= endMs; timeMs += tickMs) {
-    shapes.push({ points: upright(timeMs, bottom, bottom + 4) });
-    shapes.push({ text: clockText(timeMs), at: [x(timeMs), bottom + 19], anchor: "middle" });
+    shapes.push({ points: buildVerticalLine(timeMs, bottom, bottom + 4) });
+    shapes.push({ text: formatClockTime(timeMs), at: [toX(timeMs), bottom + 19], anchor: "middle" });
   }
   for (const { atMs, kind } of marks)
-    if (atMs >= startMs) shapes.push({ points: upright(atMs, top, bottom), colour: markColours[kind], isDashed: true });
+    if (atMs >= startMs)
+      shapes.push({ points: buildVerticalLine(atMs, top, bottom), colour: markColours[kind], isDashed: true });
   for (const { values, colour } of series) {
     const runs: ChartPoint[][] = [[]];
     for (const [index, value] of values.entries()) {
       if (value === null) runs.push([]);
-      else runs.at(-1)?.push([x(timesMs[index] ?? 0), y(value)]);
+      else runs.at(-1)?.push([toX(timesMs[index] ?? 0), toY(value)]);
     }
     // A point between two gaps is drawn as a dot.
     for (const run of runs)
@@ -126,7 +132,7 @@ function shapesOf({ timesMs, marks }: UiCurves, series: readonly Series[], topMi
   return shapes;
 }
 
-function colourOf(index: number): string {
+function getSeriesColour(index: number): string {
   return curveColours[index % curveColours.length] ?? "";
 }
 
@@ -136,12 +142,12 @@ function roundUp(value: number): number {
   return unit * ([1, 1.5, 2, 2.5, 3, 4, 5, 7.5].find((factor) => factor * unit >= value) ?? 10);
 }
 
-function tenths(value: number): number {
+function roundToTenths(value: number): number {
   return Math.round(value * 10) / 10;
 }
 
 /** Returns the element of SVG for a shape: its name, its attributes, and its text. */
-export function svgElement(shape: ChartShape): readonly [string, Record<string, string | number>, string] {
+export function toSvgElement(shape: ChartShape): readonly [string, Record<string, string | number>, string] {
   if ("text" in shape)
     return ["text", { x: shape.at[0], y: shape.at[1], "text-anchor": shape.anchor, fill: "currentColor" }, shape.text];
   const { points, colour, isDashed = false } = shape;

@@ -1,5 +1,5 @@
 /** Measures the throughput and the latency of a DRPC function. */
-import { messageOf, type Runtime } from "../base/index.ts";
+import { getErrorMessage, type Runtime } from "../base/index.ts";
 import { DRPCClient, type DRPCServerAddress } from "./drpc-client.ts";
 
 export interface DRPCBenchmarkOptions {
@@ -44,7 +44,7 @@ export async function benchmarkDRPC(runtime: Runtime, options: DRPCBenchmarkOpti
       await execute(client);
       latenciesMs.push(clock.monotonicMs() - startMs);
     } catch (error) {
-      const message = messageOf(error);
+      const message = getErrorMessage(error);
       failures.set(message, (failures.get(message) ?? 0) + 1);
     }
   };

@@ -4,11 +4,17 @@
  * server cannot be reached or ends, the call goes to the next one. The function may then be computed twice, but only one result is
  * returned.
  */
-import { isStormLabError, type Runtime, realRuntime } from "../base/index.ts";
+import { createRealRuntime, isStormLabError, type Runtime } from "../base/index.ts";
 import type { StormConf } from "../conf/index.ts";
 import { connectThrift, type ThriftClient } from "../rpc/index.ts";
 import { DistributedRPC, DRPCExecutionException } from "../wire/thrift/index.ts";
-import { noDRPCAnswer, noDRPCServer, noDRPCServersNamed, type ServerFailure, withFunction } from "./drpc-errors.ts";
+import {
+  drpcTimeoutError,
+  noDRPCServerError,
+  noDRPCServersConfiguredError,
+  type ServerFailure,
+  withFunction,
+} from "./drpc-errors.ts";
 
 /** How a DRPCClient waits. */
 export interface DRPCClientOptions {
@@ -66,9 +72,9 @@ export class DRPCClient implements AsyncDisposable {
     options: DRPCClientOptions = {},
   ) {
     const hosts = typeof host === "string" ? [host] : host;
-    if (hosts.length === 0) throw noDRPCServersNamed();
+    if (hosts.length === 0) throw noDRPCServersConfiguredError();
     this.#servers = hosts.map((each) => (typeof each === "string" ? { host: each, port } : each));
-    this.#runtime = options.runtime ?? realRuntime({ name: "drpc-client", self: { command: [] } });
+    this.#runtime = options.runtime ?? createRealRuntime({ name: "drpc-client", self: { command: [] } });
     this.#timeoutMs = options.timeoutMs ?? defaultTimeoutMs;
     this.#connectTimeoutMs = options.connectTimeoutMs ?? defaultConnectTimeoutMs;
     this.#current = this.#runtime.random.below(this.#servers.length);
@@ -89,14 +95,14 @@ export class DRPCClient implements AsyncDisposable {
       const leftMs = Math.max(1, endMs - clock.monotonicMs());
       const { signal } = options;
       try {
-        const { calls } = await this.#connection(index, leftMs);
+        const { calls } = await this.#getConnection(index, leftMs);
         const nowLeftMs = Math.max(1, Math.ceil(endMs - clock.monotonicMs()));
         return await calls.execute(
           { functionName, funcArgs: args },
           { timeoutMs: nowLeftMs, ...(signal && { signal }) },
         );
       } catch (error) {
-        if (isStormLabError(error, "SL-RPC-DEADLINE")) throw noDRPCAnswer(functionName, timeoutMs, error);
+        if (isStormLabError(error, "SL-RPC-DEADLINE")) throw drpcTimeoutError(functionName, timeoutMs, error);
         if (this.#isClosed || !isTheServers(error)) throw withFunction(functionName, error);
         failures.push({ server: this.#servers[index]!, error });
         // Another call may have chosen the next server already.
@@ -104,7 +110,7 @@ export class DRPCClient implements AsyncDisposable {
         if (clock.monotonicMs() >= endMs) break;
       }
     }
-    throw noDRPCServer(functionName, failures);
+    throw noDRPCServerError(functionName, failures);
   }
 
   /** Open calls reject with SL-RPC-LOST. Idempotent. */
@@ -121,7 +127,7 @@ export class DRPCClient implements AsyncDisposable {
   }
 
   /** Returns an open connection, and makes one if necessary. */
-  async #connection(index: number, leftMs: number): Promise<Connection> {
+  async #getConnection(index: number, leftMs: number): Promise<Connection> {
     const there = await this.#connections.get(index)?.catch(() => null);
     if (there?.isOpen === true) return there;
     const now = this.#connections.get(index);
@@ -149,9 +155,9 @@ export class DRPCClient implements AsyncDisposable {
 }
 
 /** Returns the servers in `drpc.servers` with `drpc.port`; empty: the configuration names none. */
-export function drpcServersOf(conf: StormConf): readonly DRPCServerAddress[] {
-  const port = conf.number("drpc.port");
-  return conf.get("drpc.servers") === null ? [] : conf.texts("drpc.servers").map((host) => ({ host, port }));
+export function listDrpcServers(conf: StormConf): readonly DRPCServerAddress[] {
+  const port = conf.getNumber("drpc.port");
+  return conf.get("drpc.servers") === null ? [] : conf.getStrings("drpc.servers").map((host) => ({ host, port }));
 }
 
 /** True when another server may answer. */

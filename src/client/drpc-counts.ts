@@ -11,10 +11,10 @@ export interface DRPCCounts {
   readonly late: number;
 }
 
-const patienceMs = 5000;
+const timeoutMs = 5000;
 
 /** `port`: `drpc.http.port`. Rejects with NetError when the server does not answer. */
-export async function drpcCounts(
+export async function fetchDrpcCounts(
   runtime: Runtime,
   host: string,
   port: number,
@@ -27,16 +27,16 @@ export async function drpcCounts(
     method: "GET",
     target: "/metrics",
     headers: {},
-    connectTimeoutMs: patienceMs,
-    silenceMs: patienceMs,
+    connectTimeoutMs: timeoutMs,
+    silenceMs: timeoutMs,
     onHead: () => {},
     onBody: (piece) => void pieces.push(piece),
   });
-  return countsIn(Buffer.concat(pieces).toString("utf8"), functionName);
+  return parseCounts(Buffer.concat(pieces).toString("utf8"), functionName);
 }
 
 /** Returns zeros for a function that was never called. */
-function countsIn(page: string, functionName: string): DRPCCounts {
+function parseCounts(page: string, functionName: string): DRPCCounts {
   const label = `function="${functionName}"`;
   const lines = page.split("\n").filter((line) => line.includes(`{${label}`));
   const sum = (start: string) =>

@@ -1,5 +1,5 @@
 /** Says for each DRPC server why it did not answer. */
-import { exitCodes, messageOf, StormLabError } from "../base/index.ts";
+import { exitCodes, getErrorMessage, StormLabError } from "../base/index.ts";
 import { DRPCExecutionException } from "../wire/thrift/index.ts";
 
 export interface ServerFailure {
@@ -7,8 +7,10 @@ export interface ServerFailure {
   readonly error: unknown;
 }
 
-export function noDRPCServer(functionName: string, failures: readonly ServerFailure[]): StormLabError {
-  const reasons = new Map(failures.map(({ server, error }) => [`${server.host}:${server.port}`, messageOf(error)]));
+export function noDRPCServerError(functionName: string, failures: readonly ServerFailure[]): StormLabError {
+  const reasons = new Map(
+    failures.map(({ server, error }) => [`${server.host}:${server.port}`, getErrorMessage(error)]),
+  );
   return new StormLabError({
     code: "SL-DRPC-NO-SERVER",
     what: `no DRPC server answers the call of "${functionName}" (${[...reasons.keys()].join(", ")})`,
@@ -20,7 +22,7 @@ export function noDRPCServer(functionName: string, failures: readonly ServerFail
   });
 }
 
-export function noDRPCServersNamed(): StormLabError {
+export function noDRPCServersConfiguredError(): StormLabError {
   return new StormLabError({
     code: "SL-DRPC-NO-SERVER",
     what: "the address of the DRPC server is missing",
@@ -41,7 +43,7 @@ export function withFunction(functionName: string, error: unknown): unknown {
   return DRPCExecutionException.error(error.value, { why });
 }
 
-export function noDRPCAnswer(functionName: string, timeoutMs: number, cause: unknown): StormLabError {
+export function drpcTimeoutError(functionName: string, timeoutMs: number, cause: unknown): StormLabError {
   return new StormLabError({
     code: "SL-DRPC-DEADLINE",
     what: `the call of "${functionName}" was not answered within ${timeoutMs} ms`,

@@ -15,10 +15,10 @@ export async function uploadFile(
   progress: UploadProgress = () => {},
 ): Promise<string> {
   try {
-    return await upload(await client.pinned(), bytes, progress);
+    return await upload(await client.getPinnedCalls(), bytes, progress);
   } catch (error) {
     if (!isStormLabError(error, "SL-RPC-LOST")) throw error;
-    return await upload(await client.pinned(), bytes, progress);
+    return await upload(await client.getPinnedCalls(), bytes, progress);
   }
 }
 

@@ -1,8 +1,8 @@
 /** Says in words what happens in a cluster. The page and the dashboard both show these sentences. This code is pure. */
-import { topologyNameOf } from "../topology/topology-id.ts";
-import type { UiHappening } from "./ui-answers.ts";
+import { parseTopologyName } from "../topology/topology-id.ts";
+import type { UiClusterEvent } from "./ui-answers.ts";
 
-export const happeningTexts = {
+export const clusterEventTexts = {
   "nimbus-joined": { en: "nimbus {place} joined", zh: "nimbus {place} 加入" },
   "nimbus-lost": { en: "nimbus {place} is gone", zh: "nimbus {place} 离线" },
   "leader-elected": { en: "nimbus {place} leads", zh: "nimbus {place} 成为 leader" },
@@ -28,16 +28,26 @@ export const happeningTexts = {
   error: { en: "{name}: {component} failed: {error}", zh: "{name}：{component} 出错：{error}" },
 } as const;
 
-/** An unknown event is shown by its name. `placeText` gets no port for a supervisor. */
-export function happeningText(
-  happening: UiHappening,
-  say: (word: keyof typeof happeningTexts, values: Readonly<Record<string, string | number>>) => string,
-  placeText: (host: string, port: number | null) => string,
+/** An unknown event is shown by its name. `formatAddress` gets no port for a supervisor. */
+export function formatClusterEvent(
+  clusterEvent: UiClusterEvent,
+  t: (key: keyof typeof clusterEventTexts, values: Readonly<Record<string, string | number>>) => string,
+  formatAddress: (host: string, port: number | null) => string,
 ): string {
-  const { event, id = "", name = topologyNameOf(id), given = [], taken = [] } = happening;
-  if (!Object.hasOwn(happeningTexts, event)) return event;
-  const { slots = 0, from = "", status = "", component = "", error = "", values = "" } = happening;
-  const { host = "", port = null } = happening.place ?? happening;
-  const told = { name, slots, from, status, component, error, values, given: given.length, taken: taken.length };
-  return say(event as keyof typeof happeningTexts, { ...told, place: placeText(host, port) });
+  const { event, id = "", name = parseTopologyName(id), given = [], taken = [] } = clusterEvent;
+  if (!Object.hasOwn(clusterEventTexts, event)) return event;
+  const { slots = 0, from = "", status = "", component = "", error = "", values = "" } = clusterEvent;
+  const { host = "", port = null } = clusterEvent.place ?? clusterEvent;
+  const placeholders = {
+    name,
+    slots,
+    from,
+    status,
+    component,
+    error,
+    values,
+    given: given.length,
+    taken: taken.length,
+  };
+  return t(event as keyof typeof clusterEventTexts, { ...placeholders, place: formatAddress(host, port) });
 }

@@ -1,5 +1,5 @@
 /** Sends one HTTP request on its own connection over the Runtime's sockets, and passes on the answer piece by piece. */
-import { formatAddress, messageOf, NetError, type Runtime } from "../base/index.ts";
+import { formatAddress, getErrorMessage, NetError, type Runtime } from "../base/index.ts";
 import { type HttpResponseHead, HttpResponseReader } from "../wire/http/index.ts";
 
 export interface HttpExchange {
@@ -27,43 +27,43 @@ export async function exchangeHttp(runtime: Runtime, exchange: HttpExchange): Pr
   if (hasEnded(signal)) return;
   const socket = await runtime.net.connect({ host, port, timeoutMs: connectTimeoutMs });
   const over = Promise.withResolvers<void>();
-  const giveUp = (error: unknown): void => {
+  const fail = (error: unknown): void => {
     over.reject(error);
     socket.destroy();
   };
   const reader = new HttpResponseReader({
-    head: exchange.onHead,
-    body: exchange.onBody,
+    onHead: exchange.onHead,
+    onBody: exchange.onBody,
     end: () => over.resolve(),
-    fault: (message) => giveUp(new NetError("EPROTO", message)),
+    onError: (message) => fail(new NetError("EPROTO", message)),
   });
-  const silence = silenceWatch(runtime, exchange.silenceMs, () =>
-    giveUp(new NetError("ETIMEDOUT", `nothing came for ${exchange.silenceMs} ms`)),
+  const silence = createIdleTimer(runtime, exchange.silenceMs, () =>
+    fail(new NetError("ETIMEDOUT", `nothing came for ${exchange.silenceMs} ms`)),
   );
-  const aborted = (): void => over.resolve();
-  signal?.addEventListener("abort", aborted, { once: true });
+  const onAbort = (): void => over.resolve();
+  signal?.addEventListener("abort", onAbort, { once: true });
   socket.handle({
     data: (bytes) => {
-      silence.heard();
+      silence.touch();
       try {
         reader.push(bytes);
       } catch (error) {
-        giveUp(error);
+        fail(error);
       }
     },
-    end: () => reader.closed(),
+    end: () => reader.onClose(),
     close: (error) => {
-      if (error === undefined) reader.closed();
-      else over.reject(new NetError(error.code, messageOf(error)));
+      if (error === undefined) reader.onClose();
+      else over.reject(new NetError(error.code, getErrorMessage(error)));
     },
   });
-  socket.write(requestBytes(exchange));
-  if (hasEnded(signal)) aborted();
+  socket.write(encodeRequest(exchange));
+  if (hasEnded(signal)) onAbort();
   try {
     await over.promise;
   } finally {
     silence.stop();
-    signal?.removeEventListener("abort", aborted);
+    signal?.removeEventListener("abort", onAbort);
     socket.destroy();
   }
 }
@@ -73,7 +73,7 @@ function hasEnded(signal: AbortSignal | undefined): boolean {
   return signal?.aborted === true;
 }
 
-function requestBytes({ host, port, method, target, headers, body }: HttpExchange): Buffer {
+function encodeRequest({ host, port, method, target, headers, body }: HttpExchange): Buffer {
   const length = method === "POST" ? [`Content-Length: ${Buffer.byteLength(body ?? "")}`] : [];
   const lines = [
     `${method} ${target} HTTP/1.1`,
@@ -87,11 +87,11 @@ function requestBytes({ host, port, method, target, headers, body }: HttpExchang
 }
 
 /** One timer serves many pieces: when it fires, it checks whether something has come meanwhile. */
-function silenceWatch(
+function createIdleTimer(
   { timers, clock }: Runtime,
   silenceMs: number,
   onSilence: () => void,
-): { heard(): void; stop(): void } {
+): { touch(): void; stop(): void } {
   let lastMs = clock.monotonicMs();
   const wait = (delayMs: number) =>
     timers.after(delayMs, () => {
@@ -101,7 +101,7 @@ function silenceWatch(
     });
   let timer = wait(silenceMs);
   return {
-    heard: () => {
+    touch: () => {
       lastMs = clock.monotonicMs();
     },
     stop: () => timer.cancel(),

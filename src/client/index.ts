@@ -7,23 +7,23 @@ export {
   type DRPCClientOptions,
   type DRPCServerAddress,
   drpcPort,
-  drpcServersOf,
   type ExecuteOptions,
+  listDrpcServers,
 } from "./drpc-client.ts";
-export { type DRPCCounts, drpcCounts } from "./drpc-counts.ts";
-export { type Engine, engineOf, hasJavaWorkers, javaEngineOf } from "./engine.ts";
+export { type DRPCCounts, fetchDrpcCounts } from "./drpc-counts.ts";
+export { detectEngine, type Engine, fetchJavaEngineInfo, hasJavaWorkers } from "./engine.ts";
 export { type UploadProgress, uploadFile } from "./file-upload.ts";
 export { exchangeHttp } from "./http-exchange.ts";
 export { type LeaderAddress, type NimbusCalls, NimbusClient, type NimbusClientOptions } from "./nimbus-client.ts";
-export { edgeKey, Rates, shortNumber } from "./rates.ts";
+export { formatShortNumber, getEdgeKey, Rates } from "./rates.ts";
 export type * from "./ui-answers.ts";
 export {
-  type AskOptions,
+  buildUiPath,
   getRefusalStatus,
   UiClient,
   type UiClientOptions,
   type UiLogText,
-  uiPath,
+  type UiRequestOptions,
 } from "./ui-client.ts";
 export type { UiEventStream, UiStreamListener } from "./ui-event-stream.ts";
-export { emptyUiPicture, pictureAfter, type UiPicture, type UiPicturedTopology } from "./ui-picture.ts";
+export { applyClusterEvent, emptyUiSnapshot, type UiSnapshot, type UiSnapshotTopology } from "./ui-picture.ts";

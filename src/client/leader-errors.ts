@@ -1,22 +1,22 @@
 /** Explains why no leader was found, for the person who has to repair it. */
-import { exitCodes, isStormLabError, messageOf, StormLabError } from "../base/index.ts";
+import { exitCodes, getErrorMessage, isStormLabError, StormLabError } from "../base/index.ts";
 
 export interface SeedFailure {
   /** The seed as `host:port`. */
   readonly seed: string;
   /** The leader that this seed names, if it answered: `host:port` as it is registered, and as it is reached from here. */
-  readonly leader: { readonly name: string; readonly place: string } | null;
+  readonly leader: { readonly name: string; readonly address: string } | null;
   readonly error: unknown;
 }
 
-interface Words {
+interface BilingualText {
   readonly en: string;
   readonly zh: string;
 }
 
 /** Storm throws NimbusLeaderNotFoundException here. */
-export function leaderNotFound(hosts: readonly string[], failures: readonly SeedFailure[]): StormLabError {
-  const lost = lostLeader(failures);
+export function leaderNotFoundError(hosts: readonly string[], failures: readonly SeedFailure[]): StormLabError {
+  const lost = findLostLeader(failures);
   const [more, moreInChinese] =
     lost === null
       ? ["", ""]
@@ -31,10 +31,10 @@ export function leaderNotFound(hosts: readonly string[], failures: readonly Seed
       zh: `在 nimbus.seeds [${hosts.join(", ")}] 里找不到 nimbus leader${moreInChinese}`,
     },
     why: {
-      en: failures.map((failure) => reasonOf(failure).en).join("; "),
-      zh: failures.map((failure) => reasonOf(failure).zh).join("；"),
+      en: failures.map((failure) => describeFailure(failure).en).join("; "),
+      zh: failures.map((failure) => describeFailure(failure).zh).join("；"),
     },
-    hint: hintFor(failures, lost),
+    hint: buildHint(failures, lost),
     exitCode: exitCodes.noCluster,
     retriable: true,
     cause: failures[0]?.error,
@@ -42,12 +42,12 @@ export function leaderNotFound(hosts: readonly string[], failures: readonly Seed
 }
 
 /** Returns `host:port` of a seed that is away while others still name it as the leader. */
-function lostLeader(failures: readonly SeedFailure[]): string | null {
-  const told = new Set(failures.map(({ leader }) => leader?.place));
-  return failures.find(({ seed, leader }) => leader === null && told.has(seed))?.seed ?? null;
+function findLostLeader(failures: readonly SeedFailure[]): string | null {
+  const reportedLeaders = new Set(failures.map(({ leader }) => leader?.address));
+  return failures.find(({ seed, leader }) => leader === null && reportedLeaders.has(seed))?.seed ?? null;
 }
 
-function hintFor(failures: readonly SeedFailure[], lost: string | null): Words {
+function buildHint(failures: readonly SeedFailure[], lost: string | null): BilingualText {
   if (lost !== null)
     return {
       en: "try again soon: a new one is elected after storm.zookeeper.session.timeout",
@@ -64,8 +64,8 @@ function hintFor(failures: readonly SeedFailure[], lost: string | null): Words {
   };
 }
 
-function reasonOf({ seed, leader, error }: SeedFailure): Words {
-  const detail = detailOf(error);
+function describeFailure({ seed, leader, error }: SeedFailure): BilingualText {
+  const detail = describeError(error);
   if (leader !== null)
     return {
       en: `${seed} says that ${leader.name} leads, but this machine cannot reach it (${detail})`,
@@ -82,7 +82,7 @@ function reasonOf({ seed, leader, error }: SeedFailure): Words {
 }
 
 /** Returns the system's own error code where there is one. */
-function detailOf(error: unknown): string {
+function describeError(error: unknown): string {
   const cause = error instanceof Error ? error.cause : undefined;
-  return typeof cause === "object" && cause !== null && "code" in cause ? String(cause.code) : messageOf(error);
+  return typeof cause === "object" && cause !== null && "code" in cause ? String(cause.code) : getErrorMessage(error);
 }

@@ -5,7 +5,7 @@
 import { isStormLabError, pause, type Runtime } from "../base/index.ts";
 import { connectThrift, type ThriftClient } from "../rpc/index.ts";
 import { Nimbus } from "../wire/thrift/index.ts";
-import { leaderNotFound, type SeedFailure } from "./leader-errors.ts";
+import { leaderNotFoundError, type SeedFailure } from "./leader-errors.ts";
 import { type RetryRule, retryDelayMs } from "./retry-delays.ts";
 
 export type NimbusConnection = ThriftClient<typeof Nimbus.methods>;
@@ -36,11 +36,11 @@ export async function findLeader(search: LeaderSearch): Promise<Leader> {
   for (let retry = 0; ; retry++) {
     const failures: SeedFailure[] = [];
     for (const seed of search.seeds) {
-      const found = await askSeed(search, seed);
+      const found = await querySeed(search, seed);
       if ("connection" in found) return found;
       failures.push(found);
     }
-    const error = leaderNotFound(search.seeds, failures);
+    const error = leaderNotFoundError(search.seeds, failures);
     if (retry >= search.retry.times) throw error;
     const delayMs = retryDelayMs(search.retry, retry, search.runtime.random);
     search.onRetry(error, delayMs);
@@ -49,19 +49,23 @@ export async function findLeader(search: LeaderSearch): Promise<Leader> {
   }
 }
 
-async function askSeed(search: LeaderSearch, host: string): Promise<Leader | SeedFailure> {
+async function querySeed(search: LeaderSearch, host: string): Promise<Leader | SeedFailure> {
   const { port } = search;
   const seed = `${host}:${port}`;
   let leader: SeedFailure["leader"] = null;
   let connection: NimbusConnection | null = null;
   try {
     connection = await connect(search, host, port);
-    const told = await connection.calls.getLeader({}, { timeoutMs: connectTimeoutMs });
-    const place = String(search.hosts[told.host] ?? told.host);
-    if (place === host && told.port === port) return { host: told.host, port, connection };
+    const response = await connection.calls.getLeader({}, { timeoutMs: connectTimeoutMs });
+    const reachableHost = String(search.hosts[response.host] ?? response.host);
+    if (reachableHost === host && response.port === port) return { host: response.host, port, connection };
     await connection.close();
-    leader = { name: `${told.host}:${told.port}`, place: `${place}:${told.port}` };
-    return { host: told.host, port: told.port, connection: await connect(search, place, told.port) };
+    leader = { name: `${response.host}:${response.port}`, address: `${reachableHost}:${response.port}` };
+    return {
+      host: response.host,
+      port: response.port,
+      connection: await connect(search, reachableHost, response.port),
+    };
   } catch (error) {
     await connection?.close();
     search.signal.throwIfAborted();

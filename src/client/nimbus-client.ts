@@ -48,14 +48,14 @@ export class NimbusClient implements AsyncDisposable {
   }
 
   /** Returns the nimbus that calls go to. Rejects with SL-NIMBUS-LEADER-NOT-FOUND. */
-  async leader(): Promise<LeaderAddress> {
-    const { host, port } = await this.#found();
+  async getLeader(): Promise<LeaderAddress> {
+    const { host, port } = await this.#ensureLeader();
     return { host, port };
   }
 
   /** Returns the calls of one connection. Use it for sessions such as uploads, which only one nimbus knows. */
-  async pinned(): Promise<NimbusCalls> {
-    return (await this.#found()).connection.calls;
+  async getPinnedCalls(): Promise<NimbusCalls> {
+    return (await this.#ensureLeader()).connection.calls;
   }
 
   /** The configuration that the client was made with. */
@@ -66,7 +66,7 @@ export class NimbusClient implements AsyncDisposable {
   /**
    * The next call looks for the leader again. Use it when this one may be cut off and not know that it no longer leads. Open calls reject.
    */
-  async lookAgain(): Promise<void> {
+  async resetLeader(): Promise<void> {
     await this.#drop();
   }
 
@@ -84,47 +84,47 @@ export class NimbusClient implements AsyncDisposable {
   #abort = (): void => this.#ended.abort(this.#options.signal?.reason);
 
   async #call(name: keyof NimbusCalls, args: never, how: CallOptions | undefined): Promise<unknown> {
-    for (let follows = 0; ; follows++) {
-      const { connection, host, port } = await this.#found();
+    for (let redirects = 0; ; redirects++) {
+      const { connection, host, port } = await this.#ensureLeader();
       try {
         return await connection.calls[name](args, how as never);
       } catch (error) {
-        if (follows === followsMax || !(await mayRepeat(name, error, connection, { host, port }))) throw error;
+        if (redirects === followsMax || !(await mayRepeat(name, error, connection, { host, port }))) throw error;
         await this.#drop();
       }
     }
   }
 
-  async #found(): Promise<Leader> {
+  async #ensureLeader(): Promise<Leader> {
     for (;;) {
-      const looking = this.#leader ?? this.#look();
-      const leader = await looking;
+      const lookup = this.#leader ?? this.#startLookup();
+      const leader = await lookup;
       if (leader.connection.isOpen) return leader;
-      if (this.#leader === looking) this.#leader = null;
+      if (this.#leader === lookup) this.#leader = null;
     }
   }
 
-  #look(): Promise<Leader> {
+  #startLookup(): Promise<Leader> {
     const { runtime, conf, retryTimes, onRetry } = this.#options;
-    const looking = findLeader({
+    const lookup = findLeader({
       runtime,
-      seeds: conf.texts("nimbus.seeds"),
-      port: conf.number("nimbus.thrift.port"),
+      seeds: conf.getStrings("nimbus.seeds"),
+      port: conf.getNumber("nimbus.thrift.port"),
       hosts: conf.get("storm-lab.client.hosts") as Readonly<Record<string, unknown>>,
       retry: {
-        times: retryTimes ?? conf.number("storm.nimbus.retry.times"),
-        intervalMs: conf.number("storm.nimbus.retry.interval.millis"),
-        ceilingMs: conf.number("storm.nimbus.retry.intervalceiling.millis"),
+        times: retryTimes ?? conf.getNumber("storm.nimbus.retry.times"),
+        intervalMs: conf.getNumber("storm.nimbus.retry.interval.millis"),
+        ceilingMs: conf.getNumber("storm.nimbus.retry.intervalceiling.millis"),
       },
-      timeoutMs: conf.number("storm.thrift.socket.timeout.ms"),
+      timeoutMs: conf.getNumber("storm.thrift.socket.timeout.ms"),
       signal: this.#ended.signal,
       onRetry: onRetry ?? (() => {}),
     });
-    this.#leader = looking;
-    looking.catch(() => {
-      if (this.#leader === looking) this.#leader = null;
+    this.#leader = lookup;
+    lookup.catch(() => {
+      if (this.#leader === lookup) this.#leader = null;
     });
-    return looking;
+    return lookup;
   }
 
   async #drop(): Promise<void> {
@@ -139,12 +139,12 @@ async function mayRepeat(
   name: keyof NimbusCalls,
   error: unknown,
   connection: NimbusConnection,
-  asked: LeaderAddress,
+  queried: LeaderAddress,
 ): Promise<boolean> {
   if (isStormLabError(error, "SL-RPC-LOST")) return /^(get|is)/.test(name);
   if (!isApplicationError(error, "INTERNAL_ERROR")) return false;
-  const leader = await connection.calls.getLeader({}, { timeoutMs: leaderAnswerMs }).catch(() => null);
-  return leader !== null && (leader.host !== asked.host || leader.port !== asked.port);
+  const leader = await connection.calls.getLeader({}, { timeoutMs: leaderTimeoutMs }).catch(() => null);
+  return leader !== null && (leader.host !== queried.host || leader.port !== queried.port);
 }
 
-const leaderAnswerMs = 5_000;
+const leaderTimeoutMs = 5_000;

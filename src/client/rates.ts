@@ -3,7 +3,7 @@
  * them. The class remembers these steps, and the rest is pure.
  */
 
-interface Seen {
+interface Sample {
   readonly value: number;
   readonly atMs: number;
   /** Null: the count has not grown yet. */
@@ -16,7 +16,7 @@ const stillMs = 10_000;
 const stepMs = 500;
 
 export class Rates {
-  readonly #seen = new Map<string, Seen>();
+  readonly #seen = new Map<string, Sample>();
 
   /** Takes the count's current value, and returns its rate. Null: the count has not grown yet. */
   add(key: string, value: number, nowMs: number): number | null {
@@ -35,12 +35,12 @@ export class Rates {
 }
 
 /** Names a stream between two components. */
-export function edgeKey(from: string, stream: string, to: string): string {
+export function getEdgeKey(from: string, stream: string, to: string): string {
   return JSON.stringify([from, stream, to]);
 }
 
 /** Formats a number with three figures: `950`, `12.3k`, `1.2M`. */
-export function shortNumber(value: number): string {
+export function formatShortNumber(value: number): string {
   for (const [size, unit] of [
     [1e9, "G"],
     [1e6, "M"],

@@ -18,7 +18,7 @@ import type {
 } from "./ui-api/index.ts";
 
 /** The answers by path under `/api/v1/`. */
-export interface UiAnswers {
+export interface UiResponses {
   readonly "cluster/summary": UiClusterSummary;
   readonly "nimbus/summary": ShapeType<typeof nimbusSummaryShape>;
   readonly "supervisor/summary": ShapeType<typeof supervisorSummaryShape>;
@@ -27,17 +27,17 @@ export interface UiAnswers {
   readonly "storm-lab/sessions": UiSessions;
   readonly "storm-lab/logs": ShapeType<typeof logsShape>;
   readonly "storm-lab/znode": ShapeType<typeof znodeShape>;
-  readonly "storm-lab/happenings": { readonly happenings: readonly UiHappening[] };
+  readonly "storm-lab/happenings": { readonly happenings: readonly UiClusterEvent[] };
 }
 
 export type UiClusterSummary = ShapeType<typeof clusterSummaryShape>;
-export type UiNimbus = UiAnswers["nimbus/summary"]["nimbuses"][number];
-export type UiSupervisor = UiAnswers["supervisor/summary"]["supervisors"][number];
-export type UiTopologySummary = UiAnswers["topology/summary"]["topologies"][number];
-export type UiMember = UiAnswers["storm-lab/ensemble"]["members"][number];
+export type UiNimbus = UiResponses["nimbus/summary"]["nimbuses"][number];
+export type UiSupervisor = UiResponses["supervisor/summary"]["supervisors"][number];
+export type UiTopologySummary = UiResponses["topology/summary"]["topologies"][number];
+export type UiMember = UiResponses["storm-lab/ensemble"]["members"][number];
 export type UiSessions = ShapeType<typeof sessionsShape>;
-export type UiLog = UiAnswers["storm-lab/logs"]["logs"][number];
-export type UiZnode = NonNullable<UiAnswers["storm-lab/znode"]["znode"]>;
+export type UiLog = UiResponses["storm-lab/logs"]["logs"][number];
+export type UiZnode = NonNullable<UiResponses["storm-lab/znode"]["znode"]>;
 
 export type UiTopology = ShapeType<typeof topologyPageShape>;
 export type UiSpoutNumbers = UiTopology["spouts"][number];
@@ -72,7 +72,7 @@ export interface UiLogMatch {
   readonly afterString: string;
 }
 
-export interface UiPlace {
+export interface UiAddress {
   readonly host: string;
   readonly port: number;
 }
@@ -81,7 +81,7 @@ export interface UiPlace {
  * One event on the cluster. The fields depend on `event` (docs/ui.md). `seq` starts at 1 each time the daemon starts. `atMs` is when the
  * daemon saw the event, in milliseconds since 1970.
  */
-export type UiHappening = {
+export type UiClusterEvent = {
   readonly seq: number;
   readonly atMs: number;
   readonly event: string;
@@ -99,7 +99,7 @@ export type UiHappening = {
   readonly messageId?: string;
   readonly values?: string;
   readonly root?: string;
-  readonly place?: UiPlace | null;
-  readonly given?: readonly UiPlace[];
-  readonly taken?: readonly UiPlace[];
+  readonly place?: UiAddress | null;
+  readonly given?: readonly UiAddress[];
+  readonly taken?: readonly UiAddress[];
 };

@@ -2,11 +2,11 @@
  * Calls the ui daemon: Storm's REST API, actions, logs, and event streams that resume after the daemon was away. Use it like `await
  * ui.get("cluster/summary")`.
  */
-import { exitCodes, isStormLabError, messageOf, type Runtime, StormLabError } from "../base/index.ts";
+import { exitCodes, getErrorMessage, isStormLabError, type Runtime, StormLabError } from "../base/index.ts";
 import type { HttpResponseHead } from "../wire/http/index.ts";
 import { exchangeHttp, type HttpExchange } from "./http-exchange.ts";
-import type { UiAnswers, UiComponent, UiCurves, UiGraph, UiTopology, UiTopologyMetrics } from "./ui-answers.ts";
-import { followUiEvents, type UiEventStream, type UiStreamListener } from "./ui-event-stream.ts";
+import type { UiComponent, UiCurves, UiGraph, UiResponses, UiTopology, UiTopologyMetrics } from "./ui-answers.ts";
+import { subscribeToUiEvents, type UiEventStream, type UiStreamListener } from "./ui-event-stream.ts";
 
 export interface UiClientOptions {
   readonly runtime: Runtime;
@@ -18,7 +18,7 @@ export interface UiClientOptions {
   readonly timeoutMs?: number;
 }
 
-export interface AskOptions {
+export interface UiRequestOptions {
   readonly query?: Readonly<Record<string, string>>;
   /** Gives the request up: it rejects with SL-UI-ABORTED. */
   readonly signal?: AbortSignal;
@@ -32,7 +32,7 @@ export interface UiLogText {
 }
 
 /** Answers are read into memory; every real one is smaller than this. */
-const answerBytesMax = 32 * 1024 * 1024;
+const responseBytesMax = 32 * 1024 * 1024;
 const usualTimeoutMs = 10_000;
 const connectTimeoutMs = 3000;
 /** The daemon sends something every 15 s, so a longer silence means that it is away. */
@@ -49,7 +49,7 @@ export class UiClient {
 
   constructor({ runtime, url, token = null, timeoutMs = usualTimeoutMs }: UiClientOptions) {
     const { protocol, hostname, port, origin } = new URL(url);
-    if (protocol !== "http:") throw notHttp(url);
+    if (protocol !== "http:") throw notHttpError(url);
     this.url = origin;
     this.#runtime = runtime;
     this.#host = hostname.replace(/^\[(.*)\]$/, "$1");
@@ -62,57 +62,58 @@ export class UiClient {
    * Returns the daemon's answer for a path under `/api/v1/`. Rejects with SL-UI-AWAY when no answer comes, and with SL-UI-REFUSED when the
    * daemon refuses, for instance because nimbus does not lead.
    */
-  async get<P extends keyof UiAnswers>(path: P, options?: AskOptions): Promise<UiAnswers[P]> {
-    return (await this.ask(path, options)) as UiAnswers[P];
+  async get<P extends keyof UiResponses>(path: P, options?: UiRequestOptions): Promise<UiResponses[P]> {
+    return (await this.getPath(path, options)) as UiResponses[P];
   }
 
-  topology(id: string, options?: AskOptions): Promise<UiTopology> {
-    return this.ask(uiPath("topology", id), options) as Promise<UiTopology>;
+  getTopology(id: string, options?: UiRequestOptions): Promise<UiTopology> {
+    return this.getPath(buildUiPath("topology", id), options) as Promise<UiTopology>;
   }
 
-  topologyMetrics(id: string, options?: AskOptions): Promise<UiTopologyMetrics> {
-    return this.ask(uiPath("storm-lab", "topology", id, "streams"), options) as Promise<UiTopologyMetrics>;
+  getTopologyMetrics(id: string, options?: UiRequestOptions): Promise<UiTopologyMetrics> {
+    return this.getPath(buildUiPath("storm-lab", "topology", id, "streams"), options) as Promise<UiTopologyMetrics>;
   }
 
   /** Takes an id or a name. Null: no such topology has run within the last hour. */
-  async curves(topology: string): Promise<UiCurves | null> {
-    return ((await this.ask(uiPath("storm-lab", "topology", topology, "curves"))) as { curves: UiCurves | null })
-      .curves;
+  async getCurves(topology: string): Promise<UiCurves | null> {
+    return (
+      (await this.getPath(buildUiPath("storm-lab", "topology", topology, "curves"))) as { curves: UiCurves | null }
+    ).curves;
   }
 
-  graph(id: string, options?: AskOptions): Promise<UiGraph> {
-    return this.ask(uiPath("topology", id, "visualization"), options) as Promise<UiGraph>;
+  getGraph(id: string, options?: UiRequestOptions): Promise<UiGraph> {
+    return this.getPath(buildUiPath("topology", id, "visualization"), options) as Promise<UiGraph>;
   }
 
-  component(id: string, component: string, options?: AskOptions): Promise<UiComponent> {
-    return this.ask(uiPath("topology", id, "component", component), options) as Promise<UiComponent>;
+  getComponent(id: string, component: string, options?: UiRequestOptions): Promise<UiComponent> {
+    return this.getPath(buildUiPath("topology", id, "component", component), options) as Promise<UiComponent>;
   }
 
-  /** Works like `get` for any path. Each part of the path must be percent-encoded (`uiPath`). */
-  async ask(path: string, { query = {}, signal }: AskOptions = {}): Promise<unknown> {
-    return JSON.parse((await this.#exchange("GET", targetOf(path, query), { signal })).text);
+  /** Works like `get` for any path. Each part of the path must be percent-encoded (`buildUiPath`). */
+  async getPath(path: string, { query = {}, signal }: UiRequestOptions = {}): Promise<unknown> {
+    return JSON.parse((await this.#exchange("GET", buildTarget(path, query), { signal })).text);
   }
 
   /** Changes something: `ui.act("topology/ID/kill/0")`. Rejects like `get`. */
-  async act(path: string, body?: unknown, { signal }: AskOptions = {}): Promise<unknown> {
+  async post(path: string, body?: unknown, { signal }: UiRequestOptions = {}): Promise<unknown> {
     const sent = body === undefined ? {} : { body: JSON.stringify(body) };
-    return JSON.parse((await this.#exchange("POST", targetOf(path, {}), { ...sent, signal })).text);
+    return JSON.parse((await this.#exchange("POST", buildTarget(path, {}), { ...sent, signal })).text);
   }
 
   /** Returns a part of a log: `log` or `daemonlog` with `file`, `host`, `start`, `length` and `grep`. Rejects like `get`. */
-  async log(path: "log" | "daemonlog", { query = {}, signal }: AskOptions): Promise<UiLogText> {
-    const { text, head } = await this.#exchange("GET", targetOf(path, query), { signal });
-    const number = (name: string) => Number(head.headers.get(name) ?? 0);
-    return { text, start: number("x-log-start"), size: number("x-log-size") };
+  async log(path: "log" | "daemonlog", { query = {}, signal }: UiRequestOptions): Promise<UiLogText> {
+    const { text, head } = await this.#exchange("GET", buildTarget(path, query), { signal });
+    const getNumberHeader = (name: string) => Number(head.headers.get(name) ?? 0);
+    return { text, start: getNumberHeader("x-log-start"), size: getNumberHeader("x-log-size") };
   }
 
   /**
    * Follows the server-sent events of a path: `events` or `storm-lab/znode-changes`. After each break it connects again and continues after
    * the last id, until it is stopped.
    */
-  follow(path: string, listener: UiStreamListener, query: Readonly<Record<string, string>> = {}): UiEventStream {
-    const { signal, ...exchange } = this.#request("GET", targetOf(path, query), {});
-    return followUiEvents(this.#runtime, { ...exchange, silenceMs: streamSilenceMs }, listener);
+  subscribe(path: string, listener: UiStreamListener, query: Readonly<Record<string, string>> = {}): UiEventStream {
+    const { signal, ...exchange } = this.#request("GET", buildTarget(path, query), {});
+    return subscribeToUiEvents(this.#runtime, { ...exchange, silenceMs: streamSilenceMs }, listener);
   }
 
   async #exchange(
@@ -137,21 +138,22 @@ export class UiClient {
         },
         onBody: (piece) => {
           bytes += piece.length;
-          if (bytes > answerBytesMax) throw new Error(`the answer has more than ${answerBytesMax} bytes`);
+          if (bytes > responseBytesMax) throw new Error(`the answer has more than ${responseBytesMax} bytes`);
           pieces.push(piece);
         },
       });
     } catch (error) {
-      throw uiAway(this.url, messageOf(error), error);
+      throw uiUnreachableError(this.url, getErrorMessage(error), error);
     } finally {
       timer.cancel();
       given.signal?.removeEventListener("abort", abort);
     }
-    if (given.signal?.aborted === true) throw aborted(target);
+    if (given.signal?.aborted === true) throw requestAbortedError(target);
     const head = answered as HttpResponseHead | null;
-    if (ended.signal.aborted || head === null) throw uiAway(this.url, `no answer within ${this.#timeoutMs} ms`);
+    if (ended.signal.aborted || head === null)
+      throw uiUnreachableError(this.url, `no answer within ${this.#timeoutMs} ms`);
     const text = Buffer.concat(pieces).toString("utf8");
-    if (head.status !== 200) throw refused(target, head.status, text);
+    if (head.status !== 200) throw requestRefusedError(target, head.status, text);
     return { head, text };
   }
 
@@ -178,17 +180,17 @@ export class UiClient {
   }
 }
 
-/** Joins parts to a path and percent-encodes each: `uiPath("topology", id)`. */
-export function uiPath(...parts: readonly string[]): string {
+/** Joins parts to a path and percent-encodes each: `buildUiPath("topology", id)`. */
+export function buildUiPath(...parts: readonly string[]): string {
   return parts.map(encodeURIComponent).join("/");
 }
 
-function targetOf(path: string, query: Readonly<Record<string, string>>): string {
-  const asked = new URLSearchParams(query).toString();
-  return `${apiRoot}${path}${asked === "" ? "" : `?${asked}`}`;
+function buildTarget(path: string, query: Readonly<Record<string, string>>): string {
+  const queryString = new URLSearchParams(query).toString();
+  return `${apiRoot}${path}${queryString === "" ? "" : `?${queryString}`}`;
 }
 
-function uiAway(url: string, reason: string, cause?: unknown): StormLabError {
+function uiUnreachableError(url: string, reason: string, cause?: unknown): StormLabError {
   return new StormLabError({
     code: "SL-UI-AWAY",
     what: { en: `the ui daemon at ${url} does not answer: ${reason}`, zh: `${url} 的 ui 守护进程没有应答：${reason}` },
@@ -206,11 +208,11 @@ export function getRefusalStatus(error: unknown): number | null {
 }
 
 /** Uses the daemon's own text as the reason. */
-function refused(target: string, status: number, text: string): StormLabError {
+function requestRefusedError(target: string, status: number, text: string): StormLabError {
   const error = new StormLabError({
     code: "SL-UI-REFUSED",
     what: { en: `the ui daemon answers ${status} to ${target}`, zh: `ui 守护进程对 ${target} 的回答是 ${status}` },
-    why: messageIn(text) ?? "it gives no reason",
+    why: parseErrorMessage(text) ?? "it gives no reason",
     hint: status === 401 || status === 403 ? 'read the section "Who may ask" in docs/ui.md' : "storm-lab status",
     exitCode: exitCodes.refused,
     retriable: status >= 500,
@@ -218,17 +220,18 @@ function refused(target: string, status: number, text: string): StormLabError {
   return Object.assign(error, { status });
 }
 
-function messageIn(text: string): string | null {
+function parseErrorMessage(text: string): string | null {
   try {
-    const said: unknown = JSON.parse(text);
-    const message = typeof said === "object" && said !== null && "errorMessage" in said ? said.errorMessage : null;
+    const parsed: unknown = JSON.parse(text);
+    const message =
+      typeof parsed === "object" && parsed !== null && "errorMessage" in parsed ? parsed.errorMessage : null;
     return typeof message === "string" ? message : null;
   } catch {
     return null;
   }
 }
 
-function aborted(target: string): StormLabError {
+function requestAbortedError(target: string): StormLabError {
   return new StormLabError({
     code: "SL-UI-ABORTED",
     what: `the request ${target} was cancelled before the UI answered`,
@@ -238,7 +241,7 @@ function aborted(target: string): StormLabError {
   });
 }
 
-function notHttp(url: string): StormLabError {
+function notHttpError(url: string): StormLabError {
   return new StormLabError({
     code: "SL-UI-AWAY",
     what: `${url} is not an address of a ui daemon`,

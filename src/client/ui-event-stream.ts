@@ -2,17 +2,17 @@
  * A stream of server-sent events that resumes by itself. After the daemon was away, it connects again and asks for everything after the
  * last event. Source: HTML standard, "Server-sent events".
  */
-import { messageOf, NetError, pause, type Runtime } from "../base/index.ts";
+import { getErrorMessage, NetError, pause, type Runtime } from "../base/index.ts";
 import { EventParser } from "../wire/http/index.ts";
 import { exchangeHttp, type HttpExchange } from "./http-exchange.ts";
 
 export interface UiStreamListener {
   /** `data`: parsed JSON. */
-  event(name: string, data: unknown): void;
+  onEvent(name: string, data: unknown): void;
   /** The daemon answers: called at the beginning and after each absence. */
-  connected?(): void;
+  onConnected?(): void;
   /** The daemon does not answer, and is tried again after `retryMs`. */
-  away?(reason: string, retryMs: number): void;
+  onDisconnected?(reason: string, retryMs: number): void;
 }
 
 export interface UiEventStream extends AsyncDisposable {
@@ -27,38 +27,38 @@ const retryMsMax = 5000;
 /** The picture of any classroom's cluster is smaller. */
 const eventLengthMax = 32 * 1024 * 1024;
 
-export function followUiEvents(
+export function subscribeToUiEvents(
   runtime: Runtime,
   exchange: Omit<HttpExchange, "onHead" | "onBody" | "signal">,
   listener: UiStreamListener,
 ): UiEventStream {
   const stopped = new AbortController();
-  const following = follow(runtime, exchange, listener, stopped.signal);
+  const streaming = streamEvents(runtime, exchange, listener, stopped.signal);
   const stop = (): Promise<void> => {
     stopped.abort();
-    return following;
+    return streaming;
   };
   return { stop, [Symbol.asyncDispose]: stop };
 }
 
-async function follow(
+async function streamEvents(
   runtime: Runtime,
   exchange: Omit<HttpExchange, "onHead" | "onBody" | "signal">,
   listener: UiStreamListener,
   signal: AbortSignal,
 ): Promise<void> {
   let lastId = "";
-  let toldMs = firstRetryMs;
-  let retryMs = toldMs;
+  let serverRetryMs = firstRetryMs;
+  let retryMs = serverRetryMs;
   while (!signal.aborted) {
     const parser = new EventParser({
-      event: (event) => {
+      onEvent: (event) => {
         lastId = event.id;
-        if (!signal.aborted) listener.event(event.event, JSON.parse(event.data));
+        if (!signal.aborted) listener.onEvent(event.event, JSON.parse(event.data));
       },
       retry: (delayMs) => {
-        toldMs = Math.min(delayMs, retryMsMax);
-        retryMs = toldMs;
+        serverRetryMs = Math.min(delayMs, retryMsMax);
+        retryMs = serverRetryMs;
       },
     });
     const headers = { ...exchange.headers, Accept: "text/event-stream" };
@@ -68,7 +68,7 @@ async function follow(
       signal,
       onHead: ({ status }) => {
         if (status !== 200) throw new NetError("EPROTO", `the ui daemon answers ${status}`);
-        if (!signal.aborted) listener.connected?.();
+        if (!signal.aborted) listener.onConnected?.();
       },
       onBody: (piece) => {
         parser.push(piece);
@@ -76,10 +76,10 @@ async function follow(
       },
     }).then(
       () => "the ui daemon ended the stream",
-      (error: unknown) => messageOf(error),
+      (error: unknown) => getErrorMessage(error),
     );
     if (signal.aborted) return;
-    listener.away?.(reason, retryMs);
+    listener.onDisconnected?.(reason, retryMs);
     await pause(runtime.timers, retryMs, signal);
     retryMs = Math.min(retryMs * 2, retryMsMax);
   }

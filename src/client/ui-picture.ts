@@ -1,79 +1,82 @@
 /** The state of the cluster as the ui daemon's event stream sends it: first a picture, then each change. This code is pure. */
-import type { UiHappening, UiPlace } from "./ui-answers.ts";
+import type { UiAddress, UiClusterEvent } from "./ui-answers.ts";
 
 export { isSystemId } from "../topology/topology-id.ts";
 export * from "./charts.ts";
 export * from "./happenings.ts";
-export { edgeKey, Rates, shortNumber } from "./rates.ts";
+export { formatShortNumber, getEdgeKey, Rates } from "./rates.ts";
 
-export interface UiPicturedError {
+export interface UiSnapshotError {
   /** `__system`: a worker died of it. */
   readonly component: string;
   /** The first line of the error. */
   readonly error: string;
   readonly timeSecs: number;
-  readonly place: UiPlace | null;
+  readonly place: UiAddress | null;
 }
 
-export interface UiPicturedTopology {
+export interface UiSnapshotTopology {
   readonly id: string;
   readonly name: string;
   readonly status: string;
   /** The slots that the topology is assigned to. */
-  readonly slots: readonly UiPlace[];
+  readonly slots: readonly UiAddress[];
   /** The slots whose workers send heartbeats. */
-  readonly beating: readonly UiPlace[];
+  readonly beating: readonly UiAddress[];
   /** The last one of each component. */
-  readonly errors: readonly UiPicturedError[];
+  readonly errors: readonly UiSnapshotError[];
 }
 
-export interface UiPicture {
-  readonly leader: UiPlace | null;
-  readonly nimbuses: readonly UiPlace[];
+export interface UiSnapshot {
+  readonly leader: UiAddress | null;
+  readonly nimbuses: readonly UiAddress[];
   readonly supervisors: readonly { readonly id: string; readonly host: string; readonly slots: number }[];
-  readonly topologies: readonly UiPicturedTopology[];
+  readonly topologies: readonly UiSnapshotTopology[];
 }
 
-export const emptyUiPicture: UiPicture = { leader: null, nimbuses: [], supervisors: [], topologies: [] };
+export const emptyUiSnapshot: UiSnapshot = { leader: null, nimbuses: [], supervisors: [], topologies: [] };
 
 /** Returns the picture after a change. */
-export function pictureAfter(picture: UiPicture, happening: UiHappening): UiPicture {
-  const { event, id = "", host = "", port = 0 } = happening;
-  const place: UiPlace = { host, port };
+export function applyClusterEvent(snapshot: UiSnapshot, clusterEvent: UiClusterEvent): UiSnapshot {
+  const { event, id = "", host = "", port = 0 } = clusterEvent;
+  const address: UiAddress = { host, port };
   switch (event) {
     case "nimbus-joined":
-      return { ...picture, nimbuses: [...without(picture.nimbuses, place), place] };
+      return { ...snapshot, nimbuses: [...removeAddress(snapshot.nimbuses, address), address] };
     case "nimbus-lost":
-      return { ...picture, nimbuses: without(picture.nimbuses, place) };
+      return { ...snapshot, nimbuses: removeAddress(snapshot.nimbuses, address) };
     case "leader-elected":
-      return { ...picture, leader: place };
+      return { ...snapshot, leader: address };
     case "leader-lost":
-      return { ...picture, leader: picture.leader !== null && isSame(picture.leader, place) ? null : picture.leader };
+      return {
+        ...snapshot,
+        leader: snapshot.leader !== null && isSame(snapshot.leader, address) ? null : snapshot.leader,
+      };
     case "supervisor-joined": {
-      const others = picture.supervisors.filter((each) => each.id !== id);
-      return { ...picture, supervisors: [...others, { id, host, slots: happening.slots ?? 0 }] };
+      const others = snapshot.supervisors.filter((each) => each.id !== id);
+      return { ...snapshot, supervisors: [...others, { id, host, slots: clusterEvent.slots ?? 0 }] };
     }
     case "supervisor-lost":
-      return { ...picture, supervisors: picture.supervisors.filter((each) => each.id !== id) };
+      return { ...snapshot, supervisors: snapshot.supervisors.filter((each) => each.id !== id) };
     case "topology-submitted": {
-      const { name = id, status = "" } = happening;
-      const others = picture.topologies.filter((each) => each.id !== id);
-      return { ...picture, topologies: [...others, { id, name, status, slots: [], beating: [], errors: [] }] };
+      const { name = id, status = "" } = clusterEvent;
+      const others = snapshot.topologies.filter((each) => each.id !== id);
+      return { ...snapshot, topologies: [...others, { id, name, status, slots: [], beating: [], errors: [] }] };
     }
     case "topology-removed":
-      return { ...picture, topologies: picture.topologies.filter((each) => each.id !== id) };
+      return { ...snapshot, topologies: snapshot.topologies.filter((each) => each.id !== id) };
     default:
       return {
-        ...picture,
-        topologies: picture.topologies.map((each) => (each.id === id ? topologyAfter(each, happening) : each)),
+        ...snapshot,
+        topologies: snapshot.topologies.map((each) => (each.id === id ? applyTopologyEvent(each, clusterEvent) : each)),
       };
   }
 }
 
-function topologyAfter(
-  topology: UiPicturedTopology,
-  { event, status, place, given = [], taken = [], component = "", error = "", atMs }: UiHappening,
-): UiPicturedTopology {
+function applyTopologyEvent(
+  topology: UiSnapshotTopology,
+  { event, status, place, given = [], taken = [], component = "", error = "", atMs }: UiClusterEvent,
+): UiSnapshotTopology {
   const { slots, beating, errors } = topology;
   if (event === "error") {
     const others = errors.filter((each) => each.component !== component);
@@ -84,15 +87,15 @@ function topologyAfter(
     const kept = slots.filter((slot) => ![...given, ...taken].some((each) => isSame(each, slot)));
     return { ...topology, slots: [...given, ...kept] };
   }
-  if (event === "worker-started" && place) return { ...topology, beating: [...without(beating, place), place] };
-  if (event === "worker-ended" && place) return { ...topology, beating: without(beating, place) };
+  if (event === "worker-started" && place) return { ...topology, beating: [...removeAddress(beating, place), place] };
+  if (event === "worker-ended" && place) return { ...topology, beating: removeAddress(beating, place) };
   return topology;
 }
 
-function isSame(a: UiPlace, b: UiPlace): boolean {
+function isSame(a: UiAddress, b: UiAddress): boolean {
   return a.host === b.host && a.port === b.port;
 }
 
-function without(places: readonly UiPlace[], place: UiPlace): UiPlace[] {
-  return places.filter((each) => !isSame(each, place));
+function removeAddress(addresses: readonly UiAddress[], address: UiAddress): UiAddress[] {
+  return addresses.filter((each) => !isSame(each, address));
 }

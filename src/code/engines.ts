@@ -10,7 +10,7 @@ import { isFirstField } from "./thrift/grouping.ts";
 export type Feature = { readonly name: Text } & (
   | { readonly onApacheStorm: "yes" }
   /** `word`: finds the feature in an author's source. */
-  | { readonly onApacheStorm: "less"; readonly why: Text; readonly word?: RegExp }
+  | { readonly onApacheStorm: "less"; readonly why: Text; readonly pattern?: RegExp }
   | {
       readonly onApacheStorm: "no";
       readonly why: Text;
@@ -102,7 +102,7 @@ export const features = {
       en: "it forgets how far it has read when its process ends, and begins anew",
       zh: "进程结束后它会忘记读到哪里，并从头开始",
     },
-    word: /\bFileSpout\b/,
+    pattern: /\bFileSpout\b/,
   },
   tracking: {
     name: { en: "message ids, anchoring, ack and fail", zh: "消息 id、锚定、ack 和 fail" },
@@ -116,7 +116,7 @@ export const features = {
       en: "with SQLite, a task that moves to another host finds an empty or an old file there; use Redis on several hosts",
       zh: "使用 SQLite 时，task 换到另一台主机后会用到空的或过时的文件；多台主机请使用 Redis",
     },
-    word: /(state\.provider|STATE_PROVIDER)\W+sqlite/,
+    pattern: /(state\.provider|STATE_PROVIDER)\W+sqlite/,
   },
   ticks: { name: { en: "tick tuples", zh: "tick tuple" }, onApacheStorm: "yes" },
   hooks: { name: { en: "hooks of a task", zh: "task 的 hook" }, onApacheStorm: "yes" },
@@ -134,7 +134,7 @@ export const features = {
     name: { en: "thisWorkerPort and thisWorkerTasks", zh: "thisWorkerPort 和 thisWorkerTasks" },
     onApacheStorm: "less",
     why: { en: "to ask for them is an error (SL-CHILD-UNTOLD)", zh: "读取它们会出错（SL-CHILD-UNTOLD）" },
-    word: /\.thisWorker(Port|Tasks)\b/,
+    pattern: /\.thisWorker(Port|Tasks)\b/,
   },
   resetTimeout: {
     name: { en: "resetTimeout", zh: "resetTimeout" },
@@ -143,7 +143,7 @@ export const features = {
       en: "it does nothing; raise topology.message.timeout.secs",
       zh: "它不起作用；请调大 topology.message.timeout.secs",
     },
-    word: /\.resetTimeout\(/,
+    pattern: /\.resetTimeout\(/,
   },
   publish: {
     name: { en: "results that a component publishes", zh: "组件 publish 的结果" },
@@ -153,7 +153,7 @@ export const features = {
     name: { en: "counters and gauges", zh: "计数器和 gauge" },
     onApacheStorm: "less",
     why: { en: "they go to the worker's log, each minute", zh: "每分钟写进 worker 的日志" },
-    word: /\.register(Counter|Gauge)\(/,
+    pattern: /\.register(Counter|Gauge)\(/,
   },
 } as const satisfies Readonly<Record<string, Feature>>;
 
@@ -167,21 +167,21 @@ export function checkForApacheStorm({ components }: TopologyDescription): void {
       const source = byId.get(componentId);
       for (const feature of all)
         if (feature.onApacheStorm === "no" && source !== undefined && feature.isUsed(grouping, source, streamId))
-          throw lacks(id, componentId, feature.name, feature.why);
+          throw unsupportedFeatureError(id, componentId, feature.name, feature.why);
     }
   }
 }
 
 /** Returns the features in the author's sources that work only partly on Apache Storm, each once. */
-export function lessOnApacheStorm(sources: readonly string[]): { readonly name: Text; readonly why: Text }[] {
+export function findLimitedFeatures(sources: readonly string[]): { readonly name: Text; readonly why: Text }[] {
   return all.flatMap((feature) => {
-    if (feature.onApacheStorm !== "less" || feature.word === undefined) return [];
-    const { word } = feature;
-    return sources.some((source) => word.test(source)) ? [feature] : [];
+    if (feature.onApacheStorm !== "less" || feature.pattern === undefined) return [];
+    const { pattern } = feature;
+    return sources.some((source) => pattern.test(source)) ? [feature] : [];
   });
 }
 
-function lacks(id: string, sourceId: string, name: Text, why: Text): StormLabError {
+function unsupportedFeatureError(id: string, sourceId: string, name: Text, why: Text): StormLabError {
   return new StormLabError({
     code: "SL-ENGINE-LACKS",
     what: {

@@ -3,24 +3,24 @@
 export { type PackedCode, packCode } from "./archive/pack.ts";
 export { readArchive } from "./archive/read-archive.ts";
 export { unpackCode, unpackZip } from "./archive/unpack.ts";
-export { checkForApacheStorm, type Feature, features, lessOnApacheStorm } from "./engines.ts";
-export { authorExit } from "./errors/author-exit.ts";
-export { authorFrames, metBy } from "./errors/author-frames.ts";
-export { slipHint } from "./errors/slips.ts";
+export { checkForApacheStorm, type Feature, features, findLimitedFeatures } from "./engines.ts";
+export { userCodeExitError } from "./errors/author-exit.ts";
+export { findErrorOrigin, listUserFrames } from "./errors/author-frames.ts";
+export { findMistakeHint } from "./errors/slips.ts";
 export { defineTopology, openModule } from "./load/author-module.ts";
 export { type LoadedCode, loadCode } from "./load/load-code.ts";
 export { type LoadedComponent, loadComponent } from "./load/load-component.ts";
 export { type LoadedTopology, loadTopology } from "./load/load-topology.ts";
 export { checkModuleFile, importModule } from "./load/module-file.ts";
-export { moduleVariable } from "./load/module-variables.ts";
+export { findModuleVariable } from "./load/module-variables.ts";
 export { resolvePackageToThisProgram } from "./load/program-package.ts";
 export type { SubmissionArguments } from "./load/submission-arguments.ts";
-export { localRunBegan } from "./submit/runs-local-cluster.ts";
+export { beginLocalRun } from "./submit/runs-local-cluster.ts";
 export { StormSubmitter } from "./submit/storm-submitter.ts";
 export { submissionVariable } from "./submit/submit-alone.ts";
 export { topologyFromThrift } from "./thrift/from-thrift.ts";
-export { confFromJson, jsonConf } from "./thrift/json-conf.ts";
-export { carried, topologyToThrift } from "./thrift/to-thrift.ts";
+export { confFromJson, confToJson } from "./thrift/json-conf.ts";
+export { bundledProgram, topologyToThrift } from "./thrift/to-thrift.ts";
 
 /** Returns a zip archive of these files, by path. The first call loads the packer. */
 export async function zipFiles(files: ReadonlyMap<string, Uint8Array>): Promise<Uint8Array> {

@@ -1,6 +1,6 @@
 /** Reads `topology.blobstore.map`: the blobs that a topology's workers find in their working folder. */
 import type { Conf, ConfRule } from "../topology/index.ts";
-import { flag, mapping, text } from "./key.ts";
+import { boolean, mapping, text } from "./key.ts";
 
 export interface MappedBlob {
   readonly key: string;
@@ -12,7 +12,7 @@ export interface MappedBlob {
 }
 
 /** The conf must have been checked. */
-export function mappedBlobs(conf: Conf): MappedBlob[] {
+export function listMappedBlobs(conf: Conf): MappedBlob[] {
   return Object.entries((conf["topology.blobstore.map"] ?? {}) as Record<string, Conf>).map(([key, blob]) => ({
     key,
     name: String(blob.localname ?? key).replace(/^\.\//, ""),
@@ -23,12 +23,13 @@ export function mappedBlobs(conf: Conf): MappedBlob[] {
 
 export const blobMap: ConfRule = {
   wants: 'a mapping such as {"KEY": {"localname": "NAME", "uncompress": false, "workerRestart": false}}',
-  holds: (value) => mapping.holds(value) && Object.values(value as object).every(isBlob),
+  isValid: (value) => mapping.isValid(value) && Object.values(value as object).every(isBlob),
 };
 
 function isBlob(blob: Conf): boolean {
-  if (!mapping.holds(blob)) return false;
+  if (!mapping.isValid(blob)) return false;
   return (
-    text.holds(blob.localname ?? "") && [blob.uncompress, blob.workerRestart].every((is) => flag.holds(is ?? false))
+    text.isValid(blob.localname ?? "") &&
+    [blob.uncompress, blob.workerRestart].every((is) => boolean.isValid(is ?? false))
   );
 }

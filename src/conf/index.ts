@@ -1,39 +1,39 @@
 /** Reads the configuration of daemons and clients: Storm's keys, and YAML. */
 
-export { type MappedBlob, mappedBlobs } from "./blob-map.ts";
+export { listMappedBlobs, type MappedBlob } from "./blob-map.ts";
 export { classroomTimeouts, shortBlacklist } from "./classroom-pace.ts";
-export type { Honoured, KeySpec, Keys } from "./key.ts";
+export type { KeySpec, KeySupport, Keys } from "./key.ts";
 export { knownKeys } from "./known-keys.ts";
 export {
-  hostNames,
-  type MemoryPlace,
-  type MetricsPlace,
-  memoryPlace,
-  metricsPlace,
-  transactionalPlace,
-  zooKeeperAuth,
-  zooKeeperServers,
+  getConnectString,
+  getMetricsAddress,
+  getTransactionalSettings,
+  getZooKeeperAuth,
+  getZooKeeperSettings,
+  listHostNames,
+  type MetricsAddress,
+  type ZooKeeperSettings,
 } from "./places.ts";
 export { type ConfSources, parseOverrides, parseStormYaml, type ReadConf, readStormConf } from "./read-conf.ts";
-export { hasSchedulerIn, schedulerFailed, schedulerFaultIn, schedulerFileOf } from "./scheduler-file.ts";
-export { confWithoutSecrets, isSecretKey, withoutSecretsInside } from "./secrets.ts";
+export { findSchedulerFile, hasSchedulerIn, parseSchedulerFailure, schedulerFailed } from "./scheduler-file.ts";
+export { isSecretKey, redactConf, redactNested } from "./secrets.ts";
 export {
   type CheckedConf,
   checkConf,
+  checkForOwnEngine,
   findIgnoredKeys,
-  forOwnEngine,
-  guessedKey,
-  type PlaceOf,
+  type LocateKey,
   StormConf,
+  suggestKey,
 } from "./storm-conf.ts";
-export { belongsToTopology } from "./topology-key.ts";
+export { isTopologyKey } from "./topology-key.ts";
 export {
   editYaml,
+  formatYaml,
+  listRepeatedKeyWarnings,
   parseYaml,
-  repeatedKeyWarnings,
-  type YamlFault,
   type YamlPath,
-  type YamlPlace,
+  type YamlPosition,
+  type YamlProblem,
   type YamlText,
-  yamlText,
 } from "./yaml-text.ts";

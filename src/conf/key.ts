@@ -3,16 +3,16 @@ import { isRecord } from "../base/index.ts";
 import type { ConfRule as Rule } from "../topology/index.ts";
 
 /**
- * `yes`: daemons use the key. `no`: it can be set but has no effect, and `why` tells the reason. `refused`: only the default is permitted.
+ * `yes`: daemons use the key. `no`: it can be set but has no effect, and `why` tells the reason. `unsupported`: only the default is permitted.
  */
-export type Honoured = "yes" | "no" | "refused";
+export type KeySupport = "yes" | "no" | "refused";
 
 export interface KeySpec {
   /** Undefined: Storm's defaults.yaml does not set it. */
   readonly default: unknown;
   readonly rule: Rule;
   readonly meaning: string;
-  readonly honoured: Honoured;
+  readonly honoured: KeySupport;
   /** Empty if the key is honoured. */
   readonly why: string;
   /** True: only the process that needs the value may know it. */
@@ -23,22 +23,22 @@ export interface KeySpec {
 
 export type Keys = Readonly<Record<string, KeySpec>>;
 
-export function honoured(byDefault: unknown, rule: Rule, meaning: string): KeySpec {
+export function supported(byDefault: unknown, rule: Rule, meaning: string): KeySpec {
   return { default: byDefault, rule, meaning, honoured: "yes", why: "" };
 }
 
-export function without(byDefault: unknown, rule: Rule, meaning: string, why: string): KeySpec {
+export function ignored(byDefault: unknown, rule: Rule, meaning: string, why: string): KeySpec {
   return { default: byDefault, rule, meaning, honoured: "no", why };
 }
 
-export function refused(byDefault: unknown, rule: Rule, meaning: string, why: string): KeySpec {
+export function unsupported(byDefault: unknown, rule: Rule, meaning: string, why: string): KeySpec {
   return { default: byDefault, rule, meaning, honoured: "refused", why };
 }
 
 /** Makes a key that only Apache Storm's own worker can honour. */
-export function forJava(rule: Rule, meaning: string): KeySpec {
+export function javaOnly(rule: Rule, meaning: string): KeySpec {
   const why = "only a Java topology can set it, and only when it is submitted";
-  return { ...refused(null, orNothing(rule), meaning, why), isForJava: true };
+  return { ...unsupported(null, nullable(rule), meaning, why), isForJava: true };
 }
 
 /** Marks a key whose value no answer, log or report may show. See `../secrets.ts`. */
@@ -46,69 +46,69 @@ export function secret(spec: KeySpec): KeySpec {
   return { ...spec, isSecret: true };
 }
 
-export const anything: Rule = { wants: "a value", holds: () => true };
-export const text: Rule = { wants: "a text", holds: (value) => typeof value === "string" };
+export const anything: Rule = { wants: "a value", isValid: () => true };
+export const text: Rule = { wants: "a text", isValid: (value) => typeof value === "string" };
 /** A user and a password, as ZooKeeper's digest scheme wants them. */
 export const userAndPassword: Rule = {
   wants: "a text, user:password",
-  holds: (value) => typeof value === "string" && /^[^:\s]+:\S+$/.test(value),
+  isValid: (value) => typeof value === "string" && /^[^:\s]+:\S+$/.test(value),
 };
-export const flag: Rule = { wants: "true or false", holds: (value) => typeof value === "boolean" };
+export const boolean: Rule = { wants: "true or false", isValid: (value) => typeof value === "boolean" };
 export const positive: Rule = {
   wants: "a number above 0",
-  holds: (value) => typeof value === "number" && Number.isFinite(value) && value > 0,
+  isValid: (value) => typeof value === "number" && Number.isFinite(value) && value > 0,
 };
 export const notNegative: Rule = {
   wants: "a number, 0 or more",
-  holds: (value) => typeof value === "number" && Number.isFinite(value) && value >= 0,
+  isValid: (value) => typeof value === "number" && Number.isFinite(value) && value >= 0,
 };
 export const count: Rule = {
   wants: "a whole number, 0 or more",
-  holds: (value) => Number.isSafeInteger(value) && (value as number) >= 0,
+  isValid: (value) => Number.isSafeInteger(value) && (value as number) >= 0,
 };
 export const atLeastOne: Rule = {
   wants: "a whole number, 1 or more",
-  holds: (value) => Number.isSafeInteger(value) && (value as number) >= 1,
+  isValid: (value) => Number.isSafeInteger(value) && (value as number) >= 1,
 };
 const isPort = (value: unknown) => Number.isInteger(value) && (value as number) >= 0 && (value as number) <= 65_535;
 /** 0 chooses a free port. */
-export const port: Rule = { wants: "a port, 0 to 65535", holds: isPort };
-export const portOrOff: Rule = { wants: "a port, or -1 for none", holds: (value) => value === -1 || isPort(value) };
+export const port: Rule = { wants: "a port, 0 to 65535", isValid: isPort };
+export const portOrOff: Rule = { wants: "a port, or -1 for none", isValid: (value) => value === -1 || isPort(value) };
 /** A port that clients must know, so 0 cannot choose a free one. */
 export const fixedPortOrOff: Rule = {
   wants: "a port, 1 to 65535, or -1 for none",
-  holds: (value) => value !== 0 && portOrOff.holds(value),
+  isValid: (value) => value !== 0 && portOrOff.isValid(value),
 };
 export const ports: Rule = {
   wants: "a list of different ports",
-  holds: (value) => Array.isArray(value) && value.every(isPort) && new Set(value).size === value.length,
+  isValid: (value) => Array.isArray(value) && value.every(isPort) && new Set(value).size === value.length,
 };
 export const texts: Rule = {
   wants: "a list of texts",
-  holds: (value) =>
+  isValid: (value) =>
     Array.isArray(value) && value.length > 0 && value.every((one) => typeof one === "string" && one !== ""),
 };
 export const mapping: Rule = {
   wants: "a mapping",
-  holds: isRecord,
+  isValid: isRecord,
 };
 export const textOrTexts: Rule = {
   wants: "a text or a list of texts",
-  holds: (value) => text.holds(value) || texts.holds(value),
+  isValid: (value) => text.isValid(value) || texts.isValid(value),
 };
 
-export function orNothing(rule: Rule): Rule {
-  return { wants: `${rule.wants}, or null`, holds: (value) => value === null || rule.holds(value) };
+export function nullable(rule: Rule): Rule {
+  return { wants: `${rule.wants}, or null`, isValid: (value) => value === null || rule.isValid(value) };
 }
 
 /** Makes a rule for values of the same kind as the example. */
-export function like(example: unknown): Rule {
+export function sameTypeAs(example: unknown): Rule {
   if (typeof example === "number") return notNegative;
-  if (typeof example === "boolean") return flag;
+  if (typeof example === "boolean") return boolean;
   if (typeof example === "string") return text;
-  return Array.isArray(example) ? { wants: "a list", holds: Array.isArray } : mapping;
+  return Array.isArray(example) ? { wants: "a list", isValid: Array.isArray } : mapping;
 }
 
-export function oneOf(...words: readonly string[]): Rule {
-  return { wants: `one of ${words.join(", ")}`, holds: (value) => words.includes(value as string) };
+export function oneOf(...choices: readonly string[]): Rule {
+  return { wants: `one of ${choices.join(", ")}`, isValid: (value) => choices.includes(value as string) };
 }

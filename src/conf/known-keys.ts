@@ -7,7 +7,7 @@ import { serviceKeys } from "./keys/service-keys.ts";
 import { stormKeys } from "./keys/storm-keys.ts";
 import { supervisorKeys } from "./keys/supervisor-keys.ts";
 import { topologyKeys } from "./keys/topology-keys.ts";
-import { unheededKeys } from "./keys/unheeded-keys.ts";
+import { ignoredKeys } from "./keys/unheeded-keys.ts";
 
 export const knownKeys: Keys = Object.freeze({
   ...stormKeys,
@@ -17,5 +17,5 @@ export const knownKeys: Keys = Object.freeze({
   ...topologyKeys,
   ...schedulerKeys,
   ...securityKeys,
-  ...unheededKeys,
+  ...ignoredKeys,
 });

@@ -3,11 +3,11 @@
  * and Utils.readCommandLineOpts, 2.8.
  */
 import { dirname, resolve } from "node:path";
-import { exitCodes, FsError, messageOf, type Runtime, readJson, StormLabError } from "../base/index.ts";
+import { exitCodes, FsError, getErrorMessage, type Runtime, readJson, StormLabError } from "../base/index.ts";
 import type { Conf } from "../topology/index.ts";
-import { schedulerFileOf } from "./scheduler-file.ts";
+import { findSchedulerFile } from "./scheduler-file.ts";
 import { type CheckedConf, checkConf, StormConf } from "./storm-conf.ts";
-import { parseYaml, repeatedKeyWarnings } from "./yaml-text.ts";
+import { listRepeatedKeyWarnings, parseYaml } from "./yaml-text.ts";
 
 export interface ConfSources {
   /** The file of `--config`, which must exist. Null: the first existing one of `candidates`, or none. */
@@ -25,15 +25,18 @@ export interface ReadConf extends CheckedConf {
 
 /** Throws SL-CONF-FILE, SL-CONF-OVERRIDE, SL-CONF-VALUE and SL-CONF-REFUSED. */
 export async function readStormConf(runtime: Runtime, sources: ConfSources): Promise<ReadConf> {
-  const file = sources.file ?? (await firstThere(runtime, sources.candidates));
-  const fromFile = file === null ? { values: {}, ...nothingSaid } : parseStormYaml(await readText(runtime, file), file);
+  const file = sources.file ?? (await findFirstFile(runtime, sources.candidates));
+  const fromFile = file === null ? { values: {}, ...noFindings } : parseStormYaml(await readText(runtime, file), file);
   const overrides = parseOverrides(sources.overrides);
-  const { warnings, unheeded, refusals } = checkConf(overrides, () => "-c");
-  const conf = new StormConf({ ...seenFrom(dirname(file ?? "."), fromFile.values), ...seenFrom(".", overrides) });
+  const { warnings, ignored, refusals } = checkConf(overrides, () => "-c");
+  const conf = new StormConf({
+    ...resolvePaths(dirname(file ?? "."), fromFile.values),
+    ...resolvePaths(".", overrides),
+  });
   return {
     ...{ conf, file },
     warnings: [...fromFile.warnings, ...warnings],
-    unheeded: { ...fromFile.unheeded, ...unheeded },
+    ignored: { ...fromFile.ignored, ...ignored },
     refusals: { ...fromFile.refusals, ...refusals },
   };
 }
@@ -43,44 +46,44 @@ export function parseStormYaml(text: string, file: string): CheckedConf & { read
   const yaml = parseYaml(text, "1.1");
   const [fault] = yaml.faults;
   if (fault !== undefined)
-    throw notYaml(`${file}:${fault.line}:${fault.column} is not YAML: ${fault.message}`, fault.message);
+    throw invalidYamlError(`${file}:${fault.line}:${fault.column} is not YAML: ${fault.message}`, fault.message);
   const { value } = yaml;
-  if (value === null) return { values: {}, ...nothingSaid };
+  if (value === null) return { values: {}, ...noFindings };
   if (typeof value !== "object" || Array.isArray(value))
-    throw notYaml(
+    throw invalidYamlError(
       `${file} holds ${Array.isArray(value) ? "a list" : "one text"} instead of keys with values`,
       "missing space after the colon",
     );
   const values = value as Conf;
-  const checked = checkConf(values, (key) => `${file}:${yaml.placeOf([key]).line}`);
-  return { values, ...checked, warnings: [...repeatedKeyWarnings(yaml, file), ...checked.warnings] };
+  const checked = checkConf(values, (key) => `${file}:${yaml.locate([key]).line}`);
+  return { values, ...checked, warnings: [...listRepeatedKeyWarnings(yaml, file), ...checked.warnings] };
 }
 
-const nothingSaid: CheckedConf = { warnings: [], unheeded: {}, refusals: {} };
+const noFindings: CheckedConf = { warnings: [], ignored: {}, refusals: {} };
 
 /** A value that parses as JSON is JSON, and any other is a text, as with Storm's `-c`. Throws SL-CONF-OVERRIDE. */
-export function parseOverrides(words: readonly string[]): Conf {
+export function parseOverrides(choices: readonly string[]): Conf {
   return Object.fromEntries(
-    words.map((word) => {
-      const equals = word.indexOf("=");
-      if (equals <= 0) throw badOverride(word);
-      const text = word.slice(equals + 1);
+    choices.map((arg) => {
+      const equals = arg.indexOf("=");
+      if (equals <= 0) throw badOverrideError(arg);
+      const text = arg.slice(equals + 1);
       try {
-        return [word.slice(0, equals).trim(), readJson(text)];
+        return [arg.slice(0, equals).trim(), readJson(text)];
       } catch {
-        return [word.slice(0, equals).trim(), text];
+        return [arg.slice(0, equals).trim(), text];
       }
     }),
   );
 }
 
 /** The path of a scheduler counts from the folder of the file that names it. */
-function seenFrom(folder: string, values: Conf): Conf {
-  const scheduler = schedulerFileOf(values);
+function resolvePaths(folder: string, values: Conf): Conf {
+  const scheduler = findSchedulerFile(values);
   return scheduler === null ? values : { ...values, "storm.scheduler": resolve(folder, scheduler) };
 }
 
-async function firstThere(runtime: Runtime, candidates: readonly string[]): Promise<string | null> {
+async function findFirstFile(runtime: Runtime, candidates: readonly string[]): Promise<string | null> {
   for (const path of candidates) if ((await runtime.fs.stat(path))?.kind === "file") return path;
   return null;
 }
@@ -95,7 +98,7 @@ async function readText(runtime: Runtime, file: string): Promise<string> {
       why:
         error instanceof FsError
           ? `it is not there, is a folder, or belongs to somebody else (${error.code})`
-          : messageOf(error),
+          : getErrorMessage(error),
       hint: "give the path of a storm.yaml with --config",
       exitCode: exitCodes.usage,
       cause: error,
@@ -103,7 +106,7 @@ async function readText(runtime: Runtime, file: string): Promise<string> {
   }
 }
 
-function notYaml(what: string, fault: string): StormLabError {
+function invalidYamlError(what: string, fault: string): StormLabError {
   const tab = /tab/i.test(fault);
   const colon = /implicit (map )?key|missing space/i.test(fault);
   return new StormLabError({
@@ -119,10 +122,10 @@ function notYaml(what: string, fault: string): StormLabError {
   });
 }
 
-function badOverride(word: string): StormLabError {
+function badOverrideError(arg: string): StormLabError {
   return new StormLabError({
     code: "SL-CONF-OVERRIDE",
-    what: `-c ${word} has no key and value`,
+    what: `-c ${arg} has no key and value`,
     why: "it must look like key=value",
     hint: "write it like this: -c nimbus.thrift.port=6627",
     exitCode: exitCodes.usage,

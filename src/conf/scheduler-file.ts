@@ -5,18 +5,18 @@ import type { Conf } from "../topology/index.ts";
 export const schedulerFailed = "The scheduler failed, so DefaultScheduler decides: ";
 
 /** Returns the path as it is written. Null: the key names no file. */
-export function schedulerFileOf(conf: Conf): string | null {
+export function findSchedulerFile(conf: Conf): string | null {
   const value = conf["storm.scheduler"];
   return typeof value === "string" && /\.m?[jt]s$/.test(value) ? value : null;
 }
 
 /** True: the key names a file in this folder, or below it. */
 export function hasSchedulerIn(conf: Conf, folder: string): boolean {
-  return folder !== "" && schedulerFileOf(conf)?.startsWith(`${folder}/`) === true;
+  return folder !== "" && findSchedulerFile(conf)?.startsWith(`${folder}/`) === true;
 }
 
 /** Returns the reason in the status of a topology. Null: the scheduler works. */
-export function schedulerFaultIn(status: string): string | null {
+export function parseSchedulerFailure(status: string): string | null {
   const at = status.indexOf(schedulerFailed);
   return at < 0 ? null : status.slice(at + schedulerFailed.length);
 }

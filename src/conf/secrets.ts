@@ -1,5 +1,5 @@
 /** Hides the secrets of a configuration, so that people may read it. */
-import { hiddenText, isSecretName, withoutSecrets } from "../base/index.ts";
+import { hiddenText, isSecretName, redactSecrets } from "../base/index.ts";
 import type { Conf } from "../topology/index.ts";
 import { knownKeys } from "./known-keys.ts";
 
@@ -10,18 +10,18 @@ export function isSecretKey(key: string): boolean {
 }
 
 /** A secret key without a value is shown as not set. */
-export function confWithoutSecrets(conf: Conf): Conf {
+export function redactConf(conf: Conf): Conf {
   return Object.fromEntries(
     Object.entries(conf).map(([key, value]) => [
       key,
-      isSecretKey(key) && (value ?? null) !== null ? hiddenText : withoutSecretsInside(value),
+      isSecretKey(key) && (value ?? null) !== null ? hiddenText : redactNested(value),
     ]),
   );
 }
 
 /** Takes any JSON value. */
-export function withoutSecretsInside(value: unknown): unknown {
-  if (typeof value === "string") return withoutSecrets(value);
-  if (Array.isArray(value)) return value.map(withoutSecretsInside);
-  return typeof value === "object" && value !== null ? confWithoutSecrets(value as Conf) : value;
+export function redactNested(value: unknown): unknown {
+  if (typeof value === "string") return redactSecrets(value);
+  if (Array.isArray(value)) return value.map(redactNested);
+  return typeof value === "object" && value !== null ? redactConf(value as Conf) : value;
 }

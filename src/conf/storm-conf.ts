@@ -1,11 +1,11 @@
 /** Storm's configuration for a daemon or a client. All keys are checked once, then read by name. */
-import { assert, exitCodes, nearestWord, StormLabError, shortened, writeJson } from "../base/index.ts";
+import { assert, exitCodes, findNearest, StormLabError, truncateText, writeJson } from "../base/index.ts";
 import type { Conf } from "../topology/index.ts";
 import { knownKeys } from "./known-keys.ts";
-import { confWithoutSecrets } from "./secrets.ts";
+import { redactConf } from "./secrets.ts";
 
 /** Returns in words where a value is set, such as `conf/storm.yaml:7`. */
-export type PlaceOf = (key: string) => string;
+export type LocateKey = (key: string) => string;
 
 /**
  * The checked configuration. It never changes. A getter throws if Storm has no such key, or if the value is of another kind: that is a
@@ -19,38 +19,38 @@ export class StormConf {
     this.values = Object.freeze({ ...defaults, ...values });
   }
 
-  number(key: string): number {
+  getNumber(key: string): number {
     const value = this.get(key);
     assert(typeof value === "number", `${key} is a number`);
     return value;
   }
 
-  text(key: string): string {
+  getString(key: string): string {
     const value = this.get(key);
     assert(typeof value === "string", `${key} is a text`);
     return value;
   }
 
-  flag(key: string): boolean {
+  getBoolean(key: string): boolean {
     const value = this.get(key);
     assert(typeof value === "boolean", `${key} is true or false`);
     return value;
   }
 
-  texts(key: string): readonly string[] {
+  getStrings(key: string): readonly string[] {
     const value = this.get(key);
     assert(Array.isArray(value), `${key} is a list`);
     return value as readonly string[];
   }
 
-  numbers(key: string): readonly number[] {
+  getNumbers(key: string): readonly number[] {
     const value = this.get(key);
     assert(Array.isArray(value), `${key} is a list`);
     return value as readonly number[];
   }
 
   /** Returns null if the key has no value. */
-  optional<T>(read: (conf: StormConf) => T, key: string): T | null {
+  getOptional<T>(read: (conf: StormConf) => T, key: string): T | null {
     return this.get(key) === null ? null : read(this);
   }
 
@@ -69,9 +69,9 @@ const defaults: Conf = Object.freeze(
 );
 
 /** The first words of Storm's keys. */
-const families = new Set(Object.keys(knownKeys).map(familyOf));
+const families = new Set(Object.keys(knownKeys).map(getFamily));
 
-function familyOf(key: string): string {
+function getFamily(key: string): string {
   return key.split(".")[0] ?? key;
 }
 
@@ -79,7 +79,7 @@ export interface CheckedConf {
   /** One sentence for each key that is probably misspelt. */
   readonly warnings: readonly string[];
   /** A sentence for each key that has no effect on storm-lab's own engine. Apache Storm may use it. */
-  readonly unheeded: Readonly<Record<string, string>>;
+  readonly ignored: Readonly<Record<string, string>>;
   /** SL-CONF-REFUSED for each key that storm-lab's own engine cannot honour. Apache Storm can. */
   readonly refusals: Readonly<Record<string, StormLabError>>;
 }
@@ -94,7 +94,7 @@ const ofConnections: ReadonlySet<string> = new Set([
 ]);
 
 /** Returns the configuration for storm-lab's own engine. Throws the first of its refusals. `isJava`: a Java topology brings it. */
-export function forOwnEngine<T extends Pick<CheckedConf, "refusals">>(checked: T, isJava = false): T {
+export function checkForOwnEngine<T extends Pick<CheckedConf, "refusals">>(checked: T, isJava = false): T {
   for (const [key, refusal] of Object.entries(checked.refusals))
     if (!(isJava && (knownKeys[key]?.isForJava || isOfDaemons(key)))) throw refusal;
   return checked;
@@ -115,69 +115,73 @@ function isOfDaemons(key: string): boolean {
  * Throws SL-CONF-VALUE for the first value that is not permitted, and SL-CONF-REFUSED for a key that storm-lab cannot honour on any
  * cluster.
  */
-export function checkConf(values: Conf, placeOf: PlaceOf): CheckedConf {
+export function checkConf(values: Conf, locate: LocateKey): CheckedConf {
   const warnings: string[] = [];
-  const unheeded: Record<string, string> = {};
+  const ignored: Record<string, string> = {};
   const refusals: Record<string, StormLabError> = {};
   for (const [key, value] of Object.entries(values)) {
     const spec = Object.hasOwn(knownKeys, key) ? knownKeys[key] : undefined;
     if (spec === undefined) {
-      const guess = guessedKey(key);
-      if (guess !== null) warnings.push(`${placeOf(key)} ${key} is no key of Storm's; is ${guess} meant?`);
-      else if (families.has(familyOf(key)))
-        unheeded[key] = `${placeOf(key)} ${key} is ignored: storm-lab does not use it`;
+      const guess = suggestKey(key);
+      if (guess !== null) warnings.push(`${locate(key)} ${key} is no key of Storm's; is ${guess} meant?`);
+      else if (families.has(getFamily(key)))
+        ignored[key] = `${locate(key)} ${key} is ignored: storm-lab does not use it`;
       continue;
     }
-    if (same(value, spec.default)) continue;
-    if (!spec.rule.holds(value))
-      throw badValue(`${placeOf(key)} ${key} is ${shownOf(key, value)}`, key, spec.rule.wants, spec.default);
+    if (isSameValue(value, spec.default)) continue;
+    if (!spec.rule.isValid(value))
+      throw badValueError(`${locate(key)} ${key} is ${formatRedacted(key, value)}`, key, spec.rule.wants, spec.default);
     if (spec.honoured === "refused") {
-      const refusal = refusedValue(`${placeOf(key)} ${key} is ${shownOf(key, value)}`, spec.why, spec.default);
+      const refusal = refusedValueError(
+        `${locate(key)} ${key} is ${formatRedacted(key, value)}`,
+        spec.why,
+        spec.default,
+      );
       if (ofConnections.has(key)) throw refusal;
       refusals[key] = refusal;
     }
-    if (spec.honoured === "no") unheeded[key] = `${placeOf(key)} ${key} is ignored: ${spec.why}`;
+    if (spec.honoured === "no") ignored[key] = `${locate(key)} ${key} is ignored: ${spec.why}`;
   }
-  return { warnings, unheeded, refusals };
+  return { warnings, ignored, refusals };
 }
 
 /** Returns the key that is probably meant. Null: the key is known, or it is similar to none. */
-export function guessedKey(key: string): string | null {
+export function suggestKey(key: string): string | null {
   if (Object.hasOwn(knownKeys, key)) return null;
-  return nearestWord(key, Object.keys(knownKeys), Math.max(1, Math.floor(key.length / 5)));
+  return findNearest(key, Object.keys(knownKeys), Math.max(1, Math.floor(key.length / 5)));
 }
 
 /** Undefined counts as null. */
-function same(a: unknown, b: unknown): boolean {
+function isSameValue(a: unknown, b: unknown): boolean {
   return writeJson(a ?? null) === writeJson(b ?? null);
 }
 
-function shownOf(key: string, value: unknown): string {
-  return shown(confWithoutSecrets({ [key]: value })[key]);
+function formatRedacted(key: string, value: unknown): string {
+  return formatValue(redactConf({ [key]: value })[key]);
 }
 
-function shown(value: unknown): string {
-  return shortened(value === undefined ? String(value) : writeJson(value), shownMax);
+function formatValue(value: unknown): string {
+  return truncateText(value === undefined ? String(value) : writeJson(value), shownMax);
 }
 
 const shownMax = 100;
 
-function badValue(what: string, key: string, wants: string, byDefault: unknown): StormLabError {
+function badValueError(what: string, key: string, wants: string, byDefault: unknown): StormLabError {
   return new StormLabError({
     code: "SL-CONF-VALUE",
     what,
     why: `${key} must be ${wants}`,
-    hint: `set it to ${wants}; ${byDefault === undefined ? "Storm does not set it" : `Storm's default is ${shown(byDefault)}`}`,
+    hint: `set it to ${wants}; ${byDefault === undefined ? "Storm does not set it" : `Storm's default is ${formatValue(byDefault)}`}`,
     exitCode: exitCodes.usage,
   });
 }
 
-function refusedValue(what: string, why: string, byDefault: unknown): StormLabError {
+function refusedValueError(what: string, why: string, byDefault: unknown): StormLabError {
   return new StormLabError({
     code: "SL-CONF-REFUSED",
     what: `${what}, but storm-lab does not support this`,
     why,
-    hint: `remove this setting${byDefault === undefined ? "" : `; storm-lab supports only ${shown(byDefault)}`}`,
+    hint: `remove this setting${byDefault === undefined ? "" : `; storm-lab supports only ${formatValue(byDefault)}`}`,
     exitCode: exitCodes.unsupported,
   });
 }

@@ -3,6 +3,6 @@ import { topologyDefaults } from "../topology/index.ts";
 import { knownKeys } from "./known-keys.ts";
 
 /** True for Storm's topology keys, for storm-lab's own ones such as `storm-lab.worker.threads`, and for the user's keys. */
-export function belongsToTopology(key: string): boolean {
+export function isTopologyKey(key: string): boolean {
   return key.startsWith("topology.") || Object.hasOwn(topologyDefaults, key) || !Object.hasOwn(knownKeys, key);
 }

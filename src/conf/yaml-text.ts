@@ -19,13 +19,13 @@ const mergeTag = "tag:yaml.org,2002:merge";
 
 export type YamlPath = readonly (string | number)[];
 
-export interface YamlPlace {
+export interface YamlPosition {
   /** Counted from 1. */
   readonly line: number;
   readonly column: number;
 }
 
-export interface YamlFault extends YamlPlace {
+export interface YamlProblem extends YamlPosition {
   /** One sentence, without the place. */
   readonly message: string;
 }
@@ -39,13 +39,13 @@ interface RepeatedKey {
 export interface YamlText {
   /** Plain data. An empty text gives null. The value has no meaning if there are faults. */
   readonly value: unknown;
-  readonly faults: readonly YamlFault[];
+  readonly faults: readonly YamlProblem[];
   /** These keys stood in their mapping already. */
   readonly repeated: readonly RepeatedKey[];
   /** Returns where the key or the element of this path stands. If it does not exist, the place is that of the nearest existing part. */
-  placeOf(path: YamlPath): YamlPlace;
+  locate(path: YamlPath): YamlPosition;
   /** Returns a single value as it is written, such as `n`, which YAML 1.1 reads as false. Null: there is no single value at this path. */
-  lettersOf(path: YamlPath): string | null;
+  getRawText(path: YamlPath): string | null;
 }
 
 /**
@@ -55,26 +55,32 @@ export interface YamlText {
 export function parseYaml(text: string, version: "1.1" | "1.2" = "1.2"): YamlText {
   const lines = new LineCounter();
   const earlier = new Map<Scalar, Scalar>();
-  const noteRepeated = (before: Node, key: Node): boolean => {
+  const recordRepeated = (before: Node, key: Node): boolean => {
     // The key `<<` is a symbol. A mapping may have several, and each one counts.
     const isName = isScalar(before) && isScalar(key) && typeof key.value !== "symbol";
     if (isName && before.value === key.value) earlier.set(key, before);
     return false;
   };
-  const uniqueKeys = version === "1.1" ? noteRepeated : true;
+  const uniqueKeys = version === "1.1" ? recordRepeated : true;
   const document = parseDocument(text, { lineCounter: lines, prettyErrors: false, uniqueKeys, version });
-  const at = (offset: number): YamlPlace => {
+  const toPosition = (offset: number): YamlPosition => {
     const { line, col } = lines.linePos(offset);
     return { line: Math.max(1, line), column: Math.max(1, col) };
   };
-  const faults = [...document.errors].map((error) => ({ ...at(error.pos[0]), message: firstSentence(error.message) }));
+  const faults = [...document.errors].map((error) => ({
+    ...toPosition(error.pos[0]),
+    message: getFirstSentence(error.message),
+  }));
   let value: unknown = null;
   if (faults.length === 0) {
     try {
       visit(document, { Scalar: (_, node) => keepExact(node) });
       value = document.toJS({ maxAliasCount: aliasesMax });
     } catch (error) {
-      faults.push({ ...at(0), message: error instanceof Error ? firstSentence(error.message) : String(error) });
+      faults.push({
+        ...toPosition(0),
+        message: error instanceof Error ? getFirstSentence(error.message) : String(error),
+      });
     }
   }
   return {
@@ -82,12 +88,12 @@ export function parseYaml(text: string, version: "1.1" | "1.2" = "1.2"): YamlTex
     faults,
     repeated: Array.from(earlier, ([key, before]) => ({
       key: String(key.value),
-      line: at(key.range?.[0] ?? 0).line,
-      earlierLine: at(before.range?.[0] ?? 0).line,
+      line: toPosition(key.range?.[0] ?? 0).line,
+      earlierLine: toPosition(before.range?.[0] ?? 0).line,
     })),
-    placeOf: (path) => at(follow(document.contents, path).offset),
-    lettersOf: (path) => {
-      const { node } = follow(document.contents, path);
+    locate: (path) => toPosition(resolvePath(document.contents, path).offset),
+    getRawText: (path) => {
+      const { node } = resolvePath(document.contents, path);
       return isScalar(node) ? (node.source ?? null) : null;
     },
   };
@@ -103,7 +109,11 @@ function keepExact(node: Scalar): void {
 }
 
 /** `lineOf` finds the line of the file for a line of the text. */
-export function repeatedKeyWarnings(yaml: YamlText, file: string, lineOf = (line: number): number => line): string[] {
+export function listRepeatedKeyWarnings(
+  yaml: YamlText,
+  file: string,
+  lineOf = (line: number): number => line,
+): string[] {
   return yaml.repeated.map(
     ({ key, line, earlierLine }) =>
       `${file}:${lineOf(line)} ${key} is in line ${lineOf(earlierLine)}, too; the last one counts, as in Storm`,
@@ -111,11 +121,11 @@ export function repeatedKeyWarnings(yaml: YamlText, file: string, lineOf = (line
 }
 
 /** The node is null when the path leads to none. The offset is then that of the nearest part that is there. */
-function follow(root: ParsedNode | null, path: YamlPath): { readonly node: Node | null; readonly offset: number } {
+function resolvePath(root: ParsedNode | null, path: YamlPath): { readonly node: Node | null; readonly offset: number } {
   let node: Node | null = root;
   let offset = root?.range?.[0] ?? 0;
   for (const part of path) {
-    const found: { key: Node | null; value: Node | null } | null = child(node, part);
+    const found: { key: Node | null; value: Node | null } | null = findChild(node, part);
     if (found === null) return { node: null, offset };
     offset = (found.key ?? found.value)?.range?.[0] ?? offset;
     node = found.value;
@@ -123,7 +133,7 @@ function follow(root: ParsedNode | null, path: YamlPath): { readonly node: Node 
   return { node, offset };
 }
 
-function child(node: Node | null, part: string | number): { key: Node | null; value: Node | null } | null {
+function findChild(node: Node | null, part: string | number): { key: Node | null; value: Node | null } | null {
   if (isMap(node)) {
     const pair = node.items.findLast(
       (item) => isPair(item) && isScalar(item.key) && String(item.key.value) === String(part),
@@ -137,7 +147,7 @@ function child(node: Node | null, part: string | number): { key: Node | null; va
   return null;
 }
 
-function firstSentence(message: string): string {
+function getFirstSentence(message: string): string {
   return (message.split("\n")[0] ?? message).replace(/ at line \d+, column \d+:?$/, "");
 }
 
@@ -153,7 +163,7 @@ export function editYaml(text: string, path: YamlPath, value: unknown): string {
 }
 
 /** Writes plain data as readable YAML that `parseYaml` reads back unchanged. */
-export function yamlText(value: unknown, version: "1.1" | "1.2" = "1.2"): string {
+export function formatYaml(value: unknown, version: "1.1" | "1.2" = "1.2"): string {
   // Here `<<` is a normal key. Written without quotes, YAML 1.1 would read it as an order to merge.
   const customTags = (tags: Tags) => tags.filter((tag) => typeof tag === "string" || tag.tag !== mergeTag);
   const document = new Document(value, { version, aliasDuplicateObjects: false, customTags });

@@ -1,7 +1,7 @@
 /** The errors of impossible sources and sinks. */
 import { exitCodes, StormLabError } from "../base/index.ts";
 
-export function withoutAdditionalKey(dataType: string): StormLabError {
+export function missingAdditionalKeyError(dataType: string): StormLabError {
   return new StormLabError({
     code: "SL-REDIS-MAPPER",
     what: {
@@ -17,7 +17,7 @@ export function withoutAdditionalKey(dataType: string): StormLabError {
   });
 }
 
-export function noFiles(pattern: string): StormLabError {
+export function noFilesError(pattern: string): StormLabError {
   return new StormLabError({
     code: "SL-FILES-NONE",
     what: { en: `No file matches ${pattern}.`, zh: `没有与 ${pattern} 匹配的文件。` },

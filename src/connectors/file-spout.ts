@@ -7,28 +7,28 @@ import {
   type OutputFieldsDeclarer,
   type SpoutOutputCollector,
   type SystemContext,
-  systemContext,
   type TopologyContext,
   type TransactionalState,
+  toSystemContext,
 } from "../topology/index.ts";
 import { FileOffsets } from "./files/file-offsets.ts";
 import { requireFilesHost } from "./files/files-host.ts";
-import type { FollowedFile } from "./files/followed-file.ts";
-import { FollowedFiles, type ReadLines } from "./files/followed-files.ts";
+import type { TailedFile } from "./files/followed-file.ts";
+import { FileTailer, type ReadLines } from "./files/followed-files.ts";
 import type { Line } from "./files/lines.ts";
 import { MissingFiles } from "./files/missing-files.ts";
 import { RetryBackoff } from "./retry-backoff.ts";
 import { Unacked } from "./unacked.ts";
 
 /** When nothing is left to read, the files are checked again after this time. */
-const lookAgainMs = 100;
+const pollIntervalMs = 100;
 /** An emitted line. It is the message id, which debugging shows as `app.log:1234`. */
-class Emitted {
-  readonly file: FollowedFile;
+class EmittedLine {
+  readonly file: TailedFile;
   readonly line: Line;
   failures = 0;
 
-  constructor(file: FollowedFile, line: Line) {
+  constructor(file: TailedFile, line: Line) {
     this.file = file;
     this.line = line;
   }
@@ -57,12 +57,12 @@ export class FileSpout extends BaseRichSpout {
   private readonly pattern: string;
   private context!: SystemContext;
   private collector!: SpoutOutputCollector;
-  private files!: FollowedFiles;
+  private files!: FileTailer;
   private backoff!: RetryBackoff;
   private read: ReadLines | null = null;
   private nextLine = 0;
-  private readonly unacked = new Unacked<Emitted>();
-  private nextLookMs = 0;
+  private readonly unacked = new Unacked<EmittedLine>();
+  private nextPollMs = 0;
 
   /** A relative path starts at the folder where the topology is started or submitted. */
   constructor(pattern: string) {
@@ -76,7 +76,7 @@ export class FileSpout extends BaseRichSpout {
 
   /** Loads the saved offsets, and begins to follow this task's share of the files. */
   override async open(_conf: Conf, context: TopologyContext, collector: SpoutOutputCollector): Promise<void> {
-    this.context = systemContext(context);
+    this.context = toSystemContext(context);
     this.collector = collector;
     const { runtime, thisTaskIndex, thisComponentId } = this.context;
     this.backoff = new RetryBackoff(runtime.timers);
@@ -85,14 +85,14 @@ export class FileSpout extends BaseRichSpout {
     const kept = await offsets.load();
     await requireFilesHost(this.context, kept);
     const missing = thisTaskIndex === 0 ? new MissingFiles(this.context, this.pattern) : null;
-    this.files = new FollowedFiles({
+    this.files = new FileTailer({
       runtime,
       pattern: this.pattern,
       offsets,
       isMine: (inode) => BigInt(inode) % tasks === BigInt(thisTaskIndex),
       onFound: (count) => missing?.check(count),
     });
-    this.context.atFailure(() => this.close());
+    this.context.addFailureCleanup(() => this.close());
     await this.files.begin(kept);
   }
 
@@ -103,7 +103,7 @@ export class FileSpout extends BaseRichSpout {
       const { read } = this;
       const line = read?.lines[this.nextLine++];
       if (read === null || line === undefined) return this.readOn();
-      const emitted = new Emitted(read.file, line);
+      const emitted = new EmittedLine(read.file, line);
       this.unacked.add(emitted);
       this.emit(emitted);
     }
@@ -111,17 +111,17 @@ export class FileSpout extends BaseRichSpout {
 
   /** Marks the line as processed, so that the saved offset can move past it. */
   override ack(messageId: unknown): void {
-    const emitted = messageId as Emitted;
+    const emitted = messageId as EmittedLine;
     this.unacked.ack(emitted);
     emitted.file.acked.add(emitted.line.from, emitted.line.to);
   }
 
   /** Emits the line again after a delay. */
   override fail(messageId: unknown): void {
-    const emitted = messageId as Emitted;
+    const emitted = messageId as EmittedLine;
     this.backoff.schedule(++emitted.failures, () => {
       this.unacked.fail(emitted);
-      this.context.rouse();
+      this.context.wakeUp();
     });
   }
 
@@ -133,16 +133,16 @@ export class FileSpout extends BaseRichSpout {
 
   /** Apache Storm tells a process nothing about its ZooKeeper. There the offsets live as long as the process. */
   private get state(): TransactionalState {
-    return this.context.isToldLater ? new MemoryTransactionalState() : this.context.transactional;
+    return this.context.defersTaskIds ? new MemoryTransactionalState() : this.context.transactional;
   }
 
-  private emit(emitted: Emitted): void {
+  private emit(emitted: EmittedLine): void {
     this.collector.emit([emitted.line.text, emitted.file.path], emitted);
   }
 
   private async readOn(): Promise<void> {
     const { clock } = this.context.runtime;
-    if (clock.monotonicMs() < this.nextLookMs) return;
+    if (clock.monotonicMs() < this.nextPollMs) return;
     const next = await this.files.next();
     if (typeof next === "object") {
       this.read = next;
@@ -151,7 +151,7 @@ export class FileSpout extends BaseRichSpout {
       return;
     }
     this.read = null;
-    this.nextLookMs = clock.monotonicMs() + lookAgainMs;
+    this.nextPollMs = clock.monotonicMs() + pollIntervalMs;
     if (next === "read" && this.backoff.isEmpty) this.collector.exhausted();
   }
 }

@@ -8,7 +8,7 @@ export { MissingFiles } from "./files/missing-files.ts";
 export { reopenFile } from "./files/reopen-file.ts";
 export type { FirstPollOffsetStrategy } from "./kafka/followed-topics.ts";
 export type { IsolationLevel } from "./kafka/kafka-reader.ts";
-export { type KafkaLag, kafkaLag } from "./kafka/offset-lag.ts";
+export { fetchKafkaLag, type KafkaLag } from "./kafka/offset-lag.ts";
 export { KafkaSpout, type KafkaSpoutConfig } from "./kafka-spout.ts";
 export {
   type RedisDataType,

@@ -6,13 +6,18 @@ import {
   type OutputFieldsDeclarer,
   type SpoutOutputCollector,
   type SystemContext,
-  systemContext,
   type TopologyContext,
+  toSystemContext,
 } from "../topology/index.ts";
-import { invalidOption, kafkaAway } from "./kafka/errors.ts";
-import { type FetchedRecord, type FirstPollOffsetStrategy, FollowedTopics } from "./kafka/followed-topics.ts";
-import { type IsolationLevel, type KafkaReader, type KafkaReaderOptions, nameOf } from "./kafka/kafka-reader.ts";
-import { lagConf } from "./kafka/offset-lag.ts";
+import { invalidOptionError, kafkaUnreachableError } from "./kafka/errors.ts";
+import { type FetchedRecord, type FirstPollOffsetStrategy, TopicConsumer } from "./kafka/followed-topics.ts";
+import {
+  formatPartition,
+  type IsolationLevel,
+  type KafkaReader,
+  type KafkaReaderOptions,
+} from "./kafka/kafka-reader.ts";
+import { createLagConf } from "./kafka/offset-lag.ts";
 import { RetryBackoff } from "./retry-backoff.ts";
 import { Unacked } from "./unacked.ts";
 
@@ -35,7 +40,7 @@ export interface KafkaSpoutConfig {
 const commitMsDefault = 30_000;
 
 /** An emitted record. It is the message id, which debugging shows as `words-0@42`. */
-class Emitted {
+class EmittedRecord {
   readonly fetched: FetchedRecord;
   failures = 0;
 
@@ -49,7 +54,7 @@ class Emitted {
   }
 
   toJSON(): string {
-    return `${nameOf(this.fetched.source)}@${this.fetched.record.offset}`;
+    return `${formatPartition(this.fetched.source)}@${this.fetched.record.offset}`;
   }
 }
 
@@ -66,9 +71,9 @@ export class KafkaSpout extends BaseRichSpout {
   private readonly config: KafkaSpoutConfig;
   private context!: SystemContext;
   private collector!: SpoutOutputCollector;
-  private topics: FollowedTopics | null = null;
+  private topics: TopicConsumer | null = null;
   private backoff!: RetryBackoff;
-  private readonly unacked = new Unacked<Emitted>();
+  private readonly unacked = new Unacked<EmittedRecord>();
 
   /** `config` names the brokers, the topics and the consumer group. The spout connects in `open`. */
   constructor(config: KafkaSpoutConfig) {
@@ -87,12 +92,12 @@ export class KafkaSpout extends BaseRichSpout {
 
   /** Returns the conf keys by which the spout's lag is looked up. */
   getComponentConfiguration(): Conf {
-    return lagConf(this.config);
+    return createLagConf(this.config);
   }
 
   /** Throws SL-KAFKA-AWAY, SL-KAFKA-GROUP, and SL-KAFKA-TOPIC if none of the topics exists. */
   override async open(_conf: Conf, context: TopologyContext, collector: SpoutOutputCollector): Promise<void> {
-    this.context = systemContext(context);
+    this.context = toSystemContext(context);
     this.collector = collector;
     this.backoff = new RetryBackoff(this.context.runtime.timers);
     const { thisTaskIndex, thisComponentId, topologyName } = context;
@@ -101,20 +106,20 @@ export class KafkaSpout extends BaseRichSpout {
     const tasks = context.getComponentTasks(thisComponentId).length;
     const isolationLevel = this.config.isolationLevel ?? "read_uncommitted";
     const reader = await this.openReader({ bootstrapServers, topics, groupId, clientId, isolationLevel });
-    const followed = new FollowedTopics({
+    const consumer = new TopicConsumer({
       runtime: this.context.runtime,
       reader,
       topics,
       strategy: firstPollOffsetStrategy ?? "UNCOMMITTED_EARLIEST",
       commitMs: offsetCommitPeriodMs ?? commitMsDefault,
       isMine: (index) => index % tasks === thisTaskIndex,
-      onRecords: () => this.context.rouse(),
+      onRecords: () => this.context.wakeUp(),
       onError: (error) => collector.reportError(error),
     });
-    this.topics = followed;
-    this.context.atFailure(() => this.stop());
-    await followed.begin().catch((error: unknown) => {
-      throw isStormLabError(error) ? error : kafkaAway(bootstrapServers, error);
+    this.topics = consumer;
+    this.context.addFailureCleanup(() => this.stop());
+    await consumer.begin().catch((error: unknown) => {
+      throw isStormLabError(error) ? error : kafkaUnreachableError(bootstrapServers, error);
     });
   }
 
@@ -124,7 +129,7 @@ export class KafkaSpout extends BaseRichSpout {
     else if (!this.unacked.isFull) {
       const fetched = this.topics?.take();
       if (fetched !== undefined) {
-        const emitted = new Emitted(fetched);
+        const emitted = new EmittedRecord(fetched);
         this.unacked.add(emitted);
         this.emit(emitted);
       } else if (this.topics?.isAtEnd === true && this.backoff.isEmpty) this.collector.exhausted();
@@ -133,7 +138,7 @@ export class KafkaSpout extends BaseRichSpout {
 
   /** Marks the record as processed, so that the committed offset can move past it. */
   override ack(messageId: unknown): void {
-    const emitted = messageId as Emitted;
+    const emitted = messageId as EmittedRecord;
     this.unacked.ack(emitted);
     const { source, from, to } = emitted.fetched;
     source.acked.add(from, to);
@@ -141,10 +146,10 @@ export class KafkaSpout extends BaseRichSpout {
 
   /** Emits the record again after a delay. */
   override fail(messageId: unknown): void {
-    const emitted = messageId as Emitted;
+    const emitted = messageId as EmittedRecord;
     this.backoff.schedule(++emitted.failures, () => {
       this.unacked.fail(emitted);
-      this.context.rouse();
+      this.context.wakeUp();
     });
   }
 
@@ -165,7 +170,7 @@ export class KafkaSpout extends BaseRichSpout {
     await this.topics.close();
   }
 
-  private emit(emitted: Emitted): void {
+  private emit(emitted: EmittedRecord): void {
     const { source, record } = emitted.fetched;
     this.collector.emit([source.topic, source.partition, record.offset, record.key, record.value], emitted);
   }
@@ -173,5 +178,5 @@ export class KafkaSpout extends BaseRichSpout {
 
 /** JavaScript and YAML have no types that would catch a wrong value. */
 function checkOption(name: string, value: string | undefined, allowed: readonly string[]): void {
-  if (value !== undefined && !allowed.includes(value)) throw invalidOption(name, value, allowed);
+  if (value !== undefined && !allowed.includes(value)) throw invalidOptionError(name, value, allowed);
 }

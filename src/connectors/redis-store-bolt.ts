@@ -1,7 +1,7 @@
 /** Writes tuples into Redis. Source: RedisStoreBolt and its mapper of storm-redis 2.8. */
 import type { Statement } from "../base/index.ts";
 import type { Tuple } from "../topology/index.ts";
-import { withoutAdditionalKey } from "./errors.ts";
+import { missingAdditionalKeyError } from "./errors.ts";
 import { DatabaseWriterBolt } from "./writer-bolt.ts";
 
 /** The types of Redis to which `RedisStoreBolt` can write. */
@@ -24,7 +24,7 @@ export class RedisDataTypeDescription {
 
   /** `additionalKey` is the Redis key that holds all entries. Throws SL-REDIS-MAPPER if a `HASH`, `SORTED_SET` or `GEO` has none. */
   constructor(dataType: RedisDataType, additionalKey = "") {
-    if (additionalKey === "" && withAdditionalKey.has(dataType)) throw withoutAdditionalKey(dataType);
+    if (additionalKey === "" && withAdditionalKey.has(dataType)) throw missingAdditionalKeyError(dataType);
     this.dataType = dataType;
     this.additionalKey = additionalKey;
   }
@@ -66,7 +66,7 @@ export class RedisStoreBolt extends DatabaseWriterBolt {
     this.mapper = storeMapper;
   }
 
-  protected override statementsFor(tuple: Tuple): readonly Statement[] {
+  protected override buildStatements(tuple: Tuple): readonly Statement[] {
     const { dataType, additionalKey } = this.mapper.getDataTypeDescription();
     const key = this.mapper.getKeyFromTuple(tuple);
     const value = this.mapper.getValueFromTuple(tuple);

@@ -26,11 +26,11 @@ export class SqliteInsertBolt extends DatabaseWriterBolt {
     return this;
   }
 
-  protected override statementsFor(tuple: Tuple): readonly Statement[] {
-    const values = tuple.getValues().map(asColumn);
+  protected override buildStatements(tuple: Tuple): readonly Statement[] {
+    const values = tuple.getValues().map(toColumn);
     if (this.insertQuery !== null) return [[this.insertQuery, ...values]];
-    const table = quoted(this.tableName);
-    const columns = tuple.getFields().names.map(quoted).join(", ");
+    const table = quoteIdentifier(this.tableName);
+    const columns = tuple.getFields().names.map(quoteIdentifier).join(", ");
     return [
       [`CREATE TABLE IF NOT EXISTS ${table} (${columns})`],
       [`INSERT INTO ${table} (${columns}) VALUES (${values.map(() => "?").join(", ")})`, ...values],
@@ -39,13 +39,13 @@ export class SqliteInsertBolt extends DatabaseWriterBolt {
 }
 
 /** SQLite has no booleans, lists and objects; they are written as JSON. */
-function asColumn(value: unknown): Statement[number] {
+function toColumn(value: unknown): Statement[number] {
   if (typeof value === "boolean") return value ? 1 : 0;
   if (value === null || typeof value === "string" || typeof value === "number" || typeof value === "bigint")
     return value;
   return value instanceof Uint8Array ? value : JSON.stringify(value);
 }
 
-function quoted(name: string): string {
+function quoteIdentifier(name: string): string {
   return `"${name.replaceAll('"', '""')}"`;
 }

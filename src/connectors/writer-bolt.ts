@@ -8,9 +8,9 @@ import {
   type Conf,
   type OutputCollector,
   type SystemContext,
-  systemContext,
   type TopologyContext,
   type Tuple,
+  toSystemContext,
 } from "../topology/index.ts";
 
 /** A larger batch hardly saves time. While it is written, at most as many more tuples are taken. */
@@ -32,7 +32,7 @@ export abstract class DatabaseWriterBolt extends BaseRichBolt {
   private database!: Database;
   private gathered: Entry[] = [];
   private writing: Promise<void> | null = null;
-  private room: PromiseWithResolvers<void> | null = null;
+  private capacityWaiter: PromiseWithResolvers<void> | null = null;
 
   /** `address`: `sqlite:/folder/file.db` or `redis://[user:password@]host[:port][/0]`. */
   constructor(address: string) {
@@ -41,21 +41,21 @@ export abstract class DatabaseWriterBolt extends BaseRichBolt {
   }
 
   /** Returns the statements for a tuple. An error fails the tuple. */
-  protected abstract statementsFor(tuple: Tuple): readonly Statement[];
+  protected abstract buildStatements(tuple: Tuple): readonly Statement[];
 
   /** Throws SL-DATABASE-ADDRESS, SL-DATABASE-AWAY and SL-DATABASE-REFUSED. */
   override async prepare(_conf: Conf, context: TopologyContext, collector: OutputCollector): Promise<void> {
-    this.context = systemContext(context);
+    this.context = toSystemContext(context);
     this.collector = collector;
     this.database = await this.context.runtime.databases.open(this.address);
-    this.context.atFailure(() => this.database.close());
+    this.context.addFailureCleanup(() => this.database.close());
   }
 
   override execute(tuple: Tuple): void | Promise<void> {
     // A tick has no data.
     if (tuple.getSourceStreamId() === "__tick") return;
     try {
-      this.gathered.push({ tuple, statements: this.statementsFor(tuple) });
+      this.gathered.push({ tuple, statements: this.buildStatements(tuple) });
     } catch (error) {
       this.fail([tuple], error);
       return;
@@ -63,8 +63,8 @@ export abstract class DatabaseWriterBolt extends BaseRichBolt {
     this.context.unfinished++;
     this.writing ??= this.writeAll();
     if (this.gathered.length < batchMax) return;
-    this.room ??= Promise.withResolvers();
-    return this.room.promise;
+    this.capacityWaiter ??= Promise.withResolvers();
+    return this.capacityWaiter.promise;
   }
 
   /** Waits for the writes that are under way, and closes the database. */
@@ -77,8 +77,8 @@ export abstract class DatabaseWriterBolt extends BaseRichBolt {
     while (this.gathered.length > 0) {
       const batch = this.gathered;
       this.gathered = [];
-      this.room?.resolve();
-      this.room = null;
+      this.capacityWaiter?.resolve();
+      this.capacityWaiter = null;
       await this.write(batch);
       this.context.unfinished -= batch.length;
     }

@@ -21,7 +21,11 @@ export class BasicBoltExecutor extends WrappingBolt<IBasicBolt> {
 
   execute(tuple: Tuple): void | Promise<void> {
     try {
-      return ackWhenExecuted(this.collector, tuple, this.bolt.execute(tuple, anchoredTo(tuple, this.collector)));
+      return ackWhenExecuted(
+        this.collector,
+        tuple,
+        this.bolt.execute(tuple, createAnchoredCollector(tuple, this.collector)),
+      );
     } catch (thrown) {
       failTuple(this.collector, tuple, thrown);
       return undefined;
@@ -29,7 +33,7 @@ export class BasicBoltExecutor extends WrappingBolt<IBasicBolt> {
   }
 }
 
-function anchoredTo(tuple: Tuple, collector: OutputCollector): BasicOutputCollector {
+function createAnchoredCollector(tuple: Tuple, collector: OutputCollector): BasicOutputCollector {
   return {
     emit: (first: string | Values, second?: Values) =>
       typeof first === "string" ? collector.emit(first, tuple, second as Values) : collector.emit(tuple, first),

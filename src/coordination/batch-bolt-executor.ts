@@ -28,11 +28,11 @@ export class BatchBoltExecutor implements IRichBolt, FinishedCallback, TimeoutCa
   }
 
   declareOutputFields(declarer: OutputFieldsDeclarer): unknown {
-    return this.example().declareOutputFields(declarer);
+    return this.getPrototype().declareOutputFields(declarer);
   }
 
   getComponentConfiguration(): Conf | null {
-    return this.example().getComponentConfiguration?.() ?? null;
+    return this.getPrototype().getComponentConfiguration?.() ?? null;
   }
 
   prepare(conf: Conf, context: TopologyContext, collector: OutputCollector): void {
@@ -70,7 +70,7 @@ export class BatchBoltExecutor implements IRichBolt, FinishedCallback, TimeoutCa
 
   cleanup(): void {}
 
-  private example(): IBatchBolt {
+  private getPrototype(): IBatchBolt {
     return typeof this.bolt === "function" ? this.bolt() : this.bolt;
   }
 }

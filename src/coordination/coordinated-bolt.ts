@@ -11,12 +11,12 @@ import {
   type OutputCollector,
   type OutputFieldsDeclarer,
   type StreamId,
-  systemContext,
   type TopologyContext,
   type Tuple,
+  toSystemContext,
 } from "../topology/index.ts";
 import { hasFinishedCallback, hasTimeoutCallback } from "./callbacks.ts";
-import { coordinatedCollector } from "./coordinated-collector.ts";
+import { createCoordinatedCollector } from "./coordinated-collector.ts";
 import { TimeCacheMap } from "./time-cache-map.ts";
 import { Tracking } from "./tracking.ts";
 import { WrappingBolt } from "./wrapping-bolt.ts";
@@ -61,7 +61,7 @@ export class CoordinatedBolt extends WrappingBolt {
     this.collector = collector;
     const { bolt } = this;
     const expiryMs = (conf["topology.message.timeout.secs"] as number) * 1000;
-    this.tracked = new TimeCacheMap(systemContext(context).runtime.clock, expiryMs, (id) => {
+    this.tracked = new TimeCacheMap(toSystemContext(context).runtime.clock, expiryMs, (id) => {
       this.lastTracking = undefined;
       if (hasTimeoutCallback(bolt)) bolt.timeoutId(id);
     });
@@ -69,33 +69,33 @@ export class CoordinatedBolt extends WrappingBolt {
     for (const [id, which] of Object.entries(this.spec.sources))
       this.sourceReports += which === "single" ? 1 : context.getComponentTasks(id).length;
     const targets = context.getTargets(context.thisComponentId).get(coordinatedStreamId) ?? new Map<string, unknown>();
-    const { isToldLater } = systemContext(context);
-    if (isToldLater) context.addTaskHook({ emit: (info) => this.told(info) });
+    const { defersTaskIds } = toSystemContext(context);
+    if (defersTaskIds) context.addTaskHook({ emit: (info) => this.onTaskIds(info) });
     this.nextTasks = [...targets.keys()].flatMap((id) => context.getComponentTasks(id));
     return bolt.prepare(
       conf,
       context,
-      coordinatedCollector(collector, {
-        emitted: (id, tasks) => {
+      createCoordinatedCollector(collector, {
+        onEmit: (id, tasks) => {
           const tracking = this.find(id);
           if (tracking === undefined) return;
-          if (isToldLater) tracking.untold++;
-          else tracking.emittedTo(tasks);
+          if (defersTaskIds) tracking.pendingEmits++;
+          else tracking.countEmit(tasks);
         },
-        acked: (tuple) => this.acked(tuple),
-        failed: (tuple) => this.failed(tuple),
+        onAck: (tuple) => this.onAck(tuple),
+        onFail: (tuple) => this.onFail(tuple),
       }),
     );
   }
 
   execute(tuple: Tuple): void | Promise<void> {
-    const kind = this.kindOf(tuple);
+    const kind = this.getKind(tuple);
     if (kind === "regular") {
-      this.trackingOf(tuple.getValue(0));
+      this.getTracking(tuple.getValue(0));
       return this.bolt.execute(tuple);
     }
     const id = tuple.getValue(0);
-    const tracking = this.trackingOf(id);
+    const tracking = this.getTracking(id);
     if (kind === "id") tracking.idReceived = true;
     else {
       tracking.reports++;
@@ -107,7 +107,7 @@ export class CoordinatedBolt extends WrappingBolt {
     return this.check(id, tracking, tuple);
   }
 
-  private kindOf(tuple: Tuple): TupleKind {
+  private getKind(tuple: Tuple): TupleKind {
     const stream = tuple.getSourceStreamId();
     const { idStream } = this.spec;
     if (idStream !== null && stream === idStream.streamId && tuple.getSourceComponent() === idStream.componentId)
@@ -115,7 +115,7 @@ export class CoordinatedBolt extends WrappingBolt {
     return this.sourceReports > 0 && stream === coordinatedStreamId ? "coordination" : "regular";
   }
 
-  private trackingOf(id: unknown): Tracking {
+  private getTracking(id: unknown): Tracking {
     const known = this.find(id);
     if (known !== undefined) return known;
     const tracking = new Tracking(this.spec.idStream !== null);
@@ -136,14 +136,14 @@ export class CoordinatedBolt extends WrappingBolt {
     this.tracked.take(id);
   }
 
-  private told({ values, stream, outTasks }: EmitInfo): void {
+  private onTaskIds({ values, stream, outTasks }: EmitInfo): void {
     const tracking = stream === coordinatedStreamId ? undefined : this.find(values[0]);
     if (tracking === undefined) return;
-    tracking.emittedTo(outTasks);
-    if (--tracking.untold === 0) tracking.whenTold?.();
+    tracking.countEmit(outTasks);
+    if (--tracking.pendingEmits === 0) tracking.onEmitsResolved?.();
   }
 
-  private acked(tuple: Tuple): void {
+  private onAck(tuple: Tuple): void {
     const id = tuple.getValue(0);
     const tracking = this.find(id);
     if (tracking === undefined) {
@@ -159,14 +159,14 @@ export class CoordinatedBolt extends WrappingBolt {
   }
 
   private ackAfter(tracking: Tracking, tuple: Tuple): void {
-    if (tracking.whenTold === null) this.collector.ack(tuple);
+    if (tracking.onEmitsResolved === null) this.collector.ack(tuple);
     else tracking.held.push(tuple);
   }
 
-  private failed(tuple: Tuple): void {
+  private onFail(tuple: Tuple): void {
     const id = tuple.getValue(0);
     const tracking = this.find(id);
-    if (tracking !== undefined) this.giveUp(id, tracking);
+    if (tracking !== undefined) this.failBatch(id, tracking);
     this.collector.fail(tuple);
   }
 
@@ -183,18 +183,18 @@ export class CoordinatedBolt extends WrappingBolt {
       }
       return finished.then(
         () => this.finish(id, tracking, anchor),
-        (thrown: unknown) => this.notFinished(id, tracking, thrown),
+        (thrown: unknown) => this.onFinishError(id, tracking, thrown),
       );
     } catch (thrown) {
-      this.notFinished(id, tracking, thrown);
+      this.onFinishError(id, tracking, thrown);
       return undefined;
     }
   }
 
   private finish(id: unknown, tracking: Tracking, anchor: Tuple): void {
-    if (tracking.untold > 0) {
+    if (tracking.pendingEmits > 0) {
       // The execution does not wait for this: the worker answers only after later tuples, which wait for the execution.
-      tracking.whenTold = () => this.finish(id, tracking, anchor);
+      tracking.onEmitsResolved = () => this.finish(id, tracking, anchor);
       return;
     }
     for (const task of this.nextTasks)
@@ -203,13 +203,13 @@ export class CoordinatedBolt extends WrappingBolt {
     this.forget(id);
   }
 
-  private notFinished(id: unknown, tracking: Tracking, thrown: unknown): void {
+  private onFinishError(id: unknown, tracking: Tracking, thrown: unknown): void {
     if (!isFailedException(thrown)) throw thrown;
     if (thrown.name === "ReportedFailedException") this.collector.reportError(thrown);
-    this.giveUp(id, tracking);
+    this.failBatch(id, tracking);
   }
 
-  private giveUp(id: unknown, tracking: Tracking): void {
+  private failBatch(id: unknown, tracking: Tracking): void {
     tracking.failed = true;
     for (const tuple of tracking.held) this.collector.fail(tuple);
     this.forget(id);

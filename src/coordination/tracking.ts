@@ -15,9 +15,9 @@ export class Tracking {
   /** How many tuples this task has emitted to each task. */
   readonly emitted = new Map<number, number>();
   /** Emits whose target tasks the worker has not told yet. A direct emit is told before it is counted, which gives −1 for a moment. */
-  untold = 0;
+  pendingEmits = 0;
   /** Called when the worker has told all target tasks. */
-  whenTold: (() => void) | null = null;
+  onEmitsResolved: (() => void) | null = null;
   /** Tuples that are acked when the id is complete. Until then they keep the tree open. */
   readonly held: Tuple[] = [];
 
@@ -26,7 +26,7 @@ export class Tracking {
     this.idReceived = !waitsForId;
   }
 
-  emittedTo(tasks: readonly number[]): void {
+  countEmit(tasks: readonly number[]): void {
     for (let i = 0; i < tasks.length; i++) {
       const task = tasks[i] as number;
       this.emitted.set(task, (this.emitted.get(task) ?? 0) + 1);

@@ -1,5 +1,5 @@
 /** Asks questions that may fail or never end. Each has a time limit, and a question without an answer becomes a finding. */
-import { messageOf, type Runtime, within } from "../base/index.ts";
+import { getErrorMessage, type Runtime, withTimeout } from "../base/index.ts";
 import { type Finding, warning } from "./finding.ts";
 
 /** One question may ask several servers at once, and waits 2 s for each answer. */
@@ -16,11 +16,11 @@ export class Attempts {
   /** Returns the result of `work`, or `otherwise` if it fails. `subject` names a file, an address or a call. */
   async to<T>(subject: string, otherwise: T, work: () => Promise<T>): Promise<T> {
     try {
-      return await within(this.#runtime.timers, limitMs, work(), () => {
+      return await withTimeout(this.#runtime.timers, limitMs, work(), () => {
         throw new Error(`no end within ${limitMs} ms`);
       });
     } catch (error) {
-      this.#missed.push({ subject, problem: messageOf(error) });
+      this.#missed.push({ subject, problem: getErrorMessage(error) });
       return otherwise;
     }
   }

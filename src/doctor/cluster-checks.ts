@@ -51,13 +51,15 @@ export function checkCluster(facts: ClusterFacts): Finding[] {
   const idle = new Set(processes.filter(({ state }) => state !== "running").map(({ id }) => id));
   const ofServers = checkServers(servers, ({ ownId }) => idle.has(`zookeeper${ownId}`));
   const isAsleep = ofServers.some(({ code }) => code === "SL-DOCTOR-ZK-MAJORITY" || code === "SL-DOCTOR-ZK-APART");
-  const told = new Set(processes.flatMap(({ role, state }) => (state === "running" ? [] : [consequences.get(role)])));
+  const reported = new Set(
+    processes.flatMap(({ role, state }) => (state === "running" ? [] : [consequences.get(role)])),
+  );
   const reach = { option: `--cluster ${name}`, isOurs: true };
   return [
     ...ofServers,
     ...checkYamls(yamls),
     ...checkProcesses(facts),
-    ...(services === null || isAsleep ? [] : checkServices(services, reach)).filter(({ code }) => !told.has(code)),
+    ...(services === null || isAsleep ? [] : checkServices(services, reach)).filter(({ code }) => !reported.has(code)),
     ...exits
       .filter(({ count }) => count >= exitsMin)
       .map(({ topologyId, slot, count, lastError, logFile }) =>
@@ -74,7 +76,7 @@ function findFirstError({ services }: ClusterFacts, topologyId: string): string 
 }
 
 function checkProcesses({ name, processes, faults, services }: ClusterFacts): Finding[] {
-  const on = (words: string) => `storm-lab ${words} --cluster ${name}`;
+  const on = (args: string) => `storm-lab ${args} --cluster ${name}`;
   const found: Finding[] = [];
   if (faults > 0) found.push(warning("SL-DOCTOR-NETWORK-FAULT", { faults }, on("fault list"), on("fault heal")));
   const known = services?.supervisors?.map(({ host }) => host) ?? null;

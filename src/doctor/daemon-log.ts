@@ -11,7 +11,7 @@ const javaFrame = /^\s+(?:at |\.\.\. \d+ )/;
 const errorLine = /(?:^[✗x] |\[ERROR\] | - ERROR +\[[^\]]*\] - |^Error: |^# (?=There is insufficient memory))(.*)/;
 
 /** Returns the error at the end of the log. Null: there is none. */
-export function errorAtEnd(log: string): string | null {
+export function findFinalError(log: string): string | null {
   const lines = log
     .split("\n")
     .filter((line) => !javaFrame.test(line) && line !== "")
@@ -27,7 +27,7 @@ const launched =
   /Launching worker with assignment (?:LocalAssignment\(topology_id:)?([^\s,]+).* on port (\d+) with id (\S+)/g;
 const exited = /^(\S+ \S+) .*Worker [Pp]rocess (\S+) (?:on port \d+ )?exited with (?:code: )?(\S+)/gm;
 /** Somebody has asked for these. Java's exit codes of killed processes are 128 and the signal's number. */
-const askedFor = new Set(["0", "SIGTERM", "143", "SIGKILL", "137"]);
+const requestedExits = new Set(["0", "SIGTERM", "143", "SIGKILL", "137"]);
 /** A client that lives comes back to a session that has expired; one that was killed does not. */
 const lateClient = /^(\S+ \S+) .*Invalid session 0x\w+ for client \S+, probably expired/gm;
 
@@ -38,22 +38,22 @@ export interface WorkerExit {
 }
 
 /** Ends of workers that nobody has asked for. */
-export function workerExitsIn(log: string): WorkerExit[] {
+export function parseWorkerExits(log: string): WorkerExit[] {
   const workers = new Map(
     [...log.matchAll(launched)].map(([, topologyId = "", port = "", id]) => [id, { topologyId, port }]),
   );
   return [...log.matchAll(exited)].flatMap(([, time = "", id, status = ""]) => {
     const worker = workers.get(id);
-    return worker === undefined || askedFor.has(status) ? [] : [{ ...worker, atMs: timeOf(time) }];
+    return worker === undefined || requestedExits.has(status) ? [] : [{ ...worker, atMs: parseTime(time) }];
   });
 }
 
 /** When clients came back too late, in the log of a ZooKeeper server. */
-export function lateClientsIn(log: string): number[] {
-  return [...log.matchAll(lateClient)].map(([, time = ""]) => timeOf(time));
+export function parseLateClients(log: string): number[] {
+  return [...log.matchAll(lateClient)].map(([, time = ""]) => parseTime(time));
 }
 
 /** Daemons write the time of the machine's own zone. */
-function timeOf(text: string): number {
+function parseTime(text: string): number {
   return new Date(text.replace(" ", "T").replace(",", ".")).getTime();
 }

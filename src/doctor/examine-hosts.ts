@@ -2,34 +2,34 @@
 import {
   type ClusterLayout,
   getTraits,
-  type HostLook,
-  lookAtHosts,
+  type HostInspection,
+  inspectHosts,
   type NetworkFault,
-  networkFaults,
-  type Place,
-  processorOf,
+  type ProvisionContext,
+  readNetworkFaults,
+  readProcessorType,
 } from "../../provision/index.ts";
-import { gateBetween, isStormLabError } from "../base/index.ts";
+import { computeGateState, isStormLabError } from "../base/index.ts";
 import { checkHosts, type HostFindings } from "./host-checks.ts";
 
 export interface ExaminedHosts extends HostFindings {
-  readonly looks: readonly HostLook[];
+  readonly inspections: readonly HostInspection[];
 }
 
 /** Finds nothing when the cluster has no such machines. */
-export async function examineHosts(place: Place, layout: ClusterLayout): Promise<ExaminedHosts> {
-  if (!getTraits(layout.spec).usesHostList) return { looks: [], findings: [], lost: [] };
-  const { runtime, executable } = place;
+export async function examineHosts(context: ProvisionContext, layout: ClusterLayout): Promise<ExaminedHosts> {
+  if (!getTraits(layout.spec).usesHostList) return { inspections: [], findings: [], lost: [] };
+  const { runtime, executable } = context;
   const isThere = executable !== null && (await runtime.fs.stat(executable)) !== null;
-  const faults = await networkFaults(place, layout);
-  const looks = (await lookAtHosts(place, layout)).map((look) => withoutFaults(look, faults));
-  return { looks, ...checkHosts(looks, isThere ? await processorOf(runtime, executable) : null) };
+  const faults = await readNetworkFaults(context, layout);
+  const inspections = (await inspectHosts(context, layout)).map((inspection) => withoutFaults(inspection, faults));
+  return { inspections, ...checkHosts(inspections, isThere ? await readProcessorType(runtime, executable) : null) };
 }
 
 /** If storm-lab's own network fault separates two hosts, it is reported as that fault, and not as a broken network. */
-function withoutFaults(look: HostLook, faults: readonly NetworkFault[]): HostLook {
-  const { node, found } = look;
-  if (isStormLabError(found)) return look;
-  const isCut = (other: string) => gateBetween({ v: 1, nodes: [], faults }, node, other).cut;
-  return { ...look, found: { ...found, awayNodes: found.awayNodes.filter((away) => !isCut(away.node)) } };
+function withoutFaults(inspection: HostInspection, faults: readonly NetworkFault[]): HostInspection {
+  const { node, found } = inspection;
+  if (isStormLabError(found)) return inspection;
+  const isCut = (other: string) => computeGateState({ v: 1, nodes: [], faults }, node, other).cut;
+  return { ...inspection, found: { ...found, awayNodes: found.awayNodes.filter((away) => !isCut(away.node)) } };
 }

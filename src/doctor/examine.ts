@@ -2,19 +2,19 @@
 import {
   type ClusterLayout,
   type ClusterSpec,
-  clusterFileContent,
-  clusterFileOf,
-  clusterNames,
+  createSite,
   defaultSpec,
+  getClusterFilePath,
   getTraits,
-  layoutOf,
+  listClusterNames,
   loadCluster,
-  type Place,
+  type ProvisionContext,
   parseClusterFile,
+  readClusterFileText,
   requireCluster,
-  siteOf,
+  resolveClusterLayout,
 } from "../../provision/index.ts";
-import { messageOf } from "../base/index.ts";
+import { getErrorMessage } from "../base/index.ts";
 import { checkCluster } from "./cluster-checks.ts";
 import { gatherClusterFacts } from "./cluster-facts.ts";
 import { type ExaminedHosts, examineHosts } from "./examine-hosts.ts";
@@ -26,7 +26,7 @@ import { gatherMachineFacts } from "./machine-facts.ts";
 import { type ExaminedParts, examineParts } from "./part-report.ts";
 import type { NamedText } from "./report.ts";
 
-export interface Examined {
+export interface ExamineResult {
   readonly findings: readonly Finding[];
   readonly layouts: readonly ClusterLayout[];
   /** The machines that are reached over SSH, by cluster. */
@@ -43,12 +43,16 @@ export interface Examined {
 const clusterFile = /^(?:target|pace|supervisors):/m;
 
 /** Examines the named files. For a cluster.yaml it checks whether its machines could run that cluster. */
-export async function examineFiles(place: Place, machine: LocalMachine, files: readonly string[]): Promise<Examined> {
+export async function examineFiles(
+  place: ProvisionContext,
+  machine: LocalMachine,
+  files: readonly string[],
+): Promise<ExamineResult> {
   const plans: ClusterSpec[] = [];
   const others: string[] = [];
   for (const file of files) {
     const isYaml = /\.ya?ml$/.test(file) && (await place.runtime.fs.stat(file))?.kind === "file";
-    const text = isYaml ? await clusterFileContent(place.runtime, file) : "";
+    const text = isYaml ? await readClusterFileText(place.runtime, file) : "";
     if (clusterFile.test(text)) plans.push(await parseClusterFile(text, file));
     else others.push(file);
   }
@@ -68,12 +72,12 @@ export async function examineFiles(place: Place, machine: LocalMachine, files: r
 
 /** Checks whether the machines that the file names could run this cluster. */
 async function examinePlan(
-  place: Place,
+  place: ProvisionContext,
   machine: LocalMachine,
   spec: ClusterSpec,
-): Promise<Pick<Examined, "findings" | "hosts">> {
-  const layout = await layoutOf(place, spec);
-  const site = siteOf(place, layout);
+): Promise<Pick<ExamineResult, "findings" | "hosts">> {
+  const layout = await resolveClusterLayout(place, spec);
+  const site = createSite(place, layout);
   if (getTraits(spec).usesHostList) {
     const hosts = await examineHosts(place, layout);
     return { findings: hosts.findings, hosts: [hosts] };
@@ -85,26 +89,26 @@ async function examinePlan(
 
 /** Examines this machine and the `named` cluster, or all clusters. `withFiles`: for a report. Rejects with SL-CLUSTER-NONE. */
 export async function examineAll(
-  place: Place,
+  place: ProvisionContext,
   machine: LocalMachine,
   named: string | null,
   withFiles: boolean,
-): Promise<Examined> {
+): Promise<ExamineResult> {
   if (named !== null) await requireCluster(place, named);
   const broken: Finding[] = [];
   const loaded = await Promise.all(
-    (await clusterNames(place)).map((name) =>
+    (await listClusterNames(place)).map((name) =>
       loadCluster(place, name).catch((cause: unknown) => {
-        const file = clusterFileOf(place, name);
-        broken.push(error("SL-DOCTOR-CLUSTER-FILE", { cluster: name, problem: messageOf(cause) }, file));
+        const file = getClusterFilePath(place, name);
+        broken.push(error("SL-DOCTOR-CLUSTER-FILE", { cluster: name, problem: getErrorMessage(cause) }, file));
         return null;
       }),
     ),
   );
   const known = loaded.filter((layout) => layout !== null);
   const layouts = known.filter(({ spec }) => named === null || spec.name === named);
-  const here = layouts.flatMap((layout) => siteOf(place, layout).localLayout ?? []);
-  const needed = layouts.length > 0 ? here : [await layoutOf(place, defaultSpec)];
+  const here = layouts.flatMap((layout) => createSite(place, layout).localLayout ?? []);
+  const needed = layouts.length > 0 ? here : [await resolveClusterLayout(place, defaultSpec)];
   const away = layouts.filter((layout) => !here.includes(layout));
   const [local, hosts, clusters] = await Promise.all([
     gatherMachineFacts(place, machine, needed, known),
@@ -126,7 +130,7 @@ export async function examineAll(
 
 /** Examines a cluster's other machines, and the files on them. */
 async function examineAway(
-  place: Place,
+  place: ProvisionContext,
   machine: LocalMachine,
   layout: ClusterLayout,
   withFiles: boolean,
@@ -138,7 +142,7 @@ async function examineAway(
   const isKnown = (node: string) => machines.lost.some((one) => one.node === node);
   return {
     ...parts,
-    looks: machines.looks,
+    inspections: machines.inspections,
     findings: [...machines.findings, ...parts.findings],
     lost: [...machines.lost, ...parts.lost.filter(({ node }) => !isKnown(node))],
   };

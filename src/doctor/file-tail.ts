@@ -4,7 +4,7 @@ import type { Runtime } from "../base/index.ts";
 const tailBytesMax = 256 * 1024;
 
 /** Null: the file does not exist, or cannot be read. */
-export async function tailOf({ fs }: Runtime, path: string, bytesMax = tailBytesMax): Promise<string | null> {
+export async function readTail({ fs }: Runtime, path: string, bytesMax = tailBytesMax): Promise<string | null> {
   const size = (await fs.stat(path))?.size ?? null;
   if (size === null) return null;
   try {

@@ -1,6 +1,6 @@
 /** Defines a finding of the doctor: a code, the place where it was seen, and the fix. The texts in both languages are in `texts/`. */
 import type { StormLabError } from "../base/index.ts";
-import { type Language, speaker, textIn } from "../language/index.ts";
+import { createTranslator, type Language, localize } from "../language/index.ts";
 import { type DoctorCode, doctorTexts } from "./texts/index.ts";
 
 export interface Finding {
@@ -27,14 +27,14 @@ export type SafeFix =
   | { readonly kind: "copy-file"; readonly from: string; readonly path: string };
 
 /** A finding with its texts, for people and for programs. */
-export interface ToldFinding extends Pick<Finding, "severity" | "where"> {
+export interface LocalizedFinding extends Pick<Finding, "severity" | "where"> {
   readonly code: string;
   readonly what: string;
   readonly why: string;
   readonly fix: string;
 }
 
-type Parts = readonly [
+type FindingArgs = readonly [
   code: Finding["code"],
   values: Finding["values"],
   where: string,
@@ -42,16 +42,16 @@ type Parts = readonly [
   safe?: SafeFix | null,
 ];
 
-export function error(...[code, values, where, fix = null, safe = null]: Parts): Finding {
+export function error(...[code, values, where, fix = null, safe = null]: FindingArgs): Finding {
   return { code, severity: "error", values, where, fix, safe, on: null };
 }
 
-export function warning(...parts: Parts): Finding {
+export function warning(...parts: FindingArgs): Finding {
   return { ...error(...parts), severity: "warning" };
 }
 
 /** Joins equal findings of several machines into one that names them all. */
-export function saidOnce(found: readonly { readonly node: string; readonly finding: Finding }[]): Finding[] {
+export function mergeFindings(found: readonly { readonly node: string; readonly finding: Finding }[]): Finding[] {
   const byText = new Map<string, { finding: Finding; nodes: string[] }>();
   for (const { node, finding } of found) {
     const text = JSON.stringify(finding);
@@ -62,26 +62,26 @@ export function saidOnce(found: readonly { readonly node: string; readonly findi
   return [...byText.values()].map(({ finding, nodes }) => ({ ...finding, on: nodes.join(", ") }));
 }
 
-export function tellFinding(finding: Finding, language: Language): ToldFinding {
+export function localizeFinding(finding: Finding, language: Language): LocalizedFinding {
   const { code, severity, values, where, fix, on } = finding;
-  const say = speaker(doctorTexts[code], language);
-  const what = prefixed(on, say("what", values), language);
-  return { code, severity, what, why: say("why"), where, fix: fix ?? say("hint", values) };
+  const t = createTranslator(doctorTexts[code], language);
+  const what = addHostPrefix(on, t("what", values), language);
+  return { code, severity, what, why: t("why"), where, fix: fix ?? t("hint", values) };
 }
 
 /** Makes a finding of the error that kept the doctor away from a machine, with the error's own text. */
-export function tellError({ code, words }: StormLabError, on: string, language: Language): ToldFinding {
-  const [what, why, fix] = [words.what, words.why, words.hint].map((text) => textIn(language, text));
+export function localizeError({ code, words }: StormLabError, on: string, language: Language): LocalizedFinding {
+  const [what, why, fix] = [words.what, words.why, words.hint].map((text) => localize(language, text));
   return {
     code,
     severity: "error",
-    what: prefixed(on, what ?? "", language),
+    what: addHostPrefix(on, what ?? "", language),
     why: why ?? "",
     where: on,
     fix: fix ?? "",
   };
 }
 
-function prefixed(on: string | null, text: string, language: Language): string {
+function addHostPrefix(on: string | null, text: string, language: Language): string {
   return on === null ? text : `${on}${language === "zh" ? "：" : ": "}${text}`;
 }

@@ -2,10 +2,10 @@
  * Checks whether machines can be hosts of a cluster, from facts about them. With an error, `up` would fail, so it does not start. A warning
  * may be harmless. This code is pure.
  */
-import type { HostFacts, HostLook } from "../../provision/index.ts";
+import type { HostFacts, HostInspection } from "../../provision/index.ts";
 import { isStormLabError, type StormLabError } from "../base/index.ts";
-import { error, type Finding, saidOnce, warning } from "./finding.ts";
-import { checkDisk, checkJava, checkLibc, checkOpenFiles, takenPort } from "./machine-checks.ts";
+import { error, type Finding, mergeFindings, warning } from "./finding.ts";
+import { checkDisk, checkJava, checkLibc, checkOpenFiles, reportTakenPort } from "./machine-checks.ts";
 import { skewMaxMs } from "./storm/service-checks.ts";
 
 export interface HostFindings {
@@ -17,20 +17,20 @@ export interface HostFindings {
 const megabyte = 1_000_000;
 
 /** `processor` is the one that the program was built for, as `uname -m` prints it. Null: there is no program for the hosts yet. */
-export function checkHosts(looks: readonly HostLook[], processor: string | null): HostFindings {
-  const lost = looks.flatMap(({ node, found }) => (isStormLabError(found) ? [{ node, error: found }] : []));
+export function checkHosts(inspections: readonly HostInspection[], processor: string | null): HostFindings {
+  const lost = inspections.flatMap(({ node, found }) => (isStormLabError(found) ? [{ node, error: found }] : []));
   const isLost = (name: string) => lost.some(({ node }) => node === name);
-  const found = looks.flatMap((look) => {
-    if (isStormLabError(look.found)) return [];
+  const found = inspections.flatMap((inspection) => {
+    if (isStormLabError(inspection.found)) return [];
     // If a machine is off, it is clear that others cannot reach it, so this is left out.
-    const facts = { ...look.found, awayNodes: look.found.awayNodes.filter(({ node }) => !isLost(node)) };
-    return checkHost(look, facts, processor).map((finding) => ({ node: look.node, finding }));
+    const facts = { ...inspection.found, awayNodes: inspection.found.awayNodes.filter(({ node }) => !isLost(node)) };
+    return checkHost(inspection, facts, processor).map((finding) => ({ node: inspection.node, finding }));
   });
-  return { findings: saidOnce(found), lost };
+  return { findings: mergeFindings(found), lost };
 }
 
-function checkHost(look: HostLook, facts: HostFacts, processor: string | null): Finding[] {
-  const { home } = look;
+function checkHost(inspection: HostInspection, facts: HostFacts, processor: string | null): Finding[] {
+  const { home } = inspection;
   const { kernel, hasCppLibrary, glibc, homeProblem, freeBytes, openFilesMax, takenPorts } = facts;
   const isOther = kernel !== "Linux" || (processor !== null && facts.processor !== processor);
   const wanted = processor ?? "x86_64, aarch64";
@@ -41,23 +41,23 @@ function checkHost(look: HostLook, facts: HostFacts, processor: string | null): 
     ...(hasCppLibrary || glibc === null ? [] : [error("SL-DOCTOR-HOST-LIBRARY", {}, "/usr/lib")]),
     ...(homeProblem === null ? [] : [error("SL-DOCTOR-HOST-HOME", { home, problem: homeProblem }, home)]),
     ...(freeBytes === null ? [] : checkDisk({ path: home, freeBytes })),
-    ...checkMemory(look, facts),
+    ...checkMemory(inspection, facts),
     ...checkOpenFiles(openFilesMax, "ulimit -H -n"),
-    ...takenPorts.map((taken) => takenPort({ ...taken, isAdminServer: false })),
-    ...checkNames(look, facts),
+    ...takenPorts.map((taken) => reportTakenPort({ ...taken, isAdminServer: false })),
+    ...checkNames(inspection, facts),
     ...checkClock(facts),
     ...checkJava(facts),
   ];
 }
 
-function checkMemory({ needs }: HostLook, { availableBytes, runsOurs }: HostFacts): Finding[] {
+function checkMemory({ needs }: HostInspection, { availableBytes, runsOurs }: HostFacts): Finding[] {
   const { idleMb: idle, fullMb: full } = needs;
   if (availableBytes === null || runsOurs || availableBytes >= full * megabyte) return [];
   const available = Math.round(availableBytes / megabyte);
   return [warning("SL-DOCTOR-HOST-MEMORY", { available, idle, full }, "/proc/meminfo")];
 }
 
-function checkNames({ address: name }: HostLook, facts: HostFacts): Finding[] {
+function checkNames({ address: name }: HostInspection, facts: HostFacts): Finding[] {
   const { ownAddress: address, isForeign, unknownNames, awayNodes } = facts;
   const found: Finding[] = [];
   const unknown = [...(address === null ? [name] : []), ...unknownNames].sort();
@@ -66,8 +66,8 @@ function checkNames({ address: name }: HostLook, facts: HostFacts): Finding[] {
     found.push(error("SL-DOCTOR-HOST-LOOPBACK", { name, address }, "/etc/hosts"));
   else if (isForeign) found.push(error("SL-DOCTOR-HOST-FOREIGN", { name, address: address ?? "" }, "ip address"));
   if (awayNodes.length > 0) {
-    const places = awayNodes.map(({ node, port }) => `${node}:${port}`).join(", ");
-    found.push(error("SL-DOCTOR-HOST-AWAY", { places, problem: awayNodes[0]?.problem ?? "" }, places));
+    const addresses = awayNodes.map(({ node, port }) => `${node}:${port}`).join(", ");
+    found.push(error("SL-DOCTOR-HOST-AWAY", { places: addresses, problem: awayNodes[0]?.problem ?? "" }, addresses));
   }
   return found;
 }

@@ -5,13 +5,13 @@
 export { applyFix } from "./apply-fix.ts";
 export { Attempts } from "./attempts.ts";
 export { checkCluster } from "./cluster-checks.ts";
-export { type Examined, examineAll, examineFiles } from "./examine.ts";
+export { type ExamineResult, examineAll, examineFiles } from "./examine.ts";
 export type { ExaminedHosts } from "./examine-hosts.ts";
 export { checkFiles } from "./files/check-files.ts";
-export { error, type Finding, type SafeFix, type ToldFinding, tellError, tellFinding } from "./finding.ts";
+export { error, type Finding, type LocalizedFinding, localizeError, localizeFinding, type SafeFix } from "./finding.ts";
 export type { Machine } from "./machine.ts";
 export { checkJava, checkMachine, type MachineFacts } from "./machine-checks.ts";
-export { commandOf } from "./multilang/component-command.ts";
+export { resolveCommand } from "./multilang/component-command.ts";
 export { examineComponent } from "./multilang/examine-component.ts";
 export { examinePart, examineParts } from "./part-report.ts";
 export { reportFiles } from "./report.ts";

@@ -46,9 +46,9 @@ const clockMinMs = Date.UTC(2025, 0, 1);
 export function checkMachine(facts: MachineFacts): Finding[] {
   return [
     ...checkPrograms(facts),
-    ...checkRoom(facts),
+    ...checkResources(facts),
     ...checkNames(facts),
-    ...facts.takenPorts.map(takenPort),
+    ...facts.takenPorts.map(reportTakenPort),
     ...facts.leftPidFiles.map(({ path, pid }) =>
       warning("SL-DOCTOR-PID-FILE", { pid }, path, "storm-lab doctor --fix", { kind: "remove-pid-file", path }),
     ),
@@ -80,7 +80,7 @@ export function checkLibc(glibc: string | null, where: string): Finding[] {
   return isOld ? [error("SL-DOCTOR-LIBC", { version: glibc ?? "no glibc" }, where)] : [];
 }
 
-function checkRoom({ availableBytes, openFilesMax, disk, temp }: MachineFacts): Finding[] {
+function checkResources({ availableBytes, openFilesMax, disk, temp }: MachineFacts): Finding[] {
   const found: Finding[] = [];
   if (availableBytes < memoryMinBytes)
     found.push(warning("SL-DOCTOR-MEMORY", { available: Math.round(availableBytes / megabyte) }, "/proc/meminfo"));
@@ -95,8 +95,8 @@ export function checkOpenFiles(limit: number | null, where: string): Finding[] {
 
 export function checkDisk({ path, freeBytes }: MachineFacts["disk"]): Finding[] {
   if (freeBytes >= diskMinBytes) return [];
-  const tell = freeBytes < diskFullBytes ? error : warning;
-  return [tell("SL-DOCTOR-DISK", { free: Math.floor(freeBytes / megabyte), path }, path)];
+  const createFinding = freeBytes < diskFullBytes ? error : warning;
+  return [createFinding("SL-DOCTOR-DISK", { free: Math.floor(freeBytes / megabyte), path }, path)];
 }
 
 function checkNames({ hostName, nowMs }: MachineFacts): Finding[] {
@@ -107,7 +107,7 @@ function checkNames({ hostName, nowMs }: MachineFacts): Finding[] {
   return found;
 }
 
-export function takenPort({ host, port, use, holder, isAdminServer }: TakenPort): Finding {
+export function reportTakenPort({ host, port, use, holder, isAdminServer }: TakenPort): Finding {
   if (isAdminServer) return error("SL-DOCTOR-ADMIN-PORT", { host, port, use }, `${host}:${port}`);
   const by = holder === null ? "?" : `${holder.pid} (${holder.command.slice(0, commandMax)})`;
   return error("SL-DOCTOR-PORT", { host, port, use, holder: by }, `${host}:${port}`);

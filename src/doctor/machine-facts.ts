@@ -1,45 +1,52 @@
 /** Collects the facts about this machine that the doctor's checks need. */
 import {
   type ClusterLayout,
-  javaFactsHere,
-  type Place,
-  portProblem,
-  siteOf,
-  stalePidFiles,
+  createSite,
+  findStalePidFiles,
+  type ProvisionContext,
+  probePort,
+  readLocalJavaFacts,
 } from "../../provision/index.ts";
 import type { LocalMachine } from "./machine.ts";
 import type { MachineFacts, TakenPort } from "./machine-checks.ts";
 
 /** `needed` are clusters whose stopped daemons will need their ports. */
 export async function gatherMachineFacts(
-  place: Place,
+  place: ProvisionContext,
   machine: LocalMachine,
   needed: readonly ClusterLayout[],
   known: readonly ClusterLayout[],
 ): Promise<MachineFacts> {
   // Nodes in containers use this machine's Java.
   const software = [...needed, ...known].flatMap((layout) =>
-    siteOf(place, layout).javaSource === "host" ? [] : layout.software,
+    createSite(place, layout).javaSource === "host" ? [] : layout.software,
   );
-  const local = known.flatMap((layout) => siteOf(place, layout).localLayout ?? []);
+  const local = known.flatMap((layout) => createSite(place, layout).localLayout ?? []);
   return {
     ...(await machine.readSystemFacts(place.home)),
-    ...(software.length === 0 ? { java: "unneeded" } : await javaFactsHere(place.runtime, software)),
+    ...(software.length === 0 ? { java: "unneeded" } : await readLocalJavaFacts(place.runtime, software)),
     nowMs: place.runtime.clock.nowMs(),
-    takenPorts: (await Promise.all(needed.map((layout) => takenPorts(place, machine, layout)))).flat(),
-    leftPidFiles: (await Promise.all(local.map((layout) => leftPidFiles(place, layout)))).flat(),
-    leftProcesses: leftProcesses(machine, place.home, known),
+    takenPorts: (await Promise.all(needed.map((layout) => findTakenPorts(place, machine, layout)))).flat(),
+    leftPidFiles: (await Promise.all(local.map((layout) => listStalePidFiles(place, layout)))).flat(),
+    leftProcesses: findOrphanProcesses(machine, place.home, known),
   };
 }
 
 /** Pid files of known daemons do not matter, since a daemon writes its file again when it starts. */
-async function leftPidFiles(place: Place, layout: ClusterLayout): Promise<MachineFacts["leftPidFiles"]> {
+async function listStalePidFiles(
+  provisionContext: ProvisionContext,
+  layout: ClusterLayout,
+): Promise<MachineFacts["leftPidFiles"]> {
   const own = new Set(layout.daemons.map(({ pidFile }) => pidFile));
-  return (await stalePidFiles(place.runtime, layout)).filter(({ path }) => !own.has(path));
+  return (await findStalePidFiles(provisionContext.runtime, layout)).filter(({ path }) => !own.has(path));
 }
 
-async function takenPorts(place: Place, machine: LocalMachine, layout: ClusterLayout): Promise<TakenPort[]> {
-  const rows = await siteOf(place, layout).list();
+async function findTakenPorts(
+  place: ProvisionContext,
+  machine: LocalMachine,
+  layout: ClusterLayout,
+): Promise<TakenPort[]> {
+  const rows = await createSite(place, layout).list();
   const own = new Set(
     rows
       .filter(({ state }) => state !== "stopped")
@@ -49,7 +56,7 @@ async function takenPorts(place: Place, machine: LocalMachine, layout: ClusterLa
   const found: TakenPort[] = [];
   for (const { id, node, ports } of layout.daemons) {
     for (const { host, port, use } of stopped.has(id) ? ports : []) {
-      if (own.has(`${node}:${port}`) || (await portProblem(place.runtime, host, port)) === null) continue;
+      if (own.has(`${node}:${port}`) || (await probePort(place.runtime, host, port)) === null) continue;
       found.push({
         host,
         port,
@@ -63,7 +70,7 @@ async function takenPorts(place: Place, machine: LocalMachine, layout: ClusterLa
 }
 
 /** Finds daemons and workers of clusters in this home whose folders were deleted. */
-function leftProcesses(
+function findOrphanProcesses(
   machine: LocalMachine,
   home: string,
   known: readonly ClusterLayout[],

@@ -3,9 +3,9 @@ import type { MachineFacts } from "./machine-checks.ts";
 
 export interface Machine {
   /** Resolves a name as the system does, with its hosts file first. Null: the name does not resolve. */
-  addressOf(name: string): Promise<string | null>;
+  resolveAddress(name: string): Promise<string | null>;
   /** The free space for this user on the folder's disk. Null: it cannot be found out. */
-  freeBytes(folder: string): Promise<number | null>;
+  readFreeBytes(folder: string): Promise<number | null>;
 }
 
 /** The machine that the doctor runs on, when that machine itself is examined. */

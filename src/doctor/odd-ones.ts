@@ -1,12 +1,12 @@
 /** Finds those that differ, among things that should be equal. */
-export interface OddOne<T> {
+export interface Outlier<T> {
   readonly odd: T;
   /** The value that most of the others have. */
   readonly usual: T;
 }
 
 /** If no value is more frequent than another, the first one counts as usual. */
-export function oddOnes<T>(all: readonly T[], textOf: (one: T) => string): OddOne<T>[] {
+export function findOutliers<T>(all: readonly T[], textOf: (one: T) => string): Outlier<T>[] {
   const counts = new Map<string, number>();
   for (const one of all) counts.set(textOf(one), (counts.get(textOf(one)) ?? 0) + 1);
   const most = Math.max(...counts.values());

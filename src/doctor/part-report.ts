@@ -3,15 +3,15 @@
  * what clients see. The machines send findings, not facts, because some differences are odd between servers of one machine but normal
  * between several.
  */
-import { type ClusterLayout, type Place, siteOf } from "../../provision/index.ts";
+import { type ClusterLayout, createSite, type ProvisionContext } from "../../provision/index.ts";
 import { isStormLabError, type StormLabError } from "../base/index.ts";
 import { Attempts } from "./attempts.ts";
 import { type ClusterFacts, checkCluster } from "./cluster-checks.ts";
 import { gatherClusterFacts } from "./cluster-facts.ts";
-import { type Finding, saidOnce } from "./finding.ts";
+import { type Finding, mergeFindings } from "./finding.ts";
 import type { Machine } from "./machine.ts";
-import { clusterTexts, maskedTexts, type NamedText } from "./report.ts";
-import { serviceFacts } from "./storm/service-facts.ts";
+import { maskTexts, type NamedText, readClusterTexts } from "./report.ts";
+import { gatherServiceFacts } from "./storm/service-facts.ts";
 import { readYaml } from "./storm/yaml-facts.ts";
 
 /** What one machine reports about its part. */
@@ -31,37 +31,37 @@ export interface ExaminedParts {
 
 /** Runs on the machine itself. See `masked` for `homes`. Null: no files are wanted. */
 export async function examinePart(
-  place: Place,
+  context: ProvisionContext,
   machine: Machine,
   part: ClusterLayout,
   homes: readonly string[] | null,
 ): Promise<PartReport> {
-  const { facts, missed } = await gatherClusterFacts(place, machine, part);
-  const files = homes === null ? [] : maskedTexts(await clusterTexts(place, part), homes);
+  const { facts, missed } = await gatherClusterFacts(context, machine, part);
+  const files = homes === null ? [] : maskTexts(await readClusterTexts(context, part), homes);
   // Only the machine that has asked examines what clients see of the daemons.
   return { findings: [...checkCluster({ ...facts, services: null }), ...missed], facts, files };
 }
 
 /** Runs on the machine that manages the cluster. */
 export async function examineParts(
-  place: Place,
+  context: ProvisionContext,
   machine: Machine,
   layout: ClusterLayout,
   withFiles: boolean,
 ): Promise<ExaminedParts> {
-  const attempts = new Attempts(place.runtime);
+  const attempts = new Attempts(context.runtime);
   const [answers, client] = await Promise.all([
-    siteOf(place, layout).examineNodes(withFiles),
-    asClient(place, machine, layout, attempts),
+    createSite(context, layout).examineNodes(withFiles),
+    examineAsClient(context, machine, layout, attempts),
   ]);
   const lost = answers.flatMap(({ node, answer }) => (isStormLabError(answer) ? [{ node, error: answer }] : []));
   const reports = answers.flatMap(({ node, answer }) =>
     isStormLabError(answer) ? [] : [{ node, report: answer as PartReport }],
   );
   // If a machine is away, resolving its name makes others wait. So their findings about unanswered questions are left out.
-  const isTold = ({ code }: Finding) => lost.length === 0 || code !== "SL-DOCTOR-UNCHECKED";
+  const shouldReport = ({ code }: Finding) => lost.length === 0 || code !== "SL-DOCTOR-UNCHECKED";
   const found = reports.flatMap(({ node, report }) =>
-    report.findings.filter(isTold).map((finding) => ({ node, finding })),
+    report.findings.filter(shouldReport).map((finding) => ({ node, finding })),
   );
   const facts = reports.map(({ report }) => report.facts);
   const processes = facts.flatMap((part) => part.processes);
@@ -69,7 +69,7 @@ export async function examineParts(
   return {
     // If all machines are away, everything else only follows from this.
     findings: [
-      ...saidOnce(found).map(fromAfar),
+      ...mergeFindings(found).map(toRemoteFinding),
       ...(reports.length === 0 ? [] : seen.filter(isSeenHere)),
       ...attempts.findings(),
     ],
@@ -80,7 +80,7 @@ export async function examineParts(
 }
 
 /** Files on another machine must be repaired there. */
-function fromAfar(finding: Finding): Finding {
+function toRemoteFinding(finding: Finding): Finding {
   const { safe } = finding;
   return safe?.kind === "start" || safe?.kind === "resume" ? finding : { ...finding, safe: null };
 }
@@ -91,13 +91,13 @@ function isSeenHere({ code }: Finding): boolean {
 }
 
 /** Examines the daemons as a client of this machine sees them. */
-async function asClient(
-  { runtime }: Place,
+async function examineAsClient(
+  { runtime }: ProvisionContext,
   machine: Machine,
   { spec: { engine }, clientYaml: file }: ClusterLayout,
   attempts: Attempts,
 ): Promise<Pick<ClusterFacts, "services" | "yamls">> {
   const { conf, facts } = await readYaml(runtime, machine, { name: file, file, engine });
   if (conf === null) return { services: null, yamls: [facts] };
-  return { services: await attempts.to(file, null, () => serviceFacts(runtime, conf)), yamls: [] };
+  return { services: await attempts.to(file, null, () => gatherServiceFacts(runtime, conf)), yamls: [] };
 }

@@ -6,14 +6,14 @@ import {
   type ClusterLayout,
   type ClusterSpec,
   getTraits,
-  javaFactsHere,
-  type Place,
+  listSteps,
   type Preflight,
   type PreparedUp,
-  stepsOf,
+  type ProvisionContext,
+  readLocalJavaFacts,
 } from "../../provision/index.ts";
-import { exitCodes, isStormLabError, StormLabError, shellWord } from "../base/index.ts";
-import { checkConf, forOwnEngine } from "../conf/index.ts";
+import { exitCodes, isStormLabError, quoteShellArg, StormLabError } from "../base/index.ts";
+import { checkConf, checkForOwnEngine } from "../conf/index.ts";
 import type { Text } from "../language/index.ts";
 import type { Finding } from "./finding.ts";
 
@@ -21,7 +21,7 @@ import type { Finding } from "./finding.ts";
 const loadChecks = async () => ({
   checkJava: (await import("./machine-checks.ts")).checkJava,
   examineHosts: (await import("./examine-hosts.ts")).examineHosts,
-  tellFinding: (await import("./finding.ts")).tellFinding,
+  tellFinding: (await import("./finding.ts")).localizeFinding,
 });
 
 /** `onWarning` gets each finding that does not keep the cluster from working, with its code. */
@@ -37,12 +37,12 @@ export function createPreflight(onWarning: (code: string, what: Text) => void): 
  * is the cluster's file.
  */
 async function requireFitHosts(
-  place: Place,
+  place: ProvisionContext,
   { layout, plan }: PreparedUp,
   file: string,
   onWarning: (code: string, what: Text) => void,
 ): Promise<void> {
-  const steps = stepsOf(plan);
+  const steps = listSteps(plan);
   if (steps.some(({ action }) => action.kind === "stop")) requireOwnKeys(layout.spec, file);
   const needsJava = layout.software.length > 0 && steps.length > 0;
   const isNew = steps.some(
@@ -53,11 +53,11 @@ async function requireFitHosts(
   const { checkJava, examineHosts, tellFinding } = await loadChecks();
   const { findings, lost } = checksHosts
     ? await examineHosts(place, layout)
-    : { findings: checkJava(await javaFactsHere(place.runtime, layout.software)), lost: [] };
+    : { findings: checkJava(await readLocalJavaFacts(place.runtime, layout.software)), lost: [] };
   if (lost[0] !== undefined) throw lost[0].error;
   const errors = findings.filter(({ severity }) => severity === "error");
   const [first] = errors;
-  if (first !== undefined) throw await unfit(first, errors.length - 1, file);
+  if (first !== undefined) throw await preflightError(first, errors.length - 1, file);
   for (const finding of findings)
     onWarning(finding.code, { en: tellFinding(finding, "en").what, zh: tellFinding(finding, "zh").what });
 }
@@ -66,11 +66,16 @@ async function requireFitHosts(
  * Throws the cause when a cluster on hosts has not come up in time and the doctor finds one, such as a host that resolves its own name to
  * 127.0.1.1. Otherwise throws `error`.
  */
-async function throwWithCause(place: Place, layout: ClusterLayout, file: string, error: unknown): Promise<never> {
+async function throwWithCause(
+  place: ProvisionContext,
+  layout: ClusterLayout,
+  file: string,
+  error: unknown,
+): Promise<never> {
   if (!isStormLabError(error, "SL-UP-DEADLINE")) throw error;
   const { examineHosts } = await loadChecks();
   const [first, ...others] = (await examineHosts(place, layout)).findings.filter(({ code }) => networkCodes.has(code));
-  throw first === undefined ? error : await unfit(first, others.length, file);
+  throw first === undefined ? error : await preflightError(first, others.length, file);
 }
 
 /** The findings that keep running daemons from finding each other. */
@@ -83,28 +88,28 @@ const networkCodes = new Set([
 
 /** A daemon refuses a key only when it starts, and by then the old one has been stopped. Throws SL-CONF-REFUSED and SL-CONF-VALUE. */
 export function requireOwnKeys({ engine, storm }: ClusterSpec, file: string): void {
-  if (engine === "storm-lab") forOwnEngine(checkConf(storm, () => `below storm: in ${file},`));
+  if (engine === "storm-lab") checkForOwnEngine(checkConf(storm, () => `below storm: in ${file},`));
 }
 
 /** Checks the Java of this machine for Apache's programs. Throws SL-DOCTOR-JAVA and SL-DOCTOR-JAVA-OLD. */
-export async function requireJava({ runtime }: Place): Promise<void> {
+export async function requireJava({ runtime }: ProvisionContext): Promise<void> {
   const { checkJava } = await loadChecks();
-  const [first] = checkJava(await javaFactsHere(runtime, []));
-  if (first !== undefined) throw await unfit(first, 0, "");
+  const [first] = checkJava(await readLocalJavaFacts(runtime, []));
+  if (first !== undefined) throw await preflightError(first, 0, "");
 }
 
-async function unfit(finding: Finding, others: number, file: string): Promise<StormLabError> {
+async function preflightError(finding: Finding, others: number, file: string): Promise<StormLabError> {
   const { tellFinding } = await loadChecks();
   const [en, zh] = [tellFinding(finding, "en"), tellFinding(finding, "zh")];
-  const both = (key: "what" | "why" | "fix"): Text => ({ en: en[key], zh: zh[key] });
-  const { en: fix, zh: fixZh } = both("fix");
-  const seeAll = `storm-lab doctor ${shellWord(file)}`;
+  const toText = (key: "what" | "why" | "fix"): Text => ({ en: en[key], zh: zh[key] });
+  const { en: fix, zh: fixZh } = toText("fix");
+  const seeAll = `storm-lab doctor ${quoteShellArg(file)}`;
   const [more, moreZh] =
     others === 0 ? ["", ""] : [`; ${others} more: ${seeAll}`, `；还有 ${others} 个问题：${seeAll}`];
   return new StormLabError({
     code: en.code,
-    what: both("what"),
-    why: both("why"),
+    what: toText("what"),
+    why: toText("why"),
     hint: { en: `${fix}${more}`, zh: `${fixZh}${moreZh}` },
     exitCode: exitCodes.preflight,
   });

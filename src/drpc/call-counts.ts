@@ -17,7 +17,7 @@ export class CallCounts {
   readonly #functions = new Map<string, FunctionCounts>();
   readonly #others = new FunctionCounts({});
 
-  of(functionName: string): FunctionCounts {
+  getCounts(functionName: string): FunctionCounts {
     const known = this.#functions.get(functionName);
     if (known !== undefined) return known;
     if (this.#functions.size >= functionsMax || functionName.length > nameLengthMax) return this.#others;
@@ -27,20 +27,20 @@ export class CallCounts {
   }
 
   /** `oldestMs`: how long the oldest call has waited for a topology. */
-  families(oldestMs: ReadonlyMap<FunctionCounts, number> = new Map()): MetricFamily[] {
+  toFamilies(oldestMs: ReadonlyMap<FunctionCounts, number> = new Map()): MetricFamily[] {
     const all = [...this.#functions.values(), ...(this.#others.executed > 0 ? [this.#others] : [])];
-    const each = (number: (counts: FunctionCounts) => number) =>
+    const mapCounts = (number: (counts: FunctionCounts) => number) =>
       all.map((counts) => [counts.labels, number(counts)] as const);
     return [
       counter(
         "storm_drpc_execute_calls_total",
         "Calls that clients made.",
-        each(({ executed }) => executed),
+        mapCounts(({ executed }) => executed),
       ),
       counter(
         "storm_drpc_answered_calls_total",
         "Calls that got a result.",
-        each(({ answered }) => answered),
+        mapCounts(({ succeeded }) => succeeded),
       ),
       counter(
         "storm_drpc_failed_calls_total",
@@ -50,12 +50,12 @@ export class CallCounts {
       counter(
         "storm_drpc_withdrawn_calls_total",
         "Calls whose clients disconnected before the result came.",
-        each(({ withdrawn }) => withdrawn),
+        mapCounts(({ withdrawn }) => withdrawn),
       ),
       gauge(
         "storm_drpc_waiting_calls",
         "Calls that wait for a result.",
-        each(({ waiting }) => waiting),
+        mapCounts(({ waiting }) => waiting),
       ),
       gauge(
         "storm_drpc_unfetched_seconds",
@@ -65,7 +65,7 @@ export class CallCounts {
       histogram(
         "storm_drpc_answer_seconds",
         "The time from a call to its result.",
-        all.map(({ labels, answerSeconds }) => [labels, answerSeconds] as const),
+        all.map(({ labels, responseSeconds }) => [labels, responseSeconds] as const),
       ),
     ];
   }
@@ -77,9 +77,9 @@ const nameLengthMax = 200;
 export class FunctionCounts {
   readonly labels: Labels;
   readonly failed = new Map<FailureType, number>();
-  readonly answerSeconds = new Histogram(secondsBounds);
+  readonly responseSeconds = new Histogram(secondsBounds);
   executed = 0;
-  answered = 0;
+  succeeded = 0;
   withdrawn = 0;
   /** Calls that are open. */
   waiting = 0;
@@ -88,23 +88,23 @@ export class FunctionCounts {
     this.labels = labels;
   }
 
-  executes(): void {
+  recordCall(): void {
     this.executed++;
     this.waiting++;
   }
 
-  answers(tookMs: number): void {
+  recordResult(tookMs: number): void {
     this.waiting--;
-    this.answered++;
-    this.answerSeconds.observe(tookMs / 1000);
+    this.succeeded++;
+    this.responseSeconds.observe(tookMs / 1000);
   }
 
-  fails(type: FailureType): void {
+  recordFailure(type: FailureType): void {
     this.waiting--;
     this.failed.set(type, (this.failed.get(type) ?? 0) + 1);
   }
 
-  withdraws(): void {
+  recordCancel(): void {
     this.waiting--;
     this.withdrawn++;
   }

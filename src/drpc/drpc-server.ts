@@ -2,21 +2,21 @@
  * The DRPC daemon serves one set of calls on three ports. It stores nothing: when it ends, clients call another server, and topologies find
  * it again when it is back.
  */
-import { type Ending, endingBy, type Runtime } from "../base/index.ts";
+import { createShutdown, type Runtime, type Shutdown } from "../base/index.ts";
 import type { StormConf } from "../conf/index.ts";
-import { httpPages, serveHttp } from "../http/index.ts";
-import { metricsPage } from "../metrics/index.ts";
+import { createPagesHandler, serveHttp } from "../http/index.ts";
+import { createMetricsPage } from "../metrics/index.ts";
 import { type ServerLimits, serveThrift } from "../rpc/index.ts";
 import { DistributedRPC, DistributedRPCInvocations } from "../wire/thrift/index.ts";
 import { DRPC } from "./drpc.ts";
-import { httpCalls } from "./http-calls.ts";
+import { createHttpHandler } from "./http-calls.ts";
 import { type DRPCSettings, readSettings } from "./settings.ts";
-import { clientCalls, topologyCalls } from "./thrift-calls.ts";
+import { createClientHandlers, createInvocationHandlers } from "./thrift-calls.ts";
 
 export type DRPCPorts = Readonly<Record<"port" | "invocationsPort" | "httpPort", number>>;
 
 /** When the server stops, open calls are answered with SERVER_SHUTDOWN. */
-export interface RunningDRPC extends Ending {
+export interface RunningDRPC extends Shutdown {
   /** The ports that it listens on. */
   readonly ports: DRPCPorts;
 }
@@ -30,31 +30,31 @@ export async function startDRPC(options: {
   const settings = readSettings(options.conf);
   const { requestTimeoutMs, functionWaitingMax } = settings;
   const drpc = new DRPC(runtime, { requestTimeoutMs, functionWaitingMax, heldCharactersMax });
-  const place = settings.host === null ? {} : { host: settings.host };
+  const address = settings.host === null ? {} : { host: settings.host };
   const limits: Partial<ServerLimits> = { maxFrameBytes: settings.maxFrameBytes, connectionsMax, heldBytesMax };
   const opened: AsyncDisposable[] = [];
   const close = async (): Promise<void> => {
     drpc.close();
     // Open calls must get their answers before the connections end.
     await new Promise<void>((resolve) => runtime.timers.soon(resolve));
-    await Promise.all(opened.map((door) => door[Symbol.asyncDispose]()));
+    await Promise.all(opened.map((listener) => listener[Symbol.asyncDispose]()));
   };
   try {
     const clients = await serveThrift({
       runtime,
-      ...place,
+      ...address,
       port: settings.port,
       service: DistributedRPC,
-      handlers: clientCalls(drpc),
+      handlers: createClientHandlers(drpc),
       limits,
     });
     opened.push(clients);
     const topologies = await serveThrift({
       runtime,
-      ...place,
+      ...address,
       port: settings.invocationsPort,
       service: DistributedRPCInvocations,
-      handlers: topologyCalls(drpc),
+      handlers: createInvocationHandlers(drpc),
       limits,
     });
     opened.push(topologies);
@@ -68,7 +68,7 @@ export async function startDRPC(options: {
       runtime.log.info("Shutting down Distributed RPC server");
       return close();
     };
-    return { ports: { port, invocationsPort, httpPort }, ...endingBy(stop) };
+    return { ports: { port, invocationsPort, httpPort }, ...createShutdown(stop) };
   } catch (error) {
     await close();
     throw error;
@@ -91,8 +91,11 @@ async function openHttp(
     bodyBytesMax,
     connectionsMax,
     names,
-    getActs: true,
-    handler: httpCalls(drpc, httpPages(runtime, { "/metrics": metricsPage(runtime, () => drpc.families()) })),
+    hasUnsafeGet: true,
+    handler: createHttpHandler(
+      drpc,
+      createPagesHandler(runtime, { "/metrics": createMetricsPage(runtime, () => drpc.families()) }),
+    ),
   });
   opened.push(server);
   return server.port;

@@ -12,15 +12,15 @@ import type { DRPCExecutionException } from "../wire/thrift/index.ts";
 import { CallCounts, type FunctionCounts } from "./call-counts.ts";
 import {
   type Failure,
-  failedAs,
-  lostTooOften,
-  requestFailed,
-  shuttingDown,
-  timedOut,
-  tooManyWait,
-  typeOf,
+  getFailureType,
+  queueFullError,
+  requestFailedError,
+  shutdownError,
+  timeoutError,
+  toFailure,
+  tooManyDeliveriesError,
 } from "./failures.ts";
-import type { Fetcher, Poll, Request, Waiting } from "./request.ts";
+import type { Fetcher, Poll, Request, ResultListener } from "./request.ts";
 import { RequestQueue } from "./request-queue.ts";
 
 export interface DRPCLimits {
@@ -84,20 +84,20 @@ export class DRPC {
       const waitedMs = nowMs - (request.dueMs - this.#limits.requestTimeoutMs);
       oldest.set(request.counts, Math.max(waitedMs, oldest.get(request.counts) ?? 0));
     }
-    return this.counts.families(oldest);
+    return this.counts.toFamilies(oldest);
   }
 
   /**
    * Takes a call. Returns an object to withdraw it, or null when the call was refused; its failure was reported then. The caller's
    * `traceparent` travels to the spout inside the call's id.
    */
-  execute(functionName: string, args: string, waiting: Waiting, traceparent?: string): Request | null {
-    const counts = this.counts.of(functionName);
-    counts.executes();
-    const refusal = this.#refusal(functionName, args);
+  execute(functionName: string, args: string, waiting: ResultListener, traceparent?: string): Request | null {
+    const counts = this.counts.getCounts(functionName);
+    counts.recordCall();
+    const refusal = this.#checkLimits(functionName, args);
     if (refusal !== null) {
-      counts.fails(typeOf(refusal));
-      waiting.failed(refusal);
+      counts.recordFailure(getFailureType(refusal));
+      waiting.onFailure(refusal);
       return null;
     }
     const request: Request = {
@@ -115,17 +115,17 @@ export class DRPC {
     };
     this.#requests.set(request.id, request);
     this.#heldCharacters += args.length;
-    const calls = this.#callsOf(functionName);
+    const calls = this.#getCalls(functionName);
     calls.waiting++;
     calls.queue.pushLast(request);
     this.#pushSoon(functionName, calls);
-    if (this.#timer === null) this.#arm(request.dueMs);
+    if (this.#timer === null) this.#armTimer(request.dueMs);
     return request;
   }
 
   /** Ends a call whose client has left. */
-  withdraw(request: Request): void {
-    if (request.state !== "over") request.counts.withdraws();
+  cancel(request: Request): void {
+    if (request.state !== "over") request.counts.recordCancel();
     this.#end(request);
   }
 
@@ -140,18 +140,18 @@ export class DRPC {
   }
 
   /** Answers as soon as there are calls, or with none after `waitMs`. Whoever has waited longest comes first. */
-  poll(functionName: string, max: number, waitMs: number, fetcher: Fetcher, answer: Poll["answer"]): void {
+  poll(functionName: string, max: number, waitMs: number, fetcher: Fetcher, respond: Poll["respond"]): void {
     if (this.#isClosed) {
-      answer([]);
+      respond([]);
       return;
     }
-    const calls = this.#callsOf(functionName);
-    const timer = this.#runtime.timers.after(waitMs, () => this.#answerPoll(calls, poll, []));
+    const calls = this.#getCalls(functionName);
+    const timer = this.#runtime.timers.after(waitMs, () => this.#completePoll(calls, poll, []));
     const poll: Poll = {
       functionName,
       max: Math.min(max, pushMax),
       fetcher,
-      answer,
+      respond,
       forgetTimeout: () => timer.cancel(),
       previous: null,
       next: null,
@@ -162,9 +162,9 @@ export class DRPC {
   }
 
   /** Gives the calls of a lost topology to others. */
-  fetcherGone(fetcher: Fetcher): void {
+  onFetcherGone(fetcher: Fetcher): void {
     for (const poll of fetcher.polls) {
-      const calls = this.#callsOf(poll.functionName);
+      const calls = this.#getCalls(poll.functionName);
       poll.forgetTimeout();
       calls.polls.remove(poll);
       this.#forgetIfUnused(poll.functionName, calls);
@@ -180,14 +180,14 @@ export class DRPC {
     if (request === undefined) return;
     this.#end(request);
     const sinceMs = request.dueMs - this.#limits.requestTimeoutMs;
-    request.counts.answers(this.#runtime.clock.monotonicMs() - sinceMs);
-    request.waiting.answered(result);
+    request.counts.recordResult(this.#runtime.clock.monotonicMs() - sinceMs);
+    request.waiting.onResult(result);
   }
 
   /** `failure`: the topology's own text. */
   fail(id: string, failure: DRPCExecutionException | null): void {
     const request = this.#requests.get(id);
-    if (request !== undefined) this.#fail(request, failure === null ? requestFailed() : failedAs(failure));
+    if (request !== undefined) this.#fail(request, failure === null ? requestFailedError() : toFailure(failure));
   }
 
   /** Answers everybody who waits, and takes no more calls. */
@@ -196,21 +196,21 @@ export class DRPC {
     this.#isClosed = true;
     this.#timer?.cancel();
     for (const calls of [...this.#functions.values()]) {
-      for (let poll = calls.polls.peek(); poll !== null; poll = calls.polls.peek()) this.#answerPoll(calls, poll, []);
+      for (let poll = calls.polls.peek(); poll !== null; poll = calls.polls.peek()) this.#completePoll(calls, poll, []);
     }
-    for (const request of [...this.#requests.values()]) this.#fail(request, shuttingDown());
+    for (const request of [...this.#requests.values()]) this.#fail(request, shutdownError());
   }
 
-  #refusal(functionName: string, args: string): Failure | null {
+  #checkLimits(functionName: string, args: string): Failure | null {
     const { functionWaitingMax, heldCharactersMax } = this.#limits;
-    if (this.#isClosed) return shuttingDown();
+    if (this.#isClosed) return shutdownError();
     const waiting = this.#functions.get(functionName)?.waiting ?? 0;
-    if (waiting >= functionWaitingMax) return tooManyWait(functionName, `${waiting} of this function`);
+    if (waiting >= functionWaitingMax) return queueFullError(functionName, `${waiting} of this function`);
     if (this.#heldCharacters + args.length <= heldCharactersMax || this.#requests.size === 0) return null;
-    return tooManyWait(functionName, `${this.#requests.size} with ${this.#heldCharacters} characters of arguments`);
+    return queueFullError(functionName, `${this.#requests.size} with ${this.#heldCharacters} characters of arguments`);
   }
 
-  #callsOf(functionName: string): FunctionCalls {
+  #getCalls(functionName: string): FunctionCalls {
     let calls = this.#functions.get(functionName);
     if (calls === undefined) {
       calls = { queue: new RequestQueue(), polls: new RequestQueue(), waiting: 0, isDue: false };
@@ -241,7 +241,7 @@ export class DRPC {
       const poll = calls.polls.peek();
       if (poll === null) return;
       const share = Math.min(poll.max, Math.ceil(calls.queue.size / calls.polls.size));
-      this.#answerPoll(calls, poll, this.#take(calls, poll.fetcher, share));
+      this.#completePoll(calls, poll, this.#take(calls, poll.fetcher, share));
     }
     this.#forgetIfUnused(functionName, calls);
   }
@@ -262,35 +262,35 @@ export class DRPC {
     return taken;
   }
 
-  #answerPoll(calls: FunctionCalls, poll: Poll, requests: readonly Request[]): void {
+  #completePoll(calls: FunctionCalls, poll: Poll, requests: readonly Request[]): void {
     poll.forgetTimeout();
     calls.polls.remove(poll);
     poll.fetcher.polls.delete(poll);
     if (requests.length === 0) this.#forgetIfUnused(poll.functionName, calls);
-    poll.answer(requests);
+    poll.respond(requests);
   }
 
   #takeBack(request: Request): void {
     request.holder = null;
     if (request.deliveries >= deliveriesMax) {
-      this.#fail(request, lostTooOften(request.deliveries));
+      this.#fail(request, tooManyDeliveriesError(request.deliveries));
       return;
     }
     request.state = "queued";
-    const calls = this.#callsOf(request.functionName);
+    const calls = this.#getCalls(request.functionName);
     calls.queue.pushFirst(request);
     this.#pushSoon(request.functionName, calls);
   }
 
   #fail(request: Request, failure: Failure): void {
     this.#end(request);
-    request.counts.fails(typeOf(failure));
-    request.waiting.failed(failure);
+    request.counts.recordFailure(getFailureType(failure));
+    request.waiting.onFailure(failure);
   }
 
   #end(request: Request): void {
     if (request.state === "over") return;
-    const calls = this.#callsOf(request.functionName);
+    const calls = this.#getCalls(request.functionName);
     if (request.state === "queued") calls.queue.remove(request);
     request.state = "over";
     request.holder?.requests.delete(request);
@@ -301,7 +301,7 @@ export class DRPC {
     this.#forgetIfUnused(request.functionName, calls);
   }
 
-  #arm(dueMs: number): void {
+  #armTimer(dueMs: number): void {
     const delayMs = Math.max(0, dueMs - this.#runtime.clock.monotonicMs());
     this.#timer = this.#runtime.timers.after(delayMs, () => this.#expire());
   }
@@ -311,10 +311,10 @@ export class DRPC {
     const nowMs = this.#runtime.clock.monotonicMs();
     for (const request of this.#requests.values()) {
       if (request.dueMs > nowMs) {
-        this.#arm(request.dueMs);
+        this.#armTimer(request.dueMs);
         return;
       }
-      this.#fail(request, timedOut(request.functionName, request.deliveries > 0 || request.state === "fetched"));
+      this.#fail(request, timeoutError(request.functionName, request.deliveries > 0 || request.state === "fetched"));
     }
   }
 }

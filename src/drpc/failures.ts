@@ -4,11 +4,11 @@ import { DRPCExecutionException, type ThriftException } from "../wire/thrift/ind
 export type Failure = ThriftException<DRPCExecutionException>;
 export type FailureType = NonNullable<DRPCExecutionException["type"]>;
 
-export function typeOf({ value: { type } }: Failure): FailureType {
+export function getFailureType({ value: { type } }: Failure): FailureType {
   return type ?? "INTERNAL_ERROR";
 }
 
-export function timedOut(functionName: string, wasFetched: boolean): Failure {
+export function timeoutError(functionName: string, wasFetched: boolean): Failure {
   return DRPCExecutionException.error(
     { msg: "Timed Out", type: "SERVER_TIMEOUT" },
     wasFetched
@@ -22,30 +22,30 @@ export function timedOut(functionName: string, wasFetched: boolean): Failure {
   );
 }
 
-export function shuttingDown(): Failure {
+export function shutdownError(): Failure {
   return DRPCExecutionException.error(
     { msg: "Server Shutting Down", type: "SERVER_SHUTDOWN" },
     { why: "The DRPC server was stopped while the call waited.", hint: "Call another of drpc.servers." },
   );
 }
 
-export function requestFailed(): Failure {
+export function requestFailedError(): Failure {
   return DRPCExecutionException.error({ msg: "Request failed", type: "FAILED_REQUEST" });
 }
 
 /** Returns the topology's own text. A failure without a kind is a failed request. */
-export function failedAs({ msg, type = "FAILED_REQUEST" }: DRPCExecutionException): Failure {
+export function toFailure({ msg, type = "FAILED_REQUEST" }: DRPCExecutionException): Failure {
   return DRPCExecutionException.error({ msg, type });
 }
 
-export function lostTooOften(deliveries: number): Failure {
+export function tooManyDeliveriesError(deliveries: number): Failure {
   return DRPCExecutionException.error(
     { msg: `Request failed: ${deliveries} spouts fetched it and died, one after the other`, type: "FAILED_REQUEST" },
     { why: "The workers of the topology die while they compute this call.", hint: "Read their logs." },
   );
 }
 
-export function tooManyWait(functionName: string, what: string): Failure {
+export function queueFullError(functionName: string, what: string): Failure {
   return DRPCExecutionException.error(
     { msg: `Too many calls wait: ${what}; the call of ${functionName} is refused`, type: "INTERNAL_ERROR" },
     {

@@ -4,9 +4,9 @@ import type { Failure } from "./failures.ts";
 import type { Queued } from "./request-queue.ts";
 
 /** The client of a call. One of the two functions is called, once. */
-export interface Waiting {
-  answered(result: string): void;
-  failed(failure: Failure): void;
+export interface ResultListener {
+  onResult(result: string): void;
+  onFailure(failure: Failure): void;
 }
 
 /** A call that can be withdrawn. */
@@ -15,7 +15,7 @@ export interface Request extends Queued<Request> {
   readonly functionName: string;
   readonly args: string;
   readonly dueMs: number;
-  readonly waiting: Waiting;
+  readonly waiting: ResultListener;
   readonly counts: FunctionCounts;
   /** `queued`: waits for a topology. `fetched`: a topology has it. `over`: answered, failed or withdrawn. */
   state: "queued" | "fetched" | "over";
@@ -37,7 +37,7 @@ export interface Poll extends Queued<Poll> {
   readonly max: number;
   readonly fetcher: Fetcher;
   /** Answers with the calls that have come, which may be none. */
-  readonly answer: (requests: readonly Request[]) => void;
+  readonly respond: (requests: readonly Request[]) => void;
   /** Stops the timer. */
   forgetTimeout: () => void;
 }

@@ -4,38 +4,38 @@ import type { DistributedRPC, DistributedRPCInvocations, DRPCRequest } from "../
 import type { DRPC } from "./drpc.ts";
 import { Fetcher, type Request } from "./request.ts";
 
-export function clientCalls(drpc: DRPC): Handlers<typeof DistributedRPC.methods> {
+export function createClientHandlers(drpc: DRPC): Handlers<typeof DistributedRPC.methods> {
   return {
     execute: ({ functionName, funcArgs = "" }, call) =>
-      new Promise((answered, failed) => {
-        const request = drpc.execute(functionName, funcArgs, { answered, failed });
-        if (request !== null) call.onClientGone(() => drpc.withdraw(request));
+      new Promise((onResult, onFailure) => {
+        const request = drpc.execute(functionName, funcArgs, { onResult, onFailure });
+        if (request !== null) call.onClientGone(() => drpc.cancel(request));
       }),
   };
 }
 
-export function topologyCalls(drpc: DRPC): Handlers<typeof DistributedRPCInvocations.methods> {
+export function createInvocationHandlers(drpc: DRPC): Handlers<typeof DistributedRPCInvocations.methods> {
   const fetchers = new WeakMap<CallerConnection, Fetcher>();
-  const fetcherOf = (connection: CallerConnection): Fetcher => {
+  const getFetcher = (connection: CallerConnection): Fetcher => {
     let fetcher = fetchers.get(connection);
     if (fetcher === undefined) {
       const created = new Fetcher();
       fetcher = created;
       fetchers.set(connection, created);
-      connection.onGone(() => drpc.fetcherGone(created));
+      connection.onGone(() => drpc.onFetcherGone(created));
     }
     return fetcher;
   };
   return {
     fetchRequest: ({ functionName }) => {
       const request = drpc.fetch(functionName);
-      return request === null ? nothingQueued : wireRequest(request);
+      return request === null ? emptyRequest : toWireRequest(request);
     },
     fetchRequests: ({ functionName, max, waitMs }, { connection }) =>
       new Promise((resolve) => {
-        const patienceMs = clamp(waitMs, 1, waitMaxMs);
-        drpc.poll(functionName, clamp(max, 1, fetchMax), patienceMs, fetcherOf(connection), (requests) =>
-          resolve(requests.map(wireRequest)),
+        const timeoutMs = clamp(waitMs, 1, waitMaxMs);
+        drpc.poll(functionName, clamp(max, 1, fetchMax), timeoutMs, getFetcher(connection), (requests) =>
+          resolve(requests.map(toWireRequest)),
         );
       }),
     result: ({ id, result = "" }) => drpc.result(id, result),
@@ -50,11 +50,11 @@ export function topologyCalls(drpc: DRPC): Handlers<typeof DistributedRPCInvocat
   };
 }
 
-const nothingQueued: DRPCRequest = { func_args: "", request_id: "" };
+const emptyRequest: DRPCRequest = { func_args: "", request_id: "" };
 const waitMaxMs = 60_000;
 const fetchMax = 1024;
 
-function wireRequest({ id, args }: Request): DRPCRequest {
+function toWireRequest({ id, args }: Request): DRPCRequest {
   return { func_args: args, request_id: id };
 }
 

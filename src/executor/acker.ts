@@ -23,7 +23,7 @@ import {
   type TopologyContext,
   type Tuple,
 } from "../topology/index.ts";
-import { idText } from "./edge-ids.ts";
+import { formatId } from "./edge-ids.ts";
 import { ackAck, ackFail, ackInit, ackResetTimeout, tickStream } from "./plan.ts";
 
 interface Entry {
@@ -36,7 +36,7 @@ interface Entry {
 }
 
 /** A root that is not complete yet, and the XOR that the acker has for it. Both are 16 hexadecimal digits. */
-export interface LedgerEntry {
+export interface PendingRoot {
   readonly root: string;
   readonly xor: string;
 }
@@ -47,7 +47,7 @@ const bucketCount = 3;
 type Values = readonly [hi: number, lo: number, xorHi: number, xorLo: number, spoutTask: number];
 
 export class Acker extends BaseRichBolt {
-  private readonly ledger = new RotatingMap<Entry>(bucketCount);
+  private readonly pending = new RotatingMap<Entry>(bucketCount);
   private readonly nowMs: () => number;
   private collector!: OutputCollector;
 
@@ -57,10 +57,10 @@ export class Acker extends BaseRichBolt {
     this.nowMs = nowMs;
   }
 
-  get entries(): readonly LedgerEntry[] {
-    const entries: LedgerEntry[] = [];
-    this.ledger.forEach(({ xorHi, xorLo }, hi, lo) => {
-      entries.push({ root: idText(hi, lo), xor: idText(xorHi, xorLo) });
+  get entries(): readonly PendingRoot[] {
+    const entries: PendingRoot[] = [];
+    this.pending.forEach(({ xorHi, xorLo }, hi, lo) => {
+      entries.push({ root: formatId(hi, lo), xor: formatId(xorHi, xorLo) });
     });
     return entries;
   }
@@ -74,7 +74,7 @@ export class Acker extends BaseRichBolt {
   override execute(tuple: Tuple): void {
     const values = tuple.getValues() as Values;
     const stream = tuple.getSourceStreamId();
-    if (stream === tickStream) this.ledger.rotate();
+    if (stream === tickStream) this.pending.rotate();
     else if (stream === ackInit) this.init(values);
     else if (stream === ackAck) this.ack(values);
     else if (stream === ackFail) this.fail(values);
@@ -88,60 +88,60 @@ export class Acker extends BaseRichBolt {
     const xorHi = values[2];
     const xorLo = values[3];
     const spoutTask = values[4];
-    const entry = this.ledger.get(hi, lo);
+    const entry = this.pending.get(hi, lo);
     if (entry === undefined) {
       // The whole tree was processed within one turn of one worker, so there is nothing to remember.
-      if (xorHi === 0 && xorLo === 0) this.tell(spoutTask, ackAck, hi, lo, 0);
-      else this.ledger.set(hi, lo, { xorHi, xorLo, spoutTask, failed: false, startMs: this.nowMs() });
+      if (xorHi === 0 && xorLo === 0) this.notifySpout(spoutTask, ackAck, hi, lo, 0);
+      else this.pending.set(hi, lo, { xorHi, xorLo, spoutTask, failed: false, startMs: this.nowMs() });
       return;
     }
     entry.xorHi ^= xorHi;
     entry.xorLo ^= xorLo;
     entry.spoutTask = spoutTask;
-    this.settle(entry, hi, lo);
+    this.finishIfDone(entry, hi, lo);
   }
 
   private ack(values: Values): void {
     const hi = values[0];
     const lo = values[1];
-    const entry = this.ledger.get(hi, lo) ?? this.remember(hi, lo);
+    const entry = this.pending.get(hi, lo) ?? this.addEntry(hi, lo);
     entry.xorHi ^= values[2];
     entry.xorLo ^= values[3];
-    this.settle(entry, hi, lo);
+    this.finishIfDone(entry, hi, lo);
   }
 
   private fail(values: Values): void {
     const hi = values[0];
     const lo = values[1];
-    const entry = this.ledger.get(hi, lo) ?? this.remember(hi, lo);
+    const entry = this.pending.get(hi, lo) ?? this.addEntry(hi, lo);
     entry.failed = true;
-    this.settle(entry, hi, lo);
+    this.finishIfDone(entry, hi, lo);
   }
 
   private reset(values: Values): void {
     const hi = values[0];
     const lo = values[1];
-    const entry = this.ledger.get(hi, lo);
+    const entry = this.pending.get(hi, lo);
     if (entry === undefined) return;
-    this.ledger.renew(hi, lo);
-    if (entry.spoutTask !== 0) this.tell(entry.spoutTask, ackResetTimeout, hi, lo, this.nowMs() - entry.startMs);
+    this.pending.renew(hi, lo);
+    if (entry.spoutTask !== 0) this.notifySpout(entry.spoutTask, ackResetTimeout, hi, lo, this.nowMs() - entry.startMs);
   }
 
-  private settle(entry: Entry, hi: number, lo: number): void {
+  private finishIfDone(entry: Entry, hi: number, lo: number): void {
     if (entry.spoutTask === 0) return;
     const complete = entry.xorHi === 0 && entry.xorLo === 0;
     if (!entry.failed && !complete) return;
-    this.ledger.take(hi, lo);
-    this.tell(entry.spoutTask, entry.failed ? ackFail : ackAck, hi, lo, this.nowMs() - entry.startMs);
+    this.pending.take(hi, lo);
+    this.notifySpout(entry.spoutTask, entry.failed ? ackFail : ackAck, hi, lo, this.nowMs() - entry.startMs);
   }
 
-  private remember(hi: number, lo: number): Entry {
+  private addEntry(hi: number, lo: number): Entry {
     const entry = { xorHi: 0, xorLo: 0, spoutTask: 0, failed: false, startMs: this.nowMs() };
-    this.ledger.set(hi, lo, entry);
+    this.pending.set(hi, lo, entry);
     return entry;
   }
 
-  private tell(spoutTask: number, streamId: string, hi: number, lo: number, elapsedMs: number): void {
+  private notifySpout(spoutTask: number, streamId: string, hi: number, lo: number, elapsedMs: number): void {
     this.collector.emitDirect(spoutTask, streamId, [hi, lo, elapsedMs]);
   }
 }

@@ -11,14 +11,14 @@ import type { Target } from "./routes.ts";
 import { type Root, TaskTuple } from "./tuple.ts";
 
 /** The streams on which a component talks to the ackers. */
-export type AckStreams = Readonly<ReturnType<typeof ackStreamsOf>>;
+export type AckStreams = Readonly<ReturnType<typeof findAckStreams>>;
 
-export function ackStreamsOf(streams: readonly StreamInfo[]) {
+export function findAckStreams(streams: readonly StreamInfo[]) {
   const find = (streamId: string) => streams.find((stream) => stream.streamId === streamId);
   return { init: find(ackInit), ack: find(ackAck), fail: find(ackFail), resetTimeout: find(ackResetTimeout) };
 }
 
-export class Acks {
+export class AckBatcher {
   private ackers: readonly Target[] = [];
   /** Indexes of the ackers in this worker. The list is empty unless there are also ackers elsewhere. */
   private near: readonly number[] = [];
@@ -48,13 +48,13 @@ export class Acks {
    * spouts' roots get ids that hash to it, so inits and completions need no network. The id loses only log₂(ackers / ackers here) of its 64
    * random bits, and nobody else needs to know.
    */
-  lowHalf(hi: number, lo: number): number {
+  chooseLowHalf(hi: number, lo: number): number {
     const { near } = this;
     if (near.length === 0) return lo;
     const { length } = this.ackers;
-    const index = ackerIndex(hi, lo, length);
+    const index = chooseAcker(hi, lo, length);
     if (this.ackers[index]?.queue !== null) return lo;
-    const hash = rootHash(hi, lo) - index + (near[index % near.length] as number);
+    const hash = hashRoot(hi, lo) - index + (near[index % near.length] as number);
     // The hash has 32 bits, and an id must never be 0.
     return hi ^ (hash > 0xffffffff ? hash - length : hash === 0 ? hash + length : hash);
   }
@@ -85,17 +85,17 @@ export class Acks {
    * Comes before the second ack or fail of a tuple. Ackers must hear the same XOR twice, and not both in one message: a tree that is not
    * complete after the first ack never will be, as in Storm. Returns false if nobody may hear of the second one.
    */
-  again(): boolean {
+  prepareRepeat(): boolean {
     this.flush();
     return true;
   }
 
   fail(tuple: TaskTuple, taskId: number): void {
-    this.tellEach(tuple, taskId, "fail");
+    this.sendForEachRoot(tuple, taskId, "fail");
   }
 
   resetTimeout(tuple: TaskTuple, taskId: number): void {
-    this.tellEach(tuple, taskId, "resetTimeout");
+    this.sendForEachRoot(tuple, taskId, "resetTimeout");
   }
 
   /** True: `flush` has something to send. */
@@ -123,14 +123,14 @@ export class Acks {
     root.xorHi = 0;
     root.xorLo = 0;
     root.spoutTask = 0;
-    const whole = xorHi === 0 && xorLo === 0;
+    const isComplete = xorHi === 0 && xorLo === 0;
     if (spoutTask === 0) {
-      if (!whole) this.emit(root, root.sender, this.streamsOfTask[root.sender]?.ack, [hi, lo, xorHi, xorLo]);
-    } else if (whole) this.complete(root, spoutTask);
+      if (!isComplete) this.emit(root, root.sender, this.streamsOfTask[root.sender]?.ack, [hi, lo, xorHi, xorLo]);
+    } else if (isComplete) this.complete(root, spoutTask);
     else this.emit(root, spoutTask, this.streamsOfTask[spoutTask]?.init, [hi, lo, xorHi, xorLo, spoutTask]);
   }
 
-  private tellEach(tuple: TaskTuple, taskId: number, what: "fail" | "resetTimeout"): void {
+  private sendForEachRoot(tuple: TaskTuple, taskId: number, what: "fail" | "resetTimeout"): void {
     if (tuple.root === null) return;
     const stream = this.streamsOfTask[taskId]?.[what];
     this.emit(tuple.root, taskId, stream, [tuple.root.hi, tuple.root.lo]);
@@ -140,7 +140,7 @@ export class Acks {
   /** All messages about a root go to one acker, by fields grouping on the root. */
   private emit(root: Root, taskId: number, stream: StreamInfo | undefined, values: readonly unknown[]): void {
     const { length } = this.ackers;
-    const target = this.ackers[length === 1 ? 0 : ackerIndex(root.hi, root.lo, length)];
+    const target = this.ackers[length === 1 ? 0 : chooseAcker(root.hi, root.lo, length)];
     // Without ackers no tuple is tracked, so no root exists.
     if (stream === undefined || target === undefined) return;
     const tuple = new TaskTuple(values, stream, taskId, target.taskId, null, 0, 0);
@@ -150,10 +150,10 @@ export class Acks {
 }
 
 /** Fields grouping on the root. All workers compute the same index. */
-function ackerIndex(hi: number, lo: number, ackers: number): number {
-  return rootHash(hi, lo) % ackers;
+function chooseAcker(hi: number, lo: number, ackers: number): number {
+  return hashRoot(hi, lo) % ackers;
 }
 
-function rootHash(hi: number, lo: number): number {
+function hashRoot(hi: number, lo: number): number {
   return (hi ^ lo) >>> 0;
 }

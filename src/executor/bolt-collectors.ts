@@ -21,7 +21,7 @@ export class BoltCollector implements OutputCollector {
     if (first instanceof TaskTuple) {
       const out = this.outputs.stream(null);
       out.check(second as readonly unknown[]);
-      return this.outputs.anchored(out, second as readonly unknown[], first);
+      return this.outputs.emitAnchored(out, second as readonly unknown[], first);
     }
     if (typeof first === "string") {
       return third === undefined ? this.send(first, noAnchors, second) : this.send(first, second as Anchors, third);
@@ -58,23 +58,23 @@ export class BoltCollector implements OutputCollector {
     const values = (second === undefined ? first : second) as readonly unknown[];
     const out = outputs.stream(streamId);
     out.check(values);
-    const target = outputs.directTarget(out, taskId);
-    if (second === undefined) outputs.directUntracked(out, values, target);
-    else outputs.direct(out, values, listOf(first as Anchors), target);
+    const target = outputs.getDirectTarget(out, taskId);
+    if (second === undefined) outputs.emitDirectUntracked(out, values, target);
+    else outputs.emitDirect(out, values, toAnchorList(first as Anchors), target);
   }
 
   private send(streamId: string | null, anchors: Anchors, values: unknown): readonly number[] {
     const { outputs } = this.task;
     const out = outputs.stream(streamId);
     out.check(values as readonly unknown[]);
-    if (anchors instanceof TaskTuple) return outputs.anchored(out, values as readonly unknown[], anchors);
+    if (anchors instanceof TaskTuple) return outputs.emitAnchored(out, values as readonly unknown[], anchors);
     const list = anchors as readonly TaskTuple[];
-    if (list.length === 0) return outputs.untracked(out, values as readonly unknown[]);
-    return outputs.anchoredToMany(out, values as readonly unknown[], list);
+    if (list.length === 0) return outputs.emitUntracked(out, values as readonly unknown[]);
+    return outputs.emitMultiAnchored(out, values as readonly unknown[], list);
   }
 }
 
-function listOf(anchors: Anchors): readonly TaskTuple[] {
+function toAnchorList(anchors: Anchors): readonly TaskTuple[] {
   return anchors instanceof TaskTuple ? [anchors] : (anchors as readonly TaskTuple[]);
 }
 
@@ -94,7 +94,7 @@ export class BasicCollector implements BasicOutputCollector {
     const { outputs } = this.task;
     const out = outputs.stream(named ? first : null);
     out.check(values);
-    return outputs.anchored(out, values, this.input);
+    return outputs.emitAnchored(out, values, this.input);
   }
 
   emitDirect(taskId: number, first: string | readonly unknown[], second?: readonly unknown[]): void {
@@ -103,7 +103,7 @@ export class BasicCollector implements BasicOutputCollector {
     const { outputs } = this.task;
     const out = outputs.stream(named ? first : null);
     out.check(values);
-    outputs.direct(out, values, [this.input], outputs.directTarget(out, taskId));
+    outputs.emitDirect(out, values, [this.input], outputs.getDirectTarget(out, taskId));
   }
 
   resetTimeout(): void {

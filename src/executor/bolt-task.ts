@@ -1,8 +1,8 @@
 /** Runs one instance of a bolt: it executes, acks and fails tuples, and counts them. */
-import { messageOf } from "../base/index.ts";
+import { getErrorMessage } from "../base/index.ts";
 import { type BoltComponent, type IBasicBolt, type IRichBolt, isFailedException } from "../topology/index.ts";
 import { BasicCollector, BoltCollector } from "./bolt-collectors.ts";
-import { isPromise, nowUs, sinceUs, type TaskEnvironment } from "./environment.ts";
+import { elapsedUsSince, isPromise, nowUs, type TaskEnvironment } from "./environment.ts";
 import type { TaskOutputs } from "./outputs.ts";
 import type { StreamInfo } from "./plan.ts";
 import { InputStats, Sampler } from "./stats.ts";
@@ -59,7 +59,7 @@ export class BoltTask {
     if (this.context.hooks.length === 0) return;
     this.hooked = true;
     this.sampler.takeAll();
-    this.outputs.tell(this.context.hooks);
+    this.outputs.setHooks(this.context.hooks);
     for (const hook of this.context.hooks) hook.prepare?.(conf, this.context);
   }
 
@@ -73,37 +73,37 @@ export class BoltTask {
   }
 
   execute(tuple: TaskTuple): void {
-    const stats = tuple.stream === this.stream ? this.stats : this.statsOf(tuple.stream);
+    const stats = tuple.stream === this.stream ? this.stats : this.getStats(tuple.stream);
     stats.executed++;
-    const measured = this.sampler.hit();
+    const measured = this.sampler.shouldSample();
     if (measured) this.sample(tuple);
-    if (this.outputs.follower !== null) this.outputs.follower.tupleIs("executed", tuple);
+    if (this.outputs.tracer !== null) this.outputs.tracer.traceTuple("executed", tuple);
     const answer = this.rich !== null ? this.rich.execute(tuple) : this.executeBasic(tuple);
     if (answer !== undefined && isPromise(answer)) this.await(answer, tuple, stats);
     else if (measured) this.measure(tuple, stats);
   }
 
   ack(tuple: TaskTuple): void {
-    if (tuple.settled && !this.environment.acks.again()) return;
+    if (tuple.settled && !this.environment.acks.prepareRepeat()) return;
     tuple.settled = true;
-    const stats = tuple.stream === this.stream ? this.stats : this.statsOf(tuple.stream);
+    const stats = tuple.stream === this.stream ? this.stats : this.getStats(tuple.stream);
     stats.acked++;
     if (tuple.root !== null) {
       this.trackedAcks++;
       this.environment.acks.ack(tuple, this.context.thisTaskId);
     }
-    if (this.outputs.follower !== null) this.outputs.follower.tupleIs("acked", tuple);
-    if (tuple.sampledUs !== 0) this.ackedMeasured(tuple, stats);
+    if (this.outputs.tracer !== null) this.outputs.tracer.traceTuple("acked", tuple);
+    if (tuple.sampledUs !== 0) this.recordAckLatency(tuple, stats);
   }
 
   failTuple(tuple: TaskTuple): void {
-    if (tuple.settled && !this.environment.acks.again()) return;
+    if (tuple.settled && !this.environment.acks.prepareRepeat()) return;
     tuple.settled = true;
-    this.statsOf(tuple.stream).failed++;
+    this.getStats(tuple.stream).failed++;
     this.environment.acks.fail(tuple, this.context.thisTaskId);
-    this.outputs.follower?.tupleIs("failed", tuple);
+    this.outputs.tracer?.traceTuple("failed", tuple);
     if (this.context.hooks.length === 0) return;
-    const failLatencyMs = tuple.sampledUs === 0 ? undefined : sinceUs(this.environment, tuple.sampledUs) / 1000;
+    const failLatencyMs = tuple.sampledUs === 0 ? undefined : elapsedUsSince(this.environment, tuple.sampledUs) / 1000;
     const info = { tuple, failingTaskId: this.context.thisTaskId, failLatencyMs };
     for (const hook of this.context.hooks) hook.boltFail?.(info);
   }
@@ -114,7 +114,7 @@ export class BoltTask {
 
   report(thrown: unknown): void {
     const { thisComponentId: componentId, thisTaskId: taskId } = this.context;
-    this.environment.listener.reported({ componentId, taskId, thrown });
+    this.environment.listener.onReportedError({ componentId, taskId, thrown });
   }
 
   private executeBasic(tuple: TaskTuple): void | Promise<void> {
@@ -140,29 +140,29 @@ export class BoltTask {
   private failBasic(tuple: TaskTuple, thrown: unknown): void {
     if (!isFailedException(thrown)) throw thrown;
     if (thrown.name === "ReportedFailedException") this.report(thrown);
-    else this.environment.log.debug(`tuple failed: ${messageOf(thrown)}`);
+    else this.environment.log.debug(`tuple failed: ${getErrorMessage(thrown)}`);
     this.failTuple(tuple);
   }
 
   private await(promise: Promise<void>, tuple: TaskTuple, stats: InputStats): void {
     if (++this.inFlight === this.inFlightMax) this.fullChanged(true);
-    if (this.ackedWithin) stats.process.record(sinceUs(this.environment, tuple.sampledUs));
+    if (this.ackedWithin) stats.process.record(elapsedUsSince(this.environment, tuple.sampledUs));
     this.ackedWithin = false;
     this.sampled = null;
     promise.then(
       () => {
         if (tuple.sampledUs !== 0) this.measure(tuple, stats);
-        this.finished();
+        this.onFinished();
       },
       (thrown: unknown) => {
-        this.finished();
+        this.onFinished();
         const { thisComponentId: componentId, thisTaskId: taskId } = this.context;
         this.environment.fail({ componentId, taskId, thrown });
       },
     );
   }
 
-  private finished(): void {
+  private onFinished(): void {
     if (this.inFlight-- === this.inFlightMax) this.fullChanged(false);
     this.environment.wake();
   }
@@ -176,19 +176,19 @@ export class BoltTask {
     tuple.sampledUs = nowUs(this.environment);
   }
 
-  private ackedMeasured(tuple: TaskTuple, stats: InputStats): void {
+  private recordAckLatency(tuple: TaskTuple, stats: InputStats): void {
     if (tuple === this.sampled) {
       this.ackedWithin = true;
       return;
     }
-    const latencyUs = sinceUs(this.environment, tuple.sampledUs);
+    const latencyUs = elapsedUsSince(this.environment, tuple.sampledUs);
     stats.process.record(latencyUs);
     if (!this.hooked) return;
     const info = { tuple, ackingTaskId: this.context.thisTaskId, processLatencyMs: latencyUs / 1000 };
     for (const hook of this.context.hooks) hook.boltAck?.(info);
   }
 
-  private statsOf(stream: StreamInfo): InputStats {
+  private getStats(stream: StreamInfo): InputStats {
     const stats = this.inputs[stream.index] ?? new InputStats();
     this.inputs[stream.index] = stats;
     this.stream = stream;
@@ -197,7 +197,7 @@ export class BoltTask {
   }
 
   private measure(tuple: TaskTuple, stats: InputStats): void {
-    const latencyUs = sinceUs(this.environment, tuple.sampledUs);
+    const latencyUs = elapsedUsSince(this.environment, tuple.sampledUs);
     stats.execute.record(latencyUs);
     if (this.ackedWithin) stats.process.record(latencyUs);
     this.ackedWithin = false;

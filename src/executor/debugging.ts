@@ -5,77 +5,82 @@
 import type { Runtime } from "../base/index.ts";
 import type { TupleStep } from "../topology/index.ts";
 import type { BoltTask } from "./bolt-task.ts";
-import { valuesText, valueText } from "./event-logger.ts";
-import { Follower } from "./following.ts";
+import { formatValue, formatValues } from "./event-logger.ts";
+import { TupleTracer } from "./following.ts";
 import type { EmitSampler } from "./outputs.ts";
-import { componentOf, eventLoggerId, eventLogStream, type TopologyPlan } from "./plan.ts";
+import { eventLoggerId, eventLogStream, getComponent, type TopologyPlan } from "./plan.ts";
 import { SpoutTask } from "./spout-task.ts";
-import { tracingOf } from "./tracing.ts";
+import { readTracingConf } from "./tracing.ts";
 
 /** Takes what debugging has seen of the tuples. */
-export interface Sightings {
+export interface DebugSink {
   /** Takes one line of the event logger, without its line end. */
   readonly event: (line: string) => void;
   readonly step: (step: TupleStep) => void;
 }
 
-export interface DebuggingOptions {
+export interface DebugSamplerOptions {
   readonly runtime: Pick<Runtime, "clock" | "random">;
   readonly plan: TopologyPlan;
   /** Null: nobody looks. */
-  readonly sightings: Sightings | null;
+  readonly sightings: DebugSink | null;
 }
 
-interface Debugged {
+interface DebugTarget {
   readonly componentId: string;
   readonly tasks: readonly (SpoutTask | BoltTask)[];
 }
 
-export class Debugging {
-  readonly #options: DebuggingOptions;
-  #follower: Follower | null = null;
+export class DebugSampler {
+  readonly #options: DebugSamplerOptions;
+  #tracer: TupleTracer | null = null;
 
-  constructor(options: DebuggingOptions) {
+  constructor(options: DebugSamplerOptions) {
     this.#options = options;
   }
 
   /** `percentOf` gives the share by component id. It is the same in all workers. */
-  sample(percentOf: (componentId: string) => number, executors: readonly Debugged[]): void {
+  sample(percentOf: (componentId: string) => number, executors: readonly DebugTarget[]): void {
     const { runtime, plan, sightings } = this.#options;
     if (sightings === null) return;
     const spouts = [...plan.components.values()].filter(({ kind }) => kind === "spout");
-    const tracedShare = tracingOf(plan.conf)?.share ?? 0;
-    if (tracedShare === 0 && !spouts.some(({ id }) => percentOf(id) > 0)) this.#follower = null;
+    const tracedShare = readTracingConf(plan.conf)?.share ?? 0;
+    if (tracedShare === 0 && !spouts.some(({ id }) => percentOf(id) > 0)) this.#tracer = null;
     else
-      this.#follower ??= new Follower({
+      this.#tracer ??= new TupleTracer({
         clock: runtime.clock,
         random: runtime.random,
         plan,
         tracedShare,
-        told: sightings.step,
+        onStep: sightings.step,
       });
-    if (this.#follower !== null)
-      this.#follower.tellsValues = [...plan.components.keys()].some((id) => percentOf(id) > 0);
+    if (this.#tracer !== null)
+      this.#tracer.includesValues = [...plan.components.keys()].some((id) => percentOf(id) > 0);
     for (const { componentId, tasks } of executors) {
       const percent = percentOf(componentId);
-      const sampler = percent > 0 && plan.components.has(eventLoggerId) ? this.#sampler(percent) : null;
+      const sampler = percent > 0 && plan.components.has(eventLoggerId) ? this.#createSampler(percent) : null;
       for (const task of tasks) {
-        task.outputs.follower = this.#follower;
+        task.outputs.tracer = this.#tracer;
         task.outputs.sampleBy(sampler);
-        if (task instanceof SpoutTask) task.followPercent = percent;
+        if (task instanceof SpoutTask) task.tracePercent = percent;
       }
     }
   }
 
   /** Decides for each emit at random, as Storm's executors do. */
-  #sampler(percent: number): EmitSampler {
+  #createSampler(percent: number): EmitSampler {
     const { runtime, plan } = this.#options;
     return (outputs, values) => {
       if (runtime.random.float() * 100 >= percent) return;
       const { messageId } = outputs;
-      const words = messageId === null || messageId === undefined ? "" : valueText(messageId);
-      const { id } = componentOf(plan, outputs.taskId);
-      outputs.untracked(outputs.stream(eventLogStream), [id, words, runtime.clock.nowMs(), valuesText(values)]);
+      const messageIdText = messageId === null || messageId === undefined ? "" : formatValue(messageId);
+      const { id } = getComponent(plan, outputs.taskId);
+      outputs.emitUntracked(outputs.stream(eventLogStream), [
+        id,
+        messageIdText,
+        runtime.clock.nowMs(),
+        formatValues(values),
+      ]);
     };
   }
 }

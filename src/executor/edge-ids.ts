@@ -28,7 +28,7 @@ export class EdgeIds {
   }
 
   /** Returns a random integer with 0 ≤ x < bound. */
-  below(bound: number): number {
+  nextInt(bound: number): number {
     this.next();
     return (this.hi >>> 0) % bound;
   }
@@ -54,7 +54,7 @@ export class EdgeIds {
 const idBytes = Buffer.alloc(8);
 
 /** Returns the id as 16 hexadecimal digits. */
-export function idText(hi: number, lo: number): string {
+export function formatId(hi: number, lo: number): string {
   idBytes.writeInt32BE(hi | 0, 0);
   idBytes.writeInt32BE(lo | 0, 4);
   return idBytes.toString("hex");

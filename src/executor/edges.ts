@@ -4,9 +4,9 @@
  * same tree.
  */
 import type { EdgeIds } from "./edge-ids.ts";
-import type { MoreAnchor, Root } from "./tuple.ts";
+import type { ExtraAnchor, Root } from "./tuple.ts";
 
-interface Edge extends MoreAnchor {
+interface Edge extends ExtraAnchor {
   edgeHi: number;
   edgeLo: number;
   /** The next edge whose tree id has the same low half. */

@@ -1,6 +1,6 @@
 /** What the tasks of a worker share: the clock, the outlets, and the listener. */
 import type { Log, Random } from "../base/index.ts";
-import type { Acks } from "./acks.ts";
+import type { AckBatcher } from "./acks.ts";
 import type { RemoteTasks } from "./outputs.ts";
 
 export interface ComponentFailure {
@@ -12,18 +12,18 @@ export interface ComponentFailure {
 
 export interface RunnerListener {
   /** Called when user code threw or rejected. In Storm the worker dies of it. It is called once, and nothing runs afterwards. */
-  failed(failure: ComponentFailure): void;
+  onFailure(failure: ComponentFailure): void;
   /** Called by a collector's `reportError`. The error is recorded, and the task goes on. */
-  reported(failure: ComponentFailure): void;
+  onReportedError(failure: ComponentFailure): void;
   /** Called when the receive queue of these local tasks becomes full, and when it no longer is. Producers in other workers must be told. */
-  pressure(taskIds: readonly number[], full: boolean): void;
+  onPressure(taskIds: readonly number[], full: boolean): void;
 }
 
 export interface TaskEnvironment {
   readonly log: Log;
   readonly random: Random;
   readonly remote: RemoteTasks;
-  readonly acks: Pick<Acks, "lowHalf" | "start" | "ack" | "again" | "fail" | "resetTimeout">;
+  readonly acks: Pick<AckBatcher, "chooseLowHalf" | "start" | "ack" | "prepareRepeat" | "fail" | "resetTimeout">;
   readonly listener: RunnerListener;
   /** A monotonic clock in milliseconds. */
   nowMs(): number;
@@ -43,7 +43,7 @@ export function nowUs(environment: TaskEnvironment): number {
 }
 
 /** Returns the microseconds since an earlier `nowUs`. */
-export function sinceUs(environment: TaskEnvironment, startUs: number): number {
+export function elapsedUsSince(environment: TaskEnvironment, startUs: number): number {
   return (nowUs(environment) - startUs) | 0;
 }
 

@@ -2,7 +2,7 @@
  * The event logger. It writes one line for each tuple that debug sampling has picked. Source of the lines: EventLoggerBolt and
  * IEventLogger.EventInfo of Storm 2.8.
  */
-import { shortened } from "../base/index.ts";
+import { truncateText } from "../base/index.ts";
 import { BaseRichBolt, type Conf, type OutputCollector, type TopologyContext, type Tuple } from "../topology/index.ts";
 
 /** The values that the stream declares. The tuple's own values are text already, so they need not be serializable. */
@@ -26,7 +26,7 @@ export class EventLogger extends BaseRichBolt {
 
   override execute(tuple: Tuple): void {
     const [componentId, messageId, timeMs, values] = tuple.getValues() as Values;
-    this.write(`${javaDate(timeMs)},${componentId},${tuple.getSourceTask()},${messageId},${values}`);
+    this.write(`${formatJavaDate(timeMs)},${componentId},${tuple.getSourceTask()},${messageId},${values}`);
     this.collector.ack(tuple);
   }
 }
@@ -37,13 +37,13 @@ const charactersMax = 1000;
  * Shows values as Java shows a list: `[the, cow]`. Line ends are escaped, so that the text stays one line. It is cut after 1,000
  * characters.
  */
-export function valuesText(values: readonly unknown[]): string {
-  const text = `[${values.map(valueText).join(", ")}]`.replaceAll(/[\r\n]/g, (end) => (end === "\n" ? "\\n" : "\\r"));
-  return shortened(text, charactersMax);
+export function formatValues(values: readonly unknown[]): string {
+  const text = `[${values.map(formatValue).join(", ")}]`.replaceAll(/[\r\n]/g, (end) => (end === "\n" ? "\\n" : "\\r"));
+  return truncateText(text, charactersMax);
 }
 
 /** Shows a message id, or one value of a tuple. It never throws. */
-export function valueText(value: unknown): string {
+export function formatValue(value: unknown): string {
   if (value instanceof Uint8Array) return `[${value.length} bytes]`;
   if (typeof value !== "object" || value === null) return String(value).slice(0, charactersMax + 1);
   try {
@@ -55,7 +55,7 @@ export function valueText(value: unknown): string {
 }
 
 /** Formats a time like `java.util.Date.toString` in UTC. */
-function javaDate(timeMs: number): string {
+function formatJavaDate(timeMs: number): string {
   const [weekday = "", day, month, year, time] = new Date(timeMs).toUTCString().replace(",", "").split(" ");
   return `${weekday} ${month} ${day} ${time} UTC ${year}`;
 }

@@ -8,8 +8,8 @@ import type { TaskTuple } from "./tuple.ts";
 
 /** Told when the queue passes one of its marks. */
 export interface QueuePressure {
-  full(): void;
-  drained(): void;
+  onFull(): void;
+  onDrained(): void;
 }
 
 const initialCapacity = 256;
@@ -66,13 +66,13 @@ export class ExecutorQueue {
 
   private fill(): void {
     this.isFull = true;
-    this.pressure.full();
+    this.pressure.onFull();
   }
 
   private drain(): void {
     if (this.size > this.lowMark) return;
     this.isFull = false;
-    this.pressure.drained();
+    this.pressure.onDrained();
   }
 
   private grow(): void {

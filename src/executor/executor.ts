@@ -49,7 +49,11 @@ export abstract class Executor implements TaskScope {
     this.taskIds = taskIds;
     this.environment = environment;
     this.scope = openTaskScope(this);
-    this.queue = new ExecutorQueue(queueSize, { full: () => this.press(1), drained: () => this.press(-1) }, loop);
+    this.queue = new ExecutorQueue(
+      queueSize,
+      { onFull: () => this.adjustPressure(1), onDrained: () => this.adjustPressure(-1) },
+      loop,
+    );
   }
 
   /** Sends each task a tick tuple every `seconds`. */
@@ -71,7 +75,7 @@ export abstract class Executor implements TaskScope {
   }
 
   /** Says that there is work which no tuple brings. */
-  rouse(): void {
+  wakeUp(): void {
     this.environment.wake();
   }
 
@@ -82,9 +86,9 @@ export abstract class Executor implements TaskScope {
   /** True: nothing moves, though a component may hold tuples until others come. */
   abstract get resting(): boolean;
 
-  private press(change: 1 | -1): void {
+  private adjustPressure(change: 1 | -1): void {
     for (const producer of this.producers) producer.blocked += change;
-    this.environment.listener.pressure(this.taskIds, change === 1);
+    this.environment.listener.onPressure(this.taskIds, change === 1);
   }
 }
 
@@ -123,7 +127,7 @@ export class BoltExecutor extends Executor {
 
   /** The number of tuples that the components hold until others come. */
   get kept(): number {
-    return this.tasks.reduce((sum, { context }) => sum + (context.keeper?.size ?? 0), 0);
+    return this.tasks.reduce((sum, { context }) => sum + (context.holder?.size ?? 0), 0);
   }
 
   step(limit: number): boolean {
@@ -207,11 +211,11 @@ export class SpoutExecutor extends Executor {
           const root = roots[i] as Root;
           task = this.tasks[root.sender - this.firstTask] as SpoutTask;
           this.calls++;
-          task.completed(root);
+          task.onCompleted(root);
         }
       }
       if (done > 0) this.sleepUntilMs = 0;
-      if (!this.active || this.blocked > 0 || this.sleeping()) return done > 0;
+      if (!this.active || this.blocked > 0 || this.isSleeping()) return done > 0;
       let emitted = false;
       for (let call = 0, goesOn = true; goesOn && call < spoutCallsPerStep && this.mayEmit; call++) {
         goesOn = false;
@@ -231,9 +235,9 @@ export class SpoutExecutor extends Executor {
     }
   }
 
-  override rouse(): void {
+  override wakeUp(): void {
     this.sleepUntilMs = 0;
-    super.rouse();
+    super.wakeUp();
   }
 
   complete(root: Root, spoutTask: number): void {
@@ -263,7 +267,7 @@ export class SpoutExecutor extends Executor {
     this.environment.wakeAfter(waitMs);
   }
 
-  private sleeping(): boolean {
+  private isSleeping(): boolean {
     if (this.sleepUntilMs === 0) return false;
     const leftMs = this.sleepUntilMs - this.environment.nowMs();
     if (leftMs > 0) {

@@ -1,5 +1,5 @@
 /** Releases what storm-lab's own components hold when their worker has failed, since `close` and `cleanup` are not called then. */
-import { type Log, messageOf } from "../base/index.ts";
+import { getErrorMessage, type Log } from "../base/index.ts";
 
 /** Runs each clean-up once. An error in one is only logged, so that it never replaces the error that ended the worker. */
 export class FailureCleanups {
@@ -29,7 +29,7 @@ export class FailureCleanups {
     try {
       await cleanup();
     } catch (error) {
-      this.log.info(`a component could not be closed after the failure: ${messageOf(error)}`);
+      this.log.info(`a component could not be closed after the failure: ${getErrorMessage(error)}`);
     }
   }
 }

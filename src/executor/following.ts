@@ -4,10 +4,10 @@
  */
 import type { Clock, Random } from "../base/index.ts";
 import type { TupleStep } from "../topology/index.ts";
-import { idText } from "./edge-ids.ts";
-import { valuesText, valueText } from "./event-logger.ts";
-import { componentOf, type TopologyPlan } from "./plan.ts";
-import type { MoreAnchor, Root, TaskTuple } from "./tuple.ts";
+import { formatId } from "./edge-ids.ts";
+import { formatValue, formatValues } from "./event-logger.ts";
+import { getComponent, type TopologyPlan } from "./plan.ts";
+import type { ExtraAnchor, Root, TaskTuple } from "./tuple.ts";
 
 /** The mark has 20 bits. So one in a million roots of a spout that is not debugged is followed by chance. */
 const markMask = 0xfffff;
@@ -32,18 +32,18 @@ interface Tree {
   steps: number;
 }
 
-export interface FollowerOptions {
+export interface TupleTracerOptions {
   readonly clock: Clock;
   readonly random: Random;
   readonly plan: TopologyPlan;
   /** The share of roots that are traced, from 0 to 1. */
   readonly tracedShare: number;
-  readonly told: (step: TupleStep) => void;
+  readonly onStep: (step: TupleStep) => void;
 }
 
 /** The public methods are tiny, since the compiler copies them into the hot path. */
-export class Follower {
-  readonly #options: FollowerOptions;
+export class TupleTracer {
+  readonly #options: TupleTracerOptions;
   readonly #tracedBelow: number;
   /** The time from which a spout task may follow another root, by task id. */
   readonly #nextMs = new Map<number, number>();
@@ -53,21 +53,21 @@ export class Follower {
   #aheadMs = Number.NEGATIVE_INFINITY;
   readonly #trees = new Map<number, Tree>();
   /** Only people who debug see a tuple's values. Spans have none. */
-  tellsValues = true;
+  includesValues = true;
 
-  constructor(options: FollowerOptions) {
+  constructor(options: TupleTracerOptions) {
     this.#options = options;
     this.#tracedBelow = Math.ceil(options.tracedShare * (markMask + 1)) | 0;
   }
 
   /** Makes the high half of a new root's id from a random one. It has the mark if the root is to be followed, and surely not otherwise. */
-  rootHalf(hi: number, taskId: number, percent: number): number {
+  markRoot(hi: number, taskId: number, percent: number): number {
     // The bits that the mark replaces are random, so they decide the sampling.
     const bits = hi & markMask;
-    return bits >= this.#tracedBelow && bits !== mark && percent === 0 ? hi : this.#chosenHalf(hi, taskId, percent);
+    return bits >= this.#tracedBelow && bits !== mark && percent === 0 ? hi : this.#sampleRoot(hi, taskId, percent);
   }
 
-  #chosenHalf(hi: number, taskId: number, percent: number): number {
+  #sampleRoot(hi: number, taskId: number, percent: number): number {
     const isSampled = (hi & markMask) < this.#tracedBelow;
     if ((isSampled && this.#mayTrace(taskId)) || (percent > 0 && this.#isDue(taskId, percent)))
       return (hi & ~markMask) | mark;
@@ -90,75 +90,75 @@ export class Follower {
   }
 
   /** Reports the beginning or the end of the root itself, in its spout task. */
-  rootIs(step: RootStep, hi: number, lo: number, taskId: number, messageId: unknown): void {
-    if (isMarked(hi)) this.#rootIs(step, hi, lo, taskId, messageId);
+  traceRoot(step: RootStep, hi: number, lo: number, taskId: number, messageId: unknown): void {
+    if (isMarked(hi)) this.#traceRoot(step, hi, lo, taskId, messageId);
   }
 
-  #rootIs(step: RootStep, hi: number, lo: number, taskId: number, messageId: unknown): void {
-    const { id: component } = componentOf(this.#options.plan, taskId);
-    const told = {
+  #traceRoot(step: RootStep, hi: number, lo: number, taskId: number, messageId: unknown): void {
+    const { id: component } = getComponent(this.#options.plan, taskId);
+    const event = {
       step: step === "timed-out" ? "given-up" : step,
-      root: idText(hi, lo),
+      root: formatId(hi, lo),
       component,
       task: taskId,
-      messageId: valueText(messageId),
+      messageId: formatValue(messageId),
       timeMs: this.#nowMs(),
     } as const;
-    this.#options.told(step === "timed-out" ? { ...told, timedOut: true } : told);
-    if (step !== "rooted") this.#trees.delete(keyOf(hi, lo));
+    this.#options.onStep(step === "timed-out" ? { ...event, timedOut: true } : event);
+    if (step !== "rooted") this.#trees.delete(toTreeKey(hi, lo));
   }
 
-  emitted(tuple: TaskTuple, anchors: readonly TaskTuple[]): void {
-    if (mayBeFollowed(tuple)) this.#emitted(tuple, anchors);
+  traceEmit(tuple: TaskTuple, anchors: readonly TaskTuple[]): void {
+    if (mayBeTraced(tuple)) this.#traceEmit(tuple, anchors);
   }
 
-  tupleIs(step: "executed" | "acked" | "failed", tuple: TaskTuple): void {
-    if (mayBeFollowed(tuple)) this.#tupleIs(step, tuple);
+  traceTuple(step: "executed" | "acked" | "failed", tuple: TaskTuple): void {
+    if (mayBeTraced(tuple)) this.#traceTuple(step, tuple);
   }
 
-  #emitted(tuple: TaskTuple, anchors: readonly TaskTuple[]): void {
-    for (const edge of followedEdges(tuple)) {
+  #traceEmit(tuple: TaskTuple, anchors: readonly TaskTuple[]): void {
+    for (const edge of listTracedEdges(tuple)) {
       const above: string[] = [];
       for (const anchor of anchors) {
-        for (const { root, edgeHi, edgeLo } of followedEdges(anchor))
-          if (root.hi === edge.root.hi && root.lo === edge.root.lo) above.push(idText(edgeHi, edgeLo));
+        for (const { root, edgeHi, edgeLo } of listTracedEdges(anchor))
+          if (root.hi === edge.root.hi && root.lo === edge.root.lo) above.push(formatId(edgeHi, edgeLo));
       }
-      const tree = this.#treeOf(edge.root);
+      const tree = this.#getTree(edge.root);
       if (++tree.steps > stepsMax) continue;
-      this.#options.told({
+      this.#options.onStep({
         step: "emitted",
         root: tree.root,
-        id: idText(edge.edgeHi, edge.edgeLo),
+        id: formatId(edge.edgeHi, edge.edgeLo),
         anchors: above,
         component: tuple.getSourceComponent(),
         task: tuple.sourceTask,
         stream: tuple.getSourceStreamId(),
-        toComponent: componentOf(this.#options.plan, tuple.targetTask).id,
+        toComponent: getComponent(this.#options.plan, tuple.targetTask).id,
         toTask: tuple.targetTask,
-        values: this.tellsValues ? valuesText(tuple.values) : "",
+        values: this.includesValues ? formatValues(tuple.values) : "",
         timeMs: this.#nowMs(),
       });
     }
   }
 
-  #tupleIs(step: "executed" | "acked" | "failed", tuple: TaskTuple): void {
+  #traceTuple(step: "executed" | "acked" | "failed", tuple: TaskTuple): void {
     const { componentId: source, streamId: stream } = tuple.stream;
-    for (const edge of followedEdges(tuple)) {
-      const tree = this.#treeOf(edge.root);
+    for (const edge of listTracedEdges(tuple)) {
+      const tree = this.#getTree(edge.root);
       if (++tree.steps > stepsMax) continue;
       const { root } = tree;
-      const id = idText(edge.edgeHi, edge.edgeLo);
+      const id = formatId(edge.edgeHi, edge.edgeLo);
       const timeMs = this.#nowMs();
-      if (step === "executed") this.#options.told({ step, task: tuple.targetTask, source, stream, root, id, timeMs });
-      else this.#options.told({ step, root, id, timeMs });
+      if (step === "executed") this.#options.onStep({ step, task: tuple.targetTask, source, stream, root, id, timeMs });
+      else this.#options.onStep({ step, root, id, timeMs });
     }
   }
 
-  #treeOf({ hi, lo }: Root): Tree {
-    const key = keyOf(hi, lo);
+  #getTree({ hi, lo }: Root): Tree {
+    const key = toTreeKey(hi, lo);
     const known = this.#trees.get(key);
     if (known !== undefined) return known;
-    const tree = { root: idText(hi, lo), steps: 0 };
+    const tree = { root: formatId(hi, lo), steps: 0 };
     this.#trees.set(key, tree);
     if (this.#trees.size > treesMax) this.#trees.delete(this.#trees.keys().next().value as number);
     return tree;
@@ -179,7 +179,7 @@ export class Follower {
 }
 
 /** Most tuples are not followed. This test comes before anything is allocated for them. */
-export function mayBeFollowed({ root, more }: TaskTuple): boolean {
+export function mayBeTraced({ root, more }: TaskTuple): boolean {
   return more !== null || (root !== null && isMarked(root.hi));
 }
 
@@ -188,13 +188,13 @@ function isMarked(hi: number): boolean {
 }
 
 /** Returns the tuple's edge in each followed tree. */
-function followedEdges(tuple: TaskTuple): MoreAnchor[] {
+function listTracedEdges(tuple: TaskTuple): ExtraAnchor[] {
   const { root, edgeHi, edgeLo, more } = tuple;
   const own = root !== null && isMarked(root.hi) ? [{ root, edgeHi, edgeLo }] : [];
   return more === null ? own : [...own, ...more.filter((edge) => isMarked(edge.root.hi))];
 }
 
 /** Returns the 44 bits of a followed root's id that are not the mark. */
-function keyOf(hi: number, lo: number): number {
+function toTreeKey(hi: number, lo: number): number {
   return (hi >>> 20) * 2 ** 32 + (lo >>> 0);
 }

@@ -1,11 +1,11 @@
 /** Finds out whether anything in a worker still moves. At the end of a local run, it makes components release the tuples that they hold. */
-import type { Acks } from "./acks.ts";
+import type { AckBatcher } from "./acks.ts";
 import type { BoltExecutor, Executor, SpoutExecutor } from "./executor.ts";
-import { depths, type TopologyPlan } from "./plan.ts";
+import { computeDepths, type TopologyPlan } from "./plan.ts";
 
 export interface IdleCheckOptions {
   readonly plan: TopologyPlan;
-  readonly acks: Acks;
+  readonly acks: AckBatcher;
   readonly spouts: readonly SpoutExecutor[];
   readonly bolts: readonly BoltExecutor[];
   readonly systemBolts: readonly BoltExecutor[];
@@ -21,33 +21,33 @@ export class IdleCheck {
 
   /** True: nothing is queued or pending, and every spout task says that it is exhausted. */
   get quiet(): boolean {
-    return this.#every((executor) => executor.quiet);
+    return this.#checkAll((executor) => executor.quiet);
   }
 
   /** True: nothing moves, though components may hold tuples until others come. */
   get resting(): boolean {
-    return this.#every((executor) => executor.resting);
+    return this.#checkAll((executor) => executor.resting);
   }
 
   /** The lowest depth of a component that holds tuples until others come. Null: there is none. */
   get keptAt(): number | null {
     const keeping = this.#options.bolts.filter((bolt) => bolt.kept > 0);
-    return keeping.length === 0 ? null : Math.min(...keeping.map((bolt) => this.#depth(bolt)));
+    return keeping.length === 0 ? null : Math.min(...keeping.map((bolt) => this.#getDepth(bolt)));
   }
 
   /** Tells the components at this depth that no further tuples will come. */
-  letGo(depth: number): void {
+  releaseHeld(depth: number): void {
     for (const bolt of this.#options.bolts)
-      if (this.#depth(bolt) === depth) for (const { context } of bolt.tasks) context.keeper?.letGo();
+      if (this.#getDepth(bolt) === depth) for (const { context } of bolt.tasks) context.holder?.releaseHeld();
   }
 
-  #every(isStill: (executor: Executor) => boolean): boolean {
+  #checkAll(isStill: (executor: Executor) => boolean): boolean {
     const { acks, spouts, bolts, systemBolts } = this.#options;
     return !acks.pending && spouts.every(isStill) && bolts.every(isStill) && systemBolts.every(isStill);
   }
 
-  #depth({ componentId }: Executor): number {
-    this.#depthOf ??= depths(this.#options.plan);
+  #getDepth({ componentId }: Executor): number {
+    this.#depthOf ??= computeDepths(this.#options.plan);
     return this.#depthOf.get(componentId) ?? 0;
   }
 }

@@ -9,20 +9,20 @@ export {
   snapshotSpout,
   type TaskCounters,
 } from "./counters.ts";
-export type { Sightings } from "./debugging.ts";
-export { EdgeIds, idText } from "./edge-ids.ts";
+export type { DebugSink } from "./debugging.ts";
+export { EdgeIds, formatId } from "./edge-ids.ts";
 export type { ComponentFailure, RunnerListener, TaskEnvironment } from "./environment.ts";
 export { BoltExecutor, type Executor } from "./executor.ts";
 export { Loop } from "./loop.ts";
-export { type ComponentMetrics, componentMetrics, summarizeTask, type TaskMetrics } from "./metrics.ts";
+export { aggregateMetrics, type ComponentMetrics, summarizeTask, type TaskMetrics } from "./metrics.ts";
 export type { RemoteOutlet } from "./outputs.ts";
 export { OutStream, TaskOutputs } from "./outputs.ts";
 export {
   ackAck,
   ackerId,
   ackFail,
-  componentOf,
   type ExecutorRange,
+  getComponent,
   type PlannedComponent,
   planTopology,
   StreamInfo,
@@ -34,6 +34,6 @@ export { TaskRunner } from "./runner.ts";
 export { SpoutTask } from "./spout-task.ts";
 export type { WorkerIdentity } from "./task-context.ts";
 export { TaskContext, type TaskSystem } from "./task-context.ts";
-export { type AuthorScope, authorScope, inModuleScope, openTaskScope, type TaskScope } from "./task-scope.ts";
-export { type Tracing, tracingOf } from "./tracing.ts";
-export { type MoreAnchor, Root, TaskTuple } from "./tuple.ts";
+export { getUserCodeScope, openTaskScope, runInModuleScope, type TaskScope, type UserCodeScope } from "./task-scope.ts";
+export { readTracingConf, type TracingConf } from "./tracing.ts";
+export { type ExtraAnchor, Root, TaskTuple } from "./tuple.ts";

@@ -5,7 +5,7 @@ const multiplierLow = 0x5deece66d % 0x1000000;
 const half = 0x1000000;
 
 /** Returns the first two `nextInt(bound)` of `new Random(seed)`. If both are equal, the second is increased by one. */
-export function javaRandomPair(seed: number, bound: number): [number, number] {
+export function pickJavaRandomPair(seed: number, bound: number): [number, number] {
   const random = new JavaRandom(seed);
   const first = random.nextInt(bound);
   const second = random.nextInt(bound);

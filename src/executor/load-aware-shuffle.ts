@@ -4,7 +4,7 @@
  * only the local ones again. Source: Storm's LoadAwareShuffleGrouping (weights 100, +1 near the lowest load, −10 otherwise).
  */
 import type { EdgeIds } from "./edge-ids.ts";
-import { isNear, type LoadOf, Route, shuffled, type Target } from "./routes.ts";
+import { isNear, type LoadLookup, Route, shuffle, type Target } from "./routes.ts";
 
 const weightMax = 100;
 const weightGain = 1;
@@ -48,7 +48,7 @@ export class LoadAwareShuffleRoute extends Route {
     return index;
   }
 
-  override refreshLoad(loadOf: LoadOf, busy: number): void {
+  override refreshLoad(loadOf: LoadLookup, busy: number): void {
     const loads = this.targets.map((target) => loadOf(target.taskId));
     this.moveScope(loads, busy);
     const lowest = Math.min(...this.scope.map((index) => loads[index] as number));
@@ -80,7 +80,7 @@ export class LoadAwareShuffleRoute extends Route {
       const share = Math.max(1, Math.floor((size * (this.weights[index] as number)) / total));
       for (let slot = 0; slot < share; slot++) slots.push(index);
     }
-    this.ring = shuffled(slots, this.ids);
+    this.ring = shuffle(slots, this.ids);
     this.next = 0;
   }
 }

@@ -2,13 +2,13 @@
 import type { Runtime, Timer } from "../base/index.ts";
 import type { BoltExecutor, Executor, SpoutExecutor } from "./executor.ts";
 import type { RemoteOutlet } from "./outputs.ts";
-import type { LoadOf, Route } from "./routes.ts";
+import type { LoadLookup, Route } from "./routes.ts";
 import type { TaskCalls } from "./task-calls.ts";
-import type { Turns } from "./turns.ts";
+import type { TurnScheduler } from "./turns.ts";
 
-export interface LoadsOptions {
+export interface LoadMonitorOptions {
   readonly runtime: Runtime;
-  readonly turns: Turns;
+  readonly turns: TurnScheduler;
   readonly calls: TaskCalls;
   /** The tasks elsewhere that take no more tuples. */
   readonly held: ReadonlySet<number>;
@@ -18,15 +18,15 @@ export interface LoadsOptions {
 
 const refreshMs = 1000;
 
-export class Loads {
+export class LoadMonitor {
   /** The share of the last second that turns took, from 0 to 1. */
   busyShare = 0;
-  readonly #options: LoadsOptions;
+  readonly #options: LoadMonitorOptions;
   #timer: Timer | null = null;
   /** The processor time of the process at the last look. Null: the system does not tell it. */
   #cpuMs: number | null = null;
 
-  constructor(options: LoadsOptions) {
+  constructor(options: LoadMonitorOptions) {
     this.#options = options;
   }
 
@@ -42,7 +42,7 @@ export class Loads {
   #takeBusyShare(): number {
     const { processes } = this.#options.runtime;
     const before = this.#cpuMs;
-    this.#cpuMs = processes.cpuMs(processes.pid);
+    this.#cpuMs = processes.getCpuMs(processes.pid);
     const hadMs = before === null || this.#cpuMs === null ? refreshMs : this.#cpuMs - before;
     this.busyShare = Math.min(this.#options.turns.takeBusyMs() / refreshMs, 1);
     return Math.min(this.busyShare, hadMs / refreshMs);
@@ -51,7 +51,7 @@ export class Loads {
   #refresh(executors: readonly (SpoutExecutor | BoltExecutor)[]): void {
     const { remote, held, calls, executorOf } = this.#options;
     const busy = this.#takeBusyShare();
-    const loadOf: LoadOf = (taskId) => {
+    const getLoad: LoadLookup = (taskId) => {
       const executor = executorOf(taskId);
       if (executor !== undefined) return Math.min(1, executor.queue.load);
       return held.has(taskId) ? 1 : remote.loadOf(taskId);
@@ -64,13 +64,13 @@ export class Loads {
         const refresh = (): void => {
           for (const out of outputs.streams.values()) {
             for (const route of out.routes) {
-              if (!done.has(route)) route.refreshLoad(loadOf, busy);
+              if (!done.has(route)) route.refreshLoad(getLoad, busy);
               done.add(route);
             }
           }
         };
         try {
-          calls.now(context, refresh);
+          calls.runSync(context, refresh);
         } catch {
           return;
         }

@@ -1,6 +1,6 @@
 /** Sums up the snapshots of tasks, by task and by component. This code is pure. */
 import type { TaskSnapshot } from "./counters.ts";
-import { addLatency, type LatencySnapshot, meanMs, noLatency, quantileMs } from "./stats.ts";
+import { addLatency, computeMeanMs, computeQuantileMs, type LatencySnapshot, noLatency } from "./stats.ts";
 import type { UserMetrics } from "./task-context.ts";
 
 export interface TaskMetrics extends UserMetrics {
@@ -75,16 +75,16 @@ export function summarizeTask(snapshot: TaskSnapshot, userMetrics: UserMetrics):
 }
 
 /** `uptimeMs` is how long the tasks have run. Capacity is measured over this time (Storm: ten minutes at most). */
-export function componentMetrics(tasks: readonly TaskMetrics[], uptimeMs: number): Record<string, ComponentMetrics> {
+export function aggregateMetrics(tasks: readonly TaskMetrics[], uptimeMs: number): Record<string, ComponentMetrics> {
   const byComponent = Map.groupBy(tasks, (task) => task.componentId);
   return Object.fromEntries([...byComponent].map(([id, group]) => [id, sumUp(group, uptimeMs)]));
 }
 
 function sumUp(tasks: readonly TaskMetrics[], uptimeMs: number): ComponentMetrics {
   const sum = (pick: (task: TaskMetrics) => number) => tasks.reduce((total, task) => total + pick(task), 0);
-  const times = (pick: (task: TaskMetrics) => LatencySnapshot) => tasks.map(pick).reduce(addLatency, noLatency);
-  const complete = times((task) => task.complete);
-  const capacities = tasks.map((task) => (task.executed * meanMs(task.execute)) / Math.max(1, uptimeMs));
+  const sumLatencies = (pick: (task: TaskMetrics) => LatencySnapshot) => tasks.map(pick).reduce(addLatency, noLatency);
+  const complete = sumLatencies((task) => task.complete);
+  const capacities = tasks.map((task) => (task.executed * computeMeanMs(task.execute)) / Math.max(1, uptimeMs));
   return {
     kind: tasks[0]?.kind ?? "bolt",
     tasks: tasks.length,
@@ -93,16 +93,16 @@ function sumUp(tasks: readonly TaskMetrics[], uptimeMs: number): ComponentMetric
     acked: sum((task) => task.acked),
     failed: sum((task) => task.failed),
     executed: sum((task) => task.executed),
-    executeLatencyMs: meanMs(times((task) => task.execute)),
-    processLatencyMs: meanMs(times((task) => task.process)),
-    completeLatencyMs: meanMs(complete),
-    completeLatencyP99Ms: quantileMs(complete, 0.99),
+    executeLatencyMs: computeMeanMs(sumLatencies((task) => task.execute)),
+    processLatencyMs: computeMeanMs(sumLatencies((task) => task.process)),
+    completeLatencyMs: computeMeanMs(complete),
+    completeLatencyP99Ms: computeQuantileMs(complete, 0.99),
     capacity: Math.max(0, ...capacities),
-    ...usersOf(tasks),
+    ...sumUserMetrics(tasks),
   };
 }
 
-function usersOf(tasks: readonly TaskMetrics[]): Pick<ComponentMetrics, "counters" | "gauges"> {
+function sumUserMetrics(tasks: readonly TaskMetrics[]): Pick<ComponentMetrics, "counters" | "gauges"> {
   const counters = new Map<string, number>();
   const gauges = new Map<string, Record<number, number>>();
   for (const task of tasks) {

@@ -6,10 +6,10 @@ import { exitCodes, StormLabError } from "../base/index.ts";
 import { isSystemId, type TaskHook } from "../topology/index.ts";
 import type { EdgeIds } from "./edge-ids.ts";
 import { Edges } from "./edges.ts";
-import { type Follower, mayBeFollowed } from "./following.ts";
+import { mayBeTraced, type TupleTracer } from "./following.ts";
 import type { Loop } from "./loop.ts";
 import type { StreamInfo } from "./plan.ts";
-import type { LoadOf, Route, Target } from "./routes.ts";
+import type { LoadLookup, Route, Target } from "./routes.ts";
 import { SpoutStats } from "./stats.ts";
 import { type Root, TaskTuple } from "./tuple.ts";
 
@@ -25,7 +25,7 @@ export interface RemoteOutlet extends RemoteTasks {
   /** Called at the end of a turn. What was sent leaves now. */
   flush(): void;
   /** The last known load of a task in another worker, from 0 to 1. */
-  loadOf: LoadOf;
+  loadOf: LoadLookup;
 }
 
 /** One stream that the task may emit to. */
@@ -58,20 +58,20 @@ export class OutStream {
   }
 
   /** Says whether somebody wants to know of each emit. */
-  listened(isListened: boolean): void {
+  setObserved(isListened: boolean): void {
     this.sole = isListened ? null : this.only;
   }
 
   /** Counts one emit that went to this number of tasks. */
-  went(tasks: number): void {
+  countEmit(tasks: number): void {
     this.further += tasks - 1;
   }
 
   /** Throws SL-EMIT-VALUES. */
   check(values: readonly unknown[]): void {
     const { width } = this;
-    if (!Array.isArray(values) || values.length !== width) throw wrongValues(this.info, values);
-    for (let i = 0; i < width; i++) if (values[i] === undefined) throw wrongValues(this.info, values);
+    if (!Array.isArray(values) || values.length !== width) throw wrongValuesError(this.info, values);
+    for (let i = 0; i < width; i++) if (values[i] === undefined) throw wrongValuesError(this.info, values);
   }
 }
 
@@ -89,7 +89,7 @@ export class TaskOutputs {
   /** The message id of the spout's current emit. It is set only while emits are sampled. */
   messageId: unknown = null;
   /** Null: no tuple is followed. */
-  follower: Follower | null = null;
+  tracer: TupleTracer | null = null;
   /** The stream "default". Null: there is none, or `close` was called. */
   private defaultStream: OutStream | null = null;
   private readonly remote: RemoteTasks;
@@ -111,7 +111,7 @@ export class TaskOutputs {
   }
 
   /** These hooks are told of every emit. */
-  tell(hooks: readonly TaskHook[]): void {
+  setHooks(hooks: readonly TaskHook[]): void {
     this.hooks = hooks;
     this.listen();
   }
@@ -135,10 +135,10 @@ export class TaskOutputs {
   /** Throws SL-EMIT-STREAM and SL-EMIT-CLOSED. */
   stream(streamId: string | null): OutStream {
     if (streamId === null && this.defaultStream !== null) return this.defaultStream;
-    return this.named(streamId ?? "default");
+    return this.resolveStream(streamId ?? "default");
   }
 
-  untracked(out: OutStream, values: readonly unknown[]): readonly number[] {
+  emitUntracked(out: OutStream, values: readonly unknown[]): readonly number[] {
     const { sole } = out;
     out.emitted++;
     if (sole !== null) {
@@ -154,63 +154,63 @@ export class TaskOutputs {
   }
 
   /** Emits a root's first tuples. Their edges gather in the root, which then has to send the acker an init. */
-  rooted(out: OutStream, values: readonly unknown[], root: Root): readonly number[] {
+  emitRoot(out: OutStream, values: readonly unknown[], root: Root): readonly number[] {
     const { sole } = out;
     out.emitted++;
     if (sole !== null) {
       const target = sole.targets[sole.pick(values)] as Target;
-      this.deliver(target, this.rootedTuple(out, values, root, target));
+      this.deliver(target, this.createRootTuple(out, values, root, target));
       return target.only;
     }
-    return this.toEach(out, values, (target) => this.rootedTuple(out, values, root, target));
+    return this.toEach(out, values, (target) => this.createRootTuple(out, values, root, target));
   }
 
-  rootedTo(out: OutStream, values: readonly unknown[], root: Root, target: Target): void {
+  emitRootTo(out: OutStream, values: readonly unknown[], root: Root, target: Target): void {
     out.emitted++;
-    this.deliver(target, this.rootedTuple(out, values, root, target));
-    this.tellOf(out, values, target.only);
+    this.deliver(target, this.createRootTuple(out, values, root, target));
+    this.notifyEmit(out, values, target.only);
   }
 
-  anchored(out: OutStream, values: readonly unknown[], anchor: TaskTuple): readonly number[] {
-    if (anchor.root === null) return this.untracked(out, values);
+  emitAnchored(out: OutStream, values: readonly unknown[], anchor: TaskTuple): readonly number[] {
+    if (anchor.root === null) return this.emitUntracked(out, values);
     const { sole } = out;
     out.emitted++;
     if (sole !== null) {
       const target = sole.targets[sole.pick(values)] as Target;
-      this.deliver(target, this.child(out, values, anchor, target));
+      this.deliver(target, this.createChild(out, values, anchor, target));
       return target.only;
     }
-    return this.toEach(out, values, (target) => this.child(out, values, anchor, target));
+    return this.toEach(out, values, (target) => this.createChild(out, values, anchor, target));
   }
 
-  anchoredToMany(out: OutStream, values: readonly unknown[], anchors: readonly TaskTuple[]): readonly number[] {
+  emitMultiAnchored(out: OutStream, values: readonly unknown[], anchors: readonly TaskTuple[]): readonly number[] {
     out.emitted++;
-    return this.toEach(out, values, (target) => this.childOfMany(out, values, anchors, target));
+    return this.toEach(out, values, (target) => this.createMultiChild(out, values, anchors, target));
   }
 
-  directUntracked(out: OutStream, values: readonly unknown[], target: Target): void {
+  emitDirectUntracked(out: OutStream, values: readonly unknown[], target: Target): void {
     out.emitted++;
     this.deliver(target, new TaskTuple(values, out.info, this.taskId, target.taskId, null, 0, 0));
-    this.tellOf(out, values, target.only);
+    this.notifyEmit(out, values, target.only);
   }
 
-  direct(out: OutStream, values: readonly unknown[], anchors: readonly TaskTuple[], target: Target): void {
+  emitDirect(out: OutStream, values: readonly unknown[], anchors: readonly TaskTuple[], target: Target): void {
     out.emitted++;
-    this.deliver(target, this.childOfMany(out, values, anchors, target));
-    this.tellOf(out, values, target.only);
+    this.deliver(target, this.createMultiChild(out, values, anchors, target));
+    this.notifyEmit(out, values, target.only);
   }
 
   /** Throws SL-EMIT-DIRECT. */
-  directTarget(out: OutStream, taskId: number): Target {
+  getDirectTarget(out: OutStream, taskId: number): Target {
     const target = out.directTargets.get(taskId);
-    if (target === undefined) throw wrongDirect(out, taskId);
+    if (target === undefined) throw directEmitError(out, taskId);
     return target;
   }
 
-  private named(streamId: string): OutStream {
+  private resolveStream(streamId: string): OutStream {
     if (this.closed) throw emitClosed(this.taskId);
     const stream = this.streams.get(streamId);
-    if (stream === undefined) throw unknownStream(streamId, [...this.streams.keys()]);
+    if (stream === undefined) throw unknownStreamError(streamId, [...this.streams.keys()]);
     return stream;
   }
 
@@ -223,27 +223,27 @@ export class TaskOutputs {
     if (this.loop.idle) this.loop.wake();
   }
 
-  private rootedTuple(out: OutStream, values: readonly unknown[], root: Root, target: Target): TaskTuple {
+  private createRootTuple(out: OutStream, values: readonly unknown[], root: Root, target: Target): TaskTuple {
     const { ids } = this;
     ids.next();
     root.fold(ids.hi, ids.lo);
     const tuple = new TaskTuple(values, out.info, this.taskId, target.taskId, root, ids.hi, ids.lo);
-    if (this.follower !== null) this.follower.emitted(tuple, noAnchors);
+    if (this.tracer !== null) this.tracer.traceEmit(tuple, noAnchors);
     return tuple;
   }
 
-  private child(out: OutStream, values: readonly unknown[], anchor: TaskTuple, target: Target): TaskTuple {
+  private createChild(out: OutStream, values: readonly unknown[], anchor: TaskTuple, target: Target): TaskTuple {
     const { ids } = this;
     ids.next();
-    hang(ids, anchor);
+    addEdge(ids, anchor);
     const tuple = new TaskTuple(values, out.info, this.taskId, target.taskId, anchor.root, ids.hi, ids.lo);
     if (anchor.more !== null) tuple.more = anchor.more.map(({ root }) => ({ root, edgeHi: ids.hi, edgeLo: ids.lo }));
-    if (this.follower !== null && mayBeFollowed(tuple)) this.follower.emitted(tuple, [anchor]);
+    if (this.tracer !== null && mayBeTraced(tuple)) this.tracer.traceEmit(tuple, [anchor]);
     return tuple;
   }
 
   /** Makes a tuple with one edge for each anchor. */
-  private childOfMany(
+  private createMultiChild(
     out: OutStream,
     values: readonly unknown[],
     anchors: readonly TaskTuple[],
@@ -254,7 +254,7 @@ export class TaskOutputs {
       if (anchor.root === null) continue;
       const { ids } = this;
       ids.next();
-      hang(ids, anchor);
+      addEdge(ids, anchor);
       edges.add(anchor.root, ids);
       for (const { root } of anchor.more ?? []) edges.add(root, ids);
     }
@@ -262,7 +262,7 @@ export class TaskOutputs {
     if (first === undefined) return new TaskTuple(values, out.info, this.taskId, target.taskId, null, 0, 0);
     const tuple = new TaskTuple(values, out.info, this.taskId, target.taskId, first.root, first.edgeHi, first.edgeLo);
     if (rest.length > 0) tuple.more = rest;
-    if (this.follower !== null) this.follower.emitted(tuple, anchors);
+    if (this.tracer !== null) this.tracer.traceEmit(tuple, anchors);
     return tuple;
   }
 
@@ -279,16 +279,16 @@ export class TaskOutputs {
         else tasks.push(target.taskId);
       }
     }
-    out.went(tasks === null ? 0 : tasks.length);
-    this.tellOf(out, values, tasks ?? noTasks);
+    out.countEmit(tasks === null ? 0 : tasks.length);
+    this.notifyEmit(out, values, tasks ?? noTasks);
     return tasks ?? noTasks;
   }
 
   private listen(): void {
-    for (const stream of this.streams.values()) stream.listened(this.hooks.length > 0 || this.sampler !== null);
+    for (const stream of this.streams.values()) stream.setObserved(this.hooks.length > 0 || this.sampler !== null);
   }
 
-  private tellOf(out: OutStream, values: readonly unknown[], outTasks: readonly number[]): void {
+  private notifyEmit(out: OutStream, values: readonly unknown[], outTasks: readonly number[]): void {
     if (this.sampler !== null && !out.info.system) this.sampler(this, values);
     if (this.hooks.length === 0) return;
     const info = { values, stream: out.info.streamId, taskId: this.taskId, outTasks };
@@ -300,13 +300,13 @@ export class TaskOutputs {
  * Adds a new edge below a tuple, in all its trees. If the anchor is already acked or failed, the acker is not told, as in Storm. The tree
  * then times out.
  */
-function hang(edge: EdgeIds, anchor: TaskTuple): void {
+function addEdge(edge: EdgeIds, anchor: TaskTuple): void {
   if (anchor.settled) return;
   anchor.root?.fold(edge.hi, edge.lo);
   if (anchor.more !== null) for (const { root } of anchor.more) root.fold(edge.hi, edge.lo);
 }
 
-function wrongValues(stream: StreamInfo, values: unknown): StormLabError {
+function wrongValuesError(stream: StreamInfo, values: unknown): StormLabError {
   const fields = stream.fields.names;
   const where = `stream "${stream.streamId}" of "${stream.componentId}"`;
   const undefinedAt = Array.isArray(values) ? [...values].indexOf(undefined) : -1;
@@ -326,7 +326,7 @@ function wrongValues(stream: StreamInfo, values: unknown): StormLabError {
   });
 }
 
-function unknownStream(streamId: string, known: readonly string[]): StormLabError {
+function unknownStreamError(streamId: string, known: readonly string[]): StormLabError {
   const declared = known.filter((id) => !isSystemId(id)).join(", ") || "none";
   return new StormLabError({
     code: "SL-EMIT-STREAM",
@@ -337,7 +337,7 @@ function unknownStream(streamId: string, known: readonly string[]): StormLabErro
   });
 }
 
-function wrongDirect(out: OutStream, taskId: number): StormLabError {
+function directEmitError(out: OutStream, taskId: number): StormLabError {
   const { info } = out;
   const why = info.direct
     ? `the tasks that subscribe to it by direct grouping are: ${[...out.directTargets.keys()].join(", ") || "none"}`

@@ -9,14 +9,14 @@ import {
   type ComponentSpec,
   type Conf,
   Constants,
-  countsForComponent,
+  countTasks,
   Fields,
   type InputSpec,
+  isComponentKey,
   isSystemId,
   mergeConf,
   partitionFixed,
   type TopologyDescription,
-  taskCount,
   topologyDefaults,
 } from "../topology/index.ts";
 
@@ -98,22 +98,22 @@ export function planTopology(
 ): TopologyPlan {
   const conf = mergeConf(topologyDefaults, topologyConf);
   const ackers = (conf["topology.acker.executors"] ?? conf["topology.workers"]) as number;
-  const eventLoggers = eventLoggersOf(conf);
+  const eventLoggers = countEventLoggers(conf);
   const streams = new StreamNumbers();
   const components = new Map<string, PlannedComponent>();
   const executors: ExecutorPlan[] = [];
   const componentOfTask: string[] = [];
   const drafts: Draft[] = [...description.components];
-  if (ackers > 0) drafts.push(ackerDraft(ackers, description));
-  if (eventLoggers > 0) drafts.push(eventLoggerDraft(eventLoggers, description));
+  if (ackers > 0) drafts.push(createAckerDraft(ackers, description));
+  if (eventLoggers > 0) drafts.push(createEventLoggerDraft(eventLoggers, description));
   for (const draft of drafts.sort((a, b) => (a.id < b.id ? -1 : 1))) {
-    const count = counts(draft.parallelismHint, mergeConf(conf, draft.conf), isSystemKind(draft.kind));
+    const count = computeParallelism(draft.parallelismHint, mergeConf(conf, draft.conf), isSystemKind(draft.kind));
     const tasks = Array.from({ length: count.tasks }, () => componentOfTask.push(draft.id));
     for (const range of partitionFixed(tasks, count.executors)) executors.push({ componentId: draft.id, tasks: range });
     components.set(draft.id, {
       id: draft.id,
       kind: draft.kind,
-      conf: mergeConf(conf, Object.fromEntries(Object.entries(draft.conf).filter(([key]) => countsForComponent(key)))),
+      conf: mergeConf(conf, Object.fromEntries(Object.entries(draft.conf).filter(([key]) => isComponentKey(key)))),
       inputs: draft.inputs,
       tasks,
       streams: streams.add(draft.id, draft.streams, [
@@ -129,19 +129,19 @@ export function planTopology(
     components,
     componentOfTask,
     streams: streams.all,
-    executors: ranges === undefined ? executors : ranges.map((range) => executorOf(range, componentOfTask)),
+    executors: ranges === undefined ? executors : ranges.map((range) => planExecutor(range, componentOfTask)),
     ackerTasks,
     tick,
   };
 }
 
-function executorOf([first, last]: ExecutorRange, componentOfTask: readonly string[]): ExecutorPlan {
+function planExecutor([first, last]: ExecutorRange, componentOfTask: readonly string[]): ExecutorPlan {
   const componentId = must(componentOfTask[first - 1], `task ${first}`);
   assert(first <= last && componentOfTask[last - 1] === componentId, `tasks ${first} to ${last} are of one component`);
   return { componentId, tasks: Array.from({ length: last - first + 1 }, (_, index) => first + index) };
 }
 
-export function componentOf(plan: TopologyPlan, taskId: number): PlannedComponent {
+export function getComponent(plan: TopologyPlan, taskId: number): PlannedComponent {
   return must(
     plan.components.get(must(plan.componentOfTask[taskId - 1], `task ${taskId}`)),
     `component of task ${taskId}`,
@@ -153,7 +153,7 @@ export function componentOf(plan: TopologyPlan, taskId: number): PlannedComponen
  * Executors step in this order, so a tuple can pass the whole topology in one turn. The XORs of its tree then fold into 0 before an acker
  * hears of it.
  */
-export function depths(plan: TopologyPlan): Map<string, number> {
+export function computeDepths(plan: TopologyPlan): Map<string, number> {
   // Ackers and event loggers read from every component, so they have their own place in a turn.
   const components = [...plan.components.values()].filter(({ kind }) => !isSystemKind(kind));
   const found = new Map(components.map(({ id }) => [id, 0]));
@@ -178,19 +178,19 @@ export function isSystemKind(kind: PlannedComponent["kind"]): kind is "acker" | 
 }
 
 /** Null: one for each worker, as in Storm. */
-function eventLoggersOf(conf: Conf): number {
+function countEventLoggers(conf: Conf): number {
   const count = conf["topology.eventlogger.executors"];
   return (count === null ? conf["topology.workers"] : (count ?? 0)) as number;
 }
 
-function counts(hint: number, conf: Conf, ofSystem: boolean): { tasks: number; executors: number } {
-  const tasks = ofSystem ? hint : taskCount(hint, conf);
+function computeParallelism(hint: number, conf: Conf, ofSystem: boolean): { tasks: number; executors: number } {
+  const tasks = ofSystem ? hint : countTasks(hint, conf);
   return { tasks, executors: Math.min(hint, tasks) };
 }
 
 type Draft = Omit<ComponentSpec, "kind"> & { readonly kind: PlannedComponent["kind"] };
 
-function ackerDraft(parallelismHint: number, description: TopologyDescription): Draft {
+function createAckerDraft(parallelismHint: number, description: TopologyDescription): Draft {
   const inputs: InputSpec[] = description.components.flatMap((component) => {
     const streams = component.kind === "spout" ? [ackInit] : [ackAck, ackFail, ackResetTimeout];
     return streams.map((streamId) => ({
@@ -203,7 +203,7 @@ function ackerDraft(parallelismHint: number, description: TopologyDescription): 
 }
 
 /** Source: StormCommon.addEventLogger of Storm 2.8. */
-function eventLoggerDraft(parallelismHint: number, description: TopologyDescription): Draft {
+function createEventLoggerDraft(parallelismHint: number, description: TopologyDescription): Draft {
   const inputs = description.components.map(({ id }): InputSpec => {
     return { componentId: id, streamId: eventLogStream, grouping: { type: "fields", fields: ["component-id"] } };
   });

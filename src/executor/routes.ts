@@ -3,10 +3,10 @@
  * choice is a list, which is then in `picked`. Source of each rule: Storm, Concepts, "Stream groupings".
  */
 
-import { type CustomStreamGrouping, fieldsTaskIndex, javaHash, stringHash } from "../topology/index.ts";
+import { type CustomStreamGrouping, chooseFieldsTask, hashString, javaHashCode } from "../topology/index.ts";
 import type { EdgeIds } from "./edge-ids.ts";
 import type { ExecutorQueue } from "./executor-queue.ts";
-import { javaRandomPair } from "./java-random.ts";
+import { pickJavaRandomPair } from "./java-random.ts";
 
 export interface Target {
   readonly taskId: number;
@@ -23,7 +23,7 @@ export function isNear(target: Target): boolean {
 }
 
 /** Returns the load of a task, from 0 to 1. */
-export type LoadOf = (taskId: number) => number;
+export type LoadLookup = (taskId: number) => number;
 
 export abstract class Route {
   readonly targets: readonly Target[];
@@ -40,7 +40,7 @@ export abstract class Route {
   abstract pick(values: readonly unknown[]): number;
 
   /** Called once a second. `busy` is the share of time that this worker was busy. */
-  refreshLoad(_loadOf: LoadOf, _busy: number): void {}
+  refreshLoad(_loadOf: LoadLookup, _busy: number): void {}
 }
 
 export class FieldsRoute extends Route {
@@ -57,9 +57,9 @@ export class FieldsRoute extends Route {
   pick(values: readonly unknown[]): number {
     if (this.mask >= 0) {
       const value = values[this.indexes[0] as number];
-      if (typeof value === "string") return (31 + stringHash(value)) & this.mask;
+      if (typeof value === "string") return (31 + hashString(value)) & this.mask;
     }
-    return fieldsTaskIndex(values, this.indexes, this.targets.length);
+    return chooseFieldsTask(values, this.indexes, this.targets.length);
   }
 }
 
@@ -70,7 +70,7 @@ export class ShuffleRoute extends Route {
 
   constructor(targets: readonly Target[], ids: EdgeIds) {
     super(targets);
-    this.order = shuffled(
+    this.order = shuffle(
       targets.map((_, index) => index),
       ids,
     );
@@ -111,7 +111,7 @@ export class NoneRoute extends Route {
   }
 
   pick(): number {
-    return this.ids.below(this.targets.length);
+    return this.ids.nextInt(this.targets.length);
   }
 }
 
@@ -127,7 +127,7 @@ export class PartialKeyRoute extends Route {
   }
 
   pick(values: readonly unknown[]): number {
-    const [first, second] = javaRandomPair(keyHash(values, this.indexes), this.targets.length);
+    const [first, second] = pickJavaRandomPair(hashKey(values, this.indexes), this.targets.length);
     const index = (this.sent[first] as number) > (this.sent[second] as number) ? second : first;
     this.sent[index] = (this.sent[index] as number) + 1;
     return index;
@@ -156,15 +156,15 @@ export class CustomRoute extends Route {
     return -1;
   }
 
-  override refreshLoad(loadOf: LoadOf): void {
+  override refreshLoad(loadOf: LoadLookup): void {
     this.grouping.refreshLoad?.({ load: loadOf });
   }
 }
 
-export function shuffled<T>(items: readonly T[], ids: EdgeIds): T[] {
+export function shuffle<T>(items: readonly T[], ids: EdgeIds): T[] {
   const result = [...items];
   for (let last = result.length - 1; last > 0; last--) {
-    const other = ids.below(last + 1);
+    const other = ids.nextInt(last + 1);
     const item = result[last] as T;
     result[last] = result[other] as T;
     result[other] = item;
@@ -173,10 +173,10 @@ export function shuffled<T>(items: readonly T[], ids: EdgeIds): T[] {
 }
 
 /** Returns Java's `Arrays.hashCode` of the bytes of the values' hash codes, highest first. Source: PartialKeyGrouping of Storm 2.8. */
-function keyHash(values: readonly unknown[], indexes: readonly number[]): number {
+function hashKey(values: readonly unknown[], indexes: readonly number[]): number {
   let hash = 1;
   for (const index of indexes) {
-    const code = javaHash(values[index]);
+    const code = javaHashCode(values[index]);
     for (let bits = 0; bits < 32; bits += 8) hash = (Math.imul(31, hash) + ((code << bits) >> 24)) | 0;
   }
   return hash;

@@ -1,25 +1,25 @@
 /** Makes, opens, measures and closes all tasks of one thread of a worker, and runs their turns. Tuples for other tasks go to `remote`. */
 import { must, type Runtime } from "../base/index.ts";
 import type { IRichSpout, Published, StormTopology, TaskHook } from "../topology/index.ts";
-import { Acker, type LedgerEntry } from "./acker.ts";
-import { Acks, ackStreamsOf } from "./acks.ts";
+import { Acker, type PendingRoot } from "./acker.ts";
+import { AckBatcher, findAckStreams } from "./acks.ts";
 import { BoltTask } from "./bolt-task.ts";
 import { snapshotBolt, snapshotSpout, type TaskCounters, type TaskSnapshot } from "./counters.ts";
-import { Debugging, type Sightings } from "./debugging.ts";
+import { DebugSampler, type DebugSink } from "./debugging.ts";
 import { EdgeIds } from "./edge-ids.ts";
 import type { ComponentFailure, RunnerListener, TaskEnvironment } from "./environment.ts";
 import { EventLogger } from "./event-logger.ts";
 import { BoltExecutor, type Executor, SpoutExecutor } from "./executor.ts";
 import { FailureCleanups } from "./failure-cleanups.ts";
 import { IdleCheck } from "./idle-check.ts";
-import { Loads } from "./loads.ts";
+import { LoadMonitor } from "./loads.ts";
 import { Loop } from "./loop.ts";
 import { summarizeTask, type TaskMetrics } from "./metrics.ts";
 import { type RemoteOutlet, TaskOutputs } from "./outputs.ts";
 import {
-  componentOf,
-  depths,
+  computeDepths,
   type ExecutorPlan,
+  getComponent,
   isSystemKind,
   type PlannedComponent,
   type TopologyPlan,
@@ -27,9 +27,9 @@ import {
 import { SpoutTask } from "./spout-task.ts";
 import { TaskCalls } from "./task-calls.ts";
 import { TaskContext, type WorkerIdentity } from "./task-context.ts";
-import { authorScope, type TaskScope } from "./task-scope.ts";
+import { getUserCodeScope, type TaskScope } from "./task-scope.ts";
 import type { TaskTuple } from "./tuple.ts";
-import { Turns } from "./turns.ts";
+import { TurnScheduler } from "./turns.ts";
 import { Wiring } from "./wiring.ts";
 
 export interface RunnerOptions {
@@ -44,7 +44,7 @@ export interface RunnerOptions {
   /** Every task of the author gets these hooks. */
   readonly hooks: readonly TaskHook[];
   /** Takes what debugging sees. Without it nothing is reported. */
-  readonly sightings?: Sightings;
+  readonly sightings?: DebugSink;
 }
 
 /**
@@ -58,9 +58,9 @@ export class TaskRunner {
   readonly idleCheck: IdleCheck;
   private readonly options: RunnerOptions;
   readonly loop: Loop;
-  private readonly turns: Turns;
+  private readonly turns: TurnScheduler;
   private readonly ids: EdgeIds;
-  private readonly environment: TaskEnvironment & { readonly acks: Acks };
+  private readonly environment: TaskEnvironment & { readonly acks: AckBatcher };
   private readonly executorOfTask = new Map<number, Executor>();
   private readonly spouts: SpoutExecutor[] = [];
   private readonly bolts: BoltExecutor[] = [];
@@ -70,10 +70,10 @@ export class TaskRunner {
   private readonly feeders: Map<number, Executor[]>;
   private readonly held = new Set<number>();
   private readonly calls: TaskCalls;
-  private readonly loads: Loads;
+  private readonly loads: LoadMonitor;
   private readonly wiring: Wiring;
   private readonly withheld = new Set<Executor>();
-  private readonly debugging: Debugging;
+  private readonly debugging: DebugSampler;
   private made = false;
   private halted = false;
   private failed = false;
@@ -87,16 +87,16 @@ export class TaskRunner {
     this.cleanups = new FailureCleanups(runtime.log);
     this.loop = new Loop(runtime.timers, () => this.turns.take());
     this.ids = new EdgeIds(runtime.random);
-    this.debugging = new Debugging({ runtime, plan, sightings: options.sightings ?? null });
+    this.debugging = new DebugSampler({ runtime, plan, sightings: options.sightings ?? null });
     this.calls = new TaskCalls((failure) => this.fail(failure), runtime.log);
-    const executorOf = (taskId: number) => this.executorOfTask.get(taskId);
-    const wiring = new Wiring({ plan, topology, ids: this.ids, near: new Set(options.worker.tasks), executorOf });
+    const findExecutor = (taskId: number) => this.executorOfTask.get(taskId);
+    const wiring = new Wiring({ plan, topology, ids: this.ids, near: new Set(options.worker.tasks), findExecutor });
     this.wiring = wiring;
-    const acks = new Acks(remote, this.loop, (root, spoutTask) => {
+    const acks = new AckBatcher(remote, this.loop, (root, spoutTask) => {
       (this.executorOfTask.get(spoutTask) as SpoutExecutor).complete(root, spoutTask);
     });
     const { spouts, bolts, systemBolts } = this;
-    this.turns = new Turns({
+    this.turns = new TurnScheduler({
       clock: runtime.clock,
       acks,
       spouts,
@@ -105,7 +105,14 @@ export class TaskRunner {
       remote,
       keepsStepsShort: options.threadTasks !== undefined,
     });
-    this.loads = new Loads({ runtime, turns: this.turns, calls: this.calls, held: this.held, remote, executorOf });
+    this.loads = new LoadMonitor({
+      runtime,
+      turns: this.turns,
+      calls: this.calls,
+      held: this.held,
+      remote,
+      executorOf: findExecutor,
+    });
     this.idleCheck = new IdleCheck({ plan, acks, spouts, bolts, systemBolts });
     this.environment = {
       log: runtime.log,
@@ -126,10 +133,10 @@ export class TaskRunner {
     const executors = plan.executors.filter((executor) => executor.tasks.every((taskId) => mine.has(taskId)));
     try {
       for (const executor of executors) this.addExecutor(executor);
-      const depthOf = depths(plan);
+      const depthOf = computeDepths(plan);
       this.bolts.sort((a, b) => (depthOf.get(a.componentId) ?? 0) - (depthOf.get(b.componentId) ?? 0));
       // Routes need all queues, so they are made after all executors.
-      acks.setAckers(plan.ackerTasks.map((taskId) => wiring.target(taskId)));
+      acks.setAckers(plan.ackerTasks.map((taskId) => wiring.getTarget(taskId)));
       this.wire(wiring);
     } catch (thrown) {
       if (this.unmade === null) throw thrown;
@@ -138,7 +145,7 @@ export class TaskRunner {
     this.feeders = wiring.connectBackpressure(this.executors);
   }
 
-  /** Prepares bolts, then opens spouts. Rejects with the value that user code threw. `failureOf` tells which component threw it. */
+  /** Prepares bolts, then opens spouts. Rejects with the value that user code threw. `toFailure` tells which component threw it. */
   async open(): Promise<void> {
     if (this.unmade !== null) {
       this.fail(this.unmade);
@@ -178,7 +185,7 @@ export class TaskRunner {
       this.options.remote.send(tuple);
     for (const taskId of executor.taskIds) {
       this.executorOfTask.delete(taskId);
-      this.wiring.target(taskId).queue = null;
+      this.wiring.getTarget(taskId).queue = null;
       this.feeders.set(taskId, executor.producers);
     }
     this.loop.wake();
@@ -200,7 +207,7 @@ export class TaskRunner {
     if (this.halted) return;
     const { runtime, plan } = this.options;
     for (const executor of [...this.spouts, ...this.bolts, ...this.systemBolts]) {
-      const { conf } = componentOf(plan, executor.taskIds[0] as number);
+      const { conf } = getComponent(plan, executor.taskIds[0] as number);
       const timeouts = this.bolts.includes(executor as BoltExecutor) ? false : conf["topology.enable.message.timeouts"];
       if (timeouts === true)
         executor.startTicks(runtime.timers, plan.tick, conf["topology.message.timeout.secs"] as number);
@@ -214,15 +221,15 @@ export class TaskRunner {
   }
 
   activate(): void {
-    this.eachSpout(true);
+    this.setSpoutsActive(true);
   }
 
   deactivate(): void {
-    this.eachSpout(false);
+    this.setSpoutsActive(false);
   }
 
   /** Sets the share of each component's emits that is sampled, in percent. */
-  debug(percentOf: (componentId: string) => number): void {
+  setDebug(percentOf: (componentId: string) => number): void {
     this.debugging.sample(percentOf, this.executors);
   }
 
@@ -244,7 +251,7 @@ export class TaskRunner {
 
   /** The component and tasks whose code runs now, also in a timer or after an `await`. Null: no author's code runs. */
   get executing(): ExecutorPlan | null {
-    const scope = authorScope();
+    const scope = getUserCodeScope();
     const executor = scope === null || scope === "module" ? undefined : this.executorOfTask.get(scope.taskIds[0] ?? 0);
     return executor === undefined ? null : { componentId: executor.componentId, tasks: executor.taskIds };
   }
@@ -256,12 +263,12 @@ export class TaskRunner {
 
   /** Throws the error of an author's gauge, after the listener was told. `results` does the same. */
   metrics(): TaskMetrics[] {
-    const readUserMetrics = (context: TaskContext) => this.calls.now(context, () => context.userMetrics());
+    const readUserMetrics = (context: TaskContext) => this.calls.runSync(context, () => context.userMetrics());
     return this.mapSnapshots((snapshot, context) => summarizeTask(snapshot, readUserMetrics(context)));
   }
 
   /** The roots that this worker's ackers remember. */
-  get ledger(): readonly LedgerEntry[] {
+  get pendingRoots(): readonly PendingRoot[] {
     return this.ackers.flatMap(({ entries }) => entries);
   }
 
@@ -283,7 +290,7 @@ export class TaskRunner {
     const results = new Map<string, Published[]>();
     for (const executor of [...this.spouts, ...this.bolts]) {
       for (const { context } of executor.tasks) {
-        for (const [name, value] of this.calls.now(context, () => context.results()))
+        for (const [name, value] of this.calls.runSync(context, () => context.results()))
           results.set(name, [...(results.get(name) ?? []), value]);
       }
     }
@@ -328,18 +335,18 @@ export class TaskRunner {
     const { plan, topology, worker, remote } = this.options;
     const context = new TaskContext(plan, worker, taskId, {
       runtime: this.options.runtime,
-      rouse: () => this.executorOfTask.get(taskId)?.rouse(),
+      wakeUp: () => this.executorOfTask.get(taskId)?.wakeUp(),
       fail: (thrown) => this.fail({ componentId: component.id, taskId, thrown }),
-      reportError: (thrown) => this.options.listener.reported({ componentId: component.id, taskId, thrown }),
+      reportError: (thrown) => this.options.listener.onReportedError({ componentId: component.id, taskId, thrown }),
       isBlocked: () => (this.executorOfTask.get(taskId)?.blocked ?? 0) > 0,
-      atFailure: (cleanup) => this.cleanups.add(cleanup),
+      addFailureCleanup: (cleanup) => this.cleanups.add(cleanup),
     });
     if (!isSystemKind(component.kind)) for (const hook of this.options.hooks) context.addTaskHook(hook);
     const outputs = new TaskOutputs(taskId, remote, this.ids, this.loop);
-    this.environment.acks.addTask(taskId, ackStreamsOf(component.streams));
+    this.environment.acks.addTask(taskId, findAckStreams(component.streams));
     const made = isSystemKind(component.kind)
       ? this.makeSystemBolt(component.kind)
-      : this.calls.now(context, () => topology.makeComponent(component.id));
+      : this.calls.runSync(context, () => topology.makeComponent(component.id));
     if (made.componentKind !== "spout") return new BoltTask(made, context, outputs, this.environment);
     return new SpoutTask(made as IRichSpout, context, outputs, plan.ackerTasks.length > 0, this.ids, this.environment);
   }
@@ -354,19 +361,19 @@ export class TaskRunner {
   private wire(wiring: Wiring): void {
     for (const executor of [...this.spouts, ...this.bolts, ...this.systemBolts]) {
       for (const { outputs, context } of executor.tasks) {
-        const component = componentOf(this.options.plan, context.thisTaskId);
-        outputs.connect(this.calls.now(context, () => wiring.outStreams(component, context)));
+        const component = getComponent(this.options.plan, context.thisTaskId);
+        outputs.connect(this.calls.runSync(context, () => wiring.createOutStreams(component, context)));
       }
     }
   }
 
-  private eachSpout(active: boolean): void {
+  private setSpoutsActive(active: boolean): void {
     for (const executor of this.spouts) {
       if (executor.active === active) continue;
       executor.active = active;
       for (const task of executor.tasks) {
         try {
-          this.calls.now(task.context, () => (active ? task.activate() : task.deactivate()));
+          this.calls.runSync(task.context, () => (active ? task.activate() : task.deactivate()));
         } catch {
           return;
         }
@@ -383,7 +390,7 @@ export class TaskRunner {
     }
     this.failed = true;
     this.halt();
-    this.options.listener.failed(failure);
+    this.options.listener.onFailure(failure);
   }
 
   private halt(): void {

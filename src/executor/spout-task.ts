@@ -2,7 +2,7 @@
 import { RotatingMap } from "../base/index.ts";
 import type { IRichSpout, SpoutOutputCollector } from "../topology/index.ts";
 import type { EdgeIds } from "./edge-ids.ts";
-import { isPromise, nowUs, sinceUs, type TaskEnvironment } from "./environment.ts";
+import { elapsedUsSince, isPromise, nowUs, type TaskEnvironment } from "./environment.ts";
 import type { OutStream, TaskOutputs } from "./outputs.ts";
 import { ackAck, ackFail, ackResetTimeout, tickStream } from "./plan.ts";
 import { Sampler } from "./stats.ts";
@@ -33,7 +33,7 @@ export class SpoutTask {
   private readonly ids: EdgeIds;
   readonly sampler: Sampler;
   /** The share of new roots to follow, in percent, while there is a follower. */
-  followPercent = 0;
+  tracePercent = 0;
   private readonly tracked: boolean;
   private pending = new RotatingMap<Pending>(pendingBuckets);
   private emits = 0;
@@ -62,9 +62,9 @@ export class SpoutTask {
 
   async open(): Promise<void> {
     const { conf } = this.context;
-    await this.spout.open(conf, this.context, this.collector());
+    await this.spout.open(conf, this.context, this.createCollector());
     if (this.context.hooks.length === 0) return;
-    this.outputs.tell(this.context.hooks);
+    this.outputs.setHooks(this.context.hooks);
     for (const hook of this.context.hooks) hook.prepare?.(conf, this.context);
   }
 
@@ -107,8 +107,8 @@ export class SpoutTask {
   }
 
   /** Called for a tree that was complete without an acker. */
-  completed(root: Root): void {
-    this.acked(this.pending.take(root.hi, root.lo), root.hi, root.lo);
+  onCompleted(root: Root): void {
+    this.onAcked(this.pending.take(root.hi, root.lo), root.hi, root.lo);
   }
 
   /** Handles the messages of ackers, and ticks. */
@@ -117,23 +117,23 @@ export class SpoutTask {
     const lo = tuple.values[1] as number;
     switch (tuple.stream.streamId) {
       case ackAck:
-        this.acked(this.pending.take(hi, lo), hi, lo);
+        this.onAcked(this.pending.take(hi, lo), hi, lo);
         return;
       case ackFail:
-        this.failed(this.pending.take(hi, lo), hi, lo, "given-up");
+        this.onFailed(this.pending.take(hi, lo), hi, lo, "given-up");
         return;
       case ackResetTimeout:
         this.pending.renew(hi, lo);
         return;
       case tickStream:
         this.pending.rotate().forEach((entry, rootHi, rootLo) => {
-          this.failed(entry, rootHi, rootLo, "timed-out");
+          this.onFailed(entry, rootHi, rootLo, "timed-out");
         });
         return;
     }
   }
 
-  private collector(): SpoutOutputCollector {
+  private createCollector(): SpoutOutputCollector {
     return {
       emit: (first: string | readonly unknown[], second?: unknown, third?: unknown) =>
         typeof first === "string"
@@ -152,24 +152,24 @@ export class SpoutTask {
 
   private emit(streamId: string | null, values: readonly unknown[], messageId: unknown): readonly number[] {
     const out = this.begin(streamId, values, messageId);
-    if (messageId === undefined) return this.outputs.untracked(out, values);
+    if (messageId === undefined) return this.outputs.emitUntracked(out, values);
     if (!this.tracked) {
-      const tasks = this.outputs.untracked(out, values);
-      this.acked({ messageId, out, startUs: 0 }, 0, 0);
+      const tasks = this.outputs.emitUntracked(out, values);
+      this.onAcked({ messageId, out, startUs: 0 }, 0, 0);
       return tasks;
     }
-    return this.outputs.rooted(out, values, this.root(out, messageId));
+    return this.outputs.emitRoot(out, values, this.createRoot(out, messageId));
   }
 
   private emitDirect(taskId: number, streamId: string | null, values: readonly unknown[], messageId: unknown): void {
     const out = this.begin(streamId, values, messageId);
-    const target = this.outputs.directTarget(out, taskId);
+    const target = this.outputs.getDirectTarget(out, taskId);
     if (messageId !== undefined && this.tracked) {
-      this.outputs.rootedTo(out, values, this.root(out, messageId), target);
+      this.outputs.emitRootTo(out, values, this.createRoot(out, messageId), target);
       return;
     }
-    this.outputs.directUntracked(out, values, target);
-    if (messageId !== undefined) this.acked({ messageId, out, startUs: 0 }, 0, 0);
+    this.outputs.emitDirectUntracked(out, values, target);
+    if (messageId !== undefined) this.onAcked({ messageId, out, startUs: 0 }, 0, 0);
   }
 
   private begin(streamId: string | null, values: readonly unknown[], messageId: unknown): OutStream {
@@ -181,27 +181,27 @@ export class SpoutTask {
     return out;
   }
 
-  private root(out: OutStream, messageId: unknown): Root {
+  private createRoot(out: OutStream, messageId: unknown): Root {
     const { ids } = this;
     const { acks } = this.environment;
-    const { follower } = this.outputs;
+    const { tracer } = this.outputs;
     ids.next();
     const { thisTaskId } = this.context;
-    const hi = follower === null ? ids.hi : follower.rootHalf(ids.hi, thisTaskId, this.followPercent);
-    const root = new Root(hi, acks.lowHalf(hi, ids.lo));
-    if (follower !== null) follower.rootIs("rooted", root.hi, root.lo, thisTaskId, messageId);
-    const startUs = this.sampler.hit() || this.context.hooks.length > 0 ? nowUs(this.environment) : 0;
+    const hi = tracer === null ? ids.hi : tracer.markRoot(ids.hi, thisTaskId, this.tracePercent);
+    const root = new Root(hi, acks.chooseLowHalf(hi, ids.lo));
+    if (tracer !== null) tracer.traceRoot("rooted", root.hi, root.lo, thisTaskId, messageId);
+    const startUs = this.sampler.shouldSample() || this.context.hooks.length > 0 ? nowUs(this.environment) : 0;
     this.pending.set(root.hi, root.lo, { messageId, out, startUs });
     acks.start(root, thisTaskId);
     return root;
   }
 
-  private acked(entry: Pending | undefined, hi: number, lo: number): void {
+  private onAcked(entry: Pending | undefined, hi: number, lo: number): void {
     if (entry === undefined) return;
-    this.outputs.follower?.rootIs("completed", hi, lo, this.context.thisTaskId, entry.messageId);
+    this.outputs.tracer?.traceRoot("completed", hi, lo, this.context.thisTaskId, entry.messageId);
     const stats = entry.out.tracked;
     stats.acked++;
-    const latencyUs = entry.startUs === 0 ? undefined : sinceUs(this.environment, entry.startUs);
+    const latencyUs = entry.startUs === 0 ? undefined : elapsedUsSince(this.environment, entry.startUs);
     if (latencyUs !== undefined) stats.complete.record(latencyUs);
     this.spout.ack(entry.messageId);
     if (this.context.hooks.length === 0) return;
@@ -210,20 +210,20 @@ export class SpoutTask {
     for (const hook of this.context.hooks) hook.spoutAck?.(info);
   }
 
-  private failed(entry: Pending | undefined, hi: number, lo: number, how: "given-up" | "timed-out"): void {
+  private onFailed(entry: Pending | undefined, hi: number, lo: number, how: "given-up" | "timed-out"): void {
     if (entry === undefined) return;
-    this.outputs.follower?.rootIs(how, hi, lo, this.context.thisTaskId, entry.messageId);
+    this.outputs.tracer?.traceRoot(how, hi, lo, this.context.thisTaskId, entry.messageId);
     entry.out.tracked.failed++;
     this.exhausted = false;
     this.spout.fail(entry.messageId);
     if (this.context.hooks.length === 0) return;
-    const failLatencyMs = entry.startUs === 0 ? undefined : sinceUs(this.environment, entry.startUs) / 1000;
+    const failLatencyMs = entry.startUs === 0 ? undefined : elapsedUsSince(this.environment, entry.startUs) / 1000;
     const info = { messageId: entry.messageId, spoutTaskId: this.context.thisTaskId, failLatencyMs };
     for (const hook of this.context.hooks) hook.spoutFail?.(info);
   }
 
   private report(thrown: unknown): void {
     const { thisComponentId: componentId, thisTaskId: taskId } = this.context;
-    this.environment.listener.reported({ componentId, taskId, thrown });
+    this.environment.listener.onReportedError({ componentId, taskId, thrown });
   }
 }

@@ -11,12 +11,12 @@ class Latency {
     this.count++;
     this.totalUs += us;
     this.buckets ??= new Uint32Array(bucketCount);
-    const bucket = bucketOf(us);
+    const bucket = toBucket(us);
     this.buckets[bucket] = (this.buckets[bucket] as number) + 1;
   }
 
   snapshot(): LatencySnapshot {
-    return { count: this.count, totalUs: this.totalUs, buckets: this.buckets === null ? {} : sparse(this.buckets) };
+    return { count: this.count, totalUs: this.totalUs, buckets: this.buckets === null ? {} : toSparse(this.buckets) };
   }
 }
 
@@ -37,19 +37,19 @@ export function addLatency(a: LatencySnapshot, b: LatencySnapshot): LatencySnaps
   return { count: a.count + b.count, totalUs: a.totalUs + b.totalUs, buckets };
 }
 
-export function meanMs(latency: LatencySnapshot): number {
+export function computeMeanMs(latency: LatencySnapshot): number {
   return latency.count === 0 ? 0 : latency.totalUs / latency.count / 1000;
 }
 
 /** `quantile` is from 0 to 1. The result is within 7 % of the true value, which is the width of a bucket. */
-export function quantileMs(latency: LatencySnapshot, quantile: number): number {
+export function computeQuantileMs(latency: LatencySnapshot, quantile: number): number {
   const wanted = Math.ceil(latency.count * quantile);
   let seen = 0;
   for (const bucket of Object.keys(latency.buckets)
     .map(Number)
     .sort((a, b) => a - b)) {
     seen += latency.buckets[bucket] ?? 0;
-    if (seen >= wanted) return upperBoundUs(bucket) / 1000;
+    if (seen >= wanted) return getUpperBoundUs(bucket) / 1000;
   }
   return 0;
 }
@@ -62,20 +62,20 @@ const perDoubling = 16;
 const perDoublingBits = 4;
 const bucketCount = perDoubling * 28;
 
-function bucketOf(us: number): number {
-  const whole = us | 0;
-  if (whole < perDoubling) return Math.max(whole, 0);
-  const doublings = 31 - Math.clz32(whole) - perDoublingBits;
-  return doublings * perDoubling + (whole >> doublings);
+function toBucket(us: number): number {
+  const integerUs = us | 0;
+  if (integerUs < perDoubling) return Math.max(integerUs, 0);
+  const doublings = 31 - Math.clz32(integerUs) - perDoublingBits;
+  return doublings * perDoubling + (integerUs >> doublings);
 }
 
-function upperBoundUs(bucket: number): number {
+function getUpperBoundUs(bucket: number): number {
   if (bucket < perDoubling) return bucket + 1;
   const doublings = Math.floor(bucket / perDoubling) - 1;
   return (bucket - doublings * perDoubling + 1) * 2 ** doublings;
 }
 
-function sparse(buckets: Uint32Array): Record<number, number> {
+function toSparse(buckets: Uint32Array): Record<number, number> {
   const result: Record<number, number> = {};
   for (const [bucket, count] of buckets.entries()) if (count > 0) result[bucket] = count;
   return result;
@@ -122,7 +122,7 @@ export class Sampler {
     this.after = this.every - this.until;
   }
 
-  hit(): boolean {
+  shouldSample(): boolean {
     if (--this.until > 0) return false;
     this.next();
     return true;

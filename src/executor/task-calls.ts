@@ -2,10 +2,10 @@
  * Calls the author's methods other than `execute` and `nextTuple`. Each call runs in its task's scope, and its errors are reported as the
  * task's.
  */
-import { type Log, messageOf } from "../base/index.ts";
+import { getErrorMessage, type Log } from "../base/index.ts";
 import type { ComponentFailure } from "./environment.ts";
 import type { TaskContext } from "./task-context.ts";
-import { inTaskScope, type TaskScope } from "./task-scope.ts";
+import { runInTaskScope, type TaskScope } from "./task-scope.ts";
 
 export class TaskCalls {
   /** The task whose `prepare`, `open`, `close` or `cleanup` is still running. */
@@ -20,23 +20,23 @@ export class TaskCalls {
   }
 
   /** If the call throws, the task fails and the error is thrown again. */
-  now<T>(context: TaskContext, call: () => T): T {
+  runSync<T>(context: TaskContext, call: () => T): T {
     try {
-      return inTaskScope(scopeOf(context), call);
+      return runInTaskScope(toScope(context), call);
     } catch (thrown) {
-      this.fail(failureOf(context, thrown));
+      this.fail(toFailure(context, thrown));
       throw thrown;
     }
   }
 
   /** Does the same for a call that opens the task. The task counts as open once the call has succeeded. */
   async open(context: TaskContext, open: () => Promise<void>): Promise<void> {
-    this.awaited = scopeOf(context);
+    this.awaited = toScope(context);
     try {
-      await inTaskScope(this.awaited, open);
+      await runInTaskScope(this.awaited, open);
       this.opened.add(context);
     } catch (thrown) {
-      this.fail(failureOf(context, thrown));
+      this.fail(toFailure(context, thrown));
       throw thrown;
     } finally {
       this.awaited = null;
@@ -46,21 +46,21 @@ export class TaskCalls {
   /** Closes an open task. An error is only logged. */
   async close(context: TaskContext, close: () => Promise<void> | void): Promise<void> {
     if (!this.opened.has(context)) return;
-    this.awaited = scopeOf(context);
+    this.awaited = toScope(context);
     try {
-      await inTaskScope(this.awaited, close);
+      await runInTaskScope(this.awaited, close);
     } catch (thrown) {
-      this.log.warn(`a component failed while it was closed: ${messageOf(thrown)}`);
+      this.log.warn(`a component failed while it was closed: ${getErrorMessage(thrown)}`);
     } finally {
       this.awaited = null;
     }
   }
 }
 
-function scopeOf({ thisComponentId, thisTaskId }: TaskContext): TaskScope {
+function toScope({ thisComponentId, thisTaskId }: TaskContext): TaskScope {
   return { componentId: thisComponentId, taskIds: [thisTaskId] };
 }
 
-function failureOf({ thisComponentId, thisTaskId }: TaskContext, thrown: unknown): ComponentFailure {
+function toFailure({ thisComponentId, thisTaskId }: TaskContext, thrown: unknown): ComponentFailure {
   return { componentId: thisComponentId, taskId: thisTaskId, thrown };
 }

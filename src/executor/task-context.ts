@@ -9,9 +9,9 @@ import type {
   SystemContext,
   TaskHook,
   TransactionalState,
-  TupleKeeper,
+  TupleHolder,
 } from "../topology/index.ts";
-import { componentOf, isSystemKind, type PlannedComponent, type TopologyPlan } from "./plan.ts";
+import { getComponent, isSystemKind, type PlannedComponent, type TopologyPlan } from "./plan.ts";
 
 /** The data that is the same for all tasks of a worker. */
 export interface WorkerIdentity {
@@ -30,7 +30,10 @@ export interface WorkerIdentity {
 }
 
 /** What a SystemContext knows about its task's surroundings. */
-export type TaskSystem = Pick<SystemContext, "runtime" | "rouse" | "fail" | "reportError" | "isBlocked" | "atFailure">;
+export type TaskSystem = Pick<
+  SystemContext,
+  "runtime" | "wakeUp" | "fail" | "reportError" | "isBlocked" | "addFailureCleanup"
+>;
 
 /** The author's counters and gauges by name. Gauges are read now. */
 export interface UserMetrics {
@@ -50,15 +53,15 @@ export class TaskContext implements SystemContext {
   readonly conf: Conf;
   readonly hooks: TaskHook[] = [];
   readonly runtime: Runtime;
-  readonly rouse: () => void;
+  readonly wakeUp: () => void;
   readonly fail: (thrown: unknown) => void;
   readonly reportError: (error: unknown) => void;
   readonly host: string | null;
   readonly isBlocked: () => boolean;
-  readonly atFailure: (end: () => Promise<unknown>) => void;
-  readonly isToldLater: boolean = false;
+  readonly addFailureCleanup: (end: () => Promise<unknown>) => void;
+  readonly defersTaskIds: boolean = false;
   unfinished = 0;
-  keeper: TupleKeeper | null = null;
+  holder: TupleHolder | null = null;
   readonly resourcesDirectory: string;
   readonly pidDirectory: string | null;
   readonly transactional: TransactionalState;
@@ -68,15 +71,15 @@ export class TaskContext implements SystemContext {
   private readonly gauges = new Map<string, () => number>();
 
   constructor(plan: TopologyPlan, worker: WorkerIdentity, taskId: number, system: TaskSystem) {
-    const component = componentOf(plan, taskId);
+    const component = getComponent(plan, taskId);
     this.plan = plan;
     this.runtime = system.runtime;
-    this.rouse = system.rouse;
+    this.wakeUp = system.wakeUp;
     this.fail = system.fail;
     this.reportError = system.reportError;
     this.host = worker.host;
     this.isBlocked = system.isBlocked;
-    this.atFailure = system.atFailure;
+    this.addFailureCleanup = system.addFailureCleanup;
     this.resourcesDirectory = worker.resourcesDirectory;
     this.pidDirectory = worker.pidDirectory;
     this.transactional = worker.transactional;
@@ -96,21 +99,21 @@ export class TaskContext implements SystemContext {
   }
 
   getComponentTasks(componentId: string): readonly number[] {
-    return this.component(componentId).tasks;
+    return this.getComponent(componentId).tasks;
   }
 
   getComponentId(taskId: number): string {
-    return componentOf(this.plan, taskId).id;
+    return getComponent(this.plan, taskId).id;
   }
 
   getComponentStreams(componentId: string): readonly string[] {
-    return this.component(componentId)
+    return this.getComponent(componentId)
       .streams.filter((stream) => !stream.system)
       .map((stream) => stream.streamId);
   }
 
   getComponentOutputFields(componentId: string, streamId: string): Fields {
-    const component = this.component(componentId);
+    const component = this.getComponent(componentId);
     return must(
       component.streams.find((stream) => stream.streamId === streamId),
       `stream ${streamId} of ${componentId}`,
@@ -119,7 +122,7 @@ export class TaskContext implements SystemContext {
 
   getSources(componentId: string): ReadonlyMap<string, ReadonlyMap<string, GroupingSpec>> {
     const sources = new Map<string, Map<string, GroupingSpec>>();
-    for (const input of this.component(componentId).inputs)
+    for (const input of this.getComponent(componentId).inputs)
       put(sources, input.componentId, input.streamId, input.grouping);
     return sources;
   }
@@ -162,7 +165,7 @@ export class TaskContext implements SystemContext {
     return { counters: Object.fromEntries(this.counters), gauges: Object.fromEntries(gauges) };
   }
 
-  private component(componentId: string): PlannedComponent {
+  private getComponent(componentId: string): PlannedComponent {
     const component = this.plan.components.get(componentId);
     if (component !== undefined) return component;
     throw new StormLabError({

@@ -10,21 +10,21 @@ export interface TaskScope {
 }
 
 /** The scope of a task, or of the module that makes the topology. */
-export type AuthorScope = TaskScope | "module";
+export type UserCodeScope = TaskScope | "module";
 
-const scopes = new AsyncLocalStorage<AuthorScope>();
+const scopes = new AsyncLocalStorage<UserCodeScope>();
 
 /** The scope of the code that runs now. Null: it is not the author's code. */
-export function authorScope(): AuthorScope | null {
+export function getUserCodeScope(): UserCodeScope | null {
   return scopes.getStore() ?? null;
 }
 
 /** The author's module is loaded in this scope. */
-export function inModuleScope<T>(call: () => T): T {
+export function runInModuleScope<T>(call: () => T): T {
   return scopes.run("module", call);
 }
 
-export function inTaskScope<T>(scope: TaskScope, call: () => T): T {
+export function runInTaskScope<T>(scope: TaskScope, call: () => T): T {
   return scopes.run(scope, call);
 }
 

@@ -4,7 +4,7 @@
  */
 import type { Conf } from "../topology/index.ts";
 
-export interface Tracing {
+export interface TracingConf {
   /** The share of new roots that are traced, from 0 to 1. */
   readonly share: number;
   /** The URL that takes spans. */
@@ -15,20 +15,20 @@ export interface Tracing {
 const tracerClass = "org.apache.storm.opentelemetry.OpenTelemetryTupleTracer";
 
 /** Null: tracing is off. */
-export function tracingOf(conf: Conf): Tracing | null {
+export function readTracingConf(conf: Conf): TracingConf | null {
   if (conf["topology.tracing.tracer"] !== tracerClass) return null;
   const environment = (conf["topology.environment"] ?? {}) as Readonly<Record<string, string | number | undefined>>;
-  const variable = (name: string, usual: unknown) => String(environment[`OTEL_${name}`] ?? usual);
-  const sampler = variable("TRACES_SAMPLER", "always_on");
-  const ratio = Number(variable("TRACES_SAMPLER_ARG", 1));
-  const base = variable("EXPORTER_OTLP_ENDPOINT", "http://localhost:4318").replace(/\/$/, "");
+  const readVariable = (name: string, usual: unknown) => String(environment[`OTEL_${name}`] ?? usual);
+  const sampler = readVariable("TRACES_SAMPLER", "always_on");
+  const ratio = Number(readVariable("TRACES_SAMPLER_ARG", 1));
+  const base = readVariable("EXPORTER_OTLP_ENDPOINT", "http://localhost:4318").replace(/\/$/, "");
   return {
     share: sampler.endsWith("always_off")
       ? 0
       : sampler.endsWith("traceidratio") && ratio >= 0 && ratio <= 1
         ? ratio
         : 1,
-    endpoint: variable("EXPORTER_OTLP_TRACES_ENDPOINT", `${base}/v1/traces`),
-    service: variable("SERVICE_NAME", conf["topology.name"]),
+    endpoint: readVariable("EXPORTER_OTLP_TRACES_ENDPOINT", `${base}/v1/traces`),
+    service: readVariable("SERVICE_NAME", conf["topology.name"]),
   };
 }

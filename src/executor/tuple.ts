@@ -35,7 +35,7 @@ export class Root {
 }
 
 /** A further tree of the tuple, beyond its first. */
-export interface MoreAnchor {
+export interface ExtraAnchor {
   readonly root: Root;
   readonly edgeHi: number;
   readonly edgeLo: number;
@@ -57,7 +57,7 @@ export class TaskTuple implements Tuple {
   declare readonly root: Root | null;
   declare readonly edgeHi: number;
   declare readonly edgeLo: number;
-  declare more: readonly MoreAnchor[] | null;
+  declare more: readonly ExtraAnchor[] | null;
   /** True: the tuple was acked or failed. */
   declare settled: boolean;
   /** The worker's clock in microseconds when the tuple was received, if it is sampled. Else 0. */
@@ -102,9 +102,10 @@ export class TaskTuple implements Tuple {
 
   getMessageId(): ReadonlyMap<string, string> {
     const ids = new Map<string, string>();
-    if (this.root !== null) ids.set(signedDecimal(this.root.hi, this.root.lo), signedDecimal(this.edgeHi, this.edgeLo));
+    if (this.root !== null)
+      ids.set(toSignedDecimal(this.root.hi, this.root.lo), toSignedDecimal(this.edgeHi, this.edgeLo));
     for (const anchor of this.more ?? []) {
-      ids.set(signedDecimal(anchor.root.hi, anchor.root.lo), signedDecimal(anchor.edgeHi, anchor.edgeLo));
+      ids.set(toSignedDecimal(anchor.root.hi, anchor.root.lo), toSignedDecimal(anchor.edgeHi, anchor.edgeLo));
     }
     return ids;
   }
@@ -115,6 +116,6 @@ export class TaskTuple implements Tuple {
 }
 Object.setPrototypeOf(TaskTuple.prototype, NamedValues.prototype);
 
-function signedDecimal(hi: number, lo: number): string {
+function toSignedDecimal(hi: number, lo: number): string {
   return ((BigInt(hi) << 32n) | BigInt(lo >>> 0)).toString();
 }

@@ -3,7 +3,7 @@
  * has to be served. Then the tuples for other workers are sent.
  */
 import type { Clock } from "../base/index.ts";
-import type { Acks } from "./acks.ts";
+import type { AckBatcher } from "./acks.ts";
 import type { BoltExecutor, SpoutExecutor } from "./executor.ts";
 import type { RemoteOutlet } from "./outputs.ts";
 
@@ -23,9 +23,9 @@ const sendingTurnMsMax = 0.5;
  */
 const resumesMax = 4096;
 
-export interface TurnsOptions {
+export interface TurnSchedulerOptions {
   readonly clock: Clock;
-  readonly acks: Acks;
+  readonly acks: AckBatcher;
   readonly spouts: readonly SpoutExecutor[];
   /** In the order of their depth. */
   readonly bolts: readonly BoltExecutor[];
@@ -36,17 +36,17 @@ export interface TurnsOptions {
   readonly keepsStepsShort?: boolean;
 }
 
-export class Turns {
+export class TurnScheduler {
   /** The time when the current step began. Reading the clock for every root would cost too much. */
   stepMs = 0;
-  private readonly options: TurnsOptions;
+  private readonly options: TurnSchedulerOptions;
   private busyMs = 0;
   /** The number of resumes since the last turn. */
   private resumes = 0;
   private ended = false;
   private stepTuples: number;
 
-  constructor(options: TurnsOptions) {
+  constructor(options: TurnSchedulerOptions) {
     this.options = options;
     this.stepTuples = options.keepsStepsShort === true ? 1 : stepTuplesMax;
   }
@@ -63,7 +63,7 @@ export class Turns {
       const beforeMs = this.stepMs;
       progress = this.stepAll();
       this.stepMs = clock.monotonicMs();
-      if (progress && this.options.keepsStepsShort === true) this.fitStep(this.stepMs - beforeMs);
+      if (progress && this.options.keepsStepsShort === true) this.adaptStepSize(this.stepMs - beforeMs);
       if (this.stepMs - startMs >= (remote.sending ? sendingTurnMsMax : turnMsMax)) break;
     }
     remote.flush();
@@ -93,7 +93,7 @@ export class Turns {
   }
 
   /** A step grows slowly, since a short one may only have had few tuples. */
-  private fitStep(tookMs: number): void {
+  private adaptStepSize(tookMs: number): void {
     const fitting = Math.floor((this.stepTuples * turnMsMax) / Math.max(tookMs, Number.EPSILON));
     this.stepTuples = Math.max(1, Math.min(fitting, this.stepTuples + 1, stepTuplesMax));
   }

@@ -1,5 +1,5 @@
 /** Makes the routes from the plan: which queues and which tasks of other workers each task of this worker feeds. */
-import { cyclesOf, type InputSpec, type StormTopology } from "../topology/index.ts";
+import { findCycles, type InputSpec, type StormTopology } from "../topology/index.ts";
 import type { EdgeIds } from "./edge-ids.ts";
 import type { Executor } from "./executor.ts";
 import { LoadAwareShuffleRoute } from "./load-aware-shuffle.ts";
@@ -26,7 +26,7 @@ export interface WiringOptions {
   /** The tasks of this worker, in all its threads. */
   readonly near: ReadonlySet<number>;
   /** Returns the executor of a task of this thread. */
-  executorOf(taskId: number): Executor | undefined;
+  findExecutor(taskId: number): Executor | undefined;
 }
 
 export class Wiring {
@@ -40,33 +40,34 @@ export class Wiring {
   constructor(options: WiringOptions) {
     this.options = options;
     const components = [...options.topology.description.components];
-    for (const [number, cycle] of cyclesOf(components).entries()) for (const id of cycle) this.cycleOf.set(id, number);
+    for (const [number, cycle] of findCycles(components).entries())
+      for (const id of cycle) this.cycleOf.set(id, number);
   }
 
-  target(taskId: number): Target {
+  getTarget(taskId: number): Target {
     const known = this.targets.get(taskId);
     if (known !== undefined) return known;
-    const queue = this.options.executorOf(taskId)?.queue ?? null;
+    const queue = this.options.findExecutor(taskId)?.queue ?? null;
     const target = { taskId, queue, isNear: this.options.near.has(taskId), only: Object.freeze([taskId]) };
     this.targets.set(taskId, target);
     return target;
   }
 
   /** Returns the streams of a task with their routes. */
-  outStreams(component: PlannedComponent, context: TaskContext): OutStream[] {
+  createOutStreams(component: PlannedComponent, context: TaskContext): OutStream[] {
     return component.streams.map((info) => {
       const routes: Route[] = [];
       const directTargets = new Map<number, Target>();
-      for (const { consumer, input, inputIndex } of this.subscriptions(info)) {
-        const targets = this.allTargets(consumer);
+      for (const { consumer, input, inputIndex } of this.listSubscriptions(info)) {
+        const targets = this.getAllTargets(consumer);
         const { type } = input.grouping;
         const make = () => this.route(info, consumer, input, inputIndex, targets, context);
         if (type === "direct") for (const target of targets) directTargets.set(target.taskId, target);
         else if (type === "custom" || type === "partial-key") routes.push(make());
-        else routes.push(this.sharedRoute(`${info.index} ${inputIndex} ${consumer.id}`, make));
+        else routes.push(this.getSharedRoute(`${info.index} ${inputIndex} ${consumer.id}`, make));
       }
       if (component.kind === "acker")
-        for (const target of this.spoutTargets()) directTargets.set(target.taskId, target);
+        for (const target of this.listSpoutTargets()) directTargets.set(target.taskId, target);
       return new OutStream(info, routes, directTargets);
     });
   }
@@ -79,8 +80,8 @@ export class Wiring {
     const feeders = new Map<number, Executor[]>();
     for (const [componentId, producers] of Map.groupBy(executors, (executor) => executor.componentId)) {
       const consumers = new Set<Executor>();
-      for (const taskId of this.fedTasks(componentId)) {
-        const consumer = this.options.executorOf(taskId);
+      for (const taskId of this.listConsumerTasks(componentId)) {
+        const consumer = this.options.findExecutor(taskId);
         if (consumer === undefined) feeders.set(taskId, [...(feeders.get(taskId) ?? []), ...producers]);
         else consumers.add(consumer);
       }
@@ -89,20 +90,20 @@ export class Wiring {
     return feeders;
   }
 
-  private allTargets({ id, tasks }: PlannedComponent): readonly Target[] {
-    const targets = this.targetsOf.get(id) ?? tasks.map((taskId) => this.target(taskId));
+  private getAllTargets({ id, tasks }: PlannedComponent): readonly Target[] {
+    const targets = this.targetsOf.get(id) ?? tasks.map((taskId) => this.getTarget(taskId));
     this.targetsOf.set(id, targets);
     return targets;
   }
 
   /** All tasks of a component share a route. Otherwise thousands of tasks that feed thousands would hold millions of targets. */
-  private sharedRoute(name: string, make: () => Route): Route {
+  private getSharedRoute(name: string, make: () => Route): Route {
     const route = this.shared.get(name) ?? make();
     this.shared.set(name, route);
     return route;
   }
 
-  private fedTasks(componentId: string): number[] {
+  private listConsumerTasks(componentId: string): number[] {
     const tasks = new Set<number>();
     for (const consumer of this.options.plan.components.values()) {
       if (consumer.id === ackerId || this.onOneCycle(componentId, consumer.id)) continue;
@@ -117,7 +118,7 @@ export class Wiring {
     return cycle !== undefined && cycle === this.cycleOf.get(b);
   }
 
-  private subscriptions(info: StreamInfo) {
+  private listSubscriptions(info: StreamInfo) {
     const found: Array<{ consumer: PlannedComponent; input: InputSpec; inputIndex: number }> = [];
     // Acks and inits go to the ackers through `Acks`, folded. They are not emits of the task.
     if (info.acks) return found;
@@ -130,9 +131,9 @@ export class Wiring {
     return found;
   }
 
-  private spoutTargets(): Target[] {
+  private listSpoutTargets(): Target[] {
     const spouts = [...this.options.plan.components.values()].filter((component) => component.kind === "spout");
-    return spouts.flatMap((spout) => spout.tasks.map((taskId) => this.target(taskId)));
+    return spouts.flatMap((spout) => spout.tasks.map((taskId) => this.getTarget(taskId)));
   }
 
   private route(
@@ -150,9 +151,9 @@ export class Wiring {
       case "fields":
         // In Storm's Thrift format, a fields grouping without fields is the global grouping.
         if (grouping.fields.length === 0) return new GlobalRoute(targets);
-        return new FieldsRoute(targets, indexesOf(info, grouping.fields));
+        return new FieldsRoute(targets, getFieldIndexes(info, grouping.fields));
       case "partial-key":
-        return new PartialKeyRoute(targets, indexesOf(info, grouping.fields));
+        return new PartialKeyRoute(targets, getFieldIndexes(info, grouping.fields));
       case "all":
         return new AllRoute(targets);
       case "global":
@@ -160,18 +161,18 @@ export class Wiring {
       case "none":
         return new NoneRoute(targets, ids);
       case "local-or-shuffle":
-        return this.shuffle(local.length > 0 ? local : targets, context);
+        return this.createShuffleRoute(local.length > 0 ? local : targets, context);
       case "custom": {
         const custom = topology.makeGrouping(consumer.id, inputIndex);
         custom.prepare(context, { componentId: info.componentId, streamId: info.streamId }, consumer.tasks);
         return new CustomRoute(targets, custom, context.thisTaskId);
       }
       default:
-        return this.shuffle(targets, context);
+        return this.createShuffleRoute(targets, context);
     }
   }
 
-  private shuffle(targets: readonly Target[], context: TaskContext): Route {
+  private createShuffleRoute(targets: readonly Target[], context: TaskContext): Route {
     const { conf } = context;
     const { ids } = this.options;
     if (conf["topology.disable.loadaware.messaging"] === true) return new ShuffleRoute(targets, ids);
@@ -182,6 +183,6 @@ export class Wiring {
   }
 }
 
-function indexesOf(info: StreamInfo, fields: readonly string[]): number[] {
+function getFieldIndexes(info: StreamInfo, fields: readonly string[]): number[] {
   return fields.map((field) => info.fields.indexOf(field));
 }

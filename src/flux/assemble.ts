@@ -46,26 +46,27 @@ export function assemble(
  * Returns the part or stream that gives the same error when it is tried alone, with a spout that is surely valid. Null: the error needs
  * several of them.
  */
-export function refusedPart(
+export function findFailingPart(
   parts: readonly Part[],
   streams: readonly StreamDef[],
   groupings: CustomGroupings,
-  whole: Error,
+  fullError: Error,
 ): VertexDef | StreamDef | null {
   const spout: Part = { def: { id: " ", className: "" }, isSpout: true, made: new TestWordSpout() };
-  const fed = ({ def }: Part): StreamDef => ({ from: " ", to: def.id, grouping: { type: "NONE" } });
+  const createInput = ({ def }: Part): StreamDef => ({ from: " ", to: def.id, grouping: { type: "NONE" } });
   const isRefused = (some: readonly Part[], between: readonly StreamDef[]): boolean => {
     try {
-      assemble([spout, ...some], [...between, ...some.filter(({ isSpout }) => !isSpout).map(fed)], groupings);
+      assemble([spout, ...some], [...between, ...some.filter(({ isSpout }) => !isSpout).map(createInput)], groupings);
       return false;
     } catch (error) {
-      return isStormLabError(error) && error.message === whole.message;
+      return isStormLabError(error) && error.message === fullError.message;
     }
   };
   const part = parts.find((each) => isRefused([each], []));
   if (part !== undefined) return part.def;
-  const endsOf = ({ from, to }: StreamDef): Part[] => parts.filter(({ def }) => def.id === from || def.id === to);
-  return streams.find((stream) => isRefused(endsOf(stream), [stream])) ?? null;
+  const findEndpoints = ({ from, to }: StreamDef): Part[] =>
+    parts.filter(({ def }) => def.id === from || def.id === to);
+  return streams.find((stream) => isRefused(findEndpoints(stream), [stream])) ?? null;
 }
 
 function addSpout(builder: TopologyBuilder, { def, made }: Part): void {

@@ -9,14 +9,14 @@ export interface ModuleClass {
 }
 
 /** Null: the name is not a module's class but a Java class. */
-export function moduleClass(className: string): ModuleClass | null {
+export function parseModuleClass(className: string): ModuleClass | null {
   const [, file, exportName = null] = /^([^#]+\.[cm]?[jt]s)(?:#(.+))?$/.exec(className) ?? [];
   return file === undefined ? null : { file, exportName };
 }
 
 /** Returns the name of the same class, relative to another directory. */
-export function classNameFrom(folder: string, className: string, otherFolder: string): string {
-  const found = moduleClass(className);
+export function rebaseClassName(folder: string, className: string, otherFolder: string): string {
+  const found = parseModuleClass(className);
   if (found === null) return className;
   const file = relative(folder, resolve(otherFolder, found.file));
   return `${file.startsWith("..") ? "" : "./"}${file}${found.exportName === null ? "" : `#${found.exportName}`}`;

@@ -2,9 +2,9 @@
 import { exitCodes, StormLabError } from "../base/index.ts";
 import type { Text } from "../language/index.ts";
 
-export interface Fault {
+export interface Problem {
   /** A file and a line, such as `topology.yaml:12`. */
-  readonly place: string;
+  readonly location: string;
   readonly what: Text;
   readonly why: Text;
 }
@@ -15,24 +15,24 @@ const correctIt: Text = { en: "correct the line", zh: "改正这一行" };
 
 /** The first fault is the error's message. The others are listed below it. */
 export function fluxFileError(
-  [first, ...others]: readonly [Fault, ...Fault[]],
+  [first, ...others]: readonly [Problem, ...Problem[]],
   hint: string | Text = correctIt,
 ): StormLabError {
   return new StormLabError({
     code: "SL-FLUX-FILE",
-    what: placed(first.place, first.what),
+    what: withLocation(first.location, first.what),
     why: first.why,
     hint,
     exitCode: exitCodes.usage,
-    trace: others.slice(0, othersShown).map(({ place, what }) => `${place} ${what.en}`),
+    trace: others.slice(0, othersShown).map(({ location, what }) => `${location} ${what.en}`),
   });
 }
 
 /** The error for a class that does not exist, or that cannot be used in this way. */
-export function fluxClassError({ place, what, why }: Fault, hint: string | Text): StormLabError {
+export function fluxClassError({ location, what, why }: Problem, hint: string | Text): StormLabError {
   return new StormLabError({
     code: "SL-FLUX-CLASS",
-    what: placed(place, what),
+    what: withLocation(location, what),
     why,
     hint,
     exitCode: exitCodes.usage,
@@ -40,13 +40,13 @@ export function fluxClassError({ place, what, why }: Fault, hint: string | Text)
 }
 
 /** Adds the place in the file to an error from other code. */
-export function errorAt(place: string, error: StormLabError): StormLabError {
+export function locateError(location: string, error: StormLabError): StormLabError {
   const { what, why, hint } = error.words;
   const { code, exitCode, trace, cause } = error;
-  const words = typeof what === "string" ? `${place} ${what}` : placed(place, what);
-  return new StormLabError({ code, what: words, why, hint, exitCode, trace, cause });
+  const message = typeof what === "string" ? `${location} ${what}` : withLocation(location, what);
+  return new StormLabError({ code, what: message, why, hint, exitCode, trace, cause });
 }
 
-function placed(place: string, what: Text): Text {
-  return { en: `${place} ${what.en}`, zh: `${place} ${what.zh}` };
+function withLocation(location: string, what: Text): Text {
+  return { en: `${location} ${what.en}`, zh: `${location} ${what.zh}` };
 }

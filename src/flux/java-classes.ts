@@ -57,23 +57,23 @@ export const javaClasses: ReadonlyMap<string, JavaClass> = new Map(classes);
 export const javaClassNames: readonly string[] = [...javaClasses.keys()];
 
 /** Only Java classes are checked, since an author's class may take any arguments. Throws SL-FLUX-CLASS. */
-export function checkCall(className: string, name: string, args: readonly unknown[], place: string): void {
+export function checkCall(className: string, name: string, args: readonly unknown[], location: string): void {
   const known = javaClasses.get(className);
   if (known === undefined) return;
-  const ways = known.calls[name] ?? [];
-  const fits = (way: readonly JavaType[]): boolean =>
-    way.length === args.length && way.every((type, index) => holds[type](args[index]));
-  if (ways.some(fits)) return;
+  const overloads = known.calls[name] ?? [];
+  const matches = (overload: readonly JavaType[]): boolean =>
+    overload.length === args.length && overload.every((type, index) => holds[type](args[index]));
+  if (overloads.some(matches)) return;
   const shortName = className.slice(className.lastIndexOf(".") + 1);
   const called = name === "new" ? `new ${shortName}` : `${shortName}.${name}`;
   const what: Text = {
     en: `${called} cannot be called with ${writeJson(args)}`,
     zh: `不能用 ${writeJson(args)} 调用 ${called}`,
   };
-  const signatures = ways.map((way) => `(${way.join(", ")})`).join(" / ");
+  const signatures = overloads.map((overload) => `(${overload.join(", ")})`).join(" / ");
   throw fluxClassError(
     {
-      place,
+      location,
       what,
       why: {
         en: `it takes ${signatures || "nothing: there is no such method"}`,

@@ -4,35 +4,35 @@
  */
 import { exitCodes, StormLabError } from "../base/index.ts";
 import type { YamlPath } from "../conf/index.ts";
-import type { PlaceOf } from "./places.ts";
-import { type VariableSources, variablesIn } from "./variables.ts";
+import type { Locate } from "./places.ts";
+import { listVariables, type VariableSources } from "./variables.ts";
 
 /** Returns a warning for each variable that is part of a value. Variables in comments do not matter. Throws SL-FLUX-VARIABLE. */
-export function leftVariables(
+export function checkUnresolvedVariables(
   value: unknown,
   left: ReadonlySet<string>,
-  placeOf: PlaceOf,
+  locate: Locate,
   sources: VariableSources,
 ): string[] {
   if (left.size === 0) return [];
-  return textsIn(value, []).flatMap(({ text, path }) =>
-    variablesIn(text)
+  return findStrings(value, []).flatMap(({ text, path }) =>
+    listVariables(text)
       .filter((name) => left.has(name))
       .map((name) => {
-        const place = placeOf(path);
-        if (!isAskedFor(name, sources)) throw unfilledVariable(place, name);
-        return `${place} \${${name}} has no value and stays as it is`;
+        const location = locate(path);
+        if (!isFilterEnabled(name, sources)) throw unresolvedVariableError(location, name);
+        return `${location} \${${name}} has no value and stays as it is`;
       }),
   );
 }
 
-export function unfilledVariable(place: string, name: string): StormLabError {
+export function unresolvedVariableError(location: string, name: string): StormLabError {
   const inEnvironment = name.startsWith(environmentPrefix);
   const option = inEnvironment ? "--env-filter" : "--filter FILE.properties";
   const line = inEnvironment ? `export ${name.slice(environmentPrefix.length)}=VALUE` : `${name}=VALUE`;
   return new StormLabError({
     code: "SL-FLUX-VARIABLE",
-    what: { en: `${place} \${${name}} has no value`, zh: `${place} \${${name}} 没有值` },
+    what: { en: `${location} \${${name}} has no value`, zh: `${location} \${${name}} 没有值` },
     why: inEnvironment
       ? { en: "variables of the environment are filled in with --env-filter", zh: "加上 --env-filter 才会填入环境变量" }
       : { en: "its value comes from the file that --filter names", zh: "它的值来自 --filter 指定的文件" },
@@ -46,15 +46,15 @@ export function unfilledVariable(place: string, name: string): StormLabError {
 
 const environmentPrefix = "ENV-";
 
-function isAskedFor(name: string, { properties, environment }: VariableSources): boolean {
+function isFilterEnabled(name: string, { properties, environment }: VariableSources): boolean {
   return properties !== null || (name.startsWith(environmentPrefix) && environment !== null);
 }
 
-function textsIn(value: unknown, path: YamlPath): { readonly text: string; readonly path: YamlPath }[] {
+function findStrings(value: unknown, path: YamlPath): { readonly text: string; readonly path: YamlPath }[] {
   if (typeof value === "string") return [{ text: value, path }];
   if (typeof value !== "object" || value === null) return [];
   return Object.entries(value).flatMap(([key, each]) => [
-    ...(Array.isArray(value) ? [] : textsIn(key, [...path, key])),
-    ...textsIn(each, [...path, key]),
+    ...(Array.isArray(value) ? [] : findStrings(key, [...path, key])),
+    ...findStrings(each, [...path, key]),
   ]);
 }

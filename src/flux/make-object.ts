@@ -1,25 +1,25 @@
 /** Makes objects from their definitions, as Flux does. Source: Storm's FluxBuilder (buildObject, applyProperties and others), 2.8. */
-import { nearestWord } from "../base/index.ts";
+import { findNearest } from "../base/index.ts";
 import type { Text } from "../language/index.ts";
-import { moduleClass } from "./class-names.ts";
+import { parseModuleClass } from "./class-names.ts";
 import type { BeanDef, ObjectDef } from "./definition.ts";
 import { fluxClassError, fluxFileError } from "./flux-errors.ts";
 import { type AnyClass, checkCall, javaClasses, javaClassNames } from "./java-classes.ts";
-import type { Places } from "./places.ts";
+import type { SourceLocations } from "./places.ts";
 
 /** The exports of the modules that a definition names, by the path in the definition. */
 export type ModulesExports = ReadonlyMap<string, Readonly<Record<string, unknown>>>;
 
 type Members = Record<string, unknown>;
 
-export class ObjectMaker {
+export class ObjectFactory {
   readonly #modules: ModulesExports;
-  readonly #places: Places;
+  readonly #locations: SourceLocations;
   readonly #components = new Map<string, unknown>();
 
-  constructor(modules: ModulesExports, places: Places) {
+  constructor(modules: ModulesExports, locations: SourceLocations) {
     this.#modules = modules;
-    this.#places = places;
+    this.#locations = locations;
   }
 
   /** Makes a component that later definitions can refer to. */
@@ -29,37 +29,37 @@ export class ObjectMaker {
 
   /** Throws SL-FLUX-CLASS, SL-FLUX-FILE and what the author's code throws. */
   make(def: ObjectDef): unknown {
-    const made = this.#construct(def, this.classOf(def)) as Members;
+    const made = this.#construct(def, this.resolveClass(def)) as Members;
     for (const property of def.properties ?? []) {
       const { name, value, ref } = property;
-      this.#setProperty(made, name, ref === undefined ? value : this.#component(ref, property, "ref"), property);
+      this.#setProperty(made, name, ref === undefined ? value : this.#getComponent(ref, property, "ref"), property);
     }
     for (const method of def.configMethods ?? []) this.#call(made, def.className, method.name, method.args, method);
     return made;
   }
 
   /** Throws SL-FLUX-CLASS. */
-  classOf(def: ObjectDef): AnyClass {
+  resolveClass(def: ObjectDef): AnyClass {
     const { className } = def;
-    const place = this.#places.of(def, "className");
-    const found = moduleClass(className);
+    const location = this.#locations.get(def, "className");
+    const found = parseModuleClass(className);
     if (found === null) {
       const known = javaClasses.get(className);
-      if (known === undefined) throw unknownJavaClass(place, className);
+      if (known === undefined) throw unknownJavaClassError(location, className);
       return known.type;
     }
     const exports = this.#modules.get(found.file) ?? {};
     const exported = exports[found.exportName ?? "default"];
     if (typeof exported === "function") return exported as AnyClass;
-    throw noSuchExport(place, className, exports);
+    throw noSuchExportError(location, className, exports);
   }
 
   #construct(def: ObjectDef, type: AnyClass): unknown {
     const { className, constructorArgs = [], factory, factoryArgs } = def;
     if (constructorArgs.length === 0 && factory !== undefined)
       return this.#call(type as unknown as Members, className, factory, factoryArgs, def, "factory");
-    const args = this.#resolved(constructorArgs);
-    checkCall(className, "new", args, this.#places.of(def, "constructorArgs"));
+    const args = this.#resolveArgs(constructorArgs);
+    checkCall(className, "new", args, this.#locations.get(def, "constructorArgs"));
     return new type(...(args as never[]));
   }
 
@@ -71,12 +71,12 @@ export class ObjectMaker {
     part: object,
     key = "name",
   ): unknown {
-    const place = this.#places.of(part, key);
+    const location = this.#locations.get(part, key);
     const method = on[name];
     if (typeof method !== "function")
-      throw noSuchMember(place, className, { en: `method ${name}`, zh: `方法 ${name}` });
-    const resolved = this.#resolved(args);
-    checkCall(className, name, resolved, place);
+      throw noSuchMemberError(location, className, { en: `method ${name}`, zh: `方法 ${name}` });
+    const resolved = this.#resolveArgs(args);
+    checkCall(className, name, resolved, location);
     return method.apply(on, resolved) as unknown;
   }
 
@@ -85,19 +85,23 @@ export class ObjectMaker {
     if (typeof setter === "function") setter.call(on, value);
     else if (name in on) on[name] = value;
     else
-      throw noSuchMember(this.#places.of(part, "name"), on.constructor?.name ?? "", { en: name, zh: `属性 ${name}` });
+      throw noSuchMemberError(this.#locations.get(part, "name"), on.constructor?.name ?? "", {
+        en: name,
+        zh: `属性 ${name}`,
+      });
   }
 
-  #resolved(args: readonly unknown[]): readonly unknown[] {
+  #resolveArgs(args: readonly unknown[]): readonly unknown[] {
     return args.map((arg, index) => {
-      const [key, value] = onlyEntry(arg);
-      if (key === "ref") return this.#component(String(value), args, index);
-      if (key === "reflist" && Array.isArray(value)) return value.map((id) => this.#component(String(id), args, index));
+      const [key, value] = getOnlyEntry(arg);
+      if (key === "ref") return this.#getComponent(String(value), args, index);
+      if (key === "reflist" && Array.isArray(value))
+        return value.map((id) => this.#getComponent(String(id), args, index));
       return arg;
     });
   }
 
-  #component(id: string, part: object, key: string | number): unknown {
+  #getComponent(id: string, part: object, key: string | number): unknown {
     if (this.#components.has(id)) return this.#components.get(id);
     const known = [...this.#components.keys()].join(", ");
     const what = {
@@ -115,12 +119,12 @@ export class ObjectMaker {
       en: `correct the name, or declare "- id: ${id}" with its className under components:`,
       zh: `改正名字，或在 components: 下声明 "- id: ${id}" 和它的 className`,
     };
-    throw fluxFileError([{ place: this.#places.of(part, key), what, why }], hint);
+    throw fluxFileError([{ location: this.#locations.get(part, key), what, why }], hint);
   }
 }
 
 /** Returns the only key and value of an object such as `{ ref: ID }`. */
-function onlyEntry(value: unknown): readonly [string, unknown] | readonly [] {
+function getOnlyEntry(value: unknown): readonly [string, unknown] | readonly [] {
   if (typeof value !== "object" || value === null || Array.isArray(value)) return [];
   const [entry, ...others] = Object.entries(value);
   return entry === undefined || others.length > 0 ? [] : entry;
@@ -135,29 +139,29 @@ const otherClass: Text = {
     "storm-lab submit APP.jar org.apache.storm.flux.Flux FILE.yaml",
 };
 
-function unknownJavaClass(place: string, className: string): Error {
-  const near = nearestWord(className, javaClassNames, 3);
+function unknownJavaClassError(location: string, className: string): Error {
+  const near = findNearest(className, javaClassNames, 3);
   const shortNames = javaClassNames.map((name) => name.slice(name.lastIndexOf(".") + 1)).join(", ");
   const what = { en: `there is no class ${className} here`, zh: `这里没有类 ${className}` };
   if (near !== null)
     return fluxClassError(
-      { place, what, why: { en: "it is probably misspelt", zh: "可能是写错了" } },
+      { location, what, why: { en: "it is probably misspelt", zh: "可能是写错了" } },
       `className: ${near}`,
     );
   const why = {
     en: `storm-lab runs no Java classes for a YAML topology; of Storm's own classes it has ${shortNames}`,
     zh: `YAML topology 在这里不能使用 Java 类；可用的 Storm 自带类有 ${shortNames}`,
   };
-  return fluxClassError({ place, what, why }, otherClass);
+  return fluxClassError({ location, what, why }, otherClass);
 }
 
-function noSuchExport(place: string, className: string, exports: Readonly<Record<string, unknown>>): Error {
+function noSuchExportError(location: string, className: string, exports: Readonly<Record<string, unknown>>): Error {
   const classes = Object.keys(exports).filter((name) => typeof exports[name] === "function");
-  const file = moduleClass(className)?.file ?? className;
+  const file = parseModuleClass(className)?.file ?? className;
   const example = classes.find((name) => name !== "default") ?? "MyBolt";
   return fluxClassError(
     {
-      place,
+      location,
       what: { en: `${className} is not a class`, zh: `${className} 不是类` },
       why: {
         en: `${file} exports ${classes.join(", ") || "no class"}`,
@@ -168,10 +172,10 @@ function noSuchExport(place: string, className: string, exports: Readonly<Record
   );
 }
 
-function noSuchMember(place: string, className: string, member: Text): Error {
+function noSuchMemberError(location: string, className: string, member: Text): Error {
   return fluxClassError(
     {
-      place,
+      location,
       what: { en: `${className} has no ${member.en}`, zh: `${className} 没有${member.zh}` },
       why: {
         en: "a property needs a setter (set…) or a member that the constructor creates; a config method must be a method of the class",

@@ -2,24 +2,24 @@
 import type { YamlPath } from "../conf/index.ts";
 
 /** Returns a place such as `topology.yaml:12`. */
-export type PlaceOf = (path: YamlPath) => string;
+export type Locate = (path: YamlPath) => string;
 
-export class Places {
-  readonly #spots = new WeakMap<object, { readonly placeOf: PlaceOf; readonly path: YamlPath }>();
+export class SourceLocations {
+  readonly #spots = new WeakMap<object, { readonly locate: Locate; readonly path: YamlPath }>();
 
-  note(part: object, placeOf: PlaceOf, path: YamlPath): void {
-    this.#spots.set(part, { placeOf, path });
+  record(part: object, locate: Locate, path: YamlPath): void {
+    this.#spots.set(part, { locate, path });
   }
 
   /** Says that `part` was made from `original`, and perhaps from others. */
-  noteAs(part: object, original: object): void {
+  recordAs(part: object, original: object): void {
     const spot = this.#spots.get(original);
     if (spot !== undefined) this.#spots.set(part, spot);
   }
 
   /** Returns the place of a part of a definition, or of what a path leads to from there. */
-  of(part: object, ...path: YamlPath): string {
+  get(part: object, ...path: YamlPath): string {
     const spot = this.#spots.get(part);
-    return spot === undefined ? "" : spot.placeOf([...spot.path, ...path]);
+    return spot === undefined ? "" : spot.locate([...spot.path, ...path]);
   }
 }

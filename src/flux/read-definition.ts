@@ -1,6 +1,6 @@
 /** Reads one Flux file: from its text to a definition with keys and values that Flux knows. */
 import type { StormLabError } from "../base/index.ts";
-import { guessedKey, parseYaml, repeatedKeyWarnings } from "../conf/index.ts";
+import { listRepeatedKeyWarnings, parseYaml, suggestKey } from "../conf/index.ts";
 import { type Conf, validateConf } from "../topology/index.ts";
 import {
   type BeanDef,
@@ -15,11 +15,11 @@ import {
   type TopologySourceDef,
   type VertexDef,
 } from "./definition.ts";
-import { type Fault, fluxFileError } from "./flux-errors.ts";
-import { leftVariables, unfilledVariable } from "./left-variables.ts";
-import type { PlaceOf, Places } from "./places.ts";
+import { fluxFileError, type Problem } from "./flux-errors.ts";
+import { checkUnresolvedVariables, unresolvedVariableError } from "./left-variables.ts";
+import type { Locate, SourceLocations } from "./places.ts";
 import { anything, className, flag, listOf, map, oneOf, record, type Shape, text, whole } from "./shapes.ts";
-import { fillVariables, type VariableSources, variablesIn } from "./variables.ts";
+import { fillVariables, listVariables, type VariableSources } from "./variables.ts";
 
 export interface DefinitionText {
   /** The name of the file in errors. */
@@ -40,45 +40,46 @@ export interface ReadDefinition {
 /** Throws SL-FLUX-FILE and SL-FLUX-VARIABLE with the line. */
 export function readDefinition(
   { file, text: source, variables, classNameHere }: DefinitionText,
-  places: Places,
+  locations: SourceLocations,
 ): ReadDefinition {
   const filled = variables === null ? null : fillVariables(source, variables);
   // Storm reads YAML 1.1, in which `yes` is true.
   const yaml = parseYaml(filled?.text ?? source, "1.1");
-  const lineOf = (line: number): number => filled?.lines[line - 1] ?? line;
-  const placeOf: PlaceOf = (path) => (variables === null ? file : `${file}:${lineOf(yaml.placeOf(path).line)}`);
+  const toSourceLine = (line: number): number => filled?.lines[line - 1] ?? line;
+  const locate: Locate = (path) => (variables === null ? file : `${file}:${toSourceLine(yaml.locate(path).line)}`);
   const [fault] = yaml.faults;
   if (fault !== undefined) {
-    const line = lineOf(fault.line);
+    const line = toSourceLine(fault.line);
     // `[${fields}]` is not valid YAML until the variable is replaced.
-    const left = variablesIn(source.split("\n")[line - 1] ?? "").find((name) => filled?.left.has(name));
+    const left = listVariables(source.split("\n")[line - 1] ?? "").find((name) => filled?.left.has(name));
     throw left === undefined
-      ? notYaml(`${file}:${line}:${fault.column}`, fault.message)
-      : unfilledVariable(`${file}:${line}`, left);
+      ? invalidYamlError(`${file}:${line}:${fault.column}`, fault.message)
+      : unresolvedVariableError(`${file}:${line}`, left);
   }
-  const left = variables === null || filled === null ? [] : leftVariables(yaml.value, filled.left, placeOf, variables);
-  const warnings = [...repeatedKeyWarnings(yaml, file, lineOf), ...left];
-  const faults: Fault[] = [];
+  const left =
+    variables === null || filled === null ? [] : checkUnresolvedVariables(yaml.value, filled.left, locate, variables);
+  const warnings = [...listRepeatedKeyWarnings(yaml, file, toSourceLine), ...left];
+  const faults: Problem[] = [];
   const definition = topology(yaml.value ?? {}, {
     path: [],
-    placeOf,
-    lettersOf: yaml.lettersOf,
-    places,
+    locate,
+    getRawText: yaml.getRawText,
+    locations,
     faults,
     classNameHere,
   });
   const [first, ...others] = faults;
   if (first !== undefined) throw fluxFileError([first, ...others]);
-  return { definition, warnings: [...warnings, ...confWarnings(definition, places)] };
+  return { definition, warnings: [...warnings, ...listConfWarnings(definition, locations)] };
 }
 
-function notYaml(place: string, message: string): StormLabError {
+function invalidYamlError(location: string, message: string): StormLabError {
   const what = { en: `is not YAML: ${message}`, zh: `不是合法的 YAML：${message}` };
   const why = {
     en: "the line, or the one before it, is not what YAML allows there: tabs, a missing space after a colon or dash, an indent",
     zh: "这一行或上一行不符合 YAML：用了制表符、冒号或短横后缺少空格，或缩进不对",
   };
-  return fluxFileError([{ place, what, why }]);
+  return fluxFileError([{ location, what, why }]);
 }
 
 const object = {
@@ -160,30 +161,30 @@ function withIds<T extends BeanDef>(element: Shape<T>): Shape<readonly T[]> {
     const ids = new Set<string>();
     for (const each of made ?? []) {
       const id = each?.id;
-      if (id !== undefined && ids.has(id)) spot.faults.push(sameId(spot.places.of(each, "id"), id));
+      if (id !== undefined && ids.has(id)) spot.faults.push(describeDuplicateId(spot.locations.get(each, "id"), id));
       ids.add(id);
     }
     return made;
   };
 }
 
-function sameId(place: string, id: string): Fault {
+function describeDuplicateId(location: string, id: string): Problem {
   return {
-    place,
+    location,
     what: { en: `the id ${id} is there twice`, zh: `id ${id} 出现了两次` },
     why: { en: "streams and references name things by their ids", zh: "stream 和引用都靠 id 来查找对象" },
   };
 }
 
 /** Returns one warning for each key that is probably misspelt. Throws SL-CONF-VALUE if a key has a value that is not permitted. */
-function confWarnings({ config = {}, spouts = [], bolts = [] }: TopologyDef, places: Places): string[] {
+function listConfWarnings({ config = {}, spouts = [], bolts = [] }: TopologyDef, locations: SourceLocations): string[] {
   const confs: Conf[] = [config, ...[...spouts, ...bolts].map((vertex) => vertex.config ?? {})];
   return confs.flatMap((conf) =>
     Object.entries(conf).flatMap(([key, value]) => {
-      const place = places.of(conf, key);
-      validateConf({ [key]: value }, place);
-      const guess = guessedKey(key);
-      return guess === null ? [] : [`${place} ${key} is no key of Storm's; is ${guess} meant?`];
+      const location = locations.get(conf, key);
+      validateConf({ [key]: value }, location);
+      const guess = suggestKey(key);
+      return guess === null ? [] : [`${location} ${key} is no key of Storm's; is ${guess} meant?`];
     }),
   );
 }

@@ -1,13 +1,13 @@
 /** Reads a YAML topology with its variables and the files that it includes. */
 import { dirname, join, relative, resolve, sep } from "node:path";
 import type { Runtime } from "../base/index.ts";
-import { classNameFrom } from "./class-names.ts";
+import { rebaseClassName } from "./class-names.ts";
 import type { BeanDef, IncludeDef, TopologyDef } from "./definition.ts";
 import { fluxFileError } from "./flux-errors.ts";
-import { Places } from "./places.ts";
+import { SourceLocations } from "./places.ts";
 import { type ReadDefinition, readDefinition } from "./read-definition.ts";
 import type { VariableSources } from "./variables.ts";
-import { variableSources } from "./words.ts";
+import { readVariableSources } from "./words.ts";
 
 export interface FluxFile {
   /** An absolute path. */
@@ -16,38 +16,38 @@ export interface FluxFile {
   readonly args: readonly string[];
   /** An absolute path. */
   readonly workingDirectory: string;
-  /** True: `resolvedText` has made the file. Then nothing in it is a variable, and its lines are not the author's. */
+  /** True: `formatResolvedYaml` has made the file. Then nothing in it is a variable, and its lines are not the author's. */
   readonly isResolved: boolean;
 }
 
 export interface FluxTopology extends ReadDefinition {
   /** The path of the topology's own file. */
   readonly path: string;
-  readonly places: Places;
+  readonly locations: SourceLocations;
 }
 
 /** Throws SL-FLUX-FILE, SL-FLUX-VARIABLE, SL-TOPOLOGY-ARGUMENT and SL-CONF-VALUE. Errors in the file name the line. */
 export async function readFlux(runtime: Runtime, file: FluxFile): Promise<FluxTopology> {
   const { path, args, workingDirectory, isResolved } = file;
-  const variables = isResolved ? null : await variableSources(runtime, args, workingDirectory);
-  const places = new Places();
-  const files = { runtime, root: dirname(path), workingDirectory, variables, places };
+  const variables = isResolved ? null : await readVariableSources(runtime, args, workingDirectory);
+  const locations = new SourceLocations();
+  const files = { runtime, root: dirname(path), workingDirectory, variables, locations };
   const main = await readOne(files, path);
   let { definition } = main;
   const warnings = [...main.warnings];
   for (const include of definition.includes ?? []) {
     const found = await findIncluded(files, path, include);
-    if (found === null) throw notFound(places.of(include, "file"), include);
+    if (found === null) throw includeNotFoundError(locations.get(include, "file"), include);
     const included = await readOne(files, found);
     warnings.push(...included.warnings);
     if (included.definition.includes !== undefined)
       warnings.push(
-        `${places.of(included.definition, "includes")} includes of an included file are not read, as in Flux`,
+        `${locations.get(included.definition, "includes")} includes of an included file are not read, as in Flux`,
       );
     definition = merge(definition, included.definition, include.override ?? false);
-    places.noteAs(definition, main.definition);
+    locations.recordAs(definition, main.definition);
   }
-  return { path, definition, warnings, places };
+  return { path, definition, warnings, locations };
 }
 
 interface Files {
@@ -56,20 +56,20 @@ interface Files {
   readonly root: string;
   readonly workingDirectory: string;
   readonly variables: VariableSources | null;
-  readonly places: Places;
+  readonly locations: SourceLocations;
 }
 
 async function readOne(files: Files, path: string): Promise<ReadDefinition> {
-  const { runtime, root, workingDirectory, variables, places } = files;
+  const { runtime, root, workingDirectory, variables, locations } = files;
   const isBelow = path.startsWith(workingDirectory + sep);
   return readDefinition(
     {
       file: isBelow ? relative(workingDirectory, path) : path,
       text: new TextDecoder().decode(await runtime.fs.readFile(path)),
       variables,
-      classNameHere: (className) => classNameFrom(root, className, dirname(path)),
+      classNameHere: (className) => rebaseClassName(root, className, dirname(path)),
     },
-    places,
+    locations,
   );
 }
 
@@ -83,19 +83,20 @@ async function findIncluded(
   { file, resource = false }: IncludeDef,
 ): Promise<string | null> {
   const { runtime, root, workingDirectory } = files;
-  const places = resource
-    ? foldersFrom(root).map((folder) => join(folder, file))
+  const candidates = resource
+    ? listAncestors(root).map((folder) => join(folder, file))
     : [resolve(root, file), resolve(workingDirectory, file)];
-  for (const place of places) if (place !== path && (await runtime.fs.stat(place))?.kind === "file") return place;
+  for (const candidate of candidates)
+    if (candidate !== path && (await runtime.fs.stat(candidate))?.kind === "file") return candidate;
   return null;
 }
 
-function foldersFrom(folder: string): string[] {
+function listAncestors(folder: string): string[] {
   const above = dirname(folder);
-  return above === folder ? [folder] : [folder, ...foldersFrom(above)];
+  return above === folder ? [folder] : [folder, ...listAncestors(above)];
 }
 
-function notFound(place: string, { file, resource = false }: IncludeDef): Error {
+function includeNotFoundError(location: string, { file, resource = false }: IncludeDef): Error {
   const what = { en: `there is no file ${file} to include`, zh: `没有可以包含的文件 ${file}` };
   const why = resource
     ? {
@@ -106,7 +107,7 @@ function notFound(place: string, { file, resource = false }: IncludeDef): Error 
         en: "a file is looked for beside the topology's file, then in the working folder",
         zh: "文件先在 topology 文件旁边查找，再在当前工作文件夹里查找",
       };
-  return fluxFileError([{ place, what, why }]);
+  return fluxFileError([{ location, what, why }]);
 }
 
 /**
@@ -120,14 +121,14 @@ function merge(into: TopologyDef, included: TopologyDef, override: boolean): Top
     ...into,
     ...(name === undefined ? {} : { name }),
     config: { ...first.config, ...last.config },
-    components: byId(into.components, included.components, override),
-    spouts: byId(into.spouts, included.spouts, override),
-    bolts: byId(into.bolts, included.bolts, override),
+    components: mergeById(into.components, included.components, override),
+    spouts: mergeById(into.spouts, included.spouts, override),
+    bolts: mergeById(into.bolts, included.bolts, override),
     streams: [...(into.streams ?? []), ...(included.streams ?? [])],
   };
 }
 
-function byId<T extends BeanDef>(into: readonly T[] = [], included: readonly T[] = [], override: boolean): T[] {
+function mergeById<T extends BeanDef>(into: readonly T[] = [], included: readonly T[] = [], override: boolean): T[] {
   const all = new Map(into.map((each) => [each.id, each]));
   for (const each of included) if (override || !all.has(each.id)) all.set(each.id, each);
   return [...all.values()];

@@ -2,10 +2,10 @@
  * Writes a YAML topology as a Flux file without includes and variables. A submit sends this text, since variables and included files exist
  * only on its own machine.
  */
-import { yamlText } from "../conf/index.ts";
+import { formatYaml } from "../conf/index.ts";
 import type { FluxTopology } from "./read-flux.ts";
 
-export function resolvedText({ definition }: FluxTopology): string {
+export function formatResolvedYaml({ definition }: FluxTopology): string {
   const { includes: _, ...rest } = definition;
-  return yamlText(rest, "1.1");
+  return formatYaml(rest, "1.1");
 }

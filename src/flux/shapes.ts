@@ -2,21 +2,21 @@
  * Checks and converts the value of each key. The wanted type decides, like in Flux: `"2"` becomes a number where a number is wanted, and 2
  * becomes a text where a text is wanted. So a variable in quotes works everywhere.
  */
-import { isRecord, nearestWord, shortened, writeJson } from "../base/index.ts";
+import { findNearest, isRecord, truncateText, writeJson } from "../base/index.ts";
 import type { YamlPath } from "../conf/index.ts";
 import type { Text } from "../language/index.ts";
-import type { Fault } from "./flux-errors.ts";
-import type { PlaceOf, Places } from "./places.ts";
+import type { Problem } from "./flux-errors.ts";
+import type { Locate, SourceLocations } from "./places.ts";
 
 /** One value of a file. */
 export interface Spot {
   readonly path: YamlPath;
-  readonly placeOf: PlaceOf;
+  readonly locate: Locate;
   /** See `YamlText`. It is needed because YAML 1.1 reads `id: n` as false. */
-  readonly lettersOf: (path: YamlPath) => string | null;
-  readonly places: Places;
+  readonly getRawText: (path: YamlPath) => string | null;
+  readonly locations: SourceLocations;
   /** All faults are collected and reported at once. The values are not used then. */
-  readonly faults: Fault[];
+  readonly faults: Problem[];
   /** Rewrites the module path of a class so that it is relative to the topology's own file. */
   readonly classNameHere: (className: string) => string;
 }
@@ -25,7 +25,7 @@ export type Shape<T> = (value: unknown, spot: Spot) => T;
 
 export const text: Shape<string> = (value, spot) =>
   typeof value === "string" || typeof value !== "object" || value instanceof Date
-    ? (spot.lettersOf(spot.path) ?? String(value))
+    ? (spot.getRawText(spot.path) ?? String(value))
     : wrong(spot, value, { en: "a text", zh: "文本" });
 
 export const className: Shape<string> = (value, spot) => spot.classNameHere(text(value, spot));
@@ -46,7 +46,7 @@ export const anything: Shape<NonNullable<unknown>> = (value) => value as NonNull
 
 export const map: Shape<Readonly<Record<string, unknown>>> = (value, spot) => {
   if (!isRecord(value)) return wrong(spot, value, { en: "keys with values", zh: "键值对" });
-  spot.places.note(value, spot.placeOf, spot.path);
+  spot.locations.record(value, spot.locate, spot.path);
   return value;
 };
 
@@ -54,7 +54,7 @@ export function oneOf<T extends string>(words: readonly T[]): Shape<T> {
   return (value, spot) => {
     const known = words.find((word) => word === value);
     if (known !== undefined) return known;
-    const near = nearestWord(String(value), words, 2);
+    const near = findNearest(String(value), words, 2);
     const list = words.join(", ");
     const meant = near === null ? { en: "", zh: "" } : { en: `; is ${near} meant?`, zh: `；是不是 ${near}？` };
     return wrong(spot, value, { en: `one of ${list}${meant.en}`, zh: `${list} 之一${meant.zh}` });
@@ -65,7 +65,7 @@ export function listOf<T>(element: Shape<T>): Shape<readonly T[]> {
   return (value, spot) => {
     if (!Array.isArray(value)) return wrong(spot, value, { en: "a list", zh: "列表" });
     const made = value.map((each, index) => element(each, { ...spot, path: [...spot.path, index] }));
-    spot.places.note(made, spot.placeOf, spot.path);
+    spot.locations.record(made, spot.locate, spot.path);
     return made;
   };
 }
@@ -78,10 +78,10 @@ export function record<T extends object>(
 ): Shape<T> {
   const known = Object.keys(shapes);
   return (value, spot) => {
-    const { path, places, placeOf, faults } = spot;
+    const { path, locations, locate, faults } = spot;
     if (!isRecord(value)) return wrong(spot, value, { en: `${name.en}: keys with values`, zh: `${name.zh}：键值对` });
     const made: Record<string, unknown> = {};
-    places.note(made, placeOf, path);
+    locations.record(made, locate, path);
     for (const [key, each] of Object.entries(value)) {
       const at: Spot = { ...spot, path: [...path, key] };
       if (!known.includes(key)) faults.push(unknownKey(at, key, name, known));
@@ -92,7 +92,7 @@ export function record<T extends object>(
     const missing = required.find((key) => (value[key] ?? null) === null && !meant.includes(key));
     if (missing !== undefined)
       faults.push({
-        place: placeOf(path),
+        location: locate(path),
         what: { en: `${name.en} has no ${missing}`, zh: `${name.zh} 没有 ${missing}` },
         why: {
           en: `${name.en} needs ${required.join(", ")}`,
@@ -104,22 +104,22 @@ export function record<T extends object>(
 }
 
 function wrong(spot: Spot, value: unknown, wants: Text): never {
-  const { path, placeOf, faults } = spot;
+  const { path, locate, faults } = spot;
   const key = path.findLast((part) => typeof part === "string") ?? "";
   const is = shown(value);
   faults.push({
-    place: placeOf(path),
+    location: locate(path),
     what: { en: `${key === "" ? "the file" : key} is ${is}`, zh: `${key === "" ? "文件" : key} 是 ${is}` },
     why: { en: `it must be ${wants.en}`, zh: `它应该是${wants.zh}` },
   });
   return undefined as never;
 }
 
-function unknownKey({ path, placeOf }: Spot, key: string, name: Text, known: readonly string[]): Fault {
+function unknownKey({ path, locate }: Spot, key: string, name: Text, known: readonly string[]): Problem {
   const near = nearestKey(key, known);
   const list = known.join(", ");
   return {
-    place: placeOf(path),
+    location: locate(path),
     what: { en: `${name.en} has no key ${shown(key)}`, zh: `${name.zh} 没有 ${shown(key)} 这个键` },
     why:
       near === null
@@ -129,11 +129,11 @@ function unknownKey({ path, placeOf }: Spot, key: string, name: Text, known: rea
 }
 
 function nearestKey(key: string, known: readonly string[]): string | null {
-  return nearestWord(key, known, 2);
+  return findNearest(key, known, 2);
 }
 
 function shown(value: unknown): string {
-  return shortened(writeJson(value) ?? String(value), shownMax);
+  return truncateText(writeJson(value) ?? String(value), shownMax);
 }
 
 const shownMax = 60;

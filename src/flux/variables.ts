@@ -22,10 +22,10 @@ export function fillVariables(source: string, from: VariableSources): FilledText
   const lines: number[] = [];
   const left = new Set<string>();
   const filled = source.split("\n").map((line, index) => {
-    const text = line.replaceAll(variable, (whole, name: string) => {
-      const value = sourceValue(name, from);
+    const text = line.replaceAll(variable, (match, name: string) => {
+      const value = lookUpVariable(name, from);
       if (value === undefined) left.add(name);
-      return value ?? whole;
+      return value ?? match;
     });
     lines.push(...text.split("\n").map(() => index + 1));
     return text;
@@ -34,22 +34,22 @@ export function fillVariables(source: string, from: VariableSources): FilledText
 }
 
 /** Returns the names of the variables in a text. */
-export function variablesIn(text: string): string[] {
+export function listVariables(text: string): string[] {
   return [...text.matchAll(variable)].map(([, name = ""]) => name);
 }
 
 const variable = /\$\{([^}]+)\}/g;
 
-function sourceValue(name: string, { properties, environment }: VariableSources): string | undefined {
+function lookUpVariable(name: string, { properties, environment }: VariableSources): string | undefined {
   const [, inEnvironment] = /^ENV-(.+)$/.exec(name) ?? [];
   if (inEnvironment !== undefined && environment !== null) return environment[inEnvironment];
   const [, list, index] = /^(.+)\[(\d+)\]$/.exec(name) ?? [];
   if (list === undefined) return properties?.get(name);
-  return elementOf(properties?.get(list), Number(index));
+  return getElement(properties?.get(list), Number(index));
 }
 
 /** Returns an element of a text such as `["a", "b"]`. */
-function elementOf(list: string | undefined, index: number): string | undefined {
+function getElement(list: string | undefined, index: number): string | undefined {
   const element = list?.trim().slice(1, -1).split(",")[index]?.trim();
   return element?.replace(/^(["'])(.*)\1$/, "$2");
 }

@@ -4,26 +4,26 @@ import { exitCodes, parseProperties, type Runtime, StormLabError } from "../base
 import type { VariableSources } from "./variables.ts";
 
 /** Throws SL-TOPOLOGY-ARGUMENT and SL-FLUX-VARIABLE. */
-export async function variableSources(
+export async function readVariableSources(
   runtime: Runtime,
-  words: readonly string[],
+  args: readonly string[],
   workingDirectory: string,
 ): Promise<VariableSources> {
-  const { filter, inEnvironment } = parseWords(words);
+  const { filter, inEnvironment } = parseFluxArgs(args);
   const properties = filter === null ? null : await readFilter(runtime, filter, workingDirectory);
   return { properties, environment: inEnvironment ? runtime.processes.environment : null };
 }
 
-function parseWords(words: readonly string[]): { filter: string | null; inEnvironment: boolean } {
+function parseFluxArgs(args: readonly string[]): { filter: string | null; inEnvironment: boolean } {
   let filter: string | null = null;
   let inEnvironment = false;
-  const waiting = [...words];
-  for (let word = waiting.shift(); word !== undefined; word = waiting.shift()) {
-    const [, joined] = /^--filter=(.*)$/.exec(word) ?? [];
-    if (word === "--env-filter" || word === "-e") inEnvironment = true;
+  const waiting = [...args];
+  for (let arg = waiting.shift(); arg !== undefined; arg = waiting.shift()) {
+    const [, joined] = /^--filter=(.*)$/.exec(arg) ?? [];
+    if (arg === "--env-filter" || arg === "-e") inEnvironment = true;
     else if (joined !== undefined) filter = joined;
-    else if ((word === "--filter" || word === "-f") && waiting.length > 0) filter = waiting.shift() ?? null;
-    else throw unknownWord(word);
+    else if ((arg === "--filter" || arg === "-f") && waiting.length > 0) filter = waiting.shift() ?? null;
+    else throw unknownArgError(arg);
   }
   return { filter, inEnvironment };
 }
@@ -34,30 +34,30 @@ async function readFilter(
   workingDirectory: string,
 ): Promise<ReadonlyMap<string, string>> {
   const path = resolve(workingDirectory, file);
-  if ((await runtime.fs.stat(path))?.kind !== "file") throw noFilter(path);
+  if ((await runtime.fs.stat(path))?.kind !== "file") throw noFilterError(path);
   const properties = parseProperties(new TextDecoder().decode(await runtime.fs.readFile(path)));
   return new Map(properties.map(({ key, value }) => [key, value]));
 }
 
-function unknownWord(word: string): StormLabError {
+function unknownArgError(arg: string): StormLabError {
   return new StormLabError({
     code: "SL-TOPOLOGY-ARGUMENT",
-    what: /^(-f|--filter)$/.test(word)
-      ? { en: `${word} has no file after it`, zh: `${word} 后面没有文件` }
-      : { en: `a YAML topology does not know "${word}"`, zh: `YAML topology 不认识 "${word}"` },
+    what: /^(-f|--filter)$/.test(arg)
+      ? { en: `${arg} has no file after it`, zh: `${arg} 后面没有文件` }
+      : { en: `a YAML topology does not know "${arg}"`, zh: `YAML topology 不认识 "${arg}"` },
     why: {
       en: "a YAML file takes no arguments; Flux's options are --filter FILE and --env-filter",
       zh: "YAML 文件不接受参数；Flux 的选项是 --filter FILE 和 --env-filter",
     },
     hint: {
-      en: `leave "${word}" out, or write an option as shown above`,
-      zh: `去掉 "${word}"，或按上面的写法给出选项`,
+      en: `leave "${arg}" out, or write an option as shown above`,
+      zh: `去掉 "${arg}"，或按上面的写法给出选项`,
     },
     exitCode: exitCodes.usage,
   });
 }
 
-function noFilter(path: string): StormLabError {
+function noFilterError(path: string): StormLabError {
   return new StormLabError({
     code: "SL-FLUX-VARIABLE",
     what: { en: `there is no file ${path} to filter with`, zh: `--filter 指定的文件 ${path} 不存在` },

@@ -1,16 +1,16 @@
 /** The connection of one HTTP client. Requests are answered one after the other; the next is read when the last is answered. */
 import { type Socket, TableConnection } from "../base/index.ts";
 import {
-  type HttpFault,
+  encodeHttpHead,
+  encodeHttpResponse,
+  type HttpParseFailure,
   type HttpRequest,
   HttpRequestReader,
   httpContinue,
-  httpHead,
-  httpResponse,
 } from "../wire/http/index.ts";
 import type { Server } from "./server.ts";
 
-export interface HttpAnswer {
+export interface HttpResponse {
   readonly status: number;
   readonly contentType: string;
   readonly body: string;
@@ -44,15 +44,15 @@ export interface HttpBytes {
  */
 export type HttpHandler = (
   request: HttpRequest,
-  answer: (answer: HttpAnswer | HttpStream | HttpBytes) => void,
+  answer: (answer: HttpResponse | HttpStream | HttpBytes) => void,
 ) => (() => void) | null;
 
 /** The number of checks within which a request must be complete, an answer read, and the next request begun. */
-export const patienceTicks = 6;
+export const timeoutTicks = 6;
 /** While a request is being answered, this much is still read: the end of a stream shows only when it is read. */
 const readAheadBytes = 64 * 1024;
 /** A file is sent in pieces of this size. */
-const pieceBytes = 64 * 1024;
+const chunkBytes = 64 * 1024;
 /** A stream is ended when its client has this much unread. The client may come back and ask for what it missed. */
 const unreadBytesMax = 4 * 1024 * 1024;
 
@@ -89,45 +89,45 @@ export class HttpConnection extends TableConnection {
   }
 
   /** Called at the server's regular checks; closes a connection whose client does nothing. */
-  look(): void {
+  checkIdle(): void {
     const { tick } = this.table;
     const unsentBytes = this.socket.bufferedBytes;
     const isMoving = this.isOver ? unsentBytes < this.#unsentBytes : this.#isWaited && unsentBytes === 0;
-    if (unsentBytes < this.#unsentBytes) this.heardTick = tick;
+    if (unsentBytes < this.#unsentBytes) this.lastReceivedTick = tick;
     if (isMoving || this.#isStarved || unsentBytes < this.#unsentBytes) this.#tick = tick;
     this.#unsentBytes = unsentBytes;
-    if (tick - this.#tick <= patienceTicks) return;
+    if (tick - this.#tick <= timeoutTicks) return;
     if (this.isOver || unsentBytes > 0) this.destroy();
     else if (this.#reader.isInRequest) this.refuse({ status: 408, message: "the request did not end" });
     else this.end();
   }
 
-  refuse({ status, message }: HttpFault): void {
-    this.#write(faultAnswer(status, message), false);
+  refuse({ status, message }: HttpParseFailure): void {
+    this.#write(errorResponse(status, message), false);
     this.end();
   }
 
   /** The client sends no more, but may still read its answer, within the usual time. */
-  protected clientEnded(): void {
-    if (this.#clientGone !== answeredAnyway) this.end();
+  protected onClientEnd(): void {
+    if (this.#clientGone !== ignoreDisconnect) this.end();
     else this.#hasEnded = true;
   }
 
-  protected drained(): void {
+  protected onDrain(): void {
     this.#sendOn?.();
   }
 
-  protected ended(): void {
+  protected onClose(): void {
     this.#tick = this.table.tick;
     // The socket may live on for a while, but the bytes it has received need not.
-    this.#reader = nothingRead;
+    this.#reader = closedReader;
     const gone = this.#clientGone;
     this.#clientGone = null;
     gone?.();
     this.#sendOn?.();
   }
 
-  protected received(bytes: Uint8Array): void {
+  protected onData(bytes: Uint8Array): void {
     if (!this.#reader.isInRequest) this.#tick = this.table.tick;
     this.#reader.push(bytes);
     this.#pump();
@@ -149,41 +149,41 @@ export class HttpConnection extends TableConnection {
       else this.#run(read);
     }
     this.#isPumping = false;
-    if (!this.isOver) this.#settle();
+    if (!this.isOver) this.#updateFlowControl();
   }
 
   /** Runs after all requests that could be answered. Counts the rest, and stops reading while there is enough to do. */
-  #settle(): void {
+  #updateFlowControl(): void {
     const { unfinished } = this.table;
     const left = this.#reader.heldBytes;
-    unfinished.changed(this, left);
+    unfinished.update(this, left);
     const isBusy = this.#clientGone !== null;
     this.#isStarved = !isBusy && left > 0 && !unfinished.mayFinish(this);
     if (this.#isStarved) unfinished.resumeLater(this);
-    if (isBusy) unfinished.giveWay(this);
+    if (isBusy) unfinished.yieldPriority(this);
     this.pause(this.#isStarved || (isBusy && left > readAheadBytes));
   }
 
   #run(request: HttpRequest): void {
-    const refused = this.#server.refusal(request);
+    const refused = this.#server.checkRequest(request);
     if (refused !== null) {
-      this.#answered(refused, request.keepsAlive);
+      this.#onResponse(refused, request.keepsAlive);
       return;
     }
     let isAnswered = false;
-    this.#clientGone = answeredAnyway;
+    this.#clientGone = ignoreDisconnect;
     const gone = this.#server.handler(request, (answer) => {
       if (isAnswered || this.isOver) {
         if ("close" in answer) answer.close();
         return;
       }
       isAnswered = true;
-      this.#answered(answer, request.keepsAlive);
+      this.#onResponse(answer, request.keepsAlive);
     });
-    if (!isAnswered) this.#clientGone = gone ?? answeredAnyway;
+    if (!isAnswered) this.#clientGone = gone ?? ignoreDisconnect;
   }
 
-  #answered(answer: HttpAnswer | HttpStream | HttpBytes, keepsAlive: boolean): void {
+  #onResponse(answer: HttpResponse | HttpStream | HttpBytes, keepsAlive: boolean): void {
     this.#clientGone = null;
     this.#tick = this.table.tick;
     if ("begin" in answer) {
@@ -205,16 +205,16 @@ export class HttpConnection extends TableConnection {
   }
 
   async #send({ read, close, length, ...head }: HttpBytes, keepsAlive: boolean): Promise<void> {
-    this.#clientGone = answeredAnyway;
+    this.#clientGone = ignoreDisconnect;
     const headers = { ...this.#server.headers, ...head.headers, "Content-Length": `${length}` };
-    this.socket.write(httpHead({ ...head, headers, keepsAlive }));
+    this.socket.write(encodeHttpHead({ ...head, headers, keepsAlive }));
     let sent = 0;
     try {
       while (sent < length && !this.isOver) {
-        const piece = await read(sent, Math.min(pieceBytes, length - sent));
+        const piece = await read(sent, Math.min(chunkBytes, length - sent));
         if (piece.length === 0) break;
         sent += piece.length;
-        if (!this.isOver && !this.socket.write(piece)) await this.#untilDrained();
+        if (!this.isOver && !this.socket.write(piece)) await this.#waitForDrain();
       }
     } catch {
       // The client notices the missing part by the length.
@@ -228,7 +228,7 @@ export class HttpConnection extends TableConnection {
   }
 
   /** Resolves when the socket has sent its buffer, or the client has left. */
-  #untilDrained(): Promise<void> {
+  #waitForDrain(): Promise<void> {
     return new Promise((resolve) => {
       this.#sendOn = () => {
         this.#sendOn = null;
@@ -239,7 +239,7 @@ export class HttpConnection extends TableConnection {
   }
 
   #stream({ begin, ...head }: HttpStream): void {
-    this.socket.write(httpHead({ ...head, headers: { ...this.#server.headers, ...head.headers } }));
+    this.socket.write(encodeHttpHead({ ...head, headers: { ...this.#server.headers, ...head.headers } }));
     this.#clientGone = begin((text) => {
       if (this.isOver) return;
       this.socket.write(Buffer.from(text));
@@ -247,18 +247,18 @@ export class HttpConnection extends TableConnection {
     });
   }
 
-  #write(answer: HttpAnswer, keepsAlive: boolean): void {
+  #write(answer: HttpResponse, keepsAlive: boolean): void {
     const headers = { ...this.#server.headers, ...answer.headers };
-    this.socket.write(httpResponse({ ...answer, headers, keepsAlive }));
+    this.socket.write(encodeHttpResponse({ ...answer, headers, keepsAlive }));
   }
 }
 
 /** Returns an error like Storm's: JSON with two texts. */
-export function faultAnswer(status: number, errorMessage: string, error = "Bad request"): HttpAnswer {
+export function errorResponse(status: number, errorMessage: string, error = "Bad request"): HttpResponse {
   return { status, contentType: "application/json", body: JSON.stringify({ error, errorMessage }) };
 }
 
 /** Used when a request is answered even though its client has left. */
-const answeredAnyway = (): void => {};
+const ignoreDisconnect = (): void => {};
 /** Ended connections share this reader; it reads nothing. */
-const nothingRead = new HttpRequestReader(0);
+const closedReader = new HttpRequestReader(0);

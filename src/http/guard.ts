@@ -5,7 +5,7 @@
  * standard, `Origin`; Fetch Metadata, `Sec-Fetch-Site`.
  */
 import type { HttpRequest } from "../wire/http/index.ts";
-import { faultAnswer, type HttpAnswer } from "./connection.ts";
+import { errorResponse, type HttpResponse } from "./connection.ts";
 
 export interface HttpGuard {
   /** The daemon's names in lower case, besides its addresses and `localhost`. */
@@ -13,26 +13,32 @@ export interface HttpGuard {
   /** True: the daemon listens beyond loopback. */
   readonly isOpen: boolean;
   /** True: a GET can change something here, and an image or a link on another page could send one. */
-  readonly getActs: boolean;
+  readonly hasUnsafeGet: boolean;
 }
 
 /** Returns null when the request is allowed. */
-export function refusal({ method, headers }: HttpRequest, { names, isOpen, getActs }: HttpGuard): HttpAnswer | null {
+export function checkRequest(
+  { method, headers }: HttpRequest,
+  { names, isOpen, hasUnsafeGet }: HttpGuard,
+): HttpResponse | null {
   const host = headers.get("host");
   // Every browser sends this header.
   if (host !== undefined && !isOwnName(host, names, isOpen))
-    return forbidden(
+    return forbiddenResponse(
       `this daemon does not have the name ${JSON.stringify(host)}: use its address, or a name from its configuration`,
     );
   const origin = headers.get("origin");
-  if (origin !== undefined && origin !== `http://${host}`) return forbidden("the request comes from another web page");
-  if ((method === "GET" || method === "HEAD") && !getActs) return null;
+  if (origin !== undefined && origin !== `http://${host}`)
+    return forbiddenResponse("the request comes from another web page");
+  if ((method === "GET" || method === "HEAD") && !hasUnsafeGet) return null;
   const site = headers.get("sec-fetch-site") ?? "none";
-  return site === "same-origin" || site === "none" ? null : forbidden("the request comes from another web page");
+  return site === "same-origin" || site === "none"
+    ? null
+    : forbiddenResponse("the request comes from another web page");
 }
 
-export function forbidden(message: string): HttpAnswer {
-  return faultAnswer(403, message, "Forbidden");
+export function forbiddenResponse(message: string): HttpResponse {
+  return errorResponse(403, message, "Forbidden");
 }
 
 /** Nobody can register these names on the internet, where foreign pages come from. Source: RFC 6762, RFC 8375, ICANN's `.internal`. */

@@ -1,5 +1,5 @@
 /** Serves HTTP over the Runtime's sockets. */
-export { faultAnswer, type HttpAnswer, type HttpBytes, type HttpHandler, type HttpStream } from "./connection.ts";
-export { forbidden } from "./guard.ts";
-export { httpPages, servePages } from "./pages.ts";
+export { errorResponse, type HttpBytes, type HttpHandler, type HttpResponse, type HttpStream } from "./connection.ts";
+export { forbiddenResponse } from "./guard.ts";
+export { createPagesHandler, servePages } from "./pages.ts";
 export { type HttpServer, serveHttp } from "./server.ts";

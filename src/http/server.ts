@@ -2,15 +2,15 @@
 import {
   ConnectionTable,
   exitCodes,
+  getErrorMessage,
   isLoopback,
-  messageOf,
   type Runtime,
   type Socket,
   StormLabError,
 } from "../base/index.ts";
 import type { HttpRequest } from "../wire/http/index.ts";
-import { type HttpAnswer, HttpConnection, type HttpHandler, patienceTicks } from "./connection.ts";
-import { type HttpGuard, refusal } from "./guard.ts";
+import { HttpConnection, type HttpHandler, type HttpResponse, timeoutTicks } from "./connection.ts";
+import { checkRequest, type HttpGuard } from "./guard.ts";
 
 export interface HttpServerOptions {
   /** Names the service in the error of a port that cannot be opened. */
@@ -28,7 +28,7 @@ export interface HttpServerOptions {
   /** The daemon's names in lower case, besides its addresses and `localhost`. */
   readonly names: readonly string[];
   /** True: a GET can change something, see `HttpGuard`. Default false. */
-  readonly getActs?: boolean;
+  readonly hasUnsafeGet?: boolean;
   /** Headers that every answer gets, even one to an unreadable request. Default: none. */
   readonly headers?: Readonly<Record<string, string>>;
 }
@@ -38,16 +38,16 @@ export interface HttpServer extends AsyncDisposable {
 }
 
 /** How long a client may take to complete a request, to read an answer, and to begin the next request. */
-const patienceMs = 60_000;
+const clientTimeoutMs = 60_000;
 const defaultUnfinishedBytesMax = 32 * 1024 * 1024;
 
 /** Rejects with SL-HTTP-LISTEN. */
 export async function serveHttp(runtime: Runtime, options: HttpServerOptions): Promise<HttpServer> {
   const server = new Server(runtime, options);
   const { host, port } = options;
-  const place = host === null ? { port } : { host, port };
+  const address = host === null ? { port } : { host, port };
   try {
-    await server.connections.listen(place, (socket) => server.connected(socket));
+    await server.connections.listen(address, (socket) => server.onConnection(socket));
   } catch (error) {
     throw listenFault(options, `${host ?? "*"}:${port}`, error);
   }
@@ -63,11 +63,11 @@ export class Server implements HttpServer {
   readonly #guard: HttpGuard;
 
   constructor(runtime: Runtime, options: HttpServerOptions) {
-    const { name, bodyBytesMax, connectionsMax, handler, headers = {}, names, getActs = false, host } = options;
+    const { name, bodyBytesMax, connectionsMax, handler, headers = {}, names, hasUnsafeGet = false, host } = options;
     const { unfinishedBytesMax = defaultUnfinishedBytesMax } = options;
-    const lookEveryMs = patienceMs / patienceTicks;
-    this.connections = new ConnectionTable(runtime, { name, connectionsMax, lookEveryMs, unfinishedBytesMax });
-    this.#guard = { names, getActs, isOpen: host === null || !isLoopback(host) };
+    const checkIntervalMs = clientTimeoutMs / timeoutTicks;
+    this.connections = new ConnectionTable(runtime, { name, connectionsMax, checkIntervalMs, unfinishedBytesMax });
+    this.#guard = { names, hasUnsafeGet, isOpen: host === null || !isLoopback(host) };
     this.bodyBytesMax = bodyBytesMax;
     this.handler = handler;
     this.headers = headers;
@@ -77,16 +77,16 @@ export class Server implements HttpServer {
     return this.connections.port;
   }
 
-  connected(socket: Socket): void {
-    const hasRoom = this.connections.makeRoom(socket);
+  onConnection(socket: Socket): void {
+    const hasCapacity = this.connections.admit(socket);
     const connection = new HttpConnection(this, socket);
     this.connections.add(connection);
-    if (!hasRoom) connection.refuse({ status: 503, message: "all connections wait for answers" });
+    if (!hasCapacity) connection.refuse({ status: 503, message: "all connections wait for answers" });
   }
 
   /** Returns an answer that refuses the request. Null: the handler gets it. */
-  refusal(request: HttpRequest): HttpAnswer | null {
-    return refusal(request, this.#guard);
+  checkRequest(request: HttpRequest): HttpResponse | null {
+    return checkRequest(request, this.#guard);
   }
 
   [Symbol.asyncDispose](): Promise<void> {
@@ -97,7 +97,7 @@ export class Server implements HttpServer {
 function listenFault({ name, portKey }: HttpServerOptions, where: string, cause: unknown): StormLabError {
   return new StormLabError({
     code: "SL-HTTP-LISTEN",
-    what: `${name} cannot listen on ${where}: ${messageOf(cause)}`,
+    what: `${name} cannot listen on ${where}: ${getErrorMessage(cause)}`,
     why: "another process uses the port, this user may not use it, or the address is not one of this machine",
     hint: `end the process that has the port (ss -ltnp names it), or set another ${portKey}; or correct the address`,
     exitCode: exitCodes.preflight,

@@ -1,25 +1,25 @@
 /** Finds this machine's Java for a jar, and refuses a jar that was compiled for a newer Java than the one that has to run it. */
 import { basename } from "node:path";
-import { type ApacheSoftware, javaFactsHere } from "../../provision/index.ts";
+import { type ApacheSoftware, readLocalJavaFacts } from "../../provision/index.ts";
 import { exitCodes, type Runtime, StormLabError } from "../base/index.ts";
 import type { JarClasses } from "./jar-classes.ts";
-import { javaHomeOf } from "./jvm.ts";
+import { requireJavaHome } from "./jvm.ts";
 
 /**
  * Returns the path of `java`. `jars`: the classes of each jar, by its path. `onNodes`: the oldest Java that may run a worker; null: it is
  * unknown, or no node takes part. Throws SL-JAR-JAVA and SL-APACHE-JAVA.
  */
-export async function javaFor(
+export async function findCompatibleJava(
   runtime: Runtime,
   jars: ReadonlyMap<string, JarClasses>,
   mainClass: string,
   onNodes: number | null,
   storm: ApacheSoftware,
 ): Promise<string> {
-  const facts = await javaFactsHere(runtime, [storm]);
+  const facts = await readLocalJavaFacts(runtime, [storm]);
   const oldest = Math.min(onNodes ?? Infinity, typeof facts.java === "string" ? Infinity : facts.java.version);
   requireBytecode(jars, mainClass, oldest, oldest === onNodes);
-  return `${javaHomeOf(facts)}/bin/java`;
+  return `${requireJavaHome(facts)}/bin/java`;
 }
 
 /** Throws SL-JAR-JAVA if the Java `oldest` cannot run a class. */
@@ -33,12 +33,18 @@ export function requireBytecode(
     const name = [mainClass, ...classes.keys()].find((each) => (classes.get(each) ?? 0) > oldest);
     if (name === undefined) continue;
     const part = name === mainClass ? null : name;
-    throw tooNew(basename(jar), part, classes.get(name) ?? 0, oldest, isOnNode);
+    throw bytecodeTooNewError(basename(jar), part, classes.get(name) ?? 0, oldest, isOnNode);
   }
 }
 
 /** `part`: the class that is too new, unless that is the program's own main class. */
-function tooNew(jar: string, part: string | null, needed: number, oldest: number, isOnNode: boolean): StormLabError {
+function bytecodeTooNewError(
+  jar: string,
+  part: string | null,
+  needed: number,
+  oldest: number,
+  isOnNode: boolean,
+): StormLabError {
   const where = isOnNode ? { en: "a node of the cluster", zh: "集群的节点" } : { en: "this machine", zh: "本机" };
   const release = `<maven.compiler.release>${oldest}</maven.compiler.release>`;
   return new StormLabError({

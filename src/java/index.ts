@@ -21,7 +21,7 @@
  */
 export { requireBytecode } from "./bytecode.ts";
 export type { JavaEvent, StormInstallEvent } from "./context.ts";
-export { classesInJar } from "./jar-classes.ts";
-export { javaOptions } from "./jvm.ts";
+export { listJarClasses } from "./jar-classes.ts";
+export { parseJavaOptions } from "./jvm.ts";
 export { installStorm, resolveStorm, uploadStorm } from "./storm-home.ts";
 export { submitJar } from "./submit/submit-jar.ts";

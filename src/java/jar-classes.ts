@@ -12,36 +12,39 @@ const classStartBytes = 1024;
 /** A class begins with its signature; its major version is that of its Java plus 44. Source: JVM specification, 4.1. */
 const classFile = { signature: 0xcafebabe, majorOffset: 44 } as const;
 const commentBytesMax = 65_535;
-const ending = ".class";
+const classSuffix = ".class";
 /** Java takes classes from `META-INF/versions/N` only from version N on, and reads no `module-info` on the class path. */
 const notLoaded = /^META-INF\/|(^|\/)module-info\.class$/;
 /** So much is read at once. One piece holds the longest header with its name and extra field, and the start of a class. */
-const piece = { bytes: 4 * 1024 * 1024, entryBytesMax: localHeaderBytes + 2 * 65_535 + classStartBytes } as const;
+const chunk = { bytes: 4 * 1024 * 1024, entryBytesMax: localHeaderBytes + 2 * 65_535 + classStartBytes } as const;
 
 /** The oldest Java that runs each class, by full names: `org.example.WordCount` → 17. 0: the class does not tell. */
 export type JarClasses = ReadonlyMap<string, number>;
 
 /** Throws SL-JAR. */
-export async function classesInJar(fs: FileSystem, path: string): Promise<JarClasses> {
+export async function listJarClasses(fs: FileSystem, path: string): Promise<JarClasses> {
   const stat = await fs.stat(path);
   if (stat?.kind !== "file")
-    throw noJar(
+    throw invalidJarError(
       path,
       stat === null ? { en: "there is no such file", zh: "没有这个文件" } : { en: "it is a folder", zh: "它是文件夹" },
     );
   const file = await fs.open(path, "read").catch((error: unknown) => {
-    throw noJar(path, { en: "it cannot be read", zh: "无法读取" }, error);
+    throw invalidJarError(path, { en: "it cannot be read", zh: "无法读取" }, error);
   });
   try {
-    const { directory, shift } = await directoryOf(file, path);
+    const { directory, shift } = await readDirectory(file, path);
     const classes = new Map<string, number>();
     let held: { from: number; bytes: Buffer } | null = null;
-    for (const [name, offset] of [...entriesIn(directory)].sort(([, a], [, b]) => a - b)) {
-      if (!name.endsWith(ending) || notLoaded.test(name)) continue;
+    for (const [name, offset] of [...parseEntries(directory)].sort(([, a], [, b]) => a - b)) {
+      if (!name.endsWith(classSuffix) || notLoaded.test(name)) continue;
       const at = offset + shift;
-      if (held === null || at + piece.entryBytesMax > held.from + piece.bytes)
-        held = { from: at, bytes: await read(file, at, at + piece.bytes) };
-      classes.set(name.slice(0, -ending.length).replaceAll("/", "."), javaOf(held.bytes.subarray(at - held.from)));
+      if (held === null || at + chunk.entryBytesMax > held.from + chunk.bytes)
+        held = { from: at, bytes: await read(file, at, at + chunk.bytes) };
+      classes.set(
+        name.slice(0, -classSuffix.length).replaceAll("/", "."),
+        readJavaVersion(held.bytes.subarray(at - held.from)),
+      );
     }
     return classes;
   } finally {
@@ -50,7 +53,7 @@ export async function classesInJar(fs: FileSystem, path: string): Promise<JarCla
 }
 
 /** `bytes` begins with the header of a class. For a broken one, Java itself says later what is wrong. */
-function javaOf(bytes: Buffer): number {
+function readJavaVersion(bytes: Buffer): number {
   try {
     const from = localHeaderBytes + bytes.readUInt16LE(26) + bytes.readUInt16LE(28);
     const packed = bytes.subarray(from, from + classStartBytes);
@@ -63,23 +66,23 @@ function javaOf(bytes: Buffer): number {
 }
 
 /** `shift` is added to the offsets in the directory. */
-async function directoryOf(file: FileHandle, path: string): Promise<{ directory: Buffer; shift: number }> {
+async function readDirectory(file: FileHandle, path: string): Promise<{ directory: Buffer; shift: number }> {
   const size = await file.size();
   const tail = await read(file, Math.max(0, size - end.bytes - commentBytesMax), size);
-  const at = tail.lastIndexOf(signatureBytes(end.signature));
+  const at = tail.lastIndexOf(encodeSignature(end.signature));
   if (at < 0 || at + end.bytes > tail.length)
-    throw noJar(path, { en: "it is not a zip archive", zh: "它不是 zip 压缩包" });
+    throw invalidJarError(path, { en: "it is not a zip archive", zh: "它不是 zip 压缩包" });
   const [bytes, offset] = [tail.readUInt32LE(at + 12), tail.readUInt32LE(at + 16)];
   // A program may stand before the archive. Offsets then count from the start of the archive or of the file.
   for (const from of [offset, size - tail.length + at - bytes]) {
     const directory = from < 0 || from + bytes > size ? null : await read(file, from, from + bytes);
     if (directory !== null && (bytes === 0 || isEntry(directory, 0))) return { directory, shift: from - offset };
   }
-  throw noJar(path, { en: "its list of files is broken", zh: "它的文件列表已损坏" });
+  throw invalidJarError(path, { en: "its list of files is broken", zh: "它的文件列表已损坏" });
 }
 
 /** Returns where each file begins, by its name. */
-function entriesIn(directory: Buffer): Map<string, number> {
+function parseEntries(directory: Buffer): Map<string, number> {
   const entries = new Map<string, number>();
   for (let at = 0; isEntry(directory, at); ) {
     const [name, extra, comment] = [28, 30, 32].map((field) => directory.readUInt16LE(at + field)) as number[];
@@ -96,7 +99,7 @@ function isEntry(directory: Buffer, at: number): boolean {
   return at + entry.bytes <= directory.length && directory.readUInt32LE(at) === entry.signature;
 }
 
-function signatureBytes(signature: number): Buffer {
+function encodeSignature(signature: number): Buffer {
   const bytes = Buffer.alloc(4);
   bytes.writeUInt32LE(signature);
   return bytes;
@@ -113,7 +116,11 @@ async function read(file: FileHandle, from: number, to: number): Promise<Buffer>
   return bytes.subarray(0, have);
 }
 
-function noJar(path: string, why: { readonly en: string; readonly zh: string }, cause?: unknown): StormLabError {
+function invalidJarError(
+  path: string,
+  why: { readonly en: string; readonly zh: string },
+  cause?: unknown,
+): StormLabError {
   return new StormLabError({
     code: "SL-JAR",
     what: { en: `${path} is not a jar`, zh: `${path} 不是 jar` },

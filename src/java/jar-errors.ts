@@ -1,6 +1,6 @@
 /** The errors of a jar and of the program in it. */
 import { basename } from "node:path";
-import { exitCodes, nearestWord, StormLabError, shellWord } from "../base/index.ts";
+import { exitCodes, findNearest, quoteShellArg, StormLabError } from "../base/index.ts";
 
 export type JarCommand = "submit" | "local";
 
@@ -15,14 +15,14 @@ export function requireClass(
   classes: ReadonlySet<string>,
 ): string {
   const [mainClass] = rest;
-  if (mainClass === undefined || mainClass.startsWith("-")) throw noClass(command, jar, rest, classes);
-  if (classes.has("org.apache.storm.Config")) throw stormInside(jar);
+  if (mainClass === undefined || mainClass.startsWith("-")) throw classNotFoundError(command, jar, rest, classes);
+  if (classes.has("org.apache.storm.Config")) throw stormInJarError(jar);
   // On a cluster the class may also be one of Storm's own.
-  if (command === "local" && !classes.has(mainClass)) throw wrongClass(command, jar, rest, classes);
+  if (command === "local" && !classes.has(mainClass)) throw wrongClassError(command, jar, rest, classes);
   return mainClass;
 }
 
-function noClass(
+function classNotFoundError(
   command: JarCommand,
   jar: string,
   args: readonly string[],
@@ -36,33 +36,36 @@ function noClass(
       en: "a jar has many classes; one of them submits the topology",
       zh: "jar 里有很多类，其中一个负责提交 topology",
     },
-    hint: formatCommand(command, [jar, likelyClass(classes) ?? "CLASS"], args),
+    hint: formatCommand(command, [jar, guessMainClass(classes) ?? "CLASS"], args),
     exitCode: exitCodes.usage,
   });
 }
 
-export function wrongClass(
+export function wrongClassError(
   command: JarCommand,
   jar: string,
   [mainClass = "", ...args]: readonly string[],
   classes: ReadonlySet<string>,
 ): StormLabError {
   const file = basename(jar);
-  const meant = meantClass(mainClass, classes);
+  const meant = suggestClass(mainClass, classes);
   return new StormLabError({
     code: "SL-JAR-CLASS",
     what: { en: `${file} has no class ${mainClass}`, zh: `${file} 里没有类 ${mainClass}` },
     why: { en: "its name is wrong, or its package is missing", zh: "类名写错了，或缺少包名" },
     hint:
       meant === undefined
-        ? { en: `jar tf ${shellWord(jar)} lists what is in it`, zh: `jar tf ${shellWord(jar)} 会列出其中的内容` }
+        ? {
+            en: `jar tf ${quoteShellArg(jar)} lists what is in it`,
+            zh: `jar tf ${quoteShellArg(jar)} 会列出其中的内容`,
+          }
         : formatCommand(command, [jar, meant], args),
     exitCode: exitCodes.usage,
   });
 }
 
 /** Nimbus ends the connection of a call that is too long, as Storm's does. So the program learns no reason. */
-export function submissionBroken(callBytesMax: number): StormLabError {
+export function submissionBrokenError(callBytesMax: number): StormLabError {
   const limit = `${Math.round(callBytesMax / 1024)} kB (nimbus.thrift.max_buffer_size)`;
   return new StormLabError({
     code: "SL-JAR-FAILED",
@@ -80,7 +83,7 @@ export function submissionBroken(callBytesMax: number): StormLabError {
 }
 
 /** `versions`: which Java each node has. `isInContainers`: the nodes have this machine's Java. */
-export function noJavaThere(versions: string, isInContainers: boolean): StormLabError {
+export function noJavaOnNodesError(versions: string, isInContainers: boolean): StormLabError {
   return new StormLabError({
     code: "SL-APACHE-JAVA",
     what: { en: "no node of this cluster can run Java topologies", zh: "这个集群没有能运行 Java topology 的节点" },
@@ -98,7 +101,7 @@ export function noJavaThere(versions: string, isInContainers: boolean): StormLab
   });
 }
 
-function stormInside(jar: string): StormLabError {
+function stormInJarError(jar: string): StormLabError {
   return new StormLabError({
     code: "SL-JAR-STORM",
     what: { en: `${basename(jar)} contains Apache Storm itself`, zh: `${basename(jar)} 里包含 Apache Storm 本身` },
@@ -114,11 +117,11 @@ function stormInside(jar: string): StormLabError {
 /** Options of the program stand after two dashes, so that storm-lab takes none of them for its own. */
 export function formatCommand(command: JarCommand, program: readonly string[], args: readonly string[]): string {
   const dashes = args.some((arg) => arg.startsWith("-")) ? ["--"] : [];
-  return `storm-lab ${command} ${[...program, ...dashes, ...args].map(shellWord).join(" ")}`;
+  return `storm-lab ${command} ${[...program, ...dashes, ...args].map(quoteShellArg).join(" ")}`;
 }
 
 /** `home`: the folder that STORM_HOME or --storm-home names. */
-export function stormTooOld(home: string, version: string): StormLabError {
+export function stormTooOldError(home: string, version: string): StormLabError {
   return new StormLabError({
     code: "SL-APACHE-HOME",
     what: {
@@ -138,18 +141,18 @@ export function stormTooOld(home: string, version: string): StormLabError {
 }
 
 /** Finds a class with the same name in another package, or else the most similar name. */
-function meantClass(wanted: string, classes: ReadonlySet<string>): string | undefined {
-  const simple = simpleName(wanted);
+function suggestClass(wanted: string, classes: ReadonlySet<string>): string | undefined {
+  const simple = getSimpleName(wanted);
   const all = [...classes];
-  const same = all.find((name) => simpleName(name).toLowerCase() === simple.toLowerCase());
-  return same ?? nearestWord(wanted, all, Math.max(1, Math.floor(wanted.length / 5))) ?? undefined;
+  const same = all.find((name) => getSimpleName(name).toLowerCase() === simple.toLowerCase());
+  return same ?? findNearest(wanted, all, Math.max(1, Math.floor(wanted.length / 5))) ?? undefined;
 }
 
 /** Finds a class with a typical name for a program that submits a topology. */
-function likelyClass(classes: ReadonlySet<string>): string | undefined {
+function guessMainClass(classes: ReadonlySet<string>): string | undefined {
   return [...classes].find((name) => /(Topology|Main)$/.test(name));
 }
 
-function simpleName(name: string): string {
+function getSimpleName(name: string): string {
   return name.slice(name.lastIndexOf(".") + 1);
 }

@@ -3,13 +3,13 @@ import { type JavaFacts, javaMin } from "../../provision/index.ts";
 import { exitCodes, StormLabError } from "../base/index.ts";
 
 /** Splits the options in a variable or a key, as a shell would: blanks within quotes stay, and the quotes go. */
-export function javaOptions(text: unknown): string[] {
+export function parseJavaOptions(text: unknown): string[] {
   const options = typeof text === "string" ? (text.match(/(?:"[^"]*"|'[^']*'|\S)+/g) ?? []) : [];
   return options.map((option) => option.replaceAll(/"([^"]*)"|'([^']*)'/g, "$1$2"));
 }
 
 /** Returns Java's folder. Throws SL-APACHE-JAVA if Java is missing, or too old for Storm 3. */
-export function javaHomeOf({ java, javaNeeded }: JavaFacts): string {
+export function requireJavaHome({ java, javaNeeded }: JavaFacts): string {
   if (typeof java !== "string" && java.version >= (javaNeeded ?? 0)) return java.home;
   const needed = javaNeeded ?? javaMin;
   throw new StormLabError({

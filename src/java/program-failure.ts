@@ -1,6 +1,6 @@
 /** Explains why the program in a jar has failed, from the exception that Java has printed. This code is pure. */
 import { basename } from "node:path";
-import { exitCodes, StormLabError, shellWord } from "../base/index.ts";
+import { exitCodes, quoteShellArg, StormLabError } from "../base/index.ts";
 import type { Text } from "../language/index.ts";
 import { formatCommand, type JarCommand } from "./jar-errors.ts";
 import { formatJavaException, type JavaException, readJavaException } from "./java-exception.ts";
@@ -39,7 +39,7 @@ export class ErrorOutput {
 }
 
 /** Returns SL-JAR-FAILED. `code` is null if a signal ended the program. `errors` is the text of its `ErrorOutput`. */
-export function programFailed(run: ProgramRun, code: number | null, errors: string): StormLabError {
+export function programFailedError(run: ProgramRun, code: number | null, errors: string): StormLabError {
   const chain = errors.startsWith(mainFailed) ? readJavaException(errors) : [];
   const program = { en: `${run.mainClass} of ${basename(run.jar)}`, zh: `${basename(run.jar)} 的 ${run.mainClass}` };
   const known = chain.map((exception) => ({ exception, advice: advise(exception, run) })).find(({ advice }) => advice);
@@ -92,7 +92,7 @@ function advise({ type, message, frames }: JavaException, run: ProgramRun): Advi
 }
 
 function adviseKill(name: string): Advice {
-  const kill = `storm-lab kill ${shellWord(name)} -w 0`;
+  const kill = `storm-lab kill ${quoteShellArg(name)} -w 0`;
   return {
     why: { en: `a topology named ${name} runs on this cluster`, zh: `这个集群上已有名为 ${name} 的 topology` },
     hint: { en: `${kill}   ends it; then submit again`, zh: `${kill}   会终止它；然后再提交` },

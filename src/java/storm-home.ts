@@ -3,17 +3,17 @@ import { dirname, resolve } from "node:path";
 import {
   type ApacheSoftware,
   getSoftware,
-  isThere,
-  kindOf,
+  getSoftwareKind,
+  getStormBlobKey,
+  isSoftwareInstalled,
   packSoftware,
-  softwareIn,
-  stormBlobKey,
-  stormMajorIn,
+  parseStormMajorFromName,
+  resolveSoftware,
 } from "../../provision/index.ts";
-import { namesIn, type Runtime } from "../base/index.ts";
+import { listFolderIfExists, type Runtime } from "../base/index.ts";
 import { keepBlob, type NimbusClient } from "../client/index.ts";
 import type { JavaContext, StormInstallEvent } from "./context.ts";
-import { stormTooOld } from "./jar-errors.ts";
+import { stormTooOldError } from "./jar-errors.ts";
 
 /** Apache Storm on this machine. */
 export interface StormInstallation {
@@ -25,8 +25,8 @@ export interface StormInstallation {
 
 /** Returns where Storm is or will be. `source` is a version, a URL, or the path of an archive or a folder. */
 export function resolveStorm(labHome: string, source: string): ApacheSoftware {
-  const isPath = kindOf(source) !== "version" && !source.includes("://");
-  return softwareIn(labHome, "apache-storm", isPath ? resolve(source) : source);
+  const isPath = getSoftwareKind(source) !== "version" && !source.includes("://");
+  return resolveSoftware(labHome, "apache-storm", isPath ? resolve(source) : source);
 }
 
 /** Downloads or unpacks Storm if it is missing. Throws SL-APACHE-HOME for a folder of Storm 0 or 1. */
@@ -36,8 +36,8 @@ export async function installStorm(
 ): Promise<StormInstallation> {
   const { home } = software;
   const version = await readStormVersion(runtime, home);
-  if (version !== null && (stormMajorIn(version) ?? 2) < 2) throw stormTooOld(home, version);
-  if (await isThere(runtime, software)) return { home, version };
+  if (version !== null && (parseStormMajorFromName(version) ?? 2) < 2) throw stormTooOldError(home, version);
+  if (await isSoftwareInstalled(runtime, software)) return { home, version };
   onEvent({ type: "stormInstallStarted", software });
   await getSoftware(runtime, software, (receivedBytes) => onEvent({ type: "stormInstallProgress", receivedBytes }));
   onEvent({ type: "stormInstallFinished" });
@@ -52,8 +52,8 @@ export async function uploadStorm(
   version: string,
 ): Promise<void> {
   const { runtime, labHome, onEvent } = context;
-  const pack = `${labHome}/apache/${stormBlobKey(version)}.${runtime.processes.pid}`;
-  const packed = async () => {
+  const pack = `${labHome}/apache/${getStormBlobKey(version)}.${runtime.processes.pid}`;
+  const buildArchive = async () => {
     const isRight = (await runtime.fs.stat(`${home}/lib/storm-client-${version}.jar`)) !== null;
     const right = isRight ? home : (await installStorm(context, resolveStorm(labHome, version))).home;
     await runtime.fs.makeDirectory(dirname(pack));
@@ -66,14 +66,14 @@ export async function uploadStorm(
       await runtime.fs.remove(pack);
     }
   };
-  await keepBlob(client, stormBlobKey(version), packed, (sentBytes, totalBytes) =>
+  await keepBlob(client, getStormBlobKey(version), buildArchive, (sentBytes, totalBytes) =>
     onEvent({ type: "uploadProgress", sentBytes, totalBytes }),
   );
 }
 
 /** Returns the version in the names of Storm's jars, or null. Storm 1 has only storm-core. */
 async function readStormVersion({ fs }: Runtime, home: string): Promise<string | null> {
-  const versions = (await namesIn(fs, `${home}/lib`)).map(
+  const versions = (await listFolderIfExists(fs, `${home}/lib`)).map(
     (name) => /^storm-(?:client|core)-(\d.*)\.jar$/.exec(name)?.[1],
   );
   return versions.find((version) => version !== undefined) ?? null;

@@ -8,22 +8,22 @@ import type { Language } from "./language.ts";
 export type Text = Readonly<Record<Language, string>>;
 
 /** Returns the text in this language, or the only one that there is. */
-export function textIn(language: Language, text: string | Text): string {
+export function localize(language: Language, text: string | Text): string {
   return typeof text === "string" ? text : text[language];
 }
 
 export type Catalogue<Key extends string> = Readonly<Record<Key, Text>>;
 
 /** Returns the text of a key, with `values` for its `{name}`s. A name without a value stays. */
-export type Say<Key extends string> = (key: Key, values?: Readonly<Record<string, string | number>>) => string;
+export type Translate<Key extends string> = (key: Key, values?: Readonly<Record<string, string | number>>) => string;
 
 /** Also names its language, for texts that come from elsewhere than a catalogue. */
-export type Translator<Key extends string> = Say<Key> & { readonly language: Language };
+export type Translator<Key extends string> = Translate<Key> & { readonly language: Language };
 
-export function speaker<Key extends string>(catalogue: Catalogue<Key>, language: Language): Translator<Key> {
-  const translate: Say<Key> = (key, values = {}) =>
-    catalogue[key][language].replaceAll(/\{(\w+)(?:\|(\w+))?\}/g, (whole, name: string, noun?: string) => {
-      if (values[name] === undefined) return whole;
+export function createTranslator<Key extends string>(catalogue: Catalogue<Key>, language: Language): Translator<Key> {
+  const translate: Translate<Key> = (key, values = {}) =>
+    catalogue[key][language].replaceAll(/\{(\w+)(?:\|(\w+))?\}/g, (match, name: string, noun?: string) => {
+      if (values[name] === undefined) return match;
       const value = String(values[name]);
       return noun === undefined ? value : `${value} ${noun}${value === "1" ? "" : "s"}`;
     });

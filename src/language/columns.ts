@@ -1,11 +1,11 @@
 /** Puts texts into columns, with the width that each character has on a terminal. */
-import { widthOf } from "./width.ts";
+import { displayWidth } from "./width.ts";
 
 export type Row = readonly string[];
 
 /** The first column is left-aligned, and the others are right-aligned. */
-export function table(rows: readonly Row[]): string[] {
-  const widths = widthsOf(rows);
+export function formatTable(rows: readonly Row[]): string[] {
+  const widths = measureColumns(rows);
   return rows.map((row) =>
     row
       .map((cell, column) => (column === 0 ? padEnd(cell, widths[column]) : padStart(cell, widths[column])))
@@ -14,8 +14,8 @@ export function table(rows: readonly Row[]): string[] {
 }
 
 /** All columns are left-aligned. */
-export function leftTable(rows: readonly Row[]): string[] {
-  const widths = widthsOf(rows);
+export function formatLeftTable(rows: readonly Row[]): string[] {
+  const widths = measureColumns(rows);
   return rows.map((row) =>
     row
       .map((cell, column) => padEnd(cell, widths[column]))
@@ -24,16 +24,16 @@ export function leftTable(rows: readonly Row[]): string[] {
   );
 }
 
-function widthsOf(rows: readonly Row[]): number[] {
-  return (rows[0] ?? []).map((_, column) => Math.max(...rows.map((row) => widthOf(row[column] ?? ""))));
+function measureColumns(rows: readonly Row[]): number[] {
+  return (rows[0] ?? []).map((_, column) => Math.max(...rows.map((row) => displayWidth(row[column] ?? ""))));
 }
 
 /** Shortens a line that would wrap. */
-export function cut(line: string, columns: number): string {
+export function truncateLine(line: string, columns: number): string {
   let kept = "";
   let used = 0;
   for (const character of line) {
-    used += widthOf(character);
+    used += displayWidth(character);
     if (used > columns) return kept;
     kept += character;
   }
@@ -42,9 +42,9 @@ export function cut(line: string, columns: number): string {
 
 /** Fills a text with spaces until it takes so many columns. */
 export function padEnd(text: string, columns = 0): string {
-  return text + " ".repeat(Math.max(0, columns - widthOf(text)));
+  return text + " ".repeat(Math.max(0, columns - displayWidth(text)));
 }
 
 function padStart(text: string, columns = 0): string {
-  return " ".repeat(Math.max(0, columns - widthOf(text))) + text;
+  return " ".repeat(Math.max(0, columns - displayWidth(text))) + text;
 }

@@ -1,6 +1,6 @@
 /** Chooses the language that people read, keeps texts in all languages, and measures them on a terminal. */
-export { type Catalogue, type Say, speaker, type Text, type Translator, textIn } from "./catalogue.ts";
-export { cut, leftTable, padEnd, type Row, table } from "./columns.ts";
-export { type Language, languageOf, languages } from "./language.ts";
+export { type Catalogue, createTranslator, localize, type Text, type Translate, type Translator } from "./catalogue.ts";
+export { formatLeftTable, formatTable, padEnd, type Row, truncateLine } from "./columns.ts";
+export { detectLanguage, type Language, languages } from "./language.ts";
 export { translateDuration, translateScheduling } from "./storm-texts.ts";
-export { joinedLines, widthOf, wrapped } from "./width.ts";
+export { displayWidth, unwrapLines, wrapText } from "./width.ts";

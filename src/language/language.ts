@@ -6,10 +6,13 @@ export const languages = ["en", "zh"] as const;
 export type Language = (typeof languages)[number];
 
 /**
- * Uses `asked` (the flag) if given, else STORM_LAB_LANG, else the locale in POSIX's order: the first of LC_ALL, LC_MESSAGES and LANG that
+ * Uses `requested` (the flag) if given, else STORM_LAB_LANG, else the locale in POSIX's order: the first of LC_ALL, LC_MESSAGES and LANG that
  * is set and not empty. Everything but Chinese means English.
  */
-export function languageOf(asked: Language | undefined, env: Readonly<Record<string, string | undefined>>): Language {
-  const told = [env.STORM_LAB_LANG, env.LC_ALL, env.LC_MESSAGES, env.LANG].find((value) => (value ?? "") !== "");
-  return asked ?? (/^zh(?![a-z])/i.test(told ?? "") ? "zh" : "en");
+export function detectLanguage(
+  requested: Language | undefined,
+  env: Readonly<Record<string, string | undefined>>,
+): Language {
+  const locale = [env.STORM_LAB_LANG, env.LC_ALL, env.LC_MESSAGES, env.LANG].find((value) => (value ?? "") !== "");
+  return requested ?? (/^zh(?![a-z])/i.test(locale ?? "") ? "zh" : "en");
 }

@@ -9,7 +9,7 @@ const nothingWide = /\p{Mn}|\p{Me}|[\u200b-\u200c]|\u200d|\ufe0f/u;
 /** A word, a wide character, or text between backticks. Each includes punctuation that must not begin a line, and the space after it. */
 const piece = /(?:`[^`]+`|[^\s`\u1100-\uffff]+|[\u1100-\uffff]|`)[，。、：；？！）”》…]*\s*|\s+/gu;
 
-export function widthOf(text: string): number {
+export function displayWidth(text: string): number {
   let width = 0;
   for (const character of text) width += widthOfCharacter(character);
   return width;
@@ -26,7 +26,7 @@ function isWide(character: string): boolean {
 }
 
 /** Joins lines again. Chinese needs no space where a line was broken, except between Chinese and Latin text. */
-export function joinedLines(lines: readonly string[]): string {
+export function unwrapLines(lines: readonly string[]): string {
   return lines.reduce((text, line) => {
     const sides = [text.at(-1) ?? "", line[0] ?? ""];
     const others = sides.filter((side) => !isWide(side));
@@ -36,15 +36,15 @@ export function joinedLines(lines: readonly string[]): string {
 }
 
 /** Breaks a text into lines that fit. The first begins with `first`, the others with `indent`. */
-export function wrapped(
+export function wrapText(
   text: string,
   width: number,
-  { first = "", indent = " ".repeat(widthOf(first)) }: { readonly first?: string; readonly indent?: string } = {},
+  { first = "", indent = " ".repeat(displayWidth(first)) }: { readonly first?: string; readonly indent?: string } = {},
 ): string[] {
   const lines: string[] = [];
   let line = first;
-  for (const part of partsOf(text, width - widthOf(indent))) {
-    if (line.trim() !== "" && widthOf(line + part.trimEnd()) > width) {
+  for (const part of partsOf(text, width - displayWidth(indent))) {
+    if (line.trim() !== "" && displayWidth(line + part.trimEnd()) > width) {
       lines.push(line.trimEnd());
       line = indent;
     }

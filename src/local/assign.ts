@@ -1,9 +1,9 @@
 /** Deals executors to workers in turn, by task number, as Storm's default scheduler deals them to a topology's slots. */
 import type { TopologyPlan } from "../executor/index.ts";
-import type { TasksOfWorkers } from "../worker/index.ts";
+import type { TasksByWorker } from "../worker/index.ts";
 
 /** Workers are numbered from 0, and the tasks of each are sorted. Workers that would get no executor are left out. */
-export function dealTasks(plan: TopologyPlan, workers: number): TasksOfWorkers {
+export function assignTasks(plan: TopologyPlan, workers: number): TasksByWorker {
   const used = Math.min(workers, plan.executors.length);
   const assignment: number[][] = Array.from({ length: used }, () => []);
   for (const [index, executor] of plan.executors.entries()) assignment[index % used]?.push(...executor.tasks);

@@ -1,16 +1,16 @@
 /** A run waits for its components to close, but only for a limited time, like a cluster's supervisor. */
-import { exitCodes, type Runtime, StormLabError, within } from "../base/index.ts";
+import { exitCodes, type Runtime, StormLabError, withTimeout } from "../base/index.ts";
 
 /** How long components may take to close. */
 export const closeMsMax = 5000;
 
 /** Resolves when `closed` has settled, or when the time is over; then it calls `late`. */
 export function closeInTime(runtime: Runtime, closed: Promise<void>, late: () => void): Promise<void> {
-  return within(runtime.timers, closeMsMax, closed, late);
+  return withTimeout(runtime.timers, closeMsMax, closed, late);
 }
 
 /** `who`: what has not closed within `waitedMs`. */
-export function closingLate(who: string, waitedMs = closeMsMax): StormLabError {
+export function closeTimeoutError(who: string, waitedMs = closeMsMax): StormLabError {
   return new StormLabError({
     code: "SL-CLOSE-LATE",
     what: `${who} did not close within ${waitedMs / 1000} s after the end of the run, so the run ended without it`,

@@ -2,7 +2,7 @@
  * Runs a topology with mocked spouts to its end, and returns what every component has emitted. With it, a bolt's test needs five lines.
  * Source: Storm's `Testing.completeTopology`.
  */
-import { exitCodes, type Runtime, realRuntime, StormLabError } from "../base/index.ts";
+import { createRealRuntime, exitCodes, type Runtime, StormLabError } from "../base/index.ts";
 import {
   BaseRichSpout,
   type Conf,
@@ -77,7 +77,7 @@ export async function completeTopology(
   topology: StormTopology,
   options: CompleteTopologyOptions,
 ): Promise<CompletedTopology> {
-  const runtime = options.runtime ?? realRuntime({ name: "complete-topology", self: { command: [] } });
+  const runtime = options.runtime ?? createRealRuntime({ name: "complete-topology", self: { command: [] } });
   const recorder = new Recorder();
   const conf = toConf(options.conf);
   validateConf(conf, "the topology's conf");
@@ -86,14 +86,14 @@ export async function completeTopology(
     topologyId: "complete-topology",
     name: "complete-topology",
     conf,
-    topology: mocked(topology, options.mockSources),
+    topology: mockSpouts(topology, options.mockSources),
     workers: (conf["topology.workers"] as number | undefined) ?? 1,
     codeDirectory: ".",
     hooks: [recorder],
   });
   try {
     await completeWithin(runtime, running.completed, "complete-topology", options.deadlineMs ?? 30_000);
-    return { emitted: (id, stream = "default") => recorder.of(id, stream), report: running.report() };
+    return { emitted: (id, stream = "default") => recorder.listEmits(id, stream), report: running.report() };
   } finally {
     await running.stop();
   }
@@ -112,7 +112,7 @@ class Recorder implements TaskHook {
     this.emits.push({ componentId: this.componentOfTask.get(taskId) ?? "", taskId, stream, values });
   }
 
-  of(componentId: string, stream: string): EmittedTuple[] {
+  listEmits(componentId: string, stream: string): EmittedTuple[] {
     return this.emits
       .filter((emit) => emit.componentId === componentId && emit.stream === stream)
       .map(({ taskId, values }) => ({ stream, taskId, values }));
@@ -153,11 +153,11 @@ class MockedSpout extends BaseRichSpout {
   }
 }
 
-function mocked(topology: StormTopology, mockSources: CompleteTopologyOptions["mockSources"]): StormTopology {
+function mockSpouts(topology: StormTopology, mockSources: CompleteTopologyOptions["mockSources"]): StormTopology {
   const spouts = topology.description.components
     .filter((component) => component.kind === "spout")
     .map((spout) => spout.id);
-  for (const id of Object.keys(mockSources)) if (!spouts.includes(id)) throw noSuchSpout(id, spouts);
+  for (const id of Object.keys(mockSources)) if (!spouts.includes(id)) throw noSuchSpoutError(id, spouts);
   return {
     ...topology,
     makeComponent: (id) => {
@@ -167,7 +167,7 @@ function mocked(topology: StormTopology, mockSources: CompleteTopologyOptions["m
   };
 }
 
-function noSuchSpout(id: string, spouts: readonly string[]): StormLabError {
+function noSuchSpoutError(id: string, spouts: readonly string[]): StormLabError {
   return new StormLabError({
     code: "SL-MOCK-SOURCE",
     what: `mockSources names "${id}", but the topology has no such spout`,

@@ -7,14 +7,14 @@
 import type { LocalProgress } from "../worker/index.ts";
 
 /** `over`: the run has ended. `keptAt`: components at this depth must release the tuples that they hold. */
-export type Ending = "over" | { readonly keptAt: number };
+export type CompletionState = "over" | { readonly keptAt: number };
 
 export class Completion {
   private before: string | null = null;
 
   /** `progress`: the answers of all workers from one round. Null: something is under way. */
-  check(progress: readonly LocalProgress[]): Ending | null {
-    const ending = endingOf(progress);
+  check(progress: readonly LocalProgress[]): CompletionState | null {
+    const ending = computeState(progress);
     const now =
       ending === null ? null : JSON.stringify([ending, progress.map(({ sent, received }) => [sent, received])]);
     const isSettled = now !== null && this.before === now;
@@ -23,7 +23,7 @@ export class Completion {
   }
 }
 
-function endingOf(progress: readonly LocalProgress[]): Ending | null {
+function computeState(progress: readonly LocalProgress[]): CompletionState | null {
   const sent = progress.reduce((sum, worker) => sum + worker.sent, 0);
   const received = progress.reduce((sum, worker) => sum + worker.received, 0);
   if (sent !== received) return null;

@@ -1,5 +1,5 @@
 /** Waits for a topology, for a limited time. */
-import { exitCodes, type Runtime, StormLabError, within } from "../base/index.ts";
+import { exitCodes, type Runtime, StormLabError, withTimeout } from "../base/index.ts";
 
 /** Throws SL-DEADLINE. */
 export function completeWithin(
@@ -8,12 +8,12 @@ export function completeWithin(
   name: string,
   deadlineMs: number,
 ): Promise<void> {
-  return within(runtime.timers, deadlineMs, completed, () => {
-    throw deadlinePassed(name, deadlineMs);
+  return withTimeout(runtime.timers, deadlineMs, completed, () => {
+    throw deadlineError(name, deadlineMs);
   });
 }
 
-function deadlinePassed(name: string, deadlineMs: number): StormLabError {
+function deadlineError(name: string, deadlineMs: number): StormLabError {
   return new StormLabError({
     code: "SL-DEADLINE",
     what: `topology "${name}" was not complete after ${deadlineMs} ms`,

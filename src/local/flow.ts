@@ -1,7 +1,7 @@
 /** Sorts components in the order in which tuples pass them. */
 
 /** Returns ids: first the spouts, then breadth-first along the streams, then components that no spout reaches. */
-export function inFlowOrder(
+export function sortByFlow(
   components: readonly { id: string; kind: string; inputs: readonly { componentId: string }[] }[],
 ): string[] {
   const readers = new Map<string, string[]>(components.map(({ id }) => [id, []]));

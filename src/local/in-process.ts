@@ -12,7 +12,7 @@ import {
   Worker,
   type WorkerReport,
 } from "../worker/index.ts";
-import { dealTasks } from "./assign.ts";
+import { assignTasks } from "./assign.ts";
 import { Completion } from "./completion.ts";
 
 export interface InProcessOptions {
@@ -54,7 +54,7 @@ export class InProcessTopology {
     const { runtime, topology, conf, hooks } = options;
     this.options = options;
     const plan = planTopology(topology.description, mergeConf(conf, { "topology.workers": options.workers }));
-    const assignment = dealTasks(plan, options.workers);
+    const assignment = assignTasks(plan, options.workers);
     const hub = new InprocessHub(runtime);
     const { promise, resolve, reject } = Promise.withResolvers<void>();
     this.completed = promise;
@@ -74,13 +74,13 @@ export class InProcessTopology {
           worker,
           port: 0,
           codeDirectory: options.codeDirectory,
-          transport: hub.transport({ worker }),
+          transport: hub.createTransport({ worker }),
           ...(hooks === undefined ? {} : { hooks }),
           ...(options.threads === undefined ? {} : { threads: options.threads }),
           listener: {
-            failed: (failure) => this.failed(failure),
-            reported: (failure) => options.onError?.(reportedError(failure)),
-            problem: (error) => options.onError?.(error),
+            onFailure: (failure) => this.onFailure(failure),
+            onReportedError: (failure) => options.onError?.(reportedError(failure)),
+            onProblem: (error) => options.onError?.(error),
           },
         }),
     );
@@ -89,7 +89,7 @@ export class InProcessTopology {
       const ending = completion.check(this.workers.map((worker) => worker.localProgress));
       if (ending === null) return;
       if (ending !== "over") {
-        for (const worker of this.workers) worker.letGo(ending.keptAt);
+        for (const worker of this.workers) worker.releaseHeld(ending.keptAt);
         return;
       }
       this.poll.cancel();
@@ -121,7 +121,7 @@ export class InProcessTopology {
 
   /** Throws the error that `completed` rejects with when the author's code fails while its values are read. */
   report(results = true): TopologyReport {
-    const reports = this.workers.map((worker) => this.reportOf(worker, results));
+    const reports = this.workers.map((worker) => this.readReport(worker, results));
     return mergeReports(reports, this.options.runtime.clock.monotonicMs() - this.startedMs);
   }
 
@@ -151,7 +151,7 @@ export class InProcessTopology {
     for (const worker of this.workers) await worker.stop();
   }
 
-  private reportOf(worker: Worker, results: boolean): WorkerReport {
+  private readReport(worker: Worker, results: boolean): WorkerReport {
     try {
       return worker.report(results);
     } catch (thrown) {
@@ -159,7 +159,7 @@ export class InProcessTopology {
     }
   }
 
-  private failed(failure: ComponentFailure): void {
+  private onFailure(failure: ComponentFailure): void {
     this.end(componentError(failure));
   }
 

@@ -1,7 +1,7 @@
 /** Runs topologies without a cluster, in this process or in several worker processes on this machine. */
 
 export type { ResultValue, TopologyReport } from "../worker/index.ts";
-export { closingLate } from "./closing.ts";
+export { closeTimeoutError } from "./closing.ts";
 export {
   type CompletedTopology,
   type CompleteTopologyOptions,
@@ -9,7 +9,7 @@ export {
   type EmittedTuple,
   type MockedTuple,
 } from "./complete-topology.ts";
-export { inFlowOrder } from "./flow.ts";
+export { sortByFlow } from "./flow.ts";
 export { LocalCluster, type LocalClusterOptions, type LocalTopology } from "./local-cluster.ts";
 export { hangSecs } from "./messages.ts";
 export { type LocalRun, loadLocalRun } from "./run.ts";

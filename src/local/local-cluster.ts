@@ -1,7 +1,7 @@
 /** `LocalCluster` runs topologies in this process, for programs and tests. Source: Storm, Local mode. */
 import { dirname } from "node:path";
-import { errorLine, exitCodes, type Runtime, realRuntime, StormLabError } from "../base/index.ts";
-import { localRunBegan } from "../code/index.ts";
+import { createRealRuntime, exitCodes, formatErrorLine, type Runtime, StormLabError } from "../base/index.ts";
+import { beginLocalRun } from "../code/index.ts";
 import { type ConfLike, type StormTopology, toConf, validateConf, validateTopologyName } from "../topology/index.ts";
 import type { TopologyReport } from "../worker/index.ts";
 import { completeWithin } from "./deadline.ts";
@@ -50,8 +50,8 @@ export class LocalCluster implements AsyncDisposable {
 
   /** Makes an empty cluster in this process. End it with `shutdown`, or declare it with `await using`. */
   constructor(options: LocalClusterOptions = {}) {
-    this.runtime = options.runtime ?? realRuntime({ name: "local", self: { command: [] } });
-    this.onError = options.onError ?? ((error) => this.runtime.log.error(errorLine(error)));
+    this.runtime = options.runtime ?? createRealRuntime({ name: "local", self: { command: [] } });
+    this.onError = options.onError ?? ((error) => this.runtime.log.error(formatErrorLine(error)));
   }
 
   /**
@@ -62,7 +62,7 @@ export class LocalCluster implements AsyncDisposable {
     validateTopologyName(name);
     const plain = toConf(conf);
     validateConf(plain, "the topology's conf");
-    if (this.running.has(name)) throw exists(name);
+    if (this.running.has(name)) throw topologyExistsError(name);
     const started = await InProcessTopology.start({
       runtime: this.runtime,
       topologyId: `${name}-${++this.submitted}-${Math.floor(this.runtime.clock.nowMs() / 1000)}`,
@@ -75,7 +75,7 @@ export class LocalCluster implements AsyncDisposable {
     });
     started.completed.catch((error: StormLabError) => this.onError(error));
     this.running.set(name, started);
-    this.overs.set(name, localRunBegan());
+    this.overs.set(name, beginLocalRun());
     return {
       name,
       waitForCompletion: (deadlineMs) => this.waitForCompletion(name, deadlineMs),
@@ -91,14 +91,14 @@ export class LocalCluster implements AsyncDisposable {
    * SL-TOPOLOGY-UNKNOWN, SL-DEADLINE and errors of the author's code.
    */
   async waitForCompletion(name: string, deadlineMs = 60_000): Promise<TopologyReport> {
-    const topology = this.topology(name);
+    const topology = this.getRunning(name);
     await completeWithin(this.runtime, topology.completed, name, deadlineMs);
     return topology.report();
   }
 
   /** Stops the topology's tasks, then closes spouts and cleans up bolts. Throws SL-TOPOLOGY-UNKNOWN. */
   async killTopology(name: string): Promise<void> {
-    const topology = this.topology(name);
+    const topology = this.getRunning(name);
     this.running.delete(name);
     try {
       await topology.stop();
@@ -118,7 +118,7 @@ export class LocalCluster implements AsyncDisposable {
     return this.shutdown();
   }
 
-  private topology(name: string): InProcessTopology {
+  private getRunning(name: string): InProcessTopology {
     const topology = this.running.get(name);
     if (topology !== undefined) return topology;
     throw new StormLabError({
@@ -131,7 +131,7 @@ export class LocalCluster implements AsyncDisposable {
   }
 }
 
-function exists(name: string): StormLabError {
+function topologyExistsError(name: string): StormLabError {
   return new StormLabError({
     code: "SL-TOPOLOGY-EXISTS",
     what: `this LocalCluster already runs a topology "${name}"`,

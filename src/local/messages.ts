@@ -6,7 +6,7 @@ import type { LocalProgress, WorkerReport } from "../worker/index.ts";
 /** A local run names a call that has lasted this long. */
 export const hangSecs = 5;
 
-export interface WorkerOrder {
+export interface WorkerSpec {
   readonly file: string;
   readonly args: readonly string[];
   readonly topologyId: string;
@@ -17,7 +17,7 @@ export interface WorkerOrder {
 }
 
 export type ToWorker =
-  | { readonly type: "load"; readonly order: WorkerOrder }
+  | { readonly type: "load"; readonly order: WorkerSpec }
   | { readonly type: "connect"; readonly addresses: readonly string[] }
   | { readonly type: "start" }
   | { readonly type: "ask-progress"; readonly round: number }

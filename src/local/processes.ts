@@ -1,15 +1,15 @@
 /** Runs a topology in several worker processes on this machine, connected by ZeroMQ: `storm-lab local --workers N`. */
-import { type Child, errorFromData, exitCodes, type Runtime, StormLabError, type Timer } from "../base/index.ts";
+import { type Child, exitCodes, fromErrorData, type Runtime, StormLabError, type Timer } from "../base/index.ts";
 import { mergeReports, type TopologyReport, type WorkerReport } from "../worker/index.ts";
-import { closeMsMax, closingLate } from "./closing.ts";
+import { closeMsMax, closeTimeoutError } from "./closing.ts";
 import { Completion } from "./completion.ts";
-import type { FromWorker, ToWorker, WorkerOrder } from "./messages.ts";
+import type { FromWorker, ToWorker, WorkerSpec } from "./messages.ts";
 
 export interface ProcessesOptions {
   readonly runtime: Runtime;
   /** The storm-lab command that runs a worker. */
   readonly workerCommand: string;
-  readonly order: Omit<WorkerOrder, "worker">;
+  readonly order: Omit<WorkerSpec, "worker">;
   readonly onError: (error: StormLabError) => void;
   /** Gets the lines that the author's code prints. */
   readonly onOutput: (stream: "stdout" | "stderr", line: string) => void;
@@ -17,7 +17,7 @@ export interface ProcessesOptions {
 
 const completionPollMs = 20;
 /** A worker has this long to report its counters and results; a healthy one needs milliseconds. */
-const answerMsMax = 5000;
+const responseTimeoutMs = 5000;
 
 export class ProcessesTopology {
   /** See `InProcessTopology.completed`. */
@@ -27,10 +27,10 @@ export class ProcessesTopology {
   private readonly options: ProcessesOptions;
   private readonly children: Child[] = [];
   /** The numbers of the running workers, from 1. */
-  private readonly living = new Set<number>();
+  private readonly alive = new Set<number>();
   private readonly settle: { resolve: () => void; reject: (error: StormLabError) => void };
   private readonly waiting = new Map<string, PromiseWithResolvers<FromWorker[]>>();
-  private readonly answers = new Map<string, FromWorker[]>();
+  private readonly responses = new Map<string, FromWorker[]>();
   private poll: Timer | null = null;
   private startedMs = 0;
   private round = 0;
@@ -55,7 +55,7 @@ export class ProcessesTopology {
   /** The workers that `open` waits for, numbered from 1. */
   get absent(): number[] {
     const [waitedFor] = this.waiting.keys();
-    return waitedFor === undefined ? [] : this.silent(waitedFor);
+    return waitedFor === undefined ? [] : this.listUnresponsive(waitedFor);
   }
 
   /**
@@ -63,10 +63,10 @@ export class ProcessesTopology {
    * `execute` is left out after a while, and `onError` hears of it.
    */
   async report(results: boolean): Promise<TopologyReport> {
-    const asked = this.ask("report", (round) => ({ type: "ask-report", round, results }));
+    const pending = this.request("report", (round) => ({ type: "ask-report", round, results }));
     const { round } = this;
-    const timer = this.options.runtime.timers.after(answerMsMax, () => this.goOnWithout(`report ${round}`));
-    const answers = await asked.finally(() => timer.cancel());
+    const timer = this.options.runtime.timers.after(responseTimeoutMs, () => this.resolvePartially(`report ${round}`));
+    const answers = await pending.finally(() => timer.cancel());
     const reports = answers.flatMap((answer): WorkerReport[] => (answer.type === "report" ? [answer.report] : []));
     return mergeReports(reports, this.options.runtime.clock.monotonicMs() - this.startedMs);
   }
@@ -82,9 +82,9 @@ export class ProcessesTopology {
     this.over = true;
     this.poll?.cancel();
     await this.spawned.catch(() => {});
-    this.tellAll({ type: "stop" });
+    this.broadcast({ type: "stop" });
     const killer = this.options.runtime.timers.after(closeMsMax, () => {
-      this.options.onError(closingLate(`worker process ${[...this.living].join(" and ")}`));
+      this.options.onError(closeTimeoutError(`worker process ${[...this.alive].join(" and ")}`));
       for (const child of this.children) child.signal("SIGKILL");
     });
     await Promise.all(this.children.map((child) => child.exited));
@@ -97,10 +97,10 @@ export class ProcessesTopology {
     await this.spawned;
     const addresses = (await listening).map((answer) => (answer.type === "listening" ? answer.address : ""));
     const opened = this.awaitAll("opened");
-    this.tellAll({ type: "connect", addresses });
+    this.broadcast({ type: "connect", addresses });
     await opened;
     this.startedMs = this.options.runtime.clock.monotonicMs();
-    this.tellAll({ type: "start" });
+    this.broadcast({ type: "start" });
     this.watchCompletion();
   }
 
@@ -114,10 +114,10 @@ export class ProcessesTopology {
         output: "pipe",
       });
       this.children.push(child);
-      this.living.add(worker + 1);
+      this.alive.add(worker + 1);
       child.onOutput(onOutput);
-      child.onMessage((message) => this.heard(worker, message as FromWorker));
-      child.exited.then(({ code, signal }) => this.exited(worker, code, signal)).catch(() => {});
+      child.onMessage((message) => this.onMessage(worker, message as FromWorker));
+      child.exited.then(({ code, signal }) => this.onExit(worker, code, signal)).catch(() => {});
       child.send({ type: "load", order: { ...order, worker } } satisfies ToWorker);
     }
   }
@@ -128,14 +128,14 @@ export class ProcessesTopology {
     this.poll = this.options.runtime.timers.every(completionPollMs, () => {
       if (asking) return;
       asking = true;
-      this.ask("progress", (round) => ({ type: "ask-progress", round }))
+      this.request("progress", (round) => ({ type: "ask-progress", round }))
         .then((answers) => {
           asking = false;
           const progress = answers.flatMap((answer) => (answer.type === "progress" ? [answer.progress] : []));
           const ending = completion.check(progress);
           if (ending === null) return;
           if (ending !== "over") {
-            this.tellAll({ type: "let-go", depth: ending.keptAt });
+            this.broadcast({ type: "let-go", depth: ending.keptAt });
             return;
           }
           this.poll?.cancel();
@@ -146,50 +146,50 @@ export class ProcessesTopology {
     });
   }
 
-  private ask(type: "progress" | "report", question: (round: number) => ToWorker): Promise<FromWorker[]> {
+  private request(type: "progress" | "report", question: (round: number) => ToWorker): Promise<FromWorker[]> {
     const round = ++this.round;
     const answers = this.awaitAll(`${type} ${round}`);
-    this.tellAll(question(round));
+    this.broadcast(question(round));
     return answers;
   }
 
   /** Returns one message of this kind from each worker, sorted by their numbers. */
   private awaitAll(kind: string): Promise<FromWorker[]> {
     const waiting = Promise.withResolvers<FromWorker[]>();
-    this.answers.set(kind, []);
+    this.responses.set(kind, []);
     this.waiting.set(kind, waiting);
     return waiting.promise;
   }
 
-  private goOnWithout(kind: string): void {
-    const answers = this.answers.get(kind) ?? [];
-    this.options.onError(silentWorkers(this.silent(kind)));
+  private resolvePartially(kind: string): void {
+    const answers = this.responses.get(kind) ?? [];
+    this.options.onError(workersTimeoutError(this.listUnresponsive(kind)));
     this.waiting.get(kind)?.resolve(answers);
     this.waiting.delete(kind);
-    this.answers.delete(kind);
+    this.responses.delete(kind);
   }
 
   /** The workers that have not sent this message, numbered from 1. */
-  private silent(kind: string): number[] {
-    const answers = this.answers.get(kind) ?? [];
+  private listUnresponsive(kind: string): number[] {
+    const answers = this.responses.get(kind) ?? [];
     return this.children.flatMap((_, worker) => (answers[worker] === undefined ? [worker + 1] : []));
   }
 
-  private heard(worker: number, message: FromWorker): void {
-    if (message.type === "failed") this.end(errorFromData(message.error));
-    if (message.type === "reported") this.options.onError(errorFromData(message.error));
+  private onMessage(worker: number, message: FromWorker): void {
+    if (message.type === "failed") this.end(fromErrorData(message.error));
+    if (message.type === "reported") this.options.onError(fromErrorData(message.error));
     const kind = "round" in message ? `${message.type} ${message.round}` : message.type;
-    const answers = this.answers.get(kind);
+    const answers = this.responses.get(kind);
     if (answers === undefined) return;
     answers[worker] = message;
     if (answers.filter((answer) => answer !== undefined).length < this.options.order.workers) return;
     this.waiting.get(kind)?.resolve(answers);
     this.waiting.delete(kind);
-    this.answers.delete(kind);
+    this.responses.delete(kind);
   }
 
-  private exited(worker: number, code: number | null, signal: string | null): void {
-    this.living.delete(worker + 1);
+  private onExit(worker: number, code: number | null, signal: string | null): void {
+    this.alive.delete(worker + 1);
     if (this.stopping) return;
     const how = signal === null ? `with exit code ${code}` : `by ${signal}`;
     this.end(
@@ -212,15 +212,15 @@ export class ProcessesTopology {
     for (const [kind, { reject }] of this.waiting) if (kind.startsWith("report ")) reject(error);
   }
 
-  private tellAll(message: ToWorker): void {
+  private broadcast(message: ToWorker): void {
     for (const child of this.children) child.send(message);
   }
 }
 
-function silentWorkers(workers: readonly number[]): StormLabError {
+function workersTimeoutError(workers: readonly number[]): StormLabError {
   return new StormLabError({
     code: "SL-WORKER-SILENT",
-    what: `worker process ${workers.join(", ")} has not answered for ${answerMsMax / 1000} s, so its counts are missing here`,
+    what: `worker process ${workers.join(", ")} has not answered for ${responseTimeoutMs / 1000} s, so its counts are missing here`,
     why: "an execute or nextTuple does not return, and blocks its whole worker",
     hint: "split long computations, or await between their parts",
     exitCode: exitCodes.refused,

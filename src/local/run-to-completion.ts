@@ -1,5 +1,5 @@
 /** Takes a loaded run through its life: it opens the components, waits for the end or an interruption, reports, and closes them. */
-import { interruption, type Runtime, type StormLabError, type Timer } from "../base/index.ts";
+import { type Runtime, type StormLabError, type Timer, waitForAbort } from "../base/index.ts";
 import type { TopologyReport } from "../worker/index.ts";
 import type { LocalRun } from "./run.ts";
 
@@ -39,7 +39,7 @@ export async function runToCompletion(
 ): Promise<RunOutcome> {
   const startedMs = runtime.clock.monotonicMs();
   const elapsedSecs = (): number => (runtime.clock.monotonicMs() - startedMs) / 1000;
-  const interrupted = interruption(options.signal);
+  const interrupted = waitForAbort(options.signal);
   let timer: Timer | null = null;
   try {
     const isOpen = await Promise.race([run.open().then(() => true), interrupted.then(() => false)]);

@@ -2,14 +2,14 @@
 import { resolve } from "node:path";
 import type { Runtime, StormLabError } from "../base/index.ts";
 import { type LoadedTopology, loadTopology } from "../code/index.ts";
-import { inModuleScope, planTopology } from "../executor/index.ts";
+import { planTopology, runInModuleScope } from "../executor/index.ts";
 import { type Conf, mergeConf } from "../topology/index.ts";
-import { type Hang, hangError, placeOf, type TopologyReport } from "../worker/index.ts";
-import { dealTasks } from "./assign.ts";
-import { closeInTime, closingLate } from "./closing.ts";
-import { inFlowOrder } from "./flow.ts";
+import { describeScope, type Hang, hangError, type TopologyReport } from "../worker/index.ts";
+import { assignTasks } from "./assign.ts";
+import { closeInTime, closeTimeoutError } from "./closing.ts";
+import { sortByFlow } from "./flow.ts";
 import { InProcessTopology } from "./in-process.ts";
-import { hangSecs, type WorkerOrder } from "./messages.ts";
+import { hangSecs, type WorkerSpec } from "./messages.ts";
 import { ProcessesTopology } from "./processes.ts";
 
 export interface LocalRunOptions {
@@ -42,7 +42,7 @@ export interface LocalRun {
   /** Opens the components and lets the spouts emit. Also resolves when the author's code fails; then `completed` rejects. */
   open(): Promise<void>;
   /** Describes what `open` waits for. */
-  awaited(): string;
+  describePending(): string;
   /** Reading `results` takes longer the more the topology has published. Without them they are empty. */
   report(results: boolean): TopologyReport | Promise<TopologyReport>;
   /** Ends the run with an error of the author's code that nobody has caught, as if a component had thrown it. */
@@ -56,13 +56,13 @@ export interface LocalRun {
 
 export async function loadLocalRun(options: LocalRunOptions): Promise<LocalRun> {
   const { runtime, file, args } = options;
-  const loaded = await inModuleScope(() => loadTopology(runtime, file, args));
+  const loaded = await runInModuleScope(() => loadTopology(runtime, file, args));
   const topologyId = `${loaded.name}-1-${Math.floor(runtime.clock.nowMs() / 1000)}`;
   const conf = { "topology.workers": options.workers };
   const plan = planTopology(loaded.topology.description, mergeConf(loaded.conf, conf));
-  const workers = dealTasks(plan, options.workers).size;
+  const workers = assignTasks(plan, options.workers).size;
   const { warnings, components } = loaded.topology.description;
-  const described = { name: loaded.name, conf: loaded.conf, workers, warnings, flow: inFlowOrder(components) };
+  const described = { name: loaded.name, conf: loaded.conf, workers, warnings, flow: sortByFlow(components) };
   if (workers === 1) return { ...described, ...runHere(options, loaded, topologyId) };
   return { ...described, ...runInProcesses(options, { file: resolve(file), args, topologyId, conf, workers }) };
 }
@@ -85,33 +85,33 @@ function runHere(options: LocalRunOptions, loaded: LoadedTopology, topologyId: s
       code: { file: resolve(file), args, conf: { "topology.workers": 1 } },
       cores: runtime.threads.cores,
       hangSecs,
-      hung: (hang) => (hang.isFatal ? running.fail(hangError(hang)) : options.onHang?.(hang)),
+      onHang: (hang) => (hang.isFatal ? running.fail(hangError(hang)) : options.onHang?.(hang)),
     },
   });
   let stopped: Promise<StormLabError | null> | null = null;
   const stop = async (): Promise<StormLabError | null> => {
-    await closeInTime(runtime, running.stop(), () => onError(closingLate(awaited())));
+    await closeInTime(runtime, running.stop(), () => onError(closeTimeoutError(describePending())));
     return running.lateFailure;
   };
-  const awaited = (): string => (running.awaited === null ? "the components" : placeOf(running.awaited));
+  const describePending = (): string => (running.awaited === null ? "the components" : describeScope(running.awaited));
   return {
     completed: running.completed,
     // If a component fails after opening, `completed` rejects.
     open: () => Promise.race([running.open(), running.completed.catch(() => {})]),
-    awaited,
+    describePending,
     report: (results) => running.gatherReport(results),
     fail: (error) => running.fail(error),
     stop: () => (stopped ??= stop()),
   };
 }
 
-function runInProcesses(options: LocalRunOptions, order: Omit<WorkerOrder, "worker">): Running {
+function runInProcesses(options: LocalRunOptions, order: Omit<WorkerSpec, "worker">): Running {
   const { runtime, workerCommand, onError, onOutput } = options;
   const running = new ProcessesTopology({ runtime, workerCommand, order, onError, onOutput });
   return {
     completed: running.completed,
     open: () => running.open(),
-    awaited: () => `worker process ${running.absent.join(", ")}`,
+    describePending: () => `worker process ${running.absent.join(", ")}`,
     report: (results) => running.report(results),
     fail: (error) => running.fail(error),
     stop: async () => {

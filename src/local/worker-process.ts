@@ -1,28 +1,28 @@
 /** A worker process of a local run. It loads the same module as its parent, runs its share of the tasks, and obeys the parent. */
 import {
-  errorToData,
+  getErrorMessage,
   isStormLabError,
-  messageOf,
   type ParentChannel,
   type Runtime,
   StormLabError,
-  shortageOf,
+  toErrorData,
+  toShortageError,
 } from "../base/index.ts";
 import { loadTopology } from "../code/index.ts";
-import { inModuleScope, planTopology } from "../executor/index.ts";
+import { planTopology, runInModuleScope } from "../executor/index.ts";
 import { mergeConf } from "../topology/index.ts";
-import { frameTransport } from "../transport/index.ts";
+import { createFrameTransport } from "../transport/index.ts";
 import {
   componentError,
+  createHangDetector,
   type Hang,
   hangError,
-  hangFinder,
   reportedError,
   uncaughtError,
   Worker,
 } from "../worker/index.ts";
-import { dealTasks } from "./assign.ts";
-import { type FromWorker, hangSecs, type ToWorker, type WorkerOrder } from "./messages.ts";
+import { assignTasks } from "./assign.ts";
+import { type FromWorker, hangSecs, type ToWorker, type WorkerSpec } from "./messages.ts";
 
 const keepAliveMs = 60_000;
 
@@ -40,41 +40,41 @@ export interface WorkerProcessOptions {
 /** Resolves when the parent has sent stop. If the parent dies, this process ends, too. */
 export async function runWorkerProcess(options: WorkerProcessOptions): Promise<void> {
   const { runtime, parent, claimErrors } = options;
-  const say = (message: FromWorker): void => parent.send(message);
+  const send = (message: FromWorker): void => parent.send(message);
   const { promise: stopped, resolve: stop } = Promise.withResolvers<void>();
   let worker: Worker | null = null;
-  const hung = (hang: Hang): void =>
-    hang.isFatal ? say({ type: "failed", error: errorToData(hangError(hang)) }) : options.onHang(hang);
-  options.watchLoop(hangFinder(hangSecs, hung, () => worker?.conf["storm-lab.executor.hang.secs"]));
+  const handleHang = (hang: Hang): void =>
+    hang.isFatal ? send({ type: "failed", error: toErrorData(hangError(hang)) }) : options.onHang(hang);
+  options.watchLoop(createHangDetector(hangSecs, handleHang, () => worker?.conf["storm-lab.executor.hang.secs"]));
   claimErrors((thrown) => {
     const error = uncaughtError(thrown);
     if (error === null) return false;
     worker?.abandon();
-    say({ type: "failed", error: errorToData(error) });
+    send({ type: "failed", error: toErrorData(error) });
     return true;
   });
-  const obey = async (message: ToWorker): Promise<void> => {
+  const handleMessage = async (message: ToWorker): Promise<void> => {
     switch (message.type) {
       case "load":
-        worker = await loadWorker(runtime, message.order, say, hung);
-        say({ type: "listening", address: await worker.listen() });
+        worker = await loadWorker(runtime, message.order, send, handleHang);
+        send({ type: "listening", address: await worker.listen() });
         return;
       case "connect":
         worker?.connect(new Map(message.addresses.entries()));
-        if (await worker?.open()) say({ type: "opened" });
+        if (await worker?.open()) send({ type: "opened" });
         return;
       case "start":
         worker?.start(true);
         return;
       case "ask-progress":
-        if (worker !== null) say({ type: "progress", round: message.round, progress: worker.localProgress });
+        if (worker !== null) send({ type: "progress", round: message.round, progress: worker.localProgress });
         return;
       case "ask-report":
         await worker?.gather(message.results);
-        if (worker !== null) say({ type: "report", round: message.round, report: worker.report(message.results) });
+        if (worker !== null) send({ type: "report", round: message.round, report: worker.report(message.results) });
         return;
       case "let-go":
-        worker?.letGo(message.depth);
+        worker?.releaseHeld(message.depth);
         return;
       case "stop":
         await worker?.stop();
@@ -82,7 +82,9 @@ export async function runWorkerProcess(options: WorkerProcessOptions): Promise<v
     }
   };
   parent.onMessage((message) => {
-    obey(message as ToWorker).catch((thrown: unknown) => say({ type: "failed", error: errorToData(asError(thrown)) }));
+    handleMessage(message as ToWorker).catch((thrown: unknown) =>
+      send({ type: "failed", error: toErrorData(toError(thrown)) }),
+    );
   });
   // Waiting for a message of the parent does not keep a process alive.
   const alive = runtime.timers.every(keepAliveMs, () => {});
@@ -92,11 +94,11 @@ export async function runWorkerProcess(options: WorkerProcessOptions): Promise<v
 
 async function loadWorker(
   runtime: Runtime,
-  order: WorkerOrder,
-  say: (message: FromWorker) => void,
-  hung: (hang: Hang) => void,
+  order: WorkerSpec,
+  send: (message: FromWorker) => void,
+  onHang: (hang: Hang) => void,
 ): Promise<Worker> {
-  const { name, conf, topology, codeDirectory } = await inModuleScope(() =>
+  const { name, conf, topology, codeDirectory } = await runInModuleScope(() =>
     loadTopology(runtime, order.file, order.args),
   );
   const plan = planTopology(topology.description, mergeConf(conf, order.conf));
@@ -107,29 +109,29 @@ async function loadWorker(
     topologyName: name,
     topology,
     plan,
-    assignment: dealTasks(plan, order.workers),
+    assignment: assignTasks(plan, order.workers),
     worker: order.worker,
     port: 0,
     codeDirectory,
-    transport: frameTransport(runtime, { worker: order.worker, topologyId: order.topologyId, listen }),
+    transport: createFrameTransport(runtime, { worker: order.worker, topologyId: order.topologyId, listen }),
     threads: {
       code: { file: order.file, args: order.args, conf: order.conf },
       cores: Math.floor(runtime.threads.cores / order.workers),
       hangSecs,
-      hung,
+      onHang,
     },
     listener: {
-      failed: (failure) => say({ type: "failed", error: errorToData(componentError(failure)) }),
-      reported: (failure) => say({ type: "reported", error: errorToData(reportedError(failure)) }),
-      problem: (error) => say({ type: "reported", error: errorToData(error) }),
+      onFailure: (failure) => send({ type: "failed", error: toErrorData(componentError(failure)) }),
+      onReportedError: (failure) => send({ type: "reported", error: toErrorData(reportedError(failure)) }),
+      onProblem: (error) => send({ type: "reported", error: toErrorData(error) }),
     },
   });
 }
 
-function asError(thrown: unknown): StormLabError {
-  const known = isStormLabError(thrown) ? thrown : shortageOf(thrown);
+function toError(thrown: unknown): StormLabError {
+  const known = isStormLabError(thrown) ? thrown : toShortageError(thrown);
   if (known !== null) return known;
-  const what = `a worker process failed: ${messageOf(thrown)}`;
+  const what = `a worker process failed: ${getErrorMessage(thrown)}`;
   return new StormLabError({
     code: "SL-BUG",
     what,

@@ -16,7 +16,7 @@ export async function openLog(fs: FileSystem, path: string): Promise<LogBytes> {
   const file = await fs.open(path, "read");
   try {
     return path.endsWith(".gz")
-      ? new CompressedLog(file, await sizeInside(file))
+      ? new CompressedLog(file, await readUncompressedSize(file))
       : new PlainLog(file, await file.size());
   } catch (error) {
     await file.close();
@@ -24,7 +24,7 @@ export async function openLog(fs: FileSystem, path: string): Promise<LogBytes> {
   }
 }
 
-const pieceBytes = 64 * 1024;
+const chunkBytes = 64 * 1024;
 /** A search reads back less than this, for the text around a match. */
 const lookBackBytes = 4 * 1024;
 /** Every gzip file ends with the length of its text (RFC 1952, ISIZE). */
@@ -52,7 +52,7 @@ class PlainLog implements LogBytes {
 class CompressedLog implements LogBytes {
   readonly size: number;
   readonly #file: FileHandle;
-  #pieces: AsyncGenerator<Buffer>;
+  #chunks: AsyncGenerator<Buffer>;
   #held: Buffer[] = [];
   /** The range of text that is in memory. */
   #from = 0;
@@ -61,14 +61,14 @@ class CompressedLog implements LogBytes {
   constructor(file: FileHandle, size: number) {
     this.#file = file;
     this.size = size;
-    this.#pieces = gunzipped(file);
+    this.#chunks = gunzipChunks(file);
   }
 
   async read(position: number, length: number): Promise<Buffer> {
     if (position < this.#from) await this.#restart();
     while (this.#end < position + length) {
       this.#forget(position - lookBackBytes);
-      const { done, value } = await this.#pieces.next();
+      const { done, value } = await this.#chunks.next();
       if (done === true) break;
       this.#held.push(value);
       this.#end += value.length;
@@ -79,13 +79,13 @@ class CompressedLog implements LogBytes {
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
-    await this.#pieces.return(undefined);
+    await this.#chunks.return(undefined);
     await this.#file.close();
   }
 
   async #restart(): Promise<void> {
-    await this.#pieces.return(undefined);
-    this.#pieces = gunzipped(this.#file);
+    await this.#chunks.return(undefined);
+    this.#chunks = gunzipChunks(this.#file);
     this.#held = [];
     this.#from = 0;
     this.#end = 0;
@@ -100,8 +100,8 @@ class CompressedLog implements LogBytes {
 }
 
 /** Throws zlib's error when the file is damaged. */
-async function* gunzipped(file: FileHandle): AsyncGenerator<Buffer, void, void> {
-  const gunzip = createGunzip({ chunkSize: pieceBytes });
+async function* gunzipChunks(file: FileHandle): AsyncGenerator<Buffer, void, void> {
+  const gunzip = createGunzip({ chunkSize: chunkBytes });
   const fed = feed(file, gunzip).catch((error: unknown) => {
     gunzip.destroy(error instanceof Error ? error : new Error(String(error)));
   });
@@ -115,29 +115,29 @@ async function* gunzipped(file: FileHandle): AsyncGenerator<Buffer, void, void> 
 
 async function feed(file: FileHandle, gunzip: Gunzip): Promise<void> {
   for (let position = 0; !gunzip.destroyed; ) {
-    const piece = await readAt(file, position, pieceBytes);
+    const piece = await readAt(file, position, chunkBytes);
     position += piece.length;
     if (gunzip.destroyed) return;
     if (piece.length === 0) {
       gunzip.end();
       return;
     }
-    if (!gunzip.write(piece)) await drained(gunzip);
+    if (!gunzip.write(piece)) await waitForDrain(gunzip);
   }
 }
 
 /** Also resolves when nothing will drain it any more. */
-function drained(gunzip: Gunzip): Promise<void> {
+function waitForDrain(gunzip: Gunzip): Promise<void> {
   const { promise, resolve } = Promise.withResolvers<void>();
-  const done = (): void => {
-    gunzip.off("drain", done).off("close", done);
+  const onDone = (): void => {
+    gunzip.off("drain", onDone).off("close", onDone);
     resolve();
   };
-  gunzip.on("drain", done).on("close", done);
+  gunzip.on("drain", onDone).on("close", onDone);
   return promise;
 }
 
-async function sizeInside(file: FileHandle): Promise<number> {
+async function readUncompressedSize(file: FileHandle): Promise<number> {
   const size = await file.size();
   if (size < shortestGzipBytes) return 0;
   return (await readAt(file, size - sizeBytes, sizeBytes)).readUInt32LE(0);

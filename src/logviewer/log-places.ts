@@ -16,7 +16,7 @@ export interface LogFile {
   readonly modifiedMs: number;
 }
 
-export interface OpenedPlace {
+export interface LogLocation {
   readonly host: string;
   readonly path: string;
   readonly size: number;
@@ -29,7 +29,7 @@ const nameBytesMax = 255;
 const workerLog = /^(?:worker\.log|events\.log|gc\.log|tuple-steps\.jsonl)(?:\.[\w.]+)?$/;
 const daemonLog = /^[\w-]+\.(?:log|out)(?:\.[\w.]+)?$/;
 
-export class LogPlaces {
+export class LogLocator {
   readonly #runtime: Runtime;
   readonly #folders: () => Promise<LogFolders>;
 
@@ -39,12 +39,12 @@ export class LogPlaces {
   }
 
   /** Finds the log on this host, or on the first that has it. Null: there is none, or the name cannot belong to a log. */
-  async find(name: string, isDaemon: boolean, host: string | null): Promise<OpenedPlace | null> {
-    const inside = isDaemon ? daemonPath(name) : workerPath(name);
+  async find(name: string, isDaemon: boolean, host: string | null): Promise<LogLocation | null> {
+    const inside = isDaemon ? toDaemonPath(name) : toWorkerPath(name);
     if (inside === null) return null;
-    for (const [each, folder] of await this.#each()) {
+    for (const [each, folder] of await this.#listFolders()) {
       if (host !== null && each !== host) continue;
-      const path = await this.#within(folder, inside);
+      const path = await this.#resolveWithin(folder, inside);
       const stat = path === null ? null : await this.#runtime.fs.stat(path);
       if (path !== null && stat?.kind === "file") return { host: each, path, size: stat.size };
     }
@@ -52,34 +52,34 @@ export class LogPlaces {
   }
 
   /** Returns the logs of all workers, of one topology, or of one of its ports. */
-  async workerLogs(topologyId?: string, port?: string): Promise<LogFile[]> {
+  async listWorkerLogs(topologyId?: string, port?: string): Promise<LogFile[]> {
     const found: LogFile[] = [];
-    for (const [host, folder] of await this.#each()) {
+    for (const [host, folder] of await this.#listFolders()) {
       for (const id of await this.#list(`${folder}/${artifacts}`, topologyId)) {
         for (const slot of await this.#list(`${folder}/${artifacts}/${id}`, port))
-          found.push(...(await this.#logs(host, folder, `${id}/${slot}`, false)));
+          found.push(...(await this.#listLogs(host, folder, `${id}/${slot}`, false)));
       }
     }
     return found;
   }
 
-  async daemonLogs(): Promise<LogFile[]> {
-    const folders = await this.#each();
-    const found = await Promise.all(folders.map(([host, folder]) => this.#logs(host, folder, "", true)));
+  async listDaemonLogs(): Promise<LogFile[]> {
+    const folders = await this.#listFolders();
+    const found = await Promise.all(folders.map(([host, folder]) => this.#listLogs(host, folder, "", true)));
     return found.flat();
   }
 
-  async #each(): Promise<(readonly [host: string, folder: string])[]> {
+  async #listFolders(): Promise<(readonly [host: string, folder: string])[]> {
     return Object.entries(await this.#folders()).flatMap(([host, all]) => all.map((folder) => [host, folder] as const));
   }
 
-  async #logs(host: string, folder: string, below: string, isDaemon: boolean): Promise<LogFile[]> {
+  async #listLogs(host: string, folder: string, below: string, isDaemon: boolean): Promise<LogFile[]> {
     const names = await this.#list(isDaemon ? folder : `${folder}/${artifacts}/${below}`);
     const found: LogFile[] = [];
     for (const each of names) {
       const name = isDaemon ? each : `${below}/${each}`;
-      const inside = isDaemon ? daemonPath(name) : workerPath(name);
-      const path = inside === null ? null : await this.#within(folder, inside);
+      const inside = isDaemon ? toDaemonPath(name) : toWorkerPath(name);
+      const path = inside === null ? null : await this.#resolveWithin(folder, inside);
       const stat = path === null ? null : await this.#runtime.fs.stat(path);
       if (stat?.kind === "file") found.push({ host, name, isDaemon, size: stat.size, modifiedMs: stat.modifiedMs });
     }
@@ -93,21 +93,21 @@ export class LogPlaces {
   }
 
   /** Returns null when nothing is there, or when the real path lies elsewhere. */
-  async #within(folder: string, inside: string): Promise<string | null> {
+  async #resolveWithin(folder: string, inside: string): Promise<string | null> {
     const { fs } = this.#runtime;
     const [root, path] = await Promise.all([fs.realPath(folder), fs.realPath(`${folder}/${inside}`)]);
     return root !== null && path?.startsWith(`${root}/`) === true ? path : null;
   }
 }
 
-function workerPath(name: string): string | null {
+function toWorkerPath(name: string): string | null {
   const parts = name.split("/");
   const [id = "", port = "", file = ""] = parts;
   const isPlain = parts.length === 3 && isName(id) && isName(file) && /^\d{1,5}$/.test(port) && workerLog.test(file);
   return isPlain ? `${artifacts}/${id}/${port}/${file}` : null;
 }
 
-function daemonPath(name: string): string | null {
+function toDaemonPath(name: string): string | null {
   return isName(name) && daemonLog.test(name) ? name : null;
 }
 

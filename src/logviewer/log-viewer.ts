@@ -3,61 +3,61 @@
  * text, since a log may contain anything and text cannot run in a browser. Source of paths and fields: LogviewerResource and its handlers,
  * Storm 2.8.
  */
-import { isStormLabError, messageOf, type Runtime } from "../base/index.ts";
-import { faultAnswer, type HttpAnswer, type HttpBytes } from "../http/index.ts";
+import { getErrorMessage, isStormLabError, type Runtime } from "../base/index.ts";
+import { errorResponse, type HttpBytes, type HttpResponse } from "../http/index.ts";
 import { type LogBytes, openLog } from "./log-bytes.ts";
-import { type LogFile, type LogFolders, LogPlaces, type OpenedPlace } from "./log-places.ts";
+import { type LogFile, type LogFolders, type LogLocation, LogLocator } from "./log-places.ts";
 import { grep, pageBytes, pageBytesMax, readPage } from "./pages.ts";
-import { type Found, searchBytesMax, searchLog } from "./search.ts";
+import { type SearchResult, searchBytesMax, searchLog } from "./search.ts";
 
 export interface LogViewerOptions {
   /** Returns the current folders. */
   readonly folders: () => Promise<LogFolders>;
   /** Returns the URL of the page that shows these bytes of a log in the middle. */
-  readonly urlOf: (place: { readonly host: string; readonly name: string; readonly isDaemon: boolean }) => string;
+  readonly urlOf: (location: { readonly host: string; readonly name: string; readonly isDaemon: boolean }) => string;
 }
 
 type Query = ReadonlyMap<string, string>;
-type Answer = HttpAnswer | HttpBytes;
+type LogResponse = HttpResponse | HttpBytes;
 
 const usualMatches = 10;
 const matchesMax = 1000;
-const wholeBytesMax = 4 * 1024 * 1024;
+const textBytesMax = 4 * 1024 * 1024;
 /** The most logs that a deep search reads; a classroom has fewer. */
 const deepFilesMax = 2000;
 
 export class LogViewer {
   readonly #runtime: Runtime;
-  readonly #places: LogPlaces;
+  readonly #locator: LogLocator;
   readonly #options: LogViewerOptions;
 
   constructor(runtime: Runtime, options: LogViewerOptions) {
     this.#runtime = runtime;
-    this.#places = new LogPlaces(runtime, options.folders);
+    this.#locator = new LogLocator(runtime, options.folders);
     this.#options = options;
   }
 
   /** `parts`: the path after `/api/v1/`. Returns null for other paths. Never rejects. */
-  async answer(parts: readonly string[], query: Query): Promise<Answer | null> {
-    const run = this.#pathOf(parts);
+  async handle(parts: readonly string[], query: Query): Promise<LogResponse | null> {
+    const run = this.#findHandler(parts);
     if (run === null) return null;
     try {
       return await run(query);
     } catch (error) {
-      if (error instanceof BadQuery) return faultAnswer(400, error.message, "400 Bad Request");
-      return faultAnswer(500, isStormLabError(error) ? error.message : messageOf(error), "500 Server Error");
+      if (error instanceof BadQueryError) return errorResponse(400, error.message, "400 Bad Request");
+      return errorResponse(500, isStormLabError(error) ? error.message : getErrorMessage(error), "500 Server Error");
     }
   }
 
-  #pathOf([word, ...rest]: readonly string[]): ((query: Query) => Promise<Answer>) | null {
-    if (word === "deepSearch" && rest.length === 1) return (query) => this.#deepSearch(rest[0] ?? "", query);
-    if (word === "dumps" && rest.length > 1) return () => this.#dumps(rest);
+  #findHandler([endpoint, ...rest]: readonly string[]): ((query: Query) => Promise<LogResponse>) | null {
+    if (endpoint === "deepSearch" && rest.length === 1) return (query) => this.#deepSearch(rest[0] ?? "", query);
+    if (endpoint === "dumps" && rest.length > 1) return () => this.#listDumps(rest);
     if (rest.length > 0) return null;
-    switch (word) {
+    switch (endpoint) {
       case "log":
-        return (query) => this.#page(query, false);
+        return (query) => this.#readPage(query, false);
       case "daemonlog":
-        return (query) => this.#page(query, true);
+        return (query) => this.#readPage(query, true);
       case "download":
         return (query) => this.#download(query, false);
       case "daemondownload":
@@ -73,38 +73,38 @@ export class LogViewer {
   }
 
   /** Returns every log, for the page. */
-  async all(): Promise<LogFile[]> {
-    return [...(await this.#places.daemonLogs()), ...(await this.#places.workerLogs())];
+  async listAll(): Promise<LogFile[]> {
+    return [...(await this.#locator.listDaemonLogs()), ...(await this.#locator.listWorkerLogs())];
   }
 
   /** Returns the logs of one topology's workers. */
-  ofTopology(topologyId: string): Promise<LogFile[]> {
-    return this.#places.workerLogs(topologyId);
+  listByTopology(topologyId: string): Promise<LogFile[]> {
+    return this.#locator.listWorkerLogs(topologyId);
   }
 
   /** Returns the end of a worker's log, at most 4 MB; empty: there is none. */
-  async text(name: string, host: string): Promise<string> {
-    const place = await this.#places.find(name, false, host);
-    if (place === null) return "";
-    const file = await this.#runtime.fs.open(place.path, "read");
+  async readText(name: string, host: string): Promise<string> {
+    const location = await this.#locator.find(name, false, host);
+    if (location === null) return "";
+    const file = await this.#runtime.fs.open(location.path, "read");
     try {
-      const bytes = Buffer.alloc(Math.min(place.size, wholeBytesMax));
+      const bytes = Buffer.alloc(Math.min(location.size, textBytesMax));
       let filled = 0;
       for (let read = 1; read > 0 && filled < bytes.length; filled += read)
-        read = await file.read(bytes.subarray(filled), place.size - bytes.length + filled);
+        read = await file.read(bytes.subarray(filled), location.size - bytes.length + filled);
       return bytes.toString("utf8", 0, filled);
     } finally {
       await file.close();
     }
   }
 
-  async #page(query: Query, isDaemon: boolean): Promise<Answer> {
-    const length = Math.min(pageBytesMax, wholeOf(query, "length") ?? pageBytes);
-    const wantedStart = wholeOf(query, "start");
+  async #readPage(query: Query, isDaemon: boolean): Promise<LogResponse> {
+    const length = Math.min(pageBytesMax, parseInteger(query, "length") ?? pageBytes);
+    const wantedStart = parseInteger(query, "start");
     return this.#with(query, isDaemon, async (log) => {
       const { size } = log;
       // Storm refuses the very end, too. A client that follows a log asks for it.
-      if (wantedStart !== null && wantedStart > size) throw new BadQuery("Cannot start past the end of the file");
+      if (wantedStart !== null && wantedStart > size) throw new BadQueryError("Cannot start past the end of the file");
       const { start, text } = await readPage(log, wantedStart, length);
       const wanted = query.get("grep") ?? "";
       return {
@@ -116,17 +116,17 @@ export class LogViewer {
     });
   }
 
-  async #download(query: Query, isDaemon: boolean): Promise<Answer> {
-    const place = await this.#find(query, isDaemon);
-    if (place === null) return notFound;
-    const file = await this.#runtime.fs.open(place.path, "read");
-    const name = `${place.host}-${query.get("file") ?? ""}`.replace(/[^\w.-]+/g, "-");
+  async #download(query: Query, isDaemon: boolean): Promise<LogResponse> {
+    const location = await this.#find(query, isDaemon);
+    if (location === null) return notFound;
+    const file = await this.#runtime.fs.open(location.path, "read");
+    const name = `${location.host}-${query.get("file") ?? ""}`.replace(/[^\w.-]+/g, "-");
     return {
       status: 200,
       contentType: "application/octet-stream",
       headers: { "Content-Disposition": `attachment; filename="${name}"` },
       // Text that is written meanwhile is left out.
-      length: place.size,
+      length: location.size,
       read: async (position, max) => {
         const bytes = Buffer.alloc(max);
         return bytes.subarray(0, await file.read(bytes, position));
@@ -135,49 +135,51 @@ export class LogViewer {
     };
   }
 
-  async #list(query: Query): Promise<Answer> {
-    const port = wholeOf(query, "port");
-    const logs = await this.#places.workerLogs(query.get("topoId"), port === null ? undefined : `${port}`);
-    return json([...new Set(logs.map(({ name }) => name))].sort());
+  async #list(query: Query): Promise<LogResponse> {
+    const port = parseInteger(query, "port");
+    const logs = await this.#locator.listWorkerLogs(query.get("topoId"), port === null ? undefined : `${port}`);
+    return toJsonResponse([...new Set(logs.map(({ name }) => name))].sort());
   }
 
   /** Workers here are no Java processes, so the list of each worker's dumps is empty. */
-  async #dumps([topologyId = "", hostPort = "", file]: readonly string[]): Promise<Answer> {
+  async #listDumps([topologyId = "", hostPort = "", file]: readonly string[]): Promise<LogResponse> {
     const [, host, port] = /^(.+):(\d+)$/.exec(hostPort) ?? [];
-    const logs = port === undefined ? [] : await this.#places.workerLogs(topologyId, port);
+    const logs = port === undefined ? [] : await this.#locator.listWorkerLogs(topologyId, port);
     const isThere = file === undefined && logs.some((log) => log.host === host);
     return isThere ? { status: 200, contentType: "text/plain;charset=utf-8", body: "" } : notFound;
   }
 
-  async #search(query: Query): Promise<Answer> {
+  async #search(query: Query): Promise<LogResponse> {
     const isDaemon = query.get("is-daemon") === "yes";
-    const wanted = wantedOf(query);
-    const from = wholeOf(query, "start-byte-offset", couldNotParse) ?? 0;
-    const count = countOf(query, usualMatches);
+    const wanted = parseSearchString(query);
+    const from = parseInteger(query, "start-byte-offset", describeBadSearchParam) ?? 0;
+    const count = parseMatchCount(query, usualMatches);
     return this.#with(query, isDaemon, async (log, { host }) => {
-      if (from > log.size) throw new BadQuery("Cannot search past the end of the file");
+      if (from > log.size) throw new BadQueryError("Cannot search past the end of the file");
       const found = await searchLog(log, wanted, { from, count });
-      return json(this.#found(found, { host, name: query.get("file") ?? "", isDaemon }, wanted, from));
+      return toJsonResponse(
+        this.#toSearchResponse(found, { host, name: query.get("file") ?? "", isDaemon }, wanted, from),
+      );
     });
   }
 
   /** Searches the newest logs of each worker first. `search-archived`: also rotated ones. */
-  async #deepSearch(topologyId: string, query: Query): Promise<Answer> {
-    if ((query.get("search-string") ?? "") === "") return json([]);
-    const wanted = wantedOf(query);
-    const count = countOf(query, 1);
+  async #deepSearch(topologyId: string, query: Query): Promise<LogResponse> {
+    if ((query.get("search-string") ?? "") === "") return toJsonResponse([]);
+    const wanted = parseSearchString(query);
+    const count = parseMatchCount(query, 1);
     const isOne = !["*", ""].includes(query.get("port") ?? "");
-    const port = isOne ? `${wholeOf(query, "port")}` : undefined;
+    const port = isOne ? `${parseInteger(query, "port")}` : undefined;
     const archived = isTrue(query.get("search-archived") ?? "");
     const host = query.get("host");
-    const all = await this.#places.workerLogs(topologyId, port);
+    const all = await this.#locator.listWorkerLogs(topologyId, port);
     const logs = host === undefined ? all : all.filter((log) => log.host === host);
-    const workers = byWorker(logs.slice(0, deepFilesMax)).map((each) => (archived ? each : each.slice(0, 1)));
-    const fileOffset = archived && isOne ? (wholeOf(query, "start-file-offset") ?? 0) : 0;
-    const from = isOne ? (wholeOf(query, "start-byte-offset") ?? 0) : 0;
+    const workers = groupByWorker(logs.slice(0, deepFilesMax)).map((each) => (archived ? each : each.slice(0, 1)));
+    const fileOffset = archived && isOne ? (parseInteger(query, "start-file-offset") ?? 0) : 0;
+    const from = isOne ? (parseInteger(query, "start-byte-offset") ?? 0) : 0;
     const found = [];
     for (const each of workers) found.push(await this.#searchWorker(each, wanted, { count, fileOffset, from }));
-    return json(isOne ? (found[0] ?? []) : found);
+    return toJsonResponse(isOne ? (found[0] ?? []) : found);
   }
 
   async #searchWorker(
@@ -201,33 +203,38 @@ export class LogViewer {
 
   /** Returns null when the log is gone or unreadable, so that the others are still searched. */
   async #searchLog({ host, name }: LogFile, wanted: string, from: number, count: number) {
-    const place = await this.#places.find(name, false, host);
-    if (place === null) return null;
+    const location = await this.#locator.find(name, false, host);
+    if (location === null) return null;
     try {
-      await using log = await openLog(this.#runtime.fs, place.path);
+      await using log = await openLog(this.#runtime.fs, location.path);
       if (from > log.size) return null;
       const found = await searchLog(log, wanted, { from, count });
       const port = name.split("/")[1] ?? "";
-      return { ...this.#found(found, { host, name, isDaemon: false }, wanted, from), fileName: name, port, host };
+      return {
+        ...this.#toSearchResponse(found, { host, name, isDaemon: false }, wanted, from),
+        fileName: name,
+        port,
+        host,
+      };
     } catch (error) {
-      this.#runtime.log.warn(`Could not search ${place.path}: ${messageOf(error)}`);
+      this.#runtime.log.warn(`Could not search ${location.path}: ${getErrorMessage(error)}`);
       return null;
     }
   }
 
-  #found(
-    { matches, nextByteOffset }: Found,
-    place: { readonly host: string; readonly name: string; readonly isDaemon: boolean },
+  #toSearchResponse(
+    { matches, nextByteOffset }: SearchResult,
+    location: { readonly host: string; readonly name: string; readonly isDaemon: boolean },
     searchString: string,
     startByteOffset: number,
   ) {
-    const url = this.#options.urlOf(place);
-    const centred = (at: number) => `${url}&start=${Math.max(0, at - pageBytes / 2)}&length=${pageBytes}`;
+    const url = this.#options.urlOf(location);
+    const getCentredUrl = (at: number) => `${url}&start=${Math.max(0, at - pageBytes / 2)}&length=${pageBytes}`;
     return {
       searchString,
       startByteOffset,
-      isDaemon: place.isDaemon ? "yes" : "no",
-      matches: matches.map((match) => ({ ...match, logviewerURL: centred(match.byteOffset) })),
+      isDaemon: location.isDaemon ? "yes" : "no",
+      matches: matches.map((match) => ({ ...match, logviewerURL: getCentredUrl(match.byteOffset) })),
       ...(nextByteOffset === null ? {} : { nextByteOffset }),
     };
   }
@@ -235,37 +242,37 @@ export class LogViewer {
   async #with(
     query: Query,
     isDaemon: boolean,
-    use: (log: LogBytes, place: OpenedPlace) => Promise<Answer>,
-  ): Promise<Answer> {
-    const place = await this.#find(query, isDaemon);
-    if (place === null) return notFound;
-    await using log = await openLog(this.#runtime.fs, place.path);
-    return await use(log, place);
+    use: (log: LogBytes, location: LogLocation) => Promise<LogResponse>,
+  ): Promise<LogResponse> {
+    const location = await this.#find(query, isDaemon);
+    if (location === null) return notFound;
+    await using log = await openLog(this.#runtime.fs, location.path);
+    return await use(log, location);
   }
 
-  #find(query: Query, isDaemon: boolean): Promise<OpenedPlace | null> {
-    return this.#places.find(query.get("file") ?? "", isDaemon, query.get("host") ?? null);
+  #find(query: Query, isDaemon: boolean): Promise<LogLocation | null> {
+    return this.#locator.find(query.get("file") ?? "", isDaemon, query.get("host") ?? null);
   }
 }
 
 /** The error's message is sent to the client. */
-class BadQuery extends Error {}
+class BadQueryError extends Error {}
 
-const notFound = faultAnswer(404, "The file was not found on this node.", "Not Found");
+const notFound = errorResponse(404, "The file was not found on this node.", "Not Found");
 
-function json(value: unknown): HttpAnswer {
+function toJsonResponse(value: unknown): HttpResponse {
   return { status: 200, contentType: "application/json;charset=utf-8", body: JSON.stringify(value) };
 }
 
 /** Storm uses one of these texts for pages, and the other for searches. */
-const couldNotMake = (name: string): string => `Could not make an integer out of the query parameter '${name}'`;
-const couldNotParse = (name: string): string => `Could not parse ${name} to an integer`;
+const describeBadPageParam = (name: string): string => `Could not make an integer out of the query parameter '${name}'`;
+const describeBadSearchParam = (name: string): string => `Could not parse ${name} to an integer`;
 
-/** Returns null when the parameter is missing. Throws BadQuery. */
-function wholeOf(query: Query, name: string, says = couldNotMake): number | null {
+/** Returns null when the parameter is missing. Throws BadQueryError. */
+function parseInteger(query: Query, name: string, describe = describeBadPageParam): number | null {
   const text = query.get(name) ?? "";
   if (text === "") return null;
-  if (!/^\d{1,15}$/.test(text)) throw new BadQuery(says(name));
+  if (!/^\d{1,15}$/.test(text)) throw new BadQueryError(describe(name));
   return Number(text);
 }
 
@@ -274,20 +281,20 @@ function isTrue(text: string): boolean {
   return ["true", "on", "yes", "y", "t"].includes(text.toLowerCase());
 }
 
-function countOf(query: Query, usual: number): number {
-  return Math.min(matchesMax, Math.max(1, wholeOf(query, "num-matches", couldNotParse) ?? usual));
+function parseMatchCount(query: Query, usual: number): number {
+  return Math.min(matchesMax, Math.max(1, parseInteger(query, "num-matches", describeBadSearchParam) ?? usual));
 }
 
-function wantedOf(query: Query): string {
+function parseSearchString(query: Query): string {
   const wanted = query.get("search-string") ?? "";
   const bytes = Buffer.byteLength(wanted);
   if (bytes === 0 || bytes > searchBytesMax)
-    throw new BadQuery(`Search substring must be between 1 and ${searchBytesMax} UTF-8 bytes in size (inclusive)`);
+    throw new BadQueryError(`Search substring must be between 1 and ${searchBytesMax} UTF-8 bytes in size (inclusive)`);
   return wanted;
 }
 
 /** Returns the worker.logs of each worker, newest first. */
-function byWorker(logs: readonly LogFile[]): LogFile[][] {
+function groupByWorker(logs: readonly LogFile[]): LogFile[][] {
   const workers = new Map<string, LogFile[]>();
   for (const log of logs) {
     const [id = "", port = "", file = ""] = log.name.split("/");

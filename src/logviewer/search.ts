@@ -11,7 +11,7 @@ export interface Match {
   readonly afterString: string;
 }
 
-export interface Found {
+export interface SearchResult {
   readonly matches: readonly Match[];
   /** The position to continue from. Null: everything was read. */
   readonly nextByteOffset: number | null;
@@ -20,29 +20,29 @@ export interface Found {
 /** The longest search text, in bytes. */
 export const searchBytesMax = 1024;
 const contextBytes = 128;
-const pieceBytes = 256 * 1024;
+const chunkBytes = 256 * 1024;
 
 /** Returns at most `count` matches that begin at `from` or later. `wanted` must not be empty. */
 export async function searchLog(
   log: LogBytes,
   wanted: string,
   { from, count }: { readonly from: number; readonly count: number },
-): Promise<Found> {
+): Promise<SearchResult> {
   const needle = Buffer.from(wanted);
   const matches: Match[] = [];
   let position = from;
   for (let isMore = true; isMore && matches.length < count; ) {
     // A match may begin in this piece and end in the next one.
-    const piece = await log.read(position, pieceBytes + needle.length - 1);
-    isMore = piece.length >= pieceBytes;
+    const piece = await log.read(position, chunkBytes + needle.length - 1);
+    isMore = piece.length >= chunkBytes;
     let at = piece.indexOf(needle);
-    while (at >= 0 && at < pieceBytes && matches.length < count) {
+    while (at >= 0 && at < chunkBytes && matches.length < count) {
       matches.push(await matchAt(log, position + at, needle, wanted));
       at = piece.indexOf(needle, at + needle.length);
     }
     const last = matches.at(-1)?.byteOffset ?? -1;
     // The text of a match is not searched again.
-    position = Math.max(position + pieceBytes, last < position ? 0 : last + needle.length);
+    position = Math.max(position + chunkBytes, last < position ? 0 : last + needle.length);
   }
   const last = matches.at(-1);
   if (last === undefined || matches.length < count) return { matches, nextByteOffset: null };

@@ -21,11 +21,11 @@ export type Numbers = number | Iterable<readonly [Labels, number]>;
 
 /** A counter only grows, and restarts at 0 with its daemon. The name usually ends in `_total`. */
 export function counter(name: string, help: string, numbers: Numbers): MetricFamily {
-  return { name, help, type: "counter", series: seriesOf(numbers) };
+  return { name, help, type: "counter", series: toSeries(numbers) };
 }
 
 export function gauge(name: string, help: string, numbers: Numbers): MetricFamily {
-  return { name, help, type: "gauge", series: seriesOf(numbers) };
+  return { name, help, type: "gauge", series: toSeries(numbers) };
 }
 
 export function histogram(name: string, help: string, each: Iterable<readonly [Labels, Histogram]>): MetricFamily {
@@ -39,7 +39,7 @@ export function summary(name: string, help: string, of: Pick<Distribution, "sum"
   return { name, help, type: "summary", series: [{ labels: {}, value }] };
 }
 
-function seriesOf(numbers: Numbers): Series[] {
+function toSeries(numbers: Numbers): Series[] {
   if (typeof numbers === "number") return [{ labels: {}, value: numbers }];
   return [...numbers].map(([labels, value]) => ({ labels, value }));
 }

@@ -1,10 +1,10 @@
 /** Answers `/metrics` with a daemon's own numbers, and those that every process has. */
 import type { Runtime } from "../base/index.ts";
 import { counter, gauge, type MetricFamily } from "./families.ts";
-import { prometheusContentType, prometheusText } from "./prometheus-text.ts";
+import { formatPrometheus, prometheusContentType } from "./prometheus-text.ts";
 
 /** An HTTP answer. */
-export interface MetricsAnswer {
+export interface MetricsResponse {
   readonly status: number;
   readonly contentType: string;
   readonly body: string;
@@ -14,22 +14,22 @@ export interface MetricsAnswer {
  * Call it when the daemon starts; the returned function answers requests. `own` is read for each answer, but only once for requests that
  * come at the same time.
  */
-export function metricsPage(
+export function createMetricsPage(
   runtime: Runtime,
   own: () => readonly MetricFamily[] | Promise<readonly MetricFamily[]>,
-): () => Promise<MetricsAnswer> {
+): () => Promise<MetricsResponse> {
   const { clock } = runtime;
   const started = { nowMs: clock.nowMs(), monotonicMs: clock.monotonicMs() };
-  const read = async (): Promise<MetricsAnswer> => {
-    const body = prometheusText([...(await own()), ...processFamilies(runtime, started)]);
+  const read = async (): Promise<MetricsResponse> => {
+    const body = formatPrometheus([...(await own()), ...processFamilies(runtime, started)]);
     return { status: 200, contentType: prometheusContentType, body };
   };
-  let underWay: Promise<MetricsAnswer> | null = null;
+  let inFlight: Promise<MetricsResponse> | null = null;
   return () => {
-    underWay ??= read().finally(() => {
-      underWay = null;
+    inFlight ??= read().finally(() => {
+      inFlight = null;
     });
-    return underWay;
+    return inFlight;
   };
 }
 
@@ -40,8 +40,8 @@ interface Moment {
 
 /** The names are those of Prometheus's own client libraries. Numbers that the system does not provide are left out. */
 function processFamilies({ clock, processes }: Runtime, started: Moment): MetricFamily[] {
-  const cpuMs = processes.cpuMs(processes.pid);
-  const residentBytes = processes.residentBytes(processes.pid);
+  const cpuMs = processes.getCpuMs(processes.pid);
+  const residentBytes = processes.getResidentBytes(processes.pid);
   return [
     gauge(
       "process_start_time_seconds",
@@ -53,11 +53,11 @@ function processFamilies({ clock, processes }: Runtime, started: Moment): Metric
       "How long the daemon has run. Changes of the clock do not affect it.",
       (clock.monotonicMs() - started.monotonicMs) / 1000,
     ),
-    counter("process_cpu_seconds_total", "CPU time that the daemon has used.", told(cpuMs, 1000)),
-    gauge("process_resident_memory_bytes", "Memory held.", told(residentBytes, 1)),
+    counter("process_cpu_seconds_total", "CPU time that the daemon has used.", scaleIfKnown(cpuMs, 1000)),
+    gauge("process_resident_memory_bytes", "Memory held.", scaleIfKnown(residentBytes, 1)),
   ];
 }
 
-function told(value: number | null, divisor: number): number | [] {
+function scaleIfKnown(value: number | null, divisor: number): number | [] {
   return value === null ? [] : value / divisor;
 }

@@ -9,55 +9,56 @@ import type { Distribution } from "./histogram.ts";
 export const prometheusContentType = "text/plain; version=0.0.4; charset=utf-8";
 
 /** Leaves out families without a number. */
-export function prometheusText(families: readonly MetricFamily[]): string {
-  const told = families.filter(({ series }) => series.length > 0).sort((a, b) => compare(a.name, b.name));
-  return told.map((family, index) => familyText(family, told[index - 1])).join("");
+export function formatPrometheus(families: readonly MetricFamily[]): string {
+  const nonEmpty = families.filter(({ series }) => series.length > 0).sort((a, b) => compare(a.name, b.name));
+  return nonEmpty.map((family, index) => formatFamily(family, nonEmpty[index - 1])).join("");
 }
 
-function familyText({ name, help, type, series }: MetricFamily, before: MetricFamily | undefined): string {
+function formatFamily({ name, help, type, series }: MetricFamily, before: MetricFamily | undefined): string {
   assert(name !== before?.name, `the metric ${name} is told twice`);
-  const texts = series.map(({ labels, value }): [string, Series["value"]] => [labelsText(labels), value]);
+  const texts = series.map(({ labels, value }): [string, Series["value"]] => [formatLabels(labels), value]);
   texts.sort(([a], [b]) => compare(a, b));
   const lines = texts.flatMap(([labels, value]) =>
-    typeof value === "number" ? [line(name, labels, value)] : distributionLines(name, labels, value, type),
+    typeof value === "number" ? [formatLine(name, labels, value)] : formatDistribution(name, labels, value, type),
   );
-  return `# HELP ${name} ${help.replace(/[\\\n]/g, escaped)}\n# TYPE ${name} ${type}\n${lines.join("")}`;
+  return `# HELP ${name} ${help.replace(/[\\\n]/g, escapeCharacter)}\n# TYPE ${name} ${type}\n${lines.join("")}`;
 }
 
-function distributionLines(
+function formatDistribution(
   name: string,
   labels: string,
   { buckets, sum, count }: Distribution,
   type: MetricFamily["type"],
 ): string[] {
   const bounds = type === "histogram" ? [...buckets, [Number.POSITIVE_INFINITY, count] as const] : [];
-  const within = (bound: number) => (labels === "" ? "" : `${labels},`) + labelText("le", numberText(bound));
+  const formatBucketLabels = (bound: number) =>
+    (labels === "" ? "" : `${labels},`) + formatLabel("le", formatNumber(bound));
   return [
-    ...bounds.map(([bound, each]) => line(`${name}_bucket`, within(bound), each)),
-    line(`${name}_sum`, labels, sum),
-    line(`${name}_count`, labels, count),
+    ...bounds.map(([bound, each]) => formatLine(`${name}_bucket`, formatBucketLabels(bound), each)),
+    formatLine(`${name}_sum`, labels, sum),
+    formatLine(`${name}_count`, labels, count),
   ];
 }
 
-function line(name: string, labels: string, value: number): string {
-  return `${name}${labels === "" ? "" : `{${labels}}`} ${numberText(value)}\n`;
+function formatLine(name: string, labels: string, value: number): string {
+  return `${name}${labels === "" ? "" : `{${labels}}`} ${formatNumber(value)}\n`;
 }
 
-function labelsText(labels: Labels): string {
+function formatLabels(labels: Labels): string {
   return Object.entries(labels)
-    .map(([name, value]) => labelText(name, value))
+    .map(([name, value]) => formatLabel(name, value))
     .join(",");
 }
 
-function labelText(name: string, value: string): string {
-  return `${name}="${value.replace(/[\\\n"]/g, escaped)}"`;
+function formatLabel(name: string, value: string): string {
+  return `${name}="${value.replace(/[\\\n"]/g, escapeCharacter)}"`;
 }
 
-function escaped(character: string): string {
+function escapeCharacter(character: string): string {
   return character === "\n" ? "\\n" : `\\${character}`;
 }
 
-function numberText(value: number): string {
+function formatNumber(value: number): string {
   if (value === Number.POSITIVE_INFINITY) return "+Inf";
   return value === Number.NEGATIVE_INFINITY ? "-Inf" : String(value);
 }

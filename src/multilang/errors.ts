@@ -1,6 +1,13 @@
 /** The errors of a component's process. */
 import { isAbsolute, join } from "node:path";
-import { exitCodes, messageOf, StormLabError, shellWord, shortened, visibleText } from "../base/index.ts";
+import {
+  escapeControls,
+  exitCodes,
+  getErrorMessage,
+  quoteShellArg,
+  StormLabError,
+  truncateText,
+} from "../base/index.ts";
 
 /** The command and the process id, as people search for them. */
 export interface ProcessName {
@@ -10,18 +17,18 @@ export interface ProcessName {
 }
 
 /** A program may be given as a whole script, so its text is shortened. */
-const wordMax = 60;
+const argLengthMax = 60;
 
-export function shownWords({ command }: ProcessName): string[] {
-  return command.map((word) => visibleText(shortened(word, wordMax)));
+export function formatArgs({ command }: ProcessName): string[] {
+  return command.map((arg) => escapeControls(truncateText(arg, argLengthMax)));
 }
 
-function shown(name: ProcessName): string {
-  const words = shownWords(name).join(" ");
-  return name.pid === null ? words : `${words} (pid ${name.pid})`;
+function formatProcess(name: ProcessName): string {
+  const commandLine = formatArgs(name).join(" ");
+  return name.pid === null ? commandLine : `${commandLine} (pid ${name.pid})`;
 }
 
-export function cannotStart(
+export function cannotStartError(
   name: ProcessName,
   directory: string,
   hasDirectory: boolean,
@@ -29,8 +36,8 @@ export function cannotStart(
 ): StormLabError {
   const why = hasDirectory
     ? {
-        en: `${name.command[0]} is not on this machine's PATH, or may not be run: ${messageOf(cause)}`,
-        zh: `本机的 PATH 中没有 ${name.command[0]}，或者不允许运行它：${messageOf(cause)}`,
+        en: `${name.command[0]} is not on this machine's PATH, or may not be run: ${getErrorMessage(cause)}`,
+        zh: `本机的 PATH 中没有 ${name.command[0]}，或者不允许运行它：${getErrorMessage(cause)}`,
       }
     : { en: `its working directory ${directory} does not exist`, zh: `它的工作目录 ${directory} 不存在` };
   const hint = hasDirectory
@@ -39,33 +46,33 @@ export function cannotStart(
         en: "make a folder `resources` beside the topology's file and put the scripts there",
         zh: "在 topology 文件旁边建一个 `resources` 文件夹，把脚本放进去",
       };
-  const what = { en: `${shown(name)} cannot be started`, zh: `无法启动 ${shown(name)}` };
+  const what = { en: `${formatProcess(name)} cannot be started`, zh: `无法启动 ${formatProcess(name)}` };
   return new StormLabError({ code: "SL-MULTILANG-START", what, why, hint, exitCode: exitCodes.refused, cause });
 }
 
 /** `last`: the last message on standard error or by `error`; empty: none. */
-export function ended(name: ProcessName, status: string, last: string): StormLabError {
+export function processEndedError(name: ProcessName, status: string, last: string): StormLabError {
   return new StormLabError({
     code: "SL-MULTILANG-ENDED",
-    what: { en: `${shown(name)} ended: ${status}`, zh: `${shown(name)} 结束了：${status}` },
+    what: { en: `${formatProcess(name)} ended: ${status}`, zh: `${formatProcess(name)} 结束了：${status}` },
     why:
       last === ""
         ? { en: "it printed no reason", zh: "它没有说明原因" }
         : { en: `its last message: ${last}`, zh: `它的最后一条消息：${last}` },
     hint: {
-      en: `correct ${scriptOf(name)}; the worker's log has all its messages`,
-      zh: `改正 ${scriptOf(name)}；worker 的日志里有它的全部消息`,
+      en: `correct ${getScriptPath(name)}; the worker's log has all its messages`,
+      zh: `改正 ${getScriptPath(name)}；worker 的日志里有它的全部消息`,
     },
     exitCode: exitCodes.refused,
   });
 }
 
-export function silent(name: ProcessName, seconds: number, awaited: string): StormLabError {
+export function processTimeoutError(name: ProcessName, seconds: number, awaited: string): StormLabError {
   return new StormLabError({
     code: "SL-MULTILANG-SILENT",
     what: {
-      en: `subprocess heartbeat timeout: ${shown(name)} has said nothing for ${seconds} s`,
-      zh: `subprocess heartbeat timeout：${shown(name)} 已有 ${seconds} 秒没有任何消息`,
+      en: `subprocess heartbeat timeout: ${formatProcess(name)} has said nothing for ${seconds} s`,
+      zh: `subprocess heartbeat timeout：${formatProcess(name)} 已有 ${seconds} 秒没有任何消息`,
     },
     why: {
       en: `it hangs, or needs more time for ${awaited}`,
@@ -79,11 +86,11 @@ export function silent(name: ProcessName, seconds: number, awaited: string): Sto
   });
 }
 
-export function tooLarge(name: ProcessName, bytes: number, bytesMax: number): StormLabError {
+export function tooLargeError(name: ProcessName, bytes: number, bytesMax: number): StormLabError {
   const [mb, mbMax] = [bytes, bytesMax].map((each) => Math.round(each / 1024 / 1024));
   return new StormLabError({
     code: "SL-MULTILANG-MEMORY",
-    what: { en: `${shown(name)} holds ${mb} MB of memory`, zh: `${shown(name)} 占用了 ${mb} MB 内存` },
+    what: { en: `${formatProcess(name)} holds ${mb} MB of memory`, zh: `${formatProcess(name)} 占用了 ${mb} MB 内存` },
     why: {
       en: `it may use at most ${mbMax} MB; it has a memory leak, or really needs more`,
       zh: `不允许超过 ${mbMax} MB：它有内存泄漏，或者确实需要更多`,
@@ -96,52 +103,55 @@ export function tooLarge(name: ProcessName, bytes: number, bytesMax: number): St
   });
 }
 
-export function noise(name: ProcessName, text: string, reason: string): StormLabError {
+export function invalidOutputError(name: ProcessName, text: string, reason: string): StormLabError {
   return new StormLabError({
     code: "SL-MULTILANG-NOISE",
     what: {
-      en: `${shown(name)} printed text that is not a message: ${visibleText(text)}`,
-      zh: `${shown(name)} 输出的不是协议消息：${visibleText(text)}`,
+      en: `${formatProcess(name)} printed text that is not a message: ${escapeControls(text)}`,
+      zh: `${formatProcess(name)} 输出的不是协议消息：${escapeControls(text)}`,
     },
     why: {
       en: `it may write only messages of the protocol to standard output (${reason})`,
       zh: `它的标准输出只能用于协议（${reason}）`,
     },
     hint: {
-      en: `print to standard error, or log; try in the topology's folder: storm-lab doctor multilang ${shellWord(scriptOf(name))}`,
-      zh: `打印到标准错误，或用协议写日志；在 topology 的文件夹里试试：storm-lab doctor multilang ${shellWord(scriptOf(name))}`,
+      en: `print to standard error, or log; try in the topology's folder: storm-lab doctor multilang ${quoteShellArg(getScriptPath(name))}`,
+      zh: `打印到标准错误，或用协议写日志；在 topology 的文件夹里试试：storm-lab doctor multilang ${quoteShellArg(getScriptPath(name))}`,
     },
     exitCode: exitCodes.refused,
   });
 }
 
-export function noHandshake(name: ProcessName, got: string): StormLabError {
+export function noHandshakeError(name: ProcessName, got: string): StormLabError {
   return new StormLabError({
     code: "SL-MULTILANG-HANDSHAKE",
-    what: { en: `${shown(name)} did not send its pid: ${got}`, zh: `${shown(name)} 没有发送它的 pid：${got}` },
+    what: {
+      en: `${formatProcess(name)} did not send its pid: ${got}`,
+      zh: `${formatProcess(name)} 没有发送它的 pid：${got}`,
+    },
     why: {
       en: 'a component must answer the first message with {"pid": …}',
       zh: '组件收到第一条消息后，必须先回答 {"pid": …}',
     },
     hint: {
-      en: `in the folder of the topology's file: storm-lab doctor multilang ${shellWord(scriptOf(name))}`,
-      zh: `在 topology 文件所在的文件夹里：storm-lab doctor multilang ${shellWord(scriptOf(name))}`,
+      en: `in the folder of the topology's file: storm-lab doctor multilang ${quoteShellArg(getScriptPath(name))}`,
+      zh: `在 topology 文件所在的文件夹里：storm-lab doctor multilang ${quoteShellArg(getScriptPath(name))}`,
     },
     exitCode: exitCodes.refused,
   });
 }
 
-export function wrongMessage(name: ProcessName, what: string): StormLabError {
+export function wrongMessageError(name: ProcessName, what: string): StormLabError {
   return new StormLabError({
     code: "SL-MULTILANG-MESSAGE",
-    what: `${shown(name)} ${what}`,
+    what: `${formatProcess(name)} ${what}`,
     why: "a component must ack or fail each tuple once, and anchor only to tuples that are not acked or failed yet",
     hint: 'correct the component; the protocol is Storm\'s "Multi-Language Protocol"',
     exitCode: exitCodes.refused,
   });
 }
 
-export function unknownSerializer(className: string): StormLabError {
+export function unknownSerializerError(className: string): StormLabError {
   return new StormLabError({
     code: "SL-MULTILANG-SERIALIZER",
     what: `topology.multilang.serializer is ${className}, but storm-lab does not know this class`,
@@ -152,7 +162,7 @@ export function unknownSerializer(className: string): StormLabError {
 }
 
 /** Returns the script's path from the topology's folder. The program runs in `resources`, and its options come before the script. */
-function scriptOf({ command: [program = "", ...words] }: ProcessName): string {
-  const script = words.find((word) => !word.startsWith("-")) ?? program;
+function getScriptPath({ command: [program = "", ...args] }: ProcessName): string {
+  const script = args.find((arg) => !arg.startsWith("-")) ?? program;
   return isAbsolute(script) ? script : join("resources", script);
 }

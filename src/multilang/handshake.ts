@@ -1,8 +1,8 @@
 /** Tells a component's process its place in the topology. Source: TopologyContext.toJSONString of Storm 2.8. */
 import type { GroupingSpec, TopologyContext } from "../topology/index.ts";
-import type { HandshakeContext, ToldGrouping } from "../wire/multilang/index.ts";
+import type { HandshakeContext, HandshakeGrouping } from "../wire/multilang/index.ts";
 
-export function toldContext(context: TopologyContext): HandshakeContext {
+export function toHandshakeContext(context: TopologyContext): HandshakeContext {
   const { thisComponentId: id, thisTaskId: taskid } = context;
   const streams = context.getComponentStreams(id);
   const taskToComponent = context
@@ -26,25 +26,25 @@ export function toldContext(context: TopologyContext): HandshakeContext {
     "stream->outputfields": Object.fromEntries(
       streams.map((stream) => [stream, context.getComponentOutputFields(id, stream).names]),
     ),
-    "stream->target->grouping": toldGroupings(context.getTargets(id)),
-    "source->stream->grouping": toldGroupings(sources),
+    "stream->target->grouping": toHandshakeGroupings(context.getTargets(id)),
+    "source->stream->grouping": toHandshakeGroupings(sources),
     "source->stream->fields": Object.fromEntries(sourceFields),
   };
 }
 
-function toldGroupings(
+function toHandshakeGroupings(
   all: ReadonlyMap<string, ReadonlyMap<string, GroupingSpec>>,
-): Readonly<Record<string, Readonly<Record<string, ToldGrouping>>>> {
+): Readonly<Record<string, Readonly<Record<string, HandshakeGrouping>>>> {
   return Object.fromEntries(
     [...all].map(([first, inner]) => [
       first,
-      Object.fromEntries([...inner].map(([second, grouping]) => [second, toldGrouping(grouping)])),
+      Object.fromEntries([...inner].map(([second, grouping]) => [second, toHandshakeGrouping(grouping)])),
     ]),
   );
 }
 
 /** Uses the names of Thrift's `Grouping`. Other groupings are Java objects there. */
-function toldGrouping(grouping: GroupingSpec): ToldGrouping {
+function toHandshakeGrouping(grouping: GroupingSpec): HandshakeGrouping {
   switch (grouping.type) {
     case "fields":
       return { type: "FIELDS", fields: grouping.fields };

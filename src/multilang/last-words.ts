@@ -4,7 +4,7 @@ const nameOfError = /\b\w*(?:Error|Exception|Interrupt)\b/;
 /** When more lines than this follow an error, it was not the reason. */
 const stackLinesMax = 30;
 
-export class LastWords {
+export class ErrorLineFinder {
   #line = "";
   #error = "";
   #linesSinceError = 0;

@@ -1,7 +1,7 @@
 /** Reads a topology's settings for components that are processes. */
 import type { Conf } from "../topology/index.ts";
 import { type Codec, jsonCodec, loadMsgpackCodec } from "../wire/multilang/index.ts";
-import { unknownSerializer } from "./errors.ts";
+import { unknownSerializerError } from "./errors.ts";
 
 export interface ShellSettings {
   readonly codec: Codec;
@@ -16,11 +16,11 @@ export interface ShellSettings {
 }
 
 /** Throws SL-MULTILANG-SERIALIZER. The defaults are those of Storm 2.8. */
-export async function shellSettings(conf: Conf): Promise<ShellSettings> {
+export async function loadShellSettings(conf: Conf): Promise<ShellSettings> {
   const seconds = conf["topology.subprocess.timeout.secs"] ?? conf["supervisor.worker.timeout.secs"] ?? 30;
   const startSeconds = conf["supervisor.worker.start.timeout.secs"] ?? 120;
   return {
-    codec: await codecOf(conf["topology.multilang.serializer"] as string),
+    codec: await loadCodec(conf["topology.multilang.serializer"] as string),
     timeoutMs: Number(seconds) * 1000,
     startTimeoutMs: Number(startSeconds) * 1000,
     maxPending: conf["topology.shellbolt.max.pending"] as number,
@@ -29,9 +29,9 @@ export async function shellSettings(conf: Conf): Promise<ShellSettings> {
 }
 
 /** Compares only the last part of the class's name, since several packages have a class for MessagePack. */
-async function codecOf(className: string): Promise<Codec> {
+async function loadCodec(className: string): Promise<Codec> {
   const name = className.split(".").at(-1);
   if (name === "JsonSerializer") return jsonCodec;
   if (name === "MessagePackSerializer") return loadMsgpackCodec();
-  throw unknownSerializer(className);
+  throw unknownSerializerError(className);
 }

@@ -4,16 +4,16 @@ import {
   type Conf,
   type OutputCollector,
   type SystemContext,
-  systemContext,
   type TopologyContext,
   type Tuple,
+  toSystemContext,
 } from "../topology/index.ts";
 import { type ChildMessage, heartbeatStream, type TupleMessage } from "../wire/multilang/index.ts";
-import { wrongMessage } from "./errors.ts";
-import { shellSettings } from "./settings.ts";
-import { asShellComponent, plainCommand, type ShellCommand } from "./shell-command.ts";
+import { wrongMessageError } from "./errors.ts";
+import { loadShellSettings } from "./settings.ts";
+import { createShellCommand, type ShellCommand, toShellComponent } from "./shell-command.ts";
 import { ShellProcess } from "./shell-process.ts";
-import { Unfinished } from "./unfinished.ts";
+import { PendingTuples } from "./unfinished.ts";
 
 /**
  * Gives each tuple to a process and does what the process says. Extend it and declare what the process emits, as in Storm.
@@ -37,7 +37,7 @@ export class ShellBolt extends BaseRichBolt {
   private context!: SystemContext;
   private collector!: OutputCollector;
   private process: ShellProcess | null = null;
-  private inputs!: Unfinished;
+  private inputs!: PendingTuples;
   private lastId = 0;
   private isBeating = false;
   /** True: another heartbeat must follow. */
@@ -46,12 +46,12 @@ export class ShellBolt extends BaseRichBolt {
   /** The program and its arguments. */
   constructor(...command: readonly string[]) {
     super();
-    this.command = plainCommand(command);
+    this.command = createShellCommand(command);
   }
 
   /** The program and its script, as in Storm's `ShellComponent`. */
   get shellCommand(): readonly [string, string] | undefined {
-    return asShellComponent(this.command);
+    return toShellComponent(this.command);
   }
 
   /** Adds variables to the process's environment, which has those of the worker. */
@@ -68,14 +68,14 @@ export class ShellBolt extends BaseRichBolt {
 
   /** Starts the process of this task. */
   override async prepare(conf: Conf, context: TopologyContext, collector: OutputCollector): Promise<void> {
-    this.context = systemContext(context);
+    this.context = toSystemContext(context);
     this.collector = collector;
-    this.inputs = new Unfinished(() => this.beat());
-    this.process = await ShellProcess.launch(this.command, this.context, await shellSettings(conf), {
+    this.inputs = new PendingTuples(() => this.sendHeartbeat());
+    this.process = await ShellProcess.launch(this.command, this.context, await loadShellSettings(conf), {
       emit: (message, stream, task) => this.emit(message, stream, task),
       reportError: (error) => collector.reportError(error),
-      heard: (message) => this.heard(message),
-      look: () => this.look(),
+      onMessage: (message) => this.onMessage(message),
+      checkLiveness: () => this.checkLiveness(),
     });
   }
 
@@ -91,7 +91,7 @@ export class ShellBolt extends BaseRichBolt {
       task: tuple.getSourceTask(),
       tuple: tuple.getValues(),
     } satisfies TupleMessage);
-    return process.busy ?? this.inputs.room ?? undefined;
+    return process.busy ?? this.inputs.whenNotFull ?? undefined;
   }
 
   /** Ends the process. */
@@ -99,10 +99,10 @@ export class ShellBolt extends BaseRichBolt {
     await this.process?.close();
   }
 
-  private heard(message: ChildMessage): void {
-    if (message.command === "ack") this.collector.ack(this.taken(message));
-    else if (message.command === "fail") this.collector.fail(this.taken(message));
-    else if (message.command === "sync") this.answered();
+  private onMessage(message: ChildMessage): void {
+    if (message.command === "ack") this.collector.ack(this.takeInput(message));
+    else if (message.command === "fail") this.collector.fail(this.takeInput(message));
+    else if (message.command === "sync") this.onSync();
   }
 
   private emit(message: ChildMessage, stream: string, task: number): readonly number[] | null {
@@ -111,20 +111,20 @@ export class ShellBolt extends BaseRichBolt {
     // There is nearly always one anchor.
     const anchors =
       typeof ids === "string"
-        ? this.anchor(ids)
+        ? this.getAnchor(ids)
         : ids.length === 1
-          ? this.anchor(ids[0] as string)
-          : ids.map((id) => this.anchor(id));
+          ? this.getAnchor(ids[0] as string)
+          : ids.map((id) => this.getAnchor(id));
     if (task === 0) return this.collector.emit(stream, anchors, tuple);
     this.collector.emitDirect(task, stream, anchors, tuple);
     return null;
   }
 
-  private anchor(id: string): Tuple {
+  private getAnchor(id: string): Tuple {
     return this.inputs.get(id) ?? this.refuse(`anchored a tuple to ${id}, which is acked, failed or unknown`);
   }
 
-  private taken({ command, id }: ChildMessage): Tuple {
+  private takeInput({ command, id }: ChildMessage): Tuple {
     const key = String(id);
     const tuple =
       this.inputs.get(key) ?? this.refuse(`sent ${command} for the tuple ${key}, which is acked, failed or unknown`);
@@ -134,16 +134,16 @@ export class ShellBolt extends BaseRichBolt {
   }
 
   private refuse(what: string): never {
-    throw wrongMessage((this.process as ShellProcess).name, what);
+    throw wrongMessageError((this.process as ShellProcess).name, what);
   }
 
-  private look(): string {
-    if (!this.isBeating) this.beat();
+  private checkLiveness(): string {
+    if (!this.isBeating) this.sendHeartbeat();
     return "a tuple";
   }
 
   /** Sends one heartbeat at a time: behind many tuples, more of them would show nothing new. */
-  private beat(): void {
+  private sendHeartbeat(): void {
     this.beatsAgain = this.isBeating;
     if (this.isBeating) return;
     this.isBeating = true;
@@ -156,9 +156,9 @@ export class ShellBolt extends BaseRichBolt {
     } satisfies TupleMessage);
   }
 
-  private answered(): void {
+  private onSync(): void {
     this.isBeating = false;
-    if (this.beatsAgain) this.beat();
+    if (this.beatsAgain) this.sendHeartbeat();
     else this.inputs.hasRead();
   }
 }

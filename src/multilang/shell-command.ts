@@ -1,19 +1,19 @@
 /** The author says how a component's process is started. */
 
 export interface ShellCommand {
-  readonly words: readonly string[];
+  readonly args: readonly string[];
   readonly env: Readonly<Record<string, string>>;
   /** True: it works in the topology's `resources`. False: where the worker works. */
   readonly inResources: boolean;
 }
 
-export function plainCommand(words: readonly string[]): ShellCommand {
-  return { words, env: {}, inResources: true };
+export function createShellCommand(args: readonly string[]): ShellCommand {
+  return { args, env: {}, inResources: true };
 }
 
 /** Returns the form of Storm's ShellComponent, which is all that Thrift can carry. Undefined: that form cannot hold this command. */
-export function asShellComponent({ words, env, inResources }: ShellCommand): readonly [string, string] | undefined {
-  const [command, script, ...more] = words;
+export function toShellComponent({ args, env, inResources }: ShellCommand): readonly [string, string] | undefined {
+  const [command, script, ...more] = args;
   if (command === undefined || script === undefined || more.length > 0) return undefined;
   return inResources && Object.keys(env).length === 0 ? [command, script] : undefined;
 }

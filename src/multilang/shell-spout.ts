@@ -3,12 +3,12 @@ import {
   BaseRichSpout,
   type Conf,
   type SpoutOutputCollector,
-  systemContext,
   type TopologyContext,
+  toSystemContext,
 } from "../topology/index.ts";
 import type { ChildMessage, SpoutCommand } from "../wire/multilang/index.ts";
-import { shellSettings } from "./settings.ts";
-import { asShellComponent, plainCommand, type ShellCommand } from "./shell-command.ts";
+import { loadShellSettings } from "./settings.ts";
+import { createShellCommand, type ShellCommand, toShellComponent } from "./shell-command.ts";
 import { ShellProcess } from "./shell-process.ts";
 
 type Command = SpoutCommand["command"];
@@ -34,22 +34,22 @@ export class ShellSpout extends BaseRichSpout {
   /** The number of commands without a `sync`. They are only counted, since Storm's JavaScript adapter answers in any order. */
   private unanswered = 0;
   /** Whether the process answers each command; absent: not known yet. */
-  private readonly answers = new Map<Command, boolean>();
+  private readonly repliesTo = new Map<Command, boolean>();
   /** A command that was sent alone, to see whether it gets an answer. The others wait. */
-  private trial: Command | null = null;
+  private probe: Command | null = null;
   private held: (readonly [command: Command, id: unknown])[] = [];
-  private isTrialOld = false;
-  private asked: PromiseWithResolvers<void> | null = null;
+  private isProbeOld = false;
+  private pendingNext: PromiseWithResolvers<void> | null = null;
 
   /** The program and its arguments. */
   constructor(...command: readonly string[]) {
     super();
-    this.command = plainCommand(command);
+    this.command = createShellCommand(command);
   }
 
   /** The program and its script, as in Storm's `ShellComponent`. */
   get shellCommand(): readonly [string, string] | undefined {
-    return asShellComponent(this.command);
+    return toShellComponent(this.command);
   }
 
   /** Adds variables to the process's environment, which has those of the worker. */
@@ -67,40 +67,40 @@ export class ShellSpout extends BaseRichSpout {
   /** Starts the process of this task. */
   override async open(conf: Conf, context: TopologyContext, collector: SpoutOutputCollector): Promise<void> {
     this.collector = collector;
-    this.process = await ShellProcess.launch(this.command, systemContext(context), await shellSettings(conf), {
+    this.process = await ShellProcess.launch(this.command, toSystemContext(context), await loadShellSettings(conf), {
       emit: (message, stream, task) => this.emit(message, stream, task),
       reportError: (error) => collector.reportError(error),
-      heard: (message) => this.heard(message),
-      look: () => this.look(),
+      onMessage: (message) => this.onMessage(message),
+      checkLiveness: () => this.checkLiveness(),
     });
   }
 
   /** Sends the command `activate` to the process. */
   override activate(): void {
-    this.tell("activate", "");
+    this.sendCommand("activate", "");
   }
 
   /** Sends the command `deactivate` to the process. */
   override deactivate(): void {
-    this.tell("deactivate", "");
+    this.sendCommand("deactivate", "");
   }
 
   /** Storm waits for the answer to each command. Here only `next` waits, for the answers to all commands before it. */
   override nextTuple(): Promise<void> {
-    this.asked = Promise.withResolvers();
-    this.tell("next", "");
+    this.pendingNext = Promise.withResolvers();
+    this.sendCommand("next", "");
     this.process?.flush();
-    return this.asked.promise;
+    return this.pendingNext.promise;
   }
 
   /** Sends the command `ack` with the message id to the process. */
   override ack(messageId: unknown): void {
-    this.tell("ack", messageId);
+    this.sendCommand("ack", messageId);
   }
 
   /** Sends the command `fail` with the message id to the process, which decides whether to replay. */
   override fail(messageId: unknown): void {
-    this.tell("fail", messageId);
+    this.sendCommand("fail", messageId);
   }
 
   /** Ends the process. */
@@ -108,17 +108,17 @@ export class ShellSpout extends BaseRichSpout {
     await this.process?.close();
   }
 
-  private tell(command: Command, id: unknown): void {
-    if (this.trial !== null) {
+  private sendCommand(command: Command, id: unknown): void {
+    if (this.probe !== null) {
       this.held.push([command, id]);
       return;
     }
     this.process?.send({ command, id } satisfies SpoutCommand);
-    if (this.answers.get(command) === false) return;
+    if (this.repliesTo.get(command) === false) return;
     // The process's silence counts from the first open command.
     if (this.unanswered++ === 0) this.process?.restartClock();
-    if (this.isToBeTried(command)) this.trial = command;
-    this.isTrialOld = false;
+    if (this.isToBeTried(command)) this.probe = command;
+    this.isProbeOld = false;
   }
 
   /**
@@ -127,24 +127,24 @@ export class ShellSpout extends BaseRichSpout {
    * sent alone once.
    */
   private isToBeTried(command: Command): boolean {
-    if (command === "next" || this.answers.has(command)) return false;
-    return command === "activate" || this.answers.get("activate") === false;
+    if (command === "next" || this.repliesTo.has(command)) return false;
+    return command === "activate" || this.repliesTo.get("activate") === false;
   }
 
-  private endTrial(answers: boolean): void {
-    this.answers.set(this.trial as Command, answers);
-    this.trial = null;
+  private endProbe(answers: boolean): void {
+    this.repliesTo.set(this.probe as Command, answers);
+    this.probe = null;
     const { held } = this;
     this.held = [];
-    for (const [command, id] of held) this.tell(command, id);
+    for (const [command, id] of held) this.sendCommand(command, id);
     this.process?.flush();
   }
 
-  private heard(message: ChildMessage): void {
+  private onMessage(message: ChildMessage): void {
     if (message.command !== "sync") return;
     if (this.unanswered > 0) this.unanswered--;
-    if (this.trial !== null) this.endTrial(true);
-    else if (this.unanswered === 0) this.answered();
+    if (this.probe !== null) this.endProbe(true);
+    else if (this.unanswered === 0) this.onSync();
   }
 
   private emit({ tuple = [], id }: ChildMessage, stream: string, task: number): readonly number[] | null {
@@ -154,17 +154,17 @@ export class ShellSpout extends BaseRichSpout {
     return null;
   }
 
-  private answered(): void {
-    this.asked?.resolve();
-    this.asked = null;
+  private onSync(): void {
+    this.pendingNext?.resolve();
+    this.pendingNext = null;
   }
 
-  private look(): string | null {
-    if (this.trial !== null && this.isTrialOld) {
+  private checkLiveness(): string | null {
+    if (this.probe !== null && this.isProbeOld) {
       this.unanswered--;
-      this.endTrial(false);
+      this.endProbe(false);
     }
-    this.isTrialOld = this.trial !== null;
+    this.isProbeOld = this.probe !== null;
     return this.unanswered === 0 ? null : "the answer to a command";
   }
 }

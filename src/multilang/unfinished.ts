@@ -7,24 +7,24 @@ import type { Tuple } from "../topology/index.ts";
  */
 const givenMax = 400;
 
-export class Unfinished {
-  readonly #ask: () => void;
+export class PendingTuples {
+  readonly #requestSync: () => void;
   readonly #tuples = new Map<string, Tuple>();
   #max = givenMax;
-  #room: PromiseWithResolvers<void> | null = null;
+  #capacityWaiter: PromiseWithResolvers<void> | null = null;
 
   /** `ask`: asks the process to confirm that it has read everything so far; then call `hasRead`. */
   constructor(ask: () => void) {
-    this.#ask = ask;
+    this.#requestSync = ask;
   }
 
   /** Null: there is room for another tuple. Otherwise resolves when there is. */
-  get room(): Promise<void> | null {
-    if (this.#room === null && this.#tuples.size >= this.#max) {
-      this.#room = Promise.withResolvers();
-      this.#ask();
+  get whenNotFull(): Promise<void> | null {
+    if (this.#capacityWaiter === null && this.#tuples.size >= this.#max) {
+      this.#capacityWaiter = Promise.withResolvers();
+      this.#requestSync();
     }
-    return this.#room?.promise ?? null;
+    return this.#capacityWaiter?.promise ?? null;
   }
 
   add(id: string, tuple: Tuple): void {
@@ -39,18 +39,18 @@ export class Unfinished {
     this.#tuples.delete(id);
     if (this.#tuples.size > givenMax / 2) return;
     this.#max = givenMax;
-    this.#makeRoom();
+    this.#releaseWaiter();
   }
 
   /** The process has read all of these tuples and keeps them, for instance to join them, so it needs more. */
   hasRead(): void {
-    if (this.#room === null) return;
+    if (this.#capacityWaiter === null) return;
     this.#max = 2 * this.#tuples.size;
-    this.#makeRoom();
+    this.#releaseWaiter();
   }
 
-  #makeRoom(): void {
-    this.#room?.resolve();
-    this.#room = null;
+  #releaseWaiter(): void {
+    this.#capacityWaiter?.resolve();
+    this.#capacityWaiter = null;
   }
 }

@@ -2,12 +2,12 @@
  * Removes what topologies leave behind: heartbeats, errors and back-pressure in ZooKeeper, and blobs. It removes only what has belonged to
  * no topology for a while, since a submission stores its blobs before its topology is known. Source: Nimbus.doCleanup of Storm 2.8.
  */
-import { messageOf, type Timer } from "../base/index.ts";
-import { topologyBlobKeys, topologyOfBlob } from "./blobs/blob-keys.ts";
+import { getErrorMessage, type Timer } from "../base/index.ts";
+import { findBlobTopologyId, getTopologyBlobKeys } from "./blobs/blob-keys.ts";
 import type { Term } from "./leader-role.ts";
-import type { NimbusParts } from "./nimbus-parts.ts";
+import type { NimbusContext } from "./nimbus-parts.ts";
 
-export interface CleanupParts extends Pick<NimbusParts, "runtime" | "state" | "blobs" | "store" | "heartbeats"> {
+export interface CleanupContext extends Pick<NimbusContext, "runtime" | "state" | "blobs" | "store" | "heartbeats"> {
   /** Topologies that are being submitted. */
   readonly inFlight: () => Iterable<string>;
   /** `nimbus.topology.blobstore.deletion.delay.ms`. */
@@ -16,12 +16,12 @@ export interface CleanupParts extends Pick<NimbusParts, "runtime" | "state" | "b
 }
 
 export class Cleanup {
-  readonly #parts: CleanupParts;
+  readonly #parts: CleanupContext;
   /** When each topology was first found dead (monotonic). */
   readonly #deadSinceMs = new Map<string, number>();
   #running = false;
 
-  constructor(parts: CleanupParts) {
+  constructor(parts: CleanupContext) {
     this.#parts = parts;
   }
 
@@ -35,26 +35,26 @@ export class Cleanup {
     if (this.#running) return;
     this.#running = true;
     try {
-      for (const id of await this.#due()) {
+      for (const id of await this.#listDue()) {
         this.#parts.runtime.log.info(`Cleaning up ${id}`);
         await this.#clean(term, id);
       }
     } catch (error) {
-      if (!term.over.aborted) this.#parts.runtime.log.warn(`Could not clean up: ${messageOf(error)}`);
+      if (!term.over.aborted) this.#parts.runtime.log.warn(`Could not clean up: ${getErrorMessage(error)}`);
     } finally {
       this.#running = false;
     }
   }
 
-  async #due(): Promise<string[]> {
+  async #listDue(): Promise<string[]> {
     const { runtime, state, blobs, heartbeats, delayMs } = this.#parts;
     const coming = [...this.#parts.inFlight()];
-    const found = new Set([...(await state.topologiesWithRemains()), ...blobs.topologyIds, ...heartbeats.topologies]);
+    const found = new Set([...(await state.listIdsWithData()), ...blobs.topologyIds, ...heartbeats.topologies]);
     // Another nimbus may have announced a blob again just after it was deleted.
-    for (const key of await state.blobKeys()) found.add(topologyOfBlob(key) ?? "");
+    for (const key of await state.listBlobKeys()) found.add(findBlobTopologyId(key) ?? "");
     found.delete("");
     // The running topologies are read last, so that a new one does not count as dead.
-    for (const id of [...coming, ...(await state.topologies())]) found.delete(id);
+    for (const id of [...coming, ...(await state.listTopologyIds())]) found.delete(id);
     const nowMs = runtime.clock.monotonicMs();
     for (const id of this.#deadSinceMs.keys()) if (!found.has(id)) this.#deadSinceMs.delete(id);
     for (const id of found) if (!this.#deadSinceMs.has(id)) this.#deadSinceMs.set(id, nowMs);
@@ -64,7 +64,7 @@ export class Cleanup {
   async #clean(term: Term, id: string): Promise<void> {
     const { blobs, store, heartbeats } = this.#parts;
     await term.writes.removeRemains(id);
-    for (const key of Object.values(topologyBlobKeys(id))) {
+    for (const key of Object.values(getTopologyBlobKeys(id))) {
       if (blobs.has(key)) await blobs.delete(key, term.writes);
       else await term.writes.removeBlob(key);
     }

@@ -5,7 +5,7 @@ import { readJson } from "../base/index.ts";
 export type ConfObject = Readonly<Record<string, unknown>>;
 
 /** Throws `SyntaxError` when the text is no JSON object. */
-export function jsonObject(text: string): ConfObject {
+export function parseJsonObject(text: string): ConfObject {
   const parsed: unknown = readJson(text);
   if (typeof parsed !== "object" || parsed === null || Array.isArray(parsed)) {
     throw new SyntaxError("it is no JSON object");
@@ -14,7 +14,7 @@ export function jsonObject(text: string): ConfObject {
 }
 
 /** Returns `missing` when the key is absent, null or no number. */
-export function numberOf(conf: ConfObject, key: string, missing: number): number {
+export function getConfNumber(conf: ConfObject, key: string, missing: number): number {
   const value = Object.hasOwn(conf, key) ? conf[key] : undefined;
   return typeof value === "number" && Number.isFinite(value) ? value : missing;
 }

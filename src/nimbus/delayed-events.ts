@@ -10,7 +10,7 @@ const delaySecsMax = 2_000_000;
 
 export type Delay = (id: string, event: TopologyEvent, delaySecs: number, happen: () => void) => void;
 
-export function delayedEvents({ log, timers }: Runtime, over: AbortSignal): Delay {
+export function createEventDelay({ log, timers }: Runtime, over: AbortSignal): Delay {
   const waiting = new Map<string, Timer>();
   const clear = (): void => {
     for (const timer of waiting.values()) timer.cancel();

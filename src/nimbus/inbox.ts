@@ -2,8 +2,8 @@
  * Clients upload their archives before they submit. The archives are files in `nimbus/inbox` of the local directory, and a location is the
  * file's path, as in Storm. Only paths inside the inbox are accepted back: a client could name any file of this machine.
  */
-import { type FileHandle, makeDurableDirectory, namesIn, type Runtime } from "../base/index.ts";
-import { newUuid } from "../state/index.ts";
+import { type FileHandle, listFolderIfExists, makeDurableDirectory, type Runtime } from "../base/index.ts";
+import { createUuid } from "../state/index.ts";
 import { applicationError } from "../wire/thrift/index.ts";
 import { Sessions } from "./sessions.ts";
 
@@ -41,7 +41,7 @@ export class Inbox {
   /** Returns the location. */
   async begin(): Promise<string> {
     await makeDurableDirectory(this.#runtime.fs, this.#directory);
-    const path = `${this.#directory}/stormjar-${newUuid(this.#runtime.random)}.jar`;
+    const path = `${this.#directory}/stormjar-${createUuid(this.#runtime.random)}.jar`;
     const file = await this.#runtime.fs.open(path, "create-new");
     try {
       return this.#uploads.begin({ file, path, bytes: 0 }, path);
@@ -52,7 +52,7 @@ export class Inbox {
     }
   }
 
-  async chunk(location: string, bytes: Uint8Array): Promise<void> {
+  async writeChunk(location: string, bytes: Uint8Array): Promise<void> {
     const written = await this.#uploads.use(location, async (upload) => {
       if (upload.bytes + bytes.length > uploadBytesMax) {
         throw applicationError("INTERNAL_ERROR", `the archive is larger than ${uploadBytesMax / 1024 / 1024} MB`);
@@ -61,7 +61,7 @@ export class Inbox {
       upload.bytes += bytes.length;
       return true;
     });
-    if (written === null) throw timedOut();
+    if (written === null) throw timedOutError();
   }
 
   async finish(location: string): Promise<void> {
@@ -74,13 +74,13 @@ export class Inbox {
       }
       return true;
     });
-    if (finished === null) throw timedOut();
+    if (finished === null) throw timedOutError();
     this.#runtime.log.info(`Finished uploading file from client: ${location}`);
   }
 
   /** Returns null when the location is no file of the inbox. */
   async *read(location: string): AsyncGenerator<Uint8Array> {
-    const file = await this.#runtime.fs.open(this.#own(location), "read");
+    const file = await this.#runtime.fs.open(this.#requireInboxFile(location), "read");
     try {
       for (let at = 0; ; ) {
         const chunk = new Uint8Array(readBytes);
@@ -106,7 +106,7 @@ export class Inbox {
   /** Removes files that are older than this. */
   async clean(expirationMs: number): Promise<void> {
     const { fs, clock, log } = this.#runtime;
-    for (const name of await namesIn(this.#runtime.fs, this.#directory)) {
+    for (const name of await listFolderIfExists(this.#runtime.fs, this.#directory)) {
       const path = `${this.#directory}/${name}`;
       const stat = await fs.stat(path);
       if (stat?.kind !== "file" || clock.nowMs() - stat.modifiedMs < expirationMs) continue;
@@ -119,7 +119,7 @@ export class Inbox {
     return this.#uploads.stop();
   }
 
-  #own(location: string): string {
+  #requireInboxFile(location: string): string {
     if (!this.#isOwn(location)) throw applicationError("INTERNAL_ERROR", `${location} is no file of nimbus' inbox`);
     return location;
   }
@@ -130,6 +130,6 @@ export class Inbox {
   }
 }
 
-function timedOut(): Error {
+function timedOutError(): Error {
   return applicationError("INTERNAL_ERROR", "File for that location does not exist (or timed out)");
 }

@@ -2,18 +2,18 @@
  * Decides whether this nimbus leads. The latch says who is first in line. The first one leads only if it has the code of every topology;
  * otherwise it steps back and lets another one try. Source: LeaderListenerCallback and LeaderElectorImp of Storm 2.8.
  */
-import { messageOf, type Runtime } from "../base/index.ts";
+import { getErrorMessage, type Runtime } from "../base/index.ts";
 import {
   type ClusterState,
+  formatNimbusInfo,
   type LeaderLatch,
   type Leadership,
   type LeaderWrites,
   type NimbusInfo,
-  nimbusInfoText,
   parseNimbusInfo,
 } from "../state/index.ts";
 import { applicationError } from "../wire/thrift/index.ts";
-import { Turns } from "./turns.ts";
+import { SerialQueue } from "./turns.ts";
 
 /** The time from the moment this nimbus leads until it no longer does. */
 export interface Term {
@@ -40,7 +40,7 @@ export class LeaderRole {
   readonly #runtime: Runtime;
   readonly #state: ClusterState;
   readonly #options: LeaderRoleOptions;
-  readonly #turns = new Turns();
+  readonly #queue = new SerialQueue();
   #latch: LeaderLatch | null = null;
   #current: { readonly term: Term; readonly leadership: Leadership } | null = null;
   #stopped = false;
@@ -55,9 +55,9 @@ export class LeaderRole {
   /** Joins the line. This nimbus must listen on its port by then. */
   start(): void {
     this.#latch = this.#state.joinLeaderLatch({
-      id: nimbusInfoText(this.#options.info),
-      // The latch may be lost and gained again before the first `#gained` is over, so they run one after the other.
-      onGained: (leadership) => void this.#turns.run(() => this.#gained(leadership)),
+      id: formatNimbusInfo(this.#options.info),
+      // The latch may be lost and gained again before the first `#onLeadershipGained` is over, so they run one after the other.
+      onGained: (leadership) => void this.#queue.run(() => this.#onLeadershipGained(leadership)),
     });
     this.#runtime.log.info("Queued up for leader lock.");
   }
@@ -71,7 +71,7 @@ export class LeaderRole {
   async require(): Promise<Term> {
     const { term } = this;
     if (term !== null) return term;
-    const leader = await this.leader();
+    const leader = await this.findLeader();
     const name =
       leader === null
         ? "none"
@@ -80,8 +80,8 @@ export class LeaderRole {
   }
 
   /** The nimbus that is first in line. Null: none. */
-  async leader(): Promise<NimbusInfo | null> {
-    const [first] = await this.#state.leaderQueue();
+  async findLeader(): Promise<NimbusInfo | null> {
+    const [first] = await this.#state.listLeaderQueue();
     return first === undefined ? null : parseNimbusInfo(first);
   }
 
@@ -91,11 +91,11 @@ export class LeaderRole {
   }
 
   /** Call it when nothing is missing any more. */
-  standAgain(): void {
+  rejoinElection(): void {
     if (!this.#isBack) return;
     this.#isBack = false;
     this.#runtime.log.info("All active topologies found locally now, queueing up for leader lock again.");
-    this.#latch?.queueAgain();
+    this.#latch?.requeue();
   }
 
   /** Leaves the line. */
@@ -104,11 +104,11 @@ export class LeaderRole {
     await this.#latch?.close();
   }
 
-  async #gained(leadership: Leadership): Promise<void> {
+  async #onLeadershipGained(leadership: Leadership): Promise<void> {
     this.#isBack = false;
     const { host, port } = this.#options.info;
     this.#runtime.log.info(`${host}:${port} gained leadership, checking whether it has all topologies' code`);
-    const objection = await this.#objection();
+    const objection = await this.#findObjection();
     if (leadership.lost.aborted || this.#stopped) {
       this.#options.ended();
       return;
@@ -121,22 +121,22 @@ export class LeaderRole {
       return;
     }
     this.#runtime.log.info("Accepting leadership, all active topologies found locally.");
-    const term = { writes: this.#state.leaderWrites(leadership), over: leadership.lost };
+    const term = { writes: this.#state.createLeaderWrites(leadership), over: leadership.lost };
     this.#current = { term, leadership };
-    leadership.lost.addEventListener("abort", () => this.#lost(term), { once: true });
+    leadership.lost.addEventListener("abort", () => this.#onLeadershipLost(term), { once: true });
     this.#options.begun(term);
   }
 
-  async #objection(): Promise<{ readonly why: string; readonly stepBackMs: number } | null> {
+  async #findObjection(): Promise<{ readonly why: string; readonly stepBackMs: number } | null> {
     try {
       const why = await this.#options.prepare();
       return why === null ? null : { why, stepBackMs: this.#options.stepBackMs };
     } catch (error) {
-      return { why: messageOf(error), stepBackMs: troubleMs };
+      return { why: getErrorMessage(error), stepBackMs: troubleMs };
     }
   }
 
-  #lost(term: Term): void {
+  #onLeadershipLost(term: Term): void {
     if (this.#current?.term !== term) return;
     this.#current = null;
     if (!this.#stopped)

@@ -2,26 +2,26 @@
  * The life of a nimbus from its first connection to its end: it waits, follows or leads. Everything in its memory can be read again after a
  * restart.
  */
-import { exitCodes, isStormLabError, messageOf, type Runtime, StormLabError } from "../base/index.ts";
-import { memoryPlace, zooKeeperServers } from "../conf/index.ts";
+import { exitCodes, getErrorMessage, isStormLabError, type Runtime, StormLabError } from "../base/index.ts";
+import { getConnectString, getZooKeeperSettings } from "../conf/index.ts";
 import type { MetricFamily } from "../metrics/index.ts";
-import { type NimbusInfo, nimbusInfoText, openClusterState, stormVersion } from "../state/index.ts";
-import { topologyBlobKeys } from "./blobs/blob-keys.ts";
+import { formatNimbusInfo, type NimbusInfo, openClusterState, stormVersion } from "../state/index.ts";
+import { getTopologyBlobKeys } from "./blobs/blob-keys.ts";
 import { BlobSync } from "./blobs/blob-sync.ts";
 import { BlobService } from "./calls/blob-calls.ts";
-import { pageCalls } from "./calls/page-calls.ts";
-import { questionCalls } from "./calls/question-calls.ts";
-import { topologyCalls } from "./calls/topology-calls.ts";
-import { workerCalls } from "./calls/worker-calls.ts";
+import { createPageCalls } from "./calls/page-calls.ts";
+import { createQueryCalls } from "./calls/question-calls.ts";
+import { createTopologyCalls } from "./calls/topology-calls.ts";
+import { createWorkerCalls } from "./calls/worker-calls.ts";
 import { Cleanup } from "./cleanup.ts";
-import { composeParts } from "./compose.ts";
+import { createNimbusContext } from "./compose.ts";
 import { LeaderRole, type Term } from "./leader-role.ts";
-import { ClusterReading } from "./metrics/cluster-reading.ts";
-import { type NimbusOptions, type NimbusParts, nowSecs } from "./nimbus-parts.ts";
+import { ClusterCollector } from "./metrics/cluster-reading.ts";
+import { type NimbusContext, type NimbusOptions, nowSecs } from "./nimbus-parts.ts";
 import type { Readiness } from "./readiness.ts";
 import { AssignmentPush } from "./scheduling/assignment-push.ts";
 import type { NimbusSettings } from "./settings.ts";
-import { topologyBases } from "./topology-names.ts";
+import { readTopologyBases } from "./topology-names.ts";
 
 /** A cleanup reads three lists from ZooKeeper, and nothing that it removes is urgent. */
 const cleanupEveryMinMs = 10_000;
@@ -31,35 +31,35 @@ export class NimbusDaemon {
   readonly #runtime: Runtime;
   readonly #servers: string;
   readonly #push: AssignmentPush;
-  readonly #parts: NimbusParts;
+  readonly #parts: NimbusContext;
   readonly #sync: BlobSync;
   readonly #blobService: BlobService;
   readonly #cleanup: Cleanup;
-  readonly #reading: ClusterReading;
+  readonly #reading: ClusterCollector;
   readonly #stopping = Promise.withResolvers<void>();
   #stopped = false;
 
   constructor(options: NimbusOptions, settings: NimbusSettings, info: NimbusInfo) {
     const { runtime, conf } = options;
     this.#runtime = runtime;
-    this.#servers = zooKeeperServers(conf);
-    const state = openClusterState(runtime, memoryPlace(conf));
+    this.#servers = getConnectString(conf);
+    const state = openClusterState(runtime, getZooKeeperSettings(conf));
     const leader = new LeaderRole(runtime, state, {
       info,
       stepBackMs: settings.codeSyncMs,
       prepare: () => this.#prepare(),
       begun: (term) => this.#begin(term),
-      ended: () => this.#follow(),
+      ended: () => this.#startWatching(),
     });
     this.#push = new AssignmentPush(runtime);
-    this.#parts = composeParts({ options, settings, info, state, leader, push: this.#push });
+    this.#parts = createNimbusContext({ options, settings, info, state, leader, push: this.#push });
     this.#sync = new BlobSync(runtime, state, this.#parts.blobs, {
-      nimbusId: nimbusInfoText(info),
+      nimbusId: formatNimbusInfo(info),
       pollMs: settings.codeSyncMs,
-      onEqual: () => this.#standAgain(),
+      onEqual: () => this.#rejoinElection(),
     });
     this.#blobService = new BlobService(this.#parts);
-    this.#reading = new ClusterReading(this.#parts);
+    this.#reading = new ClusterCollector(this.#parts);
     this.#cleanup = new Cleanup({
       ...this.#parts,
       inFlight: () => this.#parts.submissions.inFlight,
@@ -72,13 +72,13 @@ export class NimbusDaemon {
     return this.#parts.leader.term !== null;
   }
 
-  families(): Promise<MetricFamily[]> {
-    return this.#reading.families();
+  collectFamilies(): Promise<MetricFamily[]> {
+    return this.#reading.collectFamilies();
   }
 
   /** Runs until it is stopped or cannot go on. */
   async run(readiness: Readiness): Promise<void> {
-    const failed = this.#connectionFailed();
+    const failed = this.#waitForConnectionFailure();
     const inboxTimer = this.#runtime.timers.every(this.#parts.settings.inboxCleanMs, () => void this.#cleanInbox());
     try {
       await Promise.race([this.#start(readiness), failed, this.#stopping.promise]);
@@ -97,28 +97,28 @@ export class NimbusDaemon {
   }
 
   async #start(readiness: Readiness): Promise<void> {
-    await this.#reachZooKeeper();
+    await this.#waitForZooKeeper();
     if (this.#stopped) return;
-    this.#parts.heartbeats.noteStart();
+    this.#parts.heartbeats.recordStart();
     await this.#parts.blobs.load();
     const { host, port, tlsPort } = this.#parts.info;
     const uptime_secs = nowSecs(this.#parts);
     const summary = { host, port, uptime_secs, isLeader: false, version: stormVersion, tlsPort };
     this.#parts.state.keepNimbus(`${host}:${port}`, summary);
     readiness.set({
-      ...topologyCalls(this.#parts),
-      ...questionCalls(this.#parts),
-      ...pageCalls(this.#parts),
-      ...workerCalls(this.#parts),
+      ...createTopologyCalls(this.#parts),
+      ...createQueryCalls(this.#parts),
+      ...createPageCalls(this.#parts),
+      ...createWorkerCalls(this.#parts),
       ...this.#blobService.calls,
     });
     if (this.#stopped) return;
     this.#parts.leader.start();
-    this.#follow();
+    this.#startWatching();
   }
 
   /** Waits for ZooKeeper, since the daemons of a cluster may start in any order. */
-  async #reachZooKeeper(): Promise<void> {
+  async #waitForZooKeeper(): Promise<void> {
     for (let attempt = 1; !this.#stopped; attempt++) {
       try {
         await this.#parts.state.makeBaseNodes();
@@ -126,7 +126,7 @@ export class NimbusDaemon {
         return;
       } catch (error) {
         if (!isStormLabError(error) || !error.retriable || this.#stopped) throw error;
-        this.#runtime.log.warn(`Waiting for ZooKeeper at ${this.#servers} (try ${attempt}): ${messageOf(error)}`);
+        this.#runtime.log.warn(`Waiting for ZooKeeper at ${this.#servers} (try ${attempt}): ${getErrorMessage(error)}`);
       }
     }
   }
@@ -134,7 +134,7 @@ export class NimbusDaemon {
   /** Returns a reason against leading: code that no running nimbus has. */
   async #prepare(): Promise<string | null> {
     await this.#sync.stop();
-    const missing = await this.#sync.complete(await this.#codeKeys());
+    const missing = await this.#sync.complete(await this.#listCodeKeys());
     if (missing.size > 0) {
       const [[key, why] = ["", ""]] = missing;
       return `code for all active topologies not available locally: ${key} (${why}), and ${missing.size - 1} more`;
@@ -143,15 +143,15 @@ export class NimbusDaemon {
     return null;
   }
 
-  async #codeKeys(): Promise<string[]> {
-    const bases = await topologyBases(this.#parts.state);
-    return [...bases.keys()].flatMap((id) => Object.values(topologyBlobKeys(id)));
+  async #listCodeKeys(): Promise<string[]> {
+    const bases = await readTopologyBases(this.#parts.state);
+    return [...bases.keys()].flatMap((id) => Object.values(getTopologyBlobKeys(id)));
   }
 
   /** Storm's nimbus waits `nimbus.code.sync.freq.secs`, two minutes. Nobody could take over in that time. */
-  async #standAgain(): Promise<void> {
+  async #rejoinElection(): Promise<void> {
     const { leader, blobs } = this.#parts;
-    if (leader.isBack && (await this.#codeKeys()).every((key) => blobs.has(key))) leader.standAgain();
+    if (leader.isBack && (await this.#listCodeKeys()).every((key) => blobs.has(key))) leader.rejoinElection();
   }
 
   #begin(term: Term): void {
@@ -166,7 +166,7 @@ export class NimbusDaemon {
   #armDelays(term: Term): void {
     this.#parts.actions.begin(term).catch((error: unknown) => {
       if (term.over.aborted) return;
-      this.#runtime.log.warn(`Could not arm the delays of the leader before: ${messageOf(error)}`);
+      this.#runtime.log.warn(`Could not arm the delays of the leader before: ${getErrorMessage(error)}`);
       this.#runtime.timers.after(retryMs, () => {
         if (!term.over.aborted) this.#armDelays(term);
       });
@@ -174,7 +174,7 @@ export class NimbusDaemon {
   }
 
   /** Copies the other nimbuses' blobs while this one does not lead. */
-  #follow(): void {
+  #startWatching(): void {
     if (!this.#stopped && this.#parts.leader.term === null) this.#sync.start();
   }
 
@@ -182,15 +182,15 @@ export class NimbusDaemon {
     try {
       await this.#parts.inbox.clean(this.#parts.settings.inboxExpirationMs);
     } catch (error) {
-      this.#runtime.log.warn(`Could not clean the inbox: ${messageOf(error)}`);
+      this.#runtime.log.warn(`Could not clean the inbox: ${getErrorMessage(error)}`);
     }
   }
 
-  #connectionFailed(): Promise<never> {
+  #waitForConnectionFailure(): Promise<never> {
     return new Promise((_, reject) => {
       this.#parts.state.onConnection((connection) => {
         this.#runtime.log.info(`Zookeeper connection state has changed to ${connection}`);
-        if (connection === "failed") reject(refusedByZooKeeper(this.#servers));
+        if (connection === "failed") reject(zooKeeperRefusedError(this.#servers));
       });
     });
   }
@@ -206,7 +206,7 @@ export class NimbusDaemon {
   }
 }
 
-function refusedByZooKeeper(servers: string): StormLabError {
+function zooKeeperRefusedError(servers: string): StormLabError {
   return new StormLabError({
     code: "SL-NIMBUS-LOST-AUTH",
     what: `ZooKeeper at ${servers} refuses nimbus' credentials`,

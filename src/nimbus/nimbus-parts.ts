@@ -23,7 +23,7 @@ export interface NimbusOptions {
   readonly user: string;
 }
 
-export interface NimbusParts {
+export interface NimbusContext {
   readonly runtime: Runtime;
   readonly conf: StormConf;
   readonly settings: NimbusSettings;
@@ -41,6 +41,6 @@ export interface NimbusParts {
   readonly history: TopologyHistory;
 }
 
-export function nowSecs({ runtime }: Pick<NimbusParts, "runtime">): number {
+export function nowSecs({ runtime }: Pick<NimbusContext, "runtime">): number {
   return Math.floor(runtime.clock.nowMs() / 1000);
 }

@@ -4,7 +4,7 @@
  */
 import { listenHost } from "../base/index.ts";
 import { servePages } from "../http/index.ts";
-import { metricsPage } from "../metrics/index.ts";
+import { createMetricsPage } from "../metrics/index.ts";
 import { serveThrift } from "../rpc/index.ts";
 import { stormVersion } from "../state/index.ts";
 import { Nimbus } from "../wire/thrift/index.ts";
@@ -31,7 +31,7 @@ export interface RunningNimbus {
 export async function startNimbus(options: NimbusOptions): Promise<RunningNimbus> {
   const { runtime, conf } = options;
   const settings = readSettings(conf);
-  const readiness = new Readiness(runtime, settings.patienceMs);
+  const readiness = new Readiness(runtime, settings.connectionTimeoutMs);
   const own = conf.get("storm.local.hostname");
   const host = typeof own === "string" ? own : options.hostName;
   const listened = typeof own === "string" ? listenHost(own) : null;
@@ -47,11 +47,14 @@ export async function startNimbus(options: NimbusOptions): Promise<RunningNimbus
   const info = { host, port: server.port, tlsPort: 0 };
   runtime.log.info(`Starting nimbus server for storm version '${stormVersion}' at ${info.host}:${info.port}`);
   const opened: AsyncDisposable[] = [server];
-  const close = async () => void (await Promise.all(opened.map((door) => door[Symbol.asyncDispose]())));
+  const close = async () => void (await Promise.all(opened.map((listener) => listener[Symbol.asyncDispose]())));
   let daemon: NimbusDaemon | null = null;
   try {
     if (settings.metrics !== null) {
-      const page = metricsPage(runtime, async () => [calls.family(), ...((await daemon?.families()) ?? [])]);
+      const page = createMetricsPage(runtime, async () => [
+        calls.family(),
+        ...((await daemon?.collectFamilies()) ?? []),
+      ]);
       opened.push(await servePages(runtime, { name: "Nimbus' metrics", ...settings.metrics }, { "/metrics": page }));
     }
     daemon = new NimbusDaemon(options, settings, info);
@@ -59,10 +62,10 @@ export async function startNimbus(options: NimbusOptions): Promise<RunningNimbus
     await close();
     throw error;
   }
-  return running(daemon, server.port, daemon.run(readiness).finally(close));
+  return toRunningNimbus(daemon, server.port, daemon.run(readiness).finally(close));
 }
 
-function running(daemon: NimbusDaemon, port: number, ended: Promise<void>): RunningNimbus {
+function toRunningNimbus(daemon: NimbusDaemon, port: number, ended: Promise<void>): RunningNimbus {
   ended.catch(() => undefined);
   return {
     port,

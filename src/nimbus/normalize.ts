@@ -4,10 +4,10 @@
  */
 import { writeJson } from "../base/index.ts";
 import type { StormConf } from "../conf/index.ts";
-import { taskCount } from "../topology/index.ts";
+import { countTasks } from "../topology/index.ts";
 import type { StormTopology } from "../wire/thrift/index.ts";
-import { type ConfObject, numberOf } from "./conf-values.ts";
-import { allComponents, componentConf, parallelismHint, withCommon } from "./system-topology.ts";
+import { type ConfObject, getConfNumber } from "./conf-values.ts";
+import { getAllComponents, getComponentConf, getParallelismHint, withCommon } from "./system-topology.ts";
 
 export interface Submission {
   readonly id: string;
@@ -20,7 +20,7 @@ export interface Submission {
 
 /**
  * Storm's client sends these keys so that workers can authenticate to ZooKeeper. Here a worker gets its login from its supervisor: the
- * supervisor's own, or for Java the result of `topologyLogin`.
+ * supervisor's own, or for Java the result of `deriveTopologyLogin`.
  */
 export const proofsOfWorkers = [
   "storm.zookeeper.superACL",
@@ -42,37 +42,37 @@ const notTheTopologys = [
  */
 export function normalizeConf(cluster: StormConf, { id, name, owner, conf, topology }: Submission): ConfObject {
   const merged: ConfObject = { ...cluster.values, ...conf };
-  const workers = numberOf(merged, "topology.workers", 1);
+  const workers = getConfNumber(merged, "topology.workers", 1);
   const users = Array.isArray(conf["topology.users"]) ? conf["topology.users"] : [];
   // Storm's workers ask for some keys only whether they are there, so a key without a value is left out.
   const ofEveryTopology = Object.entries(cluster.values).filter(
     ([key, value]) => key.startsWith("topology.") && value !== null,
   );
-  const confs = [...[...allComponents(topology).values()].map(componentConf), merged];
+  const confs = [...[...getAllComponents(topology).values()].map(getComponentConf), merged];
   const normalized: Record<string, unknown> = {
     ...Object.fromEntries(ofEveryTopology),
     ...conf,
     "storm.id": id,
     "topology.name": name,
     "topology.workers": workers,
-    "topology.acker.executors": numberOf(merged, "topology.acker.executors", workers),
-    "topology.eventlogger.executors": numberOf(merged, "topology.eventlogger.executors", workers),
+    "topology.acker.executors": getConfNumber(merged, "topology.acker.executors", workers),
+    "topology.eventlogger.executors": getConfNumber(merged, "topology.eventlogger.executors", workers),
     "topology.max.task.parallelism": merged["topology.max.task.parallelism"] ?? null,
-    "topology.kryo.register": Object.assign({}, ...confs.map(kryoRegister)),
+    "topology.kryo.register": Object.assign({}, ...confs.map(normalizeKryoRegister)),
     "topology.kryo.decorators": [...new Set(confs.flatMap((each) => each["topology.kryo.decorators"] ?? []))],
     "topology.submitter.principal": "",
     "topology.submitter.user": owner,
     "topology.users": [...new Set([...users, owner])],
   };
-  const timeoutSecs = numberOf(merged, "topology.worker.timeout.secs", 0);
-  const timeoutMaxSecs = numberOf(merged, "worker.max.timeout.secs", timeoutSecs);
+  const timeoutSecs = getConfNumber(merged, "topology.worker.timeout.secs", 0);
+  const timeoutMaxSecs = getConfNumber(merged, "worker.max.timeout.secs", timeoutSecs);
   if (timeoutSecs > timeoutMaxSecs) normalized["topology.worker.timeout.secs"] = timeoutMaxSecs;
   for (const key of notTheTopologys) delete normalized[key];
   return normalized;
 }
 
 /** Returns the serializers by class. Null: Kryo's own. In a list, a class stands alone or with its serializer. */
-function kryoRegister(conf: ConfObject): object {
+function normalizeKryoRegister(conf: ConfObject): object {
   const classes = conf["topology.kryo.register"] ?? {};
   if (!Array.isArray(classes)) return classes;
   return Object.assign({}, ...classes.map((each) => (typeof each === "string" ? { [each]: null } : each)));
@@ -81,8 +81,8 @@ function kryoRegister(conf: ConfObject): object {
 /** Writes the number of tasks into each component's conf. `conf`: the cluster's, overridden by the topology's. */
 export function normalizeTopology(conf: ConfObject, topology: StormTopology, version: string): StormTopology {
   const counted = withCommon(topology, (component) => {
-    const own = componentConf(component);
-    const tasks = taskCount(parallelismHint(component), { ...conf, ...own });
+    const own = getComponentConf(component);
+    const tasks = countTasks(getParallelismHint(component), { ...conf, ...own });
     const json_conf = writeJson({ ...own, "topology.tasks": tasks });
     return { ...component.common, json_conf };
   });
@@ -97,7 +97,7 @@ export function overrideResources(
   return withCommon(topology, (component, id) => {
     const updates = overrides.get(id);
     if (updates === undefined) return component.common;
-    const conf: Record<string, unknown> = { ...componentConf(component) };
+    const conf: Record<string, unknown> = { ...getComponentConf(component) };
     const before = conf[resourcesMap];
     const resources: Record<string, unknown> = typeof before === "object" ? { ...before } : {};
     for (const [name, amount] of updates) {

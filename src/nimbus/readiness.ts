@@ -1,5 +1,5 @@
 /** Holds calls back until nimbus has started: before that, it would answer from data that it has not read yet. */
-import { exitCodes, type Runtime, StormLabError, within } from "../base/index.ts";
+import { exitCodes, type Runtime, StormLabError, withTimeout } from "../base/index.ts";
 import type { Handlers } from "../rpc/index.ts";
 import { Nimbus } from "../wire/thrift/index.ts";
 
@@ -9,14 +9,14 @@ type AnyHandler = (args: never, call: never) => unknown;
 
 export class Readiness {
   readonly #runtime: Runtime;
-  readonly #patienceMs: number;
+  readonly #timeoutMs: number;
   readonly #ready = Promise.withResolvers<void>();
   #calls: Readonly<Record<string, AnyHandler>> | null = null;
 
-  /** `patienceMs`: how long a call waits. */
-  constructor(runtime: Runtime, patienceMs: number) {
+  /** `timeoutMs`: how long a call waits. */
+  constructor(runtime: Runtime, timeoutMs: number) {
     this.#runtime = runtime;
-    this.#patienceMs = patienceMs;
+    this.#timeoutMs = timeoutMs;
   }
 
   set(calls: NimbusCalls): void {
@@ -26,26 +26,26 @@ export class Readiness {
 
   /** Returns handlers for the server, before the real ones exist. */
   handlers(): Handlers<typeof Nimbus.methods> {
-    const handler = (name: string) => (args: never, call: never) =>
+    const createHandler = (name: string) => (args: never, call: never) =>
       this.#calls === null
         ? this.#wait().then(() => this.#calls?.[name]?.(args, call))
         : this.#calls[name]?.(args, call);
-    return Object.fromEntries(Object.keys(Nimbus.methods).map((name) => [name, handler(name)])) as Handlers<
+    return Object.fromEntries(Object.keys(Nimbus.methods).map((name) => [name, createHandler(name)])) as Handlers<
       typeof Nimbus.methods
     >;
   }
 
   #wait(): Promise<void> {
-    return within(this.#runtime.timers, this.#patienceMs, this.#ready.promise, () => {
-      throw notReady(this.#patienceMs);
+    return withTimeout(this.#runtime.timers, this.#timeoutMs, this.#ready.promise, () => {
+      throw notReadyError(this.#timeoutMs);
     });
   }
 }
 
-function notReady(patienceMs: number): StormLabError {
+function notReadyError(timeoutMs: number): StormLabError {
   return new StormLabError({
     code: "SL-NIMBUS-NOT-READY",
-    what: `nimbus has been starting for more than ${patienceMs} ms and cannot answer yet`,
+    what: `nimbus has been starting for more than ${timeoutMs} ms and cannot answer yet`,
     why: "it waits for ZooKeeper, which keeps all its data",
     hint: "storm-lab status   shows whether a majority of the ZooKeeper servers runs; storm-lab logs nimbus   shows more",
     exitCode: exitCodes.noCluster,

@@ -1,13 +1,13 @@
 /** The memory and cpu that topologies ask for and get: memory in MB, cpu in percent of a core. Source: TopologyResources of Storm 2.8. */
-import { type Request, requestOf } from "../schedule/index.ts";
+import { type Request, readRequest } from "../schedule/index.ts";
 import type { Assignment, StormBase, StormTopology } from "../wire/thrift/index.ts";
 import type { ConfObject } from "./conf-values.ts";
-import { allComponents, componentConf, systemTopology } from "./system-topology.ts";
+import { buildSystemTopology, getAllComponents, getComponentConf } from "./system-topology.ts";
 
-export type TopologyResources = Readonly<ReturnType<typeof topologyResources>>;
+export type TopologyResources = Readonly<ReturnType<typeof computeTopologyResources>>;
 
 /** `conf`: the cluster's, overridden by the topology's. */
-export function topologyResources(
+export function computeTopologyResources(
   conf: ConfObject,
   topology: StormTopology,
   base: StormBase,
@@ -15,7 +15,7 @@ export function topologyResources(
 ) {
   const requested = { onHeap: 0, offHeap: 0, cpu: 0 };
   const generic = new Map<string, number>();
-  const requests = componentRequests(conf, topology);
+  const requests = getComponentRequests(conf, topology);
   for (const [id, count] of base.component_executors ?? []) {
     const each = requests.get(id);
     requested.onHeap += (each?.onHeap ?? 0) * count;
@@ -41,13 +41,13 @@ export function topologyResources(
 }
 
 /** Returns what one executor of each component asks for. */
-export function componentRequests(conf: ConfObject, topology: StormTopology): Map<string, Request> {
-  const components = allComponents(systemTopology(conf, topology));
-  return new Map([...components].map(([id, each]) => [id, requestOf({ id, conf: componentConf(each) }, conf)]));
+export function getComponentRequests(conf: ConfObject, topology: StormTopology): Map<string, Request> {
+  const components = getAllComponents(buildSystemTopology(conf, topology));
+  return new Map([...components].map(([id, each]) => [id, readRequest({ id, conf: getComponentConf(each) }, conf)]));
 }
 
 /** Uses Storm's names as keys. */
-export function resourcesMap({ onHeap, offHeap, cpu, generic }: Request): Map<string, number> {
+export function toResourcesMap({ onHeap, offHeap, cpu, generic }: Request): Map<string, number> {
   const own = { "onheap.memory.mb": onHeap, "offheap.memory.mb": offHeap, "cpu.pcore.percent": cpu };
   return new Map([...Object.entries(own), ...generic]);
 }

@@ -2,9 +2,9 @@
  * Clients upload, download and list over several calls. A session keeps their state between the calls. A session that is silent too long is
  * dropped, as in Storm's TimeCacheMap, and their number is limited.
  */
-import { exitCodes, messageOf, type Runtime, StormLabError, type Timer } from "../base/index.ts";
-import { newUuid } from "../state/index.ts";
-import { Turns } from "./turns.ts";
+import { exitCodes, getErrorMessage, type Runtime, StormLabError, type Timer } from "../base/index.ts";
+import { createUuid } from "../state/index.ts";
+import { SerialQueue } from "./turns.ts";
 
 export interface SessionsOptions<T> {
   /** The name in messages, such as `upload`. */
@@ -18,12 +18,12 @@ export interface SessionsOptions<T> {
 
 interface Session<T> {
   readonly value: T;
-  readonly turns: Turns;
+  readonly queue: SerialQueue;
   usedMs: number;
 }
 
 /** Sessions are checked this many times within `expiryMs`. */
-const looks = 4;
+const checksPerExpiry = 4;
 
 export class Sessions<T> {
   readonly #runtime: Runtime;
@@ -37,17 +37,17 @@ export class Sessions<T> {
   }
 
   /** Returns the session's id. Throws SL-NIMBUS-SESSIONS; the caller then releases the value. `id`: uses this id. */
-  begin(value: T, id = newUuid(this.#runtime.random)): string {
+  begin(value: T, id = createUuid(this.#runtime.random)): string {
     const { name, max, expiryMs } = this.#options;
-    if (this.#open.size >= max) throw tooMany(name, max, expiryMs);
-    this.#open.set(id, { value, turns: new Turns(), usedMs: this.#nowMs() });
-    this.#timer ??= this.#runtime.timers.every(expiryMs / looks, () => this.#look());
+    if (this.#open.size >= max) throw tooManySessionsError(name, max, expiryMs);
+    this.#open.set(id, { value, queue: new SerialQueue(), usedMs: this.#nowMs() });
+    this.#timer ??= this.#runtime.timers.every(expiryMs / checksPerExpiry, () => this.#checkExpiry());
     return id;
   }
 
   /** Runs the calls of a session one after the other. Returns null when the session does not exist or was dropped. */
   async use<R>(id: string, work: (value: T) => Promise<R>): Promise<R | null> {
-    return (await this.#open.get(id)?.turns.run(async () => this.#inTurn(id, work))) ?? null;
+    return (await this.#open.get(id)?.queue.run(async () => this.#runSerially(id, work))) ?? null;
   }
 
   /** Ends the session in good order. */
@@ -60,10 +60,10 @@ export class Sessions<T> {
 
   /** Drops all sessions. */
   async stop(): Promise<void> {
-    for (const id of [...this.#open.keys()]) await this.#giveUp(id);
+    for (const id of [...this.#open.keys()]) await this.#abandon(id);
   }
 
-  async #inTurn<R>(id: string, work: (value: T) => Promise<R>): Promise<R | null> {
+  async #runSerially<R>(id: string, work: (value: T) => Promise<R>): Promise<R | null> {
     const session = this.#open.get(id);
     if (session === undefined) return null;
     session.usedMs = Number.POSITIVE_INFINITY;
@@ -74,19 +74,19 @@ export class Sessions<T> {
     }
   }
 
-  #look(): void {
+  #checkExpiry(): void {
     const beforeMs = this.#nowMs() - this.#options.expiryMs;
-    for (const [id, { usedMs }] of this.#open) if (usedMs < beforeMs) void this.#giveUp(id);
+    for (const [id, { usedMs }] of this.#open) if (usedMs < beforeMs) void this.#abandon(id);
   }
 
-  async #giveUp(id: string): Promise<void> {
+  async #abandon(id: string): Promise<void> {
     const session = this.#open.get(id);
     this.end(id);
     if (session === undefined) return;
     try {
-      await session.turns.run(() => this.#options.giveUp(session.value));
+      await session.queue.run(() => this.#options.giveUp(session.value));
     } catch (error) {
-      this.#runtime.log.warn(`Could not give up a ${this.#options.name}: ${messageOf(error)}`);
+      this.#runtime.log.warn(`Could not give up a ${this.#options.name}: ${getErrorMessage(error)}`);
     }
   }
 
@@ -95,7 +95,7 @@ export class Sessions<T> {
   }
 }
 
-function tooMany(name: string, max: number, expiryMs: number): StormLabError {
+function tooManySessionsError(name: string, max: number, expiryMs: number): StormLabError {
   return new StormLabError({
     code: "SL-NIMBUS-SESSIONS",
     what: `nimbus has ${max} open ${name}s and accepts no more`,

@@ -3,9 +3,9 @@
  * as it asks for. Only then the topology becomes known. If something fails, the stored blobs belong to no topology, and a cleanup removes
  * them.
  */
-import { messageOf, pause, writeJson } from "../base/index.ts";
-import { confWithoutSecrets } from "../conf/index.ts";
-import { whyNoJava } from "../state/index.ts";
+import { getErrorMessage, pause, writeJson } from "../base/index.ts";
+import { redactConf } from "../conf/index.ts";
+import { explainNoJava } from "../state/index.ts";
 import {
   AlreadyAliveException,
   applicationError,
@@ -14,16 +14,16 @@ import {
   type StormTopology,
   type SubmitOptions,
 } from "../wire/thrift/index.ts";
-import { topologyBlobKeys } from "./blobs/blob-keys.ts";
+import { getTopologyBlobKeys } from "./blobs/blob-keys.ts";
 import { defaultBlobMeta } from "./blobs/blob-store.ts";
-import { type ConfObject, numberOf } from "./conf-values.ts";
+import { type ConfObject, getConfNumber } from "./conf-values.ts";
 import type { Term } from "./leader-role.ts";
-import type { NimbusParts } from "./nimbus-parts.ts";
+import type { NimbusContext } from "./nimbus-parts.ts";
 import { normalizeConf, normalizeTopology } from "./normalize.ts";
 import { startExecutors } from "./system-topology.ts";
 import { findTopology } from "./topology-names.ts";
 import {
-  invalid,
+  invalidTopologyError,
   validateBlobs,
   validateConfText,
   validateName,
@@ -31,9 +31,12 @@ import {
   validateTopology,
 } from "./validate-topology.ts";
 
-type KnownParts = Pick<NimbusParts, "runtime" | "conf" | "state" | "blobs" | "store" | "inbox" | "leader" | "actions">;
+type SharedContext = Pick<
+  NimbusContext,
+  "runtime" | "conf" | "state" | "blobs" | "store" | "inbox" | "leader" | "actions"
+>;
 
-export interface SubmissionParts extends KnownParts {
+export interface SubmissionContext extends SharedContext {
   /** The version of Storm for topologies that name none. */
   readonly stormVersion: string;
   /** The owner of all topologies. Security is off, so it is the user that nimbus runs as. */
@@ -53,13 +56,13 @@ export interface SubmitRequest {
 const replicationPollMs = 250;
 
 export class Submissions {
-  readonly #parts: SubmissionParts;
+  readonly #parts: SubmissionContext;
   /** The names of the topologies that are being submitted. */
   readonly #names = new Set<string>();
   readonly #ids = new Set<string>();
   #count = 0;
 
-  constructor(parts: SubmissionParts) {
+  constructor(parts: SubmissionContext) {
     this.#parts = parts;
   }
 
@@ -79,17 +82,17 @@ export class Submissions {
     validateName(name);
     await this.assertFree(name);
     const isJava = isJavaTopology(request.topology);
-    const asked = validateConfText(request.jsonConf, isJava);
-    validateTopology(request.topology, { ...conf.values, ...asked }, conf);
-    validateBlobs(asked, this.#parts.blobs);
+    const submittedConf = validateConfText(request.jsonConf, isJava);
+    validateTopology(request.topology, { ...conf.values, ...submittedConf }, conf);
+    validateBlobs(submittedConf, this.#parts.blobs);
     if (isJava) validateStormVersion(request.topology, this.#parts.stormVersion);
-    const noJava = isJava ? whyNoJava(await this.#parts.state.supervisorInfos()) : null;
+    const noJava = isJava ? explainNoJava(await this.#parts.state.getSupervisorInfos()) : null;
     if (noJava !== null)
-      throw invalid(`Java topologies need a node with Java 17 or later, and there is none (${noJava})`);
-    if (this.#names.has(name)) throw alreadyAlive(name, "it is being submitted at this moment");
+      throw invalidTopologyError(`Java topologies need a node with Java 17 or later, and there is none (${noJava})`);
+    if (this.#names.has(name)) throw alreadyAliveError(name, "it is being submitted at this moment");
     this.#names.add(name);
     try {
-      await this.#start(request, asked, term);
+      await this.#start(request, submittedConf, term);
     } finally {
       this.#names.delete(name);
     }
@@ -100,22 +103,22 @@ export class Submissions {
   async assertFree(name: string): Promise<void> {
     const id = await findTopology(this.#parts.state, name);
     if (id === null) return;
-    const base = await this.#parts.state.storm(id);
+    const base = await this.#parts.state.getStormBase(id);
     const waitSecs = base?.topology_action_options?.kill_options?.wait_secs ?? 0;
     const killed = `it is being killed and will be gone within ${waitSecs} s; submit it then`;
-    throw alreadyAlive(name, base?.status === "KILLED" ? killed : "kill it first, or submit with another name");
+    throw alreadyAliveError(name, base?.status === "KILLED" ? killed : "kill it first, or submit with another name");
   }
 
-  async #start(request: SubmitRequest, asked: ConfObject, term: Term): Promise<void> {
+  async #start(request: SubmitRequest, submittedConf: ConfObject, term: Term): Promise<void> {
     const { runtime, conf, actions } = this.#parts;
     const { name } = request;
     const second = Math.floor(runtime.clock.nowMs() / 1000);
-    const id = await this.#freeId(name, second);
-    const submission = { id, name, owner: this.#parts.user, conf: asked, topology: request.topology };
+    const id = await this.#findFreeId(name, second);
+    const submission = { id, name, owner: this.#parts.user, conf: submittedConf, topology: request.topology };
     const topologyConf = normalizeConf(conf, submission);
     const merged: ConfObject = { ...conf.values, ...topologyConf };
     const topology = normalizeTopology(merged, request.topology, this.#parts.stormVersion);
-    runtime.log.info(`Received topology submission for ${name} with conf ${writeJson(confWithoutSecrets(asked))}`);
+    runtime.log.info(`Received topology submission for ${name} with conf ${writeJson(redactConf(submittedConf))}`);
     let known = false;
     this.#ids.add(id);
     try {
@@ -125,9 +128,9 @@ export class Submissions {
       // A supervisor opens this node to the login of Java workers when it starts them, so it must exist by then.
       const { creds = isJavaTopology(topology) ? { creds: new Map() } : undefined } = request.options;
       if (creds !== undefined) await term.writes.setCredentials(id, creds);
-      const base = this.#base(request, merged, topology, second);
+      const base = this.#buildStormBase(request, merged, topology, second);
       known = true;
-      const created = await actions.inTurn(() => term.writes.createStorm(id, base));
+      const created = await actions.runSerially(() => term.writes.createStorm(id, base));
       if (!created) throw applicationError("INTERNAL_ERROR", `${id} exists already; submit again`);
     } catch (error) {
       // A topology that may have been created keeps its code.
@@ -141,15 +144,15 @@ export class Submissions {
 
   /** A cleanup removes later what cannot be removed now. */
   async #discard(id: string, term: Term): Promise<void> {
-    for (const key of Object.values(topologyBlobKeys(id))) {
+    for (const key of Object.values(getTopologyBlobKeys(id))) {
       await this.#parts.blobs.delete(key, term.writes).catch(() => undefined);
     }
   }
 
   /** The counter in ids starts again with each leader, so the id may be taken already. */
-  async #freeId(name: string, second: number): Promise<string> {
+  async #findFreeId(name: string, second: number): Promise<string> {
     const { blobs, state } = this.#parts;
-    const known = new Set([...blobs.topologyIds, ...(await state.topologiesWithRemains())]);
+    const known = new Set([...blobs.topologyIds, ...(await state.listIdsWithData())]);
     for (;;) {
       const id = `${name}-${++this.#count}-${second}`;
       if (!known.has(id)) return id;
@@ -159,14 +162,14 @@ export class Submissions {
   async #storeCode(id: string, location: string, conf: ConfObject, topology: StormTopology, term: Term): Promise<void> {
     const { blobs, inbox, store, runtime } = this.#parts;
     runtime.log.info(`uploadedJar ${location} for ${id}`);
-    const { jar } = topologyBlobKeys(id);
+    const { jar } = getTopologyBlobKeys(id);
     const draft = await blobs.create(jar, defaultBlobMeta);
     try {
       await blobs.fill(draft, inbox.read(location));
     } catch (error) {
       throw applicationError(
         "INTERNAL_ERROR",
-        `the archive ${location} cannot be read (${messageOf(error)}); upload it again`,
+        `the archive ${location} cannot be read (${getErrorMessage(error)}); upload it again`,
       );
     }
     await blobs.publish(jar, draft, term.writes);
@@ -176,12 +179,12 @@ export class Submissions {
   /** Waits until enough nimbuses have the code, or for as long as the topology allows. */
   async #awaitReplication(id: string, conf: ConfObject, term: Term): Promise<void> {
     const { runtime, blobs } = this.#parts;
-    const wanted = numberOf(conf, "topology.min.replication.count", 1);
-    const waitSecs = numberOf(conf, "topology.max.replication.wait.time.sec", 60);
+    const wanted = getConfNumber(conf, "topology.min.replication.count", 1);
+    const waitSecs = getConfNumber(conf, "topology.max.replication.wait.time.sec", 60);
     const sinceMs = runtime.clock.monotonicMs();
-    const keys = Object.values(topologyBlobKeys(id));
+    const keys = Object.values(getTopologyBlobKeys(id));
     for (;;) {
-      const counts = await Promise.all(keys.map((key) => blobs.replication(key)));
+      const counts = await Promise.all(keys.map((key) => blobs.countReplicas(key)));
       const reached = Math.min(...counts);
       if (reached >= wanted) return;
       if (term.over.aborted) await this.#parts.leader.require();
@@ -196,12 +199,17 @@ export class Submissions {
     }
   }
 
-  #base({ name, options }: SubmitRequest, conf: ConfObject, topology: StormTopology, second: number): StormBase {
+  #buildStormBase(
+    { name, options }: SubmitRequest,
+    conf: ConfObject,
+    topology: StormTopology,
+    second: number,
+  ): StormBase {
     const version = conf["topology.version"];
     return {
       name,
       status: options.initial_status,
-      num_workers: numberOf(conf, "topology.workers", 1),
+      num_workers: getConfNumber(conf, "topology.workers", 1),
       component_executors: startExecutors(conf, topology),
       launch_time_secs: second,
       owner: this.#parts.user,
@@ -212,6 +220,6 @@ export class Submissions {
   }
 }
 
-function alreadyAlive(name: string, way: string): Error {
-  return AlreadyAliveException.error({ msg: `${name} is already alive: ${way}` });
+function alreadyAliveError(name: string, hint: string): Error {
+  return AlreadyAliveException.error({ msg: `${name} is already alive: ${hint}` });
 }

@@ -13,7 +13,7 @@ import type {
   StormTopology,
   StreamInfo,
 } from "../wire/thrift/index.ts";
-import { type ConfObject, jsonObject, numberOf } from "./conf-values.ts";
+import { type ConfObject, getConfNumber, parseJsonObject } from "./conf-values.ts";
 
 const ackerId = "__acker";
 export const eventLoggerId = "__eventlogger";
@@ -28,32 +28,35 @@ interface WithCommon {
 }
 
 /** Spouts and bolts by id. */
-export function allComponents(topology: StormTopology): Map<string, Component> {
+export function getAllComponents(topology: StormTopology): Map<string, Component> {
   return new Map<string, Component>([...topology.bolts, ...topology.spouts]);
 }
 
-export function componentConf({ common }: WithCommon): ConfObject {
-  return common.json_conf === undefined || common.json_conf === "" ? {} : jsonObject(common.json_conf);
+export function getComponentConf({ common }: WithCommon): ConfObject {
+  return common.json_conf === undefined || common.json_conf === "" ? {} : parseJsonObject(common.json_conf);
 }
 
 /** Returns how many executors the component starts with. */
-export function parallelismHint({ common }: WithCommon): number {
+export function getParallelismHint({ common }: WithCommon): number {
   return common.parallelism_hint ?? 1;
 }
 
 /** `topologyConf`: the cluster's conf, overridden by the topology's. */
-export function systemTopology(topologyConf: ConfObject, topology: StormTopology): StormTopology {
-  const timeoutSecs = numberOf(topologyConf, "topology.message.timeout.secs", 30);
-  const eventLoggers = numberOf(topologyConf, "topology.eventlogger.executors", 0);
-  const logged = <C extends Component>(component: C): C => (eventLoggers > 0 ? withEventStream(component) : component);
-  const spouts = [...topology.spouts].map(([id, spout]) => [id, logged(ackedSpout(spout, timeoutSecs))] as const);
-  const bolts = [...topology.bolts].map(([id, bolt]) => [id, logged(ackedBolt(bolt))] as const);
+export function buildSystemTopology(topologyConf: ConfObject, topology: StormTopology): StormTopology {
+  const timeoutSecs = getConfNumber(topologyConf, "topology.message.timeout.secs", 30);
+  const eventLoggers = getConfNumber(topologyConf, "topology.eventlogger.executors", 0);
+  const addEventLogging = <C extends Component>(component: C): C =>
+    eventLoggers > 0 ? withEventStream(component) : component;
+  const spouts = [...topology.spouts].map(
+    ([id, spout]) => [id, addEventLogging(addSpoutAckStreams(spout, timeoutSecs))] as const,
+  );
+  const bolts = [...topology.bolts].map(([id, bolt]) => [id, addEventLogging(addBoltAckStreams(bolt))] as const);
   const added: [string, Bolt][] = [
-    [ackerId, acker(topologyConf, topology, timeoutSecs)],
-    ...(eventLoggers > 0 ? [[eventLoggerId, eventLogger(eventLoggers, topology)] as [string, Bolt]] : []),
-    [systemId, system()],
+    [ackerId, createAcker(topologyConf, topology, timeoutSecs)],
+    ...(eventLoggers > 0 ? [[eventLoggerId, createEventLogger(eventLoggers, topology)] as [string, Bolt]] : []),
+    [systemId, createSystemBolt()],
   ];
-  const consumers = metricsConsumers(
+  const consumers = createMetricsConsumers(
     topologyConf,
     [...spouts, ...bolts, ...added].map(([id]) => id),
   );
@@ -65,18 +68,23 @@ export function systemTopology(topologyConf: ConfObject, topology: StormTopology
 }
 
 /** Returns the component of each task. Tasks are numbered from 1, in the order of the components' ids. */
-export function taskComponents(topologyConf: ConfObject, topology: StormTopology): Map<number, string> {
-  const components = [...allComponents(systemTopology(topologyConf, topology))].sort(([a], [b]) => (a < b ? -1 : 1));
+export function mapTasksToComponents(topologyConf: ConfObject, topology: StormTopology): Map<number, string> {
+  const components = [...getAllComponents(buildSystemTopology(topologyConf, topology))].sort(([a], [b]) =>
+    a < b ? -1 : 1,
+  );
   const tasks = new Map<number, string>();
   for (const [id, component] of components) {
-    const count = numberOf(componentConf(component), "topology.tasks", 0);
+    const count = getConfNumber(getComponentConf(component), "topology.tasks", 0);
     for (let each = 0; each < count; each++) tasks.set(tasks.size + 1, id);
   }
   return tasks;
 }
 
 /** Sorted by tasks. `counts`: the number of executors of each component. */
-export function executorsOf(counts: ReadonlyMap<string, number>, components: ReadonlyMap<number, string>): Executor[] {
+export function computeExecutors(
+  counts: ReadonlyMap<string, number>,
+  components: ReadonlyMap<number, string>,
+): Executor[] {
   const tasksOf = new Map<string, number[]>();
   for (const [task, id] of components) {
     const tasks = tasksOf.get(id);
@@ -90,12 +98,12 @@ export function executorsOf(counts: ReadonlyMap<string, number>, components: Rea
 
 /** Returns how many executors each component starts with, with the system's components. */
 export function startExecutors(topologyConf: ConfObject, topology: StormTopology): Map<string, number> {
-  const components = allComponents(systemTopology(topologyConf, topology));
-  return new Map([...components].map(([id, component]) => [id, parallelismHint(component)]));
+  const components = getAllComponents(buildSystemTopology(topologyConf, topology));
+  return new Map([...components].map(([id, component]) => [id, getParallelismHint(component)]));
 }
 
-function ackedSpout(spout: SpoutSpec, timeoutSecs: number): SpoutSpec {
-  const conf = { ...componentConf(spout), "topology.tick.tuple.freq.secs": timeoutSecs };
+function addSpoutAckStreams(spout: SpoutSpec, timeoutSecs: number): SpoutSpec {
+  const conf = { ...getComponentConf(spout), "topology.tick.tuple.freq.secs": timeoutSecs };
   const fromAcker = ["__ack_ack", "__ack_fail", "__ack_reset_timeout"].map(
     (streamId) => [{ componentId: ackerId, streamId }, { direct: {} }] as const,
   );
@@ -108,7 +116,7 @@ function ackedSpout(spout: SpoutSpec, timeoutSecs: number): SpoutSpec {
   return { ...spout, common };
 }
 
-function ackedBolt(bolt: Bolt): Bolt {
+function addBoltAckStreams(bolt: Bolt): Bolt {
   const failed = stream("id");
   return withStreams(bolt, { __ack_ack: stream("id", "ack-val"), __ack_fail: failed, __ack_reset_timeout: failed });
 }
@@ -118,9 +126,9 @@ function withStreams<C extends Component>(component: C, more: Readonly<Record<st
   return { ...component, common: { ...component.common, streams } };
 }
 
-function acker(topologyConf: ConfObject, topology: StormTopology, timeoutSecs: number): Bolt {
-  const workers = numberOf(topologyConf, "topology.workers", 1);
-  const count = numberOf(topologyConf, "topology.acker.executors", workers);
+function createAcker(topologyConf: ConfObject, topology: StormTopology, timeoutSecs: number): Bolt {
+  const workers = getConfNumber(topologyConf, "topology.workers", 1);
+  const count = getConfNumber(topologyConf, "topology.acker.executors", workers);
   const byId = { fields: ["id"] };
   const inputs: (readonly [GlobalStreamId, Grouping])[] = [];
   for (const componentId of topology.spouts.keys()) inputs.push([{ componentId, streamId: "__ack_init" }, byId]);
@@ -130,7 +138,7 @@ function acker(topologyConf: ConfObject, topology: StormTopology, timeoutSecs: n
     }
   }
   const answer = { ...stream("id", "time-delta-ms"), direct: true };
-  return builtIn("org.apache.storm.daemon.Acker", {
+  return createBuiltInBolt("org.apache.storm.daemon.Acker", {
     inputs,
     streams: new Map([
       ["__ack_ack", answer],
@@ -142,9 +150,9 @@ function acker(topologyConf: ConfObject, topology: StormTopology, timeoutSecs: n
   });
 }
 
-function eventLogger(count: number, topology: StormTopology): Bolt {
-  return builtIn("org.apache.storm.metric.EventLoggerBolt", {
-    inputs: [...allComponents(topology).keys()].map((componentId) => [
+function createEventLogger(count: number, topology: StormTopology): Bolt {
+  return createBuiltInBolt("org.apache.storm.metric.EventLoggerBolt", {
+    inputs: [...getAllComponents(topology).keys()].map((componentId) => [
       { componentId, streamId: "__eventlog" },
       { fields: ["component-id"] },
     ]),
@@ -155,15 +163,18 @@ function eventLogger(count: number, topology: StormTopology): Bolt {
 }
 
 /** Returns a bolt for each metrics consumer, by id. The second bolt of one class has `#2` behind its id. */
-export function metricsConsumers(topologyConf: ConfObject, sources: readonly string[]): [string, Bolt][] {
+export function createMetricsConsumers(topologyConf: ConfObject, sources: readonly string[]): [string, Bolt][] {
   const consumers = (topologyConf["topology.metrics.consumer.register"] ?? []) as readonly ConfObject[];
   const inputs = sources.map((componentId) => [{ componentId, streamId: "__metrics" }, { shuffle: {} }] as const);
   return [...Map.groupBy(consumers, (consumer) => `__metrics_${consumer.class}`)].flatMap(([id, same]) =>
     same.map((consumer, index): [string, Bolt] => {
-      const count = numberOf(consumer, "parallelism.hint", 1);
+      const count = getConfNumber(consumer, "parallelism.hint", 1);
       const json_conf = JSON.stringify({ "topology.tasks": count });
       const common = { inputs, streams: new Map(), parallelism_hint: count, json_conf };
-      return [index === 0 ? id : `${id}#${index + 1}`, builtIn("org.apache.storm.metric.MetricsConsumerBolt", common)];
+      return [
+        index === 0 ? id : `${id}#${index + 1}`,
+        createBuiltInBolt("org.apache.storm.metric.MetricsConsumerBolt", common),
+      ];
     }),
   );
 }
@@ -173,8 +184,8 @@ function withEventStream<C extends Component>(component: C): C {
 }
 
 /** The system component has the task −1 in every worker, so it has no numbered task. */
-export function system(): Bolt {
-  return builtIn("org.apache.storm.metric.SystemBolt", {
+export function createSystemBolt(): Bolt {
+  return createBuiltInBolt("org.apache.storm.metric.SystemBolt", {
     inputs: [],
     streams: new Map([
       ["__tick", stream("rate_secs")],
@@ -186,7 +197,7 @@ export function system(): Bolt {
   });
 }
 
-function builtIn(className: string, common: ComponentCommon): Bolt {
+function createBuiltInBolt(className: string, common: ComponentCommon): Bolt {
   return { bolt_object: { java_object: { full_class_name: className, args_list: [] } }, common };
 }
 
@@ -200,9 +211,9 @@ export function withCommon(
   topology: StormTopology,
   common: (component: Component, id: string) => ComponentCommon,
 ): StormTopology {
-  const changed = <C extends Component>(components: ReadonlyMap<string, C>): Map<string, C> =>
+  const mapComponents = <C extends Component>(components: ReadonlyMap<string, C>): Map<string, C> =>
     new Map([...components].map(([id, component]) => [id, { ...component, common: common(component, id) }]));
-  return { ...topology, spouts: changed(topology.spouts), bolts: changed(topology.bolts) };
+  return { ...topology, spouts: mapComponents(topology.spouts), bolts: mapComponents(topology.bolts) };
 }
 
 function stream(...fields: readonly string[]): StreamInfo {

@@ -2,7 +2,7 @@
  * Carries out the transitions of `topology-states.ts`. Changes happen one at a time: each reads the topology, decides, and writes over
  * exactly the version that it has read, while this nimbus leads. An event with a delay is repeated until it succeeds or the term is over.
  */
-import { messageOf, type Runtime } from "../base/index.ts";
+import { getErrorMessage, type Runtime } from "../base/index.ts";
 import type { ClusterState, Versioned } from "../state/index.ts";
 import {
   type Assignment,
@@ -11,10 +11,10 @@ import {
   type RebalanceOptions,
   type StormBase,
 } from "../wire/thrift/index.ts";
-import { type Delay, delayedEvents } from "./delayed-events.ts";
+import { createEventDelay, type Delay } from "./delayed-events.ts";
 import type { Term } from "./leader-role.ts";
 import { type TopologyEvent, type Transition, transitions } from "./topology-states.ts";
-import { Turns } from "./turns.ts";
+import { SerialQueue } from "./turns.ts";
 
 export interface TopologyActionsOptions {
   /** `topology.message.timeout.secs`, the delay when a kill or rebalance names none. */
@@ -37,7 +37,7 @@ export class TopologyActions {
   readonly #runtime: Runtime;
   readonly #state: ClusterState;
   readonly #options: TopologyActionsOptions;
-  readonly #turns = new Turns();
+  readonly #queue = new SerialQueue();
   #delayed: { readonly term: Term; readonly delay: Delay } | null = null;
 
   constructor(runtime: Runtime, state: ClusterState, options: TopologyActionsOptions) {
@@ -48,33 +48,33 @@ export class TopologyActions {
 
   /** Starts the delays that an earlier leader had started, each in full. */
   async begin(term: Term): Promise<void> {
-    this.#delayed = { term, delay: delayedEvents(this.#runtime, term.over) };
-    for (const id of await this.#state.topologies()) await this.#apply(term, id, "GAIN_LEADERSHIP", null, false);
+    this.#delayed = { term, delay: createEventDelay(this.#runtime, term.over) };
+    for (const id of await this.#state.listTopologyIds()) await this.#apply(term, id, "GAIN_LEADERSHIP", null, false);
   }
 
   /** Handles a user's event. Refuses what the table does not allow, in Storm's words, with the reason. */
-  async ask(term: Term, id: string, event: TopologyEvent, options: EventOptions = null): Promise<void> {
+  async request(term: Term, id: string, event: TopologyEvent, options: EventOptions = null): Promise<void> {
     await this.#apply(term, id, event, options, true);
   }
 
   /** Changes the topology's base apart from its status, for instance debug options. Returns false when there is no such topology. */
   async change(term: Term, id: string, changed: (base: StormBase) => StormBase): Promise<boolean> {
-    return this.#turns.run(async () => {
-      const read = await this.#state.versionedStorm(id);
+    return this.#queue.run(async () => {
+      const read = await this.#state.getVersionedStormBase(id);
       if (read === null) return false;
-      await replaced(term, id, changed(read.value), read.version);
+      await replaceStormBase(term, id, changed(read.value), read.version);
       return true;
     });
   }
 
   /** Runs in the same order as all changes, so that nothing can happen to the topology between its check and its start. */
-  inTurn<T>(work: () => Promise<T>): Promise<T> {
-    return this.#turns.run(work);
+  runSerially<T>(work: () => Promise<T>): Promise<T> {
+    return this.#queue.run(work);
   }
 
   #apply(term: Term, id: string, event: TopologyEvent, options: EventOptions, byUser: boolean): Promise<void> {
-    return this.#turns.run(async () => {
-      const read = await this.#state.versionedStorm(id);
+    return this.#queue.run(async () => {
+      const read = await this.#state.getVersionedStormBase(id);
       if (read === null) {
         this.#runtime.log.info(`Cannot apply event ${event} to ${id} because topology no longer exists`);
         return;
@@ -82,13 +82,13 @@ export class TopologyActions {
       const { status } = read.value;
       const transition = transitions[status][event];
       if (transition === undefined) {
-        if (byUser) throw refusal(event, status, id);
-        if (event !== "GAIN_LEADERSHIP") this.#runtime.log.info(noTransition(event, status, id));
+        if (byUser) throw noTransitionError(event, status, id);
+        if (event !== "GAIN_LEADERSHIP") this.#runtime.log.info(describeNoTransition(event, status, id));
         return;
       }
       if (transition === "nothing") return;
       try {
-        await this.#carryOut(term, id, transition, read, options);
+        await this.#execute(term, id, transition, read, options);
       } catch (error) {
         // The change may have been written although the answer was lost. No other call would then start the delay.
         if (byUser) this.#arm(term, id, "GAIN_LEADERSHIP", retryMs / 1000);
@@ -97,7 +97,7 @@ export class TopologyActions {
     });
   }
 
-  async #carryOut(term: Term, id: string, transition: Transition, read: Versioned<StormBase>, options: EventOptions) {
+  async #execute(term: Term, id: string, transition: Transition, read: Versioned<StormBase>, options: EventOptions) {
     const { value: base, version } = read;
     switch (transition) {
       case "nothing":
@@ -105,23 +105,28 @@ export class TopologyActions {
       case "activate":
       case "inactivate": {
         const status = transition === "activate" ? "ACTIVE" : "INACTIVE";
-        await replaced(term, id, { ...base, status }, version);
+        await replaceStormBase(term, id, { ...base, status }, version);
         break;
       }
       case "kill": {
-        const asked = options !== null && "kill" in options ? options.kill.wait_secs : undefined;
-        const wait_secs = asked ?? (await this.#options.messageTimeoutSecs(id));
+        const requested = options !== null && "kill" in options ? options.kill.wait_secs : undefined;
+        const wait_secs = requested ?? (await this.#options.messageTimeoutSecs(id));
         const topology_action_options = { kill_options: { wait_secs } };
-        await replaced(term, id, { ...base, status: "KILLED", topology_action_options }, version);
+        await replaceStormBase(term, id, { ...base, status: "KILLED", topology_action_options }, version);
         this.#arm(term, id, "REMOVE", wait_secs);
         break;
       }
       case "rebalance": {
-        const asked = options !== null && "rebalance" in options ? options.rebalance : {};
-        const wait_secs = asked.wait_secs ?? (await this.#options.messageTimeoutSecs(id));
-        const topology_action_options = { rebalance_options: { ...asked, wait_secs } };
+        const requested = options !== null && "rebalance" in options ? options.rebalance : {};
+        const wait_secs = requested.wait_secs ?? (await this.#options.messageTimeoutSecs(id));
+        const topology_action_options = { rebalance_options: { ...requested, wait_secs } };
         const prev_status = base.status;
-        await replaced(term, id, { ...base, status: "REBALANCING", prev_status, topology_action_options }, version);
+        await replaceStormBase(
+          term,
+          id,
+          { ...base, status: "REBALANCING", prev_status, topology_action_options },
+          version,
+        );
         this.#arm(term, id, "DO_REBALANCE", wait_secs);
         break;
       }
@@ -143,7 +148,7 @@ export class TopologyActions {
   }
 
   async #remove(term: Term, id: string): Promise<void> {
-    const before = await this.#state.assignment(id);
+    const before = await this.#state.getAssignment(id);
     await term.writes.removeStorm(id);
     this.#options.removed(id, before);
   }
@@ -157,10 +162,10 @@ export class TopologyActions {
       num_workers: options.num_workers ?? base.num_workers,
       component_executors: new Map([...(base.component_executors ?? []), ...(options.num_executors ?? [])]),
     };
-    await replaced(term, id, renewed, version);
+    await replaceStormBase(term, id, renewed, version);
     await this.#options.rescheduleFromScratch(id);
     const { topology_action_options: _, prev_status: status = "ACTIVE", ...rest } = renewed;
-    await replaced(term, id, { ...rest, status }, version + 1);
+    await replaceStormBase(term, id, { ...rest, status }, version + 1);
   }
 
   #arm(term: Term, id: string, event: "REMOVE" | "DO_REBALANCE" | "GAIN_LEADERSHIP", delaySecs: number): void {
@@ -168,29 +173,29 @@ export class TopologyActions {
     this.#delayed.delay(id, event, delaySecs, () => {
       this.#apply(term, id, event, null, false).catch((error: unknown) => {
         if (term.over.aborted) return;
-        this.#runtime.log.warn(`Could not ${event} ${id}, trying again: ${messageOf(error)}`);
+        this.#runtime.log.warn(`Could not ${event} ${id}, trying again: ${getErrorMessage(error)}`);
         this.#arm(term, id, event, retryMs / 1000);
       });
     });
   }
 }
 
-async function replaced(term: Term, id: string, base: StormBase, version: number): Promise<void> {
+async function replaceStormBase(term: Term, id: string, base: StormBase, version: number): Promise<void> {
   if (await term.writes.replaceStorm(id, base, version)) return;
   throw applicationError("INTERNAL_ERROR", `somebody else changed ${id} at the same time; try again`);
 }
 
-function noTransition(event: TopologyEvent, status: StormBase["status"], id: string): string {
+function describeNoTransition(event: TopologyEvent, status: StormBase["status"], id: string): string {
   return `No transition for event: ${event}, status: ${status} storm-id: ${id}`;
 }
 
-const whyNot: Readonly<Record<StormBase["status"], string>> = {
+const refusalReasons: Readonly<Record<StormBase["status"], string>> = {
   ACTIVE: "",
   INACTIVE: "",
   REBALANCING: "it is being rebalanced; wait until that is done, or kill it",
   KILLED: "it is being killed; wait until it is gone, then submit it again",
 };
 
-function refusal(event: TopologyEvent, status: StormBase["status"], id: string): Error {
-  return applicationError("INTERNAL_ERROR", `${noTransition(event, status, id)}: ${whyNot[status]}`);
+function noTransitionError(event: TopologyEvent, status: StormBase["status"], id: string): Error {
+  return applicationError("INTERNAL_ERROR", `${describeNoTransition(event, status, id)}: ${refusalReasons[status]}`);
 }

@@ -3,25 +3,27 @@ import type { ClusterState } from "../state/index.ts";
 import { NotAliveException, type StormBase } from "../wire/thrift/index.ts";
 
 /** Returns topologies of every status: one that is being killed still has its name. */
-export async function topologyBases(state: ClusterState): Promise<Map<string, StormBase>> {
-  return new Map([...(await state.storms())].flatMap(([id, base]) => (base === null ? [] : [[id, base] as const])));
+export async function readTopologyBases(state: ClusterState): Promise<Map<string, StormBase>> {
+  return new Map(
+    [...(await state.getStormBases())].flatMap(([id, base]) => (base === null ? [] : [[id, base] as const])),
+  );
 }
 
 /** Returns the id, or null when no topology has that name. */
 export async function findTopology(state: ClusterState, name: string): Promise<string | null> {
-  for (const id of await state.topologies()) {
-    if (id.startsWith(`${name}-`) && (await state.storm(id))?.name === name) return id;
+  for (const id of await state.listTopologyIds()) {
+    if (id.startsWith(`${name}-`) && (await state.getStormBase(id))?.name === name) return id;
   }
   return null;
 }
 
 /** Throws NotAliveException. */
-export async function topologyId(state: ClusterState, name: string): Promise<string> {
+export async function resolveTopologyId(state: ClusterState, name: string): Promise<string> {
   const id = await findTopology(state, name);
-  if (id === null) throw notAlive(name);
+  if (id === null) throw notAliveError(name);
   return id;
 }
 
-export function notAlive(nameOrId: string): Error {
+export function notAliveError(nameOrId: string): Error {
   return NotAliveException.error({ msg: `${nameOrId} is not alive` });
 }

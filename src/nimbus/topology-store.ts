@@ -7,9 +7,9 @@ import { gunzipSync, gzipSync } from "node:zlib";
 import { writeJson } from "../base/index.ts";
 import type { LeaderWrites } from "../state/index.ts";
 import { gzipThrift, StormTopology } from "../wire/thrift/index.ts";
-import { topologyBlobKeys } from "./blobs/blob-keys.ts";
+import { getTopologyBlobKeys } from "./blobs/blob-keys.ts";
 import type { BlobStore } from "./blobs/blob-store.ts";
-import { type ConfObject, jsonObject } from "./conf-values.ts";
+import { type ConfObject, parseJsonObject } from "./conf-values.ts";
 
 export interface StoredTopology {
   readonly conf: ConfObject;
@@ -34,13 +34,15 @@ export class TopologyStore {
 
   /** Returns null when there is no such topology here. */
   async read(id: string): Promise<StoredTopology | null> {
-    const { code, conf } = topologyBlobKeys(id);
+    const { code, conf } = getTopologyBlobKeys(id);
     if (!this.#blobs.has(code) || !this.#blobs.has(conf)) return null;
-    const versions = `${await this.#blobs.version(code)} ${await this.#blobs.version(conf)}`;
+    const versions = `${await this.#blobs.readVersion(code)} ${await this.#blobs.readVersion(conf)}`;
     const cached = this.#cached.get(id);
     if (cached?.versions === versions) return cached.stored;
     const stored = {
-      conf: jsonObject(gunzipSync(await this.#blobs.read(conf), { maxOutputLength: confBytesMax }).toString("utf8")),
+      conf: parseJsonObject(
+        gunzipSync(await this.#blobs.read(conf), { maxOutputLength: confBytesMax }).toString("utf8"),
+      ),
       topology: gzipThrift(StormTopology).decode(await this.#blobs.read(code)),
     };
     this.#cached.delete(id);
@@ -53,7 +55,7 @@ export class TopologyStore {
   }
 
   async write(id: string, { conf, topology }: StoredTopology, writes: LeaderWrites): Promise<void> {
-    const keys = topologyBlobKeys(id);
+    const keys = getTopologyBlobKeys(id);
     await this.#blobs.put(keys.code, gzipThrift(StormTopology).encode(topology), writes);
     await this.#blobs.put(keys.conf, gzipSync(writeJson(conf)), writes);
   }

@@ -1,6 +1,6 @@
 /** Runs work one after the other, in the order in which it came. */
 
-export class Turns {
+export class SerialQueue {
   #last: Promise<unknown> = Promise.resolve();
 
   /** The next work begins when this one has ended, successfully or not. */

@@ -2,9 +2,9 @@
  * Checks a topology before nimbus takes it. The texts of the InvalidTopologyException reach the student unchanged, so they say what to
  * change. Source: StormCommon.validateBasic and validateStructure, Utils.validateTopologyName of Storm 2.8.
  */
-import { isStormLabError, messageOf, shortened } from "../base/index.ts";
+import { getErrorMessage, isStormLabError, truncateText } from "../base/index.ts";
 import { topologyFromThrift } from "../code/index.ts";
-import { checkConf, forOwnEngine, mappedBlobs, type StormConf } from "../conf/index.ts";
+import { checkConf, checkForOwnEngine, listMappedBlobs, type StormConf } from "../conf/index.ts";
 import { isSystemId, parallelismMax, validateTopologyName } from "../topology/index.ts";
 import {
   type ComponentCommon,
@@ -13,13 +13,13 @@ import {
   type StormTopology,
 } from "../wire/thrift/index.ts";
 import { isBlobKey } from "./blobs/blob-keys.ts";
-import { type ConfObject, jsonObject, numberOf } from "./conf-values.ts";
+import { type ConfObject, getConfNumber, parseJsonObject } from "./conf-values.ts";
 import {
-  allComponents,
-  componentConf,
-  metricsConsumers,
-  parallelismHint,
-  system,
+  createMetricsConsumers,
+  createSystemBolt,
+  getAllComponents,
+  getComponentConf,
+  getParallelismHint,
   systemId,
 } from "./system-topology.ts";
 
@@ -36,8 +36,8 @@ export function validateName(name: string): void {
   try {
     validateTopologyName(name);
   } catch (error) {
-    const why = isStormLabError(error) ? `${error.why}; ${error.hint}` : messageOf(error);
-    throw invalid(`Topology name '${shown(name)}' is not legal: ${why}`);
+    const why = isStormLabError(error) ? `${error.why}; ${error.hint}` : getErrorMessage(error);
+    throw invalidTopologyError(`Topology name '${formatName(name)}' is not legal: ${why}`);
   }
 }
 
@@ -45,17 +45,17 @@ export function validateName(name: string): void {
 export function validateConfText(jsonConf: string, isJava = false): ConfObject {
   let conf: ConfObject;
   try {
-    conf = jsonObject(jsonConf === "" ? "{}" : jsonConf);
+    conf = parseJsonObject(jsonConf === "" ? "{}" : jsonConf);
   } catch (error) {
-    throw invalid(`The topology's conf is no JSON object: ${messageOf(error)}`);
+    throw invalidTopologyError(`The topology's conf is no JSON object: ${getErrorMessage(error)}`);
   }
   try {
-    forOwnEngine(
+    checkForOwnEngine(
       checkConf(conf, () => "in the topology's conf,"),
       isJava,
     );
   } catch (error) {
-    throw isStormLabError(error) ? invalid(`${error.message}: ${error.why}; ${error.hint}`) : error;
+    throw isStormLabError(error) ? invalidTopologyError(`${error.message}: ${error.why}; ${error.hint}`) : error;
   }
   return conf;
 }
@@ -64,10 +64,11 @@ export function validateConfText(jsonConf: string, isJava = false): ConfObject {
 export function validateTopology(topology: StormTopology, conf: ConfObject, cluster: StormConf): void {
   validateIds(topology);
   if (topology.spouts.size === 0) {
-    throw invalid("The topology has no spout, so it would never emit a tuple: add one with setSpout");
+    throw invalidTopologyError("The topology has no spout, so it would never emit a tuple: add one with setSpout");
   }
   for (const [id, { common }] of topology.spouts) {
-    if (common.inputs.length > 0) throw invalid(`May not declare inputs for a spout: "${id}" subscribes to something`);
+    if (common.inputs.length > 0)
+      throw invalidTopologyError(`May not declare inputs for a spout: "${id}" subscribes to something`);
   }
   if (!isJavaTopology(topology)) refuseForeign(topology);
   for (const [id, { common }] of topology.bolts) validateInputs(id, common, topology);
@@ -77,31 +78,38 @@ export function validateTopology(topology: StormTopology, conf: ConfObject, clus
 /** Checks `topology.blobstore.map`. Throws InvalidTopologyException. */
 export function validateBlobs(conf: ConfObject, stored: { has(key: string): boolean }): void {
   const taken = new Set(namesOfNodes);
-  for (const { key, name } of mappedBlobs(conf)) {
-    const blob = `The blob "${shown(key)}" of topology.blobstore.map`;
-    if (!stored.has(key)) throw invalid(`${blob} does not exist: store it before the submit`);
+  for (const { key, name } of listMappedBlobs(conf)) {
+    const blob = `The blob "${formatName(key)}" of topology.blobstore.map`;
+    if (!stored.has(key)) throw invalidTopologyError(`${blob} does not exist: store it before the submit`);
     if (!isBlobKey(name))
-      throw invalid(`${blob} cannot be named "${shown(name)}": a localname has letters, digits, blanks, . _ and -`);
-    if (taken.has(name)) throw invalid(`${blob} needs another localname: "${name}" is taken`);
+      throw invalidTopologyError(
+        `${blob} cannot be named "${formatName(name)}": a localname has letters, digits, blanks, . _ and -`,
+      );
+    if (taken.has(name)) throw invalidTopologyError(`${blob} needs another localname: "${name}" is taken`);
     taken.add(name);
   }
 }
 
 function validateIds(topology: StormTopology): void {
-  for (const [id, { common }] of allComponents(topology)) {
+  for (const [id, { common }] of getAllComponents(topology)) {
     if (isSystemId(id) || id === "") {
-      throw invalid(`"${id}" is not a valid component id: it must not be empty, and must not begin with __`);
+      throw invalidTopologyError(
+        `"${id}" is not a valid component id: it must not be empty, and must not begin with __`,
+      );
     }
     if (topology.spouts.has(id) && topology.bolts.has(id)) {
-      throw invalid(`Duplicate component ids: [${id}] is a spout and a bolt; rename one of them`);
+      throw invalidTopologyError(`Duplicate component ids: [${id}] is a spout and a bolt; rename one of them`);
     }
     for (const streamId of common.streams.keys()) {
       if (isSystemId(streamId)) {
-        throw invalid(`"${streamId}" of "${id}" is not a valid stream id: names that begin with __ are reserved`);
+        throw invalidTopologyError(
+          `"${streamId}" of "${id}" is not a valid stream id: names that begin with __ are reserved`,
+        );
       }
     }
   }
-  if (topology.state_spouts.size > 0) throw invalid("State spouts are not supported, in no version of Storm");
+  if (topology.state_spouts.size > 0)
+    throw invalidTopologyError("State spouts are not supported, in no version of Storm");
 }
 
 /** Refuses groupings in Java, which only Apache Storm's worker has. */
@@ -109,36 +117,36 @@ function refuseForeign(topology: StormTopology): void {
   try {
     topologyFromThrift(topology);
   } catch (error) {
-    throw isStormLabError(error) ? invalid(`${error.message}: ${error.why}; ${error.hint}`) : error;
+    throw isStormLabError(error) ? invalidTopologyError(`${error.message}: ${error.why}; ${error.hint}`) : error;
   }
 }
 
 function validateInputs(id: string, { inputs }: ComponentCommon, topology: StormTopology): void {
-  const components = allComponents(topology);
+  const components = getAllComponents(topology);
   for (const [{ componentId, streamId }, grouping] of inputs) {
-    const source = componentId === systemId ? system() : components.get(componentId);
+    const source = componentId === systemId ? createSystemBolt() : components.get(componentId);
     if (source === undefined) {
       const known = [...components.keys()].join(", ");
-      throw invalid(
+      throw invalidTopologyError(
         `Component: [${id}] subscribes from non-existent component [${componentId}]; the topology has: ${known}`,
       );
     }
     const stream = source.common.streams.get(streamId);
     if (stream === undefined) {
       const known = [...source.common.streams.keys()].join(", ") || "none";
-      throw invalid(
+      throw invalidTopologyError(
         `Component: [${id}] subscribes from non-existent stream: [${streamId}] of component [${componentId}]; it declares: ${known}`,
       );
     }
     const missing = (grouping.fields ?? []).filter((field) => !stream.output_fields.includes(field));
     if (missing.length > 0) {
-      throw invalid(
+      throw invalidTopologyError(
         `Component: [${id}] subscribes from stream: [${streamId}] of component [${componentId}] with non-existent fields: ` +
           `[${missing.join(", ")}]; its fields are: ${stream.output_fields.join(", ") || "none"}`,
       );
     }
     if ((grouping.direct !== undefined) !== stream.direct) {
-      throw invalid(
+      throw invalidTopologyError(
         `Component: [${id}] and stream [${streamId}] of component [${componentId}]: a direct stream and a direct grouping need each other`,
       );
     }
@@ -148,37 +156,37 @@ function validateInputs(id: string, { inputs }: ComponentCommon, topology: Storm
 function validateSize(topology: StormTopology, conf: ConfObject, cluster: StormConf): void {
   let tasks = 0;
   let executors = 0;
-  for (const [id, component] of [...allComponents(topology), ...metricsConsumers(conf, [])]) {
-    const hint = parallelismHint(component);
-    const own = numberOf(componentConf(component), "topology.tasks", hint);
+  for (const [id, component] of [...getAllComponents(topology), ...createMetricsConsumers(conf, [])]) {
+    const hint = getParallelismHint(component);
+    const own = getConfNumber(getComponentConf(component), "topology.tasks", hint);
     if (!Number.isInteger(hint) || hint < 1 || hint > parallelismMax || !Number.isInteger(own) || own < 1) {
-      throw invalid(
+      throw invalidTopologyError(
         `Component: [${id}] has ${hint} executors and ${own} tasks: both must be whole numbers from 1 to ${parallelismMax}`,
       );
     }
     tasks += own;
     executors += hint;
   }
-  if (tasks > tasksMax) throw invalid(`The topology has ${tasks} tasks; nimbus takes at most ${tasksMax}`);
-  const workers = numberOf(conf, "topology.workers", 1);
+  if (tasks > tasksMax) throw invalidTopologyError(`The topology has ${tasks} tasks; nimbus takes at most ${tasksMax}`);
+  const workers = getConfNumber(conf, "topology.workers", 1);
   if (workers < 1 || workers > parallelismMax)
-    throw invalid(`topology.workers is ${workers}: take 1 to ${parallelismMax}`);
+    throw invalidTopologyError(`topology.workers is ${workers}: take 1 to ${parallelismMax}`);
   const workersMax = cluster.get("nimbus.slots.perTopology");
   if (typeof workersMax === "number" && workers > workersMax) {
-    throw invalid(`Failed to submit topology. Topology requests more than ${workersMax} workers.`);
+    throw invalidTopologyError(`Failed to submit topology. Topology requests more than ${workersMax} workers.`);
   }
   const executorsMax = cluster.get("nimbus.executors.perTopology");
   if (typeof executorsMax === "number" && executors > executorsMax) {
-    throw invalid(`Failed to submit topology. Topology requests more than ${executorsMax} executors.`);
+    throw invalidTopologyError(`Failed to submit topology. Topology requests more than ${executorsMax} executors.`);
   }
 }
 
-export function invalid(msg: string): Error {
+export function invalidTopologyError(msg: string): Error {
   return InvalidTopologyException.error({ msg });
 }
 
-function shown(name: string): string {
-  return shortened(name, 60);
+function formatName(name: string): string {
+  return truncateText(name, 60);
 }
 
 /**
@@ -188,7 +196,7 @@ function shown(name: string): string {
 export function validateStormVersion({ storm_version: submitted }: StormTopology, ofWorkers: string): void {
   const [major, workersMajor] = [submitted ?? ofWorkers, ofWorkers].map((version) => Number.parseInt(version, 10));
   if (Number.isNaN(major) || Number.isNaN(workersMajor) || major === workersMajor) return;
-  throw invalid(
+  throw invalidTopologyError(
     `Topology submitted with storm version ${submitted}, but the workers run Storm ${workersMajor}; ` +
       "submit the jar with storm-lab submit, which uses the right client",
   );

@@ -1,16 +1,16 @@
 /** Places the components of a topology in its graph, with the spouts on the left. This code is pure. */
 import { Graph, layout } from "@dagrejs/dagre";
 import type { UiGraph } from "../client/index.ts";
-import { edgeKey, isSystemId } from "../client/ui-picture.ts";
+import { getEdgeKey, isSystemId } from "../client/ui-picture.ts";
 
-export interface PlacedNode {
+export interface LayoutNode {
   readonly id: string;
   readonly type: "spout" | "bolt";
   readonly x: number;
   readonly y: number;
 }
 
-export interface PlacedEdge {
+export interface LayoutEdge {
   readonly key: string;
   readonly from: string;
   readonly to: string;
@@ -19,18 +19,18 @@ export interface PlacedEdge {
   readonly points: readonly { readonly x: number; readonly y: number }[];
 }
 
-export interface PlacedGraph {
+export interface GraphLayout {
   readonly width: number;
   readonly height: number;
-  readonly nodes: readonly PlacedNode[];
-  readonly edges: readonly PlacedEdge[];
+  readonly nodes: readonly LayoutNode[];
+  readonly edges: readonly LayoutEdge[];
 }
 
 export const nodeWidth = 170;
 export const nodeHeight = 76;
 
 /** With `withSystem`, system streams and components are placed too. */
-export function placed(shape: UiGraph, withSystem: boolean): PlacedGraph {
+export function layoutGraph(shape: UiGraph, withSystem: boolean): GraphLayout {
   const graph = new Graph({ multigraph: true });
   graph.setGraph({ rankdir: "LR", nodesep: 36, ranksep: 130, marginx: 12, marginy: 24 });
   graph.setDefaultEdgeLabel(() => ({}));
@@ -53,7 +53,7 @@ export function placed(shape: UiGraph, withSystem: boolean): PlacedGraph {
       return { id, type: shape[id]?.[":type"] ?? "bolt", x, y };
     }),
     edges: inputs.map(({ from, to, stream, grouping }) => ({
-      key: edgeKey(from, stream, to),
+      key: getEdgeKey(from, stream, to),
       from,
       to,
       stream,

@@ -1,29 +1,29 @@
 /** The page: its frame, and the view that its address names. It talks with the ui daemon only over HTTP. */
-import { type Live, useLive } from "./client.ts";
-import { badge } from "./pieces.ts";
-import { addressOf, type Place, placeOf } from "./route.ts";
+import { type LiveState, useLive } from "./client.ts";
+import { renderBadge } from "./pieces.ts";
+import { formatRoute, parseRoute, type Route } from "./route.ts";
 import { keepSettings, readSettings, type Settings, showSettings } from "./settings.ts";
-import { h, part, render, useEffect, useMemo, useState, type View } from "./view.ts";
-import { clusterView } from "./views/cluster.ts";
-import { componentView } from "./views/component.ts";
-import { configurationView } from "./views/configuration.ts";
-import { drpcView } from "./views/drpc.ts";
-import { eventsView } from "./views/events.ts";
-import { logsView, logView } from "./views/logs.ts";
-import { topologyView } from "./views/topology.ts";
-import { zookeeperView } from "./views/zookeeper.ts";
-import { type Words, wordsIn } from "./words.ts";
+import { h, mount, render, useEffect, useMemo, useState, type View } from "./view.ts";
+import { ClusterView } from "./views/cluster.ts";
+import { ComponentView } from "./views/component.ts";
+import { ConfigurationView } from "./views/configuration.ts";
+import { DrpcView } from "./views/drpc.ts";
+import { EventsView } from "./views/events.ts";
+import { LogsView, logView } from "./views/logs.ts";
+import { TopologyView } from "./views/topology.ts";
+import { ZooKeeperView } from "./views/zookeeper.ts";
+import { createPageTranslator, type Translate } from "./words.ts";
 
-function frame(): View {
+function renderApp(): View {
   const [settings, setSettings] = useState(readSettings);
-  const [place, setPlace] = useState(() => placeOf(location.hash));
+  const [route, setRoute] = useState(() => parseRoute(location.hash));
   const live = useLive();
   useEffect(() => {
-    const follow = (): void => setPlace(placeOf(location.hash));
-    addEventListener("hashchange", follow);
+    const onHashChange = (): void => setRoute(parseRoute(location.hash));
+    addEventListener("hashchange", onHashChange);
     addEventListener("keydown", toSearch);
     return () => {
-      removeEventListener("hashchange", follow);
+      removeEventListener("hashchange", onHashChange);
       removeEventListener("keydown", toSearch);
     };
   }, []);
@@ -31,28 +31,28 @@ function frame(): View {
     keepSettings(settings);
     showSettings(settings);
   }, [settings]);
-  const t = useMemo(() => wordsIn(settings.language), [settings.language]);
+  const t = useMemo(() => createPageTranslator(settings.language), [settings.language]);
   useEffect(() => {
-    document.title = `${titleOf(t, place)} · storm-lab`;
+    document.title = `${getTitle(t, route)} · storm-lab`;
   });
   return h(
     "div",
     null,
     h("a", { href: "#content", class: "skip", onClick: toContent }, t("skip")),
-    header(t, place, live, settings, (change) => setSettings((before) => ({ ...before, ...change }))),
-    h("main", { id: "content", tabindex: -1 }, viewOf(t, place, live)),
+    renderHeader(t, route, live, settings, (change) => setSettings((before) => ({ ...before, ...change }))),
+    h("main", { id: "content", tabindex: -1 }, renderRoute(t, route, live)),
   );
 }
 
-function header(
-  t: Words,
-  place: Place,
-  { isConnected }: Live,
+function renderHeader(
+  t: Translate,
+  route: Route,
+  { isConnected }: LiveState,
   settings: Settings,
   change: (change: Partial<Settings>) => void,
 ): View {
-  const link = (to: Place, text: string) =>
-    h("a", { href: addressOf(to), ...(to.view === place.view ? { "aria-current": "page" } : {}) }, text);
+  const renderLink = (to: Route, text: string) =>
+    h("a", { href: formatRoute(to), ...(to.view === route.view ? { "aria-current": "page" } : {}) }, text);
   const { theme, projector, language } = settings;
   const isDark = theme === "dark" || (theme === "auto" && matchMedia("(prefers-color-scheme: dark)").matches);
   return h(
@@ -62,17 +62,17 @@ function header(
     h(
       "nav",
       { "aria-label": "storm-lab" },
-      link({ view: "cluster" }, t("cluster")),
-      link({ view: "events" }, t("events")),
-      link({ view: "zookeeper", path: "/" }, t("zookeeper")),
-      link({ view: "drpc" }, t("drpc")),
-      link({ view: "logs" }, t("logs")),
-      link({ view: "configuration" }, t("configuration")),
+      renderLink({ view: "cluster" }, t("cluster")),
+      renderLink({ view: "events" }, t("events")),
+      renderLink({ view: "zookeeper", path: "/" }, t("zookeeper")),
+      renderLink({ view: "drpc" }, t("drpc")),
+      renderLink({ view: "logs" }, t("logs")),
+      renderLink({ view: "configuration" }, t("configuration")),
     ),
     h(
       "span",
       { role: "status", class: "live" },
-      isConnected ? badge("good", t("connected")) : badge("bad", t("disconnected")),
+      isConnected ? renderBadge("good", t("connected")) : renderBadge("bad", t("disconnected")),
     ),
     h(
       "div",
@@ -100,33 +100,33 @@ function header(
   );
 }
 
-function viewOf(t: Words, place: Place, live: Live): View {
-  switch (place.view) {
+function renderRoute(t: Translate, route: Route, live: LiveState): View {
+  switch (route.view) {
     case "topology":
-      return part(topologyView, { t, id: place.id, picture: live.picture }, place.id);
+      return mount(TopologyView, { t, id: route.id, snapshot: live.snapshot }, route.id);
     case "component":
-      return part(componentView, { t, id: place.id, component: place.component }, `${place.id}/${place.component}`);
+      return mount(ComponentView, { t, id: route.id, component: route.component }, `${route.id}/${route.component}`);
     case "events":
-      return part(eventsView, { t, live });
+      return mount(EventsView, { t, live });
     case "zookeeper":
-      return part(zookeeperView, { t, path: place.path }, place.path);
+      return mount(ZooKeeperView, { t, path: route.path }, route.path);
     case "drpc":
-      return part(drpcView, { t });
+      return mount(DrpcView, { t });
     case "logs":
-      return part(logsView, { t });
+      return mount(LogsView, { t });
     case "log":
-      return part(logView, { t, host: place.host, kind: place.kind, name: place.name }, addressOf(place));
+      return mount(logView, { t, host: route.host, kind: route.kind, name: route.name }, formatRoute(route));
     case "configuration":
-      return part(configurationView, { t });
+      return mount(ConfigurationView, { t });
     default:
-      return part(clusterView, { t, live });
+      return mount(ClusterView, { t, live });
   }
 }
 
-function titleOf(t: Words, place: Place): string {
-  if (place.view === "component") return place.component;
-  if (place.view === "log") return place.name;
-  return place.view === "topology" ? place.id : t(place.view);
+function getTitle(t: Translate, route: Route): string {
+  if (route.view === "component") return route.component;
+  if (route.view === "log") return route.name;
+  return route.view === "topology" ? route.id : t(route.view);
 }
 
 /** The address names the view, so a link to a part of the page must not change it. */
@@ -147,4 +147,4 @@ function toSearch(event: KeyboardEvent): void {
 
 showSettings(readSettings());
 const root = document.getElementById("root");
-if (root !== null) render(part(frame, {}) as never, root);
+if (root !== null) render(mount(renderApp, {}) as never, root);

@@ -1,19 +1,19 @@
 /** Small elements that several views share. */
 import { h, type View } from "./view.ts";
-import type { Words } from "./words.ts";
+import type { Translate } from "./words.ts";
 
 /** Shows a state by its colour, a symbol and a word. */
-export function badge(kind: "good" | "warn" | "bad" | "idle", text: string): View {
+export function renderBadge(kind: "good" | "warn" | "bad" | "idle", text: string): View {
   return h("span", { class: `badge ${kind}` }, h("span", { "aria-hidden": "true" }, marks[kind]), ` ${text}`);
 }
 
 const marks = { good: "●", warn: "◐", bad: "▲", idle: "○" } as const;
 
-export function statusBadge(status: string): View {
-  return badge(status === "ACTIVE" ? "good" : status === "INACTIVE" ? "idle" : "warn", status);
+export function renderStatusBadge(status: string): View {
+  return renderBadge(status === "ACTIVE" ? "good" : status === "INACTIVE" ? "idle" : "warn", status);
 }
 
-export function waiting(t: Words, failure: string | null): View {
+export function renderLoading(t: Translate, failure: string | null): View {
   if (failure === null) return h("p", { class: "note", role: "status" }, t("asking"));
   return h("div", { class: "failure", role: "alert" }, h("strong", null, t("cannotAsk")), h("pre", null, failure));
 }
@@ -22,23 +22,23 @@ export function count(value: number): string {
   return value.toLocaleString("en-US");
 }
 
-export function heading(text: string): View {
+export function renderHeading(text: string): View {
   return h("h2", null, text);
 }
 
-export interface Sought {
+export interface SearchProps {
   /** A description of what can be found here. */
-  readonly what?: string;
+  readonly description?: string;
   /** The number of rows shown, and the number of all rows. */
   readonly found?: readonly [shown: number, total: number];
 }
 
 /** A search field. `/` goes to the first one of a view, and Escape empties it. */
 export function search(
-  t: Words,
+  t: Translate,
   wanted: string,
   setWanted: (wanted: string) => void,
-  { what, found }: Sought = {},
+  { description, found }: SearchProps = {},
 ): View {
   const onInput = (event: InputEvent): void => setWanted((event.target as HTMLInputElement).value);
   const onKeyDown = (event: KeyboardEvent): void => {
@@ -48,7 +48,13 @@ export function search(
   return h(
     "div",
     { class: "search" },
-    h("label", null, what === undefined ? t("search") : t("searchIn", { what }), " ", h("input", input)),
+    h(
+      "label",
+      null,
+      description === undefined ? t("search") : t("searchIn", { what: description }),
+      " ",
+      h("input", input),
+    ),
     h(
       "span",
       { role: "status", class: "note" },

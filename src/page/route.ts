@@ -1,6 +1,6 @@
 /** Reads from the address which view it names: `#/topology/ID/component/NAME`. This code is pure. */
 
-export type Place =
+export type Route =
   | { readonly view: "cluster" }
   | { readonly view: "events" }
   | { readonly view: "configuration" }
@@ -11,12 +11,12 @@ export type Place =
   | { readonly view: "topology"; readonly id: string }
   | { readonly view: "component"; readonly id: string; readonly component: string };
 
-export function placeOf(hash: string): Place {
-  const parts = hash.replace(/^#\/?/, "").split("/").map(decoded);
-  const [view = "", id = "", word = "", component = ""] = parts;
-  if (view === "log" && (word === "daemon" || word === "worker") && component !== "")
-    return { view: "log", host: id, kind: word, name: component };
-  if (view === "topology" && id !== "" && word === "component" && component !== "")
+export function parseRoute(hash: string): Route {
+  const parts = hash.replace(/^#\/?/, "").split("/").map(decodePart);
+  const [view = "", id = "", segment = "", component = ""] = parts;
+  if (view === "log" && (segment === "daemon" || segment === "worker") && component !== "")
+    return { view: "log", host: id, kind: segment, name: component };
+  if (view === "topology" && id !== "" && segment === "component" && component !== "")
     return { view: "component", id, component };
   if (view === "topology" && id !== "") return { view: "topology", id };
   if (view === "zookeeper") return { view, path: id === "" ? "/" : id };
@@ -25,16 +25,16 @@ export function placeOf(hash: string): Place {
   return { view: "cluster" };
 }
 
-export function addressOf(place: Place): string {
-  if (place.view === "log")
-    return `#/log/${encodeURIComponent(place.host)}/${place.kind}/${encodeURIComponent(place.name)}`;
-  if (place.view === "zookeeper") return `#/zookeeper/${encodeURIComponent(place.path)}`;
-  const id = "id" in place ? `/${encodeURIComponent(place.id)}` : "";
-  if (place.view === "component") return `#/topology${id}/component/${encodeURIComponent(place.component)}`;
-  return `#/${place.view}${id}`;
+export function formatRoute(route: Route): string {
+  if (route.view === "log")
+    return `#/log/${encodeURIComponent(route.host)}/${route.kind}/${encodeURIComponent(route.name)}`;
+  if (route.view === "zookeeper") return `#/zookeeper/${encodeURIComponent(route.path)}`;
+  const id = "id" in route ? `/${encodeURIComponent(route.id)}` : "";
+  if (route.view === "component") return `#/topology${id}/component/${encodeURIComponent(route.component)}`;
+  return `#/${route.view}${id}`;
 }
 
-function decoded(part: string): string {
+function decodePart(part: string): string {
   try {
     return decodeURIComponent(part);
   } catch {

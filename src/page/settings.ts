@@ -9,7 +9,7 @@ export interface Settings {
   readonly projector: boolean;
 }
 
-const place = "storm-lab.settings";
+const storageKey = "storm-lab.settings";
 
 export function readSettings(): Settings {
   const byDefault: Settings = {
@@ -18,7 +18,7 @@ export function readSettings(): Settings {
     projector: false,
   };
   try {
-    const kept = JSON.parse(localStorage.getItem(place) ?? "{}") as Partial<Settings>;
+    const kept = JSON.parse(localStorage.getItem(storageKey) ?? "{}") as Partial<Settings>;
     return {
       language: kept.language === "zh" || kept.language === "en" ? kept.language : byDefault.language,
       theme: kept.theme === "light" || kept.theme === "dark" ? kept.theme : "auto",
@@ -31,7 +31,7 @@ export function readSettings(): Settings {
 
 export function keepSettings(settings: Settings): void {
   try {
-    localStorage.setItem(place, JSON.stringify(settings));
+    localStorage.setItem(storageKey, JSON.stringify(settings));
   } catch {
     // If the browser stores nothing, the page still works.
   }

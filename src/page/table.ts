@@ -1,7 +1,7 @@
 /** Draws a table that can be sorted by a column. */
 import { count } from "./pieces.ts";
-import { h, part, still, useGrowing, useState, type View } from "./view.ts";
-import type { Word, Words } from "./words.ts";
+import { h, memo, mount, useGrowing, useState, type View } from "./view.ts";
+import type { MessageKey, Translate } from "./words.ts";
 
 export interface Column<T> {
   readonly title: string;
@@ -13,19 +13,19 @@ export interface Column<T> {
 }
 
 /** Makes columns of numbers. The title of each is the word with the field's name. */
-export function numbers(t: Words, fields: readonly Word[], isSorted = false): Column<object>[] {
+export function createNumberColumns(t: Translate, fields: readonly MessageKey[], isSorted = false): Column<object>[] {
   return fields.map((field) => {
-    const numberIn = (row: object) => (row as Readonly<Record<string, number | string | undefined>>)[field];
-    const cell = (row: object) => {
-      const value = numberIn(row) ?? "";
+    const getNumber = (row: object) => (row as Readonly<Record<string, number | string | undefined>>)[field];
+    const renderCell = (row: object) => {
+      const value = getNumber(row) ?? "";
       return typeof value === "number" ? count(value) : value;
     };
-    const sortBy = (row: object) => Number(numberIn(row) ?? 0);
-    return { title: t(field), cell, isNumber: true, ...(isSorted ? { sortBy } : {}) };
+    const sortBy = (row: object) => Number(getNumber(row) ?? 0);
+    return { title: t(field), cell: renderCell, isNumber: true, ...(isSorted ? { sortBy } : {}) };
   });
 }
 
-interface Table<T> {
+interface TableProps<T> {
   readonly caption: string;
   /** Pass the same array while the columns stay the same. Then unchanged rows are not drawn again. */
   readonly columns: readonly Column<T>[];
@@ -33,27 +33,27 @@ interface Table<T> {
   readonly keyOf: (row: T) => string;
 }
 
-interface Order {
+interface SortOrder {
   readonly column: number;
   readonly isDown: boolean;
 }
 
-export function table<T>(
+export function renderTable<T>(
   caption: string,
   columns: readonly Column<T>[],
   rows: readonly T[],
   keyOf: (row: T) => string,
 ): View {
-  return part<Table<T>>(tableView, { caption, columns, rows, keyOf });
+  return mount<TableProps<T>>(TableView, { caption, columns, rows, keyOf });
 }
 
 /** Sorts as people do: node2 comes before node10. */
 export const inOrder = new Intl.Collator("en", { numeric: true }).compare;
 
-function tableView<T>({ caption, columns, rows, keyOf }: Table<T>): View {
-  const [order, setOrder] = useState<Order | null>(null);
+function TableView<T>({ caption, columns, rows, keyOf }: TableProps<T>): View {
+  const [order, setOrder] = useState<SortOrder | null>(null);
   const drawn = useGrowing(rows.length);
-  const ordered = sorted(rows, columns, order);
+  const ordered = sortRows(rows, columns, order);
   return h(
     "div",
     { class: "table", tabindex: 0, role: "region", "aria-label": caption },
@@ -61,21 +61,25 @@ function tableView<T>({ caption, columns, rows, keyOf }: Table<T>): View {
       "table",
       null,
       h("caption", null, caption),
-      h("thead", null, h("tr", null, ...columns.map((each, column) => title(each, column, order, setOrder)))),
+      h(
+        "thead",
+        null,
+        h("tr", null, ...columns.map((each, column) => renderColumnTitle(each, column, order, setOrder))),
+      ),
       h(
         "tbody",
         null,
-        ordered.slice(0, drawn).map((row) => part(tableRow, { columns: columns as never, row }, keyOf(row))),
+        ordered.slice(0, drawn).map((row) => mount(tableRow, { columns: columns as never, row }, keyOf(row))),
       ),
     ),
   );
 }
 
-function title<T>(
+function renderColumnTitle<T>(
   { title: text, isNumber, sortBy }: Column<T>,
   column: number,
-  order: Order | null,
-  setOrder: (order: Order) => void,
+  order: SortOrder | null,
+  setOrder: (order: SortOrder) => void,
 ): View {
   const attributes = { scope: "col", class: isNumber === true ? "number" : "" };
   if (sortBy === undefined) return h("th", attributes, text);
@@ -91,7 +95,7 @@ function title<T>(
   );
 }
 
-function sorted<T>(rows: readonly T[], columns: readonly Column<T>[], order: Order | null): readonly T[] {
+function sortRows<T>(rows: readonly T[], columns: readonly Column<T>[], order: SortOrder | null): readonly T[] {
   const sortBy = order === null ? undefined : columns[order.column]?.sortBy;
   if (order === null || sortBy === undefined) return rows;
   const sign = order.isDown ? -1 : 1;
@@ -102,7 +106,7 @@ function compare(a: string | number, b: string | number): number {
   return typeof a === "number" && typeof b === "number" ? a - b : inOrder(`${a}`, `${b}`);
 }
 
-const tableRow = still(
+const tableRow = memo(
   ({ columns, row }: { readonly columns: readonly Column<unknown>[]; readonly row: unknown }) =>
     h("tr", null, ...columns.map((each) => h("td", { class: each.isNumber === true ? "number" : "" }, each.cell(row)))),
   ["row"],

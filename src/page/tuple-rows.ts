@@ -10,7 +10,7 @@ export interface TupleRow {
 }
 
 /** If a tuple's anchor is missing because a file was rotated, the tuple is shown at the top. */
-export function rowsOf({ tuples }: UiTupleTree): TupleRow[] {
+export function buildRows({ tuples }: UiTupleTree): TupleRow[] {
   const known = new Set(tuples.map(({ id }) => id));
   const below = new Map<string, UiTreeTuple[]>();
   for (const tuple of tuples) {
@@ -32,6 +32,6 @@ export function rowsOf({ tuples }: UiTupleTree): TupleRow[] {
 }
 
 /** Formats the time since the spout's emit, such as `+0.42 ms`. Null gives a dash. */
-export function sinceStart({ startMs }: UiTupleTree, timeMs: number | null): string {
+export function formatSinceStart({ startMs }: UiTupleTree, timeMs: number | null): string {
   return timeMs === null ? "–" : `+${Math.max(0, timeMs - startMs).toFixed(2)} ms`;
 }

@@ -6,7 +6,7 @@ export type View = ComponentChild;
 export { render, useEffect, useMemo, useRef, useState };
 
 type Attributes = Readonly<Record<string, unknown>>;
-type Drawn<P> = (props: P) => View;
+type ViewComponent<P> = (props: P) => View;
 
 /** Makes an element: `h("p", { class: "note" }, "text", other)`. */
 export function h(tag: string, attributes?: Attributes | null, ...children: View[]): View {
@@ -14,7 +14,7 @@ export function h(tag: string, attributes?: Attributes | null, ...children: View
 }
 
 /** Makes a part with a state of its own. `key` distinguishes it from similar parts. */
-export function part<P extends object>(drawn: Drawn<P>, props: P, key?: string): View {
+export function mount<P extends object>(drawn: ViewComponent<P>, props: P, key?: string): View {
   return preactH(drawn as never, { ...props, key } as never);
 }
 
@@ -22,18 +22,18 @@ export function part<P extends object>(drawn: Drawn<P>, props: P, key?: string):
  * Draws a part again only if its properties have changed. They are compared by identity. Those that `data` names are compared by content,
  * since each answer brings new objects that are mostly equal.
  */
-export function still<P extends object>(drawn: Drawn<P>, data: readonly (keyof P)[] = []): Drawn<P> {
-  class Still extends Component<P> {
+export function memo<P extends object>(drawn: ViewComponent<P>, data: readonly (keyof P)[] = []): ViewComponent<P> {
+  class Memo extends Component<P> {
     override shouldComponentUpdate(next: P): boolean {
       const keys = Object.keys(next) as (keyof P)[];
       return keys.some((key) => !isSame(this.props[key], next[key], data.includes(key)));
     }
 
     override render(props: P): View {
-      return part(drawn, props);
+      return mount(drawn, props);
     }
   }
-  return Still as never;
+  return Memo as never;
 }
 
 function isSame(before: unknown, now: unknown, byContent: boolean): boolean {

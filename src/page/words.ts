@@ -1,10 +1,10 @@
 /** All texts of the page, in English and Chinese. */
-import { chartTexts, happeningTexts } from "../client/ui-picture.ts";
-import { type Catalogue, type Language, speaker, type Translator } from "../language/index.ts";
+import { chartTexts, clusterEventTexts } from "../client/ui-picture.ts";
+import { type Catalogue, createTranslator, type Language, type Translator } from "../language/index.ts";
 
 const texts = {
   ...chartTexts,
-  ...happeningTexts,
+  ...clusterEventTexts,
   curves: { en: "The last hour", zh: "最近一小时" },
   noCurves: { en: "The curves begin when the workers report numbers.", zh: "worker 报告数字之后，曲线就会出现。" },
   cluster: { en: "Cluster", zh: "集群" },
@@ -200,7 +200,7 @@ const chineseEvents: Readonly<Record<string, string>> = {
   "worker-ended": "worker 结束",
   "tuple-sampled": "跟踪 tuple",
   error: "错误",
-} satisfies Record<keyof typeof happeningTexts, string>;
+} satisfies Record<keyof typeof clusterEventTexts, string>;
 
 /** How a znode's data is shown. The names of formats, such as `thrift`, are the same in both languages. */
 const chineseEncodings: Readonly<Record<string, string>> = {
@@ -208,11 +208,11 @@ const chineseEncodings: Readonly<Record<string, string>> = {
   "too long to show": "太长，无法显示",
 };
 
-export type Word = keyof typeof texts;
-export type Words = Translator<Word>;
+export type MessageKey = keyof typeof texts;
+export type Translate = Translator<MessageKey>;
 
-export function wordsIn(language: Language): Words {
-  return speaker(texts, language);
+export function createPageTranslator(language: Language): Translate {
+  return createTranslator(texts, language);
 }
 
 export function translateEventName(event: string, language: Language): string {

@@ -1,17 +1,17 @@
 /** Puts the charts of a topology on one sheet, and writes that as SVG. This code is pure. */
-import { markupText, visibleText } from "../base/index.ts";
+import { escapeControls, escapeMarkup } from "../base/index.ts";
 import type { UiCurves } from "../client/index.ts";
 import {
+  buildCharts,
+  buildLegend,
   type ChartPoint,
   type ChartShape,
   chartSize,
-  chartsOf,
   chartTexts,
-  clockText,
-  legendOf,
-  svgElement,
+  formatClockTime,
+  toSvgElement,
 } from "../client/ui-picture.ts";
-import { type Language, speaker, widthOf } from "../language/index.ts";
+import { createTranslator, displayWidth, type Language } from "../language/index.ts";
 
 export interface Figure {
   readonly width: number;
@@ -25,44 +25,46 @@ export const ink = "#16202c";
 
 const margin = 20;
 const lineHeight = 22;
-const letterWidth = 8;
+const charWidth = 8;
 const listedMax = 8;
 
-export function figureOf(curves: UiCurves, language: Language): Figure {
-  const say = speaker(chartTexts, language);
+export function buildFigure(curves: UiCurves, language: Language): Figure {
+  const t = createTranslator(chartTexts, language);
   const width = 2 * (chartSize.width + margin);
   const shapes: ChartShape[] = [];
-  const write = (text: string, ...at: ChartPoint) => shapes.push({ text: visibleText(text), at, anchor: "start" });
+  const write = (text: string, ...at: ChartPoint) => shapes.push({ text: escapeControls(text), at, anchor: "start" });
   let [x, y] = [margin, margin + 10];
   write(curves.id, x, y);
   y += lineHeight;
-  for (const { text, ...line } of legendOf(curves, say)) {
-    const needed = 50 + widthOf(text) * letterWidth;
+  for (const { text, ...line } of buildLegend(curves, t)) {
+    const needed = 50 + displayWidth(text) * charWidth;
     if (x + needed > width) [x, y] = [margin, y + lineHeight];
     shapes.push({ points: [x, x + 24].map((at) => [at, y - 4]), ...line });
     write(text, x + 30, y);
     x += needed;
   }
   y += 1.5 * lineHeight;
-  for (const [index, chart] of chartsOf(curves).entries()) {
+  for (const [index, chart] of buildCharts(curves).entries()) {
     x = margin + (index % 2) * chartSize.width;
-    write(say(chart.title), x, y);
-    const moved = ([ownX, ownY]: ChartPoint): ChartPoint => [x + ownX, y + 8 + ownY];
+    write(t(chart.title), x, y);
+    const shiftPoint = ([ownX, ownY]: ChartPoint): ChartPoint => [x + ownX, y + 8 + ownY];
     for (const shape of chart.shapes)
-      shapes.push("text" in shape ? { ...shape, at: moved(shape.at) } : { ...shape, points: shape.points.map(moved) });
+      shapes.push(
+        "text" in shape ? { ...shape, at: shiftPoint(shape.at) } : { ...shape, points: shape.points.map(shiftPoint) },
+      );
     if (index % 2 === 1) y += chartSize.height + 1.5 * lineHeight;
   }
   for (const { atMs, kind, text } of curves.marks.slice(-listedMax)) {
-    write(`${clockText(atMs)} ${say(`${kind}-mark`)} ${text}`, margin, y);
+    write(`${formatClockTime(atMs)} ${t(`${kind}-mark`)} ${text}`, margin, y);
     y += lineHeight;
   }
   return { width, height: y, shapes };
 }
 
-export function svgOf({ width, height, shapes }: Figure): string {
-  const elements = shapes.map(svgElement).map(([name, attributes, text]) => {
+export function renderSvg({ width, height, shapes }: Figure): string {
+  const elements = shapes.map(toSvgElement).map(([name, attributes, text]) => {
     const written = Object.entries(attributes).map(([key, value]) => ` ${key}="${value}"`);
-    return `<${name}${written.join("")}>${markupText(text)}</${name}>\n`;
+    return `<${name}${written.join("")}>${escapeMarkup(text)}</${name}>\n`;
   });
   const size = `width="${width}" height="${height}"`;
   return `<!-- ${madeBy} -->

@@ -2,7 +2,7 @@
  * The client's side of a connection. Many calls can be open at once; the sequence id matches answers to calls. An answer that matches no
  * call ends the connection, since nothing on it can be trusted then.
  */
-import { FrameCutter, messageOf, type Runtime, type Socket, type Timer } from "../base/index.ts";
+import { FrameDecoder, getErrorMessage, type Runtime, type Socket, type Timer } from "../base/index.ts";
 import {
   type Method,
   messageType,
@@ -11,7 +11,7 @@ import {
   ThriftReader,
   ThriftWriter,
 } from "../wire/thrift/index.ts";
-import { abortedFault, busyFault, deadlineFault, lostFault } from "./faults.ts";
+import { abortedError, busyError, connectionLostError, deadlineError } from "./faults.ts";
 
 export interface ClientLimits {
   /** The timeout of calls that have none of their own. */
@@ -40,11 +40,11 @@ interface OutgoingCall {
 
 export class ClientConnection {
   /** The connection's name in errors: `Nimbus at host:port`. */
-  readonly #where: string;
+  readonly #label: string;
   readonly #runtime: Runtime;
   readonly #socket: Socket;
   readonly #limits: ClientLimits;
-  readonly #frames: FrameCutter;
+  readonly #frames: FrameDecoder;
   readonly #reader = new ThriftReader();
   readonly #writer = new ThriftWriter();
   readonly #calls = new Map<number, OutgoingCall>();
@@ -60,16 +60,16 @@ export class ClientConnection {
   readonly #closed = Promise.withResolvers<void>();
 
   constructor(where: string, runtime: Runtime, socket: Socket, limits: ClientLimits) {
-    this.#where = where;
+    this.#label = where;
     this.#runtime = runtime;
     this.#socket = socket;
     this.#limits = limits;
-    this.#frames = new FrameCutter(limits.maxFrameBytes);
+    this.#frames = new FrameDecoder(limits.maxFrameBytes);
     socket.handle({
-      data: (bytes) => this.#received(bytes),
-      end: () => this.#over("the daemon ended it"),
+      data: (bytes) => this.#onData(bytes),
+      end: () => this.#markEnded("the daemon ended it"),
       close: (error) => {
-        this.#over(error === undefined ? "the daemon ended it" : messageOf(error));
+        this.#markEnded(error === undefined ? "the daemon ended it" : getErrorMessage(error));
         this.#closed.resolve();
       },
     });
@@ -91,7 +91,7 @@ export class ClientConnection {
   call(method: Method<unknown, unknown>, args: unknown, options: CallOptions = {}): Promise<unknown> {
     return new Promise((resolve, reject) => {
       const { signal, timeoutMs = this.#limits.timeoutMs } = options;
-      const refusal = this.#refusal(method.name, signal);
+      const refusal = this.#checkCall(method.name, signal);
       if (refusal !== null) {
         reject(refusal);
         return;
@@ -99,29 +99,29 @@ export class ClientConnection {
       const id = this.#nextId();
       this.#write(method, id, args);
       const dueMs = this.#runtime.clock.monotonicMs() + timeoutMs;
-      const onAbort = (): void => this.#giveUp(id)?.reject(abortedFault(this.#where, method.name, signal?.reason));
+      const onAbort = (): void => this.#removeCall(id)?.reject(abortedError(this.#label, method.name, signal?.reason));
       const settle = (end: (value: unknown) => void) => (value: unknown) => {
         signal?.removeEventListener("abort", onAbort);
         end(value);
       };
       signal?.addEventListener("abort", onAbort, { once: true });
       this.#calls.set(id, { method, timeoutMs, dueMs, resolve: settle(resolve), reject: settle(reject) });
-      if (this.#timer === null || dueMs < this.#timerMs) this.#arm(dueMs);
+      if (this.#timer === null || dueMs < this.#timerMs) this.#armTimer(dueMs);
     });
   }
 
   /** Open calls reject with `SL-RPC-LOST`. */
   close(reason: string): void {
-    this.#over(reason);
+    this.#markEnded(reason);
   }
 
-  #refusal(method: string, signal: AbortSignal | undefined): Error | null {
-    if (this.#end !== null) return lostFault(this.#where, null, this.#end);
-    if (signal?.aborted === true) return abortedFault(this.#where, method, signal.reason);
+  #checkCall(method: string, signal: AbortSignal | undefined): Error | null {
+    if (this.#end !== null) return connectionLostError(this.#label, null, this.#end);
+    if (signal?.aborted === true) return abortedError(this.#label, method, signal.reason);
     const waiting = this.#calls.size + this.#abandoned.size;
-    if (waiting >= this.#limits.callsMax) return busyFault(this.#where, method, `${waiting} calls wait for answers`);
+    if (waiting >= this.#limits.callsMax) return busyError(this.#label, method, `${waiting} calls wait for answers`);
     const unsent = this.#socket.bufferedBytes;
-    return unsent > unsentBytesMax ? busyFault(this.#where, method, `${unsent} bytes wait to be sent`) : null;
+    return unsent > unsentBytesMax ? busyError(this.#label, method, `${unsent} bytes wait to be sent`) : null;
   }
 
   /** Throws `SL-THRIFT-VALUE` before anything of the call is sent. */
@@ -150,7 +150,7 @@ export class ClientConnection {
     return this.#sequenceId;
   }
 
-  #received(bytes: Uint8Array): void {
+  #onData(bytes: Uint8Array): void {
     if (this.#end !== null) return;
     const frames = this.#frames;
     frames.push(bytes);
@@ -158,24 +158,26 @@ export class ClientConnection {
       while (this.#end === null && frames.find()) {
         this.#reader.reset(frames.bytes, frames.start, frames.end);
         frames.take();
-        this.#answer();
+        this.#readResponse();
       }
     } catch (error) {
-      this.#over(messageOf(error));
+      this.#markEnded(getErrorMessage(error));
     }
     this.#reader.reset();
     frames.release();
-    if (frames.fault !== null) this.#over(`the daemon ${frames.fault}`);
+    if (frames.fault !== null) this.#markEnded(`the daemon ${frames.fault}`);
   }
 
   /** Throws when the connection has become unusable. */
-  #answer(): void {
+  #readResponse(): void {
     const reader = this.#reader;
     const { type, name, sequenceId } = readMessageHead(reader);
     if (this.#abandoned.delete(sequenceId)) return;
     const call = this.#calls.get(sequenceId);
-    if (call === undefined || call.method.name !== name) throw reader.fault(`an answer to a call that nobody made`);
-    if (type !== messageType.reply && type !== messageType.exception) throw reader.fault(`no answer but type ${type}`);
+    if (call === undefined || call.method.name !== name)
+      throw reader.bytesError(`an answer to a call that nobody made`);
+    if (type !== messageType.reply && type !== messageType.exception)
+      throw reader.bytesError(`no answer but type ${type}`);
     let result: unknown;
     try {
       if (type === messageType.exception) throw readApplicationException(reader);
@@ -189,7 +191,7 @@ export class ClientConnection {
     call.resolve(result);
   }
 
-  #giveUp(id: number): OutgoingCall | undefined {
+  #removeCall(id: number): OutgoingCall | undefined {
     const call = this.#calls.get(id);
     if (call === undefined) return undefined;
     this.#calls.delete(id);
@@ -198,7 +200,7 @@ export class ClientConnection {
   }
 
   /** One timer serves all calls. It fires at the earliest timeout, and if that call has ended, it is set for the next one. */
-  #arm(dueMs: number): void {
+  #armTimer(dueMs: number): void {
     this.#timer?.cancel();
     this.#timerMs = dueMs;
     const delayMs = Math.max(0, dueMs - this.#runtime.clock.monotonicMs());
@@ -211,12 +213,12 @@ export class ClientConnection {
     let nextMs = Number.POSITIVE_INFINITY;
     for (const [id, call] of this.#calls) {
       if (call.dueMs > nowMs) nextMs = Math.min(nextMs, call.dueMs);
-      else this.#giveUp(id)?.reject(deadlineFault(this.#where, call.method.name, call.timeoutMs));
+      else this.#removeCall(id)?.reject(deadlineError(this.#label, call.method.name, call.timeoutMs));
     }
-    if (nextMs < Number.POSITIVE_INFINITY) this.#arm(nextMs);
+    if (nextMs < Number.POSITIVE_INFINITY) this.#armTimer(nextMs);
   }
 
-  #over(reason: string): void {
+  #markEnded(reason: string): void {
     if (this.#end !== null) return;
     this.#end = reason;
     this.#timer?.cancel();
@@ -224,7 +226,7 @@ export class ClientConnection {
     const calls = [...this.#calls.values()];
     this.#calls.clear();
     this.#abandoned.clear();
-    for (const call of calls) call.reject(lostFault(this.#where, call.method.name, reason));
+    for (const call of calls) call.reject(connectionLostError(this.#label, call.method.name, reason));
   }
 }
 

@@ -2,7 +2,7 @@
 import type { Runtime, Socket } from "../base/index.ts";
 import type { ArgumentsOf, Methods, ResultOf, Service } from "../wire/thrift/index.ts";
 import { type CallOptions, ClientConnection, type ClientLimits } from "./client-connection.ts";
-import { abortedFault, unreachableFault } from "./faults.ts";
+import { abortedError, unreachableError } from "./faults.ts";
 
 export interface ConnectOptions<M extends Methods> extends Partial<ClientLimits> {
   readonly runtime: Runtime;
@@ -47,9 +47,9 @@ export async function connectThrift<const M extends Methods>(options: ConnectOpt
   const where = `${service.name} at ${host}:${port}`;
   const connecting = runtime.net.connect({ host, port, timeoutMs: options.connectTimeoutMs ?? connectTimeoutMs });
   const reached = connecting.catch((error: unknown) => {
-    throw unreachableFault(service.name, `${host}:${port}`, error);
+    throw unreachableError(service.name, `${host}:${port}`, error);
   });
-  const socket = await unlessAborted(reached, signal, where);
+  const socket = await raceAbort(reached, signal, where);
   const connection = new ClientConnection(where, runtime, socket, {
     timeoutMs: options.timeoutMs ?? defaults.timeoutMs,
     maxFrameBytes: options.maxFrameBytes ?? defaults.maxFrameBytes,
@@ -61,7 +61,7 @@ export async function connectThrift<const M extends Methods>(options: ConnectOpt
     return connection.closed;
   };
   return {
-    calls: callsOf(service, connection),
+    calls: createCalls(service, connection),
     get isOpen() {
       return connection.isOpen;
     },
@@ -78,7 +78,7 @@ const connectTimeoutMs = 10_000;
 /** The timeout is Storm's for nimbus (storm.thrift.socket.timeout.ms). The size of a frame is Thrift's own limit (TConfiguration). */
 const defaults: ClientLimits = { timeoutMs: 600_000, maxFrameBytes: 16_384_000, callsMax: 16_384 };
 
-function callsOf<M extends Methods>(service: Service<M>, connection: ClientConnection): Calls<M> {
+function createCalls<M extends Methods>(service: Service<M>, connection: ClientConnection): Calls<M> {
   const calls = Object.entries(service.methods).map(([name, method]) => [
     name,
     (args: unknown = {}, options?: CallOptions) => connection.call(method, args, options),
@@ -87,14 +87,10 @@ function callsOf<M extends Methods>(service: Service<M>, connection: ClientConne
 }
 
 /** A socket that comes too late is closed. */
-async function unlessAborted(
-  connecting: Promise<Socket>,
-  signal: AbortSignal | undefined,
-  where: string,
-): Promise<Socket> {
+async function raceAbort(connecting: Promise<Socket>, signal: AbortSignal | undefined, where: string): Promise<Socket> {
   if (signal === undefined) return connecting;
   const { promise: aborted, reject } = Promise.withResolvers<never>();
-  const onAbort = (): void => reject(abortedFault(where, "The connection", signal.reason));
+  const onAbort = (): void => reject(abortedError(where, "The connection", signal.reason));
   if (signal.aborted) onAbort();
   else signal.addEventListener("abort", onAbort, { once: true });
   try {

@@ -1,17 +1,17 @@
 /** The errors of calls that got no answer. Where it is known, the error says whether the call may have been done. */
-import { type ErrorParts, exitCodes, messageOf, StormLabError } from "../base/index.ts";
+import { type ErrorParts, exitCodes, getErrorMessage, StormLabError } from "../base/index.ts";
 import { rpcErrorCodes } from "./error-codes.ts";
 
 export function listenFault(service: string, where: string, cause: unknown): StormLabError {
-  return fault("SL-RPC-LISTEN", `${service} cannot listen on ${where}: ${messageOf(cause)}.`, {
+  return rpcError("SL-RPC-LISTEN", `${service} cannot listen on ${where}: ${getErrorMessage(cause)}.`, {
     why: "Another process uses the port, or this user may not use it.",
     exitCode: exitCodes.preflight,
     cause,
   });
 }
 
-export function unreachableFault(service: string, where: string, cause: unknown): StormLabError {
-  return fault("SL-RPC-UNREACHABLE", `${service} at ${where} cannot be reached: ${messageOf(cause)}.`, {
+export function unreachableError(service: string, where: string, cause: unknown): StormLabError {
+  return rpcError("SL-RPC-UNREACHABLE", `${service} at ${where} cannot be reached: ${getErrorMessage(cause)}.`, {
     why: "No daemon listens there, or the network does not reach it.",
     exitCode: exitCodes.noCluster,
     retriable: true,
@@ -20,42 +20,42 @@ export function unreachableFault(service: string, where: string, cause: unknown)
 }
 
 /** `method` null: the connection had ended before the call. */
-export function lostFault(where: string, method: string | null, detail: string): StormLabError {
+export function connectionLostError(where: string, method: string | null, detail: string): StormLabError {
   const what =
     method === null
       ? `The connection to ${where} is closed: ${detail}.`
       : `The connection to ${where} ended before ${method} was answered: ${detail}.`;
-  return fault("SL-RPC-LOST", what, {
+  return rpcError("SL-RPC-LOST", what, {
     why: method === null ? "The daemon ended, or the network broke." : "The daemon may have done the call, or not.",
     exitCode: exitCodes.noCluster,
     retriable: true,
   });
 }
 
-export function deadlineFault(where: string, method: string, timeoutMs: number): StormLabError {
-  return fault("SL-RPC-DEADLINE", `${method} at ${where} was not answered within ${timeoutMs} ms.`, {
+export function deadlineError(where: string, method: string, timeoutMs: number): StormLabError {
+  return rpcError("SL-RPC-DEADLINE", `${method} at ${where} was not answered within ${timeoutMs} ms.`, {
     why: "The daemon is overloaded, hangs or cannot be reached. It may still do the call.",
     exitCode: exitCodes.deadline,
     retriable: true,
   });
 }
 
-export function abortedFault(where: string, what: string, reason: unknown): StormLabError {
-  return fault("SL-RPC-ABORTED", `${what} at ${where} was cancelled.`, {
-    why: `The caller has cancelled the call (${messageOf(reason)}).`,
+export function abortedError(where: string, what: string, reason: unknown): StormLabError {
+  return rpcError("SL-RPC-ABORTED", `${what} at ${where} was cancelled.`, {
+    why: `The caller has cancelled the call (${getErrorMessage(reason)}).`,
     exitCode: exitCodes.interrupted,
     cause: reason,
   });
 }
 
-export function busyFault(where: string, method: string, detail: string): StormLabError {
-  return fault("SL-RPC-BUSY", `${method} at ${where} was not sent: ${detail} already.`, {
+export function busyError(where: string, method: string, detail: string): StormLabError {
+  return rpcError("SL-RPC-BUSY", `${method} at ${where} was not sent: ${detail} already.`, {
     why: "One connection cannot have more at once.",
     retriable: true,
   });
 }
 
-function fault(
+function rpcError(
   code: keyof typeof rpcErrorCodes,
   what: string,
   parts: Omit<ErrorParts, "code" | "what" | "hint">,

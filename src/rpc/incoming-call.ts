@@ -39,7 +39,7 @@ export class ReceivedCall implements IncomingCall {
   }
 
   /** Returns false when nobody listens. */
-  clientGone(): boolean {
+  notifyClientGone(): boolean {
     const listener = this.#listener;
     this.#listener = null;
     listener?.();

@@ -5,7 +5,7 @@
 export const ownNimbusKey = "storm-lab.version";
 
 /** There it also says which Java its nodes have, if none of them runs Java topologies. */
-export const whyNoJavaKey = "storm-lab.no.java";
+export const noJavaReasonKey = "storm-lab.no.java";
 
 /** There it also names the oldest Java among the nodes that run Java topologies. */
 export const oldestJavaKey = "storm-lab.oldest.java";

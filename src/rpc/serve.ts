@@ -46,10 +46,10 @@ export interface ThriftServer extends AsyncDisposable {
 /** Rejects with `SL-RPC-LISTEN`. */
 export async function serveThrift<const M extends Methods>(options: ServeOptions<M>): Promise<ThriftServer> {
   const { runtime, service, port, host } = options;
-  const server = new Server(runtime, service, entriesOf(options), options.limits ?? {});
-  const place = host === undefined ? { port } : { host, port };
+  const server = new Server(runtime, service, buildEntries(options), options.limits ?? {});
+  const address = host === undefined ? { port } : { host, port };
   try {
-    await server.connections.listen(place, (socket) => server.connected(socket));
+    await server.connections.listen(address, (socket) => server.onConnection(socket));
   } catch (error) {
     throw listenFault(service.name, `${host ?? "*"}:${port}`, error);
   }
@@ -75,8 +75,8 @@ export class Server implements ThriftServer {
     this.entries = entries;
     this.limits = { ...defaultServerLimits, ...limits };
     const { connectionsMax, stallMs, heldBytesMax: unfinishedBytesMax } = this.limits;
-    const lookEveryMs = stallMs / stallTicks;
-    const options = { name: service.name, connectionsMax, lookEveryMs, unfinishedBytesMax };
+    const checkIntervalMs = stallMs / stallTicks;
+    const options = { name: service.name, connectionsMax, checkIntervalMs, unfinishedBytesMax };
     this.connections = new ConnectionTable(runtime, options);
   }
 
@@ -92,8 +92,8 @@ export class Server implements ThriftServer {
     return this.#heldBytes > this.limits.heldBytesMax;
   }
 
-  connected(socket: Socket): void {
-    if (this.#closed !== null || !this.connections.makeRoom(socket)) {
+  onConnection(socket: Socket): void {
+    if (this.#closed !== null || !this.connections.admit(socket)) {
       socket.handle({ data: () => {}, close: () => {} });
       socket.destroy();
       return;
@@ -107,12 +107,12 @@ export class Server implements ThriftServer {
   }
 
   /** Counts the bytes of calls: positive when a call begins, negative when it ends. */
-  held(bytes: number): void {
+  addHeldBytes(bytes: number): void {
     this.#heldBytes += bytes;
-    if (bytes < 0) this.connections.unfinished.feedSoon();
+    if (bytes < 0) this.connections.unfinished.resumeSoon();
   }
 
-  failed(method: string, error: unknown): void {
+  onHandlerError(method: string, error: unknown): void {
     // A refusal in words, for instance by a nimbus that does not lead, is no fault of this server.
     if (isApplicationError(error)) this.#runtime.log.info(`${this.#service}: refused ${method}: ${error.message}`);
     else this.#runtime.log.error(`${this.#service}: internal error processing ${method}`, { error });
@@ -134,7 +134,7 @@ export class Server implements ThriftServer {
   }
 }
 
-function entriesOf<M extends Methods>({ service, handlers }: ServeOptions<M>): Map<string, MethodEntry> {
+function buildEntries<M extends Methods>({ service, handlers }: ServeOptions<M>): Map<string, MethodEntry> {
   const entries = new Map<string, MethodEntry>();
   for (const [name, method] of Object.entries(service.methods)) {
     const handler = handlers[name] as MethodEntry["handler"] | undefined;

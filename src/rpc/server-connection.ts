@@ -3,7 +3,7 @@
  * other. A client that uses the same id for all calls (Python's, C++'s) cannot tell answers apart. Such calls therefore run one after the
  * other, as in Storm's own server.
  */
-import { FrameCutter, messageOf, type Socket, TableConnection } from "../base/index.ts";
+import { FrameDecoder, getErrorMessage, type Socket, TableConnection } from "../base/index.ts";
 import {
   type ApplicationExceptionKind,
   type MessageHead,
@@ -32,7 +32,7 @@ const keptWriterBytes = 256 * 1024;
 export class ServerConnection extends TableConnection {
   isRefused = false;
   readonly #server: Server;
-  readonly #frames: FrameCutter;
+  readonly #frames: FrameDecoder;
   readonly #calls = new Map<number, ReceivedCall>();
   #out: Buffer[] = [];
   #outBytes = 0;
@@ -57,7 +57,7 @@ export class ServerConnection extends TableConnection {
   constructor(server: Server, socket: Socket) {
     super(server.connections, socket);
     this.#server = server;
-    this.#frames = new FrameCutter(server.limits.maxFrameBytes);
+    this.#frames = new FrameDecoder(server.limits.maxFrameBytes);
   }
 
   onGone(listener: () => void): void {
@@ -87,14 +87,14 @@ export class ServerConnection extends TableConnection {
    * The client sends no more, but may still read: for `stallMs` it gets answers to its calls. Calls that listen for the client's departure
    * end now, since a client that only reads looks the same as one that has left.
    */
-  protected clientEnded(): void {
+  protected onClientEnd(): void {
     this.#endTick = this.table.tick;
     if (this.#goneListeners.length > 0) this.end();
-    for (const call of this.#calls.values()) if (call.clientGone()) this.#done(call);
-    this.#endIfAnswered();
+    for (const call of this.#calls.values()) if (call.notifyClientGone()) this.#finishCall(call);
+    this.#endIfIdle();
   }
 
-  #endIfAnswered(): void {
+  #endIfIdle(): void {
     if (this.#endTick >= 0 && this.#calls.size === 0 && !this.#isWaiting) this.end();
   }
 
@@ -104,7 +104,7 @@ export class ServerConnection extends TableConnection {
   }
 
   /** Called at the server's regular checks; closes a connection that stands still. */
-  look(): void {
+  checkIdle(): void {
     const { tick } = this.table;
     if (this.isOver) {
       if (tick - this.#overTick > stallTicks) this.socket.destroy();
@@ -136,16 +136,16 @@ export class ServerConnection extends TableConnection {
   close(reason: string): void {
     if (this.isOver) return;
     this.isRefused = true;
-    this.table.tell(this, `it ${reason}`);
+    this.table.logClose(this, `it ${reason}`);
     this.destroy();
   }
 
-  protected ended(): void {
+  protected onClose(): void {
     this.#overTick = this.table.tick;
     this.#out = [];
     for (const call of this.#calls.values()) {
-      this.#server.held(-call.bytes);
-      call.clientGone();
+      this.#server.addHeldBytes(-call.bytes);
+      call.notifyClientGone();
     }
     this.#calls.clear();
     const listeners = this.#goneListeners;
@@ -153,12 +153,12 @@ export class ServerConnection extends TableConnection {
     for (const listener of listeners) listener();
   }
 
-  protected received(bytes: Uint8Array): void {
+  protected onData(bytes: Uint8Array): void {
     this.#frames.push(bytes);
     this.#pump();
   }
 
-  protected drained(): void {
+  protected onDrain(): void {
     this.#isBlocked = false;
     this.#unreadTick = -1;
     this.#pump();
@@ -177,7 +177,7 @@ export class ServerConnection extends TableConnection {
     const frames = this.#frames;
     while (!this.isOver && !this.#isHeldBack && !this.#isFull && frames.find()) {
       this.#frameTick = -1;
-      this.#frame();
+      this.#handleFrame();
     }
     this.#isPumping = false;
     this.#server.reader.reset();
@@ -189,26 +189,26 @@ export class ServerConnection extends TableConnection {
     }
     frames.release();
     this.flush();
-    this.#settle();
-    this.#endIfAnswered();
+    this.#updateFlowControl();
+    this.#endIfIdle();
   }
 
   /** Runs after all calls that could be taken. Counts the rest, and stops reading while there is enough to do. */
-  #settle(): void {
+  #updateFlowControl(): void {
     const { unfinished } = this.table;
     const left = this.#frames.heldBytes;
-    unfinished.changed(this, left);
+    unfinished.update(this, left);
     const isBusy = this.#isFull || this.#isHeldBack;
     const isStarved = this.#server.isOverloaded || (!isBusy && left > 0 && !unfinished.mayFinish(this));
     if (isStarved) unfinished.resumeLater(this);
-    if (isBusy) unfinished.giveWay(this);
+    if (isBusy) unfinished.yieldPriority(this);
     this.#isWaiting = isBusy || isStarved;
     if (this.#isWaiting || left === 0) this.#frameTick = -1;
     else if (this.#frameTick < 0) this.#frameTick = this.table.tick;
     this.pause(this.#isWaiting && left > readAheadBytes);
   }
 
-  #frame(): void {
+  #handleFrame(): void {
     const frames = this.#frames;
     const { reader } = this.#server;
     reader.reset(frames.bytes, frames.start, frames.end);
@@ -216,7 +216,7 @@ export class ServerConnection extends TableConnection {
     try {
       head = readMessageHead(reader);
     } catch (error) {
-      this.close(`sent no Thrift message (${messageOf(error)})`);
+      this.close(`sent no Thrift message (${getErrorMessage(error)})`);
       return;
     }
     if (this.#calls.has(head.sequenceId)) {
@@ -242,7 +242,7 @@ export class ServerConnection extends TableConnection {
     try {
       args = entry.method.args.read(this.#server.reader);
     } catch (error) {
-      this.#refuse(head, "PROTOCOL_ERROR", messageOf(error));
+      this.#refuse(head, "PROTOCOL_ERROR", getErrorMessage(error));
       return;
     }
     const call = new ReceivedCall(this, entry.method, head, bytes);
@@ -257,31 +257,31 @@ export class ServerConnection extends TableConnection {
 
   #await(call: ReceivedCall, result: PromiseLike<unknown>): void {
     this.#calls.set(call.head.sequenceId, call);
-    this.#server.held(call.bytes);
+    this.#server.addHeldBytes(call.bytes);
     result.then(
       (value) => {
         this.#reply(call.method, call.head, value);
-        this.#done(call);
+        this.#finishCall(call);
       },
       (error: unknown) => {
         this.#replyError(call.method, call.head, error);
-        this.#done(call);
+        this.#finishCall(call);
       },
     );
   }
 
-  #done(call: ReceivedCall): void {
+  #finishCall(call: ReceivedCall): void {
     if (this.isOver || !this.#calls.delete(call.head.sequenceId)) return;
-    this.#server.held(-call.bytes);
+    this.#server.addHeldBytes(-call.bytes);
     if (this.#isWaiting) this.#pump();
-    else this.#endIfAnswered();
+    else this.#endIfIdle();
   }
 
   #reply(method: Method<unknown, unknown>, head: MessageHead, result: unknown): void {
     if (this.isOver || head.type === messageType.oneway) return;
     let frame: Buffer | null;
     try {
-      frame = this.#framed(() => method.writeReply(this.#server.writer, head.sequenceId, result));
+      frame = this.#encodeFrame(() => method.writeReply(this.#server.writer, head.sequenceId, result));
     } catch (error) {
       this.#replyError(method, head, error);
       return;
@@ -293,22 +293,22 @@ export class ServerConnection extends TableConnection {
     if (this.isOver) return;
     let frame: Buffer | null = null;
     try {
-      frame = this.#framed(() => method.writeException(this.#server.writer, head.sequenceId, error));
+      frame = this.#encodeFrame(() => method.writeException(this.#server.writer, head.sequenceId, error));
     } catch (fault) {
-      this.#server.failed(head.name, fault);
+      this.#server.onHandlerError(head.name, fault);
     }
     if (frame !== null) {
       if (head.type !== messageType.oneway) this.#send(frame);
       return;
     }
-    this.#server.failed(head.name, error);
-    this.#refuse(head, "INTERNAL_ERROR", `Internal error processing ${head.name}: ${messageOf(error)}`);
+    this.#server.onHandlerError(head.name, error);
+    this.#refuse(head, "INTERNAL_ERROR", `Internal error processing ${head.name}: ${getErrorMessage(error)}`);
   }
 
   #refuse(head: MessageHead, kind: ApplicationExceptionKind, message: string): void {
     if (head.type === messageType.oneway) return;
     const { writer } = this.#server;
-    const frame = this.#framed(() => {
+    const frame = this.#encodeFrame(() => {
       writeMessageHead(writer, messageType.exception, head.name, head.sequenceId);
       writeApplicationException(writer, kind, message);
     });
@@ -316,7 +316,7 @@ export class ServerConnection extends TableConnection {
   }
 
   /** Returns what `write` writes as a frame, or null when it returns false. Throws `SL-THRIFT-VALUE` for a value that does not fit. */
-  #framed(write: () => unknown): Buffer | null {
+  #encodeFrame(write: () => unknown): Buffer | null {
     const { writer } = this.#server;
     writer.truncate(0);
     writer.i32(0);

@@ -4,10 +4,10 @@
  * and DefaultBlacklistStrategy, 2.8.
  */
 import type { Conf } from "../topology/index.ts";
-import { type Cluster, clusterOf } from "./cluster.ts";
+import { buildCluster, type Cluster } from "./cluster.ts";
 import type { ClusterSnapshot, Schedule, Scheduler } from "./snapshot.ts";
 
-export type BlacklistRules = Readonly<ReturnType<typeof blacklistRules>>;
+export type BlacklistRules = Readonly<ReturnType<typeof readBlacklistRules>>;
 
 type Ports = ReadonlySet<number>;
 
@@ -32,18 +32,18 @@ export const emptyBlacklist: Blacklist = {
 };
 
 /** `conf`: that of nimbus. */
-export function blacklistRules(conf: Conf) {
-  const value = (key: string, missing: number): number => {
+export function readBlacklistRules(conf: Conf) {
+  const readNumber = (key: string, missing: number): number => {
     const found = conf[key];
     return typeof found === "number" ? found : missing;
   };
-  const roundSecs = value("nimbus.monitor.freq.secs", 10);
+  const roundSecs = readNumber("nimbus.monitor.freq.secs", 10);
   return {
     /** How many past rounds count. */
-    windowRounds: Math.max(1, Math.floor(value("blacklist.scheduler.tolerance.time.secs", 300) / roundSecs)),
+    windowRounds: Math.max(1, Math.floor(readNumber("blacklist.scheduler.tolerance.time.secs", 300) / roundSecs)),
     /** This many bad rounds among them are too many. */
-    toleranceCount: value("blacklist.scheduler.tolerance.count", 3),
-    resumeRounds: Math.floor(value("blacklist.scheduler.resume.time.secs", 1800) / roundSecs),
+    toleranceCount: readNumber("blacklist.scheduler.tolerance.count", 3),
+    resumeRounds: Math.floor(readNumber("blacklist.scheduler.resume.time.secs", 1800) / roundSecs),
     /** True: a supervisor that lacks one of its slots is bad, too. */
     badSlots: conf["blacklist.scheduler.assume.supervisor.bad.based.on.bad.slot"] !== false,
   };
@@ -79,14 +79,14 @@ export class BlacklistScheduler<Result = Schedule> implements Scheduler<Result> 
     return this.#scheduler.schedule({ ...snapshot, blacklistedHosts, greylistedSupervisors });
   }
 
-  avoids(supervisorId: string): boolean {
+  isBlacklisted(supervisorId: string): boolean {
     return this.#blacklist.avoided.has(supervisorId);
   }
 }
 
 /** Returns who is avoided in the round of this snapshot. */
 export function nextBlacklist(rules: BlacklistRules, before: Blacklist, snapshot: ClusterSnapshot): Blacklist {
-  const cluster = clusterOf({ ...snapshot, blacklistedHosts: new Set() }, 0);
+  const cluster = buildCluster({ ...snapshot, blacklistedHosts: new Set() }, 0);
   const here = new Map<string, Ports>();
   const hostOf = new Map<string, string>();
   for (const { id, supervisor, ports } of cluster.nodes) {
@@ -95,12 +95,12 @@ export function nextBlacklist(rules: BlacklistRules, before: Blacklist, snapshot
     hostOf.set(id, supervisor.host);
   }
   const known = new Map(before.known);
-  const window = [...before.window, badIn(rules, known, here)].slice(-rules.windowRounds);
+  const window = [...before.window, findMissing(rules, known, here)].slice(-rules.windowRounds);
   const avoided = new Map<string, number>();
   for (const [id, rounds] of before.avoided) if (rounds > 1) avoided.set(id, rounds - 1);
-  for (const [id, count] of counted(window))
+  for (const [id, count] of countFailures(window))
     if (count >= rules.toleranceCount && !avoided.has(id)) avoided.set(id, rules.resumeRounds);
-  const greylisted = needed(cluster, [...avoided.keys()].sort(), hostOf);
+  const greylisted = selectToRelease(cluster, [...avoided.keys()].sort(), hostOf);
   for (const id of greylisted) avoided.delete(id);
   forgetTheGone(rules, known, window);
   const hosts = new Set([...avoided.keys()].flatMap((id) => hostOf.get(id) ?? []));
@@ -108,7 +108,11 @@ export function nextBlacklist(rules: BlacklistRules, before: Blacklist, snapshot
 }
 
 /** Returns the missing supervisors and ports, and adds new ones to `known`. */
-function badIn(rules: BlacklistRules, known: Map<string, Ports>, here: ReadonlyMap<string, Ports>): Map<string, Ports> {
+function findMissing(
+  rules: BlacklistRules,
+  known: Map<string, Ports>,
+  here: ReadonlyMap<string, Ports>,
+): Map<string, Ports> {
   const bad = new Map<string, Ports>();
   for (const [id, ports] of known) if (!here.has(id)) bad.set(id, ports);
   for (const [id, ports] of here) {
@@ -122,32 +126,36 @@ function badIn(rules: BlacklistRules, known: Map<string, Ports>, here: ReadonlyM
   return bad;
 }
 
-function counted(window: Blacklist["window"]): Map<string, number> {
+function countFailures(window: Blacklist["window"]): Map<string, number> {
   const counts = new Map<string, number>();
   for (const bad of window) for (const id of bad.keys()) counts.set(id, (counts.get(id) ?? 0) + 1);
   return counts;
 }
 
 /** Returns the avoided supervisors whose slots are needed, host by host, sorted by name. */
-function needed(cluster: Cluster, avoided: readonly string[], hostOf: ReadonlyMap<string, string>): Set<string> {
+function selectToRelease(
+  cluster: Cluster,
+  avoided: readonly string[],
+  hostOf: ReadonlyMap<string, string>,
+): Set<string> {
   const released = new Set<string>();
   let short = 0;
   for (const topology of cluster.topologies)
-    if (cluster.needsScheduling(topology)) short += topology.details.numWorkers - cluster.workersOf(topology).length;
+    if (cluster.needsScheduling(topology)) short += topology.details.numWorkers - cluster.getWorkers(topology).length;
   for (const node of cluster.nodes) if (!avoided.includes(node.id)) short -= node.free.length;
   const present = avoided.filter((id) => hostOf.has(id));
   for (const topology of cluster.topologies) {
     // Free slots do not help a topology that cannot run on their nodes.
-    if (topology.details.closedNodes === undefined || cluster.unassigned(topology).length === 0) continue;
-    const usable = cluster.nodesFor(topology);
-    if (cluster.freeSlots(usable.filter(({ id }) => !avoided.includes(id))) > 0) continue;
+    if (topology.details.closedNodes === undefined || cluster.listUnassigned(topology).length === 0) continue;
+    const usable = cluster.listUsableNodes(topology);
+    if (cluster.countFreeSlots(usable.filter(({ id }) => !avoided.includes(id))) > 0) continue;
     for (const { id } of usable) if (present.includes(id)) released.add(id);
   }
   for (const host of [...new Set(present.map((id) => hostOf.get(id) ?? ""))].sort()) {
     if (short <= 0) break;
     for (const id of present.filter((one) => hostOf.get(one) === host)) {
       released.add(id);
-      short -= cluster.node(id).free.length;
+      short -= cluster.getNode(id).free.length;
     }
   }
   return released;

@@ -3,8 +3,17 @@
  * by putting the old ones back. Source of the rules: Storm's Cluster and Nimbus.computeNewSchedulerAssignments, 2.8.
  */
 import { assert, must } from "../base/index.ts";
-import { inOrder, type PlannedExecutor, type PlannedTopology } from "./planned-topology.ts";
-import { memoryOf, minus, nothing, type Offer, offerOf, plus, type Request, workerResources } from "./resources.ts";
+import { type PlannedExecutor, type PlannedTopology, sortByAge } from "./planned-topology.ts";
+import {
+  addOffers,
+  emptyOffer,
+  type Offer,
+  parseOffer,
+  type Request,
+  subtractOffers,
+  sumMemory,
+  toWorkerResources,
+} from "./resources.ts";
 import type { ClusterSnapshot, Slot, SupervisorDetails, WorkerResources } from "./snapshot.ts";
 
 export interface Worker {
@@ -34,11 +43,11 @@ export interface Node {
   readonly available: Offer;
 }
 
-interface Contents {
+interface ClusterContents {
   readonly topologies: readonly PlannedTopology[];
   readonly minWorkerCpu: number;
   readonly nodes: Map<string, Node>;
-  /** Workers by topology id, then by `keyOf` the slot. */
+  /** Workers by topology id, then by `toSlotKey` the slot. */
   readonly workers: Map<string, ReadonlyMap<string, Worker>>;
   readonly greylisted: ReadonlySet<string>;
   readonly deadPorts: ReadonlyMap<string, ReadonlySet<number>>;
@@ -54,7 +63,7 @@ export class Cluster {
   /** Functions that undo each change, the oldest first. */
   readonly #undo: Array<() => void> = [];
 
-  constructor(contents: Contents) {
+  constructor(contents: ClusterContents) {
     this.topologies = contents.topologies;
     this.minWorkerCpu = contents.minWorkerCpu;
     this.greylisted = contents.greylisted;
@@ -63,13 +72,13 @@ export class Cluster {
     this.#workers = contents.workers;
   }
 
-  /** Marks this moment, for `backTo`. */
+  /** Marks this moment, for `rollBackTo`. */
   get moment(): number {
     return this.#undo.length;
   }
 
   /** Undoes all changes since that moment. */
-  backTo(moment: number): void {
+  rollBackTo(moment: number): void {
     while (this.#undo.length > moment) this.#undo.pop()?.();
   }
 
@@ -79,7 +88,7 @@ export class Cluster {
   }
 
   /** Returns the nodes that can run the topology, sorted by id. */
-  nodesFor({ details: { closedNodes } }: PlannedTopology): Node[] {
+  listUsableNodes({ details: { closedNodes } }: PlannedTopology): Node[] {
     return [...this.#nodes.values()].filter(({ id }) => closedNodes?.has(id) !== true);
   }
 
@@ -87,21 +96,21 @@ export class Cluster {
     return this.#nodes.size;
   }
 
-  node(id: string): Node {
+  getNode(id: string): Node {
     return must(this.#nodes.get(id), `node ${id}`);
   }
 
   /** Sorted by node and port. */
-  workersOf(topology: PlannedTopology): Worker[] {
-    return [...(this.#workers.get(topology.id)?.values() ?? [])].sort(bySlot);
+  getWorkers(topology: PlannedTopology): Worker[] {
+    return [...(this.#workers.get(topology.id)?.values() ?? [])].sort(compareBySlot);
   }
 
-  workerAt({ node, port }: Slot): Worker | undefined {
+  findWorker({ node, port }: Slot): Worker | undefined {
     return this.#nodes.get(node)?.workers.get(port);
   }
 
   /** Sorted by tasks. */
-  unassigned(topology: PlannedTopology): PlannedExecutor[] {
+  listUnassigned(topology: PlannedTopology): PlannedExecutor[] {
     const workers = this.#workers.get(topology.id);
     if (workers === undefined) return [...topology.executors];
     const assigned = new Set([...workers.values()].flatMap(({ executors }) => executors));
@@ -110,35 +119,35 @@ export class Cluster {
 
   needsScheduling(topology: PlannedTopology): boolean {
     const workers = this.#workers.get(topology.id)?.size ?? 0;
-    return topology.details.numWorkers > workers || this.unassigned(topology).length > 0;
+    return topology.details.numWorkers > workers || this.listUnassigned(topology).length > 0;
   }
 
   mayReassign({ node, port }: Slot): boolean {
-    return this.node(node).ports.includes(port);
+    return this.getNode(node).ports.includes(port);
   }
 
-  freeSlots(nodes: Iterable<Node> = this.#nodes.values()): number {
+  countFreeSlots(nodes: Iterable<Node> = this.#nodes.values()): number {
     let free = 0;
     for (const node of nodes) free += node.free.length;
     return free;
   }
 
   assign(slot: Slot, topology: PlannedTopology, executors: readonly PlannedExecutor[]): void {
-    const node = this.node(slot.node);
-    assert(!node.workers.has(slot.port), `slot ${keyOf(slot)} is free`);
-    const worker = workerOf(topology, slot, executors, this.minWorkerCpu);
+    const node = this.getNode(slot.node);
+    assert(!node.workers.has(slot.port), `slot ${toSlotKey(slot)} is free`);
+    const worker = createWorker(topology, slot, executors, this.minWorkerCpu);
     this.#replace(this.#nodes, node.id, withWorkers(node, new Map(node.workers).set(slot.port, worker)));
-    this.#replace(this.#workers, topology.id, new Map(this.#workers.get(topology.id)).set(keyOf(slot), worker));
+    this.#replace(this.#workers, topology.id, new Map(this.#workers.get(topology.id)).set(toSlotKey(slot), worker));
   }
 
   free(slot: Slot): void {
-    const node = this.node(slot.node);
-    const { topology } = must(node.workers.get(slot.port), `worker at ${keyOf(slot)}`);
+    const node = this.getNode(slot.node);
+    const { topology } = must(node.workers.get(slot.port), `worker at ${toSlotKey(slot)}`);
     const rest = new Map(node.workers);
     rest.delete(slot.port);
     this.#replace(this.#nodes, node.id, withWorkers(node, rest));
     const others = new Map(this.#workers.get(topology.id));
-    others.delete(keyOf(slot));
+    others.delete(toSlotKey(slot));
     this.#replace(this.#workers, topology.id, others);
   }
 
@@ -156,7 +165,7 @@ export class Cluster {
 }
 
 /** Returns a worker with these executors, and what it asks for. */
-export function workerOf(
+export function createWorker(
   topology: PlannedTopology,
   slot: Slot,
   executors: readonly PlannedExecutor[],
@@ -165,14 +174,14 @@ export function workerOf(
   let [onHeap, offHeap, cpu] = [0, 0, 0];
   const generic = new Map<string, number>();
   for (const executor of executors) {
-    const request = topology.requestOf(executor);
+    const request = topology.getRequest(executor);
     onHeap += request.onHeap;
     offHeap += request.offHeap;
     cpu += request.cpu;
     for (const [name, amount] of request.generic) generic.set(name, (generic.get(name) ?? 0) + amount);
   }
   const shared = { onHeap: 0, offHeap: 0 };
-  for (const piece of topology.sharedBy(executors)) {
+  for (const piece of topology.listSharedMemory(executors)) {
     shared.onHeap += piece.onHeap;
     shared.offHeap += piece.offHeapWorker;
   }
@@ -182,11 +191,11 @@ export function workerOf(
     cpu: Math.max(cpu, minWorkerCpu),
     generic,
   };
-  return { topology, slot, executors, total, resources: workerResources(total, shared) };
+  return { topology, slot, executors, total, resources: toWorkerResources(total, shared) };
 }
 
 /** Returns the memory that the workers of each topology share on a node. */
-export function sharedOnNode(workers: Iterable<Worker>): number {
+export function computeSharedMemory(workers: Iterable<Worker>): number {
   const executors = new Map<PlannedTopology, PlannedExecutor[]>();
   for (const worker of workers) {
     if (worker.topology.details.sharedMemory === undefined) continue;
@@ -194,14 +203,14 @@ export function sharedOnNode(workers: Iterable<Worker>): number {
   }
   let memory = 0;
   for (const [topology, theirs] of executors)
-    for (const { offHeapNode } of topology.sharedBy(theirs)) memory += offHeapNode;
+    for (const { offHeapNode } of topology.listSharedMemory(theirs)) memory += offHeapNode;
   return memory;
 }
 
 /** `conf`: that of nimbus. Dead executors have no place, but their slots are not free in this round. */
-export function clusterOf(snapshot: ClusterSnapshot, minWorkerCpu: number): Cluster {
-  const topologies = inOrder(snapshot.topologies);
-  const deadPorts = deadPortsOf(snapshot);
+export function buildCluster(snapshot: ClusterSnapshot, minWorkerCpu: number): Cluster {
+  const topologies = sortByAge(snapshot.topologies);
+  const deadPorts = findDeadPorts(snapshot);
   const closed = snapshot.blacklistedHosts ?? new Set<string>();
   const nodes = new Map<string, Node>();
   const supervisors = new Map(snapshot.supervisors.map((supervisor) => [supervisor.id, supervisor]));
@@ -213,7 +222,7 @@ export function clusterOf(snapshot: ClusterSnapshot, minWorkerCpu: number): Clus
     const open = !closed.has(host);
     const all = open ? new Set(supervisor?.ports) : [];
     const ports = [...all].filter((port) => dead?.has(port) !== true).sort((a, b) => a - b);
-    const offer = supervisor === undefined ? nothing : offerOf(supervisor.resources);
+    const offer = supervisor === undefined ? emptyOffer : parseOffer(supervisor.resources);
     nodes.set(id, { id, supervisor, host, open, ports, free: ports, workers: new Map(), offer, available: offer });
   }
   const greylisted = snapshot.greylistedSupervisors ?? new Set<string>();
@@ -222,31 +231,31 @@ export function clusterOf(snapshot: ClusterSnapshot, minWorkerCpu: number): Clus
   return cluster;
 }
 
-export function keyOf({ node, port }: Slot): string {
+export function toSlotKey({ node, port }: Slot): string {
   return `${node}:${port}`;
 }
 
-export function bySlot(a: { readonly slot: Slot }, b: { readonly slot: Slot }): number {
+export function compareBySlot(a: { readonly slot: Slot }, b: { readonly slot: Slot }): number {
   if (a.slot.node !== b.slot.node) return a.slot.node < b.slot.node ? -1 : 1;
   return a.slot.port - b.slot.port;
 }
 
 /** Takes over the living part of the topology's assignment, without slots that an older topology has. */
 function takeOver(cluster: Cluster, topology: PlannedTopology, snapshot: ClusterSnapshot): void {
-  const gone = new Set((snapshot.deadExecutors?.get(topology.id) ?? []).map((tasks) => topology.executor(tasks)));
-  for (const { slot, executors } of [...(snapshot.assignments.get(topology.id) ?? [])].sort(bySlot)) {
+  const gone = new Set((snapshot.deadExecutors?.get(topology.id) ?? []).map((tasks) => topology.findExecutor(tasks)));
+  for (const { slot, executors } of [...(snapshot.assignments.get(topology.id) ?? [])].sort(compareBySlot)) {
     const alive: PlannedExecutor[] = [];
     for (const tasks of executors) {
-      const executor = topology.executor(tasks);
+      const executor = topology.findExecutor(tasks);
       if (executor === undefined || gone.has(executor)) continue;
       gone.add(executor);
       alive.push(executor);
     }
-    if (alive.length > 0 && cluster.workerAt(slot) === undefined) cluster.assign(slot, topology, alive);
+    if (alive.length > 0 && cluster.findWorker(slot) === undefined) cluster.assign(slot, topology, alive);
   }
 }
 
-function deadPortsOf({ assignments, deadExecutors }: ClusterSnapshot): ReadonlyMap<string, ReadonlySet<number>> {
+function findDeadPorts({ assignments, deadExecutors }: ClusterSnapshot): ReadonlyMap<string, ReadonlySet<number>> {
   const ports = new Map<string, Set<number>>();
   for (const [id, executors] of deadExecutors ?? []) {
     const dead = new Set(executors.map(String));
@@ -259,10 +268,10 @@ function deadPortsOf({ assignments, deadExecutors }: ClusterSnapshot): ReadonlyM
 }
 
 function withWorkers(node: Node, workers: ReadonlyMap<number, Worker>): Node {
-  let used = nothing;
+  let used = emptyOffer;
   for (const { total } of workers.values())
-    used = plus(used, { memory: memoryOf(total), cpu: total.cpu, generic: total.generic });
-  used = { ...used, memory: used.memory + sharedOnNode(workers.values()) };
+    used = addOffers(used, { memory: sumMemory(total), cpu: total.cpu, generic: total.generic });
+  used = { ...used, memory: used.memory + computeSharedMemory(workers.values()) };
   const free = node.ports.filter((port) => !workers.has(port));
-  return { ...node, free, workers, available: minus(node.offer, used) };
+  return { ...node, free, workers, available: subtractOffers(node.offer, used) };
 }

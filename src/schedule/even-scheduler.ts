@@ -3,13 +3,13 @@
  * turn. Each topology is placed by itself. Source: their code and the page Storm-Scheduler, 2.8.
  */
 import { must } from "../base/index.ts";
-import { bySlot, type Cluster, type Node } from "./cluster.ts";
+import { type Cluster, compareBySlot, type Node } from "./cluster.ts";
 import type { PlannedExecutor, PlannedTopology } from "./planned-topology.ts";
 import type { Slot } from "./snapshot.ts";
 
 /** Places executors without a slot; running ones stay. */
 export function scheduleEvenly(cluster: Cluster, topologies: readonly PlannedTopology[]): void {
-  for (const topology of needy(cluster, topologies)) deal(cluster, topology);
+  for (const topology of listNeedingScheduling(cluster, topologies)) assignEvenly(cluster, topology);
 }
 
 /**
@@ -17,29 +17,32 @@ export function scheduleEvenly(cluster: Cluster, topologies: readonly PlannedTop
  * executors than an even share.
  */
 export function scheduleByDefault(cluster: Cluster, topologies: readonly PlannedTopology[]): void {
-  for (const topology of needy(cluster, topologies)) {
-    const workers = cluster.workersOf(topology);
+  for (const topology of listNeedingScheduling(cluster, topologies)) {
+    const workers = cluster.getWorkers(topology);
     const reassignable = workers.filter(({ slot }) => cluster.mayReassign(slot)).length;
-    const slots = Math.min(topology.details.numWorkers, reassignable + cluster.freeSlots(cluster.nodesFor(topology)));
-    if (slots > workers.length || cluster.unassigned(topology).length > 0) {
-      for (const { slot } of badSlots(workers, topology.executors.length, slots)) cluster.free(slot);
+    const slots = Math.min(
+      topology.details.numWorkers,
+      reassignable + cluster.countFreeSlots(cluster.listUsableNodes(topology)),
+    );
+    if (slots > workers.length || cluster.listUnassigned(topology).length > 0) {
+      for (const { slot } of findBadSlots(workers, topology.executors.length, slots)) cluster.free(slot);
     }
-    deal(cluster, topology);
+    assignEvenly(cluster, topology);
   }
 }
 
 /** Topologies with waiting executors come before those that only want more workers, so that spreading keeps nobody out. */
-function needy(cluster: Cluster, topologies: readonly PlannedTopology[]): PlannedTopology[] {
+function listNeedingScheduling(cluster: Cluster, topologies: readonly PlannedTopology[]): PlannedTopology[] {
   const all = topologies.filter((topology) => cluster.needsScheduling(topology));
-  const waits = (topology: PlannedTopology) => cluster.unassigned(topology).length > 0;
-  return [...all.filter(waits), ...all.filter((topology) => !waits(topology))];
+  const hasUnassigned = (topology: PlannedTopology) => cluster.listUnassigned(topology).length > 0;
+  return [...all.filter(hasUnassigned), ...all.filter((topology) => !hasUnassigned(topology))];
 }
 
 /**
  * Returns free slots in the order of their use: the first port of each node, then the second of each. Nodes with more free slots come
  * first, then those with lower ids.
  */
-function spread(nodes: readonly Node[], slotsMax: number): Slot[] {
+function sortSlots(nodes: readonly Node[], slotsMax: number): Slot[] {
   const byFree = Map.groupBy(nodes, ({ free }) => free.length);
   const most = Math.max(0, ...byFree.keys());
   const slots: Slot[] = [];
@@ -54,16 +57,19 @@ function spread(nodes: readonly Node[], slotsMax: number): Slot[] {
   return slots;
 }
 
-function deal(cluster: Cluster, topology: PlannedTopology): void {
-  const slots = spread(cluster.nodesFor(topology), topology.details.numWorkers - cluster.workersOf(topology).length);
-  dealTo(cluster, topology, slots);
+function assignEvenly(cluster: Cluster, topology: PlannedTopology): void {
+  const slots = sortSlots(
+    cluster.listUsableNodes(topology),
+    topology.details.numWorkers - cluster.getWorkers(topology).length,
+  );
+  assignRoundRobin(cluster, topology, slots);
 }
 
 /** Deals the executors that wait to these free slots, in turn. */
-export function dealTo(cluster: Cluster, topology: PlannedTopology, slots: readonly Slot[]): void {
+export function assignRoundRobin(cluster: Cluster, topology: PlannedTopology, slots: readonly Slot[]): void {
   if (slots.length === 0) return;
   const hands: PlannedExecutor[][] = slots.map(() => []);
-  for (const [turn, executor] of cluster.unassigned(topology).entries()) hands[turn % slots.length]?.push(executor);
+  for (const [turn, executor] of cluster.listUnassigned(topology).entries()) hands[turn % slots.length]?.push(executor);
   for (const [index, slot] of slots.entries()) {
     const executors = hands[index] ?? [];
     if (executors.length > 0) cluster.assign(slot, topology, executors);
@@ -71,14 +77,14 @@ export function dealTo(cluster: Cluster, topology: PlannedTopology, slots: reado
 }
 
 /** Returns the workers whose number of executors differs from an even share over `slots`. */
-export function badSlots<W extends { readonly slot: Slot; readonly executors: readonly unknown[] }>(
+export function findBadSlots<W extends { readonly slot: Slot; readonly executors: readonly unknown[] }>(
   workers: readonly W[],
   executors: number,
   slots: number,
 ): W[] {
   if (slots === 0) return [];
-  const shares = evenShares(executors, slots);
-  return [...workers].sort(bySlot).filter(({ executors: { length } }) => {
+  const shares = divideEvenly(executors, slots);
+  return [...workers].sort(compareBySlot).filter(({ executors: { length } }) => {
     const left = shares.get(length) ?? 0;
     shares.set(length, left - 1);
     return left <= 0;
@@ -86,7 +92,7 @@ export function badSlots<W extends { readonly slot: Slot; readonly executors: re
 }
 
 /** Returns how many shares there are of each size. */
-function evenShares(items: number, shares: number): Map<number, number> {
+function divideEvenly(items: number, shares: number): Map<number, number> {
   const smaller = Math.floor(items / shares);
   const larger = items % shares;
   return new Map([

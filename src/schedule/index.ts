@@ -1,8 +1,8 @@
 /** The scheduler decides which topology gets which slots. It is a pure function from a snapshot of the cluster to assignments. */
-export { BlacklistScheduler, blacklistRules } from "./blacklist.ts";
-export { impossibleIn, type SlotAnswer, type SlotQuestion, scheduleByFunction } from "./own-scheduler.ts";
-export { type Request, requestOf } from "./resources.ts";
-export { schedulerOf } from "./schedulers.ts";
+export { BlacklistScheduler, readBlacklistRules } from "./blacklist.ts";
+export { findOutputProblem, type SchedulerInput, type SchedulerOutput, scheduleByFunction } from "./own-scheduler.ts";
+export { type Request, readRequest } from "./resources.ts";
+export { createScheduler } from "./schedulers.ts";
 export type {
   AssignedWorker,
   ClusterSnapshot,

@@ -3,7 +3,7 @@
  * isolated topology lacks a machine, the others get nothing. Source: its code and the page Storm-Scheduler, 2.8. Storm picks machines at
  * random; here their names decide.
  */
-import { bySlot, type Cluster, type Node, type Worker } from "./cluster.ts";
+import { type Cluster, compareBySlot, type Node, type Worker } from "./cluster.ts";
 import { scheduleByDefault } from "./even-scheduler.ts";
 import type { PlannedExecutor, PlannedTopology } from "./planned-topology.ts";
 
@@ -12,12 +12,12 @@ export type Machines = ReadonlyMap<string, number>;
 
 /** Places all topologies. Returns a message for each topology that waits. */
 export function scheduleIsolated(cluster: Cluster, machines: Machines): ReadonlyMap<string, string> {
-  const wishes = new Map<string, Wish>();
+  const wishes = new Map<string, IsolationSpec>();
   for (const topology of cluster.topologies) {
     const count = machines.get(topology.details.name) ?? 0;
-    if (count > 0 && topology.executors.length > 0) wishes.set(topology.id, wishOf(topology, count));
+    if (count > 0 && topology.executors.length > 0) wishes.set(topology.id, createIsolationSpec(topology, count));
   }
-  keepWhatFits(cluster, wishes);
+  keepValidAssignments(cluster, wishes);
   takeMachines(cluster, [...wishes.values()]);
   const unmet = [...wishes.values()].filter(({ sizes }) => sizes.length > 0);
   const others = cluster.topologies.filter(({ id }) => !wishes.has(id));
@@ -25,48 +25,48 @@ export function scheduleIsolated(cluster: Cluster, machines: Machines): Readonly
     scheduleByDefault(cluster, others);
     return new Map();
   }
-  for (const nodes of hostsOf(cluster).values())
-    for (const { slot } of nodes.filter(({ open }) => open).flatMap(workersOn)) cluster.free(slot);
+  for (const nodes of groupNodesByHost(cluster).values())
+    for (const { slot } of nodes.filter(({ open }) => open).flatMap(listWorkers)) cluster.free(slot);
   const names = unmet.map(({ topology }) => topology.details.name).join(", ");
   return new Map([
     ...others.map(({ id }) => [id, `Waits until isolated topologies have their machines: ${names}`] as const),
-    ...unmet.map(({ topology, sizes, machines: all }) => [topology.id, unmetMessage(sizes, all)] as const),
+    ...unmet.map(({ topology, sizes, machines: all }) => [topology.id, describeUnmet(sizes, all)] as const),
   ]);
 }
 
 /** What an isolated topology still needs. */
-type Wish = Readonly<ReturnType<typeof wishOf>>;
+type IsolationSpec = Readonly<ReturnType<typeof createIsolationSpec>>;
 
-function wishOf(topology: PlannedTopology, machines: number) {
-  const hands = dealt(topology.executors, topology.usefulWorkers);
-  const sizes = dealt(hands, Math.min(machines, hands.length)).map(({ length }) => length);
+function createIsolationSpec(topology: PlannedTopology, machines: number) {
+  const hands = splitRoundRobin(topology.executors, topology.usefulWorkers);
+  const sizes = splitRoundRobin(hands, Math.min(machines, hands.length)).map(({ length }) => length);
   return {
     topology,
     machines,
     /** The number of workers on each machine, largest first. */
     sizes,
-    /** The executors of each worker, by `signature`. */
-    workers: new Map(hands.map((hand) => [signature(hand), hand])),
+    /** The executors of each worker, by `toSignature`. */
+    workers: new Map(hands.map((hand) => [toSignature(hand), hand])),
   };
 }
 
-function dealt<T>(items: readonly T[], hands: number): T[][] {
+function splitRoundRobin<T>(items: readonly T[], hands: number): T[][] {
   return Array.from({ length: hands }, (_, hand) => items.filter((_item, index) => index % hands === hand));
 }
 
 /** Reserves machines on which an isolated topology has the right workers. Frees its other workers. */
-function keepWhatFits(cluster: Cluster, wishes: ReadonlyMap<string, Wish>): void {
-  for (const [host, nodes] of hostsOf(cluster)) {
-    const workers = nodes.flatMap(workersOn);
+function keepValidAssignments(cluster: Cluster, wishes: ReadonlyMap<string, IsolationSpec>): void {
+  for (const [host, nodes] of groupNodesByHost(cluster)) {
+    const workers = nodes.flatMap(listWorkers);
     const wish = wishes.get(workers[0]?.topology.id ?? "");
     const size = wish?.sizes.indexOf(workers.length) ?? -1;
     if (
       wish !== undefined &&
       size >= 0 &&
-      workers.every((one) => one.topology === wish.topology && wish.workers.has(signature(one.executors)))
+      workers.every((one) => one.topology === wish.topology && wish.workers.has(toSignature(one.executors)))
     ) {
       wish.sizes.splice(size, 1);
-      for (const { executors } of workers) wish.workers.delete(signature(executors));
+      for (const { executors } of workers) wish.workers.delete(toSignature(executors));
       cluster.closeHost(host);
     } else {
       for (const { slot, topology } of workers) if (wishes.has(topology.id)) cluster.free(slot);
@@ -74,8 +74,8 @@ function keepWhatFits(cluster: Cluster, wishes: ReadonlyMap<string, Wish>): void
   }
 }
 
-function takeMachines(cluster: Cluster, wishes: readonly Wish[]): void {
-  const hosts = [...hostsOf(cluster)]
+function takeMachines(cluster: Cluster, wishes: readonly IsolationSpec[]): void {
+  const hosts = [...groupNodesByHost(cluster)]
     .map(([host, nodes]) => ({
       host,
       nodes,
@@ -87,7 +87,7 @@ function takeMachines(cluster: Cluster, wishes: readonly Wish[]): void {
       const [machine] = hosts;
       if (machine === undefined || machine.slots.length < size) break;
       hosts.shift();
-      for (const { slot } of machine.nodes.flatMap(workersOn)) cluster.free(slot);
+      for (const { slot } of machine.nodes.flatMap(listWorkers)) cluster.free(slot);
       for (const slot of machine.slots.slice(0, size)) {
         const [next] = workers;
         if (next === undefined) break;
@@ -101,24 +101,24 @@ function takeMachines(cluster: Cluster, wishes: readonly Wish[]): void {
 }
 
 /** Sorted by name. */
-function hostsOf(cluster: Cluster): Map<string, Node[]> {
+function groupNodesByHost(cluster: Cluster): Map<string, Node[]> {
   const hosts = new Map<string, Node[]>();
   for (const node of cluster.nodes) hosts.set(node.host, [...(hosts.get(node.host) ?? []), node]);
   return new Map([...hosts].sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
-function workersOn({ workers }: Node): Worker[] {
-  return [...workers.values()].sort(bySlot);
+function listWorkers({ workers }: Node): Worker[] {
+  return [...workers.values()].sort(compareBySlot);
 }
 
-function signature(executors: readonly PlannedExecutor[]): string {
+function toSignature(executors: readonly PlannedExecutor[]): string {
   return executors
     .map(({ tasks: [first] }) => first)
     .sort((a, b) => a - b)
     .join();
 }
 
-function unmetMessage(sizes: readonly number[], machines: number): string {
+function describeUnmet(sizes: readonly number[], machines: number): string {
   const have = Math.max(0, machines - sizes.length);
   return `Not enough machines: ${have} of ${machines} for this isolated topology; the next must have ${sizes[0]} slots`;
 }

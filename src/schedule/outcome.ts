@@ -6,17 +6,17 @@ import type { PlannedTopology } from "./planned-topology.ts";
 import type { AssignedWorker, Schedule, TopologyStatus } from "./snapshot.ts";
 
 /** `messages`: the scheduler's own words, by topology id. */
-export function outcome(cluster: Cluster, messages: ReadonlyMap<string, string> = new Map()): Schedule {
+export function buildSchedule(cluster: Cluster, messages: ReadonlyMap<string, string> = new Map()): Schedule {
   const assignments = new Map<string, readonly AssignedWorker[]>();
   const status = new Map<string, TopologyStatus>();
   let slots: string | null = null;
   for (const topology of cluster.topologies) {
-    const workers = cluster.workersOf(topology);
-    const unassigned = cluster.unassigned(topology).map(({ tasks }) => tasks);
-    const wants = messages.has(topology.id) ? null : wantsOf(topology, workers.length, unassigned.length);
+    const workers = cluster.getWorkers(topology);
+    const unassigned = cluster.listUnassigned(topology).map(({ tasks }) => tasks);
+    const wants = messages.has(topology.id) ? null : describeSlotNeed(topology, workers.length, unassigned.length);
     const host = topology.details.conf[topologyHostKey];
     const onlyHost = typeof host === "string" ? describeOnlyHost(cluster, host) : null;
-    if (wants !== null) slots ??= slotsOf(cluster);
+    if (wants !== null) slots ??= explainNoSlots(cluster);
     assignments.set(
       topology.id,
       workers.map(({ slot, executors, resources }) => ({
@@ -41,7 +41,11 @@ export function outcome(cluster: Cluster, messages: ReadonlyMap<string, string> 
 export const fullyScheduled = "Fully Scheduled";
 
 /** Says what the missing slots are needed for. Null: none is missing. */
-function wantsOf({ usefulWorkers, executors }: PlannedTopology, workers: number, waiting: number): string | null {
+function describeSlotNeed(
+  { usefulWorkers, executors }: PlannedTopology,
+  workers: number,
+  waiting: number,
+): string | null {
   if (waiting > 0) return `for ${waiting} of ${executors.length} executors`;
   return workers >= usefulWorkers ? null : `for ${usefulWorkers} workers, so all executors run in ${workers}`;
 }
@@ -52,7 +56,7 @@ function describeOnlyHost(cluster: Cluster, host: string): string {
 }
 
 /** Says why there are no slots. */
-function slotsOf(cluster: Cluster): string {
+function explainNoSlots(cluster: Cluster): string {
   let [all, closed, dead] = [0, 0, 0];
   for (const { id, supervisor, open } of cluster.nodes) {
     if (supervisor === undefined) continue;
@@ -64,7 +68,7 @@ function slotsOf(cluster: Cluster): string {
   if (all === 0) return "no supervisor offers a slot";
   const parts = [
     `${all} in all`,
-    `${cluster.freeSlots()} free`,
+    `${cluster.countFreeSlots()} free`,
     ...(dead === 0 ? [] : [`${dead} of dead workers, free in the next round`]),
     ...(closed === 0 ? [] : [`${closed} on hosts closed to it`]),
   ];

@@ -4,13 +4,13 @@
  */
 import { inspect } from "node:util";
 import { must } from "../base/index.ts";
-import { type Cluster, clusterOf } from "./cluster.ts";
-import { badSlots, dealTo, scheduleByDefault } from "./even-scheduler.ts";
-import { outcome } from "./outcome.ts";
+import { buildCluster, type Cluster } from "./cluster.ts";
+import { assignRoundRobin, findBadSlots, scheduleByDefault } from "./even-scheduler.ts";
+import { buildSchedule } from "./outcome.ts";
 import type { ClusterSnapshot, Schedule, Slot } from "./snapshot.ts";
 
 /** The two arguments of the function. A slot is written `host:port`. */
-export interface SlotQuestion {
+export interface SchedulerInput {
   readonly supervisors: readonly {
     readonly id: string;
     readonly host: string;
@@ -30,9 +30,9 @@ export interface SlotQuestion {
 }
 
 /** The slots of each topology, by its id. */
-export type SlotAnswer = Readonly<Record<string, readonly string[]>>;
+export type SchedulerOutput = Readonly<Record<string, readonly string[]>>;
 
-interface Impossible {
+interface OutputProblem {
   readonly en: string;
   readonly zh: string;
 }
@@ -41,27 +41,27 @@ interface Impossible {
 export async function scheduleByFunction(
   snapshot: ClusterSnapshot,
   minWorkerCpu: number,
-  ask: (question: SlotQuestion) => Promise<{ readonly answer: unknown } | { readonly fault: string }>,
+  ask: (question: SchedulerInput) => Promise<{ readonly answer: unknown } | { readonly fault: string }>,
 ): Promise<Schedule & { readonly fault: string | null }> {
-  const cluster = clusterOf(snapshot, minWorkerCpu);
-  const question = questionOf(cluster);
-  const said = await ask(question);
-  const fault = "fault" in said ? said.fault : (impossibleIn(question, said.answer)?.en ?? null);
+  const cluster = buildCluster(snapshot, minWorkerCpu);
+  const question = buildSchedulerInput(cluster);
+  const response = await ask(question);
+  const fault = "fault" in response ? response.fault : (findOutputProblem(question, response.answer)?.en ?? null);
   // Dead workers still need new slots.
-  if ("fault" in said || fault !== null) {
+  if ("fault" in response || fault !== null) {
     scheduleByDefault(cluster, cluster.topologies);
-    return { ...outcome(cluster), fault };
+    return { ...buildSchedule(cluster), fault };
   }
-  follow(cluster, said.answer as SlotAnswer);
+  applyOutput(cluster, response.answer as SchedulerOutput);
   const lacks = cluster.topologies.flatMap((topology) => {
-    const [got, wanted] = [cluster.workersOf(topology).length, topology.usefulWorkers];
+    const [got, wanted] = [cluster.getWorkers(topology).length, topology.usefulWorkers];
     return got < wanted ? [[topology.id, `The scheduler gave it ${got} of ${wanted} slots`] as const] : [];
   });
-  return { ...outcome(cluster, new Map(lacks)), fault };
+  return { ...buildSchedule(cluster, new Map(lacks)), fault };
 }
 
-/** Says why no cluster can follow this answer. Null: it is a `SlotAnswer` that can be followed, be it wise or not. */
-export function impossibleIn({ supervisors, topologies }: SlotQuestion, answer: unknown): Impossible | null {
+/** Says why no cluster can follow this answer. Null: it is a `SchedulerOutput` that can be followed, be it wise or not. */
+export function findOutputProblem({ supervisors, topologies }: SchedulerInput, answer: unknown): OutputProblem | null {
   if (typeof answer !== "object" || answer === null || Object.getPrototypeOf(answer) !== Object.prototype) {
     const example = '{ "TOPOLOGY-ID": ["HOST:PORT"] }';
     return {
@@ -71,7 +71,7 @@ export function impossibleIn({ supervisors, topologies }: SlotQuestion, answer: 
   }
   const owners = new Map<string, string>();
   for (const { id, numWorkers, slots: now, closedSupervisors = [] } of topologies) {
-    const slots: unknown = Object.hasOwn(answer, id) ? (answer as SlotAnswer)[id] : undefined;
+    const slots: unknown = Object.hasOwn(answer, id) ? (answer as SchedulerOutput)[id] : undefined;
     if (!Array.isArray(slots))
       return {
         en: `the answer has no list of slots for ${id}`,
@@ -100,15 +100,15 @@ export function impossibleIn({ supervisors, topologies }: SlotQuestion, answer: 
   return null;
 }
 
-function questionOf(cluster: Cluster): SlotQuestion {
+function buildSchedulerInput(cluster: Cluster): SchedulerInput {
   return {
     supervisors: [...cluster.nodes]
       .filter(({ supervisor, open }) => supervisor !== undefined && open)
-      .map(({ id, host, ports }) => ({ id, host, slots: ports.map((port) => nameOf(cluster, { node: id, port })) }))
+      .map(({ id, host, ports }) => ({ id, host, slots: ports.map((port) => formatSlot(cluster, { node: id, port })) }))
       .sort((a, b) => (a.host < b.host ? -1 : a.host > b.host ? 1 : 0)),
     topologies: cluster.topologies.map((topology) => {
       const { id, name, closedNodes } = topology.details;
-      const slots = cluster.workersOf(topology).map(({ slot }) => nameOf(cluster, slot));
+      const slots = cluster.getWorkers(topology).map(({ slot }) => formatSlot(cluster, slot));
       const closed = closedNodes === undefined ? {} : { closedSupervisors: [...closedNodes] };
       return { id, name, numWorkers: topology.usefulWorkers, slots, ...closed };
     }),
@@ -116,23 +116,23 @@ function questionOf(cluster: Cluster): SlotQuestion {
 }
 
 /** A worker that keeps its slot keeps its executors, too, unless the shares must change. */
-function follow(cluster: Cluster, answer: SlotAnswer): void {
+function applyOutput(cluster: Cluster, answer: SchedulerOutput): void {
   const known = new Map<string, Slot>();
   for (const { id: node, ports, workers } of cluster.nodes)
-    for (const port of [...ports, ...workers.keys()]) known.set(nameOf(cluster, { node, port }), { node, port });
+    for (const port of [...ports, ...workers.keys()]) known.set(formatSlot(cluster, { node, port }), { node, port });
   for (const topology of cluster.topologies)
-    for (const { slot } of cluster.workersOf(topology))
-      if (!answer[topology.id]?.includes(nameOf(cluster, slot))) cluster.free(slot);
+    for (const { slot } of cluster.getWorkers(topology))
+      if (!answer[topology.id]?.includes(formatSlot(cluster, slot))) cluster.free(slot);
   for (const topology of cluster.topologies) {
     const slots = (answer[topology.id] ?? []).map((name) => must(known.get(name), `slot ${name}`));
-    const workers = cluster.workersOf(topology);
-    if (workers.length === slots.length && cluster.unassigned(topology).length === 0) continue;
-    for (const { slot } of badSlots(workers, topology.executors.length, slots.length)) cluster.free(slot);
-    const empty = slots.filter((slot) => cluster.workerAt(slot) === undefined && cluster.mayReassign(slot));
-    dealTo(cluster, topology, empty);
+    const workers = cluster.getWorkers(topology);
+    if (workers.length === slots.length && cluster.listUnassigned(topology).length === 0) continue;
+    for (const { slot } of findBadSlots(workers, topology.executors.length, slots.length)) cluster.free(slot);
+    const empty = slots.filter((slot) => cluster.findWorker(slot) === undefined && cluster.mayReassign(slot));
+    assignRoundRobin(cluster, topology, empty);
   }
 }
 
-function nameOf(cluster: Cluster, { node, port }: Slot): string {
-  return `${cluster.node(node).host}:${port}`;
+function formatSlot(cluster: Cluster, { node, port }: Slot): string {
+  return `${cluster.getNode(node).host}:${port}`;
 }

@@ -1,6 +1,6 @@
 /** A topology with what schedulers need often: its executors in order, their components and requests. */
 import { must } from "../base/index.ts";
-import { type Request, requestOf } from "./resources.ts";
+import { type Request, readRequest } from "./resources.ts";
 import type { ComponentDetails, Executor, SharedMemory, TopologyDetails } from "./snapshot.ts";
 
 /** Each executor is one object, so schedulers compare executors by identity. */
@@ -34,21 +34,21 @@ export class PlannedTopology {
   }
 
   /** Undefined: the topology has no such executor any more. */
-  executor([first, last]: Executor): PlannedExecutor | undefined {
+  findExecutor([first, last]: Executor): PlannedExecutor | undefined {
     const found = this.#byFirstTask.get(first);
     return found?.tasks[1] === last ? found : undefined;
   }
 
-  requestOf({ component }: PlannedExecutor): Request {
+  getRequest({ component }: PlannedExecutor): Request {
     const known = this.#requests.get(component.id);
     if (known !== undefined) return known;
-    const request = requestOf(component, this.details.conf);
+    const request = readRequest(component, this.details.conf);
     this.#requests.set(component.id, request);
     return request;
   }
 
   /** Returns the memory that these executors share, each piece once. */
-  sharedBy(executors: Iterable<PlannedExecutor>): SharedMemory[] {
+  listSharedMemory(executors: Iterable<PlannedExecutor>): SharedMemory[] {
     const all = this.details.sharedMemory;
     if (all === undefined) return [];
     const names = new Set<string>();
@@ -58,7 +58,7 @@ export class PlannedTopology {
 }
 
 /** Sorts older topologies first, so that a younger one never takes a slot that an older one waits for. */
-export function inOrder(topologies: readonly TopologyDetails[]): PlannedTopology[] {
+export function sortByAge(topologies: readonly TopologyDetails[]): PlannedTopology[] {
   return [...topologies]
     .sort((a, b) => a.launchTimeSecs - b.launchTimeSecs || (a.id < b.id ? -1 : 1))
     .map((details) => new PlannedTopology(details));

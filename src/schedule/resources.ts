@@ -16,7 +16,7 @@ export interface Offer {
   readonly generic: ReadonlyMap<string, number>;
 }
 
-export const nothing: Offer = { memory: 0, cpu: 0, generic: new Map() };
+export const emptyOffer: Offer = { memory: 0, cpu: 0, generic: new Map() };
 
 const cpuName = "cpu.pcore.percent";
 const onHeapName = "onheap.memory.mb";
@@ -33,43 +33,44 @@ const normalName: Readonly<Record<string, string>> = {
 };
 
 /** Returns what one executor of this component asks for: the component's own values, or else the topology's. */
-export function requestOf(component: Pick<ComponentDetails, "id" | "conf">, topologyConf: Conf): Request {
-  const wanted = normalised(topologyConf["topology.component.resources.map"]);
-  for (const [key, name] of systemKeys(component.id)) put(wanted, name, topologyConf[key]);
+export function readRequest(component: Pick<ComponentDetails, "id" | "conf">, topologyConf: Conf): Request {
+  const wanted = normalizeResources(topologyConf["topology.component.resources.map"]);
+  for (const [key, name] of getSystemKeys(component.id)) put(wanted, name, topologyConf[key]);
   for (const [key, name] of componentKeys) if (!wanted.has(name)) put(wanted, name, topologyConf[key]);
   for (const [key, name] of componentKeys) put(wanted, name, component.conf[key]);
-  for (const [name, amount] of normalised(component.conf["topology.component.resources.map"])) wanted.set(name, amount);
+  for (const [name, amount] of normalizeResources(component.conf["topology.component.resources.map"]))
+    wanted.set(name, amount);
   const { onHeap, offHeap, cpu, generic } = split(wanted);
   return { onHeap, offHeap, cpu, generic };
 }
 
 /** Returns what a supervisor offers. */
-export function offerOf(resources: Readonly<Record<string, number>>): Offer {
-  const { memory, cpu, generic } = split(normalised(resources));
+export function parseOffer(resources: Readonly<Record<string, number>>): Offer {
+  const { memory, cpu, generic } = split(normalizeResources(resources));
   return { memory, cpu, generic };
 }
 
-export function memoryOf({ onHeap, offHeap }: Pick<Request, "onHeap" | "offHeap">): number {
+export function sumMemory({ onHeap, offHeap }: Pick<Request, "onHeap" | "offHeap">): number {
   return onHeap + offHeap;
 }
 
 /** Turns a request into an offer: on a node, on-heap and off-heap memory are the same. */
-export function asOffer(request: Request): Offer {
-  return { memory: memoryOf(request), cpu: request.cpu, generic: request.generic };
+export function toOffer(request: Request): Offer {
+  return { memory: sumMemory(request), cpu: request.cpu, generic: request.generic };
 }
 
-export function plus(a: Offer, b: Offer): Offer {
-  const generic = b.generic.size === 0 ? a.generic : combined(a.generic, b.generic, (x, y) => x + y);
+export function addOffers(a: Offer, b: Offer): Offer {
+  const generic = b.generic.size === 0 ? a.generic : combine(a.generic, b.generic, (x, y) => x + y);
   return { memory: a.memory + b.memory, cpu: a.cpu + b.cpu, generic };
 }
 
 /** Subtracts; nothing falls below 0. */
-export function minus(a: Offer, b: Offer): Offer {
-  const generic = b.generic.size === 0 ? a.generic : combined(a.generic, b.generic, (x, y) => Math.max(0, x - y));
+export function subtractOffers(a: Offer, b: Offer): Offer {
+  const generic = b.generic.size === 0 ? a.generic : combine(a.generic, b.generic, (x, y) => Math.max(0, x - y));
   return { memory: Math.max(0, a.memory - b.memory), cpu: Math.max(0, a.cpu - b.cpu), generic };
 }
 
-export function holds(a: Offer, b: Offer): boolean {
+export function canHold(a: Offer, b: Offer): boolean {
   if (a.cpu < b.cpu || a.memory < b.memory) return false;
   for (const [name, amount] of b.generic) if ((a.generic.get(name) ?? 0) < amount) return false;
   return true;
@@ -79,7 +80,7 @@ export function isOverZero({ memory, cpu, generic }: Offer): boolean {
   return memory > 0 || cpu > 0 || [...generic.values()].some((amount) => amount > 0);
 }
 
-export function workerResources(total: Request, shared: Pick<Request, "onHeap" | "offHeap">): WorkerResources {
+export function toWorkerResources(total: Request, shared: Pick<Request, "onHeap" | "offHeap">): WorkerResources {
   return {
     memOnHeap: total.onHeap,
     memOffHeap: total.offHeap,
@@ -102,7 +103,7 @@ const componentKeys = [
 ] as const;
 
 /** Ackers and metrics consumers have their own keys. */
-function systemKeys(componentId: string): typeof ackerKeys {
+function getSystemKeys(componentId: string): typeof ackerKeys {
   if (componentId === "__acker") return ackerKeys;
   return componentId.startsWith("__metrics") ? consumerKeys : [];
 }
@@ -118,7 +119,7 @@ const consumerKeys: typeof ackerKeys = [
   ["topology.metrics.consumer.resources.onheap.memory.mb", onHeapName],
 ];
 
-function normalised(resources: unknown): Map<string, number> {
+function normalizeResources(resources: unknown): Map<string, number> {
   const found = new Map<string, number>();
   if (typeof resources !== "object" || resources === null) return found;
   for (const [name, amount] of Object.entries(resources)) put(found, normalName[name] ?? name, amount);
@@ -131,19 +132,19 @@ function put(into: Map<string, number>, name: string, amount: unknown): void {
 
 function split(amounts: ReadonlyMap<string, number>): Request & Offer {
   const generic = new Map([...amounts].filter(([name]) => !builtIn.has(name)).sort(([a], [b]) => (a < b ? -1 : 1)));
-  const amount = (name: string) => amounts.get(name) ?? 0;
+  const getAmount = (name: string) => amounts.get(name) ?? 0;
   return {
-    onHeap: amount(onHeapName),
-    offHeap: amount(offHeapName),
-    memory: amount(memoryName),
-    cpu: amount(cpuName),
+    onHeap: getAmount(onHeapName),
+    offHeap: getAmount(offHeapName),
+    memory: getAmount(memoryName),
+    cpu: getAmount(cpuName),
     generic,
   };
 }
 
 const builtIn = new Set([cpuName, onHeapName, offHeapName, memoryName]);
 
-function combined(
+function combine(
   a: ReadonlyMap<string, number>,
   b: ReadonlyMap<string, number>,
   how: (x: number, y: number) => number,

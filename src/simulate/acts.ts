@@ -4,7 +4,7 @@
  */
 import { nimbuses, slotPorts, zooKeepers } from "./cluster-conf.ts";
 
-export interface Act {
+export interface Action {
   readonly atMs: number;
   readonly verb: "submit" | "kill" | "pause" | "partition" | "heal";
   /** A submit has no host; this is empty then. */
@@ -18,30 +18,35 @@ export interface Act {
 const form = /^(\d{1,5}(?:\.\d{1,3})?) (submit|kill|pause|partition|heal)(?: (\w+)(?::(\d+))?(?: (\w+))?)?$/;
 
 /** Returns the acts for a cluster with this many nodes, or the first part of the text that is no such act or comes too early. */
-export function readActs(text: string, nodes: number): Act[] | string {
-  const acts: Act[] = [];
+export function parseActions(text: string, nodes: number): Action[] | string {
+  const acts: Action[] = [];
   for (const part of text.split(",").map((each) => each.trim().replaceAll(/\s+/g, " "))) {
     if (part === "") continue;
-    const act = actOf(part);
-    if (act === null || !fits(act, nodes) || act.atMs < (acts.at(-1)?.atMs ?? 0)) return part;
-    acts.push(act);
+    const action = parseAction(part);
+    if (action === null || !isValid(action, nodes) || action.atMs < (acts.at(-1)?.atMs ?? 0)) return part;
+    acts.push(action);
   }
   return acts;
 }
 
-export function actsText(acts: readonly Act[]): string {
-  const words = ({ atMs, verb, host, port, peer }: Act) => [atMs / 1000, verb, port ? `${host}:${port}` : host, peer];
-  return acts.map((act) => words(act).join(" ").trim()).join(", ");
+export function formatActions(acts: readonly Action[]): string {
+  const toTokens = ({ atMs, verb, host, port, peer }: Action) => [
+    atMs / 1000,
+    verb,
+    port ? `${host}:${port}` : host,
+    peer,
+  ];
+  return acts.map((action) => toTokens(action).join(" ").trim()).join(", ");
 }
 
-function actOf(text: string): Act | null {
+function parseAction(text: string): Action | null {
   const [, seconds, verb, host = "", port, peer] = form.exec(text) ?? [];
   if (verb === undefined) return null;
   const details = { ...(port === undefined ? {} : { port: Number(port) }), ...(peer === undefined ? {} : { peer }) };
-  return { atMs: Math.round(Number(seconds) * 1000), verb: verb as Act["verb"], host, ...details };
+  return { atMs: Math.round(Number(seconds) * 1000), verb: verb as Action["verb"], host, ...details };
 }
 
-function fits({ verb, host, port, peer }: Act, nodes: number): boolean {
+function isValid({ verb, host, port, peer }: Action, nodes: number): boolean {
   if (verb === "submit") return host === "";
   const isSlot = host.startsWith("node") && slotPorts.some((each) => each === port);
   if (port !== undefined && !(isSlot && (verb === "kill" || verb === "pause"))) return false;

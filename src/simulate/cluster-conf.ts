@@ -1,7 +1,7 @@
 /** Writes the storm.yaml of each node in a simulated cluster. */
 import { classroomTimeouts, StormConf, shortBlacklist } from "../conf/index.ts";
 
-export interface Pace {
+export interface Timing {
   readonly conf: Readonly<Record<string, unknown>>;
   /** The tick of the ZooKeeper servers; a session lasts 2 to 20 ticks. */
   readonly tickMs: number;
@@ -22,7 +22,7 @@ export const slotPorts = [6700, 6701, 6702, 6703] as const;
 const classroomNodesMax = 100;
 
 /** The settings are like those of `pace: classroom` in cluster.yaml. Some limits are shorter. */
-const classroom: Pace = {
+const classroom: Timing = {
   conf: {
     ...classroomTimeouts,
     "storm.zookeeper.session.timeout": 4000,
@@ -45,7 +45,7 @@ const classroom: Pace = {
 };
 
 /** Watches and pushes still report at once. Only what silence reveals takes longer. */
-const large: Pace = {
+const large: Timing = {
   conf: {
     ...classroom.conf,
     "storm.zookeeper.session.timeout": 10_000,
@@ -65,21 +65,21 @@ const large: Pace = {
   goneMsMax: 60_000,
 };
 
-export function paceFor(nodes: number): Pace {
+export function getTiming(nodes: number): Timing {
   return nodes <= classroomNodesMax ? { ...classroom, conf: { ...classroom.conf, ...shortBlacklist } } : large;
 }
 
-export interface ConfParts {
-  readonly pace: Pace;
+export interface NodeConfOptions {
+  readonly timing: Timing;
   readonly zooKeepers: readonly string[];
   readonly nimbuses: readonly string[];
   /** The machine's own name. */
   readonly host: string;
 }
 
-export function nodeConf({ pace, zooKeepers, nimbuses, host }: ConfParts): StormConf {
+export function createNodeConf({ timing, zooKeepers, nimbuses, host }: NodeConfOptions): StormConf {
   return new StormConf({
-    ...pace.conf,
+    ...timing.conf,
     "storm.zookeeper.servers": zooKeepers,
     "nimbus.seeds": nimbuses,
     "storm.local.hostname": host,

@@ -1,10 +1,10 @@
 /** The disturber causes the planned faults in a simulated cluster, ends them, and knows which hosts are in trouble. */
-import type { Act } from "./acts.ts";
-import type { FaultKind, Happening, Victim } from "./events.ts";
+import type { Action } from "./acts.ts";
+import type { EventBody, FaultKind, Victim } from "./events.ts";
 import type { PlannedFault } from "./faults.ts";
 import type { SimulatedCluster } from "./simulated-cluster.ts";
 
-type Tell = (who: string, happening: Happening) => void;
+type EventReporter = (who: string, event: EventBody) => void;
 
 interface Target {
   readonly host: string;
@@ -13,33 +13,33 @@ interface Target {
   readonly pids: readonly number[];
 }
 
-interface Lasting {
+interface ActiveFault {
   readonly host: string;
   readonly undo: () => void;
   /** Set for a fault that was caused by hand. `peers`: the hosts that it cuts `host` from. */
-  readonly byHand?: { readonly fault: FaultKind; readonly victim: Victim; readonly peers: readonly string[] };
+  readonly manual?: { readonly fault: FaultKind; readonly victim: Victim; readonly peers: readonly string[] };
 }
 
 const skewMsMax = 60_000;
 /** A daemon that is to crash dies at one of its next calls to the Runtime, this many at most. */
 const callsMax = 150;
 
-export class Disturber {
+export class FaultInjector {
   readonly counts = new Map<FaultKind, number>();
   readonly #cluster: SimulatedCluster;
-  readonly #tell: Tell;
+  readonly #report: EventReporter;
   /** Faults that last: the host of each, and how to end it. */
-  readonly #lasting = new Map<number, Lasting>();
+  readonly #lasting = new Map<number, ActiveFault>();
   readonly #lastMs = new Map<string, number>();
   #number = 0;
 
-  constructor(cluster: SimulatedCluster, tell: Tell) {
+  constructor(cluster: SimulatedCluster, report: EventReporter) {
     this.#cluster = cluster;
-    this.#tell = tell;
+    this.#report = report;
   }
 
   /** When the host, nimbus or ZooKeeper was last in trouble, in virtual ms. While they are in trouble, that is now. */
-  troubledMs(host: string): number {
+  getLastFaultMs(host: string): number {
     const { world, nimbusHosts, zooKeeper } = this.#cluster;
     const concerned = [host, ...nimbusHosts, ...zooKeeper.hosts];
     if ([...this.#lasting.values()].some((each) => concerned.includes(each.host))) return world.nowMs;
@@ -47,13 +47,13 @@ export class Disturber {
   }
 
   begin(planned: PlannedFault): void {
-    const target = this.#target(planned);
+    const target = this.#pickTarget(planned);
     if (target === null) return;
     const { fault, victim, forMs, detail } = planned;
     const { world } = this.#cluster;
     const skewMs = fault === "clock-skew" ? Math.round((detail * 2 - 1) * skewMsMax) : null;
     this.counts.set(fault, (this.counts.get(fault) ?? 0) + 1);
-    this.#tell(target.host, {
+    this.#report(target.host, {
       event: "fault",
       fault,
       victim,
@@ -61,7 +61,7 @@ export class Disturber {
       ...(skewMs === null ? {} : { skewMs }),
       ...(target.port === undefined ? {} : { port: target.port }),
     });
-    const undo = this.#act(planned, target, skewMs ?? 0);
+    const undo = this.#inject(planned, target, skewMs ?? 0);
     this.#lastMs.set(target.host, world.nowMs);
     if (undo === null) return;
     const number = ++this.#number;
@@ -70,58 +70,58 @@ export class Disturber {
       if (!this.#lasting.delete(number)) return;
       undo();
       this.#lastMs.set(target.host, world.nowMs);
-      this.#tell(target.host, { event: "fault-over", fault, victim });
+      this.#report(target.host, { event: "fault-over", fault, victim });
     });
   }
 
   /** Causes a fault that lasts until `heal`. Nothing happens when the named process does not run. */
-  byHand({ verb, host, port, peer }: Act): void {
+  injectManual({ verb, host, port, peer }: Action): void {
     const { world, workers, zooKeeper, hosts } = this.#cluster;
     const worker = workers.find((each) => each.host === host && each.port === port);
-    const target = port === undefined ? this.#cluster.daemon(host) : (worker?.process ?? null);
+    const target = port === undefined ? this.#cluster.findDaemon(host) : (worker?.process ?? null);
     const fault = verb === "kill" ? "crash" : verb === "pause" ? "pause" : "partition";
     if (fault !== "partition" && (target === null || (fault === "pause" && target.stopped))) return;
-    const victim = port === undefined ? this.#cluster.roleOf(host) : "worker";
+    const victim = port === undefined ? this.#cluster.getRole(host) : "worker";
     const details = { ...(port === undefined ? {} : { port }), ...(peer === undefined ? {} : { peer }) };
     this.counts.set(fault, (this.counts.get(fault) ?? 0) + 1);
-    this.#tell(host, { event: "fault", fault, victim, forMs: null, ...details });
+    this.#report(host, { event: "fault", fault, victim, forMs: null, ...details });
     this.#lastMs.set(host, world.nowMs);
     const pid = target?.pid ?? 0;
     const peers = fault !== "partition" ? [] : peer === undefined ? [...hosts, "client"] : [peer];
     let undo = () => world.resume(pid);
     if (fault === "pause") world.pause(pid);
-    else if (fault === "partition") undo = this.#cut(host, peers, false);
+    else if (fault === "partition") undo = this.#partition(host, peers, false);
     else {
       world.kill(pid);
       // A supervisor starts its worker again.
       if (victim === "worker") return;
       undo = () => (victim === "zookeeper" ? zooKeeper.start(host) : this.#cluster.start(host));
     }
-    this.#lasting.set(++this.#number, { host, undo, byHand: { fault, victim, peers } });
+    this.#lasting.set(++this.#number, { host, undo, manual: { fault, victim, peers } });
   }
 
   /** True: `heal` would do something for this host. */
   canHeal(host: string): boolean {
-    return [...this.#lasting.values()].some((each) => each.host === host && each.byHand !== undefined);
+    return [...this.#lasting.values()].some((each) => each.host === host && each.manual !== undefined);
   }
 
   /** Ends the faults that were caused by hand on this host. */
   heal(host: string): void {
     const { world } = this.#cluster;
-    for (const [number, { host: where, undo, byHand }] of this.#lasting) {
-      if (where !== host || byHand === undefined) continue;
+    for (const [number, { host: where, undo, manual }] of this.#lasting) {
+      if (where !== host || manual === undefined) continue;
       this.#lasting.delete(number);
       undo();
       this.#lastMs.set(host, world.nowMs);
-      this.#tell(host, { event: "fault-over", fault: byHand.fault, victim: byHand.victim });
+      this.#report(host, { event: "fault-over", fault: manual.fault, victim: manual.victim });
     }
     // Another host's partition may include this one, and that goes on.
     for (const other of this.#lasting.values())
-      if (other.byHand?.peers.includes(host) === true) world.partition([other.host], [host]);
+      if (other.manual?.peers.includes(host) === true) world.partition([other.host], [host]);
   }
 
   /** Ends all faults at once. From now on everything that should run does. */
-  cease(): void {
+  healAll(): void {
     const { world, nimbusHosts, supervisorHosts, zooKeeper } = this.#cluster;
     for (const { host, undo } of this.#lasting.values()) {
       undo();
@@ -138,11 +138,11 @@ export class Disturber {
   }
 
   /** Returns null when nobody can have this fault now. */
-  #target({ victim, which }: PlannedFault): Target | null {
+  #pickTarget({ victim, which }: PlannedFault): Target | null {
     const { nimbusHosts, supervisorHosts, zooKeeper, workers, world } = this.#cluster;
-    const one = <T>(all: readonly T[]): T | undefined => all[Math.floor(which * all.length)];
+    const pickOne = <T>(all: readonly T[]): T | undefined => all[Math.floor(which * all.length)];
     if (victim === "worker") {
-      const worker = one(workers);
+      const worker = pickOne(workers);
       return worker === undefined ? null : { host: worker.host, port: worker.port, pids: [worker.process.pid] };
     }
     const hosts: Readonly<Record<Exclude<Victim, "worker">, readonly string[]>> = {
@@ -153,9 +153,9 @@ export class Disturber {
     };
     // A host that is in trouble gets no further faults.
     const troubled = new Set([...this.#lasting.values()].map(({ host }) => host));
-    const host = one(hosts[victim].filter((each) => !troubled.has(each)));
+    const host = pickOne(hosts[victim].filter((each) => !troubled.has(each)));
     if (host === undefined || !world.host(host).up) return null;
-    const daemon = this.#cluster.daemon(host);
+    const daemon = this.#cluster.findDaemon(host);
     const pids =
       victim === "node"
         ? world.processes.filter((process) => process.host.name === host).map(({ pid }) => pid)
@@ -166,7 +166,7 @@ export class Disturber {
   }
 
   /** Causes the fault. Returns what ends it, or null when it ends by itself. */
-  #act({ fault, victim, detail }: PlannedFault, target: Target, skewMs: number): (() => void) | null {
+  #inject({ fault, victim, detail }: PlannedFault, target: Target, skewMs: number): (() => void) | null {
     const { world, zooKeeper, hosts } = this.#cluster;
     const { host, pids } = target;
     switch (fault) {
@@ -178,16 +178,16 @@ export class Disturber {
           for (const pid of pids) world.resume(pid);
         };
       case "partition":
-        return this.#cut(host, [...hosts, "client"], detail < 0.25);
+        return this.#partition(host, [...hosts, "client"], detail < 0.25);
       case "session-expiry":
-        return this.#cut(host, zooKeeper.hosts, false);
+        return this.#partition(host, zooKeeper.hosts, false);
       case "clock-skew":
         world.setClockSkew(host, skewMs);
         return () => world.setClockSkew(host, 0);
     }
   }
 
-  #cut(host: string, from: readonly string[], oneWay: boolean): () => void {
+  #partition(host: string, from: readonly string[], oneWay: boolean): () => void {
     const { world } = this.#cluster;
     const others = from.filter((other) => other !== host);
     world.partition([host], others, { oneWay });

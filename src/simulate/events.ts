@@ -6,12 +6,12 @@ export type FaultKind = (typeof faultKinds)[number];
 /** The victim of a fault. `node`: the machine and everything on it. */
 export type Victim = "nimbus" | "supervisor" | "worker" | "zookeeper" | "node";
 
-export interface Place {
+export interface SlotAddress {
   readonly host: string;
   readonly port: number;
 }
 
-export type Happening =
+export type EventBody =
   | {
       readonly event: "begun";
       readonly nodes: number;
@@ -32,16 +32,16 @@ export type Happening =
   | { readonly event: "topology-created"; readonly id: string }
   | { readonly event: "topology-status"; readonly id: string; readonly status: string }
   | { readonly event: "topology-removed"; readonly id: string }
-  | { readonly event: "assigned"; readonly id: string; readonly places: readonly Place[] }
+  | { readonly event: "assigned"; readonly id: string; readonly places: readonly SlotAddress[] }
   | {
       readonly event: "reassigned";
       readonly id: string;
-      readonly given: readonly Place[];
-      readonly taken: readonly Place[];
+      readonly given: readonly SlotAddress[];
+      readonly taken: readonly SlotAddress[];
       readonly workers: number;
     }
-  | { readonly event: "workers-started"; readonly id: string; readonly places: readonly Place[] }
-  | { readonly event: "workers-ended"; readonly id: string; readonly places: readonly Place[] }
+  | { readonly event: "workers-started"; readonly id: string; readonly places: readonly SlotAddress[] }
+  | { readonly event: "workers-ended"; readonly id: string; readonly places: readonly SlotAddress[] }
   | { readonly event: "tuples-flow"; readonly id: string }
   | {
       readonly event: "fault";
@@ -62,7 +62,7 @@ export type Happening =
   | { readonly event: "violation"; readonly what: string };
 
 /** `atMs`: virtual time since the beginning. `who`: a host, `cluster` or `student`. */
-export type SimulationEvent = { readonly atMs: number; readonly who: string } & Happening;
+export type SimulationEvent = { readonly atMs: number; readonly who: string } & EventBody;
 
 /** One check, and how often it was made. */
 export type Check =

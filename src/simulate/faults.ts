@@ -45,11 +45,11 @@ export function planFaults(random: SeededRandom, options: FaultPlanOptions): Pla
   if (kinds.length === 0) return [];
   const streams = Math.min(streamsMax, Math.max(1, Math.floor(nodes / nodesPerStream)));
   const planned: PlannedFault[] = [];
-  for (let stream = 0; stream < streams; stream++) planned.push(...oneStream(random, options, stream > 0));
+  for (let stream = 0; stream < streams; stream++) planned.push(...planStream(random, options, stream > 0));
   return planned.sort((a, b) => a.startMs - b.startMs);
 }
 
-function oneStream(random: SeededRandom, options: FaultPlanOptions, onNodes: boolean): PlannedFault[] {
+function planStream(random: SeededRandom, options: FaultPlanOptions, onNodes: boolean): PlannedFault[] {
   const { kinds, durationMs, sessionMs } = options;
   const planned: PlannedFault[] = [];
   const nextMs = () => random.between(everyMs.min, everyMs.max);

@@ -6,13 +6,13 @@ import { Assignment, gzipThrift, StormBase, SupervisorInfo } from "../wire/thrif
 import type { Proposal, SessionId, Txn, Zxid } from "../wire/zookeeper/index.ts";
 import type { RunningServer } from "../zookeeper/index.ts";
 
-export interface LedgerListener {
-  supervisorJoined(host: string): void;
-  supervisorLost(host: string): void;
+export interface StateListener {
+  onSupervisorJoined(host: string): void;
+  onSupervisorLost(host: string): void;
   /** `before` is null for a new topology, `after` for a removed one. */
-  topology(id: string, before: StormBase | null, after: StormBase | null): void;
-  assignment(id: string, before: Assignment | null, after: Assignment | null): void;
-  violation(what: string): void;
+  onTopology(id: string, before: StormBase | null, after: StormBase | null): void;
+  onAssignment(id: string, before: Assignment | null, after: Assignment | null): void;
+  onViolation(what: string): void;
 }
 
 /** The default of storm.zookeeper.root. */
@@ -21,7 +21,7 @@ const root = "/storm";
 const fenced = ["storms", "assignments"] as const;
 const counterOf = 2 ** 32;
 
-export class Ledger {
+export class StateTracker {
   readonly topologies = new Map<string, StormBase>();
   readonly assignments = new Map<string, Assignment>();
   /** The host of each supervisor that is there, by supervisor id. */
@@ -33,18 +33,18 @@ export class Ledger {
   assignmentWrites = 0;
   /** The sessions that wrote as leaders. */
   readonly leaders = new Set<SessionId>();
-  readonly #listener: LedgerListener;
+  readonly #listener: StateListener;
   /** The hosts of all supervisors so far. The last transaction of a supervisor deletes its node, and carries no value. */
   readonly #hosts = new Map<string, string>();
   /** The nodes of the nimbuses that want to lead, and the session of each. */
   readonly #line = new Map<string, SessionId>();
   #lastZxid: Zxid = 0;
 
-  constructor(listener: LedgerListener) {
+  constructor(listener: StateListener) {
     this.#listener = listener;
   }
 
-  hostOf(supervisorId: string): string {
+  getHost(supervisorId: string): string {
     return this.#hosts.get(supervisorId) ?? supervisorId;
   }
 
@@ -57,16 +57,16 @@ export class Ledger {
 
   #take(proposal: Proposal): void {
     const { zxid, clientId } = proposal.header;
-    const follows = zxid === this.#lastZxid + 1 || zxid % counterOf === 1;
-    if (!follows && this.#lastZxid > 0)
-      this.#listener.violation(`transactions before ${zxid.toString(16)} were not seen`);
+    const isNext = zxid === this.#lastZxid + 1 || zxid % counterOf === 1;
+    if (!isNext && this.#lastZxid > 0)
+      this.#listener.onViolation(`transactions before ${zxid.toString(16)} were not seen`);
     this.#lastZxid = zxid;
     this.transactions++;
     const before = new Map<string, Assignment | null>();
     this.#apply(proposal.txn, clientId, before);
     if (before.size === 0) return;
     this.#checkSlots();
-    for (const [id, was] of before) this.#listener.assignment(id, was, this.assignments.get(id) ?? null);
+    for (const [id, was] of before) this.#listener.onAssignment(id, was, this.assignments.get(id) ?? null);
   }
 
   #apply(txn: Txn, session: SessionId, changed: Map<string, Assignment | null>): void {
@@ -77,14 +77,14 @@ export class Ledger {
         return;
       case "create":
       case "setData":
-        this.#written(txn.path, txn.data, session, changed);
+        this.#handleWrite(txn.path, txn.data, session, changed);
         return;
       case "delete":
-        this.#written(txn.path, null, session, changed);
+        this.#handleWrite(txn.path, null, session, changed);
         return;
       case "closeSession": {
         const owned = [...this.#line].filter(([, owner]) => owner === session).map(([path]) => path);
-        for (const path of txn.paths ?? owned) this.#written(path, null, session, changed);
+        for (const path of txn.paths ?? owned) this.#handleWrite(path, null, session, changed);
         return;
       }
       case "setAcl":
@@ -95,7 +95,7 @@ export class Ledger {
   }
 
   /** `data` is null when the node was deleted. */
-  #written(path: string, data: Buffer | null, session: SessionId, changed: Map<string, Assignment | null>): void {
+  #handleWrite(path: string, data: Buffer | null, session: SessionId, changed: Map<string, Assignment | null>): void {
     const [, parent = "", name] = /^\/storm\/([^/]+)\/([^/]+)$/.exec(path) ?? [];
     if (name === undefined) return;
     if (fenced.some((each) => each === parent)) this.#checkWriter(path, session);
@@ -105,58 +105,59 @@ export class Ledger {
         else this.#line.set(path, session);
         return;
       case "supervisors":
-        this.#supervisor(name, data);
+        this.#updateSupervisor(name, data);
         return;
       case "storms":
-        this.#topology(name, data);
+        this.#updateTopology(name, data);
         return;
       case "assignments":
         if (!changed.has(name)) changed.set(name, this.assignments.get(name) ?? null);
         if (data === null) this.assignments.delete(name);
         else this.assignments.set(name, gzipThrift(Assignment).decode(data));
         this.assignmentWrites++;
-        if (data !== null && !this.topologies.has(name)) this.#listener.violation(`${name} is assigned and is no more`);
+        if (data !== null && !this.topologies.has(name))
+          this.#listener.onViolation(`${name} is assigned and is no more`);
     }
   }
 
   /** Only the candidate with the lowest number may write. Source: Curator's LeaderLatch, as Storm uses it. */
   #checkWriter(path: string, session: SessionId): void {
     this.writes++;
-    const number = (node: string) => Number(/(\d{10})$/.exec(node)?.[1] ?? Number.POSITIVE_INFINITY);
-    const [first] = [...this.#line].sort(([a], [b]) => number(a) - number(b));
+    const getSequence = (node: string) => Number(/(\d{10})$/.exec(node)?.[1] ?? Number.POSITIVE_INFINITY);
+    const [first] = [...this.#line].sort(([a], [b]) => getSequence(a) - getSequence(b));
     if (first !== undefined && first[1] === session) this.leaders.add(session);
-    else this.#listener.violation(`${path} was written by a nimbus that does not lead`);
+    else this.#listener.onViolation(`${path} was written by a nimbus that does not lead`);
   }
 
-  #supervisor(id: string, data: Buffer | null): void {
+  #updateSupervisor(id: string, data: Buffer | null): void {
     if (data === null) {
       const host = this.supervisors.get(id);
-      if (this.supervisors.delete(id) && host !== undefined) this.#listener.supervisorLost(host);
+      if (this.supervisors.delete(id) && host !== undefined) this.#listener.onSupervisorLost(host);
       return;
     }
     const { hostname } = gzipThrift(SupervisorInfo).decode(data);
     this.#hosts.set(id, hostname);
     if (this.supervisors.has(id)) return;
     this.supervisors.set(id, hostname);
-    this.#listener.supervisorJoined(hostname);
+    this.#listener.onSupervisorJoined(hostname);
   }
 
-  #topology(id: string, data: Buffer | null): void {
+  #updateTopology(id: string, data: Buffer | null): void {
     const before = this.topologies.get(id) ?? null;
     const after = data === null ? null : gzipThrift(StormBase).decode(data);
     if (after === null) {
       this.topologies.delete(id);
       this.removed.add(id);
     } else this.topologies.set(id, after);
-    this.#listener.topology(id, before, after);
+    this.#listener.onTopology(id, before, after);
   }
 
   #checkSlots(): void {
     const owners = new Map<string, string>();
     for (const [id, assignment] of this.assignments) {
-      for (const slot of slotsOf(assignment)) {
+      for (const slot of listSlots(assignment)) {
         const other = owners.get(slot);
-        if (other !== undefined) this.#listener.violation(`${slot} is given to ${other} and to ${id}`);
+        if (other !== undefined) this.#listener.onViolation(`${slot} is given to ${other} and to ${id}`);
         owners.set(slot, id);
       }
     }
@@ -164,12 +165,12 @@ export class Ledger {
 }
 
 /** Returns each slot as `supervisor-id:port`. */
-export function slotsOf({ executor_node_port }: Assignment): Set<string> {
+export function listSlots({ executor_node_port }: Assignment): Set<string> {
   return new Set(executor_node_port.map(([, { node, port }]) => `${node}:${[...port][0]}`));
 }
 
 /** Returns the paths below Storm's root that still name one of these topologies. */
-export function remains(server: RunningServer["server"], ids: ReadonlySet<string>): string[] {
+export function listLeftovers(server: RunningServer["server"], ids: ReadonlySet<string>): string[] {
   const found: string[] = [];
   for (const path of server.database.tree.nodes.keys()) {
     if (!path.startsWith(`${root}/`)) continue;

@@ -3,36 +3,36 @@
  * happen.
  */
 import type { Assignment, StormBase } from "../wire/thrift/index.ts";
-import type { Disturber } from "./disturber.ts";
-import type { Happening, Place } from "./events.ts";
-import { Ledger, slotsOf } from "./ledger.ts";
+import type { FaultInjector } from "./disturber.ts";
+import type { EventBody, SlotAddress } from "./events.ts";
+import { listSlots, StateTracker } from "./ledger.ts";
 import type { SimulatedCluster, WorkerProcess } from "./simulated-cluster.ts";
 
-export const lookMs = 5;
+export const pollIntervalMs = 5;
 const workersEveryMs = 500;
 /** On a large cluster, one line reports everything that happened to workers of a topology within this time. */
 const gatherMs = 1000;
-const eachToldMax = 20;
+const reportEachMax = 20;
 
-interface Gathered {
+interface WorkerEventBatch {
   readonly event: "workers-started" | "workers-ended";
   readonly id: string;
-  readonly places: Place[];
+  readonly places: SlotAddress[];
 }
 
 export class Observer {
-  readonly ledger: Ledger;
+  readonly tracker: StateTracker;
   readonly violations = new Set<string>();
   /** Acked sentences since the last `forgetAcks`, by topology. */
   readonly acked = new Map<string, number>();
   ackedInAll = 0;
   /** Called after each look. Looks happen at the same moments in every run. */
-  afterLook: (() => void) | null = null;
+  afterPoll: (() => void) | null = null;
   readonly #cluster: SimulatedCluster;
-  readonly #disturber: Disturber;
-  readonly #tell: (who: string, happening: Happening) => void;
+  readonly #injector: FaultInjector;
+  readonly #report: (who: string, event: EventBody) => void;
   readonly #removedMs = new Map<string, number>();
-  readonly #gathered = new Map<string, Gathered>();
+  readonly #gathered = new Map<string, WorkerEventBatch>();
   #joined = 0;
   #settled = false;
   /** When there was last at most one leader. */
@@ -40,70 +40,70 @@ export class Observer {
   #leader = "";
   #ensembleLeader = "";
   /** A leader that is cut off believes for a while that it leads. The timeline tells each leadership only once. */
-  readonly #toldRoles = new WeakSet<object>();
+  readonly #reportedRoles = new WeakSet<object>();
   #workersMs = 0;
 
-  constructor(cluster: SimulatedCluster, disturber: Disturber, tell: (who: string, happening: Happening) => void) {
+  constructor(cluster: SimulatedCluster, disturber: FaultInjector, report: (who: string, event: EventBody) => void) {
     this.#cluster = cluster;
-    this.#disturber = disturber;
-    this.#tell = tell;
-    this.ledger = new Ledger({
-      supervisorJoined: (host) => this.#supervisorJoined(host),
-      supervisorLost: (host) => tell(host, { event: "supervisor-lost" }),
-      topology: (id, before, after) => this.#topology(id, before, after),
-      assignment: (id, before, after) => this.#assignment(id, before, after),
-      violation: (what) => this.violate(what),
+    this.#injector = disturber;
+    this.#report = report;
+    this.tracker = new StateTracker({
+      onSupervisorJoined: (host) => this.#onSupervisorJoined(host),
+      onSupervisorLost: (host) => report(host, { event: "supervisor-lost" }),
+      onTopology: (id, before, after) => this.#onTopology(id, before, after),
+      onAssignment: (id, before, after) => this.#onAssignment(id, before, after),
+      onViolation: (what) => this.reportViolation(what),
     });
     cluster.listener = {
-      workerStarted: (worker) => this.#worker("workers-started", worker),
-      workerEnded: (worker) => this.#worker("workers-ended", worker),
-      acked: (id) => this.#ack(id),
+      onWorkerStarted: (worker) => this.#reportWorker("workers-started", worker),
+      onWorkerEnded: (worker) => this.#reportWorker("workers-ended", worker),
+      onAcked: (id) => this.#ack(id),
     };
-    this.#lookAgain();
+    this.#schedulePoll();
   }
 
   /** Call it when all supervisors have joined: from now on each later one is reported by itself. */
-  settled(): void {
+  markSettled(): void {
     this.#settled = true;
-    this.#tell("cluster", { event: "supervisors-joined", count: this.#joined });
+    this.#report("cluster", { event: "supervisors-joined", count: this.#joined });
   }
 
-  violate(what: string): void {
+  reportViolation(what: string): void {
     if (this.violations.has(what)) return;
     this.violations.add(what);
-    this.#tell("cluster", { event: "violation", what });
+    this.#report("cluster", { event: "violation", what });
   }
 
   forgetAcks(): void {
     this.acked.clear();
   }
 
-  #lookAgain(): void {
+  #schedulePoll(): void {
     const { world } = this.#cluster;
-    world.at(world.nowMs + lookMs, () => {
-      this.#look();
-      this.afterLook?.();
-      this.#lookAgain();
+    world.at(world.nowMs + pollIntervalMs, () => {
+      this.#poll();
+      this.afterPoll?.();
+      this.#schedulePoll();
     });
   }
 
-  #look(): void {
+  #poll(): void {
     const { zooKeeper, leaders, world } = this.#cluster;
     for (const [host, server] of zooKeeper.serving) {
-      this.ledger.read(server);
+      this.tracker.read(server);
       if (server.role?.mode !== "leader" || host === this.#ensembleLeader) continue;
-      if (this.#toldRoles.has(server.role)) continue;
+      if (this.#reportedRoles.has(server.role)) continue;
       // A leader that was paused does not know yet that there is another one.
       if (zooKeeper.process(host)?.stopped === true) continue;
       this.#ensembleLeader = host;
-      this.#toldRoles.add(server.role);
-      this.#tell(host, { event: "ensemble-leader" });
+      this.#reportedRoles.add(server.role);
+      this.#report(host, { event: "ensemble-leader" });
     }
     this.#checkLeaders(leaders);
     const [leader = ""] = leaders;
     if (leader !== "" && leader !== this.#leader) {
       this.#leader = leader;
-      this.#tell(leader, { event: "nimbus-leader" });
+      this.#report(leader, { event: "nimbus-leader" });
     }
     if (world.nowMs - this.#workersMs < workersEveryMs) return;
     this.#workersMs = world.nowMs;
@@ -117,64 +117,66 @@ export class Observer {
   #checkLeaders(leaders: readonly string[]): void {
     const { world, zooKeeper } = this.#cluster;
     if (leaders.length < 2) this.#oneLeadsMs = world.nowMs;
-    else if (world.nowMs - this.#oneLeadsMs > zooKeeper.followerPatienceMs + lookMs)
-      this.violate(`${leaders.join(" and ")} lead at once`);
+    else if (world.nowMs - this.#oneLeadsMs > zooKeeper.followerTimeoutMs + pollIntervalMs)
+      this.reportViolation(`${leaders.join(" and ")} lead at once`);
   }
 
   #checkWorkers(): void {
-    const { workers, world, pace } = this.#cluster;
+    const { workers, world, timing } = this.#cluster;
     const owners = new Map<string, string>();
     for (const { host, port, topologyId } of workers) {
       const slot = `${host}:${port}`;
       const other = owners.get(slot);
-      if (other !== undefined) this.violate(`two workers run on ${slot}, of ${other} and of ${topologyId}`);
+      if (other !== undefined) this.reportViolation(`two workers run on ${slot}, of ${other} and of ${topologyId}`);
       owners.set(slot, topologyId);
       const removedMs = this.#removedMs.get(topologyId);
       if (removedMs === undefined) continue;
-      const sinceMs = world.nowMs - Math.max(removedMs, this.#disturber.troubledMs(host));
-      if (sinceMs > pace.goneMsMax)
-        this.violate(`a worker on ${slot} runs ${topologyId}, which was killed ${Math.round(sinceMs / 1000)} s ago`);
+      const sinceMs = world.nowMs - Math.max(removedMs, this.#injector.getLastFaultMs(host));
+      if (sinceMs > timing.goneMsMax)
+        this.reportViolation(
+          `a worker on ${slot} runs ${topologyId}, which was killed ${Math.round(sinceMs / 1000)} s ago`,
+        );
     }
   }
 
-  #supervisorJoined(host: string): void {
+  #onSupervisorJoined(host: string): void {
     this.#joined++;
-    if (this.#settled) this.#tell(host, { event: "supervisor-joined" });
+    if (this.#settled) this.#report(host, { event: "supervisor-joined" });
   }
 
-  #topology(id: string, before: StormBase | null, after: StormBase | null): void {
+  #onTopology(id: string, before: StormBase | null, after: StormBase | null): void {
     if (after === null) {
       this.#removedMs.set(id, this.#cluster.world.nowMs);
-      this.#tell("nimbus", { event: "topology-removed", id });
-    } else if (before === null) this.#tell("nimbus", { event: "topology-created", id });
+      this.#report("nimbus", { event: "topology-removed", id });
+    } else if (before === null) this.#report("nimbus", { event: "topology-created", id });
     else if (before.status !== after.status)
-      this.#tell("nimbus", { event: "topology-status", id, status: after.status });
+      this.#report("nimbus", { event: "topology-status", id, status: after.status });
   }
 
-  #assignment(id: string, before: Assignment | null, after: Assignment | null): void {
+  #onAssignment(id: string, before: Assignment | null, after: Assignment | null): void {
     if (after === null) return;
-    const had = before === null ? new Set<string>() : slotsOf(before);
-    const has = slotsOf(after);
-    const places = (slots: Iterable<string>) => [...slots].map((slot) => this.#place(slot)).sort(inOrder);
+    const had = before === null ? new Set<string>() : listSlots(before);
+    const has = listSlots(after);
+    const toAddresses = (slots: Iterable<string>) => [...slots].map((slot) => this.#toAddress(slot)).sort(compareSlots);
     if (before === null || before.executor_node_port.length === 0) {
-      this.#tell("nimbus", { event: "assigned", id, places: places(has) });
+      this.#report("nimbus", { event: "assigned", id, places: toAddresses(has) });
       return;
     }
-    const given = places([...has].filter((slot) => !had.has(slot)));
-    const taken = places([...had].filter((slot) => !has.has(slot)));
-    this.#tell("nimbus", { event: "reassigned", id, given, taken, workers: has.size });
+    const given = toAddresses([...has].filter((slot) => !had.has(slot)));
+    const taken = toAddresses([...had].filter((slot) => !has.has(slot)));
+    this.#report("nimbus", { event: "reassigned", id, given, taken, workers: has.size });
   }
 
-  #place(slot: string): Place {
+  #toAddress(slot: string): SlotAddress {
     const at = slot.lastIndexOf(":");
-    return { host: this.ledger.hostOf(slot.slice(0, at)), port: Number(slot.slice(at + 1)) };
+    return { host: this.tracker.getHost(slot.slice(0, at)), port: Number(slot.slice(at + 1)) };
   }
 
   /** A small cluster reports each worker with its node; a large one reports a line for each topology. */
-  #worker(event: Gathered["event"], { topologyId: id, host, port }: WorkerProcess): void {
+  #reportWorker(event: WorkerEventBatch["event"], { topologyId: id, host, port }: WorkerProcess): void {
     const { world, supervisorHosts } = this.#cluster;
-    if (supervisorHosts.length <= eachToldMax) {
-      this.#tell(host, { event, id, places: [{ host, port }] });
+    if (supervisorHosts.length <= reportEachMax) {
+      this.#report(host, { event, id, places: [{ host, port }] });
       return;
     }
     const name = `${event} ${id}`;
@@ -183,11 +185,11 @@ export class Observer {
       known.places.push({ host, port });
       return;
     }
-    const gathered: Gathered = { event, id, places: [{ host, port }] };
+    const gathered: WorkerEventBatch = { event, id, places: [{ host, port }] };
     this.#gathered.set(name, gathered);
     world.at(world.nowMs + gatherMs, () => {
       this.#gathered.delete(name);
-      this.#tell("nodes", { ...gathered, places: gathered.places.sort(inOrder) });
+      this.#report("nodes", { ...gathered, places: gathered.places.sort(compareSlots) });
     });
   }
 
@@ -195,12 +197,12 @@ export class Observer {
     this.ackedInAll++;
     const count = (this.acked.get(id) ?? 0) + 1;
     this.acked.set(id, count);
-    if (count === 1) this.#tell("nodes", { event: "tuples-flow", id });
+    if (count === 1) this.#report("nodes", { event: "tuples-flow", id });
   }
 }
 
 /** Sorts node2 before node10. */
-function inOrder(a: Place, b: Place): number {
-  const number = (host: string) => Number(/\d+$/.exec(host)?.[0] ?? 0);
-  return number(a.host) - number(b.host) || a.port - b.port;
+function compareSlots(a: SlotAddress, b: SlotAddress): number {
+  const getHostNumber = (host: string) => Number(/\d+$/.exec(host)?.[0] ?? 0);
+  return getHostNumber(a.host) - getHostNumber(b.host) || a.port - b.port;
 }

@@ -6,16 +6,16 @@ import { type LogLine, type Runtime, type SimulatedProcess, SimulatedWorld } fro
 import { type RunningNimbus, startNimbus } from "../nimbus/index.ts";
 import { startSupervisor } from "../supervisor/index.ts";
 import { ClusterWorker } from "../worker/cluster/index.ts";
-import { nodeConf, type Pace } from "./cluster-conf.ts";
+import { createNodeConf, type Timing } from "./cluster-conf.ts";
 import { SimulatedZooKeeper } from "./simulated-zookeeper.ts";
-import { wordCount } from "./word-count.ts";
+import { buildWordCount } from "./word-count.ts";
 
 export interface ClusterOptions {
   readonly seed: number;
   readonly nodes: number;
   readonly nimbuses: number;
   readonly zooKeepers: number;
-  readonly pace: Pace;
+  readonly timing: Timing;
   /** Gets every line that a daemon logs. */
   readonly log?: (line: LogLine, process: SimulatedProcess) => void;
 }
@@ -29,9 +29,9 @@ export interface WorkerProcess {
 
 /** Hears of events that no znode shows. */
 export interface ClusterListener {
-  workerStarted(worker: WorkerProcess): void;
-  workerEnded(worker: WorkerProcess): void;
-  acked(topologyId: string): void;
+  onWorkerStarted(worker: WorkerProcess): void;
+  onWorkerEnded(worker: WorkerProcess): void;
+  onAcked(topologyId: string): void;
 }
 
 export class SimulatedCluster {
@@ -39,18 +39,18 @@ export class SimulatedCluster {
   readonly zooKeeper: SimulatedZooKeeper;
   readonly nimbusHosts: readonly string[];
   readonly supervisorHosts: readonly string[];
-  readonly pace: Pace;
+  readonly timing: Timing;
   listener: ClusterListener | null = null;
   readonly #daemons = new Map<string, SimulatedProcess>();
   readonly #nimbuses = new Map<string, RunningNimbus>();
   readonly #workers = new Map<number, WorkerProcess>();
 
-  constructor({ seed, nodes, nimbuses, zooKeepers, pace, log }: ClusterOptions) {
-    this.pace = pace;
+  constructor({ seed, nodes, nimbuses, zooKeepers, timing, log }: ClusterOptions) {
+    this.timing = timing;
     this.world = new SimulatedWorld({ seed, ...(log === undefined ? { logLevel: "error" } : { log }) });
     this.nimbusHosts = Array.from({ length: nimbuses }, (_, index) => `nimbus${index + 1}`);
     this.supervisorHosts = Array.from({ length: nodes }, (_, index) => `node${index + 1}`);
-    this.zooKeeper = new SimulatedZooKeeper(this.world, { size: zooKeepers, tickMs: pace.tickMs });
+    this.zooKeeper = new SimulatedZooKeeper(this.world, { size: zooKeepers, tickMs: timing.tickMs });
     this.world.registerProgram("storm-lab", (runtime, args) => this.#runWorker(runtime, args));
   }
 
@@ -60,19 +60,19 @@ export class SimulatedCluster {
   }
 
   /** Returns the kind of daemon that a host runs. */
-  roleOf(host: string): "zookeeper" | "nimbus" | "supervisor" {
+  getRole(host: string): "zookeeper" | "nimbus" | "supervisor" {
     if (this.zooKeeper.hosts.includes(host)) return "zookeeper";
     return this.nimbusHosts.includes(host) ? "nimbus" : "supervisor";
   }
 
-  conf(host: string) {
-    const { pace, nimbusHosts: nimbuses, zooKeeper } = this;
-    return nodeConf({ pace, zooKeepers: zooKeeper.hosts, nimbuses, host });
+  createConf(host: string) {
+    const { timing, nimbusHosts: nimbuses, zooKeeper } = this;
+    return createNodeConf({ timing, zooKeepers: zooKeeper.hosts, nimbuses, host });
   }
 
   /** Starts the nimbus or the supervisor of a host, unless it runs. */
   start(host: string): void {
-    if (this.daemon(host) !== null) return;
+    if (this.findDaemon(host) !== null) return;
     const isNimbus = this.nimbusHosts.includes(host);
     const process = this.world.start({
       host,
@@ -83,14 +83,16 @@ export class SimulatedCluster {
   }
 
   /** Returns the running nimbus, supervisor or ZooKeeper server of a host. */
-  daemon(host: string): SimulatedProcess | null {
+  findDaemon(host: string): SimulatedProcess | null {
     const process = this.zooKeeper.hosts.includes(host) ? this.zooKeeper.process(host) : this.#daemons.get(host);
     return process?.alive === true ? process : null;
   }
 
   /** The nimbuses that think that they lead. */
   get leaders(): readonly string[] {
-    return this.nimbusHosts.filter((host) => this.daemon(host) !== null && this.#nimbuses.get(host)?.leads === true);
+    return this.nimbusHosts.filter(
+      (host) => this.findDaemon(host) !== null && this.#nimbuses.get(host)?.leads === true,
+    );
   }
 
   /** The running workers. */
@@ -100,7 +102,7 @@ export class SimulatedCluster {
 
   async #runNimbus(runtime: Runtime, host: string): Promise<number> {
     this.#nimbuses.delete(host);
-    const running = await startNimbus({ runtime, conf: this.conf(host), hostName: host, user: "student" });
+    const running = await startNimbus({ runtime, conf: this.createConf(host), hostName: host, user: "student" });
     this.#nimbuses.set(host, running);
     await running.ended;
     return 0;
@@ -109,7 +111,7 @@ export class SimulatedCluster {
   async #runSupervisor(runtime: Runtime, host: string): Promise<number> {
     const running = await startSupervisor({
       runtime,
-      conf: this.conf(host),
+      conf: this.createConf(host),
       hostName: host,
       workerArgs: [],
       unpack: ({ fs }, archive, directory) => fs.writeFile(`${directory}/archive`, archive),
@@ -127,19 +129,19 @@ export class SimulatedCluster {
     const host = process.host.name;
     const worker: WorkerProcess = { process, host, port: Number(portText), topologyId };
     this.#workers.set(pid, worker);
-    this.listener?.workerStarted(worker);
+    this.listener?.onWorkerStarted(worker);
     void process.exited.then(() => {
       this.#workers.delete(pid);
-      this.listener?.workerEnded(worker);
+      this.listener?.onWorkerEnded(worker);
     });
     const running = new ClusterWorker({
       runtime,
-      conf: this.conf(host),
-      seat: { topologyId, node, port: Number(portText), workerId },
+      conf: this.createConf(host),
+      slot: { topologyId, node, port: Number(portText), workerId },
       loadCode: (_runtime, _directory, { bolts }) => {
         const parallelism = bolts.get("split")?.common.parallelism_hint ?? 1;
-        const topology = wordCount(parallelism, { process, acked: () => this.listener?.acked(topologyId) });
-        return Promise.resolve({ topology, codeDirectory: "/", inAuthorsWords: (text) => text });
+        const topology = buildWordCount(parallelism, { process, acked: () => this.listener?.onAcked(topologyId) });
+        return Promise.resolve({ topology, codeDirectory: "/", mapUserPaths: (text) => text });
       },
     });
     runtime.processes.onSignal("SIGTERM", () => void running.stop());

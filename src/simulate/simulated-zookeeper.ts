@@ -1,6 +1,6 @@
 /** Runs real ZooKeeper servers in a simulated world, on the hosts zk1, zk2, … They can be killed and started again. */
 import type { Runtime, SimulatedProcess, SimulatedWorld } from "../base/index.ts";
-import { loadZooKeeperServer, type RunningServer, type Standing } from "../zookeeper/index.ts";
+import { type ElectionStatus, loadZooKeeperServer, type RunningServer } from "../zookeeper/index.ts";
 
 export interface SimulatedZooKeeperOptions {
   /** Default 1: a standalone server. */
@@ -41,12 +41,12 @@ export class SimulatedZooKeeper {
   }
 
   /** How long a follower that is cut off from its leader still answers its clients' pings. Their sessions may be over by then. */
-  get followerPatienceMs(): number {
+  get followerTimeoutMs(): number {
     return syncLimit * this.#tickMs;
   }
 
   /** True: every server serves clients. */
-  get whole(): boolean {
+  get isHealthy(): boolean {
     return this.#members.every(({ process, running }) => process?.alive === true && running?.server.role != null);
   }
 
@@ -59,21 +59,21 @@ export class SimulatedZooKeeper {
   }
 
   /** The server's standing in the election; null while it is down or coming up. */
-  standing(host: string): Standing | null {
-    const { process, running } = this.#member(host);
+  getStanding(host: string): ElectionStatus | null {
+    const { process, running } = this.#getMember(host);
     return process?.alive === true ? (running?.standing() ?? null) : null;
   }
 
   process(host: string): SimulatedProcess | null {
-    return this.#member(host).process;
+    return this.#getMember(host).process;
   }
 
-  untilWhole(): Promise<void> {
-    return this.world.until(() => this.whole, { what: "every ZooKeeper server serves" });
+  waitUntilHealthy(): Promise<void> {
+    return this.world.until(() => this.isHealthy, { what: "every ZooKeeper server serves" });
   }
 
   start(host: string): void {
-    const member = this.#member(host);
+    const member = this.#getMember(host);
     if (member.process?.alive === true) return;
     member.process = this.world.start({
       host,
@@ -83,11 +83,11 @@ export class SimulatedZooKeeper {
   }
 
   kill(host: string): void {
-    const pid = this.#member(host).process?.pid;
+    const pid = this.#getMember(host).process?.pid;
     if (pid !== undefined) this.world.kill(pid);
   }
 
-  #member(host: string): Member {
+  #getMember(host: string): Member {
     const member = this.#members.find((each) => each.host === host);
     if (member === undefined) throw new Error(`no ZooKeeper server on ${host}`);
     return member;

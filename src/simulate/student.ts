@@ -1,11 +1,11 @@
 /** The student uses the cluster: submits, kills and rebalances topologies with Storm's own calls, and remembers the answers. */
-import { isStormLabError, messageOf, type Runtime, type SeededRandom } from "../base/index.ts";
+import { getErrorMessage, isStormLabError, type Runtime, type SeededRandom } from "../base/index.ts";
 import { NimbusClient, uploadFile } from "../client/index.ts";
 import { topologyToThrift } from "../code/index.ts";
 import type { StormConf } from "../conf/index.ts";
 import { AlreadyAliveException, NotAliveException } from "../wire/thrift/index.ts";
-import type { Happening } from "./events.ts";
-import { wordCount, wordCountConf } from "./word-count.ts";
+import type { EventBody } from "./events.ts";
+import { buildWordCount, wordCountConf } from "./word-count.ts";
 
 export interface StudentOptions {
   readonly runtime: Runtime;
@@ -16,10 +16,10 @@ export interface StudentOptions {
   readonly workers: number;
   /** The number of slots in the cluster. */
   readonly slots: number;
-  readonly tell: (happening: Happening) => void;
+  readonly report: (event: EventBody) => void;
 }
 
-const betweenTriesMs = 2000;
+const retryDelayMs = 2000;
 const triesMax = 60;
 const thinkMs = 4000;
 
@@ -28,11 +28,11 @@ export class Student {
    * Nimbus's last answer for each topology, as long as every call got an answer at once. A call that was repeated may be done late, and
    * twice.
    */
-  readonly told = new Map<string, "alive" | "killed">();
+  readonly confirmedStates = new Map<string, "alive" | "killed">();
   readonly #unsure = new Set<string>();
   /** Topologies that run, as far as the student knows. */
   readonly #alive = new Set<string>();
-  answers = 0;
+  responseCount = 0;
   /** Topologies whose kill was acknowledged. */
   kills = 0;
   readonly #options: StudentOptions;
@@ -48,28 +48,28 @@ export class Student {
 
   /** Submits all topologies. */
   async begin(): Promise<void> {
-    for (let each = 1; each <= this.#options.topologies; each++) await this.#submit(nameOf(each));
+    for (let each = 1; each <= this.#options.topologies; each++) await this.#submit(getTopologyName(each));
   }
 
   /** Submits one more topology, when the calls of earlier ones are answered. */
   submitAnother(): Promise<void> {
-    const { topologies, workers, slots, tell } = this.#options;
-    if ((topologies + this.#further + 1) * workers > slots) tell({ event: "no-room" });
+    const { topologies, workers, slots, report } = this.#options;
+    if ((topologies + this.#further + 1) * workers > slots) report({ event: "no-room" });
     else {
-      const name = nameOf(topologies + ++this.#further);
+      const name = getTopologyName(topologies + ++this.#further);
       this.#submitting = this.#submitting.then(() => this.#submit(name));
     }
     return this.#submitting;
   }
 
   /** Makes one call after the other for this long. The first is a kill, so every run has one. */
-  async go(forMs: number): Promise<void> {
+  async run(forMs: number): Promise<void> {
     const { runtime, random, topologies } = this.#options;
     const untilMs = runtime.clock.monotonicMs() + forMs;
     for (let turn = 0; topologies > 0 && runtime.clock.monotonicMs() < untilMs; turn++) {
       await this.#wait(thinkMs / 2 + random.below(thinkMs));
       if (runtime.clock.monotonicMs() >= untilMs) return;
-      const name = nameOf(1 + random.below(topologies));
+      const name = getTopologyName(1 + random.below(topologies));
       if (!this.#alive.has(name)) await this.#submit(name);
       else if (turn === 0 || random.below(3) === 0) await this.#kill(name);
       else await this.#rebalance(name);
@@ -77,62 +77,62 @@ export class Student {
   }
 
   /** From now on, failed calls are not repeated. */
-  hurry(): void {
+  stopRetrying(): void {
     this.#patient = false;
   }
 
   async #submit(name: string): Promise<void> {
-    const { workers, tell } = this.#options;
-    tell({ event: "submit", name, workers });
-    const topology = topologyToThrift(wordCount(workers, null).description, "word-count.ts");
+    const { workers, report } = this.#options;
+    report({ event: "submit", name, workers });
+    const topology = topologyToThrift(buildWordCount(workers, null).description, "word-count.ts");
     const jsonConf = JSON.stringify({ ...wordCountConf, "topology.workers": workers });
-    const answer = await this.#ask(name, async () => {
+    const answer = await this.#callWithRetry(name, async () => {
       const uploadedJarLocation = await uploadFile(this.#client, Buffer.from(`the code of ${name}`));
       const options = { initial_status: "ACTIVE" as const };
       await this.#client.calls.submitTopologyWithOpts({ name, uploadedJarLocation, jsonConf, topology, options });
     });
     if (answer === "done") this.#alive.add(name);
-    this.#learn(name, "alive");
+    this.#recordState(name, "alive");
   }
 
   async #kill(name: string): Promise<void> {
-    const { random, tell } = this.#options;
+    const { random, report } = this.#options;
     const waitSecs = random.below(4);
-    tell({ event: "kill", name, waitSecs });
+    report({ event: "kill", name, waitSecs });
     const options = { wait_secs: waitSecs };
-    const answer = await this.#ask(name, () => this.#client.calls.killTopologyWithOpts({ name, options }));
+    const answer = await this.#callWithRetry(name, () => this.#client.calls.killTopologyWithOpts({ name, options }));
     if (answer === "done") this.kills++;
     this.#alive.delete(name);
-    this.#learn(name, "killed");
+    this.#recordState(name, "killed");
   }
 
   async #rebalance(name: string): Promise<void> {
-    const { random, workers: most, tell } = this.#options;
+    const { random, workers: most, report } = this.#options;
     const workers = 1 + random.below(most);
-    tell({ event: "rebalance", name, workers });
+    report({ event: "rebalance", name, workers });
     const options = { wait_secs: random.below(2), num_workers: workers };
-    await this.#ask(name, () => this.#client.calls.rebalance({ name, options }));
+    await this.#callWithRetry(name, () => this.#client.calls.rebalance({ name, options }));
   }
 
-  #learn(name: string, what: "alive" | "killed"): void {
-    if (this.#unsure.has(name)) this.told.delete(name);
-    else this.told.set(name, what);
+  #recordState(name: string, what: "alive" | "killed"): void {
+    if (this.#unsure.has(name)) this.confirmedStates.delete(name);
+    else this.confirmedStates.set(name, what);
   }
 
   /** Repeats the call until nimbus answers. `unsure`: an earlier try may or may not have been done. */
-  async #ask(name: string, call: () => Promise<unknown>): Promise<"done" | "unsure"> {
+  async #callWithRetry(name: string, call: () => Promise<unknown>): Promise<"done" | "unsure"> {
     for (let tries = 1; ; tries++) {
       try {
         await call();
-        this.answers++;
+        this.responseCount++;
         return "done";
       } catch (error) {
         const answered = AlreadyAliveException.is(error) || NotAliveException.is(error) || !mayPass(error);
         this.#unsure.add(name);
-        if (answered) this.answers++;
+        if (answered) this.responseCount++;
         if (answered || tries >= triesMax || !this.#patient) return "unsure";
-        if (tries === 1) this.#options.tell({ event: "asks-again", name, why: messageOf(error) });
-        await this.#wait(betweenTriesMs);
+        if (tries === 1) this.#options.report({ event: "asks-again", name, why: getErrorMessage(error) });
+        await this.#wait(retryDelayMs);
       }
     }
   }
@@ -155,6 +155,6 @@ const passing = [
   "SL-RPC-DEADLINE",
 ] as const;
 
-function nameOf(number: number): string {
+function getTopologyName(number: number): string {
   return `word-count-${number}`;
 }

@@ -33,30 +33,30 @@ export const wordCountConf: Conf = {
 };
 
 /** The process in which the topology runs, and who hears of each acked sentence. */
-export interface Seat {
+export interface WordCountHost {
   readonly process: SimulatedProcess;
   readonly acked: () => void;
 }
 
-/** `parallelism`: that of both bolts. `seat`: null when the topology is only described, for its submission. */
-export function wordCount(parallelism: number, seat: Seat | null): StormTopology {
+/** `parallelism`: that of both bolts. `host`: null when the topology is only described, for its submission. */
+export function buildWordCount(parallelism: number, host: WordCountHost | null): StormTopology {
   const builder = new TopologyBuilder();
-  builder.setSpout("sentences", () => new SentenceSpout(seat), 1);
+  builder.setSpout("sentences", () => new SentenceSpout(host), 1);
   builder.setBolt("split", () => new SplitBolt(), parallelism).shuffleGrouping("sentences");
   builder.setBolt("count", () => new CountBolt(), parallelism).fieldsGrouping("split", ["word"]);
   return builder.createTopology();
 }
 
 class SentenceSpout extends BaseRichSpout {
-  readonly #seat: Seat | null;
+  readonly #host: WordCountHost | null;
   readonly #failed: number[] = [];
   #collector: SpoutOutputCollector | null = null;
   #next = 0;
   #dueMs = 0;
 
-  constructor(seat: Seat | null) {
+  constructor(host: WordCountHost | null) {
     super();
-    this.#seat = seat;
+    this.#host = host;
   }
 
   override declareOutputFields(declarer: OutputFieldsDeclarer): void {
@@ -68,7 +68,7 @@ class SentenceSpout extends BaseRichSpout {
   }
 
   override nextTuple(): void {
-    const nowMs = this.#seat?.process.runtime.clock.monotonicMs() ?? 0;
+    const nowMs = this.#host?.process.runtime.clock.monotonicMs() ?? 0;
     if (nowMs < this.#dueMs) return;
     this.#dueMs = nowMs + everyMs;
     const number = this.#failed.shift() ?? this.#next++;
@@ -77,7 +77,7 @@ class SentenceSpout extends BaseRichSpout {
 
   /** An ack after the process's death does not count. */
   override ack(): void {
-    if (this.#seat?.process.alive === true) this.#seat.acked();
+    if (this.#host?.process.alive === true) this.#host.acked();
   }
 
   override fail(messageId: unknown): void {

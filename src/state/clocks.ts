@@ -16,7 +16,7 @@ export interface SupervisorClock {
 }
 
 /** Returns one for each supervisor in ZooKeeper. Unreadable nodes are left out. */
-export async function supervisorClocks(client: ZooKeeperClient, root: string): Promise<SupervisorClock[]> {
+export async function readSupervisorClocks(client: ZooKeeperClient, root: string): Promise<SupervisorClock[]> {
   const paths = new Paths(root);
   const ids = (await client.getChildren(paths.base("supervisors")))?.children ?? [];
   const clocks = await Promise.all(
@@ -37,7 +37,7 @@ export async function supervisorClocks(client: ZooKeeperClient, root: string): P
 }
 
 /** Returns the time of ZooKeeper's leader, by creating a node and deleting it again. Null: there is no such root. Throws SL-ZK-NO-AUTH. */
-export async function timeOfMemory(client: ZooKeeperClient, root: string): Promise<number | null> {
+export async function readZooKeeperTime(client: ZooKeeperClient, root: string): Promise<number | null> {
   const path = new Paths(root).root;
   if ((await client.exists(path === "" ? "/" : path)) === null) return null;
   const made = await client.createWithStat(`${path}/storm-lab-doctor-`, null, { mode: "ephemeralSequential" });

@@ -1,13 +1,13 @@
 /**
  * The state of the cluster that all daemons share through ZooKeeper. Everybody may read it. Supervisors and workers write what only they
- * know. Only the leading nimbus writes everything else, through `leaderWrites`.
+ * know. Only the leading nimbus writes everything else, through `createLeaderWrites`.
  */
 import type { Runtime } from "../base/index.ts";
 import {
   Assignment,
   ClusterWorkerHeartbeat,
   Credentials,
-  compressionOf,
+  detectCompression,
   ErrorInfo,
   LogConfig,
   NimbusSummary,
@@ -17,17 +17,17 @@ import {
   SupervisorInfo,
 } from "../wire/thrift/index.ts";
 import { type AuthInfo, openZooKeeper, type ZooKeeperClient } from "../zookeeper/index.ts";
-import { type KeptNode, KeptNodes } from "./kept-nodes.ts";
+import { type PersistentNode, PersistentNodes } from "./kept-nodes.ts";
 import {
   joinLeaderLatch,
   type LeaderLatch,
   type LeaderLatchOptions,
   type Leadership,
-  latchParticipants,
+  listLatchParticipants,
 } from "./leader-latch.ts";
 import { LeaderWrites } from "./leader-writes.ts";
 import { parseNimbusInfo } from "./nimbus-info.ts";
-import { ownedNodes, ownersAcl, takeOver } from "./ownership.ts";
+import { getOwnerAclOptions, ownersAcl, takeOver } from "./ownership.ts";
 import { baseNodes, otherNodes, Paths } from "./paths.ts";
 import { StructNodes } from "./struct-nodes.ts";
 import { type Admission, admit } from "./topology-login.ts";
@@ -41,7 +41,7 @@ export interface ClusterStateOptions {
   readonly root: string;
   readonly sessionTimeoutMs: number;
   /** How long a request waits for a connection: `storm.zookeeper.connection.timeout`. */
-  readonly patienceMs: number;
+  readonly connectionTimeoutMs: number;
   /** The owner of new nodes: others may read them, but not write. Empty: everybody may write. */
   readonly auth?: readonly AuthInfo[];
   /** True: an unreadable node is an error, SL-STATE-VALUE, for callers that keep what they read before. Default: it is left out. */
@@ -66,9 +66,9 @@ const errorsKept = 10;
 /** How often a permanent node is checked, besides the times at which its value changes. */
 const keptEveryMs = 10_000;
 
-/** Connects at once. It never fails without servers; its calls do, after `patienceMs`. */
+/** Connects at once. It never fails without servers; its calls do, after `connectionTimeoutMs`. */
 export function openClusterState(runtime: Runtime, options: ClusterStateOptions): ClusterState {
-  return new ClusterState(runtime, openZooKeeper(runtime, { ...options, ...ownedNodes(options) }), options);
+  return new ClusterState(runtime, openZooKeeper(runtime, { ...options, ...getOwnerAclOptions(options) }), options);
 }
 
 /** `watch` is called once, at the next change of what was read. `id` is a topology's id. Null: the node is missing or unreadable. */
@@ -78,7 +78,7 @@ export class ClusterState implements AsyncDisposable {
   readonly #znodes: Znodes;
   readonly #structs: StructNodes;
   readonly #paths: Paths;
-  readonly #kept: KeptNodes;
+  readonly #kept: PersistentNodes;
   readonly #hasOwners: boolean;
 
   constructor(
@@ -92,7 +92,7 @@ export class ClusterState implements AsyncDisposable {
     this.#znodes = new Znodes(client);
     this.#hasOwners = (options.auth ?? []).length > 0;
     this.#structs = new StructNodes(runtime, this.#znodes, options.isStrict === true);
-    this.#kept = new KeptNodes(runtime, client, this.#znodes);
+    this.#kept = new PersistentNodes(runtime, client, this.#znodes);
   }
 
   /** Makes the nodes that every daemon of Storm makes when it starts. Throws SL-ZK-UNREACHABLE. */
@@ -107,7 +107,7 @@ export class ClusterState implements AsyncDisposable {
 
   /** Lets the workers of a Java topology use their nodes with a login of their own. It changes nothing the second time. */
   async admit(admission: Admission): Promise<void> {
-    await admit(this.#client, this.#paths, admission, await this.topologies());
+    await admit(this.#client, this.#paths, admission, await this.listTopologyIds());
   }
 
   /**
@@ -120,11 +120,11 @@ export class ClusterState implements AsyncDisposable {
 
   /** Deletes the heartbeats of Storm 2's workers, which are in gzip. While they are there, Storm 3's nimbus places nothing. */
   async forgetOldBeats(): Promise<void> {
-    for (const id of await this.#znodes.children(this.#paths.base("workerbeats")))
-      for (const name of await this.#znodes.children(this.#paths.workerBeats(id))) {
+    for (const id of await this.#znodes.listChildren(this.#paths.base("workerbeats")))
+      for (const name of await this.#znodes.listChildren(this.#paths.workerBeats(id))) {
         const path = `${this.#paths.workerBeats(id)}/${name}`;
         const data = (await this.#znodes.read(path))?.data;
-        if (data != null && compressionOf(data) === "gzip") await this.#znodes.deleteTree(path);
+        if (data != null && detectCompression(data) === "gzip") await this.#znodes.deleteTree(path);
       }
   }
 
@@ -133,86 +133,93 @@ export class ClusterState implements AsyncDisposable {
     return this.#znodes.deleteTree(this.#paths.root);
   }
 
-  topologies(watch?: () => void): Promise<string[]> {
-    return this.#znodes.children(this.#paths.base("storms"), watch);
+  listTopologyIds(watch?: () => void): Promise<string[]> {
+    return this.#znodes.listChildren(this.#paths.base("storms"), watch);
   }
 
-  async storm(id: string, watch?: () => void): Promise<StormBase | null> {
-    return (await this.versionedStorm(id, watch))?.value ?? null;
+  async getStormBase(id: string, watch?: () => void): Promise<StormBase | null> {
+    return (await this.getVersionedStormBase(id, watch))?.value ?? null;
   }
 
-  async versionedStorm(id: string, watch?: () => void): Promise<Versioned<StormBase> | null> {
+  async getVersionedStormBase(id: string, watch?: () => void): Promise<Versioned<StormBase> | null> {
     const found = await this.#structs.find(StormBase, this.#paths.storm(id), watch);
     return found === null || found.value === null ? null : { value: found.value, version: found.version };
   }
 
   /** Topologies by id. Null: the topology exists, but its data is unreadable. */
-  async storms(): Promise<Map<string, StormBase | null>> {
-    return this.#structs.all(StormBase, await this.topologies(), (id) => this.#paths.storm(id));
+  async getStormBases(): Promise<Map<string, StormBase | null>> {
+    return this.#structs.getAll(StormBase, await this.listTopologyIds(), (id) => this.#paths.storm(id));
   }
 
-  assignments(watch?: () => void): Promise<string[]> {
-    return this.#znodes.children(this.#paths.base("assignments"), watch);
+  listAssignmentIds(watch?: () => void): Promise<string[]> {
+    return this.#znodes.listChildren(this.#paths.base("assignments"), watch);
   }
 
-  assignment(id: string, watch?: () => void): Promise<Assignment | null> {
-    return this.#structs.value(Assignment, this.#paths.assignment(id), watch);
+  getAssignment(id: string, watch?: () => void): Promise<Assignment | null> {
+    return this.#structs.get(Assignment, this.#paths.assignment(id), watch);
   }
 
   /** Assignments by id. Null: an unreadable one. */
-  async allAssignments(watch?: () => void): Promise<Map<string, Assignment | null>> {
-    return this.#structs.all(Assignment, await this.assignments(watch), (id) => this.#paths.assignment(id), watch);
+  async getAssignments(watch?: () => void): Promise<Map<string, Assignment | null>> {
+    return this.#structs.getAll(
+      Assignment,
+      await this.listAssignmentIds(watch),
+      (id) => this.#paths.assignment(id),
+      watch,
+    );
   }
 
-  supervisors(watch?: () => void): Promise<string[]> {
-    return this.#znodes.children(this.#paths.base("supervisors"), watch);
+  listSupervisorIds(watch?: () => void): Promise<string[]> {
+    return this.#znodes.listChildren(this.#paths.base("supervisors"), watch);
   }
 
-  supervisorInfo(id: string, watch?: () => void): Promise<SupervisorInfo | null> {
-    return this.#structs.value(SupervisorInfo, this.#paths.supervisor(id), watch);
+  getSupervisorInfo(id: string, watch?: () => void): Promise<SupervisorInfo | null> {
+    return this.#structs.get(SupervisorInfo, this.#paths.supervisor(id), watch);
   }
 
   /** Supervisors by id. `watch` is called when a supervisor comes or goes. */
-  async supervisorInfos(watch?: () => void): Promise<Map<string, SupervisorInfo>> {
-    return this.#readable(SupervisorInfo, await this.supervisors(watch), (id) => this.#paths.supervisor(id));
+  async getSupervisorInfos(watch?: () => void): Promise<Map<string, SupervisorInfo>> {
+    return this.#filterReadable(SupervisorInfo, await this.listSupervisorIds(watch), (id) =>
+      this.#paths.supervisor(id),
+    );
   }
 
   /** `uptime_secs` is the second of its start, as in Storm's znodes. */
-  async nimbuses(): Promise<NimbusSummary[]> {
-    const ids = await this.#znodes.children(this.#paths.base("nimbuses"));
-    const found = await this.#readable(NimbusSummary, ids, (id) => this.#paths.nimbus(id));
+  async listNimbuses(): Promise<NimbusSummary[]> {
+    const ids = await this.#znodes.listChildren(this.#paths.base("nimbuses"));
+    const found = await this.#filterReadable(NimbusSummary, ids, (id) => this.#paths.nimbus(id));
     return [...found.values()];
   }
 
-  workerBeat(id: string, node: string, port: number): Promise<ClusterWorkerHeartbeat | null> {
-    return this.#structs.value(ClusterWorkerHeartbeat, this.#paths.workerBeat(id, node, port));
+  getWorkerBeat(id: string, node: string, port: number): Promise<ClusterWorkerHeartbeat | null> {
+    return this.#structs.get(ClusterWorkerHeartbeat, this.#paths.workerBeat(id, node, port));
   }
 
   /** Returns the newest errors first. */
-  async errors(id: string, component: string): Promise<ErrorInfo[]> {
+  async listErrors(id: string, component: string): Promise<ErrorInfo[]> {
     const folder = this.#paths.errors(id, component);
-    const names = await this.#znodes.children(folder);
-    const found = await this.#readable(ErrorInfo, names, (name) => `${folder}/${name}`);
+    const names = await this.#znodes.listChildren(folder);
+    const found = await this.#filterReadable(ErrorInfo, names, (name) => `${folder}/${name}`);
     // Errors of the same second are sorted by their numbers, the newest first.
     return [...found.values()].reverse().sort((a, b) => b.error_time_secs - a.error_time_secs);
   }
 
-  lastError(id: string, component: string): Promise<ErrorInfo | null> {
-    return this.#structs.value(ErrorInfo, this.#paths.lastError(id, component));
+  getLastError(id: string, component: string): Promise<ErrorInfo | null> {
+    return this.#structs.get(ErrorInfo, this.#paths.lastError(id, component));
   }
 
-  credentials(id: string, watch?: () => void): Promise<Credentials | null> {
-    return this.#structs.value(Credentials, this.#paths.credentials(id), watch);
+  getCredentials(id: string, watch?: () => void): Promise<Credentials | null> {
+    return this.#structs.get(Credentials, this.#paths.credentials(id), watch);
   }
 
   logConfig(id: string, watch?: () => void): Promise<LogConfig | null> {
-    return this.#structs.value(LogConfig, this.#paths.logConfig(id), watch);
+    return this.#structs.get(LogConfig, this.#paths.logConfig(id), watch);
   }
 
-  async profileRequests(id: string, watch?: () => void): Promise<ProfileRequest[]> {
+  async listProfileRequests(id: string, watch?: () => void): Promise<ProfileRequest[]> {
     const folder = this.#paths.profilerConfigs(id);
-    const names = await this.#znodes.children(folder, watch);
-    return [...(await this.#readable(ProfileRequest, names, (name) => `${folder}/${name}`)).values()];
+    const names = await this.#znodes.listChildren(folder, watch);
+    return [...(await this.#filterReadable(ProfileRequest, names, (name) => `${folder}/${name}`)).values()];
   }
 
   /** Later reads see everything that was written before this call. */
@@ -220,36 +227,36 @@ export class ClusterState implements AsyncDisposable {
     return this.#client.sync(this.#paths.base("storms"));
   }
 
-  blobKeys(watch?: () => void): Promise<string[]> {
-    return this.#znodes.children(this.#paths.base("blobstore"), watch);
+  listBlobKeys(watch?: () => void): Promise<string[]> {
+    return this.#znodes.listChildren(this.#paths.base("blobstore"), watch);
   }
 
-  async blobHolders(key: string, watch?: () => void): Promise<BlobHolder[]> {
-    return (await this.#znodes.children(this.#paths.blob(key), watch)).flatMap((name) => {
+  async listBlobHolders(key: string, watch?: () => void): Promise<BlobHolder[]> {
+    return (await this.#znodes.listChildren(this.#paths.blob(key), watch)).flatMap((name) => {
       const [, nimbusId = "", version] = /^(.+)-(\d+)$/.exec(name) ?? [];
       return parseNimbusInfo(nimbusId) === null ? [] : [{ nimbusId, version: Number(version) }];
     });
   }
 
   /** Returns the highest version that the blob has ever had. */
-  async blobMaxVersion(key: string): Promise<number | null> {
+  async getBlobMaxVersion(key: string): Promise<number | null> {
     const path = this.#paths.blobMaxVersion(key);
     const node = await this.#znodes.read(path);
-    return node === null ? null : this.#structs.readable(path, node, (data) => decodeVersion(data, path));
+    return node === null ? null : this.#structs.tryDecode(path, node, (data) => decodeVersion(data, path));
   }
 
   /** Returns the ids of topologies that have left data behind, running or not. */
-  async topologiesWithRemains(): Promise<Set<string>> {
+  async listIdsWithData(): Promise<Set<string>> {
     const ids = new Set<string>();
     for (const name of ["workerbeats", "errors", "backpressure"] as const) {
-      for (const id of await this.#znodes.children(this.#paths.base(name))) ids.add(id);
+      for (const id of await this.#znodes.listChildren(this.#paths.base(name))) ids.add(id);
     }
     return ids;
   }
 
   /** Returns `host:port:tlsPort` of the nimbuses that want to lead, the leader first. */
-  leaderQueue(watch?: () => void): Promise<string[]> {
-    return latchParticipants(this.#znodes, this.#paths.base("leader-lock"), watch);
+  listLeaderQueue(watch?: () => void): Promise<string[]> {
+    return listLatchParticipants(this.#znodes, this.#paths.base("leader-lock"), watch);
   }
 
   joinLeaderLatch(options: Omit<LeaderLatchOptions, "path">): LeaderLatch {
@@ -258,23 +265,23 @@ export class ClusterState implements AsyncDisposable {
   }
 
   /** Returns the writes that succeed only while this leadership holds. */
-  leaderWrites({ barrier }: Leadership): LeaderWrites {
+  createLeaderWrites({ barrier }: Leadership): LeaderWrites {
     return new LeaderWrites(new Znodes(this.#client, barrier), this.#paths, this.#hasOwners ? ownersAcl : undefined);
   }
 
   /** Keeps the supervisor's node until it is closed. `info` is called at every write. */
-  keepSupervisor(id: string, everyMs: number, info: () => SupervisorInfo): KeptNode {
+  keepSupervisor(id: string, everyMs: number, info: () => SupervisorInfo): PersistentNode {
     return this.#kept.keep(this.#paths.supervisor(id), everyMs, () => encodeValue(SupervisorInfo, info()));
   }
 
-  keepNimbus(nimbusId: string, summary: NimbusSummary): KeptNode {
+  keepNimbus(nimbusId: string, summary: NimbusSummary): PersistentNode {
     return this.#kept.keep(this.#paths.nimbus(nimbusId), keptEveryMs, () => encodeValue(NimbusSummary, summary));
   }
 
   /** Announces that a nimbus has this version of a blob, and no other. */
-  async keepBlob(key: string, nimbusId: string, version: number): Promise<KeptNode> {
+  async keepBlob(key: string, nimbusId: string, version: number): Promise<PersistentNode> {
     const path = this.#paths.blobHolder(key, nimbusId, version);
-    for (const holder of await this.blobHolders(key)) {
+    for (const holder of await this.listBlobHolders(key)) {
       const old = this.#paths.blobHolder(key, holder.nimbusId, holder.version);
       if (holder.nimbusId === nimbusId && old !== path) await this.#client.delete(old);
     }
@@ -300,7 +307,7 @@ export class ClusterState implements AsyncDisposable {
     const folder = this.#paths.errors(id, component);
     await this.#znodes.append(`${folder}/e`, bytes);
     await this.#znodes.put(this.#paths.lastError(id, component), bytes);
-    const names = await this.#znodes.children(folder);
+    const names = await this.#znodes.listChildren(folder);
     for (const name of names.slice(0, Math.max(0, names.length - errorsKept))) {
       await this.#znodes.deleteTree(`${folder}/${name}`);
     }
@@ -320,12 +327,12 @@ export class ClusterState implements AsyncDisposable {
     return this.close();
   }
 
-  async #readable<T>(
+  async #filterReadable<T>(
     type: StructType<T>,
     names: readonly string[],
     pathOf: (name: string) => string,
   ): Promise<Map<string, T>> {
-    const found = await this.#structs.all(type, names, pathOf);
+    const found = await this.#structs.getAll(type, names, pathOf);
     return new Map([...found].flatMap(([name, value]) => (value === null ? [] : [[name, value] as const])));
   }
 }

@@ -2,9 +2,9 @@
  * Follows data in ZooKeeper: reads it at once, whenever a watch fires, and at regular intervals. A watch only makes the next read sooner,
  * so a lost watch costs time and nothing else.
  */
-import { messageOf, type Runtime, type Timer } from "../base/index.ts";
+import { getErrorMessage, type Runtime, type Timer } from "../base/index.ts";
 
-export interface FollowOptions<T> {
+export interface ZnodeWatcherOptions<T> {
   /** The name of the data in the log, such as `assignments`. */
   readonly name: string;
   /** Pass `watch` to every read whose change should cause the next reading. */
@@ -14,7 +14,7 @@ export interface FollowOptions<T> {
   readonly onValue: (value: T) => void | Promise<void>;
 }
 
-export interface Following {
+export interface ZnodeWatcher {
   /** Reads again now. */
   refresh(): void;
   /** `onValue` is not called any more after this. */
@@ -24,15 +24,15 @@ export interface Following {
 /** The time between a failed reading and the next. */
 const troubleMs = 1000;
 
-export function follow<T>(runtime: Runtime, options: FollowOptions<T>): Following {
-  const follower = new Follower(runtime, options);
-  follower.refresh();
-  return follower;
+export function watchZnodes<T>(runtime: Runtime, options: ZnodeWatcherOptions<T>): ZnodeWatcher {
+  const watcher = new PollingWatcher(runtime, options);
+  watcher.refresh();
+  return watcher;
 }
 
-class Follower<T> implements Following {
+class PollingWatcher<T> implements ZnodeWatcher {
   readonly #runtime: Runtime;
-  readonly #options: FollowOptions<T>;
+  readonly #options: ZnodeWatcherOptions<T>;
   /** All reads share this function, so that the client sets the watch once. */
   readonly #watch = () => this.refresh();
   #timer: Timer | null = null;
@@ -41,7 +41,7 @@ class Follower<T> implements Following {
   #stopped = false;
   #inTrouble = false;
 
-  constructor(runtime: Runtime, options: FollowOptions<T>) {
+  constructor(runtime: Runtime, options: ZnodeWatcherOptions<T>) {
     this.#runtime = runtime;
     this.#options = options;
   }
@@ -68,7 +68,7 @@ class Follower<T> implements Following {
       await this.#options.onValue(value);
     } catch (error) {
       nextMs = Math.min(nextMs, troubleMs);
-      this.#complain(error);
+      this.#logFailure(error);
     } finally {
       this.#reading = false;
     }
@@ -77,9 +77,9 @@ class Follower<T> implements Following {
     else this.#timer = this.#runtime.timers.after(nextMs, this.#watch);
   }
 
-  #complain(error: unknown): void {
+  #logFailure(error: unknown): void {
     if (this.#inTrouble || this.#stopped) return;
     this.#inTrouble = true;
-    this.#runtime.log.warn(`Could not follow ${this.#options.name}: ${messageOf(error)}`);
+    this.#runtime.log.warn(`Could not follow ${this.#options.name}: ${getErrorMessage(error)}`);
   }
 }

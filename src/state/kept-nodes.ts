@@ -2,20 +2,20 @@
  * Keeps ephemeral nodes as long as the process wants them. They are written again in each new session and after somebody has deleted them,
  * and taken over from the session of this process's predecessor.
  */
-import { isStormLabError, messageOf, type Runtime, type Timer } from "../base/index.ts";
+import { getErrorMessage, isStormLabError, type Runtime, type Timer } from "../base/index.ts";
 import type { ZooKeeperClient, ZooKeeperSession } from "../zookeeper/index.ts";
 import { stateError } from "./state-errors.ts";
-import { parentOf, type Znodes } from "./znodes.ts";
+import { getParentPath, type Znodes } from "./znodes.ts";
 
 /** Tries for one write: it may meet the end of an older session, or lose its answer. */
 const attemptsMax = 8;
 const troubleMs = 1000;
 
-export class KeptNodes {
+export class PersistentNodes {
   readonly #runtime: Runtime;
   readonly #client: ZooKeeperClient;
   readonly #znodes: Znodes;
-  readonly #kept = new Set<KeptNode>();
+  readonly #kept = new Set<PersistentNode>();
   readonly #stopListening: () => void;
 
   constructor(runtime: Runtime, client: ZooKeeperClient, znodes: Znodes) {
@@ -23,24 +23,24 @@ export class KeptNodes {
     this.#client = client;
     this.#znodes = znodes;
     this.#stopListening = client.onState((state) => {
-      if (state === "connected") for (const each of this.#kept) each.soon();
+      if (state === "connected") for (const each of this.#kept) each.refreshSoon();
     });
   }
 
   /** `bytes` is called for every write: at once, every `everyMs`, and in every new session. */
-  keep(path: string, everyMs: number, bytes: () => Uint8Array): KeptNode {
-    const keeper: KeptNode = new KeptNode(this.#runtime, {
+  keep(path: string, everyMs: number, bytes: () => Uint8Array): PersistentNode {
+    const node: PersistentNode = new PersistentNode(this.#runtime, {
       everyMs,
       path,
       write: () => putEphemeral(this.#client, this.#znodes, path, bytes()),
       remove: async () => {
-        this.#kept.delete(keeper);
+        this.#kept.delete(node);
         await deleteOwn(this.#client, path);
       },
     });
-    this.#kept.add(keeper);
-    keeper.soon();
-    return keeper;
+    this.#kept.add(node);
+    node.refreshSoon();
+    return node;
   }
 
   /** Stops writing. The nodes stay until the session ends. */
@@ -51,27 +51,27 @@ export class KeptNodes {
   }
 }
 
-interface Keeping {
+interface PersistentNodeOptions {
   readonly path: string;
   readonly everyMs: number;
   readonly write: () => Promise<void>;
   readonly remove: () => Promise<void>;
 }
 
-export class KeptNode {
+export class PersistentNode {
   readonly #runtime: Runtime;
-  readonly #keeping: Keeping;
+  readonly #keeping: PersistentNodeOptions;
   #timer: Timer | null = null;
   #writing: Promise<void> | null = null;
   #stopped = false;
   #inTrouble = false;
 
-  constructor(runtime: Runtime, keeping: Keeping) {
+  constructor(runtime: Runtime, keeping: PersistentNodeOptions) {
     this.#runtime = runtime;
     this.#keeping = keeping;
   }
 
-  soon(): void {
+  refreshSoon(): void {
     this.refresh().catch(() => undefined);
   }
 
@@ -112,12 +112,12 @@ export class KeptNode {
     } catch (error) {
       nextMs = Math.min(nextMs, troubleMs);
       if (!this.#inTrouble && !this.#stopped) {
-        this.#runtime.log.warn(`Could not write ${this.#keeping.path}: ${messageOf(error)}`);
+        this.#runtime.log.warn(`Could not write ${this.#keeping.path}: ${getErrorMessage(error)}`);
       }
       this.#inTrouble = true;
       throw error;
     } finally {
-      if (!this.#stopped) this.#timer = this.#runtime.timers.after(nextMs, () => this.soon());
+      if (!this.#stopped) this.#timer = this.#runtime.timers.after(nextMs, () => this.refreshSoon());
     }
   }
 }
@@ -139,7 +139,7 @@ async function putEphemeral(client: ZooKeeperClient, znodes: Znodes, path: strin
 async function writeOwn(session: ZooKeeperSession, znodes: Znodes, path: string, data: Uint8Array): Promise<boolean> {
   const stat = await session.exists(path);
   if (stat === null) {
-    await znodes.makePath(parentOf(path));
+    await znodes.makePath(getParentPath(path));
     await session.create(path, data, { mode: "ephemeral" });
     return true;
   }

@@ -6,10 +6,10 @@
  * each in one transaction with a check that the node still exists.
  * Source: LeaderLatch and StandardLockInternalsDriver of Curator 5, as Storm 2.8 uses them.
  */
-import { isStormLabError, messageOf, type Runtime, type Timer } from "../base/index.ts";
+import { getErrorMessage, isStormLabError, type Runtime, type Timer } from "../base/index.ts";
 import type { Stat } from "../wire/zookeeper/index.ts";
 import type { ZooKeeperClient, ZooKeeperSession } from "../zookeeper/index.ts";
-import { newUuid } from "./uuid.ts";
+import { createUuid } from "./uuid.ts";
 import type { WriteBarrier, Znodes } from "./znodes.ts";
 
 export interface LeaderLatchOptions {
@@ -21,7 +21,7 @@ export interface LeaderLatchOptions {
 }
 
 /** A watch may be lost, so the line is also checked this often. */
-const lookMs = 5000;
+const pollMs = 5000;
 const troubleMs = 1000;
 const nodeName = /^(?:_c_[0-9a-f-]{36}-)?latch-(\d{10})$/;
 
@@ -37,9 +37,9 @@ export function joinLeaderLatch(
 }
 
 /** Returns the ids of the candidates for the lock at `path`. The first one leads. */
-export async function latchParticipants(znodes: Znodes, path: string, watch?: () => void): Promise<string[]> {
+export async function listLatchParticipants(znodes: Znodes, path: string, watch?: () => void): Promise<string[]> {
   const ids: string[] = [];
-  for (const name of inLine(await znodes.children(path, watch))) {
+  for (const name of sortCandidates(await znodes.listChildren(path, watch))) {
     const node = await znodes.read(`${path}/${name}`);
     if (node !== null && isCandidate(node.stat)) ids.push(node.data?.toString("utf8") ?? "");
   }
@@ -82,7 +82,7 @@ export class LeaderLatch {
   }
 
   /** Joins the line again at once, since the reason for leaving it is gone. */
-  queueAgain(): void {
+  requeue(): void {
     this.#quitMs = 0;
     if (this.#isOut) this.#wake();
   }
@@ -99,12 +99,12 @@ export class LeaderLatch {
     let inTrouble = false;
     while (!this.#closing.signal.aborted) {
       try {
-        await this.#candidacy();
+        await this.#runCandidacy();
         inTrouble = false;
       } catch (error) {
         if (isStormLabError(error, "SL-ZK-CLOSED")) break;
         if (!inTrouble && !this.#closing.signal.aborted) {
-          this.#runtime.log.warn(`Could not queue for the leader lock: ${messageOf(error)}`);
+          this.#runtime.log.warn(`Could not queue for the leader lock: ${getErrorMessage(error)}`);
         }
         inTrouble = true;
         await this.#pause(troubleMs);
@@ -119,7 +119,7 @@ export class LeaderLatch {
   }
 
   /** Follows one node in the line from its creation to its end. */
-  async #candidacy(): Promise<void> {
+  async #runCandidacy(): Promise<void> {
     const session = await this.#client.session();
     await this.#znodes.makePath(this.#options.path);
     if (this.#first) await this.#removeFormerSelf();
@@ -127,12 +127,12 @@ export class LeaderLatch {
     const node = await this.#enqueue(session);
     try {
       while (!this.#closing.signal.aborted && this.#quitMs === 0) {
-        const line = inLine((await session.getChildren(this.#options.path))?.children ?? []);
-        const place = line.indexOf(node);
-        if (place < 0) return;
-        const woken = this.#woken(session);
+        const line = sortCandidates((await session.getChildren(this.#options.path))?.children ?? []);
+        const position = line.indexOf(node);
+        if (position < 0) return;
+        const woken = this.#waitForWakeUp(session);
         try {
-          const watched = await this.#watchBefore(session, line.slice(0, place + 1));
+          const watched = await this.#watchBefore(session, line.slice(0, position + 1));
           if (watched === null) continue;
           if (watched === node) this.#lead(session, node);
           await woken;
@@ -152,7 +152,7 @@ export class LeaderLatch {
    */
   async #watchBefore(session: ZooKeeperSession, line: readonly string[]): Promise<string | null> {
     for (const [index, name] of [...line.slice(0, -1).reverse(), ...line.slice(-1)].entries()) {
-      const stat = await session.exists(this.#path(name), { watch: this.#watch });
+      const stat = await session.exists(this.#getPath(name), { watch: this.#watch });
       if (stat === null) return null;
       if (isCandidate(stat) || index === line.length - 1) return name;
     }
@@ -165,19 +165,19 @@ export class LeaderLatch {
    */
   async #removeFormerSelf(): Promise<void> {
     const { path, id } = this.#options;
-    for (const name of inLine(await this.#znodes.children(path))) {
-      const node = await this.#znodes.read(this.#path(name));
-      if (node?.data?.toString("utf8") === id) await this.#client.delete(this.#path(name));
+    for (const name of sortCandidates(await this.#znodes.listChildren(path))) {
+      const node = await this.#znodes.read(this.#getPath(name));
+      if (node?.data?.toString("utf8") === id) await this.#client.delete(this.#getPath(name));
     }
   }
 
   /** The node may be created even if the answer is lost. The uuid in its name finds it again, as with Curator's protection. */
   async #enqueue(session: ZooKeeperSession): Promise<string> {
-    const prefix = `_c_${newUuid(this.#runtime.random)}-latch-`;
+    const prefix = `_c_${createUuid(this.#runtime.random)}-latch-`;
     for (;;) {
       try {
         const data = Buffer.from(this.#options.id);
-        const path = await session.create(this.#path(prefix), data, { mode: "ephemeralSequential" });
+        const path = await session.create(this.#getPath(prefix), data, { mode: "ephemeralSequential" });
         return path.slice(path.lastIndexOf("/") + 1);
       } catch (error) {
         if (!isStormLabError(error, "SL-ZK-CONNECTION-LOSS")) throw error;
@@ -191,7 +191,7 @@ export class LeaderLatch {
   /** A node that cannot be deleted vanishes with its session. */
   async #leave(session: ZooKeeperSession, node: string): Promise<void> {
     try {
-      await session.delete(this.#path(node));
+      await session.delete(this.#getPath(node));
     } catch (error) {
       if (!isStormLabError(error)) throw error;
     }
@@ -199,7 +199,7 @@ export class LeaderLatch {
 
   #lead(session: ZooKeeperSession, node: string): void {
     if (this.#leadership !== null) return;
-    this.#leadership = new Leadership(session, this.#path(node));
+    this.#leadership = new Leadership(session, this.#getPath(node));
     this.#options.onGained(this.#leadership);
   }
 
@@ -209,7 +209,7 @@ export class LeaderLatch {
   }
 
   /** Resolves when the watch fires, when the session ends, when the line has to be left, or after a while. */
-  #woken(session: ZooKeeperSession): Promise<void> {
+  #waitForWakeUp(session: ZooKeeperSession): Promise<void> {
     return new Promise((resolve) => {
       const timers: Timer[] = [];
       const wake = () => {
@@ -218,7 +218,7 @@ export class LeaderLatch {
         resolve();
       };
       this.#wake = wake;
-      timers.push(this.#runtime.timers.after(lookMs, wake));
+      timers.push(this.#runtime.timers.after(pollMs, wake));
       session.ended.addEventListener("abort", wake, { once: true });
     });
   }
@@ -234,7 +234,7 @@ export class LeaderLatch {
     });
   }
 
-  #path(node: string): string {
+  #getPath(node: string): string {
     return `${this.#options.path}/${node}`;
   }
 }
@@ -284,7 +284,7 @@ export class Leadership {
 }
 
 /** Sorts the candidates by their numbers, and ignores other nodes. */
-function inLine(names: readonly string[]): string[] {
+function sortCandidates(names: readonly string[]): string[] {
   const numbered = names.flatMap((name) => {
     const number = nodeName.exec(name)?.[1];
     return number === undefined ? [] : [{ name, number }];

@@ -37,7 +37,7 @@ export class LeaderWrites {
   /** Makes the folders for what the topology's workers will report. */
   async setupTopology(id: string): Promise<void> {
     await this.#znodes.makePath(this.#paths.workerBeats(id));
-    await this.#znodes.makePath(this.#paths.errorsOf(id));
+    await this.#znodes.makePath(this.#paths.topologyErrors(id));
   }
 
   /** Returns false when the topology exists already. */
@@ -76,7 +76,7 @@ export class LeaderWrites {
       { op: "check", path: this.#paths.storm(id) },
       { op: isNew ? "create" : "setData", path: this.#paths.assignment(id), data: encodeValue(Assignment, assignment) },
     ]);
-    for (const batch of batches(parts)) if ((await this.#znodes.transact(batch)) !== null) return false;
+    for (const batch of splitIntoBatches(parts)) if ((await this.#znodes.transact(batch)) !== null) return false;
     return true;
   }
 
@@ -112,7 +112,7 @@ export class LeaderWrites {
   /** Removes what the topology's workers have left. */
   async removeRemains(id: string): Promise<void> {
     await this.#znodes.deleteTree(this.#paths.workerBeats(id));
-    await this.#znodes.deleteTree(this.#paths.errorsOf(id));
+    await this.#znodes.deleteTree(this.#paths.topologyErrors(id));
     await this.#znodes.deleteTree(this.#paths.backpressure(id));
   }
 
@@ -141,7 +141,7 @@ export class LeaderWrites {
 }
 
 /** Joins changes into transactions that ZooKeeper accepts. */
-function* batches(changes: readonly (readonly MultiPart[])[]): Iterable<readonly MultiPart[]> {
+function* splitIntoBatches(changes: readonly (readonly MultiPart[])[]): Iterable<readonly MultiPart[]> {
   let batch: MultiPart[] = [];
   let bytes = 0;
   for (const parts of changes) {

@@ -6,7 +6,7 @@ export interface NimbusInfo {
   readonly tlsPort: number;
 }
 
-export function nimbusInfoText({ host, port, tlsPort }: NimbusInfo): string {
+export function formatNimbusInfo({ host, port, tlsPort }: NimbusInfo): string {
   return `${host}:${port}:${tlsPort}`;
 }
 

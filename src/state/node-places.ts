@@ -12,15 +12,15 @@ export const localStateKeys = {
 } as const;
 
 /** Returns paths; makes nothing. */
-export class NodePlaces {
+export class NodePaths {
   /** `storm.local.dir`. */
   readonly local: string;
   /** `storm.log.dir`. */
   readonly logs: string;
 
   constructor(local: string, logs: string) {
-    this.local = trimmed(local);
-    this.logs = trimmed(logs);
+    this.local = trimTrailingSlash(local);
+    this.logs = trimTrailingSlash(logs);
   }
 
   get supervisorState(): string {
@@ -68,7 +68,7 @@ export const stormDistFiles = {
   conf: "stormconf.ser",
 } as const;
 
-function trimmed(folder: string): string {
+function trimTrailingSlash(folder: string): string {
   return folder.length > 1 ? folder.replace(/\/+$/, "") : folder;
 }
 

@@ -12,7 +12,9 @@ export const ownersAcl: readonly Acl[] = [{ perms: permission.all, scheme: "auth
 const everybodyReads: readonly Acl[] = [...ownersAcl, { perms: permission.read, scheme: "world", id: "anyone" }];
 
 /** Returns the ACL for nodes that a client makes. */
-export function ownedNodes({ auth = [] }: { readonly auth?: readonly AuthInfo[] }): { readonly acl?: readonly Acl[] } {
+export function getOwnerAclOptions({ auth = [] }: { readonly auth?: readonly AuthInfo[] }): {
+  readonly acl?: readonly Acl[];
+} {
   return auth.length === 0 ? {} : { acl: everybodyReads };
 }
 

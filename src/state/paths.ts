@@ -1,5 +1,5 @@
 /** The paths of Storm 2.8 in ZooKeeper. No other room writes such a path. Source: ClusterUtils and Nimbus of Storm 2.8.8. */
-import { urlEncoded } from "../base/index.ts";
+import { urlEncode } from "../base/index.ts";
 
 /** The nodes below `storm.zookeeper.root` that every daemon makes when it starts. */
 export const baseNodes = [
@@ -25,7 +25,7 @@ export const otherNodes = [
 ] as const;
 
 /** The part of a ProfileRequest that its path holds: host, port, and Storm's name of the action. */
-interface RequestOfWorker {
+interface ProfileRequestKey {
   readonly nodeInfo: { readonly node: string; readonly port: ReadonlySet<number> };
   readonly action: string;
 }
@@ -62,12 +62,12 @@ export class Paths {
     return `${this.workerBeats(topologyId)}/${node}-${port}`;
   }
 
-  errorsOf(topologyId: string): string {
+  topologyErrors(topologyId: string): string {
     return `${this.base("errors")}/${topologyId}`;
   }
 
   errors(topologyId: string, component: string): string {
-    return `${this.errorsOf(topologyId)}/${urlEncoded(component)}`;
+    return `${this.topologyErrors(topologyId)}/${urlEncode(component)}`;
   }
 
   lastError(topologyId: string, component: string): string {
@@ -103,7 +103,7 @@ export class Paths {
   }
 
   /** Each request has its node; a later request for the same action replaces it. */
-  profilerConfig(topologyId: string, { nodeInfo, action }: RequestOfWorker): string {
+  profilerConfig(topologyId: string, { nodeInfo, action }: ProfileRequestKey): string {
     return `${this.profilerConfigs(topologyId)}/${nodeInfo.node}_${[...nodeInfo.port][0]}_${action}`;
   }
 

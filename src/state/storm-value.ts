@@ -18,17 +18,22 @@ import {
   wireType,
 } from "../wire/thrift/index.ts";
 
-export type Readable = string | number | boolean | readonly Readable[] | { readonly [name: string]: Readable };
+export type DisplayValue =
+  | string
+  | number
+  | boolean
+  | readonly DisplayValue[]
+  | { readonly [name: string]: DisplayValue };
 
 /** Returns null when the bytes are no Thrift struct. `path` is the znode's path under any root. */
-export function stormValue(path: string, bytes: Buffer): Readable | null {
-  const struct = structAt(path);
-  const known = struct === null ? null : knownValue(struct, bytes);
-  return known ?? anyStruct(bytes);
+export function decodeStormValue(path: string, bytes: Buffer): DisplayValue | null {
+  const struct = findStructType(path);
+  const known = struct === null ? null : decodeKnownStruct(struct, bytes);
+  return known ?? decodeAnyStruct(bytes);
 }
 
 /** Returns the struct that Storm keeps in such a znode, under any root. Null: none. */
-export function structAt(path: string): StructType<object> | null {
+export function findStructType(path: string): StructType<object> | null {
   return structsByPath.find(([pattern]) => pattern.test(path))?.[1] ?? null;
 }
 
@@ -44,9 +49,9 @@ const structsByPath: readonly (readonly [path: RegExp, struct: StructType<object
   [/\/profilerconfigs\/[^/]+\/[^/]+$/, ProfileRequest],
 ];
 
-function knownValue(struct: StructType<object>, bytes: Buffer): Readable | null {
+function decodeKnownStruct(struct: StructType<object>, bytes: Buffer): DisplayValue | null {
   try {
-    return readable(struct.decode(bytes));
+    return toDisplayValue(struct.decode(bytes));
   } catch (error) {
     if (isStormLabError(error)) return null;
     throw error;
@@ -54,16 +59,17 @@ function knownValue(struct: StructType<object>, bytes: Buffer): Readable | null 
 }
 
 /** Turns maps into objects. */
-function readable(value: unknown): Readable {
-  if (value instanceof Map) return entries([...value]);
-  if (value instanceof Set) return [...value].map(readable);
+function toDisplayValue(value: unknown): DisplayValue {
+  if (value instanceof Map) return toDisplayObject([...value]);
+  if (value instanceof Set) return [...value].map(toDisplayValue);
   if (value instanceof Uint8Array) return Buffer.from(value).toString("base64");
-  if (Array.isArray(value)) return value.length > 0 && value.every(isPair) ? entries(value) : value.map(readable);
+  if (Array.isArray(value))
+    return value.length > 0 && value.every(isPair) ? toDisplayObject(value) : value.map(toDisplayValue);
   if (typeof value === "object" && value !== null) {
     const fields = Object.entries(value).filter(([, field]) => field !== undefined);
-    return Object.fromEntries(fields.map(([name, field]) => [name, readable(field)]));
+    return Object.fromEntries(fields.map(([name, field]) => [name, toDisplayValue(field)]));
   }
-  return typeof value === "bigint" ? readableLong(value) : (value as Readable);
+  return typeof value === "bigint" ? toDisplayLong(value) : (value as DisplayValue);
 }
 
 /** A map whose keys are not texts is kept as a list of pairs. Storm has no lists of lists otherwise. */
@@ -72,18 +78,18 @@ function isPair(value: unknown): value is [unknown, unknown] {
 }
 
 /** Writes keys that are not texts as JSON: `[1,1]` is an executor. */
-function entries(pairs: readonly (readonly [key: unknown, value: unknown])[]): Readable {
-  return Object.fromEntries(pairs.map(([key, value]) => [keyText(key), readable(value)]));
+function toDisplayObject(pairs: readonly (readonly [key: unknown, value: unknown])[]): DisplayValue {
+  return Object.fromEntries(pairs.map(([key, value]) => [formatKey(key), toDisplayValue(value)]));
 }
 
-function keyText(key: unknown): string {
+function formatKey(key: unknown): string {
   if (typeof key === "string") return key;
-  const value = readable(key);
+  const value = toDisplayValue(key);
   const executor = typeof value === "object" && "task_start" in value && "task_end" in value;
   return JSON.stringify(executor ? [value.task_start, value.task_end] : value);
 }
 
-function anyStruct(bytes: Buffer): Readable | null {
+function decodeAnyStruct(bytes: Buffer): DisplayValue | null {
   try {
     const reader = new ThriftReader(bytes);
     const value = readStruct(reader, 0);
@@ -96,8 +102,8 @@ function anyStruct(bytes: Buffer): Readable | null {
 
 const depthMax = 32;
 
-function readStruct(reader: ThriftReader, depth: number): { readonly [name: string]: Readable } {
-  const fields: Record<string, Readable> = {};
+function readStruct(reader: ThriftReader, depth: number): { readonly [name: string]: DisplayValue } {
+  const fields: Record<string, DisplayValue> = {};
   for (let type = reader.byte(); type !== wireType.stop; type = reader.byte()) {
     const id = reader.i16();
     fields[id] = readValue(reader, type, depth + 1);
@@ -105,8 +111,8 @@ function readStruct(reader: ThriftReader, depth: number): { readonly [name: stri
   return fields;
 }
 
-function readValue(reader: ThriftReader, type: number, depth: number): Readable {
-  if (depth > depthMax) throw reader.fault(`more than ${depthMax} levels`);
+function readValue(reader: ThriftReader, type: number, depth: number): DisplayValue {
+  if (depth > depthMax) throw reader.bytesError(`more than ${depthMax} levels`);
   switch (type) {
     case wireType.bool:
       return reader.byte() !== 0;
@@ -119,7 +125,7 @@ function readValue(reader: ThriftReader, type: number, depth: number): Readable 
     case wireType.i32:
       return reader.i32();
     case wireType.i64:
-      return readableLong(reader.exactI64());
+      return toDisplayLong(reader.exactI64());
     case wireType.string: {
       const bytes = Buffer.from(reader.binary());
       const text = bytes.toString("utf8");
@@ -136,16 +142,16 @@ function readValue(reader: ThriftReader, type: number, depth: number): Readable 
     case wireType.map: {
       const count = reader.anyMapCount();
       const { keyType, valueType } = reader;
-      const pair = () =>
-        [keyText(readValue(reader, keyType, depth + 1)), readValue(reader, valueType, depth + 1)] as const;
-      return Object.fromEntries(Array.from({ length: count }, pair));
+      const readPair = () =>
+        [formatKey(readValue(reader, keyType, depth + 1)), readValue(reader, valueType, depth + 1)] as const;
+      return Object.fromEntries(Array.from({ length: count }, readPair));
     }
     default:
-      throw reader.fault(`unknown type ${type}`);
+      throw reader.bytesError(`unknown type ${type}`);
   }
 }
 
-function readableLong(value: bigint): Readable {
+function toDisplayLong(value: bigint): DisplayValue {
   const number = Number(value);
   return Number.isSafeInteger(number) ? number : String(value);
 }

@@ -2,7 +2,7 @@
  * Reads Storm's structs from znodes. Everybody who reaches ZooKeeper can write there, so a node may hold anything. Unreadable nodes are
  * left out, and logged once for each time that they were written.
  */
-import { isStormLabError, messageOf, type Runtime } from "../base/index.ts";
+import { getErrorMessage, isStormLabError, type Runtime } from "../base/index.ts";
 import type { StructType } from "../wire/thrift/index.ts";
 import type { NodeData } from "../zookeeper/index.ts";
 import { decodeValue } from "./values.ts";
@@ -36,16 +36,16 @@ export class StructNodes {
   async find<T>(type: StructType<T>, path: string, watch?: () => void): Promise<FoundStruct<T> | null> {
     const node = await this.#znodes.read(path, watch);
     if (node === null) return null;
-    return { value: this.readable(path, node, (data) => decodeValue(type, data, path)), version: node.stat.version };
+    return { value: this.tryDecode(path, node, (data) => decodeValue(type, data, path)), version: node.stat.version };
   }
 
   /** Returns null when there is no such node, or it is unreadable. */
-  async value<T>(type: StructType<T>, path: string, watch?: () => void): Promise<T | null> {
+  async get<T>(type: StructType<T>, path: string, watch?: () => void): Promise<T | null> {
     return (await this.find(type, path, watch))?.value ?? null;
   }
 
   /** Returns the existing nodes by name. Null: an unreadable one. */
-  async all<T>(
+  async getAll<T>(
     type: StructType<T>,
     names: readonly string[],
     pathOf: (name: string) => string,
@@ -55,19 +55,19 @@ export class StructNodes {
     return new Map(names.flatMap((name, index) => (found[index] == null ? [] : [[name, found[index].value] as const])));
   }
 
-  readable<T>(path: string, { data, stat }: NodeData, read: (data: Buffer | null) => T): T | null {
+  tryDecode<T>(path: string, { data, stat }: NodeData, read: (data: Buffer | null) => T): T | null {
     try {
       const value = read(data);
       this.#named.delete(path);
       return value;
     } catch (error) {
       if (this.#isStrict || !isStormLabError(error, "SL-STATE-VALUE")) throw error;
-      this.leaveOut(path, stat.mzxid, messageOf(error));
+      this.logSkipped(path, stat.mzxid, getErrorMessage(error));
       return null;
     }
   }
 
-  leaveOut(path: string, writtenBy: number | bigint, why: string): void {
+  logSkipped(path: string, writtenBy: number | bigint, why: string): void {
     if (this.#named.get(path) === writtenBy) return;
     this.#named.delete(path);
     this.#named.set(path, writtenBy);

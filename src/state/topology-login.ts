@@ -4,15 +4,15 @@
  */
 import { createHmac } from "node:crypto";
 import { isStormLabError, must } from "../base/index.ts";
-import { topologyNameOf } from "../topology/index.ts";
+import { parseTopologyName } from "../topology/index.ts";
 import { type Acl, permission } from "../wire/zookeeper/index.ts";
-import { digestId, type ZooKeeperClient } from "../zookeeper/index.ts";
+import { computeDigestId, type ZooKeeperClient } from "../zookeeper/index.ts";
 import { ownersAcl } from "./ownership.ts";
 import type { Paths } from "./paths.ts";
 
 export interface Admission {
   readonly topologyId: string;
-  /** The result of `topologyLogin`. */
+  /** The result of `deriveTopologyLogin`. */
   readonly login: string;
   /** `transactional.zookeeper.root`. */
   readonly transactionalRoot: string;
@@ -25,8 +25,8 @@ const userPrefix = "topology-";
 const attemptsMax = 8;
 
 /** Returns `user:password`. Each node computes the same from the cluster's own login, so it is stored nowhere. */
-export function topologyLogin(clusterLogin: string, topologyId: string): string {
-  const name = topologyNameOf(topologyId);
+export function deriveTopologyLogin(clusterLogin: string, topologyId: string): string {
+  const name = parseTopologyName(topologyId);
   return `${userPrefix}${encodeURIComponent(name)}:${createHmac("sha256", clusterLogin).update(name).digest("hex")}`;
 }
 
@@ -37,9 +37,11 @@ export async function admit(
   { topologyId, login, transactionalRoot, components }: Admission,
   active: readonly string[],
 ): Promise<void> {
-  const id = must(digestId(login), "a login with a user");
-  const others = new Set(active.map((each) => userOf(topologyLogin("", each))).filter((user) => user !== userOf(id)));
-  const stays = (entry: Acl) => entry.scheme === "world" || others.has(userOf(entry.id));
+  const id = must(computeDigestId(login), "a login with a user");
+  const others = new Set(
+    active.map((each) => getUser(deriveTopologyLogin("", each))).filter((user) => user !== getUser(id)),
+  );
+  const shouldKeep = (entry: Acl) => entry.scheme === "world" || others.has(getUser(entry.id));
   const grant = async (path: string, perms: number, isTree: boolean): Promise<void> => {
     for (let attempt = 1; ; attempt++) {
       const found = await client.getAcl(path);
@@ -49,7 +51,7 @@ export async function admit(
       const names = isTree ? ((await client.getChildren(path))?.children ?? []) : [];
       await Promise.all(names.map((name) => grant(`${path}/${name}`, perms, true)));
       try {
-        const acl = [...ownersAcl, ...found.acl.filter(stays), { perms, scheme: "digest", id }];
+        const acl = [...ownersAcl, ...found.acl.filter(shouldKeep), { perms, scheme: "digest", id }];
         return void (await client.setAcl(path, acl, found.stat.aversion));
       } catch (error) {
         if (isStormLabError(error, "SL-ZK-NO-NODE")) return;
@@ -65,12 +67,12 @@ export async function admit(
     grant(paths.root || "/", permission.read, false),
     grant(paths.credentials(topologyId), permission.read, false),
     grant(transactionalRoot, permission.read | permission.create, false),
-    ...[paths.workerBeats(topologyId), paths.errorsOf(topologyId), ...states].map((path) =>
+    ...[paths.workerBeats(topologyId), paths.topologyErrors(topologyId), ...states].map((path) =>
       grant(path, permission.all, true),
     ),
   ]);
 }
 
-function userOf(login: string): string {
+function getUser(login: string): string {
   return login.slice(0, login.indexOf(":"));
 }

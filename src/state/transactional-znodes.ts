@@ -5,7 +5,7 @@
 import { isStormLabError, type Runtime } from "../base/index.ts";
 import { openZooKeeper, type ZooKeeperClient } from "../zookeeper/index.ts";
 import type { ClusterStateOptions } from "./cluster-state.ts";
-import { ownedNodes } from "./ownership.ts";
+import { getOwnerAclOptions } from "./ownership.ts";
 import { stateError } from "./state-errors.ts";
 import { Znodes } from "./znodes.ts";
 
@@ -24,19 +24,19 @@ export class TransactionalZnodes {
   }
 
   async get(path: string): Promise<string | null> {
-    const node = await this.#znodes.read(this.#at(path));
-    return node === null ? null : textOf(node.data);
+    const node = await this.#znodes.read(this.#resolvePath(path));
+    return node === null ? null : decodeText(node.data);
   }
 
   set(path: string, text: string): Promise<void> {
-    return this.#znodes.put(this.#at(path), Buffer.from(text));
+    return this.#znodes.put(this.#resolvePath(path), Buffer.from(text));
   }
 
   async replace(path: string, before: string | null, after: string): Promise<boolean> {
-    const at = this.#at(path);
+    const at = this.#resolvePath(path);
     for (let attempt = 0; attempt < attemptsMax; attempt++) {
       const node = await this.#znodes.read(at);
-      const found = node === null ? null : textOf(node.data);
+      const found = node === null ? null : decodeText(node.data);
       if (found === after) return true;
       if (found !== before) return false;
       try {
@@ -53,11 +53,11 @@ export class TransactionalZnodes {
   }
 
   remove(path: string): Promise<void> {
-    return this.#znodes.deleteTree(this.#at(path));
+    return this.#znodes.deleteTree(this.#resolvePath(path));
   }
 
   list(path: string): Promise<string[]> {
-    return this.#znodes.children(this.#at(path));
+    return this.#znodes.listChildren(this.#resolvePath(path));
   }
 
   async close(): Promise<void> {
@@ -66,17 +66,17 @@ export class TransactionalZnodes {
 
   get #znodes(): Znodes {
     if (this.#opened === null) {
-      const client = openZooKeeper(this.#runtime, { ...this.#options, ...ownedNodes(this.#options) });
+      const client = openZooKeeper(this.#runtime, { ...this.#options, ...getOwnerAclOptions(this.#options) });
       this.#opened = { client, znodes: new Znodes(client) };
     }
     return this.#opened.znodes;
   }
 
-  #at(path: string): string {
+  #resolvePath(path: string): string {
     return `${this.#options.root}/${path}`;
   }
 }
 
-function textOf(data: Uint8Array | null): string {
+function decodeText(data: Uint8Array | null): string {
   return Buffer.from(data ?? []).toString();
 }

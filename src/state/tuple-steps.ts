@@ -23,17 +23,17 @@ const examples: Readonly<Record<TupleStep["step"], Readonly<Record<string, unkno
 
 /** Returns null for a line that is no step, for instance an unfinished one. */
 export function parseTupleStep(line: string): TupleStep | null {
-  let said: Record<string, unknown>;
+  let parsed: Record<string, unknown>;
   try {
-    said = Object(JSON.parse(line));
+    parsed = Object(JSON.parse(line));
   } catch {
     return null;
   }
-  if (!Object.hasOwn(examples, String(said.step))) return null;
-  const isWhole = Object.entries(examples[said.step as TupleStep["step"]]).every(([key, example]) => {
-    const value = said[key];
+  if (!Object.hasOwn(examples, String(parsed.step))) return null;
+  const isComplete = Object.entries(examples[parsed.step as TupleStep["step"]]).every(([key, example]) => {
+    const value = parsed[key];
     if (Array.isArray(example)) return Array.isArray(value) && value.every((each) => typeof each === "string");
     return typeof example === "number" ? Number.isFinite(value) : typeof value === "string";
   });
-  return isWhole ? (said as unknown as TupleStep) : null;
+  return isComplete ? (parsed as unknown as TupleStep) : null;
 }

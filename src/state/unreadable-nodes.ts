@@ -1,12 +1,12 @@
 /** Finds foreign data among Storm's znodes. Daemons ignore it, but a person may want to remove it. */
-import { isStormLabError, messageOf } from "../base/index.ts";
-import { compressionOf } from "../wire/thrift/index.ts";
+import { getErrorMessage, isStormLabError } from "../base/index.ts";
+import { detectCompression } from "../wire/thrift/index.ts";
 import type { NodeData, ZooKeeperClient } from "../zookeeper/index.ts";
 import { isHandMadeCandidate } from "./leader-latch.ts";
 import { baseNodes, otherNodes, Paths } from "./paths.ts";
-import { structAt } from "./storm-value.ts";
+import { findStructType } from "./storm-value.ts";
 import { decodeValue, decodeVersion } from "./values.ts";
-import { parentOf } from "./znodes.ts";
+import { getParentPath } from "./znodes.ts";
 
 export interface UnreadableNode {
   readonly path: string;
@@ -22,19 +22,19 @@ const depthMax = 3;
 const batch = 200;
 
 /** Searches Storm's whole tree below `root`. The result is sorted by path. */
-export async function unreadableNodes(client: ZooKeeperClient, root: string): Promise<UnreadableNode[]> {
+export async function findUnreadableNodes(client: ZooKeeperClient, root: string): Promise<UnreadableNode[]> {
   const paths = new Paths(root);
   const found: UnreadableNode[] = [];
   let level: string[] = [...baseNodes, ...otherNodes].map((name) => paths.base(name));
   for (let depth = 0; depth < depthMax; depth++) {
     const next: string[] = [];
     for (let at = 0; at < level.length; at += batch) {
-      const children = await Promise.all(level.slice(at, at + batch).map((path) => childrenOf(client, path)));
+      const children = await Promise.all(level.slice(at, at + batch).map((path) => listChildren(client, path)));
       const below = children.flat();
       const nodes = await Promise.all(below.map((path) => client.getData(path)));
       for (const [index, path] of below.entries()) {
-        const what = nodes[index] == null ? null : problemOf(paths, path, nodes[index]);
-        const isOfStorm = compressionOf(nodes[index]?.data ?? new Uint8Array()) !== null;
+        const what = nodes[index] == null ? null : findProblem(paths, path, nodes[index]);
+        const isOfStorm = detectCompression(nodes[index]?.data ?? new Uint8Array()) !== null;
         if (what !== null) found.push({ path, what, ...(isOfStorm ? { isOfStorm } : {}) });
       }
       next.push(...below);
@@ -44,24 +44,24 @@ export async function unreadableNodes(client: ZooKeeperClient, root: string): Pr
   return found.sort((a, b) => (a.path < b.path ? -1 : 1));
 }
 
-async function childrenOf(client: ZooKeeperClient, path: string): Promise<string[]> {
+async function listChildren(client: ZooKeeperClient, path: string): Promise<string[]> {
   return ((await client.getChildren(path))?.children ?? []).map((name) => `${path}/${name}`);
 }
 
 /** Returns null when nothing is wrong with the node. */
-function problemOf(paths: Paths, path: string, { data, stat }: NodeData): string | null {
+function findProblem(paths: Paths, path: string, { data, stat }: NodeData): string | null {
   if (path.startsWith(`${paths.base("leader-lock")}/`)) {
     return isHandMadeCandidate(path, stat)
       ? `${path} is in the queue for the leader lock, but belongs to no nimbus`
       : null;
   }
-  const struct = structAt(path);
+  const struct = findStructType(path);
   try {
-    if (parentOf(path) === paths.base("blobstoremaxkeysequencenumber")) decodeVersion(data, path);
+    if (getParentPath(path) === paths.base("blobstoremaxkeysequencenumber")) decodeVersion(data, path);
     else if (struct !== null) decodeValue(struct, data, path);
     return null;
   } catch (error) {
-    if (isStormLabError(error, "SL-STATE-VALUE")) return messageOf(error);
+    if (isStormLabError(error, "SL-STATE-VALUE")) return getErrorMessage(error);
     throw error;
   }
 }

@@ -1,7 +1,7 @@
 /** Makes random ids like Java's UUID.randomUUID, for uploads, sessions, workers, supervisors and leader candidates. */
 import type { Random } from "../base/index.ts";
 
-export function newUuid(random: Random): string {
+export function createUuid(random: Random): string {
   const bytes = Buffer.from(random.bytes(16));
   bytes[6] = ((bytes[6] ?? 0) & 0x0f) | 0x40;
   bytes[8] = ((bytes[8] ?? 0) & 0x3f) | 0x80;

@@ -1,24 +1,24 @@
 /** Shows a node's data and stat: for people like ZooKeeper's own shell, and as JSON for programs. */
-import { compressionOf, unpacked } from "../wire/thrift/index.ts";
+import { decompress, detectCompression } from "../wire/thrift/index.ts";
 import type { Stat } from "../wire/zookeeper/index.ts";
-import { type Readable, stormValue } from "./storm-value.ts";
+import { type DisplayValue, decodeStormValue } from "./storm-value.ts";
 
 /** The largest size of unpacked data; it stops gzip bombs. */
 const unpackedBytesMax = 64 * 1024 * 1024;
 
 export interface DataJson {
-  readonly data: Readable | null;
+  readonly data: DisplayValue | null;
   readonly encoding: string;
 }
 
 /** `encoding` says what `data` is: utf8, base64 or thrift (an object), with gzip+ or zstd+ in front if it was packed; none: no data. */
-export function dataJson(path: string, data: Buffer | null, raw: boolean): DataJson {
+export function toDataJson(path: string, data: Buffer | null, raw: boolean): DataJson {
   if (data === null) return { data: null, encoding: "none" };
-  const plain = raw ? data : inflated(data);
-  const packed = plain === data ? "" : `${compressionOf(data)}+`;
-  const text = utf8(plain);
+  const plain = raw ? data : inflate(data);
+  const packed = plain === data ? "" : `${detectCompression(data)}+`;
+  const text = decodeUtf8(plain);
   if (text !== null) return { data: text, encoding: `${packed}utf8` };
-  const value = raw ? null : stormValue(path, plain);
+  const value = raw ? null : decodeStormValue(path, plain);
   if (value !== null) return { data: value, encoding: `${packed}thrift` };
   return { data: plain.toString("base64"), encoding: `${packed}base64` };
 }
@@ -26,27 +26,27 @@ export function dataJson(path: string, data: Buffer | null, raw: boolean): DataJ
 /**
  * Returns text with a line end, Storm's values by their names, or other bytes as a hexadecimal listing. Returns an empty text without data.
  */
-export function dataText(path: string, data: Buffer | null, raw: boolean): string {
+export function formatData(path: string, data: Buffer | null, raw: boolean): string {
   if (data === null || data.length === 0) return "";
-  const plain = raw ? data : inflated(data);
-  const text = utf8(plain);
+  const plain = raw ? data : inflate(data);
+  const text = decodeUtf8(plain);
   if (text !== null) return text.endsWith("\n") ? text : `${text}\n`;
-  const value = raw ? null : stormValue(path, plain);
-  return value === null ? hexListing(plain) : `${JSON.stringify(value, null, 2)}\n`;
+  const value = raw ? null : decodeStormValue(path, plain);
+  return value === null ? formatHexDump(plain) : `${JSON.stringify(value, null, 2)}\n`;
 }
 
 /** Returns the lines of zkCli's `stat`. */
-export function statText(stat: Stat): string {
+export function formatStat(stat: Stat): string {
   const lines = [
-    `cZxid = ${hex(stat.czxid)}`,
+    `cZxid = ${toHex(stat.czxid)}`,
     `ctime = ${new Date(stat.ctimeMs).toISOString()}`,
-    `mZxid = ${hex(stat.mzxid)}`,
+    `mZxid = ${toHex(stat.mzxid)}`,
     `mtime = ${new Date(stat.mtimeMs).toISOString()}`,
-    `pZxid = ${hex(stat.pzxid)}`,
+    `pZxid = ${toHex(stat.pzxid)}`,
     `cversion = ${stat.cversion}`,
     `dataVersion = ${stat.version}`,
     `aclVersion = ${stat.aversion}`,
-    `ephemeralOwner = ${hex(stat.ephemeralOwner)}`,
+    `ephemeralOwner = ${toHex(stat.ephemeralOwner)}`,
     `dataLength = ${stat.dataLength}`,
     `numChildren = ${stat.numChildren}`,
   ];
@@ -54,37 +54,37 @@ export function statText(stat: Stat): string {
 }
 
 /** Zxids and the owner are hexadecimal texts, times are ISO 8601. */
-export function statJson(stat: Stat): Readonly<Record<string, string | number>> {
+export function toStatJson(stat: Stat): Readonly<Record<string, string | number>> {
   return {
-    czxid: hex(stat.czxid),
-    mzxid: hex(stat.mzxid),
-    pzxid: hex(stat.pzxid),
+    czxid: toHex(stat.czxid),
+    mzxid: toHex(stat.mzxid),
+    pzxid: toHex(stat.pzxid),
     ctime: new Date(stat.ctimeMs).toISOString(),
     mtime: new Date(stat.mtimeMs).toISOString(),
     version: stat.version,
     cversion: stat.cversion,
     aversion: stat.aversion,
-    ephemeralOwner: hex(stat.ephemeralOwner),
+    ephemeralOwner: toHex(stat.ephemeralOwner),
     dataLength: stat.dataLength,
     numChildren: stat.numChildren,
   };
 }
 
-function hex(value: number | bigint): string {
+function toHex(value: number | bigint): string {
   return `0x${(typeof value === "bigint" ? BigInt.asUintN(64, value) : value).toString(16)}`;
 }
 
 /** Storm compresses its values. */
-function inflated(data: Buffer): Buffer {
+function inflate(data: Buffer): Buffer {
   try {
-    return compressionOf(data) === null ? data : unpacked("a znode", data, unpackedBytesMax);
+    return detectCompression(data) === null ? data : decompress("a znode", data, unpackedBytesMax);
   } catch {
     return data;
   }
 }
 
 /** Returns null when the bytes are no text. */
-function utf8(data: Buffer): string | null {
+function decodeUtf8(data: Buffer): string | null {
   const text = data.toString("utf8");
   // biome-ignore lint/suspicious/noControlCharactersInRegex: they are what tells bytes from text
   return /[\u0000-\u0008\u000b\u000c\u000e-\u001f\ufffd]/.test(text) ? null : text;
@@ -92,7 +92,7 @@ function utf8(data: Buffer): string | null {
 
 const listingBytesPerLine = 16;
 
-function hexListing(data: Buffer): string {
+function formatHexDump(data: Buffer): string {
   let listing = "";
   for (let at = 0; at < data.length; at += listingBytesPerLine) {
     const line = data.subarray(at, at + listingBytesPerLine);

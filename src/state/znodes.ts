@@ -39,35 +39,35 @@ export class Znodes {
   /** `watch` is called at the next change, also when the node is created. */
   async read(path: string, watch?: () => void): Promise<NodeData | null> {
     for (let attempt = 0; attempt < attemptsMax; attempt++) {
-      const found = await this.#client.getData(path, watched(watch));
+      const found = await this.#client.getData(path, toWatchOptions(watch));
       if (found !== null || watch === undefined) return found;
-      if ((await this.#client.exists(path, watched(watch))) === null) return null;
+      if ((await this.#client.exists(path, toWatchOptions(watch))) === null) return null;
     }
     return null;
   }
 
   /** Returns the names sorted; none when there is no such node. */
-  async children(path: string, watch?: () => void): Promise<string[]> {
+  async listChildren(path: string, watch?: () => void): Promise<string[]> {
     for (let attempt = 0; attempt < attemptsMax; attempt++) {
-      const found = await this.#client.getChildren(path, watched(watch));
+      const found = await this.#client.getChildren(path, toWatchOptions(watch));
       if (found !== null) return [...found.children].sort();
-      if (watch === undefined || (await this.#client.exists(path, watched(watch))) === null) return [];
+      if (watch === undefined || (await this.#client.exists(path, toWatchOptions(watch))) === null) return [];
     }
     return [];
   }
 
   /** Makes the node and its parents. An existing node is no error. */
   async makePath(path: string): Promise<void> {
-    for (const at of selfAndParents(path)) {
+    for (const at of listSelfAndParents(path)) {
       if ((await this.#client.exists(at)) !== null) continue;
-      await this.#do([{ op: "create", path: at, data: folderBytes }], { alreadyDone: "SL-ZK-NODE-EXISTS" });
+      await this.#execute([{ op: "create", path: at, data: folderBytes }], { alreadyDone: "SL-ZK-NODE-EXISTS" });
     }
   }
 
   /** Creates or overwrites a persistent node. `acl`: that of a new node. Default: the client's ACL. */
   async put(path: string, data: Uint8Array, acl?: readonly Acl[]): Promise<void> {
     for (let attempt = 0; attempt < attemptsMax; attempt++) {
-      if (await this.#do([{ op: "setData", path, data }], { otherwise: "SL-ZK-NO-NODE" })) return;
+      if (await this.#execute([{ op: "setData", path, data }], { otherwise: "SL-ZK-NO-NODE" })) return;
       if (await this.create(path, data, acl)) return;
     }
     throw stateError("SL-STATE-CONTENDED", `${path} was made and deleted by others again and again`);
@@ -83,8 +83,8 @@ export class Znodes {
       const failure = await this.#try([{ op: "create", path, data, options }]);
       if (failure === null) return true;
       if (failure.error === "SL-ZK-NODE-EXISTS") return isSame(await this.read(path), data);
-      if (failure.error !== "SL-ZK-NO-NODE") throw unexpected(failure.error, path);
-      await this.makePath(parentOf(path));
+      if (failure.error !== "SL-ZK-NO-NODE") throw unexpectedError(failure.error, path);
+      await this.makePath(getParentPath(path));
     }
     throw stateError("SL-STATE-CONTENDED", `the parents of ${path} were deleted by others again and again`);
   }
@@ -105,16 +105,16 @@ export class Znodes {
     const { operations, guards } = this.#barrier;
     const outcome = await operations.multi([...guards, { op: "setData", path, data, version }]);
     if (outcome.done) return true;
-    if (outcome.failed < guards.length) throw notLeader(path);
+    if (outcome.failed < guards.length) throw notLeaderError(path);
     if (outcome.error !== "SL-ZK-BAD-VERSION" && outcome.error !== "SL-ZK-NO-NODE") {
-      throw unexpected(outcome.error, path);
+      throw unexpectedError(outcome.error, path);
     }
     return false;
   }
 
   /** Adds a persistent node to a sequence. If the answer is lost, there may be two. */
   async append(prefix: string, data: Uint8Array): Promise<string> {
-    await this.makePath(parentOf(prefix));
+    await this.makePath(getParentPath(prefix));
     return await this.#client.create(prefix, data, { mode: "persistentSequential" });
   }
 
@@ -135,7 +135,7 @@ export class Znodes {
   }
 
   async deleteBelow(path: string): Promise<void> {
-    for (const name of await this.children(path)) await this.deleteTree(`${path}/${name}`);
+    for (const name of await this.listChildren(path)) await this.deleteTree(`${path}/${name}`);
   }
 
   /** Returns false, and deletes nothing, when one of them is gone or has children. */
@@ -143,15 +143,18 @@ export class Znodes {
     const failure = await this.#try(paths.map((path) => ({ op: "delete", path })));
     if (failure === null) return true;
     if (failure.error === "SL-ZK-NOT-EMPTY" || failure.error === "SL-ZK-NO-NODE") return false;
-    throw unexpected(failure.error, paths[0] ?? "");
+    throw unexpectedError(failure.error, paths[0] ?? "");
   }
 
   /** Returns false when the error was `otherwise`. `alreadyDone`: an error that means that the work is done. */
-  async #do(parts: readonly MultiPart[], expected: { readonly otherwise?: string; readonly alreadyDone?: string }) {
+  async #execute(
+    parts: readonly MultiPart[],
+    expected: { readonly otherwise?: string; readonly alreadyDone?: string },
+  ) {
     const failure = await this.#try(parts);
     if (failure === null || failure.error === expected.alreadyDone) return true;
     if (failure.error === expected.otherwise) return false;
-    throw unexpected(failure.error, parts[0]?.path ?? "");
+    throw unexpectedError(failure.error, parts[0]?.path ?? "");
   }
 
   /** Returns null when done, or else why not. A call whose answer is lost is repeated, so use it only for parts that may be done twice. */
@@ -161,7 +164,7 @@ export class Znodes {
       try {
         const outcome = await operations.multi([...guards, ...parts]);
         if (outcome.done) return null;
-        if (outcome.failed < guards.length) throw notLeader(parts[0]?.path ?? "");
+        if (outcome.failed < guards.length) throw notLeaderError(parts[0]?.path ?? "");
         return { failed: outcome.failed - guards.length, error: outcome.error };
       } catch (error) {
         if (!isStormLabError(error, "SL-ZK-CONNECTION-LOSS") || attempt >= attemptsMax) throw error;
@@ -170,11 +173,11 @@ export class Znodes {
   }
 }
 
-export function parentOf(path: string): string {
+export function getParentPath(path: string): string {
   return path.slice(0, Math.max(1, path.lastIndexOf("/")));
 }
 
-function* selfAndParents(path: string): Iterable<string> {
+function* listSelfAndParents(path: string): Iterable<string> {
   for (let end = path.indexOf("/", 1); end > 0; end = path.indexOf("/", end + 1)) yield path.slice(0, end);
   if (path !== "/" && path !== "") yield path;
 }
@@ -183,17 +186,17 @@ function isSame(node: NodeData | null, data: Uint8Array): boolean {
   return node !== null && Buffer.from(data).equals(node.data ?? Buffer.alloc(0));
 }
 
-function watched(watch: (() => void) | undefined) {
+function toWatchOptions(watch: (() => void) | undefined) {
   return watch === undefined ? {} : { watch };
 }
 
-function notLeader(path: string): Error {
+function notLeaderError(path: string): Error {
   return stateError(
     "SL-STATE-NOT-LEADER",
     `${path} was not written: this nimbus does not hold the leader latch any more`,
   );
 }
 
-function unexpected(error: string, path: string): Error {
+function unexpectedError(error: string, path: string): Error {
   return stateError("SL-STATE-REFUSED", `ZooKeeper refused a write to ${path}: ${error}`);
 }

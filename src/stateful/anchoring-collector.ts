@@ -7,16 +7,16 @@ export type Emit = (first: unknown, second?: unknown, third?: unknown) => readon
 export type EmitDirect = (taskId: number, first: unknown, second?: unknown, third?: unknown) => void;
 
 /** Emits without an anchor throw SL-STATEFUL-ANCHOR. `ack` replaces the collector's own. */
-export function anchoringCollector(collector: OutputCollector, ack: (tuple: Tuple) => void): OutputCollector {
+export function createAnchoringCollector(collector: OutputCollector, ack: (tuple: Tuple) => void): OutputCollector {
   const emit = collector.emit.bind(collector) as Emit;
   const emitDirect = collector.emitDirect.bind(collector) as EmitDirect;
   return {
     emit: (first: unknown, second?: unknown, third?: unknown) => {
-      if ((typeof first === "string" ? third : second) === undefined) throw unanchored();
+      if ((typeof first === "string" ? third : second) === undefined) throw unanchoredEmitError();
       return emit(first, second, third);
     },
     emitDirect: (taskId: number, first: unknown, second?: unknown, third?: unknown) => {
-      if ((typeof first === "string" ? third : second) === undefined) throw unanchored();
+      if ((typeof first === "string" ? third : second) === undefined) throw unanchoredEmitError();
       emitDirect(taskId, first, second, third);
     },
     ack,
@@ -26,7 +26,7 @@ export function anchoringCollector(collector: OutputCollector, ack: (tuple: Tupl
   };
 }
 
-function unanchored(): StormLabError {
+function unanchoredEmitError(): StormLabError {
   return new StormLabError({
     code: "SL-STATEFUL-ANCHOR",
     what: {

@@ -8,7 +8,7 @@ import type {
   TopologyContext,
   Tuple,
 } from "../topology/index.ts";
-import { anchoringCollector } from "./anchoring-collector.ts";
+import { createAnchoringCollector } from "./anchoring-collector.ts";
 import { CheckpointMarkers, declareCheckpoints, isMarker } from "./checkpoint-markers.ts";
 
 export class CheckpointForwarder extends WrappingBolt {
@@ -25,7 +25,7 @@ export class CheckpointForwarder extends WrappingBolt {
 
   prepare(conf: Conf, context: TopologyContext, collector: OutputCollector): void | Promise<void> {
     this.markers = new CheckpointMarkers(context, collector, null);
-    const anchoring = anchoringCollector(collector, (tuple) => collector.ack(tuple));
+    const anchoring = createAnchoringCollector(collector, (tuple) => collector.ack(tuple));
     return this.bolt.prepare(conf, context, anchoring);
   }
 

@@ -3,7 +3,7 @@
  * TopologyBuilder of Storm 2.8.
  */
 import { exitCodes, StormLabError } from "../base/index.ts";
-import { cyclesOf, type TopologyFrame } from "../topology/index.ts";
+import { findCycles, type TopologyFrame } from "../topology/index.ts";
 import { CheckpointForwarder } from "./checkpoint-forwarder.ts";
 import { checkpointStreamId } from "./checkpoint-markers.ts";
 import { CheckpointSpout, checkpointSpoutId } from "./checkpoint-spout.ts";
@@ -12,7 +12,7 @@ export const checkpointFrame: TopologyFrame = {
   spoutId: checkpointSpoutId,
   streamId: checkpointStreamId,
   check: (components) => {
-    const [cycle] = cyclesOf(components);
+    const [cycle] = findCycles(components);
     if (cycle !== undefined) throw onCycle(cycle);
   },
   makeSpout: () => new CheckpointSpout(),

@@ -47,8 +47,8 @@ export class CheckpointMarkers {
     // A spout that has lost its memory starts again with lower numbers; it begins with INITSTATE.
     const isStale = txid < this.#lastTxid && action !== "INITSTATE";
     if (isStale) this.#collector.ack(marker);
-    else if (this.#handle === null) this.#done(marker, action, txid);
-    else return this.#obey(this.#handle, marker, action, txid);
+    else if (this.#handle === null) this.#completeMarker(marker, action, txid);
+    else return this.#handleMarker(this.#handle, marker, action, txid);
     return undefined;
   }
 
@@ -56,10 +56,10 @@ export class CheckpointMarkers {
    * Does what the marker asks. After a failure the spout asks again, or rolls back first. An error that no repetition can cure ends the
    * worker.
    */
-  async #obey(handle: CheckpointHandler, marker: Tuple, action: CheckpointAction, txid: number): Promise<void> {
+  async #handleMarker(handle: CheckpointHandler, marker: Tuple, action: CheckpointAction, txid: number): Promise<void> {
     try {
       if (action === "INITSTATE" && txid < this.#lastTxid) await handle("ROLLBACK", txid);
-      if (await handle(action, txid)) this.#done(marker, action, txid);
+      if (await handle(action, txid)) this.#completeMarker(marker, action, txid);
       else this.#collector.fail(marker);
     } catch (thrown) {
       if (!isStormLabError(thrown) || !thrown.retriable) throw thrown;
@@ -68,7 +68,7 @@ export class CheckpointMarkers {
     }
   }
 
-  #done(marker: Tuple, action: CheckpointAction, txid: number): void {
+  #completeMarker(marker: Tuple, action: CheckpointAction, txid: number): void {
     if (action === "ROLLBACK") this.#come.clear();
     this.#lastTxid = action === "ROLLBACK" ? txid - 1 : txid;
     this.#collector.emit(checkpointStreamId, marker, [txid, action]);
@@ -76,11 +76,11 @@ export class CheckpointMarkers {
   }
 
   #isComplete(sourceTask: number, action: CheckpointAction, txid: number): boolean {
-    const asked = `${action} ${txid}`;
-    const tasks = this.#come.get(asked) ?? new Set();
-    this.#come.set(asked, tasks.add(sourceTask));
+    const key = `${action} ${txid}`;
+    const tasks = this.#come.get(key) ?? new Set();
+    this.#come.set(key, tasks.add(sourceTask));
     if (tasks.size < this.#sourceTasks) return false;
-    this.#come.delete(asked);
+    this.#come.delete(key);
     return true;
   }
 }

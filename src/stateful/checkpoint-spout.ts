@@ -9,11 +9,11 @@ import {
   type OutputFieldsDeclarer,
   type SpoutOutputCollector,
   type SystemContext,
-  systemContext,
   type TopologyContext,
+  toSystemContext,
 } from "../topology/index.ts";
 import { checkpointStreamId, declareCheckpoints } from "./checkpoint-markers.ts";
-import { actionOf, type CheckpointStep, firstStep, stepAfter } from "./checkpoint-steps.ts";
+import { type CheckpointStep, firstStep, getAction, stepAfter } from "./checkpoint-steps.ts";
 import { findState, openStateStore } from "./state-place.ts";
 import type { StateStore } from "./state-store.ts";
 
@@ -25,7 +25,7 @@ const intervalMsMin = 100;
 /** After a failure the spout waits this long, since the same may fail again, for instance while a database is away. */
 const retryMs = 100;
 /** An inactive spout gets no `nextTuple`, so it checks this often what there is to do. */
-const inactiveLookMs = 50;
+const inactivePollMs = 50;
 
 export class CheckpointSpout extends BaseRichSpout {
   private context!: SystemContext;
@@ -49,12 +49,12 @@ export class CheckpointSpout extends BaseRichSpout {
 
   /** Throws SL-STATEFUL-ACKERS. */
   override async open(conf: Conf, context: TopologyContext, collector: SpoutOutputCollector): Promise<void> {
-    if (conf["topology.acker.executors"] === 0) throw withoutAckers();
-    this.context = systemContext(context);
+    if (conf["topology.acker.executors"] === 0) throw noAckersError();
+    this.context = toSystemContext(context);
     this.collector = collector;
     this.intervalMs = Math.max(intervalMsMin, conf["topology.state.checkpoint.interval.ms"] as number);
     this.store = await openStateStore(conf, this.context);
-    this.context.atFailure(() => this.close());
+    this.context.addFailureCleanup(() => this.close());
     this.storedAt = `${await findState(this.store, context)}/step`;
     const [text] = await this.store.get([this.storedAt]);
     if (text !== undefined) this.step = JSON.parse(text) as CheckpointStep;
@@ -67,7 +67,7 @@ export class CheckpointSpout extends BaseRichSpout {
       this.collector.exhausted();
       return undefined;
     }
-    return this.goOn(nowMs);
+    return this.advance(nowMs);
   }
 
   override activate(): void {
@@ -79,10 +79,10 @@ export class CheckpointSpout extends BaseRichSpout {
    * saved, too.
    */
   override deactivate(): void {
-    const { runtime, isToldLater } = this.context;
+    const { runtime, defersTaskIds } = this.context;
     // A spout in a process of its own can only answer.
-    if (isToldLater) return;
-    this.inactive = runtime.timers.every(inactiveLookMs, () => {
+    if (defersTaskIds) return;
+    this.inactive = runtime.timers.every(inactivePollMs, () => {
       Promise.resolve(this.nextTuple()).catch((thrown: unknown) => {
         if (!this.isClosed) this.context.fail(thrown);
       });
@@ -104,7 +104,7 @@ export class CheckpointSpout extends BaseRichSpout {
     await this.store.close();
   }
 
-  private async goOn(nowMs: number): Promise<void> {
+  private async advance(nowMs: number): Promise<void> {
     this.isGoingOn = true;
     try {
       if (this.outcome === "acked") await this.stepIsDone();
@@ -126,7 +126,7 @@ export class CheckpointSpout extends BaseRichSpout {
     if (this.isClosed) return;
     this.outcome = null;
     const { txid } = this.step;
-    this.collector.emit(checkpointStreamId, [txid, actionOf(this.step, this.isRecovering)], txid);
+    this.collector.emit(checkpointStreamId, [txid, getAction(this.step, this.isRecovering)], txid);
   }
 
   private async stepIsDone(): Promise<void> {
@@ -142,7 +142,7 @@ export class CheckpointSpout extends BaseRichSpout {
   }
 }
 
-function withoutAckers(): StormLabError {
+function noAckersError(): StormLabError {
   return new StormLabError({
     code: "SL-STATEFUL-ACKERS",
     what: "a topology with stateful bolts has no ackers",

@@ -13,7 +13,7 @@ export interface CheckpointStep {
 export const firstStep: CheckpointStep = { txid: -1, phase: "COMMITTED" };
 
 /** `isRecovering`: something has failed, or the spout has just started. */
-export function actionOf({ phase }: CheckpointStep, isRecovering: boolean): CheckpointAction {
+export function getAction({ phase }: CheckpointStep, isRecovering: boolean): CheckpointAction {
   if (phase === "COMMITTING") return "COMMIT";
   if (phase === "PREPARING") return isRecovering ? "ROLLBACK" : "PREPARE";
   return isRecovering ? "INITSTATE" : "PREPARE";

@@ -2,7 +2,7 @@
 import { exitCodes, StormLabError } from "../base/index.ts";
 
 /** `what`: what is wrong with the window. */
-export function wrongWindow(what: string): StormLabError {
+export function invalidWindowError(what: string): StormLabError {
   return new StormLabError({
     code: "SL-WINDOW",
     what,
@@ -13,7 +13,7 @@ export function wrongWindow(what: string): StormLabError {
 }
 
 /** `window`: a length such as `15000 ms`. */
-export function windowAboveLimit(window: string, key: string, limit: string): StormLabError {
+export function windowLimitError(window: string, key: string, limit: string): StormLabError {
   return new StormLabError({
     code: "SL-WINDOW-LIMIT",
     what: {
@@ -32,7 +32,7 @@ export function windowAboveLimit(window: string, key: string, limit: string): St
   });
 }
 
-export function lateWithoutTime(): StormLabError {
+export function lateWithoutTimeError(): StormLabError {
   return new StormLabError({
     code: "SL-WINDOW",
     what: "a windowed bolt has a stream for late tuples, but its tuples have no time of their own",
@@ -42,7 +42,7 @@ export function lateWithoutTime(): StormLabError {
   });
 }
 
-export function wrongTimestamp(component: string, got: unknown): StormLabError {
+export function invalidTimestampError(component: string, got: unknown): StormLabError {
   return new StormLabError({
     code: "SL-WINDOW-TIMESTAMP",
     what: `the time of a tuple of "${component}" is ${String(got)}`,

@@ -39,7 +39,7 @@ export class EventTime<T> {
 
   /** Returns false when the tuple is late. */
   add(item: T, componentId: string, streamId: string, atMs: number): boolean {
-    const stream = this.#streamOf(componentId, streamId);
+    const stream = this.#getStream(componentId, streamId);
     if (atMs > stream.latestMs) stream.latestMs = atMs;
     if (atMs < this.#markMs) return false;
     this.#ahead.push({ item, atMs });
@@ -71,7 +71,7 @@ export class EventTime<T> {
     return passed.sort((a, b) => a.atMs - b.atMs);
   }
 
-  #streamOf(componentId: string, streamId: string): InputStream {
+  #getStream(componentId: string, streamId: string): InputStream {
     const known = this.#streams.find((each) => each.streamId === streamId && each.componentId === componentId);
     if (known !== undefined) return known;
     const stream = { componentId, streamId, latestMs: Number.NEGATIVE_INFINITY };

@@ -19,8 +19,8 @@ export async function openStateDatabase(context: SystemContext, address: string,
   const lastTopologyId = await transactional.get(`${node}/topology`);
   if (!isSameMachine(dataHost, host)) requireDataHost(context, parsed.path, dataHost);
   else if (lastTopologyId !== null && (await runtime.fs.stat(parsed.path)) === null) {
-    if (lastTopologyId === topologyId) throw fileGone(parsed.path, host);
-    context.reportError(fileGone(parsed.path, host));
+    if (lastTopologyId === topologyId) throw fileGoneError(parsed.path, host);
+    context.reportError(fileGoneError(parsed.path, host));
   }
   const database = await runtime.databases.open(address);
   try {
@@ -34,7 +34,7 @@ export async function openStateDatabase(context: SystemContext, address: string,
   return database;
 }
 
-function fileGone(path: string, host: string): StormLabError {
+function fileGoneError(path: string, host: string): StormLabError {
   return new StormLabError({
     code: "SL-STATEFUL-FILE-GONE",
     what: { en: `the state's file ${path} is gone from ${host}`, zh: `${host} 上保存状态的文件 ${path} 不见了` },

@@ -38,16 +38,16 @@ export async function findState(store: StateStore, context: TopologyContext): Pr
 export async function openStateStore(conf: Conf, context: SystemContext): Promise<StateStore> {
   const { runtime, topologyName } = context;
   const { HOME: home = runtime.fs.temporaryDirectory, STORM_LAB_HOME: ownFolder } = runtime.processes.environment;
-  const address = stateAddress(conf, ownFolder || `${home}/.storm-lab`, topologyName);
+  const address = getStateAddress(conf, ownFolder || `${home}/.storm-lab`, topologyName);
   if (address === null) return new MemoryStore();
   // The users of two hosts may have different home folders.
   const database = await openStateDatabase(context, address, conf[configKey] ? undefined : `~/${topologyName}`);
-  context.atFailure(() => database.close());
+  context.addFailureCleanup(() => database.close());
   return database;
 }
 
 /** Returns null for states in memory. `home`: storm-lab's folder. */
-export function stateAddress(conf: Conf, home: string, topologyName: string): string | null {
+export function getStateAddress(conf: Conf, home: string, topologyName: string): string | null {
   const named = String(conf[providerKey]);
   const provider = Object.hasOwn(providers, named) ? providers[named] : undefined;
   const config = String(conf[configKey] ?? "");
@@ -57,24 +57,24 @@ export function stateAddress(conf: Conf, home: string, topologyName: string): st
     case "sqlite":
       return config === "" ? `sqlite:${home}/state/${topologyName}.db` : config;
     case "redis":
-      return config.trimStart().startsWith("{") ? jedisAddress(config) : config || "redis://127.0.0.1:6379/0";
+      return config.trimStart().startsWith("{") ? parseJedisAddress(config) : config || "redis://127.0.0.1:6379/0";
     default:
-      throw unknownProvider(named);
+      throw unknownProviderError(named);
   }
 }
 
 /** Reads the address from the JSON text that Storm's own provider uses. */
-function jedisAddress(config: string): string {
-  const keys = parsed(config) as Readonly<Record<string, Readonly<Record<string, unknown>> | null | undefined>>;
+function parseJedisAddress(config: string): string {
+  const keys = parseConfig(config) as Readonly<Record<string, Readonly<Record<string, unknown>> | null | undefined>>;
   const other = ["jedisClusterConfig", "jedisSentinelConfig"].find((key) => keys[key] != null);
-  if (other !== undefined) throw oneServerOnly(other);
+  if (other !== undefined) throw oneServerOnlyError(other);
   const jedisPoolConfig = keys.jedisPoolConfig ?? {};
   const { host = "127.0.0.1", port = 6379, database = 0, password } = jedisPoolConfig;
   const secret = typeof password === "string" ? `:${encodeURIComponent(password)}@` : "";
   return `redis://${secret}${String(host)}:${String(port)}/${String(database)}`;
 }
 
-function parsed(config: string): unknown {
+function parseConfig(config: string): unknown {
   try {
     return JSON.parse(config);
   } catch {
@@ -89,7 +89,7 @@ function parsed(config: string): unknown {
   }
 }
 
-function oneServerOnly(key: string): StormLabError {
+function oneServerOnlyError(key: string): StormLabError {
   return new StormLabError({
     code: "SL-STATEFUL-PROVIDER",
     what: `${configKey} has ${key}, which storm-lab does not support`,
@@ -99,7 +99,7 @@ function oneServerOnly(key: string): StormLabError {
   });
 }
 
-function unknownProvider(named: string): StormLabError {
+function unknownProviderError(named: string): StormLabError {
   return new StormLabError({
     code: "SL-STATEFUL-PROVIDER",
     what: `${providerKey} is ${named}, but storm-lab does not know this provider`,

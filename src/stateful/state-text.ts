@@ -2,20 +2,20 @@
 import { exitCodes, StormLabError } from "../base/index.ts";
 
 /** Throws SL-STATEFUL-VALUE for functions, instances of classes and the like. */
-export function valueToText(value: unknown): string {
+export function serializeValue(value: unknown): string {
   return JSON.stringify(toPlain(value, ""));
 }
 
-export function valueFromText(text: string): unknown {
+export function deserializeValue(text: string): unknown {
   return JSON.parse(text, (_key, value: unknown) => {
     const isMarked = typeof value === "object" && value !== null && Object.hasOwn(value, "$");
-    return isMarked ? restored((value as { $: Marked }).$) : value;
+    return isMarked ? restoreTagged((value as { $: TaggedValue }).$) : value;
   });
 }
 
-type Marked = readonly [kind: string, content: unknown];
+type TaggedValue = readonly [kind: string, content: unknown];
 
-const mark = (kind: string, content: unknown): { $: Marked } => ({ $: [kind, content] });
+const mark = (kind: string, content: unknown): { $: TaggedValue } => ({ $: [kind, content] });
 
 function toPlain(value: unknown, path: string): unknown {
   switch (typeof value) {
@@ -31,7 +31,7 @@ function toPlain(value: unknown, path: string): unknown {
     case "object":
       return value === null ? null : objectToPlain(value, path);
     default:
-      throw wrongValue(path, `is ${value === undefined ? "undefined" : `a ${typeof value}`}`);
+      throw invalidValueError(path, `is ${value === undefined ? "undefined" : `a ${typeof value}`}`);
   }
 }
 
@@ -43,13 +43,14 @@ function objectToPlain(value: object, path: string): unknown {
   if (value instanceof Date) return mark("date", toPlain(value.getTime(), path));
   if (value instanceof Uint8Array) return mark("bytes", Buffer.from(value).toString("base64"));
   const prototype: unknown = Object.getPrototypeOf(value);
-  if (prototype !== Object.prototype && prototype !== null) throw wrongValue(path, `is a ${value.constructor.name}`);
+  if (prototype !== Object.prototype && prototype !== null)
+    throw invalidValueError(path, `is a ${value.constructor.name}`);
   const entries = Object.entries(value).map(([key, item]) => [key, toPlain(item, `${path}.${key}`)] as const);
   // An object with its own key `$` would look like such a mark.
   return Object.hasOwn(value, "$") ? mark("object", entries) : Object.fromEntries(entries);
 }
 
-function restored([kind, content]: Marked): unknown {
+function restoreTagged([kind, content]: TaggedValue): unknown {
   const list = content as readonly unknown[];
   switch (kind) {
     case "map":
@@ -69,7 +70,7 @@ function restored([kind, content]: Marked): unknown {
   }
 }
 
-function wrongValue(path: string, kind: string): StormLabError {
+function invalidValueError(path: string, kind: string): StormLabError {
   return new StormLabError({
     code: "SL-STATEFUL-VALUE",
     what: path === "" ? `a value of a state ${kind}` : `a value of a state has something at ${path} that ${kind}`,

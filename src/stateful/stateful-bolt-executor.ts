@@ -7,12 +7,12 @@ import {
   type Conf,
   type OutputCollector,
   type OutputFieldsDeclarer,
-  systemContext,
   type TopologyContext,
   type TopologyFrame,
   type Tuple,
+  toSystemContext,
 } from "../topology/index.ts";
-import { anchoringCollector } from "./anchoring-collector.ts";
+import { createAnchoringCollector } from "./anchoring-collector.ts";
 import { checkpointFrame } from "./checkpoint-frame.ts";
 import { CheckpointMarkers, declareCheckpoints, isMarker } from "./checkpoint-markers.ts";
 import type { CheckpointAction } from "./checkpoint-steps.ts";
@@ -51,7 +51,7 @@ export class StatefulBoltExecutor extends WrappingBolt<Omit<IStatefulBolt, "comp
   }
 
   async prepare(conf: Conf, context: TopologyContext, collector: OutputCollector): Promise<void> {
-    const system = systemContext(context);
+    const system = toSystemContext(context);
     this.collector = collector;
     this.markers = new CheckpointMarkers(context, collector, (action, txid) => this.take(action, txid));
     this.store = await openStateStore(conf, system);
@@ -60,16 +60,16 @@ export class StatefulBoltExecutor extends WrappingBolt<Omit<IStatefulBolt, "comp
     await this.bolt.prepare(
       conf,
       context,
-      anchoringCollector(collector, (tuple) => this.acked.push(tuple)),
+      createAnchoringCollector(collector, (tuple) => this.acked.push(tuple)),
     );
-    const { keeper } = system;
-    const kept = () => this.early.length + this.acked.length + this.prepared.length;
+    const { holder } = system;
+    const countHeld = () => this.early.length + this.acked.length + this.prepared.length;
     // The next checkpoint acks these tuples.
-    system.keeper = {
+    system.holder = {
       get size() {
-        return kept() + (keeper?.size ?? 0);
+        return countHeld() + (holder?.size ?? 0);
       },
-      letGo: () => keeper?.letGo(),
+      releaseHeld: () => holder?.releaseHeld(),
     };
   }
 

@@ -4,7 +4,7 @@
  */
 import type { KeyValueState, StateKey } from "./key-value-state.ts";
 import type { StateStore } from "./state-store.ts";
-import { valueFromText, valueToText } from "./state-text.ts";
+import { deserializeValue, serializeValue } from "./state-text.ts";
 
 /** A change under the store's key. Null: removed. */
 type Change = readonly [key: string, text: string | null];
@@ -58,7 +58,7 @@ export class StoredState<V> implements KeyValueState<StateKey, V> {
   async load(): Promise<void> {
     const texts = await this.#store.scan(this.#valuesAt);
     const entries = [...texts].map(([key, text]) => {
-      return [JSON.parse(key.slice(this.#valuesAt.length)) as StateKey, valueFromText(text) as V] as const;
+      return [JSON.parse(key.slice(this.#valuesAt.length)) as StateKey, deserializeValue(text) as V] as const;
     });
     this.#values = new Map(entries);
     this.#changed = new Set();
@@ -68,7 +68,7 @@ export class StoredState<V> implements KeyValueState<StateKey, V> {
   async prepare(txid: number): Promise<void> {
     const changes = [...this.#changed].map((key): Change => {
       const at = `${this.#valuesAt}${JSON.stringify(key)}`;
-      return [at, this.#values.has(key) ? valueToText(this.#values.get(key)) : null];
+      return [at, this.#values.has(key) ? serializeValue(this.#values.get(key)) : null];
     });
     this.#changed = new Set();
     const prepared: Prepared = { txid, changes };

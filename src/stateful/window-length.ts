@@ -1,5 +1,5 @@
 /** A window's length and slide: a number of tuples, or a time. Source: BaseWindowedBolt of Storm 2.8. */
-import { wrongWindow } from "./errors.ts";
+import { invalidWindowError } from "./errors.ts";
 
 /**
  * A number of tuples, as the length or slide of a window.
@@ -15,7 +15,8 @@ export class Count {
 
   /** Throws SL-WINDOW for anything but a whole number above 0. */
   constructor(tuples: number) {
-    if (!Number.isInteger(tuples) || tuples < 1) throw wrongWindow(`a window cannot have ${String(tuples)} tuples`);
+    if (!Number.isInteger(tuples) || tuples < 1)
+      throw invalidWindowError(`a window cannot have ${String(tuples)} tuples`);
     this.value = tuples;
   }
 
@@ -45,7 +46,7 @@ export class Duration {
   /** Throws SL-WINDOW for anything but whole milliseconds, 0 or more. */
   constructor(milliseconds: number) {
     if (!Number.isSafeInteger(milliseconds) || milliseconds < 0)
-      throw wrongWindow(`a window cannot last ${String(milliseconds)} ms`);
+      throw invalidWindowError(`a window cannot last ${String(milliseconds)} ms`);
     this.value = milliseconds;
   }
 

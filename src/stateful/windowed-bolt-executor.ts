@@ -11,20 +11,20 @@ import {
   type OutputCollector,
   type OutputFieldsDeclarer,
   type SystemContext,
-  systemContext,
   type TopologyContext,
   type Tuple,
+  toSystemContext,
 } from "../topology/index.ts";
 import { checkpointStreamId } from "./checkpoint-markers.ts";
-import { lateWithoutTime, wrongTimestamp } from "./errors.ts";
+import { invalidTimestampError, lateWithoutTimeError } from "./errors.ts";
 import { EventTime, type Timed } from "./event-time.ts";
-import { eventTimeConf, windowKeys, windowShape } from "./window-conf.ts";
+import { readEventTimeConf, readWindowShape, windowKeys } from "./window-conf.ts";
 import type { IWindowedBolt, TimestampExtractor, TupleWindow } from "./windowed-bolt.ts";
 import { WindowedCollector } from "./windowed-collector.ts";
 import { type WindowContents, Windows } from "./windows.ts";
 
 /** When the bolt's emits find no room, its next window is tried again after this time. */
-const blockedLookMs = 5;
+const blockedRetryMs = 5;
 const lateField = "late_tuple";
 
 export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt> extends WrappingBolt<B> {
@@ -38,8 +38,8 @@ export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt> exten
   private epochMs = 0;
   private watermarks: Timer | null = null;
   /** Wakes the executor when time alone ends a window, or for the next try. */
-  private look: Timer | null = null;
-  private lookMs = 0;
+  private wakeTimer: Timer | null = null;
+  private wakeAtMs = 0;
   /** Set while the bolt processes a window and has returned a promise. */
   private working: Promise<void> | null = null;
   /** True: nothing more will come. */
@@ -57,27 +57,27 @@ export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt> exten
   async prepare(conf: Conf, context: TopologyContext, collector: OutputCollector): Promise<void> {
     // Apache Storm leaves out some keys of a component's own conf.
     this.settings = { ...this.getComponentConfiguration(), ...conf };
-    this.context = systemContext(context);
+    this.context = toSystemContext(context);
     this.collector = new WindowedCollector(collector);
     const { clock } = this.context.runtime;
     this.epochMs = Math.round(clock.nowMs() - clock.monotonicMs());
     this.timestampOf = this.bolt.getTimestampExtractor();
-    if (this.timestampOf === null && this.lateStream !== null) throw lateWithoutTime();
+    if (this.timestampOf === null && this.lateStream !== null) throw lateWithoutTimeError();
     this.begin();
     if (this.eventTime !== null) {
-      const { watermarkMs } = eventTimeConf(this.settings);
+      const { watermarkMs } = readEventTimeConf(this.settings);
       this.watermarks = this.context.runtime.timers.every(watermarkMs, () =>
         this.take(this.eventTime?.advance() ?? []),
       );
     }
-    const size = () => this.windows.size + (this.eventTime?.size ?? 0);
-    this.context.keeper = {
+    const countHeld = () => this.windows.size + (this.eventTime?.size ?? 0);
+    this.context.holder = {
       get size() {
-        return size();
+        return countHeld();
       },
-      letGo: () => this.letGo(),
+      releaseHeld: () => this.releaseHeld(),
     };
-    this.context.atFailure(async () => this.stop());
+    this.context.addFailureCleanup(async () => this.stop());
     await this.bolt.prepare(conf, context, this.collector);
   }
 
@@ -85,24 +85,24 @@ export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt> exten
     const { eventTime, timestampOf } = this;
     if (eventTime !== null && timestampOf !== null) {
       const atMs: unknown = timestampOf(tuple);
-      if (!Number.isFinite(atMs)) throw wrongTimestamp(tuple.getSourceComponent(), atMs);
+      if (!Number.isFinite(atMs)) throw invalidTimestampError(tuple.getSourceComponent(), atMs);
       if (!eventTime.add(tuple, tuple.getSourceComponent(), tuple.getSourceStreamId(), atMs as number))
-        this.tooLate(tuple, atMs as number);
+        this.handleLateTuple(tuple, atMs as number);
     } else {
       this.windows.add(tuple, this.nowMs());
-      this.work();
+      this.processWindows();
     }
     return this.working ?? undefined;
   }
 
   /** Resolves when the bolt is idle. */
-  async atRest(): Promise<void> {
+  async waitUntilIdle(): Promise<void> {
     await this.working;
   }
 
   /** Starts again without a window, and fails the tuples it holds, so that they are replayed. */
   async startAnew(): Promise<void> {
-    await this.atRest();
+    await this.waitUntilIdle();
     const tuples = [...this.windows.items, ...(this.eventTime?.items ?? [])];
     this.begin();
     for (const tuple of tuples) this.collector.fail(tuple);
@@ -126,39 +126,39 @@ export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt> exten
     const isEventTime = this.timestampOf !== null;
     // Tuples of this very millisecond belong to the first window, not to one that ends now.
     const originMs = isEventTime ? 0 : this.nowMs() - 1;
-    this.windows = new Windows(windowShape(settings), originMs, (tuple) => this.collector.ack(tuple));
+    this.windows = new Windows(readWindowShape(settings), originMs, (tuple) => this.collector.ack(tuple));
     if (!isEventTime) return;
     // Checkpoint markers are not the author's tuples.
     const streams = [...context.getSources(context.thisComponentId).values()].flatMap((each) => [...each.keys()]);
     const inputs = streams.filter((streamId) => streamId !== checkpointStreamId).length;
-    this.eventTime = new EventTime(inputs, eventTimeConf(settings).lagMs);
+    this.eventTime = new EventTime(inputs, readEventTimeConf(settings).lagMs);
   }
 
   /** Adds the tuples that the watermark has passed. */
   private take(passed: readonly Timed<Tuple>[]): void {
     for (const { item, atMs } of passed) this.windows.add(item, atMs);
-    this.work();
+    this.processWindows();
   }
 
   /** Gives the bolt its finished windows, one after the other. */
-  private work(): void {
+  private processWindows(): void {
     if (this.working !== null || this.isStopped) return;
     try {
       while (!this.context.isBlocked()) {
         const window = this.nextWindow();
         if (window === null) {
           const { dueMs } = this.windows;
-          if (this.eventTime === null && dueMs !== null) this.lookAt(dueMs);
+          if (this.eventTime === null && dueMs !== null) this.scheduleWake(dueMs);
           return;
         }
         this.collector.hold(window.items);
-        const executed = this.bolt.execute(tupleWindow(window));
+        const executed = this.bolt.execute(toTupleWindow(window));
         if (executed !== undefined) {
           this.await(executed);
           return;
         }
       }
-      this.lookAt(this.nowMs() + blockedLookMs);
+      this.scheduleWake(this.nowMs() + blockedRetryMs);
     } catch (thrown) {
       this.context.fail(thrown);
     }
@@ -166,7 +166,7 @@ export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt> exten
 
   private nextWindow(): WindowContents<Tuple> | null {
     if (!this.isLast) return this.windows.next(this.eventTime?.markMs ?? this.nowMs());
-    const window = this.windows.last();
+    const window = this.windows.takeLast();
     this.isLast = window !== null;
     return window;
   }
@@ -177,29 +177,29 @@ export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt> exten
       () => {
         this.context.unfinished--;
         this.working = null;
-        this.work();
+        this.processWindows();
         return this.working ?? undefined;
       },
       (thrown: unknown) => this.context.fail(thrown),
     );
   }
 
-  private lookAt(atMs: number): void {
-    if (this.look !== null && this.lookMs <= atMs) return;
-    this.look?.cancel();
-    this.lookMs = atMs;
-    this.look = this.context.runtime.timers.after(Math.max(0, atMs - this.nowMs()), () => {
-      this.look = null;
-      this.work();
+  private scheduleWake(atMs: number): void {
+    if (this.wakeTimer !== null && this.wakeAtMs <= atMs) return;
+    this.wakeTimer?.cancel();
+    this.wakeAtMs = atMs;
+    this.wakeTimer = this.context.runtime.timers.after(Math.max(0, atMs - this.nowMs()), () => {
+      this.wakeTimer = null;
+      this.processWindows();
     });
   }
 
-  private letGo(): void {
+  private releaseHeld(): void {
     this.isLast = true;
     this.take(this.eventTime?.finish() ?? []);
   }
 
-  private tooLate(tuple: Tuple, atMs: number): void {
+  private handleLateTuple(tuple: Tuple, atMs: number): void {
     const { lateStream } = this;
     if (lateStream === null) {
       const { log } = this.context.runtime;
@@ -217,11 +217,11 @@ export class WindowedBoltExecutor<B extends IWindowedBolt = IWindowedBolt> exten
   private stop(): void {
     this.isStopped = true;
     this.watermarks?.cancel();
-    this.look?.cancel();
+    this.wakeTimer?.cancel();
   }
 }
 
-function tupleWindow({ items, fresh, expired, startMs, endMs }: WindowContents<Tuple>): TupleWindow {
+function toTupleWindow({ items, fresh, expired, startMs, endMs }: WindowContents<Tuple>): TupleWindow {
   return {
     get: () => items,
     getNew: () => fresh,

@@ -10,7 +10,7 @@ export class WindowsWithState extends WindowedBoltExecutor<IWindowedBolt & State
 
   /** Waits until the current window is finished, so that no half of one is saved. */
   async prePrepare(txid: number): Promise<void> {
-    await this.atRest();
+    await this.waitUntilIdle();
     await this.bolt.prePrepare(txid);
   }
 

@@ -81,7 +81,7 @@ export class Windows<T> {
       if (this.#isDue && this.#endMs < untilMs) {
         const endMs = this.#endMs;
         this.#endMs += this.#slideMs as number;
-        const window = this.#cut(endMs);
+        const window = this.#closeWindow(endMs);
         if (window !== null) return window;
       } else {
         if (!isWaiting) {
@@ -90,19 +90,19 @@ export class Windows<T> {
         }
         if (!this.#isDue && this.#slideMs !== null) this.#endMs = this.#endAfter(untilMs, this.#slideMs);
         this.#entered++;
-        if (this.#entered - this.#fresh === this.#slideCount) return this.#cut(untilMs);
+        if (this.#entered - this.#fresh === this.#slideCount) return this.#closeWindow(untilMs);
       }
     }
   }
 
   /** Like `next`, when nothing more will come. Also returns an unfinished window by count. After null, all items have left. */
-  last(): WindowContents<T> | null {
+  takeLast(): WindowContents<T> | null {
     const isByTime = this.#slideMs !== null;
     const window = this.next(isByTime ? Number.POSITIVE_INFINITY : Number.NEGATIVE_INFINITY);
     if (window !== null) return window;
     if (!isByTime && this.#fresh < this.#entered) {
       this.#dropUntil(this.#fresh + this.#slideCount - this.#lengthCount);
-      const begun = this.#cut(this.#times[this.#entered - 1] as number);
+      const begun = this.#closeWindow(this.#times[this.#entered - 1] as number);
       if (begun !== null) return begun;
     }
     this.#dropUntil(this.#entered);
@@ -131,7 +131,7 @@ export class Windows<T> {
   }
 
   /** Returns the window that ends now, or null when it is empty. */
-  #cut(endMs: number): WindowContents<T> | null {
+  #closeWindow(endMs: number): WindowContents<T> | null {
     if (this.#lengthMs === null) this.#dropUntil(this.#entered - this.#lengthCount);
     else this.#dropBefore(endMs - this.#lengthMs);
     if (this.#first === this.#entered) return null;

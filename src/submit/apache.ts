@@ -3,10 +3,10 @@ import { createHash } from "node:crypto";
 import { Readable } from "node:stream";
 import { constants, createGzip } from "node:zlib";
 import packageFile from "../../package.json" with { type: "json" };
-import { processorOf, requireProgram } from "../../provision/index.ts";
-import { tarEnd, tarEntry } from "../base/index.ts";
+import { readProcessorType, requireProgram } from "../../provision/index.ts";
+import { encodeTarEntry, tarEnd } from "../base/index.ts";
 import { keepBlob } from "../client/index.ts";
-import { carried, jsonConf, lessOnApacheStorm, type PackedCode, topologyToThrift } from "../code/index.ts";
+import { bundledProgram, confToJson, findLimitedFeatures, type PackedCode, topologyToThrift } from "../code/index.ts";
 import type { Conf, TopologyDescription } from "../topology/index.ts";
 import type { StormTopology } from "../wire/thrift/index.ts";
 import type { SubmitContext } from "./context.ts";
@@ -35,16 +35,16 @@ export async function prepareForApacheStorm(
   { description, packed, conf, executable }: ApacheSubmissionOptions,
 ): Promise<ApacheSubmission> {
   const { onEvent } = context;
-  for (const { name, why } of lessOnApacheStorm(packed.sources))
+  for (const { name, why } of findLimitedFeatures(packed.sources))
     onEvent({ type: "featureLimited", feature: name, reason: why });
   const needsProgram = description.components.some(({ shell }) => shell === undefined);
   const key = needsProgram ? await uploadProgram(context, executable) : null;
   if (needsProgram && key === null) onEvent({ type: "programUnavailable" });
-  const blob = { localname: carried.program, uncompress: true };
+  const blob = { localname: bundledProgram.program, uncompress: true };
   const blobs = key === null ? {} : { [blobsKey]: { ...(conf[blobsKey] as Conf | undefined), [key]: blob } };
   return {
-    topology: topologyToThrift(description, packed.entry, { isCarried: key !== null }),
-    jsonConf: jsonConf({ ...createZooKeeperAuth(context), ...conf, ...blobs }, "the topology's conf"),
+    topology: topologyToThrift(description, packed.entry, { isBundled: key !== null }),
+    jsonConf: confToJson({ ...createZooKeeperAuth(context), ...conf, ...blobs }, "the topology's conf"),
   };
 }
 
@@ -73,20 +73,20 @@ async function uploadProgram(
   executable: string | null,
 ): Promise<string | null> {
   const path = executable === null ? null : await requireProgram({ runtime, executable });
-  const processor = path === null ? null : await processorOf(runtime, path);
+  const processor = path === null ? null : await readProcessorType(runtime, path);
   if (path === null || processor === null) return null;
   const program = await runtime.fs.readFile(path);
-  const starter = Buffer.from(starterFor(`Linux ${processor}`));
+  const starter = Buffer.from(buildStartScript(`Linux ${processor}`));
   const digest = createHash("sha256").update(starter).update(program).digest("hex").slice(0, digestLength);
   // Because of the key's ending, Storm unpacks the blob with tar, which keeps the files executable.
-  const key = `storm-lab-${packageFile.version}-${digest}${keyEnding}`;
-  const archive = () =>
+  const key = `storm-lab-${packageFile.version}-${digest}${keySuffix}`;
+  const buildArchive = () =>
     zipped([
-      tarEntry({ path: carried.starter, isExecutable: true, bytes: starter }),
-      tarEntry({ path: "storm-lab", isExecutable: true, bytes: program }),
+      encodeTarEntry({ path: bundledProgram.starter, isExecutable: true, bytes: starter }),
+      encodeTarEntry({ path: "storm-lab", isExecutable: true, bytes: program }),
       tarEnd,
     ]);
-  const isNew = await keepBlob(client, key, archive, (sentBytes, totalBytes) =>
+  const isNew = await keepBlob(client, key, buildArchive, (sentBytes, totalBytes) =>
     onEvent({ type: "uploadProgress", sentBytes, totalBytes }),
   );
   if (isNew) onEvent({ type: "programUploaded", key });
@@ -94,7 +94,7 @@ async function uploadProgram(
 }
 
 const digestLength = 16;
-const keyEnding = ".tgz";
+const keySuffix = ".tgz";
 
 /** True: this is the blob key of such a program, or of Apache Storm for nodes of our own engine. */
 export function isProgramKey(key: string): boolean {
@@ -111,7 +111,7 @@ async function zipped(entries: readonly Uint8Array[]): Promise<Uint8Array> {
 }
 
 /** ShellBolt starts the script with one argument: `component FILE#ID`. The script's messages go to the worker's log. */
-function starterFor(machine: string): string {
+function buildStartScript(machine: string): string {
   return `#!/bin/sh
 here=$(uname -sm)
 [ "$here" = "${machine}" ] && exec "\${0%/*}/storm-lab" "$@"

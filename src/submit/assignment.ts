@@ -4,10 +4,10 @@ import type { TopologyInfo } from "../wire/thrift/index.ts";
 import type { SubmitContext } from "./context.ts";
 
 /** The maximum time until every executor has a slot. */
-const placedWithinMs = 30_000;
+const assignmentTimeoutMs = 30_000;
 /** The maximum time once nimbus has given a reason why there is no slot, since the reason will not change soon. */
 const refusedWithinMs = 3000;
-const placedPollMs = 200;
+const assignmentPollMs = 200;
 
 /**
  * Waits until the executors have slots, and returns nimbus' description of the topology. If the time runs out, it returns the last
@@ -20,9 +20,9 @@ export async function waitForAssignment(
   const startMs = runtime.clock.monotonicMs();
   for (;;) {
     const info = await client.calls.getTopologyInfoByName({ name });
-    const timeoutMs = (info.sched_status ?? "") === "" ? placedWithinMs : refusedWithinMs;
+    const timeoutMs = (info.sched_status ?? "") === "" ? assignmentTimeoutMs : refusedWithinMs;
     const late = runtime.clock.monotonicMs() - startMs >= timeoutMs;
     if (info.executors.length > 0 || late || signal.aborted) return info;
-    await pause(runtime.timers, placedPollMs);
+    await pause(runtime.timers, assignmentPollMs);
   }
 }

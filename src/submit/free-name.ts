@@ -1,5 +1,5 @@
 /** Checks whether a topology's name is free. A killed topology still holds its name for a moment. */
-import { exitCodes, pause, StormLabError, shellWord } from "../base/index.ts";
+import { exitCodes, pause, quoteShellArg, StormLabError } from "../base/index.ts";
 import type { SubmitContext } from "./context.ts";
 
 /** A killed topology may still process its tuples, for `topology.message.timeout.secs` by default. nimbus then needs some seconds more. */
@@ -20,7 +20,7 @@ export async function requireFreeName(
     const old = topologies.find((topology) => topology.name === name);
     const waitedMs = runtime.clock.monotonicMs() - startMs;
     const isLate = waitedMs > goneWithinMs;
-    if (old?.status === "ACTIVE" || old?.status === "INACTIVE" || isLate || signal.aborted) throw nameTaken(name);
+    if (old?.status === "ACTIVE" || old?.status === "INACTIVE" || isLate || signal.aborted) throw nameTakenError(name);
     if (!isReported && waitedMs > silentMs) {
       onEvent({ type: "waitingForName", name });
       isReported = true;
@@ -29,7 +29,7 @@ export async function requireFreeName(
   }
 }
 
-function nameTaken(name: string): StormLabError {
+function nameTakenError(name: string): StormLabError {
   return new StormLabError({
     code: "SL-TOPOLOGY-NAME-TAKEN",
     what: {
@@ -41,8 +41,8 @@ function nameTaken(name: string): StormLabError {
       zh: "两个 topology 不能同名；旧的可能还在运行",
     },
     hint: {
-      en: `add --name ${shellWord(`${name}-2`)} to the same command, or end the old one first: storm-lab kill ${shellWord(name)} -w 0`,
-      zh: `在同一条命令后加上 --name ${shellWord(`${name}-2`)}，或先终止旧的：storm-lab kill ${shellWord(name)} -w 0`,
+      en: `add --name ${quoteShellArg(`${name}-2`)} to the same command, or end the old one first: storm-lab kill ${quoteShellArg(name)} -w 0`,
+      zh: `在同一条命令后加上 --name ${quoteShellArg(`${name}-2`)}，或先终止旧的：storm-lab kill ${quoteShellArg(name)} -w 0`,
     },
     exitCode: exitCodes.conflict,
   });

@@ -1,10 +1,10 @@
 /** Loads a topology file or a program that calls StormSubmitter, packs its code, and submits each topology that it makes. */
-import { engineOf, uploadFile } from "../client/index.ts";
+import { detectEngine, uploadFile } from "../client/index.ts";
 import {
   checkForApacheStorm,
   checkModuleFile,
+  confToJson,
   defineTopology,
-  jsonConf,
   openModule,
   type PackedCode,
   packCode,
@@ -12,7 +12,7 @@ import {
   submissionVariable,
   topologyToThrift,
 } from "../code/index.ts";
-import { belongsToTopology } from "../conf/index.ts";
+import { isTopologyKey } from "../conf/index.ts";
 import {
   type Conf,
   type ConfLike,
@@ -106,13 +106,13 @@ async function submitTopology(
   const conf = { ...toConf(submission.conf), ...pickTopologyKeys(options.conf ?? {}) };
   validateTopologyName(name);
   validateConf(conf, "the topology's conf");
-  const ours = { topology: topologyToThrift(description, entry), jsonConf: jsonConf(conf, "the topology's conf") };
+  const ours = { topology: topologyToThrift(description, entry), jsonConf: confToJson(conf, "the topology's conf") };
   for (const text of description.warnings) onEvent({ type: "warning", text });
   if (options.dryRun === true) {
     onEvent({ type: "dryRun", topology: { name, conf, description, codeBytes } });
     return { name, codeBytes, info: null, topology };
   }
-  const isApache = (await engineOf(client.calls)) === "apache-storm";
+  const isApache = (await detectEngine(client.calls)) === "apache-storm";
   if (isApache) checkForApacheStorm(description);
   await requireFreeName(context, name);
   const { executable } = options;
@@ -135,5 +135,5 @@ async function submitTopology(
 
 /** Leaves out Storm's keys that do not belong to a topology, since they only say where the cluster is. */
 function pickTopologyKeys(conf: Conf): Conf {
-  return Object.fromEntries(Object.entries(conf).filter(([key]) => belongsToTopology(key)));
+  return Object.fromEntries(Object.entries(conf).filter(([key]) => isTopologyKey(key)));
 }

@@ -2,7 +2,7 @@
 import type { Assignment, LocalAssignment } from "../wire/thrift/index.ts";
 
 /** Returns the assignment of each port. Nimbus never gives a port to two topologies; if it happens, the first by name gets it. */
-export function assignedSlots(
+export function computeAssignedSlots(
   supervisorId: string,
   assignments: ReadonlyMap<string, Assignment>,
 ): Map<number, LocalAssignment> {

@@ -2,13 +2,13 @@
  * Keeps the code of topologies on this node, in `supervisor/stormdist/<topology id>/` as Storm does. Code is downloaded once, whole or not
  * at all: the folder gets its name when everything in it is on the disk.
  */
-import { exitCodes, messageOf, must, type Runtime, StormLabError } from "../base/index.ts";
+import { exitCodes, getErrorMessage, must, type Runtime, StormLabError } from "../base/index.ts";
 import { downloadBlob, type NimbusClient } from "../client/index.ts";
-import { type MappedBlob, mappedBlobs } from "../conf/index.ts";
+import { listMappedBlobs, type MappedBlob } from "../conf/index.ts";
 import { dependenciesFolder } from "../java/worker/index.ts";
-import { BlobChecksum, newUuid } from "../state/index.ts";
+import { BlobChecksum, createUuid } from "../state/index.ts";
 import { gzipThrift, StormTopology } from "../wire/thrift/index.ts";
-import { type FileTools, placeBlob } from "./topology-blobs.ts";
+import { type FileTools, localizeBlob } from "./topology-blobs.ts";
 import { readTopologyConf } from "./topology-conf.ts";
 
 /** Unpacks `resources/` of an archive into a new folder. */
@@ -52,17 +52,17 @@ export class CodeStore {
     for (const name of await fs.list(this.#root)) this.#present.add(name);
   }
 
-  directoryOf(topologyId: string): string {
+  getDirectory(topologyId: string): string {
     return `${this.#root}/${topologyId}`;
   }
 
-  state(topologyId: string): "absent" | "coming" | "present" {
+  getState(topologyId: string): "absent" | "coming" | "present" {
     if (this.#present.has(topologyId)) return "present";
     return this.#coming.has(topologyId) ? "coming" : "absent";
   }
 
   /** A number that changes whenever the topology's code or conf changes here. */
-  generation(topologyId: string): number {
+  getGeneration(topologyId: string): number {
     return this.#generations.get(topologyId) ?? 0;
   }
 
@@ -73,24 +73,24 @@ export class CodeStore {
     let hasChanged = false;
     for (const name of changing) {
       const key = `${topologyId}-${name}`;
-      const path = `${this.directoryOf(topologyId)}/${name}`;
+      const path = `${this.getDirectory(topologyId)}/${name}`;
       const { version } = await this.#nimbus.calls.getBlobMeta({ key });
       if (new BlobChecksum().update(await fs.readFile(path)).value === version) continue;
-      const aside = `${this.#tmp}/${newUuid(random)}`;
+      const aside = `${this.#tmp}/${createUuid(random)}`;
       await this.download(key, aside);
       await fs.rename(aside, path);
-      await fs.syncDirectory(this.directoryOf(topologyId));
+      await fs.syncDirectory(this.getDirectory(topologyId));
       log.info(`Updated the blob ${key}`);
       hasChanged = true;
     }
-    for (const blob of await this.#blobsOf(this.directoryOf(topologyId))) {
+    for (const blob of await this.#readBlobMap(this.getDirectory(topologyId))) {
       try {
-        if ((await this.#place(blob, this.directoryOf(topologyId))) && blob.workerRestart) hasChanged = true;
+        if ((await this.#localize(blob, this.getDirectory(topologyId))) && blob.workerRestart) hasChanged = true;
       } catch (error) {
-        log.warn(`Could not update the blob ${blob.key}: ${messageOf(error)}`);
+        log.warn(`Could not update the blob ${blob.key}: ${getErrorMessage(error)}`);
       }
     }
-    if (hasChanged) this.#generations.set(topologyId, this.generation(topologyId) + 1);
+    if (hasChanged) this.#generations.set(topologyId, this.getGeneration(topologyId) + 1);
     return hasChanged;
   }
 
@@ -105,7 +105,7 @@ export class CodeStore {
 
   async #fetch(topologyId: string): Promise<void> {
     const { fs, log } = this.#runtime;
-    const directory = `${this.#tmp}/${newUuid(this.#runtime.random)}`;
+    const directory = `${this.#tmp}/${createUuid(this.#runtime.random)}`;
     try {
       log.info(`Downloading code for storm id ${topologyId}`);
       await fs.makeDirectory(directory);
@@ -115,9 +115,9 @@ export class CodeStore {
         await fs.readFile(`${directory}/stormcode.ser`),
         `${directory}/${dependenciesFolder}`,
       );
-      for (const blob of await this.#blobsOf(directory)) await this.#place(blob, directory);
+      for (const blob of await this.#readBlobMap(directory)) await this.#localize(blob, directory);
       await fs.syncDirectory(directory);
-      await fs.rename(directory, this.directoryOf(topologyId));
+      await fs.rename(directory, this.getDirectory(topologyId));
       await fs.syncDirectory(this.#root);
       this.#present.add(topologyId);
       log.info(`Finished downloading code for storm id ${topologyId}`);
@@ -136,16 +136,16 @@ export class CodeStore {
     await this.#runtime.fs.syncDirectory(directory);
   }
 
-  async #blobsOf(directory: string): Promise<MappedBlob[]> {
-    return this.#tools === undefined ? [] : mappedBlobs(await readTopologyConf(this.#runtime, directory));
+  async #readBlobMap(directory: string): Promise<MappedBlob[]> {
+    return this.#tools === undefined ? [] : listMappedBlobs(await readTopologyConf(this.#runtime, directory));
   }
 
   /** Returns whether the blob is new here. */
-  async #place(blob: MappedBlob, directory: string): Promise<boolean> {
+  async #localize(blob: MappedBlob, directory: string): Promise<boolean> {
     const { fs, random } = this.#runtime;
     const { version } = await this.#nimbus.calls.getBlobMeta({ key: blob.key });
-    const [tools, aside] = [must(this.#tools, "tools for blobs"), `${this.#tmp}/${newUuid(random)}`];
-    return placeBlob({ fs, tools, directory, aside, download: this.download.bind(this) }, blob, version);
+    const [tools, tempPath] = [must(this.#tools, "tools for blobs"), `${this.#tmp}/${createUuid(random)}`];
+    return localizeBlob({ fs, tools, directory, tempPath, download: this.download.bind(this) }, blob, version);
   }
 
   /** Removes the code of all other topologies. */
@@ -155,7 +155,7 @@ export class CodeStore {
       this.#present.delete(id);
       this.#generations.delete(id);
       this.#runtime.log.info(`Removing code for storm id ${id}`);
-      await this.#runtime.fs.remove(this.directoryOf(id));
+      await this.#runtime.fs.remove(this.getDirectory(id));
     }
   }
 
@@ -168,12 +168,13 @@ export class CodeStore {
     try {
       let size = 0;
       for await (const chunk of chunks) {
-        if (size + chunk.length > blobBytesMax) throw damaged(key, `it has more than ${blobBytesMax} bytes`);
+        if (size + chunk.length > blobBytesMax) throw damagedError(key, `it has more than ${blobBytesMax} bytes`);
         await file.write(chunk, size);
         size += chunk.length;
         checksum.update(chunk);
       }
-      if (checksum.value !== version) throw damaged(key, `its checksum is ${checksum.value}, nimbus says ${version}`);
+      if (checksum.value !== version)
+        throw damagedError(key, `its checksum is ${checksum.value}, nimbus says ${version}`);
       await file.sync();
     } catch (error) {
       await fs.remove(path);
@@ -184,7 +185,7 @@ export class CodeStore {
   }
 }
 
-function damaged(key: string, why: string): StormLabError {
+function damagedError(key: string, why: string): StormLabError {
   return new StormLabError({
     code: "SL-BLOB-DAMAGED",
     what: `the blob ${key} differs from the one on nimbus: ${why}`,
@@ -197,5 +198,5 @@ function damaged(key: string, why: string): StormLabError {
 
 /** Describes the failure for the log of a slot. */
 export function downloadFailure(topologyId: string, error: unknown): string {
-  return `Could not download code for storm id ${topologyId}: ${messageOf(error)}`;
+  return `Could not download code for storm id ${topologyId}: ${getErrorMessage(error)}`;
 }

@@ -2,7 +2,7 @@
  * Runs scripts that check whether a node is healthy. A script reports a fault by an exit code other than 0, by a line that begins with
  * ERROR, or by not ending in time. Source: Storm's HealthChecker, 2.8.
  */
-import { namesIn, type Runtime, shortageOf } from "../base/index.ts";
+import { listFolderIfExists, type Runtime, toShortageError } from "../base/index.ts";
 
 export interface HealthCheckOptions {
   /** storm.health.check.dir; the folder may be missing. */
@@ -18,7 +18,7 @@ export interface HealthFault {
 
 /** Runs every file of the folder. An empty list means a healthy node. Rejects when the scripts cannot be found or started now. */
 export async function checkHealth(runtime: Runtime, options: HealthCheckOptions): Promise<HealthFault[]> {
-  const names = await namesIn(runtime.fs, options.directory);
+  const names = await listFolderIfExists(runtime.fs, options.directory);
   const faults = await Promise.all(
     names.map((name) => runScript(runtime, `${options.directory}/${name}`, options.timeoutMs)),
   );
@@ -42,7 +42,7 @@ async function runScript(runtime: Runtime, script: string, timeoutMs: number): P
     if (code !== 0) why ??= `it ended with ${signal ?? `code ${code}`}`;
   } catch (error) {
     // A failure to start any script now says nothing about the node's health.
-    if (shortageOf(error) !== null) throw error;
+    if (toShortageError(error) !== null) throw error;
     why = `it cannot be run: ${error instanceof Error ? error.message : String(error)}`;
   }
   return why === null ? null : { script, why };

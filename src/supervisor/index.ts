@@ -2,5 +2,5 @@
 export type { Unpack } from "./code-store.ts";
 export { checkHealth, type HealthFault } from "./health-check.ts";
 export { killWorkers } from "./kill-workers.ts";
-export { type SupervisorSettings, supervisorSettings } from "./settings.ts";
+export { readSupervisorSettings, type SupervisorSettings } from "./settings.ts";
 export { type RunningDaemon, type SupervisorOptions, startSupervisor } from "./supervisor.ts";

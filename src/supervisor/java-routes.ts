@@ -3,7 +3,7 @@
  * and calls the old address for ever. Source: the netty Client of Storm 2.8. Workers of storm-lab connect again by themselves.
  */
 import type { Runtime, Timer } from "../base/index.ts";
-import { javaComponents } from "../java/worker/index.ts";
+import { readJavaComponents } from "../java/worker/index.ts";
 import type { Assignment } from "../wire/thrift/index.ts";
 import type { CodeStore } from "./code-store.ts";
 import type { SlotWorker } from "./slot-state.ts";
@@ -11,7 +11,7 @@ import type { WorkerLauncher } from "./worker-launcher.ts";
 
 interface JavaRoutesOptions {
   readonly runtime: Runtime;
-  readonly code: Pick<CodeStore, "directoryOf">;
+  readonly code: Pick<CodeStore, "getDirectory">;
   readonly launcher: Pick<WorkerLauncher, "terminate">;
 }
 
@@ -52,7 +52,7 @@ export class JavaRoutes {
   /** The slot starts another worker when this one has ended. */
   async #restart({ workerId, assignment }: SlotWorker, reason: string): Promise<void> {
     const { runtime, code, launcher } = this.#options;
-    if ((await javaComponents(runtime, code.directoryOf(assignment.topology_id))) === null) return;
+    if ((await readJavaComponents(runtime, code.getDirectory(assignment.topology_id))) === null) return;
     runtime.log.warn(`Restarting the Java worker ${workerId}: ${reason}`);
     await launcher.terminate(workerId);
   }

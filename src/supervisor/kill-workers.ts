@@ -15,11 +15,11 @@ export async function killWorkers(runtime: Runtime, settings: SupervisorSettings
 }
 
 async function end(runtime: Runtime, files: WorkerFiles, workerId: string, shutdownMs: number): Promise<number | null> {
-  const port = await files.port(workerId);
-  const deadlineMs = runtime.clock.monotonicMs() + shutdownMs + (await files.graceMs(workerId));
+  const port = await files.readPort(workerId);
+  const deadlineMs = runtime.clock.monotonicMs() + shutdownMs + (await files.readGraceMs(workerId));
   let sent: "SIGTERM" | "SIGKILL" | null = null;
   for (;;) {
-    const running: WorkerPid[] = await files.running(workerId);
+    const running: WorkerPid[] = await files.listRunning(workerId);
     if (running.length === 0) break;
     const signal = runtime.clock.monotonicMs() < deadlineMs ? "SIGTERM" : "SIGKILL";
     if (signal !== sent)

@@ -1,5 +1,5 @@
 /** Knows whether this node can run workers: its health checks must pass, and its disk must take writes. Otherwise it offers no slots. */
-import { diskFullPrefix, FsError, messageOf, type Runtime, shortageOf } from "../base/index.ts";
+import { diskFullPrefix, FsError, getErrorMessage, type Runtime, toShortageError } from "../base/index.ts";
 import { checkHealth } from "./health-check.ts";
 import type { SupervisorSettings } from "./settings.ts";
 
@@ -41,7 +41,7 @@ export class NodeHealth {
     const { log } = this.#runtime;
     const { healthCheckDir: directory, healthCheckTimeoutMs: timeoutMs } = this.#settings;
     const faults = await checkHealth(this.#runtime, { directory, timeoutMs }).catch((error: unknown) => {
-      log.warn(`The supervisor healthchecks could not run: ${messageOf(error)}`);
+      log.warn(`The supervisor healthchecks could not run: ${getErrorMessage(error)}`);
       return null;
     });
     if (faults === null) return;
@@ -63,7 +63,7 @@ export class NodeHealth {
         await fs.makeDirectory(directory);
         await fs.writeFile(path, new Uint8Array(probeBytes));
       } catch (error) {
-        this.#noteDiskError(error, directory);
+        this.#recordDiskError(error, directory);
         return;
       } finally {
         await fs.remove(path).catch(() => {});
@@ -73,17 +73,17 @@ export class NodeHealth {
   }
 
   /** Takes an error of a slot. It counts only if the disk is its cause. */
-  noteError(error: unknown): void {
-    if (this.#noteDiskError(error, null)) this.#failedWriteAtMs = this.#runtime.clock.monotonicMs();
+  recordError(error: unknown): void {
+    if (this.#recordDiskError(error, null)) this.#failedWriteAtMs = this.#runtime.clock.monotonicMs();
   }
 
-  #noteDiskError(error: unknown, directory: string | null): boolean {
+  #recordDiskError(error: unknown, directory: string | null): boolean {
     let cause = error;
     while (cause instanceof Error && !(cause instanceof FsError)) cause = cause.cause;
     if (!(cause instanceof FsError) || !diskCodes.includes(cause.code)) return false;
     const { localDir, logDir } = this.#settings;
     const folder = directory ?? (cause.path.startsWith(logDir) ? logDir : localDir);
-    const isFull = shortageOf(cause) !== null;
+    const isFull = toShortageError(cause) !== null;
     this.#setDiskProblem(isFull ? `${diskFullPrefix.en}${folder}` : `${folder} cannot be written: ${cause.code}`);
     return true;
   }

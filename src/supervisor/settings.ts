@@ -1,5 +1,5 @@
 /** A supervisor reads these settings from its configuration once, when it starts. */
-import { type MetricsPlace, metricsPlace, type StormConf } from "../conf/index.ts";
+import { getMetricsAddress, type MetricsAddress, type StormConf } from "../conf/index.ts";
 
 export interface SupervisorSettings {
   /** The name by which others reach this machine. */
@@ -7,7 +7,7 @@ export interface SupervisorSettings {
   readonly thriftPort: number;
   readonly thriftFrameBytesMax: number;
   /** Null: metrics are not served. */
-  readonly metrics: MetricsPlace | null;
+  readonly metrics: MetricsAddress | null;
   readonly slotPorts: readonly number[];
   readonly localDir: string;
   readonly logDir: string;
@@ -30,34 +30,34 @@ export interface SupervisorSettings {
 const secondMs = 1000;
 
 /** `hostName`: the machine's name, used when storm.local.hostname is not set. Relative paths start at the working folder. */
-export function supervisorSettings(conf: StormConf, hostName: string): SupervisorSettings {
-  const ms = (key: string) => conf.number(key) * secondMs;
+export function readSupervisorSettings(conf: StormConf, hostName: string): SupervisorSettings {
+  const readMs = (key: string) => conf.getNumber(key) * secondMs;
   const further = conf.get("supervisor.resources.map") as Readonly<Record<string, number>>;
   const meta = conf.get("supervisor.scheduler.meta") as Readonly<Record<string, unknown>>;
   return {
-    host: conf.optional((c) => c.text("storm.local.hostname"), "storm.local.hostname") ?? hostName,
-    thriftPort: conf.number("supervisor.thrift.port"),
-    thriftFrameBytesMax: conf.number("supervisor.thrift.max_buffer_size"),
-    metrics: metricsPlace(conf, "storm-lab.supervisor.metrics.port"),
-    slotPorts: conf.numbers("supervisor.slots.ports"),
-    localDir: conf.text("storm.local.dir"),
-    logDir: conf.text("storm.log.dir"),
-    heartbeatMs: ms("supervisor.heartbeat.frequency.secs"),
-    workerHeartbeatMs: ms("worker.heartbeat.frequency.secs"),
-    monitorMs: ms("supervisor.monitor.frequency.secs"),
-    workerTimeoutMs: ms("supervisor.worker.timeout.secs"),
-    workerTimeoutMsMax: ms("worker.max.timeout.secs"),
-    updateBlobMs: ms("supervisor.localizer.update.blob.interval.secs"),
-    startTimeoutMs: ms("supervisor.worker.start.timeout.secs"),
-    shutdownMs: ms("supervisor.worker.shutdown.sleep.secs"),
-    enabled: conf.flag("supervisor.enable"),
+    host: conf.getOptional((c) => c.getString("storm.local.hostname"), "storm.local.hostname") ?? hostName,
+    thriftPort: conf.getNumber("supervisor.thrift.port"),
+    thriftFrameBytesMax: conf.getNumber("supervisor.thrift.max_buffer_size"),
+    metrics: getMetricsAddress(conf, "storm-lab.supervisor.metrics.port"),
+    slotPorts: conf.getNumbers("supervisor.slots.ports"),
+    localDir: conf.getString("storm.local.dir"),
+    logDir: conf.getString("storm.log.dir"),
+    heartbeatMs: readMs("supervisor.heartbeat.frequency.secs"),
+    workerHeartbeatMs: readMs("worker.heartbeat.frequency.secs"),
+    monitorMs: readMs("supervisor.monitor.frequency.secs"),
+    workerTimeoutMs: readMs("supervisor.worker.timeout.secs"),
+    workerTimeoutMsMax: readMs("worker.max.timeout.secs"),
+    updateBlobMs: readMs("supervisor.localizer.update.blob.interval.secs"),
+    startTimeoutMs: readMs("supervisor.worker.start.timeout.secs"),
+    shutdownMs: readMs("supervisor.worker.shutdown.sleep.secs"),
+    enabled: conf.getBoolean("supervisor.enable"),
     resources: new Map([
-      ["supervisor.memory.capacity.mb", conf.number("supervisor.memory.capacity.mb")],
-      ["supervisor.cpu.capacity", conf.number("supervisor.cpu.capacity")],
+      ["supervisor.memory.capacity.mb", conf.getNumber("supervisor.memory.capacity.mb")],
+      ["supervisor.cpu.capacity", conf.getNumber("supervisor.cpu.capacity")],
       ...Object.entries(further).map(([name, amount]): [string, number] => [name, Number(amount)]),
     ]),
     schedulerMeta: new Map(Object.entries(meta).map(([key, value]) => [key, String(value)])),
-    healthCheckDir: conf.text("storm.health.check.dir"),
-    healthCheckTimeoutMs: conf.number("storm.health.check.timeout.ms"),
+    healthCheckDir: conf.getString("storm.health.check.dir"),
+    healthCheckTimeoutMs: conf.getNumber("storm.health.check.timeout.ms"),
   };
 }

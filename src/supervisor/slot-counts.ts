@@ -9,12 +9,12 @@ export class SlotCounts {
   forceKilled = 0;
   readonly killed = new Map<KillReason, number>();
 
-  kills(reason: KillReason): void {
+  recordKill(reason: KillReason): void {
     this.killed.set(reason, (this.killed.get(reason) ?? 0) + 1);
   }
 
   /** `states`: the present states of the slots. */
-  families(states: readonly SlotState["name"][]): MetricFamily[] {
+  collectFamilies(states: readonly SlotState["name"][]): MetricFamily[] {
     return [
       gauge(
         "storm_supervisor_slots",

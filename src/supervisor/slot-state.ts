@@ -34,7 +34,7 @@ export type KillReason = "assignment-changed" | "blob-changed" | "hb-timeout" | 
 export interface SlotFacts {
   readonly nowMs: number;
   /** What the slot should run. Null: nothing. */
-  readonly wanted: LocalAssignment | null;
+  readonly desired: LocalAssignment | null;
   /** The state of the wanted topology's code. */
   readonly code: "absent" | "coming" | "present";
   /** True: the slot's worker runs. */
@@ -75,27 +75,27 @@ export interface SlotStep {
 export function nextStep(state: SlotState, facts: SlotFacts, times: SlotTimes): SlotStep {
   switch (state.name) {
     case "EMPTY":
-      return fromEmpty(facts);
+      return handleEmpty(facts);
     case "WAITING_FOR_BLOB_LOCALIZATION":
-      return fromLocalization(state, facts);
+      return handleLocalization(state, facts);
     case "WAITING_FOR_WORKER_START":
-      return fromStart(state.worker, facts, times);
+      return handleStart(state.worker, facts, times);
     case "RUNNING":
-      return fromRunning(state.worker, facts);
+      return handleRunning(state.worker, facts);
     case "KILL":
     case "KILL_AND_RELAUNCH":
-      return fromKill(state, facts, times);
+      return handleKill(state, facts, times);
     default:
       return assertNever(state);
   }
 }
 
 /** True for the same topology with the same executors in any order. */
-export function equivalent(a: LocalAssignment, b: LocalAssignment): boolean {
-  return a.topology_id === b.topology_id && executorsText(a) === executorsText(b);
+export function isEquivalent(a: LocalAssignment, b: LocalAssignment): boolean {
+  return a.topology_id === b.topology_id && formatExecutors(a) === formatExecutors(b);
 }
 
-function executorsText({ executors }: LocalAssignment): string {
+function formatExecutors({ executors }: LocalAssignment): string {
   return executors
     .map(({ task_start, task_end }) => `${task_start}-${task_end}`)
     .sort()
@@ -104,75 +104,80 @@ function executorsText({ executors }: LocalAssignment): string {
 
 const empty: SlotState = { name: "EMPTY" };
 
-function fromEmpty(facts: SlotFacts): SlotStep {
-  if (facts.wanted === null) return { state: empty, actions: [] };
-  return localizing(facts.wanted, facts);
+function handleEmpty(facts: SlotFacts): SlotStep {
+  if (facts.desired === null) return { state: empty, actions: [] };
+  return startLocalization(facts.desired, facts);
 }
 
-function localizing(assignment: LocalAssignment, facts: SlotFacts): SlotStep {
-  if (facts.code === "present") return launching(assignment, facts);
+function startLocalization(assignment: LocalAssignment, facts: SlotFacts): SlotStep {
+  if (facts.code === "present") return startLaunch(assignment, facts);
   const state: SlotState = { name: "WAITING_FOR_BLOB_LOCALIZATION", assignment };
   const fetches = facts.code === "absent" && facts.nowMs >= facts.notBeforeMs;
   return { state, actions: fetches ? [{ do: "fetch code", assignment }] : [] };
 }
 
-function launching(assignment: LocalAssignment, facts: SlotFacts): SlotStep {
+function startLaunch(assignment: LocalAssignment, facts: SlotFacts): SlotStep {
   const state: SlotState = { name: "WAITING_FOR_BLOB_LOCALIZATION", assignment };
   return { state, actions: facts.nowMs >= facts.notBeforeMs ? [{ do: "launch", assignment }] : [] };
 }
 
-function fromLocalization(
+function handleLocalization(
   state: Extract<SlotState, { name: "WAITING_FOR_BLOB_LOCALIZATION" }>,
   facts: SlotFacts,
 ): SlotStep {
-  const { wanted } = facts;
-  if (wanted === null) return { state: empty, actions: [] };
-  return localizing(equivalent(wanted, state.assignment) ? state.assignment : wanted, facts);
+  const { desired } = facts;
+  if (desired === null) return { state: empty, actions: [] };
+  return startLocalization(isEquivalent(desired, state.assignment) ? state.assignment : desired, facts);
 }
 
-function fromStart(worker: SlotWorker, facts: SlotFacts, times: SlotTimes): SlotStep {
-  const ended = endOf(worker, facts);
+function handleStart(worker: SlotWorker, facts: SlotFacts, times: SlotTimes): SlotStep {
+  const ended = findKillStep(worker, facts);
   if (ended !== null) return ended;
-  if (facts.isStale) return killing("KILL_AND_RELAUNCH", worker, facts, stale);
+  if (facts.isStale) return startKill("KILL_AND_RELAUNCH", worker, facts, stale);
   if (facts.beatAgeMs !== null) return { state: { name: "RUNNING", worker }, actions: [] };
   if (facts.nowMs - worker.sinceMs <= times.startTimeoutMs)
     return { state: { name: "WAITING_FOR_WORKER_START", worker }, actions: [] };
   const why = `it sent no heartbeat for ${times.startTimeoutMs / 1000} s after its start`;
-  return killing("KILL_AND_RELAUNCH", worker, facts, { reason: "hb-timeout", why });
+  return startKill("KILL_AND_RELAUNCH", worker, facts, { reason: "hb-timeout", why });
 }
 
-function fromRunning(worker: SlotWorker, facts: SlotFacts): SlotStep {
-  const ended = endOf(worker, facts);
+function handleRunning(worker: SlotWorker, facts: SlotFacts): SlotStep {
+  const ended = findKillStep(worker, facts);
   if (ended !== null) return ended;
-  if (facts.isStale) return killing("KILL_AND_RELAUNCH", worker, facts, stale);
+  if (facts.isStale) return startKill("KILL_AND_RELAUNCH", worker, facts, stale);
   const ageMs = facts.beatAgeMs ?? facts.nowMs - worker.sinceMs;
   if (ageMs <= facts.beatAgeMsMax) return { state: { name: "RUNNING", worker }, actions: [] };
   const why = `its last heartbeat is ${Math.round(ageMs / 1000)} s old`;
-  return killing("KILL_AND_RELAUNCH", worker, facts, { reason: "hb-timeout", why });
+  return startKill("KILL_AND_RELAUNCH", worker, facts, { reason: "hb-timeout", why });
 }
 
-interface Cause {
+interface KillCause {
   readonly reason: KillReason;
   readonly why: string;
 }
 
 /** Storm's KILL_BLOB_UPDATE. */
-const stale: Cause = { reason: "blob-changed", why: "the conf or the code of its topology has changed" };
+const stale: KillCause = { reason: "blob-changed", why: "the conf or the code of its topology has changed" };
 
 /** Returns the step that ends the worker when it has died or is no longer wanted. Null: it stays. */
-function endOf(worker: SlotWorker, facts: SlotFacts): SlotStep | null {
-  const stays = facts.wanted !== null && equivalent(facts.wanted, worker.assignment);
+function findKillStep(worker: SlotWorker, facts: SlotFacts): SlotStep | null {
+  const stays = facts.desired !== null && isEquivalent(facts.desired, worker.assignment);
   if (!facts.alive) return { state: empty, actions: [{ do: "bury", worker, failed: stays }] };
   if (stays) return null;
-  const why = facts.wanted === null ? "its slot must be empty" : "its slot has another assignment";
-  return killing("KILL", worker, facts, { reason: "assignment-changed", why });
+  const why = facts.desired === null ? "its slot must be empty" : "its slot has another assignment";
+  return startKill("KILL", worker, facts, { reason: "assignment-changed", why });
 }
 
-function killing(name: "KILL" | "KILL_AND_RELAUNCH", worker: SlotWorker, { nowMs }: SlotFacts, cause: Cause): SlotStep {
+function startKill(
+  name: "KILL" | "KILL_AND_RELAUNCH",
+  worker: SlotWorker,
+  { nowMs }: SlotFacts,
+  cause: KillCause,
+): SlotStep {
   return { state: { name, worker, sinceMs: nowMs, forced: false }, actions: [{ do: "terminate", worker, ...cause }] };
 }
 
-function fromKill(
+function handleKill(
   state: Extract<SlotState, { name: "KILL" | "KILL_AND_RELAUNCH" }>,
   facts: SlotFacts,
   times: SlotTimes,

@@ -1,5 +1,5 @@
 /** One slot of a supervisor: it compares what should run with what runs, and takes the steps in between. */
-import { assertNever, type Clock, messageOf, type Runtime, shortageOf } from "../base/index.ts";
+import { assertNever, type Clock, getErrorMessage, type Runtime, toShortageError } from "../base/index.ts";
 import type { HangReport } from "../state/index.ts";
 import type { LocalAssignment } from "../wire/thrift/index.ts";
 import { type CodeStore, downloadFailure } from "./code-store.ts";
@@ -16,7 +16,7 @@ import { readTopologyConf } from "./topology-conf.ts";
 import type { WorkerFiles } from "./worker-files.ts";
 import type { WorkerLauncher } from "./worker-launcher.ts";
 
-export interface SlotParts {
+export interface SlotContext {
   readonly runtime: Runtime;
   /** Skips pauses of the supervisor: its workers may have been paused with it. */
   readonly clock: Clock;
@@ -47,11 +47,11 @@ const numberWithinMs = 5000;
  * no time for heartbeats; its use of the processor shows that it is alive. Storm's workers send heartbeats from a thread of their own. A
  * worker that does neither is hung.
  */
-const busyLookMs = 2000;
+const busyCheckMs = 2000;
 /** The share of a processor that counts as busy. The machine may be busy with other work, too. */
 const busyShare = 0.05;
 
-interface Seen {
+interface SeenHeartbeat {
   readonly workerId: string;
   /** The time in the heartbeat. */
   readonly timeSecs: number;
@@ -66,8 +66,8 @@ const stepsMax = 10;
 
 export class Slot {
   readonly port: number;
-  wanted: LocalAssignment | null = null;
-  readonly #parts: SlotParts;
+  desired: LocalAssignment | null = null;
+  readonly #parts: SlotContext;
   #state: SlotState = { name: "EMPTY" };
   #failures = 0;
   /** The failures belong to this topology. Another one starts at once in the same slot. */
@@ -78,14 +78,14 @@ export class Slot {
   /** The generation of the code that the worker was launched with. */
   #generation = 0;
   /** The newest sign of life. */
-  #seen: Seen | null = null;
+  #seen: SeenHeartbeat | null = null;
   /** The timeout of the worker that was asked for last. */
   #timeout: { readonly workerId: string; readonly ms: number } | null = null;
   #stepping: Promise<void> | null = null;
   #again = false;
   #stopped = false;
 
-  constructor(port: number, parts: SlotParts) {
+  constructor(port: number, parts: SlotContext) {
     this.port = port;
     this.#parts = parts;
   }
@@ -114,7 +114,7 @@ export class Slot {
     const sinceMs = this.#parts.clock.monotonicMs();
     this.#state = { name: "WAITING_FOR_WORKER_START", worker: { workerId, assignment, sinceMs } };
     this.#launched = null;
-    this.#generation = this.#parts.code.generation(assignment.topology_id);
+    this.#generation = this.#parts.code.getGeneration(assignment.topology_id);
   }
 
   /** Takes steps until nothing is left to do now. A call while it works makes it check once more. */
@@ -140,32 +140,34 @@ export class Slot {
       } catch (error) {
         this.#parts.onError(error);
         // The Runtime has logged the shortage once for all slots.
-        if (shortageOf(error) !== null) return;
-        this.#parts.runtime.log.error(`Error when processing the slot ${this.port}: ${messageOf(error)}`, { error });
+        if (toShortageError(error) !== null) return;
+        this.#parts.runtime.log.error(`Error when processing the slot ${this.port}: ${getErrorMessage(error)}`, {
+          error,
+        });
       }
     }
   }
 
   async #stepOnce(): Promise<void> {
-    const facts = await this.#facts();
+    const facts = await this.#gatherFacts();
     const before = this.#state;
     const { times, files } = this.#parts;
     const isLate = "forced" in before && facts.alive && facts.nowMs - before.sinceMs >= times.shutdownMs;
-    const shutdownMs = times.shutdownMs + (isLate ? await files.graceMs(before.worker.workerId) : 0);
+    const shutdownMs = times.shutdownMs + (isLate ? await files.readGraceMs(before.worker.workerId) : 0);
     const { state, actions } = nextStep(before, facts, { ...times, shutdownMs });
     this.#state = state;
     if (state.name !== before.name) this.#parts.runtime.log.info(`SLOT ${this.port}: ${before.name} -> ${state.name}`);
     if (state.name === "RUNNING" && facts.nowMs - state.worker.sinceMs > provenMs) this.#failures = 0;
     for (const action of actions) {
       this.#count(before, action);
-      await this.#act(action);
+      await this.#perform(action);
     }
     if (actions.length > 0 || state.name !== before.name) this.#again = true;
     // The processor time is read only while heartbeats are missing.
-    if ("worker" in state && this.#seen?.cpuMs != null) await this.#passHangOn(state.worker);
+    if ("worker" in state && this.#seen?.cpuMs != null) await this.#reportHang(state.worker);
   }
 
-  async #passHangOn({ workerId, assignment }: SlotWorker): Promise<void> {
+  async #reportHang({ workerId, assignment }: SlotWorker): Promise<void> {
     const report = await this.#parts.files.takeHang(workerId);
     if (report !== null) this.#parts.reportError(assignment.topology_id, this.port, report);
   }
@@ -173,37 +175,37 @@ export class Slot {
   #count({ name }: SlotState, action: SlotAction): void {
     const { counts } = this.#parts;
     const isKilled = name === "KILL" || name === "KILL_AND_RELAUNCH";
-    if (action.do === "terminate") counts.kills(action.reason);
+    if (action.do === "terminate") counts.recordKill(action.reason);
     else if (action.do === "kill") counts.forceKilled++;
-    else if (action.do === "bury" && !isKilled) counts.kills("process-exit");
+    else if (action.do === "bury" && !isKilled) counts.recordKill("process-exit");
     const isHung = action.do === "terminate" && action.reason === "hb-timeout";
     if (isHung && name === "WAITING_FOR_WORKER_START") counts.startTimedOut++;
   }
 
-  async #facts(): Promise<SlotFacts> {
+  async #gatherFacts(): Promise<SlotFacts> {
     const { clock, code, files } = this.#parts;
     const nowMs = clock.monotonicMs();
-    const { worker, wanted } = this;
-    const beat = worker === null ? null : await files.heartbeat(worker.workerId);
+    const { worker, desired } = this;
+    const beat = worker === null ? null : await files.readHeartbeat(worker.workerId);
     const beatAgeMs =
-      worker === null || beat === null ? null : await this.#ageOf(worker.workerId, beat.time_secs, nowMs);
+      worker === null || beat === null ? null : await this.#computeBeatAge(worker.workerId, beat.time_secs, nowMs);
     return {
       nowMs,
-      wanted,
-      code: wanted === null ? "absent" : code.state(wanted.topology_id),
+      desired,
+      code: desired === null ? "absent" : code.getState(desired.topology_id),
       alive: worker !== null && (await this.#isAlive(worker, nowMs)),
       beatAgeMs,
-      isStale: worker !== null && code.generation(worker.assignment.topology_id) !== this.#generation,
-      beatAgeMsMax: worker === null ? 0 : await this.#timeoutOf(worker),
-      notBeforeMs: wanted?.topology_id === this.#failedTopology ? this.#notBeforeMs : 0,
+      isStale: worker !== null && code.getGeneration(worker.assignment.topology_id) !== this.#generation,
+      beatAgeMsMax: worker === null ? 0 : await this.#readTimeoutMs(worker),
+      notBeforeMs: desired?.topology_id === this.#failedTopology ? this.#notBeforeMs : 0,
     };
   }
 
   /** A topology may allow a longer silence, but no shorter one. Source: Slot.getHbTimeoutMs of Storm 2.8. */
-  async #timeoutOf({ workerId, assignment }: SlotWorker): Promise<number> {
+  async #readTimeoutMs({ workerId, assignment }: SlotWorker): Promise<number> {
     if (this.#timeout?.workerId === workerId) return this.#timeout.ms;
     const { runtime, code, workerTimeoutMs } = this.#parts;
-    const conf = await readTopologyConf(runtime, code.directoryOf(assignment.topology_id));
+    const conf = await readTopologyConf(runtime, code.getDirectory(assignment.topology_id));
     const own = Number(conf["topology.worker.timeout.secs"] ?? 0) * 1000;
     this.#timeout = { workerId, ms: Math.max(workerTimeoutMs, Number.isFinite(own) ? own : 0) };
     return this.#timeout.ms;
@@ -213,32 +215,32 @@ export class Slot {
    * Measured on this process's monotonic clock, since the heartbeat was first seen. A wall clock that is set forward must not end healthy
    * workers.
    */
-  async #ageOf(workerId: string, timeSecs: number, nowMs: number): Promise<number> {
+  async #computeBeatAge(workerId: string, timeSecs: number, nowMs: number): Promise<number> {
     const seen = this.#seen;
     if (seen?.workerId !== workerId || seen.timeSecs !== timeSecs) {
       this.#seen = { workerId, timeSecs, atMs: nowMs, cpuMs: null };
       return 0;
     }
-    if (nowMs - seen.atMs < busyLookMs) return nowMs - seen.atMs;
-    const cpuMs = await this.#cpuOf(workerId);
+    if (nowMs - seen.atMs < busyCheckMs) return nowMs - seen.atMs;
+    const cpuMs = await this.#readCpuMs(workerId);
     const isBusy = cpuMs !== null && seen.cpuMs !== null && cpuMs - seen.cpuMs >= busyShare * (nowMs - seen.atMs);
     const atMs = isBusy ? nowMs : seen.atMs;
     if (isBusy || seen.cpuMs === null) this.#seen = { ...seen, cpuMs, atMs };
     return nowMs - atMs;
   }
 
-  async #cpuOf(workerId: string): Promise<number | null> {
-    const [found] = await this.#parts.files.running(workerId);
-    return found === undefined || found.isComponent ? null : this.#parts.runtime.processes.cpuMs(found.pid);
+  async #readCpuMs(workerId: string): Promise<number | null> {
+    const [found] = await this.#parts.files.listRunning(workerId);
+    return found === undefined || found.isComponent ? null : this.#parts.runtime.processes.getCpuMs(found.pid);
   }
 
   async #isAlive({ workerId, sinceMs }: SlotWorker, nowMs: number): Promise<boolean> {
     if (this.#launched !== null) return !this.#launched.ended;
-    if ((await this.#parts.files.running(workerId))[0]?.isComponent === false) return true;
+    if ((await this.#parts.files.listRunning(workerId))[0]?.isComponent === false) return true;
     return nowMs - sinceMs < numberWithinMs && !(await this.#parts.files.hasRecord(workerId));
   }
 
-  async #act(action: SlotAction): Promise<void> {
+  async #perform(action: SlotAction): Promise<void> {
     const { runtime, launcher } = this.#parts;
     switch (action.do) {
       case "fetch code":
@@ -252,11 +254,11 @@ export class Slot {
         runtime.log.warn(`SLOT ${this.port}: worker ${action.worker.workerId} did not end in time, killing it`);
         return launcher.kill(action.worker.workerId);
       case "bury":
-        if (action.failed) this.#failed(action.worker.assignment.topology_id);
+        if (action.failed) this.#recordFailure(action.worker.assignment.topology_id);
         this.#parts.ended(action.worker.assignment.topology_id, this.port);
         // A worker that hangs for too long writes its report, and ends itself.
-        if (this.#seen?.cpuMs != null || action.failed) await this.#passHangOn(action.worker);
-        await launcher.bury(action.worker.workerId);
+        if (this.#seen?.cpuMs != null || action.failed) await this.#reportHang(action.worker);
+        await launcher.cleanUp(action.worker.workerId);
         this.#launched = null;
         return;
       default:
@@ -266,13 +268,13 @@ export class Slot {
 
   async #launch(assignment: LocalAssignment): Promise<void> {
     const { runtime, clock, code, launcher } = this.#parts;
-    this.#generation = code.generation(assignment.topology_id);
+    this.#generation = code.getGeneration(assignment.topology_id);
     this.#timeout = null;
     try {
       const { workerId, ended } = await launcher.launch(
         this.port,
         assignment,
-        code.directoryOf(assignment.topology_id),
+        code.getDirectory(assignment.topology_id),
       );
       this.#parts.counts.launched++;
       const launched = { ended: false };
@@ -289,8 +291,8 @@ export class Slot {
       this.#state = { name: "WAITING_FOR_WORKER_START", worker: { workerId, assignment, sinceMs } };
     } catch (error) {
       this.#parts.onError(error);
-      this.#failed(assignment.topology_id);
-      runtime.log.error(`SLOT ${this.port}: could not launch a worker: ${messageOf(error)}`, { error });
+      this.#recordFailure(assignment.topology_id);
+      runtime.log.error(`SLOT ${this.port}: could not launch a worker: ${getErrorMessage(error)}`, { error });
     }
   }
 
@@ -301,14 +303,14 @@ export class Slot {
       .fetch(topologyId)
       .catch((error: unknown) => {
         this.#parts.onError(error);
-        this.#failed(topologyId);
+        this.#recordFailure(topologyId);
         runtime.log.warn(downloadFailure(topologyId, error));
       })
       .then(() => this.step())
       .catch(() => {});
   }
 
-  #failed(topologyId: string): void {
+  #recordFailure(topologyId: string): void {
     if (topologyId !== this.#failedTopology) this.#failures = 0;
     this.#failedTopology = topologyId;
     const delayMs = backoffMs[Math.min(this.#failures, backoffMs.length - 1)] as number;

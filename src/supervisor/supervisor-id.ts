@@ -1,6 +1,6 @@
 /** A supervisor keeps its id in its local folder, so it gets its slots' work again after a restart. */
 import { exitCodes, type Runtime, StormLabError } from "../base/index.ts";
-import { type ClusterState, type LocalState, newUuid } from "../state/index.ts";
+import { type ClusterState, createUuid, type LocalState } from "../state/index.ts";
 import { LSSupervisorId } from "../wire/thrift/index.ts";
 import type { SupervisorSettings } from "./settings.ts";
 
@@ -15,7 +15,7 @@ export async function loadSupervisorId(
 ): Promise<string> {
   const saved = await localState.get(idKey, LSSupervisorId);
   if (saved !== null) return saved.supervisor_id;
-  const id = `${newUuid(random)}-${host}`;
+  const id = `${createUuid(random)}-${host}`;
   await localState.put(idKey, LSSupervisorId, { supervisor_id: id });
   return id;
 }
@@ -26,7 +26,7 @@ export async function requireUniqueId(
   id: string,
   { host, thriftPort, localDir }: SupervisorSettings,
 ): Promise<void> {
-  const other = await state.supervisorInfo(id);
+  const other = await state.getSupervisorInfo(id);
   if (other === null || (other.hostname === host && other.server_port === thriftPort)) return;
   throw new StormLabError({
     code: "SL-SUPERVISOR-ID",

@@ -1,22 +1,29 @@
 /** The supervisor of a node keeps its slots equal to nimbus's assignments, and sends heartbeats for itself and its workers. */
 
-import { listenHost, messageOf, RunningClock, type Runtime, type StormLabError, type Timer } from "../base/index.ts";
+import {
+  getErrorMessage,
+  listenHost,
+  RunningClock,
+  type Runtime,
+  type StormLabError,
+  type Timer,
+} from "../base/index.ts";
 import { NimbusClient } from "../client/index.ts";
-import { memoryPlace, type StormConf } from "../conf/index.ts";
+import { getZooKeeperSettings, type StormConf } from "../conf/index.ts";
 import { servePages } from "../http/index.ts";
-import type { JavaOfNode } from "../java/worker/index.ts";
-import { metricsPage } from "../metrics/index.ts";
+import type { NodeJava } from "../java/worker/index.ts";
+import { createMetricsPage } from "../metrics/index.ts";
 import { serveThrift, type ThriftServer } from "../rpc/index.ts";
 import {
   type ClusterState,
-  type Following,
-  follow,
   javaVersionKey,
-  type KeptNode,
   LocalState,
   openClusterState,
+  type PersistentNode,
   problemKey,
   stormVersion,
+  watchZnodes,
+  type ZnodeWatcher,
 } from "../state/index.ts";
 import {
   type Assignment,
@@ -25,12 +32,12 @@ import {
   type SupervisorInfo,
   Supervisor as SupervisorService,
 } from "../wire/thrift/index.ts";
-import { assignedSlots } from "./assigned-slots.ts";
+import { computeAssignedSlots } from "./assigned-slots.ts";
 import { CodeStore, type Unpack } from "./code-store.ts";
 import { JavaRoutes } from "./java-routes.ts";
 import { NodeHealth } from "./node-health.ts";
-import { type SupervisorSettings, supervisorSettings } from "./settings.ts";
-import { Slot, type SlotParts } from "./slot.ts";
+import { readSupervisorSettings, type SupervisorSettings } from "./settings.ts";
+import { Slot, type SlotContext } from "./slot.ts";
 import { SlotCounts } from "./slot-counts.ts";
 import { loadSupervisorId, requireUniqueId } from "./supervisor-id.ts";
 import type { FileTools } from "./topology-blobs.ts";
@@ -47,7 +54,7 @@ export interface SupervisorOptions {
   readonly workerArgs: readonly string[];
   readonly unpack: Unpack;
   /** Absent: this node runs no Java topologies. */
-  readonly java?: JavaOfNode & FileTools;
+  readonly java?: NodeJava & FileTools;
 }
 
 export interface RunningDaemon {
@@ -95,11 +102,11 @@ class SupervisorDaemon implements RunningDaemon {
   #id = "";
   #server: ThriftServer | null = null;
   #metrics: AsyncDisposable | null = null;
-  #following: Following | null = null;
+  #watcher: ZnodeWatcher | null = null;
   #javaRoutes: JavaRoutes | null = null;
   #assignments: ReadonlyMap<string, Assignment> = new Map();
   #refreshing = false;
-  #registration: KeptNode | null = null;
+  #registration: PersistentNode | null = null;
   /** What nimbus is told about Java here. */
   #java: readonly (readonly [string, string])[] = [];
   #stopped = false;
@@ -113,7 +120,7 @@ class SupervisorDaemon implements RunningDaemon {
     this.#runtime = runtime;
     this.#options = options;
     this.#startedMs = runtime.clock.monotonicMs();
-    this.#settings = supervisorSettings(conf, options.hostName);
+    this.#settings = readSupervisorSettings(conf, options.hostName);
     const { localDir } = this.#settings;
     this.#localState = new LocalState(runtime, `${localDir}/supervisor/localstate`);
     // A failed call is not repeated: the next heartbeat says the same.
@@ -121,8 +128,8 @@ class SupervisorDaemon implements RunningDaemon {
     this.#code = new CodeStore(runtime, localDir, this.#nimbus, options.unpack, options.java);
     this.#files = new WorkerFiles(runtime, localDir);
     this.#beats = new WorkerBeats(runtime, conf, this.#files);
-    this.#health = new NodeHealth(runtime, this.#settings, () => this.#healthChanged());
-    this.#state = openClusterState(runtime, memoryPlace(conf));
+    this.#health = new NodeHealth(runtime, this.#settings, () => this.#onHealthChange());
+    this.#state = openClusterState(runtime, getZooKeeperSettings(conf));
   }
 
   async start(): Promise<void> {
@@ -150,7 +157,7 @@ class SupervisorDaemon implements RunningDaemon {
     if (this.#stopped) return;
     this.#stopped = true;
     for (const timer of this.#timers) timer.cancel();
-    this.#following?.stop();
+    this.#watcher?.stop();
     this.#javaRoutes?.close();
     await Promise.all([...this.#slots.values()].map((slot) => slot.stop()));
     await this.#server?.close();
@@ -171,7 +178,7 @@ class SupervisorDaemon implements RunningDaemon {
       state: this.#state,
     });
     this.#javaRoutes = new JavaRoutes({ runtime: this.#runtime, code: this.#code, launcher });
-    const parts: SlotParts = {
+    const parts: SlotContext = {
       runtime: this.#runtime,
       clock: new RunningClock(this.#runtime.clock, this.#settings.monitorMs),
       code: this.#code,
@@ -180,7 +187,7 @@ class SupervisorDaemon implements RunningDaemon {
       times: { startTimeoutMs, shutdownMs },
       counts: this.#counts,
       workerTimeoutMs,
-      onError: (error) => this.#health.noteError(error),
+      onError: (error) => this.#health.recordError(error),
       // A worker that was killed has left its last heartbeat: to whoever reads it, it would live on.
       ended: (topologyId, port) => void this.#state.removeWorkerBeat(topologyId, this.#id, port).catch(() => {}),
       reportError: (topologyId, port, { componentId, error }) => {
@@ -194,13 +201,13 @@ class SupervisorDaemon implements RunningDaemon {
     const saved = await this.#localState.get(assignmentsKey, LSSupervisorAssignments);
     for (const [port, assignment] of saved?.assignments ?? []) {
       const slot = this.#slots.get(port);
-      if (slot !== undefined && this.#settings.enabled) slot.wanted = assignment;
+      if (slot !== undefined && this.#settings.enabled) slot.desired = assignment;
     }
     for (const [workerId, port] of await launcher.open()) await this.#adopt(workerId, port, parts);
   }
 
-  async #adopt(workerId: string, port: number, parts: SlotParts): Promise<void> {
-    const beat = await this.#files.heartbeat(workerId);
+  async #adopt(workerId: string, port: number, parts: SlotContext): Promise<void> {
+    const beat = await this.#files.readHeartbeat(workerId);
     // A worker on a port that is no slot any more must still be ended.
     const slot = this.#slots.get(port) ?? new Slot(port, parts);
     this.#slots.set(port, slot);
@@ -209,7 +216,7 @@ class SupervisorDaemon implements RunningDaemon {
     const isKnown = beat !== null && beat.executors.length > 0;
     const assignment = isKnown
       ? { topology_id: beat.topology_id, executors: beat.executors }
-      : (slot.wanted ?? { topology_id: "", executors: [] });
+      : (slot.desired ?? { topology_id: "", executors: [] });
     slot.adopt(workerId, assignment);
   }
 
@@ -225,7 +232,7 @@ class SupervisorDaemon implements RunningDaemon {
       handlers: {
         // ZooKeeper has the truth; nimbus's call only makes the supervisor read it sooner.
         sendSupervisorAssignments: () => {
-          this.#following?.refresh();
+          this.#watcher?.refresh();
           return null;
         },
         getLocalAssignmentForStorm: ({ id }) => {
@@ -245,13 +252,13 @@ class SupervisorDaemon implements RunningDaemon {
   }
 
   async #serveMetrics(): Promise<void> {
-    const place = this.#settings.metrics;
-    if (place === null) return;
-    const states = () => [...this.#slots.values()].map(({ state }) => state.name);
-    const page = metricsPage(this.#runtime, () => this.#counts.families(states()));
+    const address = this.#settings.metrics;
+    if (address === null) return;
+    const listStates = () => [...this.#slots.values()].map(({ state }) => state.name);
+    const page = createMetricsPage(this.#runtime, () => this.#counts.collectFamilies(listStates()));
     this.#metrics = await servePages(
       this.#runtime,
-      { name: "The supervisor's metrics", ...place },
+      { name: "The supervisor's metrics", ...address },
       { "/metrics": page },
     );
   }
@@ -266,24 +273,24 @@ class SupervisorDaemon implements RunningDaemon {
         break;
       } catch (error) {
         if (this.#stopped) return;
-        log.warn(`Waiting for ZooKeeper: ${messageOf(error)}`);
+        log.warn(`Waiting for ZooKeeper: ${getErrorMessage(error)}`);
         await new Promise<void>((resolve) => this.#timers.push(timers.after(retryMs, resolve)));
       }
     }
     await requireUniqueId(this.#state, this.#id, this.#settings);
     if (this.#stopped) return;
-    this.#registration = this.#state.keepSupervisor(this.#id, this.#settings.heartbeatMs, () => this.#info());
-    this.#following = follow(this.#runtime, {
+    this.#registration = this.#state.keepSupervisor(this.#id, this.#settings.heartbeatMs, () => this.#buildInfo());
+    this.#watcher = watchZnodes(this.#runtime, {
       name: "assignments",
       pollMs: this.#settings.monitorMs,
       read: (watch) => this.#readAssignments(watch),
-      onValue: (assignments) => this.#assigned(assignments),
+      onValue: (assignments) => this.#onAssignments(assignments),
     });
   }
 
   async #readAssignments(watch: () => void): Promise<Map<string, Assignment>> {
     const found = new Map<string, Assignment>();
-    for (const [id, read] of await this.#state.allAssignments(watch)) {
+    for (const [id, read] of await this.#state.getAssignments(watch)) {
       // The assignment was overwritten with something unreadable. The workers stay until nimbus assigns them anew.
       const assignment = read ?? this.#assignments.get(id);
       if (assignment !== undefined) found.set(id, assignment);
@@ -291,15 +298,15 @@ class SupervisorDaemon implements RunningDaemon {
     return found;
   }
 
-  async #assigned(assignments: ReadonlyMap<string, Assignment>): Promise<void> {
+  async #onAssignments(assignments: ReadonlyMap<string, Assignment>): Promise<void> {
     this.#assignments = assignments;
     const wanted =
-      this.#settings.enabled && this.#health.passesScripts ? assignedSlots(this.#id, assignments) : new Map();
+      this.#settings.enabled && this.#health.passesScripts ? computeAssignedSlots(this.#id, assignments) : new Map();
     let changed = false;
     for (const [port, slot] of this.#slots) {
       const next = wanted.get(port) ?? null;
-      changed ||= JSON.stringify(next) !== JSON.stringify(slot.wanted);
-      slot.wanted = next;
+      changed ||= JSON.stringify(next) !== JSON.stringify(slot.desired);
+      slot.desired = next;
     }
     if (changed) await this.#localState.put(assignmentsKey, LSSupervisorAssignments, { assignments: wanted });
     this.#stepAll();
@@ -311,15 +318,17 @@ class SupervisorDaemon implements RunningDaemon {
 
   #monitor(): void {
     this.#stepAll();
-    if (this.#following === null) return;
+    if (this.#watcher === null) return;
     const workers = [...this.#slots.values()].flatMap(({ worker }) => worker ?? []);
     if (this.#java.length > 0) this.#javaRoutes?.update(workers, this.#assignments);
     const used = new Set<string>();
-    for (const { wanted, worker } of this.#slots.values()) {
-      if (wanted !== null) used.add(wanted.topology_id);
+    for (const { desired, worker } of this.#slots.values()) {
+      if (desired !== null) used.add(desired.topology_id);
       if (worker !== null) used.add(worker.assignment.topology_id);
     }
-    this.#code.keepOnly(used).catch((error: unknown) => this.#runtime.log.warn(`Cleaning up: ${messageOf(error)}`));
+    this.#code
+      .keepOnly(used)
+      .catch((error: unknown) => this.#runtime.log.warn(`Cleaning up: ${getErrorMessage(error)}`));
   }
 
   /** A rebalance may change a topology's conf while its workers stay where they are. */
@@ -332,25 +341,28 @@ class SupervisorDaemon implements RunningDaemon {
       try {
         if (await this.#code.refresh(id)) this.#stepAll();
       } catch (error) {
-        this.#runtime.log.debug(`Could not see whether the code of ${id} has changed: ${messageOf(error)}`);
+        this.#runtime.log.debug(`Could not see whether the code of ${id} has changed: ${getErrorMessage(error)}`);
       }
     }
     this.#refreshing = false;
   }
 
-  #healthChanged(): void {
-    const changed = Promise.all([this.#registration?.refresh(), this.#following && this.#assigned(this.#assignments)]);
-    changed.catch((error: unknown) => this.#runtime.log.warn(`After a change of health: ${messageOf(error)}`));
+  #onHealthChange(): void {
+    const changed = Promise.all([
+      this.#registration?.refresh(),
+      this.#watcher && this.#onAssignments(this.#assignments),
+    ]);
+    changed.catch((error: unknown) => this.#runtime.log.warn(`After a change of health: ${getErrorMessage(error)}`));
   }
 
   /** Java may be installed while the supervisor runs. */
   async #findJava(): Promise<void> {
     if (this.#java.length > 0) return;
-    const version = (await this.#options.java?.version().catch(() => null)) ?? null;
+    const version = (await this.#options.java?.readVersion().catch(() => null)) ?? null;
     if (version !== null) this.#java = [[javaVersionKey, `${version}`]];
   }
 
-  #info(): SupervisorInfo {
+  #buildInfo(): SupervisorInfo {
     const { host, slotPorts, thriftPort, resources, schedulerMeta } = this.#settings;
     const used = [...this.#slots.values()].filter(({ worker }) => worker !== null).map(({ port }) => port);
     const { problem } = this.#health;

@@ -11,31 +11,31 @@ export interface FileTools {
   unzip(file: string, directory: string): Promise<void>;
 }
 
-export interface BlobPlace {
+export interface BlobContext {
   readonly fs: FileSystem;
   readonly tools: FileTools;
   /** The folder of the topology's code. */
   readonly directory: string;
   /** A free path on the same disk. */
-  readonly aside: string;
+  readonly tempPath: string;
   readonly download: (key: string, path: string) => Promise<void>;
 }
 
 /** Returns false when this version is there already. Rejects when the blob cannot be had; the old version then stays. */
-export async function placeBlob(
-  place: BlobPlace,
+export async function localizeBlob(
+  context: BlobContext,
   { key, name, uncompress }: MappedBlob,
   version: number,
 ): Promise<boolean> {
-  const { fs, tools, directory, aside } = place;
+  const { fs, tools, directory, tempPath } = context;
   const versioned = `${name}.${version}`;
   const before = await fs.realPath(`${directory}/${name}`);
   if (before?.endsWith(`/${versioned}`)) return false;
-  const [file, folder, link] = [`${aside}/file`, `${aside}/folder`, `${aside}/link`];
-  const unpack = uncompress ? unpackerOf(key) : null;
+  const [file, folder, link] = [`${tempPath}/file`, `${tempPath}/folder`, `${tempPath}/link`];
+  const unpack = uncompress ? findUnpacker(key) : null;
   try {
     await fs.makeDirectory(folder);
-    await place.download(key, file);
+    await context.download(key, file);
     if (unpack !== null) await tools[unpack](file, folder);
     await fs.link(versioned, link);
     // A supervisor may have died between the two renames.
@@ -44,14 +44,14 @@ export async function placeBlob(
     await fs.rename(link, `${directory}/${name}`);
     await fs.syncDirectory(directory);
   } finally {
-    await fs.remove(aside);
+    await fs.remove(tempPath);
   }
   if (before !== null) await fs.remove(`${directory}/${name}${before.slice(before.lastIndexOf("."))}`);
   return true;
 }
 
 /** Storm tells an archive by the end of its key. Null: the blob stays one file. */
-function unpackerOf(key: string): "unzip" | "untar" | null {
+function findUnpacker(key: string): "unzip" | "untar" | null {
   if (/[._](zip|jar)$/i.test(key)) return "unzip";
   return /[._](tar|tgz|tar[._]gz)$/i.test(key) ? "untar" : null;
 }

@@ -1,6 +1,6 @@
 /** Reads the conf of a topology from `stormconf.ser`, which is gzipped JSON. */
 import { gunzipSync } from "node:zlib";
-import { messageOf, type Runtime } from "../base/index.ts";
+import { getErrorMessage, type Runtime } from "../base/index.ts";
 
 /** `topology.environment` is small. */
 const confBytesMax = 16 * 1024 * 1024;
@@ -15,7 +15,9 @@ export async function readTopologyConf(
     const bytes = gunzipSync(await fs.readFile(file), { maxOutputLength: confBytesMax });
     return JSON.parse(new TextDecoder().decode(bytes)) as Readonly<Record<string, unknown>>;
   } catch (error) {
-    log.warn(`${file} cannot be read, so the topology's settings for its workers are unknown: ${messageOf(error)}`);
+    log.warn(
+      `${file} cannot be read, so the topology's settings for its workers are unknown: ${getErrorMessage(error)}`,
+    );
     return {};
   }
 }

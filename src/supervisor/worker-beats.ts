@@ -1,5 +1,5 @@
 /** Tells nimbus which workers of this node are alive. */
-import { messageOf, type Runtime } from "../base/index.ts";
+import { getErrorMessage, type Runtime } from "../base/index.ts";
 import { NimbusClient } from "../client/index.ts";
 import type { StormConf } from "../conf/index.ts";
 import type { SupervisorWorkerHeartbeat } from "../wire/thrift/index.ts";
@@ -8,7 +8,7 @@ import type { SlotWorker } from "./slot-state.ts";
 import type { WorkerFiles } from "./worker-files.ts";
 
 /** A heartbeat comes every second, so one without an answer must not hold up the next ones for long. */
-const answerMs = 5000;
+const responseTimeoutMs = 5000;
 
 export class WorkerBeats {
   readonly #runtime: Runtime;
@@ -35,21 +35,21 @@ export class WorkerBeats {
     this.#sending = true;
     try {
       // All heartbeats are read at the same time. On a busy machine, reading fifty one after the other takes longer than nimbus waits.
-      const beats = await Promise.all(running.map(({ worker }) => this.#beatOf(worker)));
+      const beats = await Promise.all(running.map(({ worker }) => this.#readBeat(worker)));
       const heartbeats = { supervisor_id: supervisorId, worker_heartbeats: beats.filter((beat) => beat !== null) };
-      await this.#nimbus.calls.sendSupervisorWorkerHeartbeats({ heartbeats }, { timeoutMs: answerMs });
+      await this.#nimbus.calls.sendSupervisorWorkerHeartbeats({ heartbeats }, { timeoutMs: responseTimeoutMs });
     } catch (error) {
-      this.#runtime.log.debug(`Could not send worker heartbeats to nimbus: ${messageOf(error)}`);
-      await this.#nimbus.lookAgain();
+      this.#runtime.log.debug(`Could not send worker heartbeats to nimbus: ${getErrorMessage(error)}`);
+      await this.#nimbus.resetLeader();
     } finally {
       this.#sending = false;
     }
   }
 
-  async #beatOf(worker: SlotWorker | null): Promise<SupervisorWorkerHeartbeat | null> {
+  async #readBeat(worker: SlotWorker | null): Promise<SupervisorWorkerHeartbeat | null> {
     if (worker === null) return null;
     const { topology_id, executors } = worker.assignment;
-    const beat = await this.#files.heartbeat(worker.workerId);
+    const beat = await this.#files.readHeartbeat(worker.workerId);
     // The worker's first heartbeats come before it has read its assignment, and its author's code may block it right after them.
     return {
       storm_id: topology_id,

@@ -2,7 +2,7 @@
  * The files that a node keeps for each worker that it has launched, in `workers/<worker id>/` as in Storm. `pids/<pid>` holds what tells
  * the process from a later one with the same id. The worker writes `heartbeats/`. `port` and `topology` say what it runs.
  */
-import { namesIn, type Runtime, textOf } from "../base/index.ts";
+import { listFolderIfExists, type Runtime, readTextIfExists } from "../base/index.ts";
 import { type HangReport, hangFile, LocalState } from "../state/index.ts";
 import { LSWorkerHeartbeat } from "../wire/thrift/index.ts";
 
@@ -32,36 +32,36 @@ export class WorkerFiles {
 
   /** Returns the worker ids. */
   list(): Promise<string[]> {
-    return this.#names(this.#root);
+    return this.#listNames(this.#root);
   }
 
   async prepare(workerId: string, port: number, topologyId: string): Promise<void> {
     const { fs } = this.#runtime;
-    const home = this.home(workerId);
+    const home = this.getHome(workerId);
     for (const name of ["pids", "heartbeats", "tmp"]) await fs.makeDirectory(`${home}/${name}`);
     await fs.writeFile(`${home}/port`, Buffer.from(`${port}\n`));
     await fs.writeFile(`${home}/topology`, Buffer.from(`${topologyId}\n`));
   }
 
-  async port(workerId: string): Promise<number | null> {
-    const text = await this.#text(`${this.home(workerId)}/port`);
+  async readPort(workerId: string): Promise<number | null> {
+    const text = await this.#readText(`${this.getHome(workerId)}/port`);
     return text === null ? null : Number(text);
   }
 
   async recordPid(workerId: string, pid: number): Promise<void> {
-    const identity = this.#runtime.processes.identity(pid);
+    const identity = this.#runtime.processes.getIdentity(pid);
     if (identity === null) return;
-    await this.#runtime.fs.writeFile(`${this.home(workerId)}/pids/${pid}`, Buffer.from(identity));
+    await this.#runtime.fs.writeFile(`${this.getHome(workerId)}/pids/${pid}`, Buffer.from(identity));
   }
 
   /** Returns the worker's running processes, the worker itself first. */
-  async running(workerId: string): Promise<WorkerPid[]> {
-    const folder = `${this.home(workerId)}/pids`;
+  async listRunning(workerId: string): Promise<WorkerPid[]> {
+    const folder = `${this.getHome(workerId)}/pids`;
     const found: WorkerPid[] = [];
-    for (const name of await this.#names(folder)) {
+    for (const name of await this.#listNames(folder)) {
       const pid = Number(name);
-      const [identity = "", component] = ((await this.#text(`${folder}/${name}`)) ?? "").split(" ");
-      if (identity !== "" && this.#runtime.processes.identity(pid) === identity)
+      const [identity = "", component] = ((await this.#readText(`${folder}/${name}`)) ?? "").split(" ");
+      if (identity !== "" && this.#runtime.processes.getIdentity(pid) === identity)
         found.push({ pid, identity, isComponent: component !== undefined });
     }
     return found.sort((a, b) => Number(a.isComponent) - Number(b.isComponent));
@@ -69,8 +69,8 @@ export class WorkerFiles {
 
   /** Returns the worker's newest report of a call that does not return, once. Null: there is none. */
   async takeHang(workerId: string): Promise<HangReport | null> {
-    const path = `${this.home(workerId)}/${hangFile}`;
-    const line = (await textOf(this.#runtime.fs, path))?.split("\n").at(-2);
+    const path = `${this.getHome(workerId)}/${hangFile}`;
+    const line = (await readTextIfExists(this.#runtime.fs, path))?.split("\n").at(-2);
     if (line === undefined) return null;
     await this.#runtime.fs.remove(path);
     return JSON.parse(line) as HangReport;
@@ -78,37 +78,37 @@ export class WorkerFiles {
 
   /** True when the worker has once recorded its process. */
   async hasRecord(workerId: string): Promise<boolean> {
-    return (await this.#names(`${this.home(workerId)}/pids`)).length > 0;
+    return (await this.#listNames(`${this.getHome(workerId)}/pids`)).length > 0;
   }
 
   /**
    * Returns null when there is no readable heartbeat yet. Storm's own worker also names the executor of `__system`, which nimbus never
    * assigns.
    */
-  async heartbeat(workerId: string): Promise<LSWorkerHeartbeat | null> {
-    const state = new LocalState(this.#runtime, `${this.home(workerId)}/heartbeats`);
+  async readHeartbeat(workerId: string): Promise<LSWorkerHeartbeat | null> {
+    const state = new LocalState(this.#runtime, `${this.getHome(workerId)}/heartbeats`);
     const beat = await state.get(heartbeatKey, LSWorkerHeartbeat);
     return beat === null ? null : { ...beat, executors: beat.executors.filter(({ task_start }) => task_start > 0) };
   }
 
   /** Returns how much longer than others this worker may take to end. Only a Java worker has a storm.yaml of its own. */
-  async graceMs(workerId: string): Promise<number> {
-    return (await this.#runtime.fs.stat(`${this.home(workerId)}/storm.yaml`)) === null ? 0 : javaShutdownSecs * 1000;
+  async readGraceMs(workerId: string): Promise<number> {
+    return (await this.#runtime.fs.stat(`${this.getHome(workerId)}/storm.yaml`)) === null ? 0 : javaShutdownSecs * 1000;
   }
 
   remove(workerId: string): Promise<void> {
-    return this.#runtime.fs.remove(this.home(workerId));
+    return this.#runtime.fs.remove(this.getHome(workerId));
   }
 
-  home(workerId: string): string {
+  getHome(workerId: string): string {
     return `${this.#root}/${workerId}`;
   }
 
-  #names(folder: string): Promise<string[]> {
-    return namesIn(this.#runtime.fs, folder);
+  #listNames(folder: string): Promise<string[]> {
+    return listFolderIfExists(this.#runtime.fs, folder);
   }
 
-  async #text(path: string): Promise<string | null> {
-    return (await textOf(this.#runtime.fs, path))?.trim() ?? null;
+  async #readText(path: string): Promise<string | null> {
+    return (await readTextIfExists(this.#runtime.fs, path))?.trim() ?? null;
   }
 }

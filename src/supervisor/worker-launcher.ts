@@ -1,17 +1,17 @@
 /** Starts worker processes, finds them again after a restart of the supervisor, and ends them. */
 import { resolve } from "node:path";
 import { type Child, must, type Runtime, writeJson } from "../base/index.ts";
-import { mappedBlobs, type StormConf } from "../conf/index.ts";
+import { listMappedBlobs, type StormConf } from "../conf/index.ts";
 import {
-  type JavaOfNode,
+  buildJavaCommand,
+  buildJavaWorkerConf,
+  findLogin,
   type JavaPrograms,
   type JavaWorker,
-  javaCommand,
-  javaComponents,
-  javaWorkerConf,
-  loginOf,
+  type NodeJava,
+  readJavaComponents,
 } from "../java/worker/index.ts";
-import { type ClusterState, type LocalState, newUuid } from "../state/index.ts";
+import { type ClusterState, createUuid, type LocalState } from "../state/index.ts";
 import { type LocalAssignment, LSApprovedWorkers } from "../wire/thrift/index.ts";
 import type { CodeStore } from "./code-store.ts";
 import { watchStart } from "./start-error.ts";
@@ -27,7 +27,7 @@ export interface LauncherOptions {
   readonly conf: StormConf;
   readonly thriftPort: number;
   readonly localDir: string;
-  readonly java?: JavaOfNode;
+  readonly java?: NodeJava;
   readonly code: CodeStore;
   readonly state: Pick<ClusterState, "admit">;
 }
@@ -65,7 +65,7 @@ export class WorkerLauncher {
     this.#approved = new Map(saved?.approved_workers);
     // A folder without an approved worker belongs to a launch that never started a process.
     for (const workerId of await this.#files.list()) {
-      const port = await this.#files.port(workerId);
+      const port = await this.#files.readPort(workerId);
       if (!this.#approved.has(workerId) && port !== null) this.#approved.set(workerId, port);
     }
     return new Map(this.#approved);
@@ -77,16 +77,16 @@ export class WorkerLauncher {
     const { supervisorId, logDir, workerArgs } = this.#options;
     const topologyId = assignment.topology_id;
     const topologyConf = await readTopologyConf(this.#runtime, codeDirectory);
-    const java = await this.#javaFor(topologyId, codeDirectory, topologyConf);
-    const workerId = newUuid(random);
+    const java = await this.#prepareJava(topologyId, codeDirectory, topologyConf);
+    const workerId = createUuid(random);
     await this.#approve(workerId, port);
     await this.#files.prepare(workerId, port, topologyId);
     const artifacts = `${logDir}/workers-artifacts/${topologyId}/${port}`;
     await fs.makeDirectory(artifacts);
-    const home = this.#files.home(workerId);
+    const home = this.#files.getHome(workerId);
     const worker = { ...this.#options, topologyConf, assignment, port, workerId, codeDirectory, artifacts, home };
-    const env = environmentOf(topologyConf);
-    if (java !== undefined) env.PATH = await this.#furnish({ ...worker, ...java }, env.PATH);
+    const env = buildEnvironment(topologyConf);
+    if (java !== undefined) env.PATH = await this.#prepareFolder({ ...worker, ...java }, env.PATH);
     log.info(
       `Launching worker with assignment ${topologyId} for this supervisor ${supervisorId} on port ${port} with id ${workerId}`,
     );
@@ -94,14 +94,14 @@ export class WorkerLauncher {
     const child: Child = await processes.spawn({
       ...(java === undefined
         ? { program: "storm-lab", args: ["worker", topologyId, supervisorId, String(port), workerId, ...workerArgs] }
-        : javaCommand({ ...worker, ...java })),
+        : buildJavaCommand({ ...worker, ...java })),
       env,
       detached: true,
       output: { stdout: `${artifacts}/worker.log.out`, stderr: `${artifacts}/worker.log.err` },
     });
     await this.#files.recordPid(workerId, child.pid);
     const ended = child.exited.then(({ code, signal }) => {
-      this.#ended(workerId, port, code, signal);
+      this.#onExit(workerId, port, code, signal);
       const hasFailed = code !== null && code !== 0 && code !== terminatedJavaCode;
       return hasFailed && readStartError !== null ? readStartError().catch(() => null) : null;
     });
@@ -109,36 +109,39 @@ export class WorkerLauncher {
   }
 
   /** Gets the programs for a Java topology, and opens its nodes in ZooKeeper to its workers. Undefined: it is no Java topology. */
-  async #javaFor(
+  async #prepareJava(
     topologyId: string,
     codeDirectory: string,
     topologyConf: JavaWorker["topologyConf"],
   ): Promise<JavaPrograms | undefined> {
     const { conf, code, state, java } = this.#options;
-    const components = await javaComponents(this.#runtime, codeDirectory);
+    const components = await readJavaComponents(this.#runtime, codeDirectory);
     if (components === null) return undefined;
-    const login = loginOf(conf, topologyId);
+    const login = findLogin(conf, topologyId);
     const transactionalRoot = String({ ...conf.values, ...topologyConf }["transactional.zookeeper.root"]);
     if (login !== null) await state.admit({ topologyId, login, transactionalRoot, components });
-    return java?.programs((key, path) => code.download(key, path));
+    return java?.fetchPrograms((key, path) => code.download(key, path));
   }
 
   /** Fills the working folder of a Java worker, and returns its PATH. Source: Container.setup of Storm 2.8. */
-  async #furnish(worker: JavaWorker, path?: string): Promise<string> {
+  async #prepareFolder(worker: JavaWorker, path?: string): Promise<string> {
     const { home, codeDirectory, artifacts, topologyConf } = worker;
     const { fs } = this.#runtime;
     const java = must(this.#options.java, "Java on this node");
-    const conf = { ...javaWorkerConf(worker), [shutdownKey]: worker.conf.number(shutdownKey) + javaShutdownSecs };
+    const conf = {
+      ...buildJavaWorkerConf(worker),
+      [shutdownKey]: worker.conf.getNumber(shutdownKey) + javaShutdownSecs,
+    };
     await fs.writeFile(`${home}/storm.yaml`, Buffer.from(writeJson(conf)));
     await fs.link(resolve(artifacts), `${home}/artifacts`);
-    for (const name of ["resources", ...mappedBlobs(topologyConf).map((blob) => blob.name)])
+    for (const name of ["resources", ...listMappedBlobs(topologyConf).map((blob) => blob.name)])
       await fs.link(resolve(codeDirectory, name), `${home}/${name}`);
-    return java.pathWithStormLab(`${home}/tmp/bin`, path);
+    return java.preparePath(`${home}/tmp/bin`, path);
   }
 
   /** Ends only the worker: the worker ends its components' processes itself. */
   async terminate(workerId: string): Promise<void> {
-    const running = await this.#files.running(workerId);
+    const running = await this.#files.listRunning(workerId);
     this.#signal(
       running.filter(({ isComponent }) => !isComponent),
       "SIGTERM",
@@ -146,11 +149,11 @@ export class WorkerLauncher {
   }
 
   async kill(workerId: string): Promise<void> {
-    this.#signal(await this.#files.running(workerId), "SIGKILL");
+    this.#signal(await this.#files.listRunning(workerId), "SIGKILL");
   }
 
   /** Removes the files of a worker that has ended, and ends the processes of its components, which may hang. */
-  async bury(workerId: string): Promise<void> {
+  async cleanUp(workerId: string): Promise<void> {
     await this.kill(workerId);
     await this.#files.remove(workerId);
     this.#approved.delete(workerId);
@@ -174,12 +177,12 @@ export class WorkerLauncher {
     }
   }
 
-  #ended(workerId: string, port: number, code: number | null, signal: string | null): void {
+  #onExit(workerId: string, port: number, code: number | null, signal: string | null): void {
     this.#runtime.log.info(`Worker process ${workerId} on port ${port} exited with ${signal ?? `code: ${code}`}`);
   }
 }
 
-function environmentOf(topologyConf: Readonly<Record<string, unknown>>): Record<string, string> {
+function buildEnvironment(topologyConf: Readonly<Record<string, unknown>>): Record<string, string> {
   const wanted = (topologyConf["topology.environment"] ?? {}) as Readonly<Record<string, unknown>>;
   return Object.fromEntries(Object.entries(wanted).map(([name, value]) => [name, String(value)]));
 }

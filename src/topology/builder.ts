@@ -2,12 +2,12 @@
 import { copyComponent } from "./component-copy.ts";
 import type { AnyComponent, BoltComponent, HostedBolt, SpoutComponent } from "./components.ts";
 import { type Conf, type ConfLike, toConf } from "./config.ts";
-import { type FieldList, fieldNames } from "./fields.ts";
+import { type FieldList, toFieldNames } from "./fields.ts";
 import { withFrames } from "./frames.ts";
 import type { CustomStreamGrouping, GroupingSpec } from "./groupings.ts";
 import { Constants, defaultStreamId, type StreamFields, type StreamsOf } from "./streams.ts";
 import type { StormTopology } from "./topology.ts";
-import { classGiven, type DraftComponent, describeTopology, textForFields } from "./validate.ts";
+import { classNotInstanceError, type DraftComponent, describeTopology, fieldsNotListError } from "./validate.ts";
 
 /** `setSpout` and `setBolt` return it. A grouping names its source by it, and its type knows the fields. */
 export interface ComponentHandle<S extends StreamFields> {
@@ -90,7 +90,7 @@ export class TopologyBuilder {
   createTopology(): StormTopology {
     const description = describeTopology(this.drafts);
     const framed = withFrames(this.drafts, description.components, ({ spoutId, makeSpout }) =>
-      newDraft("setSpout", spoutId, makeSpout, 1),
+      createDraft("setSpout", spoutId, makeSpout, 1),
     );
     const drafts = new Map(framed.map((draft) => [draft.id, draft]));
     const given = new Set<string>();
@@ -111,17 +111,22 @@ export class TopologyBuilder {
     };
   }
 
-  private add(call: DraftComponent["call"], id: string, component: Given | (() => Given), hint: number): Draft {
+  private add(
+    call: DraftComponent["call"],
+    id: string,
+    component: ComponentArg | (() => ComponentArg),
+    hint: number,
+  ): Draft {
     const given = typeof component === "function" ? component : undefined;
-    if (given !== undefined && isClass(given)) throw classGiven(call, id, given.name);
-    const make = given === undefined ? undefined : () => hosted(given());
-    const draft = newDraft(call, id, make ?? hosted(component as Given), hint);
+    if (given !== undefined && isClass(given)) throw classNotInstanceError(call, id, given.name);
+    const make = given === undefined ? undefined : () => toTaskComponent(given());
+    const draft = createDraft(call, id, make ?? toTaskComponent(component as ComponentArg), hint);
     this.drafts.push(draft);
     return draft;
   }
 }
 
-function newDraft(
+function createDraft(
   call: DraftComponent["call"],
   id: string,
   component: AnyComponent | (() => AnyComponent),
@@ -139,11 +144,11 @@ function newDraft(
   };
 }
 
-type Given = AnyComponent | HostedBolt;
+type ComponentArg = AnyComponent | HostedBolt;
 
 /** Returns the component that runs as a task. Without a compiler, the author may have passed anything. */
-function hosted(component: Given): AnyComponent {
-  const isHosted = (component as Given | null | undefined)?.componentKind === "hosted-bolt";
+function toTaskComponent(component: ComponentArg): AnyComponent {
+  const isHosted = (component as ComponentArg | null | undefined)?.componentKind === "hosted-bolt";
   return isHosted ? (component as HostedBolt).executor() : (component as AnyComponent);
 }
 
@@ -371,8 +376,8 @@ export class BoltDeclarer<S extends StreamFields> extends ComponentDeclarer<S> {
     const streamId = typeof first === "string" ? first : undefined;
     const fields = typeof first === "string" ? second : first;
     // Java has `new Fields("word")` here, and a text alone would mean a stream.
-    if (fields === undefined || typeof fields === "string") throw textForFields(this.id, type, fields ?? streamId);
-    return this.subscribe(source, streamId, { type, fields: fieldNames(fields) });
+    if (fields === undefined || typeof fields === "string") throw fieldsNotListError(this.id, type, fields ?? streamId);
+    return this.subscribe(source, streamId, { type, fields: toFieldNames(fields) });
   }
 
   /** Storm keeps one grouping for each stream that a bolt subscribes to: the last one. */

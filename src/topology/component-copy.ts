@@ -10,7 +10,7 @@ export function copyComponent<T extends object>(component: T, owner: string): T 
 }
 
 function copyValue(value: unknown, path: string, seen: Map<object, unknown>): unknown {
-  if (typeof value === "function" || typeof value === "symbol") throw refusal(path, `it is a ${typeof value}`);
+  if (typeof value === "function" || typeof value === "symbol") throw createCopyError(path, `it is a ${typeof value}`);
   if (typeof value !== "object" || value === null) return value;
   const known = seen.get(value);
   if (known !== undefined) return known;
@@ -48,7 +48,7 @@ function copyObject(value: object, path: string, seen: Map<object, unknown>): un
   for (const key of Reflect.ownKeys(value)) {
     const property = Object.getOwnPropertyDescriptor(value, key) as PropertyDescriptor;
     const where = `${path}.${String(key)}`;
-    if (property.get !== undefined || property.set !== undefined) throw refusal(where, "it is an accessor");
+    if (property.get !== undefined || property.set !== undefined) throw createCopyError(where, "it is an accessor");
     Object.defineProperty(copy, key, { ...property, value: copyValue(property.value, where, seen) });
   }
   return copy;
@@ -64,15 +64,15 @@ function refuseHiddenState(value: object, path: string): void {
     const maker = prototype.constructor;
     const source = typeof maker === "function" ? Function.prototype.toString.call(maker) : "";
     const member = /(?:^|[\s;{])(?:static\s+)?(#[A-Za-z_$][\w$]*)\s*(?:[=;(}]|$)/m.exec(source)?.[1];
-    if (member !== undefined) throw refusal(`${path}.${member}`, "a private member cannot be copied");
+    if (member !== undefined) throw createCopyError(`${path}.${member}`, "a private member cannot be copied");
     if (source.endsWith("{ [native code] }") && prototype !== Array.prototype) {
-      throw refusal(path, `it is a ${maker.name}`);
+      throw createCopyError(path, `it is a ${maker.name}`);
     }
     prototype = Object.getPrototypeOf(prototype);
   }
 }
 
-function refusal(path: string, reason: string): StormLabError {
+function createCopyError(path: string, reason: string): StormLabError {
   return new StormLabError({
     code: "SL-COMPONENT-COPY",
     what: `${path} cannot be copied for each task: ${reason}`,

@@ -173,24 +173,24 @@ export function mergeConf(...confs: readonly Conf[]): Conf {
 export interface ConfRule {
   /** A text that follows "must be". */
   readonly wants: string;
-  holds(value: unknown): boolean;
+  isValid(value: unknown): boolean;
 }
 
 const positiveInteger: ConfRule = {
   wants: "a whole number above 0",
-  holds: (v) => Number.isInteger(v) && (v as number) > 0,
+  isValid: (v) => Number.isInteger(v) && (v as number) > 0,
 };
 const naturalNumber: ConfRule = {
   wants: "a whole number, 0 or more",
-  holds: (v) => Number.isInteger(v) && (v as number) >= 0,
+  isValid: (v) => Number.isInteger(v) && (v as number) >= 0,
 };
-const positive: ConfRule = { wants: "a number above 0", holds: (v) => Number.isFinite(v) && (v as number) > 0 };
+const positive: ConfRule = { wants: "a number above 0", isValid: (v) => Number.isFinite(v) && (v as number) > 0 };
 const fraction: ConfRule = {
   wants: "a number above 0 and up to 1",
-  holds: (v) => positive.holds(v) && (v as number) <= 1,
+  isValid: (v) => positive.isValid(v) && (v as number) <= 1,
 };
-const yesOrNo: ConfRule = { wants: "true or false", holds: (v) => typeof v === "boolean" };
-const className: ConfRule = { wants: "the name of a class", holds: (v) => typeof v === "string" };
+const yesOrNo: ConfRule = { wants: "true or false", isValid: (v) => typeof v === "boolean" };
+const className: ConfRule = { wants: "the name of a class", isValid: (v) => typeof v === "string" };
 
 /** The permitted values of these keys. Null is permitted too if it is the default. */
 export const topologyRules: Readonly<Record<string, ConfRule>> = {
@@ -198,7 +198,7 @@ export const topologyRules: Readonly<Record<string, ConfRule>> = {
   "topology.acker.executors": naturalNumber,
   "topology.eventlogger.executors": {
     wants: `${naturalNumber.wants}, or null`,
-    holds: (v) => v === null || naturalNumber.holds(v),
+    isValid: (v) => v === null || naturalNumber.isValid(v),
   },
   "topology.tasks": positiveInteger,
   "topology.max.task.parallelism": positiveInteger,
@@ -222,13 +222,13 @@ export const topologyRules: Readonly<Record<string, ConfRule>> = {
   "topology.trident.batch.emit.interval.millis": positive,
   "topology.state.checkpoint.interval.ms": positive,
   "topology.state.provider": className,
-  "topology.state.provider.config": { wants: "a text", holds: (v) => typeof v === "string" },
+  "topology.state.provider.config": { wants: "a text", isValid: (v) => typeof v === "string" },
   "storm-lab.subprocess.memory.max.mb": positive,
   "storm-lab.task.execute.max.in.flight": positiveInteger,
   "storm-lab.worker.threads": positiveInteger,
   "storm-lab.worker.thread.memory.max.mb": positive,
   "storm-lab.executor.hang.secs": positive,
-  "storm-lab.topology.host": { wants: "a text", holds: (v) => typeof v === "string" },
+  "storm-lab.topology.host": { wants: "a text", isValid: (v) => typeof v === "string" },
 };
 
 /** These keys count in the conf of a single component, too. Source: Executor.normalizedComponentConf of Storm 2.8. */
@@ -243,7 +243,7 @@ const countingForComponents: ReadonlySet<string> = new Set([
 ]);
 
 /** Tells whether a key counts in the conf of a single component. The author's own keys do, and those of storm-lab. */
-export function countsForComponent(key: string): boolean {
+export function isComponentKey(key: string): boolean {
   return !Object.hasOwn(topologyRules, key) || key.startsWith("storm-lab.") || countingForComponents.has(key);
 }
 
@@ -254,7 +254,7 @@ export function validateConf(conf: Conf, where: string): void {
   for (const [key, value] of Object.entries(conf)) {
     const rule = Object.hasOwn(topologyRules, key) ? topologyRules[key] : undefined;
     if (rule === undefined || (value === null && topologyDefaults[key] === null)) continue;
-    if (rule.holds(value)) continue;
+    if (rule.isValid(value)) continue;
     throw new StormLabError({
       code: "SL-CONF-VALUE",
       what: `${key} is ${describe(value)} in ${where}`,

@@ -4,15 +4,15 @@
  */
 
 /** A component that reads from others. */
-interface Reader {
+interface Subscriber {
   readonly id: string;
   readonly inputs: readonly { readonly componentId: string }[];
 }
 
 /** Returns the strongly connected groups of more than one component, and each component that subscribes to itself. The ids are sorted. */
-export function cyclesOf(all: readonly Reader[]): string[][] {
-  const components = behindCycles(all);
-  const reach = new Map(components.map((component) => [component.id, reachableFrom(component.id, components)]));
+export function findCycles(all: readonly Subscriber[]): string[][] {
+  const components = findBehindCycles(all);
+  const reach = new Map(components.map((component) => [component.id, findReachable(component.id, components)]));
   const cycles: string[][] = [];
   const seen = new Set<string>();
   for (const { id } of components) {
@@ -30,7 +30,7 @@ export function cyclesOf(all: readonly Reader[]): string[][] {
  * Returns the components on a cycle or behind one. Usually there are none. This check is fast, since a topology is built again for each of
  * its tasks.
  */
-function behindCycles(components: readonly Reader[]): Reader[] {
+function findBehindCycles(components: readonly Subscriber[]): Subscriber[] {
   const ids = new Set(components.map(({ id }) => id));
   const readers = new Map<string, string[]>([...ids].map((id) => [id, []]));
   const sources = new Map<string, Set<string>>();
@@ -50,7 +50,7 @@ function behindCycles(components: readonly Reader[]): Reader[] {
   return components.filter(({ id }) => sources.get(id)?.size !== 0);
 }
 
-function reachableFrom(start: string, components: readonly Reader[]): Set<string> {
+function findReachable(start: string, components: readonly Subscriber[]): Set<string> {
   const reached = new Set<string>();
   const open = [start];
   for (let source = open.pop(); source !== undefined; source = open.pop()) {

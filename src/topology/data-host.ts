@@ -1,5 +1,5 @@
 /** Keeps a task on the host whose disk has its data: a SQLite file, or the files that it reads (docs/decisions/069). */
-import { exitCodes, isLoopback, isStormLabError, StormLabError, shellWord } from "../base/index.ts";
+import { exitCodes, isLoopback, isStormLabError, quoteShellArg, StormLabError } from "../base/index.ts";
 import type { SystemContext } from "./system-context.ts";
 
 /** The conf key that lets all workers of a topology run on one host. */
@@ -18,7 +18,7 @@ export function isSameMachine(a: string, b: string): boolean {
  */
 export function requireDataHost({ host, conf, topologyName, reportError }: Task, path: string, dataHost: string): void {
   if (conf[topologyHostKey] !== host) {
-    const command = `storm-lab rebalance ${shellWord(topologyName)} -w 0 -t ${shellWord(JSON.stringify({ [topologyHostKey]: dataHost }))}`;
+    const command = `storm-lab rebalance ${quoteShellArg(topologyName)} -w 0 -t ${quoteShellArg(JSON.stringify({ [topologyHostKey]: dataHost }))}`;
     throw new StormLabError({
       code: "SL-DATA-ELSEWHERE",
       what: {

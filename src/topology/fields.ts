@@ -45,7 +45,7 @@ export class Fields<F extends string = string> {
 export type FieldList<F extends string = string> = Fields<F> | readonly F[];
 
 /** Checks `names` instead of using `instanceof`, because an author's module may have its own copy of this package. */
-export function fieldNames(fields: FieldList): readonly string[] {
+export function toFieldNames(fields: FieldList): readonly string[] {
   return (fields as Fields | null | undefined)?.names ?? (fields as readonly string[]);
 }
 
@@ -62,9 +62,9 @@ interface ValuesConstructor {
  * @example
  * new Values("storm", 1);
  */
-export const Values = newValues as unknown as ValuesConstructor;
+export const Values = createValues as unknown as ValuesConstructor;
 
 /** A constructor that returns an object gives that object. A plain array is several times faster than a subclass of Array. */
-function newValues(...values: Values): Values {
+function createValues(...values: Values): Values {
   return values;
 }

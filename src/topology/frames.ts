@@ -33,12 +33,12 @@ export function withFrames<D extends FramedDraft>(
   const frames = new Set(drafts.flatMap(({ component }) => component.frame ?? []));
   for (const frame of frames) frame.check(components);
   return [...frames].reduce(
-    (all, frame) => [...all.map((draft) => within(frame, draft, all)), make(frame)],
+    (all, frame) => [...all.map((draft) => applyFrame(frame, draft, all)), make(frame)],
     [...drafts],
   );
 }
 
-function within<D extends FramedDraft>(frame: TopologyFrame, draft: D, all: readonly D[]): D {
+function applyFrame<D extends FramedDraft>(frame: TopologyFrame, draft: D, all: readonly D[]): D {
   if (draft.call === "setSpout") return draft;
   const wrap = (component: AnyComponent): AnyComponent =>
     component.frame === frame ? component : frame.wrap(component as BoltComponent);

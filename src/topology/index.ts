@@ -23,7 +23,7 @@ export {
   Config,
   type ConfLike,
   type ConfRule,
-  countsForComponent,
+  isComponentKey,
   mergeConf,
   toConf,
   topologyDefaults,
@@ -31,9 +31,9 @@ export {
   validateConf,
 } from "./config.ts";
 export type { Counter, Published, TopologyContext, WorkerTopologyContext } from "./context.ts";
-export { cyclesOf } from "./cycles.ts";
+export { findCycles } from "./cycles.ts";
 export { isSameMachine, readDataHost, requireDataHost, topologyHostKey } from "./data-host.ts";
-export { type FieldList, Fields, fieldNames, Values } from "./fields.ts";
+export { type FieldList, Fields, toFieldNames, Values } from "./fields.ts";
 export type { TopologyFrame } from "./frames.ts";
 export type { CustomStreamGrouping, GroupingSpec, LoadMapping, StreamId } from "./groupings.ts";
 export type {
@@ -45,7 +45,7 @@ export type {
   SpoutFailInfo,
   TaskHook,
 } from "./hooks.ts";
-export { fieldsTaskIndex, javaHash, stringHash } from "./java-hash.ts";
+export { chooseFieldsTask, hashString, javaHashCode } from "./java-hash.ts";
 export { NamedValues } from "./named-values.ts";
 export {
   type AlsoEmits,
@@ -57,18 +57,18 @@ export {
   type StreamFields,
   type StreamSpec,
 } from "./streams.ts";
-export { type SystemContext, systemContext, type TupleKeeper } from "./system-context.ts";
-export { partitionFixed, taskCount } from "./tasks.ts";
+export { type SystemContext, type TupleHolder, toSystemContext } from "./system-context.ts";
+export { countTasks, partitionFixed } from "./tasks.ts";
 export {
   type ComponentSpec,
   type InputSpec,
-  rebuiltPerTask,
   type StormTopology,
   type TopologyDefinition,
   type TopologyDescription,
   type TopologyFunction,
+  withRebuildPerTask,
 } from "./topology.ts";
-export { isSystemId, topologyNameOf } from "./topology-id.ts";
+export { isSystemId, parseTopologyName } from "./topology-id.ts";
 export { MemoryTransactionalState, type TransactionalState } from "./transactional-state.ts";
 export type { Shape, Tuple } from "./tuple.ts";
 export type { TupleStep } from "./tuple-step.ts";

@@ -5,11 +5,11 @@
  */
 
 /** Returns the index of the task for these key values. `taskCount` is at least 1. */
-export function fieldsTaskIndex(values: readonly unknown[], indexes: readonly number[], taskCount: number): number {
+export function chooseFieldsTask(values: readonly unknown[], indexes: readonly number[], taskCount: number): number {
   let hash = 1;
   for (let i = 0; i < indexes.length; i++) {
     const value = values[indexes[i] as number];
-    hash = (Math.imul(31, hash) + (typeof value === "string" ? stringHash(value) : javaHash(value))) | 0;
+    hash = (Math.imul(31, hash) + (typeof value === "string" ? hashString(value) : javaHashCode(value))) | 0;
   }
   // A power of two needs no division.
   if ((taskCount & (taskCount - 1)) === 0) return hash & (taskCount - 1);
@@ -19,25 +19,25 @@ export function fieldsTaskIndex(values: readonly unknown[], indexes: readonly nu
 }
 
 /** Returns `Object.hashCode` of the Java value. A list is hashed like `Arrays.deepHashCode`. */
-export function javaHash(value: unknown): number {
+export function javaHashCode(value: unknown): number {
   switch (typeof value) {
     case "string":
-      return stringHash(value);
+      return hashString(value);
     case "number":
-      return numberHash(value);
+      return hashNumber(value);
     case "boolean":
       return value ? 1231 : 1237;
     case "bigint":
-      return longHash(value);
+      return hashLong(value);
     case "object":
-      return objectHash(value);
+      return hashObject(value);
     default:
       return 0;
   }
 }
 
 /** Java's `String.hashCode`: 31·h + UTF-16 unit. */
-export function stringHash(text: string): number {
+export function hashString(text: string): number {
   let hash = 0;
   for (let i = 0; i < text.length; i++) hash = (Math.imul(31, hash) + text.charCodeAt(i)) | 0;
   return hash;
@@ -45,44 +45,44 @@ export function stringHash(text: string): number {
 
 const doubleView = new DataView(new ArrayBuffer(8));
 
-function numberHash(value: number): number {
+function hashNumber(value: number): number {
   if (value === (value | 0)) return value >= 0 ? value | 0 : ~value;
-  if (Number.isSafeInteger(value)) return longHash(BigInt(value));
+  if (Number.isSafeInteger(value)) return hashLong(BigInt(value));
   doubleView.setFloat64(0, value);
   if (Number.isNaN(value)) doubleView.setBigInt64(0, 0x7ff8000000000000n);
   return doubleView.getInt32(0) ^ doubleView.getInt32(4);
 }
 
 /** Java's `Long.hashCode`. A value beyond 64 bits is hashed like a `BigInteger`. */
-function longHash(value: bigint): number {
-  if (BigInt.asIntN(64, value) !== value) return bigIntegerHash(value);
+function hashLong(value: bigint): number {
+  if (BigInt.asIntN(64, value) !== value) return hashBigInteger(value);
   const bits = BigInt.asUintN(64, value);
   return Number(BigInt.asIntN(32, bits ^ (bits >> 32n)));
 }
 
-function bigIntegerHash(value: bigint): number {
+function hashBigInteger(value: bigint): number {
   const magnitude = value < 0n ? -value : value;
-  const words = Math.ceil(magnitude.toString(16).length / 8);
+  const limbCount = Math.ceil(magnitude.toString(16).length / 8);
   let hash = 0;
-  for (let word = words - 1; word >= 0; word--) {
-    hash = (Math.imul(31, hash) + Number(BigInt.asIntN(32, magnitude >> BigInt(word * 32)))) | 0;
+  for (let limb = limbCount - 1; limb >= 0; limb--) {
+    hash = (Math.imul(31, hash) + Number(BigInt.asIntN(32, magnitude >> BigInt(limb * 32)))) | 0;
   }
   return value < 0n ? -hash | 0 : hash;
 }
 
-function objectHash(value: object | null): number {
+function hashObject(value: object | null): number {
   if (value === null) return 0;
   if (value instanceof Uint8Array) return foldBytes(value);
-  if (value instanceof Date) return numberHash(value.getTime());
+  if (value instanceof Date) return hashNumber(value.getTime());
   if (Array.isArray(value)) return foldList(value);
-  if (value instanceof Set) return foldSum(value, javaHash);
-  if (value instanceof Map) return foldSum(value, ([key, item]) => javaHash(key) ^ javaHash(item));
-  return foldSum(Object.entries(value), ([key, item]) => stringHash(key) ^ javaHash(item));
+  if (value instanceof Set) return foldSum(value, javaHashCode);
+  if (value instanceof Map) return foldSum(value, ([key, item]) => javaHashCode(key) ^ javaHashCode(item));
+  return foldSum(Object.entries(value), ([key, item]) => hashString(key) ^ javaHashCode(item));
 }
 
 function foldList(list: readonly unknown[]): number {
   let hash = 1;
-  for (const item of list) hash = (Math.imul(31, hash) + javaHash(item)) | 0;
+  for (const item of list) hash = (Math.imul(31, hash) + javaHashCode(item)) | 0;
   return hash;
 }
 

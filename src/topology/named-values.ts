@@ -24,13 +24,13 @@ export abstract class NamedValues {
   /** Returns the value at an index, counted from 0. Throws SL-TUPLE-FIELD if there is no such index. */
   getValue(index: number): unknown {
     if (index >= 0 && index < this.values.length) return this.values[index];
-    throw this.noField(`index ${index}`);
+    throw this.noFieldError(`index ${index}`);
   }
 
   /** Returns the value of a field, whatever its type. Throws SL-TUPLE-FIELD if there is no such field. */
   getValueByField(field: string): unknown {
     const index = this.getFields().indexOf(field);
-    if (index < 0) throw this.noField(`field "${field}"`);
+    if (index < 0) throw this.noFieldError(`field "${field}"`);
     return this.values[index];
   }
 
@@ -46,13 +46,13 @@ export abstract class NamedValues {
   getString(index: number): string {
     const value = this.values[index];
     if (typeof value === "string") return value;
-    throw this.wrongType(`value ${index}`, "a string", this.getValue(index));
+    throw this.wrongTypeError(`value ${index}`, "a string", this.getValue(index));
   }
 
   /** Returns the string in a field. Throws SL-TUPLE-FIELD if there is no such field, and SL-TUPLE-TYPE if the value has another type. */
   getStringByField(field: string): string {
     const value = this.getValueByField(field);
-    if (typeof value !== "string") throw this.wrongType(`field "${field}"`, "a string", value);
+    if (typeof value !== "string") throw this.wrongTypeError(`field "${field}"`, "a string", value);
     return value;
   }
 
@@ -63,7 +63,7 @@ export abstract class NamedValues {
   getNumber(index: number): number {
     const value = this.values[index];
     if (typeof value === "number") return value;
-    throw this.wrongType(`value ${index}`, "a number", this.getValue(index));
+    throw this.wrongTypeError(`value ${index}`, "a number", this.getValue(index));
   }
 
   /**
@@ -72,7 +72,7 @@ export abstract class NamedValues {
    */
   getNumberByField(field: string): number {
     const value = this.getValueByField(field);
-    if (typeof value !== "number") throw this.wrongType(`field "${field}"`, "a number", value);
+    if (typeof value !== "number") throw this.wrongTypeError(`field "${field}"`, "a number", value);
     return value;
   }
 
@@ -83,13 +83,13 @@ export abstract class NamedValues {
   getBoolean(index: number): boolean {
     const value = this.values[index];
     if (typeof value === "boolean") return value;
-    throw this.wrongType(`value ${index}`, "a boolean", this.getValue(index));
+    throw this.wrongTypeError(`value ${index}`, "a boolean", this.getValue(index));
   }
 
   /** Returns the boolean in a field. Throws SL-TUPLE-FIELD if there is no such field, and SL-TUPLE-TYPE if the value has another type. */
   getBooleanByField(field: string): boolean {
     const value = this.getValueByField(field);
-    if (typeof value !== "boolean") throw this.wrongType(`field "${field}"`, "a boolean", value);
+    if (typeof value !== "boolean") throw this.wrongTypeError(`field "${field}"`, "a boolean", value);
     return value;
   }
 
@@ -99,14 +99,14 @@ export abstract class NamedValues {
    */
   getBinary(index: number): Uint8Array {
     const value = this.getValue(index);
-    if (!(value instanceof Uint8Array)) throw this.wrongType(`value ${index}`, "bytes", value);
+    if (!(value instanceof Uint8Array)) throw this.wrongTypeError(`value ${index}`, "bytes", value);
     return value;
   }
 
   /** Returns the bytes in a field. Throws SL-TUPLE-FIELD if there is no such field, and SL-TUPLE-TYPE if the value has another type. */
   getBinaryByField(field: string): Uint8Array {
     const value = this.getValueByField(field);
-    if (!(value instanceof Uint8Array)) throw this.wrongType(`field "${field}"`, "bytes", value);
+    if (!(value instanceof Uint8Array)) throw this.wrongTypeError(`field "${field}"`, "bytes", value);
     return value;
   }
 
@@ -115,7 +115,7 @@ export abstract class NamedValues {
     return fields.names.map((field) => this.getValueByField(field));
   }
 
-  private noField(wanted: string): StormLabError {
+  private noFieldError(wanted: string): StormLabError {
     return new StormLabError({
       code: "SL-TUPLE-FIELD",
       what: `${this.describe()} has no ${wanted}`,
@@ -125,7 +125,7 @@ export abstract class NamedValues {
     });
   }
 
-  private wrongType(where: string, wanted: string, got: unknown): StormLabError {
+  private wrongTypeError(where: string, wanted: string, got: unknown): StormLabError {
     const kind = got === null ? "null" : Array.isArray(got) ? "a list" : `of type ${typeof got}`;
     return new StormLabError({
       code: "SL-TUPLE-TYPE",

@@ -1,5 +1,5 @@
 /** The streams that a component declares. Source of the rules: Storm, Concepts, "Streams". */
-import { type FieldList, fieldNames } from "./fields.ts";
+import { type FieldList, toFieldNames } from "./fields.ts";
 
 export const defaultStreamId = "default";
 
@@ -102,7 +102,7 @@ export class StreamCollector implements OutputFieldsDeclarer {
   private add(id: string, first: boolean | FieldList, second: FieldList | undefined): never {
     const direct = typeof first === "boolean" ? first : false;
     const fields = typeof first === "boolean" ? second : first;
-    this.declared.push({ id, fields: fieldNames(fields as FieldList), direct });
+    this.declared.push({ id, fields: toFieldNames(fields as FieldList), direct });
     // The types that accumulate in the interface exist only for the compiler.
     return this as never;
   }

@@ -5,7 +5,7 @@
 import type { Conf } from "./config.ts";
 
 /** `conf` is the topology's conf, overridden by the component's. `hint` is the number of executors at the start. */
-export function taskCount(hint: number, conf: Conf): number {
+export function countTasks(hint: number, conf: Conf): number {
   const wanted = (conf["topology.tasks"] as number | null | undefined) ?? hint;
   const max = (conf["topology.max.task.parallelism"] as number | null | undefined) ?? wanted;
   return Math.min(wanted, max);

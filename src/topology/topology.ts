@@ -62,7 +62,7 @@ export type TopologyFunction = (args: readonly string[]) => TopologyDefinition |
  * A topology that is built again for each task, as a worker does with a module. So components may have any kind of members, such as
  * closures, private fields, and handles that a constructor has opened.
  */
-export function rebuiltPerTask(first: StormTopology, build: () => StormTopology): StormTopology {
+export function withRebuildPerTask(first: StormTopology, build: () => StormTopology): StormTopology {
   return {
     description: first.description,
     makeComponent: (id) => build().makeComponent(id),

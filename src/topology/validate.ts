@@ -1,8 +1,8 @@
 /** Checks a topology before anything runs. Source: Storm's topology validation and Concepts. */
 import { exitCodes, StormLabError } from "../base/index.ts";
 import type { AnyComponent } from "./components.ts";
-import { type Conf, Config, countsForComponent, mergeConf, toConf, validateConf } from "./config.ts";
-import { cyclesOf } from "./cycles.ts";
+import { type Conf, Config, isComponentKey, mergeConf, toConf, validateConf } from "./config.ts";
+import { findCycles } from "./cycles.ts";
 import { StreamCollector, type StreamSpec } from "./streams.ts";
 import type { ComponentSpec, InputSpec, TopologyDescription } from "./topology.ts";
 import { isSystemId } from "./topology-id.ts";
@@ -29,23 +29,28 @@ export interface DraftComponent {
 export function describeTopology(drafts: readonly DraftComponent[]): TopologyDescription {
   const components = drafts.map(describeComponent).sort((a, b) => (a.id < b.id ? -1 : 1));
   for (const [index, component] of components.entries()) {
-    if (component.id === components[index + 1]?.id) throw duplicate(component.id);
+    if (component.id === components[index + 1]?.id) throw duplicateIdError(component.id);
   }
   if (!components.some((component) => component.kind === "spout")) {
-    throw usage("SL-NO-SPOUT", "the topology has no spout", "nothing would ever be emitted", "add one with setSpout");
+    throw usageError(
+      "SL-NO-SPOUT",
+      "the topology has no spout",
+      "nothing would ever be emitted",
+      "add one with setSpout",
+    );
   }
   const byId = new Map(components.map((component) => [component.id, component]));
   for (const { id, namesTicks } of drafts) validateInputs(byId.get(id) as ComponentSpec, byId, namesTicks);
-  const warnings = drafts.flatMap(({ id, replaced }) => warningsOf(byId.get(id) as ComponentSpec, replaced));
-  for (const cycle of cyclesOf(components)) warnings.push(`the components ${cycle.join(" → ")} form a cycle`);
+  const warnings = drafts.flatMap(({ id, replaced }) => listWarnings(byId.get(id) as ComponentSpec, replaced));
+  for (const cycle of findCycles(components)) warnings.push(`the components ${cycle.join(" → ")} form a cycle`);
   return Object.freeze({ components: Object.freeze(components), warnings });
 }
 
-function warningsOf({ id, conf }: ComponentSpec, replaced: ReadonlySet<string>): string[] {
+function listWarnings({ id, conf }: ComponentSpec, replaced: ReadonlySet<string>): string[] {
   return [
     ...[...replaced].map((stream) => `bolt "${id}" subscribes twice to ${stream}: the last grouping counts`),
     ...Object.keys(conf)
-      .filter((key) => !countsForComponent(key) && key !== "topology.tasks")
+      .filter((key) => !isComponentKey(key) && key !== "topology.tasks")
       .map((key) => `${key} has no effect in the conf of component "${id}": it counts for the whole topology`),
   ];
 }
@@ -59,7 +64,7 @@ const nameBytesMax = 180;
 export function validateTopologyName(name: unknown): asserts name is string {
   if (typeof name === "string" && nameRule.test(name) && Buffer.byteLength(name) <= nameBytesMax) return;
   const what = `the topology's name is ${JSON.stringify(name)}`;
-  throw usage(
+  throw usageError(
     "SL-TOPOLOGY-NAME",
     what,
     `a name has letters, digits, spaces, _ and -, and at most ${nameBytesMax} bytes`,
@@ -82,7 +87,7 @@ function describeComponent(draft: DraftComponent): ComponentSpec {
     id: draft.id,
     kind: draft.component.componentKind,
     parallelismHint: draft.parallelismHint,
-    streams: streamsOf(draft.id, collector),
+    streams: collectStreams(draft.id, collector),
     inputs: Object.freeze([...draft.inputs]),
     conf,
     ...(shellCommand === undefined ? {} : { shell: shellCommand }),
@@ -91,14 +96,14 @@ function describeComponent(draft: DraftComponent): ComponentSpec {
 
 function validateId(id: unknown): void {
   if (typeof id !== "string" || id === "") {
-    throw usage(
+    throw usageError(
       "SL-COMPONENT-ID",
       `a component's id is ${JSON.stringify(id)}`,
       "an id is a text with at least one character",
       "name it after what it does, such as split",
     );
   }
-  if (isSystemId(id)) throw reserved(`component id "${id}"`);
+  if (isSystemId(id)) throw reservedIdError(`component id "${id}"`);
 }
 
 function validateKind(draft: DraftComponent): void {
@@ -107,18 +112,18 @@ function validateKind(draft: DraftComponent): void {
   if (legal) return;
   const got = kind === undefined ? "something that is neither a spout nor a bolt" : `a ${String(kind)}`;
   const hint = draft.call === "setSpout" ? "pass a spout, or call setBolt" : "pass a bolt, or call setSpout";
-  throw wrongKind(draft.call, draft.id, got, hint);
+  throw wrongKindError(draft.call, draft.id, got, hint);
 }
 
 /** Makes SL-COMPONENT-KIND for a class that was passed instead of an object. */
-export function classGiven(call: DraftComponent["call"], id: string, name: string): StormLabError {
-  return wrongKind(call, id, `the class ${name}`, `pass an object: new ${name}(…)`);
+export function classNotInstanceError(call: DraftComponent["call"], id: string, name: string): StormLabError {
+  return wrongKindError(call, id, `the class ${name}`, `pass an object: new ${name}(…)`);
 }
 
 /** Returns SL-FIELD-UNKNOWN for a text where a list of fields belongs. */
-export function textForFields(id: string, type: "fields" | "partial-key", text = ""): StormLabError {
+export function fieldsNotListError(id: string, type: "fields" | "partial-key", text = ""): StormLabError {
   const call = type === "fields" ? "fieldsGrouping" : "partialKeyGrouping";
-  return usage(
+  return usageError(
     "SL-FIELD-UNKNOWN",
     `${call} of bolt "${id}" was given the text "${text}" instead of a list of fields`,
     "fields are a list, also when there is only one",
@@ -126,8 +131,8 @@ export function textForFields(id: string, type: "fields" | "partial-key", text =
   );
 }
 
-function wrongKind(call: DraftComponent["call"], id: string, got: string, hint: string): StormLabError {
-  return usage(
+function wrongKindError(call: DraftComponent["call"], id: string, got: string, hint: string): StormLabError {
+  return usageError(
     "SL-COMPONENT-KIND",
     `${call}("${id}", …) got ${got}`,
     "a spout extends BaseRichSpout; a bolt extends BaseRichBolt or BaseBasicBolt",
@@ -137,7 +142,7 @@ function wrongKind(call: DraftComponent["call"], id: string, got: string, hint: 
 
 function validateParallelism(id: string, what: string, value: unknown): void {
   if (Number.isInteger(value) && (value as number) >= 1 && (value as number) <= parallelismMax) return;
-  throw usage(
+  throw usageError(
     "SL-PARALLELISM",
     `the ${what} of "${id}" is ${String(value)}`,
     `it must be a whole number from 1 to ${parallelismMax}`,
@@ -145,22 +150,26 @@ function validateParallelism(id: string, what: string, value: unknown): void {
   );
 }
 
-function streamsOf(componentId: string, collector: StreamCollector): Readonly<Record<string, StreamSpec>> {
+function collectStreams(componentId: string, collector: StreamCollector): Readonly<Record<string, StreamSpec>> {
   const streams: Record<string, StreamSpec> = {};
   for (const { id, fields, direct } of collector.declared) {
     if (typeof id !== "string" || id === "") {
-      throw badStream(`component "${componentId}" declares a stream whose id is ${JSON.stringify(id)}`);
+      throw badStreamError(`component "${componentId}" declares a stream whose id is ${JSON.stringify(id)}`);
     }
     const where = `stream "${id}" of component "${componentId}"`;
-    if (isSystemId(id)) throw reserved(where);
-    if (Object.hasOwn(streams, id)) throw badStream(`${where} is declared twice`);
+    if (isSystemId(id)) throw reservedIdError(where);
+    if (Object.hasOwn(streams, id)) throw badStreamError(`${where} is declared twice`);
     if (!Array.isArray(fields)) {
       const hint = typeof fields === "string" ? `write a list: declare(["${fields}"])` : undefined;
-      throw badStream(`${where} is declared with ${JSON.stringify(fields)}, which is not a list of field names`, hint);
+      throw badStreamError(
+        `${where} is declared with ${JSON.stringify(fields)}, which is not a list of field names`,
+        hint,
+      );
     }
     if (!fields.every((field) => typeof field === "string" && field !== ""))
-      throw badStream(`${where} has a field without a name`);
-    if (new Set(fields).size !== fields.length) throw badStream(`${where} names a field twice: ${fields.join(", ")}`);
+      throw badStreamError(`${where} has a field without a name`);
+    if (new Set(fields).size !== fields.length)
+      throw badStreamError(`${where} names a field twice: ${fields.join(", ")}`);
     streams[id] = Object.freeze({ fields: Object.freeze([...fields]), direct });
   }
   return Object.freeze(streams);
@@ -169,7 +178,7 @@ function streamsOf(componentId: string, collector: StreamCollector): Readonly<Re
 function validateInputs(component: ComponentSpec, byId: ReadonlyMap<string, ComponentSpec>, namesTicks: boolean): void {
   const isTicking = namesTicks || typeof component.conf[Config.TOPOLOGY_TICK_TUPLE_FREQ_SECS] === "number";
   if (component.kind !== "spout" && component.inputs.length === 0 && !isTicking) {
-    throw usage(
+    throw usageError(
       "SL-NO-INPUT",
       `bolt "${component.id}" subscribes to nothing`,
       "it would never receive a tuple",
@@ -183,7 +192,7 @@ function validateInput(id: string, input: InputSpec, byId: ReadonlyMap<string, C
   const source = byId.get(input.componentId);
   if (source === undefined) {
     const known = [...byId.keys()].join(", ");
-    throw usage(
+    throw usageError(
       "SL-COMPONENT-UNKNOWN",
       `bolt "${id}" subscribes to "${input.componentId}", which does not exist`,
       `the topology has: ${known}`,
@@ -193,18 +202,18 @@ function validateInput(id: string, input: InputSpec, byId: ReadonlyMap<string, C
   const stream = Object.hasOwn(source.streams, input.streamId) ? source.streams[input.streamId] : undefined;
   if (stream === undefined) {
     const known = Object.keys(source.streams).join(", ") || "no stream at all";
-    throw usage(
+    throw usageError(
       "SL-STREAM-UNKNOWN",
       `bolt "${id}" subscribes to stream "${input.streamId}" of "${source.id}", which it does not declare`,
       `"${source.id}" declares: ${known}`,
       "declare it in declareOutputFields, or correct the stream's id",
     );
   }
-  if ((input.grouping.type === "direct") !== stream.direct) throw directMismatch(id, input, stream.direct);
+  if ((input.grouping.type === "direct") !== stream.direct) throw directMismatchError(id, input, stream.direct);
   if (input.grouping.type !== "fields" && input.grouping.type !== "partial-key") return;
   for (const field of input.grouping.fields) {
     if (stream.fields.includes(field)) continue;
-    throw usage(
+    throw usageError(
       "SL-FIELD-UNKNOWN",
       `bolt "${id}" groups by field "${field}", which stream "${input.streamId}" of "${source.id}" does not have`,
       `its fields are: ${stream.fields.join(", ") || "none"}`,
@@ -213,12 +222,12 @@ function validateInput(id: string, input: InputSpec, byId: ReadonlyMap<string, C
   }
 }
 
-function directMismatch(id: string, input: InputSpec, direct: boolean): StormLabError {
+function directMismatchError(id: string, input: InputSpec, direct: boolean): StormLabError {
   const stream = `stream "${input.streamId}" of "${input.componentId}"`;
   const what = direct
     ? `bolt "${id}" subscribes to the direct ${stream} by ${input.grouping.type} grouping`
     : `bolt "${id}" subscribes to ${stream} by direct grouping, but it is not direct`;
-  return usage(
+  return usageError(
     "SL-GROUPING-DIRECT",
     what,
     "only emitDirect names its task, so a direct stream and a direct grouping need each other",
@@ -226,8 +235,8 @@ function directMismatch(id: string, input: InputSpec, direct: boolean): StormLab
   );
 }
 
-function duplicate(id: string): StormLabError {
-  return usage(
+function duplicateIdError(id: string): StormLabError {
+  return usageError(
     "SL-COMPONENT-DUPLICATE",
     `two components have the id "${id}"`,
     "ids are unique over spouts and bolts",
@@ -235,8 +244,8 @@ function duplicate(id: string): StormLabError {
   );
 }
 
-function reserved(what: string): StormLabError {
-  return usage(
+function reservedIdError(what: string): StormLabError {
+  return usageError(
     "SL-ID-RESERVED",
     `${what} begins with __`,
     "such ids belong to the system (__acker, __system, __tick …)",
@@ -244,10 +253,10 @@ function reserved(what: string): StormLabError {
   );
 }
 
-function badStream(what: string, hint = "correct declareOutputFields"): StormLabError {
-  return usage("SL-STREAM-DECLARED", what, "a stream is declared once, with distinct field names", hint);
+function badStreamError(what: string, hint = "correct declareOutputFields"): StormLabError {
+  return usageError("SL-STREAM-DECLARED", what, "a stream is declared once, with distinct field names", hint);
 }
 
-function usage(code: string, what: string, why: string, hint: string): StormLabError {
+function usageError(code: string, what: string, why: string, hint: string): StormLabError {
   return new StormLabError({ code, what, why, hint, exitCode: exitCodes.usage });
 }

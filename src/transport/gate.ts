@@ -1,14 +1,14 @@
 /** A gate has the two marks of an outbox. It reports once that the outbox is congested, and once that it no longer is. */
-import type { Marks } from "./transport.ts";
+import type { WaterMarks } from "./transport.ts";
 
-export class Gate {
-  readonly #marks: Marks;
-  readonly #tell: (congested: boolean) => void;
+export class CongestionGate {
+  readonly #marks: WaterMarks;
+  readonly #onChange: (congested: boolean) => void;
   #congested = false;
 
-  constructor(marks: Marks, tell: (congested: boolean) => void) {
+  constructor(marks: WaterMarks, onChange: (congested: boolean) => void) {
     this.#marks = marks;
-    this.#tell = tell;
+    this.#onChange = onChange;
   }
 
   get congested(): boolean {
@@ -16,9 +16,9 @@ export class Gate {
   }
 
   /** Call it whenever `waitingBytes` has changed. */
-  weigh(waitingBytes: number): void {
+  update(waitingBytes: number): void {
     if (this.#congested ? waitingBytes > this.#marks.lowMarkBytes : waitingBytes <= this.#marks.highMarkBytes) return;
     this.#congested = !this.#congested;
-    this.#tell(this.#congested);
+    this.#onChange(this.#congested);
   }
 }

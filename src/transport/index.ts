@@ -1,15 +1,15 @@
 /** This room carries tuples between workers, in one process or over message links, and between the threads of a worker. */
 export type { AddressedTuple } from "../wire/tuple/index.ts";
-export { type FrameRuntime, type FrameTransportOptions, frameTransport } from "./frames/endpoint.ts";
+export { createFrameTransport, type FrameRuntime, type FrameTransportOptions } from "./frames/endpoint.ts";
 export { InprocessHub, type InprocessRuntime, type InprocessTransportOptions } from "./inprocess/hub.ts";
-export { type RingMemory, ringAddress, ringMemory } from "./rings/links.ts";
-export { ringTransport } from "./rings/transport.ts";
+export { createRingMemory, formatRingAddress, type RingMemory } from "./rings/links.ts";
+export { createRingTransport } from "./rings/transport.ts";
 export {
   defaultMarks,
   type Endpoint,
-  type Marks,
   type Transport,
   type TransportHandlers,
   type TransportStats,
+  type WaterMarks,
 } from "./transport.ts";
-export { zeromqLinks } from "./zeromq/socket.ts";
+export { createZeromqLinks } from "./zeromq/socket.ts";

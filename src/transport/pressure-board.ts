@@ -9,10 +9,10 @@ import type { Clock, Timer, Timers } from "../base/index.ts";
 
 const pressureRepeatMs = 50;
 /** Silence after which a peer under pressure is asked. */
-const pressureAskMs = 4 * pressureRepeatMs;
+const pressureQueryMs = 4 * pressureRepeatMs;
 
 /** How statuses leave; both may be called for a peer that is away. */
-export interface StatusPost {
+export interface StatusSender {
   sendStatus(peer: number, tasks: readonly number[]): void;
   sendHello(peer: number): void;
 }
@@ -20,24 +20,24 @@ export interface StatusPost {
 interface PeerPressure {
   tasks: readonly number[];
   /** When the peer last said so, or was last asked; monotonic. */
-  heardMs: number;
+  lastReceivedMs: number;
 }
 
-const none: readonly number[] = [];
+const noTasks: readonly number[] = [];
 
-export class PressureBoard {
+export class PressureTracker {
   readonly #clock: Clock;
   readonly #timers: Timers;
-  readonly #post: StatusPost;
+  readonly #post: StatusSender;
   readonly #changed: (peer: number, tasks: readonly number[]) => void;
   /** Every connected peer. */
   readonly #peers = new Map<number, PeerPressure>();
-  #own: readonly number[] = none;
+  #own: readonly number[] = noTasks;
   #timer: Timer | null = null;
 
   constructor(
     world: { readonly clock: Clock; readonly timers: Timers },
-    post: StatusPost,
+    post: StatusSender,
     changed: (peer: number, tasks: readonly number[]) => void,
   ) {
     this.#clock = world.clock;
@@ -48,15 +48,15 @@ export class PressureBoard {
 
   setOwn(tasks: readonly number[]): void {
     const next = [...new Set(tasks)].sort((a, b) => a - b);
-    if (same(next, this.#own)) return;
+    if (isSameList(next, this.#own)) return;
     this.#own = next;
     for (const peer of this.#peers.keys()) this.#post.sendStatus(peer, next);
-    this.#arm();
+    this.#armTimer();
   }
 
   /** Greets the peer, and tells it the status if there is one. */
   add(peer: number): void {
-    if (!this.#peers.has(peer)) this.#peers.set(peer, { tasks: none, heardMs: 0 });
+    if (!this.#peers.has(peer)) this.#peers.set(peer, { tasks: noTasks, lastReceivedMs: 0 });
     this.#post.sendHello(peer);
     if (this.#own.length > 0) this.#post.sendStatus(peer, this.#own);
   }
@@ -68,22 +68,22 @@ export class PressureBoard {
 
   /** The peer is a new process: what the one before said no longer holds. */
   clear(peer: number): void {
-    this.heard(peer, none);
+    this.onStatus(peer, noTasks);
   }
 
   /** The peer has said which of its tasks are under pressure. */
-  heard(peer: number, tasks: readonly number[]): void {
+  onStatus(peer: number, tasks: readonly number[]): void {
     const known = this.#peers.get(peer);
     if (known === undefined) return;
-    known.heardMs = this.#clock.monotonicMs();
-    if (same(tasks, known.tasks)) return;
+    known.lastReceivedMs = this.#clock.monotonicMs();
+    if (isSameList(tasks, known.tasks)) return;
     known.tasks = tasks;
     this.#changed(peer, tasks);
-    this.#arm();
+    this.#armTimer();
   }
 
   /** The peer has greeted: it does not know this worker's status, or doubts it. */
-  asked(peer: number): void {
+  onGreeting(peer: number): void {
     if (this.#peers.has(peer)) this.#post.sendStatus(peer, this.#own);
   }
 
@@ -91,11 +91,11 @@ export class PressureBoard {
     this.#timer?.cancel();
     this.#timer = null;
     this.#peers.clear();
-    this.#own = none;
+    this.#own = noTasks;
   }
 
   /** The timer runs only while there is something to repeat or to ask. */
-  #arm(): void {
+  #armTimer(): void {
     if (this.#timer !== null) return;
     let needed = this.#own.length > 0;
     for (const peer of this.#peers.values()) needed ||= peer.tasks.length > 0;
@@ -107,15 +107,15 @@ export class PressureBoard {
     const now = this.#clock.monotonicMs();
     for (const [peer, known] of this.#peers) {
       if (this.#own.length > 0) this.#post.sendStatus(peer, this.#own);
-      if (known.tasks.length > 0 && now - known.heardMs >= pressureAskMs) {
-        known.heardMs = now;
+      if (known.tasks.length > 0 && now - known.lastReceivedMs >= pressureQueryMs) {
+        known.lastReceivedMs = now;
         this.#post.sendHello(peer);
       }
     }
-    this.#arm();
+    this.#armTimer();
   }
 }
 
-function same(a: readonly number[], b: readonly number[]): boolean {
+function isSameList(a: readonly number[], b: readonly number[]): boolean {
   return a.length === b.length && a.every((task, index) => task === b[index]);
 }

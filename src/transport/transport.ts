@@ -3,8 +3,8 @@
  *
  * - Each worker has one endpoint. What it sends to one peer arrives in the order of the calls.
  * - A peer may be connected before it exists, and may die and come back at the same or another address. Tuples under way to it may then be
- *   lost (the receiver counts them as `lost`); tuples that were not sent yet wait.
- * - What waits for a peer is bounded. Above the high mark `congestion` stops the producers, below the low mark it lets them go on.
+ *   lost (the receiver counts them as `onFramesLost`); tuples that were not sent yet wait.
+ * - What waits for a peer is bounded. Above the high mark `onCongestion` stops the producers, below the low mark it lets them go on.
  * - A receiver always reads, so two workers that send to each other never block each other. A worker whose executors are too slow calls
  *   `sendPressure` instead, and its peers hold back tuples for those tasks, as in Storm. The status is repeated while it holds, and a peer
  *   that has not heard it for a while asks. So a lost status does no lasting harm.
@@ -20,18 +20,18 @@ export interface Transport {
 /** The endpoint calls these. None may throw: an error ends the process. */
 export interface TransportHandlers extends TupleSink {
   /** These tasks of the peer are under pressure now, and no others; on change only. */
-  pressure(peer: number, tasks: readonly number[]): void;
+  onPressure(peer: number, tasks: readonly number[]): void;
   /** The outbox of the peer has passed its high mark, or has come back to its low mark. May come from within `send`. */
-  congestion(peer: number, congested: boolean): void;
+  onCongestion(peer: number, congested: boolean): void;
   /** So many frames that the peer has sent did not arrive, although later ones did. */
-  lost(peer: number, frames: number): void;
+  onFramesLost(peer: number, frames: number): void;
   /**
    * The peer's process is there: something of it has come for the first time. Again after each of its restarts; also for a
    * worker of the topology that is not connected.
    */
-  appeared(peer: number): void;
+  onPeerUp(peer: number): void;
   /** Reports unreadable or foreign frames (the 1st, 2nd, 4th, 8th … time), or a link that cannot send. */
-  problem(error: StormLabError): void;
+  onProblem(error: StormLabError): void;
 }
 
 export interface Endpoint {
@@ -43,7 +43,7 @@ export interface Endpoint {
    * waits goes there.
    */
   connect(peer: number, address: string): void;
-  /** Asks a connected peer for a sign of life, which `appeared` tells if it is the first. */
+  /** Asks a connected peer for a sign of life, which `onPeerUp` tells if it is the first. */
   greet(peer: number): void;
   /** Forgets the peer: what waits for it is dropped, and its pressure is over. */
   disconnect(peer: number): void;
@@ -55,7 +55,7 @@ export interface Endpoint {
   /** Lets every started frame go. Call it at the end of a turn of the event loop. */
   flush(): void;
   /** Whether the producers for this peer should wait; false for an unknown peer. */
-  congested(peer: number): boolean;
+  isCongested(peer: number): boolean;
   /** Tells all peers which tasks of this worker are under pressure now; all others are not. */
   sendPressure(tasks: readonly number[]): void;
   stats(): TransportStats;
@@ -82,7 +82,7 @@ export interface TransportStats {
 }
 
 /** When producers for a peer stop and go on, in bytes that wait for it. */
-export interface Marks {
+export interface WaterMarks {
   readonly highMarkBytes: number;
   readonly lowMarkBytes: number;
 }
@@ -91,4 +91,4 @@ export interface Marks {
  * Storm's `storm.messaging.netty.buffer.high.watermark` is 16 MiB for all buffers of a worker together. Here each peer may have 2 MiB,
  * which is some 40,000 small tuples. More does not raise the throughput, but it delays tuples.
  */
-export const defaultMarks: Marks = { highMarkBytes: 2 * 1024 * 1024, lowMarkBytes: 1024 * 1024 };
+export const defaultMarks: WaterMarks = { highMarkBytes: 2 * 1024 * 1024, lowMarkBytes: 1024 * 1024 };

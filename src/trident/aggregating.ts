@@ -1,5 +1,5 @@
 /** Adds aggregations to a stream. Where an aggregator's results can be combined, each partition adds up its own tuples first. */
-import { copyForTask, divided, type Flow, follow, select } from "./flow.ts";
+import { addOperation, copyForTask, type Flow, select, withRepartition } from "./flow.ts";
 import { type AnyAggregator, type CombinerAggregator, isCombiner } from "./operations.ts";
 import type { Repartition } from "./plan/node.ts";
 import { AggregateStep } from "./steps/aggregate-step.ts";
@@ -28,7 +28,7 @@ export function aggregatePartitions(
     });
     return new AggregateStep({ aggregations, groupedBy: groups, isSingle });
   };
-  return follow([flow], { fields: [...(groupedBy ?? []), ...specs.flatMap(({ output }) => output)], make });
+  return addOperation([flow], { fields: [...(groupedBy ?? []), ...specs.flatMap(({ output }) => output)], make });
 }
 
 /** Aggregates a whole batch, whichever tasks have its tuples. */
@@ -36,18 +36,18 @@ export function aggregateBatch(flow: Flow, specs: readonly AggregateSpec[], grou
   const together: Repartition = groupedBy === null ? { type: "batch" } : { type: "fields", fields: groupedBy };
   const isSingle = groupedBy === null;
   if (!specs.every(({ aggregator }) => isCombiner(aggregator)))
-    return aggregatePartitions(divided(flow, together), specs, groupedBy, isSingle);
+    return aggregatePartitions(withRepartition(flow, together), specs, groupedBy, isSingle);
   const parts = aggregatePartitions(flow, specs, groupedBy);
   const merged = specs.map(({ aggregator, output }) => ({
     input: output,
-    aggregator: ofParts(aggregator as CombinerAggregator<unknown>),
+    aggregator: toPartialCombiner(aggregator as CombinerAggregator<unknown>),
     output,
   }));
-  return aggregatePartitions(divided(parts, together), merged, groupedBy, isSingle);
+  return aggregatePartitions(withRepartition(parts, together), merged, groupedBy, isSingle);
 }
 
 /** Combines the results of the partitions. */
-function ofParts(aggregator: CombinerAggregator<unknown>): CombinerAggregator<unknown> {
+function toPartialCombiner(aggregator: CombinerAggregator<unknown>): CombinerAggregator<unknown> {
   return {
     init: (tuple) => tuple.getValue(0),
     combine: (first, second) => aggregator.combine(first, second),

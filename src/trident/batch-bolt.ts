@@ -10,9 +10,9 @@ import {
   isFailedException,
   type OutputCollector,
   type OutputFieldsDeclarer,
-  systemContext,
   type TopologyContext,
   type Tuple,
+  toSystemContext,
   type Values,
 } from "../topology/index.ts";
 import { BatchesInProgress, type BatchProgress } from "./batch-group.ts";
@@ -34,7 +34,7 @@ interface Group {
 type Message = "report" | "batch" | "commit" | "success";
 
 /** What the tuples of an input stream mean. */
-type Way =
+type InputRoute =
   | { readonly kind: "data"; readonly group: Group; readonly step: Step; readonly input: number }
   | { readonly kind: Message; readonly group: Group };
 
@@ -43,7 +43,7 @@ export class BatchBolt implements IRichBolt {
   private collector!: OutputCollector;
   private runtime!: Runtime;
   private steps!: readonly Step[];
-  private ways!: Map<string, Way>;
+  private routes!: Map<string, InputRoute>;
   private states!: Map<StateNode, Promise<unknown>>;
 
   constructor(plan: SegmentPlan) {
@@ -60,34 +60,34 @@ export class BatchBolt implements IRichBolt {
 
   async prepare(conf: Conf, context: TopologyContext, collector: OutputCollector): Promise<void> {
     this.collector = collector;
-    this.runtime = systemContext(context).runtime;
+    this.runtime = toSystemContext(context).runtime;
     this.states = new Map();
     this.steps = this.plan.steps.map(({ make }) => make());
     for (const [index, step] of this.steps.entries()) {
-      const next = this.nextOf(this.plan.steps[index] as StepPlan);
-      const stateOf = (node: StateNode) => this.stateOf(node, conf, context);
-      await step.open({ index, conf, context, next, stateOf, report: (error) => collector.reportError(error) });
+      const next = this.createNext(this.plan.steps[index] as StepPlan);
+      const getState = (node: StateNode) => this.getState(node, conf, context);
+      await step.open({ index, conf, context, next, getState, report: (error) => collector.reportError(error) });
     }
-    this.ways = this.waysOf(conf, context);
+    this.routes = this.buildRoutes(conf, context);
   }
 
   execute(tuple: Tuple): void | Promise<void> {
-    const way = this.ways.get(tuple.getSourceStreamId()) as Way;
+    const route = this.routes.get(tuple.getSourceStreamId()) as InputRoute;
     const txid = tuple.getNumber(0);
     const attempt = tuple.getNumber(1);
-    if (way.kind === "success") return this.succeeded(way.group, txid, attempt);
-    const batch = way.group.batches.find(txid, attempt);
+    if (route.kind === "success") return this.onSuccess(route.group, txid, attempt);
+    const batch = route.group.batches.find(txid, attempt);
     if (batch === null || batch.isOver) {
       this.collector.ack(tuple);
       return undefined;
     }
-    if (way.kind !== "data") return this.hear(way, batch, tuple);
+    if (route.kind !== "data") return this.handleControlTuple(route, batch, tuple);
     batch.received++;
     if (batch.failure !== null) return undefined;
     try {
-      way.step.execute(batch, tuple.getValues().slice(2), way.input);
+      route.step.execute(batch, tuple.getValues().slice(2), route.input);
     } catch (thrown) {
-      this.failed(batch, thrown);
+      this.failBatch(batch, thrown);
     }
     return undefined;
   }
@@ -98,26 +98,30 @@ export class BatchBolt implements IRichBolt {
   }
 
   /** Takes a message. Each one may be the last that the batch waited for. */
-  private async hear(way: Exclude<Way, { kind: "data" }>, batch: BatchProgress, tuple: Tuple): Promise<void> {
-    const { group } = way;
-    if (way.kind === "report") {
+  private async handleControlTuple(
+    route: Exclude<InputRoute, { kind: "data" }>,
+    batch: BatchProgress,
+    tuple: Tuple,
+  ): Promise<void> {
+    const { group } = route;
+    if (route.kind === "report") {
       if (group.lateReporters.has(tuple.getSourceComponent())) batch.late++;
       else batch.early++;
       batch.announced += tuple.getNumber(2);
-    } else if (way.kind === "commit") batch.isCommitting = true;
+    } else if (route.kind === "commit") batch.isCommitting = true;
     else await this.begin(group, batch, tuple.getValue(2) as Readonly<Record<string, unknown>>);
     const { expected } = group.batches;
-    const isWhole = batch.early === expected.early && batch.late === expected.late;
+    const isComplete = batch.early === expected.early && batch.late === expected.late;
     // A task sends its tuples before the message that counts them, so whatever has not come by now is lost.
-    const isLost = isWhole ? batch.received !== batch.announced : batch.isCommitting && batch.early < expected.early;
-    if (batch.failure === null && isWhole && !isLost && (batch.isCommitting || !group.plan.isCommitting))
+    const isLost = isComplete ? batch.received !== batch.announced : batch.isCommitting && batch.early < expected.early;
+    if (batch.failure === null && isComplete && !isLost && (batch.isCommitting || !group.plan.isCommitting))
       await this.finish(group, batch, tuple);
     const isCommitted = batch.isCommitting || batch.late > 0;
-    this.answer(batch, tuple, isLost, isCommitted ? isWhole : batch.early === expected.early);
+    this.ackOrFail(batch, tuple, isLost, isCommitted ? isComplete : batch.early === expected.early);
   }
 
   /** `isAll`: the batch is complete, as far as the commit or altogether. */
-  private answer(batch: BatchProgress, tuple: Tuple, isLost: boolean, isAll: boolean): void {
+  private ackOrFail(batch: BatchProgress, tuple: Tuple, isLost: boolean, isAll: boolean): void {
     const { held } = batch;
     const hasFailed = batch.failure !== null || isLost;
     if (!hasFailed && !isAll && held === null) {
@@ -137,7 +141,7 @@ export class BatchBolt implements IRichBolt {
     try {
       for (const step of group.steps) if (step instanceof SourceStep) await step.begin(batch, metadata);
     } catch (thrown) {
-      this.failed(batch, thrown);
+      this.failBatch(batch, thrown);
     }
   }
 
@@ -146,7 +150,7 @@ export class BatchBolt implements IRichBolt {
     try {
       for (const step of group.steps) await step.finish(batch);
     } catch (thrown) {
-      this.failed(batch, thrown);
+      this.failBatch(batch, thrown);
       return;
     }
     for (const task of group.targetTasks)
@@ -155,19 +159,19 @@ export class BatchBolt implements IRichBolt {
     else group.batches.end(batch);
   }
 
-  private async succeeded({ steps }: Group, txid: number, attempt: number): Promise<void> {
-    for (const step of steps) if (step instanceof SourceStep) await step.succeeded(txid, attempt);
+  private async onSuccess({ steps }: Group, txid: number, attempt: number): Promise<void> {
+    for (const step of steps) if (step instanceof SourceStep) await step.onSuccess(txid, attempt);
   }
 
   /** Fails the batch; the coordinator replays all of it. */
-  private failed(batch: BatchProgress, thrown: unknown): void {
+  private failBatch(batch: BatchProgress, thrown: unknown): void {
     if (!isFailedException(thrown)) throw thrown;
     if (thrown.name === "ReportedFailedException") this.collector.reportError(thrown);
     else this.runtime.log.debug(`batch ${batch.txid} failed: ${thrown.message}`);
     batch.failure = thrown;
   }
 
-  private nextOf({ children, outputs }: StepPlan): Next {
+  private createNext({ children, outputs }: StepPlan): Next {
     const [only] = children;
     if (children.length === 1 && outputs.length === 0 && only !== undefined) {
       const { input } = only;
@@ -184,35 +188,35 @@ export class BatchBolt implements IRichBolt {
     batch.countSent(this.collector.emit(streamId, [batch.txid, batch.attempt, ...values]));
   }
 
-  private stateOf(node: StateNode, conf: Conf, context: TopologyContext): Promise<unknown> {
+  private getState(node: StateNode, conf: Conf, context: TopologyContext): Promise<unknown> {
     const known = this.states.get(node) ?? Promise.resolve(node.factory.makeState(conf, context));
     this.states.set(node, known);
     return known;
   }
 
-  private waysOf(conf: Conf, context: TopologyContext): Map<string, Way> {
-    const ways = new Map<string, Way>();
+  private buildRoutes(conf: Conf, context: TopologyContext): Map<string, InputRoute> {
+    const routes = new Map<string, InputRoute>();
     // The tree of a batch may live for two message timeouts.
     const expiryMs = (conf["topology.message.timeout.secs"] as number) * 2000;
     for (const plan of this.plan.groups) {
-      const tasksOf = (id: string) => context.getComponentTasks(id);
+      const getTasks = (id: string) => context.getComponentTasks(id);
       const count = (isLate: boolean) =>
         plan.reporters
           .filter((reporter) => reporter.isLate === isLate)
-          .reduce((sum, { id, isAlone }) => sum + (isAlone ? 1 : tasksOf(id).length), 0);
+          .reduce((sum, { id, isAlone }) => sum + (isAlone ? 1 : getTasks(id).length), 0);
       const expected = { early: count(false) + (plan.isSource ? 1 : 0), late: count(true) };
       const group: Group = {
         plan,
         steps: plan.steps.map((index) => this.steps[index] as Step),
         batches: new BatchesInProgress(this.runtime.clock, expiryMs, expected),
-        targetTasks: plan.targets.flatMap(tasksOf),
+        targetTasks: plan.targets.flatMap(getTasks),
         lateReporters: new Set(plan.reporters.filter(({ isLate }) => isLate).map(({ id }) => id)),
       };
       for (const kind of ["report", "batch", "commit", "success"] as const)
-        ways.set(groupStreams(plan.name)[kind], { kind, group });
+        routes.set(groupStreams(plan.name)[kind], { kind, group });
       for (const { streamId, step, input } of plan.inputs)
-        ways.set(streamId, { kind: "data", group, step: this.steps[step] as Step, input });
+        routes.set(streamId, { kind: "data", group, step: this.steps[step] as Step, input });
     }
-    return ways;
+    return routes;
   }
 }

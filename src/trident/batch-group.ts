@@ -6,7 +6,7 @@ import type { Tuple } from "../topology/index.ts";
 import type { Batch } from "./steps/step.ts";
 
 /** How many reports a task expects for each batch. */
-export interface Expected {
+export interface ExpectedReports {
   /** Reports before the commit: from tasks that do not wait for it, and from the coordinator where a stream begins. */
   readonly early: number;
   /** Reports from tasks that have committed. */
@@ -48,12 +48,12 @@ export class BatchProgress implements Batch {
 }
 
 export class BatchesInProgress {
-  readonly expected: Expected;
+  readonly expected: ExpectedReports;
   private readonly batches: TimeCacheMap<number, BatchProgress>;
   private latest: BatchProgress | null = null;
 
   /** `expiryMs`: how long a batch may take. */
-  constructor(clock: Clock, expiryMs: number, expected: Expected) {
+  constructor(clock: Clock, expiryMs: number, expected: ExpectedReports) {
     this.expected = expected;
     this.batches = new TimeCacheMap(clock, expiryMs);
   }

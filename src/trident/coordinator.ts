@@ -10,8 +10,8 @@ import {
   type OutputFieldsDeclarer,
   type SpoutOutputCollector,
   type SystemContext,
-  systemContext,
   type TopologyContext,
+  toSystemContext,
 } from "../topology/index.ts";
 import { groupStreams } from "./group-streams.ts";
 import type { BatchCoordinator, ITridentSpout, TransactionAttempt } from "./spout/spout.ts";
@@ -21,7 +21,7 @@ export interface CoordinatedSource {
   readonly spout: ITridentSpout<unknown>;
 }
 
-interface Remembered {
+interface StoredProgress {
   /** The next transaction to commit. */
   readonly currtx: number;
   /** Each transaction's attempt. */
@@ -35,7 +35,7 @@ interface Remembered {
 /** The phases of a batch: its tuples are on their way, all of them have been processed, it is being committed. */
 type Phase = "processing" | "processed" | "committing";
 
-interface Active extends TransactionAttempt {
+interface ActiveBatch extends TransactionAttempt {
   phase: Phase;
 }
 
@@ -59,7 +59,7 @@ export class MasterBatchCoordinator extends BaseRichSpout {
   private current = 1;
   private readonly attempts = new Map<number, number>();
   private readonly metadata = new Map<number, Readonly<Record<string, unknown>>>();
-  private readonly active = new Map<number, Active>();
+  private readonly active = new Map<number, ActiveBatch>();
   /** A transaction that was committed, while ZooKeeper does not know it yet. */
   private committed: TransactionAttempt | null = null;
 
@@ -78,7 +78,7 @@ export class MasterBatchCoordinator extends BaseRichSpout {
   }
 
   override async open(conf: Conf, context: TopologyContext, collector: SpoutOutputCollector): Promise<void> {
-    this.context = systemContext(context);
+    this.context = toSystemContext(context);
     this.collector = collector;
     this.pendingMax = (conf["topology.max.spout.pending"] as number | null) ?? 1;
     this.everyMs = conf["topology.trident.batch.emit.interval.millis"] as number;
@@ -92,7 +92,7 @@ export class MasterBatchCoordinator extends BaseRichSpout {
     );
     this.text = await this.context.transactional.get(this.path);
     if (this.text === null) return;
-    const remembered = JSON.parse(this.text) as Remembered;
+    const remembered = JSON.parse(this.text) as StoredProgress;
     this.current = remembered.currtx;
     for (const [txid, attempt] of Object.entries(remembered.attempts)) this.attempts.set(Number(txid), attempt);
     for (const [txid, each] of Object.entries(remembered.metadata)) this.metadata.set(Number(txid), each);
@@ -111,7 +111,7 @@ export class MasterBatchCoordinator extends BaseRichSpout {
   }
 
   override ack(messageId: unknown): void {
-    const batch = messageId as Active;
+    const batch = messageId as ActiveBatch;
     if (this.active.get(batch.txid) !== batch) return;
     if (batch.phase === "processing") {
       batch.phase = "processed";
@@ -123,7 +123,7 @@ export class MasterBatchCoordinator extends BaseRichSpout {
 
   /** Replays this batch and all later ones, since they build on it. */
   override fail(messageId: unknown): void {
-    const batch = messageId as Active;
+    const batch = messageId as ActiveBatch;
     if (this.active.get(batch.txid) !== batch) return;
     for (const txid of this.active.keys()) if (txid >= batch.txid) this.active.delete(txid);
   }
@@ -159,7 +159,7 @@ export class MasterBatchCoordinator extends BaseRichSpout {
       if (this.active.size === 0 && this.isOver) this.collector.exhausted();
       return;
     }
-    await this.remember();
+    await this.saveProgress();
     this.committed = null;
     const streams = groupStreams(this.group);
     if (committed !== null) {
@@ -168,7 +168,7 @@ export class MasterBatchCoordinator extends BaseRichSpout {
     }
     if (txid === null || !isBegun) return;
     this.begunMs = this.context.runtime.clock.monotonicMs();
-    const batch: Active = { txid, attempt: this.attempts.get(txid) ?? 0, phase: "processing" };
+    const batch: ActiveBatch = { txid, attempt: this.attempts.get(txid) ?? 0, phase: "processing" };
     this.active.set(txid, batch);
     this.collector.emit(streams.batch, [txid, batch.attempt, this.metadata.get(txid)], batch);
   }
@@ -176,27 +176,27 @@ export class MasterBatchCoordinator extends BaseRichSpout {
   /** Returns false when the sources have nothing for the batch yet. */
   private async initialize(txid: number): Promise<boolean> {
     if (!this.metadata.has(txid)) {
-      const previousOf = ({ streamId }: Source) => this.metadata.get(txid - 1)?.[streamId] ?? null;
+      const getPrevious = ({ streamId }: Source) => this.metadata.get(txid - 1)?.[streamId] ?? null;
       const ready = await Promise.all(
         this.sources.map(async (source) => {
           const { coordinator } = source;
           return (
-            (await coordinator.isReady?.(txid, previousOf(source))) !== false || coordinator.isExhausted?.() === true
+            (await coordinator.isReady?.(txid, getPrevious(source))) !== false || coordinator.isExhausted?.() === true
           );
         }),
       );
       if (this.isOver || ready.includes(false)) return false;
       const metadata: Record<string, unknown> = {};
       for (const source of this.sources)
-        metadata[source.streamId] = await source.coordinator.initializeTransaction(txid, previousOf(source));
+        metadata[source.streamId] = await source.coordinator.initializeTransaction(txid, getPrevious(source));
       this.metadata.set(txid, metadata);
     }
     this.attempts.set(txid, (this.attempts.get(txid) ?? -1) + 1);
     return true;
   }
 
-  private async remember(): Promise<void> {
-    const remembered: Remembered = {
+  private async saveProgress(): Promise<void> {
+    const remembered: StoredProgress = {
       currtx: this.current,
       attempts: Object.fromEntries(this.attempts),
       metadata: Object.fromEntries(this.metadata),
@@ -204,13 +204,13 @@ export class MasterBatchCoordinator extends BaseRichSpout {
     };
     const text = JSON.stringify(remembered);
     if (text !== this.text && !(await this.context.transactional.replace(this.path, this.text, text)))
-      throw replaced(this.path);
+      throw coordinatorReplacedError(this.path);
     this.text = text;
   }
 }
 
 /** ZooKeeper holds another coordinator's text: this worker was taken for dead, or a second topology reads the same stream. */
-function replaced(path: string): StormLabError {
+function coordinatorReplacedError(path: string): StormLabError {
   return new StormLabError({
     code: "SL-TRIDENT-COORDINATOR",
     what: `another Trident coordinator has taken over the stream at ${path} in ZooKeeper`,

@@ -1,5 +1,5 @@
 /** A flow is a place in the author's plan where tuples come out, and where further operations can be added. */
-import { exitCodes, nearestWord, StormLabError } from "../base/index.ts";
+import { exitCodes, findNearest, StormLabError } from "../base/index.ts";
 import { copyComponent } from "../topology/index.ts";
 import type { Edge, Node, Repartition } from "./plan/node.ts";
 import { Selection } from "./trident-tuple.ts";
@@ -15,7 +15,7 @@ export interface Flow {
 type Draft = Omit<Node, "number" | "inputs">;
 
 /** Adds an operation that reads one stream or several. */
-export function follow(flows: readonly [Flow, ...Flow[]], draft: Draft): Flow {
+export function addOperation(flows: readonly [Flow, ...Flow[]], draft: Draft): Flow {
   const { nodes } = flows[0];
   const inputs: Edge[] = flows.map(({ node, repartition }) => ({ from: node, repartition }));
   return { nodes, node: addNode(nodes, inputs, draft), repartition: null };
@@ -31,7 +31,7 @@ function addNode(nodes: Node[], inputs: readonly Edge[], draft: Draft): Node {
   return node;
 }
 
-export function divided(flow: Flow, repartition: Repartition): Flow {
+export function withRepartition(flow: Flow, repartition: Repartition): Flow {
   return { ...flow, repartition };
 }
 
@@ -39,7 +39,7 @@ export function divided(flow: Flow, repartition: Repartition): Flow {
 export function select({ node }: Flow, wanted: readonly string[]): Selection {
   const unknown = wanted.find((field) => !node.fields.includes(field));
   if (unknown === undefined) return new Selection(node.fields, wanted);
-  const near = nearestWord(unknown, [...node.fields], 2);
+  const near = findNearest(unknown, [...node.fields], 2);
   throw new StormLabError({
     code: "SL-FIELD-UNKNOWN",
     what: `an operation of a Trident stream asks for the field "${unknown}"`,

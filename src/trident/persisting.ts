@@ -1,12 +1,12 @@
 /** Writes streams into states. */
 import type { AggregateSpec } from "./aggregating.ts";
 import { aggregateBatch } from "./aggregating.ts";
-import { copyForTask, divided, type Flow, follow, select } from "./flow.ts";
+import { addOperation, copyForTask, type Flow, select, withRepartition } from "./flow.ts";
 import { type CombinerAggregator, isCombiner, type ReducerAggregator } from "./operations.ts";
 import type { PersistedState } from "./plan/node.ts";
-import { combiningUpdater, reducingUpdater } from "./state/map-updater.ts";
+import { createCombiningUpdater, createReducingUpdater } from "./state/map-updater.ts";
 import type { MapState, State, StateFactory, StateUpdater } from "./state/state.ts";
-import { type TridentWindow, type WindowContents, windowUpdater } from "./state/windows.ts";
+import { createWindowUpdater, type TridentWindow, type WindowContents } from "./state/windows.ts";
 import { PersistStep } from "./steps/state-steps.ts";
 import { Selection } from "./trident-tuple.ts";
 
@@ -28,7 +28,7 @@ export function persistPartitions<S extends State>(
   const make = () => new PersistStep(state, updater() as StateUpdater<State>, input);
   const name = functionFields.at(-1);
   const draft = { fields: functionFields, make, state, isPersisting: true, ...(name === undefined ? {} : { name }) };
-  return { state, values: follow([flow], draft) };
+  return { state, values: addOperation([flow], draft) };
 }
 
 /** Keeps an aggregate over all batches for each group. Without fields there is one group, whose key has no values. */
@@ -41,12 +41,14 @@ export function persistAggregate<T>(
   const fields = [...groupFields, ...output];
   if (isCombiner(aggregator)) {
     const added = aggregateBatch(flow, [{ input, aggregator, output }], groupFields);
-    const updater = () => combiningUpdater<T>(copyForTask(aggregator) as CombinerAggregator<T>, groupFields.length);
-    return persistPartitions(added, factory, fields, updater, fields);
+    const createUpdater = () =>
+      createCombiningUpdater<T>(copyForTask(aggregator) as CombinerAggregator<T>, groupFields.length);
+    return persistPartitions(added, factory, fields, createUpdater, fields);
   }
-  const grouped = divided(flow, { type: "fields", fields: groupFields });
-  const updater = () => reducingUpdater<T>(copyForTask(aggregator) as ReducerAggregator<T>, groupFields.length, input);
-  return persistPartitions(grouped, factory, [...groupFields, ...input], updater, fields);
+  const grouped = withRepartition(flow, { type: "fields", fields: groupFields });
+  const createUpdater = () =>
+    createReducingUpdater<T>(copyForTask(aggregator) as ReducerAggregator<T>, groupFields.length, input);
+  return persistPartitions(grouped, factory, [...groupFields, ...input], createUpdater, fields);
 }
 
 /** Keeps windows, and aggregates each. */
@@ -56,9 +58,10 @@ export function persistWindows(
   factory: StateFactory<MapState<WindowContents>>,
   { input, aggregator, output }: AggregateSpec,
 ): Flow {
-  const together = divided(flow, { type: "fields", fields: [] });
+  const together = withRepartition(flow, { type: "fields", fields: [] });
   // The state gets only these fields.
   const selection = new Selection(input, input);
-  const updater = () => windowUpdater(window, { aggregator: copyForTask(aggregator), input: selection, output });
-  return persistPartitions(together, factory, input, updater, output).values;
+  const createUpdater = () =>
+    createWindowUpdater(window, { aggregator: copyForTask(aggregator), input: selection, output });
+  return persistPartitions(together, factory, input, createUpdater, output).values;
 }

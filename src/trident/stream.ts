@@ -3,9 +3,9 @@
  * which the compiler checks. Source: Stream and GroupedStream of Storm 2.8's Trident.
  */
 import type { Duration } from "../stateful/index.ts";
-import { type CustomStreamGrouping, type FieldList, fieldNames, type Values } from "../topology/index.ts";
+import { type CustomStreamGrouping, type FieldList, toFieldNames, type Values } from "../topology/index.ts";
 import { type AggregateSpec, aggregateBatch, aggregatePartitions } from "./aggregating.ts";
-import { copyForTask, divided, type Flow, follow, select, withFields } from "./flow.ts";
+import { addOperation, copyForTask, type Flow, select, withFields, withRepartition } from "./flow.ts";
 import type {
   Aggregator,
   AnyAggregator,
@@ -100,8 +100,9 @@ export class Stream<F extends string = string> {
     functionFields: FieldList<O>,
   ): Stream<F | O>;
   each(inputFields: FieldList, operation: FilterLike | FunctionLike, functionFields?: FieldList): Stream {
-    if (functionFields === undefined) return this.apply(inputFields, () => asFilter(operation as FilterLike), [], true);
-    return this.apply(inputFields, () => asFunction(operation as FunctionLike), fieldNames(functionFields), true);
+    if (functionFields === undefined)
+      return this.apply(inputFields, () => toFilterFunction(operation as FilterLike), [], true);
+    return this.apply(inputFields, () => toFunction(operation as FunctionLike), toFieldNames(functionFields), true);
   }
 
   /**
@@ -139,32 +140,32 @@ export class Stream<F extends string = string> {
     const execute: TridentFunction["execute"] = (tuple, collector) => {
       for (const values of operation(tuple)) collector.emit(values);
     };
-    return this.apply(this.fields, () => ({ execute }), fieldNames(outputFields), false);
+    return this.apply(this.fields, () => ({ execute }), toFieldNames(outputFields), false);
   }
 
   /** Looks at tuples as they pass. */
-  peek(look: (tuple: TridentTuple) => void): Stream<F> {
+  peek(action: (tuple: TridentTuple) => void): Stream<F> {
     return this.filter((tuple) => {
-      look(tuple);
+      action(tuple);
       return true;
     });
   }
 
   /** Keeps only these fields of each tuple, in this order. The stream must have them. */
   project<I extends F>(keepFields: FieldList<I>): Stream<I> {
-    const names = fieldNames(keepFields);
+    const names = toFieldNames(keepFields);
     const selection = select(this.flow, names);
-    return new Stream(follow([this.flow], { fields: names, make: () => new ProjectStep([selection]) }));
+    return new Stream(addOperation([this.flow], { fields: names, make: () => new ProjectStep([selection]) }));
   }
 
   /** Keeps the tuple with the smallest value in a field, for each task's part of a batch. */
   minBy(field: F): Stream<F> {
-    return this.first(([a], [b]) => (a as number) < (b as number), [field]);
+    return this.keepFirst(([a], [b]) => (a as number) < (b as number), [field]);
   }
 
   /** Keeps the tuple with the largest value in a field, for each task's part of a batch. */
   maxBy(field: F): Stream<F> {
-    return this.first(([a], [b]) => (a as number) > (b as number), [field]);
+    return this.keepFirst(([a], [b]) => (a as number) > (b as number), [field]);
   }
 
   /** Aggregates each task's part of a batch; only the results go on. */
@@ -173,7 +174,7 @@ export class Stream<F extends string = string> {
     aggregator: AnyAggregator,
     functionFields: FieldList<O>,
   ): Stream<O> {
-    return new Stream(aggregatePartitions(this.flow, [specOf(inputFields, aggregator, functionFields)], null));
+    return new Stream(aggregatePartitions(this.flow, [toSpec(inputFields, aggregator, functionFields)], null));
   }
 
   /** Aggregates each batch; only the results go on. */
@@ -182,7 +183,7 @@ export class Stream<F extends string = string> {
     aggregator: AnyAggregator,
     functionFields: FieldList<O>,
   ): Stream<O> {
-    return new Stream(aggregateBatch(this.flow, [specOf(inputFields, aggregator, functionFields)], null));
+    return new Stream(aggregateBatch(this.flow, [toSpec(inputFields, aggregator, functionFields)], null));
   }
 
   /** Runs several aggregators over each batch and puts their results side by side: `chainedAgg().aggregate(…).aggregate(…).chainEnd()`. */
@@ -198,7 +199,7 @@ export class Stream<F extends string = string> {
    * lines.groupBy(["line"]).persistentAggregate(new MemoryMapStateFactory<number>("counts"), ["line"], new Count(), ["count"]);
    */
   groupBy<K extends F>(fields: FieldList<K>): GroupedStream<F, K> {
-    return new GroupedStream(this.flow, fieldNames(fields) as readonly K[]);
+    return new GroupedStream(this.flow, toFieldNames(fields) as readonly K[]);
   }
 
   /** Keeps one aggregate over all batches. `MapGet` finds it under the empty key. */
@@ -208,8 +209,8 @@ export class Stream<F extends string = string> {
     aggregator: CombinerAggregator<T> | ReducerAggregator<T>,
     functionFields: FieldList<O>,
   ): TridentState<MapState<T>, O> {
-    const spec = specOf(inputFields, aggregator, functionFields);
-    return stateOf(persistAggregate(this.flow, [], factory, spec));
+    const spec = toSpec(inputFields, aggregator, functionFields);
+    return toTridentState(persistAggregate(this.flow, [], factory, spec));
   }
 
   /**
@@ -234,7 +235,7 @@ export class Stream<F extends string = string> {
     aggregator: AnyAggregator,
     functionFields: FieldList<O>,
   ): Stream<O> {
-    return new Stream(persistWindows(this.flow, window, factory, specOf(inputFields, aggregator, functionFields)));
+    return new Stream(persistWindows(this.flow, window, factory, toSpec(inputFields, aggregator, functionFields)));
   }
 
   /** Applies each batch to a state, in each task with its own tuples. `functionFields`: the names of what the updater emits. */
@@ -245,7 +246,9 @@ export class Stream<F extends string = string> {
     functionFields: FieldList<O> = [],
   ): TridentState<S, O> {
     const make = () => copyForTask(updater);
-    return stateOf(persistPartitions(this.flow, factory, fieldNames(inputFields), make, fieldNames(functionFields)));
+    return toTridentState(
+      persistPartitions(this.flow, factory, toFieldNames(inputFields), make, toFieldNames(functionFields)),
+    );
   }
 
   /** Adds the state's answer to each tuple. The state gets one call for each batch. */
@@ -255,10 +258,10 @@ export class Stream<F extends string = string> {
     query: QueryFunction<S, T>,
     functionFields: FieldList<O>,
   ): Stream<F | O> {
-    const input = select(this.flow, fieldNames(inputFields));
-    const fields = withFields(this.flow, fieldNames(functionFields));
+    const input = select(this.flow, toFieldNames(inputFields));
+    const fields = withFields(this.flow, toFieldNames(functionFields));
     const make = () => new QueryStep(state.node, copyForTask(query) as QueryFunction<unknown, unknown>, input);
-    return new Stream(follow([this.flow], { fields, make, state: state.node }));
+    return new Stream(addOperation([this.flow], { fields, make, state: state.node }));
   }
 
   /** Spreads the tuples over the tasks of the next operation, like a shuffle grouping. */
@@ -278,7 +281,7 @@ export class Stream<F extends string = string> {
 
   /** Sends tuples with equal values in `fields` to the same task, like a fields grouping. */
   partitionBy<K extends F>(fields: FieldList<K>): Stream<F> {
-    const names = fieldNames(fields);
+    const names = toFieldNames(fields);
     select(this.flow, names);
     return this.repartition({ type: "fields", fields: names });
   }
@@ -299,13 +302,13 @@ export class Stream<F extends string = string> {
   }
 
   /** Keeps the tuple that comes before all others, compared by these fields. */
-  private first(isBefore: (a: Values, b: Values) => boolean, by: readonly F[]): Stream<F> {
+  private keepFirst(isBefore: (a: Values, b: Values) => boolean, by: readonly F[]): Stream<F> {
     const { indexes } = select(this.flow, by);
-    const keyOf = (values: Values) => indexes.map((index) => values[index]);
+    const getKey = (values: Values) => indexes.map((index) => values[index]);
     const aggregator: Aggregator<{ best: Values | null }> = {
       init: () => ({ best: null }),
       aggregate: (state, { values }) => {
-        if (state.best === null || isBefore(keyOf(values), keyOf(state.best))) state.best = values;
+        if (state.best === null || isBefore(getKey(values), getKey(state.best))) state.best = values;
       },
       complete: ({ best }, collector) => {
         if (best !== null) collector.emit(best);
@@ -319,7 +322,7 @@ export class Stream<F extends string = string> {
   }
 
   private repartition(repartition: Repartition): Stream<F> {
-    return new Stream(divided(this.flow, repartition));
+    return new Stream(withRepartition(this.flow, repartition));
   }
 
   private apply(
@@ -328,10 +331,10 @@ export class Stream<F extends string = string> {
     output: readonly string[],
     isAdded: boolean,
   ): Stream {
-    const input = select(this.flow, fieldNames(inputFields));
+    const input = select(this.flow, toFieldNames(inputFields));
     const fields = isAdded ? withFields(this.flow, output) : output;
     const make = () => new FunctionStep({ operation: operation(), input, output, isAdded });
-    return new Stream(follow([this.flow], { fields, make }));
+    return new Stream(addOperation([this.flow], { fields, make }));
   }
 }
 
@@ -353,7 +356,7 @@ export class GroupedStream<F extends string, K extends string> {
     aggregator: AnyAggregator,
     functionFields: FieldList<O>,
   ): Stream<K | O> {
-    return new Stream(aggregateBatch(this.flow, [specOf(inputFields, aggregator, functionFields)], this.groupFields));
+    return new Stream(aggregateBatch(this.flow, [toSpec(inputFields, aggregator, functionFields)], this.groupFields));
   }
 
   /** Runs several aggregators over each group of a batch: `chainedAgg().aggregate(…).aggregate(…).chainEnd()`. */
@@ -368,8 +371,8 @@ export class GroupedStream<F extends string, K extends string> {
     aggregator: CombinerAggregator<T> | ReducerAggregator<T>,
     functionFields: FieldList<O>,
   ): TridentState<MapState<T>, K | O> {
-    const spec = specOf(inputFields, aggregator, functionFields);
-    return stateOf(persistAggregate(this.flow, this.groupFields, factory, spec));
+    const spec = toSpec(inputFields, aggregator, functionFields);
+    return toTridentState(persistAggregate(this.flow, this.groupFields, factory, spec));
   }
 
   /** Adds the state's answer to each tuple. Each tuple asks the task that has its group. */
@@ -379,7 +382,7 @@ export class GroupedStream<F extends string, K extends string> {
     query: QueryFunction<S, T>,
     functionFields: FieldList<O>,
   ): Stream<F | O> {
-    const stream = new Stream<F>(divided(this.flow, { type: "fields", fields: this.groupFields }));
+    const stream = new Stream<F>(withRepartition(this.flow, { type: "fields", fields: this.groupFields }));
     return stream.stateQuery(state, inputFields, query, functionFields);
   }
 }
@@ -403,7 +406,7 @@ export class ChainedAggregators<F extends string, K extends string, O extends st
     aggregator: AnyAggregator,
     functionFields: FieldList<P>,
   ): ChainedAggregators<F, K, O | P> {
-    const specs = [...this.specs, specOf(inputFields, aggregator, functionFields)];
+    const specs = [...this.specs, toSpec(inputFields, aggregator, functionFields)];
     return new ChainedAggregators<F, K, O | P>(this.flow, this.groupFields, specs);
   }
 
@@ -413,20 +416,20 @@ export class ChainedAggregators<F extends string, K extends string, O extends st
   }
 }
 
-function specOf(input: FieldList, aggregator: AnyAggregator, output: FieldList): AggregateSpec {
-  return { input: fieldNames(input), aggregator, output: fieldNames(output) };
+function toSpec(input: FieldList, aggregator: AnyAggregator, output: FieldList): AggregateSpec {
+  return { input: toFieldNames(input), aggregator, output: toFieldNames(output) };
 }
 
-function stateOf<S, F extends string>({ state, values }: Persisted): TridentState<S, F> {
+function toTridentState<S, F extends string>({ state, values }: Persisted): TridentState<S, F> {
   return new TridentState<S, F>(state, values);
 }
 
-function asFunction(operation: FunctionLike): TridentFunction {
+function toFunction(operation: FunctionLike): TridentFunction {
   return typeof operation === "function" ? { execute: operation } : copyForTask(operation);
 }
 
 /** A function that adds nothing to the tuples that are kept. */
-function asFilter(filter: FilterLike): TridentFunction {
+function toFilterFunction(filter: FilterLike): TridentFunction {
   const own: Filter = typeof filter === "function" ? { isKeep: filter } : copyForTask(filter);
   return {
     prepare: (conf, context) => own.prepare?.(conf, context),

@@ -1,8 +1,8 @@
 /** A Trident topology begins here. Source: TridentTopology of Storm 2.8. */
 import { exitCodes, StormLabError } from "../base/index.ts";
 import type { LocalDRPC } from "../drpc/topology/index.ts";
-import { type FieldList, fieldNames, type IRichSpout, type StormTopology } from "../topology/index.ts";
-import { begin, copyForTask, divided, type Flow, follow, select } from "./flow.ts";
+import { type FieldList, type IRichSpout, type StormTopology, toFieldNames } from "../topology/index.ts";
+import { addOperation, begin, copyForTask, type Flow, select, withRepartition } from "./flow.ts";
 import { assemble } from "./plan/assemble.ts";
 import type { Node } from "./plan/node.ts";
 import { type AnyPartitionedSpout, PartitionedSpoutExecutor } from "./spout/partitioned-spout.ts";
@@ -48,10 +48,10 @@ export class TridentTopology {
    */
   newStream<const F extends string = string, M = unknown>(streamId: string, spout: AnySource<M>): Stream<F> {
     if (!/^[^/+]+$/.test(streamId) || this.nodes.some(({ source }) => source?.streamId === streamId))
-      throw badStreamId(streamId);
-    const own = batchesOf(spout) as ITridentSpout<unknown>;
+      throw badStreamIdError(streamId);
+    const own = toBatchSpout(spout) as ITridentSpout<unknown>;
     const make = () => new SourceStep(streamId, own);
-    const fields = fieldNames(own.getOutputFields());
+    const fields = toFieldNames(own.getOutputFields());
     return new Stream(begin(this.nodes, { fields, make, source: { streamId, spout: own }, name: streamId }));
   }
 
@@ -77,57 +77,58 @@ export class TridentTopology {
     const fields = first.getOutputFields();
     const other = flows.find(({ node }) => node.fields.length !== fields.length)?.node.fields;
     if (other !== undefined)
-      throw unlike(`merge got streams with the fields (${fields.join(", ")}) and (${other.join(", ")})`);
+      throw fieldMismatchError(`merge got streams with the fields (${fields.join(", ")}) and (${other.join(", ")})`);
     const inputs = flows.map((flow) => select(flow, flow.node.fields));
-    return new Stream(follow(flows, { fields, make: () => new ProjectStep(inputs) }));
+    return new Stream(addOperation(flows, { fields, make: () => new ProjectStep(inputs) }));
   }
 
   /** Joins streams within each batch. The result has the key, then the other fields of each side, named by `outputFields`. */
   join<const O extends string>(sides: readonly [Joined, Joined, ...Joined[]], outputFields: FieldList<O>): Stream<O> {
     const parts = sides.map(({ stream: { flow }, keyFields, type = "inner" }) => {
-      const keys = fieldNames(keyFields);
+      const keys = toFieldNames(keyFields);
       const rest = flow.node.fields.filter((field) => !keys.includes(field));
-      const together = divided(flow, { type: "fields", fields: keys });
+      const together = withRepartition(flow, { type: "fields", fields: keys });
       return { flow: together, side: { key: select(flow, keys), rest: select(flow, rest), type } };
     });
-    const fields = fieldNames(outputFields);
+    const fields = toFieldNames(outputFields);
     const keyLength = parts[0]?.side.key.indexes.length ?? 0;
     const given = parts.reduce((sum, { side }) => sum + side.rest.indexes.length, keyLength);
     if (fields.length !== given)
-      throw unlike(`join makes ${given} field(s), but its output fields are (${fields.join(", ")})`);
+      throw fieldMismatchError(`join makes ${given} field(s), but its output fields are (${fields.join(", ")})`);
     const flows = parts.map(({ flow }) => flow) as [Flow, ...Flow[]];
-    return new Stream(follow(flows, { fields, make: () => new JoinStep(parts.map(({ side }) => side)) }));
+    return new Stream(addOperation(flows, { fields, make: () => new JoinStep(parts.map(({ side }) => side)) }));
   }
 
   /** Throws SL-TRIDENT-CYCLE, SL-TRIDENT-GUARANTEE, SL-TRIDENT-ANSWER and the errors of `TopologyBuilder.createTopology`. */
   build(): StormTopology {
     const nodes = [...this.nodes];
-    for (const node of this.nodes) if (node.calls !== undefined) this.answer(node, nodes);
+    for (const node of this.nodes) if (node.calls !== undefined) this.addReturnNode(node, nodes);
     return assemble(nodes);
   }
 
   /** Sends the last tuples of a function's stream back to the caller. */
-  private answer(calls: Node, nodes: Node[]): void {
+  private addReturnNode(calls: Node, nodes: Node[]): void {
     const reached = new Set([calls]);
     for (const node of this.nodes) if (node.inputs.some(({ from }) => reached.has(from))) reached.add(node);
     const ends = [...reached].filter(
       (node) => !this.nodes.some(({ inputs }) => inputs.some(({ from }) => from === node)),
     );
     const [last] = ends;
-    if (last === undefined || last === calls || ends.length > 1) throw noAnswer(calls.name ?? "", ends.length);
+    if (last === undefined || last === calls || ends.length > 1)
+      throw noResultStreamError(calls.name ?? "", ends.length);
     const toOne = (node: Node): Flow => ({ nodes, node, repartition: { type: "batch" } });
-    follow([toOne(last), toOne(calls)], { fields: [], make: () => new ReturnStep() });
+    addOperation([toOne(last), toOne(calls)], { fields: [], make: () => new ReturnStep() });
   }
 }
 
-function batchesOf<M>(spout: AnySource<M>): ITridentSpout<M> | ITridentSpout<null> | PartitionedSpoutExecutor<M> {
+function toBatchSpout<M>(spout: AnySource<M>): ITridentSpout<M> | ITridentSpout<null> | PartitionedSpoutExecutor<M> {
   if (typeof spout === "function") return new RichSpoutBatchExecutor(spout);
   if (spout.componentKind === "trident-spout") return spout;
   if (spout.componentKind === "spout") return new RichSpoutBatchExecutor(() => copyForTask(spout));
   return new PartitionedSpoutExecutor(spout);
 }
 
-function badStreamId(streamId: string): StormLabError {
+function badStreamIdError(streamId: string): StormLabError {
   return new StormLabError({
     code: "SL-TRIDENT-STREAM",
     what: `the stream id ${JSON.stringify(streamId)} is empty, has a / or +, or is used twice`,
@@ -137,7 +138,7 @@ function badStreamId(streamId: string): StormLabError {
   });
 }
 
-function unlike(what: string): StormLabError {
+function fieldMismatchError(what: string): StormLabError {
   return new StormLabError({
     code: "SL-TRIDENT-FIELD",
     what,
@@ -147,7 +148,7 @@ function unlike(what: string): StormLabError {
   });
 }
 
-function noAnswer(functionName: string, ends: number): StormLabError {
+function noResultStreamError(functionName: string, ends: number): StormLabError {
   return new StormLabError({
     code: "SL-TRIDENT-ANSWER",
     what: `the stream of the DRPC function "${functionName}" has ${ends} ends`,

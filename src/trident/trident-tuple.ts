@@ -28,7 +28,7 @@ export class TridentTuple extends NamedValues {
 export class Selection {
   readonly fields: Fields;
   readonly indexes: readonly number[];
-  private readonly isWhole: boolean;
+  private readonly isIdentity: boolean;
   /** The index of the only selected field, which is the usual case; otherwise -1. */
   private readonly only: number;
 
@@ -36,16 +36,16 @@ export class Selection {
   constructor(given: readonly string[], wanted: readonly string[]) {
     this.fields = new Fields(...wanted);
     this.indexes = wanted.map((name) => given.indexOf(name));
-    this.isWhole = wanted.length === given.length && this.indexes.every((index, at) => index === at);
+    this.isIdentity = wanted.length === given.length && this.indexes.every((index, at) => index === at);
     this.only = this.indexes.length === 1 ? (this.indexes[0] as number) : -1;
   }
 
-  of(values: Values): Values {
-    if (this.isWhole) return values;
+  select(values: Values): Values {
+    if (this.isIdentity) return values;
     return this.only >= 0 ? [values[this.only]] : this.indexes.map((index) => values[index]);
   }
 
-  tuple(values: Values): TridentTuple {
-    return new TridentTuple(this.of(values), this.fields);
+  toTuple(values: Values): TridentTuple {
+    return new TridentTuple(this.select(values), this.fields);
   }
 }

@@ -1,5 +1,5 @@
 /** Puts styled text into a terminal's cells and fits it to a width. This code is pure. */
-import { widthOf } from "../language/index.ts";
+import { displayWidth } from "../language/index.ts";
 
 export type Style = "plain" | "dim" | "bold" | "bar" | "key" | "good" | "warn" | "bad" | "accent" | "selected";
 export type Theme = "dark" | "light" | "plain";
@@ -15,16 +15,16 @@ export type Line = readonly Span[];
 
 /** Pads the text to this width, or cuts it and adds `…`. */
 export function fit(text: string, width: number, align: "left" | "right" = "left"): string {
-  const own = widthOf(text);
+  const own = displayWidth(text);
   if (own <= width) return align === "left" ? text + " ".repeat(width - own) : " ".repeat(width - own) + text;
   let cut = "";
   let left = width - 1;
   for (const character of text) {
-    left -= widthOf(character);
+    left -= displayWidth(character);
     if (left < 0) break;
     cut += character;
   }
-  return width <= 0 ? "" : `${cut}…${" ".repeat(width - 1 - widthOf(cut))}`;
+  return width <= 0 ? "" : `${cut}…${" ".repeat(width - 1 - displayWidth(cut))}`;
 }
 
 export function fitLine(line: Line, width: number): Line {
@@ -32,7 +32,7 @@ export function fitLine(line: Line, width: number): Line {
   let left = width;
   for (const span of line) {
     if (left <= 0) break;
-    const own = widthOf(span.text);
+    const own = displayWidth(span.text);
     spans.push(own <= left ? span : { ...span, text: fit(span.text, left) });
     left -= own;
   }
@@ -41,7 +41,7 @@ export function fitLine(line: Line, width: number): Line {
     : spans;
 }
 
-export function plainText(line: Line): string {
+export function toPlainText(line: Line): string {
   return line.map(({ text }) => text).join("");
 }
 
@@ -113,7 +113,7 @@ const ascii: Readonly<Record<string, string>> = {
   "·": ".",
 };
 
-export function painted(line: Line, theme: Theme, onlyAscii: boolean): string {
+export function paintLine(line: Line, theme: Theme, onlyAscii: boolean): string {
   return line
     .map(({ text, style }) => {
       const shown = onlyAscii ? text.replace(/[●○◐■□▸✗✓─│└▶…›↑↓▁-█·]/g, (mark) => ascii[mark] ?? mark) : text;
@@ -127,10 +127,10 @@ export function span(text: string, style: Style = "plain"): Span {
 }
 
 /** Returns the key that a click on this cell stands for. */
-export function pressAt(lines: readonly Line[], x: number, y: number): string | null {
+export function findKeyAt(lines: readonly Line[], x: number, y: number): string | null {
   let left = x;
   for (const { text, press = null } of lines[y] ?? []) {
-    left -= widthOf(text);
+    left -= displayWidth(text);
     if (left < 0) return press;
   }
   return null;

@@ -1,9 +1,9 @@
 /** What keys do alike on the dashboard and on the class board: moving through rows, typing, and menus. This code is pure. */
-import { widthOf } from "../language/index.ts";
+import { displayWidth } from "../language/index.ts";
 import { type Line, type Span, span } from "./cells.ts";
 
 /** Returns the number of rows by which a key moves. Undefined: it does not move. */
-export function stepOf(key: string, pageRows: number): number | undefined {
+export function getScrollStep(key: string, pageRows: number): number | undefined {
   const steps: Readonly<Record<string, number>> = {
     down: 1,
     j: 1,
@@ -22,19 +22,19 @@ export function stepOf(key: string, pageRows: number): number | undefined {
 }
 
 /** Returns the row of a click. Null: the key is no click on a row. */
-export function clickedRow(key: string): number | null {
+export function parseClickedRow(key: string): number | null {
   const [, row] = /^row (\d+)$/.exec(key) ?? [];
   return row === undefined ? null : Number(row);
 }
 
 /** Returns the text after a key. */
-export function typed(text: string, key: string): string {
+export function applyTypedKey(text: string, key: string): string {
   if (key === "backspace") return [...text].slice(0, -1).join("");
   // Names of special keys are longer, and in ASCII.
   return [...key].length === 1 || key > "\u007f" ? text + key : text;
 }
 
-export function menuLines(title: string, items: readonly string[], chosen: number): Line[] {
+export function renderMenu(title: string, items: readonly string[], chosen: number): Line[] {
   const lines = items.map((item, index): Line => {
     const isChosen = index === chosen;
     const style = isChosen ? "selected" : "plain";
@@ -44,13 +44,13 @@ export function menuLines(title: string, items: readonly string[], chosen: numbe
 }
 
 /** `names` are shown in place of the keys. If there is room, the keys stand apart. */
-export function keysLine(
+export function renderKeyHints(
   keys: readonly (readonly [key: string, text: string, style?: Span["style"]])[],
   width: number,
   names: Readonly<Record<string, string>> = {},
 ): Line {
   const shown = keys.map(([key, text, style = "plain"]) => ({ key, name: names[key] ?? key, text, style }));
-  const gap = shown.reduce((sum, { name, text }) => sum + widthOf(name + text) + 3, 0) <= width ? " " : "";
+  const gap = shown.reduce((sum, { name, text }) => sum + displayWidth(name + text) + 3, 0) <= width ? " " : "";
   return shown.flatMap(({ key, name, text, style }): Span[] => [
     { text: ` ${name}`, style: "key", press: key },
     { text: ` ${text}${gap}`, style, press: key },

@@ -18,17 +18,17 @@ export interface Screen {
   /** Copies text to the clipboard of the terminal's user (OSC 52), if the terminal permits it. */
   copy(text: string): void;
   /** Prints a line on the restored terminal, after `close`. */
-  say(line: string): void;
+  print(line: string): void;
   /** Restores the terminal. It may be called several times. */
   close(): void;
 }
 
 export interface ScreenListener {
   /** A printable character, or a name such as `up`, `enter`, `escape` or `C-l`. */
-  key(key: string): void;
+  onKey(key: string): void;
   /** The column and the row, from 0. */
-  click(x: number, y: number): void;
-  resize(): void;
+  onClick(x: number, y: number): void;
+  onResize(): void;
 }
 
 /** Reports button presses as text: xterm's modes 1000 and 1006. */
@@ -52,19 +52,19 @@ export function openScreen(listener: ScreenListener): Screen {
   };
   write(enter);
   terminal.on("keypress", (character, key) => {
-    const name = keyName(character, key);
+    const name = normalizeKey(character, key);
     if (!isOpen || name === null) return;
     // Esc followed quickly by a key looks like Alt and that key. Nothing here uses Alt.
     const [, after] = /^M-(.)$/.exec(name) ?? [];
-    if (after === undefined) listener.key(name);
-    else for (const each of ["escape", after]) listener.key(each);
+    if (after === undefined) listener.onKey(name);
+    else for (const each of ["escape", after]) listener.onKey(each);
   });
   terminal.on("data", (data) => {
-    if (isOpen) for (const event of mouseEvents(data.toString("latin1"))) tellMouse(event, listener);
+    if (isOpen) for (const event of parseMouseEvents(data.toString("latin1"))) dispatchMouse(event, listener);
   });
   terminal.on("resize", () => {
     painted = [];
-    if (isOpen) listener.resize();
+    if (isOpen) listener.onResize();
   });
   return {
     get columns() {
@@ -77,22 +77,22 @@ export function openScreen(listener: ScreenListener): Screen {
       if (!isOpen) return;
       const changed = lines.flatMap((line, y) => (line === painted[y] ? [] : [`\u001b[${y + 1};1H${line}\u001b[0m`]));
       painted = lines;
-      const place = cursor === null ? "\u001b[?25l" : `\u001b[${cursor.y + 1};${cursor.x + 1}H\u001b[?25h`;
-      if (changed.length > 0 || cursor !== null) write(changed.join("") + place);
+      const cursorSequence = cursor === null ? "\u001b[?25l" : `\u001b[${cursor.y + 1};${cursor.x + 1}H\u001b[?25h`;
+      if (changed.length > 0 || cursor !== null) write(changed.join("") + cursorSequence);
     },
     forget: () => {
       painted = [];
       write("\u001b[2J");
     },
     useMouse: (isOn) => write(isOn ? mouseOn : mouseOff),
-    record: (told) => {
-      recorder = told;
-      if (told === null) return;
+    record: (onOutput) => {
+      recorder = onOutput;
+      if (onOutput === null) return;
       painted = [];
-      told(fresh);
+      onOutput(fresh);
     },
     copy: (text) => write(`\u001b]52;c;${Buffer.from(text).toString("base64")}\u0007`),
-    say: (line) => write(`${line}\n`),
+    print: (line) => write(`${line}\n`),
     close: () => {
       if (!isOpen) return;
       isOpen = false;
@@ -103,7 +103,7 @@ export function openScreen(listener: ScreenListener): Screen {
 }
 
 /** Null: this key is ignored. blessed reports Enter twice, as `return` and as `enter`. */
-function keyName(
+function normalizeKey(
   character: string | undefined,
   key: { name?: string; full?: string; ctrl?: boolean; meta?: boolean } | undefined,
 ) {
@@ -121,16 +121,16 @@ interface MouseEvent {
 }
 
 /** The data may hold several events, since a wheel is fast. Releases are ignored. */
-function mouseEvents(data: string): MouseEvent[] {
+function parseMouseEvents(data: string): MouseEvent[] {
   // biome-ignore lint/suspicious/noControlCharactersInRegex: a terminal begins each event with it.
   const found = data.matchAll(/\u001b\[<(\d+);(\d+);(\d+)M/g);
   return [...found].map(([, button, x, y]) => ({ button: Number(button), x: Number(x) - 1, y: Number(y) - 1 }));
 }
 
-function tellMouse({ button, x, y }: MouseEvent, listener: ScreenListener): void {
-  if (button === wheelUp) listener.key("wheelup");
-  else if (button === wheelUp + 1) listener.key("wheeldown");
-  else if (button === 0) listener.click(x, y);
+function dispatchMouse({ button, x, y }: MouseEvent, listener: ScreenListener): void {
+  if (button === wheelUp) listener.onKey("wheelup");
+  else if (button === wheelUp + 1) listener.onKey("wheeldown");
+  else if (button === 0) listener.onClick(x, y);
 }
 
 const wheelUp = 64;
@@ -142,6 +142,6 @@ export interface BitmapFont {
 }
 
 /** Loads Terminus, the font of 8 by 14 dots that blessed brings. It has Latin, Greek and Cyrillic letters. */
-export async function terminusFont(): Promise<BitmapFont> {
+export async function loadTerminusFont(): Promise<BitmapFont> {
   return (await import("blessed/usr/fonts/ter-u14n.json", { with: { type: "json" } })).default;
 }

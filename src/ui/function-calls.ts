@@ -1,20 +1,20 @@
 /** Calls functions for people who try them out. The first call opens the connections. */
 import { exitCodes, type Runtime, StormLabError } from "../base/index.ts";
-import { DRPCClient, drpcServersOf } from "../client/index.ts";
+import { DRPCClient, listDrpcServers } from "../client/index.ts";
 import type { StormConf } from "../conf/index.ts";
 
 /** Nobody looks longer than this at a page that does nothing. */
 const timeoutMs = 60_000;
 const waitingMax = 100;
 
-export function functionCalls(runtime: Runtime, conf: StormConf) {
+export function createDrpcCaller(runtime: Runtime, conf: StormConf) {
   let client: DRPCClient | null = null;
   let waiting = 0;
   return {
     /** Rejects with SL-UI-BUSY and the errors of a DRPCClient. */
     call: async (functionName: string, args: string): Promise<string> => {
-      if (waiting >= waitingMax) throw busy();
-      client ??= new DRPCClient(drpcServersOf(conf), undefined, { runtime, timeoutMs });
+      if (waiting >= waitingMax) throw busyError();
+      client ??= new DRPCClient(listDrpcServers(conf), undefined, { runtime, timeoutMs });
       waiting++;
       try {
         return await client.execute(functionName, args);
@@ -26,7 +26,7 @@ export function functionCalls(runtime: Runtime, conf: StormConf) {
   };
 }
 
-function busy(): StormLabError {
+function busyError(): StormLabError {
   return new StormLabError({
     code: "SL-UI-BUSY",
     what: `${waitingMax} DRPC calls from the UI are still waiting for their answers`,

@@ -3,7 +3,7 @@
  * machines, changes also need a token.
  */
 import { isSameSecret } from "../base/index.ts";
-import { forbidden, type HttpAnswer } from "../http/index.ts";
+import { forbiddenResponse, type HttpResponse } from "../http/index.ts";
 import type { HttpRequest } from "../wire/http/index.ts";
 
 export interface GuardSettings {
@@ -15,17 +15,19 @@ export interface GuardSettings {
 }
 
 /** Null: the request is permitted. */
-export function refusal(request: HttpRequest, settings: GuardSettings): HttpAnswer | null {
+export function checkRequest(request: HttpRequest, settings: GuardSettings): HttpResponse | null {
   if (request.method === "GET" || request.method === "HEAD") return null;
-  if (!settings.actionsEnabled) return forbidden("ui.actions.enabled is false");
-  return settings.isOpen ? tokenRefusal(request, settings.token) : null;
+  if (!settings.actionsEnabled) return forbiddenResponse("ui.actions.enabled is false");
+  return settings.isOpen ? checkToken(request, settings.token) : null;
 }
 
-function tokenRefusal({ headers }: HttpRequest, token: string | null): HttpAnswer | null {
+function checkToken({ headers }: HttpRequest, token: string | null): HttpResponse | null {
   if (token === null)
-    return forbidden(
+    return forbiddenResponse(
       "it listens on more than this machine: set storm-lab.ui.token, and send it as Authorization: Bearer",
     );
   const [, sent = ""] = /^Bearer (.+)$/.exec(headers.get("authorization") ?? "") ?? [];
-  return isSameSecret(sent, token) ? null : { ...forbidden("Authorization: Bearer has another token"), status: 401 };
+  return isSameSecret(sent, token)
+    ? null
+    : { ...forbiddenResponse("Authorization: Bearer has another token"), status: 401 };
 }

@@ -4,7 +4,7 @@
 import type { Runtime } from "../base/index.ts";
 import { parseStormYaml } from "../conf/index.ts";
 import type { CleanedNode, LogFolders } from "../logviewer/index.ts";
-import { liveWorkers } from "./live-workers.ts";
+import { findLiveWorkers } from "./live-workers.ts";
 import type { UiSettings } from "./settings.ts";
 
 /** How long a result is used again. The commands that add or remove nodes take longer. */
@@ -16,7 +16,7 @@ export function logFolders(runtime: Runtime, { clusterFolder, ownLogs }: UiSetti
   return () => {
     const nowMs = runtime.clock.monotonicMs();
     if (seen === null || nowMs - seen.atMs > freshMs)
-      seen = { atMs: nowMs, folders: ofCluster(runtime, clusterFolder) };
+      seen = { atMs: nowMs, folders: listClusterFolders(runtime, clusterFolder) };
     return seen.folders;
   };
 }
@@ -25,23 +25,23 @@ export function logFolders(runtime: Runtime, { clusterFolder, ownLogs }: UiSetti
  * Returns the folders to clean. If a node's state folder is unknown, its logs are not cleaned, because nobody can tell which of its workers
  * are alive.
  */
-export async function nodesToClean(runtime: Runtime, settings: UiSettings): Promise<CleanedNode[]> {
+export async function listNodesToClean(runtime: Runtime, settings: UiSettings): Promise<CleanedNode[]> {
   const { clusterFolder, ownLogs, localDir, workerSilentMs } = settings;
-  const cleaned = (folder: string, local: string): CleanedNode => {
-    return { folder, live: () => liveWorkers(runtime, local, workerSilentMs) };
+  const toCleanedNode = (folder: string, local: string): CleanedNode => {
+    return { folder, live: () => findLiveWorkers(runtime, local, workerSilentMs) };
   };
-  if (clusterFolder === null) return [cleaned(ownLogs.folder, localDir)];
-  return (await nodesOf(runtime, clusterFolder)).flatMap(({ values }) => {
+  if (clusterFolder === null) return [toCleanedNode(ownLogs.folder, localDir)];
+  return (await listNodes(runtime, clusterFolder)).flatMap(({ values }) => {
     const { "storm.log.dir": folder, "storm.local.dir": local } = values;
-    return typeof folder === "string" && typeof local === "string" ? [cleaned(folder, local)] : [];
+    return typeof folder === "string" && typeof local === "string" ? [toCleanedNode(folder, local)] : [];
   });
 }
 
 /** Returns `nodeN/logs` by the node's own host name. The logs of the ensemble's server N belong to the same node. */
-async function ofCluster(runtime: Runtime, folder: string): Promise<LogFolders> {
+async function listClusterFolders(runtime: Runtime, folder: string): Promise<LogFolders> {
   const servers = await list(runtime, `${folder}/zk-cluster`);
   const folders: Record<string, string[]> = {};
-  for (const { number, node, values } of await nodesOf(runtime, folder)) {
+  for (const { number, node, values } of await listNodes(runtime, folder)) {
     const host = values["storm.local.hostname"];
     const server = servers[number - 1];
     const own = [`${node}/logs`, ...(server === undefined ? [] : [`${folder}/zk-cluster/${server}/logs`])];
@@ -58,7 +58,7 @@ interface ClusterNode {
   readonly values: Readonly<Record<string, unknown>>;
 }
 
-async function nodesOf(runtime: Runtime, folder: string): Promise<ClusterNode[]> {
+async function listNodes(runtime: Runtime, folder: string): Promise<ClusterNode[]> {
   const numbers = (await list(runtime, folder))
     .flatMap((name) => /^node(\d+)$/.exec(name)?.[1] ?? [])
     .map(Number)
@@ -66,12 +66,12 @@ async function nodesOf(runtime: Runtime, folder: string): Promise<ClusterNode[]>
   const nodes: ClusterNode[] = [];
   for (const number of numbers) {
     const node = `${folder}/node${number}`;
-    nodes.push({ number, node, values: await stormYaml(runtime, `${node}/conf/storm.yaml`) });
+    nodes.push({ number, node, values: await readStormYaml(runtime, `${node}/conf/storm.yaml`) });
   }
   return nodes;
 }
 
-async function stormYaml({ fs }: Runtime, path: string): Promise<Readonly<Record<string, unknown>>> {
+async function readStormYaml({ fs }: Runtime, path: string): Promise<Readonly<Record<string, unknown>>> {
   try {
     return parseStormYaml(Buffer.from(await fs.readFile(path)).toString("utf8"), path).values;
   } catch {

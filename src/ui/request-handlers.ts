@@ -1,18 +1,18 @@
 /** Passes each request to the part of the daemon that answers it. */
-import { messageOf, type Runtime } from "../base/index.ts";
-import { faultAnswer, type HttpAnswer, type HttpHandler, type HttpStream } from "../http/index.ts";
+import { getErrorMessage, type Runtime } from "../base/index.ts";
+import { errorResponse, type HttpHandler, type HttpResponse, type HttpStream } from "../http/index.ts";
 import type { LogViewer } from "../logviewer/index.ts";
 import type { HttpRequest } from "../wire/http/index.ts";
-import { type GuardSettings, refusal } from "./guard.ts";
+import { checkRequest, type GuardSettings } from "./guard.ts";
 import { type Api, apiRoot } from "./rest/api.ts";
 import type { StaticFiles } from "./static-files.ts";
 import type { Znodes } from "./znodes.ts";
 
 /** The parts of the daemon that answer requests. */
-export interface Served {
+export interface UiServices {
   readonly api: Api;
   readonly events: (request: HttpRequest) => HttpStream;
-  readonly metrics: () => Promise<HttpAnswer>;
+  readonly metrics: () => Promise<HttpResponse>;
   readonly page: StaticFiles;
   readonly guard: GuardSettings;
   readonly logs: LogViewer;
@@ -20,49 +20,53 @@ export interface Served {
 }
 
 /** Answers all paths of the daemon. */
-export function handlerOf(runtime: Runtime, { api, events, metrics, page, guard, logs, znodes }: Served): HttpHandler {
+export function createHandler(
+  runtime: Runtime,
+  { api, events, metrics, page, guard, logs, znodes }: UiServices,
+): HttpHandler {
   return (request, answer) => {
-    const later = (respond: () => Promise<Parameters<typeof answer>[0]>): void => {
+    const respondLater = (respond: () => Promise<Parameters<typeof answer>[0]>): void => {
       respond().then(answer, (error: unknown) => {
-        runtime.log.error(`${request.method} ${request.target} failed: ${messageOf(error)}`);
-        answer(faultAnswer(500, messageOf(error), "500 Server Error"));
+        runtime.log.error(`${request.method} ${request.target} failed: ${getErrorMessage(error)}`);
+        answer(errorResponse(500, getErrorMessage(error), "500 Server Error"));
       });
     };
-    const asked = refusal(request, guard) ?? targetOf(request);
-    const gets = (path: string): boolean => request.method === "GET" && "path" in asked && asked.path === path;
-    if ("status" in asked) answer(asked);
-    else if (gets(`${apiRoot}events`)) answer(events(request));
-    else if (gets(`${apiRoot}storm-lab/znode-changes`)) answer(changesOf(znodes, asked));
-    else if (gets("/metrics")) later(metrics);
-    else if (!asked.path.startsWith(apiRoot)) answer(page.get(asked.path) ?? nothingHere);
-    else later(async () => (await logAnswer(request, asked, logs)) ?? api.answer({ request, ...asked }));
+    const target = checkRequest(request, guard) ?? parseTarget(request);
+    const isGet = (path: string): boolean => request.method === "GET" && "path" in target && target.path === path;
+    if ("status" in target) answer(target);
+    else if (isGet(`${apiRoot}events`)) answer(events(request));
+    else if (isGet(`${apiRoot}storm-lab/znode-changes`)) answer(streamChanges(znodes, target));
+    else if (isGet("/metrics")) respondLater(metrics);
+    else if (!target.path.startsWith(apiRoot)) answer(page.get(target.path) ?? notFound);
+    else
+      respondLater(async () => (await handleLogRequest(request, target, logs)) ?? api.handle({ request, ...target }));
     return null;
   };
 }
 
-function changesOf(znodes: Znodes, { query }: Target): HttpStream | HttpAnswer {
+function streamChanges(znodes: Znodes, { query }: Target): HttpStream | HttpResponse {
   try {
-    return znodes.changes(query.get("path") ?? "/");
+    return znodes.streamChanges(query.get("path") ?? "/");
   } catch (error) {
-    return faultAnswer(400, messageOf(error));
+    return errorResponse(400, getErrorMessage(error));
   }
 }
 
 /** Answers only the paths for logs, like Storm's logviewer daemon. */
-export function logHandlerOf({ logs }: Served): HttpHandler {
+export function createLogHandler({ logs }: UiServices): HttpHandler {
   return (request, answer) => {
-    const asked = targetOf(request);
-    if ("status" in asked) answer(asked);
-    else void logAnswer(request, asked, logs).then((found) => answer(found ?? nothingHere));
+    const target = parseTarget(request);
+    if ("status" in target) answer(target);
+    else void handleLogRequest(request, target, logs).then((found) => answer(found ?? notFound));
     return null;
   };
 }
 
-async function logAnswer({ method }: HttpRequest, { path, parts, query }: Target, logs: LogViewer) {
-  return method === "GET" && path.startsWith(apiRoot) ? logs.answer(parts, query) : null;
+async function handleLogRequest({ method }: HttpRequest, { path, parts, query }: Target, logs: LogViewer) {
+  return method === "GET" && path.startsWith(apiRoot) ? logs.handle(parts, query) : null;
 }
 
-const nothingHere = faultAnswer(404, "there is nothing here", "Not found");
+const notFound = errorResponse(404, "there is nothing here", "Not found");
 
 interface Target {
   /** The path as it was sent, without the query. */
@@ -72,7 +76,7 @@ interface Target {
   readonly query: ReadonlyMap<string, string>;
 }
 
-function targetOf({ target }: HttpRequest): Target | HttpAnswer {
+function parseTarget({ target }: HttpRequest): Target | HttpResponse {
   const [path = "", ...rest] = target.split("?");
   try {
     return {
@@ -85,6 +89,6 @@ function targetOf({ target }: HttpRequest): Target | HttpAnswer {
       query: new Map(new URLSearchParams(rest.join("?"))),
     };
   } catch {
-    return faultAnswer(400, "the path is not percent-encoded UTF-8");
+    return errorResponse(400, "the path is not percent-encoded UTF-8");
   }
 }

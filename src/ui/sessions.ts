@@ -1,30 +1,34 @@
 /** Lists ZooKeeper's sessions. The servers tell them by the four-letter words `cons` and `dump`. */
 import type { Runtime } from "../base/index.ts";
 import type { UiSessions } from "../client/index.ts";
-import { askFourLetterWord, hostText, parseConnectString } from "../zookeeper/index.ts";
+import { formatHost, parseConnectString, sendFourLetterWord } from "../zookeeper/index.ts";
 
 type Sessions = NonNullable<UiSessions["sessions"]>;
 
-const answerMs = 2000;
+const responseTimeoutMs = 2000;
 
 /** Null: no server tells them. `4lw.commands.whitelist` in zoo.cfg must permit it. `servers` is ZooKeeper's connect string. */
-export async function askSessions(runtime: Runtime, servers: string): Promise<Sessions | null> {
-  const ask = (host: ReturnType<typeof parseConnectString>[number], word: string) =>
-    askFourLetterWord(runtime, host, word, answerMs).catch(() => "");
-  const told = await Promise.all(
+export async function fetchSessions(runtime: Runtime, servers: string): Promise<Sessions | null> {
+  const query = (host: ReturnType<typeof parseConnectString>[number], word: string) =>
+    sendFourLetterWord(runtime, host, word, responseTimeoutMs).catch(() => "");
+  const responses = await Promise.all(
     parseConnectString(servers).map(async (host) => {
-      const [cons, dump] = await Promise.all([ask(host, "cons"), ask(host, "dump")]);
-      return { server: hostText(host), cons, dump };
+      const [cons, dump] = await Promise.all([query(host, "cons"), query(host, "dump")]);
+      return { server: formatHost(host), cons, dump };
     }),
   );
-  const answered = told.filter(({ cons }) => / \/\S+\[\d+\]\(/.test(cons));
+  const answered = responses.filter(({ cons }) => / \/\S+\[\d+\]\(/.test(cons));
   if (answered.length === 0) return null;
-  const ephemerals = new Map(told.flatMap(({ dump }) => ephemeralsOf(dump)));
-  return answered.flatMap(({ server, cons }) => sessionsOf(server, cons, ephemerals));
+  const ephemerals = new Map(responses.flatMap(({ dump }) => parseEphemerals(dump)));
+  return answered.flatMap(({ server, cons }) => parseSessions(server, cons, ephemerals));
 }
 
 /** Reads the answer of `cons`, with one connection in each line. A connection without a session only asks a four-letter word. */
-export function sessionsOf(server: string, cons: string, ephemerals: ReadonlyMap<string, readonly string[]>): Sessions {
+export function parseSessions(
+  server: string,
+  cons: string,
+  ephemerals: ReadonlyMap<string, readonly string[]>,
+): Sessions {
   return [...cons.matchAll(/^ \/(\S+?)\[\d+\]\(.*?\bsid=(0x[0-9a-f]+),.*?\bto=(\d+),/gm)].map(
     ([, client = "", id = "", timeoutMs]) => ({
       id,
@@ -37,7 +41,7 @@ export function sessionsOf(server: string, cons: string, ephemerals: ReadonlyMap
 }
 
 /** Reads the answer of `dump`: the id of each session, then its nodes, indented. Each server knows all of them. */
-export function ephemeralsOf(dump: string): [string, readonly string[]][] {
+export function parseEphemerals(dump: string): [string, readonly string[]][] {
   const [, text = ""] = dump.split(/^Sessions with Ephemerals.*\n/m);
   const [own = ""] = text.split(/^Connections dump/m);
   return [...own.matchAll(/^(0x[0-9a-f]+):\n((?:\t.*\n?)*)/gm)].map(([, id = "", paths = ""]) => [

@@ -1,6 +1,6 @@
 /** Reads the ui daemon's settings from storm.yaml, once at its start. */
 import { listenHost } from "../base/index.ts";
-import { hostNames, type StormConf } from "../conf/index.ts";
+import { listHostNames, type StormConf } from "../conf/index.ts";
 import type { CleanerSettings } from "../logviewer/index.ts";
 import type { GuardSettings } from "./guard.ts";
 
@@ -25,37 +25,37 @@ export interface UiSettings {
 }
 
 export function readSettings(conf: StormConf): UiSettings {
-  const name = conf.text("ui.host");
+  const name = conf.getString("ui.host");
   const own = conf.get("storm.local.hostname");
   const token = conf.get("storm-lab.ui.token");
   const clusterFolder = conf.get("storm-lab.logviewer.cluster.dir");
-  const logviewerPort = conf.number("logviewer.port");
+  const logviewerPort = conf.getNumber("logviewer.port");
   const host = name === "0.0.0.0" || name === "::" ? null : (listenHost(name) ?? name);
   return {
     host,
-    port: conf.number("ui.port"),
+    port: conf.getNumber("ui.port"),
     logviewerPort: logviewerPort === -1 ? null : logviewerPort,
     clusterFolder: typeof clusterFolder === "string" ? clusterFolder : null,
-    ownLogs: { host: typeof own === "string" ? own : "localhost", folder: conf.text("storm.log.dir") },
-    localDir: conf.text("storm.local.dir"),
-    workerSilentMs: conf.number("supervisor.worker.timeout.secs") * 1000,
-    cleaner: cleanerSettings(conf),
-    names: hostNames(conf),
+    ownLogs: { host: typeof own === "string" ? own : "localhost", folder: conf.getString("storm.log.dir") },
+    localDir: conf.getString("storm.local.dir"),
+    workerSilentMs: conf.getNumber("supervisor.worker.timeout.secs") * 1000,
+    cleaner: readCleanerSettings(conf),
+    names: listHostNames(conf),
     guard: {
-      actionsEnabled: conf.flag("ui.actions.enabled"),
+      actionsEnabled: conf.getBoolean("ui.actions.enabled"),
       isOpen: host === null || listenHost(host) === null,
       token: typeof token === "string" ? token : null,
     },
   };
 }
 
-function cleanerSettings(conf: StormConf): CleanerSettings {
-  const bytes = (key: string): number => conf.number(key) * 1024 * 1024;
+function readCleanerSettings(conf: StormConf): CleanerSettings {
+  const readBytes = (key: string): number => conf.getNumber(key) * 1024 * 1024;
   const intervalSecs = conf.get("logviewer.cleanup.interval.secs");
   return {
     intervalMs: typeof intervalSecs === "number" ? intervalSecs * 1000 : null,
-    ageMs: conf.number("logviewer.cleanup.age.mins") * 60_000,
-    sumBytesMax: bytes("logviewer.max.sum.worker.logs.size.mb"),
-    perWorkerBytesMax: bytes("logviewer.max.per.worker.logs.size.mb"),
+    ageMs: conf.getNumber("logviewer.cleanup.age.mins") * 60_000,
+    sumBytesMax: readBytes("logviewer.max.sum.worker.logs.size.mb"),
+    perWorkerBytesMax: readBytes("logviewer.max.per.worker.logs.size.mb"),
   };
 }

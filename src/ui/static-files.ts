@@ -1,6 +1,6 @@
 /** Serves the page: three files in the program's folder, which are read once. No other file is ever served. */
 import type { Runtime } from "../base/index.ts";
-import type { HttpAnswer } from "../http/index.ts";
+import type { HttpResponse } from "../http/index.ts";
 
 /** The file and the content type for each path. */
 const files: Readonly<Record<string, readonly [file: string, contentType: string]>> = {
@@ -24,11 +24,11 @@ const policy = [
   "frame-ancestors 'none'",
 ].join("; ");
 
-export type StaticFiles = ReadonlyMap<string, HttpAnswer>;
+export type StaticFiles = ReadonlyMap<string, HttpResponse>;
 
 /** Rejects if a file is missing. */
 export async function readStaticFiles({ fs }: Runtime, folder: string): Promise<StaticFiles> {
-  const answers = new Map<string, HttpAnswer>();
+  const answers = new Map<string, HttpResponse>();
   for (const [path, [file, contentType]] of Object.entries(files)) {
     const body = Buffer.from(await fs.readFile(`${folder}/${file}`)).toString("utf8");
     answers.set(path, { status: 200, contentType, body, headers: { "Content-Security-Policy": policy } });

@@ -13,7 +13,7 @@ export interface WorkerSteps {
 const treesMax = 50;
 
 /** Newest first. A tree is left out if its beginning is no longer in the files. */
-export function treesOf(all: readonly WorkerSteps[]): UiTupleTree[] {
+export function buildTrees(all: readonly WorkerSteps[]): UiTupleTree[] {
   const found = new Map<string, { worker: string; step: TupleStep }[]>();
   for (const { worker, steps } of all) {
     for (const step of steps) {
@@ -23,16 +23,16 @@ export function treesOf(all: readonly WorkerSteps[]): UiTupleTree[] {
     }
   }
   return [...found.values()]
-    .flatMap((steps) => treeOf(steps) ?? [])
+    .flatMap((steps) => buildTree(steps) ?? [])
     .sort((a, b) => b.startMs - a.startMs)
     .slice(0, treesMax);
 }
 
-function treeOf(all: readonly { readonly worker: string; readonly step: TupleStep }[]): UiTupleTree | null {
-  const ofStep = (...words: TupleStep["step"][]) => all.find(({ step }) => words.includes(step.step));
-  const first = ofStep("rooted");
+function buildTree(all: readonly { readonly worker: string; readonly step: TupleStep }[]): UiTupleTree | null {
+  const findStep = (...kinds: TupleStep["step"][]) => all.find(({ step }) => kinds.includes(step.step));
+  const first = findStep("rooted");
   if (first === undefined || first.step.step !== "rooted") return null;
-  const last = ofStep("completed", "given-up")?.step;
+  const last = findStep("completed", "given-up")?.step;
   const end = last?.step === "completed" || last?.step === "given-up" ? last.step : null;
   const endsOf = new Map<string, { worker: string; step: TupleStep }[]>();
   for (const each of all) {
@@ -42,12 +42,12 @@ function treeOf(all: readonly { readonly worker: string; readonly step: TupleSte
   }
   const tuples = all.flatMap(({ step }) => {
     if (step.step !== "emitted") return [];
-    const { step: _, root: __, timeMs: emittedMs, ...told } = step;
+    const { step: _, root: __, timeMs: emittedMs, ...fields } = step;
     const ends = endsOf.get(step.id) ?? [];
     const executed = ends.find((each) => each.step.step === "executed");
     const settled = ends.find((each) => each.step.step !== "executed");
     return {
-      ...told,
+      ...fields,
       worker: executed?.worker ?? settled?.worker ?? null,
       emittedMs,
       executedMs: executed?.step.timeMs ?? null,
@@ -63,16 +63,16 @@ function treeOf(all: readonly { readonly worker: string; readonly step: TupleSte
 
 /** Reads the files of all workers of a topology. */
 export async function readTrees(
-  logs: Pick<LogViewer, "ofTopology" | "text">,
+  logs: Pick<LogViewer, "listByTopology" | "readText">,
   topologyId: string,
 ): Promise<UiTupleTree[]> {
-  const files = (await logs.ofTopology(topologyId)).filter(({ name }) => name.includes(`/${tupleStepsFile}`));
+  const files = (await logs.listByTopology(topologyId)).filter(({ name }) => name.includes(`/${tupleStepsFile}`));
   const read = files.map(async ({ host, name }): Promise<WorkerSteps> => {
-    const text = await logs.text(name, host);
+    const text = await logs.readText(name, host);
     return {
       worker: `${host}:${name.split("/")[1] ?? ""}`,
       steps: text.split("\n").flatMap((line) => (line === "" ? [] : (parseTupleStep(line) ?? []))),
     };
   });
-  return treesOf(await Promise.all(read));
+  return buildTrees(await Promise.all(read));
 }

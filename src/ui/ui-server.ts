@@ -2,30 +2,30 @@
  * The ui daemon. It serves the page, Storm's REST API from nimbus' answers, the event stream from ZooKeeper's data, and logs from folders.
  * It writes no data, so any number of these daemons may run.
  */
-import { type Ending, endingBy, type Runtime } from "../base/index.ts";
+import { createShutdown, type Runtime, type Shutdown } from "../base/index.ts";
 import { NimbusClient, type UiMember } from "../client/index.ts";
-import { memoryPlace, type StormConf } from "../conf/index.ts";
+import { getZooKeeperSettings, type StormConf } from "../conf/index.ts";
 import { type HttpHandler, serveHttp } from "../http/index.ts";
 import { LogCleaner, LogViewer } from "../logviewer/index.ts";
-import { metricsPage } from "../metrics/index.ts";
-import { newUuid, openClusterState } from "../state/index.ts";
-import { askFourLetterWord, hostText, parseConnectString } from "../zookeeper/index.ts";
-import { CurveWatch } from "./curves/curve-watch.ts";
-import { ClusterWatch } from "./events/cluster-watch.ts";
-import { eventStream } from "./events/event-stream.ts";
-import { functionCalls } from "./function-calls.ts";
-import { logFolders, nodesToClean } from "./log-folders.ts";
-import { handlerOf, logHandlerOf, type Served } from "./request-handlers.ts";
+import { createMetricsPage } from "../metrics/index.ts";
+import { createUuid, openClusterState } from "../state/index.ts";
+import { formatHost, parseConnectString, sendFourLetterWord } from "../zookeeper/index.ts";
+import { CurveWatcher } from "./curves/curve-watch.ts";
+import { ClusterWatcher } from "./events/cluster-watch.ts";
+import { createEventStream } from "./events/event-stream.ts";
+import { createDrpcCaller } from "./function-calls.ts";
+import { listNodesToClean, logFolders } from "./log-folders.ts";
+import { createHandler, createLogHandler, type UiServices } from "./request-handlers.ts";
 import { Api } from "./rest/api.ts";
 import { logLinks } from "./rest/links.ts";
-import { askSessions } from "./sessions.ts";
+import { fetchSessions } from "./sessions.ts";
 import { readSettings, type UiSettings } from "./settings.ts";
 import { readStaticFiles, type StaticFiles } from "./static-files.ts";
 import { readTrees } from "./tuple-trees.ts";
 import { watchTuples } from "./tuple-watch.ts";
 import { Znodes } from "./znodes.ts";
 
-export interface RunningUi extends Ending {
+export interface RunningUi extends Shutdown {
   readonly ports: Readonly<Record<"port" | "logviewerPort", number>>;
 }
 
@@ -47,7 +47,7 @@ export interface UiOptions {
 const bodyBytesMax = 1024 * 1024;
 const connectionsMax = 1000;
 /** The number of past events that a new page gets. */
-const toldMax = 500;
+const recentEventsMax = 500;
 
 /** Resolves when it listens. Throws SL-HTTP-LISTEN. */
 export async function startUi({ runtime, conf, pageFolder }: UiOptions): Promise<RunningUi> {
@@ -56,7 +56,7 @@ export async function startUi({ runtime, conf, pageFolder }: UiOptions): Promise
   const { served, close: closeParts } = openParts(runtime, conf, settings, page);
   const opened: AsyncDisposable[] = [];
   const close = async (): Promise<void> => {
-    await Promise.all(opened.map((door) => door[Symbol.asyncDispose]()));
+    await Promise.all(opened.map((server) => server[Symbol.asyncDispose]()));
     await closeParts();
   };
   const { host, port, logviewerPort, names } = settings;
@@ -68,13 +68,13 @@ export async function startUi({ runtime, conf, pageFolder }: UiOptions): Promise
   };
   try {
     const ports = {
-      port: await listen("The UI", "ui.port", port, handlerOf(runtime, served)),
+      port: await listen("The UI", "ui.port", port, createHandler(runtime, served)),
       logviewerPort:
         logviewerPort === null
           ? -1
-          : await listen("The log viewer", "logviewer.port", logviewerPort, logHandlerOf(served)),
+          : await listen("The log viewer", "logviewer.port", logviewerPort, createLogHandler(served)),
     };
-    const cleaner = new LogCleaner(runtime, settings.cleaner, () => nodesToClean(runtime, settings));
+    const cleaner = new LogCleaner(runtime, settings.cleaner, () => listNodesToClean(runtime, settings));
     opened.push(cleaner);
     cleaner.start();
     runtime.log.info(`Starting ui server on ${host ?? "*"}:${ports.port}, logs on ${ports.logviewerPort}`);
@@ -82,52 +82,52 @@ export async function startUi({ runtime, conf, pageFolder }: UiOptions): Promise
       runtime.log.info("Shutting down ui server");
       return close();
     };
-    return { ports, ...endingBy(stop) };
+    return { ports, ...createShutdown(stop) };
   } catch (error) {
     await close();
     throw error;
   }
 }
 
-interface Parts {
-  readonly served: Served;
+interface UiParts {
+  readonly served: UiServices;
   close(): Promise<void>;
 }
 
-function openParts(runtime: Runtime, conf: StormConf, settings: UiSettings, page: StaticFiles): Parts {
-  const memory = memoryPlace(conf);
+function openParts(runtime: Runtime, conf: StormConf, settings: UiSettings, page: StaticFiles): UiParts {
+  const memory = getZooKeeperSettings(conf);
   const state = openClusterState(runtime, memory);
   const nimbus = new NimbusClient({ runtime, conf, retryTimes: 0 });
-  const watch = new ClusterWatch(runtime, state);
+  const watch = new ClusterWatcher(runtime, state);
   const { servers } = memory;
   const links = logLinks({ port: settings.logviewerPort ?? settings.port, ownHost: settings.host ?? "127.0.0.1" });
   const logs = new LogViewer(runtime, {
     folders: logFolders(runtime, settings),
-    urlOf: ({ host, name, isDaemon }) => links.file(host, name, isDaemon),
+    urlOf: ({ host, name, isDaemon }) => links.getFileLink(host, name, isDaemon),
   });
   const tuples = watchTuples(runtime, watch, (topologyId) => readTrees(logs, topologyId));
-  const curves = new CurveWatch(runtime, nimbus.calls, watch);
+  const curves = new CurveWatcher(runtime, nimbus.calls, watch);
   const znodes = new Znodes(runtime, memory);
-  const drpc = functionCalls(runtime, conf);
+  const drpc = createDrpcCaller(runtime, conf);
   const api = new Api({
-    znode: (path) => znodes.read(path),
+    readZnode: (path) => znodes.read(path),
     callFunction: (name, args) => drpc.call(name, args),
     nimbus: nimbus.calls,
     conf,
     links,
-    logs: () => logs.all(),
-    tupleTrees: (topologyId) => readTrees(logs, topologyId),
-    curves: (topology) => curves.of(topology),
-    displaysResources: conf.flag("scheduler.display.resource"),
-    askEnsemble: () => askEnsemble(runtime, servers),
-    askSessions: () => askSessions(runtime, servers),
-    happenings: () => watch.log.newest(toldMax),
+    listLogs: () => logs.listAll(),
+    readTupleTrees: (topologyId) => readTrees(logs, topologyId),
+    findCurves: (topology) => curves.find(topology),
+    displaysResources: conf.getBoolean("scheduler.display.resource"),
+    fetchEnsemble: () => fetchEnsemble(runtime, servers),
+    fetchSessions: () => fetchSessions(runtime, servers),
+    listEvents: () => watch.log.listNewest(recentEventsMax),
     // Most daemons are never asked, so they do not load the connectors.
-    kafkaLag: async (spoutConf) => (await import("../connectors/index.ts")).kafkaLag(runtime, spoutConf),
+    fetchKafkaLag: async (spoutConf) => (await import("../connectors/index.ts")).fetchKafkaLag(runtime, spoutConf),
     nowMs: () => runtime.clock.nowMs(),
   });
-  const events = eventStream(runtime, watch, newUuid(runtime.random));
-  const metrics = metricsPage(runtime, () => []);
+  const events = createEventStream(runtime, watch, createUuid(runtime.random));
+  const metrics = createMetricsPage(runtime, () => []);
   return {
     served: { api, events, metrics, page, guard: settings.guard, logs, znodes },
     close: async () => {
@@ -139,24 +139,27 @@ function openParts(runtime: Runtime, conf: StormConf, settings: UiSettings, page
   };
 }
 
-const answerMs = 2000;
+const responseTimeoutMs = 2000;
 
 /** Asks each server of the ensemble for its role. `servers` is ZooKeeper's connect string. */
-function askEnsemble(runtime: Runtime, servers: string): Promise<UiMember[]> {
+function fetchEnsemble(runtime: Runtime, servers: string): Promise<UiMember[]> {
   return Promise.all(
     parseConnectString(servers).map(async (host) =>
-      memberOf(hostText(host), await askFourLetterWord(runtime, host, "srvr", answerMs).catch(() => null)),
+      parseMember(
+        formatHost(host),
+        await sendFourLetterWord(runtime, host, "srvr", responseTimeoutMs).catch(() => null),
+      ),
     ),
   );
 }
 
-function memberOf(server: string, text: string | null): UiMember {
-  const field = (name: string) => new RegExp(`^${name}: (.*)$`, "m").exec(text ?? "")?.[1] ?? null;
-  const connections = field("Connections");
+function parseMember(server: string, text: string | null): UiMember {
+  const getField = (name: string) => new RegExp(`^${name}: (.*)$`, "m").exec(text ?? "")?.[1] ?? null;
+  const connections = getField("Connections");
   return {
     server,
-    mode: text === null ? "no answer" : (field("Mode") ?? "not serving"),
-    zxid: field("Zxid"),
+    mode: text === null ? "no answer" : (getField("Mode") ?? "not serving"),
+    zxid: getField("Zxid"),
     connections: connections === null ? null : Number(connections),
   };
 }

@@ -1,9 +1,9 @@
 /** Reads ZooKeeper's nodes for people: a node with its children, once, or again each time one of its watches fires. */
 import { hiddenText, isSecretName, type Runtime } from "../base/index.ts";
 import type { UiZnode } from "../client/index.ts";
-import { withoutSecretsInside } from "../conf/index.ts";
+import { redactNested } from "../conf/index.ts";
 import type { HttpStream } from "../http/index.ts";
-import { dataJson, follow, statJson } from "../state/index.ts";
+import { toDataJson, toStatJson, watchZnodes } from "../state/index.ts";
 import { checkPath, openZooKeeper, type ZooKeeperClient, type ZooKeeperClientOptions } from "../zookeeper/index.ts";
 
 /** How often it also reads without a watch event. */
@@ -39,38 +39,38 @@ export class Znodes implements AsyncDisposable {
       return null;
     }
     const isShown = (node.data?.length ?? 0) <= dataBytesMax;
-    const { data, encoding } = dataJson(path, isShown ? node.data : null, false);
+    const { data, encoding } = toDataJson(path, isShown ? node.data : null, false);
     // The path itself says that the data is secret, such as /storm/credentials/ID.
     const isSecret = isSecretName(path) && data !== null;
     return {
       path,
       children: [...found.children].sort().slice(0, childrenMax),
       encoding: isShown ? encoding : "too long to show",
-      data: isSecret ? hiddenText : withoutSecretsInside(data),
-      stat: statJson(node.stat),
+      data: isSecret ? hiddenText : redactNested(data),
+      stat: toStatJson(node.stat),
     };
   }
 
   /** Sends the node now and after each change, as events named `znode`. Null data means that it does not exist. Throws SL-ZK-PATH. */
-  changes(path: string): HttpStream {
+  streamChanges(path: string): HttpStream {
     checkPath(path);
     return {
       status: 200,
       contentType: "text/event-stream;charset=utf-8",
       begin: (write) => {
-        let told = "";
-        const following = follow(this.#runtime, {
+        let lastSent = "";
+        const watcher = watchZnodes(this.#runtime, {
           name: `znode ${path}`,
           pollMs,
           read: (watch) => this.read(path, watch),
           onValue: (node) => {
             const text = JSON.stringify(node);
             // If a poll finds nothing new, this line shows that the stream still works.
-            write(text === told ? ": still here\n\n" : `event: znode\ndata: ${text}\n\n`);
-            told = text;
+            write(text === lastSent ? ": still here\n\n" : `event: znode\ndata: ${text}\n\n`);
+            lastSent = text;
           },
         });
-        return () => following.stop();
+        return () => watcher.stop();
       },
     };
   }

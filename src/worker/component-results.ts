@@ -3,7 +3,7 @@ import type { Runtime } from "../base/index.ts";
 import type { TaskMetrics } from "../executor/index.ts";
 import type { Published } from "../topology/index.ts";
 import type { Handshake } from "../wire/multilang/index.ts";
-import { workerReport } from "./results.ts";
+import { createWorkerReport } from "./results.ts";
 import { ResultsFile } from "./results-file.ts";
 
 const resultsMs = 1000;
@@ -29,7 +29,7 @@ export async function publishComponentResults(
   const source = {
     progress,
     metrics: () => child.metrics(),
-    report: () => workerReport(child.results(), child.metrics()),
+    report: () => createWorkerReport(child.results(), child.metrics()),
   };
   const file = new ResultsFile(runtime, `${artifacts}/results-${context.taskid}.json`, workerPid, source);
   let written = Promise.resolve();

@@ -1,9 +1,9 @@
 /** Names an author's call that does not return: its component, its task, its method and its line. */
 import { exitCodes, StormLabError } from "../base/index.ts";
-import { authorFrames } from "../code/index.ts";
-import { type AuthorScope, authorScope } from "../executor/index.ts";
+import { listUserFrames } from "../code/index.ts";
+import { getUserCodeScope, type UserCodeScope } from "../executor/index.ts";
 import { Constants } from "../topology/index.ts";
-import { placeOf } from "./component-error.ts";
+import { describeScope } from "./component-error.ts";
 
 export interface Hang {
   /** `__system` stands for the module that makes the topology. */
@@ -19,20 +19,20 @@ const framesMax = 200;
 const framesShownMax = 5;
 
 /**
- * Returns the function for `startLoopWatchdog`. It calls `tell` when one call has lasted `afterSecs`, and again whenever this time has
- * doubled, or a minute has passed. Many slow calls in a row are no hang. It also calls `tell` when a component's call has
+ * Returns the function for `startLoopWatchdog`. It calls `onHang` when one call has lasted `afterSecs`, and again whenever this time has
+ * doubled, or a minute has passed. Many slow calls in a row are no hang. It also calls `onHang` when a component's call has
  * lasted `fatalSecs`.
  */
-export function hangFinder(
+export function createHangDetector(
   afterSecs: number,
-  tell: (hang: Hang) => void,
+  onHang: (hang: Hang) => void,
   fatalSecs: () => unknown = () => null,
 ): (blockedSecs: number) => void {
-  let last: { scope: AuthorScope | null; calls: number | undefined; blockedSecs: number } | null = null;
+  let last: { scope: UserCodeScope | null; calls: number | undefined; blockedSecs: number } | null = null;
   let sinceSecs = 0;
   let dueSecs = afterSecs;
   return (blockedSecs) => {
-    const scope = authorScope();
+    const scope = getUserCodeScope();
     const calls = scope === "module" ? undefined : scope?.calls;
     const isSameCall = last?.scope === scope && last.calls === calls && last.blockedSecs < blockedSecs;
     if (!isSameCall) [sinceSecs, dueSecs] = [blockedSecs, afterSecs];
@@ -40,10 +40,10 @@ export function hangFinder(
     const secs = blockedSecs - sinceSecs;
     const isFatal = scope !== "module" && secs >= Number(fatalSecs() ?? Number.POSITIVE_INFINITY);
     if (scope === null || (secs < dueSecs && !isFatal)) return;
-    const frames = framesNow();
+    const frames = captureFrames();
     if (frames.length === 0) return;
     dueSecs = secs + Math.min(secs, 60);
-    tell({ ...hangOf(scope, Math.floor(secs), frames), isFatal });
+    onHang({ ...describeHang(scope, Math.floor(secs), frames), isFatal });
   };
 }
 
@@ -66,21 +66,21 @@ export function hangError({ text }: Hang): StormLabError {
   });
 }
 
-function framesNow(): string[] {
+function captureFrames(): string[] {
   const { stackTraceLimit } = Error;
   Error.stackTraceLimit = framesMax;
   const here = new Error();
   Error.stackTraceLimit = stackTraceLimit;
   // The inspector's own line has no file.
-  return authorFrames(here).filter((frame) => !frame.startsWith("at <anonymous>:"));
+  return listUserFrames(here).filter((frame) => !frame.startsWith("at <anonymous>:"));
 }
 
-function hangOf(scope: AuthorScope, secs: number, frames: readonly string[]): Omit<Hang, "isFatal"> {
+function describeHang(scope: UserCodeScope, secs: number, frames: readonly string[]): Omit<Hang, "isFatal"> {
   const method = /([\w$]+) \(/.exec(frames.at(-1) ?? "")?.[1];
   const lines = frames.slice(0, framesShownMax).map((frame) => `\n    ${frame}`);
   const text = {
-    en: `${placeOf(scope)} has been in ${method ?? "one call"} for ${secs} s${lines.join("")}`,
-    zh: `${placeOf(scope)} 的 ${method ?? "一次调用"} 已经 ${secs} 秒没有返回${lines.join("")}`,
+    en: `${describeScope(scope)} has been in ${method ?? "one call"} for ${secs} s${lines.join("")}`,
+    zh: `${describeScope(scope)} 的 ${method ?? "一次调用"} 已经 ${secs} 秒没有返回${lines.join("")}`,
   };
   return { componentId: scope === "module" ? Constants.SYSTEM_COMPONENT_ID : scope.componentId, text };
 }

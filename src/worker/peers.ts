@@ -6,7 +6,7 @@
  */
 import { StormLabError } from "../base/index.ts";
 import {
-  type MoreAnchor,
+  type ExtraAnchor,
   type RemoteOutlet,
   Root,
   type TaskRunner,
@@ -14,13 +14,13 @@ import {
   type TopologyPlan,
 } from "../executor/index.ts";
 import type { AddressedTuple, Endpoint, TransportHandlers } from "../transport/index.ts";
-import type { TasksOfWorkers, WorkerListener } from "./worker.ts";
+import type { TasksByWorker, WorkerListener } from "./worker.ts";
 
 /** The root and edge ids of each further tree: rootHi, rootLo, edgeHi, edgeLo … */
-type MoreAnchors = NonNullable<AddressedTuple["more"]>;
+type ExtraAnchors = NonNullable<AddressedTuple["more"]>;
 
 /** Means that no other worker has the task. */
-const nobody = -1;
+const noWorker = -1;
 /** Means that the task is on this side of the transport. */
 const here = -2;
 
@@ -32,10 +32,10 @@ export class Peers implements RemoteOutlet, TransportHandlers {
   private readonly worker: number;
   private readonly plan: TopologyPlan;
   private readonly runner: () => TaskRunner;
-  private readonly listener: Pick<WorkerListener, "problem" | "appeared">;
+  private readonly listener: Pick<WorkerListener, "onProblem" | "onPeerUp">;
   /** The worker of each task, by task id. */
   private readonly workerOfTask: Int32Array;
-  private tasksOfWorker: TasksOfWorkers = new Map();
+  private tasksOfWorker: TasksByWorker = new Map();
   private readonly pressed = new Map<number, ReadonlySet<number>>();
   private readonly congested = new Set<number>();
   /** The tasks on this side that take no more tuples. */
@@ -43,36 +43,36 @@ export class Peers implements RemoteOutlet, TransportHandlers {
   /** Tuples of one tree usually follow each other. They share this root, so that their acks can be combined. */
   private lastRoot = new Root(0, 0);
   private strays = 0;
-  private beside: Peers | null = null;
+  private bridged: Peers | null = null;
 
   constructor(
     worker: number,
-    assignment: TasksOfWorkers,
+    assignment: TasksByWorker,
     plan: TopologyPlan,
     runner: () => TaskRunner,
-    listener: Pick<WorkerListener, "problem" | "appeared">,
+    listener: Pick<WorkerListener, "onProblem" | "onPeerUp">,
   ) {
     this.worker = worker;
     this.plan = plan;
     this.runner = runner;
     this.listener = listener;
-    this.workerOfTask = new Int32Array(plan.componentOfTask.length + 1).fill(nobody);
+    this.workerOfTask = new Int32Array(plan.componentOfTask.length + 1).fill(noWorker);
     this.setRoutes(assignment);
   }
 
   /** From now on, these two pass on what concerns the other. `threads` is new, and learns of the pressure that holds now. */
   bridge(threads: Peers): void {
-    this.beside = threads;
-    threads.beside = this;
+    this.bridged = threads;
+    threads.bridged = this;
     const held = [...this.workerOfTask.keys()].filter((taskId) => this.isHeld(taskId));
-    threads.tellOwn([...this.ownPressure, ...held], true);
+    threads.reportOwnPressure([...this.ownPressure, ...held], true);
   }
 
   /** Sends tuples by this assignment from now on. All its workers must be connected. */
-  reroute(assignment: TasksOfWorkers): void {
+  reroute(assignment: TasksByWorker): void {
     const before = this.workerOfTask.slice();
     this.setRoutes(assignment);
-    for (const [taskId, peer] of this.workerOfTask.entries()) if (peer !== before[taskId]) this.settle(taskId);
+    for (const [taskId, peer] of this.workerOfTask.entries()) if (peer !== before[taskId]) this.updateHeld(taskId);
   }
 
   /** Forgets a worker that the topology no longer has. No task is routed to it. */
@@ -86,10 +86,10 @@ export class Peers implements RemoteOutlet, TransportHandlers {
     const peer = this.workerOfTask[tuple.targetTask] as number;
     const { root } = tuple;
     const endpoint = this.endpoint;
-    if (endpoint === null || peer === nobody) return;
+    if (endpoint === null || peer === noWorker) return;
     this.sending = true;
     if (peer === here) {
-      this.beside?.send(tuple);
+      this.bridged?.send(tuple);
       return;
     }
     if (tuple.stream.acks) {
@@ -112,46 +112,46 @@ export class Peers implements RemoteOutlet, TransportHandlers {
   flush(): void {
     this.sending = false;
     this.endpoint?.flush();
-    this.beside?.endpoint?.flush();
+    this.bridged?.endpoint?.flush();
   }
 
   loadOf = (taskId: number): number => (this.isHeld(taskId) ? 1 : 0);
 
-  tuple({ targetTask, sourceTask, stream, rootHi, rootLo, edgeHi, edgeLo, more, values }: AddressedTuple): void {
+  onTuple({ targetTask, sourceTask, stream, rootHi, rootLo, edgeHi, edgeLo, more, values }: AddressedTuple): void {
     const info = this.plan.streams[stream];
     if (info === undefined) {
-      this.stray(targetTask);
+      this.reportStray(targetTask);
       return;
     }
-    const root = info.acks || (rootHi === 0 && rootLo === 0) ? null : this.root(rootHi, rootLo);
+    const root = info.acks || (rootHi === 0 && rootLo === 0) ? null : this.getRoot(rootHi, rootLo);
     const tuple = info.acks
       ? new TaskTuple([rootHi, rootLo, edgeHi, edgeLo, sourceTask], info, sourceTask, targetTask, null, 0, 0)
       : new TaskTuple(values, info, sourceTask, targetTask, root, edgeHi, edgeLo);
     if (more !== null) tuple.more = unflatten(more);
-    if (!this.runner().receive(tuple)) this.passOn(tuple);
+    if (!this.runner().receive(tuple)) this.forward(tuple);
   }
 
-  pressure(peer: number, tasks: readonly number[]): void {
+  onPressure(peer: number, tasks: readonly number[]): void {
     const before = this.pressed.get(peer) ?? new Set<number>();
     const now = new Set(tasks);
     this.pressed.set(peer, now);
-    for (const taskId of before) if (!now.has(taskId)) this.settle(taskId);
-    for (const taskId of now) if (!before.has(taskId)) this.settle(taskId);
+    for (const taskId of before) if (!now.has(taskId)) this.updateHeld(taskId);
+    for (const taskId of now) if (!before.has(taskId)) this.updateHeld(taskId);
   }
 
-  congestion(peer: number, congested: boolean): void {
+  onCongestion(peer: number, congested: boolean): void {
     if (congested) this.congested.add(peer);
     else this.congested.delete(peer);
-    for (const taskId of this.tasksOfWorker.get(peer) ?? []) this.settle(taskId);
+    for (const taskId of this.tasksOfWorker.get(peer) ?? []) this.updateHeld(taskId);
   }
 
-  appeared(peer: number): void {
+  onPeerUp(peer: number): void {
     this.present.add(peer);
-    this.listener.appeared?.(peer);
+    this.listener.onPeerUp?.(peer);
   }
 
-  lost(peer: number, frames: number): void {
-    this.problem(
+  onFramesLost(peer: number, frames: number): void {
+    this.onProblem(
       new StormLabError({
         code: "SL-FRAMES-LOST",
         what: `${frames} frame(s) of tuples from worker ${peer} were lost`,
@@ -161,16 +161,16 @@ export class Peers implements RemoteOutlet, TransportHandlers {
     );
   }
 
-  problem(error: StormLabError): void {
-    this.listener.problem(error);
+  onProblem(error: StormLabError): void {
+    this.listener.onProblem(error);
   }
 
-  tellPressure(taskIds: readonly number[], full: boolean): void {
-    this.tellOwn(taskIds, full);
-    this.beside?.tellOwn(taskIds, full);
+  reportPressure(taskIds: readonly number[], full: boolean): void {
+    this.reportOwnPressure(taskIds, full);
+    this.bridged?.reportOwnPressure(taskIds, full);
   }
 
-  private tellOwn(taskIds: readonly number[], full: boolean): void {
+  private reportOwnPressure(taskIds: readonly number[], full: boolean): void {
     for (const taskId of taskIds) {
       if (full) this.ownPressure.add(taskId);
       else this.ownPressure.delete(taskId);
@@ -178,28 +178,28 @@ export class Peers implements RemoteOutlet, TransportHandlers {
     this.endpoint?.sendPressure([...this.ownPressure]);
   }
 
-  private setRoutes(assignment: TasksOfWorkers): void {
+  private setRoutes(assignment: TasksByWorker): void {
     this.tasksOfWorker = assignment;
-    this.workerOfTask.fill(nobody);
+    this.workerOfTask.fill(noWorker);
     for (const [peer, tasks] of assignment) {
       for (const taskId of tasks) this.workerOfTask[taskId] = peer === this.worker ? here : peer;
     }
   }
 
-  private settle(taskId: number): void {
+  private updateHeld(taskId: number): void {
     if (this.workerOfTask[taskId] === here) return;
     const isHeld = this.isHeld(taskId);
     this.runner().setHeld(taskId, isHeld);
-    this.beside?.tellOwn([taskId], isHeld);
+    this.bridged?.reportOwnPressure([taskId], isHeld);
   }
 
   /** The next turn ends with a flush. */
-  private passOn(tuple: TaskTuple): void {
-    if (this.beside === null || (this.beside.workerOfTask[tuple.targetTask] ?? nobody) < 0) {
-      this.stray(tuple.targetTask);
+  private forward(tuple: TaskTuple): void {
+    if (this.bridged === null || (this.bridged.workerOfTask[tuple.targetTask] ?? noWorker) < 0) {
+      this.reportStray(tuple.targetTask);
       return;
     }
-    this.beside.send(tuple);
+    this.bridged.send(tuple);
     this.runner().loop.wake();
   }
 
@@ -210,12 +210,12 @@ export class Peers implements RemoteOutlet, TransportHandlers {
   }
 
   /** Reports the 1st, 2nd, 4th, 8th … tuple for a task that is not here. */
-  private stray(taskId: number): void {
+  private reportStray(taskId: number): void {
     const strays = ++this.strays;
-    if ((strays & (strays - 1)) === 0) this.problem(strayTuples(taskId, strays));
+    if ((strays & (strays - 1)) === 0) this.onProblem(strayTuplesError(taskId, strays));
   }
 
-  private root(hi: number, lo: number): Root {
+  private getRoot(hi: number, lo: number): Root {
     if (this.lastRoot.hi !== hi || this.lastRoot.lo !== lo) this.lastRoot = new Root(hi, lo);
     return this.lastRoot;
   }
@@ -228,15 +228,15 @@ const noValues: readonly unknown[] = [];
  * and edge.
  */
 function sendAck(endpoint: Endpoint, peer: number, { targetTask, sourceTask, stream, values }: TaskTuple): void {
-  const said = values as readonly number[];
-  const xorHi = said.length > 2 ? (said[2] as number) : 0;
-  const xorLo = said.length > 3 ? (said[3] as number) : 0;
+  const numbers = values as readonly number[];
+  const xorHi = numbers.length > 2 ? (numbers[2] as number) : 0;
+  const xorLo = numbers.length > 3 ? (numbers[3] as number) : 0;
   endpoint.send(peer, {
     targetTask,
     sourceTask,
     stream: stream.index,
-    rootHi: said[0] as number,
-    rootLo: said[1] as number,
+    rootHi: numbers[0] as number,
+    rootLo: numbers[1] as number,
     edgeHi: xorHi,
     edgeLo: xorLo,
     more: null,
@@ -244,7 +244,7 @@ function sendAck(endpoint: Endpoint, peer: number, { targetTask, sourceTask, str
   });
 }
 
-function strayTuples(taskId: number, count: number): StormLabError {
+function strayTuplesError(taskId: number, count: number): StormLabError {
   return new StormLabError({
     code: "SL-TUPLES-STRAY",
     what: `${count} tuple(s) so far came for tasks that this worker does not run, the last one for task ${taskId}; they are dropped`,
@@ -253,12 +253,12 @@ function strayTuples(taskId: number, count: number): StormLabError {
   });
 }
 
-function flatten(more: readonly MoreAnchor[]): MoreAnchors {
+function flatten(more: readonly ExtraAnchor[]): ExtraAnchors {
   return more.flatMap(({ root, edgeHi, edgeLo }) => [root.hi, root.lo, edgeHi, edgeLo]);
 }
 
-function unflatten(more: MoreAnchors): MoreAnchor[] {
-  const anchors: MoreAnchor[] = [];
+function unflatten(more: ExtraAnchors): ExtraAnchor[] {
+  const anchors: ExtraAnchor[] = [];
   for (let i = 0; i + 3 < more.length; i += 4) {
     const [rootHi, rootLo, edgeHi, edgeLo] = [more[i], more[i + 1], more[i + 2], more[i + 3]] as number[];
     anchors.push({ root: new Root(rootHi ?? 0, rootLo ?? 0), edgeHi: edgeHi ?? 0, edgeLo: edgeLo ?? 0 });

@@ -2,7 +2,7 @@
  * Writes what components publish and what their tasks have counted into a file beside the worker's log. Programs on the same machine read
  * from it how far a topology is. The file is replaced when something has changed, and at the end.
  */
-import { messageOf, type Runtime } from "../base/index.ts";
+import { getErrorMessage, type Runtime } from "../base/index.ts";
 import type { WorkerReport } from "./results.ts";
 import type { Worker, WorkerProgress } from "./worker.ts";
 
@@ -56,13 +56,13 @@ export class ResultsFile {
       await this.#replace(JSON.stringify(content));
       this.#written = changes;
     } catch (error) {
-      this.#complain(messageOf(error));
+      this.#warnOnce(getErrorMessage(error));
     }
   }
 
   async #replace(text: string): Promise<void> {
     if (text.length > charactersMax) {
-      this.#complain(`they have ${text.length} characters, but the limit is ${charactersMax}`);
+      this.#warnOnce(`they have ${text.length} characters, but the limit is ${charactersMax}`);
       return;
     }
     const { fs } = this.#runtime;
@@ -71,7 +71,7 @@ export class ResultsFile {
     this.#inTrouble = false;
   }
 
-  #complain(why: string): void {
+  #warnOnce(why: string): void {
     if (!this.#inTrouble) this.#runtime.log.warn(`The results are not written to ${this.#path}: ${why}`);
     this.#inTrouble = true;
   }

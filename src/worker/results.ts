@@ -1,5 +1,5 @@
 /** Merges what tasks publish, over all tasks and workers. */
-import { type ComponentMetrics, componentMetrics, type TaskMetrics } from "../executor/index.ts";
+import { aggregateMetrics, type ComponentMetrics, type TaskMetrics } from "../executor/index.ts";
 import type { Published } from "../topology/index.ts";
 
 /** A value that JSON can hold; maps have become objects. */
@@ -19,7 +19,7 @@ export interface TopologyReport {
   readonly components: Readonly<Record<string, ComponentMetrics>>;
 }
 
-export function workerReport(
+export function createWorkerReport(
   results: ReadonlyMap<string, readonly Published[]>,
   tasks: readonly TaskMetrics[],
 ): WorkerReport {
@@ -38,7 +38,7 @@ export function joinReports(reports: readonly WorkerReport[]): WorkerReport {
 }
 
 export function mergeReports(reports: readonly WorkerReport[], uptimeMs: number): TopologyReport {
-  const results = copyOf({});
+  const results = copyObject({});
   for (const report of reports) {
     for (const [name, values] of Object.entries(report.results)) {
       for (const value of values)
@@ -46,7 +46,7 @@ export function mergeReports(reports: readonly WorkerReport[], uptimeMs: number)
     }
   }
   const tasks = reports.flatMap((report) => report.tasks);
-  return { results, components: componentMetrics(tasks, uptimeMs) };
+  return { results, components: aggregateMetrics(tasks, uptimeMs) };
 }
 
 /** Adds numbers, joins lists, and merges objects key by key. For everything else the later value counts. */
@@ -54,7 +54,7 @@ function mergeValues(a: ResultValue, b: ResultValue): ResultValue {
   if (typeof a === "number" && typeof b === "number") return a + b;
   if (Array.isArray(a) && Array.isArray(b)) return [...a, ...b];
   if (!isObject(a) || !isObject(b)) return b;
-  const merged = copyOf(a);
+  const merged = copyObject(a);
   for (const [key, value] of Object.entries(b))
     merged[key] = Object.hasOwn(merged, key) ? mergeValues(merged[key] as ResultValue, value) : value;
   return merged;
@@ -62,7 +62,7 @@ function mergeValues(a: ResultValue, b: ResultValue): ResultValue {
 
 function toPlain(value: unknown): ResultValue {
   if (value instanceof Map) {
-    const object = copyOf({});
+    const object = copyObject({});
     for (const [key, item] of value) object[key] = toPlain(item);
     return object;
   }
@@ -71,13 +71,13 @@ function toPlain(value: unknown): ResultValue {
   if (typeof value === "number" || typeof value === "string" || typeof value === "boolean") return value;
   // A value that JSON cannot hold becomes null, as JSON.stringify does in lists.
   if (typeof value !== "object" || value === null) return null;
-  const object = copyOf({});
+  const object = copyObject({});
   for (const [key, item] of Object.entries(value)) object[key] = toPlain(item);
   return object;
 }
 
 /** The copy has no prototype, so words such as "constructor" and "__proto__" are ordinary keys. */
-function copyOf(object: { [key: string]: ResultValue }): { [key: string]: ResultValue } {
+function copyObject(object: { [key: string]: ResultValue }): { [key: string]: ResultValue } {
   return Object.assign(Object.create(null), object);
 }
 

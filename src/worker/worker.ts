@@ -4,8 +4,8 @@
  */
 import { must, type Runtime, type StormLabError } from "../base/index.ts";
 import {
+  type DebugSink,
   type RunnerListener,
-  type Sightings,
   type TaskCounters,
   type TaskMetrics,
   TaskRunner,
@@ -21,12 +21,12 @@ import {
 import type { Endpoint, Transport } from "../transport/index.ts";
 import type { Hang } from "./hangs.ts";
 import { Peers } from "./peers.ts";
-import { joinReports, type WorkerReport, workerReport } from "./results.ts";
-import type { ThreadCode, ThreadFacts } from "./threads/messages.ts";
+import { createWorkerReport, joinReports, type WorkerReport } from "./results.ts";
+import type { ThreadCode, ThreadInfo } from "./threads/messages.ts";
 import { WorkerThreads } from "./threads/worker-threads.ts";
 
 /** The tasks of each worker. All workers know the same numbers, 0 … 2³¹−1. */
-export type TasksOfWorkers = ReadonlyMap<number, readonly number[]>;
+export type TasksByWorker = ReadonlyMap<number, readonly number[]>;
 
 export interface WorkerOptions {
   readonly runtime: Runtime;
@@ -34,7 +34,7 @@ export interface WorkerOptions {
   readonly topologyName: string;
   readonly topology: StormTopology;
   readonly plan: TopologyPlan;
-  readonly assignment: TasksOfWorkers;
+  readonly assignment: TasksByWorker;
   /** This worker's number. */
   readonly worker: number;
   /** The name of its host in the cluster. Default: there is no cluster. */
@@ -53,7 +53,7 @@ export interface WorkerOptions {
   /** Hooks that every task gets. Default: none. */
   readonly hooks?: readonly TaskHook[];
   /** Gets what debugging shows. Default: nobody. */
-  readonly sightings?: Sightings;
+  readonly sightings?: DebugSink;
   /** Default: all executors run in this thread. */
   readonly threads?: ThreadOptions;
   /** Only in a further thread, to which the other threads are workers: the tasks of the whole worker. */
@@ -67,14 +67,14 @@ export interface ThreadOptions {
   readonly cores: number;
   /** A thread's call is named when it has lasted this long. */
   readonly hangSecs: number;
-  hung(hang: Hang): void;
+  onHang(hang: Hang): void;
 }
 
-export interface WorkerListener extends Omit<RunnerListener, "pressure"> {
+export interface WorkerListener extends Omit<RunnerListener, "onPressure"> {
   /** Reports a link that cannot send, frames that cannot be read, and lost frames. */
-  problem(error: StormLabError): void;
+  onProblem(error: StormLabError): void;
   /** Another worker's process is there. Called again after each of its restarts. */
-  appeared?(worker: number): void;
+  onPeerUp?(worker: number): void;
 }
 
 /** When all workers give the same answer twice in a row, and the sums of `sent` and `received` are equal, nothing is left to do. */
@@ -128,12 +128,12 @@ export class Worker {
       hooks: options.hooks ?? [],
       ...(options.sightings === undefined ? {} : { sightings: options.sightings }),
       listener: {
-        failed: (failure) => {
+        onFailure: (failure) => {
           this.threads?.abandon();
-          listener.failed(failure);
+          listener.onFailure(failure);
         },
-        reported: (failure) => listener.reported(failure),
-        pressure: (taskIds, full) => this.peers.tellPressure(taskIds, full),
+        onReportedError: (failure) => listener.onReportedError(failure),
+        onPressure: (taskIds, full) => this.peers.reportPressure(taskIds, full),
       },
     });
     const { runner, peers } = this;
@@ -167,7 +167,7 @@ export class Worker {
    * Takes a new assignment for the tasks of other workers; this worker's own stay. Drops what waits for workers that are gone: its tracked
    * tuples time out and are replayed.
    */
-  reassign(assignment: TasksOfWorkers, addresses: ReadonlyMap<number, string>): void {
+  reassign(assignment: TasksByWorker, addresses: ReadonlyMap<number, string>): void {
     this.connect(addresses);
     this.peers.reroute(assignment);
     for (const peer of this.connected) {
@@ -179,7 +179,7 @@ export class Worker {
   }
 
   /** Returns connected workers that have sent nothing yet, and asks them for a sign of life. */
-  askAbsent(): number[] {
+  probeAbsentPeers(): number[] {
     const absent = [...this.connected].filter((peer) => !this.peers.present.has(peer));
     for (const peer of absent) this.endpoint?.greet(peer);
     return absent;
@@ -211,15 +211,15 @@ export class Worker {
   }
 
   /** Sets the share of each component's emits that is sampled, in percent. */
-  debug(percentOf: (componentId: string) => number): void {
-    this.runner.debug(percentOf);
+  setDebug(percentOf: (componentId: string) => number): void {
+    this.runner.setDebug(percentOf);
     this.threads?.update({ debug: new Map([...this.options.plan.components.keys()].map((id) => [id, percentOf(id)])) });
   }
 
   /** Tells the components at this depth that no further tuples will come. */
-  letGo(depth: number): void {
-    this.runner.idleCheck.letGo(depth);
-    this.threads?.pool?.tellAll({ type: "let-go", depth });
+  releaseHeld(depth: number): void {
+    this.runner.idleCheck.releaseHeld(depth);
+    this.threads?.pool?.broadcast({ type: "let-go", depth });
   }
 
   /** Stops at once and for good, in all threads. */
@@ -237,14 +237,14 @@ export class Worker {
   }
 
   get progress(): WorkerProgress {
-    const { quiet, sent, received } = this.progressNow();
+    const { quiet, sent, received } = this.readProgress();
     return { quiet, sent, received };
   }
 
   /** Further threads count with their answers to the previous call. Until these have come, the worker counts as busy. */
   get localProgress(): LocalProgress {
-    const progress = this.progressNow();
-    return this.threads?.pool?.askProgress() === false ? { ...progress, quiet: false, resting: false } : progress;
+    const progress = this.readProgress();
+    return this.threads?.pool?.requestProgress() === false ? { ...progress, quiet: false, resting: false } : progress;
   }
 
   /**
@@ -265,12 +265,12 @@ export class Worker {
 
   /** Throws what the author's code throws while its values are read, after the listener was told. */
   report(results: boolean): WorkerReport {
-    const own = workerReport(results ? this.runner.results() : new Map(), this.runner.metrics());
+    const own = createWorkerReport(results ? this.runner.results() : new Map(), this.runner.metrics());
     return joinReports([own, ...this.further.map(({ report }) => (results ? report : { ...report, results: {} }))]);
   }
 
   /** One entry for each thread, this one first. */
-  get threadFacts(): ThreadFacts[] {
+  get threadFacts(): ThreadInfo[] {
     const own = { busy: this.runner.load, tasks: this.runner.executors.flatMap(({ taskIds }) => taskIds) };
     return [own, ...this.further.map(({ facts }) => facts)];
   }
@@ -288,13 +288,13 @@ export class Worker {
   }
 
   private get further() {
-    return this.threads?.pool?.answers ?? [];
+    return this.threads?.pool?.responses ?? [];
   }
 
-  private progressNow(): LocalProgress {
+  private readProgress(): LocalProgress {
     const { quiet, resting, keptAt } = this.runner.idleCheck;
     const stats = this.endpoint?.stats();
     const own = { quiet, resting, keptAt, sent: stats?.tuplesSent ?? 0, received: stats?.tuplesReceived ?? 0 };
-    return this.threads?.progressWith(own) ?? own;
+    return this.threads?.mergeProgress(own) ?? own;
   }
 }

@@ -10,9 +10,9 @@ export type {
   ZooKeeperOperations,
   ZooKeeperSession,
 } from "./client/client.ts";
-export { hostText, parseConnectString } from "./client/connect-string.ts";
+export { formatHost, parseConnectString } from "./client/connect-string.ts";
 export { Connection } from "./client/connection.ts";
-export { askEachServer, askFourLetterWord } from "./client/four-letter-word.ts";
+export { askEachServer, sendFourLetterWord } from "./client/four-letter-word.ts";
 export { ownSessionAdapter } from "./client/own-session.ts";
 export { checkPath } from "./client/paths.ts";
 export type { AuthInfo } from "./client/session-adapter.ts";
@@ -25,8 +25,8 @@ export async function loadPackageSessionAdapter(): Promise<SessionAdapter> {
 }
 export type { ZooConfig } from "./server/config/config.ts";
 export type { RunningServer } from "./server/main.ts";
-export type { Standing, Vote } from "./server/quorum/index.ts";
-export { digestId } from "./server/requests/auth.ts";
+export type { ElectionStatus, Vote } from "./server/quorum/index.ts";
+export { computeDigestId } from "./server/requests/auth.ts";
 
 /** Returns the server's code. The first call loads it, so a process that is only a client never has it in memory. */
 export async function loadZooKeeperServer(): Promise<typeof import("./server/main.ts")> {

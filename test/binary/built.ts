@@ -12,7 +12,7 @@ export const binarySkipped: string | false =
 if (binarySkipped === false) process.env.STORM_LAB_PROGRAM = executable;
 
 /** Runs tests of test/e2e once more, with the executable as the command. */
-export async function holdsToo(names: readonly string[]): Promise<void> {
+export async function rerunWithBinary(names: readonly string[]): Promise<void> {
   if (binarySkipped !== false) it(names.join(", "), { skip: binarySkipped });
   else for (const name of names) await import(`../e2e/${name}.test.ts`);
 }

@@ -1,4 +1,4 @@
 /** Tests a cluster whose daemons and workers are all the executable. The other commands for clusters run with it in test/hosts. */
-import { holdsToo } from "./built.ts";
+import { rerunWithBinary } from "./built.ts";
 
-await holdsToo(["quickstart"]);
+await rerunWithBinary(["quickstart"]);

@@ -1,4 +1,4 @@
 /** Checks that the executable behaves like the command that npm installs. */
-import { holdsToo } from "./built.ts";
+import { rerunWithBinary } from "./built.ts";
 
-await holdsToo(["cli", "local-processes", "run-program", "threads"]);
+await rerunWithBinary(["cli", "local-processes", "run-program", "threads"]);

@@ -15,11 +15,11 @@ import { join } from "node:path";
 import { describe, it } from "node:test";
 import { startScript } from "../../scripts/binary/program-files.ts";
 import {
+  createTemporaryDirectory,
   type RunningProcess,
   repositoryRoot,
   startProcess,
   type TemporaryDirectory,
-  temporaryDirectory,
   timeouts,
 } from "../kit/index.ts";
 import { binarySkipped, executable } from "./built.ts";
@@ -28,86 +28,86 @@ const megabyte = 1_000_000;
 
 describe("the executable", { skip: binarySkipped }, () => {
   it("runs a topology over two processes, with ZeroMQ between them", async () => {
-    await using place = await bareMachine();
-    cpSync(join(repositoryRoot, "labs", "word-count", "solution"), place.join("mine"), { recursive: true });
-    await using run = start(place, ["local", "mine/topology.ts", "--workers", "2", "--output", "json"]);
+    await using sandbox = await createBareMachine();
+    cpSync(join(repositoryRoot, "labs", "word-count", "solution"), sandbox.join("mine"), { recursive: true });
+    await using run = start(sandbox, ["local", "mine/topology.ts", "--workers", "2", "--output", "json"]);
     await run.assertExit(0, timeouts.command);
     const { counts } = JSON.parse(run.stdout.trimEnd().split("\n").at(-1) ?? "");
     assert.equal(counts.the, 96_301);
-    assert.deepEqual(readdirSync(place.join("tmp")), [], "the file of ZeroMQ's native part is gone");
+    assert.deepEqual(readdirSync(sandbox.join("tmp")), [], "the file of ZeroMQ's native part is gone");
   });
 
   it("unpacks its bundled files once, into a folder that no other user can write to", async () => {
-    await using place = await bareMachine();
-    const folder = place.join("home", ".cache", "storm-lab");
+    await using sandbox = await createBareMachine();
+    const folder = sandbox.join("home", ".cache", "storm-lab");
     for (let time = 0; time < 2; time++) {
-      await using run = start(place, ["lab", "list"]);
+      await using run = start(sandbox, ["lab", "list"]);
       await run.assertExit(0, timeouts.command);
       assert.match(readdirSync(folder).join(), /^package-[0-9a-f]{16}$/);
     }
     assert.equal(statSync(folder).mode & 0o077, 0);
     chmodSync(folder, 0o777);
-    await using elsewhere = start(place, ["lab", "list"]);
+    await using elsewhere = start(sandbox, ["lab", "list"]);
     await elsewhere.assertExit(0, timeouts.command);
-    assert.match(readdirSync(place.join("tmp")).join(), /^storm-lab-\d+$/);
-    chmodSync(place.join("tmp", readdirSync(place.join("tmp"))[0] ?? ""), 0o777);
-    await using nowhere = start(place, ["lab", "list"]);
+    assert.match(readdirSync(sandbox.join("tmp")).join(), /^storm-lab-\d+$/);
+    chmodSync(sandbox.join("tmp", readdirSync(sandbox.join("tmp"))[0] ?? ""), 0o777);
+    await using nowhere = start(sandbox, ["lab", "list"]);
     await nowhere.assertExit(3, timeouts.command);
     assert.match(nowhere.stderr, /SL-PACKAGE-UNPACK/);
   });
 
   it("acts as Node for a program that it runs, and for that program's child processes", async () => {
-    await using place = await bareMachine();
+    await using sandbox = await createBareMachine();
     writeFileSync(
-      place.join("parent.ts"),
+      sandbox.join("parent.ts"),
       `import { fork } from "node:child_process";
        const child = fork(new URL("./child.ts", import.meta.url), ["storm"]);
        child.on("message", (said: string) => console.log(import.meta.main, said));`,
     );
     writeFileSync(
-      place.join("child.ts"),
+      sandbox.join("child.ts"),
       `import { TopologyBuilder } from "storm-lab";
        process.send?.([TopologyBuilder.name, ...process.argv.slice(2)].join(" "));`,
     );
-    await using run = start(place, ["run", "parent.ts"]);
+    await using run = start(sandbox, ["run", "parent.ts"]);
     await run.assertExit(0, timeouts.command);
     assert.equal(run.stdout, "true TopologyBuilder storm\n");
   });
 
   it("prints the same version on the --version fast path as when it is fully loaded", async () => {
-    await using place = await bareMachine();
-    await using short = start(place, ["--version"]);
+    await using sandbox = await createBareMachine();
+    await using short = start(sandbox, ["--version"]);
     await short.assertExit(0, timeouts.command);
-    await using whole = start(place, ["--version", "--no-color"]);
-    await whole.assertExit(0, timeouts.command);
-    assert.equal(short.stdout, whole.stdout);
+    await using versionRun = start(sandbox, ["--version", "--no-color"]);
+    await versionRun.assertExit(0, timeouts.command);
+    assert.equal(short.stdout, versionRun.stdout);
   });
 
   it("refuses bundle export with SL-BUNDLE-NEEDLESS", async () => {
-    await using place = await bareMachine();
-    await using run = start(place, ["bundle", "export", "x.tar.gz"]);
+    await using sandbox = await createBareMachine();
+    await using run = start(sandbox, ["bundle", "export", "x.tar.gz"]);
     await run.assertExit(2, timeouts.command);
     assert.match(run.stderr, /SL-BUNDLE-NEEDLESS/);
   });
 
   it("builds reproducibly from the same sources, and is at most 150 MB", async () => {
-    await using place = await temporaryDirectory();
-    const again = place.join("again");
-    const words = [join(repositoryRoot, "scripts", "binary.ts"), "--output", again];
-    await using build = startProcess(process.execPath, words);
+    await using sandbox = await createTemporaryDirectory();
+    const again = sandbox.join("again");
+    const argv = [join(repositoryRoot, "scripts", "binary.ts"), "--output", again];
+    await using build = startProcess(process.execPath, argv);
     await build.assertExit(0, timeouts.cluster);
-    assert.equal(digestOf(again), digestOf(executable));
+    assert.equal(computeDigest(again), computeDigest(executable));
     assert.ok(statSync(again).size <= 150 * megabyte, `${statSync(again).size} bytes`);
   });
 
   it("can be built for the other architecture, with the same start script and bundled text", async () => {
     const [other, machine] = process.arch === "x64" ? ["arm64", elfMachines.arm64] : ["x64", elfMachines.x64];
-    await using place = await temporaryDirectory();
-    const words = [join(repositoryRoot, "scripts", "binary.ts"), "--arch", other, "--output", place.join("other")];
-    await using build = startProcess(process.execPath, words);
+    await using sandbox = await createTemporaryDirectory();
+    const argv = [join(repositoryRoot, "scripts", "binary.ts"), "--arch", other, "--output", sandbox.join("other")];
+    await using build = startProcess(process.execPath, argv);
     await build.assertExit(0, timeouts.cluster);
     assert.match(build.stdout, /it was not run/);
-    const bytes = readFileSync(place.join("other"));
+    const bytes = readFileSync(sandbox.join("other"));
     assert.equal(bytes.readUInt16LE(18), machine);
     assert.ok(bytes.includes(Buffer.from(await startScript(repositoryRoot))), "the script that it runs first");
     assert.ok(bytes.includes(readFileSync(join(repositoryRoot, "labs", "word-count", "text", "text.txt.br"))));
@@ -118,19 +118,19 @@ describe("the executable", { skip: binarySkipped }, () => {
 const elfMachines = { x64: 62, arm64: 183 };
 
 /** Makes a folder with the executable and a home folder. PATH is empty. */
-async function bareMachine(): Promise<TemporaryDirectory> {
-  const place = await temporaryDirectory();
-  for (const name of ["home", "tmp"]) mkdirSync(place.join(name));
-  copyFileSync(executable, place.join("storm-lab"));
-  return place;
+async function createBareMachine(): Promise<TemporaryDirectory> {
+  const sandbox = await createTemporaryDirectory();
+  for (const name of ["home", "tmp"]) mkdirSync(sandbox.join(name));
+  copyFileSync(executable, sandbox.join("storm-lab"));
+  return sandbox;
 }
 
-function start(place: TemporaryDirectory, args: readonly string[]): RunningProcess {
+function start(sandbox: TemporaryDirectory, args: readonly string[]): RunningProcess {
   const nothing = Object.fromEntries(Object.keys(process.env).map((name) => [name, undefined]));
-  const env = { ...nothing, PATH: "/nonexistent", HOME: place.join("home"), TMPDIR: place.join("tmp") };
-  return startProcess(place.join("storm-lab"), args, { cwd: place.path, env });
+  const env = { ...nothing, PATH: "/nonexistent", HOME: sandbox.join("home"), TMPDIR: sandbox.join("tmp") };
+  return startProcess(sandbox.join("storm-lab"), args, { cwd: sandbox.path, env });
 }
 
-function digestOf(file: string): string {
+function computeDigest(file: string): string {
   return createHash("sha256").update(readFileSync(file)).digest("hex");
 }

@@ -3,11 +3,11 @@ import assert from "node:assert/strict";
 import { existsSync } from "node:fs";
 import { mkdir, readdir, readFile, symlink, writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
-import { startProcess, startStormLab, temporaryDirectory, timeouts } from "../kit/index.ts";
+import { createTemporaryDirectory, startProcess, startStormLab, timeouts } from "../kit/index.ts";
 
 describe("a bundle for a classroom without a network", () => {
   it("is exported, verified and imported, and the imported copy runs a word count", async () => {
-    await using directory = await temporaryDirectory();
+    await using directory = await createTemporaryDirectory();
     const cwd = directory.path;
     // The cluster of this file runs one of Apache's programs, which is installed here already.
     const [lib, jar] = ["apache/apache-storm-2.8.3/lib", "storm-client.jar"];
@@ -48,9 +48,9 @@ describe("a bundle for a classroom without a network", () => {
     await sums.assertExit(0, timeouts.cluster);
     // The machine's Node cannot be found, and neither can a package registry.
     const env = { PATH: "/usr/bin:/bin", HOME: cwd, NODE_PATH: undefined, npm_config_registry: "http://127.0.0.1:1/" };
-    await using telling = startProcess(program, ["version"], { cwd, env });
-    await telling.assertExit(0, timeouts.cluster);
-    assert.match(telling.stdout, /^storm-lab \d+\.\d+\.\d+ \(Node v/);
+    await using versionRun = startProcess(program, ["version"], { cwd, env });
+    await versionRun.assertExit(0, timeouts.cluster);
+    assert.match(versionRun.stdout, /^storm-lab \d+\.\d+\.\d+ \(Node v/);
     const text = directory.join("text.txt");
     await writeFile(text, "a b a\nb a\n");
     const topology = directory.join("room/lab/labs/word-count/solution/topology.ts");
@@ -65,14 +65,14 @@ describe("a bundle for a classroom without a network", () => {
   const skip =
     process.env.STORM_LAB_INSTALL === "1" ? false : "downloads a Node: npm run ci:full, or set STORM_LAB_INSTALL=1";
   it("contains only the target platform's Node when it is exported with --for", { skip }, async () => {
-    await using directory = await temporaryDirectory();
-    const place = { cwd: directory.path, env: { STORM_LAB_HOME: directory.join("home") } };
-    await using exporting = startStormLab(["bundle", "export", "mac.tar.gz", "--for", "darwin-arm64"], place);
+    await using directory = await createTemporaryDirectory();
+    const spawnOptions = { cwd: directory.path, env: { STORM_LAB_HOME: directory.join("home") } };
+    await using exporting = startStormLab(["bundle", "export", "mac.tar.gz", "--for", "darwin-arm64"], spawnOptions);
     await exporting.assertExit(0, timeouts.job);
     await using unpacking = startProcess(
       "tar",
       ["xzvf", "mac.tar.gz", "--wildcards", "*/bin/node", "*/darwin/arm64/*"],
-      place,
+      spawnOptions,
     );
     await unpacking.assertExit(0, timeouts.cluster);
     const nodes = unpacking.stdout.match(/^.*\/bin\/node$/gm) ?? [];

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { describe, it } from "node:test";
-import { startProcess, startStormLab, stormLabWords, temporaryDirectory, timeouts } from "../kit/index.ts";
+import { createTemporaryDirectory, getStormLabCommand, startProcess, startStormLab, timeouts } from "../kit/index.ts";
 
 const plain = { NO_COLOR: undefined, FORCE_COLOR: undefined, STORM_LAB_VERBOSE: undefined };
 
@@ -16,7 +16,7 @@ describe("the command in a shell", () => {
 
   it("exits quietly when the reader closes the pipe early", async () => {
     const script = `"$@" explain --output json; for i in 1 2 3; do "$@" explain || exit 9; done`;
-    const args = ["-c", `(${script}) | head -c 10`, "bash", ...stormLabWords()];
+    const args = ["-c", `(${script}) | head -c 10`, "bash", ...getStormLabCommand()];
     await using child = startProcess("bash", args, { env: plain });
     await child.assertExit(0, timeouts.process);
     assert.equal(child.stdout.length, 10);
@@ -49,15 +49,15 @@ describe("the command in a shell", () => {
 
   it("prints no colours into a pipe unless FORCE_COLOR is set, and honours --no-color and --ascii", async () => {
     const startOfColour = "\u001b[";
-    const error = async (args: readonly string[], env: Record<string, string | undefined>): Promise<string> => {
+    const runForError = async (args: readonly string[], env: Record<string, string | undefined>): Promise<string> => {
       await using child = startStormLab(["explain", "SL-NONE", ...args], { env: { ...plain, ...env } });
       await child.assertExit(2, timeouts.process);
       return child.stderr;
     };
-    assert.ok(!(await error([], {})).includes(startOfColour), "a pipe is no terminal");
-    assert.ok((await error([], { FORCE_COLOR: "1" })).includes(startOfColour), "FORCE_COLOR");
-    assert.ok(!(await error(["--no-color"], { FORCE_COLOR: "1" })).includes(startOfColour), "--no-color");
-    assert.match(await error(["--ascii"], {}), /^x SL-EXPLAIN-UNKNOWN/);
+    assert.ok(!(await runForError([], {})).includes(startOfColour), "a pipe is no terminal");
+    assert.ok((await runForError([], { FORCE_COLOR: "1" })).includes(startOfColour), "FORCE_COLOR");
+    assert.ok(!(await runForError(["--no-color"], { FORCE_COLOR: "1" })).includes(startOfColour), "--no-color");
+    assert.match(await runForError(["--ascii"], {}), /^x SL-EXPLAIN-UNKNOWN/);
   });
 });
 
@@ -67,10 +67,10 @@ describe("a command that runs until it is stopped", () => {
     ["SIGTERM", 143],
   ] as const) {
     it(`shuts down gracefully on ${signal}, with exit code ${code}`, async () => {
-      await using dir = await temporaryDirectory();
+      await using dir = await createTemporaryDirectory();
       writeFileSync(dir.join("zoo.cfg"), `tickTime=500\ndataDir=${dir.join("data")}\nclientPort=0\n`);
       await using child = startStormLab(["zookeeper", "--config", dir.join("zoo.cfg")], { env: plain });
-      await child.line(/serves clients on port \d+/, timeouts.process);
+      await child.waitForLine(/serves clients on port \d+/, timeouts.process);
       child.signal(signal);
       // npm and a launcher may send the same press again. This must not end the process at once.
       child.signal(signal);

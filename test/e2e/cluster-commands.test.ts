@@ -5,18 +5,25 @@ import { mkdir, readFile, rm, stat, writeFile } from "node:fs/promises";
 import { createServer } from "node:net";
 import { join } from "node:path";
 import { describe, it } from "node:test";
-import { assertEvery, freeBlock, listeningSockets, repositoryRoot, startProcess, timeouts } from "../kit/index.ts";
-import { clusterHome } from "./cluster-processes.ts";
-import { takesOver } from "./nimbus-take-over.ts";
-import { commandsAskWhich } from "./which-cluster.ts";
+import {
+  assertEvery,
+  findFreeBlock,
+  findListeningSockets,
+  repositoryRoot,
+  startProcess,
+  timeouts,
+} from "../kit/index.ts";
+import { createClusterHome } from "./cluster-processes.ts";
+import { assertNimbusFailover } from "./nimbus-take-over.ts";
+import { assertCommandsNeedClusterName } from "./which-cluster.ts";
 
 describe("a cluster", { concurrency: 2 }, () => {
   it("starts healthy, is unchanged by a second up, and is fully removed by down", async () => {
-    await using lab = await clusterHome();
+    await using lab = await createClusterHome();
     const text = await lab.up();
     assert.match(text, /^create the cluster classroom\n/);
     assert.match(text, /The cluster classroom is up \(\d+\.\d s\)\./);
-    const rows = await lab.processes();
+    const rows = await lab.listProcesses();
     assert.deepEqual(
       rows.map(({ id, node, state }) => `${id} ${node} ${state}`),
       [
@@ -31,14 +38,14 @@ describe("a cluster", { concurrency: 2 }, () => {
       ],
     );
     for (const { id, pid, ports } of process.platform === "linux" ? rows : []) {
-      const listened = listeningSockets(pid ?? 0);
+      const listened = findListeningSockets(pid ?? 0);
       const first = ports[0] ?? 0;
       assert.ok(
         listened.some(({ port, isLoopback }) => port === first && isLoopback),
         `${id} listens on ${first} for this machine`,
       );
     }
-    await lab.untilAllServe();
+    await lab.waitUntilAllServe();
     const status = await lab.run(["status", "--exit-code"]);
     assert.match(status, /✓ ZooKeeper: 3 of 3 serve/);
     assert.match(status, /✓ supervisors: 2 of 2, 0 of 8 slots used/);
@@ -47,22 +54,22 @@ describe("a cluster", { concurrency: 2 }, () => {
     const [row] = JSON.parse(await lab.run(["clusters", "-o", "json"])) as { name: string; running: number }[];
     assert.deepEqual([row?.name, row?.running], ["classroom", 8]);
     assert.match(await lab.run(["up"]), /^the cluster classroom is up: nothing to do\n/);
-    assert.deepEqual(await lab.processes(), rows);
+    assert.deepEqual(await lab.listProcesses(), rows);
     assert.match(await lab.run(["down", "--yes"]), /The cluster classroom is gone\.\n$/);
     await lab.assertNoneLeft();
-    assert.equal(existsSync(lab.folder()), false);
+    assert.equal(existsSync(lab.getFolder()), false);
     assert.equal(await lab.run(["clusters"]), "no clusters; storm-lab up makes one\n");
   });
 
   it("keeps its data over a stop, and starts again after everything was killed", async () => {
-    await using lab = await clusterHome();
+    await using lab = await createClusterHome();
     await lab.up();
-    const server = await connectString(lab.clientYaml());
+    const server = await connectString(lab.getClientYamlPath());
     await lab.run(["zk", "create", "/kept", "yes", "--server", server]);
     assert.match(await lab.run(["zk", "ls", "/storm", "--server", server]), /^storms$/m, "strangers look on");
     const stranger = await lab.run(["zk", "create", "/storm/assignments/mine", "--server", server], 9);
     assert.match(stranger, /SL-ZK-NO-AUTH/);
-    for (const file of [lab.clientYaml(), `${lab.folder()}/node2/conf/storm.yaml`])
+    for (const file of [lab.getClientYamlPath(), `${lab.getFolder()}/node2/conf/storm.yaml`])
       assert.equal((await stat(file)).mode & 0o777, 0o600, "it holds the password");
     assert.match(await lab.run(["stop"]), /^stopped nimbus1, ui1, drpc1, supervisor1, supervisor2, zookeeper1/);
     await lab.assertNoneLeft();
@@ -78,79 +85,79 @@ describe("a cluster", { concurrency: 2 }, () => {
   });
 
   it("can use an existing ZooKeeper, and removes only its own znodes on down", async () => {
-    await using lab = await clusterHome();
+    await using lab = await createClusterHome();
     const servers = lab.directory.join("servers.yaml");
     await writeFile(servers, "name: servers\nzookeeper: { servers: 1 }\nsupervisors: { count: 0 }\nui: { count: 0 }\n");
     await lab.run(["up", "--file", servers, "--ports", "free"]);
-    const server = await connectString(lab.clientYaml("servers"));
+    const server = await connectString(lab.getClientYamlPath("servers"));
     const guest = lab.directory.join("guest.yaml");
     await writeFile(guest, `name: guest\nzookeeper: { existing: ["${server}"] }\nsupervisors: { count: 1 }\n`);
     await lab.run(["up", "--file", guest, "--ports", "free"]);
-    const rows = await lab.processes("--cluster", "guest");
+    const rows = await lab.listProcesses("--cluster", "guest");
     assert.deepEqual(
       rows.map(({ id }) => id),
       ["nimbus1", "supervisor1", "drpc1", "ui1"],
     );
     assert.match(await lab.run(["status", "--cluster", "guest", "--exit-code"]), /✓ ZooKeeper: 1 of 1 serve/);
     assert.match(await lab.run(["zk", "ls", "/storm-guest", "--server", server]), /nimbuses/);
-    await commandsAskWhich(lab);
+    await assertCommandsNeedClusterName(lab);
     await lab.run(["down", "--cluster", "guest", "--yes"]);
     assert.doesNotMatch(await lab.run(["zk", "ls", "/", "--server", server]), /storm-guest/);
     assert.match(await lab.run(["status", "--cluster", "servers", "--exit-code"]), /✓ nimbus/);
   });
 
   it("does not mistake a process with a reused pid for its own after a reboot", async () => {
-    await using lab = await clusterHome();
+    await using lab = await createClusterHome();
     await lab.up();
     await lab.killAll();
     // Another process may get the pid of a dead one. Here it is the test's own process.
     for (const name of ["nimbus1", "supervisor1", "supervisor2"]) {
-      await writeFile(`${lab.folder()}/run/${name}.pid`, `${process.pid}\n`);
-      await writeFile(`${lab.folder()}/run/${name}.pid.identity`, `${process.pid} another-boot:1\n`);
+      await writeFile(`${lab.getFolder()}/run/${name}.pid`, `${process.pid}\n`);
+      await writeFile(`${lab.getFolder()}/run/${name}.pid.identity`, `${process.pid} another-boot:1\n`);
     }
-    assertEvery(await lab.processes(), ({ state }) => state === "stopped");
+    assertEvery(await lab.listProcesses(), ({ state }) => state === "stopped");
     await lab.run(["up"]);
     await lab.run(["stop", "nimbus"]);
-    assert.ok(!(await lab.processes()).some(({ pid }) => pid === process.pid));
+    assert.ok(!(await lab.listProcesses()).some(({ pid }) => pid === process.pid));
   });
 
   it("is paused, resumed and restarted by node and role", async () => {
-    await using lab = await clusterHome();
+    await using lab = await createClusterHome();
     await lab.up();
     assert.match(await lab.run(["ssh", "node2", "pwd"]), /\/classroom\/node2\n$/);
     assert.match(await lab.run(["ssh", "node2"], 2), /SL-USAGE a shell needs a terminal/);
     await lab.run(["pause", "node2"]);
-    const states = (await lab.processes()).map(({ id, state }) => `${id} ${state}`);
+    const states = (await lab.listProcesses()).map(({ id, state }) => `${id} ${state}`);
     assert.ok(states.includes("supervisor1 paused") && states.includes("zookeeper2 paused"));
     assert.ok(states.includes("supervisor2 running"));
     await lab.run(["status", "--exit-code"], 4);
     assert.equal(await lab.run(["resume", "supervisor1"]), "resumed supervisor1\n");
     assert.equal(await lab.run(["resume"]), "resumed zookeeper2\n");
     assert.match(await lab.run(["resume"]), /^nothing to resume/);
-    assertEvery(await lab.processes(), ({ state }) => state === "running");
-    const before = await lab.pidOf("nimbus1");
+    assertEvery(await lab.listProcesses(), ({ state }) => state === "running");
+    const before = await lab.getPid("nimbus1");
     await lab.run(["restart", "nimbus"]);
-    assert.notEqual(await lab.pidOf("nimbus1"), before);
+    assert.notEqual(await lab.getPid("nimbus1"), before);
     assert.match(await lab.run(["pause", "node9"], 2), /SL-CLUSTER-TARGET .*node9/);
   });
 
   it("scales supervisors up without restarting nimbus, and down after confirmation", async () => {
-    await using lab = await clusterHome();
+    await using lab = await createClusterHome();
     await lab.up("--supervisors", "1", "--zookeeper", "1");
-    const nimbus = await lab.pidOf("nimbus1");
+    const nimbus = await lab.getPid("nimbus1");
     assert.match(await lab.run(["scale", "supervisor=+2", "--dry-run"]), /start supervisor2 .*supervisor3/);
     await lab.run(["scale", "supervisor=+2"]);
-    assert.equal((await lab.processes()).filter(({ role }) => role === "supervisor").length, 3);
-    assert.equal(await lab.pidOf("nimbus1"), nimbus);
+    assert.equal((await lab.listProcesses()).filter(({ role }) => role === "supervisor").length, 3);
+    assert.equal(await lab.getPid("nimbus1"), nimbus);
     assert.match(await lab.run(["scale", "supervisor=1"], 2), /SL-CONFIRM .* stop supervisor2 .*node3/);
     await lab.run(["scale", "supervisor=1", "--yes"]);
-    assert.equal((await lab.processes()).filter(({ role }) => role === "supervisor").length, 1);
-    assert.equal(existsSync(`${lab.folder()}/node3`), false);
+    assert.equal((await lab.listProcesses()).filter(({ role }) => role === "supervisor").length, 1);
+    assert.equal(existsSync(`${lab.getFolder()}/node3`), false);
     assert.match(await lab.run(["scale", "supervisors"], 2), /SL-COMMAND-VALUE/);
   });
 
   it("has one cluster.yaml, which up, scale and reload read and write", async () => {
-    await using lab = await clusterHome();
+    await using lab = await createClusterHome();
     const file = lab.directory.join("cluster.yaml");
     await lab.run(["init", "--yes", "--zookeeper", "1", "--supervisors", "1", "--ui", "0", "--drpc", "0"]);
     await lab.up();
@@ -161,46 +168,46 @@ describe("a cluster", { concurrency: 2 }, () => {
     assert.match(await readFile(file, "utf8"), /^nimbus:\n {2}# One nimbus leads.*\n {2}count: 2$/m);
     assert.match(await lab.run(["up"]), /^the cluster classroom is up: nothing to do\n/);
     assert.match(await lab.run(["reload", "--dry-run"]), /nothing to do\n$/);
-    const own = await readFile(`${lab.folder()}/cluster.yaml`, "utf8");
+    const own = await readFile(`${lab.getFolder()}/cluster.yaml`, "utf8");
     assert.match(own, /^# A copy: it says what runs\. The file to change is ".*\/cluster\.yaml"\.\n/);
     // A change in the file must affect each of these commands.
     await writeFile(file, (await readFile(file, "utf8")).replace("slots: 4", "slots: 3"));
     for (const command of [["reload"], ["up"], ["up", "--cluster", "classroom"]])
       assert.match(await lab.run([...command, "--dry-run"]), /rewrite .*node2\/conf\/storm\.yaml/);
-    await takesOver(lab);
+    await assertNimbusFailover(lab);
     // Without the person's file, its copy is used.
     await rm(file);
     assert.match(await lab.run(["up", "--dry-run"]), /rewrite .*classroom\/cluster\.yaml\n/);
   });
 
   it("is stopped and started by stop-all.sh and start-all.sh, and up recognises those processes", async () => {
-    await using lab = await clusterHome();
+    await using lab = await createClusterHome();
     await lab.up("--supervisors", "1", "--zookeeper", "1");
-    const ids = (await lab.processes()).map(({ id }) => id);
-    await using stop = startProcess(`${lab.folder()}/stop-all.sh`, [], { cwd: "/" });
+    const ids = (await lab.listProcesses()).map(({ id }) => id);
+    await using stop = startProcess(`${lab.getFolder()}/stop-all.sh`, [], { cwd: "/" });
     await stop.assertExit(0, timeouts.cluster);
     assert.match(stop.stdout, /nimbus1 stopped[\s\S]*supervisor1 stopped[\s\S]*zookeeper1 stopped/);
     await lab.assertNoneLeft();
-    await using start = startProcess(`${lab.folder()}/start-all.sh`, [], { cwd: "/" });
+    await using start = startProcess(`${lab.getFolder()}/start-all.sh`, [], { cwd: "/" });
     await start.assertExit(0, timeouts.cluster);
     for (const id of ids) assert.match(start.stdout, new RegExp(`^${id} started$`, "m"));
     await lab.run(["up"]);
     assert.deepEqual(
-      (await lab.processes()).filter(({ state }) => state === "running").map(({ id }) => id),
+      (await lab.listProcesses()).filter(({ state }) => state === "running").map(({ id }) => id),
       ids,
     );
-    await using again = startProcess(`${lab.folder()}/start-all.sh`, [], { cwd: "/" });
+    await using again = startProcess(`${lab.getFolder()}/start-all.sh`, [], { cwd: "/" });
     await again.assertExit(0, timeouts.cluster);
     for (const id of ids) assert.match(again.stdout, new RegExp(`^${id} runs already$`, "m"));
   });
 
   it("runs alongside a second cluster, and stays healthy when that one is removed", async () => {
-    await using lab = await clusterHome();
+    await using lab = await createClusterHome();
     await lab.up("--cluster", "one", "--supervisors", "1", "--zookeeper", "1");
     await lab.up("--cluster", "two", "--supervisors", "1", "--zookeeper", "1");
     assert.match(await lab.run(["ps"], 2), /SL-CLUSTER-WHICH .*one, two/);
-    await lab.processes("--cluster", "one");
-    await lab.processes("--cluster", "two");
+    await lab.listProcesses("--cluster", "one");
+    await lab.listProcesses("--cluster", "two");
     await lab.run(["down", "--cluster", "one", "--yes"]);
     await lab.run(["status", "--exit-code"]);
   });
@@ -208,7 +215,7 @@ describe("a cluster", { concurrency: 2 }, () => {
 
 describe("faults of a cluster", () => {
   it("are injected, listed and healed", async () => {
-    await using lab = await clusterHome();
+    await using lab = await createClusterHome();
     await lab.up();
     assert.match(
       await lab.run(["fault", "partition", "node2"]),
@@ -219,9 +226,9 @@ describe("faults of a cluster", () => {
     assert.match(list, /^1 {2}no network.*\n2 {2}200 ms each way between node3 and node1\nundo {2}.* fault heal\n$/);
     await lab.run(["fault", "heal", "2"]);
     assert.match(await lab.run(["fault", "list"]), /^1 {2}[^\n]*\nundo/);
-    await lab.until(["status"], /supervisors: 1 of 2/);
+    await lab.runUntilMatch(["status"], /supervisors: 1 of 2/);
     await lab.run(["fault", "heal"]);
-    await lab.until(["status"], /supervisors: 2 of 2/);
+    await lab.runUntilMatch(["status"], /supervisors: 2 of 2/);
     assert.match(await lab.run(["fault", "kill", "nimbus"]), /killed nimbus1\nundo {2}storm-lab start nimbus/);
     assert.match(await lab.run(["fault", "pause", "supervisor1"]), /undo {2}storm-lab resume supervisor1/);
     await lab.run(["stop", "ui"]);
@@ -234,16 +241,16 @@ describe("faults of a cluster", () => {
 
 describe("a failing up", { concurrency: 2 }, () => {
   it("reports a port in use, and leaves nothing behind", async () => {
-    await using lab = await clusterHome();
-    const first = await freeBlock();
+    await using lab = await createClusterHome();
+    const first = await findFreeBlock();
     await using _blocker = await listenOn("127.0.0.1", first + 31);
     const stderr = await lab.run(["up", "--ports", `${first}`], 5);
     assert.match(stderr, new RegExp(`SL-PORT-BUSY port ${first + 31} on 127.0.0.1 for nimbus on node1`));
-    assert.equal(existsSync(lab.folder()), false);
+    assert.equal(existsSync(lab.getFolder()), false);
   });
 
   it("reports a truncated or invalid cluster file, with the line number", async () => {
-    await using lab = await clusterHome();
+    await using lab = await createClusterHome();
     for (const [text, expected] of [
       [
         "name: wc\nsupervisors:\n  count: tw",
@@ -260,7 +267,7 @@ describe("a failing up", { concurrency: 2 }, () => {
   });
 
   it("reports a file at the path of the clusters folder", async () => {
-    await using lab = await clusterHome();
+    await using lab = await createClusterHome();
     await mkdir(lab.home);
     await writeFile(`${lab.home}/clusters`, "a file");
     assert.match(
@@ -271,74 +278,74 @@ describe("a failing up", { concurrency: 2 }, () => {
   });
 
   it("reports SL-CLUSTER-BUSY while another up is working on the cluster", async () => {
-    await using lab = await clusterHome();
+    await using lab = await createClusterHome();
     await using first = lab.start(["up", "--ports", "free"]);
-    await first.line(/create the cluster/, timeouts.command);
+    await first.waitForLine(/create the cluster/, timeouts.command);
     first.signal("SIGSTOP");
     const stderr = await lab.run(["up"], 5);
     first.signal("SIGCONT");
     assert.match(stderr, /SL-CLUSTER-BUSY .*classroom/);
     await first.assertExit(0, timeouts.cluster);
-    await lab.processes();
+    await lab.listProcesses();
   });
 
   it("reports the error of a daemon that cannot start, and keeps its log with --retain", async () => {
-    await using lab = await clusterHome();
+    await using lab = await createClusterHome();
     const file = lab.directory.join("cluster.yaml");
     await writeFile(file, "storm:\n  nimbus.thrift.threads: none\n");
     const stderr = await lab.run(["up", "--ports", "free"], 3);
     assert.match(stderr, /SL-DAEMON-ENDED .*SL-CONF-VALUE .*nimbus\.thrift\.threads/);
     assert.doesNotMatch(stderr, /SL-DAEMON-ENDED .* why /, "the daemon's own why has its own line");
-    assert.equal(existsSync(lab.folder()), false);
+    assert.equal(existsSync(lab.getFolder()), false);
     const retained = await lab.run(["up", "--ports", "free", "--retain"], 3);
     const [, role = ""] = /SL-DAEMON-ENDED (nimbus|supervisor|drpc|ui)/.exec(retained) ?? [];
     const node = role !== "supervisor" ? "node1" : /supervisor1/.test(retained) ? "node2" : "node3";
-    assert.match(await readFile(`${lab.folder()}/${node}/logs/${role}.log`, "utf8"), /SL-CONF-VALUE/);
-    await lab.processes();
+    assert.match(await readFile(`${lab.getFolder()}/${node}/logs/${role}.log`, "utf8"), /SL-CONF-VALUE/);
+    await lab.listProcesses();
   });
 
   it("exits with 130 on Ctrl-C, and leaves no cluster folder behind", async () => {
-    await using lab = await clusterHome();
+    await using lab = await createClusterHome();
     await using up = lab.start(["up", "--ports", "free"]);
-    await up.line(/start zookeeper1/, timeouts.cluster);
+    await up.waitForLine(/start zookeeper1/, timeouts.cluster);
     up.signal("SIGINT");
     const { code } = await up.exit(timeouts.cluster);
     // The process may already have ended.
-    if (code === 0) return lab.processes().then(() => {});
+    if (code === 0) return lab.listProcesses().then(() => {});
     assert.equal(code, 130);
-    assert.equal(existsSync(lab.folder()), false);
+    assert.equal(existsSync(lab.getFolder()), false);
   });
 });
 
 describe("down and init", { concurrency: 2 }, () => {
   it("down requires confirmation without a terminal, and keeps the folder with --keep-data", async () => {
-    await using lab = await clusterHome();
+    await using lab = await createClusterHome();
     await lab.up("--supervisors", "1", "--zookeeper", "1");
     assert.match(await lab.run(["down"], 2), /SL-CONFIRM/);
     await lab.run(["down", "--keep-data"]);
     await lab.assertNoneLeft();
-    assert.equal(existsSync(lab.folder()), true);
+    assert.equal(existsSync(lab.getFolder()), true);
     assert.match(await lab.run(["down", "--cluster", "other", "--yes"], 4), /SL-CLUSTER-NONE/);
   });
 
   it("down and up ask for confirmation on a terminal before they stop or remove anything", async () => {
-    await using lab = await clusterHome();
+    await using lab = await createClusterHome();
     await lab.up("--supervisors", "1", "--zookeeper", "1");
-    const before = await lab.processes();
+    const before = await lab.listProcesses();
     const refused = await lab.onTerminal(["up", "--pace", "storm"], "n\n");
     assert.match(refused, /stop nimbus1 .*\n[\s\S]*Go on\? \[y\/N\][\s\S]*SL-CONFIRM nothing was changed/);
     assert.match(await lab.onTerminal(["down"], "\n"), /Remove it, with its data\? \[y\/N\][\s\S]*SL-CONFIRM/);
-    assert.deepEqual(await lab.processes(), before);
+    assert.deepEqual(await lab.listProcesses(), before);
     assert.match(await lab.onTerminal(["down"], "y\n"), /The cluster classroom is gone/);
     await lab.assertNoneLeft();
   });
 
   it("init writes a file that up accepts, and never overwrites an existing one", async () => {
-    await using lab = await clusterHome();
+    await using lab = await createClusterHome();
     await lab.run(["init", "--non-interactive", "--name", "mine", "--nodes", "2"]);
     assert.match(await readFile(lab.directory.join("cluster.yaml"), "utf8"), /^name: mine$/m);
     assert.match(await lab.run(["init", "--non-interactive"], 5), /SL-CLUSTER-FILE-EXISTS/);
-    assert.equal(existsSync(join(lab.folder("mine"), "stop-all.sh")), true);
+    assert.equal(existsSync(join(lab.getFolder("mine"), "stop-all.sh")), true);
     assert.match(await lab.run(["up", "--dry-run"]), /start the cluster mine\n[\s\S]*supervisor1/);
     assert.match(await lab.run(["init", "--file", "two.yaml", "--name", "mine"], 5), /SL-CLUSTER-EXISTS/);
     assert.match(await lab.run(["init", "--file", "no/two.yaml"], 3), /SL-INIT-FOLDER/);

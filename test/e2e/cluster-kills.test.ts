@@ -2,8 +2,8 @@
 import { join } from "node:path";
 import { test } from "node:test";
 import { repositoryRoot, timeouts } from "../kit/index.ts";
-import { acksUnderKills } from "./cluster-kills.ts";
-import { clusterHome } from "./cluster-processes.ts";
+import { assertAcksUnderKills } from "./cluster-kills.ts";
+import { createClusterHome } from "./cluster-processes.ts";
 import { kinds } from "./strikes.ts";
 
 const seconds = Number(process.env.STORM_LAB_CLUSTER_KILL_SECONDS ?? 30);
@@ -12,7 +12,12 @@ const topology = join(repositoryRoot, "test", "kit", "recorded-word-count", "top
 test("every sentence is acked while the cluster's processes are killed", {
   timeout: seconds * 2000 + timeouts.job,
 }, async (context) => {
-  await using lab = await clusterHome();
+  await using lab = await createClusterHome();
   await lab.up();
-  await acksUnderKills(context, { lab, seconds, kinds, submit: (args) => lab.run(["submit", topology, ...args]) });
+  await assertAcksUnderKills(context, {
+    lab,
+    seconds,
+    kinds,
+    submit: (args) => lab.run(["submit", topology, ...args]),
+  });
 });

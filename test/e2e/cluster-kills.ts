@@ -7,11 +7,11 @@ import { existsSync } from "node:fs";
 import { createServer } from "node:net";
 import type { TestContext } from "node:test";
 import { SeededRandom } from "../../src/base/index.ts";
-import { seeds } from "../kit/index.ts";
-import { accountOf } from "../kit/recorded-word-count/account.ts";
+import { generateSeeds } from "../kit/index.ts";
+import { readAccount } from "../kit/recorded-word-count/account.ts";
 import { Acked } from "../kit/recorded-word-count/acked.ts";
 import type { ClusterHome, ListedProcess } from "./cluster-processes.ts";
-import { type Kind, killed, shuffled, victims } from "./strikes.ts";
+import { chooseVictims, type Kind, killProcesses, shuffleKinds } from "./strikes.ts";
 import { runtime } from "./zookeeper-process.ts";
 
 export interface Kills {
@@ -36,33 +36,36 @@ async function isFree(port: number): Promise<boolean> {
   });
 }
 
-export async function acksUnderKills(context: TestContext, { lab, seconds, kinds, submit }: Kills): Promise<void> {
+export async function assertAcksUnderKills(
+  context: TestContext,
+  { lab, seconds, kinds, submit }: Kills,
+): Promise<void> {
   /** The time for which all ZooKeeper servers are away. */
   const outageMs = seconds >= 300 ? 20_000 : 4000;
-  const [seed = 1] = seeds({ smoke: 1 });
+  const [seed = 1] = generateSeeds({ smoke: 1 });
   const random = new SeededRandom(seed);
   const folder = lab.directory.join("records");
   const sentences = (seconds + textMarginSeconds) * perSecond;
   await submit(["--folder", folder, "--sentences", String(sentences), "--rate", String(perSecond)]);
   const acked = new Acked(folder);
   await acked.reach(1, "a first sentence to be acked");
-  const ports = (await lab.processes()).flatMap((row) => row.ports);
+  const ports = (await lab.listProcesses()).flatMap((row) => row.ports);
 
   const struck = new Map<Kind, number>();
   let slowest = { seconds: 0, what: "" };
   const waiting: Kind[] = [];
   const endMs = runtime.clock.monotonicMs() + seconds * 1000;
   while (runtime.clock.monotonicMs() < endMs) {
-    if (waiting.length < 2) waiting.push(...shuffled(random).filter((kind) => kinds.includes(kind)));
+    if (waiting.length < 2) waiting.push(...shuffleKinds(random).filter((kind) => kinds.includes(kind)));
     const strike = waiting.splice(0, random.below(3) === 0 ? 2 : 1);
     const rows: ListedProcess[] = [];
     for (const kind of strike) {
-      rows.push(...(await victims(lab, kind, random)));
+      rows.push(...(await chooseVictims(lab, kind, random)));
       struck.set(kind, (struck.get(kind) ?? 0) + 1);
     }
-    const what = killed(rows).join(", ");
+    const what = killProcesses(rows).join(", ");
     const startMs = runtime.clock.monotonicMs();
-    await acked.look();
+    await acked.poll();
     // Tuples that were pending at the kill may still be acked. So this waits for more than can be pending.
     const wanted = Math.min(sentences, acked.sentences.size + 2 * pendingMax + 100);
     if (strike.includes("all zookeepers"))
@@ -73,7 +76,7 @@ export async function acksUnderKills(context: TestContext, { lab, seconds, kinds
     if (tookSeconds > slowest.seconds) slowest = { seconds: tookSeconds, what };
   }
   await acked.reach(sentences, `all ${sentences} sentences to be acked (seed ${seed})`);
-  const account = await accountOf(folder, sentences);
+  const account = await readAccount(folder, sentences);
   context.diagnostic(`seed ${seed}, killed: ${kinds.map((kind) => `${kind} ${struck.get(kind) ?? 0}`).join(", ")}`);
   context.diagnostic(
     `${account.sentences} sentences acked, ${account.words} words; ${account.replays} replays, ${account.afterRestart} of them by a ` +
@@ -82,5 +85,5 @@ export async function acksUnderKills(context: TestContext, { lab, seconds, kinds
   await lab.run(["down", "--yes"]);
   await lab.assertNoneLeft();
   for (const port of ports) assert.ok(await isFree(port), `port ${port} is still taken`);
-  assert.equal(existsSync(lab.folder()), false);
+  assert.equal(existsSync(lab.getFolder()), false);
 }

@@ -3,16 +3,16 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import {
+  createTemporaryDirectory,
   eventually,
-  keepBlockOf,
+  findListeningSockets,
+  getStormLabCommand,
   type ListeningSocket,
-  listeningSockets,
   type RunningProcess,
+  reserveBlock,
   startProcess,
   startStormLab,
-  stormLabWords,
   type TemporaryDirectory,
-  temporaryDirectory,
   timeouts,
 } from "../kit/index.ts";
 
@@ -30,7 +30,7 @@ export interface ListedProcess {
 /** Use it as `await using lab = await clusterHome()`. All its clusters are removed at the end. */
 export class ClusterHome implements AsyncDisposable {
   readonly directory: TemporaryDirectory;
-  /** All processes that `processes` has ever returned, with their starts. None may be left in the end. */
+  /** All processes that `listProcesses` has ever returned, with their starts. None may be left in the end. */
   readonly #seen = new Map<number, string>();
   readonly #blocks = new DisposableStack();
 
@@ -42,7 +42,7 @@ export class ClusterHome implements AsyncDisposable {
     return this.directory.join("home");
   }
 
-  folder(name = "classroom"): string {
+  getFolder(name = "classroom"): string {
     return `${this.home}/clusters/${name}`;
   }
 
@@ -70,20 +70,20 @@ export class ClusterHome implements AsyncDisposable {
 
   /** Returns what a terminal shows of the command while this input is typed. `script` of util-linux provides the terminal. */
   async onTerminal(args: readonly string[], input: string): Promise<string> {
-    const command = [...stormLabWords(), ...args];
+    const command = [...getStormLabCommand(), ...args];
     const env = { ...this.env, TERM: "xterm-256color", CI: undefined };
-    const words = ["-qc", command.map((word) => `'${word}'`).join(" "), "/dev/null"];
-    await using shell = startProcess("script", words, { cwd: this.directory.path, env, input });
+    const argv = ["-qc", command.map((arg) => `'${arg}'`).join(" "), "/dev/null"];
+    await using shell = startProcess("script", argv, { cwd: this.directory.path, env, input });
     await shell.exit(timeouts.cluster);
     return shell.stdout.replaceAll("\r", "");
   }
 
   /** Types each command of `text` as it stands there. Returns what each one printed. */
-  async typed(text: string): Promise<string[]> {
+  async runCommandsIn(text: string): Promise<string[]> {
     const printed: string[] = [];
     for (const [command] of text.matchAll(/storm-lab (?:(?! {3}).)+/g)) {
-      const words = ["-c", command.replace("storm-lab", '"$@"'), "sh", ...stormLabWords()];
-      await using shell = startProcess("sh", words, { cwd: this.directory.path, env: this.env });
+      const argv = ["-c", command.replace("storm-lab", '"$@"'), "sh", ...getStormLabCommand()];
+      await using shell = startProcess("sh", argv, { cwd: this.directory.path, env: this.env });
       await shell.assertExit(0, timeouts.command);
       printed.push(shell.stdout);
     }
@@ -98,35 +98,35 @@ export class ClusterHome implements AsyncDisposable {
   }
 
   /** Runs the command again and again until its output matches. Returns this output. */
-  async until(args: readonly string[], pattern: RegExp): Promise<string> {
+  async runUntilMatch(args: readonly string[], pattern: RegExp): Promise<string> {
     let last = "";
-    const matching = async () => {
+    const tryMatch = async () => {
       last = await this.run(args);
       return pattern.test(last) ? last : undefined;
     };
-    return eventually(matching, timeouts.cluster, `${pattern} from ${args.join(" ")}`).catch((error: unknown) =>
+    return eventually(tryMatch, timeouts.cluster, `${pattern} from ${args.join(" ")}`).catch((error: unknown) =>
       assert.fail(`${String(error)}\n${last}`),
     );
   }
 
   /** `up` waits only for a majority of the ZooKeeper servers. */
-  async untilAllServe(): Promise<void> {
-    await this.until(["status"], /✓ ZooKeeper/);
+  async waitUntilAllServe(): Promise<void> {
+    await this.runUntilMatch(["status"], /✓ ZooKeeper/);
   }
 
   async up(...args: string[]): Promise<string> {
     const text = await this.run(["up", "--ports", "free", ...args]);
     const at = args.indexOf("--cluster");
-    const [first] = await this.processes(...(at < 0 ? [] : args.slice(at, at + 2)));
-    this.#blocks.use(await keepBlockOf(first?.ports[0] ?? 0));
+    const [first] = await this.listProcesses(...(at < 0 ? [] : args.slice(at, at + 2)));
+    this.#blocks.use(await reserveBlock(first?.ports[0] ?? 0));
     return text;
   }
 
-  async processes(...args: string[]): Promise<ListedProcess[]> {
+  async listProcesses(...args: string[]): Promise<ListedProcess[]> {
     const rows = JSON.parse(await this.run(["ps", "-o", "json", ...args])) as ListedProcess[];
     for (const { id, pid, isJava } of rows) {
       if (pid === null) continue;
-      this.#seen.set(pid, startOf(pid));
+      this.#seen.set(pid, readStartTime(pid));
       // Storm's own worker listens on every address. It takes tuples only from its topology.
       if (isJava) continue;
       assert.deepEqual(openSockets(pid), [], `${id} listens for other machines`);
@@ -134,33 +134,34 @@ export class ClusterHome implements AsyncDisposable {
     return rows;
   }
 
-  async pidOf(id: string): Promise<number> {
-    const row = (await this.processes()).find((process) => process.id === id);
+  async getPid(id: string): Promise<number> {
+    const row = (await this.listProcesses()).find((process) => process.id === id);
     if (row?.pid == null) throw new Error(`${id} does not run`);
     return row.pid;
   }
 
   async killAll(): Promise<void> {
-    for (const { pid } of await this.processes()) if (pid !== null) process.kill(pid, "SIGKILL");
+    for (const { pid } of await this.listProcesses()) if (pid !== null) process.kill(pid, "SIGKILL");
     await this.assertNoneLeft();
   }
 
   /** Checks that none of the seen processes still runs. */
   async assertNoneLeft(): Promise<void> {
-    const left = () => [...this.#seen].flatMap(([pid, start]) => (isAlive(pid) && startOf(pid) === start ? [pid] : []));
+    const listSurvivors = () =>
+      [...this.#seen].flatMap(([pid, start]) => (isAlive(pid) && readStartTime(pid) === start ? [pid] : []));
     await eventually(
-      () => left().length === 0 || undefined,
+      () => listSurvivors().length === 0 || undefined,
       timeouts.command,
-      `processes ${left().join(", ")} to be gone`,
+      `processes ${listSurvivors().join(", ")} to be gone`,
     );
   }
 
-  clientYaml(name?: string): string {
-    return `${this.folder(name)}/conf/storm.yaml`;
+  getClientYamlPath(name?: string): string {
+    return `${this.getFolder(name)}/conf/storm.yaml`;
   }
 
   async log(path: string): Promise<string> {
-    return readFile(`${this.folder()}/${path}`, "utf8");
+    return readFile(`${this.getFolder()}/${path}`, "utf8");
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
@@ -173,18 +174,18 @@ export class ClusterHome implements AsyncDisposable {
   }
 }
 
-export async function clusterHome(): Promise<ClusterHome> {
-  return new ClusterHome(await temporaryDirectory());
+export async function createClusterHome(): Promise<ClusterHome> {
+  return new ClusterHome(await createTemporaryDirectory());
 }
 
 /** Apache ZooKeeper's server can be told where to listen, but Apache Storm's daemons cannot. */
 function openSockets(pid: number): readonly ListeningSocket[] {
-  const open = listeningSockets(pid).filter(({ isLoopback }) => !isLoopback);
+  const open = findListeningSockets(pid).filter(({ isLoopback }) => !isLoopback);
   return open.length > 0 && /org\.apache\.storm\./.test(readFileSync(`/proc/${pid}/cmdline`, "latin1")) ? [] : open;
 }
 
 /** The system gives the ids of ended processes to others, which have another start. Source: proc_pid_stat(5), field 22. */
-function startOf(pid: number): string {
+function readStartTime(pid: number): string {
   try {
     const stat = readFileSync(`/proc/${pid}/stat`, "latin1");
     return stat.slice(stat.lastIndexOf(")") + 2).split(" ")[19] ?? "";

@@ -4,21 +4,21 @@ import { chmod, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import { repositoryRoot, timeouts } from "../kit/index.ts";
-import { accountOf } from "../kit/recorded-word-count/account.ts";
+import { readAccount } from "../kit/recorded-word-count/account.ts";
 import { Acked } from "../kit/recorded-word-count/acked.ts";
-import { clusterHome } from "./cluster-processes.ts";
+import { createClusterHome } from "./cluster-processes.ts";
 
 const topology = join(repositoryRoot, "test", "kit", "recorded-word-count", "topology.ts");
 const sentences = 6000;
 
 test("a cluster is upgraded node by node, under a tracked word count", { timeout: timeouts.job }, async (context) => {
-  await using lab = await clusterHome();
+  await using lab = await createClusterHome();
   const folder = lab.directory.join("records");
   await lab.up();
   await lab.run(["submit", topology, "--folder", folder, "--sentences", `${sentences}`, "--rate", "200"]);
   const acked = new Acked(folder);
   await acked.reach(200, "the first sentences to be acked");
-  const before = await lab.processes();
+  const before = await lab.listProcesses();
   // Older versions made the folder with this mode.
   const clusterFolder = (JSON.parse(await lab.run(["up", "-o", "json"])) as { folder: string }).folder;
   await chmod(clusterFolder, 0o755);
@@ -31,7 +31,7 @@ test("a cluster is upgraded node by node, under a tracked word count", { timeout
 
   assert.equal((await stat(clusterFolder)).mode & 0o777, 0o700);
 
-  const after = await lab.processes();
+  const after = await lab.listProcesses();
   const old = new Set(before.map(({ pid }) => pid));
   assert.deepEqual(
     after.filter(({ pid }) => old.has(pid)),
@@ -39,7 +39,7 @@ test("a cluster is upgraded node by node, under a tracked word count", { timeout
     "each process is another one",
   );
   await acked.reach(sentences, `all ${sentences} sentences to be acked`);
-  const account = await accountOf(folder, sentences);
+  const account = await readAccount(folder, sentences);
   context.diagnostic(
     `${account.words} words, ${account.replays} replays, ${account.surplus} words counted again by them`,
   );

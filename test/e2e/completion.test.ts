@@ -5,14 +5,14 @@ import { existsSync, mkdirSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, it } from "node:test";
 import {
+  createTemporaryDirectory,
   eventually,
   repositoryRoot,
   startProcess,
   type TemporaryDirectory,
-  temporaryDirectory,
   timeouts,
 } from "../kit/index.ts";
-import { clusterHome } from "./cluster-processes.ts";
+import { createClusterHome } from "./cluster-processes.ts";
 
 /** How each shell prints what it would offer for a line. `$LINE` is the line. */
 const askers: Readonly<Record<string, string>> = {
@@ -29,44 +29,45 @@ const askers: Readonly<Record<string, string>> = {
 };
 
 const shells = Object.keys(askers);
-const isThere = (shell: string): boolean => spawnSync(shell, ["-c", "exit 0"]).status === 0;
+const isInstalled = (shell: string): boolean => spawnSync(shell, ["-c", "exit 0"]).status === 0;
 
 for (const shell of shells) {
-  describe(`completion in ${shell}`, { skip: isThere(shell) ? false : `${shell} is not installed` }, () => {
+  describe(`completion in ${shell}`, { skip: isInstalled(shell) ? false : `${shell} is not installed` }, () => {
     it("offers commands, options, choices, files, and existing clusters and nodes", async () => {
-      await using directory = await temporaryDirectory();
+      await using directory = await createTemporaryDirectory();
       mkdirSync(directory.join("home/clusters/blue/node2"), { recursive: true });
       mkdirSync(directory.join("home/clusters/blue/run"));
       writeFileSync(directory.join("home/clusters/blue/run/nimbus1.pid"), "");
       mkdirSync(directory.join("work"));
       writeFileSync(directory.join("work/topology.ts"), "");
-      const offered = (line: string) => offeredBy(shell, line, directory, directory.join("work"));
-      assert.deepEqual(await offered("storm-lab subm"), ["submit"]);
-      assert.deepEqual(await offered("storm-lab zk four"), ["four-letter"]);
-      assert.deepEqual(await offered("storm-lab up --pac"), ["--pace"]);
-      assert.deepEqual((await offered("storm-lab up --pace ")).sort(), ["classroom", "storm"]);
-      assert.deepEqual(await offered("storm-lab status --cluster bl"), ["blue"]);
-      assert.deepEqual((await offered("storm-lab stop n")).sort(), ["nimbus", "nimbus1", "node2"]);
-      assert.deepEqual(await offered("storm-lab explain SL-US"), ["SL-USAGE"]);
-      assert.deepEqual(await offered("storm-lab submit topo"), ["topology.ts"]);
-      assert.deepEqual(await offered("storm-lab kill "), [], "its nimbus does not run");
+      const complete = (line: string) => completeInShell(shell, line, directory, directory.join("work"));
+      assert.deepEqual(await complete("storm-lab subm"), ["submit"]);
+      assert.deepEqual(await complete("storm-lab zk four"), ["four-letter"]);
+      assert.deepEqual(await complete("storm-lab up --pac"), ["--pace"]);
+      assert.deepEqual((await complete("storm-lab up --pace ")).sort(), ["classroom", "storm"]);
+      assert.deepEqual(await complete("storm-lab status --cluster bl"), ["blue"]);
+      assert.deepEqual((await complete("storm-lab stop n")).sort(), ["nimbus", "nimbus1", "node2"]);
+      assert.deepEqual(await complete("storm-lab explain SL-US"), ["SL-USAGE"]);
+      assert.deepEqual(await complete("storm-lab submit topo"), ["topology.ts"]);
+      assert.deepEqual(await complete("storm-lab kill "), [], "its nimbus does not run");
     });
   });
 }
 
 describe("completion beside a running cluster", () => {
   it("offers the topologies that nimbus lists, in each installed shell", async () => {
-    await using cluster = await clusterHome();
+    await using cluster = await createClusterHome();
     await cluster.up("--zookeeper", "1", "--supervisors", "1");
     const file = join(repositoryRoot, "labs", "word-count", "solution", "topology.ts");
     for (const name of ["first-count", "second-count"])
       await cluster.run(["submit", file, "--name", name, "--inactive", "--no-wait"]);
-    for (const shell of shells.filter(isThere)) {
-      const offered = (line: string) => offeredBy(shell, line, cluster.directory, cluster.directory.path);
+    for (const shell of shells.filter(isInstalled)) {
+      const complete = (line: string) => completeInShell(shell, line, cluster.directory, cluster.directory.path);
       // A shell waits at most two seconds for nimbus. On a busy machine, the key may have to be pressed again.
-      const both = async () => (await offered("storm-lab rebalance ")).sort().join(" ") === "first-count second-count";
+      const offersBoth = async () =>
+        (await complete("storm-lab rebalance ")).sort().join(" ") === "first-count second-count";
       await eventually(
-        async () => ((await both()) ? true : undefined),
+        async () => ((await offersBoth()) ? true : undefined),
         timeouts.cluster,
         `${shell} to offer both topologies`,
       );
@@ -75,7 +76,12 @@ describe("completion beside a running cluster", () => {
 });
 
 /** Returns what the shell would put in place of the last word of `line`. The home folder is `directory`. */
-async function offeredBy(shell: string, line: string, directory: TemporaryDirectory, cwd: string): Promise<string[]> {
+async function completeInShell(
+  shell: string,
+  line: string,
+  directory: TemporaryDirectory,
+  cwd: string,
+): Promise<string[]> {
   const bin = directory.join("bin");
   mkdirSync(bin, { recursive: true });
   const program = join(bin, "storm-lab");
@@ -92,5 +98,5 @@ async function offeredBy(shell: string, line: string, directory: TemporaryDirect
   });
   await child.assertExit(0, timeouts.command);
   assert.equal(child.stderr, "");
-  return child.stdout.split("\n").filter((word) => word !== "");
+  return child.stdout.split("\n").filter((candidate) => candidate !== "");
 }

@@ -4,12 +4,12 @@ import { mkdir, writeFile } from "node:fs/promises";
 import { after, before, describe, it } from "node:test";
 import { unpackCode } from "../../src/code/index.ts";
 import {
+  createTemporaryDirectory,
   eventually,
+  getStormLabCommand,
   startProcess,
   startStormLab,
-  stormLabWords,
   type TemporaryDirectory,
-  temporaryDirectory,
   timeouts,
 } from "../kit/index.ts";
 import { pack, runtime } from "../unit/code/author-code.ts";
@@ -60,7 +60,7 @@ export default (args: readonly string[]) => {
 describe("storm-lab component", () => {
   let folder: TemporaryDirectory;
   before(async () => {
-    folder = await temporaryDirectory();
+    folder = await createTemporaryDirectory();
     await mkdir(folder.join("my code"));
     await writeFile(folder.join("my code", "topology.ts"), topology);
   });
@@ -70,9 +70,9 @@ describe("storm-lab component", () => {
 
   it("accepts its args as one string, as Storm passes them, and logs what the component prints", async () => {
     await using component = await start("component my code/topology.ts#count");
-    component.word("-5", "storm");
+    component.sendWord("-5", "storm");
     const log = (msg: string) => ({ command: "log", msg, level: 2 });
-    assert.deepEqual(await component.messages(3), [
+    assert.deepEqual(await component.waitForMessages(3), [
       log("storm: 1"),
       { command: "emit", need_task_ids: false, anchors: ["-5"], tuple: ["STORM", 1] },
       { command: "ack", id: "-5" },
@@ -83,11 +83,11 @@ describe("storm-lab component", () => {
 
   it("passes the remaining args to the topology's function", async () => {
     await using component = await start("component", "my code/topology.ts#count", "--first", "41");
-    component.word("1", "storm");
-    assert.deepEqual((await component.messages(2))[1]?.tuple, ["STORM", 42]);
+    component.sendWord("1", "storm");
+    assert.deepEqual((await component.waitForMessages(2))[1]?.tuple, ["STORM", 42]);
   });
 
-  for (const [word, code, message] of [
+  for (const [arg, code, message] of [
     [
       7,
       "SL-COMPONENT-FAILED",
@@ -100,11 +100,11 @@ describe("storm-lab component", () => {
     ],
     ["exit", "SL-WORKER-DIED", /ended the process with exit code 0.*\n {4}at Count\.execute .*topology\.ts:21:\d+/],
   ] as const) {
-    it(`reports an error with its line in user code to the worker and on stderr: ${word}`, async () => {
+    it(`reports an error with its line in user code to the worker and on stderr: ${arg}`, async () => {
       await using component = await start("component", "my code/topology.ts#count");
-      component.word("1", word);
+      component.sendWord("1", arg);
       assert.equal(await component.exitCode(), 11);
-      const error = component.said.find(({ command }) => command === "error");
+      const error = component.received.find(({ command }) => command === "error");
       assert.match(String(error?.msg), message);
       assertThreeLines(component.stderr, code);
     });
@@ -117,13 +117,13 @@ describe("storm-lab component", () => {
     // The command in Storm's Thrift data, and the folder in which Storm runs it.
     const { script = "" } = packed?.thrift.bolts.get("count")?.bolt_object.shell ?? {};
     await using component = await ComponentUnderTest.start([script], folder.join("stormdist", "resources"));
-    component.word("1", "storm");
-    assert.deepEqual((await component.messages(2))[1]?.tuple, ["STORM", 10]);
-    component.word("2", 7);
+    component.sendWord("1", "storm");
+    assert.deepEqual((await component.waitForMessages(2))[1]?.tuple, ["STORM", 10]);
+    component.sendWord("2", 7);
     assert.equal(await component.exitCode(), 11);
     // Errors name the file in the author's own folder.
     assert.match(
-      String(component.said.at(-1)?.msg),
+      String(component.received.at(-1)?.msg),
       new RegExp(`at Count.execute .*${folder.path}/my%20code/topology.ts`),
     );
     assert.match(component.stderr, new RegExp(`${folder.path}/my%20code/topology.ts:25`));
@@ -131,8 +131,8 @@ describe("storm-lab component", () => {
 
   it("hands its stdin and stdout over to a component that is an external program", async () => {
     await using component = await start("component", "my code/topology.ts#foreign");
-    await eventually(() => component.said[0], timeouts.process, "the other program's words");
-    assert.match(String(component.said[0]), /^1\d{3}$/, "it has read the handshake");
+    await eventually(() => component.received[0], timeouts.process, "the other program's words");
+    assert.match(String(component.received[0]), /^1\d{3}$/, "it has read the handshake");
     assert.equal(await component.end(), 0);
   });
 
@@ -140,7 +140,7 @@ describe("storm-lab component", () => {
     await using component = await start("component", "my code/topology.ts#cuont");
     assert.equal(await component.exitCode(), 2);
     assert.match(
-      String((await component.messages(1))[0]?.msg),
+      String((await component.waitForMessages(1))[0]?.msg),
       /has no component "cuont"\nit has: count, foreign, words/,
     );
     assert.match(
@@ -149,13 +149,13 @@ describe("storm-lab component", () => {
     );
   });
 
-  for (const [words, code, message] of [
+  for (const [argv, code, message] of [
     [["no.ts#count"], "SL-FILE-MISSING", /there is no file/],
     [["my code/topology.ts"], "SL-COMMAND-VALUE", /must be FILE#ID/],
     [["my code/topology.ts#count"], "SL-COMPONENT-ALONE", /storm-lab local/],
   ] as const) {
-    it(`prints an error on stderr, and nothing on stdout, for ${words.join(" ")}`, async () => {
-      await using run = startStormLab(["component", ...words], { cwd: folder.path });
+    it(`prints an error on stderr, and nothing on stdout, for ${argv.join(" ")}`, async () => {
+      await using run = startStormLab(["component", ...argv], { cwd: folder.path });
       await run.assertExit(2, timeouts.process);
       assert.match(run.stderr, new RegExp(code));
       assert.match(run.stderr, message);
@@ -164,7 +164,9 @@ describe("storm-lab component", () => {
   }
 
   it("exits with SL-COMPONENT-ALONE when stdin is a terminal", async () => {
-    const command = [...stormLabWords(), "component", "my code/topology.ts#count"].map((word) => `'${word}'`).join(" ");
+    const command = [...getStormLabCommand(), "component", "my code/topology.ts#count"]
+      .map((arg) => `'${arg}'`)
+      .join(" ");
     // Gives it a terminal.
     await using shell = startProcess("script", ["-qec", command, "/dev/null"], { cwd: folder.path });
     await shell.assertExit(2, timeouts.process);

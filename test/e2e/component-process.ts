@@ -5,12 +5,12 @@ import { once } from "node:events";
 import { readdir } from "node:fs/promises";
 import { type ChildMessage, type HandshakeContext, jsonCodec } from "../../src/wire/multilang/index.ts";
 import {
-  deadline,
+  createTemporaryDirectory,
   eventually,
-  stormLabWords,
+  getStormLabCommand,
   type TemporaryDirectory,
-  temporaryDirectory,
   timeouts,
+  withDeadline,
 } from "../kit/index.ts";
 
 /** The context of a bolt `count`, which reads words and emits them with their number. */
@@ -26,23 +26,23 @@ const context: HandshakeContext = {
 };
 
 export class ComponentUnderTest implements AsyncDisposable {
-  readonly said: ChildMessage[] = [];
+  readonly received: ChildMessage[] = [];
   stderr = "";
   readonly #child;
   readonly #pids: TemporaryDirectory;
-  readonly #writer = jsonCodec.writer();
+  readonly #writer = jsonCodec.createWriter();
   readonly #ended: Promise<readonly unknown[]>;
 
   private constructor(pids: TemporaryDirectory, args: readonly string[], cwd: string) {
-    const [program, ...first] = stormLabWords();
+    const [program, ...first] = getStormLabCommand();
     this.#pids = pids;
     this.#child = spawn(program, [...first, ...args], { cwd, stdio: "pipe" });
     this.#ended = once(this.#child, "close");
-    const reader = jsonCodec.reader();
+    const reader = jsonCodec.createReader();
     this.#child.stdout.on("data", (bytes: Uint8Array) => {
       reader.push(bytes);
       for (let message = reader.next(); message !== undefined; message = reader.next())
-        this.said.push(message as ChildMessage);
+        this.received.push(message as ChildMessage);
     });
     this.#child.stderr.setEncoding("utf8").on("data", (text: string) => {
       this.stderr += text;
@@ -53,35 +53,35 @@ export class ComponentUnderTest implements AsyncDisposable {
 
   /** `args` are the words after `storm-lab`. */
   static async start(args: readonly string[], cwd: string): Promise<ComponentUnderTest> {
-    const pids = await temporaryDirectory();
+    const pids = await createTemporaryDirectory();
     const component = new ComponentUnderTest(pids, args, cwd);
-    component.tell({ conf: { "topology.name": "test" }, pidDir: pids.path, context });
+    component.send({ conf: { "topology.name": "test" }, pidDir: pids.path, context });
     return component;
   }
 
-  tell(message: unknown): void {
+  send(message: unknown): void {
     this.#writer.write(message);
     this.#child.stdin.write(this.#writer.take());
   }
 
-  word(id: string, word: unknown): void {
-    this.tell({ id, comp: "words", stream: "default", task: 1, tuple: [word] });
+  sendWord(id: string, word: unknown): void {
+    this.send({ id, comp: "words", stream: "default", task: 1, tuple: [word] });
   }
 
   /** Returns all messages except the pid, once there are this many. The pid file must also exist. */
-  async messages(count: number): Promise<readonly ChildMessage[]> {
-    const enough = () => (this.said.length > count ? true : undefined);
-    await eventually(enough, timeouts.process, `${count} messages`).catch((error: Error) =>
-      assert.fail(this.#told(error)),
+  async waitForMessages(count: number): Promise<readonly ChildMessage[]> {
+    const checkEnough = () => (this.received.length > count ? true : undefined);
+    await eventually(checkEnough, timeouts.process, `${count} messages`).catch((error: Error) =>
+      assert.fail(this.#describeFailure(error)),
     );
-    const [first, ...rest] = this.said;
+    const [first, ...rest] = this.received;
     const pids = await readdir(this.#pids.path);
     assert.deepEqual(first, { pid: Number(pids[0]) });
     return rest;
   }
 
   async exitCode(): Promise<unknown> {
-    return (await deadline(this.#ended, timeouts.process, `the end; ${this.stderr}`))[0];
+    return (await withDeadline(this.#ended, timeouts.process, `the end; ${this.stderr}`))[0];
   }
 
   /** Closes the standard input, like a worker that has gone. */
@@ -96,7 +96,7 @@ export class ComponentUnderTest implements AsyncDisposable {
     await this.#pids[Symbol.asyncDispose]();
   }
 
-  #told({ message }: Error): string {
-    return `${message}; it said ${JSON.stringify(this.said)}\n${this.stderr}`;
+  #describeFailure({ message }: Error): string {
+    return `${message}; it said ${JSON.stringify(this.received)}\n${this.stderr}`;
   }
 }

@@ -2,21 +2,21 @@
 import assert from "node:assert/strict";
 import { mkdir, writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
-import { startStormLab, temporaryDirectory, timeouts } from "../kit/index.ts";
+import { createTemporaryDirectory, startStormLab, timeouts } from "../kit/index.ts";
 
 describe("storm-lab localconfvalue", () => {
   it("prints the default, the file's value, and that of -c", async () => {
-    await using directory = await temporaryDirectory();
+    await using directory = await createTemporaryDirectory();
     await mkdir(directory.join("conf"));
     await writeFile(directory.join("conf", "storm.yaml"), "nimbus.thrift.port: 7000\n");
     const env = { STORM_CONF_DIR: undefined, HOME: directory.path };
-    for (const [words, line] of [
+    for (const [args, line] of [
       [["supervisor.thrift.port"], "supervisor.thrift.port: 6628\n"],
       [["nimbus.thrift.port"], "nimbus.thrift.port: 7000\n"],
       [["nimbus.thrift.port", "-c", "nimbus.thrift.port=7001"], "nimbus.thrift.port: 7001\n"],
       [["nimbus.seeds"], 'nimbus.seeds: ["localhost"]\n'],
     ] as const) {
-      await using child = startStormLab(["localconfvalue", ...words], { cwd: directory.path, env });
+      await using child = startStormLab(["localconfvalue", ...args], { cwd: directory.path, env });
       await child.assertExit(0, timeouts.process);
       assert.equal(child.stdout, line);
       assert.equal(child.stderr, "");
@@ -24,7 +24,7 @@ describe("storm-lab localconfvalue", () => {
   });
 
   it("reports the line of a syntax error, and suggests the right key for a misspelt one", async () => {
-    await using directory = await temporaryDirectory();
+    await using directory = await createTemporaryDirectory();
     const file = directory.join("storm.yaml");
     await writeFile(file, "# mine\nnimbus.thrift.port:6627\nui.port: 1\n");
     await using broken = startStormLab(["localconfvalue", "ui.port", "--config", file]);

@@ -3,8 +3,8 @@ import assert from "node:assert/strict";
 import { mkdir, readFile, rename, truncate, writeFile } from "node:fs/promises";
 import { connect, type Socket } from "node:net";
 import { describe, it } from "node:test";
-import { eventually, freePorts, startStormLab, temporaryDirectory, timeouts } from "../kit/index.ts";
-import { codesOf, findingsOf } from "./doctor-answers.ts";
+import { createTemporaryDirectory, eventually, findFreePorts, startStormLab, timeouts } from "../kit/index.ts";
+import { fetchFindingCodes, readFindings } from "./doctor-answers.ts";
 import { runtime, ZooKeeperProcess } from "./zookeeper-process.ts";
 
 /** The tutorial's three servers on one machine, without their myid; server N serves clients on the Nth port. */
@@ -63,18 +63,18 @@ async function openSession(port: number): Promise<Socket> {
 
 describe("the doctor's checks of configuration files", () => {
   it("detect and create a missing zoo.cfg, and find nothing once its server runs", async () => {
-    await using directory = await temporaryDirectory();
+    await using directory = await createTemporaryDirectory();
     const zooKeeper = await ZooKeeperProcess.prepare(directory, ["maxClientCnxns=20", "4lw.commands.whitelist=*"]);
     await rename(zooKeeper.config, directory.join("zoo_sample.cfg"));
-    assert.deepEqual(await codesOf(directory.path), ["ZOO-SAMPLE"]);
+    assert.deepEqual(await fetchFindingCodes(directory.path), ["ZOO-SAMPLE"]);
     assert.match(await fix(zooKeeper.config, 0), /zoo_sample\.cfg to .*zoo\.cfg: done/);
-    assert.deepEqual(await codesOf(zooKeeper.config), ["ZK-ABSENT"]);
+    assert.deepEqual(await fetchFindingCodes(zooKeeper.config), ["ZK-ABSENT"]);
 
-    await using _server = await zooKeeper.serving();
-    assert.deepEqual(await codesOf(zooKeeper.config), []);
+    await using _server = await zooKeeper.waitUntilServing();
+    assert.deepEqual(await fetchFindingCodes(zooKeeper.config), []);
 
     const sockets = await Promise.all(Array.from({ length: 25 }, () => openSession(zooKeeper.clientPort)));
-    assert.deepEqual(await codesOf(zooKeeper.config), ["ZK-CONNECTIONS"]);
+    assert.deepEqual(await fetchFindingCodes(zooKeeper.config), ["ZK-CONNECTIONS"]);
     for (const socket of sockets) socket.destroy();
     await mkdir(directory.join("data", "version-2"), { recursive: true });
     await writeFile(directory.join("data", "version-2", "snapshot.old"), "");
@@ -82,40 +82,40 @@ describe("the doctor's checks of configuration files", () => {
     // Clients that were killed do not count as lost sessions.
     const wanted = ["ZK-PURGE", "ZK-REFUSED"];
     await eventually(
-      async () => ((await codesOf(zooKeeper.config)).sort().join() === wanted.join() ? true : undefined),
+      async () => ((await fetchFindingCodes(zooKeeper.config)).sort().join() === wanted.join() ? true : undefined),
       timeouts.process,
       `the server to tell of ${wanted}`,
     );
   });
 
   it("detect myid and zoo.cfg mistakes of three servers on one machine, and write the missing myid files", async () => {
-    await using directory = await temporaryDirectory();
+    await using directory = await createTemporaryDirectory();
     const root = directory.path;
-    const ports = await freePorts(9);
+    const ports = await findFreePorts(9);
     const [first = "", second = "", third = ""] = await writeEnsemble(root, ports);
-    assert.deepEqual(await codesOf(root), ["MYID-MISSING", "MYID-MISSING", "MYID-MISSING", "ZK-MAJORITY"]);
+    assert.deepEqual(await fetchFindingCodes(root), ["MYID-MISSING", "MYID-MISSING", "MYID-MISSING", "ZK-MAJORITY"]);
     await fix(root, 3);
-    assert.deepEqual(await codesOf(root), ["ZK-MAJORITY"]);
+    assert.deepEqual(await fetchFindingCodes(root), ["ZK-MAJORITY"]);
     assert.equal(await readFile(`${root}/zk-data/${ports[4]}/data/myid`, "utf8"), "2\n");
 
     await writeFile(`${root}/zk-data/${ports[4]}/data/myid`, "3");
-    assert.deepEqual(await codesOf(root), ["MYID-TWICE", "ZK-MAJORITY"]);
+    assert.deepEqual(await fetchFindingCodes(root), ["MYID-TWICE", "ZK-MAJORITY"]);
     await writeFile(`${root}/zk-data/${ports[4]}/data/myid`, "5");
-    assert.deepEqual(await codesOf(root), ["MYID", "ZK-MAJORITY"]);
+    assert.deepEqual(await fetchFindingCodes(root), ["MYID", "ZK-MAJORITY"]);
     await writeFile(`${root}/zk-data/${ports[4]}/data/myid`, "2");
 
     await edit(second, `clientPort=${ports[1]}`, `clientPort=${ports[0]}`);
     await edit(third, /server\.1=.*/, "server.1=127.0.0.1:1:2");
-    assert.deepEqual(await codesOf(root), ["ZOO-CFG", "ZK-SHARED", "ZK-MAJORITY"]);
+    assert.deepEqual(await fetchFindingCodes(root), ["ZOO-CFG", "ZK-SHARED", "ZK-MAJORITY"]);
     await edit(third, "tickTime=500", "tickTime=fast");
-    assert.ok((await codesOf(third)).includes("ZOO-CFG-BROKEN"));
+    assert.ok((await fetchFindingCodes(third)).includes("ZOO-CFG-BROKEN"));
 
     await edit(first, "server.3=127.0.0.1", "server.3=0.0.0.0");
-    assert.deepEqual((await codesOf(first)).sort(), ["ZK-ABSENT", "ZK-HOST", "ZK-PEER"]);
+    assert.deepEqual((await fetchFindingCodes(first)).sort(), ["ZK-ABSENT", "ZK-HOST", "ZK-PEER"]);
   });
 
   it("report an unreadable cluster.yaml, and continue with the other checks", async () => {
-    await using directory = await temporaryDirectory();
+    await using directory = await createTemporaryDirectory();
     await mkdir(directory.join("clusters", "bad"), { recursive: true });
     await writeFile(directory.join("clusters", "bad", "cluster.yaml"), "supervisors: many\n");
     const env = {
@@ -124,33 +124,33 @@ describe("the doctor's checks of configuration files", () => {
       STORM_LAB_CLUSTER: undefined,
       TMPDIR: "/no/such/folder",
     };
-    const found = await findingsOf(startStormLab(["doctor", "-o", "json"], { env }), 3);
-    const what = (code: string) => found.find((one) => one.code === `SL-DOCTOR-${code}`)?.what;
-    assert.match(what("CLUSTER-FILE") ?? "", /the cluster bad cannot be read: .*supervisors/);
-    assert.match(what("TEMP") ?? "", /\/no\/such\/folder/);
+    const found = await readFindings(startStormLab(["doctor", "-o", "json"], { env }), 3);
+    const getMessage = (code: string) => found.find((one) => one.code === `SL-DOCTOR-${code}`)?.what;
+    assert.match(getMessage("CLUSTER-FILE") ?? "", /the cluster bad cannot be read: .*supervisors/);
+    assert.match(getMessage("TEMP") ?? "", /\/no\/such\/folder/);
   });
 
   it("validate a storm.yaml, and query the ZooKeeper that it names", async () => {
-    await using directory = await temporaryDirectory();
+    await using directory = await createTemporaryDirectory();
     const zooKeeper = await ZooKeeperProcess.prepare(directory);
     const file = directory.join("storm.yaml");
     const write = (...lines: string[]) =>
       writeFile(file, [`storm.zookeeper.port: ${zooKeeper.clientPort}`, ...lines].join("\n"));
     await write("storm.zookeeper.servers:", "  -127.0.0.1");
-    assert.deepEqual(await codesOf(file), ["YAML-BROKEN"]);
+    assert.deepEqual(await fetchFindingCodes(file), ["YAML-BROKEN"]);
     const lost = "n".repeat(70);
-    const [nimbus] = await freePorts(1);
+    const [nimbus] = await findFreePorts(1);
     const usual = ['storm.zookeeper.servers: ["127.0.0.1"]', `nimbus.thrift.port: ${nimbus}`];
     await write(...usual, "storm.local.hostname: 192.0.2.7", `drpc.servers: [${lost}]`, "nimbus.seed: [a]");
-    assert.deepEqual((await codesOf(file)).sort(), ["LOOPBACK", "LOOPBACK", "NAME", "YAML-KEY", "ZK-AWAY"]);
+    assert.deepEqual((await fetchFindingCodes(file)).sort(), ["LOOPBACK", "LOOPBACK", "NAME", "YAML-KEY", "ZK-AWAY"]);
 
-    await using _server = await zooKeeper.serving();
+    await using _server = await zooKeeper.waitUntilServing();
     await write(...usual, "drpc.request.timeout.secs: 10");
-    assert.deepEqual((await codesOf(file)).sort(), ["DRPC-TIMEOUT", "NIMBUS-LEADER", "ZK-ROOT"]);
-    await using client = zooKeeper.client();
+    assert.deepEqual((await fetchFindingCodes(file)).sort(), ["DRPC-TIMEOUT", "NIMBUS-LEADER", "ZK-ROOT"]);
+    await using client = zooKeeper.createClient();
     const readOnly = [{ perms: 1, scheme: "world", id: "anyone" }];
     await client.create("/storm", null, { acl: readOnly });
     await write(...usual);
-    assert.deepEqual(await codesOf(file), ["ZK-ROOT-REFUSED"]);
+    assert.deepEqual(await fetchFindingCodes(file), ["ZK-ROOT-REFUSED"]);
   });
 });

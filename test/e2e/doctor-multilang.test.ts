@@ -2,10 +2,10 @@
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { after, before, describe, it } from "node:test";
-import { startStormLab, type TemporaryDirectory, temporaryDirectory, timeouts } from "../kit/index.ts";
+import { createTemporaryDirectory, startStormLab, type TemporaryDirectory, timeouts } from "../kit/index.ts";
 
 /** A whole adapter in a few lines. `execute` is what its author adds. */
-const bolt = (execute: string) => `#!${process.execPath}
+const buildBoltScript = (execute: string) => `#!${process.execPath}
 const fs = require("node:fs");
 const say = (message) => process.stdout.write(JSON.stringify(message) + "\\nend\\n");
 let rest = "";
@@ -28,17 +28,17 @@ function execute({ id, tuple }) {
 describe("storm-lab doctor multilang", () => {
   let folder: TemporaryDirectory;
   before(async () => {
-    folder = await temporaryDirectory();
+    folder = await createTemporaryDirectory();
     const good = 'say({ command: "emit", tuple: [tuple[0].length], anchors: [id] }); say({ command: "ack", id });';
-    await writeFile(folder.join("good"), bolt(good));
-    await writeFile(folder.join("prints"), bolt(`console.log("got it"); ${good}`));
-    await writeFile(folder.join("forgets"), bolt('say({ command: "emit", tuple: [1], anchors: [id] });'));
-    await writeFile(folder.join("throws"), bolt("tuple.missing();"));
+    await writeFile(folder.join("good"), buildBoltScript(good));
+    await writeFile(folder.join("prints"), buildBoltScript(`console.log("got it"); ${good}`));
+    await writeFile(folder.join("forgets"), buildBoltScript('say({ command: "emit", tuple: [1], anchors: [id] });'));
+    await writeFile(folder.join("throws"), buildBoltScript("tuple.missing();"));
     await writeFile(folder.join("nothing.txt"), "hello");
   });
   after(() => folder[Symbol.asyncDispose]());
 
-  for (const [words, exitCode, says] of [
+  for (const [args, exitCode, expected] of [
     [["good"], 0, /It is a bolt\. Tuples emitted: 1, \[28\]\n✓ Nothing is wrong\.\n$/],
     [["good", "--tuple", '["ab"]', "--", process.execPath], 0, /Tuples emitted: 1, \[2\]/],
     [["prints"], 3, /✗ SL-DOCTOR-SHELL-NOISE \S+ prints printed got it to standard output\n {2}why/],
@@ -50,11 +50,11 @@ describe("storm-lab doctor multilang", () => {
     [["none.py"], 2, /SL-FILE-MISSING/],
     [["good", "--tuple", "a"], 2, /SL-COMMAND-VALUE --tuple is "a"/],
   ] as const) {
-    it(`exits with ${exitCode} for ${words.map((word) => word.split("/").at(-1)).join(" ")}`, async () => {
+    it(`exits with ${exitCode} for ${args.map((word) => word.split("/").at(-1)).join(" ")}`, async () => {
       const env = { NO_COLOR: "1", LANG: "C" };
-      await using run = startStormLab(["doctor", "multilang", ...words], { cwd: folder.path, env });
+      await using run = startStormLab(["doctor", "multilang", ...args], { cwd: folder.path, env });
       await run.assertExit(exitCode, timeouts.command);
-      assert.match(run.stdout + run.stderr, says);
+      assert.match(run.stdout + run.stderr, expected);
     });
   }
 

@@ -5,8 +5,8 @@ import { createServer } from "node:net";
 import { join } from "node:path";
 import { describe, it } from "node:test";
 import { eventually, repositoryRoot, timeoutFactor, timeouts } from "../kit/index.ts";
-import { clusterHome } from "./cluster-processes.ts";
-import { findingsOf, type Told } from "./doctor-answers.ts";
+import { createClusterHome } from "./cluster-processes.ts";
+import { type ReportedFinding, readFindings } from "./doctor-answers.ts";
 
 const ackDelayMs = 3500;
 
@@ -58,7 +58,7 @@ const wanted = [
 
 describe("the doctor's checks of topologies", () => {
   it("find mistakes in user code, and DRPC calls that no topology serves", async () => {
-    await using lab = await clusterHome();
+    await using lab = await createClusterHome();
     await writeFile(lab.directory.join("small.yaml"), "name: classroom\nsupervisors: { count: 1, slots: 2 }\n");
     await lab.up("--file", "small.yaml", "--zookeeper", "1");
     const yaml = await lab.log("node2/conf/storm.yaml");
@@ -72,9 +72,9 @@ describe("the doctor's checks of topologies", () => {
       await lab.run(["submit", `${kind}.mjs`, "--no-wait"]);
     }
     assert.match(await lab.run(["list"]), /careless/, "whatever else lies there");
-    await lab.until(["status"], /✗ broken: .* port \d+ is taken by node \(process \d+\)/);
+    await lab.runUntilMatch(["status"], /✗ broken: .* port \d+ is taken by node \(process \d+\)/);
     holder.close();
-    const strange = (await findingsOf(lab.start(["doctor", "-o", "json"]))).filter(({ code }) =>
+    const strange = (await readFindings(lab.start(["doctor", "-o", "json"]))).filter(({ code }) =>
       code.endsWith("-ZNODE"),
     );
     assert.deepEqual(
@@ -83,25 +83,28 @@ describe("the doctor's checks of topologies", () => {
     );
     for (const { fix } of strange) await lab.run(fix.split(" ").slice(1));
     await using _call = lab.start(["drpc", "call", "nobody", "x"]);
-    const found = new Map<string, Told>();
+    const found = new Map<string, ReportedFinding>();
     await eventually(
       async () => {
-        for (const one of await findingsOf(lab.start(["doctor", "-o", "json"]))) found.set(one.code, one);
+        for (const one of await readFindings(lab.start(["doctor", "-o", "json"]))) found.set(one.code, one);
         return wanted.every((code) => found.has(`SL-DOCTOR-${code}`)) ? true : undefined;
       },
       timeouts.cluster,
       `all of ${wanted}`,
     ).catch((error: unknown) => assert.fail(`${String(error)}; it found ${[...found.keys()]}`));
     assert.ok(!found.has("SL-DOCTOR-ZNODE"), "what it said to do has mended it");
-    const what = (code: string) => found.get(`SL-DOCTOR-${code}`)?.what ?? "";
-    assert.match(what("FILE-MISSING"), /broken of broken .*words\.txt/);
-    assert.match(what("COMPONENT-ERROR"), /careless of careless .*no such table: words/);
-    const completeMs = Number(/for-slow in careless take (\d+) ms/.exec(what("TUPLES-LATE"))?.[1]);
-    assert.ok(completeMs >= ackDelayMs - 100 && completeMs < ackDelayMs + 500 * timeoutFactor, what("TUPLES-LATE"));
-    assert.match(what("TUPLES-FAILED"), /for-forgetful in careless/);
-    assert.match(what("DRPC-FUNCTION"), /function nobody/);
-    assert.match(what("WORKER-LOOP"), /ended \d+ times .*words\.txt/);
-    await lab.until(["status"], /✗ broken: no worker lives on .*\n✗ broken: broken failed .*words\.txt/);
+    const getMessage = (code: string) => found.get(`SL-DOCTOR-${code}`)?.what ?? "";
+    assert.match(getMessage("FILE-MISSING"), /broken of broken .*words\.txt/);
+    assert.match(getMessage("COMPONENT-ERROR"), /careless of careless .*no such table: words/);
+    const completeMs = Number(/for-slow in careless take (\d+) ms/.exec(getMessage("TUPLES-LATE"))?.[1]);
+    assert.ok(
+      completeMs >= ackDelayMs - 100 && completeMs < ackDelayMs + 500 * timeoutFactor,
+      getMessage("TUPLES-LATE"),
+    );
+    assert.match(getMessage("TUPLES-FAILED"), /for-forgetful in careless/);
+    assert.match(getMessage("DRPC-FUNCTION"), /function nobody/);
+    assert.match(getMessage("WORKER-LOOP"), /ended \d+ times .*words\.txt/);
+    await lab.runUntilMatch(["status"], /✗ broken: no worker lives on .*\n✗ broken: broken failed .*words\.txt/);
     await lab.run(["status", "--exit-code"], 4);
     assert.match(await readFile(found.get("SL-DOCTOR-WORKER-LOOP")?.where ?? "", "utf8"), /words\.txt/);
   });

@@ -5,16 +5,16 @@ import { createServer } from "node:net";
 import { describe, it } from "node:test";
 import { unzipSync } from "fflate";
 import { eventually, timeouts } from "../kit/index.ts";
-import { type ClusterHome, clusterHome } from "./cluster-processes.ts";
-import { findingsOf, type Told } from "./doctor-answers.ts";
+import { type ClusterHome, createClusterHome } from "./cluster-processes.ts";
+import { type ReportedFinding, readFindings } from "./doctor-answers.ts";
 import { ZooKeeperProcess } from "./zookeeper-process.ts";
 
 describe("the doctor on a real cluster", () => {
   it("finds nothing on a healthy cluster, and reports each fault with its cause, location and fix", async () => {
-    await using lab = await clusterHome();
+    await using lab = await createClusterHome();
     await lab.up();
-    await lab.untilAllServe();
-    assert.deepEqual(await findingsOf(lab.start(["doctor", "-o", "json"]), 0), []);
+    await lab.waitUntilAllServe();
+    assert.deepEqual(await readFindings(lab.start(["doctor", "-o", "json"]), 0), []);
     await breakFiles(lab);
     await breakDaemons(lab);
     await breakNetwork(lab);
@@ -26,17 +26,17 @@ describe("the doctor on a real cluster", () => {
 
 /** Damages configurations of running daemons, as an editor might. */
 async function breakFiles(lab: ClusterHome): Promise<void> {
-  const folder = lab.folder();
-  await using _myid = await replaced(`${folder}/zk-data/8002/data/myid`, () => "7\n");
-  await using _yaml = await replaced(
+  const folder = lab.getFolder();
+  await using _myid = await replaceTemporarily(`${folder}/zk-data/8002/data/myid`, () => "7\n");
+  await using _yaml = await replaceTemporarily(
     `${folder}/node3/conf/storm.yaml`,
     (text) => `${text.replace(/^drpc.servers:.*$/m, "")}\nnimbus.seed: [a]\nstorm.zookeeper.root: /other\n`,
   );
   const state = "storm-local/supervisor/localstate";
   await rename(`${folder}/node3/${state}`, `${folder}/node3/${state}.own`);
   await cp(`${folder}/node2/${state}`, `${folder}/node3/${state}`, { recursive: true });
-  const found = await findings(lab, 3);
-  assert.deepEqual(codes(found), ["DRPC-SERVERS", "MYID", "STORM-YAML", "SUPERVISOR-ID", "YAML-KEY"]);
+  const found = await fetchFindings(lab, 3);
+  assert.deepEqual(listCodes(found), ["DRPC-SERVERS", "MYID", "STORM-YAML", "SUPERVISOR-ID", "YAML-KEY"]);
   const myid = found.find(({ code }) => code === "SL-DOCTOR-MYID");
   assert.equal(myid?.where, `${folder}/zk-data/8002/data/myid`);
   assert.match(myid?.what ?? "", /myid holds 7 instead of 2/);
@@ -45,21 +45,24 @@ async function breakFiles(lab: ClusterHome): Promise<void> {
 }
 
 async function breakDaemons(lab: ClusterHome): Promise<void> {
-  process.kill(await lab.pidOf("zookeeper3"), "SIGKILL");
+  process.kill(await lab.getPid("zookeeper3"), "SIGKILL");
   await lab.run(["stop", "supervisor1"]);
   await lab.run(["stop", "drpc1"]);
   await lab.run(["pause", "ui1"]);
   // A pid file of a daemon that the cluster had before.
-  await writeFile(`${lab.folder()}/run/ui9.pid`, "99999999\n");
-  const [drpcPort = 0, , httpPort = 0] = (await lab.processes()).find(({ id }) => id === "drpc1")?.ports ?? [];
+  await writeFile(`${lab.getFolder()}/run/ui9.pid`, "99999999\n");
+  const [drpcPort = 0, , httpPort = 0] = (await lab.listProcesses()).find(({ id }) => id === "drpc1")?.ports ?? [];
   {
-    await using _yaml = await replaced(`${lab.folder()}/node2/conf/storm.yaml`, (text) => `${text}\nui.port:8080\n`);
+    await using _yaml = await replaceTemporarily(
+      `${lab.getFolder()}/node2/conf/storm.yaml`,
+      (text) => `${text}\nui.port:8080\n`,
+    );
     await using starting = lab.start(["start", "supervisor1"]);
     await starting.exit(timeouts.cluster);
     const admin = ["admin.enableServer=true", "admin.serverAddress=127.0.0.1", `admin.serverPort=${httpPort}`];
-    await using _other = await (await ZooKeeperProcess.prepare(lab.directory, admin)).serving();
+    await using _other = await (await ZooKeeperProcess.prepare(lab.directory, admin)).waitUntilServing();
     await using _blocker = await listenOn(drpcPort);
-    const found = await untilFound(lab, "PAUSED PORT ADMIN-PORT ENDED PID-FILE STOPPED STOPPED YAML-BROKEN");
+    const found = await waitForFinding(lab, "PAUSED PORT ADMIN-PORT ENDED PID-FILE STOPPED STOPPED YAML-BROKEN");
     const port = found.find(({ code }) => code === "SL-DOCTOR-PORT");
     assert.match(port?.what ?? "", new RegExp(`port ${drpcPort} on 127\\.0\\.0\\.1 .* ${process.pid} \\(`));
     assert.match(
@@ -72,40 +75,40 @@ async function breakDaemons(lab: ClusterHome): Promise<void> {
   const mended = await lab.run(["doctor", "--fix", "--yes", "--lang", "zh"]);
   assert.match(mended, /drpc1 没有运行/);
   assert.match(mended, /启动 classroom 的 zookeeper3: 完成/);
-  await untilFound(lab, "");
+  await waitForFinding(lab, "");
 }
 
 async function breakNetwork(lab: ClusterHome): Promise<void> {
   await lab.run(["fault", "partition", "node3"]);
-  await untilFound(lab, "NETWORK-FAULT SUPERVISOR ZK-DOWN");
+  await waitForFinding(lab, "NETWORK-FAULT SUPERVISOR ZK-DOWN");
   await lab.run(["fault", "heal"]);
-  await untilFound(lab, "");
+  await waitForFinding(lab, "");
 }
 
 async function loseMajority(lab: ClusterHome): Promise<void> {
-  for (const id of ["zookeeper1", "zookeeper2"]) process.kill(await lab.pidOf(id), "SIGKILL");
-  const found = await untilFound(lab, "STOPPED STOPPED ZK-MAJORITY");
+  for (const id of ["zookeeper1", "zookeeper2"]) process.kill(await lab.getPid(id), "SIGKILL");
+  const found = await waitForFinding(lab, "STOPPED STOPPED ZK-MAJORITY");
   assert.match(found.find(({ code }) => code === "SL-DOCTOR-ZK-MAJORITY")?.what ?? "", /1 of 3 .* 2 are needed/);
   await lab.run(["doctor", "--fix", "--yes"], 3);
-  await untilFound(lab, "");
+  await waitForFinding(lab, "");
 }
 
 /** Gives nimbus a name that only nimbus itself knows. Nobody would look for it in the network. */
 async function misnameNimbus(lab: ClusterHome): Promise<void> {
   const name = "n".repeat(70);
   await lab.run(["stop", "nimbus1"]);
-  assert.deepEqual(codes(await findings(lab, 3)), ["STOPPED"]);
-  await using _yaml = await replaced(`${lab.folder()}/node1/conf/storm.yaml`, (text) =>
+  assert.deepEqual(listCodes(await fetchFindings(lab, 3)), ["STOPPED"]);
+  await using _yaml = await replaceTemporarily(`${lab.getFolder()}/node1/conf/storm.yaml`, (text) =>
     text.replace(/^storm.local.hostname:.*$/m, `storm.local.hostname: ${name}`),
   );
   await lab.run(["start", "nimbus1"]);
-  const found = await untilFound(lab, "NAME NIMBUS-NAME");
+  const found = await waitForFinding(lab, "NAME NIMBUS-NAME");
   assert.match(found.find(({ code }) => code === "SL-DOCTOR-NIMBUS-NAME")?.what ?? "", /nimbus leads as n{70}:\d+/);
 }
 
 async function report(lab: ClusterHome): Promise<void> {
-  await writeFile(`${lab.folder()}/node2/conf/storm.yaml`, "a.password: hunter2\n", { flag: "a" });
-  await writeFile(`${lab.folder()}/node1/logs/nimbus.log`, "connected as anna with hunter2\n", { flag: "a" });
+  await writeFile(`${lab.getFolder()}/node2/conf/storm.yaml`, "a.password: hunter2\n", { flag: "a" });
+  await writeFile(`${lab.getFolder()}/node1/logs/nimbus.log`, "connected as anna with hunter2\n", { flag: "a" });
   await using child = lab.start(["doctor", "--report", "report.zip"]);
   await child.exit(timeouts.cluster);
   const files = unzipSync(await readFile(lab.directory.join("report.zip")));
@@ -125,23 +128,23 @@ async function report(lab: ClusterHome): Promise<void> {
   assert.ok(!all.includes("hunter2") && !all.includes(lab.home));
 }
 
-function findings(lab: ClusterHome, exitCode?: number): Promise<Told[]> {
-  return findingsOf(lab.start(["doctor", "-o", "json"]), exitCode);
+function fetchFindings(lab: ClusterHome, exitCode?: number): Promise<ReportedFinding[]> {
+  return readFindings(lab.start(["doctor", "-o", "json"]), exitCode);
 }
 
 /** Returns the sorted codes without `SL-DOCTOR-`. */
-function codes(found: readonly Told[]): string[] {
+function listCodes(found: readonly ReportedFinding[]): string[] {
   return found.map(({ code }) => code.replace("SL-DOCTOR-", "")).sort();
 }
 
 /** Waits until the doctor finds exactly these codes, in any order. */
-async function untilFound(lab: ClusterHome, wanted: string): Promise<Told[]> {
+async function waitForFinding(lab: ClusterHome, wanted: string): Promise<ReportedFinding[]> {
   const list = wanted.split(" ").sort().join(" ");
   let last = "";
   return eventually(
     async () => {
-      const found = await findings(lab);
-      last = codes(found).join(" ");
+      const found = await fetchFindings(lab);
+      last = listCodes(found).join(" ");
       return last === list ? found : undefined;
     },
     timeouts.cluster,
@@ -150,7 +153,7 @@ async function untilFound(lab: ClusterHome, wanted: string): Promise<Told[]> {
 }
 
 /** Changes a file until the end of the scope. */
-async function replaced(file: string, change: (text: string) => string): Promise<AsyncDisposable> {
+async function replaceTemporarily(file: string, change: (text: string) => string): Promise<AsyncDisposable> {
   const text = await readFile(file, "utf8");
   await writeFile(file, change(text));
   return { [Symbol.asyncDispose]: () => writeFile(file, text) };

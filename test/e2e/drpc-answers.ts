@@ -3,18 +3,18 @@ import { connectThrift } from "../../src/rpc/index.ts";
 import { DistributedRPCInvocations } from "../../src/wire/thrift/index.ts";
 import { runtime } from "./zookeeper-process.ts";
 
-export interface Answering extends AsyncDisposable {
+export interface Responder extends AsyncDisposable {
   /** Breaks the connection together with its calls. The next one is made at once. */
-  breakOff(): Promise<void>;
+  disconnect(): Promise<void>;
 }
 
 const retryMs = 20;
 
-export function answerCalls(
+export function startResponder(
   invocationsPort: number,
   functionName: string,
   resultOf: (args: string) => string,
-): Answering {
+): Responder {
   const over = new AbortController();
   let current: { close(): Promise<void> } | null = null;
   const serve = async (): Promise<void> => {
@@ -24,7 +24,7 @@ export function answerCalls(
     const { calls } = connection;
     for (;;) {
       const requests = await calls.fetchRequests({ functionName, max: 1024, waitMs: 30_000 });
-      for (const results of batches(
+      for (const results of toBatches(
         requests.map(({ request_id, func_args }) => ({ request_id, result: resultOf(func_args) })),
       ))
         calls.results({ results }).catch(() => {});
@@ -38,7 +38,7 @@ export function answerCalls(
   };
   const ended = loop();
   return {
-    breakOff: async () => current?.close(),
+    disconnect: async () => current?.close(),
     async [Symbol.asyncDispose]() {
       over.abort();
       await current?.close();
@@ -48,7 +48,7 @@ export function answerCalls(
 }
 
 /** A long result is sent alone, because messages have a maximum size. */
-function batches<T extends { readonly result: string }>(results: readonly T[]): T[][] {
+function toBatches<T extends { readonly result: string }>(results: readonly T[]): T[][] {
   const long = results.filter(({ result }) => result.length > longResult);
   const short = results.filter(({ result }) => result.length <= longResult);
   return [...(short.length === 0 ? [] : [short]), ...long.map((result) => [result])];

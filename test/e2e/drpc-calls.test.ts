@@ -6,8 +6,14 @@ import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { describe, it } from "node:test";
 import { DRPCClient } from "../../src/client/index.ts";
-import { deadline, freePort, type TemporaryDirectory, temporaryDirectory, timeouts } from "../kit/index.ts";
-import { answerCalls } from "./drpc-answers.ts";
+import {
+  createTemporaryDirectory,
+  findFreePort,
+  type TemporaryDirectory,
+  timeouts,
+  withDeadline,
+} from "../kit/index.ts";
+import { startResponder } from "./drpc-answers.ts";
 import { freePorts, startDRPCProcess } from "./drpc-process.ts";
 import { runtime } from "./zookeeper-process.ts";
 
@@ -21,12 +27,12 @@ const endMs = timeouts.command + callCount * 3;
 const longBytes = 1_000_000;
 
 /** A value that only this call can have. It shows when a call gets another call's answer. */
-function digest(args: string): string {
+function computeDigest(args: string): string {
   return createHash("sha1").update(args).digest("hex");
 }
 
 /** Among a million calls, some are long, some are empty, and some have other scripts. */
-function argsOf(number: number): string {
+function buildArgs(number: number): string {
   if (number % 20_011 === 7) return `${number}${"x".repeat(longBytes - 20)}`;
   if (number % 997 === 0) return "";
   return number % 3 === 0 ? `${number} größe-字-😀` : `${number}`;
@@ -34,16 +40,16 @@ function argsOf(number: number): string {
 
 describe("DRPC calls", () => {
   it("each get their own result while servers are killed and topologies disconnect", async (context) => {
-    await using folder = await temporaryDirectory();
-    const servers = await Promise.all([serverOf(folder), serverOf(folder)]);
+    await using folder = await createTemporaryDirectory();
+    const servers = await Promise.all([createServer(folder), createServer(folder)]);
     await using _all = {
       [Symbol.asyncDispose]: async () => void (await Promise.all(servers.map((each) => each.stop()))),
     };
-    await using answers = answerersOf(servers.map(({ invocationsPort }) => invocationsPort));
+    await using answers = startResponders(servers.map(({ invocationsPort }) => invocationsPort));
     const addresses = servers.map(({ port }) => ({ host: "127.0.0.1", port }));
     let [next, kills] = [0, 0];
     let troubles = Promise.resolve();
-    const trouble = (number: number): void => {
+    const injectFault = (number: number): void => {
       if (number % callsBetweenBreaks === callsBetweenBreaks - 1)
         troubles = troubles.then(() => answers.breakOne(number));
       if (number % callsBetweenKills !== callsBetweenKills / 2) return;
@@ -53,19 +59,19 @@ describe("DRPC calls", () => {
     const run = async (): Promise<void> => {
       await using client = new DRPCClient(addresses, 3772, { runtime, timeoutMs: endMs });
       for (let number = next++; number < callCount; number = next++) {
-        trouble(number);
-        const args = argsOf(number);
-        assert.equal(await client.execute(functionName, args), digest(args), `call ${number}`);
+        injectFault(number);
+        const args = buildArgs(number);
+        assert.equal(await client.execute(functionName, args), computeDigest(args), `call ${number}`);
       }
     };
-    await deadline(Promise.all(Array.from({ length: clientCount }, run)), endMs, `${callCount} calls`);
+    await withDeadline(Promise.all(Array.from({ length: clientCount }, run)), endMs, `${callCount} calls`);
     await troubles;
     assert.ok(kills > 0);
     context.diagnostic(`${callCount} calls, each with its own answer; a server was killed ${kills} times`);
   });
 
   it("queue up to 10,000 at once, and are all answered when a topology connects", async () => {
-    await using folder = await temporaryDirectory();
+    await using folder = await createTemporaryDirectory();
     await using child = startDRPCProcess(folder, freePorts);
     const { port, invocationsPort } = await child.ports;
     const clients = Array.from({ length: 20 }, () => new DRPCClient("127.0.0.1", port, { runtime }));
@@ -74,26 +80,30 @@ describe("DRPC calls", () => {
     };
     const calls = Array.from({ length: 10_000 }, (_, number) =>
       clients[number % clients.length]!.execute(functionName, `${number}`).then(
-        (result) => result === digest(`${number}`),
+        (result) => result === computeDigest(`${number}`),
       ),
     );
     // When a client's later probe is answered, all its earlier calls are waiting at the server.
-    await using probe = answerCalls(invocationsPort, "probe", (args) => args);
-    await deadline(Promise.all(clients.map((client) => client.execute("probe", "x"))), timeouts.command, "the probes");
-    await using answers = answerCalls(invocationsPort, functionName, digest);
-    const right = await deadline(Promise.all(calls), timeouts.command, "ten thousand calls");
+    await using probe = startResponder(invocationsPort, "probe", (args) => args);
+    await withDeadline(
+      Promise.all(clients.map((client) => client.execute("probe", "x"))),
+      timeouts.command,
+      "the probes",
+    );
+    await using answers = startResponder(invocationsPort, functionName, computeDigest);
+    const right = await withDeadline(Promise.all(calls), timeouts.command, "ten thousand calls");
     assert.equal(right.filter(Boolean).length, 10_000);
     assert.ok(probe !== answers);
   });
 
   it("carry args and results of a million bytes", async () => {
-    await using folder = await temporaryDirectory();
+    await using folder = await createTemporaryDirectory();
     await using child = startDRPCProcess(folder, freePorts);
     const { port, invocationsPort } = await child.ports;
     await using client = new DRPCClient("127.0.0.1", port, { runtime });
-    await using _answers = answerCalls(invocationsPort, "turned", (args) => `${args.slice(1)}${args[0]}`);
+    await using _answers = startResponder(invocationsPort, "turned", (args) => `${args.slice(1)}${args[0]}`);
     const args = Array.from({ length: 8 }, (_, number) => `${number}${"é".repeat(longBytes / 2 - 10)}`);
-    const results = await deadline(
+    const results = await withDeadline(
       Promise.all(args.map((each) => client.execute("turned", each))),
       timeouts.command,
       "long calls",
@@ -103,8 +113,8 @@ describe("DRPC calls", () => {
 });
 
 /** The server keeps its ports over restarts. */
-async function serverOf(folder: TemporaryDirectory) {
-  const [port, invocationsPort] = [await freePort(), await freePort()];
+async function createServer(folder: TemporaryDirectory) {
+  const [port, invocationsPort] = [await findFreePort(), await findFreePort()];
   const conf = [`drpc.port=${port}`, `drpc.invocations.port=${invocationsPort}`, "drpc.http.port=-1"];
   let child = startDRPCProcess(folder, conf);
   await child.ports;
@@ -121,10 +131,10 @@ async function serverOf(folder: TemporaryDirectory) {
 }
 
 /** Two topologies for each server. */
-function answerersOf(ports: readonly number[]) {
-  const all = [...ports, ...ports].map((port) => answerCalls(port, functionName, digest));
+function startResponders(ports: readonly number[]) {
+  const all = [...ports, ...ports].map((port) => startResponder(port, functionName, computeDigest));
   return {
-    breakOne: (number: number) => all[number % all.length]!.breakOff(),
+    breakOne: (number: number) => all[number % all.length]!.disconnect(),
     async [Symbol.asyncDispose](): Promise<void> {
       await Promise.all(all.map((each) => each[Symbol.asyncDispose]()));
     },

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { describe, it } from "node:test";
 import { DRPCClient } from "../../src/client/index.ts";
 import { assertEvery, eventually, repositoryRoot, startStormLab, timeouts } from "../kit/index.ts";
-import { type ClusterHome, clusterHome } from "./cluster-processes.ts";
+import { type ClusterHome, createClusterHome } from "./cluster-processes.ts";
 
 const driver = join(repositoryRoot, "labs", "drpc", "solution", "exclamation.ts");
 const reach = join(repositoryRoot, "labs", "drpc", "solution", "reach-topology.ts");
@@ -20,7 +20,7 @@ describe("the exclamation lab without a cluster", () => {
   });
 
   it("fails with SL-PROGRAM-RAN-ITSELF when it is submitted without a name", async () => {
-    await using lab = await clusterHome();
+    await using lab = await createClusterHome();
     await lab.up();
     assert.match(await lab.run(["submit", driver], 2), /SL-PROGRAM-RAN-ITSELF/);
   });
@@ -28,7 +28,7 @@ describe("the exclamation lab without a cluster", () => {
 
 describe("the DRPC labs on a cluster", () => {
   it("answer calls, and return no wrong result while their workers and the DRPC server are killed", async () => {
-    await using lab = await clusterHome();
+    await using lab = await createClusterHome();
     await lab.up();
     // A call that is lost with a worker fails within twice this time.
     await lab.run(["submit", "-c", "topology.message.timeout.secs=5", driver, "exclamation-drpc"]);
@@ -37,10 +37,10 @@ describe("the DRPC labs on a cluster", () => {
     assert.equal(await lab.run(["drpc", "call", "exclamation"]), "!\n");
     assert.equal(await lab.run(["drpc", "call", "reach", url]), `${urlReach}\n`);
     assert.equal(await lab.run(["drpc", "call", "reach", "nobody"]), "0\n");
-    const { call, calls, http } = await callers(lab);
+    const { call, calls, http } = await createCallers(lab);
     assert.equal(await (await fetch(`${http}/drpc/exclamation/${encodeURIComponent("你好/")}`)).text(), "你好/!");
     await using _ = calls;
-    const rows = await lab.processes();
+    const rows = await lab.listProcesses();
     const victims = rows.filter(
       ({ role, topology }) => role === "drpc" || topology?.startsWith("exclamation") === true,
     );
@@ -63,8 +63,8 @@ describe("the DRPC labs on a cluster", () => {
 });
 
 /** Makes calls. Each returns its answer, the type of its failure, or the code of its error. */
-async function callers(lab: ClusterHome) {
-  const drpc = (await lab.processes()).find(({ role }) => role === "drpc");
+async function createCallers(lab: ClusterHome) {
+  const drpc = (await lab.listProcesses()).find(({ role }) => role === "drpc");
   const [port = 0, , httpPort = 0] = drpc?.ports ?? [];
   const calls = new DRPCClient("127.0.0.1", port);
   const call = async (args: string): Promise<string> => {

@@ -18,12 +18,14 @@ export const freePorts = ["drpc.port=0", "drpc.invocations.port=0", "drpc.http.p
 
 /** `conf` has the form `key=value`. */
 export function startDRPCProcess(folder: TemporaryDirectory, conf: readonly string[]): DRPCProcess {
-  const words = conf.flatMap((word) => ["-c", word]);
-  const process = startStormLab(["drpc", "--standalone", "-o", "json", ...words], {
+  const args = conf.flatMap((arg) => ["-c", arg]);
+  const process = startStormLab(["drpc", "--standalone", "-o", "json", ...args], {
     env: { NO_COLOR: "1", STORM_LAB_OUTPUT: undefined },
     cwd: folder.path,
   });
-  const ports = process.line(/^{"daemon":"drpc".*$/m, timeouts.command).then(([line]) => JSON.parse(line) as Ports);
+  const ports = process
+    .waitForLine(/^{"daemon":"drpc".*$/m, timeouts.command)
+    .then(([line]) => JSON.parse(line) as Ports);
   ports.catch(() => {});
   return { process, ports, [Symbol.asyncDispose]: () => process[Symbol.asyncDispose]() };
 }

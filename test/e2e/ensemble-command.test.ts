@@ -6,14 +6,14 @@ import { readdir, readFile, stat } from "node:fs/promises";
 import { createServer } from "node:net";
 import { describe, it } from "node:test";
 import {
+  createTemporaryDirectory,
   eventually,
-  freeBlock,
-  listeningSockets,
+  findFreeBlock,
+  findListeningSockets,
   type RunningProcess,
   startProcess,
   startStormLab,
   type TemporaryDirectory,
-  temporaryDirectory,
   timeouts,
 } from "../kit/index.ts";
 
@@ -29,27 +29,27 @@ interface Server {
   readonly dataDir: string;
 }
 
-function ensemble(directory: TemporaryDirectory, ...words: string[]): RunningProcess {
-  return startStormLab(["zookeeper", "ensemble", ...words, "--dir", directory.path], { env: plain });
+function startEnsemble(directory: TemporaryDirectory, ...args: string[]): RunningProcess {
+  return startStormLab(["zookeeper", "ensemble", ...args, "--dir", directory.path], { env: plain });
 }
 
-async function servers(directory: TemporaryDirectory, ...words: string[]): Promise<readonly Server[]> {
-  await using child = ensemble(directory, ...words, "-o", "json");
+async function runForServers(directory: TemporaryDirectory, ...args: string[]): Promise<readonly Server[]> {
+  await using child = startEnsemble(directory, ...args, "-o", "json");
   await child.assertExit(0, timeouts.command);
   return JSON.parse(child.stdout);
 }
 
-function roles(list: readonly Server[]): string[] {
+function listRoles(list: readonly Server[]): string[] {
   return list.map(({ role }) => role).sort();
 }
 
-async function zk(port: number | undefined, ...words: string[]): Promise<string> {
-  await using child = startStormLab(["zk", ...words, "--server", `127.0.0.1:${port}`], { env: plain });
+async function runZk(port: number | undefined, ...args: string[]): Promise<string> {
+  await using child = startStormLab(["zk", ...args, "--server", `127.0.0.1:${port}`], { env: plain });
   await child.assertExit(0, timeouts.command);
   return child.stdout;
 }
 
-function alive(pid: number | null): boolean {
+function isRunning(pid: number | null): boolean {
   if (pid === null) return false;
   try {
     return process.kill(pid, 0);
@@ -58,24 +58,24 @@ function alive(pid: number | null): boolean {
   }
 }
 
-async function gone(list: readonly Server[]): Promise<void> {
+async function waitUntilGone(list: readonly Server[]): Promise<void> {
   await eventually(
-    () => (list.some(({ pid }) => alive(pid)) ? undefined : true),
+    () => (list.some(({ pid }) => isRunning(pid)) ? undefined : true),
     timeouts.command,
     "the servers to be gone",
   );
 }
 
 /** The tests use the same ports, one after the other. */
-const base = String(await freeBlock());
+const base = String(await findFreeBlock());
 const small = ["--tick-time", "500"] as const;
 
 describe("storm-lab zookeeper ensemble", () => {
   it("writes the tutorial's folders, serves in the background, loses and regains a server, keeps its data", async () => {
-    await using directory = await temporaryDirectory();
-    const first = await servers(directory, "--servers", "3", "--port-base", base, "--background", ...small);
+    await using directory = await createTemporaryDirectory();
+    const first = await runForServers(directory, "--servers", "3", "--port-base", base, "--background", ...small);
     try {
-      assert.deepEqual(roles(first), ["follower", "follower", "leader"]);
+      assert.deepEqual(listRoles(first), ["follower", "follower", "leader"]);
       const port = Number(base);
       for (const [index, server] of first.entries()) {
         const id = index + 1;
@@ -83,8 +83,8 @@ describe("storm-lab zookeeper ensemble", () => {
         const { pid, role, ...rest } = server;
         const ports = { client: port + id, quorum: port + 10 + id, election: port + 20 + id };
         assert.deepEqual(rest, { id, dataDir, ...ports }, role);
-        assert.ok(alive(pid));
-        const sockets = listeningSockets(pid ?? 0);
+        assert.ok(isRunning(pid));
+        const sockets = findListeningSockets(pid ?? 0);
         assert.deepEqual(
           sockets.filter(({ isLoopback }) => !isLoopback),
           [],
@@ -100,111 +100,118 @@ describe("storm-lab zookeeper ensemble", () => {
         assert.ok(config.includes(`\nclientPort=${server.client}\n`));
         assert.deepEqual(await readdir(directory.join("zk-data", `800${id}`)), ["data", "log"]);
       }
-      await zk(first[0]?.client, "create", "/kept", "over everything");
-      const stopped = await servers(directory, "stop", "3");
+      await runZk(first[0]?.client, "create", "/kept", "over everything");
+      const stopped = await runForServers(directory, "stop", "3");
       assert.deepEqual([stopped[2]?.role, stopped[2]?.pid], ["stopped", null]);
-      assert.deepEqual(roles(await servers(directory, "start", "3")), ["follower", "follower", "leader"]);
-      assert.equal(await zk(first[2]?.client, "get", "/kept"), "over everything\n");
-      const down = await servers(directory, "stop");
-      assert.deepEqual(roles(down), ["stopped", "stopped", "stopped"]);
-      await gone(first);
-      const again = await servers(directory, "--servers", "3", "--port-base", base, "--background");
-      assert.deepEqual(roles(again), ["follower", "follower", "leader"]);
-      assert.equal(await zk(again[0]?.client, "get", "/kept"), "over everything\n");
-      assert.deepEqual(await servers(directory, "status"), again);
+      assert.deepEqual(listRoles(await runForServers(directory, "start", "3")), ["follower", "follower", "leader"]);
+      assert.equal(await runZk(first[2]?.client, "get", "/kept"), "over everything\n");
+      const down = await runForServers(directory, "stop");
+      assert.deepEqual(listRoles(down), ["stopped", "stopped", "stopped"]);
+      await waitUntilGone(first);
+      const again = await runForServers(directory, "--servers", "3", "--port-base", base, "--background");
+      assert.deepEqual(listRoles(again), ["follower", "follower", "leader"]);
+      assert.equal(await runZk(again[0]?.client, "get", "/kept"), "over everything\n");
+      assert.deepEqual(await runForServers(directory, "status"), again);
     } finally {
-      await servers(directory, "stop");
+      await runForServers(directory, "stop");
     }
   });
 
   it("runs in the foreground, prints role changes, and stops its servers on Ctrl-C", async () => {
-    await using directory = await temporaryDirectory();
-    const words = ["--servers", "3", "--port-base", base, ...small];
-    await using front = ensemble(directory, ...words);
-    await front.line(/^server \d leads/, timeouts.command);
-    await front.line(/^Ctrl-C stops the servers$/, timeouts.command);
-    const running = await servers(directory, "status");
+    await using directory = await createTemporaryDirectory();
+    const args = ["--servers", "3", "--port-base", base, ...small];
+    await using front = startEnsemble(directory, ...args);
+    await front.waitForLine(/^server \d leads/, timeouts.command);
+    await front.waitForLine(/^Ctrl-C stops the servers$/, timeouts.command);
+    const running = await runForServers(directory, "status");
     const leader = running.find(({ role }) => role === "leader");
-    await servers(directory, "stop", String(leader?.id));
-    await front.line(new RegExp(`^server ${leader?.id} is stopped`), timeouts.command);
+    await runForServers(directory, "stop", String(leader?.id));
+    await front.waitForLine(new RegExp(`^server ${leader?.id} is stopped`), timeouts.command);
     const next = await eventually(
-      async () => (await servers(directory, "status")).find(({ role }) => role === "leader"),
+      async () => (await runForServers(directory, "status")).find(({ role }) => role === "leader"),
       timeouts.command,
       "another leader",
     );
-    await front.line(new RegExp(`^server ${next.id} leads`), timeouts.command);
+    await front.waitForLine(new RegExp(`^server ${next.id} leads`), timeouts.command);
     front.signal("SIGINT");
     await front.assertExit(130, timeouts.command);
-    await gone(running);
+    await waitUntilGone(running);
   });
 
   it("leaves no server running when it is killed in the foreground", async () => {
-    await using directory = await temporaryDirectory();
-    await using front = ensemble(directory, "--servers", "1", "--port-base", base, ...small);
-    await front.line(/^server 1 stands alone/, timeouts.command);
-    const running = await servers(directory, "status");
+    await using directory = await createTemporaryDirectory();
+    await using front = startEnsemble(directory, "--servers", "1", "--port-base", base, ...small);
+    await front.waitForLine(/^server 1 stands alone/, timeouts.command);
+    const running = await runForServers(directory, "status");
     await front.kill();
-    await gone(running);
+    await waitUntilGone(running);
   });
 
   it("writes a zkServer.sh that starts, shows and stops its server alone", async () => {
-    await using directory = await temporaryDirectory();
-    await servers(directory, "--servers", "1", "--port-base", base, "--background", ...small);
-    await servers(directory, "stop");
+    await using directory = await createTemporaryDirectory();
+    await runForServers(directory, "--servers", "1", "--port-base", base, "--background", ...small);
+    await runForServers(directory, "stop");
     const script = directory.join("zk-cluster", "8001", "bin", "zkServer.sh");
     assert.equal((await stat(script)).mode & 0o111, 0o111);
-    const said = async (word: string, code: number): Promise<string> => {
-      await using child = startProcess(script, [word], { cwd: "/" });
+    const runForOutput = async (subcommand: string, code: number): Promise<string> => {
+      await using child = startProcess(script, [subcommand], { cwd: "/" });
       await child.assertExit(code, timeouts.command);
       return child.stdout;
     };
     try {
-      assert.match(await said("status", 1), /Error contacting service\. It is probably not running\./);
-      assert.match(await said("start", 0), /Starting zookeeper \.\.\. STARTED/);
-      assert.match(await said("start", 1), /already running as process \d+/);
-      const isKnown = async () => roles(await servers(directory, "status")).join() === "standalone" || undefined;
+      assert.match(await runForOutput("status", 1), /Error contacting service\. It is probably not running\./);
+      assert.match(await runForOutput("start", 0), /Starting zookeeper \.\.\. STARTED/);
+      assert.match(await runForOutput("start", 1), /already running as process \d+/);
+      const isKnown = async () =>
+        listRoles(await runForServers(directory, "status")).join() === "standalone" || undefined;
       await eventually(isKnown, timeouts.command, "the command to know that it serves");
-      assert.match(await said("status", 0), /Mode: standalone/);
-      assert.match(await said("start-foreground", 1), /already running as process \d+/);
-      assert.match(await said("stop", 0), /Stopping zookeeper \.\.\. STOPPED/);
+      assert.match(await runForOutput("status", 0), /Mode: standalone/);
+      assert.match(await runForOutput("start-foreground", 1), /already running as process \d+/);
+      assert.match(await runForOutput("stop", 0), /Stopping zookeeper \.\.\. STOPPED/);
       await using front = startProcess(script, ["start-foreground"], { cwd: "/" });
-      await front.line(/^zookeeper serves clients/, timeouts.command);
-      assert.deepEqual(roles(await servers(directory, "status")), ["standalone"]);
-      await servers(directory, "stop");
+      await front.waitForLine(/^zookeeper serves clients/, timeouts.command);
+      assert.deepEqual(listRoles(await runForServers(directory, "status")), ["standalone"]);
+      await runForServers(directory, "stop");
       await front.assertExit(143, timeouts.command);
-      assert.match(await said("stop", 0), /no zookeeper to stop/);
+      assert.match(await runForOutput("stop", 0), /no zookeeper to stop/);
     } finally {
-      await servers(directory, "stop");
+      await runForServers(directory, "stop");
     }
-    assert.deepEqual(roles(await servers(directory, "status")), ["stopped"]);
+    assert.deepEqual(listRoles(await runForServers(directory, "status")), ["stopped"]);
   });
 
   it("rejects invalid args, busy ports and a missing or existing ensemble with a three-line error", async () => {
-    await using directory = await temporaryDirectory();
-    const refused = async (code: number, pattern: RegExp, ...words: string[]): Promise<void> => {
-      await using child = ensemble(directory, ...words);
+    await using directory = await createTemporaryDirectory();
+    const expectRefused = async (code: number, pattern: RegExp, ...args: string[]): Promise<void> => {
+      await using child = startEnsemble(directory, ...args);
       await child.assertExit(code, timeouts.command);
       assert.match(child.stderr, pattern);
       assert.equal(child.stderr.trimEnd().split("\n").length, 3, child.stderr);
     };
-    await refused(4, /SL-ZK-ENSEMBLE-NONE/, "status");
-    await refused(4, /SL-ZK-ENSEMBLE-NONE/, "start");
-    await refused(2, /SL-COMMAND-VALUE --servers is "0"/, "--servers", "0");
-    await refused(2, /SL-COMMAND-VALUE --servers is "ten"/, "--servers", "ten");
-    await refused(2, /SL-COMMAND-VALUE --port-base is "80"/, "--port-base", "80");
+    await expectRefused(4, /SL-ZK-ENSEMBLE-NONE/, "status");
+    await expectRefused(4, /SL-ZK-ENSEMBLE-NONE/, "start");
+    await expectRefused(2, /SL-COMMAND-VALUE --servers is "0"/, "--servers", "0");
+    await expectRefused(2, /SL-COMMAND-VALUE --servers is "ten"/, "--servers", "ten");
+    await expectRefused(2, /SL-COMMAND-VALUE --port-base is "80"/, "--port-base", "80");
     const occupier = createServer().listen(Number(base) + 12);
     try {
-      await refused(5, /SL-ZK-PORT-BUSY port \d+ for the quorum of server 2/, "--port-base", base, "--background");
+      await expectRefused(
+        5,
+        /SL-ZK-PORT-BUSY port \d+ for the quorum of server 2/,
+        "--port-base",
+        base,
+        "--background",
+      );
       assert.deepEqual(await readdir(directory.path), [], "nothing was written");
     } finally {
       await new Promise((closed) => occupier.close(closed));
     }
-    await servers(directory, "--servers", "1", "--port-base", base, "--background", ...small);
+    await runForServers(directory, "--servers", "1", "--port-base", base, "--background", ...small);
     try {
-      await refused(5, /SL-ZK-ENSEMBLE-EXISTS/, "--servers", "3", "--port-base", base);
-      await refused(4, /SL-ZK-ENSEMBLE-NONE.*no server 2/, "stop", "2");
+      await expectRefused(5, /SL-ZK-ENSEMBLE-EXISTS/, "--servers", "3", "--port-base", base);
+      await expectRefused(4, /SL-ZK-ENSEMBLE-NONE.*no server 2/, "stop", "2");
     } finally {
-      await servers(directory, "stop");
+      await runForServers(directory, "stop");
     }
   });
 });

@@ -1,5 +1,5 @@
 /** Reads server-sent events like a browser. Source: HTML standard, "Server-sent events". */
-import { deadline, timeouts } from "../kit/index.ts";
+import { timeouts, withDeadline } from "../kit/index.ts";
 
 export interface ServerSentEvent {
   readonly id: string;
@@ -31,18 +31,18 @@ export class EventReader implements AsyncDisposable {
   }
 
   /** Resolves with the first event of this kind that `holds` accepts. It may have come already. */
-  until(event: string, holds: (data: ServerSentEvent["data"]) => boolean = () => true): Promise<ServerSentEvent> {
+  waitFor(event: string, holds: (data: ServerSentEvent["data"]) => boolean = () => true): Promise<ServerSentEvent> {
     const found = new Promise<ServerSentEvent>((resolve) => {
-      const look = (): void => {
+      const check = (): void => {
         const match = this.all.find((each) => each.event === event && holds(each.data));
         if (match === undefined) return;
-        this.#waiting.delete(look);
+        this.#waiting.delete(check);
         resolve(match);
       };
-      this.#waiting.add(look);
-      look();
+      this.#waiting.add(check);
+      check();
     });
-    return deadline(found, timeouts.command, `the event ${event}`);
+    return withDeadline(found, timeouts.command, `the event ${event}`);
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
@@ -55,12 +55,12 @@ export class EventReader implements AsyncDisposable {
     for await (const piece of body.pipeThrough(new TextDecoderStream())) {
       const blocks = `${text}${piece}`.split("\n\n");
       text = blocks.pop() ?? "";
-      for (const block of blocks) this.#block(block);
+      for (const block of blocks) this.#parseBlock(block);
       for (const look of this.#waiting) look();
     }
   }
 
-  #block(block: string): void {
+  #parseBlock(block: string): void {
     const fields = new Map(block.split("\n").map((line) => [line.replace(/:.*/, ""), line.replace(/^[^:]*: ?/, "")]));
     const data = fields.get("data");
     if (data === undefined) return;

@@ -7,13 +7,15 @@ const withBuilder = (wire: string) => `const builder = new lab.TopologyBuilder()
   builder.setBolt("broken", new Broken()).shuffleGrouping("lines");
   ${wire};
   const topology = builder.createTopology();`;
-const beside = (bolt: string) => withBuilder(`builder.setBolt("other", ${bolt}).shuffleGrouping("lines")`);
+const withOtherBolt = (bolt: string) => withBuilder(`builder.setBolt("other", ${bolt}).shuffleGrouping("lines")`);
 
 const topologies: Readonly<Record<string, string>> = {
   FileSpout: withBuilder(""),
-  SqliteInsertBolt: beside('new lab.SqliteInsertBolt("sqlite:" + process.cwd() + "/lines.db").withTableName("lines")'),
-  BaseStatefulBolt: beside("new Stateful()"),
-  BaseWindowedBolt: beside("new Windowed().withTumblingWindow(lab.Duration.seconds(10))"),
+  SqliteInsertBolt: withOtherBolt(
+    'new lab.SqliteInsertBolt("sqlite:" + process.cwd() + "/lines.db").withTableName("lines")',
+  ),
+  BaseStatefulBolt: withOtherBolt("new Stateful()"),
+  BaseWindowedBolt: withOtherBolt("new Windowed().withTumblingWindow(lab.Duration.seconds(10))"),
   FileBatchSpout: `const streams = new trident.TridentTopology();
   streams.newStream("lines", new trident.FileBatchSpout("access.log")).each(["line"], brokenFunction, ["word"]);
   const topology = streams.build();`,

@@ -1,13 +1,13 @@
 /** Runs a topology in which the user's code throws, and checks that `storm-lab local` reports that error. */
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
-import { startStormLab, temporaryDirectory, timeouts } from "../kit/index.ts";
+import { createTemporaryDirectory, startStormLab, timeouts } from "../kit/index.ts";
 
 const refused = 11;
 
 /** `body` is code that defines `topology`. It can use the classes of the file below, and access.log. */
 export async function assertFirstError(body: string): Promise<void> {
-  await using directory = await temporaryDirectory();
+  await using directory = await createTemporaryDirectory();
   await writeFile(directory.join("access.log"), "a\n");
   await writeFile(
     directory.join("topology.mjs"),

@@ -1,9 +1,9 @@
 /** Checks that an author's call that never returns is named, in a local run and on a cluster. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { eventually, temporaryDirectory, timeouts } from "../kit/index.ts";
-import { clusterHome } from "./cluster-processes.ts";
-import { assertThreeLines, startLocal, topologyFile } from "./local-runs.ts";
+import { createTemporaryDirectory, eventually, timeouts } from "../kit/index.ts";
+import { createClusterHome } from "./cluster-processes.ts";
+import { assertThreeLines, startLocal, writeTopologyFile } from "./local-runs.ts";
 
 const bolt = "execute() { while (true) {} }";
 const named = /component "b" \(task \d\) has been in execute for \d+ s/;
@@ -11,9 +11,9 @@ const line = /at Bolt\.execute \(.*topology\.mjs:18:/;
 
 describe("an infinite loop in a bolt", () => {
   it("is reported with its line by a local run, and Ctrl-C ends the run", async () => {
-    await using directory = await temporaryDirectory();
-    await using run = startLocal([await topologyFile(directory, { bolt })]);
-    await run.line(line, timeouts.command);
+    await using directory = await createTemporaryDirectory();
+    await using run = startLocal([await writeTopologyFile(directory, { bolt })]);
+    await run.waitForLine(line, timeouts.command);
     assert.match(run.stderr, named);
     run.signal("SIGINT");
     assert.equal((await run.exit(timeouts.command)).signal, "SIGINT");
@@ -21,9 +21,9 @@ describe("an infinite loop in a bolt", () => {
 
   for (const threads of [1, 3]) {
     it(`fails a local run with ${threads} thread(s) after the hang timeout`, async () => {
-      await using directory = await temporaryDirectory();
+      await using directory = await createTemporaryDirectory();
       const conf = `{ "storm-lab.worker.threads": ${threads}, "storm-lab.executor.hang.secs": 1 }`;
-      await using run = startLocal([await topologyFile(directory, { bolt, conf })]);
+      await using run = startLocal([await writeTopologyFile(directory, { bolt, conf })]);
       await run.assertExit(11, timeouts.command);
       assertThreeLines(run.stderr, "SL-EXECUTOR-HANGS");
       assert.match(run.stderr, named);
@@ -33,24 +33,24 @@ describe("an infinite loop in a bolt", () => {
   }
 
   it("is reported as its component's error on a cluster, and restarts its worker after the hang timeout", async () => {
-    await using lab = await clusterHome();
+    await using lab = await createClusterHome();
     await lab.up();
     // A busy machine may leave the loop so little time that the supervisor takes its worker for dead.
     const conf = '{ "topology.worker.timeout.secs": 120 }';
-    await lab.run(["submit", await topologyFile(lab.directory, { bolt, conf })]);
+    await lab.run(["submit", await writeTopologyFile(lab.directory, { bolt, conf })]);
     await using log = lab.start(["logs", "-f", "-n", "1000"]);
-    await log.line(named, timeouts.cluster);
-    const errorOfBolt = async (): Promise<string | undefined> =>
+    await log.waitForLine(named, timeouts.cluster);
+    const fetchBoltError = async (): Promise<string | undefined> =>
       JSON.parse(await lab.run(["get-errors", "test"]))["Comp-Errors"].b;
-    assert.match(await eventually(errorOfBolt, timeouts.command, "the bolt's error"), line);
+    assert.match(await eventually(fetchBoltError, timeouts.command, "the bolt's error"), line);
     assert.match(await lab.run(["status"]), named);
     await lab.run(["kill", "test", "-w", "0"]);
     const limited = conf.replace("}", ', "storm-lab.executor.hang.secs": 2 }');
-    await lab.run(["submit", await topologyFile(lab.directory, { bolt, conf: limited }), "--name", "limited"]);
-    const restarted = async () =>
+    await lab.run(["submit", await writeTopologyFile(lab.directory, { bolt, conf: limited }), "--name", "limited"]);
+    const checkRestarted = async () =>
       /Worker died: component "b".*Launching worker/s.test(await lab.run(["logs", "limited", "-n", "1000"]));
-    await log.line(/Halting process: Worker died: component "b"/, timeouts.command);
-    await eventually(async () => (await restarted()) || undefined, timeouts.command, "the worker's next start");
+    await log.waitForLine(/Halting process: Worker died: component "b"/, timeouts.command);
+    await eventually(async () => (await checkRestarted()) || undefined, timeouts.command, "the worker's next start");
     assert.match(JSON.parse(await lab.run(["get-errors", "limited"]))["Comp-Errors"].b, line);
   });
 });

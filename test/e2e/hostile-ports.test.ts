@@ -9,11 +9,11 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { pause, SeededRandom } from "../../src/base/index.ts";
 import { DRPCClient } from "../../src/client/index.ts";
-import { repositoryRoot, seeds, timeouts } from "../kit/index.ts";
-import { accountOf } from "../kit/recorded-word-count/account.ts";
+import { generateSeeds, repositoryRoot, timeouts } from "../kit/index.ts";
+import { readAccount } from "../kit/recorded-word-count/account.ts";
 import { Acked } from "../kit/recorded-word-count/acked.ts";
-import { clusterHome, type ListedProcess } from "./cluster-processes.ts";
-import { deeds, visit } from "./strangers.ts";
+import { createClusterHome, type ListedProcess } from "./cluster-processes.ts";
+import { attacks, visit } from "./strangers.ts";
 import { runtime } from "./zookeeper-process.ts";
 
 const seconds = Number(process.env.STORM_LAB_HOSTILE_SECONDS ?? 8);
@@ -36,7 +36,7 @@ const shortRunMs = 500;
 const topology = join(repositoryRoot, "test", "kit", "recorded-word-count", "topology.ts");
 const exclamation = join(repositoryRoot, "labs", "drpc", "solution", "exclamation.ts");
 
-function residentMiB({ pid }: ListedProcess): number {
+function readResidentMiB({ pid }: ListedProcess): number {
   return Number(/^VmRSS:\s+(\d+)/m.exec(readFileSync(`/proc/${pid}/status`, "utf8"))?.[1]) / 1024;
 }
 
@@ -70,8 +70,8 @@ async function callFor(client: DRPCClient, forMs: number): Promise<number> {
 test("a cluster keeps serving, with bounded memory and latency, under hostile traffic on its ports", {
   timeout: seconds * 3000 + timeouts.largeCluster,
 }, async (context) => {
-  const [seed = 1] = seeds({ smoke: 1 });
-  await using lab = await clusterHome();
+  const [seed = 1] = generateSeeds({ smoke: 1 });
+  await using lab = await createClusterHome();
   await lab.up();
   await lab.run(["submit", exclamation, "exclamation-drpc"]);
   const folder = lab.directory.join("records");
@@ -79,25 +79,25 @@ test("a cluster keeps serving, with bounded memory and latency, under hostile tr
   await lab.run(["submit", topology, "--folder", folder, "--sentences", `${sentences}`, "--rate", `${perSecond}`]);
   const acked = new Acked(folder);
   await acked.reach(1, "a first sentence to be acked");
-  const before = await lab.processes();
+  const before = await lab.listProcesses();
   const drpc = before.find(({ role }) => role === "drpc");
   await using client = new DRPCClient("127.0.0.1", drpc?.ports[0] ?? 0, { runtime, timeoutMs: timeouts.response });
   await callFor(client, 2000);
   const quietMs = await callFor(client, quietSeconds * 1000);
-  const memory = new Map(before.map((row) => [row.id, residentMiB(row)]));
+  const memory = new Map(before.map((row) => [row.id, readResidentMiB(row)]));
 
   const ports = await openPorts(before.flatMap((row) => row.ports));
-  const visits = new Map<string, number>(deeds.map((deed) => [deed, 0]));
+  const visits = new Map<string, number>(attacks.map((attack) => [attack, 0]));
   const over = new AbortController();
-  const stranger = async (number: number): Promise<void> => {
+  const runAttacker = async (number: number): Promise<void> => {
     const random = new SeededRandom(seed, `stranger ${number}`);
     while (!over.signal.aborted) {
-      const deed = await visit(ports[random.below(ports.length)] ?? 0, random);
-      visits.set(deed, (visits.get(deed) ?? 0) + 1);
+      const attack = await visit(ports[random.below(ports.length)] ?? 0, random);
+      visits.set(attack, (visits.get(attack) ?? 0) + 1);
       await pause(runtime.timers, random.below(2 * visitEveryMs), over.signal);
     }
   };
-  const visiting = Promise.all(Array.from({ length: strangers }, (_, number) => stranger(number)));
+  const visiting = Promise.all(Array.from({ length: strangers }, (_, number) => runAttacker(number)));
   // An error is reported below, where the promise is awaited.
   visiting.catch(() => {});
   const hostileMs = await callFor(client, seconds * 1000);
@@ -105,16 +105,16 @@ test("a cluster keeps serving, with bounded memory and latency, under hostile tr
   await visiting;
 
   await acked.reach(sentences, `all ${sentences} sentences to be acked (seed ${seed})`);
-  const { words, surplus } = await accountOf(folder, sentences);
-  const after = await lab.processes();
+  const { words, surplus } = await readAccount(folder, sentences);
+  const after = await lab.listProcesses();
   assert.deepEqual(
     after.map(({ id, pid }) => [id, pid]),
     before.map(({ id, pid }) => [id, pid]),
     "every process lives on",
   );
-  const grown = after.map((row) => [row.id, Math.round(residentMiB(row) - (memory.get(row.id) ?? 0))] as const);
+  const grown = after.map((row) => [row.id, Math.round(readResidentMiB(row) - (memory.get(row.id) ?? 0))] as const);
   const [most, mostMiB] = grown.reduce((a, b) => (b[1] > a[1] ? b : a));
-  const came = [...visits].map(([deed, count]) => `${count} × ${deed}`).join(", ");
+  const came = [...visits].map(([attack, count]) => `${count} × ${attack}`).join(", ");
   context.diagnostic(`seed ${seed}, ${ports.length} ports, ${came}`);
   context.diagnostic(
     `p99 of a call ${quietMs.toFixed(1)} ms, under visits ${hostileMs.toFixed(1)} ms; ${words} words counted, ${surplus} twice; ` +

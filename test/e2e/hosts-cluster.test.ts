@@ -4,37 +4,37 @@ import { chmod, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, it } from "node:test";
 import {
-  engineThere,
+  createSite,
   HostPool,
   loadCluster,
-  type Place,
+  loadSiteForRemoval,
+  type ProvisionContext,
   parseClusterFile,
   prepareUp,
-  siteOf,
-  siteToRemove,
+  readDeployedEngine,
 } from "../../provision/index.ts";
-import { realRuntime } from "../../src/base/index.ts";
+import { createRealRuntime } from "../../src/base/index.ts";
 import { examineParts } from "../../src/doctor/index.ts";
-import { repositoryRoot, startStormLab, temporaryDirectory, timeouts } from "../kit/index.ts";
+import { createTemporaryDirectory, repositoryRoot, startStormLab, timeouts } from "../kit/index.ts";
 import { LocalHost } from "../kit/local-hosts.ts";
 
 /** Makes three hosts, and the machine that manages them. */
-async function threeHosts() {
-  const directory = await temporaryDirectory();
+async function createThreeHosts() {
+  const directory = await createTemporaryDirectory();
   const program = directory.join("storm-lab");
   const launcher = join(repositoryRoot, "bin", "storm-lab.mjs");
   await writeFile(program, `#!/bin/sh\nexec '${process.execPath}' '${launcher}' "$@"\n`);
   await chmod(program, 0o755);
   const hosts = [1, 2, 3].map((number) => new LocalHost(number, directory.path));
-  const runtime = realRuntime({ name: "steering", level: "error", self: { command: ["storm-lab"] } });
+  const runtime = createRealRuntime({ name: "steering", level: "error", self: { command: ["storm-lab"] } });
   const access = { runtime, environment: {}, localUser: { name: "me", home: directory.path } };
   const nobody = { askSecret: async () => null, acceptHostKey: async () => false };
-  const place: Place = {
+  const context: ProvisionContext = {
     runtime,
     home: directory.join("steering"),
     program: ["storm-lab"],
     executable: program,
-    hosts: new HostPool({ ...access, ...nobody }, (_spec, number) => (hosts[number - 1] as LocalHost).reached()),
+    hosts: new HostPool({ ...access, ...nobody }, (_spec, number) => (hosts[number - 1] as LocalHost).open()),
     portHolder: () => Promise.resolve(null),
   };
   const home = hosts[0]?.home ?? "";
@@ -42,8 +42,8 @@ async function threeHosts() {
     const addresses = order.map(({ address }) => `\n  - { host: ${address}, port: ${port} }`).join("");
     const text = `name: three\ntarget: ssh\nports: 21600\nhosts:${addresses}\nhome: ${at}\n${changes}`;
     const done: string[] = [];
-    const prepared = await prepareUp(place, await parseClusterFile(text, "cluster.yaml"), text);
-    await siteOf(place, prepared.layout).applyUp(prepared, {
+    const prepared = await prepareUp(context, await parseClusterFile(text, "cluster.yaml"), text);
+    await createSite(context, prepared.layout).applyUp(prepared, {
       onStep: (step) => !["begin", "going"].includes(step.state) && !step.files && done.push(step.text.en),
       interrupted: new AbortController().signal,
       retain: false,
@@ -51,18 +51,18 @@ async function threeHosts() {
     return done;
   };
   const down = async (forget = false) => {
-    const site = await siteToRemove(place, "three");
+    const site = await loadSiteForRemoval(context, "three");
     await site.applyDown(await site.planDown(false), { onStep: () => {}, forget });
   };
-  const rows = async () => siteOf(place, await loadCluster(place, "three")).list();
-  return { directory, hosts, place, up, down, rows };
+  const listRows = async () => createSite(context, await loadCluster(context, "three")).list();
+  return { directory, hosts, context, up, down, rows: listRows };
 }
 
-const why = LocalHost.whyNot();
+const why = LocalHost.findSkipReason();
 
 describe("a cluster on three hosts", { skip: why ?? false }, () => {
   it("starts, is repaired by up, runs a topology, and is removed, even from a host that was off", async () => {
-    const { directory, hosts, place, up, down, rows } = await threeHosts();
+    const { directory, hosts, context, up, down, rows } = await createThreeHosts();
     try {
       const first = await up();
       for (const { name, home } of hosts) assert.ok(first.includes(`${name}: put storm-lab at ${home}/bin/storm-lab`));
@@ -83,11 +83,14 @@ describe("a cluster on three hosts", { skip: why ?? false }, () => {
       // These are the same hosts, although they are reached in another way.
       assert.doesNotMatch((await up("", { port: 2222 })).join("\n"), /stop|start|remove/);
 
-      const layout = await loadCluster(place, "three");
+      const layout = await loadCluster(context, "three");
       const second = (await rows()).filter(({ id }) => id === "supervisor2");
-      await siteOf(place, layout).stop(second);
-      const machine = { addressOf: () => Promise.resolve("127.0.0.1"), freeBytes: () => Promise.resolve(null) };
-      const { findings, files } = await examineParts(place, machine, layout, true);
+      await createSite(context, layout).stop(second);
+      const machine = {
+        resolveAddress: () => Promise.resolve("127.0.0.1"),
+        readFreeBytes: () => Promise.resolve(null),
+      };
+      const { findings, files } = await examineParts(context, machine, layout, true);
       assert.deepEqual(
         findings.map(({ on, code }) => `${on}: ${code}`),
         ["node3: SL-DOCTOR-STOPPED"],
@@ -103,8 +106,8 @@ describe("a cluster on three hosts", { skip: why ?? false }, () => {
       );
       assert.equal((await hosts[1]?.run(["test", "-x", `${layout.folder}/start-all.sh`]))?.code, 0);
 
-      const words = join(repositoryRoot, "labs", "word-count", "solution", "topology.ts");
-      await using submit = startStormLab(["submit", words, "--config", layout.clientYaml]);
+      const topologyPath = join(repositoryRoot, "labs", "word-count", "solution", "topology.ts");
+      await using submit = startStormLab(["submit", topologyPath, "--config", layout.clientYaml]);
       await submit.assertExit(0, timeouts.command);
       assert.ok(
         submit.stdout.includes(`storm-lab list --config ${layout.clientYaml}   storm-lab kill `),
@@ -124,7 +127,7 @@ describe("a cluster on three hosts", { skip: why ?? false }, () => {
       last.isOff = false;
       await down();
       for (const host of hosts) assert.equal((await host.run(["ls", "-A", host.home])).stdout, "", host.name);
-      assert.equal(await place.runtime.fs.stat(`${place.home}/clusters/three`), null);
+      assert.equal(await context.runtime.fs.stat(`${context.home}/clusters/three`), null);
     } finally {
       for (const host of hosts) host.isOff = false;
       await down().catch(() => {});
@@ -133,23 +136,23 @@ describe("a cluster on three hosts", { skip: why ?? false }, () => {
   });
 
   it("can switch to Apache Storm's engine and back to storm-lab's", async () => {
-    const { directory, hosts, place, up, down, rows } = await threeHosts();
+    const { directory, hosts, context, up, down, rows } = await createThreeHosts();
     const small = "zookeeper: { servers: 1 }\nsupervisors: { count: 1 }\n";
     try {
       await up(small);
-      const layout = await loadCluster(place, "three");
+      const layout = await loadCluster(context, "three");
       const script = 'cd "$1" && ls -d storm-local conf/log4j2 2>/dev/null';
-      const ofSupervisor = async () =>
+      const findSupervisorRow = async () =>
         (await hosts[1]?.run(["sh", "-c", script, "sh", `${layout.folder}/node2`]))?.stdout.trim();
-      assert.equal(await ofSupervisor(), "storm-local");
-      await siteOf(place, layout).stop(await rows());
-      await siteOf(place, layout).changeEngine("apache-storm");
-      assert.equal(await ofSupervisor(), "conf/log4j2");
-      assert.equal(await engineThere(place, "three"), "apache-storm");
+      assert.equal(await findSupervisorRow(), "storm-local");
+      await createSite(context, layout).stop(await rows());
+      await createSite(context, layout).changeEngine("apache-storm");
+      assert.equal(await findSupervisorRow(), "conf/log4j2");
+      assert.equal(await readDeployedEngine(context, "three"), "apache-storm");
       await assert.rejects(up(small), { code: "SL-CLUSTER-MOVED", hint: /^storm-lab migrate storm-lab / });
-      await siteOf(place, layout).changeEngine("storm-lab");
+      await createSite(context, layout).changeEngine("storm-lab");
       await up(small);
-      assert.equal(await ofSupervisor(), "storm-local");
+      assert.equal(await findSupervisorRow(), "storm-local");
     } finally {
       await down().catch(() => {});
       await rm(directory.path, { recursive: true, force: true });
@@ -157,7 +160,7 @@ describe("a cluster on three hosts", { skip: why ?? false }, () => {
   });
 
   it("removes its processes and files from a dropped host, even from one that was off", async () => {
-    const { directory, hosts, place, up, down, rows } = await threeHosts();
+    const { directory, hosts, context, up, down, rows } = await createThreeHosts();
     const [, second, third] = hosts;
     assert.ok(second && third);
     const small = "zookeeper: { servers: 1 }\nsupervisors:\n  count: ";
@@ -184,7 +187,7 @@ describe("a cluster on three hosts", { skip: why ?? false }, () => {
 
       second.isOff = true;
       await down(true);
-      assert.equal(await place.runtime.fs.stat(`${place.home}/clusters/three`), null);
+      assert.equal(await context.runtime.fs.stat(`${context.home}/clusters/three`), null);
       second.isOff = false;
       assert.notEqual((await second.run(["ls", "-A", second.home])).stdout, "");
       // Making the cluster again finds what was left behind.

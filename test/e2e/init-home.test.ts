@@ -1,12 +1,12 @@
 /** `init` without questions chooses the folder on the hosts by their users. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { clusterHome } from "./cluster-processes.ts";
+import { createClusterHome } from "./cluster-processes.ts";
 
 const user = "lab";
 
 test("init chooses a home folder that the SSH users of the hosts can create", async () => {
-  await using lab = await clusterHome();
+  await using lab = await createClusterHome();
   for (const [hosts, home] of [
     [`${user}@node1,${user}@node2`, `/home/${user}/storm-lab`],
     [`root@node1,${user}@node2`, `/home/${user}/storm-lab`],

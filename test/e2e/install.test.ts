@@ -7,25 +7,25 @@ import { existsSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import { describe, it } from "node:test";
 import {
-  outputOf,
+  createTemporaryDirectory,
   type RunningProcess,
   repositoryRoot,
   startProcess,
   type TemporaryDirectory,
-  temporaryDirectory,
   timeouts,
+  waitForOutput,
 } from "../kit/index.ts";
-import { topologyFile } from "./local-runs.ts";
+import { writeTopologyFile } from "./local-runs.ts";
 
 const skip =
   process.env.STORM_LAB_INSTALL === "1" ? false : "downloads packages: npm run ci:full, or set STORM_LAB_INSTALL=1";
 
 describe("a fresh clone", { skip }, () => {
   it("runs build, start and test concurrently as its first commands, with install scripts disabled", async () => {
-    await using dir = await freshClone();
-    await using build = npm(dir, ["run", "-s", "build"]);
-    await using start = npm(dir, ["start"]);
-    await using tests = npm(dir, ["test", "--", "test/unit/kit"]);
+    await using dir = await createFreshClone();
+    await using build = startNpm(dir, ["run", "-s", "build"]);
+    await using start = startNpm(dir, ["start"]);
+    await using tests = startNpm(dir, ["test", "--", "test/unit/kit"]);
     await Promise.all([build, start, tests].map((each) => each.assertExit(0, timeouts.job)));
     const installs = (build.stderr + start.stderr + tests.stderr).match(/installing packages/g) ?? [];
     assert.equal(installs.length, 1, "one of them installs, the others wait");
@@ -36,7 +36,7 @@ describe("a fresh clone", { skip }, () => {
 
     await using command = startProcess("npx", ["storm-lab", "version"], {
       cwd: dir.join("clone"),
-      env: oldNodeFirst(),
+      env: buildOldNodeEnv(),
     });
     await command.assertExit(0, timeouts.job);
     assert.match(command.stdout, /^storm-lab \d+\.\d+\.\d+ \(Node v(2[4-9]|[3-9]\d)\./);
@@ -45,30 +45,30 @@ describe("a fresh clone", { skip }, () => {
 
 describe("Node 24.0, the oldest that runs the program itself", { skip }, () => {
   it("runs a topology on several threads", async () => {
-    await using dir = await temporaryDirectory();
+    await using dir = await createTemporaryDirectory();
     const run = (program: string, ...args: string[]) =>
-      outputOf(startProcess(program, args, { cwd: dir.path }), timeouts.job);
+      waitForOutput(startProcess(program, args, { cwd: dir.path }), timeouts.job);
     const archive = await run("npm", "pack", "--silent", `node-linux-${process.arch}@24.0.0`);
     await run("tar", "xzf", archive.trim(), "package/bin/node");
-    const file = await topologyFile(dir, { conf: '{ "storm-lab.worker.threads": 3 }' });
+    const file = await writeTopologyFile(dir, { conf: '{ "storm-lab.worker.threads": 3 }' });
     const launcher = join(repositoryRoot, "bin", "storm-lab.mjs");
     assert.match(await run(dir.join("package/bin/node"), launcher, "local", file, "--output", "json"), /"acked":5/);
   });
 });
 
-async function freshClone(): Promise<TemporaryDirectory> {
-  const dir = await temporaryDirectory();
+async function createFreshClone(): Promise<TemporaryDirectory> {
+  const dir = await createTemporaryDirectory();
   await using clone = startProcess("git", ["clone", "-q", repositoryRoot, dir.join("clone")]);
   await clone.assertExit(0, timeouts.job);
   return dir;
 }
 
-function npm(dir: TemporaryDirectory, args: readonly string[]): RunningProcess {
-  return startProcess("npm", args, { cwd: dir.join("clone"), env: oldNodeFirst() });
+function startNpm(dir: TemporaryDirectory, args: readonly string[]): RunningProcess {
+  return startProcess("npm", args, { cwd: dir.join("clone"), env: buildOldNodeEnv() });
 }
 
 /** Leaves out the folders that npm has put before PATH for this run, and npm's other settings for this checkout. */
-function oldNodeFirst(): Record<string, string | undefined> {
+function buildOldNodeEnv(): Record<string, string | undefined> {
   const own = Object.keys(process.env).filter((name) => name.startsWith("npm_"));
   const path = (process.env.PATH ?? "").split(delimiter).filter((folder) => !folder.includes("node_modules"));
   return {

@@ -4,15 +4,21 @@ import { mkdir, writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
 import { serveThrift } from "../../src/rpc/index.ts";
 import { Nimbus } from "../../src/wire/thrift/index.ts";
-import { eventually, startStormLab, type TemporaryDirectory, temporaryDirectory, timeouts } from "../kit/index.ts";
+import {
+  createTemporaryDirectory,
+  eventually,
+  startStormLab,
+  type TemporaryDirectory,
+  timeouts,
+} from "../kit/index.ts";
 import { nameBehind, type SshServer, startSshServer } from "../kit/ssh-server.ts";
 import { assertThreeLines } from "./local-runs.ts";
 import { runtime } from "./zookeeper-process.ts";
 
 describe("a cluster behind a jump host", () => {
   /** Makes the home folder of a person with such a cluster, which has one host. */
-  async function homeOf(jump: SshServer, node: SshServer, nimbusPort: number): Promise<TemporaryDirectory> {
-    const home = await temporaryDirectory();
+  async function createHome(jump: SshServer, node: SshServer, nimbusPort: number): Promise<TemporaryDirectory> {
+    const home = await createTemporaryDirectory();
     const folder = home.join(".storm-lab", "clusters", "far");
     await mkdir(`${folder}/conf`, { recursive: true });
     await mkdir(home.join(".ssh"));
@@ -39,7 +45,7 @@ describe("a cluster behind a jump host", () => {
     leader.port = nimbus.port;
     await using jump = await startSshServer();
     await using node = await startSshServer();
-    await using home = await homeOf(jump, node, nimbus.port);
+    await using home = await createHome(jump, node, nimbus.port);
     await using list = start(home, "list");
     await list.assertExit(0, timeouts.command);
     assert.equal(list.stdout, "No topologies running.\n");
@@ -54,7 +60,7 @@ describe("a cluster behind a jump host", () => {
       [closed, open],
       [open, closed],
     ] as const) {
-      await using home = await homeOf(jump, node, 1);
+      await using home = await createHome(jump, node, 1);
       await using list = start(home, "list");
       await list.assertExit(9, timeouts.command);
       assertThreeLines(list.stderr, "SL-HOST-FORWARD");
@@ -64,7 +70,7 @@ describe("a cluster behind a jump host", () => {
   it("lets Ctrl-C end a waiting command with 130 and no output when the jump host does not respond", async () => {
     await using jump = await startSshServer({ forwards: "silently" });
     await using node = await startSshServer();
-    await using home = await homeOf(jump, node, 1);
+    await using home = await createHome(jump, node, 1);
     await using ps = start(home, "ps");
     await eventually(async () => jump.forwarded[0], timeouts.command, "the way to the host to be asked for");
     ps.signal("SIGINT");

@@ -4,7 +4,7 @@ import { appendFile, readFile, writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
 import { labTable } from "../../labs/lab-table.ts";
 import { assertEvery, eventually, repositoryRoot, startStormLab, timeouts } from "../kit/index.ts";
-import { clusterHome } from "./cluster-processes.ts";
+import { createClusterHome } from "./cluster-processes.ts";
 import { assertEveryStageHolds } from "./verified-lab.ts";
 
 /** Labs spend most of their time waiting. So several are solved at once, each on its own cluster. */
@@ -18,7 +18,7 @@ describe("storm-lab lab verify", { concurrency: labsAtOnce }, () => {
     const absent = programs.find((program) => spawnSync(program, ["--version"]).status !== 0);
     const skip = absent === undefined ? false : `${absent} is not installed`;
     it(`verifies ${id}: starters fail with the intended messages, solutions pass`, { skip }, async () => {
-      await using lab = await clusterHome();
+      await using lab = await createClusterHome();
       if (needs !== null) await lab.up();
       await using run = lab.start(["lab", "verify", id, "--in", "typescript", "--cluster", "classroom"]);
       await run.assertExit(0, timeouts.job);
@@ -29,14 +29,14 @@ describe("storm-lab lab verify", { concurrency: labsAtOnce }, () => {
 
 describe("storm-lab lab", () => {
   it("guides through the first lab, and a reset backs up the student's files and clears the progress", async () => {
-    await using lab = await clusterHome();
+    await using lab = await createClusterHome();
     await lab.run(["lab", "check"], 2);
     const begun = await lab.run(["lab", "start", "1"]);
     assert.match(begun, /Start a cluster/);
     assert.match(await lab.run(["lab", "start", "1", "--lang", "zh"]), /启动集群/);
     await lab.run(["lab", "check"], 8);
     await lab.up();
-    await lab.untilAllServe();
+    await lab.waitUntilAllServe();
     assert.match(await lab.run(["lab", "check"]), /2 supervisors, a nimbus leads, 3 of 3 ZooKeeper servers serve/);
     await lab.run(["lab", "next"]);
     const folder = `${lab.directory.path}/lab-1-five-minutes`;
@@ -45,12 +45,12 @@ describe("storm-lab lab", () => {
       'if (import.meta.url.includes("stormdist")) throw new Error("no dictionary");\n',
     );
     await lab.run(["submit", `${folder}/topology.ts`, "--no-wait"]);
-    const checked = async () => {
+    const runCheck = async () => {
       await using check = lab.start(["lab", "check"]);
       await check.exit(timeouts.job);
       return /newest\s+error:\s+worker\s.*\sno\s+dictionary/s.test(check.stdout) ? true : undefined;
     };
-    await eventually(checked, timeouts.cluster, "the check to tell what workers die of");
+    await eventually(runCheck, timeouts.cluster, "the check to tell what workers die of");
     await lab.run(["lab", "solution"], 2);
     await lab.run(["lab", "solution", "--anyway"]);
     assert.match(await readFile(`${folder}/solution/topology.ts`, "utf8"), /TopologyBuilder/);
@@ -65,27 +65,27 @@ describe("storm-lab lab", () => {
   });
 
   it("removes the student's scheduler from the cluster on reset, and applies no other edit of cluster.yaml", async () => {
-    await using lab = await clusterHome();
+    await using lab = await createClusterHome();
     const file = lab.directory.join("cluster.yaml");
     await writeFile(file, "name: classroom\npace: classroom\nzookeeper:\n  servers: 1\n");
     await lab.up();
     await lab.run(["lab", "start", "17"]);
     await lab.run(["up", "--scheduler", "lab-17-scheduler/scheduler.ts"]);
     await writeFile(file, (await readFile(file, "utf8")).replace("servers: 1", "servers: 3"));
-    const servers = async () =>
-      (await lab.processes()).filter(({ role }) => role === "zookeeper").map(({ pid }) => pid);
-    const before = await servers();
+    const listServers = async () =>
+      (await lab.listProcesses()).filter(({ role }) => role === "zookeeper").map(({ pid }) => pid);
+    const before = await listServers();
     assert.match(await lab.run(["lab", "reset", "lab"]), /nimbus uses Storm's scheduler again/);
-    assert.deepEqual(await servers(), before);
+    assert.deepEqual(await listServers(), before);
     assert.match(await lab.run(["remoteconfvalue", "storm.scheduler"]), /DefaultScheduler/);
     assert.match(await readFile(file, "utf8"), /servers: 3.*DefaultScheduler/s);
   });
 
   it("rejects --in java for a lab without a Java version, and on a machine without javac and mvn", async () => {
-    await using lab = await clusterHome();
+    await using lab = await createClusterHome();
     assert.match(await lab.run(["lab", "start", "3", "--in", "java"], 2), /the labs in Java are: 2, 6/);
-    const place = { cwd: lab.directory.path, env: { STORM_LAB_HOME: lab.home, PATH: lab.directory.path } };
-    await using bare = startStormLab(["lab", "start", "2", "--in", "java"], place);
+    const spawnOptions = { cwd: lab.directory.path, env: { STORM_LAB_HOME: lab.home, PATH: lab.directory.path } };
+    await using bare = startStormLab(["lab", "start", "2", "--in", "java"], spawnOptions);
     await bare.assertExit(3, timeouts.cluster);
     assert.match(bare.stderr, /lab 2 needs javac, mvn/);
   });

@@ -2,13 +2,13 @@
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
-import { type TemporaryDirectory, temporaryDirectory, timeouts } from "../kit/index.ts";
-import { assertThreeLines, startLocal, topologyFile } from "./local-runs.ts";
+import { createTemporaryDirectory, type TemporaryDirectory, timeouts } from "../kit/index.ts";
+import { assertThreeLines, startLocal, writeTopologyFile } from "./local-runs.ts";
 
 const refused = 11;
 const everyWorkers = ["1", "2"];
 
-async function failedRun(file: string, workers: string, code: string, exitCode: number): Promise<string> {
+async function runExpectingFailure(file: string, workers: string, code: string, exitCode: number): Promise<string> {
   await using run = startLocal([file, "--workers", workers]);
   await run.assertExit(exitCode, timeouts.command);
   assertThreeLines(run.stderr, code);
@@ -17,7 +17,7 @@ async function failedRun(file: string, workers: string, code: string, exitCode: 
 }
 
 /** Writes a topology whose line 12 is the bolt's `execute`. The bolt never acks, so the run waits for the error. */
-async function typescriptFile(directory: TemporaryDirectory, execute: string): Promise<string> {
+async function writeTypescriptFile(directory: TemporaryDirectory, execute: string): Promise<string> {
   const file = directory.join("topology.ts");
   await writeFile(
     file,
@@ -52,10 +52,10 @@ describe("an uncaught error", () => {
   ];
   for (const [what, execute] of errors) {
     it(`${what} is attributed to the component, with its TypeScript line, in 1 and 2 workers`, async () => {
-      await using directory = await temporaryDirectory();
-      const file = await typescriptFile(directory, execute);
+      await using directory = await createTemporaryDirectory();
+      const file = await writeTypescriptFile(directory, execute);
       for (const workers of everyWorkers) {
-        const stderr = await failedRun(file, workers, "SL-COMPONENT-FAILED", refused);
+        const stderr = await runExpectingFailure(file, workers, "SL-COMPONENT-FAILED", refused);
         assert.match(stderr, /component "b" \(task [234]\) threw RangeError: odd/);
         assert.match(stderr, /^ {2}why {2}it was thrown at .*topology\.ts:12:\d+/m);
       }
@@ -63,56 +63,71 @@ describe("an uncaught error", () => {
   }
 
   it("with no user code in its stack is attributed to the component that started the operation", async () => {
-    await using directory = await temporaryDirectory();
+    await using directory = await createTemporaryDirectory();
     const stream = "process.getBuiltinModule('fs').createReadStream('/nowhere')";
     for (const bolt of [`execute() { ${stream}; }`, `prepare() { ${stream}; return new Promise(() => {}); }`]) {
-      const file = await topologyFile(directory, { bolt });
+      const file = await writeTopologyFile(directory, { bolt });
       for (const workers of everyWorkers) {
-        const stderr = await failedRun(file, workers, "SL-COMPONENT-FAILED", refused);
+        const stderr = await runExpectingFailure(file, workers, "SL-COMPONENT-FAILED", refused);
         assert.match(stderr, /component "b" \(task [234]\) threw Error: ENOENT/);
       }
     }
   });
 
   it("that is not an Error object is still reported as SL-COMPONENT-FAILED", async () => {
-    await using directory = await temporaryDirectory();
-    const file = await topologyFile(directory, { bolt: "execute() { void Promise.reject(Object.create(null)); }" });
+    await using directory = await createTemporaryDirectory();
+    const file = await writeTopologyFile(directory, {
+      bolt: "execute() { void Promise.reject(Object.create(null)); }",
+    });
     for (const workers of everyWorkers)
-      assert.match(await failedRun(file, workers, "SL-COMPONENT-FAILED", refused), /threw object: \[Object: null/);
+      assert.match(
+        await runExpectingFailure(file, workers, "SL-COMPONENT-FAILED", refused),
+        /threw object: \[Object: null/,
+      );
   });
 
   it("in an executor with several tasks is reported with the list of those tasks", async () => {
-    await using directory = await temporaryDirectory();
+    await using directory = await createTemporaryDirectory();
     const wire = `class Late extends Base { execute() { setTimeout(() => { throw new Error("odd"); }, 10); } }
   builder.setBolt("late", () => new Late()).setNumTasks(3).shuffleGrouping("s");`;
-    const stderr = await failedRun(await topologyFile(directory, { wire }), "1", "SL-COMPONENT-FAILED", refused);
+    const stderr = await runExpectingFailure(
+      await writeTopologyFile(directory, { wire }),
+      "1",
+      "SL-COMPONENT-FAILED",
+      refused,
+    );
     assert.match(stderr, /component "late" \(one of tasks 4, 5, 6\) threw Error: odd/);
   });
 
   it("caused by an invalid emit is reported as SL-EMIT-VALUES", async () => {
-    await using directory = await temporaryDirectory();
-    const file = await topologyFile(directory, { bolt: "execute() { setTimeout(() => this.out.emit([1, 2]), 10); }" });
+    await using directory = await createTemporaryDirectory();
+    const file = await writeTopologyFile(directory, {
+      bolt: "execute() { setTimeout(() => this.out.emit([1, 2]), 10); }",
+    });
     for (const workers of everyWorkers)
-      assert.match(await failedRun(file, workers, "SL-EMIT-VALUES", refused), /2 value\(s\) for 1 field/);
+      assert.match(await runExpectingFailure(file, workers, "SL-EMIT-VALUES", refused), /2 value\(s\) for 1 field/);
   });
 
   it("from a timer or stream started at module level is attributed to the topology", async () => {
-    await using directory = await temporaryDirectory();
-    const file = await topologyFile(directory, { bolt: "execute() {}" });
+    await using directory = await createTemporaryDirectory();
+    const file = await writeTopologyFile(directory, { bolt: "execute() {}" });
     for (const top of ["setTimeout(() => { throw new Error('odd'); }, 10)", "fs.createReadStream('/nowhere')"]) {
       const module = directory.join("top.mjs");
       await writeFile(module, `import fs from "node:fs";\n${top};\nexport { default } from ${JSON.stringify(file)};\n`);
       for (const workers of everyWorkers)
-        assert.match(await failedRun(module, workers, "SL-COMPONENT-FAILED", refused), /code of the topology threw/);
+        assert.match(
+          await runExpectingFailure(module, workers, "SL-COMPONENT-FAILED", refused),
+          /code of the topology threw/,
+        );
     }
   });
 
   it("after cleanup is reported, and the results are still printed", async () => {
-    await using directory = await temporaryDirectory();
+    await using directory = await createTemporaryDirectory();
     const bolt = "cleanup() { setTimeout(() => { throw new Error('odd'); }, 1); }";
     const wire = `class Slow extends Base { cleanup() { return new Promise((done) => setTimeout(done, 300)); } }
   builder.setBolt("c", () => new Slow(), 2).shuffleGrouping("b");`;
-    const file = await topologyFile(directory, { bolt, wire });
+    const file = await writeTopologyFile(directory, { bolt, wire });
     for (const workers of everyWorkers) {
       await using run = startLocal([file, "--workers", workers, "--output", "json"]);
       await run.assertExit(refused, timeouts.command);
@@ -124,15 +139,20 @@ describe("an uncaught error", () => {
 });
 
 describe("process.exit in user code", () => {
-  const places: ReadonlyArray<readonly [where: string, bolt: string]> = [
+  const locations: ReadonlyArray<readonly [where: string, bolt: string]> = [
     ["execute", "execute() { process.exit(0); }"],
     ["a timer's callback", "execute() { setTimeout(() => process.exit(0), 10); }"],
     ["prepare", "prepare() { process.exit(0); }"],
   ];
-  for (const [where, bolt] of places) {
+  for (const [where, bolt] of locations) {
     it(`in ${where} fails the run with SL-WORKER-DIED, even with exit code 0`, async () => {
-      await using directory = await temporaryDirectory();
-      const stderr = await failedRun(await topologyFile(directory, { bolt }), "1", "SL-WORKER-DIED", refused);
+      await using directory = await createTemporaryDirectory();
+      const stderr = await runExpectingFailure(
+        await writeTopologyFile(directory, { bolt }),
+        "1",
+        "SL-WORKER-DIED",
+        refused,
+      );
       assert.match(stderr, /the topology's code ended the process with exit code 0/);
       assert.match(stderr, /process\.exit was called at .*topology\.mjs:\d+/);
     });

@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { mkdir, writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
-import { startProcess, temporaryDirectory, timeouts } from "../kit/index.ts";
-import { assertThreeLines, plain, solution, startLocal, topologyFile } from "./local-runs.ts";
+import { createTemporaryDirectory, startProcess, timeouts } from "../kit/index.ts";
+import { assertThreeLines, plain, solution, startLocal, writeTopologyFile } from "./local-runs.ts";
 
 const usage = 2;
 const refused = 11;
@@ -26,10 +26,10 @@ describe("a file that cannot be used", () => {
   ];
   for (const [what, code, input] of inputs) {
     it(`is rejected as input when it ${what}`, async () => {
-      await using directory = await temporaryDirectory();
+      await using directory = await createTemporaryDirectory();
       await mkdir(directory.join("folder"));
       await writeFile(directory.join("broken.gz"), "this is not gzip");
-      await topologyFile(directory, {});
+      await writeTopologyFile(directory, {});
       await using pipe = startProcess("mkfifo", [directory.join("pipe")]);
       await pipe.assertExit(0, timeouts.command);
       const path = input.startsWith("/") ? input : directory.join(input);
@@ -41,7 +41,7 @@ describe("a file that cannot be used", () => {
   }
 
   it("is rejected as topology when it is missing, a directory or unreadable", async () => {
-    await using directory = await temporaryDirectory();
+    await using directory = await createTemporaryDirectory();
     await assertRefused([directory.join("none.ts")], "SL-FILE-MISSING", usage);
     await assertRefused([directory.path], "SL-FILE-DIRECTORY", usage);
     await assertRefused(["/proc/self/mem"], "SL-FILE-UNREADABLE", usage);
@@ -147,11 +147,11 @@ describe("a local run rejects a topology file", () => {
       /no-such-package/,
     ],
   ];
-  for (const [what, name, text, code, says] of files) {
+  for (const [what, name, text, code, expected] of files) {
     it(what, async () => {
-      await using directory = await temporaryDirectory();
+      await using directory = await createTemporaryDirectory();
       await writeFile(directory.join(name), text);
-      assert.match(await assertRefused([directory.join(name)], code, usage), says);
+      assert.match(await assertRefused([directory.join(name)], code, usage), expected);
     });
   }
 });
@@ -187,22 +187,22 @@ describe("validation of a topology", () => {
   ];
   for (const [what, wire, code] of wrong) {
     it(what, async () => {
-      await using directory = await temporaryDirectory();
-      await assertRefused([await topologyFile(directory, { wire })], code, usage);
+      await using directory = await createTemporaryDirectory();
+      await assertRefused([await writeTopologyFile(directory, { wire })], code, usage);
     });
   }
 
   it("with a conf that Storm would refuse fails with SL-CONF-VALUE", async () => {
-    await using directory = await temporaryDirectory();
+    await using directory = await createTemporaryDirectory();
     const conf = '{ "topology.message.timeout.secs": "soon" }';
-    await assertRefused([await topologyFile(directory, { conf })], "SL-CONF-VALUE", usage);
+    await assertRefused([await writeTopologyFile(directory, { conf })], "SL-CONF-VALUE", usage);
   });
 
   it("with a cycle prints a warning, and lets it run", async () => {
-    await using directory = await temporaryDirectory();
+    await using directory = await createTemporaryDirectory();
     const wire =
       'for (const [id, from] of [["c", "d"], ["d", "c"]]) builder.setBolt(id, () => new Base()).shuffleGrouping(from);';
-    await using run = startLocal([await topologyFile(directory, { wire })]);
+    await using run = startLocal([await writeTopologyFile(directory, { wire })]);
     await run.assertExit(0, timeouts.command);
     assert.match(run.stdout, /^! the components c → d form a cycle$/m);
   });
@@ -289,13 +289,13 @@ describe("a bolt", () => {
       /no field "x"/,
     ],
   ];
-  for (const [what, bolt, code, exitCode, says] of wrong) {
+  for (const [what, bolt, code, exitCode, expected] of wrong) {
     it(`${what} is reported with its line in user code and no internal stack, in 1 and 2 workers`, async () => {
-      await using directory = await temporaryDirectory();
-      const file = await topologyFile(directory, { bolt });
+      await using directory = await createTemporaryDirectory();
+      const file = await writeTopologyFile(directory, { bolt });
       for (const workers of ["1", "2"]) {
         const stderr = await assertRefused([file, "--workers", workers], code, exitCode);
-        assert.match(stderr, says);
+        assert.match(stderr, expected);
         assert.match(stderr, /component "b" \(task [234]\)/);
         if (what !== "that throws a text") assert.match(stderr, /at .*topology\.mjs:\d+:\d+/);
       }
@@ -303,7 +303,7 @@ describe("a bolt", () => {
   }
 
   it("in TypeScript that throws is reported with its line in the TypeScript file", async () => {
-    await using directory = await temporaryDirectory();
+    await using directory = await createTemporaryDirectory();
     const file = directory.join("topology.ts");
     await writeFile(
       file,
@@ -337,20 +337,20 @@ export default () => {
   });
 
   it("that throws is reported with the internal stack under --verbose", async () => {
-    await using directory = await temporaryDirectory();
-    const file = await topologyFile(directory, { bolt: "execute() { throw new Error('odd'); }" });
+    await using directory = await createTemporaryDirectory();
+    const file = await writeTopologyFile(directory, { bolt: "execute() { throw new Error('odd'); }" });
     await using run = startLocal([file, "--verbose"]);
     await run.assertExit(refused, timeouts.command);
     assert.match(run.stderr, /caused by: Error: odd[\s\S]*executor/);
   });
 
   it("that emits after its cleanup gets SL-EMIT-CLOSED", async () => {
-    await using directory = await temporaryDirectory();
+    await using directory = await createTemporaryDirectory();
     // The next component closes slowly. So the emit finds its own task closed while the process is still alive.
     const bolt = "cleanup() { setImmediate(() => this.out.emit([1])); }";
     const wire = `class Slow extends Base { cleanup() { return new Promise((done) => setTimeout(done, 300)); } }
   builder.setBolt("c", () => new Slow(), 2).shuffleGrouping("b");`;
-    const file = await topologyFile(directory, { bolt, wire });
+    const file = await writeTopologyFile(directory, { bolt, wire });
     for (const workers of ["1", "2"]) {
       await using run = startLocal([file, "--workers", workers]);
       await run.exit(timeouts.command);
@@ -359,10 +359,10 @@ export default () => {
   });
 
   it("that never acks: its tuples time out and are replayed, and the table shows it", async () => {
-    await using directory = await temporaryDirectory();
+    await using directory = await createTemporaryDirectory();
     const conf = '{ "topology.message.timeout.secs": 1 }';
-    await using run = startLocal([await topologyFile(directory, { bolt: "execute() {}", conf })]);
-    await run.line(/^ +\d+ s {2}s \d\d/, timeouts.command);
+    await using run = startLocal([await writeTopologyFile(directory, { bolt: "execute() {}", conf })]);
+    await run.waitForLine(/^ +\d+ s {2}s \d\d/, timeouts.command);
     run.signal("SIGINT");
     await run.exit(timeouts.command);
     const row = /^s +1 +(\d+) +0 +(\d+) /m.exec(run.stdout);

@@ -3,23 +3,31 @@ import assert from "node:assert/strict";
 import { mkdir, readdir, writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
 import {
+  createTemporaryDirectory,
   eventually,
+  getStormLabCommand,
   type RunningProcess,
   startProcess,
-  stormLabWords,
-  temporaryDirectory,
   timeouts,
 } from "../kit/index.ts";
-import { assertThreeLines, descendantsOf, isAlive, plain, solution, startLocal, topologyFile } from "./local-runs.ts";
+import {
+  assertThreeLines,
+  isAlive,
+  listDescendants,
+  plain,
+  solution,
+  startLocal,
+  writeTopologyFile,
+} from "./local-runs.ts";
 
 /** Emits without end, and keeps the worker busy. */
 const bolt = "execute(tuple) { this.out.ack(tuple); this.out.emit([1]); }";
 
-async function endlessFile(directory: Awaited<ReturnType<typeof temporaryDirectory>>): Promise<string> {
+async function writeEndlessTopology(directory: Awaited<ReturnType<typeof createTemporaryDirectory>>): Promise<string> {
   const wire = `class Endless extends Spout { nextTuple() { this.out.emit([1], 1); } }
   builder.setSpout("e", () => new Endless(), 2);
   builder.setBolt("f", () => new Bolt(), 2).shuffleGrouping("e");`;
-  return topologyFile(directory, { bolt, wire, conf: '{ "topology.max.spout.pending": 500 }' });
+  return writeTopologyFile(directory, { bolt, wire, conf: '{ "topology.max.spout.pending": 500 }' });
 }
 
 /** The minimum that a bolt in a process must do. It also reports signals that it should not get. */
@@ -49,9 +57,9 @@ export default () => {
 `;
 
 /** Returns all processes of the run, with its own, once it counts. */
-async function processesOf(run: RunningProcess, workers: number): Promise<number[]> {
-  await run.line(/^ +\d+ s {2}/, timeouts.command);
-  const children = descendantsOf(run.pid);
+async function waitForWorkerPids(run: RunningProcess, workers: number): Promise<number[]> {
+  await run.waitForLine(/^ +\d+ s {2}/, timeouts.command);
+  const children = listDescendants(run.pid);
   assert.ok(children.length >= workers, `${children.length} child processes`);
   return [run.pid, ...children];
 }
@@ -62,9 +70,9 @@ async function assertGone(pids: readonly number[]): Promise<void> {
 
 describe("a run of two workers", () => {
   it("stops gracefully on Ctrl-C: prints totals, exits with 130, and leaves no process", async () => {
-    await using directory = await temporaryDirectory();
-    await using run = startLocal([await endlessFile(directory), "--workers", "2"]);
-    const pids = await processesOf(run, 2);
+    await using directory = await createTemporaryDirectory();
+    await using run = startLocal([await writeEndlessTopology(directory), "--workers", "2"]);
+    const pids = await waitForWorkerPids(run, 2);
     run.signal("SIGINT");
     await run.assertExit(130, timeouts.command);
     assert.match(run.stdout, /stopped after \d/);
@@ -73,9 +81,9 @@ describe("a run of two workers", () => {
   });
 
   it("stops cleanly when the whole process group gets SIGINT, as from a terminal", async () => {
-    await using directory = await temporaryDirectory();
-    await using run = startLocal([await endlessFile(directory), "--workers", "2"]);
-    const pids = await processesOf(run, 2);
+    await using directory = await createTemporaryDirectory();
+    await using run = startLocal([await writeEndlessTopology(directory), "--workers", "2"]);
+    const pids = await waitForWorkerPids(run, 2);
     // The run comes last, since it ends its workers.
     for (const pid of pids.filter(isAlive).toReversed()) process.kill(pid, "SIGINT");
     await run.assertExit(130, timeouts.command);
@@ -84,9 +92,9 @@ describe("a run of two workers", () => {
   });
 
   it("exits with SL-WORKER-DIED when a worker is killed, and stops the other worker", async () => {
-    await using directory = await temporaryDirectory();
-    await using run = startLocal([await endlessFile(directory), "--workers", "2"]);
-    const pids = await processesOf(run, 2);
+    await using directory = await createTemporaryDirectory();
+    await using run = startLocal([await writeEndlessTopology(directory), "--workers", "2"]);
+    const pids = await waitForWorkerPids(run, 2);
     const worker = pids.at(-1) as number;
     process.kill(worker, "SIGKILL");
     await run.assertExit(11, timeouts.command);
@@ -96,21 +104,21 @@ describe("a run of two workers", () => {
   });
 
   it("leaves no worker behind when it is killed itself", async () => {
-    await using directory = await temporaryDirectory();
-    await using run = startLocal([await endlessFile(directory), "--workers", "2"]);
-    const pids = await processesOf(run, 2);
+    await using directory = await createTemporaryDirectory();
+    await using run = startLocal([await writeEndlessTopology(directory), "--workers", "2"]);
+    const pids = await waitForWorkerPids(run, 2);
     await run.kill();
     await assertGone(pids);
   });
 
   it("leaves no worker behind when it is killed while an execute never returns", async () => {
-    await using directory = await temporaryDirectory();
+    await using directory = await createTemporaryDirectory();
     const loops = ["for (;;);", "Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0);"];
     for (const loop of loops) {
       const bolt = `execute() { process.stdout.write('stuck\\n'); ${loop} }`;
-      await using run = startLocal([await topologyFile(directory, { bolt }), "--workers", "2"]);
-      await run.line(/^stuck/, timeouts.command);
-      const pids = [run.pid, ...descendantsOf(run.pid)];
+      await using run = startLocal([await writeTopologyFile(directory, { bolt }), "--workers", "2"]);
+      await run.waitForLine(/^stuck/, timeouts.command);
+      const pids = [run.pid, ...listDescendants(run.pid)];
       assert.equal(pids.length, 3);
       await run.kill();
       await assertGone(pids);
@@ -118,8 +126,8 @@ describe("a run of two workers", () => {
   });
 
   it("reports the exit code of a worker whose code called process.exit", async () => {
-    await using directory = await temporaryDirectory();
-    const file = await topologyFile(directory, { bolt: "execute() { process.exit(7); }" });
+    await using directory = await createTemporaryDirectory();
+    const file = await writeTopologyFile(directory, { bolt: "execute() { process.exit(7); }" });
     await using run = startLocal([file, "--workers", "2"]);
     await run.assertExit(11, timeouts.command);
     assertThreeLines(run.stderr, "SL-WORKER-DIED");
@@ -127,13 +135,13 @@ describe("a run of two workers", () => {
   });
 
   it("exits on Ctrl-C with SL-WORKER-SILENT when a worker never returns from execute", async () => {
-    await using directory = await temporaryDirectory();
-    const file = await topologyFile(directory, {
+    await using directory = await createTemporaryDirectory();
+    const file = await writeTopologyFile(directory, {
       bolt: "execute() { if (process.channel !== undefined) process.stdout.write('stuck\\n'); for (;;); }",
     });
     await using run = startLocal([file, "--workers", "2"]);
-    await run.line(/^stuck/, timeouts.command);
-    const pids = [run.pid, ...descendantsOf(run.pid)];
+    await run.waitForLine(/^stuck/, timeouts.command);
+    const pids = [run.pid, ...listDescendants(run.pid)];
     run.signal("SIGINT");
     await run.assertExit(130, timeouts.command);
     assertThreeLines(run.stderr, "SL-WORKER-SILENT");
@@ -141,16 +149,18 @@ describe("a run of two workers", () => {
   });
 
   it("shows what user code prints, line by line", async () => {
-    await using directory = await temporaryDirectory();
+    await using directory = await createTemporaryDirectory();
     const bolt = "execute(tuple) { console.log('got', tuple.getValue(0)); this.out.ack(tuple); }";
-    await using run = startLocal([await topologyFile(directory, { bolt }), "--workers", "2"]);
+    await using run = startLocal([await writeTopologyFile(directory, { bolt }), "--workers", "2"]);
     await run.assertExit(0, timeouts.command);
     for (let value = 0; value < 5; value++) assert.match(run.stdout, new RegExp(`^got ${value}$`, "m"));
   });
 });
 
 describe("one Ctrl-C", { concurrency: 2 }, () => {
-  const hanging: ReadonlyArray<readonly [what: string, parts: Parameters<typeof topologyFile>[1], waitsFor: RegExp]> = [
+  const hanging: ReadonlyArray<
+    readonly [what: string, parts: Parameters<typeof writeTopologyFile>[1], waitsFor: RegExp]
+  > = [
     [
       "a prepare that never comes back",
       { bolt: "prepare() { return new Promise(() => {}); } cleanup() { console.log('never opened'); }" },
@@ -174,10 +184,10 @@ describe("one Ctrl-C", { concurrency: 2 }, () => {
   for (const [what, parts, begun] of hanging) {
     for (const workers of ["1", "2"]) {
       it(`ends a run with ${what} (${workers} worker(s))`, async () => {
-        await using directory = await temporaryDirectory();
-        await using run = startLocal([await topologyFile(directory, parts), "--workers", workers]);
-        await run.line(begun, timeouts.command);
-        const pids = [run.pid, ...descendantsOf(run.pid)];
+        await using directory = await createTemporaryDirectory();
+        await using run = startLocal([await writeTopologyFile(directory, parts), "--workers", workers]);
+        await run.waitForLine(begun, timeouts.command);
+        const pids = [run.pid, ...listDescendants(run.pid)];
         run.signal("SIGINT");
         await run.assertExit(130, timeouts.command);
         if (what.startsWith("an open")) assert.match(run.stdout, /^clean$/m);
@@ -189,17 +199,17 @@ describe("one Ctrl-C", { concurrency: 2 }, () => {
   }
 
   it("is not delivered to subprocess components: the run stops them itself", async () => {
-    await using directory = await temporaryDirectory();
+    await using directory = await createTemporaryDirectory();
     const temporary = directory.join("temporary");
     await Promise.all([mkdir(directory.join("resources")), mkdir(temporary)]);
     await writeFile(directory.join("resources", "ack.mjs"), ackingChild);
     await writeFile(directory.join("topology.mjs"), shellTopology);
     // A shell does the same, so the program is the first of its own process group.
-    await using run = startProcess("setsid", [...stormLabWords(), "local", directory.join("topology.mjs")], {
+    await using run = startProcess("setsid", [...getStormLabCommand(), "local", directory.join("topology.mjs")], {
       env: { ...plain, TMPDIR: temporary },
     });
-    await run.line(/^ +\d+ s {2}/, timeouts.command);
-    const pids = [run.pid, ...descendantsOf(run.pid)];
+    await run.waitForLine(/^ +\d+ s {2}/, timeouts.command);
+    const pids = [run.pid, ...listDescendants(run.pid)];
     assert.ok(pids.length > 1);
     process.kill(-run.pid, "SIGINT");
     await run.assertExit(130, timeouts.command);
@@ -212,11 +222,11 @@ describe("one Ctrl-C", { concurrency: 2 }, () => {
   });
 
   it("ends a run whose topology module never finishes loading", async () => {
-    await using directory = await temporaryDirectory();
+    await using directory = await createTemporaryDirectory();
     const file = directory.join("topology.mjs");
     await writeFile(file, "await new Promise(() => {});\nexport default () => ({});\n");
     await using run = startLocal([file]);
-    await run.line(/still waiting, after 5 s, for .*topology\.mjs to be loaded/, timeouts.command);
+    await run.waitForLine(/still waiting, after 5 s, for .*topology\.mjs to be loaded/, timeouts.command);
     run.signal("SIGINT");
     await run.assertExit(130, timeouts.command);
     assert.equal(run.stderr, "");
@@ -225,15 +235,15 @@ describe("one Ctrl-C", { concurrency: 2 }, () => {
 
 describe("a run whose output goes into a pipe", () => {
   it("exits quietly, with all its workers, when the reader closes the pipe early", async () => {
-    await using directory = await temporaryDirectory();
-    const file = await endlessFile(directory);
+    await using directory = await createTemporaryDirectory();
+    const file = await writeEndlessTopology(directory);
     for (const workers of ["1", "2"]) {
       const command = `"$@" --workers ${workers} | head -n 1; exit "\${PIPESTATUS[0]}"`;
-      const args = ["-c", command, "bash", ...stormLabWords(), "local", file];
+      const args = ["-c", command, "bash", ...getStormLabCommand(), "local", file];
       await using shell = startProcess("bash", args, { env: plain });
       const pids = await eventually(
         () => {
-          const found = descendantsOf(shell.pid);
+          const found = listDescendants(shell.pid);
           // `head` ends after the first line, so it may never be seen.
           return found.length >= (workers === "1" ? 1 : 3) ? found : undefined;
         },
@@ -249,7 +259,7 @@ describe("a run whose output goes into a pipe", () => {
 
   it("gives all of a long result to a slow reader", async () => {
     const command = '"$@" --output json | (sleep 1; tail -n 1 | wc -c)';
-    const args = ["-c", command, "bash", ...stormLabWords(), "local", solution];
+    const args = ["-c", command, "bash", ...getStormLabCommand(), "local", solution];
     await using shell = startProcess("bash", args, { env: plain });
     await shell.assertExit(0, timeouts.command);
     assert.ok(Number(shell.stdout) > 500_000, `${shell.stdout} bytes`);

@@ -22,7 +22,7 @@ export function startLocal(args: readonly string[], env: Readonly<Record<string,
 }
 
 /** Runs to a successful end. Returns the result from the last line. */
-export async function localJson(
+export async function runLocalJson(
   args: readonly string[],
   env: Readonly<Record<string, string>> = {},
 ): Promise<{
@@ -39,7 +39,7 @@ export async function localJson(
  * Writes a topology. Spout "s" emits 0 … 4 in field "v", replays what fails, and says when it is done. Bolt "b" has two executors and is
  * `class Bolt extends Base`, whose `execute` acks. `wire` may add to the builder.
  */
-export async function topologyFile(
+export async function writeTopologyFile(
   directory: TemporaryDirectory,
   parts: { readonly bolt?: string; readonly wire?: string; readonly conf?: string },
 ): Promise<string> {
@@ -90,7 +90,7 @@ export function assertThreeLines(stderr: string, code: string): void {
 }
 
 /** Returns all living descendants of a process, from the process table. */
-export function descendantsOf(pid: number): number[] {
+export function listDescendants(pid: number): number[] {
   const children = Map.groupBy(processTable(), ({ parent }) => parent);
   const found: number[] = [];
   const open = [pid];
@@ -104,7 +104,7 @@ export function descendantsOf(pid: number): number[] {
 }
 
 /** Returns the most memory, in MiB, that a process has had so far. Undefined: it has ended. */
-export function peakMemoryMib(pid: number): number | undefined {
+export function readPeakMemoryMib(pid: number): number | undefined {
   try {
     const [, kib] = /^VmHWM:\s+(\d+) kB$/m.exec(readFileSync(`/proc/${pid}/status`, "utf8")) ?? [];
     return kib === undefined ? undefined : Number(kib) / 1024;

@@ -2,20 +2,20 @@
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
-import { repositoryRoot, startProcess, stormLabWords, temporaryDirectory, timeouts } from "../kit/index.ts";
-import { plain, topologyFile } from "./local-runs.ts";
+import { createTemporaryDirectory, getStormLabCommand, repositoryRoot, startProcess, timeouts } from "../kit/index.ts";
+import { plain, writeTopologyFile } from "./local-runs.ts";
 
 const [columns, rows] = [80, 24];
 const esc = "\u001b";
 const hideCursor = `${esc}[?25l`;
 const showCursor = `${esc}[?25h`;
 const solution = "labs/word-count/solution/topology.ts";
-const program = [...stormLabWords(), "local"];
+const program = [...getStormLabCommand(), "local"];
 const wide = /[\u1100-\u115f\u2e80-\ua4cf\uac00-\ud7a3\uf900-\ufaff\ufe30-\ufe6f\uff00-\uff60\uffe0-\uffe6]/;
 
 /** Returns what the terminal gets while the command runs in it. */
-async function typescript(words: readonly string[]): Promise<string> {
-  const command = [...program, ...words].map((word) => `'${word}'`).join(" ");
+async function recordTerminal(args: readonly string[]): Promise<string> {
+  const command = [...program, ...args].map((arg) => `'${arg}'`).join(" ");
   const inside = `stty cols ${columns} rows ${rows}; ${command}; echo "exit=$?"`;
   await using shell = startProcess("script", ["-qec", inside, "/dev/null"], {
     cwd: repositoryRoot,
@@ -26,21 +26,22 @@ async function typescript(words: readonly string[]): Promise<string> {
 }
 
 /** Returns the lines as they appear on the screen, without escape sequences. */
-function linesOf(text: string): string[] {
+function splitLines(text: string): string[] {
   const withoutEscapes = text.replaceAll(new RegExp(`${esc}\\[[0-9;?]*[A-Za-z]`, "g"), "");
   return withoutEscapes.split("\n").map((line) => line.slice(line.lastIndexOf("\r", line.length - 2) + 1).trimEnd());
 }
 
-function widthOf(line: string): number {
+function measureWidth(line: string): number {
   return [...line].reduce((sum, character) => sum + (wide.test(character) ? 2 : 1), 0);
 }
 
 function assertFits(text: string): void {
-  for (const line of linesOf(text)) assert.ok(widthOf(line) <= columns, `${widthOf(line)} columns: ${line}`);
+  for (const line of splitLines(text))
+    assert.ok(measureWidth(line) <= columns, `${measureWidth(line)} columns: ${line}`);
 }
 
 /** Returns the output up to the end of the table. Later lines may be longer, because nothing is drawn over them. */
-function tableOf(text: string): string {
+function extractTable(text: string): string {
   return text.slice(0, text.lastIndexOf(showCursor));
 }
 
@@ -51,7 +52,7 @@ function assertStaysOnScreen(text: string): void {
 }
 
 /** Checks that nothing is left after the table's own movements and colours are removed. */
-function assertSteersNothing(text: string): void {
+function assertNoControlCodes(text: string): void {
   const own = new RegExp(`${esc}\\[(\\?25[lh]|\\d+A\r?|J|[0-9;]*m)`, "g");
   const rest = text.replaceAll(own, "").replaceAll(/[\r\n]/g, "");
   assert.doesNotMatch(rest, /[\p{Cc}\u202a-\u202e\u2066-\u2069]/u);
@@ -65,7 +66,7 @@ function assertCursorIsBack(text: string): void {
 describe("the live table on a terminal of 80 by 24", () => {
   for (const workers of ["1", "2"]) {
     it(`fits the screen, and restores the cursor (${workers} worker(s))`, async () => {
-      const text = await typescript([solution, "--workers", workers]);
+      const text = await recordTerminal([solution, "--workers", workers]);
       assert.match(text, /exit=0/);
       assertFits(text);
       assertStaysOnScreen(text);
@@ -75,24 +76,24 @@ describe("the live table on a terminal of 80 by 24", () => {
   }
 
   it("fits with long words and wide characters in what is counted", async () => {
-    await using directory = await temporaryDirectory();
+    await using directory = await createTemporaryDirectory();
     const input = directory.join("input.txt");
     const words = ["床前明月光疑是地上霜".repeat(20), "x".repeat(300), "短", `${esc}[31mred${esc}[2J`, "tab\tin\tword"];
     await writeFile(input, `${words.join(" ")}\n`.repeat(20_000));
-    const text = await typescript([solution, "--input", input]);
+    const text = await recordTerminal([solution, "--input", input]);
     assert.match(text, /exit=0/);
-    assertFits(tableOf(text));
+    assertFits(extractTable(text));
     assertStaysOnScreen(text);
     assertCursorIsBack(text);
   });
 
   it("escapes terminal control sequences in counted words, errors and printed lines", async () => {
-    await using directory = await temporaryDirectory();
+    await using directory = await createTemporaryDirectory();
     const input = directory.join("input.txt");
     await writeFile(input, `${esc}[2J${esc}]0;title\u0007 \u009b31m ${"x".repeat(3)}\u202e\n`.repeat(30_000));
-    const counted = await typescript([solution, "--input", input]);
+    const counted = await recordTerminal([solution, "--input", input]);
     assert.ok(counted.includes(String.raw`\x1b[2J\x1b]0;title\x07`), counted);
-    assertSteersNothing(counted);
+    assertNoControlCodes(counted);
 
     const bolt = `prepare(_conf, context, out) { this.out = out; context.publish("${esc.replace(esc, "\\x1b")}[5mname", "\\x1bc"); }
       execute(tuple) {
@@ -101,16 +102,16 @@ describe("the live table on a terminal of 80 by 24", () => {
         this.out.ack(tuple);
       }`;
     for (const workers of ["1", "2"]) {
-      const failed = await typescript([await topologyFile(directory, { bolt }), "--workers", workers]);
+      const failed = await recordTerminal([await writeTopologyFile(directory, { bolt }), "--workers", workers]);
       assert.match(failed, /exit=11/);
       assert.ok(failed.includes(String.raw`threw Error: \x1b[2Jwiped`), failed);
       assert.ok(failed.includes(`${esc}[32mgreen${esc}[m${String.raw`\x1b[2J\x1b[1;1Hover`}`), failed);
-      assertSteersNothing(failed);
+      assertNoControlCodes(failed);
     }
   });
 
   it("stays intact while user code prints", async () => {
-    await using directory = await temporaryDirectory();
+    await using directory = await createTemporaryDirectory();
     const bolt = `async execute(tuple) {
         const value = tuple.getValue(0);
         process.stdout.write(\`got \${value}, \`);
@@ -120,11 +121,11 @@ describe("the live table on a terminal of 80 by 24", () => {
         this.out.ack(tuple);
       }`;
     for (const workers of ["1", "2"]) {
-      const text = await typescript([await topologyFile(directory, { bolt }), "--workers", workers]);
+      const text = await recordTerminal([await writeTopologyFile(directory, { bolt }), "--workers", workers]);
       assert.match(text, /exit=0/);
       for (let value = 0; value < 5; value++) {
-        assert.ok(linesOf(text).includes(`got ${value}, and the rest of its line`), text);
-        assert.ok(linesOf(text).includes(`a warning about ${value}`), text);
+        assert.ok(splitLines(text).includes(`got ${value}, and the rest of its line`), text);
+        assert.ok(splitLines(text).includes(`a warning about ${value}`), text);
       }
       assertCursorIsBack(text);
       assertStaysOnScreen(text);
@@ -132,9 +133,9 @@ describe("the live table on a terminal of 80 by 24", () => {
   });
 
   it("restores the cursor when user code exits the process", async () => {
-    await using directory = await temporaryDirectory();
+    await using directory = await createTemporaryDirectory();
     const bolt = "execute(tuple) { setTimeout(() => { console.log('last words'); process.exit(0); }, 1500); }";
-    const text = await typescript([await topologyFile(directory, { bolt })]);
+    const text = await recordTerminal([await writeTopologyFile(directory, { bolt })]);
     assert.match(text, /exit=11/);
     assert.match(text, /last words/);
     assert.match(text, /the topology's code ended the process with exit code 0/);
@@ -142,9 +143,9 @@ describe("the live table on a terminal of 80 by 24", () => {
   });
 
   it("restores the cursor when a component fails", async () => {
-    await using directory = await temporaryDirectory();
+    await using directory = await createTemporaryDirectory();
     const bolt = "execute(tuple) { return new Promise((_, fail) => setTimeout(() => fail(new Error('late')), 1500)); }";
-    const text = await typescript([await topologyFile(directory, { bolt })]);
+    const text = await recordTerminal([await writeTopologyFile(directory, { bolt })]);
     assert.match(text, /exit=11/);
     assert.match(text, /SL-COMPONENT-FAILED/);
     assertCursorIsBack(text);

@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
-import { temporaryDirectory } from "../kit/index.ts";
-import { localJson } from "./local-runs.ts";
+import { createTemporaryDirectory } from "../kit/index.ts";
+import { runLocalJson } from "./local-runs.ts";
 
 /** Puts 5 numbers into windows of 2, and these into a window of one minute. The message timeout is longer than this test may take. */
 const topology = `import { BaseRichSpout, BaseWindowedBolt, Count, Duration, TopologyBuilder } from "storm-lab";
@@ -42,10 +42,10 @@ export default () => {
 describe("a local run with windows", () => {
   for (const workers of ["1", "2"]) {
     it(`ends after the windows have flushed their last tuples, with ${workers} worker(s)`, async () => {
-      await using directory = await temporaryDirectory();
+      await using directory = await createTemporaryDirectory();
       const path = directory.join("topology.ts");
       await writeFile(path, topology);
-      const { result } = await localJson([path, "--workers", workers]);
+      const { result } = await runLocalJson([path, "--workers", workers]);
       const { pairs, all, components } = result as unknown as Record<string, unknown>;
       assert.deepEqual([pairs, all], [[3, 7, 5], [15]]);
       assert.equal((components as Record<string, { acked: number }>).numbers?.acked, 5);

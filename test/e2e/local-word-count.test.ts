@@ -5,53 +5,60 @@ import { createWriteStream } from "node:fs";
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, it } from "node:test";
-import { eventually, repositoryRoot, temporaryDirectory, timeouts } from "../kit/index.ts";
-import { bundledTextTotals, bundledTextUrl, countWords, countWordsOfFile, digestOf } from "../kit/word-count.ts";
+import { createTemporaryDirectory, eventually, repositoryRoot, timeouts } from "../kit/index.ts";
+import { bundledTextTotals, bundledTextUrl, computeDigest, countWords, countWordsOfFile } from "../kit/word-count.ts";
 import {
   type JsonResult,
-  localJson,
-  peakMemoryMib,
+  readPeakMemoryMib,
+  runLocalJson,
   solution,
   starter,
   startLocal,
-  topologyFile,
+  writeTopologyFile,
 } from "./local-runs.ts";
 
 /** Ctrl-C ended it. */
 const interrupted = 130;
 
-const utf8 = (text: string) => Buffer.from(text, "utf8");
+const encodeUtf8 = (text: string) => Buffer.from(text, "utf8");
 const inputs: ReadonlyArray<readonly [name: string, bytes: Buffer]> = [
   ["an empty file", Buffer.alloc(0)],
-  ["one word", utf8("word")],
-  ["CR LF, and a CR that is not at the end of its line", utf8("a b\r\nb\rc a\r\n\r\na\r")],
-  ["no line end at the end", utf8("a b\nlast line")],
-  ["spaces alone, empty lines, tabs", utf8("   \n\n \n\ta\tb  c \n")],
+  ["one word", encodeUtf8("word")],
+  ["CR LF, and a CR that is not at the end of its line", encodeUtf8("a b\r\nb\rc a\r\n\r\na\r")],
+  ["no line end at the end", encodeUtf8("a b\nlast line")],
+  ["spaces alone, empty lines, tabs", encodeUtf8("   \n\n \n\ta\tb  c \n")],
   [
     "bytes that are no UTF-8",
-    Buffer.concat([utf8("good\n"), Buffer.from([0xff, 0x20, 0xc3, 0x28, 0x0a, 0xe7, 0x89]), utf8("\ngood\n")]),
+    Buffer.concat([
+      encodeUtf8("good\n"),
+      Buffer.from([0xff, 0x20, 0xc3, 0x28, 0x0a, 0xe7, 0x89]),
+      encodeUtf8("\ngood\n"),
+    ]),
   ],
-  ["Chinese text", utf8("床前明月光，\n疑是地上霜。 举头望明月， 低头思故乡。\n道可道 非常道 道可道\n".repeat(50))],
+  [
+    "Chinese text",
+    encodeUtf8("床前明月光，\n疑是地上霜。 举头望明月， 低头思故乡。\n道可道 非常道 道可道\n".repeat(50)),
+  ],
   [
     "words that are names of JavaScript's own",
-    utf8("constructor __proto__ toString __proto__ hasOwnProperty length\n".repeat(20)),
+    encodeUtf8("constructor __proto__ toString __proto__ hasOwnProperty length\n".repeat(20)),
   ],
-  ["a byte order mark, which belongs to its word", utf8("\ufeffa a\n")],
+  ["a byte order mark, which belongs to its word", encodeUtf8("\ufeffa a\n")],
 ];
 
-function asMap(counts: Readonly<Record<string, number>>): Map<string, number> {
+function toMap(counts: Readonly<Record<string, number>>): Map<string, number> {
   return new Map(Object.entries(counts).sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
 describe("the first example program in the docs", () => {
   for (const name of ["topologies.md", "topologies.zh.md"]) {
     it(`runs unchanged as printed in ${name}`, async () => {
-      await using directory = await temporaryDirectory();
+      await using directory = await createTemporaryDirectory();
       const [, program = ""] =
         /```js\n(.*?)```/s.exec(await readFile(join(repositoryRoot, "docs", name), "utf8")) ?? [];
       await writeFile(directory.join("first.mjs"), program);
       await using run = startLocal([directory.join("first.mjs")]);
-      await run.line(/^.*(storm|spout|bolt) 2$/, timeouts.command);
+      await run.waitForLine(/^.*(storm|spout|bolt) 2$/, timeouts.command);
       run.signal("SIGINT");
       await run.assertExit(interrupted, timeouts.command);
       assert.doesNotMatch(run.stderr, /✗/);
@@ -62,10 +69,10 @@ describe("the first example program in the docs", () => {
 describe("the repaired word count equals the independent count", () => {
   for (const workers of [1, 2, 4]) {
     it(`of the bundled text, with ${workers} worker(s)`, async () => {
-      const { result } = await localJson([solution, "--workers", String(workers)]);
-      const counts = asMap(result.counts);
-      assert.equal(digestOf(counts), bundledTextTotals.sha256);
-      assert.equal(digestOf(counts), digestOf(countWordsOfFile(bundledTextUrl).counts));
+      const { result } = await runLocalJson([solution, "--workers", String(workers)]);
+      const counts = toMap(result.counts);
+      assert.equal(computeDigest(counts), bundledTextTotals.sha256);
+      assert.equal(computeDigest(counts), computeDigest(countWordsOfFile(bundledTextUrl).counts));
       const { spout, split, count } = result.components;
       assert.deepEqual(
         [spout?.emitted, spout?.acked, spout?.failed, split?.executed, count?.executed],
@@ -76,31 +83,31 @@ describe("the repaired word count equals the independent count", () => {
 
   for (const [name, bytes] of inputs) {
     it(`of ${name}, with 1 and 2 workers`, async () => {
-      await using directory = await temporaryDirectory();
+      await using directory = await createTemporaryDirectory();
       const path = directory.join("input.txt");
       await writeFile(path, bytes);
       const { counts } = countWords(bytes);
       const wanted = new Map([...counts].sort(([a], [b]) => (a < b ? -1 : 1)));
-      const runs = ["1", "2"].map((workers) => localJson([solution, "--input", path, "--workers", workers]));
-      for (const { result } of await Promise.all(runs)) assert.deepEqual(asMap(result.counts), wanted);
+      const runs = ["1", "2"].map((workers) => runLocalJson([solution, "--input", path, "--workers", workers]));
+      for (const { result } of await Promise.all(runs)) assert.deepEqual(toMap(result.counts), wanted);
     });
   }
 
   it("of one line of 100 MB, in bounded memory", async () => {
-    await using directory = await temporaryDirectory();
+    await using directory = await createTemporaryDirectory();
     const path = directory.join("long.txt");
     const words = 100_000;
     const file = createWriteStream(path);
     for (let i = 0; i < words; i++) {
-      const room = file.write(`${i % 10}${"x".repeat(998)} `);
-      if (!room) await once(file, "drain");
+      const hasCapacity = file.write(`${i % 10}${"x".repeat(998)} `);
+      if (!hasCapacity) await once(file, "drain");
     }
     file.end("end");
     await once(file, "finish");
     await using run = startLocal([solution, "--input", path, "--output", "json"]);
     let peakMib = 0;
     const measure = () => {
-      const now = peakMemoryMib(run.pid);
+      const now = readPeakMemoryMib(run.pid);
       peakMib = Math.max(peakMib, now ?? 0);
       return now === undefined ? true : undefined;
     };
@@ -115,11 +122,14 @@ describe("the repaired word count equals the independent count", () => {
   });
 
   it("and warns once about lines of invalid UTF-8, whatever the number of tasks", async () => {
-    await using directory = await temporaryDirectory();
+    await using directory = await createTemporaryDirectory();
     const path = directory.join("input.txt");
-    await writeFile(path, Buffer.concat([utf8("a\n"), ...Array.from({ length: 9 }, () => Buffer.from([0xff, 0x0a]))]));
+    await writeFile(
+      path,
+      Buffer.concat([encodeUtf8("a\n"), ...Array.from({ length: 9 }, () => Buffer.from([0xff, 0x0a]))]),
+    );
     for (const workers of ["1", "2"]) {
-      const { result, stderr } = await localJson([solution, "--input", path, "--workers", workers]);
+      const { result, stderr } = await runLocalJson([solution, "--input", path, "--workers", workers]);
       assert.equal(stderr.match(/SL-INPUT-UTF8/g)?.length, 1, stderr);
       assert.equal(result.invalidUtf8Lines, 9);
       assert.equal(result.counts["\ufffd"], 9);
@@ -129,14 +139,14 @@ describe("the repaired word count equals the independent count", () => {
 
 describe("the tutorial's word count", () => {
   it("shows its known bugs: every count is doubled, and no tuple is tracked", async () => {
-    await using directory = await temporaryDirectory();
+    await using directory = await createTemporaryDirectory();
     const path = directory.join("input.txt");
-    const text = utf8("the cow jumped over the moon\nthe end\n");
+    const text = encodeUtf8("the cow jumped over the moon\nthe end\n");
     await writeFile(path, text);
     for (const workers of ["1", "2"]) {
-      const { result } = await localJson([starter, "--input", path, "--workers", workers]);
+      const { result } = await runLocalJson([starter, "--input", path, "--workers", workers]);
       const doubled = [...countWords(text).counts].map(([word, count]): [string, number] => [word, count * 2]);
-      assert.deepEqual(asMap(result.counts), new Map(doubled.sort(([a], [b]) => (a < b ? -1 : 1))));
+      assert.deepEqual(toMap(result.counts), new Map(doubled.sort(([a], [b]) => (a < b ? -1 : 1))));
       const [spout] = Object.values(result.components).filter(({ kind }) => kind === "spout");
       assert.deepEqual([spout?.emitted, spout?.acked, spout?.failed], [4, 0, 0]);
     }
@@ -149,7 +159,7 @@ describe("the tutorial's word count", () => {
       const maps = run.stdout.match(/^\{\S+=\d+.*\}$/gm) ?? [];
       assert.equal(maps.length, 2 * 59);
       assert.match(run.stdout, /^counts: 118 in all, /m);
-      const { stderr } = await localJson([starter, "--workers", workers]);
+      const { stderr } = await runLocalJson([starter, "--workers", workers]);
       assert.equal(stderr.match(/^\{\S+=\d+.*\}$/gm)?.length, 2 * 59);
     }
   });
@@ -157,7 +167,7 @@ describe("the tutorial's word count", () => {
 
 describe("the output of a run", () => {
   it("ends with one line of JSON: counts, components by id, seconds", async () => {
-    const { result } = await localJson([solution]);
+    const { result } = await runLocalJson([solution]);
     assert.ok(result.seconds > 0);
     assert.deepEqual(Object.keys(result.components).toSorted(), ["count", "split", "spout"]);
     for (const component of Object.values(result.components)) {
@@ -178,7 +188,7 @@ describe("the output of a run", () => {
   });
 
   it("has the counters and gauges that components register: by component, counters summed over their tasks", async () => {
-    await using directory = await temporaryDirectory();
+    await using directory = await createTemporaryDirectory();
     const bolt = `prepare(_conf, context, out) {
         this.out = out;
         this.seen = context.registerCounter("seen");
@@ -186,9 +196,9 @@ describe("the output of a run", () => {
         context.registerGauge("index", () => context.thisTaskIndex);
       }
       execute(tuple) { this.seen.increment(); this.heavy.increment(tuple.getValue(0)); this.out.ack(tuple); }`;
-    const file = await topologyFile(directory, { bolt });
+    const file = await writeTopologyFile(directory, { bolt });
     for (const workers of ["1", "2"]) {
-      const { result } = await localJson([file, "--workers", workers]);
+      const { result } = await runLocalJson([file, "--workers", workers]);
       const { counters, gauges } = result.components.b as { counters: object; gauges: Record<string, object> };
       assert.deepEqual(counters, { seen: 5, "weight\u001b": 10 });
       assert.deepEqual(Object.values(gauges.index ?? {}), [0, 1]);
@@ -202,7 +212,7 @@ describe("the output of a run", () => {
   });
 
   it("in text says that nothing was counted in an empty file", async () => {
-    await using directory = await temporaryDirectory();
+    await using directory = await createTemporaryDirectory();
     const path = directory.join("empty.txt");
     await writeFile(path, "");
     await using run = startLocal([solution, "--input", path]);

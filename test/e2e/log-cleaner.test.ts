@@ -3,23 +3,23 @@ import assert from "node:assert/strict";
 import { mkdir, readdir, rename, stat, utimes, writeFile } from "node:fs/promises";
 import { dirname } from "node:path";
 import { it } from "node:test";
-import { realRuntime } from "../../src/base/index.ts";
-import { eventually, freePort, startStormLab, temporaryDirectory, timeouts } from "../kit/index.ts";
+import { createRealRuntime } from "../../src/base/index.ts";
+import { createTemporaryDirectory, eventually, findFreePort, startStormLab, timeouts } from "../kit/index.ts";
 
-const runtime = realRuntime({ name: "test", self: { command: [] } });
+const runtime = createRealRuntime({ name: "test", self: { command: [] } });
 const megabyte = 1024 * 1024;
 
 it("the ui daemon deletes the logs of dead workers, and the oldest logs of workers over the size limit", async () => {
-  await using directory = await temporaryDirectory();
-  const put = async (path: string, bytes: string | Buffer): Promise<void> => {
+  await using directory = await createTemporaryDirectory();
+  const putFile = async (path: string, bytes: string | Buffer): Promise<void> => {
     await mkdir(dirname(directory.join(path)), { recursive: true });
     await writeFile(directory.join(path), bytes);
   };
-  const age = async (folder: string): Promise<void> => {
+  const backdate = async (folder: string): Promise<void> => {
     for (const name of await readdir(directory.join(folder))) await utimes(directory.join(folder, name), 1, 1);
     await utimes(directory.join(folder), 1, 1);
   };
-  const gone = (path: string) =>
+  const waitUntilGone = (path: string) =>
     eventually(
       () =>
         stat(directory.join(path)).then(
@@ -31,24 +31,24 @@ it("the ui daemon deletes the logs of dead workers, and the oldest logs of worke
     );
   const artifacts = "logs/workers-artifacts";
   for (const slot of ["dead-1-1/6700", "lives-2-1/6700"]) {
-    await put(`${artifacts}/${slot}/worker.log`, "a line\n");
-    await age(`${artifacts}/${slot}`);
+    await putFile(`${artifacts}/${slot}/worker.log`, "a line\n");
+    await backdate(`${artifacts}/${slot}`);
   }
   // This process plays the living worker.
-  const identity = runtime.processes.identity(process.pid) ?? "";
-  await put(`storm-local/workers/w1/pids/${process.pid}`, identity);
-  await put("storm-local/workers/w1/port", "6700\n");
-  await put("storm-local/workers/w1/topology", "lives-2-1\n");
+  const identity = runtime.processes.getIdentity(process.pid) ?? "";
+  await putFile(`storm-local/workers/w1/pids/${process.pid}`, identity);
+  await putFile("storm-local/workers/w1/port", "6700\n");
+  await putFile("storm-local/workers/w1/topology", "lives-2-1\n");
   for (const [index, name] of ["worker.log.2", "worker.log.1", "worker.log"].entries()) {
-    await put(`${artifacts}/full-3-1/6701/${name}`, Buffer.alloc(megabyte));
+    await putFile(`${artifacts}/full-3-1/6701/${name}`, Buffer.alloc(megabyte));
     const secs = runtime.clock.nowMs() / 1000 - 100 + index;
     await utimes(directory.join(`${artifacts}/full-3-1/6701/${name}`), secs, secs);
   }
-  await put(
+  await putFile(
     "storm.yaml",
     [
       "storm.zookeeper.servers: [127.0.0.1]",
-      `storm.zookeeper.port: ${await freePort()}`,
+      `storm.zookeeper.port: ${await findFreePort()}`,
       "storm.local.hostname: 127.0.0.1",
       `storm.local.dir: ${directory.join("storm-local")}`,
       `storm.log.dir: ${directory.join("logs")}`,
@@ -62,13 +62,13 @@ it("the ui daemon deletes the logs of dead workers, and the oldest logs of worke
     ].join("\n"),
   );
   await using ui = startStormLab(["ui", "--config", directory.join("storm.yaml")], { cwd: directory.path });
-  await gone(`${artifacts}/dead-1-1`);
-  await gone(`${artifacts}/full-3-1/6701/worker.log.2`);
+  await waitUntilGone(`${artifacts}/dead-1-1`);
+  await waitUntilGone(`${artifacts}/full-3-1/6701/worker.log.2`);
   // The cleaner would remove a folder that is still empty.
-  await put("later-4-1/6700/worker.log", "a line\n");
-  await age("later-4-1/6700");
+  await putFile("later-4-1/6700/worker.log", "a line\n");
+  await backdate("later-4-1/6700");
   await rename(directory.join("later-4-1"), directory.join(`${artifacts}/later-4-1`));
-  await gone(`${artifacts}/later-4-1`);
+  await waitUntilGone(`${artifacts}/later-4-1`);
   assert.deepEqual(await readdir(directory.join(`${artifacts}/lives-2-1/6700`)), ["worker.log"]);
   assert.deepEqual(await readdir(directory.join(`${artifacts}/full-3-1/6701`)), ["worker.log", "worker.log.1"]);
   assert.match(ui.stdout + ui.stderr, /Cleaning up: Removing .*\/dead-1-1\/6700, 0\.007 KB/);

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
 import { eventually, timeouts } from "../kit/index.ts";
-import { clusterHome } from "./cluster-processes.ts";
+import { createClusterHome } from "./cluster-processes.ts";
 
 const printer = `
 import { BaseRichBolt, BaseRichSpout, Config, TopologyBuilder } from "storm-lab";
@@ -26,13 +26,13 @@ export default () => {
 
 describe("storm-lab logs", () => {
   it("prints and filters logs, and keeps following them when a worker dies", async () => {
-    await using lab = await clusterHome();
+    await using lab = await createClusterHome();
     await lab.up("--supervisors", "1", "--zookeeper", "1");
     await writeFile(lab.directory.join("printer.mjs"), printer);
     await lab.run(["submit", "printer.mjs"]);
-    const seen = async () =>
+    const checkSeen = async () =>
       (await lab.run(["logs", "printer", "--grep", "tick 3"])).includes("tick 3") ? true : undefined;
-    await eventually(seen, timeouts.cluster, "what the bolt prints");
+    await eventually(checkSeen, timeouts.cluster, "what the bolt prints");
     const lines = (await lab.run(["logs", "printer", "-n", "2", "--grep", "tick"])).trim().split("\n");
     assert.equal(lines.length, 2);
     assert.match(lines[0] ?? "", /^\d{4}-\d\d-\d\d .* STDIO print-executor\[\d+, \d+\] \[INFO\] tick \d+$/);
@@ -45,10 +45,10 @@ describe("storm-lab logs", () => {
     assert.match(await lab.run(["logs", "--grep", "["], 2), /SL-COMMAND-VALUE/);
 
     await using following = lab.start(["logs", "-f", "printer", "-n", "0"]);
-    await following.line(/tick \d+/m, timeouts.cluster);
+    await following.waitForLine(/tick \d+/m, timeouts.cluster);
     await lab.run(["fault", "kill", "worker"]);
-    await following.line(/has finished loading/m, timeouts.cluster);
-    await following.line(/ tick 0$/m, timeouts.cluster);
+    await following.waitForLine(/has finished loading/m, timeouts.cluster);
+    await following.waitForLine(/ tick 0$/m, timeouts.cluster);
     following.signal("SIGINT");
     await following.assertExit(130, timeouts.cluster);
     assert.equal(following.stderr, "");
@@ -59,7 +59,7 @@ describe("storm-lab logs", () => {
     const isNew = async () =>
       /for printer-2-/.test(await lab.run(["logs", "printer", "--grep", "Launching"])) || undefined;
     await eventually(isNew, timeouts.cluster, "the second one's worker");
-    await eventually(seen, timeouts.cluster, "what the second one's bolt prints");
+    await eventually(checkSeen, timeouts.cluster, "what the second one's bolt prints");
     assert.equal((await lab.run(["logs", "printer", "--grep", "tick 3$"])).trim().split("\n").length, 1);
     assert.match(await lab.run(["logs", "worker", "-n", "5000"]), /printer-1-\d+ \| .* tick 3$/m);
   });

@@ -4,28 +4,28 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { it } from "node:test";
 import { eventually, repositoryRoot, timeouts } from "../kit/index.ts";
-import { parsePrometheus, type ScrapedFamily, sumOf } from "../kit/prometheus.ts";
-import { type ClusterHome, clusterHome } from "./cluster-processes.ts";
+import { parsePrometheus, type ScrapedFamily, sumSamples } from "../kit/prometheus.ts";
+import { type ClusterHome, createClusterHome } from "./cluster-processes.ts";
 import { assertRefusesOtherPages } from "./strange-requests.ts";
 
 const wordCount = join(repositoryRoot, "labs", "word-count", "solution", "topology.ts");
 const steadyWordCount = join(repositoryRoot, "test", "kit", "recorded-word-count", "topology.ts");
-const wordsOfAll = 1_131_840;
+const totalWords = 1_131_840;
 
 type Scraped = ReadonlyMap<string, ScrapedFamily>;
 
-async function scrape(place: string): Promise<Scraped> {
-  const response = await fetch(`http://${place}/metrics`);
-  assert.equal(response.status, 200, place);
+async function scrape(address: string): Promise<Scraped> {
+  const response = await fetch(`http://${address}/metrics`);
+  assert.equal(response.status, 200, address);
   assert.equal(response.headers.get("content-type"), "text/plain; version=0.0.4; charset=utf-8");
   return parsePrometheus(await response.text());
 }
 
 /** Returns the address of the metrics in a node's storm.yaml. */
-async function placeOf(lab: ClusterHome, node: string, portKey: string): Promise<string> {
-  const text = await readFile(join(lab.folder(), node, "conf", "storm.yaml"), "utf8");
-  const value = (key: string) => new RegExp(`^${key.replaceAll(".", "\\.")}: "?([^"\n]+)"?$`, "m").exec(text)?.[1];
-  return `${value("storm.local.hostname")}:${value(portKey)}`;
+async function readMetricsAddress(lab: ClusterHome, node: string, portKey: string): Promise<string> {
+  const text = await readFile(join(lab.getFolder(), node, "conf", "storm.yaml"), "utf8");
+  const readValue = (key: string) => new RegExp(`^${key.replaceAll(".", "\\.")}: "?([^"\n]+)"?$`, "m").exec(text)?.[1];
+  return `${readValue("storm.local.hostname")}:${readValue(portKey)}`;
 }
 
 /** This word count does not end within the test, so its counter must grow while it runs. */
@@ -36,7 +36,7 @@ async function assertCountsWhileRunning(lab: ClusterHome, nimbus: string): Promi
   const waitForMore = (than: number) =>
     eventually(
       async () => {
-        const words = sumOf(await scrape(nimbus), "storm_topology_executed_total", labels);
+        const words = sumSamples(await scrape(nimbus), "storm_topology_executed_total", labels);
         return words > than ? words : undefined;
       },
       timeouts.cluster,
@@ -46,44 +46,47 @@ async function assertCountsWhileRunning(lab: ClusterHome, nimbus: string): Promi
 }
 
 it("every daemon serves Prometheus metrics, and the counters rise while a word count runs", async () => {
-  await using lab = await clusterHome();
+  await using lab = await createClusterHome();
   await lab.up();
-  await lab.untilAllServe();
-  const nimbus = await placeOf(lab, "node1", "storm-lab.nimbus.metrics.port");
-  const drpc = await placeOf(lab, "node1", "drpc.http.port");
+  await lab.waitUntilAllServe();
+  const nimbus = await readMetricsAddress(lab, "node1", "storm-lab.nimbus.metrics.port");
+  const drpc = await readMetricsAddress(lab, "node1", "drpc.http.port");
   const supervisors = await Promise.all(
-    ["node2", "node3"].map((node) => placeOf(lab, node, "storm-lab.supervisor.metrics.port")),
+    ["node2", "node3"].map((node) => readMetricsAddress(lab, node, "storm-lab.supervisor.metrics.port")),
   );
-  const ui = await placeOf(lab, "node1", "ui.port");
-  for (const place of [nimbus, drpc, ui, ...supervisors]) {
-    const told = await scrape(place);
-    assert.ok(sumOf(told, "storm_lab_uptime_seconds") > 0, place);
-    if (process.platform === "linux") assert.ok(sumOf(told, "process_resident_memory_bytes") > 1e6, place);
-    await assertRefusesOtherPages(place, "/metrics");
+  const ui = await readMetricsAddress(lab, "node1", "ui.port");
+  for (const address of [nimbus, drpc, ui, ...supervisors]) {
+    const scraped = await scrape(address);
+    assert.ok(sumSamples(scraped, "storm_lab_uptime_seconds") > 0, address);
+    if (process.platform === "linux") assert.ok(sumSamples(scraped, "process_resident_memory_bytes") > 1e6, address);
+    await assertRefusesOtherPages(address, "/metrics");
   }
   await assertRefusesOtherPages(drpc, "/drpc/nobody/x");
-  await assertRefusesOtherPages(await placeOf(lab, "node1", "logviewer.port"), "/api/v1/listLogs");
+  await assertRefusesOtherPages(await readMetricsAddress(lab, "node1", "logviewer.port"), "/api/v1/listLogs");
   for (const server of ["8001", "8002", "8003"]) {
-    const zooConfig = await readFile(join(lab.folder(), "zk-cluster", server, "conf", "zoo.cfg"), "utf8");
-    const place = `127.0.0.1:${/^metricsProvider\.httpPort=(\d+)$/m.exec(zooConfig)?.[1]}`;
-    const told = await scrape(place);
-    await assertRefusesOtherPages(place, "/metrics");
-    assert.ok(sumOf(told, "znode_count") > 10, server);
+    const zooConfig = await readFile(join(lab.getFolder(), "zk-cluster", server, "conf", "zoo.cfg"), "utf8");
+    const address = `127.0.0.1:${/^metricsProvider\.httpPort=(\d+)$/m.exec(zooConfig)?.[1]}`;
+    const scraped = await scrape(address);
+    await assertRefusesOtherPages(address, "/metrics");
+    assert.ok(sumSamples(scraped, "znode_count") > 10, server);
   }
   const before = await scrape(nimbus);
-  assert.equal(sumOf(before, "storm_nimbus_leader"), 1);
-  assert.deepEqual([sumOf(before, "storm_cluster_supervisors"), sumOf(before, "storm_cluster_slots")], [2, 8]);
-  assert.equal(sumOf(before, "storm_nimbus_calls_total", { method: "submitTopologyWithOpts" }), 0);
+  assert.equal(sumSamples(before, "storm_nimbus_leader"), 1);
+  assert.deepEqual(
+    [sumSamples(before, "storm_cluster_supervisors"), sumSamples(before, "storm_cluster_slots")],
+    [2, 8],
+  );
+  assert.equal(sumSamples(before, "storm_nimbus_calls_total", { method: "submitTopologyWithOpts" }), 0);
 
   await lab.run(["submit", wordCount]);
-  const words = (told: Scraped) =>
-    sumOf(told, "storm_topology_executed_total", { topology: "word-count", component: "count" });
-  const samples = [words(before)];
+  const countWords = (scraped: Scraped) =>
+    sumSamples(scraped, "storm_topology_executed_total", { topology: "word-count", component: "count" });
+  const samples = [countWords(before)];
   const after = await eventually(
     async () => {
-      const told = await scrape(nimbus);
-      samples.push(words(told));
-      return words(told) === wordsOfAll ? told : undefined;
+      const scraped = await scrape(nimbus);
+      samples.push(countWords(scraped));
+      return countWords(scraped) === totalWords ? scraped : undefined;
     },
     timeouts.cluster,
     "all words to be counted",
@@ -93,12 +96,12 @@ it("every daemon serves Prometheus metrics, and the counters rise while a word c
     samples.toSorted((a, b) => a - b),
     "the counter never goes back",
   );
-  assert.equal(sumOf(after, "storm_cluster_topologies", { status: "ACTIVE" }), 1);
-  assert.equal(sumOf(after, "storm_nimbus_calls_total", { method: "submitTopologyWithOpts" }), 1);
-  const used = sumOf(after, "storm_cluster_slots", { state: "used" });
+  assert.equal(sumSamples(after, "storm_cluster_topologies", { status: "ACTIVE" }), 1);
+  assert.equal(sumSamples(after, "storm_nimbus_calls_total", { method: "submitTopologyWithOpts" }), 1);
+  const used = sumSamples(after, "storm_cluster_slots", { state: "used" });
   assert.ok(used > 0);
-  const told = await Promise.all(supervisors.map(scrape));
-  const sum = (name: string, labels = {}) => told.reduce((total, each) => total + sumOf(each, name, labels), 0);
+  const scraped = await Promise.all(supervisors.map(scrape));
+  const sum = (name: string, labels = {}) => scraped.reduce((total, each) => total + sumSamples(each, name, labels), 0);
   assert.equal(sum("storm_supervisor_slots", { state: "RUNNING" }), used);
   assert.ok(sum("storm_supervisor_workers_launched_total") >= used);
 
@@ -109,7 +112,7 @@ it("every daemon serves Prometheus metrics, and the counters rise while a word c
   refused.catch(() => {});
   await eventually(
     async () =>
-      sumOf(await scrape(drpc), "storm_drpc_waiting_calls", { function: "nobody" }) === 1 ? true : undefined,
+      sumSamples(await scrape(drpc), "storm_drpc_waiting_calls", { function: "nobody" }) === 1 ? true : undefined,
     timeouts.cluster,
     "the call to wait",
   );

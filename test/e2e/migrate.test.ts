@@ -4,7 +4,7 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, it } from "node:test";
 import { repositoryRoot } from "../kit/index.ts";
-import { clusterHome } from "./cluster-processes.ts";
+import { createClusterHome } from "./cluster-processes.ts";
 
 const small = "zookeeper: { servers: 1 } # small\nsupervisors: { count: 1, slots: 3 }\nui: { count: 0 }\n";
 
@@ -12,7 +12,7 @@ const shout = join(repositoryRoot, "test/kit", "shout-topology.ts");
 
 describe("storm-lab migrate", () => {
   it("prints a plan, and refuses a topology that Apache Storm cannot run without changing anything", async () => {
-    await using lab = await clusterHome();
+    await using lab = await createClusterHome();
     const file = lab.directory.join("cluster.yaml");
     await writeFile(file, small);
     await lab.up();
@@ -20,7 +20,7 @@ describe("storm-lab migrate", () => {
     assert.match(await lab.run(["migrate", "java"], 2), /SL-COMMAND-VALUE/);
 
     await lab.run(["submit", join(repositoryRoot, "labs/word-count/solution/topology.ts")]);
-    const before = await lab.processes();
+    const before = await lab.listProcesses();
     const plan = await lab.run(["migrate", "apache-storm", "--dry-run"]);
     assert.match(plan, /^migrate the cluster classroom to Apache Storm\n/);
     assert.match(plan, /get Apache Storm [\d.]+ from Maven Central\n[\s\S]*keep word-count/);
@@ -30,12 +30,12 @@ describe("storm-lab migrate", () => {
     const refusal = await lab.run(["migrate", "apache-storm", "--yes"], 10);
     assert.match(refusal, /SL-MIGRATE-LACKS Apache Storm cannot run shout; nothing was changed/);
     assert.match(refusal, /why {2}shout: .*customGrouping/);
-    const daemons = async () => (await lab.processes()).filter(({ role }) => role !== "worker");
+    const listDaemons = async () => (await lab.listProcesses()).filter(({ role }) => role !== "worker");
     // A key that the daemons would refuse stops none of them.
     await writeFile(file, `${small}storm: { storm.meta.serialization.delegate: other }\n`);
     assert.match(await lab.run(["up", "--ports", "free"], 10), /SL-CONF-REFUSED below storm: in cluster\.yaml/);
     assert.deepEqual(
-      await daemons(),
+      await listDaemons(),
       before.filter(({ role }) => role !== "worker"),
     );
     // `up` names the command that can do it.

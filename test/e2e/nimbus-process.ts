@@ -4,7 +4,7 @@ import { connectThrift, type ThriftClient } from "../../src/rpc/index.ts";
 import { Nimbus, type StormTopology } from "../../src/wire/thrift/index.ts";
 import {
   eventually,
-  freePort,
+  findFreePort,
   type RunningProcess,
   startStormLab,
   type TemporaryDirectory,
@@ -36,7 +36,7 @@ export class NimbusProcess {
     name = "nimbus",
     conf: Readonly<Record<string, unknown>> = {},
   ): Promise<NimbusProcess> {
-    const prepared = new NimbusProcess(folder, name, await freePort());
+    const prepared = new NimbusProcess(folder, name, await findFreePort());
     const all = {
       "storm.zookeeper.servers": [host],
       "storm.zookeeper.port": zooKeeperPort,
@@ -65,9 +65,9 @@ export class NimbusProcess {
   }
 
   /** Starts it, and waits until it leads. */
-  async leading(): Promise<RunningProcess> {
+  async waitUntilLeader(): Promise<RunningProcess> {
     const child = this.start();
-    await child.line(/Accepting leadership/, timeouts.process);
+    await child.waitForLine(/Accepting leadership/, timeouts.process);
     return child;
   }
 

@@ -3,12 +3,12 @@ import assert from "node:assert/strict";
 import { eventually, timeouts } from "../kit/index.ts";
 import type { ClusterHome } from "./cluster-processes.ts";
 
-export async function takesOver(lab: ClusterHome): Promise<void> {
-  const led = async () => /nimbus: (\S+) leads/.exec(await lab.run(["status"]))?.[1];
-  const first = await eventually(led, timeouts.command, "a nimbus that leads");
-  process.kill(await lab.pidOf(first.startsWith("127.0.0.1:") ? "nimbus1" : "nimbus2"), "SIGKILL");
+export async function assertNimbusFailover(lab: ClusterHome): Promise<void> {
+  const fetchLeader = async () => /nimbus: (\S+) leads/.exec(await lab.run(["status"]))?.[1];
+  const first = await eventually(fetchLeader, timeouts.command, "a nimbus that leads");
+  process.kill(await lab.getPid(first.startsWith("127.0.0.1:") ? "nimbus1" : "nimbus2"), "SIGKILL");
   await eventually(
-    async () => ![undefined, first].includes(await led()) || undefined,
+    async () => ![undefined, first].includes(await fetchLeader()) || undefined,
     timeouts.reaction,
     "the other nimbus to lead, and status to tell it",
   );

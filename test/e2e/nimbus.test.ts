@@ -3,39 +3,39 @@ import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { createConnection } from "node:net";
 import { test } from "node:test";
-import { eventually, type RunningProcess, startStormLab, temporaryDirectory, timeouts } from "../kit/index.ts";
-import { wordCountThrift } from "../kit/word-count-thrift.ts";
+import { createTemporaryDirectory, eventually, type RunningProcess, startStormLab, timeouts } from "../kit/index.ts";
+import { buildWordCountThrift } from "../kit/word-count-thrift.ts";
 import { NimbusProcess } from "./nimbus-process.ts";
 import { ZooKeeperProcess } from "./zookeeper-process.ts";
 
 const lines = ["clientPortAddress=127.0.0.1", "admin.enableServer=false"];
 
 test("a nimbus killed with kill -9 recovers its topologies and pending kills on restart", async () => {
-  await using folder = await temporaryDirectory();
+  await using folder = await createTemporaryDirectory();
   const zookeeper = await ZooKeeperProcess.prepare(folder, lines);
-  await using _zk = await zookeeper.serving();
+  await using _zk = await zookeeper.waitUntilServing();
   const nimbus = await NimbusProcess.prepare(folder, zookeeper.clientPort);
-  await using first = await nimbus.leading();
-  await nimbus.submit("wc", wordCountThrift(), { "topology.workers": 2 });
-  await nimbus.submit("dying", wordCountThrift());
+  await using first = await nimbus.waitUntilLeader();
+  await nimbus.submit("wc", buildWordCountThrift(), { "topology.workers": 2 });
+  await nimbus.submit("dying", buildWordCountThrift());
   await nimbus.call((calls) => calls.killTopologyWithOpts({ name: "dying", options: { wait_secs: 5 } }));
   await first.kill();
-  await using second = await nimbus.leading();
-  await second.line(/Topology wc-1-\d+: /, timeouts.process);
+  await using second = await nimbus.waitUntilLeader();
+  await second.waitForLine(/Topology wc-1-\d+: /, timeouts.process);
   const summaries = await nimbus.call((calls) => calls.getTopologySummaries());
   const [wc, dying] = [...summaries].sort((a, b) => (a.name < b.name ? 1 : -1));
   assert.deepEqual([wc?.name, wc?.status, dying?.name, dying?.status], ["wc", "ACTIVE", "dying", "KILLED"]);
   assert.match(wc?.sched_status ?? "", /no supervisor|slot/i);
-  await second.line(/Killing topology: dying-/, timeouts.process);
+  await second.waitForLine(/Killing topology: dying-/, timeouts.process);
   second.signal("SIGTERM");
   assert.notEqual((await second.exit(timeouts.process)).code, 0, "it says that it was interrupted");
   assert.match(second.stderr, /Shut down master/);
 });
 
 test("a scheduler file cannot crash nimbus, is reported with its error's line, and cannot come from a client", async () => {
-  await using folder = await temporaryDirectory();
+  await using folder = await createTemporaryDirectory();
   const zookeeper = await ZooKeeperProcess.prepare(folder, lines);
-  await using _zk = await zookeeper.serving();
+  await using _zk = await zookeeper.waitUntilServing();
   const write = (body: string, file = "mine.ts") =>
     writeFile(folder.join(file), `export function schedule(_: unknown, all: { id: string }[]) {\n  ${body}\n}\n`);
   const none = "return Object.fromEntries(all.map(({ id }) => [id, []]));";
@@ -44,9 +44,9 @@ test("a scheduler file cannot crash nimbus, is reported with its error's line, a
   const nimbus = await NimbusProcess.prepare(folder, zookeeper.clientPort, "nimbus", {
     "storm.scheduler": "./mine.ts",
   });
-  await using running = await nimbus.leading();
-  await nimbus.submit("wc", wordCountThrift(), { "storm.scheduler": folder.join("theirs.ts") });
-  for (const [body, says] of [
+  await using running = await nimbus.waitUntilLeader();
+  await nimbus.submit("wc", buildWordCountThrift(), { "storm.scheduler": folder.join("theirs.ts") });
+  for (const [body, expected] of [
     [none, /^The scheduler gave it 0 of 1 slots$/],
     ["return all[7].id;", /^Not enough slots .* DefaultScheduler decides: mine\.ts:2 throws: Cannot read/],
     ["for (;;) all.reverse();", /decides: mine\.ts:2 does not return$/],
@@ -56,25 +56,29 @@ test("a scheduler file cannot crash nimbus, is reported with its error's line, a
     [`console.log("it is me"); ${none}`, /^The scheduler gave it 0 of 1 slots$/],
   ] as const) {
     await write(body);
-    const status = async () => (await nimbus.call((calls) => calls.getTopologySummaries()))[0]?.sched_status ?? "";
-    await eventually(async () => says.test(await status()) || undefined, timeouts.cluster, `the status ${says}`);
+    const fetchStatus = async () => (await nimbus.call((calls) => calls.getTopologySummaries()))[0]?.sched_status ?? "";
+    await eventually(
+      async () => expected.test(await fetchStatus()) || undefined,
+      timeouts.cluster,
+      `the status ${expected}`,
+    );
   }
-  await running.line(/mine\.ts: it is me/, timeouts.process);
+  await running.waitForLine(/mine\.ts: it is me/, timeouts.process);
   assert.doesNotMatch(running.stderr, /the code of a client/);
 });
 
 test("a second nimbus copies the code, and leads when the first one dies", async () => {
-  await using folder = await temporaryDirectory();
+  await using folder = await createTemporaryDirectory();
   const zookeeper = await ZooKeeperProcess.prepare(folder, lines);
-  await using _zk = await zookeeper.serving();
+  await using _zk = await zookeeper.waitUntilServing();
   const first = await NimbusProcess.prepare(folder, zookeeper.clientPort, "first");
   const second = await NimbusProcess.prepare(folder, zookeeper.clientPort, "second");
-  await using one = await first.leading();
+  await using one = await first.waitUntilLeader();
   await using two = second.start();
-  await two.line(/Queued up for leader lock/, timeouts.process);
-  await first.submit("wc", wordCountThrift(), { "topology.min.replication.count": 2 });
-  await two.line(/Copied blob wc-1-\d+-stormcode\.ser/, timeouts.process);
-  await assert.rejects(second.submit("other", wordCountThrift()), (error: Error) => {
+  await two.waitForLine(/Queued up for leader lock/, timeouts.process);
+  await first.submit("wc", buildWordCountThrift(), { "topology.min.replication.count": 2 });
+  await two.waitForLine(/Copied blob wc-1-\d+-stormcode\.ser/, timeouts.process);
+  await assert.rejects(second.submit("other", buildWordCountThrift()), (error: Error) => {
     assert.match(
       error.message,
       new RegExp(`not a leader, current leader is NimbusInfo\\{host='127\\.0\\.0\\.1', port=${first.port},`),
@@ -83,7 +87,7 @@ test("a second nimbus copies the code, and leads when the first one dies", async
   });
   assert.equal((await second.call((calls) => calls.getLeader())).port, first.port);
   await one.kill();
-  await two.line(/Accepting leadership/, timeouts.process);
+  await two.waitForLine(/Accepting leadership/, timeouts.process);
   await second.call((calls) => calls.deactivate({ name: "wc" }));
   const cluster = await second.call((calls) => calls.getClusterInfo());
   assert.deepEqual(
@@ -97,21 +101,21 @@ test("a second nimbus copies the code, and leads when the first one dies", async
 });
 
 test("nimbus logs that it waits for ZooKeeper, reports a port in use, and rejects hostile requests", async () => {
-  await using folder = await temporaryDirectory();
+  await using folder = await createTemporaryDirectory();
   const zookeeper = await ZooKeeperProcess.prepare(folder, lines);
   const nimbus = await NimbusProcess.prepare(folder, zookeeper.clientPort);
   await using waiting = nimbus.start();
-  await waiting.line(/Waiting for ZooKeeper at 127\.0\.0\.1:\d+ \(try 1\)/, timeouts.process);
+  await waiting.waitForLine(/Waiting for ZooKeeper at 127\.0\.0\.1:\d+ \(try 1\)/, timeouts.process);
   await using twin = startStormLab(["nimbus", "--config", nimbus.config], { cwd: folder.path });
   assert.notEqual((await twin.exit(timeouts.process)).code, 0);
   assert.match(twin.stderr, /SL-RPC-LISTEN/);
-  await using _zk = await zookeeper.serving();
-  await waiting.line(/Accepting leadership/, timeouts.process);
-  await hostile(nimbus, waiting);
+  await using _zk = await zookeeper.waitUntilServing();
+  await waiting.waitForLine(/Accepting leadership/, timeouts.process);
+  await sendHostileRequests(nimbus, waiting);
 });
 
 /** Sends bad requests to its port. They may only be refused. */
-async function hostile(nimbus: NimbusProcess, child: RunningProcess): Promise<void> {
+async function sendHostileRequests(nimbus: NimbusProcess, child: RunningProcess): Promise<void> {
   for (const bytes of [
     Buffer.alloc(100_000, 0xff),
     Buffer.from("GET / HTTP/1.1\r\n\r\n"),
@@ -126,7 +130,7 @@ async function hostile(nimbus: NimbusProcess, child: RunningProcess): Promise<vo
   }
   const submit = (uploadedJarLocation: string) =>
     nimbus.call((calls) =>
-      calls.submitTopology({ name: "x", uploadedJarLocation, jsonConf: "{}", topology: wordCountThrift() }),
+      calls.submitTopology({ name: "x", uploadedJarLocation, jsonConf: "{}", topology: buildWordCountThrift() }),
     );
   const own = await nimbus.call((calls) => calls.beginFileUpload());
   for (const location of [

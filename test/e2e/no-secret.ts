@@ -15,38 +15,38 @@ export async function withSecret(lab: ClusterHome): Promise<{ readonly up: strin
   await writeFile(file, ["storm:", ...lines.map((line) => `  ${line}`), ""].join("\n"));
   process.env.STORM_LAB_SSH_PASSWORD = secret;
   const conf = [`database.password=${secret}`, `database.url=redis://anna:${secret}@127.0.0.1/0`];
-  return { up: ["--file", file], submit: conf.flatMap((word) => ["--conf", word]) };
+  return { up: ["--file", file], submit: conf.flatMap((arg) => ["--conf", arg]) };
 }
 
 /** `paths` are below the API's root, for a running topology. */
-export async function assertNotTold(lab: ClusterHome, url: string, paths: readonly string[]): Promise<void> {
+export async function assertSecretNotLeaked(lab: ClusterHome, url: string, paths: readonly string[]): Promise<void> {
   delete process.env.STORM_LAB_SSH_PASSWORD;
-  const told = new Map<string, string>();
-  for (const path of paths) told.set(path, await (await fetch(`${url}${apiRoot}${path}`)).text());
-  assert.match(told.get("cluster/configuration") ?? "", /"storm-lab.ui.token":"\*{5}"/);
-  assert.match(told.get("cluster/configuration") ?? "", /redis:\/\/anna:\*{5}@127.0.0.1\/0/);
-  told.set("remoteconfvalue", await lab.run(["remoteconfvalue", "storm-lab.ui.token"]));
-  const processes = await lab.processes();
+  const outputs = new Map<string, string>();
+  for (const path of paths) outputs.set(path, await (await fetch(`${url}${apiRoot}${path}`)).text());
+  assert.match(outputs.get("cluster/configuration") ?? "", /"storm-lab.ui.token":"\*{5}"/);
+  assert.match(outputs.get("cluster/configuration") ?? "", /redis:\/\/anna:\*{5}@127.0.0.1\/0/);
+  outputs.set("remoteconfvalue", await lab.run(["remoteconfvalue", "storm-lab.ui.token"]));
+  const processes = await lab.listProcesses();
   assert.ok(processes.some(({ role }) => role === "worker"));
   // Without /proc, other users see arguments only with ps, which shows the same.
   for (const { id, pid } of process.platform === "linux" ? processes : [])
     for (const what of ["cmdline", "environ"])
-      told.set(`${id} ${what}`, await readFile(`/proc/${pid}/${what}`, "utf8"));
+      outputs.set(`${id} ${what}`, await readFile(`/proc/${pid}/${what}`, "utf8"));
   // Other files and folders of a running cluster come and go. Only its logs stay.
-  for await (const path of glob("**/*.{log,out,err}", { cwd: lab.folder() })) told.set(path, await lab.log(path));
-  assert.match([...told].find(([path]) => path.endsWith("nimbus.log"))?.[1] ?? "", /"database.password":"\*{5}"/);
+  for await (const path of glob("**/*.{log,out,err}", { cwd: lab.getFolder() })) outputs.set(path, await lab.log(path));
+  assert.match([...outputs].find(([path]) => path.endsWith("nimbus.log"))?.[1] ?? "", /"database.password":"\*{5}"/);
   await using events = await EventReader.open(`${url}${apiRoot}events`);
-  await events.until("picture");
-  told.set("events", JSON.stringify(events.all));
+  await events.waitFor("picture");
+  outputs.set("events", JSON.stringify(events.all));
   await lab.run(["doctor", "--report", "report.zip"]);
   const report = unzipSync(await readFile(lab.directory.join("report.zip")));
-  for (const [name, bytes] of Object.entries(report)) told.set(`report ${name}`, Buffer.from(bytes).toString());
+  for (const [name, bytes] of Object.entries(report)) outputs.set(`report ${name}`, Buffer.from(bytes).toString());
   assert.deepEqual(
-    [...told].filter(([, text]) => text.includes(secret)).map(([name]) => name),
+    [...outputs].filter(([, text]) => text.includes(secret)).map(([name]) => name),
     [],
   );
-  await assertPrivate([lab.home, lab.folder(), `${lab.folder()}/cluster.yaml`, lab.clientYaml()]);
-  await assertPrivate([`${lab.folder()}/node1/conf/storm.yaml`, lab.directory.join("report.zip")]);
+  await assertPrivate([lab.home, lab.getFolder(), `${lab.getFolder()}/cluster.yaml`, lab.getClientYamlPath()]);
+  await assertPrivate([`${lab.getFolder()}/node1/conf/storm.yaml`, lab.directory.join("report.zip")]);
 }
 
 async function assertPrivate(paths: readonly string[]): Promise<void> {

@@ -3,11 +3,11 @@ import { existsSync } from "node:fs";
 import { readFile, writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
 import { repositoryRoot, timeouts } from "../kit/index.ts";
-import { clusterHome } from "./cluster-processes.ts";
+import { createClusterHome } from "./cluster-processes.ts";
 
 describe("a lab in which the student implements a part of Storm", () => {
   it("draws the shortest failing run, and reports errors in the student's code with their lines", async () => {
-    await using lab = await clusterHome();
+    await using lab = await createClusterHome();
     const folder = `${lab.directory.path}/lab-15-acker`;
     await lab.run(["lab", "start", "15"]);
     await lab.run(["lab", "next"]);
@@ -23,21 +23,24 @@ describe("a lab in which the student implements a part of Storm", () => {
     const [, command = ""] = /Step by step: storm-lab (.*)/.exec(drawn) ?? [];
     assert.match(await lab.run(command.split(" ")), /init s1, xor 23\n +ledger = \{ s1: \{ xor: 23, spout: 1 \} \}/);
 
-    const answerTo = async (...lines: string[]) => {
+    const checkWithLines = async (...lines: string[]) => {
       await writeFile(`${folder}/acker.js`, lines.join("\n"));
       return (await check()).replaceAll(/\s+/g, " ");
     };
     const head = "export function acker(ledger, message) {";
-    assert.match(await answerTo(head, "", "for (;;);", "}"), /Your code loops without end in acker\.js, line 3\./);
     assert.match(
-      await answerTo(head, "console.log(message.kind);", "message.no.such;", "}"),
+      await checkWithLines(head, "", "for (;;);", "}"),
+      /Your code loops without end in acker\.js, line 3\./,
+    );
+    assert.match(
+      await checkWithLines(head, "console.log(message.kind);", "message.no.such;", "}"),
       /printed: init .* Your code throws in acker\.js, line 3: TypeError/,
     );
-    assert.match(await answerTo(head, "if (", "}"), /seen acker\.js:3 does not parse/);
+    assert.match(await checkWithLines(head, "if (", "}"), /seen acker\.js:3 does not parse/);
     assert.equal(existsSync(`${folder}/failing-run.svg`), false);
     await lab.run(command.split(" "), 2);
     assert.match(
-      await answerTo(
+      await checkWithLines(
         head,
         "if ((acker.calls = (acker.calls ?? 0) + 1) > 50) throw new Error();",
         "ledger.clear();",
@@ -45,7 +48,10 @@ describe("a lab in which the student implements a part of Storm", () => {
       ),
       /ends differently/,
     );
-    assert.match(await answerTo("const seen = [];", head, "}"), /The variable seen \(acker\.js:1\) is outside/);
-    assert.match(await answerTo(head, "globalThis.seen ??= [];", "}"), /The variable globalThis\.seen is outside/);
+    assert.match(await checkWithLines("const seen = [];", head, "}"), /The variable seen \(acker\.js:1\) is outside/);
+    assert.match(
+      await checkWithLines(head, "globalThis.seen ??= [];", "}"),
+      /The variable globalThis\.seen is outside/,
+    );
   });
 });

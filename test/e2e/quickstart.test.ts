@@ -5,40 +5,40 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, it } from "node:test";
 import { eventually, repositoryRoot, timeouts } from "../kit/index.ts";
-import { clusterHome } from "./cluster-processes.ts";
+import { createClusterHome } from "./cluster-processes.ts";
 
 const solution = join(repositoryRoot, "labs/word-count/solution/topology.ts");
 
 describe("storm-lab quickstart", () => {
   it("counts the bundled text on a cluster of its own, prints the totals, and leaves nothing", async () => {
-    await using lab = await clusterHome();
+    await using lab = await createClusterHome();
     await using run = lab.start(["quickstart"]);
-    await run.line(/^submitted word-count /m, timeouts.cluster);
-    await lab.processes();
+    await run.waitForLine(/^submitted word-count /m, timeouts.cluster);
+    await lab.listProcesses();
     await run.assertExit(0, timeouts.cluster);
     assert.match(run.stdout, /^counts: 1,131,840 in all, 57,406 different\n {2}the +96,301\n/m);
     assert.match(run.stdout, /The cluster quickstart is gone\.\n$/);
-    assert.equal(existsSync(lab.folder("quickstart")), false);
+    assert.equal(existsSync(lab.getFolder("quickstart")), false);
     await lab.assertNoneLeft();
   });
 
   it("reuses an existing cluster named quickstart, and leaves it and its topologies unchanged", async () => {
-    await using lab = await clusterHome();
+    await using lab = await createClusterHome();
     await lab.up("--cluster", "quickstart", "--zookeeper", "1");
     await lab.run(["submit", solution, "--inactive"]);
-    await untilWorkers(lab, 2);
-    const before = await lab.processes();
+    await waitForWorkers(lab, 2);
+    const before = await lab.listProcesses();
     await using run = lab.start(["quickstart"]);
     await run.assertExit(0, timeouts.cluster);
     assert.match(run.stdout, /^submitted word-count-2 [\s\S]*^counts: 1,131,840 in all/m);
     assert.doesNotMatch(run.stdout, /is gone|removed|stop /);
     assert.match(await lab.run(["status"]), /word-count +INACTIVE/);
-    await untilWorkers(lab, 2);
-    assert.deepEqual(await lab.processes(), before);
+    await waitForWorkers(lab, 2);
+    assert.deepEqual(await lab.listProcesses(), before);
   });
 
   it("prints exact counts of the user's input file as JSON", async () => {
-    await using lab = await clusterHome();
+    await using lab = await createClusterHome();
     const lines = Array.from({ length: 5000 }, (_, index) => `w${index % 7} both w${index % 11}`);
     await writeFile(lab.directory.join("text.txt"), `${lines.join("\n")}\n`);
     await using run = lab.start([
@@ -66,7 +66,7 @@ describe("storm-lab quickstart", () => {
 });
 
 /** The bolt blocks the event loop for twice the time that a worker may be silent in a classroom. */
-function busyTopology(done: string): string {
+function buildBusyTopology(done: string): string {
   return `
 import { writeFileSync } from "node:fs";
 import { BaseRichBolt, BaseRichSpout, TopologyBuilder } from "storm-lab";
@@ -114,7 +114,7 @@ export default () => {
 
 describe("storm-lab submit", { concurrency: 2 }, () => {
   it("prints each worker's executors, and rejects a second topology with the same name", async () => {
-    await using lab = await clusterHome();
+    await using lab = await createClusterHome();
     await lab.up();
     const text = await lab.run(["submit", solution]);
     assert.match(text, /^submitted word-count \(\d+ kB of code\) to classroom as word-count-1-\d+\n/);
@@ -126,59 +126,62 @@ describe("storm-lab submit", { concurrency: 2 }, () => {
       await lab.run(["submit", solution, "--name", "second", "--inactive", ...one, "--output", "json"]),
       /"status":"INACTIVE"/,
     );
-    await untilWorkers(lab, 3);
+    await waitForWorkers(lab, 3);
     assert.match(await lab.run(["status"]), /word-count +ACTIVE +2 +10/);
   });
 
   it("runs a topology whose user code blocks past the heartbeat timeout without a worker restart", async () => {
-    await using lab = await clusterHome();
+    await using lab = await createClusterHome();
     await lab.up("--supervisors", "1");
     const done = lab.directory.join("done");
-    await writeFile(lab.directory.join("busy.mjs"), busyTopology(done));
+    await writeFile(lab.directory.join("busy.mjs"), buildBusyTopology(done));
     await lab.run(["submit", "busy.mjs"]);
-    const [worker] = await untilWorkers(lab, 1);
+    const [worker] = await waitForWorkers(lab, 1);
     await eventually(() => existsSync(done) || undefined, timeouts.cluster, "the computation to end");
-    const [same] = await untilWorkers(lab, 1);
+    const [same] = await waitForWorkers(lab, 1);
     assert.equal(same, worker);
     assert.doesNotMatch(await lab.log("node2/logs/supervisor.log"), /ending worker|exited with/);
   });
 
   it("reports, with status, a topology that lacks slots and a component that cannot start", async () => {
-    await using lab = await clusterHome();
+    await using lab = await createClusterHome();
     await lab.up("--supervisors", "1", "--zookeeper", "1");
     await writeFile(lab.directory.join("bad.mjs"), failingTopology);
     await lab.run(["submit", "bad.mjs"]);
-    const status = () => lab.run(["status"]);
-    const told = /bad: broken failed \d+ s ago: Error: no database here\n[\s\S]*^storm-lab get-errors bad/m;
-    await lab.until(["status"], told);
+    const fetchStatus = () => lab.run(["status"]);
+    const errorPattern = /bad: broken failed \d+ s ago: Error: no database here\n[\s\S]*^storm-lab get-errors bad/m;
+    await lab.runUntilMatch(["status"], errorPattern);
     assert.match(await lab.run(["get-errors", "bad"]), /no database here/);
-    await lab.until(["logs", "bad", "--level", "error"], /Halting process: Worker died[\s\S]*no database here/);
+    await lab.runUntilMatch(["logs", "bad", "--level", "error"], /Halting process: Worker died[\s\S]*no database here/);
     assert.match(
       await lab.run(["submit", solution, "--conf", "topology.workers=9"]),
       /submitted word-count[\s\S]*127\.0\.0\.2/,
     );
-    assert.match(await status(), /word-count +ACTIVE +3 .*Not enough slots for 9 workers, so all executors run in 3/);
+    assert.match(
+      await fetchStatus(),
+      /word-count +ACTIVE +3 .*Not enough slots for 9 workers, so all executors run in 3/,
+    );
     assert.match(await lab.run(["submit", solution, "--name", "late"]), /it has no workers yet: Not enough slots/);
-    assert.match(await status(), /late +ACTIVE +0 .*Not enough slots for \d+ of \d+ executors/);
+    assert.match(await fetchStatus(), /late +ACTIVE +0 .*Not enough slots for \d+ of \d+ executors/);
   });
 
   it("runs a topology whose killed worker is restarted", async () => {
-    await using lab = await clusterHome();
+    await using lab = await createClusterHome();
     await lab.up();
     await lab.run(["submit", solution]);
-    const before = await untilWorkers(lab, 2);
+    const before = await waitForWorkers(lab, 2);
     const [victim] = before;
     if (victim === undefined) assert.fail("no worker");
     process.kill(victim, "SIGKILL");
     await eventually(
-      async () => !(await untilWorkers(lab, 2)).includes(victim) || undefined,
+      async () => !(await waitForWorkers(lab, 2)).includes(victim) || undefined,
       timeouts.cluster,
       "another worker",
     );
   });
 
   it("reports a missing file, a missing export, an invalid name and an unreachable nimbus", async () => {
-    await using lab = await clusterHome();
+    await using lab = await createClusterHome();
     assert.match(await lab.run(["submit", "no-such-file.ts"], 2), /SL-FILE-MISSING/);
     await writeFile(lab.directory.join("bad.ts"), "export const x = 1;\n");
     assert.match(await lab.run(["submit", "bad.ts"], 2), /SL-TOPOLOGY-EXPORT/);
@@ -197,15 +200,15 @@ describe("storm-lab submit", { concurrency: 2 }, () => {
 });
 
 /** Nimbus assigns the workers before their supervisors have started them. */
-async function untilWorkers(lab: Awaited<ReturnType<typeof clusterHome>>, count: number): Promise<number[]> {
-  const all = async () => {
-    const pids = await workersOf(lab);
+async function waitForWorkers(lab: Awaited<ReturnType<typeof createClusterHome>>, count: number): Promise<number[]> {
+  const checkAll = async () => {
+    const pids = await listWorkerPids(lab);
     return pids.length === count ? pids : undefined;
   };
-  return eventually(all, timeouts.cluster, `${count} workers`);
+  return eventually(checkAll, timeouts.cluster, `${count} workers`);
 }
 
-async function workersOf(lab: Awaited<ReturnType<typeof clusterHome>>): Promise<number[]> {
-  const rows = (await lab.processes()).filter(({ role }) => role === "worker");
+async function listWorkerPids(lab: Awaited<ReturnType<typeof createClusterHome>>): Promise<number[]> {
+  const rows = (await lab.listProcesses()).filter(({ role }) => role === "worker");
   return rows.flatMap(({ pid }) => (pid === null ? [] : [pid]));
 }

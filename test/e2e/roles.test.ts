@@ -9,35 +9,35 @@ const dist = join(repositoryRoot, "dist");
 
 describe("the CLI, before it dispatches a command", () => {
   it("has loaded no package except commander", () => {
-    const { packages, chunks } = loadedWith("cli.js");
+    const { packages, chunks } = listLoadedModules("cli.js");
     assert.deepEqual(packages, ["commander"]);
     assert.ok(chunks.length > 1, "it is cut into chunks at all");
   });
 
   it("has loaded less than half of its code", () => {
-    const loaded = loadedWith("cli.js").chunks;
-    const all = allChunks("cli.js");
-    assert.ok(bytesOf(loaded) < 0.5 * bytesOf(all), `${bytesOf(loaded)} of ${bytesOf(all)} bytes`);
+    const loaded = listLoadedModules("cli.js").chunks;
+    const all = listAllChunks("cli.js");
+    assert.ok(sumBytes(loaded) < 0.5 * sumBytes(all), `${sumBytes(loaded)} of ${sumBytes(all)} bytes`);
   });
 });
 
 describe("the package that topologies import", () => {
   it("loads no third-party package on import", () => {
-    assert.deepEqual(loadedWith("index.js").packages, []);
+    assert.deepEqual(listLoadedModules("index.js").packages, []);
   });
 });
 
 /** Returns what a file of dist loads through static imports before it runs. */
-function loadedWith(entry: string): { packages: string[]; chunks: string[] } {
+function listLoadedModules(entry: string): { packages: string[]; chunks: string[] } {
   const chunks = new Set<string>();
   const packages = new Set<string>();
   const visit = (name: string): void => {
     if (chunks.has(name)) return;
     chunks.add(name);
     // esbuild names each bundled file in a comment.
-    for (const [, bundled = ""] of text(name).matchAll(/^\/\/ node_modules\/((?:@[^/]+\/)?[^/]+)/gm))
+    for (const [, bundled = ""] of readChunk(name).matchAll(/^\/\/ node_modules\/((?:@[^/]+\/)?[^/]+)/gm))
       packages.add(bundled);
-    for (const specifier of staticImports(name)) {
+    for (const specifier of listStaticImports(name)) {
       if (specifier.startsWith("./")) visit(specifier.slice(2));
       else if (!specifier.startsWith("node:")) packages.add(specifier);
     }
@@ -46,24 +46,24 @@ function loadedWith(entry: string): { packages: string[]; chunks: string[] } {
   return { packages: [...packages].sort(), chunks: [...chunks] };
 }
 
-function allChunks(entry: string): string[] {
+function listAllChunks(entry: string): string[] {
   const chunks = new Set([entry]);
   for (const name of chunks) {
-    for (const [, next = ""] of text(name).matchAll(/"\.\/((?:chunk-|[\w-]+-)[A-Z0-9]+\.js)"/g)) chunks.add(next);
+    for (const [, next = ""] of readChunk(name).matchAll(/"\.\/((?:chunk-|[\w-]+-)[A-Z0-9]+\.js)"/g)) chunks.add(next);
   }
   return [...chunks];
 }
 
-function staticImports(name: string): string[] {
-  return [...text(name).matchAll(/^(?:import|export)\s*(?:[^"']*?\sfrom\s*)?["']([^"']+)["'];$/gm)].map(
+function listStaticImports(name: string): string[] {
+  return [...readChunk(name).matchAll(/^(?:import|export)\s*(?:[^"']*?\sfrom\s*)?["']([^"']+)["'];$/gm)].map(
     ([, specifier = ""]) => specifier,
   );
 }
 
-function text(name: string): string {
+function readChunk(name: string): string {
   return readFileSync(join(dist, name), "utf8");
 }
 
-function bytesOf(names: readonly string[]): number {
-  return names.map((name) => text(name).length).reduce((total, length) => total + length, 0);
+function sumBytes(names: readonly string[]): number {
+  return names.map((name) => readChunk(name).length).reduce((total, length) => total + length, 0);
 }

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
-import { outputOf, startStormLab, temporaryDirectory, timeouts } from "../kit/index.ts";
+import { createTemporaryDirectory, startStormLab, timeouts, waitForOutput } from "../kit/index.ts";
 
 const program = `
 import { TopologyBuilder } from "storm-lab";
@@ -22,7 +22,7 @@ pull.close();
 
 describe("storm-lab run", () => {
   it("lets a program import storm-lab, ZeroMQ and a ZooKeeper client, and exits with its exit code", async () => {
-    await using folder = await temporaryDirectory();
+    await using folder = await createTemporaryDirectory();
     await writeFile(folder.join("program.ts"), program);
     await using run = startStormLab(["run", "program.ts", "one", "-two", "--help"], { cwd: folder.path });
     await run.assertExit(3, timeouts.process);
@@ -31,11 +31,14 @@ describe("storm-lab run", () => {
   });
 
   it("runs the test of a new project, whose topology runs, too", async () => {
-    await using folder = await temporaryDirectory();
-    await outputOf(startStormLab(["new", "typescript", "counting"], { cwd: folder.path }), timeouts.process);
+    await using folder = await createTemporaryDirectory();
+    await waitForOutput(startStormLab(["new", "typescript", "counting"], { cwd: folder.path }), timeouts.process);
     const cwd = folder.join("counting");
-    assert.match(await outputOf(startStormLab(["run", "topology.test.ts"], { cwd }), timeouts.process), /^. pass 1$/m);
-    assert.match(await outputOf(startStormLab(["local", "topology.ts"], { cwd }), timeouts.process), /^the 4$/m);
+    assert.match(
+      await waitForOutput(startStormLab(["run", "topology.test.ts"], { cwd }), timeouts.process),
+      /^. pass 1$/m,
+    );
+    assert.match(await waitForOutput(startStormLab(["local", "topology.ts"], { cwd }), timeouts.process), /^the 4$/m);
     await using again = startStormLab(["new", "typescript", "counting"], { cwd: folder.path });
     await again.exit(timeouts.process);
     assert.match(again.stderr, /SL-FILE-EXISTS/);

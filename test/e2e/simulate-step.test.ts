@@ -2,10 +2,10 @@
 import assert from "node:assert/strict";
 import { readFile, writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
-import { startStormLab, temporaryDirectory, timeouts } from "../kit/index.ts";
+import { createTemporaryDirectory, startStormLab, timeouts } from "../kit/index.ts";
 import { assertThreeLines } from "./local-runs.ts";
 
-async function stepped(args: readonly string[], input: string, cwd: string): Promise<string> {
+async function runStepping(args: readonly string[], input: string, cwd: string): Promise<string> {
   await using child = startStormLab(["simulate", "--step", ...args], { input, cwd });
   await child.assertExit(0, timeouts.command);
   assert.equal(child.stderr, "");
@@ -14,26 +14,26 @@ async function stepped(args: readonly string[], input: string, cwd: string): Pro
 
 describe("storm-lab simulate --step", () => {
   it("prints the result of each step, saves the steps, and replays them", async () => {
-    await using directory = await temporaryDirectory();
+    await using directory = await createTemporaryDirectory();
     const args = ["election", "--seed", "3", "--steps", "mine.steps"];
-    const first = await stepped(args, "next\n# a remark\nkill zk2\n", directory.path);
+    const first = await runStepping(args, "next\n# a remark\nkill zk2\n", directory.path);
     assert.match(first, /^Three ZooKeeper servers elect a leader · seed 3 · step 0$/m);
     assert.match(first, /^ +zk3 +LOOKING +zk3 +1 +0x100000002 +1$/m);
     assert.match(first, /^kill zk2\n {2}zk2 is dead \(kill -9\)\.$/m);
     const file = await readFile(directory.join("mine.steps"), "utf8");
     assert.match(file, /^storm-lab simulate --step election --seed 3\ndeliver zk\d zk\d\nkill zk2\n$/);
     const rest = "next\n".repeat(16);
-    const second = await stepped(args, rest, directory.path);
+    const second = await runStepping(args, rest, directory.path);
     assert.match(second, /zk1 is LEADING\.[\s\S]*zk1 +LEADING +zk1 .* serves clients$/m);
-    assert.equal(await stepped(args, "", directory.path), second);
+    assert.equal(await runStepping(args, "", directory.path), second);
   });
 
   it("prints in Chinese with --lang zh, and one JSON line per step with -o ndjson", async () => {
-    await using directory = await temporaryDirectory();
-    const chinese = await stepped(["ack", "--lang", "zh"], "next\nnext\n", directory.path);
+    await using directory = await createTemporaryDirectory();
+    const chinese = await runStepping(["ack", "--lang", "zh"], "next\nnext\n", directory.path);
     assert.match(chinese, /split 执行 “hello storm”：发出 2 个 tuple/);
     assert.match(chinese, /acker 的账本 +[0-9a-f]{16} +=/);
-    const lines = (await stepped(["ack", "-o", "ndjson"], "next\nnext\n", directory.path)).trimEnd().split("\n");
+    const lines = (await runStepping(["ack", "-o", "ndjson"], "next\nnext\n", directory.path)).trimEnd().split("\n");
     const steps = lines.map((line) => JSON.parse(line) as { readonly choice: string; readonly tree: unknown[] });
     assert.deepEqual(
       steps.map(({ choice, tree }) => [choice, tree.length]),
@@ -45,12 +45,12 @@ describe("storm-lab simulate --step", () => {
   });
 
   it("prints only ASCII with --ascii, and one JSON object with -o json", async () => {
-    await using directory = await temporaryDirectory();
-    const plain = await stepped(["ack", "--ascii"], "next\nnext\n", directory.path);
+    await using directory = await createTemporaryDirectory();
+    const plain = await runStepping(["ack", "--ascii"], "next\nnext\n", directory.path);
     assert.match(plain, /split > count +hello/);
     // biome-ignore lint/suspicious/noControlCharactersInRegex: these are the characters of ASCII
     assert.doesNotMatch(plain, /[^\x00-\x7f]/);
-    const { scene, seed, steps } = JSON.parse(await stepped(["ack", "-o", "json"], "next\n", directory.path)) as {
+    const { scene, seed, steps } = JSON.parse(await runStepping(["ack", "-o", "json"], "next\n", directory.path)) as {
       readonly scene: string;
       readonly seed: number;
       readonly steps: readonly { readonly choice: string }[];
@@ -59,9 +59,9 @@ describe("storm-lab simulate --step", () => {
   });
 
   it("rejects an impossible step or a wrong steps file, and keeps the steps saved so far", async () => {
-    await using directory = await temporaryDirectory();
+    await using directory = await createTemporaryDirectory();
     await writeFile(directory.join("notes.txt"), "buy milk\n");
-    for (const [args, input, code, words] of [
+    for (const [args, input, code, expected] of [
       [["ack", "--steps", "a.steps"], "next\nkill acker\n", "SL-STEP-CHOICE", '"kill acker" is not possible now'],
       [["ack", "--steps", "notes.txt"], "", "SL-STEP-RECORD", 'it begins with "buy milk"'],
       [["election", "--steps", "a.steps"], "", "SL-STEP-RECORD", "ack"],
@@ -69,7 +69,7 @@ describe("storm-lab simulate --step", () => {
       await using child = startStormLab(["simulate", "--step", ...args], { input, cwd: directory.path });
       await child.assertExit(2, timeouts.command);
       assertThreeLines(child.stderr, code);
-      assert.ok(child.stderr.includes(words), child.stderr);
+      assert.ok(child.stderr.includes(expected), child.stderr);
     }
     assert.match(await readFile(directory.join("a.steps"), "utf8"), /^.*\ndeliver spout acker\n$/);
     assert.equal(await readFile(directory.join("notes.txt"), "utf8"), "buy milk\n");

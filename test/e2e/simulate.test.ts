@@ -2,11 +2,11 @@
 import assert from "node:assert/strict";
 import { readFile, writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
-import { repeat } from "../../src/simulate/index.ts";
-import { startStormLab, temporaryDirectory, timeouts } from "../kit/index.ts";
+import { replay } from "../../src/simulate/index.ts";
+import { createTemporaryDirectory, startStormLab, timeouts } from "../kit/index.ts";
 import { assertThreeLines } from "./local-runs.ts";
 
-async function printed(args: readonly string[], exitCode = 0): Promise<string> {
+async function runSimulate(args: readonly string[], exitCode = 0): Promise<string> {
   await using child = startStormLab(["simulate", ...args]);
   await child.assertExit(exitCode, timeouts.cluster);
   assert.equal(child.stderr, "");
@@ -16,7 +16,7 @@ async function printed(args: readonly string[], exitCode = 0): Promise<string> {
 describe("storm-lab simulate", () => {
   it("prints a cluster's events in Storm's terms, identically for the same seed", async () => {
     const args = ["--nodes", "3", "--seed", "3", "--duration", "12"];
-    const text = await printed(args);
+    const text = await runSimulate(args);
     assert.match(text, /^ {4}0\.0 s {2}cluster {3}3 ZooKeeper servers, 2 nimbuses, 3 supervisors; seed 3\n/);
     for (const line of [
       /^ +\d+\.\d s {2}nimbus[12] {3}gained leadership/m,
@@ -31,18 +31,18 @@ describe("storm-lab simulate", () => {
       assert.match(text, line);
     assert.doesNotMatch(text, /undefined|NaN|\[object/);
     assert.equal(text.match(/^✓ /gm)?.length, 7);
-    assert.equal(await printed(args), text);
-    assert.notEqual(await printed(["--seed", "4", "--duration", "12"]), text);
+    assert.equal(await runSimulate(args), text);
+    assert.notEqual(await runSimulate(["--seed", "4", "--duration", "12"]), text);
   });
 
   it("prints one object with --output json, and one event per line with ndjson", async () => {
     const args = ["--duration", "5", "--topologies", "1"];
-    const { events, ...report } = JSON.parse(await printed([...args, "--output", "json"])) as {
+    const { events, ...report } = JSON.parse(await runSimulate([...args, "--output", "json"])) as {
       readonly events: readonly { readonly event: string }[];
       readonly well: boolean;
     };
     assert.equal(report.well, true);
-    const lines = (await printed([...args, "--output", "ndjson"])).trimEnd().split("\n");
+    const lines = (await runSimulate([...args, "--output", "ndjson"])).trimEnd().split("\n");
     assert.deepEqual(
       lines.map((line) => JSON.parse(line) as unknown),
       [...events, { event: "verdict", ...report }],
@@ -50,20 +50,20 @@ describe("storm-lab simulate", () => {
   });
 
   it("injects only the faults that --faults lists, and none with --no-faults", async () => {
-    const faults = async (args: readonly string[]) =>
-      (await printed(["--duration", "20", "--output", "ndjson", ...args]))
+    const listFaults = async (args: readonly string[]) =>
+      (await runSimulate(["--duration", "20", "--output", "ndjson", ...args]))
         .split("\n")
         .filter((line) => line.includes('"event":"fault"'))
         .map((line) => (JSON.parse(line) as { readonly fault: string }).fault);
-    assert.deepEqual(await faults(["--no-faults"]), []);
-    assert.deepEqual([...new Set(await faults(["--faults", "pause,crash"]))].sort(), ["crash", "pause"]);
+    assert.deepEqual(await listFaults(["--no-faults"]), []);
+    assert.deepEqual([...new Set(await listFaults(["--faults", "pause,crash"]))].sort(), ["crash", "pause"]);
   });
 
   it("saves a run with the command that reproduces it, and prints in Chinese", async () => {
-    await using directory = await temporaryDirectory();
+    await using directory = await createTemporaryDirectory();
     const args = ["--duration", "3", "--topologies", "1", "--seed", "6", "--faults", "crash,pause", "--lang", "zh"];
     const file = directory.join("run.txt");
-    const text = await printed([...args, "--save", file]);
+    const text = await runSimulate([...args, "--save", file]);
     assert.match(text, /^ +0\.0 秒 {2}cluster +3 个 ZooKeeper 服务器，2 个 nimbus，3 个 supervisor；种子 6\n/);
     assert.match(text, /^7 条保证全部守住/m);
     const saved = await readFile(file, "utf8");
@@ -74,14 +74,14 @@ describe("storm-lab simulate", () => {
     const [command = "", ...lines] = saved.split("\n");
     assert.equal(command, "storm-lab simulate --seed 6 --duration 3 --nodes 3 --topologies 1 --faults crash,pause");
     assert.equal(lines.join("\n").trimEnd(), text.split("\n\n")[0]);
-    const again = await repeat(saved);
+    const again = await replay(saved);
     assert.equal(again?.isSame, true);
-    assert.equal((await repeat(saved.replace("seed 6", "seed 7")))?.isSame, false);
-    assert.equal(await repeat(text), null);
+    assert.equal((await replay(saved.replace("seed 6", "seed 7")))?.isSame, false);
+    assert.equal(await replay(text), null);
   });
 
   it("rejects invalid option values with a three-line error", async () => {
-    for (const [args, words] of [
+    for (const [args, expected] of [
       [["--nodes", "1001"], "--nodes must be a whole number, 1 to 1000"],
       [["--nodes", "few"], "--nodes must be a whole number, 1 to 1000"],
       [["--nodes", "1", "--topologies", "4"], "--topologies must be a whole number, 0 to 3"],
@@ -91,7 +91,7 @@ describe("storm-lab simulate", () => {
       await using child = startStormLab(["simulate", ...args]);
       await child.assertExit(2, timeouts.cluster);
       assertThreeLines(child.stderr, "SL-COMMAND-VALUE");
-      assert.ok(child.stderr.includes(words), child.stderr);
+      assert.ok(child.stderr.includes(expected), child.stderr);
       assert.equal(child.stdout, "");
     }
   });

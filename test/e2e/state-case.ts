@@ -14,8 +14,8 @@ const name = "kept-sentences";
 const sentences = 3000;
 const perSecond = 150;
 
-export async function keepsStates(engine: Engine): Promise<void> {
-  const folder = engine.path("states");
+export async function assertKeepsState(engine: Engine): Promise<void> {
+  const folder = engine.getPath("states");
   const text = ["--folder", folder, "--sentences", `${sentences}`, "--rate", `${perSecond}`];
   await engine.run(["submit", "--no-wait", topology, ...text]);
   const acked = new Acked(folder);
@@ -23,9 +23,9 @@ export async function keepsStates(engine: Engine): Promise<void> {
   for (const worker of [0, 1]) {
     // The previous worker may still be restarting.
     killHard(
-      await eventually(async () => (await engine.workerPids())[worker], timeouts.largeCluster, `worker ${worker}`),
+      await eventually(async () => (await engine.listWorkerPids())[worker], timeouts.largeCluster, `worker ${worker}`),
     );
-    await acked.look();
+    await acked.poll();
     await acked.reach(
       Math.min(sentences, acked.sentences.size + 500),
       `sentences to be acked after the end of worker ${worker}`,
@@ -33,8 +33,8 @@ export async function keepsStates(engine: Engine): Promise<void> {
   }
   await acked.reach(sentences, "all sentences to be acked");
   await engine.killTopologies(name);
-  const times = await timesOf(folder);
-  const emits = emitsOf(folder);
+  const times = await readCountedTimes(folder);
+  const emits = readEmitCounts(folder);
   for (let index = 0; index < sentences; index++) {
     const [kept = 0, emitted = 0] = [times.get(index), emits.get(index)];
     assert.ok(
@@ -45,7 +45,7 @@ export async function keepsStates(engine: Engine): Promise<void> {
 }
 
 /** Returns the numbers of both tasks together. */
-async function timesOf(folder: string): Promise<Map<number, number>> {
+async function readCountedTimes(folder: string): Promise<Map<number, number>> {
   const database = await runtime.databases.open(`sqlite:${join(folder, "state.db")}`);
   const times = new Map<number, number>();
   for (const [key, text] of await database.scan(`${name}/keep#`)) {
@@ -56,7 +56,7 @@ async function timesOf(folder: string): Promise<Map<number, number>> {
   return times;
 }
 
-function emitsOf(folder: string): Map<number, number> {
+function readEmitCounts(folder: string): Map<number, number> {
   const emits = new Map<number, number>();
   for (const task of [0, 1]) {
     for (const [, index] of readFileSync(join(folder, `emits-${task}`), "utf8").matchAll(/^emit (\d+) /gm))

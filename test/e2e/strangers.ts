@@ -19,47 +19,47 @@ const beginnings = [
   "\xff\x00\x00\x00\x00\x00\x00\x00\x01\x7f\x03",
 ].map((text) => Buffer.from(text, "latin1"));
 
-export const deeds = [
+export const attacks = [
   "garbage",
   "a cut message",
   "a message that is too long",
   "silence",
   "a byte now and then",
 ] as const;
-type Deed = (typeof deeds)[number];
+type Attack = (typeof attacks)[number];
 
 /** Makes one visit. Resolves when the client has gone. */
-export async function visit(port: number, random: SeededRandom): Promise<Deed> {
-  const deed = deeds[random.below(deeds.length)] ?? "silence";
+export async function visit(port: number, random: SeededRandom): Promise<Attack> {
+  const attack = attacks[random.below(attacks.length)] ?? "silence";
   const beginning = beginnings[random.below(beginnings.length)] ?? Buffer.alloc(0);
   const socket = await runtime.net.connect({ host: "127.0.0.1", port, timeoutMs: connectMs });
   const over = new AbortController();
   socket.handle({ data: () => {}, close: () => over.abort() });
-  await behave(deed, socket, beginning, random, over.signal);
+  await performAttack(attack, socket, beginning, random, over.signal);
   if (random.below(2) === 0) socket.destroy();
   else socket.end();
   await pause(runtime.timers, lingerMs, over.signal);
   socket.destroy();
-  return deed;
+  return attack;
 }
 
-async function behave(
-  deed: Deed,
+async function performAttack(
+  attack: Attack,
   socket: Socket,
   beginning: Buffer,
   random: SeededRandom,
   signal: AbortSignal,
 ): Promise<void> {
-  const garbage = (): Uint8Array => random.bytes(1 + random.below(garbageBytesMax));
-  switch (deed) {
+  const generateGarbage = (): Uint8Array => random.bytes(1 + random.below(garbageBytesMax));
+  switch (attack) {
     case "garbage":
-      socket.write(garbage());
+      socket.write(generateGarbage());
       return;
     case "a cut message":
       socket.write(beginning.subarray(0, 1 + random.below(beginning.length)));
       return;
     case "a message that is too long":
-      socket.write(Buffer.concat([Buffer.from([0x7f, 0xff, 0xff, 0xff]), garbage()]));
+      socket.write(Buffer.concat([Buffer.from([0x7f, 0xff, 0xff, 0xff]), generateGarbage()]));
       return;
     case "silence":
       await pause(runtime.timers, random.below(lingerMs), signal);

@@ -14,32 +14,32 @@ export const kinds = [
 export type Kind = (typeof kinds)[number];
 
 /** Returns the processes that a strike kills. */
-export async function victims(lab: ClusterHome, kind: Kind, random: Random): Promise<ListedProcess[]> {
-  const rows = (await lab.processes()).filter(({ state }) => state === "running");
-  const of = (role: string) => rows.filter((row) => row.role === role);
-  const one = (from: readonly ListedProcess[]) =>
+export async function chooseVictims(lab: ClusterHome, kind: Kind, random: Random): Promise<ListedProcess[]> {
+  const rows = (await lab.listProcesses()).filter(({ state }) => state === "running");
+  const filterByRole = (role: string) => rows.filter((row) => row.role === role);
+  const pickOne = (from: readonly ListedProcess[]) =>
     from.length === 0 ? [] : [from[random.below(from.length)] as ListedProcess];
   switch (kind) {
     case "worker":
     case "supervisor":
     case "nimbus":
     case "zookeeper":
-      return one(of(kind));
+      return pickOne(filterByRole(kind));
     case "all zookeepers":
-      return of("zookeeper");
+      return filterByRole("zookeeper");
     case "leader of the ensemble": {
       const leader = /server (\d+) leads/.exec(await lab.run(["status"]))?.[1];
-      return of("zookeeper").filter(({ id }) => id === `zookeeper${leader}`);
+      return filterByRole("zookeeper").filter(({ id }) => id === `zookeeper${leader}`);
     }
     case "node": {
-      const [supervisor] = one(of("supervisor"));
+      const [supervisor] = pickOne(filterByRole("supervisor"));
       return rows.filter(({ role, node }) => node === supervisor?.node && (role === "supervisor" || role === "worker"));
     }
   }
 }
 
 /** Returns the names of the processes. */
-export function killed(rows: readonly ListedProcess[]): string[] {
+export function killProcesses(rows: readonly ListedProcess[]): string[] {
   return rows.flatMap(({ id, pid }) => {
     try {
       if (pid !== null) process.kill(pid, "SIGKILL");
@@ -52,7 +52,7 @@ export function killed(rows: readonly ListedProcess[]): string[] {
 }
 
 /** Returns each kind once, in a random order. */
-export function shuffled(random: Random): Kind[] {
+export function shuffleKinds(random: Random): Kind[] {
   const rest: Kind[] = [...kinds];
   return kinds.map(() => rest.splice(random.below(rest.length), 1)[0] as Kind);
 }

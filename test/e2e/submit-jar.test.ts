@@ -3,9 +3,15 @@ import assert from "node:assert/strict";
 import { mkdir, symlink, writeFile } from "node:fs/promises";
 import { after, before, describe, it } from "node:test";
 import { zipFiles } from "../../src/code/index.ts";
-import { oldestJavaKey, ownNimbusKey, serveThrift, type ThriftServer, whyNoJavaKey } from "../../src/rpc/index.ts";
+import { noJavaReasonKey, oldestJavaKey, ownNimbusKey, serveThrift, type ThriftServer } from "../../src/rpc/index.ts";
 import { Nimbus } from "../../src/wire/thrift/index.ts";
-import { freePort, startStormLab, type TemporaryDirectory, temporaryDirectory, timeouts } from "../kit/index.ts";
+import {
+  createTemporaryDirectory,
+  findFreePort,
+  startStormLab,
+  type TemporaryDirectory,
+  timeouts,
+} from "../kit/index.ts";
 import { runtime } from "./zookeeper-process.ts";
 
 const host = "127.0.0.1";
@@ -17,11 +23,11 @@ describe("submit of a jar", () => {
   let conf = {};
 
   before(async () => {
-    directory = await temporaryDirectory();
+    directory = await createTemporaryDirectory();
     const files = ["org/example/WordCountTopology.class", "org/example/Split.class", "META-INF/MANIFEST.MF"];
     await writeFile(directory.join("app.jar"), await zipFiles(new Map(files.map((path) => [path, Buffer.from("x")]))));
     await writeFile(directory.join("none.jar"), "no archive");
-    port = await freePort();
+    port = await findFreePort();
     const handlers = {
       getLeader: () => ({ host, port, uptime_secs: 1, isLeader: true, version: "2.8.3" }),
       getNimbusConf: () => JSON.stringify(conf),
@@ -33,9 +39,9 @@ describe("submit of a jar", () => {
     await directory[Symbol.asyncDispose]();
   });
 
-  async function refused(words: readonly string[], exitCode: number, env: Readonly<Record<string, string>> = {}) {
-    const place = ["--conf", `nimbus.seeds=["${host}"]`, "--conf", `nimbus.thrift.port=${port}`];
-    await using child = startStormLab(["submit", ...words, ...place], {
+  async function expectRefused(args: readonly string[], exitCode: number, env: Readonly<Record<string, string>> = {}) {
+    const addressArgs = ["--conf", `nimbus.seeds=["${host}"]`, "--conf", `nimbus.thrift.port=${port}`];
+    await using child = startStormLab(["submit", ...args, ...addressArgs], {
       cwd: directory.path,
       env: { NO_COLOR: "1", JAVA_HOME: "", STORM_HOME: "", ...env },
     });
@@ -44,51 +50,56 @@ describe("submit of a jar", () => {
   }
 
   it("rejects a missing or invalid jar, a missing class name, and options that do not apply", async () => {
-    assert.match(await refused(["none.jar", "Main"], 2), /SL-JAR.*none\.jar is not a jar/);
-    assert.match(await refused(["away.jar", "Main"], 2), /SL-JAR .*away\.jar[\s\S]*there is no such file/);
-    const unnamed = await refused(["app.jar"], 2);
+    assert.match(await expectRefused(["none.jar", "Main"], 2), /SL-JAR.*none\.jar is not a jar/);
+    assert.match(await expectRefused(["away.jar", "Main"], 2), /SL-JAR .*away\.jar[\s\S]*there is no such file/);
+    const unnamed = await expectRefused(["app.jar"], 2);
     assert.match(unnamed, /SL-JAR-CLASS[\s\S]*storm-lab submit --conf .*app\.jar org\.example\.WordCountTopology/);
-    assert.match(await refused(["app.jar", "Main", "--name", "a"], 2), /SL-COMMAND-VALUE.*--name/);
-    assert.match(await refused(["topology.ts", "--jars", "a.jar"], 2), /SL-COMMAND-VALUE --jars works only with a jar/);
+    assert.match(await expectRefused(["app.jar", "Main", "--name", "a"], 2), /SL-COMMAND-VALUE.*--name/);
+    assert.match(
+      await expectRefused(["topology.ts", "--jars", "a.jar"], 2),
+      /SL-COMMAND-VALUE --jars works only with a jar/,
+    );
   });
 
   it("recognises Storm's Maven option --proxyUrl among the args, and warns about it", async () => {
-    const words = ["app.jar", "--proxyUrl", "http://proxy:3128", "org.example.WordCountTopology"];
-    assert.match(await refused(words, 2), /^warning --proxyUrl is .* ~\/\.m2\/settings\.xml\n[\s\S]*SL-JAR-CLASS/);
+    const args = ["app.jar", "--proxyUrl", "http://proxy:3128", "org.example.WordCountTopology"];
+    assert.match(await expectRefused(args, 2), /^warning --proxyUrl is .* ~\/\.m2\/settings\.xml\n[\s\S]*SL-JAR-CLASS/);
   });
 
   it("is refused when no node has a recent Java, or when the jar bundles Storm's classes", async () => {
-    conf = { [ownNimbusKey]: "0.1.0", [whyNoJavaKey]: "node2: Java 11" };
-    const lacking = await refused(["app.jar", "org.example.WordCountTopology"], 3);
+    conf = { [ownNimbusKey]: "0.1.0", [noJavaReasonKey]: "node2: Java 11" };
+    const lacking = await expectRefused(["app.jar", "org.example.WordCountTopology"], 3);
     assert.match(lacking, /SL-APACHE-JAVA[\s\S]*Java 17 or later \(node2: Java 11\)/);
     conf = {};
     const files = new Map([["org/apache/storm/Config.class", Buffer.from("x")]]);
     await writeFile(directory.join("fat.jar"), await zipFiles(files));
-    assert.match(await refused(["fat.jar", "Main"], 2), /SL-JAR-STORM[\s\S]*<scope>provided<\/scope>/);
+    assert.match(await expectRefused(["fat.jar", "Main"], 2), /SL-JAR-STORM[\s\S]*<scope>provided<\/scope>/);
   });
 
   it("is refused when a class is compiled for a newer Java than the nodes have", async () => {
     conf = { [ownNimbusKey]: "0.1.0", [oldestJavaKey]: 17 };
     const startOfClass = Buffer.from("cafebabe00000041", "hex");
     await writeFile(directory.join("new.jar"), await zipFiles(new Map([["a/Main.class", startOfClass]])));
-    const told = await refused(["new.jar", "a.Main"], 3, { PATH: "" });
-    assert.match(told, /SL-JAR-JAVA new\.jar was compiled for Java 21\n.*a node of the cluster has Java 17/);
-    const beside = await refused(["app.jar", "org.example.WordCountTopology", "--jars", "new.jar"], 3, { PATH: "" });
+    const output = await expectRefused(["new.jar", "a.Main"], 3, { PATH: "" });
+    assert.match(output, /SL-JAR-JAVA new\.jar was compiled for Java 21\n.*a node of the cluster has Java 17/);
+    const beside = await expectRefused(["app.jar", "org.example.WordCountTopology", "--jars", "new.jar"], 3, {
+      PATH: "",
+    });
     assert.match(beside, /SL-JAR-JAVA a\.Main in new\.jar was compiled for Java 21[\s\S]*its library for Java 17/);
     conf = {};
   });
 
   it("requires a local Java, and Storm's client in the cluster's version", async () => {
-    const words = ["app.jar", "org.example.WordCountTopology"];
+    const args = ["app.jar", "org.example.WordCountTopology"];
     const folder = directory.join("jdk");
-    assert.match(await refused(words, 3, { PATH: folder }), /SL-APACHE-JAVA/);
+    assert.match(await expectRefused(args, 3, { PATH: folder }), /SL-APACHE-JAVA/);
     await mkdir(`${folder}/bin`, { recursive: true });
     await writeFile(`${folder}/bin/java`, "", { mode: 0o755 });
     await writeFile(`${folder}/release`, 'JAVA_VERSION="17.0.1"\n');
     for (const tool of ["sh", "sed", "readlink"]) await symlink(`/bin/${tool}`, `${folder}/${tool}`);
     const version = { JAVA_HOME: folder, STORM_LAB_HOME: directory.path, PATH: folder };
-    assert.match(await refused(words, 3, version), /^get Apache Storm 2\.8\.3[\s\S]*SL-APACHE-MAVEN/m);
+    assert.match(await expectRefused(args, 3, version), /^get Apache Storm 2\.8\.3[\s\S]*SL-APACHE-MAVEN/m);
     const home = { JAVA_HOME: folder, STORM_HOME: folder };
-    assert.match(await refused(words, 3, home), /SL-APACHE-HOME[\s\S]*jdk\/lib is not a folder/);
+    assert.match(await expectRefused(args, 3, home), /SL-APACHE-HOME[\s\S]*jdk\/lib is not a folder/);
   });
 });

@@ -6,12 +6,12 @@ import { ownNimbusKey, serveThrift, type ThriftServer } from "../../src/rpc/inde
 import { Nimbus, type ShellComponent, type StormTopology } from "../../src/wire/thrift/index.ts";
 import { ApacheBlobs } from "../kit/apache-blobs.ts";
 import {
-  freePort,
+  createTemporaryDirectory,
+  findFreePort,
   type RunningProcess,
   startProcess,
   startStormLab,
   type TemporaryDirectory,
-  temporaryDirectory,
   timeouts,
 } from "../kit/index.ts";
 import { runtime } from "./zookeeper-process.ts";
@@ -44,7 +44,7 @@ interface Submission {
 }
 
 /** Returns what the workers get from the blob store, by key. */
-function blobsOf(submission: Submission | undefined): Readonly<Record<string, unknown>> {
+function getBlobMap(submission: Submission | undefined): Readonly<Record<string, unknown>> {
   return JSON.parse(submission?.jsonConf ?? "{}")["topology.blobstore.map"] ?? {};
 }
 
@@ -57,9 +57,9 @@ describe("a submit to Apache Storm", () => {
   let port = 0;
 
   before(async () => {
-    directory = await temporaryDirectory();
+    directory = await createTemporaryDirectory();
     await writeFile(directory.join("topology.ts"), source);
-    port = await freePort();
+    port = await findFreePort();
     server = await serveThrift({
       runtime,
       port,
@@ -86,12 +86,12 @@ describe("a submit to Apache Storm", () => {
     taken.length = 0;
     nimbusConf = {};
     blobs.contents.clear();
-    blobs.places.clear();
+    blobs.reservedKeys.clear();
   });
 
   async function submit(executable: string, exitCode = 0, ...args: readonly string[]): Promise<RunningProcess> {
-    const place = ["--conf", `nimbus.seeds=["${host}"]`, "--conf", `nimbus.thrift.port=${port}`, "--no-wait"];
-    const child = startStormLab(["submit", directory.join("topology.ts"), ...args, ...place], {
+    const addressArgs = ["--conf", `nimbus.seeds=["${host}"]`, "--conf", `nimbus.thrift.port=${port}`, "--no-wait"];
+    const child = startStormLab(["submit", directory.join("topology.ts"), ...args, ...addressArgs], {
       cwd: directory.path,
       env: { STORM_LAB_EXECUTABLE: executable, NO_COLOR: "1" },
     });
@@ -99,7 +99,7 @@ describe("a submit to Apache Storm", () => {
     return child;
   }
 
-  function shellOf(id: string): ShellComponent {
+  function getShellComponent(id: string): ShellComponent {
     const spout = taken.at(-1)?.topology.spouts.get(id);
     assert.ok(spout?.spout_object.shell);
     return spout.spout_object.shell;
@@ -107,13 +107,13 @@ describe("a submit to Apache Storm", () => {
 
   /** Prepares the folder like Storm does for a worker, and runs Storm's command for the spout there. */
   async function startSpout(env: Readonly<Record<string, string>> = {}): Promise<RunningProcess> {
-    const [[key = "", blob] = []] = Object.entries(blobsOf(taken.at(-1)));
+    const [[key = "", blob] = []] = Object.entries(getBlobMap(taken.at(-1)));
     assert.deepEqual(blob, { localname: "storm-lab", uncompress: true });
     for (const folder of ["resources", "storm-lab"]) await mkdir(directory.join(folder), { recursive: true });
     await writeFile(directory.join(key), blobs.contents.get(key) ?? "");
     await using tar = startProcess("tar", ["-xzf", key, "-C", "storm-lab"], { cwd: directory.path });
     await tar.assertExit(0, timeouts.process);
-    const { execution_command = "", script = "" } = shellOf("numbers");
+    const { execution_command = "", script = "" } = getShellComponent("numbers");
     return startProcess(execution_command, [script], { cwd: directory.join("resources"), env });
   }
 
@@ -130,7 +130,7 @@ describe("a submit to Apache Storm", () => {
     const second = await submit("/bin/echo");
     assert.doesNotMatch(second.stdout, /blob store/);
     assert.equal(blobs.contents.size, 1);
-    assert.deepEqual(blobsOf(taken[0]), blobsOf(taken[1]));
+    assert.deepEqual(getBlobMap(taken[0]), getBlobMap(taken[1]));
     const payloads = taken.map(({ jsonConf }) => JSON.parse(jsonConf)["storm.zookeeper.topology.auth.payload"]);
     assert.equal(new Set(payloads).size, 2, "each topology has a password of its own");
   });
@@ -157,8 +157,8 @@ describe("a submit to Apache Storm", () => {
   it("warns that workers need storm-lab on their PATH when the executable cannot be uploaded", async () => {
     const { stderr } = await submit(directory.join("topology.ts"));
     assert.match(stderr, /warning the workers need storm-lab on their PATH: /);
-    assert.equal(shellOf("numbers").execution_command, "storm-lab");
-    assert.deepEqual(blobsOf(taken[0]), {});
+    assert.equal(getShellComponent("numbers").execution_command, "storm-lab");
+    assert.deepEqual(getBlobMap(taken[0]), {});
   });
 
   it("passes on a metrics consumer in the conf, which a storm-lab cluster refuses", async () => {
@@ -174,17 +174,17 @@ describe("a submit to Apache Storm", () => {
 
   it("passes on topology.worker.childopts, which is ignored only on a storm-lab cluster", async () => {
     const options = ["--conf", "topology.worker.childopts=-Xmx64m"];
-    const words =
+    const warningPattern =
       /^warning -c topology\.worker\.childopts is ignored: only workers of Java topologies are Java processes$/m;
     assert.doesNotMatch((await submit("/bin/echo", 0, ...options)).stderr, /childopts/);
     assert.equal(JSON.parse(taken[0]?.jsonConf ?? "{}")["topology.worker.childopts"], "-Xmx64m");
     nimbusConf = { [ownNimbusKey]: "0.1.0" };
-    assert.match((await submit("/bin/echo", 0, ...options)).stderr, words);
+    assert.match((await submit("/bin/echo", 0, ...options)).stderr, warningPattern);
   });
 
   it("is refused before any upload when Apache Storm cannot run the topology", async () => {
     const { stderr } = await submit("/bin/echo", 10, "name");
     assert.match(stderr, /SL-ENGINE-LACKS.*bolt "sum".*"numbers": partial-key grouping by other fields/);
-    assert.deepEqual([taken.length, blobs.places.size], [0, 0]);
+    assert.deepEqual([taken.length, blobs.reservedKeys.size], [0, 0]);
   });
 });

@@ -6,8 +6,14 @@ import assert from "node:assert/strict";
 import { mkdir, symlink, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, it } from "node:test";
-import { repositoryRoot, startStormLab, type TemporaryDirectory, temporaryDirectory, timeouts } from "../kit/index.ts";
-import { clusterHome } from "./cluster-processes.ts";
+import {
+  createTemporaryDirectory,
+  repositoryRoot,
+  startStormLab,
+  type TemporaryDirectory,
+  timeouts,
+} from "../kit/index.ts";
+import { createClusterHome } from "./cluster-processes.ts";
 import { assertThreeLines } from "./local-runs.ts";
 
 const driver = `
@@ -50,7 +56,7 @@ console.log("after both");
 describe("a program that calls StormSubmitter", () => {
   for (const workers of ["1", "2"]) {
     it(`runs to completion under storm-lab local, in ${workers} worker(s)`, async () => {
-      await using folder = await temporaryDirectory();
+      await using folder = await createTemporaryDirectory();
       await writeFile(folder.join("driver.ts"), driver);
       await using run = startStormLab([
         "local",
@@ -69,9 +75,9 @@ describe("a program that calls StormSubmitter", () => {
   }
 
   it("submits each topology once when it is run directly by Node, and continues after the submit", async () => {
-    await using lab = await clusterHome();
+    await using lab = await createClusterHome();
     await lab.up();
-    const file = await inFolder(lab.directory, `${driver}${second}`);
+    const file = await writeProgram(lab.directory, `${driver}${second}`);
     await using run = lab.startNode([file, "named"]);
     await run.assertExit(0, timeouts.command);
     assert.match(run.stdout, /submitted named .*\n[\s\S]*submitted second .*\n[\s\S]*after both\n$/);
@@ -84,7 +90,7 @@ describe("a program that calls StormSubmitter", () => {
   });
 
   it("can be the tutorial's driver, in both local and cluster mode", async () => {
-    await using lab = await clusterHome();
+    await using lab = await createClusterHome();
     const file = join(repositoryRoot, "labs", "word-count", "starter", "driver.ts");
     const local = await lab.run(["local", file]);
     assert.match(local, /\{.*=\d+/, local.slice(0, 200));
@@ -93,8 +99,8 @@ describe("a program that calls StormSubmitter", () => {
   });
 
   it("fails with a clear error when Node runs it without a cluster, or not from a file", async () => {
-    await using lab = await clusterHome();
-    const file = await inFolder(lab.directory, driver);
+    await using lab = await createClusterHome();
+    const file = await writeProgram(lab.directory, driver);
     await using run = lab.startNode(["--input-type=module", "-e", `await import(${JSON.stringify(file)});`]);
     assert.notEqual((await run.exit(timeouts.command)).code, 0);
     assert.match(run.stderr, /SL-PROGRAM-ALONE/);
@@ -110,7 +116,7 @@ describe("a program that calls StormSubmitter", () => {
   });
 
   it("fails with SL-TOPOLOGY-NAME for a name that Storm does not allow", async () => {
-    await using folder = await temporaryDirectory();
+    await using folder = await createTemporaryDirectory();
     await writeFile(
       folder.join("driver.mjs"),
       'import { StormSubmitter } from "storm-lab";\nawait StormSubmitter.submitTopology("a/b", null, {});',
@@ -122,7 +128,7 @@ describe("a program that calls StormSubmitter", () => {
 });
 
 /** Writes a program into a folder in which `storm-lab` is installed as a package. */
-async function inFolder(folder: TemporaryDirectory, text: string): Promise<string> {
+async function writeProgram(folder: TemporaryDirectory, text: string): Promise<string> {
   await mkdir(folder.join("node_modules"));
   await symlink(repositoryRoot, folder.join("node_modules", "storm-lab"));
   await writeFile(folder.join("driver.ts"), text);

@@ -3,11 +3,11 @@ import assert from "node:assert/strict";
 import { appendFile } from "node:fs/promises";
 import { availableParallelism } from "node:os";
 import { describe, it } from "node:test";
-import { temporaryDirectory, timeouts } from "../kit/index.ts";
-import { assertThreeLines, localJson, startLocal, topologyFile } from "./local-runs.ts";
+import { createTemporaryDirectory, timeouts } from "../kit/index.ts";
+import { assertThreeLines, runLocalJson, startLocal, writeTopologyFile } from "./local-runs.ts";
 
 /** Publishes the tuples of each thread. */
-const counting = (workMs: number) => `
+const buildCountingBolt = (workMs: number) => `
   done = 0;
   prepare(_conf, context, out) {
     this.out = out;
@@ -19,22 +19,23 @@ const counting = (workMs: number) => `
     this.out.ack(tuple);
   }
   cleanup() { console.error("cleaned"); }`;
-const sumOf = (counts: Readonly<Record<string, number>>) => Object.values(counts).reduce((sum, each) => sum + each, 0);
+const sumCounts = (counts: Readonly<Record<string, number>>) =>
+  Object.values(counts).reduce((sum, each) => sum + each, 0);
 const byHand = '"storm-lab.worker.threads": 3';
 
 describe("threads of a local run", () => {
   it("are added for a CPU-bound bolt, unless its file has a module-level variable", async () => {
-    await using directory = await temporaryDirectory();
-    const file = await topologyFile(directory, {
-      bolt: counting(210),
+    await using directory = await createTemporaryDirectory();
+    const file = await writeTopologyFile(directory, {
+      bolt: buildCountingBolt(210),
       conf: '{ "topology.disable.loadaware.messaging": true }',
     });
     const hasCores = availableParallelism() > 1;
-    const { result, stderr } = await localJson([file]);
-    assert.deepEqual([Object.keys(result.counts).length, sumOf(result.counts)], [hasCores ? 2 : 1, 5]);
+    const { result, stderr } = await runLocalJson([file]);
+    assert.deepEqual([Object.keys(result.counts).length, sumCounts(result.counts)], [hasCores ? 2 : 1, 5]);
     assert.equal(stderr, "cleaned\ncleaned\n");
     await appendFile(file, "const seen = new Map();\n");
-    const shared = await localJson([file]);
+    const shared = await runLocalJson([file]);
     assert.deepEqual(shared.result.counts, { 0: 5 });
     assert.equal(
       /SL-THREADS-UNUSED "b" needs much processor time.*\n.*variable seen \(topology\.mjs:\d+\)/.test(shared.stderr),
@@ -43,13 +44,13 @@ describe("threads of a local run", () => {
   });
 
   it("also run in worker processes, and warn about a module-level variable when their number is set", async () => {
-    await using directory = await temporaryDirectory();
+    await using directory = await createTemporaryDirectory();
     const wire = 'builder.setBolt("c", () => new Bolt(), 2).allGrouping("s");';
-    const file = await topologyFile(directory, { bolt: counting(0), wire, conf: `{ ${byHand} }` });
+    const file = await writeTopologyFile(directory, { bolt: buildCountingBolt(0), wire, conf: `{ ${byHand} }` });
     await appendFile(file, "let total = 0;\n");
-    const { result, stderr } = await localJson([file, "--workers", "2"]);
+    const { result, stderr } = await runLocalJson([file, "--workers", "2"]);
     assert.ok(Object.keys(result.counts).length > 1);
-    assert.deepEqual([sumOf(result.counts), result.components.s?.acked], [15, 5]);
+    assert.deepEqual([sumCounts(result.counts), result.components.s?.acked], [15, 5]);
     assert.equal(stderr.match(/^cleaned$/gm)?.length, 4);
     assert.match(stderr, /SL-THREADS-VARIABLE each thread gets its own copy of the variable total/);
   });
@@ -68,14 +69,14 @@ describe("threads of a local run", () => {
       /runs "b" ran out of memory\n.*more than 32 MB/,
     ],
   ] as const;
-  for (const [name, body, code, words] of ends) {
+  for (const [name, body, code, expected] of ends) {
     it(`end with a clear error when ${name}`, async () => {
-      await using directory = await temporaryDirectory();
+      await using directory = await createTemporaryDirectory();
       const conf = `{ ${byHand}, "storm-lab.worker.thread.memory.max.mb": 32 }`;
-      await using run = startLocal([await topologyFile(directory, { bolt: `execute() { ${body} }`, conf })]);
+      await using run = startLocal([await writeTopologyFile(directory, { bolt: `execute() { ${body} }`, conf })]);
       await run.assertExit(11, timeouts.command);
       assertThreeLines(run.stderr, code);
-      assert.match(run.stderr, words);
+      assert.match(run.stderr, expected);
     });
   }
 });

@@ -5,8 +5,8 @@ import { type AddressInfo, createServer } from "node:net";
 import { describe, it } from "node:test";
 import { serveThrift } from "../../src/rpc/index.ts";
 import { Nimbus } from "../../src/wire/thrift/index.ts";
-import { freePort, startStormLab, temporaryDirectory, timeouts } from "../kit/index.ts";
-import { wordCountThrift } from "../kit/word-count-thrift.ts";
+import { createTemporaryDirectory, findFreePort, startStormLab, timeouts } from "../kit/index.ts";
+import { buildWordCountThrift } from "../kit/word-count-thrift.ts";
 import { assertThreeLines } from "./local-runs.ts";
 import { NimbusProcess } from "./nimbus-process.ts";
 import { runtime, ZooKeeperProcess } from "./zookeeper-process.ts";
@@ -19,16 +19,16 @@ async function run(args: readonly string[], exitCode = 0): Promise<string> {
 
 describe("the topology commands", () => {
   it("print and do the same as Storm's commands", async () => {
-    await using folder = await temporaryDirectory();
+    await using folder = await createTemporaryDirectory();
     const zookeeper = await ZooKeeperProcess.prepare(folder, [
       "clientPortAddress=127.0.0.1",
       "admin.enableServer=false",
     ]);
-    await using _zk = await zookeeper.serving();
+    await using _zk = await zookeeper.waitUntilServing();
     const nimbus = await NimbusProcess.prepare(folder, zookeeper.clientPort);
-    await using _nimbus = await nimbus.leading();
+    await using _nimbus = await nimbus.waitUntilLeader();
     const on = (command: string, ...args: string[]) => [command, "--config", nimbus.config, ...args];
-    const statuses = async () =>
+    const fetchStatuses = async () =>
       (await run(on("list")))
         .split("\n")
         .slice(2, -1)
@@ -36,8 +36,8 @@ describe("the topology commands", () => {
 
     assert.equal(await run(on("list")), "No topologies running.\n");
     assert.equal(await run(on("list", "-o", "json")), "[]\n");
-    await nimbus.submit("wc", wordCountThrift(), { "topology.workers": 2 });
-    await nimbus.submit("wc2", wordCountThrift());
+    await nimbus.submit("wc", buildWordCountThrift(), { "topology.workers": 2 });
+    await nimbus.submit("wc2", buildWordCountThrift());
     const [head, rule, ...rows] = (await run(on("list"))).split("\n");
     const columns =
       "Topology_name        Status     Num_tasks  Num_workers  Uptime_secs  Topology_Id          Owner               ";
@@ -48,9 +48,9 @@ describe("the topology commands", () => {
     assert.equal(first?.name, "wc");
 
     assert.equal(await run(on("deactivate", "wc")), "Deactivated topology: wc\n");
-    assert.deepEqual(await statuses(), ["wc INACTIVE", "wc2 ACTIVE"]);
+    assert.deepEqual(await fetchStatuses(), ["wc INACTIVE", "wc2 ACTIVE"]);
     assert.equal(await run(on("activate", "wc")), "Activated topology: wc\n");
-    assert.deepEqual(await statuses(), ["wc ACTIVE", "wc2 ACTIVE"]);
+    assert.deepEqual(await fetchStatuses(), ["wc ACTIVE", "wc2 ACTIVE"]);
     assert.equal(await run(on("get-errors", "wc")), '{"Comp-Errors":{},"Topology Name":"wc"}\n');
     assert.equal(await run(on("get-errors", "no")), '{"Failure":"No topologies running with name no"}\n');
 
@@ -58,7 +58,7 @@ describe("the topology commands", () => {
       await run(on("rebalance", "wc", "-w", "600", "-n", "3", "-e", "split=1")),
       "Topology wc is rebalancing\n",
     );
-    assert.deepEqual(await statuses(), ["wc REBALANCING", "wc2 ACTIVE"]);
+    assert.deepEqual(await fetchStatuses(), ["wc REBALANCING", "wc2 ACTIVE"]);
     assertThreeLines(await run(on("rebalance", "wc2", "-e", "nope=1"), 11), "SL-STORM-INVALID-TOPOLOGY");
     for (const wrong of [
       ["-e", "split"],
@@ -85,13 +85,13 @@ describe("the topology commands", () => {
     assertThreeLines(await run(on("kill", "wc", "-w", "soon"), 2), "SL-COMMAND-VALUE");
     assert.match(await run(on("kill", "-i", "none", "wc", "-w", "600"), 7), /^SL-STORM-NOT-ALIVE .*none/);
     assert.equal(await run(on("kill", "wc2", "-w", "600")), "Killed topology: wc2\n");
-    assert.deepEqual(await statuses(), ["wc KILLED", "wc2 KILLED"]);
+    assert.deepEqual(await fetchStatuses(), ["wc KILLED", "wc2 KILLED"]);
   });
 
   it("monitor a component's throughput until Ctrl-C", async () => {
-    const port = await freePort();
+    const port = await findFreePort();
     let emitted = 0;
-    const answer = () => {
+    const respond = () => {
       emitted += 100;
       const stats = {
         emitted: new Map([[":all-time", new Map([["default", emitted]])]]),
@@ -111,14 +111,14 @@ describe("the topology commands", () => {
       service: Nimbus,
       handlers: {
         getLeader: () => ({ host, port, uptime_secs: 1, isLeader: true, version: "2.8.8" }),
-        getTopologyInfoByNameWithOpts: answer,
+        getTopologyInfoByNameWithOpts: respond,
       },
     });
     const there = ["-c", `nimbus.seeds=["${host}"]`, "-c", `nimbus.thrift.port=${port}`];
     await using child = startStormLab(["monitor", "wc", ...there, "-m", "lines", "-i", "1"], {
       env: { NO_COLOR: "1" },
     });
-    await child.line(/^wc\tlines\t2\tdefault\t[1-9]\d*\t200\t0\.\d+$/, timeouts.command);
+    await child.waitForLine(/^wc\tlines\t2\tdefault\t[1-9]\d*\t200\t0\.\d+$/, timeouts.command);
     child.signal("SIGINT");
     await child.assertExit(130, timeouts.command);
     const [head, first] = child.stdout.split("\n");
@@ -128,7 +128,7 @@ describe("the topology commands", () => {
   });
 
   it("print a three-line error when no nimbus is reachable", async () => {
-    const there = ["-c", 'nimbus.seeds=["127.0.0.1"]', "-c", `nimbus.thrift.port=${await freePort()}`];
+    const there = ["-c", 'nimbus.seeds=["127.0.0.1"]', "-c", `nimbus.thrift.port=${await findFreePort()}`];
     const stderr = await run(["list", ...there, "-c", "storm.nimbus.retry.times=0"], 4);
     assertThreeLines(stderr, "SL-NIMBUS-LEADER-NOT-FOUND");
     assert.match(stderr, /Could not find leader nimbus from seed hosts \[127\.0\.0\.1\]/);

@@ -4,9 +4,9 @@ import { appendFile, mkdir } from "node:fs/promises";
 import { join } from "node:path";
 import type { TestContext } from "node:test";
 import { type Random, SeededRandom } from "../../src/base/index.ts";
-import { eventually, repositoryRoot, seeds, timeouts } from "../kit/index.ts";
-import { type ClusterHome, clusterHome, type ListedProcess } from "./cluster-processes.ts";
-import { type Kind, killed, kinds, shuffled, victims } from "./strikes.ts";
+import { eventually, generateSeeds, repositoryRoot, timeouts } from "../kit/index.ts";
+import { type ClusterHome, createClusterHome, type ListedProcess } from "./cluster-processes.ts";
+import { chooseVictims, type Kind, killProcesses, kinds, shuffleKinds } from "./strikes.ts";
 import { runtime } from "./zookeeper-process.ts";
 
 export interface KillsOptions {
@@ -40,7 +40,7 @@ class GrowingText {
   }
 
   get total(): number {
-    return sumOf(this.counts);
+    return sumCounts(this.counts);
   }
 
   async end(): Promise<void> {
@@ -50,8 +50,8 @@ class GrowingText {
 
   async #write(): Promise<void> {
     while (!this.#isOver) {
-      const any = () => words[this.#random.below(words.length)] as string;
-      const lines = Array.from({ length: linesAtOnce }, () => [any(), any(), any()]);
+      const pickWord = () => words[this.#random.below(words.length)] as string;
+      const lines = Array.from({ length: linesAtOnce }, () => [pickWord(), pickWord(), pickWord()]);
       const text = lines.map((line) => `${line.join(" ")}\n`).join("");
       for (const file of files) await appendFile(join(this.#folder, `${file}.txt`), text);
       for (const word of lines.flat()) this.counts.set(word, (this.counts.get(word) ?? 0) + 1);
@@ -61,9 +61,9 @@ class GrowingText {
 }
 
 export async function countUnderKills(context: TestContext, options: KillsOptions): Promise<void> {
-  const [seed = 1] = seeds({ smoke: 1 });
+  const [seed = 1] = generateSeeds({ smoke: 1 });
   const random = new SeededRandom(seed);
-  await using lab = await clusterHome();
+  await using lab = await createClusterHome();
   const folder = lab.directory.join("text");
   await mkdir(folder);
   const address = options.database(folder);
@@ -72,7 +72,7 @@ export async function countUnderKills(context: TestContext, options: KillsOption
   await lab.run(["submit", topology, folder, address]);
   const reach = (total: number, what: string) =>
     eventually(
-      async () => (await lowestCount(address)) >= total || undefined,
+      async () => (await fetchLowestCount(address)) >= total || undefined,
       timeouts.cluster,
       `${what} (seed ${seed})`,
     );
@@ -82,9 +82,9 @@ export async function countUnderKills(context: TestContext, options: KillsOption
   const waiting: (Kind | "database")[] = [];
   while (runtime.clock.monotonicMs() < endMs) {
     if (waiting.length === 0)
-      waiting.push(...shuffled(random), ...(options.killDatabase === undefined ? [] : ["database" as const]));
+      waiting.push(...shuffleKinds(random), ...(options.killDatabase === undefined ? [] : ["database" as const]));
     const kind = waiting.shift() as Kind | "database";
-    const what = await strike(lab, kind, random, options);
+    const what = await injectFault(lab, kind, random, options);
     struck.push(kind);
     const there = text.total;
     await lab.run(["start"]);
@@ -94,14 +94,14 @@ export async function countUnderKills(context: TestContext, options: KillsOption
   await reach(text.total, "all words to be counted");
   await new Promise<void>((resolve) => runtime.timers.after(settleMs, resolve));
   for (const file of files)
-    assert.deepEqual(sorted(await countsOf(address, file)), sorted(text.counts), `${file}, seed ${seed}`);
+    assert.deepEqual(sortCounts(await fetchCounts(address, file)), sortCounts(text.counts), `${file}, seed ${seed}`);
   const times = [...kinds, "database"].map((kind) => `${kind} ${struck.filter((each) => each === kind).length}`);
   context.diagnostic(`seed ${seed}: ${text.total} words counted twice over, each once; killed: ${times.join(", ")}`);
   await lab.run(["down", "--yes"]);
   await lab.assertNoneLeft();
 }
 
-async function strike(
+async function injectFault(
   lab: ClusterHome,
   kind: Kind | "database",
   random: Random,
@@ -111,17 +111,17 @@ async function strike(
     await killDatabase?.();
     return "the database";
   }
-  const rows: ListedProcess[] = await victims(lab, kind, random);
-  return killed(rows).join(", ");
+  const rows: ListedProcess[] = await chooseVictims(lab, kind, random);
+  return killProcesses(rows).join(", ");
 }
 
 /** Returns the lower count of the two files. */
-async function lowestCount(address: string): Promise<number> {
-  const counts = await Promise.all(files.map((file) => countsOf(address, file)));
-  return Math.min(...counts.map(sumOf));
+async function fetchLowestCount(address: string): Promise<number> {
+  const counts = await Promise.all(files.map((file) => fetchCounts(address, file)));
+  return Math.min(...counts.map(sumCounts));
 }
 
-async function countsOf(address: string, file: string): Promise<Map<string, number>> {
+async function fetchCounts(address: string, file: string): Promise<Map<string, number>> {
   const database = await runtime.databases.open(address);
   try {
     const prefix = `${file}:`;
@@ -132,10 +132,10 @@ async function countsOf(address: string, file: string): Promise<Map<string, numb
   }
 }
 
-function sumOf(counts: ReadonlyMap<string, number>): number {
+function sumCounts(counts: ReadonlyMap<string, number>): number {
   return [...counts.values()].reduce((sum, count) => sum + count, 0);
 }
 
-function sorted(counts: ReadonlyMap<string, number>): [string, number][] {
+function sortCounts(counts: ReadonlyMap<string, number>): [string, number][] {
   return [...counts].sort(([a], [b]) => (a < b ? -1 : 1));
 }

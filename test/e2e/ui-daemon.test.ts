@@ -4,15 +4,15 @@ import { connect } from "node:net";
 import { userInfo } from "node:os";
 import { join } from "node:path";
 import { describe, it } from "node:test";
-import { realRuntime } from "../../src/base/index.ts";
-import { UiClient, type UiHappening } from "../../src/client/index.ts";
+import { createRealRuntime } from "../../src/base/index.ts";
+import { UiClient, type UiClusterEvent } from "../../src/client/index.ts";
 import { findSchemaError } from "../../src/client/ui-api/index.ts";
 import { apiRoot, routeFor, routes } from "../../src/ui/index.ts";
-import { assertEvery, deadline, eventually, repositoryRoot, timeouts } from "../kit/index.ts";
-import { type ClusterHome, clusterHome } from "./cluster-processes.ts";
+import { assertEvery, eventually, repositoryRoot, timeouts, withDeadline } from "../kit/index.ts";
+import { type ClusterHome, createClusterHome } from "./cluster-processes.ts";
 import { EventReader } from "./event-reader.ts";
-import { assertNotTold, withSecret } from "./no-secret.ts";
-import { assertLikeStormUi, missingFields, stormUiFields } from "./ui-fields.ts";
+import { assertSecretNotLeaked, withSecret } from "./no-secret.ts";
+import { assertLikeStormUi, findMissingFields, stormUiFields } from "./ui-fields.ts";
 
 const wordCount = join(repositoryRoot, "labs", "word-count", "solution", "topology.ts");
 const steady = join(repositoryRoot, "test", "kit", "recorded-word-count", "topology.ts");
@@ -24,27 +24,27 @@ interface Ui {
   post(path: string, init?: RequestInit): Promise<{ status: number; body: Record<string, unknown> }>;
 }
 
-async function uiOf(lab: ClusterHome): Promise<Ui> {
+async function connectUi(lab: ClusterHome): Promise<Ui> {
   const url = (await lab.run(["open", "--print"])).trim().replace(/\/$/, "");
   /** Writes ids as `encodedId` has them. */
-  const ask = (path: string, init?: RequestInit) => fetch(`${url}${apiRoot}${path.replaceAll(" ", "+")}`, init);
+  const fetchApi = (path: string, init?: RequestInit) => fetch(`${url}${apiRoot}${path.replaceAll(" ", "+")}`, init);
   return {
     lab,
     url,
     get: async (path) => {
-      const response = await ask(path);
+      const response = await fetchApi(path);
       assert.equal(response.status, 200, `${path}: ${await response.clone().text()}`);
       return (await response.json()) as Record<string, unknown>;
     },
     post: async (path, init = {}) => {
-      const response = await ask(path, { method: "POST", ...init });
+      const response = await fetchApi(path, { method: "POST", ...init });
       return { status: response.status, body: (await response.json()) as Record<string, unknown> };
     },
   };
 }
 
 /** Waits until all counts have arrived. */
-async function counted({ get }: Ui): Promise<string> {
+async function waitForCounts({ get }: Ui): Promise<string> {
   return eventually(
     async () => {
       const { topologies } = (await get("topology/summary")) as { topologies: readonly { id: string }[] };
@@ -60,18 +60,18 @@ async function counted({ get }: Ui): Promise<string> {
 
 describe("the ui daemon", () => {
   it("serves every path of Storm's UI API with Storm's fields, and matches its OpenAPI document", async () => {
-    await using lab = await clusterHome();
-    const words = await withSecret(lab);
-    await lab.up(...words.up);
-    const ui = await uiOf(lab);
-    await lab.run(["submit", wordCount, "--name", "word count", ...words.submit]);
-    const id = await counted(ui);
+    await using lab = await createClusterHome();
+    const secretArgs = await withSecret(lab);
+    await lab.up(...secretArgs.up);
+    const ui = await connectUi(lab);
+    await lab.run(["submit", wordCount, "--name", "word count", ...secretArgs.submit]);
+    const id = await waitForCounts(ui);
     assert.equal((await ui.get(`topology/${id}`)).encodedId, id.replace(" ", "+"));
     const seen = new Set<unknown>();
     for (const [path, fields] of Object.entries(stormUiFields)) {
       const asked = path.replace("ID", id).replace("OWNER", userInfo().username);
       const answer = await ui.get(asked);
-      assert.deepEqual(missingFields(answer, fields), [], asked);
+      assert.deepEqual(findMissingFields(answer, fields), [], asked);
       const found = routeFor("GET", asked.replace(/\?.*/, "").split("/"));
       assert.ok(!Array.isArray(found), asked);
       assert.equal(findSchemaError(found.route.answer, answer, asked), null);
@@ -101,34 +101,37 @@ describe("the ui daemon", () => {
     );
     const znodes = [`storms/${id}`, `assignments/${id}`].map((path) => `storm-lab/znode?path=/storm/${path}`);
     const asked = Object.keys(stormUiFields).map((path) => path.replace("ID", id));
-    await assertNotTold(lab, ui.url, [...asked, ...own, ...znodes]);
+    await assertSecretNotLeaked(lab, ui.url, [...asked, ...own, ...znodes]);
     await assertLikeStormUi(ui.url);
-    await logs(ui, id);
-    await actions(ui, id);
-    await refusals(ui, id);
-    await withoutNimbus(ui);
+    await checkLogs(ui, id);
+    await checkActions(ui, id);
+    await checkRefusals(ui, id);
+    await checkWithoutNimbus(ui);
   });
 
   it("streams events live, and replays missed events on reconnect", async () => {
-    await using lab = await clusterHome();
+    await using lab = await createClusterHome();
     await lab.up();
-    const { url, get } = await uiOf(lab);
+    const { url, get } = await connectUi(lab);
     await using events = await EventReader.open(`${url}${apiRoot}events`);
-    await events.until("picture");
-    const client = new UiClient({ runtime: realRuntime({ name: "client", self: { command: [] } }), url });
-    const heard: string[] = [];
+    await events.waitFor("picture");
+    const client = new UiClient({ runtime: createRealRuntime({ name: "client", self: { command: [] } }), url });
+    const received: string[] = [];
     const end = Promise.withResolvers<void>();
-    await using _following = client.follow("events", {
-      event: (name, data) => {
-        heard.push(name === "picture" ? name : (data as UiHappening).event);
-        if (heard.at(-1) === "worker-ended") end.resolve();
+    await using _following = client.subscribe("events", {
+      onEvent: (name, data) => {
+        received.push(name === "picture" ? name : (data as UiClusterEvent).event);
+        if (received.at(-1) === "worker-ended") end.resolve();
       },
     });
     await lab.run(["submit", wordCount]);
-    const { data } = await events.until("happening", ({ event }) => event === "worker-started");
+    const { data } = await events.waitFor("happening", ({ event }) => event === "worker-started");
     assert.match(String(data.id), /^word-count-1-/);
-    const told = events.all.map((each) => each.data.event);
-    assert.ok(told.indexOf("topology-submitted") < told.indexOf("topology-scheduled"), told.join(" "));
+    const eventNames = events.all.map((each) => each.data.event);
+    assert.ok(
+      eventNames.indexOf("topology-submitted") < eventNames.indexOf("topology-scheduled"),
+      eventNames.join(" "),
+    );
     // A start is known only to the second. Two starts within the same second look equal.
     await eventually(
       async () => {
@@ -138,32 +141,32 @@ describe("the ui daemon", () => {
       timeouts.command,
       "workers that are two seconds old",
     );
-    const worker = (await lab.processes()).find(({ role }) => role === "worker");
+    const worker = (await lab.listProcesses()).find(({ role }) => role === "worker");
     process.kill(worker?.pid ?? 0, "SIGKILL");
-    const ended = await events.until("happening", ({ event }) => event === "worker-ended");
-    await deadline(end.promise, timeouts.command, "the end of a worker, told to the client");
-    assert.deepEqual([heard[0], heard.includes("worker-started")], ["picture", true]);
-    await asked(client, String(data.id));
+    const ended = await events.waitFor("happening", ({ event }) => event === "worker-ended");
+    await withDeadline(end.promise, timeouts.command, "the end of a worker, told to the client");
+    assert.deepEqual([received[0], received.includes("worker-started")], ["picture", true]);
+    await checkClient(client, String(data.id));
     await using again = await EventReader.open(`${url}${apiRoot}events`, ended.id);
-    await again.until("happening", ({ event }) => event === "worker-started");
+    await again.waitFor("happening", ({ event }) => event === "worker-started");
     assertEvery(again.all, ({ event }) => event === "happening", "what was missed, and no picture");
   });
 
   it("traces the tuples of a topology in debug mode, and reads what its event logger wrote", async () => {
-    await using lab = await clusterHome();
+    await using lab = await createClusterHome();
     await lab.up();
-    const { url, get, post } = await uiOf(lab);
+    const { url, get, post } = await connectUi(lab);
     await using events = await EventReader.open(`${url}${apiRoot}events`);
-    const words = ["--folder", lab.directory.path, "--sentences", "1000000", "--rate", "50"];
-    await lab.run(["submit", steady, ...words, "--conf", "topology.eventlogger.executors=1"]);
-    const { data } = await events.until("happening", ({ event }) => event === "worker-started");
+    const args = ["--folder", lab.directory.path, "--sentences", "1000000", "--rate", "50"];
+    await lab.run(["submit", steady, ...args, "--conf", "topology.eventlogger.executors=1"]);
+    const { data } = await events.waitFor("happening", ({ event }) => event === "worker-started");
     const id = String(data.id);
-    const before = (await get(`storm-lab/topology/${id}/tuples`)) as unknown as FollowedTuples;
+    const before = (await get(`storm-lab/topology/${id}/tuples`)) as unknown as TracedTuples;
     assert.deepEqual(before.trees, [], "nothing is followed before somebody asks");
     assert.equal((await post(`topology/${id}/debug/enable/100`)).status, 200);
     const tree = await eventually(
       async () => {
-        const { trees } = (await get(`storm-lab/topology/${id}/tuples`)) as unknown as FollowedTuples;
+        const { trees } = (await get(`storm-lab/topology/${id}/tuples`)) as unknown as TracedTuples;
         // Each worker writes its own file, and the spout's may be the first to report the end.
         return trees.find(
           ({ end, tuples }) => end === "completed" && tuples.every(({ settled }) => settled === "acked"),
@@ -184,11 +187,11 @@ describe("the ui daemon", () => {
       "every word of the sentence is in the tree",
     );
     assertEvery(tree.tuples, ({ worker }) => worker !== null);
-    await events.until("happening", ({ event, id: of }) => event === "tuple-sampled" && of === id);
+    await events.waitFor("happening", ({ event, id: of }) => event === "tuple-sampled" && of === id);
     const { eventLogLink } = (await get(`topology/${id}/component/split`)) as { eventLogLink?: string };
-    const place = new URL(eventLogLink ?? "", url);
+    const logUrl = new URL(eventLogLink ?? "", url);
     const line = await eventually(
-      async () => (await (await fetch(place)).text()).split("\n").find((each) => each.includes(",split,")),
+      async () => (await (await fetch(logUrl)).text()).split("\n").find((each) => each.includes(",split,")),
       timeouts.command,
       "a line of the event logger",
     );
@@ -197,7 +200,7 @@ describe("the ui daemon", () => {
   });
 });
 
-interface FollowedTuples {
+interface TracedTuples {
   readonly trees: readonly {
     readonly component: string;
     readonly end: string | null;
@@ -212,13 +215,13 @@ interface FollowedTuples {
 }
 
 /** Asks with the client that storm-lab's own commands use. */
-async function asked(client: UiClient, id: string): Promise<void> {
+async function checkClient(client: UiClient, id: string): Promise<void> {
   const { topologies } = await client.get("topology/summary");
   assert.deepEqual(
     topologies.map((each) => [each.id, each.status]),
     [[id, "ACTIVE"]],
   );
-  const graph = await client.graph(id);
+  const graph = await client.getGraph(id);
   assert.deepEqual(
     graph.count?.[":inputs"].map((input) => input[":grouping"]),
     ["fields"],
@@ -226,26 +229,26 @@ async function asked(client: UiClient, id: string): Promise<void> {
   // A worker that has just started again has told nothing yet.
   await eventually(
     async () => {
-      const { executors, executorStats } = await client.component(id, "split");
+      const { executors, executorStats } = await client.getComponent(id, "split");
       return executorStats.length === executors || undefined;
     },
     timeouts.command,
     "the numbers of every executor",
   );
-  assert.ok((await client.topologyMetrics(id)).bolts.some((bolt) => bolt.id === "count"));
+  assert.ok((await client.getTopologyMetrics(id)).bolts.some((bolt) => bolt.id === "count"));
   assert.ok((await client.get("storm-lab/znode", { query: { path: "/storm" } })).znode?.children.includes("storms"));
   const { text, size } = await client.log("daemonlog", { query: { file: "nimbus.log", start: "0" } });
   assert.match(text, /gained leadership/);
   assert.ok(size > 0);
-  await assert.rejects(client.act("topology/none/activate"), { code: "SL-UI-REFUSED" });
-  await client.act(`topology/${id}/deactivate`);
-  const { status, isJava } = await client.topology(id);
+  await assert.rejects(client.post("topology/none/activate"), { code: "SL-UI-REFUSED" });
+  await client.post(`topology/${id}/deactivate`);
+  const { status, isJava } = await client.getTopology(id);
   assert.deepEqual({ status, isJava }, { status: "INACTIVE", isJava: false });
-  await client.act(`topology/${id}/activate`);
+  await client.post(`topology/${id}/activate`);
 }
 
 /** Checks every link to a log in the API's answers, on the port for logs and on this one. */
-async function logs({ url, get }: Ui, id: string): Promise<void> {
+async function checkLogs({ url, get }: Ui, id: string): Promise<void> {
   const { workers } = (await get(`topology/${id}`)) as { workers: { workerLogLink: string }[] };
   const { nimbuses } = (await get("nimbus/summary")) as { nimbuses: { nimbusLogLink: string }[] };
   const { supervisors } = (await get("supervisor/summary")) as { supervisors: { logLink: string }[] };
@@ -270,27 +273,27 @@ async function logs({ url, get }: Ui, id: string): Promise<void> {
 }
 
 /** Each action changes nimbus' description of the topology. */
-async function actions({ get, post }: Ui, id: string): Promise<void> {
-  const done = (operation: string) => ({
+async function checkActions({ get, post }: Ui, id: string): Promise<void> {
+  const buildSuccess = (operation: string) => ({
     status: 200,
     body: { topologyOperation: operation, topologyId: id, status: "success" },
   });
-  const status = async () => (await get(`topology/${id}`)).status;
-  assert.deepEqual(await post(`topology/${id}/deactivate`), done("deactivate"));
-  assert.equal(await status(), "INACTIVE");
-  assert.deepEqual(await post(`topology/${id}/activate`), done("activate"));
-  assert.equal(await status(), "ACTIVE");
+  const fetchStatus = async () => (await get(`topology/${id}`)).status;
+  assert.deepEqual(await post(`topology/${id}/deactivate`), buildSuccess("deactivate"));
+  assert.equal(await fetchStatus(), "INACTIVE");
+  assert.deepEqual(await post(`topology/${id}/activate`), buildSuccess("activate"));
+  assert.equal(await fetchStatus(), "ACTIVE");
   const namedLoggerLevels = { ROOT: { target_level: "DEBUG", timeout: 60 } };
   const levels = await post(`topology/${id}/logconfig`, { body: JSON.stringify({ namedLoggerLevels }) });
   assert.deepEqual(levels.body, await get(`topology/${id}/logconfig`));
   assert.match(JSON.stringify(levels.body), /"ROOT":\{"target_level":"DEBUG".*"timeout":60,"timeout_epoch":\d+/);
-  assert.deepEqual(await post(`topology/${id}/debug/enable/25`), done("debug/enable"));
+  assert.deepEqual(await post(`topology/${id}/debug/enable/25`), buildSuccess("debug/enable"));
   const { debug, samplingPct } = await get(`topology/${id}`);
   assert.deepEqual([debug, samplingPct], [true, 25]);
-  assert.deepEqual(await post(`topology/${id}/component/split/debug/enable/5`), done("debug/enable"));
+  assert.deepEqual(await post(`topology/${id}/component/split/debug/enable/5`), buildSuccess("debug/enable"));
   assert.equal((await get(`topology/${id}/component/split`)).samplingPct, 5);
   const body = JSON.stringify({ rebalanceOptions: { numWorkers: 1, executors: { split: 1 } } });
-  assert.deepEqual(await post(`topology/${id}/rebalance/0`, { body }), done("rebalance"));
+  assert.deepEqual(await post(`topology/${id}/rebalance/0`, { body }), buildSuccess("rebalance"));
   await eventually(
     async () => {
       const { workersTotal, bolts } = (await get(`topology/${id}`)) as {
@@ -306,7 +309,7 @@ async function actions({ get, post }: Ui, id: string): Promise<void> {
   );
   const profiled = await post(`topology/${id}/profiling/start/127.0.0.2:6700/1`);
   assert.deepEqual(profiled.body, { status: "disabled", message: "Profiling is not enabled on this server" });
-  assert.deepEqual(await post(`topology/${id}/kill/0`), done("kill"));
+  assert.deepEqual(await post(`topology/${id}/kill/0`), buildSuccess("kill"));
   await eventually(
     async () => (((await get("topology/summary")).topologies as unknown[]).length === 0 ? true : undefined),
     timeouts.command,
@@ -314,8 +317,8 @@ async function actions({ get, post }: Ui, id: string): Promise<void> {
   );
 }
 
-async function refusals({ url, post }: Ui, id: string): Promise<void> {
-  const refused = async (status: number, path: string, init: RequestInit = {}) => {
+async function checkRefusals({ url, post }: Ui, id: string): Promise<void> {
+  const expectRefused = async (status: number, path: string, init: RequestInit = {}) => {
     const response = await fetch(`${url}${path}`, init);
     const body = (await response.json()) as Record<string, unknown>;
     assert.equal(response.status, status, `${path} ${JSON.stringify(body)}`);
@@ -323,18 +326,21 @@ async function refusals({ url, post }: Ui, id: string): Promise<void> {
     assert.equal(response.headers.get("access-control-allow-origin"), null);
     assert.equal(response.headers.get("x-content-type-options"), "nosniff");
   };
-  await refused(500, `${apiRoot}topology/${id}`);
-  await refused(400, `${apiRoot}cluster/summary?callback=alert`);
-  await refused(400, `${apiRoot}topology/${id}?window=-1`);
-  await refused(400, `${apiRoot}topology/%ff`);
-  await refused(400, `${apiRoot}storm-lab/znode?path=storm`);
-  await refused(400, `${apiRoot}storm-lab/znode-changes?path=/storm//x`);
-  await refused(404, `${apiRoot}nothing`);
-  await refused(404, `${apiRoot}../../etc/passwd`);
-  await refused(405, `${apiRoot}topology/${id}/kill/0`);
-  await refused(405, `${apiRoot}cluster/summary`, { method: "DELETE" });
-  await refused(403, `${apiRoot}topology/${id}/kill/0`, { method: "POST", headers: { Origin: "http://evil.example" } });
-  await refused(413, `${apiRoot}topology/${id}/logconfig`, { method: "POST", body: "x".repeat(2_000_000) });
+  await expectRefused(500, `${apiRoot}topology/${id}`);
+  await expectRefused(400, `${apiRoot}cluster/summary?callback=alert`);
+  await expectRefused(400, `${apiRoot}topology/${id}?window=-1`);
+  await expectRefused(400, `${apiRoot}topology/%ff`);
+  await expectRefused(400, `${apiRoot}storm-lab/znode?path=storm`);
+  await expectRefused(400, `${apiRoot}storm-lab/znode-changes?path=/storm//x`);
+  await expectRefused(404, `${apiRoot}nothing`);
+  await expectRefused(404, `${apiRoot}../../etc/passwd`);
+  await expectRefused(405, `${apiRoot}topology/${id}/kill/0`);
+  await expectRefused(405, `${apiRoot}cluster/summary`, { method: "DELETE" });
+  await expectRefused(403, `${apiRoot}topology/${id}/kill/0`, {
+    method: "POST",
+    headers: { Origin: "http://evil.example" },
+  });
+  await expectRefused(413, `${apiRoot}topology/${id}/logconfig`, { method: "POST", body: "x".repeat(2_000_000) });
   assert.equal((await post(`topology/${id}/logconfig`, { body: "{" })).status, 400);
   assert.equal(
     (await post(`topology/${id}/logconfig`, { body: '{"namedLoggerLevels":{"ROOT":{"target_level":"LOUD"}}}' })).status,
@@ -343,16 +349,16 @@ async function refusals({ url, post }: Ui, id: string): Promise<void> {
   assert.equal((await post(`topology/${id}/rebalance/soon`)).status, 400);
   assert.equal((await post(`topology/${id}/debug/enable/101`)).status, 400);
   // fetch sets these headers itself.
-  assert.match(await raw(url, "GET / HTTP/1.1\r\nHost: evil.example:8080\r\n\r\n"), /^HTTP\/1.1 403 /);
+  assert.match(await sendRaw(url, "GET / HTTP/1.1\r\nHost: evil.example:8080\r\n\r\n"), /^HTTP\/1.1 403 /);
   const cross = `Host: ${new URL(url).host}\r\nSec-Fetch-Site: cross-site\r\nContent-Length: 0\r\n\r\n`;
   assert.match(
-    await raw(url, `POST ${apiRoot}topology/${encodeURIComponent(id)}/activate HTTP/1.1\r\n${cross}`),
+    await sendRaw(url, `POST ${apiRoot}topology/${encodeURIComponent(id)}/activate HTTP/1.1\r\n${cross}`),
     /^HTTP\/1.1 403 /,
   );
 }
 
 /** The API says that there is no leader, and works again when there is one. */
-async function withoutNimbus({ lab, url, get }: Ui): Promise<void> {
+async function checkWithoutNimbus({ lab, url, get }: Ui): Promise<void> {
   await lab.run(["stop", "nimbus1"]);
   const response = await fetch(`${url}${apiRoot}cluster/summary`);
   assert.equal(response.status, 500);
@@ -367,7 +373,7 @@ async function withoutNimbus({ lab, url, get }: Ui): Promise<void> {
 }
 
 /** Returns the first line of the answer. */
-function raw(url: string, request: string): Promise<string> {
+function sendRaw(url: string, request: string): Promise<string> {
   const { hostname, port } = new URL(url);
   const answer = new Promise<string>((resolve, reject) => {
     const socket = connect(Number(port), hostname, () => socket.write(request));
@@ -377,5 +383,5 @@ function raw(url: string, request: string): Promise<string> {
     });
     socket.once("error", reject);
   });
-  return deadline(answer, timeouts.command, "an answer");
+  return withDeadline(answer, timeouts.command, "an answer");
 }

@@ -4,15 +4,15 @@ import type { ClusterHome } from "./cluster-processes.ts";
 import { solution } from "./local-runs.ts";
 
 /** One of them is called guest, and has a UI. */
-export async function commandsAskWhich(lab: ClusterHome): Promise<void> {
+export async function assertCommandsNeedClusterName(lab: ClusterHome): Promise<void> {
   for (const command of ["status", "list", "submit"])
     assert.match(await lab.run([command, ...(command === "submit" ? [solution] : [])], 2), /SL-CLUSTER-WHICH/);
   const submitted = await lab.run(["submit", solution, "--name", "on guest", "--cluster", "guest"]);
   assert.match(submitted, /^submitted on guest \(\d+ kB of code\) to guest as /);
-  const [listed = "", status = "", killed = ""] = await lab.typed(submitted);
+  const [listed = "", status = "", killed = ""] = await lab.runCommandsIn(submitted);
   assert.match(listed, /^on guest +ACTIVE/m);
   assert.match(status, /^cluster guest$/m);
   assert.equal(killed, "Killed topology: on guest\n");
   const paused = await lab.run(["fault", "pause", "ui1", "--cluster", "guest"]);
-  assert.deepEqual(await lab.typed(paused), ["resumed ui1\n"]);
+  assert.deepEqual(await lab.runCommandsIn(paused), ["resumed ui1\n"]);
 }

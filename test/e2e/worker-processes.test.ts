@@ -3,14 +3,14 @@ import assert from "node:assert/strict";
 import { readdir, readFile } from "node:fs/promises";
 import { resolve } from "node:path";
 import { describe, it } from "node:test";
-import { realRuntime } from "../../src/base/index.ts";
+import { createRealRuntime } from "../../src/base/index.ts";
 import { defineTopology, openModule, packCode, topologyToThrift } from "../../src/code/index.ts";
 import { connectThrift } from "../../src/rpc/index.ts";
 import { toConf } from "../../src/topology/index.ts";
 import { Nimbus } from "../../src/wire/thrift/index.ts";
 import { eventually, repositoryRoot, timeouts } from "../kit/index.ts";
 import { bundledTextTotals } from "../kit/word-count.ts";
-import { clusterHome } from "./cluster-processes.ts";
+import { createClusterHome } from "./cluster-processes.ts";
 
 const file = resolve(repositoryRoot, "labs/word-count/solution/topology.ts");
 
@@ -19,7 +19,7 @@ const chunkBytes = 307_200;
 
 /** Submits like `storm-lab submit`. */
 async function submit(port: number, name: string): Promise<void> {
-  const runtime = realRuntime({ name: "submit", self: { command: [] } });
+  const runtime = createRealRuntime({ name: "submit", self: { command: [] } });
   const given = { path: file, args: [], workingDirectory: repositoryRoot };
   const receive = () => Promise.resolve();
   const { build, imports } = await openModule({ runtime, given, receive, enough: new Promise(() => {}) });
@@ -44,7 +44,7 @@ interface Results {
 }
 
 /** Returns what the workers of node2 and node3 have reported, also those that have ended. */
-async function results(folder: string): Promise<Results[]> {
+async function readResults(folder: string): Promise<Results[]> {
   const found: Results[] = [];
   for (const node of ["node2", "node3"]) {
     const root = `${folder}/${node}/logs/workers-artifacts`;
@@ -60,26 +60,27 @@ async function results(folder: string): Promise<Results[]> {
 
 describe("workers of a cluster", () => {
   it("count the bundled text, are respawned when killed, and outlive a supervisor that finds them again", async () => {
-    await using lab = await clusterHome();
+    await using lab = await createClusterHome();
     await lab.up();
-    const rows = await lab.processes();
+    const rows = await lab.listProcesses();
     const nimbus = rows.find(({ role }) => role === "nimbus")?.ports[0] ?? 0;
     await submit(nimbus, "wc");
-    const acked = async () => {
-      const all = await results(lab.folder());
+    const countAcked = async () => {
+      const all = await readResults(lab.getFolder());
       const sum = all
         .flatMap(({ report }) => report.tasks)
         .reduce((total, task) => total + (task.componentId === "spout" ? task.acked : 0), 0);
       return sum === bundledTextTotals.lines && all.every(({ quiet }) => quiet) ? true : undefined;
     };
-    await eventually(acked, timeouts.cluster, "every line of the text is acked");
+    await eventually(countAcked, timeouts.cluster, "every line of the text is acked");
 
-    const workers = async () => (await lab.processes()).filter(({ role, pid }) => role === "worker" && pid !== null);
-    const [first, second] = await workers();
+    const listWorkers = async () =>
+      (await lab.listProcesses()).filter(({ role, pid }) => role === "worker" && pid !== null);
+    const [first, second] = await listWorkers();
     assert.ok(first?.pid != null && second?.pid != null);
     process.kill(first.pid, "SIGKILL");
     const respawned = await eventually(
-      async () => (await workers()).find(({ id, pid }) => id === first.id && pid !== first.pid),
+      async () => (await listWorkers()).find(({ id, pid }) => id === first.id && pid !== first.pid),
       timeouts.command,
       "the killed worker's successor",
     );
@@ -88,9 +89,9 @@ describe("workers of a cluster", () => {
     assert.ok(supervisor?.pid != null);
     process.kill(supervisor.pid, "SIGKILL");
     await lab.run(["start"]);
-    const pids = (await workers()).map(({ pid }) => pid).sort();
+    const pids = (await listWorkers()).map(({ pid }) => pid).sort();
     assert.deepEqual(pids, [respawned.pid, second.pid].sort(), "the same processes as before");
-    const log = await readFile(`${lab.folder()}/${second.node}/logs/supervisor.log`, "utf8");
+    const log = await readFile(`${lab.getFolder()}/${second.node}/logs/supervisor.log`, "utf8");
     assert.equal(log.split("Launching worker with assignment").length - 1, 1, "nothing was launched a second time");
     await lab.run(["down", "--yes"]);
     await lab.assertNoneLeft();

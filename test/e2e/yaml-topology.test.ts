@@ -4,9 +4,15 @@
  */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { eventually, startStormLab, type TemporaryDirectory, temporaryDirectory, timeouts } from "../kit/index.ts";
+import {
+  createTemporaryDirectory,
+  eventually,
+  startStormLab,
+  type TemporaryDirectory,
+  timeouts,
+} from "../kit/index.ts";
 import { writeFiles } from "../unit/code/author-code.ts";
-import { clusterHome } from "./cluster-processes.ts";
+import { createClusterHome } from "./cluster-processes.ts";
 import { assertThreeLines, plain } from "./local-runs.ts";
 
 const files = {
@@ -103,7 +109,7 @@ async function run(folder: TemporaryDirectory, args: readonly string[], exitCode
 describe("a topology in YAML", () => {
   for (const workers of ["1", "2"])
     it(`runs to completion under storm-lab local, in ${workers} worker(s)`, async () => {
-      await using folder = await temporaryDirectory();
+      await using folder = await createTemporaryDirectory();
       await writeFiles(folder, files);
       const output = await run(folder, ["local", ...flux, "--workers", workers, "--output", "json"]);
       const { counts } = JSON.parse(output.trim().split("\n").at(-1) ?? "") as { counts: unknown };
@@ -111,7 +117,7 @@ describe("a topology in YAML", () => {
     });
 
   it("runs on a cluster whose workers have neither the filter file nor the environment variables", async () => {
-    await using lab = await clusterHome();
+    await using lab = await createClusterHome();
     await lab.up();
     await writeFiles(lab.directory, { ...files, "dev.properties": `${files["dev.properties"]}ENV-TIMES = 10\n` });
     const submitted = await lab.run(["submit", "--filter", "dev.properties", "topology.yaml"]);
@@ -125,7 +131,7 @@ describe("a topology in YAML", () => {
   });
 
   it("is shown by submit --dry-run, without a cluster", async () => {
-    await using folder = await temporaryDirectory();
+    await using folder = await createTemporaryDirectory();
     await writeFiles(folder, files);
     const shown = await run(folder, ["submit", ...flux, "--dry-run"]);
     const [first = "", ...rows] = shown.split("\n");
@@ -155,7 +161,7 @@ describe("a topology in YAML", () => {
   });
 
   it("is rejected when invalid, with a three-line error that names the file and line", async () => {
-    await using folder = await temporaryDirectory();
+    await using folder = await createTemporaryDirectory();
     await writeFiles(folder, {
       ...files,
       "wrong.yaml": "name: a\nspouts:\n  - id: s\n    className: org.example.Spout\n",

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { connect, type Socket } from "node:net";
 import { describe, it } from "node:test";
 import { SeededRandom } from "../../src/base/index.ts";
-import { deadline, freePort, temporaryDirectory, timeouts } from "../kit/index.ts";
+import { createTemporaryDirectory, findFreePort, timeouts, withDeadline } from "../kit/index.ts";
 import { ZooKeeperProcess } from "./zookeeper-process.ts";
 
 /** Sends the bytes and closes its side. Resolves with the whole answer when the server has closed too. */
@@ -19,10 +19,10 @@ function exchange(port: number, bytes: Uint8Array): Promise<string> {
     socket.on("close", () => resolve(text));
     socket.end(bytes);
   });
-  return deadline(answer, timeouts.process, "an answer or the end");
+  return withDeadline(answer, timeouts.process, "an answer or the end");
 }
 
-function silent(port: number): Promise<Socket> {
+function openSilentSocket(port: number): Promise<Socket> {
   return new Promise((resolve, reject) => {
     const socket = connect({ host: "127.0.0.1", port }, () => resolve(socket));
     // The server may later close the connection to make room.
@@ -31,23 +31,23 @@ function silent(port: number): Promise<Socket> {
 }
 
 async function withAdminPort(body: (port: number, stillServes: () => Promise<void>) => Promise<void>): Promise<void> {
-  await using directory = await temporaryDirectory();
-  const port = await freePort();
+  await using directory = await createTemporaryDirectory();
+  const port = await findFreePort();
   const zookeeper = await ZooKeeperProcess.prepare(directory, [
     "admin.enableServer=true",
     `admin.serverPort=${port}`,
     "forceSync=no",
   ]);
-  await using _child = await zookeeper.serving();
-  await using client = zookeeper.client();
+  await using _child = await zookeeper.waitUntilServing();
+  await using client = zookeeper.createClient();
   let written = 0;
-  const stillServes = async (): Promise<void> => {
+  const assertStillServes = async (): Promise<void> => {
     assert.match(await exchange(port, Buffer.from("GET /commands/ruok HTTP/1.0\r\n\r\n")), /^HTTP\/1\.1 200 OK/);
-    await deadline(client.create(`/alive-${++written}`), timeouts.process, "a write");
+    await withDeadline(client.create(`/alive-${++written}`), timeouts.process, "a write");
   };
-  await stillServes();
-  await body(port, stillServes);
-  await stillServes();
+  await assertStillServes();
+  await body(port, assertStillServes);
+  await assertStillServes();
   await client.close();
 }
 
@@ -77,7 +77,7 @@ describe("hostile bytes at the admin port", () => {
     await withAdminPort(async (port, stillServes) => {
       const idle: Socket[] = [];
       try {
-        for (let count = 0; count < 60; count++) idle.push(await silent(port));
+        for (let count = 0; count < 60; count++) idle.push(await openSilentSocket(port));
         await stillServes();
       } finally {
         for (const socket of idle) socket.destroy();

@@ -4,7 +4,7 @@
  */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { askFourLetterWord, openZooKeeper, type ZooKeeperClient } from "../../src/zookeeper/index.ts";
+import { openZooKeeper, sendFourLetterWord, type ZooKeeperClient } from "../../src/zookeeper/index.ts";
 import type { ContractEnsemble, ContractServer } from "../contract/zookeeper/contract.ts";
 import { startOurs } from "../contract/zookeeper/ours.ts";
 import { runtime } from "../contract/zookeeper/world.ts";
@@ -16,14 +16,14 @@ const writers = 8;
 const calmMs = 1000;
 const failoverMs = 2000;
 
-async function modeOf(server: ContractServer): Promise<string | null> {
+async function fetchMode(server: ContractServer): Promise<string | null> {
   const host = { host: "127.0.0.1", port: server.clientPort };
-  const answer = await askFourLetterWord(runtime, host, "srvr", 500).catch(() => "");
+  const answer = await sendFourLetterWord(runtime, host, "srvr", 500).catch(() => "");
   return /^Mode: (\w+)$/m.exec(answer)?.[1] ?? null;
 }
 
-async function leaderOf(servers: readonly ContractServer[]): Promise<ContractServer | undefined> {
-  const modes = await Promise.all(servers.map(modeOf));
+async function findLeader(servers: readonly ContractServer[]): Promise<ContractServer | undefined> {
+  const modes = await Promise.all(servers.map(fetchMode));
   return servers[modes.indexOf("leader")];
 }
 
@@ -46,14 +46,14 @@ async function killLeaders(ensemble: ContractEnsemble): Promise<number[]> {
   const endMs = runtime.clock.monotonicMs() + seconds * 1000;
   while (runtime.clock.monotonicMs() < endMs) {
     await new Promise<void>((resolve) => runtime.timers.after(calmMs, resolve));
-    const leader = await eventually(() => leaderOf(ensemble.servers), timeouts.response, "a leader");
+    const leader = await eventually(() => findLeader(ensemble.servers), timeouts.response, "a leader");
     const others = ensemble.servers.filter((server) => server !== leader);
     await leader.kill();
     const killedMs = runtime.clock.monotonicMs();
-    await eventually(() => leaderOf(others), timeouts.response, "another leader");
+    await eventually(() => findLeader(others), timeouts.response, "another leader");
     tookMs.push(runtime.clock.monotonicMs() - killedMs);
     leader.start();
-    await Promise.all(ensemble.servers.map((server) => server.served()));
+    await Promise.all(ensemble.servers.map((server) => server.waitUntilServing()));
   }
   return tookMs;
 }

@@ -1,10 +1,10 @@
 /** Runs `storm-lab zookeeper` as a process of its own, in a folder of the test. */
 import { mkdir, writeFile } from "node:fs/promises";
-import { realRuntime } from "../../src/base/index.ts";
+import { createRealRuntime } from "../../src/base/index.ts";
 import { openZooKeeper, ownSessionAdapter, type ZooKeeperClient } from "../../src/zookeeper/index.ts";
-import { freePort, type RunningProcess, startStormLab, type TemporaryDirectory, timeouts } from "../kit/index.ts";
+import { findFreePort, type RunningProcess, startStormLab, type TemporaryDirectory, timeouts } from "../kit/index.ts";
 
-export const runtime = realRuntime({ name: "test", self: { command: [process.execPath] }, level: "error" });
+export const runtime = createRealRuntime({ name: "test", self: { command: [process.execPath] }, level: "error" });
 
 export class ZooKeeperProcess {
   readonly directory: TemporaryDirectory;
@@ -19,7 +19,7 @@ export class ZooKeeperProcess {
 
   /** `lines` are lines of zoo.cfg, besides tickTime, dataDir and clientPort. */
   static async prepare(directory: TemporaryDirectory, lines: readonly string[] = []): Promise<ZooKeeperProcess> {
-    const prepared = new ZooKeeperProcess(directory, await freePort(), lines);
+    const prepared = new ZooKeeperProcess(directory, await findFreePort(), lines);
     await prepared.writeConfig();
     return prepared;
   }
@@ -39,13 +39,13 @@ export class ZooKeeperProcess {
   }
 
   /** Starts it, and waits until it serves. */
-  async serving(): Promise<RunningProcess> {
+  async waitUntilServing(): Promise<RunningProcess> {
     const child = this.start();
-    await child.line(/^zookeeper serves clients/, timeouts.process);
+    await child.waitForLine(/^zookeeper serves clients/, timeouts.process);
     return child;
   }
 
-  client(): ZooKeeperClient {
+  createClient(): ZooKeeperClient {
     return openZooKeeper(
       runtime,
       { servers: `127.0.0.1:${this.clientPort}`, sessionTimeoutMs: 10_000 },

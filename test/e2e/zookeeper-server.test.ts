@@ -3,30 +3,30 @@ import assert from "node:assert/strict";
 import { readdir, readFile } from "node:fs/promises";
 import { get } from "node:http";
 import { describe, it } from "node:test";
-import { askFourLetterWord } from "../../src/zookeeper/index.ts";
-import { deadline, freePort, startStormLab, temporaryDirectory, timeouts } from "../kit/index.ts";
+import { sendFourLetterWord } from "../../src/zookeeper/index.ts";
+import { createTemporaryDirectory, findFreePort, startStormLab, timeouts, withDeadline } from "../kit/index.ts";
 import { assertRefusesOtherPages } from "./strange-requests.ts";
 import { runtime, ZooKeeperProcess } from "./zookeeper-process.ts";
 
-function word(port: number, name: string): Promise<string> {
-  return askFourLetterWord(runtime, { host: "127.0.0.1", port }, name, timeouts.process);
+function queryServer(port: number, name: string): Promise<string> {
+  return sendFourLetterWord(runtime, { host: "127.0.0.1", port }, name, timeouts.process);
 }
 
 describe("storm-lab zookeeper", () => {
   it("serves a client, shuts down gracefully on SIGTERM, and keeps its data across a restart", async () => {
-    await using directory = await temporaryDirectory();
+    await using directory = await createTemporaryDirectory();
     const zookeeper = await ZooKeeperProcess.prepare(directory);
     {
-      await using child = await zookeeper.serving();
-      await using client = zookeeper.client();
+      await using child = await zookeeper.waitUntilServing();
+      await using client = zookeeper.createClient();
       await client.create("/a", Buffer.from("kept"));
       await client.create("/a/e", null, { mode: "ephemeral" });
       await client.close();
       child.signal("SIGTERM");
       await child.assertExit(143, timeouts.process);
     }
-    await using again = await zookeeper.serving();
-    await using client = zookeeper.client();
+    await using again = await zookeeper.waitUntilServing();
+    await using client = zookeeper.createClient();
     assert.equal((await client.getData("/a"))?.data?.toString(), "kept");
     assert.equal(await client.exists("/a/e"), null, "its session was closed");
     await client.close();
@@ -35,12 +35,12 @@ describe("storm-lab zookeeper", () => {
   });
 
   it("keeps every acknowledged write through kill -9 at any moment", async () => {
-    await using directory = await temporaryDirectory();
+    await using directory = await createTemporaryDirectory();
     const zookeeper = await ZooKeeperProcess.prepare(directory, ["snapCount=200", "maxClientCnxns=0"]);
     const acknowledged: string[] = [];
     for (let round = 0; round < 3; round++) {
-      await using child = await zookeeper.serving();
-      await using client = zookeeper.client();
+      await using child = await zookeeper.waitUntilServing();
+      await using client = zookeeper.createClient();
       let running = true;
       const wanted = acknowledged.length + 150;
       const writers = Array.from({ length: 8 }, async (_, writer) => {
@@ -58,11 +58,11 @@ describe("storm-lab zookeeper", () => {
           }
         }
       });
-      await deadline(Promise.all(writers), timeouts.process, "the writers");
+      await withDeadline(Promise.all(writers), timeouts.process, "the writers");
       assert.ok(acknowledged.length >= wanted);
     }
-    await using last = await zookeeper.serving();
-    await using client = zookeeper.client();
+    await using last = await zookeeper.waitUntilServing();
+    await using client = zookeeper.createClient();
     const found = new Set((await client.getChildren("/"))?.children);
     assert.deepEqual(
       acknowledged.filter((path) => !found.has(path.slice(1))),
@@ -77,14 +77,14 @@ describe("storm-lab zookeeper", () => {
   });
 
   it("answers the admin commands when they are switched on, and only then", async () => {
-    await using directory = await temporaryDirectory();
-    const adminPort = await freePort();
+    await using directory = await createTemporaryDirectory();
+    const adminPort = await findFreePort();
     const zookeeper = await ZooKeeperProcess.prepare(directory, [
       "admin.enableServer=true",
       `admin.serverPort=${adminPort}`,
     ]);
-    await using child = await zookeeper.serving();
-    const ask = (path: string): Promise<{ status: number | undefined; text: string }> =>
+    await using child = await zookeeper.waitUntilServing();
+    const request = (path: string): Promise<{ status: number | undefined; text: string }> =>
       new Promise((resolve, reject) => {
         get({ port: adminPort, path, agent: false }, (response) => {
           let text = "";
@@ -95,24 +95,24 @@ describe("storm-lab zookeeper", () => {
           response.on("end", () => resolve({ status: response.statusCode, text }));
         }).on("error", reject);
       });
-    assert.deepEqual(JSON.parse((await ask("/commands/ruok")).text), { command: "ruok", error: null });
-    const stats = JSON.parse((await ask("/commands/server_stats")).text);
+    assert.deepEqual(JSON.parse((await request("/commands/ruok")).text), { command: "ruok", error: null });
+    const stats = JSON.parse((await request("/commands/server_stats")).text);
     assert.equal(stats.server_stats.server_state, "standalone");
-    const all = JSON.parse((await ask("/commands/stats")).text);
+    const all = JSON.parse((await request("/commands/stats")).text);
     assert.deepEqual(all.secure_connections, []);
     assert.ok(all.server_stats.data_dir_size > 0);
     // Source: the getters of ZooKeeper 3.10's ServerStats.
     assert.equal(Object.keys(all.server_stats).length, 18);
-    const monitor = JSON.parse((await ask("/commands/monitor")).text);
+    const monitor = JSON.parse((await request("/commands/monitor")).text);
     assert.equal(monitor.znode_count, 5);
-    assert.equal(JSON.parse((await ask("/commands/mntr")).text).command, "monitor", "by another of its names");
-    const zabState = JSON.parse((await ask("/commands/zabstate")).text);
+    assert.equal(JSON.parse((await request("/commands/mntr")).text).command, "monitor", "by another of its names");
+    const zabState = JSON.parse((await request("/commands/zabstate")).text);
     assert.deepEqual(zabState, { voting: false, zabstate: "", command: "zabstate", error: null });
-    assert.equal(JSON.parse((await ask("/commands/leader")).text).error, "server is not initialized");
-    assert.match(JSON.parse((await ask("/commands/nothing")).text).error, /Unknown command/);
-    assert.equal((await ask("/elsewhere")).status, 404);
+    assert.equal(JSON.parse((await request("/commands/leader")).text).error, "server is not initialized");
+    assert.match(JSON.parse((await request("/commands/nothing")).text).error, /Unknown command/);
+    assert.equal((await request("/elsewhere")).status, 404);
     await assertRefusesOtherPages(`127.0.0.1:${adminPort}`, "/commands/ruok");
-    const index = (await ask("/commands")).text;
+    const index = (await request("/commands")).text;
     for (const name of [
       "configuration",
       "connections",
@@ -126,38 +126,38 @@ describe("storm-lab zookeeper", () => {
       "system_properties",
     ]) {
       assert.match(index, new RegExp(`>${name}<`));
-      assert.equal(JSON.parse((await ask(`/commands/${name}`)).text).error, null, name);
+      assert.equal(JSON.parse((await request(`/commands/${name}`)).text).error, null, name);
     }
-    assert.match(JSON.parse((await ask("/commands/set_trace_mask")).text).error, /requires long traceMask/);
-    assert.match(JSON.parse((await ask("/commands/stmk?traceMask=x")).text).error, /got x/);
-    assert.equal(JSON.parse((await ask("/commands/stmk?traceMask=82")).text).tracemask, 82);
-    assert.equal(JSON.parse((await ask("/commands/get_trace_mask")).text).tracemask, 82);
+    assert.match(JSON.parse((await request("/commands/set_trace_mask")).text).error, /requires long traceMask/);
+    assert.match(JSON.parse((await request("/commands/stmk?traceMask=x")).text).error, /got x/);
+    assert.equal(JSON.parse((await request("/commands/stmk?traceMask=82")).text).tracemask, 82);
+    assert.equal(JSON.parse((await request("/commands/get_trace_mask")).text).tracemask, 82);
     await child.kill();
   });
 
   it("refuses four-letter commands that are not on the whitelist", async () => {
-    await using directory = await temporaryDirectory();
+    await using directory = await createTemporaryDirectory();
     const zookeeper = await ZooKeeperProcess.prepare(directory, ["4lw.commands.whitelist=ruok,conf"]);
-    await using child = await zookeeper.serving();
-    assert.equal(await word(zookeeper.clientPort, "ruok"), "imok");
-    assert.match(await word(zookeeper.clientPort, "conf"), new RegExp(`^clientPort=${zookeeper.clientPort}\n`));
+    await using child = await zookeeper.waitUntilServing();
+    assert.equal(await queryServer(zookeeper.clientPort, "ruok"), "imok");
+    assert.match(await queryServer(zookeeper.clientPort, "conf"), new RegExp(`^clientPort=${zookeeper.clientPort}\n`));
     assert.equal(
-      await word(zookeeper.clientPort, "stat"),
+      await queryServer(zookeeper.clientPort, "stat"),
       "stat is not executed because it is not in the whitelist.\n",
     );
     await child.kill();
   });
 
   it("writes its pid to a relative --pid-file, and refuses a second start with the same file", async () => {
-    await using directory = await temporaryDirectory();
+    await using directory = await createTemporaryDirectory();
     await ZooKeeperProcess.prepare(directory);
-    const words = ["zookeeper", "--config", "zoo.cfg", "--pid-file", "zookeeper.pid"];
-    await using child = startStormLab(words, { cwd: directory.path });
-    await child.line(/^zookeeper serves clients/, timeouts.process);
+    const args = ["zookeeper", "--config", "zoo.cfg", "--pid-file", "zookeeper.pid"];
+    await using child = startStormLab(args, { cwd: directory.path });
+    await child.waitForLine(/^zookeeper serves clients/, timeouts.process);
     assert.equal(await readFile(directory.join("zookeeper.pid"), "utf8"), `${child.pid}\n`);
     const left = (await readdir(directory.path)).sort();
     assert.deepEqual(left, ["data", "zoo.cfg", "zookeeper.pid", "zookeeper.pid.identity"]);
-    await using second = startStormLab(words, { cwd: directory.path });
+    await using second = startStormLab(args, { cwd: directory.path });
     await second.assertExit(5, timeouts.process);
     assert.match(second.stderr, new RegExp(`SL-DAEMON-RUNS .*zookeeper.pid names process ${child.pid}, `));
     assert.equal(await readFile(directory.join("zookeeper.pid"), "utf8"), `${child.pid}\n`);
@@ -165,10 +165,10 @@ describe("storm-lab zookeeper", () => {
   });
 
   it("writes no file into its data folder that Apache ZooKeeper would misread", async () => {
-    await using directory = await temporaryDirectory();
+    await using directory = await createTemporaryDirectory();
     const zookeeper = await ZooKeeperProcess.prepare(directory);
-    await using child = await zookeeper.serving();
-    await using client = zookeeper.client();
+    await using child = await zookeeper.waitUntilServing();
+    await using client = zookeeper.createClient();
     await client.create("/a");
     await client.close();
     await child.kill();

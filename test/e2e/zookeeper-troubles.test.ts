@@ -2,11 +2,11 @@
 import assert from "node:assert/strict";
 import { readFile, rename, writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
-import { freePorts, type RunningProcess, temporaryDirectory, timeouts } from "../kit/index.ts";
+import { createTemporaryDirectory, findFreePorts, type RunningProcess, timeouts } from "../kit/index.ts";
 import { runtime, ZooKeeperProcess } from "./zookeeper-process.ts";
 
 /** Returns the three lines of the error at the end of the output. */
-async function refusal(child: RunningProcess, exitCode: number): Promise<string> {
+async function readRefusal(child: RunningProcess, exitCode: number): Promise<string> {
   await child.assertExit(exitCode, timeouts.process);
   const lines = child.stderr.trimEnd().split("\n");
   const start = lines.findIndex((line) => /^✗ SL-/.test(line));
@@ -21,54 +21,54 @@ const conflict = 5;
 
 describe("storm-lab zookeeper refuses to start", () => {
   it("without zoo.cfg, and suggests copying zoo_sample.cfg", async () => {
-    await using directory = await temporaryDirectory();
+    await using directory = await createTemporaryDirectory();
     const zookeeper = await ZooKeeperProcess.prepare(directory);
     await rename(zookeeper.config, directory.join("zoo_sample.cfg"));
     await using child = zookeeper.start();
-    const words = await refusal(child, preflight);
-    assert.match(words, /SL-ZK-CONFIG-READ .*zoo\.cfg does not exist/);
-    assert.match(words, /the folder has only zoo_sample\.cfg/);
-    assert.match(words, /try\s+cp .*zoo_sample\.cfg .*zoo\.cfg/);
+    const output = await readRefusal(child, preflight);
+    assert.match(output, /SL-ZK-CONFIG-READ .*zoo\.cfg does not exist/);
+    assert.match(output, /the folder has only zoo_sample\.cfg/);
+    assert.match(output, /try\s+cp .*zoo_sample\.cfg .*zoo\.cfg/);
   });
 
   it("with an unknown key, and suggests the right one", async () => {
-    await using directory = await temporaryDirectory();
+    await using directory = await createTemporaryDirectory();
     const zookeeper = await ZooKeeperProcess.prepare(directory, ["maxClientConns=10"]);
     await using child = zookeeper.start();
     assert.match(
-      await refusal(child, preflight),
+      await readRefusal(child, preflight),
       /SL-ZK-CONFIG-UNKNOWN .*line 4: "maxClientConns"[\s\S]*did you mean maxClientCnxns/,
     );
   });
 
   it("on a port that is in use", async () => {
-    await using directory = await temporaryDirectory();
-    await using other = await temporaryDirectory();
+    await using directory = await createTemporaryDirectory();
+    await using other = await createTemporaryDirectory();
     const zookeeper = await ZooKeeperProcess.prepare(directory);
-    await using first = await zookeeper.serving();
+    await using first = await zookeeper.waitUntilServing();
     const second = await ZooKeeperProcess.prepare(other);
     await writeFile(second.config, `dataDir=${other.join("data")}\nclientPort=${zookeeper.clientPort}\n`);
     await using child = second.start();
     assert.match(
-      await refusal(child, conflict),
+      await readRefusal(child, conflict),
       new RegExp(`SL-ZK-PORT-BUSY port ${zookeeper.clientPort} \\(clientPort\\) is in use`),
     );
     await first.kill();
   });
 
   it("with a Windows path", async () => {
-    await using directory = await temporaryDirectory();
+    await using directory = await createTemporaryDirectory();
     const zookeeper = await ZooKeeperProcess.prepare(directory, ["dataLogDir=D:\\\\zk-data\\\\8001\\\\log"]);
     await using child = zookeeper.start();
     assert.match(
-      await refusal(child, preflight),
+      await readRefusal(child, preflight),
       /SL-ZK-CONFIG-WINDOWS-PATH .*D:\\zk-data\\8001\\log is a Windows path/,
     );
   });
 
   it("as an ensemble member without myid, or with a myid that no server line has", async () => {
-    await using directory = await temporaryDirectory();
-    const ports = await freePorts(4);
+    await using directory = await createTemporaryDirectory();
+    const ports = await findFreePorts(4);
     const lines = [
       "initLimit=5",
       "syncLimit=2",
@@ -77,44 +77,47 @@ describe("storm-lab zookeeper refuses to start", () => {
     ];
     const zookeeper = await ZooKeeperProcess.prepare(directory, lines);
     await using without = zookeeper.start();
-    assert.match(await refusal(without, preflight), /SL-ZK-MYID .*myid file is missing[\s\S]*echo N > .*out of 1, 2/);
+    assert.match(
+      await readRefusal(without, preflight),
+      /SL-ZK-MYID .*myid file is missing[\s\S]*echo N > .*out of 1, 2/,
+    );
     await writeFile(directory.join("data", "myid"), "3\n");
     await using wrong = zookeeper.start();
-    assert.match(await refusal(wrong, preflight), /SL-ZK-MYID .*holds "3", which no server line has/);
+    assert.match(await readRefusal(wrong, preflight), /SL-ZK-MYID .*holds "3", which no server line has/);
   });
 
   it("as a member whose election port is in use, or whose server line names another machine", async () => {
-    await using directory = await temporaryDirectory();
-    const [busyPort, other] = await freePorts(2);
-    const lines = (host: string): string[] => [
+    await using directory = await createTemporaryDirectory();
+    const [busyPort, other] = await findFreePorts(2);
+    const buildConfigLines = (host: string): string[] => [
       "initLimit=5",
       "syncLimit=2",
       `server.1=${host}:${other}:${busyPort}`,
       "server.2=h:1:2",
     ];
-    const zookeeper = await ZooKeeperProcess.prepare(directory, lines("127.0.0.1"));
+    const zookeeper = await ZooKeeperProcess.prepare(directory, buildConfigLines("127.0.0.1"));
     await writeFile(directory.join("data", "myid"), "1");
     const holder = await runtime.net.listen({ host: "127.0.0.1", port: busyPort ?? 0 }, (socket) => socket.destroy());
     try {
       await using taken = zookeeper.start();
       assert.match(
-        await refusal(taken, conflict),
+        await readRefusal(taken, conflict),
         /SL-ZK-PORT-BUSY .*election port of server\.1[\s\S]*another one also has 1 in its myid/,
       );
     } finally {
       await holder.close();
     }
-    await zookeeper.writeConfig(lines("192.0.2.1"));
+    await zookeeper.writeConfig(buildConfigLines("192.0.2.1"));
     await using elsewhere = zookeeper.start();
-    assert.match(await refusal(elsewhere, preflight), /SL-ZK-PORT .*192\.0\.2\.1[\s\S]*quorumListenOnAllIPs/);
+    assert.match(await readRefusal(elsewhere, preflight), /SL-ZK-PORT .*192\.0\.2\.1[\s\S]*quorumListenOnAllIPs/);
   });
 
   it("on a damaged log, and leaves it as it is", async () => {
-    await using directory = await temporaryDirectory();
+    await using directory = await createTemporaryDirectory();
     const zookeeper = await ZooKeeperProcess.prepare(directory);
     {
-      await using child = await zookeeper.serving();
-      await using client = zookeeper.client();
+      await using child = await zookeeper.waitUntilServing();
+      await using client = zookeeper.createClient();
       for (let count = 0; count < 20; count++) await client.create(`/n${count}`, Buffer.alloc(100));
       await client.close();
       child.signal("SIGTERM");
@@ -125,7 +128,7 @@ describe("storm-lab zookeeper refuses to start", () => {
     log[500] = log[500]! ^ 0xff;
     await writeFile(path, log);
     await using child = zookeeper.start();
-    assert.match(await refusal(child, 11), /SL-ZK-LOG-DAMAGED/);
+    assert.match(await readRefusal(child, 11), /SL-ZK-LOG-DAMAGED/);
     assert.ok((await readFile(path)).equals(log));
   });
 });

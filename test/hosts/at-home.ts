@@ -6,10 +6,10 @@ import { type RunningProcess, startProcess } from "../kit/index.ts";
 /** Only this program and those that it starts see the other list of users. Only they see their changes to the list of hosts. */
 const script = 'mount --bind "$1" /etc/passwd; mount --bind "$2" /etc/hosts; shift 2; exec "$@"';
 
-export function startAtHome(home: string, words: readonly string[]): RunningProcess {
+export function startAtHome(home: string, args: readonly string[]): RunningProcess {
   const [users, hosts] = [join(home, "passwd"), join(home, "hosts")];
   writeFileSync(users, readFileSync("/etc/passwd", "utf8").replace(/^(root(?::[^:]*){4}):[^:]*:/m, `$1:${home}:`));
   if (!existsSync(hosts)) writeFileSync(hosts, readFileSync("/etc/hosts"));
   const env = { HOME: home, STORM_LAB_HOME: undefined, STORM_LAB_CLUSTER: undefined, NO_COLOR: "1" };
-  return startProcess("unshare", ["--mount", "sh", "-ec", script, "sh", users, hosts, ...words], { cwd: home, env });
+  return startProcess("unshare", ["--mount", "sh", "-ec", script, "sh", users, hosts, ...args], { cwd: home, env });
 }

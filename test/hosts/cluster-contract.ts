@@ -1,18 +1,18 @@
 /** The contract of a cluster, whatever its nodes are. The commands are the same, typed on the machine that manages the cluster. */
 import assert from "node:assert/strict";
 import { it } from "node:test";
-import { wordCountJar } from "../interop/word-count-jar.ts";
-import { eventually, outputOf, type RunningProcess, temporaryDirectory, timeouts } from "../kit/index.ts";
+import { buildWordCountJar } from "../interop/word-count-jar.ts";
+import { createTemporaryDirectory, eventually, type RunningProcess, timeouts, waitForOutput } from "../kit/index.ts";
 
 export interface Steering {
   /** Runs the executable. Nobody is there to answer questions. */
-  stormLab(...words: string[]): RunningProcess;
+  stormLab(...args: string[]): RunningProcess;
   /** The topology to submit. */
   readonly topology: string;
   /** The nodes that have Java. */
   readonly javaNodes: readonly string[];
   /** Returns what is on the hosts, or on one of them, that was not there before the cluster. */
-  left(node?: string): Promise<readonly string[]>;
+  listLeftovers(node?: string): Promise<readonly string[]>;
 }
 
 const javaLines = 50;
@@ -25,12 +25,13 @@ interface Row {
 }
 
 /** `changeProgram` gives node1 another version of the program. Null: all nodes are processes of this machine. */
-export function clusterContract(steering: () => Steering, changeProgram: (() => Promise<void>) | null): void {
+export function describeClusterContract(steering: () => Steering, changeProgram: (() => Promise<void>) | null): void {
   const isHere = changeProgram === null;
   /** A step on a node with a machine of its own names the node. */
   const on = (node: string) => (isHere ? "" : `${node}: `);
-  const run = (...words: string[]): Promise<string> => outputOf(steering().stormLab(...words), timeouts.largeCluster);
-  const rows = async () => JSON.parse(await run("ps", "-o", "json")) as Row[];
+  const run = (...args: string[]): Promise<string> =>
+    waitForOutput(steering().stormLab(...args), timeouts.largeCluster);
+  const listRows = async () => JSON.parse(await run("ps", "-o", "json")) as Row[];
 
   it("prints its plan with up --dry-run, and creates nothing", async () => {
     assert.match(await run("up", "--dry-run"), new RegExp(`${on("node3")}start .*zookeeper3 \\(.+supervisor2`));
@@ -39,7 +40,7 @@ export function clusterContract(steering: () => Steering, changeProgram: (() => 
 
   it("starts on all hosts, and a second up does nothing", async () => {
     assert.match(await run("up", "--yes"), /^create the cluster three\n/);
-    const before = await rows();
+    const before = await listRows();
     assert.deepEqual(
       before.map(({ id, node, state }) => `${node} ${id} ${state}`).sort(),
       [
@@ -49,7 +50,7 @@ export function clusterContract(steering: () => Steering, changeProgram: (() => 
       ].sort(),
     );
     assert.match(await run("up", "--yes"), /^the cluster three is up: nothing to do\n/);
-    assert.deepEqual(await rows(), before);
+    assert.deepEqual(await listRows(), before);
   });
 
   it("passes the doctor's checks", async () => {
@@ -73,16 +74,17 @@ export function clusterContract(steering: () => Steering, changeProgram: (() => 
   if (!isHere)
     it("runs a Java topology on the nodes that have Java, and receives Apache Storm's jars once", async () => {
       const { javaNodes } = steering();
-      await using folder = await temporaryDirectory();
-      const words = [await wordCountJar(folder.path), "WordCount", "java-words", "/tmp", `${javaLines}`, "100"];
-      await using submit = steering().stormLab("submit", "-c", "topology.workers=2", ...words);
+      await using folder = await createTemporaryDirectory();
+      const args = [await buildWordCountJar(folder.path), "WordCount", "java-words", "/tmp", `${javaLines}`, "100"];
+      await using submit = steering().stormLab("submit", "-c", "topology.workers=2", ...args);
       await submit.assertExit(0, timeouts.largeCluster);
       assert.match(submit.stderr, /^give the cluster Apache Storm [\d.]+ \(1\d\d MB, once for all its nodes\)$/m);
-      const reports = () => Promise.all(javaNodes.map((node) => run("ssh", node, "cat /tmp/spout 2>/dev/null || :")));
+      const readReports = () =>
+        Promise.all(javaNodes.map((node) => run("ssh", node, "cat /tmp/spout 2>/dev/null || :")));
       const areAcked = async () =>
-        (await reports()).some((report) => report.split(" ")[1] === `${javaLines}`) || undefined;
+        (await readReports()).some((report) => report.split(" ")[1] === `${javaLines}`) || undefined;
       await eventually(areAcked, timeouts.largeCluster, "all lines to be acked");
-      const workers = (await rows()).filter(({ isJava }) => isJava);
+      const workers = (await listRows()).filter(({ isJava }) => isJava);
       assert.equal(workers.length, 2);
       assert.deepEqual([...new Set(workers.map(({ node }) => node))].sort(), javaNodes);
       await run("kill", "java-words", "-w", "0");
@@ -90,7 +92,7 @@ export function clusterContract(steering: () => Steering, changeProgram: (() => 
 
   it("stops a process on request, which the doctor reports and up restarts", async () => {
     assert.equal(await run("stop", "supervisor2"), "stopped supervisor2\n");
-    assert.equal((await rows()).find(({ id }) => id === "supervisor2")?.state, "stopped");
+    assert.equal((await listRows()).find(({ id }) => id === "supervisor2")?.state, "stopped");
     await using doctor = steering().stormLab("doctor");
     await doctor.assertExit(3, timeouts.largeCluster);
     assert.match(doctor.stdout, new RegExp(`^✗ SL-DOCTOR-STOPPED ${on("node3")}supervisor2 does not run$`, "m"));
@@ -135,14 +137,14 @@ export function clusterContract(steering: () => Steering, changeProgram: (() => 
     );
     await run("scale", "supervisor=-1", "zookeeper=1", "--yes");
     assert.deepEqual(
-      (await rows()).filter(({ node }) => node === "node3"),
+      (await listRows()).filter(({ node }) => node === "node3"),
       [],
     );
-    assert.deepEqual(await steering().left("node3"), []);
+    assert.deepEqual(await steering().listLeftovers("node3"), []);
   });
 
   it("is removed by down, and leaves nothing behind", async () => {
     assert.match(await run("down", "--yes"), /The cluster three is gone\.\n$/);
-    assert.deepEqual(await steering().left(), []);
+    assert.deepEqual(await steering().listLeftovers(), []);
   });
 }

@@ -3,10 +3,10 @@
  * rules always disappear with it. It has no network to the outside, so nothing can come from a registry.
  */
 import {
+  createTemporaryDirectory,
   type RunningProcess,
   startProcess,
   type TemporaryDirectory,
-  temporaryDirectory,
   timeouts,
 } from "../kit/index.ts";
 import { removeCgroup } from "./cgroups.ts";
@@ -15,7 +15,7 @@ export interface ContainerEngine extends AsyncDisposable {
   /** The environment for a process that uses the engine. */
   readonly environment: { readonly DOCKER_HOST: string };
   /** Runs a program on the engine's network, where published ports are. */
-  inside(program: string, args: readonly string[]): RunningProcess;
+  startInside(program: string, args: readonly string[]): RunningProcess;
   /** Shows this folder of the machine in the volume of Docker's later containers, under this name. */
   share(folder: string, volume: string, name: string): Promise<void>;
 }
@@ -30,7 +30,7 @@ const script = `ip link set lo up && mount -t tmpfs run /run || exit 1
 export type EngineKind = "Docker" | "Podman";
 
 export async function startContainerEngine(engine: EngineKind = "Docker"): Promise<ContainerEngine> {
-  const folder = await temporaryDirectory();
+  const folder = await createTemporaryDirectory();
   // Podman's group has a fixed name. A group that is in use cannot be removed.
   const cgroup = engine === "Docker" ? `storm-lab-test-${process.pid}` : "libpod_parent";
   const host = `unix://${folder.join("docker.sock")}`;
@@ -38,7 +38,7 @@ export async function startContainerEngine(engine: EngineKind = "Docker"): Promi
     ...["--pdeathsig", "KILL"],
     ...["unshare", "--net", "--mount", "--pid", "--mount-proc", "--fork", "--kill-child"],
     ...["sh", "-c", script, "sh"],
-    ...(engine === "Docker" ? dockerWords(folder, host, cgroup) : podmanWords(folder, host)),
+    ...(engine === "Docker" ? buildDockerCommand(folder, host, cgroup) : buildPodmanCommand(folder, host)),
   ]);
   const end = async (): Promise<void> => {
     await daemon[Symbol.asyncDispose]();
@@ -46,27 +46,28 @@ export async function startContainerEngine(engine: EngineKind = "Docker"): Promi
     await folder[Symbol.asyncDispose]();
   };
   try {
-    await daemon.line(/API (listen|service listening) on/, timeouts.command);
+    await daemon.waitForLine(/API (listen|service listening) on/, timeouts.command);
   } catch (error) {
     await end();
     throw error;
   }
   return {
     environment: { DOCKER_HOST: host },
-    inside: (program, args) => startProcess("nsenter", ["--net", "--target", String(daemon.pid), program, ...args]),
+    startInside: (program, args) =>
+      startProcess("nsenter", ["--net", "--target", String(daemon.pid), program, ...args]),
     share: async (shared, volume, name) => {
-      const place = folder.join("data", "volumes", volume, "_data", name);
+      const mountPoint = folder.join("data", "volumes", volume, "_data", name);
       const script = 'mkdir -p "$2" && mount --bind "$1" "$2"';
-      const words = ["--mount", "--target", String(daemon.pid), "sh", "-c", script, "sh", shared, place];
-      await using command = startProcess("nsenter", words);
+      const argv = ["--mount", "--target", String(daemon.pid), "sh", "-c", script, "sh", shared, mountPoint];
+      await using command = startProcess("nsenter", argv);
       await command.assertExit(0, timeouts.command);
     },
     [Symbol.asyncDispose]: end,
   };
 }
 
-function dockerWords(folder: TemporaryDirectory, host: string, cgroup: string): string[] {
-  const places = [
+function buildDockerCommand(folder: TemporaryDirectory, host: string, cgroup: string): string[] {
+  const pathArgs = [
     "--data-root",
     folder.join("data"),
     "--exec-root",
@@ -74,13 +75,13 @@ function dockerWords(folder: TemporaryDirectory, host: string, cgroup: string): 
     "--pidfile",
     folder.join("pid"),
   ];
-  return ["dockerd", ...places, "--host", host, "--bridge", "none", "--cgroup-parent", `/${cgroup}`];
+  return ["dockerd", ...pathArgs, "--host", host, "--bridge", "none", "--cgroup-parent", `/${cgroup}`];
 }
 
-function podmanWords(folder: TemporaryDirectory, host: string): string[] {
-  const places = ["--root", folder.join("data"), "--runroot", folder.join("run"), "--tmpdir", folder.join("tmp")];
+function buildPodmanCommand(folder: TemporaryDirectory, host: string): string[] {
+  const pathArgs = ["--root", folder.join("data"), "--runroot", folder.join("run"), "--tmpdir", folder.join("tmp")];
   const network = ["--network-backend", "netavark", "--network-config-dir", folder.join("networks")];
   // Podman's usual runtime does not work on machines that have both versions of cgroups.
   const runtime = ["--runtime", "runc", "--cgroup-manager", "cgroupfs", "--log-level", "info"];
-  return ["podman", ...places, ...network, ...runtime, "system", "service", "--time", "0", host];
+  return ["podman", ...pathArgs, ...network, ...runtime, "system", "service", "--time", "0", host];
 }

@@ -2,10 +2,10 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import {
+  createTemporaryDirectory,
   type RunningProcess,
   repositoryRoot,
   type TemporaryDirectory,
-  temporaryDirectory,
   timeouts,
 } from "../kit/index.ts";
 import { type ContainerEngine, startContainerEngine } from "./container-engine.ts";
@@ -14,9 +14,9 @@ export interface ContainerLab extends AsyncDisposable {
   readonly engine: ContainerEngine;
   readonly folder: TemporaryDirectory;
   /** Runs the executable there. Nobody is there to answer questions. */
-  stormLab(...words: readonly string[]): RunningProcess;
+  stormLab(...args: readonly string[]): RunningProcess;
   /** Returns the lines that the command `docker` prints. */
-  docker(...words: readonly string[]): Promise<string[]>;
+  docker(...args: readonly string[]): Promise<string[]>;
   /** Gives the node another version of the program. */
   changeProgram(node: string): Promise<void>;
 }
@@ -28,11 +28,11 @@ const changeScript = `cp ${program} ${program}.other && echo >>${program}.other 
 /** The cluster's name is `three`, and it does not run yet. */
 export async function startContainerLab(): Promise<ContainerLab> {
   const engine = await startContainerEngine();
-  const folder = await temporaryDirectory();
+  const folder = await createTemporaryDirectory();
   await writeFile(folder.join("cluster.yaml"), "name: three\ntarget: containers\n");
   const { DOCKER_HOST } = engine.environment;
-  const docker: ContainerLab["docker"] = async (...words) => {
-    await using command = engine.inside("docker", ["--host", DOCKER_HOST, ...words]);
+  const docker: ContainerLab["docker"] = async (...args) => {
+    await using command = engine.startInside("docker", ["--host", DOCKER_HOST, ...args]);
     await command.assertExit(0, timeouts.command);
     return command.stdout.split("\n").filter((line) => line !== "");
   };
@@ -40,10 +40,10 @@ export async function startContainerLab(): Promise<ContainerLab> {
     engine,
     folder,
     docker,
-    stormLab: (...words) => {
-      const places = [`HOME=${folder.path}`, `DOCKER_HOST=${DOCKER_HOST}`, "NO_COLOR=1"];
-      const clean = ["-u", "STORM_LAB_HOME", "-u", "STORM_LAB_CLUSTER", "-C", folder.path, ...places];
-      return engine.inside("env", [...clean, join(repositoryRoot, "dist", "storm-lab"), ...words]);
+    stormLab: (...args) => {
+      const envArgs = [`HOME=${folder.path}`, `DOCKER_HOST=${DOCKER_HOST}`, "NO_COLOR=1"];
+      const clean = ["-u", "STORM_LAB_HOME", "-u", "STORM_LAB_CLUSTER", "-C", folder.path, ...envArgs];
+      return engine.startInside("env", [...clean, join(repositoryRoot, "dist", "storm-lab"), ...args]);
     },
     changeProgram: async (node) => {
       await docker("exec", `storm-lab-three-${node}`, "sh", "-c", changeScript);

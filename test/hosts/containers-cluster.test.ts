@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import { after, before, describe } from "node:test";
 import { repositoryRoot } from "../kit/index.ts";
-import { clusterContract } from "./cluster-contract.ts";
+import { describeClusterContract } from "./cluster-contract.ts";
 import { type ContainerLab, startContainerLab } from "./container-steering.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 
@@ -12,12 +12,12 @@ describe("a cluster in three containers", { skip: hostsSkipped }, () => {
   });
   after(() => lab?.[Symbol.asyncDispose]());
 
-  clusterContract(
+  describeClusterContract(
     () => ({
       topology: join(repositoryRoot, "labs", "word-count", "solution", "topology.ts"),
       javaNodes: ["node2", "node3"],
       stormLab: lab.stormLab,
-      left: async (node) => {
+      listLeftovers: async (node) => {
         const only = node === undefined ? [] : ["--filter", `label=storm-lab.node=${node}`];
         const images = node === undefined ? await lab.docker("images", "--all", "--quiet") : [];
         return [

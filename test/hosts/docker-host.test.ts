@@ -1,5 +1,5 @@
 import { describe } from "node:test";
-import { hostInContainer } from "./host-in-container.ts";
+import { describeHostInContainer } from "./host-in-container.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 
-describe("a host that is a Docker container", { skip: hostsSkipped }, () => hostInContainer("Docker"));
+describe("a host that is a Docker container", { skip: hostsSkipped }, () => describeHostInContainer("Docker"));

@@ -1,5 +1,5 @@
 import { describe } from "node:test";
 import { hostsSkipped } from "./hosts-skipped.ts";
-import { nodesInContainers } from "./nodes-in-containers.ts";
+import { describeNodesInContainers } from "./nodes-in-containers.ts";
 
-describe("nodes that are Docker containers", { skip: hostsSkipped }, () => nodesInContainers("Docker"));
+describe("nodes that are Docker containers", { skip: hostsSkipped }, () => describeNodesInContainers("Docker"));

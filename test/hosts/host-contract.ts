@@ -5,27 +5,27 @@ import { writeFile } from "node:fs/promises";
 import { PassThrough } from "node:stream";
 import { after, before, describe, it } from "node:test";
 import type { Host } from "../../provision/index.ts";
-import { deadline, type TemporaryDirectory, temporaryDirectory, timeouts } from "../kit/index.ts";
+import { createTemporaryDirectory, type TemporaryDirectory, timeouts, withDeadline } from "../kit/index.ts";
 
 const fileBytes = 24 * 1024 * 1024;
 /** The minimum number of bytes that are sent before a transfer is interrupted. */
 const cutAfterBytes = 4 * 1024 * 1024;
 
 /** Defines the tests where it is called. `open` runs before the first of them. */
-export function hostContract(open: () => Promise<Host>): void {
+export function describeHostContract(open: () => Promise<Host>): void {
   let host: Host;
   let local: TemporaryDirectory;
 
   before(async () => {
     host = await open();
-    local = await temporaryDirectory();
+    local = await createTemporaryDirectory();
   });
   after(async () => {
     await host?.[Symbol.asyncDispose]();
     await local?.[Symbol.asyncDispose]();
   });
 
-  const sh = (script: string, ...words: readonly string[]) => host.run(["sh", "-c", script, "sh", ...words]);
+  const sh = (script: string, ...args: readonly string[]) => host.run(["sh", "-c", script, "sh", ...args]);
 
   it("opens an interactive shell with the terminal's size", async () => {
     const output = new PassThrough().setEncoding("utf8");
@@ -36,8 +36,8 @@ export function hostContract(open: () => Promise<Host>): void {
     });
     input.write('stty size; echo "[$(pwd)]"; command -v storm-lab; exit 5\n');
     const size = () => ({ columns: 97, rows: 31 });
-    const code = await deadline(
-      host.shell({ input, output, type: "xterm", size, onResize: () => () => {} }),
+    const code = await withDeadline(
+      host.openShell({ input, output, type: "xterm", size, onResize: () => () => {} }),
       timeouts.process,
       "the end of the shell",
     );
@@ -63,7 +63,7 @@ export function hostContract(open: () => Promise<Host>): void {
     });
 
     it("and passes its args unchanged", async () => {
-      const words = [
+      const args = [
         "two words",
         "",
         "it's",
@@ -74,8 +74,8 @@ export function hostContract(open: () => Promise<Host>): void {
         "a=b",
         "汉字",
       ];
-      const { stdout } = await sh('for word; do printf "<%s>" "$word"; done', ...words);
-      assert.equal(stdout, words.map((word) => `<${word}>`).join(""));
+      const { stdout } = await sh('for word; do printf "<%s>" "$word"; done', ...args);
+      assert.equal(stdout, args.map((arg) => `<${arg}>`).join(""));
     });
 
     it("and passes it input, followed by end of file", async () => {
@@ -107,10 +107,10 @@ export function hostContract(open: () => Promise<Host>): void {
         },
       });
       running.catch(() => {});
-      await deadline(first.promise, timeouts.process, "a line of a program that goes on");
+      await withDeadline(first.promise, timeouts.process, "a line of a program that goes on");
       assert.deepEqual(lines, ["one", "two"]);
       ending.abort();
-      await deadline(assert.rejects(running), timeouts.process, "the end of what was given up");
+      await withDeadline(assert.rejects(running), timeouts.process, "the end of what was given up");
     });
 
     it("and captures 8 MB of output completely", async () => {
@@ -139,9 +139,9 @@ export function hostContract(open: () => Promise<Host>): void {
       const script = "sleep 1000 & echo $! $$; wait";
       const running = host.run(["sh", "-c", script], { signal: ending.signal, onLine: begun.resolve });
       running.catch(() => {});
-      const pids = await deadline(begun.promise, timeouts.process, "the ids of the processes");
+      const pids = await withDeadline(begun.promise, timeouts.process, "the ids of the processes");
       ending.abort();
-      await deadline(assert.rejects(running), timeouts.process, "the end of what was given up");
+      await withDeadline(assert.rejects(running), timeouts.process, "the end of what was given up");
       const { stdout } = await sh(`for pid in ${pids}; do kill -0 $pid 2>/dev/null && echo $pid; done`);
       assert.equal(stdout, "");
       await assert.rejects(host.run(["true"], { signal: ending.signal }));
@@ -182,10 +182,10 @@ export function hostContract(open: () => Promise<Host>): void {
 
     it("only once: an identical remote file is not sent again", async () => {
       const there = `${host.home}/contract/cut`;
-      const inode = async () => (await sh('ls -i "$1"', there)).stdout;
-      const before = await inode();
+      const readInode = async () => (await sh('ls -i "$1"', there)).stdout;
+      const before = await readInode();
       await host.upload(local.join("cut"), there);
-      assert.equal(await inode(), before);
+      assert.equal(await readInode(), before);
     });
 
     it("over an existing one, even when a partial upload of a different file is there", async () => {

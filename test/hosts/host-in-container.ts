@@ -1,22 +1,22 @@
 /** Makes a container that is used as a host. */
 import { after, before } from "node:test";
 import { openContainers } from "../../provision/index.ts";
-import { must, realRuntime } from "../../src/base/index.ts";
+import { createRealRuntime, must } from "../../src/base/index.ts";
 import { type ContainerEngine, type EngineKind, startContainerEngine } from "./container-engine.ts";
-import { hostContract } from "./host-contract.ts";
+import { describeHostContract } from "./host-contract.ts";
 
 /** Runs the contract of all hosts with one in a container. */
-export function hostInContainer(kind: EngineKind): void {
+export function describeHostInContainer(kind: EngineKind): void {
   let engine: ContainerEngine;
   before(async () => {
     engine = await startContainerEngine(kind);
   });
   after(() => engine?.[Symbol.asyncDispose]());
 
-  hostContract(async () => {
+  describeHostContract(async () => {
     const [node1] = await openContainers(
       {
-        runtime: realRuntime({ name: "test", self: { command: [] }, level: "error" }),
+        runtime: createRealRuntime({ name: "test", self: { command: [] }, level: "error" }),
         environment: engine.environment,
         localUser: { name: "me", home: "/nonexistent" },
         acceptHostKey: async () => false,

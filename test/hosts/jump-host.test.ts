@@ -4,8 +4,8 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { openSshHost } from "../../provision/index.ts";
-import { must, realRuntime } from "../../src/base/index.ts";
-import { eventually, outputOf, repositoryRoot, timeouts } from "../kit/index.ts";
+import { createRealRuntime, must } from "../../src/base/index.ts";
+import { eventually, repositoryRoot, timeouts, waitForOutput } from "../kit/index.ts";
 import { TestTerminal } from "../tui/terminal.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 import { hostUser, type SshHostMachine, type SshHosts, startSshHosts } from "./ssh-hosts.ts";
@@ -15,7 +15,7 @@ import { hostsHome, program, startStormLab } from "./steering.ts";
 const offMs = 9000;
 
 describe("a cluster behind a jump host", { skip: hostsSkipped }, () => {
-  const runtime = realRuntime({ name: "test", self: { command: [process.execPath] }, level: "error" });
+  const runtime = createRealRuntime({ name: "test", self: { command: [process.execPath] }, level: "error" });
   let lab: SshHosts;
   let nodes: readonly SshHostMachine[];
 
@@ -41,7 +41,7 @@ describe("a cluster behind a jump host", { skip: hostsSkipped }, () => {
   });
   after(() => lab?.[Symbol.asyncDispose]());
 
-  const run = (...words: string[]): Promise<string> => outputOf(startStormLab(lab, ...words), timeouts.largeCluster);
+  const run = (...args: string[]): Promise<string> => waitForOutput(startStormLab(lab, ...args), timeouts.largeCluster);
 
   it("cannot be reached without it", async () => {
     for (const port of [22, 6627]) {
@@ -63,12 +63,12 @@ describe("a cluster behind a jump host", { skip: hostsSkipped }, () => {
 
   it("is shown by the dashboard, as plain lines and on a terminal", async () => {
     await using lines = startStormLab(lab, "dashboard");
-    await lines.line(/nimbus: \S+ leads/, timeouts.largeCluster);
+    await lines.waitForLine(/nimbus: \S+ leads/, timeouts.largeCluster);
     lines.signal("SIGINT");
     await lines.assertExit(130, timeouts.largeCluster);
     const env = { HOME: lab.localHome, STORM_LAB_HOME: "", STORM_LAB_CLUSTER: "", LC_ALL: "C.UTF-8", CI: "" };
     await using screen = new TestTerminal([program, "dashboard"], env, { columns: 120, rows: 40 }, lab.localHome);
-    await screen.until(/● live[\s\S]*word-count +2\/2/);
+    await screen.waitFor(/● live[\s\S]*word-count +2\/2/);
     screen.type("q");
     assert.equal(await screen.exit(), 0);
   });

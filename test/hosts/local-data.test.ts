@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import type { ProcessRow } from "../../provision/index.ts";
 import { must } from "../../src/base/index.ts";
-import { eventually, outputOf, timeouts } from "../kit/index.ts";
+import { eventually, timeouts, waitForOutput } from "../kit/index.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 import { CountedFile, statefulTopology } from "./second-day/counted-file.ts";
 import { hostsHome, type NamedHosts, startNamedHosts, startStormLab } from "./steering.ts";
@@ -13,7 +13,7 @@ describe("a topology with files on one of three hosts", { skip: hostsSkipped }, 
   let lab: NamedHosts;
   let file: CountedFile;
   let args: string[];
-  const run = (...words: string[]) => outputOf(startStormLab(lab, ...words), timeouts.largeCluster);
+  const run = (...args: string[]) => waitForOutput(startStormLab(lab, ...args), timeouts.largeCluster);
   const findHost = (node: string) =>
     must(
       lab.hosts.find(({ name }) => name === node),

@@ -4,8 +4,8 @@ import { chmod, mkdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { must } from "../../src/base/index.ts";
-import { recordedWordCountJar } from "../interop/word-count-jar.ts";
-import { eventually, outputOf, repositoryRoot, temporaryDirectory, timeouts } from "../kit/index.ts";
+import { buildRecordedWordCountJar } from "../interop/word-count-jar.ts";
+import { createTemporaryDirectory, eventually, repositoryRoot, timeouts, waitForOutput } from "../kit/index.ts";
 import { Acked } from "../kit/recorded-word-count/acked.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 import { type NamedHosts, startNamedHosts, startStormLab } from "./steering.ts";
@@ -15,7 +15,7 @@ const sentencesPerSecond = 100;
 
 describe("a cluster whose hosts get new addresses", { skip: hostsSkipped }, () => {
   let lab: NamedHosts;
-  const run = (...args: string[]) => outputOf(startStormLab(lab, ...args), timeouts.largeCluster);
+  const run = (...args: string[]) => waitForOutput(startStormLab(lab, ...args), timeouts.largeCluster);
   const getHost = (number: number) => must(lab.hosts[number - 1], `node${number}`);
   const listPids = async () => (JSON.parse(await run("ps", "-o", "json")) as { pid: number }[]).map(({ pid }) => pid);
 
@@ -84,8 +84,8 @@ describe("a cluster whose hosts get new addresses", { skip: hostsSkipped }, () =
   it("acks every sentence when the host of a worker gets a new address", () => assertAllAcked([topology], 2));
 
   it("acks every sentence in Java, though the worker of Storm 2.8.3 resolves a name only once", async () => {
-    await using folder = await temporaryDirectory();
-    await assertAllAcked([await recordedWordCountJar(folder.path), "RecordedWordCount"], 3);
+    await using folder = await createTemporaryDirectory();
+    await assertAllAcked([await buildRecordedWordCountJar(folder.path), "RecordedWordCount"], 3);
   });
 
   it("is reported by the doctor while a host resolves its own name to its old address", async () => {

@@ -3,28 +3,34 @@ import assert from "node:assert/strict";
 import { mkdir, writeFile } from "node:fs/promises";
 import { after, before, it } from "node:test";
 import { type Host, openContainers, removeContainers } from "../../provision/index.ts";
-import { must, realRuntime } from "../../src/base/index.ts";
-import { deadline, startProcess, temporaryDirectory, timeouts } from "../kit/index.ts";
+import { createRealRuntime, must } from "../../src/base/index.ts";
+import { createTemporaryDirectory, startProcess, timeouts, withDeadline } from "../kit/index.ts";
 import { startSshServer } from "../kit/ssh-server.ts";
 import { type ContainerEngine, type EngineKind, startContainerEngine } from "./container-engine.ts";
 
 const home = "/export/server/storm-lab";
-const runtime = realRuntime({ name: "test", self: { command: [] }, level: "error" });
+const runtime = createRealRuntime({ name: "test", self: { command: [] }, level: "error" });
 const localUser = { name: "me", home: "/nonexistent" };
 const limits = { memoryBytes: 256 * 1024 * 1024, cpus: 1 };
 const server =
   'require("http").createServer((_, answer) => answer.end(os.hostname())).listen(8080, () => console.log("up"))';
-const asking = (address: string) => `fetch("http://${address}/").then((answer) => answer.text()).then(console.log)`;
+const buildFetchScript = (address: string) =>
+  `fetch("http://${address}/").then((answer) => answer.text()).then(console.log)`;
 
 /** Defines the tests where it is called. */
-export function nodesInContainers(kind: EngineKind): void {
+export function describeNodesInContainers(kind: EngineKind): void {
   let engine: ContainerEngine;
   before(async () => {
     engine = await startContainerEngine(kind);
   });
   after(() => engine?.[Symbol.asyncDispose]());
 
-  const access = () => ({ runtime, environment: engine.environment, localUser, acceptHostKey: async () => false });
+  const createAccess = () => ({
+    runtime,
+    environment: engine.environment,
+    localUser,
+    acceptHostKey: async () => false,
+  });
 
   /**
    * In these containers, `storm-lab` is just Node, since it can listen, connect and wait. `at` is the address on which node1 is published.
@@ -34,19 +40,19 @@ export function nodesInContainers(kind: EngineKind): void {
       { name: "node1", address: at, ports: [8080] },
       { name: "node2", address: "127.0.0.9", ports: [] },
     ];
-    const options = { ...access(), cluster, home, nodes, limits };
+    const options = { ...createAccess(), cluster, home, nodes, limits };
     const [node1, node2] = await openContainers(options, { path: process.execPath, checksum: process.version });
     return [must(node1, "node1"), must(node2, "node2")];
   };
   const remove = (cluster: string, options = {}): Promise<void> =>
-    removeContainers(cluster, { ...access(), ...options });
-  const docker = async (...words: string[]): Promise<string> => {
-    await using client = startProcess("docker", words, { env: engine.environment });
+    removeContainers(cluster, { ...createAccess(), ...options });
+  const docker = async (...args: string[]): Promise<string> => {
+    await using client = startProcess("docker", args, { env: engine.environment });
     await client.assertExit(0, timeouts.command);
     return client.stdout.trim();
   };
-  const said = async (host: Host, ...words: string[]): Promise<string> => {
-    const { code, stdout, stderr } = await host.run(words);
+  const runOnHost = async (host: Host, ...args: string[]): Promise<string> => {
+    const { code, stdout, stderr } = await host.run(args);
     assert.equal(code, 0, stderr);
     return stdout.trim();
   };
@@ -57,9 +63,9 @@ export function nodesInContainers(kind: EngineKind): void {
     const ending = new AbortController();
     const serving = node1.run(["storm-lab", "-e", server], { signal: ending.signal, onLine: up.resolve });
     serving.catch(up.reject);
-    await deadline(up.promise, timeouts.command, "the server in node1");
-    assert.equal(await said(node2, "storm-lab", "-e", asking(`${node1.address}:8080`)), "node1");
-    await using client = engine.inside(process.execPath, ["-e", asking("127.0.0.1:8080")]);
+    await withDeadline(up.promise, timeouts.command, "the server in node1");
+    assert.equal(await runOnHost(node2, "storm-lab", "-e", buildFetchScript(`${node1.address}:8080`)), "node1");
+    await using client = engine.startInside(process.execPath, ["-e", buildFetchScript("127.0.0.1:8080")]);
     await client.assertExit(0, timeouts.command);
     assert.equal(client.stdout, "node1\n");
     ending.abort();
@@ -68,14 +74,18 @@ export function nodesInContainers(kind: EngineKind): void {
 
   it("are reached over SSH, as DOCKER_HOST says", async () => {
     await using server = await startSshServer();
-    await using folder = await temporaryDirectory();
+    await using folder = await createTemporaryDirectory();
     await mkdir(folder.join(".ssh"));
     await writeFile(folder.join(".ssh", "known_hosts"), server.known);
     // The server runs Docker's own client here, which then speaks for the engine.
     Object.assign(process.env, engine.environment);
     try {
       const there = { DOCKER_HOST: `ssh://me@127.0.0.1:${server.port}` };
-      await removeContainers("none", { ...access(), environment: there, localUser: { name: "me", home: folder.path } });
+      await removeContainers("none", {
+        ...createAccess(),
+        environment: there,
+        localUser: { name: "me", home: folder.path },
+      });
     } finally {
       delete process.env.DOCKER_HOST;
     }
@@ -101,25 +111,25 @@ export function nodesInContainers(kind: EngineKind): void {
     const script = "trap 'echo in order >\"$STORM_LAB_HOME/end\"; exit 0' TERM; echo up; while :; do sleep 0.1; done";
     const running = node1.run(["sh", "-c", script], { onLine: up.resolve });
     running.catch(up.reject);
-    await deadline(up.promise, timeouts.command, "a program in node1");
+    await withDeadline(up.promise, timeouts.command, "a program in node1");
     await docker("stop", "storm-lab-c1-node1");
     assert.equal((await running).code, 0);
     await assert.rejects(node1.run(["true"]), { code: "SL-HOST-LOST" });
     const [again] = await open();
-    assert.equal(await said(again, "cat", `${again.home}/end`), "in order");
+    assert.equal(await runOnHost(again, "cat", `${again.home}/end`), "in order");
   });
 
   it("are resumed when they were paused", async () => {
     await docker("pause", "storm-lab-c1-node1");
     const [node1] = await open();
-    assert.equal(await said(node1, "echo", "on"), "on");
+    assert.equal(await runOnHost(node1, "echo", "on"), "on");
   });
 
   it("reap orphaned processes", async () => {
     const [node1] = await open();
-    const orphan = await said(node1, "sh", "-c", "(sleep 0.01 >/dev/null & echo $!)");
+    const orphan = await runOnHost(node1, "sh", "-c", "(sleep 0.01 >/dev/null & echo $!)");
     const gone = `while kill -0 ${orphan} 2>/dev/null; do sleep 0.01; done`;
-    await deadline(node1.run(["sh", "-c", gone]), timeouts.command, "the end of an orphan");
+    await withDeadline(node1.run(["sh", "-c", gone]), timeouts.command, "the end of an orphan");
   });
 
   it("fail their health check when a daemon has died", async () => {
@@ -127,11 +137,11 @@ export function nodesInContainers(kind: EngineKind): void {
     const check = JSON.parse(
       await docker("inspect", "--format", "{{json .Config.Healthcheck.Test}}", "storm-lab-c1-node1"),
     ) as string[];
-    const words = check.slice(1);
-    assert.equal((await node1.run(words)).code, 0);
+    const args = check.slice(1);
+    assert.equal((await node1.run(args)).code, 0);
     const file = `${node1.home}/clusters/c1/run/nimbus1.pid`;
-    await said(node1, "sh", "-c", `mkdir -p "\${1%/*}"; echo 1 >"$1"; echo 1 other >"$1.identity"`, "sh", file);
-    assert.deepEqual(await node1.run(words), { code: 1, stdout: "died: nimbus1\n", stderr: "" });
+    await runOnHost(node1, "sh", "-c", `mkdir -p "\${1%/*}"; echo 1 >"$1"; echo 1 other >"$1.identity"`, "sh", file);
+    assert.deepEqual(await node1.run(args), { code: 1, stdout: "died: nimbus1\n", stderr: "" });
   });
 
   it("are recreated when their configuration changes, and keep their data", async () => {
@@ -140,10 +150,10 @@ export function nodesInContainers(kind: EngineKind): void {
     const script = "trap 'echo once more >\"$STORM_LAB_HOME/end\"; exit 0' TERM; echo up; while :; do sleep 0.1; done";
     const running = node1.run(["sh", "-c", script], { onLine: up.resolve });
     running.catch(up.reject);
-    await deadline(up.promise, timeouts.command, "a program in node1");
+    await withDeadline(up.promise, timeouts.command, "a program in node1");
     const [again] = await open({ at: "127.0.0.2" });
     await Promise.allSettled([running]);
-    assert.equal(await said(again, "cat", `${home}/end`), "once more");
+    assert.equal(await runOnHost(again, "cat", `${home}/end`), "once more");
     const ports = await docker("inspect", "--format", "{{json .HostConfig.PortBindings}}", "storm-lab-c1-node1");
     assert.match(ports, /"127\.0\.0\.2"/);
   });
@@ -151,15 +161,18 @@ export function nodesInContainers(kind: EngineKind): void {
   it("fail with SL-CONTAINER-PORT on another cluster's port, and start on another address", async () => {
     await assert.rejects(open({ cluster: "c2", at: "127.0.0.2" }), { code: "SL-CONTAINER-PORT" });
     const [node1] = await open({ cluster: "c2", at: "127.0.0.3" });
-    assert.equal(await said(node1, "hostname"), "node1");
+    assert.equal(await runOnHost(node1, "hostname"), "node1");
     await remove("c2");
   });
 
   it("are created only once by two concurrent calls", async () => {
     const at = "127.0.0.4";
     const [[one], [other]] = await Promise.all([open({ cluster: "c3", at }), open({ cluster: "c3", at })]);
-    assert.equal(await said(one, "storm-lab", "-p", "os.hostname()"), "node1");
-    assert.equal(await said(other, "storm-lab", "-e", 'dns.lookup("node2", (error) => console.log(error))'), "null");
+    assert.equal(await runOnHost(one, "storm-lab", "-p", "os.hostname()"), "node1");
+    assert.equal(
+      await runOnHost(other, "storm-lab", "-e", 'dns.lookup("node2", (error) => console.log(error))'),
+      "null",
+    );
     assert.equal((await docker("ps", "--quiet", "--filter", "label=storm-lab.cluster=c3")).split("\n").length, 2);
     await Promise.all([remove("c3"), remove("c3")]);
   });
@@ -167,7 +180,7 @@ export function nodesInContainers(kind: EngineKind): void {
   it("are removed with their data kept, or completely", async () => {
     await remove("c1", { keepData: true });
     const [node1] = await open();
-    assert.equal(await said(node1, "cat", `${node1.home}/end`), "once more");
+    assert.equal(await runOnHost(node1, "cat", `${node1.home}/end`), "once more");
     await remove("c1");
     await remove("c1");
     assert.equal(await docker("ps", "--all", "--quiet"), "");

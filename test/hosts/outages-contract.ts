@@ -6,14 +6,14 @@ import assert from "node:assert/strict";
 import { chmod, mkdir } from "node:fs/promises";
 import { join } from "node:path";
 import { it } from "node:test";
-import { realRuntime } from "../../src/base/index.ts";
-import { outputOf, type RunningProcess, repositoryRoot, timeouts } from "../kit/index.ts";
-import { accountOf } from "../kit/recorded-word-count/account.ts";
+import { createRealRuntime } from "../../src/base/index.ts";
+import { type RunningProcess, repositoryRoot, timeouts, waitForOutput } from "../kit/index.ts";
+import { readAccount } from "../kit/recorded-word-count/account.ts";
 import { Acked } from "../kit/recorded-word-count/acked.ts";
 
 /** A running cluster of three machines, with the pace of a classroom. */
 export interface UnsteadyMachines {
-  stormLab(...words: string[]): RunningProcess;
+  stormLab(...args: string[]): RunningProcess;
   /** A folder that all of them share, as with NFS: its path there, and on the machine of the test. */
   readonly shared: { readonly there: string; readonly here: string };
   /** Pulls the node's network cable. */
@@ -30,12 +30,13 @@ const cutSeconds = Number(process.env.STORM_LAB_CUT_SECONDS ?? 12);
 const perSecond = 100;
 const topology = join(repositoryRoot, "test", "kit", "recorded-word-count", "topology.ts");
 
-export function outagesContract(machines: () => UnsteadyMachines): void {
-  const runtime = realRuntime({ name: "test", self: { command: [process.execPath] }, level: "error" });
-  const run = (...words: string[]): Promise<string> => outputOf(machines().stormLab(...words), timeouts.largeCluster);
+export function describeOutagesContract(machines: () => UnsteadyMachines): void {
+  const runtime = createRealRuntime({ name: "test", self: { command: [process.execPath] }, level: "error" });
+  const run = (...args: string[]): Promise<string> =>
+    waitForOutput(machines().stormLab(...args), timeouts.largeCluster);
 
   /** Causes the outage in the middle of the text. */
-  async function underWordCount(name: string, seconds: number, outage: () => Promise<unknown>): Promise<string> {
+  async function runDuringWordCount(name: string, seconds: number, outage: () => Promise<unknown>): Promise<string> {
     const { there, here } = machines().shared;
     const folder = join(here, name);
     await mkdir(folder);
@@ -49,35 +50,35 @@ export function outagesContract(machines: () => UnsteadyMachines): void {
     await outage();
     await acked.reach(sentences, `all ${sentences} sentences to be acked`);
     await run("kill", "recorded-word-count", "-w", "0");
-    const account = await accountOf(folder, sentences);
+    const account = await readAccount(folder, sentences);
     return `${name}: ${sentences} sentences acked; ${account.replays} replays counted ${account.surplus} words more`;
   }
 
   it("loses nothing while a host's network cable is unplugged", async (context) => {
-    const told = await underWordCount("cable", cutSeconds + 10, async () => {
+    const summary = await runDuringWordCount("cable", cutSeconds + 10, async () => {
       await machines().unplug("node3");
       await new Promise<void>((resolve) => runtime.timers.after(cutSeconds * 1000, resolve));
       await machines().plug("node3");
     });
-    context.diagnostic(told);
+    context.diagnostic(summary);
   });
 
   it("loses nothing when a machine is switched off, and on again", async (context) => {
-    const told = await underWordCount("power", 20, async () => {
+    const summary = await runDuringWordCount("power", 20, async () => {
       await machines().powerOff("node2");
       assert.match(await run("ps"), /^supervisor1 +node2 +(host not reached|stopped) /m);
       await machines().powerOn("node2");
       assert.match(await run("up", "--yes"), /✓ node2: start zookeeper2/);
     });
-    context.diagnostic(told);
+    context.diagnostic(summary);
   });
 
   it("loses nothing during an upgrade of storm-lab", async (context) => {
-    const told = await underWordCount("upgrade", 30, async () => {
+    const summary = await runDuringWordCount("upgrade", 30, async () => {
       await machines().changePrograms();
       const text = await run("upgrade", "--yes");
       assert.match(text, /✓ node3: put storm-lab at /);
     });
-    context.diagnostic(told);
+    context.diagnostic(summary);
   });
 }

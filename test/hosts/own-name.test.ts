@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { copyFile, mkdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
-import { eventually, outputOf, type RunningProcess, timeouts } from "../kit/index.ts";
+import { eventually, type RunningProcess, timeouts, waitForOutput } from "../kit/index.ts";
 import { startAtHome } from "./at-home.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 import { type NamedHosts, program, startNamedHosts, startStormLab } from "./steering.ts";
@@ -26,7 +26,7 @@ describe("hosts that map their own names to 127.0.1.1", { skip: hostsSkipped }, 
   });
   after(() => lab?.[Symbol.asyncDispose]());
 
-  const run = (...args: string[]) => outputOf(startStormLab(lab, ...args), timeouts.largeCluster);
+  const run = (...args: string[]) => waitForOutput(startStormLab(lab, ...args), timeouts.largeCluster);
   /** With a terminal, the command ends when `ssh` does. */
   const startOn = (host: string, args: string): RunningProcess =>
     startAtHome(lab.localHome, ["ssh", "-tt", `root@${host}`, `NO_COLOR=1 exec ${lab.shared}/storm-lab ${args}`]);
@@ -49,12 +49,13 @@ describe("hosts that map their own names to 127.0.1.1", { skip: hostsSkipped }, 
       stack.defer(() => waitUntilStopped(name));
     }
     const servers = lab.hosts.map(({ name }) => stack.use(startOn(name, "zookeeper --config zoo.cfg")));
-    await Promise.all(servers.map((server) => server.line(line, timeouts.cluster)));
+    await Promise.all(servers.map((server) => server.waitForLine(line, timeouts.cluster)));
     return stack.move();
   }
 
   async function waitUntilStopped(host: string): Promise<void> {
-    const listPorts = () => outputOf(startAtHome(lab.localHome, ["ssh", `root@${host}`, "ss -Hltn"]), timeouts.command);
+    const listPorts = () =>
+      waitForOutput(startAtHome(lab.localHome, ["ssh", `root@${host}`, "ss -Hltn"]), timeouts.command);
     await eventually(
       async () => !/:(2181|3888|8080) /.test(await listPorts()) || undefined,
       timeouts.command,

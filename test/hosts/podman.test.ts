@@ -3,9 +3,9 @@
  * one suite removes the empty groups in it, also that of a container which is just starting.
  */
 import { describe } from "node:test";
-import { hostInContainer } from "./host-in-container.ts";
+import { describeHostInContainer } from "./host-in-container.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
-import { nodesInContainers } from "./nodes-in-containers.ts";
+import { describeNodesInContainers } from "./nodes-in-containers.ts";
 
-describe("a host that is a Podman container", { skip: hostsSkipped }, () => hostInContainer("Podman"));
-describe("nodes that are Podman containers", { skip: hostsSkipped }, () => nodesInContainers("Podman"));
+describe("a host that is a Podman container", { skip: hostsSkipped }, () => describeHostInContainer("Podman"));
+describe("nodes that are Podman containers", { skip: hostsSkipped }, () => describeNodesInContainers("Podman"));

@@ -5,14 +5,14 @@ import { readdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, beforeEach, describe, it } from "node:test";
 import { type Host, openSshHost } from "../../provision/index.ts";
-import { must, realRuntime } from "../../src/base/index.ts";
+import { createRealRuntime, must } from "../../src/base/index.ts";
 import { timeouts } from "../kit/index.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 import type { SshHosts } from "./ssh-hosts.ts";
 import { hostsHome, startKnownHosts, startStormLab, writeClusterFile } from "./steering.ts";
 
 describe("the preflight checks of hosts", { skip: hostsSkipped }, () => {
-  const runtime = realRuntime({ name: "test", self: { command: [process.execPath] }, level: "error" });
+  const runtime = createRealRuntime({ name: "test", self: { command: [process.execPath] }, level: "error" });
   let lab: SshHosts;
   before(async () => {
     lab = await startKnownHosts();
@@ -20,12 +20,12 @@ describe("the preflight checks of hosts", { skip: hostsSkipped }, () => {
   after(() => lab?.[Symbol.asyncDispose]());
   beforeEach(() => writeClusterFile(lab));
 
-  const stormLab = async (code: number, ...words: string[]) => {
-    await using command = startStormLab(lab, ...words);
+  const stormLab = async (code: number, ...args: string[]) => {
+    await using command = startStormLab(lab, ...args);
     await command.assertExit(code, timeouts.command);
     return command.stdout + command.stderr;
   };
-  const asRoot = async <T>(number: number, work: (host: Host) => Promise<T>): Promise<T> => {
+  const runAsRoot = async <T>(number: number, work: (host: Host) => Promise<T>): Promise<T> => {
     const { address } = must(lab.hosts[number - 1], `node${number}`);
     const localUser = { name: "root", home: lab.localHome };
     await using host = await openSshHost({ runtime, name: `node${number}`, address, home: "/tmp/root", localUser });
@@ -44,14 +44,14 @@ describe("the preflight checks of hosts", { skip: hostsSkipped }, () => {
 
   it("stop up before it installs anything when a host is unsuitable, and report each host's problem", async () => {
     const listener = new AbortController();
-    await asRoot(2, async (host) => {
+    await runAsRoot(2, async (host) => {
       const began = Promise.withResolvers<void>();
       // It uses a port of ZooKeeper, as another server would.
       const script = "exec /usr/sbin/sshd -D -e -f /run/sshd_config -p 2181 2>&1";
       const holding = host.run(["sh", "-c", script], { signal: listener.signal, onLine: () => began.resolve() });
       holding.catch(() => {});
       await Promise.race([began.promise, holding]);
-      await asRoot(3, (other) =>
+      await runAsRoot(3, (other) =>
         other
           .run(["mkdir", "-p", hostsHome])
           .then(() => other.run(["mount", "-t", "tmpfs", "-o", "noexec", "none", hostsHome])),
@@ -65,15 +65,15 @@ describe("the preflight checks of hosts", { skip: hostsSkipped }, () => {
       listener.abort();
       await holding.catch(() => {});
     });
-    await asRoot(3, (host) => host.run(["umount", hostsHome]));
+    await runAsRoot(3, (host) => host.run(["umount", hostsHome]));
   });
 
   it("require Java and the configured Apache Storm folder for the apache-storm engine", async () => {
     await writeClusterFile(lab, "engine: apache-storm\n");
-    await asRoot(3, (host) => host.run(["mount", "-t", "tmpfs", "none", "/usr/lib/jvm"]));
+    await runAsRoot(3, (host) => host.run(["mount", "-t", "tmpfs", "none", "/usr/lib/jvm"]));
     const error = await stormLab(3, "up", "--yes");
     assert.match(error, /^✗ SL-DOCTOR-JAVA node3: there is no Java\n/);
-    await asRoot(3, (host) => host.run(["umount", "/usr/lib/jvm"]));
+    await runAsRoot(3, (host) => host.run(["umount", "/usr/lib/jvm"]));
     await writeClusterFile(lab, "engine: apache-storm\napache: { storm: /opt/storm }\n");
     assert.match(
       await stormLab(3, "up"),

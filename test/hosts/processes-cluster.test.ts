@@ -1,30 +1,31 @@
 import { readdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe } from "node:test";
-import { repositoryRoot, startProcess, type TemporaryDirectory, temporaryDirectory } from "../kit/index.ts";
-import { clusterContract } from "./cluster-contract.ts";
+import { createTemporaryDirectory, repositoryRoot, startProcess, type TemporaryDirectory } from "../kit/index.ts";
+import { describeClusterContract } from "./cluster-contract.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 import { program } from "./steering.ts";
 
 describe("a cluster of processes on this machine", { skip: hostsSkipped }, () => {
   let home: TemporaryDirectory;
   before(async () => {
-    home = await temporaryDirectory();
+    home = await createTemporaryDirectory();
     // `up --ports free` of another test takes no block below 10000.
     await writeFile(home.join("cluster.yaml"), "name: three\nports: 9600\n");
   });
   after(() => home?.[Symbol.asyncDispose]());
 
-  const contents = (folder: string) => readdir(folder).catch(() => []);
-  clusterContract(
+  const listContents = (folder: string) => readdir(folder).catch(() => []);
+  describeClusterContract(
     () => ({
       topology: join(repositoryRoot, "labs", "word-count", "solution", "topology.ts"),
       javaNodes: [],
-      stormLab: (...words) => {
+      stormLab: (...args) => {
         const env = { HOME: home.path, STORM_LAB_HOME: undefined, STORM_LAB_CLUSTER: undefined, NO_COLOR: "1" };
-        return startProcess(program, words, { cwd: home.path, env });
+        return startProcess(program, args, { cwd: home.path, env });
       },
-      left: async (node = "") => contents(home.join(".storm-lab", "clusters", ...(node === "" ? [] : ["three", node]))),
+      listLeftovers: async (node = "") =>
+        listContents(home.join(".storm-lab", "clusters", ...(node === "" ? [] : ["three", node]))),
     }),
     null,
   );

@@ -8,11 +8,11 @@ import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { must, SeededRandom } from "../../src/base/index.ts";
 import { quickJava } from "../interop/engines/engine.ts";
-import { recordedWordCountJar } from "../interop/word-count-jar.ts";
-import { eventually, temporaryDirectory, timeouts } from "../kit/index.ts";
-import { accountOf } from "../kit/recorded-word-count/account.ts";
+import { buildRecordedWordCountJar } from "../interop/word-count-jar.ts";
+import { createTemporaryDirectory, eventually, timeouts } from "../kit/index.ts";
+import { readAccount } from "../kit/recorded-word-count/account.ts";
 import { Acked } from "../kit/recorded-word-count/acked.ts";
-import { seeds } from "../kit/seeds.ts";
+import { generateSeeds } from "../kit/seeds.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 import { CountedFile, statefulTopology } from "./second-day/counted-file.ts";
 import { clock, Outages, outageNames, smallDisks } from "./second-day/outages.ts";
@@ -41,16 +41,16 @@ describe("two word counts on three hosts with outages", { skip: hostsSkipped }, 
     await mkdir(records);
     await chmod(records, 0o777);
     acked = new Acked(records);
-    await using folder = await temporaryDirectory();
+    await using folder = await createTemporaryDirectory();
     const options = ["--folder", records, "--sentences", "1000000", "--rate", `${javaPerSecond}`];
-    await outages.run("submit", await recordedWordCountJar(folder.path), "RecordedWordCount", ...options);
+    await outages.run("submit", await buildRecordedWordCountJar(folder.path), "RecordedWordCount", ...options);
     await waitUntilCounted();
   });
   after(() => lab?.[Symbol.asyncDispose]());
 
   /** Waits until no total is below the truth, Java acks again, and all workers run. `status` may not be green while nothing flows. */
   async function waitUntilCounted(): Promise<void> {
-    await acked.look();
+    await acked.poll();
     const wanted = acked.sentences.size + 2 * javaPerSecond;
     file.forgetTotals();
     file.append(linesInBatch);
@@ -58,7 +58,7 @@ describe("two word counts on three hosts with outages", { skip: hostsSkipped }, 
     let status = "";
     const isCounted = async () => {
       status = await outages.run("status");
-      await acked.look();
+      await acked.poll();
       const flows = file.compare().missing === 0 && acked.sentences.size >= wanted;
       greenSinceMs = status.includes("✗") ? null : (greenSinceMs ?? clock.monotonicMs());
       const greenMs = clock.monotonicMs() - (greenSinceMs ?? clock.monotonicMs());
@@ -70,7 +70,7 @@ describe("two word counts on three hosts with outages", { skip: hostsSkipped }, 
     });
   }
 
-  for (const seed of seeds({ smoke: 1 })) {
+  for (const seed of generateSeeds({ smoke: 1 })) {
     const random = new SeededRandom(seed);
     const left = [...outageNames];
     while (left.length > 0) {
@@ -89,10 +89,10 @@ describe("two word counts on three hosts with outages", { skip: hostsSkipped }, 
   }
 
   it("have acked every sentence that the Java topology emitted, each after its words were counted", async (context) => {
-    await acked.look();
+    await acked.poll();
     const highest = Math.max(...acked.sentences);
     const isGapless = async () => {
-      await acked.look();
+      await acked.poll();
       return [...Array(highest).keys()].every((index) => acked.sentences.has(index)) || undefined;
     };
     await eventually(isGapless, timeouts.cluster, "all earlier sentences to be acked");
@@ -102,7 +102,7 @@ describe("two word counts on three hosts with outages", { skip: hostsSkipped }, 
       timeouts.cluster,
       "no Java worker",
     );
-    const { sentences, replays } = await accountOf(records);
+    const { sentences, replays } = await readAccount(records);
     context.diagnostic(`Java: ${sentences} sentences acked, ${replays} replays`);
   });
 });

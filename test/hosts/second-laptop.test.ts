@@ -4,7 +4,7 @@ import { cp, readdir, readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { must } from "../../src/base/index.ts";
-import { outputOf, timeouts } from "../kit/index.ts";
+import { timeouts, waitForOutput } from "../kit/index.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 import { hostUser, type SshHosts } from "./ssh-hosts.ts";
 import { startKnownHosts, startStormLab, writeClusterFile } from "./steering.ts";
@@ -13,7 +13,8 @@ describe("a cluster on hosts that another machine created", { skip: hostsSkipped
   let first: SshHosts;
   let second: SshHosts;
   let processes: string;
-  const run = (laptop: SshHosts, ...args: string[]) => outputOf(startStormLab(laptop, ...args), timeouts.largeCluster);
+  const run = (laptop: SshHosts, ...args: string[]) =>
+    waitForOutput(startStormLab(laptop, ...args), timeouts.largeCluster);
   const listProcesses = () => run(first, "ps", "-o", "json");
 
   async function readPassword({ localHome }: SshHosts): Promise<string> {

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { after, before, describe } from "node:test";
 import { must } from "../../src/base/index.ts";
 import { repositoryRoot } from "../kit/index.ts";
-import { clusterContract } from "./cluster-contract.ts";
+import { describeClusterContract } from "./cluster-contract.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 import { hostUser, type SshHosts } from "./ssh-hosts.ts";
 import { changeProgram, startKnownHosts, startStormLab } from "./steering.ts";
@@ -15,12 +15,12 @@ describe("a cluster on three hosts over SSH", { skip: hostsSkipped }, () => {
   });
   after(() => lab?.[Symbol.asyncDispose]());
 
-  clusterContract(
+  describeClusterContract(
     () => ({
       topology: join(repositoryRoot, "labs", "word-count", "solution", "topology.ts"),
       javaNodes: ["node2"],
-      stormLab: (...words) => startStormLab(lab, ...words),
-      left: async (node) => {
+      stormLab: (...args) => startStormLab(lab, ...args),
+      listLeftovers: async (node) => {
         const hosts = lab.hosts.filter(({ name }) => node === undefined || name === node);
         const homes = await Promise.all(hosts.map(({ disk }) => readdir(join(disk, "home", hostUser.name))));
         return homes.flat().filter((name) => name !== ".ssh");

@@ -1,7 +1,7 @@
 import { after, before, describe } from "node:test";
 import { openSshHost } from "../../provision/index.ts";
-import { realRuntime } from "../../src/base/index.ts";
-import { hostContract } from "./host-contract.ts";
+import { createRealRuntime } from "../../src/base/index.ts";
+import { describeHostContract } from "./host-contract.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 import { hostUser, type SshHosts, startSshHosts } from "./ssh-hosts.ts";
 
@@ -12,10 +12,10 @@ describe("a host over SSH", { skip: hostsSkipped }, () => {
   });
   after(() => lab?.[Symbol.asyncDispose]());
 
-  hostContract(async () => {
+  describeHostContract(async () => {
     const [node1] = lab.hosts;
     return openSshHost({
-      runtime: realRuntime({ name: "test", self: { command: [process.execPath] }, level: "error" }),
+      runtime: createRealRuntime({ name: "test", self: { command: [process.execPath] }, level: "error" }),
       name: "node1",
       address: node1?.address ?? "",
       user: hostUser.name,

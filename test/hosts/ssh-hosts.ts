@@ -7,7 +7,7 @@ import { execFileSync } from "node:child_process";
 import { chownSync, cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { networkInterfaces } from "node:os";
 import { join } from "node:path";
-import { type RunningProcess, repositoryRoot, startProcess, temporaryDirectory, timeouts } from "../kit/index.ts";
+import { createTemporaryDirectory, type RunningProcess, repositoryRoot, startProcess, timeouts } from "../kit/index.ts";
 import { removeCgroup } from "./cgroups.ts";
 
 export interface SshHosts extends AsyncDisposable {
@@ -74,31 +74,31 @@ export async function startSshHosts(
   count = 3,
   { knowEachOther = true, init = "sshd", setUp = "", sftp = false }: HostsOptions = {},
 ): Promise<SshHosts> {
-  const folder = await temporaryDirectory();
+  const folder = await createTemporaryDirectory();
   const running: RunningProcess[] = [];
   const end = async (): Promise<void> => {
     for (const each of running.reverse()) await each[Symbol.asyncDispose]();
-    for (let number = 1; number <= count && init === "systemd"; number++) await removeCgroup(cgroupOf(number));
+    for (let number = 1; number <= count && init === "systemd"; number++) await removeCgroup(getCgroup(number));
     await folder[Symbol.asyncDispose]();
   };
   try {
     const localHome = folder.join("local");
     makeKey(join(localHome, ".ssh"), "id_ed25519");
     const shared = folder.join("shared");
-    shell(`mkdir -m 1777 '${shared}'`);
-    const net = freeNetwork();
+    runShell(`mkdir -m 1777 '${shared}'`);
+    const net = findFreeNetwork();
     const numbers = Array.from({ length: count }, (_, index) => index + 1);
     const names = knowEachOther ? numbers.map((number) => `${net}.${number} node${number}\n`).join("") : "";
     const hostsFiles = [join(localHome, "hosts"), ...numbers.map((number) => folder.join(`node${number}/etc/hosts`))];
     const { getAddress, changeAddress } = leaseAddresses(net, count, hostsFiles);
     const wall = startSwitch(net);
     running.push(wall);
-    await wall.line(/^ready$/, timeouts.process);
+    await wall.waitForLine(/^ready$/, timeouts.process);
     connectThisMachine(net, wall.pid);
     const boot = async (number: number): Promise<RunningProcess> => {
       const machine = startMachine(number, folder.join(`node${number}`), shared, init, setUp);
       running.push(machine);
-      await machine.line(/Server listening on 0\.0\.0\.0/, timeouts.process);
+      await machine.waitForLine(/Server listening on 0\.0\.0\.0/, timeouts.process);
       connectHost(getAddress(number), number, machine.pid, wall.pid);
       return machine;
     };
@@ -118,13 +118,13 @@ export async function startSshHosts(
         hostKey,
         disk: join(disk, "disk"),
         setShell: (program) => writeUsers(disk, program),
-        unplug: () => inside(wall.pid, `ip link set port${number} down`),
-        plug: () => inside(wall.pid, `ip link set port${number} up`),
+        unplug: () => runInside(wall.pid, `ip link set port${number} down`),
+        plug: () => runInside(wall.pid, `ip link set port${number} up`),
         powerOff: async () => {
           await machines.get(number)?.[Symbol.asyncDispose]();
           machines.delete(number);
           // The kernel removes the cable with the machine, but only after some time.
-          inside(wall.pid, `ip link del port${number} 2>/dev/null || true`);
+          runInside(wall.pid, `ip link del port${number} 2>/dev/null || true`);
         },
         powerOn: async () => {
           machines.set(number, await boot(number));
@@ -140,8 +140,8 @@ export async function startSshHosts(
 }
 
 /** The network exists as long as the process. */
-function inNamespaces(kinds: readonly string[], words: readonly string[]): RunningProcess {
-  return startProcess("setpriv", ["--pdeathsig", "KILL", "unshare", "--net", ...kinds, ...words]);
+function startInNamespaces(kinds: readonly string[], args: readonly string[]): RunningProcess {
+  return startProcess("setpriv", ["--pdeathsig", "KILL", "unshare", "--net", ...kinds, ...args]);
 }
 
 function startMachine(
@@ -152,18 +152,18 @@ function startMachine(
   setUp: string,
 ): RunningProcess {
   const kinds = ["--mount", "--uts", "--ipc", "--pid", "--fork", "--kill-child"];
-  const script = (name: string) => join(repositoryRoot, "test", "hosts", name);
-  const boot = ["sh", script("boot-host.sh"), `node${number}`, disk, shared];
-  if (init === "sshd") return inNamespaces(kinds, [...boot, setUp]);
-  const words = [
+  const getScriptPath = (name: string) => join(repositoryRoot, "test", "hosts", name);
+  const boot = ["sh", getScriptPath("boot-host.sh"), `node${number}`, disk, shared];
+  if (init === "sshd") return startInNamespaces(kinds, [...boot, setUp]);
+  const argv = [
     "unshare",
     "--net",
     ...kinds,
     "--cgroup",
     ...boot,
-    `${setUp}\n${readFileSync(script("boot-systemd.sh"), "utf8")}`,
+    `${setUp}\n${readFileSync(getScriptPath("boot-systemd.sh"), "utf8")}`,
   ];
-  return startProcess("setpriv", ["--pdeathsig", "KILL", "sh", "-c", inCgroup, "sh", cgroupOf(number), ...words]);
+  return startProcess("setpriv", ["--pdeathsig", "KILL", "sh", "-c", inCgroup, "sh", getCgroup(number), ...argv]);
 }
 
 /** systemd makes groups for its services below its own group. On some machines, this is one group for each controller. */
@@ -172,13 +172,13 @@ const inCgroup = `for folder in /sys/fs/cgroup /sys/fs/cgroup/*/; do
 done 2>/dev/null
 shift && exec "$@"`;
 
-function cgroupOf(number: number): string {
+function getCgroup(number: number): string {
   return `storm-lab-test-${process.pid}-node${number}`;
 }
 
 function startSwitch(net: string): RunningProcess {
   const script = `ip link add switch type bridge forward_delay 0 && ip link set switch up && echo ready && exec sleep infinity`;
-  return inNamespaces([], ["sh", "-c", script, `switch of ${net}`]);
+  return startInNamespaces([], ["sh", "-c", script, `switch of ${net}`]);
 }
 
 /** The last byte of this machine's address. */
@@ -186,17 +186,17 @@ const ownHostNumber = 254;
 
 function connectThisMachine(net: string, wall: number): void {
   const cable = `lab${wall}`;
-  shell(`ip link add ${cable} type veth peer name port0 netns ${wall}
+  runShell(`ip link add ${cable} type veth peer name port0 netns ${wall}
     ip addr add ${net}.${ownHostNumber}/24 dev ${cable} && ip link set ${cable} up`);
-  inside(wall, "ip link set port0 master switch up");
+  runInside(wall, "ip link set port0 master switch up");
 }
 
 function connectHost(address: string, number: number, host: number, wall: number): void {
   // The network card keeps its address, because other hosts remember it when the machine is switched off and on.
   const card = `02:00:00:00:00:${number.toString(16).padStart(2, "0")}`;
-  inside(wall, `ip link add port${number} type veth peer name eth0 address ${card} netns ${host}`);
-  inside(wall, `ip link set port${number} master switch up`);
-  inside(host, `ip addr add ${address}/24 dev eth0 && ip link set eth0 up`);
+  runInside(wall, `ip link add port${number} type veth peer name eth0 address ${card} netns ${host}`);
+  runInside(wall, `ip link set port${number} master switch up`);
+  runInside(host, `ip addr add ${address}/24 dev eth0 && ip link set eth0 up`);
 }
 
 /** Host N begins with the address that ends in N. */
@@ -214,21 +214,21 @@ function leaseAddresses(net: string, count: number, hostsFiles: readonly string[
 
 /** `pid` is absent for a machine that is off. The files are changed in place, because they are mounted. */
 function moveAddress(pid: number | undefined, hostsFiles: readonly string[], before: string, after: string): void {
-  if (pid !== undefined) inside(pid, `ip addr del ${before}/24 dev eth0 && ip addr add ${after}/24 dev eth0`);
+  if (pid !== undefined) runInside(pid, `ip addr del ${before}/24 dev eth0 && ip addr add ${after}/24 dev eth0`);
   for (const file of hostsFiles.filter((path) => existsSync(path)))
     writeFileSync(file, readFileSync(file, "utf8").replaceAll(`${before} `, `${after} `));
 }
 
-function inside(pid: number, script: string): void {
+function runInside(pid: number, script: string): void {
   execFileSync("nsenter", ["--net", "--target", `${pid}`, "sh", "-ec", script], { stdio: "pipe" });
 }
 
-function shell(script: string): void {
+function runShell(script: string): void {
   execFileSync("sh", ["-ec", script], { stdio: "pipe" });
 }
 
 /** Returns one of 512 networks in the range for network tests (RFC 2544), which is used nowhere else. */
-function freeNetwork(): string {
+function findFreeNetwork(): string {
   const taken = Object.values(networkInterfaces()).flatMap((all) => all?.map(({ address }) => address) ?? []);
   for (let offset = 0; offset < 512; offset++) {
     const number = (process.pid + offset) % 512;
@@ -257,7 +257,7 @@ function makeDisk(folder: string, localHome: string, names: string, sftp: boolea
     cpSync(join(localHome, ".ssh", "id_ed25519.pub"), join(disk, home, ".ssh", "authorized_keys"));
   }
   for (const path of ["", ".ssh", ".ssh/authorized_keys"]) chownSync(join(disk, "home", name, path), id, id);
-  for (const path of ["tmp", "var/tmp"]) shell(`chmod 1777 '${join(disk, path)}'`);
+  for (const path of ["tmp", "var/tmp"]) runShell(`chmod 1777 '${join(disk, path)}'`);
   return readFileSync(join(disk, "run", "host-key.pub"), "utf8")
     .split(" ", 2)
     .join(" ");

@@ -18,48 +18,48 @@ describe("up, while it uploads storm-lab to the hosts", { skip: hostsSkipped }, 
   });
   after(() => lab?.[Symbol.asyncDispose]());
 
-  const onTerminal = (...words: string[]) =>
+  const onTerminal = (...args: string[]) =>
     new TestTerminal(
-      [program, ...words],
+      [program, ...args],
       { HOME: lab.localHome, STORM_LAB_HOME: "", STORM_LAB_CLUSTER: "", LC_ALL: "C.UTF-8", CI: "" },
       { columns: 100, rows: 40 },
       lab.localHome,
     );
-  const there = () => lab.hosts.map(({ disk }) => join(disk, hostsHome, "bin", "storm-lab"));
+  const listRemotePrograms = () => lab.hosts.map(({ disk }) => join(disk, hostsHome, "bin", "storm-lab"));
 
   it("shows its progress, and resumes after Ctrl-C when it is run again", async () => {
     await using first = onTerminal("up", "--yes");
-    await first.until(/node1: put storm-lab at \S+ {2}[1-9]\d* %\n/);
+    await first.waitFor(/node1: put storm-lab at \S+ {2}[1-9]\d* %\n/);
     first.type(ctrlC);
-    await first.until(/the work on node\d was interrupted\nrun the same command again: it goes on where it stopped/);
+    await first.waitFor(/the work on node\d was interrupted\nrun the same command again: it goes on where it stopped/);
     assert.equal(await first.exit(), 130);
     const begun = must(
-      there().find((path) => existsSync(`${path}.part`)),
+      listRemotePrograms().find((path) => existsSync(`${path}.part`)),
       "an upload that was begun",
     );
     const bytes = statSync(`${begun}.part`).size;
     assert.ok(bytes > 0 && !existsSync(begun), begun);
 
     await using second = onTerminal("up", "--yes");
-    await second.until(/(✓ node\d: put storm-lab at [\s\S]*){3}/);
+    await second.waitFor(/(✓ node\d: put storm-lab at [\s\S]*){3}/);
     second.type(ctrlC);
     assert.equal(await second.exit(), 130);
-    for (const path of there()) assert.ok(existsSync(path) && !existsSync(`${path}.part`), path);
+    for (const path of listRemotePrograms()) assert.ok(existsSync(path) && !existsSync(`${path}.part`), path);
 
     rmSync(join(lab.localHome, ".ssh", "id_ed25519"));
     await using given = onTerminal("down", "--yes");
-    await given.until(/password of student@/i);
+    await given.waitFor(/password of student@/i);
     given.type(ctrlC);
     assert.equal(await given.exit(), 130);
     assert.equal(given.raw.match(/password of/gi)?.length, 1, given.raw);
 
     await using down = onTerminal("down", "--yes");
     for (let host = 1; host <= lab.hosts.length; host++) {
-      await down.until(new RegExp(`(password of student@[\\s\\S]*){${host}}`, "i"));
+      await down.waitFor(new RegExp(`(password of student@[\\s\\S]*){${host}}`, "i"));
       down.type(`${hostUser.password}\r`);
     }
     assert.equal(await down.exit(), 0);
     assert.equal(down.raw.match(/password of/gi)?.length, lab.hosts.length, down.raw);
-    for (const path of there()) assert.equal(existsSync(path), false, path);
+    for (const path of listRemotePrograms()) assert.equal(existsSync(path), false, path);
   });
 });

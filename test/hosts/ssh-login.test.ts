@@ -4,13 +4,13 @@ import { appendFileSync, cpSync, existsSync, mkdirSync, readFileSync, rmSync, st
 import { join } from "node:path";
 import { after, afterEach, before, beforeEach, describe, it } from "node:test";
 import { openSshHost, type SshHostOptions, setUpKeys } from "../../provision/index.ts";
-import { isStormLabError, must, realRuntime } from "../../src/base/index.ts";
-import { deadline, startProcess, timeouts } from "../kit/index.ts";
+import { createRealRuntime, isStormLabError, must } from "../../src/base/index.ts";
+import { startProcess, timeouts, withDeadline } from "../kit/index.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 import { hostUser, type SshHostMachine, type SshHosts, startSshHosts } from "./ssh-hosts.ts";
 
 describe("login over SSH", { skip: hostsSkipped }, () => {
-  const runtime = realRuntime({ name: "test", self: { command: [process.execPath] }, level: "error" });
+  const runtime = createRealRuntime({ name: "test", self: { command: [process.execPath] }, level: "error" });
   const { name: user, password } = hostUser;
   let lab: SshHosts;
   let node1: SshHostMachine;
@@ -33,12 +33,12 @@ describe("login over SSH", { skip: hostsSkipped }, () => {
   });
   afterEach(() => rmSync(home, { recursive: true }));
 
-  const options = (more: Partial<SshHostOptions> = {}): SshHostOptions => ({
+  const buildOptions = (more: Partial<SshHostOptions> = {}): SshHostOptions => ({
     ...{ runtime, name: "node1", address: node1.address, user, localUser: { name: "me", home } },
     ...more,
   });
-  const open = (more?: Partial<SshHostOptions>) => openSshHost(options(more));
-  const refusal = async (code: string, more?: Partial<SshHostOptions>) => {
+  const open = (more?: Partial<SshHostOptions>) => openSshHost(buildOptions(more));
+  const expectRefusal = async (code: string, more?: Partial<SshHostOptions>) => {
     const error: unknown = await open(more).then(
       (host) => host[Symbol.asyncDispose](),
       (thrown: unknown) => thrown,
@@ -50,7 +50,7 @@ describe("login over SSH", { skip: hostsSkipped }, () => {
   const forgetKeys = () => {
     for (const name of ["id_ed25519", "id_ed25519.pub"]) rmSync(join(home, ".ssh", name));
   };
-  const otherKey = (type: string, ...more: readonly string[]): string => {
+  const generateOtherKey = (type: string, ...more: readonly string[]): string => {
     const file = join(home, ".ssh", `other_${type}`);
     execFileSync("ssh-keygen", ["-q", "-t", type, "-N", more[0] ?? "", "-f", file]);
     return file;
@@ -76,13 +76,13 @@ describe("login over SSH", { skip: hostsSkipped }, () => {
   });
 
   it("reports which keys were refused, and which methods the host accepts", async () => {
-    const other = otherKey("ed25519");
-    const text = await refusal("SL-HOST-LOGIN", { identityFiles: [other] });
+    const other = generateOtherKey("ed25519");
+    const text = await expectRefusal("SL-HOST-LOGIN", { identityFiles: [other] });
     assert.ok(text.includes(`it refused all of these: ${other}; it accepts: publickey, password`), text);
     writeFileSync(other, "not a key");
-    assert.match(await refusal("SL-HOST-LOGIN", { identityFiles: [other] }), /not a key that can be used here/);
+    assert.match(await expectRefusal("SL-HOST-LOGIN", { identityFiles: [other] }), /not a key that can be used here/);
     forgetKeys();
-    assert.match(await refusal("SL-HOST-LOGIN"), /no key and no password for it/);
+    assert.match(await expectRefusal("SL-HOST-LOGIN"), /no key and no password for it/);
   });
 
   it("asks for a password when no key works, and again when it was wrong", async () => {
@@ -102,12 +102,12 @@ describe("login over SSH", { skip: hostsSkipped }, () => {
       { kind: "password", of, attempt: 2 },
     ]);
     let attempts = 0;
-    await refusal("SL-HOST-LOGIN", { askSecret: async () => `wrong ${attempts++}` });
+    await expectRefusal("SL-HOST-LOGIN", { askSecret: async () => `wrong ${attempts++}` });
     assert.equal(attempts, 3);
   });
 
   it("unlocks a key that is protected by a passphrase", async () => {
-    const locked = otherKey("ecdsa", "open sesame");
+    const locked = generateOtherKey("ecdsa", "open sesame");
     const keys = join(node1.disk, "home", user, ".ssh", "authorized_keys");
     const before = readFileSync(keys);
     appendFileSync(keys, readFileSync(`${locked}.pub`));
@@ -125,7 +125,7 @@ describe("login over SSH", { skip: hostsSkipped }, () => {
     const localUser = { name: "me", home, agentSocket };
     {
       await using agent = startProcess("ssh-agent", ["-D", "-a", agentSocket]);
-      await agent.line(/SSH_AUTH_SOCK/, timeouts.reaction);
+      await agent.waitForLine(/SSH_AUTH_SOCK/, timeouts.reaction);
       execFileSync("ssh-add", ["-q", key], { env: { ...process.env, SSH_AUTH_SOCK: agentSocket }, stdio: "pipe" });
       await using host = await open({ localUser, identityFiles: ["none"] });
       assert.equal((await host.run(["true"])).code, 0);
@@ -141,17 +141,17 @@ describe("login over SSH", { skip: hostsSkipped }, () => {
       node1.setShell(shell);
       try {
         await using host = await open();
-        const words = ["it's", "$HOME \\ \\' \"", "two\nlines", "*", ""];
+        const args = ["it's", "$HOME \\ \\' \"", "two\nlines", "*", ""];
         const env = { STORM_LAB_TEST: "it's\n$HOME" };
         const script = 'printf "<%s>" "$STORM_LAB_TEST" "$@"; exit 3';
-        const { code, stdout } = await host.run(["sh", "-c", script, "sh", ...words], { env });
-        assert.deepEqual([code, stdout], [3, [env.STORM_LAB_TEST, ...words].map((word) => `<${word}>`).join("")]);
+        const { code, stdout } = await host.run(["sh", "-c", script, "sh", ...args], { env });
+        assert.deepEqual([code, stdout], [3, [env.STORM_LAB_TEST, ...args].map((arg) => `<${arg}>`).join("")]);
         const giveUp = new AbortController();
         const running = host.run(["sh", "-c", "echo up; sleep 1000"], {
           signal: giveUp.signal,
           onLine: () => giveUp.abort(),
         });
-        await deadline(assert.rejects(running), timeouts.response, "the end of what was given up");
+        await withDeadline(assert.rejects(running), timeouts.response, "the end of what was given up");
         assert.equal((await host.run(["sh", "-c", "ps ax | grep -c '[s]leep 1000'"])).stdout, "0\n");
       } finally {
         node1.setShell("/bin/bash");
@@ -164,8 +164,8 @@ describe("login over SSH", { skip: hostsSkipped }, () => {
 
     it("is refused unless its fingerprint is accepted", async () => {
       writeFileSync(knownHosts, "");
-      assert.match(await refusal("SL-HOST-KEY-UNKNOWN"), /SHA256:[\w+/]{43} \(ssh-ed25519\)/);
-      await refusal("SL-HOST-KEY-UNKNOWN", { acceptHostKey: async () => false });
+      assert.match(await expectRefusal("SL-HOST-KEY-UNKNOWN"), /SHA256:[\w+/]{43} \(ssh-ed25519\)/);
+      await expectRefusal("SL-HOST-KEY-UNKNOWN", { acceptHostKey: async () => false });
       assert.equal(readFileSync(knownHosts, "utf8"), "");
     });
 
@@ -185,24 +185,24 @@ describe("login over SSH", { skip: hostsSkipped }, () => {
         assert.ok(execFileSync("ssh-keygen", ["-lf", key], { encoding: "utf8" }).includes(must(shown[0], "it")));
         assert.equal(readFileSync(knownHosts, "utf8").includes(node1.address), hashing === "no");
         const files = ["-o", `UserKnownHostsFile=${knownHosts}`, "-i", join(home, ".ssh", "id_ed25519")];
-        const words = ["-F", "none", ...login, ...files, `${user}@${node1.address}`, "hostname"];
-        assert.equal(execFileSync("ssh", words, { encoding: "utf8" }), "node1\n");
+        const args = ["-F", "none", ...login, ...files, `${user}@${node1.address}`, "hostname"];
+        assert.equal(execFileSync("ssh", args, { encoding: "utf8" }), "node1\n");
       });
     }
   });
 
   it("is refused without a prompt when the host key has changed, and shows both fingerprints", async () => {
-    const other = readFileSync(`${otherKey("ed25519")}.pub`, "utf8");
+    const other = readFileSync(`${generateOtherKey("ed25519")}.pub`, "utf8");
     writeFileSync(knownHosts, `\n${node1.address} ${other}`);
-    const never = async () => assert.fail("nobody is asked");
-    const text = await refusal("SL-HOST-KEY-CHANGED", { acceptHostKey: never, askSecret: never });
+    const failIfAsked = async () => assert.fail("nobody is asked");
+    const text = await expectRefusal("SL-HOST-KEY-CHANGED", { acceptHostKey: failIfAsked, askSecret: failIfAsked });
     assert.equal(new Set(text.match(/SHA256:[\w+/]{43}/g)).size, 2);
     assert.ok(text.includes(`${knownHosts}:2`), text);
     const command = must(/ssh-keygen -f .*/.exec(text)?.[0], text);
     execFileSync("sh", ["-c", command], { stdio: "pipe" });
-    await refusal("SL-HOST-KEY-UNKNOWN");
+    await expectRefusal("SL-HOST-KEY-UNKNOWN");
     writeFileSync(knownHosts, `@revoked * ${node1.hostKey}\n${node1.address} ${node1.hostKey}\n`);
-    assert.match(await refusal("SL-HOST-KEY-CHANGED", { acceptHostKey: never }), /revoked/);
+    assert.match(await expectRefusal("SL-HOST-KEY-CHANGED", { acceptHostKey: failIfAsked }), /revoked/);
   });
 
   it("needs no password after key setup, and fails again once the key is removed from the host", async () => {
@@ -213,16 +213,16 @@ describe("login over SSH", { skip: hostsSkipped }, () => {
       asked += 1;
       return password;
     };
-    const { isNew, publicKey } = await setUpKeys(options({ askSecret }));
+    const { isNew, publicKey } = await setUpKeys(buildOptions({ askSecret }));
     assert.deepEqual([isNew, asked], [true, 1]);
-    assert.deepEqual(await setUpKeys(options({ askSecret })), { isNew: false, publicKey });
+    assert.deepEqual(await setUpKeys(buildOptions({ askSecret })), { isNew: false, publicKey });
     assert.equal(asked, 1);
     const keys = join(node1.disk, "home", user, ".ssh", "authorized_keys");
     assert.equal(readFileSync(keys, "utf8"), `${publicKey}\n`);
     assert.equal(statSync(keys).mode & 0o777, 0o600);
     assert.equal(statSync(join(home, ".ssh", "id_ed25519")).mode & 0o777, 0o600);
     writeFileSync(keys, "# another line\n");
-    await refusal("SL-HOST-LOGIN");
+    await expectRefusal("SL-HOST-LOGIN");
     assert.ok(existsSync(keys));
     cpSync(join(lab.localHome, ".ssh", "id_ed25519.pub"), keys);
   });

@@ -2,7 +2,7 @@ import { after, before, describe } from "node:test";
 import { must } from "../../src/base/index.ts";
 import { timeouts } from "../kit/index.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
-import { outagesContract } from "./outages-contract.ts";
+import { describeOutagesContract } from "./outages-contract.ts";
 import type { SshHostMachine, SshHosts } from "./ssh-hosts.ts";
 import { changeProgram, startKnownHosts, startStormLab, writeClusterFile } from "./steering.ts";
 
@@ -16,19 +16,19 @@ describe("a word count on SSH hosts with outages", { skip: hostsSkipped }, () =>
   });
   after(() => lab?.[Symbol.asyncDispose]());
 
-  const host = (node: string): SshHostMachine =>
+  const getHost = (node: string): SshHostMachine =>
     must(
       lab.hosts.find(({ name }) => name === node),
       node,
     );
 
-  outagesContract(() => ({
-    stormLab: (...words) => startStormLab(lab, ...words),
+  describeOutagesContract(() => ({
+    stormLab: (...args) => startStormLab(lab, ...args),
     shared: { there: lab.shared, here: lab.shared },
-    unplug: async (node) => host(node).unplug(),
-    plug: async (node) => host(node).plug(),
-    powerOff: (node) => host(node).powerOff(),
-    powerOn: (node) => host(node).powerOn(),
+    unplug: async (node) => getHost(node).unplug(),
+    plug: async (node) => getHost(node).plug(),
+    powerOff: (node) => getHost(node).powerOff(),
+    powerOn: (node) => getHost(node).powerOn(),
     changePrograms: async () => {
       for (const { disk } of lab.hosts) await changeProgram(disk);
     },

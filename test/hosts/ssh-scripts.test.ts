@@ -31,21 +31,21 @@ describe("start-all.sh of a cluster on hosts", { skip: hostsSkipped }, () => {
   });
   after(() => lab?.[Symbol.asyncDispose]());
 
-  const run = async (words: readonly string[], code = 0): Promise<{ stdout: string; stderr: string }> => {
-    await using command = startAtHome(lab.localHome, words);
+  const run = async (args: readonly string[], code = 0): Promise<{ stdout: string; stderr: string }> => {
+    await using command = startAtHome(lab.localHome, args);
     await command.assertExit(code, timeouts.cluster);
     return command;
   };
-  const stormLab = (...words: string[]) => run([join(repositoryRoot, "dist", "storm-lab"), ...words]);
-  const script = (name: string, code = 0) => run([join(lab.localHome, ".storm-lab/clusters/three", name)], code);
-  const states = async () => {
+  const stormLab = (...args: string[]) => run([join(repositoryRoot, "dist", "storm-lab"), ...args]);
+  const runScript = (name: string, code = 0) => run([join(lab.localHome, ".storm-lab/clusters/three", name)], code);
+  const fetchStates = async () => {
     const rows = JSON.parse((await stormLab("ps", "-o", "json")).stdout) as { id: string; state: string }[];
     return rows.map(({ id, state }) => `${id} ${state}`);
   };
 
   it("is written by init, and reports what is missing on hosts that are not set up yet", async () => {
     await stormLab("init", "--edit", "--yes");
-    const { stderr } = await script("start-all.sh", 1);
+    const { stderr } = await runScript("start-all.sh", 1);
     assert.match(
       stderr,
       new RegExp(`^node2 has no ${home}/clusters/three/start-all.sh: storm-lab up puts it there$`, "m"),
@@ -55,28 +55,28 @@ describe("start-all.sh of a cluster on hosts", { skip: hostsSkipped }, () => {
   it("restarts every process that up started and stop-all.sh stopped", async () => {
     await stormLab("up", "--yes");
     assert.match(
-      (await script("stop-all.sh")).stdout,
+      (await runScript("stop-all.sh")).stdout,
       /^node1:\nnimbus1 stopped\nnode3:\nsupervisor2 stopped\n[\s\S]*^zookeeper1 stopped\n$/m,
     );
     assert.deepEqual(
-      await states(),
+      await fetchStates(),
       ids.map((id) => `${id} stopped`),
     );
-    const { stdout } = await script("start-all.sh");
+    const { stdout } = await runScript("start-all.sh");
     for (const id of ids) assert.match(stdout, new RegExp(`^${id} started$`, "m"));
     assert.match((await stormLab("up", "--yes")).stdout, /^the cluster three is up: nothing to do\n/);
-    assert.match((await script("start-all.sh")).stdout, /^supervisor2 runs already$/m);
+    assert.match((await runScript("start-all.sh")).stdout, /^supervisor2 runs already$/m);
   });
 
   it("reports a host that is off, handles the others, and starts that host's daemons when it is back", async () => {
     const node2 = must(lab.hosts[1], "node2");
     await node2.powerOff();
-    const { stdout, stderr } = await script("start-all.sh", 1);
+    const { stdout, stderr } = await runScript("start-all.sh", 1);
     assert.match(stderr, /^node2 cannot be reached$/m);
     assert.match(stdout, /^nimbus1 runs already$[\s\S]*^supervisor2 runs already$/m);
     assert.doesNotMatch(stdout, /supervisor1/);
     await node2.powerOn();
-    assert.match((await script("start-all.sh")).stdout, /^zookeeper2 started\nsupervisor1 started$/m);
+    assert.match((await runScript("start-all.sh")).stdout, /^zookeeper2 started\nsupervisor1 started$/m);
     assert.match((await stormLab("up", "--yes")).stdout, /^the cluster three is up: nothing to do\n/);
   });
 

@@ -4,7 +4,7 @@ import { readdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { must } from "../../src/base/index.ts";
-import { eventually, outputOf, timeouts } from "../kit/index.ts";
+import { eventually, timeouts, waitForOutput } from "../kit/index.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 import type { SshHosts } from "./ssh-hosts.ts";
 import { hostsHome, startKnownHosts, startStormLab } from "./steering.ts";
@@ -21,7 +21,7 @@ describe("a cluster on hosts with systemd", { skip: hostsSkipped }, () => {
   });
   after(() => lab?.[Symbol.asyncDispose]());
 
-  const run = (...words: string[]): Promise<string> => outputOf(startStormLab(lab, ...words), timeouts.largeCluster);
+  const run = (...args: string[]): Promise<string> => waitForOutput(startStormLab(lab, ...args), timeouts.largeCluster);
 
   it("installs a unit on each host", async () => {
     const text = await run("up", "--yes");

@@ -4,13 +4,13 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { type Host, openSshHost, type SshHostOptions } from "../../provision/index.ts";
-import { isStormLabError, must, realRuntime } from "../../src/base/index.ts";
-import { deadline, timeouts } from "../kit/index.ts";
+import { createRealRuntime, isStormLabError, must } from "../../src/base/index.ts";
+import { timeouts, withDeadline } from "../kit/index.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 import { hostUser, type SshHostMachine, type SshHosts, startSshHosts } from "./ssh-hosts.ts";
 
 describe("failures of a host over SSH", { skip: hostsSkipped }, () => {
-  const runtime = realRuntime({ name: "test", self: { command: [process.execPath] }, level: "error" });
+  const runtime = createRealRuntime({ name: "test", self: { command: [process.execPath] }, level: "error" });
   let lab: SshHosts;
   let node1: SshHostMachine;
   let file: string;
@@ -30,8 +30,8 @@ describe("failures of a host over SSH", { skip: hostsSkipped }, () => {
       ...more,
     });
 
-  async function failure(code: string, work: Promise<unknown>): Promise<string> {
-    const error: unknown = await deadline(work, timeouts.response, code).then(
+  async function expectFailure(code: string, work: Promise<unknown>): Promise<string> {
+    const error: unknown = await withDeadline(work, timeouts.response, code).then(
       () => "nothing",
       (thrown: unknown) => thrown,
     );
@@ -52,32 +52,38 @@ describe("failures of a host over SSH", { skip: hostsSkipped }, () => {
 
   it("a full disk is reported before anything is uploaded", async () => {
     await using host = await open();
-    const text = await failure("SL-HOST-FILE", host.upload(file, "/mnt/file"));
+    const text = await expectFailure("SL-HOST-FILE", host.upload(file, "/mnt/file"));
     assert.match(text, /the file needs 34 MB, but only 3 MB are free/);
     assert.equal((await host.run(["ls", "/mnt"])).stdout, "");
   });
 
   it("a folder without write permission is reported", async () => {
     await using host = await open();
-    assert.match(await failure("SL-HOST-FILE", host.upload(file, "/run/file")), /may not write to this folder/);
-    assert.match(await failure("SL-HOST-FILE", host.upload(file, "/run/new/file")), /may not write to this folder/);
-    assert.match(await failure("SL-HOST-FILE", open({ home: "/run/home" })), /Permission denied/);
+    assert.match(await expectFailure("SL-HOST-FILE", host.upload(file, "/run/file")), /may not write to this folder/);
+    assert.match(
+      await expectFailure("SL-HOST-FILE", host.upload(file, "/run/new/file")),
+      /may not write to this folder/,
+    );
+    assert.match(await expectFailure("SL-HOST-FILE", open({ home: "/run/home" })), /Permission denied/);
   });
 
   it("a closed port and an unknown host name are reported as SL-HOST-UNREACHABLE", async () => {
-    assert.match(await failure("SL-HOST-UNREACHABLE", open({ port: 2222 })), /no SSH server listens on this port/);
-    const text = await failure("SL-HOST-UNREACHABLE", open({ address: "no-such-host.invalid" }));
+    assert.match(
+      await expectFailure("SL-HOST-UNREACHABLE", open({ port: 2222 })),
+      /no SSH server listens on this port/,
+    );
+    const text = await expectFailure("SL-HOST-UNREACHABLE", open({ address: "no-such-host.invalid" }));
     assert.match(text, /no machine has this name|no name server answers/);
   });
 
   it("connecting to a host that is off fails in bounded time, and can be aborted", async () => {
     node1.unplug();
     try {
-      assert.match(await failure("SL-HOST-UNREACHABLE", open()), /the machine/);
+      assert.match(await expectFailure("SL-HOST-UNREACHABLE", open()), /the machine/);
       const giveUp = new AbortController();
       const opening = open({ signal: giveUp.signal });
       giveUp.abort();
-      await failure("SL-HOST-INTERRUPTED", opening);
+      await expectFailure("SL-HOST-INTERRUPTED", opening);
     } finally {
       node1.plug();
     }
@@ -93,9 +99,9 @@ describe("failures of a host over SSH", { skip: hostsSkipped }, () => {
       await begun;
       node1.unplug();
       try {
-        await failure("SL-HOST-LOST", uploading);
-        await failure("SL-HOST-LOST", waiting);
-        await failure("SL-HOST-LOST", host.run(["true"]));
+        await expectFailure("SL-HOST-LOST", uploading);
+        await expectFailure("SL-HOST-LOST", waiting);
+        await expectFailure("SL-HOST-LOST", host.run(["true"]));
       } finally {
         node1.plug();
       }
@@ -117,7 +123,7 @@ describe("failures of a host over SSH", { skip: hostsSkipped }, () => {
     running.catch(begun.reject);
     const pid = await begun.promise;
     giveUp.abort();
-    await failure("SL-HOST-INTERRUPTED", running);
+    await expectFailure("SL-HOST-INTERRUPTED", running);
     assert.equal((await host.run(["kill", "-0", pid])).code, 1);
   });
 });

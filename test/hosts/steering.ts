@@ -48,11 +48,11 @@ export async function writeClusterFile(lab: SshHosts, more = "", names?: readonl
 }
 
 /** Runs the executable there. Nobody is there to answer questions. */
-export function startStormLab(lab: SshHosts, ...words: readonly string[]): RunningProcess {
+export function startStormLab(lab: SshHosts, ...args: readonly string[]): RunningProcess {
   const { localHome } = lab;
-  if ("isNamed" in lab) return startAtHome(localHome, [program, ...words]);
+  if ("isNamed" in lab) return startAtHome(localHome, [program, ...args]);
   const env = { HOME: localHome, STORM_LAB_HOME: undefined, STORM_LAB_CLUSTER: undefined, NO_COLOR: "1" };
-  return startProcess(program, words, { cwd: localHome, env });
+  return startProcess(program, args, { cwd: localHome, env });
 }
 
 /** Gives the host another version of the program. */

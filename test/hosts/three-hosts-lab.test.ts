@@ -22,8 +22,8 @@ describe("the lab of three machines", { skip: hostsSkipped }, () => {
     // Types the password for ssh-copy-id.
     const typist = join(lab.localHome, "type-password");
     await writeFile(typist, `#!/bin/sh\necho ${hostUser.password}\n`, { mode: 0o755 });
-    const words = ["env", `SSH_ASKPASS=${typist}`, "SSH_ASKPASS_REQUIRE=force", program];
-    proof = startAtHome(lab.localHome, [...words, "lab", "verify", "three-hosts"]);
+    const argv = ["env", `SSH_ASKPASS=${typist}`, "SSH_ASKPASS_REQUIRE=force", program];
+    proof = startAtHome(lab.localHome, [...argv, "lab", "verify", "three-hosts"]);
   });
   after(async () => {
     await proof?.[Symbol.asyncDispose]();
@@ -31,19 +31,19 @@ describe("the lab of three machines", { skip: hostsSkipped }, () => {
   });
 
   it("guides through the manual setup, from bare machines to a word count", async () => {
-    await proof.line(/^→ write node1, node2 and node3 /, timeouts.cluster);
+    await proof.waitForLine(/^→ write node1, node2 and node3 /, timeouts.cluster);
     const names = lab.hosts.map(({ address, name }) => `${address} ${name}\n`).join("");
     await appendFile(join(lab.localHome, "hosts"), names);
-    await proof.line(/^✓ three-hosts files solution: /, timeouts.cluster);
-    await proof.line(/^✓ three-hosts found solution: /, timeouts.cluster);
+    await proof.waitForLine(/^✓ three-hosts files solution: /, timeouts.cluster);
+    await proof.waitForLine(/^✓ three-hosts found solution: /, timeouts.cluster);
   });
 
   it("repeats the setup with one up, and recovers from a machine that is switched off and on", async () => {
     const node3 = must(lab.hosts[2], "node3");
-    await proof.line(/^✓ three-hosts up solution: /, timeouts.cluster);
-    await proof.line(/^→ switch node3 off/, timeouts.cluster);
+    await proof.waitForLine(/^✓ three-hosts up solution: /, timeouts.cluster);
+    await proof.waitForLine(/^→ switch node3 off/, timeouts.cluster);
     await node3.powerOff();
-    await proof.line(/^→ switch node3 on/, timeouts.cluster);
+    await proof.waitForLine(/^→ switch node3 on/, timeouts.cluster);
     await node3.powerOn();
     await proof.assertExit(0, timeouts.cluster);
     assert.match(proof.stdout, /^39 stages came out as intended$/m);

@@ -5,7 +5,7 @@ import { mkdir, readdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { must } from "../../src/base/index.ts";
-import { outputOf, repositoryRoot, startProcess, timeouts } from "../kit/index.ts";
+import { repositoryRoot, startProcess, timeouts, waitForOutput } from "../kit/index.ts";
 import { TestTerminal } from "../tui/terminal.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 import { hostUser, type SshHosts, startSshHosts } from "./ssh-hosts.ts";
@@ -23,41 +23,46 @@ describe("the wizard with hosts over SSH", { skip: hostsSkipped }, () => {
     await mkdir(join(home, ".ssh"), { recursive: true, mode: 0o700 });
     const entries = lab.hosts.map(({ name, address }) => `Host ${name}\n  HostName ${address}\n  User root\n`);
     await writeFile(join(home, ".ssh", "config"), entries.join(""));
-    for (const { disk } of lab.hosts.slice(1)) await writeFile(namesOf(disk), "127.0.0.1 localhost\n");
+    for (const { disk } of lab.hosts.slice(1)) await writeFile(getHostsFilePath(disk), "127.0.0.1 localhost\n");
   });
   after(() => lab?.[Symbol.asyncDispose]());
 
-  const env = () => ({ HOME: home, STORM_LAB_HOME: "", STORM_LAB_CLUSTER: "", LC_ALL: "C.UTF-8", CI: "" });
-  const namesOf = (disk: string) => join(disk, "..", "etc", "hosts");
-  const stormLab = (...words: string[]): Promise<string> =>
-    outputOf(startProcess(program, words, { cwd: home, env: env() }), timeouts.cluster);
+  const buildEnv = () => ({ HOME: home, STORM_LAB_HOME: "", STORM_LAB_CLUSTER: "", LC_ALL: "C.UTF-8", CI: "" });
+  const getHostsFilePath = (disk: string) => join(disk, "..", "etc", "hosts");
+  const stormLab = (...args: string[]): Promise<string> =>
+    waitForOutput(startProcess(program, args, { cwd: home, env: buildEnv() }), timeouts.cluster);
 
   it("shows host keys, installs the user's key, adds host names, and writes a file that up accepts", async () => {
-    await using terminal = new TestTerminal([program, "init"], env(), { columns: 100, rows: 50 }, home);
-    await terminal.until(/Where does it run/);
+    await using terminal = new TestTerminal([program, "init"], buildEnv(), { columns: 100, rows: 50 }, home);
+    await terminal.waitFor(/Where does it run/);
     terminal.type(`\u001b[B${enter}`);
-    await terminal.until(/Which hosts[\s\S]*\(node1,node2,node3\)/);
+    await terminal.waitFor(/Which hosts[\s\S]*\(node1,node2,node3\)/);
     terminal.type(enter);
-    await terminal.until(/SHA256:[\s\S]*SHA256:[\s\S]*SHA256:[\s\S]*Are they the right ones/);
+    await terminal.waitFor(/SHA256:[\s\S]*SHA256:[\s\S]*SHA256:[\s\S]*Are they the right ones/);
     assert.equal(existsSync(join(home, ".ssh", "known_hosts")), false, "nothing is accepted unasked");
     terminal.type(enter);
-    await terminal.until(/None of your keys works for node1, node2, node3[\s\S]*How should storm-lab log in/);
+    await terminal.waitFor(/None of your keys works for node1, node2, node3[\s\S]*How should storm-lab log in/);
     terminal.type(enter);
-    await terminal.until(/Password of root@/);
+    await terminal.waitFor(/Password of root@/);
     terminal.type(`what?${enter}`);
-    await terminal.until(/the password was refused[\s\S]*Password of root@/);
+    await terminal.waitFor(/the password was refused[\s\S]*Password of root@/);
     terminal.type(`${hostUser.password}${enter}`);
-    await terminal.until(/On node2, node3 these lines are missing[\s\S]*node1 # storm-lab[\s\S]*add the hosts' names/);
+    await terminal.waitFor(
+      /On node2, node3 these lines are missing[\s\S]*node1 # storm-lab[\s\S]*add the hosts' names/,
+    );
     terminal.type(enter);
-    await terminal.until(/Which folder should it use there[\s\S]*\/root\/storm-lab/);
+    await terminal.waitFor(/Which folder should it use there[\s\S]*\/root\/storm-lab/);
     for (const question of ["called", "How large", "How soon", "Which ports", "What else", "This is the plan"]) {
       terminal.type(enter);
-      await terminal.until(new RegExp(question));
+      await terminal.waitFor(new RegExp(question));
     }
     terminal.type(`\u001b[B${enter}`);
     assert.equal(await terminal.exit(), 0);
     for (const { disk } of lab.hosts.slice(1))
-      assert.match(await readFile(namesOf(disk), "utf8"), /^\S+ node1 # storm-lab\n[\s\S]*^127\.0\.0\.1 localhost\n$/m);
+      assert.match(
+        await readFile(getHostsFilePath(disk), "utf8"),
+        /^\S+ node1 # storm-lab\n[\s\S]*^127\.0\.0\.1 localhost\n$/m,
+      );
     for (const file of await readdir(home, { recursive: true, withFileTypes: true }))
       if (file.isFile())
         assert.doesNotMatch(await readFile(join(file.parentPath, file.name), "latin1"), /\btuple\b/, file.name);
@@ -76,8 +81,8 @@ describe("the wizard with hosts over SSH", { skip: hostsSkipped }, () => {
     await stormLab("fault", "partition", "node3");
     await stormLab("down", "--yes");
     const ssh = join(home, ".ssh");
-    const words = ["-F", join(ssh, "config"), "-i", join(ssh, "id_ed25519"), "-o", "StrictHostKeyChecking=no"];
-    await using rules = startProcess("ssh", [...words, "node3", "/usr/sbin/iptables -S"]);
+    const args = ["-F", join(ssh, "config"), "-i", join(ssh, "id_ed25519"), "-o", "StrictHostKeyChecking=no"];
+    await using rules = startProcess("ssh", [...args, "node3", "/usr/sbin/iptables -S"]);
     await rules.assertExit(0, timeouts.cluster);
     assert.doesNotMatch(rules.stdout, /storm-lab/);
   });

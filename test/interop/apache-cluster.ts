@@ -4,16 +4,16 @@ import { delimiter, join } from "node:path";
 import { prepareApacheStorm } from "../../scripts/interop/apache-storm.ts";
 import { startOurs } from "../contract/zookeeper/ours.ts";
 import {
-  freePorts,
+  createTemporaryDirectory,
+  findFreePorts,
   type RunningProcess,
   repositoryRoot,
   startProcess,
   startStormLab,
   type TemporaryDirectory,
-  temporaryDirectory,
   timeouts,
 } from "../kit/index.ts";
-import { endingWorkers } from "./apache-workers.ts";
+import { killWorkersOnDispose } from "./apache-workers.ts";
 import { useClassArchive } from "./shared-storm.ts";
 
 const host = "127.0.0.1";
@@ -33,8 +33,8 @@ export class ApacheCluster implements AsyncDisposable {
   /** `conf` holds further lines of storm.yaml. `version` is the version of Apache Storm. Without it, all tests use the same one. */
   static async start(conf: Readonly<Record<string, unknown>> = {}, version?: string): Promise<ApacheCluster> {
     if (version === undefined) await useClassArchive();
-    const [thriftPort = 0, supervisorPort = 0, slot = 0] = await freePorts(3);
-    const cluster = new ApacheCluster(await temporaryDirectory(), thriftPort);
+    const [thriftPort = 0, supervisorPort = 0, slot = 0] = await findFreePorts(3);
+    const cluster = new ApacheCluster(await createTemporaryDirectory(), thriftPort);
     try {
       await cluster.#start(supervisorPort, slot, conf, version);
       return cluster;
@@ -53,25 +53,25 @@ export class ApacheCluster implements AsyncDisposable {
   }
 
   /** Runs a command of storm-lab, which must end with this code. The command has an executable for the workers. */
-  async run(words: readonly string[], exitCode = 0): Promise<RunningProcess> {
-    await using child = this.command(words);
+  async run(args: readonly string[], exitCode = 0): Promise<RunningProcess> {
+    await using child = this.startCommand(args);
     await child.assertExit(exitCode, timeouts.cluster);
     return child;
   }
 
-  async topologies(): Promise<readonly { readonly name: string; readonly status: string }[]> {
+  async listTopologies(): Promise<readonly { readonly name: string; readonly status: string }[]> {
     return JSON.parse((await this.run(["list", "-o", "json"])).stdout);
   }
 
   /** Starts a command that keeps running. */
-  command(words: readonly string[]): RunningProcess {
-    const place = ["--conf", `nimbus.seeds=["${host}"]`, "--conf", `nimbus.thrift.port=${this.#port}`];
+  startCommand(args: readonly string[]): RunningProcess {
+    const addressArgs = ["--conf", `nimbus.seeds=["${host}"]`, "--conf", `nimbus.thrift.port=${this.#port}`];
     const env = {
       STORM_LAB_EXECUTABLE: join(repositoryRoot, "dist", "storm-lab"),
       STORM_LAB_HOME: this.directory.join("lab"),
       NO_COLOR: "1",
     };
-    return startStormLab([...words, ...place], { cwd: this.directory.path, env });
+    return startStormLab([...args, ...addressArgs], { cwd: this.directory.path, env });
   }
 
   async #start(
@@ -105,9 +105,9 @@ export class ApacheCluster implements AsyncDisposable {
     const start = ([program = "", ...args]: readonly string[]) =>
       startProcess(program, args, { cwd: directory.path, env });
     const nimbus = this.#parts.use(start(storm.nimbus));
-    this.#parts.use(endingWorkers(home));
-    await nimbus.line(/gained leadership/, timeouts.cluster);
-    this.#parts.use(supervised(() => start(storm.supervisor)));
+    this.#parts.use(killWorkersOnDispose(home));
+    await nimbus.waitForLine(/gained leadership/, timeouts.cluster);
+    this.#parts.use(supervise(() => start(storm.supervisor)));
   }
 }
 
@@ -115,7 +115,7 @@ export class ApacheCluster implements AsyncDisposable {
  * Starts a daemon again when it ends, as Storm's manual demands. Apache's supervisor ends itself when a topology is killed while it
  * downloads the code.
  */
-function supervised(start: () => RunningProcess): AsyncDisposable {
+function supervise(start: () => RunningProcess): AsyncDisposable {
   let daemon = start();
   let isOver = false;
   const watched = (async () => {

@@ -4,31 +4,31 @@ import { join } from "node:path";
 import { eventually, timeouts } from "../kit/index.ts";
 
 /** Returns the process ids that the supervisor has recorded for its workers. */
-export async function workerPids(home: string): Promise<number[]> {
+export async function listWorkerPids(home: string): Promise<number[]> {
   const workers = join(home, "local", "workers");
   const ids = await readdir(workers).catch((): string[] => []);
   const pids = await Promise.all(ids.map((id) => readdir(join(workers, id, "pids")).catch((): string[] => [])));
   return pids.flat().map(Number);
 }
 
-async function isWorkerOf(home: string, pid: number): Promise<boolean> {
+async function belongsToHome(home: string, pid: number): Promise<boolean> {
   const command = await readFile(`/proc/${pid}/cmdline`, "utf8").catch(() => "");
   return command.includes(home);
 }
 
 /** Ends the workers with the test. Otherwise they would outlive their supervisor. */
-export function endingWorkers(home: string): AsyncDisposable {
+export function killWorkersOnDispose(home: string): AsyncDisposable {
   return {
     async [Symbol.asyncDispose]() {
-      for (const pid of await workerPids(home)) {
-        if (!(await isWorkerOf(home, pid))) continue;
+      for (const pid of await listWorkerPids(home)) {
+        if (!(await belongsToHome(home, pid))) continue;
         try {
           process.kill(pid, "SIGKILL");
         } catch {
           // A component ends by itself when its worker has ended.
         }
         await eventually(
-          async () => !(await isWorkerOf(home, pid)) || undefined,
+          async () => !(await belongsToHome(home, pid)) || undefined,
           timeouts.command,
           `the end of worker ${pid}`,
         );

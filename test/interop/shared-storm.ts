@@ -1,12 +1,12 @@
 /** Lets the Java processes of all test files share Storm's jars, and start from one archive of their classes (class data sharing). */
 import { mkdir, symlink } from "node:fs/promises";
 import { join } from "node:path";
-import { apacheStormJars, apacheStormVersion } from "../../scripts/interop/apache-storm-jars.ts";
-import { classArchiveOptions } from "../../scripts/interop/class-archive.ts";
+import { apacheStormVersion, fetchStormJars } from "../../scripts/interop/apache-storm-jars.ts";
+import { prepareClassArchive } from "../../scripts/interop/class-archive.ts";
 
-/** Each Java process that this test file starts from now on uses the archive, if its class path begins with `apacheStormJars()`. */
+/** Each Java process that this test file starts from now on uses the archive, if its class path begins with `fetchStormJars()`. */
 export async function useClassArchive(): Promise<void> {
-  const options = await classArchiveOptions(await apacheStormJars(), [join(import.meta.dirname, "warm-up.java")]);
+  const options = await prepareClassArchive(await fetchStormJars(), [join(import.meta.dirname, "warm-up.java")]);
   process.env.JAVA_TOOL_OPTIONS = [process.env.JAVA_TOOL_OPTIONS, ...options].join(" ");
 }
 
@@ -15,5 +15,5 @@ export async function shareStorm(home: string): Promise<void> {
   await useClassArchive();
   const storm = join(home, "apache", `apache-storm-${apacheStormVersion}`);
   await mkdir(storm, { recursive: true });
-  for (const folder of ["lib", "lib-worker"]) await symlink(await apacheStormJars(), join(storm, folder));
+  for (const folder of ["lib", "lib-worker"]) await symlink(await fetchStormJars(), join(storm, folder));
 }

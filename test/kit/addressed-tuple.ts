@@ -7,12 +7,12 @@ export type TupleRow = [
   ...[more: readonly number[] | null, values: readonly unknown[]],
 ];
 
-export function addressed(...row: TupleRow): AddressedTuple {
+export function createAddressedTuple(...row: TupleRow): AddressedTuple {
   const [targetTask, sourceTask, stream, rootHi, rootLo, edgeHi, edgeLo, more, values] = row;
   return { targetTask, sourceTask, stream, rootHi, rootLo, edgeHi, edgeLo, more, values };
 }
 
-export function rowOf(tuple: AddressedTuple): TupleRow {
+export function toTupleRow(tuple: AddressedTuple): TupleRow {
   const { targetTask, sourceTask, stream, rootHi, rootLo, edgeHi, edgeLo, more, values } = tuple;
   return [targetTask, sourceTask, stream, rootHi, rootLo, edgeHi, edgeLo, more, values];
 }

@@ -5,7 +5,7 @@ import type { Handlers } from "../../src/rpc/index.ts";
 import { KeyAlreadyExistsException, KeyNotFoundException, type Nimbus } from "../../src/wire/thrift/index.ts";
 
 export class ApacheBlobs {
-  readonly places = new Set<string>();
+  readonly reservedKeys = new Set<string>();
   readonly contents = new Map<string, Uint8Array>();
   readonly #uploads = new Map<string, { readonly key: string; readonly chunks: Uint8Array[] }>();
 
@@ -13,12 +13,12 @@ export class ApacheBlobs {
     beginBlobDownload: ({ key }) => {
       const found = this.contents.get(key);
       if (found !== undefined) return { version: 1, session: "down", data_size: found.length };
-      if (this.places.has(key)) throw new Error("java.io.FileNotFoundException");
+      if (this.reservedKeys.has(key)) throw new Error("java.io.FileNotFoundException");
       throw KeyNotFoundException.error({ msg: key });
     },
     beginCreateBlob: ({ key }) => {
-      if (this.places.has(key)) throw KeyAlreadyExistsException.error({ msg: key });
-      this.places.add(key);
+      if (this.reservedKeys.has(key)) throw KeyAlreadyExistsException.error({ msg: key });
+      this.reservedKeys.add(key);
       return this.#begin(key);
     },
     beginUpdateBlob: ({ key }) => this.#begin(key),

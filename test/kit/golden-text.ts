@@ -14,7 +14,7 @@ export interface Block {
   /** The line of the verb, counted from 1. */
   readonly line: number;
   readonly verb: string;
-  readonly words: readonly string[];
+  readonly args: readonly string[];
   readonly input: readonly string[];
 }
 
@@ -28,9 +28,13 @@ export type Verb<S> = (stage: S, block: Block) => Promise<string> | string;
 const divider = "----";
 
 /** Returns the whole text with the new outputs. It equals `text` if nothing has changed. */
-export async function played<S>(text: string, stage: S, verbs: Readonly<Record<string, Verb<S>>>): Promise<string> {
+export async function replayGolden<S>(
+  text: string,
+  stage: S,
+  verbs: Readonly<Record<string, Verb<S>>>,
+): Promise<string> {
   const lines: string[] = [];
-  for (const part of partsOf(text)) {
+  for (const part of parseParts(text)) {
     if (typeof part === "string") {
       lines.push(part);
       continue;
@@ -42,20 +46,20 @@ export async function played<S>(text: string, stage: S, verbs: Readonly<Record<s
       .replaceAll(/\n{2,}/g, "\n")
       .replaceAll(/[ \t]+$/gm, "")
       .trimEnd();
-    lines.push([part.verb, ...part.words].join(" "), ...part.input, divider, ...(output === "" ? [] : [output]));
+    lines.push([part.verb, ...part.args].join(" "), ...part.input, divider, ...(output === "" ? [] : [output]));
   }
   return lines.join("\n");
 }
 
 /** Returns the lines of prose, and the blocks. */
-export function partsOf(text: string): Array<string | GoldenBlock> {
+export function parseParts(text: string): Array<string | GoldenBlock> {
   const lines = text.split("\n");
   const parts: Array<string | GoldenBlock> = [];
   for (let at = 0; at < lines.length; ) {
-    const end = blockEnd(lines, at);
+    const end = findBlockEnd(lines, at);
     if (end === null) parts.push(lines[at++] as string);
     else {
-      parts.push(blockOf(lines, at, end));
+      parts.push(parseBlock(lines, at, end));
       at = end;
     }
   }
@@ -63,16 +67,16 @@ export function partsOf(text: string): Array<string | GoldenBlock> {
 }
 
 /** Prose has no divider before its paragraph ends. */
-function blockEnd(lines: readonly string[], start: number): number | null {
+function findBlockEnd(lines: readonly string[], start: number): number | null {
   if (!/^[a-z]/.test(lines[start] as string)) return null;
   const empty = lines.indexOf("", start);
   const end = empty === -1 ? lines.length : empty;
   return lines.slice(start, end).includes(divider) ? end : null;
 }
 
-function blockOf(lines: readonly string[], start: number, end: number): GoldenBlock {
+function parseBlock(lines: readonly string[], start: number, end: number): GoldenBlock {
   const middle = lines.indexOf(divider, start);
-  const [verb = "", ...words] = (lines[start] as string).split(/\s+/);
+  const [verb = "", ...args] = (lines[start] as string).split(/\s+/);
   const output = lines.slice(middle + 1, end).join("\n");
-  return { line: start + 1, verb, words, input: lines.slice(start + 1, middle), output };
+  return { line: start + 1, verb, args, input: lines.slice(start + 1, middle), output };
 }

@@ -5,7 +5,7 @@ const ownStreams = new Set(["PipeWrap", "TTYWrap", "FSReqCallback", "FSReqPromis
 const standardStreams = 3;
 
 /** Returns those resources of `process.getActiveResourcesInfo()` that belong to a test. */
-export function leaksAmong(resources: readonly string[]): string[] {
+export function findLeaks(resources: readonly string[]): string[] {
   const pipes = resources.filter((name) => name === "PipeWrap").length;
   const others = resources.filter((name) => !ownStreams.has(name));
   return pipes > standardStreams ? [...others, ...Array<string>(pipes - standardStreams).fill("PipeWrap")] : others;

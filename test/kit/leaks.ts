@@ -5,7 +5,7 @@
 
 import { AsyncResource } from "node:async_hooks";
 import { after } from "node:test";
-import { leaksAmong } from "./leaked-resources.ts";
+import { findLeaks } from "./leaked-resources.ts";
 import { timeouts } from "./timeouts.ts";
 
 /** The number of turns for handles that the last test has closed in its final turn. */
@@ -22,10 +22,10 @@ after(() => {
 });
 
 async function checkLeaks(): Promise<void> {
-  for (let turn = 0; turn < graceTurns && leaksNow().length > 0; turn++) {
+  for (let turn = 0; turn < graceTurns && findCurrentLeaks().length > 0; turn++) {
     await new Promise<void>((resolve) => setImmediate(resolve));
   }
-  const leaks = leaksNow();
+  const leaks = findCurrentLeaks();
   if (leaks.length === 0) {
     endUnlessEnded(timeouts.reaction, "something that Node does not list is left alive after the last test");
     return;
@@ -43,6 +43,6 @@ function endUnlessEnded(afterMs: number, reason: string): void {
   timer.unref();
 }
 
-function leaksNow(): string[] {
-  return leaksAmong(process.getActiveResourcesInfo());
+function findCurrentLeaks(): string[] {
+  return findLeaks(process.getActiveResourcesInfo());
 }

@@ -10,8 +10,8 @@ export class ListRecord {
 
   /** Returns an id's emits minus its acks and fails. It is 0 for all ids if nothing is forgotten or reported twice. */
   open(index: number): number {
-    const times = (list: readonly number[]) => list.filter((each) => each === index).length;
-    return times(this.emits) - times(this.acks) - times(this.fails);
+    const countOccurrences = (list: readonly number[]) => list.filter((each) => each === index).length;
+    return countOccurrences(this.emits) - countOccurrences(this.acks) - countOccurrences(this.fails);
   }
 }
 

@@ -9,9 +9,9 @@ export interface ListeningSocket {
 }
 
 /** Source: proc(5). The list is empty if there is no /proc, or if the process has ended or belongs to another user. */
-export function listeningSockets(pid: number): ListeningSocket[] {
-  const inodes = new Set(namesIn(`/proc/${pid}/fd`).map((fd) => linkOf(`/proc/${pid}/fd/${fd}`)));
-  const rows = ["/proc/net/tcp", "/proc/net/tcp6"].flatMap((file) => [...textOf(file).matchAll(listening)]);
+export function findListeningSockets(pid: number): ListeningSocket[] {
+  const inodes = new Set(listDirectory(`/proc/${pid}/fd`).map((fd) => readLinkOrEmpty(`/proc/${pid}/fd/${fd}`)));
+  const rows = ["/proc/net/tcp", "/proc/net/tcp6"].flatMap((file) => [...readTextOrEmpty(file).matchAll(listening)]);
   return rows.flatMap(([, address = "", port = "", inode]) =>
     inodes.has(`socket:[${inode}]`)
       ? [{ address, port: Number.parseInt(port, 16), isLoopback: loopback.test(address) }]
@@ -23,20 +23,20 @@ const listening = /^\s*\d+: ([0-9A-F]+):([0-9A-F]{4}) \S+ 0A +(?:\S+ +){5}(\d+)/
 /** 127.x.x.x, the same as IPv6 writes it, and ::1. */
 const loopback = /^(?:0{16}FFFF0000)?[0-9A-F]{6}7F$|^0{24}01000000$/;
 
-function namesIn(path: string): string[] {
-  return told(() => readdirSync(path), []);
+function listDirectory(path: string): string[] {
+  return tryOr(() => readdirSync(path), []);
 }
 
-function textOf(path: string): string {
-  return told(() => readFileSync(path, "latin1"), "");
+function readTextOrEmpty(path: string): string {
+  return tryOr(() => readFileSync(path, "latin1"), "");
 }
 
-function linkOf(path: string): string {
-  return told(() => readlinkSync(path), "");
+function readLinkOrEmpty(path: string): string {
+  return tryOr(() => readlinkSync(path), "");
 }
 
 /** Processes end and close files while they are being examined. */
-function told<T>(look: () => T, otherwise: T): T {
+function tryOr<T>(look: () => T, otherwise: T): T {
   try {
     return look();
   } catch {

@@ -5,7 +5,7 @@
 import { spawn, spawnSync } from "node:child_process";
 import { chmod, copyFile, mkdir } from "node:fs/promises";
 import { dirname, join, relative } from "node:path";
-import type { Ended, Host, RunOptions } from "../../provision/index.ts";
+import type { Host, RunOptions, RunResult } from "../../provision/index.ts";
 import { StormLabError } from "../../src/base/index.ts";
 
 const namespace = ["--map-root-user", "--mount"];
@@ -27,7 +27,7 @@ export class LocalHost implements Host {
   }
 
   /** Null: this machine can make such hosts. Otherwise the reason why not. */
-  static whyNot(): string | null {
+  static findSkipReason(): string | null {
     const { status } = spawnSync("unshare", [...namespace, "true"]);
     return status === 0 ? null : "no mount namespace can be made here";
   }
@@ -37,18 +37,18 @@ export class LocalHost implements Host {
   }
 
   /** Returns the host in the form that a pool of hosts opens. */
-  async reached(): Promise<Host> {
+  async open(): Promise<Host> {
     this.#requireOn();
     return this;
   }
 
-  async run(words: readonly string[], options: RunOptions = {}): Promise<Ended> {
+  async run(argv: readonly string[], options: RunOptions = {}): Promise<RunResult> {
     this.#requireOn();
     await mkdir(this.home, { recursive: true });
     await mkdir(this.#folder, { recursive: true });
     const enter = ["sh", "-c", 'mount --bind "$1" "$2" && shift 2 && exec "$@"', "sh", this.#folder, this.home];
     const { env = {}, signal, input = "", onLine } = options;
-    const child = spawn("unshare", [...namespace, ...enter, ...words], {
+    const child = spawn("unshare", [...namespace, ...enter, ...argv], {
       env: { ...process.env, ...env },
       ...(signal === undefined ? {} : { signal }),
     });
@@ -69,7 +69,7 @@ export class LocalHost implements Host {
     });
   }
 
-  shell(): Promise<never> {
+  openShell(): Promise<never> {
     return Promise.reject(new Error("tests have no person who types"));
   }
 

@@ -14,7 +14,7 @@ let block: Promise<number> | undefined;
 let given = 0;
 
 /** Returns different ports of the loopback address that nothing listens on. Other test processes do not get them. */
-export async function freePorts(count: number): Promise<number[]> {
+export async function findFreePorts(count: number): Promise<number[]> {
   block ??= claimBlock(async () => true);
   const first = await block;
   const ports: number[] = [];
@@ -26,13 +26,13 @@ export async function freePorts(count: number): Promise<number[]> {
   return ports;
 }
 
-export async function freePort(): Promise<number> {
-  const [port = 0] = await freePorts(1);
+export async function findFreePort(): Promise<number> {
+  const [port = 0] = await findFreePorts(1);
   return port;
 }
 
 /** Returns the first port of a whole free block, for `--ports` or `--port-base`. It belongs to this process until it ends. */
-export function freeBlock(): Promise<number> {
+export function findFreeBlock(): Promise<number> {
   return claimBlock(async (first) => {
     for (let port = first + 1; port < first + blockPorts; port++) if (!(await isFree(port))) return false;
     return true;
@@ -40,7 +40,7 @@ export function freeBlock(): Promise<number> {
 }
 
 /** Keeps others from the block of a running cluster's port. Otherwise they could take it while the cluster is stopped. */
-export async function keepBlockOf(port: number): Promise<Disposable> {
+export async function reserveBlock(port: number): Promise<Disposable> {
   const claim = port < firstPort ? null : await listen(port - (port % blockPorts));
   claim?.unref();
   return { [Symbol.dispose]: () => void claim?.close() };

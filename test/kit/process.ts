@@ -6,7 +6,7 @@ import { once } from "node:events";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { timeouts } from "./timeouts.ts";
-import { deadline } from "./waiting.ts";
+import { withDeadline } from "./waiting.ts";
 
 export interface ProcessOptions {
   readonly cwd?: string;
@@ -34,13 +34,13 @@ export function startProcess(program: string, args: readonly string[], options: 
 /**
  * Returns the words that start the command: this checkout's launcher with the Node of the tests, or the file that STORM_LAB_PROGRAM names.
  */
-export function stormLabWords(): [string, ...string[]] {
+export function getStormLabCommand(): [string, ...string[]] {
   const { STORM_LAB_PROGRAM: program = "" } = process.env;
   return program === "" ? [process.execPath, join(repositoryRoot, "bin", "storm-lab.mjs")] : [program];
 }
 
 export function startStormLab(args: readonly string[], options: ProcessOptions = {}): RunningProcess {
-  const [program, ...first] = stormLabWords();
+  const [program, ...first] = getStormLabCommand();
   return startProcess(program, [...first, ...args], options);
 }
 
@@ -58,7 +58,7 @@ export class RunningProcess implements AsyncDisposable {
     this.#title = [program, ...args].join(" ");
     this.#child = spawn(program, args, {
       cwd: options.cwd,
-      env: environment(options.env ?? {}),
+      env: buildEnvironment(options.env ?? {}),
       stdio: [options.input === undefined ? "ignore" : "pipe", "pipe", "pipe"],
     });
     this.#collect("stdout");
@@ -78,34 +78,35 @@ export class RunningProcess implements AsyncDisposable {
   }
 
   /** Resolves with the first matching line of either stream. It may have come already. Rejects after `silentMs` without any output. */
-  async line(pattern: RegExp, silentMs: number): Promise<RegExpExecArray> {
+  async waitForLine(pattern: RegExp, silentMs: number): Promise<RegExpExecArray> {
     const { promise, resolve, reject } = Promise.withResolvers<RegExpExecArray>();
-    const fail = (why: string) => reject(new Error(`${why} ${pattern} from ${this.#title}\n${this.#transcript()}`));
+    const fail = (why: string) =>
+      reject(new Error(`${why} ${pattern} from ${this.#title}\n${this.#formatTranscript()}`));
     const silence = setTimeout(() => fail(`nothing came for ${silentMs} ms while this was awaited:`), silentMs);
-    const look = (): void => {
+    const check = (): void => {
       silence.refresh();
       const match = this.#match(pattern);
       if (match !== null) resolve(match);
     };
-    this.#onOutput.add(look);
+    this.#onOutput.add(check);
     this.ended.then(() => fail("it ended without this line:"), reject);
-    look();
+    check();
     try {
       return await promise;
     } finally {
       clearTimeout(silence);
-      this.#onOutput.delete(look);
+      this.#onOutput.delete(check);
     }
   }
 
   /** Returns how the process has ended. The test fails if it does not end in time. */
   async exit(timeoutMs: number): Promise<Ended> {
-    return deadline(this.ended, timeoutMs, `the end of ${this.#title}\n${this.#transcript()}`);
+    return withDeadline(this.ended, timeoutMs, `the end of ${this.#title}\n${this.#formatTranscript()}`);
   }
 
   async assertExit(code: number, timeoutMs: number): Promise<void> {
     const ended = await this.exit(timeoutMs);
-    assert.deepEqual(ended, { code, signal: null }, `${this.#title}\n${this.#transcript()}`);
+    assert.deepEqual(ended, { code, signal: null }, `${this.#title}\n${this.#formatTranscript()}`);
   }
 
   /** Sends the signal only to this process, by its id. */
@@ -115,7 +116,7 @@ export class RunningProcess implements AsyncDisposable {
 
   async kill(): Promise<Ended> {
     this.#child.kill("SIGKILL");
-    return deadline(this.ended, timeouts.response, `the killed ${this.#title}`);
+    return withDeadline(this.ended, timeouts.response, `the killed ${this.#title}`);
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
@@ -141,13 +142,13 @@ export class RunningProcess implements AsyncDisposable {
     return null;
   }
 
-  #transcript(): string {
+  #formatTranscript(): string {
     return `--- stdout\n${this.#stdout}\n--- stderr\n${this.#stderr}`;
   }
 }
 
 /** The test runner's own variables are removed, because a program under test must not report to it. */
-function environment(changes: Readonly<Record<string, string | undefined>>): NodeJS.ProcessEnv {
+function buildEnvironment(changes: Readonly<Record<string, string | undefined>>): NodeJS.ProcessEnv {
   const env: NodeJS.ProcessEnv = { ...process.env, ...changes };
   delete env.NODE_TEST_CONTEXT;
   for (const [name, value] of Object.entries(changes)) if (value === undefined) delete env[name];
@@ -155,7 +156,7 @@ function environment(changes: Readonly<Record<string, string | undefined>>): Nod
 }
 
 /** Returns the output of a command that must succeed. */
-export async function outputOf(started: RunningProcess, timeoutMs: number): Promise<string> {
+export async function waitForOutput(started: RunningProcess, timeoutMs: number): Promise<string> {
   await using command = started;
   await command.assertExit(0, timeoutMs);
   return command.stdout;

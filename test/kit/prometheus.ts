@@ -33,9 +33,9 @@ export function parsePrometheus(text: string): ReadonlyMap<string, ScrapedFamily
   const seen = new Set<string>();
   for (const line of text.slice(0, -1).split("\n")) {
     if (line.startsWith("# HELP ")) {
-      const [, name = "", words = ""] = must(/^# HELP ([a-zA-Z_:][a-zA-Z0-9_:]*) (.*)$/s.exec(line), line);
+      const [, name = "", helpText = ""] = must(/^# HELP ([a-zA-Z_:][a-zA-Z0-9_:]*) (.*)$/s.exec(line), line);
       assert.ok(help === null, `${name}: HELP after HELP`);
-      help = [name, unescaped(words, "\\n", line)];
+      help = [name, unescapeText(helpText, "\\n", line)];
     } else if (line.startsWith("# ")) {
       const [, name = "", type = ""] = must(/^# TYPE (\S+) (counter|gauge|histogram|summary)$/.exec(line), line);
       assert.equal(name, help?.[0], "TYPE is that of the HELP before");
@@ -44,7 +44,7 @@ export function parsePrometheus(text: string): ReadonlyMap<string, ScrapedFamily
       families.set(name, { help: help?.[1] ?? "", type, samples: family.samples });
       help = null;
     } else {
-      const sample = sampleOf(line);
+      const sample = parseSample(line);
       assert.ok(help === null && family !== null, `${line}: after its TYPE`);
       const names = (suffixes[family.type] ?? []).map((suffix) => `${family?.name}${suffix}`);
       assert.ok(names.includes(sample.name), `${sample.name} is of ${family.name}`);
@@ -79,7 +79,7 @@ export async function scrapeMetrics(
 }
 
 /** Returns the sum of all series that have these labels, and perhaps others. */
-export function sumOf(
+export function sumSamples(
   families: ReadonlyMap<string, ScrapedFamily>,
   name: string,
   labels: Readonly<Record<string, string>> = {},
@@ -91,30 +91,30 @@ export function sumOf(
   return found.reduce((sum, { value }) => sum + value, 0);
 }
 
-function sampleOf(line: string): Sample {
+function parseSample(line: string): Sample {
   const [, name = "", inner, number = ""] = must(/^([a-zA-Z_:][a-zA-Z0-9_:]*)(?:\{(.*)\})? (\S+)$/s.exec(line), line);
   const labels: Record<string, string> = {};
   let rest = inner ?? "";
   while (rest !== "") {
-    const [whole, key = "", value = ""] = must(
+    const [matched, key = "", value = ""] = must(
       /^([a-zA-Z_][a-zA-Z0-9_]*)="((?:[^"\\]|\\.)*)"(?:,|$)/s.exec(rest),
       line,
     );
     assert.ok(!(key in labels), `${line}: ${key} twice`);
-    labels[key] = unescaped(value, '\\n"', line);
-    rest = rest.slice(whole.length);
+    labels[key] = unescapeText(value, '\\n"', line);
+    rest = rest.slice(matched.length);
   }
-  return { name, labels, value: numberOf(number, line) };
+  return { name, labels, value: parseNumber(number, line) };
 }
 
-function unescaped(text: string, allowed: string, line: string): string {
+function unescapeText(text: string, allowed: string, line: string): string {
   return text.replace(/\\(.?)/gs, (_, character: string) => {
     assert.ok(character !== "" && allowed.includes(character), `${line}: \\${character}`);
     return character === "n" ? "\n" : character;
   });
 }
 
-function numberOf(text: string, line: string): number {
+function parseNumber(text: string, line: string): number {
   if (/^[+-]Inf$/.test(text)) return text === "+Inf" ? Number.POSITIVE_INFINITY : Number.NEGATIVE_INFINITY;
   if (text === "NaN") return Number.NaN;
   assert.match(text, /^-?\d+(\.\d+)?(e[+-]\d+)?$/, line);
@@ -127,16 +127,16 @@ function checkHistogram(name: string, samples: readonly Sample[]): void {
     ({ labels: { le: _, ...others } }) => JSON.stringify(others),
   );
   for (const [labels, each] of buckets) {
-    const bounds = each.map((bucket) => numberOf(bucket.labels.le ?? "", name));
+    const bounds = each.map((bucket) => parseNumber(bucket.labels.le ?? "", name));
     const counts = each.map(({ value }) => value);
-    const ascends = (numbers: readonly number[]) =>
+    const isAscending = (numbers: readonly number[]) =>
       numbers.every((number, index) => number >= (numbers[index - 1] ?? 0));
-    assert.ok(ascends(bounds) && ascends(counts), `${name}${labels}: buckets ascend`);
+    assert.ok(isAscending(bounds) && isAscending(counts), `${name}${labels}: buckets ascend`);
     assert.equal(bounds.at(-1), Number.POSITIVE_INFINITY);
-    const of = (suffix: string) =>
+    const selectBySuffix = (suffix: string) =>
       samples.find((one) => one.name === name + suffix && JSON.stringify(one.labels) === labels)?.value;
-    assert.equal(of("_count"), counts.at(-1), `${name}${labels}: all are counted`);
-    assert.notEqual(of("_sum"), undefined);
+    assert.equal(selectBySuffix("_count"), counts.at(-1), `${name}${labels}: all are counted`);
+    assert.notEqual(selectBySuffix("_sum"), undefined);
   }
 }
 

@@ -171,7 +171,7 @@ function isList(declares: Declares): declares is readonly string[] {
 }
 
 /** Makes spout `s` and bolt `b`, connected by a shuffle grouping. */
-export function pair(
+export function buildSpoutBoltPair(
   source: Parameters<TopologyBuilder["setSpout"]>[1],
   sink: Parameters<TopologyBuilder["setBolt"]>[1],
   tasks = 1,

@@ -24,7 +24,7 @@ import {
 } from "../../src/wire/thrift/index.ts";
 
 /** The executor, its node and its port. */
-export type Placed = readonly [first: number, last: number, node: string, port: number];
+export type ExecutorPlacement = readonly [first: number, last: number, node: string, port: number];
 
 export interface TopologyFiles {
   /** The contents of `stormcode.ser` and `stormconf.ser`, which a worker reads. */
@@ -32,7 +32,7 @@ export interface TopologyFiles {
   readonly conf: Uint8Array;
 }
 
-export function topologyFiles(description: TopologyDescription, conf: Conf): TopologyFiles {
+export function buildTopologyFiles(description: TopologyDescription, conf: Conf): TopologyFiles {
   return {
     code: gzipThrift(StormTopology).encode(topologyToThrift(description, "topology.ts")),
     conf: gzipSync(JSON.stringify(conf)),
@@ -40,7 +40,11 @@ export function topologyFiles(description: TopologyDescription, conf: Conf): Top
 }
 
 /** `hosts` gives the nodes' host names by supervisor id. */
-function assignmentOf(hosts: ReadonlyMap<string, string>, placed: readonly Placed[], atSecs = 0): Assignment {
+function buildAssignment(
+  hosts: ReadonlyMap<string, string>,
+  placed: readonly ExecutorPlacement[],
+  atSecs = 0,
+): Assignment {
   return {
     master_code_dir: "",
     node_host: hosts,
@@ -77,21 +81,21 @@ export class ScriptedNimbus {
   async start(): Promise<void> {
     this.process = this.world.start({ host: this.host, name: "nimbus" });
     const { runtime } = this.process;
-    const options = { servers: this.#servers, root: "/storm", sessionTimeoutMs: 4000, patienceMs: 10_000 };
+    const options = { servers: this.#servers, root: "/storm", sessionTimeoutMs: 4000, connectionTimeoutMs: 10_000 };
     this.state = openClusterState(runtime, options);
     this.#writes = null;
     this.state.joinLeaderLatch({
       id: `${this.host}:6627:0`,
       onGained: (leadership: Leadership) => {
-        this.#writes = this.state.leaderWrites(leadership);
+        this.#writes = this.state.createLeaderWrites(leadership);
       },
     });
     await this.world.until(() => this.#writes !== null, { what: "nimbus leads" });
-    await this.do(this.state.makeBaseNodes());
-    await this.do(this.#serve(runtime));
+    await this.finish(this.state.makeBaseNodes());
+    await this.finish(this.#serve(runtime));
   }
 
-  do<T>(promise: Promise<T>): Promise<T> {
+  finish<T>(promise: Promise<T>): Promise<T> {
     return this.world.finish(promise, { what: "nimbus is done" });
   }
 
@@ -113,25 +117,25 @@ export class ScriptedNimbus {
       await this.writes.setupTopology(id);
       await this.writes.createStorm(id, { name: id, status, num_workers: 1 });
     };
-    return this.do(create());
+    return this.finish(create());
   }
 
   async setStatus(id: string, status: TopologyStatus): Promise<void> {
     const change = async () => {
-      const found = await this.state.versionedStorm(id);
+      const found = await this.state.getVersionedStormBase(id);
       if (found !== null) await this.writes.replaceStorm(id, { ...found.value, status }, found.version);
     };
-    await this.do(change());
+    await this.finish(change());
   }
 
-  async assign(id: string, placed: readonly Placed[]): Promise<void> {
+  async assign(id: string, placed: readonly ExecutorPlacement[]): Promise<void> {
     const atSecs = Math.floor(this.process.runtime.clock.nowMs() / 1000);
-    await this.do(Promise.resolve(this.writes.setAssignment(id, assignmentOf(this.#hosts, placed, atSecs))));
+    await this.finish(Promise.resolve(this.writes.setAssignment(id, buildAssignment(this.#hosts, placed, atSecs))));
   }
 
   /** Removes the topology like a kill after its delay. */
   async remove(id: string): Promise<void> {
-    await this.do(this.writes.removeStorm(id));
+    await this.finish(this.writes.removeStorm(id));
   }
 
   async #serve(runtime: Runtime): Promise<void> {

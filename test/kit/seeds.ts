@@ -9,7 +9,7 @@ export interface SeedChoice {
 }
 
 /** Returns the seeds one by one. The caller stops at the first one that fails, and prints it. */
-export function* seeds(choice: SeedChoice): Generator<number> {
+export function* generateSeeds(choice: SeedChoice): Generator<number> {
   const only = process.env.STORM_LAB_SEED;
   if (only !== undefined) {
     yield Number(only);

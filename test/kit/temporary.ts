@@ -10,7 +10,7 @@ export interface TemporaryDirectory extends AsyncDisposable {
 }
 
 /** Use it as `await using dir = await temporaryDirectory()`. The folder is removed with its contents when the test ends. */
-export async function temporaryDirectory(): Promise<TemporaryDirectory> {
+export async function createTemporaryDirectory(): Promise<TemporaryDirectory> {
   const path = await mkdtemp(join(tmpdir(), "storm-lab-test-"));
   return {
     path,

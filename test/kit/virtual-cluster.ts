@@ -44,7 +44,7 @@ export class VirtualCluster {
     return this.world.finish(promise, { what, deadlineMs });
   }
 
-  until(condition: () => boolean, what: string, deadlineMs = 60_000): Promise<void> {
+  runUntil(condition: () => boolean, what: string, deadlineMs = 60_000): Promise<void> {
     return this.world.until(condition, { what, deadlineMs });
   }
 }

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 
 /** Returns the value of `promise`. Rejects after `timeoutMs`, and names what it has waited for. */
-export async function deadline<T>(promise: Promise<T>, timeoutMs: number, what: string): Promise<T> {
+export async function withDeadline<T>(promise: Promise<T>, timeoutMs: number, what: string): Promise<T> {
   let timer: NodeJS.Timeout | undefined;
   const late = new Promise<never>((_, reject) => {
     timer = setTimeout(() => reject(new Error(`waited ${timeoutMs} ms for ${what}`)), timeoutMs);
@@ -40,7 +40,7 @@ export async function eventually<T>(
 
 export interface Counted<A extends unknown[], R> {
   (...args: A): R;
-  /** Resolves at the expected call; use it with `deadline`. */
+  /** Resolves at the expected call; use it with `withDeadline`. */
   readonly reached: Promise<void>;
   /** Throws unless it was called exactly the expected number of times. */
   verify(): void;
@@ -50,13 +50,13 @@ export interface Counted<A extends unknown[], R> {
 export function mustCall<A extends unknown[], R>(call: (...args: A) => R, times = 1): Counted<A, R> {
   const { promise, resolve } = Promise.withResolvers<void>();
   let calls = 0;
-  const counted = (...args: A): R => {
+  const wrapper = (...args: A): R => {
     calls += 1;
     assert.ok(calls <= times, `called ${calls} times, expected ${times}`);
     if (calls === times) resolve();
     return call(...args);
   };
-  return Object.assign(counted, {
+  return Object.assign(wrapper, {
     reached: promise,
     verify: () => assert.equal(calls, times, `called ${calls} times, expected ${times}`),
   });

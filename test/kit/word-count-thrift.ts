@@ -4,7 +4,7 @@ import type { TopologyDescription } from "../../src/topology/index.ts";
 import type { StormTopology } from "../../src/wire/thrift/index.ts";
 
 /** A spout of sentences, a bolt that splits them, and one that counts words. */
-export function wordCountThrift(hints: { readonly split?: number; readonly count?: number } = {}): StormTopology {
+export function buildWordCountThrift(hints: { readonly split?: number; readonly count?: number } = {}): StormTopology {
   const stream = (...fields: string[]) => ({ default: { fields, direct: false } });
   const description: TopologyDescription = {
     warnings: [],

@@ -59,7 +59,7 @@ export function countWords(text: Uint8Array): WordCount {
     wordStart = at + 1;
     if (byte === lineFeed && !(atEnd && (at === 0 || text[at - 1] === lineFeed))) lines++;
   }
-  return { lines, words, counts: decoded(byBytes) };
+  return { lines, words, counts: decodeWords(byBytes) };
 }
 
 /** `path` may end in .br or .gz. */
@@ -71,13 +71,13 @@ export function countWordsOfFile(path: string | URL): WordCount {
 }
 
 /** SHA-256 over the rows `word TAB count LF` in the order of their bytes. */
-export function digestOf(counts: ReadonlyMap<string, number>): string {
+export function computeDigest(counts: ReadonlyMap<string, number>): string {
   const rows = [...counts].map(([word, count]) => Buffer.from(`${word}\t${count}\n`)).sort(Buffer.compare);
   return createHash("sha256").update(Buffer.concat(rows)).digest("hex");
 }
 
 /** Different byte sequences may become the same text when invalid UTF-8 is replaced by U+FFFD. */
-function decoded(byBytes: ReadonlyMap<string, number>): Map<string, number> {
+function decodeWords(byBytes: ReadonlyMap<string, number>): Map<string, number> {
   const decoder = new TextDecoder("utf-8", { ignoreBOM: true });
   const counts = new Map<string, number>();
   for (const [key, count] of byBytes) {

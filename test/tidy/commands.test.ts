@@ -2,11 +2,17 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import ts from "typescript";
-import { type CommandSpec, commandTable, errorCodesIn, parseCommandLine, type Terminal } from "../../src/cli/index.ts";
+import {
+  type CommandSpec,
+  commandTable,
+  getErrorExplanations,
+  parseCommandLine,
+  type Terminal,
+} from "../../src/cli/index.ts";
 import { languages } from "../../src/language/index.ts";
 import { codeFiles } from "./repository.ts";
 
-interface Placed {
+interface CommandEntry {
   readonly path: string;
   readonly spec: CommandSpec;
 }
@@ -20,7 +26,7 @@ const silent: Terminal = {
   columns: 100,
   rows: 40,
 };
-const commands = commandTable.flatMap((spec) => placed(spec, ""));
+const commands = commandTable.flatMap((spec) => flattenCommands(spec, ""));
 
 describe("the command table", () => {
   it("has a one-line summary of each command, argument and option, in each language", () => {
@@ -55,30 +61,30 @@ describe("the command table", () => {
     // The next test reads the texts of error codes, which are sentences.
     const lines = codeFiles
       .filter(({ path, text }) => /^(src|provision|labs)\/(?!.*error-codes)/.test(path) && text.includes("hint:"))
-      .flatMap(({ path, tree }) => hintsIn(tree).flatMap((hint) => commandsIn(hint, inHint, path)));
-    assert.deepEqual(await refusedOf(lines), []);
+      .flatMap(({ path, tree }) => findHints(tree).flatMap((hint) => findCommands(hint, inHint, path)));
+    assert.deepEqual(await findRejected(lines), []);
     assert.ok(lines.length > 100);
   });
 
   it("accepts each command in the hint of an error code or of a doctor's finding, in each language", async () => {
     const lines = languages
-      .flatMap((language) => Object.entries(errorCodesIn(language)))
-      .flatMap(([code, { hint }]) => commandsIn(hint, inSentence, code));
-    assert.deepEqual(await refusedOf(lines), []);
+      .flatMap((language) => Object.entries(getErrorExplanations(language)))
+      .flatMap(([code, { hint }]) => findCommands(hint, inSentence, code));
+    assert.deepEqual(await findRejected(lines), []);
     // A command with any number of arguments would take the rest of its sentence for them.
     assert.deepEqual(
-      lines.filter(({ words }) => words.some((word) => /^(a|and|it|of|on|or|the|to|with)$/.test(word))),
+      lines.filter(({ args }) => args.some((word) => /^(a|and|it|of|on|or|the|to|with)$/.test(word))),
       [],
     );
     assert.ok(lines.length > 100);
   });
 
   for (const { path, spec } of commands) {
-    for (const [words, meaning] of spec.examples ?? []) {
-      it(`accepts the example storm-lab ${words}`, async () => {
-        assert.ok(words === path || words.startsWith(`${path} `), `an example of ${path} begins with it`);
-        for (const language of languages) assert.ok(isOneLine(meaning[language]), `${language}: ${words}`);
-        const found = await parseCommandLine(words.match(/"[^"]*"|\S+/g) ?? [], commandTable, "0", silent, {});
+    for (const [commandLine, meaning] of spec.examples ?? []) {
+      it(`accepts the example storm-lab ${commandLine}`, async () => {
+        assert.ok(commandLine === path || commandLine.startsWith(`${path} `), `an example of ${path} begins with it`);
+        for (const language of languages) assert.ok(isOneLine(meaning[language]), `${language}: ${commandLine}`);
+        const found = await parseCommandLine(commandLine.match(/"[^"]*"|\S+/g) ?? [], commandTable, "0", silent, {});
         assert.equal(found?.spec, spec);
         if (spec.takesLine === true) return;
         const passedOn = (spec.options ?? []).filter((option) => option.passedOn === true).map(({ flags }) => flags);
@@ -101,30 +107,30 @@ const inSentence = /storm-lab ((?:(?! {3}|[;,)`，；：、。（）\p{Script=Ha
 interface Hinted {
   /** The file or the error code. */
   readonly where: string;
-  readonly words: readonly string[];
+  readonly args: readonly string[];
 }
 
-function commandsIn(hint: string, pattern: RegExp, where: string): Hinted[] {
+function findCommands(hint: string, pattern: RegExp, where: string): Hinted[] {
   return [...hint.matchAll(pattern)]
-    .map(([, line = ""]) => ({ where, words: line.trim().split(" ") }))
-    .filter(({ words }) => commandTable.some(({ name }) => name === words[0]));
+    .map(([, line = ""]) => ({ where, args: line.trim().split(" ") }))
+    .filter(({ args }) => commandTable.some(({ name }) => name === args[0]));
 }
 
-async function refusedOf(lines: readonly Hinted[]): Promise<string[]> {
+async function findRejected(lines: readonly Hinted[]): Promise<string[]> {
   const refused: string[] = [];
-  for (const { where, words } of lines) {
-    await parseCommandLine(words, commandTable, "0", silent, {}).catch((error: Error) =>
-      refused.push(`${where}: storm-lab ${words.join(" ")}: ${error.message}`),
+  for (const { where, args } of lines) {
+    await parseCommandLine(args, commandTable, "0", silent, {}).catch((error: Error) =>
+      refused.push(`${where}: storm-lab ${args.join(" ")}: ${error.message}`),
     );
   }
   return refused;
 }
 
 /** Returns each text of each `hint`. An `x` stands for every value in it. */
-function hintsIn(node: ts.Node): string[] {
+function findHints(node: ts.Node): string[] {
   if (!ts.isPropertyAssignment(node) || node.name.getText() !== "hint") {
     const found: string[] = [];
-    ts.forEachChild(node, (child) => void found.push(...hintsIn(child)));
+    ts.forEachChild(node, (child) => void found.push(...findHints(child)));
     return found;
   }
   const texts: string[] = [];
@@ -142,7 +148,7 @@ function isOneLine(text: string): boolean {
   return text.trim() !== "" && !text.includes("\n");
 }
 
-function placed(spec: CommandSpec, above: string): Placed[] {
+function flattenCommands(spec: CommandSpec, above: string): CommandEntry[] {
   const path = `${above}${spec.name}`;
-  return [{ path, spec }, ...(spec.subcommands ?? []).flatMap((sub) => placed(sub, `${path} `))];
+  return [{ path, spec }, ...(spec.subcommands ?? []).flatMap((sub) => flattenCommands(sub, `${path} `))];
 }

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import ts from "typescript";
-import { codeFiles, type SourceFile, sourceFile } from "./repository.ts";
+import { codeFiles, parseSourceFile, type SourceFile } from "./repository.ts";
 import { lateStart, walk } from "./rule.ts";
 
 /** Lower this number when comments were improved. Never raise it. */
@@ -10,27 +10,27 @@ const lateSentencesMax = 0;
 
 describe("comments", () => {
   it("begin with their subject: say who does what, not Of …, By …, As …, Its …", () => {
-    const found = codeFiles.flatMap((file) => lateSentencesIn(file).map((sentence) => `${file.path}: ${sentence}`));
+    const found = codeFiles.flatMap((file) => findLateSentences(file).map((sentence) => `${file.path}: ${sentence}`));
     assert.ok(found.length <= lateSentencesMax, `${found.length} of ${lateSentencesMax}:\n${found.join("\n")}`);
   });
 
   it("are distinguished from strings by the check, which reads each of their sentences", () => {
-    const seen = (text: string) => lateSentencesIn(sourceFile("src/base/a.ts", text)).length;
-    assert.equal(seen("/**\n * Of a file. It\n * is there. As it was.\n */\nconst a = 1; // Its size"), 3);
-    assert.equal(seen("const a = '/* Of a */ As b'; const c = `// By c`; // It is of use as it is."), 0);
+    const countViolations = (text: string) => findLateSentences(parseSourceFile("src/base/a.ts", text)).length;
+    assert.equal(countViolations("/**\n * Of a file. It\n * is there. As it was.\n */\nconst a = 1; // Its size"), 3);
+    assert.equal(countViolations("const a = '/* Of a */ As b'; const c = `// By c`; // It is of use as it is."), 0);
   });
 });
 
-function lateSentencesIn(file: SourceFile): string[] {
+function findLateSentences(file: SourceFile): string[] {
   // Most files have no such word at all, and need not be parsed.
   if (file.text.search(lateStart) < 0) return [];
-  return commentsOf(file).flatMap((comment) =>
+  return listComments(file).flatMap((comment) =>
     [...comment.matchAll(lateStart)].map(({ index }) => comment.slice(index, index + 60).replaceAll(/\s+/g, " ")),
   );
 }
 
 /** Returns the comments. Strings are removed first, since they may contain text that looks like a comment. */
-function commentsOf({ text, tree }: SourceFile): string[] {
+function listComments({ text, tree }: SourceFile): string[] {
   let code = "";
   let from = 0;
   walk(tree, (node) => {

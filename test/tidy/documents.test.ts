@@ -4,36 +4,36 @@ import { existsSync, readdirSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { describe, it } from "node:test";
 import ts from "typescript";
-import { commandsPage } from "../../scripts/commands-page.ts";
-import { dashboardPage } from "../../scripts/dashboard-page.ts";
-import { enginesPage } from "../../scripts/engines-page.ts";
-import { errorsPage } from "../../scripts/errors-page.ts";
-import { absentFrom, type Lockfile } from "../../scripts/lockfile-gaps.ts";
-import { stormYamlPage } from "../../scripts/storm-yaml-page.ts";
-import { allErrorCodes, commandTable, errorCodesIn, globalOptionSpecs } from "../../src/cli/index.ts";
+import { renderCommandsPage } from "../../scripts/commands-page.ts";
+import { renderDashboardPage } from "../../scripts/dashboard-page.ts";
+import { renderEnginesPage } from "../../scripts/engines-page.ts";
+import { renderErrorsPage } from "../../scripts/errors-page.ts";
+import { findAbsent, type Lockfile } from "../../scripts/lockfile-gaps.ts";
+import { renderStormYamlPage } from "../../scripts/storm-yaml-page.ts";
+import { allErrorCodes, commandTable, getErrorExplanations, globalOptionSpecs } from "../../src/cli/index.ts";
 import { features } from "../../src/code/index.ts";
 import { knownKeys } from "../../src/conf/index.ts";
 import { assertEvery, repositoryRoot } from "../kit/index.ts";
 import { codeFiles, read, textFiles } from "./repository.ts";
-import { rooms } from "./rooms.ts";
+import { modules } from "./rooms.ts";
 import { walk } from "./rule.ts";
 
 describe("the module table", () => {
   it("matches docs/architecture.md", () => {
     const rows = [...read("docs/architecture.md").matchAll(/^\| `([^`]+)` \| [^|]+ \| ([^|]+) \| ([^|]+) \|$/gm)];
-    const written = rows.map(([, path, mayImport = "", doors = ""]) => ({
+    const written = rows.map(([, path, mayImport = "", entryPoints = ""]) => ({
       path,
       mayImport: mayImport === "–" ? [] : mayImport.split(", "),
-      doors: [...doors.matchAll(/`([^`]+)`/g)].map(([, door]) => door),
+      entryPoints: [...entryPoints.matchAll(/`([^`]+)`/g)].map(([, entryPoint]) => entryPoint),
     }));
-    assert.deepEqual(written, rooms);
+    assert.deepEqual(written, modules);
   });
 
   it("lists exactly the folders of src", () => {
     const folders = readdirSync(join(repositoryRoot, "src")).map((name) => `src/${name}`);
     assert.deepEqual(
       folders.sort(),
-      rooms
+      modules
         .map(({ path }) => path)
         .filter((path) => path.startsWith("src/"))
         .sort(),
@@ -41,8 +41,10 @@ describe("the module table", () => {
   });
 
   it("names only entry points that exist", () => {
-    const missing = rooms
-      .flatMap(({ path, doors }) => (path.endsWith(".ts") ? [path] : doors.map((door) => `${path}/${door}`)))
+    const missing = modules
+      .flatMap(({ path, entryPoints }) =>
+        path.endsWith(".ts") ? [path] : entryPoints.map((entryPoint) => `${path}/${entryPoint}`),
+      )
       .filter((path) => !existsSync(join(repositoryRoot, path)));
     assert.deepEqual(missing, []);
   });
@@ -53,7 +55,7 @@ describe("error codes and generated documents", () => {
   const launched = codeFiles.filter(
     ({ path }) => /^(src|provision|labs|bin|scripts)\//.test(path) && !registers.has(path),
   );
-  const thrown = new Set(launched.flatMap((file) => codesIn(file.tree)));
+  const thrown = new Set(launched.flatMap((file) => findErrorCodes(file.tree)));
 
   it("register every code that is thrown", () => {
     assert.deepEqual([...thrown].filter((code) => allErrorCodes[code] === undefined).sort(), []);
@@ -67,7 +69,7 @@ describe("error codes and generated documents", () => {
   });
 
   it("register each code in only one module", () => {
-    const registered = codeFiles.filter(({ path }) => registers.has(path)).flatMap((file) => codesIn(file.tree));
+    const registered = codeFiles.filter(({ path }) => registers.has(path)).flatMap((file) => findErrorCodes(file.tree));
     assert.deepEqual(
       registered.filter((code, index) => registered.indexOf(code) !== index),
       [],
@@ -75,25 +77,25 @@ describe("error codes and generated documents", () => {
   });
 
   it("match the known keys in docs/storm-yaml.md (npm run docs)", () => {
-    assert.equal(read("docs/storm-yaml.md"), stormYamlPage(knownKeys));
+    assert.equal(read("docs/storm-yaml.md"), renderStormYamlPage(knownKeys));
   });
 
   it("match the command table in docs/commands.md and commands.zh.md (npm run docs)", () => {
-    assert.equal(read("docs/commands.md"), commandsPage(commandTable, globalOptionSpecs, "en"));
-    assert.equal(read("docs/commands.zh.md"), commandsPage(commandTable, globalOptionSpecs, "zh"));
+    assert.equal(read("docs/commands.md"), renderCommandsPage(commandTable, globalOptionSpecs, "en"));
+    assert.equal(read("docs/commands.zh.md"), renderCommandsPage(commandTable, globalOptionSpecs, "zh"));
   });
 
   it("match the dashboard in docs/dashboard.md (npm run docs)", () => {
-    assert.equal(read("docs/dashboard.md"), dashboardPage());
+    assert.equal(read("docs/dashboard.md"), renderDashboardPage());
   });
 
   it("match the feature table in docs/engines.md (npm run docs)", () => {
-    assert.equal(read("docs/engines.md"), enginesPage(features));
+    assert.equal(read("docs/engines.md"), renderEnginesPage(features));
   });
 
   it("match the sources in docs/errors.md and errors.zh.md (npm run docs)", () => {
-    assert.equal(read("docs/errors.md"), errorsPage(errorCodesIn("en"), "en"));
-    assert.equal(read("docs/errors.zh.md"), errorsPage(errorCodesIn("zh"), "zh"));
+    assert.equal(read("docs/errors.md"), renderErrorsPage(getErrorExplanations("en"), "en"));
+    assert.equal(read("docs/errors.zh.md"), renderErrorsPage(getErrorExplanations("zh"), "zh"));
   });
 });
 
@@ -199,16 +201,16 @@ describe("package.json and its lockfile", () => {
 
   it("list the packages of every platform (npm run lockfile)", () => {
     const lockfile = JSON.parse(read("package-lock.json")) as Lockfile;
-    assert.deepEqual(absentFrom(lockfile), []);
+    assert.deepEqual(findAbsent(lockfile), []);
     const { "": own, ...others } = lockfile.packages;
     const one = Object.keys(others).find((key) => key.includes("darwin"));
     const { [one ?? ""]: removed, ...fewer } = lockfile.packages;
     assert.ok(own !== undefined && removed !== undefined);
-    assert.equal(absentFrom({ packages: fewer }).length, 1, "an absent package would be seen");
+    assert.equal(findAbsent({ packages: fewer }).length, 1, "an absent package would be seen");
   });
 });
 
-function codesIn(tree: ts.SourceFile): string[] {
+function findErrorCodes(tree: ts.SourceFile): string[] {
   const found: string[] = [];
   walk(tree, (node) => {
     if (ts.isStringLiteralLike(node) && /^SL(-[A-Z0-9]+)+$/.test(node.text)) found.push(node.text);

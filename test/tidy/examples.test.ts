@@ -55,7 +55,7 @@ it("has a doc comment on every published class, function, type, member and optio
 });
 
 it("shows a compiled example with everything that the packages export", () => {
-  const all = entries.flatMap((entry) => exportsOf(program, entry));
+  const all = entries.flatMap((entry) => listExports(program, entry));
   const values = all.filter(({ isValue }) => isValue);
   assert.ok(values.length > 40);
   const bare = all.filter(({ summary, example, isValue }) => summary === "" || (isValue && example === ""));
@@ -66,11 +66,11 @@ it("shows a compiled example with everything that the packages export", () => {
   const files = published.flatMap(({ name, entryPoint, examples }) =>
     examples.map((example, index): [string, string] => [
       join(entryPoint, "..", `example-${name}-${index}.ts`),
-      `${importsFor(example, entryPoint, all)}${example}\nexport {};\n`,
+      `${buildImports(example, entryPoint, all)}${example}\nexport {};\n`,
     ]),
   );
   assert.ok(files.length > values.length);
-  assert.deepEqual(mistakesIn(new Map(files), program), []);
+  assert.deepEqual(findCompileErrors(new Map(files), program), []);
 });
 
 it("shows short hovers with plain field names in a word count", () => {
@@ -97,7 +97,7 @@ it("shows short hovers with plain field names in a word count", () => {
   }
 });
 
-function exportsOf(program: ts.Program, entry: string): Exported[] {
+function listExports(program: ts.Program, entry: string): Exported[] {
   const checker = program.getTypeChecker();
   const module = checker.getSymbolAtLocation(program.getSourceFile(entry) as ts.SourceFile) as ts.Symbol;
   return checker.getExportsOfModule(module).map((alias) => {
@@ -113,18 +113,18 @@ function exportsOf(program: ts.Program, entry: string): Exported[] {
 }
 
 /** Imports each exported name that the example uses and does not declare. */
-function importsFor(example: string, entry: string, all: readonly Exported[]): string {
+function buildImports(example: string, entry: string, all: readonly Exported[]): string {
   const own = new Set([...example.matchAll(/class (\w+)/g)].map(([, name]) => name));
   const used = new Set(example.match(/\b[A-Za-z]\w*/g));
   const inOrder = all.toSorted((one, other) => Number(other.entry === entry) - Number(one.entry === entry));
   const first = inOrder.filter(({ name }, index) => inOrder.findIndex((each) => each.name === name) === index);
   const wanted = first.filter(({ name }) => used.has(name) && !own.has(name));
-  const words = ({ name, isValue }: Exported) => (isValue ? name : `type ${name}`);
-  return wanted.map((each) => `import { ${words(each)} } from ${JSON.stringify(each.entry)};\n`).join("");
+  const formatSpecifier = ({ name, isValue }: Exported) => (isValue ? name : `type ${name}`);
+  return wanted.map((each) => `import { ${formatSpecifier(each)} } from ${JSON.stringify(each.entry)};\n`).join("");
 }
 
 /** Compiles texts that are in no file. */
-function mistakesIn(files: ReadonlyMap<string, string>, before: ts.Program): string[] {
+function findCompileErrors(files: ReadonlyMap<string, string>, before: ts.Program): string[] {
   const host = ts.createCompilerHost(options);
   const { getSourceFile, fileExists, readFile } = host;
   host.fileExists = (path) => files.has(path) || fileExists(path);

@@ -2,9 +2,9 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { carriedPackages } from "../../scripts/bundled-packages.ts";
-import { circlesAmong, folderCircles, loadedWith, packagesOf, unusedAmong } from "./graph.ts";
-import { codeFiles, read, sourceFile } from "./repository.ts";
-import { roomOf } from "./rooms.ts";
+import { findFolderCycles, findImportCycles, findUnusedExports, listLoadedFiles, mapPackageUsers } from "./graph.ts";
+import { codeFiles, parseSourceFile, read } from "./repository.ts";
+import { findModule } from "./rooms.ts";
 
 /** Files that are started by their path, and the published packages. */
 const free = [
@@ -23,7 +23,7 @@ const free = [
   "src/trident/index.ts",
   "src/transport/zeromq/library.ts",
   "src/zookeeper/client/package-library.ts",
-  ...codeFiles.map(({ path }) => path).filter((path) => roomOf(path)?.path === "labs"),
+  ...codeFiles.map(({ path }) => path).filter((path) => findModule(path)?.path === "labs"),
 ];
 
 /** Pure parts of a file that tests try alone. This list may only become shorter. */
@@ -31,18 +31,18 @@ const triedAlone = [
   "src/base/runtime/real/carried-files.ts: filesOf",
   "src/schedule/blacklist.ts: emptyBlacklist",
   "src/schedule/blacklist.ts: nextBlacklist",
-  "src/stateful/state-place.ts: stateAddress",
+  "src/stateful/state-place.ts: getStateAddress",
   "src/supervisor/slot-state.ts: equivalent",
   "src/ui/events/event-stream.ts: streamStart",
-  "src/ui/events/event-stream.ts: eventText",
-  "src/ui/sessions.ts: sessionsOf",
+  "src/ui/events/event-stream.ts: formatEvent",
+  "src/ui/sessions.ts: parseSessions",
   "src/ui/sessions.ts: ephemeralsOf",
-  "src/ui/tuple-trees.ts: treesOf",
+  "src/ui/tuple-trees.ts: buildTrees",
   "src/zookeeper/server/disk/purge.ts: purge",
   "src/zookeeper/server/requests/node-reaper.ts: reapable",
-  "provision/apache/get-artifacts.ts: filesIn",
-  "provision/bundle/import.ts: checkedFiles",
-  "provision/hosts/containers/node-image.ts: librariesIn",
+  "provision/apache/get-artifacts.ts: parseArtifactList",
+  "provision/bundle/import.ts: readVerifiedFiles",
+  "provision/hosts/containers/node-image.ts: parseLddOutput",
   "provision/operations/log-reader.ts: entriesOf",
   "labs/class/answers.ts: studentsMax",
 ];
@@ -55,11 +55,11 @@ const packageFile = JSON.parse(read("package.json")) as {
 
 describe("the files of the repository", () => {
   it("have no import cycles", () => {
-    assert.deepEqual(circlesAmong(codeFiles), []);
+    assert.deepEqual(findImportCycles(codeFiles), []);
   });
 
   it("have no import cycles between the folders of provision", () => {
-    assert.deepEqual(folderCircles(codeFiles, "provision"), []);
+    assert.deepEqual(findFolderCycles(codeFiles, "provision"), []);
   });
 
   it("have no unused exports", () => {
@@ -68,11 +68,11 @@ describe("the files of the repository", () => {
       .filter(({ path }) => path.startsWith("test/"))
       .filter(({ path }) => codeFiles.some(({ text }) => text.includes(`"${path.slice(path.lastIndexOf("/") + 1)}"`)))
       .map(({ path }) => path);
-    assert.deepEqual(unusedAmong(codeFiles, [...free, ...startedByTests]), triedAlone);
+    assert.deepEqual(findUnusedExports(codeFiles, [...free, ...startedByTests]), triedAlone);
   });
 
   it("load only the modules cli, base and language before the command is parsed", () => {
-    const loaded = loadedWith(codeFiles, "src/cli/main.ts");
+    const loaded = listLoadedFiles(codeFiles, "src/cli/main.ts");
     assert.deepEqual(
       loaded.filter((path) => !/^src\/(cli|base|language)\//.test(path) && path !== "package.json"),
       [],
@@ -81,15 +81,15 @@ describe("the files of the repository", () => {
 
   it("import each package in one adapter only, and exactly the declared dependencies", () => {
     const isOfPage = (path: string) => path.startsWith("src/page/");
-    const isCarried = (name: string) => carriedPackages.includes(name);
+    const isBundled = (name: string) => carriedPackages.includes(name);
     const program = codeFiles.filter(({ path }) => /^(src|provision)\//.test(path));
-    const importers = packagesOf(program.filter(({ path }) => !isOfPage(path)));
+    const importers = mapPackageUsers(program.filter(({ path }) => !isOfPage(path)));
     // The page's packages are bundled into one script, so the program does not need them where it runs.
-    const ofPage = packagesOf(program.filter(({ path }) => isOfPage(path)));
+    const ofPage = mapPackageUsers(program.filter(({ path }) => isOfPage(path)));
     // Each file that declares schemas imports zod. The next test limits where it is loaded.
     const crowded = [...importers, ...ofPage].filter(([name, files]) => name !== "zod" && files.length > 1);
     assert.deepEqual(crowded, []);
-    const installed = [...importers.keys()].filter((name) => !isCarried(name));
+    const installed = [...importers.keys()].filter((name) => !isBundled(name));
     assert.deepEqual(installed.sort(), Object.keys(packageFile.dependencies).sort());
     for (const name of [...ofPage.keys(), ...carriedPackages])
       assert.ok(Object.hasOwn(packageFile.devDependencies, name), name);
@@ -97,19 +97,19 @@ describe("the files of the repository", () => {
 
   it("load zod only for cluster.yaml and in the ui daemon, never in a worker or in the page", () => {
     const program = codeFiles.filter(({ path }) => /^(src|provision)\//.test(path));
-    const importers = packagesOf(program).get("zod") ?? [];
+    const importers = mapPackageUsers(program).get("zod") ?? [];
     assert.deepEqual(
       importers.filter((path) => !/^src\/(client\/ui-api|ui\/rest)\//.test(path)),
       ["provision/cluster/cluster-schema.ts"],
     );
     for (const entry of ["src/index.ts", "src/client/index.ts", "src/worker/cluster/index.ts", "src/page/main.ts"]) {
-      const loaded = loadedWith(codeFiles, entry).filter((path) => importers.includes(path));
+      const loaded = listLoadedFiles(codeFiles, entry).filter((path) => importers.includes(path));
       assert.deepEqual(loaded, [], entry);
     }
   });
 
   it("import no package but storm-lab in the labs", () => {
-    const importers = packagesOf(codeFiles.filter(({ path }) => path.startsWith("labs/")));
+    const importers = mapPackageUsers(codeFiles.filter(({ path }) => path.startsWith("labs/")));
     assert.deepEqual([...importers.keys()], ["storm-lab"]);
   });
 
@@ -123,20 +123,20 @@ describe("the files of the repository", () => {
 });
 
 describe("the import graph checks", () => {
-  const file = sourceFile;
+  const file = parseSourceFile;
 
   it("find a cycle, also through a re-export, but not through type imports or lazy imports", () => {
     const a = file("src/base/a.ts", 'import { b } from "./b.ts";');
     assert.deepEqual(
-      circlesAmong([
+      findImportCycles([
         a,
         file("src/base/b.ts", 'export { c } from "./c.ts";'),
         file("src/base/c.ts", 'import "./a.ts";'),
       ]),
       [["src/base/a.ts", "src/base/b.ts", "src/base/c.ts", "src/base/a.ts"]],
     );
-    assert.deepEqual(circlesAmong([a, file("src/base/b.ts", 'import type { A } from "./a.ts";')]), []);
-    assert.deepEqual(circlesAmong([a, file("src/base/b.ts", 'await import("./a.ts");')]), []);
+    assert.deepEqual(findImportCycles([a, file("src/base/b.ts", 'import type { A } from "./a.ts";')]), []);
+    assert.deepEqual(findImportCycles([a, file("src/base/b.ts", 'await import("./a.ts");')]), []);
   });
 
   it("find a cycle of folders, also through type imports", () => {
@@ -144,7 +144,7 @@ describe("the import graph checks", () => {
       file("provision/a/one.ts", 'import { two } from "../b/two.ts";'),
       file("provision/b/two.ts", 'import type { Three } from "../a/three.ts";'),
     ];
-    assert.deepEqual(folderCircles(files, "provision"), [["provision/a", "provision/b", "provision/a"]]);
+    assert.deepEqual(findFolderCycles(files, "provision"), [["provision/a", "provision/b", "provision/a"]]);
   });
 
   it("list the files that are loaded eagerly, without lazy imports and type imports", () => {
@@ -153,7 +153,7 @@ describe("the import graph checks", () => {
       file("src/cli/a.ts", 'export { b } from "./b.ts"; import type { T } from "./t.ts";'),
       file("src/cli/b.ts", "export const b = 1;"),
     ];
-    assert.deepEqual(loadedWith(files, "src/cli/main.ts"), ["src/cli/main.ts", "src/cli/a.ts", "src/cli/b.ts"]);
+    assert.deepEqual(listLoadedFiles(files, "src/cli/main.ts"), ["src/cli/main.ts", "src/cli/a.ts", "src/cli/b.ts"]);
   });
 
   it("find unused exports and unused files", () => {
@@ -165,13 +165,13 @@ describe("the import graph checks", () => {
       file("src/base/b.ts", 'import { used, whole } from "./a.ts"; console.log(used);'),
       file("src/base/index.ts", "export const forOthers = 1;"),
     ];
-    assert.deepEqual(unusedAmong(files, []), [
+    assert.deepEqual(findUnusedExports(files, []), [
       "src/base/a.ts: Unused",
       "src/base/a.ts: lost",
       "src/base/b.ts: nothing imports it",
       "src/base/index.ts: nothing imports it",
     ]);
-    assert.deepEqual(unusedAmong(files.slice(1), ["src/base/b.ts", "index.ts"]), []);
+    assert.deepEqual(findUnusedExports(files.slice(1), ["src/base/b.ts", "index.ts"]), []);
   });
 
   it("find an export that only its module's own tests use, also through the entry point", () => {
@@ -182,7 +182,7 @@ describe("the import graph checks", () => {
       file("test/unit/base/a.test.ts", 'import { b } from "../../../src/base/index.ts";'),
       file("test/e2e/a.test.ts", 'import { c } from "../../src/base/index.ts";'),
     ];
-    assert.deepEqual(unusedAmong(files, ["main.ts", ".test.ts"]), ["src/base/a.ts: b", "src/base/index.ts: b"]);
+    assert.deepEqual(findUnusedExports(files, ["main.ts", ".test.ts"]), ["src/base/a.ts: b", "src/base/index.ts: b"]);
   });
 
   it("find a package that two files import, also by a deep path", () => {
@@ -191,7 +191,7 @@ describe("the import graph checks", () => {
       file("src/base/b.ts", 'const y = await import("zeromq/lib"); import z from "@scope/name/deep";'),
     ];
     assert.deepEqual(
-      [...packagesOf(files)],
+      [...mapPackageUsers(files)],
       [
         ["zeromq", ["src/base/a.ts", "src/base/b.ts"]],
         ["@scope/name", ["src/base/b.ts"]],

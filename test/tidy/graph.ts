@@ -1,28 +1,28 @@
 /** Finds import cycles, exports that nobody uses, and packages that several files import. */
 import ts from "typescript";
 import type { SourceFile } from "./repository.ts";
-import { isDoor, looksInside, roomOf } from "./rooms.ts";
-import { type Import, importsOf, walk } from "./rule.ts";
+import { canImportInternals, findModule, isEntryPoint } from "./rooms.ts";
+import { type Import, listImports, walk } from "./rule.ts";
 
 /** Returns cycles of files that need each other to load, each as the list of its files. Imports of types do not count. */
-export function circlesAmong(files: readonly SourceFile[]): string[][] {
-  return circlesIn(new Map(files.map((file) => [file.path, loadedBy(file)])));
+export function findImportCycles(files: readonly SourceFile[]): string[][] {
+  return findCycles(new Map(files.map((file) => [file.path, listEagerImports(file)])));
 }
 
 /** Returns cycles of a room's folders whose files import each other, even if only types. */
-export function folderCircles(files: readonly SourceFile[], room: string): string[][] {
-  const folderOf = (path: string) => new RegExp(`^${room}/[^/]+(?=/)`).exec(path)?.[0];
+export function findFolderCycles(files: readonly SourceFile[], modulePath: string): string[][] {
+  const findFolder = (path: string) => new RegExp(`^${modulePath}/[^/]+(?=/)`).exec(path)?.[0];
   const edges = new Map<string, string[]>();
   for (const file of files) {
-    const from = folderOf(file.path);
+    const from = findFolder(file.path);
     if (from === undefined) continue;
-    const to = importsOf(file).flatMap(({ target = "" }) => folderOf(target) ?? []);
+    const to = listImports(file).flatMap(({ target = "" }) => findFolder(target) ?? []);
     edges.set(from, [...(edges.get(from) ?? []), ...to.filter((folder) => folder !== from)]);
   }
-  return circlesIn(edges);
+  return findCycles(edges);
 }
 
-function circlesIn(edges: ReadonlyMap<string, readonly string[]>): string[][] {
+function findCycles(edges: ReadonlyMap<string, readonly string[]>): string[][] {
   const circles: string[][] = [];
   const done = new Set<string>();
   const visit = (path: string, way: readonly string[]): void => {
@@ -40,8 +40,8 @@ function circlesIn(edges: ReadonlyMap<string, readonly string[]>): string[][] {
 }
 
 /** Returns every file that is loaded with this one, and the file itself. Lazy imports and imports of types do not count. */
-export function loadedWith(files: readonly SourceFile[], path: string): string[] {
-  const edges = new Map(files.map((file) => [file.path, loadedBy(file)]));
+export function listLoadedFiles(files: readonly SourceFile[], path: string): string[] {
+  const edges = new Map(files.map((file) => [file.path, listEagerImports(file)]));
   const found = new Set([path]);
   for (const each of found) for (const next of edges.get(each) ?? []) found.add(next);
   return [...found];
@@ -51,13 +51,13 @@ export function loadedWith(files: readonly SourceFile[], path: string): string[]
  * Returns unused exports as `path: name`, and files that nothing imports or starts. What a test imports is not used by that, except what it
  * takes through the door of another room, or from the tests' own folders. The files in `free` are for everybody, or started by their path.
  */
-export function unusedAmong(files: readonly SourceFile[], free: readonly string[]): string[] {
-  const edges = new Map(files.map((file) => [file.path, importsOf(file)]));
-  const exported = new Map(files.map((file) => [file.path, exportedNames(file)]));
-  const allOf = (path: string): string[] => [
+export function findUnusedExports(files: readonly SourceFile[], free: readonly string[]): string[] {
+  const edges = new Map(files.map((file) => [file.path, listImports(file)]));
+  const exported = new Map(files.map((file) => [file.path, listExportedNames(file)]));
+  const listAllExports = (path: string): string[] => [
     ...(exported.get(path) ?? []),
     ...(edges.get(path) ?? []).flatMap(({ passedOn, names, target }) =>
-      passedOn === true && names === undefined && target !== undefined ? allOf(target) : [],
+      passedOn === true && names === undefined && target !== undefined ? listAllExports(target) : [],
     ),
   ];
   const used = new Map<string, Set<string>>();
@@ -72,10 +72,10 @@ export function unusedAmong(files: readonly SourceFile[], free: readonly string[
     }
   };
   for (const [path, imports] of edges) {
-    if (isFree(path, free)) for (const name of allOf(path)) use(path, name);
+    if (isFree(path, free)) for (const name of listAllExports(path)) use(path, name);
     for (const { target, names, passedOn } of imports) {
       if (target === undefined || passedOn === true || isOnlyTested(path, target)) continue;
-      for (const name of ["", ...(names ?? allOf(target))]) use(target, name);
+      for (const name of ["", ...(names ?? listAllExports(target))]) use(target, name);
     }
   }
   return files.flatMap((file) => {
@@ -89,18 +89,18 @@ export function unusedAmong(files: readonly SourceFile[], free: readonly string[
 }
 
 /** Returns the files that import each package. */
-export function packagesOf(files: readonly SourceFile[]): Map<string, string[]> {
+export function mapPackageUsers(files: readonly SourceFile[]): Map<string, string[]> {
   const importers = new Map<string, string[]>();
   for (const file of files) {
-    for (const name of new Set(importsOf(file).flatMap(packageName))) {
+    for (const name of new Set(listImports(file).flatMap(getPackageName))) {
       importers.set(name, [...(importers.get(name) ?? []), file.path]);
     }
   }
   return importers;
 }
 
-function loadedBy(file: SourceFile): string[] {
-  return importsOf(file).flatMap(({ target, typeOnly, lazy }) =>
+function listEagerImports(file: SourceFile): string[] {
+  return listImports(file).flatMap(({ target, typeOnly, lazy }) =>
     target === undefined || typeOnly || lazy ? [] : [target],
   );
 }
@@ -110,11 +110,15 @@ function isFree(path: string, free: readonly string[]): boolean {
 }
 
 function isOnlyTested(user: string, target: string): boolean {
-  const room = roomOf(target);
-  return room !== undefined && user.startsWith("test/") && (!isDoor(room, target) || looksInside(user, room));
+  const module = findModule(target);
+  return (
+    module !== undefined &&
+    user.startsWith("test/") &&
+    (!isEntryPoint(module, target) || canImportInternals(user, module))
+  );
 }
 
-function exportedNames(file: SourceFile): string[] {
+function listExportedNames(file: SourceFile): string[] {
   return file.tree.statements.flatMap((statement) => {
     if (ts.isExportDeclaration(statement)) {
       const clause = statement.exportClause;
@@ -145,7 +149,7 @@ function isPartOfSignature(file: SourceFile, name: string): boolean {
   return uses > 1;
 }
 
-function packageName({ specifier }: Import): string[] {
+function getPackageName({ specifier }: Import): string[] {
   if (specifier.startsWith(".") || specifier.startsWith("node:")) return [];
   const parts = specifier.split("/");
   return [specifier.startsWith("@") ? parts.slice(0, 2).join("/") : (parts[0] ?? specifier)];

@@ -17,7 +17,7 @@ const textFolders = [...codeFolders, "docs", ".ci"];
 const textExtensions = [".ts", ".mjs", ".js", ".md", ".json", ".txt", ".sh", ".cfg", ".yaml"];
 
 /** Makes a file for the rules. `text` need not be on disk. */
-export function sourceFile(path: string, text: string): SourceFile {
+export function parseSourceFile(path: string, text: string): SourceFile {
   let tree: ts.SourceFile | undefined;
   return {
     path,
@@ -30,31 +30,33 @@ export function sourceFile(path: string, text: string): SourceFile {
 }
 
 /** All TypeScript and JavaScript files. */
-export const codeFiles: readonly SourceFile[] = filesBelow(codeFolders).filter(({ path }) => /\.(ts|mjs)$/.test(path));
+export const codeFiles: readonly SourceFile[] = readSourceFiles(codeFolders).filter(({ path }) =>
+  /\.(ts|mjs)$/.test(path),
+);
 
 /** All files that people read, also the code. */
 export const textFiles: readonly SourceFile[] = [
-  ...filesBelow(textFolders),
+  ...readSourceFiles(textFolders),
   ...readdirSync(repositoryRoot, { withFileTypes: true })
     .filter((entry) => entry.isFile() && (isText(entry.name) || entry.name === "LICENSE"))
-    .map(({ name }) => sourceFile(name, read(name))),
+    .map(({ name }) => parseSourceFile(name, read(name))),
 ];
 
 export function read(path: string): string {
   return readFileSync(join(repositoryRoot, path), "utf8");
 }
 
-function filesBelow(folders: readonly string[]): SourceFile[] {
+function readSourceFiles(folders: readonly string[]): SourceFile[] {
   return folders
     .filter((folder) => existsSync(join(repositoryRoot, folder)))
-    .flatMap((folder) => namesBelow(folder))
-    .map((path) => sourceFile(path, read(path)));
+    .flatMap((folder) => listFileNames(folder))
+    .map((path) => parseSourceFile(path, read(path)));
 }
 
-function namesBelow(folder: string): string[] {
+function listFileNames(folder: string): string[] {
   return readdirSync(join(repositoryRoot, folder), { withFileTypes: true }).flatMap((entry) => {
     const path = posix.join(folder, entry.name);
-    if (entry.isDirectory()) return namesBelow(path);
+    if (entry.isDirectory()) return listFileNames(path);
     return isText(entry.name) || path === ".ci/run" ? [path] : [];
   });
 }

@@ -3,24 +3,24 @@
  * two.
  */
 
-export interface Room {
+export interface Module {
   /** A folder, or a file if the room has only one. */
   readonly path: string;
   /** The rooms that it may import, by the last part of their path. */
   readonly mayImport: readonly string[];
   /** The files that other rooms may import. */
-  readonly doors: readonly string[];
+  readonly entryPoints: readonly string[];
 }
 
-export const rooms: readonly Room[] = [
-  { path: "src/language", mayImport: [], doors: ["index.ts"] },
-  { path: "src/base", mayImport: ["language"], doors: ["index.ts", "runtime/real/machine.ts"] },
-  { path: "src/topology", mayImport: ["base"], doors: ["index.ts", "topology-id.ts"] },
-  { path: "src/conf", mayImport: ["base", "topology"], doors: ["index.ts"] },
+export const modules: readonly Module[] = [
+  { path: "src/language", mayImport: [], entryPoints: ["index.ts"] },
+  { path: "src/base", mayImport: ["language"], entryPoints: ["index.ts", "runtime/real/machine.ts"] },
+  { path: "src/topology", mayImport: ["base"], entryPoints: ["index.ts", "topology-id.ts"] },
+  { path: "src/conf", mayImport: ["base", "topology"], entryPoints: ["index.ts"] },
   {
     path: "src/wire",
     mayImport: ["base"],
-    doors: [
+    entryPoints: [
       "http/index.ts",
       "multilang/index.ts",
       "thrift/index.ts",
@@ -29,52 +29,52 @@ export const rooms: readonly Room[] = [
       "zookeeper/quorum/index.ts",
     ],
   },
-  { path: "src/rpc", mayImport: ["base", "wire"], doors: ["index.ts"] },
-  { path: "src/zookeeper", mayImport: ["base", "wire", "metrics", "http"], doors: ["index.ts"] },
-  { path: "src/state", mayImport: ["base", "topology", "wire", "zookeeper"], doors: ["index.ts"] },
-  { path: "src/schedule", mayImport: ["base", "topology"], doors: ["index.ts"] },
+  { path: "src/rpc", mayImport: ["base", "wire"], entryPoints: ["index.ts"] },
+  { path: "src/zookeeper", mayImport: ["base", "wire", "metrics", "http"], entryPoints: ["index.ts"] },
+  { path: "src/state", mayImport: ["base", "topology", "wire", "zookeeper"], entryPoints: ["index.ts"] },
+  { path: "src/schedule", mayImport: ["base", "topology"], entryPoints: ["index.ts"] },
   {
     path: "src/client",
     mayImport: ["base", "topology", "conf", "wire", "rpc"],
-    doors: ["index.ts", "ui-api/index.ts", "ui-picture.ts"],
+    entryPoints: ["index.ts", "ui-api/index.ts", "ui-picture.ts"],
   },
   {
     path: "src/multilang",
     mayImport: ["base", "topology", "wire", "executor"],
-    doors: ["index.ts", "child/index.ts"],
+    entryPoints: ["index.ts", "child/index.ts"],
   },
   {
     path: "src/flux",
     mayImport: ["base", "language", "topology", "conf", "multilang", "stateful"],
-    doors: ["index.ts"],
+    entryPoints: ["index.ts"],
   },
   {
     path: "src/code",
     mayImport: ["base", "language", "topology", "wire", "multilang", "flux"],
-    doors: ["index.ts"],
+    entryPoints: ["index.ts"],
   },
   {
     path: "src/nimbus",
     mayImport: ["base", "topology", "conf", "wire", "rpc", "state", "code", "schedule", "metrics", "http"],
-    doors: ["index.ts"],
+    entryPoints: ["index.ts"],
   },
-  { path: "src/metrics", mayImport: ["base"], doors: ["index.ts"] },
-  { path: "src/http", mayImport: ["base", "wire"], doors: ["index.ts"] },
-  { path: "src/coordination", mayImport: ["base", "topology"], doors: ["index.ts"] },
-  { path: "src/connectors", mayImport: ["base", "topology"], doors: ["index.ts"] },
-  { path: "src/stateful", mayImport: ["base", "topology", "coordination"], doors: ["index.ts"] },
+  { path: "src/metrics", mayImport: ["base"], entryPoints: ["index.ts"] },
+  { path: "src/http", mayImport: ["base", "wire"], entryPoints: ["index.ts"] },
+  { path: "src/coordination", mayImport: ["base", "topology"], entryPoints: ["index.ts"] },
+  { path: "src/connectors", mayImport: ["base", "topology"], entryPoints: ["index.ts"] },
+  { path: "src/stateful", mayImport: ["base", "topology", "coordination"], entryPoints: ["index.ts"] },
   {
     path: "src/trident",
     mayImport: ["base", "topology", "coordination", "drpc", "stateful", "connectors"],
-    doors: ["index.ts"],
+    entryPoints: ["index.ts"],
   },
   {
     path: "src/drpc",
     mayImport: ["base", "topology", "conf", "wire", "rpc", "metrics", "http", "coordination"],
-    doors: ["index.ts", "topology/index.ts"],
+    entryPoints: ["index.ts", "topology/index.ts"],
   },
-  { path: "src/transport", mayImport: ["base", "wire"], doors: ["index.ts"] },
-  { path: "src/executor", mayImport: ["base", "topology"], doors: ["index.ts"] },
+  { path: "src/transport", mayImport: ["base", "wire"], entryPoints: ["index.ts"] },
+  { path: "src/executor", mayImport: ["base", "topology"], entryPoints: ["index.ts"] },
   {
     path: "src/worker",
     mayImport: [
@@ -91,12 +91,12 @@ export const rooms: readonly Room[] = [
       "metrics",
       "http",
     ],
-    doors: ["index.ts", "cluster/index.ts"],
+    entryPoints: ["index.ts", "cluster/index.ts"],
   },
   {
     path: "src/local",
     mayImport: ["base", "topology", "code", "executor", "transport", "worker"],
-    doors: ["index.ts"],
+    entryPoints: ["index.ts"],
   },
   {
     path: "src/index.ts",
@@ -113,12 +113,12 @@ export const rooms: readonly Room[] = [
       "stateful",
       "connectors",
     ],
-    doors: ["index.ts"],
+    entryPoints: ["index.ts"],
   },
   {
     path: "src/submit",
     mayImport: ["base", "language", "topology", "conf", "wire", "client", "code", "provision"],
-    doors: ["index.ts", "apache.ts"],
+    entryPoints: ["index.ts", "apache.ts"],
   },
   {
     path: "src/java",
@@ -137,12 +137,12 @@ export const rooms: readonly Room[] = [
       "submit",
       "provision",
     ],
-    doors: ["index.ts", "local/index.ts", "worker/index.ts", "daemon/index.ts", "java-exception.ts"],
+    entryPoints: ["index.ts", "local/index.ts", "worker/index.ts", "daemon/index.ts", "java-exception.ts"],
   },
   {
     path: "src/supervisor",
     mayImport: ["base", "conf", "wire", "state", "rpc", "client", "metrics", "http", "java"],
-    doors: ["index.ts"],
+    entryPoints: ["index.ts"],
   },
   {
     path: "src/simulate",
@@ -161,21 +161,21 @@ export const rooms: readonly Room[] = [
       "worker",
       "supervisor",
     ],
-    doors: ["index.ts", "playground/messages.ts"],
+    entryPoints: ["index.ts", "playground/messages.ts"],
   },
-  { path: "src/logviewer", mayImport: ["base", "http"], doors: ["index.ts"] },
+  { path: "src/logviewer", mayImport: ["base", "http"], entryPoints: ["index.ts"] },
   {
     path: "src/ui",
     mayImport: ["base", "conf", "wire", "http", "logviewer", "metrics", "zookeeper", "state", "client", "connectors"],
-    doors: ["index.ts"],
+    entryPoints: ["index.ts"],
   },
-  { path: "src/page", mayImport: ["client", "language", "simulate"], doors: [] },
+  { path: "src/page", mayImport: ["client", "language", "simulate"], entryPoints: [] },
   {
     path: "src/tui",
     mayImport: ["base", "conf", "language", "client", "provision", "engine", "class"],
-    doors: ["wizard/index.ts", "dashboard/index.ts", "class/index.ts"],
+    entryPoints: ["wizard/index.ts", "dashboard/index.ts", "class/index.ts"],
   },
-  { path: "src/plot", mayImport: ["base", "language", "client", "tui"], doors: ["index.ts"] },
+  { path: "src/plot", mayImport: ["base", "language", "client", "tui"], entryPoints: ["index.ts"] },
   {
     path: "provision/migrate",
     mayImport: [
@@ -193,13 +193,13 @@ export const rooms: readonly Room[] = [
       "provision",
       "doctor",
     ],
-    doors: ["index.ts"],
+    entryPoints: ["index.ts"],
   },
-  { path: "provision/bundle", mayImport: ["base", "language", "provision"], doors: ["index.ts"] },
+  { path: "provision/bundle", mayImport: ["base", "language", "provision"], entryPoints: ["index.ts"] },
   {
     path: "provision",
     mayImport: ["base", "language", "conf", "wire", "zookeeper", "rpc", "state"],
-    doors: ["index.ts"],
+    entryPoints: ["index.ts"],
   },
   {
     path: "src/doctor",
@@ -216,7 +216,7 @@ export const rooms: readonly Room[] = [
       "provision",
       "java",
     ],
-    doors: ["index.ts", "preflight.ts"],
+    entryPoints: ["index.ts", "preflight.ts"],
   },
   {
     path: "src/cli",
@@ -260,42 +260,44 @@ export const rooms: readonly Room[] = [
       "checker",
       "labs",
     ],
-    doors: ["index.ts"],
+    entryPoints: ["index.ts"],
   },
   {
     path: "labs/engine",
     mayImport: ["base", "language", "conf", "client", "provision"],
-    doors: ["index.ts", "new-project.ts"],
+    entryPoints: ["index.ts", "new-project.ts"],
   },
-  { path: "labs/class", mayImport: ["base", "language", "engine"], doors: ["index.ts"] },
-  { path: "labs/checker", mayImport: ["base", "language", "engine"], doors: ["index.ts"] },
+  { path: "labs/class", mayImport: ["base", "language", "engine"], entryPoints: ["index.ts"] },
+  { path: "labs/checker", mayImport: ["base", "language", "engine"], entryPoints: ["index.ts"] },
   {
     path: "labs",
     mayImport: ["index.ts", "trident", "conf", "client", "schedule", "simulate", "zookeeper", "engine", "checker"],
-    doors: ["lab-table.ts", "part-table.ts"],
+    entryPoints: ["lab-table.ts", "part-table.ts"],
   },
 ];
 
 /** Folders that are not rooms. They may import every room. */
 export const outbuildings = ["bench", "scripts", "test"] as const;
 
-export function roomOf(path: string): Room | undefined {
-  return rooms.find((room) => path === room.path || path.startsWith(`${room.path}/`));
+export function findModule(path: string): Module | undefined {
+  return modules.find((module) => path === module.path || path.startsWith(`${module.path}/`));
 }
 
 /** Returns the name that `mayImport` uses. */
-export function nameOf(room: Room): string {
-  return room.path.slice(room.path.lastIndexOf("/") + 1);
+export function getModuleName(module: Module): string {
+  return module.path.slice(module.path.lastIndexOf("/") + 1);
 }
 
 /** Besides its doors, each room shows its error codes. They are texts alone, so that `src/cli` can read all of them and load no room. */
-export function isDoor(room: Room, path: string): boolean {
-  const isShown = path === room.path || path.endsWith("/error-codes.ts");
-  return isShown || room.doors.some((door) => path === `${room.path}/${door}`);
+export function isEntryPoint(module: Module, path: string): boolean {
+  const isShown = path === module.path || path.endsWith("/error-codes.ts");
+  return isShown || module.entryPoints.some((entryPoint) => path === `${module.path}/${entryPoint}`);
 }
 
 /** Tests of one room, and benchmarks of single functions, may import its inner files. Tests of the whole program may not. */
-export function looksInside(path: string, room: Room): boolean {
+export function canImportInternals(path: string, module: Module): boolean {
   if (path.startsWith("bench/micro/")) return true;
-  return ["unit", "contract", "sim", "scenarios"].some((kind) => path.startsWith(`test/${kind}/${nameOf(room)}/`));
+  return ["unit", "contract", "sim", "scenarios"].some((kind) =>
+    path.startsWith(`test/${kind}/${getModuleName(module)}/`),
+  );
 }

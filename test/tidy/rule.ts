@@ -36,22 +36,24 @@ export interface Import {
 }
 
 /** Returns static imports, re-exports, and dynamic imports with a literal name. */
-export function importsOf(file: SourceFile): Import[] {
+export function listImports(file: SourceFile): Import[] {
   const found: Import[] = [];
   walk(file.tree, (node) => {
     if (ts.isImportDeclaration(node) || ts.isExportDeclaration(node)) {
       if (node.moduleSpecifier === undefined || !ts.isStringLiteral(node.moduleSpecifier)) return;
-      found.push(staticImport(file, node, node.moduleSpecifier.text));
+      found.push(parseStaticImport(file, node, node.moduleSpecifier.text));
     } else if (ts.isCallExpression(node) && node.expression.kind === ts.SyntaxKind.ImportKeyword) {
       const [specifier] = node.arguments;
       if (specifier !== undefined && ts.isStringLiteral(specifier)) {
-        found.push(importOf(file, node, specifier.text, { typeOnly: false, lazy: true, names: namesTaken(node) }));
+        found.push(
+          createImport(file, node, specifier.text, { typeOnly: false, lazy: true, names: findImportedNames(node) }),
+        );
       }
     } else if (ts.isImportTypeNode(node) && ts.isLiteralTypeNode(node.argument)) {
       const { literal } = node.argument;
       if (!ts.isStringLiteral(literal)) return;
       const names = node.qualifier === undefined ? undefined : [node.qualifier.getText(file.tree)];
-      found.push(importOf(file, node, literal.text, { typeOnly: true, lazy: false, names }));
+      found.push(createImport(file, node, literal.text, { typeOnly: true, lazy: false, names }));
     }
   });
   return found;
@@ -62,14 +64,14 @@ export function walk(node: ts.Node, visit: (node: ts.Node) => void): void {
   node.forEachChild((child) => walk(child, visit));
 }
 
-export function lineOf(file: SourceFile, node: ts.Node): number {
+export function getLineNumber(file: SourceFile, node: ts.Node): number {
   return file.tree.getLineAndCharacterOfPosition(node.getStart(file.tree)).line + 1;
 }
 
 type Shape = Pick<Import, "typeOnly" | "lazy" | "names" | "passedOn">;
 
 /** Returns `a` for `const { a } = await import(…)` and for `(await import(…)).a`. */
-function namesTaken(call: ts.CallExpression): string[] | undefined {
+function findImportedNames(call: ts.CallExpression): string[] | undefined {
   if (!ts.isAwaitExpression(call.parent)) return undefined;
   const taker = call.parent.parent;
   if (ts.isVariableDeclaration(taker) && ts.isObjectBindingPattern(taker.name)) {
@@ -79,14 +81,18 @@ function namesTaken(call: ts.CallExpression): string[] | undefined {
   return isAccess ? [(taker.parent as ts.PropertyAccessExpression).name.text] : undefined;
 }
 
-function staticImport(file: SourceFile, node: ts.ImportDeclaration | ts.ExportDeclaration, specifier: string): Import {
+function parseStaticImport(
+  file: SourceFile,
+  node: ts.ImportDeclaration | ts.ExportDeclaration,
+  specifier: string,
+): Import {
   if (ts.isExportDeclaration(node)) {
     const clause = node.exportClause;
     const names =
       clause !== undefined && ts.isNamedExports(clause)
         ? clause.elements.map((element) => (element.propertyName ?? element.name).text)
         : undefined;
-    return importOf(file, node, specifier, { typeOnly: node.isTypeOnly, lazy: false, names, passedOn: true });
+    return createImport(file, node, specifier, { typeOnly: node.isTypeOnly, lazy: false, names, passedOn: true });
   }
   const clause = node.importClause;
   const bindings = clause?.namedBindings;
@@ -94,12 +100,12 @@ function staticImport(file: SourceFile, node: ts.ImportDeclaration | ts.ExportDe
   if (bindings !== undefined && ts.isNamedImports(bindings)) {
     names.push(...bindings.elements.map((element) => (element.propertyName ?? element.name).text));
   }
-  const whole = bindings !== undefined && ts.isNamespaceImport(bindings);
+  const isNamespace = bindings !== undefined && ts.isNamespaceImport(bindings);
   const typeOnly = clause?.phaseModifier === ts.SyntaxKind.TypeKeyword;
-  return importOf(file, node, specifier, { typeOnly, lazy: false, names: whole ? undefined : names });
+  return createImport(file, node, specifier, { typeOnly, lazy: false, names: isNamespace ? undefined : names });
 }
 
-function importOf(file: SourceFile, node: ts.Node, specifier: string, shape: Shape): Import {
+function createImport(file: SourceFile, node: ts.Node, specifier: string, shape: Shape): Import {
   const target = specifier.startsWith(".") ? posix.join(posix.dirname(file.path), specifier) : undefined;
-  return { specifier, target, line: lineOf(file, node), ...shape };
+  return { specifier, target, line: getLineNumber(file, node), ...shape };
 }

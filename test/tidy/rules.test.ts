@@ -1,20 +1,20 @@
 /** Checks every rule in every file. It also checks that each rule finds what it forbids. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { codeFiles, type SourceFile, sourceFile, textFiles } from "./repository.ts";
+import { codeFiles, parseSourceFile, type SourceFile, textFiles } from "./repository.ts";
 import type { Rule } from "./rule.ts";
 import { commandLineRules } from "./rules/command-line.ts";
-import { doorRules } from "./rules/doors.ts";
+import { entryPointRules } from "./rules/doors.ts";
 import { languageRules } from "./rules/language.ts";
 import { nameRules } from "./rules/names.ts";
 import { outsideWorldRules } from "./rules/outside-world.ts";
 import { siteRules } from "./rules/site.ts";
 import { sizeRules } from "./rules/size.ts";
 import { testRules } from "./rules/tests.ts";
-import { wordRules } from "./rules/words.ts";
+import { bannedTextRules } from "./rules/words.ts";
 
 const codeRules = [
-  ...doorRules,
+  ...entryPointRules,
   ...commandLineRules,
   ...sizeRules,
   ...outsideWorldRules,
@@ -25,24 +25,24 @@ const codeRules = [
 ];
 
 describe("every code file", () => {
-  holds(codeRules, codeFiles);
+  checkRules(codeRules, codeFiles);
 });
 
 describe("every text file", () => {
-  holds(wordRules, textFiles);
+  checkRules(bannedTextRules, textFiles);
 });
 
 describe("the rule that every file", () => {
-  for (const { name, check, bad, good } of [...codeRules, ...wordRules]) {
+  for (const { name, check, bad, good } of [...codeRules, ...bannedTextRules]) {
     it(`${name}, flags its bad examples and passes its good ones`, () => {
       assert.ok(bad.length > 0 && good.length > 0);
-      for (const [path, text] of bad) assert.notDeepEqual(check(sourceFile(path, text)), [], `${path}: ${text}`);
-      for (const [path, text] of good) assert.deepEqual(check(sourceFile(path, text)), [], `${path}: ${text}`);
+      for (const [path, text] of bad) assert.notDeepEqual(check(parseSourceFile(path, text)), [], `${path}: ${text}`);
+      for (const [path, text] of good) assert.deepEqual(check(parseSourceFile(path, text)), [], `${path}: ${text}`);
     });
   }
 });
 
-function holds(rules: readonly Rule[], files: readonly SourceFile[]): void {
+function checkRules(rules: readonly Rule[], files: readonly SourceFile[]): void {
   it("is collected for the checks: more than 20 are found", () =>
     assert.ok(files.length > 20, `${files.length} files`));
   for (const { name, check } of rules) {

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import ts from "typescript";
-import { codeFiles, type SourceFile, sourceFile, textFiles } from "./repository.ts";
+import { codeFiles, parseSourceFile, type SourceFile, textFiles } from "./repository.ts";
 import { lateStart, walk } from "./rule.ts";
 
 /** Lower this number when texts were improved. Never raise it. */
@@ -22,27 +22,30 @@ const pages =
 describe("texts for users", () => {
   it("begin with their subject, not with Of …, By …, As …, Its …, and are plain", () => {
     const files = [...codeFiles, ...textFiles.filter(({ path }) => pages.test(path))];
-    const found = files.flatMap((file) => unclearIn(file).map((text) => `${file.path}: ${text}`));
+    const found = files.flatMap((file) => findUnclearTexts(file).map((text) => `${file.path}: ${text}`));
     assert.ok(found.length <= unclearMax, `${found.length} of ${unclearMax}:\n${found.join("\n")}`);
   });
 
   it("are distinguished from code, comments and headings by the check", () => {
-    const seen = (path: string, text: string) => unclearIn(sourceFile(path, text)).length;
-    assert.equal(seen("src/a.ts", "const a = { en: 'of a jar', b: `It is. Its \\n is acted.` }; // Of b"), 3);
-    assert.equal(seen("docs/a.md", "## By hand\n\nAs it was.\n\n```\nOf code\n```\n\n    Of code\n"), 1);
-    assert.equal(seen("test/a.ts", "const a = 'Of a';"), 0);
+    const countViolations = (path: string, text: string) => findUnclearTexts(parseSourceFile(path, text)).length;
+    assert.equal(
+      countViolations("src/a.ts", "const a = { en: 'of a jar', b: `It is. Its \\n is acted.` }; // Of b"),
+      3,
+    );
+    assert.equal(countViolations("docs/a.md", "## By hand\n\nAs it was.\n\n```\nOf code\n```\n\n    Of code\n"), 1);
+    assert.equal(countViolations("test/a.ts", "const a = 'Of a';"), 0);
   });
 });
 
-function unclearIn(file: SourceFile): string[] {
-  return textsIn(file).flatMap((text) =>
+function findUnclearTexts(file: SourceFile): string[] {
+  return listTexts(file).flatMap((text) =>
     [lateStart, phrases, fragment].flatMap((pattern) =>
       [...text.matchAll(pattern)].map(({ index }) => text.slice(index, index + 60).replaceAll(/\s+/g, " ")),
     ),
   );
 }
 
-function textsIn(file: SourceFile): string[] {
+function listTexts(file: SourceFile): string[] {
   if (file.path.endsWith(".md")) return [file.text.replaceAll(/^(#| {4}|!\[).*$|^```[\s\S]*?^```$/gm, "")];
   // Most files have no such word at all, and need not be parsed.
   const isSuspect = file.text.search(phrases) >= 0 || /\b(Of|By|As|Its)\s|["'`]of /.test(file.text);

@@ -1,39 +1,40 @@
 /** Tests the board of a class in a real terminal: a student joins, the server dies, a message is sent, and the terminal is restored. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { clusterHome } from "../e2e/cluster-processes.ts";
-import { eventually, freePort, startStormLab, stormLabWords, timeouts } from "../kit/index.ts";
+import { createClusterHome } from "../e2e/cluster-processes.ts";
+import { eventually, findFreePort, getStormLabCommand, startStormLab, timeouts } from "../kit/index.ts";
 import { TestTerminal, tuiSkipped } from "./terminal.ts";
 
 describe("the class board", { skip: tuiSkipped }, () => {
   it("shows a student's progress, sends a message, reports a dead server, and restores the terminal", async () => {
-    await using lab = await clusterHome();
-    const serve = ["class", "serve", "--address", "127.0.0.1", "--port", String(await freePort()), "-o", "json"];
+    await using lab = await createClusterHome();
+    const serve = ["class", "serve", "--address", "127.0.0.1", "--port", String(await findFreePort()), "-o", "json"];
     await using server = lab.start(serve);
-    const [, word = ""] = await server.line(/"class-open","word":"([^"]+)"/, timeouts.command);
-    const words = [...stormLabWords(), "class", "board"];
-    await using terminal = new TestTerminal(words, { STORM_LAB_HOME: lab.home, STORM_LAB_LANG: "en" });
-    await terminal.until(new RegExp(`Nobody has joined yet: storm-lab class join ${word}`));
+    const [, joinCode = ""] = await server.waitForLine(/"class-open","word":"([^"]+)"/, timeouts.command);
+    const commandLine = [...getStormLabCommand(), "class", "board"];
+    await using terminal = new TestTerminal(commandLine, { STORM_LAB_HOME: lab.home, STORM_LAB_LANG: "en" });
+    await terminal.waitFor(new RegExp(`Nobody has joined yet: storm-lab class join ${joinCode}`));
     const env = { STORM_LAB_HOME: lab.directory.join("anna"), STORM_LAB_LANG: "en" };
-    const types = async (...typed: string[]): Promise<string> => {
+    const runCommand = async (...typed: string[]): Promise<string> => {
       await using command = startStormLab(typed, { env, cwd: lab.directory.path });
       await command.assertExit(0, timeouts.command);
       return command.stderr;
     };
-    await types("class", "join", word, "--name", "Anna");
-    await types("lab", "start", "1", "--manual");
+    await runCommand("class", "join", joinCode, "--name", "Anna");
+    await runCommand("lab", "start", "1", "--manual");
     // A command of a lab does not wait long for the teacher. The next one tells and hears what is left.
     const isSeen = async () => {
-      await types("lab", "show");
+      await runCommand("lab", "show");
       return /▸ Anna +◐ +·/.test(terminal.text) || undefined;
     };
     await eventually(isSeen, timeouts.command, "Anna's first step on the board");
     terminal.type("b\rOpen port 6700\r");
-    await terminal.until(/Sent to everyone/);
-    const isHeard = async () => /Your teacher: Open port 6700/.test(await types("lab", "show")) || undefined;
-    await eventually(isHeard, timeouts.command, "the teacher's message");
+    await terminal.waitFor(/Sent to everyone/);
+    const hasReceivedNote = async () =>
+      /Your teacher: Open port 6700/.test(await runCommand("lab", "show")) || undefined;
+    await eventually(hasReceivedNote, timeouts.command, "the teacher's message");
     await server.kill();
-    await terminal.until(/class serve does not run/);
+    await terminal.waitFor(/class serve does not run/);
     terminal.type("q");
     assert.equal(await terminal.exit(), 0);
     assert.ok(!terminal.isAlternate && !terminal.hasMouse);

@@ -2,7 +2,7 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, it } from "node:test";
-import { clusterHome } from "../e2e/cluster-processes.ts";
+import { createClusterHome } from "../e2e/cluster-processes.ts";
 import { repositoryRoot } from "../kit/index.ts";
 import { large, openDashboard } from "./dashboard-terminal.ts";
 import { tuiSkipped } from "./terminal.ts";
@@ -39,31 +39,31 @@ export default () => {
 
 describe("the dashboard, while the cluster changes", { skip: tuiSkipped }, () => {
   it("shows submitted, rebalanced and failing topologies, and a killed ZooKeeper server", async () => {
-    await using lab = await clusterHome();
+    await using lab = await createClusterHome();
     await lab.up();
     await using terminal = openDashboard(lab, [], { size: large });
-    await terminal.until(/0 of 8 slots used[\s\S]*No topology runs/);
+    await terminal.waitFor(/0 of 8 slots used[\s\S]*No topology runs/);
     await lab.run(["submit", steady, "--folder", lab.directory.path, "--sentences", "1000000", "--rate", "200"]);
-    await terminal.until(/3 of 8 slots used[\s\S]*● recorded-word-count +3\/3 +\d+\.\d+ +split \d+\.\d+/);
+    await terminal.waitFor(/3 of 8 slots used[\s\S]*● recorded-word-count +3\/3 +\d+\.\d+ +split \d+\.\d+/);
     await lab.run(["rebalance", "recorded-word-count", "-w", "0", "-n", "1"]);
-    await terminal.until(/1 of 8 slots used[\s\S]*● recorded-word-count +1\/1/);
+    await terminal.waitFor(/1 of 8 slots used[\s\S]*● recorded-word-count +1\/1/);
     await writeFile(lab.directory.join("faulty.ts"), faulty);
     await lab.run(["submit", "faulty.ts"]);
-    await terminal.until(/2 of 8 slots used[\s\S]*● faulty +1\/1/);
-    await terminal.until(/✗ faulty: faulty failed: .*no such number/);
+    await terminal.waitFor(/2 of 8 slots used[\s\S]*● faulty +1\/1/);
+    await terminal.waitFor(/✗ faulty: faulty failed: .*no such number/);
     terminal.type("2");
-    await terminal.until(/faulty +● ACTIVE +1\/1[\s\S]*recorded-word-count +● ACTIVE +1\/1/);
+    await terminal.waitFor(/faulty +● ACTIVE +1\/1[\s\S]*recorded-word-count +● ACTIVE +1\/1/);
     terminal.type("/faulty\r\r");
-    await terminal.until(/✗ faulty {2}bolt {2}1 executor .* [1-9]\d* *$/m);
+    await terminal.waitFor(/✗ faulty {2}bolt {2}1 executor .* [1-9]\d* *$/m);
     terminal.type("jj\r");
-    await terminal.until(/faulty bolt[\s\S]*✗ \d+ s ago at node\d:\d+: .*no such number/);
+    await terminal.waitFor(/faulty bolt[\s\S]*✗ \d+ s ago at node\d:\d+: .*no such number/);
     terminal.type("5");
-    await terminal.until(/● .* leader[\s\S]*supervisor node2 +0x[0-9a-f]+/);
-    process.kill(await lab.pidOf("zookeeper1"), "SIGKILL");
-    await terminal.until(/✗ \S+ +no answer/);
+    await terminal.waitFor(/● .* leader[\s\S]*supervisor node2 +0x[0-9a-f]+/);
+    process.kill(await lab.getPid("zookeeper1"), "SIGKILL");
+    await terminal.waitFor(/✗ \S+ +no answer/);
     terminal.type("1");
-    await terminal.until(/node1 .*✗ no answer/);
+    await terminal.waitFor(/node1 .*✗ no answer/);
     await lab.run(["kill", "faulty", "-w", "0"]);
-    await terminal.until(/1 of 8 slots used[\s\S]*● faulty was removed/);
+    await terminal.waitFor(/1 of 8 slots used[\s\S]*● faulty was removed/);
   });
 });

@@ -1,6 +1,6 @@
 /** Runs the built dashboard in a pseudo-terminal, with a folder and clusters of its own. */
 import type { ClusterHome } from "../e2e/cluster-processes.ts";
-import { stormLabWords } from "../kit/index.ts";
+import { getStormLabCommand } from "../kit/index.ts";
 import { TestTerminal } from "./terminal.ts";
 
 export const large = { columns: 160, rows: 50 };
@@ -10,7 +10,7 @@ export function openDashboard(
   args: readonly string[] = [],
   { size = { columns: 80, rows: 24 }, env = {} }: { size?: typeof large; env?: Readonly<Record<string, string>> } = {},
 ): TestTerminal {
-  const words = [...stormLabWords(), "dashboard", ...args];
+  const commandLine = [...getStormLabCommand(), "dashboard", ...args];
   const own = {
     STORM_LAB_HOME: lab.home,
     HOME: lab.directory.path,
@@ -18,5 +18,5 @@ export function openDashboard(
     STORM_LAB_CLUSTER: "",
     SHELL: "/bin/sh",
   };
-  return new TestTerminal(words, { ...own, ...env }, size, lab.directory.path);
+  return new TestTerminal(commandLine, { ...own, ...env }, size, lab.directory.path);
 }

@@ -6,7 +6,7 @@ import assert from "node:assert/strict";
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, it } from "node:test";
-import { clusterHome } from "../e2e/cluster-processes.ts";
+import { createClusterHome } from "../e2e/cluster-processes.ts";
 import { repositoryRoot } from "../kit/index.ts";
 import { TestTerminal, tuiSkipped } from "./terminal.ts";
 
@@ -46,72 +46,72 @@ const acked: readonly Edit[] = [
 
 describe("a newcomer", { skip: tuiSkipped }, () => {
   it("gets from npm start to the end of lab 2 by following the instructions on the screen", async () => {
-    await using home = await clusterHome();
-    const first = await shell(home.directory.path, home.home);
+    await using home = await createClusterHome();
+    const first = await openShell(home.directory.path, home.home);
     await using left = first;
     left.type(`cd ${repositoryRoot}${enter}npm start${enter}`);
     for (const question of ["called", "How large", "How soon", "Which ports", "What else", "This is the plan"]) {
-      await left.until(new RegExp(question));
+      await left.waitFor(new RegExp(question));
       left.type(enter);
     }
-    await left.until(/1,131,840[\s\S]*storm-lab lab start 2[\s\S]*\n\$ *\n/);
+    await left.waitFor(/1,131,840[\s\S]*storm-lab lab start 2[\s\S]*\n\$ *\n/);
     const began = left.text.length;
-    const alias = command(left.text, /^ +(alias storm-lab=.*)$/gm);
-    left.type(`cd${enter}${alias}${enter}${command(left.text, /^ +(storm-lab lab start 2)/gm)}${enter}`);
-    await left.until(/step 1 of 9/);
-    await using right = await shell(home.directory.path, home.home);
-    right.type(`${command(left.text, /^ +(cd .*lab-2-word-count)$/gm)}${enter}${alias}${enter}`);
+    const alias = findCommand(left.text, /^ +(alias storm-lab=.*)$/gm);
+    left.type(`cd${enter}${alias}${enter}${findCommand(left.text, /^ +(storm-lab lab start 2)/gm)}${enter}`);
+    await left.waitFor(/step 1 of 9/);
+    await using right = await openShell(home.directory.path, home.home);
+    right.type(`${findCommand(left.text, /^ +(cd .*lab-2-word-count)$/gm)}${enter}${alias}${enter}`);
 
     const lab = { left, right, folder: join(home.directory.path, "lab-2-word-count") };
     await predict(lab, "2");
-    await follow(lab, 2, []);
+    await doStep(lab, 2, []);
     // A worker must start before it can fail, so a person may have to look twice.
-    right.type(`${command(right.text, /^\$ (storm-lab get-errors .*)$/gm)}${enter}`);
-    await right.until(/ENOENT/);
-    await follow(lab, 3, []);
-    await follow(lab, 4, []);
+    right.type(`${findCommand(right.text, /^\$ (storm-lab get-errors .*)$/gm)}${enter}`);
+    await right.waitFor(/ENOENT/);
+    await doStep(lab, 3, []);
+    await doStep(lab, 4, []);
     await predict(lab, "2");
-    await follow(lab, 6, readOnce);
+    await doStep(lab, 6, readOnce);
     await predict(lab, "3");
-    await follow(lab, 8, together);
-    await follow(lab, 9, acked);
-    await left.until(/Lab 2 is finished/);
+    await doStep(lab, 8, together);
+    await doStep(lab, 9, acked);
+    await left.waitFor(/Lab 2 is finished/);
     const text = left.text;
     assert.equal(text.match(/You predicted (\d)\. The right answer is \1\./g)?.length, 3, text.slice(began));
-    await keep(transcript(left, right, home.directory.path));
+    await keep(formatTranscript(left, right, home.directory.path));
   });
 });
 
-interface LabDesk {
+interface LabTerminals {
   /** The terminal that shows the lab. The other one is for commands. */
   readonly left: TestTerminal;
   readonly right: TestTerminal;
   readonly folder: string;
 }
 
-async function shell(cwd: string, home: string): Promise<TestTerminal> {
+async function openShell(cwd: string, home: string): Promise<TestTerminal> {
   const env = { STORM_LAB_HOME: home, HOME: cwd, PS1: prompt, STORM_LAB_LANG: "en", STORM_LAB_CLUSTER: "", CI: "" };
   const terminal = new TestTerminal(["bash", "--norc", "--noprofile"], env, size, cwd);
-  await terminal.until(/^\$ *$/m);
+  await terminal.waitFor(/^\$ *$/m);
   return terminal;
 }
 
 /** Returns the newest command on the screen that matches. */
-function command(text: string, pattern: RegExp): string {
+function findCommand(text: string, pattern: RegExp): string {
   const found = [...text.matchAll(pattern)].at(-1)?.[1];
   assert.ok(found, `${pattern} on\n${text}`);
   return found.trim();
 }
 
-async function predict({ left }: LabDesk, answer: string): Promise<void> {
+async function predict({ left }: LabTerminals, answer: string): Promise<void> {
   left.type(answer);
-  await left.until(new RegExp(`Your prediction: ${answer}\\..*\\n+Enter next`));
+  await left.waitFor(new RegExp(`Your prediction: ${answer}\\..*\\n+Enter next`));
   left.type(enter);
 }
 
 /** Makes the edits, and then runs the commands in the step's text. If it has none, the commands of the previous step are used. */
-async function follow({ left, right, folder }: LabDesk, step: number, edits: readonly Edit[]): Promise<void> {
-  await left.until(new RegExp(`step ${step} of 9`));
+async function doStep({ left, right, folder }: LabTerminals, step: number, edits: readonly Edit[]): Promise<void> {
+  await left.waitFor(new RegExp(`step ${step} of 9`));
   for (const [file, from, to] of edits) {
     const path = join(folder, file);
     const text = await readFile(path, "utf8");
@@ -123,18 +123,18 @@ async function follow({ left, right, folder }: LabDesk, step: number, edits: rea
     right.type(`# in an editor, ${file}: ${to.replace(/\s+/g, " ")}${enter}`);
   }
   const parts = left.text.split(/step \d of 9/).map((part) => [...part.matchAll(/^ {4}(storm-lab .*)$/gm)]);
-  const words = parts.findLast((found) => found.length > 0)?.map(([, line = ""]) => line.trim()) ?? [];
-  for (const line of words) {
+  const commands = parts.findLast((found) => found.length > 0)?.map(([, line = ""]) => line.trim()) ?? [];
+  for (const line of commands) {
     const done = right.text.split(`${prompt}storm-lab`).length;
     right.type(`${line}${enter}`);
-    await right.until(new RegExp(`(?:^\\$ storm-lab[^\\0]*?){${done}}^\\$ *$`, "m"));
+    await right.waitFor(new RegExp(`(?:^\\$ storm-lab[^\\0]*?){${done}}^\\$ *$`, "m"));
   }
-  await left.until(new RegExp(`step ${step} of 9[^\\0]*✓ done[^\\0]*Enter next`));
+  await left.waitFor(new RegExp(`step ${step} of 9[^\\0]*✓ done[^\\0]*Enter next`));
   left.type(enter);
 }
 
-function transcript(left: TestTerminal, right: TestTerminal, home: string): string {
-  const shown = (terminal: TestTerminal): string =>
+function formatTranscript(left: TestTerminal, right: TestTerminal, home: string): string {
+  const formatScreen = (terminal: TestTerminal): string =>
     terminal.text
       .replaceAll(repositoryRoot, "~/storm-lab")
       .replaceAll(home, "~")
@@ -151,13 +151,13 @@ This page shows two terminals, from \`npm start\` in a fresh checkout to the end
 ## The terminal where the lab is
 
 \`\`\`
-${shown(left)}
+${formatScreen(left)}
 \`\`\`
 
 ## The terminal for commands
 
 \`\`\`
-${shown(right)}
+${formatScreen(right)}
 \`\`\`
 `;
 }

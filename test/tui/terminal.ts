@@ -19,12 +19,12 @@ export class TestTerminal implements AsyncDisposable {
   #raw = "";
 
   constructor(
-    words: readonly string[],
+    commandLine: readonly string[],
     env: Readonly<Record<string, string>>,
     size = { columns: 80, rows: 24 },
     cwd = process.cwd(),
   ) {
-    const [program = "", ...args] = words;
+    const [program = "", ...args] = commandLine;
     const { columns: cols, rows } = size;
     const inherited = { ...process.env };
     delete inherited.NODE_TEST_CONTEXT;
@@ -57,8 +57,8 @@ export class TestTerminal implements AsyncDisposable {
   }
 
   /** Returns the ids of the program and of all processes that it has started. */
-  processes(): number[] {
-    return [this.pid, ...descendants(this.pid)];
+  listPids(): number[] {
+    return [this.pid, ...listDescendants(this.pid)];
   }
 
   /** All bytes of the output. */
@@ -102,7 +102,7 @@ export class TestTerminal implements AsyncDisposable {
     this.#pty.resize(columns, rows);
   }
 
-  async until(pattern: RegExp): Promise<void> {
+  async waitFor(pattern: RegExp): Promise<void> {
     await eventually(() => (pattern.test(this.text) ? true : undefined), timeouts.cluster, `${pattern}`).catch(
       (error: unknown) => {
         throw new Error(`${(error as Error).message} on\n${this.text}`);
@@ -122,7 +122,7 @@ export class TestTerminal implements AsyncDisposable {
 }
 
 /** Returns this process's descendants, from /proc. */
-function descendants(pid: number): number[] {
+function listDescendants(pid: number): number[] {
   const children = readdirSync("/proc")
     .filter((name) => /^\d+$/.test(name))
     .flatMap((name) => {
@@ -134,5 +134,5 @@ function descendants(pid: number): number[] {
     })
     .filter(([, parent]) => parent === pid)
     .map(([child]) => child);
-  return children.flatMap((child) => [child, ...descendants(child)]);
+  return children.flatMap((child) => [child, ...listDescendants(child)]);
 }

@@ -5,13 +5,13 @@ import { readFile, writeFile } from "node:fs/promises";
 import { createServer } from "node:net";
 import { describe, it } from "node:test";
 import {
-  deadline,
-  freeBlock,
+  createTemporaryDirectory,
+  findFreeBlock,
+  getStormLabCommand,
   startStormLab,
-  stormLabWords,
   type TemporaryDirectory,
-  temporaryDirectory,
   timeouts,
+  withDeadline,
 } from "../kit/index.ts";
 import { TestTerminal, tuiSkipped } from "./terminal.ts";
 
@@ -19,53 +19,53 @@ const enter = "\r";
 const esc = "\u001b";
 const ctrlC = "\u0003";
 const down = `${esc}[B`;
-const ownBlock = await freeBlock();
+const ownBlock = await findFreeBlock();
 /** With this flag, the wizard does not ask where the cluster runs. */
 const here = ["--target", "processes"];
 
 describe("storm-lab init on a terminal", { skip: tuiSkipped }, () => {
   it("writes the default cluster when each answer is Enter, and prints a command that gives the same file", async () => {
-    await using directory = await temporaryDirectory();
-    await using terminal = wizard(directory, ["--ports", `${ownBlock}`]);
+    await using directory = await createTemporaryDirectory();
+    await using terminal = startWizard(directory, ["--ports", `${ownBlock}`]);
     for (const question of ["Where does it run", "called", "How large", "How soon", "What else"]) {
-      await terminal.until(new RegExp(`${question}.*\\?`));
+      await terminal.waitFor(new RegExp(`${question}.*\\?`));
       terminal.type(enter);
     }
-    await terminal.until(/node3 {2}zookeeper3, supervisor2 \(4 slots\)[\s\S]*This is the plan/);
+    await terminal.waitFor(/node3 {2}zookeeper3, supervisor2 \(4 slots\)[\s\S]*This is the plan/);
     terminal.type(down + enter);
     assert.equal(await terminal.exit(), 0);
-    await terminal.until(/next {2}storm-lab up --cluster classroom/);
+    await terminal.waitFor(/next {2}storm-lab up --cluster classroom/);
     const file = await readFile(directory.join("cluster.yaml"), "utf8");
     assert.match(file, new RegExp(`^name: classroom$[^]*^ports: ${ownBlock}$`, "m"));
     assert.equal(existsSync(directory.join("home/clusters/classroom/start-all.sh")), true);
     const shown = [...terminal.text.matchAll(/the same as {2}(storm-lab init --yes.*)\n/g)].at(-1)?.[1] ?? "";
-    await using printed = startStormLab([...shown.split(" ").slice(1), "--print"], { env: env(directory) });
+    await using printed = startStormLab([...shown.split(" ").slice(1), "--print"], { env: createEnv(directory) });
     await printed.assertExit(0, timeouts.cluster);
     assert.equal(printed.stdout, file);
   });
 
   it("goes back, shows help, rejects an invalid name, and previews the file in a wide terminal", async () => {
-    await using directory = await temporaryDirectory();
-    await using terminal = wizard(directory, here, { columns: 120, rows: 40 });
-    await terminal.until(/called[\s\S]*│ {3}ports: classic/);
+    await using directory = await createTemporaryDirectory();
+    await using terminal = startWizard(directory, here, { columns: 120, rows: 40 });
+    await terminal.waitFor(/called[\s\S]*│ {3}ports: classic/);
     assert.equal(terminal.isAlternate, true);
     terminal.type(`No Name${enter}`);
-    await terminal.until(/✗ a name is 1 to 32 of a-z/);
+    await terminal.waitFor(/✗ a name is 1 to 32 of a-z/);
     terminal.type(`${"\u007f".repeat(7)}mine${enter}`);
-    await terminal.until(/✓ name +mine[\s\S]*How large[\s\S]*310 MB/);
+    await terminal.waitFor(/✓ name +mine[\s\S]*How large[\s\S]*310 MB/);
     terminal.type("?");
-    await terminal.until(/with 3 servers one may die/);
+    await terminal.waitFor(/with 3 servers one may die/);
     terminal.type(down);
-    await terminal.until(/count: 2[\s\S]*count: 3[\s\S]*slots: 4/);
+    await terminal.waitFor(/count: 2[\s\S]*count: 3[\s\S]*slots: 4/);
     terminal.type(esc);
-    await terminal.until(/\(mine\)/);
+    await terminal.waitFor(/\(mine\)/);
     terminal.type(enter);
-    await terminal.until(/How large/);
+    await terminal.waitFor(/How large/);
     for (let press = 0; press < 5; press++) terminal.type(down);
     terminal.type(enter);
-    await terminal.until(/such as 3 1 2x4/);
+    await terminal.waitFor(/such as 3 1 2x4/);
     terminal.type("1 1 1x1");
-    await terminal.until(/\[about 215 to 325 MB\] 1 1 1x1[\s\S]*storm-lab init --yes --name/);
+    await terminal.waitFor(/\[about 215 to 325 MB\] 1 1 1x1[\s\S]*storm-lab init --yes --name/);
     terminal.type(ctrlC);
     assert.equal(await terminal.exit(), 130);
     assert.equal(terminal.isAlternate, false);
@@ -73,54 +73,62 @@ describe("storm-lab init on a terminal", { skip: tuiSkipped }, () => {
   });
 
   it("saves the answers on Ctrl-C, and resumes with them", async () => {
-    await using directory = await temporaryDirectory();
-    await using first = wizard(directory, here);
-    await first.until(/called/);
+    await using directory = await createTemporaryDirectory();
+    await using first = startWizard(directory, here);
+    await first.waitFor(/called/);
     first.type(`later${enter}`);
-    await first.until(/How large/);
+    await first.waitFor(/How large/);
     first.type(ctrlC);
     assert.equal(await first.exit(), 130);
-    await first.until(/Your answers are saved for the next time/);
-    await using second = wizard(directory, here);
-    await second.until(/Go on with them/);
+    await first.waitFor(/Your answers are saved for the next time/);
+    await using second = startWizard(directory, here);
+    await second.waitFor(/Go on with them/);
     second.type(enter);
-    await second.until(/question 2 of 6[\s\S]*How large/);
+    await second.waitFor(/question 2 of 6[\s\S]*How large/);
     second.type(esc);
-    await second.until(/\(later\)/);
+    await second.waitFor(/\(later\)/);
     second.type(ctrlC);
     assert.equal(await second.exit(), 130);
   });
 
   it("shows its questions and help in Chinese in 80 columns", async () => {
-    await using directory = await temporaryDirectory();
-    await using terminal = wizard(directory, ["--lang", "zh", ...here]);
-    await terminal.until(/集群叫什么名字？/);
+    await using directory = await createTemporaryDirectory();
+    await using terminal = startWizard(directory, ["--lang", "zh", ...here]);
+    await terminal.waitFor(/集群叫什么名字？/);
     terminal.type(enter);
-    await terminal.until(/集群多大？[\s\S]*每个 slot 都有 worker/);
+    await terminal.waitFor(/集群多大？[\s\S]*每个 slot 都有 worker/);
     assert.equal(terminal.isAlternate, false);
     terminal.type("？");
-    await terminal.until(/3 台可坏 1 台/);
+    await terminal.waitFor(/3 台可坏 1 台/);
     terminal.type(ctrlC);
     assert.equal(await terminal.exit(), 130);
-    await terminal.until(/你的回答已保留/);
+    await terminal.waitFor(/你的回答已保留/);
   });
 
   it("offers a separate block of ports, and reports which port is taken and by which process", async () => {
-    await using directory = await temporaryDirectory();
+    await using directory = await createTemporaryDirectory();
     const server = createServer();
     const listening = Promise.withResolvers<void>();
     server.listen(ownBlock + 1, "127.0.0.1", listening.resolve);
-    await deadline(listening.promise, timeouts.cluster, "the port to be taken");
+    await withDeadline(listening.promise, timeouts.cluster, "the port to be taken");
     try {
-      await using terminal = wizard(directory, [...here, "--name", "mine", "--pace", "storm", "--ascii", "--no-color"]);
-      await terminal.until(/How large/);
+      await using terminal = startWizard(directory, [
+        ...here,
+        "--name",
+        "mine",
+        "--pace",
+        "storm",
+        "--ascii",
+        "--no-color",
+      ]);
+      await terminal.waitFor(/How large/);
       terminal.type(enter);
-      await terminal.until(/Which ports[\s\S]*a separate block/);
+      await terminal.waitFor(/Which ports[\s\S]*a separate block/);
       for (let press = 0; press < 3; press++) terminal.type(down);
       terminal.type(enter);
-      await terminal.until(/The first port of a block/);
+      await terminal.waitFor(/The first port of a block/);
       terminal.type(`${ownBlock}${enter}`);
-      await terminal.until(
+      await terminal.waitFor(
         new RegExp(
           `x port ${ownBlock + 1} \\(clients of ZooKeeper server 1\\) is taken\\s+by\\s+process\\s+${process.pid}\\b`,
         ),
@@ -135,23 +143,23 @@ describe("storm-lab init on a terminal", { skip: tuiSkipped }, () => {
   });
 
   it("edits an existing file, and keeps its comments and other settings", async () => {
-    await using directory = await temporaryDirectory();
+    await using directory = await createTemporaryDirectory();
     const own = `# Ours.\nname: blue\nports: ${ownBlock}\nstorm:\n  topology.message.timeout.secs: 10 # students forget to ack\n`;
     await writeFile(directory.join("cluster.yaml"), own);
-    await using terminal = wizard(directory, [...here, "--edit", "--pace", "storm", "--drpc", "1", "--ui", "1"], {
+    await using terminal = startWizard(directory, [...here, "--edit", "--pace", "storm", "--drpc", "1", "--ui", "1"], {
       columns: 200,
       rows: 20,
     });
-    await terminal.until(/The cluster of .*cluster\.yaml[\s\S]*\(blue\)/);
+    await terminal.waitFor(/The cluster of .*cluster\.yaml[\s\S]*\(blue\)/);
     terminal.type(enter);
-    await terminal.until(/How large/);
+    await terminal.waitFor(/How large/);
     terminal.type(`${esc}[A${enter}`);
-    await terminal.until(/Which ports/);
+    await terminal.waitFor(/Which ports/);
     terminal.type(enter);
-    await terminal.until(/This is the plan/);
+    await terminal.waitFor(/This is the plan/);
     terminal.type(enter);
     assert.equal(await terminal.exit(), 0);
-    await terminal.until(
+    await terminal.waitFor(
       /the same as {2}storm-lab init --edit --yes --file \S+ --zookeeper 1 --supervisors 1 --pace storm/,
     );
     const file = await readFile(directory.join("cluster.yaml"), "utf8");
@@ -160,32 +168,32 @@ describe("storm-lab init on a terminal", { skip: tuiSkipped }, () => {
   });
 
   it("asks no questions in CI or on a dumb terminal", async () => {
-    await using directory = await temporaryDirectory();
-    for (const told of [{ CI: "true" }, { TERM: "dumb" }] as const) {
-      await using terminal = wizard(directory, ["--print"], undefined, told);
+    await using directory = await createTemporaryDirectory();
+    for (const extraEnv of [{ CI: "true" }, { TERM: "dumb" }] as const) {
+      await using terminal = startWizard(directory, ["--print"], undefined, extraEnv);
       assert.equal(await terminal.exit(), 0);
-      await terminal.until(/storm: \{\}/);
+      await terminal.waitFor(/storm: \{\}/);
     }
   });
 });
 
 describe("npm start on a terminal", { skip: tuiSkipped }, () => {
   it("starts a cluster and counts words when each answer is Enter; init then names the owner of its ports", async () => {
-    await using directory = await temporaryDirectory();
-    const words = [...stormLabWords(), "quickstart", "--ask"];
+    await using directory = await createTemporaryDirectory();
+    const commandLine = [...getStormLabCommand(), "quickstart", "--ask"];
     try {
-      await using terminal = new TestTerminal(words, env(directory), { columns: 110, rows: 50 });
+      await using terminal = new TestTerminal(commandLine, createEnv(directory), { columns: 110, rows: 50 });
       for (const question of ["called", "How large", "How soon", "Which ports", "What else", "This is the plan"]) {
-        await terminal.until(new RegExp(question));
+        await terminal.waitFor(new RegExp(question));
         terminal.type(enter);
       }
-      await terminal.until(/The cluster quickstart is up/);
-      await terminal.until(/1,131,840[\s\S]*counted in [\s\S]*The cluster quickstart stays up/);
+      await terminal.waitFor(/The cluster quickstart is up/);
+      await terminal.waitFor(/1,131,840[\s\S]*counted in [\s\S]*The cluster quickstart stays up/);
       assert.equal(await terminal.exit(), 0);
       const nimbus = /nimbus +127\.0\.0\.1:(\d+)/.exec(terminal.raw)?.[1];
       await assertTaken(directory, Number(nimbus) - nimbusInBlock, "the cluster quickstart");
     } finally {
-      await using down = startStormLab(["down", "--yes"], { env: env(directory) });
+      await using down = startStormLab(["down", "--yes"], { env: createEnv(directory) });
       await down.assertExit(0, timeouts.cluster);
     }
   });
@@ -195,32 +203,35 @@ describe("npm start on a terminal", { skip: tuiSkipped }, () => {
 const nimbusInBlock = 31;
 
 async function assertTaken(directory: TemporaryDirectory, block: number, by: string): Promise<void> {
-  await using terminal = wizard(directory, [...here, "--name", "other", "--pace", "storm"], { columns: 80, rows: 40 });
-  await terminal.until(/How large/);
+  await using terminal = startWizard(directory, [...here, "--name", "other", "--pace", "storm"], {
+    columns: 80,
+    rows: 40,
+  });
+  await terminal.waitFor(/How large/);
   terminal.type(enter);
-  await terminal.until(/Which ports[\s\S]*something else/);
+  await terminal.waitFor(/Which ports[\s\S]*something else/);
   for (let press = 0; press < 3; press++) terminal.type(down);
   terminal.type(enter);
-  await terminal.until(/The first port of a block/);
+  await terminal.waitFor(/The first port of a block/);
   terminal.type(`${block}${enter}`);
-  await terminal.until(new RegExp(`is taken\\s+by\\s+zookeeper1\\s+of\\s+${by.replaceAll(" ", "\\s+")}`));
+  await terminal.waitFor(new RegExp(`is taken\\s+by\\s+zookeeper1\\s+of\\s+${by.replaceAll(" ", "\\s+")}`));
   terminal.type(ctrlC);
   assert.equal(await terminal.exit(), 130);
 }
 
-function wizard(
+function startWizard(
   directory: TemporaryDirectory,
   flags: readonly string[],
   size = { columns: 80, rows: 24 },
-  told: Readonly<Record<string, string>> = {},
+  extraEnv: Readonly<Record<string, string>> = {},
 ): TestTerminal {
   // A pseudo-terminal sets TERM itself, so `env` sets it again.
-  const variables = Object.entries(told).map(([name, value]) => `${name}=${value}`);
-  const program = ["env", ...variables, ...stormLabWords()];
-  const words = ["init", "--file", directory.join("cluster.yaml"), ...flags];
-  return new TestTerminal([...program, ...words], env(directory), size);
+  const variables = Object.entries(extraEnv).map(([name, value]) => `${name}=${value}`);
+  const program = ["env", ...variables, ...getStormLabCommand()];
+  const commandLine = ["init", "--file", directory.join("cluster.yaml"), ...flags];
+  return new TestTerminal([...program, ...commandLine], createEnv(directory), size);
 }
 
-function env(directory: TemporaryDirectory): Record<string, string> {
+function createEnv(directory: TemporaryDirectory): Record<string, string> {
   return { STORM_LAB_HOME: directory.join("home"), LC_ALL: "C.UTF-8", CI: "", STORM_LAB_LANG: "", FORCE_COLOR: "" };
 }

@@ -12,7 +12,9 @@ export type { Page };
 export const webSkipped: string | false =
   process.env.STORM_LAB_WEB === "1" ? false : "needs Chromium: npm run web, or set STORM_LAB_WEB=1";
 
-const quiet = ["gpu", "quic", "background-networking", "component-update", "sync"].map((word) => `--disable-${word}`);
+const quiet = ["gpu", "quic", "background-networking", "component-update", "sync"].map(
+  (feature) => `--disable-${feature}`,
+);
 const axe = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
 
 export class TestBrowser implements AsyncDisposable {
@@ -50,7 +52,7 @@ export class TestBrowser implements AsyncDisposable {
   }
 
   /** Returns the ids of the browser's processes that draw pages. */
-  async renderers(): Promise<number[]> {
+  async listRendererPids(): Promise<number[]> {
     const session = await this.#browser.newBrowserCDPSession();
     const { processInfo } = await session.send("SystemInfo.getProcessInfo");
     await session.detach();
@@ -92,7 +94,7 @@ interface AxeResults {
 }
 
 /** Makes a picture for docs/screenshots if STORM_LAB_SCREENSHOTS=1. */
-export async function screenshot(page: Page, name: string, part: "whole" | "seen" = "whole"): Promise<void> {
+export async function takeScreenshot(page: Page, name: string, part: "whole" | "seen" = "whole"): Promise<void> {
   if (process.env.STORM_LAB_SCREENSHOTS !== "1") return;
   const path = join(repositoryRoot, "docs", "screenshots", `${name}.png`);
   await page.screenshot({ path, fullPage: part === "whole" });

@@ -47,7 +47,7 @@ export interface Memory {
 const mb = 1_000_000;
 
 /** Measures the memory after the garbage was collected. */
-export async function memoryOf(browser: TestBrowser, page: Page): Promise<Memory> {
+export async function measureMemory(browser: TestBrowser, page: Page): Promise<Memory> {
   const session = await page.context().newCDPSession(page);
   await session.send("HeapProfiler.collectGarbage");
   await session.send("Performance.enable");
@@ -55,13 +55,13 @@ export async function memoryOf(browser: TestBrowser, page: Page): Promise<Memory
   await session.detach();
   const heap = metrics.find(({ name }) => name === "JSHeapUsedSize")?.value ?? Number.NaN;
   const elements = await page.evaluate<number>("document.querySelectorAll('*').length");
-  const all = await Promise.all((await browser.renderers()).map(privateBytes));
+  const all = await Promise.all((await browser.listRendererPids()).map(readPrivateBytes));
   if (Math.max(...all) <= 0) throw new Error("the memory of no page could be read");
   return { heapMb: heap / mb, elements, privateMb: Math.max(...all) / mb };
 }
 
 /** The process of a closed page may end at any moment. Source: Linux, proc_pid_smaps(5). */
-async function privateBytes(pid: number): Promise<number> {
+async function readPrivateBytes(pid: number): Promise<number> {
   const text = await readFile(`/proc/${pid}/smaps_rollup`, "utf8").catch(() => "");
   const kilobytes = [...text.matchAll(/^Private_(?:Clean|Dirty): +(\d+) kB$/gm)].map(([, digits]) => Number(digits));
   return kilobytes.reduce((sum, each) => sum + each, 0) * 1024;

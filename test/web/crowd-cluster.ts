@@ -8,9 +8,9 @@ import { readFile } from "node:fs/promises";
 import { createServer, type Socket as RealSocket } from "node:net";
 import { join } from "node:path";
 import type { Runtime, Socket } from "../../src/base/index.ts";
-import { realRuntime, SeededRandom } from "../../src/base/index.ts";
+import { createRealRuntime, SeededRandom } from "../../src/base/index.ts";
 import { StormConf } from "../../src/conf/index.ts";
-import { paceFor, SimulatedCluster, Student } from "../../src/simulate/index.ts";
+import { getTiming, SimulatedCluster, Student } from "../../src/simulate/index.ts";
 import { startUi } from "../../src/ui/index.ts";
 import { repositoryRoot } from "../kit/index.ts";
 
@@ -22,38 +22,38 @@ const stepMs = 20;
 const uiHost = "ui";
 const uiPort = 8080;
 
-const cluster = new SimulatedCluster({ seed, nodes, nimbuses: 2, zooKeepers: 3, pace: paceFor(nodes) });
+const cluster = new SimulatedCluster({ seed, nodes, nimbuses: 2, zooKeepers: 3, timing: getTiming(nodes) });
 const { world } = cluster;
 
-await comeUp();
+await startCluster();
 await serveUi();
 const bridge = world.start({ host: "browser", name: "bridge" }).runtime;
-const server = createServer({ pauseOnConnect: true }, (socket) => void carry(bridge, socket));
+const server = createServer({ pauseOnConnect: true }, (socket) => void proxyConnection(bridge, socket));
 await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
-say(`http://127.0.0.1:${(server.address() as { port: number }).port}/`);
-process.on("SIGUSR2", strike);
-await goOn();
+print(`http://127.0.0.1:${(server.address() as { port: number }).port}/`);
+process.on("SIGUSR2", injectFaults);
+await runInRealTime();
 
 /** Starts the cluster as fast as possible, since nobody is looking yet. */
-async function comeUp(): Promise<void> {
-  await cluster.zooKeeper.untilWhole();
+async function startCluster(): Promise<void> {
+  await cluster.zooKeeper.waitUntilHealthy();
   for (const host of cluster.nimbusHosts) cluster.start(host);
-  await until(() => cluster.leaders.length === 1, "a nimbus leads");
+  await runUntil(() => cluster.leaders.length === 1, "a nimbus leads");
   const student = new Student({
     runtime: world.start({ host: "client", name: "student" }).runtime,
-    conf: cluster.conf("client"),
+    conf: cluster.createConf("client"),
     random: new SeededRandom(seed, "student"),
-    tell: () => {},
+    report: () => {},
     ...{ topologies, workers, slots: topologies * workers },
   });
   await world.finish(student.begin(), { what: "every topology is submitted", deadlineMs: upMsMax });
   // Nodes start last. So one round of the scheduler assigns everything, and supervisors need not read hundreds of intermediate assignments.
   for (const host of cluster.supervisorHosts) cluster.start(host);
-  await until(() => cluster.workers.length === topologies * workers, "every worker runs");
+  await runUntil(() => cluster.workers.length === topologies * workers, "every worker runs");
 }
 
 /** The condition is checked only now and then, since so many processes take very many turns. */
-async function until(condition: () => boolean, what: string): Promise<void> {
+async function runUntil(condition: () => boolean, what: string): Promise<void> {
   for (const endMs = world.nowMs + upMsMax; !condition(); await world.run({ forMs: stepMs }))
     if (world.nowMs > endMs) throw new Error(`this has not come about in the crowd: ${what}`);
 }
@@ -72,7 +72,7 @@ async function serveUi(): Promise<void> {
     program: async (runtime) => {
       for (const { name, bytes } of files) await runtime.fs.writeFile(`/${name}`, bytes);
       const own = { "ui.host": uiHost, "ui.port": uiPort, "logviewer.port": -1 };
-      const conf = new StormConf({ ...cluster.conf(uiHost).values, ...own });
+      const conf = new StormConf({ ...cluster.createConf(uiHost).values, ...own });
       const running = await startUi({ runtime, conf, pageFolder: "/" });
       started.resolve();
       await running.ended;
@@ -83,7 +83,7 @@ async function serveUi(): Promise<void> {
 }
 
 /** Connects one connection of the browser to one in the simulated world. */
-async function carry({ net }: Runtime, real: RealSocket): Promise<void> {
+async function proxyConnection({ net }: Runtime, real: RealSocket): Promise<void> {
   real.on("error", () => {});
   let simulated: Socket;
   try {
@@ -108,8 +108,8 @@ async function carry({ net }: Runtime, real: RealSocket): Promise<void> {
 }
 
 /** From now on, virtual time follows real time. */
-async function goOn(): Promise<void> {
-  const { clock, timers } = realRuntime({ name: "crowd", self: { command: [process.execPath] }, level: "error" });
+async function runInRealTime(): Promise<void> {
+  const { clock, timers } = createRealRuntime({ name: "crowd", self: { command: [process.execPath] }, level: "error" });
   const [startMs, worldMs] = [clock.monotonicMs(), world.nowMs];
   let lostMs = 0;
   for (;;) {
@@ -122,10 +122,10 @@ async function goOn(): Promise<void> {
 }
 
 /** This runs between two steps of the world, when no process is working. */
-function strike(): void {
+function injectFaults(): void {
   for (const [index, { process: worker }] of cluster.workers.entries()) if (index % 4 === 0) world.kill(worker.pid);
 }
 
-function say(line: string): void {
+function print(line: string): void {
   process.stdout.write(`${line}\n`);
 }

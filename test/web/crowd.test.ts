@@ -7,8 +7,8 @@ import assert from "node:assert/strict";
 import { join } from "node:path";
 import { describe, it } from "node:test";
 import { type RunningProcess, repositoryRoot, startProcess, timeoutFactor, timeouts } from "../kit/index.ts";
-import { assertAccessible, type Page, screenshot, TestBrowser, webSkipped } from "./browser.ts";
-import { memoryOf, watchFrames } from "./cost.ts";
+import { assertAccessible, type Page, TestBrowser, takeScreenshot, webSkipped } from "./browser.ts";
+import { measureMemory, watchFrames } from "./cost.ts";
 
 const supervisors = 200;
 const topologies = 100;
@@ -36,21 +36,21 @@ function countRequests(page: Page): ReadonlyMap<string, number> {
   return counts;
 }
 
-async function untilAsked(page: Page, path: string, times: number): Promise<void> {
+async function waitForRequests(page: Page, path: string, times: number): Promise<void> {
   for (let each = 0; each < times; each++) await page.waitForResponse((response) => response.url().endsWith(path));
 }
 
 describe("the page of a large cluster", { skip: webSkipped }, () => {
   it("shows 200 supervisors and 100 topologies, with no more requests than for a small cluster", async (t) => {
     await using crowd = startCrowd();
-    const [url = ""] = await crowd.line(/http:\S+/, timeouts.largeCluster);
+    const [url = ""] = await crowd.waitForLine(/http:\S+/, timeouts.largeCluster);
     await using browser = await TestBrowser.launch();
     const page = await browser.open(url);
     const frames = await watchFrames(page);
-    const told: string[] = [];
-    const tell = async (what: string): Promise<void> => {
+    const measurements: string[] = [];
+    const measureFrames = async (what: string): Promise<void> => {
       const { longestGapMs, longestTaskMs } = await frames();
-      told.push(`${what} ${Math.round(longestGapMs)} (${Math.round(longestTaskMs)})`);
+      measurements.push(`${what} ${Math.round(longestGapMs)} (${Math.round(longestTaskMs)})`);
       if (frameMsMax !== null)
         assert.ok(longestGapMs <= frameMsMax, `${what}: a frame of ${longestGapMs} ms, a task of ${longestTaskMs} ms`);
     };
@@ -62,31 +62,31 @@ describe("the page of a large cluster", { skip: webSkipped }, () => {
       .locator(".slot.used")
       .nth(topologies * workersEach - 1)
       .waitFor({ state: "attached" });
-    await tell("opened");
-    await screenshot(page, "cluster-crowd", "seen");
+    await measureFrames("opened");
+    await takeScreenshot(page, "cluster-crowd", "seen");
     await assertAccessible(page);
-    await asksLittle(page);
+    await checkFewRequests(page);
     for (let round = 0; round < rounds; round++) {
       await frames();
-      await scrolls(page);
-      await tell("scrolled");
-      await finds(page);
-      await tell("searched");
-      await sorts(page);
-      await tell("sorted");
-      await strikes(crowd, page);
-      await tell("workers died");
+      await checkScrolling(page);
+      await measureFrames("scrolled");
+      await checkSearch(page);
+      await measureFrames("searched");
+      await checkSorting(page);
+      await measureFrames("sorted");
+      await checkFaultBurst(crowd, page);
+      await measureFrames("workers died");
       await toEvents(page);
-      await tell("events");
+      await measureFrames("events");
       await toTopology(page);
-      await tell("a graph");
+      await measureFrames("a graph");
       await toCluster(page);
-      await tell("the cluster again");
+      await measureFrames("the cluster again");
     }
     await onPhone(browser, url);
-    const { heapMb, privateMb, elements } = await memoryOf(browser, page);
+    const { heapMb, privateMb, elements } = await measureMemory(browser, page);
     const memory = `${heapMb.toFixed(1)} MB of objects, ${privateMb.toFixed(0)} MB in the tab, ${elements} elements`;
-    t.diagnostic(`${memory}; longest frame, and task above 50, in ms: ${told.join(", ")}`);
+    t.diagnostic(`${memory}; longest frame, and task above 50, in ms: ${measurements.join(", ")}`);
     assert.ok(heapMb < memoryMbMax && privateMb < memoryMbMax && elements < elementsMax, memory);
   });
 });
@@ -104,9 +104,9 @@ async function onPhone(browser: TestBrowser, url: string): Promise<void> {
   await phone.close();
 }
 
-async function asksLittle(page: Page): Promise<void> {
+async function checkFewRequests(page: Page): Promise<void> {
   const asked = countRequests(page);
-  await untilAsked(page, "/supervisor/summary", 3);
+  await waitForRequests(page, "/supervisor/summary", 3);
   assert.deepEqual([...asked.keys()].sort(), [
     "/api/v1/cluster/summary",
     "/api/v1/nimbus/summary",
@@ -119,7 +119,7 @@ async function asksLittle(page: Page): Promise<void> {
   assert.ok(most <= 5 * timeoutFactor, `${most} times the same in three refreshes`);
 }
 
-async function scrolls(page: Page): Promise<void> {
+async function checkScrolling(page: Page): Promise<void> {
   await page.locator("ul.nodes").hover();
   for (const down of [1, -1]) for (let step = 0; step < 25; step++) await page.mouse.wheel(0, down * 240);
   await page.getByRole("heading", { name: "What happened" }).scrollIntoViewIfNeeded();
@@ -127,7 +127,7 @@ async function scrolls(page: Page): Promise<void> {
 }
 
 /** Uses only the keyboard. */
-async function finds(page: Page): Promise<void> {
+async function checkSearch(page: Page): Promise<void> {
   await page.keyboard.press("/");
   await page.keyboard.type("NODE12");
   await page.getByText("11 of 200").waitFor();
@@ -151,24 +151,24 @@ async function finds(page: Page): Promise<void> {
     .waitFor();
 }
 
-async function sorts(page: Page): Promise<void> {
-  const names = async () => [
+async function checkSorting(page: Page): Promise<void> {
+  const readNames = async () => [
     await page.locator("td a").first().textContent(),
     await page.locator("td a").last().textContent(),
   ];
-  assert.deepEqual(await names(), ["word-count-1", "word-count-100"]);
+  assert.deepEqual(await readNames(), ["word-count-1", "word-count-100"]);
   const name = page.getByRole("columnheader", { name: "Name" });
   const press = () => name.getByRole("button").press("Enter");
   await press();
   assert.equal(await name.getAttribute("aria-sort"), "ascending");
   await press();
   assert.equal(await name.getAttribute("aria-sort"), "descending");
-  assert.deepEqual(await names(), ["word-count-100", "word-count-1"]);
+  assert.deepEqual(await readNames(), ["word-count-100", "word-count-1"]);
   await press();
 }
 
 /** Causes many events at once. Afterwards everything must be as before. */
-async function strikes(crowd: RunningProcess, page: Page): Promise<void> {
+async function checkFaultBurst(crowd: RunningProcess, page: Page): Promise<void> {
   const beforeText = await page.evaluate<string>("document.querySelector('.happening time')?.dateTime ?? ''");
   crowd.signal("SIGUSR2");
   await page.locator(`.happening:first-child time:not([datetime="${beforeText}"])`).waitFor();

@@ -6,10 +6,10 @@ import assert from "node:assert/strict";
 import { mkdtemp } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
-import { type ClusterHome, clusterHome } from "../e2e/cluster-processes.ts";
+import { type ClusterHome, createClusterHome } from "../e2e/cluster-processes.ts";
 import { findEnglishWords } from "../kit/english-words.ts";
 import { repositoryRoot } from "../kit/index.ts";
-import { assertAccessible, type Page, screenshot, TestBrowser, webSkipped } from "./browser.ts";
+import { assertAccessible, type Page, TestBrowser, takeScreenshot, webSkipped } from "./browser.ts";
 
 const steady = join(repositoryRoot, "test", "kit", "recorded-word-count", "topology.ts");
 const hostile = join(repositoryRoot, "test", "web", "hostile-topology.ts");
@@ -39,7 +39,7 @@ describe("the page", { skip: webSkipped }, () => {
   let lab: ClusterHome;
   let url = "";
   before(async () => {
-    lab = await clusterHome();
+    lab = await createClusterHome();
     await lab.up();
     url = (await lab.run(["open", "--print"])).trim();
   });
@@ -48,7 +48,7 @@ describe("the page", { skip: webSkipped }, () => {
   /** Submits the word count, unless an earlier test has left it running. */
   async function runSteady(): Promise<void> {
     if (/recorded-word-count +ACTIVE/.test(await lab.run(["list"]))) return;
-    await lab.until(["list"], /^(?!.*recorded-word-count)/s);
+    await lab.runUntilMatch(["list"], /^(?!.*recorded-word-count)/s);
     const folder = await mkdtemp(lab.directory.join("records-"));
     await lab.run(["submit", steady, "--folder", folder, "--sentences", "1000000", "--rate", "50"]);
   }
@@ -98,7 +98,7 @@ describe("the page", { skip: webSkipped }, () => {
     const assertSameLoad = await mark(page);
     await page.locator(".slot.used").nth(2).waitFor();
     await page.locator(".badge.good", { hasText: "leader" }).waitFor();
-    await screenshot(page, "cluster");
+    await takeScreenshot(page, "cluster");
     await assertAccessible(page);
     const ended = page.locator(".happening.bad", { hasText: "ended" });
     assert.equal(await ended.count(), 0);
@@ -110,7 +110,7 @@ describe("the page", { skip: webSkipped }, () => {
       .nth(2)
       .waitFor();
     await page.goBack();
-    const worker = (await lab.processes()).find(({ role }) => role === "worker");
+    const worker = (await lab.listProcesses()).find(({ role }) => role === "worker");
     process.kill(worker?.pid ?? 0, "SIGKILL");
     await ended.first().waitFor();
     await page.locator(".happening", { hasText: "a worker started" }).nth(started).waitFor();
@@ -126,16 +126,16 @@ describe("the page", { skip: webSkipped }, () => {
     await page.locator(".edge.moving").nth(1).waitFor();
     const rate = page.getByRole("img", { name: /^spout to split, shuffle: [1-9][\d.k]* tuples a second$/ });
     await rate.waitFor();
-    await screenshot(page, "topology");
+    await takeScreenshot(page, "topology");
     await assertAccessible(page);
     await page.getByRole("link", { name: /^bolt split, 3 executors, 3 tasks, capacity/ }).press("Enter");
     await page.getByRole("heading", { name: "recorded-word-count › split bolt" }).waitFor();
     await page.locator(".bars li").nth(2).waitFor();
-    await screenshot(page, "component");
+    await takeScreenshot(page, "component");
     await assertAccessible(page);
     await page.getByRole("link", { name: "Events" }).click();
     await page.getByText("recorded-word-count was submitted").waitFor();
-    await screenshot(page, "events");
+    await takeScreenshot(page, "events");
     await assertAccessible(page);
     await page.getByRole("link", { name: "Configuration" }).click();
     await page.getByRole("searchbox").fill("nimbus.seeds");
@@ -154,7 +154,7 @@ describe("the page", { skip: webSkipped }, () => {
     await done.getByRole("button").click();
     await page.locator(".followed tbody tr", { hasText: "count" }).nth(1).waitFor();
     await page.locator(".followed").scrollIntoViewIfNeeded();
-    await screenshot(page, "tuple");
+    await takeScreenshot(page, "tuple");
     await assertAccessible(page);
     await page.getByRole("button", { name: "Stop" }).click();
     await page.getByRole("button", { name: "Start" }).waitFor();
@@ -169,7 +169,7 @@ describe("the page", { skip: webSkipped }, () => {
     await page.getByRole("button", { name: "深色" }).click();
     await page.getByRole("button", { name: "投影" }).click();
     await page.locator(".slot.used").nth(2).waitFor();
-    await screenshot(page, "cluster-projector-zh");
+    await takeScreenshot(page, "cluster-projector-zh");
     await assertAccessible(page);
     await page.reload();
     await page.getByRole("heading", { name: "节点" }).waitFor();
@@ -178,7 +178,7 @@ describe("the page", { skip: webSkipped }, () => {
     const phone = await browser.open(url, { viewport: { width: 390, height: 844 }, locale: "zh-CN" });
     await phone.locator("td a", { hasText: "recorded-word-count" }).click();
     await phone.locator(".edge.moving").first().waitFor();
-    await screenshot(phone, "topology-phone");
+    await takeScreenshot(phone, "topology-phone");
     const [wide, seen] = await phone.evaluate<number[]>("[document.documentElement.scrollWidth, innerWidth]");
     assert.equal(wide, seen, "nothing stands out on the right");
   });
@@ -189,7 +189,7 @@ describe("the page", { skip: webSkipped }, () => {
     const page = await browser.open(url);
     await page.getByRole("link", { name: "Logs" }).click();
     await page.locator("td", { hasText: "zookeeper.out" }).nth(2).waitFor();
-    await screenshot(page, "logs");
+    await takeScreenshot(page, "logs");
     await assertAccessible(page);
     await page.getByRole("link", { name: "nimbus.log" }).click();
     await page.locator("pre.log", { hasText: "gained leadership" }).waitFor();
@@ -199,7 +199,7 @@ describe("the page", { skip: webSkipped }, () => {
     await page.getByRole("searchbox").press("Enter");
     await page.locator("mark", { hasText: "leadership" }).first().waitFor();
     await assertAccessible(page);
-    await screenshot(page, "log");
+    await takeScreenshot(page, "log");
   });
 
   it("shows ZooKeeper's tree, and each watch that fires", async () => {
@@ -211,7 +211,7 @@ describe("the page", { skip: webSkipped }, () => {
     await page.getByRole("link", { name: "storms", exact: true }).click();
     await page.getByRole("link", { name: /^recorded-word-count-\d+-/ }).click();
     await page.locator("pre", { hasText: '"num_workers": 3' }).waitFor();
-    await screenshot(page, "zookeeper");
+    await takeScreenshot(page, "zookeeper");
     await assertAccessible(page);
     await lab.run(["deactivate", "recorded-word-count"]);
     await page.getByText("NodeDataChanged").first().waitFor();
@@ -246,7 +246,7 @@ describe("the page", { skip: webSkipped }, () => {
     await page.getByLabel("Arguments").fill("<b>hello</b>");
     await page.getByRole("button", { name: "Call" }).click();
     await page.getByText("<b>hello</b>!").waitFor();
-    await screenshot(page, "drpc");
+    await takeScreenshot(page, "drpc");
     await assertAccessible(page);
   });
 

@@ -4,22 +4,28 @@ import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { pathToFileURL } from "node:url";
-import { repeat } from "../../src/simulate/index.ts";
-import { repositoryRoot, startStormLab, type TemporaryDirectory, temporaryDirectory, timeouts } from "../kit/index.ts";
-import { seeds } from "../kit/seeds.ts";
-import { assertAccessible, type Page, screenshot, TestBrowser, webSkipped } from "./browser.ts";
+import { replay } from "../../src/simulate/index.ts";
+import {
+  createTemporaryDirectory,
+  repositoryRoot,
+  startStormLab,
+  type TemporaryDirectory,
+  timeouts,
+} from "../kit/index.ts";
+import { generateSeeds } from "../kit/seeds.ts";
+import { assertAccessible, type Page, TestBrowser, takeScreenshot, webSkipped } from "./browser.ts";
 import { watchFrames } from "./cost.ts";
 
 /** Every run has ended at this virtual time. */
 const end = "ms=7200000";
 
 const press = (page: Page, name: string | RegExp) => page.getByRole("button", { name }).click();
-const timeline = (page: Page) => page.locator(".timeline div").allTextContents();
+const readTimeline = (page: Page) => page.locator(".timeline div").allTextContents();
 
 /** Returns what `simulate --save` writes for the run that has ended on the page. */
-async function savedBy(page: Page): Promise<string> {
+async function saveWithCli(page: Page): Promise<string> {
   await page.getByText("promises held").waitFor({ timeout: timeouts.largeCluster });
-  return `${[await page.locator("code").textContent(), ...(await timeline(page))].join("\n")}\n`;
+  return `${[await page.locator("code").textContent(), ...(await readTimeline(page))].join("\n")}\n`;
 }
 
 describe("the playground", { skip: webSkipped }, () => {
@@ -31,7 +37,7 @@ describe("the playground", { skip: webSkipped }, () => {
   };
 
   before(async () => {
-    [folder, browser] = [await temporaryDirectory(), await TestBrowser.launch()];
+    [folder, browser] = [await createTemporaryDirectory(), await TestBrowser.launch()];
     url = /file:\S+/.exec(await run(["playground"]))?.[0] ?? "";
   });
   after(async () => {
@@ -47,10 +53,10 @@ describe("the playground", { skip: webSkipped }, () => {
   });
 
   it("shows the timeline that storm-lab simulate gives for the same seed", async () => {
-    for (const seed of seeds({ smoke: 3 })) {
+    for (const seed of generateSeeds({ smoke: 3 })) {
       await using page = await browser.open(`${url}#seed=${seed}&nodes=${2 + (seed % 4)}&faults=random&${end}`);
-      const saved = await savedBy(page);
-      assert.equal((await repeat(saved))?.isSame, true, saved);
+      const saved = await saveWithCli(page);
+      assert.equal((await replay(saved))?.isSame, true, saved);
     }
   });
 
@@ -58,7 +64,7 @@ describe("the playground", { skip: webSkipped }, () => {
     const ready = pathToFileURL(join(repositoryRoot, "docs", "playground.html"));
     await using page = await browser.open(`${ready}#seed=3&faults=random&${end}`);
     const hint = "write it again: npx storm-lab playground --to docs/playground.html";
-    assert.equal((await repeat(await savedBy(page)))?.isSame, true, hint);
+    assert.equal((await replay(await saveWithCli(page)))?.isSame, true, hint);
   });
 
   it("lets the user inject faults, rewind, and share the run as a link", async () => {
@@ -75,30 +81,30 @@ describe("the playground", { skip: webSkipped }, () => {
     await page.getByText("cut from zk2").waitFor();
     await page.getByLabel("Speed").selectOption("4");
     await page.getByText("gained leadership").nth(1).waitFor();
-    await screenshot(page, "playground");
+    await takeScreenshot(page, "playground");
     await press(page, "Next event");
     await page.waitForURL(/ms=/);
     await assertAccessible(page);
     await press(page, "Heal all and check");
-    const saved = await savedBy(page);
+    const saved = await saveWithCli(page);
     const command = saved.split("\n")[0]?.match(/"[^"]*"|\S+/g) ?? [];
-    await run([...command.slice(1).map((word) => word.replaceAll('"', "")), "--save", "run.txt"]);
+    await run([...command.slice(1).map((arg) => arg.replaceAll('"', "")), "--save", "run.txt"]);
     assert.equal(await readFile(folder.join("run.txt"), "utf8"), saved);
     await using other = await browser.open(page.url());
-    assert.equal(await savedBy(other), saved);
+    assert.equal(await saveWithCli(other), saved);
 
     await page.getByText("nimbus is killed").click();
     await page.getByText("is cut off from zk2").waitFor({ state: "detached" });
-    assert.match((await timeline(page)).at(-1) ?? "", /nimbus is killed/);
+    assert.match((await readTimeline(page)).at(-1) ?? "", /nimbus is killed/);
     await page.getByRole("button", { name: /^nimbus\d down/ }).waitFor();
 
-    const earlier = (await timeline(page)).findLast((line) => line.includes("gained leadership")) ?? "";
+    const earlier = (await readTimeline(page)).findLast((line) => line.includes("gained leadership")) ?? "";
     await page.getByRole("log").focus();
-    const ups = (await timeline(page)).toReversed().indexOf(earlier) + 1;
+    const ups = (await readTimeline(page)).toReversed().indexOf(earlier) + 1;
     for (let up = 0; up < ups; up++) await page.keyboard.press("ArrowUp");
     await page.keyboard.press("Enter");
     await page.getByText("nimbus is killed").waitFor({ state: "detached" });
-    assert.ok((await timeline(page)).includes(earlier));
+    assert.ok((await readTimeline(page)).includes(earlier));
   });
 
   it("steps through acks and an election, in Chinese on a phone", async () => {

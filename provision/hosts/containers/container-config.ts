@@ -19,7 +19,7 @@ export interface ContainerLimits {
   readonly cpus?: number | undefined;
 }
 
-export interface WantedContainer {
+export interface DesiredContainer {
   readonly cluster: string;
   readonly node: ContainerNode;
   /** STORM_LAB_HOME in the container. A volume stores this folder. */
@@ -31,29 +31,29 @@ export interface WantedContainer {
 }
 
 /** Everything that belongs to a cluster is found by these labels. */
-export function labelsOf(cluster: string, node?: string): Labels {
+export function buildLabels(cluster: string, node?: string): Labels {
   return { "storm-lab.cluster": cluster, ...(node === undefined ? {} : { "storm-lab.node": node }) };
 }
 
-export function networkName(cluster: string): string {
+export function getNetworkName(cluster: string): string {
   return `storm-lab-${cluster}`;
 }
 
 /** The name of the container, and of the volume with its data. */
-export function containerName(cluster: string, node: string): string {
+export function getContainerName(cluster: string, node: string): string {
   return `storm-lab-${cluster}-${node}`;
 }
 
 /** This label says that the image contains Java. */
 const javaLabel = "storm-lab.java";
 const nanoseconds = 1e9;
-/** A daemon may take less than this to end in good order (`stopPatienceMs` of managed-process.ts). */
+/** A daemon may take less than this to end in good order (`stopTimeoutMs` of managed-process.ts). */
 export const stopSeconds = 20;
 const logFiles = { "max-size": "10m", "max-file": "2" };
 
-export function containerConfig(wanted: WantedContainer, image: string): ContainerConfig {
+export function buildContainerConfig(wanted: DesiredContainer, image: string): ContainerConfig {
   const { cluster, node, home, needsJava, javaVersion = "yes" } = wanted;
-  const name = containerName(cluster, node.name);
+  const name = getContainerName(cluster, node.name);
   return {
     name,
     Hostname: node.name,
@@ -61,7 +61,7 @@ export function containerConfig(wanted: WantedContainer, image: string): Contain
     Cmd: ["/bin/sh", initFile],
     Env: [`PATH=${home}/bin:/usr/local/bin:/usr/bin:/bin`, `STORM_LAB_HOME=${home}`, "SHELL=/bin/bash"],
     WorkingDir: home,
-    Labels: { ...labelsOf(cluster, node.name), ...(needsJava ? { [javaLabel]: `${javaVersion}` } : {}) },
+    Labels: { ...buildLabels(cluster, node.name), ...(needsJava ? { [javaLabel]: `${javaVersion}` } : {}) },
     ExposedPorts: Object.fromEntries(node.ports.map((port) => [`${port}/tcp`, {}])),
     StopTimeout: stopSeconds,
     Healthcheck: {
@@ -70,17 +70,17 @@ export function containerConfig(wanted: WantedContainer, image: string): Contain
       Timeout: 10 * nanoseconds,
       Retries: 2,
     },
-    HostConfig: hostConfig(wanted),
-    NetworkingConfig: { EndpointsConfig: { [networkName(cluster)]: { Aliases: [node.name] } } },
+    HostConfig: buildHostConfig(wanted),
+    NetworkingConfig: { EndpointsConfig: { [getNetworkName(cluster)]: { Aliases: [node.name] } } },
   };
 }
 
-function hostConfig({ cluster, node, home, limits }: WantedContainer): HostConfig {
-  const place = (port: number) => [{ HostIp: node.address, HostPort: String(port) }];
+function buildHostConfig({ cluster, node, home, limits }: DesiredContainer): HostConfig {
+  const toBinding = (port: number) => [{ HostIp: node.address, HostPort: String(port) }];
   return {
-    NetworkMode: networkName(cluster),
-    PortBindings: Object.fromEntries(node.ports.map((port) => [`${port}/tcp`, place(port)])),
-    Mounts: [{ Type: "volume", Source: containerName(cluster, node.name), Target: home }],
+    NetworkMode: getNetworkName(cluster),
+    PortBindings: Object.fromEntries(node.ports.map((port) => [`${port}/tcp`, toBinding(port)])),
+    Mounts: [{ Type: "volume", Source: getContainerName(cluster, node.name), Target: home }],
     LogConfig: { Type: "json-file", Config: logFiles },
     ...(limits.memoryBytes === undefined ? {} : { Memory: limits.memoryBytes }),
     ...(limits.cpus === undefined ? {} : { NanoCpus: Math.round(limits.cpus * nanoseconds) }),
@@ -91,10 +91,13 @@ function hostConfig({ cluster, node, home, limits }: WantedContainer): HostConfi
  * Returns the names of the differences; empty: the container is right. Only the image's Java matters, since the program itself is in the
  * volume.
  */
-export function differences(wanted: WantedContainer, { Config, HostConfig, NetworkSettings }: ContainerFacts): Text[] {
-  const [config, java] = [hostConfig(wanted), Config.Labels[javaLabel]];
+export function listConfigDifferences(
+  wanted: DesiredContainer,
+  { Config, HostConfig, NetworkSettings }: ContainerFacts,
+): Text[] {
+  const [config, java] = [buildHostConfig(wanted), Config.Labels[javaLabel]];
   const compared: readonly [what: Text, is: string | number | boolean, shall: string | number | boolean][] = [
-    [{ en: "ports", zh: "端口" }, portsIn(HostConfig), portsIn(config)],
+    [{ en: "ports", zh: "端口" }, formatPortBindings(HostConfig), formatPortBindings(config)],
     [{ en: "memory", zh: "内存" }, HostConfig.Memory ?? 0, config.Memory ?? 0],
     [{ en: "processors", zh: "处理器" }, HostConfig.NanoCpus ?? 0, config.NanoCpus ?? 0],
     [
@@ -102,15 +105,15 @@ export function differences(wanted: WantedContainer, { Config, HostConfig, Netwo
       wanted.needsJava && (java === undefined || `${wanted.javaVersion ?? java}` !== java),
       false,
     ],
-    [{ en: "network", zh: "网络" }, networkName(wanted.cluster) in NetworkSettings.Networks, true],
+    [{ en: "network", zh: "网络" }, getNetworkName(wanted.cluster) in NetworkSettings.Networks, true],
   ];
   return compared.flatMap(([what, is, shall]) => (is === shall ? [] : [what]));
 }
 
-function portsIn({ PortBindings }: HostConfig): string {
+function formatPortBindings({ PortBindings }: HostConfig): string {
   const bindings = (PortBindings ?? {}) as Record<string, { HostIp?: string; HostPort: string }[] | null>;
-  const ports = Object.entries(bindings).flatMap(([port, places]) =>
-    (places ?? []).map(({ HostIp, HostPort }) => `${HostIp ?? ""}:${HostPort}->${port}`),
+  const ports = Object.entries(bindings).flatMap(([port, addresses]) =>
+    (addresses ?? []).map(({ HostIp, HostPort }) => `${HostIp ?? ""}:${HostPort}->${port}`),
   );
   return ports.sort().join(" ");
 }

@@ -1,14 +1,14 @@
 /**
  * A node in a container, with the interface of all hosts. The engine starts programs, so no process of storm-lab waits in the container.
  */
-import { exitCodes, interruption, pause, type Runtime } from "../../../src/base/index.ts";
-import type { Ended, Host, PersonsTerminal, UploadOptions } from "../../site/host.ts";
+import { exitCodes, pause, type Runtime, waitForAbort } from "../../../src/base/index.ts";
+import type { Host, RunResult, UploadOptions, UserTerminal } from "../../site/host.ts";
 import { groupMark, ProgramOutput } from "../program-output.ts";
-import { shellWords } from "../shell.ts";
-import { hostInterrupted } from "../ssh/errors.ts";
+import { buildShellCommand } from "../shell.ts";
+import { hostInterruptedError } from "../ssh/errors.ts";
 import { type Input, type RunWithBytes, uploadFile } from "../upload.ts";
 import type { Engine, Execution, OutputHandlers } from "./engine.ts";
-import { containerLost } from "./errors.ts";
+import { containerLostError } from "./errors.ts";
 
 /** The engine cannot end a single program. So the shell prints the id of its process group, which can then get signals. */
 const announced = ["/bin/sh", "-c", `echo "${groupMark}$$"; exec "$@"`, "sh"];
@@ -52,29 +52,29 @@ export class ContainerHost implements Host {
     this.#container = container;
   }
 
-  async run(words: readonly string[], options: RunWithBytes = {}): Promise<Ended> {
-    this.#requireWanted(options.signal);
+  async run(argv: readonly string[], options: RunWithBytes = {}): Promise<RunResult> {
+    this.#throwIfAborted(options.signal);
     const output = new ProgramOutput(options.onLine);
     const env = Object.entries(options.env ?? {}).map(([name, value]) => `${name}=${value}`);
     const shell = options.input === undefined ? announced : announcedReader;
-    const execution = await this.#execute([...shell, ...words], env, output);
+    const execution = await this.#execute([...shell, ...argv], env, output);
     const over = new AbortController();
     const ended = execution.outputEnded.then(() => over.abort());
     const givenUp = this.#endWhenGivenUp(execution, options.signal, output, over.signal);
     try {
-      await Promise.race([this.#feed(execution, options.input, over.signal), ended]);
+      await Promise.race([this.#pipeInput(execution, options.input, over.signal), ended]);
     } finally {
       execution.endInput();
       await ended;
       await givenUp;
     }
-    this.#requireWanted(options.signal);
+    this.#throwIfAborted(options.signal);
     const code = await this.#exitCode(execution);
-    return { code: endedBySignal(code) ? null : code, ...output.end() };
+    return { code: isSignalExitCode(code) ? null : code, ...output.end() };
   }
 
-  shell(terminal: PersonsTerminal): Promise<number | null> {
-    return this.#engine.join(this.#container, shellWords(this.home), [`TERM=${terminal.type}`], terminal);
+  openShell(terminal: UserTerminal): Promise<number | null> {
+    return this.#engine.join(this.#container, buildShellCommand(this.home), [`TERM=${terminal.type}`], terminal);
   }
 
   upload(local: string, remote: string, options: UploadOptions = {}): Promise<void> {
@@ -84,19 +84,19 @@ export class ContainerHost implements Host {
   /** There is nothing to release: the container goes on. */
   async [Symbol.asyncDispose](): Promise<void> {}
 
-  #requireWanted(signal: AbortSignal | undefined): void {
-    if (signal?.aborted === true) throw hostInterrupted(this.name);
+  #throwIfAborted(signal: AbortSignal | undefined): void {
+    if (signal?.aborted === true) throw hostInterruptedError(this.name);
   }
 
-  async #execute(words: string[], env: string[], output: OutputHandlers): Promise<Execution> {
+  async #execute(argv: string[], env: string[], output: OutputHandlers): Promise<Execution> {
     try {
-      return await this.#engine.execute(this.#container, words, env, output);
+      return await this.#engine.execute(this.#container, argv, env, output);
     } catch (error) {
-      throw containerLost(this.name, error);
+      throw containerLostError(this.name, error);
     }
   }
 
-  async #feed(execution: Execution, input: Input | undefined, over: AbortSignal): Promise<void> {
+  async #pipeInput(execution: Execution, input: Input | undefined, over: AbortSignal): Promise<void> {
     if (typeof input === "string") await execution.write(Buffer.from(input));
     else if (input !== undefined) {
       for await (const bytes of input) {
@@ -115,8 +115,8 @@ export class ContainerHost implements Host {
     over: AbortSignal,
   ): Promise<void> {
     if (signal === undefined) return;
-    await interruption(AbortSignal.any([signal, over]));
-    await Promise.race([output.group, interruption(over)]);
+    await waitForAbort(AbortSignal.any([signal, over]));
+    await Promise.race([output.group, waitForAbort(over)]);
     if (over.aborted) return;
     const group = (await output.group) ?? "";
     try {
@@ -138,8 +138,8 @@ export class ContainerHost implements Host {
     for (;;) {
       const code = await execution.exitCode();
       if (code !== null && code !== killedCode) return code;
-      const container = await this.#engine.container(this.#container).catch(() => null);
-      if (container?.State.Running !== true || clock.monotonicMs() > endMs) throw containerLost(this.name);
+      const container = await this.#engine.inspectContainer(this.#container).catch(() => null);
+      if (container?.State.Running !== true || clock.monotonicMs() > endMs) throw containerLostError(this.name);
       if (code !== null) return code;
       await pause(timers, exitCodePollMs);
     }
@@ -150,6 +150,6 @@ export class ContainerHost implements Host {
  * The engine reports 128 plus the signal's number, like a shell. 130 does not count: storm-lab itself ends with it after an interruption,
  * in good order.
  */
-function endedBySignal(code: number): boolean {
+function isSignalExitCode(code: number): boolean {
   return code > 128 && code < 160 && code !== exitCodes.interrupted;
 }

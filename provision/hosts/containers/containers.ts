@@ -5,24 +5,24 @@
 import { createHash } from "node:crypto";
 import { isStormLabError, pause, type Runtime } from "../../../src/base/index.ts";
 import type { Text } from "../../../src/language/index.ts";
-import { type Java, javaFactsHere, javaHere, javaMin } from "../../apache/java.ts";
+import { findLocalJava, type Java, javaMin, readLocalJavaFacts } from "../../apache/java.ts";
 import type { ClusterLayout } from "../../cluster/layout.ts";
 import type { Host, MissingMachine, ProgramFile } from "../../site/host.ts";
 import {
+  buildContainerConfig,
+  buildLabels,
   type ContainerLimits,
   type ContainerNode,
-  containerConfig,
-  containerName,
-  differences,
-  labelsOf,
-  networkName,
+  type DesiredContainer,
+  getContainerName,
+  getNetworkName,
+  listConfigDifferences,
   stopSeconds,
-  type WantedContainer,
 } from "./container-config.ts";
 import { ContainerHost } from "./container-host.ts";
 import { type ContainerFacts, connectEngine, type Engine, type EngineAccess } from "./engine.ts";
-import { containerLost, engineRefused, portTaken, programUnfit } from "./errors.ts";
-import { nodeImage } from "./node-image.ts";
+import { containerLostError, engineRefusedError, portTakenError, programUnsuitableError } from "./errors.ts";
+import { buildNodeImage } from "./node-image.ts";
 
 export interface ContainersOptions extends EngineAccess {
   readonly cluster: string;
@@ -44,9 +44,9 @@ const imageName = "localhost/storm-lab-node";
  * Publishes the ports that clients use, with the same numbers as in a cluster of processes. storm-lab's own nodes get this machine's Java,
  * too, if it has one that runs Java topologies.
  */
-export async function containersOf(access: EngineAccess, layout: ClusterLayout): Promise<ContainersOptions> {
+export async function buildContainersOptions(access: EngineAccess, layout: ClusterLayout): Promise<ContainersOptions> {
   const { spec, nodes, daemons, software } = layout;
-  const { java, javaNeeded = javaMin } = await javaFactsHere(access.runtime, software);
+  const { java, javaNeeded = javaMin } = await readLocalJavaFacts(access.runtime, software);
   const { memory, cpus } = spec.containers;
   const unit = memory?.endsWith("g") === true ? 1024 ** 3 : 1024 ** 2;
   return {
@@ -70,21 +70,21 @@ export async function containersOf(access: EngineAccess, layout: ClusterLayout):
 export async function reachContainer(options: Omit<ContainersOptions, "nodes">, name: string): Promise<Host> {
   const { runtime, cluster, home } = options;
   const engine = await connectEngine(options);
-  const container = await engine.container(containerName(cluster, name));
-  if (container?.State.Running !== true) throw containerLost(name);
+  const container = await engine.inspectContainer(getContainerName(cluster, name));
+  if (container?.State.Running !== true) throw containerLostError(name);
   return new ContainerHost(runtime, engine, { name, home }, container.Id);
 }
 
 /** Returns what `makeContainers` would do. Rejects with SL-CONTAINER-ENGINE. */
-export async function missingContainers(options: ContainersOptions): Promise<MissingMachine[]> {
+export async function findMissingContainers(options: ContainersOptions): Promise<MissingMachine[]> {
   const { cluster, nodes } = options;
   const engine = await connectEngine(options);
-  const volumes = await engine.volumes(labelsOf(cluster));
+  const volumes = await engine.listVolumes(buildLabels(cluster));
   const found = await Promise.all(
     nodes.map(async (node): Promise<MissingMachine[]> => {
-      const name = containerName(cluster, node.name);
-      const container = await engine.container(name);
-      const what = whatToDo(wantedContainer(options, node), container);
+      const name = getContainerName(cluster, node.name);
+      const container = await engine.inspectContainer(name);
+      const what = describePendingAction(buildDesiredContainer(options, node), container);
       if (what === null) return [];
       return [{ node: node.name, what, isNew: !volumes.includes(name), isReplaced: container?.State.Running === true }];
     }),
@@ -93,9 +93,9 @@ export async function missingContainers(options: ContainersOptions): Promise<Mis
 }
 
 /** Null: there is nothing to do. */
-function whatToDo(wanted: WantedContainer, container: ContainerFacts | null): Text | null {
+function describePendingAction(wanted: DesiredContainer, container: ContainerFacts | null): Text | null {
   if (container === null) return { en: "make its container", zh: "创建它的容器" };
-  const changes = differences(wanted, container);
+  const changes = listConfigDifferences(wanted, container);
   const names = { en: changes.map(({ en }) => en).join(", "), zh: changes.map(({ zh }) => zh).join("、") };
   if (changes.length > 0)
     return {
@@ -118,58 +118,58 @@ export async function makeContainers(
   const { runtime, cluster, nodes } = options;
   const engine = await connectEngine(options);
   let image: Promise<string> | null = null;
-  const readied = () => (image ??= readyImage(runtime, engine, program, options));
+  const getImage = () => (image ??= ensureImage(runtime, engine, program, options));
   const bridge = `sl-${createHash("sha256").update(cluster).digest("hex").slice(0, 12)}`;
-  await untilThere(runtime, `the network of ${cluster}`, async () => {
-    const [found] = await engine.networks(labelsOf(cluster));
-    if (found === undefined) await engine.createNetwork(networkName(cluster), bridge, labelsOf(cluster));
+  await pollUntilFound(runtime, `the network of ${cluster}`, async () => {
+    const [found] = await engine.listNetworks(buildLabels(cluster));
+    if (found === undefined) await engine.createNetwork(getNetworkName(cluster), bridge, buildLabels(cluster));
     return found ?? null;
   });
   await Promise.all(
     nodes.map(async (node) => {
-      await readyContainer(runtime, engine, wantedContainer(options, node), readied);
+      await ensureContainer(runtime, engine, buildDesiredContainer(options, node), getImage);
       onMade(node.name);
     }),
   );
 }
 
-function wantedContainer(
+function buildDesiredContainer(
   { cluster, home, limits = {}, needsJava = false, newerJava }: ContainersOptions,
   node: ContainerNode,
-): WantedContainer {
+): DesiredContainer {
   return { cluster, home, limits, needsJava, javaVersion: newerJava?.version, node };
 }
 
-async function readyImage(
+async function ensureImage(
   runtime: Runtime,
   engine: Engine,
   program: ProgramFile,
   { needsJava, newerJava }: ContainersOptions,
 ): Promise<string> {
-  const java = newerJava ?? (needsJava ? await javaHere(runtime) : "unneeded");
-  if (java === "missing") throw programUnfit(program.path, "this machine has no Java to copy into the image");
-  const { hash, archive } = await nodeImage(runtime, program, java === "unneeded" ? null : java.home);
+  const java = newerJava ?? (needsJava ? await findLocalJava(runtime) : "unneeded");
+  if (java === "missing") throw programUnsuitableError(program.path, "this machine has no Java to copy into the image");
+  const { hash, streamArchive } = await buildNodeImage(runtime, program, java === "unneeded" ? null : java.home);
   const tag = hash.slice(0, 16);
-  if (!(await engine.hasImage(imageName, tag))) await engine.importImage(imageName, tag, archive());
+  if (!(await engine.hasImage(imageName, tag))) await engine.importImage(imageName, tag, streamArchive());
   return `${imageName}:${tag}`;
 }
 
 /** `image`: needed only for a new container. */
-async function readyContainer(
+async function ensureContainer(
   runtime: Runtime,
   engine: Engine,
-  wanted: WantedContainer,
+  wanted: DesiredContainer,
   image: () => Promise<string>,
 ): Promise<void> {
   const { cluster, node } = wanted;
-  const name = containerName(cluster, node.name);
-  const container = await untilThere(runtime, `the container ${name}`, async () => {
-    const found = await engine.container(name);
-    if (found !== null && differences(wanted, found).length === 0) return found;
-    const config = containerConfig(wanted, await image());
+  const name = getContainerName(cluster, node.name);
+  const container = await pollUntilFound(runtime, `the container ${name}`, async () => {
+    const found = await engine.inspectContainer(name);
+    if (found !== null && listConfigDifferences(wanted, found).length === 0) return found;
+    const config = buildContainerConfig(wanted, await image());
     // Everything that must be kept is in the volume.
     if (found !== null) await endContainer(engine, found.Id);
-    await engine.createVolume(name, labelsOf(cluster, node.name));
+    await engine.createVolume(name, buildLabels(cluster, node.name));
     await engine.createContainer(config);
     return null;
   });
@@ -178,7 +178,7 @@ async function readyContainer(
     if (!container.State.Running) await engine.startContainer(container.Id);
   } catch (error) {
     const isPort = isStormLabError(error) && /port is already allocated|address already in use/.test(error.message);
-    throw isPort ? portTaken(node.name, error.message, error) : error;
+    throw isPort ? portTakenError(node.name, error.message, error) : error;
   }
 }
 
@@ -192,17 +192,17 @@ async function endContainer(engine: Engine, id: string): Promise<void> {
  * Looks and creates until the thing is there. A name may be taken shortly before another command's work is visible, or before the removal
  * of the last one is.
  */
-async function untilThere<T>(runtime: Runtime, what: string, look: () => Promise<T | null>): Promise<T> {
-  for (let looks = 0; looks < looksMax; looks++) {
-    const found = await look();
+async function pollUntilFound<T>(runtime: Runtime, what: string, poll: () => Promise<T | null>): Promise<T> {
+  for (let attempts = 0; attempts < attemptsMax; attempts++) {
+    const found = await poll();
     if (found !== null) return found;
-    if (looks > 0) await pause(runtime.timers, betweenLooksMs);
+    if (attempts > 0) await pause(runtime.timers, pollIntervalMs);
   }
-  throw engineRefused(`${what} exists already, but is not shown`);
+  throw engineRefusedError(`${what} exists already, but is not shown`);
 }
 
-const looksMax = 200;
-const betweenLooksMs = 50;
+const attemptsMax = 200;
+const pollIntervalMs = 50;
 
 export interface RemoveContainersOptions extends EngineAccess {
   /** Removes only the container and the volume of this node. */
@@ -215,14 +215,14 @@ export interface RemoveContainersOptions extends EngineAccess {
 export async function removeContainers(cluster: string, options: RemoveContainersOptions): Promise<void> {
   const { runtime, node, keepData = false } = options;
   const engine = await connectEngine(options);
-  const labels = labelsOf(cluster, node);
-  await untilThere(runtime, `a container of ${cluster}`, async () => {
-    const containers = await engine.containers(labels);
+  const labels = buildLabels(cluster, node);
+  await pollUntilFound(runtime, `a container of ${cluster}`, async () => {
+    const containers = await engine.listContainers(labels);
     await Promise.all(containers.map(({ Id }) => (keepData ? endContainer(engine, Id) : engine.removeContainer(Id))));
     return containers.length === 0 ? true : null;
   });
-  for (const id of await engine.networks(labels)) await engine.removeNetwork(id);
-  if (!keepData) for (const name of await engine.volumes(labels)) await engine.removeVolume(name);
+  for (const id of await engine.listNetworks(labels)) await engine.removeNetwork(id);
+  if (!keepData) for (const name of await engine.listVolumes(labels)) await engine.removeVolume(name);
   // Images that other clusters use stay.
-  for (const id of await engine.importedImages()) await engine.removeImage(id);
+  for (const id of await engine.listImportedImages()) await engine.removeImage(id);
 }

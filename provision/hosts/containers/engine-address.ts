@@ -9,7 +9,7 @@ export type EngineAddress =
   | { readonly kind: "environment"; readonly host: string };
 
 /** Returns the addresses in the order in which they are tried. DOCKER_HOST, if set, is the only one. */
-export function engineAddresses(environment: EngineEnvironment): EngineAddress[] {
+export function listEngineAddresses(environment: EngineEnvironment): EngineAddress[] {
   const { DOCKER_HOST: host = "", XDG_RUNTIME_DIR: own = "" } = environment;
   if (host.startsWith("unix://")) return [{ kind: "socket", path: host.slice("unix://".length) }];
   if (host !== "") return [{ kind: "environment", host }];

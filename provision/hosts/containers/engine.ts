@@ -1,13 +1,13 @@
 /** Speaks Docker's API over a socket, with Docker or Podman. Only this file knows the package dockerode. */
 import { type Duplex, Readable } from "node:stream";
 import type Docker from "dockerode";
-import { messageOf, type Runtime } from "../../../src/base/index.ts";
-import type { PersonsTerminal, TerminalSize } from "../../site/host.ts";
+import { getErrorMessage, type Runtime } from "../../../src/base/index.ts";
+import type { TerminalSize, UserTerminal } from "../../site/host.ts";
 import { joinTerminal } from "../shell.ts";
-import { type AcceptHostKey, hostVerifierOf, openHostKeyCheck } from "../ssh/host-keys.ts";
+import { type AcceptHostKey, createHostVerifier, openHostKeyCheck } from "../ssh/host-keys.ts";
 import { type LocalUser, resolveTarget } from "../ssh/target.ts";
-import { type EngineAddress, type EngineEnvironment, engineAddresses } from "./engine-address.ts";
-import { engineRefused, noEngine } from "./errors.ts";
+import { type EngineAddress, type EngineEnvironment, listEngineAddresses } from "./engine-address.ts";
+import { engineRefusedError, noEngineError } from "./errors.ts";
 
 export type ContainerConfig = Docker.ContainerCreateOptions;
 export type ContainerFacts = Docker.ContainerInspectInfo;
@@ -49,9 +49,9 @@ export interface EngineAccess {
 export async function connectEngine(access: EngineAccess): Promise<Engine> {
   const { default: Client } = await import("dockerode");
   const tried: { address: string; error: unknown }[] = [];
-  for (const address of engineAddresses(access.environment)) {
+  for (const address of listEngineAddresses(access.environment)) {
     let refusal: Error | null = null;
-    const options = await optionsFor(access, address, (reason) => {
+    const options = await buildDockerOptions(access, address, (reason) => {
       refusal = reason;
     });
     const client = new Client(...options);
@@ -63,21 +63,21 @@ export async function connectEngine(access: EngineAccess): Promise<Engine> {
       tried.push({ address: address.kind === "socket" ? address.path : address.host, error });
     }
   }
-  throw noEngine(tried);
+  throw noEngineError(tried);
 }
 
 /** Returns no options when dockerode should read the environment itself. */
-async function optionsFor(
+async function buildDockerOptions(
   access: EngineAccess,
   address: EngineAddress,
   onRefused: (reason: Error) => void,
 ): Promise<[] | [Docker.DockerOptions]> {
   if (address.kind === "socket") return [{ socketPath: address.path, host: undefined }];
-  return address.host.startsWith("ssh://") ? [await sshOptions(access, address.host, onRefused)] : [];
+  return address.host.startsWith("ssh://") ? [await buildSshOptions(access, address.host, onRefused)] : [];
 }
 
 /** Without a check, dockerode accepts any host key. */
-async function sshOptions(
+async function buildSshOptions(
   { runtime, localUser, acceptHostKey }: EngineAccess,
   address: string,
   onRefused: (reason: Error) => void,
@@ -96,7 +96,7 @@ async function sshOptions(
     username: target.user,
     sshOptions: {
       algorithms: { serverHostKey: check.algorithms },
-      hostVerifier: hostVerifierOf(check, onRefused),
+      hostVerifier: createHostVerifier(check, onRefused),
       ...(target.agentSocket === null ? {} : { agent: target.agentSocket }),
     },
   };
@@ -110,67 +110,67 @@ export class Engine {
   }
 
   async hasImage(repository: string, tag: string): Promise<boolean> {
-    return (await this.#images({ reference: [`${repository}:${tag}`] })).length > 0;
+    return (await this.#listImages({ reference: [`${repository}:${tag}`] })).length > 0;
   }
 
   /** Two commands that import at the same time leave two images, one of which has the name. */
   async importImage(repository: string, tag: string, archive: AsyncIterable<Uint8Array>): Promise<void> {
     // The tag must be part of the name, since Podman ignores it otherwise.
     const options = { repo: `${repository}:${tag}`, changes: `LABEL ${imageLabel}=${tag}` };
-    const answer = await this.#ask(this.#docker.importImage(Readable.from(archive), options));
+    const answer = await this.#request(this.#docker.importImage(Readable.from(archive), options));
     const messages = await new Promise<readonly { readonly error?: string }[]>((resolve, reject) => {
       this.#docker.modem.followProgress(answer, (error, all) => (error === null ? resolve(all) : reject(error)));
     });
     const failure = messages.find(({ error }) => error !== undefined)?.error;
-    if (failure !== undefined) throw engineRefused(failure);
+    if (failure !== undefined) throw engineRefusedError(failure);
   }
 
   /** Returns all images that were imported here, even those whose name another one has now. */
-  importedImages(): Promise<string[]> {
-    return this.#images({ label: [imageLabel] });
+  listImportedImages(): Promise<string[]> {
+    return this.#listImages({ label: [imageLabel] });
   }
 
   /** An image that a container uses stays. */
   async removeImage(id: string): Promise<void> {
-    await this.#ask(this.#docker.getImage(id).remove(), [404, 409]);
+    await this.#request(this.#docker.getImage(id).remove(), [404, 409]);
   }
 
-  async containers(labels: Labels): Promise<ContainerFacts[]> {
-    const rows = await this.#ask(this.#docker.listContainers({ all: true, filters: filterBy(labels) }));
-    const facts = await Promise.all(rows.map(({ Id }) => this.container(Id)));
+  async listContainers(labels: Labels): Promise<ContainerFacts[]> {
+    const rows = await this.#request(this.#docker.listContainers({ all: true, filters: filterBy(labels) }));
+    const facts = await Promise.all(rows.map(({ Id }) => this.inspectContainer(Id)));
     return facts.filter((each) => each !== null);
   }
 
   /** Finds a container by its id or name. Null: there is none. */
-  async container(id: string): Promise<ContainerFacts | null> {
-    return (await this.#ask(this.#docker.getContainer(id).inspect(), [404])) ?? null;
+  async inspectContainer(id: string): Promise<ContainerFacts | null> {
+    return (await this.#request(this.#docker.getContainer(id).inspect(), [404])) ?? null;
   }
 
   /** Does nothing when the name is taken, even if that container is not visible yet. */
   async createContainer(config: ContainerConfig): Promise<void> {
-    await unlessTaken(this.#docker.createContainer(config));
+    await ignoreNameConflict(this.#docker.createContainer(config));
   }
 
   async startContainer(id: string): Promise<void> {
-    await this.#ask(this.#docker.getContainer(id).start(), [304]);
+    await this.#request(this.#docker.getContainer(id).start(), [304]);
   }
 
   async unpauseContainer(id: string): Promise<void> {
-    await this.#ask(this.#docker.getContainer(id).unpause(), [409, 500]);
+    await this.#request(this.#docker.getContainer(id).unpause(), [409, 500]);
   }
 
-  /** Stops the container in good order, and kills it after `patienceSeconds`. */
-  async stopContainer(id: string, patienceSeconds: number): Promise<void> {
-    await this.#ask(this.#docker.getContainer(id).stop({ t: patienceSeconds }), [304, 404]);
+  /** Stops the container in good order, and kills it after `timeoutSeconds`. */
+  async stopContainer(id: string, timeoutSeconds: number): Promise<void> {
+    await this.#request(this.#docker.getContainer(id).stop({ t: timeoutSeconds }), [304, 404]);
   }
 
   /** Another command may already be removing it. */
   async removeContainer(id: string): Promise<void> {
-    await this.#ask(this.#docker.getContainer(id).remove({ force: true, v: true }), [404, 409]);
+    await this.#request(this.#docker.getContainer(id).remove({ force: true, v: true }), [404, 409]);
   }
 
-  async networks(labels: Labels): Promise<string[]> {
-    const rows = await this.#ask(this.#docker.listNetworks({ filters: filterBy(labels) }));
+  async listNetworks(labels: Labels): Promise<string[]> {
+    const rows = await this.#request(this.#docker.listNetworks({ filters: filterBy(labels) }));
     return rows.map(({ Id }) => Id);
   }
 
@@ -178,34 +178,34 @@ export class Engine {
   async createNetwork(name: string, bridge: string, labels: Labels): Promise<void> {
     const options = { "com.docker.network.bridge.name": bridge };
     const wanted = { Name: name, Driver: "bridge", CheckDuplicate: true, Labels: labels, Options: options };
-    await unlessTaken(this.#docker.createNetwork(wanted));
+    await ignoreNameConflict(this.#docker.createNetwork(wanted));
   }
 
   async removeNetwork(id: string): Promise<void> {
-    await this.#ask(this.#docker.getNetwork(id).remove(), [404]);
+    await this.#request(this.#docker.getNetwork(id).remove(), [404]);
   }
 
-  async volumes(labels: Labels): Promise<string[]> {
-    const { Volumes } = await this.#ask(this.#docker.listVolumes({ filters: filterBy(labels) }));
+  async listVolumes(labels: Labels): Promise<string[]> {
+    const { Volumes } = await this.#request(this.#docker.listVolumes({ filters: filterBy(labels) }));
     return (Volumes ?? []).map(({ Name }) => Name);
   }
 
   /** Does nothing when there is a volume with that name. */
   async createVolume(name: string, labels: Labels): Promise<void> {
-    await unlessTaken(this.#docker.createVolume({ Name: name, Labels: labels }));
+    await ignoreNameConflict(this.#docker.createVolume({ Name: name, Labels: labels }));
   }
 
   async removeVolume(name: string): Promise<void> {
-    await this.#ask(this.#docker.getVolume(name).remove(), [404]);
+    await this.#request(this.#docker.getVolume(name).remove(), [404]);
   }
 
   /** Starts a program in a running container. */
-  async execute(id: string, words: string[], env: string[], output: OutputHandlers): Promise<Execution> {
+  async execute(id: string, argv: string[], env: string[], output: OutputHandlers): Promise<Execution> {
     const attached = { AttachStdin: true, AttachStdout: true, AttachStderr: true };
-    const execution = await this.#docker.getContainer(id).exec({ Cmd: words, Env: env, ...attached });
+    const execution = await this.#docker.getContainer(id).exec({ Cmd: argv, Env: env, ...attached });
     const stream = await execution.start({ hijack: true, stdin: true });
-    const sink = (write: (bytes: Uint8Array) => void) => ({ write }) as unknown as NodeJS.WritableStream;
-    this.#docker.modem.demuxStream(stream, sink(output.stdout), sink(output.stderr));
+    const createSink = (write: (bytes: Uint8Array) => void) => ({ write }) as unknown as NodeJS.WritableStream;
+    this.#docker.modem.demuxStream(stream, createSink(output.stdout), createSink(output.stderr));
     const outputEnded = new Promise<void>((resolve) => {
       stream.once("close", resolve);
       // A broken connection is closed, too; the exit code tells the rest.
@@ -227,9 +227,9 @@ export class Engine {
    * Connects a person's terminal to a program in a container until the program ends. Returns its exit code. Null: the engine does not know
    * it.
    */
-  async join(id: string, words: string[], env: string[], terminal: PersonsTerminal): Promise<number | null> {
+  async join(id: string, argv: string[], env: string[], terminal: UserTerminal): Promise<number | null> {
     const attached = { AttachStdin: true, AttachStdout: true, AttachStderr: true, Tty: true };
-    const execution = await this.#docker.getContainer(id).exec({ Cmd: words, Env: env, ...attached });
+    const execution = await this.#docker.getContainer(id).exec({ Cmd: argv, Env: env, ...attached });
     const stream = await execution.start({ hijack: true, stdin: true, Tty: true });
     // A program that has just ended cannot be resized.
     const resize = ({ rows, columns }: TerminalSize) => execution.resize({ h: rows, w: columns }).catch(() => {});
@@ -238,41 +238,41 @@ export class Engine {
     return (await execution.inspect()).ExitCode;
   }
 
-  async #images(filters: Record<string, string[]>): Promise<string[]> {
-    return (await this.#ask(this.#docker.listImages({ filters }))).map(({ Id }) => Id);
+  async #listImages(filters: Record<string, string[]>): Promise<string[]> {
+    return (await this.#request(this.#docker.listImages({ filters }))).map(({ Id }) => Id);
   }
 
   /** Returns the engine's answer; undefined when the status is one of `expected`. Throws SL-CONTAINER-REFUSED. */
-  async #ask<T>(answer: Promise<T>): Promise<T>;
-  async #ask<T>(answer: Promise<T>, expected: readonly number[]): Promise<T | undefined>;
-  async #ask<T>(answer: Promise<T>, expected: readonly number[] = []): Promise<T | undefined> {
+  async #request<T>(answer: Promise<T>): Promise<T>;
+  async #request<T>(answer: Promise<T>, expected: readonly number[]): Promise<T | undefined>;
+  async #request<T>(answer: Promise<T>, expected: readonly number[] = []): Promise<T | undefined> {
     try {
       return await answer;
     } catch (error) {
       if (expected.includes((error as { statusCode?: number }).statusCode ?? 0)) return undefined;
-      throw engineRefused(messageOf(error), error);
+      throw engineRefusedError(getErrorMessage(error), error);
     }
   }
 }
 
 /** Engines have several statuses and texts for a name that another command is just taking. */
-async function unlessTaken(answer: Promise<unknown>): Promise<void> {
+async function ignoreNameConflict(answer: Promise<unknown>): Promise<void> {
   try {
     await answer;
   } catch (error) {
-    const isTaken = /already in use|already exists|already used|same bridge name/.test(messageOf(error));
-    if (!isTaken) throw engineRefused(messageOf(error), error);
+    const isTaken = /already in use|already exists|already used|same bridge name/.test(getErrorMessage(error));
+    if (!isTaken) throw engineRefusedError(getErrorMessage(error), error);
   }
 }
 
 function writeTo(stream: Duplex, bytes: Uint8Array): Promise<void> {
   const { promise, resolve } = Promise.withResolvers<void>();
   if (stream.destroyed || stream.write(bytes)) return Promise.resolve();
-  stream.on("drain", goOn).on("close", goOn);
+  stream.on("drain", onDrain).on("close", onDrain);
   return promise;
 
-  function goOn(): void {
-    stream.off("drain", goOn).off("close", goOn);
+  function onDrain(): void {
+    stream.off("drain", onDrain).off("close", onDrain);
     resolve();
   }
 }

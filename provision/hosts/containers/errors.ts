@@ -1,9 +1,9 @@
 /** The errors of nodes in containers. */
-import { exitCodes, messageOf, StormLabError } from "../../../src/base/index.ts";
+import { exitCodes, getErrorMessage, StormLabError } from "../../../src/base/index.ts";
 
-export function noEngine(tried: readonly { readonly address: string; readonly error: unknown }[]): StormLabError {
+export function noEngineError(tried: readonly { readonly address: string; readonly error: unknown }[]): StormLabError {
   const reasons = tried.map(
-    ({ address, error }) => `${address}: ${(error as { code?: string }).code ?? messageOf(error)}`,
+    ({ address, error }) => `${address}: ${(error as { code?: string }).code ?? getErrorMessage(error)}`,
   );
   const isClosed = tried.some(({ error }) => (error as { code?: string }).code === "EACCES");
   return new StormLabError({
@@ -32,7 +32,7 @@ export function noEngine(tried: readonly { readonly address: string; readonly er
   });
 }
 
-export function engineRefused(answer: string, cause?: unknown): StormLabError {
+export function engineRefusedError(answer: string, cause?: unknown): StormLabError {
   return new StormLabError({
     code: "SL-CONTAINER-REFUSED",
     what: { en: `the container engine answered: ${answer.trim()}`, zh: `容器引擎返回：${answer.trim()}` },
@@ -49,7 +49,7 @@ export function engineRefused(answer: string, cause?: unknown): StormLabError {
   });
 }
 
-export function portTaken(node: string, answer: string, cause: unknown): StormLabError {
+export function portTakenError(node: string, answer: string, cause: unknown): StormLabError {
   return new StormLabError({
     code: "SL-CONTAINER-PORT",
     what: { en: `${node} cannot open its ports: ${answer.trim()}`, zh: `${node} 无法使用它的端口：${answer.trim()}` },
@@ -66,7 +66,7 @@ export function portTaken(node: string, answer: string, cause: unknown): StormLa
   });
 }
 
-export function containerLost(node: string, cause?: unknown): StormLabError {
+export function containerLostError(node: string, cause?: unknown): StormLabError {
   return new StormLabError({
     code: "SL-HOST-LOST",
     what: { en: `the container of ${node} does not run any more`, zh: `${node} 的容器已不再运行` },
@@ -84,7 +84,7 @@ export function containerLost(node: string, cause?: unknown): StormLabError {
   });
 }
 
-export function programUnfit(program: string, reason: string): StormLabError {
+export function programUnsuitableError(program: string, reason: string): StormLabError {
   return new StormLabError({
     code: "SL-CONTAINER-PROGRAM",
     what: { en: `no image can be made with ${program}: ${reason}`, zh: `无法用 ${program} 构建镜像：${reason}` },

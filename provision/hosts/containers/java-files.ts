@@ -13,7 +13,7 @@ const neededParts = ["bin/java", "conf", "lib"];
 const unneeded = /\/(?:src\.zip|ct\.sym|classlist|lib(?:awt|font|jawt|javajpeg|jsound|lcms|mlib|splash|atk)\w*\.so)$/;
 
 /** Follows links, since Linux packages keep some files in other folders. */
-export async function javaFiles({ fs }: Pick<Runtime, "fs">, home: string): Promise<JavaFiles> {
+export async function collectJavaFiles({ fs }: Pick<Runtime, "fs">, home: string): Promise<JavaFiles> {
   const paths: string[] = [];
   const add = async (path: string): Promise<void> => {
     const kind = unneeded.test(path) ? undefined : (await fs.stat(path))?.kind;

@@ -4,18 +4,18 @@
  */
 import { createHash } from "node:crypto";
 import { posix } from "node:path";
-import { must, type Runtime, type TarContent, type TarEntry, tarOf, textFile } from "../../../src/base/index.ts";
+import { must, type Runtime, type TarContent, type TarEntry, toTarContent, writeTar } from "../../../src/base/index.ts";
 import { readFrom } from "../../machine/local-file.ts";
 import { runTool } from "../../machine/tool.ts";
 import type { ProgramFile } from "../../site/host.ts";
-import { programUnfit } from "./errors.ts";
-import { javaFiles } from "./java-files.ts";
+import { programUnsuitableError } from "./errors.ts";
+import { collectJavaFiles } from "./java-files.ts";
 import { healthScript, initScript } from "./node-scripts.ts";
 
 export interface NodeImage {
   /** The hash of its content. */
   readonly hash: string;
-  archive(): AsyncIterable<Uint8Array>;
+  streamArchive(): AsyncIterable<Uint8Array>;
 }
 
 /** The tutorial and clusters use this folder by default, so the program need not be uploaded there. */
@@ -36,30 +36,31 @@ const lookupLibraries = ["libnss_files.so.2", "libnss_dns.so.2", "libresolv.so.2
 const jarLibraries = ["libdl.so.2", "libm.so.6", "libpthread.so.0", "librt.so.1", "libutil.so.1"];
 
 /** `javaHome`: this machine's Java, for nodes that need it. Null: they do not. */
-export async function nodeImage(
+export async function buildNodeImage(
   runtime: Runtime,
   { path: program, checksum }: ProgramFile,
   javaHome: string | null,
 ): Promise<NodeImage> {
   const tools = await findTools(runtime);
   const missing = neededTools.find((name) => !tools.has(name));
-  if (missing !== undefined) throw programUnfit(program, `this machine has no ${missing} to copy into the image`);
-  const java = javaHome === null ? { paths: [], libraries: [] } : await javaFiles(runtime, javaHome);
+  if (missing !== undefined)
+    throw programUnsuitableError(program, `this machine has no ${missing} to copy into the image`);
+  const java = javaHome === null ? { paths: [], libraries: [] } : await collectJavaFiles(runtime, javaHome);
   const libraries = await findLibraries(runtime, program, [...new Set(tools.values())], java.libraries);
   const beside = [
-    ...baseEntries(),
-    ...toolEntries(tools, await filesOf(runtime, tools.values())),
-    ...[...(await filesOf(runtime, [...libraries, ...java.paths]))].map(([path, content]) => ({
+    ...buildBaseEntries(),
+    ...buildToolEntries(tools, await loadFiles(runtime, tools.values())),
+    ...[...(await loadFiles(runtime, [...libraries, ...java.paths]))].map(([path, content]) => ({
       path: path.slice(1),
       mode: 0o755,
       content,
     })),
-    ...(javaHome === null ? [] : [link("usr/bin/java", `${javaHome}/bin/java`)]),
+    ...(javaHome === null ? [] : [createLinkEntry("usr/bin/java", `${javaHome}/bin/java`)]),
   ];
   const hash = createHash("sha256").update(checksum);
-  for await (const bytes of tarOf(beside)) hash.update(bytes);
-  const own = { path: "usr/local/bin/storm-lab", mode: 0o755, content: await fileAt(runtime, program) };
-  return { hash: hash.digest("hex"), archive: () => tarOf([...beside, own]) };
+  for await (const bytes of writeTar(beside)) hash.update(bytes);
+  const own = { path: "usr/local/bin/storm-lab", mode: 0o755, content: await loadFile(runtime, program) };
+  return { hash: hash.digest("hex"), streamArchive: () => writeTar([...beside, own]) };
 }
 
 /** Returns the real file of each tool. */
@@ -83,15 +84,16 @@ async function findLibraries(
   tools: readonly string[],
   ofJava: readonly string[],
 ): Promise<string[]> {
-  const askLdd = async (files: readonly string[]) => {
+  const runLdd = async (files: readonly string[]) => {
     const lines: string[] = [];
     const run = await runTool(runtime, "ldd", files, (line) => lines.push(line));
-    if (run === null) throw programUnfit(program, "this machine has no ldd, which lists the libraries that it needs");
-    return librariesIn(lines);
+    if (run === null)
+      throw programUnsuitableError(program, "this machine has no ldd, which lists the libraries that it needs");
+    return parseLddOutput(lines);
   };
-  const { paths: needed, missing } = await askLdd([program, ...tools]);
-  if (missing.length > 0) throw programUnfit(program, `this machine has no ${missing.join(", ")}`);
-  const paths = [...needed, ...(ofJava.length === 0 ? [] : (await askLdd(ofJava)).paths)];
+  const { paths: needed, missing } = await runLdd([program, ...tools]);
+  if (missing.length > 0) throw programUnsuitableError(program, `this machine has no ${missing.join(", ")}`);
+  const paths = [...needed, ...(ofJava.length === 0 ? [] : (await runLdd(ofJava)).paths)];
   const cLibrary = paths.find((path) => path.endsWith("/libc.so.6"));
   const unlisted = [...lookupLibraries, ...(ofJava.length === 0 ? [] : jarLibraries)];
   const beside = cLibrary === undefined ? [] : unlisted.map((name) => cLibrary.replace("libc.so.6", name));
@@ -100,37 +102,43 @@ async function findLibraries(
 }
 
 /** `ldd` prints `name => path (address)`, or only the path. A library of the kernel has no path. */
-export function librariesIn(lines: readonly string[]): { paths: string[]; missing: string[] } {
+export function parseLddOutput(lines: readonly string[]): { paths: string[]; missing: string[] } {
   const found = lines.flatMap((line) => /^\s+(?:\S+ => )?(\/\S+) \(0x/.exec(line)?.[1] ?? []);
   const missing = lines.flatMap((line) => /^\s+(\S+) => not found/.exec(line)?.[1] ?? []);
   // Java's programs name `lib/../lib`.
   return { paths: [...new Set(found.map((path) => posix.normalize(path)))], missing: [...new Set(missing)] };
 }
 
-function baseEntries(): TarEntry[] {
-  const folder = (path: string, mode = 0o755): TarEntry => ({ path, mode, content: { kind: "folder" } });
-  const file = (path: string, text: string, mode = 0o644): TarEntry => ({ path, mode, content: textFile(text) });
+function buildBaseEntries(): TarEntry[] {
+  const createFolderEntry = (path: string, mode = 0o755): TarEntry => ({ path, mode, content: { kind: "folder" } });
+  const createFileEntry = (path: string, text: string, mode = 0o644): TarEntry => ({
+    path,
+    mode,
+    content: toTarContent(text),
+  });
   return [
-    ...["dev", "etc", "proc", "run", "sys", "usr", "usr/bin", "usr/local", "usr/local/bin"].map((path) => folder(path)),
-    folder("tmp", 0o1777),
-    folder("root", 0o700),
-    link("bin", "usr/bin"),
-    file("etc/passwd", "root:x:0:0:root:/root:/bin/bash\n"),
-    file("etc/group", "root:x:0:\n"),
-    file("etc/nsswitch.conf", "passwd: files\ngroup: files\nhosts: files dns\n"),
-    file(initFile.slice(1), initScript, 0o755),
-    file(healthFile.slice(1), healthScript, 0o755),
+    ...["dev", "etc", "proc", "run", "sys", "usr", "usr/bin", "usr/local", "usr/local/bin"].map((path) =>
+      createFolderEntry(path),
+    ),
+    createFolderEntry("tmp", 0o1777),
+    createFolderEntry("root", 0o700),
+    createLinkEntry("bin", "usr/bin"),
+    createFileEntry("etc/passwd", "root:x:0:0:root:/root:/bin/bash\n"),
+    createFileEntry("etc/group", "root:x:0:\n"),
+    createFileEntry("etc/nsswitch.conf", "passwd: files\ngroup: files\nhosts: files dns\n"),
+    createFileEntry(initFile.slice(1), initScript, 0o755),
+    createFileEntry(healthFile.slice(1), healthScript, 0o755),
     // A volume that is mounted here begins with a copy of this folder. A link costs each node nothing.
-    link(`${nodeHome.slice(1)}/bin/storm-lab`, "/usr/local/bin/storm-lab"),
+    createLinkEntry(`${nodeHome.slice(1)}/bin/storm-lab`, "/usr/local/bin/storm-lab"),
   ];
 }
 
-function link(path: string, to: string): TarEntry {
+function createLinkEntry(path: string, to: string): TarEntry {
   return { path, mode: 0o777, content: { kind: "link", to } };
 }
 
 /** Several tools may be one program that looks at its name. It is stored once, with links for the others. */
-function toolEntries(tools: ReadonlyMap<string, string>, files: ReadonlyMap<string, TarContent>): TarEntry[] {
+function buildToolEntries(tools: ReadonlyMap<string, string>, files: ReadonlyMap<string, TarContent>): TarEntry[] {
   const first = new Map<string, string>();
   return [...tools].map(([name, path]) => {
     const other = first.get(path);
@@ -140,13 +148,13 @@ function toolEntries(tools: ReadonlyMap<string, string>, files: ReadonlyMap<stri
   });
 }
 
-async function filesOf(runtime: Runtime, paths: Iterable<string>): Promise<Map<string, TarContent>> {
+async function loadFiles(runtime: Runtime, paths: Iterable<string>): Promise<Map<string, TarContent>> {
   return new Map(
-    await Promise.all([...new Set(paths)].map(async (path) => [path, await fileAt(runtime, path)] as const)),
+    await Promise.all([...new Set(paths)].map(async (path) => [path, await loadFile(runtime, path)] as const)),
   );
 }
 
-async function fileAt(runtime: Runtime, path: string): Promise<TarContent> {
+async function loadFile(runtime: Runtime, path: string): Promise<TarContent> {
   const size = must(await runtime.fs.stat(path), path).size;
   return { kind: "file", size, bytes: () => readFrom(runtime, path, 0, size) };
 }

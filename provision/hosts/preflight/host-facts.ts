@@ -3,15 +3,15 @@
  * limited time.
  */
 import { isStormLabError, type Runtime, type StormLabError } from "../../../src/base/index.ts";
-import { type JavaFacts, javaFactsIn, javaScriptFor } from "../../apache/java.ts";
-import { type ClusterLayout, type Daemon, layoutWithin, type PlannedPort } from "../../cluster/layout.ts";
-import { type Footprint, footprint } from "../../cluster/memory.ts";
+import { buildJavaProbeScript, type JavaFacts, parseJavaFacts } from "../../apache/java.ts";
+import { type ClusterLayout, type Daemon, type PlannedPort, toInternalLayout } from "../../cluster/layout.ts";
+import { estimateFootprint, type Footprint } from "../../cluster/memory.ts";
 import type { Host } from "../../site/host.ts";
-import type { Place, PortHolder } from "../../site/place.ts";
-import { hostLost } from "../ssh/errors.ts";
+import type { PortHolder, ProvisionContext } from "../../site/place.ts";
+import { hostLostError } from "../ssh/errors.ts";
 import { probeScript } from "./probe-script.ts";
 
-export interface HostLook {
+export interface HostInspection {
   /** The node's name, such as `node1`. */
   readonly node: string;
   /** The address that the other hosts use. */
@@ -55,19 +55,22 @@ export interface HostFacts extends JavaFacts {
 }
 
 /** A machine that takes longer counts as off. The longest step waits 3 s for another host. */
-const askedMs = 15_000;
+const probeTimeoutMs = 15_000;
 /** The daemons that other nodes call. */
 const talkative: readonly Daemon["role"][] = ["zookeeper", "nimbus", "supervisor"];
 
-export function lookAtHosts(place: Place, seenFromHere: ClusterLayout): Promise<readonly HostLook[]> {
-  const layout = layoutWithin(seenFromHere);
+export function inspectHosts(
+  context: ProvisionContext,
+  seenFromHere: ClusterLayout,
+): Promise<readonly HostInspection[]> {
+  const layout = toInternalLayout(seenFromHere);
   return Promise.all(
-    layout.nodes.map(async ({ name, address }, index): Promise<HostLook> => {
+    layout.nodes.map(async ({ name, address }, index): Promise<HostInspection> => {
       const daemons = layout.daemons.filter(({ node }) => node === name);
-      const about = { node: name, address, home: layout.spec.home, needs: needsOf(layout, daemons) };
+      const about = { node: name, address, home: layout.spec.home, needs: estimateNeeds(layout, daemons) };
       try {
-        const host = await place.hosts.hostOf(layout.spec, index + 1);
-        return { ...about, found: await ask(place.runtime, host, layout, daemons, address) };
+        const host = await context.hosts.getHost(layout.spec, index + 1);
+        return { ...about, found: await probeHost(context.runtime, host, layout, daemons, address) };
       } catch (error) {
         if (!isStormLabError(error)) throw error;
         return { ...about, found: error };
@@ -76,14 +79,14 @@ export function lookAtHosts(place: Place, seenFromHere: ClusterLayout): Promise<
   );
 }
 
-function needsOf({ spec }: ClusterLayout, daemons: readonly Daemon[]): Footprint {
+function estimateNeeds({ spec }: ClusterLayout, daemons: readonly Daemon[]): Footprint {
   const count = (wanted: Daemon["role"]) => daemons.filter(({ role }) => role === wanted).length;
   const [zookeeper, nimbus, supervisor] = [count("zookeeper"), count("nimbus"), count("supervisor")];
   const counts = { zookeeper, nimbus, supervisor, drpc: count("drpc"), ui: count("ui") };
-  return footprint(counts, spec.supervisors.slots, spec);
+  return estimateFootprint(counts, spec.supervisors.slots, spec);
 }
 
-async function ask(
+async function probeHost(
   { clock, timers }: Runtime,
   host: Host,
   layout: ClusterLayout,
@@ -98,27 +101,27 @@ async function ask(
   );
   const software = layout.software.filter(({ home }) => daemons.some(({ args }) => args.includes(home)));
   const late = new AbortController();
-  const timer = timers.after(askedMs, () => late.abort());
-  const askedAtMs = clock.nowMs();
-  let toldAtMs: number | null = null;
+  const timer = timers.after(probeTimeoutMs, () => late.abort());
+  const sentAtMs = clock.nowMs();
+  let receivedAtMs: number | null = null;
   try {
     // Starting Java takes time, so it is asked only where it is needed.
-    const script = software.length > 0 ? `${probeScript}${javaScriptFor(software)}` : probeScript;
-    const words = ["sh", "-c", script, "sh", host.home, address, ports.map(({ port }) => port).join(" "), ...peers];
+    const script = software.length > 0 ? `${probeScript}${buildJavaProbeScript(software)}` : probeScript;
+    const argv = ["sh", "-c", script, "sh", host.home, address, ports.map(({ port }) => port).join(" "), ...peers];
     const onLine = (): void => {
-      toldAtMs ??= clock.nowMs();
+      receivedAtMs ??= clock.nowMs();
     };
-    const { stdout } = await host.run(words, { signal: late.signal, onLine });
+    const { stdout } = await host.run(argv, { signal: late.signal, onLine });
     // The host's clock was read somewhere between question and answer.
-    return hostFacts(stdout, { ports, folder: layout.folder, nowMs: (askedAtMs + (toldAtMs ?? askedAtMs)) / 2 });
+    return parseHostFacts(stdout, { ports, folder: layout.folder, nowMs: (sentAtMs + (receivedAtMs ?? sentAtMs)) / 2 });
   } catch (error) {
-    throw late.signal.aborted ? hostLost(host.name, error) : error;
+    throw late.signal.aborted ? hostLostError(host.name, error) : error;
   } finally {
     timer.cancel();
   }
 }
 
-interface Known {
+interface ProbeContext {
   readonly ports: readonly PlannedPort[];
   /** The cluster's folder on the host. storm-lab's daemons have it on their command lines. */
   readonly folder: string;
@@ -126,65 +129,65 @@ interface Known {
 }
 
 /** Reads the facts from the script's output. */
-export function hostFacts(text: string, { ports, folder, nowMs }: Known): HostFacts {
+export function parseHostFacts(text: string, { ports, folder, nowMs }: ProbeContext): HostFacts {
   // Answers about the other hosts come in any order.
-  const told = text
+  const entries = text
     .split("\n")
     .sort()
     .map((line) => {
       const at = line.indexOf(" ");
       return { name: line.slice(0, at), value: line.slice(at + 1).trim() };
     });
-  const all = (name: string) => told.filter((one) => one.name === name).map(({ value }) => value);
-  const one = (name: string) => all(name).find((value) => value !== "") ?? null;
-  const taken = all("taken").map((value) => value.split(" "));
-  const holders = new Map(all("holder").map(holderIn));
+  const getAll = (name: string) => entries.filter((one) => one.name === name).map(({ value }) => value);
+  const getFirst = (name: string) => getAll(name).find((value) => value !== "") ?? null;
+  const taken = getAll("taken").map((value) => value.split(" "));
+  const holders = new Map(getAll("holder").map(parsePortHolder));
   const isOurs = (holder: PortHolder | undefined) => holder?.command.includes(`${folder}/`) === true;
   return {
-    kernel: one("kernel") ?? "",
-    processor: one("processor") ?? "",
-    system: one("system") ?? "",
-    glibc: /^glibc ([\d.]+)/.exec(one("libc") ?? "")?.[1] ?? null,
-    hasCppLibrary: one("libstdc++") !== null,
-    availableBytes: bytesOf(one("memory")),
-    freeBytes: bytesOf(one("disk")),
-    openFilesMax: numberOf(one("files")),
-    homeProblem: one("home")?.replace(/^.*: /, "") ?? null,
-    ownAddress: one("address"),
-    isForeign: one("foreign") !== null,
+    kernel: getFirst("kernel") ?? "",
+    processor: getFirst("processor") ?? "",
+    system: getFirst("system") ?? "",
+    glibc: /^glibc ([\d.]+)/.exec(getFirst("libc") ?? "")?.[1] ?? null,
+    hasCppLibrary: getFirst("libstdc++") !== null,
+    availableBytes: kilobytesToBytes(getFirst("memory")),
+    freeBytes: kilobytesToBytes(getFirst("disk")),
+    openFilesMax: parseNumber(getFirst("files")),
+    homeProblem: getFirst("home")?.replace(/^.*: /, "") ?? null,
+    ownAddress: getFirst("address"),
+    isForeign: getFirst("foreign") !== null,
     takenPorts: ports.flatMap((planned) => {
       const inode = taken.find(([port]) => Number(port) === planned.port)?.[1];
       const holder = holders.get(inode ?? "");
       return inode === undefined || isOurs(holder) ? [] : [{ ...planned, holder: holder ?? null }];
     }),
     runsOurs: [...holders.values()].some(isOurs),
-    unknownNames: [...new Set(all("unknown").map((peer) => peer.split("/")[1] ?? ""))],
-    awayNodes: all("away").map((value) => {
+    unknownNames: [...new Set(getAll("unknown").map((peer) => peer.split("/")[1] ?? ""))],
+    awayNodes: getAll("away").map((value) => {
       const [, node = "", port = "", problem = ""] = /^([^/]+)\/.*\/(\d+) (.*)$/.exec(value) ?? [];
       return { node, port, problem };
     }),
-    aheadMs: aheadOf(one("time"), nowMs),
-    ...javaFactsIn(text),
+    aheadMs: computeClockSkewMs(getFirst("time"), nowMs),
+    ...parseJavaFacts(text),
   };
 }
 
 /** A line has the form `inode pid command`. */
-function holderIn(text: string): readonly [string, PortHolder] {
+function parsePortHolder(text: string): readonly [string, PortHolder] {
   const [inode = "", pid = "", ...command] = text.split(" ");
   return [inode, { pid: Number(pid), command: command.join(" ") }];
 }
 
-function numberOf(text: string | null): number | null {
+function parseNumber(text: string | null): number | null {
   return text !== null && /^\d+$/.test(text) ? Number(text) : null;
 }
 
-function bytesOf(kilobytes: string | null): number | null {
-  const count = numberOf(kilobytes);
+function kilobytesToBytes(kilobytes: string | null): number | null {
+  const count = parseNumber(kilobytes);
   return count === null ? null : count * 1024;
 }
 
 /** Some versions of `date` know only whole seconds. Half a second more is then the best guess. */
-function aheadOf(time: string | null, nowMs: number): number | null {
+function computeClockSkewMs(time: string | null, nowMs: number): number | null {
   const [, seconds, part] = /^(\d+)\.(\d+)?/.exec(time ?? "") ?? [];
   if (seconds === undefined) return null;
   return Number(seconds) * 1000 + (part === undefined ? 500 : Number(`0.${part}`) * 1000) - nowMs;

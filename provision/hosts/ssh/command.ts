@@ -4,12 +4,12 @@
  * nobody else on the host sees the environment.
  */
 import { pipeline, Readable } from "node:stream";
-import { isStormLabError, messageOf, pause, type Runtime, shellWord } from "../../../src/base/index.ts";
-import type { Ended } from "../../site/host.ts";
+import { getErrorMessage, isStormLabError, pause, quoteShellArg, type Runtime } from "../../../src/base/index.ts";
+import type { RunResult } from "../../site/host.ts";
 import { groupMark, ProgramOutput } from "../program-output.ts";
 import type { Input, RunWithBytes } from "../upload.ts";
 import { type Connection, openChannel } from "./connection.ts";
-import { hostBusy, hostInterrupted } from "./errors.ts";
+import { hostBusyError, hostInterruptedError } from "./errors.ts";
 import type { Channel } from "./library.ts";
 
 /** Contains nothing that any shell would interpret between single quotes. */
@@ -27,42 +27,43 @@ const endTimeoutMs = 3000;
 export async function runCommand(
   runtime: Runtime,
   connection: Connection,
-  words: readonly string[],
+  argv: readonly string[],
   options: RunWithBytes,
-): Promise<Ended> {
+): Promise<RunResult> {
   const { over, name, sessions } = connection;
   const { signal = over } = options;
-  const hasRoom = await sessions.enter(AbortSignal.any([signal, over]));
-  if (!hasRoom && !signal.aborted && !over.aborted) throw hostBusy(name, "storm-lab runs too many programs there");
+  const hasCapacity = await sessions.enter(AbortSignal.any([signal, over]));
+  if (!hasCapacity && !signal.aborted && !over.aborted)
+    throw hostBusyError(name, "storm-lab runs too many programs there");
   try {
-    return await runInSession(runtime, connection, words, options);
+    return await runInSession(runtime, connection, argv, options);
   } finally {
-    if (hasRoom) sessions.leave();
+    if (hasCapacity) sessions.leave();
   }
 }
 
 async function runInSession(
   runtime: Runtime,
   connection: Connection,
-  words: readonly string[],
+  argv: readonly string[],
   options: RunWithBytes,
-): Promise<Ended> {
+): Promise<RunResult> {
   const { env = {}, input = "", onLine, signal } = options;
   const isAborted = (): boolean => signal?.aborted === true;
-  if (isAborted()) throw hostInterrupted(connection.name);
-  const settings = Object.entries(env).map(([variable, value]) => `export ${variable}=${shellWord(value)}\n`);
-  const text = `${settings.join("")}exec ${words.map(shellWord).join(" ")}\n`;
+  if (isAborted()) throw hostInterruptedError(connection.name);
+  const settings = Object.entries(env).map(([variable, value]) => `export ${variable}=${quoteShellArg(value)}\n`);
+  const text = `${settings.join("")}exec ${argv.map(quoteShellArg).join(" ")}\n`;
   const command = `sh -c '${launcher}' sh ${text.split("\n").length - 1}`;
-  const program = await start(runtime, connection, command, (channel) => programOn(channel, onLine));
+  const program = await start(runtime, connection, command, (channel) => attachProgram(channel, onLine));
   const onAbort = (): void => {
     endProgram(runtime, connection, program).catch(() => program.channel.close());
   };
   signal?.addEventListener("abort", onAbort, { once: true });
   if (isAborted()) onAbort();
-  feed(program.channel, text, input);
+  pipeInput(program.channel, text, input);
   try {
     const ended = await connection.hold(program.ended);
-    if (isAborted()) throw hostInterrupted(connection.name);
+    if (isAborted()) throw hostInterruptedError(connection.name);
     return ended;
   } finally {
     signal?.removeEventListener("abort", onAbort);
@@ -70,7 +71,7 @@ async function runInSession(
 }
 
 /** The program may end before it has read everything, which is no error here. The exit code tells the rest. */
-function feed(channel: Channel, begin: string, input: Input): void {
+function pipeInput(channel: Channel, begin: string, input: Input): void {
   if (typeof input === "string") channel.end(begin + input);
   else {
     channel.write(begin);
@@ -81,10 +82,10 @@ function feed(channel: Channel, begin: string, input: Input): void {
 interface RemoteProgram {
   readonly channel: Channel;
   readonly group: Promise<string | null>;
-  readonly ended: Promise<Ended>;
+  readonly ended: Promise<RunResult>;
 }
 
-function programOn(channel: Channel, onLine: RunWithBytes["onLine"]): RemoteProgram {
+function attachProgram(channel: Channel, onLine: RunWithBytes["onLine"]): RemoteProgram {
   const output = new ProgramOutput(onLine);
   const stderrEnded = Promise.withResolvers<void>();
   const closed = Promise.withResolvers<number | null>();
@@ -126,6 +127,6 @@ async function start<T>(
     );
   } catch (error) {
     if (isStormLabError(error)) throw error;
-    throw hostBusy(connection.name, messageOf(error));
+    throw hostBusyError(connection.name, getErrorMessage(error));
   }
 }

@@ -1,20 +1,20 @@
 /** Reads ssh's configuration files for a host, with the files that they include. */
 import { basename, dirname, isAbsolute, join } from "node:path";
 import { type FileSystem, FsError } from "../../../src/base/index.ts";
-import { includesOf, matchesPatterns, readSshConfig, type SshConfig } from "./config.ts";
+import { listIncludes, matchesPatterns, readSshConfig, type SshConfig } from "./config.ts";
 
 const systemFolder = "/etc/ssh";
 const includedFilesMax = 100;
 
 /** The system's file fills in what the user's file leaves open. */
-export async function configOf(fs: FileSystem, home: string, host: string): Promise<SshConfig> {
+export async function loadHostConfig(fs: FileSystem, home: string, host: string): Promise<SshConfig> {
   const own = await readConfig(fs, join(home, ".ssh", "config"), home, host);
   const system = await readConfig(fs, join(systemFolder, "ssh_config"), home, host);
   return { ...system, ...own, identityFiles: [...own.identityFiles, ...system.identityFiles] };
 }
 
 /** Returns an empty text when the file is missing or unreadable. */
-export async function textOf(fs: FileSystem, path: string): Promise<string> {
+export async function readText(fs: FileSystem, path: string): Promise<string> {
   try {
     return new TextDecoder().decode(await fs.readFile(path));
   } catch (error) {
@@ -24,27 +24,27 @@ export async function textOf(fs: FileSystem, path: string): Promise<string> {
 }
 
 async function readConfig(fs: FileSystem, file: string, home: string, host: string): Promise<SshConfig> {
-  const text = await textOf(fs, file);
+  const text = await readText(fs, file);
   const included = new Map<string, readonly string[]>();
-  const wanted = includesOf(text);
+  const wanted = listIncludes(text);
   for (const pattern of wanted) {
     if (included.has(pattern) || included.size > includedFilesMax) continue;
-    const texts = await textsOf(fs, underHome(pattern, home), dirname(file));
+    const texts = await readMatchingFiles(fs, expandHome(pattern, home), dirname(file));
     included.set(pattern, texts);
-    wanted.push(...texts.flatMap(includesOf));
+    wanted.push(...texts.flatMap(listIncludes));
   }
   return readSshConfig(text, host, included);
 }
 
-export function underHome(path: string, home: string): string {
+export function expandHome(path: string, home: string): string {
   return path === "~" || path.startsWith("~/") ? join(home, path.slice(1)) : path;
 }
 
 /** Patterns work in the last part of the path, where people use them. */
-async function textsOf(fs: FileSystem, pattern: string, folder: string): Promise<string[]> {
+async function readMatchingFiles(fs: FileSystem, pattern: string, folder: string): Promise<string[]> {
   const path = isAbsolute(pattern) ? pattern : join(folder, pattern);
-  if (!/[*?]/.test(basename(path))) return [await textOf(fs, path)];
+  if (!/[*?]/.test(basename(path))) return [await readText(fs, path)];
   const names = (await fs.stat(dirname(path)))?.kind === "directory" ? await fs.list(dirname(path)) : [];
   const chosen = names.filter((name) => !name.startsWith(".") && matchesPatterns(name, [basename(path)]));
-  return Promise.all(chosen.slice(0, includedFilesMax).map((name) => textOf(fs, join(dirname(path), name))));
+  return Promise.all(chosen.slice(0, includedFilesMax).map((name) => readText(fs, join(dirname(path), name))));
 }

@@ -27,39 +27,39 @@ export function readSshConfig(text: string, host: string, included: IncludedText
   readLines(text, 0);
   return {
     identityFiles,
-    ...one("hostName", "hostname"),
-    ...one("user", "user"),
-    ...one("proxyJump", "proxyjump"),
-    ...one("hostKeyAlias", "hostkeyalias"),
-    ...one("identityAgent", "identityagent"),
-    ...one("proxyCommand", "proxycommand"),
-    ...portOf(values.get("port")),
+    ...pickSetting("hostName", "hostname"),
+    ...pickSetting("user", "user"),
+    ...pickSetting("proxyJump", "proxyjump"),
+    ...pickSetting("hostKeyAlias", "hostkeyalias"),
+    ...pickSetting("identityAgent", "identityagent"),
+    ...pickSetting("proxyCommand", "proxycommand"),
+    ...parsePort(values.get("port")),
     ...(values.has("hashknownhosts") ? { hashKnownHosts: values.get("hashknownhosts")?.[0] === "yes" } : {}),
     ...(values.has("userknownhostsfile") ? { userKnownHostsFiles: values.get("userknownhostsfile") ?? [] } : {}),
   };
 
   function readLines(lines: string, depth: number): void {
     let applies = true;
-    for (const { key, words } of settingsIn(lines)) {
-      if (key === "host") applies = matchesPatterns(host, words);
-      else if (key === "match") applies = matchApplies(words, host);
+    for (const { key, args } of parseSettings(lines)) {
+      if (key === "host") applies = matchesPatterns(host, args);
+      else if (key === "match") applies = matchApplies(args, host);
       else if (!applies) continue;
       else if (key === "include" && depth < includesDeep) {
-        for (const pattern of words) for (const inner of included.get(pattern) ?? []) readLines(inner, depth + 1);
-      } else if (key === "identityfile") identityFiles.push(...words.slice(0, 1));
-      else if (!values.has(key)) values.set(key, words);
+        for (const pattern of args) for (const inner of included.get(pattern) ?? []) readLines(inner, depth + 1);
+      } else if (key === "identityfile") identityFiles.push(...args.slice(0, 1));
+      else if (!values.has(key)) values.set(key, args);
     }
   }
 
-  function one(name: keyof SshConfig, key: string): Partial<SshConfig> {
-    const words = values.get(key);
-    return words === undefined ? {} : { [name]: words.join(" ") };
+  function pickSetting(name: keyof SshConfig, key: string): Partial<SshConfig> {
+    const args = values.get(key);
+    return args === undefined ? {} : { [name]: args.join(" ") };
   }
 }
 
 /** Returns the words of all `Include` lines, for any host. */
-export function includesOf(text: string): string[] {
-  return settingsIn(text).flatMap(({ key, words }) => (key === "include" ? words : []));
+export function listIncludes(text: string): string[] {
+  return parseSettings(text).flatMap(({ key, args }) => (key === "include" ? args : []));
 }
 
 /** Patterns may contain `*` and `?`. A matching pattern that begins with `!` excludes the name. */
@@ -72,13 +72,13 @@ export function matchesPatterns(name: string, patterns: readonly string[]): bool
   return !isRuledOut && patterns.some((pattern) => !pattern.startsWith("!") && matches(pattern));
 }
 
-function settingsIn(text: string): { key: string; words: string[] }[] {
+function parseSettings(text: string): { key: string; args: string[] }[] {
   return text.split("\n").flatMap((line) => {
     const [, key, rest = ""] = /^\s*([A-Za-z]+)(?:\s*=\s*|\s+)(.*?)\s*$/.exec(line) ?? [];
     if (key === undefined) return [];
-    const words = [...rest.matchAll(/"([^"]*)"|(\S+)/g)].map(([, quoted, plain]) => quoted ?? plain ?? "");
-    const comment = words.findIndex((word) => word.startsWith("#"));
-    return [{ key: key.toLowerCase(), words: comment < 0 ? words : words.slice(0, comment) }];
+    const args = [...rest.matchAll(/"([^"]*)"|(\S+)/g)].map(([, quoted, plain]) => quoted ?? plain ?? "");
+    const comment = args.findIndex((arg) => arg.startsWith("#"));
+    return [{ key: key.toLowerCase(), args: comment < 0 ? args : args.slice(0, comment) }];
   });
 }
 
@@ -90,7 +90,7 @@ function matchApplies([criterion = "", patterns = "", ...more]: readonly string[
     : false;
 }
 
-function portOf(words: readonly string[] | undefined): { port?: number } {
-  const port = Number(words?.[0]);
+function parsePort(argv: readonly string[] | undefined): { port?: number } {
+  const port = Number(argv?.[0]);
   return Number.isInteger(port) && port > 0 && port < 65536 ? { port } : {};
 }

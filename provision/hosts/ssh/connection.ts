@@ -1,7 +1,13 @@
 /** A connection to a host. It is made within seconds, and a dead one is noticed within seconds. */
 import { isStormLabError, pause, type Runtime, type StormLabError, type Timer } from "../../../src/base/index.ts";
-import { hostInterrupted, hostLost, notForwarded, placeOf, unreachable } from "./errors.ts";
-import { type AcceptHostKey, hostVerifierOf, openHostKeyCheck } from "./host-keys.ts";
+import {
+  formatTarget,
+  forwardFailedError,
+  hostInterruptedError,
+  hostLostError,
+  hostUnreachableError,
+} from "./errors.ts";
+import { type AcceptHostKey, createHostVerifier, openHostKeyCheck } from "./host-keys.ts";
 import { type Channel, type Client, type LoginTry, loadSshLibrary } from "./library.ts";
 import { type AskSecret, prepareLogin } from "./login.ts";
 import { Sessions } from "./sessions.ts";
@@ -33,17 +39,17 @@ export interface ConnectContext {
 }
 
 /** The limit for answers of the network and the host. A person's answers do not count. */
-const answerTimeoutMs = 10_000;
+const responseTimeoutMs = 10_000;
 /** A dead link is noticed after three of these. */
 const keepaliveMs = 1000;
 const unansweredMax = 3;
 const closeTimeoutMs = 1000;
 const startsMax = 100;
-const betweenStartsMs = 50;
+const connectIntervalMs = 50;
 
 export async function connect(context: ConnectContext, target: Target): Promise<Connection> {
   if (target.through === null) return connectOver(context, target, null);
-  const jump = await connect({ ...context, name: placeOf(target.through) }, target.through);
+  const jump = await connect({ ...context, name: formatTarget(target.through) }, target.through);
   try {
     return await connectOver(context, target, jump);
   } catch (error) {
@@ -55,16 +61,16 @@ export async function connect(context: ConnectContext, target: Target): Promise<
 async function connectOver(context: ConnectContext, target: Target, jump: Connection | null): Promise<Connection> {
   const { runtime, signal } = context;
   const library = await loadSshLibrary();
-  const keys = await openHostKeyCheck(runtime, target, (key) => patience.hold(context.acceptHostKey(key)));
-  const login = prepareLogin(library, runtime.fs, target, (secret) => patience.hold(context.askSecret(secret)));
+  const keys = await openHostKeyCheck(runtime, target, (key) => idleTimeout.hold(context.acceptHostKey(key)));
+  const login = prepareLogin(library, runtime.fs, target, (secret) => idleTimeout.hold(context.askSecret(secret)));
   const client = new library.Client();
   const ready = Promise.withResolvers<void>();
   const onSilence = (): void => fail(Object.assign(new Error("no answer"), { code: "ETIMEDOUT" }));
-  const patience = patienceFor(runtime, onSilence);
-  const untaken = runtime.timers.after(context.offAfterMs ?? answerTimeoutMs, onSilence);
+  const idleTimeout = createIdleTimeout(runtime, onSilence);
+  const untaken = runtime.timers.after(context.offAfterMs ?? responseTimeoutMs, onSilence);
   const over = new AbortController();
   const fail = (error: Error): void =>
-    ready.reject(isStormLabError(error) ? error : describe(error, target, login.refused));
+    ready.reject(isStormLabError(error) ? error : describe(error, target, login.createRefusedError));
   client.on("connect", () => untaken.cancel());
   client.on("ready", () => ready.resolve());
   // An agent that does not answer is skipped, and other keys are tried.
@@ -77,12 +83,12 @@ async function connectOver(context: ConnectContext, target: Target, jump: Connec
   });
   // The promise may reject before anybody waits for it.
   ready.promise.catch(() => {});
-  const onInterrupted = (): void => fail(hostInterrupted(context.name));
+  const onInterrupted = (): void => fail(hostInterruptedError(context.name));
   if (signal?.aborted === true) onInterrupted();
   signal?.addEventListener("abort", onInterrupted, { once: true });
   try {
     // The jump host may wait much longer for a machine that is off.
-    const sock = jump === null ? null : await Promise.race([tunnel(jump, target), ready.promise]);
+    const sock = jump === null ? null : await Promise.race([openTunnel(jump, target), ready.promise]);
     client.connect({
       ...(sock ? { sock } : { host: target.host, port: target.port }),
       username: target.user,
@@ -90,7 +96,7 @@ async function connectOver(context: ConnectContext, target: Target, jump: Connec
       keepaliveInterval: keepaliveMs,
       keepaliveCountMax: unansweredMax,
       algorithms: { serverHostKey: keys.algorithms },
-      hostVerifier: hostVerifierOf(keys, fail),
+      hostVerifier: createHostVerifier(keys, fail),
       authHandler: (accepted, _partly, next) => {
         // `false` gives up.
         login.next(accepted).then(next as (attempt: LoginTry | false) => void, fail);
@@ -101,7 +107,7 @@ async function connectOver(context: ConnectContext, target: Target, jump: Connec
     client.destroy();
     throw error;
   } finally {
-    patience.end();
+    idleTimeout.end();
     untaken.cancel();
     signal?.removeEventListener("abort", onInterrupted);
   }
@@ -122,7 +128,7 @@ function openConnection(
     sessions: new Sessions(runtime.timers),
     hold: async (work) => {
       const lost = Promise.withResolvers<never>();
-      const onOver = (): void => lost.reject(hostLost(name));
+      const onOver = (): void => lost.reject(hostLostError(name));
       if (over.aborted) onOver();
       over.addEventListener("abort", onOver, { once: true });
       try {
@@ -150,7 +156,7 @@ export async function openChannel<T>(
   open: (client: Client, got: (error: Error | null | undefined, value: () => T) => void) => void,
 ): Promise<T> {
   for (let attempt = 1; ; attempt++) {
-    if (connection.over.aborted) throw hostLost(connection.name);
+    if (connection.over.aborted) throw hostLostError(connection.name);
     const answer = Promise.withResolvers<{ value: T } | { refusal: Error }>();
     open(connection.client, (error, value) =>
       answer.resolve(error instanceof Error ? { refusal: error } : { value: value() }),
@@ -159,13 +165,13 @@ export async function openChannel<T>(
     if ("value" in answered) return answered.value;
     // Only a refused channel has a reason.
     if (attempt === startsMax || !("reason" in answered.refusal)) throw answered.refusal;
-    await pause(runtime.timers, betweenStartsMs, connection.over);
+    await pause(runtime.timers, connectIntervalMs, connection.over);
   }
 }
 
-function tunnel(jump: Connection, target: Target): Promise<Channel> {
+function openTunnel(jump: Connection, target: Target): Promise<Channel> {
   return forward(jump, target.host, target.port).catch((error: Error) => {
-    throw isStormLabError(error) ? error : unreachable(target, error);
+    throw isStormLabError(error) ? error : hostUnreachableError(target, error);
   });
 }
 
@@ -173,7 +179,7 @@ function tunnel(jump: Connection, target: Target): Promise<Channel> {
 export function forward({ client, name, hold }: Connection, host: string, port: number): Promise<Channel> {
   const opened = new Promise<Channel>((resolve, reject) => {
     client.forwardOut("127.0.0.1", 0, host, port, (error, channel) => {
-      if (error instanceof Error) reject(notForwarded(name, `${host}:${port}`, error));
+      if (error instanceof Error) reject(forwardFailedError(name, `${host}:${port}`, error));
       else resolve(channel);
     });
   });
@@ -182,13 +188,13 @@ export function forward({ client, name, hold }: Connection, host: string, port: 
 
 function describe(error: Error & { level?: unknown }, target: Target, refused: () => StormLabError): StormLabError {
   const isRefusal = error.level === "client-authentication" || /too many authentication/i.test(error.message);
-  return isRefusal ? refused() : unreachable(target, error);
+  return isRefusal ? refused() : hostUnreachableError(target, error);
 }
 
 /** Runs out when the host is silent for too long. It stops while a person is being asked. */
-function patienceFor({ timers }: Runtime, onOver: () => void) {
+function createIdleTimeout({ timers }: Runtime, onOver: () => void) {
   let isOver = false;
-  const begin = (): Timer => timers.after(answerTimeoutMs, onOver);
+  const begin = (): Timer => timers.after(responseTimeoutMs, onOver);
   let timer = begin();
   return {
     hold: async <T>(answer: Promise<T>): Promise<T> => {

@@ -1,11 +1,11 @@
 /** The errors of reaching a host and working on it. */
-import { exitCodes, NetError, StormLabError, shellWord } from "../../../src/base/index.ts";
+import { exitCodes, NetError, quoteShellArg, StormLabError } from "../../../src/base/index.ts";
 import type { Text } from "../../../src/language/index.ts";
-import { fingerprint, type HostKey, type KnownHost, knownName } from "./known-hosts.ts";
+import { computeFingerprint, formatKnownHostName, type HostKey, type KnownHost } from "./known-hosts.ts";
 import type { Target } from "./target.ts";
 
 /** Returns `user@host`, with the port when it is unusual. */
-export function placeOf({ user, host, port }: Target): string {
+export function formatTarget({ user, host, port }: Target): string {
   return port === 22 ? `${user}@${host}` : `${user}@${host}:${port}`;
 }
 
@@ -32,16 +32,16 @@ const causes: Readonly<Record<string, Text>> = {
   ENETUNREACH: { en: "this machine has no route to that network", zh: "本机没有到那个网络的路由" },
 };
 
-export function unreachable(target: Target, cause: Error & { code?: unknown }): StormLabError {
+export function hostUnreachableError(target: Target, cause: Error & { code?: unknown }): StormLabError {
   const isShutOut = /lost before handshake/i.test(cause.message);
   const why = causes[isShutOut ? "ECONNRESET" : String(cause.code)] ?? {
     en: `the connection failed: ${cause.message}`,
     zh: `没能建立连接：${cause.message}`,
   };
-  const tryIt = `ssh -p ${target.port} ${shellWord(`${target.user}@${target.host}`)} true`;
+  const tryIt = `ssh -p ${target.port} ${quoteShellArg(`${target.user}@${target.host}`)} true`;
   return new StormLabError({
     code: "SL-HOST-UNREACHABLE",
-    what: { en: `${placeOf(target)} cannot be reached by SSH`, zh: `无法通过 SSH 连接 ${placeOf(target)}` },
+    what: { en: `${formatTarget(target)} cannot be reached by SSH`, zh: `无法通过 SSH 连接 ${formatTarget(target)}` },
     why,
     hint: target.hasProxyCommand
       ? {
@@ -66,14 +66,14 @@ const failures: readonly (readonly [RegExp, string])[] = [
 ];
 
 /** `name`: the host that should have connected to `place`. */
-export function notForwarded(name: string, place: string, cause: Error & { reason?: unknown }): Error {
+export function forwardFailedError(name: string, address: string, cause: Error & { reason?: unknown }): Error {
   if (cause.reason !== prohibited) {
-    const [, code = "EHOSTUNREACH"] = failures.find(([words]) => words.test(cause.message)) ?? [];
-    return new NetError(code, `connect ${code} ${place} from ${name}`);
+    const [, code = "EHOSTUNREACH"] = failures.find(([pattern]) => pattern.test(cause.message)) ?? [];
+    return new NetError(code, `connect ${code} ${address} from ${name}`);
   }
   return new StormLabError({
     code: "SL-HOST-FORWARD",
-    what: { en: `${name} does not forward connections to ${place}`, zh: `${name} 不允许把连接转发到 ${place}` },
+    what: { en: `${name} does not forward connections to ${address}`, zh: `${name} 不允许把连接转发到 ${address}` },
     why: { en: "its SSH server does not allow this", zh: "它的 SSH 服务器禁止端口转发" },
     hint: {
       en: "in its /etc/ssh/sshd_config, set AllowTcpForwarding yes and remove PermitOpen; then restart its SSH server",
@@ -84,7 +84,7 @@ export function notForwarded(name: string, place: string, cause: Error & { reaso
   });
 }
 
-export function loopingJumps(address: string): StormLabError {
+export function jumpLoopError(address: string): StormLabError {
   return new StormLabError({
     code: "SL-HOST-JUMPS",
     what: { en: `the jump hosts for ${address} form a circle`, zh: `${address} 的跳板机形成了循环` },
@@ -97,12 +97,12 @@ export function loopingJumps(address: string): StormLabError {
   });
 }
 
-export function loginRefused(target: Target, tried: readonly Text[], accepted: readonly string[]): StormLabError {
+export function loginRefusedError(target: Target, tried: readonly Text[], accepted: readonly string[]): StormLabError {
   const methods = accepted.join(", ");
-  const copy = `ssh-copy-id -p ${target.port} ${shellWord(`${target.user}@${target.host}`)}`;
+  const copy = `ssh-copy-id -p ${target.port} ${quoteShellArg(`${target.user}@${target.host}`)}`;
   return new StormLabError({
     code: "SL-HOST-LOGIN",
-    what: { en: `${placeOf(target)} refuses the login`, zh: `${placeOf(target)} 拒绝登录` },
+    what: { en: `${formatTarget(target)} refuses the login`, zh: `${formatTarget(target)} 拒绝登录` },
     why:
       tried.length === 0
         ? {
@@ -121,34 +121,34 @@ export function loginRefused(target: Target, tried: readonly Text[], accepted: r
   });
 }
 
-export function hostKeyChanged(target: Target, shown: HostKey, known: KnownHost): StormLabError {
-  const [now, before] = [fingerprint(shown), fingerprint(known.key)];
-  const name = knownName(target.keyName, target.keyPort);
-  const file = known.place.slice(0, known.place.lastIndexOf(":"));
+export function hostKeyChangedError(target: Target, shown: HostKey, known: KnownHost): StormLabError {
+  const [now, before] = [computeFingerprint(shown), computeFingerprint(known.key)];
+  const name = formatKnownHostName(target.keyName, target.keyPort);
+  const file = known.location.slice(0, known.location.lastIndexOf(":"));
   return new StormLabError({
     code: "SL-HOST-KEY-CHANGED",
     what: {
-      en: `${target.host} shows the host key ${now} (${shown.type}), but it is known by ${before} (${known.key.type}, ${known.place})`,
-      zh: `${target.host} 出示的主机密钥是 ${now}（${shown.type}），但已知的是 ${before}（${known.key.type}，${known.place}）`,
+      en: `${target.host} shows the host key ${now} (${shown.type}), but it is known by ${before} (${known.key.type}, ${known.location})`,
+      zh: `${target.host} 出示的主机密钥是 ${now}（${shown.type}），但已知的是 ${before}（${known.key.type}，${known.location}）`,
     },
     why: {
       en: "the machine was reinstalled, or another machine pretends to be it",
       zh: "那台机器重装过，或者有另一台机器在冒充它",
     },
     hint: {
-      en: `ask its administrator; if the new key is right: ssh-keygen -f ${shellWord(file)} -R ${shellWord(name)}`,
-      zh: `请向它的管理员核实；如果新密钥无误：ssh-keygen -f ${shellWord(file)} -R ${shellWord(name)}`,
+      en: `ask its administrator; if the new key is right: ssh-keygen -f ${quoteShellArg(file)} -R ${quoteShellArg(name)}`,
+      zh: `请向它的管理员核实；如果新密钥无误：ssh-keygen -f ${quoteShellArg(file)} -R ${quoteShellArg(name)}`,
     },
     exitCode: exitCodes.access,
   });
 }
 
-export function hostKeyRevoked(target: Target, shown: HostKey, known: KnownHost): StormLabError {
+export function hostKeyRevokedError(target: Target, shown: HostKey, known: KnownHost): StormLabError {
   return new StormLabError({
     code: "SL-HOST-KEY-CHANGED",
     what: {
-      en: `${target.host} shows the host key ${fingerprint(shown)}, but ${known.place} says that it is revoked`,
-      zh: `${target.host} 出示的主机密钥 ${fingerprint(shown)} 已在 ${known.place} 里被吊销`,
+      en: `${target.host} shows the host key ${computeFingerprint(shown)}, but ${known.location} says that it is revoked`,
+      zh: `${target.host} 出示的主机密钥 ${computeFingerprint(shown)} 已在 ${known.location} 里被吊销`,
     },
     why: {
       en: "others know the key, so anybody can pretend to be this machine",
@@ -159,13 +159,13 @@ export function hostKeyRevoked(target: Target, shown: HostKey, known: KnownHost)
   });
 }
 
-export function hostKeyUnknown(target: Target, shown: HostKey, hasAuthority: boolean): StormLabError {
-  const login = `ssh -p ${target.port} ${shellWord(`${target.user}@${target.host}`)}`;
+export function hostKeyUnknownError(target: Target, shown: HostKey, hasAuthority: boolean): StormLabError {
+  const login = `ssh -p ${target.port} ${quoteShellArg(`${target.user}@${target.host}`)}`;
   return new StormLabError({
     code: "SL-HOST-KEY-UNKNOWN",
     what: {
-      en: `nobody has confirmed that ${target.host} is the machine with the host key ${fingerprint(shown)} (${shown.type})`,
-      zh: `还没有人确认 ${target.host} 就是主机密钥为 ${fingerprint(shown)}（${shown.type}）的那台机器`,
+      en: `nobody has confirmed that ${target.host} is the machine with the host key ${computeFingerprint(shown)} (${shown.type})`,
+      zh: `还没有人确认 ${target.host} 就是主机密钥为 ${computeFingerprint(shown)}（${shown.type}）的那台机器`,
     },
     why: hasAuthority
       ? {
@@ -181,7 +181,7 @@ export function hostKeyUnknown(target: Target, shown: HostKey, hasAuthority: boo
   });
 }
 
-export function hostLost(name: string, cause?: unknown): StormLabError {
+export function hostLostError(name: string, cause?: unknown): StormLabError {
   return new StormLabError({
     code: "SL-HOST-LOST",
     what: { en: `the connection to ${name} broke`, zh: `到 ${name} 的连接断了` },
@@ -196,7 +196,7 @@ export function hostLost(name: string, cause?: unknown): StormLabError {
   });
 }
 
-export function hostBusy(name: string, reason: string): StormLabError {
+export function hostBusyError(name: string, reason: string): StormLabError {
   return new StormLabError({
     code: "SL-HOST-BUSY",
     what: { en: `${name} accepts the login, but starts no program`, zh: `${name} 接受登录，但不启动程序` },
@@ -213,7 +213,7 @@ export function hostBusy(name: string, reason: string): StormLabError {
   });
 }
 
-export function hostInterrupted(name: string): StormLabError {
+export function hostInterruptedError(name: string): StormLabError {
   return new StormLabError({
     code: "SL-HOST-INTERRUPTED",
     what: { en: `the work on ${name} was interrupted`, zh: `${name} 上的工作被中断了` },
@@ -223,7 +223,7 @@ export function hostInterrupted(name: string): StormLabError {
   });
 }
 
-export function fileRefused(
+export function fileRefusedError(
   name: string,
   path: string,
   reason: { readonly why: Text; readonly hint: Text },
@@ -237,16 +237,16 @@ export function fileRefused(
 }
 
 /** `reason`: what the host says. */
-export function refusedBecause(name: string, path: string, reason: string): StormLabError {
+export function writeRefusedError(name: string, path: string, reason: string): StormLabError {
   if (/permission denied/i.test(reason))
-    return fileRefused(name, path, {
+    return fileRefusedError(name, path, {
       why: { en: "the user who logs in there may not write to this folder", zh: "登录的那个用户没有那里的写权限" },
       hint: {
         en: "ask the host's administrator to give the folder to this user (chown), or log in as another user",
         zh: "请那台主机的管理员把这个文件夹交给该用户（chown），或换一个用户登录",
       },
     });
-  return fileRefused(name, path, {
+  return fileRefusedError(name, path, {
     why: { en: `the host says: ${reason}`, zh: `主机报错：${reason}` },
     hint: {
       en: "on that host, df -h   shows whether the disk is full; then run the command again",
@@ -255,9 +255,9 @@ export function refusedBecause(name: string, path: string, reason: string): Stor
   });
 }
 
-export function diskFull(name: string, path: string, neededBytes: number, freeBytes: number): StormLabError {
+export function diskFullError(name: string, path: string, neededBytes: number, freeBytes: number): StormLabError {
   const [needed, left] = [neededBytes, freeBytes].map((bytes) => `${Math.ceil(bytes / 1e6)} MB`);
-  return fileRefused(name, path, {
+  return fileRefusedError(name, path, {
     why: {
       en: `the disk is full: the file needs ${needed}, but only ${left} are free`,
       zh: `磁盘满了：需要 ${needed}，只剩 ${left}`,

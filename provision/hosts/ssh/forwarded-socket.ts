@@ -6,7 +6,7 @@ import {
   type Socket,
   type SocketHandlers,
   type Timers,
-  within,
+  withTimeout,
 } from "../../../src/base/index.ts";
 import { type Connection, forward } from "./connection.ts";
 import type { Channel } from "./library.ts";
@@ -14,13 +14,13 @@ import type { Channel } from "./library.ts";
 /** Rejects with NetError, SL-HOST-FORWARD and SL-HOST-LOST. */
 export async function connectFrom(runtime: Runtime, connection: Connection, options: ConnectOptions): Promise<Socket> {
   const { host, port, timeoutMs } = options;
-  const late = (): never => {
+  const onTimeout = (): never => {
     throw new NetError("ETIMEDOUT", `connect ETIMEDOUT ${host}:${port} from ${connection.name}`);
   };
   const opening = forward(connection, host, port);
   try {
     return new ForwardedSocket(
-      await within(runtime.timers, timeoutMs, opening, late),
+      await withTimeout(runtime.timers, timeoutMs, opening, onTimeout),
       runtime,
       connection.over,
       options,
@@ -61,22 +61,22 @@ class ForwardedSocket implements Socket {
   handle(handlers: SocketHandlers): void {
     if (this.#handlers !== null) throw new Error("Socket.handle was called twice");
     this.#handlers = handlers;
-    const whileOpen = (event: string, tell: (bytes: Uint8Array) => void) =>
+    const listenWhileOpen = (event: string, listener: (bytes: Uint8Array) => void) =>
       this.#channel.on(event, (bytes: Uint8Array) => {
-        if (!this.#isClosed) tell(bytes);
+        if (!this.#isClosed) listener(bytes);
       });
-    whileOpen("drain", () => handlers.drain?.());
-    whileOpen("end", () => {
+    listenWhileOpen("drain", () => handlers.drain?.());
+    listenWhileOpen("end", () => {
       if (this.#lost.aborted) return;
       if (handlers.end === undefined) this.end();
       else handlers.end();
     });
-    whileOpen("close", () => {
+    listenWhileOpen("close", () => {
       this.#isClosed = true;
       if (this.#lost.aborted) handlers.close(new NetError("ECONNRESET", "the connection to the host broke"));
       else handlers.close();
     });
-    whileOpen("data", (bytes) => handlers.data(bytes));
+    listenWhileOpen("data", (bytes) => handlers.data(bytes));
   }
 
   write(bytes: Uint8Array): boolean {

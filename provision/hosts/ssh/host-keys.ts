@@ -1,17 +1,17 @@
 /** Checks that a machine is the right one: compares its host key with known_hosts, and asks a person about a new one. */
 import { dirname } from "node:path";
 import type { Runtime, StormLabError } from "../../../src/base/index.ts";
-import { textOf } from "./config-files.ts";
-import { hostKeyChanged, hostKeyRevoked, hostKeyUnknown } from "./errors.ts";
+import { readText } from "./config-files.ts";
+import { hostKeyChangedError, hostKeyRevokedError, hostKeyUnknownError } from "./errors.ts";
 import {
-  fingerprint,
+  computeFingerprint,
+  formatKnownHostName,
+  formatKnownHostsLine,
   type HostKey,
-  judgeHostKey,
   type KnownHost,
-  knownHostsLine,
-  knownKinds,
-  knownName,
+  listKnownKeyTypes,
   parseKnownHosts,
+  verifyHostKey,
 } from "./known-hosts.ts";
 import type { ServerHostKeyAlgorithm } from "./library.ts";
 import type { Target } from "./target.ts";
@@ -49,18 +49,18 @@ const saltBytes = 20;
 
 export async function openHostKeyCheck(runtime: Runtime, target: Target, accept: AcceptHostKey): Promise<HostKeyCheck> {
   const lines: KnownHost[] = [];
-  for (const file of target.knownHostsFiles) lines.push(...parseKnownHosts(await textOf(runtime.fs, file), file));
-  const kinds = new Set([...knownKinds(lines, target.keyName, target.keyPort), ...Object.keys(algorithmsOf)]);
+  for (const file of target.knownHostsFiles) lines.push(...parseKnownHosts(await readText(runtime.fs, file), file));
+  const kinds = new Set([...listKnownKeyTypes(lines, target.keyName, target.keyPort), ...Object.keys(algorithmsOf)]);
   return {
     algorithms: [...kinds].flatMap((kind) => algorithmsOf[kind] ?? []),
     check: async (blob) => {
-      const key = keyOf(blob);
-      const verdict = judgeHostKey(lines, target.keyName, target.keyPort, key);
+      const key = parseHostKey(blob);
+      const verdict = verifyHostKey(lines, target.keyName, target.keyPort, key);
       if (verdict.kind === "known") return null;
-      if (verdict.kind === "changed") return hostKeyChanged(target, key, verdict.known);
-      if (verdict.kind === "revoked") return hostKeyRevoked(target, key, verdict.known);
-      const isAccepted = await accept({ host: target.keyName, type: key.type, fingerprint: fingerprint(key) });
-      if (!isAccepted) return hostKeyUnknown(target, key, verdict.hasAuthority);
+      if (verdict.kind === "changed") return hostKeyChangedError(target, key, verdict.known);
+      if (verdict.kind === "revoked") return hostKeyRevokedError(target, key, verdict.known);
+      const isAccepted = await accept({ host: target.keyName, type: key.type, fingerprint: computeFingerprint(key) });
+      if (!isAccepted) return hostKeyUnknownError(target, key, verdict.hasAuthority);
       await keep(runtime, target, key);
       return null;
     },
@@ -71,7 +71,7 @@ export async function openHostKeyCheck(runtime: Runtime, target: Target, accept:
  * Checks the host's key when a connection begins. The SSH library asks again each time the session keys are renewed (RFC 4253, 9), and
  * breaks the connection unless it gets an answer at once. So the accepted key is remembered.
  */
-export function hostVerifierOf(check: HostKeyCheck, onRefused: (reason: Error) => void): HostVerifier {
+export function createHostVerifier(check: HostKeyCheck, onRefused: (reason: Error) => void): HostVerifier {
   let accepted: Uint8Array | null = null;
   return (blob, verify) => {
     if (accepted !== null && Buffer.compare(accepted, blob) === 0) {
@@ -91,7 +91,7 @@ export function hostVerifierOf(check: HostKeyCheck, onRefused: (reason: Error) =
 }
 
 /** The key begins with its kind, after four bytes for the length. */
-function keyOf(blob: Uint8Array): HostKey {
+function parseHostKey(blob: Uint8Array): HostKey {
   const bytes = Buffer.from(blob);
   return { type: bytes.toString("latin1", 4, 4 + bytes.readUInt32BE(0)), base64: bytes.toString("base64") };
 }
@@ -100,9 +100,9 @@ async function keep({ fs, random }: Runtime, target: Target, key: HostKey): Prom
   const [file] = target.knownHostsFiles;
   if (file === undefined) return;
   const salt = target.hashKnownHosts ? random.bytes(saltBytes) : undefined;
-  const line = knownHostsLine(knownName(target.keyName, target.keyPort), key, salt);
+  const line = formatKnownHostsLine(formatKnownHostName(target.keyName, target.keyPort), key, salt);
   await fs.makeDirectory(dirname(file));
-  const before = await textOf(fs, file);
+  const before = await readText(fs, file);
   const handle = await fs.open(file, "append");
   try {
     const text = before === "" || before.endsWith("\n") ? line : `\n${line}`;

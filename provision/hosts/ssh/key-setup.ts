@@ -1,9 +1,9 @@
 /** Sets up a login without a password, like `ssh-keygen` and `ssh-copy-id`: the host gets our public key. */
 import { dirname, join } from "node:path";
-import { exitCodes, isStormLabError, type Runtime, StormLabError, shellWord } from "../../../src/base/index.ts";
+import { exitCodes, isStormLabError, quoteShellArg, type Runtime, StormLabError } from "../../../src/base/index.ts";
 import { runTool } from "../../machine/tool.ts";
-import { textOf } from "./config-files.ts";
-import { refusedBecause } from "./errors.ts";
+import { readText } from "./config-files.ts";
+import { writeRefusedError } from "./errors.ts";
 import { loadSshLibrary } from "./library.ts";
 import type { AskSecret } from "./login.ts";
 import { openSshHost, type SshHostOptions } from "./ssh-host.ts";
@@ -27,20 +27,20 @@ cat >>.ssh/authorized_keys`;
 export async function setUpKeys(options: SshHostOptions): Promise<KeySetup> {
   const { runtime } = options;
   const target = await resolveTarget(runtime.fs, options.localUser, options);
-  const publicKey = await ownPublicKey(runtime, target.identityFiles, options.localUser.home);
-  const byKey: SshHostOptions = { ...options, askSecret: passphrasesOnly(options.askSecret) };
-  if (await letsIn(byKey)) return { isNew: false, publicKey };
+  const publicKey = await ensurePublicKey(runtime, target.identityFiles, options.localUser.home);
+  const byKey: SshHostOptions = { ...options, askSecret: restrictToPassphrases(options.askSecret) };
+  if (await canLogIn(byKey)) return { isNew: false, publicKey };
   {
     await using host = await openSshHost(options);
     const bare = publicKey.split(" ", 2).join(" ");
     const { code, stderr } = await host.run(["sh", "-c", addScript, "sh", bare], { input: `${publicKey}\n` });
-    if (code !== 0) throw refusedBecause(host.name, "~/.ssh/authorized_keys", stderr.trim());
+    if (code !== 0) throw writeRefusedError(host.name, "~/.ssh/authorized_keys", stderr.trim());
   }
   await using _ = await openSshHost(byKey);
   return { isNew: true, publicKey };
 }
 
-async function letsIn(options: SshHostOptions): Promise<boolean> {
+async function canLogIn(options: SshHostOptions): Promise<boolean> {
   try {
     await using _ = await openSshHost(options);
     return true;
@@ -50,28 +50,28 @@ async function letsIn(options: SshHostOptions): Promise<boolean> {
   }
 }
 
-function passphrasesOnly(ask: AskSecret | undefined): AskSecret {
+function restrictToPassphrases(ask: AskSecret | undefined): AskSecret {
   return async (secret) => (secret.kind === "passphrase" && ask !== undefined ? ask(secret) : null);
 }
 
 /** Returns the first public key. A user without a key gets one, as in the tutorial. */
-async function ownPublicKey(runtime: Runtime, identityFiles: readonly string[], home: string): Promise<string> {
+async function ensurePublicKey(runtime: Runtime, identityFiles: readonly string[], home: string): Promise<string> {
   for (const file of identityFiles) {
-    const key = await publicKeyOf(runtime, file);
+    const key = await readPublicKey(runtime, file);
     if (key !== null) return key;
   }
   const file = identityFiles[0] ?? join(home, ".ssh", "id_ed25519");
   await runtime.fs.makeDirectory(dirname(file));
   await runTool(runtime, "ssh-keygen", ["-q", "-t", "ed25519", "-N", "", "-f", file]);
-  const key = await publicKeyOf(runtime, file);
-  if (key === null) throw noOwnKey(file);
+  const key = await readPublicKey(runtime, file);
+  if (key === null) throw noUserKeyError(file);
   return key;
 }
 
-async function publicKeyOf({ fs }: Runtime, file: string): Promise<string | null> {
-  const text = await textOf(fs, file);
+async function readPublicKey({ fs }: Runtime, file: string): Promise<string | null> {
+  const text = await readText(fs, file);
   if (text === "") return null;
-  const beside = (await textOf(fs, `${file}.pub`)).trim();
+  const beside = (await readText(fs, `${file}.pub`)).trim();
   if (beside !== "") return beside;
   const library = await loadSshLibrary();
   const parsed = library.utils.parseKey(text);
@@ -79,14 +79,14 @@ async function publicKeyOf({ fs }: Runtime, file: string): Promise<string | null
   return key === undefined || key instanceof Error ? null : `${key.type} ${key.getPublicSSH().toString("base64")}`;
 }
 
-function noOwnKey(file: string): StormLabError {
+function noUserKeyError(file: string): StormLabError {
   return new StormLabError({
     code: "SL-HOST-OWN-KEY",
     what: { en: `${file} has no SSH key, and none could be made`, zh: `${file} 里没有 SSH 密钥，也没能生成` },
     why: { en: "ssh-keygen is not installed, or cannot write there", zh: "没有安装 ssh-keygen，或它没有那里的写权限" },
     hint: {
-      en: `install the package openssh-client if it is missing, then: ssh-keygen -t ed25519 -f ${shellWord(file)}`,
-      zh: `如果没有 openssh-client 软件包，先安装它，然后运行：ssh-keygen -t ed25519 -f ${shellWord(file)}`,
+      en: `install the package openssh-client if it is missing, then: ssh-keygen -t ed25519 -f ${quoteShellArg(file)}`,
+      zh: `如果没有 openssh-client 软件包，先安装它，然后运行：ssh-keygen -t ed25519 -f ${quoteShellArg(file)}`,
     },
     exitCode: exitCodes.access,
   });

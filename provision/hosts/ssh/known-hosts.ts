@@ -14,10 +14,10 @@ export interface KnownHost {
   readonly names: string;
   readonly key: HostKey;
   /** The place `file:line`, for people. */
-  readonly place: string;
+  readonly location: string;
 }
 
-export type Verdict =
+export type HostKeyVerdict =
   | { readonly kind: "known" }
   /** `hasAuthority`: a certificate authority vouches for the host, but certificates are not supported. */
   | { readonly kind: "unknown"; readonly hasAuthority: boolean }
@@ -28,24 +28,24 @@ const defaultPort = 22;
 
 export function parseKnownHosts(text: string, file: string): KnownHost[] {
   return text.split("\n").flatMap((line, index) => {
-    const words = line.trim().split(/\s+/);
-    const marker = words[0]?.startsWith("@") === true ? (words.shift() ?? null) : null;
-    const [names = "", type = "", base64 = ""] = words;
+    const fields = line.trim().split(/\s+/);
+    const marker = fields[0]?.startsWith("@") === true ? (fields.shift() ?? null) : null;
+    const [names = "", type = "", base64 = ""] = fields;
     if (names === "" || names.startsWith("#") || base64 === "") return [];
-    return [{ marker, names, key: { type, base64 }, place: `${file}:${index + 1}` }];
+    return [{ marker, names, key: { type, base64 }, location: `${file}:${index + 1}` }];
   });
 }
 
 /** Returns the name under which a host's keys are stored. */
-export function knownName(host: string, port: number): string {
+export function formatKnownHostName(host: string, port: number): string {
   return port === defaultPort ? host.toLowerCase() : `[${host.toLowerCase()}]:${port}`;
 }
 
-export function judgeHostKey(lines: readonly KnownHost[], host: string, port: number, key: HostKey): Verdict {
+export function verifyHostKey(lines: readonly KnownHost[], host: string, port: number, key: HostKey): HostKeyVerdict {
   const isSame = (line: KnownHost): boolean => line.key.base64 === key.base64;
-  const ofHost = linesOf(lines, knownName(host, port));
+  const ofHost = findMatchingLines(lines, formatKnownHostName(host, port));
   // A host on another port may be stored under its name alone. Such a line can confirm a key, but never refute it.
-  const byName = linesOf(lines, knownName(host, defaultPort));
+  const byName = findMatchingLines(lines, formatKnownHostName(host, defaultPort));
   const revoked = [...ofHost, ...byName].find((line) => line.marker === "@revoked" && isSame(line));
   if (revoked !== undefined) return { kind: "revoked", known: revoked };
   const plain = ofHost.filter(({ marker }) => marker === null);
@@ -58,31 +58,31 @@ export function judgeHostKey(lines: readonly KnownHost[], host: string, port: nu
 }
 
 /** Returns the kinds of keys that the host has shown, so that they are requested first. */
-export function knownKinds(lines: readonly KnownHost[], host: string, port: number): string[] {
-  const ofHost = linesOf(lines, knownName(host, port)).filter(({ marker }) => marker === null);
+export function listKnownKeyTypes(lines: readonly KnownHost[], host: string, port: number): string[] {
+  const ofHost = findMatchingLines(lines, formatKnownHostName(host, port)).filter(({ marker }) => marker === null);
   return [...new Set(ofHost.map(({ key }) => key.type))];
 }
 
 /** Returns one line with its end. With `salt`, the name cannot be read from it, as `HashKnownHosts yes` requires. */
-export function knownHostsLine(name: string, key: HostKey, salt?: Uint8Array): string {
-  const shown = salt === undefined ? name : `|1|${Buffer.from(salt).toString("base64")}|${hashOf(name, salt)}`;
+export function formatKnownHostsLine(name: string, key: HostKey, salt?: Uint8Array): string {
+  const shown = salt === undefined ? name : `|1|${Buffer.from(salt).toString("base64")}|${hashHostName(name, salt)}`;
   return `${shown} ${key.type} ${key.base64}\n`;
 }
 
 /** Returns `SHA256:…`, as ssh shows it. */
-export function fingerprint({ base64 }: HostKey): string {
+export function computeFingerprint({ base64 }: HostKey): string {
   const digest = createHash("sha256").update(Buffer.from(base64, "base64")).digest("base64");
   return `SHA256:${digest.replace(/=+$/, "")}`;
 }
 
-function linesOf(lines: readonly KnownHost[], name: string): KnownHost[] {
+function findMatchingLines(lines: readonly KnownHost[], name: string): KnownHost[] {
   return lines.filter(({ names }) => {
     const [, version, salt = "", hash] = names.split("|");
     if (!names.startsWith("|")) return matchesPatterns(name, names.toLowerCase().split(","));
-    return version === "1" && hashOf(name, Buffer.from(salt, "base64")) === hash;
+    return version === "1" && hashHostName(name, Buffer.from(salt, "base64")) === hash;
   });
 }
 
-function hashOf(name: string, salt: Uint8Array): string {
+function hashHostName(name: string, salt: Uint8Array): string {
   return createHmac("sha1", salt).update(name).digest("base64");
 }

@@ -1,8 +1,8 @@
 /** Tries the ways to log in, in ssh's order: keys, the agent, keys with a passphrase, the password. */
 import type { FileSystem, StormLabError } from "../../../src/base/index.ts";
 import type { Text } from "../../../src/language/index.ts";
-import { textOf } from "./config-files.ts";
-import { loginRefused, placeOf } from "./errors.ts";
+import { readText } from "./config-files.ts";
+import { formatTarget, loginRefusedError } from "./errors.ts";
 import type { LoginTry, ParsedKey, SshLibrary } from "./library.ts";
 import type { Target } from "./target.ts";
 
@@ -20,7 +20,7 @@ export type AskSecret = (secret: Secret) => Promise<string | null>;
 export interface Login {
   /** `accepted`: the methods that the host accepts. Null: not asked yet. False: there is nothing more to try. */
   next(accepted: readonly string[] | null): Promise<LoginTry | false>;
-  refused(): StormLabError;
+  createRefusedError(): StormLabError;
 }
 
 const passwordsMax = 3;
@@ -29,46 +29,46 @@ export function prepareLogin(library: SshLibrary, fs: FileSystem, target: Target
   const username = target.user;
   const tried: Text[] = [];
   let accepted: readonly string[] = [];
-  const tries = attempts();
+  const tries = generateAttempts();
   return {
     next: async (methods) => {
       accepted = methods ?? accepted;
       const { value, done } = await tries.next();
       return done === true ? false : value;
     },
-    refused: () => loginRefused(target, tried, accepted),
+    createRefusedError: () => loginRefusedError(target, tried, accepted),
   };
 
-  async function* attempts(): AsyncGenerator<LoginTry, void> {
+  async function* generateAttempts(): AsyncGenerator<LoginTry, void> {
     // This method never succeeds, but the host then names those that can.
     yield { type: "none", username };
     const locked: string[] = [];
     for (const file of target.identityFiles) {
-      const text = await textOf(fs, file);
+      const text = await readText(fs, file);
       if (text === "" || !accepted.includes("publickey")) continue;
-      const key = keyIn(library, text);
-      if (key !== null) yield publicKey(file, key);
+      const key = parsePrivateKey(library, text);
+      if (key !== null) yield createKeyAttempt(file, key);
       else if (isLocked(library, text)) locked.push(file);
       else tried.push({ en: `${file} (not a key that can be used here)`, zh: `${file}（这里用不了的密钥）` });
     }
     if (target.agentSocket !== null && accepted.includes("publickey") && (await fs.stat(target.agentSocket)) !== null) {
-      tried.push(same("ssh-agent"));
+      tried.push(toUntranslatedText("ssh-agent"));
       yield { type: "agent", username, agent: target.agentSocket };
     }
     for (const file of locked) {
       const passphrase = await ask({ kind: "passphrase", of: file, attempt: 1 });
-      const key = passphrase === null ? null : keyIn(library, await textOf(fs, file), passphrase);
-      if (key !== null) yield publicKey(file, key);
+      const key = passphrase === null ? null : parsePrivateKey(library, await readText(fs, file), passphrase);
+      if (key !== null) yield createKeyAttempt(file, key);
       else tried.push({ en: `${file} (locked by a passphrase)`, zh: `${file}（有口令保护）` });
     }
-    yield* passwords();
+    yield* generatePasswordAttempts();
   }
 
-  async function* passwords(): AsyncGenerator<LoginTry, void> {
+  async function* generatePasswordAttempts(): AsyncGenerator<LoginTry, void> {
     for (let attempt = 1; attempt <= passwordsMax; attempt++) {
       const isPlain = accepted.includes("password");
       if (!isPlain && !accepted.includes("keyboard-interactive")) return;
-      const password = await ask({ kind: "password", of: placeOf(target), attempt });
+      const password = await ask({ kind: "password", of: formatTarget(target), attempt });
       if (password === null) return;
       if (attempt === 1) tried.push({ en: "the password", zh: "密码" });
       if (isPlain) yield { type: "password", username, password };
@@ -81,17 +81,17 @@ export function prepareLogin(library: SshLibrary, fs: FileSystem, target: Target
     }
   }
 
-  function publicKey(file: string, key: ParsedKey): LoginTry {
-    tried.push(same(file));
+  function createKeyAttempt(file: string, key: ParsedKey): LoginTry {
+    tried.push(toUntranslatedText(file));
     return { type: "publickey", username, key };
   }
 }
 
-function same(text: string): Text {
+function toUntranslatedText(text: string): Text {
   return { en: text, zh: text };
 }
 
-function keyIn({ utils }: SshLibrary, text: string, passphrase?: string): ParsedKey | null {
+function parsePrivateKey({ utils }: SshLibrary, text: string, passphrase?: string): ParsedKey | null {
   const parsed = utils.parseKey(text, passphrase);
   const key = Array.isArray(parsed) ? parsed[0] : parsed;
   return key === undefined || key instanceof Error || !key.isPrivateKey() ? null : key;

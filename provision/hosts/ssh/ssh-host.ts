@@ -1,11 +1,11 @@
 /** A host that is reached over SSH, with the interface of all hosts. */
-import { type ConnectOptions, type Runtime, type Socket, shellWord } from "../../../src/base/index.ts";
-import type { Ended, Host, PersonsTerminal, UploadOptions } from "../../site/host.ts";
-import { joinTerminal, shellWords } from "../shell.ts";
+import { type ConnectOptions, quoteShellArg, type Runtime, type Socket } from "../../../src/base/index.ts";
+import type { Host, RunResult, UploadOptions, UserTerminal } from "../../site/host.ts";
+import { buildShellCommand, joinTerminal } from "../shell.ts";
 import { type RunWithBytes, uploadFile } from "../upload.ts";
 import { runCommand } from "./command.ts";
 import { type ConnectContext, type Connection, connect, openChannel } from "./connection.ts";
-import { fileRefused } from "./errors.ts";
+import { fileRefusedError } from "./errors.ts";
 import { connectFrom } from "./forwarded-socket.ts";
 import type { Channel } from "./library.ts";
 import { type LocalUser, resolveTarget, type SshEntry } from "./target.ts";
@@ -37,7 +37,7 @@ async function makeHome(runtime: Runtime, connection: Connection, home: string):
   const { code, stdout, stderr } = await runCommand(runtime, connection, ["sh", "-c", script, "sh", home], {});
   if (code === 0) return stdout.trimEnd();
   const reason = (stderr.trim() || stdout.trim()).split("\n").at(-1) ?? "";
-  throw fileRefused(connection.name, home, {
+  throw fileRefusedError(connection.name, home, {
     why: { en: `the host says: ${reason}`, zh: `主机报错：${reason}` },
     hint: {
       en: "set home: in cluster.yaml to a folder that this user may write to, or log in as another user",
@@ -65,13 +65,13 @@ class SshHost implements Host {
     return this.#connection.over.aborted;
   }
 
-  run(words: readonly string[], options: RunWithBytes = {}): Promise<Ended> {
-    return runCommand(this.#runtime, this.#connection, words, options);
+  run(argv: readonly string[], options: RunWithBytes = {}): Promise<RunResult> {
+    return runCommand(this.#runtime, this.#connection, argv, options);
   }
 
-  async shell(terminal: PersonsTerminal): Promise<number | null> {
+  async openShell(terminal: UserTerminal): Promise<number | null> {
     const { columns: cols, rows } = terminal.size();
-    const command = shellWords(this.home).map(shellWord).join(" ");
+    const command = buildShellCommand(this.home).map(quoteShellArg).join(" ");
     const ended = Promise.withResolvers<number | null>();
     const channel = await openChannel<Channel>(this.#runtime, this.#connection, (client, got) =>
       client.exec(command, { pty: { term: terminal.type, cols, rows } }, (error, opened) => got(error, () => opened)),

@@ -2,8 +2,8 @@
 import { join } from "node:path";
 import type { FileSystem } from "../../../src/base/index.ts";
 import type { SshConfig } from "./config.ts";
-import { configOf, underHome } from "./config-files.ts";
-import { loopingJumps } from "./errors.ts";
+import { expandHome, loadHostConfig } from "./config-files.ts";
+import { jumpLoopError } from "./errors.ts";
 
 export interface SshEntry {
   /** An address, a name, or a `Host` of the user's ~/.ssh/config, which fills in absent values. */
@@ -46,12 +46,12 @@ const usualKnownHosts = ["~/.ssh/known_hosts", "~/.ssh/known_hosts2"];
 const systemKnownHosts = "/etc/ssh/ssh_known_hosts";
 
 export async function resolveTarget(fs: FileSystem, me: LocalUser, entry: SshEntry, jumps = 0): Promise<Target> {
-  if (jumps > jumpsMax) throw loopingJumps(entry.address);
-  const config = await configOf(fs, me.home, entry.address);
+  if (jumps > jumpsMax) throw jumpLoopError(entry.address);
+  const config = await loadHostConfig(fs, me.home, entry.address);
   const host = config.hostName?.replaceAll("%h", entry.address).replaceAll("%%", "%") ?? entry.address;
   const port = entry.port ?? config.port ?? defaultPort;
   const user = entry.user ?? config.user ?? me.name;
-  const path = (text: string): string => {
+  const expandPath = (text: string): string => {
     const values: Readonly<Record<string, string>> = {
       h: host,
       n: entry.address,
@@ -60,7 +60,7 @@ export async function resolveTarget(fs: FileSystem, me: LocalUser, entry: SshEnt
       u: me.name,
       d: me.home,
     };
-    return underHome(text, me.home).replaceAll(/%([hnprud%])/g, (_, letter: string) => values[letter] ?? "%");
+    return expandHome(text, me.home).replaceAll(/%([hnprud%])/g, (_, letter: string) => values[letter] ?? "%");
   };
   const named = [...(entry.identityFiles ?? []), ...config.identityFiles];
   const identityFiles = named.length > 0 ? named : usualIdentities.map((name) => join("~", ".ssh", name));
@@ -68,19 +68,19 @@ export async function resolveTarget(fs: FileSystem, me: LocalUser, entry: SshEnt
     host,
     port,
     user,
-    identityFiles: [...new Set(identityFiles.map(path))],
-    agentSocket: agentOf(config, me, path),
+    identityFiles: [...new Set(identityFiles.map(expandPath))],
+    agentSocket: findAgentSocket(config, me, expandPath),
     keyName: config.hostKeyAlias ?? host,
     keyPort: config.hostKeyAlias === undefined ? port : defaultPort,
-    knownHostsFiles: [...(config.userKnownHostsFiles ?? usualKnownHosts).map(path), systemKnownHosts],
+    knownHostsFiles: [...(config.userKnownHostsFiles ?? usualKnownHosts).map(expandPath), systemKnownHosts],
     hashKnownHosts: config.hashKnownHosts === true,
-    through: await lastJump(fs, me, entry.jump ?? config.proxyJump, jumps),
+    through: await resolveLastJump(fs, me, entry.jump ?? config.proxyJump, jumps),
     hasProxyCommand: config.proxyCommand !== undefined && config.proxyCommand !== "none",
   };
 }
 
 /** Returns the host from which the target is reached: the last of the list, which is itself reached through those before it. */
-async function lastJump(
+async function resolveLastJump(
   fs: FileSystem,
   me: LocalUser,
   list: string | undefined,
@@ -99,7 +99,7 @@ async function lastJump(
   return resolveTarget(fs, me, entry, jumps + 1);
 }
 
-function agentOf(config: SshConfig, me: LocalUser, path: (text: string) => string): string | null {
+function findAgentSocket(config: SshConfig, me: LocalUser, path: (text: string) => string): string | null {
   const { identityAgent = "SSH_AUTH_SOCK" } = config;
   if (identityAgent === "none") return null;
   return identityAgent === "SSH_AUTH_SOCK" ? (me.agentSocket ?? null) : path(identityAgent);

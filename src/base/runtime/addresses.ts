@@ -4,7 +4,7 @@ import { NetError } from "./runtime.ts";
 export const loopbackAddress = "127.0.0.1";
 
 /** Returns an IPv4 address in its plain form. A listener for IPv4 and IPv6 gives it in an IPv6 form. */
-export function plainAddress(address: string): string {
+export function normalizeAddress(address: string): string {
   return address.replace(/^::ffff:(?=\d+\.)/i, "");
 }
 
@@ -44,7 +44,7 @@ export function formatAddress(host: string, port: number): string {
 }
 
 /** Encodes like java.net.URLEncoder, with `+` for a space. */
-export function urlEncoded(text: string): string {
+export function urlEncode(text: string): string {
   return encodeURIComponent(text.toWellFormed())
     .replaceAll("%20", "+")
     .replaceAll(/[!'()~]/g, (char) => `%${char.charCodeAt(0).toString(16).toUpperCase()}`);

@@ -24,15 +24,15 @@ export async function replaceFile(
     await handle.close();
   }
   await fs.rename(replacement, path);
-  await fs.syncDirectory(folderOf(path));
+  await fs.syncDirectory(getParentFolder(path));
 }
 
 /** Makes the folder with its parents, each of them durable, up to the first that this user may not read. */
 export async function makeDurableDirectory(fs: FileSystem, path: string): Promise<void> {
   await fs.makeDirectory(path);
-  for (let folder = folderOf(path); ; folder = folderOf(folder)) {
+  for (let folder = getParentFolder(path); ; folder = getParentFolder(folder)) {
     const isSynced = await fs.syncDirectory(folder).then(() => true, isForbidden);
-    if (!isSynced || folder === folderOf(folder)) return;
+    if (!isSynced || folder === getParentFolder(folder)) return;
   }
 }
 
@@ -42,7 +42,7 @@ function isForbidden(error: unknown): false {
   throw error;
 }
 
-function folderOf(path: string): string {
+function getParentFolder(path: string): string {
   const trimmed = path.replace(/\/+$/, "");
   const slash = trimmed.lastIndexOf("/");
   if (slash < 0) return ".";

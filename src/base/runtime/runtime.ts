@@ -97,7 +97,7 @@ export interface SocketHandlers {
   /** The peer will send no more. Without this handler the socket is ended in answer. */
   end?(): void;
   /** The peer has closed its side while this side is paused: what it sent is unread, and `end` comes behind it. At most once a pause. */
-  left?(): void;
+  peerClosed?(): void;
   /** Exactly once, last; `error` is absent after an orderly close. */
   close(error?: NetError): void;
 }
@@ -144,13 +144,13 @@ export interface Links {
    * Answers questions, one after the other, whoever asks. `tcp://host:port` only (port `0` or `*`: a free one); rejects with `NetError`.
    * Whoever sends a frame above `maxBytes` is cut off.
    */
-  reply(address: string, answer: Answer, maxBytes: number): Promise<ReplyLink>;
+  reply(address: string, answer: RequestHandler, maxBytes: number): Promise<ReplyLink>;
   /** Never fails because the other side is away: it connects, and connects again, until closed. */
   request(address: string, maxBytes: number): RequestLink;
 }
 
 /** `from` is the address of the asker. */
-export type Answer = (question: Uint8Array, from: string) => Promise<Uint8Array>;
+export type RequestHandler = (question: Uint8Array, from: string) => Promise<Uint8Array>;
 
 export interface ReplyLink {
   /** The address that can be asked, with the port that was bound. */
@@ -160,7 +160,7 @@ export interface ReplyLink {
 
 export interface RequestLink {
   /** Asks one question at a time. Null: no answer came within `timeoutMs`; whether the question arrived is unknown. */
-  ask(question: Uint8Array, timeoutMs: number): Promise<Uint8Array | null>;
+  call(question: Uint8Array, timeoutMs: number): Promise<Uint8Array | null>;
   /** Open questions are answered with null. */
   close(): Promise<void>;
 }
@@ -302,16 +302,16 @@ export interface Processes {
   /** `program` `storm-lab` is this program itself; anything else is an executable. */
   spawn(options: SpawnOptions): Promise<Child>;
   /** Whether a process with this id lives. */
-  alive(pid: number): boolean;
+  isAlive(pid: number): boolean;
   /**
    * Returns what tells this process from every other that had or will have its id, even after a restart of the machine. Record it beside
    * the id, and compare it before you send a signal. Null when no such process runs. It is one line without spaces.
    */
-  identity(pid: number): string | null;
+  getIdentity(pid: number): string | null;
   /** Processor time that the process has used since its start, in ms. Null when it does not run or the system does not tell. */
-  cpuMs(pid: number): number | null;
+  getCpuMs(pid: number): number | null;
   /** Memory that the process holds, in bytes. Null when it does not run or the system does not tell. */
-  residentBytes(pid: number): number | null;
+  getResidentBytes(pid: number): number | null;
   /** False when there is no such process. */
   signal(pid: number, signal: Signal): boolean;
   /** Runs instead of what the signal does to a process by default (its death). One handler a signal; the last one counts. */
@@ -319,7 +319,7 @@ export interface Processes {
   /** The channel to the process that spawned this one with `channel: true`; `null` when there is none. */
   parentChannel(): ParentChannel | null;
   /** This process's own standard input and output. Call it once: the caller owns them. */
-  standardPipe(): Pipe;
+  openStdio(): Pipe;
 }
 
 /**

@@ -14,20 +14,25 @@ export const apacheOption: OptionSpec = {
 };
 
 /** Throws SL-APACHE-JAVA and SL-DAEMON-RUNS. Otherwise this program is replaced, and the call never returns. */
-export async function becomeApache(
+export async function execApacheDaemon(
   context: CommandContext,
   input: CommandInput,
   daemon: "zookeeper" | "nimbus" | "supervisor",
 ): Promise<never> {
   const { writePidFile } = await import("../../../provision/index.ts");
-  const { buildApacheDaemonCommand, javaOptions } = await import("../../java/daemon/index.ts");
+  const { buildApacheDaemonCommand, parseJavaOptions } = await import("../../java/daemon/index.ts");
   const runtime = context.openRuntime({ name: daemon, keepsFilesPrivate: true });
   const { options } = input;
   const home = resolve(String(options.apache));
   const { program, args, env } = await buildApacheDaemonCommand(
     runtime,
     daemon === "zookeeper"
-      ? { daemon, home, config: resolve(String(options.config)), jvmOptions: javaOptions(process.env.SERVER_JVMFLAGS) }
+      ? {
+          daemon,
+          home,
+          config: resolve(String(options.config)),
+          jvmOptions: parseJavaOptions(process.env.SERVER_JVMFLAGS),
+        }
       : {
           daemon,
           home,

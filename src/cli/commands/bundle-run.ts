@@ -2,15 +2,15 @@
 import { homedir } from "node:os";
 import { basename, resolve } from "node:path";
 import { exportBundle, type Installation, importBundle } from "../../../provision/bundle/index.ts";
-import { isSingleFile, packageFolder, realFileSystem, shellWord } from "../../base/index.ts";
+import { getPackageFolder, isSingleFile, quoteShellArg, realFileSystem } from "../../base/index.ts";
 import type { CommandContext, CommandInput } from "../command.ts";
-import { openPlace } from "./cluster/place.ts";
-import { answer, commandSay } from "./texts.ts";
+import { openProvisionContext } from "./cluster/place.ts";
+import { getCommandTranslator, printResult } from "./texts.ts";
 
 export async function runExport(context: CommandContext, { args, options }: CommandInput): Promise<void> {
-  const translate = commandSay(context);
+  const translate = getCommandTranslator(context);
   const java = options.java === true;
-  const result = await exportBundle(openPlace(context, "bundle"), describeInstallation(), {
+  const result = await exportBundle(openProvisionContext(context, "bundle"), describeInstallation(), {
     file: resolve(String(args.file)),
     system: typeof options.for === "string" ? options.for : undefined,
     clusterFile: options.file === undefined ? undefined : resolve(String(options.file)),
@@ -20,29 +20,31 @@ export async function runExport(context: CommandContext, { args, options }: Comm
   });
   const megabytes = Math.ceil(result.bytes / 1024 / 1024);
   const written = translate("bundleWritten", { ...result, count: result.files, megabytes });
-  const next = java ? translate("bundleNextJava", { file: shellWord(basename(result.file)) }) : translate("bundleNext");
-  answer(context, { v: 1, type: "bundle", ...result }, `${written}\n\n${translate("next")}  ${next}\n`);
+  const next = java
+    ? translate("bundleNextJava", { file: quoteShellArg(basename(result.file)) })
+    : translate("bundleNext");
+  printResult(context, { v: 1, type: "bundle", ...result }, `${written}\n\n${translate("next")}  ${next}\n`);
 }
 
 export async function runImport(context: CommandContext, { args, options }: CommandInput): Promise<void> {
-  const translate = commandSay(context);
-  const result = await importBundle(openPlace(context, "bundle"), describeInstallation(), {
+  const translate = getCommandTranslator(context);
+  const result = await importBundle(openProvisionContext(context, "bundle"), describeInstallation(), {
     file: resolve(String(args.file)),
     folder: resolve(String(options.dir)),
   });
   const { folder, files, software, maven } = result;
   const lines = [
-    ...software.map((home) => translate("softwareInPlace", { home })),
-    ...(maven === null ? [] : [translate("mavenInPlace", { folder: maven })]),
+    ...software.map((home) => translate("softwareInstalled", { home })),
+    ...(maven === null ? [] : [translate("mavenInstalled", { folder: maven })]),
     translate("unpacked", { count: files, folder }),
   ];
   const text = `${lines.join("\n")}\n\n${translate("next")}  ${folder}/storm-lab up\n`;
-  answer(context, { v: 1, type: "bundle", ...result }, text);
+  printResult(context, { v: 1, type: "bundle", ...result }, text);
 }
 
 function describeInstallation(): Installation {
   return {
-    packageFolder: packageFolder(),
+    packageFolder: getPackageFolder(),
     system: `${process.platform}-${process.arch}`,
     singleFile: isSingleFile() ? process.execPath : null,
     userHome: homedir(),

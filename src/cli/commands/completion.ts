@@ -46,18 +46,18 @@ export const completeCommand: CommandSpec = {
 };
 
 async function complete(context: CommandContext, { rest }: CommandInput): Promise<void> {
-  const [{ completionOf }, { commandTable }] = await Promise.all([
+  const [{ computeCompletion }, { commandTable }] = await Promise.all([
     import("../completion/candidates.ts"),
     import("../command-table.ts"),
   ]);
   const typed = rest.at(-1) ?? "";
-  const { candidates, kind } = completionOf(rest, commandTable);
-  for (const { word, summary } of candidates)
-    context.stdout.write(summary === null ? `${word}\n` : `${word}\t${summary[context.globals.language]}\n`);
+  const { candidates, kind } = computeCompletion(rest, commandTable);
+  for (const { value, summary } of candidates)
+    context.stdout.write(summary === null ? `${value}\n` : `${value}\t${summary[context.globals.language]}\n`);
   if (kind === "file") context.stdout.write(":files\n");
   else if (kind !== null) {
-    const { livingWords } = await import("../completion/living-words.ts");
-    const words = await livingWords(kind, rest, context);
-    for (const word of words.filter((name) => name.startsWith(typed))) context.stdout.write(`${word}\n`);
+    const { listDynamicCandidates } = await import("../completion/living-words.ts");
+    const values = await listDynamicCandidates(kind, rest, context);
+    for (const value of values.filter((name) => name.startsWith(typed))) context.stdout.write(`${value}\n`);
   }
 }

@@ -1,7 +1,7 @@
 /** `storm-lab component FILE#ID` is what Storm starts for each task of a topology that storm-lab has packed. */
-import { exitCodes, StormLabError, shellWord } from "../../base/index.ts";
+import { exitCodes, quoteShellArg, StormLabError } from "../../base/index.ts";
 import type { CommandSpec } from "../command.ts";
-import { badOption } from "./option-values.ts";
+import { badOptionError } from "./option-values.ts";
 
 export const componentCommand: CommandSpec = {
   name: "component",
@@ -39,20 +39,20 @@ export const componentCommand: CommandSpec = {
   ],
   takesRest: true,
   run: async (context, { args, rest }) => {
-    const words = String(args.component);
-    const at = words.lastIndexOf("#");
-    if (at <= 0 || at === words.length - 1)
-      throw badOption("<component>", words, {
+    const componentArg = String(args.component);
+    const at = componentArg.lastIndexOf("#");
+    if (at <= 0 || at === componentArg.length - 1)
+      throw badOptionError("<component>", componentArg, {
         en: "FILE#ID: a topology's file, and one id of it",
         zh: "文件#ID：topology 的文件和其中一个 id",
       });
-    if (process.stdin.isTTY) throw startedByHand(words.slice(0, at));
+    if (process.stdin.isTTY) throw startedManuallyError(componentArg.slice(0, at));
     const { runComponent } = await import("./component/run-component.ts");
-    return runComponent(context, { file: words.slice(0, at), id: words.slice(at + 1), args: rest });
+    return runComponent(context, { file: componentArg.slice(0, at), id: componentArg.slice(at + 1), args: rest });
   },
 };
 
-function startedByHand(file: string): StormLabError {
+function startedManuallyError(file: string): StormLabError {
   return new StormLabError({
     code: "SL-COMPONENT-ALONE",
     what: {
@@ -64,8 +64,8 @@ function startedByHand(file: string): StormLabError {
       zh: "标准输入是终端；这条命令由 Storm 的 ShellSpout 和 ShellBolt 启动和控制",
     },
     hint: {
-      en: `to run the whole topology: storm-lab local ${shellWord(file)}`,
-      zh: `运行整个 topology：storm-lab local ${shellWord(file)}`,
+      en: `to run the whole topology: storm-lab local ${quoteShellArg(file)}`,
+      zh: `运行整个 topology：storm-lab local ${quoteShellArg(file)}`,
     },
     exitCode: exitCodes.usage,
   });

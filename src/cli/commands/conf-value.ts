@@ -1,5 +1,5 @@
 /** `storm-lab localconfvalue KEY` does the same as Storm's command. */
-import { exitCodes, nearestWord, StormLabError, writeJson } from "../../base/index.ts";
+import { exitCodes, findNearest, StormLabError, writeJson } from "../../base/index.ts";
 import type { CommandContext, CommandSpec } from "../command.ts";
 import { confOptions, parseConfSource, readConf } from "./storm-conf.ts";
 
@@ -21,17 +21,17 @@ export const localConfValueCommand: CommandSpec = {
     );
     const key = String(input.args.key);
     if (!Object.hasOwn(conf.values, key)) {
-      throw unknownKey(key, Object.keys(knownKeys), "localconfvalue", {
+      throw unknownKeyError(key, Object.keys(knownKeys), "localconfvalue", {
         what: `"${key}" is not set, and Storm has no such key`,
         why: "it is misspelt, or it is your own key and is set in another file",
       });
     }
-    tellValue(context, key, conf.values[key]);
+    printConfValue(context, key, conf.values[key]);
   },
 };
 
 /** Prints a value as Storm does: a text without quotes, and anything else as JSON. */
-export function tellValue({ globals, stdout }: CommandContext, key: string, value: unknown): void {
+export function printConfValue({ globals, stdout }: CommandContext, key: string, value: unknown): void {
   stdout.write(
     globals.output === "text"
       ? `${key}: ${typeof value === "string" ? value : writeJson(value)}\n`
@@ -40,16 +40,16 @@ export function tellValue({ globals, stdout }: CommandContext, key: string, valu
 }
 
 /** `command` is for the hint, which names the key that was probably meant. */
-export function unknownKey(
+export function unknownKeyError(
   key: string,
   known: readonly string[],
   command: string,
-  words: { readonly what: string; readonly why: string },
+  messages: { readonly what: string; readonly why: string },
 ): StormLabError {
-  const guess = nearestWord(key, known, Math.max(2, Math.floor(key.length / 4)));
+  const guess = findNearest(key, known, Math.max(2, Math.floor(key.length / 4)));
   return new StormLabError({
     code: "SL-CONF-KEY",
-    ...words,
+    ...messages,
     hint: guess === null ? "docs/storm-yaml.md lists the keys" : `storm-lab ${command} ${guess}`,
     exitCode: exitCodes.usage,
   });

@@ -1,10 +1,10 @@
 /** Runs a daemon in the foreground, until Ctrl-C or SIGTERM, or until it cannot go on. */
-import { interruption, type Runtime } from "../../base/index.ts";
+import { type Runtime, waitForAbort } from "../../base/index.ts";
 import type { StormConf } from "../../conf/index.ts";
 import type { CommandContext, CommandInput } from "../command.ts";
 import { withPidFile } from "./pid-file.ts";
 import { parseConfSource, readConf } from "./storm-conf.ts";
-import { answer, commandSay } from "./texts.ts";
+import { getCommandTranslator, printResult } from "./texts.ts";
 
 interface RunningDaemon {
   /** The ports that it listens on. They matter if it has chosen them itself. */
@@ -15,7 +15,7 @@ interface RunningDaemon {
 }
 
 /** These daemons also work with Apache Storm, which honours keys that storm-lab's own engine does not. */
-const besideApache: ReadonlySet<string> = new Set(["ui", "drpc"]);
+const apacheCompatibleDaemons: ReadonlySet<string> = new Set(["ui", "drpc"]);
 
 export async function runDaemon(
   context: CommandContext,
@@ -35,13 +35,13 @@ export async function runDaemon(
       runtime,
       { ...source, overrides },
       role,
-      besideApache.has(name) ? `${name}.` : "",
+      apacheCompatibleDaemons.has(name) ? `${name}.` : "",
     );
     const running = await start(runtime, conf);
     const data = { daemon: name, pid: runtime.processes.pid, ...running.ports };
-    answer(context, data, `${commandSay(context)("daemonRuns", { name })}\n`);
+    printResult(context, data, `${getCommandTranslator(context)("daemonRuns", { name })}\n`);
     try {
-      await Promise.race([running.ended, interruption(context.interrupted)]);
+      await Promise.race([running.ended, waitForAbort(context.interrupted)]);
     } finally {
       await running.stop();
     }

@@ -2,9 +2,9 @@
 import { exitCodes } from "../../base/index.ts";
 import type { DRPCBenchmarkReport } from "../../client/index.ts";
 import type { CommandSpec } from "../command.ts";
-import { callOptions, openServers, timeoutMsOf } from "./drpc-call.ts";
-import { wholeNumber, wholeNumberOf } from "./option-values.ts";
-import { answer, type CommandSay, commandSay } from "./texts.ts";
+import { callOptions, openServers, parseTimeoutMs } from "./drpc-call.ts";
+import { parseInteger, parseOptionalInteger } from "./option-values.ts";
+import { type CommandTranslator, getCommandTranslator, printResult } from "./texts.ts";
 
 export const drpcBenchCommand: CommandSpec = {
   name: "bench",
@@ -46,14 +46,14 @@ export const drpcBenchCommand: CommandSpec = {
     ...callOptions,
   ],
   run: async (context, input) => {
-    const clientCount = wholeNumber("--clients", input.options.clients, 1);
-    const callCount = wholeNumber("--calls", input.options.calls, 1);
-    const seconds = wholeNumberOf("--seconds", input.options.seconds, 1) ?? Number.POSITIVE_INFINITY;
-    const timeoutMs = timeoutMsOf(input);
+    const clientCount = parseInteger("--clients", input.options.clients, 1);
+    const callCount = parseInteger("--calls", input.options.calls, 1);
+    const seconds = parseOptionalInteger("--seconds", input.options.seconds, 1) ?? Number.POSITIVE_INFINITY;
+    const timeoutMs = parseTimeoutMs(input);
     const functionName = String(input.options.function);
     const { benchmarkDRPC } = await import("../../client/index.ts");
     const { runtime, servers } = await openServers(context, input, "drpc-bench");
-    const translate = commandSay(context);
+    const translate = getCommandTranslator(context);
     const report = await benchmarkDRPC(runtime, {
       servers,
       functionName,
@@ -66,12 +66,15 @@ export const drpcBenchCommand: CommandSpec = {
       onConnected: () =>
         context.stderr.write(`${translate("answers", { name: functionName, clients: clientCount })}\n`),
     });
-    answer(context, report, textOf(report, translate));
+    printResult(context, report, textOf(report, translate));
     return Object.keys(report.failed).length === 0 ? exitCodes.done : exitCodes.partlyDone;
   },
 };
 
-function textOf({ calls, callsPerSecond, p50Ms, p99Ms, maxMs, failed }: DRPCBenchmarkReport, say: CommandSay): string {
+function textOf(
+  { calls, callsPerSecond, p50Ms, p99Ms, maxMs, failed }: DRPCBenchmarkReport,
+  say: CommandTranslator,
+): string {
   const lines = [
     say("calls", { calls, rate: callsPerSecond }),
     say("latencies", { p50: p50Ms, p99: p99Ms, max: maxMs }),

@@ -2,9 +2,9 @@
 import type { Runtime } from "../../base/index.ts";
 import type { DRPCServerAddress } from "../../client/index.ts";
 import type { CommandContext, CommandInput, CommandSpec, OptionSpec } from "../command.ts";
-import { badOption, wholeNumber } from "./option-values.ts";
+import { badOptionError, parseInteger } from "./option-values.ts";
 import { clientOptions, openClient } from "./storm-conf.ts";
-import { answer } from "./texts.ts";
+import { printResult } from "./texts.ts";
 
 /** The options of all commands that call a function. */
 export const callOptions: readonly OptionSpec[] = [
@@ -42,19 +42,19 @@ export const drpcCallCommand: CommandSpec = {
   run: async (context, input) => {
     const functionName = String(input.args.function);
     const args = String(input.args.arguments ?? "");
-    const timeoutMs = timeoutMsOf(input);
+    const timeoutMs = parseTimeoutMs(input);
     const { DRPCClient } = await import("../../client/index.ts");
     const { runtime, servers } = await openServers(context, input, "drpc-call");
     await using client = new DRPCClient(servers, servers[0]?.port, { runtime });
     const beganMs = runtime.clock.monotonicMs();
     const result = await client.execute(functionName, args, { timeoutMs, signal: context.interrupted });
     const tookMs = Number((runtime.clock.monotonicMs() - beganMs).toFixed(3));
-    answer(context, { function: functionName, arguments: args, result, tookMs }, `${result}\n`);
+    printResult(context, { function: functionName, arguments: args, result, tookMs }, `${result}\n`);
   },
 };
 
-export function timeoutMsOf({ options }: CommandInput): number {
-  return wholeNumber("--timeout", options.timeout, 1) * 1000;
+export function parseTimeoutMs({ options }: CommandInput): number {
+  return parseInteger("--timeout", options.timeout, 1) * 1000;
 }
 
 /** Opens the servers that the user names, or else those of the configuration, or else one on this machine. */
@@ -63,22 +63,25 @@ export async function openServers(
   input: CommandInput,
   name: string,
 ): Promise<{ readonly runtime: Runtime; readonly servers: readonly DRPCServerAddress[] }> {
-  const { drpcServersOf, drpcPort } = await import("../../client/index.ts");
+  const { listDrpcServers, drpcPort } = await import("../../client/index.ts");
   const named = (input.options.server ?? []) as readonly string[];
   if (named.length > 0) {
-    const servers = named.map((server) => addressOf(server, drpcPort));
+    const servers = named.map((server) => parseAddress(server, drpcPort));
     return { runtime: context.openRuntime({ name, level: "error" }), servers };
   }
   const { runtime, conf } = await openClient(context, input, name);
-  const servers = drpcServersOf(conf);
-  return { runtime, servers: servers.length > 0 ? servers : [{ host: "localhost", port: conf.number("drpc.port") }] };
+  const servers = listDrpcServers(conf);
+  return {
+    runtime,
+    servers: servers.length > 0 ? servers : [{ host: "localhost", port: conf.getNumber("drpc.port") }],
+  };
 }
 
-function addressOf(server: string, port: number): DRPCServerAddress {
+function parseAddress(server: string, port: number): DRPCServerAddress {
   const colon = server.lastIndexOf(":");
   if (colon < 0) return { host: server, port };
   const number = Number(server.slice(colon + 1));
   const host = server.slice(0, colon);
   if (host !== "" && Number.isInteger(number) && number > 0 && number < 65_536) return { host, port: number };
-  throw badOption("--server", server, "HOST or HOST:PORT");
+  throw badOptionError("--server", server, "HOST or HOST:PORT");
 }

@@ -1,7 +1,7 @@
 /** `storm-lab explain CODE` prints the long text of an error code. Without a code it lists them all. */
 import { type Explanation, exitCodes, StormLabError } from "../../base/index.ts";
 import type { CommandContext, CommandSpec } from "../command.ts";
-import { answer } from "./texts.ts";
+import { printResult } from "./texts.ts";
 
 type Explanations = Readonly<Record<string, Explanation>>;
 
@@ -23,7 +23,7 @@ export const explainCommand: CommandSpec = {
     },
   ],
   run: async (context, { args }) => {
-    const codes = (await import("../error-registry.ts")).errorCodesIn(context.globals.language);
+    const codes = (await import("../error-registry.ts")).getErrorExplanations(context.globals.language);
     if (args.code === undefined) listCodes(context, codes);
     else explainCode(context, codes, String(args.code));
   },
@@ -32,17 +32,17 @@ export const explainCommand: CommandSpec = {
 function listCodes(context: CommandContext, entries: Explanations): void {
   const width = Math.max(...Object.keys(entries).map((code) => code.length));
   const lines = Object.entries(entries).map(([code, { meaning }]) => `${code.padEnd(width)}  ${meaning}\n`);
-  answer(context, entries, lines.join(""));
+  printResult(context, entries, lines.join(""));
 }
 
-function explainCode(context: CommandContext, entries: Explanations, asked: string): void {
-  const upper = asked.toUpperCase();
+function explainCode(context: CommandContext, entries: Explanations, query: string): void {
+  const upper = query.toUpperCase();
   const code = upper.startsWith("SL-") ? upper : `SL-${upper}`;
   const known = entries[code];
   if (known === undefined) {
     throw new StormLabError({
       code: "SL-EXPLAIN-UNKNOWN",
-      what: { en: `no error has the code "${asked}"`, zh: `没有错误码 “${asked}”` },
+      what: { en: `no error has the code "${query}"`, zh: `没有错误码 “${query}”` },
       why: {
         en: "it is misspelt; a code looks like SL-PORT-BUSY",
         zh: "可能写错了；错误码形如 SL-PORT-BUSY",
@@ -51,6 +51,6 @@ function explainCode(context: CommandContext, entries: Explanations, asked: stri
       exitCode: exitCodes.usage,
     });
   }
-  const word = context.globals.language === "zh" ? "办法" : "try ";
-  answer(context, { code, ...known }, `${code}\n\n${known.meaning}\n\n${word} ${known.hint}\n`);
+  const hintLabel = context.globals.language === "zh" ? "办法" : "try ";
+  printResult(context, { code, ...known }, `${code}\n\n${known.meaning}\n\n${hintLabel} ${known.hint}\n`);
 }

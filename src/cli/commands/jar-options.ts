@@ -6,7 +6,7 @@ import { basename } from "node:path";
 import type { Artifact, ArtifactRepository } from "../../../provision/index.ts";
 import { exitCodes, StormLabError } from "../../base/index.ts";
 import type { CommandInput } from "../command.ts";
-import { badOption } from "./option-values.ts";
+import { badOptionError } from "./option-values.ts";
 
 export interface ArtifactsOptions {
   readonly artifacts: readonly Artifact[];
@@ -39,7 +39,7 @@ export function refuseJarsOptions(options: Readonly<Record<string, unknown>>, fi
 }
 
 /** `option` is a name of CommandInput. */
-export function notForJars(option: string): StormLabError {
+export function notForJarsError(option: string): StormLabError {
   const flag = `--${option.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
   return new StormLabError({
     code: "SL-COMMAND-VALUE",
@@ -57,18 +57,18 @@ export function notForJars(option: string): StormLabError {
 }
 
 /** Throws SL-COMMAND-VALUE. */
-export function artifactsOptions({ artifacts, artifactRepositories }: CommandInput["options"]): ArtifactsOptions {
+export function parseArtifactsOptions({ artifacts, artifactRepositories }: CommandInput["options"]): ArtifactsOptions {
   return {
-    artifacts: wordsOf(artifacts).map(artifactOf),
-    repositories: wordsOf(artifactRepositories).map(repositoryOf),
+    artifacts: splitList(artifacts).map(parseArtifact),
+    repositories: splitList(artifactRepositories).map(parseRepository),
   };
 }
 
-function wordsOf(option: unknown): string[] {
+function splitList(option: unknown): string[] {
   return String(option ?? "")
     .split(",")
-    .map((word) => word.trim())
-    .filter((word) => word !== "");
+    .map((item) => item.trim())
+    .filter((item) => item !== "");
 }
 
 const name = "[\\w.-]+";
@@ -77,8 +77,8 @@ const coordinates = new RegExp(
 );
 const exclusion = /^(?<group>[\w.*-]+)(?::(?<artifact>[\w.*-]+))?$/;
 
-function artifactOf(word: string): Artifact {
-  const [one = "", ...excluded] = word.split("^");
+function parseArtifact(arg: string): Artifact {
+  const [one = "", ...excluded] = arg.split("^");
   const { group, artifact, type, classifier, version } = coordinates.exec(one)?.groups ?? {};
   const without = excluded.map((text) => exclusion.exec(text)?.groups ?? {});
   if (
@@ -87,7 +87,11 @@ function artifactOf(word: string): Artifact {
     version === undefined ||
     without.some((parts) => parts.group === undefined)
   )
-    throw badOption("--artifacts", word, "GROUP:ARTIFACT:VERSION, then ^GROUP:ARTIFACT for each dependency to exclude");
+    throw badOptionError(
+      "--artifacts",
+      arg,
+      "GROUP:ARTIFACT:VERSION, then ^GROUP:ARTIFACT for each dependency to exclude",
+    );
   return {
     ...{ group, artifact, version },
     ...(type === undefined ? {} : { type }),
@@ -96,8 +100,8 @@ function artifactOf(word: string): Artifact {
   };
 }
 
-function repositoryOf(word: string): ArtifactRepository {
-  const [id = "", url = ""] = word.split("^");
-  if (id === "" || url === "") throw badOption("--artifactRepositories", word, "NAME^URL");
+function parseRepository(arg: string): ArtifactRepository {
+  const [id = "", url = ""] = arg.split("^");
+  if (id === "" || url === "") throw badOptionError("--artifactRepositories", arg, "NAME^URL");
   return { id, url };
 }

@@ -1,14 +1,14 @@
 /** Prints what the functions for Java programs report. */
-import { getText, kindOf } from "../../../provision/index.ts";
+import { getSoftwareKind, getText } from "../../../provision/index.ts";
 import type { JavaEvent, StormInstallEvent } from "../../java/index.ts";
 import type { CommandContext } from "../command.ts";
 import { printSubmitEvent } from "./submit-output.ts";
-import { commandSay, warn } from "./texts.ts";
+import { getCommandTranslator, warn } from "./texts.ts";
 
 /** `cluster` is what people call it. */
 export function printJavaEvent(context: CommandContext, cluster: string, event: JavaEvent): void {
   const { stderr } = context;
-  const translate = commandSay(context);
+  const translate = getCommandTranslator(context);
   switch (event.type) {
     case "stormUploadStarted":
       stderr.write(
@@ -37,9 +37,9 @@ export function printJavaEvent(context: CommandContext, cluster: string, event: 
 
 export function printStormInstallEvent(context: CommandContext, event: StormInstallEvent): void {
   const { globals, stderr } = context;
-  const translate = commandSay(context);
+  const translate = getCommandTranslator(context);
   if (event.type === "stormInstallStarted") {
-    const size = kindOf(event.software.source) === "version" ? ` ${translate("stormSize")}` : "";
+    const size = getSoftwareKind(event.software.source) === "version" ? ` ${translate("stormSize")}` : "";
     stderr.write(`${getText(event.software)[globals.language]}${size}\n`);
   } else if (stderr.interactive) {
     const isFinished = event.type === "stormInstallFinished";

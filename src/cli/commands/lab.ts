@@ -3,8 +3,8 @@ import type { Text } from "../../language/index.ts";
 import type { ArgumentSpec, CommandContext, CommandInput, CommandSpec, ExampleSpec, OptionSpec } from "../command.ts";
 import { clusterOption } from "./cluster/place.ts";
 
-type Desk = import("./lab/desk.ts").Desk;
-type Run = (desk: Desk) => Promise<number> | Promise<void>;
+type LabContext = import("./lab/desk.ts").LabContext;
+type Run = (labContext: LabContext) => Promise<number> | Promise<void>;
 
 const lab: ArgumentSpec = { name: "[lab]", summary: { en: "its number or name", zh: "实验的编号或名字" } };
 
@@ -50,12 +50,12 @@ export const labCommand: CommandSpec = {
     zh: "用 storm-lab lab start 1 开始。检查以集群的实际状态为准；步骤没有完成时退出码为 8。进度会保留：start 会从那里继续。",
   },
   subcommands: [
-    labSubcommand(
+    createLabSubcommand(
       "list",
       { en: "list the labs, and how far you are", zh: "列出实验和你的进度" },
       async () => (await import("./lab/other-commands.ts")).runList,
     ),
-    labSubcommand(
+    createLabSubcommand(
       "start",
       {
         en: "begin a lab, or go on with it; on a terminal it stays and checks by itself",
@@ -81,51 +81,51 @@ export const labCommand: CommandSpec = {
         { flags: "--manual", summary: { en: "show the step and return", zh: "显示步骤后立即返回" } },
       ],
     ),
-    labSubcommand(
+    createLabSubcommand(
       "show",
       { en: "show the step again", zh: "再次显示当前步骤" },
       async () => (await import("./lab/step-commands.ts")).runShow,
     ),
-    labSubcommand(
+    createLabSubcommand(
       "check",
       { en: "ask the cluster whether the step is done", zh: "在集群上检查这一步是否完成" },
       async () => (await import("./lab/step-commands.ts")).runCheck,
     ),
-    labSubcommand(
+    createLabSubcommand(
       "next",
       { en: "go on to the next step", zh: "进入下一步" },
       async () => (await import("./lab/step-commands.ts")).runNext,
     ),
-    labSubcommand(
+    createLabSubcommand(
       "predict",
       { en: "say what you think will happen", zh: "说出你认为会发生什么" },
       async () => (await import("./lab/step-commands.ts")).runPredict,
       [{ name: "<answer>", summary: { en: "one of the step's choices", zh: "步骤给出的选项之一" } }],
     ),
-    labSubcommand(
+    createLabSubcommand(
       "hint",
       { en: "show the next of three hints", zh: "显示下一条提示，共三条" },
       async () => (await import("./lab/step-commands.ts")).runHint,
     ),
-    labSubcommand(
+    createLabSubcommand(
       "solution",
       { en: "show the solution, once the step is done", zh: "完成步骤后显示答案" },
       async () => (await import("./lab/other-commands.ts")).runSolution,
       [],
       [{ flags: "--anyway", summary: { en: "show it even if the step is not done", zh: "没有完成也显示" } }],
     ),
-    labSubcommand(
+    createLabSubcommand(
       "undo",
       { en: "undo the faults that were made on purpose", zh: "恢复人为制造的故障" },
       async () => (await import("./lab/other-commands.ts")).runUndo,
     ),
-    labSubcommand(
+    createLabSubcommand(
       "reset",
       { en: "begin the step, or the lab, again: files and cluster", zh: "重新开始这一步或整个实验：文件和集群" },
       async () => (await import("./lab/other-commands.ts")).runReset,
       [{ name: "[what]", summary: { en: "step or lab; default: step", zh: "step 或 lab；默认为 step" } }],
     ),
-    labSubcommand(
+    createLabSubcommand(
       "report",
       {
         en: "what you did: times, hints, predictions and what came true",
@@ -143,7 +143,7 @@ export const labCommand: CommandSpec = {
         },
       ],
     ),
-    labSubcommand(
+    createLabSubcommand(
       "verify",
       { en: "for authors: prove every check on a real cluster", zh: "供作者使用：在真实的集群上验证每个检查" },
       async () => (await import("./lab/verify-run.ts")).runVerify,
@@ -165,7 +165,7 @@ export const labCommand: CommandSpec = {
   ],
 };
 
-function labSubcommand(
+function createLabSubcommand(
   name: keyof typeof examples,
   summary: Text,
   load: () => Promise<Run>,
@@ -179,14 +179,14 @@ function labSubcommand(
     args,
     options: [clusterOption, ...options],
     run: async (context: CommandContext, input: CommandInput) => {
-      const { openDesk } = await import("./lab/desk.ts");
+      const { openLabContext } = await import("./lab/desk.ts");
       const run = await load();
-      const desk = await openDesk(context, input);
+      const labContext = await openLabContext(context, input);
       try {
-        const exitCode = await run(desk);
+        const exitCode = await run(labContext);
         return typeof exitCode === "number" ? exitCode : undefined;
       } finally {
-        await (await import("./lab/class-link.ts")).tellClass(desk);
+        await (await import("./lab/class-link.ts")).syncWithClass(labContext);
       }
     },
   };

@@ -2,7 +2,7 @@
 import { exitCodes, StormLabError, startLoopWatchdog } from "../../base/index.ts";
 import type { CommandSpec } from "../command.ts";
 import { fluxOptions } from "./flux-options.ts";
-import { wholeNumber } from "./option-values.ts";
+import { parseInteger } from "./option-values.ts";
 
 const workersMax = 64;
 
@@ -67,7 +67,7 @@ export const localCommand: CommandSpec = {
       return runLocalJar(context, file, input.rest);
     }
     const { runLocal } = await import("./local/run-local.ts");
-    const workers = wholeNumber("--workers", input.options.workers, 1, workersMax);
+    const workers = parseInteger("--workers", input.options.workers, 1, workersMax);
     return runLocal(context, { file, args: input.rest, workers });
   },
 };
@@ -78,13 +78,13 @@ export const localWorkerCommand: CommandSpec = {
   summary: { en: "a worker process of storm-lab local", zh: "storm-lab local 的一个 worker 进程" },
   hidden: true,
   run: async (context) => {
-    const [{ runWorkerProcess }, { zeromqLinks }] = await Promise.all([
+    const [{ runWorkerProcess }, { createZeromqLinks }] = await Promise.all([
       import("../../local/index.ts"),
       import("../../transport/index.ts"),
     ]);
-    const runtime = context.openRuntime({ name: "local-worker", links: zeromqLinks(), runsCodeOfOthers: true });
+    const runtime = context.openRuntime({ name: "local-worker", links: createZeromqLinks(), runsCodeOfOthers: true });
     const parent = runtime.processes.parentChannel();
-    if (parent === null) throw startedByHand();
+    if (parent === null) throw startedManuallyError();
     // Ctrl-C reaches the whole process group, but the parent decides when its workers stop.
     await runWorkerProcess({
       runtime,
@@ -97,7 +97,7 @@ export const localWorkerCommand: CommandSpec = {
   },
 };
 
-function startedByHand(): StormLabError {
+function startedManuallyError(): StormLabError {
   return new StormLabError({
     code: "SL-WORKER-ALONE",
     what: { en: "local-worker was started by hand", zh: "local-worker 是手工启动的" },

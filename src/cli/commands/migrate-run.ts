@@ -6,16 +6,16 @@ import {
   migrateCluster,
   titles,
 } from "../../../provision/migrate/index.ts";
-import { type Catalogue, speaker } from "../../language/index.ts";
+import { type Catalogue, createTranslator } from "../../language/index.ts";
 import type { CommandContext, CommandInput } from "../command.ts";
-import { canAsk, confirm, needsYes, notAgreed } from "./cluster/confirm.ts";
-import { meantCluster, openPlace } from "./cluster/place.ts";
+import { canPrompt, confirm, needsYesError, notConfirmedError } from "./cluster/confirm.ts";
+import { openProvisionContext, resolveTargetCluster } from "./cluster/place.ts";
 import { showLines } from "./cluster/steps.ts";
 import { createUpCallbacks, printUpResult } from "./cluster/up-output.ts";
 import { printJavaEvent } from "./java-output.ts";
-import { badOption, wholeNumberOf } from "./option-values.ts";
+import { badOptionError, parseOptionalInteger } from "./option-values.ts";
 import { printSubmitEvent } from "./submit-output.ts";
-import { answer, commandSay, warn } from "./texts.ts";
+import { getCommandTranslator, printResult, warn } from "./texts.ts";
 
 const texts = {
   drpcStays: {
@@ -32,9 +32,9 @@ const texts = {
 export async function runMigrate(context: CommandContext, input: CommandInput): Promise<void> {
   const options = parseOptions(input);
   const { engine } = options;
-  const place = openPlace(context, "migrate");
-  const name = await meantCluster(place, input);
-  const result = await migrateCluster(place, name, options, {
+  const provisionContext = openProvisionContext(context, "migrate");
+  const name = await resolveTargetCluster(provisionContext, input);
+  const result = await migrateCluster(provisionContext, name, options, {
     up: createUpCallbacks(context),
     confirm: (plan) => confirmPlan(context, plan),
     onUp: (up) => printUpResult(context, up),
@@ -45,26 +45,29 @@ export async function runMigrate(context: CommandContext, input: CommandInput): 
   });
   if (result.outcome === "planned") return printPlan(context, result.plan);
   const changed = result.outcome === "migrated";
-  const text = speaker(texts, context.globals.language)(changed ? "done" : "nothing", { name, engine: titles[engine] });
-  answer(context, { v: 1, type: "migrate", name, engine, changed }, `${changed ? "\n" : ""}${text}\n`);
+  const text = createTranslator(texts, context.globals.language)(changed ? "done" : "nothing", {
+    name,
+    engine: titles[engine],
+  });
+  printResult(context, { v: 1, type: "migrate", name, engine, changed }, `${changed ? "\n" : ""}${text}\n`);
 }
 
 function parseOptions({ args, options }: CommandInput): MigrateOptions {
   const engine = String(args.engine);
-  if (!Object.hasOwn(titles, engine)) throw badOption("<engine>", engine, Object.keys(titles).join(" / "));
+  if (!Object.hasOwn(titles, engine)) throw badOptionError("<engine>", engine, Object.keys(titles).join(" / "));
   return {
     engine: engine as Engine,
     zookeeper: options.zookeeper as MigrateOptions["zookeeper"],
-    waitSecs: wholeNumberOf("--wait-time-secs", options.waitTimeSecs, 0),
+    waitSecs: parseOptionalInteger("--wait-time-secs", options.waitTimeSecs, 0),
     dryRun: options.dryRun === true,
     yes: options.yes === true,
   };
 }
 
 async function confirmPlan(context: CommandContext, plan: MigrationPlan): Promise<void> {
-  if (!canAsk(context)) throw needsYes([plan.action]);
+  if (!canPrompt(context)) throw needsYesError([plan.action]);
   printPlan(context, plan);
-  if (!(await confirm(context, commandSay(context)("goOn")))) throw notAgreed();
+  if (!(await confirm(context, getCommandTranslator(context)("goOn")))) throw notConfirmedError();
 }
 
 function printPlan(context: CommandContext, { summary, steps, drpcAddresses, lacksExecutable }: MigrationPlan): void {
@@ -72,6 +75,6 @@ function printPlan(context: CommandContext, { summary, steps, drpcAddresses, lac
   showLines(context, summary, steps);
   if (globals.output !== "text") return;
   if (drpcAddresses.length > 0)
-    stdout.write(`\n${speaker(texts, globals.language)("drpcStays", { places: drpcAddresses.join(", ") })}\n`);
-  if (lacksExecutable) warn(context, commandSay(context)("programNotCarried"));
+    stdout.write(`\n${createTranslator(texts, globals.language)("drpcStays", { places: drpcAddresses.join(", ") })}\n`);
+  if (lacksExecutable) warn(context, getCommandTranslator(context)("programNotCarried"));
 }

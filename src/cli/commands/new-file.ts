@@ -11,21 +11,21 @@ const headBytes = 256;
 export async function requireNewFile(file: string, mayGo: RegExp | null = null): Promise<void> {
   await using before = await open(file, "r").catch((error: NodeJS.ErrnoException) => {
     if (error.code === "ENOENT") return null;
-    throw exists(file);
+    throw fileExistsError(file);
   });
   if (before === null) return;
   try {
     const { bytesRead, buffer } = await before.read(Buffer.alloc(headBytes), 0, headBytes, 0);
     const head = buffer.toString("utf8", 0, bytesRead);
-    if (mayGo === null || (head !== "" && !mayGo.test(head))) throw exists(file);
+    if (mayGo === null || (head !== "" && !mayGo.test(head))) throw fileExistsError(file);
   } catch (error) {
     // A folder can be opened, but not read.
-    if ((error as NodeJS.ErrnoException).code === "EISDIR") throw exists(file);
+    if ((error as NodeJS.ErrnoException).code === "EISDIR") throw fileExistsError(file);
     throw error;
   }
 }
 
-function exists(file: string): StormLabError {
+function fileExistsError(file: string): StormLabError {
   return new StormLabError({
     code: "SL-FILE-EXISTS",
     what: { en: `${file} is there already`, zh: `${file} 已经存在` },

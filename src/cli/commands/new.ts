@@ -1,10 +1,10 @@
 /** `storm-lab new java NAME` and `storm-lab new typescript NAME` write a project that builds and runs as it is. */
 import { join } from "node:path";
-import { packageFolder, realFileSystem, shellWord } from "../../base/index.ts";
+import { getPackageFolder, quoteShellArg, realFileSystem } from "../../base/index.ts";
 import type { CommandContext, CommandInput, CommandSpec } from "../command.ts";
 import { requireNewFile } from "./new-file.ts";
-import { badOption } from "./option-values.ts";
-import { answer, commandSay } from "./texts.ts";
+import { badOptionError } from "./option-values.ts";
+import { getCommandTranslator, printResult } from "./texts.ts";
 
 /** What Maven takes. */
 const namePattern = /^[a-z0-9][a-z0-9._-]*$/;
@@ -16,12 +16,18 @@ export const newCommand: CommandSpec = {
     zh: "生成一个可以直接使用的项目：词频统计、测试和 README",
   },
   subcommands: [
-    project("java", { en: "a Maven project; needs JDK 17 and Maven", zh: "Maven 项目；需要 JDK 17 和 Maven" }),
-    project("typescript", { en: "a project in TypeScript; needs nothing else", zh: "TypeScript 项目；不需要别的软件" }),
+    createProjectCommand("java", {
+      en: "a Maven project; needs JDK 17 and Maven",
+      zh: "Maven 项目；需要 JDK 17 和 Maven",
+    }),
+    createProjectCommand("typescript", {
+      en: "a project in TypeScript; needs nothing else",
+      zh: "TypeScript 项目；不需要别的软件",
+    }),
   ],
 };
 
-function project(language: "java" | "typescript", summary: CommandSpec["summary"]): CommandSpec {
+function createProjectCommand(language: "java" | "typescript", summary: CommandSpec["summary"]): CommandSpec {
   return {
     name: language,
     summary,
@@ -40,14 +46,14 @@ async function writeProject(
 ): Promise<void> {
   const name = String(args.name);
   if (!namePattern.test(name))
-    throw badOption("<name>", name, {
+    throw badOptionError("<name>", name, {
       en: "small letters, digits, dots, - and _, with a letter or digit first",
       zh: "小写字母、数字、点、- 和 _，并以字母或数字开头",
     });
   await requireNewFile(name);
   const { createProject } = await import("../../../labs/engine/new-project.ts");
-  await createProject(realFileSystem, join(packageFolder(), "labs"), language, name);
+  await createProject(realFileSystem, join(getPackageFolder(), "labs"), language, name);
   const first = language === "java" ? "mvn package" : "storm-lab local topology.ts";
-  const told = commandSay(context)("wroteProject", { folder: name });
-  answer(context, { folder: name }, `${told}\n\n  cd ${shellWord(name)}\n  ${context.hint(first)}\n`);
+  const message = getCommandTranslator(context)("wroteProject", { folder: name });
+  printResult(context, { folder: name }, `${message}\n\n  cd ${quoteShellArg(name)}\n  ${context.formatHint(first)}\n`);
 }

@@ -1,7 +1,7 @@
 /** `storm-lab nimbus` runs the daemon in the foreground until Ctrl-C. */
 import { hostname, userInfo } from "node:os";
 import type { CommandSpec } from "../command.ts";
-import { apacheOption, becomeApache } from "./apache-daemon.ts";
+import { apacheOption, execApacheDaemon } from "./apache-daemon.ts";
 import { runDaemon } from "./daemon.ts";
 import { pidFileOption } from "./pid-file.ts";
 import { confOptions } from "./storm-conf.ts";
@@ -27,16 +27,16 @@ export const nimbusCommand: CommandSpec = {
   },
   options: [...confOptions, pidFileOption, apacheOption],
   run: async (context, input) => {
-    if (input.options.apache !== undefined) return becomeApache(context, input, "nimbus");
+    if (input.options.apache !== undefined) return execApacheDaemon(context, input, "nimbus");
     const { startNimbus } = await import("../../nimbus/index.ts");
     return runDaemon(context, input, "nimbus", (runtime, conf) =>
-      startNimbus({ runtime, conf, hostName: hostname(), user: userName() }),
+      startNimbus({ runtime, conf, hostName: hostname(), user: getUserName() }),
     );
   },
 };
 
 /** In a container, a user may be a number without a name. */
-function userName(): string {
+function getUserName(): string {
   try {
     return userInfo().username;
   } catch {

@@ -3,16 +3,16 @@ import { exitCodes, StormLabError } from "../../base/index.ts";
 import type { Text } from "../../language/index.ts";
 
 /** Returns undefined if the option was omitted. Throws SL-COMMAND-VALUE. */
-export function wholeNumberOf(option: string, value: unknown, min: number): number | undefined {
-  return value === undefined ? undefined : wholeNumber(option, value, min);
+export function parseOptionalInteger(option: string, value: unknown, min: number): number | undefined {
+  return value === undefined ? undefined : parseInteger(option, value, min);
 }
 
 /** Throws SL-COMMAND-VALUE. */
-export function wholeNumber(option: string, value: unknown, min: number, max?: number): number {
+export function parseInteger(option: string, value: unknown, min: number, max?: number): number {
   const number = Number(value);
   const fits = Number.isInteger(number) && number >= min && number <= (max ?? Number.MAX_SAFE_INTEGER);
   if (fits && String(value).trim() !== "") return number;
-  throw badOption(
+  throw badOptionError(
     option,
     String(value),
     max === undefined
@@ -22,13 +22,13 @@ export function wholeNumber(option: string, value: unknown, min: number, max?: n
 }
 
 /** Throws SL-COMMAND-VALUE. */
-export function positiveNumber(option: string, value: unknown): number {
+export function parsePositiveNumber(option: string, value: unknown): number {
   if (Number(value) > 0) return Number(value);
-  throw badOption(option, String(value), { en: "a number above 0", zh: "大于 0 的数" });
+  throw badOptionError(option, String(value), { en: "a number above 0", zh: "大于 0 的数" });
 }
 
 /** `wants` is a pattern such as COMPONENT=COUNT, or a text. */
-export function badOption(option: string, value: string, wants: string | Text): StormLabError {
+export function badOptionError(option: string, value: string, wants: string | Text): StormLabError {
   return new StormLabError({
     code: "SL-COMMAND-VALUE",
     what: { en: `${option} is ${JSON.stringify(value)}`, zh: `${option} 的值是 ${JSON.stringify(value)}` },

@@ -1,10 +1,10 @@
 /** `storm-lab playground` writes the playground: one HTML file with a whole simulated cluster inside. */
 import { join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
-import { packageFolder } from "../../base/index.ts";
+import { getPackageFolder } from "../../base/index.ts";
 import type { CommandContext, CommandInput, CommandSpec } from "../command.ts";
 import { requireNewFile } from "./new-file.ts";
-import { answer } from "./texts.ts";
+import { printResult } from "./texts.ts";
 
 export const playgroundCommand: CommandSpec = {
   name: "playground",
@@ -30,8 +30,8 @@ async function run(context: CommandContext, { options }: CommandInput): Promise<
   const file = resolve(String(options.to));
   await requireNewFile(file, /<title>storm-lab playground</);
   const { fs } = context.openRuntime({ name: "playground" });
-  await fs.writeFile(file, await fs.readFile(join(packageFolder(), "dist", "playground.html")));
+  await fs.writeFile(file, await fs.readFile(join(getPackageFolder(), "dist", "playground.html")));
   const url = pathToFileURL(file).href;
   const text = { en: `Open this in a browser: ${url}\n`, zh: `请在浏览器里打开：${url}\n` };
-  answer(context, { v: 1, type: "playground", file, url }, text[context.globals.language]);
+  printResult(context, { v: 1, type: "playground", file, url }, text[context.globals.language]);
 }

@@ -1,34 +1,34 @@
 /** Runs `storm-lab plot`: it checks the options, and writes the image. */
 import { writeFile } from "node:fs/promises";
-import { exitCodes, messageOf, StormLabError } from "../../base/index.ts";
+import { exitCodes, getErrorMessage, StormLabError } from "../../base/index.ts";
 import { UiClient } from "../../client/index.ts";
 import { fetchCurves, madeBy, renderPlot } from "../../plot/index.ts";
 import type { CommandContext, CommandInput } from "../command.ts";
-import { uiOf } from "./cluster/open.ts";
-import { meantLayout, openPlace } from "./cluster/place.ts";
+import { findUiUrl } from "./cluster/open.ts";
+import { openProvisionContext, resolveLayout } from "./cluster/place.ts";
 import { requireNewFile } from "./new-file.ts";
-import { answer } from "./texts.ts";
+import { printResult } from "./texts.ts";
 
 export async function runPlot(context: CommandContext, input: CommandInput): Promise<void> {
   const name = String(input.args.name);
   const file = String(input.options.file ?? `${name}.png`);
   const minutes = Number(input.options.minutes ?? 60);
-  if (!/\.(png|svg)$/i.test(file)) throw wrongOption("--file", file, `${name}.svg`);
-  if (!(minutes > 0)) throw wrongOption("--minutes", String(input.options.minutes), "5");
-  const place = openPlace(context, "plot");
-  const url = await uiOf(await meantLayout(place, input));
-  const curves = await fetchCurves(new UiClient({ runtime: place.runtime, url }), name, minutes * 60_000);
+  if (!/\.(png|svg)$/i.test(file)) throw wrongOptionError("--file", file, `${name}.svg`);
+  if (!(minutes > 0)) throw wrongOptionError("--minutes", String(input.options.minutes), "5");
+  const provisionContext = openProvisionContext(context, "plot");
+  const url = await findUiUrl(await resolveLayout(provisionContext, input));
+  const curves = await fetchCurves(new UiClient({ runtime: provisionContext.runtime, url }), name, minutes * 60_000);
   if (context.globals.output === "text") {
     await requireNewFile(file, new RegExp(madeBy));
     const picture = await renderPlot(curves, /\.svg$/i.test(file) ? "svg" : "png", context.globals.language);
     await writeFile(file, picture).catch((error: unknown) => {
-      throw wrongOption("--file", `${file} (${messageOf(error)})`, `${name}.png`);
+      throw wrongOptionError("--file", `${file} (${getErrorMessage(error)})`, `${name}.png`);
     });
   }
-  answer(context, { v: 1, type: "plot", ...curves }, `${file}\n`);
+  printResult(context, { v: 1, type: "plot", ...curves }, `${file}\n`);
 }
 
-function wrongOption(option: string, value: string, example: string): StormLabError {
+function wrongOptionError(option: string, value: string, example: string): StormLabError {
   return new StormLabError({
     code: "SL-USAGE",
     what: { en: `${option} cannot be ${value}`, zh: `${option} 不能是 ${value}` },

@@ -16,7 +16,7 @@ export const prometheusCommand: CommandSpec = {
   ],
   run: async (context, { options }) => {
     const program = onPath("prometheus");
-    if (program === null) throw notInstalled();
+    if (program === null) throw notInstalledError();
     const runtime = context.openRuntime({ name: "prometheus" });
     const { writePidFile } = await import("../../../provision/index.ts");
     if (typeof options.pidFile === "string") await writePidFile(runtime, resolve(options.pidFile));
@@ -30,7 +30,7 @@ export const prometheusCommand: CommandSpec = {
   },
 };
 
-function notInstalled(): StormLabError {
+function notInstalledError(): StormLabError {
   return new StormLabError({
     code: "SL-PROMETHEUS-MISSING",
     what: { en: "the program prometheus is not on the PATH", zh: "PATH 里没有 prometheus 这个程序" },

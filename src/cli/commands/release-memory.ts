@@ -4,7 +4,7 @@
  */
 import type { Runtime, Timer } from "../../base/index.ts";
 
-const lookMs = 10_000;
+const pollIntervalMs = 10_000;
 /**
  * The maximum share of a core for an idle worker. Giving memory back stops a worker for a tenth of a second, which only an idle one can
  * afford.
@@ -16,16 +16,16 @@ const growthBytesMin = 8 * 1024 * 1024;
 /** `releaseMemory` makes V8 release what it does not need. */
 export function releaseMemoryWhenIdle({ processes, timers }: Runtime, releaseMemory: () => void): Timer {
   const { pid } = processes;
-  const held = () => processes.residentBytes(pid) ?? 0;
+  const getResidentBytes = () => processes.getResidentBytes(pid) ?? 0;
   releaseMemory();
-  let kept = held();
-  let cpuMs = processes.cpuMs(pid);
-  return timers.every(lookMs, () => {
+  let kept = getResidentBytes();
+  let cpuMs = processes.getCpuMs(pid);
+  return timers.every(pollIntervalMs, () => {
     const before = cpuMs;
-    cpuMs = processes.cpuMs(pid);
-    if (before === null || cpuMs === null || cpuMs - before > restShareMax * lookMs) return;
-    if (held() < kept + growthBytesMin) return;
+    cpuMs = processes.getCpuMs(pid);
+    if (before === null || cpuMs === null || cpuMs - before > restShareMax * pollIntervalMs) return;
+    if (getResidentBytes() < kept + growthBytesMin) return;
     releaseMemory();
-    kept = held();
+    kept = getResidentBytes();
   });
 }

@@ -1,7 +1,7 @@
 /** `storm-lab remoteconfvalue KEY` prints nimbus' value of a key, like Storm's command. */
 import { readJson } from "../../base/index.ts";
 import type { CommandSpec } from "../command.ts";
-import { tellValue, unknownKey } from "./conf-value.ts";
+import { printConfValue, unknownKeyError } from "./conf-value.ts";
 import { withNimbus } from "./nimbus-call.ts";
 import { clientOptions } from "./storm-conf.ts";
 
@@ -24,11 +24,11 @@ export const remoteConfValueCommand: CommandSpec = {
     const json = await withNimbus(context, input, "remoteconfvalue", (calls) => calls.getNimbusConf());
     const conf = readJson(json) as Readonly<Record<string, unknown>>;
     if (!Object.hasOwn(conf, key)) {
-      throw unknownKey(key, Object.keys(conf), "remoteconfvalue", {
+      throw unknownKeyError(key, Object.keys(conf), "remoteconfvalue", {
         what: `nimbus has no ${key}`,
         why: "it is misspelt, or it is not a key of nimbus' configuration",
       });
     }
-    tellValue(context, key, conf[key]);
+    printConfValue(context, key, conf[key]);
   },
 };

@@ -1,6 +1,6 @@
 /** `storm-lab run FILE` runs a program like `node FILE`. The program can import `storm-lab` even if nobody has installed it there. */
 import { join, resolve } from "node:path";
-import { asNodeVariable, isSingleFile, must, packageFolder } from "../../base/index.ts";
+import { asNodeVariable, getPackageFolder, isSingleFile, must } from "../../base/index.ts";
 import type { CommandSpec } from "../command.ts";
 
 export const runCommand: CommandSpec = {
@@ -37,13 +37,13 @@ export const runCommand: CommandSpec = {
     const file = resolve(String(args.file));
     const runtime = context.openRuntime({ name: "run" });
     await checkModuleFile(runtime, file);
-    const words = isSingleFile()
+    const nodeArgs = isSingleFile()
       ? [file]
-      : [...process.execArgv, "--import", join(packageFolder(), "bin", "own-package.mjs"), file];
+      : [...process.execArgv, "--import", join(getPackageFolder(), "bin", "own-package.mjs"), file];
     const inherited = runtime.processes.environment;
     const env = isSingleFile() ? { ...inherited, [asNodeVariable]: "1" } : inherited;
     const { execPath } = process;
     // Replaces this process, so the terminal, the signals and the exit code are the program's.
-    return must(process.execve, "a system that replaces programs")(execPath, [execPath, ...words, ...rest], env);
+    return must(process.execve, "a system that replaces programs")(execPath, [execPath, ...nodeArgs, ...rest], env);
   },
 };

@@ -3,26 +3,26 @@
  * is named, the choices are saved there after each step.
  */
 import { createInterface } from "node:readline";
-import { interruption, type Runtime, replaceFile } from "../../base/index.ts";
-import { type Say, speaker } from "../../language/index.ts";
+import { type Runtime, replaceFile, waitForAbort } from "../../base/index.ts";
+import { createTranslator, type Translate } from "../../language/index.ts";
 import {
-  keysLines,
-  meaningOf,
-  ofVerb,
+  filterByVerb,
+  interpretKey,
   readRecord,
   recordText,
+  renderKeys,
+  renderState,
+  renderTargetPrompt,
   type SceneName,
-  type StepWord,
-  standLines,
+  type SteppingKey,
   stepLines,
-  stepWords,
+  steppingMessages,
   type Verb,
   Walk,
   type WalkRecord,
-  whichLine,
 } from "../../simulate/index.ts";
 import type { CommandContext } from "../command.ts";
-import { Keys } from "../keys.ts";
+import { KeyReader } from "../keys.ts";
 
 export interface StepOptions {
   readonly scene: SceneName;
@@ -33,27 +33,27 @@ export interface StepOptions {
 
 export async function runSteps(context: CommandContext, options: StepOptions): Promise<void> {
   const { stdout, globals } = context;
-  const desk = new StepDesk(context, options.file);
-  const record = await desk.read(options);
+  const session = new StepSession(context, options.file);
+  const record = await session.read(options);
   const isPerson = stdout.interactive && process.stdin.isTTY && globals.output === "text";
-  if (!isPerson) await byLines(desk, record);
+  if (!isPerson) await stepByLines(session, record);
   else {
-    await byKeys(desk, record);
-    stdout.write(`${options.file === null ? desk.say("notKept") : desk.say("stepsAreIn", { file: options.file })}\n`);
+    await stepByKeys(session, record);
+    stdout.write(`${options.file === null ? session.t("notKept") : session.t("stepsAreIn", { file: options.file })}\n`);
   }
 }
 
 /** The code that both ways of stepping share. */
-class StepDesk {
+class StepSession {
   readonly context: CommandContext;
-  readonly say: Say<StepWord>;
+  readonly t: Translate<SteppingKey>;
   readonly file: string | null;
   readonly #runtime: Runtime;
 
   constructor(context: CommandContext, file: string | null) {
     this.context = context;
     this.file = file;
-    this.say = speaker(stepWords, context.globals.language);
+    this.t = createTranslator(steppingMessages, context.globals.language);
     this.#runtime = context.openRuntime({ name: "simulate" });
   }
 
@@ -65,7 +65,7 @@ class StepDesk {
 
   write(lines: readonly string[]): void {
     const { stdout, globals } = this.context;
-    for (const line of lines) stdout.write(`${globals.ascii ? plain(line) : line}\n`);
+    for (const line of lines) stdout.write(`${globals.ascii ? toPlainLine(line) : line}\n`);
   }
 
   async keep(record: WalkRecord): Promise<void> {
@@ -75,34 +75,34 @@ class StepDesk {
 }
 
 /** Prints each step as text or as a line of JSON, or all steps in one object. */
-async function byLines(desk: StepDesk, record: WalkRecord): Promise<void> {
-  const { stdout, globals, interrupted } = desk.context;
+async function stepByLines(session: StepSession, record: WalkRecord): Promise<void> {
+  const { stdout, globals, interrupted } = session.context;
   const steps: object[] = [];
-  const tell = (walk: Walk): void => {
+  const printStep = (walk: Walk): void => {
     const { scene } = walk;
     const step = { choice: walk.record.choices.at(-1) ?? null, news: scene.news, ...scene.view };
-    if (globals.output === "text") desk.write(stepLines(walk, desk.say));
+    if (globals.output === "text") session.write(stepLines(walk, session.t));
     else if (globals.output === "ndjson") stdout.write(`${JSON.stringify({ v: 1, type: "step", ...step })}\n`);
     else steps.push(step);
   };
   const isText = globals.output === "text";
-  const walk = await Walk.replay(record, tell);
-  if (isText && record.choices.length === 0) desk.write([...standLines(walk, desk.say), ""]);
+  const walk = await Walk.replay(record, printStep);
+  if (isText && record.choices.length === 0) session.write([...renderState(walk, session.t), ""]);
   const input = createInterface({ input: process.stdin });
   interrupted.addEventListener("abort", () => input.close(), { once: true });
   for await (const line of input) {
     if (line.trim() === "" || line.trim().startsWith("#")) continue;
     await walk.take(line);
-    await desk.keep(walk.record);
-    tell(walk);
+    await session.keep(walk.record);
+    printStep(walk);
   }
-  if (isText && walk.record.choices.length > 0) desk.write(["", ...standLines(walk, desk.say)]);
+  if (isText && walk.record.choices.length > 0) session.write(["", ...renderState(walk, session.t)]);
   const { scene, seed } = walk.record;
   if (globals.output === "json") stdout.write(`${JSON.stringify({ v: 1, type: "steps", scene, seed, steps })}\n`);
 }
 
 /** Replaces special characters by ASCII characters of the same width. */
-function plain(line: string): string {
+function toPlainLine(line: string): string {
   return line.replaceAll("→", ">").replaceAll(/[·–]/g, "-");
 }
 
@@ -110,31 +110,32 @@ const home = "\u001b[H";
 const clearLine = "\u001b[K";
 const clearBelow = "\u001b[J";
 
-async function byKeys(desk: StepDesk, record: WalkRecord): Promise<void> {
-  const { stdout, interrupted } = desk.context;
+async function stepByKeys(session: StepSession, record: WalkRecord): Promise<void> {
+  const { stdout, interrupted } = session.context;
   let walk = await Walk.replay(record);
   // The former content of the screen moves up, so that the person can scroll back to it.
   stdout.write("\n".repeat(stdout.rows));
-  using keys = new Keys(interrupted);
-  for (let asked: Verb | null = null; ; ) {
-    draw(desk, walk, asked);
-    await keys.wait(() => interruption(interrupted));
-    const meaning = meaningOf(keys.take() ?? "q", walk.scene.possible, asked);
-    asked = meaning.does === "ask" ? meaning.verb : null;
+  using keys = new KeyReader(interrupted);
+  for (let requested: Verb | null = null; ; ) {
+    draw(session, walk, requested);
+    await keys.wait(() => waitForAbort(interrupted));
+    const meaning = interpretKey(keys.take() ?? "q", walk.scene.possible, requested);
+    requested = meaning.does === "ask" ? meaning.verb : null;
     if (meaning.does === "quit") return;
     if (meaning.does === "back") walk = await Walk.replay({ ...record, choices: walk.record.choices.slice(0, -1) });
     if (meaning.does === "take") await walk.take(meaning.choice);
-    if (meaning.does === "back" || meaning.does === "take") await desk.keep(walk.record);
+    if (meaning.does === "back" || meaning.does === "take") await session.keep(walk.record);
   }
 }
 
-function draw(desk: StepDesk, walk: Walk, asked: Verb | null): void {
-  const { say, context } = desk;
+function draw(session: StepSession, walk: Walk, requested: Verb | null): void {
+  const { t, context } = session;
   const { possible } = walk.scene;
-  const keys = asked === null ? keysLines(walk, say) : [whichLine(asked, ofVerb(possible, asked), say)];
+  const keys =
+    requested === null ? renderKeys(walk, t) : [renderTargetPrompt(requested, filterByVerb(possible, requested), t)];
   const last = keys.map((line) => context.stdout.style("dim", line));
-  const lines = [...standLines(walk, say), "", ...stepLines(walk, say), "", ...last];
+  const lines = [...renderState(walk, t), "", ...stepLines(walk, t), "", ...last];
   context.stdout.write(home);
-  desk.write(lines.map((line) => `${line}${clearLine}`));
+  session.write(lines.map((line) => `${line}${clearLine}`));
   context.stdout.write(clearBelow);
 }

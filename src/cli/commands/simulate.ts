@@ -6,8 +6,8 @@ import { exitCodes } from "../../base/index.ts";
 import type { FaultKind, SimulationEvent, SimulationReport } from "../../simulate/index.ts";
 import type { CommandContext, CommandInput, CommandSpec } from "../command.ts";
 import { requireNewFile } from "./new-file.ts";
-import { badOption, wholeNumber } from "./option-values.ts";
-import { markOf } from "./texts.ts";
+import { badOptionError, parseInteger } from "./option-values.ts";
+import { renderStatusMark } from "./texts.ts";
 
 export const simulateCommand: CommandSpec = {
   name: "simulate",
@@ -119,36 +119,36 @@ async function run(context: CommandContext, input: CommandInput): Promise<number
   const { options } = input;
   if (options.step === "failure") return (await import("./lab/step-failure.ts")).stepFailure(context, input);
   const simulation = await import("../../simulate/index.ts");
-  const seed = wholeNumber("--seed", options.seed, 0, Number.MAX_SAFE_INTEGER);
+  const seed = parseInteger("--seed", options.seed, 0, Number.MAX_SAFE_INTEGER);
   const scene = simulation.sceneNames.find((name) => name === options.step);
-  if (scene === undefined) return runWhole(context, options, simulation, seed);
+  if (scene === undefined) return runFullSimulation(context, options, simulation, seed);
   const { runSteps } = await import("./simulate-steps.ts");
   await runSteps(context, { scene, seed, file: typeof options.steps === "string" ? options.steps : null });
 }
 
-async function runWhole(
+async function runFullSimulation(
   context: CommandContext,
   options: CommandInput["options"],
   simulation: Simulation,
   seed: number,
 ): Promise<number> {
-  const { eventLine, faultKinds, savedText, simulate, slotPorts, wordsOf } = simulation;
+  const { formatEventLine, faultKinds, formatSavedRun, simulate, slotPorts, timelineMessages } = simulation;
   const { globals, stdout, interrupted: signal } = context;
   const { output, language } = globals;
-  const words = wordsOf[language];
-  const nodes = wholeNumber("--nodes", options.nodes, 1, nodesMax);
+  const messages = timelineMessages[language];
+  const nodes = parseInteger("--nodes", options.nodes, 1, nodesMax);
   // One slot stays free, so that a topology can move to it.
   const topologiesHere = Math.min(topologiesMax, nodes * slotPorts.length - 1);
-  const topologies = wholeNumber("--topologies", options.topologies, 0, topologiesHere);
-  const durationMs = wholeNumber("--duration", options.duration, 1, durationSecsMax) * 1000;
-  const acts = simulation.readActs(typeof options.do === "string" ? options.do : "", nodes);
-  if (typeof acts === "string")
-    throw badOption("--do", acts, "acts in the order of time, such as 5 submit, 9.5 kill zk1");
-  const run = { nodes, seed, topologies, faults: kindsOf(options.faults, faultKinds), durationMs, acts };
+  const topologies = parseInteger("--topologies", options.topologies, 0, topologiesHere);
+  const durationMs = parseInteger("--duration", options.duration, 1, durationSecsMax) * 1000;
+  const actions = simulation.parseActions(typeof options.do === "string" ? options.do : "", nodes);
+  if (typeof actions === "string")
+    throw badOptionError("--do", actions, "acts in the order of time, such as 5 submit, 9.5 kill zk1");
+  const run = { nodes, seed, topologies, faults: parseFaultKinds(options.faults, faultKinds), durationMs, actions };
   const events: SimulationEvent[] = [];
   const onEvent = (event: SimulationEvent) => {
     events.push(event);
-    if (output === "text") stdout.write(`${eventLine(event, words)}\n`);
+    if (output === "text") stdout.write(`${formatEventLine(event, messages)}\n`);
     else if (output === "ndjson") stdout.write(`${JSON.stringify(event)}\n`);
   };
   // A repeated run replaces the file of the earlier one.
@@ -156,27 +156,32 @@ async function runWhole(
   const report = await simulate({ ...run, onEvent, signal });
   if (output === "json") stdout.write(`${JSON.stringify({ events, ...report })}\n`);
   else if (output === "ndjson") stdout.write(`${JSON.stringify({ event: "verdict", ...report })}\n`);
-  else tell(context, report, simulation);
+  else printReport(context, report, simulation);
   if (typeof options.save === "string") {
     const { fs } = context.openRuntime({ name: "simulate" });
-    await fs.writeFile(options.save, new TextEncoder().encode(savedText(run, events, words)));
+    await fs.writeFile(options.save, new TextEncoder().encode(formatSavedRun(run, events, messages)));
   }
   return report.well ? exitCodes.done : exitCodes.bug;
 }
 
-function tell(context: CommandContext, report: SimulationReport, { checkLine, wordsOf }: Simulation): void {
+function printReport(
+  context: CommandContext,
+  report: SimulationReport,
+  { checkLine, timelineMessages }: Simulation,
+): void {
   const { stdout, globals } = context;
-  const words = wordsOf[globals.language];
-  stdout.write(`\n${words.verdict(report)}\n`);
-  for (const check of report.checks) stdout.write(`${markOf(context, check.holds)} ${checkLine(check, words)}\n`);
-  for (const what of report.violations) stdout.write(`${markOf(context, false)} ${what}\n`);
+  const messages = timelineMessages[globals.language];
+  stdout.write(`\n${messages.verdict(report)}\n`);
+  for (const check of report.checks)
+    stdout.write(`${renderStatusMark(context, check.holds)} ${checkLine(check, messages)}\n`);
+  for (const what of report.violations) stdout.write(`${renderStatusMark(context, false)} ${what}\n`);
 }
 
-function kindsOf(value: unknown, kinds: readonly FaultKind[]): readonly FaultKind[] {
+function parseFaultKinds(value: unknown, kinds: readonly FaultKind[]): readonly FaultKind[] {
   if (value === false) return [];
   if (typeof value !== "string") return kinds;
-  const words = value.split(",").map((word) => word.trim());
-  const unknown = words.find((word) => !kinds.some((kind) => kind === word));
-  if (unknown !== undefined) throw badOption("--faults", unknown, `some of ${kinds.join(",")}`);
-  return kinds.filter((kind) => words.includes(kind));
+  const names = value.split(",").map((name) => name.trim());
+  const unknown = names.find((name) => !kinds.some((kind) => kind === name));
+  if (unknown !== undefined) throw badOptionError("--faults", unknown, `some of ${kinds.join(",")}`);
+  return kinds.filter((kind) => names.includes(kind));
 }

@@ -5,7 +5,7 @@ import { basename, dirname, join, resolve } from "node:path";
 import { exitCodes, type Runtime, StormLabError } from "../../base/index.ts";
 import type { CheckedConf, ReadConf, StormConf } from "../../conf/index.ts";
 import type { CommandContext, CommandInput, OptionSpec } from "../command.ts";
-import { clusterHome, placeOf, resolveCluster, resolveClusterName } from "./cluster/place.ts";
+import { createProvisionContext, getClusterHome, resolveCluster, resolveClusterName } from "./cluster/place.ts";
 import { warn } from "./texts.ts";
 
 const fileOption: OptionSpec = {
@@ -41,7 +41,7 @@ export const confOptions: readonly OptionSpec[] = [
 export const clientOptions: readonly OptionSpec[] = [...confOptions, clusterOption];
 
 /** The options of commands that only need a cluster's place. */
-export const placeOptions: readonly OptionSpec[] = [fileOption, clusterOption];
+export const clusterSelectionOptions: readonly OptionSpec[] = [fileOption, clusterOption];
 
 /** Where a configuration comes from. */
 export interface ConfSource {
@@ -65,7 +65,7 @@ export function parseConfSource({ options: { config, cluster, conf = [], dryRun 
 }
 
 /** A `standalone` command reads only a file that the user names. */
-type Reader = "daemon" | "client" | "standalone";
+type ConfReaderKind = "daemon" | "client" | "standalone";
 
 /**
  * Reads the configuration of a daemon or a client. Warnings go to standard error. A daemon's keys are checked for storm-lab's own engine if
@@ -75,11 +75,11 @@ export async function readConf(
   context: CommandContext,
   runtime: Runtime,
   source: ConfSource,
-  role: Reader,
+  role: ConfReaderKind,
   family = "",
 ): Promise<StormConf> {
   const read = await readConfFile(context, runtime, source, role);
-  if (role !== "client") tellOwnEngine(context, read, family);
+  if (role !== "client") reportConfProblems(context, read, family);
   return read.conf;
 }
 
@@ -87,15 +87,19 @@ export async function readConf(
  * Warns about the keys that begin with `family` and have no effect on storm-lab's own engine. Throws SL-CONF-REFUSED for a key that it
  * cannot honour.
  */
-export function tellOwnEngine(context: CommandContext, { unheeded, refusals }: OwnConf, family = ""): void {
+export function reportConfProblems(
+  context: CommandContext,
+  { ignored, refusals }: OwnEngineProblems,
+  family = "",
+): void {
   for (const [key, refusal] of Object.entries(refusals)) if (key.startsWith(family)) throw refusal;
-  for (const [key, warning] of Object.entries(unheeded)) if (key.startsWith(family)) warn(context, warning);
+  for (const [key, warning] of Object.entries(ignored)) if (key.startsWith(family)) warn(context, warning);
 }
 
 /** The problems that a configuration has only on storm-lab's own engine. */
-export type OwnConf = Pick<CheckedConf, "unheeded" | "refusals">;
+export type OwnEngineProblems = Pick<CheckedConf, "ignored" | "refusals">;
 
-export interface ClientSeat {
+export interface ClientContext {
   /** The runtime's sockets also reach a cluster behind a jump host. */
   readonly runtime: Runtime;
   readonly conf: StormConf;
@@ -105,62 +109,66 @@ export interface ClientSeat {
   readonly file: string | null;
   /** People know it by this: its name, or the hosts of its nimbus. */
   readonly cluster: string;
-  /** The problems if the cluster runs on storm-lab's own engine. `tellEngine` asks which engine it has. */
-  readonly ifOwn: OwnConf;
+  /** The problems if the cluster runs on storm-lab's own engine. `checkConfForEngine` asks which engine it has. */
+  readonly ifOwn: OwnEngineProblems;
 }
 
 /** Opens what commands need to talk to a cluster's daemons. `name` is the process's name in logs. */
-export function openClient(context: CommandContext, input: CommandInput, name: string): Promise<ClientSeat> {
+export function openClient(context: CommandContext, input: CommandInput, name: string): Promise<ClientContext> {
   return openClientFrom(context, parseConfSource(input), name);
 }
 
 /** Like `openClient`, for callers whose own command line does not name the cluster. */
-export async function openClientFrom(context: CommandContext, source: ConfSource, name: string): Promise<ClientSeat> {
+export async function openClientFrom(
+  context: CommandContext,
+  source: ConfSource,
+  name: string,
+): Promise<ClientContext> {
   const runtime = context.openRuntime({ name, level: "error" });
   const { conf, file, ...ifOwn } = await readConfFile(context, runtime, source, "client");
-  const own = file === null ? null : clusterOf(file);
-  const cluster = own ?? conf.texts("nimbus.seeds").join(", ");
-  const seat = { runtime, isBehindJump: false, conf, file, ifOwn, cluster };
+  const own = file === null ? null : findClusterByFile(file);
+  const cluster = own ?? conf.getStrings("nimbus.seeds").join(", ");
+  const clientContext = { runtime, isBehindJump: false, conf, file, ifOwn, cluster };
   // A cluster that is not on hosts over SSH needs nothing more.
-  if (own === null || !readFileSync(clusterFileOf(own), "utf8").includes("ssh")) return seat;
+  if (own === null || !readFileSync(getClusterFilePath(own), "utf8").includes("ssh")) return clientContext;
   const { loadCluster } = await import("../../../provision/index.ts");
-  const place = placeOf(context, runtime, { onlyLooks: true });
-  const { spec } = await loadCluster(place, own);
-  const isBehindJump = await place.hosts.enter(spec);
-  return { ...seat, runtime: place.runtime, isBehindJump };
+  const provisionContext = createProvisionContext(context, runtime, { isReadOnly: true });
+  const { spec } = await loadCluster(provisionContext, own);
+  const isBehindJump = await provisionContext.hosts.enter(spec);
+  return { ...clientContext, runtime: provisionContext.runtime, isBehindJump };
 }
 
 /** Returns the cluster whose storm.yaml this is; null when `up` did not make it. */
-function clusterOf(file: string): string | null {
+function findClusterByFile(file: string): string | null {
   const name = basename(dirname(dirname(file)));
-  return file === yamlOf(name) && existsSync(clusterFileOf(name)) ? name : null;
+  return file === getClientYamlPath(name) && existsSync(getClusterFilePath(name)) ? name : null;
 }
 
-function clusterFileOf(cluster: string): string {
-  return join(clusterHome(), "clusters", cluster, "cluster.yaml");
+function getClusterFilePath(cluster: string): string {
+  return join(getClusterHome(), "clusters", cluster, "cluster.yaml");
 }
 
 async function readConfFile(
   context: CommandContext,
   runtime: Runtime,
   source: ConfSource,
-  role: Reader,
+  role: ConfReaderKind,
 ): Promise<ReadConf> {
   const { readStormConf } = await import("../../conf/index.ts");
   const { file: config, overrides: conf = [] } = source;
-  const found = role === "client" ? await clientFile(context, runtime, source) : null;
+  const found = role === "client" ? await findClientConfFile(context, runtime, source) : null;
   // Where nothing names a cluster, there is probably none, and the person need not wait for one.
   const isGuess = role === "client" && found === null && config === undefined && conf.length === 0;
   const read = await readStormConf(runtime, {
     file: config === undefined ? found : resolve(config),
-    candidates: role === "daemon" ? daemonFiles(process.env) : [],
+    candidates: role === "daemon" ? listDaemonConfFiles(process.env) : [],
     overrides: isGuess ? ["storm.nimbus.retry.times=0"] : conf,
   });
   for (const warning of read.warnings) warn(context, warning);
   return read;
 }
 
-function daemonFiles({ STORM_CONF_DIR: confDir = "" }: NodeJS.ProcessEnv): string[] {
+function listDaemonConfFiles({ STORM_CONF_DIR: confDir = "" }: NodeJS.ProcessEnv): string[] {
   return [...(confDir === "" ? [] : [resolve(confDir, "storm.yaml")]), resolve("conf/storm.yaml")];
 }
 
@@ -169,27 +177,31 @@ function daemonFiles({ STORM_CONF_DIR: confDir = "" }: NodeJS.ProcessEnv): strin
  * cluster that every command means. Null means that the options say where the cluster is, or nothing does; then Storm's defaults count.
  * Throws SL-CLUSTER-NONE and SL-CLUSTER-WHICH.
  */
-async function clientFile(context: CommandContext, runtime: Runtime, source: ConfSource): Promise<string | null> {
+async function findClientConfFile(
+  context: CommandContext,
+  runtime: Runtime,
+  source: ConfSource,
+): Promise<string | null> {
   const { file: config, overrides: conf = [], dryRun, cluster } = source;
-  if (config !== undefined && cluster !== undefined) throw bothPlaces(cluster, config);
+  if (config !== undefined && cluster !== undefined) throw conflictingOptionsError(cluster, config);
   // A dry run needs no cluster.
   if (config !== undefined || dryRun === true) return null;
   const named = resolveClusterName(cluster);
-  const storms = [...daemonFiles(process.env), resolve(homedir(), ".storm", "storm.yaml")].find(existsSync);
+  const storms = [...listDaemonConfFiles(process.env), resolve(homedir(), ".storm", "storm.yaml")].find(existsSync);
   if (named === null && storms !== undefined) return storms;
-  const clusters = join(clusterHome(), "clusters");
+  const clusters = join(getClusterHome(), "clusters");
   const names = named !== null ? [named] : existsSync(clusters) ? readdirSync(clusters) : [];
-  const [only, ...others] = names.map(yamlOf).filter(existsSync);
+  const [only, ...others] = names.map(getClientYamlPath).filter(existsSync);
   if (only !== undefined && others.length === 0) return only;
-  if (named === null && (only === undefined || conf.some((word) => placeKeys.test(word)))) return null;
+  if (named === null && (only === undefined || conf.some((word) => addressKeys.test(word)))) return null;
   const { requireCluster } = await import("../../../provision/index.ts");
-  const place = placeOf(context, runtime);
-  const name = await resolveCluster(place, named, null);
-  await requireCluster(place, name);
-  return yamlOf(name);
+  const provisionContext = createProvisionContext(context, runtime);
+  const name = await resolveCluster(provisionContext, named, null);
+  await requireCluster(provisionContext, name);
+  return getClientYamlPath(name);
 }
 
-function bothPlaces(cluster: string, config: string): StormLabError {
+function conflictingOptionsError(cluster: string, config: string): StormLabError {
   return new StormLabError({
     code: "SL-USAGE",
     what: {
@@ -202,8 +214,8 @@ function bothPlaces(cluster: string, config: string): StormLabError {
   });
 }
 
-const placeKeys = /^(nimbus\.seeds|drpc\.servers|storm\.zookeeper\.servers)=/;
+const addressKeys = /^(nimbus\.seeds|drpc\.servers|storm\.zookeeper\.servers)=/;
 
-function yamlOf(cluster: string): string {
-  return join(clusterHome(), "clusters", cluster, "conf", "storm.yaml");
+function getClientYamlPath(cluster: string): string {
+  return join(getClusterHome(), "clusters", cluster, "conf", "storm.yaml");
 }

@@ -1,36 +1,38 @@
 /** Runs `storm-lab submit APP.jar CLASS`: it reads the options, and prints what `submitJar` reports. */
 import { resolve } from "node:path";
-import { clusterNames, loadCluster, siteOf } from "../../../provision/index.ts";
+import { createSite, listClusterNames, loadCluster } from "../../../provision/index.ts";
 import { exitCodes } from "../../base/index.ts";
 import { NimbusClient } from "../../client/index.ts";
-import { javaOptions, submitJar } from "../../java/index.ts";
+import { parseJavaOptions, submitJar } from "../../java/index.ts";
 import type { CommandContext, CommandInput } from "../command.ts";
-import { placeOf } from "./cluster/place.ts";
-import { artifactsOptions, notForJars } from "./jar-options.ts";
+import { createProvisionContext } from "./cluster/place.ts";
+import { notForJarsError, parseArtifactsOptions } from "./jar-options.ts";
 import { printJavaEvent } from "./java-output.ts";
-import { tellsRetry } from "./nimbus-call.ts";
+import { createRetryReporter } from "./nimbus-call.ts";
 import { openClient } from "./storm-conf.ts";
-import { tellNext } from "./submit-output.ts";
-import { commandSay, warn } from "./texts.ts";
+import { printNextCommands } from "./submit-output.ts";
+import { getCommandTranslator, warn } from "./texts.ts";
 
 /** `storm jar` handles these options itself. */
 const mavensOptions = ["--mavenLocalRepositoryDirectory", "--proxyUrl", "--proxyUsername", "--proxyPassword"];
 
 export async function runSubmitJar(context: CommandContext, input: CommandInput, jar: string): Promise<number> {
   const { options, rest } = input;
-  for (const option of ["name", "inactive", "dryRun"]) if (options[option] !== undefined) throw notForJars(option);
+  for (const option of ["name", "inactive", "dryRun"]) if (options[option] !== undefined) throw notForJarsError(option);
   for (const option of mavensOptions) {
-    if (rest.includes(option)) warn(context, commandSay(context)("mavensOption", { option }));
+    if (rest.includes(option)) warn(context, getCommandTranslator(context)("mavensOption", { option }));
   }
-  const artifacts = artifactsOptions(options);
+  const artifacts = parseArtifactsOptions(options);
   const { runtime, conf, cluster, file, isBehindJump } = await openClient(context, input, "submit");
   const signal = context.interrupted;
-  await using client = new NimbusClient({ runtime, conf, signal, onRetry: tellsRetry(context) });
-  const place = placeOf(context, runtime, { onlyLooks: true });
+  await using client = new NimbusClient({ runtime, conf, signal, onRetry: createRetryReporter(context) });
+  const provisionContext = createProvisionContext(context, runtime, { isReadOnly: true });
   const result = await submitJar(
     {
-      ...{ runtime, client, signal, labHome: place.home, confFile: file, isBehindJump },
-      site: (await clusterNames(place)).includes(cluster) ? siteOf(place, await loadCluster(place, cluster)) : null,
+      ...{ runtime, client, signal, labHome: provisionContext.home, confFile: file, isBehindJump },
+      site: (await listClusterNames(provisionContext)).includes(cluster)
+        ? createSite(provisionContext, await loadCluster(provisionContext, cluster))
+        : null,
       openPrivateRuntime: () => context.openRuntime({ name: "submit", level: "error", keepsFilesPrivate: true }),
       onEvent: (event) => printJavaEvent(context, cluster, event),
     },
@@ -44,7 +46,7 @@ export async function runSubmitJar(context: CommandContext, input: CommandInput,
       ...artifacts,
       overrides: (options.conf ?? []) as readonly string[],
       stormHome: options.stormHome?.toString() ?? process.env.STORM_HOME,
-      jvmOptions: javaOptions(process.env.STORM_JAR_JVM_OPTS),
+      jvmOptions: parseJavaOptions(process.env.STORM_JAR_JVM_OPTS),
       wait: options.wait !== false,
       // With JSON, standard output is only for the list of submitted topologies.
       inheritStdout: context.globals.output === "text",
@@ -52,7 +54,8 @@ export async function runSubmitJar(context: CommandContext, input: CommandInput,
   );
   if (result.status === "interrupted") return exitCodes.interrupted;
   const [first] = result.topologies;
-  if (first === undefined) warn(context, commandSay(context)("nothingSubmitted", { program: result.mainClass }));
-  else tellNext(context, first.name, options);
+  if (first === undefined)
+    warn(context, getCommandTranslator(context)("nothingSubmitted", { program: result.mainClass }));
+  else printNextCommands(context, first.name, options);
   return exitCodes.done;
 }

@@ -1,17 +1,17 @@
 /** Prints what a submission reports: its progress, what runs where, and what to do next. */
-import { shellWord, visibleText } from "../../base/index.ts";
+import { escapeControls, quoteShellArg } from "../../base/index.ts";
 import { translateScheduling } from "../../language/index.ts";
 import type { SubmitEvent, SubmittedTopology } from "../../submit/index.ts";
 import type { ExecutorSummary } from "../../wire/thrift/index.ts";
 import type { CommandContext, CommandInput } from "../command.ts";
-import { tellDryRun } from "./submit-dry-run.ts";
-import { commandSay, tellPerson, warn } from "./texts.ts";
+import { printDryRun } from "./submit-dry-run.ts";
+import { getCommandTranslator, printText, warn } from "./texts.ts";
 
 const uploadBarColumns = 30;
 
 /** `cluster` is what people call it. */
 export function printSubmitEvent(context: CommandContext, cluster: string, event: SubmitEvent): void {
-  const translate = commandSay(context);
+  const translate = getCommandTranslator(context);
   const { language } = context.globals;
   switch (event.type) {
     case "warning":
@@ -21,19 +21,19 @@ export function printSubmitEvent(context: CommandContext, cluster: string, event
       warn(context, translate("lessThere", { feature: event.feature[language], reason: event.reason[language] }));
       break;
     case "waitingForName":
-      context.stderr.write(`${context.hint(translate("awaitsEnd", { name: shellWord(event.name) }))}\n`);
+      context.stderr.write(`${context.formatHint(translate("awaitsEnd", { name: quoteShellArg(event.name) }))}\n`);
       break;
     case "uploadProgress":
       drawUploadBar(context, event.sentBytes, event.totalBytes);
       break;
     case "programUploaded":
-      tellPerson(context, `${translate("programCarried", { key: event.key })}\n`);
+      printText(context, `${translate("programCarried", { key: event.key })}\n`);
       break;
     case "programUnavailable":
       warn(context, translate("programNotCarried"));
       break;
     case "dryRun":
-      tellDryRun(context, event.topology);
+      printDryRun(context, event.topology);
       break;
     case "submitted":
       printSubmitted(context, cluster, event.topology);
@@ -49,47 +49,55 @@ function printSubmitted(
   { name, codeBytes: bytes, info }: SubmittedTopology,
 ): void {
   const { globals, stdout } = context;
-  const workers = info === null ? [] : workersOf(info.executors);
+  const workers = info === null ? [] : groupByWorker(info.executors);
   if (globals.output !== "text") {
     const { id = null, status = null, sched_status: scheduling = null } = info ?? {};
     stdout.write(`${JSON.stringify({ name, cluster, id, status, scheduling, codeBytes: bytes, workers })}\n`);
     return;
   }
-  const say = commandSay(context);
+  const t = getCommandTranslator(context);
   const size = Math.ceil(bytes / 1024);
   stdout.write(
-    `${info === null ? say("submitted", { name, size, cluster }) : say("submittedAs", { name, size, cluster, id: info.id })}\n`,
+    `${info === null ? t("submitted", { name, size, cluster }) : t("submittedAs", { name, size, cluster, id: info.id })}\n`,
   );
   for (const { place, executors } of workers) stdout.write(`  ${place}  ${executors.join("  ")}\n`);
   const scheduling = translateScheduling(info?.sched_status ?? "", context.globals.language);
   if (info !== null && workers.length === 0)
-    stdout.write(`  ${say("noWorkers", { reason: scheduling || say("notPlaced") })}\n`);
-  else if (info?.sched_status?.includes("The scheduler ")) stdout.write(`  ! ${visibleText(scheduling)}\n`);
+    stdout.write(`  ${t("noWorkers", { reason: scheduling || t("notPlaced") })}\n`);
+  else if (info?.sched_status?.includes("The scheduler ")) stdout.write(`  ! ${escapeControls(scheduling)}\n`);
 }
 
-function workersOf(executors: readonly ExecutorSummary[]): { readonly place: string; readonly executors: string[] }[] {
+function groupByWorker(
+  executors: readonly ExecutorSummary[],
+): { readonly place: string; readonly executors: string[] }[] {
   const sorted = executors.toSorted((a, b) => a.executor_info.task_start - b.executor_info.task_start);
-  const textOf = ({ component_id, executor_info: { task_start, task_end } }: ExecutorSummary) =>
+  const formatExecutor = ({ component_id, executor_info: { task_start, task_end } }: ExecutorSummary) =>
     `${component_id}[${task_start}-${task_end}]`;
-  const places = [...Map.groupBy(sorted, ({ host, port }) => `${host}:${port}`)];
-  return places.sort(([a], [b]) => (a < b ? -1 : 1)).map(([place, own]) => ({ place, executors: own.map(textOf) }));
+  const byAddress = [...Map.groupBy(sorted, ({ host, port }) => `${host}:${port}`)];
+  return byAddress
+    .sort(([a], [b]) => (a < b ? -1 : 1))
+    .map(([place, own]) => ({ place, executors: own.map(formatExecutor) }));
 }
 
-export function tellNext(context: CommandContext, topology: string, { config }: CommandInput["options"]): void {
+export function printNextCommands(
+  context: CommandContext,
+  topology: string,
+  { config }: CommandInput["options"],
+): void {
   // `status` looks at a cluster that `up` made.
-  const words = ["list", ...(config === undefined ? ["status"] : []), `kill ${shellWord(topology)} -w 0`];
-  const commands = words.map((word) => `storm-lab ${word}`).join("   ");
-  tellPerson(context, `\n${commandSay(context)("next")}  ${context.hint(commands)}\n`);
+  const suggestions = ["list", ...(config === undefined ? ["status"] : []), `kill ${quoteShellArg(topology)} -w 0`];
+  const commands = suggestions.map((suggestion) => `storm-lab ${suggestion}`).join("   ");
+  printText(context, `\n${getCommandTranslator(context)("next")}  ${context.formatHint(commands)}\n`);
 }
 
 /** Draws a progress bar on a terminal, and removes it when everything is sent. Elsewhere it prints nothing. */
 function drawUploadBar(context: CommandContext, sent: number, total: number): void {
   const { globals, stderr } = context;
-  const say = commandSay(context);
+  const t = getCommandTranslator(context);
   if (!stderr.interactive || globals.output !== "text") return;
   const share = total === 0 ? 1 : sent / total;
   const full = Math.round(share * uploadBarColumns);
   const bar = (globals.ascii ? "#" : "█").repeat(full).padEnd(uploadBarColumns);
-  const text = say("uploading", { bar, sent: Math.ceil(sent / 1024), total: Math.ceil(total / 1024) });
+  const text = t("uploading", { bar, sent: Math.ceil(sent / 1024), total: Math.ceil(total / 1024) });
   stderr.write(sent === total ? "\r\u001b[K" : `\r${text}`);
 }

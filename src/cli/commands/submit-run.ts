@@ -5,11 +5,11 @@ import { NimbusClient } from "../../client/index.ts";
 import { parseOverrides } from "../../conf/index.ts";
 import { submitFile } from "../../submit/index.ts";
 import type { CommandContext, CommandInput } from "../command.ts";
-import { ownExecutable } from "./cluster/place.ts";
+import { findOwnExecutable } from "./cluster/place.ts";
 import { refuseJarsOptions } from "./jar-options.ts";
-import { tellEngine, tellsRetry } from "./nimbus-call.ts";
+import { checkConfForEngine, createRetryReporter } from "./nimbus-call.ts";
 import { openClient } from "./storm-conf.ts";
-import { printSubmitEvent, tellNext } from "./submit-output.ts";
+import { printNextCommands, printSubmitEvent } from "./submit-output.ts";
 
 export async function runSubmit(context: CommandContext, input: CommandInput): Promise<number> {
   const { options } = input;
@@ -18,10 +18,10 @@ export async function runSubmit(context: CommandContext, input: CommandInput): P
   refuseJarsOptions(options, path);
   const { runtime, conf, cluster, ifOwn } = await openClient(context, input, "submit");
   const signal = context.interrupted;
-  await using client = new NimbusClient({ runtime, conf, signal, onRetry: tellsRetry(context) });
+  await using client = new NimbusClient({ runtime, conf, signal, onRetry: createRetryReporter(context) });
   const dryRun = options.dryRun === true;
   // A dry run needs no cluster.
-  if (!dryRun) await tellEngine(context, ifOwn, client.calls);
+  if (!dryRun) await checkConfForEngine(context, ifOwn, client.calls);
   const [submitted] = await submitFile(
     { runtime, client, signal, onEvent: (event) => printSubmitEvent(context, cluster, event) },
     {
@@ -33,9 +33,9 @@ export async function runSubmit(context: CommandContext, input: CommandInput): P
       inactive: options.inactive === true,
       wait: options.wait !== false,
       dryRun,
-      executable: ownExecutable(),
+      executable: findOwnExecutable(),
     },
   );
-  if (submitted !== undefined && !dryRun) tellNext(context, submitted.name, options);
+  if (submitted !== undefined && !dryRun) printNextCommands(context, submitted.name, options);
   return exitCodes.done;
 }

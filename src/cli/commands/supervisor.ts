@@ -3,12 +3,12 @@ import { hostname } from "node:os";
 import { resolve } from "node:path";
 import { exitCodes } from "../../base/index.ts";
 import type { CommandContext, CommandInput, CommandSpec } from "../command.ts";
-import { apacheOption, becomeApache } from "./apache-daemon.ts";
-import { clusterHome } from "./cluster/place.ts";
+import { apacheOption, execApacheDaemon } from "./apache-daemon.ts";
+import { getClusterHome } from "./cluster/place.ts";
 import { runDaemon } from "./daemon.ts";
 import { pidFileOption } from "./pid-file.ts";
 import { confOptions, parseConfSource, readConf } from "./storm-conf.ts";
-import { answer, commandSay } from "./texts.ts";
+import { getCommandTranslator, printResult } from "./texts.ts";
 
 export const supervisorCommand: CommandSpec = {
   name: "supervisor",
@@ -19,8 +19,8 @@ export const supervisorCommand: CommandSpec = {
   },
   options: [...confOptions, pidFileOption, apacheOption],
   run: async (context, input) => {
-    if (input.options.apache !== undefined) return becomeApache(context, input, "supervisor");
-    const [{ startSupervisor }, { isSecretKey }, { javaOfNode }] = await Promise.all([
+    if (input.options.apache !== undefined) return execApacheDaemon(context, input, "supervisor");
+    const [{ startSupervisor }, { isSecretKey }, { createNodeJava }] = await Promise.all([
       import("../../supervisor/index.ts"),
       import("../../conf/index.ts"),
       import("../../java/daemon/index.ts"),
@@ -30,9 +30,9 @@ export const supervisorCommand: CommandSpec = {
         runtime,
         conf,
         hostName: hostname(),
-        workerArgs: workerArgs(input, isSecretKey),
+        workerArgs: buildWorkerArgs(input, isSecretKey),
         java: {
-          ...javaOfNode(runtime, clusterHome(), conf.get("storm-lab.java.storm.version")?.toString()),
+          ...createNodeJava(runtime, getClusterHome(), conf.get("storm-lab.java.storm.version")?.toString()),
           unzip: async (file, directory) =>
             (await import("../../code/index.ts")).unpackZip(runtime.fs, file, directory),
         },
@@ -52,13 +52,13 @@ export const killWorkersCommand: CommandSpec = {
   },
   options: confOptions,
   run: async (context, input) => {
-    const { killWorkers, supervisorSettings } = await import("../../supervisor/index.ts");
+    const { killWorkers, readSupervisorSettings } = await import("../../supervisor/index.ts");
     const runtime = context.openRuntime({ name: "kill_workers", level: "error" });
     const conf = await readConf(context, runtime, parseConfSource(input), "daemon");
-    const ports = await killWorkers(runtime, supervisorSettings(conf, hostname()));
-    const say = commandSay(context);
-    const told = ports.length === 0 ? say("noWorkersRan") : say("endedWorkers", { ports: ports.join(", ") });
-    answer(context, { killed: ports }, `${told}\n`);
+    const ports = await killWorkers(runtime, readSupervisorSettings(conf, hostname()));
+    const t = getCommandTranslator(context);
+    const message = ports.length === 0 ? t("noWorkersRan") : t("endedWorkers", { ports: ports.join(", ") });
+    printResult(context, { killed: ports }, `${message}\n`);
   },
 };
 
@@ -72,28 +72,32 @@ export const nodeHealthCheckCommand: CommandSpec = {
   ],
   summary: { en: "run the health check scripts of this node once", zh: "运行一次本节点的健康检查脚本" },
   options: confOptions,
-  run: healthCheck,
+  run: runHealthCheck,
 };
 
-async function healthCheck(context: CommandContext, input: CommandInput): Promise<number> {
-  const { checkHealth, supervisorSettings } = await import("../../supervisor/index.ts");
+async function runHealthCheck(context: CommandContext, input: CommandInput): Promise<number> {
+  const { checkHealth, readSupervisorSettings } = await import("../../supervisor/index.ts");
   const runtime = context.openRuntime({ name: "node-health-check", level: "error" });
   const conf = await readConf(context, runtime, parseConfSource(input), "daemon");
-  const { healthCheckDir: directory, healthCheckTimeoutMs: timeoutMs } = supervisorSettings(conf, hostname());
+  const { healthCheckDir: directory, healthCheckTimeoutMs: timeoutMs } = readSupervisorSettings(conf, hostname());
   const faults = await checkHealth(runtime, { directory, timeoutMs });
   const lines = faults.map(({ script, why }) => `${script}: ${why}\n`).join("");
-  answer(context, { healthy: faults.length === 0, faults }, lines || `${commandSay(context)("healthy")}\n`);
+  printResult(
+    context,
+    { healthy: faults.length === 0, faults },
+    lines || `${getCommandTranslator(context)("healthy")}\n`,
+  );
   return faults.length === 0 ? exitCodes.done : exitCodes.preflight;
 }
 
 /**
  * A worker reads the same configuration as its supervisor. All users of the machine can see a process's arguments, so secrets are left out.
  */
-function workerArgs({ options }: CommandInput, isSecretKey: (key: string) => boolean): string[] {
+function buildWorkerArgs({ options }: CommandInput, isSecretKey: (key: string) => boolean): string[] {
   const file = options.config === undefined ? [] : ["--config", resolve(String(options.config))];
-  const words = (options.conf ?? []) as readonly string[];
-  const overrides = words
-    .filter((word) => !isSecretKey(word.split("=")[0]?.trim() ?? ""))
-    .flatMap((word) => ["-c", word]);
+  const confArgs = (options.conf ?? []) as readonly string[];
+  const overrides = confArgs
+    .filter((confArg) => !isSecretKey(confArg.split("=")[0]?.trim() ?? ""))
+    .flatMap((confArg) => ["-c", confArg]);
   return [...file, ...overrides];
 }

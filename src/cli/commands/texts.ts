@@ -2,23 +2,27 @@
  * The texts that commands show to people. Data for programs (`-o json`), lines that Storm's own commands print in exactly these words
  * (list, kill, activate, monitor …), and logs are elsewhere.
  */
-import { type Catalogue, type Row, type Say, speaker, table } from "../../language/index.ts";
+import { type Catalogue, createTranslator, formatTable, type Row, type Translate } from "../../language/index.ts";
 import type { CommandContext, GlobalOptions } from "../command.ts";
 
-export type CommandSay = Say<keyof typeof texts>;
+export type CommandTranslator = Translate<keyof typeof texts>;
 
-export function commandSay({ globals }: { readonly globals: Pick<GlobalOptions, "language"> }): CommandSay {
-  return speaker(texts, globals.language);
+export function getCommandTranslator({
+  globals,
+}: {
+  readonly globals: Pick<GlobalOptions, "language">;
+}): CommandTranslator {
+  return createTranslator(texts, globals.language);
 }
 
 /** Prints a line to standard error. The command goes on. */
 export function warn(context: Pick<CommandContext, "globals" | "stderr">, text: string): void {
   const { stderr } = context;
-  stderr.write(`${stderr.style("yellow", commandSay(context)("warning"))} ${text}\n`);
+  stderr.write(`${stderr.style("yellow", getCommandTranslator(context)("warning"))} ${text}\n`);
 }
 
 /** Prints `text` for a person, or `data` as a line of JSON for a program. */
-export function answer(
+export function printResult(
   { globals, stdout }: Pick<CommandContext, "globals" | "stdout">,
   data: object,
   text: string,
@@ -27,24 +31,24 @@ export function answer(
 }
 
 /** Prints `text` for a person, and nothing for a program. */
-export function tellPerson({ globals, stdout }: Pick<CommandContext, "globals" | "stdout">, text: string): void {
+export function printText({ globals, stdout }: Pick<CommandContext, "globals" | "stdout">, text: string): void {
   if (globals.output === "text") stdout.write(text);
 }
 
-export function tableText(rows: readonly Row[]): string {
-  return `${table(rows)
+export function formatTextTable(rows: readonly Row[]): string {
+  return `${formatTable(rows)
     .map((line) => line.trimEnd())
     .join("\n")}\n`;
 }
 
 /** Returns the sign in front of a line that says whether something is well. */
-export function markOf({ globals: { ascii }, stdout }: CommandContext, isWell: boolean): string {
+export function renderStatusMark({ globals: { ascii }, stdout }: CommandContext, isWell: boolean): string {
   return isWell ? stdout.style("green", ascii ? "ok" : "✓") : stdout.style("red", ascii ? "!!" : "✗");
 }
 
 /** For sentences that programs also read. These are in English. */
-export function resultSay({ globals }: Pick<CommandContext, "globals">): CommandSay {
-  return speaker(texts, globals.output === "text" ? globals.language : "en");
+export function getResultTranslator({ globals }: Pick<CommandContext, "globals">): CommandTranslator {
+  return createTranslator(texts, globals.output === "text" ? globals.language : "en");
 }
 
 const texts = {
@@ -141,7 +145,7 @@ const texts = {
   cut: { en: "no network between {a} and {b}", zh: "{a} 与 {b} 之间网络不通" },
   slowed: { en: "{ms} ms each way between {a} and {b}", zh: "{a} 与 {b} 之间单程延迟 {ms} 毫秒" },
   firewalls: { en: "{fault}: firewalls let nothing but SSH through", zh: "{fault}：防火墙只放行 SSH" },
-  ownDoors: { en: "{fault}, in these nodes' own network doors", zh: "{fault}（只影响这些节点自己的网络出入口）" },
+  inProcessFault: { en: "{fault}, in these nodes' own network doors", zh: "{fault}（只影响这些节点自己的网络出入口）" },
   noFaults: { en: "no faults", zh: "没有故障" },
   processPaused: { en: "{id} is paused", zh: "{id} 被暂停" },
   hasDied: { en: "{id} was killed, or died", zh: "{id} 被杀掉了，或自己崩溃了" },
@@ -333,8 +337,8 @@ const texts = {
     en: "get Apache Storm and Maven's plugins (300 MB); the first time takes some minutes",
     zh: "获取 Apache Storm 和 Maven 的插件（300 MB）；第一次需要几分钟",
   },
-  mavenInPlace: { en: "files for Maven: {folder}", zh: "Maven 需要的文件：{folder}" },
-  softwareInPlace: { en: "Apache's programs: {home}", zh: "Apache 的程序：{home}" },
+  mavenInstalled: { en: "files for Maven: {folder}", zh: "Maven 需要的文件：{folder}" },
+  softwareInstalled: { en: "Apache's programs: {home}", zh: "Apache 的程序：{home}" },
   unpacked: { en: "unpacked {count} files into {folder}", zh: "已把 {count} 个文件解压到 {folder}" },
 
   stopping: { en: "stopping; Ctrl-C again ends at once", zh: "正在停止；再按一次 Ctrl-C 立即结束" },

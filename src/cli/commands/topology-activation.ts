@@ -3,20 +3,20 @@ import type { Text } from "../../language/index.ts";
 import type { CommandSpec } from "../command.ts";
 import { checkNames, withNimbus } from "./nimbus-call.ts";
 import { clientOptions } from "./storm-conf.ts";
-import { answer } from "./texts.ts";
+import { printResult } from "./texts.ts";
 
-export const activateCommand = command(
+export const activateCommand = createActivationCommand(
   "activate",
   { en: "let a topology's spouts emit again", zh: "让 topology 的 spout 恢复发出 tuple" },
   "Activated topology",
 );
-export const deactivateCommand = command(
+export const deactivateCommand = createActivationCommand(
   "deactivate",
   { en: "stop a topology's spouts from emitting", zh: "让 topology 的 spout 停止发出 tuple" },
   "Deactivated topology",
 );
 
-function command(name: "activate" | "deactivate", summary: Text, done: string): CommandSpec {
+function createActivationCommand(name: "activate" | "deactivate", summary: Text, done: string): CommandSpec {
   return {
     name,
     summary,
@@ -27,7 +27,7 @@ function command(name: "activate" | "deactivate", summary: Text, done: string): 
       const topology = String(input.args.name);
       await checkNames([topology]);
       await withNimbus(context, input, name, (calls) => calls[name]({ name: topology }));
-      answer(context, { [name]: topology }, `${done}: ${topology}\n`);
+      printResult(context, { [name]: topology }, `${done}: ${topology}\n`);
     },
   };
 }

@@ -1,10 +1,10 @@
 /** `storm-lab kill NAME…` kills topologies, with Storm's options. */
-import { exitCodes, isStormLabError, messageOf } from "../../base/index.ts";
+import { exitCodes, getErrorMessage, isStormLabError } from "../../base/index.ts";
 import type { CommandSpec } from "../command.ts";
 import { checkNames, withNimbus } from "./nimbus-call.ts";
-import { wholeNumberOf } from "./option-values.ts";
+import { parseOptionalInteger } from "./option-values.ts";
 import { clientOptions } from "./storm-conf.ts";
-import { tellPerson } from "./texts.ts";
+import { printText } from "./texts.ts";
 
 export const killCommand: CommandSpec = {
   name: "kill",
@@ -40,18 +40,18 @@ export const killCommand: CommandSpec = {
   run: async (context, input) => {
     const names = input.args.names as readonly string[];
     await checkNames(names);
-    const wait = wholeNumberOf("--wait-time-secs", input.options.waitTimeSecs, 0);
+    const wait = parseOptionalInteger("--wait-time-secs", input.options.waitTimeSecs, 0);
     const killed: string[] = [];
     await withNimbus(context, input, "kill", async (calls) => {
       for (const name of names) {
         try {
           await calls.killTopologyWithOpts({ name, options: { wait_secs: wait } });
           killed.push(name);
-          tellPerson(context, `Killed topology: ${name}\n`);
+          printText(context, `Killed topology: ${name}\n`);
         } catch (error) {
           if (input.options.ignoreErrors !== true) throw error;
           const code = isStormLabError(error) ? `${error.code} ` : "";
-          context.stderr.write(`${code}${messageOf(error)}\n`);
+          context.stderr.write(`${code}${getErrorMessage(error)}\n`);
         }
       }
     });

@@ -16,7 +16,7 @@ export const listCommand: CommandSpec = {
     const topologies = await withNimbus(context, input, "list", (calls) => calls.getTopologySummaries());
     const { output } = context.globals;
     if (output === "text") context.stdout.write(listText(topologies));
-    else context.stdout.write(`${JSON.stringify(topologies, plainMaps)}\n`);
+    else context.stdout.write(`${JSON.stringify(topologies, replaceMaps)}\n`);
   },
 };
 
@@ -36,13 +36,13 @@ function listText(topologies: readonly TopologySummary[]): string {
     id,
     owner ?? "null",
   ]);
-  return [line(heads), rule, ...rows.map(line)].map((text) => `${text}\n`).join("");
+  return [formatRow(heads), rule, ...rows.map(formatRow)].map((text) => `${text}\n`).join("");
 }
 
-function line(cells: readonly (string | number)[]): string {
+function formatRow(cells: readonly (string | number)[]): string {
   return cells.map((cell, index) => String(cell).padEnd(widths[index] ?? 0)).join(" ");
 }
 
-function plainMaps(_key: string, value: unknown): unknown {
+function replaceMaps(_key: string, value: unknown): unknown {
   return value instanceof Map ? Object.fromEntries(value) : value;
 }

@@ -2,9 +2,9 @@
 import type { LogLevel } from "../../wire/thrift/index.ts";
 import type { CommandInput, CommandSpec } from "../command.ts";
 import { checkNames, withNimbus } from "./nimbus-call.ts";
-import { badOption, wholeNumberOf } from "./option-values.ts";
+import { badOptionError, parseOptionalInteger } from "./option-values.ts";
 import { clientOptions } from "./storm-conf.ts";
-import { answer } from "./texts.ts";
+import { printResult } from "./texts.ts";
 
 const levels = ["ALL", "TRACE", "DEBUG", "INFO", "WARN", "ERROR", "FATAL", "OFF"];
 
@@ -32,35 +32,35 @@ export const setLogLevelCommand: CommandSpec = {
   run: async (context, input) => {
     const name = String(input.args.name);
     await checkNames([name]);
-    const settings = settingsOf(input);
+    const settings = parseSettings(input);
     await withNimbus(context, input, "set_log_level", async (calls) => {
       const { id } = await calls.getTopologySummaryByName({ name });
       await calls.setLogConfig({ name: id, config: { named_logger_level: settings } });
     });
-    const told = [...settings].map(([logger, { target_log_level }]) => `${logger}=${target_log_level ?? "reset"}`);
+    const changes = [...settings].map(([logger, { target_log_level }]) => `${logger}=${target_log_level ?? "reset"}`);
     const data = { topology: name, settings: Object.fromEntries(settings) };
-    answer(context, data, `Log config ${told.join(", ")} is sent for topology ${name}\n`);
+    printResult(context, data, `Log config ${changes.join(", ")} is sent for topology ${name}\n`);
   },
 };
 
-function settingsOf({ options }: CommandInput): Map<string, LogLevel> {
-  const set = ((options.logSetting ?? []) as readonly string[]).map(settingOf);
+function parseSettings({ options }: CommandInput): Map<string, LogLevel> {
+  const set = ((options.logSetting ?? []) as readonly string[]).map(parseSetting);
   const removed = ((options.removeLogSetting ?? []) as readonly string[]).map((logger): [string, LogLevel] => [
     logger,
     { action: "REMOVE" },
   ]);
   if (set.length + removed.length === 0)
-    throw badOption("--log-setting", "", {
+    throw badOptionError("--log-setting", "", {
       en: "given, such as ROOT=DEBUG:30, unless you give --remove-log-setting",
       zh: "非空的值，或者改用 --remove-log-setting",
     });
   return new Map([...set, ...removed]);
 }
 
-function settingOf(word: string): [string, LogLevel] {
-  const [, logger = "", level = "", , seconds] = /^([^=]+)=([^:=]+)(:([^:=]+))?$/.exec(word) ?? [];
+function parseSetting(arg: string): [string, LogLevel] {
+  const [, logger = "", level = "", , seconds] = /^([^=]+)=([^:=]+)(:([^:=]+))?$/.exec(arg) ?? [];
   if (!levels.includes(level))
-    throw badOption("--log-setting", word, `LOGGER=LEVEL[:SECONDS] (LEVEL: ${levels.join(" ")})`);
-  const timeout = wholeNumberOf("--log-setting", seconds, 0) ?? 0;
+    throw badOptionError("--log-setting", arg, `LOGGER=LEVEL[:SECONDS] (LEVEL: ${levels.join(" ")})`);
+  const timeout = parseOptionalInteger("--log-setting", seconds, 0) ?? 0;
   return [logger, { action: "UPDATE", target_log_level: level, reset_log_level_timeout_secs: timeout }];
 }

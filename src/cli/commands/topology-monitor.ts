@@ -1,12 +1,12 @@
 /** `storm-lab monitor NAME` prints how much a component emits, line by line, in the format of Storm's Monitor. */
-import { exitCodes, pause, StormLabError, shellWord } from "../../base/index.ts";
+import { exitCodes, pause, quoteShellArg, StormLabError } from "../../base/index.ts";
 import type { ExecutorStats, ExecutorSummary } from "../../wire/thrift/index.ts";
 import type { CommandSpec } from "../command.ts";
 import { checkNames, withNimbus } from "./nimbus-call.ts";
-import { wholeNumber } from "./option-values.ts";
+import { parseInteger } from "./option-values.ts";
 import { clientOptions } from "./storm-conf.ts";
 
-type Watch = "emitted" | "transferred" | "acked" | "failed";
+type WatchedMetric = "emitted" | "transferred" | "acked" | "failed";
 
 export const monitorCommand: CommandSpec = {
   name: "monitor",
@@ -42,16 +42,16 @@ export const monitorCommand: CommandSpec = {
   run: async (context, input) => {
     const name = String(input.args.name);
     await checkNames([name]);
-    const intervalMs = wholeNumber("--interval", input.options.interval, 1) * 1000;
+    const intervalMs = parseInteger("--interval", input.options.interval, 1) * 1000;
     const { component } = input.options;
     const stream = String(input.options.stream);
-    const watch = String(input.options.watch) as Watch;
+    const watch = String(input.options.watch) as WatchedMetric;
     const isText = context.globals.output === "text";
     const write = (text: string) => context.stdout.write(`${text}\n`);
     await withNimbus(context, input, "monitor", async (calls, { timers }) => {
-      const executors = async () =>
+      const fetchExecutors = async () =>
         (await calls.getTopologyInfoByNameWithOpts({ name, options: { num_err_choice: "NONE" } })).executors;
-      if (component === undefined) return write(componentsText(name, await executors(), isText));
+      if (component === undefined) return write(formatComponents(name, await fetchExecutors(), isText));
       if (isText)
         write(
           ["topology", "component", "parallelism", "stream", "time-diff ms", watch, "throughput (Kt/s)"].join("\t"),
@@ -59,9 +59,9 @@ export const monitorCommand: CommandSpec = {
       const startMs = performance.now();
       let [lastMs, nowMs, last] = [startMs, startMs, 0];
       for (let nextMs = startMs; !context.interrupted.aborted; ) {
-        const own = (await executors()).filter(({ component_id }) => component_id === component);
-        if (own.length === 0) throw unknownComponent(name, String(component));
-        const count = own.reduce((sum, { stats }) => sum + countOf(stats, watch, stream), 0);
+        const own = (await fetchExecutors()).filter(({ component_id }) => component_id === component);
+        if (own.length === 0) throw unknownComponentError(name, String(component));
+        const count = own.reduce((sum, { stats }) => sum + getCount(stats, watch, stream), 0);
         const elapsed = Math.round(nowMs - lastMs);
         const throughput = count === last || elapsed === 0 ? 0 : (count - last) / elapsed;
         const row = {
@@ -87,7 +87,7 @@ export const monitorCommand: CommandSpec = {
 const allTime = ":all-time";
 
 /** For bolts, acks and fails are counted by the input stream. */
-function countOf(stats: ExecutorStats | undefined, watch: Watch, stream: string): number {
+function getCount(stats: ExecutorStats | undefined, watch: WatchedMetric, stream: string): number {
   if (stats === undefined) return 0;
   if (watch === "emitted" || watch === "transferred") return stats[watch].get(allTime)?.get(stream) ?? 0;
   const { bolt, spout } = stats.specific;
@@ -96,7 +96,7 @@ function countOf(stats: ExecutorStats | undefined, watch: Watch, stream: string)
   return streams.reduce((sum, [{ streamId }, count]) => sum + (streamId === stream ? count : 0), 0);
 }
 
-function componentsText(name: string, executors: readonly ExecutorSummary[], isText: boolean): string {
+function formatComponents(name: string, executors: readonly ExecutorSummary[], isText: boolean): string {
   const ids = [...new Set(executors.map(({ component_id }) => component_id))].sort();
   if (!isText) return JSON.stringify({ topology: name, components: ids });
   const rule = "------------------";
@@ -105,14 +105,14 @@ function componentsText(name: string, executors: readonly ExecutorSummary[], isT
   );
 }
 
-function unknownComponent(name: string, component: string): StormLabError {
+function unknownComponentError(name: string, component: string): StormLabError {
   return new StormLabError({
     code: "SL-MONITOR-COMPONENT",
     what: { en: `component: ${component} not found`, zh: `没有组件 ${component}` },
     why: { en: `no executor of ${name} runs it`, zh: `${name} 没有运行它的 executor` },
     hint: {
-      en: `storm-lab monitor ${shellWord(name)}   lists the components`,
-      zh: `storm-lab monitor ${shellWord(name)}   列出它的组件`,
+      en: `storm-lab monitor ${quoteShellArg(name)}   lists the components`,
+      zh: `storm-lab monitor ${quoteShellArg(name)}   列出它的组件`,
     },
     exitCode: exitCodes.usage,
   });

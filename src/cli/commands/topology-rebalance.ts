@@ -1,11 +1,11 @@
 /** `storm-lab rebalance NAME` changes the numbers of workers and executors, the resources and the conf, with Storm's options. */
-import { isRecord, messageOf, readJson, writeJson } from "../../base/index.ts";
+import { getErrorMessage, isRecord, readJson, writeJson } from "../../base/index.ts";
 import type { RebalanceOptions } from "../../wire/thrift/index.ts";
 import type { CommandInput, CommandSpec } from "../command.ts";
 import { checkNames, withNimbus } from "./nimbus-call.ts";
-import { badOption, wholeNumberOf } from "./option-values.ts";
+import { badOptionError, parseOptionalInteger } from "./option-values.ts";
 import { clientOptions } from "./storm-conf.ts";
-import { answer } from "./texts.ts";
+import { printResult } from "./texts.ts";
 
 export const rebalanceCommand: CommandSpec = {
   name: "rebalance",
@@ -43,43 +43,43 @@ export const rebalanceCommand: CommandSpec = {
   run: async (context, input) => {
     const name = String(input.args.name);
     await checkNames([name]);
-    const options = await optionsOf(input);
+    const options = await parseRebalanceOptions(input);
     await withNimbus(context, input, "rebalance", (calls) => calls.rebalance({ name, options }));
-    answer(context, { rebalance: name }, `Topology ${name} is rebalancing\n`);
+    printResult(context, { rebalance: name }, `Topology ${name} is rebalancing\n`);
   },
 };
 
-async function optionsOf({ options }: CommandInput): Promise<RebalanceOptions> {
+async function parseRebalanceOptions({ options }: CommandInput): Promise<RebalanceOptions> {
   const { parseOverrides } = await import("../../conf/index.ts");
   const executors = (options.executor ?? []) as readonly string[];
   const own = parseOverrides((options.conf ?? []) as readonly string[]);
   const conf = {
-    ...(options.topologyConf === undefined ? {} : jsonOf("--topology-conf", options.topologyConf)),
+    ...(options.topologyConf === undefined ? {} : parseJsonOption("--topology-conf", options.topologyConf)),
     ...own,
   };
   return {
-    wait_secs: wholeNumberOf("--wait-time-secs", options.waitTimeSecs, 0),
-    num_workers: wholeNumberOf("--num-workers", options.numWorkers, 1),
-    num_executors: executors.length === 0 ? undefined : new Map(executors.map(executorsOf)),
-    topology_resources_overrides: options.resources === undefined ? undefined : resourcesOf(options.resources),
+    wait_secs: parseOptionalInteger("--wait-time-secs", options.waitTimeSecs, 0),
+    num_workers: parseOptionalInteger("--num-workers", options.numWorkers, 1),
+    num_executors: executors.length === 0 ? undefined : new Map(executors.map(parseExecutorCount)),
+    topology_resources_overrides: options.resources === undefined ? undefined : parseResources(options.resources),
     topology_conf_overrides: Object.keys(conf).length === 0 ? undefined : writeJson(conf),
   };
 }
 
 /** A component id may contain an equals sign, so the last one separates, as in Storm. */
-function executorsOf(word: string): readonly [string, number] {
-  const at = word.lastIndexOf("=");
-  const count = wholeNumberOf("--executor", at > 0 ? word.slice(at + 1) : "", 1);
-  if (at <= 0 || count === undefined) throw badOption("--executor", word, "COMPONENT=COUNT");
-  return [word.slice(0, at), count];
+function parseExecutorCount(arg: string): readonly [string, number] {
+  const at = arg.lastIndexOf("=");
+  const count = parseOptionalInteger("--executor", at > 0 ? arg.slice(at + 1) : "", 1);
+  if (at <= 0 || count === undefined) throw badOptionError("--executor", arg, "COMPONENT=COUNT");
+  return [arg.slice(0, at), count];
 }
 
-function resourcesOf(text: unknown): Map<string, Map<string, number>> {
+function parseResources(text: unknown): Map<string, Map<string, number>> {
   return new Map(
-    Object.entries(jsonOf("--resources", text)).map(([component, amounts]) => {
+    Object.entries(parseJsonOption("--resources", text)).map(([component, amounts]) => {
       const entries = Object.entries((amounts ?? {}) as Record<string, unknown>);
       if (entries.some(([, amount]) => typeof amount !== "number"))
-        throw badOption("--resources", String(text), {
+        throw badOptionError("--resources", String(text), {
           en: 'such as {"split": {"cpu.pcore.percent": 50}}',
           zh: '这样的形式：{"split": {"cpu.pcore.percent": 50}}',
         });
@@ -88,16 +88,16 @@ function resourcesOf(text: unknown): Map<string, Map<string, number>> {
   );
 }
 
-function jsonOf(option: string, text: unknown): Record<string, unknown> {
+function parseJsonOption(option: string, text: unknown): Record<string, unknown> {
   let value: unknown;
   try {
     value = readJson(String(text));
   } catch (error) {
-    throw badOption(option, String(text), {
-      en: `a JSON object (${messageOf(error)})`,
-      zh: `一个 JSON 对象（${messageOf(error)}）`,
+    throw badOptionError(option, String(text), {
+      en: `a JSON object (${getErrorMessage(error)})`,
+      zh: `一个 JSON 对象（${getErrorMessage(error)}）`,
     });
   }
   if (isRecord(value)) return value;
-  throw badOption(option, String(text), { en: "a JSON object", zh: "一个 JSON 对象" });
+  throw badOptionError(option, String(text), { en: "a JSON object", zh: "一个 JSON 对象" });
 }

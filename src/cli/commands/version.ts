@@ -1,7 +1,7 @@
 /** `storm-lab version` prints the versions of storm-lab and of what it runs on. */
 import packageFile from "../../../package.json" with { type: "json" };
 import type { CommandSpec } from "../command.ts";
-import { answer } from "./texts.ts";
+import { printResult } from "./texts.ts";
 
 export const version: string = packageFile.version;
 
@@ -14,6 +14,10 @@ export const versionCommand: CommandSpec = {
   summary: { en: "print the versions of storm-lab and Node", zh: "打印 storm-lab 和所用 Node 的版本" },
   run: async (context) => {
     const { version: node, platform, arch } = process;
-    answer(context, { version, node, platform, arch }, `storm-lab ${version} (Node ${node}, ${platform} ${arch})\n`);
+    printResult(
+      context,
+      { version, node, platform, arch },
+      `storm-lab ${version} (Node ${node}, ${platform} ${arch})\n`,
+    );
   },
 };

@@ -1,9 +1,9 @@
 /** `storm-lab worker` is the process that a supervisor starts for a slot. */
 import { basename } from "node:path";
-import { exitCodes, interruption, openRotatingFile, type RotatingFile, startLoopWatchdog } from "../../base/index.ts";
-import { catchPrints } from "../author-output.ts";
+import { exitCodes, openRotatingFile, type RotatingFile, startLoopWatchdog, waitForAbort } from "../../base/index.ts";
+import { captureOutput } from "../author-output.ts";
 import type { CommandContext, CommandInput, CommandSpec } from "../command.ts";
-import { wholeNumber } from "./option-values.ts";
+import { parseInteger } from "./option-values.ts";
 import { releaseMemoryWhenIdle } from "./release-memory.ts";
 import { confOptions, parseConfSource, readConf } from "./storm-conf.ts";
 
@@ -29,13 +29,13 @@ const logBytesMax = 10 * 1024 * 1024;
 const logsKeptMax = 9;
 
 async function run(context: CommandContext, input: CommandInput): Promise<number> {
-  const [{ ClusterWorker, WorkerLog }, { zeromqLinks }, { authorExit }] = await Promise.all([
+  const [{ ClusterWorker, WorkerLog }, { createZeromqLinks }, { userCodeExitError }] = await Promise.all([
     import("../../worker/cluster/index.ts"),
     import("../../transport/index.ts"),
     import("../../code/index.ts"),
   ]);
   const { storm_id: topologyId, node, worker_id: workerId } = input.args as Readonly<Record<string, string>>;
-  const port = wholeNumber("port", input.args.port, 1, 65_535);
+  const port = parseInteger("port", input.args.port, 1, 65_535);
   let file: RotatingFile | null = null;
   const log = new WorkerLog({
     nowMs: () => Date.now(),
@@ -43,26 +43,33 @@ async function run(context: CommandContext, input: CommandInput): Promise<number
   });
   const name = `worker-${port}`;
   // The log itself filters by level, since levels can change while the worker runs.
-  const runtime = context.openRuntime({ name, links: zeromqLinks(), level: "trace", sink: log.sink });
+  const runtime = context.openRuntime({ name, links: createZeromqLinks(), level: "trace", sink: log.sink });
   const conf = await readConf(context, runtime, parseConfSource(input), "daemon");
-  const artifacts = `${conf.text("storm.log.dir")}/workers-artifacts/${topologyId}/${port}`;
+  const artifacts = `${conf.getString("storm.log.dir")}/workers-artifacts/${topologyId}/${port}`;
   file = openRotatingFile({ path: `${artifacts}/worker.log`, bytesMax: logBytesMax, keptMax: logsKeptMax });
-  const release = catchPrints(process, (_stream, line) => log.printed(line));
-  const seat = { topologyId: topologyId ?? "", node: node ?? "", port, workerId: workerId ?? "" };
-  const worker = new ClusterWorker({ runtime, conf, seat, log, portHolder, openFile: openRotatingFile });
+  const release = captureOutput(process, (_stream, line) => log.writeOutput(line));
+  const slot = { topologyId: topologyId ?? "", node: node ?? "", port, workerId: workerId ?? "" };
+  const worker = new ClusterWorker({
+    runtime,
+    conf,
+    slot,
+    log,
+    portHolder: describePortHolder,
+    openFile: openRotatingFile,
+  });
   startLoopWatchdog(worker.blocked);
   context.claimErrors((thrown) => {
-    worker.uncaught(thrown);
+    worker.handleUncaught(thrown);
     return true;
   });
   context.claimExit((exitCode) => {
-    runtime.log.error(`Halting process: Worker died: ${authorExit(exitCode).message}`);
+    runtime.log.error(`Halting process: Worker died: ${userCodeExitError(exitCode).message}`);
     return exitCode;
   });
   const releaseMemory = () => void globalThis.gc?.({ type: "major", flavor: "last-resort" });
   void worker.loaded.then(() => releaseMemoryWhenIdle(runtime, releaseMemory));
   try {
-    await Promise.race([worker.ended, interruption(context.interrupted)]);
+    await Promise.race([worker.ended, waitForAbort(context.interrupted)]);
     return exitCodes.done;
   } catch {
     // The worker's log tells the reason.
@@ -75,7 +82,7 @@ async function run(context: CommandContext, input: CommandInput): Promise<number
 }
 
 /** Others read it: arguments of the program may hold secrets. */
-async function portHolder(host: string, port: number): Promise<string | null> {
+async function describePortHolder(host: string, port: number): Promise<string | null> {
   const { holderOf } = await import("../../base/runtime/real/machine.ts");
   const holder = holderOf(host, port);
   return holder === null ? null : `${basename(holder.command.split(" ")[0] ?? "")} (process ${holder.pid})`;

@@ -1,12 +1,12 @@
 /** Runs the `zk` commands, and prints their results. Each command opens a client of its own. */
-import { shellWord } from "../../base/index.ts";
-import { dataJson, dataText, statJson, statText } from "../../state/index.ts";
+import { quoteShellArg } from "../../base/index.ts";
+import { formatData, formatStat, toDataJson, toStatJson } from "../../state/index.ts";
 import {
   type AuthInfo,
   askEachServer,
   createParents,
   deleteNodes,
-  hostText,
+  formatHost,
   listSubtree,
   loadPackageSessionAdapter,
   noNodeError,
@@ -17,16 +17,20 @@ import {
   type ZooKeeperClient,
 } from "../../zookeeper/index.ts";
 import type { CommandContext, CommandInput } from "../command.ts";
-import { badOption, wholeNumber, wholeNumberOf } from "./option-values.ts";
-import { type ClientSeat, openClient } from "./storm-conf.ts";
-import { answer } from "./texts.ts";
+import { badOptionError, parseInteger, parseOptionalInteger } from "./option-values.ts";
+import { type ClientContext, openClient } from "./storm-conf.ts";
+import { printResult } from "./texts.ts";
 
 /** Runs one `zk` command. */
 export async function runZk(name: keyof typeof zkActions, context: CommandContext, input: CommandInput): Promise<void> {
   const { runtime, isBehindJump, servers, auth: own } = await openServers(context, input);
-  const auth = [...own, ...[input.options.auth ?? []].flat().map((text) => authOf(String(text)))];
+  const auth = [...own, ...[input.options.auth ?? []].flat().map((text) => parseAuth(String(text)))];
   const adapter = isOldProtocol(name, input) && !isBehindJump ? await loadPackageSessionAdapter() : ownSessionAdapter;
-  await using client = openZooKeeper(runtime, { servers, sessionTimeoutMs, patienceMs, auth }, adapter);
+  await using client = openZooKeeper(
+    runtime,
+    { servers, sessionTimeoutMs, connectionTimeoutMs: timeoutMs, auth },
+    adapter,
+  );
   context.interrupted.addEventListener("abort", () => void client.close());
   await zkActions[name]({ context, client, input, path: String(input.args.path ?? "/") });
 }
@@ -41,37 +45,37 @@ function isOldProtocol(name: keyof typeof zkActions, { args, options }: CommandI
 export async function runFourLetter(context: CommandContext, input: CommandInput): Promise<void> {
   const word = String(input.args.word);
   if (!/^[a-z]{4}$/.test(word))
-    throw badOption("the word", word, { en: "four small letters, such as srvr", zh: "四个小写字母，例如 srvr" });
+    throw badOptionError("the word", word, { en: "four small letters, such as srvr", zh: "四个小写字母，例如 srvr" });
   const { runtime, servers } = await openServers(context, input);
   const hosts = parseConnectString(servers);
-  const answers = await askEachServer(runtime, hosts, word, patienceMs);
+  const answers = await askEachServer(runtime, hosts, word, timeoutMs);
   for (const [index, host] of hosts.entries()) {
-    const server = hostText(host);
+    const server = formatHost(host);
     const text = answers[index] ?? null;
     const lines = `${(text ?? "does not answer").trimEnd()}\n`;
-    answer(context, { server, word, answer: text }, hosts.length === 1 ? lines : `${server}\n${lines}\n`);
+    printResult(context, { server, word, answer: text }, hosts.length === 1 ? lines : `${server}\n${lines}\n`);
   }
 }
 
 async function openServers(
   context: CommandContext,
   input: CommandInput,
-): Promise<Pick<ClientSeat, "runtime" | "isBehindJump"> & { servers: string; auth: readonly AuthInfo[] }> {
+): Promise<Pick<ClientContext, "runtime" | "isBehindJump"> & { servers: string; auth: readonly AuthInfo[] }> {
   const { server } = input.options;
   if (server !== undefined) {
     const runtime = context.openRuntime({ name: "zk", level: "error" });
     return { runtime, isBehindJump: false, servers: String(server), auth: [] };
   }
-  const { zooKeeperAuth, zooKeeperServers } = await import("../../conf/index.ts");
+  const { getZooKeeperAuth, getConnectString } = await import("../../conf/index.ts");
   const { runtime, isBehindJump, conf } = await openClient(context, input, "zk");
-  return { runtime, isBehindJump, servers: zooKeeperServers(conf), auth: zooKeeperAuth(conf) };
+  return { runtime, isBehindJump, servers: getConnectString(conf), auth: getZooKeeperAuth(conf) };
 }
 
 /** A person is waiting, so a missing server is reported soon. */
-const patienceMs = 3000;
+const timeoutMs = 3000;
 const sessionTimeoutMs = 10_000;
 
-interface Call {
+interface ZkCallContext {
   readonly context: CommandContext;
   readonly client: ZooKeeperClient;
   readonly input: CommandInput;
@@ -80,37 +84,37 @@ interface Call {
 
 export const zkActions = { ls, get, stat, create, set, delete: remove, watch } as const;
 
-async function ls({ context, client, input, path }: Call): Promise<void> {
+async function ls({ context, client, input, path }: ZkCallContext): Promise<void> {
   if (input.options.recursive === true) {
     const paths = await listSubtree(client, path);
-    answer(context, { path, paths }, paths.map((one) => `${one}\n`).join(""));
+    printResult(context, { path, paths }, paths.map((one) => `${one}\n`).join(""));
     return;
   }
   const found = await client.getChildren(path);
   if (found === null) throw noNodeError(path);
   const children = [...found.children].sort();
-  answer(context, { path, children }, children.map((name) => `${name}\n`).join(""));
+  printResult(context, { path, children }, children.map((name) => `${name}\n`).join(""));
 }
 
-async function get({ context, client, input, path }: Call): Promise<void> {
+async function get({ context, client, input, path }: ZkCallContext): Promise<void> {
   const node = await client.getData(path);
   if (node === null) throw noNodeError(path);
   const raw = input.options.raw === true;
-  const stat = input.options.stat === true ? statText(node.stat) : "";
-  const data = { path, ...dataJson(path, node.data, raw), stat: statJson(node.stat) };
-  answer(context, data, `${dataText(path, node.data, raw)}${stat}`);
+  const stat = input.options.stat === true ? formatStat(node.stat) : "";
+  const data = { path, ...toDataJson(path, node.data, raw), stat: toStatJson(node.stat) };
+  printResult(context, data, `${formatData(path, node.data, raw)}${stat}`);
 }
 
-async function stat({ context, client, path }: Call): Promise<void> {
+async function stat({ context, client, path }: ZkCallContext): Promise<void> {
   const found = await client.exists(path);
   if (found === null) throw noNodeError(path);
-  answer(context, { path, stat: statJson(found) }, statText(found));
+  printResult(context, { path, stat: toStatJson(found) }, formatStat(found));
 }
 
-async function create({ context, client, input, path }: Call): Promise<void> {
+async function create({ context, client, input, path }: ZkCallContext): Promise<void> {
   const { sequential, container, ttl, parents } = input.options;
   if (container === true && (sequential === true || ttl !== undefined)) {
-    throw badOption("--container", "true", {
+    throw badOptionError("--container", "true", {
       en: "used without --sequential and --ttl",
       zh: "单独使用的，不能和 --sequential 或 --ttl 一起",
     });
@@ -118,70 +122,70 @@ async function create({ context, client, input, path }: Call): Promise<void> {
   const numbered = sequential === true ? "persistentSequential" : "persistent";
   const mode = container === true ? "container" : ttl === undefined ? numbered : (`${numbered}WithTtl` as const);
   if (parents === true) await createParents(client, path);
-  const ttlMs = ttl === undefined ? {} : { ttlMs: wholeNumber("--ttl", ttl, 0) };
-  const made = await client.create(path, textOf(input), { mode, ...ttlMs });
-  answer(context, { path: made }, `${made}\n`);
+  const ttlMs = ttl === undefined ? {} : { ttlMs: parseInteger("--ttl", ttl, 0) };
+  const made = await client.create(path, parseData(input), { mode, ...ttlMs });
+  printResult(context, { path: made }, `${made}\n`);
 }
 
-async function set({ context, client, input, path }: Call): Promise<void> {
-  const found = await client.setData(path, textOf(input), versionOf(input));
-  answer(context, { path, stat: statJson(found) }, `${path} version ${found.version}\n`);
+async function set({ context, client, input, path }: ZkCallContext): Promise<void> {
+  const found = await client.setData(path, parseData(input), parseVersion(input));
+  printResult(context, { path, stat: toStatJson(found) }, `${path} version ${found.version}\n`);
 }
 
-async function remove({ context, client, input, path }: Call): Promise<void> {
+async function remove({ context, client, input, path }: ZkCallContext): Promise<void> {
   const deleted = await deleteNodes(client, path, {
     recursive: input.options.recursive === true,
-    version: versionOf(input),
+    version: parseVersion(input),
     confirm: async (count) => {
-      if (input.options.yes !== true) await agreeToDelete(context, path, count);
+      if (input.options.yes !== true) await confirmDelete(context, path, count);
     },
   });
-  answer(context, { path, deleted }, `deleted ${deleted === 1 ? path : `${deleted} nodes`}\n`);
+  printResult(context, { path, deleted }, `deleted ${deleted === 1 ? path : `${deleted} nodes`}\n`);
 }
 
 /** A single command could delete the state of a whole cluster. */
-async function agreeToDelete(context: CommandContext, path: string, count: number): Promise<void> {
-  const { canAsk, confirm, needsYes, notAgreed } = await import("./cluster/confirm.ts");
-  const deed = {
+async function confirmDelete(context: CommandContext, path: string, count: number): Promise<void> {
+  const { canPrompt, confirm, needsYesError, notConfirmedError } = await import("./cluster/confirm.ts");
+  const action = {
     en: `delete ${path} with ${count - 1} nodes below it`,
     zh: `删除 ${path} 和它下面的 ${count - 1} 个节点`,
   };
-  if (!canAsk(context)) throw needsYes([deed]);
-  const text = deed[context.globals.language];
+  if (!canPrompt(context)) throw needsYesError([action]);
+  const text = action[context.globals.language];
   if (!(await confirm(context, `${text.slice(0, 1).toUpperCase()}${text.slice(1)}?`)))
-    throw notAgreed({
-      en: `storm-lab zk ls -R ${shellWord(path)}   shows what would be deleted`,
-      zh: `storm-lab zk ls -R ${shellWord(path)}   会列出将被删除的节点`,
+    throw notConfirmedError({
+      en: `storm-lab zk ls -R ${quoteShellArg(path)}   shows what would be deleted`,
+      zh: `storm-lab zk ls -R ${quoteShellArg(path)}   会列出将被删除的节点`,
     });
 }
 
-async function watch({ context, client, input, path }: Call): Promise<void> {
-  const max = wholeNumberOf("--count", input.options.count, 0) ?? Number.POSITIVE_INFINITY;
+async function watch({ context, client, input, path }: ZkCallContext): Promise<void> {
+  const max = parseOptionalInteger("--count", input.options.count, 0) ?? Number.POSITIVE_INFINITY;
   const { promise: enough, resolve } = Promise.withResolvers<void>();
-  let told = 0;
-  const tell = (event: WatchEvent) => {
-    if (told >= max) return;
+  let printedCount = 0;
+  const printEvent = (event: WatchEvent) => {
+    if (printedCount >= max) return;
     const text = event.type === "None" ? "Reconnected" : event.type;
-    answer(context, { type: text, path: event.path }, `${text} ${event.path}\n`);
-    if (++told >= max) resolve();
+    printResult(context, { type: text, path: event.path }, `${text} ${event.path}\n`);
+    if (++printedCount >= max) resolve();
   };
   const mode = input.options.recursive === true ? "persistentRecursive" : "persistent";
-  await client.addWatch(path, mode, tell);
+  await client.addWatch(path, mode, printEvent);
   client.onState((state) => (state === "closed" || state === "failed") && resolve());
   context.stderr.write(`watching ${path}\n`);
   await enough;
 }
 
-function textOf({ args }: CommandInput): Buffer | null {
+function parseData({ args }: CommandInput): Buffer | null {
   return args.data === undefined ? null : Buffer.from(String(args.data));
 }
 
-function versionOf({ options }: CommandInput): number {
-  return wholeNumberOf("--expect-version", options.expectVersion, 0) ?? -1;
+function parseVersion({ options }: CommandInput): number {
+  return parseOptionalInteger("--expect-version", options.expectVersion, 0) ?? -1;
 }
 
-function authOf(text: string): { scheme: string; auth: Buffer } {
+function parseAuth(text: string): { scheme: string; auth: Buffer } {
   const colon = text.indexOf(":");
-  if (colon < 1) throw badOption("--auth", text, "SCHEME:DATA, such as digest:user:password");
+  if (colon < 1) throw badOptionError("--auth", text, "SCHEME:DATA, such as digest:user:password");
   return { scheme: text.slice(0, colon), auth: Buffer.from(text.slice(colon + 1)) };
 }

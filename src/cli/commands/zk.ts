@@ -1,7 +1,7 @@
 /** `storm-lab zk …` reads and changes the data of a ZooKeeper by hand, storm-lab's or Apache's. */
 import type { Text } from "../../language/index.ts";
 import type { ArgumentSpec, CommandSpec, ExampleSpec, OptionSpec } from "../command.ts";
-import { placeOptions } from "./storm-conf.ts";
+import { clusterSelectionOptions } from "./storm-conf.ts";
 
 type Action = keyof typeof import("./zk-actions.ts").zkActions;
 
@@ -55,7 +55,7 @@ export const zkCommand: CommandSpec = {
     zh: "查看 ZooKeeper：ls、get、stat、create、set、delete、watch、four-letter",
   },
   subcommands: [
-    zkSubcommand(
+    createZkSubcommand(
       "ls",
       { en: "list the children of a node", zh: "列出一个节点的子节点" },
       [{ ...path, name: "[path]" }],
@@ -66,7 +66,7 @@ export const zkCommand: CommandSpec = {
         },
       ],
     ),
-    zkSubcommand(
+    createZkSubcommand(
       "get",
       { en: "print the data of a node", zh: "打印节点的数据" },
       [path],
@@ -75,8 +75,8 @@ export const zkCommand: CommandSpec = {
         { flags: "--raw", summary: { en: "without unpacking and decoding", zh: "不解压，不解码" } },
       ],
     ),
-    zkSubcommand("stat", { en: "print the stat of a node", zh: "打印节点的 stat 信息" }, [path], []),
-    zkSubcommand(
+    createZkSubcommand("stat", { en: "print the stat of a node", zh: "打印节点的 stat 信息" }, [path], []),
+    createZkSubcommand(
       "create",
       { en: "create a node", zh: "创建节点" },
       [path, data],
@@ -102,8 +102,8 @@ export const zkCommand: CommandSpec = {
         { flags: "-p, --parents", summary: { en: "create missing nodes above it", zh: "同时创建缺少的父节点" } },
       ],
     ),
-    zkSubcommand("set", { en: "replace the data of a node", zh: "替换节点的数据" }, [path, data], [version]),
-    zkSubcommand(
+    createZkSubcommand("set", { en: "replace the data of a node", zh: "替换节点的数据" }, [path, data], [version]),
+    createZkSubcommand(
       "delete",
       { en: "delete a node", zh: "删除节点" },
       [path],
@@ -113,7 +113,7 @@ export const zkCommand: CommandSpec = {
         { flags: "-y, --yes", summary: { en: "with -r: do not ask", zh: "与 -r 一起用：不再询问" } },
       ],
     ),
-    zkSubcommand(
+    createZkSubcommand(
       "watch",
       { en: "print changes until Ctrl-C", zh: "监听节点的变化，直到 Ctrl-C" },
       [path],
@@ -136,13 +136,13 @@ export const zkCommand: CommandSpec = {
       ],
       summary: { en: "ask a server one of ZooKeeper's four-letter words", zh: "向服务器发送 ZooKeeper 的四字命令" },
       args: [{ name: "<word>", summary: { en: "such as srvr, mntr, ruok", zh: "例如 srvr、mntr、ruok" } }],
-      options: [server, ...placeOptions],
+      options: [server, ...clusterSelectionOptions],
       run: async (context, input) => (await import("./zk-actions.ts")).runFourLetter(context, input),
     },
   ],
 };
 
-function zkSubcommand(
+function createZkSubcommand(
   name: Action,
   summary: Text,
   args: readonly ArgumentSpec[],
@@ -153,7 +153,7 @@ function zkSubcommand(
     summary,
     examples: zkExamples[name],
     args,
-    options: [server, auth, ...options, ...placeOptions],
+    options: [server, auth, ...options, ...clusterSelectionOptions],
     run: async (context, input) => (await import("./zk-actions.ts")).runZk(name, context, input),
   };
 }

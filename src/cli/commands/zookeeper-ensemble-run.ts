@@ -13,29 +13,29 @@ import {
   startServers,
   stopServers,
 } from "../../../provision/index.ts";
-import { ownCommand, type Runtime } from "../../base/index.ts";
+import { getSelfCommand, type Runtime } from "../../base/index.ts";
 import type { CommandContext, CommandInput } from "../command.ts";
-import { wholeNumber } from "./option-values.ts";
-import { answer, type CommandSay, commandSay, tellPerson } from "./texts.ts";
+import { parseInteger } from "./option-values.ts";
+import { type CommandTranslator, getCommandTranslator, printResult, printText } from "./texts.ts";
 
 export async function runEnsemble(context: CommandContext, { options }: CommandInput): Promise<void> {
   const runtime = openRuntime(context);
   const dir = absolute(String(options.dir ?? "."));
-  const count = wholeNumber("--servers", options.servers, 1, serversMax);
-  const portBase = options.portBase === undefined ? null : wholeNumber("--port-base", options.portBase, 1023, 65_500);
-  const tickTimeMs = wholeNumber("--tick-time", options.tickTime, 10, 60_000);
+  const count = parseInteger("--servers", options.servers, 1, serversMax);
+  const portBase = options.portBase === undefined ? null : parseInteger("--port-base", options.portBase, 1023, 65_500);
+  const tickTimeMs = parseInteger("--tick-time", options.tickTime, 10, 60_000);
   const background = options.background === true;
   await launchEnsemble(runtime, layoutEnsemble(dir, count, { portBase, tickTimeMs }), {
-    program: ownCommand(),
+    program: getSelfCommand(),
     background,
     signal: context.interrupted,
     onFiles: (created) =>
-      say(context, created ? "wroteServers" : "foundServers", { count, folder: `${dir}/zk-cluster` }),
+      printMessage(context, created ? "wroteServers" : "foundServers", { count, folder: `${dir}/zk-cluster` }),
     onReady: (layout, servers) => {
       report(context, layout, servers);
-      if (!background) say(context, "ctrlCStops");
+      if (!background) printMessage(context, "ctrlCStops");
     },
-    onRoleChange: (server) => answer(context, server, lineOf(context, server)),
+    onRoleChange: (server) => printResult(context, server, formatServerStatus(context, server)),
   });
 }
 
@@ -49,7 +49,9 @@ export async function runEnsembleStart(context: CommandContext, input: CommandIn
 export async function runEnsembleStop(context: CommandContext, input: CommandInput): Promise<void> {
   const runtime = openRuntime(context);
   const selection = await parseSelection(runtime, input);
-  await stopServers(runtime, selection, (id, ran) => say(context, ran ? "serverStopped" : "serverDidNotRun", { id }));
+  await stopServers(runtime, selection, (id, ran) =>
+    printMessage(context, ran ? "serverStopped" : "serverDidNotRun", { id }),
+  );
   if (context.globals.output !== "text")
     report(context, selection.layout, await ensembleStatus(runtime, selection.layout));
 }
@@ -65,22 +67,22 @@ function openRuntime(context: CommandContext): Runtime {
 }
 
 function parseSelection(runtime: Runtime, { args, options }: CommandInput): Promise<ServerSelection> {
-  const id = args.server === undefined ? undefined : wholeNumber("server", args.server, 1, serversMax);
+  const id = args.server === undefined ? undefined : parseInteger("server", args.server, 1, serversMax);
   return selectServers(runtime, absolute(String(options.dir ?? ".")), id);
 }
 
 function report(context: CommandContext, layout: EnsembleLayout, states: readonly ServerStatus[]): void {
-  const lines = states.map((server) => lineOf(context, server));
-  const connect = commandSay(context)("connectTo", { servers: connectString(layout.seats) });
-  answer(context, states, `${lines.join("")}${connect}\n`);
+  const lines = states.map((server) => formatServerStatus(context, server));
+  const connect = getCommandTranslator(context)("connectTo", { servers: connectString(layout.seats) });
+  printResult(context, states, `${lines.join("")}${connect}\n`);
 }
 
-function lineOf(context: CommandContext, { id, role, pid, client }: ServerStatus): string {
-  const words = commandSay(context);
-  const place = pid === null ? words("clientPort", { port: client }) : words("clientPortOf", { port: client, pid });
-  return `${words(role === "stopped" ? "serverIsStopped" : role, { id, place })}\n`;
+function formatServerStatus(context: CommandContext, { id, role, pid, client }: ServerStatus): string {
+  const t = getCommandTranslator(context);
+  const address = pid === null ? t("clientPort", { port: client }) : t("clientPortOf", { port: client, pid });
+  return `${t(role === "stopped" ? "serverIsStopped" : role, { id, place: address })}\n`;
 }
 
-function say(context: CommandContext, ...words: Parameters<CommandSay>): void {
-  tellPerson(context, `${commandSay(context)(...words)}\n`);
+function printMessage(context: CommandContext, ...args: Parameters<CommandTranslator>): void {
+  printText(context, `${getCommandTranslator(context)(...args)}\n`);
 }

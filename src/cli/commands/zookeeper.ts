@@ -1,10 +1,10 @@
 /** `storm-lab zookeeper` runs one ZooKeeper server in the foreground until Ctrl-C. */
-import { interruption, type Runtime } from "../../base/index.ts";
+import { type Runtime, waitForAbort } from "../../base/index.ts";
 import type { RunningServer } from "../../zookeeper/index.ts";
 import type { CommandContext, CommandInput, CommandSpec } from "../command.ts";
-import { apacheOption, becomeApache } from "./apache-daemon.ts";
+import { apacheOption, execApacheDaemon } from "./apache-daemon.ts";
 import { pidFileOption, withPidFile } from "./pid-file.ts";
-import { answer, commandSay } from "./texts.ts";
+import { getCommandTranslator, printResult } from "./texts.ts";
 import { ensembleCommand } from "./zookeeper-ensemble.ts";
 
 export const zookeeperCommand: CommandSpec = {
@@ -30,29 +30,37 @@ export const zookeeperCommand: CommandSpec = {
 };
 
 async function run(context: CommandContext, input: CommandInput): Promise<void> {
-  if (input.options.apache !== undefined) return becomeApache(context, input, "zookeeper");
+  if (input.options.apache !== undefined) return execApacheDaemon(context, input, "zookeeper");
   const { loadZooKeeperServer } = await import("../../zookeeper/index.ts");
   const { readZooConfig, startServer } = await loadZooKeeperServer();
   const runtime = context.openRuntime({ name: "zookeeper", keepsFilesPrivate: true });
   const config = await readZooConfig(runtime, String(input.options.config));
   return withPidFile(runtime, input, async () => {
     const running = await startServer(runtime, config);
-    say(context, runtime, running);
+    printStarted(context, runtime, running);
     try {
-      await Promise.race([running.failed, interruption(context.interrupted)]);
+      await Promise.race([running.failed, waitForAbort(context.interrupted)]);
     } finally {
       await running.stop();
     }
   });
 }
 
-function say(context: CommandContext, runtime: Runtime, { clientPort, adminPort, server }: RunningServer): void {
-  const words = commandSay(context);
-  const told =
+function printStarted(
+  context: CommandContext,
+  runtime: Runtime,
+  { clientPort, adminPort, server }: RunningServer,
+): void {
+  const t = getCommandTranslator(context);
+  const message =
     clientPort === null
-      ? words("servesNobody")
+      ? t("servesNobody")
       : server.role === null
-        ? words("looksForEnsemble", { id: server.serverId, port: clientPort })
-        : words("serves", { port: clientPort });
-  answer(context, { clientPort, adminPort, serverId: server.serverId, pid: runtime.processes.pid }, `${told}\n`);
+        ? t("looksForEnsemble", { id: server.serverId, port: clientPort })
+        : t("serves", { port: clientPort });
+  printResult(
+    context,
+    { clientPort, adminPort, serverId: server.serverId, pid: runtime.processes.pid },
+    `${message}\n`,
+  );
 }

@@ -1,11 +1,11 @@
 /** Finds what a shell can put in place of the word that is being typed. It uses only the table of commands. */
 import type { Text } from "../../language/index.ts";
-import type { ArgumentSpec, CommandSpec, CompletedKind, OptionSpec } from "../command.ts";
+import type { ArgumentSpec, CommandSpec, CompletionKind, OptionSpec } from "../command.ts";
 import { globalOptionSpecs } from "../global-options.ts";
 import { helpTexts } from "../help-texts.ts";
 
 export interface Candidate {
-  readonly word: string;
+  readonly value: string;
   /** A shell shows it in one line. Null: the word needs no explanation. */
   readonly summary: Text | null;
 }
@@ -13,20 +13,20 @@ export interface Candidate {
 export interface Completion {
   readonly candidates: readonly Candidate[];
   /** A kind of value that may also stand here, but is not in the table. */
-  readonly kind: CompletedKind | null;
+  readonly kind: CompletionKind | null;
 }
 
-/** `words` are the words after the program's name, up to the one that is being typed, which may be empty. */
-export function completionOf(words: readonly string[], table: readonly CommandSpec[]): Completion {
-  const typed = words.at(-1) ?? "";
-  const at = walk(words.slice(0, -1), table);
-  const completion = at.option !== null ? valuesOf(at.option) : wordOf(at, typed, table);
-  return { ...completion, candidates: completion.candidates.filter(({ word }) => word.startsWith(typed)) };
+/** `argv` are the words after the program's name, up to the one that is being typed, which may be empty. */
+export function computeCompletion(argv: readonly string[], table: readonly CommandSpec[]): Completion {
+  const typed = argv.at(-1) ?? "";
+  const at = walk(argv.slice(0, -1), table);
+  const completion = at.option !== null ? completeOptionValue(at.option) : completeToken(at, typed, table);
+  return { ...completion, candidates: completion.candidates.filter(({ value }) => value.startsWith(typed)) };
 }
 
 /** Returns the names of the command that the words call, such as `zk` and `get`, as far as they exist. */
-export function commandNames(words: readonly string[], table: readonly CommandSpec[]): readonly string[] {
-  const names = walk(words, table).specs.map(({ name }) => name);
+export function findCommandNames(argv: readonly string[], table: readonly CommandSpec[]): readonly string[] {
+  const names = walk(argv, table).specs.map(({ name }) => name);
   // `help` belongs to commander.
   return names[0] === "help" ? [] : names;
 }
@@ -42,51 +42,51 @@ interface Position {
   readonly isOver: boolean;
 }
 
-function walk(words: readonly string[], table: readonly CommandSpec[]): Position {
+function walk(argv: readonly string[], table: readonly CommandSpec[]): Position {
   let at: Position = { specs: [], arguments: 0, option: null, isOver: false };
   // bash splits `--output=json` at the equals sign.
-  for (const word of words.filter((text) => text !== "=")) at = step(at, word, table);
+  for (const token of argv.filter((text) => text !== "=")) at = step(at, token, table);
   return at;
 }
 
-function step(at: Position, word: string, table: readonly CommandSpec[]): Position {
+function step(at: Position, token: string, table: readonly CommandSpec[]): Position {
   if (at.option !== null) return { ...at, option: null };
-  if (word === "--") return { ...at, isOver: true };
-  if (word.startsWith("-") && !at.isOver) {
-    const option = optionsOf(at).find(({ flags }) => namesOf(flags).includes(word));
+  if (token === "--") return { ...at, isOver: true };
+  if (token.startsWith("-") && !at.isOver) {
+    const option = listOptions(at).find(({ flags }) => parseFlagNames(flags).includes(token));
     return { ...at, option: option !== undefined && /[<[]/.test(option.flags) ? option : null };
   }
-  const next = at.arguments === 0 ? commandsOf(at, table).find(({ name }) => name === word) : undefined;
+  const next = at.arguments === 0 ? listCommands(at, table).find(({ name }) => name === token) : undefined;
   return next === undefined ? { ...at, arguments: at.arguments + 1 } : { ...at, specs: [...at.specs, next] };
 }
 
-function wordOf(at: Position, typed: string, table: readonly CommandSpec[]): Completion {
+function completeToken(at: Position, typed: string, table: readonly CommandSpec[]): Completion {
   if (typed.startsWith("-") && !at.isOver) {
-    const candidates = optionsOf(at).flatMap(({ flags, summary }) =>
-      namesOf(flags).map((word) => ({ word, summary: firstSentence(summary) })),
+    const candidates = listOptions(at).flatMap(({ flags, summary }) =>
+      parseFlagNames(flags).map((value) => ({ value, summary: getFirstSentence(summary) })),
     );
-    return { candidates: candidates.filter(({ word }) => word.startsWith("--") || typed === "-"), kind: null };
+    return { candidates: candidates.filter(({ value }) => value.startsWith("--") || typed === "-"), kind: null };
   }
-  const commands = at.arguments === 0 ? commandsOf(at, table).filter(({ hidden }) => hidden !== true) : [];
-  const help = at.specs.length === 0 && at.arguments === 0 ? [{ word: "help", summary: helpTexts.helpCommand }] : [];
-  const candidates = commands.map(({ name, summary }) => ({ word: name, summary: firstSentence(summary) }));
-  const argument = argumentOf(at);
+  const commands = at.arguments === 0 ? listCommands(at, table).filter(({ hidden }) => hidden !== true) : [];
+  const help = at.specs.length === 0 && at.arguments === 0 ? [{ value: "help", summary: helpTexts.helpCommand }] : [];
+  const candidates = commands.map(({ name, summary }) => ({ value: name, summary: getFirstSentence(summary) }));
+  const argument = findArgument(at);
   return {
     candidates: [...candidates, ...help],
-    kind: argument === undefined ? null : kindOf(argument.name, argument.completes),
+    kind: argument === undefined ? null : findCompletionKind(argument.name, argument.completes),
   };
 }
 
-function valuesOf({ flags, choices, completes }: OptionSpec): Completion {
-  const candidates = (choices ?? []).map((word) => ({ word, summary: null }));
-  return { candidates, kind: kindOf(flags, completes) };
+function completeOptionValue({ flags, choices, completes }: OptionSpec): Completion {
+  const candidates = (choices ?? []).map((value) => ({ value, summary: null }));
+  return { candidates, kind: findCompletionKind(flags, completes) };
 }
 
-function kindOf(name: string, completes: CompletedKind | undefined): CompletedKind | null {
+function findCompletionKind(name: string, completes: CompletionKind | undefined): CompletionKind | null {
   return completes ?? (/[<[](file|folder)/.test(name) ? "file" : null);
 }
 
-function argumentOf(at: Position): ArgumentSpec | undefined {
+function findArgument(at: Position): ArgumentSpec | undefined {
   const spec = at.specs.at(-1);
   // `help NAME` belongs to commander.
   if (spec === undefined) return undefined;
@@ -94,25 +94,25 @@ function argumentOf(at: Position): ArgumentSpec | undefined {
   return args[at.arguments] ?? (args.at(-1)?.name.includes("...") === true ? args.at(-1) : undefined);
 }
 
-function commandsOf({ specs }: Position, table: readonly CommandSpec[]): readonly CommandSpec[] {
-  return specs.length === 0 ? [helpOf(table), ...table] : (specs.at(-1)?.subcommands ?? []);
+function listCommands({ specs }: Position, table: readonly CommandSpec[]): readonly CommandSpec[] {
+  return specs.length === 0 ? [createHelpSpec(table), ...table] : (specs.at(-1)?.subcommands ?? []);
 }
 
-function helpOf(table: readonly CommandSpec[]): CommandSpec {
+function createHelpSpec(table: readonly CommandSpec[]): CommandSpec {
   return { name: "help", summary: helpTexts.helpCommand, hidden: true, subcommands: table };
 }
 
-function optionsOf({ specs }: Position): readonly OptionSpec[] {
+function listOptions({ specs }: Position): readonly OptionSpec[] {
   return [...specs.toReversed().flatMap(({ options = [] }) => options), ...globalOptionSpecs, helpOption];
 }
 
 const helpOption: OptionSpec = { flags: "-h, --help", summary: helpTexts.helpOption };
 
-function namesOf(flags: string): string[] {
+function parseFlagNames(flags: string): string[] {
   return flags.match(/(?<![\w-])--?[a-z][\w-]*/gi) ?? [];
 }
 
-function firstSentence({ en, zh }: Text): Text {
-  const first = (summary: string): string => summary.split(/[;；\n]/)[0] ?? summary;
-  return { en: first(en), zh: first(zh) };
+function getFirstSentence({ en, zh }: Text): Text {
+  const truncate = (summary: string): string => summary.split(/[;；\n]/)[0] ?? summary;
+  return { en: truncate(en), zh: truncate(zh) };
 }

@@ -5,39 +5,39 @@
 import { basename, dirname, join, relative } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import type { Runtime } from "../../base/index.ts";
-import { codeTooLarge } from "../errors/code-errors.ts";
+import { codeTooLargeError } from "../errors/code-errors.ts";
 import { codeBytesMax, codeFilesMax } from "./code-bounds.ts";
 import type { ImportRecord, RecordedImport } from "./import-record.ts";
-import { mentionsIn } from "./source-scan.ts";
+import { findReferences } from "./source-scan.ts";
 
 /** Throws SL-CODE-TOO-LARGE. */
 export async function collectCode(runtime: Runtime, imports: ImportRecord) {
-  const collected = new Collection(runtime, imports);
+  const collected = new FileCollector(runtime, imports);
   await collected.addAll();
-  const root = commonFolder([...collected.files.keys()]);
-  const inside = (path: string): string => relative(root, path);
-  const files = [...collected.files].map(([path, bytes]) => [inside(path), bytes] as const);
+  const root = findCommonFolder([...collected.files.keys()]);
+  const toRelative = (path: string): string => relative(root, path);
+  const files = [...collected.files].map(([path, bytes]) => [toRelative(path), bytes] as const);
   // Without a package.json, Node would use the one above the folder where the archive is unpacked.
   if (collected.lacksPackageFile) files.push([packageFile, new TextEncoder().encode("{}\n")]);
   return {
     /** The folder that contains all of them. */
     root,
     /** The path of the module from the root, with `/`. */
-    entry: inside(imports.entry),
+    entry: toRelative(imports.entry),
     files: new Map(files.sort(([a], [b]) => (a < b ? -1 : 1))),
     /** Imports that Node would not find among these files by itself, such as linked packages. Paths start at the root. */
     imports: [...imports.imports]
       .filter(({ from, to }) => collected.files.has(from) && collected.files.has(to))
       .filter((each) => !isFoundByNode(each))
-      .map(({ from, to, ...rest }) => ({ from: inside(from), to: inside(to), ...rest }))
-      .sort((a, b) => (orderOf(a) < orderOf(b) ? -1 : 1)),
+      .map(({ from, to, ...rest }) => ({ from: toRelative(from), to: toRelative(to), ...rest }))
+      .sort((a, b) => (toSortKey(a) < toSortKey(b) ? -1 : 1)),
   };
 }
 
 const packageFile = "package.json";
 export const sourceName = /\.[cm]?[jt]s$/;
 
-class Collection {
+class FileCollector {
   readonly files = new Map<string, Uint8Array>();
   lacksPackageFile = false;
   readonly #runtime: Runtime;
@@ -55,14 +55,14 @@ class Collection {
     for (let path = waiting.pop(); path !== undefined; path = waiting.pop()) {
       if (this.files.has(path) || !(await this.#isFile(path))) continue;
       const bytes = await this.#add(path);
-      if (sourceName.test(path)) waiting.push(...this.#named(path, new TextDecoder().decode(bytes)));
+      if (sourceName.test(path)) waiting.push(...this.#findReferencedFiles(path, new TextDecoder().decode(bytes)));
       if (!(await this.#hasPackageFile(dirname(path)))) this.lacksPackageFile = true;
     }
   }
 
-  #named(path: string, source: string): string[] {
-    return mentionsIn(source).flatMap(({ kind, specifier }) => {
-      if (kind === "data") return dataFile(path, specifier);
+  #findReferencedFiles(path: string, source: string): string[] {
+    return findReferences(source).flatMap(({ kind, specifier }) => {
+      if (kind === "data") return findDataFile(path, specifier);
       const found = this.#imports.resolve(specifier, path, kind === "require");
       return found === undefined ? [] : [found];
     });
@@ -75,9 +75,9 @@ class Collection {
   #hasPackageFile(folder: string): Promise<boolean> {
     const known = this.#packageFiles.get(folder);
     if (known !== undefined) return known;
-    const asked = this.#findPackageFile(folder);
-    this.#packageFiles.set(folder, asked);
-    return asked;
+    const lookup = this.#findPackageFile(folder);
+    this.#packageFiles.set(folder, lookup);
+    return lookup;
   }
 
   async #findPackageFile(folder: string): Promise<boolean> {
@@ -100,13 +100,13 @@ class Collection {
     this.files.set(path, bytes);
     this.#bytes += bytes.length;
     if (this.#bytes > codeBytesMax || this.files.size > codeFilesMax)
-      throw codeTooLarge(this.#imports.entry, this.files);
+      throw codeTooLargeError(this.#imports.entry, this.files);
     return bytes;
   }
 }
 
 /** Finds data files beside the code, however they are written. Web addresses and absolute paths do not count. */
-function dataFile(from: string, specifier: string): string[] {
+function findDataFile(from: string, specifier: string): string[] {
   if (specifier.startsWith("/") || specifier.includes(":")) return [];
   return [fileURLToPath(new URL(specifier, pathToFileURL(from)))];
 }
@@ -121,7 +121,7 @@ function isFoundByNode({ from, to, specifier }: RecordedImport): boolean {
   }
 }
 
-function commonFolder(paths: readonly string[]): string {
+function findCommonFolder(paths: readonly string[]): string {
   const [first = "/", ...others] = paths.map(dirname);
   return others.reduce((common, folder) => {
     let above = common;
@@ -130,6 +130,6 @@ function commonFolder(paths: readonly string[]): string {
   }, first);
 }
 
-function orderOf({ from, specifier, require }: RecordedImport): string {
+function toSortKey({ from, specifier, require }: RecordedImport): string {
   return JSON.stringify([from, specifier, require]);
 }

@@ -19,7 +19,7 @@ export interface RecordedImport {
  * Asks Node where a specifier leads from a given file. `import.meta.resolve` has no parameter for the file, so the question is part of the
  * specifier.
  */
-const question = "storm-lab-resolve:";
+const resolvePrefix = "storm-lab-resolve:";
 
 export class ImportRecord {
   /** The real path of the entry, with links resolved. */
@@ -38,9 +38,9 @@ export class ImportRecord {
     this.#begun.add(this.#entryUrl);
     this.#hooks = registerHooks({
       resolve: (specifier, context, next) => {
-        if (specifier.startsWith(question)) return this.#answer(specifier, context, next);
+        if (specifier.startsWith(resolvePrefix)) return this.#resolveHook(specifier, context, next);
         const result = next(specifier, context);
-        this.#note(specifier, context.parentURL, context.conditions?.includes("require") === true, result.url);
+        this.#record(specifier, context.parentURL, context.conditions?.includes("require") === true, result.url);
         return result;
       },
     });
@@ -62,50 +62,50 @@ export class ImportRecord {
 
   /** Returns the file that `specifier` means in `from`, and adds it to the record. Undefined: there is none. */
   resolve(specifier: string, from: string, require: boolean): string | undefined {
-    const known = this.#imports.get(keyOf(from, specifier, require));
+    const known = this.#imports.get(toKey(from, specifier, require));
     if (known !== undefined) return known.to;
     if (isBuiltin(specifier) || isOwnPackage(specifier)) return undefined;
     try {
       const url = require
         ? pathToFileURL(createRequire(from).resolve(specifier)).href
         : decodeURIComponent(
-            import.meta.resolve(question + encodeURIComponent(JSON.stringify([specifier, from]))).slice(5),
+            import.meta.resolve(resolvePrefix + encodeURIComponent(JSON.stringify([specifier, from]))).slice(5),
           );
-      this.#note(specifier, pathToFileURL(from).href, require, url);
+      this.#record(specifier, pathToFileURL(from).href, require, url);
     } catch {
       return undefined;
     }
-    return this.#imports.get(keyOf(from, specifier, require))?.to;
+    return this.#imports.get(toKey(from, specifier, require))?.to;
   }
 
   /** Node accepts only an address as an answer, so it is wrapped in a `data:` URL. */
-  #answer: Resolve = (specifier, context, next) => {
-    const [wanted, from] = JSON.parse(decodeURIComponent(specifier.slice(question.length))) as [string, string];
+  #resolveHook: Resolve = (specifier, context, next) => {
+    const [wanted, from] = JSON.parse(decodeURIComponent(specifier.slice(resolvePrefix.length))) as [string, string];
     const { url } = next(wanted, { ...context, parentURL: pathToFileURL(from).href });
     return { url: `data:${encodeURIComponent(url)}`, shortCircuit: true };
   };
 
-  #note(specifier: string, parentUrl: string | undefined, require: boolean, url: string): void {
-    const to = pathOf(url);
+  #record(specifier: string, parentUrl: string | undefined, require: boolean, url: string): void {
+    const to = toFilePath(url);
     if (to === undefined || isOwnPackage(specifier)) return;
     if (this.#begun.has(specifier)) {
       if (specifier === this.#entryUrl) this.entry = to;
       this.files.add(to);
       return;
     }
-    const from = parentUrl === undefined ? undefined : pathOf(parentUrl);
+    const from = parentUrl === undefined ? undefined : toFilePath(parentUrl);
     if (from === undefined || !this.files.has(from)) return;
     this.files.add(to);
-    this.#imports.set(keyOf(from, specifier, require), { from, to, specifier, require });
+    this.#imports.set(toKey(from, specifier, require), { from, to, specifier, require });
   }
 }
 
 type Resolve = NonNullable<NonNullable<Parameters<typeof registerHooks>[0]>["resolve"]>;
 
-function keyOf(from: string, specifier: string, require: boolean): string {
+function toKey(from: string, specifier: string, require: boolean): string {
   return JSON.stringify([from, specifier, require]);
 }
 
-function pathOf(url: string): string | undefined {
+function toFilePath(url: string): string | undefined {
   return url.startsWith("file:") ? fileURLToPath(url) : undefined;
 }

@@ -1,8 +1,8 @@
 /** The archive's file `resources/storm-lab.json` says what the archive contains, and how a worker makes the submitted topology from it. */
 import { createHash } from "node:crypto";
 import packageFile from "../../../package.json" with { type: "json" };
-import { messageOf } from "../../base/index.ts";
-import { archiveRefused, manifestVersion } from "../errors/code-errors.ts";
+import { getErrorMessage } from "../../base/index.ts";
+import { invalidArchiveError, manifestVersionError } from "../errors/code-errors.ts";
 import type { RecordedImport } from "./import-record.ts";
 
 export interface Manifest {
@@ -36,11 +36,11 @@ export const codeFolder = "storm-lab";
 export const formVersion = 2;
 export const packedBy: Manifest["packedBy"] = { stormLab: packageFile.version, node: process.versions.node };
 
-export function checksum(bytes: Uint8Array): string {
+export function computeChecksum(bytes: Uint8Array): string {
   return createHash("sha256").update(bytes).digest("hex");
 }
 
-export function manifestText(manifest: Manifest): string {
+export function formatManifest(manifest: Manifest): string {
   return `${JSON.stringify(manifest, null, 2)}\n`;
 }
 
@@ -50,12 +50,12 @@ export function readManifest(text: string): Manifest {
   try {
     value = JSON.parse(text) as typeof value;
   } catch (error) {
-    throw archiveRefused(`its ${manifestFile} is not JSON: ${messageOf(error)}`);
+    throw invalidArchiveError(`its ${manifestFile} is not JSON: ${getErrorMessage(error)}`);
   }
-  if (typeof value !== "object" || value === null) throw archiveRefused(`its ${manifestFile} is not an object`);
-  if (value.version !== formVersion) throw manifestVersion(value.version, value.packedBy);
+  if (typeof value !== "object" || value === null) throw invalidArchiveError(`its ${manifestFile} is not an object`);
+  if (value.version !== formVersion) throw manifestVersionError(value.version, value.packedBy);
   const wrong = Object.entries(shape).find(([key, holds]) => !holds(value[key as keyof Manifest]));
-  if (wrong !== undefined) throw archiveRefused(`its ${manifestFile} has a wrong "${wrong[0]}"`);
+  if (wrong !== undefined) throw invalidArchiveError(`its ${manifestFile} has a wrong "${wrong[0]}"`);
   return value as unknown as Manifest;
 }
 

@@ -1,17 +1,17 @@
 /** Packs an author's module into the archive that is submitted with the topology. */
 import { dirname, join } from "node:path";
 import type { Runtime } from "../../base/index.ts";
-import { reservedFile } from "../errors/code-errors.ts";
+import { reservedFileError } from "../errors/code-errors.ts";
 import type { SubmissionArguments } from "../load/submission-arguments.ts";
 import { collectCode, sourceName } from "./code-files.ts";
 import type { ImportRecord } from "./import-record.ts";
 import {
-  checksum,
   codeFolder,
+  computeChecksum,
+  formatManifest,
   formVersion,
   type Manifest,
   manifestFile,
-  manifestText,
   packedBy,
   resourcesFolder,
 } from "./manifest.ts";
@@ -41,14 +41,14 @@ export async function packCode({ runtime, given, imports, build, name }: PackOpt
   ]);
   for (const path of resources.keys())
     if (path === manifestFile || path.split("/")[0] === codeFolder)
-      throw reservedFile(join(dirname(given.path), resourcesFolder, path));
+      throw reservedFileError(join(dirname(given.path), resourcesFolder, path));
   const files = new Map([
     ...resources,
-    ...[...code.files].map(([path, bytes]) => [inCodeFolder(path), bytes] as const),
+    ...[...code.files].map(([path, bytes]) => [toArchivePath(path), bytes] as const),
   ]);
-  const entry = inCodeFolder(code.entry);
+  const entry = toArchivePath(code.entry);
   const { args, workingDirectory } = given;
-  const checksums = Object.fromEntries([...files].map(([path, bytes]) => [path, checksum(bytes)]));
+  const checksums = Object.fromEntries([...files].map(([path, bytes]) => [path, computeChecksum(bytes)]));
   const manifest: Manifest = {
     version: formVersion,
     entry,
@@ -58,21 +58,25 @@ export async function packCode({ runtime, given, imports, build, name }: PackOpt
     workingDirectory,
     ...(imports.contents.size > 0 ? { resolved: true } : {}),
     root: code.root,
-    imports: code.imports.map(({ from, to, ...rest }) => ({ from: inCodeFolder(from), to: inCodeFolder(to), ...rest })),
+    imports: code.imports.map(({ from, to, ...rest }) => ({
+      from: toArchivePath(from),
+      to: toArchivePath(to),
+      ...rest,
+    })),
     files: checksums,
     packedBy,
   };
   const entries = [...files].map(([path, bytes]) => [`${resourcesFolder}/${path}`, bytes] as const);
-  const first = [`${resourcesFolder}/${manifestFile}`, new TextEncoder().encode(manifestText(manifest))] as const;
-  return { archive: zip(new Map([first, ...entries])), entry, sources: sourcesIn(code.files) };
+  const first = [`${resourcesFolder}/${manifestFile}`, new TextEncoder().encode(formatManifest(manifest))] as const;
+  return { archive: zip(new Map([first, ...entries])), entry, sources: listUserSources(code.files) };
 }
 
 /** `files`: by path. Returns the author's own texts. */
-export function sourcesIn(files: ReadonlyMap<string, Uint8Array>): string[] {
+export function listUserSources(files: ReadonlyMap<string, Uint8Array>): string[] {
   const own = [...files].filter(([path]) => sourceName.test(path) && !path.split("/").includes("node_modules"));
   return own.map(([, bytes]) => new TextDecoder().decode(bytes));
 }
 
-function inCodeFolder(path: string): string {
+function toArchivePath(path: string): string {
   return `${codeFolder}/${path}`;
 }

@@ -1,7 +1,7 @@
 /** Collects the folder `resources` beside a topology's file. It holds what the topology's processes need, as in Storm's jar. */
 import { dirname, join } from "node:path";
 import type { Runtime } from "../../base/index.ts";
-import { codeTooLarge } from "../errors/code-errors.ts";
+import { codeTooLargeError } from "../errors/code-errors.ts";
 import { codeBytesMax, codeFilesMax } from "./code-bounds.ts";
 import { resourcesFolder } from "./manifest.ts";
 
@@ -25,7 +25,7 @@ export async function collectResources({ fs }: Runtime, modulePath: string): Pro
       const content = await fs.readFile(join(root, path));
       files.set(path, content);
       bytes += content.length;
-      if (bytes > codeBytesMax || files.size > codeFilesMax) throw codeTooLarge(modulePath, files);
+      if (bytes > codeBytesMax || files.size > codeFilesMax) throw codeTooLargeError(modulePath, files);
     }
   }
   return new Map([...files].sort(([a], [b]) => (a < b ? -1 : 1)));

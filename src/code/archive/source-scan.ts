@@ -3,14 +3,14 @@
  * URL("./words.txt", import.meta.url)`. It sees only quoted texts, not names that are put together while the code runs.
  */
 
-export interface Mention {
+export interface Reference {
   readonly kind: "import" | "require" | "data";
   readonly specifier: string;
 }
 
 const quoted = String.raw`(["'\`])((?:(?!\1)[^\n$\\])+)\1`;
 
-const patterns: ReadonlyArray<readonly [Mention["kind"], RegExp]> = [
+const patterns: ReadonlyArray<readonly [Reference["kind"], RegExp]> = [
   // `import type` and `export type` vanish with the types.
   [
     "import",
@@ -22,8 +22,8 @@ const patterns: ReadonlyArray<readonly [Mention["kind"], RegExp]> = [
 ];
 
 /** Returns each mention once. Comment lines are skipped; other places that are no code may be found, too. */
-export function mentionsIn(source: string): Mention[] {
-  const found = new Map<string, Mention>();
+export function findReferences(source: string): Reference[] {
+  const found = new Map<string, Reference>();
   for (const [kind, pattern] of patterns) {
     for (const match of source.matchAll(pattern)) {
       const specifier = match[2] as string;

@@ -1,9 +1,9 @@
 /** Unpacks `resources/` of an archive on a node. Everything is checked before anything is written. */
 import { dirname, join } from "node:path";
 import type { FileSystem } from "../../base/index.ts";
-import { archiveRefused } from "../errors/code-errors.ts";
+import { invalidArchiveError } from "../errors/code-errors.ts";
 import { codeBytesMax, codeFilesMax } from "./code-bounds.ts";
-import { checksum, manifestFile, readManifest, resourcesFolder } from "./manifest.ts";
+import { computeChecksum, manifestFile, readManifest, resourcesFolder } from "./manifest.ts";
 
 const prefix = `${resourcesFolder}/`;
 /** The manifest names every file, so the archive may be a little larger than the code. */
@@ -15,7 +15,7 @@ const bounds = { bytesMax: codeBytesMax + 8 * 1024 * 1024, filesMax: codeFilesMa
  */
 export async function unpackCode(fs: FileSystem, archive: Uint8Array, directory: string): Promise<void> {
   const { unzip } = await import("./zip.ts");
-  const files = unzip(archive, (path) => checked(path).startsWith(prefix), bounds);
+  const files = unzip(archive, (path) => checkPath(path).startsWith(prefix), bounds);
   const manifest = files.get(prefix + manifestFile);
   if (manifest !== undefined) checkFiles(files, readManifest(new TextDecoder().decode(manifest)).files);
   await fs.makeDirectory(join(directory, resourcesFolder));
@@ -26,8 +26,8 @@ export async function unpackCode(fs: FileSystem, archive: Uint8Array, directory:
 export async function unpackZip(fs: FileSystem, file: string, directory: string): Promise<void> {
   const { unzip } = await import("./zip.ts");
   const files = unzip(await fs.readFile(file), () => true, bounds);
-  if (files.size === 0) throw archiveRefused("it has no files");
-  for (const path of files.keys()) checked(path);
+  if (files.size === 0) throw invalidArchiveError("it has no files");
+  for (const path of files.keys()) checkPath(path);
   await writeFiles(fs, files, directory);
 }
 
@@ -55,21 +55,22 @@ function withParents(folder: string): string[] {
 }
 
 /** A path that leads out of the folder makes the whole archive suspect. */
-function checked(path: string): string {
+function checkPath(path: string): string {
   const parts = path.split("/");
   const leadsOut = parts.some((part) => part === "" || part === "." || part === "..");
-  if (leadsOut || /[\\\0]|^[A-Za-z]:/.test(path)) throw archiveRefused(`it has a file named ${JSON.stringify(path)}`);
+  if (leadsOut || /[\\\0]|^[A-Za-z]:/.test(path))
+    throw invalidArchiveError(`it has a file named ${JSON.stringify(path)}`);
   return path;
 }
 
 function checkFiles(files: ReadonlyMap<string, Uint8Array>, wanted: Readonly<Record<string, string>>): void {
   for (const [path, sum] of Object.entries(wanted)) {
     const bytes = files.get(prefix + path);
-    if (bytes === undefined) throw archiveRefused(`${path} is missing`);
-    if (checksum(bytes) !== sum) throw archiveRefused(`${path} is not what was packed`);
+    if (bytes === undefined) throw invalidArchiveError(`${path} is missing`);
+    if (computeChecksum(bytes) !== sum) throw invalidArchiveError(`${path} is not what was packed`);
   }
   for (const path of files.keys()) {
     const name = path.slice(prefix.length);
-    if (name !== manifestFile && !Object.hasOwn(wanted, name)) throw archiveRefused(`${name} was not packed`);
+    if (name !== manifestFile && !Object.hasOwn(wanted, name)) throw invalidArchiveError(`${name} was not packed`);
   }
 }

@@ -1,7 +1,7 @@
 /** Writes and reads zip archives, which Storm calls jars. Only this file knows fflate, and it is loaded only when needed. */
 import { Unzip, UnzipInflate, UnzipPassThrough, type Zippable, zipSync } from "fflate";
-import { isStormLabError, messageOf, type StormLabError } from "../../base/index.ts";
-import { archiveRefused } from "../errors/code-errors.ts";
+import { getErrorMessage, isStormLabError, type StormLabError } from "../../base/index.ts";
+import { invalidArchiveError } from "../errors/code-errors.ts";
 
 export interface UnzipBounds {
   readonly bytesMax: number;
@@ -31,41 +31,41 @@ export function unzip(
   wanted: (path: string) => boolean,
   bounds: UnzipBounds,
 ): Map<string, Uint8Array> {
-  const unpacked = new Unpacking(wanted, bounds);
+  const unpacked = new Extractor(wanted, bounds);
   const unzipper = new Unzip((file) => unpacked.begin(file));
   unzipper.register(UnzipInflate);
   unzipper.register(UnzipPassThrough);
   try {
-    for (let at = 0; at < archive.length; at += pieceBytes)
-      unzipper.push(archive.subarray(at, at + pieceBytes), at + pieceBytes >= archive.length);
+    for (let at = 0; at < archive.length; at += chunkBytes)
+      unzipper.push(archive.subarray(at, at + chunkBytes), at + chunkBytes >= archive.length);
   } catch (error) {
     if (isStormLabError(error)) throw error;
-    throw archiveRefused(`it is broken: ${messageOf(error)}`);
+    throw invalidArchiveError(`it is broken: ${getErrorMessage(error)}`);
   }
   return unpacked.complete();
 }
 
 /** A piece may expand a thousandfold, and that still fits into memory. */
-const pieceBytes = 16 * 1024;
+const chunkBytes = 16 * 1024;
 
 type UnzipFile = Parameters<ConstructorParameters<typeof Unzip>[0] & object>[0];
 
-class Unpacking {
+class Extractor {
   #refusal: StormLabError | null = null;
-  readonly #wanted: (path: string) => boolean;
+  readonly #shouldExtract: (path: string) => boolean;
   readonly #bounds: UnzipBounds;
   readonly #files = new Map<string, Uint8Array[] | Uint8Array>();
   #bytes = 0;
 
   constructor(wanted: (path: string) => boolean, bounds: UnzipBounds) {
-    this.#wanted = wanted;
+    this.#shouldExtract = wanted;
     this.#bounds = bounds;
   }
 
   begin(file: UnzipFile): void {
     const { filesMax } = this.#bounds;
     const path = file.name;
-    if (path.endsWith("/") || !this.#wanted(path)) return;
+    if (path.endsWith("/") || !this.#shouldExtract(path)) return;
     if (this.#files.size >= filesMax) this.#refuse(`it has more than ${filesMax} files`);
     if (this.#files.has(path)) this.#refuse(`${path} is in it twice`);
     const pieces: Uint8Array[] = [];
@@ -84,14 +84,14 @@ class Unpacking {
   complete(): Map<string, Uint8Array> {
     const files = new Map<string, Uint8Array>();
     for (const [path, bytes] of this.#files) {
-      if (Array.isArray(bytes)) throw archiveRefused(`it ends in the middle of ${path}`);
+      if (Array.isArray(bytes)) throw invalidArchiveError(`it ends in the middle of ${path}`);
       files.set(path, bytes);
     }
     return files;
   }
 
   #refuse(reason: string): never {
-    this.#refusal = archiveRefused(reason);
+    this.#refusal = invalidArchiveError(reason);
     throw this.#refusal;
   }
 }

@@ -1,10 +1,10 @@
 /** Makes the error for a topology's author who has called `process.exit`. */
 import { exitCodes, StormLabError } from "../../base/index.ts";
-import { authorFrames } from "./author-frames.ts";
+import { listUserFrames } from "./author-frames.ts";
 
 /** Call it while `process.exit` runs, since its stack shows the caller. */
-export function authorExit(exitCode: number): StormLabError {
-  const trace = authorFrames(new Error("process.exit"));
+export function userCodeExitError(exitCode: number): StormLabError {
+  const trace = listUserFrames(new Error("process.exit"));
   return new StormLabError({
     code: "SL-WORKER-DIED",
     what: {

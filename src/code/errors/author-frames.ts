@@ -2,8 +2,8 @@
 import { isStormLabError } from "../../base/index.ts";
 
 /** Returns the lines that belong neither to storm-lab nor to Node. */
-export function authorFrames(thrown: unknown): string[] {
-  return framesOf(thrown).filter((frame) => !isBuiltIn(frame) && !isOurs(frame));
+export function listUserFrames(thrown: unknown): string[] {
+  return listFrames(thrown).filter((frame) => !isBuiltIn(frame) && !isOurs(frame));
 }
 
 /**
@@ -11,8 +11,8 @@ export function authorFrames(thrown: unknown): string[] {
  * packages. An error that storm-lab makes for an author is the author's whenever one of the author's lines is in the stack. Null: the stack
  * does not tell.
  */
-export function metBy(thrown: unknown): "author" | "storm-lab" | null {
-  const frames = framesOf(thrown).filter(
+export function findErrorOrigin(thrown: unknown): "author" | "storm-lab" | null {
+  const frames = listFrames(thrown).filter(
     (frame) => isOurs(frame) || !(isBuiltIn(frame) || frame.includes("/node_modules/")),
   );
   const isMade = isStormLabError(thrown) && frames.some((frame) => !isOurs(frame));
@@ -21,7 +21,7 @@ export function metBy(thrown: unknown): "author" | "storm-lab" | null {
   return isOurs(frame) ? "storm-lab" : "author";
 }
 
-function framesOf(thrown: unknown): string[] {
+function listFrames(thrown: unknown): string[] {
   if (!(thrown instanceof Error) || typeof thrown.stack !== "string") return [];
   const lines = thrown.stack.split("\n").filter((line) => /^\s+at /.test(line));
   return lines.map((line) => line.trim());

@@ -2,20 +2,20 @@
 import { fileURLToPath, pathToFileURL } from "node:url";
 
 /** `entry`: a file below `resources`; both are paths on this machine. `root`: the author's folder that became `resources`. */
-export function authorsWords(entry: string, resources: string, root: string): (text: string) => string {
+export function createUserPathMapper(entry: string, resources: string, root: string): (text: string) => string {
   // Node resolves links before it names a file.
-  const followed = fileURLToPath(import.meta.resolve(pathToFileURL(entry).href));
+  const realPath = fileURLToPath(import.meta.resolve(pathToFileURL(entry).href));
   const inside = entry.slice(resources.length);
-  const folders = followed.endsWith(inside) ? [followed.slice(0, -inside.length), resources] : [resources];
-  const home = folderText(root);
+  const folders = realPath.endsWith(inside) ? [realPath.slice(0, -inside.length), resources] : [resources];
+  const home = withTrailingSlash(root);
   const homeUrl = pathToFileURL(home).href;
   const pairs = folders.flatMap((folder) => [
-    [pathToFileURL(folderText(folder)).href, homeUrl] as const,
-    [folderText(folder), home] as const,
+    [pathToFileURL(withTrailingSlash(folder)).href, homeUrl] as const,
+    [withTrailingSlash(folder), home] as const,
   ]);
-  return (text) => pairs.reduce((said, [here, there]) => said.replaceAll(here, there), text);
+  return (text) => pairs.reduce((mapped, [here, there]) => mapped.replaceAll(here, there), text);
 }
 
-function folderText(path: string): string {
+function withTrailingSlash(path: string): string {
   return path.endsWith("/") ? path : `${path}/`;
 }

@@ -2,15 +2,15 @@
 import { exitCodes, StormLabError } from "../../base/index.ts";
 import { codeBytesMax, codeFilesMax } from "../archive/code-bounds.ts";
 
-export function foreignComponent(id: string, whatItIs: string): StormLabError {
-  return foreign(`component "${id}" is ${whatItIs}`);
+export function foreignComponentError(id: string, whatItIs: string): StormLabError {
+  return foreignTopologyError(`component "${id}" is ${whatItIs}`);
 }
 
-export function foreignGrouping(componentId: string, whatItIs: string): StormLabError {
-  return foreign(`a grouping of component "${componentId}" is ${whatItIs}`);
+export function foreignGroupingError(componentId: string, whatItIs: string): StormLabError {
+  return foreignTopologyError(`a grouping of component "${componentId}" is ${whatItIs}`);
 }
 
-function foreign(what: string): StormLabError {
+function foreignTopologyError(what: string): StormLabError {
   return new StormLabError({
     code: "SL-TOPOLOGY-FOREIGN",
     what,
@@ -24,7 +24,7 @@ const mebibyte = 1024 * 1024;
 const largestShown = 3;
 
 /** `files`: the files that were collected until the limit was reached. */
-export function codeTooLarge(entry: string, files: ReadonlyMap<string, Uint8Array>): StormLabError {
+export function codeTooLargeError(entry: string, files: ReadonlyMap<string, Uint8Array>): StormLabError {
   const largest = [...files].sort(([, a], [, b]) => b.length - a.length).slice(0, largestShown);
   const sizes = largest.map(([path, { length }]) => `${path} (${(length / mebibyte).toFixed(1)} MiB)`);
   return new StormLabError({
@@ -37,7 +37,7 @@ export function codeTooLarge(entry: string, files: ReadonlyMap<string, Uint8Arra
 }
 
 /** One of the author's files has a name that the archive itself needs. */
-export function reservedFile(path: string): StormLabError {
+export function reservedFileError(path: string): StormLabError {
   return new StormLabError({
     code: "SL-CODE-RESERVED",
     what: `${path} cannot be packed`,
@@ -47,7 +47,7 @@ export function reservedFile(path: string): StormLabError {
   });
 }
 
-export function archiveRefused(reason: string): StormLabError {
+export function invalidArchiveError(reason: string): StormLabError {
   return new StormLabError({
     code: "SL-CODE-ARCHIVE",
     what: `the topology's archive is not used: ${reason}`,
@@ -57,7 +57,7 @@ export function archiveRefused(reason: string): StormLabError {
   });
 }
 
-export function manifestVersion(version: unknown, packedBy: unknown): StormLabError {
+export function manifestVersionError(version: unknown, packedBy: unknown): StormLabError {
   return new StormLabError({
     code: "SL-CODE-VERSION",
     what: `the topology's archive has the form ${JSON.stringify(version)}, packed by ${JSON.stringify(packedBy)}`,
@@ -68,7 +68,7 @@ export function manifestVersion(version: unknown, packedBy: unknown): StormLabEr
 }
 
 /** On the worker, the module makes another topology than it made at the submission. */
-export function codeDiffers(path: string, difference: string): StormLabError {
+export function codeDiffersError(path: string, difference: string): StormLabError {
   return new StormLabError({
     code: "SL-CODE-DIFFERS",
     what: `${path} does not make the topology that was submitted: ${difference}`,

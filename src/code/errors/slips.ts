@@ -1,6 +1,6 @@
 /** Knows slips of people who write Storm in Java, or misspell its names, and says the right form. */
 import { createRequire } from "node:module";
-import { nearestWord } from "../../base/index.ts";
+import { findNearest } from "../../base/index.ts";
 import {
   BoltDeclarer,
   type OutputCollector,
@@ -9,7 +9,7 @@ import {
   type Tuple,
 } from "../../topology/index.ts";
 
-interface Words {
+interface Hint {
   readonly en: string;
   readonly zh: string;
 }
@@ -50,10 +50,10 @@ const stormsMethods: ReadonlyMap<string, string> = new Map(
 );
 
 /** Returns null when the error comes from no such slip. */
-export function slipHint(thrown: unknown): Words | null {
+export function findMistakeHint(thrown: unknown): Hint | null {
   const message = thrown instanceof Error ? thrown.message : "";
   const [, missing = ""] = /^(\w+) is not defined$/.exec(message) ?? [];
-  if (missing !== "" && ownExports().includes(missing))
+  if (missing !== "" && listOwnExports().includes(missing))
     return {
       en: `import it: import { ${missing} } from "storm-lab"`,
       zh: `先 import：import { ${missing} } from "storm-lab"`,
@@ -65,11 +65,11 @@ export function slipHint(thrown: unknown): Words | null {
   const calls = [TopologyBuilder, BoltDeclarer, Object.getPrototypeOf(BoltDeclarer) as typeof BoltDeclarer].flatMap(
     ({ prototype }) => Object.getOwnPropertyNames(prototype),
   );
-  const near = nearestWord(called, [...calls, ...members], Math.floor(called.length / 4));
+  const near = findNearest(called, [...calls, ...members], Math.floor(called.length / 4));
   return near === null || near === called ? null : { en: `did you mean ${near}?`, zh: `是不是想写 ${near}？` };
 }
 
 /** The author's file has loaded the package already. */
-function ownExports(): readonly string[] {
+function listOwnExports(): readonly string[] {
   return Object.keys(createRequire(import.meta.url)("storm-lab") as object);
 }

@@ -2,11 +2,18 @@
  * Imports a topology's module. It either exports a function that makes the topology, or it is a program that submits it, like Storm's own
  * drivers. A YAML file counts as a function.
  */
-import { exitCodes, isStormLabError, type Runtime, StormLabError, shellWord, within } from "../../base/index.ts";
+import {
+  exitCodes,
+  isStormLabError,
+  quoteShellArg,
+  type Runtime,
+  StormLabError,
+  withTimeout,
+} from "../../base/index.ts";
 import type { TopologyDefinition, TopologyFunction } from "../../topology/index.ts";
 import { ImportRecord } from "../archive/import-record.ts";
 import { receiveSubmissions, type Submission } from "../submit/hand-over.ts";
-import { hasLocalRun, untilLocalRun, untilLocalRunsOver } from "../submit/runs-local-cluster.ts";
+import { hasLocalRun, waitForLocalRun, waitForLocalRunsEnd } from "../submit/runs-local-cluster.ts";
 import { importModule, loadError, type ModuleExports } from "./module-file.ts";
 import { resolvePackageToThisProgram } from "./program-package.ts";
 import { isPromise, type SubmissionArguments, useArguments, withArguments } from "./submission-arguments.ts";
@@ -21,7 +28,7 @@ export interface OpenOptions {
   readonly enough: Promise<unknown>;
 }
 
-export interface AuthorModule {
+export interface UserModule {
   /** Null: the module is a program, and has submitted something. */
   readonly build: TopologyFunction | null;
   readonly imports: ImportRecord;
@@ -34,15 +41,15 @@ const submissionMs = 30_000;
  * Throws SL-TOPOLOGY-PARSE, SL-TOPOLOGY-LOAD, SL-TOPOLOGY-EXPORT, SL-PROGRAM-SILENT, SL-PROGRAM-RAN-ITSELF, and errors that the code has
  * caused.
  */
-export async function openModule({ runtime, given, receive, enough }: OpenOptions): Promise<AuthorModule> {
+export async function openModule({ runtime, given, receive, enough }: OpenOptions): Promise<UserModule> {
   resolvePackageToThisProgram();
   const imports = new ImportRecord(given.path);
   if (isYaml(given.path)) return { build: await openYaml(runtime, given, imports), imports };
-  const { promise: submitted, resolve: tell } = Promise.withResolvers<void>();
+  const { promise: submitted, resolve: onSubmitted } = Promise.withResolvers<void>();
   let submissions = 0;
   receiveSubmissions((submission) => {
     submissions++;
-    tell();
+    onSubmitted();
     return receive(submission, imports);
   });
   const leave = useArguments(given);
@@ -53,17 +60,17 @@ export async function openModule({ runtime, given, receive, enough }: OpenOption
     const module = await Promise.race([evaluated, enough.then(() => null)]);
     if (module === null || submissions > 0) return { build: null, imports };
     const isProgram =
-      typeof module.default !== "function" && (hasLocalRun() || (await speaksOfRunning(runtime, imports)));
+      typeof module.default !== "function" && (hasLocalRun() || (await mentionsSubmitter(runtime, imports)));
     if (isProgram) {
-      await within(runtime.timers, submissionMs, Promise.race([submitted, untilLocalRun()]), () => {
-        throw silentProgram(given.path);
+      await withTimeout(runtime.timers, submissionMs, Promise.race([submitted, waitForLocalRun()]), () => {
+        throw nothingSubmittedError(given.path);
       });
       // A program may run its own LocalClusters as long as it likes, and submit afterwards.
-      if (submissions === 0) await Promise.race([submitted, untilLocalRunsOver()]);
-      if (submissions === 0) throw ranItself(given.path);
+      if (submissions === 0) await Promise.race([submitted, waitForLocalRunsEnd()]);
+      if (submissions === 0) throw ranItselfError(given.path);
       return { build: null, imports };
     }
-    return { build: topologyFunction(given.path, module), imports };
+    return { build: getTopologyFunction(given.path, module), imports };
   } finally {
     leave();
   }
@@ -74,7 +81,7 @@ export function defineTopology(
   given: SubmissionArguments,
   build: TopologyFunction,
 ): TopologyDefinition | Promise<TopologyDefinition> {
-  const failed = (thrown: unknown): never => {
+  const rethrow = (thrown: unknown): never => {
     if (isStormLabError(thrown)) throw thrown;
     throw loadError(given.path, thrown, "threw while it made its topology");
   };
@@ -82,22 +89,22 @@ export function defineTopology(
   try {
     definition = withArguments(given, () => build(given.args));
   } catch (thrown) {
-    return failed(thrown);
+    return rethrow(thrown);
   }
-  if (isPromise(definition)) return definition.then((made) => checked(given.path, made), failed);
-  return checked(given.path, definition);
+  if (isPromise(definition)) return definition.then((made) => checkDefinition(given.path, made), rethrow);
+  return checkDefinition(given.path, definition);
 }
 
-function checked(path: string, definition: TopologyDefinition): TopologyDefinition {
+function checkDefinition(path: string, definition: TopologyDefinition): TopologyDefinition {
   const topology = (definition as Partial<TopologyDefinition> | null | undefined)?.topology;
   if (typeof topology?.makeComponent === "function") return definition;
-  throw noTopology(
+  throw noTopologyError(
     `the default export of ${path} did not return a topology`,
     "it must return { name, conf, topology }",
   );
 }
 
-function topologyFunction(path: string, module: ModuleExports): TopologyFunction {
+function getTopologyFunction(path: string, module: ModuleExports): TopologyFunction {
   if (typeof module.default === "function") return module.default as TopologyFunction;
   // Node treats a file without import and export as CommonJS. The default export is then the empty `module.exports`.
   const isEmpty = isObject(module.default) && Object.keys(module.default).length === 0;
@@ -106,11 +113,11 @@ function topologyFunction(path: string, module: ModuleExports): TopologyFunction
     module.default === undefined || isEmpty
       ? `it exports ${exported.join(", ") || "nothing"}`
       : `its default export is ${isObject(module.default) ? "an object" : `of type ${typeof module.default}`}, not a function`;
-  throw noTopology(`${path} has no default export that makes a topology`, why);
+  throw noTopologyError(`${path} has no default export that makes a topology`, why);
 }
 
 /** A program that never names the submitter lacks a default export. One that does may still be reading its data. */
-async function speaksOfRunning(runtime: Runtime, imports: ImportRecord): Promise<boolean> {
+async function mentionsSubmitter(runtime: Runtime, imports: ImportRecord): Promise<boolean> {
   for (const path of imports.files) {
     if (path.includes("/node_modules/")) continue;
     const bytes = await runtime.fs.readFile(path);
@@ -119,7 +126,7 @@ async function speaksOfRunning(runtime: Runtime, imports: ImportRecord): Promise
   return false;
 }
 
-function silentProgram(path: string): StormLabError {
+function nothingSubmittedError(path: string): StormLabError {
   return new StormLabError({
     code: "SL-PROGRAM-SILENT",
     what: {
@@ -138,7 +145,7 @@ function silentProgram(path: string): StormLabError {
   });
 }
 
-function ranItself(path: string): StormLabError {
+function ranItselfError(path: string): StormLabError {
   return new StormLabError({
     code: "SL-PROGRAM-RAN-ITSELF",
     what: {
@@ -150,14 +157,14 @@ function ranItself(path: string): StormLabError {
       zh: "用这些参数时，它不会调用 StormSubmitter.submitTopology",
     },
     hint: {
-      en: `give it the arguments that make it submit; to run it here: storm-lab local ${shellWord(path)}`,
-      zh: `加上让它提交的参数；要在这里运行：storm-lab local ${shellWord(path)}`,
+      en: `give it the arguments that make it submit; to run it here: storm-lab local ${quoteShellArg(path)}`,
+      zh: `加上让它提交的参数；要在这里运行：storm-lab local ${quoteShellArg(path)}`,
     },
     exitCode: exitCodes.usage,
   });
 }
 
-function noTopology(what: string, why: string): StormLabError {
+function noTopologyError(what: string, why: string): StormLabError {
   const hint =
     'give the file one default export, such as: export default () => ({ name: "mine", conf: {}, topology: builder.createTopology() })';
   return new StormLabError({ code: "SL-TOPOLOGY-EXPORT", what, why, hint, exitCode: exitCodes.usage });

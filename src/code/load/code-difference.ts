@@ -5,37 +5,37 @@
 import { type ComponentSpec, isSystemId, type TopologyDescription } from "../../topology/index.ts";
 
 /** Describes the first difference. Null: there is none. */
-export function differenceBetween(submitted: TopologyDescription, made: TopologyDescription): string | null {
-  const before = byId(submitted);
-  const after = byId(made);
+export function findDifference(submitted: TopologyDescription, made: TopologyDescription): string | null {
+  const before = indexById(submitted);
+  const after = indexById(made);
   for (const id of before.keys()) if (!after.has(id)) return `component "${id}" is missing`;
   for (const [id, spec] of after) {
     const wanted = before.get(id);
     if (wanted === undefined) return `component "${id}" is new`;
-    const changed = differenceOf(wanted, spec);
+    const changed = compareComponents(wanted, spec);
     if (changed !== null) return `component "${id}" has other ${changed}`;
   }
   return null;
 }
 
 /** Leaves out system components such as ackers, which no code makes. */
-function byId({ components }: TopologyDescription): Map<string, ComponentSpec> {
+function indexById({ components }: TopologyDescription): Map<string, ComponentSpec> {
   return new Map(components.filter(({ id }) => !isSystemId(id)).map((spec) => [spec.id, spec]));
 }
 
-function differenceOf(a: ComponentSpec, b: ComponentSpec): string | null {
+function compareComponents(a: ComponentSpec, b: ComponentSpec): string | null {
   if ((a.kind === "spout") !== (b.kind === "spout")) return "work: one is a spout, one a bolt";
-  if (streamsText(a) !== streamsText(b)) return "streams";
+  if (formatStreams(a) !== formatStreams(b)) return "streams";
   if (a.shell?.join(" ") !== b.shell?.join(" ")) return "words by which its process is started";
-  return inputsText(a) === inputsText(b) ? null : "groupings";
+  return formatInputs(a) === formatInputs(b) ? null : "groupings";
 }
 
-function streamsText({ streams }: ComponentSpec): string {
+function formatStreams({ streams }: ComponentSpec): string {
   const listed = Object.entries(streams).map(([id, { fields, direct }]) => JSON.stringify([id, fields, direct]));
   return listed.sort().join();
 }
 
-function inputsText({ inputs }: ComponentSpec): string {
+function formatInputs({ inputs }: ComponentSpec): string {
   const listed = inputs.map(({ componentId, streamId, grouping }) => {
     const fields = "fields" in grouping ? grouping.fields : [];
     // Storm writes global grouping as fields grouping without fields.

@@ -11,8 +11,8 @@ import type { RecordedImport } from "../archive/import-record.ts";
 export function redirectImports(resources: string, imports: readonly RecordedImport[]): void {
   const targets = new Map<string, string>();
   for (const { from, to, specifier, require } of imports) {
-    const file = realUrl(join(resources, from));
-    targets.set(JSON.stringify([file, specifier, require]), realUrl(join(resources, to)));
+    const file = toRealUrl(join(resources, from));
+    targets.set(JSON.stringify([file, specifier, require]), toRealUrl(join(resources, to)));
   }
   registerHooks({
     resolve: (specifier, context, next) => {
@@ -24,6 +24,6 @@ export function redirectImports(resources: string, imports: readonly RecordedImp
 }
 
 /** Returns the URL that Node uses for an imported file, with links resolved. */
-function realUrl(path: string): string {
+function toRealUrl(path: string): string {
   return import.meta.resolve(pathToFileURL(path).href);
 }

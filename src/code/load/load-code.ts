@@ -1,16 +1,16 @@
 /** Loads a submitted topology on a worker: the unpacked code of the author makes its components. */
 import { dirname, join, resolve } from "node:path";
-import { type ErrorData, errorFromData, errorToData, isStormLabError, must, type Runtime } from "../../base/index.ts";
+import { type ErrorData, fromErrorData, isStormLabError, must, type Runtime, toErrorData } from "../../base/index.ts";
 import { ShellBolt, ShellSpout } from "../../multilang/index.ts";
 import type { StormTopology, TopologyDescription } from "../../topology/index.ts";
 import type { StormTopology as ThriftTopology } from "../../wire/thrift/index.ts";
 import { codeFolder, type Manifest, manifestFile, readManifest, resourcesFolder } from "../archive/manifest.ts";
-import { authorsWords } from "../errors/author-paths.ts";
-import { archiveRefused, codeDiffers } from "../errors/code-errors.ts";
+import { createUserPathMapper } from "../errors/author-paths.ts";
+import { codeDiffersError, invalidArchiveError } from "../errors/code-errors.ts";
 import { topologyFromThrift } from "../thrift/from-thrift.ts";
-import { differenceBetween } from "./code-difference.ts";
+import { findDifference } from "./code-difference.ts";
 import { redirectImports } from "./import-redirects.ts";
-import { topologyOf } from "./load-topology.ts";
+import { createTopology } from "./load-topology.ts";
 
 export interface LoadedCode {
   readonly topology: StormTopology;
@@ -19,7 +19,7 @@ export interface LoadedCode {
   /** The paths of the author's modules. Default: none. */
   readonly files?: readonly string[];
   /** Replaces file names in a text, such as a stack, by those on the author's machine. */
-  inAuthorsWords(text: string): string;
+  mapUserPaths(text: string): string;
 }
 
 /**
@@ -30,13 +30,13 @@ export async function loadCode(runtime: Runtime, directory: string, topology: Th
   const given = topologyFromThrift(topology);
   // The path must be absolute, since the author's code will see another working folder.
   const resources = resolve(directory, resourcesFolder);
-  const manifest = await manifestIn(runtime, resources);
+  const manifest = await findManifest(runtime, resources);
   if (manifest === null)
-    return { topology: shellTopology(given), codeDirectory: resources, inAuthorsWords: (text) => text };
+    return { topology: createShellTopology(given), codeDirectory: resources, mapUserPaths: (text) => text };
   return loadUnpacked(runtime, resources, manifest, (made, path) => {
-    const difference = differenceBetween(given, made.description);
-    if (difference !== null) throw codeDiffers(path, difference);
-    return asGiven(given, made);
+    const difference = findDifference(given, made.description);
+    if (difference !== null) throw codeDiffersError(path, difference);
+    return withSubmittedDescription(given, made);
   });
 }
 
@@ -48,31 +48,31 @@ export async function loadUnpacked(
   ready: (made: StormTopology, path: string) => StormTopology,
 ): Promise<LoadedCode> {
   const path = join(resources, manifest.entry);
-  const words = authorsWords(path, join(resources, codeFolder), manifest.root);
+  const mapPaths = createUserPathMapper(path, join(resources, codeFolder), manifest.root);
   if (manifest.imports.length > 0) redirectImports(resources, manifest.imports);
   try {
     const { args, workingDirectory, resolved: isResolved = false } = manifest;
     const given = { path, args, workingDirectory, isResolved };
-    const { topology: made, files } = await topologyOf(runtime, given, manifest.name);
-    return { topology: ready(made, path), codeDirectory: dirname(path), files, inAuthorsWords: words };
+    const { topology: made, files } = await createTopology(runtime, given, manifest.name);
+    return { topology: ready(made, path), codeDirectory: dirname(path), files, mapUserPaths: mapPaths };
   } catch (thrown) {
-    throw isStormLabError(thrown) ? errorFromData(inWords(errorToData(thrown), words)) : thrown;
+    throw isStormLabError(thrown) ? fromErrorData(mapErrorTexts(toErrorData(thrown), mapPaths)) : thrown;
   }
 }
 
 /** Returns null when another program has made the archive. */
-export async function manifestIn(runtime: Runtime, resources: string): Promise<Manifest | null> {
+export async function findManifest(runtime: Runtime, resources: string): Promise<Manifest | null> {
   const file = join(resources, manifestFile);
   if ((await runtime.fs.stat(file)) === null) return null;
   return readManifest(new TextDecoder().decode(await runtime.fs.readFile(file)));
 }
 
 /** Makes a topology whose components are all processes, which needs no module. Throws SL-CODE-ARCHIVE when one is not. */
-function shellTopology(description: TopologyDescription): StormTopology {
+function createShellTopology(description: TopologyDescription): StormTopology {
   const commands = new Map(description.components.map(({ id, kind, shell }) => [id, { kind, shell }]));
   for (const [id, { shell }] of commands)
     if (shell === undefined)
-      throw archiveRefused(`it has no ${manifestFile}, which says what component "${id}" is made from`);
+      throw invalidArchiveError(`it has no ${manifestFile}, which says what component "${id}" is made from`);
   return {
     description,
     makeComponent: (id) => {
@@ -80,13 +80,15 @@ function shellTopology(description: TopologyDescription): StormTopology {
       return kind === "spout" ? new ShellSpout(...shell) : new ShellBolt(...shell);
     },
     makeGrouping: (id) => {
-      throw archiveRefused(`it has no ${manifestFile}, which says what a grouping of component "${id}" is made from`);
+      throw invalidArchiveError(
+        `it has no ${manifestFile}, which says what a grouping of component "${id}" is made from`,
+      );
     },
   };
 }
 
 /** Thrift does not say which bolts are basic, nor which custom grouping is which. The code does. */
-function asGiven(given: TopologyDescription, made: StormTopology): StormTopology {
+function withSubmittedDescription(given: TopologyDescription, made: StormTopology): StormTopology {
   const specs = new Map(made.description.components.map((spec) => [spec.id, spec]));
   const components = given.components.map((spec) => ({ ...spec, kind: specs.get(spec.id)?.kind ?? spec.kind }));
   return {
@@ -102,9 +104,9 @@ function asGiven(given: TopologyDescription, made: StormTopology): StormTopology
   };
 }
 
-function inWords(data: ErrorData, words: (text: string) => string): ErrorData {
+function mapErrorTexts(data: ErrorData, mapPaths: (text: string) => string): ErrorData {
   const { what, why, hint, trace } = data;
-  const each = (text: ErrorData["what"]): ErrorData["what"] =>
-    typeof text === "string" ? words(text) : { en: words(text.en), zh: words(text.zh) };
-  return { ...data, what: each(what), why: each(why), hint: each(hint), trace: (trace ?? []).map(words) };
+  const mapText = (text: ErrorData["what"]): ErrorData["what"] =>
+    typeof text === "string" ? mapPaths(text) : { en: mapPaths(text.en), zh: mapPaths(text.zh) };
+  return { ...data, what: mapText(what), why: mapText(why), hint: mapText(hint), trace: (trace ?? []).map(mapPaths) };
 }

@@ -1,12 +1,12 @@
 /** Loads one component of a topology, for a process of its own. */
 import { join, resolve } from "node:path";
-import { exitCodes, nearestWord, type Runtime, StormLabError, shellWord } from "../../base/index.ts";
+import { exitCodes, findNearest, quoteShellArg, type Runtime, StormLabError } from "../../base/index.ts";
 import type { AnyComponent, ComponentSpec } from "../../topology/index.ts";
 import { resourcesFolder } from "../archive/manifest.ts";
-import { type LoadedCode, loadUnpacked, manifestIn } from "./load-code.ts";
+import { findManifest, type LoadedCode, loadUnpacked } from "./load-code.ts";
 import { loadTopology } from "./load-topology.ts";
 
-export interface LoadedComponent extends Pick<LoadedCode, "codeDirectory" | "inAuthorsWords"> {
+export interface LoadedComponent extends Pick<LoadedCode, "codeDirectory" | "mapUserPaths"> {
   readonly component: AnyComponent;
   /** The topology's `resources`, where components that are processes work. */
   readonly resourcesDirectory: string;
@@ -23,20 +23,20 @@ export async function loadComponent(
   args: readonly string[],
 ): Promise<LoadedComponent> {
   const resources = resolve(".");
-  const manifest = await manifestIn(runtime, resources);
-  const { topology, codeDirectory, inAuthorsWords } =
+  const manifest = await findManifest(runtime, resources);
+  const { topology, codeDirectory, mapUserPaths } =
     manifest === null
-      ? { ...(await loadTopology(runtime, file, args)), inAuthorsWords: (text: string) => text }
+      ? { ...(await loadTopology(runtime, file, args)), mapUserPaths: (text: string) => text }
       : await loadUnpacked(runtime, resources, manifest, (made) => made);
   const { components } = topology.description;
-  if (!components.some((each) => each.id === id)) throw unknownComponent(file, id, components);
+  if (!components.some((each) => each.id === id)) throw unknownComponentError(file, id, components);
   const resourcesDirectory = manifest === null ? join(codeDirectory, resourcesFolder) : resources;
-  return { component: topology.makeComponent(id), codeDirectory, resourcesDirectory, inAuthorsWords };
+  return { component: topology.makeComponent(id), codeDirectory, resourcesDirectory, mapUserPaths };
 }
 
-function unknownComponent(file: string, id: string, components: readonly ComponentSpec[]): StormLabError {
+function unknownComponentError(file: string, id: string, components: readonly ComponentSpec[]): StormLabError {
   const ids = components.map((each) => each.id);
-  const near = nearestWord(id, ids, Math.max(2, Math.floor(id.length / 3))) ?? ids[0] ?? "";
+  const near = findNearest(id, ids, Math.max(2, Math.floor(id.length / 3))) ?? ids[0] ?? "";
   return new StormLabError({
     code: "SL-COMPONENT-UNKNOWN",
     what: {
@@ -44,7 +44,7 @@ function unknownComponent(file: string, id: string, components: readonly Compone
       zh: `${file} 的 topology 里没有组件 "${id}"`,
     },
     why: { en: `it has: ${ids.join(", ")}`, zh: `它有：${ids.join("、")}` },
-    hint: `storm-lab component ${shellWord(`${file}#${near}`)}`,
+    hint: `storm-lab component ${quoteShellArg(`${file}#${near}`)}`,
     exitCode: exitCodes.usage,
   });
 }

@@ -2,13 +2,13 @@
 import { dirname, resolve } from "node:path";
 import { must, type Runtime } from "../../base/index.ts";
 import {
-  rebuiltPerTask,
   type StormTopology,
   type TopologyDefinition,
   type TopologyFunction,
   toConf,
   validateConf,
   validateTopologyName,
+  withRebuildPerTask,
 } from "../../topology/index.ts";
 import type { Submission } from "../submit/hand-over.ts";
 import { defineTopology, openModule } from "./author-module.ts";
@@ -25,7 +25,7 @@ export async function loadTopology(runtime: Runtime, file: string, args: readonl
   const path = resolve(file);
   await checkModuleFile(runtime, path);
   const given = { path, args, workingDirectory: process.cwd() };
-  const { name, conf, topology, files } = await topologyOf(runtime, given);
+  const { name, conf, topology, files } = await createTopology(runtime, given);
   const plain = toConf(conf);
   validateTopologyName(name);
   validateConf(plain, "the topology's conf");
@@ -40,7 +40,7 @@ export async function loadTopology(runtime: Runtime, file: string, args: readonl
 }
 
 /** When a program submits several topologies, returns the one with that name, or the first. `files`: the modules that it has imported. */
-export async function topologyOf(
+export async function createTopology(
   runtime: Runtime,
   given: SubmissionArguments,
   wanted?: string,
@@ -66,29 +66,29 @@ export async function topologyOf(
   const pending = defineTopology(given, build);
   const first = await pending;
   const topology = isPromise(pending)
-    ? await builtAhead(given, build, first)
-    : rebuiltNow(given, build, first.topology);
+    ? await prebuild(given, build, first)
+    : rebuildOnDemand(given, build, first.topology);
   return { ...first, topology, files };
 }
 
-function rebuiltNow(given: SubmissionArguments, build: TopologyFunction, first: StormTopology): StormTopology {
-  return rebuiltPerTask(first, () => (defineTopology(given, build) as TopologyDefinition).topology);
+function rebuildOnDemand(given: SubmissionArguments, build: TopologyFunction, first: StormTopology): StormTopology {
+  return withRebuildPerTask(first, () => (defineTopology(given, build) as TopologyDefinition).topology);
 }
 
 /** The author's function may be asynchronous, but making a component is not. So one topology for each task is built in advance. */
-async function builtAhead(
+async function prebuild(
   given: SubmissionArguments,
   build: TopologyFunction,
   first: TopologyDefinition,
 ): Promise<StormTopology> {
-  const wanted = componentUses(first);
+  const wanted = countComponentUses(first);
   const spare: StormTopology[] = [];
   for (let made = 0; made < wanted; made++) spare.push((await defineTopology(given, build)).topology);
-  return rebuiltPerTask(first.topology, () => must(spare.pop(), "a build of the topology for each task"));
+  return withRebuildPerTask(first.topology, () => must(spare.pop(), "a build of the topology for each task"));
 }
 
 /** At most as many as there are tasks and custom groupings of tasks. */
-function componentUses({ topology }: TopologyDefinition): number {
+function countComponentUses({ topology }: TopologyDefinition): number {
   const { components } = topology.description;
   const tasks = components.map(({ conf, parallelismHint }) =>
     Math.max(parallelismHint, (conf["topology.tasks"] as number | undefined) ?? 0),

@@ -6,47 +6,47 @@ import {
   type ErrorParts,
   exitCodes,
   FsError,
+  getErrorMessage,
   isStormLabError,
-  messageOf,
   type Runtime,
   StormLabError,
 } from "../../base/index.ts";
-import { authorFrames } from "../errors/author-frames.ts";
-import { slipHint } from "../errors/slips.ts";
+import { listUserFrames } from "../errors/author-frames.ts";
+import { findMistakeHint } from "../errors/slips.ts";
 
 export type ModuleExports = Readonly<Record<string, unknown>>;
 
 /** Throws SL-FILE-MISSING, SL-FILE-DIRECTORY and SL-FILE-UNREADABLE. */
 export async function checkModuleFile(runtime: Runtime, path: string): Promise<void> {
   const stat = await runtime.fs.stat(path).catch((error: unknown) => {
-    throw unreadable(path, error);
+    throw unreadableModuleError(path, error);
   });
   const hint = {
     en: "give the path of a .ts or .js file",
     zh: "指定一个 .ts 或 .js 文件的路径",
   };
   if (stat === null)
-    throw usage(
+    throw usageError(
       "SL-FILE-MISSING",
       { en: `there is no file ${path}`, zh: `没有文件 ${path}` },
       { en: "the path is wrong, or relative to another folder", zh: "路径写错了，或相对路径的起点不对" },
       hint,
     );
   if (stat.kind === "directory")
-    throw usage(
+    throw usageError(
       "SL-FILE-DIRECTORY",
       { en: `${path} is a folder`, zh: `${path} 是文件夹` },
       { en: "a program is one file", zh: "程序必须是一个文件" },
       hint,
     );
   await runtime.fs.readFile(path).catch((error: unknown) => {
-    throw unreadable(path, error);
+    throw unreadableModuleError(path, error);
   });
   const language = { ".java": "Java", ".py": "Python" }[extname(path)];
-  if (language !== undefined) throw otherLanguage(path, language);
+  if (language !== undefined) throw otherLanguageError(path, language);
 }
 
-function otherLanguage(path: string, language: string): StormLabError {
+function otherLanguageError(path: string, language: string): StormLabError {
   const hint =
     language === "Java"
       ? {
@@ -57,7 +57,7 @@ function otherLanguage(path: string, language: string): StormLabError {
           en: "write the topology in TypeScript or YAML; its components may be programs in Python (docs/multilang.md)",
           zh: "用 TypeScript 或 YAML 写 topology；组件可以是 Python 程序（docs/multilang.md）",
         };
-  return usage(
+  return usageError(
     "SL-TOPOLOGY-PARSE",
     { en: `${path} is written in ${language}`, zh: `${path} 是用 ${language} 写的` },
     { en: "a topology file is TypeScript, JavaScript or YAML", zh: "topology 文件是 TypeScript、JavaScript 或 YAML" },
@@ -75,20 +75,20 @@ export async function importModule(runtime: Runtime, path: string, imported: Ite
   } catch (thrown) {
     if (isStormLabError(thrown)) throw thrown;
     // A SyntaxError with lines of the author's was thrown by code that ran, such as `JSON.parse`.
-    const isAboutText = isSyntaxError(thrown) && authorFrames(thrown).length === 0;
+    const isAboutText = isSyntaxError(thrown) && listUserFrames(thrown).length === 0;
     throw isAboutText
-      ? await textError(runtime, path, thrown, imported)
+      ? await sourceError(runtime, path, thrown, imported)
       : loadError(path, thrown, "failed while it was loaded");
   }
 }
 
 export function loadError(path: string, thrown: unknown, what: string): StormLabError {
-  const trace = authorFrames(thrown);
+  const trace = listUserFrames(thrown);
   return new StormLabError({
     code: "SL-TOPOLOGY-LOAD",
     what: {
-      en: `${path} ${what}: ${messageOf(thrown).split("\n")[0]}`,
-      zh: `${path} 加载或运行时出错：${messageOf(thrown).split("\n")[0]}`,
+      en: `${path} ${what}: ${getErrorMessage(thrown).split("\n")[0]}`,
+      zh: `${path} 加载或运行时出错：${getErrorMessage(thrown).split("\n")[0]}`,
     },
     why:
       trace.length > 0
@@ -97,16 +97,19 @@ export function loadError(path: string, thrown: unknown, what: string): StormLab
             en: "an import is missing, or code at the top of the file threw an error",
             zh: "缺少某个 import，或文件顶层的代码抛出了错误",
           },
-    hint: slipHint(thrown) ?? { en: "correct the file, or what it imports", zh: "改正这个文件，或它 import 的文件" },
+    hint: findMistakeHint(thrown) ?? {
+      en: "correct the file, or what it imports",
+      zh: "改正这个文件，或它 import 的文件",
+    },
     exitCode: exitCodes.usage,
     trace,
     cause: thrown,
   });
 }
 
-function unreadable(path: string, error: unknown): StormLabError {
-  const why = error instanceof FsError ? `the system says ${error.code}` : messageOf(error);
-  return usage("SL-FILE-UNREADABLE", `${path} cannot be read`, why, `check its permissions: ls -l ${path}`);
+function unreadableModuleError(path: string, error: unknown): StormLabError {
+  const why = error instanceof FsError ? `the system says ${error.code}` : getErrorMessage(error);
+  return usageError("SL-FILE-UNREADABLE", `${path} cannot be read`, why, `check its permissions: ls -l ${path}`);
 }
 
 function isSyntaxError(thrown: unknown): thrown is Error {
@@ -115,7 +118,7 @@ function isSyntaxError(thrown: unknown): thrown is Error {
   return thrown.name === "SyntaxError" || code.includes("TYPESCRIPT_SYNTAX");
 }
 
-async function textError(
+async function sourceError(
   runtime: Runtime,
   path: string,
   error: Error,
@@ -123,23 +126,26 @@ async function textError(
 ): Promise<StormLabError> {
   // Node often puts the place and the source line above the message.
   const [first = ""] = (error.stack ?? "").split("\n");
-  const place = /^(?:file:\/\/)?(\/.*:\d+)$/.exec(first)?.[1] ?? (await placeOfFault(runtime, imported)) ?? path;
+  const location =
+    /^(?:file:\/\/)?(\/.*:\d+)$/.exec(first)?.[1] ?? (await locateSyntaxError(runtime, imported)) ?? path;
   const [, from, name] =
     /^The requested module '(.*)' does not provide an export named '(.*)'/.exec(error.message) ?? [];
-  return name === undefined || from === undefined ? parseError(place, error) : missingExport(place, from, name, error);
+  return name === undefined || from === undefined
+    ? parseError(location, error)
+    : missingExportError(location, from, name, error);
 }
 
 /** Node does not tell where a module of JavaScript is wrong, but where one of TypeScript is. Null: no file is wrong as such. */
-async function placeOfFault({ fs }: Runtime, files: Iterable<string>): Promise<string | null> {
+async function locateSyntaxError({ fs }: Runtime, files: Iterable<string>): Promise<string | null> {
   for (const file of files) {
     if (!/\.[cm]?js$/.test(file) || file.includes("/node_modules/")) continue;
-    const line = lineOfFault(new TextDecoder().decode(await fs.readFile(file)));
+    const line = findErrorLine(new TextDecoder().decode(await fs.readFile(file)));
     if (line !== null) return `${file}:${line}`;
   }
   return null;
 }
 
-function lineOfFault(text: string): string | null {
+function findErrorLine(text: string): string | null {
   const { emitWarning } = process;
   // Node warns that the function is new.
   process.emitWarning = () => {};
@@ -153,13 +159,13 @@ function lineOfFault(text: string): string | null {
   }
 }
 
-function missingExport(place: string, from: string, name: string, cause: Error): StormLabError {
-  const isTyped = /\.[cm]?ts:\d+$/.test(place);
+function missingExportError(location: string, from: string, name: string, cause: Error): StormLabError {
+  const isTyped = /\.[cm]?ts:\d+$/.test(location);
   return new StormLabError({
     code: "SL-TOPOLOGY-LOAD",
     what: {
-      en: `${place} imports ${name}, but "${from}" has no ${name}`,
-      zh: `${place} import 了 ${name}，但 "${from}" 里没有 ${name}`,
+      en: `${location} imports ${name}, but "${from}" has no ${name}`,
+      zh: `${location} import 了 ${name}，但 "${from}" 里没有 ${name}`,
     },
     why: {
       en: "the name is wrong, or it is a type: types are not there when the program runs",
@@ -176,13 +182,13 @@ function missingExport(place: string, from: string, name: string, cause: Error):
   });
 }
 
-function parseError(place: string, error: Error): StormLabError {
+function parseError(location: string, error: Error): StormLabError {
   const unsupported = "code" in error && String(error.code).includes("UNSUPPORTED");
   return new StormLabError({
     code: "SL-TOPOLOGY-PARSE",
     what: {
-      en: `${place} does not parse: ${error.message.split("\n")[0]}`,
-      zh: `${place} 有语法错误：${error.message.split("\n")[0]}`,
+      en: `${location} does not parse: ${error.message.split("\n")[0]}`,
+      zh: `${location} 有语法错误：${error.message.split("\n")[0]}`,
     },
     why: unsupported
       ? {
@@ -196,8 +202,8 @@ function parseError(place: string, error: Error): StormLabError {
   });
 }
 
-type Words = ErrorParts["what"];
+type Message = ErrorParts["what"];
 
-function usage(code: string, what: Words, why: Words, hint: Words): StormLabError {
+function usageError(code: string, what: Message, why: Message, hint: Message): StormLabError {
   return new StormLabError({ code, what, why, hint, exitCode: exitCodes.usage });
 }

@@ -3,7 +3,7 @@
  * worker. This reads lines, not syntax: it finds the usual forms, and cannot find all.
  */
 import { basename } from "node:path";
-import { type Runtime, textOf } from "../../base/index.ts";
+import { type Runtime, readTextIfExists } from "../../base/index.ts";
 
 /** A constant counts when it begins as an empty collection, or as an object with a zero or an empty collection in it. */
 const empty = String.raw`(?:new (?:Weak)?(?:Map|Set)\b[^(\n]*\(\)|\[\]|\{\})`;
@@ -14,11 +14,13 @@ const variable = new RegExp(
 );
 
 /** Returns the first one in the author's own files, such as `counts (topology.ts:3)`. Null: none was found. */
-export async function moduleVariable({ fs }: Runtime, files: readonly string[]): Promise<string | null> {
+export async function findModuleVariable({ fs }: Runtime, files: readonly string[]): Promise<string | null> {
   const [entry = ""] = files;
-  const packagesOf = (path: string): number => path.split("/node_modules/").length;
-  for (const path of files.filter((each) => /\.[cm]?[jt]s$/.test(each) && packagesOf(each) <= packagesOf(entry))) {
-    const source = (await textOf(fs, path)) ?? "";
+  const getPackageDepth = (path: string): number => path.split("/node_modules/").length;
+  for (const path of files.filter(
+    (each) => /\.[cm]?[jt]s$/.test(each) && getPackageDepth(each) <= getPackageDepth(entry),
+  )) {
+    const source = (await readTextIfExists(fs, path)) ?? "";
     const found = variable.exec(source);
     if (found === null) continue;
     const name = found.slice(1).find((each) => each !== undefined);

@@ -5,12 +5,12 @@
 import { registerHooks, stripTypeScriptTypes } from "node:module";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { packageFolder } from "../../base/index.ts";
+import { getPackageFolder } from "../../base/index.ts";
 
 const bundled = !import.meta.url.endsWith(".ts");
 
 /** The files that the package's specifiers stand for. */
-const places = new Map<string, () => URL>([
+const entryPoints = new Map<string, () => URL>([
   ["storm-lab", () => new URL(bundled ? "./index.js" : "../../index.ts", import.meta.url)],
   ["storm-lab/trident", () => new URL(bundled ? "./trident.js" : "../../trident/index.ts", import.meta.url)],
   ["storm-lab/zeromq", () => new URL(bundled ? "./zeromq.js" : "../../transport/zeromq/library.ts", import.meta.url)],
@@ -18,7 +18,7 @@ const places = new Map<string, () => URL>([
     "storm-lab/zookeeper",
     () => new URL(bundled ? "./zookeeper.js" : "../../zookeeper/client/package-library.ts", import.meta.url),
   ],
-  ["storm-lab/package.json", () => pathToFileURL(join(packageFolder(), "package.json"))],
+  ["storm-lab/package.json", () => pathToFileURL(join(getPackageFolder(), "package.json"))],
 ]);
 
 let resolving = false;
@@ -28,21 +28,21 @@ export function resolvePackageToThisProgram(): void {
   resolving = true;
   registerHooks({
     resolve: (specifier, context, next) => {
-      const place = places.get(specifier);
-      return place === undefined ? next(specifier, context) : { url: place().href, shortCircuit: true };
+      const entryPoint = entryPoints.get(specifier);
+      return entryPoint === undefined ? next(specifier, context) : { url: entryPoint().href, shortCircuit: true };
     },
     load: (url, context, next) => {
       if (!/\.m?ts$/.test(url) || !url.includes("/node_modules/")) return next(url, context);
       const { source } = next(url, { ...context, format: "module" });
-      return { format: "module", source: stripTypeScriptTypes(textOf(source)), shortCircuit: true };
+      return { format: "module", source: stripTypeScriptTypes(decodeSource(source)), shortCircuit: true };
     },
   });
 }
 
 export function isOwnPackage(specifier: string): boolean {
-  return places.has(specifier);
+  return entryPoints.has(specifier);
 }
 
-function textOf(source: string | ArrayBuffer | NodeJS.TypedArray | undefined): string {
+function decodeSource(source: string | ArrayBuffer | NodeJS.TypedArray | undefined): string {
   return typeof source === "string" ? source : new TextDecoder().decode(source);
 }

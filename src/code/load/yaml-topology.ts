@@ -18,17 +18,17 @@ export async function openYaml(
   given: SubmissionArguments,
   imports: ImportRecord,
 ): Promise<TopologyFunction> {
-  const { buildTopology, modulesOf, readFlux, resolvedText } = await import("../../flux/index.ts");
+  const { buildTopology, resolveModules, readFlux, formatResolvedYaml } = await import("../../flux/index.ts");
   // Node resolves links to the modules, so the file's own path must be resolved, too.
   const path = (await runtime.fs.realPath(given.path)) ?? given.path;
   const flux = await readFlux(runtime, { ...given, path, isResolved: given.isResolved ?? false });
   imports.entry = path;
   imports.files.add(path);
-  imports.contents.set(path, new TextEncoder().encode(resolvedText(flux)));
+  imports.contents.set(path, new TextEncoder().encode(formatResolvedYaml(flux)));
   const modules = new Map<string, ModuleExports>();
   const leave = useArguments(given);
   try {
-    for (const [name, module] of await modulesOf(runtime, flux)) {
+    for (const [name, module] of await resolveModules(runtime, flux)) {
       imports.beginAt(module);
       modules.set(name, await importModule(runtime, module, imports.files));
     }

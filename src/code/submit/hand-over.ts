@@ -22,6 +22,6 @@ export function receiveSubmissions(next: SubmissionReceiver): void {
   receiver = next;
 }
 
-export function submissionReceiver(): SubmissionReceiver | null {
+export function getSubmissionReceiver(): SubmissionReceiver | null {
   return receiver;
 }

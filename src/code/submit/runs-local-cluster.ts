@@ -5,16 +5,16 @@ let active = 0;
 let waiting: Array<() => void> = [];
 
 /** Call the returned function when the run is over. */
-export function localRunBegan(): () => void {
+export function beginLocalRun(): () => void {
   begun++;
   active++;
   let isOver = false;
-  settle();
+  wakeWaiters();
   return () => {
     if (isOver) return;
     isOver = true;
     active--;
-    settle();
+    wakeWaiters();
   };
 }
 
@@ -23,16 +23,16 @@ export function hasLocalRun(): boolean {
 }
 
 /** Resolves when there has been a run. */
-export function untilLocalRun(): Promise<void> {
-  return until(hasLocalRun);
+export function waitForLocalRun(): Promise<void> {
+  return waitUntil(hasLocalRun);
 }
 
 /** Resolves when there has been a run and none is left. */
-export function untilLocalRunsOver(): Promise<void> {
-  return until(() => begun > 0 && active === 0);
+export function waitForLocalRunsEnd(): Promise<void> {
+  return waitUntil(() => begun > 0 && active === 0);
 }
 
-async function until(holds: () => boolean): Promise<void> {
+async function waitUntil(holds: () => boolean): Promise<void> {
   while (!holds()) {
     const { promise, resolve } = Promise.withResolvers<void>();
     waiting.push(resolve);
@@ -40,7 +40,7 @@ async function until(holds: () => boolean): Promise<void> {
   }
 }
 
-function settle(): void {
+function wakeWaiters(): void {
   const woken = waiting;
   waiting = [];
   for (const wake of woken) wake();

@@ -3,7 +3,7 @@
  * local` runs it here, and a worker runs its own part of it. A program that was started by itself calls `storm-lab submit`.
  */
 import { type ConfLike, type StormTopology, toConf, validateConf, validateTopologyName } from "../../topology/index.ts";
-import { submissionReceiver } from "./hand-over.ts";
+import { getSubmissionReceiver } from "./hand-over.ts";
 import { submitAlone } from "./submit-alone.ts";
 
 /**
@@ -37,7 +37,7 @@ async function submit(
 ): Promise<void> {
   validateTopologyName(name);
   validateConf(toConf(conf), "the topology's conf");
-  const receive = submissionReceiver();
+  const receive = getSubmissionReceiver();
   if (receive === null) await submitAlone(name);
   else await receive({ name, conf, topology, progressBar });
 }

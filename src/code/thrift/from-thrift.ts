@@ -4,12 +4,12 @@ import {
   type ComponentSpec,
   type Conf,
   Constants,
-  cyclesOf,
+  findCycles,
   type StreamSpec,
   type TopologyDescription,
 } from "../../topology/index.ts";
 import type { Bolt, ComponentCommon, ComponentObject, SpoutSpec, StormTopology } from "../../wire/thrift/index.ts";
-import { foreignComponent } from "../errors/code-errors.ts";
+import { foreignComponentError } from "../errors/code-errors.ts";
 import { groupingFromThrift } from "./grouping.ts";
 import { confFromJson } from "./json-conf.ts";
 import { isOurComponent } from "./to-thrift.ts";
@@ -22,24 +22,24 @@ export function topologyFromThrift(topology: StormTopology): TopologyDescription
   const all = new Map<string, ComponentCommon>();
   for (const [id, { common }] of [...topology.spouts, ...topology.bolts]) all.set(id, common);
   const spouts = [...topology.spouts].map(([id, { spout_object, common }]: [string, SpoutSpec]) =>
-    specOf(id, "spout", spout_object, common, all),
+    toComponentSpec(id, "spout", spout_object, common, all),
   );
   const bolts = [...topology.bolts].map(([id, { bolt_object, common }]: [string, Bolt]) =>
-    specOf(id, "rich-bolt", bolt_object, common, all),
+    toComponentSpec(id, "rich-bolt", bolt_object, common, all),
   );
   const components = [...spouts, ...bolts].sort((a, b) => (a.id < b.id ? -1 : 1));
-  const warnings = cyclesOf(components).map((cycle) => `the components ${cycle.join(" → ")} form a cycle`);
+  const warnings = findCycles(components).map((cycle) => `the components ${cycle.join(" → ")} form a cycle`);
   return Object.freeze({ components: Object.freeze(components), warnings });
 }
 
-function specOf(
+function toComponentSpec(
   id: string,
   kind: ComponentKind,
   object: ComponentObject,
   common: ComponentCommon,
   all: ReadonlyMap<string, ComponentCommon>,
 ): ComponentSpec {
-  const shell = shellOf(id, object);
+  const shell = toShellSpec(id, object);
   // Ticks come whether a bolt names them as its input or not.
   const named = common.inputs.filter(([{ componentId }]) => componentId !== Constants.SYSTEM_COMPONENT_ID);
   const inputs = named.map(([{ componentId, streamId }, grouping]) => {
@@ -56,20 +56,20 @@ function specOf(
     parallelismHint: common.parallelism_hint ?? 1,
     streams: Object.freeze(Object.fromEntries(streams)),
     inputs: Object.freeze(inputs),
-    conf: confOf(id, common),
+    conf: parseConf(id, common),
     ...(shell === undefined ? {} : { shell }),
   });
 }
 
-function confOf(id: string, { json_conf }: ComponentCommon): Conf {
+function parseConf(id: string, { json_conf }: ComponentCommon): Conf {
   return json_conf === undefined || json_conf === "" ? {} : confFromJson(json_conf, `the conf of component "${id}"`);
 }
 
 /** Undefined: the archive's module makes the component. */
-function shellOf(id: string, object: ComponentObject): ComponentSpec["shell"] {
-  if (object.serialized_java !== undefined) throw foreignComponent(id, "a serialised Java object");
+function toShellSpec(id: string, object: ComponentObject): ComponentSpec["shell"] {
+  if (object.serialized_java !== undefined) throw foreignComponentError(id, "a serialised Java object");
   if (object.java_object !== undefined)
-    throw foreignComponent(id, `the Java class ${object.java_object.full_class_name}`);
+    throw foreignComponentError(id, `the Java class ${object.java_object.full_class_name}`);
   const { shell } = object;
   return isOurComponent(shell, id) ? undefined : [shell.execution_command ?? "", shell.script ?? ""];
 }

@@ -2,7 +2,7 @@
 import { assertNever } from "../../base/index.ts";
 import type { GroupingSpec } from "../../topology/index.ts";
 import type { Grouping, JavaObject } from "../../wire/thrift/index.ts";
-import { foreignGrouping } from "../errors/code-errors.ts";
+import { foreignGroupingError } from "../errors/code-errors.ts";
 
 /** Storm's class. Without arguments it uses the stream's first field; Apache Storm cannot be given any other key. */
 const partialKeyClass = "org.apache.storm.grouping.PartialKeyGrouping";
@@ -22,8 +22,8 @@ export function groupingToThrift(grouping: GroupingSpec, sourceFields: readonly 
     case "fields":
       return { fields: grouping.fields };
     case "partial-key": {
-      const words = isFirstField(grouping.fields, sourceFields) ? [] : grouping.fields;
-      return { custom_object: javaObject(partialKeyClass, words) };
+      const args = isFirstField(grouping.fields, sourceFields) ? [] : grouping.fields;
+      return { custom_object: toJavaObject(partialKeyClass, args) };
     }
     case "all":
       return { all: {} };
@@ -37,7 +37,7 @@ export function groupingToThrift(grouping: GroupingSpec, sourceFields: readonly 
     case "local-or-shuffle":
       return { local_or_shuffle: {} };
     case "custom":
-      return { custom_object: javaObject(customClass, [grouping.className]) };
+      return { custom_object: toJavaObject(customClass, [grouping.className]) };
     default:
       return assertNever(grouping);
   }
@@ -56,18 +56,18 @@ export function groupingFromThrift(
   if (grouping.none !== undefined) return { type: "none" };
   if (grouping.direct !== undefined) return { type: "direct" };
   if (grouping.local_or_shuffle !== undefined) return { type: "local-or-shuffle" };
-  if (grouping.custom_serialized !== undefined) throw foreignGrouping(componentId, "a serialised Java object");
+  if (grouping.custom_serialized !== undefined) throw foreignGroupingError(componentId, "a serialised Java object");
   return fromJavaObject(grouping.custom_object, sourceFields, componentId);
 }
 
 function fromJavaObject(object: JavaObject, sourceFields: readonly string[], componentId: string): GroupingSpec {
-  const words = object.args_list.map(({ string_arg }) => string_arg ?? "");
-  if (object.full_class_name === customClass) return { type: "custom", className: words[0] ?? "" };
+  const args = object.args_list.map(({ string_arg }) => string_arg ?? "");
+  if (object.full_class_name === customClass) return { type: "custom", className: args[0] ?? "" };
   if (object.full_class_name === partialKeyClass)
-    return { type: "partial-key", fields: words.length === 0 ? sourceFields.slice(0, 1) : words };
-  throw foreignGrouping(componentId, `the Java class ${object.full_class_name}`);
+    return { type: "partial-key", fields: args.length === 0 ? sourceFields.slice(0, 1) : args };
+  throw foreignGroupingError(componentId, `the Java class ${object.full_class_name}`);
 }
 
-function javaObject(full_class_name: string, words: readonly string[]): JavaObject {
-  return { full_class_name, args_list: words.map((string_arg) => ({ string_arg })) };
+function toJavaObject(full_class_name: string, args: readonly string[]): JavaObject {
+  return { full_class_name, args_list: args.map((string_arg) => ({ string_arg })) };
 }

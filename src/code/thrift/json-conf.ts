@@ -1,11 +1,11 @@
 /**
  * Writes a conf as JSON, as Storm carries it. A value that JSON would lose or change is refused, since a worker would get another value.
  */
-import { exitCodes, messageOf, readJson, StormLabError, writeJson } from "../../base/index.ts";
+import { exitCodes, getErrorMessage, readJson, StormLabError, writeJson } from "../../base/index.ts";
 import type { Conf } from "../../topology/index.ts";
 
 /** `where`: a text such as `the topology's conf`. Throws SL-CONF-JSON. */
-export function jsonConf(conf: Conf, where: string): string {
+export function confToJson(conf: Conf, where: string): string {
   for (const [key, value] of Object.entries(conf)) check(value, key, where, []);
   return writeJson(conf);
 }
@@ -16,9 +16,10 @@ export function confFromJson(text: string, where: string): Conf {
   try {
     value = readJson(text);
   } catch (error) {
-    throw confJson(where, messageOf(error));
+    throw confJsonError(where, getErrorMessage(error));
   }
-  if (typeof value !== "object" || value === null || Array.isArray(value)) throw confJson(where, "it is not an object");
+  if (typeof value !== "object" || value === null || Array.isArray(value))
+    throw confJsonError(where, "it is not an object");
   return Object.freeze(value as Conf);
 }
 
@@ -27,18 +28,18 @@ function check(value: unknown, path: string, where: string, above: readonly unkn
   // JSON leaves out such a key, which means the same. In a list the value would become null.
   if (value === undefined && !Array.isArray(above.at(-1))) return;
   if (typeof value === "number") {
-    if (!Number.isFinite(value)) throw confJson(where, `${path} is ${value}`);
+    if (!Number.isFinite(value)) throw confJsonError(where, `${path} is ${value}`);
     return;
   }
-  if (typeof value !== "object") throw confJson(where, `${path} is of type ${typeof value}`);
-  if (above.includes(value)) throw confJson(where, `${path} contains itself`);
+  if (typeof value !== "object") throw confJsonError(where, `${path} is of type ${typeof value}`);
+  if (above.includes(value)) throw confJsonError(where, `${path} contains itself`);
   const prototype: unknown = Object.getPrototypeOf(value);
   if (!Array.isArray(value) && prototype !== Object.prototype && prototype !== null)
-    throw confJson(where, `${path} is a ${(prototype as object).constructor.name}`);
+    throw confJsonError(where, `${path} is a ${(prototype as object).constructor.name}`);
   for (const [key, item] of Object.entries(value)) check(item, `${path}.${key}`, where, [...above, value]);
 }
 
-function confJson(where: string, reason: string): StormLabError {
+function confJsonError(where: string, reason: string): StormLabError {
   return new StormLabError({
     code: "SL-CONF-JSON",
     what: `${where} cannot be carried as JSON: ${reason}`,

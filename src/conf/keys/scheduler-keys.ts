@@ -2,33 +2,33 @@
 import type { ConfRule as Rule } from "../../topology/index.ts";
 import {
   atLeastOne,
+  boolean,
   count,
-  flag,
-  honoured,
+  ignored,
   type Keys,
   mapping,
   notNegative,
+  nullable,
   oneOf,
-  orNothing,
   positive,
-  refused,
+  supported,
   text,
   texts,
-  without,
+  unsupported,
 } from "../key.ts";
-import { schedulerFileOf } from "../scheduler-file.ts";
+import { findSchedulerFile } from "../scheduler-file.ts";
 
 const machines: Rule = {
   wants: "a mapping of names to whole numbers, 1 or more",
-  holds: (value) => mapping.holds(value) && Object.values(value as object).every((one) => atLeastOne.holds(one)),
+  isValid: (value) => mapping.isValid(value) && Object.values(value as object).every((one) => atLeastOne.isValid(one)),
 };
 const amounts: Rule = {
   wants: "a mapping of names to numbers, 0 or more",
-  holds: (value) => mapping.holds(value) && Object.values(value as object).every((one) => notNegative.holds(one)),
+  isValid: (value) => mapping.isValid(value) && Object.values(value as object).every((one) => notNegative.isValid(one)),
 };
 const pools: Rule = {
   wants: "a mapping of users to { cpu: …, memory: … }",
-  holds: (value) => mapping.holds(value) && Object.values(value as object).every((one) => amounts.holds(one)),
+  isValid: (value) => mapping.isValid(value) && Object.values(value as object).every((one) => amounts.isValid(one)),
 };
 
 const stormsOwn = oneOf(
@@ -41,202 +41,210 @@ const stormsOwn = oneOf(
 const byResources = "resource-aware scheduler: ";
 
 export const schedulerKeys: Keys = {
-  "storm.scheduler": honoured(
+  "storm.scheduler": supported(
     "org.apache.storm.scheduler.DefaultScheduler",
     {
       wants: `${stormsOwn.wants}, or the path of a .ts or .js file`,
-      holds: (value) => stormsOwn.holds(value) || schedulerFileOf({ "storm.scheduler": value }) !== null,
+      isValid: (value) => stormsOwn.isValid(value) || findSchedulerFile({ "storm.scheduler": value }) !== null,
     },
     "class that assigns executors to slots, or a file with [a scheduler of your own](cluster.md#a-scheduler-of-your-own)",
   ),
-  "isolation.scheduler.machines": honoured(
+  "isolation.scheduler.machines": supported(
     {},
     machines,
     "isolation scheduler: topology name → how many machines it has for itself",
   ),
-  "multitenant.scheduler.user.pools": refused(
+  "multitenant.scheduler.user.pools": unsupported(
     {},
     machines,
     "how many machines each user has",
     "storm-lab has no multitenant scheduler",
   ),
-  "blacklist.scheduler.tolerance.time.secs": honoured(
+  "blacklist.scheduler.tolerance.time.secs": supported(
     300,
     positive,
     "time over which the blacklist counts a supervisor's failures",
   ),
-  "blacklist.scheduler.tolerance.count": honoured(
+  "blacklist.scheduler.tolerance.count": supported(
     3,
     atLeastOne,
     "a supervisor that failed in this many rounds of scheduling is blacklisted",
   ),
-  "blacklist.scheduler.resume.time.secs": honoured(
+  "blacklist.scheduler.resume.time.secs": supported(
     1800,
     positive,
     "how long a supervisor stays blacklisted, unless its slots are needed",
   ),
-  "blacklist.scheduler.assume.supervisor.bad.based.on.bad.slot": honoured(
+  "blacklist.scheduler.assume.supervisor.bad.based.on.bad.slot": supported(
     true,
-    flag,
+    boolean,
     "a dead worker counts as a failure of its supervisor",
   ),
-  "blacklist.scheduler.strategy": refused(
+  "blacklist.scheduler.strategy": unsupported(
     "org.apache.storm.scheduler.blacklist.strategies.DefaultBlacklistStrategy",
     text,
     "class that decides which supervisors are blacklisted",
     "storm-lab has only the default",
   ),
-  "blacklist.scheduler.reporter": without(
+  "blacklist.scheduler.reporter": ignored(
     "org.apache.storm.scheduler.blacklist.reporters.LogReporter",
     text,
     "class that reports blacklisted supervisors",
     "nimbus writes them to its log",
   ),
-  "blacklist.scheduler.enable.send.assignment.failures": without(
+  "blacklist.scheduler.enable.send.assignment.failures": ignored(
     undefined,
-    flag,
+    boolean,
     "a failure to send assignments counts as a failure of the supervisor",
     "storm-lab counts only missing znodes and heartbeats",
   ),
-  "resource.aware.scheduler.user.pools": honoured(
+  "resource.aware.scheduler.user.pools": supported(
     undefined,
     pools,
     `${byResources}CPU and memory that each user is guaranteed`,
   ),
-  "resource.aware.scheduler.priority.strategy": refused(
+  "resource.aware.scheduler.priority.strategy": unsupported(
     "org.apache.storm.scheduler.resource.strategies.priority.DefaultSchedulingPriorityStrategy",
     text,
     `${byResources}class that decides which topology comes first`,
     "storm-lab has only the default",
   ),
-  "resource.aware.scheduler.max.topology.scheduling.attempts": honoured(
+  "resource.aware.scheduler.max.topology.scheduling.attempts": supported(
     undefined,
     atLeastOne,
     `${byResources}how often it tries to place a topology; each time it evicts topologies of lower priority; default 5`,
   ),
-  "resource.aware.scheduler.constraint.max.state.search": honoured(
+  "resource.aware.scheduler.constraint.max.state.search": supported(
     100_000,
     atLeastOne,
     `${byResources}how many placements it tries for one topology at most, for all topologies`,
   ),
-  "topology.ras.constraint.max.state.search": honoured(
+  "topology.ras.constraint.max.state.search": supported(
     10_000,
     atLeastOne,
     `${byResources}how many placements it tries for this topology at most`,
   ),
-  "scheduling.timeout.seconds.per.topology": without(
+  "scheduling.timeout.seconds.per.topology": ignored(
     undefined,
     positive,
     "how long the scheduler may search for one topology",
     "storm-lab limits the number of placements, not the time",
   ),
-  "topology.ras.constraint.max.time.secs": without(
+  "topology.ras.constraint.max.time.secs": ignored(
     undefined,
     positive,
     "how long the scheduler may search for this topology",
     "storm-lab limits the number of placements, not the time",
   ),
-  "storm.worker.min.cpu.pcore.percent": honoured(
+  "storm.worker.min.cpu.pcore.percent": supported(
     0,
     notNegative,
     "least CPU that a worker is counted with; 100 is one core",
   ),
-  "topology.ras.acker.executors.per.worker": honoured(1, count, `${byResources}ackers for each worker`),
-  "topology.ras.one.executor.per.worker": honoured(false, flag, `${byResources}each executor gets a worker of its own`),
-  "topology.ras.one.component.per.worker": honoured(
+  "topology.ras.acker.executors.per.worker": supported(1, count, `${byResources}ackers for each worker`),
+  "topology.ras.one.executor.per.worker": supported(
     false,
-    flag,
+    boolean,
+    `${byResources}each executor gets a worker of its own`,
+  ),
+  "topology.ras.one.component.per.worker": supported(
+    false,
+    boolean,
     `${byResources}a worker runs executors of one component only`,
   ),
-  "topology.ras.order.executors.by.proximity.needs": honoured(
+  "topology.ras.order.executors.by.proximity.needs": supported(
     undefined,
-    flag,
+    boolean,
     `${byResources}it places components in order from the spouts on`,
   ),
-  "topology.ras.constraints": refused(
+  "topology.ras.constraints": unsupported(
     undefined,
     mapping,
     "components that must not share a worker or node",
     "storm-lab has no constraint solver",
   ),
-  "topology.spread.components": refused(
+  "topology.spread.components": unsupported(
     undefined,
     texts,
     "components whose executors must run on different nodes",
     "storm-lab has no constraint solver",
   ),
-  "topology.scheduler.favored.nodes": honoured(undefined, texts, `${byResources}hosts to use first`),
-  "topology.scheduler.unfavored.nodes": honoured(undefined, texts, `${byResources}hosts to use last`),
-  "topology.isolate.machines": without(
+  "topology.scheduler.favored.nodes": supported(undefined, texts, `${byResources}hosts to use first`),
+  "topology.scheduler.unfavored.nodes": supported(undefined, texts, `${byResources}hosts to use last`),
+  "topology.isolate.machines": ignored(
     undefined,
     atLeastOne,
     "how many machines the topology has for itself",
     "set isolation.scheduler.machines instead",
   ),
-  "topology.component.resources.map": honoured(
+  "topology.component.resources.map": supported(
     undefined,
     amounts,
     `${byResources}other resources that an executor needs: name → amount`,
   ),
-  "topology.component.resources.onheap.memory.mb": honoured(
+  "topology.component.resources.onheap.memory.mb": supported(
     128,
     notNegative,
     `${byResources}heap memory that an executor needs, in MB`,
   ),
-  "topology.component.resources.offheap.memory.mb": honoured(
+  "topology.component.resources.offheap.memory.mb": supported(
     0,
     notNegative,
     `${byResources}memory outside the heap that an executor needs, in MB`,
   ),
-  "topology.component.cpu.pcore.percent": honoured(
+  "topology.component.cpu.pcore.percent": supported(
     10,
     notNegative,
     `${byResources}CPU that an executor needs; 100 is one core`,
   ),
-  "topology.acker.resources.onheap.memory.mb": honoured(undefined, notNegative, "heap memory of an acker, in MB"),
-  "topology.acker.resources.offheap.memory.mb": honoured(
+  "topology.acker.resources.onheap.memory.mb": supported(undefined, notNegative, "heap memory of an acker, in MB"),
+  "topology.acker.resources.offheap.memory.mb": supported(
     undefined,
     notNegative,
     "memory of an acker outside the heap, in MB",
   ),
-  "topology.acker.cpu.pcore.percent": honoured(undefined, notNegative, "CPU of an acker; 100 is one core"),
-  "topology.metrics.consumer.resources.onheap.memory.mb": honoured(
+  "topology.acker.cpu.pcore.percent": supported(undefined, notNegative, "CPU of an acker; 100 is one core"),
+  "topology.metrics.consumer.resources.onheap.memory.mb": supported(
     undefined,
     notNegative,
     "heap memory of a metrics consumer, in MB",
   ),
-  "topology.metrics.consumer.resources.offheap.memory.mb": honoured(
+  "topology.metrics.consumer.resources.offheap.memory.mb": supported(
     undefined,
     notNegative,
     "memory of a metrics consumer outside the heap, in MB",
   ),
-  "topology.metrics.consumer.cpu.pcore.percent": honoured(
+  "topology.metrics.consumer.cpu.pcore.percent": supported(
     undefined,
     notNegative,
     "CPU of a metrics consumer; 100 is one core",
   ),
-  "topology.worker.max.heap.size.mb": honoured(
+  "topology.worker.max.heap.size.mb": supported(
     768,
     positive,
     `${byResources}most memory for all executors of a worker, in MB`,
   ),
-  "topology.priority": honoured(29, count, `${byResources}priority among the topologies of a user; 0 comes first`),
-  "topology.scheduler.strategy": honoured(
+  "topology.priority": supported(29, count, `${byResources}priority among the topologies of a user; 0 comes first`),
+  "topology.scheduler.strategy": supported(
     "org.apache.storm.scheduler.resource.strategies.scheduling.DefaultResourceAwareStrategy",
     text,
     `${byResources}class that places executors; GenericResourceAwareStrategy does the same`,
   ),
-  "nimbus.scheduler.strategy.class.whitelist": without(
+  "nimbus.scheduler.strategy.class.whitelist": ignored(
     undefined,
-    orNothing(texts),
+    nullable(texts),
     "scheduling strategies that a topology may choose",
     "storm-lab has only one",
   ),
-  "storm.network.topography.plugin": refused(
+  "storm.network.topography.plugin": unsupported(
     "org.apache.storm.networktopography.DefaultRackDNSToSwitchMapping",
     text,
     "class that tells which rack a host is in",
     "storm-lab treats all hosts as one rack",
   ),
-  "scheduler.display.resource": honoured(false, flag, "the UI shows resources also when the scheduler ignores them"),
+  "scheduler.display.resource": supported(
+    false,
+    boolean,
+    "the UI shows resources also when the scheduler ignores them",
+  ),
 };

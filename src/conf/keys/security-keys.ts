@@ -1,13 +1,13 @@
 /** The keys for permissions and encryption. A classroom's cluster has neither. Source: Storm's Config and DaemonConfig, 2.8. */
-import { anything, type KeySpec, type Keys, refused, secret, without } from "../key.ts";
+import { anything, ignored, type KeySpec, type Keys, secret, unsupported } from "../key.ts";
 
 const openCluster = "storm-lab does not check users and permissions; Apache Storm can";
 const ofWorkers = "storm-lab's workers log in to ZooKeeper as their supervisor does";
 const noTls = "storm-lab does not encrypt connections; Apache Storm can";
 const noHttps = "storm-lab has no HTTPS; Apache Storm has";
 
-const https = (daemon: string) => ({
-  ...named(
+const httpsKeys = (daemon: string) => ({
+  ...unsetKeys(
     [
       "enable.ssl.reload",
       "keystore.path",
@@ -20,14 +20,14 @@ const https = (daemon: string) => ({
     "certificates for HTTPS",
     noHttps,
   ),
-  ...secrets(
+  ...secretKeys(
     ["key.password", "keystore.password", "truststore.password"].map((end) => `${daemon}.https.${end}`),
     "passwords of the certificates",
     noHttps,
   ),
 });
-const thriftTls = (daemon: string) => ({
-  ...named(
+const thriftTlsKeys = (daemon: string) => ({
+  ...unsetKeys(
     [
       "client.cert.path",
       "client.key.path",
@@ -39,7 +39,7 @@ const thriftTls = (daemon: string) => ({
     "certificates for Thrift over TLS",
     noTls,
   ),
-  ...secrets(
+  ...secretKeys(
     [
       "client.keystore.password",
       "client.truststore.password",
@@ -52,7 +52,7 @@ const thriftTls = (daemon: string) => ({
 });
 
 export const securityKeys: Keys = {
-  ...named(
+  ...unsetKeys(
     [
       "nimbus.admins.groups",
       "nimbus.daemon.user",
@@ -75,7 +75,7 @@ export const securityKeys: Keys = {
     "what users may do and see",
     openCluster,
   ),
-  ...named(
+  ...unsetKeys(
     [
       "storm.zookeeper.drpcACL",
       "nimbus.autocredential.plugins.classes",
@@ -89,7 +89,7 @@ export const securityKeys: Keys = {
     "how daemons, workers and users log in",
     openCluster,
   ),
-  ...named(
+  ...unsetKeys(
     [
       "nimbus.thrift.tls.server.only",
       "supervisor.thrift.client.use.tls",
@@ -103,29 +103,29 @@ export const securityKeys: Keys = {
     "encryption between processes",
     noTls,
   ),
-  ...secrets(
+  ...secretKeys(
     ["storm.zookeeper.ssl.keystore.password", "storm.zookeeper.ssl.truststore.password"],
     "passwords of the certificates",
     noTls,
   ),
   "storm.zookeeper.superACL": secret(
-    without(undefined, anything, "Apache Storm: who may change the znodes of workers", ofWorkers),
+    ignored(undefined, anything, "Apache Storm: who may change the znodes of workers", ofWorkers),
   ),
-  "storm.zookeeper.topology.auth.scheme": without(
+  "storm.zookeeper.topology.auth.scheme": ignored(
     undefined,
     anything,
     "how workers log in to ZooKeeper: digest",
     ofWorkers,
   ),
   "storm.zookeeper.topology.auth.payload": secret(
-    without(undefined, anything, "user:password of the workers in ZooKeeper", ofWorkers),
+    ignored(undefined, anything, "user:password of the workers in ZooKeeper", ofWorkers),
   ),
-  ...thriftTls("nimbus"),
-  ...thriftTls("supervisor"),
-  ...https("ui"),
-  ...https("logviewer"),
-  ...https("drpc"),
-  ...preset(
+  ...thriftTlsKeys("nimbus"),
+  ...thriftTlsKeys("supervisor"),
+  ...httpsKeys("ui"),
+  ...httpsKeys("logviewer"),
+  ...httpsKeys("drpc"),
+  ...presetKeys(
     {
       "ui.users": null,
       "ui.filter": null,
@@ -137,15 +137,15 @@ export const securityKeys: Keys = {
     "users who may see the UI and the logs",
     openCluster,
   ),
-  ...named(["ui.https.port", "logviewer.https.port"], "port for HTTPS", noHttps),
-  ...preset({ "storm.zookeeper.auth.user": null }, "ZooKeeper's user", openCluster),
-  "storm.zookeeper.auth.password": secret(refused(null, anything, "password of ZooKeeper's user", openCluster)),
-  ...preset(
+  ...unsetKeys(["ui.https.port", "logviewer.https.port"], "port for HTTPS", noHttps),
+  ...presetKeys({ "storm.zookeeper.auth.user": null }, "ZooKeeper's user", openCluster),
+  "storm.zookeeper.auth.password": secret(unsupported(null, anything, "password of ZooKeeper's user", openCluster)),
+  ...presetKeys(
     { "storm.zookeeper.ssl.enable": false, "storm.zookeeper.ssl.hostnameVerification": false },
     "TLS to ZooKeeper",
     noTls,
   ),
-  ...preset(
+  ...presetKeys(
     {
       "nimbus.thrift.client.use.tls": false,
       "topology.worker.nimbus.thrift.client.use.tls": false,
@@ -154,26 +154,29 @@ export const securityKeys: Keys = {
     "encryption and login between processes",
     noTls,
   ),
-  ...preset({ "storm.blobstore.acl.validation.enabled": false }, "users who may read a blob", openCluster),
-  ...preset(
+  ...presetKeys({ "storm.blobstore.acl.validation.enabled": false }, "users who may read a blob", openCluster),
+  ...presetKeys(
     { "pacemaker.auth.method": "NONE", "pacemaker.kerberos.users": [] },
     "users who may send heartbeats to Pacemaker",
     openCluster,
   ),
-  ...preset({ "storm.auth.simple-white-list.users": [] }, "users who may connect", openCluster),
+  ...presetKeys({ "storm.auth.simple-white-list.users": [] }, "users who may connect", openCluster),
 };
 
 /** Keys that Storm's defaults do not set. */
-function named(names: readonly string[], meaning: string, why: string): Keys {
-  return Object.fromEntries(names.map((name) => [name, refused(undefined, anything, meaning, why)]));
+function unsetKeys(names: readonly string[], meaning: string, why: string): Keys {
+  return Object.fromEntries(names.map((name) => [name, unsupported(undefined, anything, meaning, why)]));
 }
 
-function secrets(names: readonly string[], meaning: string, why: string): Keys {
-  return Object.fromEntries(Object.entries(named(names, meaning, why)).map(([name, spec]) => [name, secret(spec)]));
+function secretKeys(names: readonly string[], meaning: string, why: string): Keys {
+  return Object.fromEntries(Object.entries(unsetKeys(names, meaning, why)).map(([name, spec]) => [name, secret(spec)]));
 }
 
-function preset(defaults: Readonly<Record<string, unknown>>, meaning: string, why: string): Keys {
+function presetKeys(defaults: Readonly<Record<string, unknown>>, meaning: string, why: string): Keys {
   return Object.fromEntries(
-    Object.entries(defaults).map(([name, value]): [string, KeySpec] => [name, refused(value, anything, meaning, why)]),
+    Object.entries(defaults).map(([name, value]): [string, KeySpec] => [
+      name,
+      unsupported(value, anything, meaning, why),
+    ]),
   );
 }

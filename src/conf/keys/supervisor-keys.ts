@@ -1,97 +1,101 @@
 /** The keys `supervisor.*`, `worker.*` and related ones. Source: Storm's defaults.yaml and DaemonConfig, 2.8. */
 import {
+  boolean,
   count,
   fixedPortOrOff,
-  flag,
-  honoured,
+  ignored,
   type Keys,
   mapping,
-  orNothing,
+  nullable,
   port,
   ports,
   positive,
-  refused,
+  supported,
   text,
   textOrTexts,
-  without,
+  unsupported,
 } from "../key.ts";
 
 export const supervisorKeys: Keys = {
-  "supervisor.slots.ports": honoured([6700, 6701, 6702, 6703], ports, "a slot for each port: one worker can run there"),
-  "supervisor.thrift.port": honoured(6628, port, "port of the supervisor"),
-  "storm-lab.supervisor.metrics.port": honoured(
+  "supervisor.slots.ports": supported(
+    [6700, 6701, 6702, 6703],
+    ports,
+    "a slot for each port: one worker can run there",
+  ),
+  "supervisor.thrift.port": supported(6628, port, "port of the supervisor"),
+  "storm-lab.supervisor.metrics.port": supported(
     -1,
     fixedPortOrOff,
     "storm-lab only: port where the supervisor serves `/metrics` to Prometheus; -1: none",
   ),
-  "storm-lab.worker.metrics.port.offset": honoured(
+  "storm-lab.worker.metrics.port.offset": supported(
     -1,
     fixedPortOrOff,
     "storm-lab only: a worker that is not Java serves `/metrics` on the port of its slot plus this; -1: none",
   ),
-  "supervisor.thrift.threads": without(
+  "supervisor.thrift.threads": ignored(
     16,
     count,
     "threads that answer calls",
     "storm-lab answers calls without threads",
   ),
-  "supervisor.thrift.max_buffer_size": honoured(1_048_576, positive, "largest message, in bytes"),
-  "supervisor.worker.timeout.secs": honoured(
+  "supervisor.thrift.max_buffer_size": supported(1_048_576, positive, "largest message, in bytes"),
+  "supervisor.worker.timeout.secs": supported(
     30,
     positive,
     "after this time without a heartbeat, the supervisor restarts a worker",
   ),
-  "supervisor.worker.start.timeout.secs": honoured(
+  "supervisor.worker.start.timeout.secs": supported(
     120,
     positive,
     "a new worker may take this long until its first heartbeat",
   ),
-  "supervisor.worker.shutdown.sleep.secs": honoured(
+  "supervisor.worker.shutdown.sleep.secs": supported(
     3,
     count,
     "how long a worker may take to end before the supervisor kills it; a Java worker gets 7 seconds more",
   ),
-  "supervisor.monitor.frequency.secs": honoured(3, positive, "how often the supervisor checks its workers"),
-  "supervisor.heartbeat.frequency.secs": honoured(5, positive, "how often the supervisor sends a heartbeat"),
-  "supervisor.enable": honoured(true, flag, "false: the supervisor starts no workers"),
-  "supervisor.memory.capacity.mb": honoured(
+  "supervisor.monitor.frequency.secs": supported(3, positive, "how often the supervisor checks its workers"),
+  "supervisor.heartbeat.frequency.secs": supported(5, positive, "how often the supervisor sends a heartbeat"),
+  "supervisor.enable": supported(true, boolean, "false: the supervisor starts no workers"),
+  "supervisor.memory.capacity.mb": supported(
     4096,
     positive,
     "memory of the node for the resource-aware scheduler, in MB",
   ),
-  "supervisor.cpu.capacity": honoured(
+  "supervisor.cpu.capacity": supported(
     400,
     positive,
     "CPU of the node for the resource-aware scheduler; 100 is one core",
   ),
-  "supervisor.resources.map": honoured({}, mapping, "other resources of the node: name → amount"),
-  "supervisor.scheduler.meta": honoured({}, mapping, "facts about the node for schedulers: name → value"),
-  "supervisor.childopts": without(
+  "supervisor.resources.map": supported({}, mapping, "other resources of the node: name → amount"),
+  "supervisor.scheduler.meta": supported({}, mapping, "facts about the node for schedulers: name → value"),
+  "supervisor.childopts": ignored(
     "-Xmx256m",
     text,
     "options of the Java process",
     "storm-lab's daemons are not Java processes",
   ),
-  "supervisor.run.worker.as.user": refused(
+  "supervisor.run.worker.as.user": unsupported(
     false,
-    flag,
+    boolean,
     "true: each worker runs as the user who submitted its topology",
     "storm-lab runs all workers as the supervisor's user",
   ),
-  "supervisor.localizer.update.blob.interval.secs": honoured(
+  "supervisor.localizer.update.blob.interval.secs": supported(
     30,
     positive,
     "how often the supervisor looks for a topology's new blobs, code and configuration; the last two restart the workers",
   ),
-  "supervisor.localizer.cache.target.size.mb": without(
+  "supervisor.localizer.cache.target.size.mb": ignored(
     10_240,
     count,
     "MB for blobs of users",
     "a node removes a topology's blobs with its code",
   ),
-  "worker.heartbeat.frequency.secs": honoured(1, positive, "how often a worker sends a heartbeat"),
-  "worker.max.timeout.secs": honoured(600, positive, "largest value that topology.worker.timeout.secs may have"),
-  "worker.childopts": honoured(
+  "worker.heartbeat.frequency.secs": supported(1, positive, "how often a worker sends a heartbeat"),
+  "worker.max.timeout.secs": supported(600, positive, "largest value that topology.worker.timeout.secs may have"),
+  "worker.childopts": supported(
     [
       "-Xmx%HEAP-MEM%m -XX:+IgnoreUnrecognizedVMOptions -XX:+PrintGCDetails -Xloggc:artifacts/gc.log -XX:+PrintGCDateStamps",
       "-XX:+PrintGCTimeStamps -XX:+UseGCLogFileRotation -XX:NumberOfGCLogFiles=10 -XX:GCLogFileSize=1M",
@@ -100,45 +104,45 @@ export const supervisorKeys: Keys = {
     textOrTexts,
     "options of Java, for workers of Java topologies",
   ),
-  "storm-lab.java.storm.version": honoured(
+  "storm-lab.java.storm.version": supported(
     null,
-    orNothing({
+    nullable({
       wants: 'a version of Storm 2.8, such as "2.8.2"',
-      holds: (value) => /^2\.8\.\d+$/.test(String(value)),
+      isValid: (value) => /^2\.8\.\d+$/.test(String(value)),
     }),
     "storm-lab only: the Apache Storm whose worker runs Java topologies; null: the one that docs/engines.md names",
   ),
-  "worker.heap.memory.mb": honoured(768, positive, "memory of Java in MB, for workers of Java topologies"),
-  "worker.profiler.enabled": refused(false, flag, "Java's profiler", "storm-lab has no command for it"),
-  "worker.gc.childopts": honoured("", text, "further options of Java, for workers of Java topologies"),
-  "worker.log.level.reset.poll.secs": honoured(
+  "worker.heap.memory.mb": supported(768, positive, "memory of Java in MB, for workers of Java topologies"),
+  "worker.profiler.enabled": unsupported(false, boolean, "Java's profiler", "storm-lab has no command for it"),
+  "worker.gc.childopts": supported("", text, "further options of Java, for workers of Java topologies"),
+  "worker.log.level.reset.poll.secs": supported(
     30,
     positive,
     "how often a worker checks whether a changed log level has expired",
   ),
-  "task.heartbeat.frequency.secs": without(
+  "task.heartbeat.frequency.secs": ignored(
     3,
     positive,
     "how often a task sends a heartbeat",
     "as in Storm 2, only workers send heartbeats",
   ),
-  "task.refresh.poll.secs": honoured(10, positive, "how often a worker reads its assignment again"),
-  "task.credentials.poll.secs": without(
+  "task.refresh.poll.secs": supported(10, positive, "how often a worker reads its assignment again"),
+  "task.credentials.poll.secs": ignored(
     30,
     positive,
     "how often a worker reads its credentials again",
     "only workers of Java topologies have credentials",
   ),
-  "executor.metrics.frequency.secs": honoured(60, positive, "how often a worker reports its statistics"),
-  "storm.workers.artifacts.dir": without(
+  "executor.metrics.frequency.secs": supported(60, positive, "how often a worker reports its statistics"),
+  "storm.workers.artifacts.dir": ignored(
     "workers-artifacts",
     text,
     "folder for the logs of workers, below storm.log.dir",
     "storm-lab always names it workers-artifacts",
   ),
-  "storm.resource.isolation.plugin.enable": refused(
+  "storm.resource.isolation.plugin.enable": unsupported(
     false,
-    flag,
+    boolean,
     "limits for workers through cgroups",
     "storm-lab does not use cgroups",
   ),

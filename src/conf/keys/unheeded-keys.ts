@@ -2,13 +2,13 @@
  * Keys that a storm.yaml of Apache Storm may hold but that have no effect in storm-lab. Ignoring them does no harm. They are grouped by the
  * reason. Source: Storm's defaults.yaml, Config and DaemonConfig, 2.8.
  */
-import { anything, type Keys, like, secret, text, without } from "../key.ts";
+import { anything, ignored, type Keys, sameTypeAs, secret, text } from "../key.ts";
 
 /** Storm's defaults by key. Undefined: there is none. */
 type Defaults = Readonly<Record<string, unknown>>;
 
-export const unheededKeys: Keys = {
-  ...unheeded("only workers of Java topologies are Java processes", "settings for Java", {
+export const ignoredKeys: Keys = {
+  ...ignoredGroup("only workers of Java topologies are Java processes", "settings for Java", {
     "storm.log4j2.conf.dir": "log4j2",
     "storm.cluster.state.store": "org.apache.storm.cluster.ZKStateStorageFactory",
     "nimbus.local.assignments.backend.class": "org.apache.storm.assignments.InMemoryAssignmentBackend",
@@ -39,7 +39,7 @@ export const unheededKeys: Keys = {
     "supervisor.worker.default.version": undefined,
     "storm.local.mode.zmq": false,
   }),
-  ...unheeded("storm-lab serves its sockets and queues without pools of threads", "threads, and how they wait", {
+  ...ignoredGroup("storm-lab serves its sockets and queues without pools of threads", "threads, and how they wait", {
     "topology.worker.receiver.thread.count": 1,
     "topology.worker.shared.thread.pool.size": 4,
     "topology.spout.wait.park.microsec": 100,
@@ -61,7 +61,7 @@ export const unheededKeys: Keys = {
     "drpc.invocations.threads": 64,
     "supervisor.blobstore.download.thread.count": 5,
   }),
-  ...unheeded("storm-lab's workers use ZeroMQ", "Netty", {
+  ...ignoredGroup("storm-lab's workers use ZeroMQ", "Netty", {
     "storm.messaging.netty.server_worker_threads": 1,
     "storm.messaging.netty.client_worker_threads": 1,
     "storm.messaging.netty.flush_timeout_ms": 600_000,
@@ -72,7 +72,7 @@ export const unheededKeys: Keys = {
     "topology.enable.send.iconnection.metrics": undefined,
     "topology.serialized.message.size.metrics": false,
   }),
-  ...unheeded("storm-lab has no TLS and no credentials", "TLS, groups and credentials", {
+  ...ignoredGroup("storm-lab has no TLS and no credentials", "TLS, groups and credentials", {
     "storm.thrift.tls.socket.timeout.ms": 600_000,
     "nimbus.thrift.tls.threads": 64,
     "nimbus.thrift.tls.max_buffer_size": 1_048_576,
@@ -93,8 +93,8 @@ export const unheededKeys: Keys = {
     "drpc.disable.http.binding": true,
     "storm.doAsUser": undefined,
   }),
-  "drpc.https.keystore.password": secret(without("", text, "password of the certificate", "storm-lab has no HTTPS")),
-  ...unheeded("storm-lab keeps all blobs on each nimbus, in storm.local.dir", "blobs", {
+  "drpc.https.keystore.password": secret(ignored("", text, "password of the certificate", "storm-lab has no HTTPS")),
+  ...ignoredGroup("storm-lab keeps all blobs on each nimbus, in storm.local.dir", "blobs", {
     "nimbus.blobstore.class": "org.apache.storm.blobstore.LocalFsBlobStore",
     "nimbus.blobstore.expiration.secs": 600,
     "storm.blobstore.inputstream.buffer.size.bytes": 65_536,
@@ -106,7 +106,7 @@ export const unheededKeys: Keys = {
     "supervisor.localizer.cleanup.interval.ms": 30_000,
     "worker.blob.update.poll.interval.secs": undefined,
   }),
-  ...unheeded("storm-lab does not use cgroups", "limits for workers through cgroups", {
+  ...ignoredGroup("storm-lab does not use cgroups", "limits for workers through cgroups", {
     "storm.resource.isolation.plugin": "org.apache.storm.container.cgroup.CgroupManager",
     "storm.cgroup.memory.enforcement.enable": false,
     "storm.cgroup.inherit.cpuset.configs": false,
@@ -129,35 +129,39 @@ export const unheededKeys: Keys = {
     "supervisor.supervisors": [],
     "supervisor.supervisors.commands": [],
   }),
-  ...unheeded("only the workers of Java topologies use it, for their metrics consumers", "metrics", {
+  ...ignoredGroup("only the workers of Java topologies use it, for their metrics consumers", "metrics", {
     "topology.enable.v2.metrics.tick": undefined,
     "topology.v2.metrics.tick.interval.seconds": undefined,
   }),
-  ...unheeded("storm-lab sends no metrics: Prometheus reads /metrics, and the UI shows those of workers", "metrics", {
-    "storm.daemon.metrics.reporter.interval.secs": 10,
-    "storm.metricstore.class": "org.apache.storm.metricstore.rocksdb.RocksDbStore",
-    "storm.metricprocessor.class": "org.apache.storm.metricstore.NimbusMetricProcessor",
-    "storm.metricstore.rocksdb.location": "storm_rocks",
-    "storm.metricstore.rocksdb.create_if_missing": true,
-    "storm.metricstore.rocksdb.metadata_string_cache_capacity": 4000,
-    "storm.metricstore.rocksdb.retention_hours": 240,
-    "storm.metricstore.rocksdb.deletion_period_hours": undefined,
-    "storm.cluster.metrics.consumer.publish.interval.secs": 60,
-    "storm.cluster.metrics.consumer.register": undefined,
-    "storm.metrics.reporters": undefined,
-    "storm.topology.metrics.system.reporters": undefined,
-    "topology.worker.metrics": undefined,
-    "topology.event.logger.register": undefined,
-    "worker.metrics": {
-      CGroupMemory: "org.apache.storm.metrics2.cgroup.CGroupMemoryUsage",
-      CGroupMemoryLimit: "org.apache.storm.metrics2.cgroup.CGroupMemoryLimit",
-      CGroupCpu: "org.apache.storm.metrics2.cgroup.CGroupCpu",
-      CGroupCpuGuarantee: "org.apache.storm.metrics2.cgroup.CGroupCpuGuarantee",
-      CGroupCpuGuaranteeByCfsQuota: "org.apache.storm.metrics2.cgroup.CGroupCpuGuaranteeByCfsQuota",
-      CGroupCpuStat: "org.apache.storm.metrics2.cgroup.CGroupCpuStat",
+  ...ignoredGroup(
+    "storm-lab sends no metrics: Prometheus reads /metrics, and the UI shows those of workers",
+    "metrics",
+    {
+      "storm.daemon.metrics.reporter.interval.secs": 10,
+      "storm.metricstore.class": "org.apache.storm.metricstore.rocksdb.RocksDbStore",
+      "storm.metricprocessor.class": "org.apache.storm.metricstore.NimbusMetricProcessor",
+      "storm.metricstore.rocksdb.location": "storm_rocks",
+      "storm.metricstore.rocksdb.create_if_missing": true,
+      "storm.metricstore.rocksdb.metadata_string_cache_capacity": 4000,
+      "storm.metricstore.rocksdb.retention_hours": 240,
+      "storm.metricstore.rocksdb.deletion_period_hours": undefined,
+      "storm.cluster.metrics.consumer.publish.interval.secs": 60,
+      "storm.cluster.metrics.consumer.register": undefined,
+      "storm.metrics.reporters": undefined,
+      "storm.topology.metrics.system.reporters": undefined,
+      "topology.worker.metrics": undefined,
+      "topology.event.logger.register": undefined,
+      "worker.metrics": {
+        CGroupMemory: "org.apache.storm.metrics2.cgroup.CGroupMemoryUsage",
+        CGroupMemoryLimit: "org.apache.storm.metrics2.cgroup.CGroupMemoryLimit",
+        CGroupCpu: "org.apache.storm.metrics2.cgroup.CGroupCpu",
+        CGroupCpuGuarantee: "org.apache.storm.metrics2.cgroup.CGroupCpuGuarantee",
+        CGroupCpuGuaranteeByCfsQuota: "org.apache.storm.metrics2.cgroup.CGroupCpuGuaranteeByCfsQuota",
+        CGroupCpuStat: "org.apache.storm.metrics2.cgroup.CGroupCpuStat",
+      },
     },
-  }),
-  ...unheeded("storm-lab has no Pacemaker; heartbeats go to ZooKeeper and nimbus", "Pacemaker", {
+  ),
+  ...ignoredGroup("storm-lab has no Pacemaker; heartbeats go to ZooKeeper and nimbus", "Pacemaker", {
     "pacemaker.base.threads": 10,
     "pacemaker.max.threads": 50,
     "pacemaker.client.max.threads": 2,
@@ -165,18 +169,18 @@ export const unheededKeys: Keys = {
     "pacemaker.childopts": "-Xmx1024m",
     "pacemaker.thrift.message.size.max": 10_485_760,
   }),
-  ...unheeded("storm-lab's UI has no such setting", "the UI and its logs", {
+  ...ignoredGroup("storm-lab's UI has no such setting", "the UI and its logs", {
     "ui.title": "Storm UI",
     "ui.header.buffer.bytes": 4096,
     "ui.disable.spout.lag.monitoring": true,
     "logviewer.appender.name": "A1",
   }),
-  ...unheeded("storm-lab's states and windows do not need it", "state and Trident", {
+  ...ignoredGroup("storm-lab's states and windows do not need it", "state and Trident", {
     "topology.state.synchronization.timeout.secs": 60,
     "topology.trident.windowing.cache.tuple.limit": undefined,
     "topology.transactional.id": undefined,
   }),
-  ...unheeded("storm-lab does not use it", "other settings", {
+  ...ignoredGroup("storm-lab does not use it", "other settings", {
     "supervisor.worker.heartbeats.max.timeout.secs": 600,
     "supervisor.thrift.socket.timeout.ms": 5000,
     "storm.health.check.fail.on.timeouts": undefined,
@@ -185,11 +189,11 @@ export const unheededKeys: Keys = {
   }),
 };
 
-function unheeded(why: string, meaning: string, defaults: Defaults): Keys {
+function ignoredGroup(why: string, meaning: string, defaults: Defaults): Keys {
   return Object.fromEntries(
     Object.entries(defaults).map(([key, value]) => [
       key,
-      without(value, value === undefined || value === null ? anything : like(value), meaning, why),
+      ignored(value, value === undefined || value === null ? anything : sameTypeAs(value), meaning, why),
     ]),
   );
 }

@@ -4,7 +4,7 @@ import { AckedRanges } from "../acked-ranges.ts";
 import { type FoundFile, leftMs, openFound, quietMs } from "./found-files.ts";
 import { endOfLines, type Line, markAt, readLines } from "./lines.ts";
 
-export type LookAnswer =
+export type PollResult =
   | { readonly lines: readonly Line[] }
   /** `pending`: nothing more until somebody writes. `unended`: the last line may be incomplete. */
   | "pending"
@@ -12,7 +12,7 @@ export type LookAnswer =
   /** The file was emptied and begins anew. */
   | "emptied";
 
-export class FollowedFile {
+export class TailedFile {
   readonly inode: string;
   path: string;
   /** True: no name that the pattern finds leads to the file any more. */
@@ -43,15 +43,15 @@ export class FollowedFile {
     runtime: Runtime,
     found: FoundFile,
     before: { readonly position: number; readonly mark: string } | null,
-  ): Promise<FollowedFile | null> {
+  ): Promise<TailedFile | null> {
     const handle = await openFound(runtime.fs, found);
     if (handle === null) return null;
     const isSame = before !== null && (await markAt(handle, before.position)) === before.mark;
     const position = isSame ? before.position : 0;
-    return new FollowedFile(runtime, found, handle, position, await markAt(handle, position));
+    return new TailedFile(runtime, found, handle, position, await markAt(handle, position));
   }
 
-  async look(): Promise<LookAnswer> {
+  async poll(): Promise<PollResult> {
     const size = await this.handle.size();
     if (size < this.position) return "emptied";
     const nowMs = this.runtime.clock.monotonicMs();

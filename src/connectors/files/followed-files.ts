@@ -1,14 +1,14 @@
 /** Finds the files of a pattern for one task, follows them through renames, and stores how far they were read. */
-import { messageOf, type Runtime, type Timer } from "../../base/index.ts";
+import { getErrorMessage, type Runtime, type Timer } from "../../base/index.ts";
 import type { FileOffsets, Offset } from "./file-offsets.ts";
-import { FollowedFile } from "./followed-file.ts";
+import { TailedFile } from "./followed-file.ts";
 import { type FoundFile, findFiles, findRenamed } from "./found-files.ts";
 import { type Line, markAt } from "./lines.ts";
 
 /** How often new files are looked for and offsets are stored. */
 const roundMs = 1000;
 
-interface FollowedFilesOptions {
+interface FileTailerOptions {
   readonly runtime: Runtime;
   readonly pattern: string;
   readonly offsets: FileOffsets;
@@ -19,19 +19,19 @@ interface FollowedFilesOptions {
 }
 
 export interface ReadLines {
-  readonly file: FollowedFile;
+  readonly file: TailedFile;
   readonly lines: readonly Line[];
 }
 
-export class FollowedFiles {
-  private readonly options: FollowedFilesOptions;
+export class FileTailer {
+  private readonly options: FileTailerOptions;
   /** The files by inode. The one that was read last comes last. Only `next` closes a file. */
-  private readonly files = new Map<string, FollowedFile>();
+  private readonly files = new Map<string, TailedFile>();
   private readonly done = new Set<string>();
   private timer: Timer | null = null;
   private round: Promise<void> | null = null;
 
-  constructor(options: FollowedFilesOptions) {
+  constructor(options: FileTailerOptions) {
     this.options = options;
   }
 
@@ -40,9 +40,9 @@ export class FollowedFiles {
     const { runtime } = this.options;
     await this.find(kept);
     for (const [inode, offset] of kept)
-      if (this.options.isMine(inode) && !this.files.has(inode)) await this.followRenamed(inode, offset);
+      if (this.options.isMine(inode) && !this.files.has(inode)) await this.tailRenamed(inode, offset);
     this.timer = runtime.timers.every(roundMs, () => {
-      this.round ??= this.goRound();
+      this.round ??= this.scan();
     });
   }
 
@@ -50,14 +50,14 @@ export class FollowedFiles {
   async next(): Promise<ReadLines | "read" | "later"> {
     let isAllRead = true;
     for (const [inode, file] of [...this.files]) {
-      const answer = await file.look();
+      const answer = await file.poll();
       if (answer === "emptied") await this.beginAnew(file);
       else if (answer === "unended") isAllRead = false;
       else if (answer !== "pending") {
         this.files.delete(inode);
         this.files.set(inode, file);
         return { file, lines: answer.lines };
-      } else if (file.isDone) await this.letGo(file);
+      } else if (file.isDone) await this.release(file);
     }
     return isAllRead ? "read" : "later";
   }
@@ -70,7 +70,7 @@ export class FollowedFiles {
     this.files.clear();
   }
 
-  private async goRound(): Promise<void> {
+  private async scan(): Promise<void> {
     await this.tryToKeep(async () => {
       await this.find(new Map());
       await this.keepOffsets();
@@ -83,7 +83,7 @@ export class FollowedFiles {
     try {
       await work();
     } catch (error) {
-      this.options.runtime.log.info(`the positions in the files could not be saved: ${messageOf(error)}`);
+      this.options.runtime.log.info(`the positions in the files could not be saved: ${getErrorMessage(error)}`);
     }
   }
 
@@ -92,7 +92,7 @@ export class FollowedFiles {
     const found = await findFiles(runtime.fs, pattern);
     for (const each of found.filter(({ inode }) => isMine(inode))) {
       const known = this.files.get(each.inode);
-      if (known === undefined) await this.follow(each, kept.get(each.inode) ?? null);
+      if (known === undefined) await this.tail(each, kept.get(each.inode) ?? null);
       else known.path = each.path;
     }
     const inodes = new Set(found.map(({ inode }) => inode));
@@ -100,34 +100,34 @@ export class FollowedFiles {
     this.options.onFound(found.length);
   }
 
-  private async follow(found: FoundFile, before: Offset | null): Promise<FollowedFile | null> {
-    const file = await FollowedFile.open(this.options.runtime, found, before);
+  private async tail(found: FoundFile, before: Offset | null): Promise<TailedFile | null> {
+    const file = await TailedFile.open(this.options.runtime, found, before);
     if (file !== null) this.files.set(found.inode, file);
     return file;
   }
 
   /** Finds a file that was renamed while nobody looked, so that the pattern no longer matches. */
-  private async followRenamed(inode: string, offset: Offset): Promise<void> {
+  private async tailRenamed(inode: string, offset: Offset): Promise<void> {
     const { runtime, offsets } = this.options;
     const found = await findRenamed(runtime.fs, offset.path, inode);
-    const file = found === undefined ? null : await this.follow(found, offset);
+    const file = found === undefined ? null : await this.tail(found, offset);
     if (file?.acked.position === offset.position) {
       file.isLeft = true;
       return;
     }
     // Another file has the inode by now.
-    if (file !== null) await this.letGo(file);
+    if (file !== null) await this.release(file);
     else await offsets.forget(inode);
   }
 
   /** Reads an emptied file from the start. Lines that were read before and are not acked stay in memory. */
-  private async beginAnew(file: FollowedFile): Promise<void> {
-    await this.letGo(file);
+  private async beginAnew(file: TailedFile): Promise<void> {
+    await this.release(file);
     const found = await findFiles(this.options.runtime.fs, file.path);
-    for (const each of found) if (each.inode === file.inode) await this.follow(each, null);
+    for (const each of found) if (each.inode === file.inode) await this.tail(each, null);
   }
 
-  private async letGo(file: FollowedFile): Promise<void> {
+  private async release(file: TailedFile): Promise<void> {
     this.files.delete(file.inode);
     this.done.add(file.inode);
     await file.handle.close();

@@ -58,20 +58,20 @@ async function expand(fs: FileSystem, pattern: string): Promise<string[]> {
       paths = paths.map((path) => posix.join(path, part));
       continue;
     }
-    const names = await Promise.all(paths.map(async (path) => ({ path, names: await namesIn(fs, path) })));
+    const names = await Promise.all(paths.map(async (path) => ({ path, names: await listNames(fs, path) })));
     const matches = (name: string): boolean =>
-      regexOf(part).test(name) && (part.startsWith(".") || !name.startsWith(".")) && !compressed.test(name);
+      globToRegex(part).test(name) && (part.startsWith(".") || !name.startsWith(".")) && !compressed.test(name);
     paths = names.flatMap(({ path, names }) => names.filter(matches).map((name) => posix.join(path, name)));
   }
   return paths;
 }
 
 /** Returns no names when the folder is missing or cannot be read. */
-function namesIn(fs: FileSystem, folder: string): Promise<string[]> {
+function listNames(fs: FileSystem, folder: string): Promise<string[]> {
   return fs.list(folder).catch(() => []);
 }
 
-function regexOf(part: string): RegExp {
+function globToRegex(part: string): RegExp {
   const escaped = part.replace(/[.+^${}()|[\]\\]/g, "\\$&");
   return new RegExp(`^${escaped.replaceAll("*", ".*").replaceAll("?", ".")}$`, "s");
 }

@@ -37,12 +37,12 @@ export async function endOfLines(file: FileHandle, from: number, options: ReadOp
   const last = bytes.lastIndexOf(lineFeed);
   if (last >= 0) return start + last + 1;
   if (bytesMax < lineBytesMax && bytesMax < left) return endOfLines(file, from, { takesRest });
-  return bytes.length < lineBytesMax ? from : start + lastCharacter(bytes);
+  return bytes.length < lineBytesMax ? from : start + findLastCharacter(bytes);
 }
 
 /** Returns all lines between two such positions. */
 export async function readLines(file: FileHandle, from: number, to: number): Promise<Line[]> {
-  return cutLines(await readBytes(file, from, to - from), from);
+  return splitLines(await readBytes(file, from, to - from), from);
 }
 
 /** Returns a short text for what stands before a position. If it differs later, the file was replaced or emptied. */
@@ -53,27 +53,27 @@ export async function markAt(file: FileHandle, position: number): Promise<string
 }
 
 /** `bytes` begin at `at` in their file. */
-function cutLines(bytes: Buffer, at: number): Line[] {
+function splitLines(bytes: Buffer, at: number): Line[] {
   const lines: Line[] = [];
   let start = 0;
   for (let end = bytes.indexOf(lineFeed); end >= 0; end = bytes.indexOf(lineFeed, start)) {
     const textEnd = end > start && bytes[end - 1] === carriageReturn ? end - 1 : end;
-    lines.push({ text: textOf(bytes, start, textEnd, at), from: at + start, to: at + end + 1 });
+    lines.push({ text: decodeText(bytes, start, textEnd, at), from: at + start, to: at + end + 1 });
     start = end + 1;
   }
   if (start < bytes.length)
-    lines.push({ text: textOf(bytes, start, bytes.length, at), from: at + start, to: at + bytes.length });
+    lines.push({ text: decodeText(bytes, start, bytes.length, at), from: at + start, to: at + bytes.length });
   return lines;
 }
 
 /** Editors on Windows begin a file with a byte order mark, which is no text. */
-function textOf(bytes: Buffer, start: number, end: number, at: number): string {
+function decodeText(bytes: Buffer, start: number, end: number, at: number): string {
   const text = bytes.toString("utf8", start, end);
   return at + start === 0 && text.startsWith("\ufeff") ? text.slice(1) : text;
 }
 
 /** Returns where the last character begins. It may continue after these bytes. */
-function lastCharacter(bytes: Buffer): number {
+function findLastCharacter(bytes: Buffer): number {
   let start = bytes.length - 1;
   while (start > 0 && (bytes[start]! & 0xc0) === 0x80) start--;
   return start;

@@ -1,6 +1,6 @@
 /** Reports a pattern that matches no file, for as long as it lasts: nothing else tells why no tuple flows. */
 import type { SystemContext } from "../../topology/index.ts";
-import { noFiles } from "../errors.ts";
+import { noFilesError } from "../errors.ts";
 
 /** `status` and the UI show an error for ten minutes. */
 const repeatMs = 300_000;
@@ -21,6 +21,6 @@ export class MissingFiles {
     if (fileCount > 0) this.dueMs = Number.POSITIVE_INFINITY;
     if (nowMs < this.dueMs) return;
     this.dueMs = nowMs + repeatMs;
-    this.context.reportError(noFiles(this.pattern));
+    this.context.reportError(noFilesError(this.pattern));
   }
 }

@@ -1,13 +1,13 @@
 /** What a KafkaSpout throws or reports. */
 import { exitCodes, StormLabError } from "../../base/index.ts";
-import { reasonOf } from "./kafka-reader.ts";
+import { findRootCause } from "./kafka-reader.ts";
 
-export function kafkaAway(bootstrapServers: string, cause: unknown): StormLabError {
+export function kafkaUnreachableError(bootstrapServers: string, cause: unknown): StormLabError {
   return new StormLabError({
     code: "SL-KAFKA-AWAY",
     what: {
-      en: `Kafka at ${bootstrapServers} did not list its topics and offsets: ${reasonOf(cause)}`,
-      zh: `位于 ${bootstrapServers} 的 Kafka 没有返回 topic 和 offset：${reasonOf(cause)}`,
+      en: `Kafka at ${bootstrapServers} did not list its topics and offsets: ${findRootCause(cause)}`,
+      zh: `位于 ${bootstrapServers} 的 Kafka 没有返回 topic 和 offset：${findRootCause(cause)}`,
     },
     why: { en: "Kafka does not run, or cannot be reached.", zh: "Kafka 没有运行，或无法连接。" },
     hint: {
@@ -19,7 +19,7 @@ export function kafkaAway(bootstrapServers: string, cause: unknown): StormLabErr
   });
 }
 
-export function invalidOption(name: string, value: unknown, allowed: readonly string[]): StormLabError {
+export function invalidOptionError(name: string, value: unknown, allowed: readonly string[]): StormLabError {
   return new StormLabError({
     code: "SL-KAFKA-CONFIG",
     what: { en: `The ${name} of a KafkaSpout is ${String(value)}.`, zh: `KafkaSpout 的 ${name} 是 ${String(value)}。` },
@@ -29,7 +29,7 @@ export function invalidOption(name: string, value: unknown, allowed: readonly st
   });
 }
 
-export function missingTopics(topics: readonly string[]): StormLabError {
+export function missingTopicsError(topics: readonly string[]): StormLabError {
   return new StormLabError({
     code: "SL-KAFKA-TOPIC",
     what: { en: `Kafka has no topic ${topics.join(", ")}.`, zh: `Kafka 里没有 topic ${topics.join("、")}。` },
@@ -65,7 +65,7 @@ export function groupInUse(groupId: string): StormLabError {
 }
 
 /** `partition`: its name. The spout wanted to read at `offset`, and continues at `earliest`. */
-export function offsetOutOfRange(partition: string, offset: number, earliest: number): StormLabError {
+export function offsetOutOfRangeError(partition: string, offset: number, earliest: number): StormLabError {
   const code = "SL-KAFKA-OFFSET";
   if (earliest > offset)
     return new StormLabError({

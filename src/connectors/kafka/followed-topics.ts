@@ -3,15 +3,15 @@
  */
 import { isStormLabError, pause, type Runtime, type Timer } from "../../base/index.ts";
 import { AckedRanges } from "../acked-ranges.ts";
-import { missingTopics, offsetOutOfRange } from "./errors.ts";
+import { missingTopicsError, offsetOutOfRangeError } from "./errors.ts";
 import {
+  findRootCause,
+  formatPartition,
   type KafkaReader,
   type KafkaRecord,
-  nameOf,
   type Partition,
   type PartitionInfo,
   type RecordsResult,
-  reasonOf,
 } from "./kafka-reader.ts";
 
 /** How often new partitions are looked for: Storm's `partition.refresh.period.ms`. */
@@ -26,7 +26,7 @@ const stalledMs = 10_000;
 /** Where a KafkaSpout begins. `UNCOMMITTED_…`: there only if the group has not committed anything yet. */
 export type FirstPollOffsetStrategy = "UNCOMMITTED_EARLIEST" | "UNCOMMITTED_LATEST";
 
-interface FollowedPartition extends Partition {
+interface AssignedPartition extends Partition {
   /** The offset of the next fetch. */
   next: number;
   readonly acked: AckedRanges;
@@ -39,14 +39,14 @@ interface FollowedPartition extends Partition {
 }
 
 export interface FetchedRecord {
-  readonly source: FollowedPartition;
+  readonly source: AssignedPartition;
   readonly record: KafkaRecord;
   /** The first offset that this record completes. Where Kafka has removed records, there are gaps. */
   readonly from: number;
   readonly to: number;
 }
 
-interface FollowedTopicsOptions {
+interface TopicConsumerOptions {
   readonly runtime: Runtime;
   readonly reader: KafkaReader;
   readonly topics: readonly string[];
@@ -60,9 +60,9 @@ interface FollowedTopicsOptions {
   readonly onError: (error: Error) => void;
 }
 
-export class FollowedTopics {
-  private readonly options: FollowedTopicsOptions;
-  private readonly partitions = new Map<string, FollowedPartition>();
+export class TopicConsumer {
+  private readonly options: TopicConsumerOptions;
+  private readonly partitions = new Map<string, AssignedPartition>();
   private records: FetchedRecord[] = [];
   private next = 0;
   /** Records that were fetched ahead. */
@@ -76,9 +76,9 @@ export class FollowedTopics {
   /** The kinds of requests that fail now, with the code of the error that was logged or reported. */
   private readonly failing = new Map<string, string>();
   /** Requests that Kafka has not answered yet. */
-  private readonly asked = new Set<Promise<unknown>>();
+  private readonly inFlight = new Set<Promise<unknown>>();
 
-  constructor(options: FollowedTopicsOptions) {
+  constructor(options: TopicConsumerOptions) {
     this.options = options;
   }
 
@@ -92,8 +92,8 @@ export class FollowedTopics {
     if (this.closed.signal.aborted) return;
     const { timers } = this.options.runtime;
     this.timers = [
-      timers.every(refreshMs, () => void this.tried("partitions", () => this.refresh())),
-      timers.every(this.options.commitMs, () => void this.tried("commit", () => this.commit())),
+      timers.every(refreshMs, () => void this.tryRequest("partitions", () => this.refresh())),
+      timers.every(this.options.commitMs, () => void this.tryRequest("commit", () => this.commit())),
     ];
   }
 
@@ -125,23 +125,23 @@ export class FollowedTopics {
     if (this.timers.length > 0)
       await this.commit().catch((error: unknown) => {
         this.options.runtime.log.warn(
-          `The last commit to Kafka failed, so records will be emitted again: ${reasonOf(error)}`,
+          `The last commit to Kafka failed, so records will be emitted again: ${findRootCause(error)}`,
         );
       });
-    await Promise.all(this.asked);
+    await Promise.all(this.inFlight);
     await this.options.reader.close();
   }
 
   private async fetch(leader: number): Promise<void> {
     this.fetching.add(leader);
     const sources = new Map([...this.partitions].filter(([, source]) => source.leader === leader));
-    const places = [...sources.values()].map(({ topic, partition, next }) => ({ topic, partition, offset: next }));
+    const positions = [...sources.values()].map(({ topic, partition, next }) => ({ topic, partition, offset: next }));
     const isAnswered =
-      places.length > 0 &&
-      (await this.tried(`fetch from broker ${leader}`, async () => {
-        const outOfRange: FollowedPartition[] = [];
-        for (const fetched of await this.options.reader.fetch(leader, places)) {
-          const source = sources.get(nameOf(fetched));
+      positions.length > 0 &&
+      (await this.tryRequest(`fetch from broker ${leader}`, async () => {
+        const outOfRange: AssignedPartition[] = [];
+        for (const fetched of await this.options.reader.fetch(leader, positions)) {
+          const source = sources.get(formatPartition(fetched));
           // Otherwise another task has the partition by now, or its new leader has answered first.
           if (source === undefined || !this.isCurrent(source) || source.next !== fetched.offset) continue;
           if (fetched.kind === "records") this.add(source, fetched);
@@ -158,7 +158,7 @@ export class FollowedTopics {
     this.fetching.delete(leader);
   }
 
-  private add(source: FollowedPartition, fetched: RecordsResult): void {
+  private add(source: AssignedPartition, fetched: RecordsResult): void {
     if (fetched.next > source.next || !fetched.isBlocked) source.stall = null;
     for (const record of fetched.records) {
       const to = record.offset + 1;
@@ -171,11 +171,11 @@ export class FollowedTopics {
     if (fetched.isBlocked) this.setStall(source, "a transaction is still open, and isolationLevel is read_committed");
   }
 
-  private async resetOffsets(sources: readonly FollowedPartition[]): Promise<void> {
-    const edges = await this.options.reader.edges("earliest", sources);
+  private async resetOffsets(sources: readonly AssignedPartition[]): Promise<void> {
+    const edges = await this.options.reader.listOffsets("earliest", sources);
     for (const source of sources.filter((each) => this.isCurrent(each))) {
-      const earliest = edges.get(nameOf(source)) ?? 0;
-      this.options.onError(offsetOutOfRange(nameOf(source), source.next, earliest));
+      const earliest = edges.get(formatPartition(source)) ?? 0;
+      this.options.onError(offsetOutOfRangeError(formatPartition(source), source.next, earliest));
       this.startPartition(source, earliest, -1);
     }
   }
@@ -184,8 +184,8 @@ export class FollowedTopics {
     const { reader, runtime, topics } = this.options;
     for (let attempt = 1; ; attempt++) {
       try {
-        const partitions = await reader.partitions();
-        if (partitions.length === 0) throw missingTopics(topics);
+        const partitions = await reader.listPartitions();
+        if (partitions.length === 0) throw missingTopicsError(topics);
         return partitions;
       } catch (error) {
         if (attempt === startAttemptsMax || this.closed.signal.aborted) throw error;
@@ -196,16 +196,18 @@ export class FollowedTopics {
 
   private async refresh(): Promise<void> {
     this.logStalls();
-    await this.assign(await this.options.reader.partitions());
+    await this.assign(await this.options.reader.listPartitions());
   }
 
   private async assign(all: readonly PartitionInfo[]): Promise<void> {
     const { reader, isMine, topics, onError } = this.options;
     const missing = topics.filter((name) => !all.some(({ topic }) => topic === name));
     // One task reports it for all.
-    if (isMine(0) && missing.some((name) => !this.missing.includes(name))) onError(missingTopics(missing));
+    if (isMine(0) && missing.some((name) => !this.missing.includes(name))) onError(missingTopicsError(missing));
     this.missing = missing;
-    const mine = new Map(all.filter((_, index) => isMine(index)).map((partition) => [nameOf(partition), partition]));
+    const mine = new Map(
+      all.filter((_, index) => isMine(index)).map((partition) => [formatPartition(partition), partition]),
+    );
     this.leaders = new Set([...mine.values()].flatMap(({ leader }) => leader ?? []));
     for (const [name, source] of this.partitions) {
       const info = mine.get(name);
@@ -213,33 +215,36 @@ export class FollowedTopics {
       source.leader = info?.leader ?? null;
       if (source.leader === null) this.setStall(source, "no broker leads it");
     }
-    const added = [...mine.values()].filter((partition) => !this.partitions.has(nameOf(partition)));
-    if (added.length > 0) await this.follow(added, await reader.committed(added));
+    const added = [...mine.values()].filter((partition) => !this.partitions.has(formatPartition(partition)));
+    if (added.length > 0) await this.startPartitions(added, await reader.fetchCommitted(added));
   }
 
   /** `committed`: where the group goes on. Partitions without a commit begin as the strategy says, if they are there at the start. */
-  private async follow(partitions: readonly PartitionInfo[], committed: ReadonlyMap<string, number>): Promise<void> {
+  private async startPartitions(
+    partitions: readonly PartitionInfo[],
+    committed: ReadonlyMap<string, number>,
+  ): Promise<void> {
     const { reader, strategy } = this.options;
-    const uncommitted = partitions.filter((partition) => !committed.has(nameOf(partition)));
+    const uncommitted = partitions.filter((partition) => !committed.has(formatPartition(partition)));
     const which = strategy === "UNCOMMITTED_LATEST" && this.timers.length === 0 ? "latest" : "earliest";
-    const edges = uncommitted.length === 0 ? null : await reader.edges(which, uncommitted);
+    const edges = uncommitted.length === 0 ? null : await reader.listOffsets(which, uncommitted);
     // A slow refresh may be overtaken by the next one.
-    for (const partition of partitions.filter((each) => !this.partitions.has(nameOf(each)))) {
-      const known = committed.get(nameOf(partition));
-      this.startPartition(partition, known ?? edges?.get(nameOf(partition)) ?? 0, known ?? -1);
+    for (const partition of partitions.filter((each) => !this.partitions.has(formatPartition(each)))) {
+      const known = committed.get(formatPartition(partition));
+      this.startPartition(partition, known ?? edges?.get(formatPartition(partition)) ?? 0, known ?? -1);
     }
   }
 
   private startPartition({ topic, partition, leader }: PartitionInfo, next: number, committed: number): void {
     const source = { topic, partition, leader, next, committed, acked: new AckedRanges(next) };
-    this.partitions.set(nameOf(source), { ...source, isAtEnd: false, stall: null });
+    this.partitions.set(formatPartition(source), { ...source, isAtEnd: false, stall: null });
   }
 
-  private isCurrent(source: FollowedPartition): boolean {
-    return source === this.partitions.get(nameOf(source));
+  private isCurrent(source: AssignedPartition): boolean {
+    return source === this.partitions.get(formatPartition(source));
   }
 
-  private setStall(source: FollowedPartition, reason: string): void {
+  private setStall(source: AssignedPartition, reason: string): void {
     if (source.stall?.reason !== reason)
       source.stall = { reason, sinceMs: this.options.runtime.clock.monotonicMs(), isLogged: false };
   }
@@ -258,16 +263,16 @@ export class FollowedTopics {
     sources = [...this.partitions.values()].filter(({ acked, committed }) => acked.position !== committed),
   ): Promise<void> {
     if (sources.length === 0) return;
-    const places = sources.map(({ topic, partition, acked }) => ({ topic, partition, offset: acked.position }));
-    await this.options.reader.commit(places);
-    for (const [index, source] of sources.entries()) source.committed = places[index]!.offset;
+    const positions = sources.map(({ topic, partition, acked }) => ({ topic, partition, offset: acked.position }));
+    await this.options.reader.commit(positions);
+    for (const [index, source] of sources.entries()) source.committed = positions[index]!.offset;
   }
 
   /** Returns false when Kafka does not answer now; the call is repeated later. */
-  private async tried(what: string, work: () => Promise<void>): Promise<boolean> {
+  private async tryRequest(what: string, work: () => Promise<void>): Promise<boolean> {
     const answered = work();
     const settled = answered.catch(() => {});
-    this.asked.add(settled);
+    this.inFlight.add(settled);
     try {
       await answered;
       this.failing.delete(what);
@@ -276,12 +281,12 @@ export class FollowedTopics {
       const code = isStormLabError(error) ? error.code : "";
       if (!this.closed.signal.aborted && this.failing.get(what) !== code) {
         if (isStormLabError(error)) this.options.onError(error);
-        else this.options.runtime.log.warn(`Kafka does not answer (${what}), trying again: ${reasonOf(error)}`);
+        else this.options.runtime.log.warn(`Kafka does not answer (${what}), trying again: ${findRootCause(error)}`);
       }
       this.failing.set(what, code);
       return false;
     } finally {
-      this.asked.delete(settled);
+      this.inFlight.delete(settled);
     }
   }
 }

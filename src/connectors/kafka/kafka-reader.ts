@@ -1,12 +1,12 @@
 /** The interface between the spout and a Kafka client. */
-import { messageOf } from "../../base/index.ts";
+import { getErrorMessage } from "../../base/index.ts";
 
 export interface Partition {
   readonly topic: string;
   readonly partition: number;
 }
 
-export interface Place extends Partition {
+export interface PartitionOffset extends Partition {
   /** The offset of the next record. */
   readonly offset: number;
 }
@@ -43,19 +43,19 @@ export type FetchResult =
   | { readonly kind: "refused"; readonly errorCode: number };
 
 /** The requested offset, and what Kafka has there. */
-export type Fetched = Place & FetchResult;
+export type Fetched = PartitionOffset & FetchResult;
 
 export interface KafkaReader {
   /** Returns all partitions of the topics that exist, in order. */
-  partitions(): Promise<readonly PartitionInfo[]>;
-  /** Returns the group's committed offsets, by `nameOf`. */
-  committed(partitions: readonly Partition[]): Promise<ReadonlyMap<string, number>>;
-  /** Returns the offset of the first existing record, or of the next new one, by `nameOf`. */
-  edges(which: "earliest" | "latest", partitions: readonly Partition[]): Promise<ReadonlyMap<string, number>>;
+  listPartitions(): Promise<readonly PartitionInfo[]>;
+  /** Returns the group's committed offsets, by `formatPartition`. */
+  fetchCommitted(partitions: readonly Partition[]): Promise<ReadonlyMap<string, number>>;
+  /** Returns the offset of the first existing record, or of the next new one, by `formatPartition`. */
+  listOffsets(which: "earliest" | "latest", partitions: readonly Partition[]): Promise<ReadonlyMap<string, number>>;
   /** Asks one broker, which waits half a second when it has nothing. It may leave out partitions without news. */
-  fetch(leader: number, places: readonly Place[]): Promise<readonly Fetched[]>;
+  fetch(leader: number, positions: readonly PartitionOffset[]): Promise<readonly Fetched[]>;
   /** Rejects with SL-KAFKA-GROUP while the group has members. */
-  commit(places: readonly Place[]): Promise<void>;
+  commit(positions: readonly PartitionOffset[]): Promise<void>;
   close(): Promise<void>;
 }
 
@@ -68,12 +68,12 @@ export interface KafkaReaderOptions {
 }
 
 /** Returns the name as Kafka writes it: `words-0`. */
-export function nameOf({ topic, partition }: Partition): string {
+export function formatPartition({ topic, partition }: Partition): string {
   return `${topic}-${partition}`;
 }
 
 /** Finds the real cause: the client wraps the error of each try in another one. */
-export function reasonOf(error: unknown): string {
+export function findRootCause(error: unknown): string {
   const [first] = error instanceof AggregateError ? (error.errors as unknown[]) : [];
-  return first === undefined ? messageOf(error) : reasonOf(first);
+  return first === undefined ? getErrorMessage(error) : findRootCause(first);
 }

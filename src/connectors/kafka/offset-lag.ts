@@ -1,8 +1,8 @@
 /** Tells how far a Kafka spout is behind its topics. Source of the keys and the form: storm-kafka-monitor and TopologySpoutLag, 2.8. */
-import { type Runtime, within } from "../../base/index.ts";
+import { type Runtime, withTimeout } from "../../base/index.ts";
 import type { Conf } from "../../topology/index.ts";
-import { missingTopics } from "./errors.ts";
-import { type KafkaReaderOptions, nameOf, reasonOf } from "./kafka-reader.ts";
+import { missingTopicsError } from "./errors.ts";
+import { findRootCause, formatPartition, type KafkaReaderOptions } from "./kafka-reader.ts";
 
 interface PartitionLag {
   /** −1: the group has committed nothing yet. */
@@ -19,10 +19,10 @@ export type KafkaLag =
 
 const keys = { topics: "config.topics", group: "config.groupid", servers: "config.bootstrap.servers" } as const;
 /** Clients of the UI wait ten seconds for an answer. */
-const answerMs = 5000;
+const timeoutMs = 5000;
 
 /** Returns the component conf by which a UI, Storm's too, finds the topics and the group of a spout. */
-export function lagConf({
+export function createLagConf({
   topics,
   groupId,
   bootstrapServers,
@@ -31,32 +31,34 @@ export function lagConf({
 }
 
 /** `conf` is the conf of a spout, in any language. Null: it is no Kafka spout. Never rejects. */
-export async function kafkaLag({ timers }: Pick<Runtime, "timers">, conf: Conf): Promise<KafkaLag | null> {
+export async function fetchKafkaLag({ timers }: Pick<Runtime, "timers">, conf: Conf): Promise<KafkaLag | null> {
   const [topics, groupId, bootstrapServers] = [conf[keys.topics], conf[keys.group], conf[keys.servers]];
   if (typeof topics !== "string" || typeof groupId !== "string" || typeof bootstrapServers !== "string") return null;
-  const unable = (reason: string) => ({ errorInfo: `Unable to get offset lags for kafka. Reason: ${reason}` });
+  const toErrorInfo = (reason: string) => ({ errorInfo: `Unable to get offset lags for kafka. Reason: ${reason}` });
   if ((conf["config.security.protocol"] ?? "PLAINTEXT") !== "PLAINTEXT")
-    return unable("storm-lab speaks to Kafka only without encryption and login");
+    return toErrorInfo("storm-lab speaks to Kafka only without encryption and login");
   // Like Kafka's own tool, the lag counts the records of open transactions, whatever the spout reads.
   const client = { clientId: "storm-lab-ui", isolationLevel: "read_uncommitted" } as const;
-  const asked = lagsOf({ bootstrapServers, topics: topics.split(","), groupId, ...client }).then(
+  const request = fetchLags({ bootstrapServers, topics: topics.split(","), groupId, ...client }).then(
     (spoutLagResult): KafkaLag => ({ spoutLagResult }),
-    (error: unknown) => unable(reasonOf(error)),
+    (error: unknown) => toErrorInfo(findRootCause(error)),
   );
-  return within(timers, answerMs, asked, () => unable(`${bootstrapServers} did not answer within ${answerMs} ms`));
+  return withTimeout(timers, timeoutMs, request, () =>
+    toErrorInfo(`${bootstrapServers} did not answer within ${timeoutMs} ms`),
+  );
 }
 
-async function lagsOf(options: KafkaReaderOptions): Promise<Record<string, Record<number, PartitionLag>>> {
+async function fetchLags(options: KafkaReaderOptions): Promise<Record<string, Record<number, PartitionLag>>> {
   const reader = (await import("./platformatic-reader.ts")).openKafka(options);
   try {
-    const partitions = await reader.partitions();
-    if (partitions.length === 0) throw missingTopics(options.topics);
+    const partitions = await reader.listPartitions();
+    if (partitions.length === 0) throw missingTopicsError(options.topics);
     // The head is read last, so that no commit lies beyond it.
-    const committed = await reader.committed(partitions);
-    const uncommitted = partitions.filter((partition) => !committed.has(nameOf(partition)));
-    const earliest = uncommitted.length === 0 ? null : await reader.edges("earliest", uncommitted);
-    const heads = await reader.edges("latest", partitions);
-    const lagOf = (name: string): PartitionLag => {
+    const committed = await reader.fetchCommitted(partitions);
+    const uncommitted = partitions.filter((partition) => !committed.has(formatPartition(partition)));
+    const earliest = uncommitted.length === 0 ? null : await reader.listOffsets("earliest", uncommitted);
+    const heads = await reader.listOffsets("latest", partitions);
+    const computeLag = (name: string): PartitionLag => {
       const [consumerCommittedOffset, logHeadOffset] = [committed.get(name) ?? -1, heads.get(name) ?? 0];
       const start = committed.get(name) ?? earliest?.get(name) ?? 0;
       return { consumerCommittedOffset, logHeadOffset, lag: logHeadOffset - start };
@@ -64,7 +66,7 @@ async function lagsOf(options: KafkaReaderOptions): Promise<Record<string, Recor
     return Object.fromEntries(
       [...Map.groupBy(partitions, ({ topic }) => topic)].map(([topic, all]) => [
         topic,
-        Object.fromEntries(all.map((each) => [each.partition, lagOf(nameOf(each))])),
+        Object.fromEntries(all.map((each) => [each.partition, computeLag(formatPartition(each))])),
       ]),
     );
   } finally {

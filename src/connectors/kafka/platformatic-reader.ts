@@ -4,17 +4,17 @@
  */
 /// <reference path="./platformatic-kafka.d.ts" />
 import { Consumer, type FetchRequestTopic, type FetchResponse, type MetadataResponse } from "@platformatic/kafka";
-import { messageOf } from "../../base/index.ts";
+import { getErrorMessage } from "../../base/index.ts";
 import { groupInUse } from "./errors.ts";
 import { parsePartition } from "./fetch-response.ts";
 import {
   type Fetched,
+  formatPartition,
   type KafkaReader,
   type KafkaReaderOptions,
-  nameOf,
   type Partition,
   type PartitionInfo,
-  type Place,
+  type PartitionOffset,
 } from "./kafka-reader.ts";
 
 const waitMs = 500;
@@ -56,7 +56,7 @@ class PlatformaticReader implements KafkaReader {
   }
 
   /** Asks for each topic alone. For several, the package fails if one is missing, and may name another. */
-  async partitions(): Promise<readonly PartitionInfo[]> {
+  async listPartitions(): Promise<readonly PartitionInfo[]> {
     const lists = [...new Set(this.#options.topics)].sort().map(async (topic) => {
       const leaders = await this.#findLeaders(topic);
       return leaders.map((leader, partition) => ({ topic, partition, leader: leader < 0 ? null : leader }));
@@ -64,33 +64,36 @@ class PlatformaticReader implements KafkaReader {
     return (await Promise.all(lists)).flat();
   }
 
-  async committed(partitions: readonly Partition[]): Promise<ReadonlyMap<string, number>> {
+  async fetchCommitted(partitions: readonly Partition[]): Promise<ReadonlyMap<string, number>> {
     const topics = [...Map.groupBy(partitions, ({ topic }) => topic)].map(([topic, each]) => ({
       topic,
       partitions: each.map(({ partition }) => partition),
     }));
-    return byName(await this.#consumer.listCommittedOffsets({ topics }));
+    return toOffsetsByName(await this.#consumer.listCommittedOffsets({ topics }));
   }
 
-  async edges(which: "earliest" | "latest", partitions: readonly Partition[]): Promise<ReadonlyMap<string, number>> {
+  async listOffsets(
+    which: "earliest" | "latest",
+    partitions: readonly Partition[],
+  ): Promise<ReadonlyMap<string, number>> {
     const topics = [...new Set(partitions.map(({ topic }) => topic))];
-    return byName(await this.#consumer.listOffsets({ topics, timestamp: timestamps[which] }));
+    return toOffsetsByName(await this.#consumer.listOffsets({ topics, timestamp: timestamps[which] }));
   }
 
-  async fetch(leader: number, places: readonly Place[]): Promise<readonly Fetched[]> {
-    const byTopic = Map.groupBy(places, ({ topic }) => this.#topicIds.get(topic) ?? "");
+  async fetch(leader: number, positions: readonly PartitionOffset[]): Promise<readonly Fetched[]> {
+    const byTopic = Map.groupBy(positions, ({ topic }) => this.#topicIds.get(topic) ?? "");
     const { responses } = await this.#requestRecords(leader, [...byTopic].map(toRequestTopic));
     return responses.flatMap(({ topicId, partitions }) =>
       partitions.flatMap((response) => {
-        const place = byTopic.get(topicId)?.find(({ partition }) => partition === response.partitionIndex);
-        if (place === undefined) return [];
-        return [{ ...place, ...parsePartition(response, place.offset, this.#options.isolationLevel) }];
+        const position = byTopic.get(topicId)?.find(({ partition }) => partition === response.partitionIndex);
+        if (position === undefined) return [];
+        return [{ ...position, ...parsePartition(response, position.offset, this.#options.isolationLevel) }];
       }),
     );
   }
 
-  async commit(places: readonly Place[]): Promise<void> {
-    const offsets = places.map((place) => ({ ...place, offset: BigInt(place.offset), leaderEpoch: -1 }));
+  async commit(positions: readonly PartitionOffset[]): Promise<void> {
+    const offsets = positions.map((position) => ({ ...position, offset: BigInt(position.offset), leaderEpoch: -1 }));
     await this.#consumer.commit({ offsets });
   }
 
@@ -107,7 +110,7 @@ class PlatformaticReader implements KafkaReader {
       return metadata?.partitions.map(({ leader }) => leader) ?? [];
     } catch (error) {
       // The package gives this error no code of its own.
-      if (messageOf(error).startsWith("Unknown topic ")) return [];
+      if (getErrorMessage(error).startsWith("Unknown topic ")) return [];
       // A partition without a leader is an error that comes with the leaders of the others.
       const metadata = (error as { readonly response?: MetadataResponse }).response?.topics?.[0];
       if (metadata?.errorCode !== 0) throw error;
@@ -133,10 +136,10 @@ class PlatformaticReader implements KafkaReader {
   }
 }
 
-function toRequestTopic([topicId, places]: readonly [string, readonly Place[]]): FetchRequestTopic {
+function toRequestTopic([topicId, positions]: readonly [string, readonly PartitionOffset[]]): FetchRequestTopic {
   return {
     topicId,
-    partitions: places.map(({ partition, offset }) => ({
+    partitions: positions.map(({ partition, offset }) => ({
       partition,
       fetchOffset: BigInt(offset),
       currentLeaderEpoch: -1,
@@ -147,9 +150,9 @@ function toRequestTopic([topicId, places]: readonly [string, readonly Place[]]):
 }
 
 /** Leaves out partitions without a known offset, −1. */
-function byName(offsets: ReadonlyMap<string, readonly bigint[]>): Map<string, number> {
+function toOffsetsByName(offsets: ReadonlyMap<string, readonly bigint[]>): Map<string, number> {
   const named = [...offsets].flatMap(([topic, each]) =>
-    each.map((offset, partition) => [nameOf({ topic, partition }), Number(offset)] as const),
+    each.map((offset, partition) => [formatPartition({ topic, partition }), Number(offset)] as const),
   );
   return new Map(named.filter(([, offset]) => offset >= 0));
 }

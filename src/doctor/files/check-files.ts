@@ -1,17 +1,17 @@
 /** Checks configurations of any ZooKeeper and Storm that the user names, and the servers and daemons in them. */
-import { type Runtime, shellWord } from "../../base/index.ts";
+import { quoteShellArg, type Runtime } from "../../base/index.ts";
 import { Attempts } from "../attempts.ts";
 import type { Finding } from "../finding.ts";
 import type { Machine } from "../machine.ts";
 import { checkDisk } from "../machine-checks.ts";
 import { checkServices } from "../storm/service-checks.ts";
-import { serviceFacts } from "../storm/service-facts.ts";
+import { gatherServiceFacts } from "../storm/service-facts.ts";
 import { checkYamls } from "../storm/yaml-checks.ts";
 import { readYaml } from "../storm/yaml-facts.ts";
 import { checkPeers } from "../zookeeper/peer-checks.ts";
-import { findOwnHosts, peerFacts } from "../zookeeper/peer-facts.ts";
+import { findOwnHosts, gatherPeerFacts } from "../zookeeper/peer-facts.ts";
 import { checkServers } from "../zookeeper/server-checks.ts";
-import { serverFacts } from "../zookeeper/server-facts.ts";
+import { gatherServerFacts } from "../zookeeper/server-facts.ts";
 import { findFiles } from "./find-files.ts";
 
 /** `paths` are absolute paths of files and folders. Throws SL-DOCTOR-NO-FILE. */
@@ -38,22 +38,25 @@ async function checkZooConfigs(
 ): Promise<Finding[]> {
   const found = await Promise.all(
     files.map((configFile) => {
-      const start = `storm-lab zookeeper --config ${shellWord(configFile)}`;
-      return attempts.to(configFile, null, () => serverFacts(runtime, { configFile, ownId: null, start }));
+      const start = `storm-lab zookeeper --config ${quoteShellArg(configFile)}`;
+      return attempts.to(configFile, null, () => gatherServerFacts(runtime, { configFile, ownId: null, start }));
     }),
   );
   const servers = found.filter((server) => server !== null);
-  const peers = await attempts.to("server.N", [], () => peerFacts(runtime, machine, servers));
+  const peers = await attempts.to("server.N", [], () => gatherPeerFacts(runtime, machine, servers));
   const ownHosts = await attempts.to("server.N", [], () => findOwnHosts(machine, servers));
-  const disks = await Promise.all(servers.map(({ config }) => diskOf(machine, config?.dataDir ?? "/")));
+  const disks = await Promise.all(servers.map(({ config }) => measureDisk(machine, config?.dataDir ?? "/")));
   // Folders on the same disk have the same free space, so each disk is reported once.
   const fullest = new Map(disks.map((disk) => [disk.freeBytes, disk]));
   return [...checkServers(servers), ...checkPeers(peers, ownHosts), ...[...fullest.values()].flatMap(checkDisk)];
 }
 
 /** If the folder does not exist yet, the server will make it when it starts. */
-async function diskOf(machine: Machine, path: string): Promise<{ readonly path: string; readonly freeBytes: number }> {
-  return { path, freeBytes: (await machine.freeBytes(path)) ?? Infinity };
+async function measureDisk(
+  machine: Machine,
+  path: string,
+): Promise<{ readonly path: string; readonly freeBytes: number }> {
+  return { path, freeBytes: (await machine.readFreeBytes(path)) ?? Infinity };
 }
 
 async function checkStormYamls(
@@ -66,7 +69,8 @@ async function checkStormYamls(
   // Files that the user names together belong to one cluster. The first usable one tells where the daemons are.
   const first = yamls.find(({ conf }) => conf !== null);
   const conf = first?.conf ?? null;
-  const services = conf === null ? null : await attempts.to(files[0] ?? "", null, () => serviceFacts(runtime, conf));
+  const services =
+    conf === null ? null : await attempts.to(files[0] ?? "", null, () => gatherServiceFacts(runtime, conf));
   const reach = { option: `--config ${first?.facts.file}`, isOurs: false };
   return [...checkYamls(yamls.map(({ facts }) => facts)), ...(services === null ? [] : checkServices(services, reach))];
 }

@@ -15,7 +15,7 @@ const entriesMax = 20_000;
 /** `paths` are absolute. Throws SL-DOCTOR-NO-FILE. */
 export async function findFiles(runtime: Runtime, paths: readonly string[]): Promise<NamedFiles> {
   const search = new Search(runtime);
-  for (const path of paths) await search.named(path);
+  for (const path of paths) await search.addPath(path);
   return { zooConfigs: [...search.zooConfigs].sort(), stormYamls: [...search.stormYamls].sort() };
 }
 
@@ -29,20 +29,20 @@ class Search {
     this.#runtime = runtime;
   }
 
-  async named(path: string): Promise<void> {
+  async addPath(path: string): Promise<void> {
     const kind = (await this.#runtime.fs.stat(path))?.kind ?? null;
     const before = this.#found;
-    if (kind === "directory") await this.#folder(path, 0);
+    if (kind === "directory") await this.#scanFolder(path, 0);
     else if (/\.ya?ml$/.test(path) && kind !== null) this.stormYamls.add(path);
     else if (path.endsWith(".cfg") && (kind !== null || (await this.#hasSample(path)))) this.zooConfigs.add(path);
-    if (this.#found === before) throw noFile(path, kind);
+    if (this.#found === before) throw noFileError(path, kind);
   }
 
   get #found(): number {
     return this.zooConfigs.size + this.stormYamls.size;
   }
 
-  async #folder(folder: string, depth: number): Promise<void> {
+  async #scanFolder(folder: string, depth: number): Promise<void> {
     const { fs } = this.#runtime;
     const names = await fs.list(folder).catch((): string[] => []);
     this.#entries += names.length;
@@ -53,7 +53,7 @@ class Search {
       if (this.#entries > entriesMax) return;
       if (name === "node_modules" || name.startsWith(".")) continue;
       if ((await fs.stat(`${folder}/${name}`))?.kind === "directory")
-        await this.#folder(`${folder}/${name}`, depth + 1);
+        await this.#scanFolder(`${folder}/${name}`, depth + 1);
     }
   }
 
@@ -62,7 +62,7 @@ class Search {
   }
 }
 
-function noFile(path: string, kind: string | null): StormLabError {
+function noFileError(path: string, kind: string | null): StormLabError {
   return new StormLabError({
     code: "SL-DOCTOR-NO-FILE",
     what: kind === "directory" ? `${path} has no zoo.cfg and no storm.yaml` : `${path} is not a zoo.cfg or storm.yaml`,

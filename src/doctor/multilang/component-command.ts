@@ -1,6 +1,6 @@
 /** Finds the command that runs a component's file, as a ShellBolt or ShellSpout would name it. */
 import { basename, dirname, extname, resolve } from "node:path";
-import { exitCodes, type Runtime, StormLabError, shellWord } from "../../base/index.ts";
+import { exitCodes, quoteShellArg, type Runtime, StormLabError } from "../../base/index.ts";
 import type { ComponentToExamine } from "./examiner.ts";
 
 /** Programs by the extension of the files that they run, with the names that the authors of adapters use. */
@@ -18,37 +18,37 @@ const programs: Readonly<Record<string, string>> = {
  * `file` is a script, which runs in its folder, or a folder in which `program` runs. `program` is the program with its arguments. Without
  * it, the file's extension or first line decides. Throws SL-DOCTOR-NO-PROGRAM and SL-FILE-MISSING.
  */
-export async function commandOf(
+export async function resolveCommand(
   { fs }: Runtime,
   file: string,
   program: readonly string[],
-): Promise<Pick<ComponentToExamine, "words" | "folder" | "role">> {
+): Promise<Pick<ComponentToExamine, "argv" | "folder" | "role">> {
   const path = resolve(file);
   const stat = await fs.stat(path);
-  if (stat === null) throw noFile(path);
+  if (stat === null) throw noFileError(path);
   if (stat.kind === "directory") {
-    if (program.length === 0) throw noProgram(file, true);
-    return { words: program, folder: path, role: roleIn(program.join(" ")) };
+    if (program.length === 0) throw noProgramError(file, true);
+    return { argv: program, folder: path, role: detectRole(program.join(" ")) };
   }
   const text = new TextDecoder().decode(await fs.readFile(path));
   const own = programs[extname(path)];
-  const words = program.length > 0 ? program : own === undefined ? firstLine(text) : [own];
-  if (words.length === 0) throw noProgram(file, false);
-  return { words: [...words, basename(path)], folder: dirname(path), role: roleIn(text) };
+  const args = program.length > 0 ? program : own === undefined ? parseShebang(text) : [own];
+  if (args.length === 0) throw noProgramError(file, false);
+  return { argv: [...args, basename(path)], folder: dirname(path), role: detectRole(text) };
 }
 
 /** Reads `#!/usr/bin/env python3` as the system does. */
-function firstLine(text: string): string[] {
+function parseShebang(text: string): string[] {
   const [, line = ""] = /^#!\s*(\S.*)/.exec(text) ?? [];
-  const words = line.trim().split(/\s+/).filter(Boolean);
-  return words[0]?.endsWith("/env") === true ? words.slice(1) : words;
+  const args = line.trim().split(/\s+/).filter(Boolean);
+  return args[0]?.endsWith("/env") === true ? args.slice(1) : args;
 }
 
-function roleIn(text: string): ComponentToExamine["role"] {
+function detectRole(text: string): ComponentToExamine["role"] {
   return /spout/i.test(text) && !/bolt/i.test(text) ? "spout" : "bolt";
 }
 
-function noFile(path: string): StormLabError {
+function noFileError(path: string): StormLabError {
   return new StormLabError({
     code: "SL-FILE-MISSING",
     what: { en: `there is no file ${path}`, zh: `没有文件 ${path}` },
@@ -58,7 +58,7 @@ function noFile(path: string): StormLabError {
   });
 }
 
-function noProgram(file: string, isFolder: boolean): StormLabError {
+function noProgramError(file: string, isFolder: boolean): StormLabError {
   return new StormLabError({
     code: "SL-DOCTOR-NO-PROGRAM",
     what: { en: `nothing says which program runs ${file}`, zh: `看不出用哪个程序运行 ${file}` },
@@ -71,7 +71,7 @@ function noProgram(file: string, isFolder: boolean): StormLabError {
           en: "its file extension is unknown, and it does not begin with a line such as #!/usr/bin/env python3",
           zh: "无法识别文件的扩展名，第一行也不是 #!/usr/bin/env python3 这样的写法",
         },
-    hint: `storm-lab doctor multilang ${shellWord(file)} -- python3${isFolder ? " SCRIPT" : ""}`,
+    hint: `storm-lab doctor multilang ${quoteShellArg(file)} -- python3${isFolder ? " SCRIPT" : ""}`,
     exitCode: exitCodes.usage,
   });
 }

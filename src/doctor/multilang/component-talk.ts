@@ -1,9 +1,9 @@
 /** Talks with a component's process like a worker, but patiently. Wrong answers and silence are reported, and do not end the process. */
 import { type Child, must, type Pipe, type Runtime } from "../../base/index.ts";
-import { type ChildMessage, type Handshake, jsonCodec, NoMessage } from "../../wire/multilang/index.ts";
+import { type ChildMessage, type Handshake, jsonCodec, MalformedMessageError } from "../../wire/multilang/index.ts";
 
 /** What the component has sent, or that it has sent nothing. */
-export type Heard =
+export type Received =
   | { readonly kind: "message"; readonly message: ChildMessage }
   /** Standard output had something that is not a message. */
   | { readonly kind: "noise"; readonly text: string }
@@ -15,14 +15,14 @@ export type Heard =
 const endMs = 1000;
 const printedLinesMax = 100;
 
-export class ComponentTalk implements AsyncDisposable {
+export class ComponentProcess implements AsyncDisposable {
   readonly #printed: string[] = [];
   readonly #runtime: Runtime;
   readonly #child: Child;
   readonly #pipe: Pipe;
-  readonly #reader = jsonCodec.reader();
-  readonly #writer = jsonCodec.writer();
-  readonly #heard: Heard[] = [];
+  readonly #reader = jsonCodec.createReader();
+  readonly #writer = jsonCodec.createWriter();
+  readonly #received: Received[] = [];
   #wake: () => void = () => {};
   #isOver = false;
 
@@ -44,14 +44,14 @@ export class ComponentTalk implements AsyncDisposable {
   /** Throws SL-PROCESS-SPAWN. */
   static async start(
     runtime: Runtime,
-    words: readonly string[],
+    argv: readonly string[],
     cwd: string,
     first: Handshake,
-  ): Promise<ComponentTalk> {
-    const [program = "", ...args] = words;
+  ): Promise<ComponentProcess> {
+    const [program = "", ...args] = argv;
     const child = await runtime.processes.spawn({ program, args, cwd, output: "talk" });
-    const talk = new ComponentTalk(runtime, child, must(child.pipe, "the pipe of a child that talks"));
-    talk.say(first);
+    const talk = new ComponentProcess(runtime, child, must(child.pipe, "the pipe of a child that talks"));
+    talk.send(first);
     return talk;
   }
 
@@ -60,22 +60,22 @@ export class ComponentTalk implements AsyncDisposable {
     return this.#printed.join("\n");
   }
 
-  say(message: unknown): void {
+  send(message: unknown): void {
     this.#writer.write(message);
     this.#pipe.write(this.#writer.take());
   }
 
   /** If no time is left, it returns silence, even if a message is there. */
-  async next(patienceMs: number): Promise<Heard> {
-    if (patienceMs <= 0) return { kind: "silence", rest: "" };
-    const first = this.#heard.shift();
+  async next(timeoutMs: number): Promise<Received> {
+    if (timeoutMs <= 0) return { kind: "silence", rest: "" };
+    const first = this.#received.shift();
     if (first !== undefined) return first;
     const { promise, resolve } = Promise.withResolvers<void>();
     this.#wake = resolve;
-    const timer = this.#runtime.timers.after(patienceMs, resolve);
+    const timer = this.#runtime.timers.after(timeoutMs, resolve);
     await promise;
     timer.cancel();
-    return this.#heard.shift() ?? { kind: "silence", rest: this.#reader.rest.trim() };
+    return this.#received.shift() ?? { kind: "silence", rest: this.#reader.rest.trim() };
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
@@ -93,15 +93,15 @@ export class ComponentTalk implements AsyncDisposable {
       for (let message = this.#reader.next(); message !== undefined; message = this.#reader.next())
         this.#add({ kind: "message", message: message as ChildMessage });
     } catch (thrown) {
-      if (!(thrown instanceof NoMessage)) throw thrown;
+      if (!(thrown instanceof MalformedMessageError)) throw thrown;
       // The text after it can no longer be split into messages.
       this.#isOver = true;
       this.#add({ kind: "noise", text: thrown.text });
     }
   }
 
-  #add(heard: Heard): void {
-    this.#heard.push(heard);
+  #add(received: Received): void {
+    this.#received.push(received);
     this.#wake();
   }
 }

@@ -1,13 +1,13 @@
 /** Has one conversation with a component's process, and notes what was wrong in it. */
-import { isStormLabError, messageOf, pause, type Runtime, shortened } from "../../base/index.ts";
+import { getErrorMessage, isStormLabError, pause, type Runtime, truncateText } from "../../base/index.ts";
 import { type ChildMessage, type Handshake, heartbeatStream, type TupleMessage } from "../../wire/multilang/index.ts";
 import { error, type Finding, warning } from "../finding.ts";
-import { ComponentTalk } from "./component-talk.ts";
-import { errorIn } from "./error-lines.ts";
+import { ComponentProcess } from "./component-talk.ts";
+import { findError } from "./error-lines.ts";
 
 export interface ComponentToExamine {
   /** The program and its arguments. */
-  readonly words: readonly string[];
+  readonly argv: readonly string[];
   /** The working directory. */
   readonly folder: string;
   readonly tuple: readonly unknown[];
@@ -16,23 +16,23 @@ export interface ComponentToExamine {
   /** The role that is tried first. */
   readonly role: ComponentRole;
   /** The maximum time for each answer. */
-  readonly patienceMs: number;
+  readonly timeoutMs: number;
 }
 
 export type ComponentRole = "spout" | "bolt";
 
 /** An interpreter first loads its libraries, so the first answer takes longer. */
-const startPatienceFactor = 6;
+const startTimeoutFactor = 6;
 /** Storm's Python adapter creates its pid file only after it has sent its pid. */
-const pidFileLooks = 20;
-const betweenLooksMs = 25;
+const pidFilePolls = 20;
+const pollMs = 25;
 const shownMax = 160;
 const tupleId = "1";
 /** The ids of the tasks that the component emits to. */
 const taskIds = [1];
 
 /** How the wait for an answer has ended. */
-type Answer = "given" | "silence" | "ended" | "noise";
+type WaitResult = "given" | "silence" | "ended" | "noise";
 
 export class Examiner {
   readonly findings: Finding[] = [];
@@ -45,139 +45,147 @@ export class Examiner {
   readonly #open = new Set<unknown>();
   /** The errors that it has reported by the protocol. */
   readonly #errors: string[] = [];
-  #lastSaid = "";
+  #lastSent = "";
 
   /** `pidDir` is an empty folder. */
   constructor(runtime: Runtime, component: ComponentToExamine, pidDir: string) {
     this.#runtime = runtime;
     this.#component = component;
     this.#pidDir = pidDir;
-    this.#command = component.words.join(" ");
+    this.#command = component.argv.join(" ");
   }
 
   /** Returns false if it does not answer in this role, and may have the other one. */
   async examine(role: ComponentRole): Promise<boolean> {
     await using talk = await this.#start();
     if (talk === null) return true;
-    if (!(await this.#greet(talk))) return true;
-    const isRole = role === "bolt" ? await this.#askBolt(talk) : await this.#askSpout(talk);
+    if (!(await this.#shakeHands(talk))) return true;
+    const isRole = role === "bolt" ? await this.#testBolt(talk) : await this.#testSpout(talk);
     for (const text of this.#errors) {
-      const { message, place } = errorIn(text) ?? { message: text, place: null };
-      const values = { command: this.#command, error: shortened(message, shownMax) };
-      this.#find(warning("SL-DOCTOR-SHELL-ERROR", values, place ?? this.#component.folder));
+      const { message, location } = findError(text) ?? { message: text, location: null };
+      const values = { command: this.#command, error: truncateText(message, shownMax) };
+      this.#find(warning("SL-DOCTOR-SHELL-ERROR", values, location ?? this.#component.folder));
     }
     return isRole;
   }
 
-  async #start(): Promise<ComponentTalk | null> {
-    const { words, folder } = this.#component;
+  async #start(): Promise<ComponentProcess | null> {
+    const { argv, folder } = this.#component;
     try {
-      return await ComponentTalk.start(this.#runtime, words, folder, handshake(this.#pidDir, this.#component));
+      return await ComponentProcess.start(this.#runtime, argv, folder, buildHandshake(this.#pidDir, this.#component));
     } catch (thrown) {
-      const reason = isStormLabError(thrown) ? thrown.message : messageOf(thrown);
-      this.#find(error("SL-DOCTOR-SHELL-PROGRAM", { program: words[0] ?? "", error: reason }, folder));
+      const reason = isStormLabError(thrown) ? thrown.message : getErrorMessage(thrown);
+      this.#find(error("SL-DOCTOR-SHELL-PROGRAM", { program: argv[0] ?? "", error: reason }, folder));
       return null;
     }
   }
 
-  async #greet(talk: ComponentTalk): Promise<boolean> {
-    const patienceMs = this.#component.patienceMs * startPatienceFactor;
-    const heard = await talk.next(patienceMs);
+  async #shakeHands(talk: ComponentProcess): Promise<boolean> {
+    const timeoutMs = this.#component.timeoutMs * startTimeoutFactor;
+    const received = await talk.next(timeoutMs);
     const values = { command: this.#command };
-    switch (heard.kind) {
+    switch (received.kind) {
       case "ended":
-        this.#find(error("SL-DOCTOR-SHELL-START", { ...values, status: heard.status }, this.#seen(talk)));
+        this.#find(error("SL-DOCTOR-SHELL-START", { ...values, status: received.status }, this.#describeError(talk)));
         return false;
       case "noise":
-        this.#noise(talk, heard.text);
+        this.#reportNoise(talk, received.text);
         return false;
       case "silence":
-        if (heard.rest !== "") this.#unfinished(talk, heard.rest);
-        else this.#find(error("SL-DOCTOR-SHELL-PID", { ...values, seconds: patienceMs / 1000 }, this.#seen(talk)));
+        if (received.rest !== "") this.#reportUnfinished(talk, received.rest);
+        else
+          this.#find(error("SL-DOCTOR-SHELL-PID", { ...values, seconds: timeoutMs / 1000 }, this.#describeError(talk)));
         return false;
       case "message": {
-        const { pid } = heard.message as { readonly pid?: unknown };
-        if (typeof pid === "number") await this.#lookForFile(pid);
-        else this.#find(error("SL-DOCTOR-SHELL-FIRST", { ...values, text: shown(heard.message) }, this.#seen(talk)));
+        const { pid } = received.message as { readonly pid?: unknown };
+        if (typeof pid === "number") await this.#waitForPidFile(pid);
+        else
+          this.#find(
+            error(
+              "SL-DOCTOR-SHELL-FIRST",
+              { ...values, text: formatValue(received.message) },
+              this.#describeError(talk),
+            ),
+          );
         return typeof pid === "number";
       }
     }
   }
 
-  async #askBolt(talk: ComponentTalk): Promise<boolean> {
-    const { tuple, patienceMs } = this.#component;
-    const alive = await this.#beat(talk);
+  async #testBolt(talk: ComponentProcess): Promise<boolean> {
+    const { tuple, timeoutMs } = this.#component;
+    const alive = await this.#sendHeartbeat(talk);
     if (alive !== "given") return alive === "noise";
     this.#open.add(tupleId);
-    this.#say(talk, { id: tupleId, comp: "source", stream: "default", task: 2, tuple } satisfies TupleMessage);
-    const settled = await this.#answer(talk, () => this.#open.size === 0);
-    const values = { command: this.#command, tuple: shown(tuple), seconds: patienceMs / 1000 };
-    if (settled === "silence") this.#find(warning("SL-DOCTOR-SHELL-ACK", values, this.#seen(talk)));
+    this.#send(talk, { id: tupleId, comp: "source", stream: "default", task: 2, tuple } satisfies TupleMessage);
+    const settled = await this.#waitForResponse(talk, () => this.#open.size === 0);
+    const values = { command: this.#command, tuple: formatValue(tuple), seconds: timeoutMs / 1000 };
+    if (settled === "silence") this.#find(warning("SL-DOCTOR-SHELL-ACK", values, this.#describeError(talk)));
     // The component may first send other messages about the tuple.
-    if (settled === "given") await this.#beat(talk);
+    if (settled === "given") await this.#sendHeartbeat(talk);
     return true;
   }
 
-  async #beat(talk: ComponentTalk): Promise<Answer> {
-    this.#say(talk, { id: "0", comp: null, stream: heartbeatStream, task: -1, tuple: [] } satisfies TupleMessage);
-    const alive = await this.#answer(talk, ({ command }) => command === "sync");
-    const values = { command: this.#command, seconds: this.#component.patienceMs / 1000 };
-    if (alive === "silence") this.#find(error("SL-DOCTOR-SHELL-HEARTBEAT", values, this.#seen(talk)));
+  async #sendHeartbeat(talk: ComponentProcess): Promise<WaitResult> {
+    this.#send(talk, { id: "0", comp: null, stream: heartbeatStream, task: -1, tuple: [] } satisfies TupleMessage);
+    const alive = await this.#waitForResponse(talk, ({ command }) => command === "sync");
+    const values = { command: this.#command, seconds: this.#component.timeoutMs / 1000 };
+    if (alive === "silence") this.#find(error("SL-DOCTOR-SHELL-HEARTBEAT", values, this.#describeError(talk)));
     return alive;
   }
 
-  async #askSpout(talk: ComponentTalk): Promise<boolean> {
+  async #testSpout(talk: ComponentProcess): Promise<boolean> {
     const commands = ["activate", "next", "ack"] as const;
     const unanswered: string[] = [];
     for (const command of commands) {
       const [id] = this.#open;
       if (command === "ack" && id === undefined) continue;
-      this.#say(talk, { command, id: command === "ack" ? id : "" });
-      const answer = await this.#answer(talk, (message) => message.command === "sync");
+      this.#send(talk, { command, id: command === "ack" ? id : "" });
+      const answer = await this.#waitForResponse(talk, (message) => message.command === "sync");
       if (answer === "silence") unanswered.push(command);
       else if (answer !== "given") return answer === "noise" || command !== "activate";
     }
     const isSpout = unanswered.length < commands.length - 1 || this.emitted.length > 0;
     const values = { command: this.#command, commands: unanswered.join(", ") };
     const make = unanswered.includes("next") ? error : warning;
-    if (unanswered.length > 0) this.#find(make("SL-DOCTOR-SHELL-SYNC", values, this.#seen(talk)));
+    if (unanswered.length > 0) this.#find(make("SL-DOCTOR-SHELL-SYNC", values, this.#describeError(talk)));
     return isSpout;
   }
 
-  #say(talk: ComponentTalk, message: unknown): void {
-    this.#lastSaid = shown(message);
-    talk.say(message);
+  #send(talk: ComponentProcess, message: unknown): void {
+    this.#lastSent = formatValue(message);
+    talk.send(message);
   }
 
   /** Handles all messages until the wanted one comes. */
-  async #answer(talk: ComponentTalk, isGiven: (message: ChildMessage) => boolean): Promise<Answer> {
+  async #waitForResponse(talk: ComponentProcess, isGiven: (message: ChildMessage) => boolean): Promise<WaitResult> {
     const { clock } = this.#runtime;
-    const endMs = clock.monotonicMs() + this.#component.patienceMs;
+    const endMs = clock.monotonicMs() + this.#component.timeoutMs;
     for (;;) {
-      const heard = await talk.next(endMs - clock.monotonicMs());
-      switch (heard.kind) {
+      const received = await talk.next(endMs - clock.monotonicMs());
+      switch (received.kind) {
         case "message":
-          this.#take(talk, heard.message);
-          if (isGiven(heard.message)) return "given";
+          this.#take(talk, received.message);
+          if (isGiven(received.message)) return "given";
           break;
         case "noise":
-          this.#noise(talk, heard.text);
+          this.#reportNoise(talk, received.text);
           return "noise";
         case "silence":
-          if (heard.rest === "") return "silence";
-          this.#unfinished(talk, heard.rest);
+          if (received.rest === "") return "silence";
+          this.#reportUnfinished(talk, received.rest);
           return "noise";
         case "ended": {
-          const values = { command: this.#command, status: heard.status, message: this.#lastSaid };
+          const values = { command: this.#command, status: received.status, message: this.#lastSent };
           // The last reported error is the reason for the end.
-          this.#find(error("SL-DOCTOR-SHELL-ENDED", values, this.#seen(talk, this.#errors.pop())));
+          this.#find(error("SL-DOCTOR-SHELL-ENDED", values, this.#describeError(talk, this.#errors.pop())));
           return "ended";
         }
       }
     }
   }
 
-  #take(talk: ComponentTalk, message: ChildMessage): void {
+  #take(talk: ComponentProcess, message: ChildMessage): void {
     const { command, id, tuple, anchors = [], task, need_task_ids, msg } = message;
     const unknown = [anchors].flat().some((anchor) => !this.#open.has(anchor));
     switch (command) {
@@ -185,7 +193,7 @@ export class Examiner {
         if (!Array.isArray(tuple) || unknown) break;
         this.emitted.push(tuple);
         if (id !== undefined && id !== null) this.#open.add(id);
-        if (need_task_ids !== false && (task ?? 0) === 0) talk.say(taskIds);
+        if (need_task_ids !== false && (task ?? 0) === 0) talk.send(taskIds);
         return;
       case "ack":
       case "fail":
@@ -199,30 +207,40 @@ export class Examiner {
       case "metrics":
         return;
     }
-    this.#find(error("SL-DOCTOR-SHELL-MESSAGE", { command: this.#command, text: shown(message) }, this.#lastSaid));
-  }
-
-  #noise(talk: ComponentTalk, text: string): void {
-    const [line = ""] = text.trimStart().split("\n");
     this.#find(
-      error("SL-DOCTOR-SHELL-NOISE", { command: this.#command, text: shortened(line, shownMax) }, this.#seen(talk)),
+      error("SL-DOCTOR-SHELL-MESSAGE", { command: this.#command, text: formatValue(message) }, this.#lastSent),
     );
   }
 
-  #unfinished(talk: ComponentTalk, text: string): void {
-    if (!/^[{[]/.test(text)) this.#noise(talk, text);
+  #reportNoise(talk: ComponentProcess, text: string): void {
+    const [line = ""] = text.trimStart().split("\n");
+    this.#find(
+      error(
+        "SL-DOCTOR-SHELL-NOISE",
+        { command: this.#command, text: truncateText(line, shownMax) },
+        this.#describeError(talk),
+      ),
+    );
+  }
+
+  #reportUnfinished(talk: ComponentProcess, text: string): void {
+    if (!/^[{[]/.test(text)) this.#reportNoise(talk, text);
     else
       this.#find(
-        error("SL-DOCTOR-SHELL-END", { command: this.#command, text: shortened(text, shownMax) }, this.#seen(talk)),
+        error(
+          "SL-DOCTOR-SHELL-END",
+          { command: this.#command, text: truncateText(text, shownMax) },
+          this.#describeError(talk),
+        ),
       );
   }
 
-  async #lookForFile(pid: number): Promise<void> {
+  async #waitForPidFile(pid: number): Promise<void> {
     const { fs, timers } = this.#runtime;
     const path = `${this.#pidDir}/${pid}`;
-    for (let look = 0; look < pidFileLooks; look++) {
+    for (let attempt = 0; attempt < pidFilePolls; attempt++) {
       if ((await fs.stat(path)) !== null) return;
-      await pause(timers, betweenLooksMs);
+      await pause(timers, pollMs);
     }
     this.#find(warning("SL-DOCTOR-SHELL-PID-FILE", { command: this.#command, pid }, path));
   }
@@ -232,13 +250,13 @@ export class Examiner {
   }
 
   /** Returns the component's error message and its place. */
-  #seen(talk: ComponentTalk, text = talk.printed): string {
-    const { message, place } = errorIn(text) ?? { message: this.#component.folder, place: null };
-    return place === null ? message : `${message} (${place})`;
+  #describeError(talk: ComponentProcess, text = talk.printed): string {
+    const { message, location } = findError(text) ?? { message: this.#component.folder, location: null };
+    return location === null ? message : `${message} (${location})`;
   }
 }
 
-function handshake(pidDir: string, { tuple, conf }: ComponentToExamine): Handshake {
+function buildHandshake(pidDir: string, { tuple, conf }: ComponentToExamine): Handshake {
   const fields = Array.from({ length: tuple.length }, (_, index) => `field${index + 1}`);
   const shuffle = { default: { type: "SHUFFLE" } } as const;
   return {
@@ -257,6 +275,6 @@ function handshake(pidDir: string, { tuple, conf }: ComponentToExamine): Handsha
   };
 }
 
-function shown(value: unknown): string {
-  return shortened(JSON.stringify(value) ?? "", shownMax);
+function formatValue(value: unknown): string {
+  return truncateText(JSON.stringify(value) ?? "", shownMax);
 }

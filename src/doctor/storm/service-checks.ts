@@ -1,11 +1,11 @@
 /** Finds out what is wrong with the daemons of a Storm cluster and with its topologies, from facts about them. This code is pure. */
-import { shellWord } from "../../base/index.ts";
+import { quoteShellArg } from "../../base/index.ts";
 import { error, type Finding, warning } from "../finding.ts";
-import type { MemoryFacts, ServiceFacts } from "./service-facts.ts";
+import type { ServiceFacts, ZooKeeperFacts } from "./service-facts.ts";
 import type { TopologyFacts } from "./topology-facts.ts";
 
 /** How a command of the user reaches this cluster. */
-export interface Reach {
+export interface ClusterAccess {
   /** `--cluster classroom`, or `--config storm.yaml`. */
   readonly option: string;
   /** True: storm-lab runs the daemons, so its commands can start them. */
@@ -13,7 +13,7 @@ export interface Reach {
 }
 
 /** Without ZooKeeper nothing else works, so nothing else is reported. */
-export function checkServices(facts: ServiceFacts, reach: Reach): Finding[] {
+export function checkServices(facts: ServiceFacts, reach: ClusterAccess): Finding[] {
   const { memory, unreadable, supervisors, topologies, silent, unfetched } = facts;
   const { servers, root, state } = memory;
   if (state === "away") return [error("SL-DOCTOR-ZK-AWAY", { servers }, servers)];
@@ -22,14 +22,16 @@ export function checkServices(facts: ServiceFacts, reach: Reach): Finding[] {
   return [
     ...(state === "missing" ? [error("SL-DOCTOR-ZK-ROOT", { root, servers }, root)] : checkClocks(memory)),
     ...unreadable.slice(0, unreadableShownMax).map(({ path, what, isOfStorm }) => {
-      const command = isOfStorm ? `zk get ${shellWord(path)}` : `zk delete ${shellWord(path)} --recursive`;
+      const command = isOfStorm ? `zk get ${quoteShellArg(path)}` : `zk delete ${quoteShellArg(path)} --recursive`;
       return warning("SL-DOCTOR-ZNODE", { what }, path, on(reach, command));
     }),
     ...checkLeader(facts, reach),
     ...(supervisors ?? []).flatMap(({ host, problem }) =>
       problem === undefined ? [] : [error("SL-DOCTOR-NO-SLOTS", { host, problem }, host)],
     ),
-    ...silent.map(({ place, key }) => error("SL-DOCTOR-DRPC", { place, key }, place, starting(reach, "drpc"))),
+    ...silent.map(({ place, key }) =>
+      error("SL-DOCTOR-DRPC", { place, key }, place, formatStartCommand(reach, "drpc")),
+    ),
     ...unfetched
       .filter(({ seconds }) => seconds >= unfetchedMinSecs)
       .map(({ name, seconds, place }) => warning("SL-DOCTOR-DRPC-FUNCTION", { name, seconds }, place)),
@@ -46,15 +48,15 @@ const unfetchedMinSecs = 5;
 /** Storm's shortest normal timeouts are 30 s. In a classroom they are 5 s. */
 export const skewMaxMs = 3000;
 
-function checkClocks({ aheadMs, clocks, servers }: MemoryFacts): Finding[] {
+function checkClocks({ aheadMs, clocks, servers }: ZooKeeperFacts): Finding[] {
   const all = [{ host: "localhost", aheadMs }, ...clocks];
   return all
     .filter((one) => Math.abs(one.aheadMs) > skewMaxMs)
     .map((one) => warning("SL-DOCTOR-SKEW", { host: one.host, seconds: Math.round(one.aheadMs / 1000) }, servers));
 }
 
-function checkLeader({ leader, seeds }: ServiceFacts, reach: Reach): Finding[] {
-  if (leader === null) return [error("SL-DOCTOR-NIMBUS-LEADER", { seeds }, seeds, starting(reach, "nimbus"))];
+function checkLeader({ leader, seeds }: ServiceFacts, reach: ClusterAccess): Finding[] {
+  if (leader === null) return [error("SL-DOCTOR-NIMBUS-LEADER", { seeds }, seeds, formatStartCommand(reach, "nimbus"))];
   const { host, port, seed, problem } = leader;
   return problem === null ? [] : [error("SL-DOCTOR-NIMBUS-NAME", { host, port, seed, problem }, seed)];
 }
@@ -63,7 +65,7 @@ function checkLeader({ leader, seeds }: ServiceFacts, reach: Reach): Finding[] {
 function checkOnlyHost(
   topology: TopologyFacts,
   supervisors: ServiceFacts["supervisors"],
-  reach: Reach,
+  reach: ClusterAccess,
 ): Finding[] | null {
   const { name, host, workers } = topology;
   if (host === undefined || workers > 0) return null;
@@ -73,7 +75,7 @@ function checkOnlyHost(
   ];
 }
 
-function checkTopology(topology: TopologyFacts, free: number, reach: Reach): Finding[] {
+function checkTopology(topology: TopologyFacts, free: number, reach: ClusterAccess): Finding[] {
   const { name, status, wantedWorkers: wanted, workers, errors, spouts, messageSecs } = topology;
   const found: Finding[] = [];
   if (status === "ACTIVE" && workers < wanted) {
@@ -83,7 +85,7 @@ function checkTopology(topology: TopologyFacts, free: number, reach: Reach): Fin
   for (const { component, worker, secondsAgo, text } of errors) {
     if (component === "__system" && !topology.hasStarted) {
       const values = { topology: name, host: worker, error: text };
-      found.push(error("SL-DOCTOR-WORKER-START", values, worker, on(reach, `get-errors ${shellWord(name)}`)));
+      found.push(error("SL-DOCTOR-WORKER-START", values, worker, on(reach, `get-errors ${quoteShellArg(name)}`)));
       continue;
     }
     // A worker that dies again and again is told by the log of its supervisor.
@@ -91,10 +93,10 @@ function checkTopology(topology: TopologyFacts, free: number, reach: Reach): Fin
     const isFile = /ENOENT|no such file|FileNotFoundException/i.test(text);
     const values = { component, topology: name, host: worker, error: text, seconds: secondsAgo };
     const code = isFile ? "SL-DOCTOR-FILE-MISSING" : "SL-DOCTOR-COMPONENT-ERROR";
-    found.push(error(code, values, worker, isFile ? null : on(reach, `get-errors ${shellWord(name)}`)));
+    found.push(error(code, values, worker, isFile ? null : on(reach, `get-errors ${quoteShellArg(name)}`)));
   }
   for (const { id: component, failed, completeMs } of spouts) {
-    const where = on(reach, `monitor ${shellWord(name)}`);
+    const where = on(reach, `monitor ${quoteShellArg(name)}`);
     if (failed > 0) found.push(warning("SL-DOCTOR-TUPLES-FAILED", { component, topology: name, failed }, where));
     // If the mean is above half of the timeout, some tuples take longer than the timeout.
     else if (completeMs > messageSecs * 500)
@@ -103,10 +105,10 @@ function checkTopology(topology: TopologyFacts, free: number, reach: Reach): Fin
   return found;
 }
 
-function on({ option }: Reach, words: string): string {
-  return `storm-lab ${words} ${option}`;
+function on({ option }: ClusterAccess, args: string): string {
+  return `storm-lab ${args} ${option}`;
 }
 
-function starting(reach: Reach, role: string): string | null {
+function formatStartCommand(reach: ClusterAccess, role: string): string | null {
   return reach.isOurs ? on(reach, `start ${role}`) : null;
 }

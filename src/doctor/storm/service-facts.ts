@@ -1,21 +1,21 @@
 /** Asks the daemons that a storm.yaml names, storm-lab's or Apache Storm's: ZooKeeper, nimbus and DRPC. */
-import { isStormLabError, type NetError, type Runtime, within } from "../../base/index.ts";
+import { isStormLabError, type NetError, type Runtime, withTimeout } from "../../base/index.ts";
 import { exchangeHttp } from "../../client/index.ts";
-import { memoryPlace, type StormConf, zooKeeperServers } from "../../conf/index.ts";
+import { getConnectString, getZooKeeperSettings, type StormConf } from "../../conf/index.ts";
 import { type Calls, connectThrift } from "../../rpc/index.ts";
 import {
+  findUnreadableNodes,
+  readSupervisorClocks,
+  readZooKeeperTime,
   type SupervisorClock,
-  supervisorClocks,
-  timeOfMemory,
   type UnreadableNode,
-  unreadableNodes,
 } from "../../state/index.ts";
 import { Nimbus } from "../../wire/thrift/index.ts";
 import { openZooKeeper, type ZooKeeperClient } from "../../zookeeper/index.ts";
-import { type TopologyFacts, topologyFacts } from "./topology-facts.ts";
+import { gatherTopologyFacts, type TopologyFacts } from "./topology-facts.ts";
 
 export interface ServiceFacts {
-  readonly memory: MemoryFacts;
+  readonly memory: ZooKeeperFacts;
   /** Znodes among Storm's that are not Storm's. */
   readonly unreadable: readonly UnreadableNode[];
   /** Null: no seed knows a leader. */
@@ -37,7 +37,7 @@ export interface ServiceFacts {
   readonly unfetched: readonly { readonly name: string; readonly seconds: number; readonly place: string }[];
 }
 
-export interface MemoryFacts {
+export interface ZooKeeperFacts {
   readonly servers: string;
   readonly root: string;
   /** `missing`: the root does not exist. `refused`: it cannot be read or written. */
@@ -57,58 +57,62 @@ export interface LeaderFacts {
   readonly problem: string | null;
 }
 
-const answerMs = 2000;
+const responseTimeoutMs = 2000;
 /** The limit for a few questions, one after the other. */
 const memoryMs = 4000;
 
-export async function serviceFacts(runtime: Runtime, conf: StormConf): Promise<ServiceFacts> {
-  const [memory, unreadable, told, silent, unfetched] = await Promise.all([
-    memoryFacts(runtime, conf),
-    unreadableFacts(runtime, conf),
-    nimbusFacts(runtime, conf),
-    silentPorts(runtime, conf),
-    unfetchedCalls(runtime, conf),
+export async function gatherServiceFacts(runtime: Runtime, conf: StormConf): Promise<ServiceFacts> {
+  const [memory, unreadable, nimbus, silent, unfetched] = await Promise.all([
+    gatherZooKeeperFacts(runtime, conf),
+    gatherUnreadable(runtime, conf),
+    gatherNimbusFacts(runtime, conf),
+    findSilentPorts(runtime, conf),
+    findUnfetchedCalls(runtime, conf),
   ]);
-  return { memory, unreadable, ...told, seeds: conf.texts("nimbus.seeds").join(", "), silent, unfetched };
+  return { memory, unreadable, ...nimbus, seeds: conf.getStrings("nimbus.seeds").join(", "), silent, unfetched };
 }
 
 /** A server that accepts a connection but never answers also counts as away. Perhaps its disk is full. */
-async function memoryFacts(runtime: Runtime, conf: StormConf): Promise<MemoryFacts> {
-  const servers = zooKeeperServers(conf);
-  const root = conf.text("storm.zookeeper.root");
+async function gatherZooKeeperFacts(runtime: Runtime, conf: StormConf): Promise<ZooKeeperFacts> {
+  const servers = getConnectString(conf);
+  const root = conf.getString("storm.zookeeper.root");
   const away = { servers, root, clocks: [], state: "away", aheadMs: 0 } as const;
-  return within(runtime.timers, memoryMs, askMemory(runtime, conf, root), () => away).catch(() => away);
+  return withTimeout(runtime.timers, memoryMs, queryZooKeeper(runtime, conf, root), () => away).catch(() => away);
 }
 
 /** If ZooKeeper cannot be asked, the other facts about it say so. */
-function unreadableFacts(runtime: Runtime, conf: StormConf): Promise<readonly UnreadableNode[]> {
-  const look = async () => {
+function gatherUnreadable(runtime: Runtime, conf: StormConf): Promise<readonly UnreadableNode[]> {
+  const inspect = async () => {
     await using client = openMemory(runtime, conf);
-    return await unreadableNodes(client, conf.text("storm.zookeeper.root"));
+    return await findUnreadableNodes(client, conf.getString("storm.zookeeper.root"));
   };
-  return within(runtime.timers, memoryMs, look(), () => []).catch(() => []);
+  return withTimeout(runtime.timers, memoryMs, inspect(), () => []).catch(() => []);
 }
 
 function openMemory(runtime: Runtime, conf: StormConf): ZooKeeperClient {
-  return openZooKeeper(runtime, { ...memoryPlace(conf), sessionTimeoutMs: 4000, patienceMs: answerMs });
+  return openZooKeeper(runtime, {
+    ...getZooKeeperSettings(conf),
+    sessionTimeoutMs: 4000,
+    connectionTimeoutMs: responseTimeoutMs,
+  });
 }
 
-async function askMemory(runtime: Runtime, conf: StormConf, root: string): Promise<MemoryFacts> {
+async function queryZooKeeper(runtime: Runtime, conf: StormConf, root: string): Promise<ZooKeeperFacts> {
   await using client = openMemory(runtime, conf);
-  const asked = await stateOfMemory(runtime, client, root);
-  const clocks = asked.state === "reached" ? await supervisorClocks(client, root) : [];
-  return { servers: zooKeeperServers(conf), root, clocks, ...asked };
+  const result = await probeZooKeeper(runtime, client, root);
+  const clocks = result.state === "reached" ? await readSupervisorClocks(client, root) : [];
+  return { servers: getConnectString(conf), root, clocks, ...result };
 }
 
-async function stateOfMemory(
+async function probeZooKeeper(
   { clock }: Runtime,
   client: ZooKeeperClient,
   root: string,
-): Promise<Pick<MemoryFacts, "state" | "aheadMs">> {
+): Promise<Pick<ZooKeeperFacts, "state" | "aheadMs">> {
   try {
     await client.session();
     const before = clock.nowMs();
-    const leaderMs = await timeOfMemory(client, root);
+    const leaderMs = await readZooKeeperTime(client, root);
     if (leaderMs === null) return { state: "missing", aheadMs: 0 };
     // ZooKeeper has read its clock at some time between the question and the answer.
     return { state: "reached", aheadMs: (before + clock.nowMs()) / 2 - leaderMs };
@@ -119,32 +123,32 @@ async function stateOfMemory(
 
 type NimbusFacts = Pick<ServiceFacts, "leader" | "supervisors" | "topologies">;
 
-async function nimbusFacts(runtime: Runtime, conf: StormConf): Promise<NimbusFacts> {
-  const port = conf.number("nimbus.thrift.port");
-  for (const seed of conf.texts("nimbus.seeds")) {
-    const leading = await askNimbus(runtime, seed, port, (calls) => calls.getLeader({}));
+async function gatherNimbusFacts(runtime: Runtime, conf: StormConf): Promise<NimbusFacts> {
+  const port = conf.getNumber("nimbus.thrift.port");
+  for (const seed of conf.getStrings("nimbus.seeds")) {
+    const leading = await queryNimbus(runtime, seed, port, (calls) => calls.getLeader({}));
     if (leading === null) continue;
     const { host, port: leaderPort } = leading;
     const known = conf.get("storm-lab.client.hosts") as Readonly<Record<string, unknown>>;
-    const place = String(known[host] ?? host);
-    const problem = await problemAt(runtime, place, leaderPort);
+    const address = String(known[host] ?? host);
+    const problem = await probePort(runtime, address, leaderPort);
     // If the leader's name does not resolve here, the seed itself may be the leader.
-    const asked = problem === null ? ([place, leaderPort] as const) : ([seed, port] as const);
-    const told = await askNimbus(runtime, ...asked, (calls) => clusterOf(runtime, calls));
+    const queried = problem === null ? ([address, leaderPort] as const) : ([seed, port] as const);
+    const response = await queryNimbus(runtime, ...queried, (calls) => fetchCluster(runtime, calls));
     const leader = { host, port: leaderPort, seed: `${seed}:${port}`, problem };
-    return { leader, supervisors: told?.supervisors ?? null, topologies: told?.topologies ?? [] };
+    return { leader, supervisors: response?.supervisors ?? null, topologies: response?.topologies ?? [] };
   }
   return { leader: null, supervisors: null, topologies: [] };
 }
 
 /** Null: nimbus does not answer, or knows no leader. */
-async function askNimbus<T>(
+async function queryNimbus<T>(
   runtime: Runtime,
   host: string,
   port: number,
   ask: (calls: Calls<typeof Nimbus.methods>) => Promise<T>,
 ): Promise<T | null> {
-  const limits = { connectTimeoutMs: answerMs, timeoutMs: answerMs };
+  const limits = { connectTimeoutMs: responseTimeoutMs, timeoutMs: responseTimeoutMs };
   try {
     await using nimbus = await connectThrift({ runtime, host, port, service: Nimbus, ...limits });
     return await ask(nimbus.calls);
@@ -153,7 +157,7 @@ async function askNimbus<T>(
   }
 }
 
-async function clusterOf(
+async function fetchCluster(
   runtime: Runtime,
   calls: Calls<typeof Nimbus.methods>,
 ): Promise<Pick<NimbusFacts, "supervisors" | "topologies">> {
@@ -165,40 +169,43 @@ async function clusterOf(
       usedSlots,
       problem,
     })),
-    topologies: await Promise.all(topologies.map((one) => topologyFacts(runtime, calls, one))),
+    topologies: await Promise.all(topologies.map((one) => gatherTopologyFacts(runtime, calls, one))),
   };
 }
 
-async function problemAt(runtime: Runtime, host: string, port: number): Promise<string | null> {
+async function probePort(runtime: Runtime, host: string, port: number): Promise<string | null> {
   try {
-    (await runtime.net.connect({ host, port, timeoutMs: answerMs })).destroy();
+    (await runtime.net.connect({ host, port, timeoutMs: responseTimeoutMs })).destroy();
     return null;
   } catch (error) {
     return (error as NetError).code;
   }
 }
 
-async function silentPorts(runtime: Runtime, conf: StormConf): Promise<ServiceFacts["silent"]> {
-  const places = drpcHosts(conf).flatMap((host) =>
-    ["drpc.port", "drpc.invocations.port"].map((key) => ({ host, key, port: conf.number(key) })),
+async function findSilentPorts(runtime: Runtime, conf: StormConf): Promise<ServiceFacts["silent"]> {
+  const addresses = listDrpcHosts(conf).flatMap((host) =>
+    ["drpc.port", "drpc.invocations.port"].map((key) => ({ host, key, port: conf.getNumber(key) })),
   );
   const found = await Promise.all(
-    places.map(async ({ host, port, key }) =>
-      (await problemAt(runtime, host, port)) === null ? [] : [{ place: `${host}:${port}`, key }],
+    addresses.map(async ({ host, port, key }) =>
+      (await probePort(runtime, host, port)) === null ? [] : [{ place: `${host}:${port}`, key }],
     ),
   );
   return found.flat();
 }
 
-function drpcHosts(conf: StormConf): string[] {
+function listDrpcHosts(conf: StormConf): string[] {
   return [conf.get("drpc.servers") ?? []].flat().map(String);
 }
 
 /** storm-lab's DRPC servers report it with their metrics. Apache Storm's do not. */
-async function unfetchedCalls(runtime: Runtime, conf: StormConf): Promise<ServiceFacts["unfetched"]> {
-  const port = conf.number("drpc.http.port");
+async function findUnfetchedCalls(runtime: Runtime, conf: StormConf): Promise<ServiceFacts["unfetched"]> {
+  const port = conf.getNumber("drpc.http.port");
   const pages = await Promise.all(
-    drpcHosts(conf).map(async (host) => ({ place: `${host}:${port}`, text: await metricsOf(runtime, host, port) })),
+    listDrpcHosts(conf).map(async (host) => ({
+      place: `${host}:${port}`,
+      text: await fetchMetrics(runtime, host, port),
+    })),
   );
   return pages.flatMap(({ place, text }) =>
     [...text.matchAll(/^storm_drpc_unfetched_seconds(?:\{function="(.*)"\})? ([\d.e+-]+)$/gm)].map(
@@ -207,7 +214,7 @@ async function unfetchedCalls(runtime: Runtime, conf: StormConf): Promise<Servic
   );
 }
 
-async function metricsOf(runtime: Runtime, host: string, port: number): Promise<string> {
+async function fetchMetrics(runtime: Runtime, host: string, port: number): Promise<string> {
   const pieces: Uint8Array[] = [];
   const exchange = {
     host,
@@ -215,8 +222,8 @@ async function metricsOf(runtime: Runtime, host: string, port: number): Promise<
     method: "GET",
     target: "/metrics",
     headers: {},
-    connectTimeoutMs: answerMs,
-    silenceMs: answerMs,
+    connectTimeoutMs: responseTimeoutMs,
+    silenceMs: responseTimeoutMs,
     onHead: () => {},
     onBody: (piece: Uint8Array) => void pieces.push(piece),
   } as const;

@@ -1,6 +1,6 @@
 /** Asks nimbus about a topology: its workers, its errors, its failed tuples, and how long its tuples take. */
 
-import { type ComponentError, freshErrors } from "../../../provision/index.ts";
+import { type ComponentError, listRecentErrors } from "../../../provision/index.ts";
 import type { Runtime } from "../../base/index.ts";
 import type { Calls } from "../../rpc/index.ts";
 import { topologyHostKey } from "../../topology/index.ts";
@@ -25,7 +25,7 @@ export interface TopologyFacts {
 /** The name of the ten-minute window in Storm's UI. */
 const window = "600";
 
-export async function topologyFacts(
+export async function gatherTopologyFacts(
   { clock }: Runtime,
   calls: Calls<typeof Nimbus.methods>,
   { id, name, status, num_workers: workers }: TopologySummary,
@@ -37,14 +37,24 @@ export async function topologyFacts(
   const conf = JSON.parse(confText) as Readonly<Record<string, unknown>>;
   const wantedWorkers = Number(conf["topology.workers"] ?? 1);
   const messageSecs = Number(conf["topology.message.timeout.secs"] ?? 30);
-  const errors = freshErrors(info, clock.nowMs() / 1000);
+  const errors = listRecentErrors(info, clock.nowMs() / 1000);
   const hasStarted = info.executors.some(({ stats }) => stats !== undefined);
   const host = conf[topologyHostKey];
-  const facts = { id, name, status, wantedWorkers, workers, messageSecs, hasStarted, errors, spouts: spoutsOf(info) };
+  const facts = {
+    id,
+    name,
+    status,
+    wantedWorkers,
+    workers,
+    messageSecs,
+    hasStarted,
+    errors,
+    spouts: summarizeSpouts(info),
+  };
   return typeof host === "string" ? { ...facts, host } : facts;
 }
 
-function spoutsOf({ executors }: TopologyInfo): TopologyFacts["spouts"] {
+function summarizeSpouts({ executors }: TopologyInfo): TopologyFacts["spouts"] {
   const spouts = new Map<string, TopologyFacts["spouts"][number]>();
   for (const { component_id: id, stats } of executors) {
     const spout = stats?.specific.spout;

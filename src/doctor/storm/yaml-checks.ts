@@ -1,7 +1,7 @@
 /** Finds out what is wrong with the storm.yaml files of a cluster, from facts about them. This code is pure. */
 import { isLoopback } from "../../base/index.ts";
 import { error, type Finding, warning } from "../finding.ts";
-import { oddOnes } from "../odd-ones.ts";
+import { findOutliers } from "../odd-ones.ts";
 import type { YamlFacts } from "./yaml-facts.ts";
 
 export function checkYamls(yamls: readonly YamlFacts[]): Finding[] {
@@ -24,8 +24,8 @@ function checkValues(yamls: readonly YamlFacts[]): Finding[] {
     const own = misspelt.map(({ key, guess }) => warning("SL-DOCTOR-YAML-KEY", { key, guess }, file));
     if (callSecs < messageSecs) own.push(warning("SL-DOCTOR-DRPC-TIMEOUT", { callSecs, messageSecs }, file));
     for (const one of own) {
-      const said = JSON.stringify([one.code, one.values]);
-      if (!found.has(said)) found.set(said, one);
+      const findingKey = JSON.stringify([one.code, one.values]);
+      if (!found.has(findingKey)) found.set(findingKey, one);
     }
   }
   return [...found.values()];
@@ -33,7 +33,7 @@ function checkValues(yamls: readonly YamlFacts[]): Finding[] {
 
 function checkShared(yamls: readonly YamlFacts[]): Finding[] {
   return Object.keys(yamls[0]?.shared ?? {}).flatMap((key) =>
-    oddOnes(yamls, ({ shared }) => shared[key] ?? "").map(({ odd: { name, file }, usual }) => {
+    findOutliers(yamls, ({ shared }) => shared[key] ?? "").map(({ odd: { name, file }, usual }) => {
       const code = key.startsWith("drpc.") ? "SL-DOCTOR-DRPC-SERVERS" : "SL-DOCTOR-STORM-YAML";
       return error(code, { name, other: usual.name, key }, file);
     }),

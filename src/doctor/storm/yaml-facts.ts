@@ -1,8 +1,8 @@
 /** Collects the facts about one storm.yaml, a node's or one that the user names. */
 import type { ClusterSpec } from "../../../provision/index.ts";
-import { isStormLabError, messageOf, type Runtime, writeJson } from "../../base/index.ts";
-import { forOwnEngine, guessedKey, parseStormYaml, StormConf } from "../../conf/index.ts";
-import { LocalState, localStateKeys, NodePlaces } from "../../state/index.ts";
+import { getErrorMessage, isStormLabError, type Runtime, writeJson } from "../../base/index.ts";
+import { checkForOwnEngine, parseStormYaml, StormConf, suggestKey } from "../../conf/index.ts";
+import { LocalState, localStateKeys, NodePaths } from "../../state/index.ts";
 import { LSSupervisorId } from "../../wire/thrift/index.ts";
 import type { Machine } from "../machine.ts";
 
@@ -24,7 +24,7 @@ export interface YamlFacts {
   readonly messageSecs: number;
 }
 
-export interface ReadYaml {
+export interface LoadedYaml {
   readonly facts: YamlFacts;
   /** Null: the file cannot be used. */
   readonly conf: StormConf | null;
@@ -44,14 +44,14 @@ export async function readYaml(
   runtime: Runtime,
   machine: Machine,
   { name, file, engine = "storm-lab" }: Pick<YamlFacts, "name" | "file"> & { readonly engine?: ClusterSpec["engine"] },
-): Promise<ReadYaml> {
+): Promise<LoadedYaml> {
   const nothing = { name, file, misspelt: [], shared: {}, hosts: [], supervisorId: null, callSecs: 0, messageSecs: 0 };
   try {
     const yaml = parseStormYaml(Buffer.from(await runtime.fs.readFile(file)).toString("utf8"), file);
-    const { values } = engine === "storm-lab" ? forOwnEngine(yaml) : yaml;
+    const { values } = engine === "storm-lab" ? checkForOwnEngine(yaml) : yaml;
     const conf = new StormConf(values);
     const misspelt = Object.keys(values).flatMap((key) => {
-      const guess = guessedKey(key);
+      const guess = suggestKey(key);
       return guess === null ? [] : [{ key, guess }];
     });
     const facts = {
@@ -60,29 +60,29 @@ export async function readYaml(
       problem: null,
       misspelt,
       shared: Object.fromEntries(sharedKeys.map((key) => [key, writeJson(conf.get(key))])),
-      hosts: await hostsOf(machine, conf),
-      supervisorId: await supervisorIdOf(runtime, conf),
-      callSecs: conf.number("drpc.request.timeout.secs"),
-      messageSecs: conf.number("topology.message.timeout.secs"),
+      hosts: await resolveHosts(machine, conf),
+      supervisorId: await readSupervisorId(runtime, conf),
+      callSecs: conf.getNumber("drpc.request.timeout.secs"),
+      messageSecs: conf.getNumber("topology.message.timeout.secs"),
     };
     return { facts, conf };
   } catch (error) {
-    const problem = { what: messageOf(error), hint: isStormLabError(error) ? error.hint : "" };
+    const problem = { what: getErrorMessage(error), hint: isStormLabError(error) ? error.hint : "" };
     return { facts: { ...nothing, problem }, conf: null };
   }
 }
 
-async function hostsOf(machine: Machine, conf: StormConf): Promise<YamlFacts["hosts"]> {
+async function resolveHosts(machine: Machine, conf: StormConf): Promise<YamlFacts["hosts"]> {
   const named = hostKeys.flatMap((key) =>
     [conf.get(key) ?? []].flat().map((host) => ({ key, host: String(host).replace(/:\d+$/, "") })),
   );
-  return Promise.all(named.map(async (one) => ({ ...one, address: await machine.addressOf(one.host) })));
+  return Promise.all(named.map(async (one) => ({ ...one, address: await machine.resolveAddress(one.host) })));
 }
 
 /** A relative folder is below Storm's own folder, which the file does not name. */
-async function supervisorIdOf(runtime: Runtime, conf: StormConf): Promise<string | null> {
+async function readSupervisorId(runtime: Runtime, conf: StormConf): Promise<string | null> {
   const folder = String(conf.get("storm.local.dir") ?? "");
   if (!folder.startsWith("/")) return null;
-  const state = new LocalState(runtime, new NodePlaces(folder, "").supervisorState);
+  const state = new LocalState(runtime, new NodePaths(folder, "").supervisorState);
   return (await state.get(localStateKeys.supervisorId, LSSupervisorId))?.supervisor_id ?? null;
 }

@@ -3,12 +3,12 @@ import type { Text } from "../../language/index.ts";
 
 export type DoctorText = Readonly<Record<"what" | "why" | "hint", Text>>;
 
-type Both = readonly [en: string, zh: string];
+type TextPair = readonly [en: string, zh: string];
 
-export function text(what: Both, why: Both, hint: Both): DoctorText {
-  return { what: both(what), why: both(why), hint: both(hint) };
+export function text(what: TextPair, why: TextPair, hint: TextPair): DoctorText {
+  return { what: toText(what), why: toText(why), hint: toText(hint) };
 }
 
-function both([en, zh]: Both): Text {
+function toText([en, zh]: TextPair): Text {
   return { en, zh };
 }

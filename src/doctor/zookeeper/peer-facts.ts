@@ -23,7 +23,7 @@ export interface OwnHost {
 
 const connectMs = 2000;
 
-export async function peerFacts(
+export async function gatherPeerFacts(
   runtime: Runtime,
   machine: Machine,
   servers: readonly ServerFacts[],
@@ -33,8 +33,8 @@ export async function peerFacts(
   const peers = (first?.config?.servers ?? []).filter(({ id }) => !own.has(String(id)));
   return Promise.all(
     peers.map(async (peer) => {
-      const address = await machine.addressOf(peer.host);
-      const problem = address === null ? null : await problemAt(runtime, address, peer.electionPort);
+      const address = await machine.resolveAddress(peer.host);
+      const problem = address === null ? null : await probePort(runtime, address, peer.electionPort);
       return { ...peer, configFile: first?.configFile ?? "", address, problem };
     }),
   );
@@ -47,10 +47,10 @@ export function findOwnHosts(machine: Machine, servers: readonly ServerFacts[]):
       config?.quorumListenOnAllIps === false ? config.servers.find(({ id }) => String(id) === myid) : undefined;
     return line === undefined ? [] : [{ host: line.host, configFile }];
   });
-  return Promise.all(own.map(async (each) => ({ ...each, address: await machine.addressOf(each.host) })));
+  return Promise.all(own.map(async (each) => ({ ...each, address: await machine.resolveAddress(each.host) })));
 }
 
-async function problemAt(runtime: Runtime, host: string, port: number): Promise<string | null> {
+async function probePort(runtime: Runtime, host: string, port: number): Promise<string | null> {
   try {
     (await runtime.net.connect({ host, port, timeoutMs: connectMs })).destroy();
     return null;

@@ -1,22 +1,22 @@
 /** Finds out what is wrong with ZooKeeper servers, from facts about them. This code is pure. */
 import { error, type Finding, warning } from "../finding.ts";
-import { oddOnes } from "../odd-ones.ts";
+import { findOutliers } from "../odd-ones.ts";
 import type { ServerFacts } from "./server-facts.ts";
 
-type Configured = ServerFacts & { readonly config: NonNullable<ServerFacts["config"]> };
+type ConfiguredServer = ServerFacts & { readonly config: NonNullable<ServerFacts["config"]> };
 
-/** `isTold` returns true if another finding already reports the server's process. */
+/** `isReported` returns true if another finding already reports the server's process. */
 export function checkServers(
   servers: readonly ServerFacts[],
-  isTold: (server: ServerFacts) => boolean = () => false,
+  isReported: (server: ServerFacts) => boolean = () => false,
 ): Finding[] {
-  const configured = servers.filter((server): server is Configured => server.config !== null);
+  const configured = servers.filter((server): server is ConfiguredServer => server.config !== null);
   return [
     ...servers.flatMap(checkConfig),
     ...checkNumbers(configured),
     ...checkLists(configured),
     ...checkShared(configured),
-    ...checkServing(configured, isTold),
+    ...checkServing(configured, isReported),
     ...configured.flatMap(checkCounters),
   ];
 }
@@ -30,20 +30,23 @@ function checkConfig({ configFile, problem }: ServerFacts): Finding[] {
 }
 
 /** In an ensemble, each server needs a number of its own in myid, and a line `server.N` with this number. */
-function checkNumbers(servers: readonly Configured[]): Finding[] {
+function checkNumbers(servers: readonly ConfiguredServer[]): Finding[] {
   const members = servers.filter(({ config }) => config.servers.length > 1);
-  const owners = new Map<string, Configured>();
-  const isListed = ({ config, myid }: Configured) => config.servers.some(({ id }) => String(id) === myid);
+  const owners = new Map<string, ConfiguredServer>();
+  const isListed = ({ config, myid }: ConfiguredServer) => config.servers.some(({ id }) => String(id) === myid);
   for (const sure of [true, false])
     for (const server of members.filter(isListed))
       if (!owners.has(String(server.myid)) && (!sure || server.myid === String(server.ownId)))
         owners.set(String(server.myid), server);
   return members
     .filter((server) => owners.get(String(server.myid)) !== server)
-    .map((server) => wrongNumber(server, owners));
+    .map((server) => reportWrongId(server, owners));
 }
 
-function wrongNumber({ config, myid, ownId }: Configured, owners: ReadonlyMap<string, Configured>): Finding {
+function reportWrongId(
+  { config, myid, ownId }: ConfiguredServer,
+  owners: ReadonlyMap<string, ConfiguredServer>,
+): Finding {
   const free = config.servers.map(({ id }) => String(id)).filter((id) => !owners.has(id));
   const wanted = ownId !== null && free.includes(String(ownId)) ? [String(ownId)] : free;
   const [id] = wanted;
@@ -61,14 +64,14 @@ function wrongNumber({ config, myid, ownId }: Configured, owners: ReadonlyMap<st
   return error("SL-DOCTOR-MYID", values, file, write);
 }
 
-function checkLists(servers: readonly Configured[]): Finding[] {
-  return oddOnes(servers, ({ config }) => config.serverLines.join("\n")).map(({ odd, usual }) =>
+function checkLists(servers: readonly ConfiguredServer[]): Finding[] {
+  return findOutliers(servers, ({ config }) => config.serverLines.join("\n")).map(({ odd, usual }) =>
     error("SL-DOCTOR-ZOO-CFG", { file: odd.configFile, other: usual.configFile }, odd.configFile),
   );
 }
 
 /** Copies of one zoo.cfg on one machine may share a folder or a port that only one server can use. */
-function checkShared(servers: readonly Configured[]): Finding[] {
+function checkShared(servers: readonly ConfiguredServer[]): Finding[] {
   const hosts = new Set(servers.flatMap(({ config }) => config.servers.map(({ host }) => host)));
   if (hosts.size > 1) return [];
   const found: Finding[] = [];
@@ -87,33 +90,33 @@ function checkShared(servers: readonly Configured[]): Finding[] {
 
 const modes = new Set<string>(["leader", "follower", "observer", "standalone", "mute"]);
 
-function checkServing(servers: readonly Configured[], isTold: (server: ServerFacts) => boolean): Finding[] {
+function checkServing(servers: readonly ConfiguredServer[], isReported: (server: ServerFacts) => boolean): Finding[] {
   const members = Math.max(servers.length, ...servers.map(({ config }) => config.servers.length));
   const serving = servers.filter(({ answer }) => modes.has(answer.state));
   const down = servers.filter((server) => !serving.includes(server));
-  if (members > 1 && servers.length > 1 && serving.length === 0) return [noMajority(servers, members)];
+  if (members > 1 && servers.length > 1 && serving.length === 0) return [reportNoMajority(servers, members)];
   const leaders = servers.filter(({ answer }) => answer.state === "leader" || answer.state === "standalone");
   return [
     ...(leaders.length > 1 ? [error("SL-DOCTOR-ZK-LEADERS", { leaders: leaders.length }, "srvr")] : []),
-    ...down.filter((server) => !isTold(server)).map(notServing),
+    ...down.filter((server) => !isReported(server)).map(reportNotServing),
   ];
 }
 
-function noMajority(servers: readonly Configured[], members: number): Finding {
+function reportNoMajority(servers: readonly ConfiguredServer[], members: number): Finding {
   const absent = servers.filter(({ answer }) => answer.state === "absent");
   const running = servers.length - absent.length;
   const needed = Math.floor(members / 2) + 1;
   const values = { running, servers: members, needed };
   const code = running < needed ? "SL-DOCTOR-ZK-MAJORITY" : "SL-DOCTOR-ZK-APART";
-  return error(code, values, servers.map(addressOf).join(", "), running < needed ? absent[0]?.start : null);
+  return error(code, values, servers.map(formatClientAddress).join(", "), running < needed ? absent[0]?.start : null);
 }
 
-function notServing(server: Configured): Finding {
+function reportNotServing(server: ConfiguredServer): Finding {
   const { answer, start } = server;
-  const values = { server: nameOf(server), place: addressOf(server) };
+  const values = { server: formatName(server), place: formatClientAddress(server) };
   if (answer.state === "absent") return warning("SL-DOCTOR-ZK-ABSENT", values, server.configFile, start);
   const code = answer.state === "closed" ? "SL-DOCTOR-ZK-CONNECTIONS" : "SL-DOCTOR-ZK-DOWN";
-  return warning(code, values, addressOf(server));
+  return warning(code, values, formatClientAddress(server));
 }
 
 /** A tenth of the time at which ZooKeeper warns about a single one, `fsync.warningthresholdms`. */
@@ -124,11 +127,11 @@ const syncsMin = 10;
 const lateClientsMin = 10;
 const gigabyte = 1024 ** 3;
 
-function checkCounters(server: Configured): Finding[] {
+function checkCounters(server: ConfiguredServer): Finding[] {
   const { answer, config, configFile, dataBytes, lateClients } = server;
   const count = (name: string) => answer.counters?.get(name) ?? 0;
-  const where = `mntr, ${addressOf(server)}`;
-  const name = nameOf(server);
+  const where = `mntr, ${formatClientAddress(server)}`;
+  const name = formatName(server);
   const found: Finding[] = [];
   const syncMs = Math.round(count("avg_fsynctime"));
   if (syncMs >= slowSyncMs && count("cnt_fsynctime") >= syncsMin)
@@ -149,11 +152,11 @@ function checkCounters(server: Configured): Finding[] {
 }
 
 /** Returns the server's number, or the address for its clients. */
-function nameOf(server: Configured): string {
+function formatName(server: ConfiguredServer): string {
   const { config, myid, ownId } = server;
-  return config.servers.length > 1 ? (myid ?? String(ownId ?? "?")) : addressOf(server);
+  return config.servers.length > 1 ? (myid ?? String(ownId ?? "?")) : formatClientAddress(server);
 }
 
-function addressOf({ config }: Configured): string {
+function formatClientAddress({ config }: ConfiguredServer): string {
   return `127.0.0.1:${config.clientPort ?? "?"}`;
 }

@@ -1,8 +1,8 @@
 /** Collects the facts about one ZooKeeper server, storm-lab's or Apache's: its zoo.cfg, its data folder and its answers. */
-import { isStormLabError, messageOf, NetError, type Runtime } from "../../base/index.ts";
-import { askFourLetterWord, loadZooKeeperServer, type ZooConfig } from "../../zookeeper/index.ts";
-import { lateClientsIn } from "../daemon-log.ts";
-import { tailOf } from "../file-tail.ts";
+import { getErrorMessage, isStormLabError, NetError, type Runtime } from "../../base/index.ts";
+import { loadZooKeeperServer, sendFourLetterWord, type ZooConfig } from "../../zookeeper/index.ts";
+import { parseLateClients } from "../daemon-log.ts";
+import { readTail } from "../file-tail.ts";
 
 export interface ServerFacts {
   readonly configFile: string;
@@ -15,7 +15,7 @@ export interface ServerFacts {
   readonly myid: string | null;
   /** The size of the snapshots and logs. */
   readonly dataBytes: number;
-  readonly answer: ServerAnswer;
+  readonly answer: ServerResponse;
   /** How often, within ten minutes, a client came back to a session that had expired. */
   readonly lateClients: number;
   /** The command that starts it. */
@@ -37,7 +37,7 @@ export interface ConfigProblem {
   readonly sample: string | null;
 }
 
-export interface ServerAnswer {
+export interface ServerResponse {
   /**
    * `absent`: nobody listens. `silent`: somebody listens but never answers. `closed`: connections are closed without an answer. `looking`:
    * the server runs but does not serve. `mute`: the server may not answer. Otherwise it is the server's mode.
@@ -49,30 +49,30 @@ export interface ServerAnswer {
 
 type ServingMode = "leader" | "follower" | "observer" | "standalone";
 
-export interface ServerPlace {
+export interface ServerTarget {
   readonly configFile: string;
   readonly ownId: number | null;
   readonly start: string;
 }
 
-export async function serverFacts(runtime: Runtime, place: ServerPlace): Promise<ServerFacts> {
-  const read = await readConfig(runtime, place.configFile);
+export async function gatherServerFacts(runtime: Runtime, target: ServerTarget): Promise<ServerFacts> {
+  const read = await readConfig(runtime, target.configFile);
   if ("problem" in read) {
     const answer = { state: "absent", counters: null } as const;
-    return { ...place, ...read, config: null, myid: null, dataBytes: 0, answer, lateClients: 0 };
+    return { ...target, ...read, config: null, myid: null, dataBytes: 0, answer, lateClients: 0 };
   }
   const { config } = read;
-  const ownId = place.ownId ?? idByPort(config, place.configFile);
-  const host = (await loadZooKeeperServer()).nearClientHost(config, ownId ?? 0);
+  const ownId = target.ownId ?? findIdByPort(config, target.configFile);
+  const host = (await loadZooKeeperServer()).getLocalClientHost(config, ownId ?? 0);
   const [myid, dataBytes, lateClients, answer] = await Promise.all([
-    tailOf(runtime, `${config.dataDir}/myid`),
-    sizeOfData(runtime, [...new Set([config.dataDir, config.dataLogDir])]),
-    lateClientsOf(runtime, place.configFile),
-    config.clientPort === null ? null : askServer(runtime, { host, port: config.clientPort }),
+    readTail(runtime, `${config.dataDir}/myid`),
+    measureData(runtime, [...new Set([config.dataDir, config.dataLogDir])]),
+    countLateClients(runtime, target.configFile),
+    config.clientPort === null ? null : queryServer(runtime, { host, port: config.clientPort }),
   ]);
   return {
-    ...place,
-    config: configFacts(config),
+    ...target,
+    config: toConfigFacts(config),
     problem: null,
     ownId,
     myid: myid?.trim() ?? null,
@@ -85,12 +85,12 @@ export async function serverFacts(runtime: Runtime, place: ServerPlace): Promise
 const tenMinutesMs = 600_000;
 
 /** The logs of a server lie in `logs` beside the `conf` of its zoo.cfg. */
-async function lateClientsOf(runtime: Runtime, configFile: string): Promise<number> {
+async function countLateClients(runtime: Runtime, configFile: string): Promise<number> {
   const folder = configFile.replace(/[^/]*\/[^/]*$/, "logs");
   const names = await runtime.fs.list(folder).catch(() => []);
-  const logs = await Promise.all(names.map((name) => tailOf(runtime, `${folder}/${name}`)));
+  const logs = await Promise.all(names.map((name) => readTail(runtime, `${folder}/${name}`)));
   const nowMs = runtime.clock.nowMs();
-  return logs.flatMap((log) => lateClientsIn(log ?? "")).filter((atMs) => nowMs - atMs <= tenMinutesMs).length;
+  return logs.flatMap((log) => parseLateClients(log ?? "")).filter((atMs) => nowMs - atMs <= tenMinutesMs).length;
 }
 
 async function readConfig(
@@ -104,11 +104,11 @@ async function readConfig(
     const sample = `${file.slice(0, file.lastIndexOf("/") + 1)}zoo_sample.cfg`;
     const onlySample = (await runtime.fs.stat(file)) === null && (await runtime.fs.stat(sample)) !== null;
     const hint = isStormLabError(error) ? error.hint : "";
-    return { problem: { what: messageOf(error), hint, sample: onlySample ? sample : null } };
+    return { problem: { what: getErrorMessage(error), hint, sample: onlySample ? sample : null } };
   }
 }
 
-function configFacts(config: ZooConfig): ConfigFacts {
+function toConfigFacts(config: ZooConfig): ConfigFacts {
   const { dataDir, dataLogDir, clientPort, purge } = config;
   const servers = [...config.servers.values()];
   return {
@@ -123,7 +123,7 @@ function configFacts(config: ZooConfig): ConfigFacts {
 }
 
 /** Folders of servers on one machine are named after a port: 8001 is that of `server.1=127.0.0.1:8001:9001`. */
-function idByPort({ servers, dataDir }: ZooConfig, configFile: string): number | null {
+function findIdByPort({ servers, dataDir }: ZooConfig, configFile: string): number | null {
   const folders = new Set([...configFile.split("/"), ...dataDir.split("/")]);
   const named = [...servers.values()].filter(({ quorumPort, electionPort, client }) =>
     [quorumPort, electionPort, client?.port].some((port) => folders.has(String(port))),
@@ -131,19 +131,19 @@ function idByPort({ servers, dataDir }: ZooConfig, configFile: string): number |
   return named.length === 1 ? (named[0]?.id ?? null) : null;
 }
 
-const answerMs = 2000;
+const responseTimeoutMs = 2000;
 
-async function askServer(runtime: Runtime, host: { host: string; port: number }): Promise<ServerAnswer> {
+async function queryServer(runtime: Runtime, host: { host: string; port: number }): Promise<ServerResponse> {
   let text: string;
   try {
-    text = await askFourLetterWord(runtime, host, "srvr", answerMs);
+    text = await sendFourLetterWord(runtime, host, "srvr", responseTimeoutMs);
   } catch (error) {
-    return { state: stateAfter(error), counters: null };
+    return { state: classifyError(error), counters: null };
   }
   if (text === "") return { state: "closed", counters: null };
   const mode = /^Mode: (leader|follower|observer|standalone)$/m.exec(text)?.[1];
   if (mode === undefined) return { state: text.includes("whitelist") ? "mute" : "looking", counters: null };
-  const monitored = await askFourLetterWord(runtime, host, "mntr", answerMs).catch(() => "");
+  const monitored = await sendFourLetterWord(runtime, host, "mntr", responseTimeoutMs).catch(() => "");
   const lines = [...monitored.matchAll(/^zk_(\w+)\t(-?[\d.]+)$/gm)];
   return {
     state: mode as ServingMode,
@@ -151,7 +151,7 @@ async function askServer(runtime: Runtime, host: { host: string; port: number })
   };
 }
 
-function stateAfter(error: unknown): ServerAnswer["state"] {
+function classifyError(error: unknown): ServerResponse["state"] {
   const cause = error instanceof Error ? error.cause : null;
   if (!(cause instanceof NetError)) return "silent";
   return cause.code === "ECONNRESET" ? "closed" : cause.code === "ETIMEDOUT" ? "silent" : "absent";
@@ -160,7 +160,7 @@ function stateAfter(error: unknown): ServerAnswer["state"] {
 /** A folder of ZooKeeper's holds a few files, or some thousand if they are never purged. */
 const filesMax = 2000;
 
-async function sizeOfData({ fs }: Runtime, folders: readonly string[]): Promise<number> {
+async function measureData({ fs }: Runtime, folders: readonly string[]): Promise<number> {
   let bytes = 0;
   for (const folder of folders) {
     const names = await fs.list(`${folder}/version-2`).catch(() => []);

@@ -2,22 +2,22 @@
  * Emits the calls of a DRPC function: `args`, and `return-info`, which says where the result goes. A call fails with FAILED_REQUEST when
  * its tuple tree fails or takes longer than the message timeout. Source: DRPCSpout of Storm 2.8; here calls are pushed to the spout.
  */
-import { messageOf } from "../../base/index.ts";
+import { getErrorMessage } from "../../base/index.ts";
 import {
   BaseRichSpout,
   type Conf,
   type OutputFieldsDeclarer,
   type SpoutOutputCollector,
   type SystemContext,
-  systemContext,
   type TopologyContext,
+  toSystemContext,
 } from "../../topology/index.ts";
 import type { DRPCRequest } from "../../wire/thrift/index.ts";
 import type { LocalDRPC } from "./local-drpc.ts";
 import { LocalFeed, type LocalFeedOptions } from "./local-feed.ts";
 import { RequestFeed } from "./request-feed.ts";
 import { encodeReturnInfo, type ReturnInfo } from "./return-info.ts";
-import { noServers, readSettings } from "./settings.ts";
+import { noServersError, readSettings } from "./settings.ts";
 import { type BorrowedSender, borrowSender } from "./shared-senders.ts";
 
 interface Feed {
@@ -34,7 +34,7 @@ interface Source {
   readonly port: number;
 }
 
-type Taking = Omit<LocalFeedOptions, "serviceId">;
+type FeedParams = Omit<LocalFeedOptions, "serviceId">;
 
 interface Fetched {
   readonly request: DRPCRequest;
@@ -83,12 +83,12 @@ export class DRPCSpout extends BaseRichSpout {
 
   /** Throws SL-DRPC-TOPOLOGY-SERVERS. */
   override open(conf: Conf, context: TopologyContext, collector: SpoutOutputCollector): void {
-    this.context = systemContext(context);
+    this.context = toSystemContext(context);
     this.collector = collector;
     this.queue = [];
     const { localId: serviceId } = this;
-    if (serviceId === null) this.sources = this.remoteSources(conf);
-    else this.sources = [this.source(serviceId, 0, 0, (taking) => new LocalFeed({ ...taking, serviceId }))];
+    if (serviceId === null) this.sources = this.createRemoteSources(conf);
+    else this.sources = [this.createSource(serviceId, 0, 0, (taking) => new LocalFeed({ ...taking, serviceId }))];
   }
 
   /** Begins to fetch calls from the DRPC servers. */
@@ -109,7 +109,7 @@ export class DRPCSpout extends BaseRichSpout {
     this.next++;
     const { request, source } = fetched;
     const info: ReturnInfo = { id: request.request_id, host: source.host, port: source.port };
-    if (this.next === this.queue.length) this.emptied();
+    if (this.next === this.queue.length) this.clearQueue();
     this.collector.emit([request.func_args, encodeReturnInfo(info)], { id: request.request_id, source, toJSON });
   }
 
@@ -119,7 +119,9 @@ export class DRPCSpout extends BaseRichSpout {
     source.sender
       .send({ request_id: id, failure: { msg: "Request failed", type: "FAILED_REQUEST" } })
       .catch((error: unknown) =>
-        this.context.runtime.log.warn(`The failure of call ${id} did not reach the DRPC server: ${messageOf(error)}`),
+        this.context.runtime.log.warn(
+          `The failure of call ${id} did not reach the DRPC server: ${getErrorMessage(error)}`,
+        ),
       );
   }
 
@@ -130,34 +132,39 @@ export class DRPCSpout extends BaseRichSpout {
   }
 
   /** With fewer spouts than servers, each spout takes calls from all servers; otherwise from one. Source: DRPCSpout.open. */
-  private remoteSources(conf: Conf): Source[] {
+  private createRemoteSources(conf: Conf): Source[] {
     const { servers, invocationsPort, maxFrameBytes } = readSettings(conf);
-    if (servers.length === 0) throw noServers(this.functionName);
+    if (servers.length === 0) throw noServersError(this.functionName);
     const { thisTaskIndex, thisComponentId, runtime } = this.context;
     const tasks = this.context.getComponentTasks(thisComponentId).length;
     const own = tasks < servers.length ? servers : [servers[thisTaskIndex % servers.length] as string];
     return own.map((host) =>
-      this.source(host, invocationsPort, maxFrameBytes, (taking) => {
+      this.createSource(host, invocationsPort, maxFrameBytes, (taking) => {
         return new RequestFeed({ ...taking, runtime, host, port: invocationsPort });
       }),
     );
   }
 
   /** `port` 0: `host` names a LocalDRPC. */
-  private source(host: string, port: number, maxFrameBytes: number, feedOf: (taking: Taking) => Feed): Source {
+  private createSource(
+    host: string,
+    port: number,
+    maxFrameBytes: number,
+    feedOf: (taking: FeedParams) => Feed,
+  ): Source {
     const feed = feedOf({
       functionName: this.functionName,
-      room: () => queueMax - (this.queue.length - this.next),
+      capacity: () => queueMax - (this.queue.length - this.next),
       take: (requests) => {
         for (const request of requests) this.queue.push({ request, source });
-        this.context.rouse();
+        this.context.wakeUp();
       },
     });
     const source = { feed, sender: borrowSender(this.context.runtime, host, port, maxFrameBytes), host, port };
     return source;
   }
 
-  private emptied(): void {
+  private clearQueue(): void {
     this.queue = [];
     this.next = 0;
     for (const { feed } of this.sources) feed.resume();

@@ -7,11 +7,11 @@ import {
   type Conf,
   type OutputCollector,
   type OutputFieldsDeclarer,
-  systemContext,
   type TopologyContext,
   type Tuple,
+  toSystemContext,
 } from "../../topology/index.ts";
-import { resultText } from "./result-text.ts";
+import { formatResult } from "./result-text.ts";
 
 export class JoinResult extends BaseRichBolt {
   private readonly returnComponent: string;
@@ -30,7 +30,7 @@ export class JoinResult extends BaseRichBolt {
   }
 
   override prepare(conf: Conf, context: TopologyContext, collector: OutputCollector): void {
-    const { clock } = systemContext(context).runtime;
+    const { clock } = toSystemContext(context).runtime;
     // A tuple tree may live for two message timeouts.
     const expiryMs = (conf["topology.message.timeout.secs"] as number) * 2000;
     this.collector = collector;
@@ -50,7 +50,7 @@ export class JoinResult extends BaseRichBolt {
       return;
     }
     const [result, where] = isReturn ? [other, tuple] : [tuple, other];
-    this.collector.emit([result, where], [resultText(result.getValue(1)), where.getString(1)]);
+    this.collector.emit([result, where], [formatResult(result.getValue(1)), where.getString(1)]);
     this.collector.ack(result);
     this.collector.ack(where);
   }

@@ -14,9 +14,9 @@ import {
   type IRichBolt,
   type OutputCollector,
   type SystemContext,
-  systemContext,
   type TopologyContext,
   type Tuple,
+  toSystemContext,
 } from "../../topology/index.ts";
 
 /** The most tuples that wait here; more wait in the executor's own queue. */
@@ -38,7 +38,7 @@ export class KeyedFairBolt extends WrappingBolt implements FinishedCallback {
   private queued = 0;
   private isTurning = false;
   private isOver = false;
-  private roomMade: (() => void) | null = null;
+  private onCapacity: (() => void) | null = null;
 
   /** `bolt` is the bolt that executes the tuples. */
   constructor(bolt: IRichBolt | IBasicBolt) {
@@ -46,7 +46,7 @@ export class KeyedFairBolt extends WrappingBolt implements FinishedCallback {
   }
 
   prepare(conf: Conf, context: TopologyContext, collector: OutputCollector): void | Promise<void> {
-    this.context = systemContext(context);
+    this.context = toSystemContext(context);
     this.queues = new Map();
     return this.bolt.prepare(conf, context, collector);
   }
@@ -57,10 +57,10 @@ export class KeyedFairBolt extends WrappingBolt implements FinishedCallback {
     if (queue === undefined) this.queues.set(key, [tuple]);
     else queue.push(tuple);
     this.queued++;
-    this.turnSoon();
+    this.scheduleTurn();
     if (this.queued < queuedMax) return undefined;
     const { promise, resolve } = Promise.withResolvers<void>();
-    this.roomMade = resolve;
+    this.onCapacity = resolve;
     return promise;
   }
 
@@ -70,27 +70,27 @@ export class KeyedFairBolt extends WrappingBolt implements FinishedCallback {
 
   override cleanup(): void | Promise<void> {
     this.isOver = true;
-    this.roomMade?.();
+    this.onCapacity?.();
     return this.bolt.cleanup();
   }
 
-  private turnSoon(): void {
+  private scheduleTurn(): void {
     if (this.isTurning || this.isOver || this.queued === 0) return;
     this.isTurning = true;
     this.context.runtime.timers.soon(() => {
       // An error belongs to the component, so it is not caught here.
-      void this.turn().finally(() => {
+      void this.runTurn().finally(() => {
         this.isTurning = false;
-        this.turnSoon();
+        this.scheduleTurn();
       });
     });
   }
 
-  private async turn(): Promise<void> {
+  private async runTurn(): Promise<void> {
     for (let count = 0; count < turnTuplesMax && this.queued > 0 && !this.isOver; count++) {
       const executed = this.bolt.execute(this.take());
       if (executed !== undefined) await executed;
-      if (this.queued < queuedMax) this.roomMade?.();
+      if (this.queued < queuedMax) this.onCapacity?.();
     }
   }
 

@@ -31,7 +31,7 @@ import { DRPCSpout } from "./drpc-spout.ts";
 import { JoinResult } from "./join-result.ts";
 import type { LocalDRPC } from "./local-drpc.ts";
 import { PrepareRequest, prepareStreams } from "./prepare-request.ts";
-import { noBoltGiven, resultStreamOf } from "./result-stream.ts";
+import { getResultStream, notABoltError } from "./result-stream.ts";
 import { ReturnResults } from "./return-results.ts";
 
 /** Everything that `addBolt` takes. */
@@ -79,7 +79,7 @@ export class LinearDRPCTopologyBuilder {
 
   /** `bolt`: an object, or a function that makes one for each task (for a batch bolt, for each request). Throws SL-DRPC-TOPOLOGY-BOLT. */
   addBolt(bolt: LinearBolt | (() => LinearBolt), parallelism = 1): LinearDRPCInputDeclarer {
-    const draft: Draft = { ...richBolt(this.functionName, bolt), parallelism, conf: {}, groupings: [] };
+    const draft: Draft = { ...toRichBoltDraft(this.functionName, bolt), parallelism, conf: {}, groupings: [] };
     this.drafts.push(draft);
     return new LinearDRPCInputDeclarer(draft);
   }
@@ -98,17 +98,17 @@ export class LinearDRPCTopologyBuilder {
   }
 
   private createTopology(spout: IRichSpout): StormTopology {
-    const result = resultStreamOf(this.functionName, this.drafts.at(-1)?.example);
+    const result = getResultStream(this.functionName, this.drafts.at(-1)?.example);
     const builder = new TopologyBuilder();
     builder.setSpout(spoutId, spout);
     builder.setBolt(prepareId, new PrepareRequest()).noneGrouping(spoutId);
     for (const [index, draft] of this.drafts.entries()) this.setBolt(builder, index, draft);
     const count = this.drafts.length;
     builder
-      .setBolt(boltId(count), new JoinResult(prepareId))
-      .fieldsGrouping(boltId(count - 1), result.streamId, [result.requestField])
+      .setBolt(formatBoltId(count), new JoinResult(prepareId))
+      .fieldsGrouping(formatBoltId(count - 1), result.streamId, [result.requestField])
       .fieldsGrouping(prepareId, prepareStreams.return, ["request"]);
-    builder.setBolt(boltId(count + 1), new ReturnResults()).noneGrouping(boltId(count));
+    builder.setBolt(formatBoltId(count + 1), new ReturnResults()).noneGrouping(formatBoltId(count));
     return builder.createTopology();
   }
 
@@ -117,7 +117,7 @@ export class LinearDRPCTopologyBuilder {
     index: number,
     { bolt, example, parallelism, conf, groupings }: Draft,
   ): void {
-    const before = index === 0 ? prepareId : boltId(index - 1);
+    const before = index === 0 ? prepareId : formatBoltId(index - 1);
     const isDetecting = index === this.drafts.length - 1 && hasFinishedCallback(example);
     const spec: CoordinationSpec = {
       // A request reaches one task of the first bolt. From later bolts every task reports, even without a tuple of the request.
@@ -126,7 +126,7 @@ export class LinearDRPCTopologyBuilder {
     };
     const coordinated =
       typeof bolt === "function" ? () => new CoordinatedBolt(bolt(), spec) : new CoordinatedBolt(bolt, spec);
-    const declarer: Declarer = builder.setBolt(boltId(index), coordinated, parallelism).addConfigurations(conf);
+    const declarer: Declarer = builder.setBolt(formatBoltId(index), coordinated, parallelism).addConfigurations(conf);
     if (isDetecting) declarer.fieldsGrouping(prepareId, prepareStreams.id, ["request"]);
     if (groupings.length === 0) declarer.noneGrouping(before);
     for (const group of groupings) group(declarer, before);
@@ -219,27 +219,27 @@ export class LinearDRPCInputDeclarer {
   }
 }
 
-function boltId(index: number): string {
+function formatBoltId(index: number): string {
   return `bolt${index}`;
 }
 
-function richBolt(functionName: string, bolt: LinearBolt | (() => LinearBolt)): Pick<Draft, "bolt" | "example"> {
+function toRichBoltDraft(functionName: string, bolt: LinearBolt | (() => LinearBolt)): Pick<Draft, "bolt" | "example"> {
   if (typeof bolt !== "function") {
-    const rich = asRich(functionName, bolt);
+    const rich = toRichBolt(functionName, bolt);
     return { bolt: rich, example: rich };
   }
   // Authors may pass a class by mistake, where an object of it was meant.
   if (Function.prototype.toString.call(bolt).startsWith("class"))
-    throw noBoltGiven(functionName, `the class ${bolt.name}`);
+    throw notABoltError(functionName, `the class ${bolt.name}`);
   const example = bolt();
   if (example.componentKind === "batch-bolt") {
     const make = bolt as () => IBatchBolt;
     return { bolt: () => new BatchBoltExecutor(make), example: new BatchBoltExecutor(make) };
   }
-  return { bolt: () => asRich(functionName, bolt()), example: asRich(functionName, example) };
+  return { bolt: () => toRichBolt(functionName, bolt()), example: toRichBolt(functionName, example) };
 }
 
-function asRich(functionName: string, bolt: LinearBolt): IRichBolt {
+function toRichBolt(functionName: string, bolt: LinearBolt): IRichBolt {
   const kind = (bolt as Partial<LinearBolt> | null)?.componentKind;
   switch (kind) {
     case "rich-bolt":
@@ -249,6 +249,6 @@ function asRich(functionName: string, bolt: LinearBolt): IRichBolt {
     case "batch-bolt":
       return new BatchBoltExecutor(bolt as IBatchBolt);
     default:
-      throw noBoltGiven(functionName, kind === undefined ? "something that is no bolt" : `a ${String(kind)}`);
+      throw notABoltError(functionName, kind === undefined ? "something that is no bolt" : `a ${String(kind)}`);
   }
 }

@@ -1,7 +1,7 @@
 /** DRPC without a server: this process calls functions, and a topology in its LocalCluster answers. Source: LocalDRPC of Storm 2.8. */
-import { type Runtime, realRuntime } from "../../base/index.ts";
+import { createRealRuntime, type Runtime } from "../../base/index.ts";
 import { DRPC } from "../drpc.ts";
-import { shuttingDown } from "../failures.ts";
+import { shutdownError } from "../failures.ts";
 import { registerService, unregisterService } from "./local-services.ts";
 
 /** How a LocalDRPC calls. */
@@ -38,16 +38,16 @@ export class LocalDRPC implements Disposable {
   /** Starts a DRPC service in this process. End it with `shutdown`, or declare it with `using`. */
   constructor(options: LocalDRPCOptions = {}) {
     const requestTimeoutMs = options.requestTimeoutMs ?? defaultTimeoutMs;
-    const runtime = options.runtime ?? realRuntime({ name: "local-drpc", self: { command: [] } });
+    const runtime = options.runtime ?? createRealRuntime({ name: "local-drpc", self: { command: [] } });
     this.#calls = new DRPC(runtime, { requestTimeoutMs, functionWaitingMax, heldCharactersMax });
     this.serviceId = registerService(this.#calls);
   }
 
   /** Returns the function's result. Rejects with a DRPCExecutionException (SL-STORM-DRPC-EXECUTION). */
   async execute(functionName: string, args = ""): Promise<string> {
-    if (this.#isShutDown) throw shuttingDown();
+    if (this.#isShutDown) throw shutdownError();
     const { promise, resolve, reject } = Promise.withResolvers<string>();
-    this.#calls.execute(functionName, args, { answered: resolve, failed: reject });
+    this.#calls.execute(functionName, args, { onResult: resolve, onFailure: reject });
     return promise;
   }
 

@@ -1,12 +1,12 @@
 /** Fetches the calls of one function from a LocalDRPC in this process. */
 import type { DRPCRequest } from "../../wire/thrift/index.ts";
 import { Fetcher, type Request } from "../request.ts";
-import { serviceOf } from "./local-services.ts";
+import { findService } from "./local-services.ts";
 
 export interface LocalFeedOptions {
   readonly serviceId: string;
   readonly functionName: string;
-  readonly room: () => number;
+  readonly capacity: () => number;
   readonly take: (requests: readonly DRPCRequest[]) => void;
 }
 
@@ -31,7 +31,7 @@ export class LocalFeed {
   stop(): void {
     const fetcher = this.#fetcher;
     this.#fetcher = null;
-    if (fetcher !== null) serviceOf(this.#options.serviceId)?.fetcherGone(fetcher);
+    if (fetcher !== null) findService(this.#options.serviceId)?.onFetcherGone(fetcher);
   }
 
   /** Call it when there is room again. */
@@ -42,15 +42,15 @@ export class LocalFeed {
   }
 
   #poll(fetcher: Fetcher): void {
-    const { serviceId, functionName, room } = this.#options;
-    const max = room();
+    const { serviceId, functionName, capacity } = this.#options;
+    const max = capacity();
     this.#isFull = max <= 0;
     if (this.#isFull) return;
     // After the shutdown nothing comes any more.
-    serviceOf(serviceId)?.poll(functionName, max, waitMs, fetcher, (requests) => this.#polled(fetcher, requests));
+    findService(serviceId)?.poll(functionName, max, waitMs, fetcher, (requests) => this.#onPolled(fetcher, requests));
   }
 
-  #polled(fetcher: Fetcher, requests: readonly Request[]): void {
+  #onPolled(fetcher: Fetcher, requests: readonly Request[]): void {
     if (this.#fetcher !== fetcher) return;
     if (requests.length > 0) this.#options.take(requests.map(({ id, args }) => ({ request_id: id, func_args: args })));
     this.#poll(fetcher);

@@ -11,7 +11,7 @@ export function registerService(drpc: DRPC): string {
 }
 
 /** Returns undefined after its shutdown. */
-export function serviceOf(id: string): DRPC | undefined {
+export function findService(id: string): DRPC | undefined {
   return services.get(id);
 }
 

@@ -8,9 +8,9 @@ import {
   type Conf,
   defaultStreamId,
   type OutputFieldsDeclarer,
-  systemContext,
   type TopologyContext,
   type Tuple,
+  toSystemContext,
 } from "../../topology/index.ts";
 
 export const prepareStreams = { args: defaultStreamId, return: "ret", id: "id" } as const;
@@ -26,7 +26,7 @@ export class PrepareRequest extends BaseBasicBolt {
   }
 
   override prepare(_conf: Conf, context: TopologyContext): void {
-    this.random = systemContext(context).runtime.random;
+    this.random = toSystemContext(context).runtime.random;
   }
 
   override execute(tuple: Tuple, collector: BasicOutputCollector): void {

@@ -2,7 +2,7 @@
  * Fetches the calls of one function from one DRPC server. It waits for them with `fetchRequests`. Storm's own server does not know that
  * method, so it is polled with `fetchRequest`. When the server is away, the feed connects again.
  */
-import { messageOf, pause, type Runtime } from "../../base/index.ts";
+import { getErrorMessage, pause, type Runtime } from "../../base/index.ts";
 import { connectThrift, type ThriftClient } from "../../rpc/index.ts";
 import { DistributedRPCInvocations, type DRPCRequest, isApplicationError } from "../../wire/thrift/index.ts";
 
@@ -12,7 +12,7 @@ export interface FeedOptions {
   readonly port: number;
   readonly functionName: string;
   /** How many more calls may come. */
-  readonly room: () => number;
+  readonly capacity: () => number;
   readonly take: (requests: readonly DRPCRequest[]) => void;
 }
 
@@ -20,19 +20,19 @@ type Connection = ThriftClient<typeof DistributedRPCInvocations.methods>;
 
 const waitMs = 30_000;
 /** Waits this much longer than `waitMs` for an answer. */
-const patienceMs = 10_000;
+const timeoutMarginMs = 10_000;
 const connectTimeoutMs = 5000;
 /** The time between two attempts to reach a server. Storm tries again after 120 s. */
 const firstRetryMs = 100;
 const retryMsMax = 2000;
 /** The time between two polls of Storm's server. It begins with what Storm's spout waits, and grows while nothing comes. */
-const firstAskMs = 1;
-const askMsMax = 10;
+const firstPollMs = 1;
+const pollMsMax = 10;
 
 export class RequestFeed {
   readonly #options: FeedOptions;
   #running: AbortController | null = null;
-  #roomMade: () => void = () => {};
+  #onCapacity: () => void = () => {};
 
   constructor(options: FeedOptions) {
     this.#options = options;
@@ -48,19 +48,19 @@ export class RequestFeed {
   stop(): void {
     this.#running?.abort();
     this.#running = null;
-    this.#roomMade();
+    this.#onCapacity();
   }
 
   /** Call it when there is room again. */
   resume(): void {
-    this.#roomMade();
+    this.#onCapacity();
   }
 
   async #run(signal: AbortSignal): Promise<void> {
     const { runtime, host, port } = this.#options;
     const where = `${host}:${port}`;
     let retryMs = firstRetryMs;
-    let told = "";
+    let lastLogged = "";
     while (!signal.aborted) {
       try {
         await using connection = await connectThrift({
@@ -69,17 +69,17 @@ export class RequestFeed {
           port,
           service: DistributedRPCInvocations,
           connectTimeoutMs,
-          timeoutMs: waitMs + patienceMs,
+          timeoutMs: waitMs + timeoutMarginMs,
           signal,
         });
-        if (told !== "") runtime.log.info(`The DRPC server at ${where} answers again`);
-        [retryMs, told] = [firstRetryMs, ""];
+        if (lastLogged !== "") runtime.log.info(`The DRPC server at ${where} answers again`);
+        [retryMs, lastLogged] = [firstRetryMs, ""];
         await this.#serve(connection, signal);
       } catch (error) {
         if (signal.aborted) return;
-        const text = messageOf(error);
-        if (text !== told) runtime.log.warn(`No calls from the DRPC server at ${where}: ${text}`);
-        told = text;
+        const text = getErrorMessage(error);
+        if (text !== lastLogged) runtime.log.warn(`No calls from the DRPC server at ${where}: ${text}`);
+        lastLogged = text;
       }
       await pause(runtime.timers, retryMs, signal);
       retryMs = Math.min(retryMs * 2, retryMsMax);
@@ -87,43 +87,43 @@ export class RequestFeed {
   }
 
   async #serve({ calls }: Connection, signal: AbortSignal): Promise<void> {
-    const { functionName, room, take } = this.#options;
+    const { functionName, capacity, take } = this.#options;
     while (!signal.aborted) {
-      await this.#untilRoom(signal);
+      await this.#waitForCapacity(signal);
       if (signal.aborted) return;
       try {
-        const requests = await calls.fetchRequests({ functionName, max: room(), waitMs });
+        const requests = await calls.fetchRequests({ functionName, max: capacity(), waitMs });
         if (!signal.aborted && requests.length > 0) take(requests);
       } catch (error) {
         if (!isApplicationError(error, "UNKNOWN_METHOD")) throw error;
-        return this.#ask(calls, signal);
+        return this.#poll(calls, signal);
       }
     }
   }
 
   /** Polls a server of Storm's own. */
-  async #ask(calls: Connection["calls"], signal: AbortSignal): Promise<void> {
+  async #poll(calls: Connection["calls"], signal: AbortSignal): Promise<void> {
     const { runtime, functionName, take } = this.#options;
-    let askMs = firstAskMs;
+    let askMs = firstPollMs;
     while (!signal.aborted) {
-      await this.#untilRoom(signal);
+      await this.#waitForCapacity(signal);
       if (signal.aborted) return;
       const request = await calls.fetchRequest({ functionName });
       if (request.request_id === "") {
         await pause(runtime.timers, askMs, signal);
-        askMs = Math.min(askMs * 1.2, askMsMax);
+        askMs = Math.min(askMs * 1.2, pollMsMax);
         continue;
       }
-      askMs = firstAskMs;
+      askMs = firstPollMs;
       // Storm's server does not remember who has a call, so even a stopping spout must take it.
       take([request]);
     }
   }
 
-  async #untilRoom(signal: AbortSignal): Promise<void> {
-    while (this.#options.room() <= 0 && !signal.aborted) {
+  async #waitForCapacity(signal: AbortSignal): Promise<void> {
+    while (this.#options.capacity() <= 0 && !signal.aborted) {
       const { promise, resolve } = Promise.withResolvers<void>();
-      this.#roomMade = resolve;
+      this.#onCapacity = resolve;
       await promise;
     }
   }

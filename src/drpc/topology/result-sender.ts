@@ -2,7 +2,7 @@
 import { pause, type Runtime } from "../../base/index.ts";
 import { connectThrift, type ThriftClient } from "../../rpc/index.ts";
 import { DistributedRPCInvocations, type DRPCResult, isApplicationError } from "../../wire/thrift/index.ts";
-import { serviceOf } from "./local-services.ts";
+import { findService } from "./local-services.ts";
 
 export interface ResultSender {
   /** Rejects when the result did not arrive. Ignores calls that are over. */
@@ -10,10 +10,10 @@ export interface ResultSender {
 }
 
 /** Rejects after the shutdown of the LocalDRPC, since nobody waits any more. */
-export function localSender(serviceId: string): ResultSender {
+export function createLocalSender(serviceId: string): ResultSender {
   return {
     send: async ({ request_id, result = "", failure }) => {
-      const drpc = serviceOf(serviceId);
+      const drpc = findService(serviceId);
       if (drpc === undefined) throw new Error(`${serviceId} was shut down`);
       if (failure === undefined) drpc.result(request_id, result);
       else drpc.fail(request_id, failure);
@@ -23,7 +23,7 @@ export function localSender(serviceId: string): ResultSender {
 
 type Connection = ThriftClient<typeof DistributedRPCInvocations.methods>;
 
-interface Waiting {
+interface PendingResult {
   readonly result: DRPCResult;
   readonly resolve: () => void;
   readonly reject: (error: unknown) => void;
@@ -33,7 +33,7 @@ interface Waiting {
 const attemptsMax = 3;
 const retryMs = 100;
 const connectTimeoutMs = 5000;
-const answerTimeoutMs = 10_000;
+const responseTimeoutMs = 10_000;
 /** The most results in one message. The rest of the frame is for ids and lengths. */
 const batchMax = 1024;
 const batchShare = 0.85;
@@ -49,7 +49,7 @@ export class RemoteSender implements ResultSender {
   readonly #maxFrameBytes: number;
   #connection: Connection | null = null;
   #isStock = false;
-  #waiting: Waiting[] = [];
+  #waiting: PendingResult[] = [];
   #isSending = false;
   #isClosed = false;
 
@@ -62,7 +62,7 @@ export class RemoteSender implements ResultSender {
 
   send(result: DRPCResult): Promise<void> {
     const { promise, resolve, reject } = Promise.withResolvers<void>();
-    this.#waiting.push({ result: this.#fitting(result), resolve, reject });
+    this.#waiting.push({ result: this.#fitToFrame(result), resolve, reject });
     if (!this.#isSending) {
       this.#isSending = true;
       // Results of the same turn go together.
@@ -81,7 +81,7 @@ export class RemoteSender implements ResultSender {
     while (this.#waiting.length > 0) {
       const batch = this.#nextBatch();
       try {
-        await this.#bring(batch.map(({ result }) => result));
+        await this.#deliver(batch.map(({ result }) => result));
         for (const { resolve } of batch) resolve();
       } catch (error) {
         for (const { reject } of batch) reject(error);
@@ -90,7 +90,7 @@ export class RemoteSender implements ResultSender {
     this.#isSending = false;
   }
 
-  async #bring(results: readonly DRPCResult[]): Promise<void> {
+  async #deliver(results: readonly DRPCResult[]): Promise<void> {
     for (let attempt = 1; ; attempt++) {
       try {
         const connection = await this.#connect();
@@ -112,7 +112,7 @@ export class RemoteSender implements ResultSender {
       port: this.#port,
       service: DistributedRPCInvocations,
       connectTimeoutMs,
-      timeoutMs: answerTimeoutMs,
+      timeoutMs: responseTimeoutMs,
     });
     this.#connection = connection;
     if (this.#isClosed) await connection.close();
@@ -135,10 +135,10 @@ export class RemoteSender implements ResultSender {
     );
   }
 
-  #nextBatch(): Waiting[] {
+  #nextBatch(): PendingResult[] {
     let [count, bytes] = [0, 0];
     for (const { result } of this.#waiting) {
-      bytes += bytesOf(result);
+      bytes += countBytes(result);
       if (count > 0 && (count === batchMax || bytes > this.#maxFrameBytes * batchShare)) break;
       count++;
     }
@@ -146,8 +146,8 @@ export class RemoteSender implements ResultSender {
   }
 
   /** A result that is too large for any message would never arrive, so the caller gets an error instead. */
-  #fitting(result: DRPCResult): DRPCResult {
-    const bytes = bytesOf(result);
+  #fitToFrame(result: DRPCResult): DRPCResult {
+    const bytes = countBytes(result);
     if (bytes < this.#maxFrameBytes - frameRest) return result;
     const msg = `The result has ${bytes} bytes; drpc.max_buffer_size is ${this.#maxFrameBytes}`;
     return { request_id: result.request_id, failure: { msg, type: "INTERNAL_ERROR" } };
@@ -157,6 +157,6 @@ export class RemoteSender implements ResultSender {
 /** A message with one result has this many bytes besides the result. */
 const frameRest = 256;
 
-function bytesOf({ request_id, result = "", failure }: DRPCResult): number {
+function countBytes({ request_id, result = "", failure }: DRPCResult): number {
   return Buffer.byteLength(request_id) + Buffer.byteLength(result) + Buffer.byteLength(failure?.msg ?? "") + 32;
 }

@@ -1,5 +1,5 @@
 /** Returns results to where the calls came from, with one connection for each server. */
-import { messageOf, type Runtime } from "../../base/index.ts";
+import { getErrorMessage, type Runtime } from "../../base/index.ts";
 import type { Conf } from "../../topology/index.ts";
 import { decodeReturnInfo, type ReturnInfo } from "./return-info.ts";
 import { readSettings } from "./settings.ts";
@@ -20,9 +20,9 @@ export class ResultSenders {
     const info = decodeReturnInfo(returnInfo);
     if (info === null) throw new Error(`A result without return information: ${JSON.stringify(returnInfo)}`);
     try {
-      await this.senderTo(info).send({ request_id: info.id, result });
+      await this.getSender(info).send({ request_id: info.id, result });
     } catch (error) {
-      throw new Error(`The result of call ${info.id} did not reach ${whereOf(info)}: ${messageOf(error)}`);
+      throw new Error(`The result of call ${info.id} did not reach ${formatServer(info)}: ${getErrorMessage(error)}`);
     }
   }
 
@@ -30,8 +30,8 @@ export class ResultSenders {
     for (const sender of this.senders.values()) await sender.release();
   }
 
-  private senderTo(info: ReturnInfo): BorrowedSender {
-    const name = whereOf(info);
+  private getSender(info: ReturnInfo): BorrowedSender {
+    const name = formatServer(info);
     const known = this.senders.get(name);
     if (known !== undefined) return known;
     const sender = borrowSender(this.runtime, info.host, info.port, this.maxFrameBytes);
@@ -40,6 +40,6 @@ export class ResultSenders {
   }
 }
 
-function whereOf({ host, port }: ReturnInfo): string {
+function formatServer({ host, port }: ReturnInfo): string {
   return port === 0 ? host : `${host}:${port}`;
 }

@@ -8,8 +8,8 @@ import {
 } from "../../topology/index.ts";
 
 /** Throws SL-DRPC-TOPOLOGY-EMPTY and SL-DRPC-TOPOLOGY-RESULT. */
-export function resultStreamOf(functionName: string, lastBolt: IRichBolt | undefined) {
-  if (lastBolt === undefined) throw noBolt(functionName);
+export function getResultStream(functionName: string, lastBolt: IRichBolt | undefined) {
+  if (lastBolt === undefined) throw noBoltError(functionName);
   const collector = new StreamCollector();
   lastBolt.declareOutputFields(collector as OutputFieldsDeclarer);
   const [stream, ...others] = collector.declared;
@@ -20,11 +20,11 @@ export function resultStreamOf(functionName: string, lastBolt: IRichBolt | undef
     resultField === undefined ||
     others.length + rest.length > 0
   )
-    throw noResult(functionName, collector.declared);
+    throw noResultError(functionName, collector.declared);
   return { streamId: stream.id, requestField };
 }
 
-function noBolt(functionName: string): StormLabError {
+function noBoltError(functionName: string): StormLabError {
   return new StormLabError({
     code: "SL-DRPC-TOPOLOGY-EMPTY",
     what: `the DRPC function "${functionName}" has no bolt`,
@@ -34,7 +34,7 @@ function noBolt(functionName: string): StormLabError {
   });
 }
 
-function noResult(functionName: string, declared: readonly DeclaredStream[]): StormLabError {
+function noResultError(functionName: string, declared: readonly DeclaredStream[]): StormLabError {
   const found = declared.map(({ id, fields }) => `${id} (${fields.join(", ")})`).join(", ");
   return new StormLabError({
     code: "SL-DRPC-TOPOLOGY-RESULT",
@@ -45,7 +45,7 @@ function noResult(functionName: string, declared: readonly DeclaredStream[]): St
   });
 }
 
-export function noBoltGiven(functionName: string, given: string): StormLabError {
+export function notABoltError(functionName: string, given: string): StormLabError {
   return new StormLabError({
     code: "SL-DRPC-TOPOLOGY-BOLT",
     what: `addBolt of the DRPC function "${functionName}" got ${given}`,

@@ -1,7 +1,7 @@
 /** Makes a text of a result, as Java's `toString` does in Storm. Only numbers stay as JavaScript writes them. */
-export function resultText(value: unknown): string {
-  if (Array.isArray(value) || value instanceof Set) return `[${Array.from(value, resultText).join(", ")}]`;
+export function formatResult(value: unknown): string {
+  if (Array.isArray(value) || value instanceof Set) return `[${Array.from(value, formatResult).join(", ")}]`;
   if (typeof value !== "object" || value === null || value.toString !== Object.prototype.toString) return String(value);
   const entries: Iterable<readonly [unknown, unknown]> = value instanceof Map ? value : Object.entries(value);
-  return `{${Array.from(entries, ([key, item]) => `${resultText(key)}=${resultText(item)}`).join(", ")}}`;
+  return `{${Array.from(entries, ([key, item]) => `${formatResult(key)}=${formatResult(item)}`).join(", ")}}`;
 }

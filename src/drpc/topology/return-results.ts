@@ -1,15 +1,15 @@
 /** This bolt returns results to where the calls came from. Source: ReturnResults of Storm 2.8. */
-import { messageOf, type Runtime } from "../../base/index.ts";
+import { getErrorMessage, type Runtime } from "../../base/index.ts";
 import {
   BaseRichBolt,
   type Conf,
   type OutputCollector,
-  systemContext,
   type TopologyContext,
   type Tuple,
+  toSystemContext,
 } from "../../topology/index.ts";
 import { ResultSenders } from "./result-senders.ts";
-import { resultText } from "./result-text.ts";
+import { formatResult } from "./result-text.ts";
 
 /**
  * Returns results to where the calls came from. It takes tuples of a result and the call's `return-info`.
@@ -25,17 +25,17 @@ export class ReturnResults extends BaseRichBolt {
   private senders!: ResultSenders;
 
   override prepare(conf: Conf, context: TopologyContext, collector: OutputCollector): void {
-    this.runtime = systemContext(context).runtime;
+    this.runtime = toSystemContext(context).runtime;
     this.collector = collector;
     this.senders = new ResultSenders(this.runtime, conf);
   }
 
   /** Acks the tuple when the server has the result. Fails it, and so the call, when the server cannot be reached. */
   override execute(tuple: Tuple): void {
-    this.senders.send(tuple.getValue(1), resultText(tuple.getValue(0))).then(
+    this.senders.send(tuple.getValue(1), formatResult(tuple.getValue(0))).then(
       () => this.collector.ack(tuple),
       (error: unknown) => {
-        this.runtime.log.warn(messageOf(error));
+        this.runtime.log.warn(getErrorMessage(error));
         this.collector.fail(tuple);
       },
     );

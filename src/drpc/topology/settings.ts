@@ -6,12 +6,12 @@ export function readSettings(conf: Conf) {
   const servers = conf["drpc.servers"];
   return {
     servers: Array.isArray(servers) ? servers.map(String) : [],
-    invocationsPort: numberOr(conf["drpc.invocations.port"], 3773),
-    maxFrameBytes: numberOr(conf["drpc.max_buffer_size"], 1_048_576),
+    invocationsPort: toNumberOr(conf["drpc.invocations.port"], 3773),
+    maxFrameBytes: toNumberOr(conf["drpc.max_buffer_size"], 1_048_576),
   };
 }
 
-export function noServers(functionName: string): StormLabError {
+export function noServersError(functionName: string): StormLabError {
   return new StormLabError({
     code: "SL-DRPC-TOPOLOGY-SERVERS",
     what: `the spout of the DRPC function "${functionName}" has no server to fetch calls from`,
@@ -21,6 +21,6 @@ export function noServers(functionName: string): StormLabError {
   });
 }
 
-function numberOr(value: unknown, otherwise: number): number {
+function toNumberOr(value: unknown, otherwise: number): number {
   return typeof value === "number" ? value : otherwise;
 }

@@ -1,6 +1,6 @@
 /** The components of a process share their connections to DRPC servers: one for each server, as long as somebody uses it. */
 import type { Runtime } from "../../base/index.ts";
-import { localSender, RemoteSender, type ResultSender } from "./result-sender.ts";
+import { createLocalSender, RemoteSender, type ResultSender } from "./result-sender.ts";
 
 export interface BorrowedSender extends ResultSender {
   release(): Promise<void>;
@@ -15,7 +15,7 @@ const senders = new WeakMap<Runtime, Map<string, Shared>>();
 
 /** `port` 0: `host` names a LocalDRPC. */
 export function borrowSender(runtime: Runtime, host: string, port: number, maxFrameBytes: number): BorrowedSender {
-  if (port === 0) return { ...localSender(host), release: async () => {} };
+  if (port === 0) return { ...createLocalSender(host), release: async () => {} };
   const own = senders.get(runtime) ?? new Map<string, Shared>();
   senders.set(runtime, own);
   const name = `${host}:${port}`;

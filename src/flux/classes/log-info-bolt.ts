@@ -3,25 +3,25 @@ import {
   BaseBasicBolt,
   type Conf,
   type SystemContext,
-  systemContext,
   type TopologyContext,
   type Tuple,
+  toSystemContext,
 } from "../../topology/index.ts";
 
 export class LogInfoBolt extends BaseBasicBolt {
   private context!: SystemContext;
 
   override prepare(_conf: Conf, context: TopologyContext): void {
-    this.context = systemContext(context);
+    this.context = toSystemContext(context);
   }
 
   override execute(tuple: Tuple): void {
-    this.context.runtime.log.info(tupleText(tuple));
+    this.context.runtime.log.info(formatTuple(tuple));
   }
 }
 
 /** Formats a tuple like Storm's TupleImpl.toString, but without the ids: a component that runs on Apache Storm does not get them. */
-function tupleText(tuple: Tuple): string {
+function formatTuple(tuple: Tuple): string {
   const values = tuple.getValues().map((value) => (typeof value === "string" ? value : JSON.stringify(value)));
   const source = `${tuple.getSourceComponent()}:${tuple.getSourceTask()}`;
   return `source: ${source}, stream: ${tuple.getSourceStreamId()}, [${values.join(", ")}]`;

@@ -10,19 +10,19 @@ type Names = readonly string[];
 export class FluxShellSpout extends ShellSpout {
   constructor(command: Names, outputFields?: Names) {
     super(...command.map(String));
-    Object.assign(this, declaredInYaml(outputFields));
+    Object.assign(this, createYamlMethods(outputFields));
   }
 }
 
 export class FluxShellBolt extends ShellBolt {
   constructor(command: Names, outputFields?: Names) {
     super(...command.map(String));
-    Object.assign(this, declaredInYaml(outputFields));
+    Object.assign(this, createYamlMethods(outputFields));
   }
 }
 
 /** Returns the methods by which the YAML file declares a component's streams and configuration, and those that Storm then calls. */
-function declaredInYaml(outputFields?: Names) {
+function createYamlMethods(outputFields?: Names) {
   const streams = new Map(outputFields === undefined ? [] : [[defaultStreamId, outputFields]]);
   const conf: Record<string, unknown> = {};
   return {

@@ -10,9 +10,9 @@ import {
   type SpoutOutputCollector,
   type StreamId,
   type SystemContext,
-  systemContext,
   type TopologyContext,
   type Tuple,
+  toSystemContext,
   type WorkerTopologyContext,
 } from "../../topology/index.ts";
 
@@ -31,7 +31,7 @@ export class TestWordSpout extends BaseRichSpout {
   }
 
   override open(_conf: Conf, context: TopologyContext, collector: SpoutOutputCollector): void {
-    this.context = systemContext(context);
+    this.context = toSystemContext(context);
     this.collector = collector;
   }
 

@@ -1,9 +1,9 @@
 /** Makes the command that runs one of Apache's own daemons with this machine's Java. */
 import { join } from "node:path";
-import { javaFactsHere, stormProcess, zooKeeperProcess } from "../../../provision/index.ts";
+import { buildZooKeeperProcess, describeStormProcess, readLocalJavaFacts } from "../../../provision/index.ts";
 import type { Runtime } from "../../base/index.ts";
 import { readStormConf } from "../../conf/index.ts";
-import { javaHomeOf, javaOptions } from "../jvm.ts";
+import { parseJavaOptions, requireJavaHome } from "../jvm.ts";
 
 /** `home` is Apache's folder, and `config` the daemon's zoo.cfg or storm.yaml. Both are absolute paths. */
 export type ApacheDaemonOptions = { readonly home: string; readonly config: string } & (
@@ -27,10 +27,10 @@ export async function buildApacheDaemonCommand(
 ): Promise<ApacheDaemonCommand> {
   const { home, config } = options;
   const program = options.daemon === "zookeeper" ? "apache-zookeeper" : "apache-storm";
-  const javaHome = javaHomeOf(await javaFactsHere(runtime, [{ program, source: home, home }]));
+  const javaHome = requireJavaHome(await readLocalJavaFacts(runtime, [{ program, source: home, home }]));
   const { args, env } =
     options.daemon === "zookeeper"
-      ? zooKeeperProcess(home, config, options.jvmOptions)
+      ? buildZooKeeperProcess(home, config, options.jvmOptions)
       : await buildStormProcess(runtime, options);
   // A supervisor starts its workers with the Java that JAVA_HOME names.
   return {
@@ -46,11 +46,11 @@ async function buildStormProcess(
 ) {
   // The warnings about keys that only Java supports do not apply here.
   const { conf } = await readStormConf(runtime, { file: config, candidates: [], overrides });
-  return stormProcess(daemon, {
+  return describeStormProcess(daemon, {
     home,
     config,
     overrides,
     logFolder: String(conf.get("storm.log.dir") ?? join(home, "logs")),
-    childOptions: javaOptions(conf.get(`${daemon}.childopts`)),
+    childOptions: parseJavaOptions(conf.get(`${daemon}.childopts`)),
   });
 }

@@ -5,7 +5,7 @@
  */
 import { createHash } from "node:crypto";
 import { runTool } from "../../../provision/index.ts";
-import { messageOf, pause, type Runtime, textOf } from "../../base/index.ts";
+import { getErrorMessage, pause, type Runtime, readTextIfExists } from "../../base/index.ts";
 
 /** A worker loads this class when it runs its first executor. */
 const runningClass = "org/apache/storm/executor/Executor";
@@ -17,7 +17,7 @@ const inBackground = `exec 3<&0; nice "$@" & work=$!; { read -r _ <&3; kill -9 $
 wait $work; code=$?; kill $!; exit $code`;
 
 /** Returns a function that gives the options of Java for the next worker. `storm`: the folder of Apache Storm. */
-export function classArchive(runtime: Runtime, storm: string): (javaHome: string) => Promise<string[]> {
+export function createClassArchive(runtime: Runtime, storm: string): (javaHome: string) => Promise<string[]> {
   const { fs, log, processes } = runtime;
   /** A process tries each archive once. */
   const tried = new Set<string>();
@@ -38,7 +38,7 @@ export function classArchive(runtime: Runtime, storm: string): (javaHome: string
       .then(() => fs.rename(`${work}/archive`, archive))
       .then(
         () => log.info(`Java workers start from ${archive} from now on`),
-        (error: unknown) => log.info(`Java workers start without an archive of classes: ${messageOf(error)}`),
+        (error: unknown) => log.info(`Java workers start without an archive of classes: ${getErrorMessage(error)}`),
       )
       .then(() => fs.remove(work))
       .catch(() => {});
@@ -48,18 +48,18 @@ export function classArchive(runtime: Runtime, storm: string): (javaHome: string
 
 async function make(runtime: Runtime, javaHome: string, storm: string, work: string): Promise<void> {
   const { fs, timers } = runtime;
-  const loaded = async () => (await textOf(fs, `${work}/loaded`)) ?? "";
-  for (let look = 0; !(await loaded()).includes(runningClass); look++) {
-    if (look === wait.looks) throw new Error("the first worker has not started");
+  const readLoadedClasses = async () => (await readTextIfExists(fs, `${work}/loaded`)) ?? "";
+  for (let attempt = 0; !(await readLoadedClasses()).includes(runningClass); attempt++) {
+    if (attempt === wait.looks) throw new Error("the first worker has not started");
     await pause(timers, wait.lookMs);
   }
   await pause(timers, wait.tuplesMs);
   // The worker is still writing its last line.
-  await fs.writeFile(`${work}/list`, Buffer.from((await loaded()).replace(/[^\n]*$/, "")));
+  await fs.writeFile(`${work}/list`, Buffer.from((await readLoadedClasses()).replace(/[^\n]*$/, "")));
   const options = [`-XX:SharedClassListFile=${work}/list`, `-XX:SharedArchiveFile=${work}/archive`];
   const dump = [`${javaHome}/bin/java`, "-Xshare:dump", ...options, "-cp", `${storm}/lib-worker/*`];
   const run = await runTool(runtime, "sh", ["-c", inBackground, "sh", ...dump]);
-  if (run?.code !== 0) throw new Error(run?.said ?? "sh is missing");
+  if (run?.code !== 0) throw new Error(run?.output ?? "sh is missing");
   // Java trusts the archive's content, so a power failure must not leave half of it.
   const file = await fs.open(`${work}/archive`, "read");
   await file.sync().finally(() => file.close());

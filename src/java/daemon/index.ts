@@ -1,4 +1,4 @@
 /** Gives daemons what they need of Java: a supervisor gets Java and Storm for its node, and Apache's own daemons get their commands. */
-export { javaOptions } from "../jvm.ts";
+export { parseJavaOptions } from "../jvm.ts";
 export { buildApacheDaemonCommand } from "./apache-daemon.ts";
-export { javaOfNode } from "./java-of-node.ts";
+export { createNodeJava } from "./java-of-node.ts";

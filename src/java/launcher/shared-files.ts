@@ -1,7 +1,7 @@
 /** Writes the files that all Java processes of a machine share: how Log4j logs, and the launcher of the program in a jar. */
 
 import { submitterLogging, workerLogging } from "../../../provision/index.ts";
-import { bytesOf, type Runtime, replaceFile } from "../../base/index.ts";
+import { type Runtime, readBytesIfExists, replaceFile } from "../../base/index.ts";
 import { launcherClassBase64 } from "./launcher-class.ts";
 
 /** Returns the file's path. `storm`: the folder of Apache Storm. */
@@ -28,6 +28,6 @@ export async function writeLauncher(runtime: Runtime, base: string): Promise<str
 
 /** Other processes may read or write the file right now. Workers forget their log levels when it changes. */
 async function keep({ fs, random }: Runtime, path: string, bytes: Buffer): Promise<string> {
-  if (!(await bytesOf(fs, path))?.equals(bytes)) await replaceFile(fs, path, bytes, `.${random.uint32()}`);
+  if (!(await readBytesIfExists(fs, path))?.equals(bytes)) await replaceFile(fs, path, bytes, `.${random.uint32()}`);
   return path;
 }

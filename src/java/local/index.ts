@@ -1,4 +1,4 @@
 /** Runs the program in a jar without a cluster. Only this entry point loads nimbus and ZooKeeper. */
-export { javaOptions } from "../jvm.ts";
+export { parseJavaOptions } from "../jvm.ts";
 export { prepareLocalJar } from "./local-jar.ts";
 export type { JavaProgram } from "./local-run.ts";

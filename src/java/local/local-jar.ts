@@ -1,11 +1,11 @@
 /** Prepares the program in a jar to run on this machine, in Apache Storm's own local mode. */
-import { apacheStormVersion, jarProcess } from "../../../provision/index.ts";
-import { javaFor } from "../bytecode.ts";
+import { apacheStormVersion, buildJarProcess } from "../../../provision/index.ts";
+import { findCompatibleJava } from "../bytecode.ts";
 import type { JarOptions, JavaContext, StormInstallEvent } from "../context.ts";
-import { classesInJar } from "../jar-classes.ts";
+import { listJarClasses } from "../jar-classes.ts";
 import { requireClass } from "../jar-errors.ts";
 import { launcherClass, writeLauncher } from "../launcher/shared-files.ts";
-import { programFailed } from "../program-failure.ts";
+import { programFailedError } from "../program-failure.ts";
 import { installStorm, resolveStorm } from "../storm-home.ts";
 import { JavaProgram, type JavaRunOptions } from "./local-run.ts";
 
@@ -30,10 +30,10 @@ export async function prepareLocalJar(
 ): Promise<LocalJar> {
   const { runtime, labHome } = context;
   const { jar, argv, jvmOptions = [], onOutput, onOpenPort } = options;
-  const classes = await classesInJar(runtime.fs, jar);
+  const classes = await listJarClasses(runtime.fs, jar);
   const [mainClass, args] = [requireClass("local", jar, argv, new Set(classes.keys())), argv.slice(1)];
   const software = resolveStorm(labHome, options.stormHome || apacheStormVersion);
-  const java = await javaFor(runtime, new Map([[jar, classes]]), mainClass, null, software);
+  const java = await findCompatibleJava(runtime, new Map([[jar, classes]]), mainClass, null, software);
   const { home, version } = await installStorm(context, software);
   const launcher = await writeLauncher(runtime, labHome);
   const stormVersion = version ?? apacheStormVersion;
@@ -41,7 +41,7 @@ export async function prepareLocalJar(
     runtime,
     java,
     argsWith: (flags) =>
-      jarProcess({
+      buildJarProcess({
         ...{ home, library: "lib", launcher, jar, jars: [], artifacts: {}, config: null, overrides: exactNumbers },
         flags: [...jvmOptions, ...flags],
         mainClass: "org.apache.storm.LocalCluster",
@@ -49,7 +49,8 @@ export async function prepareLocalJar(
       }).args,
     onOutput,
     onOpenPort,
-    failed: (code, errors) => programFailed({ command: "local", jar, mainClass, args, stormVersion }, code, errors),
+    failed: (code, errors) =>
+      programFailedError({ command: "local", jar, mainClass, args, stormVersion }, code, errors),
   });
   return { mainClass, program };
 }

@@ -4,12 +4,12 @@
  */
 
 import { gunzipSync } from "node:zlib";
-import { pathWithStormLab } from "../../../provision/index.ts";
-import { type Child, pause, type Runtime, type StormLabError, within } from "../../base/index.ts";
-import { closingLate, inFlowOrder, type LocalRun, type TopologyReport } from "../../local/index.ts";
-import { type CountedTopology, readNumbers } from "../../nimbus/index.ts";
-import { type ClusterState, NodePlaces, openClusterState, stormDistFiles } from "../../state/index.ts";
-import { topologyNameOf } from "../../topology/index.ts";
+import { addStormLabToPath } from "../../../provision/index.ts";
+import { type Child, pause, type Runtime, type StormLabError, withTimeout } from "../../base/index.ts";
+import { closeTimeoutError, type LocalRun, sortByFlow, type TopologyReport } from "../../local/index.ts";
+import { readNumbers, type TopologyTotals } from "../../nimbus/index.ts";
+import { type ClusterState, NodePaths, openClusterState, stormDistFiles } from "../../state/index.ts";
+import { parseTopologyName } from "../../topology/index.ts";
 import { type ComponentAggregateStats, gzipThrift, StormTopology } from "../../wire/thrift/index.ts";
 import { loadZooKeeperServer } from "../../zookeeper/index.ts";
 import { ErrorOutput } from "../program-failure.ts";
@@ -26,17 +26,17 @@ export interface JavaRunOptions {
   readonly failed: (code: number | null, errors: string) => StormLabError;
 }
 
-interface Code {
+interface TopologyCode {
   readonly conf: Readonly<Record<string, unknown>>;
   readonly topology: StormTopology;
 }
 
-interface Found extends Code {
+interface FoundTopology extends TopologyCode {
   readonly state: ClusterState;
   readonly id: string;
 }
 
-const lookMs = 500;
+const pollIntervalMs = 500;
 /** A topology in which nothing has moved for this time has done its work. */
 const idleMs = 5000;
 /** Tuples that are still pending may fail, and come again. Storm's time-out for them is 30 s. */
@@ -67,20 +67,20 @@ const logging = `<configuration>
 </configuration>
 `;
 
-function localRun(program: JavaProgram, { id, topology }: Found): LocalRun {
+function createLocalRun(program: JavaProgram, { id, topology }: FoundTopology): LocalRun {
   const components = [
     ...[...topology.spouts].map(([component, { common }]) => ({ id: component, kind: "spout" as const, common })),
     ...[...topology.bolts].map(([component, { common }]) => ({ id: component, kind: "bolt" as const, common })),
   ].map(({ common, ...rest }) => ({ ...rest, inputs: common.inputs.map(([input]) => input) }));
   return {
-    name: topologyNameOf(id),
+    name: parseTopologyName(id),
     workers: 1,
     warnings: [],
     hasOwnCluster: program.hasOwnCluster,
-    flow: inFlowOrder(components),
-    completed: program.completed(),
+    flow: sortByFlow(components),
+    completed: program.waitForCompletion(),
     open: async () => {},
-    awaited: () => "the Java program",
+    describePending: () => "the Java program",
     report: () => program.report,
     fail: () => {},
     stop: () => program.stop(),
@@ -96,7 +96,7 @@ export class JavaProgram {
   readonly #folder: string;
   readonly #states = new Map<number, ClusterState>();
   /** The code of each topology that was seen, by its id. */
-  readonly #codes = new Map<string, Code>();
+  readonly #codes = new Map<string, TopologyCode>();
   #child: Child | null = null;
   #exitCode: number | null | undefined;
   #hasReturned = false;
@@ -111,8 +111,8 @@ export class JavaProgram {
   /** Resolves when the program has submitted a topology. Null: it has ended without one that was seen. */
   async run(): Promise<LocalRun | null> {
     await this.#start();
-    const found = await this.#topology();
-    return found === null ? null : localRun(this, found);
+    const found = await this.#findTopology();
+    return found === null ? null : createLocalRun(this, found);
   }
 
   async #start(): Promise<void> {
@@ -129,11 +129,11 @@ export class JavaProgram {
       `-Dstorm-lab.stop.file=${folder}/stop`,
       `-Dstorm.local.zookeeper=127.0.0.1:${port}`,
     ];
-    const env = { PATH: await pathWithStormLab(runtime, `${folder}/bin`) };
+    const env = { PATH: await addStormLabToPath(runtime, `${folder}/bin`) };
     const child = await runtime.processes.spawn({ program: java, args: argsWith(flags), env, output: "pipe" });
     this.#child = child;
     child.onOutput((stream, line) => {
-      if (line.startsWith(mark)) return this.#hear(line.slice(mark.length));
+      if (line.startsWith(mark)) return this.#handleOutputLine(line.slice(mark.length));
       if (stream === "stderr") this.#errors.add(line);
       onOutput(stream, line);
     });
@@ -143,31 +143,31 @@ export class JavaProgram {
   }
 
   /** Resolves when the program has a topology. Null: it ended without one. Rejects when it failed. */
-  async #topology(): Promise<Found | null> {
+  async #findTopology(): Promise<FoundTopology | null> {
     for (;;) {
       const found = await this.#find();
       if (found !== null) return found;
       if (this.#isOver()) return null;
-      await pause(this.#options.runtime.timers, lookMs);
+      await pause(this.#options.runtime.timers, pollIntervalMs);
     }
   }
 
   /** Resolves when the program has ended, or when its `main` has returned and nothing moves any more. */
-  async completed(): Promise<void> {
+  async waitForCompletion(): Promise<void> {
     const { timers, clock } = this.#options.runtime;
     let [before, movedMs] = ["", clock.monotonicMs()];
     while (!this.#isOver()) {
       const found = await this.#find();
       if (found === null && this.#hasReturned) return;
       const counted = found && (await readNumbers(found.state, found.id, found.conf, found.topology).catch(() => null));
-      const report = reportOf(counted);
+      const report = buildReport(counted);
       // A cluster that is closing has fewer tasks from look to look.
-      if (tasksOf(report) >= tasksOf(this.report)) this.report = report;
-      const now = countsOf(this.report);
+      if (countTasks(report) >= countTasks(this.report)) this.report = report;
+      const now = serializeCounts(this.report);
       if (now !== before || now === "" || !this.#hasReturned) [before, movedMs] = [now, clock.monotonicMs()];
-      const patienceMs = (counted?.pending ?? 0) > 0 ? pendingIdleMs : idleMs;
-      if (clock.monotonicMs() - movedMs > patienceMs) return;
-      await pause(timers, lookMs);
+      const idleTimeoutMs = (counted?.pending ?? 0) > 0 ? pendingIdleMs : idleMs;
+      if (clock.monotonicMs() - movedMs > idleTimeoutMs) return;
+      await pause(timers, pollIntervalMs);
     }
   }
 
@@ -189,7 +189,7 @@ export class JavaProgram {
     const { fs, timers } = this.#options.runtime;
     await fs.writeFile(`${this.#folder}/stop`, empty);
     const closed = this.#child.exited.then((): StormLabError | null => null);
-    return within(timers, closeMs, closed, () => closingLate("a Java spout or bolt", closeMs));
+    return withTimeout(timers, closeMs, closed, () => closeTimeoutError("a Java spout or bolt", closeMs));
   }
 
   /** Throws when the program has failed. */
@@ -199,15 +199,15 @@ export class JavaProgram {
     return true;
   }
 
-  #hear(told: string): void {
-    const port = Number(/^Starting inprocess zookeeper at port (\d+)/.exec(told)?.[1] ?? 0);
+  #handleOutputLine(outputLine: string): void {
+    const port = Number(/^Starting inprocess zookeeper at port (\d+)/.exec(outputLine)?.[1] ?? 0);
     if (port > 0) {
       this.hasOwnCluster = true;
       this.#options.onOpenPort(port);
       this.#states.set(port, this.#open(port));
     }
-    if (/^\s*RUNNING LOCAL CLUSTER/.test(told)) this.#hasReturned = true;
-    if (told.startsWith("Shutting down in process zookeeper")) this.#closeLast();
+    if (/^\s*RUNNING LOCAL CLUSTER/.test(outputLine)) this.#hasReturned = true;
+    if (outputLine.startsWith("Shutting down in process zookeeper")) this.#closeLast();
   }
 
   #closeLast(): void {
@@ -218,11 +218,11 @@ export class JavaProgram {
   }
 
   /** A program that makes a LocalCluster has a second cluster, with the topology. */
-  async #find(): Promise<Found | null> {
+  async #find(): Promise<FoundTopology | null> {
     for (const state of this.#states.values()) {
-      const ids = await state.topologies().catch(() => []);
+      const ids = await state.listTopologyIds().catch(() => []);
       for (const id of ids) {
-        const code = this.#codes.get(id) ?? (await this.#codeOf(id));
+        const code = this.#codes.get(id) ?? (await this.#readCode(id));
         if (code === null) continue;
         this.#codes.set(id, code);
         return { state, id, ...code };
@@ -232,23 +232,23 @@ export class JavaProgram {
   }
 
   /** Returns null while no supervisor has the code. */
-  async #codeOf(id: string): Promise<Code | null> {
+  async #readCode(id: string): Promise<TopologyCode | null> {
     const { fs } = this.#options.runtime;
     for (const name of await fs.list(`${this.#folder}/tmp`)) {
-      const folder = new NodePlaces(`${this.#folder}/tmp/${name}`, "").stormDist(id);
+      const folder = new NodePaths(`${this.#folder}/tmp/${name}`, "").stormDist(id);
       const paths = [`${folder}/${stormDistFiles.code}`, `${folder}/${stormDistFiles.conf}`];
       if ((await Promise.all(paths.map((path) => fs.stat(path)))).includes(null)) continue;
       const [code = empty, conf = empty] = await Promise.all(paths.map((path) => fs.readFile(path)));
       return {
         topology: gzipThrift(StormTopology).decode(code),
-        conf: JSON.parse(gunzipSync(conf).toString()) as Code["conf"],
+        conf: JSON.parse(gunzipSync(conf).toString()) as TopologyCode["conf"],
       };
     }
     return null;
   }
 
   #open(port: number): ClusterState {
-    const times = { sessionTimeoutMs: 20_000, patienceMs: 2000 };
+    const times = { sessionTimeoutMs: 20_000, connectionTimeoutMs: 2000 };
     return openClusterState(this.#options.runtime, { servers: `127.0.0.1:${port}`, root: "/storm", ...times });
   }
 
@@ -266,25 +266,25 @@ export class JavaProgram {
 }
 
 /** Latencies and capacities change even when nothing moves. */
-function countsOf({ components }: TopologyReport): string {
+function serializeCounts({ components }: TopologyReport): string {
   return Object.values(components)
     .map(({ emitted, executed, acked, failed }) => `${emitted} ${executed} ${acked} ${failed}`)
     .join();
 }
 
-function tasksOf({ components }: TopologyReport): number {
+function countTasks({ components }: TopologyReport): number {
   return Object.values(components).reduce((sum, { tasks }) => sum + tasks, 0);
 }
 
-function reportOf(counted: CountedTopology | null): TopologyReport {
+function buildReport(counted: TopologyTotals | null): TopologyReport {
   const components = [
-    ...[...(counted?.spouts ?? [])].map(([id, stats]) => [id, metricsOf("spout", stats)] as const),
-    ...[...(counted?.bolts ?? [])].map(([id, stats]) => [id, metricsOf("bolt", stats)] as const),
+    ...[...(counted?.spouts ?? [])].map(([id, stats]) => [id, computeMetrics("spout", stats)] as const),
+    ...[...(counted?.bolts ?? [])].map(([id, stats]) => [id, computeMetrics("bolt", stats)] as const),
   ];
   return { results: {}, components: Object.fromEntries(components) };
 }
 
-function metricsOf(
+function computeMetrics(
   kind: "spout" | "bolt",
   { common_stats: common, specific_stats: specific }: ComponentAggregateStats,
 ): TopologyReport["components"][string] {

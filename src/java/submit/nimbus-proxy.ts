@@ -2,7 +2,7 @@
  * Lets a Java program on this machine reach nimbus. Nimbus tells clients the name of its host, which only the nodes may know; and only
  * storm-lab's own sockets reach a cluster behind a jump host. Then a server on this machine passes on what the program says.
  */
-import { type Runtime, textOf } from "../../base/index.ts";
+import { type Runtime, readTextIfExists } from "../../base/index.ts";
 import type { NimbusClient } from "../../client/index.ts";
 import { type Handlers, serveThrift } from "../../rpc/index.ts";
 import { Nimbus } from "../../wire/thrift/index.ts";
@@ -40,12 +40,12 @@ export async function openNimbusProxy(
     ...Object.fromEntries(passed),
     getLeader: async () => ({ ...(await calls.getLeader()), host, port: server.port }),
   };
-  const limits = { maxFrameBytes: conf.number("nimbus.thrift.max_buffer_size") };
+  const limits = { maxFrameBytes: conf.getNumber("nimbus.thrift.max_buffer_size") };
   const server = await serveThrift({ runtime, host, port: 0, service: Nimbus, handlers, limits });
   const config = `${labHome}/submit-${runtime.processes.pid}.yaml`;
   // The last one of two equal keys counts.
   const seeds = `\nnimbus.seeds: [${host}]\nnimbus.thrift.port: ${server.port}\n`;
-  await runtime.fs.writeFile(config, Buffer.from(`${await textOf(runtime.fs, file)}${seeds}`));
+  await runtime.fs.writeFile(config, Buffer.from(`${await readTextIfExists(runtime.fs, file)}${seeds}`));
   return {
     config,
     [Symbol.asyncDispose]: async () => {

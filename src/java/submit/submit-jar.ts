@@ -3,20 +3,20 @@ import {
   type Artifact,
   type ArtifactRepository,
   apacheStormVersion,
+  buildJarProcess,
   getArtifacts,
-  jarProcess,
   type Site,
 } from "../../../provision/index.ts";
-import { javaEngineOf, type NimbusClient } from "../../client/index.ts";
+import { fetchJavaEngineInfo, type NimbusClient } from "../../client/index.ts";
 import { findIgnoredKeys } from "../../conf/index.ts";
 import { type SubmittedTopology, waitForAssignment } from "../../submit/index.ts";
 import type { Conf } from "../../topology/index.ts";
-import { javaFor } from "../bytecode.ts";
+import { findCompatibleJava } from "../bytecode.ts";
 import type { JarOptions, JavaContext } from "../context.ts";
-import { classesInJar, type JarClasses } from "../jar-classes.ts";
-import { noJavaThere, requireClass, submissionBroken, wrongClass } from "../jar-errors.ts";
+import { type JarClasses, listJarClasses } from "../jar-classes.ts";
+import { noJavaOnNodesError, requireClass, submissionBrokenError, wrongClassError } from "../jar-errors.ts";
 import { launcherClass, writeLauncher, writeSubmitterLogging } from "../launcher/shared-files.ts";
-import { ErrorOutput, programFailed } from "../program-failure.ts";
+import { ErrorOutput, programFailedError } from "../program-failure.ts";
 import { installStorm, resolveStorm, uploadStorm } from "../storm-home.ts";
 import { type ClusterAccess, openNimbusProxy } from "./nimbus-proxy.ts";
 
@@ -65,17 +65,17 @@ export async function submitJar(context: SubmitJarContext, options: SubmitJarOpt
   const { runtime, client, site, labHome, onEvent } = context;
   const { jar, argv, jars = [] } = options;
   const found = new Map<string, JarClasses>();
-  for (const path of [jar, ...jars]) found.set(path, await classesInJar(runtime.fs, path));
+  for (const path of [jar, ...jars]) found.set(path, await listJarClasses(runtime.fs, path));
   const classes = new Set([...found.values()].flatMap((each) => [...each.keys()]));
   const mainClass = requireClass("submit", jar, argv, classes);
-  const { engine, whyNoJava, oldestJava, stormVersion, callBytesMax } = await javaEngineOf(client.calls);
-  if (whyNoJava !== null) throw noJavaThere(whyNoJava, site?.javaSource === "image");
+  const { engine, whyNoJava, oldestJava, stormVersion, callBytesMax } = await fetchJavaEngineInfo(client.calls);
+  if (whyNoJava !== null) throw noJavaOnNodesError(whyNoJava, site?.javaSource === "image");
   const version =
     engine === "storm-lab" ? (stormVersion ?? apacheStormVersion) : (await client.calls.getLeader()).version;
   // Apache's nimbus wants a client of its own version. The cluster's own programs have one, even if Maven Central does not.
   const ofCluster = site?.software.find(({ program }) => program === "apache-storm");
   const software = resolveStorm(labHome, options.stormHome || (ofCluster?.source ?? version));
-  const java = await javaFor(runtime, found, mainClass, oldestJava, software);
+  const java = await findCompatibleJava(runtime, found, mainClass, oldestJava, software);
   const storm = await installStorm(context, software);
   // Nodes on this machine have the same folder.
   if (engine === "storm-lab" && site?.sharesDownloads !== true) await uploadStorm(context, client, storm.home, version);
@@ -85,7 +85,7 @@ export async function submitJar(context: SubmitJarContext, options: SubmitJarOpt
   const logging = `-Dlog4j.configurationFile=${await writeSubmitterLogging(runtime, labHome)}`;
   // The proxy writes into `labHome`, which the line above has made.
   await using proxy = await openNimbusProxy(client, context, labHome);
-  const { args } = jarProcess({
+  const { args } = buildJarProcess({
     ...{ home: storm.home, library: "lib-worker", jar, jars, artifacts, config: proxy.config },
     ...{ launcher: await writeLauncher(runtime, labHome), mainClass: launcherClass, args: argv },
     overrides: [...(options.overrides ?? []), `${runKey}=${run}`],
@@ -93,15 +93,15 @@ export async function submitJar(context: SubmitJarContext, options: SubmitJarOpt
   });
   const { code, errors } = await runJava(context, java, args, options.inheritStdout === true ? "terminal" : "pipe");
   if (context.signal.aborted) return { status: "interrupted" };
-  if (code !== 0 && brokenSubmission.test(errors)) throw submissionBroken(callBytesMax);
-  if (code !== 0 && !classes.has(mainClass)) throw wrongClass("submit", jar, argv, classes);
+  if (code !== 0 && brokenSubmission.test(errors)) throw submissionBrokenError(callBytesMax);
+  if (code !== 0 && !classes.has(mainClass)) throw wrongClassError("submit", jar, argv, classes);
   if (code !== 0) {
     const stormVersion = storm.version ?? version;
-    throw programFailed({ command: "submit", jar, mainClass, args: argv.slice(1), stormVersion }, code, errors);
+    throw programFailedError({ command: "submit", jar, mainClass, args: argv.slice(1), stormVersion }, code, errors);
   }
   const codeBytes = (await runtime.fs.stat(jar))?.size ?? 0;
   const topologies: SubmittedTopology[] = [];
-  for (const [name, conf] of await submittedBy(run, before, client)) {
+  for (const [name, conf] of await fetchSubmittedConfs(run, before, client)) {
     for (const key of engine === "storm-lab" ? findIgnoredKeys(conf) : []) onEvent({ type: "keyIgnored", key, name });
     const topology = { name, codeBytes, info: options.wait === false ? null : await waitForAssignment(context, name) };
     onEvent({ type: "submitted", topology });
@@ -121,7 +121,7 @@ async function downloadArtifacts(
 }
 
 /** Returns the confs of the topologies that this run has submitted, by their names. `before` holds the ids that already existed. */
-async function submittedBy(
+async function fetchSubmittedConfs(
   run: string,
   before: ReadonlySet<string>,
   { calls }: NimbusClient,

@@ -1,11 +1,11 @@
 /** Tells a supervisor how to start Apache Storm's own worker. This entry point loads neither provision nor the code that submits. */
 export {
+  buildJavaCommand,
+  buildJavaWorkerConf,
   dependenciesFolder,
-  type JavaOfNode,
+  findLogin,
   type JavaPrograms,
   type JavaWorker,
-  javaCommand,
-  javaComponents,
-  javaWorkerConf,
-  loginOf,
+  type NodeJava,
+  readJavaComponents,
 } from "./java-worker.ts";

@@ -1,7 +1,7 @@
 /** Makes the command that starts Apache Storm's own worker, for Java topologies. Source: BasicContainer.mkLaunchCommand of Storm 2.8. */
 import type { Runtime, SpawnOptions } from "../../base/index.ts";
-import { knownKeys, type StormConf, zooKeeperServers } from "../../conf/index.ts";
-import { digestId, topologyLogin } from "../../state/index.ts";
+import { getConnectString, knownKeys, type StormConf } from "../../conf/index.ts";
+import { computeDigestId, deriveTopologyLogin } from "../../state/index.ts";
 import { gzipThrift, isJavaTopology, type LocalAssignment, StormTopology } from "../../wire/thrift/index.ts";
 
 type Conf = Readonly<Record<string, unknown>>;
@@ -10,13 +10,13 @@ type Conf = Readonly<Record<string, unknown>>;
 export const dependenciesFolder = "dependencies";
 
 /** Java on this node. */
-export interface JavaOfNode {
+export interface NodeJava {
   /** Returns its major version. Null: there is none. */
-  version(): Promise<number | null>;
+  readVersion(): Promise<number | null>;
   /** Gets Apache Storm if it is missing. `download` writes a blob of the cluster into a file. */
-  programs(download: (key: string, path: string) => Promise<void>): Promise<JavaPrograms>;
+  fetchPrograms(download: (key: string, path: string) => Promise<void>): Promise<JavaPrograms>;
   /** Returns a PATH on which a ShellBolt finds `storm-lab`, in the new `folder`. Without `path`, the node's own PATH follows. */
-  pathWithStormLab(folder: string, path?: string): Promise<string>;
+  preparePath(folder: string, path?: string): Promise<string>;
 }
 
 /** The programs that run a Java topology, as absolute paths. */
@@ -49,30 +49,30 @@ export interface JavaWorker extends JavaPrograms {
 }
 
 /** Returns the ids of its spouts and bolts. Null: it is no Java topology. */
-export async function javaComponents({ fs }: Runtime, codeDirectory: string): Promise<Set<string> | null> {
+export async function readJavaComponents({ fs }: Runtime, codeDirectory: string): Promise<Set<string> | null> {
   const topology = gzipThrift(StormTopology).decode(await fs.readFile(`${codeDirectory}/stormcode.ser`));
   return isJavaTopology(topology) ? new Set([...topology.spouts.keys(), ...topology.bolts.keys()]) : null;
 }
 
 /** Returns the login of a topology's workers. Null: the cluster has no password. */
-export function loginOf(conf: StormConf, topologyId: string): string | null {
+export function findLogin(conf: StormConf, topologyId: string): string | null {
   const payload = conf.get("storm.zookeeper.auth.payload");
-  return typeof payload === "string" ? topologyLogin(payload, topologyId) : null;
+  return typeof payload === "string" ? deriveTopologyLogin(payload, topologyId) : null;
 }
 
 /**
  * Returns the worker's storm.yaml: what this node's has, as Storm's workers need it. They listen on every address of the machine, so they
  * take tuples only from those who know their topology's login. The cluster's own login is left out.
  */
-export function javaWorkerConf({ conf, localDir, assignment }: JavaWorker): Conf {
+export function buildJavaWorkerConf({ conf, localDir, assignment }: JavaWorker): Conf {
   const own = Object.entries(conf.values).filter(
     ([key, value]) => value !== knownKeys[key]?.default && !key.startsWith("storm.zookeeper.auth."),
   );
   // Storm has one port for all servers, and writes it behind the last one.
-  const [, servers, port] = /^(.*):(\d+)$/.exec(zooKeeperServers(conf)) ?? [];
-  const login = loginOf(conf, assignment.topology_id);
+  const [, servers, port] = /^(.*):(\d+)$/.exec(getConnectString(conf)) ?? [];
+  const login = findLogin(conf, assignment.topology_id);
   const proof = {
-    "storm.zookeeper.superACL": `digest:${digestId(String(conf.get("storm.zookeeper.auth.payload")))}`,
+    "storm.zookeeper.superACL": `digest:${computeDigestId(String(conf.get("storm.zookeeper.auth.payload")))}`,
     "storm.zookeeper.topology.auth.scheme": "digest",
     "storm.zookeeper.topology.auth.payload": login,
     "storm.messaging.netty.authentication": true,
@@ -86,10 +86,10 @@ export function javaWorkerConf({ conf, localDir, assignment }: JavaWorker): Conf
   };
 }
 
-export function javaCommand(worker: JavaWorker): Pick<SpawnOptions, "program" | "args" | "cwd"> {
+export function buildJavaCommand(worker: JavaWorker): Pick<SpawnOptions, "program" | "args" | "cwd"> {
   const { assignment, port, workerId, codeDirectory, home, logDir, storm, conf } = worker;
   const merged: Conf = { ...conf.values, ...worker.topologyConf };
-  const options = (value: unknown) => wordsOf(value).map((word) => filled(word, worker, merged));
+  const expandOptions = (value: unknown) => splitArgs(value).map((arg) => substitute(arg, worker, merged));
   const properties = {
     "logging.sensitivity": "S3",
     "logfile.name": "worker.log",
@@ -111,15 +111,15 @@ export function javaCommand(worker: JavaWorker): Pick<SpawnOptions, "program" | 
     `${storm}/lib-worker/*`,
     `${codeDirectory}/stormjar.jar`,
     `${codeDirectory}/${dependenciesFolder}/*`,
-    ...wordsOf(merged["topology.classpath"]),
+    ...splitArgs(merged["topology.classpath"]),
   ];
   const args = [
     "-server",
     ...worker.quickStart,
     ...Object.entries(properties).map(([key, value]) => `-D${key}=${value}`),
-    ...options(conf.get("worker.childopts")),
-    ...options(merged["topology.worker.childopts"]),
-    ...options(merged["topology.worker.gc.childopts"] ?? conf.get("worker.gc.childopts")),
+    ...expandOptions(conf.get("worker.childopts")),
+    ...expandOptions(merged["topology.worker.childopts"]),
+    ...expandOptions(merged["topology.worker.gc.childopts"] ?? conf.get("worker.gc.childopts")),
     ...["-cp", classPath.join(":")],
     "org.apache.storm.daemon.worker.Worker",
     ...[assignment.topology_id, worker.supervisorId, `${worker.thriftPort}`, `${port}`, workerId],
@@ -127,13 +127,13 @@ export function javaCommand(worker: JavaWorker): Pick<SpawnOptions, "program" | 
   return { program: worker.java, args, cwd: home };
 }
 
-function wordsOf(value: unknown): string[] {
+function splitArgs(value: unknown): string[] {
   if (Array.isArray(value)) return value.map(String);
-  return typeof value === "string" ? value.split(/\s+/).filter((word) => word !== "") : [];
+  return typeof value === "string" ? value.split(/\s+/).filter((arg) => arg !== "") : [];
 }
 
 /** Puts the worker's own values into an option of Java. `artifacts/` is the folder of its logs. */
-function filled(option: string, { port, workerId, assignment, artifacts }: JavaWorker, merged: Conf): string {
+function substitute(option: string, { port, workerId, assignment, artifacts }: JavaWorker, merged: Conf): string {
   const { mem_on_heap: onHeap = 0, mem_off_heap: offHeap = 0 } = assignment.resources ?? {};
   const values: Readonly<Record<string, string | number>> = {
     ID: port,
@@ -144,6 +144,6 @@ function filled(option: string, { port, workerId, assignment, artifacts }: JavaW
     "OFF-HEAP-MEM": Math.ceil(offHeap),
   };
   return option
-    .replace(/%([A-Z-]+)%/g, (word, name: string) => String(values[name] ?? word))
+    .replace(/%([A-Z-]+)%/g, (placeholder, name: string) => String(values[name] ?? placeholder))
     .replace(/([:=])artifacts\//, (_, before: string) => `${before}${artifacts}/`);
 }

@@ -2,10 +2,10 @@
  * Deletes the oldest files of folders that are too large, but no file in use. Source: DirectoryCleaner of Storm 2.8. Unlike there, a
  * running worker loses only rotated logs, since other files in its folder may belong to the author.
  */
-import { type FileSystem, messageOf, type Runtime } from "../../base/index.ts";
-import { type Entry, entriesOf, type WorkerFolder } from "./worker-folders.ts";
+import { type FileSystem, getErrorMessage, type Runtime } from "../../base/index.ts";
+import { type Entry, listEntries, type WorkerFolder } from "./worker-folders.ts";
 
-export interface Deleted {
+export interface DeletionTotals {
   readonly files: number;
   readonly bytes: number;
 }
@@ -41,14 +41,14 @@ export async function deleteOldest(
   stopped: AbortSignal,
   folders: readonly WorkerFolder[],
   quota: Quota,
-): Promise<Deleted> {
+): Promise<DeletionTotals> {
   let excess = -quota.bytes;
-  for (const { path } of folders) for (const { size } of await entriesOf(fs, path)) excess += size;
+  for (const { path } of folders) for (const { size } of await listEntries(fs, path)) excess += size;
   const kept = new Set<string>();
   let files = 0;
   let bytes = 0;
   for (let round = 0; excess > 0 && !stopped.aborted; round++) {
-    const oldest = await oldestOf(fs, folders, quota, kept);
+    const oldest = await listOldest(fs, folders, quota, kept);
     if (oldest.length === 0 || round === roundsMax) {
       log.warn(
         `No more files eligible to be deleted this round, but ${quota.of} quota by ${(excess / 1024 / 1024).toFixed(3)} MB`,
@@ -57,7 +57,7 @@ export async function deleteOldest(
     }
     for (const entry of oldest) {
       if (excess <= 0 || stopped.aborted) break;
-      if (await removed(fs, log, entry)) {
+      if (await tryRemove(fs, log, entry)) {
         files++;
         bytes += entry.size;
         excess -= entry.size;
@@ -68,7 +68,7 @@ export async function deleteOldest(
 }
 
 /** Returns at most `roundFiles`, oldest first. */
-async function oldestOf(
+async function listOldest(
   fs: FileSystem,
   folders: readonly WorkerFolder[],
   { mayGo }: Quota,
@@ -76,7 +76,7 @@ async function oldestOf(
 ): Promise<Entry[]> {
   let found: Entry[] = [];
   for (const folder of folders) {
-    for (const entry of await entriesOf(fs, folder.path)) {
+    for (const entry of await listEntries(fs, folder.path)) {
       if (kept.has(entry.path) || !mayGo(folder, entry)) continue;
       found.push(entry);
       if (found.length === 2 * roundFiles) found = found.sort(byAge).slice(0, roundFiles);
@@ -86,7 +86,7 @@ async function oldestOf(
 }
 
 /** Returns false when the file stays: it was written meanwhile, or cannot be deleted. */
-async function removed(fs: FileSystem, log: Runtime["log"], { path, size, modifiedMs }: Entry): Promise<boolean> {
+async function tryRemove(fs: FileSystem, log: Runtime["log"], { path, size, modifiedMs }: Entry): Promise<boolean> {
   try {
     const now = await fs.stat(path);
     if (now?.modifiedMs !== modifiedMs || (await fs.realPath(path)) !== path) return false;
@@ -94,7 +94,7 @@ async function removed(fs: FileSystem, log: Runtime["log"], { path, size, modifi
     log.info(`Delete file: ${path}, size: ${size}, lastModified: ${Math.floor(modifiedMs)}`);
     return true;
   } catch (error) {
-    log.warn(`Could not delete ${path}: ${messageOf(error)}`);
+    log.warn(`Could not delete ${path}: ${getErrorMessage(error)}`);
     return false;
   }
 }

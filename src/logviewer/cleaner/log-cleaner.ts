@@ -2,9 +2,9 @@
  * Limits the logs of workers. It removes old folders of dead workers, then the oldest files of workers that have too many, then the oldest
  * files of all workers. Source: LogCleaner of Storm 2.8.
  */
-import { messageOf, namesIn, pause, type Runtime } from "../../base/index.ts";
-import { type Deleted, deleteOldest, mayGoOfAll, mayGoOfWorker } from "./directory-cleaner.ts";
-import { type Entry, entriesOf, sizeOf, type WorkerFolder, workerFolders } from "./worker-folders.ts";
+import { getErrorMessage, listFolderIfExists, pause, type Runtime } from "../../base/index.ts";
+import { type DeletionTotals, deleteOldest, mayGoOfAll, mayGoOfWorker } from "./directory-cleaner.ts";
+import { computeSize, type Entry, listEntries, listWorkerFolders, type WorkerFolder } from "./worker-folders.ts";
 
 export interface CleanerSettings {
   /** `logviewer.cleanup.interval.secs`. Null: nothing is deleted, as in Storm. */
@@ -59,12 +59,12 @@ export class LogCleaner implements AsyncDisposable {
   }
 
   /** Cleans all nodes once. Never rejects. */
-  async run(): Promise<Deleted> {
-    let all: Deleted = { files: 0, bytes: 0 };
+  async run(): Promise<DeletionTotals> {
+    let all: DeletionTotals = { files: 0, bytes: 0 };
     try {
       for (const node of await this.#nodes()) all = sum(all, await this.#cleanNode(node));
     } catch (error) {
-      this.#runtime.log.error(`Exception while cleaning up old log. ${messageOf(error)}`);
+      this.#runtime.log.error(`Exception while cleaning up old log. ${getErrorMessage(error)}`);
     }
     return all;
   }
@@ -83,37 +83,39 @@ export class LogCleaner implements AsyncDisposable {
   }
 
   /** Never rejects, so that trouble on one node does not affect the others. */
-  async #cleanNode(node: CleanedNode): Promise<Deleted> {
-    let done: Deleted = { files: 0, bytes: 0 };
+  async #cleanNode(node: CleanedNode): Promise<DeletionTotals> {
+    let done: DeletionTotals = { files: 0, bytes: 0 };
     try {
       const root = await this.#runtime.fs.realPath(`${node.folder}/workers-artifacts`);
       if (root === null) return done;
-      for (const folder of await workerFolders(this.#runtime.fs, root))
+      for (const folder of await listWorkerFolders(this.#runtime.fs, root))
         done = sum(done, await this.#removeOld(folder, node, root));
       return sum(done, await this.#cleanSizes(node, root));
     } catch (error) {
-      this.#runtime.log.error(`Exception while cleaning up old log. ${messageOf(error)}`, { folder: node.folder });
+      this.#runtime.log.error(`Exception while cleaning up old log. ${getErrorMessage(error)}`, {
+        folder: node.folder,
+      });
       return done;
     }
   }
 
   /** Removes the whole folder when it is old and its worker is dead. */
-  async #removeOld(folder: WorkerFolder, node: CleanedNode, root: string): Promise<Deleted> {
-    const nothing: Deleted = { files: 0, bytes: 0 };
+  async #removeOld(folder: WorkerFolder, node: CleanedNode, root: string): Promise<DeletionTotals> {
+    const nothing: DeletionTotals = { files: 0, bytes: 0 };
     if (this.#stop.signal.aborted || !(await this.#isOld(folder))) return nothing;
     // Running workers are listed again for each folder, since a worker may have come back meanwhile.
-    if (await this.#lives(folder, await node.live())) return nothing;
+    if (await this.#isAlive(folder, await node.live())) return nothing;
     const { fs, log } = this.#runtime;
-    const bytes = await sizeOf(fs, folder.path);
+    const bytes = await computeSize(fs, folder.path);
     try {
       if ((await fs.realPath(folder.path)) !== folder.path) return nothing;
       log.info(`Cleaning up: Removing ${folder.path}, ${bytes / 1000} KB`);
       await fs.remove(folder.path);
       const topology = `${root}/${folder.slot.split("/")[0]}`;
-      if ((await namesIn(fs, topology)).length === 0) await fs.remove(topology);
+      if ((await listFolderIfExists(fs, topology)).length === 0) await fs.remove(topology);
       return { files: 1, bytes };
     } catch (error) {
-      log.error(`Could not remove ${folder.path}: ${messageOf(error)}`);
+      log.error(`Could not remove ${folder.path}: ${getErrorMessage(error)}`);
       return nothing;
     }
   }
@@ -123,29 +125,29 @@ export class LogCleaner implements AsyncDisposable {
     const since = clock.nowMs() - this.#settings.ageMs;
     const stat = await fs.stat(path);
     if (stat === null || stat.modifiedMs > since) return false;
-    return (await entriesOf(fs, path)).every(({ modifiedMs }) => modifiedMs <= since);
+    return (await listEntries(fs, path)).every(({ modifiedMs }) => modifiedMs <= since);
   }
 
-  async #cleanSizes(node: CleanedNode, root: string): Promise<Deleted> {
+  async #cleanSizes(node: CleanedNode, root: string): Promise<DeletionTotals> {
     const { perWorkerBytesMax, sumBytesMax } = this.#settings;
-    const folders = await workerFolders(this.#runtime.fs, root);
+    const folders = await listWorkerFolders(this.#runtime.fs, root);
     const live = await node.live();
     const living = new Set<string>();
-    for (const folder of folders) if (await this.#lives(folder, live)) living.add(folder.path);
-    const rule = (mayGo: (lives: boolean, entry: Entry) => boolean) => (folder: WorkerFolder, entry: Entry) =>
+    for (const folder of folders) if (await this.#isAlive(folder, live)) living.add(folder.path);
+    const createRule = (mayGo: (lives: boolean, entry: Entry) => boolean) => (folder: WorkerFolder, entry: Entry) =>
       mayGo(living.has(folder.path), entry);
-    let done: Deleted = { files: 0, bytes: 0 };
+    let done: DeletionTotals = { files: 0, bytes: 0 };
     for (const folder of folders) {
       const of = `worker directory: ${folder.path} is over per-worker`;
-      const quota = { bytes: perWorkerBytesMax, of, mayGo: rule(mayGoOfWorker) };
+      const quota = { bytes: perWorkerBytesMax, of, mayGo: createRule(mayGoOfWorker) };
       done = sum(done, await deleteOldest(this.#runtime, this.#stop.signal, [folder], quota));
     }
-    const quota = { bytes: sumBytesMax, of: "log root directory is over global", mayGo: rule(mayGoOfAll) };
+    const quota = { bytes: sumBytesMax, of: "log root directory is over global", mayGo: createRule(mayGoOfAll) };
     return sum(done, await deleteOldest(this.#runtime, this.#stop.signal, folders, quota));
   }
 
   /** Finds the worker by its slot, or by the id in its worker.yaml. */
-  async #lives({ path, slot }: WorkerFolder, { ids, slots }: LiveWorkers): Promise<boolean> {
+  async #isAlive({ path, slot }: WorkerFolder, { ids, slots }: LiveWorkers): Promise<boolean> {
     if (slots.has(slot)) return true;
     const { fs } = this.#runtime;
     const file = `${path}/worker.yaml`;
@@ -156,6 +158,6 @@ export class LogCleaner implements AsyncDisposable {
   }
 }
 
-function sum(a: Deleted, b: Deleted): Deleted {
+function sum(a: DeletionTotals, b: DeletionTotals): DeletionTotals {
   return { files: a.files + b.files, bytes: a.bytes + b.bytes };
 }

@@ -1,5 +1,5 @@
 /** Lists the workers' folders among a node's logs, and their contents. Links are ignored, since they may lead to other files. */
-import { type FileSystem, namesIn } from "../../base/index.ts";
+import { type FileSystem, listFolderIfExists } from "../../base/index.ts";
 
 export interface Entry {
   readonly name: string;
@@ -20,38 +20,38 @@ export interface WorkerFolder {
 const depthMax = 16;
 
 /** `root`: the real path of a node's workers-artifacts. */
-export async function workerFolders(fs: FileSystem, root: string): Promise<WorkerFolder[]> {
+export async function listWorkerFolders(fs: FileSystem, root: string): Promise<WorkerFolder[]> {
   const found: WorkerFolder[] = [];
-  for (const topology of await directoriesIn(fs, root)) {
-    for (const name of await directoriesIn(fs, `${root}/${topology}`))
+  for (const topology of await listDirectories(fs, root)) {
+    for (const name of await listDirectories(fs, `${root}/${topology}`))
       if (/^\d{1,5}$/.test(name)) found.push({ path: `${root}/${topology}/${name}`, slot: `${topology}/${name}` });
   }
   return found;
 }
 
 /** `folder`: its real path. Entries that vanish meanwhile are left out. */
-export async function entriesOf(fs: FileSystem, folder: string, depth = 0): Promise<Entry[]> {
+export async function listEntries(fs: FileSystem, folder: string, depth = 0): Promise<Entry[]> {
   const found: Entry[] = [];
-  for (const name of await namesIn(fs, folder)) {
+  for (const name of await listFolderIfExists(fs, folder)) {
     const path = `${folder}/${name}`;
     if ((await fs.realPath(path)) !== path) continue;
     const stat = await fs.stat(path);
     if (stat === null) continue;
-    const size = stat.kind === "directory" ? await sizeOf(fs, path, depth + 1) : stat.size;
+    const size = stat.kind === "directory" ? await computeSize(fs, path, depth + 1) : stat.size;
     found.push({ name, path, kind: stat.kind, size, modifiedMs: stat.modifiedMs });
   }
   return found;
 }
 
-export async function sizeOf(fs: FileSystem, folder: string, depth = 0): Promise<number> {
+export async function computeSize(fs: FileSystem, folder: string, depth = 0): Promise<number> {
   if (depth > depthMax) return 0;
-  const entries = await entriesOf(fs, folder, depth);
+  const entries = await listEntries(fs, folder, depth);
   return entries.reduce((sum, { size }) => sum + size, 0);
 }
 
-async function directoriesIn(fs: FileSystem, folder: string): Promise<string[]> {
+async function listDirectories(fs: FileSystem, folder: string): Promise<string[]> {
   const found: string[] = [];
-  for (const name of await namesIn(fs, folder)) {
+  for (const name of await listFolderIfExists(fs, folder)) {
     const path = `${folder}/${name}`;
     if ((await fs.realPath(path)) === path && (await fs.stat(path))?.kind === "directory") found.push(name);
   }

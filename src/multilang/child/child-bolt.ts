@@ -12,7 +12,7 @@ import {
 import type { BoltComponent } from "../../topology/index.ts";
 import { heartbeatStream, type TupleMessage } from "../../wire/multilang/index.ts";
 import { type ChildOutputs, ChildTuple } from "./child-outputs.ts";
-import { type ChildTask, outputsOf, type TaskParts } from "./child-task.ts";
+import { type ChildTask, createOutputs, type TaskParts } from "./child-task.ts";
 
 /** When more tuples wait here, the worker is told to wait. It keeps some itself (`topology.shellbolt.max.pending`, 100). */
 const queueTuplesMax = 256;
@@ -31,7 +31,7 @@ export class ChildBolt implements ChildTask {
     const { component, context, environment, loop, plan } = parts;
     this.#parts = parts;
     this.#streams = new StreamNumbers(plan);
-    this.outputs = outputsOf(parts);
+    this.outputs = createOutputs(parts);
     this.#task = new BoltTask(component, context, this.outputs, environment);
     this.#executor = new BoltExecutor(context.thisComponentId, [this.#task], queueTuplesMax, environment, loop);
   }
@@ -44,12 +44,12 @@ export class ChildBolt implements ChildTask {
     const { id, comp, stream, task, tuple: values } = message as TupleMessage;
     // The answer shows that this process reads, however much waits.
     if (stream === heartbeatStream) {
-      this.#parts.say({ command: "sync" });
+      this.#parts.send({ command: "sync" });
       this.#parts.loop.wake();
       return;
     }
-    const info = this.#streams.of(comp ?? "__system", stream);
-    const tuple = new ChildTuple(values, info, task, this.#parts.told.taskid, anyRoot, 0, 0);
+    const info = this.#streams.getStream(comp ?? "__system", stream);
+    const tuple = new ChildTuple(values, info, task, this.#parts.handshakeContext.taskid, anyRoot, 0, 0);
     tuple.id = id;
     this.#executor.queue.push(tuple);
   }
@@ -82,7 +82,7 @@ class StreamNumbers {
     return this.#streams;
   }
 
-  of(componentId: string, streamId: string): StreamInfo {
+  getStream(componentId: string, streamId: string): StreamInfo {
     const last = this.#last;
     if (last.streamId === streamId && last.componentId === componentId) return last;
     const known = this.#streams.find((each) => each.streamId === streamId && each.componentId === componentId);

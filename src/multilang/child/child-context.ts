@@ -10,24 +10,29 @@ import type { HandshakeContext } from "../../wire/multilang/index.ts";
 type Groupings = ReadonlyMap<string, ReadonlyMap<string, GroupingSpec>>;
 
 /** Folders that the component may use. */
-export type TaskPlaces = Pick<WorkerIdentity, "codeDirectory" | "resourcesDirectory" | "pidDirectory">;
+export type TaskDirectories = Pick<WorkerIdentity, "codeDirectory" | "resourcesDirectory" | "pidDirectory">;
 
 export class ChildContext extends TaskContext {
-  override readonly isToldLater = true;
-  readonly #told: HandshakeContext;
+  override readonly defersTaskIds = true;
+  readonly #handshakeContext: HandshakeContext;
 
   /** Questions about the worker's port or tasks, or about components that are no neighbours, throw SL-CHILD-UNTOLD. */
-  constructor(plan: TopologyPlan, told: HandshakeContext, places: TaskPlaces, system: TaskSystem) {
+  constructor(
+    plan: TopologyPlan,
+    handshakeContext: HandshakeContext,
+    directories: TaskDirectories,
+    system: TaskSystem,
+  ) {
     const topologyName = String(plan.conf["topology.name"] ?? "");
     const topologyId = String(plan.conf["storm.id"] ?? topologyName);
     const transactional = new MemoryTransactionalState();
     super(
       plan,
-      { topologyId, topologyName, host: null, port: 0, tasks: [], transactional, ...places },
-      told.taskid,
+      { topologyId, topologyName, host: null, port: 0, tasks: [], transactional, ...directories },
+      handshakeContext.taskid,
       system,
     );
-    this.#told = told;
+    this.#handshakeContext = handshakeContext;
     this.#refuse("thisWorkerPort", "the port of its worker");
     this.#refuse("thisWorkerTasks", "the other tasks of its worker");
     this.#refuse("transactional", "state that survives its worker");
@@ -54,30 +59,30 @@ export class ChildContext extends TaskContext {
   }
 
   #checkStreams(componentId: string): void {
-    const isKnown = Object.hasOwn(this.#told["source->stream->fields"], componentId);
+    const isKnown = Object.hasOwn(this.#handshakeContext["source->stream->fields"], componentId);
     if (!isKnown) this.#checkOwn(componentId, "streams");
   }
 
   /** For a component that does not exist, the topology itself throws. */
   #checkOwn(componentId: string, what: string): void {
     if (componentId === this.thisComponentId || this.getComponentTasks(componentId).length === 0) return;
-    throw this.#untold(`the ${what} of "${componentId}"`);
+    throw this.#notInHandshakeError(`the ${what} of "${componentId}"`);
   }
 
   #refuse(key: "thisWorkerPort" | "thisWorkerTasks" | "transactional", what: string): void {
     const get = (): never => {
-      throw this.#untold(what);
+      throw this.#notInHandshakeError(what);
     };
     Object.defineProperty(this, key, { get });
   }
 
-  #untold(what: string): StormLabError {
-    return untold(`component "${this.thisComponentId}" asked for ${what}`);
+  #notInHandshakeError(what: string): StormLabError {
+    return notInHandshakeError(`component "${this.thisComponentId}" asked for ${what}`);
   }
 }
 
 /** `what`: who asked for what. */
-export function untold(what: string): StormLabError {
+export function notInHandshakeError(what: string): StormLabError {
   return new StormLabError({
     code: "SL-CHILD-UNTOLD",
     what,

@@ -2,14 +2,14 @@
 import { EdgeIds, type OutStream, type Root, type Target, TaskOutputs, TaskTuple } from "../../executor/index.ts";
 import { defaultStreamId, type EmitInfo, type TaskHook } from "../../topology/index.ts";
 import type { ChildMessage } from "../../wire/multilang/index.ts";
-import { untold } from "./child-context.ts";
+import { notInHandshakeError } from "./child-context.ts";
 
 /** A tuple from the worker, which knows it by `id`. */
 export class ChildTuple extends TaskTuple {
   id = "";
 
   override getMessageId(): never {
-    throw untold("a bolt asked for the ids of a tuple's trees");
+    throw notInHandshakeError("a bolt asked for the ids of a tuple's trees");
   }
 }
 
@@ -23,70 +23,70 @@ export class RootNumbers extends EdgeIds {
 
 const halfSize = 2 ** 32;
 
-function numberOf({ hi, lo }: { readonly hi: number; readonly lo: number }): number {
+function toRootNumber({ hi, lo }: { readonly hi: number; readonly lo: number }): number {
   return hi * halfSize + (lo >>> 0);
 }
 
-export function rootOf(number: number): [hi: number, lo: number] {
+export function toRootId(number: number): [hi: number, lo: number] {
   return [Math.floor(number / halfSize), number | 0];
 }
 
-type Say = (message: ChildMessage) => void;
+type Send = (message: ChildMessage) => void;
 
 export class ChildOutputs extends TaskOutputs {
-  readonly #say: Say;
+  readonly #send: Send;
   readonly #taskIds: readonly number[];
   #emitHooks: readonly TaskHook[] = [];
   /** Emits for which the worker has not named the target tasks yet. Hooks hear of them then. */
   readonly #unanswered: Omit<EmitInfo, "outTasks">[] = [];
 
   /** `base`: the arguments of every task. */
-  constructor(say: Say, componentId: string, ...base: ConstructorParameters<typeof TaskOutputs>) {
+  constructor(send: Send, componentId: string, ...base: ConstructorParameters<typeof TaskOutputs>) {
     super(...base);
-    this.#say = say;
-    this.#taskIds = unknownTasks(componentId);
+    this.#send = send;
+    this.#taskIds = createUnknownTaskList(componentId);
   }
 
   /** Takes the worker's answer to an emit that asked for one. */
-  wentTo(outTasks: readonly number[]): void {
+  onTaskIds(outTasks: readonly number[]): void {
     const emit = this.#unanswered.shift();
     if (emit !== undefined) for (const hook of this.#emitHooks) hook.emit?.({ ...emit, outTasks });
   }
 
-  override tell(hooks: readonly TaskHook[]): void {
+  override setHooks(hooks: readonly TaskHook[]): void {
     this.#emitHooks = hooks.filter((hook) => hook.emit !== undefined);
   }
 
-  override untracked(out: OutStream, values: readonly unknown[]): readonly number[] {
+  override emitUntracked(out: OutStream, values: readonly unknown[]): readonly number[] {
     return this.#emit(out, values, { anchors: noAnchors });
   }
 
-  override rooted(out: OutStream, values: readonly unknown[], root: Root): readonly number[] {
-    return this.#emit(out, values, { id: numberOf(root) });
+  override emitRoot(out: OutStream, values: readonly unknown[], root: Root): readonly number[] {
+    return this.#emit(out, values, { id: toRootNumber(root) });
   }
 
-  override rootedTo(out: OutStream, values: readonly unknown[], root: Root, target: Target): void {
-    this.#emitTo(out, values, target, { id: numberOf(root) });
+  override emitRootTo(out: OutStream, values: readonly unknown[], root: Root, target: Target): void {
+    this.#emitTo(out, values, target, { id: toRootNumber(root) });
   }
 
-  override anchored(out: OutStream, values: readonly unknown[], anchor: TaskTuple): readonly number[] {
+  override emitAnchored(out: OutStream, values: readonly unknown[], anchor: TaskTuple): readonly number[] {
     return this.#emit(out, values, { anchors: [(anchor as ChildTuple).id] });
   }
 
-  override anchoredToMany(
+  override emitMultiAnchored(
     out: OutStream,
     values: readonly unknown[],
     anchors: readonly TaskTuple[],
   ): readonly number[] {
-    return this.#emit(out, values, { anchors: idsOf(anchors) });
+    return this.#emit(out, values, { anchors: toAnchorIds(anchors) });
   }
 
-  override directUntracked(out: OutStream, values: readonly unknown[], target: Target): void {
+  override emitDirectUntracked(out: OutStream, values: readonly unknown[], target: Target): void {
     this.#emitTo(out, values, target, { anchors: noAnchors });
   }
 
-  override direct(out: OutStream, values: readonly unknown[], anchors: readonly TaskTuple[], target: Target): void {
-    this.#emitTo(out, values, target, { anchors: idsOf(anchors) });
+  override emitDirect(out: OutStream, values: readonly unknown[], anchors: readonly TaskTuple[], target: Target): void {
+    this.#emitTo(out, values, target, { anchors: toAnchorIds(anchors) });
   }
 
   #emit(out: OutStream, tuple: readonly unknown[], tracked: Tracked): readonly number[] {
@@ -95,7 +95,7 @@ export class ChildOutputs extends TaskOutputs {
     const { streamId } = out.info;
     const stream = streamId === defaultStreamId ? undefined : streamId;
     // Each answer would be one more message, and a component could not wait for it without blocking.
-    this.#say({ command: "emit", need_task_ids: isAwaited, stream, ...tracked, tuple } as ChildMessage);
+    this.#send({ command: "emit", need_task_ids: isAwaited, stream, ...tracked, tuple } as ChildMessage);
     if (isAwaited) this.#unanswered.push({ values: tuple, stream: streamId, taskId: this.taskId });
     return this.#taskIds;
   }
@@ -103,7 +103,7 @@ export class ChildOutputs extends TaskOutputs {
   #emitTo(out: OutStream, tuple: readonly unknown[], { taskId: task, only: outTasks }: Target, tracked: Tracked): void {
     out.emitted++;
     const { streamId: stream } = out.info;
-    this.#say({ command: "emit", need_task_ids: false, stream, task: task + aboveInt, ...tracked, tuple });
+    this.#send({ command: "emit", need_task_ids: false, stream, task: task + aboveInt, ...tracked, tuple });
     for (const hook of this.#emitHooks) hook.emit?.({ values: tuple, stream, taskId: this.taskId, outTasks });
   }
 }
@@ -118,17 +118,17 @@ type Tracked = Pick<ChildMessage, "anchors" | "id">;
 
 const noAnchors: readonly string[] = [];
 
-function idsOf(anchors: readonly TaskTuple[]): string[] {
+function toAnchorIds(anchors: readonly TaskTuple[]): string[] {
   return anchors.map((anchor) => (anchor as ChildTuple).id);
 }
 
 /** `emit` returns this list. Reading it throws, since the task ids are unknown; an empty list would mean that no task got the tuple. */
-function unknownTasks(componentId: string): readonly number[] {
+function createUnknownTaskList(componentId: string): readonly number[] {
   return new Proxy<readonly number[]>([], {
     get: (_list, key) => {
       // Code that awaits or prints the list asks for these.
       if (key === "then" || (typeof key === "symbol" && key !== Symbol.iterator)) return undefined;
-      throw untold(`component "${componentId}" asked to which tasks its tuple went`);
+      throw notInHandshakeError(`component "${componentId}" asked to which tasks its tuple went`);
     },
   });
 }

@@ -14,8 +14,8 @@ import {
 } from "../../executor/index.ts";
 import type { IRichSpout } from "../../topology/index.ts";
 import type { SpoutCommand } from "../../wire/multilang/index.ts";
-import { type ChildOutputs, RootNumbers, rootOf } from "./child-outputs.ts";
-import { type ChildTask, outputsOf, type TaskParts } from "./child-task.ts";
+import { type ChildOutputs, RootNumbers, toRootId } from "./child-outputs.ts";
+import { type ChildTask, createOutputs, type TaskParts } from "./child-task.ts";
 
 /** When more commands wait here, the worker is told to wait; it may send them in advance. */
 const commandsMax = 1024;
@@ -26,21 +26,21 @@ export class ChildSpout implements ChildTask {
   readonly #task: SpoutTask;
   readonly #scope: AsyncResource;
   readonly #commands = new BoundedQueue<SpoutCommand>(commandsMax);
-  readonly #answers: Readonly<Record<"ack" | "fail", StreamInfo>>;
+  readonly #ackerStreams: Readonly<Record<"ack" | "fail", StreamInfo>>;
 
   constructor(parts: TaskParts<IRichSpout>) {
     const { component, context, environment, runtime } = parts;
     const { thisComponentId: componentId, thisTaskId } = context;
     this.#parts = parts;
-    this.outputs = outputsOf(parts);
+    this.outputs = createOutputs(parts);
     // The worker knows whether there are ackers, and acks in any case.
     const isTracked = true;
     const numbers = new RootNumbers(runtime.random);
     this.#task = new SpoutTask(component, context, this.outputs, isTracked, numbers, environment);
-    this.#task.settled = () => this.#answer();
+    this.#task.settled = () => this.#sendSync();
     this.#scope = openTaskScope({ componentId, taskIds: [thisTaskId] });
-    const ackerStream = (streamId: string) => new StreamInfo(0, componentId, streamId, [], true);
-    this.#answers = { ack: ackerStream(ackAck), fail: ackerStream(ackFail) };
+    const createAckerStream = (streamId: string) => new StreamInfo(0, componentId, streamId, [], true);
+    this.#ackerStreams = { ack: createAckerStream(ackAck), fail: createAckerStream(ackFail) };
   }
 
   open(): Promise<void> {
@@ -49,16 +49,16 @@ export class ChildSpout implements ChildTask {
 
   receive(message: unknown): void {
     this.#commands.push(message as SpoutCommand);
-    if (this.#commands.full) this.#press(true);
+    if (this.#commands.full) this.#reportPressure(true);
     this.#parts.loop.wake();
   }
 
   step(): boolean {
     const command = this.#task.awaiting ? undefined : this.#commands.shift();
     if (command === undefined) return false;
-    if (this.#commands.size === commandsMax - 1) this.#press(false);
-    this.#scope.runInAsyncScope(this.#obey, this, command);
-    if (!this.#task.awaiting) this.#answer();
+    if (this.#commands.size === commandsMax - 1) this.#reportPressure(false);
+    this.#scope.runInAsyncScope(this.#handleCommand, this, command);
+    if (!this.#task.awaiting) this.#sendSync();
     return true;
   }
 
@@ -70,14 +70,14 @@ export class ChildSpout implements ChildTask {
     return this.#task.close();
   }
 
-  #obey({ command, id }: SpoutCommand): void {
+  #handleCommand({ command, id }: SpoutCommand): void {
     switch (command) {
       case "next":
         this.#task.nextTuple();
         return;
       case "ack":
       case "fail":
-        this.#task.receive(new TaskTuple(rootOf(Number(id)), this.#answers[command], 0, 0, null, 0, 0));
+        this.#task.receive(new TaskTuple(toRootId(Number(id)), this.#ackerStreams[command], 0, 0, null, 0, 0));
         return;
       case "activate":
         this.#task.activate();
@@ -86,20 +86,20 @@ export class ChildSpout implements ChildTask {
         this.#task.deactivate();
         return;
       default:
-        throw unknownCommand(command);
+        throw unknownCommandError(command);
     }
   }
 
-  #answer(): void {
-    this.#parts.say({ command: "sync" });
+  #sendSync(): void {
+    this.#parts.send({ command: "sync" });
   }
 
-  #press(isFull: boolean): void {
-    this.#parts.environment.listener.pressure([this.#parts.told.taskid], isFull);
+  #reportPressure(isFull: boolean): void {
+    this.#parts.environment.listener.onPressure([this.#parts.handshakeContext.taskid], isFull);
   }
 }
 
-function unknownCommand(command: unknown): StormLabError {
+function unknownCommandError(command: unknown): StormLabError {
   return new StormLabError({
     code: "SL-CHILD-TALK",
     what: `a spout was told ${JSON.stringify(command)}`,

@@ -12,7 +12,7 @@ import type { AnyComponent } from "../../topology/index.ts";
 import type { ChildMessage, HandshakeContext } from "../../wire/multilang/index.ts";
 import type { ChildContext } from "./child-context.ts";
 import { ChildOutputs } from "./child-outputs.ts";
-import { directTargets } from "./told-topology.ts";
+import { findDirectTargets } from "./told-topology.ts";
 
 export interface ChildTask {
   readonly outputs: ChildOutputs;
@@ -32,18 +32,28 @@ export interface TaskParts<C extends AnyComponent = AnyComponent> {
   readonly runtime: Runtime;
   readonly component: C;
   readonly plan: TopologyPlan;
-  readonly told: HandshakeContext;
+  readonly handshakeContext: HandshakeContext;
   readonly context: ChildContext;
   readonly environment: TaskEnvironment;
   readonly loop: Loop;
-  say(message: ChildMessage): void;
+  send(message: ChildMessage): void;
 }
 
-export function outputsOf({ runtime, plan, told, context, environment, loop, say }: TaskParts): ChildOutputs {
+export function createOutputs({
+  runtime,
+  plan,
+  handshakeContext,
+  context,
+  environment,
+  loop,
+  send,
+}: TaskParts): ChildOutputs {
   const { thisComponentId, thisTaskId } = context;
   const ids = new EdgeIds(runtime.random);
-  const outputs = new ChildOutputs(say, thisComponentId, thisTaskId, environment.remote, ids, loop);
+  const outputs = new ChildOutputs(send, thisComponentId, thisTaskId, environment.remote, ids, loop);
   const streams = plan.components.get(thisComponentId)?.streams ?? [];
-  outputs.connect(streams.map((info) => new OutStream(info, [], directTargets(plan, told, info.streamId))));
+  outputs.connect(
+    streams.map((info) => new OutStream(info, [], findDirectTargets(plan, handshakeContext, info.streamId))),
+  );
   return outputs;
 }

@@ -5,15 +5,15 @@ import {
   type Handshake,
   jsonCodec,
   loadMsgpackCodec,
+  MalformedMessageError,
   type MessageReader,
   type MessageWriter,
-  NoMessage,
 } from "../../wire/multilang/index.ts";
 
 export interface ParentHandlers {
-  message(message: unknown): void;
+  onMessage(message: unknown): void;
   /** The worker reads again after `isFull`. */
-  listens(): void;
+  onDrain(): void;
 }
 
 export class Parent {
@@ -25,8 +25,8 @@ export class Parent {
   isGreeted = false;
   readonly #runtime: Runtime;
   readonly #pipe: Pipe;
-  #reader: MessageReader = jsonCodec.reader();
-  #writer: MessageWriter = jsonCodec.writer();
+  #reader: MessageReader = jsonCodec.createReader();
+  #writer: MessageWriter = jsonCodec.createWriter();
   readonly #over = Promise.withResolvers<void>();
   readonly #first = Promise.withResolvers<Handshake | null>();
   #hasCodec = false;
@@ -37,7 +37,7 @@ export class Parent {
   /** Takes standard input and output. Messages wait until a handler is set. */
   constructor(runtime: Runtime) {
     this.#runtime = runtime;
-    this.#pipe = runtime.processes.standardPipe();
+    this.#pipe = runtime.processes.openStdio();
     this.ended = this.#over.promise;
     // Whoever waits for the handshake gets the error, too.
     this.ended.catch(() => {});
@@ -48,11 +48,11 @@ export class Parent {
     this.#pipe.handle({
       data: (bytes) => {
         if (this.#hasCodec || !isMsgpack(bytes)) this.#read(bytes);
-        else this.#speakMsgpack(bytes).catch((thrown: unknown) => this.#fail(thrown));
+        else this.#switchToMsgpack(bytes).catch((thrown: unknown) => this.#fail(thrown));
       },
       drain: () => {
         this.isFull = false;
-        this.#handlers?.listens();
+        this.#handlers?.onDrain();
       },
       end,
       close: end,
@@ -60,12 +60,12 @@ export class Parent {
   }
 
   /** Returns null when the worker has ended without a message. Throws SL-CHILD-TALK. */
-  handshake(): Promise<Handshake | null> {
+  readHandshake(): Promise<Handshake | null> {
     return this.#first.promise;
   }
 
   /** Tells the worker this process's id. From then on both may talk. */
-  async greet({ pidDir }: Handshake): Promise<void> {
+  async sendPid({ pidDir }: Handshake): Promise<void> {
     const { fs, processes, log } = this.#runtime;
     const { pid } = processes;
     // A supervisor uses these files to kill processes that outlive their worker. This process ends with its standard input anyway.
@@ -83,7 +83,7 @@ export class Parent {
   }
 
   /** The message leaves with the next `flush`. */
-  say(message: ChildMessage): void {
+  send(message: ChildMessage): void {
     this.#writer.write(message);
   }
 
@@ -109,16 +109,16 @@ export class Parent {
       this.#reader.push(bytes);
       this.#deliver();
     } catch (thrown) {
-      this.#fail(thrown instanceof NoMessage ? notUnderstood(thrown) : thrown);
+      this.#fail(thrown instanceof MalformedMessageError ? notAMessageError(thrown) : thrown);
     }
   }
 
   /** The handshake contains `topology.multilang.serializer`, and is itself written with it. */
-  async #speakMsgpack(first: Uint8Array): Promise<void> {
+  async #switchToMsgpack(first: Uint8Array): Promise<void> {
     this.#pipe.pause();
     const codec = await loadMsgpackCodec();
-    this.#reader = codec.reader();
-    this.#writer = codec.writer();
+    this.#reader = codec.createReader();
+    this.#writer = codec.createWriter();
     this.#pipe.resume();
     this.#read(first);
   }
@@ -130,18 +130,18 @@ export class Parent {
   }
 
   #deliver(): void {
-    if (!this.#hasHandshake) this.#meet(this.#reader.next());
+    if (!this.#hasHandshake) this.#onFirstMessage(this.#reader.next());
     while (this.#handlers !== null && !this.#isPaused) {
       const message = this.#reader.next();
       if (message === undefined) return;
-      this.#handlers.message(message);
+      this.#handlers.onMessage(message);
     }
   }
 
-  #meet(first: unknown): void {
+  #onFirstMessage(first: unknown): void {
     if (first === undefined) return;
     this.#hasHandshake = true;
-    this.#first.resolve(handshakeIn(first));
+    this.#first.resolve(parseHandshake(first));
     // Later messages are for the component, and wait until it is ready.
     this.pause();
   }
@@ -153,20 +153,20 @@ function isMsgpack([first = 0]: Uint8Array): boolean {
 }
 
 /** Throws SL-CHILD-TALK. */
-function handshakeIn(message: unknown): Handshake {
+function parseHandshake(message: unknown): Handshake {
   const { conf, context, pidDir } = (message ?? {}) as Partial<Handshake>;
-  const isWhole = typeof pidDir === "string" && typeof conf === "object" && typeof context?.componentid === "string";
-  if (isWhole) return message as Handshake;
-  throw wrongTalk(`the first message is not a handshake: ${JSON.stringify(message)?.slice(0, shownMax)}`);
+  const isValid = typeof pidDir === "string" && typeof conf === "object" && typeof context?.componentid === "string";
+  if (isValid) return message as Handshake;
+  throw protocolError(`the first message is not a handshake: ${JSON.stringify(message)?.slice(0, shownMax)}`);
 }
 
 const shownMax = 200;
 
-function notUnderstood({ message, text }: NoMessage): StormLabError {
-  return wrongTalk(`standard input had text that is not a message (${message}): ${text.slice(0, shownMax)}`);
+function notAMessageError({ message, text }: MalformedMessageError): StormLabError {
+  return protocolError(`standard input had text that is not a message (${message}): ${text.slice(0, shownMax)}`);
 }
 
-function wrongTalk(what: string): StormLabError {
+function protocolError(what: string): StormLabError {
   return new StormLabError({
     code: "SL-CHILD-TALK",
     what,

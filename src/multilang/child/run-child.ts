@@ -1,5 +1,5 @@
 /** Runs one task of one component, from the handshake to the worker's end. Everything that it says in a turn leaves in one write. */
-import { messageOf, type Runtime, type StormLabError, type Timer } from "../../base/index.ts";
+import { getErrorMessage, type Runtime, type StormLabError, type Timer } from "../../base/index.ts";
 import {
   type ComponentFailure,
   Loop,
@@ -10,12 +10,12 @@ import {
 import type { AnyComponent, Published } from "../../topology/index.ts";
 import { type ChildMessage, type Handshake, logLevels } from "../../wire/multilang/index.ts";
 import { ChildBolt } from "./child-bolt.ts";
-import { ChildContext, type TaskPlaces } from "./child-context.ts";
+import { ChildContext, type TaskDirectories } from "./child-context.ts";
 import type { ChildTuple } from "./child-outputs.ts";
 import { ChildSpout } from "./child-spout.ts";
 import type { ChildTask, TaskParts } from "./child-task.ts";
 import type { Parent } from "./parent.ts";
-import { toldTopology } from "./told-topology.ts";
+import { planFromHandshake } from "./told-topology.ts";
 
 export interface ChildOptions {
   readonly runtime: Runtime;
@@ -23,18 +23,18 @@ export interface ChildOptions {
   readonly parent: Parent;
   readonly handshake: Handshake;
   readonly component: AnyComponent;
-  readonly places: Omit<TaskPlaces, "pidDirectory">;
-  readonly words: ErrorWords;
+  readonly directories: Omit<TaskDirectories, "pidDirectory">;
+  readonly errors: ErrorFormatter;
 }
 
 /** Turns a component's errors into texts for people. */
-export interface ErrorWords {
+export interface ErrorFormatter {
   /** The error that ends the component. */
-  failed(failure: ComponentFailure): StormLabError;
+  toFatalError(failure: ComponentFailure): StormLabError;
   /** An error that the component gave to `reportError`. */
-  reported(failure: ComponentFailure): StormLabError;
+  toReportedError(failure: ComponentFailure): StormLabError;
   /** The text for the worker's log and Storm's UI. */
-  textOf(error: StormLabError): string;
+  format(error: StormLabError): string;
 }
 
 /** After this long a turn ends, so that new messages are read and answers written. */
@@ -56,30 +56,30 @@ export class ComponentProcess {
   #isOver = false;
 
   constructor(options: ChildOptions) {
-    const { runtime, parent, handshake, component, places } = options;
+    const { runtime, parent, handshake, component, directories } = options;
     this.#options = options;
-    this.#loop = new Loop(runtime.timers, () => this.#turn());
-    const plan = toldTopology(handshake, component.componentKind);
-    const { context: told, pidDir: pidDirectory } = handshake;
+    this.#loop = new Loop(runtime.timers, () => this.#runTurn());
+    const plan = planFromHandshake(handshake, component.componentKind);
+    const { context: handshakeContext, pidDir: pidDirectory } = handshake;
     this.#context = new ChildContext(
       plan,
-      told,
-      { ...places, pidDirectory },
+      handshakeContext,
+      { ...directories, pidDirectory },
       {
         runtime,
         // The worker decides when it asks a spout for tuples.
-        rouse: () => {},
-        fail: (thrown) => this.#threw(thrown),
-        reportError: (error) => runtime.log.error(messageOf(error)),
+        wakeUp: () => {},
+        fail: (thrown) => this.#onThrown(thrown),
+        reportError: (error) => runtime.log.error(getErrorMessage(error)),
         isBlocked: () => parent.isFull,
         // The process ends, and everything that it has started ends with it.
-        atFailure: () => {},
+        addFailureCleanup: () => {},
       },
     );
     const parts: Omit<TaskParts, "component"> = {
-      ...{ runtime, plan, told, context: this.#context, loop: this.#loop },
-      environment: this.#environment(),
-      say: (message) => this.#say(message),
+      ...{ runtime, plan, handshakeContext, context: this.#context, loop: this.#loop },
+      environment: this.#createEnvironment(),
+      send: (message) => this.#send(message),
     };
     this.#task =
       component.componentKind === "spout"
@@ -87,23 +87,23 @@ export class ComponentProcess {
         : new ChildBolt({ ...parts, component });
     // Heartbeats are answered from now on. Other messages wait until the component is ready.
     parent.handle({
-      message: (message) => {
-        if (Array.isArray(message)) this.#task.outputs.wentTo(message as number[]);
+      onMessage: (message) => {
+        if (Array.isArray(message)) this.#task.outputs.onTaskIds(message as number[]);
         else this.#task.receive(message);
       },
-      listens: () => this.#loop.wake(),
+      onDrain: () => this.#loop.wake(),
     });
   }
 
   /** Resolves with the error that ends the component, which the worker then knows, or with null once `ended` has settled. */
   async run(ended: Promise<unknown>): Promise<StormLabError | null> {
-    const metrics = this.#tellMetrics();
+    const metrics = this.#startMetricsTimer();
     this.#task.open().then(
       () => {
         this.#isReady = true;
         this.#loop.start();
       },
-      (thrown: unknown) => this.#threw(thrown),
+      (thrown: unknown) => this.#onThrown(thrown),
     );
     try {
       const error = await Promise.race([this.#failed.promise, ended.then(() => null)]);
@@ -129,18 +129,18 @@ export class ComponentProcess {
   fail(error: StormLabError): void {
     if (this.#isOver) return;
     this.#isOver = true;
-    const { parent, words } = this.#options;
-    parent.say({ command: "error", msg: words.textOf(error) });
+    const { parent, errors } = this.#options;
+    parent.send({ command: "error", msg: errors.format(error) });
     parent.flush();
     this.#failed.resolve(error);
   }
 
   /** Passes a line that the component has printed to the worker. */
   print(msg: string): void {
-    this.#say({ command: "log", msg, level: infoLevel });
+    this.#send({ command: "log", msg, level: infoLevel });
   }
 
-  #turn(): boolean {
+  #runTurn(): boolean {
     const { runtime, parent } = this.#options;
     this.#turnStartMs = runtime.clock.monotonicMs();
     let isMore = true;
@@ -150,7 +150,7 @@ export class ComponentProcess {
         if (!this.#hasTime()) break;
       }
     } catch (thrown) {
-      this.#threw(thrown);
+      this.#onThrown(thrown);
     }
     parent.flush();
     return isMore && !this.#isOver && !parent.isFull;
@@ -160,15 +160,15 @@ export class ComponentProcess {
     return this.#options.runtime.clock.monotonicMs() - this.#turnStartMs < turnMsMax;
   }
 
-  #say(message: ChildMessage): void {
-    this.#options.parent.say(message);
+  #send(message: ChildMessage): void {
+    this.#options.parent.send(message);
     if (this.#isReady) this.#loop.wake();
     else this.#options.parent.flush();
   }
 
-  #threw(thrown: unknown): void {
+  #onThrown(thrown: unknown): void {
     const { thisComponentId: componentId, thisTaskId: taskId } = this.#context;
-    this.fail(this.#options.words.failed({ componentId, taskId, thrown }));
+    this.fail(this.#options.errors.toFatalError({ componentId, taskId, thrown }));
   }
 
   async #close(): Promise<void> {
@@ -176,14 +176,14 @@ export class ComponentProcess {
     const { promise: tooLong, resolve: giveUp } = Promise.withResolvers<void>();
     const timer = runtime.timers.after(closeMsMax, giveUp);
     const closed = this.#task.close().catch((thrown: unknown) => {
-      runtime.log.warn(`a component failed while it was closed: ${messageOf(thrown)}`);
+      runtime.log.warn(`a component failed while it was closed: ${getErrorMessage(thrown)}`);
     });
     await Promise.race([closed, tooLong]);
     timer.cancel();
   }
 
   /** Metrics go to the worker's log. Storm's worker accepts a child's metric only under a registered name, and dies of any other. */
-  #tellMetrics(): Timer {
+  #startMetricsTimer(): Timer {
     const seconds = Number(this.#context.conf["topology.builtin.metrics.bucket.size.secs"] ?? bucketSecs);
     return this.#options.runtime.timers.every(seconds * msPerSecond, () => {
       const { counters, gauges } = this.#context.userMetrics();
@@ -192,31 +192,32 @@ export class ComponentProcess {
     });
   }
 
-  #environment(): TaskEnvironment {
-    const { runtime, parent, words } = this.#options;
-    const idOf = (tuple: TaskTuple): string => (tuple as ChildTuple).id;
-    let isTimeoutTold = false;
+  #createEnvironment(): TaskEnvironment {
+    const { runtime, parent, errors } = this.#options;
+    const getTupleId = (tuple: TaskTuple): string => (tuple as ChildTuple).id;
+    let hasReportedTimeout = false;
     return {
       log: runtime.log,
       random: runtime.random,
       // Every tuple leaves as a message.
       remote: { send: () => {} },
       acks: {
-        lowHalf: (_hi, lo) => lo,
+        chooseLowHalf: (_hi, lo) => lo,
         start: () => {},
-        ack: (tuple) => this.#say({ command: "ack", id: idOf(tuple) }),
+        ack: (tuple) => this.#send({ command: "ack", id: getTupleId(tuple) }),
         // Storm ends the worker of a process that settles a tuple twice.
-        again: () => false,
-        fail: (tuple) => this.#say({ command: "fail", id: idOf(tuple) }),
+        prepareRepeat: () => false,
+        fail: (tuple) => this.#send({ command: "fail", id: getTupleId(tuple) }),
         resetTimeout: () => {
-          if (!isTimeoutTold) this.#say({ command: "log", msg: noResetTimeout, level: warnLevel });
-          isTimeoutTold = true;
+          if (!hasReportedTimeout) this.#send({ command: "log", msg: noResetTimeout, level: warnLevel });
+          hasReportedTimeout = true;
         },
       },
       listener: {
-        failed: () => {},
-        reported: (failure) => this.#say({ command: "error", msg: words.textOf(words.reported(failure)) }),
-        pressure: (_taskIds, isFull) => (isFull ? parent.pause() : parent.resume()),
+        onFailure: () => {},
+        onReportedError: (failure) =>
+          this.#send({ command: "error", msg: errors.format(errors.toReportedError(failure)) }),
+        onPressure: (_taskIds, isFull) => (isFull ? parent.pause() : parent.resume()),
       },
       nowMs: () => runtime.clock.monotonicMs(),
       wake: () => this.#loop.wake(),
@@ -225,7 +226,7 @@ export class ComponentProcess {
         this.#loop.wake();
       },
       wakeAfter: (delayMs) => this.#loop.wakeAfter(delayMs),
-      fail: (failure) => this.fail(words.failed(failure)),
+      fail: (failure) => this.fail(errors.toFatalError(failure)),
     };
   }
 }

@@ -15,18 +15,18 @@ import {
   mergeConf,
   topologyDefaults,
 } from "../../topology/index.ts";
-import type { Handshake, HandshakeContext, ToldGrouping } from "../../wire/multilang/index.ts";
+import type { Handshake, HandshakeContext, HandshakeGrouping } from "../../wire/multilang/index.ts";
 
 /** `kind`: that of the component in this process. */
-export function toldTopology({ conf: told, context }: Handshake, kind: ComponentKind): TopologyPlan {
-  const conf = mergeConf(topologyDefaults, told);
-  const componentOfTask = tasksOf(context);
+export function planFromHandshake({ conf: handshakeConf, context }: Handshake, kind: ComponentKind): TopologyPlan {
+  const conf = mergeConf(topologyDefaults, handshakeConf);
+  const componentOfTask = listTaskComponents(context);
   const streams: StreamInfo[] = [];
   const components = new Map<string, PlannedComponent>();
   for (const id of new Set(componentOfTask.filter((name) => name !== ""))) {
     const isSystem = isSystemId(id);
-    const own = streamsOf(context, id).map(([streamId, fields]) => {
-      const isDirect = targetsOf(context, streamId).some(({ grouping }) => grouping.type === "direct");
+    const own = listStreams(context, id).map(([streamId, fields]) => {
+      const isDirect = listTargets(context, streamId).some(({ grouping }) => grouping.type === "direct");
       return new StreamInfo(streams.length, id, streamId, fields, id === context.componentid && isDirect);
     });
     streams.push(...own);
@@ -34,7 +34,7 @@ export function toldTopology({ conf: told, context }: Handshake, kind: Component
       id,
       kind: isSystem ? "acker" : id === context.componentid ? kind : "rich-bolt",
       conf,
-      inputs: inputsOf(context, id),
+      inputs: listInputs(context, id),
       tasks: componentOfTask.flatMap((name, index) => (name === id ? [index + 1] : [])),
       streams: own,
     });
@@ -46,43 +46,47 @@ export function toldTopology({ conf: told, context }: Handshake, kind: Component
 }
 
 /** Returns the tasks that read the stream by direct grouping. */
-export function directTargets(plan: TopologyPlan, context: HandshakeContext, streamId: string): Map<number, Target> {
-  const readers = targetsOf(context, streamId).filter(({ grouping }) => grouping.type === "direct");
+export function findDirectTargets(
+  plan: TopologyPlan,
+  context: HandshakeContext,
+  streamId: string,
+): Map<number, Target> {
+  const readers = listTargets(context, streamId).filter(({ grouping }) => grouping.type === "direct");
   const tasks = readers.flatMap(({ componentId }) => plan.components.get(componentId)?.tasks ?? []);
   return new Map(tasks.map((taskId) => [taskId, { taskId, queue: null, only: [taskId] }]));
 }
 
 /** Returns the component of each task, at the index task id − 1. */
-function tasksOf(context: HandshakeContext): string[] {
-  const told = Object.entries(context["task->component"]).map(([id, name]) => [Number(id), name] as const);
-  const names = new Array<string>(Math.max(0, ...told.map(([id]) => id))).fill("");
+function listTaskComponents(context: HandshakeContext): string[] {
+  const entries = Object.entries(context["task->component"]).map(([id, name]) => [Number(id), name] as const);
+  const names = new Array<string>(Math.max(0, ...entries.map(([id]) => id))).fill("");
   // The system's own task is −1.
-  for (const [id, name] of told) if (id > 0) names[id - 1] = name;
+  for (const [id, name] of entries) if (id > 0) names[id - 1] = name;
   return names;
 }
 
-function streamsOf(context: HandshakeContext, id: string): [string, readonly string[]][] {
+function listStreams(context: HandshakeContext, id: string): [string, readonly string[]][] {
   if (id !== context.componentid) return Object.entries(context["source->stream->fields"][id] ?? {});
   return context.streams.map((streamId) => [streamId, context["stream->outputfields"][streamId] ?? []]);
 }
 
-function inputsOf(context: HandshakeContext, id: string): InputSpec[] {
+function listInputs(context: HandshakeContext, id: string): InputSpec[] {
   const { componentid, streams } = context;
   if (id === componentid) {
     return Object.entries(context["source->stream->grouping"]).flatMap(([componentId, read]) =>
-      Object.entries(read).map(([streamId, told]) => ({ componentId, streamId, grouping: groupingOf(told) })),
+      Object.entries(read).map(([streamId, raw]) => ({ componentId, streamId, grouping: toGroupingSpec(raw) })),
     );
   }
   return streams.flatMap((streamId) =>
-    targetsOf(context, streamId)
+    listTargets(context, streamId)
       .filter(({ componentId }) => componentId === id)
       .map(({ grouping }) => ({ componentId: componentid, streamId, grouping })),
   );
 }
 
-function targetsOf(context: HandshakeContext, streamId: string): { componentId: string; grouping: GroupingSpec }[] {
+function listTargets(context: HandshakeContext, streamId: string): { componentId: string; grouping: GroupingSpec }[] {
   const targets = Object.entries(context["stream->target->grouping"][streamId] ?? {});
-  return targets.map(([componentId, told]) => ({ componentId, grouping: groupingOf(told) }));
+  return targets.map(([componentId, raw]) => ({ componentId, grouping: toGroupingSpec(raw) }));
 }
 
 const plainGroupings: Readonly<Record<string, GroupingSpec>> = {
@@ -93,7 +97,7 @@ const plainGroupings: Readonly<Record<string, GroupingSpec>> = {
   LOCAL_OR_SHUFFLE: { type: "local-or-shuffle" },
 };
 
-function groupingOf({ type, fields = [] }: ToldGrouping): GroupingSpec {
+function toGroupingSpec({ type, fields = [] }: HandshakeGrouping): GroupingSpec {
   // Storm writes global grouping as fields grouping without fields.
   if (type === "FIELDS") return fields.length === 0 ? { type: "global" } : { type: "fields", fields };
   return plainGroupings[type] ?? { type: "custom", className: type };

@@ -4,7 +4,7 @@
  */
 import { type FileHandle, type FileSystem, FsError, makeDurableDirectory, type Runtime } from "../../base/index.ts";
 import { BlobChecksum } from "../../state/index.ts";
-import { stringHash } from "../../topology/index.ts";
+import { hashString } from "../../topology/index.ts";
 import { type ReadableBlobMeta, SettableBlobMeta } from "../../wire/thrift/index.ts";
 
 const buckets = 1024;
@@ -39,10 +39,10 @@ export class BlobFiles {
   }
 
   /** Returns null when there is no such blob. */
-  async meta(key: string): Promise<ReadableBlobMeta | null> {
+  async readMeta(key: string): Promise<ReadableBlobMeta | null> {
     try {
-      const bytes = await this.#runtime.fs.readFile(`${this.#folder(`meta_${key}`)}/data`);
-      return { settable: SettableBlobMeta.decode(bytes), version: await this.version(key) };
+      const bytes = await this.#runtime.fs.readFile(`${this.#getFolder(`meta_${key}`)}/data`);
+      return { settable: SettableBlobMeta.decode(bytes), version: await this.readVersion(key) };
     } catch (error) {
       if (isMissing(error)) return null;
       throw error;
@@ -50,13 +50,13 @@ export class BlobFiles {
   }
 
   async setMeta(key: string, meta: SettableBlobMeta): Promise<void> {
-    const draft = await this.#draft(`meta_${key}`);
+    const draft = await this.#createDraft(`meta_${key}`);
     await draft.write(SettableBlobMeta.encode(meta));
     await draft.commit();
   }
 
   /** Throws `FsError` ENOENT. */
-  async version(key: string): Promise<number> {
+  async readVersion(key: string): Promise<number> {
     const known = this.#versions.get(key);
     if (known !== undefined) return known;
     const reader = await this.open(key);
@@ -75,12 +75,12 @@ export class BlobFiles {
   }
 
   write(key: string): Promise<BlobDraft> {
-    return this.#draft(`data_${key}`, () => this.#versions.delete(key));
+    return this.#createDraft(`data_${key}`, () => this.#versions.delete(key));
   }
 
   /** The reader stays on this version, even when the blob is replaced. Throws `FsError` ENOENT. */
   async open(key: string): Promise<BlobReader> {
-    const file = await this.#runtime.fs.open(`${this.#folder(`data_${key}`)}/data`, "read");
+    const file = await this.#runtime.fs.open(`${this.#getFolder(`data_${key}`)}/data`, "read");
     try {
       return new BlobReader(file, await file.size());
     } catch (error) {
@@ -92,21 +92,21 @@ export class BlobFiles {
   /** A missing blob is no error. */
   async delete(key: string): Promise<void> {
     this.#versions.delete(key);
-    await this.#runtime.fs.remove(this.#folder(`data_${key}`));
-    await this.#runtime.fs.remove(this.#folder(`meta_${key}`));
+    await this.#runtime.fs.remove(this.#getFolder(`data_${key}`));
+    await this.#runtime.fs.remove(this.#getFolder(`meta_${key}`));
   }
 
-  async #draft(name: string, committing: () => void = () => {}): Promise<BlobDraft> {
+  async #createDraft(name: string, committing: () => void = () => {}): Promise<BlobDraft> {
     const { fs, clock } = this.#runtime;
-    const folder = this.#folder(name);
+    const folder = this.#getFolder(name);
     if ((await fs.stat(folder)) === null) await makeDurableDirectory(fs, folder);
     // Storm names a draft by the millisecond. The number behind it keeps two drafts of one millisecond apart.
     const path = `${folder}/${clock.nowMs()}${this.#drafts++ % 1000}${draftSuffix}`;
     return new BlobDraft(fs, folder, path, await fs.open(path, "create"), committing);
   }
 
-  #folder(name: string): string {
-    return `${this.#root}/${Math.abs(stringHash(name)) % buckets}/${name}`;
+  #getFolder(name: string): string {
+    return `${this.#root}/${Math.abs(hashString(name)) % buckets}/${name}`;
   }
 
   async #list(folder: string): Promise<string[]> {

@@ -2,12 +2,12 @@
 import { AuthorizationException } from "../../wire/thrift/index.ts";
 
 /** Returns Storm's names for the three blobs of a topology. */
-export function topologyBlobKeys(id: string) {
+export function getTopologyBlobKeys(id: string) {
   return { jar: `${id}-stormjar.jar`, code: `${id}-stormcode.ser`, conf: `${id}-stormconf.ser` };
 }
 
 /** Returns the id of the topology that the blob belongs to, or null. */
-export function topologyOfBlob(key: string): string | null {
+export function findBlobTopologyId(key: string): string | null {
   return /^(.+)-storm(?:jar\.jar|code\.ser|conf\.ser)$/.exec(key)?.[1] ?? null;
 }
 

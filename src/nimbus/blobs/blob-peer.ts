@@ -23,7 +23,8 @@ export async function withPeerBlob<T>(
   use: (blob: PeerBlob) => Promise<T>,
 ): Promise<T> {
   const peer = parseNimbusInfo(nimbusId);
-  if (peer === null) throw damaged(`a blob cannot be copied from "${nimbusId}": this is not the address of a nimbus`);
+  if (peer === null)
+    throw damagedError(`a blob cannot be copied from "${nimbusId}": this is not the address of a nimbus`);
   const { host, port } = peer;
   await using client = await connectThrift({
     runtime,
@@ -35,7 +36,7 @@ export async function withPeerBlob<T>(
   });
   const { settable } = await client.calls.getBlobMeta({ key });
   const { session, version } = await client.calls.beginBlobDownload({ key });
-  async function* chunks(): AsyncGenerator<Uint8Array> {
+  async function* readChunks(): AsyncGenerator<Uint8Array> {
     const checksum = new BlobChecksum();
     for (;;) {
       const chunk = await client.calls.downloadBlobChunk({ session });
@@ -44,13 +45,13 @@ export async function withPeerBlob<T>(
       yield chunk;
     }
     if (checksum.value !== version)
-      throw damaged(`the blob ${key} from ${nimbusId} came with checksum ${checksum.value}, not ${version}`);
+      throw damagedError(`the blob ${key} from ${nimbusId} came with checksum ${checksum.value}, not ${version}`);
   }
   // The connection closes when this function returns, so `use` is awaited here.
-  return await use({ meta: settable, checksum: version, chunks: chunks() });
+  return await use({ meta: settable, checksum: version, chunks: readChunks() });
 }
 
-function damaged(what: string): StormLabError {
+function damagedError(what: string): StormLabError {
   return new StormLabError({
     code: "SL-NIMBUS-BLOB-DAMAGED",
     what,

@@ -3,7 +3,7 @@
  * the others hold copies. Source: LocalFsBlobStore and KeySequenceNumber of Storm 2.8.
  */
 import type { Runtime } from "../../base/index.ts";
-import type { BlobHolder, ClusterState, KeptNode, LeaderWrites } from "../../state/index.ts";
+import type { BlobHolder, ClusterState, LeaderWrites, PersistentNode } from "../../state/index.ts";
 import {
   KeyAlreadyExistsException,
   KeyNotFoundException,
@@ -11,7 +11,7 @@ import {
   type SettableBlobMeta,
 } from "../../wire/thrift/index.ts";
 import { type BlobDraft, type BlobFiles, type BlobReader, isMissing } from "./blob-files.ts";
-import { checkBlobKey, topologyOfBlob } from "./blob-keys.ts";
+import { checkBlobKey, findBlobTopologyId } from "./blob-keys.ts";
 
 /** Everybody may read and write, like Storm's BlobStoreAclHandler.DEFAULT where security is off. */
 export const defaultBlobMeta: SettableBlobMeta = {
@@ -28,7 +28,7 @@ export class BlobStore {
   readonly #files: BlobFiles;
   readonly #nimbusId: string;
   readonly #keys = new Set<string>();
-  readonly #kept = new Map<string, { readonly version: number; readonly node: KeptNode }>();
+  readonly #kept = new Map<string, { readonly version: number; readonly node: PersistentNode }>();
 
   constructor(runtime: Runtime, state: ClusterState, files: BlobFiles, nimbusId: string) {
     this.#runtime = runtime;
@@ -40,7 +40,7 @@ export class BlobStore {
   /** Finds the blobs on the disk. A blob that ZooKeeper does not know is removed: it was never finished, or it was deleted. */
   async load(): Promise<void> {
     await this.#state.sync();
-    const known = new Set(await this.#state.blobKeys());
+    const known = new Set(await this.#state.listBlobKeys());
     for (const key of await this.#files.load()) {
       if (known.has(key)) this.#keys.add(key);
       else await this.#files.delete(key);
@@ -59,7 +59,7 @@ export class BlobStore {
   get topologyIds(): Set<string> {
     const ids = new Set<string>();
     for (const key of this.#keys) {
-      const id = topologyOfBlob(key);
+      const id = findBlobTopologyId(key);
       if (id !== null) ids.add(id);
     }
     return ids;
@@ -75,7 +75,7 @@ export class BlobStore {
 
   /** Begins a new version; `publish` commits it. Throws KeyNotFoundException. */
   update(key: string): Promise<BlobDraft> {
-    this.#need(key);
+    this.#requireBlob(key);
     return this.#files.write(key);
   }
 
@@ -88,7 +88,7 @@ export class BlobStore {
       await writes.setBlobMaxVersion(key, firstVersion);
       return;
     }
-    const version = (await this.#newest(key)) + 1;
+    const version = (await this.#readNewestVersion(key)) + 1;
     await writes.setBlobMaxVersion(key, version);
     await draft.commit();
     await this.#hold(key, version);
@@ -119,7 +119,7 @@ export class BlobStore {
     await this.#hold(key, version);
   }
 
-  draftOfCopy(key: string): Promise<BlobDraft> {
+  createCopyDraft(key: string): Promise<BlobDraft> {
     checkBlobKey(key);
     return this.#files.write(key);
   }
@@ -130,45 +130,45 @@ export class BlobStore {
   }
 
   /** The version that this nimbus has announced; 0: none yet. */
-  heldVersion(key: string): number {
+  getHeldVersion(key: string): number {
     return this.#kept.get(key)?.version ?? 0;
   }
 
   /** Announces this copy as the newest, since no running nimbus has a newer one. */
   async holdAsNewest(key: string): Promise<void> {
-    if (this.heldVersion(key) === 0) await this.#hold(key, await this.#newest(key));
+    if (this.getHeldVersion(key) === 0) await this.#hold(key, await this.#readNewestVersion(key));
   }
 
   /** Throws KeyNotFoundException. */
-  async meta(key: string): Promise<ReadableBlobMeta> {
-    this.#need(key);
-    const meta = await this.#files.meta(key);
-    if (meta === null) throw notFound(key);
+  async readMeta(key: string): Promise<ReadableBlobMeta> {
+    this.#requireBlob(key);
+    const meta = await this.#files.readMeta(key);
+    if (meta === null) throw notFoundError(key);
     return meta;
   }
 
   /** A number that changes with the blob's content. It is usually known without reading the disk. Throws KeyNotFoundException. */
-  async version(key: string): Promise<number> {
-    this.#need(key);
+  async readVersion(key: string): Promise<number> {
+    this.#requireBlob(key);
     try {
-      return await this.#files.version(key);
+      return await this.#files.readVersion(key);
     } catch (error) {
-      throw isMissing(error) ? notFound(key) : error;
+      throw isMissing(error) ? notFoundError(key) : error;
     }
   }
 
   async setMeta(key: string, meta: SettableBlobMeta): Promise<void> {
-    this.#need(key);
+    this.#requireBlob(key);
     await this.#files.setMeta(key, meta);
   }
 
   /** Throws KeyNotFoundException. */
   async open(key: string): Promise<{ readonly reader: BlobReader; readonly version: number }> {
-    const version = await this.version(key);
+    const version = await this.readVersion(key);
     try {
       return { reader: await this.#files.open(key), version };
     } catch (error) {
-      throw isMissing(error) ? notFound(key) : error;
+      throw isMissing(error) ? notFoundError(key) : error;
     }
   }
 
@@ -203,19 +203,19 @@ export class BlobStore {
   }
 
   /** The number of nimbuses that have the blob, in any version. */
-  async replication(key: string): Promise<number> {
-    this.#need(key);
-    return (await this.#state.blobHolders(key)).length;
+  async countReplicas(key: string): Promise<number> {
+    this.#requireBlob(key);
+    return (await this.#state.listBlobHolders(key)).length;
   }
 
   /** The running nimbuses, except this one, that have the newest version. */
-  static newestElsewhere(holders: readonly BlobHolder[], nimbusId: string): readonly BlobHolder[] {
+  static findNewestPeers(holders: readonly BlobHolder[], nimbusId: string): readonly BlobHolder[] {
     const newest = Math.max(0, ...holders.map(({ version }) => version));
     return holders.filter(({ nimbusId: id, version }) => version === newest && id !== nimbusId);
   }
 
-  async #newest(key: string): Promise<number> {
-    const [max, holders] = await Promise.all([this.#state.blobMaxVersion(key), this.#state.blobHolders(key)]);
+  async #readNewestVersion(key: string): Promise<number> {
+    const [max, holders] = await Promise.all([this.#state.getBlobMaxVersion(key), this.#state.listBlobHolders(key)]);
     return Math.max(firstVersion, max ?? 0, ...holders.map(({ version }) => version));
   }
 
@@ -229,11 +229,11 @@ export class BlobStore {
     this.#runtime.log.debug(`Blob ${key} is here as version ${version}`);
   }
 
-  #need(key: string): void {
-    if (!this.has(key)) throw notFound(key);
+  #requireBlob(key: string): void {
+    if (!this.has(key)) throw notFoundError(key);
   }
 }
 
-function notFound(key: string): Error {
+function notFoundError(key: string): Error {
   return KeyNotFoundException.error({ msg: key });
 }

@@ -2,8 +2,8 @@
  * Keeps the blobs of a nimbus that does not lead up to date, so that it can take over when the leader dies. It copies missing blobs from
  * nimbuses that have the newest version, and removes deleted ones. Source: LocalFsBlobStoreSynchronizer.
  */
-import { messageOf, type Runtime } from "../../base/index.ts";
-import { type BlobHolder, type ClusterState, type Following, follow } from "../../state/index.ts";
+import { getErrorMessage, type Runtime } from "../../base/index.ts";
+import { type BlobHolder, type ClusterState, watchZnodes, type ZnodeWatcher } from "../../state/index.ts";
 import { withPeerBlob } from "./blob-peer.ts";
 import { BlobStore } from "./blob-store.ts";
 
@@ -17,7 +17,7 @@ export class BlobSync {
   readonly #nimbusId: string;
   readonly #pollMs: number;
   readonly #onEqual: () => Promise<void>;
-  #following: Following | null = null;
+  #watcher: ZnodeWatcher | null = null;
   #running: Promise<void> = Promise.resolve();
   /** The last trouble that was logged. */
   #trouble: string | null = null;
@@ -38,12 +38,12 @@ export class BlobSync {
   }
 
   start(): void {
-    this.#following ??= follow(this.#runtime, {
+    this.#watcher ??= watchZnodes(this.#runtime, {
       name: "the blobs of the other nimbuses",
       pollMs: this.#pollMs,
       read: (watch) => this.#read(watch),
       onValue: (known) => {
-        this.#running = this.#equalise(known);
+        this.#running = this.#reconcile(known);
         return this.#running;
       },
     });
@@ -51,8 +51,8 @@ export class BlobSync {
 
   /** When it resolves, no part of it runs any more. */
   async stop(): Promise<void> {
-    this.#following?.stop();
-    this.#following = null;
+    this.#watcher?.stop();
+    this.#watcher = null;
     await this.#running.catch(() => undefined);
   }
 
@@ -63,7 +63,7 @@ export class BlobSync {
   async complete(keys: readonly string[]): Promise<Map<string, string>> {
     const missing = new Map<string, string>();
     for (const key of keys) {
-      const trouble = await this.#copyIfNewer(key, await this.#state.blobHolders(key));
+      const trouble = await this.#copyIfNewer(key, await this.#state.listBlobHolders(key));
       if (trouble !== null && !this.#store.has(key)) missing.set(key, trouble);
     }
     return missing;
@@ -71,39 +71,40 @@ export class BlobSync {
 
   async #read(watch: () => void): Promise<KnownBlobs> {
     const known = new Map<string, readonly BlobHolder[]>();
-    for (const key of await this.#state.blobKeys(watch)) known.set(key, await this.#state.blobHolders(key, watch));
+    for (const key of await this.#state.listBlobKeys(watch))
+      known.set(key, await this.#state.listBlobHolders(key, watch));
     return known;
   }
 
-  async #equalise(known: KnownBlobs): Promise<void> {
+  async #reconcile(known: KnownBlobs): Promise<void> {
     for (const key of this.#store.keys) {
-      if (this.#following === null) return;
+      if (this.#watcher === null) return;
       if (!known.has(key)) await this.#store.drop(key);
     }
     let trouble: string | null = null;
     for (const [key, holders] of known) {
-      if (this.#following === null) return;
+      if (this.#watcher === null) return;
       const why = await this.#copyIfNewer(key, holders);
       if (why !== null) trouble ??= `Could not copy blob ${key}: ${why}`;
     }
     if (trouble !== null && trouble !== this.#trouble) this.#runtime.log.warn(trouble);
     this.#trouble = trouble;
     if (trouble === null) await this.#onEqual();
-    else this.#runtime.timers.after(retryMs, () => this.#following?.refresh());
+    else this.#runtime.timers.after(retryMs, () => this.#watcher?.refresh());
   }
 
   /** Returns null when this nimbus has the newest version, or else why it has not. */
   async #copyIfNewer(key: string, holders: readonly BlobHolder[]): Promise<string | null> {
-    const peers = BlobStore.newestElsewhere(holders, this.#nimbusId);
+    const peers = BlobStore.findNewestPeers(holders, this.#nimbusId);
     const version = peers[0]?.version ?? 0;
-    if (version <= this.#store.heldVersion(key)) return this.#keepOwn(key);
+    if (version <= this.#store.getHeldVersion(key)) return this.#keepOwn(key);
     let trouble = "";
     for (const { nimbusId } of peers) {
       try {
         await this.#copy(key, nimbusId, version);
         return null;
       } catch (error) {
-        trouble = messageOf(error);
+        trouble = getErrorMessage(error);
       }
     }
     return trouble;
@@ -117,11 +118,11 @@ export class BlobSync {
 
   async #copy(key: string, nimbusId: string, version: number): Promise<void> {
     await withPeerBlob(this.#runtime, nimbusId, key, async ({ meta, checksum, chunks }) => {
-      if (this.#store.has(key) && (await this.#store.meta(key)).version === checksum) {
+      if (this.#store.has(key) && (await this.#store.readMeta(key)).version === checksum) {
         await this.#store.hold(key, version);
         return;
       }
-      const draft = await this.#store.draftOfCopy(key);
+      const draft = await this.#store.createCopyDraft(key);
       await this.#store.fill(draft, chunks);
       await this.#store.copy(key, draft, meta, version);
       this.#runtime.log.info(`Copied blob ${key} of ${draft.bytes} bytes from ${nimbusId}`);

@@ -1,9 +1,9 @@
 /** The calls for blobs and uploads. Any nimbus answers reads; only the leader changes blobs. */
-import { mappedBlobs } from "../../conf/index.ts";
+import { listMappedBlobs } from "../../conf/index.ts";
 import { applicationError, IllegalStateException, KeyNotFoundException } from "../../wire/thrift/index.ts";
 import type { BlobDraft, BlobReader } from "../blobs/blob-files.ts";
-import { topologyOfBlob } from "../blobs/blob-keys.ts";
-import type { NimbusParts } from "../nimbus-parts.ts";
+import { findBlobTopologyId } from "../blobs/blob-keys.ts";
+import type { NimbusContext } from "../nimbus-parts.ts";
 import type { NimbusCalls } from "../readiness.ts";
 import { Sessions } from "../sessions.ts";
 
@@ -20,12 +20,12 @@ const chunkBytes = 256 * 1024;
 const listedMax = 100;
 
 export class BlobService {
-  readonly #parts: NimbusParts;
+  readonly #parts: NimbusContext;
   readonly #uploads: Sessions<Upload>;
   readonly #downloads: Sessions<BlobReader>;
   readonly #lists: Sessions<string[]>;
 
-  constructor(parts: NimbusParts) {
+  constructor(parts: NimbusContext) {
     const { runtime, settings } = parts;
     this.#parts = parts;
     const shared = { expiryMs: settings.fileExpiryMs, max: sessionsMax };
@@ -41,10 +41,10 @@ export class BlobService {
   }
 
   get calls() {
-    return { ...this.#changing(), ...this.#reading(), ...this.#files() };
+    return { ...this.#createWriteCalls(), ...this.#createReadCalls(), ...this.#createFileCalls() };
   }
 
-  #changing() {
+  #createWriteCalls() {
     const { leader, blobs } = this.#parts;
     return {
       beginCreateBlob: async ({ key, meta }) => {
@@ -56,7 +56,7 @@ export class BlobService {
         return this.#begin(key, await blobs.update(key));
       },
       uploadBlobChunk: async ({ session, chunk }) => {
-        await found(session, this.#uploads, async ({ key, draft }) => {
+        await useSession(session, this.#uploads, async ({ key, draft }) => {
           if (draft.bytes + chunk.length > blobBytesMax) {
             throw applicationError("INTERNAL_ERROR", `blob ${key} is larger than ${blobBytesMax / 1024 / 1024} MB`);
           }
@@ -66,14 +66,14 @@ export class BlobService {
       },
       finishBlobUpload: async ({ session }) => {
         const term = await leader.require();
-        await found(session, this.#uploads, async ({ key, draft }) => {
+        await useSession(session, this.#uploads, async ({ key, draft }) => {
           this.#uploads.end(session);
           await blobs.publish(key, draft, term.writes);
           return true;
         });
       },
       cancelBlobUpload: async ({ session }) => {
-        await found(session, this.#uploads, async ({ draft }) => {
+        await useSession(session, this.#uploads, async ({ draft }) => {
           this.#uploads.end(session);
           await draft.cancel();
           return true;
@@ -97,17 +97,17 @@ export class BlobService {
     } satisfies Partial<NimbusCalls>;
   }
 
-  #reading() {
+  #createReadCalls() {
     const { blobs } = this.#parts;
     return {
-      getBlobMeta: ({ key }) => blobs.meta(key),
+      getBlobMeta: ({ key }) => blobs.readMeta(key),
       beginBlobDownload: async ({ key }) => {
         const { reader, version } = await blobs.open(key);
-        const session = await opened(reader, () => this.#downloads.begin(reader));
+        const session = await closeOnError(reader, () => this.#downloads.begin(reader));
         return { version, session, data_size: reader.size };
       },
       downloadBlobChunk: ({ session }) =>
-        found(session, this.#downloads, async (reader) => {
+        useSession(session, this.#downloads, async (reader) => {
           const chunk = await reader.read(chunkBytes);
           if (chunk.length > 0) return chunk;
           this.#downloads.end(session);
@@ -125,19 +125,19 @@ export class BlobService {
           throw applicationError("INTERNAL_ERROR", `Blob list for session ${id} does not exist (or timed out)`);
         return { keys, session: id };
       },
-      getBlobReplication: ({ key }) => blobs.replication(key),
+      getBlobReplication: ({ key }) => blobs.countReplicas(key),
       isRemoteBlobExists: ({ blobKey }) => blobs.has(blobKey),
     } satisfies Partial<NimbusCalls>;
   }
 
-  #files() {
+  #createFileCalls() {
     const { leader, inbox } = this.#parts;
     return {
       beginFileUpload: async () => {
         await leader.require();
         return inbox.begin();
       },
-      uploadChunk: ({ location, chunk }) => inbox.chunk(location, chunk),
+      uploadChunk: ({ location, chunk }) => inbox.writeChunk(location, chunk),
       finishFileUpload: async ({ location }, { connection }) => {
         await inbox.finish(location);
         // A submission that is too long ends its connection unread. Other clients may come back for the file by a new one.
@@ -162,23 +162,23 @@ export class BlobService {
     const { leader, blobs, state, store } = this.#parts;
     const term = await leader.require();
     if (!blobs.has(key)) throw KeyNotFoundException.error({ msg: key });
-    for (const id of await state.topologies()) {
-      const mapped = mappedBlobs((await store.read(id))?.conf ?? {});
-      if (id === topologyOfBlob(key) || mapped.some((blob) => blob.key === key))
+    for (const id of await state.listTopologyIds()) {
+      const mapped = listMappedBlobs((await store.read(id))?.conf ?? {});
+      if (id === findBlobTopologyId(key) || mapped.some((blob) => blob.key === key))
         throw IllegalStateException.error({ msg: `Attempting to delete blob ${key} from under active topology ${id}` });
     }
     await blobs.delete(key, term.writes);
   }
 }
 
-async function found<T, R>(session: string, sessions: Sessions<T>, work: (value: T) => Promise<R>): Promise<R> {
+async function useSession<T, R>(session: string, sessions: Sessions<T>, work: (value: T) => Promise<R>): Promise<R> {
   const result = await sessions.use(session, work);
   if (result === null)
     throw applicationError("INTERNAL_ERROR", `Blob for session ${session} does not exist (or timed out)`);
   return result;
 }
 
-async function opened<R>(reader: BlobReader, use: () => R): Promise<R> {
+async function closeOnError<R>(reader: BlobReader, use: () => R): Promise<R> {
   try {
     return use();
   } catch (error) {

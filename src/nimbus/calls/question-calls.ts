@@ -1,9 +1,9 @@
 /** The calls that only read. Any nimbus answers them from ZooKeeper and its own copy of the code. Source: Nimbus of Storm 2.8. */
 import packageFile from "../../../package.json" with { type: "json" };
 import { writeJson } from "../../base/index.ts";
-import { confWithoutSecrets } from "../../conf/index.ts";
-import { oldestJavaKey, ownNimbusKey, whyNoJavaKey } from "../../rpc/index.ts";
-import { oldestJava, whyNoJava } from "../../state/index.ts";
+import { redactConf } from "../../conf/index.ts";
+import { noJavaReasonKey, oldestJavaKey, ownNimbusKey } from "../../rpc/index.ts";
+import { explainNoJava, findOldestJava } from "../../state/index.ts";
 import {
   AlreadyAliveException,
   type ErrorInfo,
@@ -13,38 +13,48 @@ import {
   type StormTopology,
   type TopologyInfo,
 } from "../../wire/thrift/index.ts";
-import { jsonObject } from "../conf-values.ts";
-import { executorName } from "../heartbeats.ts";
-import type { NimbusParts } from "../nimbus-parts.ts";
+import { parseJsonObject } from "../conf-values.ts";
+import { formatExecutor } from "../heartbeats.ts";
+import type { NimbusContext } from "../nimbus-parts.ts";
 import type { NimbusCalls } from "../readiness.ts";
-import { type ExecutorPlace, slotName } from "../stats/executor-beats.ts";
-import { systemId, systemTopology, withCommon } from "../system-topology.ts";
-import { notAlive, topologyId } from "../topology-names.ts";
+import { type ExecutorLocation, formatSlotName } from "../stats/executor-beats.ts";
+import { buildSystemTopology, systemId, withCommon } from "../system-topology.ts";
+import { notAliveError, resolveTopologyId } from "../topology-names.ts";
 import { validateName } from "../validate-topology.ts";
-import { clusterSummary, nimbusSummaries, ownerSummaries, topologySummaries, topologySummary } from "./summaries.ts";
-import { stored } from "./topology-calls.ts";
-import { given, type TopologyView, viewTopology } from "./topology-view.ts";
+import {
+  buildClusterSummary,
+  buildTopologySummary,
+  listNimbusSummaries,
+  listOwnerSummaries,
+  listTopologySummaries,
+} from "./summaries.ts";
+import { requireStored } from "./topology-calls.ts";
+import { optionalField, readTopologyView, type TopologyView } from "./topology-view.ts";
 
-export function questionCalls(parts: NimbusParts) {
+export function createQueryCalls(parts: NimbusContext) {
   const { state, conf, submissions, history } = parts;
-  const told = { ...confWithoutSecrets(conf.values), [ownNimbusKey]: packageFile.version };
-  const info = async (id: string, choice: NumErrorsChoice = "ALL") =>
-    topologyInfo(parts, await viewTopology(parts, id), choice);
-  const summary = async (id: string, asked: string) => {
-    const base = await state.storm(id);
-    if (base === null) throw notAlive(asked);
-    return topologySummary(parts, id, base);
+  const publicConf = { ...redactConf(conf.values), [ownNimbusKey]: packageFile.version };
+  const readInfo = async (id: string, choice: NumErrorsChoice = "ALL") =>
+    buildTopologyInfo(parts, await readTopologyView(parts, id), choice);
+  const readSummary = async (id: string, requested: string) => {
+    const base = await state.getStormBase(id);
+    if (base === null) throw notAliveError(requested);
+    return buildTopologySummary(parts, id, base);
   };
   return {
     getNimbusConf: async () => {
-      const nodes = await state.supervisorInfos();
-      return writeJson({ ...told, [whyNoJavaKey]: whyNoJava(nodes), [oldestJavaKey]: oldestJava(nodes) });
+      const nodes = await state.getSupervisorInfos();
+      return writeJson({
+        ...publicConf,
+        [noJavaReasonKey]: explainNoJava(nodes),
+        [oldestJavaKey]: findOldestJava(nodes),
+      });
     },
-    getClusterInfo: () => clusterSummary(parts),
-    getTopologySummaries: () => topologySummaries(parts),
-    getTopologySummaryByName: async ({ name }) => summary(await topologyId(state, name), name),
-    getTopologySummary: ({ id }) => summary(id, id),
-    getLeader: async () => (await nimbusSummaries(parts)).find(({ isLeader }) => isLeader) ?? null,
+    getClusterInfo: () => buildClusterSummary(parts),
+    getTopologySummaries: () => listTopologySummaries(parts),
+    getTopologySummaryByName: async ({ name }) => readSummary(await resolveTopologyId(state, name), name),
+    getTopologySummary: ({ id }) => readSummary(id, id),
+    getLeader: async () => (await listNimbusSummaries(parts)).find(({ isLeader }) => isLeader) ?? null,
     async isTopologyNameAllowed({ name }) {
       try {
         validateName(name);
@@ -55,99 +65,110 @@ export function questionCalls(parts: NimbusParts) {
         throw error;
       }
     },
-    getTopologyInfo: ({ id }) => info(id),
-    getTopologyInfoByName: async ({ name }) => info(await topologyId(state, name)),
-    getTopologyInfoWithOpts: ({ id, options }) => info(id, options.num_err_choice),
+    getTopologyInfo: ({ id }) => readInfo(id),
+    getTopologyInfoByName: async ({ name }) => readInfo(await resolveTopologyId(state, name)),
+    getTopologyInfoWithOpts: ({ id, options }) => readInfo(id, options.num_err_choice),
     getTopologyInfoByNameWithOpts: async ({ name, options }) =>
-      info(await topologyId(state, name), options.num_err_choice),
-    getTopologyConf: async ({ id }) => writeJson(confWithoutSecrets((await stored(parts, id)).conf)),
+      readInfo(await resolveTopologyId(state, name), options.num_err_choice),
+    getTopologyConf: async ({ id }) => writeJson(redactConf((await requireStored(parts, id)).conf)),
     async getTopology({ id }) {
-      const found = await stored(parts, id);
-      return toldTopology(systemTopology({ ...conf.values, ...found.conf }, found.topology));
+      const found = await requireStored(parts, id);
+      return redactTopology(buildSystemTopology({ ...conf.values, ...found.conf }, found.topology));
     },
-    getUserTopology: async ({ id }) => toldTopology((await stored(parts, id)).topology),
+    getUserTopology: async ({ id }) => redactTopology((await requireStored(parts, id)).topology),
     async getLogConfig({ name: id }) {
-      await stored(parts, id);
+      await requireStored(parts, id);
       return (await state.logConfig(id)) ?? {};
     },
     getComponentPendingProfileActions: async ({ id, component_id, action }) =>
-      pendingProfileActions(await viewTopology(parts, id), await state.profileRequests(id), component_id, action),
+      listPendingProfileActions(
+        await readTopologyView(parts, id),
+        await state.listProfileRequests(id),
+        component_id,
+        action,
+      ),
     async getTopologyHistory() {
       const past = (await history.list()).map(({ topology_id }) => topology_id);
-      return { topo_ids: [...new Set([...(await state.assignments()), ...past])] };
+      return { topo_ids: [...new Set([...(await state.listAssignmentIds()), ...past])] };
     },
-    getOwnerResourceSummaries: ({ owner }) => ownerSummaries(parts, owner),
+    getOwnerResourceSummaries: ({ owner }) => listOwnerSummaries(parts, owner),
   } satisfies Partial<NimbusCalls>;
 }
 
 /** Leaves secrets out: the conf of a component may hold some, and only its workers need them. */
-function toldTopology(topology: StormTopology): StormTopology {
+function redactTopology(topology: StormTopology): StormTopology {
   return withCommon(topology, ({ common }) => {
     const { json_conf } = common;
     if (json_conf === undefined || json_conf === "") return common;
-    return { ...common, json_conf: writeJson(confWithoutSecrets(jsonObject(json_conf))) };
+    return { ...common, json_conf: writeJson(redactConf(parseJsonObject(json_conf))) };
   });
 }
 
-async function topologyInfo(parts: NimbusParts, view: TopologyView, choice: NumErrorsChoice): Promise<TopologyInfo> {
-  const { base, topology, places, beats } = view;
-  const beatOf = new Map(beats.map((beat) => [executorName(beat.executor), beat]));
+async function buildTopologyInfo(
+  parts: NimbusContext,
+  view: TopologyView,
+  choice: NumErrorsChoice,
+): Promise<TopologyInfo> {
+  const { base, topology, locations, beats } = view;
+  const beatOf = new Map(beats.map((beat) => [formatExecutor(beat.executor), beat]));
   return {
     id: view.id,
     name: view.name,
     uptime_secs: view.uptimeSecs,
     status: base.status,
-    executors: places.map(({ executor, componentId, host, port }) => {
-      const beat = beatOf.get(executorName(executor));
+    executors: locations.map(({ executor, componentId, host, port }) => {
+      const beat = beatOf.get(formatExecutor(executor));
       return {
         executor_info: { task_start: executor[0], task_end: executor[1] },
         component_id: componentId,
         host,
         port,
         uptime_secs: beat?.uptimeSecs ?? 0,
-        ...given("stats", beat?.stats),
+        ...optionalField("stats", beat?.stats),
       };
     }),
-    errors: await errorsOf(parts, view, choice),
+    errors: await readErrors(parts, view, choice),
     replication_count: view.replication,
-    ...given("component_debug", base.component_debug),
-    ...given("storm_version", topology.storm_version),
-    ...given("sched_status", view.schedStatus),
-    ...given("owner", base.owner),
+    ...optionalField("component_debug", base.component_debug),
+    ...optionalField("storm_version", topology.storm_version),
+    ...optionalField("sched_status", view.schedStatus),
+    ...optionalField("owner", base.owner),
     ...view.resources,
   };
 }
 
-async function errorsOf(
-  { state }: NimbusParts,
+async function readErrors(
+  { state }: NimbusContext,
   { id, components }: TopologyView,
   choice: NumErrorsChoice,
 ): Promise<Map<string, readonly ErrorInfo[]>> {
   const read = async (component: string): Promise<readonly ErrorInfo[]> => {
     if (choice === "NONE") return [];
-    if (choice === "ALL") return state.errors(id, component);
-    const last = await state.lastError(id, component);
+    if (choice === "ALL") return state.listErrors(id, component);
+    const last = await state.getLastError(id, component);
     return last === null ? [] : [last];
   };
   const ids = [...new Set(components.values())];
   const [ofWorkers, ...errors] = await Promise.all([systemId, ...ids].map(read));
-  const told = ids.map((component, index) => [component, errors[index] ?? []] as const);
+  const entries = ids.map((component, index) => [component, errors[index] ?? []] as const);
   // The system's component has no task, and no entry in Storm; here its errors tell what workers died of.
-  return new Map(ofWorkers?.length ? [...told, [systemId, ofWorkers]] : told);
+  return new Map(ofWorkers?.length ? [...entries, [systemId, ofWorkers]] : entries);
 }
 
 /** Returns the newest request of this action for each worker that runs the component. */
-function pendingProfileActions(
-  { places }: { readonly places: readonly ExecutorPlace[] },
+function listPendingProfileActions(
+  { locations }: { readonly locations: readonly ExecutorLocation[] },
   requests: readonly ProfileRequest[],
   componentId: string,
   action: ProfileRequest["action"],
 ): ProfileRequest[] {
   const workers = new Set(
-    places.filter((place) => place.componentId === componentId).map(({ host, port }) => slotName(host, port)),
+    locations
+      .filter((location) => location.componentId === componentId)
+      .map(({ host, port }) => formatSlotName(host, port)),
   );
   return requests.filter(({ nodeInfo, action: each }) => {
     const port = [...nodeInfo.port][0] ?? 0;
-    return each === action && workers.has(slotName(nodeInfo.node, port));
+    return each === action && workers.has(formatSlotName(nodeInfo.node, port));
   });
 }

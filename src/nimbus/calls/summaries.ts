@@ -9,32 +9,36 @@ import type {
   SupervisorSummary,
   TopologySummary,
 } from "../../wire/thrift/index.ts";
-import { type NimbusParts, nowSecs } from "../nimbus-parts.ts";
-import { topologyResources } from "../resources.ts";
-import { portOf, slotName } from "../stats/executor-beats.ts";
-import { topologyBases } from "../topology-names.ts";
-import { given, replicationOf } from "./topology-view.ts";
+import { type NimbusContext, nowSecs } from "../nimbus-parts.ts";
+import { computeTopologyResources } from "../resources.ts";
+import { formatSlotName, getPort } from "../stats/executor-beats.ts";
+import { readTopologyBases } from "../topology-names.ts";
+import { countReplicas, optionalField } from "./topology-view.ts";
 
-export async function clusterSummary(parts: NimbusParts): Promise<ClusterSummary> {
+export async function buildClusterSummary(parts: NimbusContext): Promise<ClusterSummary> {
   const [supervisors, topologies, nimbuses] = await Promise.all([
-    parts.state.supervisorInfos(),
-    topologySummaries(parts),
-    nimbusSummaries(parts),
+    parts.state.getSupervisorInfos(),
+    listTopologySummaries(parts),
+    listNimbusSummaries(parts),
   ]);
-  return { supervisors: [...supervisors].map((each) => supervisorSummary(parts, ...each)), topologies, nimbuses };
+  return { supervisors: [...supervisors].map((each) => buildSupervisorSummary(parts, ...each)), topologies, nimbuses };
 }
 
-export async function topologySummaries(parts: NimbusParts): Promise<TopologySummary[]> {
-  const bases = await topologyBases(parts.state);
-  return Promise.all([...bases].map(([id, base]) => topologySummary(parts, id, base)));
+export async function listTopologySummaries(parts: NimbusContext): Promise<TopologySummary[]> {
+  const bases = await readTopologyBases(parts.state);
+  return Promise.all([...bases].map(([id, base]) => buildTopologySummary(parts, id, base)));
 }
 
-export async function topologySummary(parts: NimbusParts, id: string, base: StormBase): Promise<TopologySummary> {
+export async function buildTopologySummary(
+  parts: NimbusContext,
+  id: string,
+  base: StormBase,
+): Promise<TopologySummary> {
   const { state, store, conf, scheduling } = parts;
   const [assignment, stored, replication_count] = await Promise.all([
-    state.assignment(id),
+    state.getAssignment(id),
     store.read(id),
-    replicationOf(parts, id),
+    countReplicas(parts, id),
   ]);
   const executors = assignment?.executor_node_port ?? [];
   const merged = { ...conf.values, ...stored?.conf };
@@ -43,19 +47,23 @@ export async function topologySummary(parts: NimbusParts, id: string, base: Stor
     name: base.name,
     num_tasks: executors.reduce((sum, [[first = 0, last = 0]]) => sum + last - first + 1, 0),
     num_executors: executors.length,
-    num_workers: new Set(executors.map(([, slot]) => slotName(slot.node, portOf(slot)))).size,
+    num_workers: new Set(executors.map(([, slot]) => formatSlotName(slot.node, getPort(slot)))).size,
     uptime_secs: nowSecs(parts) - (base.launch_time_secs ?? nowSecs(parts)),
     status: base.status,
     replication_count,
-    ...given("storm_version", stored?.topology.storm_version),
-    ...given("topology_version", base.topology_version),
-    ...given("sched_status", scheduling.statusOf(id)),
-    ...given("owner", base.owner),
-    ...(stored === null ? {} : topologyResources(merged, stored.topology, base, assignment)),
+    ...optionalField("storm_version", stored?.topology.storm_version),
+    ...optionalField("topology_version", base.topology_version),
+    ...optionalField("sched_status", scheduling.getStatus(id)),
+    ...optionalField("owner", base.owner),
+    ...(stored === null ? {} : computeTopologyResources(merged, stored.topology, base, assignment)),
   };
 }
 
-export function supervisorSummary({ scheduler }: NimbusParts, id: string, info: SupervisorInfo): SupervisorSummary {
+export function buildSupervisorSummary(
+  { scheduler }: NimbusContext,
+  id: string,
+  info: SupervisorInfo,
+): SupervisorSummary {
   return {
     host: info.hostname,
     uptime_secs: info.uptime_secs ?? 0,
@@ -63,15 +71,15 @@ export function supervisorSummary({ scheduler }: NimbusParts, id: string, info: 
     num_used_workers: info.used_ports?.length ?? 0,
     supervisor_id: id,
     version: info.version ?? "VERSION_NOT_PROVIDED",
-    blacklisted: scheduler.avoids(id),
-    ...given("problem", readProblem(info)),
-    ...given("total_resources", info.resources_map),
+    blacklisted: scheduler.isBlacklisted(id),
+    ...optionalField("problem", readProblem(info)),
+    ...optionalField("total_resources", info.resources_map),
   };
 }
 
 /** Returns all nimbuses with their ages, and marks the leader. */
-export async function nimbusSummaries(parts: NimbusParts): Promise<NimbusSummary[]> {
-  const [nimbuses, leader] = await Promise.all([parts.state.nimbuses(), parts.leader.leader()]);
+export async function listNimbusSummaries(parts: NimbusContext): Promise<NimbusSummary[]> {
+  const [nimbuses, leader] = await Promise.all([parts.state.listNimbuses(), parts.leader.findLeader()]);
   return nimbuses.map((each) => ({
     ...each,
     uptime_secs: Math.max(0, nowSecs(parts) - each.uptime_secs),
@@ -80,16 +88,19 @@ export async function nimbusSummaries(parts: NimbusParts): Promise<NimbusSummary
 }
 
 /** `owner`: returns only this one. */
-export async function ownerSummaries(parts: NimbusParts, owner: string | undefined): Promise<OwnerResourceSummary[]> {
+export async function listOwnerSummaries(
+  parts: NimbusContext,
+  owner: string | undefined,
+): Promise<OwnerResourceSummary[]> {
   const owned = new Map<string, TopologySummary[]>(owner === undefined ? [] : [[owner, []]]);
-  for (const summary of await topologySummaries(parts)) {
+  for (const summary of await listTopologySummaries(parts)) {
     const of = summary.owner ?? "";
     if (owner === undefined || of === owner) owned.set(of, [...(owned.get(of) ?? []), summary]);
   }
-  return [...owned].map(([name, topologies]) => ownerSummary(name, topologies));
+  return [...owned].map(([name, topologies]) => buildOwnerSummary(name, topologies));
 }
 
-function ownerSummary(owner: string, topologies: readonly TopologySummary[]): OwnerResourceSummary {
+function buildOwnerSummary(owner: string, topologies: readonly TopologySummary[]): OwnerResourceSummary {
   const sum = (of: (summary: TopologySummary) => number | undefined) =>
     topologies.reduce((total, summary) => total + (of(summary) ?? 0), 0);
   const requested_on_heap_memory = sum((each) => each.requested_memonheap);

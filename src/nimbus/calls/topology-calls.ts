@@ -1,6 +1,6 @@
 /** The calls that change topologies. Only the leading nimbus answers them. Source: Nimbus of Storm 2.8. */
-import { isStormLabError, messageOf, writeJson } from "../../base/index.ts";
-import { checkConf, forOwnEngine } from "../../conf/index.ts";
+import { getErrorMessage, isStormLabError, writeJson } from "../../base/index.ts";
+import { checkConf, checkForOwnEngine } from "../../conf/index.ts";
 import { isSystemId } from "../../topology/index.ts";
 import {
   applicationError,
@@ -10,15 +10,15 @@ import {
   type RebalanceOptions,
   type StormBase,
 } from "../../wire/thrift/index.ts";
-import { jsonObject } from "../conf-values.ts";
-import type { NimbusParts } from "../nimbus-parts.ts";
+import { parseJsonObject } from "../conf-values.ts";
+import type { NimbusContext } from "../nimbus-parts.ts";
 import { proofsOfWorkers } from "../normalize.ts";
 import type { NimbusCalls } from "../readiness.ts";
-import { notAlive, topologyId } from "../topology-names.ts";
+import { notAliveError, resolveTopologyId } from "../topology-names.ts";
 import type { StoredTopology } from "../topology-store.ts";
-import { invalid } from "../validate-topology.ts";
+import { invalidTopologyError } from "../validate-topology.ts";
 
-export function topologyCalls(parts: NimbusParts) {
+export function createTopologyCalls(parts: NimbusContext) {
   const { leader, actions, state, submissions } = parts;
   return {
     submitTopology: (args) => submissions.submit({ ...args, options: { initial_status: "ACTIVE" } }),
@@ -27,77 +27,80 @@ export function topologyCalls(parts: NimbusParts) {
     killTopologyWithOpts: ({ name, options = {} }) => kill(parts, name, options),
     async activate({ name }) {
       const term = await leader.require();
-      await actions.ask(term, await topologyId(state, name), "ACTIVATE");
+      await actions.request(term, await resolveTopologyId(state, name), "ACTIVATE");
     },
     async deactivate({ name }) {
       const term = await leader.require();
-      await actions.ask(term, await topologyId(state, name), "INACTIVATE");
+      await actions.request(term, await resolveTopologyId(state, name), "INACTIVATE");
     },
     rebalance: ({ name, options }) => rebalance(parts, name, options),
     setLogConfig: ({ name: id, config }) => setLogConfig(parts, id, config),
     debug: ({ name, component = "", enable, samplingPercentage }) =>
-      debug(parts, name, component, enable, samplingPercentage),
+      setDebug(parts, name, component, enable, samplingPercentage),
     async setWorkerProfiler({ id, profileRequest }) {
       const term = await leader.require();
-      await stored(parts, id);
+      await requireStored(parts, id);
       await term.writes.setProfileRequest(id, profileRequest);
     },
     async uploadNewCredentials({ name, creds }) {
       const term = await leader.require();
-      const id = await topologyId(state, name);
+      const id = await resolveTopologyId(state, name);
       // The new credentials are merged with the old ones, so that nothing from nimbus or an earlier upload is lost.
-      const before = await state.credentials(id);
+      const before = await state.getCredentials(id);
       await term.writes.setCredentials(id, { ...creds, creds: new Map([...(before?.creds ?? []), ...creds.creds]) });
     },
   } satisfies Partial<NimbusCalls>;
 }
 
 /** Throws NotAliveException. */
-export async function stored({ store }: Pick<NimbusParts, "store">, id: string): Promise<StoredTopology> {
+export async function requireStored({ store }: Pick<NimbusContext, "store">, id: string): Promise<StoredTopology> {
   const found = await store.read(id);
-  if (found === null) throw notAlive(id);
+  if (found === null) throw notAliveError(id);
   return found;
 }
 
-async function kill(parts: NimbusParts, name: string, options: KillOptions): Promise<void> {
+async function kill(parts: NimbusContext, name: string, options: KillOptions): Promise<void> {
   const { leader, actions, state, store, history } = parts;
   const term = await leader.require();
-  const id = await topologyId(state, name);
+  const id = await resolveTopologyId(state, name);
   const users = (await store.read(id))?.conf["topology.users"];
-  await actions.ask(term, id, "KILL", { kill: options });
+  await actions.request(term, id, "KILL", { kill: options });
   await history.add(id, Array.isArray(users) ? users.filter((user) => typeof user === "string") : []);
 }
 
-async function rebalance(parts: NimbusParts, name: string, options: RebalanceOptions): Promise<void> {
+async function rebalance(parts: NimbusContext, name: string, options: RebalanceOptions): Promise<void> {
   const { leader, actions, state } = parts;
   const term = await leader.require();
-  const id = await topologyId(state, name);
-  const { topology } = await stored(parts, id);
+  const id = await resolveTopologyId(state, name);
+  const { topology } = await requireStored(parts, id);
   const components = [...topology.spouts.keys(), ...topology.bolts.keys()].sort();
   for (const [component, count] of options.num_executors ?? []) {
     if (!isSystemId(component) && !components.includes(component)) {
-      throw invalid(`Invalid component ${component} for topology ${name}, valid values are ${components.join(",")}`);
+      throw invalidTopologyError(
+        `Invalid component ${component} for topology ${name}, valid values are ${components.join(",")}`,
+      );
     }
-    if (count <= 0) throw invalid(`Number of executors must be greater than 0, and is ${count} for ${component}`);
+    if (count <= 0)
+      throw invalidTopologyError(`Number of executors must be greater than 0, and is ${count} for ${component}`);
   }
   if (options.num_workers !== undefined && options.num_workers <= 0) {
-    throw invalid(`Number of workers must be greater than 0, and is ${options.num_workers}`);
+    throw invalidTopologyError(`Number of workers must be greater than 0, and is ${options.num_workers}`);
   }
   const { principal: _, topology_conf_overrides: overrides, ...rest } = options;
   const cleaned = overrides === undefined ? {} : { topology_conf_overrides: cleanOverrides(overrides) };
-  await actions.ask(term, id, "REBALANCE", { rebalance: { ...rest, ...cleaned } });
+  await actions.request(term, id, "REBALANCE", { rebalance: { ...rest, ...cleaned } });
 }
 
 /** Removes the keys that only nimbus may set. Throws InvalidTopologyException. */
 function cleanOverrides(text: string): string {
   try {
-    const overrides: Record<string, unknown> = { ...jsonObject(text) };
+    const overrides: Record<string, unknown> = { ...parseJsonObject(text) };
     for (const key of notOverridden) delete overrides[key];
-    forOwnEngine(checkConf(overrides, () => "in the conf of the rebalance,"));
+    checkForOwnEngine(checkConf(overrides, () => "in the conf of the rebalance,"));
     return writeJson(overrides);
   } catch (error) {
-    const why = isStormLabError(error) ? `${error.message}: ${error.why}; ${error.hint}` : messageOf(error);
-    throw invalid(`The conf of the rebalance cannot be taken: ${why}`);
+    const why = isStormLabError(error) ? `${error.message}: ${error.why}; ${error.hint}` : getErrorMessage(error);
+    throw invalidTopologyError(`The conf of the rebalance cannot be taken: ${why}`);
   }
 }
 
@@ -109,10 +112,10 @@ const notOverridden = [
   ...proofsOfWorkers,
 ];
 
-async function setLogConfig(parts: NimbusParts, id: string, config: LogConfig): Promise<void> {
+async function setLogConfig(parts: NimbusContext, id: string, config: LogConfig): Promise<void> {
   const { leader, state, runtime } = parts;
   const term = await leader.require();
-  await stored(parts, id);
+  await requireStored(parts, id);
   const merged = new Map<string, LogLevel>();
   for (const [name, level] of (await state.logConfig(id))?.named_logger_level ?? []) {
     merged.set(name, { ...level, action: "UNCHANGED" });
@@ -133,10 +136,10 @@ function withEpoch({ reset_log_level_timeout_epoch: _, ...level }: LogLevel, now
   return secs > 0 ? { ...level, reset_log_level_timeout_epoch: nowMs + secs * 1000 } : level;
 }
 
-async function debug(parts: NimbusParts, name: string, component: string, enable: boolean, percentage: number) {
+async function setDebug(parts: NimbusContext, name: string, component: string, enable: boolean, percentage: number) {
   const { leader, actions, state } = parts;
   const term = await leader.require();
-  const id = await topologyId(state, name);
+  const id = await resolveTopologyId(state, name);
   const key = component === "" ? id : component;
   const known = await actions.change(term, id, (base): StormBase => {
     // A component whose debugging is switched off keeps its percentage.
@@ -144,5 +147,5 @@ async function debug(parts: NimbusParts, name: string, component: string, enable
     const samplingpct = enable ? Math.max(0, Math.min(100, percentage)) : before;
     return { ...base, component_debug: new Map([...(base.component_debug ?? []), [key, { enable, samplingpct }]]) };
   });
-  if (!known) throw notAlive(name);
+  if (!known) throw notAliveError(name);
 }

@@ -1,12 +1,12 @@
 /** Collects everything that answers about one topology need. Source: Nimbus.getCommonTopoInfo of Storm 2.8. */
 import { type Assignment, isJavaTopology, type StormBase, type StormTopology } from "../../wire/thrift/index.ts";
 import type { ConfObject } from "../conf-values.ts";
-import { type NimbusParts, nowSecs } from "../nimbus-parts.ts";
-import { type TopologyResources, topologyResources } from "../resources.ts";
-import { type ExecutorBeat, type ExecutorPlace, placesOf, readBeats } from "../stats/executor-beats.ts";
-import { systemTopology, taskComponents } from "../system-topology.ts";
-import { notAlive } from "../topology-names.ts";
-import { stored } from "./topology-calls.ts";
+import { type NimbusContext, nowSecs } from "../nimbus-parts.ts";
+import { computeTopologyResources, type TopologyResources } from "../resources.ts";
+import { type ExecutorBeat, type ExecutorLocation, listExecutorLocations, readBeats } from "../stats/executor-beats.ts";
+import { buildSystemTopology, mapTasksToComponents } from "../system-topology.ts";
+import { notAliveError } from "../topology-names.ts";
+import { requireStored } from "./topology-calls.ts";
 
 export interface TopologyView {
   readonly id: string;
@@ -20,7 +20,7 @@ export interface TopologyView {
   /** The component of each task. */
   readonly components: ReadonlyMap<number, string>;
   readonly assignment: Assignment | null;
-  readonly places: readonly ExecutorPlace[];
+  readonly locations: readonly ExecutorLocation[];
   readonly beats: readonly ExecutorBeat[];
   readonly uptimeSecs: number;
   readonly schedStatus: string | undefined;
@@ -29,41 +29,41 @@ export interface TopologyView {
 }
 
 /** Throws NotAliveException. */
-export async function viewTopology(parts: NimbusParts, id: string): Promise<TopologyView> {
+export async function readTopologyView(parts: NimbusContext, id: string): Promise<TopologyView> {
   const { state, conf: cluster } = parts;
   const [{ conf: own, topology }, base, assignment] = await Promise.all([
-    stored(parts, id),
-    state.storm(id),
-    state.assignment(id),
+    requireStored(parts, id),
+    state.getStormBase(id),
+    state.getAssignment(id),
   ]);
-  if (base === null) throw notAlive(id);
+  if (base === null) throw notAliveError(id);
   const conf: ConfObject = { ...cluster.values, ...own };
-  const components = taskComponents(conf, topology);
-  const places = placesOf(assignment, components);
+  const components = mapTasksToComponents(conf, topology);
+  const locations = listExecutorLocations(assignment, components);
   return {
     id,
     name: base.name,
     base,
     conf,
-    topology: systemTopology(conf, topology),
+    topology: buildSystemTopology(conf, topology),
     isJava: isJavaTopology(topology),
     components,
     assignment,
-    places,
-    beats: await readBeats(state, id, places),
+    locations,
+    beats: await readBeats(state, id, locations),
     uptimeSecs: nowSecs(parts) - (base.launch_time_secs ?? nowSecs(parts)),
-    schedStatus: parts.scheduling.statusOf(id),
-    replication: await replicationOf(parts, id),
-    resources: topologyResources(conf, topology, base, assignment),
+    schedStatus: parts.scheduling.getStatus(id),
+    replication: await countReplicas(parts, id),
+    resources: computeTopologyResources(conf, topology, base, assignment),
   };
 }
 
 /** The number of nimbuses that have the topology's code. */
-export async function replicationOf({ state }: Pick<NimbusParts, "state">, id: string): Promise<number> {
-  return (await state.blobHolders(`${id}-stormcode.ser`)).length;
+export async function countReplicas({ state }: Pick<NimbusContext, "state">, id: string): Promise<number> {
+  return (await state.listBlobHolders(`${id}-stormcode.ser`)).length;
 }
 
 /** Leaves out an optional field without a value. */
-export function given<K extends string, V>(key: K, value: V | undefined): { readonly [P in K]?: V } {
+export function optionalField<K extends string, V>(key: K, value: V | undefined): { readonly [P in K]?: V } {
   return value === undefined ? {} : ({ [key]: value } as { readonly [P in K]?: V });
 }

@@ -3,31 +3,31 @@
  * and left out when ZooKeeper does not answer in time. Only the leader reports them, as in Storm; otherwise every nimbus would report the
  * same numbers.
  */
-import { messageOf, within } from "../../base/index.ts";
+import { getErrorMessage, withTimeout } from "../../base/index.ts";
 import { gauge, type MetricFamily } from "../../metrics/index.ts";
 import type { StormBase, SupervisorInfo, TopologyStatus } from "../../wire/thrift/index.ts";
-import type { NimbusParts } from "../nimbus-parts.ts";
-import { placesOf, readBeats } from "../stats/executor-beats.ts";
-import { taskComponents } from "../system-topology.ts";
-import { topologyBases } from "../topology-names.ts";
-import { type MeasuredTopology, topologyFamilies } from "./topology-families.ts";
+import type { NimbusContext } from "../nimbus-parts.ts";
+import { listExecutorLocations, readBeats } from "../stats/executor-beats.ts";
+import { mapTasksToComponents } from "../system-topology.ts";
+import { readTopologyBases } from "../topology-names.ts";
+import { buildTopologyFamilies, type MeasuredTopology } from "./topology-families.ts";
 
-type Sources = Pick<NimbusParts, "runtime" | "conf" | "state" | "store" | "leader">;
+type Sources = Pick<NimbusContext, "runtime" | "conf" | "state" | "store" | "leader">;
 
 /** Prometheus gives up after ten seconds by default. */
-const patienceMs = 5000;
+const timeoutMs = 5000;
 
-export class ClusterReading {
+export class ClusterCollector {
   readonly #sources: Sources;
-  #underWay: Promise<MetricFamily[] | null> | null = null;
+  #inFlight: Promise<MetricFamily[] | null> | null = null;
 
   constructor(sources: Sources) {
     this.#sources = sources;
   }
 
-  async families(): Promise<MetricFamily[]> {
+  async collectFamilies(): Promise<MetricFamily[]> {
     const leads = this.#sources.leader.term !== null;
-    const found = leads ? await this.#inTime() : [];
+    const found = leads ? await this.#readWithTimeout() : [];
     return [
       gauge("storm_nimbus_leader", "1 if this nimbus leads.", Number(leads)),
       gauge(
@@ -39,11 +39,11 @@ export class ClusterReading {
     ];
   }
 
-  #inTime(): Promise<MetricFamily[] | null> {
-    this.#underWay ??= this.#read().finally(() => {
-      this.#underWay = null;
+  #readWithTimeout(): Promise<MetricFamily[] | null> {
+    this.#inFlight ??= this.#read().finally(() => {
+      this.#inFlight = null;
     });
-    return within(this.#sources.runtime.timers, patienceMs, this.#underWay, () => null);
+    return withTimeout(this.#sources.runtime.timers, timeoutMs, this.#inFlight, () => null);
   }
 
   /** Returns null when the cluster cannot be read. */
@@ -51,36 +51,36 @@ export class ClusterReading {
     const { state, runtime } = this.#sources;
     try {
       const [supervisors, nimbuses, bases] = await Promise.all([
-        state.supervisorInfos(),
-        state.nimbuses(),
-        topologyBases(state),
+        state.getSupervisorInfos(),
+        state.listNimbuses(),
+        readTopologyBases(state),
       ]);
-      const topologies = await Promise.all([...bases].map(([id, base]) => this.#measured(id, base)));
+      const topologies = await Promise.all([...bases].map(([id, base]) => this.#measure(id, base)));
       return [
         gauge("storm_cluster_nimbuses", "Nimbuses.", nimbuses.length),
         gauge("storm_cluster_supervisors", "Supervisors.", supervisors.size),
-        slots([...supervisors.values()]),
-        statuses([...bases.values()]),
-        ...topologyFamilies(topologies.filter((each) => each !== null)),
+        buildSlotsFamily([...supervisors.values()]),
+        buildStatusFamily([...bases.values()]),
+        ...buildTopologyFamilies(topologies.filter((each) => each !== null)),
       ];
     } catch (error) {
-      runtime.log.debug(`Could not read the cluster's numbers: ${messageOf(error)}`);
+      runtime.log.debug(`Could not read the cluster's numbers: ${getErrorMessage(error)}`);
       return null;
     }
   }
 
   /** Returns null when the topology's code is gone, or not here yet. */
-  async #measured(id: string, { name }: StormBase): Promise<MeasuredTopology | null> {
+  async #measure(id: string, { name }: StormBase): Promise<MeasuredTopology | null> {
     const { state, store, conf } = this.#sources;
-    const [stored, assignment] = await Promise.all([store.read(id), state.assignment(id)]);
+    const [stored, assignment] = await Promise.all([store.read(id), state.getAssignment(id)]);
     if (stored === null) return null;
-    const components = taskComponents({ ...conf.values, ...stored.conf }, stored.topology);
-    const places = placesOf(assignment, components);
-    return { name, places, beats: await readBeats(state, id, places) };
+    const components = mapTasksToComponents({ ...conf.values, ...stored.conf }, stored.topology);
+    const locations = listExecutorLocations(assignment, components);
+    return { name, locations, beats: await readBeats(state, id, locations) };
   }
 }
 
-function slots(supervisors: readonly SupervisorInfo[]): MetricFamily {
+function buildSlotsFamily(supervisors: readonly SupervisorInfo[]): MetricFamily {
   const sum = (of: (info: SupervisorInfo) => number) => supervisors.reduce((total, info) => total + of(info), 0);
   const used = sum(({ used_ports }) => used_ports?.length ?? 0);
   const free = sum(({ meta, used_ports }) => Math.max(0, (meta?.length ?? 0) - (used_ports?.length ?? 0)));
@@ -90,7 +90,7 @@ function slots(supervisors: readonly SupervisorInfo[]): MetricFamily {
   ]);
 }
 
-function statuses(bases: readonly StormBase[]): MetricFamily {
+function buildStatusFamily(bases: readonly StormBase[]): MetricFamily {
   const each: readonly TopologyStatus[] = ["ACTIVE", "INACTIVE", "REBALANCING", "KILLED"];
   return gauge(
     "storm_cluster_topologies",

@@ -5,95 +5,95 @@
  */
 import { counter, gauge, type Labels, type MetricFamily } from "../../metrics/index.ts";
 import { isSystemId } from "../../topology/index.ts";
-import { addCounted, type Counted, countedIn, nothingCounted } from "../stats/counted.ts";
-import { type ExecutorBeat, type ExecutorPlace, slotName } from "../stats/executor-beats.ts";
-import { average, capacityOf } from "../stats/sums.ts";
+import { addCounted, createEmptyTotals, getWindowTotals, type Totals } from "../stats/counted.ts";
+import { type ExecutorBeat, type ExecutorLocation, formatSlotName } from "../stats/executor-beats.ts";
+import { average, computeCapacity } from "../stats/sums.ts";
 
 export interface MeasuredTopology {
   readonly name: string;
-  readonly places: readonly ExecutorPlace[];
+  readonly locations: readonly ExecutorLocation[];
   readonly beats: readonly ExecutorBeat[];
 }
 
-interface Measured {
+interface MeasuredComponent {
   readonly labels: Labels;
   readonly isBolt: boolean;
-  readonly allTime: Counted;
-  readonly lately: Counted;
+  readonly allTime: Totals;
+  readonly lately: Totals;
 }
 
 const latelyWindow = "600";
 
-export function topologyFamilies(topologies: readonly MeasuredTopology[]): MetricFamily[] {
+export function buildTopologyFamilies(topologies: readonly MeasuredTopology[]): MetricFamily[] {
   const measured = topologies.flatMap(measure);
   const bolts = measured.filter(({ isBolt }) => isBolt);
   const spouts = measured.filter(({ isBolt }) => !isBolt);
-  const of = (some: readonly Measured[], number: (measured: Measured) => number) =>
+  const toSamples = (some: readonly MeasuredComponent[], number: (measured: MeasuredComponent) => number) =>
     some.map((each) => [each.labels, number(each)] as const);
-  const seconds = (totalMs: number, count: number) => average(totalMs, count) / 1000;
-  const ofTopologies = (number: (topology: MeasuredTopology) => number) =>
+  const toAverageSecs = (totalMs: number, count: number) => average(totalMs, count) / 1000;
+  const toTopologySamples = (number: (topology: MeasuredTopology) => number) =>
     topologies.map((each) => [{ topology: each.name }, number(each)] as const);
   return [
-    gauge("storm_topology_workers", "Workers that are assigned to the topology.", ofTopologies(workersOf)),
+    gauge("storm_topology_workers", "Workers that are assigned to the topology.", toTopologySamples(countWorkers)),
     gauge(
       "storm_topology_executors",
       "Executors that are assigned.",
-      ofTopologies(({ places }) => places.length),
+      toTopologySamples(({ locations }) => locations.length),
     ),
     counter(
       "storm_topology_emitted_total",
       "Tuples emitted.",
-      of(measured, ({ allTime }) => allTime.emitted),
+      toSamples(measured, ({ allTime }) => allTime.emitted),
     ),
     counter(
       "storm_topology_transferred_total",
       "Tuples sent, counted for each task that they go to.",
-      of(measured, ({ allTime }) => allTime.transferred),
+      toSamples(measured, ({ allTime }) => allTime.transferred),
     ),
     counter(
       "storm_topology_acked_total",
       "Tuples that a bolt acked, or trees of a spout that were acked.",
-      of(measured, ({ allTime }) => allTime.acked),
+      toSamples(measured, ({ allTime }) => allTime.acked),
     ),
     counter(
       "storm_topology_failed_total",
       "Tuples or trees that failed.",
-      of(measured, ({ allTime }) => allTime.failed),
+      toSamples(measured, ({ allTime }) => allTime.failed),
     ),
     counter(
       "storm_topology_executed_total",
       "Tuples that a bolt executed.",
-      of(bolts, ({ allTime }) => allTime.executed),
+      toSamples(bolts, ({ allTime }) => allTime.executed),
     ),
     gauge(
       "storm_topology_capacity",
       "How busy the busiest executor was in the last ten minutes. If it is near 1, the component needs more executors.",
-      of(bolts, ({ lately }) => lately.capacity),
+      toSamples(bolts, ({ lately }) => lately.capacity),
     ),
     gauge(
       "storm_topology_execute_latency_seconds",
       "Mean time of execute in the last ten minutes.",
-      of(bolts, ({ lately }) => seconds(lately.executeMs, lately.executed)),
+      toSamples(bolts, ({ lately }) => toAverageSecs(lately.executeMs, lately.executed)),
     ),
     gauge(
       "storm_topology_process_latency_seconds",
       "Mean time from execute to ack in the last ten minutes.",
-      of(bolts, ({ lately }) => seconds(lately.processMs, lately.executed)),
+      toSamples(bolts, ({ lately }) => toAverageSecs(lately.processMs, lately.executed)),
     ),
     gauge(
       "storm_topology_complete_latency_seconds",
       "Mean time from emit until the whole tree was acked in the last ten minutes.",
-      of(spouts, ({ lately }) => seconds(lately.completeMs, lately.acked)),
+      toSamples(spouts, ({ lately }) => toAverageSecs(lately.completeMs, lately.acked)),
     ),
   ];
 }
 
-function workersOf({ places }: MeasuredTopology): number {
-  return new Set(places.map(({ node, port }) => slotName(node, port))).size;
+function countWorkers({ locations }: MeasuredTopology): number {
+  return new Set(locations.map(({ node, port }) => formatSlotName(node, port))).size;
 }
 
-function measure({ name, beats }: MeasuredTopology): Measured[] {
-  const found = new Map<string, Measured>();
+function measure({ name, beats }: MeasuredTopology): MeasuredComponent[] {
+  const found = new Map<string, MeasuredComponent>();
   for (const { componentId, host, port, uptimeSecs, stats } of beats) {
     if (isSystemId(componentId)) continue;
     const labels = { topology: name, component: componentId, worker: `${host}:${port}` };
@@ -102,13 +102,13 @@ function measure({ name, beats }: MeasuredTopology): Measured[] {
     const measured = found.get(key) ?? {
       labels,
       isBolt: bolt !== undefined,
-      allTime: nothingCounted(),
-      lately: nothingCounted(),
+      allTime: createEmptyTotals(),
+      lately: createEmptyTotals(),
     };
     found.set(key, measured);
-    addCounted(measured.allTime, countedIn(stats, ":all-time", false));
-    addCounted(measured.lately, countedIn(stats, latelyWindow, false));
-    if (bolt !== undefined) addCounted(measured.lately, { capacity: capacityOf(bolt, uptimeSecs) });
+    addCounted(measured.allTime, getWindowTotals(stats, ":all-time", false));
+    addCounted(measured.lately, getWindowTotals(stats, latelyWindow, false));
+    if (bolt !== undefined) addCounted(measured.lately, { capacity: computeCapacity(bolt, uptimeSecs) });
   }
   return [...found.values()];
 }

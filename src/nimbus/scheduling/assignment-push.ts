@@ -2,7 +2,7 @@
  * Sends supervisors their new assignments at once. This is best effort, as in Storm: a supervisor that was not reached reads its assignment
  * from ZooKeeper.
  */
-import { messageOf, type Runtime } from "../../base/index.ts";
+import { getErrorMessage, type Runtime } from "../../base/index.ts";
 import { connectThrift } from "../../rpc/index.ts";
 import { type Assignment, Supervisor, type SupervisorInfo } from "../../wire/thrift/index.ts";
 
@@ -71,7 +71,7 @@ export class AssignmentPush {
     } catch (error) {
       if (this.#stopped.signal.aborted) return;
       this.#runtime.log.info(
-        `Could not send assignments to supervisor ${node} at ${host}:${port}, it will read them from ZooKeeper: ${messageOf(error)}`,
+        `Could not send assignments to supervisor ${node} at ${host}:${port}, it will read them from ZooKeeper: ${getErrorMessage(error)}`,
       );
     }
   }
@@ -88,7 +88,7 @@ export function pushTo(
 }
 
 /** Returns each node's assignments, by topology id. */
-export function assignmentsByNode(
+export function groupAssignmentsByNode(
   nodes: Iterable<string>,
   assignments: ReadonlyMap<string, Assignment>,
 ): Map<string, Map<string, Assignment>> {
@@ -98,6 +98,9 @@ export function assignmentsByNode(
   return byNode;
 }
 
-export function assignmentsOf(node: string, assignments: ReadonlyMap<string, Assignment>): Map<string, Assignment> {
+export function filterNodeAssignments(
+  node: string,
+  assignments: ReadonlyMap<string, Assignment>,
+): Map<string, Assignment> {
   return new Map([...assignments].filter(([, { node_host }]) => node_host.has(node)));
 }

@@ -1,21 +1,21 @@
 /**
  * Reads what a round of scheduling needs: topologies with their code, their assignments, the supervisors, and which executors are silent.
  */
-import { messageOf, type Runtime } from "../../base/index.ts";
+import { getErrorMessage, type Runtime } from "../../base/index.ts";
 import type { StormConf } from "../../conf/index.ts";
 import type { ClusterSnapshot, ExistingWorker, SupervisorDetails, TopologyDetails } from "../../schedule/index.ts";
-import { type ClusterState, readProblem, runsJava } from "../../state/index.ts";
+import { type ClusterState, canRunJava, readProblem } from "../../state/index.ts";
 import { topologyHostKey } from "../../topology/index.ts";
 import type { Assignment, StormBase, SupervisorInfo } from "../../wire/thrift/index.ts";
-import { numberOf } from "../conf-values.ts";
-import type { HeartbeatCache, LifeRules } from "../heartbeats.ts";
+import { getConfNumber } from "../conf-values.ts";
+import type { HeartbeatCache, LivenessRules } from "../heartbeats.ts";
 import type { NimbusSettings } from "../settings.ts";
-import { portOf, slotName } from "../stats/executor-beats.ts";
-import { type Executor, executorsOf } from "../system-topology.ts";
+import { formatSlotName, getPort } from "../stats/executor-beats.ts";
+import { computeExecutors, type Executor } from "../system-topology.ts";
 import type { StoredTopology, TopologyStore } from "../topology-store.ts";
-import { shapeOf, type TopologyShape } from "./topology-shape.ts";
+import { getTopologyShape, type TopologyShape } from "./topology-shape.ts";
 
-export interface ViewedTopology {
+export interface TopologyEntry {
   readonly id: string;
   readonly base: StormBase;
   readonly shape: TopologyShape;
@@ -34,19 +34,20 @@ export interface ViewSources {
 
 export async function readView({ runtime, conf, state, store }: ViewSources) {
   // Bases are read after assignments: a topology that is assigned but has no base is gone.
-  const assignments = await state.allAssignments();
-  const [bases, supervisors] = await Promise.all([state.storms(), state.supervisorInfos()]);
-  const topologies: ViewedTopology[] = [];
+  const assignments = await state.getAssignments();
+  const [bases, supervisors] = await Promise.all([state.getStormBases(), state.getSupervisorInfos()]);
+  const topologies: TopologyEntry[] = [];
   const untouchable = new Set<string>();
   for (const [id, base] of bases) {
     const assignment = assignments.get(id) ?? null;
     const stored = base === null ? null : await readStored(runtime, store, id);
     if (base === null || stored === null) {
-      for (const [, slot] of assignment?.executor_node_port ?? []) untouchable.add(slotName(slot.node, portOf(slot)));
+      for (const [, slot] of assignment?.executor_node_port ?? [])
+        untouchable.add(formatSlotName(slot.node, getPort(slot)));
       continue;
     }
-    const shape = shapeOf(stored, conf.values);
-    const executors = executorsOf(base.component_executors ?? new Map(), shape.tasks);
+    const shape = getTopologyShape(stored, conf.values);
+    const executors = computeExecutors(base.component_executors ?? new Map(), shape.tasks);
     topologies.push({ id, base, shape, executors, assignment });
   }
   // An unreadable node is no assignment. Whoever wrote it may remove it.
@@ -69,7 +70,7 @@ async function readStored(runtime: Runtime, store: TopologyStore, id: string): P
     if (stored === null) runtime.log.warn(`The code of ${id} is missing here: its assignment does not change`);
     return stored;
   } catch (error) {
-    runtime.log.error(`The code of ${id} cannot be read, its assignment does not change: ${messageOf(error)}`);
+    runtime.log.error(`The code of ${id} cannot be read, its assignment does not change: ${getErrorMessage(error)}`);
     return null;
   }
 }
@@ -78,19 +79,19 @@ async function readStored(runtime: Runtime, store: TopologyStore, id: string): P
 const javaLaunchSecs = 120;
 
 /** Returns how long this topology's executors may be silent. The topology's own limit counts only if it is longer. */
-export function lifeRules(
+export function getLivenessRules(
   { conf, isJava }: Pick<TopologyShape, "conf" | "isJava">,
   { taskTimeoutSecs, taskLaunchSecs }: Pick<NimbusSettings, "taskTimeoutSecs" | "taskLaunchSecs">,
-): LifeRules {
-  const timeoutSecs = Math.max(numberOf(conf, "topology.worker.timeout.secs", 0), taskTimeoutSecs);
+): LivenessRules {
+  const timeoutSecs = Math.max(getConfNumber(conf, "topology.worker.timeout.secs", 0), taskTimeoutSecs);
   return { timeoutSecs, launchSecs: Math.max(taskLaunchSecs, timeoutSecs, isJava ? javaLaunchSecs : 0) };
 }
 
 /** `scratch`: this topology gives up its slots and is placed anew. */
-export function snapshotOf(
+export function buildSnapshot(
   view: ClusterView,
   heartbeats: HeartbeatCache,
-  rules: (topology: ViewedTopology) => LifeRules,
+  rules: (topology: TopologyEntry) => LivenessRules,
   scratch: string | null,
 ): ClusterSnapshot {
   const assignments = new Map<string, readonly ExistingWorker[]>();
@@ -99,16 +100,16 @@ export function snapshotOf(
   for (const topology of view.topologies) {
     const { id, assignment, executors } = topology;
     if (assignment === null || id === scratch) continue;
-    assignments.set(id, workersOf(assignment));
-    const alive = new Set(heartbeats.alive(id, executors, assignment, rules(topology), launching).map(String));
+    assignments.set(id, listWorkers(assignment));
+    const alive = new Set(heartbeats.findAlive(id, executors, assignment, rules(topology), launching).map(String));
     const dead = executors.filter((executor) => !alive.has(String(executor)));
     if (dead.length > 0) deadExecutors.set(id, dead);
   }
-  const withoutJava = new Set([...view.supervisors].flatMap(([id, info]) => (runsJava(info) ? [] : [id])));
+  const withoutJava = new Set([...view.supervisors].flatMap(([id, info]) => (canRunJava(info) ? [] : [id])));
   return {
-    supervisors: [...view.supervisors].map(([id, info]) => supervisorDetails(id, info, view.untouchable)),
+    supervisors: [...view.supervisors].map(([id, info]) => toSupervisorDetails(id, info, view.untouchable)),
     topologies: view.topologies.map((topology) => ({
-      ...topologyDetails(topology),
+      ...toTopologyDetails(topology),
       ...findClosedNodes(topology.shape, view.supervisors, withoutJava),
     })),
     assignments,
@@ -129,11 +130,11 @@ function findClosedNodes(
 }
 
 /** Returns the workers of an assignment, each with its executors. */
-export function workersOf(assignment: Assignment): ExistingWorker[] {
+export function listWorkers(assignment: Assignment): ExistingWorker[] {
   const bySlot = new Map<string, { readonly slot: ExistingWorker["slot"]; readonly executors: Executor[] }>();
   for (const [[first = 0, last = 0], info] of assignment.executor_node_port) {
-    const slot = { node: info.node, port: portOf(info) };
-    const name = slotName(slot.node, slot.port);
+    const slot = { node: info.node, port: getPort(info) };
+    const name = formatSlotName(slot.node, slot.port);
     const worker = bySlot.get(name) ?? { slot, executors: [] };
     worker.executors.push([first, last]);
     bySlot.set(name, worker);
@@ -141,16 +142,16 @@ export function workersOf(assignment: Assignment): ExistingWorker[] {
   return [...bySlot.values()];
 }
 
-function supervisorDetails(id: string, info: SupervisorInfo, untouchable: ReadonlySet<string>): SupervisorDetails {
+function toSupervisorDetails(id: string, info: SupervisorInfo, untouchable: ReadonlySet<string>): SupervisorDetails {
   return {
     id,
     host: info.hostname,
-    ports: (info.meta ?? []).filter((port) => !untouchable.has(slotName(id, port))),
+    ports: (info.meta ?? []).filter((port) => !untouchable.has(formatSlotName(id, port))),
     resources: Object.fromEntries(info.resources_map ?? []),
   };
 }
 
-function topologyDetails({ id, base, shape, executors }: ViewedTopology): TopologyDetails {
+function toTopologyDetails({ id, base, shape, executors }: TopologyEntry): TopologyDetails {
   const { conf, tasks, components, sharedMemory } = shape;
   const byComponent = Map.groupBy(executors, ([first]) => tasks.get(first) ?? "");
   return {

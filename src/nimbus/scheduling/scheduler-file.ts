@@ -3,37 +3,37 @@
  * end nimbus, and a changed file counts from the next round on.
  */
 import { basename, dirname } from "node:path";
-import { messageOf, type Runtime, textOf, within } from "../../base/index.ts";
+import { getErrorMessage, type Runtime, readTextIfExists, withTimeout } from "../../base/index.ts";
 import { schedulerFailed } from "../../conf/index.ts";
 import {
   type ClusterSnapshot,
   type Schedule,
   type Scheduler,
-  type SlotQuestion,
+  type SchedulerInput,
   scheduleByFunction,
 } from "../../schedule/index.ts";
 
 export interface ToScheduler {
   readonly path: string;
-  readonly question: SlotQuestion;
+  readonly question: SchedulerInput;
 }
 
-export type FromScheduler = Said | { readonly printed: string };
+export type FromScheduler = SchedulerResponse | { readonly printed: string };
 
-type Said = { readonly answer: unknown } | { readonly fault: string };
+type SchedulerResponse = { readonly answer: unknown } | { readonly fault: string };
 
 const heapMbMax = 128;
 /** This limit is for code that waits. The thread itself tells of an endless loop earlier, even with a twentieth of a core. */
-const answerMs = 60_000;
+const responseTimeoutMs = 60_000;
 /** A busy machine may be the cause of a fault. */
 const faultKeptMs = 60_000;
-const faultLettersMax = 300;
+const faultLengthMax = 300;
 
 export class SchedulerFile implements Scheduler<Promise<Schedule>> {
   readonly name: string;
   readonly #runtime: Runtime;
   readonly #minWorkerCpu: number;
-  #last: { readonly asked: string; readonly said: Said; readonly untilMs: number } | null = null;
+  #last: { readonly requestKey: string; readonly response: SchedulerResponse; readonly untilMs: number } | null = null;
   #fault: string | null = null;
 
   constructor(runtime: Runtime, path: string, minWorkerCpu: number) {
@@ -45,7 +45,7 @@ export class SchedulerFile implements Scheduler<Promise<Schedule>> {
   /** Never rejects for the file's sake: the default scheduler then decides, and each topology's status says why. */
   async schedule(snapshot: ClusterSnapshot): Promise<Schedule> {
     const { assignments, status, fault } = await scheduleByFunction(snapshot, this.#minWorkerCpu, (question) =>
-      this.#ask(question),
+      this.#query(question),
     );
     const failed = fault === null ? null : `${schedulerFailed}${fault}`;
     if (failed !== this.#fault) {
@@ -54,46 +54,50 @@ export class SchedulerFile implements Scheduler<Promise<Schedule>> {
     }
     this.#fault = failed;
     if (failed === null) return { assignments, status };
-    const told = [...status].map(([id, each]) => [id, { ...each, message: `${each.message}. ${failed}` }] as const);
-    return { assignments, status: new Map(told) };
+    const statuses = [...status].map(([id, each]) => [id, { ...each, message: `${each.message}. ${failed}` }] as const);
+    return { assignments, status: new Map(statuses) };
   }
 
   /** Most rounds find the cluster and the file as they were. */
-  async #ask(question: SlotQuestion): Promise<Said> {
+  async #query(question: SchedulerInput): Promise<SchedulerResponse> {
     const { fs, clock } = this.#runtime;
-    const code = await textOf(fs, this.name).catch(() => null);
+    const code = await readTextIfExists(fs, this.name).catch(() => null);
     if (code === null) return { fault: `${this.name} cannot be read` };
-    const asked = JSON.stringify([code, question]);
-    if (this.#last?.asked === asked && clock.monotonicMs() < this.#last.untilMs) return this.#last.said;
-    const came = await this.#call(question).catch((error: unknown): Said => ({ fault: messageOf(error) }));
+    const requestKey = JSON.stringify([code, question]);
+    if (this.#last?.requestKey === requestKey && clock.monotonicMs() < this.#last.untilMs) return this.#last.response;
+    const came = await this.#call(question).catch(
+      (error: unknown): SchedulerResponse => ({ fault: getErrorMessage(error) }),
+    );
     // The file may be a copy, so its folder would only mislead.
-    const said =
-      "fault" in came ? { fault: came.fault.replaceAll(`${dirname(this.name)}/`, "").slice(0, faultLettersMax) } : came;
+    const response =
+      "fault" in came ? { fault: came.fault.replaceAll(`${dirname(this.name)}/`, "").slice(0, faultLengthMax) } : came;
     this.#last = {
-      asked,
-      said,
-      untilMs: "fault" in said ? clock.monotonicMs() + faultKeptMs : Number.POSITIVE_INFINITY,
+      requestKey,
+      response,
+      untilMs: "fault" in response ? clock.monotonicMs() + faultKeptMs : Number.POSITIVE_INFINITY,
     };
-    return said;
+    return response;
   }
 
-  async #call(question: SlotQuestion): Promise<Said> {
+  async #call(question: SchedulerInput): Promise<SchedulerResponse> {
     const { threads, timers, log } = this.#runtime;
     const file = basename(this.name);
     const thread = threads.start({ name: "scheduler", heapMbMax });
-    const said = Promise.withResolvers<Said>();
+    const response = Promise.withResolvers<SchedulerResponse>();
     thread.onMessage((message) => {
       const from = message as FromScheduler;
       if ("printed" in from) log.info(`${file}: ${from.printed}`);
-      else said.resolve(from);
+      else response.resolve(from);
     });
     void thread.exited.then(({ isOutOfMemory }) =>
-      said.resolve({
+      response.resolve({
         fault: `${file} ${isOutOfMemory ? `needs more than ${heapMbMax} MB` : "ends without an answer"}`,
       }),
     );
     thread.send({ path: this.name, question } satisfies ToScheduler);
-    const late = (): Said => ({ fault: `${file} gives no answer within ${answerMs / 1000} s` });
-    return within(timers, answerMs, said.promise, late).finally(() => thread.kill());
+    const onTimeout = (): SchedulerResponse => ({
+      fault: `${file} gives no answer within ${responseTimeoutMs / 1000} s`,
+    });
+    return withTimeout(timers, responseTimeoutMs, response.promise, onTimeout).finally(() => thread.kill());
   }
 }

@@ -3,26 +3,26 @@
  * supervisors. Rounds run after every change and every nimbus.monitor.freq.secs. A round that finds everything right writes nothing.
  * Source: Nimbus.mkAssignments.
  */
-import { type MaybeAsync, messageOf, type Runtime, type Timer } from "../../base/index.ts";
+import { getErrorMessage, type MaybeAsync, type Runtime, type Timer } from "../../base/index.ts";
 import type { AssignedWorker, Schedule, Scheduler } from "../../schedule/index.ts";
 import type { AssignmentChange } from "../../state/index.ts";
 import { type Assignment, applicationError } from "../../wire/thrift/index.ts";
 import type { HeartbeatCache } from "../heartbeats.ts";
 import type { Term } from "../leader-role.ts";
 import type { NimbusSettings } from "../settings.ts";
-import { Turns } from "../turns.ts";
-import { type AssignmentPush, assignmentsByNode, pushTo } from "./assignment-push.ts";
-import { assignmentOf, assignmentText, changedNodes, isSameAssignment } from "./assignments.ts";
+import { SerialQueue } from "../turns.ts";
+import { type AssignmentPush, groupAssignmentsByNode, pushTo } from "./assignment-push.ts";
+import { buildAssignment, describeAssignment, findChangedNodes, isSameAssignment } from "./assignments.ts";
 import {
+  buildSnapshot,
   type ClusterView,
-  lifeRules,
+  getLivenessRules,
   readView,
-  snapshotOf,
-  type ViewedTopology,
+  type TopologyEntry,
   type ViewSources,
 } from "./cluster-view.ts";
 
-export interface SchedulingParts extends ViewSources {
+export interface SchedulingContext extends ViewSources {
   readonly settings: NimbusSettings;
   readonly heartbeats: HeartbeatCache;
   readonly scheduler: Scheduler<MaybeAsync<Schedule>>;
@@ -32,15 +32,15 @@ export interface SchedulingParts extends ViewSources {
 const attemptsMax = 5;
 
 export class Scheduling {
-  readonly #parts: SchedulingParts;
+  readonly #parts: SchedulingContext;
   readonly #runtime: Runtime;
-  readonly #turns = new Turns();
+  readonly #queue = new SerialQueue();
   readonly #statuses = new Map<string, string>();
   #term: Term | null = null;
   #timer: Timer | null = null;
   #waiting = false;
 
-  constructor(parts: SchedulingParts) {
+  constructor(parts: SchedulingContext) {
     this.#parts = parts;
     this.#runtime = parts.runtime;
   }
@@ -48,46 +48,46 @@ export class Scheduling {
   /** Runs until the term is over. */
   begin(term: Term): void {
     this.#term = term;
-    const timer = this.#runtime.timers.every(this.#parts.settings.monitorMs, () => this.soon());
+    const timer = this.#runtime.timers.every(this.#parts.settings.monitorMs, () => this.requestRound());
     this.#timer = timer;
     term.over.addEventListener("abort", () => this.#end(term, timer), { once: true });
-    this.soon();
+    this.requestRound();
   }
 
   /** Starts a round as soon as the current one is over. */
-  soon(): void {
+  requestRound(): void {
     if (this.#waiting || this.#term === null) return;
     this.#waiting = true;
-    this.#turns
+    this.#queue
       .run(() => {
         this.#waiting = false;
-        return this.#round(null);
+        return this.#runRound(null);
       })
       .then((done) => {
-        if (!done) this.soon();
+        if (!done) this.requestRound();
       })
       .catch((error: unknown) => {
-        if (this.#term !== null) this.#runtime.log.error(`Error while making assignments: ${messageOf(error)}`);
+        if (this.#term !== null) this.#runtime.log.error(`Error while making assignments: ${getErrorMessage(error)}`);
       });
   }
 
   /** Places the topology as if it had no slots. The new assignment is written when it resolves. */
-  fromScratch(id: string): Promise<void> {
-    return this.#turns.run(async () => {
-      for (let attempt = 0; attempt < attemptsMax; attempt++) if (await this.#round(id)) return;
+  rescheduleFromScratch(id: string): Promise<void> {
+    return this.#queue.run(async () => {
+      for (let attempt = 0; attempt < attemptsMax; attempt++) if (await this.#runRound(id)) return;
       throw applicationError("INTERNAL_ERROR", `${id} could not be assigned: the cluster changed at every try`);
     });
   }
 
   /** Says in words what the last round did with the topology. */
-  statusOf(id: string): string | undefined {
+  getStatus(id: string): string | undefined {
     return this.#statuses.get(id);
   }
 
   /** Tells the supervisors of a removed topology to stop its workers. */
-  removed(before: Assignment | null): void {
-    void this.#turns.run(() => this.#tellOfRemoval(before)).catch(() => undefined);
-    this.soon();
+  onRemoved(before: Assignment | null): void {
+    void this.#queue.run(() => this.#pushRemoval(before)).catch(() => undefined);
+    this.requestRound();
   }
 
   #end(term: Term, timer: Timer): void {
@@ -97,7 +97,7 @@ export class Scheduling {
   }
 
   /** Returns false when the cluster changed during the round. */
-  async #round(scratch: string | null): Promise<boolean> {
+  async #runRound(scratch: string | null): Promise<boolean> {
     const term = this.#term;
     if (term === null) return true;
     const view = await readView(this.#parts);
@@ -106,10 +106,10 @@ export class Scheduling {
       await term.writes.removeAssignment(id);
     }
     const { settings, heartbeats, scheduler } = this.#parts;
-    const rules = ({ shape }: ViewedTopology) => lifeRules(shape, settings);
-    const decided = scheduler.schedule(snapshotOf(view, heartbeats, rules, scratch));
+    const getRules = ({ shape }: TopologyEntry) => getLivenessRules(shape, settings);
+    const decided = scheduler.schedule(buildSnapshot(view, heartbeats, getRules, scratch));
     const schedule = decided instanceof Promise ? await decided : decided;
-    this.#note(view, schedule.status);
+    this.#logStatus(view, schedule.status);
     return this.#write(term, view, schedule.assignments);
   }
 
@@ -123,29 +123,29 @@ export class Scheduling {
     const nodes = new Set<string>();
     for (const topology of view.topologies) {
       const { id, assignment: before } = topology;
-      const after = this.#assignmentOf(topology, view, decided.get(id) ?? []);
+      const after = this.#toAssignment(topology, view, decided.get(id) ?? []);
       if (before === null && after.executor_node_port.length === 0) continue;
       const isSame = before !== null && isSameAssignment(before, after);
       current.set(id, isSame ? before : after);
       if (isSame) continue;
       changes.push({ id, assignment: after, isNew: !view.assigned.has(id) });
-      for (const node of changedNodes(before, after)) nodes.add(node);
+      for (const node of findChangedNodes(before, after)) nodes.add(node);
     }
     if (changes.length === 0) return true;
     if (!(await term.writes.setAssignments(changes))) return false;
     for (const { id, assignment } of changes) {
-      this.#runtime.log.info(`Setting new assignment for topology id ${id}: ${assignmentText(assignment)}`);
+      this.#runtime.log.info(`Setting new assignment for topology id ${id}: ${describeAssignment(assignment)}`);
     }
-    this.#tell(view, current, nodes);
+    this.#pushAssignments(view, current, nodes);
     return true;
   }
 
-  #assignmentOf(
-    { assignment, base }: ViewedTopology,
+  #toAssignment(
+    { assignment, base }: TopologyEntry,
     view: ClusterView,
     workers: readonly AssignedWorker[],
   ): Assignment {
-    return assignmentOf({
+    return buildAssignment({
       workers,
       before: assignment,
       hostOf: (node) => view.supervisors.get(node)?.hostname,
@@ -155,23 +155,23 @@ export class Scheduling {
     });
   }
 
-  #tell(view: ClusterView, current: ReadonlyMap<string, Assignment>, nodes: ReadonlySet<string>): void {
-    for (const [node, assignments] of assignmentsByNode(nodes, current)) {
+  #pushAssignments(view: ClusterView, current: ReadonlyMap<string, Assignment>, nodes: ReadonlySet<string>): void {
+    for (const [node, assignments] of groupAssignmentsByNode(nodes, current)) {
       const push = pushTo(node, view.supervisors.get(node), assignments);
       if (push !== null) this.#parts.push.send(push);
     }
   }
 
-  async #tellOfRemoval(before: Assignment | null): Promise<void> {
+  async #pushRemoval(before: Assignment | null): Promise<void> {
     const view = await readView(this.#parts);
     const current = new Map(
       view.topologies.flatMap(({ id, assignment }) => (assignment === null ? [] : [[id, assignment]])),
     );
-    this.#tell(view, current, changedNodes(before, null));
+    this.#pushAssignments(view, current, findChangedNodes(before, null));
   }
 
   /** Logs the scheduler's words about a topology when they change. */
-  #note(
+  #logStatus(
     view: ClusterView,
     status: ReadonlyMap<string, { readonly message: string; readonly unassigned: readonly unknown[] }>,
   ): void {

@@ -2,7 +2,7 @@
 import type { ComponentDetails, TopologyDetails } from "../../schedule/index.ts";
 import { isJavaTopology } from "../../wire/thrift/index.ts";
 import type { ConfObject } from "../conf-values.ts";
-import { allComponents, componentConf, systemTopology, taskComponents } from "../system-topology.ts";
+import { buildSystemTopology, getAllComponents, getComponentConf, mapTasksToComponents } from "../system-topology.ts";
 import type { StoredTopology } from "../topology-store.ts";
 
 export interface TopologyShape {
@@ -20,15 +20,15 @@ export interface TopologyShape {
 const known = new WeakMap<StoredTopology, TopologyShape>();
 
 /** `clusterConf` must always be the same. */
-export function shapeOf(stored: StoredTopology, clusterConf: ConfObject): TopologyShape {
-  const found = known.get(stored) ?? newShape(stored, { ...clusterConf, ...stored.conf });
+export function getTopologyShape(stored: StoredTopology, clusterConf: ConfObject): TopologyShape {
+  const found = known.get(stored) ?? buildShape(stored, { ...clusterConf, ...stored.conf });
   known.set(stored, found);
   return found;
 }
 
-function newShape({ topology }: StoredTopology, conf: ConfObject): TopologyShape {
+function buildShape({ topology }: StoredTopology, conf: ConfObject): TopologyShape {
   const { spouts, component_to_shared_memory: shares, shared_memory } = topology;
-  const all = [...allComponents(systemTopology(conf, topology))].sort(([a], [b]) => (a < b ? -1 : 1));
+  const all = [...getAllComponents(buildSystemTopology(conf, topology))].sort(([a], [b]) => (a < b ? -1 : 1));
   const components = all.map(([id, component]) => {
     const shared = shares?.get(id);
     return {
@@ -38,7 +38,7 @@ function newShape({ topology }: StoredTopology, conf: ConfObject): TopologyShape
         componentId: input.componentId,
         shuffle: grouping.shuffle !== undefined || grouping.local_or_shuffle !== undefined,
       })),
-      conf: componentConf(component),
+      conf: getComponentConf(component),
       ...(shared === undefined ? {} : { sharedMemory: [...shared] }),
     };
   });
@@ -47,5 +47,11 @@ function newShape({ topology }: StoredTopology, conf: ConfObject): TopologyShape
       [name, { onHeap: on_heap, offHeapWorker: off_heap_worker, offHeapNode: off_heap_node }] as const,
   );
   const sharedMemory = shared_memory === undefined ? undefined : Object.fromEntries(memory);
-  return { conf, tasks: taskComponents(conf, topology), components, sharedMemory, isJava: isJavaTopology(topology) };
+  return {
+    conf,
+    tasks: mapTasksToComponents(conf, topology),
+    components,
+    sharedMemory,
+    isJava: isJavaTopology(topology),
+  };
 }

@@ -13,26 +13,33 @@ import type {
   GlobalStreamId,
   SpoutStats,
 } from "../../wire/thrift/index.ts";
-import { addCounted, boltAggregate, type Counted, countedIn, nothingCounted, spoutAggregate } from "./counted.ts";
+import {
+  addCounted,
+  createEmptyTotals,
+  getWindowTotals,
+  type Totals,
+  toBoltAggregate,
+  toSpoutAggregate,
+} from "./counted.ts";
 import type { ExecutorBeat } from "./executor-beats.ts";
-import { capacityOf, inputName, windows } from "./sums.ts";
+import { computeCapacity, formatInputName, windows } from "./sums.ts";
 
-export type ComponentNumbers = Required<
+export type ComponentPageStats = Required<
   Pick<ComponentPageInfo, "num_executors" | "num_tasks" | "window_to_stats" | "sid_to_output_stats" | "exec_stats">
 > &
   Pick<ComponentPageInfo, "gsid_to_input_stats">;
 
 /** `beats`: those of the component's executors. */
-export function componentNumbers(
+export function aggregateComponentStats(
   beats: readonly ExecutorBeat[],
   kind: "SPOUT" | "BOLT",
   window: string,
   includeSys: boolean,
-): ComponentNumbers {
-  const aggregate = kind === "SPOUT" ? spoutAggregate : boltAggregate;
-  const inWindow = (each: string): ComponentAggregateStats => {
-    const sum = nothingCounted();
-    for (const { stats } of beats) addCounted(sum, countedIn(stats, each, includeSys));
+): ComponentPageStats {
+  const aggregate = kind === "SPOUT" ? toSpoutAggregate : toBoltAggregate;
+  const aggregateWindow = (each: string): ComponentAggregateStats => {
+    const sum = createEmptyTotals();
+    for (const { stats } of beats) addCounted(sum, getWindowTotals(stats, each, includeSys));
     return aggregate(sum);
   };
   const outputs = new Sums();
@@ -45,21 +52,21 @@ export function componentNumbers(
   return {
     num_executors: beats.length,
     num_tasks: beats.reduce((sum, { executor }) => sum + executor[1] - executor[0] + 1, 0),
-    window_to_stats: new Map(windows.map((each) => [each, inWindow(each)])),
+    window_to_stats: new Map(windows.map((each) => [each, aggregateWindow(each)])),
     sid_to_output_stats: new Map(outputs.entries().map(([stream, counted]) => [stream, aggregate(counted)])),
-    exec_stats: beats.map((beat) => executorNumbers(beat, window, includeSys)),
+    exec_stats: beats.map((beat) => aggregateExecutorStats(beat, window, includeSys)),
     ...(kind === "BOLT"
-      ? { gsid_to_input_stats: inputs.entries().map(([input, counted]) => [input, boltAggregate(counted)] as const) }
+      ? { gsid_to_input_stats: inputs.entries().map(([input, counted]) => [input, toBoltAggregate(counted)] as const) }
       : {}),
   };
 }
 
-function executorNumbers(beat: ExecutorBeat, window: string, includeSys: boolean): ExecutorAggregateStats {
+function aggregateExecutorStats(beat: ExecutorBeat, window: string, includeSys: boolean): ExecutorAggregateStats {
   const { executor, componentId, host, port, uptimeSecs, stats } = beat;
-  const counted = nothingCounted();
-  addCounted(counted, countedIn(stats, window, includeSys));
+  const counted = createEmptyTotals();
+  addCounted(counted, getWindowTotals(stats, window, includeSys));
   const { bolt } = stats.specific;
-  if (bolt !== undefined) addCounted(counted, { capacity: capacityOf(bolt, uptimeSecs) });
+  if (bolt !== undefined) addCounted(counted, { capacity: computeCapacity(bolt, uptimeSecs) });
   return {
     exec_summary: {
       executor_info: { task_start: executor[0], task_end: executor[1] },
@@ -68,7 +75,7 @@ function executorNumbers(beat: ExecutorBeat, window: string, includeSys: boolean
       port,
       uptime_secs: uptimeSecs,
     },
-    stats: bolt === undefined ? spoutAggregate(counted) : boltAggregate(counted),
+    stats: bolt === undefined ? toSpoutAggregate(counted) : toBoltAggregate(counted),
   };
 }
 
@@ -90,30 +97,30 @@ function addAcks(outputs: Sums, spout: SpoutStats, window: string): void {
 }
 
 function addInputs(inputs: Sums<GlobalStreamId>, bolt: BoltStats, window: string): void {
-  const executed = new Map((bolt.executed.get(window) ?? []).map(([input, count]) => [inputName(input), count]));
-  const add = (input: GlobalStreamId, more: Partial<Counted>) => inputs.add(inputName(input), input, more);
+  const executed = new Map((bolt.executed.get(window) ?? []).map(([input, count]) => [formatInputName(input), count]));
+  const add = (input: GlobalStreamId, more: Partial<Totals>) => inputs.add(formatInputName(input), input, more);
   for (const [input, count] of bolt.acked.get(window) ?? []) add(input, { acked: count });
   for (const [input, count] of bolt.failed.get(window) ?? []) add(input, { failed: count });
   for (const [input, count] of bolt.executed.get(window) ?? []) add(input, { executed: count });
   for (const [input, average] of bolt.execute_ms_avg.get(window) ?? []) {
-    add(input, { executeMs: average * (executed.get(inputName(input)) ?? 0) });
+    add(input, { executeMs: average * (executed.get(formatInputName(input)) ?? 0) });
   }
   for (const [input, average] of bolt.process_ms_avg.get(window) ?? []) {
-    add(input, { processMs: average * (executed.get(inputName(input)) ?? 0) });
+    add(input, { processMs: average * (executed.get(formatInputName(input)) ?? 0) });
   }
 }
 
 /** Adds up values by key, and keeps the order of the keys. */
 class Sums<K = string> {
-  readonly #sums = new Map<string, { readonly key: K; readonly counted: Counted }>();
+  readonly #sums = new Map<string, { readonly key: K; readonly counted: Totals }>();
 
-  add(name: string, key: K, more: Partial<Counted>): void {
-    const sum = this.#sums.get(name) ?? { key, counted: nothingCounted() };
+  add(name: string, key: K, more: Partial<Totals>): void {
+    const sum = this.#sums.get(name) ?? { key, counted: createEmptyTotals() };
     this.#sums.set(name, sum);
     addCounted(sum.counted, more);
   }
 
-  entries(): (readonly [K, Counted])[] {
+  entries(): (readonly [K, Totals])[] {
     return [...this.#sums.values()].map(({ key, counted }) => [key, counted] as const);
   }
 }

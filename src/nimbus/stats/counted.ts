@@ -1,8 +1,8 @@
 /** Adds up what executors, streams or inputs counted in one window, and writes it as the structs of Storm's UI. */
 import type { ComponentAggregateStats, ExecutorStats } from "../../wire/thrift/index.ts";
-import { average, sumInputs, sumStreams, totalOfInputs, totalOfStreams } from "./sums.ts";
+import { average, sumInputs, sumStreams, sumWeightedInputs, sumWeightedStreams } from "./sums.ts";
 
-export interface Counted {
+export interface Totals {
   executors: number;
   tasks: number;
   emitted: number;
@@ -17,7 +17,7 @@ export interface Counted {
   capacity: number;
 }
 
-export function nothingCounted(): Counted {
+export function createEmptyTotals(): Totals {
   return {
     executors: 0,
     tasks: 0,
@@ -34,15 +34,15 @@ export function nothingCounted(): Counted {
 }
 
 /** Adds `more` to `sum`. */
-export function addCounted(sum: Counted, more: Partial<Counted>): void {
-  for (const key of Object.keys(more) as (keyof Counted)[]) {
+export function addCounted(sum: Totals, more: Partial<Totals>): void {
+  for (const key of Object.keys(more) as (keyof Totals)[]) {
     const value = more[key] ?? 0;
     sum[key] = key === "capacity" ? Math.max(sum.capacity, value) : sum[key] + value;
   }
 }
 
 /** Returns what one executor counted in one window. */
-export function countedIn(stats: ExecutorStats, window: string, includeSys: boolean): Partial<Counted> {
+export function getWindowTotals(stats: ExecutorStats, window: string, includeSys: boolean): Partial<Totals> {
   const sent = {
     emitted: sumStreams(stats.emitted.get(window), includeSys),
     transferred: sumStreams(stats.transferred.get(window), includeSys),
@@ -55,8 +55,8 @@ export function countedIn(stats: ExecutorStats, window: string, includeSys: bool
       acked: sumInputs(bolt.acked.get(window)),
       failed: sumInputs(bolt.failed.get(window)),
       executed: sumInputs(executed),
-      executeMs: totalOfInputs(bolt.execute_ms_avg.get(window), executed),
-      processMs: totalOfInputs(bolt.process_ms_avg.get(window), executed),
+      executeMs: sumWeightedInputs(bolt.execute_ms_avg.get(window), executed),
+      processMs: sumWeightedInputs(bolt.process_ms_avg.get(window), executed),
     };
   }
   const acked = spout?.acked.get(window);
@@ -64,26 +64,26 @@ export function countedIn(stats: ExecutorStats, window: string, includeSys: bool
     ...sent,
     acked: sumStreams(acked, true),
     failed: sumStreams(spout?.failed.get(window), true),
-    completeMs: totalOfStreams(spout?.complete_ms_avg.get(window), acked),
+    completeMs: sumWeightedStreams(spout?.complete_ms_avg.get(window), acked),
   };
 }
 
-export function spoutAggregate(counted: Counted): ComponentAggregateStats {
+export function toSpoutAggregate(counted: Totals): ComponentAggregateStats {
   const complete_latency_ms = average(counted.completeMs, counted.acked);
-  return { type: "SPOUT", common_stats: commonOf(counted), specific_stats: { spout: { complete_latency_ms } } };
+  return { type: "SPOUT", common_stats: toCommonStats(counted), specific_stats: { spout: { complete_latency_ms } } };
 }
 
-export function boltAggregate(counted: Counted): ComponentAggregateStats {
+export function toBoltAggregate(counted: Totals): ComponentAggregateStats {
   const bolt = {
     execute_latency_ms: average(counted.executeMs, counted.executed),
     process_latency_ms: average(counted.processMs, counted.executed),
     executed: counted.executed,
     capacity: counted.capacity,
   };
-  return { type: "BOLT", common_stats: commonOf(counted), specific_stats: { bolt } };
+  return { type: "BOLT", common_stats: toCommonStats(counted), specific_stats: { bolt } };
 }
 
-function commonOf(counted: Counted): NonNullable<ComponentAggregateStats["common_stats"]> {
+function toCommonStats(counted: Totals): NonNullable<ComponentAggregateStats["common_stats"]> {
   const { emitted, transferred, acked, failed } = counted;
   return { num_executors: counted.executors, num_tasks: counted.tasks, emitted, transferred, acked, failed };
 }

@@ -3,7 +3,7 @@ import type { ClusterState } from "../../state/index.ts";
 import type { Assignment, ClusterWorkerHeartbeat, ExecutorStats, NodeInfo } from "../../wire/thrift/index.ts";
 import type { Executor } from "../system-topology.ts";
 
-export interface ExecutorPlace {
+export interface ExecutorLocation {
   readonly executor: Executor;
   readonly componentId: string;
   /** The supervisor's id. */
@@ -12,27 +12,30 @@ export interface ExecutorPlace {
   readonly port: number;
 }
 
-export interface ExecutorBeat extends ExecutorPlace {
+export interface ExecutorBeat extends ExecutorLocation {
   readonly uptimeSecs: number;
   readonly stats: ExecutorStats;
 }
 
 /** Returns where the executors are assigned, in the order of their tasks. */
-export function placesOf(assignment: Assignment | null, components: ReadonlyMap<number, string>): ExecutorPlace[] {
-  const places = (assignment?.executor_node_port ?? []).map(([[first = 0, last = 0], slot]): ExecutorPlace => {
+export function listExecutorLocations(
+  assignment: Assignment | null,
+  components: ReadonlyMap<number, string>,
+): ExecutorLocation[] {
+  const locations = (assignment?.executor_node_port ?? []).map(([[first = 0, last = 0], slot]): ExecutorLocation => {
     const node = slot.node;
     const host = assignment?.node_host.get(node) ?? node;
-    return { executor: [first, last], componentId: components.get(first) ?? "", node, host, port: portOf(slot) };
+    return { executor: [first, last], componentId: components.get(first) ?? "", node, host, port: getPort(slot) };
   });
-  return places.sort((a, b) => a.executor[0] - b.executor[0]);
+  return locations.sort((a, b) => a.executor[0] - b.executor[0]);
 }
 
-export function portOf({ port }: NodeInfo): number {
+export function getPort({ port }: NodeInfo): number {
   return [...port][0] ?? 0;
 }
 
 /** Returns `node:port`. */
-export function slotName(node: string, port: number): string {
+export function formatSlotName(node: string, port: number): string {
   return `${node}:${port}`;
 }
 
@@ -43,20 +46,20 @@ export function slotName(node: string, port: number): string {
 export async function readBeats(
   state: ClusterState,
   id: string,
-  places: readonly ExecutorPlace[],
+  locations: readonly ExecutorLocation[],
 ): Promise<ExecutorBeat[]> {
-  const bySlot = new Map(places.map((place) => [slotName(place.node, place.port), place]));
+  const bySlot = new Map(locations.map((location) => [formatSlotName(location.node, location.port), location]));
   const beats = new Map<string, ClusterWorkerHeartbeat | null>();
   await Promise.all(
     [...bySlot].map(async ([slot, { node, port }]) => {
-      beats.set(slot, await state.workerBeat(id, node, port));
+      beats.set(slot, await state.getWorkerBeat(id, node, port));
     }),
   );
-  return places.flatMap((place) => {
-    const beat = beats.get(slotName(place.node, place.port));
+  return locations.flatMap((location) => {
+    const beat = beats.get(formatSlotName(location.node, location.port));
     const found = beat?.executor_stats.find(
-      ([{ task_start, task_end }]) => task_start === place.executor[0] && task_end === place.executor[1],
+      ([{ task_start, task_end }]) => task_start === location.executor[0] && task_end === location.executor[1],
     );
-    return beat == null || found === undefined ? [] : [{ ...place, uptimeSecs: beat.uptime_secs, stats: found[1] }];
+    return beat == null || found === undefined ? [] : [{ ...location, uptimeSecs: beat.uptime_secs, stats: found[1] }];
   });
 }

@@ -2,11 +2,11 @@
 import type { ClusterState } from "../../state/index.ts";
 import type { StormTopology } from "../../wire/thrift/index.ts";
 import type { ConfObject } from "../conf-values.ts";
-import { taskComponents } from "../system-topology.ts";
-import { placesOf, readBeats } from "./executor-beats.ts";
-import { topologyNumbers } from "./topology-stats.ts";
+import { mapTasksToComponents } from "../system-topology.ts";
+import { listExecutorLocations, readBeats } from "./executor-beats.ts";
+import { aggregateTopologyStats } from "./topology-stats.ts";
 
-export interface CountedTopology extends Pick<ReturnType<typeof topologyNumbers>, "spouts" | "bolts"> {
+export interface TopologyTotals extends Pick<ReturnType<typeof aggregateTopologyStats>, "spouts" | "bolts"> {
   /** The tuples that spouts have emitted with a message id, and that are neither acked nor failed. */
   readonly pending: number;
 }
@@ -17,10 +17,10 @@ export async function readNumbers(
   id: string,
   conf: ConfObject,
   topology: StormTopology,
-): Promise<CountedTopology> {
-  const places = placesOf(await state.assignment(id), taskComponents(conf, topology));
-  const beats = await readBeats(state, id, places);
-  const { spouts, bolts } = topologyNumbers(beats, allTime, false);
+): Promise<TopologyTotals> {
+  const locations = listExecutorLocations(await state.getAssignment(id), mapTasksToComponents(conf, topology));
+  const beats = await readBeats(state, id, locations);
+  const { spouts, bolts } = aggregateTopologyStats(beats, allTime, false);
   let pending = 0;
   for (const { stats } of beats)
     for (const [{ streamId }, count] of stats.specific.bolt?.executed.get(allTime) ?? [])

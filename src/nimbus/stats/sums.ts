@@ -25,7 +25,7 @@ export function sumInputs(inputs: Inputs<number> | undefined): number {
 }
 
 /** Returns the total time in ms: each stream's average times its count. */
-export function totalOfStreams(
+export function sumWeightedStreams(
   averages: ReadonlyMap<string, number> | undefined,
   counts: ReadonlyMap<string, number> | undefined,
 ): number {
@@ -34,10 +34,10 @@ export function totalOfStreams(
   return total;
 }
 
-export function totalOfInputs(averages: Inputs<number> | undefined, counts: Inputs<number> | undefined): number {
-  const countOf = new Map((counts ?? []).map(([input, count]) => [inputName(input), count]));
+export function sumWeightedInputs(averages: Inputs<number> | undefined, counts: Inputs<number> | undefined): number {
+  const countOf = new Map((counts ?? []).map(([input, count]) => [formatInputName(input), count]));
   let total = 0;
-  for (const [input, average] of averages ?? []) total += average * (countOf.get(inputName(input)) ?? 0);
+  for (const [input, average] of averages ?? []) total += average * (countOf.get(formatInputName(input)) ?? 0);
   return total;
 }
 
@@ -47,11 +47,11 @@ export function average(total: number, count: number): number {
 }
 
 /** Returns the share of time in which the executor was busy, over the last ten minutes, or over its life if that is shorter. */
-export function capacityOf({ execute_ms_avg, executed }: BoltStats, uptimeSecs: number): number {
-  const busyMs = totalOfInputs(execute_ms_avg.get(capacityWindow), executed.get(capacityWindow));
+export function computeCapacity({ execute_ms_avg, executed }: BoltStats, uptimeSecs: number): number {
+  const busyMs = sumWeightedInputs(execute_ms_avg.get(capacityWindow), executed.get(capacityWindow));
   return average(busyMs, Math.min(uptimeSecs, Number(capacityWindow)) * 1000);
 }
 
-export function inputName({ componentId, streamId }: GlobalStreamId): string {
+export function formatInputName({ componentId, streamId }: GlobalStreamId): string {
   return JSON.stringify([componentId, streamId]);
 }

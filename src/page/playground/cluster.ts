@@ -1,23 +1,23 @@
 /** Shows a simulated cluster: the controls of time, the hosts with their messages, and the timeline. */
-import type { Line } from "../../simulate/playground/messages.ts";
-import { h, part, still, useEffect, useMemo, useRef, useState, type View } from "../view.ts";
+import type { TimelineLine } from "../../simulate/playground/messages.ts";
+import { h, memo, mount, useEffect, useMemo, useRef, useState, type View } from "../view.ts";
 import { Faults, Hosts } from "./hosts.ts";
 import { Player } from "./player.ts";
-import { actionButton, failureView, type SceneProps } from "./scene.ts";
+import { renderActionButton, renderFailure, type SceneProps } from "./scene.ts";
 import { Traffic } from "./traffic.ts";
-import type { SayWord } from "./words.ts";
+import type { PlaygroundTranslator } from "./words.ts";
 
 const speeds = [0.1, 0.25, 1, 4, 16];
 const backMs = 5000;
 
-export function ClusterScene({ place, language, say }: SceneProps): View {
+export function ClusterScene({ route, language, t }: SceneProps): View {
   const [, setCount] = useState(0);
   const [chosen, choose] = useState<string | null>(null);
-  const player = useMemo(() => new Player(place, language, () => setCount((count) => count + 1)), []);
-  const act = useMemo(() => (text: string) => player.act(text), []);
+  const player = useMemo(() => new Player(route, language, () => setCount((count) => count + 1)), []);
+  const perform = useMemo(() => (text: string) => player.perform(text), []);
   const canvas = useRef<HTMLCanvasElement>(null);
   const traffic = useRef<Traffic | null>(null);
-  const { picture, lines, failure } = player;
+  const { snapshot, lines, failure } = player;
   useEffect(() => {
     const drawn = new Traffic(canvas.current as HTMLCanvasElement);
     const sizes = new ResizeObserver(() => drawn.measure());
@@ -30,15 +30,15 @@ export function ClusterScene({ place, language, say }: SceneProps): View {
     };
   }, []);
   useEffect(() => {
-    if (picture !== null) traffic.current?.show(picture);
-  }, [picture]);
-  const hosts = picture?.hosts ?? [];
-  const canAct = picture?.faultySinceMs != null && !player.isReplaying;
+    if (snapshot !== null) traffic.current?.show(snapshot);
+  }, [snapshot]);
+  const hosts = snapshot?.hosts ?? [];
+  const canAct = snapshot?.faultySinceMs != null && !player.isReplaying;
   return [
-    h("p", null, say(picture?.verdict == null ? "intro" : "isOver")),
-    failure === null ? null : failureView(failure, language),
-    controls(player, canAct, say),
-    part(Faults, { hosts, chosen, say, act: canAct ? act : null }),
+    h("p", null, t(snapshot?.verdict == null ? "intro" : "isOver")),
+    failure === null ? null : renderFailure(failure, language),
+    renderControls(player, canAct, t),
+    mount(Faults, { hosts, chosen, t, perform: canAct ? perform : null }),
     h(
       "div",
       { class: "halves" },
@@ -46,25 +46,29 @@ export function ClusterScene({ place, language, say }: SceneProps): View {
         "div",
         { class: "machines" },
         h("canvas", { ref: canvas, "aria-hidden": true }),
-        part(Hosts, { hosts, chosen, choose, say }),
-        h("small", null, say("legend")),
+        mount(Hosts, { hosts, chosen, choose, t }),
+        h("small", null, t("legend")),
       ),
       h(
         "section",
         null,
-        h("h2", null, say("timeline")),
-        part(Timeline, { lines, player, say }),
-        h("div", { class: "verdict", role: "status" }, ...(picture?.verdict ?? []).map((line) => h("div", null, line))),
-        h("small", null, say("share"), " ", h("code", null, picture?.command)),
+        h("h2", null, t("timeline")),
+        mount(Timeline, { lines, player, t }),
+        h(
+          "div",
+          { class: "verdict", role: "status" },
+          ...(snapshot?.verdict ?? []).map((line) => h("div", null, line)),
+        ),
+        h("small", null, t("share"), " ", h("code", null, snapshot?.command)),
       ),
     ),
   ];
 }
 
-function controls(player: Player, canAct: boolean, say: SayWord): View {
-  const { picture, isPlaying, isReplaying } = player;
-  const { atMs = 0, acked = 0 } = picture ?? {};
-  const canRun = picture?.verdict === null && !isReplaying;
+function renderControls(player: Player, canAct: boolean, t: PlaygroundTranslator): View {
+  const { snapshot, isPlaying, isReplaying } = player;
+  const { atMs = 0, acked = 0 } = snapshot ?? {};
+  const canRun = snapshot?.verdict === null && !isReplaying;
   const setSpeed = ({ currentTarget }: { readonly currentTarget: HTMLSelectElement }) => {
     player.speed = Number(currentTarget.value);
   };
@@ -72,26 +76,24 @@ function controls(player: Player, canAct: boolean, say: SayWord): View {
   return h(
     "div",
     { class: "bar" },
-    actionButton(say("submit"), canAct, () => player.act("submit")),
-    actionButton(say(isPlaying ? "stop" : "play"), canRun, () => player.play(!isPlaying)),
-    actionButton(say("step"), canRun, () => player.step()),
-    actionButton(say("back"), atMs > 0, () => player.goTo(atMs - backMs)),
-    h("label", null, say("speed"), " ", h("select", { onChange: setSpeed }, ...options)),
-    actionButton(say("finish"), canAct, () => player.finish()),
+    renderActionButton(t("submit"), canAct, () => player.perform("submit")),
+    renderActionButton(t(isPlaying ? "stop" : "play"), canRun, () => player.play(!isPlaying)),
+    renderActionButton(t("step"), canRun, () => player.step()),
+    renderActionButton(t("back"), atMs > 0, () => player.goTo(atMs - backMs)),
+    h("label", null, t("speed"), " ", h("select", { onChange: setSpeed }, ...options)),
+    renderActionButton(t("finish"), canAct, () => player.finish()),
     h(
       "span",
       { class: "clock" },
-      isReplaying && player.failure === null
-        ? say("replaying")
-        : say("time", { seconds: (atMs / 1000).toFixed(1), acked }),
+      isReplaying && player.failure === null ? t("replaying") : t("time", { seconds: (atMs / 1000).toFixed(1), acked }),
     ),
   );
 }
 
 interface TimelineProps {
-  readonly lines: readonly Line[];
+  readonly lines: readonly TimelineLine[];
   readonly player: Player;
-  readonly say: SayWord;
+  readonly t: PlaygroundTranslator;
 }
 
 /** Tab stops once at the timeline. The arrow keys then choose a line, beginning with the last one, and Enter goes back to it. */
@@ -105,16 +107,16 @@ function onTimelineKey(event: KeyboardEvent): void {
 }
 
 /** A screen reader reads each new line of a log. */
-const Timeline = still(({ lines, player, say }: TimelineProps): View => {
+const Timeline = memo(({ lines, player, t }: TimelineProps): View => {
   const log = useRef<HTMLElement>(null);
   useEffect(() => log.current?.scrollTo({ top: log.current.scrollHeight }), [lines]);
   return h(
     "div",
-    { class: "timeline", role: "log", "aria-label": say("timeline"), tabIndex: 0, ref: log, onKeyDown: onTimelineKey },
+    { class: "timeline", role: "log", "aria-label": t("timeline"), tabIndex: 0, ref: log, onKeyDown: onTimelineKey },
     ...lines.map(({ atMs, text, isFault }) =>
       h(
         "div",
-        { class: isFault ? "fault" : null, title: say("goTo"), tabIndex: -1, onClick: () => player.goTo(atMs + 1) },
+        { class: isFault ? "fault" : null, title: t("goTo"), tabIndex: -1, onClick: () => player.goTo(atMs + 1) },
         text,
       ),
     ),

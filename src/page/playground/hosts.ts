@@ -1,40 +1,36 @@
 /** Shows the hosts of the simulated cluster with their processes, and the faults that the chosen process can have. */
-import type { HostPicture, ProcessPicture } from "../../simulate/playground/messages.ts";
-import { h, still, useState, type View } from "../view.ts";
-import { actionButton } from "./scene.ts";
-import type { SayWord, Word } from "./words.ts";
+import type { HostSnapshot, ProcessSnapshot } from "../../simulate/playground/messages.ts";
+import { h, memo, useState, type View } from "../view.ts";
+import { renderActionButton } from "./scene.ts";
+import type { MessageKey, PlaygroundTranslator } from "./words.ts";
 
 interface HostsProps {
-  readonly hosts: readonly HostPicture[];
+  readonly hosts: readonly HostSnapshot[];
   readonly chosen: string | null;
   readonly choose: (name: string) => void;
-  readonly say: SayWord;
+  readonly t: PlaygroundTranslator;
 }
 
 const roles = ["zookeeper", "nimbus", "supervisor"] as const;
 
-export const Hosts = still(
+export const Hosts = memo(
   (props: HostsProps): View =>
     roles.map((role) =>
       h(
         "section",
         { class: "role" },
-        h("h2", null, props.say(role)),
-        h("div", null, ...props.hosts.filter((host) => host.role === role).map((host) => hostView(host, props))),
+        h("h2", null, props.t(role)),
+        h("div", null, ...props.hosts.filter((host) => host.role === role).map((host) => renderHost(host, props))),
       ),
     ),
   ["hosts"],
 );
 
-function hostView({ name, processes, cutFrom }: HostPicture, props: HostsProps): View {
-  const { hosts, say } = props;
+function renderHost({ name, processes, cutFrom }: HostSnapshot, props: HostsProps): View {
+  const { hosts, t } = props;
   const alone = hosts.filter((host) => host.cutFrom.length === hosts.length - 1).map((host) => host.name);
   const links = cutFrom.filter((other) => !alone.includes(other));
-  const cut = alone.includes(name)
-    ? say("cutOff")
-    : links.length > 0
-      ? say("cutFrom", { hosts: links.join(", ") })
-      : "";
+  const cut = alone.includes(name) ? t("cutOff") : links.length > 0 ? t("cutFrom", { hosts: links.join(", ") }) : "";
   return h(
     "div",
     { class: cut === "" ? "host" : "host cut", "data-host": name, key: name },
@@ -43,42 +39,42 @@ function hostView({ name, processes, cutFrom }: HostPicture, props: HostsProps):
   );
 }
 
-function processView({ name, state, topology }: ProcessPicture, { chosen, choose, say }: HostsProps): View {
+function processView({ name, state, topology }: ProcessSnapshot, { chosen, choose, t }: HostsProps): View {
   const attributes = { class: state, key: name, "aria-pressed": name === chosen, onClick: () => choose(name) };
-  const remark = topology !== "" && state === "runs" ? topology : say(state);
+  const remark = topology !== "" && state === "runs" ? topology : t(state);
   return h("button", attributes, h("b", null, name), " ", h("small", null, remark));
 }
 
 interface FaultsProps extends Omit<HostsProps, "choose"> {
   /** Null: nobody can act now. */
-  readonly act: ((act: string) => void) | null;
+  readonly perform: ((action: string) => void) | null;
 }
 
-export const Faults = still(
-  ({ hosts, chosen, act, say }: FaultsProps): View => {
+export const Faults = memo(
+  ({ hosts, chosen, perform, t }: FaultsProps): View => {
     const [peer, setPeer] = useState("");
     const host = hosts.find(({ name }) => name === chosen?.split(":")[0]);
-    if (host === undefined) return h("div", { class: "bar" }, say("choose"));
+    if (host === undefined) return h("div", { class: "bar" }, t("choose"));
     const state = host.processes.find(({ name }) => name === chosen)?.state ?? "down";
     const reached = hosts.map(({ name }) => name).filter((name) => name !== host.name && !host.cutFrom.includes(name));
     const other = reached.includes(peer) ? peer : reached[0];
-    const button = (word: Word, text: string, can: boolean) =>
-      actionButton(say(word, { host: host.name }), can && act !== null, () => act?.(text));
+    const renderButton = (labelKey: MessageKey, text: string, can: boolean) =>
+      renderActionButton(t(labelKey, { host: host.name }), can && perform !== null, () => perform?.(text));
     const onChange = ({ currentTarget }: { readonly currentTarget: HTMLSelectElement }) => setPeer(currentTarget.value);
     return h(
       "div",
       { class: "bar" },
       h("b", null, chosen),
-      button("kill", `kill ${chosen}`, state !== "down"),
-      button("pause", `pause ${chosen}`, state !== "down" && state !== "paused"),
-      button("partition", `partition ${host.name}`, other !== undefined),
-      button("link", `partition ${host.name} ${other}`, other !== undefined),
+      renderButton("kill", `kill ${chosen}`, state !== "down"),
+      renderButton("pause", `pause ${chosen}`, state !== "down" && state !== "paused"),
+      renderButton("partition", `partition ${host.name}`, other !== undefined),
+      renderButton("link", `partition ${host.name} ${other}`, other !== undefined),
       h(
         "select",
-        { "aria-label": say("peer"), value: other, onChange },
+        { "aria-label": t("peer"), value: other, onChange },
         ...reached.map((name) => h("option", { value: name }, name)),
       ),
-      button("heal", `heal ${host.name}`, host.canHeal),
+      renderButton("heal", `heal ${host.name}`, host.canHeal),
     );
   },
   ["hosts"],

@@ -1,21 +1,25 @@
 /** The playground's scenes share these parts. */
-import { type Language, type Text, textIn } from "../../language/index.ts";
+import { type Language, localize, type Text } from "../../language/index.ts";
 import { h, type View } from "../view.ts";
-import type { Place } from "./address.ts";
-import type { SayWord } from "./words.ts";
+import type { PlaygroundRoute } from "./address.ts";
+import type { PlaygroundTranslator } from "./words.ts";
 
 /** A scene is made anew when one of these changes. */
 export interface SceneProps {
-  readonly place: Place;
+  readonly route: PlaygroundRoute;
   readonly language: Language;
-  readonly say: SayWord;
+  readonly t: PlaygroundTranslator;
 }
 
-export function failureView(texts: readonly (string | Text)[], language: Language): View {
-  return h("div", { class: "failure", role: "alert" }, ...texts.map((text) => h("div", null, textIn(language, text))));
+export function renderFailure(texts: readonly (string | Text)[], language: Language): View {
+  return h(
+    "div",
+    { class: "failure", role: "alert" },
+    ...texts.map((text) => h("div", null, localize(language, text))),
+  );
 }
 
 /** A button that cannot be used keeps the keyboard's focus, which a disabled one would drop. */
-export function actionButton(text: string, can: boolean, act: () => void): View {
-  return h("button", { "aria-disabled": !can, onClick: can ? act : null }, text);
+export function renderActionButton(text: string, can: boolean, onClick: () => void): View {
+  return h("button", { "aria-disabled": !can, onClick: can ? onClick : null }, text);
 }

@@ -1,5 +1,5 @@
 /** Draws messages as dots that fly from host to host, and cut links as broken lines. A canvas behind the hosts holds both. */
-import type { ClusterPicture } from "../../simulate/playground/messages.ts";
+import type { ClusterSnapshot } from "../../simulate/playground/messages.ts";
 
 interface Dot {
   readonly from: string;
@@ -10,15 +10,15 @@ interface Dot {
 /** A real message takes less than a millisecond. A dot takes this long, in real ms, so that people can see it. */
 const flightMs = 600;
 /** Between two hosts, dots leave at least this far apart. */
-const apartMs = 150;
+const dotGapMs = 150;
 
 export class Traffic {
   readonly #canvas: HTMLCanvasElement;
   readonly #lastMs = new Map<string, number>();
-  readonly #isCalm = matchMedia("(prefers-reduced-motion: reduce)").matches;
+  readonly #isMotionReduced = matchMedia("(prefers-reduced-motion: reduce)").matches;
   #dots: Dot[] = [];
   #cuts: (readonly [string, string])[] = [];
-  #places = new Map<string, { readonly x: number; readonly y: number }>();
+  #positions = new Map<string, { readonly x: number; readonly y: number }>();
   #colours = { tuple: "", other: "", cut: "" };
   #frame = 0;
 
@@ -28,10 +28,10 @@ export class Traffic {
   }
 
   /** Call it when the hosts of this picture are on the screen. */
-  show({ hosts, messages }: ClusterPicture): void {
+  show({ hosts, messages }: ClusterSnapshot): void {
     const sinceMs = performance.now();
-    for (const [from, to] of this.#isCalm ? [] : messages) {
-      if (sinceMs - (this.#lastMs.get(`${from} ${to}`) ?? 0) < apartMs) continue;
+    for (const [from, to] of this.#isMotionReduced ? [] : messages) {
+      if (sinceMs - (this.#lastMs.get(`${from} ${to}`) ?? 0) < dotGapMs) continue;
       this.#lastMs.set(`${from} ${to}`, sinceMs);
       this.#dots.push({ from, to, sinceMs });
     }
@@ -51,11 +51,11 @@ export class Traffic {
     if (canvas.width !== width || canvas.height !== height) [canvas.width, canvas.height] = [width, height];
     for (const host of canvas.parentElement?.querySelectorAll<HTMLElement>("[data-host]") ?? []) {
       const { x, y, width, height } = host.getBoundingClientRect();
-      this.#places.set(host.dataset.host ?? "", { x: x - box.x + width / 2, y: y - box.y + height / 2 });
+      this.#positions.set(host.dataset.host ?? "", { x: x - box.x + width / 2, y: y - box.y + height / 2 });
     }
     const style = getComputedStyle(canvas);
-    const colour = (name: string) => style.getPropertyValue(name);
-    this.#colours = { tuple: colour("--tuple"), other: colour("--soft"), cut: colour("--bad") };
+    const getColour = (name: string) => style.getPropertyValue(name);
+    this.#colours = { tuple: getColour("--tuple"), other: getColour("--soft"), cut: getColour("--bad") };
   }
 
   close(): void {
@@ -71,24 +71,24 @@ export class Traffic {
     pen.setLineDash([8, 8]);
     pen.beginPath();
     for (const [from, to] of this.#cuts) {
-      const [a, b] = [this.#places.get(from), this.#places.get(to)];
+      const [a, b] = [this.#positions.get(from), this.#positions.get(to)];
       if (a === undefined || b === undefined) continue;
       pen.moveTo(a.x, a.y);
-      pen.quadraticCurveTo(...bendOf(a, b), b.x, b.y);
+      pen.quadraticCurveTo(...computeControlPoint(a, b), b.x, b.y);
     }
     pen.stroke();
     this.#dots = this.#dots.filter(({ sinceMs }) => nowMs - sinceMs < flightMs);
     for (const { from, to, sinceMs } of this.#dots) {
-      const [a, b] = [this.#places.get(from), this.#places.get(to)];
+      const [a, b] = [this.#positions.get(from), this.#positions.get(to)];
       if (a === undefined || b === undefined) continue;
-      const [x, y] = bendOf(a, b);
+      const [x, y] = computeControlPoint(a, b);
       const share = Math.max(0, nowMs - sinceMs) / flightMs;
-      const along = (start: number, bend: number, end: number) =>
+      const interpolate = (start: number, bend: number, end: number) =>
         (1 - share) ** 2 * start + 2 * share * (1 - share) * bend + share ** 2 * end;
       const isTuple = from.startsWith("node") && to.startsWith("node");
       pen.fillStyle = isTuple ? this.#colours.tuple : this.#colours.other;
       pen.beginPath();
-      pen.arc(along(a.x, x, b.x), along(a.y, y, b.y), isTuple ? 6 : 3.5, 0, 2 * Math.PI);
+      pen.arc(interpolate(a.x, x, b.x), interpolate(a.y, y, b.y), isTuple ? 6 : 3.5, 0, 2 * Math.PI);
       pen.fill();
     }
   };
@@ -97,7 +97,7 @@ export class Traffic {
 type Point = { readonly x: number; readonly y: number };
 
 /** A way between two hosts of one row bends upwards, so that it does not run behind their neighbours. */
-function bendOf(a: Point, b: Point): [x: number, y: number] {
+function computeControlPoint(a: Point, b: Point): [x: number, y: number] {
   const isRow = Math.abs(a.y - b.y) < 30;
   return [(a.x + b.x) / 2, (a.y + b.y) / 2 - (isRow ? 90 + Math.abs(a.x - b.x) / 8 : 0)];
 }

@@ -1,31 +1,34 @@
 /** Shows an election, or the acks of one sentence, step by step. `storm-lab simulate --step` shows the same in a terminal. */
-import type { WalkPicture } from "../../simulate/playground/messages.ts";
+import type { WalkSnapshot } from "../../simulate/playground/messages.ts";
 import { h, useEffect, useMemo, useState, type View } from "../view.ts";
-import { hashOf } from "./address.ts";
-import { actionButton, failureView, type SceneProps } from "./scene.ts";
-import type { SayWord, Word } from "./words.ts";
-import { type Answer, World } from "./world.ts";
+import { formatRoute } from "./address.ts";
+import { renderActionButton, renderFailure, type SceneProps } from "./scene.ts";
+import type { MessageKey, PlaygroundTranslator } from "./words.ts";
+import { WorldClient, type WorldResponse } from "./world.ts";
 
-const verbWords: Readonly<Record<string, Word>> = {
+const verbKeys: Readonly<Record<string, MessageKey>> = {
   ...{ deliver: "deliver", drop: "drop", wait: "wait" },
   ...{ kill: "killOne", start: "start", partition: "cutLink", heal: "healLink" },
 };
 
-export function WalkScene({ place, language, say }: SceneProps): View {
-  const world = useMemo(() => new World(), []);
-  const [choices, setChoices] = useState(place.acts === "" ? [] : place.acts.split(", "));
-  const [shown, setShown] = useState<{ readonly answer: Answer<WalkPicture>; readonly choices: string[] } | null>(null);
+export function WalkScene({ route, language, t }: SceneProps): View {
+  const world = useMemo(() => new WorldClient(), []);
+  const [choices, setChoices] = useState(route.actions === "" ? [] : route.actions.split(", "));
+  const [shown, setShown] = useState<{
+    readonly response: WorldResponse<WalkSnapshot>;
+    readonly choices: string[];
+  } | null>(null);
   useEffect(() => () => world.close(), []);
   useEffect(() => {
-    const scene = place.scene === "election" ? "election" : "ack";
-    history.replaceState(null, "", hashOf({ ...place, acts: choices.join(", ") }));
+    const scene = route.scene === "election" ? "election" : "ack";
+    history.replaceState(null, "", formatRoute({ ...route, actions: choices.join(", ") }));
     void world
-      .ask({ order: "walk", scene, seed: place.seed, choices, language })
-      .then((answer) => setShown({ answer, choices }));
+      .request({ order: "walk", scene, seed: route.seed, choices, language })
+      .then((response) => setShown({ response, choices }));
   }, [choices]);
   if (shown === null) return null;
-  if ("texts" in shown.answer) return failureView(shown.answer.texts, language);
-  const { lines, news, possible } = shown.answer.picture;
+  if ("texts" in shown.response) return renderFailure(shown.response.texts, language);
+  const { lines, events, possible } = shown.response.snapshot;
   // A choice follows what is on the screen, even if the world still works on an earlier click.
   const take = (choice: string) => () => setChoices([...shown.choices, choice]);
   const undo = () => setChoices(shown.choices.slice(0, -1));
@@ -34,21 +37,21 @@ export function WalkScene({ place, language, say }: SceneProps): View {
     h(
       "div",
       { class: "bar" },
-      h("button", { onClick: take(possible[0] ?? "wait") }, say("next")),
-      actionButton(say("undo"), shown.choices.length > 0, undo),
+      h("button", { onClick: take(possible[0] ?? "wait") }, t("next")),
+      renderActionButton(t("undo"), shown.choices.length > 0, undo),
     ),
     h("pre", { tabIndex: 0 }, lines.slice(2).join("\n")),
-    h("div", { class: "news", role: "status" }, ...news.slice(1).map((line) => h("div", null, line))),
-    h("p", null, say("choices")),
+    h("div", { class: "news", role: "status" }, ...events.slice(1).map((line) => h("div", null, line))),
+    h("p", null, t("choices")),
     h(
       "div",
       { class: "bar" },
-      ...possible.map((choice) => h("button", { onClick: take(choice) }, labelOf(choice, say))),
+      ...possible.map((choice) => h("button", { onClick: take(choice) }, getLabel(choice, t))),
     ),
   ];
 }
 
-function labelOf(choice: string, say: SayWord): string {
+function getLabel(choice: string, t: PlaygroundTranslator): string {
   const [verb = "", ...names] = choice.split(" ");
-  return `${say(verbWords[verb] ?? "next")} ${names.join(verb === "deliver" || verb === "drop" ? " → " : " – ")}`;
+  return `${t(verbKeys[verb] ?? "next")} ${names.join(verb === "deliver" || verb === "drop" ? " → " : " – ")}`;
 }

@@ -1,10 +1,10 @@
 /** The playground's texts. The timeline's lines come from the simulated world. */
-import type { Catalogue, Say } from "../../language/index.ts";
+import type { Catalogue, Translate } from "../../language/index.ts";
 
-export type Word = keyof typeof words;
-export type SayWord = Say<Word>;
+export type MessageKey = keyof typeof messages;
+export type PlaygroundTranslator = Translate<MessageKey>;
 
-export const words = {
+export const messages = {
   cluster: { en: "A cluster", zh: "集群" },
   election: { en: "An election", zh: "选举" },
   ack: { en: "Acks", zh: "Ack" },

@@ -1,20 +1,20 @@
 /** Talks to the simulated world, which runs in a web worker. So the page stays smooth while the world computes. */
 import type { Text } from "../../language/index.ts";
-import type { ClusterOrder, ClusterPicture, WalkOrder, WalkPicture } from "../../simulate/playground/messages.ts";
+import type { ClusterRequest, ClusterSnapshot, WalkRequest, WalkSnapshot } from "../../simulate/playground/messages.ts";
 
 /** `texts` say what has failed, why, and what to try. */
-export type Answer<Picture> = { readonly picture: Picture } | { readonly texts: readonly (string | Text)[] };
+export type WorldResponse<Snapshot> = { readonly snapshot: Snapshot } | { readonly texts: readonly (string | Text)[] };
 
 const source = URL.createObjectURL(new Blob([document.getElementById("world")?.textContent ?? ""]));
 
-export class World {
+export class WorldClient {
   readonly #worker = new Worker(source);
   #last: Promise<unknown> = Promise.resolve();
 
   /** The world gets each order when it has answered the one before. */
-  ask(order: ClusterOrder): Promise<Answer<ClusterPicture>>;
-  ask(order: WalkOrder): Promise<Answer<WalkPicture>>;
-  ask(order: ClusterOrder | WalkOrder): Promise<unknown> {
+  request(order: ClusterRequest): Promise<WorldResponse<ClusterSnapshot>>;
+  request(order: WalkRequest): Promise<WorldResponse<WalkSnapshot>>;
+  request(order: ClusterRequest | WalkRequest): Promise<unknown> {
     this.#last = this.#last.then(
       () =>
         new Promise((resolve) => {

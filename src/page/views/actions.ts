@@ -1,38 +1,38 @@
 /** The buttons that act on a topology. If an action ends something, the page asks first. */
 import type { UiTopology } from "../../client/index.ts";
-import { act, inPath, messageOf } from "../client.ts";
+import { encodePathPart, getErrorMessage, postAction } from "../client.ts";
 import { h, useState, type View } from "../view.ts";
-import type { Words } from "../words.ts";
+import type { Translate } from "../words.ts";
 
-export function actionBar({ t, page }: { readonly t: Words; readonly page: UiTopology }): View {
+export function ActionBar({ t, page }: { readonly t: Translate; readonly page: UiTopology }): View {
   const [asking, setAsking] = useState<"kill" | "rebalance" | null>(null);
-  const [said, setSaid] = useState("");
+  const [message, setMessage] = useState("");
   const [isRunning, setRunning] = useState(false);
   const run = (what: string, path: string, body?: unknown): void => {
     setAsking(null);
     setRunning(true);
-    act(`topology/${inPath(page.id)}/${path}`, body)
-      .then(() => setSaid(t("done", { what })))
-      .catch((error: unknown) => setSaid(t("refused", { why: messageOf(error) })))
+    postAction(`topology/${encodePathPart(page.id)}/${path}`, body)
+      .then(() => setMessage(t("done", { what })))
+      .catch((error: unknown) => setMessage(t("refused", { why: getErrorMessage(error) })))
       .finally(() => setRunning(false));
   };
-  const button = (word: "activate" | "deactivate" | "rebalance" | "kill", onClick: () => void) =>
-    h("button", { type: "button", disabled: isRunning, onClick }, t(word));
+  const renderButton = (labelKey: "activate" | "deactivate" | "rebalance" | "kill", onClick: () => void) =>
+    h("button", { type: "button", disabled: isRunning, onClick }, t(labelKey));
   return h(
     "div",
     { class: "actions" },
     page.status === "INACTIVE"
-      ? button("activate", () => run(t("activate"), "activate"))
-      : button("deactivate", () => run(t("deactivate"), "deactivate")),
-    button("rebalance", () => setAsking("rebalance")),
-    button("kill", () => setAsking("kill")),
-    h("span", { role: "status", class: "note" }, said),
-    asking === null ? null : question(t, page, asking, run, () => setAsking(null)),
+      ? renderButton("activate", () => run(t("activate"), "activate"))
+      : renderButton("deactivate", () => run(t("deactivate"), "deactivate")),
+    renderButton("rebalance", () => setAsking("rebalance")),
+    renderButton("kill", () => setAsking("kill")),
+    h("span", { role: "status", class: "note" }, message),
+    asking === null ? null : renderConfirmation(t, page, asking, run, () => setAsking(null)),
   );
 }
 
-function question(
-  t: Words,
+function renderConfirmation(
+  t: Translate,
   { name, workersTotal }: UiTopology,
   asking: "kill" | "rebalance",
   run: (what: string, path: string, body?: unknown) => void,

@@ -1,18 +1,18 @@
 /** The view of the cluster: its daemons, the use of its slots, and the latest events. Each section loads and draws its own data. */
-import type { UiClusterSummary, UiMember, UiNimbus, UiPicture, UiTopologySummary } from "../../client/index.ts";
+import type { UiClusterSummary, UiMember, UiNimbus, UiSnapshot, UiTopologySummary } from "../../client/index.ts";
 import { translateDuration, translateScheduling } from "../../language/index.ts";
-import { type Live, useAnswer } from "../client.ts";
-import { badge, count, has, heading, search, statusBadge, waiting } from "../pieces.ts";
-import { addressOf } from "../route.ts";
-import { type Column, inOrder, table } from "../table.ts";
-import { h, part, still, useMemo, useState, type View } from "../view.ts";
-import type { Words } from "../words.ts";
-import { happeningList } from "./events.ts";
-import { nodes } from "./nodes.ts";
-import { troubles } from "./troubles.ts";
+import { type LiveState, useQuery } from "../client.ts";
+import { count, has, renderBadge, renderHeading, renderLoading, renderStatusBadge, search } from "../pieces.ts";
+import { formatRoute } from "../route.ts";
+import { type Column, inOrder, renderTable } from "../table.ts";
+import { h, memo, mount, useMemo, useState, type View } from "../view.ts";
+import type { Translate } from "../words.ts";
+import { renderEventList } from "./events.ts";
+import { NodesView } from "./nodes.ts";
+import { renderProblems } from "./troubles.ts";
 
-interface Spoken {
-  readonly t: Words;
+interface TranslatedProps {
+  readonly t: Translate;
 }
 
 const everyMs = 2000;
@@ -20,47 +20,61 @@ const everyMs = 2000;
 const searchableFrom = 10;
 const newestMax = 8;
 
-export function clusterView({ t, live: { picture, happenings } }: { readonly t: Words; readonly live: Live }): View {
+export function ClusterView({
+  t,
+  live: { snapshot, events },
+}: {
+  readonly t: Translate;
+  readonly live: LiveState;
+}): View {
   return h(
     "div",
     null,
-    part(tiles, { t, picture }),
-    troubles(t, picture.topologies),
+    mount(Tiles, { t, snapshot }),
+    renderProblems(t, snapshot.topologies),
     h(
       "div",
       { class: "columns" },
-      h("section", null, heading(t("nodes")), part(nodes, { t, picture })),
-      h("section", null, heading(t("nimbus")), part(nimbusList, { t }), heading(t("zookeeper")), part(ensemble, { t })),
+      h("section", null, renderHeading(t("nodes")), mount(NodesView, { t, snapshot })),
+      h(
+        "section",
+        null,
+        renderHeading(t("nimbus")),
+        mount(nimbusList, { t }),
+        renderHeading(t("zookeeper")),
+        mount(ensemble, { t }),
+      ),
     ),
-    h("section", null, part(topologyTable, { t })),
-    h("section", null, heading(t("happened")), happeningList(t, happenings.slice(0, newestMax))),
+    h("section", null, mount(topologyTable, { t })),
+    h("section", null, renderHeading(t("happened")), renderEventList(t, events.slice(0, newestMax))),
   );
 }
 
 /** A slot counts as used from its assignment on. Nimbus would count it only a heartbeat later. */
-function tiles({ t, picture: { topologies } }: { readonly t: Words; readonly picture: UiPicture }): View {
-  const { value: summary, failure } = useAnswer<UiClusterSummary>("cluster/summary", everyMs);
-  if (summary === null) return waiting(t, failure);
+function Tiles({ t, snapshot: { topologies } }: { readonly t: Translate; readonly snapshot: UiSnapshot }): View {
+  const { value: summary, failure } = useQuery<UiClusterSummary>("cluster/summary", everyMs);
+  if (summary === null) return renderLoading(t, failure);
   const used = topologies.reduce((sum, { slots }) => sum + slots.length, 0);
-  const tile = (word: string, value: string) => h("div", { class: "tile" }, h("dt", null, word), h("dd", null, value));
+  const renderTile = (label: string, value: string) =>
+    h("div", { class: "tile" }, h("dt", null, label), h("dd", null, value));
   return h(
     "div",
     null,
-    failure === null ? null : waiting(t, failure),
+    failure === null ? null : renderLoading(t, failure),
     h(
       "dl",
       { class: "tiles" },
-      tile(t("supervisors"), count(summary.supervisors)),
-      tile(t("slots"), `${count(used)} / ${count(summary.slotsTotal)}`),
-      tile(t("topologies"), count(summary.topologies)),
-      tile(t("executors"), count(summary.executorsTotal)),
-      tile(t("tasks"), count(summary.tasksTotal)),
+      renderTile(t("supervisors"), count(summary.supervisors)),
+      renderTile(t("slots"), `${count(used)} / ${count(summary.slotsTotal)}`),
+      renderTile(t("topologies"), count(summary.topologies)),
+      renderTile(t("executors"), count(summary.executorsTotal)),
+      renderTile(t("tasks"), count(summary.tasksTotal)),
     ),
   );
 }
 
-const nimbusList = still(({ t }: Spoken) => {
-  const nimbuses = useAnswer<{ nimbuses: readonly UiNimbus[] }>("nimbus/summary", everyMs).value?.nimbuses ?? [];
+const nimbusList = memo(({ t }: TranslatedProps) => {
+  const nimbuses = useQuery<{ nimbuses: readonly UiNimbus[] }>("nimbus/summary", everyMs).value?.nimbuses ?? [];
   return h(
     "ul",
     { class: "plain" },
@@ -71,18 +85,18 @@ const nimbusList = still(({ t }: Spoken) => {
         h("code", null, `${host}:${port}`),
         " ",
         status === "Leader"
-          ? badge("good", t("leads"))
+          ? renderBadge("good", t("leads"))
           : status === "Offline"
-            ? badge("bad", t("offline"))
-            : badge("idle", t("ready")),
+            ? renderBadge("bad", t("offline"))
+            : renderBadge("idle", t("ready")),
         h("span", { class: "note" }, ` ${translateDuration(nimbusUpTime, t.language)}`),
       ),
     ),
   );
 });
 
-const ensemble = still(({ t }: Spoken) => {
-  const members = useAnswer<{ members: readonly UiMember[] }>("storm-lab/ensemble", everyMs).value?.members ?? [];
+const ensemble = memo(({ t }: TranslatedProps) => {
+  const members = useQuery<{ members: readonly UiMember[] }>("storm-lab/ensemble", everyMs).value?.members ?? [];
   return h(
     "ul",
     { class: "plain" },
@@ -93,26 +107,26 @@ const ensemble = still(({ t }: Spoken) => {
         h("code", null, server),
         " ",
         mode === "leader" || mode === "standalone"
-          ? badge("good", mode === "standalone" ? t(mode) : mode)
+          ? renderBadge("good", mode === "standalone" ? t(mode) : mode)
           : mode === "follower" || mode === "observer"
-            ? badge("idle", mode)
-            : badge("bad", t("offline")),
+            ? renderBadge("idle", mode)
+            : renderBadge("bad", t("offline")),
         zxid === null ? null : h("span", { class: "note" }, ` zxid ${zxid}`),
       ),
     ),
   );
 });
 
-const topologyTable = still(({ t }: Spoken) => {
+const topologyTable = memo(({ t }: TranslatedProps) => {
   const [wanted, setWanted] = useState("");
-  const { value } = useAnswer<{ topologies: readonly UiTopologySummary[] }>("topology/summary", everyMs);
-  const columns = useMemo(() => topologyColumns(t), [t]);
+  const { value } = useQuery<{ topologies: readonly UiTopologySummary[] }>("topology/summary", everyMs);
+  const columns = useMemo(() => createTopologyColumns(t), [t]);
   const topologies = value?.topologies ?? [];
   if (topologies.length === 0)
     return h(
       "div",
       null,
-      heading(t("topologies")),
+      renderHeading(t("topologies")),
       value === null ? null : h("p", { class: "note" }, t("noTopologies")),
     );
   const shown = topologies.filter(({ name, id, status }) => has(wanted, name, id, status));
@@ -120,8 +134,8 @@ const topologyTable = still(({ t }: Spoken) => {
   return h(
     "div",
     null,
-    topologies.length > searchableFrom ? search(t, wanted, setWanted, { what: t("topologies"), found }) : null,
-    table(
+    topologies.length > searchableFrom ? search(t, wanted, setWanted, { description: t("topologies"), found }) : null,
+    renderTable(
       t("topologies"),
       columns,
       shown.sort((a, b) => inOrder(a.name, b.name)),
@@ -130,25 +144,25 @@ const topologyTable = still(({ t }: Spoken) => {
   );
 });
 
-function topologyColumns(t: Words): Column<UiTopologySummary>[] {
-  const number = (title: string, of: (row: UiTopologySummary) => number): Column<UiTopologySummary> => ({
+function createTopologyColumns(t: Translate): Column<UiTopologySummary>[] {
+  const createNumberColumn = (title: string, of: (row: UiTopologySummary) => number): Column<UiTopologySummary> => ({
     title,
     cell: (row) => count(of(row)),
     isNumber: true,
     sortBy: of,
   });
-  const link = ({ id, name }: UiTopologySummary) => h("a", { href: addressOf({ view: "topology", id }) }, name);
+  const renderLink = ({ id, name }: UiTopologySummary) => h("a", { href: formatRoute({ view: "topology", id }) }, name);
   return [
-    { title: t("name"), cell: link, sortBy: ({ name }) => name },
-    { title: t("status"), cell: ({ status }) => statusBadge(status), sortBy: ({ status }) => status },
+    { title: t("name"), cell: renderLink, sortBy: ({ name }) => name },
+    { title: t("status"), cell: ({ status }) => renderStatusBadge(status), sortBy: ({ status }) => status },
     {
       title: t("uptime"),
       cell: ({ uptime }) => translateDuration(uptime, t.language),
       sortBy: ({ uptimeSeconds }) => uptimeSeconds,
     },
-    number(t("workers"), ({ workersTotal }) => workersTotal),
-    number(t("executors"), ({ executorsTotal }) => executorsTotal),
-    number(t("tasks"), ({ tasksTotal }) => tasksTotal),
+    createNumberColumn(t("workers"), ({ workersTotal }) => workersTotal),
+    createNumberColumn(t("executors"), ({ executorsTotal }) => executorsTotal),
+    createNumberColumn(t("tasks"), ({ tasksTotal }) => tasksTotal),
     { title: t("scheduling"), cell: ({ schedulerInfo }) => translateScheduling(schedulerInfo ?? "", t.language) },
   ];
 }

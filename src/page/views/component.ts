@@ -1,55 +1,55 @@
 /** The view of one spout or bolt: its windows, streams, executors and errors. */
 import type { UiComponent, UiExecutor } from "../../client/index.ts";
 import { translateDuration } from "../../language/index.ts";
-import { inPath, useAnswer } from "../client.ts";
-import { heading, waiting } from "../pieces.ts";
-import { addressOf } from "../route.ts";
-import { numbers, table } from "../table.ts";
+import { encodePathPart, useQuery } from "../client.ts";
+import { renderHeading, renderLoading } from "../pieces.ts";
+import { formatRoute } from "../route.ts";
+import { createNumberColumns, renderTable } from "../table.ts";
 import { h, type View } from "../view.ts";
-import type { Words } from "../words.ts";
+import type { Translate } from "../words.ts";
 
 const everyMs = 2000;
 
-export function componentView({
+export function ComponentView({
   t,
   id,
   component,
 }: {
-  readonly t: Words;
+  readonly t: Translate;
   readonly id: string;
   readonly component: string;
 }): View {
-  const path = `topology/${inPath(id)}/component/${inPath(component)}?sys=true`;
-  const { value: page, failure } = useAnswer<UiComponent>(path, everyMs);
-  if (page === null) return waiting(t, failure);
+  const path = `topology/${encodePathPart(id)}/component/${encodePathPart(component)}?sys=true`;
+  const { value: page, failure } = useQuery<UiComponent>(path, everyMs);
+  if (page === null) return renderLoading(t, failure);
   return h(
     "div",
     null,
-    failure === null ? null : waiting(t, failure),
+    failure === null ? null : renderLoading(t, failure),
     h(
       "h2",
       { class: "title" },
-      h("a", { href: addressOf({ view: "topology", id }) }, page.name),
+      h("a", { href: formatRoute({ view: "topology", id }) }, page.name),
       ` › ${page.id} `,
       h("span", { class: "note" }, page.componentType),
     ),
-    h("section", null, windowTable(t, page)),
-    h("section", null, heading(t("latencies")), latencyBars(t, page.executorStats)),
-    h("section", null, executorTable(t, page.executorStats)),
-    h("div", { class: "columns" }, inputTable(t, page), outputTable(t, page)),
-    h("section", null, heading(t("errors")), errorList(t, page)),
+    h("section", null, renderWindowTable(t, page)),
+    h("section", null, renderHeading(t("latencies")), renderLatencyBars(t, page.executorStats)),
+    h("section", null, renderExecutorTable(t, page.executorStats)),
+    h("div", { class: "columns" }, renderInputTable(t, page), renderOutputTable(t, page)),
+    h("section", null, renderHeading(t("errors")), renderErrorList(t, page)),
   );
 }
 
-function windowTable(t: Words, page: UiComponent): View {
+function renderWindowTable(t: Translate, page: UiComponent): View {
   const rows = page.boltStats ?? page.spoutSummary ?? [];
   const isBolt = page.boltStats !== undefined;
-  return table(
+  return renderTable(
     t("window"),
     [
       { title: t("window"), cell: ({ windowPretty }) => translateDuration(windowPretty, t.language) },
-      ...numbers(t, ["emitted", "transferred", "acked", "failed"]),
-      ...numbers(t, isBolt ? ["executeLatency", "processLatency"] : ["completeLatency"]),
+      ...createNumberColumns(t, ["emitted", "transferred", "acked", "failed"]),
+      ...createNumberColumns(t, isBolt ? ["executeLatency", "processLatency"] : ["completeLatency"]),
     ],
     rows.map((row) => ({ ...row, completeLatency: row.completeLatency?.toFixed(3) })),
     ({ window }) => window,
@@ -57,8 +57,8 @@ function windowTable(t: Words, page: UiComponent): View {
 }
 
 /** Shows at a glance which executor is slower than the others. */
-function latencyBars(t: Words, executors: readonly UiExecutor[]): View {
-  const latencies = executors.map(latencyOf);
+function renderLatencyBars(t: Translate, executors: readonly UiExecutor[]): View {
+  const latencies = executors.map(getLatency);
   const longest = Math.max(0.001, ...latencies);
   return h(
     "ul",
@@ -77,12 +77,12 @@ function latencyBars(t: Words, executors: readonly UiExecutor[]): View {
   );
 }
 
-function latencyOf({ executeLatency, completeLatency }: UiExecutor): number {
+function getLatency({ executeLatency, completeLatency }: UiExecutor): number {
   return Number(executeLatency ?? completeLatency ?? 0);
 }
 
-function executorTable(t: Words, executors: readonly UiExecutor[]): View {
-  return table(
+function renderExecutorTable(t: Translate, executors: readonly UiExecutor[]): View {
+  return renderTable(
     t("executors"),
     [
       { title: t("id"), cell: ({ id }) => id, sortBy: ({ id }) => id },
@@ -92,24 +92,24 @@ function executorTable(t: Words, executors: readonly UiExecutor[]): View {
         sortBy: ({ host, port }) => `${host}:${port}`,
       },
       { title: t("uptime"), cell: ({ uptime }) => translateDuration(uptime, t.language) },
-      ...numbers(t, ["emitted", "executed", "acked", "failed", "capacity"], true),
+      ...createNumberColumns(t, ["emitted", "executed", "acked", "failed", "capacity"], true),
     ],
     executors,
     ({ id }) => id,
   );
 }
 
-function inputTable(t: Words, { inputStats }: UiComponent): View {
+function renderInputTable(t: Translate, { inputStats }: UiComponent): View {
   if (inputStats === undefined) return null;
   return h(
     "section",
     null,
-    table(
+    renderTable(
       t("inputs"),
       [
         { title: t("component"), cell: ({ component }) => component },
         { title: t("stream"), cell: ({ stream }) => stream },
-        ...numbers(t, ["executed", "executeLatency", "acked", "failed"]),
+        ...createNumberColumns(t, ["executed", "executeLatency", "acked", "failed"]),
       ],
       inputStats,
       ({ component, stream }) => `${component} ${stream}`,
@@ -117,13 +117,13 @@ function inputTable(t: Words, { inputStats }: UiComponent): View {
   );
 }
 
-function outputTable(t: Words, { outputStats }: UiComponent): View {
+function renderOutputTable(t: Translate, { outputStats }: UiComponent): View {
   return h(
     "section",
     null,
-    table(
+    renderTable(
       t("outputs"),
-      [{ title: t("stream"), cell: ({ stream }) => stream }, ...numbers(t, ["emitted", "transferred"])],
+      [{ title: t("stream"), cell: ({ stream }) => stream }, ...createNumberColumns(t, ["emitted", "transferred"])],
       outputStats,
       ({ stream }) => stream,
     ),
@@ -131,7 +131,7 @@ function outputTable(t: Words, { outputStats }: UiComponent): View {
 }
 
 /** Newest first. The first line that names one of the author's files shows where to look. */
-function errorList(t: Words, { componentErrors }: UiComponent): View {
+function renderErrorList(t: Translate, { componentErrors }: UiComponent): View {
   if (componentErrors.length === 0) return h("p", { class: "note" }, t("noErrors"));
   return h(
     "ol",

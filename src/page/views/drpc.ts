@@ -1,42 +1,42 @@
 /** The view for trying out functions that topologies answer. */
-import { call, messageOf } from "../client.ts";
-import { heading } from "../pieces.ts";
+import { call, getErrorMessage } from "../client.ts";
+import { renderHeading } from "../pieces.ts";
 import { h, useState, type View } from "../view.ts";
-import type { Words } from "../words.ts";
+import type { Translate } from "../words.ts";
 
-interface Called {
+interface CallRecord {
   readonly number: number;
-  readonly what: string;
-  readonly answer: string;
+  readonly call: string;
+  readonly result: string;
   readonly isFailure: boolean;
 }
 
 const keptMax = 20;
 
-export function drpcView({ t }: { readonly t: Words }): View {
-  const [calls, setCalls] = useState<readonly Called[]>([]);
+export function DrpcView({ t }: { readonly t: Translate }): View {
+  const [calls, setCalls] = useState<readonly CallRecord[]>([]);
   const [waits, setWaits] = useState(0);
   const submit = (event: SubmitEvent): void => {
     event.preventDefault();
     const given = new FormData(event.target as HTMLFormElement);
     const functionName = String(given.get("function"));
     const args = String(given.get("args"));
-    const tell = (answer: string, isFailure: boolean): void => {
+    const recordResult = (answer: string, isFailure: boolean): void => {
       const what = `${functionName}(${JSON.stringify(args)})`;
       setCalls((before) =>
-        [{ number: (before[0]?.number ?? 0) + 1, what, answer, isFailure }, ...before].slice(0, keptMax),
+        [{ number: (before[0]?.number ?? 0) + 1, call: what, result: answer, isFailure }, ...before].slice(0, keptMax),
       );
       setWaits((before) => before - 1);
     };
     setWaits((before) => before + 1);
     call(functionName, args)
-      .then(({ result, ms }) => tell(`${result}  (${ms.toFixed(1)} ms)`, false))
-      .catch((error: unknown) => tell(messageOf(error), true));
+      .then(({ result, ms }) => recordResult(`${result}  (${ms.toFixed(1)} ms)`, false))
+      .catch((error: unknown) => recordResult(getErrorMessage(error), true));
   };
   return h(
     "div",
     null,
-    heading(t("drpc")),
+    renderHeading(t("drpc")),
     h("p", { class: "note" }, t("drpcNote")),
     h(
       "form",
@@ -49,13 +49,13 @@ export function drpcView({ t }: { readonly t: Words }): View {
     h(
       "ol",
       { class: "happenings", "aria-live": "polite" },
-      calls.map(({ number, what, answer, isFailure }) =>
+      calls.map(({ number, call, result, isFailure }) =>
         h(
           "li",
           { key: `${number}`, class: `happening ${isFailure ? "bad" : "good"}` },
-          h("code", null, what),
+          h("code", null, call),
           " → ",
-          h("span", null, answer),
+          h("span", null, result),
         ),
       ),
       calls.length === 0 ? h("li", { class: "note" }, t("none")) : null,

@@ -1,21 +1,21 @@
 /** The view of the events, newest first, and of the leaders over time. */
-import type { UiHappening, UiPlace } from "../../client/index.ts";
-import { clockText, happeningText } from "../../client/ui-picture.ts";
-import type { Live } from "../client.ts";
-import { heading } from "../pieces.ts";
-import { h, part, still, useGrowing, useState, type View } from "../view.ts";
-import { translateEventName, type Words } from "../words.ts";
+import type { UiAddress, UiClusterEvent } from "../../client/index.ts";
+import { formatClockTime, formatClusterEvent } from "../../client/ui-picture.ts";
+import type { LiveState } from "../client.ts";
+import { renderHeading } from "../pieces.ts";
+import { h, memo, mount, useGrowing, useState, type View } from "../view.ts";
+import { type Translate, translateEventName } from "../words.ts";
 
-export function eventsView({ t, live }: { readonly t: Words; readonly live: Live }): View {
+export function EventsView({ t, live }: { readonly t: Translate; readonly live: LiveState }): View {
   const [kind, setKind] = useState("");
-  const kinds = [...new Set(live.happenings.map(({ event }) => event))].sort();
-  const shown = live.happenings.filter(({ event }) => kind === "" || event === kind);
+  const kinds = [...new Set(live.events.map(({ event }) => event))].sort();
+  const shown = live.events.filter(({ event }) => kind === "" || event === kind);
   return h(
     "div",
     null,
-    heading(t("elections")),
-    elections(t, live),
-    heading(t("happened")),
+    renderHeading(t("elections")),
+    renderElections(t, live),
+    renderHeading(t("happened")),
     h(
       "select",
       {
@@ -26,39 +26,39 @@ export function eventsView({ t, live }: { readonly t: Words; readonly live: Live
       h("option", { value: "" }, t("all")),
       kinds.map((each) => h("option", { key: each, value: each }, translateEventName(each, t.language))),
     ),
-    happeningList(t, shown),
+    renderEventList(t, shown),
   );
 }
 
-export function happeningList(t: Words, happenings: readonly UiHappening[]): View {
-  return part(list, { t, happenings });
+export function renderEventList(t: Translate, events: readonly UiClusterEvent[]): View {
+  return mount(list, { t, events });
 }
 
-function list({ t, happenings }: { readonly t: Words; readonly happenings: readonly UiHappening[] }): View {
-  const drawn = useGrowing(happenings.length);
-  if (happenings.length === 0) return h("p", { class: "note" }, t("nothingHappened"));
+function list({ t, events }: { readonly t: Translate; readonly events: readonly UiClusterEvent[] }): View {
+  const drawn = useGrowing(events.length);
+  if (events.length === 0) return h("p", { class: "note" }, t("nothingHappened"));
   return h(
     "ol",
     { class: "happenings" },
-    happenings.slice(0, drawn).map((each) => part(item, { t, happening: each }, `${each.seq} ${each.atMs}`)),
+    events.slice(0, drawn).map((each) => mount(item, { t, event: each }, `${each.seq} ${each.atMs}`)),
   );
 }
 
-const item = still(({ t, happening }: { readonly t: Words; readonly happening: UiHappening }) =>
+const item = memo(({ t, event }: { readonly t: Translate; readonly event: UiClusterEvent }) =>
   h(
     "li",
-    { class: `happening ${toneOf(happening.event)}` },
-    h("time", { datetime: new Date(happening.atMs).toISOString() }, clockText(happening.atMs)),
+    { class: `happening ${getTone(event.event)}` },
+    h("time", { datetime: new Date(event.atMs).toISOString() }, formatClockTime(event.atMs)),
     " ",
-    happeningText(happening, t, (host, port) => (port === null ? host : textOf({ host, port }))),
+    formatClusterEvent(event, t, (host, port) => (port === null ? host : formatAddress({ host, port }))),
   ),
 );
 
 /** Shows each leader as a bar, from its election to its end or until now. */
-function elections(t: Words, { happenings, picture }: Live): View {
-  const changes = happenings.filter(({ event }) => event === "leader-elected" || event === "leader-lost");
-  const reigns = reignsOf([...changes].reverse());
-  const leader = picture.leader === null ? t("none") : textOf(picture.leader);
+function renderElections(t: Translate, { events, snapshot }: LiveState): View {
+  const changes = events.filter(({ event }) => event === "leader-elected" || event === "leader-lost");
+  const reigns = listLeaderTerms([...changes].reverse());
+  const leader = snapshot.leader === null ? t("none") : formatAddress(snapshot.leader);
   if (reigns.length === 0)
     return h(
       "ol",
@@ -68,39 +68,39 @@ function elections(t: Words, { happenings, picture }: Live): View {
   return h(
     "ol",
     { class: "reigns" },
-    reigns.map(({ who, fromMs, toMs }) =>
+    reigns.map(({ leader, fromMs, toMs }) =>
       h(
         "li",
         { key: `${fromMs}` },
-        h("span", { class: toMs === null ? "reign" : "reign over" }, who),
-        ` ${clockText(fromMs)} – ${toMs === null ? "" : clockText(toMs)}`,
+        h("span", { class: toMs === null ? "reign" : "reign over" }, leader),
+        ` ${formatClockTime(fromMs)} – ${toMs === null ? "" : formatClockTime(toMs)}`,
       ),
     ),
   );
 }
 
-interface Reign {
-  readonly who: string;
+interface LeaderTerm {
+  readonly leader: string;
   readonly fromMs: number;
   readonly toMs: number | null;
 }
 
-function reignsOf(oldestFirst: readonly UiHappening[]): Reign[] {
-  const reigns: Reign[] = [];
+function listLeaderTerms(oldestFirst: readonly UiClusterEvent[]): LeaderTerm[] {
+  const reigns: LeaderTerm[] = [];
   for (const { event, atMs, host = "", port = 0 } of oldestFirst) {
-    const who = textOf({ host, port });
+    const leader = formatAddress({ host, port });
     const last = reigns.at(-1);
-    if (event === "leader-elected") reigns.push({ who, fromMs: atMs, toMs: null });
-    else if (last?.who === who && last.toMs === null) reigns[reigns.length - 1] = { ...last, toMs: atMs };
+    if (event === "leader-elected") reigns.push({ leader, fromMs: atMs, toMs: null });
+    else if (last?.leader === leader && last.toMs === null) reigns[reigns.length - 1] = { ...last, toMs: atMs };
   }
   return reigns.reverse();
 }
 
-function toneOf(event: string): string {
+function getTone(event: string): string {
   if (event === "error" || event.endsWith("-lost") || event === "worker-ended") return "bad";
   return ["topology-status", "topology-scheduled", "tuple-sampled"].includes(event) ? "" : "good";
 }
 
-export function textOf({ host, port }: UiPlace): string {
+export function formatAddress({ host, port }: UiAddress): string {
   return `${host}:${port}`;
 }

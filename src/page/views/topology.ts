@@ -2,63 +2,65 @@
 import type {
   UiBoltNumbers,
   UiGraph,
-  UiPicture,
+  UiSnapshot,
   UiSpoutNumbers,
   UiTopology,
   UiTopologyMetrics,
 } from "../../client/index.ts";
 import { translateDuration, translateScheduling } from "../../language/index.ts";
-import { inPath, useAnswer } from "../client.ts";
-import { count, heading, statusBadge, waiting } from "../pieces.ts";
-import { addressOf } from "../route.ts";
-import { numbers, table } from "../table.ts";
-import { h, part, useState, type View } from "../view.ts";
-import type { Words } from "../words.ts";
-import { actionBar } from "./actions.ts";
-import { configurationTable } from "./configuration.ts";
-import { curvesView } from "./curves.ts";
-import { graphView } from "./graph.ts";
-import { placeOfLog } from "./logs.ts";
-import { troubles } from "./troubles.ts";
-import { tuplesView } from "./tuples.ts";
+import { encodePathPart, useQuery } from "../client.ts";
+import { count, renderHeading, renderLoading, renderStatusBadge } from "../pieces.ts";
+import { formatRoute } from "../route.ts";
+import { createNumberColumns, renderTable } from "../table.ts";
+import { h, mount, useState, type View } from "../view.ts";
+import type { Translate } from "../words.ts";
+import { ActionBar } from "./actions.ts";
+import { renderConfigurationTable } from "./configuration.ts";
+import { CurvesView } from "./curves.ts";
+import { GraphView } from "./graph.ts";
+import { toLogRoute } from "./logs.ts";
+import { renderProblems } from "./troubles.ts";
+import { TuplesView } from "./tuples.ts";
 
 const everyMs = 1000;
 const shapeEveryMs = 5000;
 const allTime = ":all-time";
 
-interface Shown {
-  readonly t: Words;
+interface TopologyProps {
+  readonly t: Translate;
   readonly id: string;
-  readonly picture: UiPicture;
+  readonly snapshot: UiSnapshot;
 }
 
-export function topologyView({ t, id, picture }: Shown): View {
+export function TopologyView({ t, id, snapshot }: TopologyProps): View {
   const [window, setWindow] = useState(allTime);
   const [withSystem, setWithSystem] = useState(false);
   const sys = withSystem ? "&sys=true" : "";
-  const path = `topology/${inPath(id)}`;
-  const { value: page, failure } = useAnswer<UiTopology>(`${path}?window=${window}${sys}`, everyMs);
-  const metrics = useAnswer<UiTopologyMetrics>(`storm-lab/${path}/streams?sys=true`, everyMs).value;
-  const shape = useAnswer<UiGraph>(`${path}/visualization?sys=true`, shapeEveryMs).value;
-  if (page === null) return waiting(t, failure);
+  const path = `topology/${encodePathPart(id)}`;
+  const { value: page, failure } = useQuery<UiTopology>(`${path}?window=${window}${sys}`, everyMs);
+  const metrics = useQuery<UiTopologyMetrics>(`storm-lab/${path}/streams?sys=true`, everyMs).value;
+  const shape = useQuery<UiGraph>(`${path}/visualization?sys=true`, shapeEveryMs).value;
+  if (page === null) return renderLoading(t, failure);
   return h(
     "div",
     null,
-    failure === null ? null : waiting(t, failure),
-    h("h2", { class: "title" }, page.name, " ", statusBadge(page.status)),
-    facts(t, page),
-    part(actionBar, { t, page }),
+    failure === null ? null : renderLoading(t, failure),
+    h("h2", { class: "title" }, page.name, " ", renderStatusBadge(page.status)),
+    renderFacts(t, page),
+    mount(ActionBar, { t, page }),
     h(
       "section",
       null,
-      heading(t("graph")),
+      renderHeading(t("graph")),
       h(
         "label",
         { class: "check" },
         h("input", { type: "checkbox", checked: withSystem, onChange: () => setWithSystem(!withSystem) }),
         ` ${t("systemToo")}`,
       ),
-      shape === null || metrics === null ? waiting(t, null) : part(graphView, { t, page, shape, metrics, withSystem }),
+      shape === null || metrics === null
+        ? renderLoading(t, null)
+        : mount(GraphView, { t, page, shape, metrics, withSystem }),
       metrics?.heldBack.map(({ component, command }) =>
         h(
           "p",
@@ -68,38 +70,43 @@ export function topologyView({ t, id, picture }: Shown): View {
           h("code", null, command),
         ),
       ),
-      troubles(
+      renderProblems(
         t,
-        picture.topologies.filter((each) => each.id === id),
+        snapshot.topologies.filter((each) => each.id === id),
       ),
     ),
-    part(curvesView, { t, id }),
+    mount(CurvesView, { t, id }),
     // Storm's own worker does not tell the trees of tuples.
-    page.isJava ? null : part(tuplesView, { t, page }),
-    h("section", null, windows(t, page, window, setWindow)),
-    h("div", { class: "columns" }, h("section", null, spoutTable(t, page)), h("section", null, boltTable(t, page))),
-    h("section", null, workerTable(t, page)),
-    metrics === null || metrics.threads.length === 0 ? null : h("section", null, threadTable(t, metrics)),
-    h("details", null, h("summary", null, t("configuration")), configurationTable(t, page.configuration)),
+    page.isJava ? null : mount(TuplesView, { t, page }),
+    h("section", null, renderWindowTable(t, page, window, setWindow)),
+    h(
+      "div",
+      { class: "columns" },
+      h("section", null, renderSpoutTable(t, page)),
+      h("section", null, renderBoltTable(t, page)),
+    ),
+    h("section", null, renderWorkerTable(t, page)),
+    metrics === null || metrics.threads.length === 0 ? null : h("section", null, renderThreadTable(t, metrics)),
+    h("details", null, h("summary", null, t("configuration")), renderConfigurationTable(t, page.configuration)),
   );
 }
 
-function facts(t: Words, page: UiTopology): View {
-  const fact = (word: string, value: string) => h("div", null, h("dt", null, word), h("dd", null, value));
+function renderFacts(t: Translate, page: UiTopology): View {
+  const renderFact = (label: string, value: string) => h("div", null, h("dt", null, label), h("dd", null, value));
   return h(
     "dl",
     { class: "facts" },
-    fact(t("id"), page.id),
-    fact(t("uptime"), translateDuration(page.uptime, t.language)),
-    fact(t("workers"), count(page.workersTotal)),
-    fact(t("executors"), count(page.executorsTotal)),
-    fact(t("tasks"), count(page.tasksTotal)),
-    fact(t("scheduling"), translateScheduling(page.schedulerInfo ?? "", t.language)),
+    renderFact(t("id"), page.id),
+    renderFact(t("uptime"), translateDuration(page.uptime, t.language)),
+    renderFact(t("workers"), count(page.workersTotal)),
+    renderFact(t("executors"), count(page.executorsTotal)),
+    renderFact(t("tasks"), count(page.tasksTotal)),
+    renderFact(t("scheduling"), translateScheduling(page.schedulerInfo ?? "", t.language)),
   );
 }
 
-function windows(t: Words, page: UiTopology, chosen: string, choose: (window: string) => void): View {
-  return table(
+function renderWindowTable(t: Translate, page: UiTopology, chosen: string, choose: (window: string) => void): View {
+  return renderTable(
     t("window"),
     [
       {
@@ -111,41 +118,49 @@ function windows(t: Words, page: UiTopology, chosen: string, choose: (window: st
             translateDuration(windowPretty, t.language),
           ),
       },
-      ...numbers(t, ["emitted", "transferred", "completeLatency", "acked", "failed"]),
+      ...createNumberColumns(t, ["emitted", "transferred", "completeLatency", "acked", "failed"]),
     ],
     page.topologyStats,
     ({ window }) => window,
   );
 }
 
-function spoutTable(t: Words, { id, spouts }: UiTopology): View {
-  return table<UiSpoutNumbers>(
+function renderSpoutTable(t: Translate, { id, spouts }: UiTopology): View {
+  return renderTable<UiSpoutNumbers>(
     t("spouts"),
     [
-      { title: t("name"), cell: ({ spoutId }) => componentLink(id, spoutId) },
-      ...numbers(t, ["executors", "emitted", "acked", "failed", "completeLatency"]),
+      { title: t("name"), cell: ({ spoutId }) => renderComponentLink(id, spoutId) },
+      ...createNumberColumns(t, ["executors", "emitted", "acked", "failed", "completeLatency"]),
     ],
     spouts,
     ({ spoutId }) => spoutId,
   );
 }
 
-function boltTable(t: Words, { id, bolts }: UiTopology): View {
-  return table<UiBoltNumbers>(
+function renderBoltTable(t: Translate, { id, bolts }: UiTopology): View {
+  return renderTable<UiBoltNumbers>(
     t("bolts"),
     [
-      { title: t("name"), cell: ({ boltId }) => componentLink(id, boltId) },
-      ...numbers(t, ["executors", "executed", "acked", "failed", "capacity", "executeLatency", "processLatency"]),
+      { title: t("name"), cell: ({ boltId }) => renderComponentLink(id, boltId) },
+      ...createNumberColumns(t, [
+        "executors",
+        "executed",
+        "acked",
+        "failed",
+        "capacity",
+        "executeLatency",
+        "processLatency",
+      ]),
     ],
     bolts,
     ({ boltId }) => boltId,
   );
 }
 
-function workerTable(t: Words, { id, workers, isJava }: UiTopology): View {
+function renderWorkerTable(t: Translate, { id, workers, isJava }: UiTopology): View {
   const log = (host: string, port: number) =>
-    addressOf(placeOfLog({ host, name: `${id}/${port}/worker.log`, isDaemon: false }));
-  return table(
+    formatRoute(toLogRoute({ host, name: `${id}/${port}/worker.log`, isDaemon: false }));
+  return renderTable(
     t("workers"),
     [
       { title: t("worker"), cell: ({ host, port }) => h("code", null, `${host}:${port}${isJava ? " (Java)" : ""}`) },
@@ -165,12 +180,12 @@ function workerTable(t: Words, { id, workers, isJava }: UiTopology): View {
   );
 }
 
-function threadTable(t: Words, { threads }: UiTopologyMetrics): View {
-  return table(
+function renderThreadTable(t: Translate, { threads }: UiTopologyMetrics): View {
+  return renderTable(
     t("threads"),
     [
       { title: t("worker"), cell: ({ host, port }) => h("code", null, `${host}:${port}`) },
-      ...numbers(t, ["thread"]),
+      ...createNumberColumns(t, ["thread"]),
       { title: t("busy"), cell: ({ busyPercent }) => `${busyPercent}%`, isNumber: true },
       {
         title: t("executors"),
@@ -185,6 +200,6 @@ function threadTable(t: Words, { threads }: UiTopologyMetrics): View {
   );
 }
 
-function componentLink(id: string, component: string): View {
-  return h("a", { href: addressOf({ view: "component", id, component }) }, component);
+function renderComponentLink(id: string, component: string): View {
+  return h("a", { href: formatRoute({ view: "component", id, component }) }, component);
 }

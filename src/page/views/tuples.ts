@@ -1,32 +1,32 @@
 /** Follows a tuple: the person picks one that a spout has emitted, and sees how its tree grows and is acked. */
 import type { UiTopology, UiTupleTree } from "../../client/index.ts";
-import { act, inPath, messageOf, useAnswer } from "../client.ts";
-import { badge, heading } from "../pieces.ts";
-import { table } from "../table.ts";
-import { rowsOf, sinceStart, type TupleRow } from "../tuple-rows.ts";
+import { encodePathPart, getErrorMessage, postAction, useQuery } from "../client.ts";
+import { renderBadge, renderHeading } from "../pieces.ts";
+import { renderTable } from "../table.ts";
+import { buildRows, formatSinceStart, type TupleRow } from "../tuple-rows.ts";
 import { h, useState, type View } from "../view.ts";
-import type { Words } from "../words.ts";
+import type { Translate } from "../words.ts";
 
 const everyMs = 1000;
 /** The maximum number of tuples in the list. */
 const listedMax = 12;
 
-export function tuplesView({ t, page }: { readonly t: Words; readonly page: UiTopology }): View {
+export function TuplesView({ t, page }: { readonly t: Translate; readonly page: UiTopology }): View {
   const [chosen, setChosen] = useState<UiTupleTree | null>(null);
-  const [said, setSaid] = useState("");
-  const path = `topology/${inPath(page.id)}`;
-  const asked = useAnswer<{ trees: readonly UiTupleTree[] }>(page.debug ? `storm-lab/${path}/tuples` : null, everyMs);
-  const trees = asked.value?.trees ?? [];
+  const [message, setMessage] = useState("");
+  const path = `topology/${encodePathPart(page.id)}`;
+  const result = useQuery<{ trees: readonly UiTupleTree[] }>(page.debug ? `storm-lab/${path}/tuples` : null, everyMs);
+  const trees = result.value?.trees ?? [];
   const shown = trees.find(({ root }) => root === chosen?.root) ?? chosen;
   const change = (action: "enable" | "disable", percent: number): void => {
-    act(`${path}/debug/${action}/${percent}`)
-      .then(() => setSaid(""))
-      .catch((error: unknown) => setSaid(t("refused", { why: messageOf(error) })));
+    postAction(`${path}/debug/${action}/${percent}`)
+      .then(() => setMessage(""))
+      .catch((error: unknown) => setMessage(t("refused", { why: getErrorMessage(error) })));
   };
   return h(
     "section",
     { class: "followed" },
-    heading(t("followTuple")),
+    renderHeading(t("followTuple")),
     h("p", { class: "note" }, t("followNote")),
     h(
       "div",
@@ -34,15 +34,19 @@ export function tuplesView({ t, page }: { readonly t: Words; readonly page: UiTo
       page.debug
         ? h("button", { type: "button", onClick: () => change("disable", 0) }, t("followStop"))
         : h("button", { type: "button", onClick: () => change("enable", 100) }, t("followStart")),
-      h("span", { role: "status", class: "note" }, said || (page.debug && trees.length === 0 ? t("followWaits") : "")),
+      h(
+        "span",
+        { role: "status", class: "note" },
+        message || (page.debug && trees.length === 0 ? t("followWaits") : ""),
+      ),
     ),
-    trees.length === 0 ? null : pick(t, trees, shown, setChosen),
-    shown === null ? null : treeOf(t, shown),
+    trees.length === 0 ? null : renderPicker(t, trees, shown, setChosen),
+    shown === null ? null : renderTree(t, shown),
   );
 }
 
-function pick(
-  t: Words,
+function renderPicker(
+  t: Translate,
   trees: readonly UiTupleTree[],
   shown: UiTupleTree | null,
   choose: (tree: UiTupleTree) => void,
@@ -65,19 +69,19 @@ function pick(
           tree.tuples[0]?.values ?? tree.messageId,
         ),
         " ",
-        stateOf(t, tree),
+        renderState(t, tree),
       ),
     ),
   );
 }
 
-function stateOf(t: Words, tree: UiTupleTree): View {
-  if (tree.end === "completed") return badge("good", `${t("acked")} ${sinceStart(tree, tree.endMs)}`);
-  if (tree.end === "given-up") return badge("bad", `${t("failed")} ${sinceStart(tree, tree.endMs)}`);
-  return badge("idle", t("underWay"));
+function renderState(t: Translate, tree: UiTupleTree): View {
+  if (tree.end === "completed") return renderBadge("good", `${t("acked")} ${formatSinceStart(tree, tree.endMs)}`);
+  if (tree.end === "given-up") return renderBadge("bad", `${t("failed")} ${formatSinceStart(tree, tree.endMs)}`);
+  return renderBadge("idle", t("underWay"));
 }
 
-function treeOf(t: Words, tree: UiTupleTree): View {
+function renderTree(t: Translate, tree: UiTupleTree): View {
   return h(
     "div",
     { "aria-live": "polite" },
@@ -92,25 +96,25 @@ function treeOf(t: Words, tree: UiTupleTree): View {
       " · ",
       h("code", null, tree.root),
       " ",
-      stateOf(t, tree),
+      renderState(t, tree),
     ),
-    table<TupleRow>(
+    renderTable<TupleRow>(
       t("tupleTree"),
       [
-        { title: t("tuple"), cell: (row) => tupleCell(t, row) },
+        { title: t("tuple"), cell: (row) => renderTupleCell(t, row) },
         { title: t("goesTo"), cell: ({ tuple }) => `${tuple.toComponent} ${tuple.toTask}` },
         { title: t("worker"), cell: ({ tuple }) => h("code", null, tuple.worker ?? "–") },
-        { title: t("emitted"), cell: ({ tuple }) => sinceStart(tree, tuple.emittedMs), isNumber: true },
-        { title: t("executed"), cell: ({ tuple }) => sinceStart(tree, tuple.executedMs), isNumber: true },
-        { title: t("acked"), cell: ({ tuple }) => settledCell(t, tree, tuple), isNumber: true },
+        { title: t("emitted"), cell: ({ tuple }) => formatSinceStart(tree, tuple.emittedMs), isNumber: true },
+        { title: t("executed"), cell: ({ tuple }) => formatSinceStart(tree, tuple.executedMs), isNumber: true },
+        { title: t("acked"), cell: ({ tuple }) => renderSettledCell(t, tree, tuple), isNumber: true },
       ],
-      rowsOf(tree),
+      buildRows(tree),
       ({ tuple }) => tuple.id,
     ),
   );
 }
 
-function tupleCell(t: Words, { tuple, depth, isJoined }: TupleRow): View {
+function renderTupleCell(t: Translate, { tuple, depth, isJoined }: TupleRow): View {
   return h(
     "span",
     { class: "branch", style: `--depth: ${depth}` },
@@ -120,7 +124,11 @@ function tupleCell(t: Words, { tuple, depth, isJoined }: TupleRow): View {
   );
 }
 
-function settledCell(t: Words, tree: UiTupleTree, { settled, settledMs }: UiTupleTree["tuples"][number]): View {
-  if (settled === null) return badge("idle", "–");
-  return badge(settled === "acked" ? "good" : "bad", `${t(settled)} ${sinceStart(tree, settledMs)}`);
+function renderSettledCell(
+  t: Translate,
+  tree: UiTupleTree,
+  { settled, settledMs }: UiTupleTree["tuples"][number],
+): View {
+  if (settled === null) return renderBadge("idle", "–");
+  return renderBadge(settled === "acked" ? "good" : "bad", `${t(settled)} ${formatSinceStart(tree, settledMs)}`);
 }

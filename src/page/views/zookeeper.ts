@@ -1,61 +1,61 @@
 /** Shows ZooKeeper's tree, one node at a time. When a watch of the shown node fires, the view changes and says so. */
 
 import type { UiZnode } from "../../client/index.ts";
-import { clockText } from "../../client/ui-picture.ts";
-import { badge, heading, waiting } from "../pieces.ts";
-import { addressOf } from "../route.ts";
-import { table } from "../table.ts";
+import { formatClockTime } from "../../client/ui-picture.ts";
+import { renderBadge, renderHeading, renderLoading } from "../pieces.ts";
+import { formatRoute } from "../route.ts";
+import { renderTable } from "../table.ts";
 import { h, useEffect, useState, type View } from "../view.ts";
-import { translateEncoding, type Words } from "../words.ts";
+import { type Translate, translateEncoding } from "../words.ts";
 
-interface Watched {
+interface ZnodeWatchState {
   /** Undefined: there is no answer yet. Null: there is no such node. */
   readonly znode: UiZnode | null | undefined;
   /** Newest first. */
-  readonly firings: readonly { readonly atMs: number; readonly what: string }[];
+  readonly firings: readonly { readonly atMs: number; readonly change: string }[];
 }
 
 const firingsMax = 20;
 
-export function zookeeperView({ t, path }: { readonly t: Words; readonly path: string }): View {
+export function ZooKeeperView({ t, path }: { readonly t: Translate; readonly path: string }): View {
   const { znode, firings } = useZnode(t, path);
   return h(
     "div",
     null,
-    h("h2", { class: "title" }, ...crumbs(path)),
+    h("h2", { class: "title" }, ...renderBreadcrumbs(path)),
     znode === undefined
-      ? waiting(t, null)
+      ? renderLoading(t, null)
       : znode === null
         ? h("p", { class: "note" }, t("noZnode"))
-        : znodeView(t, znode),
-    heading(t("watches")),
+        : renderZnode(t, znode),
+    renderHeading(t("watches")),
     firings.length === 0
       ? h("p", { class: "note" }, t("noWatchFired"))
       : h(
           "ol",
           { class: "happenings", "aria-live": "polite" },
-          firings.map(({ atMs, what }) =>
-            h("li", { key: `${atMs} ${what}` }, h("time", null, clockText(atMs)), ` ${what}`),
+          firings.map(({ atMs, change }) =>
+            h("li", { key: `${atMs} ${change}` }, h("time", null, formatClockTime(atMs)), ` ${change}`),
           ),
         ),
   );
 }
 
 /** The path from the root, with a link for each step. */
-function crumbs(path: string): View[] {
+function renderBreadcrumbs(path: string): View[] {
   const steps = path.split("/").filter((step) => step !== "");
-  const link = (to: string, text: string) => h("a", { href: addressOf({ view: "zookeeper", path: to }) }, text);
+  const renderLink = (to: string, text: string) => h("a", { href: formatRoute({ view: "zookeeper", path: to }) }, text);
   return [
-    link("/", "/"),
+    renderLink("/", "/"),
     ...steps.flatMap((step, index) => [
       index === 0 ? " " : " / ",
-      link(`/${steps.slice(0, index + 1).join("/")}`, step),
+      renderLink(`/${steps.slice(0, index + 1).join("/")}`, step),
     ]),
   ];
 }
 
-function znodeView(t: Words, { path, children, encoding, data, stat }: UiZnode): View {
-  const below = (child: string) => (path === "/" ? `/${child}` : `${path}/${child}`);
+function renderZnode(t: Translate, { path, children, encoding, data, stat }: UiZnode): View {
+  const getChildPath = (child: string) => (path === "/" ? `/${child}` : `${path}/${child}`);
   const text = typeof data === "string" ? data : JSON.stringify(data, null, 2);
   const isEphemeral = stat.ephemeralOwner !== "0x0";
   return h(
@@ -64,30 +64,34 @@ function znodeView(t: Words, { path, children, encoding, data, stat }: UiZnode):
     h(
       "section",
       null,
-      heading(t("children")),
+      renderHeading(t("children")),
       children.length === 0
         ? h("p", { class: "note" }, t("none"))
         : h(
             "ul",
             { class: "plain" },
             children.map((child) =>
-              h("li", { key: child }, h("a", { href: addressOf({ view: "zookeeper", path: below(child) }) }, child)),
+              h(
+                "li",
+                { key: child },
+                h("a", { href: formatRoute({ view: "zookeeper", path: getChildPath(child) }) }, child),
+              ),
             ),
           ),
     ),
     h(
       "section",
       null,
-      heading(t("data")),
+      renderHeading(t("data")),
       h(
         "p",
         { class: "note" },
         translateEncoding(encoding, t.language),
         " ",
-        isEphemeral ? badge("good", t("ephemeral")) : null,
+        isEphemeral ? renderBadge("good", t("ephemeral")) : null,
       ),
       data === null ? null : h("pre", { class: "log", tabindex: 0 }, text),
-      table(
+      renderTable(
         t("stat"),
         [
           { title: t("key"), cell: ([key]) => h("code", null, key) },
@@ -100,18 +104,18 @@ function znodeView(t: Words, { path, children, encoding, data, stat }: UiZnode):
   );
 }
 
-function useZnode(t: Words, path: string): Watched {
-  const [watched, setWatched] = useState<Watched>({ znode: undefined, firings: [] });
+function useZnode(t: Translate, path: string): ZnodeWatchState {
+  const [watched, setWatched] = useState<ZnodeWatchState>({ znode: undefined, firings: [] });
   useEffect(() => {
     setWatched({ znode: undefined, firings: [] });
     const source = new EventSource(`/api/v1/storm-lab/znode-changes?path=${encodeURIComponent(path)}`);
     source.addEventListener("znode", (event) => {
       const znode = JSON.parse((event as MessageEvent<string>).data) as UiZnode | null;
       setWatched(({ znode: before, firings }) => {
-        const what = before === undefined ? null : changeOf(t, before, znode);
+        const what = before === undefined ? null : describeChange(t, before, znode);
         return {
           znode,
-          firings: what === null ? firings : [{ atMs: Date.now(), what }, ...firings].slice(0, firingsMax),
+          firings: what === null ? firings : [{ atMs: Date.now(), change: what }, ...firings].slice(0, firingsMax),
         };
       });
     });
@@ -121,7 +125,7 @@ function useZnode(t: Words, path: string): Watched {
 }
 
 /** Names the change in ZooKeeper's words for watch events. Null: nothing has changed. */
-function changeOf(t: Words, before: UiZnode | null, after: UiZnode | null): string | null {
+function describeChange(t: Translate, before: UiZnode | null, after: UiZnode | null): string | null {
   if (before === null) return after === null ? null : "NodeCreated";
   if (after === null) return "NodeDeleted";
   const came = after.children.filter((child) => !before.children.includes(child));

@@ -2,14 +2,14 @@
  * Decides whether a topology could fit at all, and what was missing when it did not. So the scheduler knows whether a search is worth its
  * time, and how many topologies of lower priority must leave. Source: Storm's ResourceAwareScheduler, 2.8.
  */
-import { type Cluster, sharedOnNode, type Worker } from "../cluster.ts";
+import { type Cluster, computeSharedMemory, type Worker } from "../cluster.ts";
 import type { PlannedExecutor, PlannedTopology } from "../planned-topology.ts";
-import { asOffer, holds, isOverZero, minus, nothing, type Offer, plus } from "../resources.ts";
+import { addOffers, canHold, emptyOffer, isOverZero, type Offer, subtractOffers, toOffer } from "../resources.ts";
 
 /** Returns the requests of all executors and the memory that they share. */
-export function requiredBy(topology: PlannedTopology): Offer {
-  const { cpu, memory, generic } = sumOf(topology, topology.executors);
-  return { cpu, memory: memory + sharedMemory(topology), generic };
+export function computeRequired(topology: PlannedTopology): Offer {
+  const { cpu, memory, generic } = sumRequests(topology, topology.executors);
+  return { cpu, memory: memory + sumSharedMemory(topology), generic };
 }
 
 export class Demand {
@@ -19,59 +19,62 @@ export class Demand {
   #available: Offer;
   #availableMemory: number;
   /** The resources of what runs already. */
-  #placed: Offer = nothing;
+  #placed: Offer = emptyOffer;
   #placedMemory = 0;
   /** Undefined until a search has failed. */
   #missing: { readonly resources: Offer; readonly memory: number } | undefined;
 
   constructor(cluster: Cluster, topology: PlannedTopology) {
     this.#topology = topology;
-    this.#required = sumOf(topology, topology.executors);
-    this.#requiredMemory = this.#required.memory + sharedMemory(topology);
+    this.#required = sumRequests(topology, topology.executors);
+    this.#requiredMemory = this.#required.memory + sumSharedMemory(topology);
     this.#available = [...cluster.nodes]
       .filter(({ supervisor, open }) => supervisor !== undefined && open)
-      .reduce((sum, { available }) => plus(sum, available), nothing);
+      .reduce((sum, { available }) => addOffers(sum, available), emptyOffer);
     this.#availableMemory = this.#available.memory;
-    this.#look(cluster);
+    this.#measurePlaced(cluster);
   }
 
   /** Returns false when a search cannot succeed. */
   mayFit(): boolean {
-    if (!holds(plus(this.#available, this.#placed), this.#required)) return false;
+    if (!canHold(addOffers(this.#available, this.#placed), this.#required)) return false;
     if (this.#availableMemory + this.#placedMemory < this.#requiredMemory) return false;
     return this.#missing === undefined || (!isOverZero(this.#missing.resources) && this.#missing.memory <= 0);
   }
 
   /** Call it when a search has failed with this much placed. */
-  failed(trial: Cluster): void {
-    this.#look(trial);
+  onSearchFailed(trial: Cluster): void {
+    this.#measurePlaced(trial);
     this.#missing = {
-      resources: minus(this.#required, this.#placed),
+      resources: subtractOffers(this.#required, this.#placed),
       memory: this.#requiredMemory - this.#placedMemory,
     };
   }
 
   /** Call it when another search begins. */
-  again(): void {
+  onSearchStart(): void {
     this.#missing = undefined;
   }
 
-  evicted(topology: PlannedTopology, workers: readonly Worker[]): void {
-    const freed = sumOf(
+  onEvicted(topology: PlannedTopology, workers: readonly Worker[]): void {
+    const freed = sumRequests(
       topology,
       workers.flatMap(({ executors }) => executors),
     );
-    const memory = memoryOfAll(workers);
-    this.#available = plus(this.#available, freed);
+    const memory = sumWorkerMemory(workers);
+    this.#available = addOffers(this.#available, freed);
     this.#availableMemory += memory;
     if (this.#missing === undefined) return;
-    this.#missing = { resources: minus(this.#missing.resources, freed), memory: this.#missing.memory - memory };
+    this.#missing = {
+      resources: subtractOffers(this.#missing.resources, freed),
+      memory: this.#missing.memory - memory,
+    };
   }
 
   /** Describes the shortage in Storm's words. */
-  shortage(): string {
-    const { resources, memory } = this.#missing ?? { resources: nothing, memory: 0 };
-    const left = minus(this.#available, this.#placed);
+  describeShortage(): string {
+    const { resources, memory } = this.#missing ?? { resources: emptyOffer, memory: 0 };
+    const left = subtractOffers(this.#available, this.#placed);
     const parts: string[] = [];
     if (memory > 0) parts.push(`Additional Memory Required: ${memory} MB (Available: ${left.memory} MB).`);
     if (resources.cpu > 0) parts.push(`Additional CPU Required: ${resources.cpu}% CPU (Available: ${left.cpu} % CPU).`);
@@ -80,21 +83,21 @@ export class Demand {
     return parts.join(" ");
   }
 
-  #look(cluster: Cluster): void {
-    const workers = cluster.workersOf(this.#topology);
-    this.#placed = sumOf(
+  #measurePlaced(cluster: Cluster): void {
+    const workers = cluster.getWorkers(this.#topology);
+    this.#placed = sumRequests(
       this.#topology,
       workers.flatMap(({ executors }) => executors),
     );
-    this.#placedMemory = memoryOfAll(workers);
+    this.#placedMemory = sumWorkerMemory(workers);
   }
 }
 
-function sumOf(topology: PlannedTopology, executors: readonly PlannedExecutor[]): Offer {
-  return executors.reduce((sum, executor) => plus(sum, asOffer(topology.requestOf(executor))), nothing);
+function sumRequests(topology: PlannedTopology, executors: readonly PlannedExecutor[]): Offer {
+  return executors.reduce((sum, executor) => addOffers(sum, toOffer(topology.getRequest(executor))), emptyOffer);
 }
 
-function sharedMemory({ details }: PlannedTopology): number {
+function sumSharedMemory({ details }: PlannedTopology): number {
   return Object.values(details.sharedMemory ?? {}).reduce(
     (sum, { onHeap, offHeapWorker, offHeapNode }) => sum + onHeap + offHeapWorker + offHeapNode,
     0,
@@ -102,10 +105,10 @@ function sharedMemory({ details }: PlannedTopology): number {
 }
 
 /** Returns the workers' memory with what they share. All belong to one topology. */
-function memoryOfAll(workers: readonly Worker[]): number {
+function sumWorkerMemory(workers: readonly Worker[]): number {
   const byNode = Map.groupBy(workers, ({ slot }) => slot.node);
   let memory = 0;
   for (const { total } of workers) memory += total.onHeap + total.offHeap;
-  for (const theirs of byNode.values()) memory += sharedOnNode(theirs);
+  for (const theirs of byNode.values()) memory += computeSharedMemory(theirs);
   return memory;
 }

@@ -9,10 +9,10 @@ import type { PlannedExecutor, PlannedTopology } from "../planned-topology.ts";
 export const ackerId = "__acker";
 
 /** Ackers come last, since they join the workers of other executors (see `search.ts`). */
-export function inPlacingOrder(topology: PlannedTopology, waiting: readonly PlannedExecutor[]): PlannedExecutor[] {
-  const graph = graphOf(topology, waiting);
+export function sortExecutors(topology: PlannedTopology, waiting: readonly PlannedExecutor[]): PlannedExecutor[] {
+  const graph = buildGraph(topology, waiting);
   const near = topology.details.conf["topology.ras.order.executors.by.proximity.needs"] === true;
-  const ordered = new Set(near ? byProximity(graph) : byConnections(graph));
+  const ordered = new Set(near ? sortByProximity(graph) : sortByConnections(graph));
   const ackers = waiting.filter(isAcker);
   const others = waiting.filter((executor) => !ordered.has(executor) && !isAcker(executor));
   return [...ordered, ...others, ...ackers];
@@ -36,7 +36,7 @@ interface Vertex {
 }
 
 /** Sorted by id. */
-function graphOf(topology: PlannedTopology, waiting: readonly PlannedExecutor[]): Vertex[] {
+function buildGraph(topology: PlannedTopology, waiting: readonly PlannedExecutor[]): Vertex[] {
   const vertices = new Map<string, Vertex>();
   for (const { id, executors } of topology.details.components) {
     if (isSystemId(id)) continue;
@@ -54,16 +54,16 @@ function graphOf(topology: PlannedTopology, waiting: readonly PlannedExecutor[])
       if (shuffle) source.shuffled.add(reader);
     }
   }
-  return [...vertices.values()].sort(byId);
+  return [...vertices.values()].sort(compareById);
 }
 
 /** Starts with the component that has the most connections, and takes one executor of it and one of each neighbour in turn. */
-function byConnections(graph: readonly Vertex[]): PlannedExecutor[] {
+function sortByConnections(graph: readonly Vertex[]): PlannedExecutor[] {
   const ordered: PlannedExecutor[] = [];
-  const connections = (vertex: Vertex) =>
-    [...neighboursOf(vertex)].reduce((sum, { executors }) => sum + executors * vertex.executors, 0);
-  for (const vertex of [...graph].sort((a, b) => connections(b) - connections(a) || byId(a, b))) {
-    const neighbours = [...neighboursOf(vertex)].sort((a, b) => a.executors - b.executors || byId(a, b));
+  const countConnections = (vertex: Vertex) =>
+    [...getNeighbours(vertex)].reduce((sum, { executors }) => sum + executors * vertex.executors, 0);
+  for (const vertex of [...graph].sort((a, b) => countConnections(b) - countConnections(a) || compareById(a, b))) {
+    const neighbours = [...getNeighbours(vertex)].sort((a, b) => a.executors - b.executors || compareById(a, b));
     for (let taken = true; taken; ) {
       taken = false;
       for (const { waiting } of [vertex, ...neighbours]) {
@@ -78,25 +78,25 @@ function byConnections(graph: readonly Vertex[]): PlannedExecutor[] {
 }
 
 /** Goes from the spouts downwards, and takes with each executor its share of those that read it. */
-function byProximity(graph: readonly Vertex[]): PlannedExecutor[] {
+function sortByProximity(graph: readonly Vertex[]): PlannedExecutor[] {
   const ordered: PlannedExecutor[] = [];
   const take = (vertex: Vertex): void => {
     const before = vertex.waiting.length;
     const executor = vertex.waiting.shift();
     if (executor === undefined) return;
     ordered.push(executor);
-    const rank = (child: Vertex) => (vertex.shuffled.has(child) ? 1 : 0);
-    for (const child of [...vertex.children].sort((a, b) => rank(a) - rank(b) || byId(a, b))) {
+    const getRank = (child: Vertex) => (vertex.shuffled.has(child) ? 1 : 0);
+    for (const child of [...vertex.children].sort((a, b) => getRank(a) - getRank(b) || compareById(a, b))) {
       const share = vertex.shuffled.has(child) ? Math.max(1, Math.floor(child.waiting.length / before)) : 1;
       for (let turn = 0; turn < share; turn++) take(child);
     }
   };
-  for (const vertex of downwards(graph)) while (vertex.waiting.length > 0) take(vertex);
+  for (const vertex of sortTopologically(graph)) while (vertex.waiting.length > 0) take(vertex);
   return ordered;
 }
 
 /** Sorts sources before their readers. Components on a cycle come last. */
-function downwards(graph: readonly Vertex[]): Vertex[] {
+function sortTopologically(graph: readonly Vertex[]): Vertex[] {
   const left = new Set(graph);
   const sorted: Vertex[] = [];
   for (;;) {
@@ -107,10 +107,10 @@ function downwards(graph: readonly Vertex[]): Vertex[] {
   }
 }
 
-function neighboursOf({ parents, children }: Vertex): Set<Vertex> {
+function getNeighbours({ parents, children }: Vertex): Set<Vertex> {
   return new Set([...parents, ...children]);
 }
 
-function byId(a: Vertex, b: Vertex): number {
+function compareById(a: Vertex, b: Vertex): number {
   return a.id < b.id ? -1 : a.id > b.id ? 1 : 0;
 }

@@ -6,8 +6,8 @@
 import { must } from "../../base/index.ts";
 import type { Cluster } from "../cluster.ts";
 import type { PlannedTopology } from "../planned-topology.ts";
-import { type Offer, plus, type Request } from "../resources.ts";
-import { Sorted } from "./sorted.ts";
+import { addOffers, type Offer, type Request } from "../resources.ts";
+import { LazySorted } from "./sorted.ts";
 
 /** A host or a node, with the ids of its nodes. */
 interface Group {
@@ -15,10 +15,10 @@ interface Group {
   readonly nodes: readonly string[];
 }
 
-export type Neighbourhood = ReturnType<typeof neighbourhoodOf>;
+export type LiveNodes = ReturnType<typeof collectLiveNodes>;
 
 /** Returns the running nodes and their hosts. They stay the same for a whole round. */
-export function neighbourhoodOf(cluster: Cluster) {
+export function collectLiveNodes(cluster: Cluster) {
   const alive = [...cluster.nodes].filter(({ supervisor, open }) => supervisor !== undefined && open);
   const hosts = [...Map.groupBy(alive, ({ host }) => host)]
     .map(([id, members]): Group => ({ id, nodes: members.map((node) => node.id) }))
@@ -26,28 +26,28 @@ export function neighbourhoodOf(cluster: Cluster) {
   return { nodes: alive.map(({ id }) => id), hosts };
 }
 
-export type Places = ReturnType<typeof placesOf>;
+export type Candidates = ReturnType<typeof selectCandidates>;
 
 /** Returns the hosts as one topology sees them. They stay the same for a whole search. */
-export function placesOf({ nodes, hosts }: Neighbourhood, { greylisted }: Cluster, { details }: PlannedTopology) {
-  const named = (key: string) =>
-    hostNames(details.conf[key])
+export function selectCandidates({ nodes, hosts }: LiveNodes, { greylisted }: Cluster, { details }: PlannedTopology) {
+  const listNamedNodes = (key: string) =>
+    parseHostNames(details.conf[key])
       .flatMap((host) => hosts.find(({ id }) => id === host)?.nodes ?? [])
       .filter((id) => !greylisted.has(id));
-  const favoured = named("topology.scheduler.favored.nodes");
-  const unfavoured = named("topology.scheduler.unfavored.nodes").filter((id) => !favoured.includes(id));
+  const favoured = listNamedNodes("topology.scheduler.favored.nodes");
+  const unfavoured = listNamedNodes("topology.scheduler.unfavored.nodes").filter((id) => !favoured.includes(id));
   return { hosts, favoured, avoided: [...unfavoured, ...nodes.filter((id) => greylisted.has(id))] };
 }
 
 /** Hosts are sorted at once, the nodes of each when they are first reached. The result can be iterated several times. */
-export function nodeOrder(
-  { hosts, favoured, avoided }: Places,
+export function sortNodes(
+  { hosts, favoured, avoided }: Candidates,
   cluster: Cluster,
   topology: PlannedTopology,
   request: Request,
 ): Iterable<string> {
-  const judge: Judge = { cluster, request, placed: placedOn(cluster, topology) };
-  const best = sorted(hosts, judge);
+  const judge: ScoringContext = { cluster, request, placed: countPlacedByNode(cluster, topology) };
+  const best = sortGroups(hosts, judge);
   const special = new Set([...favoured, ...avoided]);
   const inside = new Map<Group, Iterable<Group>>();
   return {
@@ -56,7 +56,7 @@ export function nodeOrder(
       for (const host of best) {
         const nodes =
           inside.get(host) ??
-          sorted(
+          sortGroups(
             host.nodes.map((id) => ({ id, nodes: [id] })),
             judge,
           );
@@ -68,33 +68,33 @@ export function nodeOrder(
   };
 }
 
-interface Judge {
+interface ScoringContext {
   readonly cluster: Cluster;
   readonly request: Request;
   /** The number of this topology's executors on each node. */
   readonly placed: ReadonlyMap<string, number>;
 }
 
-interface Judged {
+interface ScoredGroup {
   readonly group: Group;
   readonly placed: number;
   readonly average: number;
   readonly minimum: number;
 }
 
-function sorted(groups: readonly Group[], judge: Judge): Iterable<Group> {
+function sortGroups(groups: readonly Group[], judge: ScoringContext): Iterable<Group> {
   const [only] = groups;
   if (only === undefined || groups.length === 1) return groups;
-  const offers = groups.map(({ nodes }) => offerOf(nodes, judge.cluster));
-  const overall = totalOf(offers);
-  const judged = groups.map((group, index): Judged => {
+  const offers = groups.map(({ nodes }) => sumAvailable(nodes, judge.cluster));
+  const overall = sumOffers(offers);
+  const judged = groups.map((group, index): ScoredGroup => {
     const placed = group.nodes.reduce((sum, id) => sum + (judge.placed.get(id) ?? 0), 0);
-    return { group, placed, ...shareOf(must(offers[index], "offer"), overall, judge.request) };
+    return { group, placed, ...computeShare(must(offers[index], "offer"), overall, judge.request) };
   });
-  return new Sorted(judged, better, ({ group }) => group);
+  return new LazySorted(judged, isBetter, ({ group }) => group);
 }
 
-function better(a: Judged, b: Judged): boolean {
+function isBetter(a: ScoredGroup, b: ScoredGroup): boolean {
   if (a.placed !== b.placed) return a.placed > b.placed;
   if (a.average !== b.average) return a.average > b.average;
   if (a.minimum !== b.minimum) return a.minimum > b.minimum;
@@ -105,7 +105,7 @@ function better(a: Judged, b: Judged): boolean {
  * Returns which share of all free resources is here: the average over the resources, and the smallest. Resources that nobody asked for
  * count against the node.
  */
-function shareOf(offer: Offer, overall: Offer, request: Request): { average: number; minimum: number } {
+function computeShare(offer: Offer, overall: Offer, request: Request): { average: number; minimum: number } {
   let [sum, count, minimum] = [0, 0, 1];
   const take = (here: number, all: number): void => {
     if (all === 0) return;
@@ -122,12 +122,12 @@ function shareOf(offer: Offer, overall: Offer, request: Request): { average: num
   return { average: count === 0 ? 100 : (sum * 100) / count, minimum: minimum * 100 };
 }
 
-function offerOf([first = "", ...others]: readonly string[], cluster: Cluster): Offer {
-  return others.reduce((sum, id) => plus(sum, cluster.node(id).available), cluster.node(first).available);
+function sumAvailable([first = "", ...others]: readonly string[], cluster: Cluster): Offer {
+  return others.reduce((sum, id) => addOffers(sum, cluster.getNode(id).available), cluster.getNode(first).available);
 }
 
-function totalOf(offers: readonly Offer[]): Offer {
-  if (offers.some(({ generic }) => generic.size > 0)) return offers.reduce(plus);
+function sumOffers(offers: readonly Offer[]): Offer {
+  if (offers.some(({ generic }) => generic.size > 0)) return offers.reduce(addOffers);
   let [memory, cpu] = [0, 0];
   for (const offer of offers) {
     memory += offer.memory;
@@ -136,13 +136,13 @@ function totalOf(offers: readonly Offer[]): Offer {
   return { memory, cpu, generic: new Map() };
 }
 
-function placedOn(cluster: Cluster, topology: PlannedTopology): Map<string, number> {
+function countPlacedByNode(cluster: Cluster, topology: PlannedTopology): Map<string, number> {
   const placed = new Map<string, number>();
-  for (const { slot, executors } of cluster.workersOf(topology))
+  for (const { slot, executors } of cluster.getWorkers(topology))
     placed.set(slot.node, (placed.get(slot.node) ?? 0) + executors.length);
   return placed;
 }
 
-function hostNames(value: unknown): string[] {
+function parseHostNames(value: unknown): string[] {
   return Array.isArray(value) ? value.filter((host) => typeof host === "string") : [];
 }

@@ -5,19 +5,23 @@
  */
 import type { PlannedTopology } from "../planned-topology.ts";
 import type { Offer } from "../resources.ts";
-import { requiredBy } from "./demand.ts";
+import { computeRequired } from "./demand.ts";
 
 /** The cpu and memory (MB) that each user is guaranteed. */
 export type UserPools = ReadonlyMap<string, { readonly cpu: number; readonly memory: number }>;
 
 /** `total`: what all supervisors offer together. */
-export function byPriority(topologies: readonly PlannedTopology[], total: Offer, pools: UserPools): PlannedTopology[] {
+export function sortByPriority(
+  topologies: readonly PlannedTopology[],
+  total: Offer,
+  pools: UserPools,
+): PlannedTopology[] {
   const left = { cpu: total.cpu, memory: total.memory };
-  let users = usersOf(topologies, pools);
+  let users = groupByUser(topologies, pools);
   const ordered: PlannedTopology[] = [];
   while (users.length > 0) {
     // For users with equal scores, the order of the previous turn stays.
-    users = [...users].sort((a, b) => scoreOf(a, left) - scoreOf(b, left));
+    users = [...users].sort((a, b) => computeScore(a, left) - computeScore(b, left));
     const [user] = users;
     const next = user?.waiting.shift();
     if (user === undefined || next === undefined) {
@@ -39,17 +43,17 @@ interface Amount {
   memory: number;
 }
 
-interface Waiting {
+interface WaitingTopology {
   readonly topology: PlannedTopology;
   readonly required: Readonly<Amount>;
 }
 
 interface User extends Amount {
   readonly guaranteed: Readonly<Amount>;
-  readonly waiting: Waiting[];
+  readonly waiting: WaitingTopology[];
 }
 
-function usersOf(topologies: readonly PlannedTopology[], pools: UserPools): User[] {
+function groupByUser(topologies: readonly PlannedTopology[], pools: UserPools): User[] {
   const owners = [...new Set(topologies.map(({ details }) => details.owner))].sort();
   return owners.map((owner) => ({
     cpu: 0,
@@ -57,20 +61,20 @@ function usersOf(topologies: readonly PlannedTopology[], pools: UserPools): User
     guaranteed: pools.get(owner) ?? { cpu: 0, memory: 0 },
     waiting: topologies
       .filter(({ details }) => details.owner === owner)
-      .sort((a, b) => priorityOf(a) - priorityOf(b) || ageOrder(a, b))
-      .map((topology) => ({ topology, required: requiredBy(topology) })),
+      .sort((a, b) => getPriority(a) - getPriority(b) || compareByAge(a, b))
+      .map((topology) => ({ topology, required: computeRequired(topology) })),
   }));
 }
 
 /** Returns a negative number while the user stays within the guarantee. */
-function scoreOf({ cpu, memory, guaranteed, waiting: [next] }: User, left: Readonly<Amount>): number {
+function computeScore({ cpu, memory, guaranteed, waiting: [next] }: User, left: Readonly<Amount>): number {
   if (next === undefined || left.cpu <= 0 || left.memory <= 0) return Number.MAX_VALUE;
   const cpuScore = (cpu + next.required.cpu - guaranteed.cpu) / left.cpu;
   const memoryScore = (memory + next.required.memory - guaranteed.memory) / left.memory;
   return Math.max(cpuScore, memoryScore);
 }
 
-function priorityOf({ details }: PlannedTopology): number {
+function getPriority({ details }: PlannedTopology): number {
   const priority = details.conf["topology.priority"];
   return typeof priority === "number" ? priority : lowestPriority;
 }
@@ -78,6 +82,6 @@ function priorityOf({ details }: PlannedTopology): number {
 /** Storm's default. */
 const lowestPriority = 29;
 
-function ageOrder({ details: a }: PlannedTopology, { details: b }: PlannedTopology): number {
+function compareByAge({ details: a }: PlannedTopology, { details: b }: PlannedTopology): number {
   return a.launchTimeSecs - b.launchTimeSecs || (a.id < b.id ? -1 : 1);
 }

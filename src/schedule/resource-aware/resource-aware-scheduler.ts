@@ -6,22 +6,22 @@ import { type Conf, isSystemId } from "../../topology/index.ts";
 import type { Cluster } from "../cluster.ts";
 import { fullyScheduled } from "../outcome.ts";
 import type { PlannedTopology } from "../planned-topology.ts";
-import { nothing, plus } from "../resources.ts";
+import { addOffers, emptyOffer } from "../resources.ts";
 import { Demand } from "./demand.ts";
-import { type Neighbourhood, neighbourhoodOf } from "./node-order.ts";
-import { byPriority, type UserPools } from "./priority-order.ts";
+import { collectLiveNodes, type LiveNodes } from "./node-order.ts";
+import { sortByPriority, type UserPools } from "./priority-order.ts";
 import { Search } from "./search.ts";
 
-export type ResourceRules = Readonly<ReturnType<typeof resourceRules>>;
+export type ResourceRules = Readonly<ReturnType<typeof readResourceRules>>;
 
 /** `conf`: that of nimbus. */
-export function resourceRules(conf: Conf) {
+export function readResourceRules(conf: Conf) {
   const count = (key: string, missing: number): number => {
     const value = conf[key];
     return typeof value === "number" ? value : missing;
   };
   return {
-    pools: poolsOf(conf["resource.aware.scheduler.user.pools"]),
+    pools: parseUserPools(conf["resource.aware.scheduler.user.pools"]),
     /** The most searches for one topology. Each search drives out more topologies. */
     attemptsMax: count("resource.aware.scheduler.max.topology.scheduling.attempts", 5),
     /** The most placements that a search may try. */
@@ -31,12 +31,12 @@ export function resourceRules(conf: Conf) {
 
 /** Returns a message for each topology. */
 export function scheduleByResources(cluster: Cluster, rules: ResourceRules): ReadonlyMap<string, string> {
-  const total = [...cluster.nodes].reduce((sum, { offer }) => plus(sum, offer), nothing);
-  const ordered = byPriority(cluster.topologies, total, rules.pools);
+  const total = [...cluster.nodes].reduce((sum, { offer }) => addOffers(sum, offer), emptyOffer);
+  const ordered = sortByPriority(cluster.topologies, total, rules.pools);
   const messages = new Map<string, string>();
-  const neighbourhood = neighbourhoodOf(cluster);
+  const neighbourhood = collectLiveNodes(cluster);
   for (const [index, topology] of ordered.entries()) {
-    if (cluster.unassigned(topology).length === 0) {
+    if (cluster.listUnassigned(topology).length === 0) {
       messages.set(topology.id, fullyScheduled);
       continue;
     }
@@ -52,46 +52,46 @@ export function scheduleByResources(cluster: Cluster, rules: ResourceRules): Rea
  */
 function place(
   cluster: Cluster,
-  neighbourhood: Neighbourhood,
+  neighbourhood: LiveNodes,
   topology: PlannedTopology,
   behind: readonly PlannedTopology[],
   rules: ResourceRules,
 ): string {
-  const statesMax = Math.min(rules.statesMax, statesOf(topology));
+  const statesMax = Math.min(rules.statesMax, getMaxStates(topology));
   const refusal = refuse(cluster, neighbourhood, topology, statesMax);
   if (refusal !== null) return refusal;
   const before = cluster.moment;
   const demand = new Demand(cluster, topology);
   for (let attempt = 0; attempt < rules.attemptsMax; attempt++) {
     const trial = cluster.moment;
-    demand.again();
+    demand.onSearchStart();
     let failure = "";
     if (demand.mayFit()) {
       const { success, message } = new Search(cluster, neighbourhood, topology, statesMax).run();
       if (success) return `Running - ${message}`;
       failure = ` ${message}`;
     }
-    demand.failed(cluster);
-    cluster.backTo(trial);
-    if (!driveOut(cluster, behind, demand)) {
-      cluster.backTo(before);
+    demand.onSearchFailed(cluster);
+    cluster.rollBackTo(trial);
+    if (!evict(cluster, behind, demand)) {
+      cluster.rollBackTo(before);
       const lead = "Not enough resources to schedule after evicting lower priority topologies.";
-      return `${lead} ${demand.shortage()}${failure}`;
+      return `${lead} ${demand.describeShortage()}${failure}`;
     }
   }
-  cluster.backTo(before);
+  cluster.rollBackTo(before);
   const { id } = topology;
   const lead = `Failed to make enough resources for ${id} by evicting lower priority topologies within ${rules.attemptsMax} attempts.`;
-  return `${lead} ${demand.shortage()}`;
+  return `${lead} ${demand.describeShortage()}`;
 }
 
 /** Returns false when there is no topology to drive out. */
-function driveOut(cluster: Cluster, behind: readonly PlannedTopology[], demand: Demand): boolean {
+function evict(cluster: Cluster, behind: readonly PlannedTopology[], demand: Demand): boolean {
   let drivenOut = false;
   for (const topology of behind) {
-    const workers = cluster.workersOf(topology);
+    const workers = cluster.getWorkers(topology);
     if (workers.length === 0) continue;
-    demand.evicted(topology, workers);
+    demand.onEvicted(topology, workers);
     for (const { slot } of workers) cluster.free(slot);
     drivenOut = true;
     if (demand.mayFit()) break;
@@ -102,7 +102,7 @@ function driveOut(cluster: Cluster, behind: readonly PlannedTopology[], demand: 
 /** Returns a reason why no search is worth trying. */
 function refuse(
   cluster: Cluster,
-  neighbourhood: Neighbourhood,
+  neighbourhood: LiveNodes,
   topology: PlannedTopology,
   statesMax: number,
 ): string | null {
@@ -113,7 +113,7 @@ function refuse(
   }
   if (neighbourhood.nodes.length === 0) return "No available nodes to schedule tasks on!";
   if (!details.components.some(({ kind, id }) => kind === "spout" && !isSystemId(id))) return "Cannot find a Spout!";
-  const waiting = cluster.unassigned(topology).length;
+  const waiting = cluster.listUnassigned(topology).length;
   return waiting < statesMax
     ? null
     : `Unassigned executor count (${waiting}) is greater than searchable state count ${statesMax}`;
@@ -122,12 +122,12 @@ function refuse(
 /** In Storm 2.8, the two differ only in their names. */
 const strategies = new Set(["DefaultResourceAwareStrategy", "GenericResourceAwareStrategy"]);
 
-function statesOf({ details }: PlannedTopology): number {
+function getMaxStates({ details }: PlannedTopology): number {
   const states = details.conf["topology.ras.constraint.max.state.search"];
   return typeof states === "number" ? states : 10_000;
 }
 
-function poolsOf(value: unknown): UserPools {
+function parseUserPools(value: unknown): UserPools {
   if (typeof value !== "object" || value === null) return new Map();
   return new Map(
     Object.entries(value as Record<string, { cpu?: number; memory?: number } | null>).map(([user, pool]) => [

@@ -4,12 +4,12 @@
  * nothing).
  */
 import { assert, must } from "../../base/index.ts";
-import { type Cluster, keyOf, type Node, sharedOnNode, type Worker, workerOf } from "../cluster.ts";
+import { type Cluster, computeSharedMemory, createWorker, type Node, toSlotKey, type Worker } from "../cluster.ts";
 import type { PlannedExecutor, PlannedTopology } from "../planned-topology.ts";
-import { asOffer, holds, memoryOf } from "../resources.ts";
+import { canHold, sumMemory, toOffer } from "../resources.ts";
 import type { Slot } from "../snapshot.ts";
-import { ackerId, inPlacingOrder, isAcker } from "./executor-order.ts";
-import { type Neighbourhood, nodeOrder, type Places, placesOf } from "./node-order.ts";
+import { ackerId, isAcker, sortExecutors } from "./executor-order.ts";
+import { type Candidates, type LiveNodes, selectCandidates, sortNodes } from "./node-order.ts";
 
 export interface SearchResult {
   readonly success: boolean;
@@ -18,7 +18,7 @@ export interface SearchResult {
 }
 
 /** The search gives up after looking at this many nodes without progress. Storm has a limit in seconds; there is no clock here. */
-const looksMax = 200_000;
+const visitsMax = 200_000;
 
 /** Changes `cluster`, even when it fails. */
 export class Search {
@@ -26,7 +26,7 @@ export class Search {
   readonly #topology: PlannedTopology;
   readonly #statesMax: number;
   readonly #executors: readonly PlannedExecutor[];
-  readonly #places: Places;
+  readonly #candidates: Candidates;
   /** Slots that were free when the search began, for each node that it has reached. */
   readonly #slots = new Map<string, readonly Slot[]>();
   /** For each executor, its slot, and the slots that were tried since the executor before it was placed. */
@@ -37,35 +37,35 @@ export class Search {
   #states = 0;
   #backtracks = 0;
   #furthest = 0;
-  #looks = 0;
+  #visits = 0;
 
-  constructor(cluster: Cluster, neighbourhood: Neighbourhood, topology: PlannedTopology, statesMax: number) {
+  constructor(cluster: Cluster, neighbourhood: LiveNodes, topology: PlannedTopology, statesMax: number) {
     this.#cluster = cluster;
     this.#topology = topology;
     this.#statesMax = statesMax;
-    this.#executors = inPlacingOrder(topology, cluster.unassigned(topology));
-    this.#places = placesOf(neighbourhood, cluster, topology);
+    this.#executors = sortExecutors(topology, cluster.listUnassigned(topology));
+    this.#candidates = selectCandidates(neighbourhood, cluster, topology);
     this.#ackers = new BoundAckers(topology, this.#executors.filter(isAcker));
   }
 
   run(): SearchResult {
     let order: Iterable<string> | undefined;
     for (;;) {
-      if (this.#index === this.#executors.length) return this.#result(true);
-      if (this.#states > this.#statesMax || this.#looks > looksMax) return this.#result(false);
+      if (this.#index === this.#executors.length) return this.#buildResult(true);
+      if (this.#states > this.#statesMax || this.#visits > visitsMax) return this.#buildResult(false);
       const executor = must(this.#executors[this.#index], "executor");
       if (this.#ackers.has(executor)) {
         this.#index++;
         continue;
       }
       // Storm sorts the nodes anew when the next executor belongs to the same component as the last one, and keeps the order otherwise.
-      if (order === undefined || this.#sameComponentAsLast()) {
-        this.#looks += this.#cluster.nodeCount;
-        order = nodeOrder(this.#places, this.#cluster, this.#topology, this.#topology.requestOf(executor));
+      if (order === undefined || this.#isSameComponentAsLast()) {
+        this.#visits += this.#cluster.nodeCount;
+        order = sortNodes(this.#candidates, this.#cluster, this.#topology, this.#topology.getRequest(executor));
       }
       if (this.#place(executor, order)) continue;
       order = undefined;
-      if (!this.#backtrack()) return this.#result(false);
+      if (!this.#backtrack()) return this.#buildResult(false);
     }
   }
 
@@ -74,31 +74,31 @@ export class Search {
     this.#tried[this.#index] ??= new Set();
     const tried = must(this.#tried[this.#index], "tried slots");
     for (const id of order) {
-      this.#looks++;
-      if (!this.#couldEverFit(this.#cluster.node(id), executor)) continue;
-      for (const slot of this.#slotsOf(id)) {
+      this.#visits++;
+      if (!this.#canEverFit(this.#cluster.getNode(id), executor)) continue;
+      for (const slot of this.#listSlots(id)) {
         // The empty slots of a node are all alike, so one of them is enough.
-        const way = this.#cluster.workerAt(slot) === undefined ? id : keyOf(slot);
-        if (tried.has(way)) continue;
-        tried.add(way);
-        if (!this.#fits(slot, executor)) continue;
+        const choice = this.#cluster.findWorker(slot) === undefined ? id : toSlotKey(slot);
+        if (tried.has(choice)) continue;
+        tried.add(choice);
+        if (!this.#canFit(slot, executor)) continue;
         this.#states++;
         this.#add(slot, executor);
-        this.#ackers.bind(slot, executor, (acker) => this.#fits(slot, acker) && this.#add(slot, acker));
+        this.#ackers.bind(slot, executor, (acker) => this.#canFit(slot, acker) && this.#add(slot, acker));
         this.#placed[this.#index++] = slot;
-        if (this.#index > this.#furthest) [this.#furthest, this.#looks] = [this.#index, 0];
+        if (this.#index > this.#furthest) [this.#furthest, this.#visits] = [this.#index, 0];
         return true;
       }
     }
     return false;
   }
 
-  #slotsOf(node: string): readonly Slot[] {
+  #listSlots(node: string): readonly Slot[] {
     const known = this.#slots.get(node);
     if (known !== undefined) return known;
     // Only this search places executors now, and it asks here before it does.
     const isClosed = this.#topology.details.closedNodes?.has(node) === true;
-    const slots = isClosed ? [] : this.#cluster.node(node).free.map((port) => ({ node, port }));
+    const slots = isClosed ? [] : this.#cluster.getNode(node).free.map((port) => ({ node, port }));
     this.#slots.set(node, slots);
     return slots;
   }
@@ -116,29 +116,29 @@ export class Search {
     return true;
   }
 
-  #sameComponentAsLast(): boolean {
+  #isSameComponentAsLast(): boolean {
     const last = this.#executors[this.#index - 1];
     return last === undefined || last.component === this.#executors[this.#index]?.component;
   }
 
-  #couldEverFit({ open, supervisor, available }: Node, executor: PlannedExecutor): boolean {
+  #canEverFit({ open, supervisor, available }: Node, executor: PlannedExecutor): boolean {
     if (!open || supervisor === undefined) return false;
-    const request = asOffer(this.#topology.requestOf(executor));
+    const request = toOffer(this.#topology.getRequest(executor));
     // A worker below the minimum cpu may be there already, with room for the executor.
     const cpu = Math.max(0, request.cpu - this.#cluster.minWorkerCpu);
-    return holds(available, { ...request, cpu });
+    return canHold(available, { ...request, cpu });
   }
 
-  #fits(slot: Slot, executor: PlannedExecutor): boolean {
+  #canFit(slot: Slot, executor: PlannedExecutor): boolean {
     const { conf } = this.#topology.details;
-    const node = this.#cluster.node(slot.node);
-    if (!this.#couldEverFit(node, executor)) return false;
+    const node = this.#cluster.getNode(slot.node);
+    if (!this.#canEverFit(node, executor)) return false;
     const before = node.workers.get(slot.port);
     const after = this.#with(slot, before, executor);
     if (after.total.cpu - (before?.total.cpu ?? 0) > node.available.cpu) return false;
-    const worker = memoryOf(after.total) - (before === undefined ? 0 : memoryOf(before.total));
-    const memory = worker + this.#sharedMore(node, after);
-    if (memory > node.available.memory || after.total.onHeap > maxHeap(this.#topology)) return false;
+    const worker = sumMemory(after.total) - (before === undefined ? 0 : sumMemory(before.total));
+    const memory = worker + this.#computeExtraShared(node, after);
+    if (memory > node.available.memory || after.total.onHeap > getMaxHeap(this.#topology)) return false;
     if (before === undefined) return true;
     if (conf["topology.ras.one.executor.per.worker"] === true) return false;
     return (
@@ -148,31 +148,31 @@ export class Search {
   }
 
   /** Returns how much more memory the node shares with the new worker than with the old one. */
-  #sharedMore(node: Node, after: Worker): number {
+  #computeExtraShared(node: Node, after: Worker): number {
     if (this.#topology.details.sharedMemory === undefined) return 0;
     const workers = new Map([...node.workers, [after.slot.port, after]]);
-    return sharedOnNode(workers.values()) - sharedOnNode(node.workers.values());
+    return computeSharedMemory(workers.values()) - computeSharedMemory(node.workers.values());
   }
 
   #with(slot: Slot, before: Worker | undefined, executor: PlannedExecutor): Worker {
-    return workerOf(this.#topology, slot, [...(before?.executors ?? []), executor], this.#cluster.minWorkerCpu);
+    return createWorker(this.#topology, slot, [...(before?.executors ?? []), executor], this.#cluster.minWorkerCpu);
   }
 
   #add(slot: Slot, executor: PlannedExecutor): boolean {
-    const before = this.#cluster.workerAt(slot);
+    const before = this.#cluster.findWorker(slot);
     if (before !== undefined) this.#cluster.free(slot);
     this.#cluster.assign(slot, this.#topology, [...(before?.executors ?? []), executor]);
     return true;
   }
 
   #remove(slot: Slot, executors: readonly PlannedExecutor[]): void {
-    const { executors: before } = must(this.#cluster.workerAt(slot), "worker");
+    const { executors: before } = must(this.#cluster.findWorker(slot), "worker");
     const rest = before.filter((executor) => !executors.includes(executor));
     this.#cluster.free(slot);
     if (rest.length > 0) this.#cluster.assign(slot, this.#topology, rest);
   }
 
-  #result(success: boolean): SearchResult {
+  #buildResult(success: boolean): SearchResult {
     const placed = success ? "" : `, ${Math.max(0, this.#index)} of ${this.#executors.length} executors scheduled`;
     const tried = `(${this.#states} states traversed, backtracked ${this.#backtracks} times${placed})`;
     return {
@@ -182,7 +182,7 @@ export class Search {
   }
 }
 
-function maxHeap({ details }: PlannedTopology): number {
+function getMaxHeap({ details }: PlannedTopology): number {
   const max = details.conf["topology.worker.max.heap.size.mb"];
   return typeof max === "number" ? max : stormMaxHeapMb;
 }
@@ -213,25 +213,25 @@ class BoundAckers {
   /** `add` returns whether there was room for the acker. */
   bind(slot: Slot, to: PlannedExecutor, add: (acker: PlannedExecutor) => boolean): void {
     const [first] = this.#free;
-    if (first === undefined || to.component.id === ackerId || this.#bySlot.has(keyOf(slot))) return;
-    const heap = maxHeap(this.#topology) - this.#topology.requestOf(to).onHeap;
-    const room = Math.floor(heap / this.#topology.requestOf(first).onHeap);
+    if (first === undefined || to.component.id === ackerId || this.#bySlot.has(toSlotKey(slot))) return;
+    const heap = getMaxHeap(this.#topology) - this.#topology.getRequest(to).onHeap;
+    const capacity = Math.floor(heap / this.#topology.getRequest(first).onHeap);
     const ackers: PlannedExecutor[] = [];
-    for (const acker of this.#free.slice(0, Math.max(0, Math.min(room, this.#perWorker)))) {
+    for (const acker of this.#free.slice(0, Math.max(0, Math.min(capacity, this.#perWorker)))) {
       if (!add(acker)) break;
       ackers.push(acker);
     }
     if (ackers.length === 0) return;
     this.#free.splice(0, ackers.length);
     for (const acker of ackers) this.#bound.add(acker);
-    this.#bySlot.set(keyOf(slot), { to, ackers });
+    this.#bySlot.set(toSlotKey(slot), { to, ackers });
   }
 
   /** Frees the ackers that came with this executor, and returns them in their old order. */
   release(slot: Slot, executor: PlannedExecutor): readonly PlannedExecutor[] {
-    const binding = this.#bySlot.get(keyOf(slot));
+    const binding = this.#bySlot.get(toSlotKey(slot));
     if (binding?.to !== executor) return [];
-    this.#bySlot.delete(keyOf(slot));
+    this.#bySlot.delete(toSlotKey(slot));
     for (const acker of binding.ackers) assert(this.#bound.delete(acker), "a bound acker");
     this.#free.unshift(...binding.ackers);
     return binding.ackers;

@@ -1,6 +1,6 @@
 /** Sorts items only as far as somebody reads them. It uses a heap, since callers mostly need the first few. */
 
-export class Sorted<Item, Shown> implements Iterable<Shown> {
+export class LazySorted<Item, Shown> implements Iterable<Shown> {
   readonly #heap: Item[];
   readonly #before: (a: Item, b: Item) => boolean;
   readonly #show: (item: Item) => Shown;
@@ -11,7 +11,7 @@ export class Sorted<Item, Shown> implements Iterable<Shown> {
     this.#heap = [...items];
     this.#before = before;
     this.#show = show;
-    for (let index = (items.length >> 1) - 1; index >= 0; index--) this.#sink(index);
+    for (let index = (items.length >> 1) - 1; index >= 0; index--) this.#siftDown(index);
   }
 
   *[Symbol.iterator](): Iterator<Shown> {
@@ -28,12 +28,12 @@ export class Sorted<Item, Shown> implements Iterable<Shown> {
     this.#taken.push(this.#show(first));
     if (this.#heap.length > 0) {
       this.#heap[0] = last;
-      this.#sink(0);
+      this.#siftDown(0);
     }
     return true;
   }
 
-  #sink(from: number): void {
+  #siftDown(from: number): void {
     const heap = this.#heap;
     for (let index = from; ; ) {
       let first = index;

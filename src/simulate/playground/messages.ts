@@ -13,19 +13,19 @@ export interface Setup {
   /** The length of the time of faults. After it everything is healed, and the cluster's promises are checked. */
   readonly durationSecs: number;
   /** What a person has done, as `storm-lab simulate --do` takes it. */
-  readonly acts: string;
+  readonly actions: string;
 }
 
-export type ClusterOrder =
+export type ClusterRequest =
   /** Begins the run anew, and goes on to this time. */
   | { readonly order: "open"; readonly setup: Setup; readonly language: Language; readonly untilMs: number }
   | { readonly order: "run"; readonly untilMs: number }
   /** Goes on to the next line of the timeline. */
   | { readonly order: "step" }
   /** Does this now, for example `kill zk1`. Acts that were still to come are dropped. */
-  | { readonly order: "act"; readonly act: string };
+  | { readonly order: "act"; readonly action: string };
 
-export interface ProcessPicture {
+export interface ProcessSnapshot {
   /** The process's name in acts: `zk1`, `node2:6700`. */
   readonly name: string;
   readonly state: "runs" | "leads" | "looking" | "paused" | "down";
@@ -33,33 +33,33 @@ export interface ProcessPicture {
   readonly topology: string;
 }
 
-export interface HostPicture {
+export interface HostSnapshot {
   readonly name: string;
   readonly role: "zookeeper" | "nimbus" | "supervisor";
   /** The host's daemon, then its workers. */
-  readonly processes: readonly ProcessPicture[];
+  readonly processes: readonly ProcessSnapshot[];
   /** The hosts that it does not reach, or that do not reach it. */
   readonly cutFrom: readonly string[];
   readonly canHeal: boolean;
 }
 
-export interface Line {
+export interface TimelineLine {
   readonly atMs: number;
   readonly text: string;
   readonly isFault: boolean;
 }
 
-export interface ClusterPicture {
+export interface ClusterSnapshot {
   readonly atMs: number;
-  readonly hosts: readonly HostPicture[];
+  readonly hosts: readonly HostSnapshot[];
   /** The pairs of hosts between which something has arrived since the last picture. */
   readonly messages: readonly (readonly [from: string, to: string])[];
   /** The lines of the timeline since the last picture. */
-  readonly lines: readonly Line[];
+  readonly lines: readonly TimelineLine[];
   readonly acked: number;
   /** When the time of faults began. Null: nobody can act now. */
   readonly faultySinceMs: number | null;
-  readonly acts: string;
+  readonly actions: string;
   /** The command that prints the same timeline. */
   readonly command: string;
   /** The checks at the end of the run. Null: it goes on. */
@@ -67,7 +67,7 @@ export interface ClusterPicture {
 }
 
 /** Asks for a stepped world after these choices, as `storm-lab simulate --step` shows it. */
-export interface WalkOrder {
+export interface WalkRequest {
   readonly order: "walk";
   readonly scene: "election" | "ack";
   readonly seed: number;
@@ -75,11 +75,11 @@ export interface WalkOrder {
   readonly language: Language;
 }
 
-export interface WalkPicture {
+export interface WalkSnapshot {
   /** A title, then a table whose columns are aligned with spaces. */
   readonly lines: readonly string[];
   /** The last step and its results. */
-  readonly news: readonly string[];
+  readonly events: readonly string[];
   /** The next choices. The first is what would happen by itself. */
   readonly possible: readonly string[];
 }

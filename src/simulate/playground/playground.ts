@@ -1,19 +1,19 @@
 /** The playground's world takes orders from a page. It runs a simulation only as far as it is told, and answers with pictures. */
 import { must, StormLabError } from "../../base/index.ts";
-import { speaker } from "../../language/index.ts";
-import { type Act, actsText, readActs } from "../acts.ts";
+import { createTranslator } from "../../language/index.ts";
+import { type Action, formatActions, parseActions } from "../acts.ts";
 import { faultKinds, type SimulationEvent, type SimulationReport } from "../events.ts";
-import { lookMs } from "../observer.ts";
-import { commandOf, type Run } from "../saved-run.ts";
+import { pollIntervalMs } from "../observer.ts";
+import { formatCommand, type Run } from "../saved-run.ts";
 import { Simulation } from "../simulate.ts";
-import { choiceText } from "../stepping/choice.ts";
-import { standLines, stepLines } from "../stepping/pages/step-page.ts";
-import { stepWords } from "../stepping/pages/step-texts.ts";
+import { formatChoice } from "../stepping/choice.ts";
+import { renderState, stepLines } from "../stepping/pages/step-page.ts";
+import { steppingMessages } from "../stepping/pages/step-texts.ts";
 import { Walk } from "../stepping/walk.ts";
-import { checkLine, eventLine, type Words } from "../words.ts";
-import { wordsOf } from "../words-of.ts";
-import { hostPictures } from "./host-pictures.ts";
-import type { ClusterOrder, ClusterPicture, Line, Setup, WalkOrder, WalkPicture } from "./messages.ts";
+import { checkLine, formatEventLine, type TimelineMessages } from "../words.ts";
+import { timelineMessages } from "../words-of.ts";
+import { snapshotHosts } from "./host-pictures.ts";
+import type { ClusterRequest, ClusterSnapshot, Setup, TimelineLine, WalkRequest, WalkSnapshot } from "./messages.ts";
 
 /** A step ends after this long, even if the timeline has no new line. */
 const stepMsMax = 30_000;
@@ -22,56 +22,56 @@ const randomTopologies = 2;
 
 /** Give it the next order when it has answered the last one. */
 export class Playground {
-  #run: HeldRun | null = null;
+  #run: PausedRun | null = null;
 
   /** Throws SL-SIM-ACT. */
-  async cluster(order: ClusterOrder): Promise<ClusterPicture> {
-    if (order.order === "open") this.#run = new HeldRun(order.setup, wordsOf[order.language]);
+  async handleCluster(order: ClusterRequest): Promise<ClusterSnapshot> {
+    if (order.order === "open") this.#run = new PausedRun(order.setup, timelineMessages[order.language]);
     const run = must(this.#run, "an open run");
-    if (order.order === "act") await run.act(order.act);
-    else await (order.order === "step" ? run.step() : run.until(order.untilMs));
-    return run.picture();
+    if (order.order === "act") await run.perform(order.action);
+    else await (order.order === "step" ? run.step() : run.advanceTo(order.untilMs));
+    return run.takeSnapshot();
   }
 
   /** Throws SL-STEP-CHOICE. */
-  async walk(order: WalkOrder): Promise<WalkPicture> {
+  async walk(order: WalkRequest): Promise<WalkSnapshot> {
     const walk = await Walk.replay(order);
-    const say = speaker(stepWords, order.language);
-    return { lines: standLines(walk, say), news: stepLines(walk, say), possible: walk.scene.possible.map(choiceText) };
+    const t = createTranslator(steppingMessages, order.language);
+    return { lines: renderState(walk, t), events: stepLines(walk, t), possible: walk.scene.possible.map(formatChoice) };
   }
 }
 
 /** A simulation that stands still between orders. One that gets no further order never ends, and is collected as garbage. */
-class HeldRun {
+class PausedRun {
   readonly #run: Run;
-  readonly #acts: Act[];
-  readonly #words: Words;
+  readonly #actions: Action[];
+  readonly #timelineMessages: TimelineMessages;
   readonly #simulation: Simulation;
   readonly #ended: Promise<void>;
   readonly #messages = new Map<string, [string, string]>();
-  #lines: Line[] = [];
+  #lines: TimelineLine[] = [];
   #report: SimulationReport | null = null;
-  #isThere = (): boolean => true;
+  #isAtTarget = (): boolean => true;
   #arrived = (): void => {};
   #goOn = (): void => {};
 
-  constructor({ seed, nodes, isRandom, durationSecs, acts }: Setup, words: Words) {
-    this.#acts = actsOf(acts, nodes);
-    this.#words = words;
+  constructor({ seed, nodes, isRandom, durationSecs, actions }: Setup, messages: TimelineMessages) {
+    this.#actions = requireActions(actions, nodes);
+    this.#timelineMessages = messages;
     const bySeed = isRandom ? { topologies: randomTopologies, faults: faultKinds } : { topologies: 0, faults: [] };
-    this.#run = { seed, nodes, ...bySeed, durationMs: durationSecs * 1000, acts: this.#acts };
-    this.#simulation = new Simulation({ ...this.#run, onEvent: (event) => this.#note(event) });
+    this.#run = { seed, nodes, ...bySeed, durationMs: durationSecs * 1000, actions: this.#actions };
+    this.#simulation = new Simulation({ ...this.#run, onEvent: (event) => this.#recordEvent(event) });
     const { world } = this.#simulation.cluster;
     world.watchNetwork((from, to) => {
       if (from !== to) this.#messages.set(`${from} ${to}`, [from, to]);
     });
-    world.holdBy(() => (this.#isThere() ? this.#standStill() : null));
+    world.holdBy(() => (this.#isAtTarget() ? this.#pause() : null));
     this.#ended = this.#simulation.run().then((report) => {
       this.#report = report;
     });
   }
 
-  until(untilMs: number): Promise<void> {
+  advanceTo(untilMs: number): Promise<void> {
     return this.#runUntil(() => this.#nowMs >= untilMs);
   }
 
@@ -81,23 +81,28 @@ class HeldRun {
   }
 
   /** The act gets a time that is still to come. So a later run from the same text does it in the same turn. */
-  async act(text: string): Promise<void> {
+  async perform(text: string): Promise<void> {
     if (this.#simulation.faultySinceMs === null) return;
-    const atMs = (Math.floor(this.#nowMs / lookMs) + 1) * lookMs;
-    const acts = actsOf(`${atMs / 1000} ${text}`, this.#run.nodes);
-    const past = this.#acts.filter((act) => act.atMs <= this.#nowMs).length;
-    this.#acts.splice(past, this.#acts.length, ...acts);
-    await this.until(atMs + lookMs);
+    const atMs = (Math.floor(this.#nowMs / pollIntervalMs) + 1) * pollIntervalMs;
+    const acts = requireActions(`${atMs / 1000} ${text}`, this.#run.nodes);
+    const past = this.#actions.filter((action) => action.atMs <= this.#nowMs).length;
+    this.#actions.splice(past, this.#actions.length, ...acts);
+    await this.advanceTo(atMs + pollIntervalMs);
   }
 
-  picture(): ClusterPicture {
-    const { cluster, disturber, observer, faultySinceMs } = this.#simulation;
+  takeSnapshot(): ClusterSnapshot {
+    const { cluster, injector, observer, faultySinceMs } = this.#simulation;
     const [messages, lines] = [[...this.#messages.values()], this.#lines];
     this.#messages.clear();
     this.#lines = [];
     return {
-      ...{ atMs: this.#nowMs, hosts: hostPictures(cluster, disturber), messages, lines, acked: observer.ackedInAll },
-      ...{ faultySinceMs, acts: actsText(this.#acts), command: commandOf(this.#run), verdict: this.#verdict() },
+      ...{ atMs: this.#nowMs, hosts: snapshotHosts(cluster, injector), messages, lines, acked: observer.ackedInAll },
+      ...{
+        faultySinceMs,
+        actions: formatActions(this.#actions),
+        command: formatCommand(this.#run),
+        verdict: this.#formatVerdict(),
+      },
     };
   }
 
@@ -108,32 +113,34 @@ class HeldRun {
   async #runUntil(isThere: () => boolean): Promise<void> {
     if (this.#report !== null) return;
     const { promise, resolve } = Promise.withResolvers<void>();
-    [this.#isThere, this.#arrived] = [isThere, resolve];
+    [this.#isAtTarget, this.#arrived] = [isThere, resolve];
     this.#goOn();
     await Promise.race([promise, this.#ended]);
   }
 
-  #standStill(): Promise<void> {
+  #pause(): Promise<void> {
     const { promise, resolve } = Promise.withResolvers<void>();
     this.#goOn = resolve;
     this.#arrived();
     return promise;
   }
 
-  #note(event: SimulationEvent): void {
+  #recordEvent(event: SimulationEvent): void {
     const isFault = event.event === "fault" || event.event === "violation";
-    this.#lines.push({ atMs: event.atMs, text: eventLine(event, this.#words), isFault });
+    this.#lines.push({ atMs: event.atMs, text: formatEventLine(event, this.#timelineMessages), isFault });
   }
 
-  #verdict(): string[] | null {
+  #formatVerdict(): string[] | null {
     if (this.#report === null) return null;
-    const checks = this.#report.checks.map((check) => `${check.holds ? "✓" : "✗"} ${checkLine(check, this.#words)}`);
-    return [this.#words.verdict(this.#report), ...checks];
+    const checks = this.#report.checks.map(
+      (check) => `${check.holds ? "✓" : "✗"} ${checkLine(check, this.#timelineMessages)}`,
+    );
+    return [this.#timelineMessages.verdict(this.#report), ...checks];
   }
 }
 
-function actsOf(text: string, nodes: number): Act[] {
-  const acts = readActs(text, nodes);
+function requireActions(text: string, nodes: number): Action[] {
+  const acts = parseActions(text, nodes);
   if (typeof acts !== "string") return acts;
   throw new StormLabError({
     code: "SL-SIM-ACT",

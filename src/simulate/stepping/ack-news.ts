@@ -1,6 +1,6 @@
 /** Describes the messages of one sentence, and what each step has changed. This code is pure. */
 import type { TupleStep } from "../../topology/index.ts";
-import type { Letter } from "./mailbox.ts";
+import type { Envelope } from "./mailbox.ts";
 
 /**
  * `tuple` goes from task to task; `init`, `ack` and `fail` go to the acker; with `complete` and `failed` the acker answers the spout. `xor`
@@ -43,7 +43,7 @@ export interface AckView {
   readonly failed: number;
 }
 
-export type AckNews =
+export type AckEvent =
   /** `emitted`: the tuples that the bolt has emitted for it. */
   | { readonly news: "executed"; readonly by: string; readonly text: string; readonly emitted: number }
   /** A bolt has executed a tuple of a tree that the spout has given up, so it is processed twice. */
@@ -63,13 +63,16 @@ const kinds: Readonly<Record<string, Message["kind"]>> = {
 };
 
 /** The acker's answers to the spout use streams of the same names. */
-export function messageOf(streamId: string, isAnswer: boolean, said: Omit<Message, "kind">): Message {
+export function createMessage(streamId: string, isAnswer: boolean, fields: Omit<Message, "kind">): Message {
   const kind = kinds[streamId] ?? "tuple";
-  return { ...said, kind: !isAnswer ? kind : kind === "ack" ? "complete" : "failed" };
+  return { ...fields, kind: !isAnswer ? kind : kind === "ack" ? "complete" : "failed" };
 }
 
 /** Returns the tree that was begun last. */
-export function treeOf(steps: readonly TupleStep[]): { readonly root: string; readonly tuples: readonly TupleView[] } {
+export function buildTree(steps: readonly TupleStep[]): {
+  readonly root: string;
+  readonly tuples: readonly TupleView[];
+} {
   const root = steps.findLast(({ step }) => step === "rooted")?.root ?? "";
   const tuples = new Map<string, TupleView>();
   for (const step of steps) {
@@ -87,7 +90,7 @@ export function treeOf(steps: readonly TupleStep[]): { readonly root: string; re
 }
 
 /** Returns the ids whose XOR is `xor`, or null when no choice of them fits. */
-export function idsIn(xor: string, ids: readonly string[]): readonly string[] | null {
+export function findXorIds(xor: string, ids: readonly string[]): readonly string[] | null {
   const wanted = BigInt(`0x${xor}`);
   for (let chosen = 0; chosen < 2 ** ids.length; chosen++) {
     const some = ids.filter((_, index) => (chosen & (1 << index)) !== 0);
@@ -97,19 +100,19 @@ export function idsIn(xor: string, ids: readonly string[]): readonly string[] | 
 }
 
 /** `arrived`: the message that arrived in this step. */
-export function ackNews(before: AckView, after: AckView, arrived: Letter<Message> | null): AckNews[] {
-  const news: AckNews[] = arrived === null ? [] : onArrival(before, after, arrived);
-  if (after.acked > before.acked) news.push({ news: "acked" });
-  if (after.failed > before.failed) news.push({ news: "failed", forMs: after.atMs - before.atMs });
-  if (after.root !== before.root) news.push({ news: "emitted-again" });
-  return news;
+export function computeAckEvents(before: AckView, after: AckView, arrived: Envelope<Message> | null): AckEvent[] {
+  const events: AckEvent[] = arrived === null ? [] : onArrival(before, after, arrived);
+  if (after.acked > before.acked) events.push({ news: "acked" });
+  if (after.failed > before.failed) events.push({ news: "failed", forMs: after.atMs - before.atMs });
+  if (after.root !== before.root) events.push({ news: "emitted-again" });
+  return events;
 }
 
-function onArrival(before: AckView, after: AckView, { from, to, what }: Letter<Message>): AckNews[] {
-  const isOld = what.root !== before.root;
-  if (what.kind === "tuple") {
-    if (isOld) return [{ news: "executed-twice", by: to, text: what.text }];
-    return [{ news: "executed", by: to, text: what.text, emitted: after.tree.length - before.tree.length }];
+function onArrival(before: AckView, after: AckView, { from, to, payload }: Envelope<Message>): AckEvent[] {
+  const isOld = payload.root !== before.root;
+  if (payload.kind === "tuple") {
+    if (isOld) return [{ news: "executed-twice", by: to, text: payload.text }];
+    return [{ news: "executed", by: to, text: payload.text, emitted: after.tree.length - before.tree.length }];
   }
   if (isOld) return [{ news: "told-too-late", by: from }];
   return to === "acker" ? [{ news: "told", by: from, ledger: after.ledger }] : [];

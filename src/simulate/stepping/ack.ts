@@ -3,15 +3,15 @@
  * each other is a message that can be delivered or lost.
  */
 import { type Runtime, SimulatedWorld } from "../../base/index.ts";
-import { ackerId, idText, planTopology, type TopologyPlan } from "../../executor/index.ts";
+import { ackerId, formatId, planTopology, type TopologyPlan } from "../../executor/index.ts";
 import type { Conf, TupleStep } from "../../topology/index.ts";
 import { type AddressedTuple, InprocessHub, type Transport } from "../../transport/index.ts";
-import { type TasksOfWorkers, Worker } from "../../worker/index.ts";
-import { type AckNews, type AckView, ackNews, type Message, messageOf, treeOf } from "./ack-news.ts";
+import { type TasksByWorker, Worker } from "../../worker/index.ts";
+import { type AckEvent, type AckView, buildTree, computeAckEvents, createMessage, type Message } from "./ack-news.ts";
 import { type Choice, choose } from "./choice.ts";
 import { Mailbox } from "./mailbox.ts";
-import { Insight, oneSentence } from "./one-sentence.ts";
-import { letAnswer, letTimePass, type Scene } from "./scene.ts";
+import { buildOneSentenceTopology, TopologyProbe } from "./one-sentence.ts";
+import { runUntilAnswered, runUntilChange, type Scene } from "./scene.ts";
 
 const conf: Conf = {
   "topology.message.timeout.secs": 30,
@@ -23,12 +23,12 @@ const conf: Conf = {
 /** This is longer than the spout waits for its acks, which is one to two timeouts. */
 const waitMsMax = 90_000;
 
-export class AckScene implements Scene<AckView, AckNews> {
+export class AckScene implements Scene<AckView, AckEvent> {
   readonly name = "ack";
   readonly world: SimulatedWorld;
-  news: readonly AckNews[] = [];
+  news: readonly AckEvent[] = [];
   readonly #mailbox = new Mailbox<Message>();
-  readonly #insight = new Insight();
+  readonly #insight = new TopologyProbe();
   readonly #plan: TopologyPlan;
   readonly #workers: readonly Worker[];
   #steps: readonly TupleStep[] = [];
@@ -36,17 +36,17 @@ export class AckScene implements Scene<AckView, AckNews> {
 
   private constructor(seed: number) {
     this.world = new SimulatedWorld({ seed, logLevel: "error" });
-    const topology = oneSentence(this.#insight);
+    const topology = buildOneSentenceTopology(this.#insight);
     this.#plan = planTopology(topology.description, conf);
-    const assignment: TasksOfWorkers = new Map(this.#plan.executors.map(({ tasks }, worker) => [worker, tasks]));
+    const assignment: TasksByWorker = new Map(this.#plan.executors.map(({ tasks }, worker) => [worker, tasks]));
     const hub = new InprocessHub(this.world.start({ host: "network", name: "network" }).runtime);
     this.#workers = this.#plan.executors.map(({ componentId: name }, worker) => {
       const { runtime } = this.world.start({ host: name, name });
       return new Worker({
         ...{ runtime, topology, plan: this.#plan, assignment, worker, port: 0, codeDirectory: "/" },
         ...{ topologyId: "one-sentence-1-0", topologyName: "one-sentence" },
-        transport: this.#held(hub.transport({ worker }), runtime),
-        listener: { failed: broken, reported: broken, problem: broken },
+        transport: this.#wrapTransport(hub.createTransport({ worker }), runtime),
+        listener: { onFailure: throwFailure, onReportedError: throwFailure, onProblem: throwFailure },
         sightings: {
           event: () => {},
           step: (step) => {
@@ -61,22 +61,22 @@ export class AckScene implements Scene<AckView, AckNews> {
     const scene = new AckScene(seed);
     const { world } = scene;
     await world.finish(scene.#begin(), { what: "every worker is open" });
-    await world.until(() => scene.#mailbox.letters.length > 0, { what: "the spout emits" });
-    await letAnswer(world);
+    await world.until(() => scene.#mailbox.envelopes.length > 0, { what: "the spout emits" });
+    await runUntilAnswered(world);
     scene.#startMs = world.nowMs;
     return scene;
   }
 
   get view(): AckView {
     const { acked, failed } = this.#insight;
-    const tree = treeOf(this.#steps);
-    const ledger = this.#workers.flatMap((worker) => worker.runner.ledger).find(({ root }) => root === tree.root);
+    const tree = buildTree(this.#steps);
+    const ledger = this.#workers.flatMap((worker) => worker.runner.pendingRoots).find(({ root }) => root === tree.root);
     return {
       atMs: Math.round(this.world.nowMs - this.#startMs),
       root: tree.root,
       tree: tree.tuples,
       ledger: ledger?.xor ?? null,
-      messages: this.#mailbox.letters.map(({ from, to, what }) => ({ from, to, ...what })),
+      messages: this.#mailbox.envelopes.map(({ from, to, payload }) => ({ from, to, ...payload })),
       counts: Object.fromEntries(this.#insight.counts),
       acked,
       failed,
@@ -84,26 +84,26 @@ export class AckScene implements Scene<AckView, AckNews> {
   }
 
   get possible(): readonly Choice[] {
-    const ways = this.#mailbox.first;
+    const deliverable = this.#mailbox.first;
     return [
-      ...ways.map(({ from, to }) => choose("deliver", from, to)),
+      ...deliverable.map(({ from, to }) => choose("deliver", from, to)),
       choose("wait"),
-      ...ways.map(({ from, to }) => choose("drop", from, to)),
+      ...deliverable.map(({ from, to }) => choose("drop", from, to)),
     ];
   }
 
   async take({ verb, names: [from = "", to = ""] }: Choice): Promise<void> {
     const before = this.view;
     const letter = this.#mailbox.next(from, to);
-    if (verb === "deliver") letter?.arrive();
-    else if (verb === "drop") letter?.lose();
-    if (verb === "wait") await letTimePass(this.world, () => ({ ...this.view, atMs: 0 }), waitMsMax);
-    else await letAnswer(this.world);
+    if (verb === "deliver") letter?.deliver();
+    else if (verb === "drop") letter?.drop();
+    if (verb === "wait") await runUntilChange(this.world, () => ({ ...this.view, atMs: 0 }), waitMsMax);
+    else await runUntilAnswered(this.world);
     const { view } = this;
-    const news = ackNews(before, view, verb === "deliver" ? (letter ?? null) : null);
+    const events = computeAckEvents(before, view, verb === "deliver" ? (letter ?? null) : null);
     if (verb === "drop") this.news = [{ news: "lost", from, to }];
-    else if (verb === "wait" && news.length === 0) this.news = [{ news: "nothing", forMs: view.atMs - before.atMs }];
-    else this.news = news;
+    else if (verb === "wait" && events.length === 0) this.news = [{ news: "nothing", forMs: view.atMs - before.atMs }];
+    else this.news = events;
   }
 
   async #begin(): Promise<void> {
@@ -111,56 +111,56 @@ export class AckScene implements Scene<AckView, AckNews> {
     for (const worker of this.#workers) worker.connect(new Map(addresses.entries()));
     for (const worker of this.#workers) await worker.open();
     for (const worker of this.#workers) {
-      worker.runner.debug(() => 100);
+      worker.runner.setDebug(() => 100);
       worker.runner.start(true);
     }
   }
 
   /** Wraps a transport so that arriving tuples wait in the mailbox. */
-  #held(transport: Transport, { timers }: Runtime): Transport {
+  #wrapTransport(transport: Transport, { timers }: Runtime): Transport {
     return {
       open: (handlers) =>
         transport.open({
-          tuple: (tuple) => this.#hold(tuple, () => timers.soon(() => handlers.tuple(tuple))),
-          pressure: (...told) => handlers.pressure(...told),
-          congestion: (...told) => handlers.congestion(...told),
-          lost: (...told) => handlers.lost(...told),
-          appeared: (peer) => handlers.appeared(peer),
-          problem: (error) => handlers.problem(error),
+          onTuple: (tuple) => this.#hold(tuple, () => timers.soon(() => handlers.onTuple(tuple))),
+          onPressure: (...args) => handlers.onPressure(...args),
+          onCongestion: (...args) => handlers.onCongestion(...args),
+          onFramesLost: (...args) => handlers.onFramesLost(...args),
+          onPeerUp: (peer) => handlers.onPeerUp(peer),
+          onProblem: (error) => handlers.onProblem(error),
         }),
     };
   }
 
   #hold(tuple: AddressedTuple, arrive: () => void): void {
     const { targetTask, sourceTask, stream, rootHi, rootLo, edgeHi, edgeLo, values } = tuple;
-    const from = this.#nameOf(sourceTask);
+    const from = this.#getTaskName(sourceTask);
     const streamId = this.#plan.streams[stream]?.streamId ?? "";
-    const what = messageOf(streamId, from === "acker", {
-      root: idText(rootHi, rootLo),
-      xor: idText(edgeHi, edgeLo),
+    const payload = createMessage(streamId, from === "acker", {
+      root: formatId(rootHi, rootLo),
+      xor: formatId(edgeHi, edgeLo),
       text: values.join(" "),
     });
     const withdraw = () => this.#mailbox.withdraw((each) => each === letter);
     const letter = {
       from,
-      to: this.#nameOf(targetTask),
-      what,
-      arrive: () => {
+      to: this.#getTaskName(targetTask),
+      payload,
+      deliver: () => {
         withdraw();
         arrive();
       },
-      lose: withdraw,
+      drop: withdraw,
     };
     this.#mailbox.put(letter);
   }
 
-  #nameOf(task: number): string {
+  #getTaskName(task: number): string {
     const componentId = this.#plan.componentOfTask[task - 1] ?? "";
     return componentId === ackerId ? "acker" : componentId;
   }
 }
 
 /** The scene's own components must not fail. */
-function broken(failure: unknown): never {
+function throwFailure(failure: unknown): never {
   throw new Error("the topology of one sentence has failed", { cause: failure });
 }

@@ -12,6 +12,6 @@ export function choose(verb: Verb, ...names: readonly string[]): Choice {
   return { verb, names };
 }
 
-export function choiceText({ verb, names }: Choice): string {
+export function formatChoice({ verb, names }: Choice): string {
   return [verb, ...names].join(" ");
 }

@@ -1,11 +1,11 @@
 /** Says what a step has changed between servers that elect a leader, and why. This code is pure. */
-import type { Standing, Vote } from "../../zookeeper/index.ts";
+import type { ElectionStatus, Vote } from "../../zookeeper/index.ts";
 import type { Notification } from "./held-votes.ts";
 
 export interface ServerView {
   readonly name: string;
   /** Null: the server is down. */
-  readonly standing: Standing | null;
+  readonly standing: ElectionStatus | null;
   /** True: the server serves clients, as the leader or as a follower with the same history. */
   readonly serves: boolean;
 }
@@ -16,7 +16,7 @@ export interface ServerView {
  */
 export type Reason = "earlier-round" | "later-round" | "epoch" | "zxid" | "id" | "same";
 
-export type ElectionNews =
+export type ElectionEvent =
   | { readonly news: "started" | "ended" | "looking" | "decides-soon" | "serves"; readonly server: string }
   /** The server heard of a better candidate, or of one that is no better than its own. */
   | {
@@ -32,46 +32,46 @@ export type ElectionNews =
   | { readonly news: "nothing"; readonly forMs: number };
 
 /** A vote that arrived in this step. */
-export interface Heard {
+export interface ReceivedVote {
   readonly to: string;
-  readonly what: Notification;
+  readonly payload: Notification;
 }
 
-export function electionNews(
+export function computeElectionEvents(
   before: readonly ServerView[],
   after: readonly ServerView[],
-  heard: Heard | null,
-): ElectionNews[] {
+  received: ReceivedVote | null,
+): ElectionEvent[] {
   return after.flatMap((server, index) => {
     const was = before[index];
-    return was === undefined ? [] : newsOf(was, server, heard?.to === server.name ? heard.what : null);
+    return was === undefined ? [] : diffServer(was, server, received?.to === server.name ? received.payload : null);
   });
 }
 
-function reasonOf(heard: Vote, own: Vote): Reason {
-  if (heard.electionEpoch !== own.electionEpoch)
-    return heard.electionEpoch < own.electionEpoch ? "earlier-round" : "later-round";
-  if (heard.peerEpoch !== own.peerEpoch) return "epoch";
-  if (heard.zxid !== own.zxid) return "zxid";
-  return heard.leader === own.leader ? "same" : "id";
+function compareVotes(received: Vote, own: Vote): Reason {
+  if (received.electionEpoch !== own.electionEpoch)
+    return received.electionEpoch < own.electionEpoch ? "earlier-round" : "later-round";
+  if (received.peerEpoch !== own.peerEpoch) return "epoch";
+  if (received.zxid !== own.zxid) return "zxid";
+  return received.leader === own.leader ? "same" : "id";
 }
 
-function newsOf(was: ServerView, is: ServerView, heard: Notification | null): ElectionNews[] {
+function diffServer(was: ServerView, is: ServerView, received: Notification | null): ElectionEvent[] {
   const { name: server, standing } = is;
   if (standing === null) return was.standing === null ? [] : [{ news: "ended", server }];
   if (was.standing === null) return [{ news: "started", server }];
   const leader = `zk${standing.vote.leader}`;
   const isLooking = standing.state === "LOOKING";
-  const news: ElectionNews[] = [];
-  if (isLooking && was.standing.state !== "LOOKING") news.push({ news: "looking", server });
-  else if (isLooking && heard?.state === "LOOKING") {
+  const events: ElectionEvent[] = [];
+  if (isLooking && was.standing.state !== "LOOKING") events.push({ news: "looking", server });
+  else if (isLooking && received?.state === "LOOKING") {
     const isChanged = was.standing.vote.leader !== standing.vote.leader;
-    const by = reasonOf(heard.vote, was.standing.vote);
-    news.push({ news: isChanged ? "changed-vote" : "kept-vote", server, leader, by });
+    const by = compareVotes(received.vote, was.standing.vote);
+    events.push({ news: isChanged ? "changed-vote" : "kept-vote", server, leader, by });
   }
-  if (standing.isAboutToDecide && !was.standing.isAboutToDecide) news.push({ news: "decides-soon", server });
+  if (standing.isAboutToDecide && !was.standing.isAboutToDecide) events.push({ news: "decides-soon", server });
   if (!isLooking && standing.state !== was.standing.state)
-    news.push({ news: standing.state === "LEADING" ? "leading" : "following", server, leader });
-  if (is.serves && !was.serves) news.push({ news: "serves", server });
-  return news;
+    events.push({ news: standing.state === "LEADING" ? "leading" : "following", server, leader });
+  if (is.serves && !was.serves) events.push({ news: "serves", server });
+  return events;
 }

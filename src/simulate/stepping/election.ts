@@ -6,10 +6,10 @@ import { SeededRandom, SimulatedWorld } from "../../base/index.ts";
 import { openZooKeeper } from "../../zookeeper/index.ts";
 import { SimulatedZooKeeper } from "../simulated-zookeeper.ts";
 import { type Choice, choose, type Verb } from "./choice.ts";
-import { type ElectionNews, electionNews, type ServerView } from "./election-news.ts";
+import { computeElectionEvents, type ElectionEvent, type ServerView } from "./election-news.ts";
 import { holdVotes, type Notification } from "./held-votes.ts";
 import { Mailbox } from "./mailbox.ts";
-import { letAnswer, letTimePass, type Scene } from "./scene.ts";
+import { runUntilAnswered, runUntilChange, type Scene } from "./scene.ts";
 
 export interface VoteView extends Notification {
   readonly from: string;
@@ -34,10 +34,10 @@ const waitMsMax = 60_000;
 /** All servers have connected to each other after this time. */
 const firstVotesMs = 20;
 
-export class ElectionScene implements Scene<ElectionView, ElectionNews> {
+export class ElectionScene implements Scene<ElectionView, ElectionEvent> {
   readonly name = "election";
   readonly world: SimulatedWorld;
-  news: readonly ElectionNews[] = [];
+  news: readonly ElectionEvent[] = [];
   readonly #zooKeeper: SimulatedZooKeeper;
   readonly #mailbox = new Mailbox<Notification>();
   /** Pairs of servers that are cut from each other, such as `zk1 zk2`. */
@@ -47,7 +47,7 @@ export class ElectionScene implements Scene<ElectionView, ElectionNews> {
 
   private constructor(seed: number) {
     // Each vote must be a message of its own, and the network must add no chance.
-    const network = { ...calm, delayMs: { min: 0.1, max: 0.1 } };
+    const network = { ...noFaults, delayMs: { min: 0.1, max: 0.1 } };
     this.world = new SimulatedWorld({ seed, logLevel: "error", profile: { network } });
     this.#zooKeeper = new SimulatedZooKeeper(this.world, {
       size,
@@ -57,14 +57,14 @@ export class ElectionScene implements Scene<ElectionView, ElectionNews> {
           host,
           mailbox: this.#mailbox,
           isHeld: () => this.#isHeld,
-          hostAt: (address) => this.#hostAt(address),
+          hostAt: (address) => this.#findHost(address),
         }),
     });
   }
 
   static async open(seed: number): Promise<ElectionScene> {
     const scene = new ElectionScene(seed);
-    await scene.#livePast(new SeededRandom(seed, "past").below(size + 1));
+    await scene.#writeHistory(new SeededRandom(seed, "past").below(size + 1));
     scene.#isHeld = true;
     scene.#startMs = scene.world.nowMs;
     for (const host of scene.#zooKeeper.hosts) scene.#zooKeeper.start(host);
@@ -78,10 +78,15 @@ export class ElectionScene implements Scene<ElectionView, ElectionNews> {
       atMs: Math.round(this.world.nowMs - this.#startMs),
       servers: hosts.map((name) => ({
         name,
-        standing: this.#zooKeeper.standing(name),
+        standing: this.#zooKeeper.getStanding(name),
         serves: serving.has(name),
       })),
-      votes: this.#mailbox.letters.map(({ from, to, what }) => ({ from, to, ...what, isCut: this.#isCut(from, to) })),
+      votes: this.#mailbox.envelopes.map(({ from, to, payload }) => ({
+        from,
+        to,
+        ...payload,
+        isCut: this.#isCut(from, to),
+      })),
     };
   }
 
@@ -101,12 +106,12 @@ export class ElectionScene implements Scene<ElectionView, ElectionNews> {
   async take({ verb, names: [a = "", b = ""] }: Choice): Promise<void> {
     const before = this.view;
     const letter = this.#mailbox.next(a, b);
-    const told = this.#begin(verb, a, b);
-    if (verb === "wait") await letTimePass(this.world, () => this.#changing, waitMsMax);
-    else await letAnswer(this.world);
+    const initialEvents = this.#begin(verb, a, b);
+    if (verb === "wait") await runUntilChange(this.world, () => this.#changing, waitMsMax);
+    else await runUntilAnswered(this.world);
     const { view } = this;
-    const news = electionNews(before.servers, view.servers, verb === "deliver" ? (letter ?? null) : null);
-    if (verb !== "wait" || news.length > 0) this.news = [...told, ...news];
+    const events = computeElectionEvents(before.servers, view.servers, verb === "deliver" ? (letter ?? null) : null);
+    if (verb !== "wait" || events.length > 0) this.news = [...initialEvents, ...events];
     else if (view.votes.length > before.votes.length) this.news = [{ news: "voted-again" }];
     else this.news = [{ news: "nothing", forMs: view.atMs - before.atMs }];
   }
@@ -118,13 +123,13 @@ export class ElectionScene implements Scene<ElectionView, ElectionNews> {
   }
 
   /** Begins a choice. Returns the news that no server can tell. */
-  #begin(verb: Verb, a: string, b: string): ElectionNews[] {
+  #begin(verb: Verb, a: string, b: string): ElectionEvent[] {
     switch (verb) {
       case "deliver":
-        this.#mailbox.next(a, b)?.arrive();
+        this.#mailbox.next(a, b)?.deliver();
         return [];
       case "drop":
-        this.#mailbox.next(a, b)?.lose();
+        this.#mailbox.next(a, b)?.drop();
         return [{ news: "lost", from: a, to: b }];
       case "kill":
         this.#zooKeeper.kill(a);
@@ -150,14 +155,14 @@ export class ElectionScene implements Scene<ElectionView, ElectionNews> {
    * Writes the servers' history. zk3 starts late, so zk2 leads at first. Then the server with the number `absent`, if any, misses the last
    * transactions.
    */
-  async #livePast(absent: number): Promise<void> {
+  async #writeHistory(absent: number): Promise<void> {
     const { world } = this;
     const zooKeeper = this.#zooKeeper;
     const late = zooKeeper.hosts[size - 1] as string;
     zooKeeper.kill(late);
     await world.until(() => zooKeeper.serving.size === size - 1, { what: "two ZooKeeper servers serve" });
     zooKeeper.start(late);
-    await zooKeeper.untilWhole();
+    await zooKeeper.waitUntilHealthy();
     const student = world.start({ host: "client", name: "client" });
     const client = openZooKeeper(student.runtime, { servers: zooKeeper.servers, sessionTimeoutMs: 2 * tickMs });
     const write = (path: string) => world.finish(client.create(path, new Uint8Array()), { what: `${path} is written` });
@@ -181,9 +186,9 @@ export class ElectionScene implements Scene<ElectionView, ElectionNews> {
     return this.#cut.has(`${a} ${b}`) || this.#cut.has(`${b} ${a}`);
   }
 
-  #hostAt(address: string): string {
+  #findHost(address: string): string {
     return this.#zooKeeper.hosts.find((host) => this.world.host(host).address === address) ?? address;
   }
 }
 
-const calm = { split: 0, merge: 0, loss: 0, lostByPartition: 0, resetOnKill: 0, retransmitMaxMs: 1000 } as const;
+const noFaults = { split: 0, merge: 0, loss: 0, lostByPartition: 0, resetOnKill: 0, retransmitMaxMs: 1000 } as const;

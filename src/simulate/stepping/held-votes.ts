@@ -5,7 +5,7 @@
 import { ForwardingSocket, type NetError, type Runtime, type Socket, type SocketHandlers } from "../../base/index.ts";
 import { decodeNotification, notificationStates } from "../../wire/zookeeper/quorum/index.ts";
 import type { Vote } from "../../zookeeper/index.ts";
-import type { Letter, Mailbox } from "./mailbox.ts";
+import type { Envelope, Mailbox } from "./mailbox.ts";
 
 const electionPort = 3888;
 
@@ -15,7 +15,7 @@ export interface Notification {
   readonly vote: Vote;
 }
 
-export interface Holding {
+export interface VoteHoldOptions {
   /** The host of the server. */
   readonly host: string;
   readonly mailbox: Mailbox<Notification>;
@@ -24,28 +24,29 @@ export interface Holding {
   readonly hostAt: (address: string) => string;
 }
 
-export function holdVotes(runtime: Runtime, holding: Holding): Runtime {
+export function holdVotes(runtime: Runtime, holding: VoteHoldOptions): Runtime {
   const { net } = runtime;
-  const held = (socket: Socket, port: number): Socket =>
+  const wrapSocket = (socket: Socket, port: number): Socket =>
     port === electionPort ? new HeldVotes(socket, runtime, holding) : socket;
   return {
     ...runtime,
     net: {
-      listen: (options, onConnection) => net.listen(options, (socket) => onConnection(held(socket, options.port))),
-      connect: async (options) => held(await net.connect(options), options.port),
+      listen: (options, onConnection) =>
+        net.listen(options, (socket) => onConnection(wrapSocket(socket, options.port))),
+      connect: async (options) => wrapSocket(await net.connect(options), options.port),
     },
   };
 }
 
 class HeldVotes extends ForwardingSocket {
   readonly #runtime: Runtime;
-  readonly #holding: Holding;
-  readonly #waiting = new Set<Letter<Notification>>();
+  readonly #holding: VoteHoldOptions;
+  readonly #waiting = new Set<Envelope<Notification>>();
   #handlers: SocketHandlers | null = null;
   /** True: the other side has closed after the votes that wait. */
   #closedBehind = false;
 
-  constructor(socket: Socket, runtime: Runtime, holding: Holding) {
+  constructor(socket: Socket, runtime: Runtime, holding: VoteHoldOptions) {
     super(socket);
     this.#runtime = runtime;
     this.#holding = holding;
@@ -63,7 +64,7 @@ class HeldVotes extends ForwardingSocket {
   override destroy(): void {
     this.#withdraw();
     this.behind.destroy();
-    this.#inTurn(() => this.#settle());
+    this.#runInProcess(() => this.#settle());
   }
 
   #receive(bytes: Uint8Array): void {
@@ -73,26 +74,26 @@ class HeldVotes extends ForwardingSocket {
       return;
     }
     const { host, mailbox, hostAt } = this.#holding;
-    const letter: Letter<Notification> = {
+    const letter: Envelope<Notification> = {
       from: hostAt(this.remoteAddress),
       to: host,
-      what: notification,
-      arrive: () =>
-        this.#inTurn(() => {
+      payload: notification,
+      deliver: () =>
+        this.#runInProcess(() => {
           this.#withdraw(letter);
           this.#handlers?.data(bytes);
           this.#settle();
         }),
       // TCP knows no gaps, so a connection that loses a message breaks.
-      lose: () => this.#inTurn(() => this.destroy()),
+      drop: () => this.#runInProcess(() => this.destroy()),
     };
     this.#waiting.add(letter);
     mailbox.put(letter);
   }
 
-  /** Runs `act` in a turn of the server's process. */
-  #inTurn(act: () => void): void {
-    this.#runtime.timers.soon(act);
+  /** Runs `callback` in a turn of the server's process. */
+  #runInProcess(callback: () => void): void {
+    this.#runtime.timers.soon(callback);
   }
 
   #close(error?: NetError): void {
@@ -112,7 +113,7 @@ class HeldVotes extends ForwardingSocket {
   }
 
   /** Takes one waiting vote away, or all of them. */
-  #withdraw(only?: Letter<Notification>): void {
+  #withdraw(only?: Envelope<Notification>): void {
     const gone = only === undefined ? new Set(this.#waiting) : new Set([only]);
     this.#holding.mailbox.withdraw((letter) => gone.has(letter));
     for (const letter of gone) this.#waiting.delete(letter);

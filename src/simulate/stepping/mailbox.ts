@@ -3,38 +3,38 @@
  * on a connection: only the first can be delivered.
  */
 
-export interface Letter<What> {
+export interface Envelope<What> {
   readonly from: string;
   readonly to: string;
-  readonly what: What;
-  arrive(): void;
+  readonly payload: What;
+  deliver(): void;
   /** Loses the message for good. */
-  lose(): void;
+  drop(): void;
 }
 
 export class Mailbox<What> {
-  #letters: readonly Letter<What>[] = [];
+  #envelopes: readonly Envelope<What>[] = [];
 
   /** All messages, oldest first. */
-  get letters(): readonly Letter<What>[] {
-    return this.#letters;
+  get envelopes(): readonly Envelope<What>[] {
+    return this.#envelopes;
   }
 
   /** The first message of each connection. */
-  get first(): readonly Letter<What>[] {
-    return this.#letters.filter((letter) => this.next(letter.from, letter.to) === letter);
+  get first(): readonly Envelope<What>[] {
+    return this.#envelopes.filter((letter) => this.next(letter.from, letter.to) === letter);
   }
 
-  next(from: string, to: string): Letter<What> | undefined {
-    return this.#letters.find((letter) => letter.from === from && letter.to === to);
+  next(from: string, to: string): Envelope<What> | undefined {
+    return this.#envelopes.find((letter) => letter.from === from && letter.to === to);
   }
 
-  put(letter: Letter<What>): void {
-    this.#letters = [...this.#letters, letter];
+  put(letter: Envelope<What>): void {
+    this.#envelopes = [...this.#envelopes, letter];
   }
 
   /** Removes messages that can no longer arrive. */
-  withdraw(gone: (letter: Letter<What>) => boolean): void {
-    this.#letters = this.#letters.filter((letter) => !gone(letter));
+  withdraw(gone: (letter: Envelope<What>) => boolean): void {
+    this.#envelopes = this.#envelopes.filter((letter) => !gone(letter));
   }
 }

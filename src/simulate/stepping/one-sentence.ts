@@ -11,7 +11,7 @@ import {
 import { CountBolt, SplitBolt } from "../word-count.ts";
 
 /** Shows what the topology's tasks know. */
-export class Insight {
+export class TopologyProbe {
   /** How often the spout's `ack` and `fail` were called. */
   acked = 0;
   failed = 0;
@@ -21,25 +21,25 @@ export class Insight {
 
 const sentence = "hello storm";
 
-export function oneSentence(insight: Insight): StormTopology {
+export function buildOneSentenceTopology(insight: TopologyProbe): StormTopology {
   const builder = new TopologyBuilder();
-  const counting = () => {
+  const createCountBolt = () => {
     const bolt = new CountBolt();
     insight.counts = bolt.counts;
     return bolt;
   };
   builder.setSpout("spout", () => new OneSentenceSpout(insight), 1);
   builder.setBolt("split", () => new SplitBolt(), 1).shuffleGrouping("spout");
-  builder.setBolt("count", counting, 1).fieldsGrouping("split", ["word"]);
+  builder.setBolt("count", createCountBolt, 1).fieldsGrouping("split", ["word"]);
   return builder.createTopology();
 }
 
 class OneSentenceSpout extends BaseRichSpout {
-  readonly #insight: Insight;
+  readonly #insight: TopologyProbe;
   #collector: SpoutOutputCollector | null = null;
   #isDue = true;
 
-  constructor(insight: Insight) {
+  constructor(insight: TopologyProbe) {
     super();
     this.#insight = insight;
   }

@@ -2,13 +2,13 @@
 import { isStormLabError, type SimulatedWorld } from "../../base/index.ts";
 import type { Choice } from "./choice.ts";
 
-export interface Scene<View, News> {
+export interface Scene<View, Event> {
   readonly name: string;
   readonly world: SimulatedWorld;
   /** The present state, as plain data. */
   readonly view: View;
   /** The changes that the last choice made. */
-  readonly news: readonly News[];
+  readonly news: readonly Event[];
   /** The possible choices. The first is what would happen by itself. */
   readonly possible: readonly Choice[];
   /** `choice` is one of `possible`. */
@@ -16,19 +16,19 @@ export interface Scene<View, News> {
 }
 
 /** Time that passes after a message has arrived: the receiver can answer, but no timeout ends. */
-const answerMs = 2;
+const responseTimeMs = 2;
 
-export function letAnswer(world: SimulatedWorld): Promise<void> {
-  return world.run({ forMs: answerMs });
+export function runUntilAnswered(world: SimulatedWorld): Promise<void> {
+  return world.run({ forMs: responseTimeMs });
 }
 
-/** Lets time pass until `look` returns something else, or for `longestMs`. */
-export async function letTimePass(world: SimulatedWorld, look: () => unknown, longestMs: number): Promise<void> {
-  const seen = () => JSON.stringify(look());
-  const before = seen();
+/** Lets time pass until `inspect` returns something else, or for `longestMs`. */
+export async function runUntilChange(world: SimulatedWorld, inspect: () => unknown, longestMs: number): Promise<void> {
+  const takeSnapshot = () => JSON.stringify(inspect());
+  const before = takeSnapshot();
   try {
-    await world.until(() => seen() !== before, { what: "something happens", deadlineMs: longestMs });
-    await letAnswer(world);
+    await world.until(() => takeSnapshot() !== before, { what: "something happens", deadlineMs: longestMs });
+    await runUntilAnswered(world);
   } catch (error) {
     if (!isStormLabError(error, "SL-SIM-DEADLINE")) throw error;
   }

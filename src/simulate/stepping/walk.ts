@@ -4,7 +4,7 @@
  */
 import { exitCodes, StormLabError } from "../../base/index.ts";
 import { AckScene } from "./ack.ts";
-import { choiceText } from "./choice.ts";
+import { formatChoice } from "./choice.ts";
 import { ElectionScene } from "./election.ts";
 
 export const sceneNames = ["election", "ack"] as const;
@@ -46,13 +46,13 @@ export class Walk {
   }
 
   /** `next` takes what would happen by itself. Throws SL-STEP-CHOICE. */
-  async take(words: string): Promise<void> {
+  async take(choiceText: string): Promise<void> {
     const { possible } = this.scene;
-    const wanted = words.trim().replaceAll(/\s+/g, " ");
-    const choice = wanted === "next" ? possible[0] : possible.find((each) => choiceText(each) === wanted);
-    if (choice === undefined) throw impossible(wanted, possible.map(choiceText));
+    const wanted = choiceText.trim().replaceAll(/\s+/g, " ");
+    const choice = wanted === "next" ? possible[0] : possible.find((each) => formatChoice(each) === wanted);
+    if (choice === undefined) throw impossibleChoiceError(wanted, possible.map(formatChoice));
     await this.scene.take(choice);
-    this.#choices.push(choiceText(choice));
+    this.#choices.push(formatChoice(choice));
   }
 }
 
@@ -65,13 +65,13 @@ export function readRecord(text: string, from: string, scene: SceneName): WalkRe
   const lines = text.split("\n").map((line) => line.trim());
   const [head = "", ...choices] = lines.filter((line) => line !== "" && !line.startsWith("#"));
   const seed = head.startsWith(`${command} ${scene} --seed `) ? Number(head.split(" ").at(-1)) : Number.NaN;
-  if (!Number.isSafeInteger(seed) || seed < 0) throw noRecord(from, scene, head);
+  if (!Number.isSafeInteger(seed) || seed < 0) throw invalidRecordError(from, scene, head);
   return { scene, seed, choices };
 }
 
 const command = "storm-lab simulate --step";
 
-function impossible(wanted: string, possible: readonly string[]): StormLabError {
+function impossibleChoiceError(wanted: string, possible: readonly string[]): StormLabError {
   return new StormLabError({
     code: "SL-STEP-CHOICE",
     what: { en: `"${wanted}" is not possible now`, zh: `现在做不了 “${wanted}”` },
@@ -84,7 +84,7 @@ function impossible(wanted: string, possible: readonly string[]): StormLabError 
   });
 }
 
-function noRecord(from: string, scene: SceneName, head: string): StormLabError {
+function invalidRecordError(from: string, scene: SceneName, head: string): StormLabError {
   return new StormLabError({
     code: "SL-STEP-RECORD",
     what: {

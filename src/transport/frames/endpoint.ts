@@ -1,16 +1,21 @@
 /** Carries tuples over message links, one frame for each flush. Every worker of a cluster runs it. */
-import { assert, type Links, must, type Runtime, within } from "../../base/index.ts";
-import { type AddressedTuple, type FrameIdentity, helloFrame, pressureFrame } from "../../wire/tuple/index.ts";
+import { assert, type Links, must, type Runtime, withTimeout } from "../../base/index.ts";
+import {
+  type AddressedTuple,
+  encodeHelloFrame,
+  encodePressureFrame,
+  type FrameIdentity,
+} from "../../wire/tuple/index.ts";
 import { Counters } from "../counters.ts";
-import { brokenLink } from "../faults.ts";
-import { PressureBoard } from "../pressure-board.ts";
+import { brokenLinkError } from "../faults.ts";
+import { PressureTracker } from "../pressure-board.ts";
 import {
   defaultMarks,
   type Endpoint,
-  type Marks,
   type Transport,
   type TransportHandlers,
   type TransportStats,
+  type WaterMarks,
 } from "../transport.ts";
 import { Inbox } from "./inbox.ts";
 import { Outbox } from "./outbox.ts";
@@ -23,7 +28,7 @@ export interface FrameTransportOptions {
   readonly topologyId: string;
   /** `tcp://host:port` (port 0: a free one) or `ipc://path`. */
   readonly listen: string;
-  readonly marks?: Marks;
+  readonly marks?: WaterMarks;
   /**
    * A frame is sent when it has reached this size (default 64 KiB: larger is not faster) or this many tuples (default 2048),
    * or at the flush.
@@ -36,7 +41,7 @@ export type FrameRuntime = Pick<Runtime, "clock" | "timers" | "random"> & {
   readonly links: Pick<Links, "pull" | "push">;
 };
 
-export function frameTransport(runtime: FrameRuntime, options: FrameTransportOptions): Transport {
+export function createFrameTransport(runtime: FrameRuntime, options: FrameTransportOptions): Transport {
   return {
     async open(handlers: TransportHandlers): Promise<Endpoint> {
       const endpoint = new FrameEndpoint(runtime, options, handlers);
@@ -53,7 +58,7 @@ class FrameEndpoint implements Endpoint {
   readonly #identity: FrameIdentity;
   readonly #counters = new Counters();
   readonly #senders: Senders;
-  readonly #board: PressureBoard;
+  readonly #pressureTracker: PressureTracker;
   readonly #inbox: Inbox;
   readonly #outboxes = new Map<number, Outbox>();
   #address = "";
@@ -64,14 +69,18 @@ class FrameEndpoint implements Endpoint {
     this.#runtime = runtime;
     this.#options = options;
     this.#handlers = handlers;
-    this.#identity = { topology: hashOf(options.topologyId), session: runtime.random.uint32(), sender: options.worker };
-    this.#board = this.#makeBoard();
+    this.#identity = {
+      topology: hashString(options.topologyId),
+      session: runtime.random.uint32(),
+      sender: options.worker,
+    };
+    this.#pressureTracker = this.#createPressureTracker();
     this.#senders = new Senders({
-      appeared: (peer) => handlers.appeared(peer),
-      restarted: (peer) => this.#board.clear(peer),
-      lost: (peer, frames) => {
+      onPeerUp: (peer) => handlers.onPeerUp(peer),
+      onRestart: (peer) => this.#pressureTracker.clear(peer),
+      onFramesLost: (peer, frames) => {
         this.#counters.framesLost += frames;
-        handlers.lost(peer, frames);
+        handlers.onFramesLost(peer, frames);
       },
     });
     this.#inbox = new Inbox({
@@ -80,9 +89,9 @@ class FrameEndpoint implements Endpoint {
       counters: this.#counters,
       senders: this.#senders,
       sink: handlers,
-      pressure: (peer, tasks) => this.#board.heard(peer, tasks),
-      hello: (peer) => this.#board.asked(peer),
-      problem: (error) => handlers.problem(error),
+      onPressure: (peer, tasks) => this.#pressureTracker.onStatus(peer, tasks),
+      onHello: (peer) => this.#pressureTracker.onGreeting(peer),
+      onProblem: (error) => handlers.onProblem(error),
     });
   }
 
@@ -106,17 +115,17 @@ class FrameEndpoint implements Endpoint {
     if (outbox.address === address) return;
     this.#release(peer, outbox);
     outbox.attach(this.#runtime.links.push(address), this.#connections++);
-    this.#board.add(peer);
+    this.#pressureTracker.add(peer);
   }
 
   greet(peer: number): void {
-    if (this.#closing === null) this.#outboxes.get(peer)?.sendHello(helloFrame(this.#identity));
+    if (this.#closing === null) this.#outboxes.get(peer)?.sendHello(encodeHelloFrame(this.#identity));
   }
 
   disconnect(peer: number): void {
     const outbox = this.#outboxes.get(peer);
     if (outbox === undefined) return;
-    this.#board.remove(peer);
+    this.#pressureTracker.remove(peer);
     this.#release(peer, outbox);
     this.#outboxes.delete(peer);
   }
@@ -132,12 +141,12 @@ class FrameEndpoint implements Endpoint {
     for (const outbox of this.#outboxes.values()) outbox.flush();
   }
 
-  congested(peer: number): boolean {
+  isCongested(peer: number): boolean {
     return this.#outboxes.get(peer)?.congested ?? false;
   }
 
   sendPressure(tasks: readonly number[]): void {
-    if (this.#closing === null) this.#board.setOwn(tasks);
+    if (this.#closing === null) this.#pressureTracker.setOwn(tasks);
   }
 
   stats(): TransportStats {
@@ -154,26 +163,26 @@ class FrameEndpoint implements Endpoint {
   async #close(lingerMs: number): Promise<void> {
     const { clock, timers } = this.#runtime;
     const startMs = clock.monotonicMs();
-    this.#board.close();
+    this.#pressureTracker.close();
     const receiving = this.#inbox.close();
-    const emptied = Promise.all([...this.#outboxes.values()].map((outbox) => outbox.emptied()));
-    await within<unknown>(timers, lingerMs, emptied, () => {});
+    const emptied = Promise.all([...this.#outboxes.values()].map((outbox) => outbox.waitUntilEmpty()));
+    await withTimeout<unknown>(timers, lingerMs, emptied, () => {});
     const leftMs = Math.max(0, lingerMs - (clock.monotonicMs() - startMs));
     const links = [...this.#outboxes.values()].map((outbox) => outbox.detach());
     this.#outboxes.clear();
     await Promise.all([receiving, ...links.map((link) => link?.close(leftMs))]);
   }
 
-  #makeBoard(): PressureBoard {
+  #createPressureTracker(): PressureTracker {
     const post = {
       sendStatus: (peer: number, tasks: readonly number[]) => {
-        must(this.#outboxes.get(peer), "a connected peer").sendStatus(pressureFrame(this.#identity, tasks));
+        must(this.#outboxes.get(peer), "a connected peer").sendStatus(encodePressureFrame(this.#identity, tasks));
       },
       sendHello: (peer: number) => {
-        must(this.#outboxes.get(peer), "a connected peer").sendHello(helloFrame(this.#identity));
+        must(this.#outboxes.get(peer), "a connected peer").sendHello(encodeHelloFrame(this.#identity));
       },
     };
-    return new PressureBoard(this.#runtime, post, (peer, tasks) => this.#handlers.pressure(peer, tasks));
+    return new PressureTracker(this.#runtime, post, (peer, tasks) => this.#handlers.onPressure(peer, tasks));
   }
 
   #makeOutbox(peer: number, address: string): Outbox {
@@ -183,20 +192,20 @@ class FrameEndpoint implements Endpoint {
       frameBytes: this.#options.frameBytes ?? 64 * 1024,
       frameTuples: this.#options.frameTuples ?? 2048,
       counters: this.#counters,
-      congestion: (congested) => this.#handlers.congestion(peer, congested),
-      broken: (cause) => this.#handlers.problem(brokenLink(peer, outbox.address ?? address, cause)),
+      onCongestion: (congested) => this.#handlers.onCongestion(peer, congested),
+      onBroken: (cause) => this.#handlers.onProblem(brokenLinkError(peer, outbox.address ?? address, cause)),
     });
     return outbox;
   }
 
   #release(peer: number, outbox: Outbox): void {
     const link = outbox.detach();
-    link?.close(0).catch((cause: unknown) => this.#handlers.problem(brokenLink(peer, link.address, cause)));
+    link?.close(0).catch((cause: unknown) => this.#handlers.onProblem(brokenLinkError(peer, link.address, cause)));
   }
 }
 
 /** FNV-1a over UTF-16 units, 32 bits. */
-function hashOf(text: string): number {
+function hashString(text: string): number {
   let hash = 0x811c9dc5;
   for (let i = 0; i < text.length; i++) hash = Math.imul(hash ^ text.charCodeAt(i), 0x01000193);
   return hash >>> 0;

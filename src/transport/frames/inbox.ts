@@ -2,7 +2,7 @@
 import { isStormLabError, type PullLink, type StormLabError, type Timers } from "../../base/index.ts";
 import { type FrameHeader, FrameReader, readHeader, readPressure, type TupleSink } from "../../wire/tuple/index.ts";
 import type { Counters } from "../counters.ts";
-import { foreignFrame } from "../faults.ts";
+import { foreignFrameError } from "../faults.ts";
 import type { Senders } from "./senders.ts";
 
 /** After this many bytes of frames the next turn of the event loop begins: that is some 10,000 small tuples, or about 2 ms. */
@@ -14,9 +14,9 @@ export interface InboxOptions {
   readonly counters: Counters;
   readonly senders: Senders;
   readonly sink: TupleSink;
-  pressure(peer: number, tasks: readonly number[]): void;
-  hello(peer: number): void;
-  problem(error: StormLabError): void;
+  onPressure(peer: number, tasks: readonly number[]): void;
+  onHello(peer: number): void;
+  onProblem(error: StormLabError): void;
 }
 
 export class Inbox {
@@ -41,7 +41,7 @@ export class Inbox {
 
   receive(frame: Uint8Array): void {
     if (this.#closed) return;
-    this.#pace(frame.length);
+    this.#throttle(frame.length);
     try {
       this.#accept(frame);
     } catch (thrown) {
@@ -54,10 +54,10 @@ export class Inbox {
     const { counters, senders, topology } = this.#options;
     const header = readHeader(frame);
     if (header.topology !== topology) {
-      this.#refuse(foreignFrame(header.sender));
+      this.#refuse(foreignFrameError(header.sender));
       return;
     }
-    if (senders.arrive(header) === "late") {
+    if (senders.recordFrame(header) === "late") {
       counters.framesRefused++;
       return;
     }
@@ -73,10 +73,10 @@ export class Inbox {
         this.#options.counters.tuplesReceived += header.count;
         break;
       case "pressure":
-        this.#options.pressure(header.sender, readPressure(frame));
+        this.#options.onPressure(header.sender, readPressure(frame));
         break;
       case "hello":
-        this.#options.hello(header.sender);
+        this.#options.onHello(header.sender);
         break;
     }
   }
@@ -84,10 +84,10 @@ export class Inbox {
   /** Reports the 1st, 2nd, 4th, 8th … refusal: a flood of them must not become a flood of reports. */
   #refuse(error: StormLabError): void {
     const refused = ++this.#options.counters.framesRefused;
-    if ((refused & (refused - 1)) === 0) this.#options.problem(error);
+    if ((refused & (refused - 1)) === 0) this.#options.onProblem(error);
   }
 
-  #pace(bytes: number): void {
+  #throttle(bytes: number): void {
     if (this.#bytesThisTurn === 0) {
       this.#options.timers.soon(() => {
         if (this.#bytesThisTurn >= turnBytes && !this.#closed) this.#link?.resume();

@@ -5,17 +5,17 @@
 import { assert, BoundedQueue, type PushLink } from "../../base/index.ts";
 import { type AddressedTuple, type FrameIdentity, FrameWriter, stampFrame } from "../../wire/tuple/index.ts";
 import type { Counters } from "../counters.ts";
-import { Gate } from "../gate.ts";
-import type { Marks } from "../transport.ts";
+import { CongestionGate } from "../gate.ts";
+import type { WaterMarks } from "../transport.ts";
 
-export interface OutboxOptions extends Marks {
+export interface OutboxOptions extends WaterMarks {
   readonly identity: FrameIdentity;
   /** A frame is closed when it has reached this size, or this many tuples. */
   readonly frameBytes: number;
   readonly frameTuples: number;
   readonly counters: Counters;
-  congestion(congested: boolean): void;
-  broken(cause: unknown): void;
+  onCongestion(congested: boolean): void;
+  onBroken(cause: unknown): void;
 }
 
 /** One connection to the peer. */
@@ -35,7 +35,7 @@ export class Outbox {
   readonly #options: OutboxOptions;
   readonly #counters: Counters;
   readonly #writer: FrameWriter;
-  readonly #gate: Gate;
+  readonly #congestionGate: CongestionGate;
   readonly #frames = new BoundedQueue<Uint8Array>(frameSlots);
   #lane: Lane | null = null;
   /** At most one of each waits: the latest one says everything. */
@@ -50,11 +50,11 @@ export class Outbox {
     this.#options = options;
     this.#counters = options.counters;
     this.#writer = new FrameWriter(options.identity);
-    this.#gate = new Gate(options, options.congestion);
+    this.#congestionGate = new CongestionGate(options, options.onCongestion);
   }
 
   get congested(): boolean {
-    return this.#gate.congested;
+    return this.#congestionGate.congested;
   }
 
   get waitingBytes(): number {
@@ -77,7 +77,7 @@ export class Outbox {
     if (lane === null) return null;
     this.#lane = null;
     this.#finishedBytes -= lane.flightBytes;
-    this.#gate.weigh(this.waitingBytes);
+    this.#congestionGate.update(this.waitingBytes);
     return lane.link;
   }
 
@@ -89,7 +89,7 @@ export class Outbox {
       this.#finish();
       this.#run();
     }
-    this.#gate.weigh(this.#finishedBytes + writer.approximateBytes);
+    this.#congestionGate.update(this.#finishedBytes + writer.approximateBytes);
   }
 
   flush(): void {
@@ -110,10 +110,10 @@ export class Outbox {
   }
 
   /** Resolves when nothing waits any more; at most one call. */
-  emptied(): Promise<void> {
+  waitUntilEmpty(): Promise<void> {
     assert(this.#onEmpty === null, "one waits for an outbox to be empty");
     this.flush();
-    if (this.#empty()) return Promise.resolve();
+    if (this.#isEmpty()) return Promise.resolve();
     return new Promise((resolve) => {
       this.#onEmpty = resolve;
     });
@@ -132,7 +132,7 @@ export class Outbox {
     if (lane === null || lane.busy) return;
     lane.busy = true;
     this.#pump(lane).catch((cause: unknown) => {
-      if (this.#lane === lane) this.#options.broken(cause);
+      if (this.#lane === lane) this.#options.onBroken(cause);
     });
   }
 
@@ -140,7 +140,7 @@ export class Outbox {
   async #pump(lane: Lane): Promise<void> {
     const counters = this.#counters;
     for (;;) {
-      const urgent = this.#urgent();
+      const urgent = this.#takeUrgentFrame();
       const frame = urgent ?? this.#next();
       if (frame === null) break;
       stampFrame(frame, lane.connection, urgent === null ? lane.sequence++ : lane.sequence);
@@ -151,13 +151,13 @@ export class Outbox {
       if (this.#lane !== lane) return;
       this.#finishedBytes -= lane.flightBytes;
       lane.flightBytes = 0;
-      this.#gate.weigh(this.waitingBytes);
+      this.#congestionGate.update(this.waitingBytes);
     }
     lane.busy = false;
-    if (this.#onEmpty !== null && this.#empty()) this.#onEmpty();
+    if (this.#onEmpty !== null && this.#isEmpty()) this.#onEmpty();
   }
 
-  #urgent(): Uint8Array | null {
+  #takeUrgentFrame(): Uint8Array | null {
     const hello = this.#hello;
     if (hello !== null) {
       this.#hello = null;
@@ -173,7 +173,7 @@ export class Outbox {
     return this.#frames.shift() ?? null;
   }
 
-  #empty(): boolean {
+  #isEmpty(): boolean {
     return this.#finishedBytes === 0 && this.#writer.count === 0 && this.#status === null && this.#hello === null;
   }
 }

@@ -5,7 +5,7 @@ import type { FrameHeader } from "../../wire/tuple/index.ts";
 export type Arrival = "next" | "late";
 
 /** A sender's process from its start to its end. */
-interface Life {
+interface Incarnation {
   readonly session: number;
   connection: number;
   nextSequence: number;
@@ -13,10 +13,10 @@ interface Life {
 
 export interface SenderEvents {
   /** The first frame of a process. */
-  appeared(peer: number): void;
+  onPeerUp(peer: number): void;
   /** The peer is another process than before. */
-  restarted(peer: number): void;
-  lost(peer: number, frames: number): void;
+  onRestart(peer: number): void;
+  onFramesLost(peer: number, frames: number): void;
 }
 
 /**
@@ -24,25 +24,25 @@ export interface SenderEvents {
  * receiver cannot tell the two apart. So it counts the lives of a sender side by side, each in its own order, and remembers as many lives
  * as can have frames under way.
  */
-const livesMax = 4;
+const incarnationsMax = 4;
 
 export class Senders {
   readonly #events: SenderEvents;
-  readonly #lives = new Map<number, Life[]>();
+  readonly #incarnations = new Map<number, Incarnation[]>();
 
   constructor(events: SenderEvents) {
     this.#events = events;
   }
 
   /** Call it for every frame of the topology, in order of arrival. */
-  arrive(header: FrameHeader): Arrival {
+  recordFrame(header: FrameHeader): Arrival {
     const { sender: peer, session, connection, sequence, kind } = header;
     const carries = kind === "tuples" ? 1 : 0;
-    const lives = this.#lives.get(peer);
+    const lives = this.#incarnations.get(peer);
     if (lives === undefined) {
       // The receiver may itself have been restarted: it cannot know what was lost before.
-      this.#lives.set(peer, [{ session, connection, nextSequence: sequence + carries }]);
-      this.#events.appeared(peer);
+      this.#incarnations.set(peer, [{ session, connection, nextSequence: sequence + carries }]);
+      this.#events.onPeerUp(peer);
       return "next";
     }
     const life = lives.find((known) => known.session === session) ?? this.#begin(peer, lives, session, connection);
@@ -53,17 +53,17 @@ export class Senders {
     }
     const missing = (sequence - life.nextSequence) | 0;
     if (missing < 0) return kind === "tuples" ? "late" : "next";
-    if (missing > 0) this.#events.lost(peer, missing);
+    if (missing > 0) this.#events.onFramesLost(peer, missing);
     life.nextSequence = (sequence + carries) >>> 0;
     return "next";
   }
 
-  #begin(peer: number, lives: Life[], session: number, connection: number): Life {
+  #begin(peer: number, lives: Incarnation[], session: number, connection: number): Incarnation {
     const life = { session, connection, nextSequence: 0 };
     lives.push(life);
-    if (lives.length > livesMax) lives.shift();
-    this.#events.restarted(peer);
-    this.#events.appeared(peer);
+    if (lives.length > incarnationsMax) lives.shift();
+    this.#events.onRestart(peer);
+    this.#events.onPeerUp(peer);
     return life;
   }
 }

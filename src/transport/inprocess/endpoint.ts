@@ -2,9 +2,9 @@
 import { assert } from "../../base/index.ts";
 import type { AddressedTuple } from "../../wire/tuple/index.ts";
 import { Counters } from "../counters.ts";
-import { Gate } from "../gate.ts";
-import { PressureBoard } from "../pressure-board.ts";
-import type { Endpoint, Marks, TransportHandlers, TransportStats } from "../transport.ts";
+import { CongestionGate } from "../gate.ts";
+import { PressureTracker } from "../pressure-board.ts";
+import type { Endpoint, TransportHandlers, TransportStats, WaterMarks } from "../transport.ts";
 import type { InprocessRuntime } from "./hub.ts";
 
 /** Every tuple counts as this many bytes against the marks. */
@@ -14,17 +14,17 @@ export interface InprocessEndpointOptions {
   readonly world: InprocessRuntime;
   readonly address: string;
   readonly worker: number;
-  readonly marks: Marks;
+  readonly marks: WaterMarks;
   readonly handlers: TransportHandlers;
   find(address: string): InprocessEndpoint | undefined;
-  closed(): void;
+  onClose(): void;
 }
 
 interface Peer {
   address: string;
   /** Tuples on their way, oldest first. */
   waiting: AddressedTuple[];
-  readonly gate: Gate;
+  readonly congestionGate: CongestionGate;
   /** True: a flush has released the tuples. */
   ready: boolean;
   planned: boolean;
@@ -33,7 +33,7 @@ interface Peer {
 export class InprocessEndpoint implements Endpoint {
   readonly #options: InprocessEndpointOptions;
   readonly #counters = new Counters();
-  readonly #board: PressureBoard;
+  readonly #pressureTracker: PressureTracker;
   readonly #peers = new Map<number, Peer>();
   readonly #present = new Set<number>();
   #closed = false;
@@ -43,10 +43,12 @@ export class InprocessEndpoint implements Endpoint {
     this.#options = options;
     const post = {
       sendStatus: (peer: number, tasks: readonly number[]) =>
-        this.#tell(peer, (there, self) => there.#board.heard(self, tasks)),
-      sendHello: (peer: number) => this.#tell(peer, (there, self) => there.#board.asked(self)),
+        this.#sendStatus(peer, (there, self) => there.#pressureTracker.onStatus(self, tasks)),
+      sendHello: (peer: number) => this.#sendStatus(peer, (there, self) => there.#pressureTracker.onGreeting(self)),
     };
-    this.#board = new PressureBoard(options.world, post, (peer, tasks) => options.handlers.pressure(peer, tasks));
+    this.#pressureTracker = new PressureTracker(options.world, post, (peer, tasks) =>
+      options.handlers.onPressure(peer, tasks),
+    );
   }
 
   get address(): string {
@@ -60,17 +62,17 @@ export class InprocessEndpoint implements Endpoint {
     if (known === undefined) this.#peers.set(peer, this.#makePeer(peer, address));
     else known.address = address;
     this.#present.delete(peer);
-    this.#board.add(peer);
+    this.#pressureTracker.add(peer);
     this.#plan(peer);
   }
 
   greet(peer: number): void {
-    this.#tell(peer, (there, self) => there.#board.asked(self));
+    this.#sendStatus(peer, (there, self) => there.#pressureTracker.onGreeting(self));
   }
 
   disconnect(peer: number): void {
     if (!this.#peers.delete(peer)) return;
-    this.#board.remove(peer);
+    this.#pressureTracker.remove(peer);
   }
 
   send(peer: number, tuple: AddressedTuple): void {
@@ -79,7 +81,7 @@ export class InprocessEndpoint implements Endpoint {
     assert(to !== undefined, "tuples go to connected peers only");
     to.waiting.push(tuple);
     this.#counters.tuplesSent++;
-    to.gate.weigh(to.waiting.length * inprocessTupleBytes);
+    to.congestionGate.update(to.waiting.length * inprocessTupleBytes);
   }
 
   flush(): void {
@@ -90,12 +92,12 @@ export class InprocessEndpoint implements Endpoint {
     }
   }
 
-  congested(peer: number): boolean {
-    return this.#peers.get(peer)?.gate.congested ?? false;
+  isCongested(peer: number): boolean {
+    return this.#peers.get(peer)?.congestionGate.congested ?? false;
   }
 
   sendPressure(tasks: readonly number[]): void {
-    if (!this.#closed) this.#board.setOwn(tasks);
+    if (!this.#closed) this.#pressureTracker.setOwn(tasks);
   }
 
   stats(): TransportStats {
@@ -108,27 +110,27 @@ export class InprocessEndpoint implements Endpoint {
     if (this.#closed) return;
     this.flush();
     this.#closed = true;
-    this.#board.close();
-    this.#options.closed();
-    await this.#emptied(lingerMs);
+    this.#pressureTracker.close();
+    this.#options.onClose();
+    await this.#waitUntilEmpty(lingerMs);
     this.#peers.clear();
   }
 
   /** The hub calls it when an endpoint has opened, which may be one of this worker's peers. */
-  appeared(other: InprocessEndpoint): void {
+  onPeerUp(other: InprocessEndpoint): void {
     for (const [peer, to] of this.#peers) {
       if (to.address !== other.address) continue;
       this.#present.delete(peer);
-      this.#board.clear(peer);
-      this.#board.asked(peer);
+      this.#pressureTracker.clear(peer);
+      this.#pressureTracker.onGreeting(peer);
       this.#plan(peer);
     }
   }
 
   #makePeer(peer: number, address: string): Peer {
     const { handlers, marks } = this.#options;
-    const gate = new Gate(marks, (congested) => handlers.congestion(peer, congested));
-    return { address, waiting: [], gate, ready: false, planned: false };
+    const congestionGate = new CongestionGate(marks, (congested) => handlers.onCongestion(peer, congested));
+    return { address, waiting: [], congestionGate, ready: false, planned: false };
   }
 
   #plan(peer: number): void {
@@ -148,34 +150,34 @@ export class InprocessEndpoint implements Endpoint {
     // What the handlers' calls add meanwhile waits for the next turn.
     const tuples = to.waiting;
     to.waiting = [];
-    there.#heard(this.#options.worker);
+    there.#markPresent(this.#options.worker);
     this.#counters.framesSent++;
     there.#counters.framesReceived++;
     there.#counters.tuplesReceived += tuples.length;
-    for (const tuple of tuples) there.#options.handlers.tuple(tuple);
-    to.gate.weigh(to.waiting.length * inprocessTupleBytes);
+    for (const tuple of tuples) there.#options.handlers.onTuple(tuple);
+    to.congestionGate.update(to.waiting.length * inprocessTupleBytes);
     if (this.#onEmpty !== null && this.stats().bytesWaiting === 0) this.#onEmpty();
   }
 
   /** Sends a status in a later turn, if the peer is there by then. */
-  #tell(peer: number, say: (there: InprocessEndpoint, self: number) => void): void {
+  #sendStatus(peer: number, deliver: (there: InprocessEndpoint, self: number) => void): void {
     const { world, find, worker } = this.#options;
     world.timers.soon(() => {
       const to = this.#peers.get(peer);
       const there = to === undefined ? undefined : find(to.address);
       if (there === undefined) return;
-      there.#heard(worker);
-      say(there, worker);
+      there.#markPresent(worker);
+      deliver(there, worker);
     });
   }
 
-  #heard(peer: number): void {
+  #markPresent(peer: number): void {
     if (this.#present.has(peer)) return;
     this.#present.add(peer);
-    this.#options.handlers.appeared(peer);
+    this.#options.handlers.onPeerUp(peer);
   }
 
-  async #emptied(lingerMs: number): Promise<void> {
+  async #waitUntilEmpty(lingerMs: number): Promise<void> {
     if (this.stats().bytesWaiting === 0) return;
     const done = Promise.withResolvers<void>();
     this.#onEmpty = done.resolve;

@@ -3,7 +3,7 @@
  * the same marks. Nothing is encoded, so values pass that another process would refuse, as in Storm's local mode.
  */
 import { NetError, type Runtime } from "../../base/index.ts";
-import { defaultMarks, type Endpoint, type Marks, type Transport, type TransportHandlers } from "../transport.ts";
+import { defaultMarks, type Endpoint, type Transport, type TransportHandlers, type WaterMarks } from "../transport.ts";
 import { InprocessEndpoint } from "./endpoint.ts";
 
 export interface InprocessTransportOptions {
@@ -12,7 +12,7 @@ export interface InprocessTransportOptions {
   /** Default: `inprocess://` and the worker's number. */
   readonly listen?: string;
   /** A tuple counts as 64 bytes. */
-  readonly marks?: Marks;
+  readonly marks?: WaterMarks;
 }
 
 export type InprocessRuntime = Pick<Runtime, "clock" | "timers">;
@@ -26,7 +26,7 @@ export class InprocessHub {
     this.#runtime = runtime;
   }
 
-  transport(options: InprocessTransportOptions): Transport {
+  createTransport(options: InprocessTransportOptions): Transport {
     const address = options.listen ?? `inprocess://${options.worker}`;
     return { open: (handlers) => this.#open(address, options, handlers) };
   }
@@ -40,10 +40,10 @@ export class InprocessHub {
       marks: options.marks ?? defaultMarks,
       handlers,
       find: (wanted) => this.#endpoints.get(wanted),
-      closed: () => this.#endpoints.delete(address),
+      onClose: () => this.#endpoints.delete(address),
     });
     this.#endpoints.set(address, endpoint);
-    for (const other of this.#endpoints.values()) other.appeared(endpoint);
+    for (const other of this.#endpoints.values()) other.onPeerUp(endpoint);
     return endpoint;
   }
 }

@@ -4,12 +4,12 @@
  * rings, and sleeps only while the bell is unchanged. So no wake-up is lost.
  */
 import { assert, type PullLink, type PushLink, type Threads } from "../../base/index.ts";
-import { Ring, ringBytes } from "./ring.ts";
+import { computeRingBytes, Ring } from "./ring.ts";
 
 /** Plain data that every thread gets. */
 export interface RingMemory {
   readonly buffer: SharedArrayBuffer;
-  readonly seats: number;
+  readonly slots: number;
   readonly capacityBytes: number;
 }
 
@@ -19,42 +19,42 @@ const bellCells = 16;
 const defaultCapacityBytes = 128 * 1024;
 const scheme = "ring://";
 
-export function ringMemory(seats: number, capacityBytes = defaultCapacityBytes): RingMemory {
-  const buffer = new SharedArrayBuffer(seats * bellCells * 4 + seats * seats * ringBytes(capacityBytes));
-  return { buffer, seats, capacityBytes };
+export function createRingMemory(slots: number, capacityBytes = defaultCapacityBytes): RingMemory {
+  const buffer = new SharedArrayBuffer(slots * bellCells * 4 + slots * slots * computeRingBytes(capacityBytes));
+  return { buffer, slots, capacityBytes };
 }
 
-export function ringAddress(seat: number): string {
-  return `${scheme}${seat}`;
+export function formatRingAddress(slot: number): string {
+  return `${scheme}${slot}`;
 }
 
 /** The links of one seat. It pulls at its own address, once. */
 export class RingLinks {
   readonly #threads: Pick<Threads, "wait" | "notify">;
   readonly #memory: RingMemory;
-  readonly #seat: number;
+  readonly #slot: number;
   readonly #bells: Int32Array;
   readonly #incoming: readonly Ring[];
   /** Each function goes on with a frame that has found no room. */
   readonly #stalled = new Set<() => void>();
   #onFrame: ((frame: Uint8Array) => void) | null = null;
   #isPaused = false;
-  #isLooking = false;
+  #isPolling = false;
   /** The seat that is read first. It changes, so that a busy sender cannot keep the others out. */
   #first = 0;
 
-  constructor(threads: Pick<Threads, "wait" | "notify">, memory: RingMemory, seat: number) {
+  constructor(threads: Pick<Threads, "wait" | "notify">, memory: RingMemory, slot: number) {
     this.#threads = threads;
     this.#memory = memory;
-    this.#seat = seat;
-    this.#bells = new Int32Array(memory.buffer, 0, memory.seats * bellCells);
-    this.#incoming = Array.from({ length: memory.seats }, (_, from) => this.#ring(from, seat));
+    this.#slot = slot;
+    this.#bells = new Int32Array(memory.buffer, 0, memory.slots * bellCells);
+    this.#incoming = Array.from({ length: memory.slots }, (_, from) => this.#createRing(from, slot));
   }
 
   pull(address: string, onFrame: (frame: Uint8Array) => void): Promise<PullLink> {
-    assert(address === ringAddress(this.#seat), "a seat pulls at its own address");
+    assert(address === formatRingAddress(this.#slot), "a seat pulls at its own address");
     this.#onFrame = onFrame;
-    this.#keepLooking();
+    this.#keepPolling();
     return Promise.resolve({
       address,
       pause: () => {
@@ -62,7 +62,7 @@ export class RingLinks {
       },
       resume: () => {
         this.#isPaused = false;
-        this.#wake(this.#seat);
+        this.#wake(this.#slot);
       },
       close: () => {
         this.#onFrame = null;
@@ -73,38 +73,38 @@ export class RingLinks {
 
   push(address: string): PushLink {
     const to = Number(address.slice(scheme.length));
-    assert(to < this.#memory.seats, "a link leads to a seat");
-    const ring = this.#ring(this.#seat, to);
-    let giveUp = (): void => {};
+    assert(to < this.#memory.slots, "a link leads to a seat");
+    const ring = this.#createRing(this.#slot, to);
+    let finish = (): void => {};
     const send = (frame: Uint8Array): Promise<void> => {
       const { promise, resolve } = Promise.withResolvers<void>();
       let done = 0;
-      const goOn = (): void => {
+      const writeMore = (): void => {
         const before = done;
         done = ring.write(frame, done);
         if (done > before) this.#wake(to);
-        if (done === frame.length) giveUp();
+        if (done === frame.length) finish();
       };
-      giveUp = () => {
-        this.#stalled.delete(goOn);
+      finish = () => {
+        this.#stalled.delete(writeMore);
         resolve();
       };
-      this.#stalled.add(goOn);
-      goOn();
-      if (done < frame.length) this.#keepLooking();
+      this.#stalled.add(writeMore);
+      writeMore();
+      if (done < frame.length) this.#keepPolling();
       return promise;
     };
-    return { address, send, close: () => Promise.resolve(giveUp()) };
+    return { address, send, close: () => Promise.resolve(finish()) };
   }
 
-  readonly #look = (): void => {
-    const seen = Atomics.load(this.#bells, this.#seat * bellCells);
+  readonly #poll = (): void => {
+    const seen = Atomics.load(this.#bells, this.#slot * bellCells);
     for (const goOn of this.#stalled) goOn();
-    const { seats } = this.#memory;
-    this.#first = (this.#first + 1) % seats;
-    for (let step = 0; step < seats; step++) this.#drain((this.#first + step) % seats);
-    this.#isLooking = this.#onFrame !== null || this.#stalled.size > 0;
-    if (this.#isLooking) this.#sleep(seen);
+    const { slots } = this.#memory;
+    this.#first = (this.#first + 1) % slots;
+    for (let step = 0; step < slots; step++) this.#drain((this.#first + step) % slots);
+    this.#isPolling = this.#onFrame !== null || this.#stalled.size > 0;
+    if (this.#isPolling) this.#sleep(seen);
   };
 
   #drain(from: number): void {
@@ -117,24 +117,28 @@ export class RingLinks {
     }
   }
 
-  #keepLooking(): void {
-    if (this.#isLooking) return;
-    this.#isLooking = true;
-    this.#sleep(Atomics.load(this.#bells, this.#seat * bellCells));
-    this.#wake(this.#seat);
+  #keepPolling(): void {
+    if (this.#isPolling) return;
+    this.#isPolling = true;
+    this.#sleep(Atomics.load(this.#bells, this.#slot * bellCells));
+    this.#wake(this.#slot);
   }
 
   #sleep(seen: number): void {
-    this.#threads.wait(this.#bells, this.#seat * bellCells, seen, this.#look);
+    this.#threads.wait(this.#bells, this.#slot * bellCells, seen, this.#poll);
   }
 
-  #wake(seat: number): void {
-    Atomics.add(this.#bells, seat * bellCells, 1);
-    this.#threads.notify(this.#bells, seat * bellCells);
+  #wake(slot: number): void {
+    Atomics.add(this.#bells, slot * bellCells, 1);
+    this.#threads.notify(this.#bells, slot * bellCells);
   }
 
-  #ring(from: number, to: number): Ring {
-    const { buffer, seats, capacityBytes } = this.#memory;
-    return new Ring(buffer, seats * bellCells * 4 + (from * seats + to) * ringBytes(capacityBytes), capacityBytes);
+  #createRing(from: number, to: number): Ring {
+    const { buffer, slots, capacityBytes } = this.#memory;
+    return new Ring(
+      buffer,
+      slots * bellCells * 4 + (from * slots + to) * computeRingBytes(capacityBytes),
+      capacityBytes,
+    );
   }
 }

@@ -8,13 +8,13 @@
 const writtenCell = 0;
 const readCell = 16;
 /** This cell is 1 while the writer waits for room. */
-const wantedCell = 17;
+const writerWaitingCell = 17;
 const cellsBytes = 128;
 const headBytes = 8;
-const laterPiece = -1;
+const continuationChunk = -1;
 
 /** Returns the shared memory that a ring needs. `capacityBytes` is a power of two, 32 at least. */
-export function ringBytes(capacityBytes: number): number {
+export function computeRingBytes(capacityBytes: number): number {
   return cellsBytes + capacityBytes;
 }
 
@@ -46,15 +46,15 @@ export class Ring {
       const free = capacity - ((written - Atomics.load(cells, readCell)) | 0);
       if (free <= headBytes) {
         // The reader may have made room before it could see the wish, so the writer looks once more.
-        if (Atomics.exchange(cells, wantedCell, 1) === 0) continue;
+        if (Atomics.exchange(cells, writerWaitingCell, 1) === 0) continue;
         break;
       }
       const at = written & (capacity - 1);
       const length = Math.min(frame.length - done, Math.min(free, capacity - at) - headBytes);
       this.#heads[at / 4] = length;
-      this.#heads[at / 4 + 1] = done === 0 ? frame.length : laterPiece;
+      this.#heads[at / 4 + 1] = done === 0 ? frame.length : continuationChunk;
       this.#bytes.set(length === frame.length ? frame : frame.subarray(done, done + length), at + headBytes);
-      Atomics.store(cells, writtenCell, written + pieceBytes(length));
+      Atomics.store(cells, writtenCell, written + computeChunkBytes(length));
       done += length;
     }
     return done;
@@ -69,10 +69,10 @@ export class Ring {
       const at = read & (this.#bytes.length - 1);
       const length = this.#heads[at / 4] as number;
       const frameLength = this.#heads[at / 4 + 1] as number;
-      if (frameLength !== laterPiece) [this.#frame, this.#filled] = [Buffer.allocUnsafe(frameLength), 0];
+      if (frameLength !== continuationChunk) [this.#frame, this.#filled] = [Buffer.allocUnsafe(frameLength), 0];
       const frame = this.#frame;
       frame?.set(this.#bytes.subarray(at + headBytes, at + headBytes + length), this.#filled);
-      Atomics.store(cells, readCell, read + pieceBytes(length));
+      Atomics.store(cells, readCell, read + computeChunkBytes(length));
       this.#filled += length;
       if (frame === null || this.#filled < frame.length) continue;
       this.#frame = null;
@@ -82,10 +82,10 @@ export class Ring {
 
   /** The reader calls it after reading. True: the writer waits for room, and must be woken. */
   takeWish(): boolean {
-    return Atomics.exchange(this.#cells, wantedCell, 0) === 1;
+    return Atomics.exchange(this.#cells, writerWaitingCell, 0) === 1;
   }
 }
 
-function pieceBytes(length: number): number {
+function computeChunkBytes(length: number): number {
   return headBytes + Math.ceil(length / headBytes) * headBytes;
 }

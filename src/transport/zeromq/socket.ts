@@ -3,16 +3,16 @@
  * loaded when the first link is made, so a role without links does not load it.
  */
 import {
-  type Answer,
   type Links,
   loopbackAddress,
   NetError,
   type PullLink,
   type PushLink,
   type ReplyLink,
+  type RequestHandler,
   type RequestLink,
 } from "../../base/index.ts";
-import { zeromqUnavailable } from "../faults.ts";
+import { zeromqUnavailableError } from "../faults.ts";
 import type { Pull, Push, Request, Router } from "./library.ts";
 
 type Library = typeof import("./library.ts");
@@ -35,15 +35,15 @@ const reconnectMs = 50;
 const reconnectMaxMs = 1_000;
 
 /** ZeroMQ holds this many questions of one asker, who asks one at a time. */
-const questionsWaiting = 2;
+const queuedRequestsMax = 2;
 
 /** A peer that claims a larger message is cut off; the codec's largest tuple and its frame fit twice. */
 const maxMessageBytes = 512 * 1024 * 1024;
 
-export function zeromqLinks(): Links {
+export function createZeromqLinks(): Links {
   return {
     pull: async (address, onFrame) => {
-      const zeromq = await library();
+      const zeromq = await loadLibrary();
       try {
         return await listen(zeromq, address, onFrame);
       } catch (thrown) {
@@ -52,8 +52,8 @@ export function zeromqLinks(): Links {
     },
     push: (address) => new ZeromqPushLink(address),
     reply: async (address, answer, maxBytes) => {
-      const { Router: RouterSocket } = await library();
-      const socket = new RouterSocket({ receiveHighWaterMark: questionsWaiting, maxMessageSize: maxBytes, linger: 0 });
+      const { Router: RouterSocket } = await loadLibrary();
+      const socket = new RouterSocket({ receiveHighWaterMark: queuedRequestsMax, maxMessageSize: maxBytes, linger: 0 });
       const link = new ZeromqReplyLink(socket, answer);
       try {
         await link.bind(requireTcp(address));
@@ -68,13 +68,13 @@ export function zeromqLinks(): Links {
 
 async function listen(zeromq: Library, address: string, onFrame: (frame: Uint8Array) => void): Promise<PullLink> {
   // Without this check, the library would take the path from the process that listens there.
-  if (isIpc(address) && (await someoneListens(zeromq, address))) throw addressTaken(address);
-  const link = new ZeromqPullLink(new zeromq.Pull(receiving(address)), onFrame);
+  if (isIpc(address) && (await hasListener(zeromq, address))) throw addressInUseError(address);
+  const link = new ZeromqPullLink(new zeromq.Pull(getReceiveOptions(address)), onFrame);
   await link.bind(address);
   return link;
 }
 
-function receiving(address: string) {
+function getReceiveOptions(address: string) {
   const receiveHighWaterMark = isIpc(address) ? ipcReceiveHighWaterMark : highWaterMark;
   return { receiveHighWaterMark, maxMessageSize: maxMessageBytes, linger: 0 };
 }
@@ -90,9 +90,9 @@ const sending = {
 let loaded: Promise<Library> | null = null;
 
 /** Rejects with `SL-ZEROMQ-LOAD`. */
-function library(): Promise<Library> {
+function loadLibrary(): Promise<Library> {
   loaded ??= import("./library.ts").catch((cause: unknown) => {
-    throw zeromqUnavailable(cause);
+    throw zeromqUnavailableError(cause);
   });
   return loaded;
 }
@@ -115,7 +115,7 @@ class ZeromqPullLink implements PullLink {
   }
 
   async bind(address: string): Promise<void> {
-    this.#address = await bound(this.#socket, address);
+    this.#address = await bindSocket(this.#socket, address);
     // Not awaited: what a handler throws is a bug, and ends the process as an unhandled rejection.
     void this.#receive();
   }
@@ -133,7 +133,7 @@ class ZeromqPullLink implements PullLink {
     if (this.#closed) return;
     this.#closed = true;
     this.resume();
-    await closed(this.#socket);
+    await closeSocket(this.#socket);
   }
 
   async #receive(): Promise<void> {
@@ -185,7 +185,7 @@ class ZeromqPushLink implements PushLink {
   }
 
   async #open(): Promise<Push | null> {
-    const { Push: PushSocket } = await library();
+    const { Push: PushSocket } = await loadLibrary();
     const socket = new PushSocket(sending);
     try {
       socket.connect(this.address);
@@ -210,12 +210,12 @@ class ZeromqPushLink implements PushLink {
 /** Uses a ROUTER instead of a REP: a REP falls silent when it receives something that is not ZeroMQ. */
 class ZeromqReplyLink implements ReplyLink {
   readonly #socket: Router;
-  readonly #answer: Answer;
+  readonly #handler: RequestHandler;
   #address = "";
 
-  constructor(socket: Router, answer: Answer) {
+  constructor(socket: Router, answer: RequestHandler) {
     this.#socket = socket;
-    this.#answer = answer;
+    this.#handler = answer;
   }
 
   get address(): string {
@@ -223,13 +223,13 @@ class ZeromqReplyLink implements ReplyLink {
   }
 
   async bind(address: string): Promise<void> {
-    this.#address = await bound(this.#socket, address);
+    this.#address = await bindSocket(this.#socket, address);
     // Not awaited: what the answerer throws is a bug, and ends the process as an unhandled rejection.
     void this.#serve();
   }
 
   async close(): Promise<void> {
-    if (!this.#socket.closed) await closed(this.#socket);
+    if (!this.#socket.closed) await closeSocket(this.#socket);
   }
 
   /** A question has three parts: who asks, an empty frame, and the question itself. Everything else is ignored. */
@@ -237,10 +237,10 @@ class ZeromqReplyLink implements ReplyLink {
     const socket = this.#socket;
     try {
       for (;;) {
-        const [asker, delimiter, question, ...more] = await socket.receive();
-        if (asker === undefined || delimiter?.length !== 0 || question === undefined || more.length > 0) continue;
-        const answer = await this.#answer(question, loopbackAddress);
-        await socket.send([asker, delimiter, answer]);
+        const [clientId, delimiter, question, ...more] = await socket.receive();
+        if (clientId === undefined || delimiter?.length !== 0 || question === undefined || more.length > 0) continue;
+        const answer = await this.#handler(question, loopbackAddress);
+        await socket.send([clientId, delimiter, answer]);
       }
     } catch (thrown) {
       if (!socket.closed) throw thrown;
@@ -260,8 +260,8 @@ class ZeromqRequestLink implements RequestLink {
     this.#maxBytes = maxBytes;
   }
 
-  async ask(question: Uint8Array, timeoutMs: number): Promise<Uint8Array | null> {
-    const { Request: RequestSocket } = await library();
+  async call(question: Uint8Array, timeoutMs: number): Promise<Uint8Array | null> {
+    const { Request: RequestSocket } = await loadLibrary();
     if (this.#closed) return null;
     this.#socket ??= new RequestSocket({ ...sending, maxMessageSize: this.#maxBytes });
     const socket = this.#socket;
@@ -274,7 +274,7 @@ class ZeromqRequestLink implements RequestLink {
     } catch (thrown) {
       socket.close();
       if (this.#socket === socket) this.#socket = null;
-      if (this.#closed || codeOf(thrown) === "EAGAIN") return null;
+      if (this.#closed || getErrorCode(thrown) === "EAGAIN") return null;
       throw thrown;
     }
   }
@@ -287,7 +287,7 @@ class ZeromqRequestLink implements RequestLink {
 }
 
 /** Whether a connection to the path is accepted; a path that a killed process left behind accepts none. */
-async function someoneListens(zeromq: Library, address: string): Promise<boolean> {
+async function hasListener(zeromq: Library, address: string): Promise<boolean> {
   const probe = new zeromq.Push(sending);
   try {
     const { events } = probe;
@@ -298,12 +298,12 @@ async function someoneListens(zeromq: Library, address: string): Promise<boolean
       if (type === "connect:retry" || type === "end") return false;
     }
   } finally {
-    await closed(probe);
+    await closeSocket(probe);
   }
 }
 
 /** Returns the address where the socket listens. Closes the socket when it cannot listen. */
-async function bound(socket: Pull | Router, address: string): Promise<string> {
+async function bindSocket(socket: Pull | Router, address: string): Promise<string> {
   try {
     await socket.bind(address.replace(/:0$/, ":*"));
   } catch (thrown) {
@@ -317,7 +317,7 @@ async function bound(socket: Pull | Router, address: string): Promise<string> {
  * Closes the socket, and waits until the library has freed its address, which happens in the background. The library's `unbind` would work
  * on the socket in another thread while this one receives; libzmq then fails an assertion now and then.
  */
-async function closed(socket: Pull | Push | Router): Promise<void> {
+async function closeSocket(socket: Pull | Push | Router): Promise<void> {
   const { events } = socket;
   socket.close();
   while (!events.closed) await events.receive();
@@ -333,17 +333,17 @@ function requireTcp(address: string): string {
   throw new NetError("EINVAL", `not the address of a host and its port: ${address}`);
 }
 
-function addressTaken(address: string): NetError {
+function addressInUseError(address: string): NetError {
   return new NetError("EADDRINUSE", `address already in use: ${address}`);
 }
 
 /** The library's errors have the operating system's codes. */
 function bindError(thrown: unknown, address: string): unknown {
-  const code = codeOf(thrown);
+  const code = getErrorCode(thrown);
   if (thrown instanceof NetError || !/^E[A-Z]+$/.test(code)) return thrown;
   return new NetError(code, `cannot listen at ${address}: ${code}`);
 }
 
-function codeOf(thrown: unknown): string {
+function getErrorCode(thrown: unknown): string {
   return thrown instanceof Error && "code" in thrown ? String(thrown.code) : "";
 }

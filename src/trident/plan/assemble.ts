@@ -10,7 +10,7 @@ import { MasterBatchCoordinator } from "../coordinator.ts";
 import { groupStreams } from "../group-streams.ts";
 import type { Edge, Node, Repartition } from "./node.ts";
 import type { GroupPlan, Reporter, SegmentPlan, StepPlan } from "./segment-plan.ts";
-import { batchGroupsOf, type Segment, segmentsOf } from "./segments.ts";
+import { assignBatchGroups, buildSegments, type Segment } from "./segments.ts";
 
 /** A stream from one component to another. */
 interface Link {
@@ -27,8 +27,9 @@ export function assemble(nodes: readonly Node[]): StormTopology {
   const blueprint = new Blueprint(nodes);
   const builder = new TopologyBuilder();
   for (const group of blueprint.groups) {
-    const sources = nodes.filter((node) => blueprint.groupOf(node) === group).flatMap(({ source }) => source ?? []);
-    if (sources.length > 0) builder.setSpout(coordinatorId(group), () => new MasterBatchCoordinator(group, sources));
+    const sources = nodes.filter((node) => blueprint.getGroup(node) === group).flatMap(({ source }) => source ?? []);
+    if (sources.length > 0)
+      builder.setSpout(formatCoordinatorId(group), () => new MasterBatchCoordinator(group, sources));
   }
   for (const segment of blueprint.segments) {
     const parallelism = Math.max(1, ...segment.nodes.map((node) => node.parallelism ?? 1));
@@ -51,13 +52,13 @@ class Blueprint {
   private readonly groupsByNode: ReadonlyMap<Node, string>;
 
   constructor(nodes: readonly Node[]) {
-    this.segments = segmentsOf(nodes);
-    this.groupsByNode = batchGroupsOf(nodes);
-    this.links = nodes.flatMap((node) => this.linksTo(node));
+    this.segments = buildSegments(nodes);
+    this.groupsByNode = assignBatchGroups(nodes);
+    this.links = nodes.flatMap((node) => this.listLinksTo(node));
     for (const node of nodes)
       refuseWeakSources(
         node,
-        nodes.filter((each) => this.groupOf(each) === this.groupOf(node)),
+        nodes.filter((each) => this.getGroup(each) === this.getGroup(node)),
       );
   }
 
@@ -65,14 +66,14 @@ class Blueprint {
     return [...new Set(this.groupsByNode.values())];
   }
 
-  groupOf(node: Node): string {
+  getGroup(node: Node): string {
     return must(this.groupsByNode.get(node), "a group for each operation");
   }
 
   plan(segment: Segment): SegmentPlan {
-    const groups = [...new Set(segment.nodes.map((node) => this.groupOf(node)))];
+    const groups = [...new Set(segment.nodes.map((node) => this.getGroup(node)))];
     return {
-      id: idOf(segment),
+      id: formatSegmentId(segment),
       steps: segment.nodes.map((node) => this.step(segment, node)),
       groups: groups.map((group) => this.group(segment, group)),
     };
@@ -87,42 +88,42 @@ class Blueprint {
   }
 
   private group(segment: Segment, name: string): GroupPlan {
-    const own = segment.nodes.filter((node) => this.groupOf(node) === name);
-    const links = this.links.filter(({ node }) => this.groupOf(node) === name);
+    const own = segment.nodes.filter((node) => this.getGroup(node) === name);
+    const links = this.links.filter(({ node }) => this.getGroup(node) === name);
     const incoming = links.filter(({ to }) => to === segment);
-    const targets = links.filter(({ from }) => from === segment).map(({ to }) => idOf(to));
+    const targets = links.filter(({ from }) => from === segment).map(({ to }) => formatSegmentId(to));
     return {
       name,
-      coordinator: links.some(({ from }) => isCalls(from)) ? null : coordinatorId(name),
+      coordinator: links.some(({ from }) => isCalls(from)) ? null : formatCoordinatorId(name),
       isSource: own.some(({ source }) => source !== undefined),
       isCommitting: own.some(isCommitting),
-      reporters: [...new Set(incoming.map(({ from }) => from))].map((from) => this.reporter(from, name)),
+      reporters: [...new Set(incoming.map(({ from }) => from))].map((from) => this.createReporter(from, name)),
       targets: [...new Set(targets)],
       steps: own.map((node) => segment.nodes.indexOf(node)),
       inputs: incoming.map(({ streamId, node, input }) => ({ streamId, step: segment.nodes.indexOf(node), input })),
     };
   }
 
-  private reporter(segment: Segment, group: string): Reporter {
-    return { id: idOf(segment), isAlone: isCalls(segment), isLate: this.isLate(segment, group) };
+  private createReporter(segment: Segment, group: string): Reporter {
+    return { id: formatSegmentId(segment), isAlone: isCalls(segment), isLate: this.isLate(segment, group) };
   }
 
   /** True when the segment finishes a batch with the commit, or after another segment that does. */
   private isLate(segment: Segment, group: string): boolean {
-    if (segment.nodes.some((node) => this.groupOf(node) === group && isCommitting(node))) return true;
+    if (segment.nodes.some((node) => this.getGroup(node) === group && isCommitting(node))) return true;
     return this.links.some(
-      ({ from, to, node }) => to === segment && this.groupOf(node) === group && this.isLate(from, group),
+      ({ from, to, node }) => to === segment && this.getGroup(node) === group && this.isLate(from, group),
     );
   }
 
-  private linksTo(node: Node): Link[] {
-    const segmentOf = (one: Node) =>
+  private listLinksTo(node: Node): Link[] {
+    const getSegment = (one: Node) =>
       must(
         this.segments.find(({ nodes }) => nodes.includes(one)),
         "a segment for each operation",
       );
     return node.inputs.flatMap((edge, input) => {
-      const [from, to] = [segmentOf(edge.from), segmentOf(node)];
+      const [from, to] = [getSegment(edge.from), getSegment(node)];
       if (from === to && edge.repartition === null) return [];
       return [{ streamId: `s${edge.from.number}-${node.number}-${input}`, from, edge, to, node, input }];
     });
@@ -131,7 +132,7 @@ class Blueprint {
 
 function subscribe(declarer: BoltDeclarer<StreamFields>, plan: SegmentPlan, blueprint: Blueprint): void {
   for (const { streamId, from, edge, to } of blueprint.links)
-    if (idOf(to) === plan.id) repartition(declarer, idOf(from), streamId, edge.repartition);
+    if (formatSegmentId(to) === plan.id) declareGrouping(declarer, formatSegmentId(from), streamId, edge.repartition);
   for (const { name, coordinator, reporters, isSource, isCommitting: commits } of plan.groups) {
     const streams = groupStreams(name);
     for (const { id } of reporters) declarer.directGrouping(id, streams.report);
@@ -141,7 +142,7 @@ function subscribe(declarer: BoltDeclarer<StreamFields>, plan: SegmentPlan, blue
   }
 }
 
-function repartition(
+function declareGrouping(
   declarer: BoltDeclarer<StreamFields>,
   source: string,
   streamId: string,
@@ -171,12 +172,12 @@ function repartition(
   }
 }
 
-function coordinatorId(group: string): string {
+function formatCoordinatorId(group: string): string {
   return `$mastercoord-${group}`;
 }
 
 /** Returns the component's id: `b-0-name` as in Storm, `spout-…` for one that takes calls. */
-function idOf(segment: Segment): string {
+function formatSegmentId(segment: Segment): string {
   const names = segment.nodes.flatMap(({ name }) => name ?? []);
   return [isCalls(segment) ? "spout" : "b", segment.index, ...new Set(names)].join("-");
 }
@@ -193,7 +194,7 @@ function isCommitting({ isPersisting, source }: Node): boolean {
 function refuseWeakSources({ state, isPersisting, name }: Node, group: readonly Node[]): void {
   if (isPersisting !== true) return;
   const calls = group.find((each) => each.calls !== undefined);
-  if (calls !== undefined) throw writtenByCalls(calls.name ?? "");
+  if (calls !== undefined) throw drpcWritesStateError(calls.name ?? "");
   if (state?.factory.guarantee !== "transactional") return;
   for (const { source } of group) {
     if (source === undefined || source.spout.guarantee === "transactional") continue;
@@ -207,7 +208,7 @@ function refuseWeakSources({ state, isPersisting, name }: Node, group: readonly 
   }
 }
 
-function writtenByCalls(functionName: string): StormLabError {
+function drpcWritesStateError(functionName: string): StormLabError {
   return new StormLabError({
     code: "SL-TRIDENT-GUARANTEE",
     what: `the stream of the DRPC function "${functionName}" writes a state`,

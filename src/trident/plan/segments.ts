@@ -3,7 +3,7 @@
  * repartitioned or streams of different components meet. Operations that share a state run in the same tasks. This code is pure.
  */
 import { exitCodes, StormLabError } from "../../base/index.ts";
-import { cyclesOf } from "../../topology/index.ts";
+import { findCycles } from "../../topology/index.ts";
 import type { Node } from "./node.ts";
 
 /** The operations of one future component. */
@@ -14,7 +14,7 @@ export interface Segment {
 }
 
 /** Keeps nodes in sets, and joins sets. */
-class Sets {
+class DisjointSets {
   private readonly parents = new Map<Node, Node>();
 
   /** Returns the node that stands for the set. */
@@ -34,8 +34,8 @@ class Sets {
 }
 
 /** Throws SL-TRIDENT-CYCLE. */
-export function segmentsOf(nodes: readonly Node[]): Segment[] {
-  const sets = new Sets();
+export function buildSegments(nodes: readonly Node[]): Segment[] {
+  const sets = new DisjointSets();
   for (const node of nodes) {
     const first = node.inputs[0]?.from;
     if (first === undefined || first.calls !== undefined) continue;
@@ -53,8 +53,8 @@ export function segmentsOf(nodes: readonly Node[]): Segment[] {
 }
 
 /** Assigns streams to groups of batches. Streams that meet belong to the same group. */
-export function batchGroupsOf(nodes: readonly Node[]): ReadonlyMap<Node, string> {
-  const sets = new Sets();
+export function assignBatchGroups(nodes: readonly Node[]): ReadonlyMap<Node, string> {
+  const sets = new DisjointSets();
   for (const node of nodes) for (const { from } of node.inputs) sets.join(node, from);
   const roots = [...new Set(nodes.map((node) => sets.find(node)))];
   return new Map(nodes.map((node) => [node, `bg${roots.indexOf(sets.find(node))}`]));
@@ -72,11 +72,11 @@ function refuseCycles(segments: readonly Segment[]): void {
     );
     return { id: String(segment.index), inputs: sources };
   });
-  const [first] = cyclesOf(readers);
-  if (first !== undefined) throw cycle(segments[Number(first[0])] as Segment);
+  const [first] = findCycles(readers);
+  if (first !== undefined) throw cycleError(segments[Number(first[0])] as Segment);
 }
 
-function cycle({ nodes }: Segment): StormLabError {
+function cycleError({ nodes }: Segment): StormLabError {
   const names = nodes.flatMap(({ name }) => name ?? []).join(", ");
   return new StormLabError({
     code: "SL-TRIDENT-CYCLE",

@@ -6,8 +6,8 @@ import {
   type FieldList,
   ReportedFailedException,
   type SystemContext,
-  systemContext,
   type TopologyContext,
+  toSystemContext,
 } from "../../topology/index.ts";
 import type { TridentCollector } from "../operations.ts";
 import { FileBatches, type FileRange } from "./file-batches.ts";
@@ -37,7 +37,7 @@ export class FileBatchSpout implements ITridentSpout<readonly FileRange[]> {
   }
 
   getCoordinator(streamId: string, _conf: Conf, context: TopologyContext): BatchCoordinator<readonly FileRange[]> {
-    const system = systemContext(context);
+    const system = toSystemContext(context);
     return new FileBatches(
       system,
       this.pattern,
@@ -51,7 +51,7 @@ export class FileBatchSpout implements ITridentSpout<readonly FileRange[]> {
     return {
       emitBatch: async (_transaction, ranges, collector) => {
         for (const [index, range] of ranges.entries())
-          if (index % tasks === thisTaskIndex) await emitRange(systemContext(context), range, collector);
+          if (index % tasks === thisTaskIndex) await emitRange(toSystemContext(context), range, collector);
       },
     };
   }
@@ -59,7 +59,7 @@ export class FileBatchSpout implements ITridentSpout<readonly FileRange[]> {
 
 async function emitRange(context: SystemContext, range: FileRange, collector: TridentCollector): Promise<void> {
   const { path, from, to } = range;
-  const lines = await linesOf(context.runtime.fs, range);
+  const lines = await readRange(context.runtime.fs, range);
   if (lines === null) await requireFilesHost(context, new Map([[range.inode, { ...range, position: to }]]));
   if (lines === null)
     throw new ReportedFailedException(`${path} is gone, and its lines from byte ${from} to ${to} were not counted yet`);
@@ -67,7 +67,7 @@ async function emitRange(context: SystemContext, range: FileRange, collector: Tr
 }
 
 /** Returns null when the lines are no longer there. */
-async function linesOf(fs: SystemContext["runtime"]["fs"], range: FileRange): Promise<readonly Line[] | null> {
+async function readRange(fs: SystemContext["runtime"]["fs"], range: FileRange): Promise<readonly Line[] | null> {
   const file = await reopenFile(fs, { ...range, position: range.to });
   if (file === null) return null;
   try {

@@ -36,7 +36,7 @@ export interface FileRange {
 const rangesMax = 256;
 const batchBytes = 16 * 1024 * 1024;
 /** When there was nothing to read, the files are looked for again after this time. */
-const lookAgainMs = 200;
+const pollIntervalMs = 200;
 
 export class FileBatches implements BatchCoordinator<readonly FileRange[]> {
   readonly #context: SystemContext;
@@ -45,11 +45,11 @@ export class FileBatches implements BatchCoordinator<readonly FileRange[]> {
   readonly #missing: MissingFiles;
   readonly #offsets: FileOffsets;
   /** For each inode, how far the batches have read. Null: not known yet. */
-  #places: Map<string, Offset> | null = null;
+  #positions: Map<string, Offset> | null = null;
   /** The ranges of the next batch. Empty: the last look found nothing. */
   #next: readonly FileRange[] = [];
   #isAllRead = false;
-  #nextLookMs = 0;
+  #nextPollMs = 0;
 
   constructor(context: SystemContext, pattern: string, offsets: FileOffsets) {
     this.#context = context;
@@ -62,10 +62,10 @@ export class FileBatches implements BatchCoordinator<readonly FileRange[]> {
   async isReady(_txid: number, previous: readonly FileRange[] | null): Promise<boolean> {
     if (this.#next.length > 0) return true;
     const nowMs = this.#runtime.clock.monotonicMs();
-    if (nowMs < this.#nextLookMs) return false;
-    this.#places ??= await this.#recall(previous ?? []);
-    this.#next = await this.#take(this.#places);
-    if (this.#next.length === 0) this.#nextLookMs = nowMs + lookAgainMs;
+    if (nowMs < this.#nextPollMs) return false;
+    this.#positions ??= await this.#restorePositions(previous ?? []);
+    this.#next = await this.#take(this.#positions);
+    if (this.#next.length === 0) this.#nextPollMs = nowMs + pollIntervalMs;
     return this.#next.length > 0;
   }
 
@@ -75,7 +75,7 @@ export class FileBatches implements BatchCoordinator<readonly FileRange[]> {
 
   /** ZooKeeper has the previous batch by now. Only then may this batch say how far that one went. */
   async initializeTransaction(_txid: number, previous: readonly FileRange[] | null): Promise<readonly FileRange[]> {
-    const ends = new Map((previous ?? []).map((range) => [range.inode, endOf(range)]));
+    const ends = new Map((previous ?? []).map((range) => [range.inode, toEndOffset(range)]));
     await Promise.all([...ends].map(([inode, offset]) => this.#offsets.keep(inode, offset)));
     const ranges = this.#next;
     this.#next = [];
@@ -83,47 +83,47 @@ export class FileBatches implements BatchCoordinator<readonly FileRange[]> {
   }
 
   /** Continues where the last coordinator stopped. */
-  async #recall(previous: readonly FileRange[]): Promise<Map<string, Offset>> {
-    const places = await this.#offsets.load();
-    for (const range of previous) places.set(range.inode, endOf(range));
-    await requireFilesHost(this.#context, places);
-    return places;
+  async #restorePositions(previous: readonly FileRange[]): Promise<Map<string, Offset>> {
+    const positions = await this.#offsets.load();
+    for (const range of previous) positions.set(range.inode, toEndOffset(range));
+    await requireFilesHost(this.#context, positions);
+    return positions;
   }
 
-  async #take(places: Map<string, Offset>): Promise<readonly FileRange[]> {
+  async #take(positions: Map<string, Offset>): Promise<readonly FileRange[]> {
     const ranges: FileRange[] = [];
     this.#isAllRead = true;
     let left = batchBytes;
-    for (const found of await this.#find(places)) {
-      let place = places.get(found.inode);
-      if (found.size === (place?.position ?? 0)) continue;
+    for (const found of await this.#find(positions)) {
+      let offset = positions.get(found.inode);
+      if (found.size === (offset?.position ?? 0)) continue;
       do {
-        const range = left > 0 && ranges.length < rangesMax ? await this.#rangeOf(found, place) : null;
+        const range = left > 0 && ranges.length < rangesMax ? await this.#findRange(found, offset) : null;
         if (range === null) {
           this.#isAllRead = false;
           break;
         }
         ranges.push(range);
         left -= range.to - range.from;
-        place = endOf(range);
-        places.set(found.inode, place);
-      } while (place.position < found.size);
+        offset = toEndOffset(range);
+        positions.set(found.inode, offset);
+      } while (offset.position < found.size);
     }
     return ranges;
   }
 
   /** Finds the files that match the pattern, and files that once did and are not finished. */
-  async #find(places: Map<string, Offset>): Promise<readonly FoundFile[]> {
+  async #find(positions: Map<string, Offset>): Promise<readonly FoundFile[]> {
     const { fs, clock } = this.#runtime;
     const found = await findFiles(fs, this.#pattern);
     const inodes = new Set(found.map(({ inode }) => inode));
-    for (const [inode, { path, position }] of places) {
+    for (const [inode, { path, position }] of positions) {
       if (inodes.has(inode)) continue;
       const renamed = await findRenamed(fs, path, inode);
       const isDone = renamed?.size === position && clock.nowMs() - renamed.modifiedMs > leftMs;
       if (renamed !== undefined && !isDone) found.push(renamed);
       else {
-        places.delete(inode);
+        positions.delete(inode);
         await this.#offsets.forget(inode);
       }
     }
@@ -132,13 +132,13 @@ export class FileBatches implements BatchCoordinator<readonly FileRange[]> {
   }
 
   /** Returns null when the file has no further whole line. */
-  async #rangeOf(found: FoundFile, place: Offset | undefined): Promise<FileRange | null> {
+  async #findRange(found: FoundFile, offset: Offset | undefined): Promise<FileRange | null> {
     const { fs, clock } = this.#runtime;
     const file = await openFound(fs, found);
     if (file === null) return null;
     try {
-      const isSame = place !== undefined && (await markAt(file, place.position)) === place.mark;
-      const from = isSame ? place.position : 0;
+      const isSame = offset !== undefined && (await markAt(file, offset.position)) === offset.mark;
+      const from = isSame ? offset.position : 0;
       const to = await endOfLines(file, from, { takesRest: clock.nowMs() - found.modifiedMs >= quietMs });
       if (to === from) return null;
       const { host } = this.#context;
@@ -156,6 +156,6 @@ export class FileBatches implements BatchCoordinator<readonly FileRange[]> {
   }
 }
 
-function endOf({ path, to, mark, host }: FileRange): Offset {
+function toEndOffset({ path, to, mark, host }: FileRange): Offset {
   return { path, position: to, mark, ...(host === undefined ? {} : { host }) };
 }

@@ -6,9 +6,9 @@ import type { MaybeAsync } from "../../base/index.ts";
 import {
   type Conf,
   type FieldList,
-  systemContext,
   type TopologyContext,
   type TransactionalState,
+  toSystemContext,
 } from "../../topology/index.ts";
 import type { TridentCollector } from "../operations.ts";
 import type { BatchCoordinator, Emitter, ITridentSpout, TransactionAttempt } from "./spout.ts";
@@ -66,9 +66,9 @@ export type AnyPartitionedSpout<M> = IPartitionedTridentSpout<M> | IOpaquePartit
  * Each partition keeps its place in the list, and with it the task that reads it. Null: the partition is gone, and the next new one gets
  * the place.
  */
-type Places = readonly (string | null)[];
+type PartitionSlots = readonly (string | null)[];
 
-export class PartitionedSpoutExecutor<M> implements ITridentSpout<Places> {
+export class PartitionedSpoutExecutor<M> implements ITridentSpout<PartitionSlots> {
   readonly componentKind = "trident-spout";
   private readonly spout: AnyPartitionedSpout<M>;
 
@@ -84,27 +84,27 @@ export class PartitionedSpoutExecutor<M> implements ITridentSpout<Places> {
     return this.spout.getOutputFields();
   }
 
-  getCoordinator(): BatchCoordinator<Places> {
+  getCoordinator(): BatchCoordinator<PartitionSlots> {
     return {
-      initializeTransaction: async (_txid, previous) => placed(await this.spout.getPartitions(), previous ?? []),
+      initializeTransaction: async (_txid, previous) => assignSlots(await this.spout.getPartitions(), previous ?? []),
     };
   }
 
-  async getEmitter(streamId: string, conf: Conf, context: TopologyContext): Promise<Emitter<Places>> {
+  async getEmitter(streamId: string, conf: Conf, context: TopologyContext): Promise<Emitter<PartitionSlots>> {
     await this.spout.open?.(conf, context);
     return new PartitionEmitter(this.spout, `${streamId}/user`, context);
   }
 }
 
 /** A partition's metadata for each transaction. Null: the batch had nothing of this partition. */
-type Remembered<M> = Map<number, M | null>;
+type MetadataByTxid<M> = Map<number, M | null>;
 
-class PartitionEmitter<M> implements Emitter<Places> {
+class PartitionEmitter<M> implements Emitter<PartitionSlots> {
   private readonly spout: AnyPartitionedSpout<M>;
   private readonly path: string;
   private readonly context: TopologyContext;
   private readonly state: TransactionalState;
-  private readonly parts = new Map<string, Remembered<M>>();
+  private readonly parts = new Map<string, MetadataByTxid<M>>();
   /** What each partition emitted in opaque batches that are not committed yet: transaction → partition → metadata. */
   private readonly emitted = new Map<number, Map<string, M>>();
 
@@ -112,20 +112,20 @@ class PartitionEmitter<M> implements Emitter<Places> {
     this.spout = spout;
     this.path = path;
     this.context = context;
-    this.state = systemContext(context).transactional;
+    this.state = toSystemContext(context).transactional;
   }
 
-  async emitBatch(transaction: TransactionAttempt, places: Places, collector: TridentCollector): Promise<void> {
+  async emitBatch(transaction: TransactionAttempt, slots: PartitionSlots, collector: TridentCollector): Promise<void> {
     const { thisTaskIndex, thisComponentId } = this.context;
     const tasks = this.context.getComponentTasks(thisComponentId).length;
     const emitted = new Map<string, M>();
-    for (const [place, partition] of places.entries()) {
-      if (partition === null || place % tasks !== thisTaskIndex) continue;
-      const known = await this.recall(partition);
+    for (const [slot, partition] of slots.entries()) {
+      if (partition === null || slot % tasks !== thisTaskIndex) continue;
+      const known = await this.loadMetadata(partition);
       if (this.spout.componentKind === "partitioned-trident-spout")
         await this.emitTransactional(this.spout, transaction, collector, partition, known);
       else {
-        const previous = this.previous(transaction.txid, partition, known);
+        const previous = this.findPrevious(transaction.txid, partition, known);
         emitted.set(partition, await this.spout.emitPartitionBatch(transaction, collector, partition, previous));
       }
     }
@@ -138,9 +138,9 @@ class PartitionEmitter<M> implements Emitter<Places> {
     if (this.spout.componentKind === "partitioned-trident-spout") return;
     const emitted = [...(this.emitted.get(txid) ?? [])];
     const remembered = emitted.map(async ([partition, metadata]) => {
-      const known = await this.recall(partition);
+      const known = await this.loadMetadata(partition);
       known.set(txid, metadata);
-      await this.remember(partition, known);
+      await this.saveMetadata(partition, known);
     });
     await Promise.all(remembered);
   }
@@ -159,7 +159,7 @@ class PartitionEmitter<M> implements Emitter<Places> {
     transaction: TransactionAttempt,
     collector: TridentCollector,
     partition: string,
-    known: Remembered<M>,
+    known: MetadataByTxid<M>,
   ): Promise<void> {
     const { txid } = transaction;
     const before = known.get(txid);
@@ -169,50 +169,50 @@ class PartitionEmitter<M> implements Emitter<Places> {
     }
     // The task died before it had saved this batch, and the next batch already has the tuples that this one would have had.
     const isPassed = [...known.keys()].some((each) => each > txid);
-    const previous = latestBefore(known, txid);
+    const previous = findLatestBefore(known, txid);
     known.set(txid, isPassed ? null : await spout.emitPartitionBatchNew(transaction, collector, partition, previous));
-    await this.remember(partition, known);
+    await this.saveMetadata(partition, known);
   }
 
   /** Returns the metadata of the batch before, whether it is committed or not. */
-  private previous(txid: number, partition: string, known: Remembered<M>): M | null {
+  private findPrevious(txid: number, partition: string, known: MetadataByTxid<M>): M | null {
     for (let before = txid - 1; this.emitted.has(before); before--) {
       const metadata = this.emitted.get(before)?.get(partition);
       if (metadata !== undefined) return metadata;
     }
-    return latestBefore(known, txid);
+    return findLatestBefore(known, txid);
   }
 
-  private async recall(partition: string): Promise<Remembered<M>> {
+  private async loadMetadata(partition: string): Promise<MetadataByTxid<M>> {
     const kept = this.parts.get(partition);
     if (kept !== undefined) return kept;
-    const text = await this.state.get(this.at(partition));
-    const known: Remembered<M> = new Map(text === null ? [] : (JSON.parse(text) as [number, M | null][]));
+    const text = await this.state.get(this.getPath(partition));
+    const known: MetadataByTxid<M> = new Map(text === null ? [] : (JSON.parse(text) as [number, M | null][]));
     this.parts.set(partition, known);
     return known;
   }
 
-  private remember(partition: string, known: Remembered<M>): Promise<void> {
-    return this.state.set(this.at(partition), JSON.stringify([...known]));
+  private saveMetadata(partition: string, known: MetadataByTxid<M>): Promise<void> {
+    return this.state.set(this.getPath(partition), JSON.stringify([...known]));
   }
 
-  private at(partition: string): string {
+  private getPath(partition: string): string {
     return `${this.path}/${encodeURIComponent(partition)}`;
   }
 }
 
-function latestBefore<M>(known: Remembered<M>, txid: number): M | null {
+function findLatestBefore<M>(known: MetadataByTxid<M>, txid: number): M | null {
   const earlier = [...known].filter(([each, metadata]) => each < txid && metadata !== null).map(([each]) => each);
   return earlier.length === 0 ? null : (known.get(Math.max(...earlier)) as M);
 }
 
-function placed(partitions: readonly string[], previous: Places): Places {
-  const places = previous.map((name) => (name !== null && partitions.includes(name) ? name : null));
+function assignSlots(partitions: readonly string[], previous: PartitionSlots): PartitionSlots {
+  const slots = previous.map((name) => (name !== null && partitions.includes(name) ? name : null));
   for (const name of [...partitions].sort()) {
-    if (places.includes(name)) continue;
-    const free = places.indexOf(null);
-    if (free < 0) places.push(name);
-    else places[free] = name;
+    if (slots.includes(name)) continue;
+    const free = slots.indexOf(null);
+    if (free < 0) slots.push(name);
+    else slots[free] = name;
   }
-  return places;
+  return slots;
 }

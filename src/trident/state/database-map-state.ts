@@ -4,8 +4,8 @@
  */
 import type { Database } from "../../base/index.ts";
 import { openStateDatabase } from "../../stateful/index.ts";
-import { type Conf, systemContext, type TopologyContext } from "../../topology/index.ts";
-import { type Backing, KeyedMapState, type Note } from "./map-state.ts";
+import { type Conf, type TopologyContext, toSystemContext } from "../../topology/index.ts";
+import { type Backing, type CommitRecord, KeyedMapState } from "./map-state.ts";
 import type { Guarantee, MapState, StateFactory } from "./state.ts";
 
 /** A task remembers this many values, those that it read or wrote last. */
@@ -36,7 +36,7 @@ export class DatabaseMapStateFactory<T> implements StateFactory<MapState<T>> {
   /** Throws SL-TRIDENT-PARTITIONS and the errors of `openStateDatabase`. */
   async makeState(_conf: Conf, context: TopologyContext): Promise<MapState<T>> {
     const { name, guarantee } = this;
-    const backing = new DatabaseBacking<T>(await openStateDatabase(systemContext(context), this.database), name);
+    const backing = new DatabaseBacking<T>(await openStateDatabase(toSystemContext(context), this.database), name);
     const partitions = context.getComponentTasks(context.thisComponentId).length;
     return KeyedMapState.open({
       name,
@@ -44,7 +44,7 @@ export class DatabaseMapStateFactory<T> implements StateFactory<MapState<T>> {
       backing,
       partition: context.thisTaskIndex,
       partitions,
-      onGap: systemContext(context).reportError,
+      onGap: toSystemContext(context).reportError,
     });
   }
 }
@@ -64,18 +64,18 @@ class DatabaseBacking<T> implements Backing<T> {
     const missing = keys.filter((key) => !this.remembered.has(key));
     const found = new Map<string, T | undefined>();
     if (missing.length > 0) {
-      const texts = await this.database.get(missing.map((key) => this.at(key)));
-      for (const [index, key] of missing.entries()) found.set(key, parsed<T>(texts[index]));
+      const texts = await this.database.get(missing.map((key) => this.toStoreKey(key)));
+      for (const [index, key] of missing.entries()) found.set(key, parseValue<T>(texts[index]));
     }
     const values = keys.map((key) => (found.has(key) ? found.get(key) : this.remembered.get(key)));
-    for (const [index, key] of keys.entries()) this.remember(key, values[index]);
+    for (const [index, key] of keys.entries()) this.cacheValue(key, values[index]);
     return values;
   }
 
-  async write(changes: ReadonlyMap<string, T | undefined>, note: Note<T> | null): Promise<void> {
+  async write(changes: ReadonlyMap<string, T | undefined>, note: CommitRecord<T> | null): Promise<void> {
     const texts = new Map<string, string | undefined>();
     for (const [key, value] of changes)
-      texts.set(this.at(key), value === undefined ? undefined : JSON.stringify(value));
+      texts.set(this.toStoreKey(key), value === undefined ? undefined : JSON.stringify(value));
     if (note !== null) texts.set(`${this.notesAt}${note.partition}`, JSON.stringify(note));
     try {
       await this.database.write(texts);
@@ -84,11 +84,11 @@ class DatabaseBacking<T> implements Backing<T> {
       this.remembered.clear();
       throw error;
     }
-    for (const [key, value] of changes) this.remember(key, value);
+    for (const [key, value] of changes) this.cacheValue(key, value);
   }
 
-  async notes(): Promise<readonly Note<T>[]> {
-    return [...(await this.database.scan(this.notesAt)).values()].map((text) => JSON.parse(text) as Note<T>);
+  async readCommits(): Promise<readonly CommitRecord<T>[]> {
+    return [...(await this.database.scan(this.notesAt)).values()].map((text) => JSON.parse(text) as CommitRecord<T>);
   }
 
   close(): Promise<void> {
@@ -99,11 +99,11 @@ class DatabaseBacking<T> implements Backing<T> {
     return `${this.name}/transaction/`;
   }
 
-  private at(key: string): string {
+  private toStoreKey(key: string): string {
     return `${this.name}:${key}`;
   }
 
-  private remember(key: string, value: T | undefined): void {
+  private cacheValue(key: string, value: T | undefined): void {
     this.remembered.delete(key);
     this.remembered.set(key, value);
     if (this.remembered.size <= rememberedMax) return;
@@ -112,6 +112,6 @@ class DatabaseBacking<T> implements Backing<T> {
   }
 }
 
-function parsed<T>(text: string | undefined): T | undefined {
+function parseValue<T>(text: string | undefined): T | undefined {
   return text === undefined ? undefined : (JSON.parse(text) as T);
 }

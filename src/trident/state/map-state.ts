@@ -4,12 +4,12 @@
  * now. Storm stores a transaction id with each value instead. It therefore counts a tuple twice when an opaque batch had it, lacks it in
  * the replay, and a later batch brings it.
  */
-import { exitCodes, messageOf, StormLabError } from "../../base/index.ts";
-import { fieldsTaskIndex, ReportedFailedException, stringHash, type Values } from "../../topology/index.ts";
+import { exitCodes, getErrorMessage, StormLabError } from "../../base/index.ts";
+import { chooseFieldsTask, hashString, ReportedFailedException, type Values } from "../../topology/index.ts";
 import type { Guarantee, MapState } from "./state.ts";
 
 /** The last batch that a partition has committed. */
-export interface Note<T> {
+export interface CommitRecord<T> {
   readonly txid: number;
   /** The index of the task, and how many tasks there were. */
   readonly partition: number;
@@ -23,9 +23,9 @@ export interface Note<T> {
 export interface Backing<T> {
   get(keys: readonly string[]): Promise<readonly (T | undefined)[]>;
   /** Writes everything or nothing. `note`: null when the state keeps none. */
-  write(changes: ReadonlyMap<string, T | undefined>, note: Note<T> | null): Promise<void>;
+  write(changes: ReadonlyMap<string, T | undefined>, note: CommitRecord<T> | null): Promise<void>;
   /** Returns the notes of all partitions. */
-  notes(): Promise<readonly Note<T>[]>;
+  readCommits(): Promise<readonly CommitRecord<T>[]>;
   close(): Promise<void>;
 }
 
@@ -41,7 +41,7 @@ export interface MapStateOptions<T> {
 
 export class KeyedMapState<T> implements MapState<T> {
   private readonly options: MapStateOptions<T>;
-  private last: Note<T> | null;
+  private last: CommitRecord<T> | null;
   /** True: a write has failed but may have been done, so the notes must be read again. */
   private isUnsure = false;
   /** Changes of the batch that is being committed. */
@@ -51,28 +51,28 @@ export class KeyedMapState<T> implements MapState<T> {
   private isDone = false;
 
   static async open<T>(options: MapStateOptions<T>): Promise<KeyedMapState<T>> {
-    return new KeyedMapState(options, lastNote(await options.backing.notes(), options));
+    return new KeyedMapState(options, findLastCommit(await options.backing.readCommits(), options));
   }
 
-  private constructor(options: MapStateOptions<T>, last: Note<T> | null) {
+  private constructor(options: MapStateOptions<T>, last: CommitRecord<T> | null) {
     this.options = options;
     this.last = last;
   }
 
   multiGet(keys: readonly Values[]): Promise<readonly (T | undefined)[]> {
-    return this.options.backing.get(keys.map(keyText));
+    return this.options.backing.get(keys.map(formatKey));
   }
 
   async beginCommit(txid: number): Promise<void> {
     const { name, guarantee, backing } = this.options;
-    if (this.isUnsure) this.last = lastNote(await backing.notes(), this.options);
+    if (this.isUnsure) this.last = findLastCommit(await backing.readCommits(), this.options);
     this.isUnsure = false;
     this.changes = new Map();
     this.before = new Map();
     this.checksum = 0;
-    if (this.last !== null && txid < this.last.txid) throw writtenLater(name, this.last.txid, txid);
+    if (this.last !== null && txid < this.last.txid) throw stateAheadError(name, this.last.txid, txid);
     const nextTxid = (this.last?.txid ?? 0) + 1;
-    if (txid > nextTxid && guarantee !== "none") this.options.onGap?.(lacksBatches(name, nextTxid, txid - 1));
+    if (txid > nextTxid && guarantee !== "none") this.options.onGap?.(missingBatchesError(name, nextTxid, txid - 1));
     const isAgain = txid === this.last?.txid;
     this.isDone = isAgain && guarantee === "transactional";
     if (!isAgain || guarantee !== "opaque") return;
@@ -87,10 +87,10 @@ export class KeyedMapState<T> implements MapState<T> {
     additions: readonly A[],
     update: (stored: T | undefined, addition: A) => T,
   ): Promise<readonly T[]> {
-    const texts = keys.map(keyText);
+    const texts = keys.map(formatKey);
     if (this.options.guarantee === "transactional") {
       for (const [index, key] of texts.entries())
-        this.checksum = (this.checksum + stringHash(`${key} ${JSON.stringify(additions[index])}`)) | 0;
+        this.checksum = (this.checksum + hashString(`${key} ${JSON.stringify(additions[index])}`)) | 0;
     }
     const stored = await this.read(texts);
     if (this.isDone) return stored as readonly T[];
@@ -106,11 +106,12 @@ export class KeyedMapState<T> implements MapState<T> {
   async commit(txid: number): Promise<void> {
     const { name, guarantee, backing, partition, partitions } = this.options;
     if (this.isDone) {
-      if (this.last?.partitions === partitions && this.last.checksum !== this.checksum) throw notReplayed(name, txid);
+      if (this.last?.partitions === partitions && this.last.checksum !== this.checksum)
+        throw notReplayedError(name, txid);
       return;
     }
     const before = [...this.before].map(([key, value]) => [key, value ?? null] as const);
-    const note: Note<T> = {
+    const note: CommitRecord<T> = {
       txid,
       partition,
       partitions,
@@ -121,7 +122,7 @@ export class KeyedMapState<T> implements MapState<T> {
       await backing.write(this.changes, guarantee === "none" ? null : note);
     } catch (error) {
       this.isUnsure = true;
-      throw new ReportedFailedException(`the state "${name}" was not written: ${messageOf(error)}`);
+      throw new ReportedFailedException(`the state "${name}" was not written: ${getErrorMessage(error)}`);
     }
     if (guarantee !== "none") this.last = note;
   }
@@ -138,36 +139,37 @@ export class KeyedMapState<T> implements MapState<T> {
   }
 }
 
-function keyText(key: Values): string {
+function formatKey(key: Values): string {
   return JSON.stringify(key);
 }
 
 /** Returns the note to continue from. After a restart with another number of tasks, a task has keys of several earlier ones. */
-function lastNote<T>(notes: readonly Note<T>[], options: MapStateOptions<T>): Note<T> | null {
+function findLastCommit<T>(notes: readonly CommitRecord<T>[], options: MapStateOptions<T>): CommitRecord<T> | null {
   const { partition, partitions, guarantee, name } = options;
   const newest = Math.max(0, ...notes.map(({ txid }) => txid));
   const latest = notes.filter((note) => note.txid === newest);
   const first = latest[0];
   if (first === undefined || guarantee === "none") return null;
   if (first.partitions === partitions) return notes.find((note) => note.partition === partition) ?? null;
-  if (latest.length < first.partitions && guarantee === "transactional") throw halfCommitted(name, first, partitions);
+  if (latest.length < first.partitions && guarantee === "transactional")
+    throw halfCommittedError(name, first, partitions);
   const isOwn = (key: string) => {
     const values = JSON.parse(key) as Values;
     const indexes = values.map((_, index) => index);
-    return fieldsTaskIndex(values, indexes, partitions) === partition;
+    return chooseFieldsTask(values, indexes, partitions) === partition;
   };
   return { ...first, before: latest.flatMap(({ before }) => before.filter(([key]) => isOwn(key))) };
 }
 
 /** The state is ahead of this transaction. Either a replaced coordinator sent it, or ZooKeeper has forgotten how far the stream was. */
-function writtenLater(name: string, newest: number, txid: number): ReportedFailedException {
+function stateAheadError(name: string, newest: number, txid: number): ReportedFailedException {
   return new ReportedFailedException(
     `the state "${name}" has transaction ${newest}, and refuses the older transaction ${txid}. If the stream started from the beginning, ` +
       "use a new state with another name",
   );
 }
 
-function lacksBatches(name: string, first: number, last: number): StormLabError {
+function missingBatchesError(name: string, first: number, last: number): StormLabError {
   return new StormLabError({
     code: "SL-TRIDENT-GAP",
     what: {
@@ -185,7 +187,7 @@ function lacksBatches(name: string, first: number, last: number): StormLabError 
   });
 }
 
-function notReplayed(name: string, txid: number): StormLabError {
+function notReplayedError(name: string, txid: number): StormLabError {
   return new StormLabError({
     code: "SL-TRIDENT-REPLAY",
     what: `transaction ${txid} came again with other tuples, but the state "${name}" has counted the first ones`,
@@ -195,7 +197,7 @@ function notReplayed(name: string, txid: number): StormLabError {
   });
 }
 
-function halfCommitted<T>(name: string, { txid, partitions }: Note<T>, now: number): StormLabError {
+function halfCommittedError<T>(name: string, { txid, partitions }: CommitRecord<T>, now: number): StormLabError {
   return new StormLabError({
     code: "SL-TRIDENT-PARTITIONS",
     what: `the state "${name}" has transaction ${txid} in some of its ${partitions} partitions, and now there are ${now}`,

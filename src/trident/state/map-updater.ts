@@ -5,20 +5,23 @@ import { TridentTuple } from "../trident-tuple.ts";
 import type { MapState, StateUpdater } from "./state.ts";
 
 /** Each tuple is a key of `keyLength` values, followed by what the batch has added up for that key. */
-export function combiningUpdater<T>(aggregator: CombinerAggregator<T>, keyLength: number): StateUpdater<MapState<T>> {
+export function createCombiningUpdater<T>(
+  aggregator: CombinerAggregator<T>,
+  keyLength: number,
+): StateUpdater<MapState<T>> {
   return {
     updateState: async (state, tuples, collector) => {
       const keys = tuples.map(({ values }) => values.slice(0, keyLength));
       const additions = tuples.map(({ values }) => values[keyLength] as T);
       const combine = (stored: T | undefined, addition: T) =>
         stored === undefined ? addition : aggregator.combine(stored, addition);
-      tell(collector, keys, await state.multiUpdate(keys, additions, combine));
+      emitNewValues(collector, keys, await state.multiUpdate(keys, additions, combine));
     },
   };
 }
 
 /** Each tuple is a key of `keyLength` values, followed by the fields `input`. */
-export function reducingUpdater<T>(
+export function createReducingUpdater<T>(
   aggregator: ReducerAggregator<T>,
   keyLength: number,
   input: readonly string[],
@@ -40,11 +43,11 @@ export function reducingUpdater<T>(
           (value, row) => aggregator.reduce(value, new TridentTuple(row, fields)),
           stored ?? aggregator.init(),
         );
-      tell(collector, keys, await state.multiUpdate(keys, additions, reduce));
+      emitNewValues(collector, keys, await state.multiUpdate(keys, additions, reduce));
     },
   };
 }
 
-function tell(collector: TridentCollector, keys: readonly Values[], values: readonly unknown[]): void {
+function emitNewValues(collector: TridentCollector, keys: readonly Values[], values: readonly unknown[]): void {
   for (const [index, key] of keys.entries()) collector.emit([...key, values[index]]);
 }

@@ -1,11 +1,11 @@
 /** Keeps a state in the worker's memory. It is fast, and lost with the worker. Source: MemoryMapState of Storm 2.8. */
 import { MemoryStore } from "../../stateful/index.ts";
 import type { Conf, Published, TopologyContext } from "../../topology/index.ts";
-import { type Backing, KeyedMapState, type Note } from "./map-state.ts";
+import { type Backing, type CommitRecord, KeyedMapState } from "./map-state.ts";
 import type { MapState, StateFactory } from "./state.ts";
 
-class Memory<T> extends MemoryStore<T> implements Backing<T> {
-  notes(): Promise<readonly Note<T>[]> {
+class MemoryBacking<T> extends MemoryStore<T> implements Backing<T> {
+  readCommits(): Promise<readonly CommitRecord<T>[]> {
     return Promise.resolve([]);
   }
 
@@ -37,7 +37,7 @@ export class MemoryMapStateFactory<T> implements StateFactory<MapState<T>> {
   /** Makes the state of one task, and publishes its contents under the factory's name. */
   makeState(_conf: Conf, context: TopologyContext): Promise<MapState<T>> {
     const { name, guarantee } = this;
-    const backing = new Memory<T>();
+    const backing = new MemoryBacking<T>();
     context.publish(name, () => new Map(backing.entries() as Iterable<[string, Published]>));
     const partitions = context.getComponentTasks(context.thisComponentId).length;
     return KeyedMapState.open({ name, guarantee, backing, partition: context.thisTaskIndex, partitions });

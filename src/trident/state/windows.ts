@@ -4,8 +4,8 @@
  */
 import { must, type Runtime } from "../../base/index.ts";
 import type { Duration } from "../../stateful/index.ts";
-import { systemContext, type Values } from "../../topology/index.ts";
-import { type Aggregation, workerOf } from "../steps/aggregation.ts";
+import { toSystemContext, type Values } from "../../topology/index.ts";
+import { type Aggregation, createRunner } from "../steps/aggregation.ts";
 import type { MapState, StateUpdater } from "./state.ts";
 
 /** Both are numbers of tuples, or both are times. */
@@ -28,21 +28,24 @@ export interface WindowContents {
 /** All tuples are kept under one key, so the stream must be in one task. */
 const key: Values = [];
 
-export function windowUpdater(window: TridentWindow, aggregation: Aggregation): StateUpdater<MapState<WindowContents>> {
+export function createWindowUpdater(
+  window: TridentWindow,
+  aggregation: Aggregation,
+): StateUpdater<MapState<WindowContents>> {
   const { aggregator } = aggregation;
   let clock: Runtime["clock"] | null = null;
   return {
     prepare: async (conf, context) => {
-      clock = systemContext(context).runtime.clock;
+      clock = toSystemContext(context).runtime.clock;
       if ("aggregate" in aggregator) await aggregator.prepare?.(conf, context);
     },
     updateState: async (state, tuples, collector) => {
       const nowMs = must(clock, "a clock").nowMs();
       const rows = tuples.map(({ values }) => values);
-      const slid = (stored: WindowContents | undefined, added: readonly Values[]) =>
+      const advance = (stored: WindowContents | undefined, added: readonly Values[]) =>
         slide(window, stored, added, nowMs);
-      const [contents] = await state.multiUpdate([key], [rows], slid);
-      const worker = workerOf(aggregation, (error) => collector.reportError(error));
+      const [contents] = await state.multiUpdate([key], [rows], advance);
+      const worker = createRunner(aggregation, (error) => collector.reportError(error));
       for (const completed of contents?.completed ?? []) {
         const result = completed.reduce<unknown>((state, row) => worker.add(state, row), worker.init(0));
         for (const values of worker.complete(result)) collector.emit(values);

@@ -1,7 +1,7 @@
 /** Aggregates a task's part of a batch, as a whole or for each group. */
-import { fieldsTaskIndex, type Values } from "../../topology/index.ts";
+import { chooseFieldsTask, type Values } from "../../topology/index.ts";
 import type { Selection } from "../trident-tuple.ts";
-import { type Aggregation, type Worker, workerOf } from "./aggregation.ts";
+import { type Aggregation, type AggregationRunner, createRunner } from "./aggregation.ts";
 import { type Batch, Step, type StepContext } from "./step.ts";
 
 export interface AggregateStepOptions {
@@ -20,11 +20,11 @@ interface Group {
 }
 
 const noKey: Values = [];
-const newGroups = () => new Map<unknown, Group>();
+const createGroups = () => new Map<unknown, Group>();
 
 export class AggregateStep extends Step {
   private readonly options: AggregateStepOptions;
-  private workers: readonly Worker[] = [];
+  private workers: readonly AggregationRunner[] = [];
   /** The index of the only field of the groups, which is the usual case; otherwise -1. */
   private readonly keyIndex: number;
 
@@ -37,31 +37,32 @@ export class AggregateStep extends Step {
 
   override async open(step: StepContext): Promise<void> {
     await super.open(step);
-    this.workers = this.options.aggregations.map((aggregation) => workerOf(aggregation, step.report));
+    this.workers = this.options.aggregations.map((aggregation) => createRunner(aggregation, step.report));
     for (const { aggregator } of this.options.aggregations)
       if ("aggregate" in aggregator) await aggregator.prepare?.(step.conf, step.context);
   }
 
   execute(batch: Batch, values: Values): void {
-    const groups = this.memory(batch, newGroups);
+    const groups = this.getBatchState(batch, createGroups);
     const only = this.keyIndex < 0 ? null : values[this.keyIndex];
-    const name = typeof only === "string" ? only : this.nameOf(values);
+    const name = typeof only === "string" ? only : this.toGroupKey(values);
     let group = groups.get(name);
     if (group === undefined) {
-      group = this.begin(batch, this.options.groupedBy?.of(values) ?? noKey);
+      group = this.begin(batch, this.options.groupedBy?.select(values) ?? noKey);
       groups.set(name, group);
     }
     const { states } = group;
-    for (let i = 0; i < this.workers.length; i++) states[i] = (this.workers[i] as Worker).add(states[i], values);
+    for (let i = 0; i < this.workers.length; i++)
+      states[i] = (this.workers[i] as AggregationRunner).add(states[i], values);
   }
 
   override finish(batch: Batch): void {
-    const groups = this.memory(batch, newGroups);
+    const groups = this.getBatchState(batch, createGroups);
     if (groups.size === 0 && this.options.groupedBy === null && this.isResponsible(batch))
       groups.set(null, this.begin(batch, noKey));
     for (const { key, states } of groups.values()) {
       const results = this.workers.map((worker, index) => worker.complete(states[index]));
-      for (const result of combinations(results)) this.step.next(batch, [...key, ...result]);
+      for (const result of crossJoin(results)) this.step.next(batch, [...key, ...result]);
     }
   }
 
@@ -74,20 +75,20 @@ export class AggregateStep extends Step {
   }
 
   /** Returns a name that is equal for equal keys. It never equals a plain text, since a key of one text stands for itself. */
-  private nameOf(values: Values): unknown {
+  private toGroupKey(values: Values): unknown {
     const { groupedBy } = this.options;
-    return groupedBy === null ? null : `\0${JSON.stringify(groupedBy.of(values))}`;
+    return groupedBy === null ? null : `\0${JSON.stringify(groupedBy.select(values))}`;
   }
 
   private isResponsible({ txid }: Batch): boolean {
     const { thisTaskIndex, thisComponentId } = this.step.context;
     if (!this.options.isSingle) return true;
     const tasks = this.step.context.getComponentTasks(thisComponentId).length;
-    return fieldsTaskIndex([txid], [0], tasks) === thisTaskIndex;
+    return chooseFieldsTask([txid], [0], tasks) === thisTaskIndex;
   }
 }
 
-function combinations(lists: readonly (readonly Values[])[]): readonly Values[] {
+function crossJoin(lists: readonly (readonly Values[])[]): readonly Values[] {
   const [only] = lists;
   if (lists.length === 1 && only !== undefined) return only;
   return lists.reduce<Values[]>(

@@ -2,7 +2,7 @@
 import { Fields, type Values } from "../../topology/index.ts";
 import { type Aggregator, type AnyAggregator, isCombiner, type TridentCollector } from "../operations.ts";
 import { type Selection, TridentTuple } from "../trident-tuple.ts";
-import { wrongValues } from "./function-step.ts";
+import { wrongValuesError } from "./function-step.ts";
 
 export interface Aggregation {
   /** The author's own object: each kind has its fastest way to run. */
@@ -12,7 +12,7 @@ export interface Aggregation {
 }
 
 /** A running aggregation: it takes a state and a tuple and returns the next state. */
-export interface Worker {
+export interface AggregationRunner {
   init(txid: number): unknown;
   add(state: unknown, values: Values): unknown;
   /** Returns what the aggregation has emitted for a group. */
@@ -20,33 +20,36 @@ export interface Worker {
 }
 
 /** `report` gets the errors that an aggregator reports. */
-export function workerOf({ aggregator, input, output }: Aggregation, report: (error: Error) => void): Worker {
+export function createRunner(
+  { aggregator, input, output }: Aggregation,
+  report: (error: Error) => void,
+): AggregationRunner {
   if (isCombiner(aggregator)) {
     // An aggregator that ignores the tuple, such as `Count`, need not get one.
     const isBlind = aggregator.init.length === 0;
     const nothing = new TridentTuple([], new Fields());
     return {
       init: () => aggregator.zero(),
-      add: (value, values) => aggregator.combine(value, aggregator.init(isBlind ? nothing : input.tuple(values))),
+      add: (value, values) => aggregator.combine(value, aggregator.init(isBlind ? nothing : input.toTuple(values))),
       complete: (value) => [[value]],
     };
   }
   if ("reduce" in aggregator)
     return {
       init: () => aggregator.init(),
-      add: (value, values) => aggregator.reduce(value, input.tuple(values)),
+      add: (value, values) => aggregator.reduce(value, input.toTuple(values)),
       complete: (value) => [[value]],
     };
-  return generalWorker(aggregator, input, output, report);
+  return createGeneralRunner(aggregator, input, output, report);
 }
 
 /** This kind may emit at any time; the emits wait for the end of the batch. */
-function generalWorker(
+function createGeneralRunner(
   aggregator: Aggregator<unknown>,
   input: Selection,
   output: readonly string[],
   report: (error: Error) => void,
-): Worker {
+): AggregationRunner {
   interface State {
     readonly own: unknown;
     readonly emitted: Values[];
@@ -56,7 +59,7 @@ function generalWorker(
     init: (txid): State => {
       const emitted: Values[] = [];
       const emit = (values: Values) => {
-        if (values.length !== output.length) throw wrongValues(output, values);
+        if (values.length !== output.length) throw wrongValuesError(output, values);
         emitted.push(values);
       };
       const collector = { emit, reportError: report };
@@ -64,7 +67,7 @@ function generalWorker(
     },
     add: (state, values) => {
       const { own, collector } = state as State;
-      aggregator.aggregate(own, input.tuple(values), collector);
+      aggregator.aggregate(own, input.toTuple(values), collector);
       return state;
     },
     complete: (state) => {

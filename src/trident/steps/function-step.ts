@@ -16,7 +16,7 @@ export interface FunctionStepOptions {
 
 export class FunctionStep extends Step {
   readonly options: FunctionStepOptions;
-  private collected: Emits | null = null;
+  private collected: FunctionCollector | null = null;
 
   constructor(options: FunctionStepOptions) {
     super();
@@ -31,20 +31,20 @@ export class FunctionStep extends Step {
   execute(batch: Batch, values: Values): void {
     const { operation, input } = this.options;
     // One collector serves all tuples, except those whose function is still running when it returns.
-    this.collected ??= new Emits(this.options, this.step);
+    this.collected ??= new FunctionCollector(this.options, this.step);
     const emits = this.collected;
     emits.batch = batch;
     emits.values = values;
-    const promise = operation.execute(input.tuple(values), emits);
+    const promise = operation.execute(input.toTuple(values), emits);
     if (promise === undefined) return;
     this.collected = null;
     // The promise may fail before the end of the batch awaits it.
     promise.catch(() => {});
-    this.memory<Promise<void>[]>(batch, () => []).push(promise);
+    this.getBatchState<Promise<void>[]>(batch, () => []).push(promise);
   }
 
   override async finish(batch: Batch): Promise<void> {
-    await Promise.all(this.memory<Promise<void>[]>(batch, () => []));
+    await Promise.all(this.getBatchState<Promise<void>[]>(batch, () => []));
   }
 
   override close(): MaybeAsync {
@@ -52,7 +52,7 @@ export class FunctionStep extends Step {
   }
 }
 
-class Emits implements TridentCollector {
+class FunctionCollector implements TridentCollector {
   batch!: Batch;
   values!: Values;
   private readonly options: FunctionStepOptions;
@@ -66,23 +66,23 @@ class Emits implements TridentCollector {
   /** An arrow function, since an author may pass `emit` on by itself. */
   readonly emit = (values: Values): void => {
     const { output, isAdded } = this.options;
-    if (!Array.isArray(values) || values.length !== output.length) throw wrongValues(output, values);
+    if (!Array.isArray(values) || values.length !== output.length) throw wrongValuesError(output, values);
     if (!isAdded) this.step.next(this.batch, values);
-    else this.step.next(this.batch, output.length === 0 ? this.values : together(this.values, values));
+    else this.step.next(this.batch, output.length === 0 ? this.values : concatValues(this.values, values));
   };
 
   readonly reportError = (error: Error): void => this.step.report(error);
 }
 
 /** For so few values, Array.concat is several times slower. */
-function together(values: Values, more: Values): Values {
+function concatValues(values: Values, more: Values): Values {
   if (values.length === 1 && more.length === 1) return [values[0], more[0]];
   const all = values.slice();
   for (let i = 0; i < more.length; i++) all.push(more[i]);
   return all;
 }
 
-export function wrongValues(fields: readonly string[], values: unknown): StormLabError {
+export function wrongValuesError(fields: readonly string[], values: unknown): StormLabError {
   return new StormLabError({
     code: "SL-EMIT-VALUES",
     what: `an operation of a Trident stream emitted ${JSON.stringify(values)}`,

@@ -14,7 +14,7 @@ export class ProjectStep extends Step {
   }
 
   execute(batch: Batch, values: Values, input: number): void {
-    this.step.next(batch, (this.inputs[input] as Selection).of(values));
+    this.step.next(batch, (this.inputs[input] as Selection).select(values));
   }
 }
 
@@ -40,16 +40,16 @@ export class JoinStep extends Step {
 
   execute(batch: Batch, values: Values, input: number): void {
     const side = this.sides[input] as JoinSide;
-    const key = side.key.of(values);
-    const rows = this.rows(batch);
+    const key = side.key.select(values);
+    const rows = this.getRows(batch);
     const text = JSON.stringify(key);
     const row = rows.get(text) ?? { key, sides: this.sides.map(() => []) };
     rows.set(text, row);
-    row.sides[input]?.push(side.rest.of(values));
+    row.sides[input]?.push(side.rest.select(values));
   }
 
   override finish(batch: Batch): void {
-    for (const { key, sides } of this.rows(batch).values()) {
+    for (const { key, sides } of this.getRows(batch).values()) {
       let joined: Values[] = [key];
       for (const [index, found] of sides.entries()) {
         const { type, rest } = this.sides[index] as JoinSide;
@@ -60,7 +60,7 @@ export class JoinStep extends Step {
     }
   }
 
-  private rows(batch: Batch): Rows {
-    return this.memory<Rows>(batch, () => new Map());
+  private getRows(batch: Batch): Rows {
+    return this.getBatchState<Rows>(batch, () => new Map());
   }
 }

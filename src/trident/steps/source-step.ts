@@ -21,7 +21,7 @@ export class SourceStep extends Step {
 
   /** `metadata`: the coordinator's decision for each stream. */
   begin(batch: Batch, metadata: Readonly<Record<string, unknown>>): MaybeAsync {
-    return this.emitter.emitBatch(batch, metadata[this.streamId], this.collector(batch));
+    return this.emitter.emitBatch(batch, metadata[this.streamId], this.createCollector(batch));
   }
 
   override execute(): void {
@@ -32,7 +32,7 @@ export class SourceStep extends Step {
     return this.emitter.commit?.(batch);
   }
 
-  succeeded(txid: number, attempt: number): MaybeAsync {
+  onSuccess(txid: number, attempt: number): MaybeAsync {
     return this.emitter.success?.({ txid, attempt });
   }
 

@@ -20,7 +20,7 @@ abstract class StateStep<O extends Operation, S> extends Step {
 
   override async open(step: StepContext): Promise<void> {
     await super.open(step);
-    this.state = (await step.stateOf(this.node)) as S;
+    this.state = (await step.getState(this.node)) as S;
     await this.operation.prepare?.(step.conf, step.context);
   }
 
@@ -31,7 +31,7 @@ abstract class StateStep<O extends Operation, S> extends Step {
 
 export class PersistStep extends StateStep<StateUpdater<State>, State> {
   execute(batch: Batch, values: Values): void {
-    this.tuples(batch).push(this.input.tuple(values));
+    this.getTuples(batch).push(this.input.toTuple(values));
   }
 
   override async finish(batch: Batch): Promise<void> {
@@ -39,28 +39,28 @@ export class PersistStep extends StateStep<StateUpdater<State>, State> {
     const changed: Values[] = [];
     const collector = { emit: (values: Values) => void changed.push(values), reportError: this.step.report };
     await this.state.beginCommit(batch.txid);
-    await this.operation.updateState(this.state, this.tuples(batch), collector);
+    await this.operation.updateState(this.state, this.getTuples(batch), collector);
     await this.state.commit(batch.txid);
     for (const values of changed) this.step.next(batch, values);
   }
 
-  private tuples(batch: Batch): TridentTuple[] {
-    return this.memory<TridentTuple[]>(batch, () => []);
+  private getTuples(batch: Batch): TridentTuple[] {
+    return this.getBatchState<TridentTuple[]>(batch, () => []);
   }
 }
 
 export class QueryStep extends StateStep<QueryFunction<unknown, unknown>, unknown> {
   execute(batch: Batch, values: Values): void {
-    this.memory<Values[]>(batch, () => []).push(values);
+    this.getBatchState<Values[]>(batch, () => []).push(values);
   }
 
   override async finish(batch: Batch): Promise<void> {
-    const asked = this.memory<Values[]>(batch, () => []);
-    if (asked.length === 0) return;
-    const tuples = asked.map((values) => this.input.tuple(values));
+    const queried = this.getBatchState<Values[]>(batch, () => []);
+    if (queried.length === 0) return;
+    const tuples = queried.map((values) => this.input.toTuple(values));
     const results = await this.operation.batchRetrieve(this.state, tuples);
     for (const [index, tuple] of tuples.entries()) {
-      const before = asked[index] as Values;
+      const before = queried[index] as Values;
       this.operation.execute(tuple, results[index], {
         emit: (values) => this.step.next(batch, [...before, ...values]),
         reportError: this.step.report,

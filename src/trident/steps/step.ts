@@ -21,7 +21,7 @@ export interface StepContext {
   /** Passes values to the next steps. */
   readonly next: Next;
   /** Returns this task's state, and makes it at the first call. */
-  stateOf(state: StateNode): Promise<unknown>;
+  getState(state: StateNode): Promise<unknown>;
   report(error: Error): void;
 }
 
@@ -49,13 +49,13 @@ export abstract class Step {
 
   close(): MaybeAsync {}
 
-  protected collector(batch: Batch): TridentCollector {
+  protected createCollector(batch: Batch): TridentCollector {
     const { next, report } = this.step;
     return { emit: (values) => next(batch, values), reportError: report };
   }
 
   /** Returns this step's memory of the batch; calls `make` at first. */
-  protected memory<T>(batch: Batch, make: () => T): T {
+  protected getBatchState<T>(batch: Batch, make: () => T): T {
     const { index } = this.step;
     batch.memory[index] ??= make();
     return batch.memory[index] as T;

@@ -31,10 +31,10 @@ export class StreamBuilder {
   /** Each value is the spout's one field, or the list of its fields. `streamId`: see `TridentTopology.newStream`. */
   newStream<T, M = unknown>(streamId: string, spout: AnySource<M>): ValueStream<T> {
     const stream = this.topology.newStream(streamId, spout);
-    const plain = ({ values }: { readonly values: Values }) => (values.length === 1 ? values[0] : values);
+    const toValue = ({ values }: { readonly values: Values }) => (values.length === 1 ? values[0] : values);
     return new ValueStream<T>(
       this.topology,
-      stream.map((tuple) => [plain(tuple)], ["value"]),
+      stream.map((tuple) => [toValue(tuple)], ["value"]),
     );
   }
 
@@ -75,11 +75,11 @@ export class ValueStream<T> {
     );
   }
 
-  /** Calls `look` with each value and passes all of them on. */
-  peek(look: (value: T) => void): ValueStream<T> {
+  /** Calls `action` with each value and passes all of them on. */
+  peek(action: (value: T) => void): ValueStream<T> {
     return new ValueStream<T>(
       this.topology,
-      this.stream.peek((tuple) => look(tuple.getValue(0) as T)),
+      this.stream.peek((tuple) => action(tuple.getValue(0) as T)),
     );
   }
 
@@ -108,7 +108,7 @@ export class ValueStream<T> {
   reduce(combine: (first: T, second: T) => T): ValueStream<T> {
     return new ValueStream<T>(
       this.topology,
-      this.stream.batchGlobal().partitionAggregate(["value"], reducer(combine), ["value"]),
+      this.stream.batchGlobal().partitionAggregate(["value"], createReducer(combine), ["value"]),
     );
   }
 }
@@ -136,10 +136,10 @@ export class PairStream<K, V> {
     return new PairStream<K, V>(this.topology, kept);
   }
 
-  /** Calls `look` with each pair, and passes all of them on. */
-  peek(look: (key: K, value: V) => void): PairStream<K, V> {
+  /** Calls `action` with each pair, and passes all of them on. */
+  peek(action: (key: K, value: V) => void): PairStream<K, V> {
     return this.filter((key, value) => {
-      look(key, value);
+      action(key, value);
       return true;
     });
   }
@@ -154,7 +154,10 @@ export class PairStream<K, V> {
 
   /** Combines the values of each key into one for each batch. `updateStateByKey` combines over all batches. */
   reduceByKey(combine: (first: V, second: V) => V): PairStream<K, V> {
-    const reduced = this.stream.partitionBy(["key"]).groupBy(["key"]).aggregate(["value"], reducer(combine), ["value"]);
+    const reduced = this.stream
+      .partitionBy(["key"])
+      .groupBy(["key"])
+      .aggregate(["value"], createReducer(combine), ["value"]);
     return new PairStream<K, V>(this.topology, reduced);
   }
 
@@ -192,17 +195,17 @@ export class PairStream<K, V> {
 
   /** Joins pairs with the same key within each batch. */
   join<R>(other: PairStream<K, R>): PairStream<K, readonly [V, R]> {
-    return this.joined(other, "inner", "inner");
+    return this.joinWith(other, "inner", "inner");
   }
 
   /** Joins like `join`, with null where the other stream has no pair. */
   leftOuterJoin<R>(other: PairStream<K, R>): PairStream<K, readonly [V, R | null]> {
-    return this.joined(other, "inner", "outer");
+    return this.joinWith(other, "inner", "outer");
   }
 
   /** Joins like `join`, with null where either stream has no pair. */
   fullOuterJoin<R>(other: PairStream<K, R>): PairStream<K, readonly [V | null, R | null]> {
-    return this.joined(other, "outer", "outer");
+    return this.joinWith(other, "outer", "outer");
   }
 
   /**
@@ -220,7 +223,7 @@ export class PairStream<K, V> {
     );
   }
 
-  private joined<R, P>(other: PairStream<K, R>, own: "inner" | "outer", others: "inner" | "outer"): PairStream<K, P> {
+  private joinWith<R, P>(other: PairStream<K, R>, own: "inner" | "outer", others: "inner" | "outer"): PairStream<K, P> {
     const sides = [
       { stream: this.stream, keyFields: ["key"], type: own },
       { stream: other.stream, keyFields: ["key"], type: others },
@@ -305,7 +308,7 @@ function openWindows(): StateFactory<MapState<WindowContents>> {
 }
 
 /** Returns nothing when there was no value. */
-function reducer<T>(combine: (first: T, second: T) => T): Aggregator<{ value: T | undefined; isEmpty: boolean }> {
+function createReducer<T>(combine: (first: T, second: T) => T): Aggregator<{ value: T | undefined; isEmpty: boolean }> {
   return {
     init: () => ({ value: undefined, isEmpty: true }),
     aggregate: (state, tuple) => {

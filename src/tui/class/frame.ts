@@ -1,11 +1,19 @@
 /** Shows the board as a whole screen: a head, the rows or one student or a menu, a message, and the keys. This code is pure. */
-import { widthOf } from "../../language/index.ts";
-import { fit, fitLine, type Line, plainText, span } from "../cells.ts";
-import { viewLines } from "../dashboard/table.ts";
-import { keysLine, menuLines } from "../keys.ts";
-import { boardView, countsLine, studentView } from "./board-view.ts";
-import { type BoardState, boardIn, type ClassRoom, chosenIndex, menuItems, nameIn, removedNames } from "./state.ts";
-import type { BoardSay } from "./words.ts";
+import { displayWidth } from "../../language/index.ts";
+import { fit, fitLine, type Line, span, toPlainText } from "../cells.ts";
+import { renderView } from "../dashboard/table.ts";
+import { renderKeyHints, renderMenu } from "../keys.ts";
+import { buildBoardView, buildStudentView, renderCounts } from "./board-view.ts";
+import {
+  type BoardState,
+  type ClassSnapshot,
+  computeBoard,
+  createNameFormatter,
+  formatRemovedNames,
+  getSelectedIndex,
+  listMenuItems,
+} from "./state.ts";
+import type { BoardTranslator } from "./words.ts";
 
 export interface BoardFrame {
   readonly lines: readonly Line[];
@@ -13,89 +21,98 @@ export interface BoardFrame {
 }
 
 /** The rows for the head, a line, a message and the keys. */
-const aroundRows = 4;
+const reservedRows = 4;
 
-export function boardFrame(
-  room: ClassRoom,
+export function renderBoardFrame(
+  snapshot: ClassSnapshot,
   state: BoardState,
   size: { readonly columns: number; readonly rows: number },
-  say: BoardSay,
+  t: BoardTranslator,
 ): BoardFrame {
   const width = Math.max(20, size.columns);
-  const height = Math.max(1, size.rows - aroundRows);
-  const board = boardIn(room, state);
-  const names = { say, nameOf: nameIn(room, state, say), word: room.word };
-  const chosen = chosenIndex(board, state);
+  const height = Math.max(1, size.rows - reservedRows);
+  const board = computeBoard(snapshot, state);
+  const names = { t, nameOf: createNameFormatter(snapshot, state, t), joinCode: snapshot.joinCode };
+  const chosen = getSelectedIndex(board, state);
   const row = state.isOpen ? board.rows[chosen] : undefined;
-  const view = row === undefined ? boardView(board, names) : studentView(board, row, names);
+  const view = row === undefined ? buildBoardView(board, names) : buildStudentView(board, row, names);
   const body =
     state.menu === null
-      ? viewLines(view, { chosen: row === undefined ? chosen : (row.step ?? 0) }, width, height)
-      : menuOf(state.menu, menuItems(state.menu.kind, board, say), room, say);
+      ? renderView(view, { chosen: row === undefined ? chosen : (row.step ?? 0) }, width, height)
+      : renderOpenMenu(state.menu, listMenuItems(state.menu.kind, board, t), snapshot, t);
   const filled = Array.from({ length: height }, (_, index) => body[index] ?? []);
-  const counts = countsLine(board, say)
+  const counts = renderCounts(board, t)
     .map(({ text }) => text)
     .join("  ");
-  const right = ` ${room.isServed ? "" : `✗ ${say("notServed")}  `}${counts}  ${room.word} `;
+  const right = ` ${snapshot.isServed ? "" : `✗ ${t("notServed")}  `}${counts}  ${snapshot.joinCode} `;
   const left = ` storm-lab › ${view.crumbs.join(" › ")}`;
-  const last = lastLine(room, state, width, say);
+  const last = renderStatusLine(snapshot, state, width, t);
   const lines = [
-    [span(fit(left, Math.max(0, width - widthOf(right))) + right, "bar")],
+    [span(fit(left, Math.max(0, width - displayWidth(right))) + right, "bar")],
     [span("─".repeat(width), "dim")],
     ...filled,
     [span(` ${state.message}`, "warn")],
     last,
   ].map((line) => fitLine(line, width));
-  const x = Math.min(width - 1, widthOf(plainText(last)));
+  const x = Math.min(width - 1, displayWidth(toPlainText(last)));
   return { lines: lines.slice(0, size.rows), cursor: state.note === null ? null : { x, y: lines.length - 1 } };
 }
 
 /** Returns only the rows, for an output that is not a terminal. */
-export function boardLines(room: ClassRoom, state: BoardState, columns: number, say: BoardSay): string[] {
-  const board = boardIn(room, state);
-  const view = boardView(board, { say, nameOf: nameIn(room, state, say), word: room.word });
-  const lines = viewLines(view, { chosen: 0 }, columns, board.rows.length + aroundRows);
-  const head = `${view.crumbs.at(-1)} · ${countsLine(board, say)
+export function renderBoardLines(
+  snapshot: ClassSnapshot,
+  state: BoardState,
+  columns: number,
+  t: BoardTranslator,
+): string[] {
+  const board = computeBoard(snapshot, state);
+  const view = buildBoardView(board, {
+    t,
+    nameOf: createNameFormatter(snapshot, state, t),
+    joinCode: snapshot.joinCode,
+  });
+  const lines = renderView(view, { chosen: 0 }, columns, board.rows.length + reservedRows);
+  const head = `${view.crumbs.at(-1)} · ${renderCounts(board, t)
     .map(({ text }) => text)
     .join(" · ")}`;
-  return [head, ...lines.map((line) => plainText(line).replace(/^▸/, " ").trimEnd())];
+  return [head, ...lines.map((line) => toPlainText(line).replace(/^▸/, " ").trimEnd())];
 }
 
-function menuOf(
+function renderOpenMenu(
   { kind, chosen }: NonNullable<BoardState["menu"]>,
   items: readonly { readonly text: string }[],
-  { students }: ClassRoom,
-  say: BoardSay,
+  { students }: ClassSnapshot,
+  t: BoardTranslator,
 ): Line[] {
   const count = students.filter(({ takesFaults, hasLeft }) => takesFaults && !hasLeft).length;
-  const title = kind === "fault" ? say("faultFor", { count }) : say("toEveryone");
-  return menuLines(
+  const title = kind === "fault" ? t("faultFor", { count }) : t("toEveryone");
+  return renderMenu(
     title,
     items.map(({ text }) => text),
     chosen,
   );
 }
 
-function lastLine(room: ClassRoom, state: BoardState, width: number, say: BoardSay): Line {
-  if (state.note !== null) return [span(` ${say("note")}`, "key"), span(state.note)];
+function renderStatusLine(snapshot: ClassSnapshot, state: BoardState, width: number, t: BoardTranslator): Line {
+  if (state.note !== null) return [span(` ${t("note")}`, "key"), span(state.note)];
   if (state.removing.length > 0)
-    return [span(` ${say("confirmRemove", { names: removedNames(room, state, say) })}`, "warn")];
-  const keys: Parameters<typeof keysLine>[0] =
+    return [span(` ${t("confirmRemove", { names: formatRemovedNames(snapshot, state, t) })}`, "warn")];
+  const keys: Parameters<typeof renderKeyHints>[0] =
     state.menu !== null
       ? [
-          ["enter", say(state.menu.kind === "fault" ? "send" : "choose")],
-          ["escape", say("cancel")],
+          ["enter", t(state.menu.kind === "fault" ? "send" : "choose")],
+          ["escape", t("cancel")],
         ]
       : [
-          state.isOpen ? ["escape", say("back")] : ["enter", say("look")],
-          ["b", say("say")],
-          ["f", say("fault")],
-          ["s", say("order")],
-          ["a", say("names")],
-          ["right", say("lab")],
-          ["x", say("table")],
-          ["d", say("remove")],
-          ["q", say("quit")],
+          state.isOpen ? ["escape", t("back")] : ["enter", t("look")],
+          ["b", t("say")],
+          ["f", t("fault")],
+          ["s", t("order")],
+          ["a", t("names")],
+          ["right", t("lab")],
+          ["x", t("table")],
+          ["d", t("remove")],
+          ["q", t("quit")],
         ];
-  return keysLine(keys, width, { enter: "⏎", escape: "esc", right: "→" });
+  return renderKeyHints(keys, width, { enter: "⏎", escape: "esc", right: "→" });
 }

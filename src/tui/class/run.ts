@@ -1,17 +1,17 @@
 /** Connects the board's parts: the class's book, the keys and the screen. */
-import { type BoardLab, type ClassBook, resultsTable } from "../../../labs/class/index.ts";
-import { interruption, messageOf, type Runtime } from "../../base/index.ts";
+import { type BoardLab, type ClassStore, formatResultsCsv } from "../../../labs/class/index.ts";
+import { getErrorMessage, type Runtime, waitForAbort } from "../../base/index.ts";
 import type { Language } from "../../language/index.ts";
-import { painted, pressAt, type Theme } from "../cells.ts";
+import { findKeyAt, paintLine, type Theme } from "../cells.ts";
 import { openScreen, type Screen } from "../screen.ts";
-import { type BoardFrame, boardFrame } from "./frame.ts";
-import { type BoardEffect, pressBoard } from "./press.ts";
-import { type BoardState, type ClassRoom, roomOf } from "./state.ts";
-import { type BoardSay, boardSay } from "./words.ts";
+import { type BoardFrame, renderBoardFrame } from "./frame.ts";
+import { type BoardEffect, handleBoardKey } from "./press.ts";
+import { type BoardState, type ClassSnapshot, takeClassSnapshot } from "./state.ts";
+import { type BoardTranslator, getBoardTranslator } from "./words.ts";
 
 export interface BoardOptions {
   readonly runtime: Runtime;
-  readonly book: ClassBook;
+  readonly store: ClassStore;
   readonly labs: readonly BoardLab[];
   readonly stuckMs: number;
   readonly start: BoardState;
@@ -24,7 +24,7 @@ export interface BoardOptions {
   readonly onOpen: (restore: () => void) => void;
 }
 
-const lookMs = 1000;
+const pollIntervalMs = 1000;
 
 export async function runClassBoard(options: BoardOptions): Promise<void> {
   using board = new ClassBoard(options);
@@ -33,7 +33,7 @@ export async function runClassBoard(options: BoardOptions): Promise<void> {
 
 class ClassBoard implements Disposable {
   readonly #options: BoardOptions;
-  readonly #say: BoardSay;
+  readonly #t: BoardTranslator;
   readonly #screen: Screen;
   readonly #left = new AbortController();
   #state: BoardState;
@@ -43,15 +43,15 @@ class ClassBoard implements Disposable {
 
   constructor(options: BoardOptions) {
     this.#options = options;
-    this.#say = boardSay(options.language);
+    this.#t = getBoardTranslator(options.language);
     this.#state = options.start;
     this.#screen = openScreen({
-      key: (key) => this.#pressed(key),
-      click: (x, y) => {
-        const key = pressAt(this.#frame.lines, x, y);
-        if (key !== null) this.#pressed(key);
+      onKey: (key) => this.#onKey(key),
+      onClick: (x, y) => {
+        const key = findKeyAt(this.#frame.lines, x, y);
+        if (key !== null) this.#onKey(key);
       },
-      resize: () => this.#paint(),
+      onResize: () => this.#paint(),
     });
     options.onOpen(() => this.#screen.close());
     this.#screen.useMouse(true);
@@ -62,61 +62,61 @@ class ClassBoard implements Disposable {
   }
 
   async run(): Promise<void> {
-    const { runtime, signal, book } = this.#options;
+    const { runtime, signal, store } = this.#options;
     this.#paint();
-    const look = runtime.timers.every(lookMs, () => this.#do(() => book.refresh()));
-    await interruption(AbortSignal.any([signal, this.#left.signal]));
-    look.cancel();
+    const pollTimer = runtime.timers.every(pollIntervalMs, () => this.#runTask(() => store.refresh()));
+    await waitForAbort(AbortSignal.any([signal, this.#left.signal]));
+    pollTimer.cancel();
     await this.#work;
   }
 
-  get #room(): ClassRoom {
-    const { book, labs, stuckMs, runtime } = this.#options;
-    return roomOf(book, labs, stuckMs, runtime.clock.nowMs());
+  get #snapshot(): ClassSnapshot {
+    const { store, labs, stuckMs, runtime } = this.#options;
+    return takeClassSnapshot(store, labs, stuckMs, runtime.clock.nowMs());
   }
 
-  #pressed(key: string): void {
-    const { state, effects } = pressBoard(this.#state, key, this.#room, this.#say);
+  #onKey(key: string): void {
+    const { state, effects } = handleBoardKey(this.#state, key, this.#snapshot, this.#t);
     this.#state = state;
-    for (const effect of effects) this.#effect(effect);
+    for (const effect of effects) this.#runEffect(effect);
     this.#paint();
   }
 
-  #effect(effect: BoardEffect): void {
+  #runEffect(effect: BoardEffect): void {
     if (effect.kind === "quit") this.#left.abort();
     else if (effect.kind === "redraw") this.#screen.forget();
-    else if (effect.kind === "say") this.#do(() => this.#options.book.say(effect.note));
-    else this.#do(() => this.#writeTable());
+    else if (effect.kind === "say") this.#runTask(() => this.#options.store.postNote(effect.note));
+    else this.#runTask(() => this.#writeTable());
   }
 
-  #do(work: () => Promise<void>): void {
+  #runTask(work: () => Promise<void>): void {
     this.#work = this.#work
       .then(work)
       .catch((error: unknown) => {
-        this.#state = { ...this.#state, message: messageOf(error) };
+        this.#state = { ...this.#state, message: getErrorMessage(error) };
       })
       .then(() => this.#paint());
   }
 
   /** Writes the table into the folder in which the board was opened. */
   async #writeTable(): Promise<void> {
-    const { runtime, book, labs } = this.#options;
+    const { runtime, store, labs } = this.#options;
     const file = `class-${new Date(runtime.clock.nowMs()).toISOString().slice(0, 16).replace(":", "-")}.csv`;
-    const { students } = book;
+    const { students } = store;
     const isAnonymous = this.#state.isAnonymous;
-    const table = resultsTable(students, labs, (student) =>
-      isAnonymous ? this.#say("number", { number: students.indexOf(student) + 1 }) : student.name,
+    const table = formatResultsCsv(students, labs, (student) =>
+      isAnonymous ? this.#t("number", { number: students.indexOf(student) + 1 }) : student.name,
     );
     await runtime.fs.writeFile(file, new TextEncoder().encode(table));
-    this.#state = { ...this.#state, message: this.#say("wrote", { file }) };
+    this.#state = { ...this.#state, message: this.#t("wrote", { file }) };
   }
 
   #paint(): void {
     if (this.#left.signal.aborted) return;
-    this.#frame = boardFrame(this.#room, this.#state, this.#screen, this.#say);
+    this.#frame = renderBoardFrame(this.#snapshot, this.#state, this.#screen, this.#t);
     const { theme, onlyAscii } = this.#options;
     this.#screen.paint(
-      this.#frame.lines.map((line) => painted(line, theme, onlyAscii)),
+      this.#frame.lines.map((line) => paintLine(line, theme, onlyAscii)),
       this.#frame.cursor,
     );
   }

@@ -4,21 +4,21 @@ import {
   type BoardLab,
   type BoardOrder,
   type BoardRow,
-  boardOf,
-  busiestLab,
-  type ClassBook,
+  buildBoard,
   type ClassFault,
+  type ClassStore,
   classFaults,
+  findBusiestLab,
   type NewNote,
   type Student,
 } from "../../../labs/class/index.ts";
-import type { BoardSay } from "./words.ts";
+import type { BoardTranslator } from "./words.ts";
 
 /** What the board shows of the class's book. */
-export interface ClassRoom {
+export interface ClassSnapshot {
   readonly students: readonly Student[];
   readonly labs: readonly BoardLab[];
-  readonly word: string;
+  readonly joinCode: string;
   /** False: students cannot reach the class now. */
   readonly isServed: boolean;
   readonly nowMs: number;
@@ -49,22 +49,27 @@ export interface MenuItem {
   readonly note: NewNote | null;
 }
 
-export function firstBoardState(given: Pick<BoardState, "lab" | "order" | "isAnonymous">): BoardState {
+export function createBoardState(given: Pick<BoardState, "lab" | "order" | "isAnonymous">): BoardState {
   return { ...given, student: null, isOpen: false, menu: null, note: null, removing: [], message: "" };
 }
 
-/** `book` is the class's book as it was last read. */
-export function roomOf(book: ClassBook, labs: readonly BoardLab[], stuckMs: number, nowMs: number): ClassRoom {
-  const { students, facts, isServed } = book;
-  return { students, labs, word: facts.words[0] ?? "", isServed, nowMs, stuckMs };
+/** `store` is the class's book as it was last read. */
+export function takeClassSnapshot(
+  store: ClassStore,
+  labs: readonly BoardLab[],
+  stuckMs: number,
+  nowMs: number,
+): ClassSnapshot {
+  const { students, facts, isServed } = store;
+  return { students, labs, joinCode: facts.words[0] ?? "", isServed, nowMs, stuckMs };
 }
 
-export function boardIn({ students, labs, nowMs, stuckMs }: ClassRoom, { lab: id, order }: BoardState): Board {
-  const lab = labs.find((each) => each.id === id) ?? busiestLab(students, labs);
-  return boardOf(students, lab, { nowMs, stuckMs, order });
+export function computeBoard({ students, labs, nowMs, stuckMs }: ClassSnapshot, { lab: id, order }: BoardState): Board {
+  const lab = labs.find((each) => each.id === id) ?? findBusiestLab(students, labs);
+  return buildBoard(students, lab, { nowMs, stuckMs, order });
 }
 
-export function chosenIndex({ rows }: Board, { student }: BoardState): number {
+export function getSelectedIndex({ rows }: Board, { student }: BoardState): number {
   return Math.max(
     0,
     rows.findIndex((row) => row.student.id === student),
@@ -72,30 +77,30 @@ export function chosenIndex({ rows }: Board, { student }: BoardState): number {
 }
 
 /** Students are numbered in the order in which they joined, so a number never changes. */
-export function nameIn({ students }: ClassRoom, { isAnonymous }: BoardState, say: BoardSay) {
+export function createNameFormatter({ students }: ClassSnapshot, { isAnonymous }: BoardState, t: BoardTranslator) {
   return ({ student }: BoardRow): string =>
-    isAnonymous ? say("number", { number: students.indexOf(student) + 1 }) : student.name;
+    isAnonymous ? t("number", { number: students.indexOf(student) + 1 }) : student.name;
 }
 
 /** Names those who are about to be removed: one student, or the number of students at an address. */
-export function removedNames(room: ClassRoom, state: BoardState, say: BoardSay): string {
-  const rows = boardIn(room, state).rows.filter(({ student }) => state.removing.includes(student.id));
+export function formatRemovedNames(snapshot: ClassSnapshot, state: BoardState, t: BoardTranslator): string {
+  const rows = computeBoard(snapshot, state).rows.filter(({ student }) => state.removing.includes(student.id));
   const [first] = rows;
   if (first === undefined) return "";
   return rows.length === 1
-    ? nameIn(room, state, say)(first)
-    : say("ofAddress", { count: rows.length, address: first.student.from });
+    ? createNameFormatter(snapshot, state, t)(first)
+    : t("ofAddress", { count: rows.length, address: first.student.from });
 }
 
-export function menuItems(kind: "say" | "fault", { lab }: Board, say: BoardSay): MenuItem[] {
+export function listMenuItems(kind: "say" | "fault", { lab }: Board, t: BoardTranslator): MenuItem[] {
   if (kind === "fault")
-    return Object.entries(classFaults).map(([fault, words]) => ({
-      text: `storm-lab ${words.join(" ")}`,
+    return Object.entries(classFaults).map(([fault, message]) => ({
+      text: `storm-lab ${message.join(" ")}`,
       note: { kind: "fault", fault: fault as ClassFault },
     }));
   const steps = lab.steps.map(({ id, title }, index): MenuItem => {
-    const text = say("unlock", { step: index + 1, title });
+    const text = t("unlock", { step: index + 1, title });
     return { text, note: { kind: "unlock", lab: lab.id, step: id } };
   });
-  return [{ text: say("writeNote"), note: null }, ...steps];
+  return [{ text: t("writeNote"), note: null }, ...steps];
 }

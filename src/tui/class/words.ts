@@ -1,7 +1,7 @@
 /** All texts of the board. */
-import { type Catalogue, type Language, speaker, type Translator } from "../../language/index.ts";
+import { type Catalogue, createTranslator, type Language, type Translator } from "../../language/index.ts";
 
-const boardWords = {
+const boardMessages = {
   class: { en: "class", zh: "课堂" },
   here: { en: "{count|student}", zh: "{count} 名学生" },
   stuck: { en: "{count} stuck", zh: "{count} 人卡住" },
@@ -66,8 +66,8 @@ const boardWords = {
   bySteps: { en: "fewest steps first", zh: "完成步骤最少的在前" },
 } as const satisfies Catalogue<string>;
 
-export type BoardSay = Translator<keyof typeof boardWords>;
+export type BoardTranslator = Translator<keyof typeof boardMessages>;
 
-export function boardSay(language: Language): BoardSay {
-  return speaker(boardWords, language);
+export function getBoardTranslator(language: Language): BoardTranslator {
+  return createTranslator(boardMessages, language);
 }

@@ -1,6 +1,6 @@
 /** Runs storm-lab's commands for the dashboard, one at a time, and stores their output. */
-import { messageOf, pause, type Runtime, shellWord } from "../../base/index.ts";
-import type { RunCommand } from "./model.ts";
+import { getErrorMessage, pause, quoteShellArg, type Runtime } from "../../base/index.ts";
+import type { CommandRun } from "./model.ts";
 
 const outputLinesMax = 200;
 const commandsMax = 100;
@@ -10,14 +10,14 @@ const commandMs = 120_000;
  * `changed` gets the commands, newest first. `left` is aborted when the person leaves the dashboard. A running command then ends in an
  * orderly way.
  */
-export function commandRunner(
+export function createCommandRunner(
   { processes, timers, clock }: Runtime,
   env: Readonly<Record<string, string>>,
   left: AbortSignal,
-  changed: (commands: readonly RunCommand[]) => void,
+  changed: (commands: readonly CommandRun[]) => void,
 ) {
-  let commands: readonly RunCommand[] = [];
-  const exitOf = async (args: readonly string[], cwd: string, onLine: (line: string) => void): Promise<number> => {
+  let commands: readonly CommandRun[] = [];
+  const runToExit = async (args: readonly string[], cwd: string, onLine: (line: string) => void): Promise<number> => {
     const child = await processes.spawn({ program: "storm-lab", args, cwd, env, output: "pipe" });
     child.onOutput((_, line) => onLine(line));
     const ended = new AbortController();
@@ -34,15 +34,15 @@ export function commandRunner(
     /** `args` are the words after `storm-lab`. Resolves when the command has ended. */
     run: async (args: readonly string[], cwd: string): Promise<void> => {
       const output: string[] = [];
-      const text = `storm-lab ${args.map(shellWord).join(" ")}`;
-      const begun: RunCommand = { atMs: clock.nowMs(), text, exitCode: null, output };
+      const text = `storm-lab ${args.map(quoteShellArg).join(" ")}`;
+      const begun: CommandRun = { atMs: clock.nowMs(), text, exitCode: null, output };
       const others = commands.slice(0, commandsMax - 1);
       commands = [begun, ...others];
       changed(commands);
-      const exitCode = await exitOf(args, cwd, (line) => {
+      const exitCode = await runToExit(args, cwd, (line) => {
         if (output.length < outputLinesMax) output.push(line);
       }).catch((error: unknown) => {
-        output.push(messageOf(error));
+        output.push(getErrorMessage(error));
         return 1;
       });
       commands = [{ ...begun, exitCode }, ...others];

@@ -1,26 +1,29 @@
 /** Writes the current view with all its rows, as text or as JSON. This code is pure. */
-import { type Line, plainText } from "../cells.ts";
+import { type Line, toPlainText } from "../cells.ts";
 import type { ClusterModel } from "./model.ts";
-import { placeIn, viewOf } from "./open-view.ts";
+import { buildCurrentView, getTableSelection } from "./open-view.ts";
 import type { UiState } from "./state.ts";
-import { naturalWidth, viewLines } from "./table.ts";
-import type { Words } from "./view.ts";
+import { computeNaturalWidth, renderView } from "./table.ts";
+import type { DashboardTranslator } from "./view.ts";
 
-export function viewText(model: ClusterModel, state: UiState, say: Words): string {
-  const view = viewOf(model, state, say);
-  const lines = viewLines(view, placeIn(view, state), naturalWidth(view), Number.POSITIVE_INFINITY).map((line) =>
-    plainText(line).replace(/^▸/, " "),
-  );
+export function exportViewAsText(model: ClusterModel, state: UiState, t: DashboardTranslator): string {
+  const view = buildCurrentView(model, state, t);
+  const lines = renderView(
+    view,
+    getTableSelection(view, state),
+    computeNaturalWidth(view),
+    Number.POSITIVE_INFINITY,
+  ).map((line) => toPlainText(line).replace(/^▸/, " "));
   const head = `${["storm-lab", model.cluster, ...view.crumbs].join(" › ")}   ${new Date(model.nowMs).toISOString()}`;
   return `${[head, "", ...lines].map((line) => line.trimEnd()).join("\n")}\n`;
 }
 
-/** `say` must return English texts, since programs read the result. */
-export function viewData(model: ClusterModel, state: UiState, say: Words): string {
-  const view = viewOf(model, state, say);
+/** `t` must return English texts, since programs read the result. */
+export function exportViewAsJson(model: ClusterModel, state: UiState, t: DashboardTranslator): string {
+  const view = buildCurrentView(model, state, t);
   const titles = view.columns.map(({ title }) => title);
-  const text = (lines: readonly Line[] = []) =>
-    lines.map((line) => plainText(line).trim()).filter((line) => line !== "");
+  const toTextLines = (lines: readonly Line[] = []) =>
+    lines.map((line) => toPlainText(line).trim()).filter((line) => line !== "");
   const data = {
     v: 1,
     type: "dashboard-view",
@@ -28,11 +31,11 @@ export function viewData(model: ClusterModel, state: UiState, say: Words): strin
     at: new Date(model.nowMs).toISOString(),
     view: state.view,
     path: view.crumbs,
-    above: text(view.top),
+    above: toTextLines(view.top),
     rows: view.rows.map(({ cells }) =>
       Object.fromEntries(cells.map(({ text: value }, column) => [titles[column], value])),
     ),
-    below: text(view.bottom),
+    below: toTextLines(view.bottom),
   };
   return `${JSON.stringify(data, null, 2)}\n`;
 }

@@ -1,24 +1,24 @@
 /** Updates the model: it always reads the event stream, and once a second it sends the requests of the current view. */
-import { isStormLabError, messageOf, type Runtime } from "../../base/index.ts";
+import { getErrorMessage, isStormLabError, type Runtime } from "../../base/index.ts";
 import {
-  edgeKey,
-  pictureAfter,
+  applyClusterEvent,
+  getEdgeKey,
   Rates,
   type UiClient,
-  type UiHappening,
-  type UiPicture,
+  type UiClusterEvent,
+  type UiSnapshot,
   type UiTopology,
 } from "../../client/index.ts";
-import { byNeed, type ClusterModel, type TopologyLoad, topologiesShown } from "./model.ts";
-import { repeated } from "./repeated.ts";
+import { type ClusterModel, sortByUrgency, type TopologyLoad, topologiesShown } from "./model.ts";
+import { startPolling } from "./repeated.ts";
 import type { Focus } from "./state.ts";
 
-const askEveryMs = 1000;
+const pollIntervalMs = 1000;
 /** The maximum number of events that are shown. */
-const happeningsMax = 500;
+const eventsMax = 500;
 const loadsMs = 5000;
 const logBytes = 65_536;
-export class Feed {
+export class ClusterFeed {
   #model: ClusterModel;
   readonly #runtime: Runtime;
   readonly #client: UiClient;
@@ -26,7 +26,7 @@ export class Feed {
   readonly #changed: () => void;
   #loadsMs = Number.NEGATIVE_INFINITY;
   readonly #rates = new Rates();
-  readonly #asking;
+  readonly #poller;
 
   constructor(options: {
     readonly runtime: Runtime;
@@ -40,7 +40,7 @@ export class Feed {
     this.#model = options.model;
     this.#focus = options.focus;
     this.#changed = options.changed;
-    this.#asking = repeated(options.runtime.timers, askEveryMs, () => this.#ask(this.#focus()));
+    this.#poller = startPolling(options.runtime.timers, pollIntervalMs, () => this.#poll(this.#focus()));
   }
 
   get model(): ClusterModel {
@@ -54,54 +54,54 @@ export class Feed {
 
   /** Sends the requests at once, because another view was opened. */
   refresh(): void {
-    this.#asking.now();
+    this.#poller.now();
   }
 
   /** Runs until `signal` is aborted. */
   async run(signal: AbortSignal): Promise<void> {
-    const stream = this.#client.follow("events", {
-      event: (name, data) => this.#event(name, data),
-      connected: () => this.patch({ connection: "live" }),
-      away: () => this.patch({ connection: "away" }),
+    const stream = this.#client.subscribe("events", {
+      onEvent: (name, data) => this.#onEvent(name, data),
+      onConnected: () => this.patch({ connection: "live" }),
+      onDisconnected: () => this.patch({ connection: "away" }),
     });
-    await this.#asking.run(signal);
+    await this.#poller.run(signal);
     await stream.stop();
   }
 
-  #event(name: string, data: unknown): void {
-    const toldMs = this.#runtime.clock.nowMs();
+  #onEvent(name: string, data: unknown): void {
+    const lastReceivedMs = this.#runtime.clock.nowMs();
     if (name === "picture") {
-      this.patch({ picture: data as UiPicture, toldMs });
-      void this.#past();
+      this.patch({ snapshot: data as UiSnapshot, lastReceivedMs });
+      void this.#loadPastEvents();
     } else if (name === "happening") {
-      const happening = data as UiHappening;
-      const happenings = [happening, ...this.#model.happenings].slice(0, happeningsMax);
-      this.patch({ picture: pictureAfter(this.#model.picture, happening), happenings, toldMs });
+      const clusterEvent = data as UiClusterEvent;
+      const events = [clusterEvent, ...this.#model.events].slice(0, eventsMax);
+      this.patch({ snapshot: applyClusterEvent(this.#model.snapshot, clusterEvent), events, lastReceivedMs });
     }
   }
 
   /** Reads the events from before the dashboard was opened. */
-  async #past(): Promise<void> {
+  async #loadPastEvents(): Promise<void> {
     const answer = await this.#client.get("storm-lab/happenings").catch(() => null);
     if (answer === null) return;
-    const known = new Set(this.#model.happenings.map(({ seq, atMs }) => `${seq} ${atMs}`));
+    const known = new Set(this.#model.events.map(({ seq, atMs }) => `${seq} ${atMs}`));
     const more = answer.happenings.filter(({ seq, atMs }) => !known.has(`${seq} ${atMs}`));
-    const all = [...this.#model.happenings, ...more].sort((a, b) => b.atMs - a.atMs || b.seq - a.seq);
-    this.patch({ happenings: all.slice(0, happeningsMax) });
+    const all = [...this.#model.events, ...more].sort((a, b) => b.atMs - a.atMs || b.seq - a.seq);
+    this.patch({ events: all.slice(0, eventsMax) });
   }
 
-  async #ask(focus: Focus): Promise<void> {
+  async #poll(focus: Focus): Promise<void> {
     try {
-      const answers = await this.#answers(focus);
-      this.patch({ ...answers, failure: null, toldMs: this.#runtime.clock.nowMs() });
+      const answers = await this.#fetchViewData(focus);
+      this.patch({ ...answers, failure: null, lastReceivedMs: this.#runtime.clock.nowMs() });
     } catch (error) {
-      const failure = isStormLabError(error) ? `${error.message}: ${error.why}` : messageOf(error);
+      const failure = isStormLabError(error) ? `${error.message}: ${error.why}` : getErrorMessage(error);
       // If the daemon is away, the state of the connection already says so.
       this.patch(isStormLabError(error, "SL-UI-AWAY") ? { connection: "away", failure } : { failure });
     }
   }
 
-  async #answers({ view, topology, component, znode, log }: Focus): Promise<Partial<ClusterModel>> {
+  async #fetchViewData({ view, topology, component, znode, log }: Focus): Promise<Partial<ClusterModel>> {
     const client = this.#client;
     const { topologies } = await client.get("topology/summary");
     switch (view) {
@@ -111,22 +111,22 @@ export class Feed {
           client.get("supervisor/summary"),
           client.get("storm-lab/ensemble"),
         ]);
-        return { topologies, nimbuses, supervisors, members, loads: await this.#loads() };
+        return { topologies, nimbuses, supervisors, members, loads: await this.#fetchLoads() };
       }
       case "graph": {
         const id = topology ?? topologies[0]?.id;
         if (id === undefined) return { topologies, topology: null, graph: null };
         const [page, graph, metrics, curves] = await Promise.all([
-          client.topology(id),
-          client.graph(id),
-          client.topologyMetrics(id),
-          client.curves(id),
+          client.getTopology(id),
+          client.getGraph(id),
+          client.getTopologyMetrics(id),
+          client.getCurves(id),
         ]);
         const rates = new Map<string, number>();
         const nowMs = this.#runtime.clock.monotonicMs();
         for (const bolt of metrics.bolts)
           for (const { component_id, stream_id, value } of bolt.executed) {
-            const key = edgeKey(component_id, stream_id, bolt.id);
+            const key = getEdgeKey(component_id, stream_id, bolt.id);
             const rate = this.#rates.add(`${id} ${key}`, value, nowMs);
             if (rate !== null) rates.set(key, rate);
           }
@@ -135,9 +135,9 @@ export class Feed {
       case "component": {
         const id = topology ?? topologies[0]?.id;
         if (id === undefined) return { topologies, component: null };
-        const name = component ?? Object.keys(await client.graph(id))[0];
-        const page = name === undefined ? null : await client.component(id, name);
-        return { topologies, component: page, curves: await client.curves(id) };
+        const name = component ?? Object.keys(await client.getGraph(id))[0];
+        const page = name === undefined ? null : await client.getComponent(id, name);
+        return { topologies, component: page, curves: await client.getCurves(id) };
       }
       case "zookeeper": {
         const [{ members }, { sessions }, found] = await Promise.all([
@@ -159,20 +159,20 @@ export class Feed {
   }
 
   /** Loads only the topologies that the overview has room for, and only when the data is old, because each answer is long. */
-  async #loads(): Promise<ClusterModel["loads"]> {
+  async #fetchLoads(): Promise<ClusterModel["loads"]> {
     const nowMs = this.#runtime.clock.monotonicMs();
     if (nowMs - this.#loadsMs < loadsMs) return this.#model.loads;
     this.#loadsMs = nowMs;
-    const shown = byNeed(this.#model.picture).slice(0, topologiesShown);
+    const shown = sortByUrgency(this.#model.snapshot).slice(0, topologiesShown);
     const loads = await Promise.all(
       // If the topology was killed meanwhile, it has no load.
-      shown.map(async ({ id }) => [id, await this.#client.topology(id).then(loadOf, () => null)] as const),
+      shown.map(async ({ id }) => [id, await this.#client.getTopology(id).then(computeLoad, () => null)] as const),
     );
     return new Map(loads.flatMap(([id, load]) => (load === null ? [] : [[id, load]])));
   }
 }
 
-function loadOf({ topologyStats: [lately], bolts }: UiTopology): TopologyLoad {
+function computeLoad({ topologyStats: [lately], bolts }: UiTopology): TopologyLoad {
   const [busiest] = bolts
     .map(({ boltId, capacity }) => ({ bolt: boltId, capacity: Number(capacity) }))
     .sort((a, b) => b.capacity - a.capacity);

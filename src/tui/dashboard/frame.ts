@@ -2,15 +2,15 @@
  * Builds the whole screen from lines of cells: the head, the names of the views, the current view, the last command, and the keys. This
  * code is pure.
  */
-import { shellWord, visibleText } from "../../base/index.ts";
-import { widthOf } from "../../language/index.ts";
-import { fit, fitLine, type Line, plainText, type Span, span } from "../cells.ts";
-import { keysLine, menuLines } from "../keys.ts";
+import { escapeControls, quoteShellArg } from "../../base/index.ts";
+import { displayWidth } from "../../language/index.ts";
+import { fit, fitLine, type Line, type Span, span, toPlainText } from "../cells.ts";
+import { renderKeyHints, renderMenu } from "../keys.ts";
 import type { ClusterModel } from "./model.ts";
-import { placeIn, viewOf } from "./open-view.ts";
+import { buildCurrentView, getTableSelection } from "./open-view.ts";
 import { type UiState, viewKeys } from "./state.ts";
-import { viewLines } from "./table.ts";
-import type { View, Words } from "./view.ts";
+import { renderView } from "./table.ts";
+import type { DashboardTranslator, View } from "./view.ts";
 import { dashboardKeys } from "./words.ts";
 
 export interface Frame {
@@ -19,71 +19,71 @@ export interface Frame {
 }
 
 /** The rows for the head, the names of the views, a line, the last command and the keys. */
-const aroundRows = 5;
+const reservedRows = 5;
 /** If the data is older than this, the head says so. */
 const staleMs = 5000;
 /** The width of the filter among the keys. */
 const filterWidth = 12;
 
-export function frameOf(
+export function renderFrame(
   model: ClusterModel,
   state: UiState,
   size: { readonly columns: number; readonly rows: number },
-  say: Words,
+  t: DashboardTranslator,
 ): Frame {
   const width = Math.max(20, size.columns);
-  const height = Math.max(1, size.rows - aroundRows);
-  const view = viewOf(model, state, say);
+  const height = Math.max(1, size.rows - reservedRows);
+  const view = buildCurrentView(model, state, t);
   const body = state.isHelp
-    ? helpLines(say)
+    ? renderHelp(t)
     : state.menu !== null
-      ? menuLines(
-          say(state.menu.kind === "fault" ? "faults" : "exports"),
+      ? renderMenu(
+          t(state.menu.kind === "fault" ? "faults" : "exports"),
           state.menu.items.map((item) => (state.menu?.kind === "fault" ? `storm-lab ${item}` : item)),
           state.menu.chosen,
         )
-      : viewLines(view, placeIn(view, state), width, height);
+      : renderView(view, getTableSelection(view, state), width, height);
   const filled = Array.from({ length: height }, (_, index) => body[index] ?? []);
-  const last = state.prompt === null ? keyLine(model, state, width, say) : promptLine(state.prompt, say);
+  const last = state.prompt === null ? renderKeyBar(model, state, width, t) : renderPrompt(state.prompt, t);
   const lines = [
-    headLine(model, state, view, width, say),
-    tabLine(model, state, width, say),
+    renderHeader(model, state, view, width, t),
+    renderTabs(model, state, width, t),
     [span("─".repeat(width), "dim")],
     ...filled,
-    logLine(model, state, say),
+    logLine(model, state, t),
     last,
   ];
   const shown = lines.slice(0, size.rows).map((line) => fitLine(line, width));
-  const x = Math.min(width - 1, widthOf(plainText(last)));
+  const x = Math.min(width - 1, displayWidth(toPlainText(last)));
   return { lines: shown, cursor: state.prompt === null ? null : { x, y: shown.length - 1 } };
 }
 
-function headLine(model: ClusterModel, state: UiState, view: View, width: number, say: Words): Line {
-  const seconds = Math.max(0, Math.round((model.nowMs - model.toldMs) / 1000));
-  const told =
+function renderHeader(model: ClusterModel, state: UiState, view: View, width: number, t: DashboardTranslator): Line {
+  const seconds = Math.max(0, Math.round((model.nowMs - model.lastReceivedMs) / 1000));
+  const statusText =
     model.connection === "connecting"
-      ? `◐ ${say("connecting")}`
+      ? `◐ ${t("connecting")}`
       : model.connection === "away"
-        ? `✗ ${say("away", { seconds })}`
-        : model.nowMs - model.toldMs > staleMs
-          ? `◐ ${say("stale", { seconds })}`
-          : `● ${say("live")}`;
+        ? `✗ ${t("away", { seconds })}`
+        : model.nowMs - model.lastReceivedMs > staleMs
+          ? `◐ ${t("stale", { seconds })}`
+          : `● ${t("live")}`;
   const marks = [
-    ...(state.isRecording ? [`● ${say("recording")}`] : []),
-    ...(state.frozen === null ? [] : [`‖ ${say("frozen")}`]),
-    ...(state.isReadOnly ? [say("readOnly")] : []),
-    told,
+    ...(state.isRecording ? [`● ${t("recording")}`] : []),
+    ...(state.frozen === null ? [] : [`‖ ${t("frozen")}`]),
+    ...(state.isReadOnly ? [t("readOnly")] : []),
+    statusText,
   ];
   const right = ` ${marks.join("  ")} `;
   const left = ` storm-lab › ${[model.cluster, ...view.crumbs].join(" › ")}`;
-  return [span(fit(left, Math.max(0, width - widthOf(right))) + right, "bar")];
+  return [span(fit(left, Math.max(0, width - displayWidth(right))) + right, "bar")];
 }
 
-function tabLine({ lab }: ClusterModel, state: UiState, width: number, say: Words): Line {
-  const names = Object.entries(viewKeys).map(([key, view]) => ({ key, view, text: say(view) }));
+function renderTabs({ lab }: ClusterModel, state: UiState, width: number, t: DashboardTranslator): Line {
+  const names = Object.entries(viewKeys).map(([key, view]) => ({ key, view, text: t(view) }));
   // If there is room, each name stands apart from its number. At 80 columns, only the current view's does.
-  const isRoomy = names.reduce((sum, { text }) => sum + widthOf(text) + 3, 0) <= width;
-  const isStepDone = lab?.underWay?.isDone === true;
+  const isRoomy = names.reduce((sum, { text }) => sum + displayWidth(text) + 3, 0) <= width;
+  const isStepDone = lab?.activeLab?.isDone === true;
   return names.flatMap(({ key, view, text }): Span[] => [
     { text: ` ${key}`, style: "key", press: key },
     view === state.view
@@ -93,30 +93,30 @@ function tabLine({ lab }: ClusterModel, state: UiState, width: number, say: Word
 }
 
 /** Shows a request that has failed, or the last command with its result. */
-function logLine(model: ClusterModel, state: UiState, say: Words): Line {
+function logLine(model: ClusterModel, state: UiState, t: DashboardTranslator): Line {
   const [last] = model.commands;
   if (state.message !== "") return [span(state.message, "warn")];
-  if (model.failure !== null) return [span(`✗ ${visibleText(model.failure)}`, "bad")];
+  if (model.failure !== null) return [span(`✗ ${escapeControls(model.failure)}`, "bad")];
   if (last === undefined) return [];
-  const end = last.exitCode === null ? say("running") : say("exited", { code: last.exitCode });
+  const end = last.exitCode === null ? t("running") : t("exited", { code: last.exitCode });
   // The lab view already shows the output of a lab's command.
   const isShown = state.view === "lab" && last.exitCode === 0 && last.text.startsWith("storm-lab lab ");
-  const said = isShown ? "" : (last.output.at(last.exitCode === 0 ? -1 : 0) ?? "");
+  const outputLine = isShown ? "" : (last.output.at(last.exitCode === 0 ? -1 : 0) ?? "");
   return [
     span(`$ ${last.text}`, "accent"),
-    span(`  ${end}  ${visibleText(said)}`, last.exitCode === null || last.exitCode === 0 ? "dim" : "bad"),
+    span(`  ${end}  ${escapeControls(outputLine)}`, last.exitCode === null || last.exitCode === 0 ? "dim" : "bad"),
   ];
 }
 
-function promptLine(prompt: NonNullable<UiState["prompt"]>, say: Words): Line {
+function renderPrompt(prompt: NonNullable<UiState["prompt"]>, t: DashboardTranslator): Line {
   if (prompt.kind === "command") return [span(`:${prompt.text}`)];
   if (prompt.kind === "filter") return [span(`/${prompt.text}`)];
-  const { name, words, text } = prompt;
-  return [span(say("confirm", { name, command: `storm-lab ${words.map(shellWord).join(" ")}` }), "warn"), span(text)];
+  const { name, args, text } = prompt;
+  return [span(t("confirm", { name, command: `storm-lab ${args.map(quoteShellArg).join(" ")}` }), "warn"), span(text)];
 }
 
 /** Shows the keys of this view. If there is not enough room, the key for the command line is left out, and only the help tells it. */
-function keyLine({ lab }: ClusterModel, { filter, view }: UiState, width: number, say: Words): Line {
+function renderKeyBar({ lab }: ClusterModel, { filter, view }: UiState, width: number, t: DashboardTranslator): Line {
   const isOfTopology = view === "topologies" || view === "graph" || view === "component";
   const keys: (readonly [string, string, Span["style"]?])[] = [
     ...(isOfTopology
@@ -127,36 +127,36 @@ function keyLine({ lab }: ClusterModel, { filter, view }: UiState, width: number
           ["a", "activate"],
         ] as const)
       : []),
-    ...(view === "lab" && lab?.underWay != null
+    ...(view === "lab" && lab?.activeLab != null
       ? ([
-          ["h", say("hint")],
-          ["n", say("next")],
-          ["!", say("shell")],
+          ["h", t("hint")],
+          ["n", t("next")],
+          ["!", t("shell")],
         ] as const)
       : []),
     ["f", "fault"],
-    filter === "" ? ["/", say("filter")] : ["/", fit(filter, Math.min(filterWidth, widthOf(filter))), "warn"],
-    [":", say("commandLine")],
-    ["?", say("help")],
-    ["q", say("quit")],
+    filter === "" ? ["/", t("filter")] : ["/", fit(filter, Math.min(filterWidth, displayWidth(filter))), "warn"],
+    [":", t("commandLine")],
+    ["?", t("help")],
+    ["q", t("quit")],
   ];
-  const needed = keys.reduce((sum, [key, text]) => sum + widthOf(key + text) + 2, 0);
-  return keysLine(needed > width ? keys.filter(([key]) => key !== ":") : keys, width);
+  const needed = keys.reduce((sum, [key, text]) => sum + displayWidth(key + text) + 2, 0);
+  return renderKeyHints(needed > width ? keys.filter(([key]) => key !== ":") : keys, width);
 }
 
-function helpLines(say: Words): Line[] {
-  const keys = dashboardKeys.map(([key, word]) => [key, say(word)] as const);
+function renderHelp(t: DashboardTranslator): Line[] {
+  const keys = dashboardKeys.map(([key, messageKey]) => [key, t(messageKey)] as const);
   const half = Math.ceil(keys.length / 2);
-  const pressed = (key: string): Partial<Span> => (key.length === 1 ? { press: key } : {});
+  const toClickTarget = (key: string): Partial<Span> => (key.length === 1 ? { press: key } : {});
   const lines = keys.slice(0, half).map(([key, text], index): Line => {
     const [otherKey = "", otherText = ""] = keys[half + index] ?? [];
     return [
       span(" "),
-      { ...span(fit(key, 14), "key"), ...pressed(key) },
-      { ...span(fit(text, 31)), ...pressed(key) },
-      { ...span(fit(otherKey, 7), "key"), ...pressed(otherKey) },
-      { ...span(otherText), ...pressed(otherKey) },
+      { ...span(fit(key, 14), "key"), ...toClickTarget(key) },
+      { ...span(fit(text, 31)), ...toClickTarget(key) },
+      { ...span(fit(otherKey, 7), "key"), ...toClickTarget(otherKey) },
+      { ...span(otherText), ...toClickTarget(otherKey) },
     ];
   });
-  return [[span(` ${say("help")}`, "bold")], [], ...lines];
+  return [[span(` ${t("help")}`, "bold")], [], ...lines];
 }

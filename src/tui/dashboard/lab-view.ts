@@ -1,71 +1,71 @@
 /** View 7 shows the current lab, or the list of labs. This code is pure. */
 import { setText } from "../../../labs/engine/index.ts";
-import { widthOf, wrapped } from "../../language/index.ts";
+import { displayWidth, wrapText } from "../../language/index.ts";
 import { fit, type Line, type Style, span } from "../cells.ts";
-import type { LabPicture, LabUnderWay } from "./lab-watch.ts";
+import type { ActiveLab, LabSnapshot } from "./lab-watch.ts";
 import type { ClusterModel } from "./model.ts";
-import { cell, type Row, type View, type Words } from "./view.ts";
+import { cell, type DashboardTranslator, type Row, type View } from "./view.ts";
 
 /** Text is easiest to read at this width, even on a wider screen. */
 const textWidth = 78;
 
-export function labView({ lab }: ClusterModel, say: Words): View {
-  if (lab === null) return { crumbs: [say("lab")], columns: [], rows: [], empty: say("connecting") };
-  return lab.underWay === null ? listOf(lab, say) : stepOf(lab.underWay, say);
+export function buildLabView({ lab }: ClusterModel, t: DashboardTranslator): View {
+  if (lab === null) return { crumbs: [t("lab")], columns: [], rows: [], empty: t("connecting") };
+  return lab.activeLab === null ? buildLabListView(lab, t) : buildStepView(lab.activeLab, t);
 }
 
-function listOf({ labs }: LabPicture, say: Words): View {
+function buildLabListView({ labs }: LabSnapshot, t: DashboardTranslator): View {
   const marks = { new: ["○", "plain"], working: ["◐", "warn"], finished: ["✓", "good"] } as const;
   return {
-    crumbs: [say("lab")],
-    top: [[span(say("chooseLab"))]],
-    columns: [{ title: say("lab"), isWide: true }, { title: say("minutes"), align: "right" }, { title: say("status") }],
+    crumbs: [t("lab")],
+    top: [[span(t("chooseLab"))]],
+    columns: [{ title: t("lab"), isWide: true }, { title: t("minutes"), align: "right" }, { title: t("status") }],
     rows: labs.map(({ number, title, minutes, state }): Row => {
       const [mark, style] = marks[state];
       return {
         target: { to: "lab", number },
-        cells: [cell(`${number}  ${title}`, "bold"), cell(minutes), cell(`${mark} ${say(state)}`, style)],
+        cells: [cell(`${number}  ${title}`, "bold"), cell(minutes), cell(`${mark} ${t(state)}`, style)],
       };
     }),
     proposed: Math.max(
       0,
       labs.findIndex(({ state }) => state !== "finished"),
     ),
-    empty: say("nothing"),
+    empty: t("nothing"),
   };
 }
 
-function stepOf(lab: LabUnderWay, say: Words): View {
+function buildStepView(lab: ActiveLab, t: DashboardTranslator): View {
   const { step, steps, hints, hintsMax, isDone, why, stepTitle } = lab;
   const marks = steps.map((done, index) => (done ? "✓" : index === step - 1 ? "▸" : "·")).join(" ");
-  const heading = (text: string): Row[] => [{ cells: [cell("")] }, { cells: [cell(text, "accent")] }];
-  const told = [
-    ...textRows(lab.body),
+  const buildHeading = (text: string): Row[] => [{ cells: [cell("")] }, { cells: [cell(text, "accent")] }];
+  const bodyRows = [
+    ...buildTextRows(lab.body),
     ...hints.flatMap((hint, index) => [
-      ...heading(say("hintOf", { hint: index + 1, hints: hintsMax })),
-      ...textRows(hint),
+      ...buildHeading(t("hintOf", { hint: index + 1, hints: hintsMax })),
+      ...buildTextRows(hint),
     ]),
-    ...(isDone && why !== "" ? [...heading(say("whyItMatters")), ...textRows(why)] : []),
+    ...(isDone && why !== "" ? [...buildHeading(t("whyItMatters")), ...buildTextRows(why)] : []),
   ];
-  const command = told.findIndex(({ target }) => target !== undefined);
+  const command = bodyRows.findIndex(({ target }) => target !== undefined);
   return {
-    crumbs: [say("lab"), `${lab.number} ${lab.title}`],
+    crumbs: [t("lab"), `${lab.number} ${lab.title}`],
     top: [
-      [span(marks, "good"), span(`   ${say("step", { step, steps: steps.length })}`, "dim")],
+      [span(marks, "good"), span(`   ${t("step", { step, steps: steps.length })}`, "dim")],
       [span(stepTitle, "bold")],
       [],
     ],
     columns: [{ title: "", isWide: true }],
-    rows: told,
+    rows: bodyRows,
     // The view scrolls to the newest text, or else to the command that the student should run.
-    proposed: isDone || hints.length > 0 ? told.length - 1 : Math.max(0, command),
-    empty: say("nothing"),
-    bottom: foundLines(lab, say),
+    proposed: isDone || hints.length > 0 ? bodyRows.length - 1 : Math.max(0, command),
+    empty: t("nothing"),
+    bottom: renderCheckResult(lab, t),
   };
 }
 
 /** A row with a command of storm-lab can be run. The other rows can only be scrolled. */
-function textRows(text: string): Row[] {
+function buildTextRows(text: string): Row[] {
   return setText(text, textWidth).map(({ text: line, isCode }) => {
     const isCommand = isCode && line.trimStart().startsWith("storm-lab ");
     return {
@@ -76,19 +76,22 @@ function textRows(text: string): Row[] {
 }
 
 /** Shows the result of the check on the cluster, and the key that goes on. */
-function foundLines({ evidence, isDone, choices, prediction, compared }: LabUnderWay, say: Words): Line[] {
-  const names = Math.max(...[say("expected"), say("seen"), say("look")].map(widthOf));
-  const lines = (mark: string, name: string, text: string, style: Style): Line[] =>
-    wrapped(text, textWidth, { first: `${mark} ${fit(name, names)}  ` }).map((line) => [span(line, style)]);
+function renderCheckResult(
+  { evidence, isDone, choices, prediction, compared }: ActiveLab,
+  t: DashboardTranslator,
+): Line[] {
+  const names = Math.max(...[t("expected"), t("seen"), t("look")].map(displayWidth));
+  const renderField = (mark: string, name: string, text: string, style: Style): Line[] =>
+    wrapText(text, textWidth, { first: `${mark} ${fit(name, names)}  ` }).map((line) => [span(line, style)]);
   const isMet = evidence?.met === true;
-  const isAsked = choices.length > 0 && prediction === null;
+  const isAwaitingPrediction = choices.length > 0 && prediction === null;
   return [
-    ...(compared === null ? [] : [[span(say("compared", compared), "bold")]]),
-    ...(prediction === null ? [] : [[span(say("predicted", { answer: prediction }))]]),
-    ...(isAsked ? [[span(say("predict", { choices: choices.join(" ") }), "warn")]] : []),
-    ...(evidence === null || isMet ? [] : lines("·", say("expected"), evidence.expected, "dim")),
-    ...(evidence === null ? [] : lines(isMet ? "✓" : "·", say("seen"), evidence.seen, isMet ? "good" : "warn")),
-    ...(evidence === null || isMet ? [] : lines("·", say("look"), evidence.where, "dim")),
-    ...(isDone ? [[span(say("stepDone"), "good")]] : []),
+    ...(compared === null ? [] : [[span(t("compared", compared), "bold")]]),
+    ...(prediction === null ? [] : [[span(t("predicted", { answer: prediction }))]]),
+    ...(isAwaitingPrediction ? [[span(t("predict", { choices: choices.join(" ") }), "warn")]] : []),
+    ...(evidence === null || isMet ? [] : renderField("·", t("expected"), evidence.expected, "dim")),
+    ...(evidence === null ? [] : renderField(isMet ? "✓" : "·", t("seen"), evidence.seen, isMet ? "good" : "warn")),
+    ...(evidence === null || isMet ? [] : renderField("·", t("look"), evidence.where, "dim")),
+    ...(isDone ? [[span(t("stepDone"), "good")]] : []),
   ];
 }

@@ -4,16 +4,16 @@
 import { type Evidence, hintsPerStep, type Lab, type LabSession, type LabText } from "../../../labs/engine/index.ts";
 import type { Language } from "../../language/index.ts";
 
-export interface LabDesk {
+export interface LabSource {
   readonly labs: readonly Lab[];
-  textOf(lab: Lab): Promise<LabText>;
+  loadText(lab: Lab): Promise<LabText>;
   /** Reads the student's progress. */
   read(): Promise<{ readonly current: LabSession | null; readonly sessionOf: (lab: Lab) => LabSession }>;
 }
 
-export interface LabPicture {
+export interface LabSnapshot {
   /** Null: no lab has been started. */
-  readonly underWay: LabUnderWay | null;
+  readonly activeLab: ActiveLab | null;
   readonly labs: readonly {
     readonly number: number;
     readonly title: string;
@@ -22,7 +22,7 @@ export interface LabPicture {
   }[];
 }
 
-export interface LabUnderWay {
+export interface ActiveLab {
   readonly number: number;
   readonly title: string;
   readonly folder: string;
@@ -52,10 +52,10 @@ export interface LabUnderWay {
 }
 
 /** Returns a function that looks at the student's labs now. */
-export function labWatch(desk: LabDesk, language: Language): () => Promise<LabPicture> {
+export function createLabPoller(source: LabSource, language: Language): () => Promise<LabSnapshot> {
   /** The newest evidence for the step. */
   let newest: { readonly of: string; readonly evidence: Evidence } | null = null;
-  const evidenceOf = async (session: LabSession): Promise<Evidence | null> => {
+  const checkEvidence = async (session: LabSession): Promise<Evidence | null> => {
     const id = `${session.lab.id} ${session.step.id}`;
     if (session.isWatched) {
       const evidence = await session.check();
@@ -65,33 +65,33 @@ export function labWatch(desk: LabDesk, language: Language): () => Promise<LabPi
     return newest?.of === id && (session.isWatched || newest.evidence.met) ? newest.evidence : null;
   };
   return async () => {
-    const { current, sessionOf } = await desk.read();
-    const labs = desk.labs.map(async (lab) => {
+    const { current, sessionOf } = await source.read();
+    const labs = source.labs.map(async (lab) => {
       const { isFinished, progress } = sessionOf(lab);
       const state = isFinished ? ("finished" as const) : progress === null ? ("new" as const) : ("working" as const);
-      return { number: lab.number, title: (await desk.textOf(lab)).title, minutes: lab.minutes, state };
+      return { number: lab.number, title: (await source.loadText(lab)).title, minutes: lab.minutes, state };
     });
-    if (current === null || current.isFinished) return { underWay: null, labs: await Promise.all(labs) };
-    const evidence = await evidenceOf(current);
-    const text = await desk.textOf(current.lab);
-    return { underWay: pictureOf(current, text, evidence, language), labs: await Promise.all(labs) };
+    if (current === null || current.isFinished) return { activeLab: null, labs: await Promise.all(labs) };
+    const evidence = await checkEvidence(current);
+    const text = await source.loadText(current.lab);
+    return { activeLab: toActiveLab(current, text, evidence, language), labs: await Promise.all(labs) };
   };
 }
 
-function pictureOf(session: LabSession, text: LabText, evidence: Evidence | null, language: Language): LabUnderWay {
+function toActiveLab(session: LabSession, text: LabText, evidence: Evidence | null, language: Language): ActiveLab {
   const { lab, step, progress, stepProgress, isDone, number, prediction } = session;
-  const told = text.steps.get(step.id);
+  const stepText = text.steps.get(step.id);
   return {
     number: lab.number,
     title: text.title,
     folder: progress?.folder ?? "",
     steps: lab.steps.map((each) => progress?.steps.get(each.id)?.doneMs != null),
     step: number,
-    stepTitle: told?.title ?? step.id,
-    body: told?.body ?? "",
-    hints: told?.hints.slice(0, stepProgress?.hints ?? 0) ?? [],
+    stepTitle: stepText?.title ?? step.id,
+    body: stepText?.body ?? "",
+    hints: stepText?.hints.slice(0, stepProgress?.hints ?? 0) ?? [],
     hintsMax: hintsPerStep,
-    why: told?.why ?? "",
+    why: stepText?.why ?? "",
     isDone,
     choices: step.kind === "predict" ? (step.choices ?? []) : [],
     prediction: stepProgress?.prediction ?? null,

@@ -1,30 +1,30 @@
 /** View 6 lists all logs, or shows the end of one. This code is pure. */
-import { visiblePrint, visibleText } from "../../base/index.ts";
+import { escapeControls, sanitizeOutputLine } from "../../base/index.ts";
 import type { Style } from "../cells.ts";
-import { type ClusterModel, placeText } from "./model.ts";
+import { type ClusterModel, formatAddress } from "./model.ts";
 import type { UiState } from "./state.ts";
-import { cell, type Row, type View, type Words } from "./view.ts";
+import { cell, type DashboardTranslator, type Row, type View } from "./view.ts";
 
-export function logsView(model: ClusterModel, { log }: UiState, say: Words): View {
+export function buildLogsView(model: ClusterModel, { log }: UiState, t: DashboardTranslator): View {
   const { logs, logLines } = model;
   if (log !== null)
     return {
-      crumbs: [say("logs"), placeText(model, log.host, null)],
+      crumbs: [t("logs"), formatAddress(model, log.host, null)],
       columns: [{ title: log.name, isWide: true }],
-      rows: logLines.map((line): Row => ({ cells: [cell(visibleText(visiblePrint(line)), logStyle(line))] })),
-      empty: say("nothing"),
+      rows: logLines.map((line): Row => ({ cells: [cell(escapeControls(sanitizeOutputLine(line)), logStyle(line))] })),
+      empty: t("nothing"),
       isTail: true,
     };
   return {
-    crumbs: [say("logs")],
-    columns: [{ title: say("log"), isWide: true }, { title: say("node") }, { title: say("size"), align: "right" }],
+    crumbs: [t("logs")],
+    columns: [{ title: t("log"), isWide: true }, { title: t("node") }, { title: t("size"), align: "right" }],
     rows: logs.map(
       (each): Row => ({
         target: { to: "log", log: each },
-        cells: [cell(visibleText(each.name)), cell(placeText(model, each.host, null)), cell(each.size)],
+        cells: [cell(escapeControls(each.name)), cell(formatAddress(model, each.host, null)), cell(each.size)],
       }),
     ),
-    empty: say("nothing"),
+    empty: t("nothing"),
   };
 }
 

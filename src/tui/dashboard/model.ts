@@ -1,17 +1,17 @@
 /** What the dashboard knows about a cluster: the ui daemon's answers, and the commands that were run from here. */
 import {
-  emptyUiPicture,
-  shortNumber,
+  emptyUiSnapshot,
+  formatShortNumber,
+  type UiClusterEvent,
   type UiComponent,
   type UiCurves,
   type UiGraph,
-  type UiHappening,
   type UiLog,
   type UiMember,
   type UiNimbus,
-  type UiPicture,
-  type UiPicturedTopology,
   type UiSessions,
+  type UiSnapshot,
+  type UiSnapshotTopology,
   type UiSupervisor,
   type UiTopology,
   type UiTopologyMetrics,
@@ -19,11 +19,11 @@ import {
   type UiZnode,
 } from "../../client/index.ts";
 import type { Style } from "../cells.ts";
-import type { ClassPicture } from "../class/picture.ts";
-import type { LabPicture } from "./lab-watch.ts";
+import type { ClassViews } from "../class/picture.ts";
+import type { LabSnapshot } from "./lab-watch.ts";
 
 /** A command that was run from here. */
-export interface RunCommand {
+export interface CommandRun {
   readonly atMs: number;
   readonly text: string;
   /** Null: it is still running. */
@@ -49,14 +49,14 @@ export interface ClusterModel {
   }[];
   readonly connection: "connecting" | "live" | "away";
   /** When the daemon last sent something. */
-  readonly toldMs: number;
+  readonly lastReceivedMs: number;
   readonly nowMs: number;
   /** The error of the last request, in the daemon's words. Null: it was answered. */
   readonly failure: string | null;
-  readonly picture: UiPicture;
+  readonly snapshot: UiSnapshot;
   /** Newest first. */
-  readonly happenings: readonly UiHappening[];
-  readonly commands: readonly RunCommand[];
+  readonly events: readonly UiClusterEvent[];
+  readonly commands: readonly CommandRun[];
   readonly nimbuses: readonly UiNimbus[];
   readonly supervisors: readonly UiSupervisor[];
   readonly topologies: readonly UiTopologySummary[] | null;
@@ -79,20 +79,20 @@ export interface ClusterModel {
   readonly logs: readonly UiLog[];
   readonly logLines: readonly string[];
   /** Null: the labs were not read yet. */
-  readonly lab: LabPicture | null;
+  readonly lab: LabSnapshot | null;
   /** Null: the class was not read yet. */
-  readonly classRoom: ClassPicture | null;
+  readonly classViews: ClassViews | null;
 }
 
-export function emptyModel(given: Pick<ClusterModel, "cluster" | "url" | "nodes">): ClusterModel {
+export function createEmptyModel(given: Pick<ClusterModel, "cluster" | "url" | "nodes">): ClusterModel {
   return {
     ...given,
     connection: "connecting",
-    toldMs: 0,
+    lastReceivedMs: 0,
     nowMs: 0,
     failure: null,
-    picture: emptyUiPicture,
-    happenings: [],
+    snapshot: emptyUiSnapshot,
+    events: [],
     commands: [],
     nimbuses: [],
     supervisors: [],
@@ -109,23 +109,23 @@ export function emptyModel(given: Pick<ClusterModel, "cluster" | "url" | "nodes"
     logs: [],
     logLines: [],
     lab: null,
-    classRoom: null,
+    classViews: null,
   };
 }
 
 /** Shows the exact number as long as it is easy to read. */
 export function countText(value: number): string {
-  return value < 1e7 ? String(value) : shortNumber(value);
+  return value < 1e7 ? String(value) : formatShortNumber(value);
 }
 
 /** Such as `node2:6700`, as `storm-lab ps` prints it. If no node has this host, the host itself is shown. */
-export function placeText({ nodes }: ClusterModel, host: string, port: number | null): string {
+export function formatAddress({ nodes }: ClusterModel, host: string, port: number | null): string {
   const name = nodes.find((node) => node.host === host)?.name ?? host;
   return port === null ? name : `${name}:${port}`;
 }
 
 /** Shows only the first two parts of Storm's `1d 2h 3m 4s`. */
-export function shortTime(uptime: string): string {
+export function formatUptime(uptime: string): string {
   return uptime.split(" ").slice(0, 2).join(" ");
 }
 
@@ -133,15 +133,15 @@ export function shortTime(uptime: string): string {
 export const topologiesShown = 5;
 
 /** The topologies that need attention come first. */
-export function byNeed({ topologies }: UiPicture): UiPicturedTopology[] {
-  return [...topologies].sort((a, b) => needOf(a) - needOf(b));
+export function sortByUrgency({ topologies }: UiSnapshot): UiSnapshotTopology[] {
+  return [...topologies].sort((a, b) => getUrgency(a) - getUrgency(b));
 }
 
-function needOf({ status, beating, slots }: UiPicturedTopology): number {
-  return ["✗", "◐", "●"].indexOf(markOf(status, beating.length, slots.length)[0]);
+function getUrgency({ status, beating, slots }: UiSnapshotTopology): number {
+  return ["✗", "◐", "●"].indexOf(getStatusMark(status, beating.length, slots.length)[0]);
 }
 
-export function markOf(status: string, beating: number, slots: number): [string, Style] {
+export function getStatusMark(status: string, beating: number, slots: number): [string, Style] {
   if (status !== "ACTIVE") return ["◐", "warn"];
   return beating < slots || slots === 0 ? ["✗", "bad"] : ["●", "good"];
 }

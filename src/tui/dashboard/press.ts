@@ -1,144 +1,146 @@
 /** Decides what a key or a click does. It returns the new state and the effects to carry out. This code is pure. */
-import { plainText, type Theme } from "../cells.ts";
-import { clickedRow, stepOf } from "../keys.ts";
-import { actionKey, asked, faultsFor, labKey } from "./actions.ts";
+import { type Theme, toPlainText } from "../cells.ts";
+import { getScrollStep, parseClickedRow } from "../keys.ts";
+import { findLabCommand, handleActionKey, listFaultCommands, requestCommand } from "./actions.ts";
 import {
-  type Around,
-  atRow,
-  back,
-  entered,
-  moved,
-  neighbour,
+  changeZoom,
+  cycleSort,
+  enterTarget,
+  getAdjacentView,
+  getSelectedRow,
+  goBack,
+  type KeyContext,
+  moveSelection,
   next,
-  opened,
-  rowOf,
-  sorted,
-  zoomedBy,
+  openView,
+  selectRow,
 } from "./navigation.ts";
-import { chosenRow, viewOf } from "./open-view.ts";
-import { type Pressed, stay } from "./pressed.ts";
-import { promptKey } from "./prompt.ts";
+import { buildCurrentView, getSelectedRowIndex } from "./open-view.ts";
+import { type KeyResult, withoutEffects } from "./pressed.ts";
+import { handlePromptKey } from "./prompt.ts";
 import { type Menu, type UiState, viewKeys } from "./state.ts";
 
 const themes: readonly Theme[] = ["dark", "light", "plain"];
 
-export function press(state: UiState, key: string, around: Around): Pressed {
+export function handleKey(state: UiState, key: string, around: KeyContext): KeyResult {
   const calm = state.message === "" ? state : { ...state, message: "" };
   if (key === "C-c") return { state: calm, effects: [{ kind: "quit" }] };
   if (key === "C-l") return { state: calm, effects: [{ kind: "redraw" }] };
-  if (calm.prompt !== null) return promptKey(calm, calm.prompt, key, around);
-  if (calm.menu !== null) return menuKey(calm, calm.menu, key);
-  if (calm.isHelp) return stay({ ...calm, isHelp: false });
-  return viewKey(calm, key, around);
+  if (calm.prompt !== null) return handlePromptKey(calm, calm.prompt, key, around);
+  if (calm.menu !== null) return handleMenuKey(calm, calm.menu, key);
+  if (calm.isHelp) return withoutEffects({ ...calm, isHelp: false });
+  return handleViewKey(calm, key, around);
 }
 
 /** `key` is the key of the text under the pointer (`Span.press`). While the person types, clicks do nothing. */
-export function click(state: UiState, key: string, around: Around): Pressed {
-  return state.prompt !== null ? stay(state) : press({ ...state, isHelp: false }, key, around);
+export function handleClick(state: UiState, key: string, around: KeyContext): KeyResult {
+  return state.prompt !== null ? withoutEffects(state) : handleKey({ ...state, isHelp: false }, key, around);
 }
 
-function viewKey(state: UiState, key: string, around: Around): Pressed {
+function handleViewKey(state: UiState, key: string, around: KeyContext): KeyResult {
   if (state.view === "lab") {
-    const words = labKey(key, rowOf(state, around), around.model.lab);
+    const args = findLabCommand(key, getSelectedRow(state, around), around.model.lab);
     // The row is no longer fixed, so that the view scrolls to the command's result.
     const { lab: _, ...rows } = state.rows;
-    if (words !== null) return asked({ ...state, rows }, words, around);
+    if (args !== null) return requestCommand({ ...state, rows }, args, around);
   }
   const name = viewKeys[key];
-  if (name !== undefined) return stay(opened(state, name));
-  const row = clickedRow(key);
-  if (row !== null) return stay(rowClicked(state, row, around));
-  const there = moved(state, key, around);
-  if (there !== null) return stay(there);
+  if (name !== undefined) return withoutEffects(openView(state, name));
+  const row = parseClickedRow(key);
+  if (row !== null) return withoutEffects(handleRowClick(state, row, around));
+  const there = moveSelection(state, key, around);
+  if (there !== null) return withoutEffects(there);
   switch (key) {
     case "q":
       return { state, effects: [{ kind: "quit" }] };
     case ":":
-      return stay({ ...state, prompt: { kind: "command", text: "" } });
+      return withoutEffects({ ...state, prompt: { kind: "command", text: "" } });
     case "/":
-      return stay({ ...state, prompt: { kind: "filter", text: state.filter } });
+      return withoutEffects({ ...state, prompt: { kind: "filter", text: state.filter } });
     case "f":
-      return stay({ ...state, menu: { kind: "fault", items: faultsFor(state, around), chosen: 0 } });
+      return withoutEffects({ ...state, menu: { kind: "fault", items: listFaultCommands(state, around), chosen: 0 } });
     case "x":
-      return stay({ ...state, menu: { kind: "export", items: exportsFor(state, around), chosen: 0 } });
+      return withoutEffects({ ...state, menu: { kind: "export", items: listExportChoices(state, around), chosen: 0 } });
     case "!":
-      if (state.isReadOnly) return stay({ ...state, message: around.say("refusedReadOnly", { command: "!" }) });
+      if (state.isReadOnly) return withoutEffects({ ...state, message: around.t("refusedReadOnly", { command: "!" }) });
       return { state, effects: [{ kind: "shell" }] };
     case "y": {
-      const cells = rowOf(state, around)?.cells.map((each) => ({ ...each, text: `${each.text}  ` })) ?? [];
-      const text = plainText(cells).trim();
-      return { state: { ...state, message: around.say("copied") }, effects: [{ kind: "copy", text }] };
+      const cells = getSelectedRow(state, around)?.cells.map((each) => ({ ...each, text: `${each.text}  ` })) ?? [];
+      const text = toPlainText(cells).trim();
+      return { state: { ...state, message: around.t("copied") }, effects: [{ kind: "copy", text }] };
     }
     case "K":
     case "r":
     case "p":
     case "a":
-      return actionKey(state, key, around);
+      return handleActionKey(state, key, around);
     default:
-      return stay(after(state, key, around));
+      return withoutEffects(handleDisplayKey(state, key, around));
   }
 }
 
 /** Handles the keys that only change what is shown. */
-function after(state: UiState, key: string, around: Around): UiState {
+function handleDisplayKey(state: UiState, key: string, around: KeyContext): UiState {
   switch (key) {
     case "?":
       return { ...state, isHelp: true };
     case "tab":
     case "S-tab":
-      return opened(state, neighbour(state.view, key === "tab" ? 1 : -1));
+      return openView(state, getAdjacentView(state.view, key === "tab" ? 1 : -1));
     case "enter":
     case "right":
-      return entered(state, rowOf(state, around)?.target);
+      return enterTarget(state, getSelectedRow(state, around)?.target);
     case "escape":
     case "left":
     case "h":
-      return back(state, around);
+      return goBack(state, around);
     case "s":
-      return sorted(state, around);
+      return cycleSort(state, around);
     case "+":
     case "_":
-      return zoomedBy(state, key === "+" ? 1 : -1);
+      return changeZoom(state, key === "+" ? 1 : -1);
     case " ":
       return { ...state, frozen: state.frozen === null ? around.model : null };
     case "t":
       return { ...state, theme: next(themes, state.theme) };
     case "M":
-      return { ...state, isMouse: !state.isMouse, message: around.say(state.isMouse ? "mouseOff" : "mouseOn") };
+      return { ...state, isMouse: !state.isMouse, message: around.t(state.isMouse ? "mouseOff" : "mouseOn") };
     case "R":
       return { ...state, isReadOnly: !state.isReadOnly };
     case "l":
-      return opened(state, "logs");
+      return openView(state, "logs");
     case "e":
-      return opened(state, "events");
+      return openView(state, "events");
     default:
       return state;
   }
 }
 
 /** The first click chooses a row, and the next one opens it. */
-function rowClicked(state: UiState, row: number, around: Around): UiState {
-  const view = viewOf(around.model, state, around.say);
-  return chosenRow(view, state) === row ? entered(state, view.rows[row]?.target) : atRow(state, around, row);
+function handleRowClick(state: UiState, row: number, around: KeyContext): UiState {
+  const view = buildCurrentView(around.model, state, around.t);
+  return getSelectedRowIndex(view, state) === row
+    ? enterTarget(state, view.rows[row]?.target)
+    : selectRow(state, around, row);
 }
 
-function exportsFor({ isRecording }: UiState, { say }: Around): string[] {
-  return [say("exportText"), say("exportJson"), say(isRecording ? "recordEnd" : "recordStart")];
+function listExportChoices({ isRecording }: UiState, { t }: KeyContext): string[] {
+  return [t("exportText"), t("exportJson"), t(isRecording ? "recordEnd" : "recordStart")];
 }
 
-function menuKey(state: UiState, menu: Menu, key: string): Pressed {
-  const row = clickedRow(key);
-  if (row !== null) return chosen(state, { ...menu, chosen: row });
-  const step = Math.sign(stepOf(key, 1) ?? 0);
-  if (key === "enter") return chosen(state, menu);
-  if (step === 0) return stay(key === "escape" || key === "q" ? { ...state, menu: null } : state);
+function handleMenuKey(state: UiState, menu: Menu, key: string): KeyResult {
+  const row = parseClickedRow(key);
+  if (row !== null) return applyMenuChoice(state, { ...menu, chosen: row });
+  const step = Math.sign(getScrollStep(key, 1) ?? 0);
+  if (key === "enter") return applyMenuChoice(state, menu);
+  if (step === 0) return withoutEffects(key === "escape" || key === "q" ? { ...state, menu: null } : state);
   const there = Math.max(0, Math.min(menu.chosen + step, menu.items.length - 1));
-  return stay({ ...state, menu: { ...menu, chosen: there } });
+  return withoutEffects({ ...state, menu: { ...menu, chosen: there } });
 }
 
-function chosen(state: UiState, { kind, items, chosen: index }: Menu): Pressed {
+function applyMenuChoice(state: UiState, { kind, items, chosen: index }: Menu): KeyResult {
   const closed = { ...state, menu: null };
-  if (kind === "fault") return stay({ ...closed, prompt: { kind: "command", text: items[index] ?? "" } });
+  if (kind === "fault") return withoutEffects({ ...closed, prompt: { kind: "command", text: items[index] ?? "" } });
   if (index === 2) return { state: closed, effects: [{ kind: "record" }] };
   return { state: closed, effects: [{ kind: "export", format: index === 0 ? "text" : "json" }] };
 }

@@ -11,13 +11,13 @@ export type Effect =
   /** Gives the terminal to a shell until the shell ends. */
   | { readonly kind: "shell" }
   /** The words after `storm-lab`. */
-  | { readonly kind: "run"; readonly words: readonly string[] };
+  | { readonly kind: "run"; readonly args: readonly string[] };
 
-export interface Pressed {
+export interface KeyResult {
   readonly state: UiState;
   readonly effects: readonly Effect[];
 }
 
-export function stay(state: UiState): Pressed {
+export function withoutEffects(state: UiState): KeyResult {
   return { state, effects: [] };
 }

@@ -31,14 +31,15 @@ export async function beginRecording(
     end += bytes.length;
     written = written.then(() => file.write(bytes, at)).catch(failed);
   };
-  const event = (kind: "o" | "r", data: string): void => write([(clock.monotonicMs() - startMs) / 1000, kind, data]);
+  const writeEvent = (kind: "o" | "r", data: string): void =>
+    write([(clock.monotonicMs() - startMs) / 1000, kind, data]);
   const timestamp = Math.floor(clock.nowMs() / 1000);
   write({ version: 2, width, height, timestamp, env: { TERM: "xterm-256color" } });
   return {
     output: (text: string, { columns, rows }: Size): void => {
-      if (size !== `${columns}x${rows}`) event("r", `${columns}x${rows}`);
+      if (size !== `${columns}x${rows}`) writeEvent("r", `${columns}x${rows}`);
       size = `${columns}x${rows}`;
-      event("o", text);
+      writeEvent("o", text);
     },
     end: async (): Promise<void> => {
       await written;

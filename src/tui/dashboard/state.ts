@@ -57,7 +57,7 @@ export type Prompt =
   | { readonly kind: "command"; readonly text: string }
   | { readonly kind: "filter"; readonly text: string }
   /** The person must type the name before the command runs. */
-  | { readonly kind: "confirm"; readonly text: string; readonly name: string; readonly words: readonly string[] };
+  | { readonly kind: "confirm"; readonly text: string; readonly name: string; readonly args: readonly string[] };
 
 export interface UiState extends Focus {
   /** The chosen row of each view. */
@@ -81,7 +81,7 @@ export interface UiState extends Focus {
   readonly message: string;
 }
 
-export function firstState(given: Pick<UiState, "theme" | "isReadOnly">): UiState {
+export function createInitialState(given: Pick<UiState, "theme" | "isReadOnly">): UiState {
   return {
     ...given,
     view: "overview",

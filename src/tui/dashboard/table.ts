@@ -1,6 +1,6 @@
 /** Fits a view to a size: lines above, the rows around the chosen one, lines below. This code is pure. */
-import { widthOf, wrapped } from "../../language/index.ts";
-import { fit, type Line, plainText, type Span, span } from "../cells.ts";
+import { displayWidth, wrapText } from "../../language/index.ts";
+import { fit, type Line, type Span, span, toPlainText } from "../cells.ts";
 import type { Column, Row, View } from "./view.ts";
 
 /** The maximum number of lines of the chosen row, if it is too long for one. */
@@ -16,7 +16,7 @@ interface Layout {
 }
 
 /** `chosen` is the number of a row. `sortedBy` is the number of a column, if the rows are sorted. */
-export function viewLines(
+export function renderView(
   view: View,
   { chosen, sortedBy }: { readonly chosen: number; readonly sortedBy?: number | undefined },
   width: number,
@@ -24,49 +24,49 @@ export function viewLines(
 ): Line[] {
   const isHeaded = view.columns.some(({ title }) => title !== "");
   const { top = [], pinned = [], bottom = [], empty = "" } = view;
-  const room = Math.max(2, height - top.length - (isHeaded ? 1 : 0) - pinned.length);
+  const bodyHeight = Math.max(2, height - top.length - (isHeaded ? 1 : 0) - pinned.length);
   // The lines below get the room that the rows leave, and at least half of it.
-  const left = Math.max(room - view.rows.length, Math.floor(room / 2));
+  const left = Math.max(bodyHeight - view.rows.length, Math.floor(bodyHeight / 2));
   const below = bottom.length > 0 ? Math.min(bottom.length + 1, left) : 0;
-  const layout = layoutOf(view, width, sortedBy);
+  const layout = computeLayout(view, width, sortedBy);
   const header: Line = view.columns.map(({ title, align }, index) => {
     const mark = sortedBy === index ? "↓" : "";
     return span(`${index === 0 ? "  " : layout.gap}${fit(title + mark, layout.widths[index] ?? 0, align)}`, "bold");
   });
-  const above = pinned.map(({ cells }) => rowLine(cells, null, view.columns, layout, "other"));
-  const rows = rowLines(view, chosen, layout, Math.max(1, room - below));
+  const above = pinned.map(({ cells }) => renderRow(cells, null, view.columns, layout, "other"));
+  const rows = renderRows(view, chosen, layout, Math.max(1, bodyHeight - below));
   const table =
     view.rows.length === 0 ? [[span(`  ${empty}`, "dim")]] : [...(isHeaded ? [header] : []), ...above, ...rows];
   return [...top, ...table, ...(below > 0 ? [[], ...bottom.slice(0, below - 1)] : [])];
 }
 
 /** Returns the width at which nothing is cut off. */
-export function naturalWidth(view: View): number {
+export function computeNaturalWidth(view: View): number {
   const { top = [], bottom = [] } = view;
-  const table = ownWidths(view, undefined).reduce((sum, each) => sum + each + roomyGap, 2);
-  return Math.max(table, ...[...top, ...bottom].map((line) => widthOf(plainText(line))));
+  const table = computeColumnWidths(view, undefined).reduce((sum, each) => sum + each + roomyGap, 2);
+  return Math.max(table, ...[...top, ...bottom].map((line) => displayWidth(toPlainText(line))));
 }
 
 /** Shows as many rows as there is room for. The chosen row is among them, and complete. */
-function rowLines({ rows, columns }: View, chosen: number, layout: Layout, room: number): Line[] {
+function renderRows({ rows, columns }: View, chosen: number, layout: Layout, bodyHeight: number): Line[] {
   const row = rows[chosen];
   if (row === undefined) return [];
-  const whole = chosenLines(row, chosen, columns, layout).slice(0, room);
-  const others = room - whole.length;
+  const selectedLines = renderSelectedRow(row, chosen, columns, layout).slice(0, bodyHeight);
+  const others = bodyHeight - selectedLines.length;
   const first = Math.max(0, Math.min(chosen - Math.floor(others / 2), rows.length - 1 - others));
-  const line = (each: Row, index: number): Line => rowLine(each.cells, index, columns, layout, "other");
+  const renderOther = (each: Row, index: number): Line => renderRow(each.cells, index, columns, layout, "other");
   return [
-    ...rows.slice(first, chosen).map((each, index) => line(each, first + index)),
-    ...whole,
-    ...rows.slice(chosen + 1, first + 1 + others).map((each, index) => line(each, chosen + 1 + index)),
+    ...rows.slice(first, chosen).map((each, index) => renderOther(each, first + index)),
+    ...selectedLines,
+    ...rows.slice(chosen + 1, first + 1 + others).map((each, index) => renderOther(each, chosen + 1 + index)),
   ];
 }
 
 /** Text that does not fit into its column continues in the next line. */
-function chosenLines(row: Row, index: number, columns: readonly Column[], layout: Layout): Line[] {
+function renderSelectedRow(row: Row, index: number, columns: readonly Column[], layout: Layout): Line[] {
   const parts = row.cells.map(({ text }, column) => {
     const width = layout.widths[column] ?? 0;
-    return widthOf(text) <= width || columns[column]?.isWide !== true ? [text] : wrapped(text, width);
+    return displayWidth(text) <= width || columns[column]?.isWide !== true ? [text] : wrapText(text, width);
   });
   const count = Math.min(chosenLinesMax, Math.max(...parts.map((lines) => lines.length)));
   return Array.from({ length: count }, (_, part) => {
@@ -75,11 +75,11 @@ function chosenLines(row: Row, index: number, columns: readonly Column[], layout
       const lines = parts[column] ?? [];
       return span((isCut ? lines.slice(part).join(" ") : lines[part]) ?? "", style);
     });
-    return rowLine(cells, index, columns, layout, part === 0 ? "chosen" : "goes on");
+    return renderRow(cells, index, columns, layout, part === 0 ? "chosen" : "goes on");
   });
 }
 
-function rowLine(
+function renderRow(
   cells: readonly Span[],
   row: number | null,
   columns: readonly Column[],
@@ -98,27 +98,29 @@ function rowLine(
  * Columns are as wide as their content. The wide column takes the remaining width, or becomes narrower. The gap between columns grows if
  * there is room.
  */
-function layoutOf(view: View, width: number, sortedBy: number | undefined): Layout {
-  const own = ownWidths(view, sortedBy);
+function computeLayout(view: View, width: number, sortedBy: number | undefined): Layout {
+  const own = computeColumnWidths(view, sortedBy);
   const wide = view.columns.findIndex(({ isWide }) => isWide === true);
-  const restWith = (gap: number) =>
+  const getRemainingWidth = (gap: number) =>
     width - 2 - own.reduce((sum, each, index) => (index === wide ? sum : sum + each), (own.length - 1) * gap);
-  const gap = restWith(roomyGap) >= (own[wide] ?? 0) ? roomyGap : 1;
+  const gap = getRemainingWidth(roomyGap) >= (own[wide] ?? 0) ? roomyGap : 1;
   // The wide column's width changes only in steps. So numbers stay near their names, and do not move with every letter.
   const steady = Math.ceil((own[wide] ?? 0) / steadyStep) * steadyStep;
   const most = wide === own.length - 1 ? Number.POSITIVE_INFINITY : steady;
-  const widths = own.map((each, index) => (index === wide ? Math.min(most, Math.max(wideMin, restWith(gap))) : each));
+  const widths = own.map((each, index) =>
+    index === wide ? Math.min(most, Math.max(wideMin, getRemainingWidth(gap))) : each,
+  );
   return { widths, gap: " ".repeat(gap) };
 }
 
-function ownWidths(
+function computeColumnWidths(
   { columns, rows, pinned = [] }: Pick<View, "columns" | "rows" | "pinned">,
   sortedBy: number | undefined,
 ): number[] {
   return columns.map(({ title }, index) =>
     [...pinned, ...rows].reduce(
-      (max, { cells }) => Math.max(max, widthOf(cells[index]?.text ?? "")),
-      widthOf(title) + (sortedBy === index ? 1 : 0),
+      (max, { cells }) => Math.max(max, displayWidth(cells[index]?.text ?? "")),
+      displayWidth(title) + (sortedBy === index ? 1 : 0),
     ),
   );
 }

@@ -1,37 +1,37 @@
 /** View 2 lists all topologies. This code is pure. */
-import { visibleText } from "../../base/index.ts";
+import { escapeControls } from "../../base/index.ts";
 import { translateScheduling } from "../../language/index.ts";
-import { type ClusterModel, markOf, shortTime } from "./model.ts";
-import { cell, type Row, type View, type Words } from "./view.ts";
+import { type ClusterModel, formatUptime, getStatusMark } from "./model.ts";
+import { cell, type DashboardTranslator, type Row, type View } from "./view.ts";
 
-export function topologiesView({ topologies, picture }: ClusterModel, say: Words): View {
+export function buildTopologiesView({ topologies, snapshot }: ClusterModel, t: DashboardTranslator): View {
   const titles = ["name", "status", "workers", "executors", "tasks", "uptime", "scheduling"] as const;
   const rows = (topologies ?? []).map((each): Row => {
-    const seen = picture.topologies.find(({ id }) => id === each.id);
+    const seen = snapshot.topologies.find(({ id }) => id === each.id);
     const [beating, slots] = [seen?.beating.length ?? each.workersTotal, seen?.slots.length ?? each.workersTotal];
-    const [mark, style] = markOf(each.status, beating, slots);
+    const [mark, style] = getStatusMark(each.status, beating, slots);
     return {
       target: { to: "topology", id: each.id },
       topology: each.name,
       cells: [
-        cell(visibleText(each.name), "bold"),
+        cell(escapeControls(each.name), "bold"),
         cell(`${mark} ${each.status}`, style),
         cell(`${beating}/${slots}`, beating < slots ? "bad" : "plain"),
         cell(each.executorsTotal),
         cell(each.tasksTotal),
-        cell(shortTime(each.uptime)),
-        cell(visibleText(translateScheduling(each.schedulerInfo ?? "", say.language)), "dim"),
+        cell(formatUptime(each.uptime)),
+        cell(escapeControls(translateScheduling(each.schedulerInfo ?? "", t.language)), "dim"),
       ],
     };
   });
   return {
-    crumbs: [say("topologies")],
+    crumbs: [t("topologies")],
     columns: titles.map((title, index) => ({
-      title: say(title),
+      title: t(title),
       ...(index >= 2 && index <= 4 ? { align: "right" as const } : {}),
       isWide: index === 6,
     })),
     rows,
-    empty: topologies === null ? say("connecting") : say("noTopology"),
+    empty: topologies === null ? t("connecting") : t("noTopology"),
   };
 }

@@ -1,73 +1,73 @@
 /** The views of one topology: the graph as text, with the tuples in a second on each stream, and one component. This code is pure. */
-import { visibleText } from "../../base/index.ts";
-import { edgeKey, shortNumber, type UiGraph, type UiTopology } from "../../client/index.ts";
+import { escapeControls } from "../../base/index.ts";
+import { formatShortNumber, getEdgeKey, type UiGraph, type UiTopology } from "../../client/index.ts";
 import { isSystemId } from "../../client/ui-picture.ts";
 import { type Line, type Style, span } from "../cells.ts";
-import { type ClusterModel, countText, markOf, placeText, shortTime } from "./model.ts";
-import { curveLines } from "./sparklines.ts";
-import { cell, counted, numberLines, type Row, type View, type Words } from "./view.ts";
+import { type ClusterModel, countText, formatAddress, formatUptime, getStatusMark } from "./model.ts";
+import { renderSparklines } from "./sparklines.ts";
+import { cell, type DashboardTranslator, formatCountWithNoun, type Row, renderNumbers, type View } from "./view.ts";
 
 const errorsShown = 3;
 const workersShown = 3;
 /** Storm's name for the window of all time. */
 const allTime = ":all-time";
 
-export function graphView(model: ClusterModel, say: Words): View {
-  const { topology, graph, rates, curves, picture, topologies } = model;
+export function buildGraphView(model: ClusterModel, t: DashboardTranslator): View {
+  const { topology, graph, rates, curves, snapshot, topologies } = model;
   const columns = [
-    { title: say("graph"), isWide: true },
-    ...[say("capacity"), say("latency"), say("failed")].map((title) => ({ title, align: "right" as const })),
+    { title: t("graph"), isWide: true },
+    ...[t("capacity"), t("latency"), t("failed")].map((title) => ({ title, align: "right" as const })),
   ];
   if (topology === null || graph === null) {
-    const empty = topologies !== null && topologies.length === 0 ? say("noTopology") : say("connecting");
-    return { crumbs: [say("graph")], columns, rows: [], empty };
+    const empty = topologies !== null && topologies.length === 0 ? t("noTopology") : t("connecting");
+    return { crumbs: [t("graph")], columns, rows: [], empty };
   }
-  const rows = inOrder(graph).flatMap((id) => componentRows(id, topology, graph, rates, say));
+  const rows = sortComponents(graph).flatMap((id) => buildComponentRows(id, topology, graph, rates, t));
   return {
-    crumbs: [visibleText(topology.name), say("graph")],
-    top: [head(topology, picture, say)],
+    crumbs: [escapeControls(topology.name), t("graph")],
+    top: [renderHeader(topology, snapshot, t)],
     columns,
     rows,
-    bottom: [...coreLines(model, say), ...curveLines(curves, null, say)],
+    bottom: [...renderCores(model, t), ...renderSparklines(curves, null, t)],
   };
 }
 
 /** Shows the busiest workers. */
-function coreLines(model: ClusterModel, say: Words): Line[] {
+function renderCores(model: ClusterModel, t: DashboardTranslator): Line[] {
   const { threads = [], heldBack = [] } = model.cores ?? {};
-  const busiest = (all: typeof threads): number => Math.max(...all.map(({ busyPercent }) => busyPercent));
-  const workers = [...Map.groupBy(threads, ({ host, port }) => placeText(model, host, port))];
-  const shown = workers.sort(([, a], [, b]) => busiest(b) - busiest(a)).slice(0, workersShown);
+  const getMaxBusyPercent = (all: typeof threads): number => Math.max(...all.map(({ busyPercent }) => busyPercent));
+  const workers = [...Map.groupBy(threads, ({ host, port }) => formatAddress(model, host, port))];
+  const shown = workers.sort(([, a], [, b]) => getMaxBusyPercent(b) - getMaxBusyPercent(a)).slice(0, workersShown);
   return [
     ...shown.map(
-      ([place, all]): Line => [
-        span(say("threads", { place, busy: all.map(({ busyPercent }) => `${busyPercent}%`).join(" ") }), "dim"),
+      ([address, all]): Line => [
+        span(t("threads", { place: address, busy: all.map(({ busyPercent }) => `${busyPercent}%`).join(" ") }), "dim"),
       ],
     ),
     ...heldBack
       .slice(0, 1)
       .flatMap(({ component, command }): Line[] => [
-        [span(say(command === null ? "needsTasks" : "heldBack", { component: visibleText(component) }), "warn")],
-        ...(command === null ? [] : [[span(visibleText(command), "accent")]]),
+        [span(t(command === null ? "needsTasks" : "heldBack", { component: escapeControls(component) }), "warn")],
+        ...(command === null ? [] : [[span(escapeControls(command), "accent")]]),
       ]),
   ];
 }
 
-function head(topology: UiTopology, picture: ClusterModel["picture"], say: Words): Line {
-  const seen = picture.topologies.find(({ id }) => id === topology.id);
+function renderHeader(topology: UiTopology, snapshot: ClusterModel["snapshot"], t: DashboardTranslator): Line {
+  const seen = snapshot.topologies.find(({ id }) => id === topology.id);
   const [beating, slots] = [seen?.beating.length ?? topology.workersTotal, seen?.slots.length ?? topology.workersTotal];
-  const [mark, style] = markOf(topology.status, beating, slots);
+  const [mark, style] = getStatusMark(topology.status, beating, slots);
   const facts = [
-    `${beating}/${slots} ${say("workers")}${topology.isJava ? " (Java)" : ""}`,
-    counted(topology.executorsTotal, "executors", say),
-    counted(topology.tasksTotal, "tasks", say),
-    `${say("uptime")} ${shortTime(topology.uptime)}`,
+    `${beating}/${slots} ${t("workers")}${topology.isJava ? " (Java)" : ""}`,
+    formatCountWithNoun(topology.executorsTotal, "executors", t),
+    formatCountWithNoun(topology.tasksTotal, "tasks", t),
+    `${t("uptime")} ${formatUptime(topology.uptime)}`,
   ];
   return [span(`${mark} ${topology.status}`, style), span(`   ${facts.join("   ")}`)];
 }
 
 /** Puts each component after those that it reads from, as far as the graph has no cycle. */
-function inOrder(graph: UiGraph): string[] {
+function sortComponents(graph: UiGraph): string[] {
   const left = new Set(Object.keys(graph).filter((id) => !isSystemId(id)));
   const placed: string[] = [];
   while (left.size > 0) {
@@ -82,12 +82,12 @@ function inOrder(graph: UiGraph): string[] {
   return placed;
 }
 
-function componentRows(
+function buildComponentRows(
   id: string,
   topology: UiTopology,
   graph: UiGraph,
   rates: ClusterModel["rates"],
-  say: Words,
+  t: DashboardTranslator,
 ): Row[] {
   const spout = topology.spouts.find(({ spoutId }) => spoutId === id);
   const bolt = topology.bolts.find(({ boltId }) => boltId === id);
@@ -101,14 +101,14 @@ function componentRows(
       .filter((each) => each[":component"] === id && !isSystemId(to) && !isSystemId(each[":stream"]))
       .map((each) => ({ to, ...each })),
   );
-  const executors = counted(numbers?.executors ?? 0, "executors", say);
+  const executors = formatCountWithNoun(numbers?.executors ?? 0, "executors", t);
   return [
     {
       target: { to: "component", topology: topology.id, component: id },
       topology: topology.name,
       cells: [
         cell(
-          `${isFailing ? "✗" : mark} ${visibleText(id)}  ${graph[id]?.[":type"] ?? ""}  ${executors}`,
+          `${isFailing ? "✗" : mark} ${escapeControls(id)}  ${graph[id]?.[":type"] ?? ""}  ${executors}`,
           isFailing ? "bad" : style,
         ),
         cell(bolt?.capacity ?? ""),
@@ -119,11 +119,11 @@ function componentRows(
     ...outputs.map(({ to, ":stream": stream, ":grouping": grouping }, index): Row => {
       const corner = index === outputs.length - 1 ? "└" : "│";
       const named = stream === "default" ? grouping : `${stream}: ${grouping}`;
-      const rate = rateText(rates.get(edgeKey(id, stream, to)), say);
+      const rate = formatRate(rates.get(getEdgeKey(id, stream, to)), t);
       return {
         topology: topology.name,
         cells: [
-          cell(`  ${corner}─ ${visibleText(named)} ── ${rate} ──▶ ${visibleText(to)}`, "accent"),
+          cell(`  ${corner}─ ${escapeControls(named)} ── ${rate} ──▶ ${escapeControls(to)}`, "accent"),
           cell(""),
           cell(""),
           cell(""),
@@ -134,22 +134,22 @@ function componentRows(
 }
 
 /** A rate needs two steps of a count. Before that it is unknown. */
-function rateText(rate: number | undefined, say: Words): string {
-  return say("perSecond", { rate: rate === undefined ? "–" : shortNumber(rate) });
+function formatRate(rate: number | undefined, t: DashboardTranslator): string {
+  return t("perSecond", { rate: rate === undefined ? "–" : formatShortNumber(rate) });
 }
 
-export function componentView(model: ClusterModel, say: Words): View {
+export function buildComponentView(model: ClusterModel, t: DashboardTranslator): View {
   const { component, topologies } = model;
   const isBolt = component?.componentType !== "spout";
   const titles = [
     "id",
-    say("where"),
-    say("uptime"),
-    say("emitted"),
-    say(isBolt ? "executed" : "acked"),
-    say("failed"),
-    ...(isBolt ? [say("capacity")] : []),
-    say("latency"),
+    t("where"),
+    t("uptime"),
+    t("emitted"),
+    t(isBolt ? "executed" : "acked"),
+    t("failed"),
+    ...(isBolt ? [t("capacity")] : []),
+    t("latency"),
   ];
   const columns = titles.map((title, index) => ({
     title,
@@ -157,14 +157,14 @@ export function componentView(model: ClusterModel, say: Words): View {
     isWide: index === 1,
   }));
   if (component === null) {
-    const empty = topologies !== null && topologies.length === 0 ? say("noTopology") : say("connecting");
-    return { crumbs: [say("component")], columns, rows: [], empty };
+    const empty = topologies !== null && topologies.length === 0 ? t("noTopology") : t("connecting");
+    return { crumbs: [t("component")], columns, rows: [], empty };
   }
   const windows = component.boltStats ?? component.spoutSummary ?? [];
-  const top = numberLines(
-    ["", say("emitted"), say("acked"), say("failed"), say("latency")],
+  const top = renderNumbers(
+    ["", t("emitted"), t("acked"), t("failed"), t("latency")],
     windows.map(({ window, windowPretty, emitted, acked, failed, executeLatency, completeLatency }) => [
-      window === allTime ? say("allTime") : windowPretty.replace(/ 0[hms]/g, ""),
+      window === allTime ? t("allTime") : windowPretty.replace(/ 0[hms]/g, ""),
       countText(emitted),
       countText(acked),
       countText(failed),
@@ -172,16 +172,21 @@ export function componentView(model: ClusterModel, say: Words): View {
     ]),
   );
   const errors = component.componentErrors.slice(0, errorsShown).map((each): Line => {
-    const where = placeText(model, each.errorHost, each.errorPort);
+    const where = formatAddress(model, each.errorHost, each.errorPort);
     const [error = ""] = each.error.split("\n");
-    return [span(`✗ ${say("errorAgo", { seconds: each.errorLapsedSecs, where, error: visibleText(error) })}`, "bad")];
+    return [span(`✗ ${t("errorAgo", { seconds: each.errorLapsedSecs, where, error: escapeControls(error) })}`, "bad")];
   });
   const name = topologies?.find(({ id }) => id === component.topologyId)?.name ?? component.name;
   return {
-    crumbs: [visibleText(name), `${visibleText(component.id)} ${component.componentType}`],
+    crumbs: [escapeControls(name), `${escapeControls(component.id)} ${component.componentType}`],
     top: [
       ...top,
-      [span(`${counted(component.executors, "executors", say)}   ${counted(component.tasks, "tasks", say)}`, "dim")],
+      [
+        span(
+          `${formatCountWithNoun(component.executors, "executors", t)}   ${formatCountWithNoun(component.tasks, "tasks", t)}`,
+          "dim",
+        ),
+      ],
     ],
     columns,
     rows: component.executorStats.map(
@@ -189,8 +194,8 @@ export function componentView(model: ClusterModel, say: Words): View {
         topology: name,
         cells: [
           cell(each.id),
-          cell(placeText(model, each.host, each.port)),
-          cell(shortTime(each.uptime)),
+          cell(formatAddress(model, each.host, each.port)),
+          cell(formatUptime(each.uptime)),
           cell(countText(each.emitted)),
           cell(countText(isBolt ? (each.executed ?? 0) : each.acked)),
           cell(countText(each.failed), each.failed > 0 ? "bad" : "plain"),
@@ -199,10 +204,10 @@ export function componentView(model: ClusterModel, say: Words): View {
         ],
       }),
     ),
-    empty: say("nothing"),
+    empty: t("nothing"),
     bottom: [
-      ...(errors.length === 0 ? [[span(say("noError"), "dim")]] : errors),
-      ...curveLines(model.curves, component.id, say),
+      ...(errors.length === 0 ? [[span(t("noError"), "dim")]] : errors),
+      ...renderSparklines(model.curves, component.id, t),
     ],
   };
 }

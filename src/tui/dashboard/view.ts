@@ -1,11 +1,11 @@
 /** Defines a view: lines above, a table of rows, lines below. */
 import type { Translator } from "../../language/index.ts";
-import { widthOf } from "../../language/index.ts";
+import { displayWidth } from "../../language/index.ts";
 import { fit, type Line, type Span, type Style, span } from "../cells.ts";
 import type { OpenLog } from "./state.ts";
-import type { DashboardWord } from "./words.ts";
+import type { DashboardMessageKey } from "./words.ts";
 
-export type Words = Translator<DashboardWord>;
+export type DashboardTranslator = Translator<DashboardMessageKey>;
 
 export interface Column {
   readonly title: string;
@@ -57,25 +57,25 @@ export function cell(text: string | number, style: Style = "plain"): Span {
 }
 
 /** Such as `2 executors` or `1 executor`. Chinese has no plural. */
-export function counted(count: number, word: "executors" | "tasks", say: Words): string {
-  return `${count} ${count === 1 ? say(word).replace(/s$/, "") : say(word)}`;
+export function formatCountWithNoun(count: number, noun: "executors" | "tasks", t: DashboardTranslator): string {
+  return `${count} ${count === 1 ? t(noun).replace(/s$/, "") : t(noun)}`;
 }
 
 /** Makes a small table below the rows. The first column is a name, and the others are numbers. */
-export function numberLines(
+export function renderNumbers(
   titles: readonly string[],
   rows: readonly (readonly (string | Span)[])[],
   lead = "",
 ): Line[] {
   const cells = rows.map((row) => row.map((each) => (typeof each === "string" ? cell(each) : each)));
   const widths = titles.map((title, column) =>
-    Math.max(widthOf(title), ...cells.map((row) => widthOf(row[column]?.text ?? ""))),
+    Math.max(displayWidth(title), ...cells.map((row) => displayWidth(row[column]?.text ?? ""))),
   );
-  const line = (row: readonly Span[]): Line =>
+  const renderRow = (row: readonly Span[]): Line =>
     row.map(({ text, style }, column) => {
       const own = fit(text, widths[column] ?? 0, column === 0 ? "left" : "right");
       return span(`${column === 0 ? lead : "  "}${own}`, style);
     });
   const [name = "", ...others] = titles;
-  return [line([cell(name, "bold"), ...others.map((title) => cell(title, "dim"))]), ...cells.map(line)];
+  return [renderRow([cell(name, "bold"), ...others.map((title) => cell(title, "dim"))]), ...cells.map(renderRow)];
 }

@@ -1,11 +1,11 @@
 /** All texts of the dashboard. */
-import { stepWords } from "../../../labs/engine/index.ts";
-import { happeningTexts } from "../../client/ui-picture.ts";
+import { stepMessages } from "../../../labs/engine/index.ts";
+import { clusterEventTexts } from "../../client/ui-picture.ts";
 import type { Catalogue } from "../../language/index.ts";
 
-export const dashboardWords = {
-  ...stepWords,
-  ...happeningTexts,
+export const dashboardMessages = {
+  ...stepMessages,
+  ...clusterEventTexts,
   overview: { en: "overview", zh: "总览" },
   topologies: { en: "topologies", zh: "topology" },
   graph: { en: "graph", zh: "结构图" },
@@ -167,10 +167,10 @@ export const dashboardWords = {
   keyHelp: { en: "these keys", zh: "按键帮助" },
 } as const satisfies Catalogue<string>;
 
-export type DashboardWord = keyof typeof dashboardWords;
+export type DashboardMessageKey = keyof typeof dashboardMessages;
 
 /** The keys in the order in which help and docs/dashboard.md show them. */
-export const dashboardKeys: readonly (readonly [keys: string, word: DashboardWord])[] = [
+export const dashboardKeys: readonly (readonly [keys: string, word: DashboardMessageKey])[] = [
   ["1-7 9", "keyViews"],
   ["↑ ↓ k j", "keyMove"],
   ["PgUp PgDn g G", "keyPage"],

@@ -1,14 +1,20 @@
 /** The wizard's answers: a cluster, and what to do with it. They can be turned into a spec, and into flags of `init`. This code is pure. */
-import { type ClusterSpec, clusterFileText, defaultSpec, type Footprint, footprint } from "../../../provision/index.ts";
-import { hostsOf } from "./host-names.ts";
+import {
+  type ClusterSpec,
+  defaultSpec,
+  estimateFootprint,
+  type Footprint,
+  formatClusterFile,
+} from "../../../provision/index.ts";
+import { parseHosts } from "./host-names.ts";
 
 /** `up` saves the files and starts the cluster. `save` writes cluster.yaml and the scripts. `print` only shows cluster.yaml. */
-export type Ending = "up" | "save" | "print";
+export type FinalAction = "up" | "save" | "print";
 
 export interface Answers {
   readonly target: ClusterSpec["target"];
   readonly engine: ClusterSpec["engine"];
-  /** In the form of `hostsText`. */
+  /** In the form of `formatHosts`. */
   readonly hosts: string;
   readonly home: string;
   readonly name: string;
@@ -20,7 +26,7 @@ export interface Answers {
   readonly ports: ClusterSpec["ports"];
   readonly drpc: number;
   readonly ui: number;
-  readonly ending: Ending;
+  readonly ending: FinalAction;
 }
 
 /** The answers for flags that are not given. */
@@ -42,18 +48,18 @@ export const defaultAnswers: Answers = {
 };
 
 /** `known` are hosts with more details than the answers hold. */
-export function specOf(answers: Answers, known: ClusterSpec["hosts"] = []): ClusterSpec {
+export function toClusterSpec(answers: Answers, known: ClusterSpec["hosts"] = []): ClusterSpec {
   const { target, engine, home, name, pace, ports, zookeeper, nimbus, supervisors, slots, drpc, ui } = answers;
   return {
     ...defaultSpec,
     target,
     engine,
-    hosts: target === "ssh" ? (hostsOf(answers.hosts, known) ?? []) : [],
+    hosts: target === "ssh" ? (parseHosts(answers.hosts, known) ?? []) : [],
     home: target === "processes" ? defaultSpec.home : home,
     name,
     pace,
     ports,
-    zookeeper: { ...defaultSpec.zookeeper, engine: serversOf(engine), servers: zookeeper },
+    zookeeper: { ...defaultSpec.zookeeper, engine: getZooKeeperEngine(engine), servers: zookeeper },
     nimbus: { count: nimbus },
     supervisors: { count: supervisors, slots },
     drpc: { count: drpc },
@@ -62,18 +68,18 @@ export function specOf(answers: Answers, known: ClusterSpec["hosts"] = []): Clus
 }
 
 /** Apache Storm comes with Apache ZooKeeper. */
-export function serversOf(engine: ClusterSpec["engine"]): ClusterSpec["zookeeper"]["engine"] {
+export function getZooKeeperEngine(engine: ClusterSpec["engine"]): ClusterSpec["zookeeper"]["engine"] {
   return engine === "apache-storm" ? "apache" : "storm-lab";
 }
 
 /** Adds flags and new answers to earlier ones. The number of hosts decides the size of the cluster, unless the size is given too. */
-export function answersWith(before: Answers, said: Partial<Answers>): Answers {
-  const merged = { ...before, ...said };
+export function mergeAnswers(before: Answers, changes: Partial<Answers>): Answers {
+  const merged = { ...before, ...changes };
   const answers = merged.target === "ssh" && merged.hosts === "" ? { ...merged, hosts: usualHosts } : merged;
-  const count = hostsOf(answers.hosts)?.length ?? 0;
-  if (answers.target !== "ssh" || count === 0 || count === hostsOf(before.hosts)?.length) return answers;
+  const count = parseHosts(answers.hosts)?.length ?? 0;
+  if (answers.target !== "ssh" || count === 0 || count === parseHosts(before.hosts)?.length) return answers;
   const fitting = { zookeeper: count < majorityOfThree ? 1 : majorityOfThree, nimbus: 1, supervisors: count - 1 };
-  return { ...answers, ...fitting, ...said };
+  return { ...answers, ...fitting, ...changes };
 }
 
 /** The names in the tutorial. */
@@ -82,31 +88,32 @@ const usualHosts = "node1,node2,node3";
 const majorityOfThree = 3;
 
 /** Returns the text of cluster.yaml. */
-export function fileOf(answers: Answers): string {
-  return clusterFileText(specOf(answers));
+export function toClusterFileText(answers: Answers): string {
+  return formatClusterFile(toClusterSpec(answers));
 }
 
 /** Returns the command that makes the same file without questions. Flags with default values are left out. */
-export function commandOf(answers: Answers): string[] {
-  return ["storm-lab", "init", "--yes", ...flagsOf(answers, defaultAnswers)];
+export function toCommandLine(answers: Answers): string[] {
+  return ["storm-lab", "init", "--yes", ...toFlags(answers, defaultAnswers)];
 }
 
 /** Returns the flags for the answers that differ from `start`. */
-export function flagsOf(answers: Answers, start: Answers): string[] {
+export function toFlags(answers: Answers, start: Answers): string[] {
   const { target, hosts } = answers;
   // The number of hosts already decides the sizes, so these need no flags.
-  const usual = { ...answersWith(start, { target, hosts }), target: start.target, hosts: start.hosts };
-  const places = target === "ssh" ? (["hosts", "home"] as const) : target === "containers" ? (["home"] as const) : [];
+  const usual = { ...mergeAnswers(start, { target, hosts }), target: start.target, hosts: start.hosts };
+  const locationKeys =
+    target === "ssh" ? (["hosts", "home"] as const) : target === "containers" ? (["home"] as const) : [];
   const rest = ["name", "zookeeper", "nimbus", "supervisors", "slots", "pace", "ports", "drpc", "ui"] as const;
   // Without --home, the users of the hosts would decide the folder.
   const needsHome = target === "ssh" && start.target !== "ssh";
-  const flags = (["target", "engine", ...places, ...rest] as const)
+  const flags = (["target", "engine", ...locationKeys, ...rest] as const)
     .filter((key) => answers[key] !== usual[key] || (key === "home" && needsHome))
     .flatMap((key) => [`--${key}`, String(answers[key])]);
   return answers.ending === "save" ? flags : [...flags, `--${answers.ending}`];
 }
 
-export function footprintOf(answers: Answers): Footprint {
+export function computeFootprint(answers: Answers): Footprint {
   const { zookeeper, nimbus, supervisors, slots, drpc, ui } = answers;
-  return footprint({ zookeeper, nimbus, supervisor: supervisors, drpc, ui }, slots, specOf(answers));
+  return estimateFootprint({ zookeeper, nimbus, supervisor: supervisors, drpc, ui }, slots, toClusterSpec(answers));
 }

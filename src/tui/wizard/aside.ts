@@ -1,12 +1,12 @@
 /** Asks additional questions about what the wizard has found. They belong to no line of cluster.yaml, and their answers are not saved. */
 import type { Answers } from "./answers.ts";
-import type { Keys } from "./keys.ts";
-import { choose, type Prompted, typeSecret } from "./prompts.ts";
+import type { KeyRouter } from "./keys.ts";
+import { choose, type PromptResult, promptSecret } from "./prompts.ts";
 import type { Choice, Question } from "./questions.ts";
 import type { Screen } from "./screen.ts";
-import type { WizardSay } from "./texts.ts";
+import type { WizardTranslator } from "./texts.ts";
 
-export interface AsideQuestion {
+export interface SubPromptQuestion {
   readonly message: string;
   readonly choices: readonly Choice[];
   /** Lines above the question that explain it. */
@@ -21,45 +21,50 @@ export interface Heading {
   readonly answered: readonly Question[];
 }
 
-export class Aside {
-  readonly #keys: Keys;
+export class SubPrompt {
+  readonly #keys: KeyRouter;
   readonly #screen: Screen;
-  readonly #say: WizardSay;
+  readonly #t: WizardTranslator;
   /** Returns the current heading and answers. */
   readonly #above: () => Heading & { readonly answers: Answers };
 
-  constructor(keys: Keys, screen: Screen, say: WizardSay, above: () => Heading & { readonly answers: Answers }) {
+  constructor(
+    keys: KeyRouter,
+    screen: Screen,
+    t: WizardTranslator,
+    above: () => Heading & { readonly answers: Answers },
+  ) {
     this.#keys = keys;
     this.#screen = screen;
-    this.#say = say;
+    this.#t = t;
     this.#above = above;
   }
 
   /** Returns the text of the chosen answer. Null: the person has gone back or has interrupted it. Enter takes the first choice. */
-  async choose({ message, choices, notes = [], help }: AsideQuestion): Promise<string | null> {
-    let told = notes;
+  async choose({ message, choices, notes = [], help }: SubPromptQuestion): Promise<string | null> {
+    let shownNotes = notes;
     return this.#ask(
-      () => told,
+      () => shownNotes,
       () =>
-        choose(this.#keys, this.#screen.look(), {
+        choose(this.#keys, this.#screen.getPromptStyle(), {
           message,
           choices,
           current: choices[0]?.text ?? "",
-          tip: this.#say("keysChoice"),
+          tip: this.#t("keysChoice"),
           onPoint: () => {},
         }),
       () => {
-        if (help !== undefined) told = [...notes, help];
+        if (help !== undefined) shownNotes = [...notes, help];
       },
     );
   }
 
   /** Null: nothing was typed. `fault` says why the question is repeated. */
-  async secret(message: string, fault: string | null): Promise<string | null> {
-    const tip = this.#say("keysSecret");
+  async askSecret(message: string, fault: string | null): Promise<string | null> {
+    const tip = this.#t("keysSecret");
     const text = await this.#ask(
       () => [],
-      () => typeSecret(this.#keys, this.#screen.look(), { message, tip }),
+      () => promptSecret(this.#keys, this.#screen.getPromptStyle(), { message, tip }),
       () => {},
       fault,
     );
@@ -67,13 +72,13 @@ export class Aside {
   }
 
   /** Says what the wizard is doing while the person waits. */
-  tell(text: string): void {
+  showStatus(text: string): void {
     this.#draw([text]);
   }
 
   async #ask(
     notes: () => readonly string[],
-    ask: () => Promise<Prompted>,
+    ask: () => Promise<PromptResult>,
     onHelp: () => void,
     fault: string | null = null,
   ): Promise<string | null> {
@@ -88,6 +93,6 @@ export class Aside {
 
   #draw(notes: readonly string[], fault: string | null = null): void {
     const { answers, ...heading } = this.#above();
-    this.#screen.ask(answers, null, { ...heading, notes, warnings: [], fault });
+    this.#screen.showQuestion(answers, null, { ...heading, notes, warnings: [], fault });
   }
 }

@@ -3,10 +3,23 @@
  * This code is pure.
  */
 import { isDeepStrictEqual } from "node:util";
-import { type ClusterSpec, editClusterFile, parseClusterFile, usualSupervisors } from "../../../provision/index.ts";
+import {
+  type ClusterSpec,
+  editClusterFile,
+  getDefaultSupervisorCount,
+  parseClusterFile,
+} from "../../../provision/index.ts";
 import { parseYaml } from "../../conf/index.ts";
-import { type Answers, commandOf, defaultAnswers, fileOf, flagsOf, serversOf, specOf } from "./answers.ts";
-import { hostsOf, hostsText } from "./host-names.ts";
+import {
+  type Answers,
+  defaultAnswers,
+  getZooKeeperEngine,
+  toClusterFileText,
+  toClusterSpec,
+  toCommandLine,
+  toFlags,
+} from "./answers.ts";
+import { formatHosts, parseHosts } from "./host-names.ts";
 
 export interface Draft {
   /** The existing file, as the person has named it. Null: a new file. */
@@ -20,51 +33,64 @@ export interface Draft {
   readonly commandOf: (answers: Answers) => readonly string[];
 }
 
-export const newDraft: Draft = { file: null, start: defaultAnswers, fileOf, specOf, commandOf };
+export const newDraft: Draft = {
+  file: null,
+  start: defaultAnswers,
+  fileOf: toClusterFileText,
+  specOf: toClusterSpec,
+  commandOf: toCommandLine,
+};
 
 /** Makes a draft for an existing file. */
-export function draftOf(text: string, spec: ClusterSpec, file: string): Draft {
-  const start = answersOf(spec);
+export function createDraft(text: string, spec: ClusterSpec, file: string): Draft {
+  const start = toAnswers(spec);
   const { storm, containers, apache } = spec;
-  const saysSupervisors = saysCount(text);
-  const changed = (answers: Answers) => keys.filter((key) => answers[key] !== start[key] && concerns(key, answers));
+  const setsSupervisorCount = hasSupervisorCount(text);
+  const listChangedKeys = (answers: Answers) =>
+    keys.filter((key) => answers[key] !== start[key] && isRelevant(key, answers));
   return {
     file,
     start,
     fileOf: (answers) => {
-      const written = changed(answers).reduce((before, key) => {
-        const edited = editClusterFile(before, places[key], key === "hosts" ? hostsSaid(answers, spec) : answers[key]);
-        return key === "engine" ? editClusterFile(edited, ["zookeeper", "engine"], serversOf(answers.engine)) : edited;
+      const written = listChangedKeys(answers).reduce((before, key) => {
+        const edited = editClusterFile(
+          before,
+          yamlPaths[key],
+          key === "hosts" ? resolveHosts(answers, spec) : answers[key],
+        );
+        return key === "engine"
+          ? editClusterFile(edited, ["zookeeper", "engine"], getZooKeeperEngine(answers.engine))
+          : edited;
       }, text);
-      if (saysSupervisors || answers.supervisors !== start.supervisors) return written;
+      if (setsSupervisorCount || answers.supervisors !== start.supervisors) return written;
       // If the number of supervisors followed from the hosts, it must now be written out when other hosts would change it.
-      const hosts = concerns("hosts", answers) ? hostsSaid(answers, spec).length : spec.hosts.length;
-      const isSame = usualSupervisors({ target: answers.target, hosts }) === answers.supervisors;
-      return isSame ? written : editClusterFile(written, places.supervisors, answers.supervisors);
+      const hosts = isRelevant("hosts", answers) ? resolveHosts(answers, spec).length : spec.hosts.length;
+      const isSame = getDefaultSupervisorCount({ target: answers.target, hosts }) === answers.supervisors;
+      return isSame ? written : editClusterFile(written, yamlPaths.supervisors, answers.supervisors);
     },
     // The file keeps its values for other targets.
     specOf: (answers) => ({
-      ...specOf(answers),
+      ...toClusterSpec(answers),
       storm,
       containers,
       apache,
       zookeeper: {
         ...spec.zookeeper,
         servers: answers.zookeeper,
-        engine: answers.engine === start.engine ? spec.zookeeper.engine : serversOf(answers.engine),
+        engine: answers.engine === start.engine ? spec.zookeeper.engine : getZooKeeperEngine(answers.engine),
       },
-      hosts: concerns("hosts", answers) ? hostsSaid(answers, spec) : spec.hosts,
-      home: concerns("home", answers) ? answers.home : spec.home,
+      hosts: isRelevant("hosts", answers) ? resolveHosts(answers, spec) : spec.hosts,
+      home: isRelevant("home", answers) ? answers.home : spec.home,
     }),
     commandOf: (answers) => [
       ...["storm-lab", "init", "--edit", "--yes"],
       ...(file === "cluster.yaml" ? [] : ["--file", file]),
-      ...flagsOf(answers, start),
+      ...toFlags(answers, start),
     ],
   };
 }
 
-function saysCount(text: string): boolean {
+function hasSupervisorCount(text: string): boolean {
   const { supervisors } = (parseYaml(text).value ?? {}) as {
     readonly supervisors?: { readonly count?: unknown } | null;
   };
@@ -72,17 +98,17 @@ function saysCount(text: string): boolean {
 }
 
 /** If a person has looked at hosts but then chooses this machine, the file does not mention hosts. */
-function concerns(key: keyof typeof places, { target }: Answers): boolean {
+function isRelevant(key: keyof typeof yamlPaths, { target }: Answers): boolean {
   return key === "hosts" ? target === "ssh" : key !== "home" || target !== "processes";
 }
 
 /** Each host keeps its other values from the file. */
-function hostsSaid(answers: Answers, { hosts }: ClusterSpec): ClusterSpec["hosts"] {
-  return hostsOf(answers.hosts, hosts) ?? hosts;
+function resolveHosts(answers: Answers, { hosts }: ClusterSpec): ClusterSpec["hosts"] {
+  return parseHosts(answers.hosts, hosts) ?? hosts;
 }
 
 /** Checks whether each answer can be changed alone. YAML can tie values together (`&`, `*`, `<<`). */
-export async function keepsTheRest({ start, fileOf: write, specOf: meant }: Draft): Promise<boolean> {
+export async function canEditInPlace({ start, fileOf: write, specOf: meant }: Draft): Promise<boolean> {
   const others: Omit<Answers, "ending"> = {
     target: start.target === "processes" ? "containers" : "processes",
     engine: start.engine === "storm-lab" ? "apache-storm" : "storm-lab",
@@ -108,7 +134,7 @@ export async function keepsTheRest({ start, fileOf: write, specOf: meant }: Draf
 
 const manyHosts = Array.from({ length: 33 }, (_, index) => `host${index + 1}`).join(",");
 
-const places = {
+const yamlPaths = {
   target: ["target"],
   engine: ["engine"],
   hosts: ["hosts"],
@@ -123,14 +149,14 @@ const places = {
   drpc: ["drpc", "count"],
   ui: ["ui", "count"],
 } as const satisfies Readonly<Record<Exclude<keyof Answers, "ending">, readonly string[]>>;
-const keys = Object.keys(places) as (keyof typeof places)[];
+const keys = Object.keys(yamlPaths) as (keyof typeof yamlPaths)[];
 
-function answersOf(spec: ClusterSpec): Answers {
+function toAnswers(spec: ClusterSpec): Answers {
   const { target, engine, hosts, home, name, pace, ports, zookeeper, nimbus, supervisors, drpc, ui } = spec;
   return {
     target,
     engine,
-    hosts: hostsText(hosts),
+    hosts: formatHosts(hosts),
     home,
     name,
     zookeeper: zookeeper.servers,

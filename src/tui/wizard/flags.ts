@@ -1,45 +1,47 @@
 /** Reads the wizard's answers from flags. */
-import { freePortBlock } from "../../../provision/index.ts";
+import { findFreePortBlock } from "../../../provision/index.ts";
 import { exitCodes, type Runtime, StormLabError } from "../../base/index.ts";
 import type { Answers } from "./answers.ts";
-import { hostsOf, hostsText } from "./host-names.ts";
+import { formatHosts, parseHosts } from "./host-names.ts";
 
 /** The flags by their long names in camel case, as the command line was read. */
 export type Flags = Readonly<Record<string, string | boolean | readonly string[] | undefined>>;
 
 /** Returns only the answers whose flags were given. Throws SL-USAGE. */
-export async function answersGiven(runtime: Runtime, options: Flags): Promise<Partial<Answers>> {
-  if (options.nodes !== undefined && options.supervisors !== undefined) throw twice("--nodes", "--supervisors");
-  if (options.up === true && options.print === true) throw twice("--up", "--print");
+export async function parseAnswerFlags(runtime: Runtime, options: Flags): Promise<Partial<Answers>> {
+  if (options.nodes !== undefined && options.supervisors !== undefined)
+    throw conflictingFlagsError("--nodes", "--supervisors");
+  if (options.up === true && options.print === true) throw conflictingFlagsError("--up", "--print");
   const target = options.target as Answers["target"] | undefined;
-  if (options.hosts !== undefined && (target ?? "ssh") !== "ssh") throw twice(`--target ${target}`, "--hosts");
+  if (options.hosts !== undefined && (target ?? "ssh") !== "ssh")
+    throw conflictingFlagsError(`--target ${target}`, "--hosts");
   const counts = Object.fromEntries(
     (["zookeeper", "nimbus", "supervisors", "slots", "drpc", "ui"] as const)
       .filter((key) => options[key] !== undefined)
-      .map((key) => [key, wholeNumber(`--${key}`, options[key])]),
+      .map((key) => [key, parseInteger(`--${key}`, options[key])]),
   );
   return {
     ...counts,
-    ...(options.nodes === undefined ? {} : { supervisors: wholeNumber("--nodes", options.nodes) - 1 }),
+    ...(options.nodes === undefined ? {} : { supervisors: parseInteger("--nodes", options.nodes) - 1 }),
     ...(target === undefined ? {} : { target }),
-    ...(options.hosts === undefined ? {} : { target: "ssh", hosts: hostsIn(String(options.hosts)) }),
+    ...(options.hosts === undefined ? {} : { target: "ssh", hosts: parseHostsFlag(String(options.hosts)) }),
     ...(options.engine === undefined ? {} : { engine: options.engine as Answers["engine"] }),
     ...(options.home === undefined ? {} : { home: String(options.home) }),
     ...(options.name === undefined ? {} : { name: String(options.name) }),
     ...(options.pace === undefined ? {} : { pace: options.pace === "storm" ? "storm" : "classroom" }),
-    ...(options.ports === undefined ? {} : { ports: await portsOf(runtime, String(options.ports)) }),
+    ...(options.ports === undefined ? {} : { ports: await parsePorts(runtime, String(options.ports)) }),
     ...(options.up === true ? { ending: "up" } : options.print === true ? { ending: "print" } : {}),
   };
 }
 
-async function portsOf(runtime: Runtime, text: string): Promise<Answers["ports"]> {
-  if (text === "free") return freePortBlock(runtime);
-  return text === "classic" ? text : wholeNumber("--ports", text);
+async function parsePorts(runtime: Runtime, text: string): Promise<Answers["ports"]> {
+  if (text === "free") return findFreePortBlock(runtime);
+  return text === "classic" ? text : parseInteger("--ports", text);
 }
 
-function hostsIn(text: string): string {
-  const hosts = hostsOf(text);
-  if (hosts !== null) return hostsText(hosts);
+function parseHostsFlag(text: string): string {
+  const hosts = parseHosts(text);
+  if (hosts !== null) return formatHosts(hosts);
   throw new StormLabError({
     code: "SL-USAGE",
     what: { en: `--hosts cannot be ${text}`, zh: `--hosts 不能是 ${text}` },
@@ -55,7 +57,7 @@ function hostsIn(text: string): string {
   });
 }
 
-function wholeNumber(flag: string, value: unknown): number {
+function parseInteger(flag: string, value: unknown): number {
   if (/^\d{1,6}$/.test(String(value))) return Number(value);
   const example = `${flag} ${flag === "--ports" ? "free" : 3}`;
   throw new StormLabError({
@@ -73,7 +75,7 @@ function wholeNumber(flag: string, value: unknown): number {
   });
 }
 
-function twice(one: string, two: string): StormLabError {
+function conflictingFlagsError(one: string, two: string): StormLabError {
   return new StormLabError({
     code: "SL-USAGE",
     what: { en: `you cannot use ${one} and ${two} together`, zh: `${one} 和 ${two} 不能同时使用` },

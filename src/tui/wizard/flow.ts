@@ -2,9 +2,9 @@
  * Knows the current question, and where an answer leads: to the next question, back, or to the same question with an error. This code is
  * pure.
  */
-import { type Answers, answersWith } from "./answers.ts";
-import { isFault, type Question, type QuestionKey, questionOf, questions } from "./questions.ts";
-import type { WizardSay } from "./texts.ts";
+import { type Answers, mergeAnswers } from "./answers.ts";
+import { getQuestion, isFault, type Question, type QuestionKey, questions } from "./questions.ts";
+import type { WizardTranslator } from "./texts.ts";
 
 export interface Flow {
   readonly answers: Answers;
@@ -21,30 +21,30 @@ export interface Flow {
 export type Reply = { readonly kind: "answer"; readonly text: string } | { readonly kind: "back" };
 
 export function beginFlow(before: Answers, given: Partial<Answers>): Flow {
-  const answers = answersWith(before, given);
-  return { answers, given, asked: askedOf(answers, given), at: 0, fault: null };
+  const answers = mergeAnswers(before, given);
+  return { answers, given, asked: listOpenQuestions(answers, given), at: 0, fault: null };
 }
 
 /** Returns the questions that the answers so far leave open. */
-function askedOf(answers: Answers, given: Partial<Answers>): QuestionKey[] {
+function listOpenQuestions(answers: Answers, given: Partial<Answers>): QuestionKey[] {
   return questions
     .filter(({ flags, isAsked }) => !flags.every((flag) => flag in given) && isAsked?.(answers) !== false)
     .map(({ key }) => key);
 }
 
 /** Null: all questions are answered. */
-export function currentQuestion({ asked, at }: Flow): Question | null {
+export function getCurrentQuestion({ asked, at }: Flow): Question | null {
   const key = asked[at];
-  return key === undefined ? null : questionOf(key);
+  return key === undefined ? null : getQuestion(key);
 }
 
-export function replied(flow: Flow, reply: Reply, say: WizardSay): Flow {
+export function applyReply(flow: Flow, reply: Reply, t: WizardTranslator): Flow {
   if (reply.kind === "back") return { ...flow, at: Math.max(0, flow.at - 1), fault: null };
-  const question = currentQuestion(flow);
+  const question = getCurrentQuestion(flow);
   if (question === null) return flow;
-  const read = question.read(reply.text.trim(), flow.answers, say);
+  const read = question.read(reply.text.trim(), flow.answers, t);
   if (isFault(read)) return { ...flow, fault: read.fault };
   const answers = { ...read, ...flow.given };
   // An answer may add or remove only later questions, so the index stays right.
-  return { ...flow, answers, asked: askedOf(answers, flow.given), at: flow.at + 1, fault: null };
+  return { ...flow, answers, asked: listOpenQuestions(answers, flow.given), at: flow.at + 1, fault: null };
 }

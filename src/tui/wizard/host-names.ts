@@ -10,24 +10,24 @@ const portMax = 65_535;
 /**
  * Null: one of them is not a host. `known` are hosts with more details than people can type. A host with the same name keeps these details.
  */
-export function hostsOf(text: string, known: readonly HostSpec[] = []): HostSpec[] | null {
+export function parseHosts(text: string, known: readonly HostSpec[] = []): HostSpec[] | null {
   const hosts = text
     .split(/[\s,，、;]+/)
-    .filter((word) => word !== "")
-    .map((word) => known.find((host) => textOf(host) === word) ?? hostOf(word));
+    .filter((token) => token !== "")
+    .map((token) => known.find((host) => formatHost(host) === token) ?? parseHost(token));
   return hosts.every((host) => host !== null) ? hosts : null;
 }
 
-export function hostsText(hosts: readonly HostSpec[]): string {
-  return hosts.map(textOf).join(",");
+export function formatHosts(hosts: readonly HostSpec[]): string {
+  return hosts.map(formatHost).join(",");
 }
 
-function hostOf(word: string): HostSpec | null {
-  const [, user, host, port] = typed.exec(word) ?? [];
+function parseHost(token: string): HostSpec | null {
+  const [, user, host, port] = typed.exec(token) ?? [];
   if (host === undefined || Number(port ?? 1) < 1 || Number(port ?? 1) > portMax) return null;
   return { host, ...(user === undefined ? {} : { user }), ...(port === undefined ? {} : { port: Number(port) }) };
 }
 
-function textOf({ host, user, port }: HostSpec): string {
+function formatHost({ host, user, port }: HostSpec): string {
   return `${user === undefined ? "" : `${user}@`}${host}${port === undefined ? "" : `:${port}`}`;
 }

@@ -1,16 +1,16 @@
 /** Saves the answers of an interrupted wizard as they were typed, until a later run for the same file is completed. */
-import type { Place } from "../../../provision/index.ts";
+import type { ProvisionContext } from "../../../provision/index.ts";
 
 /** Each question with its answer, in the order of the questions. */
-export type KeptAnswers = ReadonlyArray<readonly [question: string, text: string]>;
+export type SavedAnswers = ReadonlyArray<readonly [question: string, text: string]>;
 
 /**
  * `file` is the file that is edited. Null: a new file. An empty result means that there are no answers, or none that this version
  * understands.
  */
-export async function readKept({ runtime, home }: Place, file: string | null): Promise<KeptAnswers> {
+export async function readKept({ runtime, home }: ProvisionContext, file: string | null): Promise<SavedAnswers> {
   try {
-    const text = new TextDecoder().decode(await runtime.fs.readFile(fileIn(home)));
+    const text = new TextDecoder().decode(await runtime.fs.readFile(getAnswersPath(home)));
     const { version, file: about, answers } = JSON.parse(text) as Readonly<Record<string, unknown>>;
     return version === formatVersion && about === file && Array.isArray(answers) && answers.every(isPair)
       ? answers
@@ -20,19 +20,23 @@ export async function readKept({ runtime, home }: Place, file: string | null): P
   }
 }
 
-export async function keepAnswers({ runtime, home }: Place, file: string | null, answers: KeptAnswers): Promise<void> {
+export async function saveAnswers(
+  { runtime, home }: ProvisionContext,
+  file: string | null,
+  answers: SavedAnswers,
+): Promise<void> {
   await runtime.fs.makeDirectory(home);
   const text = JSON.stringify({ version: formatVersion, file, answers });
-  await runtime.fs.writeFile(fileIn(home), new TextEncoder().encode(`${text}\n`));
+  await runtime.fs.writeFile(getAnswersPath(home), new TextEncoder().encode(`${text}\n`));
 }
 
-export async function forgetAnswers({ runtime, home }: Place): Promise<void> {
-  if ((await runtime.fs.stat(fileIn(home))) !== null) await runtime.fs.remove(fileIn(home));
+export async function deleteSavedAnswers({ runtime, home }: ProvisionContext): Promise<void> {
+  if ((await runtime.fs.stat(getAnswersPath(home))) !== null) await runtime.fs.remove(getAnswersPath(home));
 }
 
 const formatVersion = 3;
 
-function fileIn(home: string): string {
+function getAnswersPath(home: string): string {
   return `${home}/init-answers.json`;
 }
 

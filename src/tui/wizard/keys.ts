@@ -30,7 +30,7 @@ interface OpenPrompt {
   readonly kind: "plain" | "secret";
 }
 
-export class Keys {
+export class KeyRouter {
   private readonly input: TerminalInput;
   private readonly timers: Timers;
   private readonly decoder = new TextDecoder();

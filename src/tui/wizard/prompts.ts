@@ -1,13 +1,13 @@
 /** Asks questions on the terminal, one at a time. Only this file uses inquirer. */
 import { EventEmitter } from "node:events";
 import inquirer from "inquirer";
-import { wrapped } from "../../language/index.ts";
-import type { Keys, PromptEnd } from "./keys.ts";
+import { wrapText } from "../../language/index.ts";
+import type { KeyRouter, PromptEnd } from "./keys.ts";
 import type { Choice } from "./questions.ts";
 
-export type Prompted = { readonly kind: "answer"; readonly text: string } | { readonly kind: PromptEnd | "again" };
+export type PromptResult = { readonly kind: "answer"; readonly text: string } | { readonly kind: PromptEnd | "again" };
 
-export interface PromptLook {
+export interface PromptStyle {
   /** The styles are named after their purpose. */
   readonly style: (kind: "ask" | "pointed" | "quiet", text: string) => string;
   readonly ascii: boolean;
@@ -36,91 +36,95 @@ export interface TextPrompt {
   readonly tip: string;
 }
 
-export function choose(keys: Keys, look: PromptLook, prompt: ChoicePrompt): Promise<Prompted> {
+export function choose(keys: KeyRouter, promptStyle: PromptStyle, prompt: ChoicePrompt): Promise<PromptResult> {
   const { choices, current, tip } = prompt;
-  const pointed = (line: string): string => {
+  const renderPointedLine = (line: string): string => {
     const choice = choices.find(({ label }) => line.endsWith(label));
     if (choice !== undefined) prompt.onPoint(choice.text);
-    return look.style("pointed", line);
+    return promptStyle.style("pointed", line);
   };
-  return ask(keys, look, {
+  return ask(keys, promptStyle, {
     type: "select",
     name: "answer",
     message: prompt.message,
-    choices: choices.map(({ text, label, note }) => ({ value: text, name: label, description: inLines(look, note) })),
+    choices: choices.map(({ text, label, note }) => ({
+      value: text,
+      name: label,
+      description: wrapToWidth(promptStyle, note),
+    })),
     default: current,
     loop: false,
     pageSize: choices.length,
     theme: {
-      ...themeOf(look),
-      icon: { cursor: look.ascii ? ">" : "❯" },
+      ...buildTheme(promptStyle),
+      icon: { cursor: promptStyle.ascii ? ">" : "❯" },
       style: {
-        ...stylesOf(look),
-        highlight: pointed,
+        ...buildStyles(promptStyle),
+        highlight: renderPointedLine,
         description: (text: string) => text,
-        keysHelpTip: () => look.style("quiet", inLines(look, tip)),
+        keysHelpTip: () => promptStyle.style("quiet", wrapToWidth(promptStyle, tip)),
       },
     },
   });
 }
 
-export function type(
-  keys: Keys,
-  look: PromptLook,
+export function promptText(
+  keys: KeyRouter,
+  promptStyle: PromptStyle,
   { message, current, mend, lead, tip }: TextPrompt,
-): Promise<Prompted> {
-  return ask(keys, look, {
+): Promise<PromptResult> {
+  return ask(keys, promptStyle, {
     type: "input",
     name: "answer",
-    message: `${look.style("ask", message)}\n${look.style("quiet", inLines(look, tip))}\n${look.ascii ? ">" : "❯"}`,
+    message: `${promptStyle.style("ask", message)}\n${promptStyle.style("quiet", wrapToWidth(promptStyle, tip))}\n${promptStyle.ascii ? ">" : "❯"}`,
     default: current,
     prefill: mend ? "editable" : "tab",
     // The typed text must be last on its line, because inquirer puts the cursor there.
     transformer: (typed: string) => `${lead(typed)}${typed}`,
-    theme: { ...themeOf(look), style: { ...stylesOf(look), message: (text: string) => text } },
+    theme: { ...buildTheme(promptStyle), style: { ...buildStyles(promptStyle), message: (text: string) => text } },
   });
 }
 
 /** Nobody sees the typed text. A question mark is part of it. */
-export function typeSecret(
-  keys: Keys,
-  look: PromptLook,
+export function promptSecret(
+  keys: KeyRouter,
+  promptStyle: PromptStyle,
   prompt: Pick<TextPrompt, "message" | "tip">,
-): Promise<Prompted> {
+): Promise<PromptResult> {
   const { message, tip } = prompt;
   const question = {
     type: "password",
     name: "answer",
-    message: `${look.style("ask", message)}\n${look.style("quiet", inLines(look, tip))}\n${look.ascii ? ">" : "❯"}`,
+    message: `${promptStyle.style("ask", message)}\n${promptStyle.style("quiet", wrapToWidth(promptStyle, tip))}\n${promptStyle.ascii ? ">" : "❯"}`,
     mask: "*",
     toggleMask: false,
-    theme: { ...themeOf(look), style: { ...stylesOf(look), message: (text: string) => text } },
+    theme: { ...buildTheme(promptStyle), style: { ...buildStyles(promptStyle), message: (text: string) => text } },
   };
-  return ask(keys, look, question, "secret");
+  return ask(keys, promptStyle, question, "secret");
 }
 
 /** Breaks the text between words. The terminal would break it inside words. */
-function inLines({ columns }: PromptLook, text: string): string {
-  return wrapped(text, columns).join("\n");
+function wrapToWidth({ columns }: PromptStyle, text: string): string {
+  return wrapText(text, columns).join("\n");
 }
 
 type Question = Parameters<ReturnType<typeof inquirer.createPromptModule>>[0];
 
 async function ask(
-  keys: Keys,
-  look: PromptLook,
+  keys: KeyRouter,
+  promptStyle: PromptStyle,
   question: unknown,
   kind: "plain" | "secret" = "plain",
-): Promise<Prompted> {
+): Promise<PromptResult> {
   const ended = new AbortController();
   let how: PromptEnd | null = null;
   const input = Object.assign(new EventEmitter(), { resume: () => {}, pause: () => {} });
   const output = Object.assign(new EventEmitter(), {
     writable: true,
     isTTY: true,
-    columns: look.columns,
+    columns: promptStyle.columns,
     write: (chunk: unknown): boolean => {
-      look.write(String(chunk));
+      promptStyle.write(String(chunk));
       return true;
     },
     end: () => {},
@@ -149,18 +153,18 @@ async function ask(
   }
 }
 
-function themeOf(look: PromptLook) {
-  const mark = look.style("ask", look.ascii ? "?" : "◆");
+function buildTheme(promptStyle: PromptStyle) {
+  const mark = promptStyle.style("ask", promptStyle.ascii ? "?" : "◆");
   return { prefix: { idle: mark, done: mark }, spinner: { interval: spinnerMs, frames: [mark] } };
 }
 
-function stylesOf(look: PromptLook) {
+function buildStyles(promptStyle: PromptStyle) {
   return {
     answer: (text: string) => text,
-    message: (text: string) => look.style("ask", text),
+    message: (text: string) => promptStyle.style("ask", text),
     error: (text: string) => text,
-    defaultAnswer: (text: string) => look.style("quiet", `(${text})`),
-    highlight: (text: string) => look.style("pointed", text),
+    defaultAnswer: (text: string) => promptStyle.style("quiet", `(${text})`),
+    highlight: (text: string) => promptStyle.style("pointed", text),
   };
 }
 

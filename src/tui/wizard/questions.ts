@@ -2,10 +2,10 @@
  * The wizard's questions: the possible answers, what each answer changes, and the flags that do the same. This code is pure, and knows no
  * terminal.
  */
-import { needsMoreMachines, nodeCount } from "../../../provision/index.ts";
-import { type Answers, answersWith, footprintOf, specOf } from "./answers.ts";
-import { hostsOf, hostsText } from "./host-names.ts";
-import type { WizardSay } from "./texts.ts";
+import { countNodes, needsMoreMachines } from "../../../provision/index.ts";
+import { type Answers, computeFootprint, mergeAnswers, toClusterSpec } from "./answers.ts";
+import { formatHosts, parseHosts } from "./host-names.ts";
+import type { WizardTranslator } from "./texts.ts";
 
 export type QuestionKey = "target" | "hosts" | "home" | "name" | "sizes" | "pace" | "ports" | "extras" | "ending";
 
@@ -18,7 +18,7 @@ export interface Choice {
 }
 
 /** Why an answer is not accepted, in words. */
-export interface Fault {
+export interface AnswerProblem {
   readonly fault: string;
 }
 
@@ -31,15 +31,15 @@ export interface Question {
   /** The top-level keys of cluster.yaml that the answer changes. */
   readonly yamlKeys: readonly string[];
   /** Empty: the person types a text. */
-  readonly choices: (surroundings: Surroundings, answers: Answers, say: WizardSay) => readonly Choice[];
+  readonly choices: (surroundings: MachineState, answers: Answers, t: WizardTranslator) => readonly Choice[];
   /** True: the person may also type a text that is not among the choices. */
   readonly open: boolean;
   readonly textOf: (answers: Answers) => string;
-  readonly read: (text: string, answers: Answers, say: WizardSay) => Answers | Fault;
+  readonly read: (text: string, answers: Answers, t: WizardTranslator) => Answers | AnswerProblem;
 }
 
 /** The state of this machine, as far as choices depend on it. */
-export interface Surroundings {
+export interface MachineState {
   /** The first port of a free block. Null: none was found. */
   readonly freeBlock: number | null;
   /** Why the classic ports cannot be used. Null: they are free. */
@@ -49,10 +49,10 @@ export interface Surroundings {
   /** The folders that can be created on every host, best first. */
   readonly homes: readonly string[];
   /** True: the cluster already exists on this machine. The files of the cluster change when it is started. */
-  readonly isThere: boolean;
+  readonly clusterExists: boolean;
 }
 
-export function isFault(value: Answers | Fault): value is Fault {
+export function isFault(value: Answers | AnswerProblem): value is AnswerProblem {
   return "fault" in value;
 }
 
@@ -67,17 +67,17 @@ const targetQuestion: Question = {
   key: "target",
   flags: ["target"],
   yamlKeys: ["target"],
-  choices: ({ programFault }, _, say) => [
-    { text: "processes", label: say("targetProcesses"), note: say("targetProcessesNote") },
-    { text: "ssh", label: say("targetSsh"), note: programFault ?? say("targetSshNote") },
-    { text: "containers", label: say("targetContainers"), note: programFault ?? say("targetContainersNote") },
+  choices: ({ programFault }, _, t) => [
+    { text: "processes", label: t("targetProcesses"), note: t("targetProcessesNote") },
+    { text: "ssh", label: t("targetSsh"), note: programFault ?? t("targetSshNote") },
+    { text: "containers", label: t("targetContainers"), note: programFault ?? t("targetContainersNote") },
   ],
   open: false,
   textOf: ({ target }) => target,
-  read: (text, answers, say) =>
+  read: (text, answers, t) =>
     text === "processes" || text === "ssh" || text === "containers"
-      ? answersWith(answers, { target: text })
-      : { fault: say("choiceFault", { text }) },
+      ? mergeAnswers(answers, { target: text })
+      : { fault: t("choiceFault", { text }) },
 };
 
 const hostsQuestion: Question = {
@@ -88,13 +88,13 @@ const hostsQuestion: Question = {
   choices: () => [],
   open: true,
   textOf: ({ hosts }) => hosts,
-  read: (text, answers, say) => {
-    const hosts = hostsOf(text);
-    if (hosts === null || hosts.length === 0) return { fault: say("hostsFault") };
-    const names = hostsText(hosts);
+  read: (text, answers, t) => {
+    const hosts = parseHosts(text);
+    if (hosts === null || hosts.length === 0) return { fault: t("hostsFault") };
+    const names = formatHosts(hosts);
     const twice = hosts.find(({ host }, index) => hosts.findIndex((other) => other.host === host) < index);
-    if (twice !== undefined) return { fault: say("hostsTwice", { host: twice.host }) };
-    return answersWith(answers, { hosts: names });
+    if (twice !== undefined) return { fault: t("hostsTwice", { host: twice.host }) };
+    return mergeAnswers(answers, { hosts: names });
   },
 };
 
@@ -103,15 +103,15 @@ const homeQuestion: Question = {
   flags: ["home"],
   isAsked: ({ target }) => target === "ssh",
   yamlKeys: ["home"],
-  choices: ({ homes }, { home }, say) =>
+  choices: ({ homes }, { home }, t) =>
     [...new Set([...homes, ...(homes.length === 0 ? [home] : [])])].map((text) => ({
       text,
       label: text,
-      note: say("homeNote"),
+      note: t("homeNote"),
     })),
   open: true,
   textOf: ({ home }) => home,
-  read: (text, answers, say) => (homePattern.test(text) ? { ...answers, home: text } : { fault: say("homeFault") }),
+  read: (text, answers, t) => (homePattern.test(text) ? { ...answers, home: text } : { fault: t("homeFault") }),
 };
 
 const nameQuestion: Question = {
@@ -121,7 +121,7 @@ const nameQuestion: Question = {
   choices: () => [],
   open: true,
   textOf: ({ name }) => name,
-  read: (text, answers, say) => (namePattern.test(text) ? { ...answers, name: text } : { fault: say("nameFault") }),
+  read: (text, answers, t) => (namePattern.test(text) ? { ...answers, name: text } : { fault: t("nameFault") }),
 };
 
 const sizes = ["1 1 1x4", "3 1 2x4", "3 2 3x4", "5 2 4x4"] as const;
@@ -130,68 +130,68 @@ const sizesQuestion: Question = {
   key: "sizes",
   flags: ["zookeeper", "nimbus", "supervisors", "slots"],
   yamlKeys: ["zookeeper", "nimbus", "supervisors"],
-  choices: (_, answers, say) =>
-    [...new Set([...sizes, sizesText(answers)])].flatMap((text) => {
+  choices: (_, answers, t) =>
+    [...new Set([...sizes, formatSizes(answers)])].flatMap((text) => {
       const sized = withSizes(text, answers) ?? answers;
-      return hostsShort(sized) || needsMoreMachines(specOf(sized))
+      return hasTooFewHosts(sized) || needsMoreMachines(toClusterSpec(sized))
         ? []
-        : [{ text, label: sizesLabel(sized, say), note: footprintText(sized, say) }];
+        : [{ text, label: formatSizesLabel(sized, t), note: formatFootprint(sized, t) }];
     }),
   open: true,
-  textOf: sizesText,
-  read: (text, answers, say) => {
+  textOf: formatSizes,
+  read: (text, answers, t) => {
     const sized = withSizes(text, answers);
-    if (sized === null) return { fault: say("sizesFault") };
-    if (needsMoreMachines(specOf(sized))) return { fault: say("sizesNimbus") };
-    const [hosts, needed] = [hostsOf(sized.hosts)?.length ?? 0, nodeCount(specOf(sized))];
-    return hostsShort(sized) ? { fault: say("sizesHosts", { hosts, needed }) } : sized;
+    if (sized === null) return { fault: t("sizesFault") };
+    if (needsMoreMachines(toClusterSpec(sized))) return { fault: t("sizesNimbus") };
+    const [hosts, needed] = [parseHosts(sized.hosts)?.length ?? 0, countNodes(toClusterSpec(sized))];
+    return hasTooFewHosts(sized) ? { fault: t("sizesHosts", { hosts, needed }) } : sized;
   },
 };
 
 /** Each node needs a host of its own. */
-function hostsShort(answers: Answers): boolean {
-  const spec = specOf(answers);
-  return spec.target === "ssh" && spec.hosts.length < nodeCount(spec);
+function hasTooFewHosts(answers: Answers): boolean {
+  const spec = toClusterSpec(answers);
+  return spec.target === "ssh" && spec.hosts.length < countNodes(spec);
 }
 
 const paceQuestion: Question = {
   key: "pace",
   flags: ["pace"],
   yamlKeys: ["pace"],
-  choices: (_, __, say) => [
-    { text: "classroom", label: say("paceClassroom"), note: say("paceClassroomNote") },
-    { text: "storm", label: say("paceStorm"), note: say("paceStormNote") },
+  choices: (_, __, t) => [
+    { text: "classroom", label: t("paceClassroom"), note: t("paceClassroomNote") },
+    { text: "storm", label: t("paceStorm"), note: t("paceStormNote") },
   ],
   open: false,
   textOf: ({ pace }) => pace,
-  read: (text, answers, say) =>
-    text === "classroom" || text === "storm" ? { ...answers, pace: text } : { fault: say("choiceFault", { text }) },
+  read: (text, answers, t) =>
+    text === "classroom" || text === "storm" ? { ...answers, pace: text } : { fault: t("choiceFault", { text }) },
 };
 
 const portsQuestion: Question = {
   key: "ports",
   flags: ["ports"],
   yamlKeys: ["ports"],
-  choices: ({ freeBlock, classicFault }, _, say) => [
-    { text: "classic", label: say("portsClassic"), note: classicFault ?? say("portsClassicNote") },
+  choices: ({ freeBlock, classicFault }, _, t) => [
+    { text: "classic", label: t("portsClassic"), note: classicFault ?? t("portsClassicNote") },
     ...(freeBlock === null
       ? []
       : [
           {
             text: String(freeBlock),
-            label: say("portsBlock", { from: freeBlock, to: freeBlock + 199 }),
-            note: say("portsBlockNote"),
+            label: t("portsBlock", { from: freeBlock, to: freeBlock + 199 }),
+            note: t("portsBlockNote"),
           },
         ]),
   ],
   open: true,
   textOf: ({ ports }) => String(ports),
-  read: (text, answers, say) => {
+  read: (text, answers, t) => {
     if (text === "classic") return { ...answers, ports: "classic" };
     const first = /^\d{1,5}$/.test(text) ? Number(text) : 0;
-    return within(first, [portsFrom, portsTo])
+    return isInRange(first, [portsFrom, portsTo])
       ? { ...answers, ports: first }
-      : { fault: say("portsFault", { from: portsFrom, to: portsTo }) };
+      : { fault: t("portsFault", { from: portsFrom, to: portsTo }) };
   },
 };
 
@@ -206,17 +206,17 @@ const extrasQuestion: Question = {
   key: "extras",
   flags: ["drpc", "ui"],
   yamlKeys: ["drpc", "ui"],
-  choices: (_, answers, say) =>
+  choices: (_, answers, t) =>
     Object.entries(extras).map(([text, counts]) => ({
       text,
-      label: say(extrasLabels[text] ?? "extrasNone"),
-      note: footprintText({ ...answers, ...counts }, say),
+      label: t(extrasLabels[text] ?? "extrasNone"),
+      note: formatFootprint({ ...answers, ...counts }, t),
     })),
   open: false,
   textOf: ({ drpc, ui }) => [...(drpc > 0 ? ["drpc"] : []), ...(ui > 0 ? ["ui"] : [])].join(" ") || "none",
-  read: (text, answers, say) => {
+  read: (text, answers, t) => {
     const counts = Object.hasOwn(extras, text) ? extras[text] : undefined;
-    return counts === undefined ? { fault: say("choiceFault", { text }) } : { ...answers, ...counts };
+    return counts === undefined ? { fault: t("choiceFault", { text }) } : { ...answers, ...counts };
   },
 };
 
@@ -226,23 +226,23 @@ const extrasLabels = {
   drpc: "extrasDrpc",
 } as Readonly<Record<string, "extrasBoth" | "extrasUi" | "extrasDrpc">>;
 
-const endingQuestion: Question = {
+const finalActionQuestion: Question = {
   key: "ending",
   flags: ["ending"],
   yamlKeys: [],
-  choices: ({ isThere }, _, say) => [
-    isThere
-      ? { text: "up", label: say("endingChange"), note: say("endingChangeNote") }
-      : { text: "up", label: say("endingUp"), note: say("endingUpNote") },
-    { text: "save", label: say("endingSave"), note: say(isThere ? "endingSaveOnlyNote" : "endingSaveNote") },
-    { text: "print", label: say("endingPrint"), note: say("endingPrintNote") },
+  choices: ({ clusterExists }, _, t) => [
+    clusterExists
+      ? { text: "up", label: t("endingChange"), note: t("endingChangeNote") }
+      : { text: "up", label: t("endingUp"), note: t("endingUpNote") },
+    { text: "save", label: t("endingSave"), note: t(clusterExists ? "endingSaveOnlyNote" : "endingSaveNote") },
+    { text: "print", label: t("endingPrint"), note: t("endingPrintNote") },
   ],
   open: false,
   textOf: ({ ending }) => ending,
-  read: (text, answers, say) =>
+  read: (text, answers, t) =>
     text === "up" || text === "save" || text === "print"
       ? { ...answers, ending: text }
-      : { fault: say("choiceFault", { text }) },
+      : { fault: t("choiceFault", { text }) },
 };
 
 /** The questions in their order. */
@@ -255,34 +255,34 @@ export const questions: readonly Question[] = [
   paceQuestion,
   portsQuestion,
   extrasQuestion,
-  endingQuestion,
+  finalActionQuestion,
 ];
 
-export function questionOf(key: QuestionKey): Question {
+export function getQuestion(key: QuestionKey): Question {
   return questions.find((question) => question.key === key) ?? targetQuestion;
 }
 
 /** Returns the answer as it is shown later. */
-export function shownAnswer(key: QuestionKey, answers: Answers, say: WizardSay): string {
-  if (key === "target") return say(targetLabels[answers.target]);
-  if (key === "sizes") return sizesLabel(answers, say);
-  if (key === "extras") return say(extrasLabels[extrasQuestion.textOf(answers)] ?? "extrasNone");
-  return questionOf(key).textOf(answers);
+export function formatAnswer(key: QuestionKey, answers: Answers, t: WizardTranslator): string {
+  if (key === "target") return t(targetLabels[answers.target]);
+  if (key === "sizes") return formatSizesLabel(answers, t);
+  if (key === "extras") return t(extrasLabels[extrasQuestion.textOf(answers)] ?? "extrasNone");
+  return getQuestion(key).textOf(answers);
 }
 
 const targetLabels = { processes: "targetProcesses", ssh: "targetSsh", containers: "targetContainers" } as const;
 
-export function footprintText(answers: Answers, say: WizardSay): string {
-  const { processes, idleMb, fullMb } = footprintOf(answers);
-  return say("footprint", { processes, idle: idleMb, full: fullMb });
+export function formatFootprint(answers: Answers, t: WizardTranslator): string {
+  const { processes, idleMb, fullMb } = computeFootprint(answers);
+  return t("footprint", { processes, idle: idleMb, full: fullMb });
 }
 
-function sizesLabel({ zookeeper, nimbus, supervisors, slots }: Answers, say: WizardSay): string {
-  return say("sizesLabel", { zookeeper, nimbus, supervisors, slots });
+function formatSizesLabel({ zookeeper, nimbus, supervisors, slots }: Answers, t: WizardTranslator): string {
+  return t("sizesLabel", { zookeeper, nimbus, supervisors, slots });
 }
 
 /** Such as `3 1 2x4`: ZooKeeper servers, nimbuses, supervisors × slots. */
-function sizesText({ zookeeper, nimbus, supervisors, slots }: Answers): string {
+function formatSizes({ zookeeper, nimbus, supervisors, slots }: Answers): string {
   return `${zookeeper} ${nimbus} ${supervisors}x${slots}`;
 }
 
@@ -291,16 +291,16 @@ function withSizes(text: string, answers: Answers): Answers | null {
   if (digits.length === 0) return null;
   const [zookeeper = 0, nimbus = 0, supervisors = 0, slots = 0] = digits.map(Number);
   const sized = { zookeeper, nimbus, supervisors, slots };
-  const fits = (Object.keys(limits) as (keyof typeof limits)[]).every((key) => within(sized[key], limits[key]));
+  const fits = (Object.keys(limits) as (keyof typeof limits)[]).every((key) => isInRange(sized[key], limits[key]));
   return fits ? { ...answers, ...sized } : null;
 }
 
-function within(value: number, [from, to]: readonly [number, number]): boolean {
+function isInRange(value: number, [from, to]: readonly [number, number]): boolean {
   return value >= from && value <= to;
 }
 
 /** Returns the wanted name, or a similar one that no cluster has. */
-export function freeName(taken: readonly string[], wanted: string): string {
+export function findFreeName(taken: readonly string[], wanted: string): string {
   const numbered = Array.from({ length: taken.length }, (_, index) => `${wanted}-${index + 2}`);
   return [wanted, ...numbered].find((name) => !taken.includes(name)) ?? wanted;
 }

@@ -4,36 +4,36 @@
  * agrees.
  */
 import {
-  couldMake,
+  canCreateFolder,
+  findMissingNames,
   type Host,
   type MissingNames,
-  missingNames,
   openSshHost,
-  type Place,
+  type ProvisionContext,
   type SshHostOptions,
   setUpKeys,
-  sshEntryOf,
+  toSshEntry,
   writeNames,
 } from "../../../provision/index.ts";
 import { isStormLabError, type StormLabError } from "../../base/index.ts";
-import { type Language, textIn } from "../../language/index.ts";
+import { type Language, localize } from "../../language/index.ts";
 import type { Answers } from "./answers.ts";
-import type { Aside, AsideQuestion } from "./aside.ts";
-import { hostsOf } from "./host-names.ts";
-import type { WizardSay } from "./texts.ts";
+import type { SubPrompt, SubPromptQuestion } from "./aside.ts";
+import { parseHosts } from "./host-names.ts";
+import type { WizardTranslator } from "./texts.ts";
 
 type LoginOptions = Required<Pick<SshHostOptions, "askSecret" | "acceptHostKey">>;
 type NewKey = Parameters<LoginOptions["acceptHostKey"]>[0];
 
 /** `left`: the person has gone back. */
-export type Reached = "reached" | "left" | { readonly fault: string };
+export type ConnectResult = "reached" | "left" | { readonly fault: string };
 
 export interface HostsOptions {
-  readonly place: Place;
+  readonly context: ProvisionContext;
   readonly localUser: SshHostOptions["localUser"];
   readonly language: Language;
   /** Hosts with more details than a person can type. */
-  readonly known: Parameters<typeof hostsOf>[1];
+  readonly known: Parameters<typeof parseHosts>[1];
 }
 
 /** Each jump host on the way may also be new. */
@@ -41,15 +41,15 @@ const roundsMax = 8;
 
 export class HostLogins implements AsyncDisposable {
   readonly #options: HostsOptions;
-  readonly #aside: Aside;
-  readonly #say: WizardSay;
+  readonly #subPrompt: SubPrompt;
+  readonly #t: WizardTranslator;
   #hosts: readonly Host[] = [];
   #password: string | null = null;
 
-  constructor(options: HostsOptions, aside: Aside, say: WizardSay) {
+  constructor(options: HostsOptions, aside: SubPrompt, t: WizardTranslator) {
     this.#options = options;
-    this.#aside = aside;
-    this.#say = say;
+    this.#subPrompt = aside;
+    this.#t = t;
   }
 
   /** The hosts that were reached last. */
@@ -57,19 +57,19 @@ export class HostLogins implements AsyncDisposable {
     return this.#hosts;
   }
 
-  async reach(answers: Answers): Promise<Reached> {
+  async reach(answers: Answers): Promise<ConnectResult> {
     await this[Symbol.asyncDispose]();
-    const entries = (hostsOf(answers.hosts, this.#options.known) ?? []).map(sshEntryOf);
+    const entries = (parseHosts(answers.hosts, this.#options.known) ?? []).map(toSshEntry);
     const options = entries.map((entry, index): SshHostOptions => {
-      const { place, localUser } = this.#options;
+      const { context, localUser } = this.#options;
       // The home folder already exists, so nothing is created on the host.
-      return { ...entry, runtime: place.runtime, localUser, name: `node${index + 1}`, home: "." };
+      return { ...entry, runtime: context.runtime, localUser, name: `node${index + 1}`, home: "." };
     });
-    this.#aside.tell(this.#say("hostsTrying", { hosts: answers.hosts }));
+    this.#subPrompt.showStatus(this.#t("hostsTrying", { hosts: answers.hosts }));
     const opened = await this.#logIn(options);
-    if (!Array.isArray(opened)) return opened as Reached;
+    if (!Array.isArray(opened)) return opened as ConnectResult;
     this.#hosts = opened;
-    return this.#introduce(entries.map(({ address }) => address));
+    return this.#shareHostNames(entries.map(({ address }) => address));
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
@@ -79,18 +79,18 @@ export class HostLogins implements AsyncDisposable {
   }
 
   /** Returns those of the folders that can be created on every host, in the same order. */
-  async homesAmong(paths: readonly string[]): Promise<string[]> {
-    const could = await Promise.all(paths.map(async (path) => (await this.whoRefuses(path)) === null));
+  async filterCreatableHomes(paths: readonly string[]): Promise<string[]> {
+    const could = await Promise.all(paths.map(async (path) => (await this.findRefusingHost(path)) === null));
     return paths.filter((_, index) => could[index]);
   }
 
   /** Returns the name of a host on which the folder cannot be created. Null: there is none. */
-  async whoRefuses(path: string): Promise<string | null> {
-    const could = await Promise.all(this.#hosts.map((host) => couldMake(host, path)));
+  async findRefusingHost(path: string): Promise<string | null> {
+    const could = await Promise.all(this.#hosts.map((host) => canCreateFolder(host, path)));
     return this.#hosts.find((_, index) => could[index] === false)?.name ?? null;
   }
 
-  async #logIn(options: readonly SshHostOptions[]): Promise<Host[] | Reached> {
+  async #logIn(options: readonly SshHostOptions[]): Promise<Host[] | ConnectResult> {
     const agreed = new Set<string>();
     const opened = options.map((): Host | StormLabError | null => null);
     for (let round = 0; round < roundsMax; round++) {
@@ -102,64 +102,64 @@ export class HostLogins implements AsyncDisposable {
       await Promise.all(
         options.map(async (one, index) => {
           if (opened[index] === null || isStormLabError(opened[index], "SL-HOST-KEY-UNKNOWN"))
-            opened[index] = await openSshHost({ ...one, acceptHostKey }).catch(asFault);
+            opened[index] = await openSshHost({ ...one, acceptHostKey }).catch(toStormLabError);
         }),
       );
       if (fresh.size === 0) break;
-      if (!(await this.#knows([...fresh.values()].sort((one, other) => one.host.localeCompare(other.host)))))
-        return this.#give(opened, "left");
+      if (!(await this.#confirmHostKeys([...fresh.values()].sort((one, other) => one.host.localeCompare(other.host)))))
+        return this.#closeAndReturn(opened, "left");
       for (const fingerprint of fresh.keys()) agreed.add(fingerprint);
     }
     const problem = opened.find((one) => isStormLabError(one) && one.code !== "SL-HOST-LOGIN");
-    if (isStormLabError(problem)) return this.#give(opened, this.#fault(problem));
+    if (isStormLabError(problem)) return this.#closeAndReturn(opened, this.#toFailure(problem));
     const locked = options.filter((_, index) => isStormLabError(opened[index]));
-    const keys = locked.length === 0 ? "" : await this.#howToEnter(locked);
-    if (keys === null) return this.#give(opened, "left");
+    const keys = locked.length === 0 ? "" : await this.#askLoginMethod(locked);
+    if (keys === null) return this.#closeAndReturn(opened, "left");
     for (const [index, one] of options.entries()) {
       if (!isStormLabError(opened[index])) continue;
-      opened[index] = await this.#enter(one, keys === "keys").catch(asFault);
+      opened[index] = await this.#enter(one, keys === "keys").catch(toStormLabError);
       const failed = opened[index];
-      if (isStormLabError(failed)) return this.#give(opened, this.#fault(failed));
+      if (isStormLabError(failed)) return this.#closeAndReturn(opened, this.#toFailure(failed));
     }
     return opened as Host[];
   }
 
   /** Closes the connections, since the person must change the answer. */
-  async #give(opened: readonly unknown[], answer: Reached): Promise<Reached> {
+  async #closeAndReturn(opened: readonly unknown[], answer: ConnectResult): Promise<ConnectResult> {
     this.#hosts = opened.filter((one): one is Host => one !== null && !isStormLabError(one));
     await this[Symbol.asyncDispose]();
     return answer;
   }
 
-  #fault({ words }: StormLabError): Reached {
-    const [what, why, hint] = [words.what, words.why, words.hint].map((text) => textIn(this.#options.language, text));
-    return { fault: this.#say("hostFault", { what: what ?? "", why: why ?? "", hint: hint ?? "" }) };
+  #toFailure({ words }: StormLabError): ConnectResult {
+    const [what, why, hint] = [words.what, words.why, words.hint].map((text) => localize(this.#options.language, text));
+    return { fault: this.#t("hostFault", { what: what ?? "", why: why ?? "", hint: hint ?? "" }) };
   }
 
-  async #knows(keys: readonly NewKey[]): Promise<boolean> {
-    const say = this.#say;
-    const answer = await this.#aside.choose({
-      message: say("newKeysAsk"),
+  async #confirmHostKeys(keys: readonly NewKey[]): Promise<boolean> {
+    const t = this.#t;
+    const answer = await this.#subPrompt.choose({
+      message: t("newKeysAsk"),
       notes: keys.map(({ host, type, fingerprint }) => `${host}  ${type}  ${fingerprint}`),
       choices: [
-        { text: "yes", label: say("newKeysYes"), note: say("newKeysYesNote") },
-        { text: "no", label: say("newKeysNo"), note: "" },
+        { text: "yes", label: t("newKeysYes"), note: t("newKeysYesNote") },
+        { text: "no", label: t("newKeysNo"), note: "" },
       ],
-      help: say("newKeysHelp"),
+      help: t("newKeysHelp"),
     });
     return answer === "yes";
   }
 
-  #howToEnter(locked: readonly SshHostOptions[]): Promise<string | null> {
-    const say = this.#say;
-    return this.#aside.choose({
-      message: say("keysAsk"),
-      notes: [say("keysMissing", { hosts: locked.map(({ address }) => address).join(", ") })],
+  #askLoginMethod(locked: readonly SshHostOptions[]): Promise<string | null> {
+    const t = this.#t;
+    return this.#subPrompt.choose({
+      message: t("keysAsk"),
+      notes: [t("keysMissing", { hosts: locked.map(({ address }) => address).join(", ") })],
       choices: [
-        { text: "keys", label: say("keysSetUp"), note: say("keysSetUpNote") },
-        { text: "password", label: say("keysPassword"), note: say("keysPasswordNote") },
+        { text: "keys", label: t("keysSetUp"), note: t("keysSetUpNote") },
+        { text: "password", label: t("keysPassword"), note: t("keysPasswordNote") },
       ],
-      help: say("keysHelp"),
+      help: t("keysHelp"),
     });
   }
 
@@ -168,8 +168,8 @@ export class HostLogins implements AsyncDisposable {
     const askSecret: LoginOptions["askSecret"] = async ({ kind, of, attempt }) => {
       if (kind === "password" && attempt === 1 && this.#password !== null) return this.#password;
       const isWrong = kind === "password" && this.#password !== null;
-      const message = this.#say(kind === "password" ? "passwordOf" : "passphraseOf", { of });
-      const typed = await this.#aside.secret(message, isWrong ? this.#say("passwordWrong") : null);
+      const message = this.#t(kind === "password" ? "passwordOf" : "passphraseOf", { of });
+      const typed = await this.#subPrompt.askSecret(message, isWrong ? this.#t("passwordWrong") : null);
       if (kind === "password") this.#password = typed;
       return typed;
     };
@@ -178,8 +178,8 @@ export class HostLogins implements AsyncDisposable {
   }
 
   /** Makes the hosts known to each other. It repeats this until all know all, or until the person goes on without it. */
-  async #introduce(addresses: readonly string[]): Promise<Reached> {
-    const say = this.#say;
+  async #shareHostNames(addresses: readonly string[]): Promise<ConnectResult> {
+    const t = this.#t;
     // A host that is called by its address needs no name, but may get the usual one.
     const isNeeded = addresses.some((address) => !isAddress(address));
     const named = this.#hosts.map((host, index) => {
@@ -187,30 +187,30 @@ export class HostLogins implements AsyncDisposable {
       return { host, name: isAddress(address) ? host.name : address };
     });
     for (;;) {
-      const missing = await missingNames(named);
+      const missing = await findMissingNames(named);
       const writable = missing.filter(({ mayWrite }) => mayWrite);
       if (missing.length === 0 || (writable.length === 0 && !isNeeded)) return "reached";
-      const answer = await this.#aside.choose(this.#askForNames(missing, writable.length > 0, isNeeded));
+      const answer = await this.#subPrompt.choose(this.#buildNamesQuestion(missing, writable.length > 0, isNeeded));
       if (answer === null) return "left";
       if (answer === "leave") return "reached";
       if (answer === "write") await Promise.all(writable.map(writeNames));
-      this.#aside.tell(say("namesTrying"));
+      this.#subPrompt.showStatus(t("namesTrying"));
     }
   }
 
-  #askForNames(missing: readonly MissingNames[], isWritable: boolean, isNeeded: boolean): AsideQuestion {
-    const say = this.#say;
+  #buildNamesQuestion(missing: readonly MissingNames[], isWritable: boolean, isNeeded: boolean): SubPromptQuestion {
+    const t = this.#t;
     const lines = [...new Set(missing.flatMap((one) => one.lines))];
     const hosts = missing.map(({ host }) => host.name).join(", ");
     const go = isWritable
-      ? { text: "write", label: say("namesWrite"), note: say("namesWriteNote") }
-      : { text: "again", label: say("namesAgain"), note: say("namesAgainNote") };
-    const leave = { text: "leave", label: say("namesLeave"), note: say(isNeeded ? "namesNeeded" : "namesLeaveNote") };
+      ? { text: "write", label: t("namesWrite"), note: t("namesWriteNote") }
+      : { text: "again", label: t("namesAgain"), note: t("namesAgainNote") };
+    const leave = { text: "leave", label: t("namesLeave"), note: t(isNeeded ? "namesNeeded" : "namesLeaveNote") };
     return {
-      message: say("namesAsk"),
-      notes: [say(isWritable ? "namesMissing" : "namesByHand", { hosts }), ...lines.map((line) => `  ${line}`)],
+      message: t("namesAsk"),
+      notes: [t(isWritable ? "namesMissing" : "namesByHand", { hosts }), ...lines.map((line) => `  ${line}`)],
       choices: [go, leave],
-      help: say("namesHelp"),
+      help: t("namesHelp"),
     };
   }
 }
@@ -220,7 +220,7 @@ function isAddress(text: string): boolean {
   return /^[\d.]+$|:/.test(text);
 }
 
-function asFault(error: unknown): StormLabError {
+function toStormLabError(error: unknown): StormLabError {
   if (isStormLabError(error)) return error;
   throw error;
 }

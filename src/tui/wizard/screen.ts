@@ -1,11 +1,11 @@
 /** Draws the wizard. If there is room, cluster.yaml is shown next to the questions. Otherwise the output is line by line. */
-import { widthOf, wrapped } from "../../language/index.ts";
+import { displayWidth, wrapText } from "../../language/index.ts";
 import type { Answers } from "./answers.ts";
 import type { Draft } from "./draft.ts";
-import type { PromptLook } from "./prompts.ts";
+import type { PromptStyle } from "./prompts.ts";
 import type { Question } from "./questions.ts";
-import type { WizardSay } from "./texts.ts";
-import { answeredLine, changeLines, paneLines } from "./view.ts";
+import type { WizardTranslator } from "./texts.ts";
+import { changeLines, formatAnsweredLine, renderPaneLines } from "./view.ts";
 
 export type WizardColour = "bold" | "dim" | "red" | "green" | "yellow" | "cyan";
 
@@ -17,7 +17,7 @@ export interface WizardTerminal {
 }
 
 /** The texts above a question. */
-export interface Above {
+export interface QuestionHeader {
   readonly title: string;
   readonly answered: readonly Question[];
   readonly notes: readonly string[];
@@ -28,7 +28,7 @@ export interface Above {
 export class Screen {
   private readonly terminal: WizardTerminal;
   private readonly draft: Draft;
-  private readonly say: WizardSay;
+  private readonly t: WizardTranslator;
   private readonly ascii: boolean;
   private wide = false;
   private shown: { answers: Answers; question: Question | null } | null = null;
@@ -36,10 +36,10 @@ export class Screen {
   private titleShown = "";
   private notesShown: readonly string[] = [];
 
-  constructor(terminal: WizardTerminal, draft: Draft, say: WizardSay, ascii: boolean) {
+  constructor(terminal: WizardTerminal, draft: Draft, t: WizardTranslator, ascii: boolean) {
     this.draft = draft;
     this.terminal = terminal;
-    this.say = say;
+    this.t = t;
     this.ascii = ascii;
     this.fit();
   }
@@ -50,32 +50,32 @@ export class Screen {
   }
 
   /** Draws the texts above the next prompt. */
-  ask(answers: Answers, question: Question | null, above: Above): void {
+  showQuestion(answers: Answers, question: Question | null, above: QuestionHeader): void {
     this.fit();
     this.shown = { answers, question };
     const { terminal } = this;
     if (this.wide) {
       terminal.write(`${esc}[2J${esc}[H`);
-      this.lines([this.paint("bold", above.title), ""]);
-      for (const answered of above.answered) this.answered(answers, answered);
-      if (above.answered.length > 0) this.lines([""]);
+      this.printLines([this.paint("bold", above.title), ""]);
+      for (const answered of above.answered) this.printAnswered(answers, answered);
+      if (above.answered.length > 0) this.printLines([""]);
     } else {
       const changed = above.answered.length > this.answeredShown ? above.answered.at(-1) : undefined;
-      if (changed !== undefined) this.tellChange(answers, changed);
+      if (changed !== undefined) this.printChange(answers, changed);
       this.answeredShown = above.answered.length;
       // If a question is repeated after help or an error, its title is already there.
-      if (above.title !== this.titleShown) this.lines(["", this.paint("dim", above.title)]);
+      if (above.title !== this.titleShown) this.printLines(["", this.paint("dim", above.title)]);
       this.titleShown = above.title;
     }
-    for (const note of above.notes) if (this.wide || !this.notesShown.includes(note)) this.text("dim", note);
+    for (const note of above.notes) if (this.wide || !this.notesShown.includes(note)) this.printText("dim", note);
     this.notesShown = above.notes;
-    for (const warning of above.warnings) this.text("yellow", `! ${warning}`);
-    if (this.wide && above.notes.length + above.warnings.length > 0) this.lines([""]);
-    if (above.fault !== null) this.text("red", `${this.ascii ? "x" : "✗"} ${above.fault}`);
+    for (const warning of above.warnings) this.printText("yellow", `! ${warning}`);
+    if (this.wide && above.notes.length + above.warnings.length > 0) this.printLines([""]);
+    if (above.fault !== null) this.printText("red", `${this.ascii ? "x" : "✗"} ${above.fault}`);
   }
 
   /** Prints lines without wrapping them, such as a table. */
-  lines(lines: readonly string[]): void {
+  printLines(lines: readonly string[]): void {
     this.terminal.write(lines.map((line) => `${line}\n`).join(""));
   }
 
@@ -84,7 +84,7 @@ export class Screen {
     if (this.shown !== null) this.shown = { ...this.shown, answers };
   }
 
-  look(): PromptLook {
+  getPromptStyle(): PromptStyle {
     const { terminal, ascii, wide } = this;
     const colours = { ask: "bold", pointed: "cyan", quiet: "dim" } as const;
     return {
@@ -93,7 +93,7 @@ export class Screen {
       style: (kind, text) => this.paint(colours[kind], text),
       write: (text) => {
         terminal.write(text);
-        if (wide) terminal.write(this.pane());
+        if (wide) terminal.write(this.renderPane());
       },
     };
   }
@@ -115,37 +115,37 @@ export class Screen {
 
   private get columns(): number {
     const { columns } = this.terminal;
-    return this.wide ? columns - paneColumns(columns) - gutter : columns - 1;
+    return this.wide ? columns - computePaneWidth(columns) - gutter : columns - 1;
   }
 
-  private text(colour: WizardColour, text: string): void {
-    this.lines(wrapped(text, this.columns).map((line) => this.paint(colour, line)));
+  private printText(colour: WizardColour, text: string): void {
+    this.printLines(wrapText(text, this.columns).map((line) => this.paint(colour, line)));
   }
 
-  private answered(answers: Answers, question: Question): void {
-    const { name, answer } = answeredLine(answers, question, this.say);
+  private printAnswered(answers: Answers, question: Question): void {
+    const { name, answer } = formatAnsweredLine(answers, question, this.t);
     const mark = this.paint("green", this.ascii ? "ok" : "✓");
-    const [first = "", ...rest] = wrapped(answer, this.columns - answerIndent);
-    const padding = " ".repeat(Math.max(1, nameColumns - widthOf(name)));
-    this.lines([`${mark} ${name}${padding}${first}`, ...rest.map((line) => `${" ".repeat(answerIndent)}${line}`)]);
+    const [first = "", ...rest] = wrapText(answer, this.columns - answerIndent);
+    const padding = " ".repeat(Math.max(1, nameColumns - displayWidth(name)));
+    this.printLines([`${mark} ${name}${padding}${first}`, ...rest.map((line) => `${" ".repeat(answerIndent)}${line}`)]);
   }
 
-  private tellChange(answers: Answers, question: Question): void {
-    this.answered(answers, question);
-    this.lines(
-      changeLines(this.draft, answers, question, this.say, this.columns - 2).map((line) =>
+  private printChange(answers: Answers, question: Question): void {
+    this.printAnswered(answers, question);
+    this.printLines(
+      changeLines(this.draft, answers, question, this.t, this.columns - 2).map((line) =>
         this.paint("dim", `  ${line}`),
       ),
     );
   }
 
   /** The pane is painted again after each key, because prompts clear whole lines. */
-  private pane(): string {
+  private renderPane(): string {
     if (this.shown === null) return "";
     const { columns, rows } = this.terminal;
-    const width = paneColumns(columns);
+    const width = computePaneWidth(columns);
     const bar = this.ascii ? "|" : "│";
-    const lines = paneLines(this.draft, this.shown.answers, this.shown.question, this.say, width - 2).slice(
+    const lines = renderPaneLines(this.draft, this.shown.answers, this.shown.question, this.t, width - 2).slice(
       0,
       rows - 1,
     );
@@ -175,6 +175,6 @@ function isWide({ columns, rows }: WizardTerminal): boolean {
   return columns >= wideColumns && rows >= wideRows;
 }
 
-function paneColumns(columns: number): number {
+function computePaneWidth(columns: number): number {
   return Math.max(40, Math.floor(columns * 0.4));
 }

@@ -1,11 +1,11 @@
 /** All texts of the wizard. */
-import { type Catalogue, type Language, type Say, speaker } from "../../language/index.ts";
+import { type Catalogue, createTranslator, type Language, type Translate } from "../../language/index.ts";
 
-export type WizardSay = Say<keyof typeof texts>;
+export type WizardTranslator = Translate<keyof typeof texts>;
 
-export function wizardSay(language: Language, ascii: boolean): WizardSay {
-  const say = speaker(texts, language);
-  return ascii ? (key, values) => say(key, values).replaceAll("…", "...").replaceAll("×", "x") : say;
+export function getWizardTranslator(language: Language, ascii: boolean): WizardTranslator {
+  const t = createTranslator(texts, language);
+  return ascii ? (key, values) => t(key, values).replaceAll("…", "...").replaceAll("×", "x") : t;
 }
 
 const texts = {

@@ -1,9 +1,9 @@
 /** Makes the lines that the wizard shows next to its questions. This code is pure. */
-import { cut, padEnd, widthOf, wrapped } from "../../language/index.ts";
-import { type Answers, footprintOf } from "./answers.ts";
+import { displayWidth, padEnd, truncateLine, wrapText } from "../../language/index.ts";
+import { type Answers, computeFootprint } from "./answers.ts";
 import type { Draft } from "./draft.ts";
-import { footprintText, type Question, shownAnswer } from "./questions.ts";
-import type { WizardSay } from "./texts.ts";
+import { formatAnswer, formatFootprint, type Question } from "./questions.ts";
+import type { WizardTranslator } from "./texts.ts";
 
 export interface PaneLine {
   readonly text: string;
@@ -12,28 +12,28 @@ export interface PaneLine {
 }
 
 /** Shows cluster.yaml without its comments, the command that makes it, and the resources that it needs. */
-export function paneLines(
+export function renderPaneLines(
   draft: Draft,
   answers: Answers,
   question: Question | null,
-  say: WizardSay,
+  t: WizardTranslator,
   width: number,
 ): PaneLine[] {
-  const plain = (text: string): PaneLine => ({ text, marked: false });
+  const toUnmarkedLine = (text: string): PaneLine => ({ text, marked: false });
   let marked = false;
-  const yaml = yamlLines(draft, answers).map((text) => {
+  const yaml = renderYamlLines(draft, answers).map((text) => {
     if (!text.startsWith(" ")) marked = question?.yamlKeys.includes(text.slice(0, text.indexOf(":"))) === true;
     return { text, marked };
   });
   return [
-    plain(say("file")),
+    toUnmarkedLine(t("file")),
     ...yaml.map((line) => ({ ...line, text: `  ${line.text}` })),
-    plain(""),
-    ...wrapped(footprintText(answers, say), width).map(plain),
-    plain(""),
-    plain(say("sameAs")),
-    ...wrapped(draft.commandOf(answers).join(" "), width - 2).map((text) => plain(`  ${text}`)),
-  ].map((line) => ({ ...line, text: cut(line.text, width) }));
+    toUnmarkedLine(""),
+    ...wrapText(formatFootprint(answers, t), width).map(toUnmarkedLine),
+    toUnmarkedLine(""),
+    toUnmarkedLine(t("sameAs")),
+    ...wrapText(draft.commandOf(answers).join(" "), width - 2).map((text) => toUnmarkedLine(`  ${text}`)),
+  ].map((line) => ({ ...line, text: truncateLine(line.text, width) }));
 }
 
 /**
@@ -43,12 +43,12 @@ export function changeLines(
   draft: Draft,
   answers: Answers,
   question: Question,
-  say: WizardSay,
+  t: WizardTranslator,
   width: number,
 ): string[] {
   const own: string[] = [];
   let key = "";
-  for (const line of yamlLines(draft, answers)) {
+  for (const line of renderYamlLines(draft, answers)) {
     if (!line.startsWith(" ")) key = line.slice(0, line.indexOf(":"));
     if (question.yamlKeys.includes(key)) own.push(line);
   }
@@ -61,15 +61,15 @@ export function changeLines(
     const items = inner.filter((item) => item.startsWith("- ")).map((item) => item.slice(2));
     return items.length > 0 ? `${line} [${items.join(", ")}]` : `${line} {${inner.join(", ")}}`;
   });
-  const told = yaml.filter((line) => line !== "").join("   ");
+  const yamlText = yaml.filter((line) => line !== "").join("   ");
   return [
-    ...(told === "" ? [] : wrapped(told, width)),
-    ...wrapped(`${say("sameAs")}  ${draft.commandOf(answers).join(" ")}`, width),
+    ...(yamlText === "" ? [] : wrapText(yamlText, width)),
+    ...wrapText(`${t("sameAs")}  ${draft.commandOf(answers).join(" ")}`, width),
   ];
 }
 
 /** Lists every node with its processes. */
-export function planLines(answers: Answers, say: WizardSay): string[] {
+export function planLines(answers: Answers, t: WizardTranslator): string[] {
   const { zookeeper, nimbus, supervisors, slots, drpc, ui } = answers;
   const count = Math.max(zookeeper, nimbus, drpc, ui, 1 + supervisors);
   const rows = Array.from({ length: count }, (_, index) => {
@@ -84,27 +84,31 @@ export function planLines(answers: Answers, say: WizardSay): string[] {
     return { name: `node${node}`, runs: runs.join(", ") };
   });
   const shown = rows.length > planRowsMax ? [...rows.slice(0, planRowsMax - 1), { name: "…", runs: "" }] : rows;
-  const width = Math.max(widthOf(say("planNode")), ...shown.map(({ name }) => name.length));
-  return [{ name: say("planNode"), runs: say("planRuns") }, ...shown].map(
+  const width = Math.max(displayWidth(t("planNode")), ...shown.map(({ name }) => name.length));
+  return [{ name: t("planNode"), runs: t("planRuns") }, ...shown].map(
     ({ name, runs }) => `${padEnd(name, width)}  ${runs}`,
   );
 }
 
 /** Returns one line for an answer. */
-export function answeredLine(answers: Answers, { key }: Question, say: WizardSay): { name: string; answer: string } {
-  return { name: say(`${key}Short`), answer: shownAnswer(key, answers, say) };
+export function formatAnsweredLine(
+  answers: Answers,
+  { key }: Question,
+  t: WizardTranslator,
+): { name: string; answer: string } {
+  return { name: t(`${key}Short`), answer: formatAnswer(key, answers, t) };
 }
 
-export function footprintShort(answers: Answers, say: WizardSay): string {
-  const { idleMb, fullMb } = footprintOf(answers);
-  return say("footprintShort", { idle: idleMb, full: fullMb });
+export function formatShortFootprint(answers: Answers, t: WizardTranslator): string {
+  const { idleMb, fullMb } = computeFootprint(answers);
+  return t("footprintShort", { idle: idleMb, full: fullMb });
 }
 
 /** With this limit, a screen of 24 lines still has room for the question. */
 const planRowsMax = 9;
 
 /** Leaves out comments and lines that never change. */
-function yamlLines(draft: Draft, answers: Answers): string[] {
+function renderYamlLines(draft: Draft, answers: Answers): string[] {
   const lines = draft.fileOf(answers).split("\n");
   return lines.filter((line) => line.trim() !== "" && !/^\s*#|^target: processes$|^storm: \{\}$/.test(line));
 }

@@ -17,7 +17,7 @@ interface Work {
   readonly timeMs: number;
 }
 
-interface Beat {
+interface ExecutorSample {
   readonly slot: string;
   readonly uptimeSecs: number;
   readonly total: Work;
@@ -26,20 +26,20 @@ interface Beat {
   readonly holdsUntilMs: number;
 }
 
-interface Kept {
+interface ComponentSeries {
   readonly type: "spout" | "bolt";
   readonly tuplesPerSecond: (number | null)[];
   readonly latencyMs: (number | null)[];
   readonly capacity: (number | null)[];
 }
 
-const nothing: Work = { tuples: 0, timed: 0, timeMs: 0 };
+const noWork: Work = { tuples: 0, timed: 0, timeMs: 0 };
 
 export class TopologyCurves {
   readonly #timesMs: number[] = [];
-  readonly #components = new Map<string, Kept>();
+  readonly #components = new Map<string, ComponentSeries>();
   /** The last heartbeats, by the executor's first task. */
-  #beats = new Map<number, Beat>();
+  #beats = new Map<number, ExecutorSample>();
 
   get points(): Pick<UiCurves, "timesMs" | "components"> {
     const components = [...this.#components].map(([id, kept]) => ({ id, ...kept }));
@@ -51,18 +51,18 @@ export class TopologyCurves {
     const own = (executors ?? [])
       .filter(({ component_id }) => !isSystemId(component_id))
       .sort((a, b) => a.executor_info.task_start - b.executor_info.task_start);
-    const beats = new Map<number, Beat>();
+    const beats = new Map<number, ExecutorSample>();
     const work = new Map<string, Work[]>();
     for (const executor of own) {
       const { component_id: id, executor_info: info, stats } = executor;
       if (stats === undefined) continue;
-      const beat = beatOf(executor, this.#beats.get(info.task_start), nowMs);
+      const beat = toSample(executor, this.#beats.get(info.task_start), nowMs);
       beats.set(info.task_start, beat);
-      work.set(id, [...(work.get(id) ?? []), nowMs < beat.holdsUntilMs ? beat.perSecond : nothing]);
+      work.set(id, [...(work.get(id) ?? []), nowMs < beat.holdsUntilMs ? beat.perSecond : noWork]);
       if (this.#components.has(id)) continue;
-      const gap = () => this.#timesMs.map(() => null);
+      const createGap = () => this.#timesMs.map(() => null);
       const type = stats.specific.spout === undefined ? "bolt" : "spout";
-      this.#components.set(id, { type, tuplesPerSecond: gap(), latencyMs: gap(), capacity: gap() });
+      this.#components.set(id, { type, tuplesPerSecond: createGap(), latencyMs: createGap(), capacity: createGap() });
     }
     if (executors !== null) this.#beats = beats;
     this.#timesMs.push(nowMs);
@@ -79,43 +79,44 @@ export class TopologyCurves {
   }
 }
 
-function addPoint(kept: Kept, work: readonly Work[] | null): void {
-  const all = (name: keyof Work) => (work ?? []).map((each) => each[name]);
-  const timed = sum(all("timed"));
-  kept.tuplesPerSecond.push(work === null ? null : rounded(sum(all("tuples"))));
-  kept.latencyMs.push(timed === 0 ? null : rounded(sum(all("timeMs")) / timed));
-  kept.capacity.push(work === null || kept.type === "spout" ? null : rounded(Math.max(0, ...all("timeMs")) / 1000));
+function addPoint(kept: ComponentSeries, work: readonly Work[] | null): void {
+  const pluck = (name: keyof Work) => (work ?? []).map((each) => each[name]);
+  const timed = sum(pluck("timed"));
+  kept.tuplesPerSecond.push(work === null ? null : round(sum(pluck("tuples"))));
+  kept.latencyMs.push(timed === 0 ? null : round(sum(pluck("timeMs")) / timed));
+  kept.capacity.push(work === null || kept.type === "spout" ? null : round(Math.max(0, ...pluck("timeMs")) / 1000));
 }
 
-function beatOf(executor: ExecutorSummary, last: Beat | undefined, nowMs: number): Beat {
+function toSample(executor: ExecutorSummary, last: ExecutorSample | undefined, nowMs: number): ExecutorSample {
   const { uptime_secs: uptimeSecs, host, port } = executor;
   const slot = `${host}:${port}`;
-  const total = totalOf(executor);
+  const total = sumWork(executor);
   const isSame = last?.slot === slot && uptimeSecs >= last.uptimeSecs && total.tuples >= last.total.tuples;
   if (isSame && uptimeSecs === last.uptimeSecs) return last;
-  const before = isSame ? last : { uptimeSecs: 0, total: nothing };
+  const before = isSame ? last : { uptimeSecs: 0, total: noWork };
   const secs = Math.max(1, uptimeSecs - before.uptimeSecs);
   // Times are estimated from samples, so their sum can shrink.
-  const rate = (name: keyof Work) => Math.max(0, total[name] - before.total[name]) / secs;
-  const perSecond = { tuples: rate("tuples"), timed: rate("timed"), timeMs: rate("timeMs") };
+  const computeRate = (name: keyof Work) => Math.max(0, total[name] - before.total[name]) / secs;
+  const perSecond = { tuples: computeRate("tuples"), timed: computeRate("timed"), timeMs: computeRate("timeMs") };
   return { slot, uptimeSecs, total, perSecond, holdsUntilMs: nowMs + Math.min(secs, beatSecsMax) * 1000 };
 }
 
 /** Storm's default time between two heartbeats with statistics. */
 const beatSecsMax = 60;
 
-function totalOf(executor: ExecutorSummary): Work {
+function sumWork(executor: ExecutorSummary): Work {
   const { emitted, spout, bolt } = streamNumbers([executor], allTime);
-  const streams = (numbers: ReadonlyMap<string, number>) => [...numbers].filter(([stream]) => !isSystemId(stream));
-  const inputs = (numbers: readonly InputNumber[]) =>
+  const filterStreams = (numbers: ReadonlyMap<string, number>) =>
+    [...numbers].filter(([stream]) => !isSystemId(stream));
+  const filterInputs = (numbers: readonly InputNumber[]) =>
     numbers.flatMap((each) =>
       isSystemId(each.streamId) ? [] : [[`${each.componentId}\n${each.streamId}`, each.value] as const],
     );
   const isSpout = executor.stats?.specific.spout !== undefined;
-  const counts = isSpout ? streams(spout.acked) : inputs(bolt.executed);
-  const meansMs = isSpout ? spout.completeMs : new Map(inputs(bolt.executeMs));
+  const counts = isSpout ? filterStreams(spout.acked) : filterInputs(bolt.executed);
+  const meansMs = isSpout ? spout.completeMs : new Map(filterInputs(bolt.executeMs));
   return {
-    tuples: sum((isSpout ? streams(emitted) : counts).map(([, count]) => count)),
+    tuples: sum((isSpout ? filterStreams(emitted) : counts).map(([, count]) => count)),
     timed: sum(counts.map(([, count]) => count)),
     timeMs: sum(counts.map(([key, count]) => count * (meansMs.get(key) ?? 0))),
   };
@@ -126,6 +127,6 @@ function sum(values: readonly number[]): number {
 }
 
 /** More digits would only make the answer longer. */
-function rounded(value: number): number {
+function round(value: number): number {
   return Number(value.toPrecision(4));
 }

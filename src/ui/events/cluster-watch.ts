@@ -3,43 +3,43 @@
  * events. If something appears and disappears between two pictures, there is no event.
  */
 import type { Runtime } from "../../base/index.ts";
-import { type ClusterState, type Following, follow } from "../../state/index.ts";
-import { type ClusterPicture, emptyPicture, takePicture } from "./cluster-picture.ts";
-import { differences } from "./differences.ts";
+import { type ClusterState, watchZnodes, type ZnodeWatcher } from "../../state/index.ts";
+import { type ClusterSnapshot, emptySnapshot, takeSnapshot } from "./cluster-picture.ts";
+import { diffSnapshots } from "./differences.ts";
 import { EventLog } from "./event-log.ts";
 
-const lookEveryMs = 1000;
+const pollIntervalMs = 1000;
 
-export class ClusterWatch {
+export class ClusterWatcher {
   readonly log: EventLog;
-  #picture: ClusterPicture = emptyPicture;
+  #snapshot: ClusterSnapshot = emptySnapshot;
   #isFirst = true;
-  readonly #following: Following;
+  readonly #watcher: ZnodeWatcher;
 
   constructor(runtime: Runtime, state: ClusterState) {
     this.log = new EventLog(runtime.clock);
-    this.#following = follow(runtime, {
+    this.#watcher = watchZnodes(runtime, {
       name: "cluster",
-      pollMs: lookEveryMs,
-      read: (watch) => takePicture(state, watch),
-      onValue: (picture) => this.#seen(picture),
+      pollMs: pollIntervalMs,
+      read: (watch) => takeSnapshot(state, watch),
+      onValue: (snapshot) => this.#onSnapshot(snapshot),
     });
   }
 
   /** The last picture. */
-  get picture(): ClusterPicture {
-    return this.#picture;
+  get snapshot(): ClusterSnapshot {
+    return this.#snapshot;
   }
 
   stop(): void {
-    this.#following.stop();
+    this.#watcher.stop();
   }
 
-  #seen(picture: ClusterPicture): void {
-    const before = this.#picture;
-    this.#picture = picture;
+  #onSnapshot(snapshot: ClusterSnapshot): void {
+    const before = this.#snapshot;
+    this.#snapshot = snapshot;
     // The state at the first look is not an event.
-    if (!this.#isFirst) this.log.add(differences(before, picture));
+    if (!this.#isFirst) this.log.add(diffSnapshots(before, snapshot));
     this.#isFirst = false;
   }
 }

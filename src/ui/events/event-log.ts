@@ -1,8 +1,8 @@
 /** Numbers the events and keeps the latest ones, for listeners, and for clients that come back and ask what they have missed. */
 import type { Clock } from "../../base/index.ts";
-import type { UiHappening } from "../../client/index.ts";
+import type { UiClusterEvent } from "../../client/index.ts";
 
-export type Happening = Omit<UiHappening, "seq" | "atMs">;
+export type NewEvent = Omit<UiClusterEvent, "seq" | "atMs">;
 
 /** The number of events in about an hour of a busy classroom. */
 const keptMax = 10_000;
@@ -10,9 +10,9 @@ const keptMax = 10_000;
 export class EventLog {
   readonly #clock: Clock;
   readonly #keptMax: number;
-  #events: UiHappening[] = [];
+  #events: UiClusterEvent[] = [];
   #lastSeq = 0;
-  readonly #listeners = new Set<(event: UiHappening) => void>();
+  readonly #listeners = new Set<(event: UiClusterEvent) => void>();
 
   constructor(clock: Clock, kept = keptMax) {
     this.#clock = clock;
@@ -24,10 +24,10 @@ export class EventLog {
     return this.#lastSeq;
   }
 
-  add(happenings: readonly Happening[]): void {
+  add(events: readonly NewEvent[]): void {
     const atMs = this.#clock.nowMs();
-    for (const happening of happenings) {
-      const event: UiHappening = { seq: ++this.#lastSeq, atMs, ...happening };
+    for (const clusterEvent of events) {
+      const event: UiClusterEvent = { seq: ++this.#lastSeq, atMs, ...clusterEvent };
       this.#events.push(event);
       for (const listener of this.#listeners) listener(event);
     }
@@ -36,19 +36,19 @@ export class EventLog {
   }
 
   /** Returns the events after `seq`, oldest first. Null: some of them are no longer stored, or `seq` is in the future. */
-  after(seq: number): readonly UiHappening[] | null {
+  listAfter(seq: number): readonly UiClusterEvent[] | null {
     const first = this.#events[0]?.seq ?? this.#lastSeq + 1;
     if (seq > this.#lastSeq || seq < first - 1) return null;
     return this.#events.slice(seq - first + 1);
   }
 
   /** Returns at most `count` events, oldest first. */
-  newest(count: number): readonly UiHappening[] {
+  listNewest(count: number): readonly UiClusterEvent[] {
     return this.#events.slice(-count);
   }
 
   /** Returns a function that ends the listening. */
-  listen(listener: (event: UiHappening) => void): () => void {
+  listen(listener: (event: UiClusterEvent) => void): () => void {
     this.#listeners.add(listener);
     return () => {
       this.#listeners.delete(listener);

@@ -2,8 +2,8 @@
 import * as z from "zod";
 import { integer, logConfigShape, logConfigWantedShape, type ShapeType } from "../../client/ui-api/index.ts";
 import type { RebalanceOptions } from "../../wire/thrift/index.ts";
-import { logConfig, wantedLogConfig } from "./answers/log-config.ts";
-import type { ApiWorld } from "./api-world.ts";
+import { logConfig, toLogConfig } from "./answers/log-config.ts";
+import type { ApiContext } from "./api-world.ts";
 import { type ApiCall, post, type Route } from "./route.ts";
 
 const done = z.strictObject({ topologyOperation: z.string(), topologyId: z.string(), status: z.enum(["success"]) });
@@ -21,12 +21,12 @@ const disabled = z.strictObject({ status: z.enum(["disabled"]), message: z.strin
 
 export const actionRoutes: readonly Route[] = [
   post("topology/{id}/activate", "start its spouts", { answer: done }, async ({ nimbus }, { params: { id = "" } }) => {
-    await nimbus.activate({ name: await nameOf(nimbus, id) });
-    return success("activate", id);
+    await nimbus.activate({ name: await fetchName(nimbus, id) });
+    return toSuccess("activate", id);
   }),
   post("topology/{id}/deactivate", "stop its spouts", { answer: done }, async ({ nimbus }, { params: { id = "" } }) => {
-    await nimbus.deactivate({ name: await nameOf(nimbus, id) });
-    return success("deactivate", id);
+    await nimbus.deactivate({ name: await fetchName(nimbus, id) });
+    return toSuccess("deactivate", id);
   }),
   post(
     "topology/{id}/rebalance/{wait}",
@@ -35,19 +35,19 @@ export const actionRoutes: readonly Route[] = [
     rebalance,
   ),
   post("topology/{id}/kill/{wait}", "end it after so many seconds", { answer: done }, kill),
-  post("topology/{id}/debug/{action}/{pct}", "log so many percent of its tuples", { answer: done }, debug),
+  post("topology/{id}/debug/{action}/{pct}", "log so many percent of its tuples", { answer: done }, setDebug),
   post(
     "topology/{id}/component/{component}/debug/{action}/{pct}",
     "log so many percent of the tuples of a component",
     { answer: done },
-    debug,
+    setDebug,
   ),
   post(
     "topology/{id}/logconfig",
     "set levels of its loggers",
     { body: logConfigWantedShape, answer: logConfigShape },
     async ({ nimbus }, { params: { id = "" }, body }) => {
-      await nimbus.setLogConfig({ name: id, config: wantedLogConfig(body) });
+      await nimbus.setLogConfig({ name: id, config: toLogConfig(body) });
       return logConfig(await nimbus.getLogConfig({ name: id }));
     },
   ),
@@ -64,7 +64,7 @@ export const actionRoutes: readonly Route[] = [
       "Java's profiler: disabled",
       { answer: disabled },
       async ({ nimbus }, call) => {
-        await nameOf(nimbus, call.params.id ?? "");
+        await fetchName(nimbus, call.params.id ?? "");
         return { status: "disabled" as const, message: "Profiling is not enabled on this server" };
       },
     ),
@@ -72,46 +72,47 @@ export const actionRoutes: readonly Route[] = [
 ];
 
 /** A part of the path is invalid. The message is for the client. */
-export class BadPath extends Error {}
+export class BadPathError extends Error {}
 
 async function rebalance(
-  { nimbus }: ApiWorld,
+  { nimbus }: ApiContext,
   { params: { id = "", wait = "" }, body }: ApiCall<ShapeType<typeof rebalanceBody>>,
 ) {
   const { numWorkers, executors } = body?.rebalanceOptions ?? {};
   const options: RebalanceOptions = {
-    wait_secs: wholeOf("the seconds to wait", wait),
+    wait_secs: parseInteger("the seconds to wait", wait),
     num_workers: numWorkers,
     num_executors: executors === undefined ? undefined : new Map(Object.entries(executors)),
   };
-  await nimbus.rebalance({ name: await nameOf(nimbus, id), options });
-  return success("rebalance", id);
+  await nimbus.rebalance({ name: await fetchName(nimbus, id), options });
+  return toSuccess("rebalance", id);
 }
 
-async function kill({ nimbus }: ApiWorld, { params: { id = "", wait = "" } }: ApiCall<unknown>) {
-  const options = { wait_secs: wholeOf("the seconds to wait", wait) };
-  await nimbus.killTopologyWithOpts({ name: await nameOf(nimbus, id), options });
-  return success("kill", id);
+async function kill({ nimbus }: ApiContext, { params: { id = "", wait = "" } }: ApiCall<unknown>) {
+  const options = { wait_secs: parseInteger("the seconds to wait", wait) };
+  await nimbus.killTopologyWithOpts({ name: await fetchName(nimbus, id), options });
+  return toSuccess("kill", id);
 }
 
-async function debug({ nimbus }: ApiWorld, { params }: ApiCall<unknown>) {
+async function setDebug({ nimbus }: ApiContext, { params }: ApiCall<unknown>) {
   const { id = "", component = "", action = "", pct = "" } = params;
-  if (action !== "enable" && action !== "disable") throw new BadPath(`debug is to enable or disable, not to ${action}`);
-  const samplingPercentage = wholeOf("the percentage", pct);
-  if (samplingPercentage > 100) throw new BadPath(`a percentage is at most 100, not ${pct}`);
-  await nimbus.debug({ name: await nameOf(nimbus, id), component, enable: action === "enable", samplingPercentage });
-  return success(`debug/${action}`, id);
+  if (action !== "enable" && action !== "disable")
+    throw new BadPathError(`debug is to enable or disable, not to ${action}`);
+  const samplingPercentage = parseInteger("the percentage", pct);
+  if (samplingPercentage > 100) throw new BadPathError(`a percentage is at most 100, not ${pct}`);
+  await nimbus.debug({ name: await fetchName(nimbus, id), component, enable: action === "enable", samplingPercentage });
+  return toSuccess(`debug/${action}`, id);
 }
 
-function wholeOf(what: string, part: string): number {
-  if (!/^\d{1,9}$/.test(part)) throw new BadPath(`${what} must be a whole number, not ${part}`);
+function parseInteger(what: string, part: string): number {
+  if (!/^\d{1,9}$/.test(part)) throw new BadPathError(`${what} must be a whole number, not ${part}`);
   return Number(part);
 }
 
-async function nameOf(nimbus: ApiWorld["nimbus"], id: string): Promise<string> {
+async function fetchName(nimbus: ApiContext["nimbus"], id: string): Promise<string> {
   return (await nimbus.getTopologySummary({ id })).name;
 }
 
-function success(topologyOperation: string, topologyId: string) {
+function toSuccess(topologyOperation: string, topologyId: string) {
   return { topologyOperation, topologyId, status: "success" as const };
 }

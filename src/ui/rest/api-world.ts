@@ -1,8 +1,8 @@
 /** What the REST API uses to make its answers. */
 import type {
   NimbusCalls,
+  UiClusterEvent,
   UiCurves,
-  UiHappening,
   UiMember,
   UiSessions,
   UiTupleTree,
@@ -13,29 +13,29 @@ import type { KafkaLag } from "../../connectors/index.ts";
 import type { LogFile } from "../../logviewer/index.ts";
 import type { LogLinks } from "./links.ts";
 
-export interface ApiWorld {
+export interface ApiContext {
   readonly nimbus: NimbusCalls;
   readonly conf: StormConf;
   readonly links: LogLinks;
   /** The value of `scheduler.display.resource`. */
   readonly displaysResources: boolean;
   /** Asks the ZooKeeper servers. */
-  askEnsemble(): Promise<readonly UiMember[]>;
+  fetchEnsemble(): Promise<readonly UiMember[]>;
   /** Null: the servers do not tell them. */
-  askSessions(): Promise<UiSessions["sessions"]>;
+  fetchSessions(): Promise<UiSessions["sessions"]>;
   /** Returns the latest events, oldest first. */
-  happenings(): readonly UiHappening[];
+  listEvents(): readonly UiClusterEvent[];
   /** Null: there is no node at this path. */
-  znode(path: string): Promise<UiZnode | null>;
+  readZnode(path: string): Promise<UiZnode | null>;
   /** Calls a topology's function through a DRPC server. */
   callFunction(functionName: string, args: string): Promise<string>;
   /** Returns all logs that this daemon serves. */
-  logs(): Promise<readonly LogFile[]>;
+  listLogs(): Promise<readonly LogFile[]>;
   /** Returns the followed tuples of a topology, newest first. */
-  tupleTrees(topologyId: string): Promise<readonly UiTupleTree[]>;
+  readTupleTrees(topologyId: string): Promise<readonly UiTupleTree[]>;
   /** Takes an id or a name. Null: no such topology has run within the last hour. */
-  curves(topology: string): UiCurves | null;
+  findCurves(topology: string): UiCurves | null;
   /** Asks Kafka how far the spout with this conf is behind. Null: it is no Kafka spout. */
-  kafkaLag(spoutConf: Readonly<Record<string, unknown>>): Promise<KafkaLag | null>;
+  fetchKafkaLag(spoutConf: Readonly<Record<string, unknown>>): Promise<KafkaLag | null>;
   nowMs(): number;
 }

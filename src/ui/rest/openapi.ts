@@ -12,7 +12,7 @@ export function openApiDocument(routes: readonly Route[]): unknown {
   const paths: Record<string, Record<string, unknown>> = {};
   for (const route of routes) {
     const path = `/api/v1/${route.path}`;
-    paths[path] = { ...paths[path], [route.method.toLowerCase()]: operation(route) };
+    paths[path] = { ...paths[path], [route.method.toLowerCase()]: toOperation(route) };
   }
   return {
     openapi: "3.1.0",
@@ -25,14 +25,19 @@ export function openApiDocument(routes: readonly Route[]): unknown {
   };
 }
 
-function operation({ method, path, summary, asks, body, answer }: Route): unknown {
+function toOperation({ method, path, summary, queryNames, body, answer }: Route): unknown {
   const params = [...path.matchAll(/\{([^}]+)\}/g)].map(([, name]) => ({
     name,
     in: "path",
     required: true,
     schema: { type: "string" },
   }));
-  const query = asks.map((name) => ({ name, in: "query", required: false, schema: toJsonSchema(queryShapes[name]) }));
+  const query = queryNames.map((name) => ({
+    name,
+    in: "query",
+    required: false,
+    schema: toJsonSchema(queryShapes[name]),
+  }));
   return {
     operationId: `${method.toLowerCase()} ${path}`.replace(/[^A-Za-z]+/g, "-").replace(/-$/, ""),
     summary,

@@ -10,40 +10,40 @@ import {
   treesShape,
   znodeShape,
 } from "../../client/ui-api/index.ts";
-import type { ApiWorld } from "./api-world.ts";
+import type { ApiContext } from "./api-world.ts";
 import { get, post, type Route } from "./route.ts";
 
 export const ownRoutes: readonly Route[] = [
-  get("storm-lab/ensemble", "the ZooKeeper servers, and who leads", ensembleShape, async ({ askEnsemble }) => ({
-    members: await askEnsemble(),
+  get("storm-lab/ensemble", "the ZooKeeper servers, and who leads", ensembleShape, async ({ fetchEnsemble }) => ({
+    members: await fetchEnsemble(),
   })),
   get(
     "storm-lab/sessions",
     "ZooKeeper's sessions, with the nodes that go with them; null where 4lw.commands.whitelist does not allow it",
     sessionsShape,
-    async ({ askSessions }) => ({ sessions: await askSessions() }),
+    async ({ fetchSessions }) => ({ sessions: await fetchSessions() }),
   ),
-  get("storm-lab/logs", "every log there is, with a link to it", logsShape, async ({ logs, links }) => ({
-    logs: (await logs()).map((each) => ({ ...each, link: links.file(each.host, each.name, each.isDaemon) })),
+  get("storm-lab/logs", "every log there is, with a link to it", logsShape, async ({ listLogs, links }) => ({
+    logs: (await listLogs()).map((each) => ({ ...each, link: links.getFileLink(each.host, each.name, each.isDaemon) })),
   })),
   get(
     "storm-lab/znode",
     "a node of ZooKeeper with its children",
     znodeShape,
-    async ({ znode }, { query }) => ({ znode: await znode(query.get("path") ?? "/") }),
+    async ({ readZnode }, { query }) => ({ znode: await readZnode(query.get("path") ?? "/") }),
     ["path"],
   ),
   get(
     "storm-lab/topology/{id}/tuples",
     "tuples of a debugged spout, with all that became of them, newest first",
     treesShape,
-    async ({ tupleTrees }, { params: { id = "" } }) => ({ trees: await tupleTrees(id) }),
+    async ({ readTupleTrees }, { params: { id = "" } }) => ({ trees: await readTupleTrees(id) }),
   ),
   get(
     "storm-lab/topology/{id}/curves",
     "the last hour of each component, with marks; a name works as the id, too",
     curvesShape,
-    async ({ curves }, { params: { id = "" } }) => ({ curves: curves(id) }),
+    async ({ findCurves }, { params: { id = "" } }) => ({ curves: findCurves(id) }),
   ),
   post(
     "storm-lab/drpc",
@@ -54,9 +54,9 @@ export const ownRoutes: readonly Route[] = [
       return { result: await callFunction(functionName, args), ms: nowMs() - startMs };
     },
   ),
-  get("storm-lab/happenings", "what has happened of late, oldest first", happeningsShape, happenings),
+  get("storm-lab/happenings", "what has happened of late, oldest first", happeningsShape, getEvents),
 ];
 
-async function happenings({ happenings }: ApiWorld) {
-  return { happenings: happenings() };
+async function getEvents({ listEvents }: ApiContext) {
+  return { happenings: listEvents() };
 }

@@ -1,7 +1,7 @@
 /** Formats times, latencies and links like Storm's UI. Source: UIHelpers and StatsUtil of Storm 2.8. */
 
 /** Such as `1d 2h 3m 4s`. It begins with the first part that is not 0. For 0 it is empty. */
-export function uptimeText(secs: number): string {
+export function formatUptime(secs: number): string {
   const parts: string[] = [];
   let rest = Math.trunc(secs);
   for (const [unit, size] of units) {
@@ -20,21 +20,21 @@ const units = [
 ] as const;
 
 /** Such as `10m 0s`, or `All time`. */
-export function windowText(window: string): string {
-  return window === allTime ? "All time" : uptimeText(Number(window));
+export function formatWindow(window: string): string {
+  return window === allTime ? "All time" : formatUptime(Number(window));
 }
 
 export const allTime = ":all-time";
 
 /** Formats with three decimals. An unknown value is `0`. */
-export function decimals(value: number | undefined): string {
+export function formatDecimals(value: number | undefined): string {
   return value === undefined ? "0" : value.toFixed(3);
 }
 
 type Resources = ReadonlyMap<string, number>;
 
 /** Writes the resources that an administrator has made up: `gpu.count=2.0 net=0.5`. It subtracts what is `used`. */
-export function genericText(resources: Resources = new Map(), used: Resources = new Map()): string {
+export function formatGenericResources(resources: Resources = new Map(), used: Resources = new Map()): string {
   const generic = [...resources].filter(([name]) => !memoryAndCpu.has(name)).sort(([a], [b]) => (a < b ? -1 : 1));
   const left = generic.map(([name, amount]) => [name, amount - (used.get(name) ?? 0)] as const);
   return left.map(([name, amount]) => `${name}=${Number.isInteger(amount) ? amount.toFixed(1) : amount}`).join(" ");

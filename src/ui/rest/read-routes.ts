@@ -19,16 +19,16 @@ import {
   visualizationInitShape,
   visualizationShape,
 } from "../../client/ui-api/index.ts";
-import { confWithoutSecrets } from "../../conf/index.ts";
-import { clusterSummary, nimbusSummary } from "./answers/cluster.ts";
-import { componentPage } from "./answers/component-page.ts";
+import { redactConf } from "../../conf/index.ts";
+import { buildClusterSummary, buildNimbusSummary } from "./answers/cluster.ts";
+import { buildComponentPage } from "./answers/component-page.ts";
 import { logConfig } from "./answers/log-config.ts";
-import { supervisorPage, supervisorSummary, topologyWorkers } from "./answers/supervisors.ts";
-import { history, ownerPage, owners, topologies } from "./answers/topologies.ts";
-import { topologyMetrics } from "./answers/topology-metrics.ts";
-import { topologyPage } from "./answers/topology-page.ts";
-import { visualization, visualizationInit } from "./answers/visualization.ts";
-import type { ApiWorld } from "./api-world.ts";
+import { buildSupervisorPage, buildSupervisorSummary, buildTopologyWorkers } from "./answers/supervisors.ts";
+import { buildHistory, buildOwnerList, buildOwnerPage, buildTopologyList } from "./answers/topologies.ts";
+import { buildTopologyMetrics } from "./answers/topology-metrics.ts";
+import { buildTopologyPage } from "./answers/topology-page.ts";
+import { buildVisualization, buildVisualizationInit } from "./answers/visualization.ts";
+import type { ApiContext } from "./api-world.ts";
 import { type ApiCall, get, type Route } from "./route.ts";
 
 export const readRoutes: readonly Route[] = [
@@ -36,42 +36,43 @@ export const readRoutes: readonly Route[] = [
     "cluster/configuration",
     "nimbus' storm.yaml with all defaults",
     z.record(z.string(), z.unknown()),
-    async ({ nimbus }) =>
-      confWithoutSecrets(readJson(await nimbus.getNimbusConf({})) as Readonly<Record<string, unknown>>),
+    async ({ nimbus }) => redactConf(readJson(await nimbus.getNimbusConf({})) as Readonly<Record<string, unknown>>),
   ),
   get("cluster/summary", "the cluster in numbers", clusterSummaryShape, async (world) =>
-    clusterSummary(await world.nimbus.getClusterInfo({}), world),
+    buildClusterSummary(await world.nimbus.getClusterInfo({}), world),
   ),
   get("nimbus/summary", "the nimbuses, and who leads", nimbusSummaryShape, async (world) =>
-    nimbusSummary(await world.nimbus.getClusterInfo({}), world),
+    buildNimbusSummary(await world.nimbus.getClusterInfo({}), world),
   ),
   get("supervisor/summary", "the supervisors", supervisorSummaryShape, async (world) =>
-    supervisorSummary((await world.nimbus.getClusterInfo({})).supervisors, world),
+    buildSupervisorSummary((await world.nimbus.getClusterInfo({})).supervisors, world),
   ),
-  get("supervisor", "one supervisor by id, or those of a host, with their workers", supervisorPageShape, supervisor, [
-    "id",
-    "host",
-    "sys",
-  ]),
+  get(
+    "supervisor",
+    "one supervisor by id, or those of a host, with their workers",
+    supervisorPageShape,
+    getSupervisor,
+    ["id", "host", "sys"],
+  ),
   get("topology/summary", "the topologies", topologiesShape, async (world) =>
-    topologies((await world.nimbus.getClusterInfo({})).topologies, world),
+    buildTopologyList((await world.nimbus.getClusterInfo({})).topologies, world),
   ),
   get("topology-workers/{id}", "where a topology runs", topologyWorkersShape, async (world, { params: { id = "" } }) =>
-    topologyWorkers(await world.nimbus.getTopologyInfo({ id }), world),
+    buildTopologyWorkers(await world.nimbus.getTopologyInfo({ id }), world),
   ),
-  get("topology/{id}", "a topology with its numbers, components and workers", topologyPageShape, topology, [
+  get("topology/{id}", "a topology with its numbers, components and workers", topologyPageShape, getTopology, [
     "window",
     "sys",
   ]),
-  get("topology/{id}/metrics", "the same, as in Storm's UI", topologyPageShape, topology, ["window", "sys"]),
-  get("storm-lab/topology/{id}/streams", "its numbers by stream", topologyMetricsShape, metrics, ["window", "sys"]),
-  get("topology/{id}/lag", "how far its Kafka spouts are behind", lagShape, lag),
-  get("topology/{id}/visualization-init", "the streams of its graph", visualizationInitShape, drawnStreams, [
+  get("topology/{id}/metrics", "the same, as in Storm's UI", topologyPageShape, getTopology, ["window", "sys"]),
+  get("storm-lab/topology/{id}/streams", "its numbers by stream", topologyMetricsShape, getMetrics, ["window", "sys"]),
+  get("topology/{id}/lag", "how far its Kafka spouts are behind", lagShape, getLag),
+  get("topology/{id}/visualization-init", "the streams of its graph", visualizationInitShape, getVisualizationInit, [
     "window",
     "sys",
   ]),
-  get("topology/{id}/visualization", "its graph", visualizationShape, drawn, ["window", "sys"]),
-  get("topology/{id}/component/{component}", "one component with its executors", componentPageShape, component, [
+  get("topology/{id}/visualization", "its graph", visualizationShape, getVisualization, ["window", "sys"]),
+  get("topology/{id}/component/{component}", "one component with its executors", componentPageShape, getComponent, [
     "window",
     "sys",
   ]),
@@ -79,70 +80,70 @@ export const readRoutes: readonly Route[] = [
     logConfig(await nimbus.getLogConfig({ name: params.id ?? "" })),
   ),
   get("owner-resources", "what each owner has", ownersShape, async (world) =>
-    owners(await world.nimbus.getOwnerResourceSummaries({}), world),
+    buildOwnerList(await world.nimbus.getOwnerResourceSummaries({}), world),
   ),
-  get("owner-resources/{id}", "what one owner has", ownerShape, owner),
+  get("owner-resources/{id}", "what one owner has", ownerShape, getOwner),
   get("history/summary", "every topology that there was", historyShape, async ({ nimbus }) =>
     // Apache's nimbus tells a named user only that user's topologies, even if the name is empty.
-    history(await nimbus.getTopologyHistory({})),
+    buildHistory(await nimbus.getTopologyHistory({})),
   ),
 ];
 
-type Asked = ApiCall<null>;
+type GetCall = ApiCall<null>;
 
-async function supervisor(world: ApiWorld, { query, sys }: Asked) {
+async function getSupervisor(world: ApiContext, { query, sys }: GetCall) {
   const id = query.get("id");
   const host = query.get("host");
-  return supervisorPage(await world.nimbus.getSupervisorPageInfo({ id, host, is_include_sys: sys }), world);
+  return buildSupervisorPage(await world.nimbus.getSupervisorPageInfo({ id, host, is_include_sys: sys }), world);
 }
 
-async function topology(world: ApiWorld, { params: { id = "" }, window, sys }: Asked) {
-  return topologyPage(await world.nimbus.getTopologyPageInfo({ id, window, is_include_sys: sys }), window, world);
+async function getTopology(world: ApiContext, { params: { id = "" }, window, sys }: GetCall) {
+  return buildTopologyPage(await world.nimbus.getTopologyPageInfo({ id, window, is_include_sys: sys }), window, world);
 }
 
-async function metrics({ nimbus }: ApiWorld, { params: { id = "" }, window, sys }: Asked) {
-  const [info, shape] = await Promise.all([infoOf(nimbus, id), nimbus.getTopology({ id })]);
-  return topologyMetrics(info, shape, window, sys);
+async function getMetrics({ nimbus }: ApiContext, { params: { id = "" }, window, sys }: GetCall) {
+  const [info, shape] = await Promise.all([fetchTopologyInfo(nimbus, id), nimbus.getTopology({ id })]);
+  return buildTopologyMetrics(info, shape, window, sys);
 }
 
-async function lag({ nimbus, kafkaLag }: ApiWorld, { params: { id = "" } }: Asked) {
+async function getLag({ nimbus, fetchKafkaLag }: ApiContext, { params: { id = "" } }: GetCall) {
   const lags = [...(await nimbus.getTopology({ id })).spouts].map(async ([spoutId, { common }]) => {
-    const found = await kafkaLag(readJson(common.json_conf || "{}") as Readonly<Record<string, unknown>>);
+    const found = await fetchKafkaLag(readJson(common.json_conf || "{}") as Readonly<Record<string, unknown>>);
     return found === null ? [] : [[spoutId, { spoutId, spoutType: "KAFKA", ...found }] as const];
   });
   return Object.fromEntries((await Promise.all(lags)).flat());
 }
 
-async function drawnStreams({ nimbus }: ApiWorld, { params: { id = "" }, sys }: Asked) {
-  return visualizationInit(await nimbus.getTopology({ id }), sys);
+async function getVisualizationInit({ nimbus }: ApiContext, { params: { id = "" }, sys }: GetCall) {
+  return buildVisualizationInit(await nimbus.getTopology({ id }), sys);
 }
 
-async function drawn({ nimbus }: ApiWorld, { params: { id = "" }, window, sys }: Asked) {
+async function getVisualization({ nimbus }: ApiContext, { params: { id = "" }, window, sys }: GetCall) {
   const [info, page, topology] = await Promise.all([
-    infoOf(nimbus, id),
+    fetchTopologyInfo(nimbus, id),
     nimbus.getTopologyPageInfo({ id, window, is_include_sys: sys }),
     nimbus.getTopology({ id }),
   ]);
-  return visualization({ info, page, topology }, sys);
+  return buildVisualization({ info, page, topology }, sys);
 }
 
-async function component(world: ApiWorld, { params: { id = "", component = "" }, window, sys }: Asked) {
-  const asked = { topology_id: id, component_id: encodeURIComponent(component), window, is_include_sys: sys };
+async function getComponent(world: ApiContext, { params: { id = "", component = "" }, window, sys }: GetCall) {
+  const args = { topology_id: id, component_id: encodeURIComponent(component), window, is_include_sys: sys };
   const [page, profiles] = await Promise.all([
-    world.nimbus.getComponentPageInfo(asked),
+    world.nimbus.getComponentPageInfo(args),
     world.nimbus.getComponentPendingProfileActions({ id, component_id: component, action: "JPROFILE_STOP" }),
   ]);
-  return componentPage(page, { id, component, window }, profiles, world);
+  return buildComponentPage(page, { id, component, window }, profiles, world);
 }
 
-async function owner(world: ApiWorld, { params: { id = "" } }: Asked) {
+async function getOwner(world: ApiContext, { params: { id = "" } }: GetCall) {
   const [found, { topologies: all }] = await Promise.all([
     world.nimbus.getOwnerResourceSummaries({ owner: id }),
     world.nimbus.getClusterInfo({}),
   ]);
-  return ownerPage(id, found, all, world);
+  return buildOwnerPage(id, found, all, world);
 }
 
-function infoOf(nimbus: ApiWorld["nimbus"], id: string) {
+function fetchTopologyInfo(nimbus: ApiContext["nimbus"], id: string) {
   return nimbus.getTopologyInfoWithOpts({ id, options: { num_err_choice: "NONE" } });
 }

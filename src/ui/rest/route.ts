@@ -1,7 +1,7 @@
 /** Defines a route of the REST API: its path, its parameters and its answer. */
 import type * as z from "zod";
 import { patternString, type ShapeType } from "../../client/ui-api/index.ts";
-import type { ApiWorld } from "./api-world.ts";
+import type { ApiContext } from "./api-world.ts";
 import { allTime } from "./pretty.ts";
 
 export interface ApiCall<B> {
@@ -21,10 +21,10 @@ export interface Route<B = unknown> {
   readonly path: string;
   readonly summary: string;
   /** The names of the query parameters. */
-  readonly asks: readonly QueryName[];
+  readonly queryNames: readonly QueryName[];
   readonly body: z.ZodType<B> | null;
   readonly answer: z.ZodType;
-  readonly run: (world: ApiWorld, call: ApiCall<B>) => Promise<unknown>;
+  readonly run: (world: ApiContext, call: ApiCall<B>) => Promise<unknown>;
 }
 
 /** Both the check and the OpenAPI document use these shapes. */
@@ -45,28 +45,28 @@ export function get<A extends z.ZodType>(
   path: string,
   summary: string,
   answer: A,
-  run: (world: ApiWorld, call: ApiCall<null>) => Promise<ShapeType<A>>,
-  asks: readonly QueryName[] = [],
+  run: (world: ApiContext, call: ApiCall<null>) => Promise<ShapeType<A>>,
+  queryNames: readonly QueryName[] = [],
 ): Route {
-  return { method: "GET", path, summary, asks, body: null, answer, run: run as Route["run"] };
+  return { method: "GET", path, summary, queryNames, body: null, answer, run: run as Route["run"] };
 }
 
 export function post<A extends z.ZodType, B>(
   path: string,
   summary: string,
   { body, answer }: { readonly body?: z.ZodType<B>; readonly answer: A },
-  run: (world: ApiWorld, call: ApiCall<B>) => Promise<ShapeType<A>>,
+  run: (world: ApiContext, call: ApiCall<B>) => Promise<ShapeType<A>>,
 ): Route {
-  return { method: "POST", path, summary, asks: [], body: body ?? null, answer, run: run as Route["run"] };
+  return { method: "POST", path, summary, queryNames: [], body: body ?? null, answer, run: run as Route["run"] };
 }
 
 /** Returns the decoded parameters. Null: the path does not match. */
-export function pathParams(path: string, asked: readonly string[]): Record<string, string> | null {
+export function matchPath(path: string, segments: readonly string[]): Record<string, string> | null {
   const parts = path.split("/");
-  if (parts.length !== asked.length) return null;
+  if (parts.length !== segments.length) return null;
   const params: Record<string, string> = {};
   for (const [index, part] of parts.entries()) {
-    const there = asked[index] ?? "";
+    const there = segments[index] ?? "";
     if (!part.startsWith("{")) {
       if (part !== there) return null;
     } else if (there === "") return null;
@@ -75,7 +75,7 @@ export function pathParams(path: string, asked: readonly string[]): Record<strin
   return params;
 }
 
-export function windowOf(query: ReadonlyMap<string, string>): string {
-  const asked = query.get("window") ?? "";
-  return asked === "" ? allTime : asked;
+export function getWindow(query: ReadonlyMap<string, string>): string {
+  const requested = query.get("window") ?? "";
+  return requested === "" ? allTime : requested;
 }

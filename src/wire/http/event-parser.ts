@@ -7,14 +7,14 @@ interface ServerSentEvent {
   readonly data: string;
 }
 
-export interface EventParts {
-  event(event: ServerSentEvent): void;
+export interface EventHandlers {
+  onEvent(event: ServerSentEvent): void;
   /** Tells how long to wait before the stream is requested again. */
   retry(delayMs: number): void;
 }
 
 export class EventParser {
-  readonly #parts: EventParts;
+  readonly #parts: EventHandlers;
   readonly #decoder = new TextDecoder();
   /** The start of a line that has no end yet. */
   #rest = "";
@@ -22,7 +22,7 @@ export class EventParser {
   #event = "";
   #data: string[] = [];
 
-  constructor(parts: EventParts) {
+  constructor(parts: EventHandlers) {
     this.#parts = parts;
   }
 
@@ -34,13 +34,13 @@ export class EventParser {
   push(piece: Uint8Array): void {
     const text = this.#rest + this.#decoder.decode(piece, { stream: true });
     // The piece may end between CR and LF.
-    const whole = text.endsWith("\r") ? text.slice(0, -1) : text;
-    const lines = whole.split(/\r\n|\n|\r/);
-    this.#rest = (lines.pop() ?? "") + text.slice(whole.length);
-    for (const line of lines) this.#line(line);
+    const complete = text.endsWith("\r") ? text.slice(0, -1) : text;
+    const lines = complete.split(/\r\n|\n|\r/);
+    this.#rest = (lines.pop() ?? "") + text.slice(complete.length);
+    for (const line of lines) this.#parseLine(line);
   }
 
-  #line(line: string): void {
+  #parseLine(line: string): void {
     if (line === "") {
       this.#dispatch();
       return;
@@ -59,6 +59,6 @@ export class EventParser {
     this.#event = "";
     this.#data = [];
     if (data.length > 0)
-      this.#parts.event({ id: this.#id, event: event === "" ? "message" : event, data: data.join("\n") });
+      this.#parts.onEvent({ id: this.#id, event: event === "" ? "message" : event, data: data.join("\n") });
   }
 }

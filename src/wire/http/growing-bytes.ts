@@ -1,7 +1,7 @@
 /** Collects bytes that come in pieces. Each byte is copied once or twice, however many pieces there are. */
 
-export class GrowingBytes {
-  #bytes = none;
+export class GrowableBuffer {
+  #bytes = emptyBuffer;
   #start = 0;
   #end = 0;
 
@@ -10,7 +10,7 @@ export class GrowingBytes {
   }
 
   push(piece: Uint8Array): void {
-    if (this.#end + piece.length > this.#bytes.length) this.#makeRoom(piece.length);
+    if (this.#end + piece.length > this.#bytes.length) this.#grow(piece.length);
     this.#bytes.set(piece, this.#end);
     this.#end += piece.length;
   }
@@ -21,7 +21,7 @@ export class GrowingBytes {
   }
 
   /** Returns the first `count` bytes as text, and leaves them. */
-  text(count: number): string {
+  readText(count: number): string {
     return this.#bytes.toString("latin1", this.#start, this.#start + count);
   }
 
@@ -29,11 +29,11 @@ export class GrowingBytes {
   take(count: number): Buffer {
     const taken = Buffer.from(this.#bytes.subarray(this.#start, this.#start + count));
     this.#start += count;
-    if (this.#start === this.#end) this.#letGo();
+    if (this.#start === this.#end) this.#release();
     return taken;
   }
 
-  #makeRoom(more: number): void {
+  #grow(more: number): void {
     const grown = Buffer.allocUnsafe(Math.max(smallest, 2 * (this.length + more)));
     grown.set(this.#bytes.subarray(this.#start, this.#end));
     this.#end = this.length;
@@ -42,12 +42,12 @@ export class GrowingBytes {
   }
 
   /** An idle connection holds no buffer. */
-  #letGo(): void {
-    this.#bytes = none;
+  #release(): void {
+    this.#bytes = emptyBuffer;
     this.#start = 0;
     this.#end = 0;
   }
 }
 
-const none = Buffer.alloc(0);
+const emptyBuffer = Buffer.alloc(0);
 const smallest = 1024;

@@ -2,7 +2,7 @@
  * Cuts a byte stream into requests (RFC 9112). It is strict wherever two lenient readers could see two different requests: lines end in
  * CRLF, and a length is given once and in one way.
  */
-import { GrowingBytes } from "./growing-bytes.ts";
+import { GrowableBuffer } from "./growing-bytes.ts";
 
 export interface HttpRequest {
   readonly method: string;
@@ -16,7 +16,7 @@ export interface HttpRequest {
 }
 
 /** What is wrong with a request, and the status to answer with. */
-export interface HttpFault {
+export interface HttpParseFailure {
   readonly status: number;
   readonly message: string;
 }
@@ -33,17 +33,17 @@ const lineEnd = "\r\n";
 
 export class HttpRequestReader {
   readonly #bodyBytesMax: number;
-  readonly #bytes = new GrowingBytes();
+  readonly #bytes = new GrowableBuffer();
   /** The request whose body is still coming. */
   #head: Head | null = null;
-  #isAskedToContinue = false;
+  #expectsContinue = false;
   /** The end of the head does not lie before this position. */
   #searched = 0;
   #chunks: Buffer[] = [];
   #chunkBytes = 0;
   /** True: the body has ended, and trailer lines follow, which are ignored. */
   #isInTrailer = false;
-  #fault: HttpFault | null = null;
+  #fault: HttpParseFailure | null = null;
 
   constructor(bodyBytesMax: number) {
     this.#bodyBytesMax = bodyBytesMax;
@@ -63,32 +63,32 @@ export class HttpRequestReader {
   }
 
   /** Returns the next request. `continue`: the client waits for an answer before it sends the body. Null: more bytes have to come. */
-  read(): HttpRequest | HttpFault | "continue" | null {
+  read(): HttpRequest | HttpParseFailure | "continue" | null {
     if (this.#fault !== null) return this.#fault;
     const read = this.#read();
     if (read !== null && typeof read === "object" && "status" in read) this.#fault = read;
     return read;
   }
 
-  #read(): HttpRequest | HttpFault | "continue" | null {
+  #read(): HttpRequest | HttpParseFailure | "continue" | null {
     const head = this.#head ?? this.#readHead();
     if (head === null || "status" in head) return head;
     this.#head = head;
     const { length } = head;
-    if (length !== null && length > this.#bodyBytesMax) return this.#tooLong();
-    if (head.expectsContinue && !this.#isAskedToContinue && this.#bytes.length === 0) {
-      this.#isAskedToContinue = true;
+    if (length !== null && length > this.#bodyBytesMax) return this.#tooLongError();
+    if (head.expectsContinue && !this.#expectsContinue && this.#bytes.length === 0) {
+      this.#expectsContinue = true;
       return "continue";
     }
     const body = length === null ? this.#readChunks() : this.#bytes.length < length ? null : this.#bytes.take(length);
     if (body === null || "status" in body) return body;
     this.#head = null;
-    this.#isAskedToContinue = false;
+    this.#expectsContinue = false;
     const { method, target, headers, keepsAlive } = head;
     return { method, target, headers, keepsAlive, body };
   }
 
-  #readHead(): Head | HttpFault | null {
+  #readHead(): Head | HttpParseFailure | null {
     // An extra line end after a body is ignored.
     while (this.#searched === 0 && this.#bytes.indexOf(lineEnd) === 0) this.#bytes.take(lineEnd.length);
     const end = this.#bytes.indexOf("\r\n\r\n", this.#searched);
@@ -99,24 +99,24 @@ export class HttpRequestReader {
       return null;
     }
     this.#searched = 0;
-    return headOf(this.#bytes.take(end + 4).toString("latin1", 0, end));
+    return parseHead(this.#bytes.take(end + 4).toString("latin1", 0, end));
   }
 
-  #readChunks(): Buffer | HttpFault | null {
+  #readChunks(): Buffer | HttpParseFailure | null {
     for (;;) {
       const end = this.#bytes.indexOf(lineEnd);
-      if (end < 0 && this.#bytes.length > chunkLineBytesMax) return badRequest("a chunk has no size");
+      if (end < 0 && this.#bytes.length > chunkLineBytesMax) return badRequestError("a chunk has no size");
       if (end < 0) return null;
       if (this.#isInTrailer) {
-        if (end > headBytesMax) return badRequest("the trailer is too long");
+        if (end > headBytesMax) return badRequestError("the trailer is too long");
         this.#bytes.take(end + lineEnd.length);
         if (end > 0) continue;
         return this.#endOfChunks();
       }
       const [, digits] = /^([0-9a-fA-F]{1,8})[ \t]*(?:;|$)/.exec(this.#peekLine(end)) ?? [];
-      if (digits === undefined) return badRequest("a chunk has no size");
+      if (digits === undefined) return badRequestError("a chunk has no size");
       const size = Number.parseInt(digits, 16);
-      if (this.#chunkBytes + size > this.#bodyBytesMax) return this.#tooLong();
+      if (this.#chunkBytes + size > this.#bodyBytesMax) return this.#tooLongError();
       if (size === 0) {
         this.#bytes.take(end + lineEnd.length);
         this.#isInTrailer = true;
@@ -127,12 +127,12 @@ export class HttpRequestReader {
       this.#chunks.push(this.#bytes.take(size));
       this.#chunkBytes += size;
       if (this.#bytes.take(lineEnd.length).toString("latin1") !== lineEnd)
-        return badRequest("a chunk is longer than its size");
+        return badRequestError("a chunk is longer than its size");
     }
   }
 
   #peekLine(end: number): string {
-    return this.#bytes.text(Math.min(end, chunkLineBytesMax));
+    return this.#bytes.readText(Math.min(end, chunkLineBytesMax));
   }
 
   #endOfChunks(): Buffer {
@@ -143,27 +143,27 @@ export class HttpRequestReader {
     return body;
   }
 
-  #tooLong(): HttpFault {
+  #tooLongError(): HttpParseFailure {
     return { status: 413, message: `a body may have ${this.#bodyBytesMax} bytes` };
   }
 }
 
-function headOf(text: string): Head | HttpFault {
+function parseHead(text: string): Head | HttpParseFailure {
   const [first = "", ...lines] = text.split(lineEnd);
   const [, method = "", target = "", major, minor] = /^([A-Z]+) ([!-~]+) HTTP\/(\d)\.(\d)$/.exec(first) ?? [];
-  if (major === undefined) return badRequest("the first line is no request of HTTP");
+  if (major === undefined) return badRequestError("the first line is no request of HTTP");
   if (major !== "1") return { status: 505, message: "only HTTP/1 is spoken here" };
   const headers = new Map<string, string>();
   for (const line of lines) {
     const [, name, value = ""] = /^([!#$%&'*+.^_`|~0-9A-Za-z-]+):[ \t]*(.*?)[ \t]*$/.exec(line) ?? [];
-    if (name === undefined) return badRequest("a header has no name");
+    if (name === undefined) return badRequestError("a header has no name");
     const key = name.toLowerCase();
     const before = headers.get(key);
     if (before !== undefined && key === "content-length" && before !== value)
-      return badRequest("there are two lengths");
+      return badRequestError("there are two lengths");
     headers.set(key, before === undefined || key === "content-length" ? value : `${before}, ${value}`);
   }
-  const length = lengthOf(headers);
+  const length = parseBodyLength(headers);
   if (typeof length === "object" && length !== null) return length;
   const connection = (headers.get("connection") ?? "").toLowerCase();
   const keepsAlive = minor === "0" ? false : !connection.split(/[ ,]+/).includes("close");
@@ -171,17 +171,17 @@ function headOf(text: string): Head | HttpFault {
   return { method, target, headers, keepsAlive, length, expectsContinue };
 }
 
-function lengthOf(headers: ReadonlyMap<string, string>): number | null | HttpFault {
+function parseBodyLength(headers: ReadonlyMap<string, string>): number | null | HttpParseFailure {
   const coding = headers.get("transfer-encoding")?.toLowerCase();
   const length = headers.get("content-length");
   if (coding === undefined) {
     if (length === undefined) return 0;
-    return /^\d{1,15}$/.test(length) ? Number(length) : badRequest("the length is no number");
+    return /^\d{1,15}$/.test(length) ? Number(length) : badRequestError("the length is no number");
   }
-  if (length !== undefined) return badRequest("there are two lengths");
+  if (length !== undefined) return badRequestError("there are two lengths");
   return coding === "chunked" ? null : { status: 501, message: `${coding} is no transfer coding that is known here` };
 }
 
-function badRequest(message: string): HttpFault {
+function badRequestError(message: string): HttpParseFailure {
   return { status: 400, message };
 }

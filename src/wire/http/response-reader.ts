@@ -2,7 +2,7 @@
  * Cuts the answer to one request out of a byte stream (RFC 9112). It passes on the body piece by piece, so an endless answer can be read,
  * too. The body ends by its length, by its chunks, or with the connection.
  */
-import { GrowingBytes } from "./growing-bytes.ts";
+import { GrowableBuffer } from "./growing-bytes.ts";
 
 export interface HttpResponseHead {
   readonly status: number;
@@ -11,28 +11,28 @@ export interface HttpResponseHead {
 }
 
 /** Gets the parts in order. Only pieces of the body may come more than once. */
-export interface ResponseParts {
-  head(head: HttpResponseHead): void;
-  body(piece: Uint8Array): void;
+export interface ResponseHandlers {
+  onHead(head: HttpResponseHead): void;
+  onBody(piece: Uint8Array): void;
   end(): void;
   /** The answer cannot be read; nothing more follows. */
-  fault(message: string): void;
+  onError(message: string): void;
 }
 
 const headBytesMax = 64 * 1024;
 const chunkLineBytesMax = 1024;
 
 /** What the next byte belongs to. `length`: a body of known length; `until end`: a body that ends with the connection. */
-type Position = "head" | "length" | "until end" | "chunk line" | "chunk" | "chunk end" | "trailer" | "over";
+type ParserState = "head" | "length" | "until end" | "chunk line" | "chunk" | "chunk end" | "trailer" | "over";
 
 export class HttpResponseReader {
-  readonly #parts: ResponseParts;
-  readonly #bytes = new GrowingBytes();
-  #position: Position = "head";
+  readonly #parts: ResponseHandlers;
+  readonly #bytes = new GrowableBuffer();
+  #position: ParserState = "head";
   /** Bytes left of the body or of the chunk. */
   #left = 0;
 
-  constructor(parts: ResponseParts) {
+  constructor(parts: ResponseHandlers) {
     this.#parts = parts;
   }
 
@@ -43,8 +43,8 @@ export class HttpResponseReader {
   }
 
   /** Call it when the connection has ended. */
-  closed(): void {
-    if (this.#position === "until end") this.#over();
+  onClose(): void {
+    if (this.#position === "until end") this.#finish();
     else if (this.#position !== "over") this.#fail("the connection ended before the answer did");
   }
 
@@ -58,7 +58,7 @@ export class HttpResponseReader {
       case "chunk":
         return this.#readBody();
       case "chunk line":
-        return this.#readLine((line) => this.#chunkBegins(line));
+        return this.#readLine((line) => this.#beginChunk(line));
       case "chunk end":
         return this.#readLine((line) => {
           if (line === "") this.#position = "chunk line";
@@ -66,7 +66,7 @@ export class HttpResponseReader {
         });
       case "trailer":
         return this.#readLine((line) => {
-          if (line === "") this.#over();
+          if (line === "") this.#finish();
         });
       case "over":
         return false;
@@ -77,7 +77,7 @@ export class HttpResponseReader {
     const end = this.#bytes.indexOf("\r\n\r\n");
     if (end > headBytesMax || (end < 0 && this.#bytes.length > headBytesMax)) return this.#fail("the head is too long");
     if (end < 0) return false;
-    const head = headOf(this.#bytes.take(end + 4).toString("latin1", 0, end));
+    const head = parseHead(this.#bytes.take(end + 4).toString("latin1", 0, end));
     if (head === null) return this.#fail("it is no answer of HTTP");
     // After a 1xx status the real answer follows.
     if (head.status < 200) return true;
@@ -89,8 +89,8 @@ export class HttpResponseReader {
       this.#position = "length";
       this.#left = Number(length);
     } else return this.#fail("its length is no number");
-    this.#parts.head(head);
-    if (this.#position === "length" && this.#left === 0) this.#over();
+    this.#parts.onHead(head);
+    if (this.#position === "length" && this.#left === 0) this.#finish();
     return true;
   }
 
@@ -100,8 +100,8 @@ export class HttpResponseReader {
     const count = this.#position === "until end" ? length : Math.min(length, this.#left);
     const piece = this.#bytes.take(count);
     this.#left -= count;
-    this.#parts.body(piece);
-    if (this.#left === 0 && this.#position === "length") this.#over();
+    this.#parts.onBody(piece);
+    if (this.#left === 0 && this.#position === "length") this.#finish();
     else if (this.#left === 0 && this.#position === "chunk") this.#position = "chunk end";
     return true;
   }
@@ -115,7 +115,7 @@ export class HttpResponseReader {
     return true;
   }
 
-  #chunkBegins(line: string): void {
+  #beginChunk(line: string): void {
     const [, digits] = /^([0-9a-fA-F]{1,8})[ \t]*(?:;|$)/.exec(line) ?? [];
     if (digits === undefined) {
       this.#fail("a chunk has no size");
@@ -125,19 +125,19 @@ export class HttpResponseReader {
     this.#position = this.#left === 0 ? "trailer" : "chunk";
   }
 
-  #over(): void {
+  #finish(): void {
     this.#position = "over";
     this.#parts.end();
   }
 
   #fail(message: string): false {
     this.#position = "over";
-    this.#parts.fault(message);
+    this.#parts.onError(message);
     return false;
   }
 }
 
-function headOf(text: string): HttpResponseHead | null {
+function parseHead(text: string): HttpResponseHead | null {
   const [first = "", ...lines] = text.split("\r\n");
   const [, status] = /^HTTP\/1\.[01] (\d{3})(?: |$)/.exec(first) ?? [];
   if (status === undefined) return null;

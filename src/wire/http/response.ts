@@ -11,7 +11,7 @@ export interface HttpResponse {
 /** Answers a client that waits for it before it sends a long body. */
 export const httpContinue: Uint8Array = Buffer.from("HTTP/1.1 100 Continue\r\n\r\n");
 
-export function httpResponse({ status, contentType, body, keepsAlive, headers = {} }: HttpResponse): Buffer {
+export function encodeHttpResponse({ status, contentType, body, keepsAlive, headers = {} }: HttpResponse): Buffer {
   const bytes = Buffer.byteLength(body);
   const lines = [
     `HTTP/1.1 ${status} ${reasons[status] ?? "Unknown"}`,
@@ -24,7 +24,7 @@ export function httpResponse({ status, contentType, body, keepsAlive, headers = 
 }
 
 /** Writes the head of an answer whose body follows. Without a length the body ends with the connection. */
-export function httpHead({
+export function encodeHttpHead({
   status,
   contentType,
   headers = {},

@@ -1,5 +1,5 @@
 /** A codec turns messages into bytes and back; Storm calls it a multilang serializer. */
-import { shortened } from "../../base/index.ts";
+import { truncateText } from "../../base/index.ts";
 
 export interface MessageWriter {
   /** About how much waits for `take`. */
@@ -12,26 +12,26 @@ export interface MessageWriter {
 export interface MessageReader {
   /** Takes bytes, cut anywhere. */
   push(bytes: Uint8Array): void;
-  /** Returns the next complete message. Undefined: none yet. Throws `NoMessage`. */
+  /** Returns the next complete message. Undefined: none yet. Throws `MalformedMessageError`. */
   next(): unknown;
   /** The beginning of an incomplete message, for people. */
   readonly rest: string;
 }
 
 export interface Codec {
-  reader(): MessageReader;
-  writer(): MessageWriter;
+  createReader(): MessageReader;
+  createWriter(): MessageWriter;
 }
 
 /** The bytes are no message; nothing after them can be read. */
-export class NoMessage extends Error {
-  override readonly name = "NoMessage";
+export class MalformedMessageError extends Error {
+  override readonly name = "MalformedMessageError";
   /** The beginning of what came. */
   readonly text: string;
 
   constructor(text: string, reason: string) {
     super(reason);
-    this.text = shortened(text, textMax);
+    this.text = truncateText(text, textMax);
   }
 }
 

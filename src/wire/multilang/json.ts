@@ -1,11 +1,11 @@
 /** Storm's standard serializer: JSON text, then a line `end`. */
 import { StringDecoder } from "node:string_decoder";
-import { messageOf, readPythonJson, writeJson } from "../../base/index.ts";
-import { type Codec, type MessageReader, type MessageWriter, messageBytesMax, NoMessage } from "./codec.ts";
+import { getErrorMessage, readPythonJson, writeJson } from "../../base/index.ts";
+import { type Codec, MalformedMessageError, type MessageReader, type MessageWriter, messageBytesMax } from "./codec.ts";
 
 export const jsonCodec: Codec = {
-  reader: () => new JsonReader(),
-  writer: () => new JsonWriter(),
+  createReader: () => new JsonReader(),
+  createWriter: () => new JsonWriter(),
 };
 
 const end = "\nend\n";
@@ -42,16 +42,16 @@ class JsonReader implements MessageReader {
 
   push(bytes: Uint8Array): void {
     if (this.#text.length > messageBytesMax)
-      throw new NoMessage(this.#text, `${this.#text.length} characters without a line "end"`);
+      throw new MalformedMessageError(this.#text, `${this.#text.length} characters without a line "end"`);
     const text = this.#decoder.write(bytes);
     // A long message comes in many pieces. Only the new piece is searched, and the place where an end may have begun.
-    const isWhole = text.includes(end) || (this.#text.slice(-end.length) + text.slice(0, end.length)).includes(end);
+    const isComplete = text.includes(end) || (this.#text.slice(-end.length) + text.slice(0, end.length)).includes(end);
     this.#text += text;
-    if (!isWhole) return;
+    if (!isComplete) return;
     const texts = this.#text.split(end);
     this.#text = texts.pop() as string;
     this.#texts = this.#next === this.#texts.length ? texts : [...this.#texts.slice(this.#next), ...texts];
-    this.#messages = parseTogether(this.#texts);
+    this.#messages = parseBatch(this.#texts);
     this.#next = 0;
   }
 
@@ -63,13 +63,13 @@ class JsonReader implements MessageReader {
     try {
       return readPythonJson(text);
     } catch (error) {
-      throw new NoMessage(text, messageOf(error));
+      throw new MalformedMessageError(text, getErrorMessage(error));
     }
   }
 }
 
 /** Parsing many small texts at once is twice as fast. Returns nothing when the result would differ; then each text is parsed alone. */
-function parseTogether(texts: readonly string[]): readonly unknown[] {
+function parseBatch(texts: readonly string[]): readonly unknown[] {
   if (texts.length === 1) return [];
   try {
     const messages = readPythonJson(`[${texts.join(",")}]`) as readonly unknown[];

@@ -18,13 +18,13 @@ export interface HandshakeContext {
   readonly streams: readonly string[];
   readonly "stream->outputfields": Readonly<Record<string, readonly string[]>>;
   /** Stream → component that reads it → grouping. */
-  readonly "stream->target->grouping": Readonly<Record<string, Readonly<Record<string, ToldGrouping>>>>;
+  readonly "stream->target->grouping": Readonly<Record<string, Readonly<Record<string, HandshakeGrouping>>>>;
   /** Component → stream that is read here → grouping. */
-  readonly "source->stream->grouping": Readonly<Record<string, Readonly<Record<string, ToldGrouping>>>>;
+  readonly "source->stream->grouping": Readonly<Record<string, Readonly<Record<string, HandshakeGrouping>>>>;
   readonly "source->stream->fields": Readonly<Record<string, Readonly<Record<string, readonly string[]>>>>;
 }
 
-export interface ToldGrouping {
+export interface HandshakeGrouping {
   /** The grouping's name in Storm's Thrift, in capitals, such as `SHUFFLE`. */
   readonly type: string;
   /** Only for `FIELDS`. */

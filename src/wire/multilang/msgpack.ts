@@ -1,16 +1,16 @@
 /** pystorm's other serializer: MessagePack, with nothing between the messages. Only this file imports msgpackr. */
 import { Packr } from "msgpackr/pack";
 import { Unpackr } from "msgpackr/unpack";
-import { messageOf } from "../../base/index.ts";
-import { type Codec, type MessageReader, type MessageWriter, messageBytesMax, NoMessage } from "./codec.ts";
+import { getErrorMessage } from "../../base/index.ts";
+import { type Codec, MalformedMessageError, type MessageReader, type MessageWriter, messageBytesMax } from "./codec.ts";
 
 /** Writes plain maps with texts as keys, without msgpackr's extensions. */
 const packr = new Packr({ useRecords: false, variableMapSize: true });
 const unpackr = new Unpackr({ useRecords: false, int64AsType: "auto" });
 
 export const msgpackCodec: Codec = {
-  reader: () => new MsgpackReader(),
-  writer: () => new MsgpackWriter(),
+  createReader: () => new MsgpackReader(),
+  createWriter: () => new MsgpackWriter(),
 };
 
 class MsgpackWriter implements MessageWriter {
@@ -42,7 +42,8 @@ class MsgpackReader implements MessageReader {
 
   push(bytes: Uint8Array): void {
     const all = this.#bytes.length === 0 ? bytes : Buffer.concat([this.#bytes, bytes]);
-    if (all.length > messageBytesMax) throw new NoMessage(this.rest, `${all.length} bytes that are no whole message`);
+    if (all.length > messageBytesMax)
+      throw new MalformedMessageError(this.rest, `${all.length} bytes that are no whole message`);
     try {
       this.#add(unpackr.unpackMultiple(all) as unknown[]);
       this.#bytes = new Uint8Array();
@@ -52,7 +53,8 @@ class MsgpackReader implements MessageReader {
         readonly lastPosition?: number;
         readonly values?: unknown[];
       };
-      if (cut.incomplete !== true) throw new NoMessage(Buffer.from(all).toString("latin1"), messageOf(error));
+      if (cut.incomplete !== true)
+        throw new MalformedMessageError(Buffer.from(all).toString("latin1"), getErrorMessage(error));
       this.#add(cut.values ?? []);
       // A copy, so that the rest of the pipe's buffer can be freed.
       this.#bytes = all.slice(cut.lastPosition ?? 0);
@@ -62,7 +64,8 @@ class MsgpackReader implements MessageReader {
   next(): unknown {
     const message = this.#messages[this.#next++];
     // Printed text would read as small numbers.
-    if (message !== undefined && typeof message !== "object") throw new NoMessage(String(message), "it is no map");
+    if (message !== undefined && typeof message !== "object")
+      throw new MalformedMessageError(String(message), "it is no map");
     return message;
   }
 

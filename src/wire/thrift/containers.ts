@@ -9,7 +9,7 @@ export function list<T>(element: Type<T>): Type<readonly T[]> {
     wireType: wireType.list,
     read: (reader) => readElements(reader, element),
     write: (writer, value) => {
-      if (!Array.isArray(value)) throw writer.fault(value, "an array");
+      if (!Array.isArray(value)) throw writer.valueError(value, "an array");
       writeCount(writer, element.wireType, value.length);
       for (let index = 0; index < value.length; index++) element.write(writer, value[index]);
     },
@@ -21,7 +21,7 @@ export function set<T extends string | number>(element: Type<T>): Type<ReadonlyS
     wireType: wireType.set,
     read: (reader) => new Set(readElements(reader, element)),
     write: (writer, value) => {
-      if (!(value instanceof Set)) throw writer.fault(value, "a Set");
+      if (!(value instanceof Set)) throw writer.valueError(value, "a Set");
       writeCount(writer, element.wireType, value.size);
       for (const item of value) element.write(writer, item);
     },
@@ -34,7 +34,7 @@ export function map<K extends string | number, V>(key: Type<K>, value: Type<V>):
     wireType: wireType.map,
     read: (reader) => new Map(readEntries(reader, key, value)),
     write: (writer, entries) => {
-      if (!(entries instanceof Map)) throw writer.fault(entries, "a Map");
+      if (!(entries instanceof Map)) throw writer.valueError(entries, "a Map");
       writeEntries(writer, key, value, entries, entries.size);
     },
   };
@@ -46,7 +46,7 @@ export function pairs<K, V>(key: Type<K>, value: Type<V>): Type<readonly (readon
     wireType: wireType.map,
     read: (reader) => readEntries(reader, key, value),
     write: (writer, entries) => {
-      if (!Array.isArray(entries)) throw writer.fault(entries, "an array of pairs");
+      if (!Array.isArray(entries)) throw writer.valueError(entries, "an array of pairs");
       writeEntries(writer, key, value, entries, entries.length);
     },
   };
@@ -55,8 +55,8 @@ export function pairs<K, V>(key: Type<K>, value: Type<V>): Type<readonly (readon
 function readEntries<K, V>(reader: ThriftReader, key: Type<K>, value: Type<V>): (readonly [K, V])[] {
   const entries: (readonly [K, V])[] = [];
   for (let left = reader.mapCount(key.wireType, value.wireType); left > 0; left--) {
-    const name = known(reader, key.read(reader));
-    entries.push([name, known(reader, value.read(reader))]);
+    const name = requireValue(reader, key.read(reader));
+    entries.push([name, requireValue(reader, value.read(reader))]);
   }
   return entries;
 }
@@ -80,13 +80,13 @@ function writeEntries<K, V>(
 function readElements<T>(reader: ThriftReader, element: Type<T>): T[] {
   const count = reader.count(element.wireType);
   const items: T[] = [];
-  for (let index = 0; index < count; index++) items.push(known(reader, element.read(reader)));
+  for (let index = 0; index < count; index++) items.push(requireValue(reader, element.read(reader)));
   return items;
 }
 
 /** A container cannot hold an absent value. */
-function known<T>(reader: ThriftReader, value: T | undefined): T {
-  if (value === undefined) throw reader.fault("an enumeration's number that has no name");
+function requireValue<T>(reader: ThriftReader, value: T | undefined): T {
+  if (value === undefined) throw reader.bytesError("an enumeration's number that has no name");
   return value;
 }
 

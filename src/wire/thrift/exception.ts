@@ -9,7 +9,7 @@ import { type ErrorParts, isStormLabError, StormLabError } from "../../base/inde
 import { type Fields, StructType, type StructValue } from "./struct.ts";
 
 /** What the error says besides the exception's own message. */
-export type ExceptionWords = Pick<ErrorParts, "code" | "why" | "hint" | "exitCode">;
+export type ExceptionMessages = Pick<ErrorParts, "code" | "why" | "hint" | "exitCode">;
 
 interface Message {
   readonly msg: string;
@@ -18,24 +18,24 @@ interface Message {
 export function exception<const F extends Fields>(
   name: string,
   fields: F,
-  words: ExceptionWords,
+  messages: ExceptionMessages,
 ): ExceptionType<StructValue<F> & Message> {
-  return new ExceptionType(name, fields, words);
+  return new ExceptionType(name, fields, messages);
 }
 
 export class ExceptionType<V extends Message> extends StructType<V> {
   readonly code: string;
-  readonly #words: ExceptionWords;
+  readonly #messages: ExceptionMessages;
 
-  constructor(name: string, fields: Fields, words: ExceptionWords) {
+  constructor(name: string, fields: Fields, messages: ExceptionMessages) {
     super(name, fields);
-    this.code = words.code;
-    this.#words = words;
+    this.code = messages.code;
+    this.#messages = messages;
   }
 
-  /** Makes the error to throw. `words` replaces the usual reason and hint. Only this process sees them: the wire carries only the value. */
-  error(value: V, words: Partial<Pick<ErrorParts, "why" | "hint" | "cause">> = {}): ThriftException<V> {
-    return new ThriftException({ ...this.#words, what: value.msg, ...words }, value);
+  /** Makes the error to throw. `messages` replaces the usual reason and hint. Only this process sees them: the wire carries only the value. */
+  error(value: V, overrides: Partial<Pick<ErrorParts, "why" | "hint" | "cause">> = {}): ThriftException<V> {
+    return new ThriftException({ ...this.#messages, what: value.msg, ...overrides }, value);
   }
 
   is(error: unknown): error is ThriftException<V> {
@@ -43,7 +43,7 @@ export class ExceptionType<V extends Message> extends StructType<V> {
   }
 
   /** Returns the value to send for an error with this exception's code, even if another process sent the error as data. */
-  valueFrom(error: StormLabError): V {
+  toValue(error: StormLabError): V {
     return this.is(error) ? error.value : ({ msg: error.message } as V);
   }
 }

@@ -1,8 +1,8 @@
 /** Reads from the executors' statistics which threads a topology has, and which of its bolts one core holds back. This code is pure. */
-import { shellWord } from "../../base/index.ts";
+import { quoteShellArg } from "../../base/index.ts";
 import type { ExecutorSummary, TopologyInfo } from "./storm/topology-info.ts";
 
-export interface ThreadOfWorker {
+export interface WorkerThreadInfo {
   readonly host: string;
   readonly port: number;
   /** 0: the worker's first thread. */
@@ -12,7 +12,7 @@ export interface ThreadOfWorker {
   readonly executors: Readonly<Record<string, number>>;
 }
 
-export interface HeldBack {
+export interface Bottleneck {
   readonly component: string;
   /** The command that gives it more cores. Null: the bolt needs more tasks, and so a new submission. */
   readonly command: string | null;
@@ -24,8 +24,8 @@ const fullPercent = 85;
 const computingMsMin = 0.25;
 
 /** Apache Storm's workers and nimbus tell no threads. */
-export function threadsOf({ executors }: TopologyInfo): ThreadOfWorker[] {
-  return byThread(executors)
+export function listWorkerThreads({ executors }: TopologyInfo): WorkerThreadInfo[] {
+  return groupByThread(executors)
     .map((together) => {
       const [{ host, port, stats }] = together;
       const own = Map.groupBy(
@@ -44,21 +44,23 @@ export function threadsOf({ executors }: TopologyInfo): ThreadOfWorker[] {
 }
 
 /** Names the bolt that takes most of each full thread, if its worker leaves a core unused. */
-export function heldBack(info: TopologyInfo): HeldBack[] {
-  const found = new Map<string, HeldBack>();
-  const threads = threadsOf(info);
-  for (const together of byThread(info.executors)) {
+export function findBottlenecks(info: TopologyInfo): Bottleneck[] {
+  const found = new Map<string, Bottleneck>();
+  const threads = listWorkerThreads(info);
+  for (const together of groupByThread(info.executors)) {
     const [{ host, port, stats }] = together;
     const { busy_percent: busy = 0, cores = 0 } = stats?.thread ?? {};
     const used = threads.filter((each) => each.host === host && each.port === port).length;
-    const computing = together.filter((each) => computingMs(each) > 0).sort((a, b) => computingMs(b) - computingMs(a));
+    const computing = together
+      .filter((each) => getComputingMs(each) > 0)
+      .sort((a, b) => getComputingMs(b) - getComputingMs(a));
     const component = computing[0]?.component_id;
     if (busy < fullPercent || used >= cores || component === undefined) continue;
     const all = info.executors.filter(({ component_id }) => component_id === component);
     const tasks = all.reduce((sum, { executor_info: { task_start, task_end } }) => sum + task_end - task_start + 1, 0);
-    const rebalance = `storm-lab rebalance ${shellWord(info.name)} -w 0`;
+    const rebalance = `storm-lab rebalance ${quoteShellArg(info.name)} -w 0`;
     const moreThreads = `${rebalance} -t '{"storm-lab.worker.threads":${cores}}'`;
-    const moreExecutors = `${rebalance} -e ${shellWord(`${component}=${Math.min(tasks, all.length * cores)}`)}`;
+    const moreExecutors = `${rebalance} -e ${quoteShellArg(`${component}=${Math.min(tasks, all.length * cores)}`)}`;
     found.set(component, {
       component,
       command: computing.length > 1 ? moreThreads : tasks > all.length ? moreExecutors : null,
@@ -67,14 +69,14 @@ export function heldBack(info: TopologyInfo): HeldBack[] {
   return [...found.values()];
 }
 
-function byThread(executors: readonly ExecutorSummary[]): [ExecutorSummary, ...ExecutorSummary[]][] {
-  const told = executors.filter(({ stats }) => stats?.thread !== undefined);
-  const groups = Map.groupBy(told, ({ host, port, stats }) => `${host} ${port} ${stats?.thread?.number}`);
+function groupByThread(executors: readonly ExecutorSummary[]): [ExecutorSummary, ...ExecutorSummary[]][] {
+  const reported = executors.filter(({ stats }) => stats?.thread !== undefined);
+  const groups = Map.groupBy(reported, ({ host, port, stats }) => `${host} ${port} ${stats?.thread?.number}`);
   return [...groups.values()] as [ExecutorSummary, ...ExecutorSummary[]][];
 }
 
 /** Returns the time that a bolt has spent in long calls within the last ten minutes. */
-function computingMs({ stats }: ExecutorSummary): number {
+function getComputingMs({ stats }: ExecutorSummary): number {
   const bolt = stats?.specific.bolt;
   const executed = bolt?.executed.get("600") ?? [];
   return (bolt?.execute_ms_avg.get("600") ?? []).reduce((sum, [input, meanMs]) => {

@@ -1,8 +1,8 @@
 /** The Thrift codec has two errors: bytes that are no valid Thrift, and values that do not fit. */
-import { StormLabError, shortened } from "../../base/index.ts";
+import { StormLabError, truncateText } from "../../base/index.ts";
 
 /** `where` is the struct and field, such as `StormBase.status`; "" where no struct has begun. */
-export function thriftBytesFault(where: string, detail: string): StormLabError {
+export function thriftBytesError(where: string, detail: string): StormLabError {
   return new StormLabError({
     code: "SL-THRIFT-BYTES",
     what: `Bytes cannot be read as Thrift: ${where === "" ? "" : `${where}: `}${detail}.`,
@@ -11,7 +11,7 @@ export function thriftBytesFault(where: string, detail: string): StormLabError {
   });
 }
 
-export function thriftValueFault(where: string, detail: string): StormLabError {
+export function thriftValueError(where: string, detail: string): StormLabError {
   return new StormLabError({
     code: "SL-THRIFT-VALUE",
     what: `A value cannot be written as Thrift: ${where === "" ? "" : `${where}: `}${detail}.`,
@@ -21,8 +21,8 @@ export function thriftValueFault(where: string, detail: string): StormLabError {
 }
 
 /** Shows any value in an error, shortened. */
-export function shown(value: unknown): string {
-  return shortened(typeof value === "string" ? JSON.stringify(value) : String(value), shownLengthMax);
+export function describeValue(value: unknown): string {
+  return truncateText(typeof value === "string" ? JSON.stringify(value) : String(value), shownLengthMax);
 }
 
 const shownLengthMax = 60;

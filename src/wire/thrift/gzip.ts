@@ -3,11 +3,11 @@
  * which both Storms read. The unpacked size is bounded, since a few compressed bytes can become gigabytes.
  */
 import { gunzipSync, gzipSync, zstdDecompressSync } from "node:zlib";
-import { messageOf } from "../../base/index.ts";
-import { thriftBytesFault } from "./faults.ts";
+import { getErrorMessage } from "../../base/index.ts";
+import { thriftBytesError } from "./faults.ts";
 import type { StructType } from "./struct.ts";
 
-export interface Packed<V> {
+export interface CompressedCodec<V> {
   /** Throws `SL-THRIFT-VALUE`. */
   encode(value: V): Uint8Array<ArrayBuffer>;
   /** Throws `SL-THRIFT-BYTES`. */
@@ -15,10 +15,10 @@ export interface Packed<V> {
 }
 
 /** `gzipThrift(StormBase).encode(base)`. */
-export function gzipThrift<V>(struct: StructType<V>, inflatedBytesMax = defaultInflatedBytesMax): Packed<V> {
+export function gzipThrift<V>(struct: StructType<V>, inflatedBytesMax = defaultInflatedBytesMax): CompressedCodec<V> {
   return {
     encode: (value) => gzipSync(struct.encode(value)),
-    decode: (bytes) => struct.decode(unpacked(struct.name, bytes, inflatedBytesMax)),
+    decode: (bytes) => struct.decode(decompress(struct.name, bytes, inflatedBytesMax)),
   };
 }
 
@@ -26,16 +26,16 @@ export function gzipThrift<V>(struct: StructType<V>, inflatedBytesMax = defaultI
 const defaultInflatedBytesMax = 16 * 1024 * 1024;
 
 /** Tells by the first bytes. Null: neither. Source: RFC 1952 and RFC 8878. */
-export function compressionOf(bytes: Uint8Array): "gzip" | "zstd" | null {
+export function detectCompression(bytes: Uint8Array): "gzip" | "zstd" | null {
   const start = Buffer.from(bytes.subarray(0, 4)).toString("hex");
   return start === "28b52ffd" ? "zstd" : start.startsWith("1f8b") ? "gzip" : null;
 }
 
 /** Throws `SL-THRIFT-BYTES`. `name`: what the bytes should hold. */
-export function unpacked(name: string, bytes: Uint8Array, maxOutputLength: number): Buffer {
+export function decompress(name: string, bytes: Uint8Array, maxOutputLength: number): Buffer {
   try {
-    return (compressionOf(bytes) === "zstd" ? zstdDecompressSync : gunzipSync)(bytes, { maxOutputLength });
+    return (detectCompression(bytes) === "zstd" ? zstdDecompressSync : gunzipSync)(bytes, { maxOutputLength });
   } catch (error) {
-    throw thriftBytesFault(name, `no gzip or zstd of at most ${maxOutputLength} bytes (${messageOf(error)})`);
+    throw thriftBytesError(name, `no gzip or zstd of at most ${maxOutputLength} bytes (${getErrorMessage(error)})`);
   }
 }

@@ -7,9 +7,9 @@ export {
   writeApplicationException,
 } from "./application-exception.ts";
 export type { ThriftException } from "./exception.ts";
-export { type HeldBack, heldBack, type ThreadOfWorker, threadsOf } from "./executor-threads.ts";
+export { type Bottleneck, findBottlenecks, listWorkerThreads, type WorkerThreadInfo } from "./executor-threads.ts";
 export { findFailingSpouts } from "./failing-spouts.ts";
-export { compressionOf, gzipThrift, unpacked } from "./gzip.ts";
+export { decompress, detectCompression, gzipThrift } from "./gzip.ts";
 export { isJavaTopology } from "./java-topology.ts";
 export { type MessageHead, messageType, readMessageHead, writeMessageHead } from "./messages.ts";
 export { ThriftReader } from "./reader.ts";

@@ -24,14 +24,15 @@ export function readMessageHead(reader: ThriftReader): MessageHead {
   let name: string;
   if (first < 0) {
     if ((first & versionMask) !== strictVersion)
-      throw reader.fault(`a message of version ${((first & versionMask) >>> 16).toString(16)} instead of 8001`);
+      throw reader.bytesError(`a message of version ${((first & versionMask) >>> 16).toString(16)} instead of 8001`);
     type = first & typeMask;
     name = reader.string();
   } else {
-    name = reader.stringOf(first);
+    name = reader.fixedString(first);
     type = reader.byte();
   }
-  if (type < messageType.call || type > messageType.oneway) throw reader.fault(`a message of unknown type ${type}`);
+  if (type < messageType.call || type > messageType.oneway)
+    throw reader.bytesError(`a message of unknown type ${type}`);
   return { type, name, sequenceId: reader.i32() };
 }
 

@@ -3,13 +3,13 @@
  * is allocated for it.
  */
 import type { StormLabError } from "../../base/index.ts";
-import { thriftBytesFault } from "./faults.ts";
-import { fixedBytes, leastBytes, wireType } from "./wire-types.ts";
+import { thriftBytesError } from "./faults.ts";
+import { getFixedBytes, getMinBytes, wireType } from "./wire-types.ts";
 
 const twoTo32 = 0x1_0000_0000;
 /** The deepest nesting of structs and containers: Thrift's own recursion limit (TConfiguration). Storm's structs are far flatter. */
 const depthMax = 64;
-const nothing = Buffer.alloc(0);
+const emptyBuffer = Buffer.alloc(0);
 
 export class ThriftReader {
   #bytes: Buffer;
@@ -22,13 +22,13 @@ export class ThriftReader {
   keyType = 0;
   valueType = 0;
 
-  constructor(bytes: Uint8Array = nothing) {
+  constructor(bytes: Uint8Array = emptyBuffer) {
     this.#bytes = Buffer.isBuffer(bytes) ? bytes : Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
     this.#end = bytes.length;
   }
 
   /** Reads from `start` to `end` of `bytes` from now on. Without arguments the reader frees its bytes. */
-  reset(bytes: Buffer = nothing, start = 0, end = bytes.length): void {
+  reset(bytes: Buffer = emptyBuffer, start = 0, end = bytes.length): void {
     this.#bytes = bytes;
     this.#at = start;
     this.#end = end;
@@ -65,7 +65,7 @@ export class ThriftReader {
     const value = high * twoTo32 + (this.i32() >>> 0);
     if (!Number.isSafeInteger(value)) {
       const exact = this.#bytes.readBigInt64BE(this.#at - 8);
-      throw this.fault(`the integer ${exact} is beyond 2^53`);
+      throw this.bytesError(`the integer ${exact} is beyond 2^53`);
     }
     return value;
   }
@@ -79,11 +79,11 @@ export class ThriftReader {
   }
 
   string(): string {
-    return this.stringOf(this.i32());
+    return this.fixedString(this.i32());
   }
 
   /** Reads a string whose length was read already. */
-  stringOf(length: number): string {
+  fixedString(length: number): string {
     this.#checkLength(length);
     if (length === 0) return "";
     const at = this.#take(length);
@@ -102,8 +102,8 @@ export class ThriftReader {
   /** Returns the size of a list or set, whose elements must have this type. */
   count(elementType: number): number {
     const type = this.byte();
-    const count = this.#countOf(type, 0);
-    if (count > 0 && type !== elementType) throw this.fault(`elements of type ${type} instead of ${elementType}`);
+    const count = this.#readCount(type, 0);
+    if (count > 0 && type !== elementType) throw this.bytesError(`elements of type ${type} instead of ${elementType}`);
     return count;
   }
 
@@ -111,21 +111,21 @@ export class ThriftReader {
   mapCount(keyType: number, valueType: number): number {
     const count = this.anyMapCount();
     if (count > 0 && (this.keyType !== keyType || this.valueType !== valueType))
-      throw this.fault(`a map of ${this.keyType} to ${this.valueType} instead of ${keyType} to ${valueType}`);
+      throw this.bytesError(`a map of ${this.keyType} to ${this.valueType} instead of ${keyType} to ${valueType}`);
     return count;
   }
 
   /** Returns the size of a list or set of any type. `valueType` then holds the type. */
   anyCount(): number {
     this.valueType = this.byte();
-    return this.#countOf(this.valueType, 0);
+    return this.#readCount(this.valueType, 0);
   }
 
   /** Returns the size of a map of any types. `keyType` and `valueType` then hold them. */
   anyMapCount(): number {
     const keyType = this.byte();
     const valueType = this.byte();
-    const count = this.#countOf(keyType, valueType);
+    const count = this.#readCount(keyType, valueType);
     this.keyType = keyType;
     this.valueType = valueType;
     return count;
@@ -133,18 +133,18 @@ export class ThriftReader {
 
   /** Skips an unknown value, such as a field of a later version. */
   skip(type: number, depth = 0): void {
-    if (depth > depthMax) throw this.fault(`more than ${depthMax} levels`);
-    const size = fixedBytes(type);
+    if (depth > depthMax) throw this.bytesError(`more than ${depthMax} levels`);
+    const size = getFixedBytes(type);
     if (size > 0) this.#take(size);
     else if (type === wireType.string) this.#take(this.#length());
     else if (type === wireType.struct) this.#skipStruct(depth);
     else if (type === wireType.map) this.#skipMap(depth);
     else if (type === wireType.list || type === wireType.set) this.#skipList(depth);
-    else throw this.fault(`unknown type ${type}`);
+    else throw this.bytesError(`unknown type ${type}`);
   }
 
-  fault(detail: string): StormLabError {
-    return thriftBytesFault(this.structName === "" ? "" : `${this.structName}.${this.fieldName}`, detail);
+  bytesError(detail: string): StormLabError {
+    return thriftBytesError(this.structName === "" ? "" : `${this.structName}.${this.fieldName}`, detail);
   }
 
   #skipStruct(depth: number): void {
@@ -165,9 +165,9 @@ export class ThriftReader {
   }
 
   #skipElements(count: number, keyType: number, valueType: number, depth: number): void {
-    const size = fixedBytes(valueType);
-    if (size > 0 && (keyType === 0 || fixedBytes(keyType) > 0)) {
-      this.#take(count * (size + fixedBytes(keyType)));
+    const size = getFixedBytes(valueType);
+    if (size > 0 && (keyType === 0 || getFixedBytes(keyType) > 0)) {
+      this.#take(count * (size + getFixedBytes(keyType)));
       return;
     }
     for (let left = count; left > 0; left--) {
@@ -177,13 +177,14 @@ export class ThriftReader {
   }
 
   /** Key type 0 means a list or set. An empty container may name any types. */
-  #countOf(type: number, otherType: number): number {
+  #readCount(type: number, otherType: number): number {
     const count = this.i32();
     if (count === 0) return 0;
-    const least = leastBytes(type) + leastBytes(otherType);
-    if (leastBytes(type) === 0 || (otherType !== 0 && leastBytes(otherType) === 0))
-      throw this.fault(`unknown type ${leastBytes(type) === 0 ? type : otherType}`);
-    if (count < 0 || count * least > this.remaining) throw this.fault(`${count} elements in ${this.remaining} bytes`);
+    const least = getMinBytes(type) + getMinBytes(otherType);
+    if (getMinBytes(type) === 0 || (otherType !== 0 && getMinBytes(otherType) === 0))
+      throw this.bytesError(`unknown type ${getMinBytes(type) === 0 ? type : otherType}`);
+    if (count < 0 || count * least > this.remaining)
+      throw this.bytesError(`${count} elements in ${this.remaining} bytes`);
     return count;
   }
 
@@ -194,12 +195,13 @@ export class ThriftReader {
   }
 
   #checkLength(length: number): void {
-    if (length < 0 || length > this.remaining) throw this.fault(`a length of ${length} in ${this.remaining} bytes`);
+    if (length < 0 || length > this.remaining)
+      throw this.bytesError(`a length of ${length} in ${this.remaining} bytes`);
   }
 
   #take(count: number): number {
     const at = this.#at;
-    if (at + count > this.#end) throw this.fault(`${count} bytes wanted, ${this.remaining} left`);
+    if (at + count > this.#end) throw this.bytesError(`${count} bytes wanted, ${this.remaining} left`);
     this.#at = at + count;
     return at;
   }

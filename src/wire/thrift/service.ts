@@ -26,7 +26,7 @@ export type ResultOf<M> = M extends { readonly result: Type<infer R> } ? R : nev
 type Exceptions = readonly ExceptionType<{ readonly msg: string }>[];
 
 /** The result of a method that returns nothing. */
-export const nothing: Type<void> = {
+export const voidType: Type<void> = {
   wireType: wireType.stop,
   read: () => undefined,
   write: () => {},
@@ -42,7 +42,7 @@ export function method<const F extends Fields, R>(
 }
 
 export function service<const M extends Methods>(name: string, methods: M): Service<M> {
-  for (const [methodName, each] of Object.entries(methods)) each.named(methodName);
+  for (const [methodName, each] of Object.entries(methods)) each.setName(methodName);
   return { name, methods };
 }
 
@@ -63,7 +63,7 @@ export class Method<A, R> {
   }
 
   /** The service calls it once. */
-  named(name: string): void {
+  setName(name: string): void {
     this.#name = name;
   }
 
@@ -91,7 +91,7 @@ export class Method<A, R> {
     if (exception === undefined || !isStormLabError(error)) return false;
     writeMessageHead(writer, messageType.reply, this.#name, sequenceId);
     writer.field(wireType.struct, index + 1);
-    exception.write(writer, exception.valueFrom(error));
+    exception.write(writer, exception.toValue(error));
     writer.stop();
     return true;
   }

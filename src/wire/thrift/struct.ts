@@ -62,7 +62,7 @@ export class StructType<V> implements Type<V> {
 
   constructor(name: string, fields: Fields) {
     this.name = name;
-    this.fields = fieldsInOrder(fields);
+    this.fields = sortFields(fields);
     this.#byId = new Map(this.fields.map((field) => [field.id, field]));
     this.#obliged = this.fields.filter(({ presence }) => presence !== "optional");
   }
@@ -78,13 +78,13 @@ export class StructType<V> implements Type<V> {
   decode(bytes: Uint8Array): V {
     const reader = new ThriftReader(bytes);
     const value = this.read(reader);
-    if (reader.remaining > 0) throw reader.fault(`${reader.remaining} bytes after its end`);
+    if (reader.remaining > 0) throw reader.bytesError(`${reader.remaining} bytes after its end`);
     return value;
   }
 
   write(writer: ThriftWriter, value: V): void {
     const values = value as Readonly<Record<string, unknown>>;
-    if (typeof values !== "object" || values === null) throw writer.fault(value, `a ${this.name}`);
+    if (typeof values !== "object" || values === null) throw writer.valueError(value, `a ${this.name}`);
     const { fields, name } = this;
     for (let index = 0; index < fields.length; index++) {
       const field = fields[index]!;
@@ -92,7 +92,7 @@ export class StructType<V> implements Type<V> {
       writer.structName = name;
       writer.fieldName = field.name;
       if (item === undefined || item === null) {
-        if (field.presence === "required") throw writer.fault(item, "there, and it is required");
+        if (field.presence === "required") throw writer.valueError(item, "there, and it is required");
         continue;
       }
       writer.field(field.type.wireType, field.id);
@@ -133,14 +133,14 @@ export class StructType<V> implements Type<V> {
       if (field.presence === "required") {
         reader.structName = this.name;
         reader.fieldName = field.name;
-        throw reader.fault("the required field is absent");
+        throw reader.bytesError("the required field is absent");
       }
       values[field.name] = field.initial?.();
     }
   }
 }
 
-function fieldsInOrder(fields: Fields): readonly NamedField[] {
+function sortFields(fields: Fields): readonly NamedField[] {
   return Object.entries(fields)
     .map(([name, field]) => ({ name, ...field }))
     .sort((a, b) => a.id - b.id);

@@ -80,7 +80,7 @@ export function enumeration<const N extends Readonly<Record<string, number>>>(nu
     read: (reader) => names.get(reader.i32()),
     write: (writer, value) => {
       const number = Object.hasOwn(numbers, value) ? numbers[value] : undefined;
-      if (number === undefined) throw writer.fault(value, `one of ${Object.keys(numbers).join(", ")}`);
+      if (number === undefined) throw writer.valueError(value, `one of ${Object.keys(numbers).join(", ")}`);
       writer.i32(number);
     },
   };

@@ -23,14 +23,14 @@ export function union<const M extends Members>(name: string, members: M): Struct
 class UnionType<V> extends StructType<V> {
   override write(writer: ThriftWriter, value: V): void {
     if (setMembers(this.fields, value) !== 1)
-      throw writer.fault(JSON.stringify(Object.keys(value as object)), `a ${this.name} with one member`);
+      throw writer.valueError(JSON.stringify(Object.keys(value as object)), `a ${this.name} with one member`);
     super.write(writer, value);
   }
 
   override read(reader: ThriftReader): V {
     const value = super.read(reader);
     const count = setMembers(this.fields, value);
-    if (count !== 1) throw reader.fault(`a ${this.name} with ${count} known members instead of one`);
+    if (count !== 1) throw reader.bytesError(`a ${this.name} with ${count} known members instead of one`);
     return value;
   }
 }

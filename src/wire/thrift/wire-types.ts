@@ -21,11 +21,11 @@ const bytesByType: readonly number[] = [0, 0, 1, 1, 8, 0, 2, 0, 4, 0, 8, 0, 0, 0
 const leastBytesByType: readonly number[] = [0, 0, 1, 1, 8, 0, 2, 0, 4, 0, 8, 4, 1, 6, 5, 5];
 
 /** The size of a value of fixed size; 0 for other types. */
-export function fixedBytes(type: number): number {
+export function getFixedBytes(type: number): number {
   return bytesByType[type] ?? 0;
 }
 
 /** The smallest size of a value; 0: there is no such type. */
-export function leastBytes(type: number): number {
+export function getMinBytes(type: number): number {
   return leastBytesByType[type] ?? 0;
 }

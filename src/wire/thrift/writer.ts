@@ -1,5 +1,5 @@
 /** Writes Thrift's binary protocol into one buffer that grows and is reused. */
-import { shown, thriftValueFault } from "./faults.ts";
+import { describeValue, thriftValueError } from "./faults.ts";
 import { wireType } from "./wire-types.ts";
 
 const initialBytes = 256;
@@ -42,37 +42,38 @@ export class ThriftWriter {
   }
 
   bool(value: boolean): void {
-    if (typeof value !== "boolean") throw this.fault(value, "a boolean");
+    if (typeof value !== "boolean") throw this.valueError(value, "a boolean");
     this.byte(value ? 1 : 0);
   }
 
   i32(value: number): void {
-    if (value !== (value | 0)) throw this.fault(value, "an integer of 32 bits");
+    if (value !== (value | 0)) throw this.valueError(value, "an integer of 32 bits");
     this.#int(value);
   }
 
   /** A number outside ±2⁵³ is not exact, so it is refused. */
   i64(value: number): void {
-    if (!Number.isSafeInteger(value)) throw this.fault(value, "an integer within ±2^53");
+    if (!Number.isSafeInteger(value)) throw this.valueError(value, "an integer within ±2^53");
     const high = Math.floor(value / twoTo32);
     this.#int(high);
     this.#int(value - high * twoTo32);
   }
 
   exactI64(value: bigint): void {
-    if (typeof value !== "bigint" || BigInt.asIntN(64, value) !== value) throw this.fault(value, "a bigint of 64 bits");
+    if (typeof value !== "bigint" || BigInt.asIntN(64, value) !== value)
+      throw this.valueError(value, "a bigint of 64 bits");
     const at = this.#grow(8);
     this.#bytes.writeBigInt64BE(value, at);
   }
 
   double(value: number): void {
-    if (typeof value !== "number") throw this.fault(value, "a number");
+    if (typeof value !== "number") throw this.valueError(value, "a number");
     const at = this.#grow(8);
     this.#bytes.writeDoubleBE(value, at);
   }
 
   string(value: string): void {
-    if (typeof value !== "string") throw this.fault(value, "a string");
+    if (typeof value !== "string") throw this.valueError(value, "a string");
     const { length } = value;
     const at = this.#grow(4 + length * bytesPerUnitMax);
     if (length > shortStringLength || !this.#ascii(value, at + 4)) {
@@ -82,7 +83,7 @@ export class ThriftWriter {
   }
 
   binary(value: Uint8Array): void {
-    if (!(value instanceof Uint8Array)) throw this.fault(value, "a Uint8Array");
+    if (!(value instanceof Uint8Array)) throw this.valueError(value, "a Uint8Array");
     const at = this.#grow(4 + value.length);
     this.patchI32(at, value.length);
     this.#bytes.set(value, at + 4);
@@ -111,9 +112,9 @@ export class ThriftWriter {
     return copy;
   }
 
-  fault(value: unknown, wanted: string): Error {
+  valueError(value: unknown, wanted: string): Error {
     const where = this.structName === "" ? "" : `${this.structName}.${this.fieldName}`;
-    return thriftValueFault(where, `${shown(value)} is not ${wanted}`);
+    return thriftValueError(where, `${describeValue(value)} is not ${wanted}`);
   }
 
   #int(value: number): void {

@@ -2,7 +2,7 @@
 import { StormLabError } from "../../base/index.ts";
 
 /** The bytes are damaged or come from another program. No tuple after the fault is delivered. */
-export function tupleFrameFault(detail: string): StormLabError {
+export function tupleFrameError(detail: string): StormLabError {
   return new StormLabError({
     code: "SL-TUPLE-FRAME",
     what: `This worker refused a message on its port: ${detail}.`,
@@ -12,7 +12,7 @@ export function tupleFrameFault(detail: string): StormLabError {
 }
 
 /** `where` is the path to the refused value, such as `value 1 at .items[3]`. */
-export function tupleValueFault(where: string, kind: string): StormLabError {
+export function tupleValueError(where: string, kind: string): StormLabError {
   return new StormLabError({
     code: "SL-TUPLE-VALUE",
     what: `A tuple cannot be sent to another worker: ${where} is ${kind}.`,

@@ -1,12 +1,12 @@
 /** Hands the tuples of a frame to a sink, with one call for each. */
-import { tupleFrameFault } from "./faults.ts";
+import { tupleFrameError } from "./faults.ts";
 import { headerBytes, readHeader } from "./frame.ts";
 import { type AddressedTuple, type MoreAnchors, minRowBytes, rowFlags } from "./row.ts";
 import { ValueReader } from "./value-reader.ts";
 
 export interface TupleSink {
   /** An error thrown here ends the reading and reaches the caller. */
-  tuple(tuple: AddressedTuple): void;
+  onTuple(tuple: AddressedTuple): void;
 }
 
 const knownFlags = rowFlags.tracked | rowFlags.more | rowFlags.route;
@@ -18,18 +18,18 @@ export class FrameReader {
   /** Throws `SL-TUPLE-FRAME` when the bytes are no frame of tuples. The tuples before the fault have been delivered by then. */
   read(frame: Uint8Array, sink: TupleSink): void {
     const header = readHeader(frame);
-    if (header.kind !== "tuples") throw tupleFrameFault(`it is a ${header.kind} frame where tuples were awaited`);
+    if (header.kind !== "tuples") throw tupleFrameError(`it is a ${header.kind} frame where tuples were awaited`);
     const source = this.#in;
     source.open(frame, headerBytes);
     if (header.count > (source.end - headerBytes) / minRowBytes) {
-      throw tupleFrameFault(`it has ${frame.length} bytes, too few for ${header.count} tuples`);
+      throw tupleFrameError(`it has ${frame.length} bytes, too few for ${header.count} tuples`);
     }
-    this.#rows(header.count, sink);
-    if (source.position !== source.end) throw tupleFrameFault(`it goes on after its ${header.count} tuples`);
+    this.#readRows(header.count, sink);
+    if (source.position !== source.end) throw tupleFrameError(`it goes on after its ${header.count} tuples`);
     source.close();
   }
 
-  #rows(count: number, sink: TupleSink): void {
+  #readRows(count: number, sink: TupleSink): void {
     const source = this.#in;
     const { bytes, view } = source;
     let sourceTask = 0;
@@ -38,14 +38,14 @@ export class FrameReader {
     for (let left = count; left > 0; left--) {
       const row = source.take(minRowBytes);
       const flags = bytes[row]!;
-      if (flags > knownFlags) throw tupleFrameFault(`a tuple in it has the unknown flags ${flags}`);
+      if (flags > knownFlags) throw tupleFrameError(`a tuple in it has the unknown flags ${flags}`);
       if ((flags & rowFlags.route) !== 0) {
         const route = source.take(8);
         sourceTask = view.getInt32(route, true);
         stream = view.getUint16(route + 4, true);
         valueCount = view.getUint16(route + 6, true);
       }
-      if (valueCount < 0) throw tupleFrameFault("its first tuple does not say where it comes from");
+      if (valueCount < 0) throw tupleFrameError("its first tuple does not say where it comes from");
       let rootHi = 0;
       let rootLo = 0;
       let edgeHi = 0;
@@ -57,16 +57,16 @@ export class FrameReader {
         edgeHi = view.getInt32(ids + 8, true);
         edgeLo = view.getInt32(ids + 12, true);
       }
-      const more = (flags & rowFlags.more) === 0 ? null : this.#more();
-      if (valueCount > source.end - source.position) throw tupleFrameFault(`it ends early, at byte ${source.end}`);
+      const more = (flags & rowFlags.more) === 0 ? null : this.#readMoreAnchors();
+      if (valueCount > source.end - source.position) throw tupleFrameError(`it ends early, at byte ${source.end}`);
       const values = new Array<unknown>(valueCount);
       for (let i = 0; i < valueCount; i++) values[i] = source.read(0);
       const targetTask = view.getInt32(row + 1, true);
-      sink.tuple({ targetTask, sourceTask, stream, rootHi, rootLo, edgeHi, edgeLo, more, values });
+      sink.onTuple({ targetTask, sourceTask, stream, rootHi, rootLo, edgeHi, edgeLo, more, values });
     }
   }
 
-  #more(): MoreAnchors {
+  #readMoreAnchors(): MoreAnchors {
     const source = this.#in;
     const numbers = 4 * source.view.getUint32(source.take(4), true);
     const start = source.take(4 * numbers);

@@ -4,7 +4,7 @@
  */
 import { assert } from "../../base/index.ts";
 import { type FrameIdentity, headerBytes, maxTupleBytes, writeHeader } from "./frame.ts";
-import { explainRefusal, Refusal } from "./refusal.ts";
+import { explainRefusal, UnsupportedValue } from "./refusal.ts";
 import { type AddressedTuple, type MoreAnchors, maxRowBytes, rowFlags } from "./row.ts";
 import { ValueWriter } from "./value-writer.ts";
 
@@ -69,12 +69,12 @@ export class FrameWriter {
     out.position = position;
     try {
       if (more !== null) this.#writeMore(more);
-      if (valueCount > maxCount) throw new Refusal(`${valueCount} values, more than ${maxCount}`);
+      if (valueCount > maxCount) throw new UnsupportedValue(`${valueCount} values, more than ${maxCount}`);
       for (let i = 0; i < valueCount; i++) out.write(values[i], 0);
     } catch (thrown) {
       out.position = start;
       out.forgetStrings();
-      throw thrown instanceof Refusal ? explainRefusal(values, thrown) : thrown;
+      throw thrown instanceof UnsupportedValue ? explainRefusal(values, thrown) : thrown;
     }
     this.#sourceTask = sourceTask;
     this.#stream = stream;
@@ -91,9 +91,9 @@ export class FrameWriter {
     this.#valueCount = -1;
     out.forgetStrings();
     if (size > copyLimitBytes) {
-      const whole = out.bytes.subarray(0, size);
+      const complete = out.bytes.subarray(0, size);
       out.restart(firstCapacityBytes, headerBytes);
-      return whole;
+      return complete;
     }
     const frame = Buffer.allocUnsafe(size);
     out.bytes.copy(frame, 0, 0, size);

@@ -7,7 +7,7 @@
  * `topology` protects against a worker that still sends to a port which another topology now has. `session` and `connection` show that a
  * sender was restarted or has connected again. `sequence` shows which frames were lost.
  */
-import { tupleFrameFault } from "./faults.ts";
+import { tupleFrameError } from "./faults.ts";
 
 /** The content of a frame. */
 export type FrameKind = "tuples" | "pressure" | "hello";
@@ -77,13 +77,13 @@ export function stampFrame(frame: Uint8Array, connection: number, sequence: numb
 
 /** Throws `SL-TUPLE-FRAME` when the bytes are no frame of this version. */
 export function readHeader(frame: Uint8Array): FrameHeader {
-  if (frame.length < headerBytes) throw tupleFrameFault(`it has ${frame.length} bytes, fewer than a header`);
+  if (frame.length < headerBytes) throw tupleFrameError(`it has ${frame.length} bytes, fewer than a header`);
   const view = new DataView(frame.buffer, frame.byteOffset, headerBytes);
-  if (view.getUint16(at.magic, true) !== magic) throw tupleFrameFault("it does not begin as a frame does");
+  if (view.getUint16(at.magic, true) !== magic) throw tupleFrameError("it does not begin as a frame does");
   const seen = view.getUint8(at.version);
-  if (seen !== version) throw tupleFrameFault(`its layout is version ${seen}, ours is ${version}`);
+  if (seen !== version) throw tupleFrameError(`its layout is version ${seen}, ours is ${version}`);
   const kind = kinds[view.getUint8(at.kind) - 1];
-  if (kind === undefined) throw tupleFrameFault(`its kind ${view.getUint8(at.kind)} is not known`);
+  if (kind === undefined) throw tupleFrameError(`its kind ${view.getUint8(at.kind)} is not known`);
   return {
     kind,
     topology: view.getUint32(at.topology, true),

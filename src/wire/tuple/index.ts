@@ -3,4 +3,4 @@ export { type FrameHeader, type FrameIdentity, type FrameKind, readHeader, stamp
 export { FrameReader, type TupleSink } from "./frame-reader.ts";
 export { FrameWriter } from "./frame-writer.ts";
 export type { AddressedTuple } from "./row.ts";
-export { helloFrame, pressureFrame, readPressure } from "./status-frame.ts";
+export { encodeHelloFrame, encodePressureFrame, readPressure } from "./status-frame.ts";

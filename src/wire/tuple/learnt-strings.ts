@@ -8,16 +8,16 @@
 const slots = 256;
 
 /** Writer and reader each have such a table, with the same strings under the same numbers. */
-export class LearntStrings {
+export class StringDictionary {
   readonly #texts = new Array<string | null>(slots).fill(null);
   #isEmpty = true;
 
   /** Returns null when no string has this number. */
-  at(number: number): string | null {
+  get(number: number): string | null {
     return this.#texts[number] ?? null;
   }
 
-  learn(number: number, text: string): void {
+  set(number: number, text: string): void {
     this.#texts[number] = text;
     this.#isEmpty = false;
   }
@@ -29,7 +29,7 @@ export class LearntStrings {
 }
 
 /** Returns the number for a string. It looks at the length and at three characters, so its cost does not grow with the string. */
-export function numberOf(text: string): number {
+export function hashToSlot(text: string): number {
   const { length } = text;
   const letters = text.charCodeAt(0) ^ (text.charCodeAt(length >> 1) << 8) ^ (text.charCodeAt(length - 1) << 16);
   return Math.imul(letters ^ (length << 24), 0x9e3779b1) >>> 24;

@@ -1,31 +1,31 @@
 /** After the writer has refused a tuple, this finds the offending value. The fast path keeps no paths for it. */
 import type { StormLabError } from "../../base/index.ts";
-import { tupleValueFault } from "./faults.ts";
+import { tupleValueError } from "./faults.ts";
 import { maxBigintBytes, maxDepth } from "./value-tags.ts";
 
 /** The writer throws it internally; it never leaves the codec. */
-export class Refusal extends Error {
-  override readonly name = "Refusal";
+export class UnsupportedValue extends Error {
+  override readonly name = "UnsupportedValue";
 }
 
 /** Returns the error for a tuple that the writer has refused. */
-export function explainRefusal(values: readonly unknown[], refusal: Refusal): StormLabError {
+export function explainRefusal(values: readonly unknown[], refusal: UnsupportedValue): StormLabError {
   for (const [index, value] of values.entries()) {
     const found = search(value, "", 0);
     if (found !== null) {
       const where = found.path === "" ? `value ${index}` : `value ${index} at ${found.path}`;
-      return tupleValueFault(where, found.kind);
+      return tupleValueError(where, found.kind);
     }
   }
-  return tupleValueFault("the whole of its values", refusal.message);
+  return tupleValueError("the whole of its values", refusal.message);
 }
 
-interface Found {
+interface UnsupportedPart {
   readonly path: string;
   readonly kind: string;
 }
 
-function search(value: unknown, path: string, depth: number): Found | null {
+function search(value: unknown, path: string, depth: number): UnsupportedPart | null {
   if (typeof value === "function") return { path, kind: `a function${value.name === "" ? "" : ` (${value.name})`}` };
   if (typeof value === "symbol") return { path, kind: `a symbol (${String(value)})` };
   if (typeof value === "bigint")
@@ -33,14 +33,14 @@ function search(value: unknown, path: string, depth: number): Found | null {
   if (typeof value !== "object" || value === null) return null;
   if (isLeaf(value)) return null;
   if (depth >= maxDepth) return { path: shorten(path), kind: `nested more than ${maxDepth} deep, or contains itself` };
-  for (const [step, inner] of contents(value)) {
+  for (const [step, inner] of listEntries(value)) {
     const found = search(inner, path + step, depth + 1);
     if (found !== null) return found;
   }
-  return isContainer(value) ? null : { path, kind: `an instance of ${className(value)}` };
+  return isContainer(value) ? null : { path, kind: `an instance of ${getClassName(value)}` };
 }
 
-function* contents(value: object): Generator<[string, unknown]> {
+function* listEntries(value: object): Generator<[string, unknown]> {
   if (Array.isArray(value)) {
     for (const [index, inner] of value.entries()) yield [`[${index}]`, inner];
   } else if (value instanceof Map) {
@@ -72,7 +72,7 @@ function isHuge(value: bigint): boolean {
   return BigInt.asIntN(maxBigintBytes * 8, value) !== value;
 }
 
-function className(value: object): string {
+function getClassName(value: object): string {
   const maker: unknown = value.constructor;
   return typeof maker === "function" && maker.name !== "" ? maker.name : "an unnamed class";
 }

@@ -13,7 +13,7 @@ export class ShortStrings {
   readonly #table: string[] = new Array<string>(slots).fill("");
 
   /** Returns the Latin-1 string at `position`. `length` must be ≤ `shortStringTableLimit`, and the bytes must be there. */
-  at(bytes: Buffer, position: number, length: number): string {
+  read(bytes: Buffer, position: number, length: number): string {
     let hash = length;
     for (let i = 0; i < length; i++) hash = (Math.imul(hash, 31) + bytes[position + i]!) | 0;
     const slot = (hash ^ (hash >>> 15)) & (slots - 1);

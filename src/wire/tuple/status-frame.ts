@@ -1,9 +1,9 @@
 /** Two kinds of frames carry no tuples: the back-pressure status, and the greeting that asks for it. */
-import { tupleFrameFault } from "./faults.ts";
+import { tupleFrameError } from "./faults.ts";
 import { type FrameIdentity, headerBytes, readHeader, writeHeader } from "./frame.ts";
 
 /** Lists the sender's tasks that are under pressure now. An empty list ends the pressure. */
-export function pressureFrame(identity: FrameIdentity, tasks: readonly number[]): Uint8Array {
+export function encodePressureFrame(identity: FrameIdentity, tasks: readonly number[]): Uint8Array {
   const frame = new Uint8Array(headerBytes + 4 * tasks.length);
   const view = new DataView(frame.buffer);
   writeHeader(view, "pressure", identity, tasks.length);
@@ -15,7 +15,7 @@ export function pressureFrame(identity: FrameIdentity, tasks: readonly number[])
 export function readPressure(frame: Uint8Array): number[] {
   const header = readHeader(frame);
   if (header.kind !== "pressure" || frame.length !== headerBytes + 4 * header.count) {
-    throw tupleFrameFault(`a status of ${header.count} tasks has ${frame.length} bytes`);
+    throw tupleFrameError(`a status of ${header.count} tasks has ${frame.length} bytes`);
   }
   const view = new DataView(frame.buffer, frame.byteOffset, frame.length);
   const tasks: number[] = [];
@@ -24,7 +24,7 @@ export function readPressure(frame: Uint8Array): number[] {
 }
 
 /** The first frame of every connection, and sent whenever the sender wants to know: the receiver answers with its pressure status. */
-export function helloFrame(identity: FrameIdentity): Uint8Array {
+export function encodeHelloFrame(identity: FrameIdentity): Uint8Array {
   const frame = new Uint8Array(headerBytes);
   writeHeader(new DataView(frame.buffer), "hello", identity, 0);
   return frame;

@@ -2,20 +2,20 @@
  * Reads what `ValueWriter` wrote. The bytes may come from anyone, so every length is compared with the bytes that are left before anything
  * is allocated. A frame therefore costs memory in proportion to its own size.
  */
-import { tupleFrameFault } from "./faults.ts";
-import { LearntStrings } from "./learnt-strings.ts";
+import { tupleFrameError } from "./faults.ts";
+import { StringDictionary } from "./learnt-strings.ts";
 import { ShortStrings, shortStringTableLimit } from "./short-strings.ts";
 import { maxBigintBytes, maxDepth, tags } from "./value-tags.ts";
 
-const nothing = Buffer.alloc(0);
+const emptyBuffer = Buffer.alloc(0);
 
 export class ValueReader {
-  bytes: Buffer = nothing;
+  bytes: Buffer = emptyBuffer;
   view: DataView = new DataView(new ArrayBuffer(0));
   position = 0;
   end = 0;
   readonly #strings = new ShortStrings();
-  readonly #learnt = new LearntStrings();
+  readonly #dictionary = new StringDictionary();
 
   open(frame: Uint8Array, position: number): void {
     this.bytes = Buffer.isBuffer(frame) ? frame : Buffer.from(frame.buffer, frame.byteOffset, frame.length);
@@ -23,13 +23,13 @@ export class ValueReader {
     this.position = position;
     this.end = frame.length;
     // A frame that was refused has not been closed.
-    this.#learnt.forget();
+    this.#dictionary.forget();
   }
 
   /** Frees the frame. */
   close(): void {
-    this.bytes = nothing;
-    this.#learnt.forget();
+    this.bytes = emptyBuffer;
+    this.#dictionary.forget();
   }
 
   read(depth: number): unknown {
@@ -54,9 +54,9 @@ export class ValueReader {
       case tags.utf16:
         return this.#utf16(this.#size());
       case tags.learn:
-        return this.#learn(this.#byte());
+        return this.#defineString(this.#byte());
       case tags.learnt:
-        return this.#known(this.#byte());
+        return this.#lookUpString(this.#byte());
       case tags.bigint64:
         return this.view.getBigInt64(this.take(8), true);
       case tags.bigint:
@@ -66,7 +66,7 @@ export class ValueReader {
       case tags.date:
         return new Date(this.view.getFloat64(this.take(8), true));
       default:
-        if (depth >= maxDepth) throw tupleFrameFault(`a value is nested more than ${maxDepth} deep`);
+        if (depth >= maxDepth) throw tupleFrameError(`a value is nested more than ${maxDepth} deep`);
         return this.#container(tag, depth + 1);
     }
   }
@@ -74,7 +74,7 @@ export class ValueReader {
   /** Steps over the next `count` bytes, and returns their position. Throws when they are not there. */
   take(count: number): number {
     const position = this.position;
-    if (count > this.end - position) throw tupleFrameFault(`it ends early, at byte ${this.end}`);
+    if (count > this.end - position) throw tupleFrameError(`it ends early, at byte ${this.end}`);
     this.position = position + count;
     return position;
   }
@@ -89,7 +89,7 @@ export class ValueReader {
 
   #latin1(length: number): string {
     const position = this.take(length);
-    if (length <= shortStringTableLimit) return this.#strings.at(this.bytes, position, length);
+    if (length <= shortStringTableLimit) return this.#strings.read(this.bytes, position, length);
     return this.bytes.toString("latin1", position, position + length);
   }
 
@@ -98,23 +98,23 @@ export class ValueReader {
     return this.bytes.toString("utf16le", position, position + 2 * length);
   }
 
-  #learn(number: number): string {
+  #defineString(number: number): string {
     const text = this.bytes[this.position] === tags.learn ? null : this.read(maxDepth);
-    if (typeof text !== "string") throw tupleFrameFault("it gives a number to a value that is no string");
-    this.#learnt.learn(number, text);
+    if (typeof text !== "string") throw tupleFrameError("it gives a number to a value that is no string");
+    this.#dictionary.set(number, text);
     return text;
   }
 
-  #known(number: number): string {
-    const text = this.#learnt.at(number);
-    if (text === null) throw tupleFrameFault(`it has brought no string with the number ${number}`);
+  #lookUpString(number: number): string {
+    const text = this.#dictionary.get(number);
+    if (text === null) throw tupleFrameError(`it has brought no string with the number ${number}`);
     return text;
   }
 
   #bigint(): bigint {
     const sign = this.#byte();
     const length = this.#size();
-    if (length === 0 || length > maxBigintBytes || sign > 1) throw tupleFrameFault("a bigint in it is malformed");
+    if (length === 0 || length > maxBigintBytes || sign > 1) throw tupleFrameError("a bigint in it is malformed");
     const position = this.take(length);
     const magnitude = BigInt(`0x${this.bytes.toString("hex", position, position + length)}`);
     return sign === 1 ? -magnitude : magnitude;
@@ -132,14 +132,14 @@ export class ValueReader {
     switch (tag) {
       case tags.array: {
         const array: unknown[] = [];
-        for (let left = this.#items(1); left > 0; left--) array.push(this.read(depth));
+        for (let left = this.#itemCount(1); left > 0; left--) array.push(this.read(depth));
         return array;
       }
       case tags.object:
         return this.#object(depth);
       case tags.map: {
         const map = new Map<unknown, unknown>();
-        for (let left = this.#items(2); left > 0; left--) {
+        for (let left = this.#itemCount(2); left > 0; left--) {
           const key = this.read(depth);
           map.set(key, this.read(depth));
         }
@@ -147,19 +147,19 @@ export class ValueReader {
       }
       case tags.set: {
         const set = new Set<unknown>();
-        for (let left = this.#items(1); left > 0; left--) set.add(this.read(depth));
+        for (let left = this.#itemCount(1); left > 0; left--) set.add(this.read(depth));
         return set;
       }
       default:
-        throw tupleFrameFault(`a value in it has the unknown tag ${tag}`);
+        throw tupleFrameError(`a value in it has the unknown tag ${tag}`);
     }
   }
 
   #object(depth: number): Record<string, unknown> {
     const object: Record<string, unknown> = {};
-    for (let left = this.#items(2); left > 0; left--) {
+    for (let left = this.#itemCount(2); left > 0; left--) {
       const key = this.read(maxDepth);
-      if (typeof key !== "string") throw tupleFrameFault("an object in it has a key that is no string");
+      if (typeof key !== "string") throw tupleFrameError("an object in it has a key that is no string");
       const value = this.read(depth);
       if (key === "__proto__") define(object, key, value);
       else object[key] = value;
@@ -167,9 +167,9 @@ export class ValueReader {
     return object;
   }
 
-  #items(bytesEach: number): number {
+  #itemCount(bytesEach: number): number {
     const count = this.#size();
-    if (count > (this.end - this.position) / bytesEach) throw tupleFrameFault(`it ends early, at byte ${this.end}`);
+    if (count > (this.end - this.position) / bytesEach) throw tupleFrameError(`it ends early, at byte ${this.end}`);
     return count;
   }
 }

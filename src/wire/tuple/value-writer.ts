@@ -1,7 +1,7 @@
 /** Writes values one after another into a buffer that grows. This is the fast half of the tuple codec: it allocates nothing for a value. */
 import { maxTupleBytes } from "./frame.ts";
-import { LearntStrings, numberOf } from "./learnt-strings.ts";
-import { isPlainObject, Refusal } from "./refusal.ts";
+import { hashToSlot, StringDictionary } from "./learnt-strings.ts";
+import { isPlainObject, UnsupportedValue } from "./refusal.ts";
 import { maxBigintBytes, maxDepth, shortStringLimit, tags } from "./value-tags.ts";
 
 /** For shorter strings, a loop over the characters is faster than a call into native code (measured: 24 characters). */
@@ -18,12 +18,12 @@ export class ValueWriter {
   position: number;
   /** The position that no value may pass. It is set for each tuple, so that the size of a tuple is bounded. */
   limit = 0;
-  readonly #learnt = new LearntStrings();
+  readonly #dictionary = new StringDictionary();
   #credit = firstCredit;
 
   constructor(capacity: number, position: number) {
     this.bytes = Buffer.allocUnsafeSlow(capacity);
-    this.view = viewOf(this.bytes);
+    this.view = toDataView(this.bytes);
     this.position = position;
   }
 
@@ -35,17 +35,17 @@ export class ValueWriter {
   /** Starts over in a new buffer. The old one belongs to whoever holds it. */
   restart(capacity: number, position: number): void {
     this.bytes = Buffer.allocUnsafeSlow(capacity);
-    this.view = viewOf(this.bytes);
+    this.view = toDataView(this.bytes);
     this.position = position;
   }
 
   /** Call it when a frame ends, and when written bytes are taken back: the receiver will not know their strings. */
   forgetStrings(): void {
-    this.#learnt.forget();
+    this.#dictionary.forget();
     this.#credit = firstCredit;
   }
 
-  /** Throws `Refusal` for a value that cannot travel. The bytes after the old position are then invalid. */
+  /** Throws `UnsupportedValue` for a value that cannot travel. The bytes after the old position are then invalid. */
   write(value: unknown, depth: number): void {
     switch (typeof value) {
       case "string":
@@ -68,7 +68,7 @@ export class ValueWriter {
         else this.#object(value, depth);
         break;
       default:
-        throw new Refusal(typeof value);
+        throw new UnsupportedValue(typeof value);
     }
   }
 
@@ -77,8 +77,8 @@ export class ValueWriter {
     this.bytes[this.position++] = tag;
   }
 
-  #sized(tag: number, size: number, room: number): void {
-    this.ensure(5 + room);
+  #sizedTag(tag: number, size: number, extraBytes: number): void {
+    this.ensure(5 + extraBytes);
     this.bytes[this.position] = tag;
     this.view.setUint32(this.position + 1, size, true);
     this.position += 5;
@@ -103,7 +103,7 @@ export class ValueWriter {
   #string(value: string): void {
     const length = value.length;
     if (length > loopLimit) {
-      if (this.#credit === 0 || !this.#numbered(value)) this.#longString(value, length);
+      if (this.#credit === 0 || !this.#writeStringNumber(value)) this.#longString(value, length);
       return;
     }
     this.ensure(1 + length);
@@ -121,10 +121,10 @@ export class ValueWriter {
   }
 
   /** Writes the string's number. Returns true if the receiver knows the string by it. */
-  #numbered(value: string): boolean {
-    const number = numberOf(value);
-    const isKnown = this.#learnt.at(number) === value;
-    if (!isKnown) this.#learnt.learn(number, value);
+  #writeStringNumber(value: string): boolean {
+    const number = hashToSlot(value);
+    const isKnown = this.#dictionary.get(number) === value;
+    if (!isKnown) this.#dictionary.set(number, value);
     this.#credit += isKnown ? 1 : -1;
     this.ensure(2);
     this.bytes[this.position++] = isKnown ? tags.learnt : tags.learn;
@@ -163,7 +163,7 @@ export class ValueWriter {
   }
 
   #wideString(value: string): void {
-    this.#sized(tags.utf16, value.length, 2 * value.length);
+    this.#sizedTag(tags.utf16, value.length, 2 * value.length);
     this.position += this.bytes.write(value, this.position, "utf16le");
   }
 
@@ -177,7 +177,7 @@ export class ValueWriter {
     }
     const digits = (value < 0n ? -value : value).toString(16);
     const length = (digits.length + 1) >> 1;
-    if (length > maxBigintBytes) throw new Refusal("a huge bigint");
+    if (length > maxBigintBytes) throw new UnsupportedValue("a huge bigint");
     this.ensure(6 + length);
     this.bytes[this.position] = tags.bigint;
     this.bytes[this.position + 1] = value < 0n ? 1 : 0;
@@ -188,7 +188,7 @@ export class ValueWriter {
 
   #object(value: object, depth: number): void {
     if (value instanceof Uint8Array) {
-      this.#sized(tags.bytes, value.length, value.length);
+      this.#sizedTag(tags.bytes, value.length, value.length);
       this.bytes.set(value, this.position);
       this.position += value.length;
     } else if (value instanceof Date) {
@@ -197,45 +197,45 @@ export class ValueWriter {
       this.view.setFloat64(this.position + 1, value.getTime(), true);
       this.position += 9;
     } else {
-      if (depth >= maxDepth) throw new Refusal("nested too deep");
+      if (depth >= maxDepth) throw new UnsupportedValue("nested too deep");
       this.#container(value, depth + 1);
     }
   }
 
   #container(value: object, depth: number): void {
     if (Array.isArray(value)) {
-      this.#sized(tags.array, value.length, 0);
+      this.#sizedTag(tags.array, value.length, 0);
       for (let i = 0; i < value.length; i++) this.write(value[i], depth);
     } else if (value instanceof Map) {
-      this.#sized(tags.map, value.size, 0);
+      this.#sizedTag(tags.map, value.size, 0);
       for (const [key, inner] of value) {
         this.write(key, depth);
         this.write(inner, depth);
       }
     } else if (value instanceof Set) {
-      this.#sized(tags.set, value.size, 0);
+      this.#sizedTag(tags.set, value.size, 0);
       for (const inner of value) this.write(inner, depth);
     } else if (isPlainObject(value)) {
       const keys = Object.keys(value);
-      this.#sized(tags.object, keys.length, 0);
+      this.#sizedTag(tags.object, keys.length, 0);
       for (const key of keys) {
         this.#string(key);
         this.write(value[key], depth);
       }
     } else {
-      throw new Refusal("an instance of a class");
+      throw new UnsupportedValue("an instance of a class");
     }
   }
 
   #grow(needed: number): void {
-    if (needed > this.limit) throw new Refusal(`larger than ${maxTupleBytes} bytes`);
+    if (needed > this.limit) throw new UnsupportedValue(`larger than ${maxTupleBytes} bytes`);
     const grown = Buffer.allocUnsafeSlow(Math.max(needed, Math.min(2 * this.bytes.length, this.limit)));
     this.bytes.copy(grown, 0, 0, this.position);
     this.bytes = grown;
-    this.view = viewOf(grown);
+    this.view = toDataView(grown);
   }
 }
 
-function viewOf(bytes: Buffer): DataView {
+function toDataView(bytes: Buffer): DataView {
   return new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
 }

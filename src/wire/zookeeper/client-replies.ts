@@ -16,43 +16,43 @@ export type MultiResult =
   | { readonly op: "error"; readonly error: number };
 
 const pathBytesMin = 4;
-const nothing = (): Readonly<Record<string, never>> => ({});
-const path = (reader: JuteReader) => ({ path: reader.string("path") });
-const stat = (reader: JuteReader) => ({ stat: readStat(reader) });
-const created = (reader: JuteReader) => ({ ...path(reader), ...stat(reader) });
-const dataAndStat = (reader: JuteReader) => ({ data: reader.buffer(), stat: readStat(reader) });
-const children = (reader: JuteReader) => ({ children: readPaths(reader) });
-const results = (reader: JuteReader) => ({ results: readMulti(reader) });
+const readNothing = (): Readonly<Record<string, never>> => ({});
+const readPathReply = (reader: JuteReader) => ({ path: reader.string("path") });
+const readStatReply = (reader: JuteReader) => ({ stat: readStat(reader) });
+const readCreateReply = (reader: JuteReader) => ({ ...readPathReply(reader), ...readStatReply(reader) });
+const readDataReply = (reader: JuteReader) => ({ data: reader.buffer(), stat: readStat(reader) });
+const readChildrenReply = (reader: JuteReader) => ({ children: readPaths(reader) });
+const readMultiReply = (reader: JuteReader) => ({ results: readMulti(reader) });
 
 const readers = {
-  create: path,
-  create2: created,
-  createContainer: created,
-  createTtl: created,
-  delete: nothing,
-  check: nothing,
-  exists: stat,
-  getData: dataAndStat,
-  setData: stat,
+  create: readPathReply,
+  create2: readCreateReply,
+  createContainer: readCreateReply,
+  createTtl: readCreateReply,
+  delete: readNothing,
+  check: readNothing,
+  exists: readStatReply,
+  getData: readDataReply,
+  setData: readStatReply,
   getAcl: (reader: JuteReader) => ({ acl: readAcls(reader) ?? [], stat: readStat(reader) }),
-  setAcl: stat,
-  getChildren: children,
-  getChildren2: (reader: JuteReader) => ({ ...children(reader), ...stat(reader) }),
-  sync: path,
-  multi: results,
-  multiRead: results,
-  addWatch: nothing,
-  checkWatches: nothing,
-  removeWatches: nothing,
-  reconfig: dataAndStat,
+  setAcl: readStatReply,
+  getChildren: readChildrenReply,
+  getChildren2: (reader: JuteReader) => ({ ...readChildrenReply(reader), ...readStatReply(reader) }),
+  sync: readPathReply,
+  multi: readMultiReply,
+  multiRead: readMultiReply,
+  addWatch: readNothing,
+  checkWatches: readNothing,
+  removeWatches: readNothing,
+  reconfig: readDataReply,
   whoAmI: (reader: JuteReader) => ({ ids: readIds(reader) }),
   getEphemerals: (reader: JuteReader) => ({ paths: readPaths(reader) }),
   getAllChildrenNumber: (reader: JuteReader) => ({ count: reader.int() }),
-  ping: nothing,
-  closeSession: nothing,
-  auth: nothing,
-  setWatches: nothing,
-  setWatches2: nothing,
+  ping: readNothing,
+  closeSession: readNothing,
+  auth: readNothing,
+  setWatches: readNothing,
+  setWatches2: readNothing,
 } satisfies { readonly [Op in ClientOp]: (reader: JuteReader) => object };
 
 /** The record that follows a reply header without an error, by request. */

@@ -67,7 +67,7 @@ export type WatcherType = keyof typeof watcherType;
 export type ClientOp = ClientRequest["op"];
 
 /** Returns the xid that a request must carry. Null: the request takes the next xid of its connection. */
-export function fixedXid(op: ClientOp): number | null {
+export function findFixedXid(op: ClientOp): number | null {
   if (op === "ping") return specialXid.ping;
   if (op === "auth") return specialXid.auth;
   return op === "setWatches" || op === "setWatches2" ? specialXid.setWatches : null;
@@ -78,7 +78,7 @@ export function encodeRequest(xid: number, request: ClientRequest): Buffer {
   const writer = new JuteWriter();
   writer.int(0).int(xid).int(opCode[request.op]);
   writeRequest(writer, request);
-  return framed(writer);
+  return finishFrame(writer);
 }
 
 /** The first packet of a connection has no request header. */
@@ -86,10 +86,10 @@ export function encodeConnect(request: ConnectRequest): Buffer {
   const writer = new JuteWriter();
   writer.int(0);
   writeConnectRequest(writer, request);
-  return framed(writer);
+  return finishFrame(writer);
 }
 
-function framed(writer: JuteWriter): Buffer {
+function finishFrame(writer: JuteWriter): Buffer {
   writer.patchInt(0, writer.length - 4);
   return writer.take();
 }

@@ -8,7 +8,7 @@ export {
   type CreateRequest,
   encodeConnect,
   encodeRequest,
-  fixedXid,
+  findFixedXid,
   type MultiOperation,
   type MultiReadOperation,
   type WatchPaths,

@@ -61,14 +61,14 @@ export function readAuthBody(reader: JuteReader) {
 }
 
 export function readSetWatches(reader: JuteReader, withPersistent: boolean) {
-  const strings = (): string[] => reader.vector(stringBytesMin, (from) => from.string("path"));
+  const readStrings = (): string[] => reader.vector(stringBytesMin, (from) => from.string("path"));
   return {
     relativeZxid: reader.number(),
-    data: strings(),
-    exist: strings(),
-    child: strings(),
-    persistent: withPersistent ? strings() : [],
-    persistentRecursive: withPersistent ? strings() : [],
+    data: readStrings(),
+    exist: readStrings(),
+    child: readStrings(),
+    persistent: withPersistent ? readStrings() : [],
+    persistentRecursive: withPersistent ? readStrings() : [],
   };
 }
 

@@ -2,21 +2,21 @@
  * Runs the executors of a slot: connects them to the workers of the other slots, opens them when all of those are there, reports their
  * counters, and closes them.
  */
-import { errorLine, listenHost, messageOf, type Runtime } from "../../base/index.ts";
+import { formatErrorLine, getErrorMessage, listenHost, type Runtime } from "../../base/index.ts";
 import type { LoadedCode } from "../../code/index.ts";
-import { type StormConf, transactionalPlace } from "../../conf/index.ts";
-import { type ComponentFailure, planTopology, type TopologyPlan, tracingOf } from "../../executor/index.ts";
+import { getTransactionalSettings, type StormConf } from "../../conf/index.ts";
+import { type ComponentFailure, planTopology, readTracingConf, type TopologyPlan } from "../../executor/index.ts";
 import { type ClusterState, TransactionalZnodes, tupleStepsFile } from "../../state/index.ts";
 import { type Conf, mergeConf, type TupleStep, topologyDefaults } from "../../topology/index.ts";
-import { frameTransport } from "../../transport/index.ts";
+import { createFrameTransport } from "../../transport/index.ts";
 import type { DebugOptions } from "../../wire/thrift/index.ts";
 import { ResultsFile } from "../results-file.ts";
 import { type ThreadOptions, Worker } from "../worker.ts";
-import { errorReports } from "./error-reports.ts";
+import { createErrorReporter } from "./error-reports.ts";
 import { LineFile } from "./line-file.ts";
-import { addressOf, type Placement, peerNumber, workersOnHost } from "./placement.ts";
+import { countWorkersOnHost, type Placement, toPeerNumber, toTcpAddress } from "./placement.ts";
 import { serveMetrics } from "./prometheus-reporter.ts";
-import { ownHost, type WorkerSeat } from "./registration.ts";
+import { getLocalHostname, type WorkerSlot } from "./registration.ts";
 import { SpanExporter } from "./span-exporter.ts";
 import { Statistics } from "./statistics.ts";
 import type { TopologyFiles } from "./topology-files.ts";
@@ -26,7 +26,7 @@ export interface AssignedWorkerOptions {
   readonly runtime: Runtime;
   readonly conf: StormConf;
   readonly state: ClusterState;
-  readonly seat: WorkerSeat;
+  readonly slot: WorkerSlot;
   readonly files: TopologyFiles;
   readonly code: LoadedCode;
   readonly placement: Placement;
@@ -35,7 +35,7 @@ export interface AssignedWorkerOptions {
   readonly openFile: StartWorkerOptions["openFile"];
   /** The topology's folder in `stormdist`. */
   readonly directory: string;
-  readonly hangs: Pick<ThreadOptions, "hangSecs" | "hung">;
+  readonly hangs: Pick<ThreadOptions, "hangSecs" | "onHang">;
   /** The topology's `resources`, and the folder that keeps the ids of the worker's processes. */
   readonly resourcesDirectory: string;
   readonly pidDirectory: string;
@@ -46,7 +46,7 @@ export interface AssignedWorkerOptions {
 }
 
 /** How often absent workers are asked for a sign of life. */
-const askMs = 500;
+const probeIntervalMs = 500;
 /** The size at which the file of followed tuples is rotated; one older file is kept. */
 const tupleStepsBytesMax = 1024 * 1024;
 /** Sent tuples have this long to leave when the worker ends. */
@@ -55,7 +55,7 @@ const lingerMs = 1000;
 export class AssignedWorker {
   readonly #options: AssignedWorkerOptions;
   readonly #worker: Worker;
-  readonly #report: ReturnType<typeof errorReports>;
+  readonly #report: ReturnType<typeof createErrorReporter>;
   readonly #statistics: Statistics;
   readonly #results: ResultsFile;
   readonly #events: LineFile;
@@ -73,54 +73,54 @@ export class AssignedWorker {
   #wake: () => void = () => undefined;
 
   constructor(options: AssignedWorkerOptions) {
-    const { runtime, conf, state, seat, files, code, placement, active } = options;
+    const { runtime, conf, state, slot, files, code, placement, active } = options;
     this.#options = options;
     this.#active = active;
     this.#placement = placement;
-    const topologyConf = mergeConf(conf.values, files.conf, sameEverywhere(files.conf));
+    const topologyConf = mergeConf(conf.values, files.conf, getClusterWideConf(files.conf));
     const plan = planTopology(code.topology.description, topologyConf, placement.executors);
-    const number = peerNumber(seat);
-    this.#report = errorReports({
+    const number = toPeerNumber(slot);
+    this.#report = createErrorReporter({
       runtime,
       state,
       conf: topologyConf,
-      topologyId: seat.topologyId,
-      host: ownHost(conf) ?? seat.node,
-      port: seat.port,
-      executorOf: (taskId) => executorName(plan, taskId),
-      inAuthorsWords: (text) => code.inAuthorsWords(text),
+      topologyId: slot.topologyId,
+      host: getLocalHostname(conf) ?? slot.node,
+      port: slot.port,
+      executorOf: (taskId) => formatExecutorName(plan, taskId),
+      mapUserPaths: (text) => code.mapUserPaths(text),
     });
     const eventsBytesMax = (topologyConf["topology.eventlogger.rotation.size.mb"] as number) * 1024 * 1024;
     const eventFilesMax = topologyConf["topology.eventlogger.max.retained.files"] as number;
-    this.#events = lineFile(options, "events.log", eventsBytesMax, eventFilesMax);
-    this.#steps = lineFile(options, tupleStepsFile, tupleStepsBytesMax, 1);
-    this.#transactional = new TransactionalZnodes(runtime, transactionalPlace(conf));
+    this.#events = openLineFile(options, "events.log", eventsBytesMax, eventFilesMax);
+    this.#steps = openLineFile(options, tupleStepsFile, tupleStepsBytesMax, 1);
+    this.#transactional = new TransactionalZnodes(runtime, getTransactionalSettings(conf));
     this.#worker = new Worker({
       runtime,
-      topologyId: seat.topologyId,
-      topologyName: String(files.conf["topology.name"] ?? seat.topologyId),
+      topologyId: slot.topologyId,
+      topologyName: String(files.conf["topology.name"] ?? slot.topologyId),
       topology: code.topology,
       plan,
       assignment: placement.tasks,
       worker: number,
       host: placement.host,
-      port: seat.port,
+      port: slot.port,
       codeDirectory: code.codeDirectory,
       resourcesDirectory: options.resourcesDirectory,
       pidDirectory: options.pidDirectory,
       transactional: this.#transactional,
-      transport: frameTransport(runtime, {
+      transport: createFrameTransport(runtime, {
         worker: number,
-        topologyId: seat.topologyId,
-        listen: addressOf(listenHost(ownHost(conf) ?? "") ?? "0.0.0.0", seat.port),
+        topologyId: slot.topologyId,
+        listen: toTcpAddress(listenHost(getLocalHostname(conf) ?? "") ?? "0.0.0.0", slot.port),
       }),
       listener: {
-        failed: (failure) => options.failed(failure),
-        reported: (failure) => void this.#report(failure),
-        problem: (error) => runtime.log.warn(errorLine(error)),
-        appeared: () => this.#wake(),
+        onFailure: (failure) => options.failed(failure),
+        onReportedError: (failure) => void this.#report(failure),
+        onProblem: (error) => runtime.log.warn(formatErrorLine(error)),
+        onPeerUp: () => this.#wake(),
       },
-      threads: threadOptions(options, topologyConf),
+      threads: createThreadOptions(options, topologyConf),
       sightings: {
         event: (line) => this.#events.add(line),
         step: (step) => this.#step(step),
@@ -131,16 +131,16 @@ export class AssignedWorker {
       runtime,
       conf,
       state,
-      seat,
+      slot,
       executors: placement.executors,
       rate: topologyConf["topology.stats.sample.rate"] as number,
       counters: () => this.#worker.counters(),
       threads: () => this.#worker.threadFacts,
-      cores: threadOptions(options, topologyConf).cores,
+      cores: createThreadOptions(options, topologyConf).cores,
       gather: () => this.#worker.gather(false),
       written: () => this.#writeResults(),
     });
-    this.#offerToTools(plan);
+    this.#startMonitoring(plan);
   }
 
   get conf(): Conf {
@@ -157,17 +157,17 @@ export class AssignedWorker {
     this.#listens = true;
     this.reassign(this.#placement);
     const { runtime, conf } = this.#options;
-    const dueMs = runtime.clock.monotonicMs() + conf.number("nimbus.task.launch.secs") * 1000;
-    let told = false;
-    for (let absent = this.#worker.askAbsent(); absent.length > 0 && !this.#isOver(); ) {
+    const dueMs = runtime.clock.monotonicMs() + conf.getNumber("nimbus.task.launch.secs") * 1000;
+    let hasLogged = false;
+    for (let absent = this.#worker.probeAbsentPeers(); absent.length > 0 && !this.#isOver(); ) {
       if (runtime.clock.monotonicMs() > dueMs) {
-        runtime.log.warn(`Starting, although ${this.#names(absent)} cannot be reached; their tuples wait`);
+        runtime.log.warn(`Starting, although ${this.#formatPeers(absent)} cannot be reached; their tuples wait`);
         break;
       }
-      if (!told) runtime.log.info(`Waiting for the other workers to start: ${this.#names(absent)}`);
-      told = true;
-      await this.#woken(askMs);
-      absent = this.#worker.askAbsent();
+      if (!hasLogged) runtime.log.info(`Waiting for the other workers to start: ${this.#formatPeers(absent)}`);
+      hasLogged = true;
+      await this.#waitForWakeUp(probeIntervalMs);
+      absent = this.#worker.probeAbsentPeers();
     }
     if (this.#life === "joining") this.#life = "joined";
   }
@@ -176,7 +176,7 @@ export class AssignedWorker {
   async open(): Promise<void> {
     const { runtime } = this.#options;
     if (!this.#active) runtime.log.info("The topology is not active: its components are opened when it is activated");
-    while (!this.#active && this.#life === "joined") await this.#woken(null);
+    while (!this.#active && this.#life === "joined") await this.#waitForWakeUp(null);
     if (this.#life !== "joined") return;
     this.#life = "opening";
     if (!(await this.#worker.open()) || this.#isOver()) return;
@@ -194,14 +194,14 @@ export class AssignedWorker {
 
   /** Sets Storm's debug sampling. `options`: by component id. The topology's own id holds the default. */
   setDebug(options: ReadonlyMap<string, DebugOptions>): void {
-    const told = JSON.stringify([...options]);
-    if (told === this.#debugged) return;
-    this.#debugged = told;
+    const optionsJson = JSON.stringify([...options]);
+    if (optionsJson === this.#debugged) return;
+    this.#debugged = optionsJson;
     this.#isDebugged = [...options.values()].some(({ enable }) => enable === true);
-    const { topologyId } = this.#options.seat;
-    this.#worker.debug((componentId) => {
-      const asked = options.get(componentId) ?? options.get(topologyId);
-      return asked?.enable === true ? (asked.samplingpct ?? 0) : 0;
+    const { topologyId } = this.#options.slot;
+    this.#worker.setDebug((componentId) => {
+      const requested = options.get(componentId) ?? options.get(topologyId);
+      return requested?.enable === true ? (requested.samplingpct ?? 0) : 0;
     });
   }
 
@@ -225,7 +225,7 @@ export class AssignedWorker {
     this.#life = "over";
     this.#wake();
     await this.#worker.stop(lingerMs).catch((error: unknown) => {
-      this.#options.runtime.log.warn(`The executors were not closed in order: ${messageOf(error)}`);
+      this.#options.runtime.log.warn(`The executors were not closed in order: ${getErrorMessage(error)}`);
     });
     this.#events.close();
     this.#steps.close();
@@ -238,17 +238,22 @@ export class AssignedWorker {
   }
 
   /** Serves metrics and sends spans, if the conf asks for them. */
-  #offerToTools(plan: TopologyPlan): void {
-    const registered = () => (this.#life === "running" ? this.#worker.metrics() : []);
-    const counters = async () => {
+  #startMonitoring(plan: TopologyPlan): void {
+    const readMetrics = () => (this.#life === "running" ? this.#worker.metrics() : []);
+    const readCounters = async () => {
       await this.#worker.gather(false);
       return this.#worker.counters();
     };
-    this.#metrics = serveMetrics({ ...this.#options, topologyConf: plan.conf, counters, registered });
-    const { runtime, conf, seat } = this.#options;
-    const tracing = tracingOf(plan.conf);
-    const topology = { id: seat.topologyId, name: String(plan.conf["topology.name"]) };
-    const worker = { host: ownHost(conf) ?? seat.node, port: seat.port };
+    this.#metrics = serveMetrics({
+      ...this.#options,
+      topologyConf: plan.conf,
+      counters: readCounters,
+      registered: readMetrics,
+    });
+    const { runtime, conf, slot } = this.#options;
+    const tracing = readTracingConf(plan.conf);
+    const topology = { id: slot.topologyId, name: String(plan.conf["topology.name"]) };
+    const worker = { host: getLocalHostname(conf) ?? slot.node, port: slot.port };
     if (tracing !== null) this.#spans = new SpanExporter(runtime, tracing, { plan, topology, worker });
   }
 
@@ -266,12 +271,12 @@ export class AssignedWorker {
     return this.#life === "over";
   }
 
-  #names(peers: readonly number[]): string {
+  #formatPeers(peers: readonly number[]): string {
     return peers.map((peer) => this.#placement.addresses.get(peer) ?? `worker ${peer}`).join(", ");
   }
 
   /** Resolves when something happens, or after `timeMs`. */
-  async #woken(timeMs: number | null): Promise<void> {
+  async #waitForWakeUp(timeMs: number | null): Promise<void> {
     const { promise, resolve } = Promise.withResolvers<void>();
     this.#wake = resolve;
     const timer = timeMs === null ? null : this.#options.runtime.timers.after(timeMs, resolve);
@@ -280,7 +285,7 @@ export class AssignedWorker {
   }
 }
 
-function lineFile(
+function openLineFile(
   { runtime, openFile, artifacts }: AssignedWorkerOptions,
   name: string,
   bytesMax: number,
@@ -289,16 +294,16 @@ function lineFile(
   return new LineFile(runtime, () => openFile?.({ path: `${artifacts}/${name}`, bytesMax, keptMax }) ?? null);
 }
 
-function threadOptions(
-  { runtime, hangs, directory, files, placement, seat }: AssignedWorkerOptions,
+function createThreadOptions(
+  { runtime, hangs, directory, files, placement, slot }: AssignedWorkerOptions,
   conf: Conf,
 ): ThreadOptions {
-  const cores = Math.floor(runtime.threads.cores / workersOnHost(placement, peerNumber(seat)));
+  const cores = Math.floor(runtime.threads.cores / countWorkersOnHost(placement, toPeerNumber(slot)));
   return { ...hangs, code: { directory, topology: files.topology, conf }, cores };
 }
 
 /** All workers must number the tasks alike. So only the topology's own conf decides, never a node's storm.yaml. */
-function sameEverywhere(topologyConf: Conf): Conf {
+function getClusterWideConf(topologyConf: Conf): Conf {
   const keys = [
     "topology.workers",
     "topology.acker.executors",
@@ -309,7 +314,7 @@ function sameEverywhere(topologyConf: Conf): Conf {
   return Object.fromEntries(keys.map((key) => [key, topologyConf[key] ?? topologyDefaults[key]]));
 }
 
-function executorName(plan: TopologyPlan, taskId: number): string {
+function formatExecutorName(plan: TopologyPlan, taskId: number): string {
   const executor = plan.executors.find(({ tasks }) => tasks.includes(taskId));
   return `${executor?.componentId ?? ""} ${executor?.tasks[0] ?? taskId}`;
 }

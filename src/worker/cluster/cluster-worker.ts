@@ -4,37 +4,37 @@
  * lines are those of Storm's Worker.
  */
 import {
+  getErrorMessage,
   isStormLabError,
   listenHost,
-  messageOf,
   NetError,
   type Runtime,
   StormLabError,
   type Timer,
-  within,
+  withTimeout,
 } from "../../base/index.ts";
 import { type LoadedCode, loadCode } from "../../code/index.ts";
-import { memoryPlace, type StormConf } from "../../conf/index.ts";
-import { authorScope, type ComponentFailure, type ExecutorRange } from "../../executor/index.ts";
+import { getZooKeeperSettings, type StormConf } from "../../conf/index.ts";
+import { type ComponentFailure, type ExecutorRange, getUserCodeScope } from "../../executor/index.ts";
 import {
   type ClusterState,
-  type Following,
   type HangReport,
   hangFile,
-  NodePlaces,
+  NodePaths,
   openClusterState,
+  type ZnodeWatcher,
 } from "../../state/index.ts";
 import { Constants, readDataHost, topologyHostKey } from "../../topology/index.ts";
 import type { Assignment, DebugOptions, LogConfig } from "../../wire/thrift/index.ts";
 import { componentError } from "../component-error.ts";
-import { type Hang, hangError, hangFinder } from "../hangs.ts";
+import { createHangDetector, type Hang, hangError } from "../hangs.ts";
 import { AssignedWorker } from "./assigned-worker.ts";
-import { errorText, writeError } from "./error-reports.ts";
-import { followCluster } from "./following.ts";
+import { formatError, writeError } from "./error-reports.ts";
+import { watchCluster } from "./following.ts";
 import { Heartbeats } from "./heartbeats.ts";
 import { moveToHost } from "./move-to-host.ts";
-import { type Placement, placementOf, sameExecutors } from "./placement.ts";
-import { ownHost, register, unwanted, type WorkerSeat } from "./registration.ts";
+import { computePlacement, hasSameExecutors, type Placement } from "./placement.ts";
+import { getLocalHostname, register, unwantedWorkerError, type WorkerSlot } from "./registration.ts";
 import { readTopologyFiles, type TopologyFiles } from "./topology-files.ts";
 import type { WorkerLog } from "./worker-log.ts";
 import type { LoadCode, PortHolder, StartWorkerOptions } from "./worker-options.ts";
@@ -42,7 +42,7 @@ import type { LoadCode, PortHolder, StartWorkerOptions } from "./worker-options.
 /** A new worker waits this long for an assignment of its slot. */
 const unassignedMsMax = 10_000;
 /** When ZooKeeper has not answered within this time, the worker asks its supervisor. */
-const askSupervisorMs = 1_000;
+const supervisorFallbackMs = 1_000;
 /** When the assignment has changed, a supervisor that answers has this long to end the worker. */
 const leavingMsMax = 2_000;
 /** A call of the author's code that lasts this long is reported as an error. */
@@ -57,59 +57,59 @@ export class ClusterWorker {
    */
   readonly ended: Promise<void>;
   /** The function for `startLoopWatchdog`. */
-  readonly blocked = hangFinder(
+  readonly blocked = createHangDetector(
     hangSecs,
     (hang) => this.#reportHang(hang),
     () => this.#worker?.conf["storm-lab.executor.hang.secs"],
   );
   readonly #runtime: Runtime;
   readonly #conf: StormConf;
-  readonly #seat: WorkerSeat;
+  readonly #slot: WorkerSlot;
   readonly #loadCode: LoadCode;
   readonly #log: WorkerLog | null;
   readonly #portHolder: PortHolder;
   readonly #openFile: StartWorkerOptions["openFile"];
-  readonly #places: NodePlaces;
+  readonly #paths: NodePaths;
   readonly #state: ClusterState;
   readonly #heartbeats: Heartbeats;
   readonly #end = Promise.withResolvers<void>();
-  readonly #placed = Promise.withResolvers<Placement>();
+  readonly #firstPlacement = Promise.withResolvers<Placement>();
   #executors: readonly ExecutorRange[] = [];
   #stands: (() => Promise<boolean>) | null = null;
-  #following: Following | null = null;
+  #watcher: ZnodeWatcher | null = null;
   #worker: AssignedWorker | null = null;
   #code: LoadedCode | null = null;
   #active = false;
   #debugOptions: ReadonlyMap<string, DebugOptions> = new Map();
   /** How long the worker may stay although its slot belongs to another topology, or to none. */
   #leaving: Timer | null = null;
-  #asking: Timer | null = null;
+  #fallbackTimer: Timer | null = null;
   readonly #loaded = Promise.withResolvers<void>();
-  #isPlaced = false;
+  #hasPlacement = false;
   #over = false;
 
-  constructor({ runtime, conf, seat, loadCode: load, log, portHolder, openFile }: StartWorkerOptions) {
+  constructor({ runtime, conf, slot, loadCode: load, log, portHolder, openFile }: StartWorkerOptions) {
     this.#runtime = runtime;
     this.#conf = conf;
-    this.#seat = seat;
+    this.#slot = slot;
     this.#loadCode = load ?? loadCode;
     this.#log = log ?? null;
     this.#openFile = openFile;
     this.#portHolder = portHolder ?? (() => Promise.resolve(null));
-    this.#places = new NodePlaces(conf.text("storm.local.dir"), conf.text("storm.log.dir"));
+    this.#paths = new NodePaths(conf.getString("storm.local.dir"), conf.getString("storm.log.dir"));
     this.#state = openClusterState(runtime, {
-      ...memoryPlace(conf),
+      ...getZooKeeperSettings(conf),
       // Unreadable data in ZooKeeper ends no worker: it goes on with what it has read before.
       isStrict: true,
     });
     this.#heartbeats = new Heartbeats({
       runtime,
       conf,
-      places: this.#places,
-      seat,
+      paths: this.#paths,
+      slot,
       executors: () => this.#executors,
-      check: () => this.#checkPlace(),
-      failed: (error) => void this.#died(error),
+      check: () => this.#checkRegistration(),
+      failed: (error) => void this.#onFatalError(error),
     });
     this.ended = this.#run();
     this.ended.catch(() => undefined);
@@ -122,7 +122,7 @@ export class ClusterWorker {
 
   async #run(): Promise<void> {
     const starting = this.#start();
-    starting.catch((error: unknown) => this.#died(error));
+    starting.catch((error: unknown) => this.#onFatalError(error));
     try {
       await this.#end.promise;
     } finally {
@@ -139,29 +139,29 @@ export class ClusterWorker {
   }
 
   /** Ends it for an error that nobody caught. To be called by whom Node tells of it: then it is known whose code ran. */
-  uncaught(thrown: unknown): void {
-    const scope = authorScope();
-    if (scope === null || scope === "module") void this.#died(thrown);
-    else this.#componentFailed({ componentId: scope.componentId, taskId: scope.taskIds[0] ?? 0, thrown });
+  handleUncaught(thrown: unknown): void {
+    const scope = getUserCodeScope();
+    if (scope === null || scope === "module") void this.#onFatalError(thrown);
+    else this.#onComponentFailure({ componentId: scope.componentId, taskId: scope.taskIds[0] ?? 0, thrown });
   }
 
   get #name(): string {
-    const { topologyId, node, port } = this.#seat;
+    const { topologyId, node, port } = this.#slot;
     return `${topologyId} ${node} ${port}`;
   }
 
   async #start(): Promise<void> {
-    const { topologyId, node, port, workerId } = this.#seat;
+    const { topologyId, node, port, workerId } = this.#slot;
     const { log } = this.#runtime;
     log.info(`Launching worker for ${topologyId} on ${node}:${port} with id ${workerId}`);
-    this.#stands = await register(this.#runtime, this.#places, this.#seat);
+    this.#stands = await register(this.#runtime, this.#paths, this.#slot);
     if (this.#over) return;
     const { monotonicMs } = this.#runtime.clock;
     const startMs = monotonicMs();
-    this.#follow();
-    this.#askSupervisor();
+    this.#watchCluster();
+    this.#scheduleFallback();
     const [placement, files, code] = await Promise.all([
-      this.#placed.promise,
+      this.#firstPlacement.promise,
       ...this.#load(),
       this.#heartbeats.start(),
     ]);
@@ -178,7 +178,7 @@ export class ClusterWorker {
 
   /** Loads the topology's structure, conf and code while ZooKeeper answers. */
   #load(): [Promise<TopologyFiles>, Promise<LoadedCode>] {
-    const directory = this.#places.stormDist(this.#seat.topologyId);
+    const directory = this.#paths.stormDist(this.#slot.topologyId);
     const files = readTopologyFiles(this.#runtime, directory);
     return [files, files.then(({ topology }) => this.#loadCode(this.#runtime, directory, topology))];
   }
@@ -191,31 +191,31 @@ export class ClusterWorker {
       runtime: this.#runtime,
       conf: this.#conf,
       state: this.#state,
-      seat: this.#seat,
+      slot: this.#slot,
       files,
       code,
       placement,
-      artifacts: this.#places.artifacts(this.#seat.topologyId, this.#seat.port),
+      artifacts: this.#paths.artifacts(this.#slot.topologyId, this.#slot.port),
       openFile: this.#openFile,
-      directory: this.#places.stormDist(this.#seat.topologyId),
-      hangs: { hangSecs, hung: (hang) => void this.#threadHangs(hang) },
-      resourcesDirectory: `${this.#places.stormDist(this.#seat.topologyId)}/resources`,
-      pidDirectory: this.#places.workerPids(this.#seat.workerId),
+      directory: this.#paths.stormDist(this.#slot.topologyId),
+      hangs: { hangSecs, onHang: (hang) => void this.#onThreadHang(hang) },
+      resourcesDirectory: `${this.#paths.stormDist(this.#slot.topologyId)}/resources`,
+      pidDirectory: this.#paths.workerPids(this.#slot.workerId),
       active: this.#active,
-      failed: (failure) => this.#componentFailed(failure),
+      failed: (failure) => this.#onComponentFailure(failure),
     });
     worker.setDebug(this.#debugOptions);
     if (this.#log !== null) this.#log.threadName = () => worker.threadName;
     return worker;
   }
 
-  #follow(): void {
-    this.#following = followCluster({
+  #watchCluster(): void {
+    this.#watcher = watchCluster({
       runtime: this.#runtime,
       conf: this.#conf,
       state: this.#state,
-      seat: this.#seat,
-      assignment: (assignment) => this.#assigned(assignment),
+      slot: this.#slot,
+      assignment: (assignment) => this.#onAssignment(assignment),
       base: (base) => {
         // Spouts emit only while the topology is ACTIVE.
         this.#active = base?.status === "ACTIVE";
@@ -228,24 +228,25 @@ export class ClusterWorker {
   }
 
   /** Asks the supervisor for the worker's executors when ZooKeeper does not answer. */
-  #askSupervisor(): void {
-    this.#asking = this.#runtime.timers.after(askSupervisorMs, () => {
-      this.#takeSupervisorsWord().catch((error: unknown) => this.#fail(error));
+  #scheduleFallback(): void {
+    this.#fallbackTimer = this.#runtime.timers.after(supervisorFallbackMs, () => {
+      this.#useLocalAssignment().catch((error: unknown) => this.#fail(error));
     });
   }
 
-  async #takeSupervisorsWord(): Promise<void> {
-    const assignment = await this.#heartbeats.localAssignment();
-    if (this.#isPlaced || this.#over) return;
-    if (assignment !== null && placementOf(assignment, this.#seat).executors.length > 0) this.#assigned(assignment);
-    else this.#askSupervisor();
+  async #useLocalAssignment(): Promise<void> {
+    const assignment = await this.#heartbeats.fetchLocalAssignment();
+    if (this.#hasPlacement || this.#over) return;
+    if (assignment !== null && computePlacement(assignment, this.#slot).executors.length > 0)
+      this.#onAssignment(assignment);
+    else this.#scheduleFallback();
   }
 
-  #assigned(assignment: Assignment | null): void {
+  #onAssignment(assignment: Assignment | null): void {
     if (this.#over) return;
-    const placement = assignment === null ? null : placementOf(assignment, this.#seat);
+    const placement = assignment === null ? null : computePlacement(assignment, this.#slot);
     const executors = placement?.executors ?? [];
-    const isOurs = this.#executors.length === 0 ? executors.length > 0 : sameExecutors(executors, this.#executors);
+    const isOurs = this.#executors.length === 0 ? executors.length > 0 : hasSameExecutors(executors, this.#executors);
     if (placement === null || !isOurs) {
       this.#leave(executors);
       return;
@@ -255,8 +256,8 @@ export class ClusterWorker {
       this.#leaving = null;
       this.#worker?.setActive(this.#active);
     }
-    this.#isPlaced = true;
-    this.#placed.resolve(placement);
+    this.#hasPlacement = true;
+    this.#firstPlacement.resolve(placement);
     this.#worker?.reassign(placement);
   }
 
@@ -266,15 +267,15 @@ export class ClusterWorker {
    */
   #leave(assigned: readonly ExecutorRange[]): void {
     if (this.#leaving !== null) return;
-    const shown = (executors: readonly ExecutorRange[]) => JSON.stringify(executors);
+    const format = (executors: readonly ExecutorRange[]) => JSON.stringify(executors);
     const isNew = this.#executors.length === 0;
     if (!isNew) {
       this.#runtime.log.info(
-        `Found conflicting assignments. We shouldn't be alive! Assigned: ${shown(assigned)}, Current: ${shown(this.#executors)}`,
+        `Found conflicting assignments. We shouldn't be alive! Assigned: ${format(assigned)}, Current: ${format(this.#executors)}`,
       );
     }
     this.#worker?.setActive(false);
-    const delayMs = isNew ? unassignedMsMax : this.#heartbeats.supervisorAnswers ? leavingMsMax : 0;
+    const delayMs = isNew ? unassignedMsMax : this.#heartbeats.isSupervisorUp ? leavingMsMax : 0;
     this.#leaving = this.#runtime.timers.after(delayMs, () => {
       this.#runtime.log.info(`The slot is not assigned to this worker: ${this.#name} ends`);
       this.#end.resolve();
@@ -285,21 +286,21 @@ export class ClusterWorker {
     const { clock, log } = this.#runtime;
     const levels = this.#log?.levels;
     if (levels === undefined) return;
-    for (const words of [...levels.apply(config, clock.nowMs()), ...levels.expire(clock.nowMs())]) log.info(words);
+    for (const line of [...levels.apply(config, clock.nowMs()), ...levels.expire(clock.nowMs())]) log.info(line);
   }
 
-  async #checkPlace(): Promise<void> {
-    if (this.#stands !== null && !(await this.#stands())) throw unwanted(this.#seat);
+  async #checkRegistration(): Promise<void> {
+    if (this.#stands !== null && !(await this.#stands())) throw unwantedWorkerError(this.#slot);
   }
 
-  #componentFailed(failure: ComponentFailure): void {
+  #onComponentFailure(failure: ComponentFailure): void {
     const report = () => this.#worker?.report(failure) ?? Promise.resolve();
     const dataHost = this.#worker?.conf[topologyHostKey] == null ? readDataHost(failure.thrown) : null;
     // A topology that moves to its data has no error to show.
     const reported =
       dataHost === null
         ? report()
-        : moveToHost(this.#runtime, this.#conf, this.#seat.topologyId, dataHost).then((moves) =>
+        : moveToHost(this.#runtime, this.#conf, this.#slot.topologyId, dataHost).then((moves) =>
             moves ? undefined : report(),
           );
     void reported.then(() => this.#fail(componentError(failure)));
@@ -309,7 +310,7 @@ export class ClusterWorker {
   #reportHang(hang: Hang): void {
     const { componentId } = hang;
     const error = this.#logHang(hang);
-    const path = `${this.#places.worker(this.#seat.workerId)}/${hangFile}`;
+    const path = `${this.#paths.worker(this.#slot.workerId)}/${hangFile}`;
     const file = this.#openFile?.({ path, bytesMax: hangBytesMax, keptMax: 0 });
     file?.write(JSON.stringify({ componentId, error } satisfies HangReport));
     file?.close();
@@ -318,44 +319,46 @@ export class ClusterWorker {
     this.#runtime.processes.signal(this.#runtime.processes.pid, "SIGKILL");
   }
 
-  async #threadHangs(hang: Hang): Promise<void> {
+  async #onThreadHang(hang: Hang): Promise<void> {
     await this.#writeError(hang.componentId, this.#logHang(hang));
     if (hang.isFatal) this.#fail(hangError(hang));
   }
 
   #logHang({ text }: Hang): string {
-    const error = this.#code?.inAuthorsWords(text.en) ?? text.en;
+    const error = this.#code?.mapUserPaths(text.en) ?? text.en;
     this.#runtime.log.error(error);
     return error;
   }
 
   #writeError(componentId: string, error: string): Promise<void> {
-    const { topologyId, node, port } = this.#seat;
+    const { topologyId, node, port } = this.#slot;
     return writeError(this.#runtime, this.#state, topologyId, componentId, {
       error,
-      host: ownHost(this.#conf) ?? node,
+      host: getLocalHostname(this.#conf) ?? node,
       port,
     });
   }
 
   /** No component is to blame, so nobody has told of it yet. */
-  async #died(thrown: unknown): Promise<void> {
+  async #onFatalError(thrown: unknown): Promise<void> {
     const error = thrown instanceof NetError ? await this.#portError(thrown) : thrown;
     const isWanted = !isStormLabError(error) || error.code !== "SL-WORKER-UNWANTED";
-    if (isWanted && !this.#over) await this.#writeError(Constants.SYSTEM_COMPONENT_ID, errorText(error));
+    if (isWanted && !this.#over) await this.#writeError(Constants.SYSTEM_COMPONENT_ID, formatError(error));
     this.#fail(error);
   }
 
   #fail(error: unknown): void {
     if (this.#over) return;
-    const words = isStormLabError(error) ? [error.message, error.why, error.hint, ...error.trace] : [messageOf(error)];
-    this.#runtime.log.error(`Halting process: Worker died: ${words.join("\n    ")}`);
+    const lines = isStormLabError(error)
+      ? [error.message, error.why, error.hint, ...error.trace]
+      : [getErrorMessage(error)];
+    this.#runtime.log.error(`Halting process: Worker died: ${lines.join("\n    ")}`);
     this.#end.reject(error);
   }
 
   async #portError(error: NetError): Promise<StormLabError> {
-    const { port } = this.#seat;
-    const holder = await this.#portHolder(listenHost(ownHost(this.#conf) ?? "") ?? "0.0.0.0", port);
+    const { port } = this.#slot;
+    const holder = await this.#portHolder(listenHost(getLocalHostname(this.#conf) ?? "") ?? "0.0.0.0", port);
     const isTaken = error.code === "EADDRINUSE";
     return new StormLabError({
       code: "SL-WORKER-PORT",
@@ -374,8 +377,8 @@ export class ClusterWorker {
   /** Closes in limited time: an author's `close` may never return, and the supervisor does not wait longer either. */
   async #close(): Promise<void> {
     const runtime = this.#runtime;
-    const limitMs = this.#conf.number("supervisor.worker.shutdown.sleep.secs") * 1000;
-    await within(runtime.timers, limitMs, this.#closeParts(), () =>
+    const limitMs = this.#conf.getNumber("supervisor.worker.shutdown.sleep.secs") * 1000;
+    await withTimeout(runtime.timers, limitMs, this.#closeParts(), () =>
       runtime.log.warn(`Forcing the end of worker ${this.#name}: its parts were not closed in time`),
     );
     runtime.log.info(`Shut down worker ${this.#name}`);
@@ -383,14 +386,14 @@ export class ClusterWorker {
 
   async #closeParts(): Promise<void> {
     this.#leaving?.cancel();
-    this.#asking?.cancel();
-    this.#following?.stop();
+    this.#fallbackTimer?.cancel();
+    this.#watcher?.stop();
     const parts = [() => this.#worker?.stop(), () => this.#heartbeats.stop(), () => this.#state.close()];
     for (const close of parts) {
       try {
         await close();
       } catch (error) {
-        this.#runtime.log.warn(`A part of the worker failed while it was closed: ${messageOf(error)}`);
+        this.#runtime.log.warn(`A part of the worker failed while it was closed: ${getErrorMessage(error)}`);
       }
     }
   }

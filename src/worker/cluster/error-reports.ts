@@ -1,13 +1,13 @@
 /** Reports the errors of an author's components: to the worker's log, with the author's lines, and to ZooKeeper for the UI. */
-import { isStormLabError, messageOf, type Runtime, within } from "../../base/index.ts";
-import { authorFrames } from "../../code/index.ts";
+import { getErrorMessage, isStormLabError, type Runtime, withTimeout } from "../../base/index.ts";
+import { listUserFrames } from "../../code/index.ts";
 import type { ComponentFailure } from "../../executor/index.ts";
 import type { ClusterState } from "../../state/index.ts";
 import type { Conf } from "../../topology/index.ts";
 import type { ErrorInfo } from "../../wire/thrift/index.ts";
 import { ErrorThrottle } from "./error-throttle.ts";
 
-export interface ErrorReportsOptions {
+export interface ErrorReporterOptions {
   readonly runtime: Runtime;
   readonly state: ClusterState;
   /** Must hold every topology key. */
@@ -19,7 +19,7 @@ export interface ErrorReportsOptions {
   /** A name for the executor that has the task. */
   readonly executorOf: (taskId: number) => string;
   /** Replaces file names by those on the author's machine. */
-  readonly inAuthorsWords: (text: string) => string;
+  readonly mapUserPaths: (text: string) => string;
 }
 
 /** When the worker is about to end with the error, it waits this long for ZooKeeper. */
@@ -29,13 +29,13 @@ const reportMsMax = 2000;
  * Returns a function that reports. It never rejects, and resolves when the error is in ZooKeeper, after two seconds, or at once when the
  * error is not meant for ZooKeeper.
  */
-export function errorReports(options: ErrorReportsOptions): (failure: ComponentFailure) => Promise<void> {
-  const { runtime, state, topologyId, host, port, executorOf, inAuthorsWords } = options;
+export function createErrorReporter(options: ErrorReporterOptions): (failure: ComponentFailure) => Promise<void> {
+  const { runtime, state, topologyId, host, port, executorOf, mapUserPaths } = options;
   const throttle = new ErrorThrottle(options.conf);
   return async ({ componentId, taskId, thrown }) => {
-    const error = inAuthorsWords(errorText(thrown));
+    const error = mapUserPaths(formatError(thrown));
     runtime.log.error(`Error in component "${componentId}" (task ${taskId}): ${error}`);
-    if (!throttle.admits(executorOf(taskId), runtime.clock.monotonicMs())) return;
+    if (!throttle.shouldReport(executorOf(taskId), runtime.clock.monotonicMs())) return;
     await writeError(runtime, state, topologyId, componentId, { error, host, port });
   };
 }
@@ -50,14 +50,14 @@ export async function writeError(
 ): Promise<void> {
   const error_time_secs = Math.floor(clock.nowMs() / 1000);
   const written = state.reportError(topologyId, componentId, { ...error, error_time_secs });
-  await within(timers, reportMsMax, written, () => {}).catch((failure: unknown) => {
-    log.warn(`Could not report the error to ZooKeeper: ${messageOf(failure)}`);
+  await withTimeout(timers, reportMsMax, written, () => {}).catch((failure: unknown) => {
+    log.warn(`Could not report the error to ZooKeeper: ${getErrorMessage(failure)}`);
   });
 }
 
 /** The UI shows the first line. */
-export function errorText(thrown: unknown): string {
-  const frames = authorFrames(thrown).map((frame) => `\n    ${frame}`);
+export function formatError(thrown: unknown): string {
+  const frames = listUserFrames(thrown).map((frame) => `\n    ${frame}`);
   if (isStormLabError(thrown)) return `${thrown.message}: ${thrown.why}${frames.join("")}`;
   const head = thrown instanceof Error ? `${thrown.name}: ${thrown.message}` : String(thrown);
   return `${head}${frames.join("")}`;

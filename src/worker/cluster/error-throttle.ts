@@ -16,7 +16,7 @@ export class ErrorThrottle {
   }
 
   /** Returns whether this error may be reported. */
-  admits(executor: string, nowMs: number): boolean {
+  shouldReport(executor: string, nowMs: number): boolean {
     const known = this.#intervals.get(executor);
     const interval =
       known === undefined || nowMs - known.startMs > this.#intervalMs ? { startMs: nowMs, reported: 0 } : known;

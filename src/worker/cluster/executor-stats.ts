@@ -8,7 +8,7 @@ export type Snapshot = ReadonlyMap<number, TaskCounters>;
 /** A window's name in Storm, and the snapshot at its beginning. Null: the window begins with the worker. */
 export type Window = readonly [name: string, before: Snapshot | null];
 
-export interface StatsOf {
+export interface StatsInput {
   readonly executors: readonly ExecutorRange[];
   /** Ackers count nothing, so they appear as a bolt without streams. */
   readonly now: Snapshot;
@@ -19,25 +19,25 @@ export interface StatsOf {
   readonly threadOf?: (taskId: number) => ExecutorStats["thread"];
 }
 
-export function snapshotOf(counters: readonly TaskCounters[]): Snapshot {
+export function toSnapshot(counters: readonly TaskCounters[]): Snapshot {
   return new Map(counters.map((task) => [task.taskId, task]));
 }
 
-export function executorStats(of: StatsOf): (readonly [ExecutorInfo, ExecutorStats])[] {
-  return of.executors.map((range) => [infoOf(range), statsOf(range, of)]);
+export function buildExecutorStats(of: StatsInput): (readonly [ExecutorInfo, ExecutorStats])[] {
+  return of.executors.map((range) => [toExecutorInfo(range), buildStats(range, of)]);
 }
 
-export function infoOf([task_start, task_end]: ExecutorRange): ExecutorInfo {
+export function toExecutorInfo([task_start, task_end]: ExecutorRange): ExecutorInfo {
   return { task_start, task_end };
 }
 
-function statsOf(range: ExecutorRange, { now, windows, rate, threadOf }: StatsOf): ExecutorStats {
-  const views = windows.map(([name, before]): View => ({ name, ...differences(range, now, before) }));
+function buildStats(range: ExecutorRange, { now, windows, rate, threadOf }: StatsInput): ExecutorStats {
+  const views = windows.map(([name, before]): View => ({ name, ...computeDeltas(range, now, before) }));
   const isSpout = now.get(range[0])?.kind === "spout";
   return {
-    emitted: byWindow(views, ({ outputs }) => byStream(outputs, ({ emitted }) => emitted)),
-    transferred: byWindow(views, ({ outputs }) => byStream(outputs, ({ transferred }) => transferred)),
-    specific: isSpout ? { spout: spoutStats(views) } : { bolt: boltStats(views) },
+    emitted: mapByWindow(views, ({ outputs }) => mapByStream(outputs, ({ emitted }) => emitted)),
+    transferred: mapByWindow(views, ({ outputs }) => mapByStream(outputs, ({ transferred }) => transferred)),
+    specific: isSpout ? { spout: buildSpoutStats(views) } : { bolt: buildBoltStats(views) },
     rate,
     ...(threadOf === undefined ? {} : { thread: threadOf(range[0]) }),
   };
@@ -50,46 +50,48 @@ interface View {
   readonly inputs: readonly InputCounters[];
 }
 
-function spoutStats(views: readonly View[]): SpoutStats {
-  const tracked = ({ outputs }: View) => outputs.filter(({ acked, failed }) => acked + failed > 0);
+function buildSpoutStats(views: readonly View[]): SpoutStats {
+  const listTracked = ({ outputs }: View) => outputs.filter(({ acked, failed }) => acked + failed > 0);
   return {
-    acked: byWindow(views, (view) => byStream(tracked(view), ({ acked }) => acked)),
-    failed: byWindow(views, (view) => byStream(tracked(view), ({ failed }) => failed)),
-    complete_ms_avg: byWindow(views, (view) => byStream(tracked(view), ({ complete }) => meanMs(complete))),
+    acked: mapByWindow(views, (view) => mapByStream(listTracked(view), ({ acked }) => acked)),
+    failed: mapByWindow(views, (view) => mapByStream(listTracked(view), ({ failed }) => failed)),
+    complete_ms_avg: mapByWindow(views, (view) =>
+      mapByStream(listTracked(view), ({ complete }) => computeMeanMs(complete)),
+    ),
   };
 }
 
-function boltStats(views: readonly View[]): BoltStats {
+function buildBoltStats(views: readonly View[]): BoltStats {
   return {
-    acked: byWindow(views, ({ inputs }) => byInput(inputs, ({ acked }) => acked)),
-    failed: byWindow(views, ({ inputs }) => byInput(inputs, ({ failed }) => failed)),
-    process_ms_avg: byWindow(views, ({ inputs }) => byInput(inputs, ({ process }) => meanMs(process))),
-    executed: byWindow(views, ({ inputs }) => byInput(inputs, ({ executed }) => executed)),
-    execute_ms_avg: byWindow(views, ({ inputs }) => byInput(inputs, ({ execute }) => meanMs(execute))),
+    acked: mapByWindow(views, ({ inputs }) => mapByInput(inputs, ({ acked }) => acked)),
+    failed: mapByWindow(views, ({ inputs }) => mapByInput(inputs, ({ failed }) => failed)),
+    process_ms_avg: mapByWindow(views, ({ inputs }) => mapByInput(inputs, ({ process }) => computeMeanMs(process))),
+    executed: mapByWindow(views, ({ inputs }) => mapByInput(inputs, ({ executed }) => executed)),
+    execute_ms_avg: mapByWindow(views, ({ inputs }) => mapByInput(inputs, ({ execute }) => computeMeanMs(execute))),
   };
 }
 
-function byWindow<T>(views: readonly View[], value: (view: View) => T): Map<string, T> {
+function mapByWindow<T>(views: readonly View[], value: (view: View) => T): Map<string, T> {
   return new Map(views.map((view) => [view.name, value(view)]));
 }
 
-function byStream(outputs: readonly OutputCounters[], value: (of: OutputCounters) => number): Map<string, number> {
+function mapByStream(outputs: readonly OutputCounters[], value: (of: OutputCounters) => number): Map<string, number> {
   return new Map(outputs.map((output) => [output.streamId, value(output)]));
 }
 
-function byInput(
+function mapByInput(
   inputs: readonly InputCounters[],
   value: (of: InputCounters) => number,
 ): (readonly [GlobalStreamId, number])[] {
   return inputs.map((input) => [{ componentId: input.componentId, streamId: input.streamId }, value(input)]);
 }
 
-function meanMs({ count, totalUs }: Samples): number {
+function computeMeanMs({ count, totalUs }: Samples): number {
   return count === 0 ? 0 : totalUs / count / 1000;
 }
 
 /** Adds up all tasks of the executor. */
-function differences([first, last]: ExecutorRange, now: Snapshot, before: Snapshot | null) {
+function computeDeltas([first, last]: ExecutorRange, now: Snapshot, before: Snapshot | null) {
   const outputs = new Map<string, OutputCounters>();
   const inputs = new Map<string, InputCounters>();
   for (let taskId = first; taskId <= last; taskId++) {

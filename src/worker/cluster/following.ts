@@ -1,15 +1,15 @@
 /** Follows what a worker needs from ZooKeeper: its assignment, its topology's status, and requested log levels. */
 import type { Runtime } from "../../base/index.ts";
 import type { StormConf } from "../../conf/index.ts";
-import { type ClusterState, type Following, follow } from "../../state/index.ts";
+import { type ClusterState, watchZnodes, type ZnodeWatcher } from "../../state/index.ts";
 import type { Assignment, LogConfig, StormBase } from "../../wire/thrift/index.ts";
-import type { WorkerSeat } from "./registration.ts";
+import type { WorkerSlot } from "./registration.ts";
 
-export interface FollowingOptions {
+export interface WatchClusterOptions {
   readonly runtime: Runtime;
   readonly conf: StormConf;
   readonly state: ClusterState;
-  readonly seat: WorkerSeat;
+  readonly slot: WorkerSlot;
   /** Null: there is no assignment. Each of these callbacks runs at every poll at least, even without a change. */
   readonly assignment: (assignment: Assignment | null) => void;
   /** Null: the topology is gone. */
@@ -17,27 +17,27 @@ export interface FollowingOptions {
   readonly logConfig: (config: LogConfig | null) => void;
 }
 
-export function followCluster(options: FollowingOptions): Following {
-  const { runtime, conf, state, seat } = options;
-  const id = seat.topologyId;
-  const pollMs = conf.number("task.refresh.poll.secs") * 1000;
+export function watchCluster(options: WatchClusterOptions): ZnodeWatcher {
+  const { runtime, conf, state, slot } = options;
+  const id = slot.topologyId;
+  const pollMs = conf.getNumber("task.refresh.poll.secs") * 1000;
   const parts = [
-    follow(runtime, {
+    watchZnodes(runtime, {
       name: `the assignment of ${id}`,
-      read: (watch) => state.assignment(id, watch),
+      read: (watch) => state.getAssignment(id, watch),
       pollMs,
       onValue: options.assignment,
     }),
-    follow(runtime, {
+    watchZnodes(runtime, {
       name: `the status of ${id}`,
-      read: (watch) => state.storm(id, watch),
+      read: (watch) => state.getStormBase(id, watch),
       pollMs,
       onValue: options.base,
     }),
-    follow(runtime, {
+    watchZnodes(runtime, {
       name: `the log levels of ${id}`,
       read: (watch) => state.logConfig(id, watch),
-      pollMs: conf.number("worker.log.level.reset.poll.secs") * 1000,
+      pollMs: conf.getNumber("worker.log.level.reset.poll.secs") * 1000,
       onValue: options.logConfig,
     }),
   ];

@@ -2,21 +2,21 @@
  * Sends the worker's heartbeats every `worker.heartbeat.frequency.secs`. Each goes into a file for the supervisor and into a call to it, or
  * to nimbus while the supervisor does not answer. Source: Worker.doHeartBeat of Storm 2.8.
  */
-import { listenHost, messageOf, type Runtime, type Timer } from "../../base/index.ts";
+import { getErrorMessage, listenHost, type Runtime, type Timer } from "../../base/index.ts";
 import { NimbusClient } from "../../client/index.ts";
 import type { StormConf } from "../../conf/index.ts";
 import type { ExecutorRange } from "../../executor/index.ts";
 import { connectThrift, type ThriftClient } from "../../rpc/index.ts";
-import { LocalState, localStateKeys, type NodePlaces } from "../../state/index.ts";
+import { LocalState, localStateKeys, type NodePaths } from "../../state/index.ts";
 import { type Assignment, LSWorkerHeartbeat, Supervisor } from "../../wire/thrift/index.ts";
-import { infoOf } from "./executor-stats.ts";
-import { ownHost, type WorkerSeat } from "./registration.ts";
+import { toExecutorInfo } from "./executor-stats.ts";
+import { getLocalHostname, type WorkerSlot } from "./registration.ts";
 
 export interface HeartbeatsOptions {
   readonly runtime: Runtime;
   readonly conf: StormConf;
-  readonly places: NodePlaces;
-  readonly seat: WorkerSeat;
+  readonly paths: NodePaths;
+  readonly slot: WorkerSlot;
   /** The executors that the worker runs; none until it knows them. */
   readonly executors: () => readonly ExecutorRange[];
   /** Called when the worker has to end: its heartbeat cannot be written, or it is not wanted any more. */
@@ -26,7 +26,7 @@ export interface HeartbeatsOptions {
 }
 
 /** A supervisor on the same machine answers at once, or hangs. */
-const answerMs = 2000;
+const requestTimeoutMs = 2000;
 
 export class Heartbeats {
   readonly #options: HeartbeatsOptions;
@@ -36,32 +36,32 @@ export class Heartbeats {
   #timer: Timer | null = null;
   #beating: Promise<void> | null = null;
   #reporting: Promise<void> | null = null;
-  #supervisorAnswers = true;
+  #isSupervisorUp = true;
   #stopped = false;
 
   constructor(options: HeartbeatsOptions) {
-    const { runtime, conf, places, seat } = options;
+    const { runtime, conf, paths, slot } = options;
     this.#options = options;
-    this.#file = new LocalState(runtime, places.workerHeartbeats(seat.workerId), { synced: false });
+    this.#file = new LocalState(runtime, paths.workerHeartbeats(slot.workerId), { synced: false });
     this.#nimbus = new NimbusClient({ runtime, conf, retryTimes: 0 });
   }
 
   /** True: the supervisor took the last heartbeat. */
-  get supervisorAnswers(): boolean {
-    return this.#supervisorAnswers;
+  get isSupervisorUp(): boolean {
+    return this.#isSupervisorUp;
   }
 
   /**
    * Asks the supervisor for the topology's assignment, when ZooKeeper does not answer. Null: the supervisor does not know it, or does not
    * answer.
    */
-  async localAssignment(): Promise<Assignment | null> {
-    const { seat, runtime } = this.#options;
+  async fetchLocalAssignment(): Promise<Assignment | null> {
+    const { slot, runtime } = this.#options;
     try {
-      const { calls } = await this.#connected();
-      return await calls.getLocalAssignmentForStorm({ id: seat.topologyId }, { timeoutMs: answerMs });
+      const { calls } = await this.#getClient();
+      return await calls.getLocalAssignmentForStorm({ id: slot.topologyId }, { timeoutMs: requestTimeoutMs });
     } catch (error) {
-      runtime.log.debug(`The supervisor tells no assignment: ${messageOf(error)}`);
+      runtime.log.debug(`The supervisor tells no assignment: ${getErrorMessage(error)}`);
       return null;
     }
   }
@@ -70,7 +70,7 @@ export class Heartbeats {
   async start(): Promise<void> {
     const { runtime, conf } = this.#options;
     await this.#write();
-    const everyMs = conf.number("worker.heartbeat.frequency.secs") * 1000;
+    const everyMs = conf.getNumber("worker.heartbeat.frequency.secs") * 1000;
     this.#report();
     this.#timer = runtime.timers.every(everyMs, () => this.beat());
   }
@@ -99,59 +99,68 @@ export class Heartbeats {
 
   async #write(): Promise<void> {
     await this.#options.check();
-    const { port } = this.#options.seat;
-    await this.#file.put(localStateKeys.workerHeartbeat, LSWorkerHeartbeat, { ...this.#beatNow(), port });
+    const { port } = this.#options.slot;
+    await this.#file.put(localStateKeys.workerHeartbeat, LSWorkerHeartbeat, { ...this.#createHeartbeat(), port });
   }
 
   #report(): void {
     if (this.#reporting !== null) return;
-    this.#reporting = this.#tell().finally(() => {
+    this.#reporting = this.#sendToSupervisor().finally(() => {
       this.#reporting = null;
     });
   }
 
-  async #tell(): Promise<void> {
-    const { topology_id: storm_id, executors, time_secs } = this.#beatNow();
+  async #sendToSupervisor(): Promise<void> {
+    const { topology_id: storm_id, executors, time_secs } = this.#createHeartbeat();
     const heartbeat = { storm_id, executors, time_secs };
     try {
-      await (await this.#connected()).calls.sendSupervisorWorkerHeartbeat({ heartbeat }, { timeoutMs: answerMs });
-      this.#supervisorAnswers = true;
+      await (await this.#getClient()).calls.sendSupervisorWorkerHeartbeat(
+        { heartbeat },
+        { timeoutMs: requestTimeoutMs },
+      );
+      this.#isSupervisorUp = true;
     } catch (error) {
       if (this.#stopped) return;
-      this.#say("Exception when send heartbeat to local supervisor", error);
-      this.#supervisorAnswers = false;
+      this.#logFailure("Exception when send heartbeat to local supervisor", error);
+      this.#isSupervisorUp = false;
       await this.#supervisor?.close();
       this.#supervisor = null;
       await this.#nimbus.calls
-        .sendSupervisorWorkerHeartbeat({ heatbeat: heartbeat }, { timeoutMs: answerMs })
+        .sendSupervisorWorkerHeartbeat({ heatbeat: heartbeat }, { timeoutMs: requestTimeoutMs })
         .catch((other: unknown) => {
           if (this.#stopped) return;
-          this.#options.runtime.log.debug(`Exception when send heartbeat to master: ${messageOf(other)}`);
-          return this.#nimbus.lookAgain();
+          this.#options.runtime.log.debug(`Exception when send heartbeat to master: ${getErrorMessage(other)}`);
+          return this.#nimbus.resetLeader();
         });
     }
   }
 
   /** Storm logs this every second. Here it is logged once, each time that the supervisor stops answering. */
-  #say(words: string, error: unknown): void {
-    if (this.#supervisorAnswers) this.#options.runtime.log.warn(`${words}: ${messageOf(error)}`);
+  #logFailure(message: string, error: unknown): void {
+    if (this.#isSupervisorUp) this.#options.runtime.log.warn(`${message}: ${getErrorMessage(error)}`);
   }
 
-  async #connected(): Promise<ThriftClient<typeof Supervisor.methods>> {
+  async #getClient(): Promise<ThriftClient<typeof Supervisor.methods>> {
     if (this.#supervisor?.isOpen === true) return this.#supervisor;
     const { runtime, conf } = this.#options;
-    const host = listenHost(ownHost(conf) ?? "") ?? "127.0.0.1";
-    const port = conf.number("supervisor.thrift.port");
-    this.#supervisor = await connectThrift({ runtime, host, port, service: Supervisor, connectTimeoutMs: answerMs });
+    const host = listenHost(getLocalHostname(conf) ?? "") ?? "127.0.0.1";
+    const port = conf.getNumber("supervisor.thrift.port");
+    this.#supervisor = await connectThrift({
+      runtime,
+      host,
+      port,
+      service: Supervisor,
+      connectTimeoutMs: requestTimeoutMs,
+    });
     return this.#supervisor;
   }
 
-  #beatNow() {
-    const { runtime, seat, executors } = this.#options;
+  #createHeartbeat() {
+    const { runtime, slot, executors } = this.#options;
     return {
       time_secs: Math.floor(runtime.clock.nowMs() / 1000),
-      topology_id: seat.topologyId,
-      executors: executors().map(infoOf),
+      topology_id: slot.topologyId,
+      executors: executors().map(toExecutorInfo),
     };
   }
 }

@@ -1,5 +1,5 @@
 /** A file beside a worker's log. Lines are collected and written four times a second, so that no tuple waits for the disk. */
-import { messageOf, type RotatingFile, type Runtime, type Timer } from "../../base/index.ts";
+import { getErrorMessage, type RotatingFile, type Runtime, type Timer } from "../../base/index.ts";
 
 /** Readers look at the file once a second, so this is often enough. */
 const flushMs = 250;
@@ -39,7 +39,7 @@ export class LineFile {
       this.#file ??= this.#open();
       this.#file?.write(lines.join("\n"));
     } catch (error) {
-      this.#runtime.log.warn(`Events of tuples cannot be written: ${messageOf(error)}`);
+      this.#runtime.log.warn(`Events of tuples cannot be written: ${getErrorMessage(error)}`);
     }
   }
 }

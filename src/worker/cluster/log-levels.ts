@@ -26,48 +26,48 @@ export class LogLevels {
   /** Applies the whole `config`. Null: none. Returns lines for the log: what changes, and which loggers do not exist. */
   apply(config: LogConfig | null, nowMs: number): string[] {
     const wanted = new Map<string, Setting>();
-    const words: string[] = [];
-    for (const [name, asked] of config?.named_logger_level ?? []) {
+    const messages: string[] = [];
+    for (const [name, requested] of config?.named_logger_level ?? []) {
       const logger = name === "" ? rootLogger : name;
-      const level = levelOf(asked.target_log_level);
-      if (asked.action === "REMOVE" || level === null) continue;
-      const epochMs = asked.reset_log_level_timeout_epoch ?? 0;
+      const level = parseLevel(requested.target_log_level);
+      if (requested.action === "REMOVE" || level === null) continue;
+      const epochMs = requested.reset_log_level_timeout_epoch ?? 0;
       const untilMs = epochMs > 0 ? epochMs : null;
       if (untilMs !== null && untilMs <= nowMs) continue;
-      wanted.set(logger, { level, resetLevel: levelOf(asked.reset_log_level) ?? "INFO", untilMs });
+      wanted.set(logger, { level, resetLevel: parseLevel(requested.reset_log_level) ?? "INFO", untilMs });
       if (this.#settings.get(logger)?.level === level) continue;
       const isKnown = loggers.some((known) => known === logger);
-      words.push(
+      messages.push(
         isKnown
           ? `Setting ${logger} log level to: ${level}`
           : `There is no logger ${logger} in this worker; it has ${loggers.join(", ")}`,
       );
     }
     for (const [logger, { resetLevel }] of this.#settings) {
-      if (!wanted.has(logger)) words.push(`Resetting ${logger} log level to ${resetLevel}`);
+      if (!wanted.has(logger)) messages.push(`Resetting ${logger} log level to ${resetLevel}`);
     }
     this.#settings = wanted;
-    return words;
+    return messages;
   }
 
   /** Ends levels whose time is over. Returns lines for the log. */
   expire(nowMs: number): string[] {
-    const words: string[] = [];
+    const messages: string[] = [];
     for (const [logger, { untilMs, resetLevel }] of this.#settings) {
       if (untilMs === null || untilMs > nowMs) continue;
       this.#settings.delete(logger);
-      words.push(`Resetting ${logger} log level to ${resetLevel}`);
+      messages.push(`Resetting ${logger} log level to ${resetLevel}`);
     }
-    return words;
+    return messages;
   }
 
   /** Returns whether the logger writes a line of this level. */
-  admits(logger: string, level: LogLevel): boolean {
+  isEnabled(logger: string, level: LogLevel): boolean {
     const lowest = this.#settings.get(logger)?.level ?? this.#settings.get(rootLogger)?.level ?? "INFO";
     return levels.indexOf(level.toUpperCase() as Level) >= levels.indexOf(lowest);
   }
 }
 
-function levelOf(word: string | undefined): Level | null {
-  return levels.find((level) => level === word?.toUpperCase()) ?? null;
+function parseLevel(name: string | undefined): Level | null {
+  return levels.find((level) => level === name?.toUpperCase()) ?? null;
 }

@@ -1,5 +1,5 @@
 /** Asks nimbus to run a topology on the host that has its data. It is the rebalance that a user could type (docs/decisions/069). */
-import { messageOf, type Runtime } from "../../base/index.ts";
+import { getErrorMessage, type Runtime } from "../../base/index.ts";
 import { NimbusClient } from "../../client/index.ts";
 import type { StormConf } from "../../conf/index.ts";
 import { topologyHostKey } from "../../topology/index.ts";
@@ -29,7 +29,7 @@ export async function moveToHost(
   } catch (error) {
     // Another worker may have asked at the same moment.
     if ((await fetchState().catch(() => null))?.isMoving) return true;
-    runtime.log.warn(`Could not ask nimbus to move the topology to ${host}: ${messageOf(error)}`);
+    runtime.log.warn(`Could not ask nimbus to move the topology to ${host}: ${getErrorMessage(error)}`);
     return false;
   } finally {
     await nimbus.close();

@@ -11,22 +11,22 @@ export interface Slot {
   readonly port: number;
 }
 
-export type Placement = Readonly<ReturnType<typeof placementOf>>;
+export type Placement = Readonly<ReturnType<typeof computePlacement>>;
 
 /** Throws SL-PEER-NUMBER. */
-export function placementOf(assignment: Assignment, own: Slot) {
+export function computePlacement(assignment: Assignment, own: Slot) {
   const slots = new Map<number, string>();
   const tasks = new Map<number, number[]>();
   const addresses = new Map<number, string>();
   const executors: ExecutorRange[] = [];
   for (const [[first = 0, last = 0], { node, port: ports }] of assignment.executor_node_port) {
     for (const port of ports) {
-      const number = peerNumber({ node, port });
+      const number = toPeerNumber({ node, port });
       const slot = `${node}:${port}`;
       const other = slots.get(number) ?? slot;
-      if (other !== slot) throw sameNumber(slot, other);
+      if (other !== slot) throw peerNumberClashError(slot, other);
       slots.set(number, slot);
-      addresses.set(number, addressOf(assignment.node_host.get(node) ?? node, port));
+      addresses.set(number, toTcpAddress(assignment.node_host.get(node) ?? node, port));
       const tasksHere = tasks.get(number) ?? [];
       tasks.set(number, tasksHere);
       for (let taskId = first; taskId <= last; taskId++) tasksHere.push(taskId);
@@ -50,27 +50,27 @@ export function placementOf(assignment: Assignment, own: Slot) {
  * Returns a worker's number on the wire. All peers compute the same number, even after a reassignment: 31 bits of FNV-1a over `node:port`,
  * which V8 keeps as a small integer.
  */
-export function peerNumber({ node, port }: Slot): number {
+export function toPeerNumber({ node, port }: Slot): number {
   let hash = 0x811c9dc5;
   for (const byte of Buffer.from(`${node}:${port}`)) hash = Math.imul(hash ^ byte, 0x01000193);
   return hash >>> 1;
 }
 
 /** Counts the topology's workers that share the machine of this one, itself included. */
-export function workersOnHost({ addresses }: Placement, worker: number): number {
-  const hostOf = (address = ""): string => address.replace(/:\d+$/, "").replace(/\/\/127\..*/, "//localhost");
-  return [...addresses.values()].filter((address) => hostOf(address) === hostOf(addresses.get(worker))).length;
+export function countWorkersOnHost({ addresses }: Placement, worker: number): number {
+  const parseHost = (address = ""): string => address.replace(/:\d+$/, "").replace(/\/\/127\..*/, "//localhost");
+  return [...addresses.values()].filter((address) => parseHost(address) === parseHost(addresses.get(worker))).length;
 }
 
-export function sameExecutors(a: readonly ExecutorRange[], b: readonly ExecutorRange[]): boolean {
+export function hasSameExecutors(a: readonly ExecutorRange[], b: readonly ExecutorRange[]): boolean {
   return a.length === b.length && a.every(([first, last], index) => first === b[index]?.[0] && last === b[index]?.[1]);
 }
 
-export function addressOf(host: string, port: number): string {
+export function toTcpAddress(host: string, port: number): string {
   return `tcp://${formatAddress(host, port)}`;
 }
 
-function sameNumber(slot: string, other: string): StormLabError {
+function peerNumberClashError(slot: string, other: string): StormLabError {
   return new StormLabError({
     code: "SL-PEER-NUMBER",
     what: `the workers at ${slot} and ${other} have the same number`,

@@ -4,9 +4,9 @@
  */
 import { exitCodes, FsError, type Runtime, StormLabError } from "../../base/index.ts";
 import type { StormConf } from "../../conf/index.ts";
-import type { NodePlaces } from "../../state/index.ts";
+import type { NodePaths } from "../../state/index.ts";
 
-export interface WorkerSeat {
+export interface WorkerSlot {
   readonly topologyId: string;
   /** The supervisor's id. */
   readonly node: string;
@@ -15,7 +15,7 @@ export interface WorkerSeat {
 }
 
 /** Returns the node's name in its conf. Null: the machine's own name counts. */
-export function ownHost(conf: StormConf): string | null {
+export function getLocalHostname(conf: StormConf): string | null {
   const name = conf.get("storm.local.hostname");
   return typeof name === "string" ? name : null;
 }
@@ -26,33 +26,33 @@ export function ownHost(conf: StormConf): string | null {
  */
 export async function register(
   { fs, processes }: Runtime,
-  places: NodePlaces,
-  seat: WorkerSeat,
+  paths: NodePaths,
+  slot: WorkerSlot,
 ): Promise<() => Promise<boolean>> {
   const { pid } = processes;
-  const pidFile = `${places.workerPids(seat.workerId)}/${pid}`;
+  const pidFile = `${paths.workerPids(slot.workerId)}/${pid}`;
   try {
-    await fs.writeFile(pidFile, Buffer.from(processes.identity(pid) ?? "ended"));
+    await fs.writeFile(pidFile, Buffer.from(processes.getIdentity(pid) ?? "ended"));
   } catch (error) {
-    if (error instanceof FsError && error.code === "ENOENT") throw unwanted(seat);
+    if (error instanceof FsError && error.code === "ENOENT") throw unwantedWorkerError(slot);
     throw error;
   }
-  const artifacts = places.artifacts(seat.topologyId, seat.port);
+  const artifacts = paths.artifacts(slot.topologyId, slot.port);
   await fs.makeDirectory(artifacts);
   await fs.writeFile(`${artifacts}/worker.pid`, Buffer.from(`${pid}`));
-  await fs.writeFile(`${artifacts}/worker.yaml`, Buffer.from(workerYaml(seat)));
+  await fs.writeFile(`${artifacts}/worker.yaml`, Buffer.from(formatWorkerYaml(slot)));
   return async () => (await fs.stat(pidFile)) !== null;
 }
 
 /** Tells whoever reads the logs which worker they belong to. */
-function workerYaml({ topologyId, node, port, workerId }: WorkerSeat): string {
+function formatWorkerYaml({ topologyId, node, port, workerId }: WorkerSlot): string {
   const values = { "topology.id": topologyId, "supervisor.id": node, "worker.port": port, "worker-id": workerId };
   return Object.entries(values)
     .map(([key, value]) => `${key}: ${JSON.stringify(value)}\n`)
     .join("");
 }
 
-export function unwanted({ workerId, topologyId, port }: WorkerSeat): StormLabError {
+export function unwantedWorkerError({ workerId, topologyId, port }: WorkerSlot): StormLabError {
   return new StormLabError({
     code: "SL-WORKER-UNWANTED",
     what: `worker ${workerId} of ${topologyId} on port ${port} has no folder below storm.local.dir`,

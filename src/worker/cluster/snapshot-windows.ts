@@ -1,7 +1,7 @@
 /**
  * Computes statistics of the last ten minutes, three hours and day from counters that only grow: the present value minus a snapshot from
  * the beginning of the window. Each window has `num.stat.buckets` buckets, and the last snapshot before each bucket's end is kept. So a
- * window may be longer than its name says, by up to one bucket and one call of `note`. This code is pure.
+ * window may be longer than its name says, by up to one bucket and one call of `record`. This code is pure.
  */
 
 /** Storm's windows in seconds; there is also `:all-time`. */
@@ -30,13 +30,13 @@ export class SnapshotWindows<S> {
     );
   }
 
-  /** `note` must be called at least this often, for the shortest bucket. */
+  /** `record` must be called at least this often, for the shortest bucket. */
   get periodMs(): number {
     return Math.min(...[...this.#windows.values()].map(({ bucketMs }) => bucketMs));
   }
 
   /** Takes the counters at this time on the monotonic clock. */
-  note(nowMs: number, snapshot: S): void {
+  record(nowMs: number, snapshot: S): void {
     for (const window of this.#windows.values()) {
       const passed = Math.floor((nowMs - window.nextEndMs) / window.bucketMs) + 1;
       if (passed <= 0) continue;
@@ -49,7 +49,7 @@ export class SnapshotWindows<S> {
   }
 
   /** Returns the snapshot to subtract from the present counters. Null: the window reaches back to the start. */
-  before(windowSecs: number): S | null {
+  getBaseline(windowSecs: number): S | null {
     const ends = this.#windows.get(windowSecs)?.ends ?? [];
     return ends.length < this.#endsKept ? null : (ends[0] as S | null);
   }

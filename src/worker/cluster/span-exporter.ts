@@ -1,19 +1,19 @@
 /** Sends a worker's spans to a collector once a second, by OTLP over HTTP with JSON. A slow or absent collector never holds up tuples. */
-import { messageOf, type Runtime, type Timer } from "../../base/index.ts";
+import { getErrorMessage, type Runtime, type Timer } from "../../base/index.ts";
 import { exchangeHttp } from "../../client/index.ts";
-import type { Tracing } from "../../executor/index.ts";
+import type { TracingConf } from "../../executor/index.ts";
 import type { TupleStep } from "../../topology/index.ts";
-import { attributesOf, Spans, type SpansOptions } from "./spans.ts";
+import { formatAttributes, Spans, type SpansOptions } from "./spans.ts";
 
 const sendEveryMs = 1000;
-const answerMs = 5000;
+const requestTimeoutMs = 5000;
 /** Further spans are dropped. This holds some 8,000, four times the queue in OpenTelemetry's own exporters. */
 const waitingBytesMax = 4 * 1024 * 1024;
 const warnEveryMs = 60_000;
 
 export class SpanExporter {
   readonly #runtime: Runtime;
-  readonly #tracing: Tracing;
+  readonly #tracing: TracingConf;
   readonly #spans: Spans;
   readonly #timer: Timer;
   /** The spans, each after a comma. Texts would outlive the young heap, and the garbage collector would copy them. */
@@ -22,19 +22,19 @@ export class SpanExporter {
   #sending: Promise<void> | null = null;
   #warnedMs = Number.NEGATIVE_INFINITY;
 
-  constructor(runtime: Runtime, tracing: Tracing, of: Omit<SpansOptions, "ended">) {
+  constructor(runtime: Runtime, tracing: TracingConf, of: Omit<SpansOptions, "ended">) {
     this.#runtime = runtime;
     this.#tracing = tracing;
-    const ended = (span: string): void => {
+    const onSpanEnd = (span: string): void => {
       // A character takes at most three bytes.
       if (this.#waitingBytes + 3 * span.length < waitingBytesMax)
         this.#waitingBytes += this.#waiting.write(`,${span}`, this.#waitingBytes);
       else this.#warn("there are too many; lower OTEL_TRACES_SAMPLER_ARG");
     };
-    this.#spans = new Spans({ ...of, ended });
+    this.#spans = new Spans({ ...of, ended: onSpanEnd });
     const timeoutMs = Number(of.plan.conf["topology.message.timeout.secs"]) * 1000;
     this.#timer = runtime.timers.every(sendEveryMs, () => {
-      this.#spans.giveUp(runtime.clock.nowMs() - timeoutMs);
+      this.#spans.expire(runtime.clock.nowMs() - timeoutMs);
       this.#sending ??= this.#send().finally(() => (this.#sending = null));
     });
   }
@@ -46,14 +46,14 @@ export class SpanExporter {
   /** Sends what is left. */
   async close(): Promise<void> {
     this.#timer.cancel();
-    this.#spans.giveUp(Number.POSITIVE_INFINITY);
+    this.#spans.expire(Number.POSITIVE_INFINITY);
     await Promise.all([this.#sending, this.#send()]);
   }
 
   /** Never rejects. Spans that the collector does not take are dropped. */
   async #send(): Promise<void> {
     if (this.#waitingBytes === 0) return;
-    const resource = `"resource":{${attributesOf({ "service.name": this.#tracing.service })}}`;
+    const resource = `"resource":{${formatAttributes({ "service.name": this.#tracing.service })}}`;
     const head = Buffer.from(`{"resourceSpans":[{${resource},"scopeSpans":[{"scope":{"name":"storm-lab"},"spans":[`);
     const body = Buffer.concat([head, this.#waiting.subarray(1, this.#waitingBytes), Buffer.from("]}]}]}")]);
     this.#waitingBytes = 0;
@@ -67,15 +67,15 @@ export class SpanExporter {
         target: pathname + search,
         headers: { "Content-Type": "application/json" },
         body,
-        connectTimeoutMs: answerMs,
-        silenceMs: answerMs,
+        connectTimeoutMs: requestTimeoutMs,
+        silenceMs: requestTimeoutMs,
         onHead: ({ status }) => {
           if (status >= 300) throw new Error(`the collector answers ${status}`);
         },
         onBody: () => {},
       });
     } catch (error) {
-      this.#warn(`${messageOf(error)}; check OTEL_EXPORTER_OTLP_ENDPOINT in topology.environment`);
+      this.#warn(`${getErrorMessage(error)}; check OTEL_EXPORTER_OTLP_ENDPOINT in topology.environment`);
     }
   }
 

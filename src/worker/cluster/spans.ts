@@ -3,7 +3,7 @@
  * so the spans of several workers fit together. Source of names and attributes: docs/Tracing.md of Storm 3.2. This code is pure.
  */
 import { createHash } from "node:crypto";
-import { componentOf, type TopologyPlan } from "../../executor/index.ts";
+import { getComponent, type TopologyPlan } from "../../executor/index.ts";
 import type { TupleStep } from "../../topology/index.ts";
 
 export interface SpansOptions {
@@ -14,7 +14,7 @@ export interface SpansOptions {
   readonly ended: (span: string) => void;
 }
 
-type Step<Word> = TupleStep & { readonly step: Word };
+type Step<Name> = TupleStep & { readonly step: Name };
 
 /** The code is STATUS_CODE_ERROR. */
 const failure = ',"status":{"code":2}';
@@ -40,28 +40,28 @@ export class Spans {
   }
 
   add(step: TupleStep): void {
-    if (step.step === "emitted") this.#emitted(step);
+    if (step.step === "emitted") this.#onEmitted(step);
     else if (step.step === "executed") {
       this.#executed.set(step.root + step.id, step);
-      if (this.#executed.size > openMax) this.giveUp(this.#executed.values().next().value?.timeMs ?? 0);
-    } else if ("messageId" in step) this.#ofRoot(step);
-    else this.#settled(step);
+      if (this.#executed.size > openMax) this.expire(this.#executed.values().next().value?.timeMs ?? 0);
+    } else if ("messageId" in step) this.#onRootStep(step);
+    else this.#onSettled(step);
   }
 
   /** Ends the spans of tuples that were executed up to this time and never acked. They have no length. */
-  giveUp(untilMs: number): void {
+  expire(untilMs: number): void {
     for (const step of this.#executed.values()) {
       if (step.timeMs > untilMs) return;
-      this.#execution(step, step.timeMs);
+      this.#endExecution(step, step.timeMs);
     }
   }
 
-  #ofRoot(step: Step<"rooted" | "completed" | "given-up">): void {
+  #onRootStep(step: Step<"rooted" | "completed" | "given-up">): void {
     const { root, component, timeMs } = step;
     if (step.step === "rooted") {
       this.#rootedMs.set(root, timeMs);
       const [, traceId, spanId] = traceparent.exec(step.messageId) ?? [];
-      const link = traceId === undefined ? "" : links([{ traceId, spanId }]);
+      const link = traceId === undefined ? "" : formatLinks([{ traceId, spanId }]);
       this.#end(root, [root, ""], `${component} emit`, [timeMs, timeMs], link);
       return;
     }
@@ -70,32 +70,33 @@ export class Spans {
     const outcome = step.step === "completed" ? "ack" : step.timedOut === true ? "timeout" : "fail";
     const latency = `,"attributes":[{"key":"storm.tuple.latency_ms","value":{"doubleValue":${timeMs - startMs}}}]`;
     const more = outcome === "ack" ? latency : latency + failure;
-    this.#end(root, [beside(root, 1), root], `${component} ${outcome}`, [startMs, timeMs], more);
+    this.#end(root, [deriveSpanId(root, 1), root], `${component} ${outcome}`, [startMs, timeMs], more);
   }
 
   /** The worker that executes a tuple does not know its anchors. So each emit of a bolt is a span, which joins the two executions. */
-  #emitted({ root, id, component, anchors: [first, ...others], timeMs }: Step<"emitted">): void {
+  #onEmitted({ root, id, component, anchors: [first, ...others], timeMs }: Step<"emitted">): void {
     if (first === undefined) return;
-    const more = others.length === 0 ? "" : links(others.map((spanId) => ({ traceId: this.#prefix + root, spanId })));
-    this.#end(root, [beside(id, 1), first], `${component} emit`, [timeMs, timeMs], more);
+    const more =
+      others.length === 0 ? "" : formatLinks(others.map((spanId) => ({ traceId: this.#prefix + root, spanId })));
+    this.#end(root, [deriveSpanId(id, 1), first], `${component} emit`, [timeMs, timeMs], more);
   }
 
-  #settled({ step, root, id, timeMs }: Step<"acked" | "failed">): void {
+  #onSettled({ step, root, id, timeMs }: Step<"acked" | "failed">): void {
     const executed = this.#executed.get(root + id);
     if (executed === undefined) return;
-    const component = this.#execution(executed, timeMs);
-    if (step === "failed") this.#end(root, [beside(id, 2), id], `${component} fail`, [timeMs, timeMs], failure);
+    const component = this.#endExecution(executed, timeMs);
+    if (step === "failed") this.#end(root, [deriveSpanId(id, 2), id], `${component} fail`, [timeMs, timeMs], failure);
   }
 
   /** Returns the bolt's id. */
-  #execution({ root, id, task, source, stream, timeMs }: Step<"executed">, endMs: number): string {
+  #endExecution({ root, id, task, source, stream, timeMs }: Step<"executed">, endMs: number): string {
     this.#executed.delete(root + id);
     const { plan, topology, worker } = this.#options;
-    const component = componentOf(plan, task).id;
+    const component = getComponent(plan, task).id;
     const key = `${task} ${source}\n${stream}`;
     const attributes =
       this.#attributes.get(key) ??
-      attributesOf({
+      formatAttributes({
         "storm.topology.name": topology.name,
         "storm.topology.id": topology.id,
         "storm.component.id": component,
@@ -106,21 +107,21 @@ export class Spans {
         "storm.worker.port": worker.port,
       });
     this.#attributes.set(key, attributes);
-    const parent = plan.components.get(source)?.kind === "spout" ? root : beside(id, 1);
+    const parent = plan.components.get(source)?.kind === "spout" ? root : deriveSpanId(id, 1);
     this.#end(root, [id, parent], `${component} execute`, [timeMs, endMs], `,${attributes}`);
     return component;
   }
 
   /** `more` holds further fields, each after a comma. The kind is SPAN_KIND_INTERNAL. */
   #end(root: string, ids: readonly [string, string], name: string, ms: readonly [number, number], more: string): void {
-    const place = `"traceId":"${this.#prefix}${root}","spanId":"${ids[0]}","parentSpanId":"${ids[1]}"`;
-    const times = `"startTimeUnixNano":"${nanoseconds(ms[0])}","endTimeUnixNano":"${nanoseconds(ms[1])}"`;
-    this.#options.ended(`{${place},"name":${JSON.stringify(name)},"kind":1,${times}${more}}`);
+    const idFields = `"traceId":"${this.#prefix}${root}","spanId":"${ids[0]}","parentSpanId":"${ids[1]}"`;
+    const times = `"startTimeUnixNano":"${formatNanoseconds(ms[0])}","endTimeUnixNano":"${formatNanoseconds(ms[1])}"`;
+    this.#options.ended(`{${idFields},"name":${JSON.stringify(name)},"kind":1,${times}${more}}`);
   }
 }
 
 /** Returns the field `attributes`. Numbers must be whole. */
-export function attributesOf(values: Readonly<Record<string, string | number>>): string {
+export function formatAttributes(values: Readonly<Record<string, string | number>>): string {
   const all = Object.entries(values).map(([key, value]) => ({
     key,
     value: typeof value === "string" ? { stringValue: value } : { intValue: `${value}` },
@@ -128,17 +129,17 @@ export function attributesOf(values: Readonly<Record<string, string | number>>):
   return `"attributes":${JSON.stringify(all)}`;
 }
 
-function links(spans: readonly object[]): string {
+function formatLinks(spans: readonly object[]): string {
   return `,"links":${JSON.stringify(spans)}`;
 }
 
 /** Returns another id for a further span of the same tuple or root. */
-function beside(id: string, number: 1 | 2): string {
+function deriveSpanId(id: string, number: 1 | 2): string {
   return (Number.parseInt(id.charAt(0), 16) ^ number).toString(16) + id.slice(1);
 }
 
 /** Two small numbers become a text much faster than a large one. */
-function nanoseconds(timeMs: number): string {
+function formatNanoseconds(timeMs: number): string {
   const us = Math.round(timeMs * 1000);
   return `${Math.floor(us / 1e6) | 0}${`${(us % 1e6) | 0}`.padStart(6, "0")}000`;
 }

@@ -1,25 +1,25 @@
 /** Writes the counters of this worker's executors to ZooKeeper every `executor.metrics.frequency.secs`. */
-import { messageOf, type Runtime, type Timer } from "../../base/index.ts";
+import { getErrorMessage, type Runtime, type Timer } from "../../base/index.ts";
 import type { StormConf } from "../../conf/index.ts";
 import type { ExecutorRange, TaskCounters } from "../../executor/index.ts";
 import type { ClusterState } from "../../state/index.ts";
-import type { ThreadFacts } from "../threads/messages.ts";
-import { executorStats, type Snapshot, snapshotOf, type Window } from "./executor-stats.ts";
+import type { ThreadInfo } from "../threads/messages.ts";
+import { buildExecutorStats, type Snapshot, toSnapshot, type Window } from "./executor-stats.ts";
 import { FailingSpouts } from "./failing-spouts.ts";
-import type { WorkerSeat } from "./registration.ts";
+import type { WorkerSlot } from "./registration.ts";
 import { SnapshotWindows, windowsSecs } from "./snapshot-windows.ts";
-import { WeighedTimes } from "./weighed-times.ts";
+import { WeightedTimes } from "./weighed-times.ts";
 
 export interface StatisticsOptions {
   readonly runtime: Runtime;
   readonly conf: StormConf;
   readonly state: ClusterState;
-  readonly seat: WorkerSeat;
+  readonly slot: WorkerSlot;
   readonly executors: readonly ExecutorRange[];
   /** `topology.stats.sample.rate`. */
   readonly rate: number;
   readonly counters: () => readonly TaskCounters[];
-  readonly threads: () => readonly ThreadFacts[];
+  readonly threads: () => readonly ThreadInfo[];
   /** The cores that the node has for this worker. */
   readonly cores: number;
   /** Brings the counters of further threads up to date; never rejects. Null: there are none. */
@@ -31,7 +31,7 @@ export interface StatisticsOptions {
 export class Statistics {
   readonly #options: StatisticsOptions;
   readonly #windows: SnapshotWindows<Snapshot>;
-  readonly #times = new WeighedTimes();
+  readonly #times = new WeightedTimes();
   readonly #failing = new FailingSpouts();
   readonly #startMs: number;
   readonly #timers: Timer[];
@@ -42,11 +42,11 @@ export class Statistics {
     const { runtime, conf } = options;
     this.#options = options;
     this.#startMs = runtime.clock.monotonicMs();
-    this.#windows = new SnapshotWindows({ startMs: this.#startMs, buckets: conf.number("num.stat.buckets") });
-    const everyMs = conf.number("executor.metrics.frequency.secs") * 1000;
+    this.#windows = new SnapshotWindows({ startMs: this.#startMs, buckets: conf.getNumber("num.stat.buckets") });
+    const everyMs = conf.getNumber("executor.metrics.frequency.secs") * 1000;
     this.#timers = [runtime.timers.every(everyMs, () => this.write())];
     const { periodMs } = this.#windows;
-    if (everyMs > periodMs) this.#timers.push(runtime.timers.every(periodMs, () => this.#note()));
+    if (everyMs > periodMs) this.#timers.push(runtime.timers.every(periodMs, () => this.#takeSnapshot()));
     this.write();
   }
 
@@ -56,7 +56,7 @@ export class Statistics {
     this.#writing = this.#write()
       .catch((error: unknown) => {
         this.#options.runtime.log.error(
-          `Worker failed to write heartbeats to ZK or Pacemaker...will retry: ${messageOf(error)}`,
+          `Worker failed to write heartbeats to ZK or Pacemaker...will retry: ${getErrorMessage(error)}`,
         );
       })
       .finally(() => {
@@ -69,24 +69,24 @@ export class Statistics {
     this.#stopped = true;
     for (const timer of this.#timers) timer.cancel();
     await this.#writing;
-    const { state, seat, runtime } = this.#options;
-    await state.removeWorkerBeat(seat.topologyId, seat.node, seat.port).catch((error: unknown) => {
-      runtime.log.debug(`Could not remove the worker's heartbeat: ${messageOf(error)}`);
+    const { state, slot, runtime } = this.#options;
+    await state.removeWorkerBeat(slot.topologyId, slot.node, slot.port).catch((error: unknown) => {
+      runtime.log.debug(`Could not remove the worker's heartbeat: ${getErrorMessage(error)}`);
     });
   }
 
   async #write(): Promise<void> {
-    const { runtime, state, seat, executors, rate, written } = this.#options;
+    const { runtime, state, slot, executors, rate, written } = this.#options;
     const gathered = this.#options.gather();
     if (gathered !== null) await gathered;
-    const now = this.#note();
+    const now = this.#takeSnapshot();
     await written();
     const windows: Window[] = [
-      ...windowsSecs.map((secs): Window => [String(secs), this.#windows.before(secs)]),
+      ...windowsSecs.map((secs): Window => [String(secs), this.#windows.getBaseline(secs)]),
       [":all-time", null],
     ];
     const threads = this.#options.threads();
-    const threadOf = (taskId: number) => {
+    const findThread = (taskId: number) => {
       // Ackers run in the first thread.
       const number = Math.max(
         0,
@@ -94,18 +94,18 @@ export class Statistics {
       );
       return { number, busy_percent: Math.round(100 * (threads[number]?.busy ?? 0)), cores: this.#options.cores };
     };
-    const stats = executorStats({ executors, now, windows, rate, threadOf });
-    await state.setWorkerBeat(seat.topologyId, seat.node, seat.port, {
-      storm_id: seat.topologyId,
+    const stats = buildExecutorStats({ executors, now, windows, rate, threadOf: findThread });
+    await state.setWorkerBeat(slot.topologyId, slot.node, slot.port, {
+      storm_id: slot.topologyId,
       executor_stats: this.#failing.mark(stats, runtime.clock.monotonicMs()),
       time_secs: Math.floor(runtime.clock.nowMs() / 1000),
       uptime_secs: Math.floor((runtime.clock.monotonicMs() - this.#startMs) / 1000),
     });
   }
 
-  #note(): Snapshot {
-    const snapshot = snapshotOf(this.#times.of(this.#options.counters()));
-    this.#windows.note(this.#options.runtime.clock.monotonicMs(), snapshot);
+  #takeSnapshot(): Snapshot {
+    const snapshot = toSnapshot(this.#times.apply(this.#options.counters()));
+    this.#windows.record(this.#options.runtime.clock.monotonicMs(), snapshot);
     return snapshot;
   }
 }

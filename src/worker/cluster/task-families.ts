@@ -5,7 +5,7 @@
 import type { Samples, TaskCounters, TaskMetrics } from "../../executor/index.ts";
 import type { Labels, MetricFamily } from "../../metrics/index.ts";
 
-export interface Measured {
+export interface Measurements {
   /** `topology`, `host` and `port`. */
   readonly worker: Labels;
   readonly now: readonly TaskCounters[];
@@ -31,16 +31,16 @@ const helps = {
 type Point = readonly [name: string, labels: Labels, value: number];
 type StormPoint = readonly [name: keyof typeof helps, labels: Labels, value: number];
 
-export function taskFamilies({ worker, now, before, elapsedMs, registered }: Measured): MetricFamily[] {
+export function buildTaskFamilies({ worker, now, before, elapsedMs, registered }: Measurements): MetricFamily[] {
   const earlier = new Map(before.map((task) => [task.taskId, task]));
-  const labelled = (task: Pick<TaskCounters, "taskId" | "componentId">, points: readonly Point[]) =>
+  const addLabels = (task: Pick<TaskCounters, "taskId" | "componentId">, points: readonly Point[]) =>
     points.map(([name, own, value]) => {
       const labels = { ...worker, component: task.componentId, task: `${task.taskId}`, ...own };
       return { name, labels, value };
     });
   const series = [
-    ...now.flatMap((task) => labelled(task, pointsOf(task, earlier.get(task.taskId), elapsedMs))),
-    ...registered.flatMap((task) => labelled(task, authorsPoints(task))),
+    ...now.flatMap((task) => addLabels(task, buildPoints(task, earlier.get(task.taskId), elapsedMs))),
+    ...registered.flatMap((task) => addLabels(task, buildUserPoints(task))),
   ];
   return [...Map.groupBy(series, ({ name }) => name)].map(([name, all]) => ({
     name,
@@ -50,7 +50,7 @@ export function taskFamilies({ worker, now, before, elapsedMs, registered }: Mea
   }));
 }
 
-function pointsOf(task: TaskCounters, before: TaskCounters | undefined, elapsedMs: number): StormPoint[] {
+function buildPoints(task: TaskCounters, before: TaskCounters | undefined, elapsedMs: number): StormPoint[] {
   const points: StormPoint[] = [];
   for (const { streamId: stream, emitted, transferred, acked, failed, complete } of task.outputs) {
     points.push(
@@ -62,21 +62,21 @@ function pointsOf(task: TaskCounters, before: TaskCounters | undefined, elapsedM
     points.push(
       ["storm_ack_count_total", { stream }, acked],
       ["storm_fail_count_total", { stream }, failed],
-      ["storm_complete_latency", { stream }, recentMs(complete, was?.complete)],
+      ["storm_complete_latency", { stream }, computeRecentMeanMs(complete, was?.complete)],
     );
   }
   let busyMs = 0;
   for (const { componentId, streamId, executed, acked, failed, execute, process } of task.inputs) {
     const labels = { stream: streamId, source_component: componentId };
     const was = before?.inputs.find((each) => each.componentId === componentId && each.streamId === streamId);
-    const executeMs = recentMs(execute, was?.execute);
+    const executeMs = computeRecentMeanMs(execute, was?.execute);
     busyMs += executeMs * (executed - (was?.executed ?? 0));
     points.push(
       ["storm_execute_count_total", labels, executed],
       ["storm_ack_count_total", labels, acked],
       ["storm_fail_count_total", labels, failed],
       ["storm_execute_latency", labels, executeMs],
-      ["storm_process_latency", labels, recentMs(process, was?.process)],
+      ["storm_process_latency", labels, computeRecentMeanMs(process, was?.process)],
     );
   }
   if (task.kind === "bolt") points.push(["storm_capacity", { stream: "default" }, busyMs / Math.max(1, elapsedMs)]);
@@ -84,7 +84,7 @@ function pointsOf(task: TaskCounters, before: TaskCounters | undefined, elapsedM
 }
 
 /** Without a recent sample it returns the mean of all samples. */
-function recentMs(now: Samples, before: Samples | undefined): number {
+function computeRecentMeanMs(now: Samples, before: Samples | undefined): number {
   const { count, totalUs } = before === undefined || before.count === now.count ? { count: 0, totalUs: 0 } : before;
   return now.count === 0 ? 0 : (now.totalUs - totalUs) / (now.count - count) / 1000;
 }
@@ -93,15 +93,15 @@ function recentMs(now: Samples, before: Samples | undefined): number {
  * A counter `pages.ok` becomes `pages_total{scope="ok"}`. A name with other characters than Prometheus allows stays in a label: `词数`
  * becomes `custom_total{name="词数"}`. Names of Storm and of the process are left to these.
  */
-function authorsPoints({ counters, gauges }: Measured["registered"][number]): Point[] {
-  const points = (numbers: Readonly<Record<string, number>>, ending: string) =>
+function buildUserPoints({ counters, gauges }: Measurements["registered"][number]): Point[] {
+  const toPoints = (numbers: Readonly<Record<string, number>>, ending: string) =>
     Object.entries(numbers).map(([given, value]): Point => {
       const [, head = given, scope] = /^([^.]+)\.(.+)$/s.exec(given) ?? [];
       const name = /[a-z\d]/i.test(head) ? head.replace(/\W/g, "_").replace(/(_total)+$/, "") : "custom";
       const labels = { ...(scope === undefined ? {} : { scope }), ...(/\W/.test(head) ? { name: head } : {}) };
       return [name.replace(/^(?![a-z_])/i, "_") + ending, labels, value];
     });
-  return [...points(counters, "_total"), ...points(gauges, "")].filter(([name]) => !isTaken.test(name));
+  return [...toPoints(counters, "_total"), ...toPoints(gauges, "")].filter(([name]) => !isTaken.test(name));
 }
 
 const isTaken = /^(storm_|process_(start_time|cpu|resident_memory)_)/;

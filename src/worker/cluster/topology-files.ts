@@ -1,6 +1,6 @@
 /** Reads a topology's structure and conf from the files that the supervisor has downloaded. */
 import { gunzipSync } from "node:zlib";
-import { exitCodes, messageOf, type Runtime, StormLabError } from "../../base/index.ts";
+import { exitCodes, getErrorMessage, type Runtime, StormLabError } from "../../base/index.ts";
 import { confFromJson } from "../../code/index.ts";
 import { stormDistFiles } from "../../state/index.ts";
 import type { Conf } from "../../topology/index.ts";
@@ -27,7 +27,7 @@ export async function readTopologyFiles(runtime: Runtime, directory: string): Pr
   } catch (error) {
     throw new StormLabError({
       code: "SL-WORKER-CODE",
-      what: `the topology's files in ${directory} cannot be read: ${messageOf(error)}`,
+      what: `the topology's files in ${directory} cannot be read: ${getErrorMessage(error)}`,
       why: "the supervisor has not downloaded them, or somebody has changed them",
       hint: `stop the supervisor, remove the folder ${directory}, and start the supervisor: it downloads the files again`,
       exitCode: exitCodes.refused,

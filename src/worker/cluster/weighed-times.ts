@@ -4,13 +4,13 @@
  */
 import type { Samples, TaskCounters } from "../../executor/index.ts";
 
-const none: Samples = { count: 0, totalUs: 0 };
+const noSamples: Samples = { count: 0, totalUs: 0 };
 
-export class WeighedTimes {
-  readonly #last = new Map<string, { readonly sampled: Samples; readonly weighed: Samples }>();
+export class WeightedTimes {
+  readonly #last = new Map<string, { readonly sampled: Samples; readonly weighted: Samples }>();
 
   /** Returns the counters with times for all tuples: new tuples get the mean of the new samples. */
-  of(tasks: readonly TaskCounters[]): TaskCounters[] {
+  apply(tasks: readonly TaskCounters[]): TaskCounters[] {
     return tasks.map((task) => {
       const weigh = (sampled: Samples, tuples: number, ...key: string[]) =>
         this.#weigh(JSON.stringify([task.taskId, ...key]), sampled, tuples);
@@ -28,11 +28,11 @@ export class WeighedTimes {
   }
 
   #weigh(key: string, sampled: Samples, tuples: number): Samples {
-    const last = this.#last.get(key) ?? { sampled: none, weighed: none };
-    if (sampled.count <= last.sampled.count) return last.weighed;
+    const last = this.#last.get(key) ?? { sampled: noSamples, weighted: noSamples };
+    if (sampled.count <= last.sampled.count) return last.weighted;
     const meanUs = (sampled.totalUs - last.sampled.totalUs) / (sampled.count - last.sampled.count);
-    const weighed = { count: tuples, totalUs: last.weighed.totalUs + meanUs * (tuples - last.weighed.count) };
-    this.#last.set(key, { sampled, weighed });
-    return weighed;
+    const weighted = { count: tuples, totalUs: last.weighted.totalUs + meanUs * (tuples - last.weighted.count) };
+    this.#last.set(key, { sampled, weighted });
+    return weighted;
   }
 }

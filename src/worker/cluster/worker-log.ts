@@ -23,15 +23,15 @@ export class WorkerLog {
 
   /** Takes the worker's own lines. The log of the worker's runtime must let every level through. */
   readonly sink: LogSink = (line) => {
-    if (!this.levels.admits("worker", line.level)) return;
-    this.#options.write(stormLine(line, "worker", this.threadName() ?? "main"));
+    if (!this.levels.isEnabled("worker", line.level)) return;
+    this.#options.write(formatStormLine(line, "worker", this.threadName() ?? "main"));
   };
 
   /** Writes a line that the author's code has printed. */
-  printed(text: string): void {
-    if (!this.levels.admits("STDIO", "info")) return;
+  writeOutput(text: string): void {
+    if (!this.levels.isEnabled("STDIO", "info")) return;
     const line: LogLine = { timeMs: this.#options.nowMs(), level: "info", name: "", message: text, fields: {} };
-    this.#options.write(stormLine(line, "STDIO", this.threadName() ?? "main"));
+    this.#options.write(formatStormLine(line, "STDIO", this.threadName() ?? "main"));
   }
 }
 
@@ -39,13 +39,13 @@ export class WorkerLog {
  * Returns `2026-01-31 12:00:00.000 worker main [INFO] Worker has finished loading`, followed by the fields. A message of several lines
  * keeps them.
  */
-function stormLine({ timeMs, level, message, fields }: LogLine, logger: string, thread: string): string {
+function formatStormLine({ timeMs, level, message, fields }: LogLine, logger: string, thread: string): string {
   const time = new Date(timeMs).toISOString().replace("T", " ").slice(0, 23);
-  const shown = Object.entries(fields).map(([key, value]) => ` ${key}=${valueText(value)}`);
+  const shown = Object.entries(fields).map(([key, value]) => ` ${key}=${formatValue(value)}`);
   return `${time} ${logger} ${thread} [${level.toUpperCase()}] ${message}${shown.join("")}`;
 }
 
-function valueText(value: unknown): string {
+function formatValue(value: unknown): string {
   if (value instanceof Error) return value.stack ?? value.message;
   return typeof value === "object" && value !== null ? JSON.stringify(value) : String(value);
 }

@@ -3,14 +3,14 @@ import type { openRotatingFile, Runtime } from "../../base/index.ts";
 import type { LoadedCode } from "../../code/index.ts";
 import type { StormConf } from "../../conf/index.ts";
 import type { StormTopology as ThriftTopology } from "../../wire/thrift/index.ts";
-import type { WorkerSeat } from "./registration.ts";
+import type { WorkerSlot } from "./registration.ts";
 import type { WorkerLog } from "./worker-log.ts";
 
 export interface StartWorkerOptions {
   readonly runtime: Runtime;
   /** The same conf that the supervisor has. */
   readonly conf: StormConf;
-  readonly seat: WorkerSeat;
+  readonly slot: WorkerSlot;
   /** Default: imports the files that the supervisor has unpacked. */
   readonly loadCode?: LoadCode;
   /** Gets log levels and threads. Default: none. */

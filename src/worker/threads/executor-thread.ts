@@ -2,17 +2,17 @@
  * A further thread of a worker. It loads the topology's code again, and runs its executors like a small worker whose peers are the other
  * threads. The first thread does everything else for it: other workers, logs, errors and ZooKeeper.
  */
-import { errorToData, type LogLevel, must, type Runtime } from "../../base/index.ts";
-import { type LoadedCode, loadCode, loadTopology, moduleVariable } from "../../code/index.ts";
-import { authorScope, inModuleScope, planTopology } from "../../executor/index.ts";
+import { type LogLevel, must, type Runtime, toErrorData } from "../../base/index.ts";
+import { findModuleVariable, type LoadedCode, loadCode, loadTopology } from "../../code/index.ts";
+import { getUserCodeScope, planTopology, runInModuleScope } from "../../executor/index.ts";
 import { type Conf, mergeConf, type TransactionalState } from "../../topology/index.ts";
-import { ringAddress, ringTransport } from "../../transport/index.ts";
-import { hangFinder } from "../hangs.ts";
+import { createRingTransport, formatRingAddress } from "../../transport/index.ts";
+import { createHangDetector } from "../hangs.ts";
 import { Worker } from "../worker.ts";
 import {
   type FromThread,
   type ThreadCode,
-  type ThreadOrder,
+  type ThreadSpec,
   type ThreadState,
   type ToThread,
   thrownFromData,
@@ -23,7 +23,7 @@ import {
 export type LoadThreadCode = (
   runtime: Runtime,
   code: ThreadCode,
-) => Promise<Omit<LoadedCode, "inAuthorsWords"> & { readonly conf?: Conf }>;
+) => Promise<Omit<LoadedCode, "mapUserPaths"> & { readonly conf?: Conf }>;
 
 /** Nobody waits for a thread that has been in one call for this long. */
 const stuckSecs = 1;
@@ -31,9 +31,9 @@ const stuckSecs = 1;
 export class ExecutorThread {
   readonly #runtime: Runtime;
   readonly #load: LoadThreadCode;
-  readonly #say: (message: FromThread) => void;
+  readonly #send: (message: FromThread) => void;
   readonly #calls = new Map<number, PromiseWithResolvers<unknown>>();
-  readonly #findStuck = hangFinder(stuckSecs, () => this.#stuck());
+  readonly #findStuck = createHangDetector(stuckSecs, () => this.#onStuck());
   #findHang: ((blockedSecs: number) => void) | null = null;
   #worker: Worker | null = null;
   #state: ThreadState | null = null;
@@ -45,9 +45,10 @@ export class ExecutorThread {
     const parent = must(runtime.processes.parentChannel(), "a channel to the first thread");
     this.#runtime = runtime;
     this.#load = load;
-    this.#say = (message) => parent.send(message);
+    this.#send = (message) => parent.send(message);
     parent.onMessage(
-      (message) => void this.#obey(message as ToThread).catch((thrown: unknown) => this.uncaught(thrown)),
+      (message) =>
+        void this.#handleMessage(message as ToThread).catch((thrown: unknown) => this.handleUncaught(thrown)),
     );
   }
 
@@ -58,45 +59,45 @@ export class ExecutorThread {
   };
 
   /** Passes on a line of the log, or one that the author's code has printed. */
-  said(to: LogLevel | "stdout" | "stderr", line: string): void {
-    this.#say({ type: "said", speaker: this.#worker?.threadName ?? null, to, line });
+  forwardOutput(to: LogLevel | "stdout" | "stderr", line: string): void {
+    this.#send({ type: "said", speaker: this.#worker?.threadName ?? null, to, line });
   }
 
   /** Ends the worker for an error that nobody caught. Call it from Node's own event: only then it is known whose code ran. */
-  uncaught(thrown: unknown): void {
-    const scope = authorScope();
+  handleUncaught(thrown: unknown): void {
+    const scope = getUserCodeScope();
     this.#worker?.abandon();
     const taskId = scope === null || scope === "module" ? null : (scope.taskIds[0] ?? null);
-    this.#say({ type: "failed", taskId, thrown: thrownToData(thrown) });
+    this.#send({ type: "failed", taskId, thrown: thrownToData(thrown) });
   }
 
-  async #obey(message: ToThread): Promise<void> {
+  async #handleMessage(message: ToThread): Promise<void> {
     if (message.type === "load") return this.#make(message.order);
     const worker = must(this.#worker, "a thread that has loaded its code");
     switch (message.type) {
       case "open":
         if (!(await worker.open()) || this.#life === "over") return;
         this.#life = "open";
-        this.#say({ type: "opened" });
-        return this.#follow(worker);
+        this.#send({ type: "opened" });
+        return this.#applyState(worker);
       case "state":
         this.#state = message.state;
-        return this.#follow(worker);
+        return this.#applyState(worker);
       case "ask-progress":
-        return this.#say({ type: "progress", progress: this.#progress(worker) });
+        return this.#send({ type: "progress", progress: this.#getProgress(worker) });
       case "ask": {
         const { round, results } = message;
         const [facts = { busy: 0, tasks: [] }] = worker.threadFacts;
-        const answer = {
-          progress: this.#progress(worker),
+        const response = {
+          progress: this.#getProgress(worker),
           counters: worker.counters(),
           report: worker.report(results),
           facts,
         };
-        return this.#say({ type: "answer", round, results, answer });
+        return this.#send({ type: "answer", round, results, response });
       }
       case "let-go":
-        return worker.letGo(message.depth);
+        return worker.releaseHeld(message.depth);
       case "returned": {
         const call = this.#calls.get(message.call);
         this.#calls.delete(message.call);
@@ -110,7 +111,7 @@ export class ExecutorThread {
         this.#life = "over";
         await worker.stop();
         worker.abandon();
-        return this.#say({ type: "stopped" });
+        return this.#send({ type: "stopped" });
     }
   }
 
@@ -123,10 +124,10 @@ export class ExecutorThread {
     memory,
     hangSecs,
     isWatched,
-  }: ThreadOrder): Promise<void> {
+  }: ThreadSpec): Promise<void> {
     const runtime = this.#runtime;
-    const say = this.#say;
-    const { topology, conf = {}, files = [] } = await inModuleScope(() => this.#load(runtime, code));
+    const send = this.#send;
+    const { topology, conf = {}, files = [] } = await runInModuleScope(() => this.#load(runtime, code));
     const worker = new Worker({
       ...identity,
       runtime,
@@ -135,32 +136,34 @@ export class ExecutorThread {
       assignment,
       worker: thread,
       workerTasks: identity.tasks,
-      transactional: this.#transactional(),
-      transport: ringTransport(runtime, { memory, thread }),
+      transactional: this.#createTransactionalState(),
+      transport: createRingTransport(runtime, { memory, thread }),
       listener: {
-        failed: ({ taskId, thrown }) => say({ type: "failed", taskId, thrown: thrownToData(thrown) }),
-        reported: ({ taskId, thrown }) => say({ type: "reported", taskId, thrown: thrownToData(thrown) }),
-        problem: (error) => say({ type: "problem", error: errorToData(error) }),
+        onFailure: ({ taskId, thrown }) => send({ type: "failed", taskId, thrown: thrownToData(thrown) }),
+        onReportedError: ({ taskId, thrown }) => send({ type: "reported", taskId, thrown: thrownToData(thrown) }),
+        onProblem: (error) => send({ type: "problem", error: toErrorData(error) }),
       },
       ...(isWatched
-        ? { sightings: { event: (line) => say({ type: "event", line }), step: (step) => say({ type: "step", step }) } }
+        ? {
+            sightings: { event: (line) => send({ type: "event", line }), step: (step) => send({ type: "step", step }) },
+          }
         : {}),
     });
     this.#worker = worker;
-    this.#findHang = hangFinder(
+    this.#findHang = createHangDetector(
       hangSecs,
-      (hang) => say({ type: "hung", hang }),
+      (hang) => send({ type: "hung", hang }),
       () => worker.conf["storm-lab.executor.hang.secs"],
     );
     await worker.listen();
-    worker.connect(new Map([...assignment.keys()].map((each) => [each, ringAddress(each)])));
-    say({ type: "loaded", variable: await moduleVariable(runtime, files) });
+    worker.connect(new Map([...assignment.keys()].map((each) => [each, formatRingAddress(each)])));
+    send({ type: "loaded", variable: await findModuleVariable(runtime, files) });
   }
 
-  #follow(worker: Worker): void {
+  #applyState(worker: Worker): void {
     const state = this.#state;
     if (state === null || this.#life === "new" || this.#life === "over") return;
-    worker.debug((componentId) => state.debug.get(componentId) ?? 0);
+    worker.setDebug((componentId) => state.debug.get(componentId) ?? 0);
     if (this.#life === "running") worker.setActive(state.active);
     else if (state.started) {
       this.#life = "running";
@@ -168,30 +171,30 @@ export class ExecutorThread {
     }
   }
 
-  #progress(worker: Worker) {
+  #getProgress(worker: Worker) {
     return this.#life === "running" ? worker.localProgress : { ...worker.localProgress, quiet: false, resting: false };
   }
 
-  #stuck(): void {
-    this.#say({ type: "stuck" });
-    this.#runtime.timers.soon(() => this.#say({ type: "unstuck" }));
+  #onStuck(): void {
+    this.#send({ type: "stuck" });
+    this.#runtime.timers.soon(() => this.#send({ type: "unstuck" }));
   }
 
-  #transactional(): TransactionalState {
-    const remote =
+  #createTransactionalState(): TransactionalState {
+    const createProxy =
       <T>(method: keyof TransactionalState) =>
       (...args: unknown[]): Promise<T> => {
         const answer = Promise.withResolvers<unknown>();
         this.#calls.set(++this.#callsMade, answer);
-        this.#say({ type: "call", call: this.#callsMade, method, args });
+        this.#send({ type: "call", call: this.#callsMade, method, args });
         return answer.promise as Promise<T>;
       };
     return {
-      get: remote("get"),
-      set: remote("set"),
-      replace: remote("replace"),
-      remove: remote("remove"),
-      list: remote("list"),
+      get: createProxy("get"),
+      set: createProxy("set"),
+      replace: createProxy("replace"),
+      remove: createProxy("remove"),
+      list: createProxy("list"),
     };
   }
 }

@@ -3,8 +3,8 @@ import { exitCodes, StormLabError, type ThreadEnd } from "../../base/index.ts";
 
 const threadsKey = "storm-lab.worker.threads";
 
-export function threadEnded(componentIds: readonly string[], end: ThreadEnd, heapMbMax: number): StormLabError {
-  const who = listed(componentIds);
+export function threadEndedError(componentIds: readonly string[], end: ThreadEnd, heapMbMax: number): StormLabError {
+  const who = formatIds(componentIds);
   const common = { code: "SL-THREAD-ENDED", exitCode: exitCodes.refused };
   if (end.isOutOfMemory)
     return new StormLabError({
@@ -27,8 +27,8 @@ export function threadEnded(componentIds: readonly string[], end: ThreadEnd, hea
   });
 }
 
-export function silentThread(componentIds: readonly string[], afterMs: number): StormLabError {
-  const who = listed(componentIds);
+export function threadTimeoutError(componentIds: readonly string[], afterMs: number): StormLabError {
+  const who = formatIds(componentIds);
   return new StormLabError({
     code: "SL-THREAD-SILENT",
     what: {
@@ -43,8 +43,8 @@ export function silentThread(componentIds: readonly string[], afterMs: number): 
   });
 }
 
-export function threadsUnused(componentIds: readonly string[], why: StormLabError["words"]["why"]): StormLabError {
-  const who = listed(componentIds);
+export function threadsUnusedError(componentIds: readonly string[], why: StormLabError["words"]["why"]): StormLabError {
+  const who = formatIds(componentIds);
   return new StormLabError({
     code: "SL-THREADS-UNUSED",
     what: {
@@ -59,17 +59,17 @@ export function threadsUnused(componentIds: readonly string[], why: StormLabErro
   });
 }
 
-export function copiedVariable(variable: string): { en: string; zh: string } {
+export function describeCopiedVariable(variable: string): { en: string; zh: string } {
   return {
     en: `each thread gets its own copy of the variable ${variable}`,
     zh: `每个线程都会有自己的一份变量 ${variable}`,
   };
 }
 
-export function variableWarning(variable: string): StormLabError {
+export function moduleVariableError(variable: string): StormLabError {
   return new StormLabError({
     code: "SL-THREADS-VARIABLE",
-    what: copiedVariable(variable),
+    what: describeCopiedVariable(variable),
     why: { en: "every thread loads the topology's modules for itself", zh: "每个线程各自加载 topology 的模块" },
     hint: {
       en: `if tasks must share its value, set ${threadsKey} to 1 in the topology's conf; else make it a member of the component`,
@@ -78,6 +78,6 @@ export function variableWarning(variable: string): StormLabError {
   });
 }
 
-function listed(componentIds: readonly string[]): string {
+function formatIds(componentIds: readonly string[]): string {
   return [...new Set(componentIds)].map((id) => `"${id}"`).join(", ");
 }

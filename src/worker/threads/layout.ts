@@ -10,7 +10,7 @@ const callsMin = 4;
 const [likelyMs, clearMs] = [0.75, 5];
 
 /** `timesMs`: the durations of a bolt's first calls. `isLast`: no more will be timed. Null: they do not tell yet. */
-export function computes(timesMs: readonly number[], isLast = false): boolean | null {
+export function isCpuBound(timesMs: readonly number[], isLast = false): boolean | null {
   const calls = timesMs.length;
   const medianMs = timesMs.toSorted((a, b) => a - b)[(calls - 1) >> 1] ?? 0;
   if (medianMs >= computingMsMin && medianMs * calls >= (calls < callsMin ? 10 : 1) * evidenceMs) return true;
@@ -19,7 +19,7 @@ export function computes(timesMs: readonly number[], isLast = false): boolean | 
 }
 
 /** True: several calls have not shown that the bolt is light, or all are clearly long. */
-export function seemsToCompute(timesMs: readonly number[]): boolean {
+export function isLikelyCpuBound(timesMs: readonly number[]): boolean {
   return timesMs.length >= callsMin || timesMs.every((each) => each >= clearMs);
 }
 
@@ -27,7 +27,7 @@ export function seemsToCompute(timesMs: readonly number[]): boolean {
  * Returns the executors of the threads 1, 2 …; the others stay in thread 0. `staying` of them have begun there. Each further one goes to
  * the thread that has the fewest, so the executors of a component, which follow each other, are spread.
  */
-export function dealToThreads<T>(executors: readonly T[], staying: number, threads: number): T[][] {
+export function assignToThreads<T>(executors: readonly T[], staying: number, threads: number): T[][] {
   const counts = Array.from({ length: threads }, (_, thread) => (thread === 0 ? staying : 0));
   const dealt = counts.map((): T[] => []);
   for (const executor of executors) {

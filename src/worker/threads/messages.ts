@@ -1,11 +1,11 @@
 /** The first thread of a worker and its further threads exchange these messages. Tuples go through rings instead. */
 import {
   type ErrorData,
-  errorFromData,
-  errorToData,
+  fromErrorData,
+  getErrorMessage,
   isStormLabError,
   type LogLevel,
-  messageOf,
+  toErrorData,
 } from "../../base/index.ts";
 import type { ExecutorRange, TaskCounters, WorkerIdentity } from "../../executor/index.ts";
 import type { Conf, TransactionalState, TupleStep } from "../../topology/index.ts";
@@ -13,7 +13,7 @@ import type { RingMemory } from "../../transport/index.ts";
 import type { StormTopology as ThriftTopology } from "../../wire/thrift/index.ts";
 import type { Hang } from "../hangs.ts";
 import type { WorkerReport } from "../results.ts";
-import type { LocalProgress, TasksOfWorkers } from "../worker.ts";
+import type { LocalProgress, TasksByWorker } from "../worker.ts";
 
 /** A file with its arguments, or a folder in `stormdist`. `conf` overrides the topology's own. */
 export type ThreadCode = { readonly conf: Conf } & (
@@ -21,12 +21,12 @@ export type ThreadCode = { readonly conf: Conf } & (
   | { readonly directory: string; readonly topology: ThriftTopology }
 );
 
-export interface ThreadOrder {
+export interface ThreadSpec {
   readonly code: ThreadCode;
   readonly identity: Omit<WorkerIdentity, "transactional">;
   readonly executors: readonly ExecutorRange[];
   /** The tasks of each thread. Thread 0 stands for the other workers, too. */
-  readonly assignment: TasksOfWorkers;
+  readonly assignment: TasksByWorker;
   readonly thread: number;
   readonly memory: RingMemory;
   readonly hangSecs: number;
@@ -41,22 +41,22 @@ export interface ThreadState {
   readonly debug: ReadonlyMap<string, number>;
 }
 
-export interface ThreadFacts {
+export interface ThreadInfo {
   /** The share of the last second that the thread has worked, from 0 to 1. */
   readonly busy: number;
   /** The tasks of the author's components. */
   readonly tasks: readonly number[];
 }
 
-export interface ThreadAnswer {
+export interface ThreadResponse {
   readonly progress: LocalProgress;
   readonly counters: readonly TaskCounters[];
   readonly report: WorkerReport;
-  readonly facts: ThreadFacts;
+  readonly facts: ThreadInfo;
 }
 
 export type ToThread =
-  | { readonly type: "load"; readonly order: ThreadOrder }
+  | { readonly type: "load"; readonly order: ThreadSpec }
   | { readonly type: "open" | "abandon" | "stop" | "ask-progress" }
   | { readonly type: "state"; readonly state: ThreadState }
   | { readonly type: "ask"; readonly round: number; readonly results: boolean }
@@ -68,7 +68,7 @@ export type FromThread =
   | { readonly type: "loaded"; readonly variable: string | null }
   | { readonly type: "opened" | "stopped" | "stuck" | "unstuck" }
   | { readonly type: "progress"; readonly progress: LocalProgress }
-  | { readonly type: "answer"; readonly round: number; readonly results: boolean; readonly answer: ThreadAnswer }
+  | { readonly type: "answer"; readonly round: number; readonly results: boolean; readonly response: ThreadResponse }
   /** `taskId` is null when no task is to blame. */
   | { readonly type: "failed" | "reported"; readonly taskId: number | null; readonly thrown: Thrown }
   | { readonly type: "problem"; readonly error: ErrorData }
@@ -96,15 +96,15 @@ export type Thrown =
   | { readonly value: unknown };
 
 export function thrownToData(thrown: unknown): Thrown {
-  if (isStormLabError(thrown)) return { own: errorToData(thrown), stack: String(thrown.stack) };
+  if (isStormLabError(thrown)) return { own: toErrorData(thrown), stack: String(thrown.stack) };
   if (thrown instanceof Error)
-    return { name: String(thrown.name), message: messageOf(thrown), stack: String(thrown.stack) };
-  return { value: ["object", "function", "symbol"].includes(typeof thrown) ? messageOf(thrown) : thrown };
+    return { name: String(thrown.name), message: getErrorMessage(thrown), stack: String(thrown.stack) };
+  return { value: ["object", "function", "symbol"].includes(typeof thrown) ? getErrorMessage(thrown) : thrown };
 }
 
 export function thrownFromData(data: Thrown): unknown {
   if ("value" in data) return data.value;
   return "own" in data
-    ? Object.assign(errorFromData(data.own), { stack: data.stack })
+    ? Object.assign(fromErrorData(data.own), { stack: data.stack })
     : Object.assign(new Error(), data);
 }

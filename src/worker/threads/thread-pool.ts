@@ -1,13 +1,13 @@
 /** The further threads of a worker, as its first thread sees them: it starts them, hears them, asks them and ends them. */
-import { errorFromData, type Runtime, type StormLabError, type Thread, within } from "../../base/index.ts";
-import type { Sightings } from "../../executor/index.ts";
+import { fromErrorData, type Runtime, type StormLabError, type Thread, withTimeout } from "../../base/index.ts";
+import type { DebugSink } from "../../executor/index.ts";
 import type { TransactionalState } from "../../topology/index.ts";
 import type { Hang } from "../hangs.ts";
-import { silentThread, threadEnded } from "./faults.ts";
+import { threadEndedError, threadTimeoutError } from "./faults.ts";
 import {
   type FromThread,
-  type ThreadAnswer,
-  type ThreadOrder,
+  type ThreadResponse,
+  type ThreadSpec,
   type ToThread,
   thrownFromData,
   thrownToData,
@@ -17,20 +17,20 @@ export interface PoolOptions {
   readonly runtime: Runtime;
   readonly heapMbMax: number;
   readonly transactional: TransactionalState;
-  readonly sightings: Sightings | undefined;
+  readonly sightings: DebugSink | undefined;
   /** A thread's error that no task is to blame for comes with the thread's first task. */
-  failed(taskId: number, thrown: unknown): void;
-  reported(taskId: number, thrown: unknown): void;
-  problem(error: StormLabError): void;
-  hung(hang: Hang): void;
+  onFailure(taskId: number, thrown: unknown): void;
+  onReportedError(taskId: number, thrown: unknown): void;
+  onProblem(error: StormLabError): void;
+  onHang(hang: Hang): void;
 }
 
 /** What is known of a thread before it starts. */
 export interface ThreadPlan {
-  readonly order: ThreadOrder;
+  readonly order: ThreadSpec;
   readonly componentIds: readonly string[];
   /** Stands in until the thread has answered. */
-  readonly answer: ThreadAnswer;
+  readonly response: ThreadResponse;
 }
 
 interface Member {
@@ -38,7 +38,7 @@ interface Member {
   readonly thread: Thread;
   /** The stages that it has passed. */
   readonly passed: Set<FromThread["type"]>;
-  answer: ThreadAnswer;
+  response: ThreadResponse;
   round: number;
   owesProgress: boolean;
   isStuck: boolean;
@@ -46,7 +46,7 @@ interface Member {
 }
 
 /** A thread answers within milliseconds, unless it is in a long call. The parent of a local worker process waits a little longer. */
-const answerMsMax = 4000;
+const responseTimeoutMs = 4000;
 /** A thread that rests is only late because its results are large. */
 const resultsMsMax = 60_000;
 
@@ -69,53 +69,53 @@ export class ThreadPool {
   }
 
   /** The latest answer of each thread. */
-  get answers(): ThreadAnswer[] {
-    return this.#members.map(({ answer }) => answer);
+  get responses(): ThreadResponse[] {
+    return this.#members.map(({ response }) => response);
   }
 
   /** Resolves when every thread has passed this stage. False: one has failed, or all were ended. */
-  async passed(stage: "loaded" | "opened"): Promise<boolean> {
-    await this.#until(({ passed }) => passed.has(stage) || this.#isFailed);
+  async waitForPhase(phase: "loaded" | "opened"): Promise<boolean> {
+    await this.#waitUntil(({ passed }) => passed.has(phase) || this.#isFailed);
     return !this.#isFailed && !this.#isKilled;
   }
 
-  tellAll(message: ToThread): void {
+  broadcast(message: ToThread): void {
     for (const { thread } of this.#members) thread.send(message);
   }
 
   /** Asks all threads for their progress. False: some have not answered the previous question yet. */
-  askProgress(): boolean {
+  requestProgress(): boolean {
     if (this.#members.some(({ owesProgress }) => owesProgress)) return false;
     for (const member of this.#members) member.owesProgress = true;
-    this.tellAll({ type: "ask-progress" });
+    this.broadcast({ type: "ask-progress" });
     return true;
   }
 
   /** A thread that does not answer keeps its earlier answer. */
   async gather(results: boolean): Promise<void> {
     const round = ++this.#round;
-    const asked = this.#members.filter(({ isStuck }) => !isStuck);
-    for (const { thread } of asked) thread.send({ type: "ask", round, results });
-    const isDone = (member: Member) => member.round >= round || !asked.includes(member) || this.#isFailed;
-    const limitMs = asked.every(({ answer }) => answer.progress.quiet) ? resultsMsMax : answerMsMax;
-    await within(this.#options.runtime.timers, limitMs, this.#until(isDone), () => {
-      const silent = asked.filter((member) => !isDone(member)).flatMap(({ plan }) => plan.componentIds);
-      if (results) this.#options.problem(silentThread(silent, limitMs));
+    const polled = this.#members.filter(({ isStuck }) => !isStuck);
+    for (const { thread } of polled) thread.send({ type: "ask", round, results });
+    const isDone = (member: Member) => member.round >= round || !polled.includes(member) || this.#isFailed;
+    const limitMs = polled.every(({ response }) => response.progress.quiet) ? resultsMsMax : responseTimeoutMs;
+    await withTimeout(this.#options.runtime.timers, limitMs, this.#waitUntil(isDone), () => {
+      const silent = polled.filter((member) => !isDone(member)).flatMap(({ plan }) => plan.componentIds);
+      if (results) this.#options.onProblem(threadTimeoutError(silent, limitMs));
     });
   }
 
   /** Lets the threads close their components, then ends them. A thread that is stuck in a call is ended at once. */
   async stop(): Promise<void> {
     const closing = this.#members.filter(({ isStuck }) => !isStuck);
-    this.tellAll({ type: "stop" });
-    await this.#until((member) => member.passed.has("stopped") || !closing.includes(member));
+    this.broadcast({ type: "stop" });
+    await this.#waitUntil((member) => member.passed.has("stopped") || !closing.includes(member));
     this.kill();
   }
 
   kill(): void {
     this.#isKilled = true;
     for (const { thread } of this.#members) thread.kill();
-    for (const look of this.#waiting) look();
+    for (const check of this.#waiting) check();
   }
 
   #start(plan: ThreadPlan): Member {
@@ -125,26 +125,26 @@ export class ThreadPool {
       plan,
       thread,
       passed: new Set(),
-      answer: plan.answer,
+      response: plan.response,
       round: 0,
       owesProgress: false,
       isStuck: false,
       isGone: false,
     };
     thread.onMessage((message) => {
-      if (!this.#isKilled) this.#heard(member, message as FromThread);
-      for (const look of this.#waiting) look();
+      if (!this.#isKilled) this.#onMessage(member, message as FromThread);
+      for (const check of this.#waiting) check();
     });
     void thread.exited.then((end) => {
       member.isGone = true;
-      if (!this.#isKilled) this.#fail(member, null, threadEnded(plan.componentIds, end, heapMbMax));
-      for (const look of this.#waiting) look();
+      if (!this.#isKilled) this.#fail(member, null, threadEndedError(plan.componentIds, end, heapMbMax));
+      for (const check of this.#waiting) check();
     });
     thread.send({ type: "load", order: plan.order } satisfies ToThread);
     return member;
   }
 
-  #heard(member: Member, message: FromThread): void {
+  #onMessage(member: Member, message: FromThread): void {
     const options = this.#options;
     member.passed.add(message.type);
     switch (message.type) {
@@ -156,13 +156,13 @@ export class ThreadPool {
         member.isStuck = message.type === "stuck";
         break;
       case "progress":
-        member.answer = { ...member.answer, progress: message.progress };
+        member.response = { ...member.response, progress: message.progress };
         member.owesProgress = false;
         break;
       case "answer": {
-        const { report } = message.answer;
-        const { results } = message.results ? report : member.answer.report;
-        member.answer = { ...message.answer, report: { ...report, results } };
+        const { report } = message.response;
+        const { results } = message.results ? report : member.response.report;
+        member.response = { ...message.response, report: { ...report, results } };
         member.round = message.round;
         break;
       }
@@ -170,13 +170,13 @@ export class ThreadPool {
         this.#fail(member, message.taskId, thrownFromData(message.thrown));
         break;
       case "reported":
-        options.reported(message.taskId ?? 0, thrownFromData(message.thrown));
+        options.onReportedError(message.taskId ?? 0, thrownFromData(message.thrown));
         break;
       case "problem":
-        options.problem(errorFromData(message.error));
+        options.onProblem(fromErrorData(message.error));
         break;
       case "hung":
-        options.hung(message.hang);
+        options.onHang(message.hang);
         break;
       case "said":
         this.speaker = message.speaker;
@@ -208,18 +208,18 @@ export class ThreadPool {
   #fail({ plan }: Member, taskId: number | null, thrown: unknown): void {
     if (this.#isFailed) return;
     this.#isFailed = true;
-    this.#options.failed(taskId ?? plan.answer.facts.tasks[0] ?? 0, thrown);
+    this.#options.onFailure(taskId ?? plan.response.facts.tasks[0] ?? 0, thrown);
   }
 
-  #until(isDone: (member: Member) => boolean): Promise<void> {
+  #waitUntil(isDone: (member: Member) => boolean): Promise<void> {
     const { promise, resolve } = Promise.withResolvers<void>();
-    const look = (): void => {
+    const check = (): void => {
       if (!this.#isKilled && !this.#members.every((member) => member.isGone || isDone(member))) return;
-      this.#waiting.delete(look);
+      this.#waiting.delete(check);
       resolve();
     };
-    this.#waiting.add(look);
-    look();
+    this.#waiting.add(check);
+    check();
     return promise;
   }
 }

@@ -6,12 +6,12 @@ import { type Clock, isStormLabError } from "../../base/index.ts";
 import type { BoltExecutor } from "../../executor/index.ts";
 import type { TaskHook } from "../../topology/index.ts";
 import { FrameWriter } from "../../wire/tuple/index.ts";
-import { computes, seemsToCompute } from "./layout.ts";
+import { isCpuBound, isLikelyCpuBound } from "./layout.ts";
 
 /** This many tuples that come and go are tried on the codec. */
 const samplesMax = 256;
 
-export class Trial {
+export class BoltProfiler {
   /** Resolves with true when the bolt computes. */
   readonly verdict: Promise<boolean>;
   readonly #probe: BoltExecutor;
@@ -34,9 +34,9 @@ export class Trial {
   /** Says why a tuple of the bolt cannot cross threads. Null: those that were seen can. */
   get refusal(): string | null {
     const writer = new FrameWriter({ topology: 0, session: 0, sender: 0 });
-    const way = { targetTask: 0, sourceTask: 0, stream: 0, rootHi: 0, rootLo: 0, edgeHi: 0, edgeLo: 0, more: null };
+    const header = { targetTask: 0, sourceTask: 0, stream: 0, rootHi: 0, rootLo: 0, edgeHi: 0, edgeLo: 0, more: null };
     try {
-      for (const values of this.#samples) writer.append({ ...way, values });
+      for (const values of this.#samples) writer.append({ ...header, values });
       return null;
     } catch (thrown) {
       if (!isStormLabError(thrown, "SL-TUPLE-VALUE")) throw thrown;
@@ -47,8 +47,8 @@ export class Trial {
   /** Ends the timing. A bolt that has not shown that it computes counts as light. */
   end(): void {
     this.#probe.timed = null;
-    if (this.#listens) for (const { outputs, context } of this.#probe.tasks) outputs.tell(context.hooks);
-    this.#resolve(computes(this.#timesMs, true) === true);
+    if (this.#listens) for (const { outputs, context } of this.#probe.tasks) outputs.setHooks(context.hooks);
+    this.#resolve(isCpuBound(this.#timesMs, true) === true);
   }
 
   #step(limit: number): boolean {
@@ -65,9 +65,9 @@ export class Trial {
       if (tuple.stream.system) continue;
       this.#timesMs.push(this.#clock.monotonicMs() - startMs);
       this.#keep(tuple.values);
-      const verdict = computes(this.#timesMs);
+      const verdict = isCpuBound(this.#timesMs);
       if (verdict === false || (verdict === true && this.#listens)) this.end();
-      else if (!this.#listens && (verdict === true || seemsToCompute(this.#timesMs))) this.#listen();
+      else if (!this.#listens && (verdict === true || isLikelyCpuBound(this.#timesMs))) this.#listen();
     }
     return done > 0;
   }
@@ -75,7 +75,7 @@ export class Trial {
   /** A hook takes emits off their fast path, and V8 remembers that. So a light bolt never gets one. */
   #listen(): void {
     const listener: TaskHook = { emit: ({ values }) => this.#keep(values) };
-    for (const { outputs, context } of this.#probe.tasks) outputs.tell([...context.hooks, listener]);
+    for (const { outputs, context } of this.#probe.tasks) outputs.setHooks([...context.hooks, listener]);
     this.#listens = true;
   }
 

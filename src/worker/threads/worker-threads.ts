@@ -2,7 +2,7 @@
  * Gives executors of a worker to further threads, before they are prepared (docs/decisions/058). `storm-lab.worker.threads` spreads all of
  * them. Without it, only bolts that compute are spread, and a worker whose components are light keeps its one thread.
  */
-import { messageOf, type StormLabError, type Timer, within } from "../../base/index.ts";
+import { getErrorMessage, type StormLabError, type Timer, withTimeout } from "../../base/index.ts";
 import {
   BoltExecutor,
   type Executor,
@@ -10,14 +10,14 @@ import {
   type TaskRunner,
   type WorkerIdentity,
 } from "../../executor/index.ts";
-import { type Endpoint, ringAddress, ringMemory, ringTransport } from "../../transport/index.ts";
+import { createRingMemory, createRingTransport, type Endpoint, formatRingAddress } from "../../transport/index.ts";
 import { Peers } from "../peers.ts";
 import type { LocalProgress, ThreadOptions, WorkerOptions } from "../worker.ts";
-import { copiedVariable, threadsUnused, variableWarning } from "./faults.ts";
-import { dealToThreads } from "./layout.ts";
+import { describeCopiedVariable, moduleVariableError, threadsUnusedError } from "./faults.ts";
+import { assignToThreads } from "./layout.ts";
 import type { ThreadState } from "./messages.ts";
 import { type ThreadPlan, ThreadPool } from "./thread-pool.ts";
-import { Trial } from "./trial.ts";
+import { BoltProfiler } from "./trial.ts";
 
 export interface WorkerThreadsOptions extends WorkerOptions {
   readonly threads: ThreadOptions;
@@ -28,8 +28,8 @@ export interface WorkerThreadsOptions extends WorkerOptions {
 }
 
 /** Tuples wait 250 ms for the verdict on their bolt. The time is counted in parts, so one pause of the process does not use it up. */
-const trialPartMs = 50;
-const trialParts = 5;
+const profileSliceMs = 50;
+const profileSlices = 5;
 /** A further thread has this long to load the code that the first one has loaded. */
 const loadMsMax = 60_000;
 /** An executor that asks for this share of a core with `setCPULoad` computes, in percent. Storm's default is 10. */
@@ -40,7 +40,7 @@ export class WorkerThreads {
   /** Null: no further thread runs executors. */
   pool: ThreadPool | null = null;
   readonly #options: WorkerThreadsOptions;
-  readonly #byHand: number | null;
+  readonly #configuredThreads: number | null;
   /** The executors of each bolt that is on trial. All but the first are withheld. */
   #tried: BoltExecutor[][] = [];
   /** The executors that compute, as their author says. They are withheld, too. */
@@ -54,7 +54,7 @@ export class WorkerThreads {
 
   constructor(options: WorkerThreadsOptions) {
     this.#options = options;
-    this.#byHand = options.plan.conf["storm-lab.worker.threads"] as number | null;
+    this.#configuredThreads = options.plan.conf["storm-lab.worker.threads"] as number | null;
   }
 
   /**
@@ -63,14 +63,14 @@ export class WorkerThreads {
    */
   open(): { readonly released: Promise<boolean>; readonly done: Promise<boolean> } | null {
     const { runner, threads } = this.#options;
-    if (this.#byHand === null) {
+    if (this.#configuredThreads === null) {
       if (threads.cores > 1) this.#withhold();
       return null;
     }
-    const dealt = dealToThreads<Executor>(runner.executors, 0, Math.min(this.#byHand, threadsMax));
+    const dealt = assignToThreads<Executor>(runner.executors, 0, Math.min(this.#configuredThreads, threadsMax));
     if (dealt.length === 0) return null;
     const released = this.#spread(dealt).then(() => !this.#isOver);
-    return { released, done: released.then(() => this.pool?.passed("opened") ?? false) };
+    return { released, done: released.then(() => this.pool?.waitForPhase("opened") ?? false) };
   }
 
   start(active: boolean): void {
@@ -81,13 +81,13 @@ export class WorkerThreads {
 
   update(change: Partial<ThreadState>): void {
     this.#state = { ...this.#state, ...change };
-    this.pool?.tellAll({ type: "state", state: this.#state });
+    this.pool?.broadcast({ type: "state", state: this.#state });
   }
 
   /** Adds the further threads to the first one's progress. A tuple between threads counts as sent and as received. */
-  progressWith(own: LocalProgress): LocalProgress {
+  mergeProgress(own: LocalProgress): LocalProgress {
     const stats = this.#endpoint?.stats();
-    const all = [own, ...(this.pool?.answers.map(({ progress }) => progress) ?? [])];
+    const all = [own, ...(this.pool?.responses.map(({ progress }) => progress) ?? [])];
     const depths = all.flatMap(({ keptAt }) => keptAt ?? []);
     return {
       quiet: !this.#isDeciding && all.every(({ quiet }) => quiet),
@@ -100,7 +100,7 @@ export class WorkerThreads {
 
   abandon(): void {
     this.#end();
-    this.pool?.tellAll({ type: "abandon" });
+    this.pool?.broadcast({ type: "abandon" });
   }
 
   /** Null: there is nothing to wait for. */
@@ -138,17 +138,17 @@ export class WorkerThreads {
   async #decide(): Promise<void> {
     const { runtime, threads, listener } = this.#options;
     const trials = this.#tried.map(([probe, ...rest]) => ({
-      trial: new Trial(probe as BoltExecutor, runtime.clock),
+      trial: new BoltProfiler(probe as BoltExecutor, runtime.clock),
       rest,
     }));
     let parts = 0;
-    this.#limit = runtime.timers.every(trialPartMs, () => {
-      if (++parts === trialParts) for (const { trial } of trials) trial.end();
+    this.#limit = runtime.timers.every(profileSliceMs, () => {
+      if (++parts === profileSlices) for (const { trial } of trials) trial.end();
     });
     const judged = trials.map(async ({ trial, rest }) => {
       const computes = await trial.verdict;
       const refusal = computes ? trial.refusal : null;
-      if (refusal !== null) listener.problem(threadsUnused(idsOf(rest), refusal));
+      if (refusal !== null) listener.onProblem(threadsUnusedError(listComponentIds(rest), refusal));
       if (computes && refusal === null) return rest;
       await this.#admit(rest);
       return [];
@@ -156,7 +156,7 @@ export class WorkerThreads {
     const computing = (await Promise.all(judged)).filter((executors) => executors.length > 0);
     this.#limit.cancel();
     const movable = [...computing.flat(), ...this.#declared];
-    const dealt = dealToThreads(movable, computing.length, Math.min(threads.cores, threadsMax));
+    const dealt = assignToThreads(movable, computing.length, Math.min(threads.cores, threadsMax));
     await this.#admit(movable.filter((executor) => !dealt.flat().includes(executor)));
     if (dealt.length > 0 && !this.#isOver) await this.#spread(dealt);
     if (this.pool === null) await this.#admit(dealt.flat());
@@ -171,7 +171,7 @@ export class WorkerThreads {
   /** Leaves `pool` null if the threads cannot be used. */
   async #spread(dealt: readonly (readonly Executor[])[]): Promise<void> {
     const { runtime, runner, peers, plan, listener, identity, sightings, threads } = this.#options;
-    const plans = this.#plans(dealt);
+    const plans = this.#createPlans(dealt);
     const { memory, assignment } = (plans[0] as ThreadPlan).order;
     let trouble = `a thread has not loaded the topology within ${loadMsMax / 1000} s`;
     const pool: ThreadPool = new ThreadPool(
@@ -180,48 +180,48 @@ export class WorkerThreads {
         heapMbMax: plan.conf["storm-lab.worker.thread.memory.max.mb"] as number,
         transactional: identity.transactional,
         sightings,
-        failed: (taskId, thrown) => {
-          if (this.pool === pool || this.#byHand !== null) this.#fail(taskId, thrown);
-          else trouble = `a further thread cannot load the topology: ${messageOf(thrown)}`;
+        onFailure: (taskId, thrown) => {
+          if (this.pool === pool || this.#configuredThreads !== null) this.#fail(taskId, thrown);
+          else trouble = `a further thread cannot load the topology: ${getErrorMessage(thrown)}`;
         },
-        reported: (taskId, thrown) =>
-          listener.reported({ componentId: plan.componentOfTask[taskId - 1] ?? "", taskId, thrown }),
-        problem: (error) => listener.problem(error),
-        hung: (hang) => threads.hung(hang),
+        onReportedError: (taskId, thrown) =>
+          listener.onReportedError({ componentId: plan.componentOfTask[taskId - 1] ?? "", taskId, thrown }),
+        onProblem: (error) => listener.onProblem(error),
+        onHang: (hang) => threads.onHang(hang),
       },
       plans,
     );
     this.#loading = pool;
-    const inner = new Peers(0, assignment, plan, () => runner, { problem: (error) => listener.problem(error) });
-    const endpoint = await ringTransport(runtime, { memory, thread: 0 }).open(inner);
-    const isLoaded = await within(runtime.timers, loadMsMax, pool.passed("loaded"), () => false);
-    if (this.#isOver || !this.#accepts(dealt.flat(), isLoaded ? null : trouble, pool.variable)) {
+    const inner = new Peers(0, assignment, plan, () => runner, { onProblem: (error) => listener.onProblem(error) });
+    const endpoint = await createRingTransport(runtime, { memory, thread: 0 }).open(inner);
+    const isLoaded = await withTimeout(runtime.timers, loadMsMax, pool.waitForPhase("loaded"), () => false);
+    if (this.#isOver || !this.#canUseThreads(dealt.flat(), isLoaded ? null : trouble, pool.variable)) {
       pool.kill();
       return endpoint.close(0);
     }
     [this.pool, this.#loading, this.#endpoint, inner.endpoint] = [pool, null, endpoint, endpoint];
-    for (const { order } of plans) endpoint.connect(order.thread, ringAddress(order.thread));
+    for (const { order } of plans) endpoint.connect(order.thread, formatRingAddress(order.thread));
     peers.bridge(inner);
     for (const executor of dealt.flat()) runner.release(executor);
-    runtime.log.debug(`Running ${idsOf(dealt.flat()).join(", ")} in ${dealt.length} further thread(s)`);
-    pool.tellAll({ type: "open" });
+    runtime.log.debug(`Running ${listComponentIds(dealt.flat()).join(", ")} in ${dealt.length} further thread(s)`);
+    pool.broadcast({ type: "open" });
     this.update({});
   }
 
   /** The author's own number counts in spite of a variable. A number that storm-lab has chosen must not change what a program does. */
-  #accepts(executors: readonly Executor[], trouble: string | null, variable: string | null): boolean {
-    const tell = (error: StormLabError) => this.#options.listener.problem(error);
-    if (this.#byHand === null) {
-      const why = trouble ?? (variable === null ? null : copiedVariable(variable));
-      if (why !== null) tell(threadsUnused(idsOf(executors), why));
+  #canUseThreads(executors: readonly Executor[], trouble: string | null, variable: string | null): boolean {
+    const reportProblem = (error: StormLabError) => this.#options.listener.onProblem(error);
+    if (this.#configuredThreads === null) {
+      const why = trouble ?? (variable === null ? null : describeCopiedVariable(variable));
+      if (why !== null) reportProblem(threadsUnusedError(listComponentIds(executors), why));
       return why === null;
     }
     if (trouble !== null) this.#fail(executors[0]?.taskIds[0] ?? 0, new Error(trouble));
-    else if (variable !== null) tell(variableWarning(variable));
+    else if (variable !== null) reportProblem(moduleVariableError(variable));
     return trouble === null;
   }
 
-  #plans(dealt: readonly (readonly Executor[])[]): ThreadPlan[] {
+  #createPlans(dealt: readonly (readonly Executor[])[]): ThreadPlan[] {
     const { plan, runner, threads, sightings } = this.#options;
     const { transactional: _, ...identity } = this.#options.identity;
     const tasksOf = dealt.map((executors) => executors.flatMap(({ taskIds }) => taskIds));
@@ -233,14 +233,14 @@ export class WorkerThreads {
       identity,
       executors: plan.executors.map(({ tasks }): ExecutorRange => [tasks[0] as number, tasks.at(-1) as number]),
       assignment: new Map([others, ...tasksOf].entries()),
-      memory: ringMemory(dealt.length + 1),
+      memory: createRingMemory(dealt.length + 1),
       isWatched: sightings !== undefined,
     };
     const counters = runner.counters();
     return tasksOf.map((tasks, index) => ({
       order: { ...common, thread: index + 1 },
-      componentIds: idsOf(dealt[index] ?? []),
-      answer: {
+      componentIds: listComponentIds(dealt[index] ?? []),
+      response: {
         progress: { quiet: false, resting: false, keptAt: null, sent: 0, received: 0 },
         counters: counters.filter(({ taskId }) => tasks.includes(taskId)),
         report: { results: {}, tasks: [] },
@@ -253,10 +253,10 @@ export class WorkerThreads {
     const { runner, plan, listener } = this.#options;
     runner.abandon();
     this.abandon();
-    listener.failed({ componentId: plan.componentOfTask[taskId - 1] ?? "", taskId, thrown });
+    listener.onFailure({ componentId: plan.componentOfTask[taskId - 1] ?? "", taskId, thrown });
   }
 }
 
-function idsOf(executors: readonly Executor[]): string[] {
+function listComponentIds(executors: readonly Executor[]): string[] {
   return [...new Set(executors.map(({ componentId }) => componentId))];
 }

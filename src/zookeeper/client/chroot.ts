@@ -7,7 +7,7 @@ import { checkPath } from "./paths.ts";
 import type { Outcome, SessionAdapter } from "./session-adapter.ts";
 
 /** `/app` of `host:port,host:port/app`; null where the connect string names no root. Throws SL-ZK-BAD-ARGUMENTS. */
-export function chrootOf(connectString: string): string | null {
+export function parseChroot(connectString: string): string | null {
   const slash = connectString.indexOf("/");
   const root = slash < 0 ? "/" : connectString.slice(slash).trim();
   checkPath(root);
@@ -15,7 +15,7 @@ export function chrootOf(connectString: string): string | null {
 }
 
 /** An adapter whose sessions live below `root`. */
-export function below(root: string, adapter: SessionAdapter): SessionAdapter {
+export function withChroot(root: string, adapter: SessionAdapter): SessionAdapter {
   const toServer = (path: string) => (path === "/" ? root : `${root}${path}`);
   const toClient = (path: string) => {
     if (path === root) return "/";
@@ -24,15 +24,16 @@ export function below(root: string, adapter: SessionAdapter): SessionAdapter {
   return {
     ...adapter,
     open(runtime, options, listener) {
-      const watches = () => {
-        const { paths, sinceZxid } = options.watches();
+      const getWatches = () => {
+        const { paths, sinceZxid } = options.getWatches();
         const moved = Object.entries(paths).map(([kind, each]) => [kind, each.map(toServer)]);
         return { paths: Object.fromEntries(moved) as typeof paths, sinceZxid };
       };
-      const event: typeof listener.event = (told) => listener.event({ ...told, path: toClient(told.path) });
-      const session = adapter.open(runtime, { ...options, watches }, { ...listener, event });
+      const onEvent: typeof listener.onEvent = (received) =>
+        listener.onEvent({ ...received, path: toClient(received.path) });
+      const session = adapter.open(runtime, { ...options, getWatches }, { ...listener, onEvent });
       return {
-        ready: () => session.ready(),
+        isReady: () => session.isReady(),
         send: <R extends ClientRequest>(request: R, done: (outcome: Outcome<R>) => void) =>
           session.send(withPaths(request, toServer), ({ error, reply }) =>
             done({ error, reply: reply && withPaths(reply, toClient) } as Outcome<R>),

@@ -13,11 +13,11 @@ export function clientError(code: ClientErrorCode, what: string, cause?: unknown
 /** Returns the error for an `errorCode` of the server. `what` names the call: `create /a`. */
 export function serverError(error: number, what: string): StormLabError {
   const code = byNumber.get(error) ?? "SL-ZK-REFUSED";
-  return clientError(code, `ZooKeeper refused ${what}: ${nameOf(error)} (${error})`);
+  return clientError(code, `ZooKeeper refused ${what}: ${getErrorName(error)} (${error})`);
 }
 
 /** Returns the code for an `errorCode`, for results that contain errors as values. */
-export function codeOfServerError(error: number): ClientErrorCode {
+export function toClientErrorCode(error: number): ClientErrorCode {
   return byNumber.get(error) ?? "SL-ZK-REFUSED";
 }
 
@@ -41,6 +41,6 @@ const byNumber: ReadonlyMap<number, ClientErrorCode> = new Map<number, ClientErr
   [errorCode.connectionLoss, "SL-ZK-CONNECTION-LOSS"],
 ]);
 
-function nameOf(error: number): string {
+function getErrorName(error: number): string {
   return Object.entries(errorCode).find(([, number]) => number === error)?.[0] ?? "an error";
 }

@@ -143,7 +143,7 @@ export type ConnectionState = "connected" | "suspended" | "reconnected" | "lost"
 export interface ZooKeeperClient extends ZooKeeperOperations, AsyncDisposable {
   /**
    * Returns the session once it is connected. Throws SL-ZK-ABORTED, SL-ZK-CLOSED, SL-ZK-AUTH-FAILED, and SL-ZK-UNREACHABLE after
-   * `patienceMs`.
+   * `connectionTimeoutMs`.
    */
   session(options?: CallOptions): Promise<ZooKeeperSession>;
   /** The returned function removes the listener. */
@@ -163,7 +163,7 @@ export interface ZooKeeperClientOptions {
   /** The ACL of new nodes that have none of their own. Default: world:anyone with all permissions. */
   readonly acl?: readonly Acl[];
   /** How long a request waits for a connection before it fails with SL-ZK-UNREACHABLE. Default: the session timeout. */
-  readonly patienceMs?: number;
+  readonly connectionTimeoutMs?: number;
   /** The most requests that wait to be sent; further ones fail with SL-ZK-QUEUE-FULL. Default 10,000. */
   readonly queueMax?: number;
 }

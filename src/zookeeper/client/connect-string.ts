@@ -17,11 +17,11 @@ export function parseConnectString(text: string): readonly Host[] {
     .split(",")
     .map((part) => part.trim())
     .filter((part) => part !== "");
-  if (parts.length === 0) throw refused(text, "it names no server");
+  if (parts.length === 0) throw connectStringError(text, "it names no server");
   return parts.map((part) => parseHost(part, text));
 }
 
-export function hostText({ host, port }: Host): string {
+export function formatHost({ host, port }: Host): string {
   return formatAddress(host, port);
 }
 
@@ -33,7 +33,7 @@ export class HostRotation {
   #fruitless = 0;
 
   constructor(hosts: readonly Host[], random: Random) {
-    this.#hosts = shuffled(hosts, random);
+    this.#hosts = shuffle(hosts, random);
     this.#random = random;
   }
 
@@ -48,16 +48,16 @@ export class HostRotation {
     const host = this.#hosts[this.#next % this.#hosts.length] as Host;
     this.#next = (this.#next + 1) % this.#hosts.length;
     this.#fruitless++;
-    return { host, delayMs: startsRound ? this.#backOffMs(round) : 0 };
+    return { host, delayMs: startsRound ? this.#computeBackOffMs(round) : 0 };
   }
 
   /** Call it when a session is established. When this server is lost, the next one in order is tried. */
-  succeeded(): void {
+  onSuccess(): void {
     this.#fruitless = 0;
   }
 
   /** Half of the wait is random, so that a thousand clients do not come back at the same moment. */
-  #backOffMs(round: number): number {
+  #computeBackOffMs(round: number): number {
     const ceilingMs = Math.min(backOffMinMs * 2 ** Math.min(round - 1, 16), backOffMaxMs);
     return ceilingMs / 2 + this.#random.float() * (ceilingMs / 2);
   }
@@ -68,19 +68,19 @@ const backOffMaxMs = 1000;
 
 function parseHost(part: string, text: string): Host {
   const matched = /^(?:\[([0-9a-fA-F:.%]+)\]|([^:[\]\s]+))(?::(\d{1,5}))?$/.exec(part);
-  if (matched === null) throw refused(text, `"${part}" is not host:port`);
+  if (matched === null) throw connectStringError(text, `"${part}" is not host:port`);
   const port = matched[3] === undefined ? defaultClientPort : Number(matched[3]);
-  if (port < 1 || port > 65535) throw refused(text, `${port} is not a port`);
+  if (port < 1 || port > 65535) throw connectStringError(text, `${port} is not a port`);
   return { host: matched[1] ?? matched[2] ?? "", port };
 }
 
-function shuffled(hosts: readonly Host[], random: Random): Host[] {
+function shuffle(hosts: readonly Host[], random: Random): Host[] {
   const left = [...hosts];
   const order: Host[] = [];
   while (left.length > 0) order.push(...left.splice(random.below(left.length), 1));
   return order;
 }
 
-function refused(text: string, why: string): Error {
+function connectStringError(text: string, why: string): Error {
   return clientError("SL-ZK-CONNECT-STRING", `"${text}" does not say where ZooKeeper is: ${why}`);
 }

@@ -2,7 +2,7 @@
  * One TCP connection to a ZooKeeper server, from the handshake to its end. It sends requests without waiting for earlier answers, receives
  * replies in order and watch events, sends pings, and notices a silent server. It never reconnects.
  */
-import { FrameCutter, messageOf, NetError, type Runtime, type Socket, type Timer } from "../../base/index.ts";
+import { FrameDecoder, getErrorMessage, NetError, type Runtime, type Socket, type Timer } from "../../base/index.ts";
 import {
   type ClientOp,
   type ClientRequest,
@@ -11,7 +11,7 @@ import {
   encodeConnect,
   encodeRequest,
   errorCode,
-  fixedXid,
+  findFixedXid,
   JuteReader,
   type ReplyHeader,
   readConnectResponse,
@@ -21,7 +21,7 @@ import {
   specialXid,
   type WatcherEvent,
 } from "../../wire/zookeeper/index.ts";
-import { type Host, hostText } from "./connect-string.ts";
+import { formatHost, type Host } from "./connect-string.ts";
 import type { Outcome } from "./session-adapter.ts";
 
 export interface ConnectionOptions {
@@ -36,19 +36,19 @@ export interface ConnectionHandlers {
    * The server has answered the handshake that was sent at `handshakeAtMs` (monotonic). `timeoutMs` ≤ 0: the session has expired, and the
    * server closes the connection.
    */
-  opened(response: ConnectResponse, handshakeAtMs: number): void;
+  onOpen(response: ConnectResponse, handshakeAtMs: number): void;
   /** Called after each answered request, before its `done`. */
-  confirmed(sentAtMs: number, zxid: number): void;
+  onConfirm(sentAtMs: number, zxid: number): void;
   /** `zxid` is −1 for servers up to ZooKeeper 3.8. */
-  event(event: WatcherEvent, zxid: number): void;
+  onEvent(event: WatcherEvent, zxid: number): void;
   /** The last call. All open requests have been answered with `connectionLoss` by then. */
-  closed(reason: string): void;
+  onClose(reason: string): void;
 }
 
 /** A reply may be longer than a request, for instance the names of all children of a node. */
 const maxReplyBytes = 16 * 1024 * 1024;
 
-interface Waiting {
+interface InFlightRequest {
   readonly xid: number;
   readonly op: ClientOp;
   readonly sentAtMs: number;
@@ -59,15 +59,15 @@ export class Connection {
   readonly #runtime: Runtime;
   readonly #options: ConnectionOptions;
   readonly #handlers: ConnectionHandlers;
-  readonly #frames = new FrameCutter(maxReplyBytes);
+  readonly #frames = new FrameDecoder(maxReplyBytes);
   #socket: Socket | null = null;
   #phase: "connecting" | "handshake" | "open" | "closed" = "connecting";
-  #waiting: Waiting[] = [];
+  #waiting: InFlightRequest[] = [];
   #waitingFrom = 0;
   #nextXid = 1;
   #unsent: Buffer[] = [];
   #sentAtMs = 0;
-  #heardAtMs = 0;
+  #lastReceivedMs = 0;
   #timer: Timer | null = null;
 
   constructor(runtime: Runtime, options: ConnectionOptions, handlers: ConnectionHandlers) {
@@ -76,22 +76,22 @@ export class Connection {
     this.#handlers = handlers;
     const { host, connectTimeoutMs } = options;
     runtime.net.connect({ host: host.host, port: host.port, timeoutMs: connectTimeoutMs }).then(
-      (socket) => this.#connected(socket),
-      (error: unknown) => this.#close(error instanceof NetError ? error.code : messageOf(error)),
+      (socket) => this.#onConnect(socket),
+      (error: unknown) => this.#close(error instanceof NetError ? error.code : getErrorMessage(error)),
     );
   }
 
-  /** Call it only after `opened`. `header` is null when the connection was lost before the answer; after that, it answers at once. */
+  /** Call it only after `onOpen`. `header` is null when the connection was lost before the answer; after that, it answers at once. */
   send<R extends ClientRequest>(
     request: R,
     done: (outcome: Outcome<R>, header: ReplyHeader | null) => void = () => {},
   ): void {
-    const answer = done as Waiting["done"];
+    const answer = done as InFlightRequest["done"];
     if (this.#phase !== "open") {
       answer({ error: errorCode.connectionLoss, reply: null }, null);
       return;
     }
-    const xid = fixedXid(request.op) ?? this.#takeXid();
+    const xid = findFixedXid(request.op) ?? this.#takeXid();
     this.#sentAtMs = this.#runtime.clock.monotonicMs();
     this.#waiting.push({ xid, op: request.op, sentAtMs: this.#sentAtMs, done: answer });
     // All requests of one turn leave in one write.
@@ -107,7 +107,7 @@ export class Connection {
     this.#close(reason);
   }
 
-  #connected(socket: Socket): void {
+  #onConnect(socket: Socket): void {
     if (this.#phase === "closed") {
       socket.destroy();
       return;
@@ -115,7 +115,7 @@ export class Connection {
     this.#socket = socket;
     this.#phase = "handshake";
     socket.handle({
-      data: (bytes) => this.#data(bytes),
+      data: (bytes) => this.#onData(bytes),
       close: (error) => this.#close(error?.code ?? "the server closed the connection"),
     });
     socket.write(encodeConnect(this.#options.handshake));
@@ -125,20 +125,20 @@ export class Connection {
     );
   }
 
-  #data(bytes: Uint8Array): void {
-    this.#heardAtMs = this.#runtime.clock.monotonicMs();
+  #onData(bytes: Uint8Array): void {
+    this.#lastReceivedMs = this.#runtime.clock.monotonicMs();
     try {
-      const isWhole = this.#frames.cut(bytes, (body) => {
-        if (this.#phase === "handshake") this.#handshakeAnswered(body);
-        else if (this.#phase === "open") this.#packet(body);
+      const isValid = this.#frames.decode(bytes, (body) => {
+        if (this.#phase === "handshake") this.#handleConnectResponse(body);
+        else if (this.#phase === "open") this.#handlePacket(body);
       });
-      if (!isWhole) throw new Error(`it ${this.#frames.fault}`);
+      if (!isValid) throw new Error(`it ${this.#frames.fault}`);
     } catch (error) {
-      this.#close(`${hostText(this.#options.host)} does not speak ZooKeeper: ${messageOf(error)}`);
+      this.#close(`${formatHost(this.#options.host)} does not speak ZooKeeper: ${getErrorMessage(error)}`);
     }
   }
 
-  #handshakeAnswered(body: Buffer): void {
+  #handleConnectResponse(body: Buffer): void {
     const response = readConnectResponse(new JuteReader(body));
     this.#timer?.cancel();
     this.#phase = "open";
@@ -149,14 +149,14 @@ export class Connection {
         this.#checkSilence(timeoutMs),
       );
     }
-    this.#handlers.opened(response, handshakeAtMs);
+    this.#handlers.onOpen(response, handshakeAtMs);
   }
 
-  #packet(body: Buffer): void {
+  #handlePacket(body: Buffer): void {
     const reader = new JuteReader(body);
     const header = readReplyHeader(reader);
     if (header.xid === specialXid.notification) {
-      this.#handlers.event(readWatcherEvent(reader), header.zxid);
+      this.#handlers.onEvent(readWatcherEvent(reader), header.zxid);
       return;
     }
     const waiting = this.#waiting[this.#waitingFrom];
@@ -169,7 +169,7 @@ export class Connection {
         ? { error: errorCode.ok, reply: readReply(waiting.op, reader) }
         : { error: header.error, reply: null };
     this.#forgetFirst();
-    this.#handlers.confirmed(waiting.sentAtMs, header.zxid);
+    this.#handlers.onConfirm(waiting.sentAtMs, header.zxid);
     waiting.done(outcome, header);
   }
 
@@ -190,16 +190,16 @@ export class Connection {
    */
   #checkSilence(timeoutMs: number): void {
     const nowMs = this.#runtime.clock.monotonicMs();
-    if (this.outstandingCount > 0 && nowMs - this.#oldestSilenceMs() >= (timeoutMs * 2) / 3) {
-      this.#close(`nothing heard for ${Math.round(nowMs - this.#heardAtMs)} ms`);
+    if (this.outstandingCount > 0 && nowMs - this.#getSilentSinceMs() >= (timeoutMs * 2) / 3) {
+      this.#close(`nothing heard for ${Math.round(nowMs - this.#lastReceivedMs)} ms`);
       return;
     }
     if (nowMs - this.#sentAtMs >= timeoutMs / 6) this.send({ op: "ping" });
   }
 
   /** Returns since when the server has owed an answer. A process that was itself paused must not blame the server. */
-  #oldestSilenceMs(): number {
-    return Math.max(this.#heardAtMs, this.#waiting[this.#waitingFrom]?.sentAtMs ?? 0);
+  #getSilentSinceMs(): number {
+    return Math.max(this.#lastReceivedMs, this.#waiting[this.#waitingFrom]?.sentAtMs ?? 0);
   }
 
   #flush(): void {
@@ -224,7 +224,7 @@ export class Connection {
     this.#waiting = [];
     this.#waitingFrom = 0;
     for (const { done } of lost) done({ error: errorCode.connectionLoss, reply: null }, null);
-    this.#handlers.closed(reason);
+    this.#handlers.onClose(reason);
   }
 }
 

@@ -17,26 +17,26 @@ export class Delivery {
     this.#timers = timers;
   }
 
-  reply(deliver: () => void): void {
+  deliverReply(deliver: () => void): void {
     if (this.#held.length > 0) this.#held.push({ event: false, deliver });
-    else this.#reply(deliver);
+    else this.#runReply(deliver);
   }
 
-  event(deliver: () => void): void {
+  deliverEvent(deliver: () => void): void {
     if (this.#held.length > 0 || this.#repliesInThisTurn) this.#held.push({ event: true, deliver });
     else deliver();
   }
 
-  #reply(deliver: () => void): void {
+  #runReply(deliver: () => void): void {
     this.#repliesInThisTurn = true;
     if (!this.#turnEnds) {
       this.#turnEnds = true;
-      this.#timers.soon(() => this.#nextTurn());
+      this.#timers.soon(() => this.#scheduleNextTurn());
     }
     deliver();
   }
 
-  #nextTurn(): void {
+  #scheduleNextTurn(): void {
     this.#turnEnds = false;
     this.#repliesInThisTurn = false;
     while (this.#held.length > 0) {
@@ -44,7 +44,7 @@ export class Delivery {
       if (first === undefined || (first.event && this.#repliesInThisTurn)) return;
       this.#held.shift();
       if (first.event) first.deliver();
-      else this.#reply(first.deliver);
+      else this.#runReply(first.deliver);
     }
   }
 }

@@ -1,30 +1,30 @@
 /** Sends one of ZooKeeper's four-letter words to a server. The server answers with text and closes the connection. */
-import { messageOf, type NetError, type Runtime, type Timer } from "../../base/index.ts";
+import { getErrorMessage, type NetError, type Runtime, type Timer } from "../../base/index.ts";
 import { clientError } from "./client-errors.ts";
-import { type Host, hostText } from "./connect-string.ts";
+import { formatHost, type Host } from "./connect-string.ts";
 
 /** No answer is longer, even `dump` and `wchc` of a busy server. */
-const answerBytesMax = 16 * 1024 * 1024;
+const responseBytesMax = 16 * 1024 * 1024;
 
 /** Returns the whole answer. Throws SL-ZK-UNREACHABLE when nobody listens, or when the answer is incomplete after `deadlineMs`. */
-export async function askFourLetterWord(
+export async function sendFourLetterWord(
   runtime: Runtime,
   host: Host,
   word: string,
   deadlineMs: number,
 ): Promise<string> {
-  const unreachable = (why: string, cause?: unknown) =>
-    clientError("SL-ZK-UNREACHABLE", `ZooKeeper at ${hostText(host)} did not answer "${word}": ${why}`, cause);
+  const unreachableError = (why: string, cause?: unknown) =>
+    clientError("SL-ZK-UNREACHABLE", `ZooKeeper at ${formatHost(host)} did not answer "${word}": ${why}`, cause);
   const socket = await runtime.net
     .connect({ host: host.host, port: host.port, timeoutMs: deadlineMs })
-    .catch((error: unknown) => Promise.reject(unreachable(messageOf(error), error)));
+    .catch((error: unknown) => Promise.reject(unreachableError(getErrorMessage(error), error)));
   return new Promise((resolve, reject) => {
     const chunks: Uint8Array[] = [];
     let bytes = 0;
     const end = (why: string | null, error?: NetError) => {
       deadline.cancel();
       socket.destroy();
-      if (why !== null) reject(unreachable(why, error));
+      if (why !== null) reject(unreachableError(why, error));
       else resolve(Buffer.concat(chunks).toString("utf8"));
     };
     const deadline: Timer = runtime.timers.after(deadlineMs, () => end(`no end of it within ${deadlineMs} ms`));
@@ -32,7 +32,7 @@ export async function askFourLetterWord(
       data(part) {
         chunks.push(part);
         bytes += part.length;
-        if (bytes > answerBytesMax) end(`more than ${answerBytesMax} bytes`);
+        if (bytes > responseBytesMax) end(`more than ${responseBytesMax} bytes`);
       },
       close: (error) => end(error !== undefined && bytes === 0 ? error.code : null, error),
     });
@@ -51,7 +51,7 @@ export async function askEachServer(
 ): Promise<(string | null)[]> {
   const errors: unknown[] = [];
   const ask = (host: Host) =>
-    askFourLetterWord(runtime, host, command, timeoutMs).catch((error: unknown) => {
+    sendFourLetterWord(runtime, host, command, timeoutMs).catch((error: unknown) => {
       errors.push(error);
       return null;
     });

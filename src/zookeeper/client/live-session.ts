@@ -17,19 +17,19 @@ export class LiveSession {
   connected = false;
   /** True: the session has read a zxid. */
   zxidSeen = false;
-  readonly door: ZooKeeperSession;
+  readonly handle: ZooKeeperSession;
 
   /** `silentTooLong`: the client is disconnected, and the servers have not heard from the session for its timeout. */
   constructor(
     runtime: Runtime,
     silentTooLong: (session: LiveSession) => void,
-    owner: { operations(session: LiveSession): ZooKeeperOperations },
+    owner: { createOperations(session: LiveSession): ZooKeeperOperations },
   ) {
     this.#runtime = runtime;
     this.#silentTooLong = silentTooLong;
     const session = this;
-    this.door = {
-      ...owner.operations(this),
+    this.handle = {
+      ...owner.createOperations(this),
       ended: this.#end.signal,
       get id() {
         return session.id;
@@ -55,7 +55,7 @@ export class LiveSession {
     this.connected = false;
     if (this.over) return;
     this.#expiry?.cancel();
-    this.#expiry = this.#runtime.timers.after(this.#leftMs(this.#confirmedMs), () => this.#silentTooLong(this));
+    this.#expiry = this.#runtime.timers.after(this.#getRemainingMs(this.#confirmedMs), () => this.#silentTooLong(this));
   }
 
   confirm({ confirmedMs, settledMs }: SessionLifetime): void {
@@ -64,7 +64,7 @@ export class LiveSession {
   }
 
   assuredMs(): number {
-    return this.over || this.id === 0n ? 0 : this.#leftMs(this.#settledMs);
+    return this.over || this.id === 0n ? 0 : this.#getRemainingMs(this.#settledMs);
   }
 
   get over(): boolean {
@@ -77,7 +77,7 @@ export class LiveSession {
     this.#end.abort();
   }
 
-  #leftMs(sinceMs: number): number {
+  #getRemainingMs(sinceMs: number): number {
     return Math.max(0, sinceMs + this.timeoutMs - this.#runtime.clock.monotonicMs());
   }
 }

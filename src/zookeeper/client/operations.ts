@@ -19,7 +19,7 @@ import type {
   WatchHandler,
   ZooKeeperOperations,
 } from "./client.ts";
-import { codeOfServerError, serverError } from "./client-errors.ts";
+import { serverError, toClientErrorCode } from "./client-errors.ts";
 import { checkPath } from "./paths.ts";
 import type { Outcome } from "./session-adapter.ts";
 import type { WatchKind, WatchTable } from "./watch-table.ts";
@@ -35,13 +35,13 @@ export type Call = <R extends ClientRequest>(
 ) => Promise<Outcome<R>>;
 
 /** `owner`: the session that the watches end with. Null: the watches outlive sessions. `acl`: that of nodes made without one. */
-export function operations(
+export function createOperations(
   call: Call,
   table: WatchTable,
   owner: object | null,
   acl: readonly Acl[] = openAcl,
 ): ZooKeeperOperations {
-  return { ...nodeOperations(call, table, owner, acl), ...otherOperations(call, table, owner, acl) };
+  return { ...createNodeOperations(call, table, owner, acl), ...createOtherOperations(call, table, owner, acl) };
 }
 
 const openAcl = [{ perms: permission.all, scheme: "world", id: "anyone" }] as const;
@@ -50,7 +50,7 @@ const allKinds: readonly WatchKind[] = ["data", "exist", "child", "persistent", 
 
 type NodeOperation = "create" | "createWithStat" | "delete" | "exists" | "getData" | "setData" | "getChildren";
 
-function nodeOperations(
+function createNodeOperations(
   call: Call,
   table: WatchTable,
   owner: object | null,
@@ -62,17 +62,17 @@ function nodeOperations(
   return {
     async create(path, data = null, options = {}) {
       const request = createRequest(path, data, { acl, ...options }, "create");
-      return found(await call(request, options), `create ${path}`).path;
+      return requireReply(await call(request, options), `create ${path}`).path;
     },
     async createWithStat(path, data = null, options = {}) {
       const request = createRequest(path, data, { acl, ...options }, "create2");
-      const created = found(await call(request, options), `create ${path}`);
+      const created = requireReply(await call(request, options), `create ${path}`);
       if (!("stat" in created)) throw serverError(errorCode.marshallingError, `create ${path}`);
       return created;
     },
     async delete(path, version = anyVersion, options = {}) {
       checkPath(path);
-      return orNull(await call({ op: "delete", path, version }, options), `delete ${path}`) !== null;
+      return findReply(await call({ op: "delete", path, version }, options), `delete ${path}`) !== null;
     },
     async exists(path, options = {}) {
       checkPath(path);
@@ -81,7 +81,7 @@ function nodeOperations(
         if (reply !== null) arm("data", path, options);
         else if (error === errorCode.noNode) arm("exist", path, options);
       });
-      return orNull(outcome, `exists ${path}`)?.stat ?? null;
+      return findReply(outcome, `exists ${path}`)?.stat ?? null;
     },
     async getData(path, options = {}) {
       checkPath(path);
@@ -89,11 +89,11 @@ function nodeOperations(
       const outcome = await call({ op: "getData", path, watch }, options, ({ reply }) => {
         if (reply !== null) arm("data", path, options);
       });
-      return orNull(outcome, `get ${path}`);
+      return findReply(outcome, `get ${path}`);
     },
     async setData(path, data, version = anyVersion, options = {}) {
       checkPath(path);
-      return found(await call({ op: "setData", path, data, version }, options), `set ${path}`).stat;
+      return requireReply(await call({ op: "setData", path, data, version }, options), `set ${path}`).stat;
     },
     async getChildren(path, options = {}) {
       checkPath(path);
@@ -101,12 +101,12 @@ function nodeOperations(
       const outcome = await call({ op: "getChildren2", path, watch }, options, ({ reply }) => {
         if (reply !== null) arm("child", path, options);
       });
-      return orNull(outcome, `list ${path}`);
+      return findReply(outcome, `list ${path}`);
     },
   };
 }
 
-function otherOperations(
+function createOtherOperations(
   call: Call,
   table: WatchTable,
   owner: object | null,
@@ -115,28 +115,31 @@ function otherOperations(
   return {
     async getAcl(path, options = {}) {
       checkPath(path);
-      return orNull(await call({ op: "getAcl", path }, options), `read the ACL of ${path}`);
+      return findReply(await call({ op: "getAcl", path }, options), `read the ACL of ${path}`);
     },
     async setAcl(path, acl, version = anyVersion, options = {}) {
       checkPath(path);
-      return found(await call({ op: "setAcl", path, acl, version }, options), `set the ACL of ${path}`).stat;
+      return requireReply(await call({ op: "setAcl", path, acl, version }, options), `set the ACL of ${path}`).stat;
     },
     async sync(path, options = {}) {
       checkPath(path);
-      found(await call({ op: "sync", path }, options), `sync ${path}`);
+      requireReply(await call({ op: "sync", path }, options), `sync ${path}`);
     },
     async multi(parts, options = {}) {
-      const outcome = await call({ op: "multi", operations: parts.map((part) => multiOperation(part, acl)) }, options);
-      return multiOutcome(found(outcome, "multi").results);
+      const outcome = await call(
+        { op: "multi", operations: parts.map((part) => toMultiOperation(part, acl)) },
+        options,
+      );
+      return toMultiOutcome(requireReply(outcome, "multi").results);
     },
     async multiRead(parts, options = {}) {
       for (const { path } of parts) checkPath(path);
-      return found(await call({ op: "multiRead", operations: parts }, options), "multiRead").results;
+      return requireReply(await call({ op: "multiRead", operations: parts }, options), "multiRead").results;
     },
     addWatch: (path, mode, handler, options = {}) => addWatch(call, table, owner, path, mode, handler, options),
     async removeWatches(path, options = {}) {
       checkPath(path);
-      found(
+      requireReply(
         await call({ op: "removeWatches", path, type: "any" }, options, ({ reply }) => {
           if (reply !== null) table.removeAll(allKinds, path);
         }),
@@ -144,14 +147,15 @@ function otherOperations(
       );
     },
     async whoAmI(options = {}) {
-      return found(await call({ op: "whoAmI" }, options), "whoAmI").ids;
+      return requireReply(await call({ op: "whoAmI" }, options), "whoAmI").ids;
     },
     async getEphemerals(prefix, options = {}) {
-      return found(await call({ op: "getEphemerals", path: prefix }, options), `list ephemerals of ${prefix}`).paths;
+      return requireReply(await call({ op: "getEphemerals", path: prefix }, options), `list ephemerals of ${prefix}`)
+        .paths;
     },
     async getAllChildrenNumber(path, options = {}) {
       checkPath(path);
-      return orNull(await call({ op: "getAllChildrenNumber", path }, options), `count ${path}`)?.count ?? null;
+      return findReply(await call({ op: "getAllChildrenNumber", path }, options), `count ${path}`)?.count ?? null;
     },
   };
 }
@@ -169,26 +173,29 @@ async function addWatch(
   const outcome = await call({ op: "addWatch", path, mode }, options, ({ reply }) => {
     if (reply !== null) table.add(mode, path, handler, owner);
   });
-  found(outcome, `watch ${path}`);
+  requireReply(outcome, `watch ${path}`);
   return async () => {
     if (!table.remove(mode, path, handler)) return;
     // Servers up to 3.8 have no type for persistent watches. `any` also removes this client's other watches on the path.
     const others = table.has(path);
     const removed = await call({ op: "removeWatches", path, type: "any" }, {});
-    if (removed.error !== errorCode.noWatcher) found(removed, `stop watching ${path}`);
+    if (removed.error !== errorCode.noWatcher) requireReply(removed, `stop watching ${path}`);
     if (others) await call(table.rearm(path), {});
   };
 }
 
 /** Returns the reply. Throws for every error. */
-function found<R extends ClientRequest>(outcome: Outcome<R>, what: string): NonNullable<Outcome<R>["reply"]> {
+function requireReply<R extends ClientRequest>(outcome: Outcome<R>, what: string): NonNullable<Outcome<R>["reply"]> {
   if (outcome.reply === null) throw serverError(outcome.error, what);
   return outcome.reply as NonNullable<Outcome<R>["reply"]>;
 }
 
 /** Returns the reply, or null when there is no such node. Throws for every other error. */
-function orNull<R extends ClientRequest>(outcome: Outcome<R>, what: string): NonNullable<Outcome<R>["reply"]> | null {
-  return outcome.error === errorCode.noNode ? null : found(outcome, what);
+function findReply<R extends ClientRequest>(
+  outcome: Outcome<R>,
+  what: string,
+): NonNullable<Outcome<R>["reply"]> | null {
+  return outcome.error === errorCode.noNode ? null : requireReply(outcome, what);
 }
 
 function createRequest(
@@ -210,7 +217,7 @@ function createRequest(
   };
 }
 
-function multiOperation(part: MultiPart, acl: readonly Acl[]): MultiOperation {
+function toMultiOperation(part: MultiPart, acl: readonly Acl[]): MultiOperation {
   if (part.op === "create") return createRequest(part.path, part.data ?? null, { acl, ...part.options }, "create");
   checkPath(part.path);
   const version = part.version ?? anyVersion;
@@ -219,9 +226,9 @@ function multiOperation(part: MultiPart, acl: readonly Acl[]): MultiOperation {
     : { op: part.op, path: part.path, version };
 }
 
-function multiOutcome(results: readonly MultiResult[]): MultiOutcome {
+function toMultiOutcome(results: readonly MultiResult[]): MultiOutcome {
   const failed = results.findIndex((result) => result.op === "error" && result.error !== errorCode.ok);
   const culprit = results[failed];
   if (culprit?.op !== "error") return { done: true, results };
-  return { done: false, failed, error: codeOfServerError(culprit.error) };
+  return { done: false, failed, error: toClientErrorCode(culprit.error) };
 }

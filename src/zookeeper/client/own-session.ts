@@ -11,7 +11,7 @@ import {
   passwordBytes,
   type WatchPaths,
 } from "../../wire/zookeeper/index.ts";
-import { type Host, HostRotation, hostText } from "./connect-string.ts";
+import { formatHost, type Host, HostRotation } from "./connect-string.ts";
 import { connectTimeoutFor } from "./connect-timeout.ts";
 import { Connection } from "./connection.ts";
 import type {
@@ -62,7 +62,7 @@ class OwnSession implements ProtocolSession {
     this.#connectNext();
   }
 
-  ready(): boolean {
+  isReady(): boolean {
     return this.#connected && !this.#doubtful;
   }
 
@@ -114,50 +114,50 @@ class OwnSession implements ProtocolSession {
         },
       },
       {
-        opened: (response, handshakeAtMs) => this.#opened(response, host, handshakeAtMs),
-        confirmed: (sentAtMs, zxid) => this.#confirmed(sentAtMs, zxid),
-        event: (event) => {
-          if (!this.#closing) this.#listener.event(event);
+        onOpen: (response, handshakeAtMs) => this.#onOpen(response, host, handshakeAtMs),
+        onConfirm: (sentAtMs, zxid) => this.#onConfirm(sentAtMs, zxid),
+        onEvent: (event) => {
+          if (!this.#closing) this.#listener.onEvent(event);
         },
-        closed: (reason) => this.#disconnected(`${hostText(host)}: ${reason}`),
+        onClose: (reason) => this.#onDisconnect(`${formatHost(host)}: ${reason}`),
       },
     );
   }
 
-  #opened(response: ConnectResponse, host: Host, handshakeAtMs: number): void {
+  #onOpen(response: ConnectResponse, host: Host, handshakeAtMs: number): void {
     if (response.timeoutMs <= 0) {
       this.#finish("expired");
       return;
     }
-    this.#rotation.succeeded();
+    this.#rotation.onSuccess();
     this.#sessionId = response.sessionId;
     this.#password = response.password;
     this.#timeoutMs = response.timeoutMs;
     this.#connected = true;
-    this.#lifetime.connected(handshakeAtMs, response.timeoutMs);
+    this.#lifetime.onConnect(handshakeAtMs, response.timeoutMs);
     this.#doubtful = false;
     if (this.#closing) {
       this.#sendClose();
       return;
     }
-    this.#listener.confirmed(this.#lifetime, 0);
+    this.#listener.onConfirm(this.#lifetime, 0);
     for (const auth of this.#auth) this.#sendAuth(auth);
-    const { paths, sinceZxid } = this.#options.watches();
+    const { paths, sinceZxid } = this.#options.getWatches();
     for (const part of splitWatches(paths)) {
       const plain = part.persistent.length + part.persistentRecursive.length === 0;
       this.#connection?.send({ op: plain ? "setWatches" : "setWatches2", relativeZxid: sinceZxid, watches: part });
     }
-    this.#listener.connected({
+    this.#listener.onConnect({
       sessionId: response.sessionId,
       timeoutMs: response.timeoutMs,
-      server: hostText(host),
+      server: formatHost(host),
     });
   }
 
-  #confirmed(sentAtMs: number, zxid: number): void {
+  #onConfirm(sentAtMs: number, zxid: number): void {
     this.#lastZxid = Math.max(this.#lastZxid, zxid);
-    if (!this.#lifetime.answered(sentAtMs)) this.#doubtful = true;
-    if (!this.#closing) this.#listener.confirmed(this.#lifetime, zxid);
+    if (!this.#lifetime.recordResponse(sentAtMs)) this.#doubtful = true;
+    if (!this.#closing) this.#listener.onConfirm(this.#lifetime, zxid);
     // The connection ends once every request is answered.
     if (this.#doubtful && this.#connection?.outstandingCount === 0) {
       this.#connection.destroy("too long without an answer: the session is taken up anew");
@@ -176,14 +176,14 @@ class OwnSession implements ProtocolSession {
     });
   }
 
-  #disconnected(reason: string): void {
+  #onDisconnect(reason: string): void {
     const wasConnected = this.#connected;
     this.#connection = null;
     this.#connected = false;
     if (this.#ended) return;
     if (!this.#closing) {
-      if (wasConnected) this.#listener.disconnected(reason);
-      else this.#listener.unreachable(reason);
+      if (wasConnected) this.#listener.onDisconnect(reason);
+      else this.#listener.onUnreachable(reason);
     }
     this.#connectNext();
   }
@@ -195,7 +195,7 @@ class OwnSession implements ProtocolSession {
     this.#connection?.destroy(why);
     for (const close of this.#closers) close();
     if (this.#closing) return;
-    if (why === "expired" || why === "authFailed") this.#listener.ended(why);
+    if (why === "expired" || why === "authFailed") this.#listener.onEnd(why);
   }
 }
 

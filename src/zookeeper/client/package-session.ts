@@ -6,10 +6,10 @@
 
 import type { Runtime, Timer } from "../../base/index.ts";
 import { type ClientRequest, errorCode, eventType } from "../../wire/zookeeper/index.ts";
-import { hostText } from "./connect-string.ts";
+import { formatHost } from "./connect-string.ts";
 import { connectTimeoutFor } from "./connect-timeout.ts";
 import { createClient, type PackageClient, State } from "./package-library.ts";
-import { codeOf, type Done, longNumber, sendThroughPackage } from "./package-requests.ts";
+import { getErrorCode, type OutcomeCallback, readLong, sendThroughPackage } from "./package-requests.ts";
 import type {
   AuthInfo,
   Outcome,
@@ -41,7 +41,7 @@ class PackageSession implements ProtocolSession {
   readonly #attempts: Timer;
   /** The connection whose handshake had no answer at the last look. */
   #unanswered: object | null = null;
-  #apartSinceMs: number;
+  #disconnectedAtMs: number;
   readonly #lifetime: SessionLifetime;
   #closed: (() => void) | null = null;
 
@@ -50,15 +50,15 @@ class PackageSession implements ProtocolSession {
     this.#options = options;
     this.#listener = listener;
     this.#lifetime = new SessionLifetime(runtime.clock);
-    this.#apartSinceMs = runtime.clock.monotonicMs();
-    const servers = options.hosts.map(hostText).join(",");
+    this.#disconnectedAtMs = runtime.clock.monotonicMs();
+    const servers = options.hosts.map(formatHost).join(",");
     this.#client = createClient(servers, {
       sessionTimeout: options.timeoutMs,
       spinDelay: spinDelayMs,
       retries: 0,
     });
     for (const { scheme, auth } of options.auth) this.#client.addAuthInfo(scheme, Buffer.from(auth));
-    this.#client.on("state", (state: object) => this.#stateChanged(state));
+    this.#client.on("state", (state: object) => this.#onStateChange(state));
     const { connectionManager } = this.#client;
     const { findNextServer, onSocketError } = connectionManager;
     // Otherwise the package would still open the next connection after the end.
@@ -69,7 +69,7 @@ class PackageSession implements ProtocolSession {
     // The package tells nobody why a server could not be reached.
     connectionManager.onSocketError = (error) => {
       onSocketError.call(connectionManager, error);
-      if (!this.#announced) this.#listener?.unreachable(error.message);
+      if (!this.#announced) this.#listener?.onUnreachable(error.message);
     };
     connectionManager.on("state", (state: number) => {
       // Otherwise the package would treat the next connection's bytes as the rest of an old answer.
@@ -77,38 +77,38 @@ class PackageSession implements ProtocolSession {
     });
     this.#client.connect();
     // The package waits for ever, so a connection is closed when it has no answer at two looks in a row.
-    const patienceMs = connectTimeoutFor(options.timeoutMs, options.hosts.length) / 2;
-    this.#attempts = runtime.timers.every(patienceMs, () => this.#checkAttempt());
+    const attemptTimeoutMs = connectTimeoutFor(options.timeoutMs, options.hosts.length) / 2;
+    this.#attempts = runtime.timers.every(attemptTimeoutMs, () => this.#checkAttempt());
   }
 
-  ready(): boolean {
+  isReady(): boolean {
     return this.#connected;
   }
 
   send<R extends ClientRequest>(request: R, done: (outcome: Outcome<R>) => void): void {
     const sentAtMs = this.#runtime.clock.monotonicMs();
-    const answer: Done = (outcome) => {
-      if (outcome.error !== errorCode.connectionLoss) this.#confirmed(sentAtMs);
-      (done as Done)(outcome);
+    const onOutcome: OutcomeCallback = (outcome) => {
+      if (outcome.error !== errorCode.connectionLoss) this.#onConfirm(sentAtMs);
+      (done as OutcomeCallback)(outcome);
     };
-    if (!this.#connected) answer(lost);
+    if (!this.#connected) onOutcome(lost);
     else {
       try {
-        sendThroughPackage(this.#client, request, this.#watcher, answer);
+        sendThroughPackage(this.#client, request, this.#watcher, onOutcome);
       } catch {
         // The package throws when it does not like an argument.
-        answer({ error: errorCode.badArguments, reply: null });
+        onOutcome({ error: errorCode.badArguments, reply: null });
       }
     }
   }
 
-  #confirmed(sentAtMs: number): void {
-    if (!this.#lifetime.answered(sentAtMs)) {
+  #onConfirm(sentAtMs: number): void {
+    if (!this.#lifetime.recordResponse(sentAtMs)) {
       // The package gets nothing more until it has noticed.
       this.#connected = false;
       this.#drop();
     }
-    this.#listener?.confirmed(this.#lifetime, longNumber(this.#client.connectionManager.zxid));
+    this.#listener?.onConfirm(this.#lifetime, readLong(this.#client.connectionManager.zxid));
   }
 
   addAuth(auth: AuthInfo): void {
@@ -136,16 +136,16 @@ class PackageSession implements ProtocolSession {
     });
   }
 
-  #stateChanged(state: object): void {
+  #onStateChange(state: object): void {
     const { SYNC_CONNECTED, DISCONNECTED, EXPIRED, AUTH_FAILED } = State;
-    if (state === SYNC_CONNECTED) this.#nowConnected();
+    if (state === SYNC_CONNECTED) this.#onConnect();
     else if (state === DISCONNECTED) {
       const was = this.#announced;
       this.#connected = false;
       this.#announced = false;
-      this.#apartSinceMs = this.#runtime.clock.monotonicMs();
+      this.#disconnectedAtMs = this.#runtime.clock.monotonicMs();
       this.#probes?.cancel();
-      if (was) this.#listener?.disconnected("the connection closed");
+      if (was) this.#listener?.onDisconnect("the connection closed");
       this.#closed?.();
     } else if (state === EXPIRED || state === AUTH_FAILED) {
       this.#connected = false;
@@ -154,11 +154,11 @@ class PackageSession implements ProtocolSession {
       const listener = this.#listener;
       this.#listener = null;
       this.#drop();
-      listener?.ended(state === EXPIRED ? "expired" : "authFailed");
+      listener?.onEnd(state === EXPIRED ? "expired" : "authFailed");
     }
   }
 
-  #nowConnected(): void {
+  #onConnect(): void {
     this.#connected = true;
     const timeoutMs = this.#client.getSessionTimeout();
     this.#probing = false;
@@ -167,12 +167,12 @@ class PackageSession implements ProtocolSession {
     this.#began = true;
     // The package does not tell when the handshake was sent. It was not before the end of the last connection, and the next question soon
     // gives a better value.
-    this.#lifetime.connected(this.#apartSinceMs, timeoutMs);
-    this.#listener?.confirmed(this.#lifetime, 0);
+    this.#lifetime.onConnect(this.#disconnectedAtMs, timeoutMs);
+    this.#listener?.onConfirm(this.#lifetime, 0);
     this.#probe();
     const sessionId = this.#client.getSessionId().readBigInt64BE(0);
     this.#announced = true;
-    this.#listener?.connected({ sessionId, timeoutMs, server: this.#options.hosts.map(hostText).join(",") });
+    this.#listener?.onConnect({ sessionId, timeoutMs, server: this.#options.hosts.map(formatHost).join(",") });
   }
 
   /** Asks a question every third of the timeout. When none is answered until the next, the server counts as lost. */
@@ -199,18 +199,18 @@ class PackageSession implements ProtocolSession {
   }
 
   readonly #watcher = (event: { readonly type: number; readonly path: string }) => {
-    this.#listener?.event({ type: event.type, path: event.path, state: 0 });
+    this.#listener?.onEvent({ type: event.type, path: event.path, state: 0 });
   };
 
   /** Sets the watches of the old session in a new one, by the rules of setWatches. */
   #armWatches(): void {
-    const { paths, sinceZxid } = this.#options.watches();
-    const fire = (type: number, path: string) => this.#listener?.event({ type, path, state: 0 });
+    const { paths, sinceZxid } = this.#options.getWatches();
+    const fire = (type: number, path: string) => this.#listener?.onEvent({ type, path, state: 0 });
     for (const path of paths.data) {
       this.#client.exists(path, this.#watcher, (error, stat) => {
         if (error) return;
         if (stat === null) fire(eventType.nodeDeleted, path);
-        else if (longNumber(stat.mzxid) > sinceZxid) fire(eventType.nodeDataChanged, path);
+        else if (readLong(stat.mzxid) > sinceZxid) fire(eventType.nodeDataChanged, path);
       });
     }
     for (const path of paths.exist) {
@@ -221,8 +221,8 @@ class PackageSession implements ProtocolSession {
     for (const path of paths.child) {
       this.#client.getChildren(path, this.#watcher, (error, _children, stat) => {
         if (error) {
-          if (codeOf(error) === errorCode.noNode) fire(eventType.nodeDeleted, path);
-        } else if (longNumber(stat.pzxid) > sinceZxid) fire(eventType.nodeChildrenChanged, path);
+          if (getErrorCode(error) === errorCode.noNode) fire(eventType.nodeDeleted, path);
+        } else if (readLong(stat.pzxid) > sinceZxid) fire(eventType.nodeChildrenChanged, path);
       });
     }
   }

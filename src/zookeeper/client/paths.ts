@@ -3,12 +3,12 @@ import { clientError } from "./client-errors.ts";
 
 /** Throws SL-ZK-BAD-ARGUMENTS. The path of a sequential node may end with `/`, since a number follows. */
 export function checkPath(path: string, sequential = false): void {
-  const whole = sequential ? `${path}1` : path;
-  const why = fault(whole);
+  const fullPath = sequential ? `${path}1` : path;
+  const why = findPathProblem(fullPath);
   if (why !== null) throw clientError("SL-ZK-BAD-ARGUMENTS", `"${path}" is not a ZooKeeper path: ${why}`);
 }
 
-function fault(path: string): string | null {
+function findPathProblem(path: string): string | null {
   if (!path.startsWith("/")) return "it does not start with /";
   if (path === "/") return null;
   if (path.endsWith("/")) return "it ends with /";

@@ -6,7 +6,7 @@ import type { ClientRequest } from "../../wire/zookeeper/index.ts";
 import type { LiveSession } from "./live-session.ts";
 import type { Outcome } from "./session-adapter.ts";
 
-export interface Pending {
+export interface QueuedRequest {
   readonly request: ClientRequest;
   /** Only this session may send the request. Null: any. */
   readonly owner: LiveSession | null;
@@ -24,13 +24,13 @@ export interface Pending {
 export class RequestQueue {
   readonly #runtime: Runtime;
   readonly #max: number;
-  readonly #late: (pending: Pending) => void;
-  #items: Pending[] = [];
+  readonly #late: (pending: QueuedRequest) => void;
+  #items: QueuedRequest[] = [];
   #from = 0;
-  #patience: Timer | null = null;
+  #deadlineTimer: Timer | null = null;
 
   /** `late` is called for each request that was removed because its deadline has passed. */
-  constructor(runtime: Runtime, max: number, late: (pending: Pending) => void) {
+  constructor(runtime: Runtime, max: number, late: (pending: QueuedRequest) => void) {
     this.#runtime = runtime;
     this.#max = max;
     this.#late = late;
@@ -41,23 +41,23 @@ export class RequestQueue {
   }
 
   /** Returns false when the queue is full. */
-  push(pending: Pending): boolean {
+  push(pending: QueuedRequest): boolean {
     if (this.size >= this.#max) return false;
     this.#items.push(pending);
-    this.#watchPatience();
+    this.#armDeadlineTimer();
     return true;
   }
 
   /** Returns requests to the queue that were sent but not answered. They were counted when they first entered. */
-  putBack(returned: readonly Pending[]): void {
+  requeue(returned: readonly QueuedRequest[]): void {
     this.#items = [...returned, ...this.#items.slice(this.#from)];
     this.#from = 0;
-    this.#watchPatience();
+    this.#armDeadlineTimer();
   }
 
-  shift(): Pending | null {
+  shift(): QueuedRequest | null {
     while (this.#from < this.#items.length) {
-      const pending = this.#items[this.#from] as Pending;
+      const pending = this.#items[this.#from] as QueuedRequest;
       this.#from++;
       if (this.#from >= compactAt) {
         this.#items = this.#items.slice(this.#from);
@@ -71,7 +71,7 @@ export class RequestQueue {
   }
 
   /** Removes and returns the requests that `leaves` selects. */
-  take(leaves: (pending: Pending) => boolean): Pending[] {
+  take(leaves: (pending: QueuedRequest) => boolean): QueuedRequest[] {
     const all = this.#items.slice(this.#from);
     this.#items = all.filter((pending) => !leaves(pending));
     this.#from = 0;
@@ -79,20 +79,20 @@ export class RequestQueue {
   }
 
   /** One timer serves the first request, since deadlines grow from first to last. */
-  #watchPatience(): void {
+  #armDeadlineTimer(): void {
     const first = this.#items[this.#from];
-    if (this.#patience !== null || first === undefined) return;
+    if (this.#deadlineTimer !== null || first === undefined) return;
     const nowMs = this.#runtime.clock.monotonicMs();
-    this.#patience = this.#runtime.timers.after(Math.max(0, first.deadlineMs - nowMs), () => {
-      this.#patience = null;
+    this.#deadlineTimer = this.#runtime.timers.after(Math.max(0, first.deadlineMs - nowMs), () => {
+      this.#deadlineTimer = null;
       const atMs = this.#runtime.clock.monotonicMs();
       for (const pending of this.take(({ deadlineMs }) => deadlineMs <= atMs)) this.#late(pending);
-      this.#watchPatience();
+      this.#armDeadlineTimer();
     });
   }
 
   close(): void {
-    this.#patience?.cancel();
+    this.#deadlineTimer?.cancel();
   }
 }
 

@@ -23,16 +23,16 @@ export function isRead(request: ClientRequest): boolean {
 }
 
 /** Returns an upper bound for the packet's length: paths, data and a bound for the rest. */
-export function requestBytes(request: ClientRequest): number {
+export function countRequestBytes(request: ClientRequest): number {
   if (request.op === "multi" || request.op === "multiRead") {
-    return request.operations.reduce((sum, part) => sum + nodeBytes(part) + partOverheadBytes, 0);
+    return request.operations.reduce((sum, part) => sum + countNodeBytes(part) + partOverheadBytes, 0);
   }
-  return "path" in request ? nodeBytes(request) : 0;
+  return "path" in request ? countNodeBytes(request) : 0;
 }
 
 const partOverheadBytes = 9;
 const headerAndLengthsBytes = 24;
 
-function nodeBytes(part: { readonly path: string; readonly data?: Uint8Array | null }): number {
+function countNodeBytes(part: { readonly path: string; readonly data?: Uint8Array | null }): number {
   return headerAndLengthsBytes + Buffer.byteLength(part.path) + (part.data?.length ?? 0);
 }

@@ -22,7 +22,7 @@ export interface SessionOptions {
   readonly timeoutMs: number;
   readonly auth: readonly AuthInfo[];
   /** Returns the watches to set on a new connection, and the zxid after which changes matter. */
-  watches(): { readonly paths: WatchPaths; readonly sinceZxid: number };
+  getWatches(): { readonly paths: WatchPaths; readonly sinceZxid: number };
 }
 
 export interface AuthInfo {
@@ -31,16 +31,16 @@ export interface AuthInfo {
 }
 
 export interface SessionListener {
-  connected(info: SessionInfo): void;
+  onConnect(info: SessionInfo): void;
   /** A request was answered. `SessionLifetime` explains the two moments. */
-  confirmed(lifetime: SessionLifetime, zxid: number): void;
+  onConfirm(lifetime: SessionLifetime, zxid: number): void;
   /** Called when every open request has been answered with `connectionLoss`. */
-  disconnected(reason: string): void;
+  onDisconnect(reason: string): void;
   /** An attempt to connect has failed. The reason is for error texts. */
-  unreachable(reason: string): void;
+  onUnreachable(reason: string): void;
   /** The last call: the servers do not know the session any more, or have refused the credentials. */
-  ended(why: "expired" | "authFailed"): void;
-  event(event: WatcherEvent): void;
+  onEnd(why: "expired" | "authFailed"): void;
+  onEvent(event: WatcherEvent): void;
 }
 
 export interface SessionInfo {
@@ -57,7 +57,7 @@ export type Outcome<R extends ClientRequest> =
 
 export interface ProtocolSession {
   /** Returns whether requests can be sent now. */
-  ready(): boolean;
+  isReady(): boolean;
   /** Call it only while connected. `done` runs exactly once, in the order of the requests, before any later event. */
   send<R extends ClientRequest>(request: R, done: (outcome: Outcome<R>) => void): void;
   addAuth(auth: AuthInfo): void;

@@ -18,7 +18,7 @@ export class SessionLifetime {
   readonly #clock: Clock;
   #timeoutMs = 0;
   /** Answers that no later one has confirmed yet, oldest first. Only some are kept, spread over the time. */
-  #open: { readonly sentMs: number; readonly answeredMs: number }[] = [];
+  #open: { readonly sentMs: number; readonly receivedMs: number }[] = [];
   /** When the newest answered request was sent (monotonic). */
   confirmedMs = 0;
   /** From this moment on, the servers keep the session for at least its timeout. */
@@ -29,7 +29,7 @@ export class SessionLifetime {
   }
 
   /** The server has answered a handshake that was sent at `sentAtMs`, so the leader knows the session. */
-  connected(sentAtMs: number, timeoutMs: number): void {
+  onConnect(sentAtMs: number, timeoutMs: number): void {
     this.#timeoutMs = timeoutMs;
     this.confirmedMs = sentAtMs;
     this.settledMs = sentAtMs;
@@ -37,17 +37,17 @@ export class SessionLifetime {
   }
 
   /** Returns false when the answer proves nothing, and the client must connect anew. */
-  answered(sentAtMs: number): boolean {
+  recordResponse(sentAtMs: number): boolean {
     const nowMs = this.#clock.monotonicMs();
     const reportMs = this.#timeoutMs * reportPart;
     if (nowMs - this.settledMs > this.#timeoutMs - reportMs) return false;
     this.confirmedMs = Math.max(this.confirmedMs, sentAtMs);
-    while (this.#open[0] !== undefined && sentAtMs - this.#open[0].answeredMs >= reportMs) {
+    while (this.#open[0] !== undefined && sentAtMs - this.#open[0].receivedMs >= reportMs) {
       this.settledMs = this.#open[0].sentMs;
       this.#open.shift();
     }
     const newestMs = this.#open.at(-1)?.sentMs ?? Number.NEGATIVE_INFINITY;
-    if (sentAtMs - newestMs >= reportMs * spacingPart) this.#open.push({ sentMs: sentAtMs, answeredMs: nowMs });
+    if (sentAtMs - newestMs >= reportMs * spacingPart) this.#open.push({ sentMs: sentAtMs, receivedMs: nowMs });
     return true;
   }
 }

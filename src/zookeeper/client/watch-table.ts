@@ -77,7 +77,7 @@ export class WatchTable {
     }
     for (const handler of this.#kinds.persistent.get(path)?.keys() ?? []) handlers.add(handler);
     if (name !== "NodeChildrenChanged") {
-      for (const above of selfAndAncestors(path)) {
+      for (const above of listSelfAndAncestors(path)) {
         for (const handler of this.#kinds.persistentRecursive.get(above)?.keys() ?? []) handlers.add(handler);
       }
     }
@@ -97,7 +97,7 @@ export class WatchTable {
   }
 
   /** Returns persistent watches: they get no replay of missed changes, so their handlers must hear of the gap. */
-  *persistent(): Iterable<{ readonly path: string; readonly handler: WatchHandler }> {
+  *listPersistent(): Iterable<{ readonly path: string; readonly handler: WatchHandler }> {
     for (const kind of ["persistent", "persistentRecursive"] as const) {
       for (const [path, handlers] of this.#kinds[kind]) {
         for (const handler of handlers.keys()) yield { path, handler };
@@ -123,7 +123,7 @@ const oneShotKinds: { readonly [Name in ChangeName]: readonly WatchKind[] } = {
   NodeChildrenChanged: ["child"],
 };
 
-function* selfAndAncestors(path: string): Iterable<string> {
+function* listSelfAndAncestors(path: string): Iterable<string> {
   for (let at = path; at !== "/"; at = at.slice(0, Math.max(1, at.lastIndexOf("/")))) yield at;
   yield "/";
 }

@@ -4,7 +4,7 @@
  */
 import type { Runtime } from "../../base/index.ts";
 import { type ClientRequest, errorCode, type WatcherEvent } from "../../wire/zookeeper/index.ts";
-import { below, chrootOf } from "./chroot.ts";
+import { parseChroot, withChroot } from "./chroot.ts";
 import type {
   CallOptions,
   ConnectionState,
@@ -19,10 +19,10 @@ import { clientError } from "./client-errors.ts";
 import { type Host, parseConnectString } from "./connect-string.ts";
 import { Delivery } from "./delivery.ts";
 import { LiveSession } from "./live-session.ts";
-import { type Call, operations } from "./operations.ts";
+import { type Call, createOperations } from "./operations.ts";
 import { ownSessionAdapter } from "./own-session.ts";
-import { type Pending, RequestQueue } from "./request-queue.ts";
-import { isRead, requestBytes, requestBytesMax } from "./request-rules.ts";
+import { type QueuedRequest, RequestQueue } from "./request-queue.ts";
+import { countRequestBytes, isRead, requestBytesMax } from "./request-rules.ts";
 import type { AuthInfo, Outcome, SessionAdapter } from "./session-adapter.ts";
 import type { SessionLifetime } from "./session-lifetime.ts";
 import { WatchTable } from "./watch-table.ts";
@@ -35,7 +35,7 @@ export function openZooKeeper(
 ): ZooKeeperClient {
   const client = new SessionLoop(runtime, options, adapter);
   return {
-    ...client.operations(null),
+    ...client.createOperations(null),
     session: (callOptions = {}) => client.session(callOptions),
     onState: (listener) => client.onState(listener),
     addAuth: (scheme, auth) => client.addAuth(scheme, auth),
@@ -58,7 +58,7 @@ class SessionLoop {
   readonly #options: ZooKeeperClientOptions;
   readonly #adapter: SessionAdapter;
   readonly #hosts: readonly Host[];
-  readonly #patienceMs: number;
+  readonly #connectionTimeoutMs: number;
   readonly #queue: RequestQueue;
   readonly #delivery: Delivery;
   readonly #table = new WatchTable();
@@ -67,7 +67,7 @@ class SessionLoop {
   readonly #sessionWaiters = new Set<() => void>();
   #session: LiveSession | null = null;
   #outstanding = 0;
-  #returned: Pending[] = [];
+  #returned: QueuedRequest[] = [];
   #lastZxid = 0;
   #lastTrouble = "no server was tried yet";
   #ended: { readonly error: () => Error } | null = null;
@@ -76,32 +76,32 @@ class SessionLoop {
   constructor(runtime: Runtime, options: ZooKeeperClientOptions, adapter: SessionAdapter) {
     this.#runtime = runtime;
     this.#options = options;
-    const root = chrootOf(options.servers);
-    this.#adapter = root === null ? adapter : below(root, adapter);
+    const root = parseChroot(options.servers);
+    this.#adapter = root === null ? adapter : withChroot(root, adapter);
     this.#hosts = parseConnectString(options.servers);
     this.#auth = [...(options.auth ?? [])];
-    this.#patienceMs = options.patienceMs ?? options.sessionTimeoutMs ?? sessionTimeoutMsDefault;
+    this.#connectionTimeoutMs = options.connectionTimeoutMs ?? options.sessionTimeoutMs ?? sessionTimeoutMsDefault;
     this.#queue = new RequestQueue(runtime, options.queueMax ?? queueMaxDefault, (pending) =>
-      settle(pending, this.#unreachable()),
+      settle(pending, this.#unreachableError()),
     );
     this.#delivery = new Delivery(runtime.timers);
     this.#open();
   }
 
-  operations(owner: LiveSession | null): ZooKeeperOperations {
+  createOperations(owner: LiveSession | null): ZooKeeperOperations {
     const call: Call = (request, options, received) => this.#call(request, options, owner, received);
-    return operations(call, this.#table, owner, this.#options.acl);
+    return createOperations(call, this.#table, owner, this.#options.acl);
   }
 
   async session(options: CallOptions): Promise<ZooKeeperSession> {
-    const deadlineMs = this.#runtime.clock.monotonicMs() + this.#patienceMs;
+    const deadlineMs = this.#runtime.clock.monotonicMs() + this.#connectionTimeoutMs;
     for (;;) {
       if (this.#ended !== null) throw this.#ended.error();
-      if (options.signal?.aborted === true) throw aborted("waiting for a session");
-      if (this.#session?.connected === true) return this.#session.door;
+      if (options.signal?.aborted === true) throw abortedError("waiting for a session");
+      if (this.#session?.connected === true) return this.#session.handle;
       const leftMs = deadlineMs - this.#runtime.clock.monotonicMs();
-      if (leftMs <= 0) throw this.#unreachable();
-      await this.#stateChange(leftMs, options.signal);
+      if (leftMs <= 0) throw this.#unreachableError();
+      await this.#waitForStateChange(leftMs, options.signal);
     }
   }
 
@@ -140,52 +140,52 @@ class SessionLoop {
 
   #open(): void {
     if (this.#ended !== null) return;
-    const session: LiveSession = new LiveSession(this.#runtime, (expired) => this.#lose(expired, false), {
-      operations: (owner) => this.operations(owner),
+    const session: LiveSession = new LiveSession(this.#runtime, (expired) => this.#expireSession(expired, false), {
+      createOperations: (owner) => this.createOperations(owner),
     });
     this.#session = session;
     const options = {
       hosts: this.#hosts,
       timeoutMs: this.#options.sessionTimeoutMs ?? sessionTimeoutMsDefault,
       auth: this.#auth,
-      watches: () => ({ paths: this.#table.paths(), sinceZxid: this.#lastZxid }),
+      getWatches: () => ({ paths: this.#table.paths(), sinceZxid: this.#lastZxid }),
     };
     session.protocol = this.#adapter.open(this.#runtime, options, {
-      connected: (info) => {
+      onConnect: (info) => {
         const again = session.connect(info);
         this.#announce(again ? "reconnected" : "connected");
-        this.#tellPersistent();
+        this.#notifyPersistentWatches();
         this.#pump();
       },
-      confirmed: (lifetime, zxid) => this.#confirmed(session, lifetime, zxid),
-      disconnected: (reason) => {
+      onConfirm: (lifetime, zxid) => this.#onConfirm(session, lifetime, zxid),
+      onDisconnect: (reason) => {
         this.#lastTrouble = reason;
-        this.#queue.putBack(this.#returned.splice(0));
+        this.#queue.requeue(this.#returned.splice(0));
         session.disconnect();
         if (this.#session === session) this.#announce("suspended");
       },
-      unreachable: (reason) => {
+      onUnreachable: (reason) => {
         this.#lastTrouble = reason;
       },
-      ended: (why) => {
-        this.#queue.putBack(this.#returned.splice(0));
-        if (why === "expired") this.#lose(session, true);
-        else this.#authFailed(session);
+      onEnd: (why) => {
+        this.#queue.requeue(this.#returned.splice(0));
+        if (why === "expired") this.#expireSession(session, true);
+        else this.#onAuthFailed(session);
       },
-      event: (event) => this.#event(event),
+      onEvent: (event) => this.#onEvent(event),
     });
   }
 
-  #confirmed(session: LiveSession, lifetime: SessionLifetime, zxid: number): void {
+  #onConfirm(session: LiveSession, lifetime: SessionLifetime, zxid: number): void {
     session.confirm(lifetime);
     if (zxid <= 0) return;
     // The server of a new session knows everything that was ever committed. If that is less than before, somebody has removed the data.
-    if (!session.zxidSeen && zxid < this.#lastZxid) this.#historyLost(zxid);
+    if (!session.zxidSeen && zxid < this.#lastZxid) this.#onHistoryLost(zxid);
     session.zxidSeen = true;
     this.#lastZxid = Math.max(this.#lastZxid, zxid);
   }
 
-  #historyLost(zxid: number): void {
+  #onHistoryLost(zxid: number): void {
     this.#runtime.log.warn("The ZooKeeper servers have less data than before: somebody removed it", {
       seen: this.#lastZxid,
       now: zxid,
@@ -195,12 +195,13 @@ class SessionLoop {
   }
 
   /** Ends the session: the servers said so, or (`known` false) they have not heard from it for its timeout. */
-  #lose(session: LiveSession, known: boolean): void {
+  #expireSession(session: LiveSession, known: boolean): void {
     if (this.#session !== session || this.#ended !== null) return;
     const began = session.id !== 0n;
     session.end();
     this.#table.removeOwned(session);
-    for (const pending of this.#queue.take(({ owner }) => owner === session)) settle(pending, expired(pending.request));
+    for (const pending of this.#queue.take(({ owner }) => owner === session))
+      settle(pending, expiredError(pending.request));
     if (began) this.#announce("lost");
     if (known) {
       this.#open();
@@ -211,7 +212,7 @@ class SessionLoop {
     void session.protocol?.close(givenUpDeadlineMs).then(() => this.#open());
   }
 
-  #authFailed(session: LiveSession): void {
+  #onAuthFailed(session: LiveSession): void {
     session.end();
     const schemes = this.#auth.map(({ scheme }) => scheme).join(", ");
     this.#end("failed", () => clientError("SL-ZK-AUTH-FAILED", `ZooKeeper refuses the credentials (${schemes})`));
@@ -224,17 +225,17 @@ class SessionLoop {
     received?: (outcome: Outcome<R>) => void,
   ): Promise<Outcome<R>> {
     return new Promise((resolve, reject) => {
-      const pending: Pending = {
+      const pending: QueuedRequest = {
         request,
         owner,
-        deadlineMs: this.#runtime.clock.monotonicMs() + this.#patienceMs,
-        received: received as Pending["received"],
-        resolve: resolve as Pending["resolve"],
+        deadlineMs: this.#runtime.clock.monotonicMs() + this.#connectionTimeoutMs,
+        received: received as QueuedRequest["received"],
+        resolve: resolve as QueuedRequest["resolve"],
         reject,
         settled: false,
         forget: null,
       };
-      const refused = this.#refusal(pending, options);
+      const refused = this.#findRejection(pending, options);
       if (refused !== null) {
         reject(refused);
         return;
@@ -246,11 +247,11 @@ class SessionLoop {
     });
   }
 
-  #refusal({ request, owner }: Pending, options: CallOptions): Error | null {
+  #findRejection({ request, owner }: QueuedRequest, options: CallOptions): Error | null {
     if (this.#ended !== null) return this.#ended.error();
-    if (owner?.over === true) return expired(request);
-    if (options.signal?.aborted === true) return aborted(request.op);
-    const bytes = requestBytes(request);
+    if (owner?.over === true) return expiredError(request);
+    if (options.signal?.aborted === true) return abortedError(request.op);
+    const bytes = countRequestBytes(request);
     return bytes > requestBytesMax
       ? clientError("SL-ZK-TOO-LARGE", `a ${request.op} request of ${bytes} bytes is too large for ZooKeeper`)
       : null;
@@ -259,27 +260,27 @@ class SessionLoop {
   #pump(): void {
     const session = this.#session;
     while (session?.connected === true && this.#outstanding < outstandingMax && this.#queue.size > 0) {
-      if (session.protocol?.ready() !== true) return;
+      if (session.protocol?.isReady() !== true) return;
       const pending = this.#queue.shift();
       if (pending === null) return;
       this.#outstanding++;
-      session.protocol?.send(pending.request, (outcome) => this.#answered(session, pending, outcome));
+      session.protocol?.send(pending.request, (outcome) => this.#onResponse(session, pending, outcome));
     }
   }
 
-  #answered(session: LiveSession, pending: Pending, outcome: Outcome<ClientRequest>): void {
+  #onResponse(session: LiveSession, pending: QueuedRequest, outcome: Outcome<ClientRequest>): void {
     this.#outstanding--;
     if (outcome.error === errorCode.connectionLoss) {
       if (isRead(pending.request) && !pending.settled && this.#ended === null) this.#returned.push(pending);
-      else this.#delivery.reply(() => settle(pending, this.#lossError(session, pending)));
+      else this.#delivery.deliverReply(() => settle(pending, this.#lossError(session, pending)));
       return;
     }
     if (!pending.settled) pending.received?.(outcome);
-    this.#delivery.reply(() => settle(pending, outcome));
+    this.#delivery.deliverReply(() => settle(pending, outcome));
     this.#pump();
   }
 
-  #lossError(session: LiveSession, { request }: Pending): Error {
+  #lossError(session: LiveSession, { request }: QueuedRequest): Error {
     if (this.#ended !== null) return this.#ended.error();
     return clientError(
       "SL-ZK-CONNECTION-LOSS",
@@ -287,17 +288,17 @@ class SessionLoop {
     );
   }
 
-  #event(event: WatcherEvent): void {
+  #onEvent(event: WatcherEvent): void {
     const taken = this.#table.take(event);
     if (taken !== null) this.#deliver(taken.event, taken.handlers);
   }
 
   #deliver(event: WatchEvent, handlers: readonly WatchHandler[]): void {
-    for (const handler of handlers) this.#delivery.event(() => handler(event));
+    for (const handler of handlers) this.#delivery.deliverEvent(() => handler(event));
   }
 
-  #tellPersistent(): void {
-    for (const { path, handler } of [...this.#table.persistent()]) this.#deliver({ type: "None", path }, [handler]);
+  #notifyPersistentWatches(): void {
+    for (const { path, handler } of [...this.#table.listPersistent()]) this.#deliver({ type: "None", path }, [handler]);
   }
 
   #announce(state: ConnectionState): void {
@@ -305,17 +306,17 @@ class SessionLoop {
     for (const waiter of [...this.#sessionWaiters]) waiter();
   }
 
-  #stateChange(atMostMs: number, signal: AbortSignal | undefined): Promise<void> {
+  #waitForStateChange(atMostMs: number, signal: AbortSignal | undefined): Promise<void> {
     return new Promise((resolve) => {
-      const done = () => {
+      const finish = () => {
         timer.cancel();
-        signal?.removeEventListener("abort", done);
-        this.#sessionWaiters.delete(done);
+        signal?.removeEventListener("abort", finish);
+        this.#sessionWaiters.delete(finish);
         resolve();
       };
-      const timer = this.#runtime.timers.after(atMostMs, done);
-      signal?.addEventListener("abort", done);
-      this.#sessionWaiters.add(done);
+      const timer = this.#runtime.timers.after(atMostMs, finish);
+      signal?.addEventListener("abort", finish);
+      this.#sessionWaiters.add(finish);
     });
   }
 
@@ -323,15 +324,15 @@ class SessionLoop {
     return Math.min(this.#session?.timeoutMs ?? closeDeadlineMaxMs, closeDeadlineMaxMs);
   }
 
-  #unreachable(): Error {
+  #unreachableError(): Error {
     return clientError(
       "SL-ZK-UNREACHABLE",
-      `no ZooKeeper server at ${this.#options.servers} served within ${this.#patienceMs} ms (${this.#lastTrouble})`,
+      `no ZooKeeper server at ${this.#options.servers} served within ${this.#connectionTimeoutMs} ms (${this.#lastTrouble})`,
     );
   }
 }
 
-function settle(pending: Pending, result: Outcome<ClientRequest> | Error): void {
+function settle(pending: QueuedRequest, result: Outcome<ClientRequest> | Error): void {
   if (pending.settled) return;
   pending.settled = true;
   pending.forget?.();
@@ -339,16 +340,16 @@ function settle(pending: Pending, result: Outcome<ClientRequest> | Error): void 
   else pending.resolve(result);
 }
 
-function listenForAbort(pending: Pending, signal: AbortSignal): void {
-  const abort = () => settle(pending, aborted(pending.request.op));
+function listenForAbort(pending: QueuedRequest, signal: AbortSignal): void {
+  const abort = () => settle(pending, abortedError(pending.request.op));
   signal.addEventListener("abort", abort, { once: true });
   pending.forget = () => signal.removeEventListener("abort", abort);
 }
 
-function aborted(what: string): Error {
+function abortedError(what: string): Error {
   return clientError("SL-ZK-ABORTED", `a call to ZooKeeper was cancelled: ${what}`);
 }
 
-function expired(request: ClientRequest): Error {
+function expiredError(request: ClientRequest): Error {
   return clientError("SL-ZK-SESSION-EXPIRED", `${request.op} belongs to a ZooKeeper session that has ended`);
 }

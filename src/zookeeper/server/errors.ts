@@ -1,5 +1,13 @@
 /** The errors of a server that cannot go on: at its start, in its configuration, or on its disk. */
-import { type ExitCode, exitCodes, FsError, messageOf, NetError, StormLabError, shortageOf } from "../../base/index.ts";
+import {
+  type ExitCode,
+  exitCodes,
+  FsError,
+  getErrorMessage,
+  NetError,
+  StormLabError,
+  toShortageError,
+} from "../../base/index.ts";
 
 export function configError(code: string, what: string, why: string, hint: string): StormLabError {
   return new StormLabError({ code, what, why, hint, exitCode: exitCodes.preflight });
@@ -13,7 +21,7 @@ function restoreOr(what: string): string {
   );
 }
 
-export function damagedLog(path: string, offset: number, reason: string): StormLabError {
+export function damagedLogError(path: string, offset: number, reason: string): StormLabError {
   return new StormLabError({
     code: "SL-ZK-LOG-DAMAGED",
     what: `transaction log ${path} is damaged at byte ${offset}: ${reason}`,
@@ -23,7 +31,7 @@ export function damagedLog(path: string, offset: number, reason: string): StormL
   });
 }
 
-export function missingTransactions(path: string, after: string, next: string): StormLabError {
+export function missingTransactionsError(path: string, after: string, next: string): StormLabError {
   return new StormLabError({
     code: "SL-ZK-LOG-DAMAGED",
     what: `the transactions between ${after} and ${next} are missing; the log goes on in ${path}`,
@@ -33,32 +41,32 @@ export function missingTransactions(path: string, after: string, next: string): 
   });
 }
 
-export function misplacedFile(path: string, words: string, key: string): StormLabError {
+export function misplacedFileError(path: string, message: string, key: string): StormLabError {
   return new StormLabError({
     code: "SL-ZK-FOLDERS",
-    what: `${words}: ${path}`,
+    what: `${message}: ${path}`,
     why: "dataLogDir or dataDir was changed after the server had run; without the files in the old folder, data would be lost",
     hint: `set ${key} to where the files are, or move all files of this kind into ${key}/version-2`,
     exitCode: exitCodes.preflight,
   });
 }
 
-/** `isWhole`: the logs begin with the very first transaction. */
-export function noSnapshot(dataDir: string, isWhole: boolean): StormLabError {
+/** `isComplete`: the logs begin with the very first transaction. */
+export function noSnapshotError(dataDir: string, isComplete: boolean): StormLabError {
   return new StormLabError({
     code: "SL-ZK-NO-SNAPSHOT",
     what: `No snapshot found in ${dataDir}, but there are log entries. Something is broken!`,
-    why: isWhole
+    why: isComplete
       ? "every data folder has a snapshot from the start. This one is missing, but the logs hold all data"
       : "every data folder has a snapshot from the start. Here all snapshots are missing, and with them all data older than the logs",
-    hint: isWhole
+    hint: isComplete
       ? "put the snapshot.* files back, or set snapshot.trust.empty=true for one start, to read only the logs"
       : `nothing was changed: put the snapshot.* files back into ${dataDir}, for example from a backup`,
     exitCode: exitCodes.refused,
   });
 }
 
-export function unreadableSnapshots(dataDir: string, names: readonly string[]): StormLabError {
+export function unreadableSnapshotsError(dataDir: string, names: readonly string[]): StormLabError {
   return new StormLabError({
     code: "SL-ZK-NO-SNAPSHOT",
     what: `no snapshot in ${dataDir} can be read: ${names.slice(0, 3).join(", ")}${names.length > 3 ? " …" : ""}`,
@@ -104,11 +112,11 @@ export function diskError(error: unknown, doing: string): unknown {
       cause: error,
     });
   }
-  const shortage = shortageOf(error);
+  const shortage = toShortageError(error);
   if (shortage !== null) return shortage;
   return new StormLabError({
     code: "SL-ZK-DISK",
-    what: `the disk failed at ${path} while ${doing}: ${messageOf(error)}`,
+    what: `the disk failed at ${path} while ${doing}: ${getErrorMessage(error)}`,
     why: "the operating system refused the operation",
     hint: "check the disk and its file system; acknowledged writes are on it",
     exitCode: exitCodes.refused,
@@ -131,7 +139,7 @@ export function portError(error: unknown, port: number, use: string, exitCode: E
   }
   return new StormLabError({
     code: "SL-ZK-PORT",
-    what: `cannot listen on port ${port} (${use}): ${messageOf(error)}`,
+    what: `cannot listen on port ${port} (${use}): ${getErrorMessage(error)}`,
     why: code === "EACCES" ? "ports below 1024 need privileges" : "the address does not belong to this machine",
     hint:
       code === "EACCES"
@@ -156,7 +164,7 @@ export function electionPortError(error: unknown, host: string, port: number, se
     code: busy ? "SL-ZK-PORT-BUSY" : "SL-ZK-PORT",
     what: busy
       ? `port ${port} (election port of server.${serverId}) is in use: Address already in use`
-      : `cannot listen on ${host}:${port} (election port of server.${serverId}): ${messageOf(error)}`,
+      : `cannot listen on ${host}:${port} (election port of server.${serverId}): ${getErrorMessage(error)}`,
     why: busy
       ? `this server runs already, or another one also has ${serverId} in its myid`
       : `myid says that this machine is server.${serverId}, but ${host} is not an address of this machine`,

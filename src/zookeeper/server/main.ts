@@ -2,26 +2,26 @@
  * Runs one server from its configuration to its end: database, client port, role, purge, admin port. The quorum's code is loaded only when
  * zoo.cfg describes an ensemble.
  */
-import { isStormLabError, messageOf, type Runtime } from "../../base/index.ts";
+import { getErrorMessage, isStormLabError, type Runtime } from "../../base/index.ts";
 import { servePages } from "../../http/index.ts";
-import { metricsPage } from "../../metrics/index.ts";
+import { createMetricsPage } from "../../metrics/index.ts";
 import { openAdminServer } from "./admin/admin-server.ts";
-import { prometheusFamilies } from "./admin/prometheus-families.ts";
+import { collectPrometheusFamilies } from "./admin/prometheus-families.ts";
 import { versionText } from "./admin/version.ts";
 import { isEnsemble, parseZooConfig, type ZooConfig } from "./config/config.ts";
-import { clientHostOf, hostNames, nearClientHost } from "./config/config-hosts.ts";
+import { findClientHost, getLocalClientHost, listHostNames } from "./config/config-hosts.ts";
 import { readMyId } from "./config/my-id.ts";
 import type { ServerSpec } from "./config/server-spec.ts";
 import { FileDatabase, versionFolder } from "./disk/file-database.ts";
-import { purgeRegularly } from "./disk/purge.ts";
+import { schedulePurge } from "./disk/purge.ts";
 import { configError, electionPortError } from "./errors.ts";
-import type { Standing } from "./quorum/index.ts";
+import type { ElectionStatus } from "./quorum/index.ts";
 import { Preparer } from "./requests/preparer.ts";
 import { SessionTracker } from "./requests/session-tracker.ts";
 import { ZooKeeperServer } from "./server.ts";
 import { StandaloneRole } from "./standalone.ts";
 
-export { nearClientHost, readMyId };
+export { getLocalClientHost, readMyId };
 
 export interface RunningServer {
   readonly server: ZooKeeperServer;
@@ -31,7 +31,7 @@ export interface RunningServer {
   /** Null: admin.enableServer is not set. */
   readonly adminPort: number | null;
   /** Returns the server's standing in its ensemble's election; null for a standalone server. */
-  readonly standing: () => Standing | null;
+  readonly standing: () => ElectionStatus | null;
   /** Rejects when the server cannot go on; never resolves. */
   readonly failed: Promise<never>;
   /** Stops in good order: no client gets an answer any more, and everything that was acknowledged is on disk. */
@@ -45,18 +45,18 @@ export async function readZooConfig(runtime: Runtime, path: string): Promise<Zoo
     const text = Buffer.from(await runtime.fs.readFile(path)).toString("utf8");
     return parseZooConfig(text, path, process.platform === "win32");
   } catch (error) {
-    throw isStormLabError(error) ? error : await unreadable(runtime, path, error);
+    throw isStormLabError(error) ? error : await unreadableConfigError(runtime, path, error);
   }
 }
 
 /** Every tutorial's first problem gets its own error: the sample was not renamed. */
-async function unreadable(runtime: Runtime, path: string, error: unknown): Promise<unknown> {
+async function unreadableConfigError(runtime: Runtime, path: string, error: unknown): Promise<unknown> {
   const slash = path.lastIndexOf("/");
   const sample = `${slash < 0 ? "" : path.slice(0, slash + 1)}zoo_sample.cfg`;
   if ((await runtime.fs.stat(path)) !== null) {
     return configError(
       "SL-ZK-CONFIG-READ",
-      `${path} cannot be read: ${messageOf(error)}`,
+      `${path} cannot be read: ${getErrorMessage(error)}`,
       "it is not a readable file",
       "check that it is a file, and that you may read it",
     );
@@ -82,7 +82,7 @@ export async function startServer(runtime: Runtime, config: ZooConfig): Promise<
   for (const warning of config.warnings) runtime.log.warn(warning);
   const ensemble = isEnsemble(config);
   const serverId = ensemble ? await readMyId(runtime, config) : 0;
-  sayLimits(runtime, config);
+  logLimits(runtime, config);
   const listed = config.servers.get(serverId)?.type;
   if (ensemble && listed !== config.peerType) {
     runtime.log.warn(
@@ -91,11 +91,11 @@ export async function startServer(runtime: Runtime, config: ZooConfig): Promise<
   }
   runtime.log.info(ensemble ? "Starting quorum peer" : "Starting server");
   const quorum = ensemble ? await import("./quorum/index.ts") : null;
-  const configText = quorum?.configTextOf(config) ?? null;
+  const configText = quorum?.formatConfigText(config) ?? null;
   const database = new FileDatabase(runtime, { ...config, configText });
   const server = new ZooKeeperServer(runtime, config, database);
   server.serverId = serverId;
-  server.ensembleLines = ensembleLines(config, serverId, configText);
+  server.ensembleLines = describeEnsemble(config, serverId, configText);
   database.onFailure((error) => server.fail(error));
   const stops: (() => Promise<void> | void)[] = [() => server.close(), () => database.close()];
   const stop = async (): Promise<void> => {
@@ -104,27 +104,35 @@ export async function startServer(runtime: Runtime, config: ZooConfig): Promise<
   try {
     const adminPort = await openPorts(runtime, config, server, stops);
     await database.load();
-    stops.unshift(purgeRegularly(runtime, database, config.purge));
-    let standing: RunningServer["standing"] = () => null;
+    stops.unshift(schedulePurge(runtime, database, config.purge));
+    let getElectionStatus: RunningServer["standing"] = () => null;
     if (quorum === null) serveStandalone(runtime, config, server, database);
     else {
       const peer = new quorum.QuorumPeer({ runtime, config, myId: serverId, database, host: server });
       server.leaderId = () => peer.leaderSid;
-      standing = () => peer.standing;
+      getElectionStatus = () => peer.standing;
       const ended = peer.run().catch((error: unknown) => server.fail(error));
       stops.unshift(() => {
         peer.close();
         return ended;
       });
     }
-    return { server, config, clientPort: server.clientPort, adminPort, standing, failed: server.failed, stop };
+    return {
+      server,
+      config,
+      clientPort: server.clientPort,
+      adminPort,
+      standing: getElectionStatus,
+      failed: server.failed,
+      stop,
+    };
   } catch (error) {
     await stop();
     throw error;
   }
 }
 
-function sayLimits({ log }: Runtime, config: ZooConfig): void {
+function logLimits({ log }: Runtime, config: ZooConfig): void {
   log.info(`Server environment:zookeeper.version=${versionText}`);
   log.info(`tickTime set to ${config.tickTimeMs} ms`);
   log.info(`minSessionTimeout set to ${config.minSessionTimeoutMs} ms`);
@@ -133,7 +141,7 @@ function sayLimits({ log }: Runtime, config: ZooConfig): void {
 }
 
 /** Returns the lines that `conf` adds in an ensemble. Source: QuorumPeer's part of ZooKeeperServerConf in 3.8. */
-function ensembleLines(config: ZooConfig, serverId: number, membership: string | null): string[] {
+function describeEnsemble(config: ZooConfig, serverId: number, membership: string | null): string[] {
   const own = config.servers.get(serverId);
   if (membership === null || own === undefined) return [];
   return [
@@ -159,7 +167,7 @@ async function openPorts(
 ): Promise<number | null> {
   const own = config.servers.get(server.serverId) ?? [...config.servers.values()][0];
   const port = config.clientPort ?? own?.client?.port ?? null;
-  if (port !== null) await server.listen(port, clientHostOf(config, server.serverId));
+  if (port !== null) await server.listen(port, findClientHost(config, server.serverId));
   if (isEnsemble(config) && own !== undefined) await tryElectionPort(runtime, config, own);
   if (config.metrics !== null) {
     const metrics = await openMetrics(runtime, config.metrics, server);
@@ -174,17 +182,17 @@ async function openPorts(
 /** Source: PrometheusMetricsProvider of 3.8. */
 async function openMetrics(
   runtime: Runtime,
-  place: NonNullable<ZooConfig["metrics"]>,
+  address: NonNullable<ZooConfig["metrics"]>,
   server: ZooKeeperServer,
 ): Promise<AsyncDisposable> {
   const { log } = runtime;
-  log.info(`Starting /metrics HTTP endpoint at host: ${place.host ?? "0.0.0.0"}, port: ${place.port}`);
-  const page = metricsPage(runtime, () => prometheusFamilies(server));
+  log.info(`Starting /metrics HTTP endpoint at host: ${address.host ?? "0.0.0.0"}, port: ${address.port}`);
+  const page = createMetricsPage(runtime, () => collectPrometheusFamilies(server));
   const options = {
     name: "ZooKeeper's metrics",
     portKey: "metricsProvider.httpPort",
-    ...place,
-    names: hostNames(server.config),
+    ...address,
+    names: listHostNames(server.config),
   };
   return servePages(runtime, options, { "/metrics": page });
 }

@@ -35,9 +35,9 @@ export interface Role {
   /** The number of requests that wait for agreement, for `mntr`. Above globalOutstandingLimit the server stops reading. */
   readonly outstandingCount: number;
   /** The sessions that this role watches, with the time until each may expire (dump, mntr); none on learners. */
-  sessionDeadlines(): Iterable<{ readonly sessionId: SessionId; readonly inMs: number }>;
+  listSessionDeadlines(): Iterable<{ readonly sessionId: SessionId; readonly inMs: number }>;
   /** The role's own lines for `srvr` and `mntr`, with ZooKeeper's keys (leader: followers, synced_followers …). */
-  monitor(): Iterable<readonly [key: string, value: string | number]>;
+  listMonitorValues(): Iterable<readonly [key: string, value: string | number]>;
   /** A leader's connections to observers. */
   readonly observers?: readonly ObserverConnection[];
   close(): void;
@@ -76,9 +76,9 @@ export interface RoleHost {
    */
   commit(proposal: Proposal, request: ServerRequest | null): void;
   /** Answers a request that needs no transaction (sync), or refuses one with an `errorCode`. */
-  answer(request: ServerRequest, error: number): void;
+  respond(request: ServerRequest, error: number): void;
   /** A session has expired, and is being closed. */
-  expired(sessionId: SessionId, timeoutMs: number): void;
+  onSessionExpired(sessionId: SessionId, timeoutMs: number): void;
   /** The disk has failed, or an invariant is broken: logs it, closes everything, and ends the process with this error. */
   fail(error: unknown): void;
 }

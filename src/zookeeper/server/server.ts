@@ -1,5 +1,12 @@
 /** A ZooKeeper server as its clients see it. Requests that need agreement go to the current role (role.ts). Nothing waits for the disk. */
-import { isSameSecret, type Listener, messageOf, plainAddress, type Runtime, type Socket } from "../../base/index.ts";
+import {
+  getErrorMessage,
+  isSameSecret,
+  type Listener,
+  normalizeAddress,
+  type Runtime,
+  type Socket,
+} from "../../base/index.ts";
 import {
   type ConnectRequest,
   errorCode,
@@ -13,7 +20,7 @@ import {
   type SessionId,
   writeConnectResponse,
 } from "../../wire/zookeeper/index.ts";
-import { answerWord, wordOf } from "./admin/four-letter-words.ts";
+import { findFourLetterWord, runFourLetterWord } from "./admin/four-letter-words.ts";
 import { ServerStats } from "./admin/server-stats.ts";
 import type { ZooConfig } from "./config/config.ts";
 import type { Database } from "./disk/database.ts";
@@ -22,7 +29,7 @@ import { authenticate } from "./requests/auth.ts";
 import { Connection } from "./requests/connection.ts";
 import type { ReadContext } from "./requests/reads.ts";
 import { clientWrites, localOwner, type ServerRequest } from "./requests/request.ts";
-import { sessionHex, sessionPassword } from "./requests/session-tracker.ts";
+import { computeSessionPassword, formatSessionHex } from "./requests/session-tracker.ts";
 import type { Role, RoleHost } from "./role.ts";
 import type { DataTree } from "./tree/data-tree.ts";
 import { WatchTable } from "./tree/watch-table.ts";
@@ -146,12 +153,12 @@ export class ZooKeeperServer implements RoleHost, ReadContext {
     const connection = request?.client instanceof Connection ? request.client : null;
     if (type === opCode.createSession) {
       if (connection === null || request === null) return;
-      connection.answered(opCode.createSession, request.cxid, request.receivedMs);
-      this.#established(connection, true);
+      connection.recordResponse(opCode.createSession, request.cxid, request.receivedMs);
+      this.#finishSessionInit(connection, true);
       return;
     }
     if (connection !== null && request !== null) {
-      if (request.type === opCode.createSession) this.#established(connection, false);
+      if (request.type === opCode.createSession) this.#finishSessionInit(connection, false);
       else connection.complete(request, result, errorCode.ok);
     }
     if (type !== opCode.closeSession) return;
@@ -159,21 +166,21 @@ export class ZooKeeperServer implements RoleHost, ReadContext {
     if (closing !== undefined && closing !== connection) closing.close("session closed");
   }
 
-  answer(request: ServerRequest, error: number): void {
+  respond(request: ServerRequest, error: number): void {
     if (!(request.client instanceof Connection)) return;
-    if (request.type === opCode.createSession) this.#established(request.client, false);
+    if (request.type === opCode.createSession) this.#finishSessionInit(request.client, false);
     else request.client.complete(request, null, error);
   }
 
-  expired(sessionId: SessionId, timeoutMs: number): void {
+  onSessionExpired(sessionId: SessionId, timeoutMs: number): void {
     this.stats.sessionsExpired++;
-    this.runtime.log.info(`Expiring session 0x${sessionHex(sessionId)}, timeout of ${timeoutMs}ms exceeded`);
+    this.runtime.log.info(`Expiring session 0x${formatSessionHex(sessionId)}, timeout of ${timeoutMs}ms exceeded`);
   }
 
   fail(error: unknown): void {
     if (this.#failed) return;
     this.#failed = true;
-    this.runtime.log.error(`Severe unrecoverable error, exiting: ${messageOf(error)}`);
+    this.runtime.log.error(`Severe unrecoverable error, exiting: ${getErrorMessage(error)}`);
     this.#failure.reject(error);
     this.stopServing("server failed");
   }
@@ -191,7 +198,7 @@ export class ZooKeeperServer implements RoleHost, ReadContext {
     connection.legacy = !request.hasReadOnlyByte;
     if (request.lastZxidSeen > this.lastZxid) {
       log.info(
-        `Refusing session(0x${sessionHex(request.sessionId)}) request for client ${addressOf(connection)} as it has seen zxid ` +
+        `Refusing session(0x${formatSessionHex(request.sessionId)}) request for client ${formatClientAddress(connection)} as it has seen zxid ` +
           `0x${request.lastZxidSeen.toString(16)} our last zxid is 0x${this.lastZxid.toString(16)} client must try another server`,
       );
       connection.close("client has seen a later zxid");
@@ -203,20 +210,20 @@ export class ZooKeeperServer implements RoleHost, ReadContext {
   }
 
   /** Returns whether these four bytes are a four-letter word; it then answers the word. */
-  fourLetterWord(connection: Connection, word: number): boolean {
-    const name = wordOf(word);
+  handleFourLetterWord(connection: Connection, word: number): boolean {
+    const name = findFourLetterWord(word);
     if (name === null) return false;
-    this.runtime.log.info(`Processing ${name} command from ${addressOf(connection)}`);
+    this.runtime.log.info(`Processing ${name} command from ${formatClientAddress(connection)}`);
     this.stats.packetsReceived++;
     connection.counters.packetsReceived++;
-    connection.sendTextAndEnd(answerWord(this, name));
+    connection.sendTextAndEnd(runFourLetterWord(this, name));
     return true;
   }
 
   /** Called when bytes have arrived, which shows that the session is alive. */
-  heard(connection: Connection): void {
+  touchConnection(connection: Connection): void {
     const nowMs = this.runtime.clock.monotonicMs();
-    connection.lastHeardMs = nowMs;
+    connection.lastReceivedMs = nowMs;
     if (connection.state !== "open") return;
     // Within one tick, a second touch would have no effect on the session's expiry.
     const tick = Math.floor((nowMs + connection.timeoutMs) / this.config.tickTimeMs);
@@ -233,16 +240,16 @@ export class ZooKeeperServer implements RoleHost, ReadContext {
     const { superDigest, digestAlgorithm } = this.config;
     const options = { superDigest, digestAlgorithm };
     const ids = authenticate(scheme, data.toString("utf8"), connection.address, options);
-    const session = `session 0x${sessionHex(connection.sessionId)} ${addressOf(connection)}`;
+    const session = `session 0x${formatSessionHex(connection.sessionId)} ${formatClientAddress(connection)}`;
     if (ids === null) this.runtime.log.warn(`Authentication failed for scheme: ${scheme} for ${session}`);
     else this.runtime.log.debug(`Authentication succeeded for scheme: ${scheme} for ${session}`);
     return ids;
   }
 
   /** A request is answered; gives its latency in milliseconds. */
-  answered(type: number, receivedMs: number): number {
+  recordResponse(type: number, receivedMs: number): number {
     const latencyMs = Math.round(this.runtime.clock.monotonicMs() - receivedMs);
-    this.stats.request(latencyMs, clientWrites.has(type));
+    this.stats.recordRequest(latencyMs, clientWrites.has(type));
     return latencyMs;
   }
 
@@ -256,14 +263,14 @@ export class ZooKeeperServer implements RoleHost, ReadContext {
     });
   }
 
-  malformed(connection: Connection, error: JuteError): void {
+  onMalformed(connection: Connection, error: JuteError): void {
     this.runtime.log.warn(
-      `Close of session 0x${sessionHex(connection.sessionId)} ${addressOf(connection)}: ${error.message}`,
+      `Close of session 0x${formatSessionHex(connection.sessionId)} ${formatClientAddress(connection)}: ${error.message}`,
     );
   }
 
-  closing(connection: Connection, reason: string): void {
-    this.runtime.log.debug(`Closed socket connection for client ${addressOf(connection)}: ${reason}`);
+  logClose(connection: Connection, reason: string): void {
+    this.runtime.log.debug(`Closed socket connection for client ${formatClientAddress(connection)}: ${reason}`);
   }
 
   /** Removes everything about a closed connection. */
@@ -288,22 +295,22 @@ export class ZooKeeperServer implements RoleHost, ReadContext {
       ids: [],
       owner: localOwner,
       client: connection,
-      receivedMs: connection.lastHeardMs,
+      receivedMs: connection.lastReceivedMs,
     });
   }
 
   #reopenSession(connection: Connection, role: Role, request: ConnectRequest): void {
     this.stats.connectionRevalidations++;
     connection.sessionId = request.sessionId;
-    if (!isSameSecret(request.password, sessionPassword(request.sessionId))) {
+    if (!isSameSecret(request.password, computeSessionPassword(request.sessionId))) {
       this.runtime.log.warn(
-        `Incorrect password from ${addressOf(connection)} for session 0x${sessionHex(request.sessionId)}`,
+        `Incorrect password from ${formatClientAddress(connection)} for session 0x${formatSessionHex(request.sessionId)}`,
       );
-      this.#established(connection, false);
+      this.#finishSessionInit(connection, false);
       return;
     }
     role.revalidate(request.sessionId, connection.timeoutMs, localOwner, (valid) =>
-      this.#established(connection, valid),
+      this.#finishSessionInit(connection, valid),
     );
   }
 
@@ -311,7 +318,7 @@ export class ZooKeeperServer implements RoleHost, ReadContext {
     return Math.min(Math.max(wantedMs, this.config.minSessionTimeoutMs), this.config.maxSessionTimeoutMs);
   }
 
-  #established(connection: Connection, valid: boolean): void {
+  #finishSessionInit(connection: Connection, valid: boolean): void {
     if (connection.closed) return;
     const { sessionId, timeoutMs } = connection;
     if (valid) {
@@ -324,25 +331,25 @@ export class ZooKeeperServer implements RoleHost, ReadContext {
         protocolVersion: 0,
         timeoutMs: valid ? timeoutMs : 0,
         sessionId: valid ? sessionId : 0n,
-        password: valid ? sessionPassword(sessionId) : noPassword,
+        password: valid ? computeSessionPassword(sessionId) : noPassword,
         readOnly: connection.legacy ? null : false,
       }),
     );
     if (valid) {
       this.runtime.log.debug(
-        `Established session 0x${sessionHex(sessionId)} with negotiated timeout ${timeoutMs} for client ${addressOf(connection)}`,
+        `Established session 0x${formatSessionHex(sessionId)} with negotiated timeout ${timeoutMs} for client ${formatClientAddress(connection)}`,
       );
-      connection.opened();
+      connection.onOpen();
     } else {
       this.runtime.log.info(
-        `Invalid session 0x${sessionHex(sessionId)} for client ${addressOf(connection)}, probably expired`,
+        `Invalid session 0x${formatSessionHex(sessionId)} for client ${formatClientAddress(connection)}, probably expired`,
       );
       connection.end();
     }
   }
 
   #accept(socket: Socket): void {
-    const address = plainAddress(socket.remoteAddress);
+    const address = normalizeAddress(socket.remoteAddress);
     const count = this.#countByAddress.get(address) ?? 0;
     const { maxClientCnxns, maxCnxns } = this.config;
     const tooMany = maxClientCnxns > 0 && count >= maxClientCnxns;
@@ -363,7 +370,7 @@ export class ZooKeeperServer implements RoleHost, ReadContext {
 
   /** Closes connections that were silent for too long. */
   #sweepIdle(): void {
-    for (const { connection, inMs } of this.connectionDeadlines()) {
+    for (const { connection, inMs } of this.listConnectionDeadlines()) {
       if (inMs > 0) continue;
       if (connection.state !== "open") this.stats.sessionlessExpired++;
       connection.close("no packet within its timeout");
@@ -371,16 +378,16 @@ export class ZooKeeperServer implements RoleHost, ReadContext {
   }
 
   /** Returns in how many milliseconds each connection is closed if its client stays silent. */
-  connectionDeadlines(): { readonly connection: Connection; readonly inMs: number }[] {
+  listConnectionDeadlines(): { readonly connection: Connection; readonly inMs: number }[] {
     const nowMs = this.runtime.clock.monotonicMs();
     const { tickTimeMs, sessionlessTimeoutMs } = this.config;
     return [...this.connections].map((connection) => {
       const limitMs = connection.state === "open" ? connection.timeoutMs + tickTimeMs : sessionlessTimeoutMs;
-      return { connection, inMs: Math.ceil((connection.lastHeardMs + limitMs) / sweepMs) * sweepMs - nowMs };
+      return { connection, inMs: Math.ceil((connection.lastReceivedMs + limitMs) / sweepMs) * sweepMs - nowMs };
     });
   }
 }
 
-function addressOf(connection: Connection): string {
+function formatClientAddress(connection: Connection): string {
   return `/${connection.address}:${connection.socket.remotePort}`;
 }

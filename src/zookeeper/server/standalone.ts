@@ -9,7 +9,7 @@ import type { Database } from "./disk/database.ts";
 import { type ReaperOptions, reapNodes } from "./requests/node-reaper.ts";
 import type { Preparer } from "./requests/preparer.ts";
 import type { ServerRequest } from "./requests/request.ts";
-import { firstSessionId, type SessionTracker } from "./requests/session-tracker.ts";
+import { computeFirstSessionId, type SessionTracker } from "./requests/session-tracker.ts";
 import type { Role, RoleHost } from "./role.ts";
 
 /** The top byte of a standalone server's session ids, as in ZooKeeper. */
@@ -23,7 +23,7 @@ export interface StandaloneParts {
   readonly reaper: ReaperOptions;
 }
 
-interface Waiting {
+interface PendingWrite {
   /** Null: a sync, which only keeps its place among the writes. */
   readonly proposal: Proposal | null;
   readonly request: ServerRequest;
@@ -34,7 +34,7 @@ export class StandaloneRole implements Role {
   readonly #runtime: Runtime;
   readonly #parts: StandaloneParts;
   readonly #reaper: Timer;
-  #waiting: Waiting[] = [];
+  #waiting: PendingWrite[] = [];
   #flushing = false;
   #zxid: number;
   #nextSessionId: SessionId;
@@ -46,7 +46,7 @@ export class StandaloneRole implements Role {
     this.#runtime = runtime;
     this.#parts = parts;
     this.#zxid = parts.database.lastLoggedZxid;
-    this.#nextSessionId = firstSessionId(standaloneServerId, runtime.clock.nowMs());
+    this.#nextSessionId = computeFirstSessionId(standaloneServerId, runtime.clock.nowMs());
     const nowMs = runtime.clock.monotonicMs();
     for (const [id, timeoutMs] of parts.database.sessions) parts.sessions.track(id, timeoutMs, nowMs);
     this.#reaper = reapNodes(runtime, parts.database.tree, parts.reaper, (request) => this.submit(request));
@@ -90,11 +90,11 @@ export class StandaloneRole implements Role {
     done(alive);
   }
 
-  sessionDeadlines(): Iterable<{ readonly sessionId: SessionId; readonly inMs: number }> {
-    return this.#parts.sessions.deadlines(this.#runtime.clock.monotonicMs());
+  listSessionDeadlines(): Iterable<{ readonly sessionId: SessionId; readonly inMs: number }> {
+    return this.#parts.sessions.listDeadlines(this.#runtime.clock.monotonicMs());
   }
 
-  monitor(): Iterable<readonly [key: string, value: string | number]> {
+  listMonitorValues(): Iterable<readonly [key: string, value: string | number]> {
     return [];
   }
 
@@ -119,34 +119,37 @@ export class StandaloneRole implements Role {
     this.#flushing = false;
   }
 
-  #finish({ proposal, request }: Waiting): void {
+  #finish({ proposal, request }: PendingWrite): void {
     if (this.#closed) return;
     const { host, preparer, sessions } = this.#parts;
     this.outstandingCount--;
     if (proposal === null) {
-      host.answer(request, sessions.check(request.sessionId, request.owner));
+      host.respond(request, sessions.check(request.sessionId, request.owner));
       return;
     }
     host.commit(proposal, request);
-    preparer.applied(proposal.header.zxid);
+    preparer.onApplied(proposal.header.zxid);
     if (proposal.header.type === opCode.closeSession) sessions.remove(request.sessionId);
   }
 
   #armExpiry(): void {
     const waitMs = this.#parts.sessions.waitMs(this.#runtime.clock.monotonicMs());
     this.#expiry = this.#runtime.timers.after(waitMs, () => {
-      for (const sessionId of this.#parts.sessions.expired(this.#runtime.clock.monotonicMs())) this.#expire(sessionId);
+      for (const sessionId of this.#parts.sessions.pollExpired(this.#runtime.clock.monotonicMs()))
+        this.#expire(sessionId);
       if (!this.#closed) this.#armExpiry();
     });
   }
 
   #expire(sessionId: SessionId): void {
-    this.#parts.host.expired(sessionId, this.#parts.sessions.timeoutMsOf(sessionId));
-    this.submit(ownRequest(sessionId, opCode.closeSession, Buffer.alloc(0), this.#runtime.clock.monotonicMs()));
+    this.#parts.host.onSessionExpired(sessionId, this.#parts.sessions.getTimeoutMs(sessionId));
+    this.submit(
+      createInternalRequest(sessionId, opCode.closeSession, Buffer.alloc(0), this.#runtime.clock.monotonicMs()),
+    );
   }
 }
 
 /** Makes a request of the server itself, for a session or (0) for none. */
-export function ownRequest(sessionId: SessionId, type: number, body: Buffer, nowMs: number): ServerRequest {
+export function createInternalRequest(sessionId: SessionId, type: number, body: Buffer, nowMs: number): ServerRequest {
   return { sessionId, cxid: 0, type, body, ids: [], owner: null, client: null, receivedMs: nowMs };
 }

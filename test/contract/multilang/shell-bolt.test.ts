@@ -43,14 +43,14 @@ class Splitter extends ShellBolt {
 async function count(sentences: readonly string[], conf: Conf = {}): Promise<Map<string, number>> {
   const words = new Map<string, number>();
   const builder = new TopologyBuilder();
-  const say = builder.setSpout(
+  const texts = builder.setSpout(
     "say",
     listSpout(
       sentences.map((sentence) => [sentence]),
       new ListRecord(),
     ),
   );
-  const split = builder.setBolt("split", new Splitter(), 2).shuffleGrouping(say);
+  const split = builder.setBolt("split", new Splitter(), 2).shuffleGrouping(texts);
   const add = (word: string) => void words.set(word, (words.get(word) ?? 0) + 1);
   builder.setBolt("count", basicBolt({ execute: (tuple) => add(tuple.getString(0)) })).fieldsGrouping(split, ["word"]);
   await using cluster = new LocalCluster({ onError: () => {} });

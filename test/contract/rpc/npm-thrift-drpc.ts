@@ -46,14 +46,14 @@ export class TheirDrpcClient {
   }
 
   recv_execute(input: TProtocol, type: number, id: number): void {
-    this.#answered(input, type, id);
+    this.#onReply(input, type, id);
   }
 
   recv_noSuchMethod(input: TProtocol, type: number, id: number): void {
-    this.#answered(input, type, id);
+    this.#onReply(input, type, id);
   }
 
-  #answered(input: TProtocol, type: number, id: number): void {
+  #onReply(input: TProtocol, type: number, id: number): void {
     const callback = this._reqs[id] as Callback;
     delete this._reqs[id];
     if (type === MessageType.EXCEPTION) {
@@ -65,7 +65,7 @@ export class TheirDrpcClient {
     }
     let answer: string | undefined;
     let error: Error | null = null;
-    eachField(input, (fieldType, fieldId) => {
+    forEachField(input, (fieldType, fieldId) => {
       if (fieldId === 0 && fieldType === Type.STRING) answer = input.readString();
       else if (fieldId === 1 && fieldType === Type.STRUCT) error = readException(input);
       else input.skip(fieldType);
@@ -87,7 +87,7 @@ export class TheirDrpcProcessor {
   process(input: TProtocol, output: TProtocol): void {
     const { fname, rseqid } = input.readMessageBegin();
     const args: string[] = [];
-    eachField(input, (fieldType, fieldId) => {
+    forEachField(input, (fieldType, fieldId) => {
       if (fieldType === Type.STRING) args[fieldId] = input.readString();
       else input.skip(fieldType);
     });
@@ -97,16 +97,16 @@ export class TheirDrpcProcessor {
       return;
     }
     this.#handler(args[1] ?? "", args[2] ?? "").then(
-      (answer) => reply(output, rseqid, () => writeString(output, 0, answer)),
+      (answer) => writeReply(output, rseqid, () => writeString(output, 0, answer)),
       (error: unknown) => {
-        if (error instanceof TheirDrpcException) reply(output, rseqid, () => writeException(output, error));
+        if (error instanceof TheirDrpcException) writeReply(output, rseqid, () => writeException(output, error));
         else refuse(output, fname, rseqid, TApplicationExceptionType.INTERNAL_ERROR, String(error));
       },
     );
   }
 }
 
-function reply(output: TProtocol, id: number, writeResult: () => void): void {
+function writeReply(output: TProtocol, id: number, writeResult: () => void): void {
   output.writeMessageBegin("execute", MessageType.REPLY, id);
   output.writeStructBegin("execute_result");
   writeResult();
@@ -146,7 +146,7 @@ function writeException(output: TProtocol, error: TheirDrpcException): void {
 function readException(input: TProtocol): TheirDrpcException {
   let message = "";
   let type: number | undefined;
-  eachField(input, (fieldType, fieldId) => {
+  forEachField(input, (fieldType, fieldId) => {
     if (fieldId === 1) message = input.readString();
     else if (fieldId === 2) type = input.readI32();
     else input.skip(fieldType);
@@ -154,7 +154,7 @@ function readException(input: TProtocol): TheirDrpcException {
   return new TheirDrpcException(message, type);
 }
 
-function eachField(input: TProtocol, read: (type: number, id: number) => void): void {
+function forEachField(input: TProtocol, read: (type: number, id: number) => void): void {
   input.readStructBegin();
   for (;;) {
     const { ftype, fid } = input.readFieldBegin();

@@ -4,13 +4,13 @@ import { once } from "node:events";
 import type { AddressInfo } from "node:net";
 import { describe, it } from "node:test";
 import thrift from "thrift";
-import { realRuntime } from "../../../src/base/index.ts";
+import { createRealRuntime } from "../../../src/base/index.ts";
 import { connectThrift, serveThrift } from "../../../src/rpc/index.ts";
 import { DistributedRPC, DRPCExecutionException, isApplicationError } from "../../../src/wire/thrift/index.ts";
-import { deadline, timeouts } from "../../kit/index.ts";
+import { timeouts, withDeadline } from "../../kit/index.ts";
 import { framedBinary, TheirDrpcClient, TheirDrpcException, TheirDrpcProcessor } from "./npm-thrift-drpc.ts";
 
-const runtime = realRuntime({ name: "contract", self: { command: [process.execPath] }, level: "error" });
+const runtime = createRealRuntime({ name: "contract", self: { command: [process.execPath] }, level: "error" });
 const host = "127.0.0.1";
 const texts = ["", "plain", "größe 字 😀 \u0000 end", "x".repeat(25), "long ".repeat(100_000), "字".repeat(100_000)];
 
@@ -36,18 +36,18 @@ describe("Apache Thrift's client for Node on our server", () => {
       await work(thrift.createClient(TheirDrpcClient, connection));
     } finally {
       connection.end();
-      await deadline(closed, timeouts.response, "the end of their connection");
+      await withDeadline(closed, timeouts.response, "the end of their connection");
     }
   }
 
   it("gets the right responses to sequential and to concurrent calls", async () => {
     await withTheirClient(async (client) => {
       for (const text of texts)
-        assert.equal(await deadline(client.call("execute", "f", text), timeouts.response, "an answer"), text);
+        assert.equal(await withDeadline(client.call("execute", "f", text), timeouts.response, "an answer"), text);
       const many = Array.from({ length: 500 }, (_, index) =>
         client.call("execute", index % 3 === 0 ? "turn" : "f", `${index}`),
       );
-      const answers = await deadline(Promise.all(many), timeouts.response, "500 answers");
+      const answers = await withDeadline(Promise.all(many), timeouts.response, "500 answers");
       assert.deepEqual(
         answers,
         many.map((_, index) => `${index}`),
@@ -67,7 +67,7 @@ describe("Apache Thrift's client for Node on our server", () => {
         type: 6,
       });
       await assert.rejects(client.call("noSuchMethod", "f", ""), { message: /noSuchMethod/, type: 1 });
-      assert.equal(await deadline(client.call("execute", "f", "on"), timeouts.response, "it goes on"), "on");
+      assert.equal(await withDeadline(client.call("execute", "f", "on"), timeouts.response, "it goes on"), "on");
     });
   });
 });

@@ -3,7 +3,7 @@ import type { Runtime } from "../../../src/base/index.ts";
 
 const forever = new Promise<number>(() => {});
 
-export async function childProgram(runtime: Runtime, args: readonly string[]): Promise<number> {
+export async function runChildProgram(runtime: Runtime, args: readonly string[]): Promise<number> {
   const [role, ...rest] = args;
   switch (role) {
     case "exit":
@@ -11,7 +11,7 @@ export async function childProgram(runtime: Runtime, args: readonly string[]): P
     case "echo":
       return echo(runtime);
     case "say":
-      for (const word of rest) runtime.log.info(word);
+      for (const arg of rest) runtime.log.info(arg);
       return 0;
     case "write":
       await runtime.fs.writeFile(
@@ -23,15 +23,15 @@ export async function childProgram(runtime: Runtime, args: readonly string[]): P
       runtime.timers.every(1000, () => {});
       return forever;
     case "obey":
-      return obey(runtime);
+      return exitOnSigterm(runtime);
     case "chatter":
-      return chatter(runtime);
+      return printPeriodically(runtime);
     case "converse":
-      return converse(runtime, Number(rest[0]));
+      return echoStdin(runtime, Number(rest[0]));
     case "keep":
       return keep(runtime, rest[0] ?? "");
     case "parent":
-      return parent(runtime, rest[0] === "detached");
+      return spawnChildren(runtime, rest[0] === "detached");
     default:
       return 99;
   }
@@ -51,8 +51,8 @@ function echo(runtime: Runtime): Promise<number> {
 }
 
 /** Returns its standard input unchanged, but reads nothing at first. It ends with 5 after the end of the input. */
-function converse(runtime: Runtime, deafMs: number): Promise<number> {
-  const pipe = runtime.processes.standardPipe();
+function echoStdin(runtime: Runtime, deafMs: number): Promise<number> {
+  const pipe = runtime.processes.openStdio();
   return new Promise((resolve) => {
     pipe.handle({
       data: (bytes) => {
@@ -72,12 +72,12 @@ function converse(runtime: Runtime, deafMs: number): Promise<number> {
 }
 
 /** Prints a word now and then, and ends with 0. */
-function chatter(runtime: Runtime): Promise<number> {
+function printPeriodically(runtime: Runtime): Promise<number> {
   return new Promise((resolve) => {
-    let words = 0;
+    let lineCount = 0;
     runtime.timers.every(5, () => {
       runtime.log.info("word");
-      if (++words === 40) resolve(0);
+      if (++lineCount === 40) resolve(0);
     });
   });
 }
@@ -98,7 +98,7 @@ async function keep(runtime: Runtime, address: string): Promise<number> {
 }
 
 /** Ends with 7 on SIGTERM. */
-function obey(runtime: Runtime): Promise<number> {
+function exitOnSigterm(runtime: Runtime): Promise<number> {
   return new Promise((resolve) => {
     runtime.timers.every(1000, () => {});
     runtime.processes.onSignal("SIGTERM", () => resolve(7));
@@ -107,7 +107,7 @@ function obey(runtime: Runtime): Promise<number> {
 }
 
 /** Has two children of its own, one with a channel, and prints their pids. */
-async function parent(runtime: Runtime, detached: boolean): Promise<number> {
+async function spawnChildren(runtime: Runtime, detached: boolean): Promise<number> {
   const silent = await runtime.processes.spawn({ program: "storm-lab", args: ["run"], detached });
   const spoken = await runtime.processes.spawn({ program: "storm-lab", args: ["run"], detached, channel: true });
   runtime.processes.parentChannel()?.send([silent.pid, spoken.pid]);

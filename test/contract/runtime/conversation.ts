@@ -18,13 +18,13 @@ export class Conversation {
         data: (bytes) => {
           this.#chunks.push(bytes.slice());
           this.#length += bytes.length;
-          if (this.events.at(-1) !== "data") this.#note("data");
+          if (this.events.at(-1) !== "data") this.#record("data");
           else this.#wake();
         },
-        drain: () => this.#note("drain"),
-        ...(options.answersEnd ? {} : { end: () => this.#note("end") }),
+        drain: () => this.#record("drain"),
+        ...(options.answersEnd ? {} : { end: () => this.#record("end") }),
         close: (error) => {
-          this.#note(error === undefined ? "close" : `close ${error.code}`);
+          this.#record(error === undefined ? "close" : `close ${error.code}`);
           resolve(error);
         },
       });
@@ -44,11 +44,11 @@ export class Conversation {
   }
 
   /** Resolves when the condition is true. It is checked at each event. */
-  async when(condition: () => boolean): Promise<void> {
+  async waitUntil(condition: () => boolean): Promise<void> {
     while (!condition()) await new Promise<void>((resolve) => this.#waiting.push(resolve));
   }
 
-  #note(event: string): void {
+  #record(event: string): void {
     this.events.push(event);
     this.#wake();
   }
@@ -60,8 +60,8 @@ export class Conversation {
   }
 }
 
-export function text(words: string): Uint8Array {
-  return new TextEncoder().encode(words);
+export function toBytes(value: string): Uint8Array {
+  return new TextEncoder().encode(value);
 }
 
 export function pause(runtime: Runtime, delayMs: number): Promise<void> {
@@ -70,7 +70,7 @@ export function pause(runtime: Runtime, delayMs: number): Promise<void> {
   });
 }
 
-export async function codeOf(promise: Promise<unknown>): Promise<string> {
+export async function getErrorCode(promise: Promise<unknown>): Promise<string> {
   try {
     await promise;
     return "no error";

@@ -3,19 +3,19 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import fc from "fast-check";
 import type { Database, Runtime } from "../../../src/base/index.ts";
-import { codeOf } from "./conversation.ts";
+import { getErrorCode } from "./conversation.ts";
 
-interface DatabasePlace {
+interface DatabaseContext {
   /** Two processes that may open `address`. The database is empty. */
   readonly runtime: Runtime;
   readonly peer: Runtime;
   readonly address: string;
 }
 
-export interface DatabaseSide {
+export interface DatabaseHarness {
   readonly name: string;
   /** Runs the body to its end. It fails if that takes too long. */
-  run(body: (place: DatabasePlace) => Promise<void>): Promise<void>;
+  run(body: (context: DatabaseContext) => Promise<void>): Promise<void>;
 }
 
 /** Texts that have a special meaning in one of the databases, and any others. */
@@ -25,12 +25,14 @@ const text = fc.oneof(
 );
 const changes = fc.array(fc.tuple(text, fc.option(text, { nil: undefined })), { maxLength: 12 });
 
-export function databasesSuite(side: DatabaseSide): void {
-  const withBoth = (body: (mine: Database, other: Database, place: DatabasePlace) => Promise<void>): Promise<void> =>
-    side.run(async (place) => {
-      const mine = await place.runtime.databases.open(place.address);
-      const other = await place.peer.databases.open(place.address);
-      await body(mine, other, place);
+export function defineDatabasesSuite(side: DatabaseHarness): void {
+  const withBoth = (
+    body: (mine: Database, other: Database, context: DatabaseContext) => Promise<void>,
+  ): Promise<void> =>
+    side.run(async (context) => {
+      const mine = await context.runtime.databases.open(context.address);
+      const other = await context.peer.databases.open(context.address);
+      await body(mine, other, context);
       await Promise.all([mine.close(), other.close()]);
     });
 
@@ -133,7 +135,7 @@ export function databasesSuite(side: DatabaseSide): void {
         const written = mine.write(new Map([["a", "last"]]));
         await Promise.all([mine.close(), mine.close()]);
         await written;
-        assert.equal(await codeOf(mine.get(["a"])), "SL-DATABASE-CLOSED");
+        assert.equal(await getErrorCode(mine.get(["a"])), "SL-DATABASE-CLOSED");
         assert.deepEqual(await other.get(["a"]), ["last"]);
       }));
   });

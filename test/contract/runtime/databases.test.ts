@@ -2,19 +2,19 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { redisServer, SimulatedWorld } from "../../../src/base/index.ts";
 import { timeouts } from "../../kit/index.ts";
-import { codeOf, text } from "./conversation.ts";
-import { type DatabaseSide, databasesSuite } from "./databases-suite.ts";
-import { bothSides, realSide } from "./sides.ts";
+import { getErrorCode, toBytes } from "./conversation.ts";
+import { type DatabaseHarness, defineDatabasesSuite } from "./databases-suite.ts";
+import { bothSides, createRealHarness } from "./sides.ts";
 
-const realSqlite: DatabaseSide = {
+const realSqlite: DatabaseHarness = {
   name: "SQLite",
   run: (body) =>
-    realSide().run(({ runtime, peer, directory }) =>
+    createRealHarness().run(({ runtime, peer, directory }) =>
       body({ runtime, peer, address: `sqlite:${directory}/of/its/own/state.db` }),
     ),
 };
 
-function simulated(name: string, address: string, seed: number): DatabaseSide {
+function createSimulatedHarness(name: string, address: string, seed: number): DatabaseHarness {
   return {
     name: `${name}, simulated, seed ${seed}`,
     run: async (body) => {
@@ -29,10 +29,10 @@ function simulated(name: string, address: string, seed: number): DatabaseSide {
   };
 }
 
-databasesSuite(realSqlite);
+defineDatabasesSuite(realSqlite);
 for (const seed of [1, 2]) {
-  databasesSuite(simulated("SQLite", "sqlite:/data/state.db", seed));
-  databasesSuite(simulated("Redis", "redis://db/0", seed));
+  defineDatabasesSuite(createSimulatedHarness("SQLite", "sqlite:/data/state.db", seed));
+  defineDatabasesSuite(createSimulatedHarness("Redis", "redis://db/0", seed));
 }
 
 for (const side of bothSides) {
@@ -46,13 +46,13 @@ for (const side of bothSides) {
           [insert, "a", 1],
           [insert, "b", null],
         ]);
-        assert.deepEqual(rowsOf(inserted), [[["a"]], [["b"]]]);
+        assert.deepEqual(toRows(inserted), [[["a"]], [["b"]]]);
         const twice = database.run([
           [insert, "c", 3],
           [insert, "a", 4],
         ]);
         await assert.rejects(twice, { code: "SL-DATABASE-REFUSED", message: /UNIQUE constraint failed/ });
-        assert.deepEqual(rowsOf(await database.run([["SELECT * FROM counts"]])), [
+        assert.deepEqual(toRows(await database.run([["SELECT * FROM counts"]])), [
           [
             ["a", 1],
             ["b", null],
@@ -91,20 +91,20 @@ for (const side of bothSides) {
       side.run(async ({ runtime: { databases } }) => {
         for (const address of ["", "state.db", "sqlite:state.db", "redis:", "redis://a/b", "mysql://a:secret@b/0"]) {
           const opened = databases.open(address);
-          assert.equal(await codeOf(opened), "SL-DATABASE-ADDRESS", address);
+          assert.equal(await getErrorCode(opened), "SL-DATABASE-ADDRESS", address);
           await assert.rejects(opened, ({ message }: Error) => !message.includes("secret"));
         }
       }));
 
     it("are rejected when they point to a folder or to a file that is not a database", () =>
       side.run(async ({ runtime: { databases, fs }, directory }) => {
-        await fs.writeFile(`${directory}/notes.txt`, text("milk, bread, and enough to be no database".repeat(100)));
-        assert.equal(await codeOf(databases.open(`sqlite:${directory}/notes.txt`)), "SL-DATABASE-REFUSED");
-        assert.equal(await codeOf(databases.open(`sqlite:${directory}`)), "SL-DATABASE-REFUSED");
+        await fs.writeFile(`${directory}/notes.txt`, toBytes("milk, bread, and enough to be no database".repeat(100)));
+        assert.equal(await getErrorCode(databases.open(`sqlite:${directory}/notes.txt`)), "SL-DATABASE-REFUSED");
+        assert.equal(await getErrorCode(databases.open(`sqlite:${directory}`)), "SL-DATABASE-REFUSED");
       }));
   });
 }
 
-function rowsOf(answers: readonly unknown[]): unknown[][][] {
+function toRows(answers: readonly unknown[]): unknown[][][] {
   return (answers as Record<string, unknown>[][]).map((rows) => rows.map((row) => Object.values(row)));
 }

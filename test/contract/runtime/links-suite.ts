@@ -4,8 +4,8 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import type { PullLink, PushLink, Runtime } from "../../../src/base/index.ts";
 import { assertEvery } from "../../kit/index.ts";
-import { codeOf, pause, text } from "./conversation.ts";
-import type { Place, Side } from "./sides.ts";
+import { getErrorCode, pause, toBytes } from "./conversation.ts";
+import type { RuntimeContext, RuntimeHarness } from "./sides.ts";
 
 export interface LinksSuiteOptions {
   /** The transport of the addresses. With `ipc`, both runtimes must be on one host. */
@@ -33,25 +33,25 @@ class Inbox {
   }
 }
 
-export function linksSuite(side: Side, options: LinksSuiteOptions): void {
-  const bind = (place: Place, name: string): string =>
-    options.scheme === "ipc" ? `ipc://${place.directory}/${name}` : `tcp://${options.host ?? "127.0.0.1"}:0`;
-  const pusher = (place: Place): Runtime => place.runtime;
+export function defineLinksSuite(side: RuntimeHarness, options: LinksSuiteOptions): void {
+  const bind = (context: RuntimeContext, name: string): string =>
+    options.scheme === "ipc" ? `ipc://${context.directory}/${name}` : `tcp://${options.host ?? "127.0.0.1"}:0`;
+  const getPusher = (context: RuntimeContext): Runtime => context.runtime;
 
-  const open = async (place: Place, name = "a"): Promise<{ inbox: Inbox; pull: PullLink }> => {
+  const open = async (context: RuntimeContext, name = "a"): Promise<{ inbox: Inbox; pull: PullLink }> => {
     const inbox = new Inbox();
-    return { inbox, pull: await place.runtime.links.pull(bind(place, name), inbox.onFrame) };
+    return { inbox, pull: await context.runtime.links.pull(bind(context, name), inbox.onFrame) };
   };
 
   describe(`links over ${options.scheme}${options.host ?? ""}, ${side.name}`, () => {
     it("delivers frames intact, in order and once, including empty and large ones", () =>
-      side.run(async (place) => {
-        const { inbox, pull } = await open(place);
-        const push = pusher(place).links.push(pull.address);
-        for (let i = 0; i < 500; i++) await push.send(text(`frame ${i}`));
+      side.run(async (context) => {
+        const { inbox, pull } = await open(context);
+        const push = getPusher(context).links.push(pull.address);
+        for (let i = 0; i < 500; i++) await push.send(toBytes(`frame ${i}`));
         await push.send(new Uint8Array(0));
         await push.send(new Uint8Array(3_000_000));
-        await push.send(text("last"));
+        await push.send(toBytes("last"));
         await inbox.count(503);
         assert.deepEqual(
           inbox.frames.slice(0, 500),
@@ -62,27 +62,27 @@ export function linksSuite(side: Side, options: LinksSuiteOptions): void {
       }));
 
     it("queues frames until the puller is listening", () =>
-      side.run(async (place) => {
-        const first = await open(place);
+      side.run(async (context) => {
+        const first = await open(context);
         await first.pull.close();
-        const push = pusher(place).links.push(first.pull.address);
-        await push.send(text("early"));
-        await pause(place.runtime, 50);
+        const push = getPusher(context).links.push(first.pull.address);
+        await push.send(toBytes("early"));
+        await pause(context.runtime, 50);
         const inbox = new Inbox();
-        const pull = await place.runtime.links.pull(first.pull.address, inbox.onFrame);
-        await push.send(text("later"));
+        const pull = await context.runtime.links.pull(first.pull.address, inbox.onFrame);
+        await push.send(toBytes("later"));
         await inbox.count(2);
         assert.deepEqual(inbox.frames, ["early", "later"]);
         await Promise.all([push.close(), pull.close()]);
       }));
 
     it("delivers frames from many pushers to one puller, in each pusher's order", () =>
-      side.run(async (place) => {
-        const { inbox, pull } = await open(place);
-        const pushes: PushLink[] = ["a", "b", "c"].map(() => pusher(place).links.push(pull.address));
+      side.run(async (context) => {
+        const { inbox, pull } = await open(context);
+        const pushes: PushLink[] = ["a", "b", "c"].map(() => getPusher(context).links.push(pull.address));
         await Promise.all(
           pushes.map(async (push, who) => {
-            for (let i = 0; i < 50; i++) await push.send(text(`${who} ${i}`));
+            for (let i = 0; i < 50; i++) await push.send(toBytes(`${who} ${i}`));
           }),
         );
         await inbox.count(150);
@@ -97,21 +97,21 @@ export function linksSuite(side: Side, options: LinksSuiteOptions): void {
       }));
 
     it("makes the sender wait for a puller that does not read, and loses nothing", () =>
-      side.run(async (place) => {
-        const { inbox, pull } = await open(place);
+      side.run(async (context) => {
+        const { inbox, pull } = await open(context);
         pull.pause();
-        const push = pusher(place).links.push(pull.address);
+        const push = getPusher(context).links.push(pull.address);
         const frame = new Uint8Array(200_000);
         const total = 2500;
         let sent = 0;
         const sending = (async () => {
           for (; sent < total; sent++) await push.send(frame);
         })();
-        await pause(place.runtime, 500);
+        await pause(context.runtime, 500);
         assert.ok(sent < total, "a link may not take a gigabyte that nobody reads");
         // Frames that were already delivered when the puller paused may still come, but no others.
         const before = inbox.frames.length;
-        await pause(place.runtime, 100);
+        await pause(context.runtime, 100);
         assert.equal(inbox.frames.length, before);
         const drained = sent;
         pull.resume();
@@ -123,18 +123,18 @@ export function linksSuite(side: Side, options: LinksSuiteOptions): void {
       }));
 
     it("reconnects to a puller that was closed and opened again", () =>
-      side.run(async (place) => {
-        const first = await open(place);
-        const push = pusher(place).links.push(first.pull.address);
-        await push.send(text("to the first"));
+      side.run(async (context) => {
+        const first = await open(context);
+        const push = getPusher(context).links.push(first.pull.address);
+        await push.send(toBytes("to the first"));
         await first.inbox.count(1);
         await first.pull.close();
         const inbox = new Inbox();
-        const pull = await place.runtime.links.pull(first.pull.address, inbox.onFrame);
+        const pull = await context.runtime.links.pull(first.pull.address, inbox.onFrame);
         let next = 0;
         for (; next < 1000 && inbox.frames.length === 0; next++) {
-          await push.send(text(String(next).padStart(6, "0")));
-          await pause(place.runtime, 5);
+          await push.send(toBytes(String(next).padStart(6, "0")));
+          await pause(context.runtime, 5);
         }
         assert.ok(inbox.frames.length > 0, "frames have to arrive again");
         const numbers = inbox.frames.map(Number);
@@ -147,10 +147,10 @@ export function linksSuite(side: Side, options: LinksSuiteOptions): void {
       }));
 
     it("sends queued frames during the linger time of close", () =>
-      side.run(async (place) => {
-        const { inbox, pull } = await open(place);
-        const push = pusher(place).links.push(pull.address);
-        for (let i = 0; i < 100; i++) await push.send(text(String(i)));
+      side.run(async (context) => {
+        const { inbox, pull } = await open(context);
+        const push = getPusher(context).links.push(pull.address);
+        for (let i = 0; i < 100; i++) await push.send(toBytes(String(i)));
         await push.close(5000);
         await inbox.count(100);
         assert.equal(inbox.frames.length, 100);
@@ -158,18 +158,18 @@ export function linksSuite(side: Side, options: LinksSuiteOptions): void {
       }));
 
     it("closes at once without a linger time, even when no puller is listening", () =>
-      side.run(async (place) => {
-        const { pull } = await open(place);
+      side.run(async (context) => {
+        const { pull } = await open(context);
         await pull.close();
-        const push = pusher(place).links.push(pull.address);
-        await push.send(text("lost"));
+        const push = getPusher(context).links.push(pull.address);
+        await push.send(toBytes("lost"));
         await push.close();
       }));
 
     it("rejects an address in use with EADDRINUSE", () =>
-      side.run(async (place) => {
-        const { pull } = await open(place);
-        assert.equal(await codeOf(place.runtime.links.pull(pull.address, () => {})), "EADDRINUSE");
+      side.run(async (context) => {
+        const { pull } = await open(context);
+        assert.equal(await getErrorCode(context.runtime.links.pull(pull.address, () => {})), "EADDRINUSE");
         await pull.close();
       }));
 

@@ -1,7 +1,7 @@
-import { linksSuite } from "./links-suite.ts";
-import { simulatedSide } from "./sides.ts";
+import { defineLinksSuite } from "./links-suite.ts";
+import { createSimulatedHarness } from "./sides.ts";
 
 for (const seed of [1, 2, 3]) {
-  linksSuite(simulatedSide(seed), { scheme: "tcp" });
-  linksSuite(simulatedSide(seed), { scheme: "ipc" });
+  defineLinksSuite(createSimulatedHarness(seed), { scheme: "tcp" });
+  defineLinksSuite(createSimulatedHarness(seed), { scheme: "ipc" });
 }

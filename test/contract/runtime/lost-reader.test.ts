@@ -4,7 +4,7 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
 import { it } from "node:test";
-import { deadline, repositoryRoot, timeouts } from "../../kit/index.ts";
+import { repositoryRoot, timeouts, withDeadline } from "../../kit/index.ts";
 
 it("a process keeps running when the reader of its stderr closes the pipe", async () => {
   const child = join(repositoryRoot, "test", "contract", "runtime", "child.ts");
@@ -12,9 +12,9 @@ it("a process keeps running when the reader of its stderr closes the pipe", asyn
     stdio: ["ignore", "ignore", "pipe"],
   });
   try {
-    await deadline(once(chatter.stderr, "data"), timeouts.response, "the first word");
+    await withDeadline(once(chatter.stderr, "data"), timeouts.response, "the first word");
     chatter.stderr.destroy();
-    assert.deepEqual(await deadline(once(chatter, "exit"), timeouts.response, "the end of the chatter"), [0, null]);
+    assert.deepEqual(await withDeadline(once(chatter, "exit"), timeouts.response, "the end of the chatter"), [0, null]);
   } finally {
     chatter.kill("SIGKILL");
   }

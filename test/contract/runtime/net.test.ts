@@ -1,32 +1,34 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import type { Socket } from "../../../src/base/index.ts";
-import { Conversation, codeOf, pause, text } from "./conversation.ts";
-import { bothSides, gatedSide, type Place, realSide, simulatedSide } from "./sides.ts";
+import { Conversation, getErrorCode, pause, toBytes } from "./conversation.ts";
+import { bothSides, createRealHarness, createSimulatedHarness, type RuntimeContext, withFaultGates } from "./sides.ts";
 
 const timeoutMs = 5000;
 
 /** Returns both ends of one connection. */
-async function connected(place: Place, options = { answersEnd: true }) {
+async function connectPair(context: RuntimeContext, options = { answersEnd: true }) {
   const { promise, resolve } = Promise.withResolvers<Conversation>();
-  const listener = await place.runtime.net.listen({ port: 0 }, (socket) => resolve(new Conversation(socket, options)));
+  const listener = await context.runtime.net.listen({ port: 0 }, (socket) =>
+    resolve(new Conversation(socket, options)),
+  );
   const client = new Conversation(
-    await place.peer.net.connect({ host: place.host, port: listener.port, timeoutMs }),
+    await context.peer.net.connect({ host: context.host, port: listener.port, timeoutMs }),
     options,
   );
   return { listener, client, server: await promise };
 }
 
-for (const side of [...bothSides, gatedSide(simulatedSide(1)), gatedSide(realSide())]) {
+for (const side of [...bothSides, withFaultGates(createSimulatedHarness(1)), withFaultGates(createRealHarness())]) {
   describe(`net, ${side.name}`, () => {
     it("delivers bytes in both directions and in order, however they are chunked", () =>
-      side.run(async (place) => {
-        const { listener, client, server } = await connected(place);
-        for (let i = 0; i < 200; i++) client.socket.write(text(`${i},`));
-        server.socket.write(text("welcome"));
+      side.run(async (context) => {
+        const { listener, client, server } = await connectPair(context);
+        for (let i = 0; i < 200; i++) client.socket.write(toBytes(`${i},`));
+        server.socket.write(toBytes("welcome"));
         const expected = Array.from({ length: 200 }, (_, i) => `${i},`).join("");
-        await server.when(() => server.receivedBytes >= expected.length);
-        await client.when(() => client.receivedBytes >= 7);
+        await server.waitUntil(() => server.receivedBytes >= expected.length);
+        await client.waitUntil(() => client.receivedBytes >= 7);
         assert.equal(server.text, expected);
         assert.equal(client.text, "welcome");
         assert.equal(client.socket.remotePort, listener.port);
@@ -38,9 +40,9 @@ for (const side of [...bothSides, gatedSide(simulatedSide(1)), gatedSide(realSid
       }));
 
     it("delivers all written data after end(), then emits close once and last", () =>
-      side.run(async (place) => {
-        const { listener, client, server } = await connected(place);
-        client.socket.write(text("last words"));
+      side.run(async (context) => {
+        const { listener, client, server } = await connectPair(context);
+        client.socket.write(toBytes("last words"));
         client.socket.end();
         assert.equal(await server.closed, undefined);
         assert.equal(await client.closed, undefined);
@@ -51,12 +53,12 @@ for (const side of [...bothSides, gatedSide(simulatedSide(1)), gatedSide(realSid
       }));
 
     it("stays half open with an end handler", () =>
-      side.run(async (place) => {
-        const { listener, client, server } = await connected(place, { answersEnd: false });
-        client.socket.write(text("question"));
+      side.run(async (context) => {
+        const { listener, client, server } = await connectPair(context, { answersEnd: false });
+        client.socket.write(toBytes("question"));
         client.socket.end();
-        await server.when(() => server.events.includes("end"));
-        server.socket.write(text("answer"));
+        await server.waitUntil(() => server.events.includes("end"));
+        server.socket.write(toBytes("answer"));
         server.socket.end();
         await Promise.all([client.closed, server.closed]);
         assert.equal(client.text, "answer");
@@ -66,8 +68,8 @@ for (const side of [...bothSides, gatedSide(simulatedSide(1)), gatedSide(realSid
       }));
 
     it("returns false from write above the high-water mark, buffers, drains, and loses nothing", () =>
-      side.run(async (place) => {
-        const { listener, client, server } = await connected(place);
+      side.run(async (context) => {
+        const { listener, client, server } = await connectPair(context);
         server.socket.pause();
         const block = new Uint8Array(64 * 1024).fill(7);
         let written = 0;
@@ -75,14 +77,14 @@ for (const side of [...bothSides, gatedSide(simulatedSide(1)), gatedSide(realSid
         for (let i = 0; i < 2000 && accepted; i++) {
           accepted = client.socket.write(block.slice());
           written += block.length;
-          if (i % 10 === 9) await pause(place.peer, 1);
+          if (i % 10 === 9) await pause(context.peer, 1);
         }
         assert.equal(accepted, false, "a peer that does not read has to be felt");
         assert.ok(client.socket.bufferedBytes > 0);
         assert.ok(!client.events.includes("drain"));
         server.socket.resume();
-        await client.when(() => client.events.includes("drain"));
-        await server.when(() => server.receivedBytes >= written);
+        await client.waitUntil(() => client.events.includes("drain"));
+        await server.waitUntil(() => server.receivedBytes >= written);
         assert.equal(server.receivedBytes, written);
         assert.equal(client.socket.bufferedBytes, 0);
         client.socket.end();
@@ -91,14 +93,14 @@ for (const side of [...bothSides, gatedSide(simulatedSide(1)), gatedSide(realSid
       }));
 
     it("delivers nothing while paused", () =>
-      side.run(async (place) => {
-        const { listener, client, server } = await connected(place);
+      side.run(async (context) => {
+        const { listener, client, server } = await connectPair(context);
         server.socket.pause();
-        client.socket.write(text("wait"));
-        await pause(place.runtime, 30);
+        client.socket.write(toBytes("wait"));
+        await pause(context.runtime, 30);
         assert.equal(server.receivedBytes, 0);
         server.socket.resume();
-        await server.when(() => server.text === "wait");
+        await server.waitUntil(() => server.text === "wait");
         server.socket.destroy();
         await Promise.all([client.closed, server.closed]);
         await listener.close();
@@ -114,14 +116,14 @@ for (const side of [...bothSides, gatedSide(simulatedSide(1)), gatedSide(realSid
             data: (bytes) => {
               receivedBytes += bytes.length;
             },
-            left: left.resolve,
+            peerClosed: left.resolve,
             close: () => ended.resolve(),
           });
           socket.pause();
           accepted.resolve(socket);
         });
         const client = new Conversation(await peer.net.connect({ host, port: listener.port, timeoutMs }));
-        client.socket.write(text("unread"));
+        client.socket.write(toBytes("unread"));
         client.socket.end();
         await left.promise;
         assert.equal(receivedBytes, 0);
@@ -132,10 +134,10 @@ for (const side of [...bothSides, gatedSide(simulatedSide(1)), gatedSide(realSid
       }));
 
     it("closes both ends at once on destroy, and ignores later writes", () =>
-      side.run(async (place) => {
-        const { listener, client, server } = await connected(place);
+      side.run(async (context) => {
+        const { listener, client, server } = await connectPair(context);
         client.socket.destroy();
-        assert.equal(client.socket.write(text("ignored")), true);
+        assert.equal(client.socket.write(toBytes("ignored")), true);
         client.socket.end();
         client.socket.destroy();
         await Promise.all([client.closed, server.closed]);
@@ -146,13 +148,13 @@ for (const side of [...bothSides, gatedSide(simulatedSide(1)), gatedSide(realSid
       }));
 
     it("resets a peer that writes to a destroyed socket", () =>
-      side.run(async (place) => {
-        const { listener, client, server } = await connected(place, { answersEnd: false });
+      side.run(async (context) => {
+        const { listener, client, server } = await connectPair(context, { answersEnd: false });
         client.socket.destroy();
-        await server.when(() => server.events.length > 0);
+        await server.waitUntil(() => server.events.length > 0);
         for (let i = 0; i < 50 && !server.events.some((event) => event.startsWith("close")); i++) {
-          server.socket.write(text("anyone?"));
-          await pause(place.runtime, 2);
+          server.socket.write(toBytes("anyone?"));
+          await pause(context.runtime, 2);
         }
         const error = await server.closed;
         assert.ok(error?.code === "ECONNRESET" || error?.code === "EPIPE", String(error));
@@ -160,30 +162,30 @@ for (const side of [...bothSides, gatedSide(simulatedSide(1)), gatedSide(realSid
       }));
 
     it("fails with ECONNREFUSED on the port of a closed listener, and can listen there again", () =>
-      side.run(async (place) => {
-        const listener = await place.runtime.net.listen({ port: 0 }, () => {});
+      side.run(async (context) => {
+        const listener = await context.runtime.net.listen({ port: 0 }, () => {});
         await listener.close();
-        const options = { host: place.host, port: listener.port, timeoutMs };
-        assert.equal(await codeOf(place.peer.net.connect(options)), "ECONNREFUSED");
-        const again = await place.runtime.net.listen({ port: listener.port }, () => {});
+        const options = { host: context.host, port: listener.port, timeoutMs };
+        assert.equal(await getErrorCode(context.peer.net.connect(options)), "ECONNREFUSED");
+        const again = await context.runtime.net.listen({ port: listener.port }, () => {});
         assert.equal(again.port, listener.port);
         await again.close();
         await again.close();
       }));
 
     it("fails with EADDRINUSE on a port in use", () =>
-      side.run(async (place) => {
-        const listener = await place.runtime.net.listen({ port: 0 }, () => {});
-        assert.equal(await codeOf(place.runtime.net.listen({ port: listener.port }, () => {})), "EADDRINUSE");
+      side.run(async (context) => {
+        const listener = await context.runtime.net.listen({ port: 0 }, () => {});
+        assert.equal(await getErrorCode(context.runtime.net.listen({ port: listener.port }, () => {})), "EADDRINUSE");
         await listener.close();
       }));
 
     it("keeps established sockets when the listener closes", () =>
-      side.run(async (place) => {
-        const { listener, client, server } = await connected(place);
+      side.run(async (context) => {
+        const { listener, client, server } = await connectPair(context);
         await listener.close();
-        client.socket.write(text("still here"));
-        await server.when(() => server.text === "still here");
+        client.socket.write(toBytes("still here"));
+        await server.waitUntil(() => server.text === "still here");
         client.socket.end();
         await Promise.all([client.closed, server.closed]);
       }));
@@ -199,7 +201,7 @@ for (const side of [...bothSides, gatedSide(simulatedSide(1)), gatedSide(realSid
           assert.equal(await client.closed, undefined);
         }
         const overIpv6 = runtime.net.connect({ host: "::1", port: everywhere.port, timeoutMs });
-        const outcome = await codeOf(overIpv6.then((socket) => new Conversation(socket).closed));
+        const outcome = await getErrorCode(overIpv6.then((socket) => new Conversation(socket).closed));
         // A machine without IPv6 has no such address. With IPv6, somebody listens there.
         assert.ok(["no error", "EADDRNOTAVAIL", "EAFNOSUPPORT"].includes(outcome), outcome);
         await Promise.all([local.close(), everywhere.close()]);
@@ -209,18 +211,18 @@ for (const side of [...bothSides, gatedSide(simulatedSide(1)), gatedSide(realSid
     it("fails with ENOTFOUND for a host name that cannot exist", () =>
       side.run(async ({ runtime }) => {
         const options = { host: "x".repeat(64), port: 1, timeoutMs };
-        assert.equal(await codeOf(runtime.net.connect(options)), "ENOTFOUND");
+        assert.equal(await getErrorCode(runtime.net.connect(options)), "ENOTFOUND");
       }));
 
     it("delivers data that arrived before a socket's handlers were set in the same turn", () =>
-      side.run(async (place) => {
-        const listener = await place.runtime.net.listen({ port: 0 }, (socket) => {
+      side.run(async (context) => {
+        const listener = await context.runtime.net.listen({ port: 0 }, (socket) => {
           const server = new Conversation(socket);
-          server.socket.write(text("at once"));
+          server.socket.write(toBytes("at once"));
           server.socket.end();
         });
-        const options = { host: place.host, port: listener.port, timeoutMs };
-        const client = new Conversation(await place.peer.net.connect(options));
+        const options = { host: context.host, port: listener.port, timeoutMs };
+        const client = new Conversation(await context.peer.net.connect(options));
         assert.equal(await client.closed, undefined);
         assert.equal(client.text, "at once");
         assert.throws(() => client.socket.handle({ data: () => {}, close: () => {} }));

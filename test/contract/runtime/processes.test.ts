@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import type { Child, Runtime, SpawnOptions } from "../../../src/base/index.ts";
 import { assertEvery, eventually, timeouts } from "../../kit/index.ts";
-import { codeOf, pause } from "./conversation.ts";
+import { getErrorCode, pause } from "./conversation.ts";
 import { bothSides } from "./sides.ts";
 
 /** The number of times, 10 ms apart, that the test looks for what another process does. */
@@ -12,9 +12,9 @@ function spawn(runtime: Runtime, args: readonly string[], options: Partial<Spawn
   return runtime.processes.spawn({ program: "storm-lab", args, ...options });
 }
 
-async function untilDead(runtime: Runtime, pid: number): Promise<void> {
-  for (let i = 0; i < looks && runtime.processes.alive(pid); i++) await pause(runtime, 10);
-  assert.equal(runtime.processes.alive(pid), false, `${pid} has to be dead`);
+async function waitUntilDead(runtime: Runtime, pid: number): Promise<void> {
+  for (let i = 0; i < looks && runtime.processes.isAlive(pid); i++) await pause(runtime, 10);
+  assert.equal(runtime.processes.isAlive(pid), false, `${pid} has to be dead`);
 }
 
 /** Takes some processor time. */
@@ -35,7 +35,7 @@ for (const side of bothSides) {
         const child = await spawn(runtime, ["exit", "3"]);
         assert.ok(child.pid > 0 && child.pid !== runtime.processes.pid);
         assert.deepEqual(await child.exited, { code: 3, signal: null });
-        assert.equal(runtime.processes.alive(child.pid), false);
+        assert.equal(runtime.processes.isAlive(child.pid), false);
         assert.equal(runtime.processes.signal(child.pid, "SIGTERM"), false);
         child.signal("SIGKILL");
       }));
@@ -49,7 +49,7 @@ for (const side of bothSides) {
     it("refuses a program that does not exist", () =>
       side.run(async ({ runtime }) => {
         const spawned = runtime.processes.spawn({ program: "/no/such/program", args: [] });
-        assert.equal(await codeOf(spawned), "SL-PROCESS-SPAWN");
+        assert.equal(await getErrorCode(spawned), "SL-PROCESS-SPAWN");
       }));
 
     it("carries structured messages both ways", () =>
@@ -72,7 +72,7 @@ for (const side of bothSides) {
     it("kills by signal", () =>
       side.run(async ({ runtime }) => {
         const child = await spawn(runtime, ["run"]);
-        assert.equal(runtime.processes.alive(child.pid), true);
+        assert.equal(runtime.processes.isAlive(child.pid), true);
         assert.equal(runtime.processes.signal(child.pid, "SIGKILL"), true);
         assert.deepEqual(await child.exited, { code: null, signal: "SIGKILL" });
         const other = await spawn(runtime, ["run"]);
@@ -84,25 +84,25 @@ for (const side of bothSides) {
       side.run(async ({ runtime }) => {
         const { processes } = runtime;
         const child = await spawn(runtime, ["run"]);
-        const identity = processes.identity(child.pid);
+        const identity = processes.getIdentity(child.pid);
         assert.match(identity ?? "none", /^\S+$/);
-        assert.equal(processes.identity(child.pid), identity);
-        assert.notEqual(identity, processes.identity(processes.pid));
+        assert.equal(processes.getIdentity(child.pid), identity);
+        assert.notEqual(identity, processes.getIdentity(processes.pid));
         child.signal("SIGKILL");
         await child.exited;
-        assert.equal(processes.identity(child.pid), null);
-        for (const nobody of [0, -1, 2 ** 30, Number.NaN]) assert.equal(processes.identity(nobody), null);
+        assert.equal(processes.getIdentity(child.pid), null);
+        for (const nobody of [0, -1, 2 ** 30, Number.NaN]) assert.equal(processes.getIdentity(nobody), null);
       }));
 
     it("reports a process's CPU time, where the system provides it", () =>
       side.run(async ({ runtime }) => {
         const { processes } = runtime;
-        const before = processes.cpuMs(processes.pid);
-        for (const nobody of [0, -1, 2 ** 30, Number.NaN]) assert.equal(processes.cpuMs(nobody), null);
+        const before = processes.getCpuMs(processes.pid);
+        for (const nobody of [0, -1, 2 ** 30, Number.NaN]) assert.equal(processes.getCpuMs(nobody), null);
         if (before === null) return;
-        const taken = () => (processes.cpuMs(processes.pid) ?? 0) > before;
+        const hasUsedCpu = () => (processes.getCpuMs(processes.pid) ?? 0) > before;
         await eventually(
-          () => (compute() > 0 && taken() ? true : undefined),
+          () => (compute() > 0 && hasUsedCpu() ? true : undefined),
           timeouts.response,
           "processor time to be told",
         );
@@ -111,17 +111,17 @@ for (const side of bothSides) {
     it("reports a process's resident memory, where the system provides it", () =>
       side.run(async ({ runtime }) => {
         const { processes } = runtime;
-        for (const nobody of [0, -1, 2 ** 30, Number.NaN]) assert.equal(processes.residentBytes(nobody), null);
-        const before = processes.residentBytes(processes.pid);
+        for (const nobody of [0, -1, 2 ** 30, Number.NaN]) assert.equal(processes.getResidentBytes(nobody), null);
+        const before = processes.getResidentBytes(processes.pid);
         if (before === null) return;
         assert.ok(before > 1024 * 1024, `a process of ${before} bytes`);
         const filled = new Uint8Array(64 * 1024 * 1024).fill(1);
-        const after = processes.residentBytes(processes.pid) ?? 0;
+        const after = processes.getResidentBytes(processes.pid) ?? 0;
         assert.ok(after - before > filled.length / 2, `${after} after ${before} bytes`);
         const child = await spawn(runtime, ["run"]);
         child.signal("SIGKILL");
         await child.exited;
-        assert.equal(processes.residentBytes(child.pid), null);
+        assert.equal(processes.getResidentBytes(child.pid), null);
       }));
 
     it("lets a process handle SIGTERM itself", () =>
@@ -172,11 +172,11 @@ for (const side of bothSides) {
         const pipe = child.pipe ?? assert.fail("a child that talks has a pipe");
         const ended = Promise.withResolvers<void>();
         const drained = Promise.withResolvers<void>();
-        const heard: Uint8Array[] = [];
+        const received: Uint8Array[] = [];
         const errors: string[] = [];
         child.onOutput((stream, line) => errors.push(`${stream} ${line.split(" ").at(-1)}`));
         pipe.handle({
-          data: (bytes) => heard.push(bytes),
+          data: (bytes) => received.push(bytes),
           drain: () => drained.resolve(),
           end: () => ended.resolve(),
           close: () => {},
@@ -189,9 +189,9 @@ for (const side of bothSides) {
         pipe.end();
         await ended.promise;
         assert.deepEqual(await child.exited, { code: 5, signal: null });
-        const whole = Buffer.concat(heard);
-        assert.equal(whole.length, blocks * block.length);
-        assertEvery(whole, (byte, index) => byte === (index % block.length) % 251);
+        const allBytes = Buffer.concat(received);
+        assert.equal(allBytes.length, blocks * block.length);
+        assertEvery(allBytes, (byte, index) => byte === (index % block.length) % 251);
         assert.deepEqual(errors, ["stderr enough"]);
       }));
 
@@ -199,10 +199,10 @@ for (const side of bothSides) {
       side.run(async ({ runtime }) => {
         const child = await spawn(runtime, ["converse", "0"], { output: "talk" });
         const closed = Promise.withResolvers<void>();
-        const heard = Promise.withResolvers<void>();
-        child.pipe?.handle({ data: () => heard.resolve(), close: () => closed.resolve() });
+        const received = Promise.withResolvers<void>();
+        child.pipe?.handle({ data: () => received.resolve(), close: () => closed.resolve() });
         child.pipe?.write(Uint8Array.of(1));
-        await heard.promise;
+        await received.promise;
         child.signal("SIGKILL");
         assert.deepEqual(await child.exited, { code: null, signal: "SIGKILL" });
         await closed.promise;
@@ -212,8 +212,8 @@ for (const side of bothSides) {
     it("appends output to files", () =>
       side.run(async ({ runtime, directory }) => {
         const output = { stdout: `${directory}/out`, stderr: `${directory}/err` };
-        for (const word of ["first", "second"]) {
-          const speaker = await spawn(runtime, ["say", word], { output });
+        for (const line of ["first", "second"]) {
+          const speaker = await spawn(runtime, ["say", line], { output });
           assert.deepEqual(await speaker.exited, { code: 0, signal: null });
         }
         const lines = new TextDecoder()
@@ -231,12 +231,12 @@ for (const side of bothSides) {
         const parent = await spawn(runtime, ["parent"], { channel: true });
         const grandchildren = (await nextMessage(parent)) as number[];
         assert.deepEqual(
-          grandchildren.map((pid) => runtime.processes.alive(pid)),
+          grandchildren.map((pid) => runtime.processes.isAlive(pid)),
           [true, true],
         );
         parent.signal("SIGKILL");
         assert.deepEqual(await parent.exited, { code: null, signal: "SIGKILL" });
-        for (const pid of grandchildren) await untilDead(runtime, pid);
+        for (const pid of grandchildren) await waitUntilDead(runtime, pid);
       }));
 
     it("leaves detached children alive", () =>
@@ -247,9 +247,9 @@ for (const side of bothSides) {
         await parent.exited;
         await pause(runtime, 100);
         for (const pid of grandchildren) {
-          assert.equal(runtime.processes.alive(pid), true);
+          assert.equal(runtime.processes.isAlive(pid), true);
           assert.equal(runtime.processes.signal(pid, "SIGKILL"), true);
-          await untilDead(runtime, pid);
+          await waitUntilDead(runtime, pid);
         }
       }));
 

@@ -1,5 +1,5 @@
-import { questionSuite } from "./question-suite.ts";
-import { gatedSide, simulatedSide } from "./sides.ts";
+import { defineRequestSuite } from "./question-suite.ts";
+import { createSimulatedHarness, withFaultGates } from "./sides.ts";
 
-for (const seed of [1, 2, 3]) questionSuite(simulatedSide(seed));
-questionSuite(gatedSide(simulatedSide(4)));
+for (const seed of [1, 2, 3]) defineRequestSuite(createSimulatedHarness(seed));
+defineRequestSuite(withFaultGates(createSimulatedHarness(4)));

@@ -2,18 +2,18 @@
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import {
-  faultyLinks,
-  faultyNet,
+  createFaultyLinks,
+  createFaultyNet,
+  createRealRuntime,
   Gates,
   type Links,
   type Runtime,
-  realRuntime,
   SimulatedWorld,
 } from "../../../src/base/index.ts";
-import { deadline, temporaryDirectory, timeouts } from "../../kit/index.ts";
-import { childProgram } from "./child-program.ts";
+import { createTemporaryDirectory, timeouts, withDeadline } from "../../kit/index.ts";
+import { runChildProgram } from "./child-program.ts";
 
-export interface Place {
+export interface RuntimeContext {
   readonly runtime: Runtime;
   /** The runtime of another process, on another host if possible. */
   readonly peer: Runtime;
@@ -23,19 +23,19 @@ export interface Place {
   readonly directory: string;
 }
 
-export interface Side {
+export interface RuntimeHarness {
   readonly name: string;
   /** Runs the body to its end. It fails if that takes too long. */
-  run(body: (place: Place) => Promise<void>): Promise<void>;
+  run(body: (context: RuntimeContext) => Promise<void>): Promise<void>;
 }
 
 /** `seed` decides what the network and the disk do within their rules. */
-export function simulatedSide(seed: number): Side {
+export function createSimulatedHarness(seed: number): RuntimeHarness {
   return {
     name: `simulated, seed ${seed}`,
     run: async (body) => {
       const world = new SimulatedWorld({ seed });
-      world.registerProgram("storm-lab", childProgram);
+      world.registerProgram("storm-lab", runChildProgram);
       const { runtime } = world.start({ host: "a" });
       const { runtime: peer } = world.start({ host: "b" });
       await world.finish(runtime.fs.makeDirectory("/place"), { what: "the folder of the test" });
@@ -46,41 +46,44 @@ export function simulatedSide(seed: number): Side {
   };
 }
 
-export function realSide(options: { readonly name?: string; readonly links?: Links } = {}): Side {
+export function createRealHarness(options: { readonly name?: string; readonly links?: Links } = {}): RuntimeHarness {
   return {
     name: options.name ?? "real",
     run: async (body) => {
-      await using directory = await temporaryDirectory();
+      await using directory = await createTemporaryDirectory();
       const self = { command: [process.execPath, ...process.execArgv.filter(isCondition), childFile] };
-      const runtime = realRuntime({
+      const runtime = createRealRuntime({
         name: "test",
         self,
         sink: () => {},
         ...(options.links === undefined ? {} : { links: options.links }),
       });
-      const place = { runtime, peer: runtime, host: "127.0.0.1", directory: directory.path };
-      await deadline(body(place), timeouts.command, "the end of the test's body");
+      const context = { runtime, peer: runtime, host: "127.0.0.1", directory: directory.path };
+      await withDeadline(body(context), timeouts.command, "the end of the test's body");
     },
   };
 }
 
 /** Makes the same side with gates in its network, through which a cluster on one machine gets its faults. None of them is closed. */
-export function gatedSide(side: Side): Side {
+export function withFaultGates(side: RuntimeHarness): RuntimeHarness {
   return {
     name: `${side.name}, gated`,
     run: (body) =>
-      side.run(async (place) => {
+      side.run(async (context) => {
         const gates: Gates[] = [];
-        const gated = (runtime: Runtime): Runtime => {
+        const addGates = (runtime: Runtime): Runtime => {
           const { timers, clock, net, links, fs } = runtime;
-          const own = new Gates("node1", `${place.directory}/faults.json`, fs, timers);
+          const own = new Gates("node1", `${context.directory}/faults.json`, fs, timers);
           gates.push(own);
           const nowMs = () => clock.monotonicMs();
-          const doors = { net: faultyNet(net, own, timers, nowMs), links: faultyLinks(links, own, timers, nowMs) };
-          return { ...everythingOf(runtime), ...doors };
+          const overrides = {
+            net: createFaultyNet(net, own, timers, nowMs),
+            links: createFaultyLinks(links, own, timers, nowMs),
+          };
+          return { ...copyRuntime(runtime), ...overrides };
         };
         try {
-          await body({ ...place, runtime: gated(place.runtime), peer: gated(place.peer) });
+          await body({ ...context, runtime: addGates(context.runtime), peer: addGates(context.peer) });
         } finally {
           for (const one of gates) one.close();
         }
@@ -89,7 +92,7 @@ export function gatedSide(side: Side): Side {
 }
 
 /** A simulated runtime has getters for its parts. */
-function everythingOf({
+function copyRuntime({
   name,
   clock,
   timers,
@@ -106,7 +109,12 @@ function everythingOf({
 }
 
 /** Both sides. The simulated one has several seeds, because its network and disk behave differently with each. */
-export const bothSides: readonly Side[] = [simulatedSide(1), simulatedSide(2), simulatedSide(3), realSide()];
+export const bothSides: readonly RuntimeHarness[] = [
+  createSimulatedHarness(1),
+  createSimulatedHarness(2),
+  createSimulatedHarness(3),
+  createRealHarness(),
+];
 
 const childFile = join(fileURLToPath(new URL(".", import.meta.url)), "child.ts");
 

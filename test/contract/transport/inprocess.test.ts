@@ -1,4 +1,4 @@
-import { inprocessStage } from "./stage.ts";
-import { transportContract } from "./transport-suite.ts";
+import { createInprocessHarness } from "./stage.ts";
+import { defineTransportContract } from "./transport-suite.ts";
 
-transportContract("in one process", inprocessStage);
+defineTransportContract("in one process", createInprocessHarness);

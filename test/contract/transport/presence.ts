@@ -2,15 +2,16 @@
 import assert from "node:assert/strict";
 import { closeAll, open, openPair, type Play } from "./players.ts";
 
-export function presenceContract(play: Play): void {
+export function definePresenceContract(play: Play): void {
   play("a peer appears without a tuple, whoever came first, and again when it has come back", async (stage) => {
     const one = await open(stage, 1);
-    one.endpoint.connect(2, stage.addressOf(2));
+    one.endpoint.connect(2, stage.getAddress(2));
     assert.deepEqual(one.seen.appearances, []);
     const two = await open(stage, 2);
     two.endpoint.connect(1, one.endpoint.address);
-    const seen = (times: number) => () => one.seen.appearances.length === times && two.seen.appearances.length === 1;
-    await stage.until(seen(1), "each knows of the other");
+    const hasAppeared = (times: number) => () =>
+      one.seen.appearances.length === times && two.seen.appearances.length === 1;
+    await stage.until(hasAppeared(1), "each knows of the other");
     await stage.finish(two.endpoint.close(0), "two ends");
     const again = await open(stage, 2);
     again.endpoint.connect(1, one.endpoint.address);

@@ -1,4 +1,4 @@
-import { simulatedStage } from "./stage.ts";
-import { transportContract } from "./transport-suite.ts";
+import { createSimulatedHarness } from "./stage.ts";
+import { defineTransportContract } from "./transport-suite.ts";
 
-transportContract("frames over simulated links", simulatedStage);
+defineTransportContract("frames over simulated links", createSimulatedHarness);

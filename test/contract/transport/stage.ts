@@ -3,30 +3,30 @@
 import { type Runtime, SimulatedWorld, type StormLabError } from "../../../src/base/index.ts";
 import {
   type AddressedTuple,
+  createFrameTransport,
+  createRingMemory,
+  createRingTransport,
   type Endpoint,
-  frameTransport,
+  formatRingAddress,
   InprocessHub,
-  type Marks,
-  ringAddress,
-  ringMemory,
-  ringTransport,
   type Transport,
   type TransportHandlers,
+  type WaterMarks,
 } from "../../../src/transport/index.ts";
-import { addressed, rowOf } from "../../kit/addressed-tuple.ts";
+import { createAddressedTuple, toTupleRow } from "../../kit/addressed-tuple.ts";
 
-export interface WorkerPlace {
+export interface WorkerOptions {
   /** True: the worker uses another address than its first one. */
   readonly elsewhere?: boolean;
-  readonly marks?: Marks;
+  readonly marks?: WaterMarks;
 }
 
-export interface Stage {
+export interface TransportHarness {
   /** True: values are encoded for the transport. */
   readonly encodes: boolean;
-  transport(worker: number, place?: WorkerPlace): Transport;
+  createTransport(worker: number, options?: WorkerOptions): Transport;
   /** Returns the transport's address before it is opened. */
-  addressOf(worker: number, place?: WorkerPlace): string;
+  getAddress(worker: number, options?: WorkerOptions): string;
   finish<T>(promise: Promise<T>, what: string): Promise<T>;
   until(condition: () => boolean, what: string): Promise<void>;
   close(): Promise<void>;
@@ -50,85 +50,94 @@ export class Recorder implements TransportHandlers {
   readonly losses: [peer: number, frames: number][] = [];
   readonly problems: StormLabError[] = [];
 
-  tuple(tuple: AddressedTuple): void {
-    const [target, source, stream, rootHi, rootLo, edgeHi, edgeLo, more, values] = rowOf(tuple);
+  onTuple(tuple: AddressedTuple): void {
+    const [target, source, stream, rootHi, rootLo, edgeHi, edgeLo, more, values] = toTupleRow(tuple);
     this.tuples.push([target, source, stream, [rootHi, rootLo, edgeHi, edgeLo], more, values]);
   }
 
-  pressure(peer: number, tasks: readonly number[]): void {
+  onPressure(peer: number, tasks: readonly number[]): void {
     this.pressures.push([peer, tasks]);
   }
 
-  congestion(peer: number, congested: boolean): void {
+  onCongestion(peer: number, congested: boolean): void {
     this.congestions.push([peer, congested]);
   }
 
-  appeared(peer: number): void {
+  onPeerUp(peer: number): void {
     this.appearances.push(peer);
   }
 
-  lost(peer: number, frames: number): void {
+  onFramesLost(peer: number, frames: number): void {
     this.losses.push([peer, frames]);
   }
 
-  problem(error: StormLabError): void {
+  onProblem(error: StormLabError): void {
     this.problems.push(error);
   }
 
   /** Returns the first value of every tuple from a source task. */
-  from(source: number): unknown[] {
+  listFrom(source: number): unknown[] {
     return this.tuples.filter((tuple) => tuple[1] === source).map((tuple) => tuple[5][0]);
   }
 }
 
 /** Sends an untracked tuple with one value. */
 export function sendValue(from: Endpoint, peer: number, source: number, value: unknown): void {
-  from.send(peer, addressed(1, source, 0, 0, 0, 0, 0, null, [value]));
+  from.send(peer, createAddressedTuple(1, source, 0, 0, 0, 0, 0, null, [value]));
 }
 
-export function inprocessStage(): Stage {
+export function createInprocessHarness(): TransportHarness {
   const world = new SimulatedWorld({ seed: 1 });
   const hub = new InprocessHub(world.start({ host: "node1", name: "local" }).runtime);
-  const addressOf = (worker: number, place?: WorkerPlace) =>
-    `inprocess://${worker}${place?.elsewhere === true ? "-elsewhere" : ""}`;
+  const getAddress = (worker: number, options?: WorkerOptions) =>
+    `inprocess://${worker}${options?.elsewhere === true ? "-elsewhere" : ""}`;
   return {
     encodes: false,
-    addressOf,
-    transport: (worker, place) => hub.transport({ worker, listen: addressOf(worker, place), ...marksOf(place) }),
-    ...inVirtualTime(world),
+    getAddress,
+    createTransport: (worker, options) =>
+      hub.createTransport({ worker, listen: getAddress(worker, options), ...getMarks(options) }),
+    ...createVirtualTimeControls(world),
   };
 }
 
 /** Makes a stage with a host for every worker. */
-export function simulatedStage(): Stage {
+export function createSimulatedHarness(): TransportHarness {
   const world = new SimulatedWorld({ seed: 1 });
-  const addressOf = (worker: number, place?: WorkerPlace) =>
-    `tcp://${world.host(`node${worker}`).address}:${place?.elsewhere === true ? 6800 : 6700}`;
+  const getAddress = (worker: number, options?: WorkerOptions) =>
+    `tcp://${world.host(`node${worker}`).address}:${options?.elsewhere === true ? 6800 : 6700}`;
   return {
     encodes: true,
-    addressOf,
-    transport: (worker, place) => {
+    getAddress,
+    createTransport: (worker, options) => {
       const { runtime } = world.start({ host: `node${worker}`, name: `worker-${worker}` });
-      const listen = addressOf(worker, place);
-      return frameTransport(runtime, { worker, topologyId: "word-count-1", listen, ...marksOf(place) });
+      const listen = getAddress(worker, options);
+      return createFrameTransport(runtime, { worker, topologyId: "word-count-1", listen, ...getMarks(options) });
     },
-    ...inVirtualTime(world),
+    ...createVirtualTimeControls(world),
   };
 }
 
 /** Makes a stage with a seat for each of the two addresses of three workers. */
-export function ringStage(runtimeOf: () => Runtime, capacityBytes?: number): Omit<Stage, "finish" | "until" | "close"> {
-  const memory = ringMemory(8, capacityBytes);
-  const seatOf = (worker: number, place?: WorkerPlace) => worker + (place?.elsewhere === true ? 4 : 0);
+export function createRingHarness(
+  runtimeOf: () => Runtime,
+  capacityBytes?: number,
+): Omit<TransportHarness, "finish" | "until" | "close"> {
+  const memory = createRingMemory(8, capacityBytes);
+  const getSlot = (worker: number, options?: WorkerOptions) => worker + (options?.elsewhere === true ? 4 : 0);
   return {
     encodes: true,
-    addressOf: (worker, place) => ringAddress(seatOf(worker, place)),
-    transport: (worker, place) =>
-      ringTransport(runtimeOf(), { memory, thread: worker, seat: seatOf(worker, place), ...marksOf(place) }),
+    getAddress: (worker, options) => formatRingAddress(getSlot(worker, options)),
+    createTransport: (worker, options) =>
+      createRingTransport(runtimeOf(), {
+        memory,
+        thread: worker,
+        slot: getSlot(worker, options),
+        ...getMarks(options),
+      }),
   };
 }
 
-export function inVirtualTime(world: SimulatedWorld): Pick<Stage, "finish" | "until" | "close"> {
+export function createVirtualTimeControls(world: SimulatedWorld): Pick<TransportHarness, "finish" | "until" | "close"> {
   return {
     finish: (promise, what) => world.finish(promise, { what }),
     until: (condition, what) => world.until(condition, { what }),
@@ -136,6 +145,6 @@ export function inVirtualTime(world: SimulatedWorld): Pick<Stage, "finish" | "un
   };
 }
 
-export function marksOf(place: WorkerPlace | undefined): { marks?: Marks } {
-  return place?.marks === undefined ? {} : { marks: place.marks };
+export function getMarks(options: WorkerOptions | undefined): { marks?: WaterMarks } {
+  return options?.marks === undefined ? {} : { marks: options.marks };
 }

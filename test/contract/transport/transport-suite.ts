@@ -2,16 +2,19 @@
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";
 import { isStormLabError } from "../../../src/base/index.ts";
-import { addressed } from "../../kit/addressed-tuple.ts";
-import { closeAll, numbers, open, openPair, type Play, type Worker } from "./players.ts";
-import { presenceContract } from "./presence.ts";
-import { type Stage, sendValue } from "./stage.ts";
+import { createAddressedTuple } from "../../kit/addressed-tuple.ts";
+import { closeAll, open, openPair, type Play, range, type Worker } from "./players.ts";
+import { definePresenceContract } from "./presence.ts";
+import { sendValue, type TransportHarness } from "./stage.ts";
 
 const smallMarks = { highMarkBytes: 64 * 1024, lowMarkBytes: 16 * 1024 };
 const lingerMs = 2_000;
 
-export function transportContract(name: string, makeStage: () => Stage | Promise<Stage>): void {
-  const play: Play = (title, act) => {
+export function defineTransportContract(
+  name: string,
+  makeStage: () => TransportHarness | Promise<TransportHarness>,
+): void {
+  const defineCase: Play = (title, act) => {
     test(title, async () => {
       const stage = await makeStage();
       try {
@@ -23,22 +26,22 @@ export function transportContract(name: string, makeStage: () => Stage | Promise
   };
 
   describe(`transport, ${name}`, () => {
-    deliveryContract(play);
-    sendingContract(play);
-    congestionContract(play);
-    pressureContract(play);
-    peersContract(play);
-    presenceContract(play);
-    closingContract(play);
+    defineDeliveryContract(defineCase);
+    defineSendingContract(defineCase);
+    defineCongestionContract(defineCase);
+    definePressureContract(defineCase);
+    definePeersContract(defineCase);
+    definePresenceContract(defineCase);
+    defineClosingContract(defineCase);
   });
 }
 
-function deliveryContract(play: Play): void {
+function defineDeliveryContract(play: Play): void {
   play("a tuple arrives as it was sent, tracked or not", async (stage) => {
     const [one, two] = await openPair(stage);
-    one.endpoint.send(2, addressed(8, 4, 1, 0, 0, 0, 0, null, ["the", 1]));
-    one.endpoint.send(2, addressed(9, 5, 2, 1, -2, 3, -4, null, [null, { nested: [1n, new Date(5)] }]));
-    one.endpoint.send(2, addressed(8, 4, 1, 1, 2, 3, 4, [5, 6, 7, 8, 9, 10, 11, 12], []));
+    one.endpoint.send(2, createAddressedTuple(8, 4, 1, 0, 0, 0, 0, null, ["the", 1]));
+    one.endpoint.send(2, createAddressedTuple(9, 5, 2, 1, -2, 3, -4, null, [null, { nested: [1n, new Date(5)] }]));
+    one.endpoint.send(2, createAddressedTuple(8, 4, 1, 1, 2, 3, 4, [5, 6, 7, 8, 9, 10, 11, 12], []));
     one.endpoint.flush();
     await stage.until(() => two.seen.tuples.length === 3, "three tuples");
     assert.deepEqual(two.seen.tuples, [
@@ -75,7 +78,7 @@ function deliveryContract(play: Play): void {
     for (const { endpoint } of workers) endpoint.flush();
     await stage.until(() => workers.every(({ seen }) => seen.tuples.length >= 2 * count), "all tuples");
     for (const [to, { seen, endpoint }] of workers.entries()) {
-      for (let from = 1; from <= 3; from++) assert.deepEqual(seen.from(from), from === to + 1 ? [] : numbers(count));
+      for (let from = 1; from <= 3; from++) assert.deepEqual(seen.listFrom(from), from === to + 1 ? [] : range(count));
       const stats = endpoint.stats();
       assert.deepEqual([stats.tuplesSent, stats.tuplesReceived], [2 * count, 2 * count]);
       assert.deepEqual([stats.framesLost, stats.framesRefused], [0, 0]);
@@ -84,7 +87,7 @@ function deliveryContract(play: Play): void {
   });
 }
 
-function sendingContract(play: Play): void {
+function defineSendingContract(play: Play): void {
   play("a frame that nobody flushes waits, and one that is large enough does not", async (stage) => {
     const [one, two] = await openPair(stage);
     if (stage.encodes) {
@@ -113,24 +116,24 @@ function sendingContract(play: Play): void {
     sendValue(one.endpoint, 2, 4, "after");
     one.endpoint.flush();
     await stage.until(() => two.seen.tuples.length === 2, "two tuples");
-    assert.deepEqual(two.seen.from(4), ["before", "after"]);
+    assert.deepEqual(two.seen.listFrom(4), ["before", "after"]);
     await closeAll(stage, one, two);
   });
 
   play("sending to a peer that is not connected is a broken invariant", async (stage) => {
     const one = await open(stage, 1);
     assert.throws(() => sendValue(one.endpoint, 2, 4, 1), /invariant broken/);
-    assert.equal(one.endpoint.congested(2), false);
+    assert.equal(one.endpoint.isCongested(2), false);
     await closeAll(stage, one);
   });
 }
 
-function congestionContract(play: Play): void {
+function defineCongestionContract(play: Play): void {
   play("what waits for an absent peer is bounded by the marks, and goes when it comes", async (stage) => {
     const one = await open(stage, 1, { marks: smallMarks });
-    one.endpoint.connect(2, stage.addressOf(2));
+    one.endpoint.connect(2, stage.getAddress(2));
     let sent = 0;
-    while (!one.endpoint.congested(2)) {
+    while (!one.endpoint.isCongested(2)) {
       sendValue(one.endpoint, 2, 4, sent++);
       if (sent % 10 === 0) one.endpoint.flush();
       assert.ok(sent < 1e6, "congestion comes");
@@ -146,8 +149,8 @@ function congestionContract(play: Play): void {
     );
     const two = await open(stage, 2);
     await stage.until(() => two.seen.tuples.length === sent, "all that was sent");
-    assert.deepEqual(two.seen.from(4), numbers(sent));
-    await stage.until(() => !one.endpoint.congested(2), "the congestion is over");
+    assert.deepEqual(two.seen.listFrom(4), range(sent));
+    await stage.until(() => !one.endpoint.isCongested(2), "the congestion is over");
     assert.deepEqual(one.seen.congestions, [
       [2, true],
       [2, false],
@@ -160,26 +163,26 @@ function congestionContract(play: Play): void {
     const count = 20_000;
     const text = "a sentence of some fifty characters, as in the book";
     const left = [count, count];
-    const pour = ({ endpoint }: Worker, index: number) => {
+    const sendBurst = ({ endpoint }: Worker, index: number) => {
       const peer = 2 - index;
-      for (let burst = 0; burst < 500 && left[index]! > 0 && !endpoint.congested(peer); burst++) {
-        endpoint.send(peer, addressed(1, index + 1, 0, 1, 2, 3, 4, null, [count - left[index]!, text]));
+      for (let burst = 0; burst < 500 && left[index]! > 0 && !endpoint.isCongested(peer); burst++) {
+        endpoint.send(peer, createAddressedTuple(1, index + 1, 0, 1, 2, 3, 4, null, [count - left[index]!, text]));
         left[index]!--;
       }
       endpoint.flush();
     };
     await stage.until(() => {
-      pour(one, 0);
-      pour(two, 1);
+      sendBurst(one, 0);
+      sendBurst(two, 1);
       return one.seen.tuples.length === count && two.seen.tuples.length === count;
     }, "both floods have arrived");
-    assert.deepEqual(two.seen.from(1), numbers(count));
-    assert.deepEqual(one.seen.from(2), numbers(count));
+    assert.deepEqual(two.seen.listFrom(1), range(count));
+    assert.deepEqual(one.seen.listFrom(2), range(count));
     await closeAll(stage, one, two);
   });
 }
 
-function pressureContract(play: Play): void {
+function definePressureContract(play: Play): void {
   play("peers hear which tasks are under pressure, once for each change", async (stage) => {
     const [one, two] = await openPair(stage);
     two.endpoint.sendPressure([7, 3, 3]);
@@ -201,7 +204,7 @@ function pressureContract(play: Play): void {
   play("a peer that comes later hears it too", async (stage) => {
     const two = await open(stage, 2);
     two.endpoint.sendPressure([5]);
-    two.endpoint.connect(1, stage.addressOf(1));
+    two.endpoint.connect(1, stage.getAddress(1));
     const one = await open(stage, 1);
     one.endpoint.connect(2, two.endpoint.address);
     await stage.until(() => one.seen.pressures.length === 1, "the pressure");
@@ -235,7 +238,7 @@ function pressureContract(play: Play): void {
   });
 }
 
-function peersContract(play: Play): void {
+function definePeersContract(play: Play): void {
   play("a peer restarted at its address gets tuples again", async (stage) => {
     const [one, two] = await openPair(stage);
     sendValue(one.endpoint, 2, 4, "to the first");
@@ -250,7 +253,7 @@ function peersContract(play: Play): void {
       one.endpoint.flush();
       return again.seen.tuples.length >= 10;
     }, "tuples at the restarted peer");
-    const values = again.seen.from(4).map(Number);
+    const values = again.seen.listFrom(4).map(Number);
     assert.deepEqual(
       values,
       values.toSorted((a, b) => a - b),
@@ -264,7 +267,7 @@ function peersContract(play: Play): void {
 
   play("a peer that moves gets at its new address what waited", async (stage) => {
     const one = await open(stage, 1);
-    one.endpoint.connect(2, stage.addressOf(2));
+    one.endpoint.connect(2, stage.getAddress(2));
     const moved = await open(stage, 2, { elsewhere: true });
     for (let i = 0; i < 100; i++) sendValue(one.endpoint, 2, 4, i);
     one.endpoint.connect(2, moved.endpoint.address);
@@ -272,7 +275,7 @@ function peersContract(play: Play): void {
     for (let i = 100; i < 200; i++) sendValue(one.endpoint, 2, 4, i);
     one.endpoint.flush();
     await stage.until(() => moved.seen.tuples.length === 200, "all tuples at the new address");
-    assert.deepEqual(moved.seen.from(4), numbers(200));
+    assert.deepEqual(moved.seen.listFrom(4), range(200));
     assert.deepEqual(moved.seen.losses, []);
     await closeAll(stage, one, moved);
   });
@@ -285,21 +288,21 @@ function peersContract(play: Play): void {
       one.endpoint.connect(2, two.endpoint.address);
       for (let i = 0; i < 50; i++) sendValue(one.endpoint, 2, round, i);
       one.endpoint.flush();
-      await stage.until(() => two.seen.from(round).length === 50, `round ${round}`);
-      assert.deepEqual(two.seen.from(round), numbers(50));
+      await stage.until(() => two.seen.listFrom(round).length === 50, `round ${round}`);
+      assert.deepEqual(two.seen.listFrom(round), range(50));
     }
     assert.deepEqual(two.seen.losses, []);
     await closeAll(stage, one, two);
   });
 }
 
-function closingContract(play: Play): void {
+function defineClosingContract(play: Play): void {
   play("closing lets what was sent leave", async (stage) => {
     const [one, two] = await openPair(stage);
     for (let i = 0; i < 5_000; i++) sendValue(one.endpoint, 2, 4, i);
     await stage.finish(one.endpoint.close(lingerMs), "the sender closes");
     await stage.until(() => two.seen.tuples.length === 5_000, "all tuples");
-    assert.deepEqual(two.seen.from(4), numbers(5_000));
+    assert.deepEqual(two.seen.listFrom(4), range(5_000));
     await closeAll(stage, two);
   });
 
@@ -317,7 +320,7 @@ function closingContract(play: Play): void {
     two.endpoint.flush();
     await stage.finish(closing, "it closes");
     await stage.finish(one.endpoint.close(lingerMs), "it closes again");
-    two.endpoint.connect(3, stage.addressOf(3));
+    two.endpoint.connect(3, stage.getAddress(3));
     const three = await open(stage, 3);
     sendValue(two.endpoint, 3, 4, "on");
     two.endpoint.flush();
@@ -329,7 +332,7 @@ function closingContract(play: Play): void {
 
   play("closing does not wait for an absent peer longer than it was told", async (stage) => {
     const one = await open(stage, 1);
-    one.endpoint.connect(2, stage.addressOf(2));
+    one.endpoint.connect(2, stage.getAddress(2));
     sendValue(one.endpoint, 2, 4, "nobody");
     await stage.finish(one.endpoint.close(50), "it closes");
   });

@@ -4,25 +4,30 @@
  *     receive ADDRESS          counts what comes; says `ready`, `first …`, and a line of JSON at the tuple "end"
  *     send ADDRESS COUNT       sends 0 … COUNT−1 and "end" to ADDRESS, and ends
  */
-import { realRuntime } from "../../../src/base/index.ts";
-import { type Endpoint, frameTransport, type TransportHandlers, zeromqLinks } from "../../../src/transport/index.ts";
-import { addressed } from "../../kit/addressed-tuple.ts";
+import { createRealRuntime } from "../../../src/base/index.ts";
+import {
+  createFrameTransport,
+  createZeromqLinks,
+  type Endpoint,
+  type TransportHandlers,
+} from "../../../src/transport/index.ts";
+import { createAddressedTuple } from "../../kit/addressed-tuple.ts";
 
-const runtime = realRuntime({ name: "worker", self: { command: [] }, links: zeromqLinks() });
-const say = (text: string) => process.stdout.write(`${text}\n`);
+const runtime = createRealRuntime({ name: "worker", self: { command: [] }, links: createZeromqLinks() });
+const print = (text: string) => process.stdout.write(`${text}\n`);
 
 /** The number of tuples in a turn, as with an executor. */
 const burst = 500;
 const lingerMs = 10_000;
 
 function open(worker: number, listen: string, handlers: Partial<TransportHandlers>): Promise<Endpoint> {
-  return frameTransport(runtime, { worker, topologyId: "word-count-1", listen }).open({
-    tuple: () => undefined,
-    pressure: () => undefined,
-    congestion: () => undefined,
-    appeared: () => undefined,
-    lost: () => undefined,
-    problem: (error) => say(`problem ${error.message}`),
+  return createFrameTransport(runtime, { worker, topologyId: "word-count-1", listen }).open({
+    onTuple: () => undefined,
+    onPressure: () => undefined,
+    onCongestion: () => undefined,
+    onPeerUp: () => undefined,
+    onFramesLost: () => undefined,
+    onProblem: (error) => print(`problem ${error.message}`),
     ...handlers,
   });
 }
@@ -34,38 +39,38 @@ async function receive(address: string): Promise<void> {
   let gaps = 0;
   let lost = 0;
   await open(2, address, {
-    tuple: ({ values: [value] }) => {
+    onTuple: ({ values: [value] }) => {
       if (typeof value !== "number") {
-        say(JSON.stringify({ received, last, disorder, gaps, lost }));
+        print(JSON.stringify({ received, last, disorder, gaps, lost }));
         return;
       }
-      if (received === 0) say(`first ${value}`);
+      if (received === 0) print(`first ${value}`);
       else if (value <= last) disorder++;
       else if (value !== last + 1) gaps++;
       received++;
       last = value;
     },
-    lost: (_peer, frames) => {
+    onFramesLost: (_peer, frames) => {
       lost += frames;
     },
   });
-  say("ready");
+  print("ready");
 }
 
 async function send(address: string, count: number): Promise<void> {
   let proceed = () => {};
-  const endpoint = await open(1, "tcp://127.0.0.1:0", { congestion: (_peer, congested) => congested || proceed() });
+  const endpoint = await open(1, "tcp://127.0.0.1:0", { onCongestion: (_peer, congested) => congested || proceed() });
   endpoint.connect(2, address);
   for (let i = 0; i < count; i++) {
-    endpoint.send(2, addressed(1, 1, 0, 1, 2, 3, 4, null, [i, "some words to carry"]));
+    endpoint.send(2, createAddressedTuple(1, 1, 0, 1, 2, 3, 4, null, [i, "some words to carry"]));
     if (i % burst !== burst - 1) continue;
     endpoint.flush();
     await new Promise<void>((resolve) => {
       proceed = resolve;
-      if (!endpoint.congested(2)) runtime.timers.soon(resolve);
+      if (!endpoint.isCongested(2)) runtime.timers.soon(resolve);
     });
   }
-  endpoint.send(2, addressed(1, 1, 0, 0, 0, 0, 0, null, ["end"]));
+  endpoint.send(2, createAddressedTuple(1, 1, 0, 0, 0, 0, 0, null, ["end"]));
   await endpoint.close(lingerMs);
 }
 

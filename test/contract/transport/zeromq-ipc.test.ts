@@ -1,4 +1,4 @@
-import { transportContract } from "./transport-suite.ts";
-import { ipcStage } from "./zeromq-stage.ts";
+import { defineTransportContract } from "./transport-suite.ts";
+import { createIpcHarness } from "./zeromq-stage.ts";
 
-transportContract("frames over ZeroMQ, ipc", ipcStage);
+defineTransportContract("frames over ZeroMQ, ipc", createIpcHarness);

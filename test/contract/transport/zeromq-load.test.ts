@@ -19,12 +19,12 @@ function startWithout(code: string) {
     `data:text/javascript,${encodeURIComponent(hooks)}`,
     "--input-type=module",
     "--eval",
-    `const { zeromqLinks } = await import(${JSON.stringify(transport)}); ${code}`,
+    `const { createZeromqLinks } = await import(${JSON.stringify(transport)}); ${code}`,
   ]);
 }
 
 test("a process that opens no link runs without the zeromq package", async () => {
-  await using child = startWithout(`zeromqLinks(); console.log("fine");`);
+  await using child = startWithout(`createZeromqLinks(); console.log("fine");`);
   await child.assertExit(0, timeouts.response);
   assert.equal(child.stdout, "fine\n");
 });
@@ -32,7 +32,7 @@ test("a process that opens no link runs without the zeromq package", async () =>
 test("without the zeromq package, pull and push both reject with SL-ZEROMQ-LOAD, a cause and a hint", async () => {
   await using child = startWithout(`
     const say = (error) => console.log(JSON.stringify([error.code, error.message, error.why, error.hint, error.exitCode]));
-    const links = zeromqLinks();
+    const links = createZeromqLinks();
     await links.pull("tcp://127.0.0.1:0", () => {}).catch(say);
     const link = links.push("tcp://127.0.0.1:1");
     await link.send(new Uint8Array(1)).catch(say);

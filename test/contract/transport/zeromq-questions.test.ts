@@ -1,5 +1,5 @@
-import { zeromqLinks } from "../../../src/transport/index.ts";
-import { questionSuite } from "../runtime/question-suite.ts";
-import { realSide } from "../runtime/sides.ts";
+import { createZeromqLinks } from "../../../src/transport/index.ts";
+import { defineRequestSuite } from "../runtime/question-suite.ts";
+import { createRealHarness } from "../runtime/sides.ts";
 
-questionSuite(realSide({ name: "ZeroMQ", links: zeromqLinks() }));
+defineRequestSuite(createRealHarness({ name: "ZeroMQ", links: createZeromqLinks() }));

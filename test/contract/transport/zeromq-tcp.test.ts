@@ -1,4 +1,4 @@
-import { transportContract } from "./transport-suite.ts";
-import { tcpStage } from "./zeromq-stage.ts";
+import { defineTransportContract } from "./transport-suite.ts";
+import { createTcpHarness } from "./zeromq-stage.ts";
 
-transportContract("frames over ZeroMQ, tcp", tcpStage);
+defineTransportContract("frames over ZeroMQ, tcp", createTcpHarness);

@@ -1,6 +1,6 @@
 /** The rules for ACLs and authentication. */
 import assert from "node:assert/strict";
-import { deadline, timeouts } from "../../kit/index.ts";
+import { timeouts, withDeadline } from "../../kit/index.ts";
 import type { Rule } from "./contract.ts";
 
 const anyone = { scheme: "world", id: "anyone" } as const;
@@ -11,8 +11,8 @@ export const accessRules: readonly Rule[] = [
   {
     name: "setAcl replaces the list, counts it, and expects a version",
     async run(world) {
-      const client = world.client();
-      const path = await client.create(world.path());
+      const client = world.openClient();
+      const path = await client.create(world.createPath());
       assert.deepEqual((await client.getAcl(path))?.acl, [{ perms: 31, ...anyone }]);
       const acl = [
         { perms: 1, ...anyone },
@@ -27,15 +27,15 @@ export const accessRules: readonly Rule[] = [
   {
     name: "what an ACL does not grant is refused",
     async run(world) {
-      const client = world.client();
-      const path = world.path();
+      const client = world.openClient();
+      const path = world.createPath();
       await client.create(path, Buffer.from("x"), { acl: [{ perms: 1, ...anyone }] });
       assert.equal((await client.getData(path))?.data?.toString(), "x");
       const refused = { code: "SL-ZK-NO-AUTH" };
       await assert.rejects(client.setData(path, Buffer.from("y")), refused);
       await assert.rejects(client.create(`${path}/child`), refused);
       await assert.rejects(client.setAcl(path, [{ perms: 31, ...anyone }]), refused);
-      const hidden = await client.create(world.path(), null, { acl: [{ perms: 2, ...anyone }] });
+      const hidden = await client.create(world.createPath(), null, { acl: [{ perms: 2, ...anyone }] });
       await assert.rejects(client.getData(hidden), refused);
       await assert.rejects(client.getChildren(hidden), refused);
       if (world.adapter.protocol === "3.8") await assert.rejects(client.exists(hidden), refused);
@@ -44,12 +44,12 @@ export const accessRules: readonly Rule[] = [
   {
     name: "deleting needs the right at the parent, not at the node",
     async run(world) {
-      const client = world.client();
-      const guarded = await client.create(world.path());
+      const client = world.openClient();
+      const guarded = await client.create(world.createPath());
       await client.create(`${guarded}/child`);
       await client.setAcl(guarded, [{ perms: 31 - 8, ...anyone }]);
       await assert.rejects(client.delete(`${guarded}/child`), { code: "SL-ZK-NO-AUTH" });
-      const open = await client.create(world.path());
+      const open = await client.create(world.createPath());
       const locked = await client.create(`${open}/child`, null, { acl: [{ perms: 1, ...anyone }] });
       assert.equal(await client.delete(locked), true);
     },
@@ -57,9 +57,9 @@ export const accessRules: readonly Rule[] = [
   {
     name: "digest authentication opens what its identity may",
     async run(world) {
-      const [ada, other] = [world.client(), world.client()];
+      const [ada, other] = [world.openClient(), world.openClient()];
       ada.addAuth("digest", "ada:pw");
-      const path = world.path();
+      const path = world.createPath();
       await ada.create(path, Buffer.from("x"), { acl: [{ perms: 31, scheme: "auth", id: "" }] });
       assert.deepEqual((await ada.getAcl(path))?.acl, [{ perms: 31, scheme: "digest", id: adaDigest }]);
       await assert.rejects(other.getData(path), { code: "SL-ZK-NO-AUTH" });
@@ -72,28 +72,28 @@ export const accessRules: readonly Rule[] = [
   {
     name: "an ACL that is empty, or names an unknown scheme, is refused",
     async run(world) {
-      const client = world.client();
+      const client = world.openClient();
       const invalid = { code: "SL-ZK-INVALID-ACL" };
       if (world.adapter.protocol === "3.8")
-        await assert.rejects(client.create(world.path(), null, { acl: [] }), invalid);
+        await assert.rejects(client.create(world.createPath(), null, { acl: [] }), invalid);
       const unknown = [{ perms: 31, scheme: "moon", id: "man" }];
-      await assert.rejects(client.create(world.path(), null, { acl: unknown }), invalid);
+      await assert.rejects(client.create(world.createPath(), null, { acl: unknown }), invalid);
       const nobody = [{ perms: 31, scheme: "auth", id: "" }];
-      await assert.rejects(client.create(world.path(), null, { acl: nobody }), invalid);
+      await assert.rejects(client.create(world.createPath(), null, { acl: nobody }), invalid);
       const noIp = [{ perms: 31, scheme: "ip", id: "not-an-address" }];
-      await assert.rejects(client.create(world.path(), null, { acl: noIp }), invalid);
+      await assert.rejects(client.create(world.createPath(), null, { acl: noIp }), invalid);
     },
   },
   {
     name: "an unknown authentication scheme ends the client",
     async run(world) {
-      const client = world.client();
+      const client = world.openClient();
       await client.session();
       const failed = new Promise<void>((resolve) => {
         client.onState((state) => state === "failed" && resolve());
       });
       client.addAuth("moon", "man");
-      await deadline(failed, timeouts.response, "the refusal of the credentials");
+      await withDeadline(failed, timeouts.response, "the refusal of the credentials");
       await assert.rejects(client.exists("/"), { code: "SL-ZK-AUTH-FAILED" });
     },
   },
@@ -101,7 +101,7 @@ export const accessRules: readonly Rule[] = [
     name: "whoAmI lists the address and the proved identities",
     needs38: true,
     async run(world) {
-      const client = world.client();
+      const client = world.openClient();
       client.addAuth("digest", "ada:pw");
       const ids = await client.whoAmI();
       assert.ok(ids.some(({ scheme, id }) => scheme === "ip" && id === "127.0.0.1"));

@@ -4,7 +4,7 @@
  */
 import { after, before, describe, test } from "node:test";
 import type { SessionAdapter } from "../../../src/zookeeper/client/session-adapter.ts";
-import { deadline, timeouts } from "../../kit/index.ts";
+import { timeouts, withDeadline } from "../../kit/index.ts";
 import { World } from "./world.ts";
 
 export interface ContractServer {
@@ -13,7 +13,7 @@ export interface ContractServer {
   kill(): Promise<void>;
   start(): void;
   /** Resolves when the server serves clients. */
-  served(): Promise<void>;
+  waitUntilServing(): Promise<void>;
 }
 
 export interface ContractEnsemble {
@@ -50,7 +50,7 @@ export function describeContract(
         test(adapters.length > 1 ? `${rule.name} (${adapter.name})` : rule.name, async () => {
           if (ensemble === null) throw new Error("the servers did not start");
           await using world = new World(ensemble, adapter);
-          await deadline(rule.run(world), timeouts.command, rule.name);
+          await withDeadline(rule.run(world), timeouts.command, rule.name);
         });
       }
     }

@@ -1,6 +1,6 @@
 /** The rules for the counters of `mntr`. They need servers that nobody else uses: a single one, or an ensemble. */
 import assert from "node:assert/strict";
-import { askFourLetterWord } from "../../../src/zookeeper/index.ts";
+import { sendFourLetterWord } from "../../../src/zookeeper/index.ts";
 import { eventually, timeouts } from "../../kit/index.ts";
 import type { Rule } from "./contract.ts";
 import { runtime, type World } from "./world.ts";
@@ -53,30 +53,30 @@ const ofLeaders = [
 ];
 const ofFollowers = ["quorum_size", "learner_proposal_received_count", "learner_commit_received_count"];
 
-async function monitors(world: World): Promise<Monitor[]> {
+async function fetchMonitors(world: World): Promise<Monitor[]> {
   const answers = await Promise.all(
     world.ensemble.servers.map(({ clientPort: port }) =>
-      askFourLetterWord(runtime, { host: "127.0.0.1", port }, "mntr", timeouts.response),
+      sendFourLetterWord(runtime, { host: "127.0.0.1", port }, "mntr", timeouts.response),
     ),
   );
   return answers.map((text) => new Map(text.split("\n").map((line) => line.split("\t") as [string, string])));
 }
 
-function number(monitor: Monitor | undefined, key: string): number {
+function getNumber(monitor: Monitor | undefined, key: string): number {
   const value = monitor?.get(`zk_${key}`);
   assert.ok(value !== undefined && Number.isFinite(Number(value)), `zk_${key} is ${value}`);
   return Number(value);
 }
 
 async function sum(world: World, key: string): Promise<number> {
-  return (await monitors(world)).reduce((total, monitor) => total + number(monitor, key), 0);
+  return (await fetchMonitors(world)).reduce((total, monitor) => total + getNumber(monitor, key), 0);
 }
 
 export const countingRules: readonly Rule[] = [
   {
     name: "mntr has the keys of the server's part",
     async run(world) {
-      const found = await monitors(world);
+      const found = await fetchMonitors(world);
       const states = found.map((monitor) => monitor.get("zk_server_state"));
       const expected = found.length === 1 ? ["standalone"] : ["follower", "follower", "leader"];
       assert.deepEqual(states.toSorted(), expected);
@@ -84,9 +84,9 @@ export const countingRules: readonly Rule[] = [
         const state = monitor.get("zk_server_state");
         const peerState = { leader: "leading - broadcast", follower: "following - broadcast" }[state ?? ""];
         assert.equal(monitor.get("zk_peer_state"), peerState);
-        for (const key of everywhere) number(monitor, key);
-        if (state === "leader") for (const key of ofLeaders) number(monitor, key);
-        if (state === "follower") for (const key of ofFollowers) number(monitor, key);
+        for (const key of everywhere) getNumber(monitor, key);
+        if (state === "leader") for (const key of ofLeaders) getNumber(monitor, key);
+        if (state === "follower") for (const key of ofFollowers) getNumber(monitor, key);
       }
     },
   },
@@ -97,12 +97,13 @@ export const countingRules: readonly Rule[] = [
       const wires = await Promise.all(
         [0, 1, 2].map((index) => {
           const { clientPort } = servers[index % servers.length] ?? { clientPort: 0 };
-          return world.wire({ port: clientPort, timeoutMs: index === 0 ? 10_000 : 1000 });
+          return world.openWire({ port: clientPort, timeoutMs: index === 0 ? 10_000 : 1000 });
         }),
       );
-      await world.client().sync("/");
+      await world.openClient().sync("/");
       await eventually(
-        async () => (await monitors(world)).every((monitor) => number(monitor, "global_sessions") === 4) || undefined,
+        async () =>
+          (await fetchMonitors(world)).every((monitor) => getNumber(monitor, "global_sessions") === 4) || undefined,
         timeouts.response,
         "four sessions at every server",
       );
@@ -112,13 +113,14 @@ export const countingRules: readonly Rule[] = [
       wires[2]?.drop();
       await wires[0]?.close();
       await eventually(
-        async () => (await monitors(world)).every((monitor) => number(monitor, "global_sessions") === 1) || undefined,
+        async () =>
+          (await fetchMonitors(world)).every((monitor) => getNumber(monitor, "global_sessions") === 1) || undefined,
         timeouts.response,
         "one session at every server",
       );
-      const judged = (await monitors(world)).filter((monitor) => number(monitor, "stale_sessions_expired") > 0);
+      const judged = (await fetchMonitors(world)).filter((monitor) => getNumber(monitor, "stale_sessions_expired") > 0);
       assert.deepEqual(
-        judged.map((monitor) => [monitor.get("zk_server_state"), number(monitor, "stale_sessions_expired")]),
+        judged.map((monitor) => [monitor.get("zk_server_state"), getNumber(monitor, "stale_sessions_expired")]),
         [[servers.length === 1 ? "standalone" : "leader", 2]],
       );
     },

@@ -15,7 +15,7 @@ export interface CuttableLink {
   /** Lets new connections through. Those that came while it was stalled stay silent. */
   resume(): void;
   /** Resolves when the next connection has come. */
-  taken(): Promise<unknown>;
+  waitForConnection(): Promise<unknown>;
   close(): Promise<void>;
 }
 
@@ -67,7 +67,7 @@ export async function openCuttableLink(targetPort: number): Promise<CuttableLink
     resume() {
       state = "open";
     },
-    taken: () => once(relay, "connection"),
+    waitForConnection: () => once(relay, "connection"),
     async close() {
       dropAll();
       relay.close();

@@ -1,24 +1,24 @@
 /** The rules for three servers: all show the same data, a majority goes on, sessions move, and nothing acknowledged is lost. */
 import assert from "node:assert/strict";
-import { askFourLetterWord, type ZooKeeperClient } from "../../../src/zookeeper/index.ts";
+import { sendFourLetterWord, type ZooKeeperClient } from "../../../src/zookeeper/index.ts";
 import { eventually, timeouts } from "../../kit/index.ts";
 import type { ContractServer, Rule } from "./contract.ts";
 import { Events, runtime, type World } from "./world.ts";
 
-function address(server: ContractServer | undefined): string {
+function getAddress(server: ContractServer | undefined): string {
   assert.ok(server);
   return `127.0.0.1:${server.clientPort}`;
 }
 
 async function rejoin(server: ContractServer): Promise<void> {
   server.start();
-  await server.served();
+  await server.waitUntilServing();
 }
 
-function leader(world: World): Promise<ContractServer> {
+function findLeader(world: World): Promise<ContractServer> {
   return eventually(
     async () => {
-      for (const server of world.ensemble.servers) if (await leads(server)) return server;
+      for (const server of world.ensemble.servers) if (await isLeader(server)) return server;
       return undefined;
     },
     timeouts.response,
@@ -26,8 +26,8 @@ function leader(world: World): Promise<ContractServer> {
   );
 }
 
-async function leads(server: ContractServer): Promise<boolean> {
-  const answer = await askFourLetterWord(
+async function isLeader(server: ContractServer): Promise<boolean> {
+  const answer = await sendFourLetterWord(
     runtime,
     { host: "127.0.0.1", port: server.clientPort },
     "srvr",
@@ -40,10 +40,10 @@ export const ensembleRules: readonly Rule[] = [
   {
     name: "a write through one server is read through every other after sync",
     async run(world) {
-      const writer = world.client({ servers: address(world.ensemble.servers[0]) });
-      const path = await writer.create(world.path(), Buffer.from("x"));
+      const writer = world.openClient({ servers: getAddress(world.ensemble.servers[0]) });
+      const path = await writer.create(world.createPath(), Buffer.from("x"));
       for (const server of world.ensemble.servers) {
-        const reader = world.client({ servers: address(server) });
+        const reader = world.openClient({ servers: getAddress(server) });
         await reader.sync(path);
         assert.equal((await reader.getData(path))?.data?.toString(), "x");
       }
@@ -53,8 +53,11 @@ export const ensembleRules: readonly Rule[] = [
     name: "a watch at one server tells of a change made through another",
     async run(world) {
       const [first, second] = world.ensemble.servers;
-      const [watcher, writer] = [world.client({ servers: address(first) }), world.client({ servers: address(second) })];
-      const path = await writer.create(world.path());
+      const [watcher, writer] = [
+        world.openClient({ servers: getAddress(first) }),
+        world.openClient({ servers: getAddress(second) }),
+      ];
+      const path = await writer.create(world.createPath());
       await watcher.sync(path);
       const seen = new Events();
       await watcher.getData(path, { watch: seen.handler });
@@ -65,8 +68,8 @@ export const ensembleRules: readonly Rule[] = [
   {
     name: "sequence numbers grow across servers",
     async run(world) {
-      const clients = world.ensemble.servers.map((server) => world.client({ servers: address(server) }));
-      const parent = world.path();
+      const clients = world.ensemble.servers.map((server) => world.openClient({ servers: getAddress(server) }));
+      const parent = world.createPath();
       await clients[0]?.create(parent);
       await Promise.all(clients.map((client) => client.sync("/")));
       const thirty = clients.flatMap((client) => Array<ZooKeeperClient>(10).fill(client));
@@ -83,9 +86,9 @@ export const ensembleRules: readonly Rule[] = [
   {
     name: "a session moves to another server when its own dies, with its ephemeral nodes",
     async run(world) {
-      const client = world.client({ patienceMs: timeouts.response });
-      const other = world.client({ patienceMs: timeouts.response });
-      const path = await client.create(world.path(), null, { mode: "ephemeral" });
+      const client = world.openClient({ connectionTimeoutMs: timeouts.response });
+      const other = world.openClient({ connectionTimeoutMs: timeouts.response });
+      const path = await client.create(world.createPath(), null, { mode: "ephemeral" });
       const session = await client.session();
       for (const server of world.ensemble.servers) {
         await server.kill();
@@ -101,10 +104,10 @@ export const ensembleRules: readonly Rule[] = [
   {
     name: "what was acknowledged survives the loss of the leader",
     async run(world) {
-      const client = world.client({ patienceMs: timeouts.response });
-      const parent = await client.create(world.path());
+      const client = world.openClient({ connectionTimeoutMs: timeouts.response });
+      const parent = await client.create(world.createPath());
       for (let round = 0; round < 3; round++) {
-        const down = await leader(world);
+        const down = await findLeader(world);
         const acknowledged = new Set<string>();
         const writes = Array.from({ length: 50 }, (_, index) =>
           client.create(`${parent}/r${round}-${index}`).then(
@@ -127,14 +130,14 @@ export const ensembleRules: readonly Rule[] = [
     async run(world) {
       const [first, second, third] = world.ensemble.servers;
       assert.ok(first && second && third);
-      const client = world.client({ patienceMs: timeouts.response });
-      const path = await client.create(world.path(), Buffer.from("x"));
+      const client = world.openClient({ connectionTimeoutMs: timeouts.response });
+      const path = await client.create(world.createPath(), Buffer.from("x"));
       await first.kill();
       await second.kill();
-      const impatient = world.client({ servers: address(third), patienceMs: 1500 });
+      const impatient = world.openClient({ servers: getAddress(third), connectionTimeoutMs: 1500 });
       await assert.rejects(impatient.setData(path, Buffer.from("y")), { code: "SL-ZK-UNREACHABLE" });
       await Promise.all([rejoin(first), rejoin(second)]);
-      await third.served();
+      await third.waitUntilServing();
       await client.sync(path);
       assert.equal((await client.getData(path))?.data?.toString(), "x");
     },

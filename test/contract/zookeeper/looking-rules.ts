@@ -1,18 +1,18 @@
 /** The rules for the four-letter words, on servers that permit all of them. */
 
 import assert from "node:assert/strict";
-import { askFourLetterWord } from "../../../src/zookeeper/index.ts";
+import { sendFourLetterWord } from "../../../src/zookeeper/index.ts";
 import { timeouts } from "../../kit/index.ts";
 import type { Rule } from "./contract.ts";
 import { runtime, type World } from "./world.ts";
 
-function ask(world: World, word: string): Promise<string> {
+function sendWord(world: World, word: string): Promise<string> {
   const port = world.ensemble.servers[0]?.clientPort ?? 0;
-  return askFourLetterWord(runtime, { host: "127.0.0.1", port }, word, timeouts.response);
+  return sendFourLetterWord(runtime, { host: "127.0.0.1", port }, word, timeouts.response);
 }
 
 /** The first words of each line, up to `:`, `=` or a tab. */
-function keys(answer: string): string[] {
+function listKeys(answer: string): string[] {
   return answer
     .trim()
     .split("\n")
@@ -23,17 +23,23 @@ export const lookingRules: readonly Rule[] = [
   {
     name: "ruok and isro answer one word",
     async run(world) {
-      assert.equal(await ask(world, "ruok"), "imok");
-      assert.equal(await ask(world, "isro"), "rw");
+      assert.equal(await sendWord(world, "ruok"), "imok");
+      assert.equal(await sendWord(world, "isro"), "rw");
     },
   },
   {
     name: "srvr says version, traffic, zxid, mode and node count",
     async run(world) {
-      const wire = await world.wire();
-      const { zxid } = await wire.request({ op: "create", path: world.path(), data: null, acl: anyone, flags: 0 });
-      const answer = await ask(world, "srvr");
-      assert.deepEqual(keys(answer), [
+      const wire = await world.openWire();
+      const { zxid } = await wire.request({
+        op: "create",
+        path: world.createPath(),
+        data: null,
+        acl: anyone,
+        flags: 0,
+      });
+      const answer = await sendWord(world, "srvr");
+      assert.deepEqual(listKeys(answer), [
         "Zookeeper version",
         "Latency min/avg/max",
         "Received",
@@ -53,14 +59,14 @@ export const lookingRules: readonly Rule[] = [
   {
     name: "stat is srvr behind a list of clients, cons is the list in full",
     async run(world) {
-      const wire = await world.wire();
-      const stat = await ask(world, "stat");
+      const wire = await world.openWire();
+      const stat = await sendWord(world, "stat");
       assert.match(
         stat,
         /^Zookeeper version: .*\nClients:\n( \/127\.0\.0\.1:\d+\[\d\]\(queued=\d+,recved=\d+,sent=\d+\)\n)+\nLatency/,
       );
       const sid = `sid=0x${wire.response.sessionId.toString(16)}`;
-      const line = (await ask(world, "cons")).split("\n").find((text) => text.includes(sid));
+      const line = (await sendWord(world, "cons")).split("\n").find((text) => text.includes(sid));
       assert.ok(line, "the session has a line");
       for (const part of ["queued=", "recved=", "sent=", "est=", "to=10000", "lcxid=0x0,", "lresp="]) {
         assert.ok(line.includes(part), `${part} in ${line}`);
@@ -71,21 +77,21 @@ export const lookingRules: readonly Rule[] = [
         `the session's own zxid ${zxid} in ${line}`,
       );
       await wire.request({ op: "whoAmI" });
-      assert.match(await ask(world, "cons"), new RegExp(`${sid},lop=HOMI,`));
+      assert.match(await sendWord(world, "cons"), new RegExp(`${sid},lop=HOMI,`));
     },
   },
   {
     name: "srvr counts the answers to words as sent",
     async run(world) {
-      await ask(world, "srst");
-      const before = Number(/^Sent: (\d+)$/m.exec(await ask(world, "srvr"))?.[1]);
-      assert.equal(/^Sent: (\d+)$/m.exec(await ask(world, "srvr"))?.[1], String(before + 1));
+      await sendWord(world, "srst");
+      const before = Number(/^Sent: (\d+)$/m.exec(await sendWord(world, "srvr"))?.[1]);
+      assert.equal(/^Sent: (\d+)$/m.exec(await sendWord(world, "srvr"))?.[1], String(before + 1));
     },
   },
   {
     name: "conf says how the server is configured",
     async run(world) {
-      const answer = await ask(world, "conf");
+      const answer = await sendWord(world, "conf");
       const port = world.ensemble.servers[0]?.clientPort;
       for (const line of [
         `clientPort=${port}`,
@@ -105,8 +111,8 @@ export const lookingRules: readonly Rule[] = [
   {
     name: "mntr gives keys and values divided by a tab",
     async run(world) {
-      await world.wire();
-      const answer = await ask(world, "mntr");
+      await world.openWire();
+      const answer = await sendWord(world, "mntr");
       const values = new Map(answer.split("\n").map((line) => line.split("\t") as [string, string]));
       assert.match(values.get("zk_version") ?? "", /^3\.(8|9|10)\.\d+-/);
       assert.equal(values.get("zk_server_state"), "standalone");
@@ -132,11 +138,11 @@ export const lookingRules: readonly Rule[] = [
   {
     name: "dump shows sessions with what they owned, and when each connection expires",
     async run(world) {
-      const wire = await world.wire();
-      const path = world.path();
+      const wire = await world.openWire();
+      const path = world.createPath();
       await wire.request({ op: "create", path, data: null, acl: anyone, flags: 1 });
       const sid = `0x${wire.response.sessionId.toString(16)}`;
-      const dump = await ask(world, "dump");
+      const dump = await sendWord(world, "dump");
       assert.match(dump, /^SessionTracker dump:/);
       assert.ok(dump.includes(`${sid}:\n\t${path}\n`), dump);
       const connections = dump.slice(dump.indexOf("Connections dump:"));
@@ -148,7 +154,7 @@ export const lookingRules: readonly Rule[] = [
       assert.ok(connections.includes(` sessionId: ${sid}\n`), dump);
       await wire.request({ op: "delete", path, version: -1 });
       assert.ok(
-        (await ask(world, "dump")).includes(`\n${sid}:\nConnections dump:`),
+        (await sendWord(world, "dump")).includes(`\n${sid}:\nConnections dump:`),
         "a session that owned a node stays",
       );
     },
@@ -156,30 +162,33 @@ export const lookingRules: readonly Rule[] = [
   {
     name: "wchs, wchc and wchp leave child watches out, mntr counts a lasting watch twice",
     async run(world) {
-      const wire = await world.wire();
-      const path = world.path();
+      const wire = await world.openWire();
+      const path = world.createPath();
       await wire.request({ op: "create", path, data: null, acl: anyone, flags: 0 });
       const sid = `0x${wire.response.sessionId.toString(16)}`;
-      const told = async () => [
-        (await ask(world, "wchs")).trim(),
-        /^zk_watch_count\t(\d+)$/m.exec(await ask(world, "mntr"))?.[1],
+      const fetchWatchCounts = async () => [
+        (await sendWord(world, "wchs")).trim(),
+        /^zk_watch_count\t(\d+)$/m.exec(await sendWord(world, "mntr"))?.[1],
       ];
-      const none = await told();
+      const none = await fetchWatchCounts();
       await wire.request({ op: "getChildren2", path, watch: true });
-      assert.deepEqual([await told(), none[1]], [["0 connections watching 0 paths\nTotal watches:0", "1"], "0"]);
+      assert.deepEqual(
+        [await fetchWatchCounts(), none[1]],
+        [["0 connections watching 0 paths\nTotal watches:0", "1"], "0"],
+      );
       await wire.request({ op: "addWatch", path: "/zookeeper", mode: "persistent" });
-      assert.deepEqual(await told(), ["1 connections watching 1 paths\nTotal watches:1", "3"]);
+      assert.deepEqual(await fetchWatchCounts(), ["1 connections watching 1 paths\nTotal watches:1", "3"]);
       await wire.request({ op: "getData", path, watch: true });
-      assert.ok((await ask(world, "wchp")).includes(`${path}\n\t${sid}\n`));
-      assert.ok((await ask(world, "wchc")).includes(`${sid}\n`));
+      assert.ok((await sendWord(world, "wchp")).includes(`${path}\n\t${sid}\n`));
+      assert.ok((await sendWord(world, "wchc")).includes(`${sid}\n`));
       await wire.request({ op: "setData", path, data: null, version: -1 });
-      assert.deepEqual(await told(), ["1 connections watching 1 paths\nTotal watches:1", "3"]);
+      assert.deepEqual(await fetchWatchCounts(), ["1 connections watching 1 paths\nTotal watches:1", "3"]);
     },
   },
   {
     name: "envi names the version that clients look for",
     async run(world) {
-      const answer = await ask(world, "envi");
+      const answer = await sendWord(world, "envi");
       assert.match(answer, /^Environment:\nzookeeper\.version=3\.(8|9|10)\.\d+-\S+, built on /);
       assert.match(answer, /^host\.name=/m);
     },
@@ -187,8 +196,8 @@ export const lookingRules: readonly Rule[] = [
   {
     name: "resets empty the counters they name",
     async run(world) {
-      assert.equal((await ask(world, "srst")).trim(), "Server stats reset.");
-      assert.equal((await ask(world, "crst")).trim(), "Connection stats reset.");
+      assert.equal((await sendWord(world, "srst")).trim(), "Server stats reset.");
+      assert.equal((await sendWord(world, "crst")).trim(), "Connection stats reset.");
     },
   },
 ];

@@ -6,8 +6,8 @@ export const multiRules: readonly Rule[] = [
   {
     name: "a multi carries out all of its parts with one zxid",
     async run(world) {
-      const client = world.client();
-      const [a, b, gone] = [world.path(), world.path(), world.path()];
+      const client = world.openClient();
+      const [a, b, gone] = [world.createPath(), world.createPath(), world.createPath()];
       await client.create(gone);
       const outcome = await client.multi([
         { op: "create", path: a, data: Buffer.from("x") },
@@ -30,8 +30,8 @@ export const multiRules: readonly Rule[] = [
   {
     name: "a multi with one impossible part does nothing and names the part",
     async run(world) {
-      const client = world.client();
-      const [a, b] = [world.path(), world.path()];
+      const client = world.openClient();
+      const [a, b] = [world.createPath(), world.createPath()];
       await client.create(a, Buffer.from("old"));
       const outcome = await client.multi([
         { op: "setData", path: a, data: Buffer.from("new") },
@@ -47,8 +47,8 @@ export const multiRules: readonly Rule[] = [
   {
     name: "check with version 0 means version 0",
     async run(world) {
-      const client = world.client();
-      const path = await client.create(world.path());
+      const client = world.openClient();
+      const path = await client.create(world.createPath());
       assert.ok((await client.multi([{ op: "check", path, version: 0 }])).done);
       await client.setData(path, Buffer.from("x"));
       const outcome = await client.multi([{ op: "check", path, version: 0 }]);
@@ -58,8 +58,8 @@ export const multiRules: readonly Rule[] = [
   {
     name: "parts of a multi see the parts before them",
     async run(world) {
-      const client = world.client();
-      const path = world.path();
+      const client = world.openClient();
+      const path = world.createPath();
       const outcome = await client.multi([
         { op: "create", path },
         { op: "create", path: `${path}/child-`, options: { mode: "persistentSequential" } },
@@ -77,8 +77,8 @@ export const multiRules: readonly Rule[] = [
   {
     name: "a multi that failed leaves no trace in sequence numbers and versions",
     async run(world) {
-      const client = world.client();
-      const path = await client.create(world.path());
+      const client = world.openClient();
+      const path = await client.create(world.createPath());
       const before = await client.exists(path);
       const failed = await client.multi([
         { op: "create", path: `${path}/n-`, options: { mode: "persistentSequential" } },
@@ -93,17 +93,17 @@ export const multiRules: readonly Rule[] = [
   {
     name: "an empty multi is done",
     async run(world) {
-      assert.deepEqual(await world.client().multi([]), { done: true, results: [] });
+      assert.deepEqual(await world.openClient().multi([]), { done: true, results: [] });
     },
   },
   {
     name: "multiRead answers every part by itself",
     needs38: true,
     async run(world) {
-      const client = world.client();
-      const path = await client.create(world.path(), Buffer.from("x"));
+      const client = world.openClient();
+      const path = await client.create(world.createPath(), Buffer.from("x"));
       await client.create(`${path}/child`);
-      const missing = world.path();
+      const missing = world.createPath();
       const results = await client.multiRead([
         { op: "getData", path },
         { op: "getData", path: missing },

@@ -7,8 +7,8 @@ export const nodeRules: readonly Rule[] = [
   {
     name: "a new node has equal zxids, versions 0 and no owner",
     async run(world) {
-      const client = world.client();
-      const path = world.path();
+      const client = world.openClient();
+      const path = world.createPath();
       assert.equal(await client.create(path, Buffer.from("word")), path);
       const node = await client.getData(path);
       assert.ok(node);
@@ -29,8 +29,8 @@ export const nodeRules: readonly Rule[] = [
   {
     name: "no data and empty data are two things",
     async run(world) {
-      const client = world.client();
-      const [without, empty] = [world.path(), world.path()];
+      const client = world.openClient();
+      const [without, empty] = [world.createPath(), world.createPath()];
       await client.create(without);
       await client.create(empty, Buffer.alloc(0));
       const [a, b] = [await client.getData(without), await client.getData(empty)];
@@ -42,8 +42,8 @@ export const nodeRules: readonly Rule[] = [
   {
     name: "create refuses a node that exists and a parent that does not",
     async run(world) {
-      const client = world.client();
-      const path = world.path();
+      const client = world.openClient();
+      const path = world.createPath();
       await client.create(path);
       await assert.rejects(client.create(path), { code: "SL-ZK-NODE-EXISTS" });
       await assert.rejects(client.create(`${path}/no/parent`), { code: "SL-ZK-NO-NODE" });
@@ -52,8 +52,8 @@ export const nodeRules: readonly Rule[] = [
   {
     name: "reads of a missing node say that it is missing",
     async run(world) {
-      const client = world.client();
-      const path = world.path();
+      const client = world.openClient();
+      const path = world.createPath();
       assert.equal(await client.exists(path), null);
       assert.equal(await client.getData(path), null);
       assert.equal(await client.getChildren(path), null);
@@ -65,14 +65,14 @@ export const nodeRules: readonly Rule[] = [
   {
     name: "sequence numbers count every create of the parent and never go back",
     async run(world) {
-      const client = world.client();
-      const parent = await client.create(world.path());
-      const sequential = () => client.create(`${parent}/n-`, null, { mode: "persistentSequential" });
-      assert.equal(await sequential(), `${parent}/n-0000000000`);
+      const client = world.openClient();
+      const parent = await client.create(world.createPath());
+      const createSequential = () => client.create(`${parent}/n-`, null, { mode: "persistentSequential" });
+      assert.equal(await createSequential(), `${parent}/n-0000000000`);
       await client.create(`${parent}/plain`);
-      assert.equal(await sequential(), `${parent}/n-0000000002`);
+      assert.equal(await createSequential(), `${parent}/n-0000000002`);
       await client.delete(`${parent}/n-0000000002`);
-      assert.equal(await sequential(), `${parent}/n-0000000003`);
+      assert.equal(await createSequential(), `${parent}/n-0000000003`);
       assert.equal(
         await client.create(`${parent}/e-`, null, { mode: "ephemeralSequential" }),
         `${parent}/e-0000000004`,
@@ -82,8 +82,8 @@ export const nodeRules: readonly Rule[] = [
   {
     name: "an ephemeral node belongs to its session and has no children",
     async run(world) {
-      const client = world.client();
-      const path = await client.create(world.path(), null, { mode: "ephemeral" });
+      const client = world.openClient();
+      const path = await client.create(world.createPath(), null, { mode: "ephemeral" });
       const session = await client.session();
       assert.equal((await client.exists(path))?.ephemeralOwner, session.id);
       await assert.rejects(client.create(`${path}/child`), { code: "SL-ZK-EPHEMERAL-CHILDREN" });
@@ -92,8 +92,8 @@ export const nodeRules: readonly Rule[] = [
   {
     name: "setData counts the version, and expects the one it is given",
     async run(world) {
-      const client = world.client();
-      const path = await client.create(world.path(), Buffer.from("a"));
+      const client = world.openClient();
+      const path = await client.create(world.createPath(), Buffer.from("a"));
       const before = await client.exists(path);
       const first = await client.setData(path, Buffer.from("bb"), 0);
       assert.deepEqual([first.version, first.dataLength, first.czxid], [1, 2, before?.czxid]);
@@ -106,8 +106,8 @@ export const nodeRules: readonly Rule[] = [
   {
     name: "delete expects a version, and no children",
     async run(world) {
-      const client = world.client();
-      const path = await client.create(world.path());
+      const client = world.openClient();
+      const path = await client.create(world.createPath());
       await client.create(`${path}/child`);
       await assert.rejects(client.delete(path), { code: "SL-ZK-NOT-EMPTY" });
       await client.setData(`${path}/child`, Buffer.from("x"));
@@ -120,8 +120,8 @@ export const nodeRules: readonly Rule[] = [
   {
     name: "a parent counts creates and deletes below it, not changes",
     async run(world) {
-      const client = world.client();
-      const parent = await client.create(world.path());
+      const client = world.openClient();
+      const parent = await client.create(world.createPath());
       await client.create(`${parent}/a`);
       await client.create(`${parent}/b`);
       const two = await client.exists(parent);
@@ -139,8 +139,8 @@ export const nodeRules: readonly Rule[] = [
   {
     name: "getChildren lists names with the parent's numbers",
     async run(world) {
-      const client = world.client();
-      const parent = await client.create(world.path());
+      const client = world.openClient();
+      const parent = await client.create(world.createPath());
       for (const name of ["b", "a", "词"]) await client.create(`${parent}/${name}`);
       const listed = await client.getChildren(parent);
       assert.deepEqual([...(listed?.children ?? [])].sort(), ["a", "b", "词"]);
@@ -150,7 +150,7 @@ export const nodeRules: readonly Rule[] = [
   {
     name: "the root and ZooKeeper's own nodes are there and stay",
     async run(world) {
-      const client = world.client();
+      const client = world.openClient();
       assert.ok((await client.getChildren("/"))?.children.includes("zookeeper"));
       const own = [...((await client.getChildren("/zookeeper"))?.children ?? [])].sort();
       assert.deepEqual(own, ["config", "quota"]);
@@ -161,9 +161,9 @@ export const nodeRules: readonly Rule[] = [
   {
     name: "data of almost 1 MiB is kept, more is refused before it is sent",
     async run(world) {
-      const client = world.client();
+      const client = world.openClient();
       const large = Buffer.alloc(1024 * 1024 - 1024, 7);
-      const path = await client.create(world.path(), large);
+      const path = await client.create(world.createPath(), large);
       assert.deepEqual((await client.getData(path))?.data, large);
       await assert.rejects(client.setData(path, Buffer.alloc(1024 * 1024)), { code: "SL-ZK-TOO-LARGE" });
     },
@@ -171,8 +171,8 @@ export const nodeRules: readonly Rule[] = [
   {
     name: "sync lets a client read what another has written",
     async run(world) {
-      const [writer, reader] = [world.client(), world.client()];
-      const path = await writer.create(world.path(), Buffer.from("0"));
+      const [writer, reader] = [world.openClient(), world.openClient()];
+      const path = await writer.create(world.createPath(), Buffer.from("0"));
       for (const value of ["1", "2", "3"]) {
         await writer.setData(path, Buffer.from(value));
         await reader.sync(path);
@@ -183,8 +183,8 @@ export const nodeRules: readonly Rule[] = [
   {
     name: "requests of one client are carried out in their order",
     async run(world) {
-      const client = world.client();
-      const path = await client.create(world.path(), Buffer.from("0"));
+      const client = world.openClient();
+      const path = await client.create(world.createPath(), Buffer.from("0"));
       const answers: Promise<string | undefined>[] = [];
       for (let value = 1; value <= 200; value++) {
         void client.setData(path, Buffer.from(String(value)));
@@ -198,8 +198,8 @@ export const nodeRules: readonly Rule[] = [
     name: "createWithStat answers the numbers of the new node",
     needs38: true,
     async run(world) {
-      const client = world.client();
-      const { path, stat } = await client.createWithStat(world.path(), Buffer.from("x"));
+      const client = world.openClient();
+      const { path, stat } = await client.createWithStat(world.createPath(), Buffer.from("x"));
       assert.deepEqual(stat, await client.exists(path));
     },
   },
@@ -207,9 +207,12 @@ export const nodeRules: readonly Rule[] = [
     name: "containers and TTL nodes look like ordinary ones",
     needs38: true,
     async run(world) {
-      const client = world.client();
-      const container = await client.createWithStat(world.path(), null, { mode: "container" });
-      const mortal = await client.createWithStat(world.path(), null, { mode: "persistentWithTtl", ttlMs: 100_000 });
+      const client = world.openClient();
+      const container = await client.createWithStat(world.createPath(), null, { mode: "container" });
+      const mortal = await client.createWithStat(world.createPath(), null, {
+        mode: "persistentWithTtl",
+        ttlMs: 100_000,
+      });
       assert.deepEqual([container.stat.ephemeralOwner, mortal.stat.ephemeralOwner], [0n, 0n]);
       await client.create(`${container.path}/child`);
       await client.create(`${mortal.path}/child`);
@@ -218,7 +221,7 @@ export const nodeRules: readonly Rule[] = [
         ttlMs: 100_000,
       });
       assert.equal(numbered, `${mortal.path}/n-0000000001`);
-      const without = client.create(world.path(), null, { mode: "persistentWithTtl", ttlMs: 0 });
+      const without = client.create(world.createPath(), null, { mode: "persistentWithTtl", ttlMs: 0 });
       await assert.rejects(without, { code: "SL-ZK-BAD-ARGUMENTS" });
     },
   },
@@ -226,8 +229,8 @@ export const nodeRules: readonly Rule[] = [
     name: "getEphemerals and getAllChildrenNumber look below a path",
     needs38: true,
     async run(world) {
-      const client = world.client();
-      const top = await client.create(world.path());
+      const client = world.openClient();
+      const top = await client.create(world.createPath());
       await client.create(`${top}/a`);
       await client.create(`${top}/a/b`);
       const [one, two] = [`${top}/a/e1`, `${top}/e2`];
@@ -236,16 +239,16 @@ export const nodeRules: readonly Rule[] = [
       assert.deepEqual([...(await client.getEphemerals(top))].sort(), [one, two].sort());
       assert.deepEqual(await client.getEphemerals(`${top}/a`), [one]);
       assert.equal(await client.getAllChildrenNumber(top), 4);
-      assert.equal(await client.getAllChildrenNumber(world.path()), null);
+      assert.equal(await client.getAllChildrenNumber(world.createPath()), null);
     },
   },
   {
     name: "a client with a root of its own sees the nodes below it alone",
     async run(world) {
-      const top = world.path();
-      const whole = world.client();
-      await whole.create(top);
-      const client = world.client({ servers: `${world.ensemble.connectString}${top}` });
+      const top = world.createPath();
+      const rootClient = world.openClient();
+      await rootClient.create(top);
+      const client = world.openClient({ servers: `${world.ensemble.connectString}${top}` });
       const seen = new Events();
       assert.deepEqual((await client.getChildren("/", { watch: seen.handler }))?.children, []);
       assert.equal(await client.create("/n-", Buffer.from("x"), { mode: "persistentSequential" }), "/n-0000000000");
@@ -255,8 +258,8 @@ export const nodeRules: readonly Rule[] = [
         { op: "setData", path: "/n-0000000000", data: Buffer.from("y") },
       ]);
       assert.deepEqual(both.done && both.results[0], { op: "create", path: "/a" });
-      assert.deepEqual([...((await whole.getChildren(top))?.children ?? [])].sort(), ["a", "n-0000000000"]);
-      assert.equal((await whole.getData(`${top}/n-0000000000`))?.data?.toString(), "y");
+      assert.deepEqual([...((await rootClient.getChildren(top))?.children ?? [])].sort(), ["a", "n-0000000000"]);
+      assert.equal((await rootClient.getData(`${top}/n-0000000000`))?.data?.toString(), "y");
     },
   },
 ];

@@ -2,8 +2,15 @@
 import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { askFourLetterWord } from "../../../src/zookeeper/index.ts";
-import { eventually, freePorts, type RunningProcess, repositoryRoot, startProcess, timeouts } from "../../kit/index.ts";
+import { sendFourLetterWord } from "../../../src/zookeeper/index.ts";
+import {
+  eventually,
+  findFreePorts,
+  type RunningProcess,
+  repositoryRoot,
+  startProcess,
+  timeouts,
+} from "../../kit/index.ts";
 import { type ContractEnsemble, type ContractServer, tickTimeMs } from "./contract.ts";
 import { runtime } from "./world.ts";
 
@@ -20,7 +27,7 @@ export interface OursOptions {
 /** Starts servers. A single one is standalone. */
 export async function startOurs(count: number, options: OursOptions = {}): Promise<ContractEnsemble> {
   const folder = options.folder ?? (await mkdtemp(join(tmpdir(), "storm-lab-ensemble-")));
-  const ports = await freePorts(3 * count);
+  const ports = await findFreePorts(3 * count);
   const lines = Array.from(
     { length: count },
     (_, index) => `server.${index + 1}=127.0.0.1:${ports[count + index]}:${ports[2 * count + index]}`,
@@ -34,7 +41,7 @@ export async function startOurs(count: number, options: OursOptions = {}): Promi
     const more = [...address, ...(count > 1 ? lines : []), ...(options.config ?? [])];
     await mkdir(join(home, "data"), { recursive: true });
     await writeFile(join(home, "data", "myid"), `${index + 1}\n`);
-    await writeFile(join(home, "zoo.cfg"), configuration(home, clientPort, more));
+    await writeFile(join(home, "zoo.cfg"), buildConfig(home, clientPort, more));
     servers.push(new OurServer(join(home, "zoo.cfg"), host ?? "127.0.0.1", clientPort));
   }
   async function stop(): Promise<void> {
@@ -43,7 +50,7 @@ export async function startOurs(count: number, options: OursOptions = {}): Promi
   }
   try {
     for (const server of servers) server.start();
-    await Promise.all(servers.map((server) => server.served()));
+    await Promise.all(servers.map((server) => server.waitUntilServing()));
   } catch (error) {
     await stop();
     throw error;
@@ -51,7 +58,7 @@ export async function startOurs(count: number, options: OursOptions = {}): Promi
   return { connectString: servers.map(({ clientPort }) => `127.0.0.1:${clientPort}`).join(","), servers, stop };
 }
 
-function configuration(home: string, clientPort: number, more: readonly string[]): string {
+function buildConfig(home: string, clientPort: number, more: readonly string[]): string {
   const lines = [
     `tickTime=${tickTimeMs}`,
     "initLimit=20",
@@ -85,7 +92,7 @@ class OurServer implements ContractServer {
     this.#process = startProcess(process.execPath, [...node, "zookeeper", "--config", this.#config]);
   }
 
-  async served(): Promise<void> {
+  async waitUntilServing(): Promise<void> {
     const child = this.#process;
     let ended = false;
     void child?.ended.then(() => {
@@ -94,7 +101,7 @@ class OurServer implements ContractServer {
     await eventually(
       async () => {
         if (ended) throw new Error(`the server ended:\n${child?.stderr}`);
-        const answer = await this.#ask("srvr");
+        const answer = await this.#sendWord("srvr");
         return /^Mode: /m.test(answer) ? true : undefined;
       },
       timeouts.process,
@@ -107,7 +114,7 @@ class OurServer implements ContractServer {
     this.#process = null;
   }
 
-  #ask(word: string): Promise<string> {
-    return askFourLetterWord(runtime, { host: this.#host, port: this.clientPort }, word, 1000).catch(() => "");
+  #sendWord(word: string): Promise<string> {
+    return sendFourLetterWord(runtime, { host: this.#host, port: this.clientPort }, word, 1000).catch(() => "");
   }
 }

@@ -1,20 +1,20 @@
 /** The rules for a server that is killed and started again with its data. */
 import assert from "node:assert/strict";
 import { readdir } from "node:fs/promises";
-import { askFourLetterWord } from "../../../src/zookeeper/index.ts";
-import { deadline, timeouts } from "../../kit/index.ts";
+import { sendFourLetterWord } from "../../../src/zookeeper/index.ts";
+import { timeouts, withDeadline } from "../../kit/index.ts";
 import { type Rule, tickTimeMs } from "./contract.ts";
 import { Events, runtime, type World } from "./world.ts";
 
 async function restart(world: World): Promise<void> {
   for (const server of world.ensemble.servers) await server.kill();
   for (const server of world.ensemble.servers) server.start();
-  await Promise.all(world.ensemble.servers.map((server) => server.served()));
+  await Promise.all(world.ensemble.servers.map((server) => server.waitUntilServing()));
 }
 
-async function snapshotsOf(world: World): Promise<readonly string[]> {
+async function listSnapshots(world: World): Promise<readonly string[]> {
   const port = world.ensemble.servers[0]?.clientPort ?? 0;
-  const conf = await askFourLetterWord(runtime, { host: "127.0.0.1", port }, "conf", timeouts.response);
+  const conf = await sendFourLetterWord(runtime, { host: "127.0.0.1", port }, "conf", timeouts.response);
   return (await readdir(/^dataDir=(.+)$/m.exec(conf)?.[1] ?? "")).filter((name) => name.startsWith("snapshot."));
 }
 
@@ -22,8 +22,8 @@ export const restartRules: readonly Rule[] = [
   {
     name: "what was answered is there after kill -9",
     async run(world) {
-      const client = world.client({ patienceMs: timeouts.response });
-      const top = await client.create(world.path());
+      const client = world.openClient({ connectionTimeoutMs: timeouts.response });
+      const top = await client.create(world.createPath());
       const made = await Promise.all(
         Array.from({ length: 100 }, () =>
           client.create(`${top}/n-`, Buffer.from("x"), { mode: "persistentSequential" }),
@@ -32,10 +32,10 @@ export const restartRules: readonly Rule[] = [
       await client.setData(`${top}/n-0000000007`, Buffer.from("seven"));
       await client.delete(`${top}/n-0000000008`);
       const before = await client.exists(top);
-      const snapshots = await snapshotsOf(world);
+      const snapshots = await listSnapshots(world);
       await restart(world);
       assert.equal(
-        (await snapshotsOf(world)).length,
+        (await listSnapshots(world)).length,
         snapshots.length + 1,
         "a start writes a snapshot of what it found",
       );
@@ -51,10 +51,10 @@ export const restartRules: readonly Rule[] = [
   {
     name: "sessions, their ephemeral nodes and watches live on over a restart",
     async run(world) {
-      const lasting = { patienceMs: timeouts.response, sessionTimeoutMs: 60_000 };
-      const [owner, writer] = [world.client(lasting), world.client(lasting)];
-      const path = await owner.create(world.path(), null, { mode: "ephemeral" });
-      const watched = await writer.create(world.path());
+      const lasting = { connectionTimeoutMs: timeouts.response, sessionTimeoutMs: 60_000 };
+      const [owner, writer] = [world.openClient(lasting), world.openClient(lasting)];
+      const path = await owner.create(world.createPath(), null, { mode: "ephemeral" });
+      const watched = await writer.create(world.createPath());
       const session = await owner.session();
       const seen = new Events();
       await owner.getData(watched, { watch: seen.handler });
@@ -70,12 +70,12 @@ export const restartRules: readonly Rule[] = [
     name: "a session that its client gave up is closed before the next one opens",
     needs38: true,
     async run(world) {
-      const owner = world.client({ sessionTimeoutMs: 2 * tickTimeMs, patienceMs: timeouts.response });
-      const path = await owner.create(world.path(), null, { mode: "ephemeral" });
+      const owner = world.openClient({ sessionTimeoutMs: 2 * tickTimeMs, connectionTimeoutMs: timeouts.response });
+      const path = await owner.create(world.createPath(), null, { mode: "ephemeral" });
       const session = await owner.session();
       const ended = new Promise((resolve) => session.ended.addEventListener("abort", resolve));
       for (const server of world.ensemble.servers) await server.kill();
-      await deadline(ended, timeouts.response, "the end of the session");
+      await withDeadline(ended, timeouts.response, "the end of the session");
       // Restarted servers give every session its whole timeout again.
       for (const server of world.ensemble.servers) server.start();
       const next = await owner.session();
@@ -87,11 +87,11 @@ export const restartRules: readonly Rule[] = [
     name: "ACLs and credentials hold over a restart",
     async run(world) {
       const [ada, other] = [
-        world.client({ patienceMs: timeouts.response }),
-        world.client({ patienceMs: timeouts.response }),
+        world.openClient({ connectionTimeoutMs: timeouts.response }),
+        world.openClient({ connectionTimeoutMs: timeouts.response }),
       ];
       ada.addAuth("digest", "ada:pw");
-      const path = world.path();
+      const path = world.createPath();
       await ada.create(path, null, { acl: [{ perms: 31, scheme: "auth", id: "" }] });
       await restart(world);
       // If a connection breaks, a sync is sent again, but a write is not.

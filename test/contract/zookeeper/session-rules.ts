@@ -1,7 +1,7 @@
 /** The rules for a client's sessions: timeouts, ends, ephemeral nodes, and the loop that opens the next session. */
 import assert from "node:assert/strict";
 import type { ConnectionState } from "../../../src/zookeeper/client/client.ts";
-import { deadline, timeouts } from "../../kit/index.ts";
+import { timeouts, withDeadline } from "../../kit/index.ts";
 import { type Rule, tickTimeMs } from "./contract.ts";
 import { Events } from "./world.ts";
 
@@ -11,7 +11,7 @@ export const sessionRules: readonly Rule[] = [
     async run(world) {
       const asked = [1, 3000, 1_000_000];
       const sessions = asked.map((sessionTimeoutMs) =>
-        world.client({ sessionTimeoutMs, patienceMs: timeouts.response }).session(),
+        world.openClient({ sessionTimeoutMs, connectionTimeoutMs: timeouts.response }).session(),
       );
       const given = (await Promise.all(sessions)).map(({ timeoutMs }) => timeoutMs);
       assert.deepEqual(given, [2 * tickTimeMs, 3000, 20 * tickTimeMs]);
@@ -20,7 +20,7 @@ export const sessionRules: readonly Rule[] = [
   {
     name: "a client may be closed before it has connected",
     async run(world) {
-      const client = world.client();
+      const client = world.openClient();
       await client.close();
       await assert.rejects(client.exists("/"), { code: "SL-ZK-CLOSED" });
     },
@@ -28,8 +28,8 @@ export const sessionRules: readonly Rule[] = [
   {
     name: "closing a client removes its ephemeral nodes at once",
     async run(world) {
-      const [owner, watcher] = [world.client(), world.client()];
-      const path = await owner.create(world.path(), null, { mode: "ephemeral" });
+      const [owner, watcher] = [world.openClient(), world.openClient()];
+      const path = await owner.create(world.createPath(), null, { mode: "ephemeral" });
       const seen = new Events();
       await watcher.exists(path, { watch: seen.handler });
       await owner.close();
@@ -40,9 +40,9 @@ export const sessionRules: readonly Rule[] = [
   {
     name: "a short cut of the connection leaves the session and its ephemeral nodes",
     async run(world) {
-      const link = await world.link();
-      const [owner, other] = [world.client({ servers: link.address }), world.client()];
-      const path = await owner.create(world.path(), null, { mode: "ephemeral" });
+      const link = await world.openLink();
+      const [owner, other] = [world.openClient({ servers: link.address }), world.openClient()];
+      const path = await owner.create(world.createPath(), null, { mode: "ephemeral" });
       const session = await owner.session();
       const states = new Events<ConnectionState>();
       owner.onState(states.handler);
@@ -58,9 +58,9 @@ export const sessionRules: readonly Rule[] = [
   {
     name: "half an answer, with which a connection ends, is forgotten",
     async run(world) {
-      const link = await world.link();
-      const owner = world.client({ servers: link.address });
-      const path = await owner.create(world.path(), Buffer.from("value"));
+      const link = await world.openLink();
+      const owner = world.openClient({ servers: link.address });
+      const path = await owner.create(world.createPath(), Buffer.from("value"));
       const session = await owner.session();
       const states = new Events<ConnectionState>();
       owner.onState(states.handler);
@@ -74,9 +74,9 @@ export const sessionRules: readonly Rule[] = [
   {
     name: "a watch survives a cut connection and tells what was missed",
     async run(world) {
-      const link = await world.link();
-      const [watcher, writer] = [world.client({ servers: link.address }), world.client()];
-      const paths = [world.path(), world.path(), world.path(), world.path()] as const;
+      const link = await world.openLink();
+      const [watcher, writer] = [world.openClient({ servers: link.address }), world.openClient()];
+      const paths = [world.createPath(), world.createPath(), world.createPath(), world.createPath()] as const;
       const [data, ended, parent, coming] = paths;
       for (const path of [data, ended, parent]) await writer.create(path);
       const seen = new Events();
@@ -91,9 +91,9 @@ export const sessionRules: readonly Rule[] = [
       await writer.create(coming);
       assert.deepEqual(seen.untaken, []);
       link.restore();
-      const told = [];
-      for (let count = 0; count < 4; count++) told.push(await seen.next());
-      const byPath = new Map(told.map(({ path, type }) => [path, type]));
+      const events = [];
+      for (let count = 0; count < 4; count++) events.push(await seen.next());
+      const byPath = new Map(events.map(({ path, type }) => [path, type]));
       assert.deepEqual(
         paths.map((path) => byPath.get(path)),
         ["NodeDataChanged", "NodeDeleted", "NodeChildrenChanged", "NodeCreated"],
@@ -103,16 +103,19 @@ export const sessionRules: readonly Rule[] = [
   {
     name: "a session that is away for its time-out ends, here and at the servers",
     async run(world) {
-      const link = await world.link();
-      const [owner, watcher] = [world.client({ servers: link.address, sessionTimeoutMs: 1000 }), world.client()];
-      const path = await owner.create(world.path(), null, { mode: "ephemeral" });
+      const link = await world.openLink();
+      const [owner, watcher] = [
+        world.openClient({ servers: link.address, sessionTimeoutMs: 1000 }),
+        world.openClient(),
+      ];
+      const path = await owner.create(world.createPath(), null, { mode: "ephemeral" });
       const session = await owner.session();
       assert.ok(session.assuredMs() > 0);
       const seen = new Events();
       assert.ok(await watcher.exists(path, { watch: seen.handler }));
       const ended = new Promise((resolve) => session.ended.addEventListener("abort", resolve));
       link.cut();
-      await deadline(ended, timeouts.response, "the end of the session");
+      await withDeadline(ended, timeouts.response, "the end of the session");
       assert.equal(session.assuredMs(), 0);
       await assert.rejects(session.exists(path), { code: "SL-ZK-SESSION-EXPIRED" });
       assert.deepEqual(await seen.next("the end of the ephemeral node"), { type: "NodeDeleted", path });
@@ -126,19 +129,19 @@ export const sessionRules: readonly Rule[] = [
   {
     name: "watches set through the client live on in the next session",
     async run(world) {
-      const link = await world.link();
+      const link = await world.openLink();
       const [watcher, writer] = [
-        world.client({ servers: link.address, sessionTimeoutMs: 1000, patienceMs: timeouts.response }),
-        world.client(),
+        world.openClient({ servers: link.address, sessionTimeoutMs: 1000, connectionTimeoutMs: timeouts.response }),
+        world.openClient(),
       ];
-      const [missed, later] = [await writer.create(world.path()), await writer.create(world.path())];
+      const [missed, later] = [await writer.create(world.createPath()), await writer.create(world.createPath())];
       const seen = new Events();
       await watcher.getData(missed, { watch: seen.handler });
       await watcher.getData(later, { watch: seen.handler });
       const session = await watcher.session();
       const ended = new Promise((resolve) => session.ended.addEventListener("abort", resolve));
       link.cut();
-      await deadline(ended, timeouts.response, "the end of the session");
+      await withDeadline(ended, timeouts.response, "the end of the session");
       await writer.setData(missed, Buffer.from("x"));
       link.restore();
       assert.deepEqual(await seen.next("the missed change"), { type: "NodeDataChanged", path: missed });
@@ -150,19 +153,19 @@ export const sessionRules: readonly Rule[] = [
   {
     name: "watches set through a session end with it",
     async run(world) {
-      const link = await world.link();
+      const link = await world.openLink();
       const [watcher, writer] = [
-        world.client({ servers: link.address, sessionTimeoutMs: 1000, patienceMs: timeouts.response }),
-        world.client(),
+        world.openClient({ servers: link.address, sessionTimeoutMs: 1000, connectionTimeoutMs: timeouts.response }),
+        world.openClient(),
       ];
-      const path = await writer.create(world.path());
+      const path = await writer.create(world.createPath());
       const session = await watcher.session();
       const [bound, free] = [new Events(), new Events()];
       await session.getData(path, { watch: bound.handler });
       await watcher.getChildren(path, { watch: free.handler });
       const ended = new Promise((resolve) => session.ended.addEventListener("abort", resolve));
       link.cut();
-      await deadline(ended, timeouts.response, "the end of the session");
+      await withDeadline(ended, timeouts.response, "the end of the session");
       link.restore();
       await watcher.session();
       await writer.setData(path, Buffer.from("x"));
@@ -174,8 +177,8 @@ export const sessionRules: readonly Rule[] = [
   {
     name: "a server that falls silent is noticed",
     async run(world) {
-      const link = await world.link();
-      const client = world.client({ servers: link.address, sessionTimeoutMs: 2000 });
+      const link = await world.openLink();
+      const client = world.openClient({ servers: link.address, sessionTimeoutMs: 2000 });
       await client.session();
       const states = new Events<ConnectionState>();
       client.onState(states.handler);
@@ -188,12 +191,16 @@ export const sessionRules: readonly Rule[] = [
   {
     name: "a server that takes a connection and never answers is tried again",
     async run(world) {
-      const link = await world.link();
+      const link = await world.openLink();
       link.stall();
-      const taken = link.taken();
-      const client = world.client({ servers: link.address, sessionTimeoutMs: 2000, patienceMs: timeouts.response });
+      const taken = link.waitForConnection();
+      const client = world.openClient({
+        servers: link.address,
+        sessionTimeoutMs: 2000,
+        connectionTimeoutMs: timeouts.response,
+      });
       const root = client.exists("/");
-      await deadline(taken, timeouts.response, "the connection");
+      await withDeadline(taken, timeouts.response, "the connection");
       link.resume();
       assert.notEqual(await root, null);
     },
@@ -201,9 +208,9 @@ export const sessionRules: readonly Rule[] = [
   {
     name: "requests wait for a connection, reads are asked again, and nothing waits for ever",
     async run(world) {
-      const link = await world.link();
-      const client = world.client({ servers: link.address, patienceMs: 1500 });
-      const path = await client.create(world.path(), Buffer.from("x"));
+      const link = await world.openLink();
+      const client = world.openClient({ servers: link.address, connectionTimeoutMs: 1500 });
+      const path = await client.create(world.createPath(), Buffer.from("x"));
       const suspended = new Events<ConnectionState>();
       client.onState(suspended.handler);
       link.cut();
@@ -225,9 +232,9 @@ export const sessionRules: readonly Rule[] = [
   {
     name: "a full queue refuses at once",
     async run(world) {
-      const link = await world.link();
+      const link = await world.openLink();
       link.cut();
-      const client = world.client({ servers: link.address, patienceMs: 500, queueMax: 2 });
+      const client = world.openClient({ servers: link.address, connectionTimeoutMs: 500, queueMax: 2 });
       const waiting = [client.exists("/"), client.exists("/")];
       await assert.rejects(client.exists("/"), { code: "SL-ZK-QUEUE-FULL" });
       for (const one of await Promise.allSettled(waiting)) assert.equal(one.status, "rejected");

@@ -7,8 +7,8 @@ export const watchRules: readonly Rule[] = [
   {
     name: "a data watch tells of the next change only",
     async run(world) {
-      const [watcher, writer] = [world.client(), world.client()];
-      const path = await writer.create(world.path(), Buffer.from("0"));
+      const [watcher, writer] = [world.openClient(), world.openClient()];
+      const path = await writer.create(world.createPath(), Buffer.from("0"));
       const seen = new Events();
       await watcher.getData(path, { watch: seen.handler });
       await writer.setData(path, Buffer.from("1"));
@@ -22,8 +22,8 @@ export const watchRules: readonly Rule[] = [
   {
     name: "exists watches a missing node for its creation, and a present one for its end",
     async run(world) {
-      const [watcher, writer] = [world.client(), world.client()];
-      const path = world.path();
+      const [watcher, writer] = [world.openClient(), world.openClient()];
+      const path = world.createPath();
       const seen = new Events();
       assert.equal(await watcher.exists(path, { watch: seen.handler }), null);
       await writer.create(path);
@@ -36,8 +36,8 @@ export const watchRules: readonly Rule[] = [
   {
     name: "reading a missing node sets no watch",
     async run(world) {
-      const [watcher, writer] = [world.client(), world.client()];
-      const path = world.path();
+      const [watcher, writer] = [world.openClient(), world.openClient()];
+      const path = world.createPath();
       const seen = new Events();
       assert.equal(await watcher.getData(path, { watch: seen.handler }), null);
       assert.equal(await watcher.getChildren(path, { watch: seen.handler }), null);
@@ -51,8 +51,8 @@ export const watchRules: readonly Rule[] = [
   {
     name: "a child watch tells of children that come and go, not of their data",
     async run(world) {
-      const [watcher, writer] = [world.client(), world.client()];
-      const path = await writer.create(world.path());
+      const [watcher, writer] = [world.openClient(), world.openClient()];
+      const path = await writer.create(world.createPath());
       const seen = new Events();
       await watcher.getChildren(path, { watch: seen.handler });
       await writer.create(`${path}/child`);
@@ -69,8 +69,8 @@ export const watchRules: readonly Rule[] = [
   {
     name: "the end of a node is told to its data and child watches",
     async run(world) {
-      const [watcher, writer] = [world.client(), world.client()];
-      const path = await writer.create(world.path());
+      const [watcher, writer] = [world.openClient(), world.openClient()];
+      const path = await writer.create(world.createPath());
       const [data, children] = [new Events(), new Events()];
       await watcher.getData(path, { watch: data.handler });
       await watcher.getChildren(path, { watch: children.handler });
@@ -82,8 +82,8 @@ export const watchRules: readonly Rule[] = [
   {
     name: "changing an ACL tells nobody",
     async run(world) {
-      const [watcher, writer] = [world.client(), world.client()];
-      const path = await writer.create(world.path());
+      const [watcher, writer] = [world.openClient(), world.openClient()];
+      const path = await writer.create(world.createPath());
       const seen = new Events();
       await watcher.getData(path, { watch: seen.handler });
       await watcher.getChildren(path, { watch: seen.handler });
@@ -96,8 +96,8 @@ export const watchRules: readonly Rule[] = [
   {
     name: "an event comes before any answer that shows the change",
     async run(world) {
-      const [watcher, writer] = [world.client(), world.client()];
-      const path = await writer.create(world.path(), Buffer.from("0"));
+      const [watcher, writer] = [world.openClient(), world.openClient()];
+      const path = await writer.create(world.createPath(), Buffer.from("0"));
       for (let value = 1; value <= 50; value++) {
         const seen = new Events();
         const before = (await watcher.getData(path, { watch: seen.handler }))?.data?.toString();
@@ -116,8 +116,8 @@ export const watchRules: readonly Rule[] = [
   {
     name: "a client's own change is told before its answer",
     async run(world) {
-      const client = world.client();
-      const path = await client.create(world.path());
+      const client = world.openClient();
+      const path = await client.create(world.createPath());
       const order: string[] = [];
       await client.getData(path, { watch: ({ type }) => order.push(type) });
       await client.setData(path, Buffer.from("x")).then(() => order.push("answer"));
@@ -127,8 +127,8 @@ export const watchRules: readonly Rule[] = [
   {
     name: "many watchers of one node are all told",
     async run(world) {
-      const [watcher, writer] = [world.client(), world.client()];
-      const path = await writer.create(world.path());
+      const [watcher, writer] = [world.openClient(), world.openClient()];
+      const path = await writer.create(world.createPath());
       const seen = Array.from({ length: 100 }, () => new Events());
       await Promise.all(seen.map((one) => watcher.getData(path, { watch: one.handler })));
       await writer.setData(path, Buffer.from("x"));
@@ -139,8 +139,8 @@ export const watchRules: readonly Rule[] = [
     name: "a persistent watch stays, for the node and its children",
     needs38: true,
     async run(world) {
-      const [watcher, writer] = [world.client(), world.client()];
-      const path = await writer.create(world.path());
+      const [watcher, writer] = [world.openClient(), world.openClient()];
+      const path = await writer.create(world.createPath());
       const seen = new Events();
       const remove = await watcher.addWatch(path, "persistent", seen.handler);
       await writer.setData(path, Buffer.from("x"));
@@ -168,8 +168,8 @@ export const watchRules: readonly Rule[] = [
     name: "a recursive watch covers everything below, without child events",
     needs38: true,
     async run(world) {
-      const [watcher, writer] = [world.client(), world.client()];
-      const top = await writer.create(world.path());
+      const [watcher, writer] = [world.openClient(), world.openClient()];
+      const top = await writer.create(world.createPath());
       const seen = new Events();
       await watcher.addWatch(top, "persistentRecursive", seen.handler);
       await writer.create(`${top}/a`);
@@ -177,9 +177,9 @@ export const watchRules: readonly Rule[] = [
       await writer.setData(`${top}/a/b`, Buffer.from("x"));
       await writer.delete(`${top}/a/b`);
       await writer.setData(top, Buffer.from("x"));
-      const told = [];
-      for (let count = 0; count < 5; count++) told.push(await seen.next());
-      assert.deepEqual(told, [
+      const events = [];
+      for (let count = 0; count < 5; count++) events.push(await seen.next());
+      assert.deepEqual(events, [
         { type: "NodeCreated", path: `${top}/a` },
         { type: "NodeCreated", path: `${top}/a/b` },
         { type: "NodeDataChanged", path: `${top}/a/b` },
@@ -194,8 +194,8 @@ export const watchRules: readonly Rule[] = [
     name: "removed watches are silent, and only set ones can be removed",
     needs38: true,
     async run(world) {
-      const [watcher, writer] = [world.client(), world.client()];
-      const path = await writer.create(world.path());
+      const [watcher, writer] = [world.openClient(), world.openClient()];
+      const path = await writer.create(world.createPath());
       const seen = new Events();
       await watcher.getData(path, { watch: seen.handler });
       await watcher.getChildren(path, { watch: seen.handler });

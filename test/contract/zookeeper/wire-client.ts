@@ -2,7 +2,7 @@
 import type { Runtime } from "../../../src/base/index.ts";
 import type { ClientReplies, ClientRequest, ConnectResponse, WatcherEvent } from "../../../src/wire/zookeeper/index.ts";
 import { Connection } from "../../../src/zookeeper/index.ts";
-import { deadline, timeouts } from "../../kit/index.ts";
+import { timeouts, withDeadline } from "../../kit/index.ts";
 
 export interface WireOptions {
   readonly port: number;
@@ -12,7 +12,7 @@ export interface WireOptions {
   readonly lastZxidSeen: number;
 }
 
-export interface Answer<R extends ClientRequest> {
+export interface WireResponse<R extends ClientRequest> {
   /** The server's error number, or −4 if the connection ended before the answer. */
   readonly error: number;
   readonly zxid: number;
@@ -50,29 +50,29 @@ export class WireClient {
         },
       },
       {
-        opened: (response) => resolve(new WireClient(connection, response, log)),
-        confirmed: () => {},
-        event: (event, zxid) => {
+        onOpen: (response) => resolve(new WireClient(connection, response, log)),
+        onConfirm: () => {},
+        onEvent: (event, zxid) => {
           log.order.push(event);
           log.zxids.push(zxid);
         },
-        closed: (reason) => {
+        onClose: (reason) => {
           log.closed.resolve(reason);
           reject(new Error(reason));
         },
       },
     );
-    return deadline(promise, timeouts.response, "the answer to a handshake");
+    return withDeadline(promise, timeouts.response, "the answer to a handshake");
   }
 
-  request<R extends ClientRequest>(request: R): Promise<Answer<R>> {
-    const answer = new Promise<Answer<R>>((resolve) =>
+  request<R extends ClientRequest>(request: R): Promise<WireResponse<R>> {
+    const answer = new Promise<WireResponse<R>>((resolve) =>
       this.#connection.send(request, ({ error, reply }, header) => {
         this.#log.order.push(request.op);
         resolve({ error, reply, zxid: header?.zxid ?? -1 });
       }),
     );
-    return deadline(answer, timeouts.response, `the answer to ${request.op}`);
+    return withDeadline(answer, timeouts.response, `the answer to ${request.op}`);
   }
 
   /** Answers (by their operation) and events, in the order in which they came. */
@@ -90,8 +90,8 @@ export class WireClient {
   }
 
   /** The reason, once the server has closed the connection. */
-  closed(): Promise<string> {
-    return deadline(this.#log.closed.promise, timeouts.response, "the end of a connection");
+  waitForClose(): Promise<string> {
+    return withDeadline(this.#log.closed.promise, timeouts.response, "the end of a connection");
   }
 
   /** Ends the connection without closing the session. */

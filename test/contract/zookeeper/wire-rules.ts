@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { connect } from "node:net";
 import type { Acl } from "../../../src/wire/zookeeper/index.ts";
-import { deadline, timeouts } from "../../kit/index.ts";
+import { timeouts, withDeadline } from "../../kit/index.ts";
 import { type Rule, tickTimeMs } from "./contract.ts";
 import type { World } from "./world.ts";
 
@@ -17,8 +17,8 @@ function create(path: string, flags = 0, acl = open) {
 export const eventZxidRule: Rule = {
   name: "an event carries the zxid of its change, but not one that the client has missed",
   async run(world) {
-    const wire = await world.wire();
-    const path = world.path();
+    const wire = await world.openWire();
+    const path = world.createPath();
     const changes = [create(path), { op: "setData", path, data: null, version: -1 } as const, create(`${path}/x`)];
     const zxids: number[] = [];
     for (const change of changes) {
@@ -37,8 +37,8 @@ export const wireRules: readonly Rule[] = [
   {
     name: "each refusal has its number",
     async run(world) {
-      const wire = await world.wire();
-      const [path, missing] = [world.path(), world.path()];
+      const wire = await world.openWire();
+      const [path, missing] = [world.createPath(), world.createPath()];
       await wire.request(create(path));
       await wire.request(create(`${path}/e`, 1));
       const numbers = {
@@ -72,8 +72,8 @@ export const wireRules: readonly Rule[] = [
   {
     name: "a path that is none is refused by create with −8",
     async run(world) {
-      const wire = await world.wire();
-      const base = world.path();
+      const wire = await world.openWire();
+      const base = world.createPath();
       await wire.request(create(base));
       const wrong = ["relative", `${base}/`, `${base}/.`, `${base}/..`];
       wrong.push(`${base}/a\u0000b`, `${base}/a\u001fb`, `${base}/a\u007fb`, `${base}/😀`);
@@ -90,8 +90,8 @@ export const wireRules: readonly Rule[] = [
   {
     name: "a write answers its own zxid, a read the newest one, and zxids never go back",
     async run(world) {
-      const wire = await world.wire();
-      const path = world.path();
+      const wire = await world.openWire();
+      const path = world.createPath();
       const created = await wire.request({ ...create(path), op: "create2" });
       assert.equal(created.zxid, created.reply?.stat.czxid);
       const set = await wire.request({ op: "setData", path, data: Buffer.from("x"), version: -1 });
@@ -107,8 +107,8 @@ export const wireRules: readonly Rule[] = [
   {
     name: "a failed multi answers 0, the culprit's number, then −2",
     async run(world) {
-      const wire = await world.wire();
-      const [a, b] = [world.path(), world.path()];
+      const wire = await world.openWire();
+      const [a, b] = [world.createPath(), world.createPath()];
       const answer = await wire.request({
         op: "multi",
         operations: [create(a), { op: "delete", path: b, version: -1 }, create(b), create(`${a}/x`)],
@@ -125,8 +125,8 @@ export const wireRules: readonly Rule[] = [
   {
     name: "every kind of create answers in a multi",
     async run(world) {
-      const wire = await world.wire();
-      const path = world.path();
+      const wire = await world.openWire();
+      const path = world.createPath();
       const answer = await wire.request({
         op: "multi",
         operations: [
@@ -149,8 +149,8 @@ export const wireRules: readonly Rule[] = [
   {
     name: "one connection is one watcher: one event for a change, data and child watch together",
     async run(world) {
-      const wire = await world.wire();
-      const path = world.path();
+      const wire = await world.openWire();
+      const path = world.createPath();
       await wire.request(create(path));
       await wire.request({ op: "getData", path, watch: true });
       await wire.request({ op: "exists", path, watch: true });
@@ -167,8 +167,8 @@ export const wireRules: readonly Rule[] = [
   {
     name: "the child's event comes before the parent's",
     async run(world) {
-      const wire = await world.wire();
-      const path = world.path();
+      const wire = await world.openWire();
+      const path = world.createPath();
       await wire.request(create(path));
       await wire.request({ op: "exists", path: `${path}/x`, watch: true });
       await wire.request({ op: "getChildren2", path, watch: true });
@@ -183,40 +183,46 @@ export const wireRules: readonly Rule[] = [
   {
     name: "setWatches tells what changed since, and arms the rest",
     async run(world) {
-      const [wire, other] = [await world.wire(), await world.wire()];
-      const path = world.path();
+      const [wire, other] = [await world.openWire(), await world.openWire()];
+      const path = world.createPath();
       await other.request(create(path));
       const names = ["same", "changed", "gone", "came", "absent", "parent", "calm"] as const;
-      const at = (name: (typeof names)[number]) => `${path}/${name}`;
-      for (const name of names) if (name !== "came" && name !== "absent") await other.request(create(at(name)));
+      const getPath = (name: (typeof names)[number]) => `${path}/${name}`;
+      for (const name of names) if (name !== "came" && name !== "absent") await other.request(create(getPath(name)));
       const since = (await wire.request({ op: "sync", path: "/" })).zxid;
-      await other.request({ op: "setData", path: at("changed"), data: Buffer.from("x"), version: -1 });
-      await other.request({ op: "delete", path: at("gone"), version: -1 });
-      await other.request(create(at("came")));
-      await other.request(create(`${at("parent")}/x`));
+      await other.request({ op: "setData", path: getPath("changed"), data: Buffer.from("x"), version: -1 });
+      await other.request({ op: "delete", path: getPath("gone"), version: -1 });
+      await other.request(create(getPath("came")));
+      await other.request(create(`${getPath("parent")}/x`));
       await wire.request({ op: "sync", path: "/" });
       const watches = {
         ...none,
-        data: [at("same"), at("changed"), at("gone")],
-        exist: [at("came"), at("absent")],
-        child: [at("parent"), at("calm"), at("gone")],
+        data: [getPath("same"), getPath("changed"), getPath("gone")],
+        exist: [getPath("came"), getPath("absent")],
+        child: [getPath("parent"), getPath("calm"), getPath("gone")],
       };
       const answer = await wire.request({ op: "setWatches", relativeZxid: since, watches });
       assert.equal(answer.error, 0);
-      const told = [`3 ${at("changed")}`, `2 ${at("gone")}`, `1 ${at("came")}`, `4 ${at("parent")}`, `2 ${at("gone")}`];
-      assert.deepEqual(wire.events.sort(), told.sort());
-      await other.request({ op: "setData", path: at("same"), data: Buffer.from("x"), version: -1 });
-      await other.request(create(at("absent")));
-      await other.request(create(`${at("calm")}/x`));
+      const expectedEvents = [
+        `3 ${getPath("changed")}`,
+        `2 ${getPath("gone")}`,
+        `1 ${getPath("came")}`,
+        `4 ${getPath("parent")}`,
+        `2 ${getPath("gone")}`,
+      ];
+      assert.deepEqual(wire.events.sort(), expectedEvents.sort());
+      await other.request({ op: "setData", path: getPath("same"), data: Buffer.from("x"), version: -1 });
+      await other.request(create(getPath("absent")));
+      await other.request(create(`${getPath("calm")}/x`));
       await wire.request({ op: "sync", path: "/" });
-      const armed = [`3 ${at("same")}`, `1 ${at("absent")}`, `4 ${at("calm")}`];
-      assert.deepEqual(wire.events.sort(), [...told, ...armed].sort());
+      const armed = [`3 ${getPath("same")}`, `1 ${getPath("absent")}`, `4 ${getPath("calm")}`];
+      assert.deepEqual(wire.events.sort(), [...expectedEvents, ...armed].sort());
     },
   },
   {
     name: "ping, auth and setWatches keep their own xids",
     async run(world) {
-      const wire = await world.wire();
+      const wire = await world.openWire();
       const before = [wire.request({ op: "ping" }), wire.request({ op: "exists", path: "/", watch: false })];
       const first = await Promise.all(before);
       // Apache's server answers credentials as soon as it reads them, before older requests in its pipeline.
@@ -235,24 +241,24 @@ export const wireRules: readonly Rule[] = [
   {
     name: "refused credentials are answered with −115, then the connection ends",
     async run(world) {
-      const wire = await world.wire();
+      const wire = await world.openWire();
       const { error } = await wire.request({ op: "auth", scheme: "moon", auth: Buffer.from("man") });
       assert.equal(error, -115);
-      await wire.closed();
+      await wire.waitForClose();
     },
   },
   {
     name: "a session is taken up again with its password, and by nobody else",
     async run(world) {
-      const first = await world.wire();
-      const path = world.path();
+      const first = await world.openWire();
+      const path = world.createPath();
       await first.request(create(path, 1));
       const { sessionId, password, timeoutMs } = first.response;
       first.drop();
-      const thief = await world.wire({ sessionId, password: Buffer.alloc(16, 1) });
+      const thief = await world.openWire({ sessionId, password: Buffer.alloc(16, 1) });
       assert.deepEqual([thief.response.timeoutMs, thief.response.sessionId], [0, 0n]);
-      await thief.closed();
-      const again = await world.wire({ sessionId, password, timeoutMs });
+      await thief.waitForClose();
+      const again = await world.openWire({ sessionId, password, timeoutMs });
       assert.deepEqual(
         [again.response.sessionId, again.response.timeoutMs, again.response.password],
         [sessionId, timeoutMs, password],
@@ -264,48 +270,48 @@ export const wireRules: readonly Rule[] = [
   {
     name: "a session moves to its newest connection, the older one ends",
     async run(world) {
-      const first = await world.wire();
+      const first = await world.openWire();
       const { sessionId, password } = first.response;
-      const second = await world.wire({ sessionId, password });
+      const second = await world.openWire({ sessionId, password });
       assert.equal(second.response.sessionId, sessionId);
-      await first.closed();
-      assert.equal((await second.request(create(world.path()))).error, 0);
+      await first.waitForClose();
+      assert.equal((await second.request(create(world.createPath()))).error, 0);
     },
   },
   {
     name: "an ephemeral node stays for the time-out of a dropped session, then goes",
     async run(world) {
       // The other client must look before the time-out is over, so it connects first.
-      const other = world.client();
+      const other = world.openClient();
       await other.session();
-      const owner = await world.wire({ timeoutMs: 2 * tickTimeMs });
-      const path = world.path();
+      const owner = await world.openWire({ timeoutMs: 2 * tickTimeMs });
+      const path = world.createPath();
       await owner.request(create(path, 1));
       owner.drop();
       const gone = new Promise<void>((resolve) => {
         void other.exists(path, { watch: () => resolve() }).then((stat) => assert.ok(stat, "it stays at first"));
       });
-      await deadline(gone, timeouts.response, "the end of the ephemeral node");
+      await withDeadline(gone, timeouts.response, "the end of the ephemeral node");
       assert.equal(await other.exists(path), null);
       const { sessionId, password } = owner.response;
-      const late = await world.wire({ sessionId, password });
+      const late = await world.openWire({ sessionId, password });
       assert.equal(late.response.timeoutMs, 0);
     },
   },
   {
     name: "closeSession is answered, then the connection ends and the session is unknown",
     async run(world) {
-      const wire = await world.wire();
+      const wire = await world.openWire();
       const { sessionId, password } = wire.response;
       assert.equal((await wire.request({ op: "closeSession" })).error, 0);
-      await wire.closed();
-      assert.equal((await world.wire({ sessionId, password })).response.timeoutMs, 0);
+      await wire.waitForClose();
+      assert.equal((await world.openWire({ sessionId, password })).response.timeoutMs, 0);
     },
   },
   {
     name: "a client that has seen more than the server is sent away without an answer",
     async run(world) {
-      await assert.rejects(world.wire({ lastZxidSeen: 2 ** 50 }), /closed|ECONNRESET/);
+      await assert.rejects(world.openWire({ lastZxidSeen: 2 ** 50 }), /closed|ECONNRESET/);
     },
   },
   {
@@ -323,7 +329,7 @@ export const wireRules: readonly Rule[] = [
   {
     name: "a packet that is too long, or no packet at all, ends that connection only",
     async run(world) {
-      const wire = await world.wire();
+      const wire = await world.openWire();
       const tooLong = Buffer.alloc(8);
       tooLong.writeInt32BE(0x7fffffff, 0);
       await exchange(world, tooLong, Number.POSITIVE_INFINITY);
@@ -347,5 +353,5 @@ function exchange(world: World, bytes: Buffer, wanted: number): Promise<Buffer> 
   });
   socket.on("close", () => resolve(answer));
   socket.write(bytes);
-  return deadline(promise, timeouts.response, "the server's reaction to raw bytes");
+  return withDeadline(promise, timeouts.response, "the server's reaction to raw bytes");
 }

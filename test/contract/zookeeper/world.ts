@@ -1,5 +1,5 @@
 /** What a rule works with: clients, raw connections, a cuttable link, and paths of its own. All are closed when the rule ends. */
-import { realRuntime } from "../../../src/base/index.ts";
+import { createRealRuntime } from "../../../src/base/index.ts";
 import type { SessionAdapter } from "../../../src/zookeeper/client/session-adapter.ts";
 import {
   openZooKeeper,
@@ -7,12 +7,12 @@ import {
   type ZooKeeperClient,
   type ZooKeeperClientOptions,
 } from "../../../src/zookeeper/index.ts";
-import { deadline, timeouts } from "../../kit/index.ts";
+import { timeouts, withDeadline } from "../../kit/index.ts";
 import type { ContractEnsemble } from "./contract.ts";
 import { type CuttableLink, openCuttableLink } from "./cuttable-link.ts";
 import { WireClient, type WireOptions } from "./wire-client.ts";
 
-export const runtime = realRuntime({ name: "contract", self: { command: [process.execPath] }, level: "error" });
+export const runtime = createRealRuntime({ name: "contract", self: { command: [process.execPath] }, level: "error" });
 
 let rules = 0;
 
@@ -29,11 +29,11 @@ export class World implements AsyncDisposable {
   }
 
   /** A node path that no other rule uses. */
-  path(): string {
+  createPath(): string {
     return `/rule-${process.pid}-${this.#rule}-${++this.#paths}`;
   }
 
-  client(options: Partial<ZooKeeperClientOptions> = {}): ZooKeeperClient {
+  openClient(options: Partial<ZooKeeperClientOptions> = {}): ZooKeeperClient {
     const servers = this.ensemble.connectString;
     const client = openZooKeeper(runtime, { servers, sessionTimeoutMs: 10_000, ...options }, this.adapter);
     this.#open.push(() => client.close());
@@ -41,7 +41,7 @@ export class World implements AsyncDisposable {
   }
 
   /** Opens a connection without a session loop. It goes to the first server unless the options name another. */
-  async wire(options: Partial<WireOptions> = {}): Promise<WireClient> {
+  async openWire(options: Partial<WireOptions> = {}): Promise<WireClient> {
     const port = this.ensemble.servers[0]?.clientPort ?? 0;
     const wire = await WireClient.open(runtime, { port, ...options });
     this.#open.push(() => wire.close());
@@ -49,7 +49,7 @@ export class World implements AsyncDisposable {
   }
 
   /** Opens a link to the first server that the rule can cut. */
-  async link(): Promise<CuttableLink> {
+  async openLink(): Promise<CuttableLink> {
     const link = await openCuttableLink(this.ensemble.servers[0]?.clientPort ?? 0);
     this.#open.push(() => link.close());
     return link;
@@ -73,6 +73,6 @@ export class Events<T = WatchEvent> {
   next(what = "a watch event"): Promise<T> {
     const first = this.untaken.shift();
     if (first !== undefined) return Promise.resolve(first);
-    return deadline(new Promise<T>((resolve) => this.#waiting.push(resolve)), timeouts.response, what);
+    return withDeadline(new Promise<T>((resolve) => this.#waiting.push(resolve)), timeouts.response, what);
   }
 }

@@ -1,7 +1,7 @@
 /** The input of topology.ts, with its true counts, and the totals that the topology has written. */
 import { appendFileSync, chmodSync, existsSync, mkdirSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { sentenceOf } from "../../kit/recorded-word-count/text.ts";
+import { generateSentence } from "../../kit/recorded-word-count/text.ts";
 
 export const statefulTopology = join(import.meta.dirname, "topology.ts");
 
@@ -21,7 +21,7 @@ export class CountedFile {
   }
 
   append(lines: number): void {
-    const sentences = Array.from({ length: lines }, () => sentenceOf(this.#lines++));
+    const sentences = Array.from({ length: lines }, () => generateSentence(this.#lines++));
     for (const word of sentences.flat()) this.#truth.set(word, (this.#truth.get(word) ?? 0) + 1);
     appendFileSync(this.#input, sentences.map((words) => `${words.join(" ")}\n`).join(""));
   }

@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import type { ProcessRow } from "../../../provision/index.ts";
-import { pause, realRuntime } from "../../../src/base/index.ts";
-import { eventually, outputOf, timeouts } from "../../kit/index.ts";
+import { createRealRuntime, pause } from "../../../src/base/index.ts";
+import { eventually, timeouts, waitForOutput } from "../../kit/index.ts";
 import { startAtHome } from "../at-home.ts";
 import type { SshHostMachine } from "../ssh-hosts.ts";
 import { hostsHome, type NamedHosts, startStormLab } from "../steering.ts";
@@ -15,7 +15,11 @@ export const smallDisks = {
 mkdir -p ${hostsHome} && flock /opt/disk true && mount -o loop /opt/disk ${hostsHome}`,
 };
 
-export const { clock, timers } = realRuntime({ name: "test", self: { command: [process.execPath] }, level: "error" });
+export const { clock, timers } = createRealRuntime({
+  name: "test",
+  self: { command: [process.execPath] },
+  level: "error",
+});
 
 export const outageNames = ["stop-all and start-all", "a reboot", "a new address", "a full disk", "a pause"] as const;
 export type OutageName = (typeof outageNames)[number];
@@ -30,7 +34,7 @@ export class Outages {
   }
 
   run(...args: string[]): Promise<string> {
-    return outputOf(startStormLab(this.#lab, ...args), timeouts.largeCluster);
+    return waitForOutput(startStormLab(this.#lab, ...args), timeouts.largeCluster);
   }
 
   /** Returns what the caller must check once tuples flow again. */
@@ -71,11 +75,11 @@ export class Outages {
   #runScript(name: string): Promise<string> {
     const { localHome } = this.#lab;
     const path = join(localHome, ".storm-lab", "clusters", "three", name);
-    return outputOf(startAtHome(localHome, [path]), timeouts.largeCluster);
+    return waitForOutput(startAtHome(localHome, [path]), timeouts.largeCluster);
   }
 
-  #ssh(node: string, command: string): Promise<string> {
-    return outputOf(startAtHome(this.#lab.localHome, ["ssh", `student@${node}`, command]), timeouts.command);
+  #runSsh(node: string, command: string): Promise<string> {
+    return waitForOutput(startAtHome(this.#lab.localHome, ["ssh", `student@${node}`, command]), timeouts.command);
   }
 
   /** All processes stop and go on together, as when a laptop sleeps. */
@@ -83,7 +87,7 @@ export class Outages {
     const byNode = Map.groupBy(await this.#listProcesses(), ({ node }) => node);
     const signal = (name: string) =>
       Promise.all(
-        [...byNode].map(([node, rows]) => this.#ssh(node, `kill -${name} ${rows.map(({ pid }) => pid).join(" ")}`)),
+        [...byNode].map(([node, rows]) => this.#runSsh(node, `kill -${name} ${rows.map(({ pid }) => pid).join(" ")}`)),
       );
     await signal("STOP");
     await pause(timers, this.#pauseMs);
@@ -100,11 +104,11 @@ export class Outages {
     const fill = `fallocate -l $((${freeBytes} * 9 / 10)) $(mktemp ${filler}.XXXX); cat /dev/zero >>${filler}`;
     const expected = hasSupervisor ? `✗ the supervisor on ${name} offers no slots: the disk is full` : "✗";
     const isReported = async () => {
-      await this.#ssh(name, `{ ${fill}; } 2>/dev/null; :`);
+      await this.#runSsh(name, `{ ${fill}; } 2>/dev/null; :`);
       return (await this.run("status")).includes(expected) || undefined;
     };
     await eventually(isReported, timeouts.cluster, `status to report the full disk of ${name}`);
-    await this.#ssh(name, `rm ${filler}*`);
+    await this.#runSsh(name, `rm ${filler}*`);
     await this.run("up", "--yes");
   }
 }

@@ -64,11 +64,11 @@ class Numbers extends BaseRichSpout {
   }
 
   override ack(messageId: string): void {
-    this.over(messageId, "ack");
+    this.onTreeEnd(messageId, "ack");
   }
 
   override fail(messageId: string): void {
-    this.over(messageId, "fail");
+    this.onTreeEnd(messageId, "fail");
   }
 
   override declareOutputFields(declarer: OutputFieldsDeclarer): void {
@@ -77,7 +77,7 @@ class Numbers extends BaseRichSpout {
     declarer.declareStream("direct", true, ["task"]);
   }
 
-  private over(messageId: string, how: string): void {
+  private onTreeEnd(messageId: string, how: string): void {
     this.isWaiting = false;
     if (messageId === `round ${this.round - 1}`) this.note(`tracking ${how}`);
   }
@@ -111,8 +111,8 @@ class Doer extends BaseRichBolt {
     const reader = readers[this.executed % readers.length] as number;
     collector.emitDirect(reader, "direct", tuple, [reader]);
     const tasks = collector.emit(tuple, ["word"]);
-    this.untold("emitAnswer", () => tasks.length);
-    this.untold("workerFacts", () => context.thisWorkerPort);
+    this.probeUnsupported("emitAnswer", () => tasks.length);
+    this.probeUnsupported("workerFacts", () => context.thisWorkerPort);
     collector.resetTimeout(tuple);
     if (this.executed++ > 0) {
       collector.ack(tuple);
@@ -127,7 +127,7 @@ class Doer extends BaseRichBolt {
     declarer.declareStream("direct", true, ["task"]);
   }
 
-  private untold(feature: string, ask: () => unknown): void {
+  private probeUnsupported(feature: string, ask: () => unknown): void {
     try {
       ask();
     } catch (error) {
@@ -214,7 +214,7 @@ class Program extends ShellBolt {
 }
 
 /** Answers calls of the function `capitals`. */
-class Answer extends BaseBasicBolt {
+class CapitalsAnswerBolt extends BaseBasicBolt {
   override execute(tuple: Tuple, collector: BasicOutputCollector): void {
     collector.emit([tuple.getString(0).toUpperCase(), tuple.getValue(1)]);
   }
@@ -237,23 +237,25 @@ export default function features(args: readonly string[]): TopologyDefinition {
   });
   const { folder, drpc, lacking } = values;
   const noted = new Set<string>();
-  const note: Note = (what) => {
+  const record: Note = (what) => {
     if (!noted.has(what)) writeFileSync(join(folder, what), "");
     noted.add(what);
   };
   mkdirSync(folder, { recursive: true });
   writeFileSync(join(folder, "lines.txt"), "line\n");
   const builder = new TopologyBuilder();
-  builder.setSpout("numbers", () => new Numbers(note));
+  builder.setSpout("numbers", () => new Numbers(record));
   builder.setSpout("lines", () => new FileSpout(join(folder, "lines.txt")));
-  builder.setBolt("pairs", () => new Pairs(note).withTumblingWindow(Count.of(2))).shuffleGrouping("numbers", "shuffle");
-  builder.setBolt("rounds", () => new Rounds(note)).shuffleGrouping("numbers", "shuffle");
+  builder
+    .setBolt("pairs", () => new Pairs(record).withTumblingWindow(Count.of(2)))
+    .shuffleGrouping("numbers", "shuffle");
+  builder.setBolt("rounds", () => new Rounds(record)).shuffleGrouping("numbers", "shuffle");
   const rows = `sqlite:${join(folder, "rows.db")}`;
   builder.setBolt("rows", () => new SqliteInsertBolt(rows)).shuffleGrouping("numbers", "shuffle");
-  builder.setBolt("doer", () => new Doer(note)).shuffleGrouping("numbers");
+  builder.setBolt("doer", () => new Doer(record)).shuffleGrouping("numbers");
   builder.setBolt("program", () => new Program("python3", "capitals.py")).shuffleGrouping("doer");
   const reader = builder
-    .setBolt("reader", () => new Reader(note), 2)
+    .setBolt("reader", () => new Reader(record), 2)
     .shuffleGrouping("numbers", "shuffle")
     .fieldsGrouping("numbers", "fields", ["round"])
     .allGrouping("numbers", "all")
@@ -268,7 +270,7 @@ export default function features(args: readonly string[]): TopologyDefinition {
     .addConfiguration("topology.tick.tuple.freq.secs", 1);
   if (lacking) reader.customGrouping("doer", { prepare: () => {}, chooseTasks: () => [] });
   builder.setSpout("calls", () => new DRPCSpout("capitals"));
-  builder.setBolt("answer", () => new Answer()).shuffleGrouping("calls");
+  builder.setBolt("answer", () => new CapitalsAnswerBolt()).shuffleGrouping("calls");
   builder.setBolt("return", () => new ReturnResults()).shuffleGrouping("answer");
   const conf = {
     "drpc.servers": ["127.0.0.1"],

@@ -6,28 +6,28 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
-import { getSoftware, softwareIn } from "../../../provision/index.ts";
-import { realRuntime } from "../../../src/base/index.ts";
-import { type TemporaryDirectory, temporaryDirectory } from "../../kit/index.ts";
+import { getSoftware, resolveSoftware } from "../../../provision/index.ts";
+import { createRealRuntime } from "../../../src/base/index.ts";
+import { createTemporaryDirectory, type TemporaryDirectory } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 
 const archive = "apache-storm-2.8.3.tar.gz";
-const runtime = realRuntime({ name: "test", self: { command: [] }, level: "error" });
+const runtime = createRealRuntime({ name: "test", self: { command: [] }, level: "error" });
 
 describe("an Apache release archive", { skip: interopSkipped }, () => {
   let directory: TemporaryDirectory;
   /** The folder has the structure of Apache's own server: the project's keys are in the parent folder of its releases. */
   let release: string;
   before(async () => {
-    directory = await temporaryDirectory();
+    directory = await createTemporaryDirectory();
     release = await publish(directory);
   });
   after(() => directory?.[Symbol.asyncDispose]());
 
   /** Gets the archive into a new home folder, and returns what is there then. */
   const get = async (source: string): Promise<string[]> => {
-    await using home = await temporaryDirectory();
-    const software = softwareIn(home.path, "apache-storm", source);
+    await using home = await createTemporaryDirectory();
+    const software = resolveSoftware(home.path, "apache-storm", source);
     try {
       await getSoftware(runtime, software);
     } catch (error) {
@@ -38,14 +38,14 @@ describe("an Apache release archive", { skip: interopSkipped }, () => {
     return (await readdir(software.home)).sort();
   };
   /** Returns the same release with one change. */
-  const changed = async (change: (folder: string) => Promise<unknown>): Promise<string> => {
+  const modifyRelease = async (change: (folder: string) => Promise<unknown>): Promise<string> => {
     const folder = join(release, "..", "changed");
     await rm(folder, { recursive: true, force: true });
     await cp(release, folder, { recursive: true });
     await change(folder);
     return join(folder, archive);
   };
-  const refused = (source: string, why: RegExp) =>
+  const assertRejected = (source: string, why: RegExp) =>
     assert.rejects(get(source), (error: Error & { code?: string; why?: string }) => {
       assert.equal(error.code, "SL-APACHE-ARCHIVE");
       assert.match(error.why ?? "", why);
@@ -58,40 +58,40 @@ describe("an Apache release archive", { skip: interopSkipped }, () => {
   });
 
   it("is accepted with a checksum in gpg's format, or without a checksum file", async () => {
-    const source = await changed(async (folder) => {
+    const source = await modifyRelease(async (folder) => {
       const text = execFileSync("gpg", ["--homedir", directory.path, "--print-md", "SHA512", archive], { cwd: folder });
       assert.match(text.toString(), /^apache-storm.*: [0-9A-F]{4,8} /);
       await writeFile(join(folder, `${archive}.sha512`), text);
     });
     assert.deepEqual(await get(source), all);
-    assert.deepEqual(await get(await changed((folder) => rm(join(folder, `${archive}.sha512`)))), all);
+    assert.deepEqual(await get(await modifyRelease((folder) => rm(join(folder, `${archive}.sha512`)))), all);
   });
 
   it("is refused when its checksum or its signature does not match", async () => {
-    await refused(await changed((folder) => appendFile(join(folder, archive), "x")), /checksum differs/);
-    const withoutSum = async (folder: string) => {
+    await assertRejected(await modifyRelease((folder) => appendFile(join(folder, archive), "x")), /checksum differs/);
+    const removeChecksum = async (folder: string) => {
       await rm(join(folder, `${archive}.sha512`));
       await appendFile(join(folder, archive), "x");
     };
-    await refused(await changed(withoutSum), /no key in KEYS/);
-    await refused(await changed((folder) => writeFile(join(folder, "KEYS"), "")), /no key in KEYS/);
+    await assertRejected(await modifyRelease(removeChecksum), /no key in KEYS/);
+    await assertRejected(await modifyRelease((folder) => writeFile(join(folder, "KEYS"), "")), /no key in KEYS/);
   });
 
   it("is refused when it is truncated, missing, or not a Storm release", async () => {
-    const bare = async (folder: string) => {
+    const removeSignatures = async (folder: string) => {
       for (const end of ["sha512", "asc"]) await rm(join(folder, `${archive}.${end}`));
     };
-    const cut = async (folder: string) => {
-      await bare(folder);
+    const truncateArchive = async (folder: string) => {
+      await removeSignatures(folder);
       await truncate(join(folder, archive), (await readFile(join(folder, archive))).length - 100);
     };
-    await refused(await changed(cut), /^tar says: /);
-    const other = async (folder: string) => {
-      await bare(folder);
+    await assertRejected(await modifyRelease(truncateArchive), /^tar says: /);
+    const replaceArchive = async (folder: string) => {
+      await removeSignatures(folder);
       execFileSync("tar", ["-czf", archive, "-C", join(release, ".."), "KEYS"], { cwd: folder });
     };
-    await refused(await changed(other), /no folder lib/);
-    await refused(join(release, "none.tar.gz"), /does not exist/);
+    await assertRejected(await modifyRelease(replaceArchive), /no folder lib/);
+    await assertRejected(join(release, "none.tar.gz"), /does not exist/);
   });
 
   it("is downloaded from a server, which must have its checksum file too", async () => {
@@ -102,17 +102,17 @@ describe("an Apache release archive", { skip: interopSkipped }, () => {
       );
     });
     await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
-    const place = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+    const baseUrl = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
     try {
-      assert.deepEqual(await get(`${place}/apache-storm-2.8.3/${archive}`), all);
-      await refused(`${place}/apache-storm-2.8.4/${archive}`, /does not exist/);
-      await changed((folder) => rm(join(folder, `${archive}.sha512`)));
-      await refused(`${place}/changed/${archive}`, /checksum file .* is missing/);
+      assert.deepEqual(await get(`${baseUrl}/apache-storm-2.8.3/${archive}`), all);
+      await assertRejected(`${baseUrl}/apache-storm-2.8.4/${archive}`, /does not exist/);
+      await modifyRelease((folder) => rm(join(folder, `${archive}.sha512`)));
+      await assertRejected(`${baseUrl}/changed/${archive}`, /checksum file .* is missing/);
     } finally {
       server.closeAllConnections();
       await new Promise((resolve) => server.close(resolve));
     }
-    await refused(`${place}/apache-storm-2.8.3/${archive}`, /^curl: /);
+    await assertRejected(`${baseUrl}/apache-storm-2.8.3/${archive}`, /^curl: /);
   });
 });
 
@@ -127,13 +127,13 @@ async function publish({ join: at }: TemporaryDirectory): Promise<string> {
   execFileSync("tar", ["-czf", file, "-C", at("content"), "apache-storm-2.8.3"]);
   const sum = execFileSync("sha512sum", [archive], { cwd: release });
   await writeFile(`${file}.sha512`, sum);
-  const gpg = (...words: string[]) =>
-    execFileSync("gpg", ["--batch", "--homedir", keys, "--passphrase", "", ...words], {
+  const runGpg = (...args: string[]) =>
+    execFileSync("gpg", ["--batch", "--homedir", keys, "--passphrase", "", ...args], {
       stdio: ["ignore", "pipe", "pipe"],
     });
-  gpg("--quick-generate-key", "Release Manager <release@example.org>", "ed25519", "sign");
-  gpg("--armor", "--output", `${file}.asc`, "--detach-sign", file);
-  await writeFile(at("dist", "KEYS"), gpg("--armor", "--export"));
+  runGpg("--quick-generate-key", "Release Manager <release@example.org>", "ed25519", "sign");
+  runGpg("--armor", "--output", `${file}.asc`, "--detach-sign", file);
+  await writeFile(at("dist", "KEYS"), runGpg("--armor", "--export"));
   execFileSync("gpgconf", ["--homedir", keys, "--kill", "all"]);
   return release;
 }

@@ -3,14 +3,14 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { prepareApacheStorm } from "../../../scripts/interop/apache-storm.ts";
-import { downloadBlob, engineOf, keepBlob, NimbusClient, uploadFile } from "../../../src/client/index.ts";
+import { detectEngine, downloadBlob, keepBlob, NimbusClient, uploadFile } from "../../../src/client/index.ts";
 import { topologyFromThrift, topologyToThrift } from "../../../src/code/index.ts";
 import { StormConf } from "../../../src/conf/index.ts";
 import { type StormTopology, TopologyBuilder } from "../../../src/topology/index.ts";
 import { AlreadyAliveException, KeyNotFoundException, NotAliveException } from "../../../src/wire/thrift/index.ts";
 import { startOurs } from "../../contract/zookeeper/ours.ts";
 import { runtime } from "../../contract/zookeeper/world.ts";
-import { freePort, startProcess, temporaryDirectory } from "../../kit/index.ts";
+import { createTemporaryDirectory, findFreePort, startProcess } from "../../kit/index.ts";
 import { basicBolt, bolt, spout } from "../../kit/scripted-components.ts";
 import { interopSkipped } from "../interop.ts";
 
@@ -18,7 +18,7 @@ const host = "127.0.0.1";
 const file = Uint8Array.from({ length: 700_000 }, (_, index) => index % 251);
 
 /** Makes a topology with every grouping that Thrift can express, and with streams, conf and parallelism. */
-function everyGrouping(): StormTopology {
+function buildEveryGrouping(): StormTopology {
   const builder = new TopologyBuilder();
   const execute = () => {};
   const streams = { default: ["line", "number"], errors: ["text"] };
@@ -36,9 +36,9 @@ function everyGrouping(): StormTopology {
   return builder.createTopology();
 }
 
-async function submits(client: NimbusClient, location: string): Promise<void> {
+async function checkSubmit(client: NimbusClient, location: string): Promise<void> {
   const { calls } = client;
-  const { description } = everyGrouping();
+  const { description } = buildEveryGrouping();
   const submission = {
     name: "wc",
     uploadedJarLocation: location,
@@ -53,7 +53,7 @@ async function submits(client: NimbusClient, location: string): Promise<void> {
   assert.equal(await calls.isTopologyNameAllowed({ name: "wc" }), false);
   const back = topologyFromThrift(await calls.getUserTopology({ id: summary?.id ?? "" }));
   // Nimbus adds the number of tasks to each component's conf, and does not keep the order of subscriptions.
-  const plain = ({ components }: typeof description) =>
+  const toPlain = ({ components }: typeof description) =>
     components.map(({ id, kind, parallelismHint, streams, inputs, conf }) => ({
       id,
       isSpout: kind === "spout",
@@ -62,14 +62,14 @@ async function submits(client: NimbusClient, location: string): Promise<void> {
       inputs: [...inputs].sort((a, b) => (a.streamId < b.streamId ? -1 : 1)),
       conf: { ...conf, "topology.tasks": conf["topology.tasks"] ?? parallelismHint },
     }));
-  assert.deepEqual(JSON.parse(JSON.stringify(plain(back))), JSON.parse(JSON.stringify(plain(description))));
+  assert.deepEqual(JSON.parse(JSON.stringify(toPlain(back))), JSON.parse(JSON.stringify(toPlain(description))));
   await calls.deactivate({ name: "wc" });
   await calls.killTopologyWithOpts({ name: "wc", options: { wait_secs: 0 } });
   await assert.rejects(calls.activate({ name: "none" }), (error) => NotAliveException.is(error));
 }
 
-async function keepsBlobs(client: NimbusClient): Promise<void> {
-  const calls = await client.pinned();
+async function checkBlobs(client: NimbusClient): Promise<void> {
+  const calls = await client.getPinnedCalls();
   // This upload is never finished.
   const session = await calls.beginCreateBlob({ key: "words.txt", meta: { acl: [{ type: "OTHER", access: 7 }] } });
   await calls.uploadBlobChunk({ session, chunk: file.subarray(0, 300_000) });
@@ -88,13 +88,13 @@ async function keepsBlobs(client: NimbusClient): Promise<void> {
 test("our client finds Apache Storm's nimbus, uploads files and topologies, and reads them back", {
   skip: interopSkipped,
 }, async () => {
-  await using directory = await temporaryDirectory();
+  await using directory = await createTemporaryDirectory();
   const ours = await startOurs(1);
-  const thriftPort = await freePort();
+  const thriftPort = await findFreePort();
   const zooKeeperPort = ours.servers[0]?.clientPort ?? 0;
   const options = { zooKeeperHosts: [host], zooKeeperPort, sessionTimeoutMs: 4000, hostName: host, thriftPort };
-  const { nimbus: words } = await prepareApacheStorm({ folder: directory.path, ...options });
-  const [java = "", ...args] = words;
+  const { nimbus: nimbusArgs } = await prepareApacheStorm({ folder: directory.path, ...options });
+  const [java = "", ...args] = nimbusArgs;
   try {
     await using nimbus = startProcess(java, args, { cwd: directory.path });
     // The client waits for it as long as Storm's own client.
@@ -104,14 +104,14 @@ test("our client finds Apache Storm's nimbus, uploads files and topologies, and 
       "storm.nimbus.retry.times": 30,
     });
     await using client = new NimbusClient({ runtime, conf });
-    assert.deepEqual(await client.leader(), { host, port: thriftPort });
+    assert.deepEqual(await client.getLeader(), { host, port: thriftPort });
     const { supervisors, nimbuses } = await client.calls.getClusterInfo();
     assert.deepEqual([supervisors.length, nimbuses.length], [0, 1]);
-    assert.equal(await engineOf(client.calls), "apache-storm");
+    assert.equal(await detectEngine(client.calls), "apache-storm");
     const location = await uploadFile(client, file);
     assert.ok((await readFile(location)).equals(file));
-    await keepsBlobs(client);
-    await submits(client, location);
+    await checkBlobs(client);
+    await checkSubmit(client, location);
     await nimbus.kill();
   } finally {
     await ours.stop();

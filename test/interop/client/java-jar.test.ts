@@ -6,25 +6,25 @@ import { after, before, describe, test } from "node:test";
 import { apacheStormVersion } from "../../../scripts/interop/apache-storm-jars.ts";
 import { eventually, timeouts } from "../../kit/index.ts";
 import { ApacheCluster } from "../apache-cluster.ts";
-import { workerPids } from "../apache-workers.ts";
+import { listWorkerPids } from "../apache-workers.ts";
 import { interopSkipped } from "../interop.ts";
-import { capitalsJar, capitalsNeed, wordCountJars } from "../word-count-jar.ts";
+import { buildCapitalsJar, buildWordCountJars, capitalsNeed } from "../word-count-jar.ts";
 
 const lines = 70;
 
 describe("a jar for Apache Storm", { skip: interopSkipped }, () => {
   let cluster: ApacheCluster;
-  let jars: Awaited<ReturnType<typeof wordCountJars>>;
+  let jars: Awaited<ReturnType<typeof buildWordCountJars>>;
   before(async () => {
     cluster = await ApacheCluster.start();
-    jars = await wordCountJars(cluster.directory.path);
+    jars = await buildWordCountJars(cluster.directory.path);
   });
   after(() => cluster?.[Symbol.asyncDispose]());
 
-  const submit = (words: readonly string[], exitCode = 0) => cluster.run(["submit", ...words], exitCode);
+  const submit = (args: readonly string[], exitCode = 0) => cluster.run(["submit", ...args], exitCode);
 
   /** `line` has the form "storm 70". */
-  const counted = (results: string, line: string) =>
+  const waitForCount = (results: string, line: string) =>
     eventually(
       async () => {
         const files = (await readdir(results)).filter((name) => name.startsWith("count-"));
@@ -38,7 +38,7 @@ describe("a jar for Apache Storm", { skip: interopSkipped }, () => {
   test("runs there, with the jars and the conf that it was given", async () => {
     const results = cluster.directory.join("results");
     await mkdir(results);
-    const words = [jars.jar, "WordCount", "words", results, `${lines}`, "1"];
+    const args = [jars.jar, "WordCount", "words", results, `${lines}`, "1"];
     const consumer = '[{"class":"org.apache.storm.metric.LoggingMetricsConsumer","parallelism.hint":1}]';
     const keys = [
       "topology.acker.executors=2",
@@ -46,24 +46,24 @@ describe("a jar for Apache Storm", { skip: interopSkipped }, () => {
       `topology.metrics.consumer.register=${consumer}`,
     ];
     const conf = keys.flatMap((key) => ["--conf", key]);
-    const { stdout, stderr } = await submit(["--jars", jars.counting, ...words, ...conf]);
+    const { stdout, stderr } = await submit(["--jars", jars.counting, ...args, ...conf]);
     assert.match(stderr, new RegExp(`^get Apache Storm ${apacheStormVersion} from Maven Central \\(\\d+ MB`, "m"));
     assert.doesNotMatch(stderr, /is ignored/);
     assert.match(stdout, /^submitted words \(\d+ kB of code\) to \S+ as words-1-\d+$/m);
     assert.match(stdout, /^ {2}127\.0\.0\.1:\d+ .*__acker\[1-1\] {2}__acker\[2-2\]/m);
     assert.match(stdout, /__metrics_org\.apache\.storm\.metric\.LoggingMetricsConsumer\[/);
     assert.match(stdout, /next .*storm-lab kill .*words -w 0/);
-    await counted(results, `storm ${lines}`);
-    const workers = await workerPids(cluster.home);
+    await waitForCount(results, `storm ${lines}`);
+    const workers = await listWorkerPids(cluster.home);
     const commands = await Promise.all(workers.map((pid) => readFile(`/proc/${pid}/cmdline`, "utf8")));
     assert.ok(commands.some((command) => command.split("\0").includes("-Dgreeting=hello")));
     await cluster.run(["kill", "words", "-w", "0"]);
   });
 
   test("is submitted with --storm-home, and the program's output stays out of the JSON on stdout", async () => {
-    const words = [jars.jar, "WordCount", "read", cluster.directory.path, "1", "1", "--no-wait", "--output", "json"];
+    const args = [jars.jar, "WordCount", "read", cluster.directory.path, "1", "1", "--no-wait", "--output", "json"];
     const home = cluster.directory.join("lab", "apache", `apache-storm-${apacheStormVersion}`);
-    const { stdout, stderr } = await submit(["--storm-home", home, "--jars", jars.counting, ...words]);
+    const { stdout, stderr } = await submit(["--storm-home", home, "--jars", jars.counting, ...args]);
     assert.doesNotMatch(stderr, /Maven/);
     assert.deepEqual(Object.keys(JSON.parse(stdout) as object).slice(0, 1), ["name"]);
     await cluster.run(["kill", "read", "-w", "0"]);
@@ -72,18 +72,18 @@ describe("a jar for Apache Storm", { skip: interopSkipped }, () => {
   test("gets missing dependencies from --artifacts, for its main class and for the workers", async () => {
     const results = cluster.directory.join("capitals");
     await mkdir(results);
-    const words = [await capitalsJar(cluster.directory.path), "Capitals", results, `${lines}`];
-    const alone = await submit(words, 11);
+    const args = [await buildCapitalsJar(cluster.directory.path), "Capitals", results, `${lines}`];
+    const alone = await submit(args, 11);
     assert.match(
       alone.stderr,
       /NoClassDefFoundError: org\/apache\/commons\/text\/WordUtils[\s\S]*SL-JAR-FAILED[\s\S]*--artifacts/,
     );
     const { group, artifact, version } = capitalsNeed;
-    const { stderr } = await submit([...words, "--artifacts", `${group}:${artifact}:${version}`]);
+    const { stderr } = await submit([...args, "--artifacts", `${group}:${artifact}:${version}`]);
     assert.match(stderr, /^get org\.apache\.commons:commons-text:1\.12\.0 and what they need, by Maven$/m);
-    await counted(results, `Storm ${lines}`);
+    await waitForCount(results, `Storm ${lines}`);
     await cluster.run(["kill", "Capitals", "-w", "0"]);
-    const wrong = await submit([...words, "--artifacts", `${group}:${artifact}:0`], 3);
+    const wrong = await submit([...args, "--artifacts", `${group}:${artifact}:0`], 3);
     assert.match(
       wrong.stderr,
       /SL-JAR-ARTIFACTS[\s\S]*mvn says: Could not find artifact org\.apache\.commons:commons-text:jar:0/,

@@ -3,22 +3,22 @@ import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
-import { type ClusterHome, clusterHome } from "../../e2e/cluster-processes.ts";
-import { findingsOf } from "../../e2e/doctor-answers.ts";
+import { type ClusterHome, createClusterHome } from "../../e2e/cluster-processes.ts";
+import { readFindings } from "../../e2e/doctor-answers.ts";
 import { timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 import { shareStorm } from "../shared-storm.ts";
-import { compiled, jarOf } from "../word-count-jar.ts";
+import { buildJar, compileJava } from "../word-count-jar.ts";
 
 const refused = 11;
 
 describe("a student's Java program", { skip: interopSkipped }, () => {
   let lab: ClusterHome;
   before(async () => {
-    lab = await clusterHome();
+    lab = await createClusterHome();
     await shareStorm(lab.home);
-    const classes = await compiled(lab.directory.join("classes"), [join(import.meta.dirname, "programs.java")]);
-    await jarOf(lab.directory.join("app.jar"), classes, ["."]);
+    const classes = await compileJava(lab.directory.join("classes"), [join(import.meta.dirname, "programs.java")]);
+    await buildJar(lab.directory.join("app.jar"), classes, ["."]);
   });
   after(() => lab?.[Symbol.asyncDispose]());
 
@@ -37,7 +37,7 @@ describe("a student's Java program", { skip: interopSkipped }, () => {
 
   it("prints in cleanup() after Ctrl-C, which reaches Java, too", async () => {
     await using local = lab.start(["local", "app.jar", "Student", "endless"]);
-    await local.line(/all letters came/, timeouts.cluster);
+    await local.waitForLine(/all letters came/, timeouts.cluster);
     process.kill(Number(/pid (\d+)/.exec(local.stdout)?.[1]), "SIGINT");
     local.signal("SIGINT");
     await local.exit(timeouts.command);
@@ -63,9 +63,9 @@ describe("a student's Java program", { skip: interopSkipped }, () => {
 
     it("gets a usable error for a missing argument, a wrong class and a topology name in use", async () => {
       assert.match(await lab.run(["submit", "app.jar", "Student"], refused), /got 0 argument/);
-      await lab.typed(await lab.run(["submit", "app.jar", "student", "submit", "--no-wait"], 2).then(findHint));
-      await lab.typed(await lab.run(["submit", "app.jar", "Student", "submit"], refused).then(findHint));
-      await lab.until(["list"], /^(?![\s\S]*letters)/);
+      await lab.runCommandsIn(await lab.run(["submit", "app.jar", "student", "submit", "--no-wait"], 2).then(findHint));
+      await lab.runCommandsIn(await lab.run(["submit", "app.jar", "Student", "submit"], refused).then(findHint));
+      await lab.runUntilMatch(["list"], /^(?![\s\S]*letters)/);
     });
 
     it("gets a warning for nimbus.host in its conf, which Apache Storm 2.8.3 ignores", async () => {
@@ -78,9 +78,9 @@ describe("a student's Java program", { skip: interopSkipped }, () => {
     it("has the error of a worker that dies before its components start in get-errors, status and doctor", async () => {
       const cause = /IllegalStateException: no dictionary/;
       await lab.run(["submit", "app.jar", "Student", "unreadable", "--no-wait"]);
-      await lab.until(["get-errors", "unreadable"], cause);
+      await lab.runUntilMatch(["get-errors", "unreadable"], cause);
       assert.match(await lab.run(["status"]), cause);
-      const findings = await findingsOf(lab.start(["doctor", "-o", "json"]));
+      const findings = await readFindings(lab.start(["doctor", "-o", "json"]));
       assert.match(findings.find(({ code }) => code === "SL-DOCTOR-WORKER-START")?.what ?? "", cause);
     });
   });

@@ -3,36 +3,36 @@ import assert from "node:assert/strict";
 import { readdir } from "node:fs/promises";
 import { after, before, describe, it } from "node:test";
 import {
-  outputOf,
+  createTemporaryDirectory,
   startProcess,
   startStormLab,
   type TemporaryDirectory,
-  temporaryDirectory,
   timeouts,
+  waitForOutput,
 } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 
 describe("a new Java project", { skip: interopSkipped }, () => {
   let directory: TemporaryDirectory;
   before(async () => {
-    directory = await temporaryDirectory();
+    directory = await createTemporaryDirectory();
   });
   after(() => directory?.[Symbol.asyncDispose]());
-  const env = () => ({ STORM_LAB_HOME: directory.join("home"), TMPDIR: directory.path });
-  const local = (...words: readonly string[]) =>
-    startStormLab(["local", "target/counting.jar", ...words], { cwd: directory.join("counting"), env: env() });
+  const getEnv = () => ({ STORM_LAB_HOME: directory.join("home"), TMPDIR: directory.path });
+  const startLocal = (...args: readonly string[]) =>
+    startStormLab(["local", "target/counting.jar", ...args], { cwd: directory.join("counting"), env: getEnv() });
 
   it("passes its own test, and builds a jar", async () => {
-    await outputOf(
-      startStormLab(["new", "java", "counting"], { cwd: directory.path, env: env() }),
+    await waitForOutput(
+      startStormLab(["new", "java", "counting"], { cwd: directory.path, env: getEnv() }),
       timeouts.largeCluster,
     );
     const maven = startProcess("mvn", ["--batch-mode", "package"], { cwd: directory.join("counting") });
-    assert.match(await outputOf(maven, timeouts.largeCluster), /Tests run: 1, Failures: 0, Errors: 0/);
+    assert.match(await waitForOutput(maven, timeouts.largeCluster), /Tests run: 1, Failures: 0, Errors: 0/);
   });
 
   it("counts words in local mode without Storm's log lines, and exits by itself", async () => {
-    await using run = local("org.example.WordCountTopology", "--output", "json");
+    await using run = startLocal("org.example.WordCountTopology", "--output", "json");
     await run.assertExit(0, timeouts.largeCluster);
     const { components } = JSON.parse(run.stdout);
     const { readfilesspout: spout, splitbolt: split, wordcountbolt: count } = components;
@@ -43,7 +43,7 @@ describe("a new Java project", { skip: interopSkipped }, () => {
   });
 
   it("gets the fully qualified class name suggested when the package is omitted", async () => {
-    await using wrong = local("WordCountTopology");
+    await using wrong = startLocal("WordCountTopology");
     await wrong.assertExit(2, timeouts.largeCluster);
     assert.match(wrong.stderr, /storm-lab local target\/counting\.jar org\.example\.WordCountTopology$/m);
   });

@@ -4,7 +4,7 @@ import { execFile } from "node:child_process";
 import { join } from "node:path";
 import { test } from "node:test";
 import { promisify } from "node:util";
-import { apacheStormJars } from "../../../scripts/interop/apache-storm-jars.ts";
+import { fetchStormJars } from "../../../scripts/interop/apache-storm-jars.ts";
 import { knownKeys } from "../../../src/conf/index.ts";
 import { repositoryRoot, timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
@@ -16,7 +16,7 @@ const here = new Set(["dev.zookeeper.path"]);
 const others = new Map([["ui.host", "127.0.0.1"]]);
 
 test("our conf defaults match Apache Storm's", { skip: interopSkipped }, async () => {
-  const java = ["-cp", join(await apacheStormJars(), "*"), program];
+  const java = ["-cp", join(await fetchStormJars(), "*"), program];
   const { stdout } = await promisify(execFile)("java", java, { timeout: timeouts.command });
   const defaults = JSON.parse(stdout.slice(stdout.indexOf("{"))) as Record<string, unknown>;
   assert.ok(Object.keys(defaults).length > 250);

@@ -9,7 +9,7 @@ interface Pair {
   late: Buffer[] | null;
 }
 
-export class DelayedWay implements AsyncDisposable {
+export class DelayingProxy implements AsyncDisposable {
   readonly port: number;
   /** Resolves when bytes are being held back. */
   readonly held: Promise<void>;
@@ -30,10 +30,10 @@ export class DelayedWay implements AsyncDisposable {
     listener.on("connection", (client) => this.#join(client, connect(this.serverPort, "127.0.0.1")));
   }
 
-  static async open(serverPort: number): Promise<DelayedWay> {
+  static async open(serverPort: number): Promise<DelayingProxy> {
     const listener = createServer();
     await once(listener.listen(0, "127.0.0.1"), "listening");
-    return new DelayedWay(listener, serverPort);
+    return new DelayingProxy(listener, serverPort);
   }
 
   /** The first connection that sends `text` has its bytes held back from then on. */

@@ -14,9 +14,9 @@ export class RedisServer implements AsyncDisposable {
 
   async start(...options: string[]): Promise<void> {
     const durable = ["--appendonly", "yes", "--appendfsync", "always", "--save", ""];
-    const place = ["--port", String(this.port), "--bind", "127.0.0.1", "--dir", this.#folder];
-    this.#process = startProcess("redis-server", [...place, ...durable, ...options]);
-    await this.#process.line(/Ready to accept connections/, timeouts.response);
+    const addressArgs = ["--port", String(this.port), "--bind", "127.0.0.1", "--dir", this.#folder];
+    this.#process = startProcess("redis-server", [...addressArgs, ...durable, ...options]);
+    await this.#process.waitForLine(/Ready to accept connections/, timeouts.response);
   }
 
   /** Sends one command as the default user, on a connection of its own. */

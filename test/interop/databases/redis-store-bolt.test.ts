@@ -12,12 +12,12 @@ import {
   TopologyBuilder,
   type Tuple,
 } from "../../../src/index.ts";
-import { realSide } from "../../contract/runtime/sides.ts";
+import { createRealHarness } from "../../contract/runtime/sides.ts";
 import { assertFirstError } from "../../e2e/first-error.ts";
-import { freePort } from "../../kit/index.ts";
+import { findFreePort } from "../../kit/index.ts";
 import { ListRecord, listSpout } from "../../kit/list-spout.ts";
 import { interopSkipped } from "../interop.ts";
-import { DelayedWay } from "./delayed-way.ts";
+import { DelayingProxy } from "./delayed-way.ts";
 import { RedisServer } from "./redis-server.ts";
 
 class Mapper implements RedisStoreMapper {
@@ -60,8 +60,8 @@ function createListTopology(port: number, items: readonly string[][], record: Li
 
 describe("RedisStoreBolt", { skip: interopSkipped }, () => {
   it("writes every data type as Storm's bolt does, and fails the tuples that Redis refuses", () =>
-    realSide().run(async ({ runtime, directory }) => {
-      await using server = new RedisServer(directory, await freePort());
+    createRealHarness().run(async ({ runtime, directory }) => {
+      await using server = new RedisServer(directory, await findFreePort());
       await server.start();
       const address = `redis://127.0.0.1:${server.port}/0`;
       const record = new ListRecord();
@@ -95,8 +95,8 @@ describe("RedisStoreBolt", { skip: interopSkipped }, () => {
     }));
 
   it("pushes each tuple to a LIST once, although Redis refuses another of its batch", () =>
-    realSide().run(async ({ runtime, directory }) => {
-      await using server = new RedisServer(directory, await freePort());
+    createRealHarness().run(async ({ runtime, directory }) => {
+      await using server = new RedisServer(directory, await findFreePort());
       await server.start();
       await server.call("SET", "LIST text", "no list");
       const items = Array.from({ length: 64 }, (_, index) => [index === 40 ? "text" : "a", String(index)]);
@@ -112,13 +112,13 @@ describe("RedisStoreBolt", { skip: interopSkipped }, () => {
     }));
 
   it("leaves a master that has become a replica, and fails no tuple if its address leads to the new master", () =>
-    realSide().run(async ({ runtime, directory }) => {
+    createRealHarness().run(async ({ runtime, directory }) => {
       await mkdir(join(directory, "new"));
-      await using oldMaster = new RedisServer(directory, await freePort());
+      await using oldMaster = new RedisServer(directory, await findFreePort());
       await oldMaster.start();
-      await using newMaster = new RedisServer(join(directory, "new"), await freePort());
+      await using newMaster = new RedisServer(join(directory, "new"), await findFreePort());
       await newMaster.start();
-      await using proxy = await DelayedWay.open(oldMaster.port);
+      await using proxy = await DelayingProxy.open(oldMaster.port);
       const record = new ListRecord();
       await using cluster = new LocalCluster({ runtime });
       class FailoverBolt extends RedisStoreBolt {
@@ -135,8 +135,8 @@ describe("RedisStoreBolt", { skip: interopSkipped }, () => {
     }));
 
   it("does not mask the error of the user's bolt in a local run", () =>
-    realSide().run(async ({ directory }) => {
-      await using server = new RedisServer(directory, await freePort());
+    createRealHarness().run(async ({ directory }) => {
+      await using server = new RedisServer(directory, await findFreePort());
       await server.start();
       await assertFirstError(`const builder = new lab.TopologyBuilder();
   builder.setSpout("lines", new lab.FileSpout("access.log"));

@@ -1,20 +1,20 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import type { Clock, Database } from "../../../src/base/index.ts";
-import { codeOf } from "../../contract/runtime/conversation.ts";
-import { databasesSuite } from "../../contract/runtime/databases-suite.ts";
-import { realSide } from "../../contract/runtime/sides.ts";
-import { freePort } from "../../kit/index.ts";
+import { getErrorCode } from "../../contract/runtime/conversation.ts";
+import { defineDatabasesSuite } from "../../contract/runtime/databases-suite.ts";
+import { createRealHarness } from "../../contract/runtime/sides.ts";
+import { findFreePort } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
-import { DelayedWay } from "./delayed-way.ts";
+import { DelayingProxy } from "./delayed-way.ts";
 import { RedisServer } from "./redis-server.ts";
 
 type Open = (port?: number, user?: string) => Promise<Database>;
 type Body = (server: RedisServer, open: Open, clock: Clock) => Promise<void>;
 
 function withRedis(body: Body, ...options: string[]): Promise<void> {
-  return realSide().run(async ({ runtime, directory }) => {
-    await using server = new RedisServer(directory, await freePort());
+  return createRealHarness().run(async ({ runtime, directory }) => {
+    await using server = new RedisServer(directory, await findFreePort());
     await server.start(...options);
     const open: Open = (port = server.port, user = "") => runtime.databases.open(`redis://${user}127.0.0.1:${port}/3`);
     await body(server, open, runtime.clock);
@@ -22,13 +22,13 @@ function withRedis(body: Body, ...options: string[]): Promise<void> {
 }
 
 describe("Redis", { skip: interopSkipped }, () => {
-  databasesSuite({
+  defineDatabasesSuite({
     name: "Redis",
     run: (body) =>
-      realSide().run(async (place) => {
-        await using server = new RedisServer(place.directory, await freePort());
+      createRealHarness().run(async (context) => {
+        await using server = new RedisServer(context.directory, await findFreePort());
         await server.start();
-        await body({ ...place, address: `redis://127.0.0.1:${server.port}/0` });
+        await body({ ...context, address: `redis://127.0.0.1:${server.port}/0` });
       }),
   });
 
@@ -97,8 +97,8 @@ describe("Redis", { skip: interopSkipped }, () => {
     }));
 
   it("is refused for state if it evicts keys, unless the address allows that; a sink may still write", () =>
-    realSide().run(async ({ runtime, directory }) => {
-      await using server = new RedisServer(directory, await freePort());
+    createRealHarness().run(async ({ runtime, directory }) => {
+      await using server = new RedisServer(directory, await findFreePort());
       await server.start("--maxmemory", "8mb", "--maxmemory-policy", "allkeys-lru");
       const address = `redis://127.0.0.1:${server.port}/0`;
       const [strict, lenient] = [
@@ -124,13 +124,13 @@ describe("Redis", { skip: interopSkipped }, () => {
     it(`recovers from a lost write, and never executes it late, ${name}`, () =>
       withRedis(
         async (server, open) => {
-          await using way = await DelayedWay.open(server.port);
+          await using way = await DelayingProxy.open(server.port);
           const database = await open(way.port, user);
           way.hold("old");
           const given = database.write(new Map([["a", "old"]]));
           await way.held;
           way.cut();
-          assert.equal(await codeOf(given), "SL-DATABASE-AWAY");
+          assert.equal(await getErrorCode(given), "SL-DATABASE-AWAY");
           await database.write(new Map([["a", "new"]]));
           await way.release();
           assert.deepEqual(await database.scan("a"), new Map([["a", "new"]]));

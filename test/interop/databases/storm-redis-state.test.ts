@@ -11,8 +11,8 @@ import {
   type TopologyContext,
   type Tuple,
 } from "../../../src/index.ts";
-import { realSide } from "../../contract/runtime/sides.ts";
-import { freePort } from "../../kit/index.ts";
+import { createRealHarness } from "../../contract/runtime/sides.ts";
+import { findFreePort } from "../../kit/index.ts";
 import { ListRecord, listSpout } from "../../kit/list-spout.ts";
 import { interopSkipped } from "../interop.ts";
 import { RedisServer } from "./redis-server.ts";
@@ -39,8 +39,8 @@ test(
   "a stateful bolt that starts empty reports an existing storm-redis state, and leaves it intact",
   { skip: interopSkipped },
   () =>
-    realSide().run(async ({ runtime, directory }) => {
-      await using server = new RedisServer(directory, await freePort());
+    createRealHarness().run(async ({ runtime, directory }) => {
+      await using server = new RedisServer(directory, await findFreePort());
       await server.start();
       await server.call("HSET", "count-7$txid", "commit", "12");
       const conf = {

@@ -5,16 +5,16 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test } from "node:test";
-import { apacheStormJars } from "../../../scripts/interop/apache-storm-jars.ts";
+import { fetchStormJars } from "../../../scripts/interop/apache-storm-jars.ts";
 import { DRPCClient } from "../../../src/client/index.ts";
 import { runtime } from "../../e2e/zookeeper-process.ts";
 import {
+  createTemporaryDirectory,
   eventually,
-  freePorts,
+  findFreePorts,
   repositoryRoot,
   startProcess,
   startStormLab,
-  temporaryDirectory,
   timeouts,
 } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
@@ -22,17 +22,17 @@ import { interopSkipped } from "../interop.ts";
 const folder = join(repositoryRoot, "test", "interop", "drpc");
 
 test("our topology answers the calls of Apache Storm's DRPC server", { skip: interopSkipped }, async () => {
-  await using directory = await temporaryDirectory();
-  const [port = 0, invocationsPort = 0] = await freePorts(2);
-  const options = ["-Dfile.encoding=UTF-8", "-cp", join(await apacheStormJars(), "*")];
-  const words = [...options, join(folder, "stock-server.java"), String(port), String(invocationsPort)];
-  await using server = startProcess("java", words, { cwd: directory.path });
+  await using directory = await createTemporaryDirectory();
+  const [port = 0, invocationsPort = 0] = await findFreePorts(2);
+  const options = ["-Dfile.encoding=UTF-8", "-cp", join(await fetchStormJars(), "*")];
+  const args = [...options, join(folder, "stock-server.java"), String(port), String(invocationsPort)];
+  await using server = startProcess("java", args, { cwd: directory.path });
   const topology = ["local", join(folder, "our-topology.ts"), String(invocationsPort), "--workers", "2"];
   await using ours = startStormLab(topology, { cwd: directory.path });
   await using client = new DRPCClient("127.0.0.1", port, { runtime, timeoutMs: timeouts.largeCluster });
   const call = (text: string) => client.execute("unique-words", text);
-  const first = () => call("first").catch(() => undefined);
-  assert.equal(await eventually(first, timeouts.largeCluster, "an answer"), "first");
+  const callFirst = () => call("first").catch(() => undefined);
+  assert.equal(await eventually(callFirst, timeouts.largeCluster, "an answer"), "first");
   assert.equal(await call("b a b größe-字-😀 a"), "a b größe-字-😀");
   assert.equal(await call(""), "");
   await assert.rejects(call("a fail b"), { message: /Request failed/ });

@@ -4,9 +4,9 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { type ContainerLab, startContainerLab } from "../../hosts/container-steering.ts";
-import { eventually, outputOf, repositoryRoot, timeouts } from "../../kit/index.ts";
+import { eventually, repositoryRoot, timeouts, waitForOutput } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
-import { wordCountJar } from "../word-count-jar.ts";
+import { buildWordCountJar } from "../word-count-jar.ts";
 import { quickJava } from "./engine.ts";
 
 const wordCount = join(repositoryRoot, "labs/word-count/solution/topology.ts");
@@ -29,21 +29,21 @@ describe("Apache's daemons in containers", { skip: interopSkipped }, () => {
   });
   after(() => lab?.[Symbol.asyncDispose]());
 
-  const run = (...words: string[]): Promise<string> => outputOf(lab.stormLab(...words), timeouts.job);
+  const run = (...args: string[]): Promise<string> => waitForOutput(lab.stormLab(...args), timeouts.job);
 
   const assertCounts = async () => {
-    const counted = async () => (await run("ssh", "node2", lastResults)).includes('"counts":[{"') || undefined;
-    await eventually(counted, timeouts.job, "words that were counted");
+    const hasCounted = async () => (await run("ssh", "node2", lastResults)).includes('"counts":[{"') || undefined;
+    await eventually(hasCounted, timeouts.job, "words that were counted");
     await run("ssh", "node2", "rm -f /tmp/spout");
-    const ackedInJava = async () => (await run("ssh", "node2", "cat /tmp/spout 2>/dev/null || :")) || undefined;
-    await eventually(ackedInJava, timeouts.job, "lines that the Java topology has acked");
+    const readJavaAcks = async () => (await run("ssh", "node2", "cat /tmp/spout 2>/dev/null || :")) || undefined;
+    await eventually(readJavaAcks, timeouts.job, "lines that the Java topology has acked");
   };
 
   // The containers take over this cluster.
   before(async () => {
     await run("up", "--yes");
     await run("submit", wordCount);
-    const jar = await wordCountJar(lab.folder.path);
+    const jar = await buildWordCountJar(lab.folder.path);
     await run("submit", jar, "WordCount", "java-words", "/tmp", "1000000", "100");
     await assertCounts();
   });

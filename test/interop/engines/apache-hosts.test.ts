@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { hostUser, type SshHosts } from "../../hosts/ssh-hosts.ts";
 import { startKnownHosts, startStormLab, writeClusterFile } from "../../hosts/steering.ts";
-import { eventually, outputOf, repositoryRoot, timeouts } from "../../kit/index.ts";
+import { eventually, repositoryRoot, timeouts, waitForOutput } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 import { quickHosts, quickJava } from "./engine.ts";
 
@@ -31,7 +31,7 @@ describe("Apache's daemons on three hosts over SSH", { skip: interopSkipped }, (
   });
   after(() => lab?.[Symbol.asyncDispose]());
 
-  const run = (...words: string[]): Promise<string> => outputOf(startStormLab(lab, ...words), timeouts.job);
+  const run = (...args: string[]): Promise<string> => waitForOutput(startStormLab(lab, ...args), timeouts.job);
 
   it("are downloaded on this machine, and each host receives only what its daemons need", async () => {
     const text = await run("up", "--yes");
@@ -48,16 +48,20 @@ describe("Apache's daemons on three hosts over SSH", { skip: interopSkipped }, (
 
   /** Checks the topology that was submitted last. */
   const assertCounts = async () => {
-    const nodes = async () => {
+    const listNodes = async () => {
       const rows = JSON.parse(await run("ps", "-o", "json")) as { id: string; node: string }[];
       return rows.flatMap(({ id, node }) => (id.startsWith("worker") ? [node] : [])).sort();
     };
-    await eventually(async () => (await nodes()).join() === "node2,node3" || undefined, timeouts.job, "both workers");
-    const counted = async () => {
+    await eventually(
+      async () => (await listNodes()).join() === "node2,node3" || undefined,
+      timeouts.job,
+      "both workers",
+    );
+    const hasCounted = async () => {
       const texts = await Promise.all(["node2", "node3"].map((node) => run("ssh", node, lastResults)));
       return texts.every((text) => text.includes('"counts":[{"')) || undefined;
     };
-    await eventually(counted, timeouts.job, "words that both have counted");
+    await eventually(hasCounted, timeouts.job, "words that both have counted");
   };
 
   it("run one topology on two hosts", async () => {

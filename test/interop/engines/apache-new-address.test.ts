@@ -3,13 +3,13 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { must } from "../../../src/base/index.ts";
 import { startNamedHosts, startStormLab } from "../../hosts/steering.ts";
-import { outputOf, timeouts } from "../../kit/index.ts";
+import { timeouts, waitForOutput } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 import { quickHosts } from "./engine.ts";
 
 test("up restarts the Apache ZooKeeper of a host with a new address", { skip: interopSkipped }, async () => {
   await using lab = await startNamedHosts(quickHosts, 'zookeeper: apache\napache: { zookeeper: "3.9.7" }\n');
-  const run = (...args: string[]) => outputOf(startStormLab(lab, ...args), timeouts.job);
+  const run = (...args: string[]) => waitForOutput(startStormLab(lab, ...args), timeouts.job);
   await run("up", "--yes");
   must(lab.hosts[1], "node2").changeAddress();
   await using doctor = startStormLab(lab, "doctor");

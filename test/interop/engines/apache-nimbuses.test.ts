@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import type { SshHosts } from "../../hosts/ssh-hosts.ts";
 import { startKnownHosts, startStormLab, writeClusterFile } from "../../hosts/steering.ts";
-import { eventually, outputOf, repositoryRoot, timeouts } from "../../kit/index.ts";
+import { eventually, repositoryRoot, timeouts, waitForOutput } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 import { quickHosts, quickJava } from "./engine.ts";
 
@@ -28,10 +28,10 @@ describe("two Apache Storm nimbuses", { skip: interopSkipped }, () => {
   });
   after(() => lab?.[Symbol.asyncDispose]());
 
-  const run = (...words: string[]): Promise<string> => outputOf(startStormLab(lab, ...words), timeouts.largeCluster);
+  const run = (...args: string[]): Promise<string> => waitForOutput(startStormLab(lab, ...args), timeouts.largeCluster);
 
   /** Returns `nimbus1`, `nimbus2`, or undefined if neither leads. */
-  const leader = async (): Promise<string | undefined> => {
+  const findLeader = async (): Promise<string | undefined> => {
     const [, address] = /nimbus: ([\d.]+):\d+ leads/.exec(await run("status")) ?? [];
     const index = lab.hosts.findIndex((host) => host.address === address);
     return index === -1 ? undefined : `nimbus${index + 1}`;
@@ -46,7 +46,7 @@ describe("two Apache Storm nimbuses", { skip: interopSkipped }, () => {
 
   it("fail over right after a submit; commands wait for the new leader, or report that there is none", async (context) => {
     await run("submit", "--no-wait", wordCount);
-    const first = await leader();
+    const first = await findLeader();
     await run("fault", "kill", String(first));
     const isListed = async () => {
       await using list = startStormLab(lab, "list");
@@ -58,9 +58,9 @@ describe("two Apache Storm nimbuses", { skip: interopSkipped }, () => {
       return undefined;
     };
     await eventually(isListed, timeouts.largeCluster, "the list by the other nimbus");
-    assert.notEqual(await leader(), first);
+    assert.notEqual(await findLeader(), first);
     await run("submit", "--name", "second", wordCount);
-    const started = async () => /^worker .* second/m.test(await run("ps")) || undefined;
-    await eventually(started, timeouts.largeCluster, "a worker of what the other nimbus was given");
+    const hasStarted = async () => /^worker .* second/m.test(await run("ps")) || undefined;
+    await eventually(hasStarted, timeouts.largeCluster, "a worker of what the other nimbus was given");
   });
 });

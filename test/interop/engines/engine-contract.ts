@@ -5,21 +5,21 @@ import { readFile } from "node:fs/promises";
 import { after, before, describe, test } from "node:test";
 import { interopSkipped } from "../interop.ts";
 import { Engine } from "./engine.ts";
-import { answersCalls } from "./function-case.ts";
-import { furtherGroupings, labGroupings } from "./grouping-cases.ts";
-import { splitsInPython } from "./python-case.ts";
-import { endsAfterItsWait, isRebalanced, survivesKills } from "./tracked-cases.ts";
-import { countsWords } from "./word-count-case.ts";
+import { checkDrpcCalls } from "./function-case.ts";
+import { checkFurtherGroupings, checkLabGroupings } from "./grouping-cases.ts";
+import { checkPythonSplit } from "./python-case.ts";
+import { checkEndsAfterWait, checkSurvivesKills, isRebalanced } from "./tracked-cases.ts";
+import { checkWordCount } from "./word-count-case.ts";
 
 const cases: Readonly<Record<string, (engine: Engine) => Promise<void>>> = {
-  "the word count counts each word, in one task": countsWords,
-  "each grouping of lab 3 gives its tuples to whom it promises": labGroupings,
-  "so do the others; what the engine lacks is refused": furtherGroupings,
-  "a Python program splits sentences, and another one when it is killed": splitsInPython,
-  "functions answer calls": answersCalls,
-  "every tracked sentence is acked, whatever gets kill -9": survivesKills,
+  "the word count counts each word, in one task": checkWordCount,
+  "each grouping of lab 3 gives its tuples to whom it promises": checkLabGroupings,
+  "so do the others; what the engine lacks is refused": checkFurtherGroupings,
+  "a Python program splits sentences, and another one when it is killed": checkPythonSplit,
+  "functions answer calls": checkDrpcCalls,
+  "every tracked sentence is acked, whatever gets kill -9": checkSurvivesKills,
   "a rebalance gives it other workers and executors": isRebalanced,
-  "a kill with a wait lets it finish what is under way": endsAfterItsWait,
+  "a kill with a wait lets it finish what is under way": checkEndsAfterWait,
 };
 
 /** Runs all tests on one cluster. `plan` is its cluster.yaml. `further`: what only this engine promises. */
@@ -31,13 +31,13 @@ export function describeEngine(name: string, plan: string, further: typeof cases
     });
     after(() => engine?.lab[Symbol.asyncDispose]());
     for (const [promise, holds] of Object.entries({ ...cases, ...further })) test(promise, () => holds(engine));
-    test("no log has the cluster's password", () => keepsPassword(engine));
+    test("no log has the cluster's password", () => checkPassword(engine));
   });
 }
 
-async function keepsPassword({ lab }: Engine): Promise<void> {
-  const [, password] = /auth\.payload: ".*:(\w+)"/.exec(await readFile(lab.clientYaml(), "utf8")) ?? [];
-  const logs = globSync(`${lab.folder()}/*/logs/**/*.log*`);
+async function checkPassword({ lab }: Engine): Promise<void> {
+  const [, password] = /auth\.payload: ".*:(\w+)"/.exec(await readFile(lab.getClientYamlPath(), "utf8")) ?? [];
+  const logs = globSync(`${lab.getFolder()}/*/logs/**/*.log*`);
   assert.ok(password !== undefined && logs.some((path) => path.endsWith("/worker.log")));
   for (const path of logs) assert.ok(!(await readFile(path, "utf8")).includes(password), path);
 }

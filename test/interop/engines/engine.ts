@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { smallWorkers } from "../../../scripts/interop/apache-storm.ts";
 import { type Feature, features } from "../../../src/code/index.ts";
-import { type ClusterHome, clusterHome } from "../../e2e/cluster-processes.ts";
+import { type ClusterHome, createClusterHome } from "../../e2e/cluster-processes.ts";
 import { eventually, type RunningProcess, timeouts } from "../../kit/index.ts";
 import { shareStorm } from "../shared-storm.ts";
 
@@ -45,15 +45,15 @@ export class Engine {
 
   /** `plan` is the text of the cluster.yaml. `getsStorm`: storm-lab downloads Apache Storm, and makes its own archive of the classes. */
   static async start(plan: string, { getsStorm = false } = {}): Promise<Engine> {
-    const lab = await clusterHome();
+    const lab = await createClusterHome();
     const engine = new Engine(lab, plan.includes("engine: apache-storm"));
     try {
       if (!getsStorm) await shareStorm(lab.home);
-      await writeFile(engine.path("plan.yaml"), plan);
-      await engine.run(["up", "--file", engine.path("plan.yaml"), "--ports", "free"], {
+      await writeFile(engine.getPath("plan.yaml"), plan);
+      await engine.run(["up", "--file", engine.getPath("plan.yaml"), "--ports", "free"], {
         withinMs: timeouts.largeCluster,
       });
-      await lab.processes();
+      await lab.listProcesses();
       return engine;
     } catch (error) {
       await lab[Symbol.asyncDispose]();
@@ -62,20 +62,20 @@ export class Engine {
   }
 
   /** Returns a path for files that topologies read and write. */
-  path(name: string): string {
+  getPath(name: string): string {
     return this.lab.directory.join(name);
   }
 
   /** Returns the command's output: standard output, or standard error if it must fail. */
-  async run(words: readonly string[], { exitCode = 0, withinMs = timeouts.largeCluster } = {}): Promise<string> {
-    await using child = this.lab.start(words);
+  async run(args: readonly string[], { exitCode = 0, withinMs = timeouts.largeCluster } = {}): Promise<string> {
+    await using child = this.lab.start(args);
     await child.assertExit(exitCode, withinMs);
     return exitCode === 0 ? child.stdout : child.stderr;
   }
 
   /** Checks that the engine refuses the command, as docs/engines.md says. */
-  async assertLacks(words: readonly string[]): Promise<void> {
-    assert.match(await this.run(["submit", ...words], { exitCode: 10 }), /SL-ENGINE-LACKS/, words.join(" "));
+  async assertLacks(args: readonly string[]): Promise<void> {
+    assert.match(await this.run(["submit", ...args], { exitCode: 10 }), /SL-ENGINE-LACKS/, args.join(" "));
   }
 
   lacks(name: keyof typeof features): boolean {
@@ -91,26 +91,26 @@ export class Engine {
     });
   }
 
-  async workerPids(): Promise<number[]> {
-    const rows = await this.lab.processes();
+  async listWorkerPids(): Promise<number[]> {
+    const rows = await this.lab.listProcesses();
     return rows.flatMap(({ role, pid }) => (role === "worker" && pid !== null ? [pid] : []));
   }
 
   /** Kills topologies, and waits until their workers have ended. */
   async killTopologies(...names: readonly string[]): Promise<void> {
     await this.run(["kill", ...names, "-w", "0"]);
-    const isGone = async () => (await this.workerPids()).length === 0 || undefined;
+    const isGone = async () => (await this.listWorkerPids()).length === 0 || undefined;
     await eventually(isGone, timeouts.largeCluster, `the end of the workers of ${names.join(" and ")}`);
   }
 
   /** Prints everything that is written into any log from now on. */
-  follow(pattern: string): RunningProcess {
+  tailLogs(pattern: string): RunningProcess {
     return this.lab.start(["logs", "-f", "-n", "10000", "--grep", pattern, "-o", "json"]);
   }
 }
 
-/** Returns the lines of a topology's workers that `follow` has printed so far. */
-export function linesOf({ stdout }: RunningProcess, topology: string): LogLine[] {
+/** Returns the lines of a topology's workers that `tailLogs` has printed so far. */
+export function listLogLines({ stdout }: RunningProcess, topology: string): LogLine[] {
   const rows = stdout
     .slice(0, stdout.lastIndexOf("\n") + 1)
     .split("\n")

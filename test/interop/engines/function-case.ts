@@ -11,15 +11,15 @@ const url = "http://baidu.com";
 /** The number is also in test/unit/labs/reach.test.ts. */
 const urlReach = 8340;
 
-export async function answersCalls(engine: Engine): Promise<void> {
+export async function checkDrpcCalls(engine: Engine): Promise<void> {
   if (engine.lacks("coordination")) {
-    for (const words of [exclamation, reach]) await engine.assertLacks(words);
+    for (const args of [exclamation, reach]) await engine.assertLacks(args);
     return;
   }
-  for (const words of [exclamation, reach]) await engine.run(["submit", "--no-wait", ...words]);
+  for (const args of [exclamation, reach]) await engine.run(["submit", "--no-wait", ...args]);
   // The first call of a function waits for its worker to start.
-  const call = (...words: string[]) =>
-    engine.run(["drpc", "call", ...words, "--timeout", `${timeouts.largeCluster / 1000 - 10}`]);
+  const call = (...args: string[]) =>
+    engine.run(["drpc", "call", ...args, "--timeout", `${timeouts.largeCluster / 1000 - 10}`]);
   assert.equal(await call("exclamation", "größe-字-😀"), "größe-字-😀!\n");
   assert.equal(await call("exclamation"), "!\n");
   assert.equal(await call("reach", url), `${urlReach}\n`);

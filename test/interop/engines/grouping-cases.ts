@@ -1,11 +1,11 @@
 /** Checks each grouping by the fruits that bolts print into their workers' logs. */
 import assert from "node:assert/strict";
 import { join } from "node:path";
-import { labFiles, layFiles } from "../../../labs/engine/index.ts";
+import { installFiles, readLabFiles } from "../../../labs/engine/index.ts";
 import { labTable } from "../../../labs/lab-table.ts";
-import { must, realRuntime } from "../../../src/base/index.ts";
+import { createRealRuntime, must } from "../../../src/base/index.ts";
 import { assertEvery, eventually, repositoryRoot, timeouts } from "../../kit/index.ts";
-import { type Engine, type LogLine, linesOf } from "./engine.ts";
+import { type Engine, type LogLine, listLogLines } from "./engine.ts";
 
 const topology = join(repositoryRoot, "test", "interop", "engines", "grouping-topology.ts");
 /** The features that not every engine has, and the bolts that test them. */
@@ -24,7 +24,7 @@ const longNumber = "123456789012345678";
 /** The lab's bolts print this line. */
 const fruitLine = ", task \\d+: \\w+ \\d+$";
 
-interface Basket {
+interface TaskTuples {
   readonly worker: string;
   readonly task: number;
   readonly kinds: Set<string>;
@@ -32,20 +32,20 @@ interface Basket {
 }
 
 /** For each component, the tasks that have received something, in their order. */
-type Baskets = Readonly<Record<string, readonly Basket[]>>;
+type Baskets = Readonly<Record<string, readonly TaskTuples[]>>;
 
-export async function labGroupings(engine: Engine): Promise<void> {
-  await using logs = engine.follow(fruitLine);
-  const runtime = realRuntime({ name: "test", self: { command: [process.execPath] }, level: "error" });
+export async function checkLabGroupings(engine: Engine): Promise<void> {
+  await using logs = engine.tailLogs(fruitLine);
+  const runtime = createRealRuntime({ name: "test", self: { command: [process.execPath] }, level: "error" });
   const lab = must(
     labTable.find(({ id }) => id === "groupings"),
     "lab 3",
   );
-  const solution = await labFiles(runtime, join(repositoryRoot, "labs"), lab, "solution");
-  await layFiles(runtime, solution, engine.path("groupings"));
-  await engine.run(["submit", "--no-wait", engine.path("groupings/topology.ts")]);
+  const solution = await readLabFiles(runtime, join(repositoryRoot, "labs"), lab, "solution");
+  await installFiles(runtime, solution, engine.getPath("groupings"));
+  await engine.run(["submit", "--no-wait", engine.getPath("groupings/topology.ts")]);
   const expected = { shuffled: fresh, near: fresh, "by-kind": fresh, everybody: 4 * fresh, "one-place": fresh };
-  const found = await filled(() => linesOf(logs, "groupings"), { ...expected, bin: rotten });
+  const found = await waitForTuples(() => listLogLines(logs, "groupings"), { ...expected, bin: rotten });
   const { shuffled = [], near = [], everybody = [], bin = [] } = found;
   assert.equal(shuffled.length, 4);
   assertEvery(shuffled, ({ fruits }) => fruits === 22 || fruits === 23, "shuffle is even");
@@ -62,16 +62,16 @@ export async function labGroupings(engine: Engine): Promise<void> {
 }
 
 /** An engine that lacks a grouping refuses it, and on the other one it works. */
-export async function furtherGroupings(engine: Engine): Promise<void> {
+export async function checkFurtherGroupings(engine: Engine): Promise<void> {
   const lacking = further.filter((feature) => engine.lacks(feature));
   for (const feature of lacking) await engine.assertLacks([topology, "--with", feature]);
   const rest = further.filter((feature) => !lacking.includes(feature));
-  await using logs = engine.follow(fruitLine);
-  const words = rest.flatMap((feature) => ["--with", feature]);
-  await engine.run(["submit", "--no-wait", "-c", `channel.id=${longNumber}`, topology, ...words]);
+  await using logs = engine.tailLogs(fruitLine);
+  const args = rest.flatMap((feature) => ["--with", feature]);
+  await engine.run(["submit", "--no-wait", "-c", `channel.id=${longNumber}`, topology, ...args]);
   const bolts = ["pair", "anybody", "called", ...rest.map((feature) => boltsOf[feature])];
-  const found = await filled(
-    () => linesOf(logs, "further-groupings"),
+  const found = await waitForTuples(
+    () => listLogLines(logs, "further-groupings"),
     Object.fromEntries(bolts.map((bolt) => [bolt, fresh])),
   );
   for (const kind of kinds) {
@@ -84,21 +84,25 @@ export async function furtherGroupings(engine: Engine): Promise<void> {
       kinds,
       bolt,
     );
-  const ticked = () => linesOf(logs, "further-groupings").find(({ text }) => text.endsWith(`: __tick ${longNumber}`));
-  await eventually(async () => ticked(), timeouts.largeCluster, "a tick, and the number of the conf to the digit");
+  const findTick = () =>
+    listLogLines(logs, "further-groupings").find(({ text }) => text.endsWith(`: __tick ${longNumber}`));
+  await eventually(async () => findTick(), timeouts.largeCluster, "a tick, and the number of the conf to the digit");
   await engine.killTopologies("further-groupings");
 }
 
-function assertOneTaskEach(baskets: readonly Basket[] = []): void {
+function assertOneTaskEach(baskets: readonly TaskTuples[] = []): void {
   const all = baskets.flatMap((basket) => [...basket.kinds]);
   assert.deepEqual(all.sort(), kinds, "a kind of fruit in two tasks");
 }
 
 /** Resolves when each component has received the expected number. It fails if one receives more. */
-async function filled(lines: () => readonly LogLine[], expected: Readonly<Record<string, number>>): Promise<Baskets> {
+async function waitForTuples(
+  lines: () => readonly LogLine[],
+  expected: Readonly<Record<string, number>>,
+): Promise<Baskets> {
   let counts: Record<string, number> = {};
   const isFull = () => {
-    const baskets = basketsIn(lines());
+    const baskets = parseTaskTuples(lines());
     const sums = Object.entries(baskets).map(([id, all]) => [id, all.reduce((sum, { fruits }) => sum + fruits, 0)]);
     counts = Object.fromEntries(sums);
     return Object.entries(expected).every(([id, count]) => (counts[id] ?? 0) >= count) ? baskets : undefined;
@@ -110,8 +114,8 @@ async function filled(lines: () => readonly LogLine[], expected: Readonly<Record
   return baskets;
 }
 
-function basketsIn(lines: readonly LogLine[]): Baskets {
-  const found: Record<string, Basket[]> = {};
+function parseTaskTuples(lines: readonly LogLine[]): Baskets {
+  const found: Record<string, TaskTuples[]> = {};
   for (const { log, text } of lines) {
     const [, id = "", number, kind = ""] = /([\w-]+), task (\d+): (\w+) \d+$/.exec(text) ?? [];
     if (number === undefined) continue;

@@ -1,10 +1,10 @@
 /** Kills workers, supervisors and nimbus under a tracked word count in Java. STORM_LAB_CLUSTER_KILL_SECONDS sets the length. */
 
 import { test } from "node:test";
-import { acksUnderKills } from "../../e2e/cluster-kills.ts";
+import { assertAcksUnderKills } from "../../e2e/cluster-kills.ts";
 import { timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
-import { recordedWordCountJar } from "../word-count-jar.ts";
+import { buildRecordedWordCountJar } from "../word-count-jar.ts";
 import { Engine, quickJava } from "./engine.ts";
 
 const seconds = Number(process.env.STORM_LAB_CLUSTER_KILL_SECONDS ?? 60);
@@ -16,8 +16,8 @@ test(
   async (context) => {
     const engine = await Engine.start(`zookeeper: { servers: 1 }\n${quickJava}`);
     await using lab = engine.lab;
-    const jar = await recordedWordCountJar(lab.directory.path);
-    await acksUnderKills(context, {
+    const jar = await buildRecordedWordCountJar(lab.directory.path);
+    await assertAcksUnderKills(context, {
       lab,
       seconds,
       kinds: ["worker", "supervisor", "nimbus", "node"],

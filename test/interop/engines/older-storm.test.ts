@@ -4,8 +4,8 @@ import { join } from "node:path";
 import { after, before, describe, test } from "node:test";
 import { olderApacheStormVersion } from "../../../scripts/interop/apache-storm-jars.ts";
 import { startDRPCProcess } from "../../e2e/drpc-process.ts";
-import { eventually, freePorts, repositoryRoot, timeouts } from "../../kit/index.ts";
-import { accountOf } from "../../kit/recorded-word-count/account.ts";
+import { eventually, findFreePorts, repositoryRoot, timeouts } from "../../kit/index.ts";
+import { readAccount } from "../../kit/recorded-word-count/account.ts";
 import { Acked } from "../../kit/recorded-word-count/acked.ts";
 import { ApacheCluster } from "../apache-cluster.ts";
 import { interopSkipped } from "../interop.ts";
@@ -19,26 +19,26 @@ describe(`on Apache Storm ${olderApacheStormVersion}`, { skip: interopSkipped },
   let cluster: ApacheCluster;
   let drpcPorts: readonly string[];
   before(async () => {
-    const [port = 0, invocationsPort = 0, ...slots] = await freePorts(4);
+    const [port = 0, invocationsPort = 0, ...slots] = await findFreePorts(4);
     drpcPorts = [`drpc.port=${port}`, `drpc.invocations.port=${invocationsPort}`];
     const functions = { "drpc.servers": ["127.0.0.1"], "drpc.invocations.port": invocationsPort };
     cluster = await ApacheCluster.start({ ...functions, "supervisor.slots.ports": slots }, olderApacheStormVersion);
   });
   after(() => cluster?.[Symbol.asyncDispose]());
 
-  const list = async () => (await cluster.topologies()).map((row) => `${row.name} ${row.status}`);
+  const list = async () => (await cluster.listTopologies()).map((row) => `${row.name} ${row.status}`);
 
   test("the word count is acked, listed, rebalanced and killed", async () => {
     const records = cluster.directory.join("records");
     const text = ["--folder", records, "--sentences", `${sentences}`, "--rate", `${sentences}`];
     await cluster.run(["submit", "--no-wait", topology, ...text]);
     await new Acked(records).reach(sentences, "all sentences to be acked");
-    assert.ok((await accountOf(records, sentences)).words > sentences);
+    assert.ok((await readAccount(records, sentences)).words > sentences);
     await cluster.run(["rebalance", name, "-w", "0", "-e", "split=1"]);
     const isActive = async () => (await list()).join() === `${name} ACTIVE` || undefined;
     await eventually(isActive, timeouts.cluster, "the end of the rebalance");
-    await using monitor = cluster.command(["monitor", name, "-m", "split", "-i", "1"]);
-    await monitor.line(new RegExp(`^${name}\tsplit\t1\t`, "m"), timeouts.cluster);
+    await using monitor = cluster.startCommand(["monitor", name, "-m", "split", "-i", "1"]);
+    await monitor.waitForLine(new RegExp(`^${name}\tsplit\t1\t`, "m"), timeouts.cluster);
     await cluster.run(["kill", name, "-w", "0"]);
     await eventually(async () => (await list()).length === 0 || undefined, timeouts.cluster, "an empty list");
   });
@@ -47,9 +47,9 @@ describe(`on Apache Storm ${olderApacheStormVersion}`, { skip: interopSkipped },
     await using drpc = startDRPCProcess(cluster.directory, [...drpcPorts, "drpc.http.port=0"]);
     await drpc.ports;
     await cluster.run(["submit", "--no-wait", exclamation, "exclamation-drpc", "1"]);
-    const place = ['drpc.servers=["127.0.0.1"]', ...drpcPorts].flatMap((conf) => ["--conf", conf]);
+    const addressArgs = ['drpc.servers=["127.0.0.1"]', ...drpcPorts].flatMap((conf) => ["--conf", conf]);
     // The call waits for the worker to start.
     const call = ["drpc", "call", "exclamation", "hello", "--timeout", `${timeouts.cluster / 1000 - 10}`];
-    assert.equal((await cluster.run([...call, ...place])).stdout, "hello!\n");
+    assert.equal((await cluster.run([...call, ...addressArgs])).stdout, "hello!\n");
   });
 });

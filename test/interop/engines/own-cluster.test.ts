@@ -1,14 +1,14 @@
 /** Checks that a cluster of storm-lab keeps the engine contract. */
 import { quickJava } from "./engine.ts";
 import { describeEngine } from "./engine-contract.ts";
-import { countsInJava, refusesLarge } from "./java-case.ts";
-import { runsMixed } from "./mixed-case.ts";
+import { checkJavaWordCount, checkRejectsLarge } from "./java-case.ts";
+import { checkMixedTopology } from "./mixed-case.ts";
 
 /** Workers see new credentials soon. */
 const forMixed = "  task.credentials.poll.secs: 1\n";
 
 describeEngine("storm-lab", `zookeeper: { servers: 1 }\nsupervisors: { count: 1 }\n${quickJava}${forMixed}`, {
-  "a Java word count counts each word, and survives kill -9": countsInJava,
-  "a Java topology that is too large is refused with that reason": refusesLarge,
-  "a Java topology with Python and TypeScript gets what Storm gives it, and obeys every command": runsMixed,
+  "a Java word count counts each word, and survives kill -9": checkJavaWordCount,
+  "a Java topology that is too large is refused with that reason": checkRejectsLarge,
+  "a Java topology with Python and TypeScript gets what Storm gives it, and obeys every command": checkMixedTopology,
 });

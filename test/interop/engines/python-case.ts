@@ -3,24 +3,24 @@ import assert from "node:assert/strict";
 import { cp } from "node:fs/promises";
 import { join } from "node:path";
 import { eventually, type RunningProcess, repositoryRoot, timeouts } from "../../kit/index.ts";
-import { type Engine, killHard, linesOf } from "./engine.ts";
+import { type Engine, killHard, listLogLines } from "./engine.ts";
 
 const lab = join(repositoryRoot, "labs", "python");
 const name = "python";
 /** The words of the two sentences that the lab emits in turn. Each is reported at every twentieth occurrence. */
 const words = ["a", "an", "apple", "away", "cow", "day", "doctor", "jumped", "keeps", "moon", "over", "the"];
 
-export async function splitsInPython(engine: Engine): Promise<void> {
-  const folder = engine.path("lab-python");
+export async function checkPythonSplit(engine: Engine): Promise<void> {
+  const folder = engine.getPath("lab-python");
   // `storm-lab lab solution` leaves the same files: the student's changes over the given ones.
   for (const part of ["starter", "solution"]) await cp(join(lab, part), folder, { recursive: true });
-  await using logs = engine.follow("splitting in process|times$");
+  await using logs = engine.tailLogs("splitting in process|times$");
   await engine.run(["submit", "--no-wait", join(folder, "topology.ts")]);
-  const [first] = await counted(logs, 1);
+  const [first] = await waitForCounts(logs, 1);
   const { the = 0, cow = 0 } = Object.fromEntries(first?.counts ?? []);
   assert.ok(the >= 2 * cow, `"the" is there three times as often as "cow": ${the}, ${cow}`);
   killHard(first?.pid);
-  const [, second] = await counted(logs, 2);
+  const [, second] = await waitForCounts(logs, 2);
   assert.notEqual(second?.pid, first?.pid);
   await engine.killTopologies(name);
 }
@@ -32,13 +32,13 @@ interface Life {
 }
 
 /** Waits until this number of processes has split sentences, and the last one has split enough for a report of each word. */
-async function counted(logs: RunningProcess, processes: number): Promise<Life[]> {
+async function waitForCounts(logs: RunningProcess, processes: number): Promise<Life[]> {
   let lives: Life[] = [];
-  const isTold = () => {
-    lives = livesIn(linesOf(logs, name).map(({ text }) => text));
+  const isReported = () => {
+    lives = parseLives(listLogLines(logs, name).map(({ text }) => text));
     return (lives.length === processes && lives.at(-1)?.counts.size === words.length) || undefined;
   };
-  await eventually(isTold, timeouts.largeCluster, `${processes} splitters`).catch((error: Error) =>
+  await eventually(isReported, timeouts.largeCluster, `${processes} splitters`).catch((error: Error) =>
     assert.fail(`${error.message}: ${JSON.stringify(lives.map(({ pid, counts }) => [pid, ...counts]))}`),
   );
   const { counts } = lives.at(-1) as Life;
@@ -46,7 +46,7 @@ async function counted(logs: RunningProcess, processes: number): Promise<Life[]>
   return lives;
 }
 
-function livesIn(lines: readonly string[]): Life[] {
+function parseLives(lines: readonly string[]): Life[] {
   const lives: Life[] = [];
   for (const line of lines) {
     const [, pid] = /splitting in process (\d+)/.exec(line) ?? [];

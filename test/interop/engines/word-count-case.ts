@@ -6,7 +6,7 @@ import { join } from "node:path";
 import type { WorkerReport } from "../../../src/worker/index.ts";
 import { assertLikeStormUi } from "../../e2e/ui-fields.ts";
 import { eventually, repositoryRoot, timeouts } from "../../kit/index.ts";
-import { sentenceOf } from "../../kit/recorded-word-count/text.ts";
+import { generateSentence } from "../../kit/recorded-word-count/text.ts";
 import type { Engine } from "./engine.ts";
 
 const lab = join(repositoryRoot, "labs", "word-count", "solution", "topology.ts");
@@ -14,16 +14,16 @@ const lines = 200;
 
 type Counts = Readonly<Record<string, number>>;
 
-export async function countsWords(engine: Engine): Promise<void> {
-  const text = Array.from({ length: lines }, (_, index) => `${sentenceOf(index).join(" ")} größe-字-😀  `);
-  const input = engine.path("text.txt");
+export async function checkWordCount(engine: Engine): Promise<void> {
+  const text = Array.from({ length: lines }, (_, index) => `${generateSentence(index).join(" ")} größe-字-😀  `);
+  const input = engine.getPath("text.txt");
   await writeFile(input, `${text.join("\n")}\n`);
-  const truth = countsOf(text.join(" ").split(" "));
+  const truth = countWords(text.join(" ").split(" "));
   await engine.run(["submit", "--no-wait", lab, "--input", input]);
   const total = sum(truth);
   let seen = 0;
   const isAll = () => {
-    seen = countsByTask(engine).reduce((all, counts) => all + sum(counts), 0);
+    seen = readCountsByTask(engine).reduce((all, counts) => all + sum(counts), 0);
     return seen >= total || undefined;
   };
   await eventually(isAll, timeouts.largeCluster, "all words").catch((error: Error) =>
@@ -31,7 +31,7 @@ export async function countsWords(engine: Engine): Promise<void> {
   );
   await assertLikeStormUi((await engine.run(["open", "--print"])).trim().replace(/\/$/, ""));
   await engine.killTopologies("word-count");
-  const tasks = countsByTask(engine).map((counts) => Object.entries(counts));
+  const tasks = readCountsByTask(engine).map((counts) => Object.entries(counts));
   assert.deepEqual(
     tasks.map(({ length }) => length > 0),
     [true, true],
@@ -39,9 +39,9 @@ export async function countsWords(engine: Engine): Promise<void> {
   assert.deepEqual(tasks.flat().sort(), Object.entries(truth).sort(), "a word in two tasks, or another number");
 }
 
-function countsOf(words: readonly string[]): Counts {
+function countWords(args: readonly string[]): Counts {
   const counts: Record<string, number> = {};
-  for (const word of words) if (word !== "") counts[word] = (counts[word] ?? 0) + 1;
+  for (const word of args) if (word !== "") counts[word] = (counts[word] ?? 0) + 1;
   return counts;
 }
 
@@ -50,9 +50,9 @@ function sum(counts: Counts): number {
 }
 
 /** Returns what the lab's bolts have published, from the files of their workers. */
-function countsByTask({ lab: cluster }: Engine): Counts[] {
+function readCountsByTask({ lab: cluster }: Engine): Counts[] {
   const files = globSync(
-    join(cluster.folder(), "*", "logs", "workers-artifacts", "word-count-*", "*", "results*.json"),
+    join(cluster.getFolder(), "*", "logs", "workers-artifacts", "word-count-*", "*", "results*.json"),
   );
   return files.flatMap((file) => {
     const { report } = JSON.parse(readFileSync(file, "utf8")) as { readonly report: WorkerReport };

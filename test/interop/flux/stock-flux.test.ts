@@ -3,15 +3,15 @@ import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import { apacheStormFluxJars, apacheStormJars } from "../../../scripts/interop/apache-storm-jars.ts";
+import { fetchFluxJars, fetchStormJars } from "../../../scripts/interop/apache-storm-jars.ts";
 import { loadTopology, topologyToThrift } from "../../../src/code/index.ts";
 import type { ComponentCommon } from "../../../src/wire/thrift/index.ts";
 import { runtime } from "../../e2e/zookeeper-process.ts";
 import {
+  createTemporaryDirectory,
   repositoryRoot,
   startProcess,
   type TemporaryDirectory,
-  temporaryDirectory,
   timeouts,
 } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
@@ -20,18 +20,18 @@ const folder = join(repositoryRoot, "test", "interop", "flux");
 const filter = join(folder, "test.properties");
 const environment = { STORM_LAB_TEST: "as it is" };
 
-type Told = Readonly<Record<string, unknown>>;
+type Printed = Readonly<Record<string, unknown>>;
 
 /** Returns the topologies by file. */
-async function readByStorm(cwd: string, files: readonly string[]): Promise<Readonly<Record<string, Told>>> {
-  const classPath = `${await apacheStormFluxJars()}/*:${await apacheStormJars()}/*`;
-  const words = ["-cp", classPath, join(folder, "stock-flux.java"), filter, ...files];
-  await using java = startProcess("java", words, { cwd, env: environment });
+async function readByStorm(cwd: string, files: readonly string[]): Promise<Readonly<Record<string, Printed>>> {
+  const classPath = `${await fetchFluxJars()}/*:${await fetchStormJars()}/*`;
+  const args = ["-cp", classPath, join(folder, "stock-flux.java"), filter, ...files];
+  await using java = startProcess("java", args, { cwd, env: environment });
   await java.assertExit(0, timeouts.largeCluster);
-  return JSON.parse(java.stdout.trim().split("\n").at(-1) ?? "") as Readonly<Record<string, Told>>;
+  return JSON.parse(java.stdout.trim().split("\n").at(-1) ?? "") as Readonly<Record<string, Printed>>;
 }
 
-async function readByUs(file: string): Promise<Told> {
+async function readByUs(file: string): Promise<Printed> {
   const processes = { ...runtime.processes, environment };
   const { name, conf, topology } = await loadTopology({ ...runtime, processes }, file, [
     "--filter",
@@ -39,12 +39,12 @@ async function readByUs(file: string): Promise<Told> {
     "--env-filter",
   ]);
   const { spouts, bolts } = topologyToThrift(topology.description, file);
-  const components = [...spouts, ...bolts].map(([id, { common }]) => [id, told(common)] as const);
+  const components = [...spouts, ...bolts].map(([id, { common }]) => [id, toPrinted(common)] as const);
   return { name, conf, components: Object.fromEntries(components) };
 }
 
 /** Converts the component to the form that stock-flux.java prints. */
-function told({ inputs, streams, parallelism_hint, json_conf }: ComponentCommon): Told {
+function toPrinted({ inputs, streams, parallelism_hint, json_conf }: ComponentCommon): Printed {
   const lines = inputs.map(([{ componentId, streamId }, grouping]) => {
     const [type = ""] = Object.keys(grouping);
     const fields = "fields" in grouping ? `[${grouping.fields?.join(", ")}]` : "";
@@ -59,17 +59,17 @@ function told({ inputs, streams, parallelism_hint, json_conf }: ComponentCommon)
 }
 
 /** In Storm a custom grouping is a Java object. Storm also lists resources twice, the second time in a map of their own. */
-function comparable(topology: Told): unknown {
+function toComparable(topology: Printed): unknown {
   const text = JSON.stringify(topology).replaceAll("CUSTOM_SERIALIZED", "CUSTOM_OBJECT");
   return JSON.parse(text, (key, value: unknown) => (key === "topology.component.resources.map" ? undefined : value));
 }
 
 test("we read a Flux file as the same topology as Apache Storm's Flux does", { skip: interopSkipped }, async () => {
   const { "topology.yaml": theirs = {} } = await readByStorm(folder, ["topology.yaml"]);
-  assert.deepEqual(comparable(await readByUs(join(folder, "topology.yaml"))), comparable(theirs));
+  assert.deepEqual(toComparable(await readByUs(join(folder, "topology.yaml"))), toComparable(theirs));
 });
 
-const bolt = (className: string, more: string): string => `name: a
+const buildBoltYaml = (className: string, more: string): string => `name: a
 spouts: [{ id: s, className: org.apache.storm.testing.TestWordSpout }]
 bolts: [{ id: b, className: org.apache.storm.${className} }]
 streams: [{ from: s, to: b, grouping: { type: SHUFFLE } }]
@@ -77,14 +77,17 @@ ${more}`;
 const shell = "flux.wrappers.bolts.FluxShellBolt, constructorArgs:";
 
 const refused: Readonly<Record<string, string>> = {
-  "unknown-key.yaml": bolt("testing.TestWordCounter", "stream: []"),
-  "no-class.yaml": bolt("testing.NoBolt", ""),
-  "wrong-grouping.yaml": bolt("testing.TestWordCounter", "").replace("SHUFFLE", "shuffle"),
-  "wrong-arguments.yaml": bolt(`${shell} [python3, split.py]`, ""),
-  "wrong-call.yaml": bolt(`${shell} [[a, b]], configMethods: [{ name: addComponentConfig, args: [a, b, c] }]`, ""),
-  "no-reference.yaml": bolt(`${shell} [{ ref: command }]`, ""),
-  "two-ways.yaml": bolt("testing.TestWordCounter", "topologySource: { className: org.example.Source }"),
-  "to-nowhere.yaml": bolt("testing.TestWordCounter", "").replace("to: b", "to: c"),
+  "unknown-key.yaml": buildBoltYaml("testing.TestWordCounter", "stream: []"),
+  "no-class.yaml": buildBoltYaml("testing.NoBolt", ""),
+  "wrong-grouping.yaml": buildBoltYaml("testing.TestWordCounter", "").replace("SHUFFLE", "shuffle"),
+  "wrong-arguments.yaml": buildBoltYaml(`${shell} [python3, split.py]`, ""),
+  "wrong-call.yaml": buildBoltYaml(
+    `${shell} [[a, b]], configMethods: [{ name: addComponentConfig, args: [a, b, c] }]`,
+    "",
+  ),
+  "no-reference.yaml": buildBoltYaml(`${shell} [{ ref: command }]`, ""),
+  "two-ways.yaml": buildBoltYaml("testing.TestWordCounter", "topologySource: { className: org.example.Source }"),
+  "to-nowhere.yaml": buildBoltYaml("testing.TestWordCounter", "").replace("to: b", "to: c"),
 };
 
 async function write(directory: TemporaryDirectory): Promise<void> {
@@ -92,7 +95,7 @@ async function write(directory: TemporaryDirectory): Promise<void> {
 }
 
 test("we reject the invalid files that Apache Storm's Flux rejects", { skip: interopSkipped }, async () => {
-  await using directory = await temporaryDirectory();
+  await using directory = await createTemporaryDirectory();
   await write(directory);
   const theirs = await readByStorm(directory.path, Object.keys(refused));
   for (const file of Object.keys(refused)) {

@@ -1,8 +1,8 @@
 /** Runs a real broker of Kafka, alone or with others on a ZooKeeper, with its data in a folder. Tests kill it and start it again. */
 import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { mavenJars } from "../../../scripts/interop/maven-jars.ts";
-import { freePort, freePorts, type RunningProcess, startProcess, timeouts } from "../../kit/index.ts";
+import { fetchMavenJars } from "../../../scripts/interop/maven-jars.ts";
+import { findFreePort, findFreePorts, type RunningProcess, startProcess, timeouts } from "../../kit/index.ts";
 
 const version = "4.4.0";
 /** Kafka 4 no longer uses ZooKeeper. */
@@ -23,7 +23,7 @@ export class KafkaBroker implements AsyncDisposable {
   }
 
   static async start(folder: string): Promise<KafkaBroker> {
-    const [port = 0, controllerPort = 0] = await freePorts(2);
+    const [port = 0, controllerPort = 0] = await findFreePorts(2);
     const broker = new KafkaBroker(folder, await fetchClassPath(version), port);
     await broker.#writeConfig(`
 process.roles=broker,controller
@@ -32,14 +32,14 @@ controller.quorum.voters=1@127.0.0.1:${controllerPort}
 listeners=PLAINTEXT://${broker.address},CONTROLLER://127.0.0.1:${controllerPort}
 controller.listener.names=CONTROLLER
 offsets.topic.replication.factor=1`);
-    await using format = broker.#java("kafka.tools.StorageTool", "format", "-t", clusterId, "-c", broker.#config);
+    await using format = broker.#startJava("kafka.tools.StorageTool", "format", "-t", clusterId, "-c", broker.#config);
     await format.assertExit(0, timeouts.cluster);
     return broker.#startOrKill();
   }
 
   /** Starts one of two brokers that keep their metadata in ZooKeeper. */
   static async startOnZooKeeper(folder: string, id: number, connectString: string): Promise<KafkaBroker> {
-    const broker = new KafkaBroker(folder, await fetchClassPath(zooKeeperModeVersion), await freePort());
+    const broker = new KafkaBroker(folder, await fetchClassPath(zooKeeperModeVersion), await findFreePort());
     await broker.#writeConfig(`
 broker.id=${id}
 zookeeper.connect=${connectString}
@@ -50,8 +50,8 @@ offsets.topic.replication.factor=2`);
   }
 
   async startAgain(): Promise<void> {
-    this.#process = this.#java("kafka.Kafka", this.#config);
-    await this.#process.line(/Kafka Server started|\[KafkaServer id=\d+\] started/, timeouts.cluster);
+    this.#process = this.#startJava("kafka.Kafka", this.#config);
+    await this.#process.waitForLine(/Kafka Server started|\[KafkaServer id=\d+\] started/, timeouts.cluster);
   }
 
   /** Sends SIGKILL. */
@@ -94,13 +94,13 @@ log.segment.delete.delay.ms=100
     );
   }
 
-  #java(...words: string[]): RunningProcess {
-    return startProcess("java", ["-Xmx512m", "-cp", this.#classPath, ...words]);
+  #startJava(...args: string[]): RunningProcess {
+    return startProcess("java", ["-Xmx512m", "-cp", this.#classPath, ...args]);
   }
 }
 
 async function fetchClassPath(kafkaVersion: string): Promise<string> {
-  const jars = await mavenJars(`apache-kafka-${kafkaVersion}`, [
+  const jars = await fetchMavenJars(`apache-kafka-${kafkaVersion}`, [
     { group: "org.apache.kafka", artifact: "kafka_2.13", version: kafkaVersion },
     { group: "org.slf4j", artifact: "slf4j-simple", version: "1.7.36" },
   ]);

@@ -1,7 +1,7 @@
 /** What the tests of Kafka do beside the spout: they create topics, send records, and collect what a spout emits and reports. */
 import { Admin, Producer, stringSerializers } from "@platformatic/kafka";
 import { KafkaSpout, type KafkaSpoutConfig, LocalCluster, TopologyBuilder } from "../../../src/index.ts";
-import { deadline, eventually, timeouts } from "../../kit/index.ts";
+import { eventually, timeouts, withDeadline } from "../../kit/index.ts";
 import { basicBolt } from "../../kit/scripted-components.ts";
 
 export function createClientOptions(bootstrapServers: string) {
@@ -54,7 +54,7 @@ export async function startSpout(config: KafkaSpoutConfig) {
   return {
     values,
     errors,
-    waitForEnd: () => deadline(running.waitForCompletion(), timeouts.cluster, "the end of the topics"),
+    waitForEnd: () => withDeadline(running.waitForCompletion(), timeouts.cluster, "the end of the topics"),
     waitForValue: (value: string) =>
       eventually(() => values.includes(value) || undefined, timeouts.cluster, value).catch((cause: unknown) => {
         throw new Error(`${value} did not come; the spout reported: ${errors.join("; ")}`, { cause });

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { startOurs } from "../../contract/zookeeper/ours.ts";
-import { temporaryDirectory, timeouts } from "../../kit/index.ts";
+import { createTemporaryDirectory, timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 import { killLeader } from "../zookeeper/kill-leader.ts";
 import { KafkaBroker } from "./kafka-broker.ts";
@@ -17,7 +17,7 @@ const assignments = [
 test("Kafka loses no record while our ensemble loses its leader, and then Kafka its controller", {
   skip: interopSkipped,
 }, async () => {
-  await using directory = await temporaryDirectory();
+  await using directory = await createTemporaryDirectory();
   // A killed broker leaves when its session expires.
   const ours = await startOurs(3, { config: [`maxSessionTimeout=${timeouts.reaction}`] });
   await using _ensemble = { [Symbol.asyncDispose]: () => ours.stop() };

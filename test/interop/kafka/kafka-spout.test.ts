@@ -2,18 +2,18 @@ import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
 import { Admin, Producer, stringSerializers } from "@platformatic/kafka";
-import type { UiAnswers } from "../../../src/client/index.ts";
+import type { UiResponses } from "../../../src/client/index.ts";
 import { findSchemaError, lagShape, type ShapeType } from "../../../src/client/ui-api/index.ts";
 import { KafkaSpout, type KafkaSpoutConfig, LocalCluster, TopologyBuilder } from "../../../src/index.ts";
-import { clusterHome } from "../../e2e/cluster-processes.ts";
-import { deadline, eventually, temporaryDirectory, timeouts } from "../../kit/index.ts";
+import { createClusterHome } from "../../e2e/cluster-processes.ts";
+import { createTemporaryDirectory, eventually, timeouts, withDeadline } from "../../kit/index.ts";
 import { bolt } from "../../kit/scripted-components.ts";
 import { interopSkipped } from "../interop.ts";
 import { KafkaBroker } from "./kafka-broker.ts";
 
 const compressions = ["none", "gzip", "snappy", "lz4", "zstd"] as const;
 
-class Words {
+class WordsTopic {
   readonly broker: KafkaBroker;
   readonly #client;
 
@@ -61,31 +61,33 @@ async function read(config: KafkaSpoutConfig, isEnough?: (values: readonly strin
   await using cluster = new LocalCluster();
   const running = await cluster.submitTopology("read", {}, builder.createTopology());
   if (isEnough === undefined)
-    await deadline(running.waitForCompletion(), timeouts.largeCluster, "the end of the topic");
+    await withDeadline(running.waitForCompletion(), timeouts.largeCluster, "the end of the topic");
   else await eventually(async () => isEnough(values) || undefined, timeouts.largeCluster, "enough records");
   await running.kill();
   return values;
 }
 
-const numbers = (from: number, to: number): string[] =>
+const range = (from: number, to: number): string[] =>
   Array.from({ length: to - from }, (_, index) => String(from + index));
-const sorted = (values: readonly string[]): string[] => values.toSorted((a, b) => Number(a) - Number(b));
+const sortNumerically = (values: readonly string[]): string[] => values.toSorted((a, b) => Number(a) - Number(b));
 
 /** Asks the UI of a cluster. The spouts never open, so they commit nothing. The second spout has no broker. */
 async function assertLag(config: KafkaSpoutConfig, behind: number): Promise<void> {
-  await using lab = await clusterHome();
+  await using lab = await createClusterHome();
   await lab.up("--zookeeper", "1", "--supervisors", "1");
   const file = lab.directory.join("topology.ts");
-  await writeFile(file, lagTopology(config));
+  await writeFile(file, buildLagTopology(config));
   await lab.run(["submit", "--no-wait", file]);
   const api = `${(await lab.run(["open", "--print"])).trim()}api/v1`;
-  const { topologies } = (await (await fetch(`${api}/topology/summary`)).json()) as UiAnswers["topology/summary"];
-  const ask = async () => {
-    const said = (await (await fetch(`${api}/topology/${topologies[0]?.id}/lag`)).json()) as ShapeType<typeof lagShape>;
+  const { topologies } = (await (await fetch(`${api}/topology/summary`)).json()) as UiResponses["topology/summary"];
+  const fetchLag = async () => {
+    const response = (await (await fetch(`${api}/topology/${topologies[0]?.id}/lag`)).json()) as ShapeType<
+      typeof lagShape
+    >;
     // On a busy machine the broker can be too slow.
-    return said.words?.errorInfo?.includes("did not answer within") === true ? undefined : said;
+    return response.words?.errorInfo?.includes("did not answer within") === true ? undefined : response;
   };
-  const answer = await eventually(ask, timeouts.largeCluster, "the lag");
+  const answer = await eventually(fetchLag, timeouts.largeCluster, "the lag");
   assert.equal(findSchemaError(lagShape, answer, "lag"), null);
   assert.deepEqual(Object.keys(answer).sort(), ["away", "words"]);
   assert.match(answer.away?.errorInfo ?? "", /^Unable to get offset lags for kafka/);
@@ -94,7 +96,7 @@ async function assertLag(config: KafkaSpoutConfig, behind: number): Promise<void
   assert.deepEqual([partitions.length, sum("logHeadOffset"), sum("lag")], [5, 20_000 + behind, behind]);
 }
 
-function lagTopology(config: KafkaSpoutConfig): string {
+function buildLagTopology(config: KafkaSpoutConfig): string {
   return `import { KafkaSpout, TopologyBuilder } from "storm-lab";
 class Unopened extends KafkaSpout { async open() {} nextTuple() {} }
 const builder = new TopologyBuilder();
@@ -106,28 +108,28 @@ export default () => ({ name: "lag", topology: builder.createTopology() });
 
 describe("KafkaSpout", { skip: interopSkipped }, () => {
   it("reads every record, resumes at its group's committed offsets, and survives a broker restart", async () => {
-    await using folder = await temporaryDirectory();
+    await using folder = await createTemporaryDirectory();
     await using broker = await KafkaBroker.start(folder.path);
-    const words = new Words(broker);
+    const words = new WordsTopic(broker);
     await words.create("words", 5);
     await words.send("words", 0, 20_000);
     const config = { bootstrapServers: broker.address, topics: ["words"], groupId: "words" };
-    assert.deepEqual(sorted(await read(config)), numbers(0, 20_000));
+    assert.deepEqual(sortNumerically(await read(config)), range(0, 20_000));
     await words.send("words", 20_000, 1000);
     await assertLag(config, 1000);
-    assert.deepEqual(sorted(await read(config)), numbers(20_000, 21_000));
+    assert.deepEqual(sortNumerically(await read(config)), range(20_000, 21_000));
 
     const reading = read(config, (values) => new Set(values).size === 2000);
     await words.send("words", 21_000, 1000);
     await broker.kill();
     await broker.startAgain();
     await words.send("words", 22_000, 1000);
-    assert.deepEqual(sorted([...new Set(await reading)]), numbers(21_000, 23_000));
+    assert.deepEqual(sortNumerically([...new Set(await reading)]), range(21_000, 23_000));
     assert.deepEqual(await read(config), []);
 
     const latest = { ...config, groupId: "others", firstPollOffsetStrategy: "UNCOMMITTED_LATEST" } as const;
     assert.deepEqual(await read(latest), []);
     await words.send("words", 23_000, 100);
-    assert.deepEqual(sorted(await read(latest)), numbers(23_000, 23_100));
+    assert.deepEqual(sortNumerically(await read(latest)), range(23_000, 23_100));
   });
 });

@@ -2,11 +2,11 @@
 import assert from "node:assert/strict";
 import { after, before, describe, it } from "node:test";
 import { Consumer } from "@platformatic/kafka";
-import { kafkaLag } from "../../../src/connectors/index.ts";
+import { fetchKafkaLag } from "../../../src/connectors/index.ts";
 import { KafkaSpout, type KafkaSpoutConfig } from "../../../src/index.ts";
 import { runtime } from "../../contract/zookeeper/world.ts";
 import { assertFirstError } from "../../e2e/first-error.ts";
-import { eventually, temporaryDirectory, timeouts } from "../../kit/index.ts";
+import { createTemporaryDirectory, eventually, timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 import { KafkaBroker } from "./kafka-broker.ts";
 import { createClientOptions, readToEnd, startSpout, toMessages, withAdmin, withProducer } from "./kafka-clients.ts";
@@ -35,7 +35,7 @@ function deleteRecords(name: string, partition: number, offset: bigint): Promise
 
 function readLags(config: KafkaSpoutConfig): Promise<number[]> {
   const read = async () => {
-    const lag = await kafkaLag(runtime, new KafkaSpout(config).getComponentConfiguration());
+    const lag = await fetchKafkaLag(runtime, new KafkaSpout(config).getComponentConfiguration());
     if (lag !== null && "spoutLagResult" in lag)
       return Object.values(lag.spoutLagResult).flatMap((topic) => Object.values(topic).map((each) => each.lag));
     // On a busy machine the broker can be too slow.
@@ -58,7 +58,7 @@ async function assertOneMember(groupId: string): Promise<void> {
 
 describe("KafkaSpout in edge cases", { skip: interopSkipped }, () => {
   before(async () => {
-    const folder = resources.use(await temporaryDirectory());
+    const folder = resources.use(await createTemporaryDirectory());
     servers = resources.use(await KafkaBroker.start(folder.path)).address;
   });
   after(() => resources.disposeAsync());

@@ -2,58 +2,59 @@
 import assert from "node:assert/strict";
 import { cp, mkdir, readFile, writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
-import { clusterHome } from "../../e2e/cluster-processes.ts";
-import { outputOf, startProcess, startStormLab, timeouts } from "../../kit/index.ts";
+import { createClusterHome } from "../../e2e/cluster-processes.ts";
+import { startProcess, startStormLab, timeouts, waitForOutput } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 
 /** The whole proof takes minutes: `npm run soak -- java-labs`. */
 const provesEveryStep = process.env.STORM_LAB_EVERY_STEP === "1";
 
-const settings = (repository: string) => `<settings><localRepository>${repository}</localRepository>
+const buildSettings = (repository: string) => `<settings><localRepository>${repository}</localRepository>
 <mirrors><mirror><id>away</id><mirrorOf>*</mirrorOf><url>https://127.0.0.1:1/</url></mirror></mirrors></settings>`;
 
 describe("a classroom that uses Java", { skip: interopSkipped }, () => {
   it("builds and runs the labs from a bundle", async () => {
-    await using room = await clusterHome();
-    const cwd = room.directory.path;
+    await using classHome = await createClusterHome();
+    const cwd = classHome.directory.path;
     const teacher = { cwd, env: { STORM_LAB_HOME: `${cwd}/teacher` } };
-    await outputOf(startStormLab(["bundle", "export", "lab.tar.gz", "--java"], teacher), timeouts.test);
+    await waitForOutput(startStormLab(["bundle", "export", "lab.tar.gz", "--java"], teacher), timeouts.test);
 
     await mkdir(`${cwd}/.m2`);
-    await writeFile(`${cwd}/.m2/settings.xml`, settings(`${cwd}/repository`));
+    await writeFile(`${cwd}/.m2/settings.xml`, buildSettings(`${cwd}/repository`));
     const env = {
-      STORM_LAB_HOME: room.home,
+      STORM_LAB_HOME: classHome.home,
       STORM_HOME: undefined,
       MAVEN_OPTS: `${process.env.MAVEN_OPTS ?? ""} -Duser.home=${cwd}`,
     };
-    const typed = (words: string) => outputOf(startStormLab(words.split(" "), { cwd, env }), timeouts.test);
-    const imported = JSON.parse(await typed("bundle import lab.tar.gz -o json"));
+    const runCommand = (commandLine: string) =>
+      waitForOutput(startStormLab(commandLine.split(" "), { cwd, env }), timeouts.test);
+    const imported = JSON.parse(await runCommand("bundle import lab.tar.gz -o json"));
     assert.equal(imported.maven, `${cwd}/repository`);
 
-    await room.up();
+    await classHome.up();
     const folders: string[] = [];
     for (const lab of [2, 6]) {
       const { folder } = JSON.parse(
-        (await typed(`lab start ${lab} --in java -o json`)).trim().split("\n").at(-1) ?? "",
+        (await runCommand(`lab start ${lab} --in java -o json`)).trim().split("\n").at(-1) ?? "",
       );
-      await typed("lab solution --anyway");
+      await runCommand("lab solution --anyway");
       await cp(`${folder}/solution`, folder, { recursive: true });
       folders.push(folder);
     }
-    assert.match(await typed("lab start"), /mvn -q package/);
-    await typed("down --yes");
+    assert.match(await runCommand("lab start"), /mvn -q package/);
+    await runCommand("down --yes");
     for (const folder of folders)
-      await outputOf(startProcess("mvn", ["-q", "package"], { cwd: folder, env }), timeouts.test);
+      await waitForOutput(startProcess("mvn", ["-q", "package"], { cwd: folder, env }), timeouts.test);
     assert.match(
-      await typed(`local ${folders[1]}/target/drpc.jar org.example.Exclamation`),
+      await runCommand(`local ${folders[1]}/target/drpc.jar org.example.Exclamation`),
       /Results for 'hello': hello!/,
     );
-    await typed("lab reset");
+    await runCommand("lab reset");
     assert.doesNotMatch(await readFile(`${folders[1]}/src/main/java/org/example/ExclaimBolt.java`, "utf8"), /"!"/);
 
     if (provesEveryStep) {
-      assert.match(await typed("lab verify 2 --in java"), /^17 stages came out as intended/m);
-      assert.match(await typed("lab verify 6 --in java"), /^18 stages came out as intended/m);
+      assert.match(await runCommand("lab verify 2 --in java"), /^17 stages came out as intended/m);
+      assert.match(await runCommand("lab verify 6 --in java"), /^18 stages came out as intended/m);
     }
   });
 });

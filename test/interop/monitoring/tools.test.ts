@@ -6,11 +6,11 @@ import { createServer } from "node:http";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { after, before, describe, test } from "node:test";
-import { pythonWith } from "../../../scripts/interop/python-packages.ts";
+import { installPythonPackages } from "../../../scripts/interop/python-packages.ts";
 import { exitCodes } from "../../../src/base/index.ts";
 import type { UiCurves } from "../../../src/client/index.ts";
-import { type ClusterHome, clusterHome } from "../../e2e/cluster-processes.ts";
-import { assertEvery, eventually, freePorts, repositoryRoot, startProcess, timeouts } from "../../kit/index.ts";
+import { type ClusterHome, createClusterHome } from "../../e2e/cluster-processes.ts";
+import { assertEvery, eventually, findFreePorts, repositoryRoot, startProcess, timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 
 const caller = { traceId: "4bf92f3577b34da6a3ce929d0e0e4736", spanId: "00f067aa0ba902b7" };
@@ -40,9 +40,9 @@ const collector = createServer((request, response) => {
 
 describe("a cluster with monitoring tools", { skip: interopSkipped }, () => {
   before(async () => {
-    const [port = 0] = await freePorts(1);
+    const [port = 0] = await findFreePorts(1);
     await once(collector.listen(port, "127.0.0.1"), "listening");
-    lab = await clusterHome();
+    lab = await createClusterHome();
     await lab.up("--with", "prometheus", "--zookeeper", "1");
     await lab.run([
       ...["submit", join(import.meta.dirname, "topology.ts"), "--conf", "storm-lab.worker.threads=2"],
@@ -55,113 +55,115 @@ describe("a cluster with monitoring tools", { skip: interopSkipped }, () => {
     collector.close();
   });
 
-  test("each tuple is one trace over both workers, with its outcome", tracesTuples);
-  test("the trace of a DRPC call is linked to its caller", linksCalls);
+  test("each tuple is one trace over both workers, with its outcome", checkTupleTraces);
+  test("the trace of a DRPC call is linked to its caller", checkCallLinks);
   test("Prometheus has Storm's names and labels", hasStormsNames);
-  test("every dashboard query returns data, with Storm's metric names and with ours", fillsDashboards);
-  test("plot draws the metric curves, and marks the kill", plots);
+  test("every dashboard query returns data, with Storm's metric names and with ours", checkDashboards);
+  test("plot draws the metric curves, and marks the kill", checkPlots);
 });
 
-function spansOf(bodies: readonly string[]): Span[] {
+function parseSpans(bodies: readonly string[]): Span[] {
   type Request = { resourceSpans: [{ scopeSpans: [{ spans: Span[] }] }] };
   return bodies.flatMap((body) => (JSON.parse(body) as Request).resourceSpans[0].scopeSpans[0].spans);
 }
 
 /** Waits for a trace of this form. A span is its name, `!` for an error, and its children in brackets. */
-function traceLike(wanted: string): Promise<Span[]> {
-  const treeOf = (all: readonly Span[], parent: string): string =>
+function waitForTrace(wanted: string): Promise<Span[]> {
+  const formatTree = (all: readonly Span[], parent: string): string =>
     all
       .filter(({ parentSpanId }) => parentSpanId === parent)
-      .map(({ name, spanId, status }) => `${name}${status?.code === 2 ? "!" : ""}[${treeOf(all, spanId)}]`)
+      .map(({ name, spanId, status }) => `${name}${status?.code === 2 ? "!" : ""}[${formatTree(all, spanId)}]`)
       .sort()
       .join("");
   const find = () =>
-    [...Map.groupBy(spansOf(requests), (span) => span.traceId).values()].find((all) => treeOf(all, "") === wanted);
+    [...Map.groupBy(parseSpans(requests), (span) => span.traceId).values()].find(
+      (all) => formatTree(all, "") === wanted,
+    );
   return eventually(async () => find(), timeouts.cluster, wanted);
 }
 
-async function tracesTuples(): Promise<void> {
+async function checkTupleTraces(): Promise<void> {
   const word = "split emit[count execute[]]".repeat(2);
-  const acked = await traceLike(`spout emit[split execute[${word.repeat(3)}]spout ack[]]`);
-  await traceLike(
+  const acked = await waitForTrace(`spout emit[split execute[${word.repeat(3)}]spout ack[]]`);
+  await waitForTrace(
     `spout emit[split execute[${word}${"split emit[count execute[count fail![]]]".repeat(2)}]spout fail![]]`,
   );
-  await traceLike(`spout emit[split execute[${word.repeat(2)}]spout timeout![]]`);
+  await waitForTrace(`spout emit[split execute[${word.repeat(2)}]spout timeout![]]`);
   const counts = acked.filter(({ name }) => name === "count execute").map(({ attributes = [] }) => attributes);
-  const values = (name: string) =>
+  const getValues = (name: string) =>
     new Set(counts.map((all) => JSON.stringify(all.find(({ key }) => key === name)?.value)));
-  assert.deepEqual([values("storm.worker.host").size, values("storm.task.id").size], [2, 2]);
-  assert.deepEqual([...values("storm.source.component.id")], ['{"stringValue":"split"}']);
+  assert.deepEqual([getValues("storm.worker.host").size, getValues("storm.task.id").size], [2, 2]);
+  assert.deepEqual([...getValues("storm.source.component.id")], ['{"stringValue":"split"}']);
   const sent = [...requests];
   assert.ok(!sent.join("").includes("jumped"), "no values of tuples");
   const file = lab.directory.join("requests.jsonl");
   await writeFile(file, sent.join("\n"));
-  const python = await pythonWith("opentelemetry-proto", "1.45.2");
+  const python = await installPythonPackages("opentelemetry-proto", "1.45.2");
   await using reader = startProcess(python, [join(import.meta.dirname, "read_spans.py"), file]);
   await reader.assertExit(0, timeouts.cluster);
-  assert.equal(Number(reader.stdout), spansOf(sent).length);
+  assert.equal(Number(reader.stdout), parseSpans(sent).length);
 }
 
-async function portOf(wanted: string, index: number): Promise<number | undefined> {
-  return (await lab.processes()).find(({ role }) => role === wanted)?.ports[index];
+async function findPort(wanted: string, index: number): Promise<number | undefined> {
+  return (await lab.listProcesses()).find(({ role }) => role === wanted)?.ports[index];
 }
 
-async function linksCalls(): Promise<void> {
+async function checkCallLinks(): Promise<void> {
   const headers = { traceparent: `00-${caller.traceId}-${caller.spanId}-01` };
-  const url = `http://127.0.0.1:${await portOf("drpc", 2)}/drpc/echo/hi`;
+  const url = `http://127.0.0.1:${await findPort("drpc", 2)}/drpc/echo/hi`;
   // On a busy machine a call can exceed the short timeout of the topology.
   const isAcked = async () => {
     const answer = await (await fetch(url, { headers })).text();
-    return (answer === "hi" && spansOf(requests).some(({ name }) => name === "calls ack")) || undefined;
+    return (answer === "hi" && parseSpans(requests).some(({ name }) => name === "calls ack")) || undefined;
   };
   await eventually(isAcked, timeouts.cluster, "a call that is acked");
-  const trace = await traceLike("calls emit[calls ack[]return execute[]]");
+  const trace = await waitForTrace("calls emit[calls ack[]return execute[]]");
   assert.deepEqual(trace.find(({ name }) => name === "calls emit")?.links, [caller]);
 }
 
 /** Waits until the query has a result, and returns the labels of each series. */
-function found(port: number | undefined, query: string): Promise<Record<string, string>[]> {
-  const ask = async () => {
+function waitForSeries(port: number | undefined, query: string): Promise<Record<string, string>[]> {
+  const fetchSeries = async () => {
     const response = await fetch(`http://127.0.0.1:${port}/api/v1/query?${new URLSearchParams({ query }).toString()}`);
     if (response.status === 503) return undefined;
     assert.equal(response.status, 200, query);
     const { data } = (await response.json()) as { data: { result: { metric: Record<string, string> }[] } };
     return data.result.length > 0 ? data.result.map(({ metric }) => metric) : undefined;
   };
-  return eventually(ask, timeouts.cluster, query);
+  return eventually(fetchSeries, timeouts.cluster, query);
 }
 
 async function hasStormsNames(): Promise<void> {
-  const port = await portOf("prometheus", 0);
-  const labelsOf = async (query: string) => Object.keys((await found(port, query))[0] ?? {}).join(" ");
+  const port = await findPort("prometheus", 0);
+  const fetchLabels = async (query: string) => Object.keys((await waitForSeries(port, query))[0] ?? {}).join(" ");
   const labels = "component host instance job port source_component stream task topology";
-  assert.equal(await labelsOf('storm_fail_count_total{component="count"} > 0'), `__name__ ${labels}`);
-  assert.ok(!(await labelsOf('storm_ack_count_total{component="spout"} > 0')).includes("source_component"));
-  await found(port, 'storm_complete_latency{component="spout",topology="watched",stream="default"} > 0');
-  await found(
+  assert.equal(await fetchLabels('storm_fail_count_total{component="count"} > 0'), `__name__ ${labels}`);
+  assert.ok(!(await fetchLabels('storm_ack_count_total{component="spout"} > 0')).includes("source_component"));
+  await waitForSeries(port, 'storm_complete_latency{component="spout",topology="watched",stream="default"} > 0');
+  await waitForSeries(
     port,
     'words_total{scope="seen"} > 0 == ignoring(scope, stream, source_component) storm_execute_count_total',
   );
-  await found(port, "count(count by (job) (up == 1)) == 6");
+  await waitForSeries(port, "count(count by (job) (up == 1)) == 6");
 }
 
-async function fillsDashboards(): Promise<void> {
-  const port = await portOf("prometheus", 0);
+async function checkDashboards(): Promise<void> {
+  const port = await findPort("prometheus", 0);
   for (const name of ["storm-cluster.json", "storm-topology.json"]) {
-    const written = await readFile(join(lab.folder(), "conf", name), "utf8");
+    const written = await readFile(join(lab.getFolder(), "conf", name), "utf8");
     assert.equal(written, await readFile(join(repositoryRoot, "docs", "grafana", name), "utf8"), "npm run docs");
     const { panels } = JSON.parse(
       written.replaceAll("$topology", "watched").replaceAll("$__rate_interval", "1m"),
     ) as Dashboard;
     const queries = panels.flatMap(({ targets }) => targets.flatMap(({ expr }) => [expr, ...expr.split(" or ")]));
     // Only Apache's nimbus has these names.
-    for (const query of queries) if (!query.startsWith("max(summary_cluster_")) await found(port, query);
+    for (const query of queries) if (!query.startsWith("max(summary_cluster_")) await waitForSeries(port, query);
   }
 }
 
-async function plots(): Promise<void> {
-  const curves = async () => JSON.parse(await lab.run(["plot", "watched", "-o", "json"])) as UiCurves;
-  const rates = (await curves()).components.map(({ id, tuplesPerSecond }) => [
+async function checkPlots(): Promise<void> {
+  const fetchCurves = async () => JSON.parse(await lab.run(["plot", "watched", "-o", "json"])) as UiCurves;
+  const rates = (await fetchCurves()).components.map(({ id, tuplesPerSecond }) => [
     id,
     Math.max(...tuplesPerSecond.map(Number)),
   ]);
@@ -169,7 +171,7 @@ async function plots(): Promise<void> {
   assertEvery(rates, ([id, rate]) => id !== "spout" || (Number(rate) > 0 && Number(rate) < 100), String(rates));
   await lab.run(["kill", "watched", "-w", "5"]);
   await eventually(
-    async () => (await curves()).marks.find(({ kind }) => kind === "kill"),
+    async () => (await fetchCurves()).marks.find(({ kind }) => kind === "kill"),
     timeouts.cluster,
     "the mark",
   );

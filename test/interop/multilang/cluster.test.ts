@@ -3,12 +3,12 @@ import assert from "node:assert/strict";
 import { cp, readdir, readFile, writeFile } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { after, before, describe, test } from "node:test";
-import { streamparseCommands, unpackStormAdapters } from "../../../scripts/interop/multilang.ts";
+import { installStreamparse, unpackStormAdapters } from "../../../scripts/interop/multilang.ts";
 import { zipFiles } from "../../../src/code/index.ts";
-import { type ClusterHome, clusterHome } from "../../e2e/cluster-processes.ts";
-import { descendantsOf } from "../../e2e/local-runs.ts";
+import { type ClusterHome, createClusterHome } from "../../e2e/cluster-processes.ts";
+import { listDescendants } from "../../e2e/local-runs.ts";
 import { eventually, repositoryRoot, startProcess, timeouts } from "../../kit/index.ts";
-import { accountOf } from "../../kit/recorded-word-count/account.ts";
+import { readAccount } from "../../kit/recorded-word-count/account.ts";
 import { Acked } from "../../kit/recorded-word-count/acked.ts";
 import { interopSkipped } from "../interop.ts";
 
@@ -24,7 +24,7 @@ describe("third-party multilang components on a cluster", { skip: interopSkipped
   let lab: ClusterHome;
   let streamparse = "";
   before(async () => {
-    [lab, streamparse] = await Promise.all([clusterHome(), streamparseCommands()]);
+    [lab, streamparse] = await Promise.all([createClusterHome(), installStreamparse()]);
     await lab.up();
   });
   after(() => lab[Symbol.asyncDispose]());
@@ -42,13 +42,13 @@ describe("third-party multilang components on a cluster", { skip: interopSkipped
     const acked = new Acked(folder);
     await acked.reach(perSecond, "the first sentences to be acked");
     for (const scripts of strikes) {
-      const pids = await Promise.all(scripts.map((script) => childWith(lab, script)));
+      const pids = await Promise.all(scripts.map((script) => findChild(lab, script)));
       for (const pid of pids) process.kill(pid, "SIGKILL");
-      await acked.look();
+      await acked.poll();
       await acked.reach(Math.min(sentences, acked.sentences.size + 500), `sentences to be acked after ${scripts}`);
     }
     await acked.reach(sentences, "all sentences to be acked");
-    const account = await accountOf(folder, sentences);
+    const account = await readAccount(folder, sentences);
     assert.ok(account.replays > 0);
     context.diagnostic(JSON.stringify(account));
     await lab.run(["kill", "recorded-words", "-w", "0"]);
@@ -57,65 +57,70 @@ describe("third-party multilang components on a cluster", { skip: interopSkipped
   test("streamparse submits its word count with its own sparse command", async () => {
     const project = lab.directory.join("wordcount");
     const env = { LEIN_ROOT: "1", PYTHONWARNINGS: "ignore" };
-    const sparse = async (cwd: string, ...args: string[]): Promise<string> => {
+    const runSparse = async (cwd: string, ...args: string[]): Promise<string> => {
       await using child = startProcess(join(streamparse, "sparse"), args, { cwd, env });
       await child.assertExit(0, timeouts.command);
       return child.stdout;
     };
-    await sparse(lab.directory.path, "quickstart", "wordcount");
-    const nimbus = (await lab.processes()).find(({ role }) => role === "nimbus");
+    await runSparse(lab.directory.path, "quickstart", "wordcount");
+    const nimbus = (await lab.listProcesses()).find(({ role }) => role === "nimbus");
     const uiPort = Number(new URL(await lab.run(["open", "--print"])).port);
     await configure(project, { nimbus: `127.0.0.1:${nimbus?.ports[0]}`, "ui.port": uiPort }, streamparse);
-    await writeFile(join(project, "topology.jar"), await jarOf(join(project, "src")));
-    await sparse(project, "submit", "--local_jar_path", "topology.jar");
+    await writeFile(join(project, "topology.jar"), await buildJar(join(project, "src")));
+    await runSparse(project, "submit", "--local_jar_path", "topology.jar");
     // The bolts count on, and the line is soon no more among the last ones.
-    const logs = () => lab.run(["logs", "wordcount", "--grep", "counted \\[1,000\\]"]);
-    const counted = async () => /counted \[1,000\] words/.test(await logs()) || undefined;
-    await eventually(counted, timeouts.command, "a thousand words to be counted");
+    const readLogs = () => lab.run(["logs", "wordcount", "--grep", "counted \\[1,000\\]"]);
+    const hasCounted = async () => /counted \[1,000\] words/.test(await readLogs()) || undefined;
+    await eventually(hasCounted, timeouts.command, "a thousand words to be counted");
     // The command `sparse stats` first asks Leiningen for a version, so the test calls the function behind it.
     const views = '(), ("wordcount",), ("wordcount", "word_spout")';
     const script = `from streamparse.cli.stats import display_stats\nfor view in ${views}: display_stats("prod", *view)`;
-    const stats = async () => {
+    const fetchStats = async () => {
       await using child = startProcess(join(streamparse, "python3"), ["-c", script], { cwd: project, env });
       await child.assertExit(0, timeouts.command);
       // The tables break long names.
       return /Supervisor summary.*\| count.*\| \[\d+-\d+\] /s.test(child.stdout) || undefined;
     };
-    await eventually(stats, timeouts.command, "streamparse's tables from the REST API");
-    await sparse(project, "kill", "--wait", "0");
-    const gone = async () => !(await lab.run(["list"])).includes("wordcount") || undefined;
-    await eventually(gone, timeouts.command, "the end of the topology");
+    await eventually(fetchStats, timeouts.command, "streamparse's tables from the REST API");
+    await runSparse(project, "kill", "--wait", "0");
+    const isGone = async () => !(await lab.run(["list"])).includes("wordcount") || undefined;
+    await eventually(isGone, timeouts.command, "the end of the topology");
   });
 });
 
 /** Finds the process of a component by a word of its command. */
-async function childWith(lab: ClusterHome, word: string): Promise<number> {
+async function findChild(lab: ClusterHome, arg: string): Promise<number> {
   return eventually(
     async () => {
-      const workers = (await lab.processes()).filter(({ role, pid }) => role === "worker" && pid !== null);
-      for (const pid of workers.flatMap((worker) => descendantsOf(worker.pid as number))) {
+      const workers = (await lab.listProcesses()).filter(({ role, pid }) => role === "worker" && pid !== null);
+      for (const pid of workers.flatMap((worker) => listDescendants(worker.pid as number))) {
         const command = await readFile(`/proc/${pid}/cmdline`, "utf8").catch(() => "");
-        if (command.includes(word)) return pid;
+        if (command.includes(arg)) return pid;
       }
       return undefined;
     },
     timeouts.command,
-    `a process that runs ${word}`,
+    `a process that runs ${arg}`,
   );
 }
 
 /** Configures streamparse to use no ssh and the existing interpreter. */
-async function configure(project: string, places: object, commands: string): Promise<void> {
+async function configure(project: string, addresses: object, commands: string): Promise<void> {
   const file = join(project, "config.json");
   const config = JSON.parse(await readFile(file, "utf8")) as { envs: { prod: Record<string, unknown> } };
   // streamparse writes the command <virtualenv_root>/<virtualenv_name>/bin/streamparse_run into the topology.
   const virtualenv = { virtualenv_root: join(commands, "..", ".."), virtualenv_name: basename(join(commands, "..")) };
-  Object.assign(config.envs.prod, { ...places, use_ssh_for_nimbus: false, install_virtualenv: false, ...virtualenv });
+  Object.assign(config.envs.prod, {
+    ...addresses,
+    use_ssh_for_nimbus: false,
+    install_virtualenv: false,
+    ...virtualenv,
+  });
   await writeFile(file, JSON.stringify(config));
 }
 
 /** Makes the same jar as `lein jar`, with the project's `src` as `resources`. */
-async function jarOf(source: string): Promise<Uint8Array> {
+async function buildJar(source: string): Promise<Uint8Array> {
   const files = new Map<string, Uint8Array>();
   for (const entry of await readdir(source, { recursive: true, withFileTypes: true })) {
     const path = join(entry.parentPath, entry.name);

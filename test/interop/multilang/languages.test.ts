@@ -3,8 +3,8 @@ import assert from "node:assert/strict";
 import { cp } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe, test } from "node:test";
-import { streamparseCommands, unpackStormAdapters } from "../../../scripts/interop/multilang.ts";
-import { realRuntime } from "../../../src/base/index.ts";
+import { installStreamparse, unpackStormAdapters } from "../../../scripts/interop/multilang.ts";
+import { createRealRuntime } from "../../../src/base/index.ts";
 import {
   type Conf,
   LocalCluster,
@@ -15,7 +15,13 @@ import {
   type StormTopology,
   TopologyBuilder,
 } from "../../../src/index.ts";
-import { eventually, repositoryRoot, type TemporaryDirectory, temporaryDirectory, timeouts } from "../../kit/index.ts";
+import {
+  createTemporaryDirectory,
+  eventually,
+  repositoryRoot,
+  type TemporaryDirectory,
+  timeouts,
+} from "../../kit/index.ts";
 import { bolt } from "../../kit/scripted-components.ts";
 import { interopSkipped } from "../interop.ts";
 
@@ -58,16 +64,16 @@ class Count extends ShellBolt {
 }
 
 /** The results of one topology. */
-class Heard {
+class Results {
   /** What the spout was told, such as `ack 3`. */
-  readonly told: string[] = [];
+  readonly spoutEvents: string[] = [];
   readonly counts = new Map<string, number>();
   /** The longest words by task. */
   readonly longest = new Map<number, string[]>();
   /** The sums that the tasks of the count have reported, by task. */
   readonly sums = new Map<number, number[]>();
 
-  topology(command: Command): StormTopology {
+  buildTopology(command: Command): StormTopology {
     const builder = new TopologyBuilder();
     builder.setSpout("sentences", () => new Sentences(...command("sentences")));
     builder.setBolt("split", () => new Split(...command("split"))).shuffleGrouping("sentences");
@@ -78,7 +84,7 @@ class Heard {
     const listen = bolt({
       execute: (tuple, collector, context) => {
         const [first, second] = tuple.getValues();
-        if (tuple.getSourceStreamId() === "told") this.told.push(`${first} ${second}`);
+        if (tuple.getSourceStreamId() === "told") this.spoutEvents.push(`${first} ${second}`);
         else if (tuple.getSourceStreamId() === "ticks") append(this.sums, tuple.getSourceTask(), first as number);
         else if (tuple.getSourceStreamId() === "longest") append(this.longest, context.thisTaskIndex, first as string);
         else this.counts.set(first as string, Math.max(second as number, this.counts.get(first as string) ?? 0));
@@ -99,39 +105,43 @@ function append<K, V>(lists: Map<K, V[]>, key: K, value: V): void {
   lists.set(key, [...(lists.get(key) ?? []), value]);
 }
 
-async function countsIn(language: string, command: Command, ownConf: Conf = {}): Promise<void> {
-  const heard = new Heard();
+async function checkCounts(language: string, command: Command, ownConf: Conf = {}): Promise<void> {
+  const results = new Results();
   const errors: StormLabError[] = [];
   const log: string[] = [];
-  const runtime = realRuntime({
+  const runtime = createRealRuntime({
     ...{ name: "local", self: { command: [] } },
     sink: ({ level, message }) => log.push(`${level} ${message}`),
   });
   await using cluster = new LocalCluster({ runtime, onError: (error) => errors.push(error) });
   const conf = { "test.sentences": sentences, "topology.subprocess.timeout.secs": subprocessTimeoutSecs, ...ownConf };
-  await cluster.submitTopology("words", conf, heard.topology(command));
-  const ticked = () => heard.sums.size === 2 && [...heard.sums.values()].every((sums) => sums.length >= ticksAwaited);
+  await cluster.submitTopology("words", conf, results.buildTopology(command));
+  const hasTicked = () =>
+    results.sums.size === 2 && [...results.sums.values()].every((sums) => sums.length >= ticksAwaited);
   // The newest tick may be older than the last word.
-  const toldWords = () => sumOf([...heard.sums.values()].map((sums) => sums.at(-1) ?? 0));
-  const done = () => {
+  const countReportedWords = () => sum([...results.sums.values()].map((sums) => sums.at(-1) ?? 0));
+  const isDone = () => {
     const failed = errors.find(({ code }) => code !== "SL-COMPONENT-REPORTED");
     if (failed !== undefined) throw failed;
-    return (ticked() && toldWords() >= words.length && heard.told.length > sentences.length) || undefined;
+    return (
+      (hasTicked() && countReportedWords() >= words.length && results.spoutEvents.length > sentences.length) ||
+      undefined
+    );
   };
-  await eventually(done, timeouts.command, `the counts of ${language}`);
+  await eventually(isDone, timeouts.command, `the counts of ${language}`);
 
   const expected = Map.groupBy(words, (word) => word);
   assert.deepEqual(
-    [...heard.counts].sort(),
+    [...results.counts].sort(),
     [...expected].map(([word, { length }]): [string, number] => [word, length]).sort(),
   );
-  assert.equal(toldWords(), words.length);
+  assert.equal(countReportedWords(), words.length);
   // The spout gets its ids back unchanged. Only the first sentence has failed and come again.
   const acks = sentences.map((_, number) => `ack ${language === "ruby" ? `nr ${number}` : number}`);
-  assert.deepEqual(heard.told.toSorted(), [...acks, `fail ${language === "ruby" ? "nr 0" : 0}`].sort());
+  assert.deepEqual(results.spoutEvents.toSorted(), [...acks, `fail ${language === "ruby" ? "nr 0" : 0}`].sort());
   const longest = sentences.map((sentence) => sentence.split(" ").reduce((a, b) => (b.length > a.length ? b : a)));
   for (const task of [0, 1])
-    assert.deepEqual(heard.longest.get(task)?.toSorted(), longest.filter((word) => word.length % 2 === task).sort());
+    assert.deepEqual(results.longest.get(task)?.toSorted(), longest.filter((word) => word.length % 2 === task).sort());
   assert.ok(
     errors.some(({ message }) => message.includes(`trouble in ${language}`)),
     errors.join("\n"),
@@ -142,7 +152,7 @@ async function countsIn(language: string, command: Command, ownConf: Conf = {}):
   );
 }
 
-function sumOf(numbers: readonly number[]): number {
+function sum(numbers: readonly number[]): number {
   return numbers.reduce((a, b) => a + b, 0);
 }
 
@@ -150,12 +160,12 @@ describe("a word count made only of multilang components", { skip: interopSkippe
   let directory: TemporaryDirectory;
   let streamparse = "";
   before(async () => {
-    directory = await temporaryDirectory();
+    directory = await createTemporaryDirectory();
     await Promise.all([
       unpackStormAdapters(directory.path).then(() =>
         cp(ownComponents, directory.join("resources"), { recursive: true }),
       ),
-      streamparseCommands().then((folder) => {
+      installStreamparse().then((folder) => {
         streamparse = folder;
       }),
     ]);
@@ -164,13 +174,13 @@ describe("a word count made only of multilang components", { skip: interopSkippe
   });
   after(() => directory[Symbol.asyncDispose]());
 
-  test("counts correctly with Storm's storm.py", () => countsIn("python", (role) => ["python3", `${role}.py`]));
-  test("counts correctly with Storm's storm.rb", () => countsIn("ruby", (role) => ["ruby", `${role}.rb`]));
+  test("counts correctly with Storm's storm.py", () => checkCounts("python", (role) => ["python3", `${role}.py`]));
+  test("counts correctly with Storm's storm.rb", () => checkCounts("ruby", (role) => ["ruby", `${role}.rb`]));
   test("counts correctly with Storm's storm.js", () =>
-    countsIn("javascript", (role) => [process.execPath, `${role}.js`]));
+    checkCounts("javascript", (role) => [process.execPath, `${role}.js`]));
   test("counts correctly with pystorm, as streamparse runs it, over MessagePack", () => {
     const run = join(streamparse, "streamparse_run");
-    return countsIn(
+    return checkCounts(
       "pystorm",
       (role) => [run, `-s msgpack words_pystorm.${role[0]?.toUpperCase()}${role.slice(1)}`],
       // This serializer belongs to Pyleus, and users of streamparse use it too.

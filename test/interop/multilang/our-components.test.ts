@@ -13,13 +13,13 @@ import { DRPCClient, UiClient } from "../../../src/client/index.ts";
 import { features } from "../../../src/code/index.ts";
 import { freePorts as freeDRPCPorts, startDRPCProcess } from "../../e2e/drpc-process.ts";
 import { EventReader } from "../../e2e/event-reader.ts";
-import { missingFields, stormUiFields } from "../../e2e/ui-fields.ts";
+import { findMissingFields, stormUiFields } from "../../e2e/ui-fields.ts";
 import { runtime } from "../../e2e/zookeeper-process.ts";
-import { eventually, freePorts, repositoryRoot, startStormLab, timeouts } from "../../kit/index.ts";
-import { accountOf } from "../../kit/recorded-word-count/account.ts";
+import { eventually, findFreePorts, repositoryRoot, startStormLab, timeouts } from "../../kit/index.ts";
+import { readAccount } from "../../kit/recorded-word-count/account.ts";
 import { Acked } from "../../kit/recorded-word-count/acked.ts";
 import { ApacheCluster } from "../apache-cluster.ts";
-import { workerPids } from "../apache-workers.ts";
+import { listWorkerPids } from "../apache-workers.ts";
 import { interopSkipped } from "../interop.ts";
 
 const sentences = 400;
@@ -44,9 +44,9 @@ const logged: Readonly<Record<string, RegExp>> = {
 };
 
 /** Returns the running components by process id. The ids are stored next to the worker's. */
-async function components(home: string): Promise<Map<number, string>> {
+async function listComponents(home: string): Promise<Map<number, string>> {
   const found = new Map<number, string>();
-  for (const pid of await workerPids(home)) {
+  for (const pid of await listWorkerPids(home)) {
     const line = await readFile(`/proc/${pid}/cmdline`, "utf8").catch(() => "");
     const [, id] = /component .*#([\w-]+)/.exec(line) ?? [];
     if (id !== undefined) found.set(pid, id);
@@ -55,13 +55,13 @@ async function components(home: string): Promise<Map<number, string>> {
 }
 
 /** Waits until nothing is missing. Otherwise the error lists what is. */
-async function untilWhole(look: () => Promise<readonly string[]>, what: string): Promise<void> {
+async function waitUntilComplete(look: () => Promise<readonly string[]>, what: string): Promise<void> {
   let missing: readonly string[] = [];
-  const isWhole = async () => {
+  const isComplete = async () => {
     missing = await look();
     return missing.length === 0 || undefined;
   };
-  await eventually(isWhole, timeouts.cluster, what).catch((error: Error) =>
+  await eventually(isComplete, timeouts.cluster, what).catch((error: Error) =>
     assert.fail(`${error.message}: ${missing}`),
   );
 }
@@ -70,7 +70,7 @@ describe("on Apache Storm", { skip: interopSkipped }, () => {
   let cluster: ApacheCluster;
   let drpcPorts: readonly string[];
   before(async () => {
-    const [port = 0, invocationsPort = 0] = await freePorts(2);
+    const [port = 0, invocationsPort = 0] = await findFreePorts(2);
     drpcPorts = [`drpc.port=${port}`, `drpc.invocations.port=${invocationsPort}`];
     const servers = { "drpc.servers": ["127.0.0.1"], "drpc.invocations.port": invocationsPort };
     cluster = await ApacheCluster.start(servers);
@@ -78,7 +78,7 @@ describe("on Apache Storm", { skip: interopSkipped }, () => {
   after(() => cluster?.[Symbol.asyncDispose]());
   /** A topology whose test has failed must not keep the only slot. */
   afterEach(async () => {
-    for (const { name, status } of await cluster.topologies()) if (status !== "KILLED") await kill(name);
+    for (const { name, status } of await cluster.listTopologies()) if (status !== "KILLED") await kill(name);
   });
 
   /** Kills a topology with all its processes. */
@@ -86,7 +86,7 @@ describe("on Apache Storm", { skip: interopSkipped }, () => {
     name: string,
     byWhat: () => Promise<unknown> = () => cluster.run(["kill", name, "-w", "0"]),
   ): Promise<void> {
-    const processes = await components(cluster.home);
+    const processes = await listComponents(cluster.home);
     await byWhat();
     const isGone = async () => (await readdir(join(cluster.home, "local", "workers"))).length === 0 || undefined;
     await eventually(isGone, timeouts.cluster, "the worker's end");
@@ -100,55 +100,55 @@ describe("on Apache Storm", { skip: interopSkipped }, () => {
     const { stdout } = await cluster.run(["submit", "--no-wait", wordCount, ...text]);
     assert.match(stdout, /^storm-lab itself is now in the cluster's blob store/);
     await new Acked(records).reach(sentences, "all sentences to be acked");
-    const account = await accountOf(records, sentences);
+    const account = await readAccount(records, sentences);
     context.diagnostic(JSON.stringify(account));
     assert.ok(account.words > sentences);
     const running = ["count", "count", "split", "split", "split", "spout", "spout"];
-    assert.deepEqual([...(await components(cluster.home)).values()].sort(), running);
+    assert.deepEqual([...(await listComponents(cluster.home)).values()].sort(), running);
     await kill("recorded-word-count");
   });
 
   test("the ui daemon serves a topology's REST API and events, and commands and UI actions work on it", async () => {
-    const [port = 0, logviewerPort = 0] = await freePorts(2);
+    const [port = 0, logviewerPort = 0] = await findFreePorts(2);
     const ports = ["--conf", `ui.port=${port}`, "--conf", `logviewer.port=${logviewerPort}`];
     const config = join(cluster.home, "conf", "storm.yaml");
     await using ui = startStormLab(["ui", "--config", config, ...ports], { cwd: cluster.directory.path });
-    await ui.line(/ui runs/, timeouts.cluster);
+    await ui.waitForLine(/ui runs/, timeouts.cluster);
     const url = `http://127.0.0.1:${port}`;
     await using events = await EventReader.open(`${url}/api/v1/events`);
-    const happening = (event: string) => events.until("happening", (data) => data.event === event);
+    const waitForEvent = (event: string) => events.waitFor("happening", (data) => data.event === event);
     const text = ["--folder", cluster.directory.join("shown"), "--sentences", "1000000", "--rate", `${perSecond}`];
     await cluster.run(["submit", "--no-wait", wordCount, ...text]);
-    const { id } = (await happening("topology-submitted")).data as { id: string };
-    await happening("worker-started");
+    const { id } = (await waitForEvent("topology-submitted")).data as { id: string };
+    await waitForEvent("worker-started");
     const client = new UiClient({ runtime, url });
-    const counted = async () => {
-      const { bolts } = await client.topology(id);
+    const hasCounted = async () => {
+      const { bolts } = await client.getTopology(id);
       return bolts.some(({ boltId, executed }) => boltId === "count" && executed > 0) || undefined;
     };
-    await eventually(counted, timeouts.cluster, "what the workers have counted");
+    await eventually(hasCounted, timeouts.cluster, "what the workers have counted");
     for (const [path, fields] of Object.entries(stormUiFields)) {
       const asked = path.replace("ID", id).replace("OWNER", userInfo().username).replace("127.0.0.2", "127.0.0.1");
       // Some fields appear only with a later heartbeat of the workers.
-      await untilWhole(async () => missingFields(await client.ask(asked), fields), path);
+      await waitUntilComplete(async () => findMissingFields(await client.getPath(asked), fields), path);
     }
     await cluster.run(["list"]);
     await cluster.run(["remoteconfvalue", "topology.message.timeout.secs"]);
     await cluster.run(["set_log_level", "-l", "ROOT=DEBUG:30", "recorded-word-count"]);
-    for (const word of ["monitor", "get-errors", "deactivate", "activate", "rebalance"])
-      await cluster.run([word, "recorded-word-count"]);
-    await kill("recorded-word-count", () => client.act(`topology/${id}/kill/0`));
-    await happening("worker-ended");
+    for (const command of ["monitor", "get-errors", "deactivate", "activate", "rebalance"])
+      await cluster.run([command, "recorded-word-count"]);
+    await kill("recorded-word-count", () => client.post(`topology/${id}/kill/0`));
+    await waitForEvent("worker-ended");
   });
 
   test("the lab's DRPC topologies, which depend on coordinated bolts, return the right results", async (context) => {
     await using drpc = startDRPCProcess(cluster.directory, [...drpcPorts, "drpc.http.port=0"]);
     await drpc.ports;
-    const place = ["--conf", 'drpc.servers=["127.0.0.1"]', ...drpcPorts.flatMap((port) => ["--conf", port])];
+    const addressArgs = ["--conf", 'drpc.servers=["127.0.0.1"]', ...drpcPorts.flatMap((port) => ["--conf", port])];
     // The first call waits for the worker to start.
-    const patience = ["--timeout", `${timeouts.cluster / 1000 - 10}`];
-    const call = async (...words: readonly string[]) =>
-      (await cluster.run(["drpc", "call", ...words, ...patience, ...place])).stdout.trim();
+    const timeoutArgs = ["--timeout", `${timeouts.cluster / 1000 - 10}`];
+    const call = async (...args: readonly string[]) =>
+      (await cluster.run(["drpc", "call", ...args, ...timeoutArgs, ...addressArgs])).stdout.trim();
     await cluster.run(["submit", "--no-wait", join(functions, "exclamation.ts"), "exclamation-drpc", "1"]);
     assert.equal(await call("exclamation", "hello"), "hello!");
     await kill("exclamation-drpc");
@@ -167,21 +167,21 @@ describe("on Apache Storm", { skip: interopSkipped }, () => {
     const folder = cluster.directory.join("features");
     await using drpc = startDRPCProcess(cluster.directory, freeDRPCPorts);
     const { port, invocationsPort } = await drpc.ports;
-    const words = ["submit", "--no-wait", allFeatures, "--folder", folder, "--drpc", `${invocationsPort}`];
-    const { stdout } = await cluster.run(words);
+    const args = ["submit", "--no-wait", allFeatures, "--folder", folder, "--drpc", `${invocationsPort}`];
+    const { stdout } = await cluster.run(args);
     assert.doesNotMatch(stdout, /blob store/);
     const artifacts = join(cluster.home, "logs", "workers-artifacts", "features-*", "*");
-    const textOf = (name: string) =>
+    const readText = (name: string) =>
       globSync(join(artifacts, name))
         .map((path) => readFileSync(path, "utf8"))
         .join("");
-    const missing = async () => {
+    const listMissing = async () => {
       const there = new Set(await readdir(folder));
-      const log = textOf("worker.log") + textOf("results-*.json");
+      const log = readText("worker.log") + readText("results-*.json");
       const unlogged = Object.keys(logged).filter((feature) => !logged[feature]?.test(log));
       return [...noted.filter((name) => !there.has(name)), ...unlogged];
     };
-    await untilWhole(missing, "every feature");
+    await waitUntilComplete(listMissing, "every feature");
     using rows = new DatabaseSync(join(folder, "rows.db"), { readOnly: true });
     assert.deepEqual({ ...rows.prepare("SELECT * FROM tuples WHERE round = 0 LIMIT 1").get() }, { round: 0 });
     await using client = new DRPCClient("127.0.0.1", port, { runtime, timeoutMs: timeouts.cluster });
@@ -204,8 +204,8 @@ describe("on Apache Storm", { skip: interopSkipped }, () => {
   });
 
   test("an unsupported feature is refused at submit with SL-ENGINE-LACKS", async () => {
-    const words = ["submit", allFeatures, "--lacking", "--folder", cluster.directory.join("refused")];
-    const { stderr } = await cluster.run(words, 10);
+    const args = ["submit", allFeatures, "--lacking", "--folder", cluster.directory.join("refused")];
+    const { stderr } = await cluster.run(args, 10);
     assert.match(stderr, /SL-ENGINE-LACKS.*bolt "reader" does with "doer": a grouping of one's own/);
   });
 });

@@ -10,8 +10,8 @@ import { Nimbus } from "../../../src/wire/thrift/index.ts";
 import { runtime } from "../../contract/zookeeper/world.ts";
 import { NimbusProcess } from "../../e2e/nimbus-process.ts";
 import { ZooKeeperProcess } from "../../e2e/zookeeper-process.ts";
-import { eventually, freePort, startProcess, temporaryDirectory, timeouts } from "../../kit/index.ts";
-import { wordCountThrift } from "../../kit/word-count-thrift.ts";
+import { createTemporaryDirectory, eventually, findFreePort, startProcess, timeouts } from "../../kit/index.ts";
+import { buildWordCountThrift } from "../../kit/word-count-thrift.ts";
 import { interopSkipped } from "../interop.ts";
 
 const host = "127.0.0.1";
@@ -19,13 +19,13 @@ const host = "127.0.0.1";
 test("Apache Storm's nimbus copies our topology's code, and becomes leader when our nimbus dies", {
   skip: interopSkipped,
 }, async () => {
-  await using folder = await temporaryDirectory();
+  await using folder = await createTemporaryDirectory();
   const zookeeper = await ZooKeeperProcess.prepare(folder, ["clientPortAddress=127.0.0.1", "admin.enableServer=false"]);
-  await using _zk = await zookeeper.serving();
+  await using _zk = await zookeeper.waitUntilServing();
   const ours = await NimbusProcess.prepare(folder, zookeeper.clientPort);
-  await using first = await ours.leading();
+  await using first = await ours.waitUntilLeader();
   // The two nimbuses need different hosts, because Storm distinguishes nimbuses only by their hosts.
-  const thriftPort = await freePort();
+  const thriftPort = await findFreePort();
   const options = {
     zooKeeperHosts: [host],
     zooKeeperPort: zookeeper.clientPort,
@@ -36,8 +36,8 @@ test("Apache Storm's nimbus copies our topology's code, and becomes leader when 
   const storm = await prepareApacheStorm({ folder: folder.join("apache"), ...options });
   const [java = "", ...args] = storm.nimbus;
   await using apache = startProcess(java, args, { cwd: folder.path });
-  await apache.line(/Starting thrift server/, timeouts.command);
-  const calls = async <T>(use: (calls: Awaited<ReturnType<typeof connect>>["calls"]) => Promise<T>): Promise<T> => {
+  await apache.waitForLine(/Starting thrift server/, timeouts.command);
+  const withCalls = async <T>(use: (calls: Awaited<ReturnType<typeof connect>>["calls"]) => Promise<T>): Promise<T> => {
     const client = await connect();
     try {
       return await use(client.calls);
@@ -55,11 +55,11 @@ test("Apache Storm's nimbus copies our topology's code, and becomes leader when 
       "Apache's Thrift port",
     );
 
-  assert.equal((await calls(({ getLeader }) => getLeader())).port, ours.port, "it sees that ours leads");
-  await ours.submit("wc", wordCountThrift(), { "topology.min.replication.count": 2 });
+  assert.equal((await withCalls(({ getLeader }) => getLeader())).port, ours.port, "it sees that ours leads");
+  await ours.submit("wc", buildWordCountThrift(), { "topology.min.replication.count": 2 });
   const [summary] = await ours.call(({ getTopologySummaries }) => getTopologySummaries());
   assert.equal(summary?.replication_count, 2);
-  const [seen] = await calls(({ getTopologySummaries }) => getTopologySummaries());
+  const [seen] = await withCalls(({ getTopologySummaries }) => getTopologySummaries());
   assert.deepEqual([seen?.id, seen?.name, seen?.status], [summary?.id, "wc", "ACTIVE"]);
   const both = await ours.call(({ getClusterInfo }) => getClusterInfo());
   assert.deepEqual(both.nimbuses.map(({ host: name, isLeader }) => [name, isLeader]).sort(), [
@@ -68,17 +68,17 @@ test("Apache Storm's nimbus copies our topology's code, and becomes leader when 
   ]);
 
   await first.kill();
-  await apache.line(
+  await apache.waitForLine(
     /Accepting leadership, all active topologies and corresponding dependencies found locally/,
     timeouts.command,
   );
   await using again = ours.start();
-  await again.line(/Queued up for leader lock/, timeouts.command);
+  await again.waitForLine(/Queued up for leader lock/, timeouts.command);
   assert.equal((await ours.call(({ getLeader }) => getLeader())).port, thriftPort, "ours sees that Apache's leads");
-  await calls(({ deactivate }) => deactivate({ name: "wc" }));
+  await withCalls(({ deactivate }) => deactivate({ name: "wc" }));
   await apache.kill();
-  await again.line(/Accepting leadership/, timeouts.command);
+  await again.waitForLine(/Accepting leadership/, timeouts.command);
   assert.equal((await ours.call(({ getTopologySummaries }) => getTopologySummaries()))[0]?.status, "INACTIVE");
   await ours.call(({ killTopologyWithOpts }) => killTopologyWithOpts({ name: "wc", options: { wait_secs: 0 } }));
-  await again.line(/Killing topology: wc-/, timeouts.command);
+  await again.waitForLine(/Killing topology: wc-/, timeouts.command);
 });

@@ -3,14 +3,14 @@ import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import { apacheStormCommandJars, apacheStormJars } from "../../../scripts/interop/apache-storm-jars.ts";
+import { fetchStormCommandJars, fetchStormJars } from "../../../scripts/interop/apache-storm-jars.ts";
 import { openClusterState } from "../../../src/state/index.ts";
 import { StormTopology } from "../../../src/wire/thrift/index.ts";
 import { runtime } from "../../contract/zookeeper/world.ts";
 import { NimbusProcess } from "../../e2e/nimbus-process.ts";
 import { ZooKeeperProcess } from "../../e2e/zookeeper-process.ts";
-import { eventually, repositoryRoot, startProcess, temporaryDirectory, timeouts } from "../../kit/index.ts";
-import { wordCountThrift } from "../../kit/word-count-thrift.ts";
+import { createTemporaryDirectory, eventually, repositoryRoot, startProcess, timeouts } from "../../kit/index.ts";
+import { buildWordCountThrift } from "../../kit/word-count-thrift.ts";
 import { interopSkipped } from "../interop.ts";
 import { useClassArchive } from "../shared-storm.ts";
 
@@ -18,30 +18,30 @@ const payload = "storm:word";
 const proof = { "storm.zookeeper.auth.scheme": "digest", "storm.zookeeper.auth.payload": payload };
 
 /** Returns what a command prints, without the words of its log. */
-function stock(nimbus: NimbusProcess, command: string, ...args: string[]): Promise<string> {
-  return java(nimbus, `org.apache.storm.command.${command}`, ...args);
+function runStockCommand(nimbus: NimbusProcess, command: string, ...args: string[]): Promise<string> {
+  return runJava(nimbus, `org.apache.storm.command.${command}`, ...args);
 }
 
-async function java(nimbus: NimbusProcess, ...args: string[]): Promise<string> {
-  const jars = [join(await apacheStormJars(), "*"), join(await apacheStormCommandJars(), "*")].join(":");
+async function runJava(nimbus: NimbusProcess, ...args: string[]): Promise<string> {
+  const jars = [join(await fetchStormJars(), "*"), join(await fetchStormCommandJars(), "*")].join(":");
   const options = [`nimbus.seeds=["127.0.0.1"]`, `nimbus.thrift.port=${nimbus.port}`].map(encodeURIComponent).join(",");
-  const words = ["-Dstorm.conf.file=", `-Dstorm.options=${options}`, `-Dstorm.jar=${nimbus.config}`];
-  await using child = startProcess("java", [...words, "-cp", jars, ...args]);
+  const commandArgs = ["-Dstorm.conf.file=", `-Dstorm.options=${options}`, `-Dstorm.jar=${nimbus.config}`];
+  await using child = startProcess("java", [...commandArgs, "-cp", jars, ...args]);
   const { code } = await child.exit(timeouts.cluster);
   return `${child.stdout}${child.stderr}exit ${code}`;
 }
 
 test("Storm's list, kill, rebalance and the others work against our nimbus", { skip: interopSkipped }, async () => {
   await useClassArchive();
-  await using folder = await temporaryDirectory();
+  await using folder = await createTemporaryDirectory();
   const zookeeper = await ZooKeeperProcess.prepare(folder, ["clientPortAddress=127.0.0.1", "admin.enableServer=false"]);
-  await using _zk = await zookeeper.serving();
+  await using _zk = await zookeeper.waitUntilServing();
   const nimbus = await NimbusProcess.prepare(folder, zookeeper.clientPort, "nimbus", proof);
-  await using _nimbus = await nimbus.leading();
-  const run = (command: string, ...args: string[]) => stock(nimbus, command, ...args);
+  await using _nimbus = await nimbus.waitUntilLeader();
+  const run = (command: string, ...args: string[]) => runStockCommand(nimbus, command, ...args);
   assert.match(await run("ListTopologies"), /No topologies running\.[\s\S]*exit 0/);
 
-  await nimbus.submit("wc", wordCountThrift(), { "topology.workers": 2 });
+  await nimbus.submit("wc", buildWordCountThrift(), { "topology.workers": 2 });
   assert.match(await run("ListTopologies"), /^wc +ACTIVE +0 +0 +\d+ +wc-1-\d+ +\w+ *$/m);
   assert.match(await run("Deactivate", "wc"), /Deactivated topology: wc[\s\S]*exit 0/);
   assert.match(await run("ListTopologies"), /^wc +INACTIVE/m);
@@ -66,7 +66,7 @@ test("Storm's list, kill, rebalance and the others work against our nimbus", { s
   assert.match(await run("Blobstore", "replication", "--read", "mine"), /Current replication factor 1[\s\S]*exit 0/);
   assert.match(await run("Blobstore", "delete", "mine"), /exit 0/);
 
-  await stateIsReadByStorm(nimbus, zookeeper.clientPort, folder.join("nimbus-local", "nimbus", "history"));
+  await checkStormReadsState(nimbus, zookeeper.clientPort, folder.join("nimbus-local", "nimbus", "history"));
 
   assert.match(await run("KillTopology", "wc", "-w", "1"), /Killed topology: wc[\s\S]*exit 0/);
   await eventually(
@@ -76,8 +76,8 @@ test("Storm's list, kill, rebalance and the others work against our nimbus", { s
   );
 
   const file = folder.join("topology.bin");
-  await writeFile(file, StormTopology.encode(wordCountThrift()));
-  assert.match(await java(nimbus, join(programs, "submit.java"), "by-storm", file), /exit 0/);
+  await writeFile(file, StormTopology.encode(buildWordCountThrift()));
+  assert.match(await runJava(nimbus, join(programs, "submit.java"), "by-storm", file), /exit 0/);
   const [submitted] = await nimbus.call((calls) => calls.getTopologySummaries());
   const conf = await nimbus.call((calls) => calls.getTopologyConf({ id: submitted?.id ?? "" }));
   assert.match(conf, /"topology\.name":"by-storm"/);
@@ -87,12 +87,12 @@ test("Storm's list, kill, rebalance and the others work against our nimbus", { s
 
 const programs = join(repositoryRoot, "test", "interop", "nimbus");
 
-async function stateIsReadByStorm(nimbus: NimbusProcess, zooKeeperPort: number, history: string): Promise<void> {
+async function checkStormReadsState(nimbus: NimbusProcess, zooKeeperPort: number, history: string): Promise<void> {
   const options = {
     servers: `127.0.0.1:${zooKeeperPort}`,
     root: "/storm",
     sessionTimeoutMs: 10_000,
-    patienceMs: timeouts.cluster,
+    connectionTimeoutMs: timeouts.cluster,
     auth: [{ scheme: "digest", auth: Buffer.from(payload) }],
   };
   await using state = openClusterState(runtime, options);
@@ -107,41 +107,42 @@ async function stateIsReadByStorm(nimbus: NimbusProcess, zooKeeperPort: number, 
     ]),
   };
   await state.keepSupervisor("s1", 1000, () => info).refresh();
-  const [id = ""] = await state.topologies();
+  const [id = ""] = await state.listTopologyIds();
   for (const each of [1, 2])
     await state.reportError(id, "split", { error: `error ${each}`, error_time_secs: each, host: "host-1", port: 6700 });
   await eventually(
-    async () => ((await state.assignment(id))?.executor_node_port.length ?? 0) > 0 || undefined,
+    async () => ((await state.getAssignment(id))?.executor_node_port.length ?? 0) > 0 || undefined,
     timeouts.cluster,
     "the assignment",
   );
-  await nimbus.submit("gone", wordCountThrift());
+  await nimbus.submit("gone", buildWordCountThrift());
   await nimbus.call((calls) => calls.killTopologyWithOpts({ name: "gone", options: { wait_secs: 0 } }));
   await eventually(
-    async () => (await state.topologies()).length === 1 || undefined,
+    async () => (await state.listTopologyIds()).length === 1 || undefined,
     timeouts.cluster,
     "one topology alone",
   );
   await using reader = startProcess("java", [
     "-cp",
-    join(await apacheStormJars(), "*"),
+    join(await fetchStormJars(), "*"),
     join(programs, "read-state.java"),
     String(zooKeeperPort),
     history,
     payload,
   ]);
   await reader.assertExit(0, timeouts.cluster);
-  const said = reader.stdout.split("\n").filter((line) => line.startsWith("# "));
-  const fields = (time: number) => `ErrorInfo(error:error ${time}, error_time_secs:${time}, host:host-1, port:6700)`;
+  const output = reader.stdout.split("\n").filter((line) => line.startsWith("# "));
+  const formatError = (time: number) =>
+    `ErrorInfo(error:error ${time}, error_time_secs:${time}, host:host-1, port:6700)`;
   assert.deepEqual(
-    said
+    output
       .slice(0, -1)
       .map((line) => line.replace(/reset_log_level_timeout_epoch:\d+/, "reset_log_level_timeout_epoch:*")),
     [
       "# storm wc ACTIVE 3 {__acker=2, __system=0, count=2, sentences=1, split=1}",
       "# assigned 6 executors on {s1=host-1}",
-      `# errors [${fields(2)}, ${fields(1)}]`,
-      `# last ${fields(2)}`,
+      `# errors [${formatError(2)}, ${formatError(1)}]`,
+      `# last ${formatError(2)}`,
       "# credentials Credentials(creds:{user=me})",
       "# log config LogConfig(named_logger_level:{ROOT=LogLevel(action:UPDATE, target_log_level:DEBUG, " +
         "reset_log_level_timeout_secs:30, reset_log_level_timeout_epoch:*)})",
@@ -152,7 +153,7 @@ async function stateIsReadByStorm(nimbus: NimbusProcess, zooKeeperPort: number, 
     ],
   );
   assert.match(
-    said.at(-1) ?? "",
+    output.at(-1) ?? "",
     /^# history \[LSTopoHistory\(topology_id:gone-2-\d+, time_stamp:\d+, users:\[\w+\], groups:\[\]\)\]$/,
   );
 }

@@ -4,20 +4,20 @@ import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { captureSchedules, schedulesFixture } from "../../../scripts/interop/storm-schedules.ts";
-import { assignmentsOf, byComponents, type StormCase } from "../../unit/schedule/storm-cases.ts";
+import { formatByComponent, type StormCase, toAssignments } from "../../unit/schedule/storm-cases.ts";
 import { interopSkipped } from "../interop.ts";
 
 test("Apache Storm still produces the schedules recorded in the fixture", { skip: interopSkipped }, async () => {
   const [now, recorded] = [await captureSchedules(), readFileSync(schedulesFixture, "utf8")];
   if (Number(/ (\d+)/.exec(execFileSync("java", ["--version"]).toString())?.[1]) < 19)
     assert.ok(now === recorded, "storm-schedules.json differs");
-  else assert.deepEqual(comparable(now), comparable(recorded));
+  else assert.deepEqual(toComparable(now), toComparable(recorded));
 });
 
 /** From Java 19 on a HashMap has another order. The resource-aware scheduler then swaps executors of one component. */
-function comparable(text: string): object[] {
+function toComparable(text: string): object[] {
   return (JSON.parse(text) as StormCase[]).map((one) => {
-    const [before, after] = [one.before, one.after].map((workers) => byComponents(one, assignmentsOf(workers)));
+    const [before, after] = [one.before, one.after].map((workers) => formatByComponent(one, toAssignments(workers)));
     return one.scheduler === "resources" ? { ...one, before, after } : one;
   });
 }

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test } from "node:test";
-import { apacheStormJars } from "../../../scripts/interop/apache-storm-jars.ts";
+import { fetchStormJars } from "../../../scripts/interop/apache-storm-jars.ts";
 import { connectThrift, serveThrift } from "../../../src/rpc/index.ts";
 import {
   type ClusterSummary,
@@ -13,18 +13,25 @@ import {
   NotAliveException,
 } from "../../../src/wire/thrift/index.ts";
 import { runtime } from "../../contract/zookeeper/world.ts";
-import { eventually, freePort, type RunningProcess, repositoryRoot, startProcess, timeouts } from "../../kit/index.ts";
+import {
+  eventually,
+  findFreePort,
+  type RunningProcess,
+  repositoryRoot,
+  startProcess,
+  timeouts,
+} from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 
 const host = "127.0.0.1";
 
-async function java(program: string, args: readonly string[]): Promise<RunningProcess> {
+async function runJava(program: string, args: readonly string[]): Promise<RunningProcess> {
   const file = join(repositoryRoot, "test", "interop", "thrift", program);
-  const options = ["-Dfile.encoding=UTF-8", "-Dstdout.encoding=UTF-8", "-cp", join(await apacheStormJars(), "*")];
+  const options = ["-Dfile.encoding=UTF-8", "-Dstdout.encoding=UTF-8", "-cp", join(await fetchStormJars(), "*")];
   return startProcess("java", [...options, file, ...args]);
 }
 
-function clusterOf(port: number): ClusterSummary {
+function createSummary(port: number): ClusterSummary {
   return {
     supervisors: [
       {
@@ -45,7 +52,7 @@ function clusterOf(port: number): ClusterSummary {
 }
 
 async function serveNimbus(port: number, killed: unknown[]) {
-  const cluster = clusterOf(port);
+  const cluster = createSummary(port);
   return serveThrift({
     runtime,
     host,
@@ -71,7 +78,7 @@ async function serveNimbus(port: number, killed: unknown[]) {
 
 test("Apache Storm's NimbusClient and DRPCClient call our servers", { skip: interopSkipped }, async () => {
   const seen: unknown[] = [];
-  const nimbusPort = await freePort();
+  const nimbusPort = await findFreePort();
   await using nimbus = await serveNimbus(nimbusPort, seen);
   await using drpc = await serveThrift({
     runtime,
@@ -85,7 +92,7 @@ test("Apache Storm's NimbusClient and DRPCClient call our servers", { skip: inte
       },
     },
   });
-  await using client = await java("stock-client.java", [String(nimbus.port), String(drpc.port)]);
+  await using client = await runJava("stock-client.java", [String(nimbus.port), String(drpc.port)]);
   await client.assertExit(0, timeouts.cluster);
   assert.deepEqual(
     client.stdout.split("\n").filter((line) => line.startsWith("# ")),
@@ -113,9 +120,9 @@ test("Apache Storm's NimbusClient and DRPCClient call our servers", { skip: inte
 });
 
 test("our client calls Apache Storm's ThriftServer", { skip: interopSkipped }, async () => {
-  const port = await freePort();
-  await using server = await java("stock-server.java", [String(port)]);
-  await server.line(/# serving/, timeouts.cluster);
+  const port = await findFreePort();
+  await using server = await runJava("stock-server.java", [String(port)]);
+  await server.waitForLine(/# serving/, timeouts.cluster);
   const client = await eventually(
     () =>
       connectThrift({ runtime, host, port, service: DistributedRPC, timeoutMs: timeouts.cluster }).catch(
@@ -125,7 +132,7 @@ test("our client calls Apache Storm's ThriftServer", { skip: interopSkipped }, a
     "its port",
   );
   const { execute } = client.calls;
-  const failure = (functionName: string): Promise<unknown> =>
+  const catchFailure = (functionName: string): Promise<unknown> =>
     execute({ functionName, funcArgs: "" }).catch((error: unknown) => error);
   for (const funcArgs of ["", "größe 字 😀", "x".repeat(500_000)])
     assert.equal(await execute({ functionName: "echo", funcArgs }), funcArgs);
@@ -134,11 +141,11 @@ test("our client calls Apache Storm's ThriftServer", { skip: interopSkipped }, a
     await Promise.all(many),
     many.map((_, index) => `${index}`),
   );
-  const [typed, untyped] = [await failure("typed"), await failure("untyped")];
+  const [typed, untyped] = [await catchFailure("typed"), await catchFailure("untyped")];
   assert.ok(DRPCExecutionException.is(typed) && DRPCExecutionException.is(untyped));
   assert.deepEqual([typed.value, untyped.value], [{ msg: "too late", type: "SERVER_TIMEOUT" }, { msg: "no" }]);
-  assert.ok(isApplicationError(await failure("null"), "MISSING_RESULT"));
-  assert.ok(isApplicationError(await failure("bug"), "INTERNAL_ERROR"));
+  assert.ok(isApplicationError(await catchFailure("null"), "MISSING_RESULT"));
+  assert.ok(isApplicationError(await catchFailure("bug"), "INTERNAL_ERROR"));
   assert.equal(await execute({ functionName: "echo", funcArgs: "it goes on" }), "it goes on");
   await client.close();
 });

@@ -2,7 +2,7 @@
 import { mkdir } from "node:fs/promises";
 import { test } from "node:test";
 import { countUnderKills } from "../../e2e/trident-kills.ts";
-import { freePort, temporaryDirectory, timeouts } from "../../kit/index.ts";
+import { createTemporaryDirectory, findFreePort, timeouts } from "../../kit/index.ts";
 import { RedisServer } from "../databases/redis-server.ts";
 import { interopSkipped } from "../interop.ts";
 
@@ -12,9 +12,9 @@ test("Trident counts every word exactly once while Redis and the cluster's proce
   skip: interopSkipped,
   timeout: seconds * 2000 + timeouts.job,
 }, async (context) => {
-  await using directory = await temporaryDirectory();
+  await using directory = await createTemporaryDirectory();
   await mkdir(directory.join("redis"));
-  await using server = new RedisServer(directory.join("redis"), await freePort());
+  await using server = new RedisServer(directory.join("redis"), await findFreePort());
   await server.start();
   await countUnderKills(context, {
     seconds,

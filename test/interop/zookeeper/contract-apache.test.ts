@@ -30,9 +30,10 @@ async function describeAll(): Promise<void> {
   describeContract("Apache ZooKeeper, one server, looked into", start, lookingRules, [ownSessionAdapter]);
   describeContract("Apache ZooKeeper, one server, counting", start, countingRules, [ownSessionAdapter]);
   // A Java server may take longer to restart than sessions last by default.
-  const patient = () => startApacheZooKeeper({ servers: 1, tickTimeMs, config: ["maxSessionTimeout=60000"] });
-  describeContract("Apache ZooKeeper, one server, restarted", patient, restartRules, both);
-  const three = () => startApacheZooKeeper({ servers: 3, tickTimeMs, version: olderApacheZooKeeperVersion });
-  describeContract("Apache ZooKeeper, three servers", three, ensembleRules, both);
-  describeContract("Apache ZooKeeper, three servers, counting", three, countingRules, [ownSessionAdapter]);
+  const startWithLongSessions = () =>
+    startApacheZooKeeper({ servers: 1, tickTimeMs, config: ["maxSessionTimeout=60000"] });
+  describeContract("Apache ZooKeeper, one server, restarted", startWithLongSessions, restartRules, both);
+  const startThree = () => startApacheZooKeeper({ servers: 3, tickTimeMs, version: olderApacheZooKeeperVersion });
+  describeContract("Apache ZooKeeper, three servers", startThree, ensembleRules, both);
+  describeContract("Apache ZooKeeper, three servers, counting", startThree, countingRules, [ownSessionAdapter]);
 }

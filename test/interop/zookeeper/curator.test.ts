@@ -3,9 +3,9 @@ import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import { mavenJars } from "../../../scripts/interop/maven-jars.ts";
+import { fetchMavenJars } from "../../../scripts/interop/maven-jars.ts";
 import { startOurs } from "../../contract/zookeeper/ours.ts";
-import { startProcess, temporaryDirectory, timeouts } from "../../kit/index.ts";
+import { createTemporaryDirectory, startProcess, timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 import { killLeader } from "./kill-leader.ts";
 
@@ -14,10 +14,10 @@ const version = "5.9.0";
 test("Curator's lock, leader latch and cache hold while our ensemble loses its leader", {
   skip: interopSkipped,
 }, async () => {
-  const jars = await mavenJars(`apache-curator-${version}`, [
+  const jars = await fetchMavenJars(`apache-curator-${version}`, [
     { group: "org.apache.curator", artifact: "curator-recipes", version },
   ]);
-  await using directory = await temporaryDirectory();
+  await using directory = await createTemporaryDirectory();
   const ours = await startOurs(3, { config: [`maxSessionTimeout=${timeouts.command}`] });
   await using _ensemble = { [Symbol.asyncDispose]: () => ours.stop() };
   const program = join(import.meta.dirname, "curator-recipes.java");
@@ -28,7 +28,7 @@ test("Curator's lock, leader latch and cache hold while our ensemble loses its l
     ours.connectString,
     directory.join("killed"),
   ]);
-  await java.line(/^working$/, timeouts.cluster);
+  await java.waitForLine(/^working$/, timeouts.cluster);
   await killLeader(ours);
   await writeFile(directory.join("killed"), "");
   await java.assertExit(0, timeouts.cluster);

@@ -9,18 +9,18 @@ import { openZooKeeper, type ZooKeeperClient } from "../../../src/zookeeper/inde
 import { type ContractEnsemble, tickTimeMs } from "../../contract/zookeeper/contract.ts";
 import { startOurs } from "../../contract/zookeeper/ours.ts";
 import { runtime } from "../../contract/zookeeper/world.ts";
-import { freePort, temporaryDirectory, timeouts } from "../../kit/index.ts";
+import { createTemporaryDirectory, findFreePort, timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 
-interface Place {
+interface ServerOptions {
   readonly folder: string;
   readonly clientPorts: readonly number[];
   readonly config: readonly string[];
 }
-type Start = (place: Place) => Promise<ContractEnsemble>;
+type Start = (options: ServerOptions) => Promise<ContractEnsemble>;
 
-const ours: Start = (place) => startOurs(1, place);
-const apache: Start = (place) => startApacheZooKeeper({ tickTimeMs, ...place });
+const startOwn: Start = (options) => startOurs(1, options);
+const startApache: Start = (options) => startApacheZooKeeper({ tickTimeMs, ...options });
 
 /** Writes everything that a server can hold, so that each kind of record is in the log and the snapshot. */
 async function fill(client: ZooKeeperClient, top: string): Promise<void> {
@@ -56,7 +56,7 @@ async function fill(client: ZooKeeperClient, top: string): Promise<void> {
 }
 
 /** Returns the server's data for the whole tree, by path. */
-async function everything(client: ZooKeeperClient): Promise<Map<string, unknown>> {
+async function dumpTree(client: ZooKeeperClient): Promise<Map<string, unknown>> {
   const found = new Map<string, unknown>();
   const left = ["/"];
   for (let path = left.pop(); path !== undefined; path = left.pop()) {
@@ -71,31 +71,35 @@ async function everything(client: ZooKeeperClient): Promise<Map<string, unknown>
 }
 
 async function move(from: Start, to: Start, config: readonly string[]): Promise<void> {
-  await using directory = await temporaryDirectory();
-  const port = await freePort();
+  await using directory = await createTemporaryDirectory();
+  const port = await findFreePort();
   // The session must survive three restarts, however slow the machine is.
-  const place = { folder: directory.path, clientPorts: [port], config: [...config, "maxSessionTimeout=60000"] };
+  const options = { folder: directory.path, clientPorts: [port], config: [...config, "maxSessionTimeout=60000"] };
   const auth = [{ scheme: "digest", auth: Buffer.from("ada:pw") }];
   const client = openZooKeeper(runtime, {
     servers: `127.0.0.1:${port}`,
     sessionTimeoutMs: 30_000,
-    patienceMs: timeouts.response,
+    connectionTimeoutMs: timeouts.response,
     auth,
   });
-  let servers = await from(place);
+  let servers = await from(options);
   try {
     await fill(client, "/first");
     const session = await client.session();
     for (const [index, next] of [to, from, to].entries()) {
-      const before = await everything(client);
+      const before = await dumpTree(client);
       await servers.stop();
-      servers = await next(place);
-      assert.deepEqual(await everything(client), before, `after move ${index + 1}`);
+      servers = await next(options);
+      assert.deepEqual(await dumpTree(client), before, `after move ${index + 1}`);
       assert.equal(await client.session(), session, "the session goes on");
       await fill(client, `/again-${index}`);
     }
     await client.close();
-    const other = openZooKeeper(runtime, { servers: `127.0.0.1:${port}`, patienceMs: timeouts.response, auth });
+    const other = openZooKeeper(runtime, {
+      servers: `127.0.0.1:${port}`,
+      connectionTimeoutMs: timeouts.response,
+      auth,
+    });
     assert.equal(await other.exists("/first/ephemeral"), null);
     await other.close();
   } finally {
@@ -106,14 +110,14 @@ async function move(from: Start, to: Start, config: readonly string[]): Promise<
 }
 
 test("a data folder of ours opens in Apache ZooKeeper, and back", { skip: interopSkipped }, () =>
-  move(ours, apache, []),
+  move(startOwn, startApache, []),
 );
 test("a data folder of Apache ZooKeeper opens in ours, and back", { skip: interopSkipped }, () =>
-  move(apache, ours, ["snapshot.compression.method=snappy"]),
+  move(startApache, startOwn, ["snapshot.compression.method=snappy"]),
 );
 test("a data folder with many snapshots opens in both Apache ZooKeeper and ours, in both directions", {
   skip: interopSkipped,
 }, async () => {
-  await move(ours, apache, ["snapCount=40"]);
-  await move(apache, ours, ["snapCount=40", "snapshot.compression.method=gz"]);
+  await move(startOwn, startApache, ["snapCount=40"]);
+  await move(startApache, startOwn, ["snapCount=40", "snapshot.compression.method=gz"]);
 });

@@ -4,13 +4,13 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { startApacheZooKeeper } from "../../../scripts/interop/apache-zookeeper.ts";
 import { olderApacheZooKeeperVersion } from "../../../scripts/interop/apache-zookeeper-jars.ts";
-import { kazooPython } from "../../../scripts/interop/kazoo.ts";
+import { installKazoo } from "../../../scripts/interop/kazoo.ts";
 import { tickTimeMs } from "../../contract/zookeeper/contract.ts";
 import { startOurs } from "../../contract/zookeeper/ours.ts";
 import { repositoryRoot, startProcess, timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 
-async function work(python: string, servers: string): Promise<string> {
+async function runKazoo(python: string, servers: string): Promise<string> {
   const script = join(repositoryRoot, "test", "interop", "zookeeper", "kazoo-work.py");
   await using child = startProcess(python, [script, servers]);
   await child.assertExit(0, timeouts.cluster);
@@ -18,23 +18,23 @@ async function work(python: string, servers: string): Promise<string> {
 }
 
 test("kazoo works on one of our servers as on Apache's", { skip: interopSkipped }, async () => {
-  const python = await kazooPython();
+  const python = await installKazoo();
   const apache = await startApacheZooKeeper({ tickTimeMs, version: olderApacheZooKeeperVersion });
   const ours = await startOurs(1);
   try {
-    const theirs = await work(python, apache.connectString);
+    const theirs = await runKazoo(python, apache.connectString);
     assert.ok(theirs.endsWith("deleted None\n"), theirs);
-    assert.equal(await work(python, ours.connectString), theirs);
+    assert.equal(await runKazoo(python, ours.connectString), theirs);
   } finally {
     await Promise.all([apache.stop(), ours.stop()]);
   }
 });
 
 test("kazoo works on three of our servers", { skip: interopSkipped }, async () => {
-  const python = await kazooPython();
+  const python = await installKazoo();
   const ours = await startOurs(3);
   try {
-    assert.ok((await work(python, ours.connectString)).endsWith("deleted None\n"));
+    assert.ok((await runKazoo(python, ours.connectString)).endsWith("deleted None\n"));
   } finally {
     await ours.stop();
   }

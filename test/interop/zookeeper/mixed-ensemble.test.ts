@@ -8,11 +8,18 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, it } from "node:test";
 import { type ApacheEnsemble, prepareApacheZooKeeper } from "../../../scripts/interop/apache-zookeeper.ts";
-import { adminServerJars } from "../../../scripts/interop/apache-zookeeper-jars.ts";
-import { type ServerMode, serverMode } from "../../../scripts/interop/four-letter-word.ts";
+import { fetchAdminServerJars } from "../../../scripts/interop/apache-zookeeper-jars.ts";
+import { fetchServerMode, type ServerMode } from "../../../scripts/interop/four-letter-word.ts";
 import { openZooKeeper, type ZooKeeperClient } from "../../../src/zookeeper/index.ts";
 import { runtime } from "../../contract/zookeeper/world.ts";
-import { eventually, freePorts, type RunningProcess, repositoryRoot, startProcess, timeouts } from "../../kit/index.ts";
+import {
+  eventually,
+  findFreePorts,
+  type RunningProcess,
+  repositoryRoot,
+  startProcess,
+  timeouts,
+} from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 
 const writesPerStep = 25;
@@ -26,7 +33,7 @@ interface Member {
   /** Deletes its log and snapshots, as after a new disk. The id stays. */
   wipe(): Promise<void>;
   /** Returns its output, for a test that fails. */
-  said(): Promise<string>;
+  readOutput(): Promise<string>;
 }
 
 class MixedEnsemble implements AsyncDisposable {
@@ -40,7 +47,7 @@ class MixedEnsemble implements AsyncDisposable {
     this.members = apache.servers.map((server) => {
       const { id, clientPort } = server;
       const wipe = () => rm(join(server.dataDir, "version-2"), { recursive: true, force: true });
-      if (ourIds.includes(id)) return { ...ourMember(id, clientPort, join(folder, String(id), "zoo.cfg")), wipe };
+      if (ourIds.includes(id)) return { ...createOurMember(id, clientPort, join(folder, String(id), "zoo.cfg")), wipe };
       return {
         wipe,
         id,
@@ -48,7 +55,7 @@ class MixedEnsemble implements AsyncDisposable {
         kind: "Apache's",
         start: () => server.start(),
         kill: () => server.kill(),
-        said: () => server.log(),
+        readOutput: () => server.log(),
       };
     });
   }
@@ -57,16 +64,16 @@ class MixedEnsemble implements AsyncDisposable {
     return members.map(({ clientPort }) => `127.0.0.1:${clientPort}`).join(",");
   }
 
-  async modes(members: readonly Member[] = this.members): Promise<(ServerMode | null)[]> {
-    return Promise.all(members.map(({ clientPort }) => serverMode(clientPort)));
+  async fetchModes(members: readonly Member[] = this.members): Promise<(ServerMode | null)[]> {
+    return Promise.all(members.map(({ clientPort }) => fetchServerMode(clientPort)));
   }
 
   /** Waits until all of them serve with one leader, and returns the leader. */
-  async serving(members: readonly Member[] = this.members): Promise<Member> {
+  async waitUntilServing(members: readonly Member[] = this.members): Promise<Member> {
     try {
       return await eventually(
         async () => {
-          const modes = await this.modes(members);
+          const modes = await this.fetchModes(members);
           const leader = modes.indexOf("leader");
           return modes.includes(null) || leader < 0 ? undefined : members[leader];
         },
@@ -75,7 +82,7 @@ class MixedEnsemble implements AsyncDisposable {
       );
     } catch (error) {
       const logs = await Promise.all(
-        members.map(async (member) => `--- ${member.id}\n${(await member.said()).slice(-3000)}`),
+        members.map(async (member) => `--- ${member.id}\n${(await member.readOutput()).slice(-3000)}`),
       );
       throw new Error(`${(error as Error).message}\n${logs.join("\n")}`);
     }
@@ -88,7 +95,7 @@ class MixedEnsemble implements AsyncDisposable {
   }
 }
 
-function ourMember(id: number, clientPort: number, config: string): Omit<Member, "wipe"> {
+function createOurMember(id: number, clientPort: number, config: string): Omit<Member, "wipe"> {
   let child: RunningProcess | null = null;
   return {
     id,
@@ -102,7 +109,7 @@ function ourMember(id: number, clientPort: number, config: string): Omit<Member,
       await child?.kill();
       child = null;
     },
-    said: () => Promise.resolve(child?.stderr ?? ""),
+    readOutput: () => Promise.resolve(child?.stderr ?? ""),
   };
 }
 
@@ -130,15 +137,15 @@ async function write(client: ZooKeeperClient, path: string): Promise<void> {
 
 /** Checks that every server holds the same nodes. */
 async function assertSame(ensemble: MixedEnsemble, nodes: number): Promise<void> {
-  await ensemble.serving();
-  const trees = await Promise.all(ensemble.members.map(treeOf));
+  await ensemble.waitUntilServing();
+  const trees = await Promise.all(ensemble.members.map(dumpTree));
   assert.equal(trees[0]?.length, nodes);
   assert.deepEqual(trees[1], trees[0]);
   assert.deepEqual(trees[2], trees[0]);
 }
 
 /** Returns every node of one server with the numbers that all servers must agree on. */
-async function treeOf(member: Member): Promise<string[]> {
+async function dumpTree(member: Member): Promise<string[]> {
   await using client = openZooKeeper(runtime, { servers: `127.0.0.1:${member.clientPort}`, sessionTimeoutMs: 8000 });
   await client.sync("/");
   const lines: string[] = [];
@@ -156,15 +163,15 @@ async function treeOf(member: Member): Promise<string[]> {
 }
 
 /** Returns the answers of a leader that has one client, and our server as its observer. */
-async function adminAnswers(leader: Member["kind"]): Promise<unknown[]> {
+async function fetchAdminResponses(leader: Member["kind"]): Promise<unknown[]> {
   const folder = await mkdtemp(join(tmpdir(), "storm-lab-mixed-"));
-  const options = { version: "3.10.0", servers: 2, folder, classPath: await adminServerJars() };
+  const options = { version: "3.10.0", servers: 2, folder, classPath: await fetchAdminServerJars() };
   await using ensemble = new MixedEnsemble(
     await prepareApacheZooKeeper(options),
     folder,
     leader === "ours" ? [1, 2] : [2],
   );
-  const [port] = await freePorts(1);
+  const [port] = await findFreePorts(1);
   const admin = `admin.enableServer=true\nadmin.serverAddress=127.0.0.1\nadmin.serverPort=${port}`;
   for (const id of [1, 2]) {
     const file = join(folder, `${id}`, "zoo.cfg");
@@ -172,35 +179,35 @@ async function adminAnswers(leader: Member["kind"]): Promise<unknown[]> {
     await writeFile(file, id === 1 ? text.replace("admin.enableServer=false", admin) : `${text}peerType=observer\n`);
   }
   for (const member of ensemble.members) member.start();
-  const servers = ensemble.connectString([await ensemble.serving()]);
+  const servers = ensemble.connectString([await ensemble.waitUntilServing()]);
   await using client = openZooKeeper(runtime, { servers, sessionTimeoutMs: 10_000 });
   await write(client, "/data");
-  const ask = (name: string) => {
-    const answer = () => fetch(`http://127.0.0.1:${port}/commands/${name}`).then((response) => response.json());
-    return eventually(() => answer().catch(() => undefined), timeouts.process, `an answer to ${name}`);
+  const query = (name: string) => {
+    const fetchCommand = () => fetch(`http://127.0.0.1:${port}/commands/${name}`).then((response) => response.json());
+    return eventually(() => fetchCommand().catch(() => undefined), timeouts.process, `an answer to ${name}`);
   };
-  return [await ask("stats"), await ask("connections"), await ask("observers")];
+  return [await query("stats"), await query("connections"), await query("observers")];
 }
 
 /**
  * Replaces each value by its type. A list counts by its fullest entry, since a connection without a session has fewer fields. Our session
  * ids are texts on purpose.
  */
-function shapeOf(value: unknown): unknown {
+function toShape(value: unknown): unknown {
   if (typeof value !== "object" || value === null) return value === null ? null : typeof value;
   if (!Array.isArray(value))
-    return Object.fromEntries(Object.entries(value).map(([key, each]) => [key, key === "session_id" || shapeOf(each)]));
+    return Object.fromEntries(Object.entries(value).map(([key, each]) => [key, key === "session_id" || toShape(each)]));
   return value
-    .map(shapeOf)
+    .map(toShape)
     .sort((a, b) => JSON.stringify(b).length - JSON.stringify(a).length)
     .slice(0, 1);
 }
 
 describe("a mixed ensemble", { skip: interopSkipped }, () => {
   it("answers /commands/stats, connections and observers with the same fields", async () => {
-    const theirs = await adminAnswers("Apache's");
-    const ours = await adminAnswers("ours");
-    assert.deepEqual(ours.map(shapeOf), theirs.map(shapeOf));
+    const theirs = await fetchAdminResponses("Apache's");
+    const ours = await fetchAdminResponses("ours");
+    assert.deepEqual(ours.map(toShape), theirs.map(toShape));
     for (const answers of [theirs, ours])
       assert.match(JSON.stringify(answers), /"session_id".*"remote_socket_address":"\/127\.0\.0\.1:\d+","sid":2,/);
   });
@@ -211,7 +218,7 @@ describe("a mixed ensemble", { skip: interopSkipped }, () => {
     }, async () => {
       await using ensemble = await prepare(ourId);
       for (const member of ensemble.members) member.start();
-      await ensemble.serving();
+      await ensemble.waitUntilServing();
       // The session must survive every member's restart, however slow the machine is.
       await using client = openZooKeeper(runtime, { servers: ensemble.connectString(), sessionTimeoutMs: 30_000 });
       await write(client, "/data");
@@ -220,7 +227,7 @@ describe("a mixed ensemble", { skip: interopSkipped }, () => {
       const expected: string[] = [];
       let ourLeaderships = 0;
       for (const lost of [...ensemble.members, ...ensemble.members]) {
-        const leader = await ensemble.serving();
+        const leader = await ensemble.waitUntilServing();
         if (leader.kind === "ours") ourLeaderships++;
         await lost.kill();
         for (let index = 0; index < writesPerStep; index++) {
@@ -228,7 +235,7 @@ describe("a mixed ensemble", { skip: interopSkipped }, () => {
           await write(client, path);
           expected.push(path);
         }
-        await ensemble.serving(ensemble.members.filter((member) => member !== lost));
+        await ensemble.waitUntilServing(ensemble.members.filter((member) => member !== lost));
         lost.start();
       }
       await assertSame(ensemble, expected.length + 2);
@@ -241,7 +248,7 @@ describe("a mixed ensemble", { skip: interopSkipped }, () => {
     }, async () => {
       await using ensemble = await prepare(ourId);
       for (const member of ensemble.members) member.start();
-      await ensemble.serving();
+      await ensemble.waitUntilServing();
       await using client = openZooKeeper(runtime, { servers: ensemble.connectString(), sessionTimeoutMs: 8000 });
       await write(client, "/data");
       for (let index = 0; index < writesPerStep; index++) await write(client, `/data/n-${index}`);
@@ -267,7 +274,7 @@ describe("a mixed ensemble", { skip: interopSkipped }, () => {
     }, async (context) => {
       await using ensemble = await prepare(ourId);
       for (const member of ensemble.members) member.start();
-      const leader = await ensemble.serving();
+      const leader = await ensemble.waitUntilServing();
       const others = ensemble.members.filter((member) => member !== leader);
       {
         await using client = openZooKeeper(runtime, { servers: ensemble.connectString(), sessionTimeoutMs: 8000 });
@@ -282,7 +289,7 @@ describe("a mixed ensemble", { skip: interopSkipped }, () => {
       );
       await Promise.all(killing);
       await eventually(
-        async () => (await ensemble.modes([leader]))[0] === null || undefined,
+        async () => (await ensemble.fetchModes([leader]))[0] === null || undefined,
         timeouts.process,
         "the leader to give up",
       );
@@ -290,13 +297,13 @@ describe("a mixed ensemble", { skip: interopSkipped }, () => {
       await alone.close();
       await Promise.all(refused);
       for (const member of others) member.start();
-      await ensemble.serving(others);
+      await ensemble.waitUntilServing(others);
       leader.start();
-      await ensemble.serving();
+      await ensemble.waitUntilServing();
       context.diagnostic(
-        `server ${leader.id} (${leader.kind}) was ${/Truncating/.test(await leader.said()) ? "" : "not "}cut`,
+        `server ${leader.id} (${leader.kind}) was ${/Truncating/.test(await leader.readOutput()) ? "" : "not "}cut`,
       );
-      const trees = await Promise.all(ensemble.members.map(treeOf));
+      const trees = await Promise.all(ensemble.members.map(dumpTree));
       assert.deepEqual(trees[1], trees[0]);
       assert.deepEqual(trees[2], trees[0]);
       assert.ok((trees[0]?.length ?? 0) > writesPerStep);

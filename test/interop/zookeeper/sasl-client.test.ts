@@ -6,7 +6,7 @@ import { startApacheZooKeeper } from "../../../scripts/interop/apache-zookeeper.
 import { runZooKeeperMain } from "../../../scripts/interop/zoo-keeper-main.ts";
 import { tickTimeMs } from "../../contract/zookeeper/contract.ts";
 import { startOurs } from "../../contract/zookeeper/ours.ts";
-import { temporaryDirectory } from "../../kit/index.ts";
+import { createTemporaryDirectory } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 
 const jaas = 'Client { org.apache.zookeeper.server.auth.DigestLoginModule required username="student" password="x"; };';
@@ -14,7 +14,7 @@ const jaas = 'Client { org.apache.zookeeper.server.auth.DigestLoginModule requir
 test("a client that asks for SASL gets the same events as from Apache ZooKeeper", {
   skip: interopSkipped,
 }, async () => {
-  await using directory = await temporaryDirectory();
+  await using directory = await createTemporaryDirectory();
   await writeFile(directory.join("jaas.conf"), jaas);
   const ensembles = await Promise.all([startApacheZooKeeper({ tickTimeMs }), startOurs(1)]);
   // In its FIPS mode, the client would give up before it asks the server.

@@ -86,7 +86,7 @@ const rest = [
  * Removes what always differs: prompts and the echo of commands (another thread prints them), times, session ids, and the order of hash
  * sets.
  */
-function normalised(output: string, commands: readonly string[]): string {
+function normalise(output: string, commands: readonly string[]): string {
   return output
     .replaceAll(/\[zk: [^\]]*\] /g, "")
     .replaceAll(/^(c|m)time = .*$/gm, "$1time = …")
@@ -116,7 +116,7 @@ const watching = [
   "sync /watched",
 ];
 
-function events(transcript: string): string[] {
+function parseEvents(transcript: string): string[] {
   return [...transcript.matchAll(/WatchedEvent state:(\w+) type:(\w+) path:(\S+)/g)].map((match) =>
     match.slice(1).join(" "),
   );
@@ -132,14 +132,14 @@ test("zkCli prints the same output against our server as against Apache's", { sk
       await runZooKeeperMain(ours.connectString, commands),
     ];
     assert.equal(ourRun.code, theirRun.code);
-    assert.equal(normalised(ourRun.stderr, commands), normalised(theirRun.stderr, commands));
-    assert.equal(normalised(ourRun.stdout, commands), normalised(theirRun.stdout, commands));
+    assert.equal(normalise(ourRun.stderr, commands), normalise(theirRun.stderr, commands));
+    assert.equal(normalise(ourRun.stdout, commands), normalise(theirRun.stdout, commands));
     const [theirEvents, ourEvents] = [
       await runZooKeeperMain(apache.connectString, watching),
       await runZooKeeperMain(ours.connectString, watching),
     ];
-    assert.ok(events(theirEvents.stdout).length > 4, theirEvents.stdout);
-    assert.deepEqual(events(ourEvents.stdout), events(theirEvents.stdout));
+    assert.ok(parseEvents(theirEvents.stdout).length > 4, theirEvents.stdout);
+    assert.deepEqual(parseEvents(ourEvents.stdout), parseEvents(theirEvents.stdout));
   } finally {
     await Promise.all([apache.stop(), ours.stop()]);
   }

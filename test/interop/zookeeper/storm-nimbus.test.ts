@@ -5,18 +5,18 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { prepareApacheStorm } from "../../../scripts/interop/apache-storm.ts";
-import { serverMode } from "../../../scripts/interop/four-letter-word.ts";
+import { fetchServerMode } from "../../../scripts/interop/four-letter-word.ts";
 import { connectThrift } from "../../../src/rpc/index.ts";
 import { Nimbus, NotAliveException } from "../../../src/wire/thrift/index.ts";
 import { openZooKeeper, type ZooKeeperClient } from "../../../src/zookeeper/index.ts";
 import { startOurs } from "../../contract/zookeeper/ours.ts";
 import { runtime } from "../../contract/zookeeper/world.ts";
 import {
+  createTemporaryDirectory,
   eventually,
-  freePort,
+  findFreePort,
   type RunningProcess,
   startProcess,
-  temporaryDirectory,
   timeouts,
 } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
@@ -26,13 +26,13 @@ const sessionTimeoutMs = 8000;
 /** Storm's configuration has several hosts but only one port. So each server listens on that port of a loopback address of its own. */
 const hosts = ["127.0.0.1", "127.0.0.2", "127.0.0.3"] as const;
 
-async function names(client: ZooKeeperClient, path: string): Promise<string[]> {
+async function listChildren(client: ZooKeeperClient, path: string): Promise<string[]> {
   await client.sync(path);
   return [...((await client.getChildren(path))?.children ?? [])].sort();
 }
 
 /** Checks that Storm's nimbus answers storm-lab's client. */
-async function answersOurCalls(port: number): Promise<void> {
+async function checkOurCalls(port: number): Promise<void> {
   const host = hosts[0];
   const client = await eventually(
     () => connectThrift({ runtime, host, port, service: Nimbus, timeoutMs: timeouts.command }).catch(() => undefined),
@@ -53,24 +53,24 @@ async function answersOurCalls(port: number): Promise<void> {
 test("Apache Storm's nimbus stays leader when our ensemble loses its leader, and fails over when killed", {
   skip: interopSkipped,
 }, async () => {
-  await using directory = await temporaryDirectory();
-  const port = await freePort();
+  await using directory = await createTemporaryDirectory();
+  const port = await findFreePort();
   const clientPorts = hosts.map(() => port);
   const ours = await startOurs(3, { clientHosts: hosts, clientPorts });
   const servers = hosts.map((host) => `${host}:${port}`).join(",");
-  const client = openZooKeeper(runtime, { servers, patienceMs: timeouts.command });
-  const nimbus = async (hostName: string, thriftPort: number): Promise<RunningProcess> => {
+  const client = openZooKeeper(runtime, { servers, connectionTimeoutMs: timeouts.command });
+  const startNimbus = async (hostName: string, thriftPort: number): Promise<RunningProcess> => {
     const folder = directory.join(hostName);
     const options = { zooKeeperHosts: hosts, zooKeeperPort: port, sessionTimeoutMs, hostName, thriftPort };
     const [java = "", ...args] = (await prepareApacheStorm({ folder, ...options })).nimbus;
     return startProcess(java, args, { cwd: directory.path });
   };
   try {
-    const thriftPort = await freePort();
-    await using first = await nimbus("127.0.0.1", thriftPort);
-    await first.line(/gained leadership/, timeouts.command);
-    await first.line(/Starting thrift server/, timeouts.command);
-    await answersOurCalls(thriftPort);
+    const thriftPort = await findFreePort();
+    await using first = await startNimbus("127.0.0.1", thriftPort);
+    await first.waitForLine(/gained leadership/, timeouts.command);
+    await first.waitForLine(/Starting thrift server/, timeouts.command);
+    await checkOurCalls(thriftPort);
     const made = [
       "assignments",
       "blobstore",
@@ -81,32 +81,32 @@ test("Apache Storm's nimbus stays leader when our ensemble loses its leader, and
       "supervisors",
       "workerbeats",
     ];
-    const found = await names(client, "/storm");
+    const found = await listChildren(client, "/storm");
     for (const name of made) assert.ok(found.includes(name), `${name} in ${found}`);
-    await using second = await nimbus("localhost", await freePort());
-    await second.line(/Starting thrift server/, timeouts.command);
+    await using second = await startNimbus("localhost", await findFreePort());
+    await second.waitForLine(/Starting thrift server/, timeouts.command);
     const both = await eventually(
       async () => {
-        const list = await names(client, "/storm/nimbuses");
+        const list = await listChildren(client, "/storm/nimbuses");
         return list.length === 2 ? list : undefined;
       },
       timeouts.command,
       "two nimbuses",
     );
-    assert.equal((await names(client, "/storm/leader-lock")).length, 2);
+    assert.equal((await listChildren(client, "/storm/leader-lock")).length, 2);
     const session = (await client.exists(`/storm/nimbuses/${both[0]}`))?.ephemeralOwner;
-    const modes = await Promise.all(hosts.map((host) => serverMode(port, host)));
+    const modes = await Promise.all(hosts.map((host) => fetchServerMode(port, host)));
     const leader = ours.servers[modes.indexOf("leader")];
     assert.ok(leader, `one of ${modes} leads`);
     await leader.kill();
     leader.start();
-    assert.deepEqual(await names(client, "/storm/nimbuses"), both);
-    await Promise.all(ours.servers.map((server) => server.served()));
+    assert.deepEqual(await listChildren(client, "/storm/nimbuses"), both);
+    await Promise.all(ours.servers.map((server) => server.waitUntilServing()));
     assert.equal((await client.exists(`/storm/nimbuses/${both[0]}`))?.ephemeralOwner, session);
     assert.ok(!second.stdout.includes("gained leadership"), "the first one led all the time");
     await first.kill();
-    await second.line(/gained leadership/, timeouts.command);
-    assert.equal((await names(client, "/storm/leader-lock")).length, 1);
+    await second.waitForLine(/gained leadership/, timeouts.command);
+    assert.equal((await listChildren(client, "/storm/leader-lock")).length, 1);
   } finally {
     await client.close();
     await ours.stop();

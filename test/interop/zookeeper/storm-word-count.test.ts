@@ -8,7 +8,7 @@ import { mkdir, readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import { prepareApacheStorm } from "../../../scripts/interop/apache-storm.ts";
-import { serverMode } from "../../../scripts/interop/four-letter-word.ts";
+import { fetchServerMode } from "../../../scripts/interop/four-letter-word.ts";
 import { connectThrift } from "../../../src/rpc/index.ts";
 import { type ClusterState, openClusterState } from "../../../src/state/index.ts";
 import { Nimbus } from "../../../src/wire/thrift/index.ts";
@@ -16,17 +16,17 @@ import type { ContractEnsemble } from "../../contract/zookeeper/contract.ts";
 import { startOurs } from "../../contract/zookeeper/ours.ts";
 import { runtime } from "../../contract/zookeeper/world.ts";
 import {
+  createTemporaryDirectory,
   eventually,
-  freePorts,
+  findFreePorts,
   type RunningProcess,
   startProcess,
-  temporaryDirectory,
   timeouts,
 } from "../../kit/index.ts";
-import { endingWorkers, workerPids } from "../apache-workers.ts";
+import { killWorkersOnDispose, listWorkerPids } from "../apache-workers.ts";
 import { interopSkipped } from "../interop.ts";
 import { useClassArchive } from "../shared-storm.ts";
-import { wordCountJar } from "../word-count-jar.ts";
+import { buildWordCountJar } from "../word-count-jar.ts";
 
 const sessionTimeoutMs = 8000;
 const hosts = ["127.0.0.1", "127.0.0.2", "127.0.0.3"] as const;
@@ -34,7 +34,7 @@ const lines = 2000;
 const pauseMs = 5;
 
 /** Counts the words of all lines. */
-function expectedCounts(): Map<string, number> {
+function computeExpectedCounts(): Map<string, number> {
   const counts = new Map<string, number>();
   for (let line = 0; line < lines; line++) {
     for (const word of ["storm", `word-${line % 7}`, `line-${line % 100}`]) {
@@ -44,7 +44,7 @@ function expectedCounts(): Map<string, number> {
   return counts;
 }
 
-async function countsIn(folder: string): Promise<Map<string, number>> {
+async function readCounts(folder: string): Promise<Map<string, number>> {
   const names = (await readdir(folder)).filter((name) => name.startsWith("count-"));
   const counts = new Map<string, number>();
   for (const name of names) {
@@ -57,7 +57,7 @@ async function countsIn(folder: string): Promise<Map<string, number>> {
 }
 
 /** Returns the numbers of emitted, acked and failed tuples of the spout. They are 0 before its first ack. */
-async function spoutIn(folder: string): Promise<readonly number[]> {
+async function readSpoutCounts(folder: string): Promise<readonly number[]> {
   const text = await readFile(join(folder, "spout"), "utf8").catch(() => "0 0 0");
   return text.trim().split(" ").map(Number);
 }
@@ -66,16 +66,16 @@ function start([program = "", ...args]: readonly string[], cwd: string): Running
   return startProcess(program, args, { cwd });
 }
 
-async function command(words: readonly string[], cwd: string): Promise<string> {
-  await using child = start(words, cwd);
+async function runCommand(args: readonly string[], cwd: string): Promise<string> {
+  await using child = start(args, cwd);
   await child.assertExit(0, timeouts.cluster);
   return child.stdout + child.stderr;
 }
 
 /** Acks that the spout's executors have reported to ZooKeeper. */
-async function ackedInZooKeeper(state: ClusterState, id: string, port: number): Promise<number> {
-  const [supervisor = ""] = await state.supervisors();
-  const beat = await state.workerBeat(id, supervisor, port);
+async function readReportedAcks(state: ClusterState, id: string, port: number): Promise<number> {
+  const [supervisor = ""] = await state.listSupervisorIds();
+  const beat = await state.getWorkerBeat(id, supervisor, port);
   let acked = 0;
   for (const [, { specific }] of beat?.executor_stats ?? []) {
     for (const count of specific.spout?.acked.get(":all-time")?.values() ?? []) acked += count;
@@ -100,20 +100,20 @@ async function killTopology(port: number, name: string): Promise<void> {
 }
 
 async function loseLeader(ours: ContractEnsemble, port: number, results: string): Promise<void> {
-  const modes = await Promise.all(hosts.map((host) => serverMode(port, host)));
+  const modes = await Promise.all(hosts.map((host) => fetchServerMode(port, host)));
   const leader = ours.servers[modes.indexOf("leader")];
   assert.ok(leader, `one of ${modes} leads`);
   await leader.kill();
-  assert.ok(((await spoutIn(results))[1] ?? lines) < lines, "the words are still being counted");
+  assert.ok(((await readSpoutCounts(results))[1] ?? lines) < lines, "the words are still being counted");
   leader.start();
 }
 
 /** Returns the counts once every word has been counted. The files are a second behind. */
-async function finalCounts(folder: string): Promise<Map<string, number>> {
-  const words = [...expectedCounts().values()].reduce((sum, count) => sum + count, 0);
+async function waitForFinalCounts(folder: string): Promise<Map<string, number>> {
+  const words = [...computeExpectedCounts().values()].reduce((sum, count) => sum + count, 0);
   return eventually(
     async () => {
-      const found = await countsIn(folder);
+      const found = await readCounts(folder);
       return [...found.values()].reduce((sum, count) => sum + count, 0) >= words ? found : undefined;
     },
     timeouts.cluster,
@@ -123,13 +123,13 @@ async function finalCounts(folder: string): Promise<Map<string, number>> {
 
 /** Checks that the data that Storm has written to the servers has the same numbers. */
 async function compareWithZooKeeper(state: ClusterState, port: number): Promise<void> {
-  const [id = ""] = await state.topologies();
+  const [id = ""] = await state.listTopologyIds();
   assert.match(id, /^words-1-\d+$/);
-  const base = await state.storm(id);
+  const base = await state.getStormBase(id);
   assert.deepEqual([base?.name, base?.num_workers], ["words", 1]);
-  assert.equal((await state.assignment(id))?.executor_node_port?.length, 6, "one spout, four bolts, an acker");
+  assert.equal((await state.getAssignment(id))?.executor_node_port?.length, 6, "one spout, four bolts, an acker");
   await eventually(
-    async () => ((await ackedInZooKeeper(state, id, port)) === lines ? true : undefined),
+    async () => ((await readReportedAcks(state, id, port)) === lines ? true : undefined),
     timeouts.cluster,
     `${lines} acks in the worker's beat`,
   );
@@ -137,15 +137,20 @@ async function compareWithZooKeeper(state: ClusterState, port: number): Promise<
 
 test("Apache Storm counts words while our ensemble loses its leader", { skip: interopSkipped }, async () => {
   await useClassArchive();
-  await using directory = await temporaryDirectory();
-  const [zooKeeperPort = 0, thriftPort = 0, supervisorPort = 0, slot = 0] = await freePorts(4);
+  await using directory = await createTemporaryDirectory();
+  const [zooKeeperPort = 0, thriftPort = 0, supervisorPort = 0, slot = 0] = await findFreePorts(4);
   const home = directory.join("home");
   const results = directory.join("results");
   await mkdir(results);
-  const jar = await wordCountJar(directory.path);
+  const jar = await buildWordCountJar(directory.path);
   const ours = await startOurs(3, { clientHosts: hosts, clientPorts: hosts.map(() => zooKeeperPort) });
   const servers = hosts.map((host) => `${host}:${zooKeeperPort}`).join(",");
-  const state = openClusterState(runtime, { servers, root: "/storm", sessionTimeoutMs, patienceMs: timeouts.cluster });
+  const state = openClusterState(runtime, {
+    servers,
+    root: "/storm",
+    sessionTimeoutMs,
+    connectionTimeoutMs: timeouts.cluster,
+  });
   const storm = await prepareApacheStorm({
     folder: home,
     zooKeeperHosts: hosts,
@@ -164,39 +169,42 @@ test("Apache Storm counts words while our ensemble loses its leader", { skip: in
     },
   });
   try {
-    await using _workers = endingWorkers(home);
+    await using _workers = killWorkersOnDispose(home);
     await using nimbus = start(storm.nimbus, directory.path);
-    await nimbus.line(/gained leadership/, timeouts.cluster);
+    await nimbus.waitForLine(/gained leadership/, timeouts.cluster);
     await using supervisor = start(storm.supervisor, directory.path);
-    await supervisor.line(/Starting supervisor with id/, timeouts.cluster);
-    const submitted = await command(storm.submit(jar, "WordCount", ["words", results, `${lines}`, `${pauseMs}`]), home);
+    await supervisor.waitForLine(/Starting supervisor with id/, timeouts.cluster);
+    const submitted = await runCommand(
+      storm.submit(jar, "WordCount", ["words", results, `${lines}`, `${pauseMs}`]),
+      home,
+    );
     assert.match(submitted, /Finished submitting topology: words/);
 
     await eventually(
-      async () => ((await spoutIn(results))[1] ?? 0) > 0 || undefined,
+      async () => ((await readSpoutCounts(results))[1] ?? 0) > 0 || undefined,
       timeouts.cluster,
       "the first acks",
     );
-    const before = await workerPids(home);
+    const before = await listWorkerPids(home);
     assert.equal(before.length, 1);
     await loseLeader(ours, zooKeeperPort, results);
     await eventually(
-      async () => (await spoutIn(results))[1] === lines || undefined,
+      async () => (await readSpoutCounts(results))[1] === lines || undefined,
       timeouts.cluster,
       "every line's ack",
     );
-    assert.deepEqual(await spoutIn(results), [lines, lines, 0]);
-    assert.deepEqual(await finalCounts(results), expectedCounts());
-    assert.deepEqual(await workerPids(home), before, "the same worker all the time");
+    assert.deepEqual(await readSpoutCounts(results), [lines, lines, 0]);
+    assert.deepEqual(await waitForFinalCounts(results), computeExpectedCounts());
+    assert.deepEqual(await listWorkerPids(home), before, "the same worker all the time");
 
     await compareWithZooKeeper(state, slot);
     await killTopology(thriftPort, "words");
     await eventually(
-      async () => (await state.topologies()).length + (await state.assignments()).length === 0 || undefined,
+      async () => (await state.listTopologyIds()).length + (await state.listAssignmentIds()).length === 0 || undefined,
       timeouts.cluster,
       "the killed topology's nodes to go",
     );
-    const hasEnded = async () => (await workerPids(home)).length === 0 || undefined;
+    const hasEnded = async () => (await listWorkerPids(home)).length === 0 || undefined;
     await eventually(hasEnded, timeouts.cluster, "the worker's end");
   } finally {
     await state.close();

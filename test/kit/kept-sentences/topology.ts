@@ -66,8 +66,8 @@ export default function keptSentences(args: readonly string[]): TopologyDefiniti
   const text = { folder, sentences: Number(values.sentences), perSecond: Number(values.rate) };
   const builder = new TopologyBuilder();
   const sentences = builder.setSpout("spout", () => new RecordingSpout(text), 2);
-  const gather = () => new Gather().withTumblingWindow(Duration.of(300));
-  const gathered = builder.setBolt("gather", gather, 2).shuffleGrouping(sentences);
+  const createGatherBolt = () => new Gather().withTumblingWindow(Duration.of(300));
+  const gathered = builder.setBolt("gather", createGatherBolt, 2).shuffleGrouping(sentences);
   builder.setBolt("keep", () => new Keep(), 2).shuffleGrouping(gathered);
   const conf = new Config();
   conf.setNumWorkers(2);

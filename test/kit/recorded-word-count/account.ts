@@ -5,7 +5,7 @@
 import assert from "node:assert/strict";
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { sentenceOf } from "./text.ts";
+import { generateSentence } from "./text.ts";
 
 export interface Account {
   readonly sentences: number;
@@ -30,7 +30,7 @@ interface Records {
 }
 
 /** `sentences` is the number of sentences. Without it, the emitted ones count. */
-export async function accountOf(folder: string, sentences?: number): Promise<Account> {
+export async function readAccount(folder: string, sentences?: number): Promise<Account> {
   const records = await readRecords(folder);
   const indexes =
     sentences === undefined ? [...records.emits.keys()] : Array.from({ length: sentences }, (_, at) => at);
@@ -38,7 +38,7 @@ export async function accountOf(folder: string, sentences?: number): Promise<Acc
   assert.deepEqual(unacked, [], "sentences that were never acked");
   let [words, surplus, replays, afterRestart] = [0, 0, 0, 0];
   for (const index of indexes) {
-    const sentence = sentenceOf(index);
+    const sentence = generateSentence(index);
     const attempts = records.emits.get(index) ?? [];
     const acked = records.acks.get(index) ?? "";
     words += sentence.length;
@@ -53,7 +53,7 @@ export async function accountOf(folder: string, sentences?: number): Promise<Acc
     // A spout that is cut off may still run while another one has taken its place.
     for (const [at, attempt] of attempts.slice(0, -1).entries()) {
       const failed = records.fails.has(`${index} ${attempt}`);
-      const again = attempts.slice(at + 1).some((later) => lifeOf(later) === lifeOf(attempt));
+      const again = attempts.slice(at + 1).some((later) => parseIncarnation(later) === parseIncarnation(attempt));
       assert.ok(failed || !again, `sentence ${index} was emitted again without having failed`);
       if (!failed) afterRestart++;
     }
@@ -91,6 +91,6 @@ function count(counts: Map<string, Map<number, string>>, attempt: string, positi
   counts.set(attempt, counted);
 }
 
-function lifeOf(attempt: string): number {
+function parseIncarnation(attempt: string): number {
   return Number(attempt.split(".")[0]);
 }

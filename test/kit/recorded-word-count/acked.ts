@@ -13,7 +13,7 @@ export class Acked {
     this.#files = [0, 1].map((task) => ({ path: join(folder, `acks-${task}`), readBytes: 0 }));
   }
 
-  async look(): Promise<void> {
+  async poll(): Promise<void> {
     for (const file of this.#files) {
       const handle = await open(file.path).catch(() => null);
       if (handle === null) continue;
@@ -31,10 +31,10 @@ export class Acked {
   }
 
   async reach(count: number, what: string): Promise<void> {
-    const reached = async () => {
-      await this.look();
+    const isReached = async () => {
+      await this.poll();
       return this.sentences.size >= count ? true : undefined;
     };
-    await eventually(reached, timeouts.cluster, what);
+    await eventually(isReached, timeouts.cluster, what);
   }
 }

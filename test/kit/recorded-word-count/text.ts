@@ -3,12 +3,12 @@ const vocabulary = 60;
 const wordsMin = 3;
 const wordsSpread = 6;
 
-export function sentenceOf(index: number): string[] {
-  const length = wordsMin + (mixed(index) % wordsSpread);
-  return Array.from({ length }, (_, position) => `w${mixed(index * 31 + position + 7) % vocabulary}`);
+export function generateSentence(index: number): string[] {
+  const length = wordsMin + (mixBits(index) % wordsSpread);
+  return Array.from({ length }, (_, position) => `w${mixBits(index * 31 + position + 7) % vocabulary}`);
 }
 
 /** Knuth's multiplicative hash. It spreads neighbouring numbers. */
-function mixed(number: number): number {
+function mixBits(number: number): number {
   return (Math.imul(number + 1, 0x9e3779b1) >>> 8) & 0xffff;
 }

@@ -19,7 +19,7 @@ import {
   type TopologyDefinition,
   type Tuple,
 } from "storm-lab";
-import { sentenceOf } from "./text.ts";
+import { generateSentence } from "./text.ts";
 
 const splitMs = 100;
 const splitsInFlight = 100;
@@ -55,9 +55,9 @@ export class RecordingSpout extends BaseRichSpout {
     this.step = context.getComponentTasks(context.thisComponentId).length;
     this.next = index;
     this.files = { emits: join(folder, `emits-${index}`), acks: join(folder, `acks-${index}`) };
-    this.startMs = startOf(join(folder, "start"));
-    this.life = linesOf(this.files.emits).filter((line) => line.startsWith("open")).length;
-    this.acked = new Set(linesOf(this.files.acks).map((line) => Number(line.split(" ")[0])));
+    this.startMs = readStartIndex(join(folder, "start"));
+    this.life = readLines(this.files.emits).filter((line) => line.startsWith("open")).length;
+    this.acked = new Set(readLines(this.files.acks).map((line) => Number(line.split(" ")[0])));
     appendFileSync(this.files.emits, `open ${this.life} ${process.pid}\n`);
   }
 
@@ -91,7 +91,7 @@ export class RecordingSpout extends BaseRichSpout {
   private emit(index: number): void {
     const attempt = `${this.life}.${this.attempts++}`;
     appendFileSync(this.files.emits, `emit ${index} ${attempt}\n`);
-    this.collector.emit([sentenceOf(index).join(" "), index, attempt], `${index} ${attempt}`);
+    this.collector.emit([generateSentence(index).join(" "), index, attempt], `${index} ${attempt}`);
   }
 }
 
@@ -140,13 +140,13 @@ export class RecordingCountBolt extends BaseRichBolt {
 }
 
 /** Returns when the first task started for the first time. The text keeps its pace after restarts. */
-function startOf(file: string): number {
+function readStartIndex(file: string): number {
   // Another task may have made the file and not written to it yet.
   appendFileSync(file, String(Date.now()));
   return Number(readFileSync(file, "utf8").slice(0, 13));
 }
 
-function linesOf(file: string): string[] {
+function readLines(file: string): string[] {
   return existsSync(file) ? readFileSync(file, "utf8").split("\n").slice(0, -1) : [];
 }
 

@@ -74,8 +74,8 @@ class AnySizeSpout implements IOpaquePartitionedTridentSpout<number> {
     const bytes = Buffer.alloc(500 + ((txid * 131 + attempt * 977) % 5000));
     await using file = await open(this.path);
     const { bytesRead } = await file.read(bytes, 0, bytes.length, from);
-    const whole = bytes.subarray(0, bytesRead).toString().split("\n").slice(0, -1);
-    for (const line of whole) collector.emit([line]);
-    return whole.reduce((end, line) => end + line.length + 1, from);
+    const completeLines = bytes.subarray(0, bytesRead).toString().split("\n").slice(0, -1);
+    for (const line of completeLines) collector.emit([line]);
+    return completeLines.reduce((end, line) => end + line.length + 1, from);
   }
 }

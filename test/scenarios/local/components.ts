@@ -15,22 +15,22 @@ import type {
   Tuple,
 } from "../../../src/index.ts";
 import { bolt, spout } from "../../kit/scripted-components.ts";
-import type { Stage } from "./stage.ts";
+import type { ScenarioHarness } from "./stage.ts";
 
 type Execute = (tuple: Tuple, out: OutputCollector) => void | Promise<void>;
 
-export function addComponent(builder: TopologyBuilder, stage: Stage, line: string): void {
+export function addComponent(builder: TopologyBuilder, stage: ScenarioHarness, line: string): void {
   const [, kind = "", name = "", tasks = "1", rest = ""] =
     /^(spout|bolt) (\S+?)(?: x(\d+))?((?: |:).*)$/.exec(line) ?? [];
-  if (kind === "spout") builder.setSpout(name, spoutOf(stage, name, rest), Number(tasks));
+  if (kind === "spout") builder.setSpout(name, createSpout(stage, name, rest), Number(tasks));
   else if (kind === "bolt") addBolt(builder, stage, name, Number(tasks), rest.trim().split(" "));
   else throw new Error(`no component: ${line}`);
 }
 
-function spoutOf(stage: Stage, name: string, rest: string): () => BaseRichSpout {
-  const [words = "", values = ""] = rest.split(":");
+function createSpout(stage: ScenarioHarness, name: string, rest: string): () => BaseRichSpout {
+  const [head = "", values = ""] = rest.split(":");
   const all = values.split(";").map((value) => value.trim());
-  const isTracked = !words.includes("untracked");
+  const isTracked = !head.includes("untracked");
   return spout(() => {
     let waiting: string[] = [];
     let taskId = 0;
@@ -39,26 +39,32 @@ function spoutOf(stage: Stage, name: string, rest: string): () => BaseRichSpout 
       open: (_out, context) => {
         taskId = context.thisTaskId;
         const { length } = context.getComponentTasks(name);
-        waiting = all.filter((_, at) => words.includes("everywhere") || at % length === context.thisTaskIndex);
+        waiting = all.filter((_, at) => head.includes("everywhere") || at % length === context.thisTaskIndex);
       },
       nextTuple: (out) => {
         const value = waiting.shift();
         if (value === undefined) return out.exhausted();
-        stage.note(name, taskId, "emits", value);
+        stage.record(name, taskId, "emits", value);
         out.emit([value], isTracked ? value : undefined);
       },
-      ack: (id) => stage.note(name, taskId, "acks", String(id)),
+      ack: (id) => stage.record(name, taskId, "acks", String(id)),
       fail: (id) => {
-        stage.note(name, taskId, "fails", String(id));
+        stage.record(name, taskId, "fails", String(id));
         waiting.push(String(id));
       },
     };
   });
 }
 
-function addBolt(builder: TopologyBuilder, stage: Stage, name: string, tasks: number, words: readonly string[]): void {
-  const [behaviour = "", grouping = "", source = ""] = words;
-  const declarer = builder.setBolt(name, boltOf(stage, name, behaviour), tasks);
+function addBolt(
+  builder: TopologyBuilder,
+  stage: ScenarioHarness,
+  name: string,
+  tasks: number,
+  args: readonly string[],
+): void {
+  const [behaviour = "", grouping = "", source = ""] = args;
+  const declarer = builder.setBolt(name, createBolt(stage, name, behaviour), tasks);
   const group = Object.hasOwn(groupings, grouping) ? groupings[grouping] : undefined;
   if (group === undefined) throw new Error(`no grouping: ${grouping}`);
   group(declarer, source);
@@ -75,24 +81,24 @@ const groupings: Readonly<Record<string, (declarer: AnyBolt, source: string) => 
   global: (declarer, source) => declarer.globalGrouping(source),
 };
 
-function boltOf(stage: Stage, name: string, behaviour: string): () => BaseRichBolt {
+function createBolt(stage: ScenarioHarness, name: string, behaviour: string): () => BaseRichBolt {
   return bolt(() => {
     const counts = new Map<string, number>();
-    const execute = executeOf(stage, behaviour, counts);
+    const execute = createExecute(stage, behaviour, counts);
     return {
       declares: ["value"],
       prepare: (_out, context) => {
         if (behaviour.startsWith("counts")) context.publish("counts", counts);
       },
       execute: (tuple, out, context) => {
-        stage.note(name, context.thisTaskId, "executes", tuple.getString(0));
+        stage.record(name, context.thisTaskId, "executes", tuple.getString(0));
         return execute(tuple, out);
       },
     };
   });
 }
 
-function executeOf(stage: Stage, behaviour: string, counts: Map<string, number>): Execute {
+function createExecute(stage: ScenarioHarness, behaviour: string, counts: Map<string, number>): Execute {
   const split: Execute = (tuple, out) => {
     for (const word of tuple.getString(0).split(" ")) out.emit(tuple, [word]);
     out.ack(tuple);

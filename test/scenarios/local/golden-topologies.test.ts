@@ -5,16 +5,23 @@
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { describe, it } from "node:test";
-import { played } from "../../kit/golden-text.ts";
-import { Stage } from "./stage.ts";
-import { counters } from "./verbs/counters.ts";
-import { pass } from "./verbs/pass.ts";
-import { results } from "./verbs/results.ts";
+import { replayGolden } from "../../kit/golden-text.ts";
+import { ScenarioHarness } from "./stage.ts";
+import { showCounters } from "./verbs/counters.ts";
+import { passTime } from "./verbs/pass.ts";
+import { showResults } from "./verbs/results.ts";
 import { run } from "./verbs/run.ts";
-import { shares } from "./verbs/shares.ts";
-import { topology } from "./verbs/topology.ts";
+import { showShares } from "./verbs/shares.ts";
+import { defineTopology } from "./verbs/topology.ts";
 
-const verbs = { topology, run, pass, counters, shares, results };
+const verbs = {
+  topology: defineTopology,
+  run,
+  pass: passTime,
+  counters: showCounters,
+  shares: showShares,
+  results: showResults,
+};
 const texts = readdirSync(import.meta.dirname).filter((name) => name.endsWith(".txt"));
 const rewrites = process.env.STORM_LAB_REWRITE === "1";
 
@@ -23,8 +30,8 @@ describe("a topology on virtual time", () => {
     it(name, async () => {
       const file = new URL(name, import.meta.url);
       const golden = readFileSync(file, "utf8");
-      const stage = new Stage();
-      const came = await played(golden, stage, verbs);
+      const stage = new ScenarioHarness();
+      const came = await replayGolden(golden, stage, verbs);
       await stage.end();
       if (rewrites) writeFileSync(file, came);
       else assert.equal(came, golden);

@@ -13,7 +13,7 @@ export interface Event {
   readonly value: string;
 }
 
-export class Stage {
+export class ScenarioHarness {
   cluster = new VirtualCluster();
   topology: StormTopology | null = null;
   conf: Conf = {};
@@ -43,7 +43,7 @@ export class Stage {
     return this.running;
   }
 
-  note(componentId: string, taskId: number, what: Event["what"], value: string): void {
+  record(componentId: string, taskId: number, what: Event["what"], value: string): void {
     this.events.push({ atMs: this.cluster.world.nowMs - this.startMs, componentId, taskId, what, value });
   }
 }

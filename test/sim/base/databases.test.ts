@@ -1,12 +1,12 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { type Runtime, redisServer, SimulatedWorld } from "../../../src/base/index.ts";
-import { seeds } from "../../kit/index.ts";
+import { generateSeeds } from "../../kit/index.ts";
 
 const writes = 20;
 
 /** Writes 1, 2, 3, … under two keys at a time, and records the acknowledged numbers. */
-function writer(address: string, promised: number[]): (runtime: Runtime) => Promise<number> {
+function createWriter(address: string, promised: number[]): (runtime: Runtime) => Promise<number> {
   return async (runtime) => {
     const database = await runtime.databases.open(address);
     for (let i = 1; i <= writes; i++) {
@@ -26,12 +26,12 @@ for (const address of ["sqlite:/data/state.db", "redis://db/0"]) {
   describe(`${address} in a simulated world`, () => {
     it("applies a write atomically, at whichever call the writing process dies", async () => {
       let cutShort = 0;
-      for (const seed of seeds({ smoke: 8 })) {
+      for (const seed of generateSeeds({ smoke: 8 })) {
         for (let operation = 1; operation <= 40; operation++) {
           const world = new SimulatedWorld({ seed });
           world.start({ host: "db", program: redisServer });
           const promised: number[] = [];
-          const process = world.start({ host: "a", program: writer(address, promised) });
+          const process = world.start({ host: "a", program: createWriter(address, promised) });
           world.killAtOperation(process.pid, operation);
           await world.finish(process.exited, { what: "its end" });
           const found = await read(world, address);
@@ -44,11 +44,11 @@ for (const address of ["sqlite:/data/state.db", "redis://db/0"]) {
     });
 
     it("keeps every acknowledged write when every host loses power", async () => {
-      for (const seed of seeds({ smoke: 20 })) {
+      for (const seed of generateSeeds({ smoke: 20 })) {
         const world = new SimulatedWorld({ seed });
         world.start({ host: "db", program: redisServer });
         const promised: number[] = [];
-        world.start({ host: "a", program: writer(address, promised) });
+        world.start({ host: "a", program: createWriter(address, promised) });
         await world.run({ forMs: seed });
         for (const host of ["a", "db"]) world.crashHost(host);
         world.start({ host: "db", program: redisServer });
@@ -62,7 +62,7 @@ for (const address of ["sqlite:/data/state.db", "redis://db/0"]) {
 
 describe("a simulated Redis that is killed", () => {
   it("is waited for until it restarts, and keeps its data", async () => {
-    for (const seed of seeds({ smoke: 10 })) {
+    for (const seed of generateSeeds({ smoke: 10 })) {
       const world = new SimulatedWorld({ seed });
       const server = world.start({ host: "db", program: redisServer });
       const database = await world.finish(world.start({ host: "a" }).runtime.databases.open("redis://db/0"), {
@@ -94,7 +94,7 @@ describe("a simulated Redis that is killed", () => {
       const server = world.start({ host: "db", program: redisServer });
       world.killAtOperation(server.pid, operation);
       const promised: number[] = [];
-      const process = world.start({ host: "a", program: writer("redis://db/0", promised) });
+      const process = world.start({ host: "a", program: createWriter("redis://db/0", promised) });
       await world.finish(process.exited, { what: "the writer's end, by an error" });
       assert.ok(promised.length < writes);
       world.start({ host: "db", program: redisServer });

@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { type Runtime, SimulatedWorld } from "../../../src/base/index.ts";
-import { bytesOf, echoServer, port, sleep } from "./programs.ts";
+import { echoServer, port, sleep, toBytes } from "./programs.ts";
 
 /** Clients that talk, write and log, with faults that the world's own random numbers decide. */
-async function client(runtime: Runtime, args: readonly string[]): Promise<number> {
+async function runClient(runtime: Runtime, args: readonly string[]): Promise<number> {
   const log = await runtime.fs.open("/log", "append");
   for (let round = 0; round < 30; round++) {
     try {
@@ -16,7 +16,7 @@ async function client(runtime: Runtime, args: readonly string[]): Promise<number
     } catch (error) {
       runtime.log.warn("not connected", { error });
     }
-    await log.write(bytesOf(`${runtime.clock.monotonicMs()}\n`), 0);
+    await log.write(toBytes(`${runtime.clock.monotonicMs()}\n`), 0);
     if (runtime.random.below(3) === 0) await log.sync();
     await sleep(runtime, runtime.random.below(50));
   }
@@ -24,7 +24,7 @@ async function client(runtime: Runtime, args: readonly string[]): Promise<number
   return 0;
 }
 
-async function play(seed: number, disturb?: () => Promise<void>) {
+async function runScenario(seed: number, disturb?: () => Promise<void>) {
   const timeline: string[] = [];
   const world = new SimulatedWorld({
     seed,
@@ -32,7 +32,7 @@ async function play(seed: number, disturb?: () => Promise<void>) {
     profile: { network: { loss: 0.02 } },
   });
   world.start({ host: "a", name: "echo", program: echoServer });
-  const victims = ["b", "c", "d"].map((host) => world.start({ host, name: host, program: client, args: ["a"] }));
+  const victims = ["b", "c", "d"].map((host) => world.start({ host, name: host, program: runClient, args: ["a"] }));
   world.at(100, () => world.partition(["a"], ["b"]));
   world.at(200, () => world.kill(victims[1]!.pid));
   world.at(300, () => world.pause(victims[2]!.pid));
@@ -48,8 +48,8 @@ async function play(seed: number, disturb?: () => Promise<void>) {
 
 describe("one seed", () => {
   it("gives the same history, whatever the real event loop does meanwhile", async () => {
-    const first = await play(11);
-    const again = await play(11, () => new Promise((resolve) => setImmediate(resolve)));
+    const first = await runScenario(11);
+    const again = await runScenario(11, () => new Promise((resolve) => setImmediate(resolve)));
     assert.ok(first.events > 500, `${first.events} events`);
     assert.deepEqual(again.timeline, first.timeline);
     assert.equal(again.hash, first.hash);
@@ -58,7 +58,7 @@ describe("one seed", () => {
 
   it("gives a different history than other seeds", async () => {
     const hashes = new Set<string>();
-    for (let seed = 1; seed <= 5; seed++) hashes.add((await play(seed)).hash);
+    for (let seed = 1; seed <= 5; seed++) hashes.add((await runScenario(seed)).hash);
     assert.equal(hashes.size, 5);
   });
 });

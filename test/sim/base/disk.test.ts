@@ -7,7 +7,7 @@ import {
   replaceFile,
   SimulatedWorld,
 } from "../../../src/base/index.ts";
-import { bytesOf, textOf } from "./programs.ts";
+import { toBytes, toText } from "./programs.ts";
 
 /** Runs a program to its end. */
 async function run<T>(world: SimulatedWorld, host: string, body: (runtime: Runtime) => Promise<T>): Promise<T> {
@@ -15,8 +15,8 @@ async function run<T>(world: SimulatedWorld, host: string, body: (runtime: Runti
   return world.finish(body(runtime), { what: "the body" });
 }
 
-async function textAt(runtime: Runtime, path: string): Promise<string | null> {
-  return (await runtime.fs.stat(path)) === null ? null : textOf(await runtime.fs.readFile(path));
+async function readText(runtime: Runtime, path: string): Promise<string | null> {
+  return (await runtime.fs.stat(path)) === null ? null : toText(await runtime.fs.readFile(path));
 }
 
 describe("a simulated power failure", () => {
@@ -26,13 +26,13 @@ describe("a simulated power failure", () => {
       await run(world, "a", async ({ fs }) => {
         await makeDurableDirectory(fs, "/data/log");
         const handle = await fs.open("/data/log/1", "create");
-        await handle.write(bytesOf("synced"), 0);
+        await handle.write(toBytes("synced"), 0);
         await handle.sync();
         await fs.syncDirectory("/data/log");
-        await handle.write(bytesOf(", and not"), 6);
+        await handle.write(toBytes(", and not"), 6);
       });
       world.crashHost("a");
-      const left = String(await run(world, "a", (runtime) => textAt(runtime, "/data/log/1")));
+      const left = String(await run(world, "a", (runtime) => readText(runtime, "/data/log/1")));
       assert.ok(left.startsWith("synced"), `seed ${seed}: ${left}`);
       assert.ok(left.length <= "synced, and not".length);
     }
@@ -44,11 +44,11 @@ describe("a simulated power failure", () => {
       const world = new SimulatedWorld({ seed });
       await run(world, "a", async ({ fs }) => {
         const handle = await fs.open("/file", "create");
-        await handle.write(bytesOf("synced"), 0);
+        await handle.write(toBytes("synced"), 0);
         await handle.sync();
       });
       world.crashHost("a");
-      const left = String(await run(world, "a", (runtime) => textAt(runtime, "/file")));
+      const left = String(await run(world, "a", (runtime) => readText(runtime, "/file")));
       fates.set(left, (fates.get(left) ?? 0) + 1);
     }
     assert.deepEqual([...fates.keys()].sort(), ["null", "synced"]);
@@ -60,7 +60,7 @@ describe("a simulated power failure", () => {
       await run(world, "a", async ({ fs }) => {
         await makeDurableDirectory(fs, "/from");
         await makeDurableDirectory(fs, "/to");
-        await fs.writeFile("/from/file", bytesOf("x"));
+        await fs.writeFile("/from/file", toBytes("x"));
         await fs.rename("/from/file", "/to/file");
         await fs.syncDirectory("/to");
       });
@@ -73,23 +73,23 @@ describe("a simulated power failure", () => {
   it("is not implied by a kill: unsynced data of a killed process survives", async () => {
     const world = new SimulatedWorld({ seed: 1 });
     const writer = world.start({ host: "a" });
-    const written = writer.runtime.fs.writeFile("/file", bytesOf("in the page cache"));
+    const written = writer.runtime.fs.writeFile("/file", toBytes("in the page cache"));
     await world.finish(written, { what: "write" });
     world.kill(writer.pid);
-    assert.equal(await run(world, "a", (runtime) => textAt(runtime, "/file")), "in the page cache");
+    assert.equal(await run(world, "a", (runtime) => readText(runtime, "/file")), "in the page cache");
   });
 
   it("leaves the old, the new or a damaged file after a rename without syncs", async () => {
     const left = new Set<string | null>();
     for (let seed = 1; seed <= 60; seed++) {
       const world = new SimulatedWorld({ seed });
-      await run(world, "a", ({ fs }) => replaceFile(fs, "/file", bytesOf("old")));
+      await run(world, "a", ({ fs }) => replaceFile(fs, "/file", toBytes("old")));
       await run(world, "a", async ({ fs }) => {
-        await fs.writeFile("/file.new", bytesOf("new"));
+        await fs.writeFile("/file.new", toBytes("new"));
         await fs.rename("/file.new", "/file");
       });
       world.crashHost("a");
-      left.add(await run(world, "a", (runtime) => textAt(runtime, "/file")));
+      left.add(await run(world, "a", (runtime) => readText(runtime, "/file")));
     }
     assert.ok(left.has("old") && left.has("new"), [...left].join());
     assert.ok(left.size > 2, "some seed has to show why a file is synced before it is renamed");
@@ -102,13 +102,13 @@ describe("atomic file replacement", () => {
     for (let count = 1; count <= 8; count++) {
       for (let seed = 1; seed <= 25; seed++) {
         const world = new SimulatedWorld({ seed });
-        await run(world, "a", ({ fs }) => replaceFile(fs, "/file", bytesOf("old")));
+        await run(world, "a", ({ fs }) => replaceFile(fs, "/file", toBytes("old")));
         const writer = world.start({ host: "a" });
-        void replaceFile(writer.runtime.fs, "/file", bytesOf("new"));
+        void replaceFile(writer.runtime.fs, "/file", toBytes("new"));
         await world.run({ forMs: count * 0.3 });
         const operations = writer.operations;
         world.crashHost("a");
-        const text = await run(world, "a", (runtime) => textAt(runtime, "/file"));
+        const text = await run(world, "a", (runtime) => readText(runtime, "/file"));
         assert.ok(text === "old" || text === "new", `seed ${seed}, ${operations} calls: ${text}`);
         left.set(text, (left.get(text) ?? 0) + 1);
       }
@@ -121,10 +121,10 @@ describe("atomic file replacement", () => {
       const world = new SimulatedWorld({ seed });
       await run(world, "a", async ({ fs }) => {
         await makeDurableDirectory(fs, "/conf");
-        await replaceFile(fs, "/conf/epoch", bytesOf("7"));
+        await replaceFile(fs, "/conf/epoch", toBytes("7"));
       });
       world.crashHost("a");
-      assert.equal(await run(world, "a", (runtime) => textAt(runtime, "/conf/epoch")), "7");
+      assert.equal(await run(world, "a", (runtime) => readText(runtime, "/conf/epoch")), "7");
     }
   });
 });

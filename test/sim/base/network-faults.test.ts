@@ -2,14 +2,14 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import {
+  createFaultyLinks,
+  createFaultyNet,
   type FaultPlan,
-  faultyLinks,
-  faultyNet,
   Gates,
   type Runtime,
   SimulatedWorld,
 } from "../../../src/base/index.ts";
-import { Conversation, codeOf, text } from "../../contract/runtime/conversation.ts";
+import { Conversation, getErrorCode, toBytes } from "../../contract/runtime/conversation.ts";
 
 const planFile = "/cluster/faults.json";
 const lookMs = 200;
@@ -33,8 +33,8 @@ class Machine {
     const nowMs = () => clock.monotonicMs();
     return {
       ...{ name, clock, timers, random, fs, databases, processes, threads, log },
-      net: faultyNet(net, gates, timers, nowMs),
-      links: faultyLinks(links, gates, timers, nowMs),
+      net: createFaultyNet(net, gates, timers, nowMs),
+      links: createFaultyLinks(links, gates, timers, nowMs),
     };
   }
 
@@ -42,7 +42,7 @@ class Machine {
   async setFaults(faults: FaultPlan["faults"]): Promise<void> {
     const nodes = [1, 2, 3].map((id) => ({ name: `node${id}`, hosts: [], places: [`a:100${id}`] }));
     await this.#plain.fs.makeDirectory("/cluster");
-    await this.#plain.fs.writeFile(planFile, text(JSON.stringify({ v: 1, nodes, faults } satisfies FaultPlan)));
+    await this.#plain.fs.writeFile(planFile, toBytes(JSON.stringify({ v: 1, nodes, faults } satisfies FaultPlan)));
     await this.pause(2 * lookMs);
   }
 
@@ -53,7 +53,7 @@ class Machine {
 
 const partition = { id: 1, kind: "partition", a: ["node2"], b: ["node1", "node3"], delayMs: 0 } as const;
 
-async function conversation(client: Runtime, server: Runtime, port: number) {
+async function openConversation(client: Runtime, server: Runtime, port: number) {
   const { promise, resolve } = Promise.withResolvers<Conversation>();
   const listener = await server.net.listen({ port }, (socket) => resolve(new Conversation(socket)));
   const asked = new Conversation(await client.net.connect({ host: "a", port, timeoutMs: 1000 }));
@@ -64,18 +64,18 @@ describe("a partition", () => {
   it("holds data in both directions, and delivers it in order after healing", async () => {
     const machine = new Machine();
     await machine.run(async () => {
-      const { client, server } = await conversation(machine.process("node2"), machine.process("node1"), 1001);
-      client.socket.write(text("a"));
-      await server.when(() => server.text === "a");
+      const { client, server } = await openConversation(machine.process("node2"), machine.process("node1"), 1001);
+      client.socket.write(toBytes("a"));
+      await server.waitUntil(() => server.text === "a");
       await machine.setFaults([partition]);
-      for (const word of ["b", "c", "d"]) client.socket.write(text(word));
-      server.socket.write(text("x"));
+      for (const letter of ["b", "c", "d"]) client.socket.write(toBytes(letter));
+      server.socket.write(toBytes("x"));
       await machine.pause(5000);
       assert.equal(server.text, "a");
       assert.equal(client.text, "");
       await machine.setFaults([]);
-      await server.when(() => server.text === "abcd");
-      await client.when(() => client.text === "x");
+      await server.waitUntil(() => server.text === "abcd");
+      await client.waitUntil(() => client.text === "x");
     });
   });
 
@@ -86,7 +86,7 @@ describe("a partition", () => {
       await machine.process("node1").net.listen({ port: 1001 }, (socket) => new Conversation(socket));
       await machine.setFaults([partition]);
       const startMs = clock.monotonicMs();
-      assert.equal(await codeOf(net.connect({ host: "a", port: 1001, timeoutMs: 3000 })), "ETIMEDOUT");
+      assert.equal(await getErrorCode(net.connect({ host: "a", port: 1001, timeoutMs: 3000 })), "ETIMEDOUT");
       assert.ok(Math.abs(clock.monotonicMs() - startMs - 3000) < 50);
     });
   });
@@ -94,20 +94,20 @@ describe("a partition", () => {
   it("hides the peer's close until it heals", async () => {
     const machine = new Machine();
     await machine.run(async () => {
-      const { client, server } = await conversation(machine.process("node2"), machine.process("node1"), 1001);
+      const { client, server } = await openConversation(machine.process("node2"), machine.process("node1"), 1001);
       await machine.setFaults([partition]);
       server.socket.destroy();
       await machine.pause(5000);
       assert.deepEqual(client.events, []);
       await machine.setFaults([]);
-      await client.when(() => client.events.some((event) => event.startsWith("close")));
+      await client.waitUntil(() => client.events.some((event) => event.startsWith("close")));
     });
   });
 
   it("still lets the local side destroy its socket", async () => {
     const machine = new Machine();
     await machine.run(async () => {
-      const { client } = await conversation(machine.process("node2"), machine.process("node1"), 1001);
+      const { client } = await openConversation(machine.process("node2"), machine.process("node1"), 1001);
       await machine.setFaults([partition]);
       client.socket.destroy();
       await client.closed;
@@ -118,15 +118,15 @@ describe("a partition", () => {
   it("causes backpressure for a writer that keeps writing", async () => {
     const machine = new Machine();
     await machine.run(async () => {
-      const { client, server } = await conversation(machine.process("node2"), machine.process("node1"), 1001);
+      const { client, server } = await openConversation(machine.process("node2"), machine.process("node1"), 1001);
       await machine.setFaults([partition]);
       let written = 0;
       while (client.socket.write(new Uint8Array(16_384))) written += 16_384;
       written += 16_384;
       assert.ok(written < 1_000_000);
       await machine.setFaults([]);
-      await server.when(() => server.receivedBytes === written);
-      await client.when(() => client.events.includes("drain"));
+      await server.waitUntil(() => server.receivedBytes === written);
+      await client.waitUntil(() => client.events.includes("drain"));
     });
   });
 
@@ -134,12 +134,12 @@ describe("a partition", () => {
     const machine = new Machine();
     await machine.run(async () => {
       await machine.setFaults([partition]);
-      const { client, server } = await conversation(machine.process("node3"), machine.process("node1"), 1001);
-      client.socket.write(text("a"));
-      await server.when(() => server.text === "a");
-      const same = await conversation(machine.process("node2"), machine.process("node2"), 1002);
-      same.client.socket.write(text("b"));
-      await same.server.when(() => same.server.text === "b");
+      const { client, server } = await openConversation(machine.process("node3"), machine.process("node1"), 1001);
+      client.socket.write(toBytes("a"));
+      await server.waitUntil(() => server.text === "a");
+      const same = await openConversation(machine.process("node2"), machine.process("node2"), 1002);
+      same.client.socket.write(toBytes("b"));
+      await same.server.waitUntil(() => same.server.text === "b");
     });
   });
 
@@ -151,12 +151,12 @@ describe("a partition", () => {
         .process("node1")
         .links.pull("tcp://a:1001", (frame) => frames.push(new TextDecoder().decode(frame)));
       const push = machine.process("node2").links.push("tcp://a:1001");
-      await push.send(text("0"));
+      await push.send(toBytes("0"));
       await machine.pause(500);
       await machine.setFaults([partition]);
       let sent = 1;
       const sending = (async () => {
-        for (; sent < 40; sent++) await push.send(text(String(sent)));
+        for (; sent < 40; sent++) await push.send(toBytes(String(sent)));
       })();
       await machine.pause(5000);
       assert.deepEqual(frames, ["0"]);
@@ -177,15 +177,15 @@ describe("a delay", () => {
     const machine = new Machine();
     await machine.run(async () => {
       const node2 = machine.process("node2");
-      const { client, server } = await conversation(node2, machine.process("node1"), 1001);
+      const { client, server } = await openConversation(node2, machine.process("node1"), 1001);
       await machine.setFaults([{ ...partition, kind: "delay", delayMs: 300 }]);
       const startMs = node2.clock.monotonicMs();
-      client.socket.write(text("a"));
-      client.socket.write(text("b"));
-      await server.when(() => server.text === "ab");
+      client.socket.write(toBytes("a"));
+      client.socket.write(toBytes("b"));
+      await server.waitUntil(() => server.text === "ab");
       assert.ok(Math.abs(node2.clock.monotonicMs() - startMs - 300) < 20);
-      server.socket.write(text("c"));
-      await client.when(() => client.text === "c");
+      server.socket.write(toBytes("c"));
+      await client.waitUntil(() => client.text === "c");
       assert.ok(Math.abs(node2.clock.monotonicMs() - startMs - 600) < 40);
       client.socket.end();
       await Promise.all([client.closed, server.closed]);
@@ -201,7 +201,7 @@ describe("a delay", () => {
       await machine.setFaults([{ ...partition, kind: "delay", delayMs: 100 }]);
       const push = node2.links.push("tcp://a:1001");
       const startMs = node2.clock.monotonicMs();
-      for (let i = 0; i < 160; i++) await push.send(text(String(i)));
+      for (let i = 0; i < 160; i++) await push.send(toBytes(String(i)));
       await machine.pause(500);
       assert.equal(received, 160);
       assert.ok(node2.clock.monotonicMs() - startMs < 160 * 100);

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { SimulatedWorld } from "../../../src/base/index.ts";
-import { bytesOf, dial, port, startEcho } from "./programs.ts";
+import { dial, port, startEcho, toBytes } from "./programs.ts";
 
 describe("a partition", () => {
   it("holds back what is sent and delivers it after healing, or the connection is lost", async () => {
@@ -11,7 +11,7 @@ describe("a partition", () => {
       await startEcho(world, "a");
       const { line } = await dial(world, "b", "a");
       world.partition(["a"], ["b"]);
-      line.say("into the void");
+      line.send("into the void");
       await world.run({ forMs: 5000 });
       assert.equal(line.received, "");
       assert.equal(line.closed, false);
@@ -31,7 +31,7 @@ describe("a partition", () => {
     const beganMs = world.nowMs;
     await assert.rejects(world.finish(late, { what: "connect" }), { name: "NetError", code: "ETIMEDOUT" });
     assert.ok(world.nowMs - beganMs >= 3000 && world.nowMs - beganMs < 3001, `${world.nowMs - beganMs}`);
-    line.say("never acknowledged");
+    line.send("never acknowledged");
     await world.until(() => line.closed, { what: "the connection ends", deadlineMs: 120_000 });
     assert.equal(line.error?.code, "ETIMEDOUT");
   });
@@ -42,20 +42,20 @@ describe("a partition", () => {
     world.partition(["a"], ["b"]);
     world.at(world.nowMs + 1500, () => world.heal(["a"], ["b"]));
     const { line } = await dial(world, "b", "a", 10_000);
-    line.say("x");
+    line.send("x");
     await world.until(() => line.received === "x", { what: "echo" });
   });
 
   it("can cut one way only", async () => {
     const world = new SimulatedWorld({ seed: 1, profile: { network: { lostByPartition: 0 } } });
-    let heard = "";
+    let receivedText = "";
     world.start({
       host: "a",
       program: async (runtime) => {
         await runtime.net.listen({ port }, (socket) => {
           socket.handle({
             data: (bytes) => {
-              heard += new TextDecoder().decode(bytes);
+              receivedText += new TextDecoder().decode(bytes);
               socket.write(bytes);
             },
             close: () => {},
@@ -67,9 +67,9 @@ describe("a partition", () => {
     await world.run({ forMs: 10 });
     const { line } = await dial(world, "b", "a");
     world.partition(["a"], ["b"], { oneWay: true });
-    line.say("still heard");
+    line.send("still heard");
     await world.run({ forMs: 2000 });
-    assert.equal(heard, "still heard");
+    assert.equal(receivedText, "still heard");
     assert.equal(line.received, "");
     world.heal();
     await world.until(() => line.received === "still heard", { what: "the answer" });
@@ -82,7 +82,7 @@ describe("a partition", () => {
     world.partition(["a"], ["b"]);
     for (const host of ["a", "c"]) {
       const { line } = await dial(world, host, host === "a" ? "localhost" : "a");
-      line.say(host);
+      line.send(host);
       await world.until(() => line.received === host, { what: `echo on ${host}` });
     }
   });
@@ -95,7 +95,7 @@ describe("a simulated power failure", () => {
     const { line } = await dial(world, "b", "a");
     const silent = await dial(world, "c", "a");
     world.powerOff("a");
-    line.say("hello?");
+    line.send("hello?");
     await world.run({ forMs: 3000 });
     assert.equal(line.closed, false);
     world.powerOn("a");
@@ -124,7 +124,7 @@ describe("a simulated power failure", () => {
     await listen(true);
     const link = world.start({ host: "b" }).runtime.links.push(address);
     void (async () => {
-      for (let frame = 0; frame < 20; frame++) await link.send(bytesOf("tuple"));
+      for (let frame = 0; frame < 20; frame++) await link.send(toBytes("tuple"));
     })();
     await world.run({ forMs: 1000 });
     world.powerOff("a");
@@ -140,9 +140,9 @@ describe("a lossy network", () => {
     const world = new SimulatedWorld({ seed: 4, profile });
     await startEcho(world, "a");
     const { line } = await dial(world, "b", "a", 60_000);
-    const words = Array.from({ length: 3000 }, (_, i) => `word ${i} of the stream;`);
-    for (const word of words) line.say(word);
-    const expected = words.join("");
+    const messages = Array.from({ length: 3000 }, (_, i) => `word ${i} of the stream;`);
+    for (const message of messages) line.send(message);
+    const expected = messages.join("");
     await world.until(() => line.received.length >= expected.length || line.closed, {
       what: "all words",
       deadlineMs: 600_000,
@@ -158,7 +158,7 @@ describe("a stream", () => {
       const world = new SimulatedWorld({ seed });
       await startEcho(world, "a");
       const { line } = await dial(world, "b", "a");
-      for (let i = 0; i < 20; i++) line.say("0123456789");
+      for (let i = 0; i < 20; i++) line.send("0123456789");
       await world.until(() => line.received.length === 200, { what: "200 bytes" });
       assert.equal(line.received, "0123456789".repeat(20));
       pieces.add(line.chunks === 20 ? "as written" : line.chunks < 20 ? "merged" : "split");
@@ -202,7 +202,7 @@ describe("links", () => {
       const push = runtime.links.push(address);
       let sent = 0;
       const sending = (async () => {
-        for (; sent < 3000; sent++) await push.send(bytesOf(String(sent)));
+        for (; sent < 3000; sent++) await push.send(toBytes(String(sent)));
       })();
       await world.until(() => got.length > 500, { what: "some frames" });
       world.kill(first.pid);

@@ -65,7 +65,7 @@ describe("the death of a simulated process", () => {
     world.kill(first.pid);
     await startEcho(world, "a");
     const { line } = await dial(world, "b", "a");
-    line.say("hello");
+    line.send("hello");
     await world.until(() => line.received === "hello", { what: "echo" });
   });
 
@@ -145,9 +145,9 @@ describe("a stopped process", () => {
     const server = await startEcho(world, "a");
     const { line } = await dial(world, "b", "a");
     world.pause(server.pid);
-    line.say("while stopped");
+    line.send("while stopped");
     const second = await dial(world, "c", "a");
-    second.line.say("accepted by the kernel");
+    second.line.send("accepted by the kernel");
     await world.run({ forMs: 10_000 });
     assert.equal(line.received + second.line.received, "");
     world.resume(server.pid);
@@ -224,8 +224,8 @@ describe("virtual time", () => {
     world.start({
       host: "a",
       program: (runtime) => {
-        const again = () => void runtime.timers.after(0, again);
-        again();
+        const reschedule = () => void runtime.timers.after(0, reschedule);
+        reschedule();
         return new Promise(() => {});
       },
     });

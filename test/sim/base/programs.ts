@@ -3,11 +3,11 @@ import type { NetError, Runtime, SimulatedProcess, SimulatedWorld, Socket } from
 
 export const port = 7000;
 
-export function bytesOf(text: string): Uint8Array {
+export function toBytes(text: string): Uint8Array {
   return new TextEncoder().encode(text);
 }
 
-export function textOf(bytes: Uint8Array): string {
+export function toText(bytes: Uint8Array): string {
   return new TextDecoder().decode(bytes);
 }
 
@@ -38,7 +38,7 @@ class Line {
     this.socket = socket;
     socket.handle({
       data: (bytes) => {
-        this.received += textOf(bytes);
+        this.received += toText(bytes);
         this.chunks++;
       },
       end: () => {
@@ -52,8 +52,8 @@ class Line {
     });
   }
 
-  say(text: string): void {
-    this.socket.write(bytesOf(text));
+  send(text: string): void {
+    this.socket.write(toBytes(text));
   }
 }
 

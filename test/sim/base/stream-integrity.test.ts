@@ -2,17 +2,17 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { SeededRandom, SimulatedWorld } from "../../../src/base/index.ts";
-import { seeds } from "../../kit/index.ts";
+import { generateSeeds } from "../../kit/index.ts";
 import { port, sleep } from "./programs.ts";
 
 const totalBytes = 200_000;
 
 /** Returns the byte at this position of the stream. */
-function expected(place: number): number {
-  return (place * 31 + (place >> 8)) & 255;
+function getExpectedByte(position: number): number {
+  return (position * 31 + (position >> 8)) & 255;
 }
 
-async function play(seed: number): Promise<"complete" | "cut"> {
+async function runScenario(seed: number): Promise<"complete" | "cut"> {
   const random = new SeededRandom(seed, "faults");
   const profile = {
     network: { loss: random.float() * 0.05, windowBytes: 1 + random.below(60_000), split: random.float() },
@@ -28,7 +28,7 @@ async function play(seed: number): Promise<"complete" | "cut"> {
         let until = received + random.below(60_000);
         socket.handle({
           data: (bytes) => {
-            const wrong = bytes.findIndex((byte, i) => byte !== expected(received + i));
+            const wrong = bytes.findIndex((byte, i) => byte !== getExpectedByte(received + i));
             assert.equal(wrong, -1, `byte ${received + wrong} of the stream`);
             received += bytes.length;
             if (received < until) return;
@@ -57,7 +57,7 @@ async function play(seed: number): Promise<"complete" | "cut"> {
       while (written < totalBytes) {
         const bytes = Uint8Array.from(
           { length: Math.min(totalBytes - written, 1 + runtime.random.below(20_000)) },
-          (_, i) => expected(written + i),
+          (_, i) => getExpectedByte(written + i),
         );
         written += bytes.length;
         if (!socket.write(bytes))
@@ -69,7 +69,7 @@ async function play(seed: number): Promise<"complete" | "cut"> {
       return new Promise(() => {});
     },
   });
-  disturb(world, random, writer.pid);
+  injectFaults(world, random, writer.pid);
   await world.run({ untilMs: 1_200_000 });
   assert.ok(closes.length <= 1, "close comes at most once");
   if (received < totalBytes || ends === 0) return "cut";
@@ -78,7 +78,7 @@ async function play(seed: number): Promise<"complete" | "cut"> {
   return "complete";
 }
 
-function disturb(world: SimulatedWorld, random: SeededRandom, writer: number): void {
+function injectFaults(world: SimulatedWorld, random: SeededRandom, writer: number): void {
   const atMs = 5 + random.below(30);
   if (random.chance(0.5)) {
     world.at(atMs, () => world.partition(["a"], ["b"], { oneWay: random.chance(0.3) }));
@@ -94,9 +94,9 @@ function disturb(world: SimulatedWorld, random: SeededRandom, writer: number): v
 describe("a stream under faults", () => {
   it("delivers a prefix of what was written, and all of it when it closes gracefully", async () => {
     const outcomes = { complete: 0, cut: 0 };
-    for (const seed of seeds({ smoke: 60 })) {
+    for (const seed of generateSeeds({ smoke: 60 })) {
       try {
-        outcomes[await play(seed)]++;
+        outcomes[await runScenario(seed)]++;
       } catch (error) {
         throw new Error(`seed ${seed}`, { cause: error });
       }

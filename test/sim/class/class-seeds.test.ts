@@ -1,11 +1,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { answersOf } from "../../../labs/class/answers.ts";
-import { ClassBook } from "../../../labs/class/index.ts";
+import { createClassHandler } from "../../../labs/class/answers.ts";
+import { ClassStore } from "../../../labs/class/index.ts";
 import { messageBytes } from "../../../labs/class/messages.ts";
 import { type Program, SeededRandom, SimulatedWorld } from "../../../src/base/index.ts";
-import { seeds } from "../../kit/index.ts";
-import { deedsOf, studentProgram } from "./lab-walk.ts";
+import { generateSeeds } from "../../kit/index.ts";
+import { createStudentProgram, readSharedProgress } from "./lab-walk.ts";
 
 const students = 60;
 const eventsEach = 15;
@@ -14,13 +14,13 @@ const port = 7800;
 const folder = "/class";
 
 const teacher: Program = async (runtime) => {
-  const book = (await ClassBook.open(runtime, folder)) ?? (await ClassBook.create(runtime, folder, port));
-  await runtime.links.reply(`tcp://0.0.0.0:${port}`, answersOf(runtime, book), messageBytes);
+  const book = (await ClassStore.open(runtime, folder)) ?? (await ClassStore.create(runtime, folder, port));
+  await runtime.links.reply(`tcp://0.0.0.0:${port}`, createClassHandler(runtime, book), messageBytes);
   return new Promise<number>(() => {});
 };
 
 /** Causes crashes, power failures and partitions on both sides until `faultsMs`. After that there are no more faults. */
-function disturb(world: SimulatedWorld, hosts: readonly string[], startAgain: (host: string) => void): void {
+function injectFaults(world: SimulatedWorld, hosts: readonly string[], startAgain: (host: string) => void): void {
   const random = new SeededRandom(world.seed);
   for (let atMs = 500; atMs < faultsMs; atMs += 150 + random.below(500)) {
     world.at(atMs, () => {
@@ -38,11 +38,11 @@ function disturb(world: SimulatedWorld, hosts: readonly string[], startAgain: (h
 }
 
 test("the class board matches the progress of 60 students after crashes and partitions", async (t) => {
-  for (const seed of seeds({ smoke: 2 })) {
+  for (const seed of generateSeeds({ smoke: 2 })) {
     t.diagnostic(`seed ${seed}`);
     const world = new SimulatedWorld({ seed, logLevel: "error" });
     const hosts = Array.from({ length: students }, (_, index) => `desk${index + 1}`);
-    const student = studentProgram({ host: "teacher", port }, eventsEach);
+    const student = createStudentProgram({ host: "teacher", port }, eventsEach);
     const finished = new Set<string>();
     const start = (host: string): void => {
       if (host === "teacher") world.start({ host, name: host, program: teacher });
@@ -60,19 +60,19 @@ test("the class board matches the progress of 60 students after crashes and part
     };
     // A dead process is started again a little later.
     const isUp = (host: string): boolean => finished.has(host) || world.processes.some(({ name }) => name === host);
-    const nurse = (): void => {
+    const restartDeadHosts = (): void => {
       for (const host of ["teacher", ...hosts]) if (!isUp(host)) start(host);
-      world.at(world.nowMs + 700, nurse);
+      world.at(world.nowMs + 700, restartDeadHosts);
     };
-    nurse();
-    disturb(world, hosts, () => {});
+    restartDeadHosts();
+    injectFaults(world, hosts, () => {});
     await world.until(() => finished.size === students, { what: "all students are heard", deadlineMs: 300_000 });
     const { runtime } = world.start({ host: "teacher", name: "board" });
-    const book = await world.finish(ClassBook.open(runtime, folder), { what: "the book" });
+    const book = await world.finish(ClassStore.open(runtime, folder), { what: "the book" });
     assert.equal(book?.students.length, students);
     for (const { name, progress } of book?.students ?? []) {
       const own = world.start({ host: name, name: "reader" }).runtime;
-      assert.deepEqual(progress, await world.finish(deedsOf(own), { what: "the student's own file" }), name);
+      assert.deepEqual(progress, await world.finish(readSharedProgress(own), { what: "the student's own file" }), name);
     }
   }
 });

@@ -2,8 +2,8 @@
  * A student in the simulated world. The student goes through a lab, which stores the events as always, and sometimes sends them to a class.
  */
 import { ClassMember } from "../../../labs/class/index.ts";
-import type { Meeting } from "../../../labs/class/join-word.ts";
-import { type LabEvent, noProgress, type Progress, ProgressFile, progressAfter } from "../../../labs/engine/index.ts";
+import type { ClassAddress } from "../../../labs/class/join-word.ts";
+import { applyEvent, type LabEvent, noProgress, type Progress, ProgressFile } from "../../../labs/engine/index.ts";
 import { type Program, pause, type Runtime } from "../../../src/base/index.ts";
 
 const steps = ["up", "submit", "guess", "kill", "look"];
@@ -11,25 +11,25 @@ const lab = "five-minutes";
 const folder = "/home/labs";
 const syncMs = 400;
 
-function placeOf(runtime: Runtime) {
+function createContext(runtime: Runtime) {
   return { runtime, folder: "/home/class", eventsPath: `${folder}/events.ndjson`, home: "/home" };
 }
 
 /** Runs until it has made `count` events and the class has got all of them. After a kill and a restart, it continues. */
-export function studentProgram(meeting: Meeting, count: number): Program {
+export function createStudentProgram(meeting: ClassAddress, count: number): Program {
   return async (runtime, [name = ""]) => {
-    const place = placeOf(runtime);
+    const context = createContext(runtime);
     const file = await ProgressFile.open(runtime, folder);
     let isDone = false;
     const walking = walk(runtime, file, count).then(() => {
       isDone = true;
     });
-    let member = await ClassMember.open(place);
+    let member = await ClassMember.open(context);
     for (;;) {
-      member ??= await ClassMember.join(place, { meeting, name, takesFaults: false }).catch(() => null);
+      member ??= await ClassMember.join(context, { meeting, name, takesFaults: false }).catch(() => null);
       const wasDone = isDone;
-      const heard = await member?.sync(syncMs);
-      if (wasDone && heard?.kind === "heard" && heard.waiting === 0) {
+      const response = await member?.sync(syncMs);
+      if (wasDone && response?.kind === "heard" && response.waiting === 0) {
         await walking;
         await member?.[Symbol.asyncDispose]();
         return 0;
@@ -55,8 +55,8 @@ async function walk(runtime: Runtime, file: ProgressFile, count: number): Promis
 }
 
 /** Returns the part of the student's own file that the class may know. */
-export async function deedsOf(runtime: Runtime): Promise<Progress> {
-  const text = new TextDecoder().decode(await runtime.fs.readFile(placeOf(runtime).eventsPath));
+export async function readSharedProgress(runtime: Runtime): Promise<Progress> {
+  const text = new TextDecoder().decode(await runtime.fs.readFile(createContext(runtime).eventsPath));
   const events = text.split("\n").flatMap((line): LabEvent[] => {
     try {
       return [JSON.parse(line) as LabEvent];
@@ -64,10 +64,10 @@ export async function deedsOf(runtime: Runtime): Promise<Progress> {
       return [];
     }
   });
-  return events.map(known).reduce(progressAfter, noProgress);
+  return events.map(toSharedEvent).reduce(applyEvent, noProgress);
 }
 
-function known(event: LabEvent): LabEvent {
+function toSharedEvent(event: LabEvent): LabEvent {
   if (event.event === "started") return { ...event, folder: "", cluster: null };
   if (event.event === "step-begun")
     return { v: 1, atMs: event.atMs, lab: event.lab, event: event.event, step: event.step };

@@ -4,9 +4,9 @@ import { describe, it } from "node:test";
 import { FileSpout, ShellBolt, ShellSpout, SqliteInsertBolt, TopologyBuilder } from "../../../src/index.ts";
 import { ListRecord, listSpout } from "../../kit/list-spout.ts";
 import { basicBolt } from "../../kit/scripted-components.ts";
-import { records, spoutOf, Topic } from "../../unit/connectors/made-up-topic.ts";
-import { componentProgram } from "../../unit/multilang/child/worker-side.ts";
-import { WorkerStage } from "../worker/worker-stage.ts";
+import { createRecords, createSpout, Topic } from "../../unit/connectors/made-up-topic.ts";
+import { runComponent } from "../../unit/multilang/child/worker-side.ts";
+import { WorkerFixture } from "../worker/worker-stage.ts";
 
 const items = Array.from({ length: 2000 }, (_, index) => [`item ${index}`]);
 const here = [1, 2, 3].map((task) => [task, task, "s1", 6700] as const);
@@ -32,7 +32,7 @@ class Records extends ShellSpout {
 describe("SqliteInsertBolt as a process of its own", () => {
   it("has written what it acked when it is killed", async () => {
     const record = new ListRecord();
-    const stage = new WorkerStage({ seed: 1, conf: { "topology.max.spout.pending": 200 } }, () => {
+    const stage = new WorkerFixture({ seed: 1, conf: { "topology.max.spout.pending": 200 } }, () => {
       const builder = new TopologyBuilder();
       builder.setSpout("items", listSpout(items, record));
       builder.setBolt("sink", new Sink("ours")).shuffleGrouping("items");
@@ -41,15 +41,15 @@ describe("SqliteInsertBolt as a process of its own", () => {
     let sink = 0;
     stage.world.registerProgram("ours", (runtime) => {
       sink = runtime.processes.pid;
-      return componentProgram(runtime, () => new SqliteInsertBolt("sqlite:/data/items.db"));
+      return runComponent(runtime, () => new SqliteInsertBolt("sqlite:/data/items.db"));
     });
     await stage.begin(here);
     await stage.start(1, 6700);
     await stage.until(() => record.acks.length >= 500, "some acks", 60_000);
     stage.world.kill(sink);
     const { runtime } = stage.world.start({ host: "node1" });
-    const database = await stage.do(runtime.databases.open("sqlite:/data/items.db"));
-    const [rows] = await stage.do(database.run([["SELECT value FROM tuples"]]));
+    const database = await stage.finish(runtime.databases.open("sqlite:/data/items.db"));
+    const [rows] = await stage.finish(database.run([["SELECT value FROM tuples"]]));
     const written = new Set((rows as { value: string }[]).map(({ value }) => value));
     assert.ok(written.size < items.length, "it was killed on its way");
     for (const index of record.acks) assert.ok(written.has(`item ${index}`), `item ${index}`);
@@ -59,20 +59,20 @@ describe("SqliteInsertBolt as a process of its own", () => {
 describe("FileSpout as a process of its own", () => {
   it("reads the existing lines, and lines that are added later", async () => {
     const lines: string[] = [];
-    const stage = new WorkerStage({ seed: 1, conf: {} }, () => {
+    const stage = new WorkerFixture({ seed: 1, conf: {} }, () => {
       const builder = new TopologyBuilder();
       builder.setSpout("lines", new Source("ours"));
       const note = basicBolt({ execute: (tuple) => void lines.push(tuple.getString(0)) });
       builder.setBolt("note", note).shuffleGrouping("lines");
       return builder.createTopology();
     });
-    stage.world.registerProgram("ours", (runtime) => componentProgram(runtime, () => new FileSpout("/a.log")));
+    stage.world.registerProgram("ours", (runtime) => runComponent(runtime, () => new FileSpout("/a.log")));
     const { fs } = stage.world.start({ host: "node1" }).runtime;
-    await stage.do(fs.writeFile("/a.log", Buffer.from("1\n2\n")));
+    await stage.finish(fs.writeFile("/a.log", Buffer.from("1\n2\n")));
     await stage.begin(here);
     await stage.start(1, 6700);
     await stage.until(() => lines.length === 2, "what is there");
-    await stage.do(fs.writeFile("/a.log", Buffer.from("1\n2\n3\n")));
+    await stage.finish(fs.writeFile("/a.log", Buffer.from("1\n2\n3\n")));
     await stage.until(() => lines.length >= 3, "what comes");
     assert.equal(lines.at(-1), "3");
   });
@@ -81,9 +81,9 @@ describe("FileSpout as a process of its own", () => {
 describe("KafkaSpout as a process of its own", () => {
   it("resumes from its committed offsets after it is killed", async () => {
     const offsets = Array.from({ length: 500 }, (_, index) => index);
-    const topic = new Topic(records(offsets, "a"), records(offsets, "b"));
+    const topic = new Topic(createRecords(offsets, "a"), createRecords(offsets, "b"));
     const values: string[] = [];
-    const stage = new WorkerStage({ seed: 1, conf: { "topology.max.spout.pending": 20 } }, () => {
+    const stage = new WorkerFixture({ seed: 1, conf: { "topology.max.spout.pending": 20 } }, () => {
       const builder = new TopologyBuilder();
       builder.setSpout("t", new Records("ours"));
       const note = basicBolt({ execute: (tuple) => void values.push(tuple.getStringByField("value")) });
@@ -93,7 +93,7 @@ describe("KafkaSpout as a process of its own", () => {
     let spout = 0;
     stage.world.registerProgram("ours", (runtime) => {
       spout = runtime.processes.pid;
-      return componentProgram(runtime, () => spoutOf(topic, runtime));
+      return runComponent(runtime, () => createSpout(topic, runtime));
     });
     await stage.begin(here);
     const live = await stage.start(1, 6700);

@@ -2,20 +2,20 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { FileSpout, TopologyBuilder } from "../../../src/index.ts";
-import { seeds } from "../../kit/index.ts";
+import { generateSeeds } from "../../kit/index.ts";
 import { bolt } from "../../kit/scripted-components.ts";
-import { WorkerStage } from "../worker/worker-stage.ts";
+import { WorkerFixture } from "../worker/worker-stage.ts";
 import { lineCount, logWriter } from "./log-writer.ts";
 
 const here = [1, 2, 3, 4].map((task) => [task, task, "s1", 6700] as const);
 
 class Reader {
-  readonly stage: WorkerStage;
+  readonly stage: WorkerFixture;
   readonly times = new Map<string, number>();
 
   constructor(seed: number, pattern: string) {
     const conf = { "topology.message.timeout.secs": 5, "topology.max.spout.pending": 50 };
-    this.stage = new WorkerStage({ seed, conf }, () => {
+    this.stage = new WorkerFixture({ seed, conf }, () => {
       const builder = new TopologyBuilder();
       builder.setSpout("lines", new FileSpout(pattern), 2);
       const note = bolt({
@@ -30,14 +30,14 @@ class Reader {
     });
   }
 
-  get isWhole(): boolean {
+  get isComplete(): boolean {
     return this.times.size === lineCount;
   }
 }
 
 describe("FileSpout on a cluster", () => {
   it("reads every line of a rotated log, though its worker is killed", async () => {
-    for (const seed of seeds({ smoke: 6 })) {
+    for (const seed of generateSeeds({ smoke: 6 })) {
       const reader = new Reader(seed, "/logs/app.log*");
       const { stage, times } = reader;
       await stage.begin(here);
@@ -48,7 +48,7 @@ describe("FileSpout on a cluster", () => {
         stage.world.kill(live.process.pid);
         live = await stage.start(1, 6700);
       }
-      await stage.until(() => reader.isWhole, `every line, seed ${seed}`, 120_000);
+      await stage.until(() => reader.isComplete, `every line, seed ${seed}`, 120_000);
       await stage.world.run({ forMs: 3000 });
       const before = [...times.values()].reduce((sum, each) => sum + each, 0);
       stage.world.kill(live.process.pid);
@@ -74,14 +74,14 @@ describe("FileSpout on a cluster", () => {
       await file.close();
     };
     await stage.begin(here);
-    await stage.do(append("app.log", "1\n2\n"));
+    await stage.finish(append("app.log", "1\n2\n"));
     const live = await stage.start(1, 6700);
     await stage.until(() => times.size === 2, "the first lines");
     await stage.world.run({ forMs: 3000 });
     stage.world.kill(live.process.pid);
-    await stage.do(append("app.log", "3\n"));
-    await stage.do(fs.rename("/logs/app.log", "/logs/app.log.1"));
-    await stage.do(append("app.log", "4\n"));
+    await stage.finish(append("app.log", "3\n"));
+    await stage.finish(fs.rename("/logs/app.log", "/logs/app.log.1"));
+    await stage.finish(append("app.log", "4\n"));
     await stage.start(1, 6700);
     await stage.until(() => times.size === 4, "the other lines");
     assert.deepEqual(new Set(times.values()), new Set([1]));

@@ -5,9 +5,9 @@ import { type Runtime, SimulatedWorld } from "../../../src/base/index.ts";
 import { StormConf } from "../../../src/conf/index.ts";
 import type { Finding } from "../../../src/doctor/index.ts";
 import { checkServices } from "../../../src/doctor/storm/service-checks.ts";
-import { serviceFacts } from "../../../src/doctor/storm/service-facts.ts";
+import { gatherServiceFacts } from "../../../src/doctor/storm/service-facts.ts";
 import { checkServers } from "../../../src/doctor/zookeeper/server-checks.ts";
-import { serverFacts } from "../../../src/doctor/zookeeper/server-facts.ts";
+import { gatherServerFacts } from "../../../src/doctor/zookeeper/server-facts.ts";
 import { SimulatedZooKeeper } from "../../../src/simulate/index.ts";
 import { openClusterState } from "../../../src/state/index.ts";
 import { loadZooKeeperServer, openZooKeeper } from "../../../src/zookeeper/index.ts";
@@ -15,7 +15,7 @@ import { loadZooKeeperServer, openZooKeeper } from "../../../src/zookeeper/index
 const skewMs = 60_000;
 const root = "/storm";
 
-function codes(findings: readonly Finding[]): string[] {
+function listCodes(findings: readonly Finding[]): string[] {
   return findings.map(({ code }) => code.replace("SL-DOCTOR-", ""));
 }
 
@@ -26,28 +26,28 @@ describe("the doctor in a simulated world", () => {
     const hosts = ["node1", "node2", "node3"].map((host) => world.start({ host }).runtime);
     world.setClockSkew("node2", skewMs);
     for (const [index, runtime] of hosts.entries()) {
-      const state = openClusterState(runtime, { servers, root, sessionTimeoutMs: 2000, patienceMs: 5000 });
+      const state = openClusterState(runtime, { servers, root, sessionTimeoutMs: 2000, connectionTimeoutMs: 5000 });
       await world.finish(state.makeBaseNodes(), { what: "Storm's nodes" });
-      const info = () => ({
+      const createInfo = () => ({
         time_secs: Math.floor(runtime.clock.nowMs() / 1000),
         hostname: `node${index + 1}`,
         meta: [6700],
       });
-      state.keepSupervisor(`s${index + 1}`, 1000, info);
+      state.keepSupervisor(`s${index + 1}`, 1000, createInfo);
     }
     await world.run({ forMs: 5000 });
     const conf = new StormConf({ "storm.zookeeper.servers": [servers], "nimbus.seeds": ["node1"] });
-    const told = async (runtime: Runtime | undefined) => {
+    const diagnose = async (runtime: Runtime | undefined) => {
       assert.ok(runtime !== undefined);
-      const facts = await world.finish(serviceFacts(runtime, conf), { what: "the facts" });
+      const facts = await world.finish(gatherServiceFacts(runtime, conf), { what: "the facts" });
       const found = checkServices(facts, { option: "", isOurs: false });
       return found.flatMap(({ code, values }) => (code === "SL-DOCTOR-SKEW" ? [values] : []));
     };
-    const [seen, ...more] = await told(hosts[0]);
+    const [seen, ...more] = await diagnose(hosts[0]);
     assert.deepEqual([seen?.host, more], ["node2", []]);
     assert.ok(Math.abs(Number(seen?.seconds) - skewMs / 1000) <= 2);
     assert.deepEqual(
-      (await told(hosts[1])).map(({ host }) => host),
+      (await diagnose(hosts[1])).map(({ host }) => host),
       ["localhost", "node2"],
     );
   });
@@ -61,16 +61,16 @@ describe("the doctor in a simulated world", () => {
     const starting = readZooConfig(runtime, "/zoo.cfg").then((read) => startServer(runtime, read));
     await world.finish(starting, { what: "the server" });
     const client = openZooKeeper(runtime, { servers: "127.0.0.1:2181" });
-    const look = async () => {
+    const inspect = async () => {
       const write = async (): Promise<void> => {
         for (let count = 0; count < 20; count++) await client.create("/n-", null, { mode: "persistentSequential" });
       };
       await world.finish(write(), { what: "twenty writes" });
-      const place = { configFile: "/zoo.cfg", ownId: null, start: "" };
-      return codes(checkServers([await world.finish(serverFacts(runtime, place), { what: "the facts" })]));
+      const target = { configFile: "/zoo.cfg", ownId: null, start: "" };
+      return listCodes(checkServers([await world.finish(gatherServerFacts(runtime, target), { what: "the facts" })]));
     };
-    assert.deepEqual(await look(), []);
+    assert.deepEqual(await inspect(), []);
     world.setDisk("zk1", { syncMs: { min: 300, max: 500 } });
-    assert.deepEqual(await look(), ["ZK-FSYNC"]);
+    assert.deepEqual(await inspect(), ["ZK-FSYNC"]);
   });
 });

@@ -5,7 +5,7 @@
  */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { assertEvery, seeds } from "../../kit/index.ts";
+import { assertEvery, generateSeeds } from "../../kit/index.ts";
 import { runSeed, type Sight } from "./drpc-world.ts";
 import { type ServerKind, serverKinds } from "./server-kinds.ts";
 
@@ -13,7 +13,7 @@ const smoke = 12;
 /** The seeds must find each bug within this number. */
 const bugSeedsMax = 25;
 
-async function sightOf(seed: number, kind: ServerKind): Promise<Sight> {
+async function observeSeed(seed: number, kind: ServerKind): Promise<Sight> {
   return runSeed(seed, kind).catch((error: unknown) => {
     throw new Error(`seed ${seed}`, { cause: error });
   });
@@ -21,8 +21,8 @@ async function sightOf(seed: number, kind: ServerKind): Promise<Sight> {
 
 it("each DRPC call completes once, correctly and in time, while processes are killed", async (context) => {
   const all = { answered: 0, failed: 0, again: 0, withdrawn: 0, timedOut: 0 };
-  for (const seed of seeds({ smoke })) {
-    const { faults, ...counts } = await sightOf(seed, "whole");
+  for (const seed of generateSeeds({ smoke })) {
+    const { faults, ...counts } = await observeSeed(seed, "whole");
     assert.deepEqual(faults, [], `seed ${seed}`);
     for (const name of Object.keys(all) as (keyof typeof all)[]) all[name] += counts[name];
   }
@@ -35,7 +35,7 @@ describe("the simulation detects a planted bug in the DRPC server:", () => {
     if (kind === "whole") continue;
     it(kind, { skip: process.env.STORM_LAB_SEED !== undefined }, async () => {
       for (let seed = 1; seed <= bugSeedsMax; seed++) {
-        const { faults } = await sightOf(seed, kind);
+        const { faults } = await observeSeed(seed, kind);
         if (faults.length > 0) return;
       }
       assert.fail(`nothing was seen of it in ${bugSeedsMax} seeds`);

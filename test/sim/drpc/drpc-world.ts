@@ -3,7 +3,7 @@ import { isStormLabError, type Runtime, SeededRandom, SimulatedWorld } from "../
 import { DRPCClient } from "../../../src/client/index.ts";
 import { connectThrift, type ThriftClient } from "../../../src/rpc/index.ts";
 import { DistributedRPCInvocations, DRPCExecutionException, type DRPCRequest } from "../../../src/wire/thrift/index.ts";
-import { requestTimeoutMs, type ServerKind, serverProgram } from "./server-kinds.ts";
+import { createServerProgram, requestTimeoutMs, type ServerKind } from "./server-kinds.ts";
 
 export interface Sight {
   readonly answered: number;
@@ -51,16 +51,16 @@ export async function runSeed(seed: number, kind: ServerKind): Promise<Sight> {
   const world = new SimulatedWorld({ seed, logLevel: "error" });
   const random = new SeededRandom(seed, "faults");
   const watch = new Watch();
-  world.registerProgram("server", serverProgram(kind));
+  world.registerProgram("server", createServerProgram(kind));
   let server = world.start({ host: "server", program: "server" });
   let born = 0;
-  const client = () => {
+  const startClient = () => {
     const name = `client-${++born}`;
-    return { name, pid: world.start({ host: name, program: clientProgram(world, name, watch) }).pid };
+    return { name, pid: world.start({ host: name, program: createClientProgram(world, name, watch) }).pid };
   };
-  const spout = () => world.start({ host: `spout-${++born}`, program: spoutProgram(world, watch) }).pid;
-  const clients = Array.from({ length: clientCount }, client);
-  const spouts = Array.from({ length: spoutCount }, spout);
+  const startSpout = () => world.start({ host: `spout-${++born}`, program: createSpoutProgram(world, watch) }).pid;
+  const clients = Array.from({ length: clientCount }, startClient);
+  const spouts = Array.from({ length: spoutCount }, startSpout);
   const replaceClient = (index: number): void => {
     const { name, pid } = clients[index]!;
     world.kill(pid);
@@ -69,7 +69,7 @@ export async function runSeed(seed: number, kind: ServerKind): Promise<Sight> {
       watch.overAtMs.set(args, world.nowMs);
     }
     watch.waiting.delete(name);
-    clients[index] = client();
+    clients[index] = startClient();
   };
   // In half of the seeds the server has no faults. Then no call may fail because of its death.
   const choices = seed % 2 === 0 ? 3 : 2;
@@ -83,7 +83,7 @@ export async function runSeed(seed: number, kind: ServerKind): Promise<Sight> {
       await world.run({ forMs: random.below(600) });
       if (dying === spoutCount) replaceClient(random.below(clientCount));
       await world.run({ forMs: random.below(1500) });
-      for (let index = 0; index < dying; index++) spouts[index] = spout();
+      for (let index = 0; index < dying; index++) spouts[index] = startSpout();
     } else if (choice === 1) {
       replaceClient(random.below(clientCount));
     } else {
@@ -101,7 +101,7 @@ export async function runSeed(seed: number, kind: ServerKind): Promise<Sight> {
 }
 
 /** Makes several calls at a time until it is killed. */
-function clientProgram(world: SimulatedWorld, name: string, watch: Watch) {
+function createClientProgram(world: SimulatedWorld, name: string, watch: Watch) {
   return async (runtime: Runtime): Promise<number> => {
     const client = new DRPCClient("server", 3772, { runtime, timeoutMs: requestTimeoutMs * 10 });
     const waiting = new Set<string>();
@@ -113,7 +113,7 @@ function clientProgram(world: SimulatedWorld, name: string, watch: Watch) {
         const args = `${name}/${++number}${kind < 4 ? failing : kind === 4 ? silent : ""}`;
         const beganMs = world.nowMs;
         waiting.add(args);
-        await ending(client, args, watch);
+        await executeAndRecord(client, args, watch);
         waiting.delete(args);
         watch.overAtMs.set(args, world.nowMs);
         const tookMs = world.nowMs - beganMs;
@@ -128,7 +128,7 @@ function clientProgram(world: SimulatedWorld, name: string, watch: Watch) {
   };
 }
 
-async function ending(client: DRPCClient, args: string, watch: Watch): Promise<void> {
+async function executeAndRecord(client: DRPCClient, args: string, watch: Watch): Promise<void> {
   try {
     const result = await client.execute(functionName, args);
     watch.answered++;
@@ -148,21 +148,21 @@ async function ending(client: DRPCClient, args: string, watch: Watch): Promise<v
 }
 
 /** Takes calls over one connection and answers them over others, after a while, in batches or one by one. */
-function spoutProgram(world: SimulatedWorld, watch: Watch) {
+function createSpoutProgram(world: SimulatedWorld, watch: Watch) {
   return async (runtime: Runtime): Promise<number> => {
     for (;;) {
-      const fetching = await connected(runtime);
+      const fetching = await connect(runtime);
       while (fetching.isOpen) {
         const asked = fetching.calls.fetchRequests({ functionName, max: 1 + runtime.random.below(20), waitMs: 2000 });
         const requests = await asked.catch(() => []);
-        for (const { func_args } of requests) seen(world, watch, func_args);
-        if (requests.length > 0) answer(runtime, requests).catch((error: unknown) => watch.faults.push(String(error)));
+        for (const { func_args } of requests) recordHandOut(world, watch, func_args);
+        if (requests.length > 0) respond(runtime, requests).catch((error: unknown) => watch.faults.push(String(error)));
       }
     }
   };
 }
 
-function seen(world: SimulatedWorld, watch: Watch, args: string): void {
+function recordHandOut(world: SimulatedWorld, watch: Watch, args: string): void {
   const count = (watch.handedOut.get(args) ?? 0) + 1;
   watch.handedOut.set(args, count);
   if (count > 1) watch.again++;
@@ -175,12 +175,12 @@ function seen(world: SimulatedWorld, watch: Watch, args: string): void {
  * If one connection does not accept an answer, another one may, as with Storm's ReturnResults. Perhaps it works only after the server's
  * restart.
  */
-async function answer(runtime: Runtime, all: readonly DRPCRequest[]): Promise<void> {
+async function respond(runtime: Runtime, all: readonly DRPCRequest[]): Promise<void> {
   await sleep(runtime, runtime.random.below(400));
   const requests = all.filter(({ func_args }) => !func_args.endsWith(silent));
   for (let attempt = 0; attempt < 3; attempt++) {
-    const connection = await connected(runtime);
-    const isTaken = await settled(runtime, connection, requests).then(
+    const connection = await connect(runtime);
+    const isTaken = await sendResults(runtime, connection, requests).then(
       () => true,
       () => false,
     );
@@ -189,7 +189,7 @@ async function answer(runtime: Runtime, all: readonly DRPCRequest[]): Promise<vo
   }
 }
 
-async function settled(runtime: Runtime, { calls }: Invocations, requests: readonly DRPCRequest[]): Promise<void> {
+async function sendResults(runtime: Runtime, { calls }: Invocations, requests: readonly DRPCRequest[]): Promise<void> {
   if (runtime.random.below(2) === 0) {
     for (const { request_id: id, func_args: args } of requests) {
       if (args.endsWith(failing)) await calls.failRequestV2({ id, e: { msg: args, type: "FAILED_REQUEST" } });
@@ -203,7 +203,7 @@ async function settled(runtime: Runtime, { calls }: Invocations, requests: reado
   await calls.results({ results });
 }
 
-async function connected(runtime: Runtime): Promise<Invocations> {
+async function connect(runtime: Runtime): Promise<Invocations> {
   for (;;) {
     const options = { runtime, host: "server", port: 3773, service: DistributedRPCInvocations, timeoutMs: 5000 };
     const client = await connectThrift(options).catch(() => null);

@@ -1,7 +1,7 @@
 /** DRPC servers for the simulation: the real one, and several with one bug each. */
 import type { Runtime } from "../../../src/base/index.ts";
 import { DRPC, type DRPCLimits } from "../../../src/drpc/drpc.ts";
-import { clientCalls, topologyCalls } from "../../../src/drpc/thrift-calls.ts";
+import { createClientHandlers, createInvocationHandlers } from "../../../src/drpc/thrift-calls.ts";
 import { serveThrift } from "../../../src/rpc/index.ts";
 import { DistributedRPC, DistributedRPCInvocations } from "../../../src/wire/thrift/index.ts";
 
@@ -16,12 +16,12 @@ export const serverKinds = {
   whole: (runtime: World) => new DRPC(runtime, limits),
   "it does not see that a client has gone": (runtime: World) => {
     const drpc = new DRPC(runtime, limits);
-    drpc.withdraw = () => {};
+    drpc.cancel = () => {};
     return drpc;
   },
   "it does not see that a spout has gone": (runtime: World) => {
     const drpc = new DRPC(runtime, limits);
-    drpc.fetcherGone = () => {};
+    drpc.onFetcherGone = () => {};
     return drpc;
   },
   "its ids begin anew in each life": ({ clock, timers }: World) =>
@@ -44,12 +44,12 @@ class Mistaken extends DRPC {
   }
 }
 
-export function serverProgram(kind: ServerKind) {
+export function createServerProgram(kind: ServerKind) {
   return async (runtime: Runtime): Promise<number> => {
     const drpc = serverKinds[kind](runtime);
     const service = DistributedRPCInvocations;
-    await serveThrift({ runtime, port: 3773, service, handlers: topologyCalls(drpc) });
-    await serveThrift({ runtime, port: 3772, service: DistributedRPC, handlers: clientCalls(drpc) });
+    await serveThrift({ runtime, port: 3773, service, handlers: createInvocationHandlers(drpc) });
+    await serveThrift({ runtime, port: 3772, service: DistributedRPC, handlers: createClientHandlers(drpc) });
     return new Promise(() => {});
   };
 }

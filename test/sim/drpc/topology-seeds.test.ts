@@ -8,14 +8,14 @@ import { CoordinatedBolt, coordinatedStreamId } from "../../../src/coordination/
 import { DRPCSpout } from "../../../src/drpc/topology/drpc-spout.ts";
 import { JoinResult } from "../../../src/drpc/topology/join-result.ts";
 import { RemoteSender } from "../../../src/drpc/topology/result-sender.ts";
-import { seeds } from "../../kit/index.ts";
+import { generateSeeds } from "../../kit/index.ts";
 import { runTopologySeed, type TopologySight } from "./topology-world.ts";
 
 const smoke = 25;
 /** The seeds must find each bug within this number. */
 const bugSeedsMax = 10;
 
-async function sightOf(seed: number, options?: { kills: boolean }): Promise<TopologySight> {
+async function observeSeed(seed: number, options?: { kills: boolean }): Promise<TopologySight> {
   return runTopologySeed(seed, options).catch((error: unknown) => {
     throw new Error(`seed ${seed}`, { cause: error });
   });
@@ -23,8 +23,8 @@ async function sightOf(seed: number, options?: { kills: boolean }): Promise<Topo
 
 it("each call to a DRPC topology completes once, correctly and in time, while processes are killed", async (context) => {
   const all = { answered: 0, failed: 0, kills: 0 };
-  for (const seed of seeds({ smoke })) {
-    const { faults, ...counts } = await sightOf(seed);
+  for (const seed of generateSeeds({ smoke })) {
+    const { faults, ...counts } = await observeSeed(seed);
     assert.deepEqual(faults, [], `seed ${seed}`);
     for (const name of Object.keys(all) as (keyof typeof all)[]) all[name] += counts[name];
   }
@@ -38,8 +38,8 @@ const plantedBugs: Readonly<Record<string, () => () => void>> = {
     const { execute } = CoordinatedBolt.prototype;
     CoordinatedBolt.prototype.execute = function (this: CoordinatedBolt, tuple) {
       if (tuple.getSourceStreamId() !== coordinatedStreamId) return execute.call(this, tuple);
-      const less = () => Math.max(0, tuple.getNumber(1) - 1);
-      return execute.call(this, Object.create(tuple, { getNumber: { value: less } }));
+      const decrement = () => Math.max(0, tuple.getNumber(1) - 1);
+      return execute.call(this, Object.create(tuple, { getNumber: { value: decrement } }));
     };
     return () => {
       CoordinatedBolt.prototype.execute = execute;
@@ -93,7 +93,7 @@ describe("the simulation detects a planted bug in a DRPC topology:", () => {
     it(name, { skip: process.env.STORM_LAB_SEED !== undefined }, async (context) => {
       context.after(plant());
       for (let seed = 1; seed <= bugSeedsMax; seed++) {
-        const faults = await sightOf(seed).then(
+        const faults = await observeSeed(seed).then(
           (sight) => sight.faults,
           (error: unknown) => [String(error)],
         );

@@ -5,11 +5,11 @@
 import { isStormLabError, pause, SeededRandom, SimulatedWorld } from "../../../src/base/index.ts";
 import { DRPCClient } from "../../../src/client/index.ts";
 import { DRPC } from "../../../src/drpc/drpc.ts";
-import { clientCalls, topologyCalls } from "../../../src/drpc/thrift-calls.ts";
+import { createClientHandlers, createInvocationHandlers } from "../../../src/drpc/thrift-calls.ts";
 import { serveThrift } from "../../../src/rpc/index.ts";
 import { type Conf, topologyDefaults } from "../../../src/topology/index.ts";
 import { DistributedRPC, DistributedRPCInvocations, DRPCExecutionException } from "../../../src/wire/thrift/index.ts";
-import { sortedWords } from "../../unit/drpc/functions.ts";
+import { buildSortedWords } from "../../unit/drpc/functions.ts";
 import { Coordinator } from "../executor/coordinator.ts";
 
 export interface TopologySight {
@@ -58,7 +58,7 @@ class Run {
       world: this.world,
       workers: workerCount,
       conf,
-      makeTopology: () => sortedWords().createRemoteTopology(),
+      makeTopology: () => buildSortedWords().createRemoteTopology(),
       restartDelayMs: () => 200 + this.random.below(1500),
       moves: () => this.random.below(2) === 0,
     });
@@ -68,18 +68,23 @@ class Run {
   startServer(host: string): void {
     const program = async (runtime: SimulatedWorldRuntime): Promise<number> => {
       const drpc = new DRPC(runtime, limits);
-      await serveThrift({ runtime, port: 3773, service: DistributedRPCInvocations, handlers: topologyCalls(drpc) });
-      await serveThrift({ runtime, port: 3772, service: DistributedRPC, handlers: clientCalls(drpc) });
+      await serveThrift({
+        runtime,
+        port: 3773,
+        service: DistributedRPCInvocations,
+        handlers: createInvocationHandlers(drpc),
+      });
+      await serveThrift({ runtime, port: 3772, service: DistributedRPC, handlers: createClientHandlers(drpc) });
       return new Promise(() => {});
     };
     this.pids.set(host, this.world.start({ host, program }).pid);
   }
 
-  strike(): void {
+  injectFault(): void {
     this.kills++;
     this.troubledMs = this.world.nowMs;
     if (this.random.below(4) > 0) {
-      const pid = this.coordinator.pidOf(this.random.below(workerCount));
+      const pid = this.coordinator.findPid(this.random.below(workerCount));
       if (pid !== undefined) this.world.kill(pid);
       return;
     }
@@ -100,20 +105,20 @@ class Run {
     const text = [`call${number}`, ...words, ...(fails ? ["fail"] : [])].join(" ");
     const right = [...new Set(text.split(" "))].sort().join(" ");
     const startMs = world.nowMs;
-    const told = (what: string) => this.faults.push(`call ${number} (${text}) ${what}`);
+    const reportFault = (what: string) => this.faults.push(`call ${number} (${text}) ${what}`);
     try {
       const answer = await client.execute("sorted-words", text, { timeoutMs: callMsMax });
-      if (answer !== right || fails) told(`was answered ${answer}`);
+      if (answer !== right || fails) reportFault(`was answered ${answer}`);
       this.answered++;
     } catch (error) {
       this.failed++;
       const troubled = this.troubledMs > startMs - 4 * messageTimeoutSecs * 1000;
       // Both servers were away.
       if (mayFail && troubled && isStormLabError(error, "SL-DRPC-NO-SERVER")) return;
-      if (!DRPCExecutionException.is(error)) told(`ended with ${String(error)}`);
-      else if (!fails && !(mayFail && troubled)) told(`failed: ${error.value.type} ${error.value.msg}`);
+      if (!DRPCExecutionException.is(error)) reportFault(`ended with ${String(error)}`);
+      else if (!fails && !(mayFail && troubled)) reportFault(`failed: ${error.value.type} ${error.value.msg}`);
     }
-    if (world.nowMs - startMs > callMsMax) told(`took ${world.nowMs - startMs} ms`);
+    if (world.nowMs - startMs > callMsMax) reportFault(`took ${world.nowMs - startMs} ms`);
   }
 }
 
@@ -126,12 +131,12 @@ export async function runTopologySeed(seed: number, { kills = true } = {}): Prom
   const clients = Array.from({ length: clientCount }, () => new DRPCClient([...servers], 3772, { runtime }));
   await world.until(() => coordinator.allStarted, { what: "the workers start", deadlineMs: 30_000 });
   const endMs = world.nowMs + callingMs;
-  const strikeAgain = (): void => {
+  const injectNextFault = (): void => {
     if (world.nowMs >= endMs) return;
-    run.strike();
-    world.at(world.nowMs + 1000 + random.below(4000), strikeAgain);
+    run.injectFault();
+    world.at(world.nowMs + 1000 + random.below(4000), injectNextFault);
   };
-  if (kills) world.at(world.nowMs + random.below(3000), strikeAgain);
+  if (kills) world.at(world.nowMs + random.below(3000), injectNextFault);
   const calling = clients.map(async (client) => {
     while (world.nowMs < endMs) {
       await run.call(client, true);

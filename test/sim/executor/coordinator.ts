@@ -2,7 +2,7 @@
 import type { SimulatedProcess, SimulatedWorld, StormLabError } from "../../../src/base/index.ts";
 import { planTopology, type TopologyPlan } from "../../../src/executor/index.ts";
 import { type Conf, mergeConf, type StormTopology, type TransactionalState } from "../../../src/topology/index.ts";
-import { frameTransport, type Marks } from "../../../src/transport/index.ts";
+import { createFrameTransport, type WaterMarks } from "../../../src/transport/index.ts";
 import { Worker } from "../../../src/worker/index.ts";
 
 export interface CoordinatorOptions {
@@ -27,7 +27,7 @@ interface Life {
 }
 
 /** The marks are low, so that workers stop each other all the time. */
-const marks: Marks = { highMarkBytes: 16 * 1024, lowMarkBytes: 4 * 1024 };
+const marks: WaterMarks = { highMarkBytes: 16 * 1024, lowMarkBytes: 4 * 1024 };
 const firstPort = 6700;
 const portsOfWorker = 1000;
 
@@ -52,7 +52,7 @@ export class Coordinator {
     for (const [index, { tasks }] of this.plan.executors.entries()) assignment[index % workers]?.push(...tasks);
     this.assignment = assignment;
     this.incarnations = assignment.map(() => 0);
-    this.addresses = assignment.map((_, worker) => this.addressOf(worker, 0));
+    this.addresses = assignment.map((_, worker) => this.getAddress(worker, 0));
   }
 
   startAll(): void {
@@ -80,28 +80,33 @@ export class Coordinator {
     );
   }
 
-  pidOf(worker: number): number | undefined {
+  findPid(worker: number): number | undefined {
     const process = this.lives[worker]?.process;
     return process?.alive === true ? process.pid : undefined;
   }
 
-  hostOf(worker: number): string {
+  getHost(worker: number): string {
     return `node${worker}`;
   }
 
-  private addressOf(worker: number, move: number): string {
-    const { address } = this.options.world.host(this.hostOf(worker));
+  private getAddress(worker: number, move: number): string {
+    const { address } = this.options.world.host(this.getHost(worker));
     return `tcp://${address}:${firstPort + worker * portsOfWorker + move}`;
   }
 
   private start(number: number): void {
     const { world, makeTopology, restartDelayMs, moves, transactional } = this.options;
     const incarnation = this.incarnations[number]!++;
-    if (incarnation > 0 && moves()) this.addresses[number] = this.addressOf(number, incarnation);
+    if (incarnation > 0 && moves()) this.addresses[number] = this.getAddress(number, incarnation);
     const name = `worker ${number} life ${incarnation}`;
-    const process = world.start({ host: this.hostOf(number), name });
+    const process = world.start({ host: this.getHost(number), name });
     const listen = this.addresses[number] as string;
-    const transport = frameTransport(process.runtime, { worker: number, topologyId: "word-count-1", listen, marks });
+    const transport = createFrameTransport(process.runtime, {
+      worker: number,
+      topologyId: "word-count-1",
+      listen,
+      marks,
+    });
     const worker = new Worker({
       runtime: process.runtime,
       topologyId: "word-count-1",
@@ -115,9 +120,9 @@ export class Coordinator {
       ...(transactional === undefined ? {} : { transactional: transactional(process) }),
       transport,
       listener: {
-        failed: (failure) => this.failures.push(failure.thrown),
-        reported: (failure) => this.failures.push(failure.thrown),
-        problem: (error) => this.problems.push(error),
+        onFailure: (failure) => this.failures.push(failure.thrown),
+        onReportedError: (failure) => this.failures.push(failure.thrown),
+        onProblem: (error) => this.problems.push(error),
       },
     });
     const life: Life = { process, worker, name, listens: false, started: false };

@@ -1,6 +1,6 @@
 /** Bugs that a worker must not have. The test puts each into the running code, and the seeds must find it. */
 import { Acker } from "../../../src/executor/acker.ts";
-import { Acks } from "../../../src/executor/acks.ts";
+import { AckBatcher } from "../../../src/executor/acks.ts";
 import { ExecutorQueue } from "../../../src/executor/executor-queue.ts";
 import { TaskOutputs } from "../../../src/executor/outputs.ts";
 import { SpoutTask } from "../../../src/executor/spout-task.ts";
@@ -16,26 +16,30 @@ export interface PlantedBug {
 
 export const plantedBugs: readonly PlantedBug[] = [
   { name: "an acker that drops fails", faults: false, plant: () => replace(Acker, "execute", withoutFails) },
-  { name: "an acker that acks what has failed", faults: false, plant: () => replace(Acker, "execute", failsAsAcks) },
+  {
+    name: "an acker that acks what has failed",
+    faults: false,
+    plant: () => replace(Acker, "execute", treatFailsAsAcks),
+  },
   {
     name: "a queue that drops a tuple when it is full",
     faults: false,
-    plant: () => replace(ExecutorQueue, "push", dropping),
+    plant: () => replace(ExecutorQueue, "push", dropTuples),
   },
   {
     name: "acks that leave the children out",
     faults: false,
-    plant: () => replace(TaskOutputs, "anchored", withoutChildren),
+    plant: () => replace(TaskOutputs, "emitAnchored", withoutChildren),
   },
   {
     name: "acks that leave out all trees but the first",
     faults: false,
-    plant: () => replace(Acks, "ack", firstTreeOnly),
+    plant: () => replace(AckBatcher, "ack", ackFirstTreeOnly),
   },
   {
     name: "emits that are anchored to the first alone",
     faults: true,
-    plant: () => replace(TaskOutputs, "anchoredToMany", toTheFirst),
+    plant: () => replace(TaskOutputs, "emitMultiAnchored", toTheFirst),
   },
   { name: "a spout without time-outs", faults: true, plant: () => replace(SpoutTask, "receive", withoutTicks) },
 ];
@@ -58,7 +62,7 @@ function withoutFails(inner: Method<Acker, "execute">): Method<Acker, "execute">
 }
 
 /** Treats the failed tuple and everything below it as acked. */
-function failsAsAcks(inner: Method<Acker, "execute">): Method<Acker, "execute"> {
+function treatFailsAsAcks(inner: Method<Acker, "execute">): Method<Acker, "execute"> {
   return function (tuple) {
     const { ledger, tell } = this as unknown as {
       ledger: { take(hi: unknown, lo: unknown): { spoutTask: number } | undefined };
@@ -71,13 +75,13 @@ function failsAsAcks(inner: Method<Acker, "execute">): Method<Acker, "execute"> 
   };
 }
 
-function dropping(inner: Method<ExecutorQueue, "push">): Method<ExecutorQueue, "push"> {
+function dropTuples(inner: Method<ExecutorQueue, "push">): Method<ExecutorQueue, "push"> {
   return function (tuple) {
     if (!this.isFull || tuple.stream.system) inner.call(this, tuple);
   };
 }
 
-function withoutChildren(inner: Method<TaskOutputs, "anchored">): Method<TaskOutputs, "anchored"> {
+function withoutChildren(inner: Method<TaskOutputs, "emitAnchored">): Method<TaskOutputs, "emitAnchored"> {
   return function (out, values, anchor) {
     const { root } = anchor;
     const [hi, lo] = [root?.xorHi ?? 0, root?.xorLo ?? 0];
@@ -87,16 +91,16 @@ function withoutChildren(inner: Method<TaskOutputs, "anchored">): Method<TaskOut
   };
 }
 
-function firstTreeOnly(inner: Method<Acks, "ack">): Method<Acks, "ack"> {
+function ackFirstTreeOnly(inner: Method<AckBatcher, "ack">): Method<AckBatcher, "ack"> {
   return function (tuple, taskId) {
     tuple.more = null;
     inner.call(this, tuple, taskId);
   };
 }
 
-function toTheFirst(_inner: Method<TaskOutputs, "anchoredToMany">): Method<TaskOutputs, "anchoredToMany"> {
+function toTheFirst(_inner: Method<TaskOutputs, "emitMultiAnchored">): Method<TaskOutputs, "emitMultiAnchored"> {
   return function (out, values, anchors) {
-    return this.anchored(out, values, anchors[0] as TaskTuple);
+    return this.emitAnchored(out, values, anchors[0] as TaskTuple);
   };
 }
 

@@ -1,8 +1,8 @@
 /** Runs one seed: a tracked word count on several workers, with faults. In the end it checks whether a sentence was lost. */
-import { messageOf, SeededRandom, SimulatedWorld } from "../../../src/base/index.ts";
+import { getErrorMessage, SeededRandom, SimulatedWorld } from "../../../src/base/index.ts";
 import { Coordinator } from "./coordinator.ts";
 import { Sentences } from "./sentences.ts";
-import { messageTimeoutSecs, wordCount, wordCountConf } from "./word-count.ts";
+import { buildWordCount, messageTimeoutSecs, wordCountConf } from "./word-count.ts";
 
 export interface SeedOptions {
   /** Without it, the seed decides. */
@@ -33,7 +33,7 @@ export async function runSeed(seed: number, options: SeedOptions = {}): Promise<
     workers,
     // There are fewer ackers than workers, so some spouts have their acker in another worker.
     conf: { ...wordCountConf, "topology.acker.executors": 1 + random.below(workers) },
-    makeTopology: (process, life) => wordCount(process, sentences, life),
+    makeTopology: (process, life) => buildWordCount(process, sentences, life),
     restartDelayMs: () => random.below(1500),
     moves: () => random.below(3) === 0,
   });
@@ -42,15 +42,16 @@ export async function runSeed(seed: number, options: SeedOptions = {}): Promise<
     if (options.faults !== false) scheduleFaults(world, coordinator, workers, random);
     await world.run({ untilMs: faultyMs });
     makeGood(world, coordinator, workers);
-    const quiet = () => sentences.allAcked && coordinator.quiet;
-    await world.until(quiet, { what: "every sentence is acked and all is quiet", deadlineMs: recoveryMs });
+    const isQuiet = () => sentences.allAcked && coordinator.quiet;
+    await world.until(isQuiet, { what: "every sentence is acked and all is quiet", deadlineMs: recoveryMs });
     sentences.close(coordinator.livingSpouts);
     if (options.faults === false && sentences.slowFails > 0) {
       sentences.violations.push(`${sentences.slowFails} fails of a bolt reached the spout by a time-out only`);
     }
-    for (const thrown of coordinator.failures) sentences.violations.push(`user code failed: ${messageOf(thrown)}`);
+    for (const thrown of coordinator.failures)
+      sentences.violations.push(`user code failed: ${getErrorMessage(thrown)}`);
   } catch (error) {
-    sentences.violations.push(messageOf(error));
+    sentences.violations.push(getErrorMessage(error));
   }
   return {
     violations: sentences.violations,
@@ -67,12 +68,12 @@ function scheduleFaults(world: SimulatedWorld, coordinator: Coordinator, workers
     const victim = random.below(workers);
     const operation = 1 + random.below(400);
     world.at(random.below(kill === 0 ? 60 : faultyMs), () => {
-      const pid = coordinator.pidOf(victim);
+      const pid = coordinator.findPid(victim);
       if (pid !== undefined) world.killAtOperation(pid, operation);
     });
   }
   if (random.chance(0.3)) {
-    const [from, to] = [coordinator.hostOf(random.below(workers)), coordinator.hostOf(random.below(workers))];
+    const [from, to] = [coordinator.getHost(random.below(workers)), coordinator.getHost(random.below(workers))];
     const startMs = random.below(faultyMs / 2);
     world.at(startMs, () => world.partition([from], [to], { oneWay: random.chance(0.3) }));
     world.at(startMs + random.below(faultyMs / 2), () => world.heal());
@@ -81,7 +82,7 @@ function scheduleFaults(world: SimulatedWorld, coordinator: Coordinator, workers
     const victim = random.below(workers);
     const startMs = random.below(faultyMs / 2);
     world.at(startMs, () => {
-      const pid = coordinator.pidOf(victim);
+      const pid = coordinator.findPid(victim);
       if (pid === undefined) return;
       world.pause(pid);
       world.at(startMs + random.below(faultyMs / 2), () => world.resume(pid));
@@ -94,7 +95,7 @@ function makeGood(world: SimulatedWorld, coordinator: Coordinator, workers: numb
   world.heal();
   world.setNetwork({ loss: 0 });
   for (let worker = 0; worker < workers; worker++) {
-    const pid = coordinator.pidOf(worker);
+    const pid = coordinator.findPid(worker);
     if (pid === undefined) continue;
     world.resume(pid);
     world.killAtOperation(pid, Number.POSITIVE_INFINITY);

@@ -58,7 +58,7 @@ export class Sentences {
   }
 
   /** Returns the part of a task's share that was not acked before a restart. */
-  unacked(taskIndex: number, taskCount: number): number[] {
+  listUnacked(taskIndex: number, taskCount: number): number[] {
     return [...this.texts.keys()].filter((index) => index % taskCount === taskIndex && !this.acked.has(index));
   }
 
@@ -78,24 +78,24 @@ export class Sentences {
     return emission;
   }
 
-  counted(number: number, position: number): void {
+  recordCount(number: number, position: number): void {
     const { counted } = this.emissions[number] as Emission;
     if (counted.has(position)) this.duplicates++;
     counted.add(position);
   }
 
-  joined(number: number, position: number): void {
+  recordJoin(number: number, position: number): void {
     this.emissions[number]?.joined.add(position);
   }
 
   /** Called when a bolt fails a word. */
-  failing(number: number, nowMs: number): void {
+  recordFail(number: number, nowMs: number): void {
     const emission = this.emissions[number] as Emission;
     emission.failedMs ??= nowMs;
   }
 
   /** Checks at the moment of an ack that the tuple was fully processed. */
-  ended(number: number, end: "ack" | "fail", life: string, nowMs: number): void {
+  recordEnd(number: number, end: "ack" | "fail", life: string, nowMs: number): void {
     const emission = this.emissions[number] as Emission;
     const name = `emission ${number} (sentence ${emission.sentence})`;
     if (emission.life !== life)

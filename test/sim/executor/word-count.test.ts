@@ -1,7 +1,7 @@
 /** Runs a tracked word count on workers that are killed. No sentence may be lost, and none may be acked before it was processed. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { seeds } from "../../kit/index.ts";
+import { generateSeeds } from "../../kit/index.ts";
 import { plantedBugs } from "./planted-bugs.ts";
 import { runSeed } from "./run-seed.ts";
 
@@ -11,7 +11,7 @@ const smoke = { smoke: 200 };
 describe("a word count whose workers are killed", () => {
   it("acks every fully processed sentence, fails and replays the rest, and loses none", async () => {
     let [runs, deaths, replays] = [0, 0, 0];
-    for (const seed of seeds(smoke)) {
+    for (const seed of generateSeeds(smoke)) {
       runs++;
       const result = await runSeed(seed);
       assert.deepEqual(result.violations, [], `npm run sim -- --seed ${seed} sim/executor`);

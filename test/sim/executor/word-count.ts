@@ -20,9 +20,9 @@ export const wordCountConf = {
 };
 
 /** `life` names this run of the process in the record. */
-export function wordCount(process: SimulatedProcess, sentences: Sentences, life: string): StormTopology {
+export function buildWordCount(process: SimulatedProcess, sentences: Sentences, life: string): StormTopology {
   const builder = new TopologyBuilder();
-  builder.setSpout("spout", sentenceSpout(process, sentences, life), 2);
+  builder.setSpout("spout", createSentenceSpout(process, sentences, life), 2);
   builder
     .setBolt(
       "split",
@@ -37,7 +37,7 @@ export function wordCount(process: SimulatedProcess, sentences: Sentences, life:
       3,
     )
     .shuffleGrouping("spout");
-  builder.setBolt("count", counter(process, sentences), 3).fieldsGrouping("split", ["word"]);
+  builder.setBolt("count", createCounter(process, sentences), 3).fieldsGrouping("split", ["word"]);
   builder.setBolt("join", join(), 2).noneGrouping("split").addConfiguration("topology.tick.tuple.freq.secs", 0.2);
   builder
     .setBolt(
@@ -46,7 +46,7 @@ export function wordCount(process: SimulatedProcess, sentences: Sentences, life:
         execute: (tuple, out) => {
           if (process.alive) {
             for (const [emission, position] of tuple.getValue(0) as [number, number][])
-              sentences.joined(emission, position);
+              sentences.recordJoin(emission, position);
           }
           out.ack(tuple);
         },
@@ -58,7 +58,7 @@ export function wordCount(process: SimulatedProcess, sentences: Sentences, life:
 }
 
 /** What the process does after its death does not count. */
-function sentenceSpout(process: SimulatedProcess, sentences: Sentences, life: string) {
+function createSentenceSpout(process: SimulatedProcess, sentences: Sentences, life: string) {
   return spout(() => {
     const waiting: number[] = [];
     let lifeOfTask = "";
@@ -67,7 +67,7 @@ function sentenceSpout(process: SimulatedProcess, sentences: Sentences, life: st
       open: (_out, context) => {
         const { length } = context.getComponentTasks("spout");
         lifeOfTask = `${life} task ${context.thisTaskId}`;
-        waiting.push(...sentences.unacked(context.thisTaskIndex, length));
+        waiting.push(...sentences.listUnacked(context.thisTaskIndex, length));
       },
       nextTuple: (out) => {
         if (!process.alive) return;
@@ -77,11 +77,11 @@ function sentenceSpout(process: SimulatedProcess, sentences: Sentences, life: st
         out.emit([emission.words, emission.number], emission.number);
       },
       ack: (number) => {
-        if (process.alive) sentences.ended(number as number, "ack", lifeOfTask, process.nowUs / 1000);
+        if (process.alive) sentences.recordEnd(number as number, "ack", lifeOfTask, process.nowUs / 1000);
       },
       fail: (number) => {
         if (!process.alive) return;
-        sentences.ended(number as number, "fail", lifeOfTask, process.nowUs / 1000);
+        sentences.recordEnd(number as number, "fail", lifeOfTask, process.nowUs / 1000);
         waiting.push(sentences.emissions[number as number]?.sentence as number);
       },
     };
@@ -89,22 +89,22 @@ function sentenceSpout(process: SimulatedProcess, sentences: Sentences, life: st
 }
 
 /** Counts words. Some take time, and some are failed at the first emission of their sentence. */
-function counter(process: SimulatedProcess, sentences: Sentences) {
+function createCounter(process: SimulatedProcess, sentences: Sentences) {
   return bolt({
     execute: (tuple, out) => {
       const [, emission, position] = tuple.getValues() as [string, number, number];
-      const done = () => {
+      const finish = () => {
         if (isRefused(sentences, emission, position)) {
-          if (process.alive) sentences.failing(emission, process.nowUs / 1000);
+          if (process.alive) sentences.recordFail(emission, process.nowUs / 1000);
           return out.fail(tuple);
         }
-        if (process.alive) sentences.counted(emission, position);
+        if (process.alive) sentences.recordCount(emission, position);
         out.ack(tuple);
       };
-      if (emission % 7 !== 0) return done();
+      if (emission % 7 !== 0) return finish();
       const { promise, resolve } = Promise.withResolvers<void>();
       process.runtime.timers.after(1, resolve);
-      return promise.then(done);
+      return promise.then(finish);
     },
   });
 }

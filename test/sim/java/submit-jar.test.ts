@@ -1,7 +1,7 @@
 /** Tests `submitJar` with a simulated `java` and a nimbus that only keeps a list of topologies. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { textOf } from "../../../src/base/index.ts";
+import { readTextIfExists } from "../../../src/base/index.ts";
 import { NimbusClient } from "../../../src/client/index.ts";
 import { StormConf } from "../../../src/conf/index.ts";
 import { type JavaEvent, submitJar } from "../../../src/java/index.ts";
@@ -117,7 +117,7 @@ describe("submitJar", () => {
     let yaml = "";
     let leader = "";
     const { submit, runtime, world, started } = await setUp(async (own, args) => {
-      yaml = (await textOf(own.fs, readProperty(args, "storm.conf.file"))) ?? "";
+      yaml = (await readTextIfExists(own.fs, readProperty(args, "storm.conf.file"))) ?? "";
       const proxyPort = Number(/nimbus\.thrift\.port: (\d+)/.exec(yaml)?.[1]);
       const conf = new StormConf({ "nimbus.seeds": ["127.0.0.1"], "nimbus.thrift.port": proxyPort });
       leader = (await new NimbusClient({ runtime: own, conf }).calls.getLeader()).host;

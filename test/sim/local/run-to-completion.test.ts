@@ -2,16 +2,16 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { pause, SimulatedWorld } from "../../../src/base/index.ts";
-import { closingLate, type LocalRun, runToCompletion } from "../../../src/local/index.ts";
+import { closeTimeoutError, type LocalRun, runToCompletion } from "../../../src/local/index.ts";
 
-const closeError = closingLate("a bolt", 1000);
+const closeError = closeTimeoutError("a bolt", 1000);
 
 function setUp(script: (after: (ms: number) => Promise<void>) => Partial<LocalRun>) {
   const world = new SimulatedWorld({ seed: 1 });
   const { runtime } = world.start({ host: "a" });
   const steps: string[] = [];
   const run: LocalRun = {
-    ...{ name: "a", workers: 1, warnings: [], flow: [], awaited: () => "", fail: () => {} },
+    ...{ name: "a", workers: 1, warnings: [], flow: [], describePending: () => "", fail: () => {} },
     completed: new Promise(() => {}),
     open: async () => {},
     report: () => ({ results: {}, components: {} }),

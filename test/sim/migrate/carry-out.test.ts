@@ -4,16 +4,16 @@
  */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { defaultSpec, layoutOf, type ProcessRow } from "../../../provision/index.ts";
-import { carryOut } from "../../../provision/migrate/carry-out.ts";
-import { Kept } from "../../../provision/migrate/kept.ts";
+import { defaultSpec, type ProcessRow, resolveClusterLayout } from "../../../provision/index.ts";
+import { executeMigration } from "../../../provision/migrate/carry-out.ts";
+import { MigrationStore } from "../../../provision/migrate/kept.ts";
 import type { ClusterOperations, Migration } from "../../../provision/migrate/migration.ts";
-import { contentOf, runningTopologies } from "../../../provision/migrate/running.ts";
+import { fetchRunningTopologies, readBlobContent } from "../../../provision/migrate/running.ts";
 import type { Runtime } from "../../../src/base/index.ts";
 import { keepBlob, NimbusClient, uploadFile } from "../../../src/client/index.ts";
 import { readArchive, topologyToThrift, zipFiles } from "../../../src/code/index.ts";
-import { memoryPlace } from "../../../src/conf/index.ts";
-import { paceFor, SimulatedCluster } from "../../../src/simulate/index.ts";
+import { getZooKeeperSettings } from "../../../src/conf/index.ts";
+import { getTiming, SimulatedCluster } from "../../../src/simulate/index.ts";
 import { openClusterState } from "../../../src/state/index.ts";
 import { TopologyBuilder } from "../../../src/topology/index.ts";
 import { spout } from "../../kit/scripted-components.ts";
@@ -25,22 +25,22 @@ await readArchive(archive);
 
 function createOperations(cluster: SimulatedCluster, runtime: Runtime): ClusterOperations {
   const { world } = cluster;
-  const conf = cluster.conf("laptop");
+  const conf = cluster.createConf("laptop");
   const daemons = [...cluster.nimbusHosts, ...cluster.supervisorHosts];
-  const rows = daemons.map((node) => ({ node, role: cluster.roleOf(node) }) as ProcessRow);
+  const rows = daemons.map((node) => ({ node, role: cluster.getRole(node) }) as ProcessRow);
   return {
     site: {
       installsProgram: false,
       list: async () => rows,
       start: async () => [],
       stop: async (stopped) => {
-        for (const { node } of stopped) world.kill(cluster.daemon(node)?.pid ?? -1);
+        for (const { node } of stopped) world.kill(cluster.findDaemon(node)?.pid ?? -1);
         return [];
       },
       changeEngine: async () => {
         // The new nimbus must not find the old one's blobs.
         const { fs } = world.start({ host: "nimbus1", name: "node" }).runtime;
-        await fs.remove(cluster.conf("nimbus1").text("storm.local.dir"));
+        await fs.remove(cluster.createConf("nimbus1").getString("storm.local.dir"));
       },
     },
     converge: async () => {
@@ -49,7 +49,7 @@ function createOperations(cluster: SimulatedCluster, runtime: Runtime): ClusterO
     connect: async () => {
       const opened = {
         client: new NimbusClient({ runtime, conf }),
-        state: openClusterState(runtime, { ...memoryPlace(conf), patienceMs: 60_000 }),
+        state: openClusterState(runtime, { ...getZooKeeperSettings(conf), connectionTimeoutMs: 60_000 }),
       };
       return {
         ...opened,
@@ -60,12 +60,12 @@ function createOperations(cluster: SimulatedCluster, runtime: Runtime): ClusterO
 }
 
 async function setUp() {
-  const cluster = new SimulatedCluster({ seed: 1, nodes: 1, nimbuses: 1, zooKeepers: 1, pace: paceFor(1) });
+  const cluster = new SimulatedCluster({ seed: 1, nodes: 1, nimbuses: 1, zooKeepers: 1, timing: getTiming(1) });
   const { world } = cluster;
   const context = createContext(world);
   const { runtime } = context;
   const finish = <T>(promise: Promise<T>) => world.finish(promise, { what: "the operation ends", deadlineMs: 600_000 });
-  const conf = cluster.conf("laptop");
+  const conf = cluster.createConf("laptop");
   for (const host of cluster.zooKeeper.hosts) cluster.zooKeeper.start(host);
   for (const host of [...cluster.nimbusHosts, ...cluster.supervisorHosts]) cluster.start(host);
   await world.until(() => cluster.leaders.length > 0, { what: "nimbus leads" });
@@ -78,26 +78,26 @@ async function setUp() {
   await finish(client.calls.submitTopologyWithOpts({ ...submission, options: { initial_status: "INACTIVE" } }));
   await finish(keepBlob(client, "dictionary", () => Promise.resolve(Buffer.from("abc"))));
   const operations = createOperations(cluster, runtime);
-  const wanted = await finish(layoutOf(context, defaultSpec));
+  const desiredLayout = await finish(resolveClusterLayout(context, defaultSpec));
   const file = { text: "", source: null };
   const steps: string[] = [];
   const migration: Migration = {
     progress: createCallbacks(steps),
     operations,
     place: context,
-    name: wanted.spec.name,
-    layout: wanted,
+    name: desiredLayout.spec.name,
+    layout: desiredLayout,
     from: "apache-storm",
     to: "storm-lab",
-    wanted,
+    desiredLayout,
     formerFile: file,
     clusterFile: file,
-    kept: new Kept(runtime, wanted.folder),
+    kept: new MigrationStore(runtime, desiredLayout.folder),
     waitSecs: 1,
   };
   const readTopologies = async () => {
     await using opened = await operations.connect();
-    return await runningTopologies(opened.state, opened.client);
+    return await fetchRunningTopologies(opened.state, opened.client);
   };
   const before = await finish(readTopologies());
   const assertRestored = async () => {
@@ -106,8 +106,8 @@ async function setUp() {
       all.map(({ base, conf }) => [base.name, base.status, base.component_executors?.get("spout"), conf["own.key"]]);
     assert.deepEqual(describe(after), [["words", "INACTIVE", 2, 7]]);
     assert.notEqual(after[0]?.id, before[0]?.id);
-    assert.deepEqual(await finish(contentOf(client, `${after[0]?.id}-stormjar.jar`)), archive);
-    assert.equal(Buffer.from(await finish(contentOf(client, "dictionary"))).toString(), "abc");
+    assert.deepEqual(await finish(readBlobContent(client, `${after[0]?.id}-stormjar.jar`)), archive);
+    assert.equal(Buffer.from(await finish(readBlobContent(client, "dictionary"))).toString(), "abc");
     assert.equal(await finish(runtime.fs.stat(migration.kept.folder)), null);
   };
   return { finish, migration, before, steps, readTopologies, assertRestored };
@@ -116,7 +116,7 @@ async function setUp() {
 describe("a migration", () => {
   it("submits each topology again with its status, executors, conf and code, and keeps the user's blobs", async () => {
     const { finish, migration, before, steps, assertRestored } = await setUp();
-    await finish(carryOut(migration, before));
+    await finish(executeMigration(migration, before));
     await assertRestored();
     assert.deepEqual(
       steps.map((text) => text.split(" ", 1)[0]),
@@ -127,15 +127,15 @@ describe("a migration", () => {
   it("loses nothing when the new engine fails to start, and a second attempt completes it", async () => {
     const { finish, migration, before, assertRestored } = await setUp();
     const operations = { ...migration.operations, converge: () => Promise.reject(new Error("no Java")) };
-    await assert.rejects(finish(carryOut({ ...migration, operations }, before)), /no Java/);
-    assert.deepEqual(await finish(migration.kept.topologies()), ["words"]);
-    await finish(carryOut({ ...migration, from: migration.to }, null));
+    await assert.rejects(finish(executeMigration({ ...migration, operations }, before)), /no Java/);
+    assert.deepEqual(await finish(migration.kept.listTopologies()), ["words"]);
+    await finish(executeMigration({ ...migration, from: migration.to }, null));
     await assertRestored();
   });
 
   it("does not delete a topology that it has not saved", async () => {
     const { finish, migration, before, readTopologies } = await setUp();
-    await assert.rejects(finish(carryOut(migration, null)), { code: "SL-MIGRATE-LEFT" });
+    await assert.rejects(finish(executeMigration(migration, null)), { code: "SL-MIGRATE-LEFT" });
     await finish(migration.operations.converge(migration.formerFile, {}));
     assert.deepEqual(
       (await finish(readTopologies())).map(({ id }) => id),
@@ -146,7 +146,9 @@ describe("a migration", () => {
   it("stops no topology after an interruption", async () => {
     const { finish, migration, before, readTopologies } = await setUp();
     const progress = { ...migration.progress, up: { ...migration.progress.up, signal: AbortSignal.abort() } };
-    await assert.rejects(finish(carryOut({ ...migration, progress }, before)), { code: "SL-MIGRATE-INTERRUPTED" });
+    await assert.rejects(finish(executeMigration({ ...migration, progress }, before)), {
+      code: "SL-MIGRATE-INTERRUPTED",
+    });
     assert.deepEqual(await finish(readTopologies()), before);
   });
 });

@@ -1,20 +1,20 @@
 /** A machine in a simulated world, and callbacks that record a migration's steps. */
-import type { Place } from "../../../provision/index.ts";
+import type { ProvisionContext } from "../../../provision/index.ts";
 import type { MigrateCallbacks } from "../../../provision/migrate/migrate.ts";
 import type { SimulatedWorld } from "../../../src/base/index.ts";
 
-export function createContext(world: SimulatedWorld): Place {
+export function createContext(world: SimulatedWorld): ProvisionContext {
   const { runtime } = world.start({ host: "laptop", name: "migrate" });
-  const none = () => Promise.reject(new Error("all is on one machine"));
+  const rejectHosts = () => Promise.reject(new Error("all is on one machine"));
   const hosts = {
-    hostOf: none,
-    addressOf: none,
-    connect: none,
-    enter: none,
-    missing: none,
-    make: none,
-    drop: none,
-    release: none,
+    getHost: rejectHosts,
+    resolveAddress: rejectHosts,
+    connect: rejectHosts,
+    enter: rejectHosts,
+    findMissing: rejectHosts,
+    make: rejectHosts,
+    drop: rejectHosts,
+    release: rejectHosts,
   };
   return { runtime, home: "/labs", program: ["storm-lab"], executable: null, hosts, portHolder: async () => null };
 }

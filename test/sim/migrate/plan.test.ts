@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { parseClusterFile } from "../../../provision/index.ts";
 import { type MigrateOptions, migrateCluster } from "../../../provision/migrate/index.ts";
-import { listFiles, SimulatedWorld, textOf } from "../../../src/base/index.ts";
+import { listFiles, readTextIfExists, SimulatedWorld } from "../../../src/base/index.ts";
 import { createCallbacks, createContext } from "./fixtures.ts";
 
 const clusterFile = "/labs/clusters/classroom/cluster.yaml";
@@ -23,7 +23,7 @@ async function migrateNothing(options: MigrateOptions) {
       return await migrateCluster(context, "classroom", options, createCallbacks([]));
     } finally {
       assert.deepEqual(await listFiles(fs, "/labs"), ["clusters/classroom/cluster.yaml"]);
-      assert.equal(await textOf(fs, clusterFile), text);
+      assert.equal(await readTextIfExists(fs, clusterFile), text);
     }
   };
   return world.finish(run(), { what: "migrate ends" });

@@ -6,11 +6,11 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { ShellBolt, ShellSpout, TopologyBuilder } from "../../../src/index.ts";
 import type { AnyComponent } from "../../../src/topology/index.ts";
-import { assertEvery, seeds } from "../../kit/index.ts";
+import { assertEvery, generateSeeds } from "../../kit/index.ts";
 import { ListRecord, listSpout } from "../../kit/list-spout.ts";
 import { basicBolt, bolt } from "../../kit/scripted-components.ts";
-import { componentProgram } from "../../unit/multilang/child/worker-side.ts";
-import { WorkerStage } from "../worker/worker-stage.ts";
+import { runComponent } from "../../unit/multilang/child/worker-side.ts";
+import { WorkerFixture } from "../worker/worker-stage.ts";
 
 const items = Array.from({ length: 300 }, (_, index) => [`item ${index}`]);
 const here = [1, 2, 3, 4, 5].map((task) => [task, task, "s1", 6700] as const);
@@ -30,10 +30,10 @@ class Doubled extends ShellBolt {
 }
 
 /** A stage whose worker starts `storm-lab component` for two of its components. The bolt's process dies at the given tuples. */
-class Stage {
+class ComponentFixture {
   readonly record = new ListRecord();
   readonly copies = new Map<string, number>();
-  readonly stage: WorkerStage;
+  readonly stage: WorkerFixture;
   #tuples = 0;
 
   constructor(seed: number, deaths: readonly number[]) {
@@ -42,7 +42,7 @@ class Stage {
       "topology.max.spout.pending": 40,
       "storm-lab.task.execute.max.in.flight": 3,
     };
-    this.stage = new WorkerStage({ seed, conf }, () => this.#topology());
+    this.stage = new WorkerFixture({ seed, conf }, () => this.#buildTopology());
     const components: Readonly<Record<string, () => AnyComponent>> = {
       items: listSpout(items, this.record),
       doubled: bolt({
@@ -56,15 +56,15 @@ class Stage {
       }),
     };
     this.stage.world.registerProgram("ours", (runtime, [id = ""]) =>
-      componentProgram(runtime, components[id] as () => AnyComponent),
+      runComponent(runtime, components[id] as () => AnyComponent),
     );
   }
 
-  get isWhole(): boolean {
+  get isComplete(): boolean {
     return new Set(this.record.acks).size === items.length;
   }
 
-  #topology() {
+  #buildTopology() {
     const builder = new TopologyBuilder();
     const source = builder.setSpout("items", new Items("ours", "items"));
     const doubled = builder.setBolt("doubled", new Doubled("ours", "doubled"), 2).shuffleGrouping(source);
@@ -81,11 +81,11 @@ describe("a topology whose processes are our own components", () => {
     const { stage, record, copies } = await run(1, []);
     assert.deepEqual([record.fails, record.acks.length, record.emits.length], [[], items.length, items.length]);
     assert.deepEqual(new Set(copies.values()), new Set([2]));
-    assert.ok(!stage.said("Halting process"));
+    assert.ok(!stage.hasLogged("Halting process"));
   });
 
   it("acks every item, though the processes of its bolt die", async () => {
-    for (const seed of seeds({ smoke: 5 })) {
+    for (const seed of generateSeeds({ smoke: 5 })) {
       const { copies } = await run(seed, [10 + (seed % 50), 200 + (seed % 90)]);
       assert.equal(copies.size, items.length, `seed ${seed}`);
       assertEvery([...copies.values()], (count) => count >= 2, `seed ${seed}`);
@@ -94,15 +94,15 @@ describe("a topology whose processes are our own components", () => {
 });
 
 /** Starts another worker after each one that ends, until everything is acked. */
-async function run(seed: number, deaths: readonly number[]): Promise<Stage & { stage: WorkerStage }> {
-  const running = new Stage(seed, deaths);
+async function run(seed: number, deaths: readonly number[]): Promise<ComponentFixture & { stage: WorkerFixture }> {
+  const running = new ComponentFixture(seed, deaths);
   const { stage } = running;
   await stage.begin(here);
-  for (let lives = 0; !running.isWhole; lives++) {
+  for (let lives = 0; !running.isComplete; lives++) {
     assert.ok(lives <= deaths.length, `it lives on; ${stage.lines.map(({ line }) => line.message).join("\n")}`);
     const life = await stage.start(1, 6700);
-    await stage.until(() => running.isWhole || life.outcome !== null, "the last ack, or the worker's end", 120_000);
-    if (life.outcome === null) await stage.do(life.running.stop());
+    await stage.until(() => running.isComplete || life.outcome !== null, "the last ack, or the worker's end", 120_000);
+    if (life.outcome === null) await stage.finish(life.running.stop());
   }
   return running;
 }

@@ -33,8 +33,8 @@ class Splitter {
   readonly #atTuple: number;
   readonly #end: (code: number) => void;
   readonly #pipe: Pipe;
-  readonly #reader = jsonCodec.reader();
-  readonly #writer = jsonCodec.writer();
+  readonly #reader = jsonCodec.createReader();
+  readonly #writer = jsonCodec.createWriter();
   #tuples = 0;
   #isGreeted = false;
   #hangs = false;
@@ -46,7 +46,7 @@ class Splitter {
     this.#trouble = trouble;
     this.#atTuple = atTuple;
     this.#end = end;
-    this.#pipe = runtime.processes.standardPipe();
+    this.#pipe = runtime.processes.openStdio();
     this.#pipe.handle({ data: (bytes) => this.#read(bytes), close: () => end(0) });
   }
 
@@ -57,11 +57,11 @@ class Splitter {
   }
 
   #take(message: unknown): void {
-    if (!this.#isGreeted) this.#greet(message as Handshake);
+    if (!this.#isGreeted) this.#shakeHands(message as Handshake);
     else if (!this.#hangs && !Array.isArray(message)) this.#split(message as TupleMessage);
   }
 
-  #greet({ pidDir }: Handshake): void {
+  #shakeHands({ pidDir }: Handshake): void {
     const { pid } = this.#runtime.processes;
     this.#isGreeted = true;
     this.#writer.write(this.#trouble === "says no pid" ? { command: "sync" } : { pid });
@@ -70,18 +70,18 @@ class Splitter {
 
   #split({ id, stream, tuple }: TupleMessage): void {
     if (stream === heartbeatStream) {
-      this.#say({ command: "sync" });
+      this.#send({ command: "sync" });
       return;
     }
-    if (++this.#tuples === this.#atTuple) this.#err(id);
+    if (++this.#tuples === this.#atTuple) this.#misbehave(id);
     if (this.#hangs) return;
-    for (const word of String(tuple[0]).split(" ")) this.#say({ command: "emit", anchors: [id], tuple: [word] });
+    for (const word of String(tuple[0]).split(" ")) this.#send({ command: "emit", anchors: [id], tuple: [word] });
     this.#gathered.push(id);
     if (this.#trouble === "gathers" && this.#tuples < this.#atTuple) return;
-    for (const done of this.#gathered.splice(0)) this.#say({ command: "ack", id: done });
+    for (const done of this.#gathered.splice(0)) this.#send({ command: "ack", id: done });
   }
 
-  #err(id: string): void {
+  #misbehave(id: string): void {
     if (this.#trouble === "reads late") {
       this.#pipe.pause();
       this.#runtime.timers.after(lateMs, () => this.#pipe.resume());
@@ -89,11 +89,11 @@ class Splitter {
     if (this.#trouble === "dies") this.#end(1);
     if (this.#trouble === "hangs") this.#hangs = true;
     if (this.#trouble === "prints") this.#pipe.write(Buffer.from("hello from print\n"));
-    if (this.#trouble === "acks twice") this.#say({ command: "ack", id });
-    if (this.#trouble === "emits too little") this.#say({ command: "emit", tuple: [] });
+    if (this.#trouble === "acks twice") this.#send({ command: "ack", id });
+    if (this.#trouble === "emits too little") this.#send({ command: "emit", tuple: [] });
   }
 
-  #say(message: ChildMessage): void {
+  #send(message: ChildMessage): void {
     this.#writer.write(message);
   }
 }

@@ -2,10 +2,10 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { type Conf, ShellBolt, TopologyBuilder } from "../../../src/index.ts";
-import { seeds } from "../../kit/index.ts";
+import { generateSeeds } from "../../kit/index.ts";
 import { ListRecord, listSpout } from "../../kit/list-spout.ts";
 import { basicBolt } from "../../kit/scripted-components.ts";
-import { WorkerStage } from "../worker/worker-stage.ts";
+import { WorkerFixture } from "../worker/worker-stage.ts";
 import { lateMs, splitProgram, type Trouble } from "./scripted-child.ts";
 
 const sentences = Array.from({ length: 200 }, (_, index) => [`the cow ${index}`]);
@@ -29,22 +29,22 @@ class SplitSentence extends ShellBolt {
 class Splitting {
   readonly record = new ListRecord();
   readonly words = new Map<string, number>();
-  readonly stage: WorkerStage;
+  readonly stage: WorkerFixture;
 
   readonly #sentences: readonly string[][];
 
-  constructor(seed: number, troubleOf: () => readonly [Trouble, number], conf: Conf = {}, said = sentences) {
-    this.#sentences = said;
+  constructor(seed: number, troubleOf: () => readonly [Trouble, number], conf: Conf = {}, input = sentences) {
+    this.#sentences = input;
     const life = {
       "topology.message.timeout.secs": 5,
       "topology.max.spout.pending": 50,
       "topology.subprocess.timeout.secs": 4,
     };
-    this.stage = new WorkerStage({ seed, conf: { ...life, ...conf } }, () => this.#topology());
+    this.stage = new WorkerFixture({ seed, conf: { ...life, ...conf } }, () => this.#buildTopology());
     this.stage.world.registerProgram("python3", splitProgram(troubleOf));
   }
 
-  get isWhole(): boolean {
+  get isComplete(): boolean {
     return new Set(this.record.acks).size === this.#sentences.length;
   }
 
@@ -52,19 +52,23 @@ class Splitting {
   async run(): Promise<string[]> {
     const ends: string[] = [];
     await this.stage.begin(here);
-    while (!this.isWhole) {
+    while (!this.isComplete) {
       const life = await this.stage.start(1, 6700);
-      await this.stage.until(() => this.isWhole || life.outcome !== null, "the last ack, or the worker's end", 120_000);
+      await this.stage.until(
+        () => this.isComplete || life.outcome !== null,
+        "the last ack, or the worker's end",
+        120_000,
+      );
       if (life.outcome !== null) ends.push(life.outcome === "ended" ? "ended" : life.outcome.code);
-      else await this.stage.do(life.running.stop());
+      else await this.stage.finish(life.running.stop());
     }
     return ends;
   }
 
-  #topology() {
+  #buildTopology() {
     const builder = new TopologyBuilder();
-    const say = builder.setSpout("say", listSpout(this.#sentences, this.record));
-    const split = builder.setBolt("split", new SplitSentence(), 2).shuffleGrouping(say);
+    const spout = builder.setSpout("say", listSpout(this.#sentences, this.record));
+    const split = builder.setBolt("split", new SplitSentence(), 2).shuffleGrouping(spout);
     const count = (word: string) => void this.words.set(word, (this.words.get(word) ?? 0) + 1);
     builder
       .setBolt("count", basicBolt({ execute: (tuple) => count(tuple.getString(0)) }))
@@ -114,14 +118,17 @@ describe("a bolt that is a process", () => {
   ];
   for (const [trouble, code] of troubles) {
     it(`halts the worker when it ${trouble}, and its pending tuples are replayed`, async () => {
-      for (const seed of seeds({ smoke: 5 })) {
+      for (const seed of generateSeeds({ smoke: 5 })) {
         let lives = 0;
         const splitting = new Splitting(seed, () => [lives++ === 0 ? trouble : "none", 1 + ((seed * 7) % 60)]);
         assert.deepEqual(await splitting.run(), [code], `seed ${seed}`);
         const { record, words, stage } = splitting;
         assert.ok((words.get("cow") ?? 0) >= sentences.length && words.get("150") !== undefined, `seed ${seed}`);
         assert.ok(record.acks.length >= sentences.length);
-        assert.ok(stage.said("Halting process: Shell component died. Command: [python3, split.py]"), `seed ${seed}`);
+        assert.ok(
+          stage.hasLogged("Halting process: Shell component died. Command: [python3, split.py]"),
+          `seed ${seed}`,
+        );
       }
     });
   }

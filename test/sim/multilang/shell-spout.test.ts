@@ -5,7 +5,7 @@ import type { Program } from "../../../src/base/index.ts";
 import { ShellSpout, TopologyBuilder } from "../../../src/index.ts";
 import { type Handshake, jsonCodec, type SpoutCommand } from "../../../src/wire/multilang/index.ts";
 import { basicBolt } from "../../kit/scripted-components.ts";
-import { WorkerStage } from "../worker/worker-stage.ts";
+import { WorkerFixture } from "../worker/worker-stage.ts";
 
 const here = [
   [1, 1, "s1", 6700],
@@ -14,40 +14,44 @@ const here = [
 ] as const;
 
 /** What the process was told, and how many unanswered `next` it had at most. */
-interface Told {
+interface ReceivedCommands {
   readonly acks: unknown[];
   nexts: number;
   mostAtOnce: number;
 }
 
 /** Emits a number for each `next`, after `nextMs`. It does not answer the commands in `mute`. */
-function numbers(told: Told, nextMs: number, mute: readonly SpoutCommand["command"][]): Program {
+function createNumberProgram(
+  received: ReceivedCommands,
+  nextMs: number,
+  mute: readonly SpoutCommand["command"][],
+): Program {
   return (runtime) =>
     new Promise((resolve) => {
-      const pipe = runtime.processes.standardPipe();
-      const [reader, writer] = [jsonCodec.reader(), jsonCodec.writer()];
+      const pipe = runtime.processes.openStdio();
+      const [reader, writer] = [jsonCodec.createReader(), jsonCodec.createWriter()];
       let isGreeted = false;
       let waiting = 0;
-      const say = (message: unknown): void => {
+      const send = (message: unknown): void => {
         writer.write(message);
         pipe.write(writer.take());
       };
-      const obey = ({ command, id }: SpoutCommand): void => {
-        if (command === "ack") told.acks.push(id);
+      const handleCommand = ({ command, id }: SpoutCommand): void => {
+        if (command === "ack") received.acks.push(id);
         if (command !== "next") {
-          if (!mute.includes(command)) say({ command: "sync" });
+          if (!mute.includes(command)) send({ command: "sync" });
           return;
         }
-        told.mostAtOnce = Math.max(told.mostAtOnce, ++waiting);
+        received.mostAtOnce = Math.max(received.mostAtOnce, ++waiting);
         runtime.timers.after(nextMs, () => {
           waiting--;
-          say({ command: "emit", tuple: [told.nexts], id: told.nexts++, need_task_ids: false });
-          say({ command: "sync" });
+          send({ command: "emit", tuple: [received.nexts], id: received.nexts++, need_task_ids: false });
+          send({ command: "sync" });
         });
       };
       const take = (message: Handshake | SpoutCommand): void => {
-        if (isGreeted) obey(message as SpoutCommand);
-        else say({ pid: runtime.processes.pid });
+        if (isGreeted) handleCommand(message as SpoutCommand);
+        else send({ pid: runtime.processes.pid });
         isGreeted = true;
       };
       pipe.handle({
@@ -75,20 +79,20 @@ describe("a spout that is a process", () => {
   ];
   for (const [what, nextMs, mute] of cases) {
     it(`gets one next command at a time, and every ack: ${what}`, async () => {
-      const told: Told = { acks: [], nexts: 0, mostAtOnce: 0 };
-      const stage = new WorkerStage({ conf: { "supervisor.worker.timeout.secs": 30 } }, () => {
+      const received: ReceivedCommands = { acks: [], nexts: 0, mostAtOnce: 0 };
+      const stage = new WorkerFixture({ conf: { "supervisor.worker.timeout.secs": 30 } }, () => {
         const builder = new TopologyBuilder();
         const source = builder.setSpout("numbers", new Numbers("python3", "numbers.py"));
         builder.setBolt("sink", basicBolt({ execute: () => {} })).shuffleGrouping(source);
         return builder.createTopology();
       });
-      stage.world.registerProgram("python3", numbers(told, nextMs, mute));
+      stage.world.registerProgram("python3", createNumberProgram(received, nextMs, mute));
       await stage.begin(here);
       const life = await stage.start(1, 6700);
-      await stage.until(() => told.acks.length >= 12 || life.outcome !== null, "twelve acks", 120_000);
+      await stage.until(() => received.acks.length >= 12 || life.outcome !== null, "twelve acks", 120_000);
       assert.equal(life.outcome, null);
-      assert.deepEqual(told.acks.slice(0, 12), [0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11]);
-      assert.equal(told.mostAtOnce, 1);
+      assert.deepEqual(received.acks.slice(0, 12), [0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11]);
+      assert.equal(received.mostAtOnce, 1);
     });
   }
 });

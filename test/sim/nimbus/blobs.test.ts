@@ -4,16 +4,16 @@ import { describe, it } from "node:test";
 import { SeededRandom, SimulatedWorld } from "../../../src/base/index.ts";
 import { BlobFiles } from "../../../src/nimbus/blobs/blob-files.ts";
 import { BlobChecksum } from "../../../src/state/index.ts";
-import { seeds } from "../../kit/index.ts";
-import { wordCountThrift } from "../../kit/word-count-thrift.ts";
-import { Stage } from "./stage.ts";
+import { generateSeeds } from "../../kit/index.ts";
+import { buildWordCountThrift } from "../../kit/word-count-thrift.ts";
+import { NimbusFixture } from "./stage.ts";
 
 const meta = { acl: [{ type: "OTHER" as const, name: "", access: 7 }], replication_factor: 1 };
-type Calls = Parameters<Parameters<Stage["call"]>[0]>[0];
+type Calls = Parameters<Parameters<NimbusFixture["call"]>[0]>[0];
 
-async function leading(seed: number): Promise<Stage> {
-  const stage = new Stage(seed);
-  const nimbus = stage.nimbus();
+async function startWithLeader(seed: number): Promise<NimbusFixture> {
+  const stage = new NimbusFixture(seed);
+  const nimbus = stage.startNimbus();
   await stage.until(() => nimbus.leads, "nimbus leads");
   return stage;
 }
@@ -43,7 +43,7 @@ const create = async (calls: Calls, key: string, content: string) =>
 
 describe("a blob", () => {
   it("is created, read, updated to a new version, and deleted", async () => {
-    const stage = await leading(1);
+    const stage = await startWithLeader(1);
     const large = "large ".repeat(100_000);
     await stage.call(async (calls) => {
       await create(calls, "mine", large);
@@ -67,11 +67,11 @@ describe("a blob", () => {
         await assert.rejects(call({ key: "mine" }), { code: "SL-STORM-KEY-NOT-FOUND" });
       }
     });
-    assert.deepEqual(await stage.do(stage.state.blobKeys()), []);
+    assert.deepEqual(await stage.finish(stage.state.listBlobKeys()), []);
   });
 
   it("keeps its old content when an upload is unfinished, cancelled or lost in a nimbus crash", async () => {
-    const stage = await leading(2);
+    const stage = await startWithLeader(2);
     await stage.call(async (calls) => {
       await create(calls, "mine", "old");
       const session = await calls.beginUpdateBlob({ key: "mine" });
@@ -90,13 +90,13 @@ describe("a blob", () => {
     await stage.until(() => nimbus?.leads === true, "it leads again");
     assert.equal(await stage.call((calls) => download(calls, "mine")), "old");
     await stage.call((calls) => create(calls, "never", "now"));
-    assert.deepEqual(await stage.do(stage.state.blobHolders("mine")), [{ nimbusId: "n1:6627:0", version: 1 }]);
+    assert.deepEqual(await stage.finish(stage.state.listBlobHolders("mine")), [{ nimbusId: "n1:6627:0", version: 1 }]);
   });
 
   it("of a topology cannot be deleted while the topology exists", async () => {
-    const stage = await leading(3);
-    await stage.submit("wc", wordCountThrift());
-    const [id = ""] = await stage.do(stage.state.topologies());
+    const stage = await startWithLeader(3);
+    await stage.submit("wc", buildWordCountThrift());
+    const [id = ""] = await stage.finish(stage.state.listTopologyIds());
     await assert.rejects(
       stage.call((calls) => calls.deleteBlob({ key: `${id}-stormcode.ser` })),
       /Attempting to delete blob .* from under active topology/,
@@ -104,7 +104,7 @@ describe("a blob", () => {
   });
 
   it("listing returns all keys, 100 per response", async () => {
-    const stage = await leading(4);
+    const stage = await startWithLeader(4);
     await stage.call(async (calls) => {
       const keys = Array.from({ length: 230 }, (_, index) => `key-${String(index).padStart(3, "0")}`);
       for (const key of keys) await create(calls, key, key);
@@ -126,7 +126,7 @@ describe("a blob", () => {
 
 describe("upload and download sessions", () => {
   it("expire after their idle timeout, unless they are used", async () => {
-    const stage = await leading(5);
+    const stage = await startWithLeader(5);
     const [location, session, download_] = await stage.call(async (calls) => {
       await create(calls, "mine", "x");
       return [
@@ -151,7 +151,7 @@ describe("upload and download sessions", () => {
   });
 
   it("are limited to 100 open uploads, until those expire", async () => {
-    const stage = await leading(6);
+    const stage = await startWithLeader(6);
     await stage.call(async (calls) => {
       for (let each = 0; each < 100; each++) await calls.beginFileUpload();
       await assert.rejects(calls.beginFileUpload(), /nimbus has 100 open uploads and accepts no more/);
@@ -163,15 +163,15 @@ describe("upload and download sessions", () => {
 
 describe("a second nimbus", () => {
   it("copies every version of a blob, and drops deleted blobs", async () => {
-    const stage = await leading(7);
-    stage.nimbus("n2");
+    const stage = await startWithLeader(7);
+    stage.startNimbus("n2");
     await stage.call((calls) => create(calls, "mine", "one"));
-    const held = async (version: number) =>
-      (await stage.state.blobHolders("mine")).filter((holder) => holder.version === version).length === 2;
-    await stage.eventually(() => held(1), "both have the first version", 2000);
+    const isReplicated = async (version: number) =>
+      (await stage.state.listBlobHolders("mine")).filter((holder) => holder.version === version).length === 2;
+    await stage.eventually(() => isReplicated(1), "both have the first version", 2000);
     assert.equal(await stage.call((calls) => download(calls, "mine"), "n2"), "one");
     await stage.call(async (calls) => upload(calls, await calls.beginUpdateBlob({ key: "mine" }), "two"));
-    await stage.eventually(() => held(2), "both have the second version", 2000);
+    await stage.eventually(() => isReplicated(2), "both have the second version", 2000);
     assert.equal(await stage.call((calls) => download(calls, "mine"), "n2"), "two");
     await assert.rejects(
       stage.call((calls) => calls.beginCreateBlob({ key: "other", meta }), "n2"),
@@ -186,12 +186,12 @@ describe("a second nimbus", () => {
   });
 
   it("does not lead while it lacks a topology's code, and can lead once it has copied it", async () => {
-    const stage = await leading(8);
+    const stage = await startWithLeader(8);
     const first = stage.nimbuses.get("n1");
-    await stage.submit("wc", wordCountThrift());
+    await stage.submit("wc", buildWordCountThrift());
     first?.kill();
     // This is Storm's default. A nimbus that lacks nothing any more must not wait so long.
-    const second = stage.nimbus("n2", { "nimbus.code.sync.freq.secs": 120 });
+    const second = stage.startNimbus("n2", { "nimbus.code.sync.freq.secs": 120 });
     await stage.world.run({ forMs: 30_000 });
     assert.equal(second.leads, false);
     assert.ok(
@@ -202,8 +202,8 @@ describe("a second nimbus", () => {
     first?.start();
     await stage.until(() => first?.leads === true || second.leads, "one of them leads", 20_000);
     await stage.eventually(async () => {
-      const keys = await stage.state.blobKeys();
-      const holders = await Promise.all(keys.map((key) => stage.state.blobHolders(key)));
+      const keys = await stage.state.listBlobKeys();
+      const holders = await Promise.all(keys.map((key) => stage.state.listBlobHolders(key)));
       return keys.length === 3 && holders.every(({ length }) => length === 2);
     }, "both have all of the code");
     first?.kill();
@@ -214,7 +214,7 @@ describe("a second nimbus", () => {
 
 describe("blob files", () => {
   it("hold the complete old or new content after a power failure at any point", async () => {
-    for (const seed of seeds({ smoke: 40 })) {
+    for (const seed of generateSeeds({ smoke: 40 })) {
       const random = new SeededRandom(seed);
       const world = new SimulatedWorld({ seed, logLevel: "error" });
       const write = async (files: BlobFiles, content: string) => {
@@ -240,7 +240,10 @@ describe("blob files", () => {
       const reader = await finish(again.open("key"));
       const content = Buffer.from(await finish(reader.read(1000))).toString();
       assert.ok(["the old content", "the new and longer content"].includes(content), `seed ${seed}: ${content}`);
-      assert.equal((await finish(again.meta("key")))?.version, new BlobChecksum().update(Buffer.from(content)).value);
+      assert.equal(
+        (await finish(again.readMeta("key")))?.version,
+        new BlobChecksum().update(Buffer.from(content)).value,
+      );
     }
   });
 });

@@ -6,17 +6,17 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { SeededRandom } from "../../../src/base/index.ts";
 import { AlreadyAliveException, NotAliveException } from "../../../src/wire/thrift/index.ts";
-import { seeds } from "../../kit/index.ts";
-import { wordCountThrift } from "../../kit/word-count-thrift.ts";
-import { Stage, submit } from "./stage.ts";
+import { generateSeeds } from "../../kit/index.ts";
+import { buildWordCountThrift } from "../../kit/word-count-thrift.ts";
+import { NimbusFixture, submit } from "./stage.ts";
 import { Watchman } from "./watchman.ts";
 
-type Told = "alive" | "killed" | "unsure";
+type ExpectedState = "alive" | "killed" | "unsure";
 
 /** Makes random calls for topologies of its own, and remembers the answers. */
 class Client {
-  readonly told = new Map<string, Told>();
-  readonly #stage: Stage;
+  readonly expected = new Map<string, ExpectedState>();
+  readonly #stage: NimbusFixture;
   readonly #random: SeededRandom;
   readonly #hosts: readonly string[];
   readonly #prefix: string;
@@ -24,7 +24,7 @@ class Client {
   stopped = false;
 
   /** `prefix` begins the names of its topologies. No other client uses it. */
-  constructor(stage: Stage, random: SeededRandom, hosts: readonly string[], prefix: string) {
+  constructor(stage: NimbusFixture, random: SeededRandom, hosts: readonly string[], prefix: string) {
     this.#stage = stage;
     this.#random = random;
     this.#hosts = hosts;
@@ -36,28 +36,28 @@ class Client {
       await new Promise<void>((resolve) => this.#stage.client.timers.after(this.#random.below(700), resolve));
       const name = `${this.#prefix}${this.#random.below(3)}`;
       const dice = this.#random.below(10);
-      if (this.told.get(name) !== "alive" || dice < 2) await this.#submit(name);
+      if (this.expected.get(name) !== "alive" || dice < 2) await this.#submit(name);
       else if (dice < 5) await this.#kill(name);
       else if (dice < 7) await this.#rebalance(name);
-      else await this.#status(name, dice === 8 ? "activate" : "deactivate");
+      else await this.#changeStatus(name, dice === 8 ? "activate" : "deactivate");
     }
   }
 
   async #submit(name: string): Promise<void> {
-    const topology = wordCountThrift({ split: 1 + this.#random.below(3) });
+    const topology = buildWordCountThrift({ split: 1 + this.#random.below(3) });
     const error = await this.#try((calls) =>
       submit(calls, name, topology, { "topology.workers": 1 + this.#random.below(3) }),
     );
-    if (error === null) this.told.set(name, "alive");
-    else if (!AlreadyAliveException.is(error)) this.told.set(name, "unsure");
+    if (error === null) this.expected.set(name, "alive");
+    else if (!AlreadyAliveException.is(error)) this.expected.set(name, "unsure");
   }
 
   async #kill(name: string): Promise<void> {
     const options = { wait_secs: this.#random.below(3) };
     const error = await this.#try((calls) => calls.killTopologyWithOpts({ name, options }));
-    if (error === null) this.told.set(name, "killed");
+    if (error === null) this.expected.set(name, "killed");
     else if (NotAliveException.is(error)) throw new Error(`${name} was submitted and is not alive`);
-    else this.told.set(name, "unsure");
+    else this.expected.set(name, "unsure");
   }
 
   async #rebalance(name: string): Promise<void> {
@@ -65,12 +65,12 @@ class Client {
     await this.#try((calls) => calls.rebalance({ name, options }));
   }
 
-  async #status(name: string, call: "activate" | "deactivate"): Promise<void> {
+  async #changeStatus(name: string, call: "activate" | "deactivate"): Promise<void> {
     await this.#try((calls) => calls[call]({ name }));
   }
 
   /** Tries each nimbus until a leader answers. Null: the call succeeded. */
-  async #try(use: Parameters<Stage["callFrom"]>[0]): Promise<unknown> {
+  async #try(use: Parameters<NimbusFixture["callFrom"]>[0]): Promise<unknown> {
     let last: unknown = new Error("nobody");
     for (const host of this.#hosts) {
       try {
@@ -94,13 +94,13 @@ interface Verdict {
 async function runSeed(
   seed: number,
   hosts: readonly string[],
-  fault: (stage: Stage, random: SeededRandom) => Promise<void>,
+  fault: (stage: NimbusFixture, random: SeededRandom) => Promise<void>,
 ): Promise<Verdict> {
   const random = new SeededRandom(seed);
-  const stage = new Stage(seed, { zooKeepers: hosts.length > 1 ? 3 : 1 });
-  await stage.zk.untilWhole();
-  for (const host of hosts) stage.nimbus(host);
-  const supervisors = ["s1", "s2", "s3"].map((id) => stage.supervisor(id, [6700, 6701]));
+  const stage = new NimbusFixture(seed, { zooKeepers: hosts.length > 1 ? 3 : 1 });
+  await stage.zk.waitUntilHealthy();
+  for (const host of hosts) stage.startNimbus(host);
+  const supervisors = ["s1", "s2", "s3"].map((id) => stage.startSupervisor(id, [6700, 6701]));
   await stage.until(() => [...stage.nimbuses.values()].some(({ leads }) => leads), "one leads");
   const watchman = new Watchman(stage);
   const clients = ["a", "b"].map(
@@ -113,10 +113,10 @@ async function runSeed(
   }
   await stage.world.run({ forMs: 2000 });
   for (const client of clients) client.stopped = true;
-  await stage.do(Promise.all(runs), "the clients' last calls", 300_000);
+  await stage.finish(Promise.all(runs), "the clients' last calls", 300_000);
   const wrong: string[] = [];
   try {
-    await converged(stage, clients, supervisors);
+    await waitForConvergence(stage, clients, supervisors);
   } catch (error) {
     wrong.push(String(error));
   }
@@ -127,30 +127,30 @@ async function runSeed(
 }
 
 /** Checks in the end that everything is as the clients were told, and consistent. */
-async function converged(
-  stage: Stage,
+async function waitForConvergence(
+  stage: NimbusFixture,
   clients: readonly Client[],
   supervisors: readonly { workers: ReadonlyMap<string, readonly number[]> }[],
 ): Promise<void> {
-  const holds = async (): Promise<string | null> => {
+  const findViolation = async (): Promise<string | null> => {
     const bases = new Map<string, string>();
-    for (const id of await stage.state.topologies()) {
-      const base = await stage.state.storm(id);
+    for (const id of await stage.state.listTopologyIds()) {
+      const base = await stage.state.getStormBase(id);
       if (base === null || base.status === "KILLED" || base.status === "REBALANCING") return `${id} is ${base?.status}`;
       if (bases.has(base.name)) return `two topologies are called ${base.name}`;
       bases.set(base.name, id);
     }
-    for (const { told } of clients) {
-      for (const [name, what] of told) {
+    for (const { expected } of clients) {
+      for (const [name, what] of expected) {
         if (what === "alive" && !bases.has(name)) return `${name} was acknowledged and is not there`;
         if (what === "killed" && bases.has(name)) return `${name} was killed and is there`;
       }
     }
-    const assigned = await stage.state.assignments();
+    const assigned = await stage.state.listAssignmentIds();
     for (const id of assigned) if (![...bases.values()].includes(id)) return `${id} is assigned and not there`;
     let slots = 0;
     for (const id of assigned) {
-      const executors = (await stage.state.assignment(id))?.executor_node_port ?? [];
+      const executors = (await stage.state.getAssignment(id))?.executor_node_port ?? [];
       slots += new Set(executors.map(([, { node, port }]) => `${node}:${[...port]}`)).size;
     }
     const run = supervisors.reduce((sum, { workers }) => sum + [...workers.values()].flat().length, 0);
@@ -162,7 +162,7 @@ async function converged(
   try {
     await stage.eventually(
       async () => {
-        last = await holds();
+        last = await findViolation();
         return last === null;
       },
       "the cluster converges",
@@ -179,7 +179,7 @@ function check(verdict: Verdict, seed: number): void {
 
 describe("one nimbus", () => {
   it("recovers on restart after it is killed at any runtime call", async () => {
-    for (const seed of seeds({ smoke: 4 })) {
+    for (const seed of generateSeeds({ smoke: 4 })) {
       const verdict = await runSeed(seed, ["n1"], async (stage, random) => {
         const nimbus = stage.nimbuses.get("n1");
         const process = nimbus?.process;
@@ -196,11 +196,12 @@ describe("one nimbus", () => {
 
 describe("three nimbuses", () => {
   it("never lead at the same time, and lose nothing, under kills, pauses and partitions", async () => {
-    for (const seed of seeds({ smoke: 2 })) check(await runSeed(seed, ["n1", "n2", "n3"], someFault), seed);
+    for (const seed of generateSeeds({ smoke: 2 }))
+      check(await runSeed(seed, ["n1", "n2", "n3"], injectRandomFault), seed);
   });
 });
 
-async function someFault(stage: Stage, random: SeededRandom): Promise<void> {
+async function injectRandomFault(stage: NimbusFixture, random: SeededRandom): Promise<void> {
   const { world, zk } = stage;
   const nimbus = [...stage.nimbuses.values()][random.below(stage.nimbuses.size)];
   const supervisor = [...stage.supervisors.values()][random.below(stage.supervisors.size)];

@@ -3,39 +3,39 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { writeJson } from "../../../src/base/index.ts";
 import type { ExecutorStats } from "../../../src/wire/thrift/index.ts";
-import { wordCountThrift } from "../../kit/word-count-thrift.ts";
-import { Stage } from "./stage.ts";
+import { buildWordCountThrift } from "../../kit/word-count-thrift.ts";
+import { NimbusFixture } from "./stage.ts";
 
 const input = { componentId: "split", streamId: "default" };
-const all = <T>(value: T) => new Map(["600", "10800", "86400", ":all-time"].map((window) => [window, value]));
+const inAllWindows = <T>(value: T) => new Map(["600", "10800", "86400", ":all-time"].map((window) => [window, value]));
 
-function spout(emitted: number, acked: number): ExecutorStats {
+function createSpoutStats(emitted: number, acked: number): ExecutorStats {
   const spout = {
-    acked: all(new Map([["default", acked]])),
-    failed: all(new Map([["default", 1]])),
-    complete_ms_avg: all(new Map([["default", 4]])),
+    acked: inAllWindows(new Map([["default", acked]])),
+    failed: inAllWindows(new Map([["default", 1]])),
+    complete_ms_avg: inAllWindows(new Map([["default", 4]])),
   };
   return {
-    emitted: all(new Map([["default", emitted]])),
-    transferred: all(new Map([["default", emitted]])),
+    emitted: inAllWindows(new Map([["default", emitted]])),
+    transferred: inAllWindows(new Map([["default", emitted]])),
     specific: { spout },
     rate: 0.05,
   };
 }
 
-function bolt(executed: number, ms: number): ExecutorStats {
+function createBoltStats(executed: number, ms: number): ExecutorStats {
   const each = [[input, executed] as const];
   const average = [[input, ms] as const];
   const bolt = {
-    acked: all(each),
-    failed: all([]),
-    process_ms_avg: all(average),
-    executed: all(each),
-    execute_ms_avg: all(average),
+    acked: inAllWindows(each),
+    failed: inAllWindows([]),
+    process_ms_avg: inAllWindows(average),
+    executed: inAllWindows(each),
+    execute_ms_avg: inAllWindows(average),
   };
   return {
-    emitted: all(new Map([["__ack_ack", executed]])),
-    transferred: all(new Map()),
+    emitted: inAllWindows(new Map([["__ack_ack", executed]])),
+    transferred: inAllWindows(new Map()),
     specific: { bolt },
     rate: 0.05,
   };
@@ -46,50 +46,50 @@ const secret = "hunter2";
 /** JavaScript's own numbers round it to …680. */
 const channel = { "channel.id": 123456789012345678n };
 
-async function running(seed: number) {
-  const stage = new Stage(seed);
-  const nimbus = stage.nimbus();
-  stage.supervisor("s1");
+async function startWithTopology(seed: number) {
+  const stage = new NimbusFixture(seed);
+  const nimbus = stage.startNimbus();
+  stage.startSupervisor("s1");
   await stage.until(() => nimbus.leads, "nimbus leads");
-  await stage.eventually(async () => (await stage.state.supervisors()).length === 1, "the supervisor is there");
-  const topology = wordCountThrift();
+  await stage.eventually(async () => (await stage.state.listSupervisorIds()).length === 1, "the supervisor is there");
+  const topology = buildWordCountThrift();
   const json_conf = writeJson({ token: secret, ...channel, "topology.component.resources.map": { "gpu.count": 1.5 } });
   for (const [, { common }] of topology.bolts) Object.assign(common, { json_conf });
   await stage.submit("wc", topology, { "topology.workers": 1, "database.password": secret, ...channel });
-  const [id = ""] = await stage.do(stage.state.topologies());
-  await stage.eventually(() => stage.state.assignment(id), "it is assigned");
+  const [id = ""] = await stage.finish(stage.state.listTopologyIds());
+  await stage.eventually(() => stage.state.getAssignment(id), "it is assigned");
   return { stage, id };
 }
 
 /** Makes the same topology with the reports of two workers, one of which has long ended, and with an error. */
-async function counted(seed: number) {
-  const { stage, id } = await running(seed);
+async function startWithStats(seed: number) {
+  const { stage, id } = await startWithTopology(seed);
   // Tasks: __acker 1, count 2 and 3, sentences 4, split 5 and 6.
   const stats = [
-    [{ task_start: 2, task_end: 2 }, bolt(1000, 2)],
-    [{ task_start: 3, task_end: 3 }, bolt(3000, 4)],
-    [{ task_start: 4, task_end: 4 }, spout(500, 400)],
+    [{ task_start: 2, task_end: 2 }, createBoltStats(1000, 2)],
+    [{ task_start: 3, task_end: 3 }, createBoltStats(3000, 4)],
+    [{ task_start: 4, task_end: 4 }, createSpoutStats(500, 400)],
     // Nobody with these tasks is assigned here.
-    [{ task_start: 5, task_end: 6 }, bolt(1, 1)],
+    [{ task_start: 5, task_end: 6 }, createBoltStats(1, 1)],
   ] as const;
   const beat = { storm_id: id, executor_stats: stats, time_secs: 0, uptime_secs: 50 };
   const [[, slot] = [[], { node: "", port: new Set<number>() }]] =
-    (await stage.do(stage.state.assignment(id)))?.executor_node_port ?? [];
+    (await stage.finish(stage.state.getAssignment(id)))?.executor_node_port ?? [];
   const port = [...slot.port][0] ?? 0;
-  await stage.do(stage.state.setWorkerBeat(id, slot.node, port, beat));
-  await stage.do(
+  await stage.finish(stage.state.setWorkerBeat(id, slot.node, port, beat));
+  await stage.finish(
     stage.state.setWorkerBeat(id, "long-gone", 6700, {
       ...beat,
-      executor_stats: [[{ task_start: 2, task_end: 2 }, bolt(9e9, 1)]],
+      executor_stats: [[{ task_start: 2, task_end: 2 }, createBoltStats(9e9, 1)]],
     }),
   );
-  await stage.do(stage.state.reportError(id, "count", { error: "it broke", error_time_secs: 7, host: "s1", port }));
+  await stage.finish(stage.state.reportError(id, "count", { error: "it broke", error_time_secs: 7, host: "s1", port }));
   return { stage, id };
 }
 
 describe("nimbus's page and settings calls", () => {
   it("list every component before any heartbeat has arrived", async () => {
-    const { stage, id } = await running(1);
+    const { stage, id } = await startWithTopology(1);
     const page = await stage.call((calls) =>
       calls.getTopologyPageInfo({ id, window: ":all-time", is_include_sys: false }),
     );
@@ -110,7 +110,7 @@ describe("nimbus's page and settings calls", () => {
   });
 
   it("sum the statistics of the executors of live workers", async () => {
-    const { stage, id } = await counted(2);
+    const { stage, id } = await startWithStats(2);
     const page = await stage.call((calls) => calls.getTopologyPageInfo({ id, window: "600", is_include_sys: false }));
     assert.equal(page.topology_stats?.window_to_emitted?.get("86400"), 500);
     assert.equal(page.topology_stats?.window_to_acked?.get("600"), 400);
@@ -128,7 +128,7 @@ describe("nimbus's page and settings calls", () => {
   });
 
   it("return component, supervisor, error and owner summaries", async () => {
-    const { stage, id } = await counted(4);
+    const { stage, id } = await startWithStats(4);
     const component = await stage.call((calls) =>
       calls.getComponentPageInfo({ topology_id: id, component_id: "count", window: "600", is_include_sys: false }),
     );
@@ -165,12 +165,12 @@ describe("nimbus's page and settings calls", () => {
     const byHost = await stage.call((calls) => calls.getSupervisorPageInfo({ host: "s1", is_include_sys: false }));
     assert.equal(byHost.worker_summaries?.length, 1);
 
-    const errors = async (num_err_choice: "ALL" | "NONE" | "ONE") =>
+    const fetchErrors = async (num_err_choice: "ALL" | "NONE" | "ONE") =>
       (
         await stage.call((calls) => calls.getTopologyInfoByNameWithOpts({ name: "wc", options: { num_err_choice } }))
       ).errors.get("count")?.length;
-    await stage.do(stage.state.reportError(id, "count", { error: "again", error_time_secs: 8 }));
-    assert.deepEqual([await errors("ALL"), await errors("NONE"), await errors("ONE")], [2, 0, 1]);
+    await stage.finish(stage.state.reportError(id, "count", { error: "again", error_time_secs: 8 }));
+    assert.deepEqual([await fetchErrors("ALL"), await fetchErrors("NONE"), await fetchErrors("ONE")], [2, 0, 1]);
     const [owner] = await stage.call((calls) => calls.getOwnerResourceSummaries({}));
     assert.deepEqual(
       [owner?.owner, owner?.total_topologies, owner?.total_executors, owner?.total_tasks],
@@ -179,7 +179,7 @@ describe("nimbus's page and settings calls", () => {
   });
 
   it("store and return log levels, debug options, profiling requests and credentials", async () => {
-    const { stage, id } = await running(3);
+    const { stage, id } = await startWithTopology(3);
     const level = { action: "UPDATE" as const, target_log_level: "DEBUG", reset_log_level_timeout_secs: 30 };
     const log = (name: string, action: "UPDATE" | "REMOVE") =>
       stage.call((calls) =>
@@ -187,22 +187,22 @@ describe("nimbus's page and settings calls", () => {
       );
     await log("ROOT", "UPDATE");
     await log("other", "UPDATE");
-    const levels = async () =>
+    const fetchLevels = async () =>
       [...((await stage.call((calls) => calls.getLogConfig({ name: id }))).named_logger_level ?? [])].map(
         ([name, each]) => [name, each.action, each.reset_log_level_timeout_epoch !== undefined],
       );
-    assert.deepEqual(await levels(), [
+    assert.deepEqual(await fetchLevels(), [
       ["ROOT", "UNCHANGED", true],
       ["other", "UPDATE", true],
     ]);
     await log("ROOT", "REMOVE");
-    assert.deepEqual(await levels(), [["other", "UNCHANGED", true]]);
+    assert.deepEqual(await fetchLevels(), [["other", "UNCHANGED", true]]);
 
-    const debug = (component: string, enable: boolean, samplingPercentage: number) =>
+    const setDebug = (component: string, enable: boolean, samplingPercentage: number) =>
       stage.call((calls) => calls.debug({ name: "wc", component, enable, samplingPercentage }));
-    await debug("", true, 250);
-    await debug("split", true, 5);
-    await debug("split", false, 50);
+    await setDebug("", true, 250);
+    await setDebug("split", true, 5);
+    await setDebug("split", false, 50);
     const info = await stage.call((calls) => calls.getTopologyInfo({ id }));
     assert.deepEqual(
       [...(info.component_debug ?? [])],
@@ -214,15 +214,15 @@ describe("nimbus's page and settings calls", () => {
 
     const request = { nodeInfo: { node: "s1", port: new Set([6700]) }, action: "JSTACK_DUMP" as const, time_stamp: 5 };
     await stage.call((calls) => calls.setWorkerProfiler({ id, profileRequest: request }));
-    const pending = (action: "JSTACK_DUMP" | "JMAP_DUMP") =>
+    const fetchPending = (action: "JSTACK_DUMP" | "JMAP_DUMP") =>
       stage.call((calls) => calls.getComponentPendingProfileActions({ id, component_id: "split", action }));
-    assert.deepEqual([await pending("JSTACK_DUMP"), await pending("JMAP_DUMP")], [[request], []]);
+    assert.deepEqual([await fetchPending("JSTACK_DUMP"), await fetchPending("JMAP_DUMP")], [[request], []]);
 
     for (const creds of [new Map([["a", "1"]]), new Map([["b", "2"]])]) {
       await stage.call((calls) => calls.uploadNewCredentials({ name: "wc", creds: { creds } }));
     }
     assert.deepEqual(
-      (await stage.do(stage.state.credentials(id)))?.creds,
+      (await stage.finish(stage.state.getCredentials(id)))?.creds,
       new Map([
         ["a", "1"],
         ["b", "2"],
@@ -245,18 +245,18 @@ describe("nimbus's page and settings calls", () => {
   });
 
   it("mask secrets in topology and component confs, and keep large integers exact", async () => {
-    const { stage, id } = await running(6);
+    const { stage, id } = await startWithTopology(6);
     const conf = await stage.call((calls) => calls.getTopologyConf({ id }));
     assert.equal((JSON.parse(conf) as Record<string, unknown>)["database.password"], "*****");
     const page = await stage.call((calls) =>
       calls.getTopologyPageInfo({ id, window: ":all-time", is_include_sys: true }),
     );
-    const whole = await stage.call((calls) => calls.getTopology({ id }));
+    const fullTopology = await stage.call((calls) => calls.getTopology({ id }));
     const user = await stage.call((calls) => calls.getUserTopology({ id }));
-    const bolts = [...whole.bolts.values(), ...user.bolts.values()].map(({ common }) => common.json_conf);
+    const bolts = [...fullTopology.bolts.values(), ...user.bolts.values()].map(({ common }) => common.json_conf);
     assert.match(bolts[0] ?? "", /"token":"\*{5}"/);
-    for (const told of [conf, page.topology_conf, ...bolts]) assert.ok(told?.includes(secret) === false, told);
-    for (const told of [conf, page.topology_conf ?? "", bolts[0] ?? ""])
-      assert.match(told, /"channel\.id":123456789012345678\b/);
+    for (const json of [conf, page.topology_conf, ...bolts]) assert.ok(json?.includes(secret) === false, json);
+    for (const json of [conf, page.topology_conf ?? "", bolts[0] ?? ""])
+      assert.match(json, /"channel\.id":123456789012345678\b/);
   });
 });

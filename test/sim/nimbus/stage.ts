@@ -38,7 +38,7 @@ export const paceConf = {
   "nimbus.topology.blobstore.deletion.delay.ms": 20_000,
 };
 
-export class Stage {
+export class NimbusFixture {
   readonly world: SimulatedWorld;
   readonly zk: SimulatedZooKeeper;
   readonly logs: string[] = [];
@@ -59,34 +59,34 @@ export class Stage {
     });
     this.zk = new SimulatedZooKeeper(this.world, { size: options.zooKeepers ?? 1 });
     this.client = this.world.start({ host: "client" }).runtime;
-    this.state = openClusterState(this.client, this.#stateOptions());
+    this.state = openClusterState(this.client, this.#getStateOptions());
   }
 
   #log({ level, message, fields }: LogLine, { name }: SimulatedProcess): void {
     this.logs.push(`${this.world.nowMs.toFixed(0)} ${name} ${level} ${message} ${JSON.stringify(fields)}`);
   }
 
-  #stateOptions() {
-    return { servers: this.zk.servers, root: "/storm", sessionTimeoutMs, patienceMs: 60_000 };
+  #getStateOptions() {
+    return { servers: this.zk.servers, root: "/storm", sessionTimeoutMs, connectionTimeoutMs: 60_000 };
   }
 
-  nimbus(host = "n1", conf: Readonly<Record<string, unknown>> = {}): SimulatedNimbus {
+  startNimbus(host = "n1", conf: Readonly<Record<string, unknown>> = {}): SimulatedNimbus {
     const nimbus = new SimulatedNimbus(this, host, conf);
     this.nimbuses.set(host, nimbus);
     return nimbus;
   }
 
-  supervisor(id: string, ports: readonly number[] = [6700, 6701]): PretendedSupervisor {
+  startSupervisor(id: string, ports: readonly number[] = [6700, 6701]): PretendedSupervisor {
     const supervisor = new PretendedSupervisor(this, id, ports);
     this.supervisors.set(id, supervisor);
     return supervisor;
   }
 
   openState(runtime: Runtime): ClusterState {
-    return openClusterState(runtime, this.#stateOptions());
+    return openClusterState(runtime, this.#getStateOptions());
   }
 
-  do<T>(promise: Promise<T>, what = "an answer", deadlineMs = 60_000): Promise<T> {
+  finish<T>(promise: Promise<T>, what = "an answer", deadlineMs = 60_000): Promise<T> {
     return this.world.finish(promise, { what, deadlineMs });
   }
 
@@ -98,7 +98,7 @@ export class Stage {
   async eventually<T>(look: () => Promise<T | null | false>, what: string, deadlineMs = 60_000): Promise<T> {
     const endMs = this.world.nowMs + deadlineMs;
     for (;;) {
-      const found = await this.do(look(), what);
+      const found = await this.finish(look(), what);
       if (found !== null && found !== false) return found;
       if (this.world.nowMs > endMs)
         throw new Error(`at ${this.world.nowMs} ms: ${what}\n${this.logs.slice(-30).join("\n")}`);
@@ -107,7 +107,7 @@ export class Stage {
   }
 
   async call<T>(use: (calls: NimbusCalls) => Promise<T>, host = "n1"): Promise<T> {
-    return this.do(this.callFrom(use, host));
+    return this.finish(this.callFrom(use, host));
   }
 
   /** The caller does not wait for it. */
@@ -152,12 +152,12 @@ export async function submit(
 
 class SimulatedNimbus {
   readonly host: string;
-  readonly #stage: Stage;
+  readonly #stage: NimbusFixture;
   readonly #conf: StormConf;
   process: SimulatedProcess | null = null;
   running: RunningNimbus | null = null;
 
-  constructor(stage: Stage, host: string, conf: Readonly<Record<string, unknown>>) {
+  constructor(stage: NimbusFixture, host: string, conf: Readonly<Record<string, unknown>>) {
     this.#stage = stage;
     this.host = host;
     const servers = stage.zk.hosts;
@@ -192,7 +192,7 @@ class SimulatedNimbus {
 /** Registers, takes assignments, and sends heartbeats for every assigned executor, as if its workers ran. */
 class PretendedSupervisor {
   readonly id: string;
-  readonly #stage: Stage;
+  readonly #stage: NimbusFixture;
   readonly #ports: readonly number[];
   process: SimulatedProcess | null = null;
   /** The last assignments from nimbus or ZooKeeper, by topology. */
@@ -201,7 +201,7 @@ class PretendedSupervisor {
   /** The ports whose workers send no heartbeats. */
   readonly silent = new Set<number>();
 
-  constructor(stage: Stage, id: string, ports: readonly number[]) {
+  constructor(stage: NimbusFixture, id: string, ports: readonly number[]) {
     this.#stage = stage;
     this.id = id;
     this.#ports = ports;
@@ -261,20 +261,20 @@ class PretendedSupervisor {
     for (;;) {
       await new Promise<void>((resolve) => runtime.timers.after(1000, resolve));
       await this.#poll(state).catch(() => undefined);
-      await this.#beat(runtime).catch(() => undefined);
+      await this.#sendHeartbeat(runtime).catch(() => undefined);
     }
   }
 
   async #poll(state: ClusterState): Promise<void> {
     const found = new Map<string, Assignment>();
-    for (const id of await state.assignments()) {
-      const assignment = await state.assignment(id);
+    for (const id of await state.listAssignmentIds()) {
+      const assignment = await state.getAssignment(id);
       if (assignment?.node_host.has(this.id) === true) found.set(id, assignment);
     }
     this.assignments = found;
   }
 
-  async #beat(runtime: Runtime): Promise<void> {
+  async #sendHeartbeat(runtime: Runtime): Promise<void> {
     const time_secs = Math.floor(runtime.clock.nowMs() / 1000);
     const worker_heartbeats = [...this.assignments].map(
       ([storm_id, { executor_node_port }]): SupervisorWorkerHeartbeat => {

@@ -2,18 +2,18 @@
 
 import { Assignment, gzipThrift } from "../../../src/wire/thrift/index.ts";
 import { openZooKeeper, type ZooKeeperClient } from "../../../src/zookeeper/index.ts";
-import type { Stage } from "./stage.ts";
+import type { NimbusFixture } from "./stage.ts";
 
 export class Watchman {
   readonly wrong = new Set<string>();
-  readonly #stage: Stage;
+  readonly #stage: NimbusFixture;
   readonly #client: ZooKeeperClient;
   looks = 0;
 
-  constructor(stage: Stage) {
+  constructor(stage: NimbusFixture) {
     this.#stage = stage;
     const { runtime } = stage.world.start({ host: "watchman" });
-    this.#client = openZooKeeper(runtime, { servers: stage.zk.servers, patienceMs: 60_000 });
+    this.#client = openZooKeeper(runtime, { servers: stage.zk.servers, connectionTimeoutMs: 60_000 });
     runtime.timers.every(40, () => {
       const leaders = [...stage.nimbuses.values()].filter(({ leads }) => leads).map(({ host }) => host);
       if (leaders.length > 1) this.wrong.add(`${leaders} lead at once`);
@@ -23,15 +23,15 @@ export class Watchman {
 
   async #watch(): Promise<void> {
     for (;;) {
-      await this.#look().catch(() => undefined);
+      await this.#check().catch(() => undefined);
       await new Promise<void>((resolve) => this.#stage.client.timers.after(30, resolve));
     }
   }
 
   /** One read shows the state at one moment. */
-  async #look(): Promise<void> {
-    const children = (name: string) => ({ op: "getChildren" as const, path: `/storm/${name}` });
-    const [assigned, alive] = await this.#client.multiRead([children("assignments"), children("storms")]);
+  async #check(): Promise<void> {
+    const toChildrenRead = (name: string) => ({ op: "getChildren" as const, path: `/storm/${name}` });
+    const [assigned, alive] = await this.#client.multiRead([toChildrenRead("assignments"), toChildrenRead("storms")]);
     if (assigned?.op !== "getChildren" || alive?.op !== "getChildren") return;
     this.looks++;
     for (const id of assigned.children) {

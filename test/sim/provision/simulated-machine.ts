@@ -1,15 +1,21 @@
 /** A simulated machine for `up` and `down`. The daemons write their pid files, and answer only what `up` asks them. */
 
-import { loadCluster, type Place, siteOf, type UpCallbacks, writePidFile } from "../../../provision/index.ts";
+import {
+  createSite,
+  loadCluster,
+  type ProvisionContext,
+  type UpCallbacks,
+  writePidFile,
+} from "../../../provision/index.ts";
 import type { DownCallbacks } from "../../../provision/operations/down.ts";
 import { type Runtime, SimulatedWorld } from "../../../src/base/index.ts";
-import { textIn } from "../../../src/language/index.ts";
+import { localize } from "../../../src/language/index.ts";
 import { serveThrift } from "../../../src/rpc/index.ts";
 import { Nimbus } from "../../../src/wire/thrift/index.ts";
 
 export class SimulatedMachine {
   readonly world = new SimulatedWorld({ seed: 1, logLevel: "error" });
-  readonly place: Place;
+  readonly place: ProvisionContext;
   /** What the callbacks were given, in order. */
   readonly events: string[] = [];
   /** Daemons of these roles exit at once. */
@@ -23,19 +29,26 @@ export class SimulatedMachine {
     // The simulated disk has no permissions.
     this.world.registerProgram("chmod", () => Promise.resolve(0));
     const { runtime } = this.world.start({ host: "laptop", name: "up" });
-    const none = () => Promise.reject(new Error("all is on one machine"));
+    const rejectHosts = () => Promise.reject(new Error("all is on one machine"));
     const hosts = {
-      hostOf: none,
-      addressOf: none,
-      connect: none,
-      enter: none,
-      missing: none,
-      make: none,
-      drop: none,
-      release: none,
+      getHost: rejectHosts,
+      resolveAddress: rejectHosts,
+      connect: rejectHosts,
+      enter: rejectHosts,
+      findMissing: rejectHosts,
+      make: rejectHosts,
+      drop: rejectHosts,
+      release: rejectHosts,
     };
-    const portHolder = () => Promise.resolve(null);
-    this.place = { runtime, home: "/labs", program: ["storm-lab"], executable: null, hosts, portHolder };
+    const findPortHolder = () => Promise.resolve(null);
+    this.place = {
+      runtime,
+      home: "/labs",
+      program: ["storm-lab"],
+      executable: null,
+      hosts,
+      portHolder: findPortHolder,
+    };
   }
 
   get callbacks(): UpCallbacks & DownCallbacks {
@@ -52,7 +65,7 @@ export class SimulatedMachine {
       onPlan: ({ summary }) => this.events.push(summary.en),
       onStep: () => {},
       onStepsEnd: (error?: unknown) => this.events.push(error === undefined ? "done" : "failed"),
-      onWarning: (warning) => this.events.push(textIn("en", warning)),
+      onWarning: (warning) => this.events.push(localize("en", warning)),
     };
   }
 
@@ -66,8 +79,8 @@ export class SimulatedMachine {
     return Object.fromEntries(rows.flatMap(({ id, pid }) => (pid === null ? [] : [[id, pid]])));
   }
 
-  async #list(place: Place) {
-    return siteOf(place, await loadCluster(place, "c")).list();
+  async #list(place: ProvisionContext) {
+    return createSite(place, await loadCluster(place, "c")).list();
   }
 
   async #runDaemon(runtime: Runtime, args: readonly string[]): Promise<number> {
@@ -89,7 +102,7 @@ export class SimulatedMachine {
     return new Promise(() => {});
   }
 
-  #serveNimbus(place: Place, host: string, port: number) {
+  #serveNimbus(place: ProvisionContext, host: string, port: number) {
     const getClusterInfo = async () => ({
       nimbuses: [{ host, port, uptime_secs: 1, isLeader: true, version: "2.8" }],
       supervisors: (await this.#list(place))

@@ -1,8 +1,8 @@
-/** Tests `up`, `scale` and `down` on the simulated Runtime, so no process starts. */
+/** Tests `up`, `createScale` and `down` on the simulated Runtime, so no process starts. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { type ClusterRequest, down, ensureUp, scale, type UpOptions, up } from "../../../provision/index.ts";
-import { textOf } from "../../../src/base/index.ts";
+import { type ClusterRequest, createScale, down, ensureUp, type UpOptions, up } from "../../../provision/index.ts";
+import { readTextIfExists } from "../../../src/base/index.ts";
 import { SimulatedMachine } from "./simulated-machine.ts";
 
 const file = "/course/cluster.yaml";
@@ -18,7 +18,7 @@ async function setUp() {
   const runUp = (options: UpOptions = {}, request: Partial<ClusterRequest> = {}) =>
     machine.finish(up(machine.place, { name: null, file, ...request }, options, machine.callbacks));
   const listClusters = () => machine.finish(fs.list("/labs/clusters"));
-  return { machine, runUp, listClusters, readFile: () => machine.finish(textOf(fs, file)) };
+  return { machine, runUp, listClusters, readFile: () => machine.finish(readTextIfExists(fs, file)) };
 }
 
 describe("up", () => {
@@ -84,7 +84,7 @@ describe("scale", () => {
     await runUp();
     const pids = await machine.readPids();
     machine.agrees = false;
-    await assert.rejects(machine.finish(scale(machine.place, "c", oneLess, {}, machine.callbacks)), /refused/);
+    await assert.rejects(machine.finish(createScale(machine.place, "c", oneLess, {}, machine.callbacks)), /refused/);
     assert.equal(machine.events.at(-1), "confirm 2 critical");
     assert.deepEqual([await machine.readPids(), await readFile()], [pids, text]);
   });
@@ -93,7 +93,7 @@ describe("scale", () => {
     const { machine, runUp } = await setUp();
     await runUp();
     machine.agrees = false;
-    await machine.finish(scale(machine.place, "c", oneLess, { yes: true }, machine.callbacks));
+    await machine.finish(createScale(machine.place, "c", oneLess, { yes: true }, machine.callbacks));
     assert.deepEqual(Object.keys(await machine.readPids()), daemons.slice(0, -1));
   });
 });

@@ -7,7 +7,7 @@ import { it } from "node:test";
 import { isStormLabError, type Runtime, SeededRandom, SimulatedWorld } from "../../../src/base/index.ts";
 import { connectThrift, serveThrift } from "../../../src/rpc/index.ts";
 import { DistributedRPC, DRPCExecutionException } from "../../../src/wire/thrift/index.ts";
-import { seeds } from "../../kit/index.ts";
+import { generateSeeds } from "../../kit/index.ts";
 
 const port = 3772;
 const clientCount = 4;
@@ -31,7 +31,7 @@ function sleep(runtime: Runtime, delayMs: number): Promise<void> {
 }
 
 /** Answers after a while. Sometimes it fails, and sometimes it never answers. */
-function serverProgram(tally: Tally) {
+function createServerProgram(tally: Tally) {
   return async (runtime: Runtime): Promise<number> => {
     await serveThrift({
       runtime,
@@ -53,14 +53,14 @@ function serverProgram(tally: Tally) {
   };
 }
 
-function clientProgram(id: number, tally: Tally, onDone: () => void) {
+function createClientProgram(id: number, tally: Tally, onDone: () => void) {
   return async (runtime: Runtime): Promise<number> => {
     const connect = () =>
       connectThrift({ runtime, host: "server", port, service: DistributedRPC, timeoutMs, connectTimeoutMs: 1000 });
-    let client = await reconnected(runtime, connect);
+    let client = await connectWithRetry(runtime, connect);
     const pending: Promise<void>[] = [];
     for (let index = 0; index < callsPerClient; index++) {
-      if (!client.isOpen) client = await reconnected(runtime, connect);
+      if (!client.isOpen) client = await connectWithRetry(runtime, connect);
       pending.push(call(runtime, client, `${id}/${index}`, tally));
       await sleep(runtime, runtime.random.below(250));
     }
@@ -71,7 +71,7 @@ function clientProgram(id: number, tally: Tally, onDone: () => void) {
   };
 }
 
-async function reconnected<T>(runtime: Runtime, connect: () => Promise<T>): Promise<T> {
+async function connectWithRetry<T>(runtime: Runtime, connect: () => Promise<T>): Promise<T> {
   for (;;) {
     const client = await connect().catch((error: unknown) => {
       assert.ok(isStormLabError(error, "SL-RPC-UNREACHABLE"), String(error));
@@ -112,13 +112,13 @@ async function runSeed(seed: number): Promise<Tally> {
   const world = new SimulatedWorld({ seed, profile, logLevel: "error" });
   const random = new SeededRandom(seed, "faults");
   const tally: Tally = { answered: 0, declared: 0, failed: new Map(), clientsGone: 0 };
-  world.registerProgram("server", serverProgram(tally));
+  world.registerProgram("server", createServerProgram(tally));
   let server = world.start({ host: "server", program: "server" });
   let done = 0;
   for (let id = 0; id < clientCount; id++)
     world.start({
       host: `client-${id}`,
-      program: clientProgram(id, tally, () => {
+      program: createClientProgram(id, tally, () => {
         done++;
       }),
     });
@@ -150,7 +150,7 @@ it("each Thrift call gets its own response or an error, in time, under faults", 
   let answered = 0;
   const failed = new Map<string, number>();
   let clientsGone = 0;
-  for (const seed of seeds({ smoke: 15 })) {
+  for (const seed of generateSeeds({ smoke: 15 })) {
     const tally = await runSeed(seed).catch((error: unknown) => {
       throw new Error(`seed ${seed}`, { cause: error });
     });

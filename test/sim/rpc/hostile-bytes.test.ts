@@ -5,8 +5,8 @@ import assert from "node:assert/strict";
 import { it } from "node:test";
 import { SeededRandom } from "../../../src/base/index.ts";
 import { Nimbus, ThriftWriter } from "../../../src/wire/thrift/index.ts";
-import { seeds } from "../../kit/index.ts";
-import { frameOf, type RawLine, Stage } from "../../unit/rpc/stage.ts";
+import { generateSeeds } from "../../kit/index.ts";
+import { Harness, type RawLine, toFrame } from "../../unit/rpc/stage.ts";
 
 const rounds = 150;
 const calls = [
@@ -17,7 +17,7 @@ const calls = [
   { name: "getNimbusConf", args: {} },
 ] as const;
 
-function wellFormed(random: SeededRandom): Buffer {
+function buildWellFormed(random: SeededRandom): Buffer {
   const { name, args } = calls[random.below(calls.length)]!;
   const writer = new ThriftWriter();
   Nimbus.methods[name].writeCall(writer, random.below(4), args as never);
@@ -25,8 +25,8 @@ function wellFormed(random: SeededRandom): Buffer {
 }
 
 /** Makes a call with some bytes changed, cut, doubled, or replaced by extreme values for a length field. */
-function mangled(random: SeededRandom): Buffer {
-  const body = wellFormed(random);
+function buildMangled(random: SeededRandom): Buffer {
+  const body = buildWellFormed(random);
   switch (random.below(6)) {
     case 0:
       return body;
@@ -45,9 +45,9 @@ function mangled(random: SeededRandom): Buffer {
   }
 }
 
-function bytesOf(random: SeededRandom): Buffer {
+function buildBytes(random: SeededRandom): Buffer {
   const frames = Array.from({ length: 1 + random.below(4) }, () => {
-    const frame = frameOf(mangled(random));
+    const frame = toFrame(buildMangled(random));
     if (random.below(8) === 0) frame.writeInt32BE(random.below(2) === 0 ? frame.length - 5 : frame.length + 9, 0);
     return frame;
   });
@@ -64,13 +64,13 @@ function send(line: RawLine, bytes: Buffer, random: SeededRandom): void {
 }
 
 it("a Thrift server keeps serving under hostile bytes", async () => {
-  for (const seed of seeds({ smoke: 10 })) {
+  for (const seed of generateSeeds({ smoke: 10 })) {
     const random = new SeededRandom(seed, "hostile bytes");
     let handled = 0;
     const count = (): void => {
       handled++;
     };
-    const stage = new Stage(
+    const stage = new Harness(
       {
         service: Nimbus,
         limits: { stallMs: 6000, heldBytesMax: 1_000_000 },
@@ -88,9 +88,9 @@ it("a Thrift server keeps serving under hostile bytes", async () => {
     const client = await stage.connect({ timeoutMs: 1000 });
     const lines: RawLine[] = [];
     for (let round = 0; round < rounds; round++) {
-      const line = await stage.dial();
+      const line = await stage.connectRaw();
       lines.push(line);
-      send(line, bytesOf(random), random);
+      send(line, buildBytes(random), random);
       if (random.below(4) === 0) line.socket.destroy();
       if (round % 10 === 0) assert.equal(await stage.finish(client.calls.getNimbusConf(), `seed ${seed}`), "{}");
     }
@@ -99,6 +99,6 @@ it("a Thrift server keeps serving under hostile bytes", async () => {
     assert.ok(handled > 20, `seed ${seed}: ${handled} calls were whole after all`);
     assert.ok(lines.some(({ isClosed }) => !isClosed) && lines.some(({ isClosed }) => isClosed), `seed ${seed}`);
     for (const line of lines) line.socket.destroy();
-    await stage.until(() => server.connectionCount === 1, `seed ${seed}: only the client is left`);
+    await stage.waitUntil(() => server.connectionCount === 1, `seed ${seed}: only the client is left`);
   }
 });

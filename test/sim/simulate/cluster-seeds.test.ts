@@ -7,8 +7,8 @@
  */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { seeds } from "../../kit/index.ts";
-import { nodesOf, runSeed } from "./run-seed.ts";
+import { generateSeeds } from "../../kit/index.ts";
+import { getNodeCount, runSeed } from "./run-seed.ts";
 
 /** Each takes about half a second. The first cluster with a thousand nodes belongs to seed 50. */
 const smokeSeeds = 30;
@@ -19,14 +19,14 @@ describe("a cluster under faults", () => {
     const print = (line: string) => process.stderr.write(`${line}\n`);
     const faults = new Map<string, number>();
     let [runs, largest, worstMs, killed, writes, leaders] = [0, 0, 0, 0, 0, 0];
-    for (const seed of seeds({ smoke: smokeSeeds })) {
+    for (const seed of generateSeeds({ smoke: smokeSeeds })) {
       const report = await runSeed(seed, replayed ? print : undefined);
       const broken = report.checks.filter(({ holds }) => !holds).map(({ check }) => check);
       const again = `seed ${seed}; again: npm test -- sim/simulate/cluster-seeds --seed ${seed}`;
       assert.deepEqual([...broken, ...report.violations], [], again);
       assert.ok(report.well, again);
       runs++;
-      largest = Math.max(largest, nodesOf(seed));
+      largest = Math.max(largest, getNodeCount(seed));
       for (const [kind, count] of Object.entries(report.faults)) faults.set(kind, (faults.get(kind) ?? 0) + count);
       for (const check of report.checks) {
         if (check.check === "converged") worstMs = Math.max(worstMs, check.tookMs);
@@ -45,14 +45,14 @@ describe("a cluster under faults", () => {
   });
 
   it("produces an identical trace and output for the same seed", async () => {
-    const told = async (seed: number) => {
+    const recordRun = async (seed: number) => {
       const lines: string[] = [];
       const { trace } = await runSeed(seed, (line) => lines.push(line));
       return { trace, lines };
     };
-    const first = await told(4);
+    const first = await recordRun(4);
     assert.ok(first.lines.length > 100);
-    assert.deepEqual(await told(4), first);
-    assert.notEqual((await told(12)).trace, first.trace);
+    assert.deepEqual(await recordRun(4), first);
+    assert.notEqual((await recordRun(12)).trace, first.trace);
   });
 });

@@ -15,12 +15,12 @@ export const plantedBugs: readonly PlantedBug[] = [
   {
     name: "a nimbus that writes without the fence",
     breaks: "one-writer",
-    plant: () => replace(ClusterState, "leaderWrites", withoutFence),
+    plant: () => replace(ClusterState, "createLeaderWrites", withoutFence),
   },
   {
     name: "a scheduler that gives one slot twice",
     breaks: "one-owner-a-slot",
-    plant: () => replace(BlacklistScheduler, "schedule", oneSlotTwice),
+    plant: () => replace(BlacklistScheduler, "schedule", assignSlotTwice),
   },
   {
     name: "supervisors and workers that go by old assignments",
@@ -30,7 +30,7 @@ export const plantedBugs: readonly PlantedBug[] = [
   {
     name: "a nimbus that does not clean up",
     breaks: "nothing-left",
-    plant: () => replace(ClusterState, "leaderWrites", withoutCleaning),
+    plant: () => replace(ClusterState, "createLeaderWrites", withoutCleaning),
   },
   {
     name: "a nimbus that says yes to a topology and forgets it",
@@ -51,16 +51,18 @@ function replace<T, K extends keyof T>(of: Class<T>, name: K, wrap: (inner: Meth
 }
 
 /** Writes with any session, even when the leader's own node is gone. */
-function withoutFence(inner: Method<ClusterState, "leaderWrites">): Method<ClusterState, "leaderWrites"> {
+function withoutFence(inner: Method<ClusterState, "createLeaderWrites">): Method<ClusterState, "createLeaderWrites"> {
   return function () {
     return inner.call(this, { barrier: undefined } as never);
   };
 }
 
-function withoutCleaning(inner: Method<ClusterState, "leaderWrites">): Method<ClusterState, "leaderWrites"> {
+function withoutCleaning(
+  inner: Method<ClusterState, "createLeaderWrites">,
+): Method<ClusterState, "createLeaderWrites"> {
   return function (leadership) {
-    const nothing = () => Promise.resolve();
-    return Object.assign(inner.call(this, leadership), { removeRemains: nothing, removeBlob: nothing });
+    const doNothing = () => Promise.resolve();
+    return Object.assign(inner.call(this, leadership), { removeRemains: doNothing, removeBlob: doNothing });
   };
 }
 
@@ -69,24 +71,24 @@ function plantForgetting(): () => void {
   let seen = new Set<string>();
   return replace(
     ClusterState,
-    "leaderWrites",
+    "createLeaderWrites",
     (inner) =>
       function (leadership) {
         const writes = inner.call(this, leadership);
         const { createStorm } = writes;
-        const creating: typeof createStorm = (id, base) => {
+        const createOrForget: typeof createStorm = (id, base) => {
           // Each cluster counts its ids from 1.
           if (/-1-\d+$/.test(id)) seen = new Set();
           if (seen.has(base.name)) return Promise.resolve(true);
           seen.add(base.name);
           return createStorm.call(writes, id, base);
         };
-        return Object.assign(writes, { createStorm: creating });
+        return Object.assign(writes, { createStorm: createOrForget });
       },
   );
 }
 
-function oneSlotTwice(inner: Method<BlacklistScheduler, "schedule">): Method<BlacklistScheduler, "schedule"> {
+function assignSlotTwice(inner: Method<BlacklistScheduler, "schedule">): Method<BlacklistScheduler, "schedule"> {
   return function (snapshot) {
     const schedule = inner.call(this, snapshot);
     const [first, second] = schedule.assignments;
@@ -101,7 +103,7 @@ function oneSlotTwice(inner: Method<BlacklistScheduler, "schedule">): Method<Bla
 function plantOldAssignments(): () => void {
   const nimbuses = new WeakSet<ClusterState>();
   const remembered = new WeakMap<ClusterState, Map<string, Assignment>>();
-  const memoryOf = (state: ClusterState) => {
+  const getMemory = (state: ClusterState) => {
     const memory = remembered.get(state) ?? new Map<string, Assignment>();
     remembered.set(state, memory);
     return memory;
@@ -118,22 +120,22 @@ function plantOldAssignments(): () => void {
     ),
     replace(
       ClusterState,
-      "allAssignments",
+      "getAssignments",
       (inner) =>
         async function (watch) {
           const found = await inner.call(this, watch);
-          const memory = memoryOf(this);
+          const memory = getMemory(this);
           for (const [id, assignment] of found) if (assignment !== null) memory.set(id, assignment);
           return nimbuses.has(this) ? found : new Map([...found, ...memory]);
         },
     ),
     replace(
       ClusterState,
-      "assignment",
+      "getAssignment",
       (inner) =>
         async function (id, watch) {
           const found = await inner.call(this, id, watch);
-          const memory = memoryOf(this);
+          const memory = getMemory(this);
           if (found !== null) memory.set(id, found);
           return nimbuses.has(this) ? found : (memory.get(id) ?? null);
         },

@@ -2,7 +2,7 @@
 import { faultKinds, type SimulationReport, simulate } from "../../../src/simulate/index.ts";
 
 /** Returns three to a thousand nodes. Most clusters are small, because then more happens to each node. */
-export function nodesOf(seed: number): number {
+export function getNodeCount(seed: number): number {
   if (seed % 100 === 50) return 1000;
   if (seed % 50 === 15) return 150;
   if (seed % 20 === 10) return 40;
@@ -11,7 +11,7 @@ export function nodesOf(seed: number): number {
 
 export function runSeed(seed: number, print?: (line: string) => void): Promise<SimulationReport> {
   return simulate({
-    nodes: nodesOf(seed),
+    nodes: getNodeCount(seed),
     seed,
     topologies: 2 + (seed % 2),
     faults: faultKinds,

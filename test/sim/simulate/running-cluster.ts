@@ -2,7 +2,7 @@
 
 import { SeededRandom } from "../../../src/base/index.ts";
 import { NimbusClient } from "../../../src/client/index.ts";
-import { paceFor } from "../../../src/simulate/cluster-conf.ts";
+import { getTiming } from "../../../src/simulate/cluster-conf.ts";
 import { SimulatedCluster } from "../../../src/simulate/simulated-cluster.ts";
 import { Student } from "../../../src/simulate/student.ts";
 
@@ -20,15 +20,15 @@ export class RunningCluster {
       nodes: 3,
       nimbuses: 1,
       zooKeepers: 3,
-      pace: paceFor(3),
+      timing: getTiming(3),
       log: ({ message }, { host, name }) => this.logs.push(`${host.name} ${name} ${message}`),
     });
-    this.cluster.listener = { workerStarted: () => {}, workerEnded: () => {}, acked: () => this.#acks++ };
+    this.cluster.listener = { onWorkerStarted: () => {}, onWorkerEnded: () => {}, onAcked: () => this.#acks++ };
     const { runtime } = this.world.start({ host: "laptop", name: "student" });
-    const conf = this.cluster.conf("laptop");
+    const conf = this.cluster.createConf("laptop");
     const random = new SeededRandom(seed);
     this.nimbus = new NimbusClient({ runtime, conf });
-    this.#student = new Student({ runtime, conf, random, topologies: 1, workers, slots: 12, tell: () => {} });
+    this.#student = new Student({ runtime, conf, random, topologies: 1, workers, slots: 12, report: () => {} });
   }
 
   get world() {

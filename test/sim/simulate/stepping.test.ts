@@ -2,18 +2,18 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { SeededRandom } from "../../../src/base/index.ts";
-import { choiceText, type ElectionView, idsIn, Walk } from "../../../src/simulate/index.ts";
-import { seeds } from "../../kit/index.ts";
+import { type ElectionView, findXorIds, formatChoice, Walk } from "../../../src/simulate/index.ts";
+import { generateSeeds } from "../../kit/index.ts";
 
 const stepsMax = 60;
 
-async function election(seed: number, choices: readonly string[] = []) {
+async function startElection(seed: number, choices: readonly string[] = []) {
   const walk = await Walk.replay({ scene: "election", seed, choices });
   assert.equal(walk.scene.name, "election");
   return walk;
 }
 
-async function untilServed(walk: Walk, servers: number): Promise<ElectionView> {
+async function stepUntilServed(walk: Walk, servers: number): Promise<ElectionView> {
   for (let step = 0; step < stepsMax; step++) {
     const view = walk.scene.view as ElectionView;
     if (view.servers.filter(({ serves }) => serves).length >= servers) return view;
@@ -22,7 +22,7 @@ async function untilServed(walk: Walk, servers: number): Promise<ElectionView> {
   assert.fail(`no ${servers} servers serve after ${stepsMax} steps: ${JSON.stringify(walk.scene.view)}`);
 }
 
-function leaders({ servers }: ElectionView): string[] {
+function listLeaders({ servers }: ElectionView): string[] {
   return servers.filter(({ serves, standing }) => serves && standing?.state === "LEADING").map(({ name }) => name);
 }
 
@@ -33,21 +33,21 @@ function assertReasons(walk: Walk, before: ElectionView, [from, to]: readonly st
   assert.ok(walk.scene.name === "election");
   const [news] = walk.scene.news;
   if (news?.news !== "changed-vote" && news?.news !== "kept-vote") return false;
-  const heard = before.votes.find((vote) => vote.from === from && vote.to === to)?.vote;
+  const received = before.votes.find((vote) => vote.from === from && vote.to === to)?.vote;
   const own = before.servers.find(({ name }) => name === to)?.standing?.vote;
   const key = news.by in compared ? compared[news.by as keyof typeof compared] : null;
-  if (key === null || heard === undefined || own === undefined) return false;
-  const better = heard[key] > own[key] ? heard : own;
-  assert.equal(news.leader, `zk${better.leader}`, JSON.stringify({ news, heard, own }));
-  assert.equal(news.news === "changed-vote", better === heard && heard.leader !== own.leader);
+  if (key === null || received === undefined || own === undefined) return false;
+  const better = received[key] > own[key] ? received : own;
+  assert.equal(news.leader, `zk${better.leader}`, JSON.stringify({ news, received, own }));
+  assert.equal(news.news === "changed-vote", better === received && received.leader !== own.leader);
   return true;
 }
 
 describe("a step-by-step election", () => {
   it("is won by the newest epoch, then the newest transaction, then the highest id", async () => {
     const reasons = new Set<string>();
-    for (const seed of seeds({ smoke: 8 })) {
-      const walk = await election(seed);
+    for (const seed of generateSeeds({ smoke: 8 })) {
+      const walk = await startElection(seed);
       const own = (walk.scene.view as ElectionView).servers.map(({ name, standing }) => {
         assert.ok(standing, `${name} is up`);
         return { name, ...standing.vote };
@@ -56,33 +56,33 @@ describe("a step-by-step election", () => {
       const highest = own.at(-1);
       if (best !== highest) reasons.add(best?.peerEpoch === highest?.peerEpoch ? "zxid" : "epoch");
       else if (best?.zxid === next?.zxid) reasons.add("id");
-      assert.deepEqual(leaders(await untilServed(walk, 3)), [best?.name], `seed ${seed}`);
+      assert.deepEqual(listLeaders(await stepUntilServed(walk, 3)), [best?.name], `seed ${seed}`);
     }
     if (process.env.STORM_LAB_SEED === undefined)
       assert.ok(reasons.has("id") && reasons.has("zxid"), [...reasons].join());
   });
 
   it("is won by a server with a shorter history when the best server dies", async () => {
-    const walk = await election(3);
-    const view = await untilServed(await election(3, ["kill zk2"]), 2);
-    assert.deepEqual(leaders(view), ["zk1"]);
-    assert.deepEqual(leaders(await untilServed(walk, 3)), ["zk2"]);
+    const walk = await startElection(3);
+    const view = await stepUntilServed(await startElection(3, ["kill zk2"]), 2);
+    assert.deepEqual(listLeaders(view), ["zk1"]);
+    assert.deepEqual(listLeaders(await stepUntilServed(walk, 3)), ["zk2"]);
   });
 
   it("never has two leaders with a quorum, and replays identically for the same choices", async () => {
     let [lost, reasons] = [0, 0];
-    for (const seed of seeds({ smoke: 5 })) {
+    for (const seed of generateSeeds({ smoke: 5 })) {
       const random = new SeededRandom(seed, "hand");
-      const walk = await election(seed);
+      const walk = await startElection(seed);
       for (let step = 0; step < stepsMax; step++) {
         const { possible } = walk.scene;
         // Mostly takes the normal way, so that the world makes progress.
         const choice = random.chance(0.7) ? possible[0] : possible[random.below(possible.length)];
         if (choice?.verb === "drop") lost++;
         const before = walk.scene.view as ElectionView;
-        await walk.take(choiceText(choice ?? assert.fail("time can always pass")));
+        await walk.take(formatChoice(choice ?? assert.fail("time can always pass")));
         if (choice?.verb === "deliver" && assertReasons(walk, before, choice.names)) reasons++;
-        assert.ok(leaders(walk.scene.view as ElectionView).length <= 1, `seed ${seed}: ${walk.record.choices}`);
+        assert.ok(listLeaders(walk.scene.view as ElectionView).length <= 1, `seed ${seed}: ${walk.record.choices}`);
       }
       const again = await Walk.replay(walk.record);
       assert.deepEqual(again.scene.view, walk.scene.view);
@@ -94,7 +94,7 @@ describe("a step-by-step election", () => {
 
 describe("a step-by-step tuple tree", () => {
   it("is acked when the acker's ledger comes to 0, in whatever order the acks arrive", async () => {
-    for (const seed of seeds({ smoke: 5 })) {
+    for (const seed of generateSeeds({ smoke: 5 })) {
       const random = new SeededRandom(seed, "hand");
       const walk = await Walk.begin("ack", seed);
       const { scene } = walk;
@@ -102,11 +102,11 @@ describe("a step-by-step tuple tree", () => {
       const ledgers: (string | null)[] = [];
       while (scene.view.messages.length > 0) {
         const ways = scene.possible.filter(({ verb }) => verb === "deliver");
-        await walk.take(choiceText(ways[random.below(ways.length)] ?? assert.fail("something is on its way")));
+        await walk.take(formatChoice(ways[random.below(ways.length)] ?? assert.fail("something is on its way")));
         const { ledger, tree } = scene.view;
         ledgers.push(ledger);
         const ids = tree.map(({ id }) => id);
-        if (ledger !== null) assert.ok(idsIn(ledger, ids)?.length, `${ledger} is no XOR of ${ids}`);
+        if (ledger !== null) assert.ok(findXorIds(ledger, ids)?.length, `${ledger} is no XOR of ${ids}`);
       }
       assert.equal(scene.view.acked, 1);
       assert.deepEqual(

@@ -14,7 +14,7 @@ import { SimulatedZooKeeper } from "../../../src/simulate/index.ts";
 import { joinLeaderLatch, type LeaderLatch, type Leadership } from "../../../src/state/leader-latch.ts";
 import { Znodes } from "../../../src/state/znodes.ts";
 import { openZooKeeper, type ZooKeeperClient } from "../../../src/zookeeper/index.ts";
-import { seeds } from "../../kit/index.ts";
+import { generateSeeds } from "../../kit/index.ts";
 
 const path = "/storm/leader-lock";
 const sessionTimeoutMs = 2000;
@@ -37,7 +37,7 @@ class Candidate {
   start(): void {
     this.process = this.zk.world.start({ host: this.name, name: this.name });
     const { runtime } = this.process;
-    this.client = openZooKeeper(runtime, { servers: this.zk.servers, sessionTimeoutMs, patienceMs: 1500 });
+    this.client = openZooKeeper(runtime, { servers: this.zk.servers, sessionTimeoutMs, connectionTimeoutMs: 1500 });
     this.znodes = new Znodes(this.client);
     this.gained = [];
     this.latch = joinLeaderLatch(runtime, this.client, this.znodes, {
@@ -56,7 +56,7 @@ class Candidate {
   }
 }
 
-function leaders(candidates: readonly Candidate[]): string[] {
+function listLeaders(candidates: readonly Candidate[]): string[] {
   return candidates.filter(({ leads }) => leads).map(({ name }) => name);
 }
 
@@ -68,7 +68,7 @@ describe("the leader latch", () => {
     await world.until(() => first.leads, { what: "the first leads" });
     const second = new Candidate(zk, "n2");
     await world.run({ forMs: 1000 });
-    assert.deepEqual(leaders([first, second]), ["n1"]);
+    assert.deepEqual(listLeaders([first, second]), ["n1"]);
     const killedMs = world.nowMs;
     first.kill();
     await world.until(() => second.leads, { what: "the second leads" });
@@ -122,7 +122,7 @@ describe("the leader latch", () => {
 });
 
 /** Counts up in one znode behind the fence while it leads. Each value names its term. */
-async function count(runtime: Runtime, candidate: Candidate, story: Story): Promise<void> {
+async function count(runtime: Runtime, candidate: Candidate, story: SharedRecord): Promise<void> {
   for (;;) {
     await new Promise<void>((resolve) => runtime.timers.after(20, resolve));
     const { leadership } = candidate.latch;
@@ -139,7 +139,7 @@ async function count(runtime: Runtime, candidate: Candidate, story: Story): Prom
   }
 }
 
-interface Story {
+interface SharedRecord {
   readonly fenced: boolean;
   readonly term: Map<Leadership, number>;
   terms: number;
@@ -151,17 +151,17 @@ async function runSeed(seed: number, fenced = true): Promise<string[]> {
   const random = new SeededRandom(seed);
   const world = new SimulatedWorld({ seed, logLevel: "error" });
   const zk = new SimulatedZooKeeper(world, { size: 3 });
-  const story: Story = { fenced, term: new Map(), terms: 0, written: 0, refused: 0 };
-  await zk.untilWhole();
+  const story: SharedRecord = { fenced, term: new Map(), terms: 0, written: 0, refused: 0 };
+  await zk.waitUntilHealthy();
   const candidates = ["n1", "n2", "n3"].map((name) => new Candidate(zk, name));
-  const go = (candidate: Candidate) => void count(candidate.process.runtime, candidate, story);
-  for (const candidate of candidates) go(candidate);
+  const startCounting = (candidate: Candidate) => void count(candidate.process.runtime, candidate, story);
+  for (const candidate of candidates) startCounting(candidate);
   const { runtime } = world.start({ host: "observer" });
-  const observer = openZooKeeper(runtime, { servers: zk.servers, patienceMs: 20_000 });
+  const observer = openZooKeeper(runtime, { servers: zk.servers, connectionTimeoutMs: 20_000 });
   const wrong: string[] = [];
   let newest = 0;
   const observe = () => {
-    if (leaders(candidates).length > 1) wrong.push(`${world.nowMs} ms: ${leaders(candidates)} lead at once`);
+    if (listLeaders(candidates).length > 1) wrong.push(`${world.nowMs} ms: ${listLeaders(candidates)} lead at once`);
     const read = observer.getData("/storm/term").then((node) => {
       const term = Number(node?.data?.toString() ?? 0);
       if (term < newest) wrong.push(`${world.nowMs} ms: term ${term} wrote after term ${newest}`);
@@ -178,7 +178,7 @@ async function runSeed(seed: number, fenced = true): Promise<string[]> {
       victim.kill();
       await world.run({ forMs: random.below(3000) });
       victim.start();
-      go(victim);
+      startCounting(victim);
     } else if (kind === 1) {
       world.pause(victim.process.pid);
       await world.run({ forMs: random.below(6000) });
@@ -194,14 +194,14 @@ async function runSeed(seed: number, fenced = true): Promise<string[]> {
       zk.start(host);
     }
   }
-  await world.until(() => leaders(candidates).length === 1, { what: "one leads in the end", deadlineMs: 30_000 });
+  await world.until(() => listLeaders(candidates).length === 1, { what: "one leads in the end", deadlineMs: 30_000 });
   if (story.written < 20) wrong.push(`only ${story.written} writes: nothing was tested`);
   return wrong;
 }
 
 describe("leader fencing", () => {
   it("never lets two leaders write, under kills, pauses and partitions", async () => {
-    for (const seed of seeds({ smoke: 6 })) assert.deepEqual(await runSeed(seed), [], `seed ${seed}`);
+    for (const seed of generateSeeds({ smoke: 6 })) assert.deepEqual(await runSeed(seed), [], `seed ${seed}`);
   });
 
   it("is necessary: without it, the simulation finds a violation", async () => {

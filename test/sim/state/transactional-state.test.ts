@@ -5,9 +5,9 @@ import { must, SimulatedWorld } from "../../../src/base/index.ts";
 import { SimulatedZooKeeper } from "../../../src/simulate/index.ts";
 import { TransactionalZnodes } from "../../../src/state/index.ts";
 import { MemoryTransactionalState, type TransactionalState } from "../../../src/topology/index.ts";
-import { seeds } from "../../kit/index.ts";
+import { generateSeeds } from "../../kit/index.ts";
 
-async function holds(state: TransactionalState): Promise<void> {
+async function assertContract(state: TransactionalState): Promise<void> {
   assert.equal(await state.get("words/coordinator"), null);
   assert.equal(await state.replace("words/coordinator", "other", "1"), false);
   assert.equal(await state.replace("words/coordinator", null, "1"), true);
@@ -24,31 +24,36 @@ async function holds(state: TransactionalState): Promise<void> {
   await state.remove("words/user");
 }
 
-function stage(seed: number) {
+function createFixture(seed: number) {
   const world = new SimulatedWorld({ seed, logLevel: "error" });
   const zk = new SimulatedZooKeeper(world);
   const open = (host: string) => {
-    const options = { servers: zk.servers, root: "/transactional", sessionTimeoutMs: 2000, patienceMs: 20_000 };
+    const options = {
+      servers: zk.servers,
+      root: "/transactional",
+      sessionTimeoutMs: 2000,
+      connectionTimeoutMs: 20_000,
+    };
     return new TransactionalZnodes(world.start({ host }).runtime, options);
   };
   return { world, zk, open };
 }
 
 describe("Trident's transactional state", () => {
-  it("satisfies its contract in memory", () => holds(new MemoryTransactionalState()));
+  it("satisfies its contract in memory", () => assertContract(new MemoryTransactionalState()));
 
   it("satisfies its contract in ZooKeeper", async () => {
-    const { world, open } = stage(1);
+    const { world, open } = createFixture(1);
     const state = open("worker");
     await world.finish(
-      holds(state).then(() => state.close()),
+      assertContract(state).then(() => state.close()),
       { what: "the answers" },
     );
   });
 
   it("is replaced atomically by two competing writers, even while the ZooKeeper server restarts", async () => {
-    for (const seed of seeds({ smoke: 20 })) {
-      const { world, zk, open } = stage(seed);
+    for (const seed of generateSeeds({ smoke: 20 })) {
+      const { world, zk, open } = createFixture(seed);
       const states = [open("a"), open("b")];
       for (let timeMs = 300; timeMs < 3000; timeMs += 300)
         world.at(timeMs, () => {

@@ -5,11 +5,11 @@ import { SeededRandom } from "../../../src/base/index.ts";
 import { StatefulBoltExecutor } from "../../../src/stateful/stateful-bolt-executor.ts";
 import { WindowedBoltExecutor } from "../../../src/stateful/windowed-bolt-executor.ts";
 import type { OutputCollector, Tuple } from "../../../src/topology/index.ts";
-import { seeds } from "../../kit/index.ts";
+import { generateSeeds } from "../../kit/index.ts";
 import { type Kill, runCounted, workers } from "./run-counted.ts";
 
 /** Some kills happen during the first checkpoints, and others later. */
-function killsOf(seed: number): Kill[] {
+function planKills(seed: number): Kill[] {
   const random = new SeededRandom(seed, "kills");
   return Array.from({ length: 1 + random.below(3) }, () => {
     return { worker: random.below(workers), operation: 1 + random.below(60), atMs: random.below(800) };
@@ -65,8 +65,8 @@ const plantedBugs = [
 describe("states whose workers are killed", () => {
   it("have every acked item, and none more often than it was emitted", async () => {
     let [runs, deaths, replays] = [0, 0, 0];
-    for (const seed of seeds({ smoke: 30 })) {
-      const result = await runCounted(seed, killsOf(seed));
+    for (const seed of generateSeeds({ smoke: 30 })) {
+      const result = await runCounted(seed, planKills(seed));
       assert.deepEqual(result.violations, [], `npm run sim -- --seed ${seed} sim/stateful`);
       runs++;
       deaths += result.deaths;
@@ -88,7 +88,7 @@ describe("states whose workers are killed", () => {
       t.after(plant());
       const found: number[] = [];
       for (let seed = 1; seed <= 30 && found.length === 0; seed++)
-        if ((await runCounted(seed, killsOf(seed))).violations.length > 0) found.push(seed);
+        if ((await runCounted(seed, planKills(seed))).violations.length > 0) found.push(seed);
       assert.notDeepEqual(found, []);
     });
   }

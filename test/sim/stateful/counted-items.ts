@@ -88,20 +88,20 @@ class WindowCounter extends BaseStatefulWindowedBolt<Counts> {
   }
 }
 
-export function countedItems(process: SimulatedProcess, items: Items): StormTopology {
+export function buildCountingTopology(process: SimulatedProcess, items: Items): StormTopology {
   const builder = new TopologyBuilder();
-  builder.setSpout("spout", itemSpout(process, items), 2);
+  builder.setSpout("spout", createItemSpout(process, items), 2);
   const relay = basicBolt({ declares: ["item"], execute: (tuple, out) => void out.emit([tuple.getValue(0)]) });
   builder.setBolt("relay", relay, 2).shuffleGrouping("spout");
   builder.setBolt("first", () => new Counter(), 2).fieldsGrouping("relay", ["item"]);
   builder.setBolt("second", () => new Counter(), 2).fieldsGrouping("first", ["item"]);
-  const third = () => new WindowCounter().withWindow(Duration.of(60), Duration.of(30));
-  builder.setBolt("third", third, 2).fieldsGrouping("first", ["item"]);
+  const createWindowCounter = () => new WindowCounter().withWindow(Duration.of(60), Duration.of(30));
+  builder.setBolt("third", createWindowCounter, 2).fieldsGrouping("first", ["item"]);
   return builder.createTopology();
 }
 
 /** What the process does after its death does not count. */
-function itemSpout(process: SimulatedProcess, items: Items) {
+function createItemSpout(process: SimulatedProcess, items: Items) {
   return spout(() => {
     const waiting: number[] = [];
     return {

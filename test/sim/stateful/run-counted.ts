@@ -1,7 +1,7 @@
 /** Counts items on several workers that are killed, and then checks the counts in the database. */
-import { type Database, messageOf, redisServer, SeededRandom, SimulatedWorld } from "../../../src/base/index.ts";
+import { type Database, getErrorMessage, redisServer, SeededRandom, SimulatedWorld } from "../../../src/base/index.ts";
 import { Coordinator } from "../executor/coordinator.ts";
-import { countedConf, countedItems, database, Items, timesOf } from "./counted-items.ts";
+import { buildCountingTopology, countedConf, database, Items, timesOf } from "./counted-items.ts";
 
 export interface Kill {
   readonly worker: number;
@@ -31,7 +31,7 @@ export async function runCounted(seed: number, kills: readonly Kill[]): Promise<
     world,
     workers,
     conf: countedConf,
-    makeTopology: (process) => countedItems(process, items),
+    makeTopology: (process) => buildCountingTopology(process, items),
     restartDelayMs: () => random.below(500),
     moves: () => false,
   });
@@ -43,19 +43,19 @@ export async function runCounted(seed: number, kills: readonly Kill[]): Promise<
     coordinator.startAll();
     for (const { worker, operation, atMs } of kills) {
       world.at(atMs, () => {
-        const pid = coordinator.pidOf(worker);
+        const pid = coordinator.findPid(worker);
         if (pid !== undefined) world.killAtOperation(pid, operation);
       });
     }
-    const looks = observer.timers.every(lookMs, () => void counts.look());
+    const looks = observer.timers.every(lookMs, () => void counts.inspect());
     const what = "every item is acked and all is quiet";
     await world.until(() => items.allAcked && coordinator.quiet, { what, deadlineMs: recoveryMs });
     looks.cancel();
-    await world.finish(counts.look(), { what: "a last look" });
+    await world.finish(counts.inspect(), { what: "a last look" });
     for (const [item, emits] of items.emits.entries()) counts.check(item, emits);
-    for (const thrown of coordinator.failures) violations.push(`a component failed: ${messageOf(thrown)}`);
+    for (const thrown of coordinator.failures) violations.push(`a component failed: ${getErrorMessage(thrown)}`);
   } catch (error) {
-    violations.push(messageOf(error));
+    violations.push(getErrorMessage(error));
   }
   const replays = items.emits.reduce((sum, emits) => sum + emits - 1, 0);
   return { violations, deaths: coordinator.deaths, replays };
@@ -74,7 +74,7 @@ class Observer {
   }
 
   /** Checks that a committed count never goes back. */
-  async look(): Promise<void> {
+  async inspect(): Promise<void> {
     const texts = await this.#database.scan("");
     const values = [...texts].flatMap(([key, text]): [string, number][] => {
       const [, component, item] = /\/(\w+)#\d+\/value\/(.+)$/.exec(key) ?? [];

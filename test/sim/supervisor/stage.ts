@@ -15,19 +15,19 @@ import {
   Supervisor,
   type SupervisorWorkerHeartbeats,
 } from "../../../src/wire/thrift/index.ts";
-import { wordCountThrift } from "../../kit/word-count-thrift.ts";
+import { buildWordCountThrift } from "../../kit/word-count-thrift.ts";
 
 const nimbusHost = "nimbus";
 export const ports = [6700, 6701, 6702] as const;
 
 /** What a slot must run. */
-export interface Wanted {
+export interface DesiredWorker {
   readonly host: string;
   readonly port: number;
   readonly executors: readonly (readonly [number, number])[];
 }
 
-export class SupervisorStage {
+export class SupervisorFixture {
   readonly world: SimulatedWorld;
   readonly zk: SimulatedZooKeeper;
   readonly state: ClusterState;
@@ -50,10 +50,10 @@ export class SupervisorStage {
         this.logs.push(`${this.world.nowMs.toFixed(0)} ${host.name} ${name} ${level} ${message}`),
     });
     this.zk = new SimulatedZooKeeper(this.world, { size: zooKeepers });
-    this.world.registerProgram("storm-lab", (runtime, args) => pretendToWork(runtime, args, this.violations));
+    this.world.registerProgram("storm-lab", (runtime, args) => runFakeWorker(runtime, args, this.violations));
     this.world.start({ host: nimbusHost, name: "nimbus", program: (runtime) => this.#serveBlobs(runtime) });
     this.#client = this.world.start({ host: "client", name: "client" }).runtime;
-    const options = { servers: this.zk.servers, root: "/storm", sessionTimeoutMs: 4000, patienceMs: 60_000 };
+    const options = { servers: this.zk.servers, root: "/storm", sessionTimeoutMs: 4000, connectionTimeoutMs: 60_000 };
     this.state = openClusterState(this.#client, options);
   }
 
@@ -63,31 +63,33 @@ export class SupervisorStage {
 
   startSupervisor(host: string): void {
     if (this.#supervisors.get(host)?.alive === true) return;
-    const program = (runtime: Runtime) => superviseOn(runtime, host, this.zk.servers);
+    const program = (runtime: Runtime) => runSupervisor(runtime, host, this.zk.servers);
     this.#supervisors.set(host, this.world.start({ host, name: "supervisor", program }));
   }
 
-  supervisor(host: string): SimulatedProcess {
+  getSupervisor(host: string): SimulatedProcess {
     const found = this.#supervisors.get(host);
     if (found === undefined) throw new Error(`no supervisor on ${host}`);
     return found;
   }
 
   /** Returns the running workers of a node, as `topology@port`. */
-  workers(host?: string): { readonly process: SimulatedProcess; readonly port: number; readonly topologyId: string }[] {
+  listWorkers(
+    host?: string,
+  ): { readonly process: SimulatedProcess; readonly port: number; readonly topologyId: string }[] {
     return this.world.processes
       .filter((process) => process.name === "worker" && (host === undefined || process.host.name === host))
-      .map((process) => ({ process, ...placeOf.get(process.pid) }))
-      .filter((worker): worker is ReturnType<SupervisorStage["workers"]>[number] => worker.port !== undefined);
+      .map((process) => ({ process, ...slotByPid.get(process.pid) }))
+      .filter((worker): worker is ReturnType<SupervisorFixture["listWorkers"]>[number] => worker.port !== undefined);
   }
 
   /** Makes nimbus know supervisors that do not run now. */
   async rememberSupervisors(): Promise<void> {
-    for (const [id, { hostname }] of await this.state.supervisorInfos()) this.#ids.set(hostname, id);
+    for (const [id, { hostname }] of await this.state.getSupervisorInfos()) this.#ids.set(hostname, id);
   }
 
   /** Writes an assignment like nimbus. */
-  async assign(topologyId: string, wanted: readonly Wanted[]): Promise<void> {
+  async assign(topologyId: string, wanted: readonly DesiredWorker[]): Promise<void> {
     const ids = this.#ids;
     const assignment: Assignment = {
       master_code_dir: "",
@@ -112,12 +114,12 @@ export class SupervisorStage {
 
   /** Acts like a nimbus that leads and is never replaced. */
   get leads() {
-    return this.state.leaderWrites({ barrier: undefined } as never);
+    return this.state.createLeaderWrites({ barrier: undefined } as never);
   }
 
-  #blob(key: string): Uint8Array {
+  #getBlob(key: string): Uint8Array {
     if (key.endsWith("stormconf.ser")) return gzipSync(JSON.stringify(this.topologyConf));
-    if (key.endsWith("stormcode.ser")) return gzipThrift(StormTopology).encode(wordCountThrift());
+    if (key.endsWith("stormcode.ser")) return gzipThrift(StormTopology).encode(buildWordCountThrift());
     return new TextEncoder().encode(key);
   }
 
@@ -131,13 +133,13 @@ export class SupervisorStage {
       handlers: {
         getLeader: () => ({ host: nimbusHost, port: 6627, uptime_secs: 1, isLeader: true, version: "2.8" }),
         beginBlobDownload: ({ key }) => {
-          const bytes = this.#blob(key);
+          const bytes = this.#getBlob(key);
           const session = String(++downloads);
           sessions.set(session, [bytes, new Uint8Array()]);
           return { session, version: new BlobChecksum().update(bytes).value, data_size: bytes.length };
         },
         getBlobMeta: ({ key }) => {
-          const bytes = this.#blob(key);
+          const bytes = this.#getBlob(key);
           return { settable: { acl: [] }, version: new BlobChecksum().update(bytes).value };
         },
         downloadBlobChunk: ({ session }) => sessions.get(session)?.shift() ?? new Uint8Array(),
@@ -151,7 +153,7 @@ export class SupervisorStage {
   }
 }
 
-async function superviseOn(runtime: Runtime, host: string, servers: string): Promise<number> {
+async function runSupervisor(runtime: Runtime, host: string, servers: string): Promise<number> {
   const conf = new StormConf({
     "storm.zookeeper.servers": servers.split(","),
     "storm.zookeeper.session.timeout": 4000,
@@ -183,17 +185,17 @@ async function superviseOn(runtime: Runtime, host: string, servers: string): Pro
 }
 
 /** The port and topology that each process has named, by process id. */
-const placeOf = new Map<number, { readonly port: number; readonly topologyId: string }>();
+const slotByPid = new Map<number, { readonly port: number; readonly topologyId: string }>();
 
-async function pretendToWork(runtime: Runtime, args: readonly string[], violations: string[]): Promise<number> {
+async function runFakeWorker(runtime: Runtime, args: readonly string[], violations: string[]): Promise<number> {
   const [role, topologyId = "", , portText, workerId = ""] = args;
   const { pid } = runtime.processes;
   if (role !== "worker") throw new Error(`unknown role ${role}`);
   const home = `/storm-local/workers/${workerId}`;
   if ((await runtime.fs.stat(home)) === null) return 0;
   const port = Number(portText);
-  placeOf.set(pid, { port, topologyId });
-  await runtime.fs.writeFile(`${home}/pids/${pid}`, new TextEncoder().encode(runtime.processes.identity(pid) ?? ""));
+  slotByPid.set(pid, { port, topologyId });
+  await runtime.fs.writeFile(`${home}/pids/${pid}`, new TextEncoder().encode(runtime.processes.getIdentity(pid) ?? ""));
   try {
     await runtime.net.listen({ port }, (socket) => socket.destroy());
   } catch (error) {
@@ -201,33 +203,33 @@ async function pretendToWork(runtime: Runtime, args: readonly string[], violatio
     violations.push(`${runtime.clock.nowMs()}: a second worker on port ${port}`);
     return 1;
   }
-  const executors = await ownExecutors(runtime, topologyId, port);
+  const executors = await readOwnExecutors(runtime, topologyId, port);
   const heartbeats = new LocalState(runtime, `${home}/heartbeats`);
   runtime.processes.onSignal("SIGTERM", () => stop());
   let stop = (): void => {};
   const stopped = new Promise<number>((resolve) => {
     stop = () => resolve(0);
   });
-  const beat = () =>
+  const sendHeartbeat = () =>
     heartbeats.put("worker-heartbeat", LSWorkerHeartbeat, {
       time_secs: Math.floor(runtime.clock.nowMs() / 1000),
       topology_id: topologyId,
       executors,
       port,
     });
-  await beat();
-  runtime.timers.every(1000, () => void beat());
+  await sendHeartbeat();
+  runtime.timers.every(1000, () => void sendHeartbeat());
   return stopped;
 }
 
 /** Asks for its executors like a worker that asks its supervisor. */
-async function ownExecutors(runtime: Runtime, id: string, port: number) {
+async function readOwnExecutors(runtime: Runtime, id: string, port: number) {
   for (;;) {
     try {
       await using supervisor = await connectThrift({ runtime, host: "127.0.0.1", port: 6628, service: Supervisor });
       const assignment = await supervisor.calls.getLocalAssignmentForStorm({ id });
       return assignment.executor_node_port
-        .filter(([, place]) => place.port.has(port))
+        .filter(([, slot]) => slot.port.has(port))
         .map(([[first = 0, last = 0]]) => ({ task_start: first, task_end: last }));
     } catch {
       await new Promise<void>((resolve) => runtime.timers.after(200, resolve));

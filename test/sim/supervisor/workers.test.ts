@@ -3,14 +3,14 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { StormConf } from "../../../src/conf/index.ts";
 import { hangFile } from "../../../src/state/index.ts";
-import { killWorkers, supervisorSettings } from "../../../src/supervisor/index.ts";
-import { SupervisorStage } from "./stage.ts";
+import { killWorkers, readSupervisorSettings } from "../../../src/supervisor/index.ts";
+import { SupervisorFixture } from "./stage.ts";
 
 const workersFolder = "/storm-local/workers";
 
 async function startWorker() {
-  const stage = new SupervisorStage(1);
-  await stage.zk.untilWhole();
+  const stage = new SupervisorFixture(1);
+  await stage.zk.waitUntilHealthy();
   stage.startSupervisor("s1");
   await stage.world.run({ forMs: 3000 });
   await stage.finish(stage.rememberSupervisors(), "its id");
@@ -18,7 +18,7 @@ async function startWorker() {
   await stage.world.until(() => stage.heartbeats.length > 0, { what: "the worker runs" });
   return {
     stage,
-    worker: stage.workers()[0]!.process,
+    worker: stage.listWorkers()[0]!.process,
     runtime: stage.world.start({ host: "s1", name: "user" }).runtime,
   };
 }
@@ -35,8 +35,8 @@ describe("a supervisor's worker", () => {
   it("is kept without heartbeats while it uses CPU time, and is killed when it does not", async (context) => {
     const { stage, worker } = await startWorker();
     let busyUntilMs = Number.POSITIVE_INFINITY;
-    const { processes } = stage.supervisor("s1").runtime;
-    context.mock.method(processes, "cpuMs", () => Math.min(stage.world.nowMs, busyUntilMs));
+    const { processes } = stage.getSupervisor("s1").runtime;
+    context.mock.method(processes, "getCpuMs", () => Math.min(stage.world.nowMs, busyUntilMs));
     stage.world.pause(worker.pid);
     await stage.world.run({ forMs: 60_000 });
     assert.equal(worker.alive, true);
@@ -46,13 +46,13 @@ describe("a supervisor's worker", () => {
 
   it("has its report of a hanging call passed to ZooKeeper once", async (context) => {
     const { stage, worker, runtime } = await startWorker();
-    context.mock.method(stage.supervisor("s1").runtime.processes, "cpuMs", () => stage.world.nowMs);
+    context.mock.method(stage.getSupervisor("s1").runtime.processes, "getCpuMs", () => stage.world.nowMs);
     stage.world.pause(worker.pid);
     const [id] = await stage.finish(runtime.fs.list(workersFolder), "its id");
     const report = Buffer.from(`${JSON.stringify({ componentId: "split", error: "execute hangs" })}\n`);
     await stage.finish(runtime.fs.writeFile(`${workersFolder}/${id}/${hangFile}`, report), "the report");
     await stage.world.run({ forMs: 20_000 });
-    const errors = await stage.finish(stage.state.errors("wc-1-1", "split"), "the errors");
+    const errors = await stage.finish(stage.state.listErrors("wc-1-1", "split"), "the errors");
     assert.deepEqual(
       errors.map(({ error }) => error),
       ["execute hangs"],
@@ -61,9 +61,9 @@ describe("a supervisor's worker", () => {
 
   it("is ended by kill_workers, which names its port, also if it ignores SIGTERM", async () => {
     const { stage, worker, runtime } = await startWorker();
-    stage.world.kill(stage.supervisor("s1").pid);
+    stage.world.kill(stage.getSupervisor("s1").pid);
     worker.runtime.processes.onSignal("SIGTERM", () => {});
-    const settings = supervisorSettings(new StormConf({ "storm.local.dir": "/storm-local" }), "s1");
+    const settings = readSupervisorSettings(new StormConf({ "storm.local.dir": "/storm-local" }), "s1");
     assert.deepEqual(await stage.finish(killWorkers(runtime, settings), "kill_workers"), [6700]);
     assert.equal(worker.alive, false);
   });

@@ -4,16 +4,16 @@ import { describe, test } from "node:test";
 import { type ProfileOptions, SimulatedWorld } from "../../../src/base/index.ts";
 import {
   type AddressedTuple,
+  createFrameTransport,
   type Endpoint,
-  frameTransport,
-  type Marks,
   type TransportHandlers,
+  type WaterMarks,
 } from "../../../src/transport/index.ts";
-import { addressed } from "../../kit/addressed-tuple.ts";
-import { seeds } from "../../kit/index.ts";
+import { createAddressedTuple } from "../../kit/addressed-tuple.ts";
+import { generateSeeds } from "../../kit/index.ts";
 
 const smoke = { smoke: 20 };
-const marks: Marks = { highMarkBytes: 128 * 1024, lowMarkBytes: 32 * 1024 };
+const marks: WaterMarks = { highMarkBytes: 128 * 1024, lowMarkBytes: 32 * 1024 };
 /** A burst of 20 tuples with some 50 bytes each. One execute may still emit this after the congestion was reported. */
 const overshootBytes = 2_000;
 
@@ -36,37 +36,37 @@ class Worker implements TransportHandlers {
     const { runtime, pid } = world.start({ host: `node${number}`, name: `worker-${number}` });
     this.pid = pid;
     const options = { worker: number, topologyId: "word-count-1", listen: this.address, marks };
-    this.endpoint = frameTransport(runtime, options).open(this);
+    this.endpoint = createFrameTransport(runtime, options).open(this);
     void this.endpoint.then((endpoint) => {
       this.open = endpoint;
     });
   }
 
-  async meet(...peers: Worker[]): Promise<void> {
+  async connect(...peers: Worker[]): Promise<void> {
     const endpoint = await this.world.finish(this.endpoint, { what: `worker ${this.number} opens` });
     for (const peer of peers) endpoint.connect(peer.number, peer.address);
   }
 
-  tuple({ sourceTask, values }: AddressedTuple): void {
+  onTuple({ sourceTask, values }: AddressedTuple): void {
     const [value] = values as [number];
     const list = this.got.get(sourceTask);
     if (list === undefined) this.got.set(sourceTask, [value]);
     else list.push(value);
   }
 
-  pressure(_peer: number, tasks: readonly number[]): void {
+  onPressure(_peer: number, tasks: readonly number[]): void {
     this.pressures.push(tasks);
   }
 
-  congestion(): void {}
+  onCongestion(): void {}
 
-  appeared(): void {}
+  onPeerUp(): void {}
 
-  lost(_peer: number, frames: number): void {
+  onFramesLost(_peer: number, frames: number): void {
     this.lostFrames += frames;
   }
 
-  problem(error: Error): void {
+  onProblem(error: Error): void {
     throw error;
   }
 }
@@ -82,9 +82,12 @@ class Flood {
     const step = () => {
       const endpoint = from.open;
       if (this.#stopped || endpoint === null) return;
-      if (!endpoint.congested(peer)) {
+      if (!endpoint.isCongested(peer)) {
         for (let i = 0; i < 20; i++) {
-          endpoint.send(peer, addressed(1, from.number, 0, 1, 2, 3, 4, null, [this.sent++, "some words to carry"]));
+          endpoint.send(
+            peer,
+            createAddressedTuple(1, from.number, 0, 1, 2, 3, 4, null, [this.sent++, "some words to carry"]),
+          );
         }
       }
       endpoint.flush();
@@ -105,18 +108,18 @@ function assertAscending(values: readonly number[], what: string): void {
   }
 }
 
-async function pair(seed: number, profile: ProfileOptions = {}): Promise<[SimulatedWorld, Worker, Worker]> {
+async function createPair(seed: number, profile: ProfileOptions = {}): Promise<[SimulatedWorld, Worker, Worker]> {
   const world = new SimulatedWorld({ seed, profile });
   const one = new Worker(world, 1);
   const two = new Worker(world, 2);
-  await one.meet(two);
-  await two.meet(one);
+  await one.connect(two);
+  await two.connect(one);
   return [world, one, two];
 }
 
-function eachSeed(title: string, act: (seed: number) => Promise<void>): void {
+function forEachSeed(title: string, act: (seed: number) => Promise<void>): void {
   test(title, async (t) => {
-    for (const seed of seeds(smoke)) {
+    for (const seed of generateSeeds(smoke)) {
       await act(seed).catch((error: unknown) => {
         t.diagnostic(`seed ${seed}`);
         throw error;
@@ -126,8 +129,8 @@ function eachSeed(title: string, act: (seed: number) => Promise<void>): void {
 }
 
 describe("transport under faults", () => {
-  eachSeed("a receiver killed and restarted again and again receives in order, and nothing twice", async (seed) => {
-    const [world, one, first] = await pair(seed);
+  forEachSeed("a receiver killed and restarted again and again receives in order, and nothing twice", async (seed) => {
+    const [world, one, first] = await createPair(seed);
     const flood = new Flood(one, 2);
     const lives = [first];
     for (let life = 0; life < 4; life++) {
@@ -137,7 +140,7 @@ describe("transport under faults", () => {
       await world.until(() => !world.processes.some(({ pid }) => pid === now.pid), { what: "it dies" });
       await world.run({ forMs: 40 * life });
       const next = new Worker(world, 2);
-      await next.meet(one);
+      await next.connect(one);
       lives.push(next);
     }
     flood.stop();
@@ -149,15 +152,15 @@ describe("transport under faults", () => {
     for (const life of lives) assert.equal(life.lostFrames, 0, "what a dead process missed is not the next one's loss");
   });
 
-  eachSeed("a sender that is restarted begins anew, and its former frames do not mix with the new", async (seed) => {
-    const [world, one, two] = await pair(seed);
+  forEachSeed("a sender that is restarted begins anew, and its former frames do not mix with the new", async (seed) => {
+    const [world, one, two] = await createPair(seed);
     const flood = new Flood(one, 2);
     await world.until(() => (two.got.get(1)?.length ?? 0) > 500, { what: "tuples" });
     world.kill(one.pid);
     flood.stop();
     const before = two.got.get(1)!.length;
     const again = new Worker(world, 1);
-    await again.meet(two);
+    await again.connect(two);
     const second = new Flood(again, 2);
     await world.until(() => two.got.get(1)!.filter((value) => value === 100).length === 2, { what: "100 again" });
     second.stop();
@@ -173,8 +176,8 @@ describe("transport under faults", () => {
     assert.equal(two.lostFrames, 0);
   });
 
-  eachSeed("a partition that heals loses nothing", async (seed) => {
-    const [world, one, two] = await pair(seed, { network: { lostByPartition: 0, loss: 0.01 } });
+  forEachSeed("a partition that heals loses nothing", async (seed) => {
+    const [world, one, two] = await createPair(seed, { network: { lostByPartition: 0, loss: 0.01 } });
     const flood = new Flood(one, 2);
     await world.until(() => (two.got.get(1)?.length ?? 0) > 500, { what: "tuples" });
     world.partition(["node1"], ["node2"], { oneWay: seed % 3 === 0 });
@@ -191,8 +194,8 @@ describe("transport under faults", () => {
     assert.ok(flood.maxWaitingBytes <= marks.highMarkBytes + overshootBytes, `${flood.maxWaitingBytes} bytes waited`);
   });
 
-  eachSeed("a connection that a partition has broken loses frames, and exactly those are counted", async (seed) => {
-    const [world, one, two] = await pair(seed, { network: { lostByPartition: 1 } });
+  forEachSeed("a connection that a partition has broken loses frames, and exactly those are counted", async (seed) => {
+    const [world, one, two] = await createPair(seed, { network: { lostByPartition: 1 } });
     const flood = new Flood(one, 2);
     await world.until(() => (two.got.get(1)?.length ?? 0) > 500, { what: "tuples" });
     world.partition(["node1"], ["node2"]);
@@ -212,8 +215,8 @@ describe("transport under faults", () => {
     assert.equal(two.got.get(1)!.length === flood.sent, received.framesLost === 0, "lost exactly when counted");
   });
 
-  eachSeed("a reader that stands still for a minute costs its sender no more than the marks", async (seed) => {
-    const [world, one, two] = await pair(seed);
+  forEachSeed("a reader that stands still for a minute costs its sender no more than the marks", async (seed) => {
+    const [world, one, two] = await createPair(seed);
     const flood = new Flood(one, 2);
     await world.until(() => (two.got.get(1)?.length ?? 0) > 500, { what: "tuples" });
     world.pause(two.pid);
@@ -230,8 +233,8 @@ describe("transport under faults", () => {
     assert.equal(two.lostFrames, 0);
   });
 
-  eachSeed("a status that was lost heals, whichever way it pointed", async (seed) => {
-    const [world, one, two] = await pair(seed, { network: { lostByPartition: 1 } });
+  forEachSeed("a status that was lost heals, whichever way it pointed", async (seed) => {
+    const [world, one, two] = await createPair(seed, { network: { lostByPartition: 1 } });
     const two_ = await two.endpoint;
     await world.run({ forMs: 10 + seed });
     for (const tasks of [[7], [7, 8], []]) {
@@ -244,8 +247,8 @@ describe("transport under faults", () => {
     assert.deepEqual(one.pressures, [[7], [7, 8], []]);
   });
 
-  eachSeed("pressure holds while the peer is too busy to repeat it", async (seed) => {
-    const [world, one, two] = await pair(seed);
+  forEachSeed("pressure holds while the peer is too busy to repeat it", async (seed) => {
+    const [world, one, two] = await createPair(seed);
     const endpoint = await two.endpoint;
     endpoint.sendPressure([7]);
     await world.until(() => one.pressures.length === 1, { what: "the pressure" });
@@ -258,10 +261,10 @@ describe("transport under faults", () => {
     assert.deepEqual(one.pressures, [[7], []]);
   });
 
-  eachSeed("the same seed gives the same world", async (seed) => {
+  forEachSeed("the same seed gives the same world", async (seed) => {
     const hashes: string[] = [];
     for (let run = 0; run < 2; run++) {
-      const [world, one, two] = await pair(seed, { network: { loss: 0.02 } });
+      const [world, one, two] = await createPair(seed, { network: { loss: 0.02 } });
       const flood = new Flood(one, 2);
       await world.until(() => (two.got.get(1)?.length ?? 0) > 300, { what: "tuples" });
       flood.stop();

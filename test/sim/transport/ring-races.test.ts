@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { SeededRandom } from "../../../src/base/index.ts";
 import * as ringLinks from "../../../src/transport/rings/links.ts";
-import { temporaryDirectory } from "../../kit/index.ts";
+import { createTemporaryDirectory } from "../../kit/index.ts";
 
 const seeds = 200;
 const frameCount = 12;
@@ -26,7 +26,7 @@ class Race {
     this.#random = random;
   }
 
-  threads(side: number): ConstructorParameters<typeof ringLinks.RingLinks>[0] {
+  createThreads(side: number): ConstructorParameters<typeof ringLinks.RingLinks>[0] {
     return {
       wait: (cells, index, seen, woken) => {
         const wake = () => void this.due[side]?.push(woken);
@@ -40,7 +40,7 @@ class Race {
     };
   }
 
-  turn(side = this.#random.below(2)): void {
+  runTurn(side = this.#random.below(2)): void {
     if (this.#running.has(side)) return;
     this.#running.add(side);
     this.due[side]?.shift()?.();
@@ -50,7 +50,7 @@ class Race {
   /** Runs one turn, which the other side may interrupt. */
   step(): void {
     const originals = Object.fromEntries(operations.map((name) => [name, Atomics[name]]));
-    const interrupt = () => this.#random.chance(0.3) && this.turn();
+    const interrupt = () => this.#random.chance(0.3) && this.runTurn();
     for (const name of operations) {
       Reflect.set(Atomics, name, (...args: unknown[]): unknown => {
         interrupt();
@@ -60,7 +60,7 @@ class Race {
       });
     }
     try {
-      this.turn();
+      this.runTurn();
     } finally {
       Object.assign(Atomics, originals);
     }
@@ -68,16 +68,19 @@ class Race {
 }
 
 /** Returns what went wrong, or null. */
-async function race({ RingLinks, ringAddress, ringMemory }: typeof ringLinks, seed: number): Promise<string | null> {
+async function race(
+  { RingLinks, formatRingAddress, createRingMemory }: typeof ringLinks,
+  seed: number,
+): Promise<string | null> {
   const random = new SeededRandom(seed, "ring");
   const world = new Race(random);
-  const memory = ringMemory(2, capacityBytes);
-  const [writer, reader] = [0, 1].map((side) => new RingLinks(world.threads(side), memory, side));
+  const memory = createRingMemory(2, capacityBytes);
+  const [writer, reader] = [0, 1].map((side) => new RingLinks(world.createThreads(side), memory, side));
   const sent = Array.from({ length: frameCount }, () => Buffer.from(random.bytes(4 + random.below(2 * capacityBytes))));
   const came: Uint8Array[] = [];
-  await writer!.pull(ringAddress(0), () => {});
-  await reader!.pull(ringAddress(1), (frame) => came.push(frame));
-  const link = writer!.push(ringAddress(1));
+  await writer!.pull(formatRingAddress(0), () => {});
+  await reader!.pull(formatRingAddress(1), (frame) => came.push(frame));
+  const link = writer!.push(formatRingAddress(1));
   const send = (index: number): void => {
     if (index < frameCount) world.due[0]?.push(() => void link.send(sent[index]!).then(() => send(index + 1)));
   };
@@ -91,7 +94,7 @@ async function race({ RingLinks, ringAddress, ringMemory }: typeof ringLinks, se
   return came.length < frameCount ? "both sides sleep" : null;
 }
 
-async function firstFault(links: typeof ringLinks): Promise<string | null> {
+async function findFirstFault(links: typeof ringLinks): Promise<string | null> {
   for (let seed = 1; seed <= seeds; seed++) {
     const fault = await race(links, seed);
     if (fault !== null) return fault;
@@ -100,7 +103,7 @@ async function firstFault(links: typeof ringLinks): Promise<string | null> {
 }
 
 test("every frame arrives intact and in order, however the reader and the writer interleave", async () => {
-  assert.equal(await firstFault(ringLinks), null);
+  assert.equal(await findFirstFault(ringLinks), null);
 });
 
 const publish = "Atomics.store(cells, writtenCell, written + pieceBytes(length));";
@@ -128,13 +131,13 @@ const plantedBugs: readonly [name: string, fault: string, ...changes: [string, s
 
 for (const [name, fault, ...changes] of plantedBugs) {
   test(`the seeded interleavings detect a planted bug: ${name}`, async () => {
-    await using directory = await temporaryDirectory();
+    await using directory = await createTemporaryDirectory();
     for (const file of ["ring", "links"]) {
       const url = new URL(`../../../src/transport/rings/${file}.ts`, import.meta.url);
       const source = (await readFile(url, "utf8")).replace("../../base/", new URL("../../base/", url).href);
       const changed = changes.reduce((text, [before, after]) => text.replace(before, after), source);
       await writeFile(join(directory.path, `${file}.mts`), changed.replace("./ring.ts", "./ring.mts"));
     }
-    assert.equal(await firstFault(await import(join(directory.path, "links.mts"))), fault);
+    assert.equal(await findFirstFault(await import(join(directory.path, "links.mts"))), fault);
   });
 }

@@ -4,7 +4,7 @@ import { describe, it } from "node:test";
 import { MasterBatchCoordinator } from "../../../src/trident/coordinator.ts";
 import { KeyedMapState } from "../../../src/trident/state/map-state.ts";
 import { SourceStep } from "../../../src/trident/steps/source-step.ts";
-import { seeds } from "../../kit/index.ts";
+import { generateSeeds } from "../../kit/index.ts";
 import { runSeed } from "./run-seed.ts";
 
 const smoke = 25;
@@ -15,7 +15,7 @@ describe("Trident counts each tuple once", () => {
   for (const isOpaque of [false, true])
     it(isOpaque ? "of an opaque spout" : "of a transactional spout", async (context) => {
       let deaths = 0;
-      for (const seed of seeds({ smoke })) {
+      for (const seed of generateSeeds({ smoke })) {
         const sight = await runSeed(seed, { isOpaque });
         assert.deepEqual(sight.violations, [], `seed ${seed}`);
         deaths += sight.deaths;
@@ -27,8 +27,8 @@ describe("Trident counts each tuple once", () => {
 
 /** Each function puts a bug into the running code, and returns a function that removes it. */
 const plantedBugs: Readonly<Record<string, { readonly isOpaque: boolean; readonly plant: () => () => void }>> = {
-  "a state forgets what it has committed": { isOpaque: false, plant: () => forgetting("last") },
-  "a batch that comes again is added to what it did before": { isOpaque: true, plant: () => forgetting("before") },
+  "a state forgets what it has committed": { isOpaque: false, plant: () => plantAmnesia("last") },
+  "a batch that comes again is added to what it did before": { isOpaque: true, plant: () => plantAmnesia("before") },
   "a coordinator goes on with what came after a batch that failed": {
     isOpaque: true,
     plant: () => {
@@ -55,7 +55,7 @@ const plantedBugs: Readonly<Record<string, { readonly isOpaque: boolean; readonl
 };
 
 /** At the start of a commit, the state has forgotten the last one, or the values before it. */
-function forgetting(what: "last" | "before"): () => void {
+function plantAmnesia(what: "last" | "before"): () => void {
   const { beginCommit } = KeyedMapState.prototype;
   KeyedMapState.prototype.beginCommit = async function (this: KeyedMapState<unknown>, txid) {
     const state = this as unknown as { last: { readonly before: readonly unknown[] } | null };

@@ -5,21 +5,21 @@ import { MemoryTransactionalState, type TransactionalState } from "../../../src/
 const wayMsMax = 5;
 
 /** Makes one state for all workers. Each worker reaches it through its own runtime. */
-export function farMemory(random: SeededRandom): (runtime: Runtime) => TransactionalState {
+export function createRemoteState(random: SeededRandom): (runtime: Runtime) => TransactionalState {
   const memory = new MemoryTransactionalState();
   return (runtime) => {
-    const far = async <T>(call: () => Promise<T>): Promise<T> => {
+    const callRemotely = async <T>(call: () => Promise<T>): Promise<T> => {
       await pause(runtime.timers, random.below(wayMsMax));
       const answer = await call();
       await pause(runtime.timers, random.below(wayMsMax));
       return answer;
     };
     return {
-      get: (path) => far(() => memory.get(path)),
-      set: (path, text) => far(() => memory.set(path, text)),
-      replace: (path, before, after) => far(() => memory.replace(path, before, after)),
-      remove: (path) => far(() => memory.remove(path)),
-      list: (path) => far(() => memory.list(path)),
+      get: (path) => callRemotely(() => memory.get(path)),
+      set: (path, text) => callRemotely(() => memory.set(path, text)),
+      replace: (path, before, after) => callRemotely(() => memory.replace(path, before, after)),
+      remove: (path) => callRemotely(() => memory.remove(path)),
+      list: (path) => callRemotely(() => memory.list(path)),
     };
   };
 }

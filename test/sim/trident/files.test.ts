@@ -4,20 +4,20 @@ import { describe, it } from "node:test";
 import { SeededRandom, SimulatedWorld } from "../../../src/base/index.ts";
 import { topologyDefaults } from "../../../src/topology/index.ts";
 import { Count, DatabaseMapStateFactory, FileBatchSpout, TridentTopology } from "../../../src/trident/index.ts";
-import { seeds } from "../../kit/index.ts";
+import { generateSeeds } from "../../kit/index.ts";
 import { lineCount, logWriter } from "../connectors/log-writer.ts";
 import { Coordinator } from "../executor/coordinator.ts";
-import { farMemory } from "./far-memory.ts";
+import { createRemoteState } from "./far-memory.ts";
 
 const recoveryMs = 120_000;
 const database = "sqlite:/data/counts.db";
 
-async function countedLines(
+async function buildLineCount(
   seed: number,
 ): Promise<{ readonly counts: ReadonlyMap<string, number>; readonly deaths: number }> {
   const random = new SeededRandom(seed, "files");
   const world = new SimulatedWorld({ seed, logLevel: "error" });
-  const memory = farMemory(random);
+  const memory = createRemoteState(random);
   const coordinator = new Coordinator({
     world,
     workers: 1,
@@ -41,13 +41,13 @@ async function countedLines(
     transactional: ({ runtime }) => memory(runtime),
   });
   coordinator.startAll();
-  world.start({ host: coordinator.hostOf(0), name: "writer", program: logWriter });
+  world.start({ host: coordinator.getHost(0), name: "writer", program: logWriter });
   for (let kill = 0; kill < 5; kill++) {
     await world.run({ forMs: random.below(6000) });
-    const pid = coordinator.pidOf(0);
+    const pid = coordinator.findPid(0);
     if (pid !== undefined) world.killAtOperation(pid, 1 + random.below(500));
   }
-  const { runtime } = world.start({ host: coordinator.hostOf(0) });
+  const { runtime } = world.start({ host: coordinator.getHost(0) });
   const state = await world.finish(runtime.databases.open(database), { what: "the counts" });
   const endMs = world.nowMs + recoveryMs;
   for (;;) {
@@ -64,8 +64,8 @@ async function countedLines(
 describe("FileBatchSpout", () => {
   it("counts every line of a rotated log once, though its worker dies", async () => {
     let deaths = 0;
-    for (const seed of seeds({ smoke: 8 })) {
-      const sight = await countedLines(seed);
+    for (const seed of generateSeeds({ smoke: 8 })) {
+      const sight = await buildLineCount(seed);
       deaths += sight.deaths;
       assert.equal(sight.counts.size, lineCount, `seed ${seed}`);
       assert.deepEqual(new Set(sight.counts.values()), new Set([1]), `seed ${seed}`);

@@ -2,11 +2,11 @@
  * Runs one seed: it counts the words of a topic with Trident, while workers die at any of their calls, and the database too. Then it
  * compares the counts with the truth.
  */
-import { messageOf, redisServer, SeededRandom, SimulatedWorld } from "../../../src/base/index.ts";
+import { getErrorMessage, redisServer, SeededRandom, SimulatedWorld } from "../../../src/base/index.ts";
 import { type Conf, type StormTopology, topologyDefaults } from "../../../src/topology/index.ts";
 import { Count, DatabaseMapStateFactory, TridentTopology } from "../../../src/trident/index.ts";
 import { Coordinator } from "../executor/coordinator.ts";
-import { farMemory } from "./far-memory.ts";
+import { createRemoteState } from "./far-memory.ts";
 import { OpaqueTopicSpout, Topic, TransactionalTopicSpout } from "./topic.ts";
 
 export interface TridentSight {
@@ -52,48 +52,48 @@ class Run {
     this.workers = 1 + random.below(3);
     this.spoutTasks = 1 + random.below(3);
     this.countTasks = 1 + random.below(3);
-    const memory = farMemory(random);
+    const memory = createRemoteState(random);
     this.coordinator = new Coordinator({
       world,
       workers: this.workers,
       conf: { ...conf, "topology.max.spout.pending": 1 + random.below(4), "topology.acker.executors": this.workers },
-      makeTopology: () => this.topology(),
+      makeTopology: () => this.buildTopology(),
       restartDelayMs: () => random.below(1500),
       moves: () => random.below(3) === 0,
       transactional: ({ runtime }) => memory(runtime),
     });
   }
 
-  async untilCounted(): Promise<void> {
+  async waitUntilCounted(): Promise<void> {
     const { world, topic } = this;
-    const total = sumOf(topic.counts);
+    const total = sumCounts(topic.counts);
     const endMs = world.nowMs + recoveryMs;
-    while (world.nowMs < faultyMs || sumOf(await this.counts()) < total) {
-      if (world.nowMs > endMs) throw new Error(`${sumOf(await this.counts())} of ${total} words are counted`);
+    while (world.nowMs < faultyMs || sumCounts(await this.readCounts()) < total) {
+      if (world.nowMs > endMs) throw new Error(`${sumCounts(await this.readCounts())} of ${total} words are counted`);
       await world.run({ forMs: lookMs });
     }
     await world.run({ forMs: settleMs });
   }
 
   async compare(): Promise<void> {
-    const found = await this.counts();
+    const found = await this.readCounts();
     for (const [word, count] of this.topic.counts)
       if (found.get(word) !== count) this.violations.push(`${word}: ${count}, and counted ${found.get(word)}`);
   }
 
   /** Kills workers at one of their own calls, or pauses them. The database is killed and started again. */
-  trouble(): void {
+  injectFaults(): void {
     const { world, random } = this;
     for (let kill = 1 + random.below(6); kill > 0; kill--) {
       const operation = 1 + random.below(300);
       world.at(random.below(faultyMs), () => {
-        const pid = this.anyWorker();
+        const pid = this.pickWorker();
         if (pid !== undefined) world.killAtOperation(pid, operation);
       });
     }
     if (random.chance(0.3))
       world.at(random.below(faultyMs / 2), () => {
-        const pid = this.anyWorker();
+        const pid = this.pickWorker();
         if (pid === undefined) return;
         world.pause(pid);
         world.at(world.nowMs + random.below(faultyMs / 2), () => world.resume(pid));
@@ -107,13 +107,13 @@ class Run {
       });
     world.at(faultyMs, () => {
       for (let worker = 0; worker < this.workers; worker++) {
-        const pid = this.coordinator.pidOf(worker);
+        const pid = this.coordinator.findPid(worker);
         if (pid !== undefined) world.killAtOperation(pid, Number.POSITIVE_INFINITY);
       }
     });
   }
 
-  private topology(): StormTopology {
+  private buildTopology(): StormTopology {
     const sizes = new SeededRandom(this.random.uint32(), "sizes");
     const spout = this.isOpaque
       ? new OpaqueTopicSpout(this.topic, sizes)
@@ -137,7 +137,7 @@ class Run {
     return topology.build();
   }
 
-  private async counts(): Promise<Map<string, number>> {
+  private async readCounts(): Promise<Map<string, number>> {
     const { runtime } = this.world.start({ host: "eye" });
     const read = async () => {
       const opened = await runtime.databases.open(database);
@@ -146,12 +146,12 @@ class Run {
       return found;
     };
     const found = await this.world.finish(read(), { what: "the counts" });
-    const wordOf = (key: string) => String((JSON.parse(key.slice("counts:".length)) as unknown[])[0]);
-    return new Map([...found].map(([key, text]) => [wordOf(key), Number(text)]));
+    const parseWord = (key: string) => String((JSON.parse(key.slice("counts:".length)) as unknown[])[0]);
+    return new Map([...found].map(([key, text]) => [parseWord(key), Number(text)]));
   }
 
-  private anyWorker(): number | undefined {
-    return this.coordinator.pidOf(this.random.below(this.workers));
+  private pickWorker(): number | undefined {
+    return this.coordinator.findPid(this.random.below(this.workers));
   }
 
   private startDatabase(): number {
@@ -163,15 +163,15 @@ export async function runSeed(seed: number, { isOpaque }: { readonly isOpaque: b
   const run = new Run(seed, isOpaque);
   try {
     run.coordinator.startAll();
-    run.trouble();
-    await run.untilCounted();
+    run.injectFaults();
+    await run.waitUntilCounted();
     await run.compare();
   } catch (error) {
-    run.violations.push(messageOf(error));
+    run.violations.push(getErrorMessage(error));
   }
   return { deaths: run.coordinator.deaths, violations: run.violations };
 }
 
-function sumOf(counts: ReadonlyMap<string, number>): number {
+function sumCounts(counts: ReadonlyMap<string, number>): number {
   return [...counts.values()].reduce((sum, count) => sum + count, 0);
 }

@@ -16,9 +16,10 @@ export class Topic {
   readonly counts: ReadonlyMap<string, number>;
 
   constructor(random: SeededRandom, partitions: number, rows: number) {
-    const row = () => Array.from({ length: 1 + random.below(4) }, () => words[random.below(words.length)]).join(" ");
+    const createRow = () =>
+      Array.from({ length: 1 + random.below(4) }, () => words[random.below(words.length)]).join(" ");
     this.partitions = new Map(
-      Array.from({ length: partitions }, (_, part) => [`part${part}`, Array.from({ length: rows }, row)]),
+      Array.from({ length: partitions }, (_, part) => [`part${part}`, Array.from({ length: rows }, createRow)]),
     );
     const counts = new Map<string, number>();
     for (const word of [...this.partitions.values()].flat().join(" ").split(" "))
@@ -53,14 +54,14 @@ abstract class TopicSpout {
 
   protected next(partition: string, previous: Range | null): Range {
     const from = previous?.to ?? 0;
-    return { from, to: Math.min(from + this.random.below(6), this.rows(partition).length) };
+    return { from, to: Math.min(from + this.random.below(6), this.getRows(partition).length) };
   }
 
   protected emit(collector: TridentCollector, partition: string, { from, to }: Range): void {
-    for (const row of this.rows(partition).slice(from, to)) collector.emit([row]);
+    for (const row of this.getRows(partition).slice(from, to)) collector.emit([row]);
   }
 
-  private rows(partition: string): readonly string[] {
+  private getRows(partition: string): readonly string[] {
     return this.topic.partitions.get(partition) ?? [];
   }
 }

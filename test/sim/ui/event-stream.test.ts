@@ -4,8 +4,8 @@ import { describe, it } from "node:test";
 import { SimulatedWorld } from "../../../src/base/index.ts";
 import { SimulatedZooKeeper } from "../../../src/simulate/index.ts";
 import { type ClusterState, type Leadership, openClusterState } from "../../../src/state/index.ts";
-import { ClusterWatch } from "../../../src/ui/events/cluster-watch.ts";
-import { eventText, streamStart } from "../../../src/ui/events/event-stream.ts";
+import { ClusterWatcher } from "../../../src/ui/events/cluster-watch.ts";
+import { formatEvent, streamStart } from "../../../src/ui/events/event-stream.ts";
 import type { Assignment, StormBase } from "../../../src/wire/thrift/index.ts";
 
 const id = "wc-1-1";
@@ -19,30 +19,30 @@ const assignment: Assignment = {
   total_shared_off_heap: new Map(),
 };
 
-async function stage() {
+async function createFixture() {
   const world = new SimulatedWorld({ seed: 5, logLevel: "error" });
   const zooKeeper = new SimulatedZooKeeper(world);
-  const daemon = (host: string) => {
+  const startDaemon = (host: string) => {
     const process = world.start({ host });
-    const options = { servers: zooKeeper.servers, root: "/storm", sessionTimeoutMs: 2000, patienceMs: 20_000 };
+    const options = { servers: zooKeeper.servers, root: "/storm", sessionTimeoutMs: 2000, connectionTimeoutMs: 20_000 };
     return { process, state: openClusterState(process.runtime, options) };
   };
   const finish = <T>(promise: Promise<T>) => world.finish(promise, { what: "an answer" });
   const lead = async (host: string) => {
-    const { process, state } = daemon(host);
+    const { process, state } = startDaemon(host);
     const gained = Promise.withResolvers<Leadership>();
     state.joinLeaderLatch({ id: `${host}:6627:0`, onGained: (leadership) => void gained.resolve(leadership) });
-    return { process, state, writes: state.leaderWrites(await finish(gained.promise)) };
+    return { process, state, writes: state.createLeaderWrites(await finish(gained.promise)) };
   };
-  const ui = daemon("ui");
+  const ui = startDaemon("ui");
   await finish(ui.state.makeBaseNodes());
-  const watch = new ClusterWatch(ui.process.runtime, ui.state);
-  const until = (event: string) =>
-    world.until(() => watch.log.after(0)?.some((each) => each.event === event) === true, { what: event });
-  return { world, daemon, finish, lead, watch, until };
+  const watch = new ClusterWatcher(ui.process.runtime, ui.state);
+  const waitForEvent = (event: string) =>
+    world.until(() => watch.log.listAfter(0)?.some((each) => each.event === event) === true, { what: event });
+  return { world, daemon: startDaemon, finish, lead, watch, until: waitForEvent };
 }
 
-function beat(state: ClusterState, startedSecs: number): Promise<void> {
+function sendHeartbeat(state: ClusterState, startedSecs: number): Promise<void> {
   return state.setWorkerBeat(id, "s1", 6700, {
     storm_id: id,
     executor_stats: [],
@@ -53,7 +53,7 @@ function beat(state: ClusterState, startedSecs: number): Promise<void> {
 
 describe("the event stream", () => {
   it("sends daemon events in order, and resumes after a client's last event id", async () => {
-    const { daemon, finish, lead, watch, until } = await stage();
+    const { daemon, finish, lead, watch, until } = await createFixture();
     const nimbus = await lead("nimbus1");
     await until("leader-elected");
     const node = daemon("node1");
@@ -64,7 +64,7 @@ describe("the event stream", () => {
     await finish(nimbus.writes.createStorm(id, base));
     await finish(nimbus.writes.setAssignment(id, assignment));
     await until("topology-scheduled");
-    await finish(beat(node.state, 100));
+    await finish(sendHeartbeat(node.state, 100));
     await until("worker-started");
     const seen = streamStart(watch, "life", null);
     assert.match(seen.text, /^retry: 1000\n\nid: life-\d+\nevent: picture\ndata: \{.*"startedSecs":100.*\}\n\n$/);
@@ -72,26 +72,26 @@ describe("the event stream", () => {
       node.state.reportError(id, "split", { error: "no\n  at split", error_time_secs: 9, host: "node1", port: 6700 }),
     );
     await until("error");
-    await finish(beat(node.state, 200));
+    await finish(sendHeartbeat(node.state, 200));
     await until("worker-ended");
-    const missed = watch.log.after(seen.seq) ?? [];
+    const missed = watch.log.listAfter(seen.seq) ?? [];
     assert.deepEqual(
       missed.map(({ event }) => event),
       ["error", "worker-ended", "worker-started"],
     );
     const again = streamStart(watch, "life", `life-${seen.seq}`);
-    assert.equal(again.text, `retry: 1000\n\n${missed.map((event) => eventText("life", event)).join("")}`);
+    assert.equal(again.text, `retry: 1000\n\n${missed.map((event) => formatEvent("life", event)).join("")}`);
     assert.match(streamStart(watch, "life", "other-3").text, /event: picture/);
     assert.match(streamStart(watch, "life", "life-999999").text, /event: picture/);
     assert.match(streamStart(watch, "life", "nonsense\n").text, /event: picture/);
     assert.deepEqual(
-      (watch.log.after(0) ?? []).slice(0, 3).map(({ event }) => event),
+      (watch.log.listAfter(0) ?? []).slice(0, 3).map(({ event }) => event),
       ["nimbus-joined", "leader-elected", "supervisor-joined"],
     );
   });
 
   it("reports a lost leader and a lost supervisor when their sessions expire", async () => {
-    const { world, daemon, lead, until } = await stage();
+    const { world, daemon, lead, until } = await createFixture();
     const nimbus = await lead("nimbus1");
     const node = daemon("node1");
     node.state.keepSupervisor("s1", 1000, () => ({ time_secs: 1, hostname: "node1", meta: [] }));

@@ -7,16 +7,16 @@ import { EventParser, HttpRequestReader, HttpResponseReader } from "../../../src
 import { type Codec, jsonCodec, loadMsgpackCodec } from "../../../src/wire/multilang/index.ts";
 import * as thrift from "../../../src/wire/thrift/index.ts";
 import {
+  encodeHelloFrame,
+  encodePressureFrame,
   FrameReader,
   FrameWriter,
-  helloFrame,
-  pressureFrame,
   readHeader,
   readPressure,
 } from "../../../src/wire/tuple/index.ts";
 import * as zk from "../../../src/wire/zookeeper/index.ts";
 import * as quorum from "../../../src/wire/zookeeper/quorum/index.ts";
-import { addressed } from "../../kit/addressed-tuple.ts";
+import { createAddressedTuple } from "../../kit/addressed-tuple.ts";
 
 export interface Decoder {
   readonly name: string;
@@ -26,21 +26,28 @@ export interface Decoder {
 }
 
 const bodyBytesMax = 10_000;
-const nobody = { event: () => {}, retry: () => {}, head: () => {}, body: () => {}, end: () => {}, fault: () => {} };
+const nobody = {
+  onEvent: () => {},
+  retry: () => {},
+  onHead: () => {},
+  onBody: () => {},
+  end: () => {},
+  onError: () => {},
+};
 
-export async function allDecoders(): Promise<Decoder[]> {
+export async function loadAllDecoders(): Promise<Decoder[]> {
   return [
-    ...httpDecoders(),
-    multilangDecoder("multilang JSON", jsonCodec),
-    multilangDecoder("multilang MessagePack", await loadMsgpackCodec()),
-    ...thriftDecoders(),
-    ...tupleDecoders(),
-    ...zooKeeperDecoders(),
-    ...quorumDecoders(),
+    ...createHttpDecoders(),
+    createMultilangDecoder("multilang JSON", jsonCodec),
+    createMultilangDecoder("multilang MessagePack", await loadMsgpackCodec()),
+    ...createThriftDecoders(),
+    ...createTupleDecoders(),
+    ...createZooKeeperDecoders(),
+    ...createQuorumDecoders(),
   ];
 }
 
-function httpDecoders(): Decoder[] {
+function createHttpDecoders(): Decoder[] {
   return [
     {
       name: "HTTP requests",
@@ -51,7 +58,7 @@ function httpDecoders(): Decoder[] {
       ].map((text) => Buffer.from(text)),
       read: (bytes) => {
         const reader = new HttpRequestReader(bodyBytesMax);
-        for (const piece of halves(bytes)) {
+        for (const piece of splitInHalves(bytes)) {
           reader.push(piece);
           for (let read = reader.read(); read !== null && (read === "continue" || !("status" in read)); )
             read = reader.read();
@@ -67,8 +74,8 @@ function httpDecoders(): Decoder[] {
       ].map((text) => Buffer.from(text)),
       read: (bytes) => {
         const reader = new HttpResponseReader(nobody);
-        for (const piece of halves(bytes)) reader.push(piece);
-        reader.closed();
+        for (const piece of splitInHalves(bytes)) reader.push(piece);
+        reader.onClose();
       },
     },
     {
@@ -76,14 +83,14 @@ function httpDecoders(): Decoder[] {
       examples: [Buffer.from("id: 1\nevent: a\ndata: b\ndata: c\n\nretry: 7\r\n:x\r\n\r\n")],
       read: (bytes) => {
         const parser = new EventParser(nobody);
-        for (const piece of halves(bytes)) parser.push(piece);
+        for (const piece of splitInHalves(bytes)) parser.push(piece);
       },
     },
   ];
 }
 
-function multilangDecoder(name: string, codec: Codec): Decoder {
-  const writer = codec.writer();
+function createMultilangDecoder(name: string, codec: Codec): Decoder {
+  const writer = codec.createWriter();
   const messages = [{ pid: 7 }, { command: "emit", tuple: ["é", 1.5, null, [true], { a: -3 }] }, [3, 4]];
   return {
     name,
@@ -92,8 +99,8 @@ function multilangDecoder(name: string, codec: Codec): Decoder {
       return writer.take();
     }),
     read: (bytes) => {
-      const reader = codec.reader();
-      for (const piece of halves(bytes)) {
+      const reader = codec.createReader();
+      for (const piece of splitInHalves(bytes)) {
         reader.push(piece);
         while (reader.next() !== undefined);
       }
@@ -111,14 +118,14 @@ interface StormBytes {
 }
 
 /** Uses the structs and messages that Apache Storm's classes have written. Every fourth one is enough. */
-function thriftDecoders(): Decoder[] {
+function createThriftDecoders(): Decoder[] {
   const types = thrift as unknown as Readonly<Record<string, thrift.StructType<unknown>>>;
   const services = [thrift.Nimbus, thrift.Supervisor, thrift.DistributedRPC, thrift.DistributedRPCInvocations];
   const methods = new Map<string, thrift.Method<unknown, unknown>>();
   for (const { methods: own } of services as readonly thrift.Service[])
     for (const [name, method] of Object.entries(own)) methods.set(name, method);
-  const structs = fixture("structs").filter((_, index) => index % 4 === 0);
-  const messages = fixture("messages").filter((_, index) => index % 4 === 0);
+  const structs = readFixture("structs").filter((_, index) => index % 4 === 0);
+  const messages = readFixture("messages").filter((_, index) => index % 4 === 0);
   const names = [...new Set(structs.map(({ name = "" }) => name))].filter((name) => types[name]?.decode !== undefined);
   return [
     {
@@ -142,32 +149,32 @@ function thriftDecoders(): Decoder[] {
   ];
 }
 
-function fixture(name: string): readonly StormBytes[] {
+function readFixture(name: string): readonly StormBytes[] {
   const file = new URL(`../../unit/wire/thrift/fixtures/${name}.json`, import.meta.url);
   return JSON.parse(readFileSync(file, "utf8")) as StormBytes[];
 }
 
-function tupleDecoders(): Decoder[] {
+function createTupleDecoders(): Decoder[] {
   const identity = { topology: 1, session: 2, sender: 3 };
   const writer = new FrameWriter(identity);
-  writer.append(addressed(8, 4, 1, 0, 0, 0, 0, null, ["word", 1, -2.5, true, null, 7n]));
+  writer.append(createAddressedTuple(8, 4, 1, 0, 0, 0, 0, null, ["word", 1, -2.5, true, null, 7n]));
   writer.append(
-    addressed(9, 4, 1, 1, 2, 3, 4, [5, 6, 7, 8], [{ a: [1] }, new Map([["k", new Set([1])]]), new Date(0)]),
+    createAddressedTuple(9, 4, 1, 1, 2, 3, 4, [5, 6, 7, 8], [{ a: [1] }, new Map([["k", new Set([1])]]), new Date(0)]),
   );
   return [
     {
       name: "frames of tuples",
-      examples: [writer.finish(), pressureFrame(identity, [1, 2]), helloFrame(identity)],
+      examples: [writer.finish(), encodePressureFrame(identity, [1, 2]), encodeHelloFrame(identity)],
       read: (bytes) => {
         const { kind } = readHeader(bytes);
         if (kind === "pressure") readPressure(bytes);
-        else new FrameReader().read(bytes, { tuple: () => {} });
+        else new FrameReader().read(bytes, { onTuple: () => {} });
       },
     },
   ];
 }
 
-function zooKeeperDecoders(): Decoder[] {
+function createZooKeeperDecoders(): Decoder[] {
   const acl = [{ perms: 31, scheme: "world", id: "anyone" }];
   const create: zk.CreateRequest = { op: "create", path: "/a", data: Buffer.from("x"), acl, flags: 0 };
   const requests: zk.ClientRequest[] = [
@@ -218,7 +225,7 @@ function zooKeeperDecoders(): Decoder[] {
   ];
 }
 
-function quorumDecoders(): Decoder[] {
+function createQuorumDecoders(): Decoder[] {
   const authInfo = [{ scheme: "ip", id: "127.0.0.1" }];
   const packet = { type: quorum.packetType.request, zxid: 7, data: Buffer.from("abcdef"), authInfo };
   const request = { sessionId: 1n, cxid: 2, type: 1, body: Buffer.from("body") };
@@ -228,7 +235,7 @@ function quorumDecoders(): Decoder[] {
       examples: [quorum.encodeQuorumPacket(packet)],
       read: (bytes) => {
         const stream = new quorum.QuorumStream();
-        for (const piece of halves(bytes)) {
+        for (const piece of splitInHalves(bytes)) {
           stream.push(piece);
           while (stream.next() !== null);
         }
@@ -238,14 +245,14 @@ function quorumDecoders(): Decoder[] {
       name: "quorum payloads",
       examples: [
         quorum.encodeForwardedRequest(request),
-        quorum.encodeRevalidateAnswer(7n, true),
+        quorum.encodeRevalidateResponse(7n, true),
         quorum.encodeTouchedSessions([{ sessionId: 7n, timeoutMs: 4000 }]),
         quorum.encodeLearnerInfo({ sid: 1n, protocolVersion: 0x10000, configVersion: 0n }),
       ],
       read: (bytes) => {
         quorum.decodeForwardedRequest(bytes);
         quorum.decodeTouchedSessions(bytes);
-        quorum.decodeRevalidateAnswer(bytes);
+        quorum.decodeRevalidateResponse(bytes);
         quorum.decodeLearnerInfo(bytes);
       },
     },
@@ -261,7 +268,7 @@ function quorumDecoders(): Decoder[] {
 }
 
 /** Splits the bytes, since a stream may be cut anywhere. */
-function halves(bytes: Buffer): Buffer[] {
+function splitInHalves(bytes: Buffer): Buffer[] {
   const at = Math.floor(bytes.length / 2);
   return [bytes.subarray(0, at), bytes.subarray(at)];
 }

@@ -5,13 +5,13 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { describe, it } from "node:test";
-import { isStormLabError, realRuntime, SeededRandom } from "../../../src/base/index.ts";
-import { NoMessage } from "../../../src/wire/multilang/index.ts";
+import { createRealRuntime, isStormLabError, SeededRandom } from "../../../src/base/index.ts";
+import { MalformedMessageError } from "../../../src/wire/multilang/index.ts";
 import { JuteError } from "../../../src/wire/zookeeper/index.ts";
-import { seeds } from "../../kit/index.ts";
-import { allDecoders, type Decoder } from "./decoders.ts";
+import { generateSeeds } from "../../kit/index.ts";
+import { type Decoder, loadAllDecoders } from "./decoders.ts";
 
-const { clock } = realRuntime({ name: "test", self: { command: [] }, level: "error" });
+const { clock } = createRealRuntime({ name: "test", self: { command: [] }, level: "error" });
 const messagesOfASeed = 20;
 /** The limit for a message of a few hundred bytes. A decoder takes longer if it believes a false length and counts up to it. */
 const longestMs = 500;
@@ -22,7 +22,7 @@ const extremes = ["7fffffff", "ffffffff", "80000000", "00000000", "00010000", "f
 /** The saved examples for each decoder, in hexadecimal. */
 const kept = JSON.parse(readFileSync(new URL("kept.json", import.meta.url), "utf8")) as Record<string, string[]>;
 
-function changed(random: SeededRandom, examples: readonly Uint8Array[]): Buffer {
+function mutate(random: SeededRandom, examples: readonly Uint8Array[]): Buffer {
   const message = Buffer.from(examples[random.below(examples.length)] ?? []);
   const at = random.below(message.length + 1);
   switch (random.below(6)) {
@@ -50,20 +50,20 @@ function tryOne({ name, read }: Decoder, message: Buffer): void {
   try {
     read(message);
   } catch (error) {
-    const isItsOwn = isStormLabError(error) || error instanceof JuteError || error instanceof NoMessage;
+    const isItsOwn = isStormLabError(error) || error instanceof JuteError || error instanceof MalformedMessageError;
     assert.ok(isItsOwn, `${name} threw ${String(error)} at ${shown}`);
   }
   assert.ok(clock.monotonicMs() - startMs < longestMs, `${name} took too long for ${shown}`);
 }
 
 describe("a decoder of untrusted bytes", async () => {
-  for (const decoder of await allDecoders())
+  for (const decoder of await loadAllDecoders())
     it(`either decodes or cleanly rejects every mutated input: ${decoder.name}`, () => {
       assert.ok(decoder.examples.length > 0);
       for (const hex of kept[decoder.name] ?? []) tryOne(decoder, Buffer.from(hex, "hex"));
-      for (const seed of seeds({ smoke: 50 })) {
+      for (const seed of generateSeeds({ smoke: 50 })) {
         const random = new SeededRandom(seed, decoder.name);
-        for (let count = 0; count < messagesOfASeed; count++) tryOne(decoder, changed(random, decoder.examples));
+        for (let count = 0; count < messagesOfASeed; count++) tryOne(decoder, mutate(random, decoder.examples));
       }
     });
 });

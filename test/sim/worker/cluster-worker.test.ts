@@ -8,7 +8,7 @@ import { Supervisor, type SupervisorWorkerHeartbeat } from "../../../src/wire/th
 import type { ResultsFileContent } from "../../../src/worker/results-file.ts";
 import { ListRecord, listSpout } from "../../kit/list-spout.ts";
 import { bolt } from "../../kit/scripted-components.ts";
-import { topologyId, WorkerStage } from "./worker-stage.ts";
+import { topologyId, WorkerFixture } from "./worker-stage.ts";
 
 /** The time for one count. The work of a test takes a second and a half. */
 const countMs = 10;
@@ -20,19 +20,21 @@ class Counting {
   readonly closed: string[] = [];
   /** The value that the bolt throws. */
   poison: unknown = null;
-  readonly stage: WorkerStage;
+  readonly stage: WorkerFixture;
 
   constructor(items = 300, conf = {}) {
     const sentences = Array.from({ length: items }, (_, index) => [`sentence ${index}`]);
     const life = { "topology.message.timeout.secs": 3, "topology.max.spout.pending": 20 };
-    this.stage = new WorkerStage({ conf: { ...life, ...conf } }, (process) => this.#topology(process, sentences));
+    this.stage = new WorkerFixture({ conf: { ...life, ...conf } }, (process) =>
+      this.#buildTopology(process, sentences),
+    );
   }
 
   get allAcked(): boolean {
     return new Set(this.record.acks).size === 300;
   }
 
-  #topology(process: SimulatedProcess, sentences: readonly (readonly string[])[]) {
+  #buildTopology(process: SimulatedProcess, sentences: readonly (readonly string[])[]) {
     const builder = new TopologyBuilder();
     builder.setSpout("say", listSpout(sentences, this.record));
     builder
@@ -67,7 +69,7 @@ describe("a worker of a cluster", () => {
     const { stage, record, counted } = new Counting();
     await stage.begin(apart);
     await stage.start(1, 6700);
-    await stage.until(() => stage.said("Waiting for the other workers to start"), "it waits");
+    await stage.until(() => stage.hasLogged("Waiting for the other workers to start"), "it waits");
     await stage.start(2, 6700);
     await stage.world.run({ forMs: 3000 });
     assert.deepEqual(record.emits, [], "one is still missing");
@@ -82,7 +84,7 @@ describe("a worker of a cluster", () => {
     await stage.begin([...here, [2, 2, "s2", 6700], [3, 3, "s3", 6700]]);
     await stage.start(1, 6700);
     await stage.start(2, 6700);
-    await stage.until(() => stage.said("cannot be reached"), "it gives up waiting", 30_000);
+    await stage.until(() => stage.hasLogged("cannot be reached"), "it gives up waiting", 30_000);
     await stage.until(() => record.emits.length > 0, "it begins");
   });
 
@@ -126,7 +128,7 @@ describe("a worker of a cluster", () => {
       await stage.nimbus.assign(topologyId, placed);
       await stage.until(() => worker.outcome !== null, "it ends", 5000);
       assert.equal(worker.outcome, "ended");
-      assert.ok(stage.said("Found conflicting assignments. We shouldn't be alive!"));
+      assert.ok(stage.hasLogged("Found conflicting assignments. We shouldn't be alive!"));
       assert.deepEqual(closed, ["node1", "node1"]);
     });
   }
@@ -175,7 +177,7 @@ describe("a worker of a cluster", () => {
     counting.poison = new TypeError("no such word");
     await stage.until(() => worker.outcome !== null, "it ends", 5000);
     assert.ok(worker.outcome instanceof StormLabError && worker.outcome.code === "SL-COMPONENT-FAILED");
-    const [error] = await stage.do(stage.nimbus.state.errors(topologyId, "count"));
+    const [error] = await stage.finish(stage.nimbus.state.listErrors(topologyId, "count"));
     assert.match(error?.error ?? "", /^TypeError: no such word\n.*\(in the author's words\)$/s);
     assert.deepEqual([error?.host, error?.port], [stage.world.host("node1").address, 6700]);
   });
@@ -187,27 +189,27 @@ describe("a worker of a cluster", () => {
     await stage.until(() => counted.length > 0, "it counts");
     const second = await stage.start(1, 6700);
     await stage.until(() => second.outcome !== null, "it ends");
-    const told = async () =>
-      (await stage.do(stage.nimbus.state.errors(topologyId, "__system"))).map((one) => one.error);
-    assert.match((await told()).join(), /^port 6700 is taken by the holder of 0\.0\.0\.0:6700: /);
-    first.running.uncaught(new ReferenceError("dictionary is not defined"));
+    const readErrors = async () =>
+      (await stage.finish(stage.nimbus.state.listErrors(topologyId, "__system"))).map((one) => one.error);
+    assert.match((await readErrors()).join(), /^port 6700 is taken by the holder of 0\.0\.0\.0:6700: /);
+    first.running.handleUncaught(new ReferenceError("dictionary is not defined"));
     await stage.until(() => first.outcome !== null, "it ends, too");
-    assert.ok((await told()).some((text) => text.startsWith("ReferenceError: dictionary is not defined")));
+    assert.ok((await readErrors()).some((text) => text.startsWith("ReferenceError: dictionary is not defined")));
   });
 
   it("sends heartbeats to a file and to its supervisor, and to nimbus while the supervisor is down", async () => {
     const { stage } = new Counting();
     await stage.begin(together);
-    const heard: SupervisorWorkerHeartbeat[] = [];
+    const received: SupervisorWorkerHeartbeat[] = [];
     const supervisor = stage.world.start({ host: "node1", name: "supervisor" });
-    await stage.do(
+    await stage.finish(
       serveThrift({
         runtime: supervisor.runtime,
         port: 6628,
         service: Supervisor,
         handlers: {
           sendSupervisorWorkerHeartbeat: ({ heartbeat }) => {
-            heard.push(heartbeat);
+            received.push(heartbeat);
             return null;
           },
         },
@@ -219,15 +221,15 @@ describe("a worker of a cluster", () => {
       [2, 3],
       [4, 4],
     ].map(([task_start, task_end]) => ({ task_start, task_end }));
-    await stage.until(() => heard.some((beat) => beat.executors.length === 3), "a heartbeat with its executors");
-    assert.deepEqual(heard.at(-1)?.executors, executors);
-    assert.equal(heard.at(-1)?.storm_id, topologyId);
+    await stage.until(() => received.some((beat) => beat.executors.length === 3), "a heartbeat with its executors");
+    assert.deepEqual(received.at(-1)?.executors, executors);
+    assert.equal(received.at(-1)?.storm_id, topologyId);
     await stage.world.run({ forMs: 100 });
-    const before = await stage.heartbeat(worker);
+    const before = await stage.readHeartbeat(worker);
     assert.deepEqual(before?.executors, executors);
     assert.equal(before?.port, 6700);
     await stage.world.run({ forMs: 3000 });
-    const after = await stage.heartbeat(worker);
+    const after = await stage.readHeartbeat(worker);
     assert.ok((after?.time_secs ?? 0) >= (before?.time_secs ?? 0) + 2);
     assert.equal(stage.nimbus.heartbeats.length, 0);
     stage.world.kill(supervisor.pid);
@@ -240,7 +242,7 @@ describe("a worker of a cluster", () => {
     await stage.begin(together);
     const worker = await stage.start(1, 6700);
     await stage.until(() => counted.length > 10, "it counts");
-    await stage.do(worker.process.runtime.fs.remove(stage.places.worker(worker.workerId)));
+    await stage.finish(worker.process.runtime.fs.remove(stage.paths.worker(worker.workerId)));
     await stage.until(() => worker.outcome !== null, "it ends", 5000);
     assert.ok(worker.outcome instanceof StormLabError && worker.outcome.code === "SL-WORKER-UNWANTED");
   });
@@ -251,29 +253,31 @@ describe("a worker of a cluster", () => {
     const worker = await stage.start(1, 6700);
     await stage.until(() => new Set(record.acks).size === 300, "every sentence is acked");
     await stage.world.run({ forMs: 4000 });
-    const beat = await stage.do(stage.nimbus.state.workerBeat(topologyId, "s1", 6700));
-    const of = (first: number) => beat?.executor_stats.find(([{ task_start }]) => task_start === first)?.[1];
-    assert.equal(of(4)?.emitted.get(":all-time")?.get("default"), 300);
-    assert.equal(of(4)?.specific.spout?.acked.get("600")?.get("default"), 300);
-    assert.deepEqual(of(2)?.specific.bolt?.executed.get("86400"), [[{ componentId: "say", streamId: "default" }, 300]]);
-    assert.ok(of(1) !== undefined, "the acker is there");
+    const beat = await stage.finish(stage.nimbus.state.getWorkerBeat(topologyId, "s1", 6700));
+    const findStats = (first: number) => beat?.executor_stats.find(([{ task_start }]) => task_start === first)?.[1];
+    assert.equal(findStats(4)?.emitted.get(":all-time")?.get("default"), 300);
+    assert.equal(findStats(4)?.specific.spout?.acked.get("600")?.get("default"), 300);
+    assert.deepEqual(findStats(2)?.specific.bolt?.executed.get("86400"), [
+      [{ componentId: "say", streamId: "default" }, 300],
+    ]);
+    assert.ok(findStats(1) !== undefined, "the acker is there");
     assert.ok((beat?.uptime_secs ?? 0) >= 2);
-    await stage.do(worker.running.stop());
+    await stage.finish(worker.running.stop());
     assert.equal(worker.outcome, "ended");
-    assert.equal(await stage.do(stage.nimbus.state.workerBeat(topologyId, "s1", 6700)), null);
+    assert.equal(await stage.finish(stage.nimbus.state.getWorkerBeat(topologyId, "s1", 6700)), null);
   });
 
   it("gets its assignment from its supervisor while ZooKeeper is down, and runs when it is back", async () => {
     const { stage, record } = new Counting();
     await stage.begin(together);
-    const assignment = await stage.do(stage.nimbus.state.assignment(topologyId));
+    const assignment = await stage.finish(stage.nimbus.state.getAssignment(topologyId));
     stage.zk.kill("zk1");
     const supervisor = stage.world.start({ host: "node1", name: "supervisor" });
     const handlers = { getLocalAssignmentForStorm: () => assignment, sendSupervisorWorkerHeartbeat: () => null };
-    await stage.do(serveThrift({ runtime: supervisor.runtime, port: 6628, service: Supervisor, handlers }));
+    await stage.finish(serveThrift({ runtime: supervisor.runtime, port: 6628, service: Supervisor, handlers }));
     const worker = await stage.start(1, 6700);
     await stage.world.run({ forMs: 3000 });
-    assert.equal((await stage.heartbeat(worker))?.executors.length, 3);
+    assert.equal((await stage.readHeartbeat(worker))?.executors.length, 3);
     assert.deepEqual(record.emits, [], "nobody has told whether the topology is active");
     stage.zk.start("zk1");
     await stage.until(() => record.acks.length > 10, "it runs");
@@ -285,19 +289,19 @@ describe("a worker of a cluster", () => {
     await stage.begin(together);
     const worker = await stage.start(1, 6700);
     const { fs } = worker.process.runtime;
-    const path = `${stage.places.artifacts(topologyId, 6700)}/results.json`;
+    const path = `${stage.paths.artifacts(topologyId, 6700)}/results.json`;
     const read = async () =>
-      JSON.parse(Buffer.from(await stage.do(fs.readFile(path))).toString()) as ResultsFileContent;
+      JSON.parse(Buffer.from(await stage.finish(fs.readFile(path))).toString()) as ResultsFileContent;
     await stage.until(() => record.acks.length > 10, "it counts");
     await stage.world.run({ forMs: 6000 });
     const before = await read();
     assert.deepEqual([before.v, before.quiet, before.sent, before.received], [1, true, 0, 0]);
     assert.equal(before.pid, worker.process.runtime.processes.pid);
     assert.equal(before.report.results.counted?.length, 2, "one value a task");
-    const { modifiedMs } = (await stage.do(fs.stat(path))) ?? {};
+    const { modifiedMs } = (await stage.finish(fs.stat(path))) ?? {};
     await stage.world.run({ forMs: 10_000 });
-    assert.equal((await stage.do(fs.stat(path)))?.modifiedMs, modifiedMs, "nothing has changed");
-    await stage.do(worker.running.stop());
+    assert.equal((await stage.finish(fs.stat(path)))?.modifiedMs, modifiedMs, "nothing has changed");
+    await stage.finish(worker.running.stop());
     assert.deepEqual(await read(), before);
     const bolts = before.report.tasks.filter(({ componentId }) => componentId === "count");
     assert.equal(
@@ -314,7 +318,7 @@ describe("a worker of a cluster", () => {
     stage.zk.kill("zk1");
     await stage.world.run({ forMs: 100 });
     const stoppedMs = stage.world.nowMs;
-    await stage.do(worker.running.stop());
+    await stage.finish(worker.running.stop());
     assert.ok(stage.world.nowMs - stoppedMs <= 1100, "supervisor.worker.shutdown.sleep.secs");
   });
 });

@@ -2,14 +2,14 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { pause, SeededRandom, type SimulatedProcess } from "../../../src/base/index.ts";
-import { type Conf, systemContext, TopologyBuilder } from "../../../src/topology/index.ts";
+import { type Conf, TopologyBuilder, toSystemContext } from "../../../src/topology/index.ts";
 import type { ResultsFileContent } from "../../../src/worker/results-file.ts";
 import { ListRecord, listSpout } from "../../kit/list-spout.ts";
 import { bolt, type SpoutScript, spout } from "../../kit/scripted-components.ts";
-import { seeds } from "../../kit/seeds.ts";
-import { type LiveWorker, topologyId, WorkerStage } from "./worker-stage.ts";
+import { generateSeeds } from "../../kit/seeds.ts";
+import { type LiveWorker, topologyId, WorkerFixture } from "./worker-stage.ts";
 
-interface Scene {
+interface FixtureOptions {
   readonly conf?: Conf;
   readonly seed?: number;
   readonly items?: number;
@@ -26,18 +26,18 @@ const threeThreads = { "storm-lab.worker.threads": 3 };
 /** Tasks: __acker 1, say 2, sink 3, work 4 to 6. */
 class Working {
   readonly record = new ListRecord();
-  readonly stage: WorkerStage;
+  readonly stage: WorkerFixture;
   /** The threads that have prepared each task of "work". */
   readonly homes = new Map<number, SimulatedProcess[]>();
   readonly cleaned: number[] = [];
   readonly sunk = new Set<unknown>();
   poison: unknown = null;
-  readonly #scene: Scene;
+  readonly #scene: FixtureOptions;
 
-  constructor(scene: Scene) {
+  constructor(scene: FixtureOptions) {
     const conf = { "topology.message.timeout.secs": 3, "topology.max.spout.pending": 20, ...scene.conf };
     this.#scene = scene;
-    this.stage = new WorkerStage({ conf, seed: scene.seed ?? 1 }, (process) => this.#topology(process));
+    this.stage = new WorkerFixture({ conf, seed: scene.seed ?? 1 }, (process) => this.#buildTopology(process));
     this.stage.world.host("node1").cores = 4;
   }
 
@@ -51,12 +51,12 @@ class Working {
     );
   }
 
-  async begin(placed = placement()): Promise<LiveWorker> {
+  async begin(placed = buildPlacement()): Promise<LiveWorker> {
     await this.stage.begin(placed);
     return this.stage.start(1, 6700);
   }
 
-  allAcked(): Promise<void> {
+  waitUntilAllAcked(): Promise<void> {
     const { items = 300 } = this.#scene;
     return this.stage.until(
       () => this.record.acks.length >= items && new Set(this.record.acks).size === items,
@@ -64,7 +64,7 @@ class Working {
     );
   }
 
-  #topology(process: SimulatedProcess) {
+  #buildTopology(process: SimulatedProcess) {
     const { items = 300, workMs = 0, cpuLoad, item = (index) => index } = this.#scene;
     const builder = new TopologyBuilder();
     const spend = (timeMs: number): void => {
@@ -88,7 +88,7 @@ class Working {
           taskId = context.thisTaskId;
           this.homes.set(taskId, [...(this.homes.get(taskId) ?? []), process]);
           context.publish("done", () => done);
-          assert.equal(await systemContext(context).transactional.get("nothing"), null);
+          assert.equal(await toSystemContext(context).transactional.get("nothing"), null);
         },
         execute: (tuple, out) => {
           if (this.poison !== null && process.parent !== null) throw this.poison;
@@ -114,7 +114,7 @@ class Working {
 }
 
 /** The tasks in `away` run on another node. */
-function placement(away: readonly number[] = [], node = "s2") {
+function buildPlacement(away: readonly number[] = [], node = "s2") {
   return [1, 2, 3, 4, 5, 6].map((task) => [task, task, away.includes(task) ? node : "s1", 6700] as const);
 }
 
@@ -123,19 +123,19 @@ describe("worker threads whose number is configured", () => {
     const working = new Working({ conf: threeThreads });
     const { stage } = working;
     const worker = await working.begin();
-    await working.allAcked();
+    await working.waitUntilAllAcked();
     assert.deepEqual(working.threadsOfWork, ["executors-1", "executors-2", "worker-1"]);
     assert.deepEqual([working.record.fails, working.sunk.size], [[], 300]);
-    await stage.do(worker.process.runtime.fs.makeDirectory(stage.places.artifacts(topologyId, 6700)));
+    await stage.finish(worker.process.runtime.fs.makeDirectory(stage.paths.artifacts(topologyId, 6700)));
     await stage.world.run({ forMs: 2000 });
-    const beat = await stage.do(stage.nimbus.state.workerBeat(topologyId, "s1", 6700));
+    const beat = await stage.finish(stage.nimbus.state.getWorkerBeat(topologyId, "s1", 6700));
     assert.deepEqual(
       beat?.executor_stats.map(([, { thread }]) => thread?.number),
       [0, 0, 1, 1, 2, 0],
     );
-    await stage.do(worker.running.stop());
-    const bytes = await stage.do(
-      worker.process.runtime.fs.readFile(`${stage.places.artifacts(topologyId, 6700)}/results.json`),
+    await stage.finish(worker.running.stop());
+    const bytes = await stage.finish(
+      worker.process.runtime.fs.readFile(`${stage.paths.artifacts(topologyId, 6700)}/results.json`),
     );
     const { report, quiet, sent, received } = JSON.parse(Buffer.from(bytes).toString()) as ResultsFileContent;
     assert.equal(
@@ -157,42 +157,47 @@ describe("worker threads whose number is configured", () => {
   });
 
   it("deactivate and activate a spout that runs in an extra thread", async () => {
-    const told: string[] = [];
-    const stage = new WorkerStage({ conf: threeThreads }, ({ name }) => {
+    const events: string[] = [];
+    const stage = new WorkerFixture({ conf: threeThreads }, ({ name }) => {
       const builder = new TopologyBuilder();
-      const tell = (word: string) => () => void told.push(`${name} ${word}`);
+      const createRecorder = (event: string) => () => void events.push(`${name} ${event}`);
       builder.setSpout(
         "say",
-        spout({ nextTuple: () => {}, activate: tell("on"), deactivate: tell("off"), close: tell("closed") }),
+        spout({
+          nextTuple: () => {},
+          activate: createRecorder("on"),
+          deactivate: createRecorder("off"),
+          close: createRecorder("closed"),
+        }),
         2,
       );
       return builder.createTopology();
     });
-    await stage.begin(placement().slice(0, 3));
+    await stage.begin(buildPlacement().slice(0, 3));
     const worker = await stage.start(1, 6700);
     for (const [index, status] of (["INACTIVE", "ACTIVE", null] as const).entries()) {
-      await stage.until(() => told.length === 2 * (index + 1), "both spouts");
-      await (status === null ? stage.do(worker.running.stop()) : stage.nimbus.setStatus(topologyId, status));
+      await stage.until(() => events.length === 2 * (index + 1), "both spouts");
+      await (status === null ? stage.finish(worker.running.stop()) : stage.nimbus.setStatus(topologyId, status));
     }
     assert.deepEqual(
-      told.filter((each) => each.startsWith("executors-1")).map((each) => each.split(" ")[1]),
+      events.filter((each) => each.startsWith("executors-1")).map((each) => each.split(" ")[1]),
       ["on", "off", "on", "off", "closed"],
     );
   });
 
   it("report no error for a pending spout emit while other threads close", async () => {
-    const stage = new WorkerStage({ conf: threeThreads }, ({ runtime: { timers } }) => {
+    const stage = new WorkerFixture({ conf: threeThreads }, ({ runtime: { timers } }) => {
       const builder = new TopologyBuilder();
       const nextTuple: SpoutScript["nextTuple"] = (out) => pause(timers, 100).then(() => void out.emit([1]));
       builder.setSpout("say", spout({ declares: ["value"], nextTuple }), 2);
       builder.setBolt("sink", bolt({ execute: () => {}, cleanup: () => pause(timers, 500) })).shuffleGrouping("say");
       return builder.createTopology();
     });
-    await stage.begin(placement().slice(0, 4));
+    await stage.begin(buildPlacement().slice(0, 4));
     const worker = await stage.start(1, 6700);
     await stage.world.run({ forMs: 1000 });
-    await stage.do(worker.running.stop());
-    assert.deepEqual([worker.process.threads.length, stage.said("Error in component")], [2, false]);
+    await stage.finish(worker.running.stop());
+    assert.deepEqual([worker.process.threads.length, stage.hasLogged("Error in component")], [2, false]);
   });
 
   for (const [where, away] of [
@@ -208,7 +213,7 @@ describe("worker threads whose number is configured", () => {
         isPaced: true,
       });
       const { stage, record } = working;
-      await working.begin(placement(away));
+      await working.begin(buildPlacement(away));
       if (away.length > 0) await stage.start(2, 6700);
       await stage.until(() => record.acks.length > 10, "acks");
       const stalled = [...working.homes.values()].flat().find(({ parent }) => parent !== null)!;
@@ -216,17 +221,17 @@ describe("worker threads whose number is configured", () => {
       await stage.world.run({ forMs: 2000 });
       assert.ok(record.emits.length < 4000, `the spout waits after ${record.emits.length} tuples`);
       stalled.resume();
-      await working.allAcked();
+      await working.waitUntilAllAcked();
       assert.deepEqual(record.fails, []);
     });
   }
 
   it("lose no tracked tuple when threads stall or die", async () => {
-    for (const seed of seeds({ smoke: 8 })) {
+    for (const seed of generateSeeds({ smoke: 8 })) {
       const random = new SeededRandom(seed, "faults");
       const working = new Working({ conf: threeThreads, seed, workMs: 0.1 });
       const { stage, record } = working;
-      let worker = await working.begin(placement([1, 2]));
+      let worker = await working.begin(buildPlacement([1, 2]));
       await stage.start(2, 6700);
       for (const acks of [20, 100, 200]) {
         await stage.until(() => record.acks.length >= acks, `${acks} acks with seed ${seed}`);
@@ -245,7 +250,7 @@ describe("worker threads whose number is configured", () => {
         worker = await stage.start(1, 6700);
         await stage.until(() => worker.process.threads.length === 2, "the new worker's threads");
       }
-      await working.allAcked();
+      await working.waitUntilAllAcked();
       assert.equal(working.sunk.size, 300, `seed ${seed}: an acked tuple was processed`);
     }
   });
@@ -253,13 +258,13 @@ describe("worker threads whose number is configured", () => {
   it("send to a task that has moved to another worker", async () => {
     const working = new Working({ conf: threeThreads, workMs: 1 });
     const { stage, record } = working;
-    const stays = await working.begin(placement([3]));
+    const stays = await working.begin(buildPlacement([3]));
     const dies = await stage.start(2, 6700);
     await stage.until(() => record.acks.length > 30, "acks");
     stage.world.kill(dies.process.pid);
-    await stage.nimbus.assign(topologyId, placement([3], "s3"));
+    await stage.nimbus.assign(topologyId, buildPlacement([3], "s3"));
     await stage.start(3, 6700);
-    await working.allAcked();
+    await working.waitUntilAllAcked();
     assert.equal(stays.outcome, null);
   });
 });
@@ -267,7 +272,7 @@ describe("worker threads whose number is configured", () => {
 describe("with automatic thread placement", () => {
   const spread = ["worker-1", "executors-1", "executors-2"];
   const together = ["worker-1", "worker-1", "worker-1"];
-  const cases: readonly [string, Scene, readonly string[]][] = [
+  const cases: readonly [string, FixtureOptions, readonly string[]][] = [
     ["a bolt that computes gets the cores, and each task is prepared once", { workMs: 1 }, spread],
     ["a light bolt stays in the worker's thread", {}, together],
     ["a bolt that gets no tuple is prepared all the same", { items: 0 }, together],
@@ -278,11 +283,11 @@ describe("with automatic thread placement", () => {
     it(name, async () => {
       const working = new Working(scene);
       const worker = await working.begin();
-      await working.allAcked();
+      await working.waitUntilAllAcked();
       await working.stage.until(() => working.homes.size === 3, "every task");
       assert.deepEqual([working.threadsOfWork, working.record.fails], [threads, []]);
       assert.equal(worker.process.threads.length, new Set(threads).size - 1);
-      assert.equal(working.stage.said("must share one thread"), scene.item !== undefined);
+      assert.equal(working.stage.hasLogged("must share one thread"), scene.item !== undefined);
     });
   }
 
@@ -295,7 +300,7 @@ describe("with automatic thread placement", () => {
       await working.begin();
       await working.stage.until(() => working.record.emits.length > 0, "the first emit");
       const startMs = world.nowMs;
-      await working.allAcked();
+      await working.waitUntilAllAcked();
       tookMs.push(world.nowMs - startMs);
     }
     assert.ok(tookMs[1]! < tookMs[0]! / 2, tookMs.join(" and "));

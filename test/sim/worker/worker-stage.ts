@@ -8,12 +8,12 @@ import {
 } from "../../../src/base/index.ts";
 import { StormConf } from "../../../src/conf/index.ts";
 import { SimulatedZooKeeper } from "../../../src/simulate/index.ts";
-import { LocalState, localStateKeys, NodePlaces } from "../../../src/state/index.ts";
+import { LocalState, localStateKeys, NodePaths } from "../../../src/state/index.ts";
 import type { Conf, StormTopology } from "../../../src/topology/index.ts";
 import { LSWorkerHeartbeat } from "../../../src/wire/thrift/index.ts";
 import { ClusterWorker, WorkerLog } from "../../../src/worker/cluster/index.ts";
 import { ExecutorThread } from "../../../src/worker/index.ts";
-import { type Placed, ScriptedNimbus, topologyFiles } from "../../kit/scripted-nimbus.ts";
+import { buildTopologyFiles, type ExecutorPlacement, ScriptedNimbus } from "../../kit/scripted-nimbus.ts";
 
 /** The classroom's pace, and a short ZooKeeper session, so that tests need not wait long for its end. */
 const classroom: Conf = {
@@ -38,7 +38,7 @@ export interface LiveWorker {
   outcome: "ended" | StormLabError | null;
 }
 
-export class WorkerStage {
+export class WorkerFixture {
   readonly world: SimulatedWorld;
   readonly zk: SimulatedZooKeeper;
   readonly nimbus: ScriptedNimbus;
@@ -70,7 +70,7 @@ export class WorkerStage {
     });
   }
 
-  async begin(placed: readonly Placed[], status: "ACTIVE" | "INACTIVE" = "ACTIVE"): Promise<void> {
+  async begin(placed: readonly ExecutorPlacement[], status: "ACTIVE" | "INACTIVE" = "ACTIVE"): Promise<void> {
     await this.nimbus.start();
     await this.nimbus.submit(topologyId, this.#files(), new Uint8Array(), status);
     await this.nimbus.assign(topologyId, placed);
@@ -81,19 +81,19 @@ export class WorkerStage {
     const host = `node${node}`;
     const workerId = `worker-${++this.#lives}`;
     const process = this.world.start({ host, name: workerId });
-    await this.do(this.#prepare(process.runtime, workerId));
+    await this.finish(this.#prepare(process.runtime, workerId));
     const values = { ...classroom, "storm.local.hostname": this.world.host(host).address };
     const running = new ClusterWorker({
       runtime: process.runtime,
       conf: new StormConf(values),
-      seat: { topologyId, node: `s${node}`, port, workerId },
+      slot: { topologyId, node: `s${node}`, port, workerId },
       log: new WorkerLog({ nowMs: () => 0, write: () => undefined }),
       portHolder: (address, taken) => Promise.resolve(`the holder of ${address}:${taken}`),
       loadCode: () =>
         Promise.resolve({
           topology: this.#makeTopology(process),
           codeDirectory: "/",
-          inAuthorsWords: (text) => `${text} (in the author's words)`,
+          mapUserPaths: (text) => `${text} (in the author's words)`,
         }),
     });
     const live: LiveWorker = { process, workerId, running, outcome: null };
@@ -108,14 +108,14 @@ export class WorkerStage {
     return live;
   }
 
-  places = new NodePlaces("storm-local", "logs");
+  paths = new NodePaths("storm-local", "logs");
 
-  async heartbeat({ process, workerId }: LiveWorker): Promise<LSWorkerHeartbeat | null> {
-    const file = new LocalState(process.runtime, this.places.workerHeartbeats(workerId));
-    return await this.do(file.get(localStateKeys.workerHeartbeat, LSWorkerHeartbeat));
+  async readHeartbeat({ process, workerId }: LiveWorker): Promise<LSWorkerHeartbeat | null> {
+    const file = new LocalState(process.runtime, this.paths.workerHeartbeats(workerId));
+    return await this.finish(file.get(localStateKeys.workerHeartbeat, LSWorkerHeartbeat));
   }
 
-  do<T>(promise: Promise<T>): Promise<T> {
+  finish<T>(promise: Promise<T>): Promise<T> {
     return this.world.finish(promise, { what: "an answer" });
   }
 
@@ -123,13 +123,13 @@ export class WorkerStage {
     return this.world.until(condition, { what, deadlineMs });
   }
 
-  said(words: string): boolean {
-    return this.lines.some(({ line }) => line.message.includes(words));
+  hasLogged(fragment: string): boolean {
+    return this.lines.some(({ line }) => line.message.includes(fragment));
   }
 
   #files() {
     const process = this.world.start({ host: "author", name: "author" });
-    return topologyFiles(this.#makeTopology(process).description, {
+    return buildTopologyFiles(this.#makeTopology(process).description, {
       "topology.name": "wc",
       "topology.acker.executors": 1,
       ...this.#topologyConf,
@@ -138,8 +138,8 @@ export class WorkerStage {
 
   async #prepare({ fs }: Runtime, workerId: string): Promise<void> {
     const { code, conf } = this.#files();
-    const dist = this.places.stormDist(topologyId);
-    for (const folder of [dist, this.places.workerPids(workerId)]) await fs.makeDirectory(folder);
+    const dist = this.paths.stormDist(topologyId);
+    for (const folder of [dist, this.paths.workerPids(workerId)]) await fs.makeDirectory(folder);
     await fs.writeFile(`${dist}/stormcode.ser`, code);
     await fs.writeFile(`${dist}/stormconf.ser`, conf);
   }

@@ -8,39 +8,39 @@ import { isStormLabError, type Runtime, SeededRandom, SimulatedWorld } from "../
 import type { Proposal } from "../../../src/wire/zookeeper/index.ts";
 import { openZooKeeper, type ZooKeeperClient, type ZooKeeperSession } from "../../../src/zookeeper/index.ts";
 import type { RoleHost } from "../../../src/zookeeper/server/role.ts";
-import { seeds } from "../../kit/index.ts";
+import { generateSeeds } from "../../kit/index.ts";
 import { SimulatedEnsemble } from "./ensemble.ts";
 
 const servers = "zk1:2181,zk2:2181,zk3:2181";
 const serverHosts = ["zk1", "zk2", "zk3"];
 const sessionTimeoutMs = 2000;
-const patienceMs = 1500;
+const connectionTimeoutMs = 1500;
 const faultsUntilMs = 25_000;
 const calmMs = 60_000;
 
 /** What the programs of one seed share with the test. They all run in this one real process. */
-class Story {
+class SharedRecord {
   readonly sessions = new Map<bigint, ZooKeeperSession>();
   readonly violations: string[] = [];
   written = 0;
   seen = 0;
   asked = 0;
-  answered = 0;
+  succeeded = 0;
   faultsOver = false;
 
   /** Called when the servers have agreed to end a session. */
-  ended(sessionId: bigint, atMs: number): void {
+  recordEnd(sessionId: bigint, atMs: number): void {
     const assuredMs = this.sessions.get(sessionId)?.assuredMs() ?? 0;
     if (assuredMs > 0) this.violations.push(`${atMs} ms: ended with ${assuredMs} ms assured to its client`);
   }
 }
 
 function open(runtime: Runtime): ZooKeeperClient {
-  return openZooKeeper(runtime, { servers, sessionTimeoutMs, patienceMs });
+  return openZooKeeper(runtime, { servers, sessionTimeoutMs, connectionTimeoutMs });
 }
 
 /** Holds a session like a leader, and takes the next one when it is lost. */
-async function own(runtime: Runtime, story: Story): Promise<number> {
+async function holdSession(runtime: Runtime, story: SharedRecord): Promise<number> {
   const client = open(runtime);
   for (;;) {
     const session = await client.session().catch(() => null);
@@ -55,7 +55,7 @@ async function own(runtime: Runtime, story: Story): Promise<number> {
 }
 
 /** Counts up in one node. Every request must end with a result or an error. */
-async function write(runtime: Runtime, story: Story): Promise<number> {
+async function write(runtime: Runtime, story: SharedRecord): Promise<number> {
   const client = open(runtime);
   while (!story.faultsOver) {
     story.asked++;
@@ -70,7 +70,7 @@ async function write(runtime: Runtime, story: Story): Promise<number> {
     } catch (error) {
       if (!isStormLabError(error)) throw error;
     }
-    story.answered++;
+    story.succeeded++;
     await new Promise<void>((resolve) => runtime.timers.after(runtime.random.below(200), resolve));
   }
   // The last write always succeeds, so that the reader has a final value to reach.
@@ -86,13 +86,14 @@ async function write(runtime: Runtime, story: Story): Promise<number> {
 }
 
 /** Learns of changes only by its watch. It never reads without one. */
-async function watch(runtime: Runtime, story: Story): Promise<number> {
+async function watch(runtime: Runtime, story: SharedRecord): Promise<number> {
   const client = open(runtime);
   for (;;) {
     const changed = Promise.withResolvers<void>();
-    const told = () => changed.resolve();
+    const onChange = () => changed.resolve();
     try {
-      const node = (await client.exists("/value", { watch: told })) === null ? null : await client.getData("/value");
+      const node =
+        (await client.exists("/value", { watch: onChange })) === null ? null : await client.getData("/value");
       if (node !== null) story.seen = Number(node.data);
       await changed.promise;
     } catch (error) {
@@ -101,15 +102,15 @@ async function watch(runtime: Runtime, story: Story): Promise<number> {
   }
 }
 
-function seeingHost(story: Story, world: SimulatedWorld, inner: RoleHost): RoleHost {
+function createObservingHost(story: SharedRecord, world: SimulatedWorld, inner: RoleHost): RoleHost {
   return {
     serve: (role) => inner.serve(role),
     stopServing: (reason) => inner.stopServing(reason),
-    answer: (request, error) => inner.answer(request, error),
+    respond: (request, error) => inner.respond(request, error),
     fail: (error) => inner.fail(error),
-    expired: (sessionId, timeoutMs) => inner.expired(sessionId, timeoutMs),
+    onSessionExpired: (sessionId, timeoutMs) => inner.onSessionExpired(sessionId, timeoutMs),
     commit: (proposal: Proposal, request) => {
-      if (proposal.txn.kind === "closeSession") story.ended(proposal.header.clientId, world.nowMs);
+      if (proposal.txn.kind === "closeSession") story.recordEnd(proposal.header.clientId, world.nowMs);
       inner.commit(proposal, request);
     },
   };
@@ -139,13 +140,13 @@ function schedule(world: SimulatedWorld, ensemble: SimulatedEnsemble, pids: read
   }
 }
 
-async function play(seed: number): Promise<Story> {
-  const story = new Story();
+async function runScenario(seed: number): Promise<SharedRecord> {
+  const story = new SharedRecord();
   const world = new SimulatedWorld({ seed, logLevel: "error", profile: { network: { loss: 0.005 } } });
-  const wrapHost = (_server: string, _database: unknown, inner: RoleHost) => seeingHost(story, world, inner);
+  const wrapHost = (_server: string, _database: unknown, inner: RoleHost) => createObservingHost(story, world, inner);
   const ensemble = new SimulatedEnsemble({ world, size: 3, tickMs: 500, wrapHost });
   ensemble.startAll();
-  const programs = { owner: own, writer: write, watcher: watch } as const;
+  const programs = { owner: holdSession, writer: write, watcher: watch } as const;
   const pids = Object.entries(programs).map(
     ([host, program]) => world.start({ host, name: host, program: (runtime) => program(runtime, story) }).pid,
   );
@@ -164,12 +165,12 @@ async function play(seed: number): Promise<Story> {
 describe("the ZooKeeper client under faults", () => {
   it("never considers a session valid longer than the servers do, and loses no watch", async () => {
     const total = { sessions: 0, written: 0, refused: 0 };
-    for (const seed of seeds({ smoke: 12 })) {
-      const story = await play(seed).catch((error: unknown) => {
+    for (const seed of generateSeeds({ smoke: 12 })) {
+      const story = await runScenario(seed).catch((error: unknown) => {
         throw new Error(`seed ${seed}: ${error instanceof Error ? error.message : error}`, { cause: error });
       });
       assert.deepEqual(story.violations, [], `seed ${seed}`);
-      assert.ok(story.asked - story.answered <= 1, `seed ${seed}: a request without an end`);
+      assert.ok(story.asked - story.succeeded <= 1, `seed ${seed}: a request without an end`);
       total.sessions += story.sessions.size;
       total.written += story.written;
     }

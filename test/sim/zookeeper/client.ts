@@ -6,7 +6,7 @@ import type { Runtime } from "../../../src/base/index.ts";
 import { type ClientRequest, createMode, errorCode, type Stat } from "../../../src/wire/zookeeper/index.ts";
 import type { Host } from "../../../src/zookeeper/client/connect-string.ts";
 import { Connection } from "../../../src/zookeeper/index.ts";
-import { type History, hex } from "./history.ts";
+import { type History, toHex } from "./history.ts";
 
 export interface ClientOptions {
   readonly name: string;
@@ -26,7 +26,7 @@ const openAcl = [{ perms: 31, scheme: "world", id: "anyone" }];
 const pipelineMax = 4;
 const retryMs = 40;
 
-type Answer = Parameters<NonNullable<Parameters<Connection["send"]>[1]>>;
+type ReplyArgs = Parameters<NonNullable<Parameters<Connection["send"]>[1]>>;
 
 export class SimulatedClient {
   /** The open session, as far as this client knows. */
@@ -103,16 +103,16 @@ export class SimulatedClient {
         },
       },
       {
-        opened: (response) => {
-          if (response.timeoutMs <= 0) this.#expired();
-          else this.#opened(response.sessionId, response.password);
+        onOpen: (response) => {
+          if (response.timeoutMs <= 0) this.#onExpired();
+          else this.#onOpen(response.sessionId, response.password);
         },
-        confirmed() {},
-        event: (event) => {
+        onConfirm() {},
+        onEvent: (event) => {
           this.#history.counts.events++;
           this.#armed.delete(event.path);
         },
-        closed: () => {
+        onClose: () => {
           if (this.#connection !== connection) return;
           this.connected = false;
           this.#connection = null;
@@ -123,7 +123,7 @@ export class SimulatedClient {
     this.#connection = connection;
   }
 
-  #opened(sessionId: bigint, password: Buffer): void {
+  #onOpen(sessionId: bigint, password: Buffer): void {
     if (sessionId !== this.sessionId) this.#history.counts.sessions++;
     this.sessionId = sessionId;
     this.#password = password;
@@ -134,7 +134,7 @@ export class SimulatedClient {
     }
   }
 
-  #expired(): void {
+  #onExpired(): void {
     this.#history.counts.expired++;
     this.#forgetSession();
     this.#connection?.destroy("expired");
@@ -152,17 +152,17 @@ export class SimulatedClient {
   #think(): void {
     const { random, timers } = this.#runtime;
     timers.after(random.float() * this.#options.thinkMs, () => {
-      if (this.connected && this.active && this.#outstanding < pipelineMax) this.#act();
+      if (this.connected && this.active && this.#outstanding < pipelineMax) this.#sendRandomRequest();
       this.#think();
     });
   }
 
-  #act(): void {
+  #sendRandomRequest(): void {
     const { random } = this.#runtime;
     const register = registers[random.below(registers.length)]!;
     const list = lists[random.below(lists.length)]!;
     const dice = random.below(100);
-    if (dice < 21) this.#write({ op: "setData", path: register, data: this.#value(), version: -1 });
+    if (dice < 21) this.#write({ op: "setData", path: register, data: this.#createValue(), version: -1 });
     else if (dice < 25) this.#writeBoth(dice < 23);
     else if (dice < 45) this.#append(list);
     else if (dice < 70) this.#read(random.below(3) === 0 ? list : register, random.below(2) === 0);
@@ -177,7 +177,7 @@ export class SimulatedClient {
   }
 
   /** Returns a value that is unique in the whole run. */
-  #value(): Buffer {
+  #createValue(): Buffer {
     return Buffer.from(`${this.#options.name}.${this.#nextValue++}`);
   }
 
@@ -187,14 +187,14 @@ export class SimulatedClient {
     this.#send(request, (outcome, header) => {
       if (this.#wasRefused(value, outcome, header) || outcome.error !== 0 || outcome.reply === null) return;
       const { stat } = outcome.reply as { readonly stat: Stat };
-      this.#history.acked(`${this.#options.name}: setData ${request.path}`, header?.zxid ?? 0, floor);
-      this.#shown(request.path, stat, value);
+      this.#history.recordAck(`${this.#options.name}: setData ${request.path}`, header?.zxid ?? 0, floor);
+      this.#checkRead(request.path, stat, value);
     });
   }
 
   /** Writes both registers. With a check that must fail, it writes neither. */
   #writeBoth(possible: boolean): void {
-    const values = registers.map(() => this.#value());
+    const values = registers.map(() => this.#createValue());
     const operations: Extract<ClientRequest, { readonly op: "multi" }>["operations"] = [
       { op: "setData", path: registers[0], data: values[0] ?? null, version: -1 },
       { op: "check", path: folders[0], version: possible ? 0 : 7 },
@@ -203,7 +203,7 @@ export class SimulatedClient {
     const floor = this.#history.ackedZxid;
     this.#send({ op: "multi", operations }, (outcome, header) => {
       if (header === null || outcome.error !== 0) return;
-      if (possible) this.#history.acked(`${this.#options.name}: multi`, header.zxid, floor);
+      if (possible) this.#history.recordAck(`${this.#options.name}: multi`, header.zxid, floor);
       else for (const value of values) this.#history.refusedValues.add(value.toString());
     });
   }
@@ -221,10 +221,10 @@ export class SimulatedClient {
     this.#send({ op: "setData", path, data: Buffer.from(value), version: known.version }, (outcome, header) => {
       if (this.#wasRefused(value, outcome, header) || outcome.error !== 0 || outcome.reply === null) return;
       const { stat } = outcome.reply as { readonly stat: Stat };
-      this.#history.acked(`${this.#options.name}: append to ${path}`, header?.zxid ?? 0, floor);
+      this.#history.recordAck(`${this.#options.name}: append to ${path}`, header?.zxid ?? 0, floor);
       const appended = this.#history.appended.get(path) ?? [];
       this.#history.appended.set(path, [...appended, id]);
-      this.#shown(path, stat, value);
+      this.#checkRead(path, stat, value);
     });
   }
 
@@ -234,20 +234,21 @@ export class SimulatedClient {
       this.#history.counts.reads++;
       const { data, stat } = outcome.reply as { readonly data: Buffer | null; readonly stat: Stat };
       const value = data?.toString() ?? "";
-      this.#shown(path, stat, value);
-      if (this.#history.refusedValues.has(value)) this.#history.violate(`${path} holds "${value}", which was refused`);
+      this.#checkRead(path, stat, value);
+      if (this.#history.refusedValues.has(value))
+        this.#history.recordViolation(`${path} holds "${value}", which was refused`);
       if (path.startsWith("/list")) this.#lists.set(path, { value, version: stat.version });
       if (watch && !this.#armed.has(path)) this.#armed.set(path, stat.mzxid);
     });
   }
 
   #create(path: string, flags: number): void {
-    const data = this.#value();
+    const data = this.#createValue();
     const floor = this.#history.ackedZxid;
     this.#send({ op: "create", path, data, acl: openAcl, flags }, (outcome, header) => {
       if (this.#wasRefused(data.toString(), outcome, header) || outcome.reply === null) return;
       const zxid = header?.zxid ?? 0;
-      this.#history.acked(`${this.#options.name}: create ${path}`, zxid, floor);
+      this.#history.recordAck(`${this.#options.name}: create ${path}`, zxid, floor);
       const created = (outcome.reply as { readonly path: string }).path;
       if (flags === createMode.ephemeral) this.#ephemerals.push(created);
       else this.#history.sequential.push({ path: created, zxid });
@@ -259,7 +260,7 @@ export class SimulatedClient {
     if (path === undefined) return;
     this.#send({ op: "delete", path, version: -1 }, (outcome) => {
       // The node belongs to this session. The session is alive, since it got an answer.
-      if (outcome.error === errorCode.noNode) this.#history.violate(`${path} is gone before its session`);
+      if (outcome.error === errorCode.noNode) this.#history.recordViolation(`${path} is gone before its session`);
     });
   }
 
@@ -272,43 +273,47 @@ export class SimulatedClient {
     });
   }
 
-  #send(request: ClientRequest, done: (...answer: Answer) => void): void {
+  #send(request: ClientRequest, done: (...answer: ReplyArgs) => void): void {
     const session = this.sessionId;
     this.#outstanding++;
     this.#connection?.send(request, (outcome, header) => {
       this.#outstanding--;
       if (header === null) this.#history.counts.lost++;
-      else if (header.zxid > 0 && session === this.sessionId) this.#ordered(request, header.zxid);
+      else if (header.zxid > 0 && session === this.sessionId) this.#checkOrder(request, header.zxid);
       if (session === this.sessionId) done(outcome, header);
     });
   }
 
-  #ordered(request: ClientRequest, zxid: number): void {
+  #checkOrder(request: ClientRequest, zxid: number): void {
     if (zxid < this.#lastZxid) {
       const session = `session 0x${this.sessionId.toString(16)}`;
-      this.#history.violate(`${session}: ${request.op} was answered with ${hex(zxid)} after ${hex(this.#lastZxid)}`);
+      this.#history.recordViolation(
+        `${session}: ${request.op} was answered with ${toHex(zxid)} after ${toHex(this.#lastZxid)}`,
+      );
     }
     this.#lastZxid = Math.max(this.#lastZxid, zxid);
   }
 
   /** Returns true if the server says with certainty that the write did not happen. */
-  #wasRefused(value: string, ...[outcome, header]: Answer): boolean {
+  #wasRefused(value: string, ...[outcome, header]: ReplyArgs): boolean {
     if (outcome.error === 0 || header === null) return false;
     this.#history.counts.refused++;
     this.#history.refusedValues.add(value);
     return true;
   }
 
-  #shown(path: string, stat: Stat, value: string): void {
-    this.#history.saw(path, stat.version, stat.mzxid, value);
+  #checkRead(path: string, stat: Stat, value: string): void {
+    this.#history.recordValue(path, stat.version, stat.mzxid, value);
     const before = this.#seen.get(path) ?? 0;
     if (stat.mzxid < before) {
-      this.#history.violate(`${this.#options.name} saw ${path} of ${hex(before)}, then of ${hex(stat.mzxid)}`);
+      this.#history.recordViolation(
+        `${this.#options.name} saw ${path} of ${toHex(before)}, then of ${toHex(stat.mzxid)}`,
+      );
     }
     this.#seen.set(path, Math.max(before, stat.mzxid));
     const armed = this.#armed.get(path);
     if (armed !== undefined && stat.mzxid > armed) {
-      this.#history.violate(`${this.#options.name} sees ${path} change without the watch that was set before`);
+      this.#history.recordViolation(`${this.#options.name} sees ${path} change without the watch that was set before`);
       this.#armed.delete(path);
     }
   }

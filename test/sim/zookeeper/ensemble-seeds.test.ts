@@ -8,7 +8,7 @@
  */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { seeds } from "../../kit/index.ts";
+import { generateSeeds } from "../../kit/index.ts";
 import { runSeed } from "./run-seed.ts";
 
 const smokeSeeds = 100;
@@ -19,7 +19,7 @@ describe("an ensemble under faults", () => {
     let committed = 0;
     let modelled = 0;
     let runs = 0;
-    for (const seed of seeds({ smoke: smokeSeeds })) {
+    for (const seed of generateSeeds({ smoke: smokeSeeds })) {
       const print = (line: string) => process.stderr.write(`${line}\n`);
       const { violations, counts } = await runSeed(seed, replayed ? { print } : {});
       assert.deepEqual(violations, [], `seed ${seed}; again: npm test -- zookeeper/ensemble-seeds --seed ${seed}`);

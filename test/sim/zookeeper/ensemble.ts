@@ -53,7 +53,7 @@ export class SimulatedEnsemble {
       "dataLogDir=/log",
       `clientPort=${clientPort}`,
       "maxClientCnxns=0",
-      ...sids.map((sid) => `server.${sid}=zk${sid}:2888:3888:${this.#typeOf(sid)}`),
+      ...sids.map((sid) => `server.${sid}=zk${sid}:2888:3888:${this.#getType(sid)}`),
       ...(options.settings ?? []),
     ].join("\n");
   }
@@ -75,7 +75,7 @@ export class SimulatedEnsemble {
 
   kill(member: Member): void {
     if (member.process !== null) this.world.kill(member.process.pid);
-    this.#gone(member);
+    this.#onExit(member);
   }
 
   /** Kills the server at its `count`-th call to its Runtime from now, in the middle of its work. */
@@ -86,7 +86,7 @@ export class SimulatedEnsemble {
   /** Loses everything that was not synced. The host is back at once, but nothing runs on it. */
   powerOff(member: Member): void {
     this.world.crashHost(member.host);
-    this.#gone(member);
+    this.#onExit(member);
   }
 
   /** The server that serves as leader, if there is exactly one. */
@@ -100,24 +100,24 @@ export class SimulatedEnsemble {
   }
 
   /** True: every server serves, with one leader. */
-  get whole(): boolean {
+  get isHealthy(): boolean {
     const { leader } = this;
     if (leader === null || this.serving.length < this.members.length) return false;
     return this.members.every(({ peer }) => peer?.leaderSid === leader.sid);
   }
 
-  #typeOf(sid: number): "participant" | "observer" {
+  #getType(sid: number): "participant" | "observer" {
     return sid > this.#options.size - (this.#options.observers ?? 0) ? "observer" : "participant";
   }
 
-  #gone(member: Member): void {
+  #onExit(member: Member): void {
     member.process = null;
     member.server = null;
     member.peer = null;
   }
 
   async #serve(runtime: Runtime, member: Member, life: string): Promise<number> {
-    const config = parseZooConfig(`${this.#config}\npeerType=${this.#typeOf(member.sid)}`, "zoo.cfg");
+    const config = parseZooConfig(`${this.#config}\npeerType=${this.#getType(member.sid)}`, "zoo.cfg");
     // The folders belong to the installation, so a power failure does not remove them.
     for (const folder of [config.dataDir, config.dataLogDir]) await runtime.fs.makeDirectory(folder);
     await runtime.fs.syncDirectory("/");
@@ -136,7 +136,7 @@ export class SimulatedEnsemble {
 }
 
 /** Formats a log line for people who repeat a seed. */
-export function printedLine(nowMs: number, line: LogLine, process: SimulatedProcess): string {
+export function formatLine(nowMs: number, line: LogLine, process: SimulatedProcess): string {
   const fields = line.fields === undefined ? "" : ` ${JSON.stringify(line.fields)}`;
   return `${nowMs.toFixed(1).padStart(9)} ${process.name.padEnd(8)} ${line.level.padEnd(5)} ${line.message}${fields}`;
 }

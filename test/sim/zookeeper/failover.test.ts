@@ -5,7 +5,7 @@ import { SimulatedWorld } from "../../../src/base/index.ts";
 import { SimulatedEnsemble } from "./ensemble.ts";
 import { runSeed } from "./run-seed.ts";
 
-async function serving(seed: number, size: number, log: string[] = []): Promise<SimulatedEnsemble> {
+async function startServing(seed: number, size: number, log: string[] = []): Promise<SimulatedEnsemble> {
   const world = new SimulatedWorld({ seed, log: (line, process) => log.push(`${process.name}: ${line.message}`) });
   const ensemble = new SimulatedEnsemble({ world, size, tickMs: 500 });
   ensemble.startAll();
@@ -19,7 +19,7 @@ async function serving(seed: number, size: number, log: string[] = []): Promise<
 describe("an ensemble at tickTime 500", () => {
   it("has a new leader that serves within two seconds of the old one's kill", async () => {
     for (let seed = 1; seed <= 20; seed++) {
-      const ensemble = await serving(seed, seed % 2 === 0 ? 3 : 5);
+      const ensemble = await startServing(seed, seed % 2 === 0 ? 3 : 5);
       const { world, leader } = ensemble;
       assert.ok(leader);
       ensemble.kill(leader);
@@ -28,7 +28,7 @@ describe("an ensemble at tickTime 500", () => {
   });
 
   it("replaces a leader that is paused, and takes it back as a follower", async () => {
-    const ensemble = await serving(3, 3);
+    const ensemble = await startServing(3, 3);
     const { world, leader } = ensemble;
     assert.ok(leader?.process);
     world.pause(leader.process.pid);
@@ -42,7 +42,7 @@ describe("an ensemble at tickTime 500", () => {
   });
 
   it("has its leader step down without a quorum, and stay in LOOKING", async () => {
-    const ensemble = await serving(4, 3);
+    const ensemble = await startServing(4, 3);
     const { world, leader } = ensemble;
     assert.ok(leader);
     for (const member of ensemble.members) if (member !== leader) ensemble.kill(member);
@@ -60,12 +60,12 @@ describe("an ensemble at tickTime 500", () => {
     world.host("zk3");
     for (const member of ensemble.members) if (member.sid !== 3) ensemble.start(member);
     await world.until(() => ensemble.serving.length === 2, { what: "two of three serve", deadlineMs: 5000 });
-    const complaints = () =>
+    const listComplaints = () =>
       log.filter((line) => line === "zk1: Cannot open channel to 3 at election address zk3:3888");
-    assert.ok(complaints().length > 0);
-    const { length } = complaints();
+    assert.ok(listComplaints().length > 0);
+    const { length } = listComplaints();
     await world.run({ forMs: 60_000 });
-    assert.equal(complaints().length, length);
+    assert.equal(listComplaints().length, length);
   });
 
   it("expires no session of a connected client", async () => {

@@ -53,7 +53,7 @@ export function scheduleFaults(
   plan: readonly FaultPlan[],
   clients: readonly string[],
 ): void {
-  for (const fault of plan) ensemble.world.at(fault.atMs, () => strike(ensemble, fault, clients));
+  for (const fault of plan) ensemble.world.at(fault.atMs, () => injectFault(ensemble, fault, clients));
 }
 
 /** Repairs everything that can be repaired, and starts the killed servers. */
@@ -73,9 +73,9 @@ export function makeGood(ensemble: SimulatedEnsemble): void {
 
 const calm = { loss: 0, delayMs: { min: 0.1, max: 0.5 } };
 
-function strike(ensemble: SimulatedEnsemble, fault: FaultPlan, clients: readonly string[]): void {
+function injectFault(ensemble: SimulatedEnsemble, fault: FaultPlan, clients: readonly string[]): void {
   const { world, members } = ensemble;
-  const later = (action: () => void): void => world.at(world.nowMs + fault.forMs, action);
+  const schedule = (action: () => void): void => world.at(world.nowMs + fault.forMs, action);
   const first = fault.target < 0 ? (ensemble.leader ?? members[0]!) : members[fault.target]!;
   const struck = fault.wide ? members.filter((member) => member !== first).concat(first) : [first];
   const wounded = struck.slice(-(fault.wide ? Math.floor(members.length / 2) + 1 : 1));
@@ -89,14 +89,14 @@ function strike(ensemble: SimulatedEnsemble, fault: FaultPlan, clients: readonly
         if (fault.kind === "kill") ensemble.kill(member);
         else if (fault.kind === "kill within") ensemble.killWithin(member, 1 + fault.forMs);
         else ensemble.powerOff(member);
-        later(() => ensemble.start(member));
+        schedule(() => ensemble.start(member));
       }
       return;
     case "pause":
       for (const { process } of wounded) {
         if (process?.alive !== true) continue;
         world.pause(process.pid);
-        later(() => {
+        schedule(() => {
           if (process.alive) world.resume(process.pid);
         });
       }
@@ -107,12 +107,12 @@ function strike(ensemble: SimulatedEnsemble, fault: FaultPlan, clients: readonly
       const near = [...hosts, ...clients.filter((_, index) => index % 2 === 0)];
       const far = [...others, ...clients.filter((_, index) => index % 2 === 1)];
       world.partition(near, far, { oneWay: fault.kind === "one way" });
-      later(() => world.heal(near, far));
+      schedule(() => world.heal(near, far));
       return;
     }
     case "weather":
       world.setNetwork({ loss: 0.02, delayMs: { min: 0.5, max: 40 } });
-      later(() => world.setNetwork(calm));
+      schedule(() => world.setNetwork(calm));
       return;
     case "skew":
       world.setClockSkew(hosts[0]!, fault.forMs * (fault.target < 0 ? -1 : 60));

@@ -16,33 +16,35 @@ export class History {
   readonly refusedValues = new Set<string>();
   readonly #valueAt = new Map<string, string>();
 
-  violate(text: string): void {
+  recordViolation(text: string): void {
     if (this.violations.length < 20) this.violations.push(text);
   }
 
   /** Called when a write is acknowledged. `floorZxid` was the highest acknowledged zxid when it was sent. */
-  acked(what: string, zxid: number, floorZxid: number): void {
+  recordAck(what: string, zxid: number, floorZxid: number): void {
     this.counts.writes++;
     if (zxid <= floorZxid) {
-      this.violate(`${what} got zxid ${hex(zxid)}, though ${hex(floorZxid)} had been acknowledged before it began`);
+      this.recordViolation(
+        `${what} got zxid ${toHex(zxid)}, though ${toHex(floorZxid)} had been acknowledged before it began`,
+      );
     }
     if (zxid > this.ackedZxid) this.ackedZxid = zxid;
   }
 
   /** Checks that all reads and writes of one version of a node have the same value. */
-  saw(path: string, version: number, mzxid: number, value: string): void {
-    for (const key of [`${path} version ${version}`, `${path} mzxid ${hex(mzxid)}`]) {
+  recordValue(path: string, version: number, mzxid: number, value: string): void {
+    for (const key of [`${path} version ${version}`, `${path} mzxid ${toHex(mzxid)}`]) {
       const before = this.#valueAt.get(key);
       if (before === undefined) this.#valueAt.set(key, value);
-      else if (before !== value) this.violate(`${key} was "${tail(before)}" and is "${tail(value)}"`);
+      else if (before !== value) this.recordViolation(`${key} was "${getTail(before)}" and is "${getTail(value)}"`);
     }
   }
 }
 
-export function hex(zxid: number): string {
+export function toHex(zxid: number): string {
   return `0x${zxid.toString(16)}`;
 }
 
-function tail(value: string): string {
+function getTail(value: string): string {
   return value.length > 60 ? `…${value.slice(-60)}` : value;
 }

@@ -9,12 +9,12 @@ import { SimulatedEnsemble } from "./ensemble.ts";
 const electionPort = 3888;
 const quorumPort = 2888;
 
-type Called = Socket & { readonly gone: { value: boolean } };
+type CallRecord = Socket & { readonly gone: { value: boolean } };
 
 interface Attack {
   readonly ensemble: SimulatedEnsemble;
   /** Connects from a machine of its own, and ignores what arrives. */
-  connect(port: number): Promise<Called>;
+  connect(port: number): Promise<CallRecord>;
   /** Writes a node through the client port. The write must be acknowledged within five seconds. */
   write(): Promise<void>;
 }
@@ -23,7 +23,7 @@ async function attack(seed: number): Promise<Attack> {
   const world = new SimulatedWorld({ seed, logLevel: "error" });
   const ensemble = new SimulatedEnsemble({ world, size: 3, tickMs: 500 });
   ensemble.startAll();
-  await world.until(() => ensemble.whole, { what: "all servers serve", deadlineMs: 5000 });
+  await world.until(() => ensemble.isHealthy, { what: "all servers serve", deadlineMs: 5000 });
   const attacker = world.start({ host: "elsewhere" });
   const user = world.start({ host: "user" });
   const client = openZooKeeper(user.runtime, {
@@ -56,7 +56,7 @@ async function attack(seed: number): Promise<Attack> {
 }
 
 /** Makes bytes with a valid beginning, or without one. */
-function nonsense(random: SeededRandom): Uint8Array {
+function buildGarbage(random: SeededRandom): Uint8Array {
   const starts = [
     Buffer.alloc(0),
     Buffer.from(encodeInitialMessage(2, "zk2:3888")).subarray(0, random.below(28)),
@@ -80,20 +80,20 @@ describe("the ports between servers", () => {
     const random = new SeededRandom(1, "nonsense");
     for (let round = 0; round < 150; round++) {
       const socket = await connect(random.below(2) === 0 ? electionPort : quorumPort);
-      socket.write(nonsense(random));
+      socket.write(buildGarbage(random));
       if (random.below(2) === 0) socket.destroy();
       if (round % 25 === 0) await write();
     }
     await ensemble.world.run({ forMs: 10_000 });
     await write();
-    assert.ok(ensemble.whole);
+    assert.ok(ensemble.isHealthy);
   });
 
   it("close the oldest of many idle connections at once, and the rest after a timeout", async () => {
     for (const port of [electionPort, quorumPort]) {
       const { connect, write, ensemble } = await attack(2);
       const { world } = ensemble;
-      const sockets: Called[] = [];
+      const sockets: CallRecord[] = [];
       for (let count = 0; count < 200; count++) sockets.push(await connect(port));
       await world.until(() => sockets.filter(({ gone }) => gone.value).length >= 136, {
         what: "all but 64 are closed",
@@ -102,7 +102,7 @@ describe("the ports between servers", () => {
       const follower = ensemble.members.find((member) => member !== ensemble.leader)!;
       ensemble.kill(follower);
       ensemble.start(follower);
-      await world.until(() => ensemble.whole, { what: "a follower joins all the same", deadlineMs: 10_000 });
+      await world.until(() => ensemble.isHealthy, { what: "a follower joins all the same", deadlineMs: 10_000 });
       await write();
       await world.until(() => sockets.every(({ gone }) => gone.value), { what: "all are closed", deadlineMs: 10_000 });
     }

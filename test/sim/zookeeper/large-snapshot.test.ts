@@ -36,7 +36,7 @@ describe("a leader whose follower lacks a large tree", () => {
       };
       const ensemble = new SimulatedEnsemble({ world, size: 3, tickMs: 500, settings, wrapDatabase });
       ensemble.startAll();
-      await world.until(() => ensemble.whole, { what: "all servers serve" });
+      await world.until(() => ensemble.isHealthy, { what: "all servers serve" });
       const leader = must(ensemble.leader, "a leader");
       const follower = must(
         ensemble.members.find((member) => member !== leader),
@@ -52,7 +52,7 @@ describe("a leader whose follower lacks a large tree", () => {
       [zxids.length, logs.length] = [0, 0];
 
       const change = async (first: number) => {
-        for (let turn = first; !ensemble.whole; turn += 10) {
+        for (let turn = first; !ensemble.isHealthy; turn += 10) {
           const path = `/n${turn % nodeCount}`;
           await client.delete(path);
           await client.create(path, data);
@@ -68,7 +68,7 @@ describe("a leader whose follower lacks a large tree", () => {
       assert.deepEqual(listNodes(follower), listNodes(leader));
       ensemble.powerOff(follower);
       ensemble.start(follower);
-      await world.until(() => ensemble.whole, { what: "the follower serves from its disk" });
+      await world.until(() => ensemble.isHealthy, { what: "the follower serves from its disk" });
       assert.deepEqual(listNodes(follower), listNodes(leader));
     });
   }

@@ -70,7 +70,7 @@ async function setUp(settings: string) {
   });
   await world.until(() => running !== null, { what: "the server" });
   const server = (running as unknown as RunningServer).server;
-  const client = async (name: string): Promise<Client> => {
+  const connectClient = async (name: string): Promise<Client> => {
     const { runtime } = world.start({ host: name });
     const made = new Client(
       await world.finish(runtime.net.connect({ host: "zk", port: 2181, timeoutMs: 1000 }), { what: "connect" }),
@@ -78,7 +78,7 @@ async function setUp(settings: string) {
     await world.until(() => made.open, { what: "the session" });
     return made;
   };
-  return { world, server, client };
+  return { world, server, client: connectClient };
 }
 
 describe("a client that sends faster than the disk writes", () => {

@@ -1,8 +1,8 @@
-/** Tests a ZooKeeper server's metrics for Prometheus: they are served where zoo.cfg says, and agree with `mntr`. */
+/** Tests a ZooKeeper server's metrics for Prometheus: they are served where zoo.cfg says, and agree with `fetchMntr`. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { type Runtime, SimulatedWorld } from "../../../src/base/index.ts";
-import { askFourLetterWord, openZooKeeper, ownSessionAdapter } from "../../../src/zookeeper/index.ts";
+import { openZooKeeper, ownSessionAdapter, sendFourLetterWord } from "../../../src/zookeeper/index.ts";
 import { parseZooConfig } from "../../../src/zookeeper/server/config/config.ts";
 import { startServer } from "../../../src/zookeeper/server/main.ts";
 import { scrapeMetrics } from "../../kit/prometheus.ts";
@@ -42,18 +42,18 @@ class Ensemble {
     this.world.kill(this.#pids.get(id) ?? 0);
   }
 
-  do<T>(promise: Promise<T>, what: string): Promise<T> {
+  finish<T>(promise: Promise<T>, what: string): Promise<T> {
     return this.world.finish(promise, { what, deadlineMs });
   }
 
-  async mntr(id: number): Promise<Map<string, string>> {
-    const asked = askFourLetterWord(this.client, { host: `zk${id}`, port: 2181 }, "mntr", 5000);
-    const lines = (await this.do(asked, "mntr")).split("\n").filter((line) => line.startsWith("zk_"));
+  async fetchMntr(id: number): Promise<Map<string, string>> {
+    const asked = sendFourLetterWord(this.client, { host: `zk${id}`, port: 2181 }, "mntr", 5000);
+    const lines = (await this.finish(asked, "mntr")).split("\n").filter((line) => line.startsWith("zk_"));
     return new Map(lines.map((line) => line.slice("zk_".length).split("\t") as [string, string]));
   }
 
   scrape(id: number, port = 7000) {
-    return this.do(scrapeMetrics(this.client, `zk${id}`, port), "the metrics");
+    return this.finish(scrapeMetrics(this.client, `zk${id}`, port), "the metrics");
   }
 
   /** Opens a client that writes and stays connected. */
@@ -63,13 +63,13 @@ class Ensemble {
       { servers: ids.map((id) => `zk${id}:2181`).join(), sessionTimeoutMs: 4000 },
       ownSessionAdapter,
     );
-    for (const name of ["a", "b", "c"]) await this.do(client.create(`/${name}`, Buffer.from(name)), "a node");
-    await this.do(client.getData("/a"), "its data");
+    for (const name of ["a", "b", "c"]) await this.finish(client.create(`/${name}`, Buffer.from(name)), "a node");
+    await this.finish(client.getData("/a"), "its data");
   }
 
-  async roles(): Promise<Map<string, number>> {
+  async fetchRoles(): Promise<Map<string, number>> {
     const roles = new Map<string, number>();
-    for (const id of ids) roles.set((await this.mntr(id)).get("server_state") ?? "none", id);
+    for (const id of ids) roles.set((await this.fetchMntr(id)).get("server_state") ?? "none", id);
     return roles;
   }
 }
@@ -78,12 +78,12 @@ describe("a ZooKeeper server's metrics", () => {
   it("match the names and values of mntr, on a leader and on a follower", async () => {
     const ensemble = new Ensemble([provider]);
     await ensemble.use();
-    const roles = await ensemble.roles();
+    const roles = await ensemble.fetchRoles();
     for (const role of ["leader", "follower"]) {
       const id = roles.get(role) ?? 0;
-      const told = await ensemble.scrape(id);
-      const monitored = await ensemble.mntr(id);
-      const values = [...told.values()].flatMap(({ samples }) =>
+      const scraped = await ensemble.scrape(id);
+      const monitored = await ensemble.fetchMntr(id);
+      const values = [...scraped.values()].flatMap(({ samples }) =>
         samples.map(({ name, value }) => [name, value] as const),
       );
       const steady = ["znode_count", "ephemerals_count", "quorum_size", "global_sessions", "approximate_data_size"];
@@ -96,11 +96,11 @@ describe("a ZooKeeper server's metrics", () => {
       });
       const own = ["process_start_time_seconds", "storm_lab_uptime_seconds"];
       assert.deepEqual(values.map(([name]) => name).sort(), [...expected, ...own].sort(), role);
-      assert.equal(told.get("fsynctime")?.type, "summary");
-      assert.equal(told.get("connection_request_count")?.type, "counter");
-      assert.equal(told.get("packets_sent")?.type, "gauge", "as with Apache's");
+      assert.equal(scraped.get("fsynctime")?.type, "summary");
+      assert.equal(scraped.get("connection_request_count")?.type, "counter");
+      assert.equal(scraped.get("packets_sent")?.type, "gauge", "as with Apache's");
       assert.deepEqual(
-        [told.has("synced_followers"), told.has("learner_commit_received_count")],
+        [scraped.has("synced_followers"), scraped.has("learner_commit_received_count")],
         [role === "leader", role === "follower"],
       );
     }
@@ -110,12 +110,12 @@ describe("a ZooKeeper server's metrics", () => {
   it("have no gauges while it looks for a leader", async () => {
     const ensemble = new Ensemble([provider]);
     await ensemble.use();
-    const [last] = [...(await ensemble.roles()).values()];
+    const [last] = [...(await ensemble.fetchRoles()).values()];
     for (const id of ids) if (id !== last) ensemble.kill(id);
     await ensemble.world.run({ forMs: 10_000 });
-    const told = await ensemble.scrape(last ?? 0);
-    assert.deepEqual([told.has("znode_count"), told.has("outstanding_requests")], [false, false]);
-    assert.ok((told.get("bytes_received_count")?.samples[0]?.value ?? 0) > 0);
+    const scraped = await ensemble.scrape(last ?? 0);
+    assert.deepEqual([scraped.has("znode_count"), scraped.has("outstanding_requests")], [false, false]);
+    assert.ok((scraped.get("bytes_received_count")?.samples[0]?.value ?? 0) > 0);
   });
 
   it("are served at the address in zoo.cfg, and are off by default", async () => {

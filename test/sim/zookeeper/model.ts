@@ -19,15 +19,15 @@ export class Model {
     if (txn.kind === "multi") {
       if (txn.txns.some((part) => part.kind === "error")) return null;
       for (const part of txn.txns) {
-        const wrong = this.#one(part, header.clientId, header.zxid);
+        const wrong = this.#applyOne(part, header.clientId, header.zxid);
         if (wrong !== null) return wrong;
       }
       return null;
     }
-    return this.#one(txn, header.clientId, header.zxid);
+    return this.#applyOne(txn, header.clientId, header.zxid);
   }
 
-  #one(txn: Txn, session: bigint, zxid: number): string | null {
+  #applyOne(txn: Txn, session: bigint, zxid: number): string | null {
     const isOpen = this.sessions.has(session);
     switch (txn.kind) {
       case "createSession":
@@ -41,7 +41,7 @@ export class Model {
       case "create":
         if (!isOpen) return `create ${txn.path} by a session that is not open`;
         if (this.nodes.has(txn.path)) return `create ${txn.path}, which exists`;
-        if (this.#again(txn.data)) return `create ${txn.path}: "${txn.data}" is written a second time`;
+        if (this.#isDuplicate(txn.data)) return `create ${txn.path}: "${txn.data}" is written a second time`;
         this.nodes.set(txn.path, {
           owner: txn.ephemeral ? session : 0n,
           value: txn.data?.toString() ?? "",
@@ -56,7 +56,7 @@ export class Model {
         if (!isOpen) return `setData ${txn.path} by a session that is not open`;
         if (node === undefined) return `setData ${txn.path}, which does not exist`;
         if (txn.version !== node.version + 1) return `setData ${txn.path}: version ${node.version} → ${txn.version}`;
-        if (this.#again(txn.data)) return `setData ${txn.path}: "${txn.data}" is written a second time`;
+        if (this.#isDuplicate(txn.data)) return `setData ${txn.path}: "${txn.data}" is written a second time`;
         this.nodes.set(txn.path, { ...node, value: txn.data?.toString() ?? "", version: txn.version, mzxid: zxid });
         return null;
       }
@@ -65,7 +65,7 @@ export class Model {
     }
   }
 
-  #again(data: Buffer | null): boolean {
+  #isDuplicate(data: Buffer | null): boolean {
     const value = data?.toString() ?? "";
     if (value === "") return false;
     if (this.#written.has(value)) return true;

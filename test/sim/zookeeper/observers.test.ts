@@ -8,11 +8,11 @@ import { runAdminCommand } from "../../../src/zookeeper/server/admin/admin-comma
 import { assertEvery } from "../../kit/index.ts";
 import { SimulatedEnsemble } from "./ensemble.ts";
 
-async function observed(seed: number) {
+async function startWithObservers(seed: number) {
   const world = new SimulatedWorld({ seed, logLevel: "error" });
   const ensemble = new SimulatedEnsemble({ world, size: 5, observers: 2, tickMs: 500 });
   ensemble.startAll();
-  await world.until(() => ensemble.whole, { what: "voters and observers serve", deadlineMs: 10_000 });
+  await world.until(() => ensemble.isHealthy, { what: "voters and observers serve", deadlineMs: 10_000 });
   const user = world.start({ host: "user" });
   const [first] = ensemble.members.slice(3);
   assert.ok(first);
@@ -22,7 +22,7 @@ async function observed(seed: number) {
 
 describe("an ensemble with observers", () => {
   it("accepts writes through an observer, also after the leader changes", async () => {
-    const { world, ensemble, client, observer } = await observed(1);
+    const { world, ensemble, client, observer } = await startWithObservers(1);
     assert.equal(observer.server?.role?.mode, "observer");
     await world.finish(client.create("/a", Buffer.from("1")), { what: "a write", deadlineMs: 3000 });
     const { leader } = ensemble;
@@ -44,21 +44,21 @@ describe("an ensemble with observers", () => {
   });
 
   it("lists the observers and their statistics in the leader's admin command, and resets the statistics", async () => {
-    const { world, ensemble, client } = await observed(3);
-    const ask = async (name: string) => {
+    const { world, ensemble, client } = await startWithObservers(3);
+    const query = async (name: string) => {
       const server = ensemble.leader?.server;
       assert.ok(server);
       return world.finish(runAdminCommand(server, name, ""), { what: name, deadlineMs: 1000 });
     };
     await world.finish(client.create("/a", null), { what: "a write", deadlineMs: 3000 });
-    const before = await ask("observers");
+    const before = await query("observers");
     assert.equal(before.synced_observers, 2);
     const seen = before.observers as { sid: number; requests: number; packets_sent: number }[];
     assert.deepEqual(seen.map(({ sid }) => sid).sort(), [4, 5]);
     assert.ok(seen.some(({ sid, requests }) => sid === 4 && requests > 0));
     assertEvery(seen, ({ packets_sent }) => packets_sent > 0);
-    await ask("observer_connection_stat_reset");
-    const after = (await ask("observers")).observers as { requests: number; last_zxid: number }[];
+    await query("observer_connection_stat_reset");
+    const after = (await query("observers")).observers as { requests: number; last_zxid: number }[];
     assertEvery(after, ({ requests, last_zxid }) => requests === 0 && last_zxid === -1);
     const follower = ensemble.members.find(({ server }) => server?.role?.mode === "follower")?.server;
     assert.ok(follower);
@@ -67,7 +67,7 @@ describe("an ensemble with observers", () => {
   });
 
   it("does not count observers towards a quorum", async () => {
-    const { world, ensemble } = await observed(2);
+    const { world, ensemble } = await startWithObservers(2);
     for (const member of ensemble.members.slice(0, 2)) ensemble.kill(member);
     await world.until(() => ensemble.serving.length === 0, { what: "nobody serves any more", deadlineMs: 10_000 });
     await world.run({ forMs: 20_000 });

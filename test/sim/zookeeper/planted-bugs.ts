@@ -16,11 +16,11 @@ export const plantedBugs: readonly PlantedBug[] = [
   { name: "acknowledges before the fsync", options: { wrapDatabase: (_, database) => withoutWaiting(database) } },
   { name: "skips the check of the epoch", options: { wrapDatabase: (_, database) => withoutEpochs(database) } },
   { name: "loses a watch", options: { wrapDatabase: (_, database) => withoutSomeWatches(database) } },
-  { name: "commits a request twice", options: { wrapHost: (_, __, host) => committingTwice(host) } },
+  { name: "commits a request twice", options: { wrapHost: (_, __, host) => withDoubleCommit(host) } },
 ];
 
 /** Returns the database with some of its methods replaced. */
-function wrapped(database: Database, replaced: Partial<Database>): Database {
+function overrideDatabase(database: Database, replaced: Partial<Database>): Database {
   return new Proxy(database, {
     get(target, property) {
       const own: unknown = Reflect.get(replaced, property);
@@ -37,7 +37,7 @@ function wrapped(database: Database, replaced: Partial<Database>): Database {
 
 /** `sync` returns at once, and the disk follows later. */
 function withoutWaiting(database: Database): Database {
-  return wrapped(database, {
+  return overrideDatabase(database, {
     sync: () => {
       void database.sync();
       return Promise.resolve();
@@ -55,7 +55,7 @@ function withoutEpochs(database: Database): Database {
     setAccepted: () => Promise.resolve(),
     setCurrent: (epoch) => database.epochs.setCurrent(epoch),
   };
-  return wrapped(database, { epochs });
+  return overrideDatabase(database, { epochs });
 }
 
 /** Does not report every fifth change of data to watches. */
@@ -69,11 +69,11 @@ function withoutSomeWatches(database: Database): Database {
       return;
     }
     listen({
-      created: (...change) => listener.created(...change),
-      deleted: (...change) => listener.deleted(...change),
-      dataChanged: (...change) => {
+      onCreated: (...change) => listener.onCreated(...change),
+      onDeleted: (...change) => listener.onDeleted(...change),
+      onDataChanged: (...change) => {
         changes++;
-        if (changes % 5 !== 0) listener.dataChanged(...change);
+        if (changes % 5 !== 0) listener.onDataChanged(...change);
       },
     });
   };
@@ -81,9 +81,9 @@ function withoutSomeWatches(database: Database): Database {
 }
 
 /** Passes every tenth write of a client on twice. */
-function committingTwice(host: RoleHost): RoleHost {
+function withDoubleCommit(host: RoleHost): RoleHost {
   let writes = 0;
-  const doubling = (role: Role): Role =>
+  const wrapRole = (role: Role): Role =>
     new Proxy(role, {
       get(target, property) {
         if (property === "submit") {
@@ -98,11 +98,11 @@ function committingTwice(host: RoleHost): RoleHost {
       },
     });
   return {
-    serve: (role) => host.serve(doubling(role)),
+    serve: (role) => host.serve(wrapRole(role)),
     stopServing: (reason) => host.stopServing(reason),
-    answer: (request, error) => host.answer(request, error),
+    respond: (request, error) => host.respond(request, error),
     fail: (error) => host.fail(error),
-    expired: (sessionId, timeoutMs) => host.expired(sessionId, timeoutMs),
+    onSessionExpired: (sessionId, timeoutMs) => host.onSessionExpired(sessionId, timeoutMs),
     commit: (proposal, request) => host.commit(proposal, request),
   };
 }

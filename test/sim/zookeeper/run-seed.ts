@@ -1,11 +1,11 @@
 /** Runs one seed: an ensemble, clients and faults. In the end it checks whether every promise was kept. */
-import { messageOf, SimulatedWorld } from "../../../src/base/index.ts";
+import { getErrorMessage, SimulatedWorld } from "../../../src/base/index.ts";
 import type { Database } from "../../../src/zookeeper/server/disk/database.ts";
 import type { RoleHost } from "../../../src/zookeeper/server/role.ts";
 import { folders, lists, registers, SimulatedClient } from "./client.ts";
-import { printedLine, SimulatedEnsemble } from "./ensemble.ts";
+import { formatLine, SimulatedEnsemble } from "./ensemble.ts";
 import { isPowerSeed, makeGood, planFaults, scheduleFaults } from "./faults.ts";
-import { History, hex } from "./history.ts";
+import { History, toHex } from "./history.ts";
 import { ZabMonitor } from "./zab-monitor.ts";
 
 export interface SeedOptions {
@@ -44,7 +44,7 @@ export async function runSeed(seed: number, options: SeedOptions = {}): Promise<
     profile: { disk: { syncMs: isPowerSeed(seed) ? { min: 10, max: 80 } : { min: 0.2, max: 3 } } },
     ...(options.print === undefined
       ? { logLevel: "error" as const }
-      : { log: (line, process) => options.print?.(printedLine(world.nowMs, line, process)) }),
+      : { log: (line, process) => options.print?.(formatLine(world.nowMs, line, process)) }),
   });
   const ensemble = new SimulatedEnsemble({
     world,
@@ -56,7 +56,7 @@ export async function runSeed(seed: number, options: SeedOptions = {}): Promise<
     settings: seed % 5 === 0 ? ["snapCount=40"] : [],
     wrapDatabase: (server, database) => options.wrapDatabase?.(server, database) ?? database,
     wrapHost: (server, database, host) => {
-      const watched = monitor.host(server, database, host);
+      const watched = monitor.wrapHost(server, database, host);
       return options.wrapHost?.(server, database, watched) ?? watched;
     },
   });
@@ -77,7 +77,7 @@ export async function runSeed(seed: number, options: SeedOptions = {}): Promise<
     if (model !== null) modelled = 1;
     compare(ensemble, history, model?.nodes ?? null);
   } catch (error) {
-    history.violate(messageOf(error));
+    history.recordViolation(getErrorMessage(error));
   }
   return {
     seed,
@@ -134,7 +134,7 @@ async function settle(
   makeGood(ensemble);
   // This is longer than a server may follow a leader that is gone.
   await world.run({ forMs: 6 * tickMs });
-  await world.until(() => ensemble.whole, { what: "all servers serve under one leader", deadlineMs: recoveryMs });
+  await world.until(() => ensemble.isHealthy, { what: "all servers serve under one leader", deadlineMs: recoveryMs });
   const { writes } = history.counts;
   await world.until(() => history.counts.writes >= writes + 5 && clients.every(({ connected }) => connected), {
     what: "every client is connected and writes are acknowledged",
@@ -143,7 +143,7 @@ async function settle(
   for (const client of clients) client.active = false;
   // This is long enough for pending requests, and for the expiry of sessions without a client.
   await world.run({ forMs: 3 * sessionTimeoutMs });
-  await world.until(() => ensemble.whole, { what: "all servers serve under one leader", deadlineMs: recoveryMs });
+  await world.until(() => ensemble.isHealthy, { what: "all servers serve under one leader", deadlineMs: recoveryMs });
 }
 
 function compare(
@@ -156,10 +156,10 @@ function compare(
   for (const [index, database] of trees.entries()) {
     const found = describe(database);
     if (found !== expected)
-      history.violate(`zk${index + 1} and zk1 hold different trees:\n${difference(found, expected)}`);
+      history.recordViolation(`zk${index + 1} and zk1 hold different trees:\n${describeDifference(found, expected)}`);
     for (const [path, node] of database.tree.nodes) {
       if (node.owner !== 0n && path.startsWith("/eph") && !database.sessions.has(node.owner)) {
-        history.violate(`${path} outlives its session on zk${index + 1}`);
+        history.recordViolation(`${path} outlives its session on zk${index + 1}`);
       }
     }
   }
@@ -167,17 +167,18 @@ function compare(
   for (const [path, ids] of history.appended) {
     const value = tree.get(path)?.data?.toString() ?? "";
     const present = value.split(",");
-    if (new Set(present).size !== present.length) history.violate(`${path} holds an append twice`);
-    for (const id of ids) if (!present.includes(id)) history.violate(`${path} has lost the acknowledged ${id}`);
+    if (new Set(present).size !== present.length) history.recordViolation(`${path} holds an append twice`);
+    for (const id of ids) if (!present.includes(id)) history.recordViolation(`${path} has lost the acknowledged ${id}`);
   }
   const numbers = new Set<string>();
   for (const { path, zxid } of history.sequential) {
-    if (numbers.has(path)) history.violate(`${path} was given twice`);
+    if (numbers.has(path)) history.recordViolation(`${path} was given twice`);
     numbers.add(path);
-    if (tree.get(path) === undefined) history.violate(`${path}, acknowledged with ${hex(zxid)}, is lost`);
+    if (tree.get(path) === undefined) history.recordViolation(`${path}, acknowledged with ${toHex(zxid)}, is lost`);
   }
   const inOrder = [...history.sequential].sort((a, b) => a.zxid - b.zxid).map(({ path }) => path);
-  if (inOrder.join() !== [...inOrder].sort().join()) history.violate("sequential numbers do not grow with zxids");
+  if (inOrder.join() !== [...inOrder].sort().join())
+    history.recordViolation("sequential numbers do not grow with zxids");
   if (model !== null) compareModel(trees[0]!, history, model);
 }
 
@@ -189,11 +190,12 @@ function compareModel(
   for (const [path, { value, version, owner }] of model) {
     const node = database.tree.get(path);
     const same = node !== undefined && (node.data?.toString() ?? "") === value && node.version === version;
-    if (!same || node.owner !== owner) history.violate(`${path} is not what the committed transactions make of it`);
+    if (!same || node.owner !== owner)
+      history.recordViolation(`${path} is not what the committed transactions make of it`);
   }
   for (const path of database.tree.nodes.keys()) {
     if (path !== "/" && !path.startsWith("/zookeeper") && !model.has(path)) {
-      history.violate(`${path} comes from no committed transaction`);
+      history.recordViolation(`${path} comes from no committed transaction`);
     }
   }
 }
@@ -208,9 +210,9 @@ function describe(database: Database): string {
   return lines.sort().join("\n");
 }
 
-function difference(found: string, expected: string): string {
+function describeDifference(found: string, expected: string): string {
   const [mine, theirs] = [found.split("\n"), expected.split("\n")];
-  const only = (a: string[], b: string[], sign: string) =>
+  const listOnlyIn = (a: string[], b: string[], sign: string) =>
     a.filter((line) => !b.includes(line)).map((line) => `  ${sign} ${line.slice(0, 160)}`);
-  return [...only(mine, theirs, "+"), ...only(theirs, mine, "-")].slice(0, 6).join("\n");
+  return [...listOnlyIn(mine, theirs, "+"), ...listOnlyIn(theirs, mine, "-")].slice(0, 6).join("\n");
 }

@@ -1,12 +1,12 @@
 /** Tests one server on a disk that loses everything that was not synced. After any crash, all acknowledged writes must be there. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { messageOf, SeededRandom, SimulatedWorld } from "../../../src/base/index.ts";
+import { getErrorMessage, SeededRandom, SimulatedWorld } from "../../../src/base/index.ts";
 import { openZooKeeper, ownSessionAdapter, type ZooKeeperClient } from "../../../src/zookeeper/index.ts";
 import { parseZooConfig } from "../../../src/zookeeper/server/config/config.ts";
 import { databaseDefaults, FileDatabase } from "../../../src/zookeeper/server/disk/file-database.ts";
 import { type RunningServer, startServer } from "../../../src/zookeeper/server/main.ts";
-import { seeds } from "../../kit/index.ts";
+import { generateSeeds } from "../../kit/index.ts";
 
 const clientPort = 2181;
 const sessionTimeoutMs = 4000;
@@ -50,7 +50,7 @@ class Standalone {
     else this.world.crashHost("zk");
   }
 
-  client(host: string): ZooKeeperClient {
+  openClient(host: string): ZooKeeperClient {
     const { runtime } = this.world.start({ host });
     return openZooKeeper(runtime, { servers: `zk:${clientPort}`, sessionTimeoutMs }, ownSessionAdapter);
   }
@@ -122,7 +122,7 @@ async function runSeed(seed: number, settings = ""): Promise<string[]> {
   zk.start();
   await world.until(() => zk.running !== null, { what: "the first start" });
   const writers = [0, 1, 2].map(
-    (index) => new Writer(zk.client(`client-${index}`), `w${index}`, new SeededRandom(seed * 10 + index)),
+    (index) => new Writer(zk.openClient(`client-${index}`), `w${index}`, new SeededRandom(seed * 10 + index)),
   );
   const runs = Promise.all(writers.map((writer) => writer.run()));
   for (let crash = 0; crash < 4; crash++) {
@@ -135,7 +135,7 @@ async function runSeed(seed: number, settings = ""): Promise<string[]> {
   await world.run({ forMs: 500 });
   for (const writer of writers) writer.stopped = true;
   await world.finish(runs, { what: "the last writes", deadlineMs: 120_000 });
-  const reader = zk.client("reader");
+  const reader = zk.openClient("reader");
   const wrong: string[] = [];
   for (const writer of writers) wrong.push(...(await world.finish(writer.check(reader), { what: "the check" })));
   const acknowledged = writers.reduce((sum, writer) => sum + writer.sequence.length + writer.values.size, 0);
@@ -145,20 +145,20 @@ async function runSeed(seed: number, settings = ""): Promise<string[]> {
 
 describe("a standalone server", () => {
   it("loses no acknowledged write to kills and power cuts", async () => {
-    for (const seed of seeds({ smoke: 15 })) assert.deepEqual(await runSeed(seed), [], `seed ${seed}`);
+    for (const seed of generateSeeds({ smoke: 15 })) assert.deepEqual(await runSeed(seed), [], `seed ${seed}`);
   });
 
   it("is caught losing writes by the crash test when forceSync=no", async () => {
-    const verdict = async (seed: number): Promise<string[]> => {
+    const findViolations = async (seed: number): Promise<string[]> => {
       try {
         return await runSeed(seed, "forceSync=no");
       } catch (error) {
         // A restart that notices the gap refuses to start.
-        return [messageOf(error)];
+        return [getErrorMessage(error)];
       }
     };
     let caught = false;
-    for (let seed = 1; seed <= 10 && !caught; seed++) caught = (await verdict(seed)).length > 0;
+    for (let seed = 1; seed <= 10 && !caught; seed++) caught = (await findViolations(seed)).length > 0;
     assert.ok(caught, "ten seeds noticed nothing");
   });
 
@@ -167,20 +167,20 @@ describe("a standalone server", () => {
     const { world } = zk;
     zk.start();
     await world.until(() => zk.running !== null, { what: "the start" });
-    const dying = zk.client("dying");
+    const dying = zk.openClient("dying");
     await world.finish(dying.create("/e", null, { mode: "ephemeral" }), { what: "the node" });
     for (const process of world.processes) if (process.host === world.host("dying")) world.kill(process.pid);
     zk.crash(new SeededRandom(1));
     zk.start();
     await world.until(() => zk.running !== null, { what: "the second start" });
     const restartedMs = world.nowMs;
-    const reader = zk.client("reader");
-    const there = () => world.finish(reader.exists("/e"), { what: "the answer" });
-    assert.notEqual(await there(), null, "a restart gives every session its whole time again");
+    const reader = zk.openClient("reader");
+    const statNode = () => world.finish(reader.exists("/e"), { what: "the answer" });
+    assert.notEqual(await statNode(), null, "a restart gives every session its whole time again");
     await world.run({ untilMs: restartedMs + sessionTimeoutMs - 300 });
-    assert.notEqual(await there(), null);
+    assert.notEqual(await statNode(), null);
     await world.run({ untilMs: restartedMs + sessionTimeoutMs + 1200 });
-    assert.equal(await there(), null);
+    assert.equal(await statNode(), null);
   });
 
   it("removes containers and TTL nodes by itself", async () => {
@@ -188,7 +188,7 @@ describe("a standalone server", () => {
     const { world } = zk;
     zk.start();
     await world.until(() => zk.running !== null, { what: "the start" });
-    const client = zk.client("client");
+    const client = zk.openClient("client");
     const run = <T>(promise: Promise<T>): Promise<T> => world.finish(promise, { what: "an answer" });
     await run(client.create("/c", null, { mode: "container" }));
     await run(client.create("/c/x"));
@@ -220,13 +220,13 @@ describe("a disk that fills up", () => {
     const { runtime } = world.start({ host: "client" });
     const client = openZooKeeper(runtime, { servers: `zk:${clientPort}`, sessionTimeoutMs: 60_000 }, ownSessionAdapter);
     const acknowledged: string[] = [];
-    const writing = async (): Promise<void> => {
+    const writeNodes = async (): Promise<void> => {
       while (failure === null) {
         const path = await client.create("/large-", Buffer.alloc(8000), { mode: "persistentSequential" });
         acknowledged.push(path);
       }
     };
-    void writing().catch(() => undefined);
+    void writeNodes().catch(() => undefined);
     await world.until(() => !server.alive, { what: "the end of the server", deadlineMs: 600_000 });
     assert.ok(failure instanceof Error && "code" in failure && failure.code === "SL-ZK-DISK-FULL", String(failure));
     assert.ok(acknowledged.length > 10);

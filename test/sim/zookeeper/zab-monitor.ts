@@ -5,7 +5,7 @@
 import { decodeProposal, type Proposal } from "../../../src/wire/zookeeper/index.ts";
 import type { Database } from "../../../src/zookeeper/server/disk/database.ts";
 import type { RoleHost } from "../../../src/zookeeper/server/role.ts";
-import { type History, hex } from "./history.ts";
+import { type History, toHex } from "./history.ts";
 import { Model } from "./model.ts";
 
 export class ZabMonitor {
@@ -24,7 +24,7 @@ export class ZabMonitor {
   }
 
   /** Wraps a host, and records its commits and leaderships. `server` names this run of the server. */
-  host(server: string, database: Database, inner: RoleHost): RoleHost {
+  wrapHost(server: string, database: Database, inner: RoleHost): RoleHost {
     const advanceTo = database.advanceTo.bind(database);
     let historyZxid = 0;
     database.advanceTo = (zxid) => {
@@ -37,9 +37,9 @@ export class ZabMonitor {
         inner.serve(role);
       },
       stopServing: (reason) => inner.stopServing(reason),
-      answer: (request, error) => inner.answer(request, error),
+      respond: (request, error) => inner.respond(request, error),
       fail: (error) => inner.fail(error),
-      expired: (sessionId, timeoutMs) => inner.expired(sessionId, timeoutMs),
+      onSessionExpired: (sessionId, timeoutMs) => inner.onSessionExpired(sessionId, timeoutMs),
       commit: (proposal, request) => {
         this.#commit(server, proposal);
         inner.commit(proposal, request);
@@ -53,7 +53,7 @@ export class ZabMonitor {
     const model = new Model();
     for (const zxid of [...this.#committed.keys()].sort((a, b) => a - b)) {
       const wrong = model.apply(decodeProposal(Buffer.from(this.#committed.get(zxid) ?? "", "latin1")));
-      if (wrong !== null) this.#history.violate(`${hex(zxid)}: ${wrong}`);
+      if (wrong !== null) this.#history.recordViolation(`${toHex(zxid)}: ${wrong}`);
     }
     return model;
   }
@@ -63,11 +63,12 @@ export class ZabMonitor {
     const bytes = proposal.bytes.toString("latin1");
     const before = this.#committed.get(zxid);
     if (before === undefined) this.#committed.set(zxid, bytes);
-    else if (before !== bytes) this.#history.violate(`${server} commits another transaction with zxid ${hex(zxid)}`);
+    else if (before !== bytes)
+      this.#history.recordViolation(`${server} commits another transaction with zxid ${toHex(zxid)}`);
   }
 
   /** Returns the newest zxid that was committed in an earlier epoch. */
-  #committedBefore(epoch: number): number {
+  #getCommittedBefore(epoch: number): number {
     const firstZxid = epoch * 2 ** 32;
     let newest = 0;
     for (const zxid of this.#committed.keys()) if (zxid < firstZxid && zxid > newest) newest = zxid;
@@ -78,14 +79,14 @@ export class ZabMonitor {
   #lead(server: string, database: Database, historyZxid: number): void {
     const epoch = database.epochs.current;
     const other = this.#leaders.get(epoch);
-    if (other !== undefined) this.#history.violate(`${server} and ${other} both lead epoch ${epoch}`);
+    if (other !== undefined) this.#history.recordViolation(`${server} and ${other} both lead epoch ${epoch}`);
     this.#leaders.set(epoch, server);
     const { committed } = database;
     // A leader that was paused during its election may wake up in an old epoch. It has no followers to commit with.
-    const before = this.#committedBefore(epoch);
+    const before = this.#getCommittedBefore(epoch);
     if (historyZxid < before) {
-      const [mine, all] = [hex(historyZxid), hex(before)];
-      this.#history.violate(`${server} leads epoch ${epoch} with ${mine}, though ${all} was committed`);
+      const [mine, all] = [toHex(historyZxid), toHex(before)];
+      this.#history.recordViolation(`${server} leads epoch ${epoch} with ${mine}, though ${all} was committed`);
     }
     const oldest = committed.length === 0 ? historyZxid : committed.minZxid;
     if (oldest > before && historyZxid > 0 && before > 0) this.#incomplete = true;

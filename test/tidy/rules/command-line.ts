@@ -1,8 +1,8 @@
 /** Rules that keep `src/cli` thin: nothing depends on it, and commands share typed functions instead of calling each other. */
 import ts from "typescript";
 import type { SourceFile } from "../repository.ts";
-import { roomOf } from "../rooms.ts";
-import { importsOf, lineOf, type Rule, walk } from "../rule.ts";
+import { findModule } from "../rooms.ts";
+import { getLineNumber, listImports, type Rule, walk } from "../rule.ts";
 
 const cli = "src/cli";
 /** The parser builds the input of a command, and `main` runs the command with it. */
@@ -12,8 +12,8 @@ export const commandLineRules: readonly Rule[] = [
   {
     name: "of a module other than src/cli imports nothing from src/cli, whatever the table of modules allows",
     check: (file) => {
-      if ((roomOf(file.path)?.path ?? cli) === cli) return [];
-      return importsOf(file)
+      if ((findModule(file.path)?.path ?? cli) === cli) return [];
+      return listImports(file)
         .filter(({ target }) => target?.startsWith(`${cli}/`))
         .map(({ target, line }) => `line ${line}: ${target}; move what both need into a module`);
     },
@@ -39,7 +39,7 @@ export const commandLineRules: readonly Rule[] = [
       ["src/cli/commands/a.ts", "runUp(context, { args: {}, options: { yes: true }, rest: [] });"],
       ["src/cli/commands/a.ts", "runUp(context, { ...input, options });"],
       ["src/cli/commands/a.ts", "const options = { ...desk.input.options, cluster };"],
-      ["src/cli/commands/a.ts", "meantCluster(place, { options: { cluster } });"],
+      ["src/cli/commands/a.ts", "resolveTargetCluster(place, { options: { cluster } });"],
     ],
     good: [
       ["src/cli/main.ts", "await invocation.spec.run(context, invocation.input);"],
@@ -59,8 +59,9 @@ export const commandLineRules: readonly Rule[] = [
 function findCommandCalls(file: SourceFile): string[] {
   const found: string[] = [];
   walk(file.tree, (node) => {
-    if (isCommandRun(node)) found.push(`line ${lineOf(file, node)}: runs a command; call a typed function`);
-    if (isCommandInput(node)) found.push(`line ${lineOf(file, node)}: a made-up command line; pass typed options`);
+    if (isCommandRun(node)) found.push(`line ${getLineNumber(file, node)}: runs a command; call a typed function`);
+    if (isCommandInput(node))
+      found.push(`line ${getLineNumber(file, node)}: a made-up command line; pass typed options`);
   });
   return found;
 }

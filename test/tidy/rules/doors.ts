@@ -1,20 +1,20 @@
 /** Rules for imports between rooms: they go to a room's index.ts, and only from rooms that may import it. */
-import { isDoor, looksInside, nameOf, outbuildings, roomOf } from "../rooms.ts";
-import { importsOf, type Rule } from "../rule.ts";
+import { canImportInternals, findModule, getModuleName, isEntryPoint, outbuildings } from "../rooms.ts";
+import { listImports, type Rule } from "../rule.ts";
 
-export const doorRules: readonly Rule[] = [
+export const entryPointRules: readonly Rule[] = [
   {
     name: "opens only doors that the table of rooms allows",
     check: (file) => {
-      const own = roomOf(file.path);
+      const own = findModule(file.path);
       if (own === undefined) return [];
-      return importsOf(file).flatMap(({ target, line }) => {
-        const other = target === undefined ? undefined : roomOf(target);
+      return listImports(file).flatMap(({ target, line }) => {
+        const other = target === undefined ? undefined : findModule(target);
         if (target === undefined || other === own) return [];
         if (other === undefined) {
           return target === "package.json" ? [] : [`line ${line}: ${target} belongs to no room`];
         }
-        if (own.mayImport.includes(nameOf(other))) return [];
+        if (own.mayImport.includes(getModuleName(other))) return [];
         return [`line ${line}: ${own.path} may not import ${other.path}`];
       });
     },
@@ -36,12 +36,17 @@ export const doorRules: readonly Rule[] = [
   {
     name: "enters another room by its door",
     check: (file) =>
-      importsOf(file).flatMap(({ target, line }) => {
-        const other = target === undefined ? undefined : roomOf(target);
-        if (target === undefined || other === undefined || other === roomOf(file.path) || isDoor(other, target))
+      listImports(file).flatMap(({ target, line }) => {
+        const other = target === undefined ? undefined : findModule(target);
+        if (
+          target === undefined ||
+          other === undefined ||
+          other === findModule(file.path) ||
+          isEntryPoint(other, target)
+        )
           return [];
-        if (looksInside(file.path, other)) return [];
-        return [`line ${line}: ${target} is not a door of ${other.path}: ${other.doors.join(", ")}`];
+        if (canImportInternals(file.path, other)) return [];
+        return [`line ${line}: ${target} is not a door of ${other.path}: ${other.entryPoints.join(", ")}`];
       }),
     bad: [
       ["src/topology/a.ts", 'import { x } from "../base/errors.ts";'],
@@ -61,7 +66,7 @@ export const doorRules: readonly Rule[] = [
     name: "lies in a room or an outbuilding",
     check: ({ path }) => {
       const known =
-        roomOf(path) !== undefined || ["bin", ...outbuildings].some((folder) => path.startsWith(`${folder}/`));
+        findModule(path) !== undefined || ["bin", ...outbuildings].some((folder) => path.startsWith(`${folder}/`));
       return known ? [] : ["no row of the table of rooms (test/tidy/rooms.ts, docs/architecture.md) has this folder"];
     },
     bad: [

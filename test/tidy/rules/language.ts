@@ -1,7 +1,7 @@
 /** Rules for the language: only the parts of TypeScript that Node can strip, and names that can be searched. */
 import ts from "typescript";
 import type { SourceFile } from "../repository.ts";
-import { lineOf, type Rule, walk } from "../rule.ts";
+import { getLineNumber, type Rule, walk } from "../rule.ts";
 
 /** A topology file is loaded by its path, so it has a default export. Node and other tools load some files in this form too. */
 const mayExportDefault = [
@@ -15,7 +15,7 @@ const mayExportDefault = [
 export const languageRules: readonly Rule[] = [
   {
     name: "gives every export a name",
-    check: (file) => (mayExportDefault.some((pattern) => pattern.test(file.path)) ? [] : defaultExports(file)),
+    check: (file) => (mayExportDefault.some((pattern) => pattern.test(file.path)) ? [] : findDefaultExports(file)),
     bad: [
       ["src/base/a.ts", "export default function f() {}"],
       ["src/base/a.ts", "const a = 1; export default a;"],
@@ -28,13 +28,14 @@ export const languageRules: readonly Rule[] = [
   },
   {
     name: "says what it holds: no any",
-    check: (file) => nodesOf(file, (node) => node.kind === ts.SyntaxKind.AnyKeyword, "any; use unknown, or the type"),
+    check: (file) =>
+      findMatchingNodes(file, (node) => node.kind === ts.SyntaxKind.AnyKeyword, "any; use unknown, or the type"),
     bad: [["src/base/a.ts", "const a: any = 1;"]],
     good: [["src/base/a.ts", 'const any = "any"; // any']],
   },
   {
     name: "uses only syntax that type stripping removes",
-    check: (file) => nodesOf(file, isNotErasable, "enum, namespace or parameter property"),
+    check: (file) => findMatchingNodes(file, isNotErasable, "enum, namespace or parameter property"),
     bad: [
       ["src/base/a.ts", "enum E { A }"],
       ["src/base/a.ts", "const enum E { A }"],
@@ -49,7 +50,7 @@ export const languageRules: readonly Rule[] = [
   {
     name: "does not silence the type checker",
     check: ({ text }) =>
-      linesWith(
+      findMatchingLines(
         text,
         new RegExp(`@ts-${"(ignore|nocheck)"}`),
         "repair the type, or @ts-expect-error in a test of types",
@@ -81,8 +82,8 @@ export const languageRules: readonly Rule[] = [
   },
 ];
 
-function defaultExports(file: SourceFile): string[] {
-  return nodesOf(
+function findDefaultExports(file: SourceFile): string[] {
+  return findMatchingNodes(
     file,
     (node) =>
       (ts.isExportAssignment(node) && node.isExportEquals !== true) ||
@@ -105,15 +106,15 @@ function isNotErasable(node: ts.Node): boolean {
   return ts.isParameter(node) && ts.isParameterPropertyDeclaration(node, node.parent);
 }
 
-function nodesOf(file: SourceFile, wanted: (node: ts.Node) => boolean, message: string): string[] {
+function findMatchingNodes(file: SourceFile, wanted: (node: ts.Node) => boolean, message: string): string[] {
   const found: string[] = [];
   walk(file.tree, (node) => {
-    if (wanted(node)) found.push(`line ${lineOf(file, node)}: ${message}`);
+    if (wanted(node)) found.push(`line ${getLineNumber(file, node)}: ${message}`);
   });
   return found;
 }
 
-export function linesWith(text: string, pattern: RegExp, message: string): string[] {
+export function findMatchingLines(text: string, pattern: RegExp, message: string): string[] {
   return text.split("\n").flatMap((line, index) => {
     const match = pattern.exec(line);
     return match === null ? [] : [`line ${index + 1}: ${match[0]}; ${message}`];

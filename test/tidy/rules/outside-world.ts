@@ -1,7 +1,7 @@
 /** Rules for the outside world: code gets time, random numbers, sockets, files and processes only from the Runtime. */
 import ts from "typescript";
 import type { SourceFile } from "../repository.ts";
-import { importsOf, lineOf, type Rule, walk } from "../rule.ts";
+import { getLineNumber, listImports, type Rule, walk } from "../rule.ts";
 
 /** Node's modules that only compute. All others affect something outside of the process. */
 const pureModules = new Set(
@@ -25,7 +25,7 @@ const pureModules = new Set(
 );
 
 /** Code that may use the outside world. The page runs in a browser, and a student's own program in Node. */
-const openPlaces = [
+const exemptPaths = [
   "src/base/runtime/real/",
   "src/cli/",
   "src/page/",
@@ -72,7 +72,7 @@ export const outsideWorldRules: readonly Rule[] = [
     name: "leaves Node's own doors to the outside to src/base/runtime/real",
     check: (file) => {
       if (isOpen(file.path) || file.path.startsWith("test/") || file.path.startsWith("labs/")) return [];
-      return importsOf(file)
+      return listImports(file)
         .filter(({ specifier, typeOnly }) => specifier.startsWith("node:") && !pureModules.has(specifier) && !typeOnly)
         .map(({ specifier, line }) => `line ${line}: ${specifier}; it comes through the Runtime`);
     },
@@ -90,7 +90,7 @@ export const outsideWorldRules: readonly Rule[] = [
   },
   {
     name: "asks the Runtime for time, chance, environment and output",
-    check: (file) => (isOpen(file.path) ? [] : bannedUses(file)),
+    check: (file) => (isOpen(file.path) ? [] : findBannedUses(file)),
     bad: [
       ...closed.map(([banned]): [string, string] => ["src/topology/a.ts", `const x = ${banned.replace("*", "log")};`]),
       ["labs/word-count/a.ts", "process.exit(1);"],
@@ -111,10 +111,10 @@ export const outsideWorldRules: readonly Rule[] = [
 ];
 
 function isOpen(path: string): boolean {
-  return openPlaces.some((place) => path.startsWith(place));
+  return exemptPaths.some((prefix) => path.startsWith(prefix));
 }
 
-function bannedUses(file: SourceFile): string[] {
+function findBannedUses(file: SourceFile): string[] {
   const found: string[] = [];
   const inTests = file.path.startsWith("test/");
   const isLab = file.path.startsWith("labs/");
@@ -122,19 +122,19 @@ function bannedUses(file: SourceFile): string[] {
     inTests ? closedInTests.includes(banned) : !(isLab && openInLabs.includes(banned)),
   );
   walk(file.tree, (node) => {
-    const used = globalUse(node);
+    const used = findGlobalUse(node);
     const ban = used === undefined ? undefined : bans.find(([banned]) => matches(banned, used));
-    if (ban !== undefined) found.push(`line ${lineOf(file, node)}: ${used}; use ${ban[1]}`);
+    if (ban !== undefined) found.push(`line ${getLineNumber(file, node)}: ${used}; use ${ban[1]}`);
     if (ts.isNewExpression(node) && ts.isIdentifier(node.expression) && node.expression.text === "Date") {
       if ((node.arguments?.length ?? 0) === 0)
-        found.push(`line ${lineOf(file, node)}: new Date(); use runtime.clock.nowMs`);
+        found.push(`line ${getLineNumber(file, node)}: new Date(); use runtime.clock.nowMs`);
     }
   });
   return found;
 }
 
 /** Finds `setTimeout` or `Math.random` where the name means the global, not a member or a declaration. */
-function globalUse(node: ts.Node): string | undefined {
+function findGlobalUse(node: ts.Node): string | undefined {
   if (ts.isPropertyAccessExpression(node) && ts.isIdentifier(node.expression)) {
     return node.expression.text === "globalThis" ? node.name.text : `${node.expression.text}.${node.name.text}`;
   }

@@ -1,6 +1,6 @@
 /** The rule that keeps the knowledge of where a cluster lives in `Site` and in the traits of its target. */
 import ts from "typescript";
-import { lineOf, type Rule, walk } from "../rule.ts";
+import { getLineNumber, type Rule, walk } from "../rule.ts";
 
 const targets = ["processes", "containers", "ssh"];
 
@@ -16,7 +16,7 @@ export const siteRules: readonly Rule[] = [
       walk(file.tree, (node) => {
         if (!ts.isStringLiteralLike(node) || !targets.includes(node.text)) return;
         if (/target/i.test(findComparedValue(node)?.getText(file.tree) ?? ""))
-          found.push(`line ${lineOf(file, node)}: the target is compared with "${node.text}"`);
+          found.push(`line ${getLineNumber(file, node)}: the target is compared with "${node.text}"`);
       });
       return found;
     },

@@ -1,7 +1,7 @@
 /** Rules for the size of files, functions and lines, so that a reader can understand each as a whole. */
 import ts from "typescript";
 import type { SourceFile } from "../repository.ts";
-import { lineOf, type Rule, walk } from "../rule.ts";
+import { getLineNumber, type Rule, walk } from "../rule.ts";
 
 const fileLines = 400;
 const functionLines = 70;
@@ -36,7 +36,7 @@ export const sizeRules: readonly Rule[] = [
   },
   {
     name: `has functions of at most ${functionLines} lines`,
-    check: longFunctions,
+    check: findLongFunctions,
     bad: [
       ["src/base/a.ts", `function f() {\n${"x;\n".repeat(functionLines)}}`],
       ["src/base/a.ts", `class C { m() {\n${"x;\n".repeat(functionLines)}} }`],
@@ -63,31 +63,32 @@ function countDocCommentLines({ text, tree }: SourceFile): number {
   return [...lines.values()].reduce((sum, count) => sum + count, 0);
 }
 
-function longFunctions(file: SourceFile): string[] {
+function findLongFunctions(file: SourceFile): string[] {
   const found: string[] = [];
   walk(file.tree, (node) => {
-    if (!ts.isFunctionLike(node) || (file.path.startsWith("test/") && groupsTests(node))) return;
-    const lines = linesOf(file, node) - textLinesIn(file, node);
-    if (lines > functionLines) found.push(`line ${lineOf(file, node)}: a function of ${lines} lines`);
+    if (!ts.isFunctionLike(node) || (file.path.startsWith("test/") && isTestGroup(node))) return;
+    const lines = countLines(file, node) - countTextLines(file, node);
+    if (lines > functionLines) found.push(`line ${getLineNumber(file, node)}: a function of ${lines} lines`);
   });
   return found;
 }
 
-function linesOf(file: SourceFile, node: ts.Node): number {
-  return file.tree.getLineAndCharacterOfPosition(node.end).line + 2 - lineOf(file, node);
+function countLines(file: SourceFile, node: ts.Node): number {
+  return file.tree.getLineAndCharacterOfPosition(node.end).line + 2 - getLineNumber(file, node);
 }
 
 /** Lines of a text inside a function do not count as code. */
-function textLinesIn(file: SourceFile, node: ts.Node): number {
+function countTextLines(file: SourceFile, node: ts.Node): number {
   let lines = 0;
   walk(node, (inner) => {
-    if (ts.isTemplateExpression(inner) || ts.isNoSubstitutionTemplateLiteral(inner)) lines += linesOf(file, inner) - 1;
+    if (ts.isTemplateExpression(inner) || ts.isNoSubstitutionTemplateLiteral(inner))
+      lines += countLines(file, inner) - 1;
   });
   return lines;
 }
 
 /** The body of `describe`, and the functions of a contract suite, only list tests. */
-function groupsTests(node: ts.SignatureDeclaration): boolean {
+function isTestGroup(node: ts.SignatureDeclaration): boolean {
   const body = "body" in node ? node.body : undefined;
   if (body === undefined || !ts.isBlock(body)) return false;
   const { parent } = node;

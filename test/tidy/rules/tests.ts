@@ -2,7 +2,7 @@
 
 import ts from "typescript";
 import type { SourceFile } from "../repository.ts";
-import { lineOf, type Rule, walk } from "../rule.ts";
+import { getLineNumber, type Rule, walk } from "../rule.ts";
 
 /** A shorter limit belongs to its test, which usually expects it to run out. */
 const ownLimitMaxMs = 9999;
@@ -47,10 +47,10 @@ function findEmptyAssertions(file: SourceFile): string[] {
     const isEvery =
       actual !== undefined && ts.isCallExpression(actual) && actual.expression.getText(file.tree).endsWith(".every");
     if (isEvery && node.expression.name.text === "ok")
-      found.push(`line ${lineOf(file, node)}: use assertEvery of test/kit`);
+      found.push(`line ${getLineNumber(file, node)}: use assertEvery of test/kit`);
     const text = actual?.getText(file.tree) ?? "(";
     if (!text.includes("(") && text === expected?.getText(file.tree))
-      found.push(`line ${lineOf(file, node)}: both sides are ${text}`);
+      found.push(`line ${getLineNumber(file, node)}: both sides are ${text}`);
   });
   return found;
 }
@@ -70,7 +70,7 @@ function findOwnLimits(file: SourceFile): string[] {
       isOwn ||= isLong(part) || (ts.isIdentifier(part) && constants.has(part.text));
     });
     return isOwn
-      ? [`line ${lineOf(file, limit)}: take a row of \`timeouts\` instead of ${limit.getText(file.tree)}`]
+      ? [`line ${getLineNumber(file, limit)}: take a row of \`timeouts\` instead of ${limit.getText(file.tree)}`]
       : [];
   });
 }

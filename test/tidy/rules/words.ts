@@ -1,6 +1,6 @@
 /** Rules for words that have no place in finished work, and for paths and hosts that exist on only one machine. */
 import type { Rule } from "../rule.ts";
-import { linesWith } from "./language.ts";
+import { findMatchingLines } from "./language.ts";
 
 /** The parts are joined here, so that this file does not break its own rule. */
 const unfinished = [
@@ -20,11 +20,11 @@ const rootPaths = ["/ro", "ot/"].join("");
 /** Texts that are data, such as word lists and the text that is counted. */
 const isData = (path: string): boolean => /\.txt$/.test(path);
 
-export const wordRules: readonly Rule[] = [
+export const bannedTextRules: readonly Rule[] = [
   {
     name: "is finished",
     check: ({ path, text }) =>
-      isData(path) ? [] : linesWith(text, new RegExp(unfinished.join("|")), "finish it, or leave it out"),
+      isData(path) ? [] : findMatchingLines(text, new RegExp(unfinished.join("|")), "finish it, or leave it out"),
     bad: [
       ["src/base/a.ts", `// TO${"DO"}: later`],
       ["src/base/a.ts", `// good enough for ${"now"}`],
@@ -36,14 +36,14 @@ export const wordRules: readonly Rule[] = [
   {
     name: "names no machine's own paths and no package registry",
     check: ({ path, text }) => [
-      ...linesWith(
+      ...findMatchingLines(
         text,
         new RegExp(`(^|[\\s"'\`(=:])(${machinePaths}|${rootPaths}|/home/\\w+/|/Users/\\w+/)`),
         "a path of one machine",
       ),
-      ...(isData(path) ? [] : linesWith(text, /\bregistry\.[a-z0-9-]+\.[a-z]{2,}/, "a registry's host name")),
+      ...(isData(path) ? [] : findMatchingLines(text, /\bregistry\.[a-z0-9-]+\.[a-z]{2,}/, "a registry's host name")),
       ...(path.endsWith("package-lock.json")
-        ? linesWith(text, /"resolved":/, "an address that other machines may not have")
+        ? findMatchingLines(text, /"resolved":/, "an address that other machines may not have")
         : []),
     ],
     bad: [

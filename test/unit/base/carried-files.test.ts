@@ -1,7 +1,7 @@
 /** Checks that files come out of the executable as they were put in. */
 import assert from "node:assert/strict";
 import { it } from "node:test";
-import { filesOf, joinFiles } from "../../../src/base/runtime/real/carried-files.ts";
+import { joinFiles, splitFiles } from "../../../src/base/runtime/real/carried-files.ts";
 
 it("files that are joined for the executable are read back unchanged and in order", () => {
   const files = new Map([
@@ -9,6 +9,6 @@ it("files that are joined for the executable are read back unchanged and in orde
     ["7", Buffer.alloc(0)],
     ["a", Buffer.from([0x0a, 0xff, 0])],
   ]);
-  assert.deepEqual([...filesOf(joinFiles(files))], [...files]);
-  assert.deepEqual([...filesOf(joinFiles(new Map()))], []);
+  assert.deepEqual([...splitFiles(joinFiles(files))], [...files]);
+  assert.deepEqual([...splitFiles(joinFiles(new Map()))], []);
 });

@@ -4,7 +4,7 @@ import fc from "fast-check";
 import { SeededRandom } from "../../../src/base/index.ts";
 import { DiskFile } from "../../../src/base/runtime/simulated/disk-file.ts";
 
-interface Step {
+interface PrepareContext {
   readonly kind: "write" | "truncate" | "sync";
   readonly at: number;
   readonly length: number;
@@ -12,7 +12,7 @@ interface Step {
 
 const steps = fc.array(
   fc.record({
-    kind: fc.constantFrom<Step["kind"]>("write", "write", "write", "truncate", "sync"),
+    kind: fc.constantFrom<PrepareContext["kind"]>("write", "write", "write", "truncate", "sync"),
     at: fc.integer({ min: 0, max: 10_000 }),
     length: fc.integer({ min: 0, max: 6000 }),
   }),
@@ -36,13 +36,13 @@ class Model {
   }
 }
 
-function contents(file: DiskFile): Uint8Array {
+function readContents(file: DiskFile): Uint8Array {
   const bytes = new Uint8Array(file.size);
   file.read(bytes, 0);
   return bytes;
 }
 
-function play(script: readonly Step[]) {
+function runScript(script: readonly PrepareContext[]) {
   const file = new DiskFile("1", 0);
   const model = new Model();
   let durable = model.bytes;
@@ -51,7 +51,7 @@ function play(script: readonly Step[]) {
   for (const [i, step] of script.entries()) {
     const part = new Uint8Array(step.length).fill(i + 1);
     if (step.kind === "sync") {
-      file.synced(file.changes);
+      file.markSynced(file.changes);
       durable = model.bytes.slice();
       since = [durable];
       continue;
@@ -72,8 +72,8 @@ describe("a file on a simulated disk", () => {
   it("reads back what was written", () => {
     fc.assert(
       fc.property(steps, (script) => {
-        const { file, model } = play(script);
-        assert.deepEqual(contents(file), model.bytes);
+        const { file, model } = runScript(script);
+        assert.deepEqual(readContents(file), model.bytes);
       }),
     );
   });
@@ -81,9 +81,9 @@ describe("a file on a simulated disk", () => {
   it("reverts to its synced contents after a power cut that drops all unsynced writes", () => {
     fc.assert(
       fc.property(steps, (script) => {
-        const { file, durable } = play(script);
+        const { file, durable } = runScript(script);
         file.powerOff(new SeededRandom(1), false);
-        assert.deepEqual(contents(file), durable);
+        assert.deepEqual(readContents(file), durable);
       }),
     );
   });
@@ -91,17 +91,17 @@ describe("a file on a simulated disk", () => {
   it("keeps, loses, tears or scatters unsynced writes in a power cut, depending on the seed", () => {
     const fates = new Set<string>();
     for (let seed = 0; seed < 60; seed++) {
-      const { file, durable, since } = play([
+      const { file, durable, since } = runScript([
         { kind: "write", at: 0, length: 5000 },
         { kind: "sync", at: 0, length: 0 },
         { kind: "write", at: 5000, length: 3000 },
         { kind: "write", at: 8000, length: 3000 },
       ]);
       file.powerOff(new SeededRandom(seed), true);
-      const left = contents(file);
+      const left = readContents(file);
       assert.deepEqual(left.subarray(0, 5000), durable.subarray(0, 5000), "what was synced stays");
-      const whole = since.findIndex((state) => Buffer.compare(state, left) === 0);
-      if (whole >= 0) fates.add(`the first ${whole}`);
+      const matchIndex = since.findIndex((state) => Buffer.compare(state, left) === 0);
+      if (matchIndex >= 0) fates.add(`the first ${matchIndex}`);
       else fates.add(left.includes(0) ? "scattered" : "torn");
     }
     for (const fate of ["the first 0", "the first 2", "scattered", "torn"])

@@ -2,9 +2,9 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import fc from "fast-check";
-import { FrameCutter } from "../../../src/base/index.ts";
+import { FrameDecoder } from "../../../src/base/index.ts";
 
-function framed(bodies: readonly Uint8Array[]): Buffer {
+function toFramed(bodies: readonly Uint8Array[]): Buffer {
   return Buffer.concat(
     bodies.flatMap((body) => {
       const length = Buffer.alloc(4);
@@ -20,12 +20,12 @@ describe("a frame decoder", () => {
     const cuts = fc.array(fc.nat({ max: 400 }), { maxLength: 12 });
     fc.assert(
       fc.property(bodies, cuts, (sent, at) => {
-        const stream = framed(sent);
+        const stream = toFramed(sent);
         const edges = [0, ...at.map((cut) => cut % (stream.length + 1)).sort((a, b) => a - b), stream.length];
-        const reader = new FrameCutter(40);
+        const reader = new FrameDecoder(40);
         const got: Buffer[] = [];
         for (let index = 1; index < edges.length; index++) {
-          reader.cut(stream.subarray(edges[index - 1], edges[index]), (body) => got.push(Buffer.from(body)));
+          reader.decode(stream.subarray(edges[index - 1], edges[index]), (body) => got.push(Buffer.from(body)));
         }
         assert.deepEqual(
           got,
@@ -37,11 +37,11 @@ describe("a frame decoder", () => {
 
   it("rejects an empty frame when a minimum length is set", () => {
     assert.equal(
-      new FrameCutter(40).cut(Buffer.alloc(4), () => {}),
+      new FrameDecoder(40).decode(Buffer.alloc(4), () => {}),
       true,
     );
     assert.equal(
-      new FrameCutter(40, 1).cut(Buffer.alloc(4), () => {}),
+      new FrameDecoder(40, 1).decode(Buffer.alloc(4), () => {}),
       false,
     );
   });
@@ -50,9 +50,9 @@ describe("a frame decoder", () => {
     for (const length of [-1, 41, 0x7fffffff]) {
       const bytes = Buffer.alloc(4);
       bytes.writeInt32BE(length);
-      const cutter = new FrameCutter(40);
+      const cutter = new FrameDecoder(40);
       assert.equal(
-        cutter.cut(bytes, () => {}),
+        cutter.decode(bytes, () => {}),
         false,
       );
       assert.match(cutter.fault ?? "", /announces a frame/);

@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import type { LogLevel, LogLine } from "../../../src/base/index.ts";
-import { createLog, jsonText, plainText } from "../../../src/base/log.ts";
+import { createLog, formatJsonLine, formatPlainLine } from "../../../src/base/log.ts";
 
-function logged(level: LogLevel | undefined, write: (log: ReturnType<typeof createLog>) => void): LogLine[] {
+function captureLog(level: LogLevel | undefined, write: (log: ReturnType<typeof createLog>) => void): LogLine[] {
   const lines: LogLine[] = [];
   const nowMs = () => Date.UTC(2026, 0, 31, 12, 0, 0, 5);
   write(
@@ -14,7 +14,7 @@ function logged(level: LogLevel | undefined, write: (log: ReturnType<typeof crea
 
 describe("log", () => {
   it("drops messages below its level", () => {
-    const all = (log: ReturnType<typeof createLog>) => {
+    const writeAllLevels = (log: ReturnType<typeof createLog>) => {
       log.write("trace", "a");
       log.debug("b");
       log.info("c");
@@ -22,19 +22,19 @@ describe("log", () => {
       log.error("e");
     };
     assert.equal(
-      logged(undefined, all)
+      captureLog(undefined, writeAllLevels)
         .map((line) => line.message)
         .join(""),
       "cde",
     );
     assert.equal(
-      logged("trace", all)
+      captureLog("trace", writeAllLevels)
         .map((line) => line.message)
         .join(""),
       "abcde",
     );
     assert.equal(
-      logged("error", all)
+      captureLog("error", writeAllLevels)
         .map((line) => line.level)
         .join(""),
       "error",
@@ -42,7 +42,7 @@ describe("log", () => {
   });
 
   it("formats a plain-text entry as one line, whatever its values", () => {
-    const [line] = logged("info", (log) =>
+    const [line] = captureLog("info", (log) =>
       log.warn("Two\nlines", {
         topology: "wc",
         path: "a b",
@@ -53,22 +53,22 @@ describe("log", () => {
       }),
     );
     assert.equal(
-      plainText(line!),
+      formatPlainLine(line!),
       String.raw`2026-01-31 12:00:00.005 WARN  nimbus Two\nlines topology=wc path="a b" slots=2 error="x y" list=[1,"7"] none=undefined`,
     );
   });
 
   it("formats a JSON entry as one object, and renames fields that collide with its own keys", () => {
-    const [line] = logged("info", (log) =>
+    const [line] = captureLog("info", (log) =>
       log.info("started", { port: 6627, level: "field", error: new Error("why"), big: 1n }),
     );
-    const parsed = JSON.parse(jsonText(line!)) as Record<string, unknown>;
+    const parsed = JSON.parse(formatJsonLine(line!)) as Record<string, unknown>;
     assert.deepEqual(Object.keys(parsed), ["time", "level", "name", "message", "port", "level_", "error", "big"]);
     assert.equal(parsed.time, "2026-01-31T12:00:00.005Z");
     assert.equal(parsed.level, "info");
     assert.equal(parsed.level_, "field");
     assert.equal(parsed.big, "1");
     assert.equal((parsed.error as { message: string }).message, "why");
-    assert.ok(!jsonText(line!).includes("\n"));
+    assert.ok(!formatJsonLine(line!).includes("\n"));
   });
 });

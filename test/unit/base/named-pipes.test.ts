@@ -2,10 +2,10 @@ import assert from "node:assert/strict";
 import { readdir, readlink } from "node:fs/promises";
 import os from "node:os";
 import { after, afterEach, before, describe, it } from "node:test";
-import { type Pipe, realRuntime } from "../../../src/base/index.ts";
-import { temporaryDirectory } from "../../kit/index.ts";
+import { createRealRuntime, type Pipe } from "../../../src/base/index.ts";
+import { createTemporaryDirectory } from "../../kit/index.ts";
 
-const { processes } = realRuntime({ name: "talker", self: { command: [] } });
+const { processes } = createRealRuntime({ name: "talker", self: { command: [] } });
 const repeat = {
   program: process.execPath,
   args: ["-e", "process.stdin.pipe(process.stdout)"],
@@ -14,16 +14,16 @@ const repeat = {
 
 const notLinux = process.platform === "linux" ? false : "pipes of the system are used on Linux only";
 
-function heard(pipe: Pipe): Promise<string> {
+function receive(pipe: Pipe): Promise<string> {
   return new Promise((resolve) => pipe.handle({ data: (bytes) => resolve(Buffer.from(bytes).toString()), close() {} }));
 }
 
 describe("pipes to a child process", () => {
   const { PATH, TMPDIR } = process.env;
-  let directory: Awaited<ReturnType<typeof temporaryDirectory>>;
+  let directory: Awaited<ReturnType<typeof createTemporaryDirectory>>;
 
   before(async () => {
-    directory = await temporaryDirectory();
+    directory = await createTemporaryDirectory();
     process.env.TMPDIR = directory.path;
   });
 
@@ -44,7 +44,7 @@ describe("pipes to a child process", () => {
       process.env.PATH = path;
       const child = await processes.spawn(repeat);
       const pipe = child.pipe ?? assert.fail("it has a pipe");
-      const answer = heard(pipe);
+      const answer = receive(pipe);
       pipe.write(Buffer.from("hello"));
       assert.equal(await answer, "hello");
       pipe.end();

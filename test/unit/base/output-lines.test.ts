@@ -5,7 +5,7 @@ import { describe, it } from "node:test";
 import fc from "fast-check";
 import { readLines } from "../../../src/base/runtime/real/output-lines.ts";
 
-async function linesOf(chunks: readonly Uint8Array[]): Promise<string[]> {
+async function collectLines(chunks: readonly Uint8Array[]): Promise<string[]> {
   const stream = new PassThrough();
   const lines: string[] = [];
   readLines(stream, (line) => lines.push(line));
@@ -21,9 +21,9 @@ describe("output lines", () => {
     const bytes = new TextEncoder().encode(text);
     await fc.assert(
       fc.asyncProperty(fc.array(fc.integer({ min: 0, max: bytes.length }), { maxLength: 8 }), async (cuts) => {
-        const places = [0, ...cuts.sort((a, b) => a - b), bytes.length];
-        const chunks = places.slice(1).map((to, i) => bytes.subarray(places[i], to));
-        assert.deepEqual(await linesOf(chunks.filter((chunk) => chunk.length > 0)), [
+        const offsets = [0, ...cuts.sort((a, b) => a - b), bytes.length];
+        const chunks = offsets.slice(1).map((to, i) => bytes.subarray(offsets[i], to));
+        assert.deepEqual(await collectLines(chunks.filter((chunk) => chunk.length > 0)), [
           "one",
           "two 两",
           "",
@@ -35,7 +35,7 @@ describe("output lines", () => {
   });
 
   it("are split into pieces of at most 1 MiB when no newline arrives", async () => {
-    const lines = await linesOf([new Uint8Array(2_500_000).fill(97)]);
+    const lines = await collectLines([new Uint8Array(2_500_000).fill(97)]);
     assert.ok(lines.length >= 2 && lines.every((line) => line.length <= 1 << 20), `${lines.length}`);
     assert.equal(lines.join("").length, 2_500_000);
   });

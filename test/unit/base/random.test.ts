@@ -15,7 +15,7 @@ describe("seeded random", () => {
       new SeededRandom(7, "net"),
       new SeededRandom(7 + 2 ** 32, "disk"),
     ]) {
-      const shared = draw(other, 100).filter((word) => first.includes(word));
+      const shared = draw(other, 100).filter((value) => first.includes(value));
       assert.ok(shared.length < 3, `${shared.length} words shared`);
     }
   });

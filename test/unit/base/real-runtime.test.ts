@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { type LogLine, realRuntime } from "../../../src/base/index.ts";
+import { createRealRuntime, type LogLine } from "../../../src/base/index.ts";
 
 describe("real runtime", () => {
   const lines: LogLine[] = [];
-  const runtime = realRuntime({
+  const runtime = createRealRuntime({
     name: "worker-6700",
     self: { command: [] },
     sink: (line) => lines.push(line),
@@ -39,8 +39,8 @@ describe("real runtime", () => {
   });
 
   it("reports whether a process is alive", () => {
-    assert.equal(runtime.processes.alive(process.pid), true);
-    assert.equal(runtime.processes.alive(2 ** 22 + 1), false);
+    assert.equal(runtime.processes.isAlive(process.pid), true);
+    assert.equal(runtime.processes.isAlive(2 ** 22 + 1), false);
     assert.equal(runtime.processes.parentChannel(), null);
   });
 });

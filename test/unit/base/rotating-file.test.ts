@@ -3,11 +3,11 @@ import { readdirSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { describe, it } from "node:test";
 import { openRotatingFile } from "../../../src/base/index.ts";
-import { temporaryDirectory } from "../../kit/index.ts";
+import { createTemporaryDirectory } from "../../kit/index.ts";
 
 describe("a rotating file", () => {
   it("keeps complete lines in a bounded number of files of bounded size, the newest under its own name", async () => {
-    await using folder = await temporaryDirectory();
+    await using folder = await createTemporaryDirectory();
     const path = join(folder.path, "logs", "worker.log");
     const file = openRotatingFile({ path, bytesMax: 100, keptMax: 3 });
     const lines = Array.from({ length: 40 }, (_, index) => `line ${String(index).padStart(14, "0")}`);
@@ -25,7 +25,7 @@ describe("a rotating file", () => {
   });
 
   it("appends to an existing file, and accepts a line that is longer than the size limit", async () => {
-    await using folder = await temporaryDirectory();
+    await using folder = await createTemporaryDirectory();
     const path = join(folder.path, "worker.log");
     const first = openRotatingFile({ path, bytesMax: 60, keptMax: 1 });
     first.write("from the life before");
@@ -39,7 +39,7 @@ describe("a rotating file", () => {
   });
 
   it("drops lines that cannot be written, and later reports how many", async () => {
-    await using folder = await temporaryDirectory();
+    await using folder = await createTemporaryDirectory();
     const path = join(folder.path, "logs", "worker.log");
     const file = openRotatingFile({ path, bytesMax: 20, keptMax: 1 });
     file.write("the first file");

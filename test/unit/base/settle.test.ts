@@ -23,11 +23,11 @@ function observe(steps: readonly (() => void)[], done: () => number): Promise<nu
 describe("a loop that settles promises between steps", () => {
   it("lets every promise settle before the next step, however long the chain", async () => {
     let done = 0;
-    const chain = (length: number) => async () => {
+    const createChain = (length: number) => async () => {
       for (let i = 0; i < length; i++) await Promise.resolve(i);
       done++;
     };
-    const steps = Array.from({ length: 3000 }, (_, i) => () => void chain(i % 50)());
+    const steps = Array.from({ length: 3000 }, (_, i) => () => void createChain(i % 50)());
     const seen = await observe(steps, () => done);
     assert.deepEqual(
       seen,

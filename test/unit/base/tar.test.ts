@@ -4,21 +4,21 @@ import { chmod, mkdir, readFile, readlink, stat, symlink, writeFile } from "node
 import { dirname } from "node:path";
 import { describe, it } from "node:test";
 import { gunzipSync } from "node:zlib";
-import { readTar, type TarEntry, tarEnd, tarEntry, tarOf, textFile } from "../../../src/base/index.ts";
-import { outputOf, startProcess, temporaryDirectory, timeouts } from "../../kit/index.ts";
+import { encodeTarEntry, readTar, type TarEntry, tarEnd, toTarContent, writeTar } from "../../../src/base/index.ts";
+import { createTemporaryDirectory, startProcess, timeouts, waitForOutput } from "../../kit/index.ts";
 
 const paths = ["bin/run", `a/${"文".repeat(40)}/c`, `${"a".repeat(150)}/${"b".repeat(100)}`, `c/${"d".repeat(98)}`];
 const files = paths.map((path, index) => ({ path, isExecutable: index === 0, bytes: Buffer.alloc(256 * index, "x") }));
 
 describe("a tar archive", () => {
   it("is unpacked by tar with its long names, modes, folders and links", async () => {
-    await using folder = await temporaryDirectory();
+    await using folder = await createTemporaryDirectory();
     const entries: TarEntry[] = [
       { path: "tmp", mode: 0o700, content: { kind: "folder" } },
       { path: "link", mode: 0o777, content: { kind: "link", to: "bin/run" } },
-      ...paths.map((path) => ({ path, mode: 0o755, content: textFile(path) })),
+      ...paths.map((path) => ({ path, mode: 0o755, content: toTarContent(path) })),
     ];
-    await writeFile(folder.join("a.tar"), tarOf(entries));
+    await writeFile(folder.join("a.tar"), writeTar(entries));
     await run(folder.path, "tar", "-xpf", "a.tar");
     for (const path of paths) assert.equal(await readFile(folder.join(path), "utf8"), path);
     assert.equal(await readlink(folder.join("link")), "bin/run");
@@ -27,7 +27,7 @@ describe("a tar archive", () => {
   });
 
   it("is read when tar has written it, unless it holds a link", async () => {
-    await using folder = await temporaryDirectory();
+    await using folder = await createTemporaryDirectory();
     await writeFiles(folder.path, files);
     await symlink("bin/run", folder.join("link"));
     await run(folder.path, "tar", "--format=ustar", "-cf", "a.tar", ...paths);
@@ -37,7 +37,7 @@ describe("a tar archive", () => {
   });
 
   it("is read when npm has written it", async () => {
-    await using folder = await temporaryDirectory();
+    await using folder = await createTemporaryDirectory();
     const manifest = {
       path: "package.json",
       isExecutable: false,
@@ -55,13 +55,13 @@ describe("a tar archive", () => {
 
   it("is not written with a name that would be cut", () => {
     for (const path of [`a/${"b".repeat(101)}`, `${"a".repeat(156)}/b`, `a/${"文".repeat(34)}`])
-      assert.throws(() => tarEntry({ path, isExecutable: false, bytes: Buffer.alloc(0) }), RangeError, path);
+      assert.throws(() => encodeTarEntry({ path, isExecutable: false, bytes: Buffer.alloc(0) }), RangeError, path);
   });
 
   it("is refused when a byte of a header has changed", () => {
     // These lie in the name, the mode, the size, the checksum and the prefix.
     for (const at of [0, 100, 124, 150, 400]) {
-      const archive = Buffer.concat([...files.map(tarEntry), tarEnd]);
+      const archive = Buffer.concat([...files.map(encodeTarEntry), tarEnd]);
       archive[at] = 0x81;
       assert.equal(readTar(archive), null, `byte ${at}`);
     }
@@ -77,5 +77,5 @@ async function writeFiles(folder: string, written: typeof files): Promise<void> 
 }
 
 function run(cwd: string, program: string, ...args: string[]): Promise<string> {
-  return outputOf(startProcess(program, args, { cwd }), timeouts.command);
+  return waitForOutput(startProcess(program, args, { cwd }), timeouts.command);
 }

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import fc from "fast-check";
-import { visiblePrint, visibleText } from "../../../src/base/index.ts";
+import { escapeControls, sanitizeOutputLine } from "../../../src/base/index.ts";
 
 const esc = "\u001b";
 /** The characters that control a terminal, except ESC [ … m and tabs. */
@@ -16,14 +16,14 @@ describe("untrusted text", () => {
     ["\u007f\u009b31m", String.raw`\x7f\x9b31m`],
     ["abc\u202edcba\u2066", String.raw`abc\u202edcba\u2066`],
   ];
-  for (const [text, shown] of texts) it(`is shown as ${shown}`, () => assert.equal(visibleText(text), shown));
+  for (const [text, shown] of texts) it(`is shown as ${shown}`, () => assert.equal(escapeControls(text), shown));
 
   it("never reaches the terminal with control characters other than colours and tabs", () => {
     const text = fc.string({ unit: "binary" });
-    fc.assert(fc.property(text, (any) => !steering.test(visibleText(any))));
+    fc.assert(fc.property(text, (any) => !steering.test(escapeControls(any))));
     fc.assert(
       fc.property(text, fc.string({ unit: fc.constantFrom(esc, "[", "m", "3", "1", "J", "\t", "x") }), (a, b) => {
-        const shown = visiblePrint(a + b);
+        const shown = sanitizeOutputLine(a + b);
         return !steering.test(shown.replaceAll(new RegExp(`${esc}\\[[0-9:;]*m|\t`, "g"), ""));
       }),
     );
@@ -32,8 +32,8 @@ describe("untrusted text", () => {
 
 describe("a line that a program printed", () => {
   it("keeps its tabs and colours, and resets the colours at its end", () => {
-    assert.equal(visiblePrint("a\tb"), "a\tb");
-    assert.equal(visiblePrint(`${esc}[1;31mred${esc}[m!`), `${esc}[1;31mred${esc}[m!${esc}[0m`);
-    assert.equal(visiblePrint(`${esc}[2Jgone${esc}[31m`), `\\x1b[2Jgone${esc}[31m${esc}[0m`);
+    assert.equal(sanitizeOutputLine("a\tb"), "a\tb");
+    assert.equal(sanitizeOutputLine(`${esc}[1;31mred${esc}[m!`), `${esc}[1;31mred${esc}[m!${esc}[0m`);
+    assert.equal(sanitizeOutputLine(`${esc}[2Jgone${esc}[31m`), `\\x1b[2Jgone${esc}[31m${esc}[0m`);
   });
 });

@@ -1,21 +1,21 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { bucketOf, quantileMs } from "../../../bench/peer/buckets.ts";
-import { costs, type Entry, table, withOutput } from "../../../bench/peer/report.ts";
+import { computeQuantileMs, toBucket } from "../../../bench/peer/buckets.ts";
+import { type Entry, formatCosts, formatTable, withOutput } from "../../../bench/peer/report.ts";
 
 const theirs = [100, 50, 125];
 const entries: Entry[] = [300, 200, 400].flatMap((rate, round) => [
-  { round, name: "words", column: "storm-lab", figures: { "1000/s": rate }, processes: worker(50, 1) },
+  { round, name: "words", column: "storm-lab", figures: { "1000/s": rate }, processes: createWorker(50, 1) },
   {
     round,
     name: "words",
     column: "Apache Storm",
     figures: { "1000/s": theirs[round]!, "p99 ms": 8 },
-    processes: [...worker(200, 1.5), ...worker(100, 0.25)],
+    processes: [...createWorker(200, 1.5), ...createWorker(100, 0.25)],
   },
 ]);
 
-function worker(pssMb: number, cores: number): Entry["processes"] {
+function createWorker(pssMb: number, cores: number): Entry["processes"] {
   return [{ role: "worker", pssMb, cores }];
 }
 
@@ -26,20 +26,20 @@ describe("the comparison with Apache Storm", () => {
       { name: "words", figure: "1000/s", goal: { sign: "≥", ratio: 3.1 } },
       { name: "words", figure: "p99 ms" },
     ] as const;
-    const [, reached = "", missed = "", oneSided = ""] = table(lines, entries).split("\n");
+    const [, reached = "", missed = "", oneSided = ""] = formatTable(lines, entries).split("\n");
     assert.match(reached, /^words +1000\/s +300 \(200–400\) +100 \(50–125\) +– +3 +– {2}≥ 3 ✓$/);
     assert.match(missed, /≥ 3.1 ✗$/);
     assert.match(oneSided, /p99 ms +– +8 \(8–8\) +– +– +–$/);
   });
 
   it("sums the costs of the processes of one role", () => {
-    assert.match(costs(["words"], entries), /\nwords +worker +50 +1\.00 +300 +1\.75$/);
+    assert.match(formatCosts(["words"], entries), /\nwords +worker +50 +1\.00 +300 +1\.75$/);
   });
 
   it("replaces the block after its command and nothing else", () => {
-    const block = (text: string) =>
+    const createBlock = (text: string) =>
       `# A\n\n\`\`\`\nrun a\n\`\`\`\n\n\`\`\`\n1\n\`\`\`\n\n\`\`\`\nrun b\n\`\`\`\n\n\`\`\`\n${text}\n\`\`\`\n\nend\n`;
-    assert.equal(withOutput(block("2\n2"), "B", "run b", "3\n4\n"), block("3\n4"));
+    assert.equal(withOutput(createBlock("2\n2"), "B", "run b", "3\n4\n"), createBlock("3\n4"));
     const begun = withOutput("# A\n", "B", "run b", "1");
     assert.equal(begun, "# A\n\n## B\n\n```\nrun b\n```\n\n```\n1\n```\n");
     assert.equal(withOutput(begun, "B", "run b", "2"), begun.replace("1", "2"));
@@ -48,15 +48,15 @@ describe("the comparison with Apache Storm", () => {
 
 describe("latency buckets", () => {
   it("give a quantile within 3 % for the samples between two readings", () => {
-    const before = { [bucketOf(0.01)]: 1000 };
+    const before = { [toBucket(0.01)]: 1000 };
     for (const ms of [0.0015, 0.2, 7.3, 900]) {
-      const after = { ...before, [bucketOf(ms)]: 90, [bucketOf(5000)]: 10 };
-      const found = quantileMs([{ before, after }], 0.9);
+      const after = { ...before, [toBucket(ms)]: 90, [toBucket(5000)]: 10 };
+      const found = computeQuantileMs([{ before, after }], 0.9);
       assert.ok(Math.abs(found / ms - 1) < 0.03, `${found} for ${ms}`);
     }
   });
 
   it("give NaN as the quantile of no samples", () => {
-    assert.ok(Number.isNaN(quantileMs([], 0.5)));
+    assert.ok(Number.isNaN(computeQuantileMs([], 0.5)));
   });
 });

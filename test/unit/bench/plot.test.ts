@@ -13,13 +13,13 @@ const costs = {
 };
 
 /** Returns the positions of the dots, in the order of the points. */
-function dotsOf(svg: string): number[][] {
+function parseDots(svg: string): number[][] {
   return [...svg.matchAll(/cx="([\d.]+)" cy="([\d.]+)"/g)].map(([, x, y]) => [Number(x), Number(y)]);
 }
 
 describe("a plot", () => {
   it("shows proportional growth as a rising straight line", () => {
-    const [[x1 = 0, y1 = 0] = [], [x2 = 0, y2 = 0] = [], [x3 = 0, y3 = 0] = []] = dotsOf(plot("workers", [costs]));
+    const [[x1 = 0, y1 = 0] = [], [x2 = 0, y2 = 0] = [], [x3 = 0, y3 = 0] = []] = parseDots(plot("workers", [costs]));
     assert.ok(x1 < x2 && x2 < x3 && y1 > y2 && y2 > y3, "to the right and up");
     assert.ok(Math.abs((y2 - y1) / (x2 - x1) - (y3 - y2) / (x3 - x2)) < 0.01, "equally steep");
   });
@@ -30,7 +30,7 @@ describe("a plot", () => {
       [10, 200],
       [100, 20_000],
     ] as const;
-    const [[, y1 = 0] = [], [, y2 = 0] = [], [, y3 = 0] = []] = dotsOf(plot("workers", [{ title: "ms", points }]));
+    const [[, y1 = 0] = [], [, y2 = 0] = [], [, y3 = 0] = []] = parseDots(plot("workers", [{ title: "ms", points }]));
     assert.ok(y2 - y3 > 1.9 * (y1 - y2));
   });
 
@@ -51,8 +51,8 @@ describe("a plot", () => {
   });
 
   it("stays inside its frame when it has a single point", () => {
-    const dots = dotsOf(plot("workers", [{ title: "ms", points: [[1, 10]] }]));
+    const dots = parseDots(plot("workers", [{ title: "ms", points: [[1, 10]] }]));
     assert.equal(dots.length, 1);
-    for (const place of dots.flat()) assert.ok(place > 0 && place < 250);
+    for (const coordinate of dots.flat()) assert.ok(coordinate > 0 && coordinate < 250);
   });
 });

@@ -3,8 +3,8 @@ import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { describe, it } from "node:test";
 import { gzipSync } from "node:zlib";
-import { checkedFiles } from "../../../provision/bundle/import.ts";
-import { isStormLabError, readTar, tarEnd, tarEntry } from "../../../src/base/index.ts";
+import { readVerifiedFiles } from "../../../provision/bundle/import.ts";
+import { encodeTarEntry, isStormLabError, readTar, tarEnd } from "../../../src/base/index.ts";
 
 const long = `node_modules/${"a".repeat(80)}/${"b".repeat(90)}`;
 const contents: readonly (readonly [string, string])[] = [
@@ -15,7 +15,7 @@ const contents: readonly (readonly [string, string])[] = [
 
 describe("a bundle", () => {
   it("unpacks to the files that were packed, including long names and executables", () => {
-    const files = checkedFiles("b.tar.gz", bundle(contents));
+    const files = readVerifiedFiles("b.tar.gz", createBundle(contents));
     assert.deepEqual(
       files.slice(0, -1).map(({ path, bytes }) => [path, Buffer.from(bytes).toString()]),
       contents,
@@ -27,52 +27,55 @@ describe("a bundle", () => {
   });
 
   it("is refused when it is truncated at any point", () => {
-    const whole = bundle(contents);
-    for (const length of [0, 10, whole.length >> 1, whole.length - 1])
-      refused(whole.subarray(0, length), /not a complete gzip file/);
-    const tar = tarOf(contents, contents);
+    const intact = createBundle(contents);
+    for (const length of [0, 10, intact.length >> 1, intact.length - 1])
+      assertRejected(intact.subarray(0, length), /not a complete gzip file/);
+    const tar = createTar(contents, contents);
     for (const length of [512, 1500, tar.length - 1024]) assert.equal(readTar(tar.subarray(0, length)), null);
   });
 
   it("is refused when a file in it was changed, added, left out or doubled", () => {
     const other = contents.map(([path, text]) => [path, path === "empty" ? "!" : text] as const);
-    refused(gzipSync(tarOf(other, contents)), /empty is not what was exported/);
-    refused(gzipSync(tarOf([...contents, ["new", ""]], contents)), /new is not what was exported/);
-    refused(gzipSync(tarOf(contents.slice(1), contents)), /bin\/storm-lab\.mjs is missing/);
-    refused(gzipSync(tarOf([...contents, ["empty", ""]], contents)), /twice/);
-    refused(
-      gzipSync(Buffer.concat([tarEntry({ path: "a", isExecutable: false, bytes: Buffer.from("") }), tarEnd])),
+    assertRejected(gzipSync(createTar(other, contents)), /empty is not what was exported/);
+    assertRejected(gzipSync(createTar([...contents, ["new", ""]], contents)), /new is not what was exported/);
+    assertRejected(gzipSync(createTar(contents.slice(1), contents)), /bin\/storm-lab\.mjs is missing/);
+    assertRejected(gzipSync(createTar([...contents, ["empty", ""]], contents)), /twice/);
+    assertRejected(
+      gzipSync(Buffer.concat([encodeTarEntry({ path: "a", isExecutable: false, bytes: Buffer.from("") }), tarEnd])),
       /no SHA256SUMS/,
     );
   });
 
   it("is refused when a path leaves the folder", () => {
     for (const path of ["../evil", "/evil", "a/../../evil", "a//b", "./a", "a\\..\\b"])
-      refused(bundle([[path, "x"]]), /outside of the folder/);
+      assertRejected(createBundle([[path, "x"]]), /outside of the folder/);
   });
 
   it("is refused when it holds a link", () => {
-    const entry = Buffer.from(tarEntry({ path: "link", isExecutable: false, bytes: Buffer.from("") }));
+    const entry = Buffer.from(encodeTarEntry({ path: "link", isExecutable: false, bytes: Buffer.from("") }));
     entry.write("2", 156);
     assert.equal(readTar(Buffer.concat([entry, tarEnd])), null);
   });
 });
 
-function bundle(files: readonly (readonly [string, string])[]): Uint8Array {
-  return gzipSync(tarOf(files, files));
+function createBundle(files: readonly (readonly [string, string])[]): Uint8Array {
+  return gzipSync(createTar(files, files));
 }
 
-function tarOf(files: readonly (readonly [string, string])[], summed: readonly (readonly [string, string])[]): Buffer {
+function createTar(
+  files: readonly (readonly [string, string])[],
+  summed: readonly (readonly [string, string])[],
+): Buffer {
   const sums = summed.map(([path, text]) => `${createHash("sha256").update(text).digest("hex")}  ${path}\n`).join("");
   const entries = [...files, ["SHA256SUMS", sums] as const].map(([path, text]) =>
-    tarEntry({ path, isExecutable: path.startsWith("bin/"), bytes: Buffer.from(text) }),
+    encodeTarEntry({ path, isExecutable: path.startsWith("bin/"), bytes: Buffer.from(text) }),
   );
   return Buffer.concat([...entries, tarEnd]);
 }
 
-function refused(archive: Uint8Array, why: RegExp): void {
+function assertRejected(archive: Uint8Array, why: RegExp): void {
   assert.throws(
-    () => checkedFiles("b.tar.gz", archive),
+    () => readVerifiedFiles("b.tar.gz", archive),
     (error) => isStormLabError(error, "SL-BUNDLE-DAMAGED") && why.test(error.message),
   );
 }

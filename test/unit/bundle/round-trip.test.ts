@@ -4,9 +4,9 @@ import { mkdir, readdir, readFile, stat, writeFile } from "node:fs/promises";
 import { dirname } from "node:path";
 import { describe, it } from "node:test";
 import { exportBundle, type Installation, importBundle } from "../../../provision/bundle/index.ts";
-import type { Place } from "../../../provision/index.ts";
+import type { ProvisionContext } from "../../../provision/index.ts";
 import { listFiles, realFileSystem, SeededRandom } from "../../../src/base/index.ts";
-import { temporaryDirectory } from "../../kit/index.ts";
+import { createTemporaryDirectory } from "../../kit/index.ts";
 
 const installed: Readonly<Record<string, string>> = {
   "package.json": JSON.stringify({ dependencies: { a: "1" }, optionalDependencies: { absent: "1" } }),
@@ -19,7 +19,7 @@ const installed: Readonly<Record<string, string>> = {
 const notBundled = ["test/a.test.ts", "node_modules/unused/package.json", "node_modules/a/node_modules/c/package.json"];
 
 async function setUp(missing: string | null = null) {
-  const directory = await temporaryDirectory();
+  const directory = await createTemporaryDirectory();
   const files = [...Object.entries(installed), ...notBundled.map((path) => [path, "{}"] as const)];
   for (const [path, text] of files.filter(([path]) => path !== missing)) {
     await mkdir(dirname(directory.join("package", path)), { recursive: true });
@@ -30,7 +30,7 @@ async function setUp(missing: string | null = null) {
   const place = {
     runtime: { fs, processes, random: new SeededRandom(1) },
     home: directory.join("home"),
-  } as unknown as Place;
+  } as unknown as ProvisionContext;
   const installation: Installation = {
     packageFolder: directory.join("package"),
     system: "linux-x64",

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { diagram, plainDiagram, type Run } from "../../../labs/checker/index.ts";
-import { picture } from "../../../labs/checker/picture.ts";
-import { widthOf } from "../../../src/language/index.ts";
+import { type Run, renderDiagram, toAsciiDiagram } from "../../../labs/checker/index.ts";
+import { renderSvg } from "../../../labs/checker/picture.ts";
+import { displayWidth } from "../../../src/language/index.ts";
 
 const long = { en: "a <b> & ".repeat(20), zh: "很长的一句话，".repeat(20) };
 const run: Run = {
@@ -18,7 +18,7 @@ const run: Run = {
 
 describe("the diagram of a run", () => {
   it("shows messages, lost messages, a gap while a process is dead, and the violated invariant", () => {
-    assert.deepEqual(diagram(run, "no loss", "en").flat().map(plainDiagram), [
+    assert.deepEqual(renderDiagram(run, "no loss", "en").flat().map(toAsciiDiagram), [
       "    a     b     c",
       "  1  +---------->|    one",
       "  2  |     X     |    dies",
@@ -33,13 +33,13 @@ describe("the diagram of a run", () => {
     const processes = ["a", "supervisor1", "监督者的第二个节点", "d", "e", "f", "c"];
     const wide: Run = { ...run, processes, rows: [{ kind: "message", from: "c", to: "a", text: long }] };
     for (const language of ["en", "zh"] as const) {
-      const widest = Math.max(...diagram(wide, long[language], language).flat().map(widthOf));
+      const widest = Math.max(...renderDiagram(wide, long[language], language).flat().map(displayWidth));
       assert.ok(widest > 70 && widest <= 79, `${widest} columns`);
     }
   });
 
   it("escapes a student's text in SVG", () => {
-    assert.match(picture(run, "no loss", "en"), /<title>a &#60;b&#62; &#38; /);
-    assert.doesNotMatch(picture(run, "<b>", "en"), /<b>/);
+    assert.match(renderSvg(run, "no loss", "en"), /<title>a &#60;b&#62; &#38; /);
+    assert.doesNotMatch(renderSvg(run, "<b>", "en"), /<b>/);
   });
 });

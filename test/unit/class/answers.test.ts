@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { answersOf, studentsMax } from "../../../labs/class/answers.ts";
-import { ClassBook } from "../../../labs/class/index.ts";
+import { createClassHandler, studentsMax } from "../../../labs/class/answers.ts";
+import { ClassStore } from "../../../labs/class/index.ts";
 import { SimulatedWorld } from "../../../src/base/index.ts";
 import { assertEvery } from "../../kit/index.ts";
 
@@ -12,13 +12,16 @@ const step = { v: 1, atMs: 6, lab: "five-minutes", event: "step-begun", step: "u
 
 /** Makes a class that the test asks directly. The simulated world provides a disk and a clock. */
 async function withClass(
-  body: (ask: (question: unknown, from?: string) => Promise<Record<string, unknown>>, book: ClassBook) => Promise<void>,
+  body: (
+    ask: (question: unknown, from?: string) => Promise<Record<string, unknown>>,
+    book: ClassStore,
+  ) => Promise<void>,
 ): Promise<void> {
   const world = new SimulatedWorld({ seed: 1 });
   const { runtime } = world.start({ host: "teacher" });
   const run = async (): Promise<void> => {
-    const book = await ClassBook.create(runtime, "/class", 7800);
-    const answer = answersOf(runtime, book);
+    const book = await ClassStore.create(runtime, "/class", 7800);
+    const answer = createClassHandler(runtime, book);
     await body(async (question, from = "10.0.0.2") => {
       const text = typeof question === "string" ? question : JSON.stringify(question);
       return JSON.parse(new TextDecoder().decode(await answer(new TextEncoder().encode(text), from)));
@@ -27,7 +30,7 @@ async function withClass(
   await world.finish(run(), { what: "the end of the test's body" });
 }
 
-function events(from: number, list: readonly unknown[], more: object = {}) {
+function createEventsRequest(from: number, list: readonly unknown[], more: object = {}) {
   return { ...me, ask: "events", nowMs: Date.UTC(2026, 0, 1), log: "a", from, events: list, note: 0, ...more };
 }
 
@@ -35,12 +38,12 @@ describe("the class server", () => {
   it("stores each event once and in order, despite repeated batches and gaps", () =>
     withClass(async (ask, book) => {
       assert.equal((await ask({ ...me, ask: "join", name: "Anna" })).said, "welcome");
-      assert.equal((await ask(events(0, [event]))).next, 1);
-      assert.equal((await ask(events(0, [event, step]))).next, 2);
-      assert.equal((await ask(events(5, [step]))).next, 2, "a gap is not jumped over");
-      const student = book.student(me.id);
+      assert.equal((await ask(createEventsRequest(0, [event]))).next, 1);
+      assert.equal((await ask(createEventsRequest(0, [event, step]))).next, 2);
+      assert.equal((await ask(createEventsRequest(5, [step]))).next, 2, "a gap is not jumped over");
+      const student = book.findStudent(me.id);
       assert.deepEqual([...(student?.progress.labs.get("five-minutes")?.steps.keys() ?? [])], ["up"]);
-      assert.equal((await book.linesOf(me.id)).filter((line) => line.includes('"event"')).length, 2);
+      assert.equal((await book.readLines(me.id)).filter((line) => line.includes('"event"')).length, 2);
       assert.equal(student?.progress.labs.get("five-minutes")?.folder, "", "folders are not kept");
     }));
 
@@ -50,14 +53,14 @@ describe("the class server", () => {
       const thief = { ...me, key: "guess" };
       for (const question of [
         { ...thief, ask: "join", name: "Eve" },
-        events(0, [event], { key: "guess" }),
+        createEventsRequest(0, [event], { key: "guess" }),
         { ...thief, ask: "data", from: 0 },
         { ...thief, ask: "leave", forget: true },
       ])
         assert.deepEqual(await ask(question), { v: 1, said: "refused", why: "unknown" });
       assert.equal((await ask({ ...other, ask: "join", name: " anna " })).why, "name");
-      assert.equal(book.student(me.id)?.name, "Anna");
-      assert.equal(book.student(me.id)?.next, 0);
+      assert.equal(book.findStudent(me.id)?.name, "Anna");
+      assert.equal(book.findStudent(me.id)?.next, 0);
     }));
 
   it("refuses malformed requests, escapes names, and stores no oversized events", () =>
@@ -73,7 +76,7 @@ describe("the class server", () => {
       ];
       for (const question of garbage) assert.equal((await ask(question)).why, "unreadable", JSON.stringify(question));
       await ask({ ...me, ask: "join", name: "\u001b[2JEve\n" });
-      assert.equal(book.student(me.id)?.name, "\\x1b[2JEve");
+      assert.equal(book.findStudent(me.id)?.name, "\\x1b[2JEve");
       const rude = [
         null,
         7,
@@ -81,11 +84,11 @@ describe("the class server", () => {
         { ...step, event: "checked", seen: "\u0007".repeat(9999) },
       ];
       assert.equal(
-        (await ask(events(0, rude))).next,
+        (await ask(createEventsRequest(0, rude))).next,
         4,
         "what is no event is counted, so that the next ones get through",
       );
-      assert.ok((await book.linesOf(me.id)).join("\n").length < 2000);
+      assert.ok((await book.readLines(me.id)).join("\n").length < 2000);
     }));
 
   it("refuses to admit more than the maximum number of students", () =>
@@ -107,14 +110,14 @@ describe("the class server", () => {
       }
       assert.equal((await ask({ ...me, id: "0".repeat(16), ask: "join", name: "Ann" })).said, "welcome", "a known row");
       assert.equal((await ask({ ...me, ask: "join", name: "Bob" }, "10.0.0.3")).said, "welcome", "another machine");
-      assert.equal(book.student(me.id)?.from, "10.0.0.3");
+      assert.equal(book.findStudent(me.id)?.from, "10.0.0.3");
     }));
 
   it("returns all stored data of a student, and deletes it on request", () =>
     withClass(async (ask, book) => {
       await ask({ ...me, ask: "join", name: "Anna" });
       await ask(
-        events(0, [
+        createEventsRequest(0, [
           event,
           ...Array.from({ length: 400 }, () => ({ ...step, event: "checked", seen: "x".repeat(300) })),
         ]),
@@ -125,20 +128,20 @@ describe("the class server", () => {
         lines.push(...(reply.lines as unknown[]));
         from = reply.next;
       }
-      assert.deepEqual(lines, await book.linesOf(me.id));
+      assert.deepEqual(lines, await book.readLines(me.id));
       assert.equal((await ask({ ...me, ask: "leave", forget: true })).said, "bye");
-      assert.equal(book.student(me.id), null);
-      assert.deepEqual(await book.linesOf(me.id), []);
+      assert.equal(book.findStudent(me.id), null);
+      assert.deepEqual(await book.readLines(me.id), []);
     }));
 
   it("delivers each of the teacher's messages once, with its age, and refuses a removed student", () =>
     withClass(async (ask, book) => {
-      await book.say({ kind: "text", text: "before" });
+      await book.postNote({ kind: "text", text: "before" });
       assert.equal((await ask({ ...me, ask: "join", name: "Anna" })).note, 1);
-      await book.say({ kind: "text", text: "look at port 6700" });
-      await book.say({ kind: "fault", fault: "kill-worker" });
-      const heard = await ask(events(0, [], { note: 1 }));
-      const notes = heard.notes as {
+      await book.postNote({ kind: "text", text: "look at port 6700" });
+      await book.postNote({ kind: "fault", fault: "kill-worker" });
+      const reply = await ask(createEventsRequest(0, [], { note: 1 }));
+      const notes = reply.notes as {
         readonly n: number;
         readonly ageMs: number;
         readonly note: { readonly kind: string };
@@ -151,9 +154,9 @@ describe("the class server", () => {
         ],
       );
       assertEvery(notes, ({ ageMs }) => ageMs >= 0 && ageMs < 1000);
-      assert.deepEqual((await ask(events(0, [], { note: heard.note }))).notes, []);
-      await book.say({ kind: "remove", student: me.id });
-      assert.equal((await ask(events(0, []))).why, "unknown");
+      assert.deepEqual((await ask(createEventsRequest(0, [], { note: reply.note }))).notes, []);
+      await book.postNote({ kind: "remove", student: me.id });
+      assert.equal((await ask(createEventsRequest(0, []))).why, "unknown");
       assert.equal((await ask({ ...me, ask: "join", name: "Anna" })).why, "unknown");
       assert.deepEqual(book.students, []);
     }));

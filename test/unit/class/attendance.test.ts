@@ -1,40 +1,40 @@
 import assert from "node:assert/strict";
 import { it } from "node:test";
-import { answersOf } from "../../../labs/class/answers.ts";
-import { ClassBook } from "../../../labs/class/index.ts";
+import { createClassHandler } from "../../../labs/class/answers.ts";
+import { ClassStore } from "../../../labs/class/index.ts";
 import { pause, SimulatedWorld } from "../../../src/base/index.ts";
 
 it("the class server marks a student as silent until a request with that student's key arrives", async () => {
   const world = new SimulatedWorld({ seed: 1 });
   const { runtime } = world.start({ host: "teacher" });
-  const lesson = async (): Promise<void> => {
-    const book = await ClassBook.create(runtime, "/class", 7800);
-    const answer = answersOf(runtime, book, { whileServed: new AbortController().signal });
+  const runLesson = async (): Promise<void> => {
+    const book = await ClassStore.create(runtime, "/class", 7800);
+    const answer = createClassHandler(runtime, book, { whileServed: new AbortController().signal });
     const [anna, bob] = ["00112233445566aa", "00112233445566bb"];
-    const ask = (id: string, question: object) =>
+    const send = (id: string, question: object) =>
       answer(new TextEncoder().encode(JSON.stringify({ v: 1, id, key: "secret", ...question })), "10.0.0.2");
     const sync = { ask: "events", nowMs: runtime.clock.nowMs(), log: "a", from: 0, events: [], note: 0 };
     // The board is another process, and knows only what the files say.
-    const silent = async () =>
-      (await ClassBook.open(runtime, "/class"))?.students
+    const listSilent = async () =>
+      (await ClassStore.open(runtime, "/class"))?.students
         .filter((each) => each.silentSinceMs !== null)
         .map(({ name }) => name);
-    await ask(anna, { ask: "join", name: "Anna" });
-    await ask(bob, { ask: "join", name: "Bob" });
+    await send(anna, { ask: "join", name: "Anna" });
+    await send(bob, { ask: "join", name: "Bob" });
     for (let second = 0; second < 200; second++) {
-      if (second === 50) assert.deepEqual(await silent(), []);
-      await ask(anna, sync);
+      if (second === 50) assert.deepEqual(await listSilent(), []);
+      await send(anna, sync);
       await pause(runtime.timers, 1000);
     }
-    assert.deepEqual(await silent(), ["Bob"]);
-    assert.equal((await book.linesOf(bob)).length, 2);
-    await ask(bob, { ...sync, key: "guess" });
-    assert.deepEqual(await silent(), ["Bob"]);
-    await ask(bob, sync);
-    assert.deepEqual(await silent(), []);
+    assert.deepEqual(await listSilent(), ["Bob"]);
+    assert.equal((await book.readLines(bob)).length, 2);
+    await send(bob, { ...sync, key: "guess" });
+    assert.deepEqual(await listSilent(), ["Bob"]);
+    await send(bob, sync);
+    assert.deepEqual(await listSilent(), []);
     await runtime.fs.remove("/class");
     await book.refresh();
     assert.deepEqual(book.students, [], "a board outlives its class");
   };
-  await world.finish(lesson(), { what: "the end of the lesson", deadlineMs: 300_000 });
+  await world.finish(runLesson(), { what: "the end of the lesson", deadlineMs: 300_000 });
 });

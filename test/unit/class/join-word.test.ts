@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import fc from "fast-check";
-import { joinWord, meetingOf } from "../../../labs/class/index.ts";
+import { parseClassAddress, toJoinCode } from "../../../labs/class/index.ts";
 import { usualPort } from "../../../labs/class/join-word.ts";
 
 const byte = fc.integer({ min: 0, max: 255 });
@@ -14,14 +14,14 @@ const host = fc.oneof(
 );
 const meeting = fc.record({ host: host.map((parts) => parts.join(".")), port }, { noNullPrototype: true });
 
-function word(place: { readonly host: string; readonly port: number }): string {
-  return joinWord(place) ?? assert.fail("an address has a word");
+function encode(address: { readonly host: string; readonly port: number }): string {
+  return toJoinCode(address) ?? assert.fail("an address has a word");
 }
 
 /** Undefined: the word was refused. */
 function read(typed: string) {
   try {
-    return meetingOf(typed);
+    return parseClassAddress(typed);
   } catch (error) {
     assert.equal((error as { code: string }).code, "SL-CLASS-WORD");
     return undefined;
@@ -30,18 +30,18 @@ function read(typed: string) {
 
 describe("the join code", () => {
   it("is short for private network addresses, and its encoding is stable", () => {
-    assert.equal(word({ host: "192.168.1.20", port: usualPort }), "00H-8YY");
-    assert.equal(word({ host: "10.1.2.3", port: usualPort }).length, "XXXX-XXXX".length);
+    assert.equal(encode({ host: "192.168.1.20", port: usualPort }), "00H-8YY");
+    assert.equal(encode({ host: "10.1.2.3", port: usualPort }).length, "XXXX-XXXX".length);
   });
 
   it("decodes to its address, regardless of case, spaces and look-alike letters", () => {
     fc.assert(
-      fc.property(meeting, (place) => {
-        const spoken = word(place);
-        assert.deepEqual(read(spoken), place);
+      fc.property(meeting, (address) => {
+        const spoken = encode(address);
+        assert.deepEqual(read(spoken), address);
         assert.deepEqual(
           read(` ${spoken.toLowerCase().replaceAll("-", " ").replaceAll("0", "o").replaceAll("1", "l")}`),
-          place,
+          address,
         );
       }),
     );
@@ -49,8 +49,8 @@ describe("the join code", () => {
 
   it("is rejected when one letter is wrong or two adjacent letters are swapped", () => {
     fc.assert(
-      fc.property(meeting, fc.nat(), fc.constantFrom(..."0123456789ABCDEFGHJKMNPQRSTVWXYZ"), (place, at, letter) => {
-        const letters = [...word(place).replaceAll("-", "")];
+      fc.property(meeting, fc.nat(), fc.constantFrom(..."0123456789ABCDEFGHJKMNPQRSTVWXYZ"), (address, at, letter) => {
+        const letters = [...encode(address).replaceAll("-", "")];
         const index = at % letters.length;
         const wrong = letters.with(index, letter).join("");
         if (wrong !== letters.join("")) assert.equal(read(wrong), undefined, `${letters.join("")} as ${wrong}`);
@@ -69,6 +69,6 @@ describe("the join code", () => {
 
   it("exists for IPv4 addresses only", () => {
     for (const other of ["::1", "teacher.local", "1.2.3", "1.2.3.999"])
-      assert.equal(joinWord({ host: other, port: usualPort }), null, other);
+      assert.equal(toJoinCode({ host: other, port: usualPort }), null, other);
   });
 });

@@ -1,7 +1,7 @@
 /** Makes a class from the lines that students' machines would have sent. */
 import { createHash } from "node:crypto";
 import type { BoardLab, Student } from "../../../labs/class/index.ts";
-import { studentAfter } from "../../../labs/class/student.ts";
+import { applyStudentLine } from "../../../labs/class/student.ts";
 import type { LabEvent, NewLabEvent } from "../../../labs/engine/index.ts";
 
 export const startMs = Date.UTC(2026, 0, 12, 9);
@@ -15,17 +15,17 @@ export const threeSteps: BoardLab = {
 };
 
 /** An event in the lab, and its minute. */
-export type Deed = readonly [minute: number, event: Omit<NewLabEvent, "lab">];
+export type TimedEvent = readonly [minute: number, event: Omit<NewLabEvent, "lab">];
 
-export function begun(step: string): Omit<NewLabEvent, "lab"> {
+export function createBegunEvent(step: string): Omit<NewLabEvent, "lab"> {
   return { event: "step-begun", step } as Omit<NewLabEvent, "lab">;
 }
 
-export function checked(step: string, met: boolean, seen = "2 workers"): Omit<NewLabEvent, "lab"> {
+export function createCheckedEvent(step: string, met: boolean, seen = "2 workers"): Omit<NewLabEvent, "lab"> {
   return { event: "checked", step, met, seen } as Omit<NewLabEvent, "lab">;
 }
 
-export function studentOf(name: string, deeds: readonly Deed[], lab = threeSteps.id): Student {
+export function createStudent(name: string, studentEvents: readonly TimedEvent[], lab = threeSteps.id): Student {
   const id = createHash("sha256").update(name).digest("hex").slice(0, 16);
   const joined = {
     v: 1,
@@ -36,13 +36,16 @@ export function studentOf(name: string, deeds: readonly Deed[], lab = threeSteps
     takesFaults: true,
     from: "10.0.0.2",
   } as const;
-  const started: Deed = [0, { event: "started", folder: "", cluster: null, content: "" } as Omit<NewLabEvent, "lab">];
-  const events = [started, ...deeds].map(
+  const started: TimedEvent = [
+    0,
+    { event: "started", folder: "", cluster: null, content: "" } as Omit<NewLabEvent, "lab">,
+  ];
+  const events = [started, ...studentEvents].map(
     ([minute, event]) => ({ v: 1, atMs: startMs + minute * minuteMs, lab, ...event }) as LabEvent,
   );
   const student = events.reduce<Student | null>(
-    (before, event, n) => studentAfter(id, before, { v: 1, line: "event", n, event }),
-    studentAfter(id, null, joined),
+    (before, event, n) => applyStudentLine(id, before, { v: 1, line: "event", n, event }),
+    applyStudentLine(id, null, joined),
   );
   return student as Student;
 }

@@ -1,13 +1,13 @@
 /** Tests artifacts in the form of `storm jar`: from the option to Maven's project, and from Maven's list to the files. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { projectFile } from "../../../provision/index.ts";
-import { artifactsOptions } from "../../../src/cli/commands/jar-options.ts";
+import { buildPom } from "../../../provision/index.ts";
+import { parseArtifactsOptions } from "../../../src/cli/commands/jar-options.ts";
 
 describe("--artifacts", () => {
   it("parses Maven coordinates and their exclusions", () => {
     const text = "redis.clients:jedis:2.9.0, org.apache.kafka:kafka-clients:jar:test:1.0.0^org.slf4j:slf4j-api^log4j";
-    assert.deepEqual(artifactsOptions({ artifacts: text }).artifacts, [
+    assert.deepEqual(parseArtifactsOptions({ artifacts: text }).artifacts, [
       { group: "redis.clients", artifact: "jedis", version: "2.9.0", without: [] },
       {
         ...{ group: "org.apache.kafka", artifact: "kafka-clients", version: "1.0.0", type: "jar", classifier: "test" },
@@ -17,25 +17,25 @@ describe("--artifacts", () => {
         ],
       },
     ]);
-    assert.deepEqual(artifactsOptions({}), { artifacts: [], repositories: [] });
+    assert.deepEqual(parseArtifactsOptions({}), { artifacts: [], repositories: [] });
   });
 
   for (const artifacts of ["jedis", "redis.clients:jedis", "a:b:1^", "a:b:<1>", "a:b:1^c:d:e"])
     it(`refuses ${artifacts}`, () => {
-      assert.throws(() => artifactsOptions({ artifacts }), { code: "SL-COMMAND-VALUE" });
+      assert.throws(() => parseArtifactsOptions({ artifacts }), { code: "SL-COMMAND-VALUE" });
     });
 });
 
 describe("--artifactRepositories", () => {
   it("parses repositories, and passes their URLs to Maven unchanged", () => {
-    const { repositories } = artifactsOptions({ artifactRepositories: "ours^https://maven.example/all?a=1&b=2" });
+    const { repositories } = parseArtifactsOptions({ artifactRepositories: "ours^https://maven.example/all?a=1&b=2" });
     assert.deepEqual(repositories, [{ id: "ours", url: "https://maven.example/all?a=1&b=2" }]);
-    const place = "<repository><id>ours</id><url>https://maven.example/all?a=1&amp;b=2</url></repository>";
-    assert.ok(projectFile([], repositories).includes(place));
+    const repository = "<repository><id>ours</id><url>https://maven.example/all?a=1&amp;b=2</url></repository>";
+    assert.ok(buildPom([], repositories).includes(repository));
   });
 
   it("needs a name and an address", () => {
-    assert.throws(() => artifactsOptions({ artifactRepositories: "https://maven.example" }), {
+    assert.throws(() => parseArtifactsOptions({ artifactRepositories: "https://maven.example" }), {
       code: "SL-COMMAND-VALUE",
     });
   });

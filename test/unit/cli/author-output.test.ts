@@ -5,9 +5,9 @@ import { startProcess, timeouts } from "../../kit/index.ts";
 
 /** The program runs in a process of its own, because the output of the test runner must stay untouched. */
 const program = `
-import { catchPrints } from "./src/cli/author-output.ts";
+import { captureOutput } from "./src/cli/author-output.ts";
 const seen = [];
-const release = catchPrints(process, (stream, line) => seen.push([stream, line]));
+const release = captureOutput(process, (stream, line) => seen.push([stream, line]));
 console.log("one\\ntwo %d", 2);
 console.error("bad");
 process.stdout.write("a");

@@ -1,10 +1,10 @@
 /** Each error code is explained in both languages. */
 import assert from "node:assert/strict";
 import { it } from "node:test";
-import { errorCodesIn } from "../../../src/cli/error-registry.ts";
+import { getErrorExplanations } from "../../../src/cli/error-registry.ts";
 
 it("explains every error code in Chinese and in English", () => {
-  const [english, chinese] = [errorCodesIn("en"), errorCodesIn("zh")];
+  const [english, chinese] = [getErrorExplanations("en"), getErrorExplanations("zh")];
   assert.ok(Object.keys(english).length > 200);
   for (const [code, { meaning, hint }] of Object.entries(chinese)) {
     assert.match(meaning, /\p{Script=Han}.*。$/u, code);

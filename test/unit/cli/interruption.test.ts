@@ -10,7 +10,7 @@ class FakeProcess extends EventEmitter {
 
 describe("a command's signal handling", () => {
   it("aborts at the first Ctrl-C and exits at the second", () => {
-    const { emit, later, interruption, ends } = watched();
+    const { emit, later, interruption, ends } = createFixture();
     assert.equal(interruption.exitCode, undefined);
     emit("SIGINT");
     assert.equal(interruption.signal.aborted, true);
@@ -22,7 +22,7 @@ describe("a command's signal handling", () => {
   });
 
   it("treats SIGINTs in quick succession as one Ctrl-C", () => {
-    const { emit, later, ends } = watched();
+    const { emit, later, ends } = createFixture();
     emit("SIGINT");
     later(5);
     emit("SIGINT");
@@ -32,7 +32,7 @@ describe("a command's signal handling", () => {
   });
 
   it("handles SIGTERM in the same way, with exit code 143", () => {
-    const { emit, later, interruption, ends } = watched();
+    const { emit, later, interruption, ends } = createFixture();
     emit("SIGTERM");
     assert.equal(interruption.signal.aborted, true);
     assert.equal(interruption.exitCode, 143);
@@ -42,7 +42,7 @@ describe("a command's signal handling", () => {
   });
 
   it("aborts with exit code 0 on EPIPE, and throws other errors of stdout", () => {
-    const { process, interruption } = watched();
+    const { process, interruption } = createFixture();
     process.stdout.emit("error", Object.assign(new Error("broken pipe"), { code: "EPIPE" }));
     assert.equal(interruption.signal.aborted, true);
     assert.equal(interruption.exitCode, 0);
@@ -53,12 +53,12 @@ describe("a command's signal handling", () => {
   });
 
   it("handles SIGHUP only when stdout is not a terminal, as under nohup", () => {
-    assert.equal(watched().process.listenerCount("SIGHUP"), 1);
-    assert.equal(watched({ tty: true }).process.listenerCount("SIGHUP"), 0);
+    assert.equal(createFixture().process.listenerCount("SIGHUP"), 1);
+    assert.equal(createFixture({ tty: true }).process.listenerCount("SIGHUP"), 0);
   });
 });
 
-function watched(options: { readonly tty?: boolean } = {}) {
+function createFixture(options: { readonly tty?: boolean } = {}) {
   const process = new FakeProcess();
   process.stdout.isTTY = options.tty ?? false;
   const ends: number[] = [];

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, it } from "node:test";
-import { repositoryRoot, startProcess, temporaryDirectory, timeouts } from "../../kit/index.ts";
+import { createTemporaryDirectory, repositoryRoot, startProcess, timeouts } from "../../kit/index.ts";
 
 describe("the handler of uncaught errors", () => {
   const faults: [what: string, body: string, shown: string, exitCode?: number][] = [
@@ -41,13 +41,13 @@ describe("the handler of uncaught errors", () => {
   ];
   for (const [what, body, shown, exitCode = 7] of faults) {
     it(`reports ${what}, and exits with the right code`, async () => {
-      await using dir = await temporaryDirectory();
+      await using dir = await createTemporaryDirectory();
       const resort = join(repositoryRoot, "src", "cli", "last-resort.ts");
       writeFileSync(
         dir.join("program.mjs"),
-        `import { catchTheRest } from ${JSON.stringify(resort)};
+        `import { installCrashHandler } from ${JSON.stringify(resort)};
          let fail = false;
-         const { claimErrors, claimExit, end } = catchTheRest(process, (error) => {
+         const { claimErrors, claimExit, end } = installCrashHandler(process, (error) => {
            process.stdout.write(\`caught: \${error.message}\\n\`);
            if (fail) process.emit("uncaughtException", new Error("second"));
            return 7;

@@ -1,8 +1,8 @@
 /** Tests the table of `storm-lab local` in Chinese. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { type Components, componentTable, progressLine } from "../../../src/cli/commands/local/report-text.ts";
-import { commandSay } from "../../../src/cli/commands/texts.ts";
+import { type Components, renderComponentTable, renderProgress } from "../../../src/cli/commands/local/report-text.ts";
+import { getCommandTranslator } from "../../../src/cli/commands/texts.ts";
 import { findEnglishWords } from "../../kit/english-words.ts";
 
 const numbers = {
@@ -20,11 +20,11 @@ const components = {
   bolt: { ...numbers, kind: "bolt" },
 } as unknown as Components;
 const flow = ["spout", "bolt"];
-const chinese = commandSay({ globals: { language: "zh" } });
-const draw = (columns: number) => componentTable(components, flow, () => 27, columns, chinese);
+const chinese = getCommandTranslator({ globals: { language: "zh" } });
+const draw = (columns: number) => renderComponentTable(components, flow, () => 27, columns, chinese);
 
 describe("the table of storm-lab local in Chinese", () => {
   it("has no English", () => {
-    assert.deepEqual(findEnglishWords([...draw(200), progressLine(components, flow, 3, chinese)].join("\n")), []);
+    assert.deepEqual(findEnglishWords([...draw(200), renderProgress(components, flow, 3, chinese)].join("\n")), []);
   });
 });

@@ -3,10 +3,10 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { isStormLabError, StormLabError } from "../../../src/base/index.ts";
 import type { CommandSpec } from "../../../src/cli/command.ts";
-import { shortOptionsIn } from "../../../src/cli/ordered-words.ts";
-import { errorGlobalsOf, parseCommandLine } from "../../../src/cli/program.ts";
-import { widthOf } from "../../../src/language/index.ts";
-import { recordedTerminal } from "./recorded-terminal.ts";
+import { findMisplacedShortOptions } from "../../../src/cli/ordered-words.ts";
+import { parseCommandLine, parseGlobalsForError } from "../../../src/cli/program.ts";
+import { displayWidth } from "../../../src/language/index.ts";
+import { createRecordedTerminal } from "./recorded-terminal.ts";
 
 const run = async (): Promise<number> => 0;
 const table: readonly CommandSpec[] = [
@@ -73,7 +73,7 @@ describe("the command-line parser", () => {
     const program = ["-verbose", "-count=5", "-w", "3", "-o", "json", "-h", "--paces", "a", "--work"];
     const found = await parse("local", "t.ts", ...program, "--pace=storm", "--workers", "2", "--ascii");
     assert.deepEqual(found?.input.rest, program);
-    const notOurs = found === undefined ? [] : shortOptionsIn(found).map(([short]) => short);
+    const notOurs = found === undefined ? [] : findMisplacedShortOptions(found).map(([short]) => short);
     assert.deepEqual(notOurs, ["-w", "-o", "-h"], "a warning names them");
     assert.deepEqual({ ...found?.input.options }, { workers: "2", pace: "storm" });
     assert.deepEqual([found?.globals.ascii, found?.globals.output, found?.globals.verbose], [true, "text", false]);
@@ -85,12 +85,12 @@ describe("the command-line parser", () => {
   });
 
   it("passes options that are declared as forwarded on unchanged, wherever they are", async () => {
-    for (const words of ["t.ts -f a -e --filter=b x", "-f a --workers 2 -e t.ts --filter=b x"]) {
-      const found = await parse("local", ...words.split(" "));
+    for (const args of ["t.ts -f a -e --filter=b x", "-f a --workers 2 -e t.ts --filter=b x"]) {
+      const found = await parse("local", ...args.split(" "));
       assert.deepEqual({ ...found?.input.args }, { file: "t.ts" });
       assert.deepEqual(found?.input.rest, ["-f", "a", "-e", "--filter=b", "x"]);
     }
-    const terminal = recordedTerminal();
+    const terminal = createRecordedTerminal();
     await parseCommandLine(["help", "local"], table, "0", terminal, {});
     assert.match(terminal.text, /--pace.*-f, --filter <file> +values.*-e, --env-filter +environment.*-h, --help/s);
   });
@@ -103,13 +103,13 @@ describe("the command-line parser", () => {
   });
 
   it("passes another program's command line on unchanged, and parses storm-lab's options before it", async () => {
-    for (const words of [
+    for (const args of [
       ["there", "node2", "df", "-h", "-o", "json"],
       ["--lang", "en", "there", "--cluster", "two", "-v", "node2", "df", "-h", "-o", "json"],
       ["there", "node2", "--", "df", "-h", "-o", "json"],
       ["there", "node2", "--cluster", "two", "df", "-h", "-o", "json"],
     ]) {
-      const found = await parse(...words);
+      const found = await parse(...args);
       assert.equal(found?.input.args.node, "node2");
       assert.deepEqual(found?.input.rest, ["df", "-h", "-o", "json"]);
       assert.equal(found?.globals.output, "text");
@@ -119,23 +119,23 @@ describe("the command-line parser", () => {
   });
 
   it("takes global options before and after the command", async () => {
-    for (const words of [
+    for (const args of [
       ["--output", "json", "-v", "local", "t.ts"],
       ["local", "-o", "json", "t.ts", "--verbose"],
     ]) {
-      const found = await parse(...words);
+      const found = await parse(...args);
       assert.deepEqual(found?.globals, { output: "json", verbose: true, ascii: false, language: "en" });
       assert.deepEqual(found?.input.rest, []);
     }
   });
 
   it("reads global options from the environment, where 0 and false mean off", async () => {
-    const on = await parseCommandLine(["local", "t.ts"], table, "1.2.3", recordedTerminal(), {
+    const on = await parseCommandLine(["local", "t.ts"], table, "1.2.3", createRecordedTerminal(), {
       STORM_LAB_VERBOSE: "1",
       STORM_LAB_ASCII: "false",
     });
     assert.deepEqual(on?.globals, { output: "text", verbose: true, ascii: false, language: "en" });
-    assert.deepEqual(errorGlobalsOf(["--ascii"], { STORM_LAB_VERBOSE: "0" }), {
+    assert.deepEqual(parseGlobalsForError(["--ascii"], { STORM_LAB_VERBOSE: "0" }), {
       ascii: true,
       verbose: false,
       language: "en",
@@ -151,38 +151,38 @@ describe("the command-line parser", () => {
 
 describe("help", () => {
   it("lists the commands, without internal ones", async () => {
-    for (const words of [[], ["--help"], ["help"], ["--ascii"]]) {
-      const terminal = recordedTerminal();
-      assert.equal(await parseCommandLine(words, table, "1.2.3", terminal, {}), undefined);
+    for (const args of [[], ["--help"], ["help"], ["--ascii"]]) {
+      const terminal = createRecordedTerminal();
+      assert.equal(await parseCommandLine(args, table, "1.2.3", terminal, {}), undefined);
       assert.match(terminal.text, /local .*run a topology/);
       assert.doesNotMatch(terminal.text, /secret/);
     }
   });
 
   it("explains one command", async () => {
-    const terminal = recordedTerminal();
+    const terminal = createRecordedTerminal();
     assert.equal(await parseCommandLine(["help", "local"], table, "1.2.3", terminal, {}), undefined);
     assert.match(terminal.text, /--workers <count>/);
   });
 
   it("is in Chinese on request, including commander's messages, and no line is wider than the terminal", async () => {
-    for (const words of [
+    for (const args of [
       ["help", "local", "--lang", "zh"],
       ["--lang=zh", "local", "--help"],
     ]) {
-      const terminal = recordedTerminal();
-      assert.equal(await parseCommandLine(words, table, "1.2.3", terminal, {}), undefined);
+      const terminal = createRecordedTerminal();
+      assert.equal(await parseCommandLine(args, table, "1.2.3", terminal, {}), undefined);
       assert.match(
         terminal.text,
         /^用法：[\s\S]*\n参数：[\s\S]*\n选项：[\s\S]*可选 classroom, storm[\s\S]*\n所有命令通用的选项：/,
       );
       assert.doesNotMatch(terminal.text.replaceAll("storm-lab local [options] <file>", ""), /[a-z]+ [a-z]+ [a-z]+/);
-      for (const line of terminal.text.split("\n")) assert.ok(widthOf(line) <= 100, line);
+      for (const line of terminal.text.split("\n")) assert.ok(displayWidth(line) <= 100, line);
     }
   });
 
   it("prints the version", async () => {
-    const terminal = recordedTerminal();
+    const terminal = createRecordedTerminal();
     assert.equal(await parseCommandLine(["--version"], table, "1.2.3", terminal, {}), undefined);
     assert.equal(terminal.text, "storm-lab 1.2.3\n");
   });
@@ -202,21 +202,21 @@ describe("a usage error", () => {
     [["--verbos", "local", "t.ts"], /unknown option '--verbos'/, /^--verbose /],
     [["zk"], /storm-lab zk needs a subcommand/, /^storm-lab zk --help$/],
   ];
-  for (const [words, what, hint] of cases) {
-    it(`is thrown with a hint for "storm-lab ${words.join(" ")}"`, async () => {
-      await assert.rejects(parse(...words), (error) => {
+  for (const [args, what, hint] of cases) {
+    it(`is thrown with a hint for "storm-lab ${args.join(" ")}"`, async () => {
+      await assert.rejects(parse(...args), (error) => {
         assert.ok(isStormLabError(error, "SL-USAGE") && error instanceof StormLabError);
         assert.match(error.message, what);
         assert.match(error.hint, hint);
         assert.equal(error.exitCode, 2);
-        const { what: said } = error.words;
-        assert.match(typeof said === "string" ? "" : said.zh, /^[^a-z]*\p{Script=Han}/u);
+        const { what: actual } = error.words;
+        assert.match(typeof actual === "string" ? "" : actual.zh, /^[^a-z]*\p{Script=Han}/u);
         return true;
       });
     });
   }
 });
 
-function parse(...words: string[]): ReturnType<typeof parseCommandLine> {
-  return parseCommandLine(words, table, "1.2.3", recordedTerminal(), {});
+function parse(...args: string[]): ReturnType<typeof parseCommandLine> {
+  return parseCommandLine(args, table, "1.2.3", createRecordedTerminal(), {});
 }

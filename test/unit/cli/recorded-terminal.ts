@@ -5,7 +5,7 @@ export interface RecordedTerminal extends Terminal {
   readonly text: string;
 }
 
-export function recordedTerminal(
+export function createRecordedTerminal(
   options: { readonly colours?: boolean; readonly interactive?: boolean } = {},
 ): RecordedTerminal {
   let text = "";

@@ -7,23 +7,23 @@ import { releaseMemoryWhenIdle } from "../../../src/cli/commands/release-memory.
 const megabyte = 1024 * 1024;
 
 it("an idle worker releases memory after loading and after work, but not while it is busy", () => {
-  let look = (): void => assert.fail("no timer");
+  let poll = (): void => assert.fail("no timer");
   let [cpuMs, held, times] = [0, 100 * megabyte, 0];
   const processes = { pid: 7, cpuMs: () => cpuMs, residentBytes: () => held };
-  const timers = { every: (_: number, callback: () => void) => (look = callback) };
+  const timers = { every: (_: number, callback: () => void) => (poll = callback) };
   releaseMemoryWhenIdle({ processes, timers } as unknown as Runtime, () => {
     times++;
     held = 70 * megabyte;
   });
-  const after = (tookMs: number, holds: number): number => {
+  const pollAfter = (tookMs: number, holds: number): number => {
     [cpuMs, held] = [cpuMs + tookMs, holds * megabyte];
-    look();
+    poll();
     return times;
   };
   assert.equal(times, 1, "after loading");
-  assert.equal(after(100, 77), 1, "little more");
-  assert.equal(after(9000, 140), 1, "at work");
-  assert.equal(after(100, 140), 2, "at rest again");
+  assert.equal(pollAfter(100, 77), 1, "little more");
+  assert.equal(pollAfter(9000, 140), 1, "at work");
+  assert.equal(pollAfter(100, 140), 2, "at rest again");
   assert.equal(held, 70 * megabyte);
-  assert.equal(after(100, 71), 2);
+  assert.equal(pollAfter(100, 71), 2);
 });

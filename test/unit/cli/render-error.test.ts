@@ -1,9 +1,9 @@
 /** Checks that every error has three lines: what, why, and what to try. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { AssertionFailure, errorFromData, errorToData, exitCodes, StormLabError } from "../../../src/base/index.ts";
-import { exitCodeOf, loadExplanations, renderError } from "../../../src/cli/render-error.ts";
-import { recordedTerminal } from "./recorded-terminal.ts";
+import { AssertionFailure, exitCodes, fromErrorData, StormLabError, toErrorData } from "../../../src/base/index.ts";
+import { getExitCode, loadExplanations, renderError } from "../../../src/cli/render-error.ts";
+import { createRecordedTerminal } from "./recorded-terminal.ts";
 
 const busy = new StormLabError({
   code: "SL-PORT-BUSY",
@@ -18,18 +18,18 @@ const quiet = { ascii: false, verbose: false, language: "en" } as const;
 describe("a rendered error", () => {
   it("shows what happened, why, and what to try", () => {
     assert.equal(
-      renderError(busy, quiet, recordedTerminal()),
+      renderError(busy, quiet, createRecordedTerminal()),
       "✗ SL-PORT-BUSY port 6627 is used\n  why  another nimbus runs here\n  try  storm-lab up --port-base 16000\n",
     );
-    assert.equal(exitCodeOf(busy), 5);
+    assert.equal(getExitCode(busy), 5);
   });
 
   it("has colours only where the terminal has them, and plain characters when asked", () => {
     assert.match(
-      renderError(busy, quiet, recordedTerminal({ colours: true })),
+      renderError(busy, quiet, createRecordedTerminal({ colours: true })),
       /^<red>✗<\/> <bold>SL-PORT-BUSY<\/> port/,
     );
-    assert.match(renderError(busy, { ...quiet, ascii: true }, recordedTerminal()), /^x SL-PORT-BUSY/);
+    assert.match(renderError(busy, { ...quiet, ascii: true }, createRecordedTerminal()), /^x SL-PORT-BUSY/);
   });
 
   it("is in the user's language when it has both translations", () => {
@@ -40,10 +40,10 @@ describe("a rendered error", () => {
       hint: "storm-lab ps",
     });
     assert.equal(both.message, "port 1 is taken");
-    const crossed = errorFromData(JSON.parse(JSON.stringify(errorToData(both))));
+    const crossed = fromErrorData(JSON.parse(JSON.stringify(toErrorData(both))));
     for (const error of [both, crossed])
       assert.equal(
-        renderError(error, { ...quiet, language: "zh" }, recordedTerminal()),
+        renderError(error, { ...quiet, language: "zh" }, createRecordedTerminal()),
         "✗ SL-X 端口 1 被占用\n  原因  甲\n  办法  storm-lab ps\n",
       );
   });
@@ -51,7 +51,7 @@ describe("a rendered error", () => {
   it("gets its code's explanation in the user's language when it has only English text", async () => {
     await loadExplanations("zh");
     assert.equal(
-      renderError(busy, { ...quiet, language: "zh" }, recordedTerminal()),
+      renderError(busy, { ...quiet, language: "zh" }, createRecordedTerminal()),
       "✗ SL-PORT-BUSY port 6627 is used\n" +
         "  原因  守护进程需要的端口被别的程序占用了。\n" +
         "  办法  用 storm-lab up --ports free 换端口，或结束那个程序。\n" +
@@ -63,19 +63,19 @@ describe("a rendered error", () => {
     await loadExplanations("zh");
     const sentences = new StormLabError({ code: "SL-ZK-CONNECT-STRING", what: "a", why: "It is b.", hint: "Try c." });
     assert.match(
-      renderError(sentences, { ...quiet, language: "zh" }, recordedTerminal()),
+      renderError(sentences, { ...quiet, language: "zh" }, createRecordedTerminal()),
       /\n {2}原文 {2}It is b\. Try c\.\n$/,
     );
   });
 
   it("stays three lines when a message has several", () => {
     const wordy = new StormLabError({ code: "SL-X", what: "a\n  b", why: "c\nd", hint: "e" });
-    assert.equal(renderError(wordy, quiet, recordedTerminal()), "✗ SL-X a · b\n  why  c · d\n  try  e\n");
+    assert.equal(renderError(wordy, quiet, createRecordedTerminal()), "✗ SL-X a · b\n  why  c · d\n  try  e\n");
   });
 
   it("shows stacks, causes too, only when verbose", () => {
-    assert.doesNotMatch(renderError(busy, quiet, recordedTerminal()), /EADDRINUSE|\n\s+at /);
-    const verbose = renderError(busy, { ...quiet, verbose: true }, recordedTerminal());
+    assert.doesNotMatch(renderError(busy, quiet, createRecordedTerminal()), /EADDRINUSE|\n\s+at /);
+    const verbose = renderError(busy, { ...quiet, verbose: true }, createRecordedTerminal());
     assert.match(verbose, /StormLabError: port 6627 is used\n\s+at /);
     assert.match(verbose, /caused by: Error: EADDRINUSE\n\s+at /);
   });
@@ -88,10 +88,10 @@ describe("a rendered error", () => {
       undefined,
     ]) {
       assert.match(
-        renderError(thrown, quiet, recordedTerminal()),
+        renderError(thrown, quiet, createRecordedTerminal()),
         /^✗ SL-BUG .*\n {2}why {2}this is a mistake in storm-lab/,
       );
-      assert.equal(exitCodeOf(thrown), 1);
+      assert.equal(getExitCode(thrown), 1);
     }
   });
 });

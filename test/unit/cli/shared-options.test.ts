@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import type { CommandSpec } from "../../../src/cli/index.ts";
 import { parseCommandLine } from "../../../src/cli/program.ts";
-import { recordedTerminal } from "./recorded-terminal.ts";
+import { createRecordedTerminal } from "./recorded-terminal.ts";
 
 const run = () => Promise.resolve(0);
 const dir = { flags: "--dir <folder>", summary: { en: "where", zh: "哪里" }, default: "." };
@@ -18,23 +18,23 @@ const table: readonly CommandSpec[] = [
   },
 ];
 
-async function optionsOf(...words: string[]): Promise<[string | undefined, object]> {
-  const found = await parseCommandLine(words, table, "1.2.3", recordedTerminal(), {});
+async function parseOptions(...args: string[]): Promise<[string | undefined, object]> {
+  const found = await parseCommandLine(args, table, "1.2.3", createRecordedTerminal(), {});
   return [found?.spec.name, { ...found?.input.options }];
 }
 
 describe("options that a subcommand shares with its parent", () => {
   it("reach the subcommand when they come after it", async () => {
-    assert.deepEqual(await optionsOf("ensemble", "stop", "--dir", "/x"), ["stop", { dir: "/x" }]);
-    assert.deepEqual(await optionsOf("ensemble", "stop", "--size", "3"), ["stop", { dir: ".", size: "3" }]);
+    assert.deepEqual(await parseOptions("ensemble", "stop", "--dir", "/x"), ["stop", { dir: "/x" }]);
+    assert.deepEqual(await parseOptions("ensemble", "stop", "--size", "3"), ["stop", { dir: ".", size: "3" }]);
   });
 
   it("reach the subcommand when they come before it", async () => {
-    assert.deepEqual(await optionsOf("ensemble", "--dir", "/x", "stop"), ["stop", { dir: "/x" }]);
+    assert.deepEqual(await parseOptions("ensemble", "--dir", "/x", "stop"), ["stop", { dir: "/x" }]);
   });
 
   it("keep their default when they are not given", async () => {
-    assert.deepEqual(await optionsOf("ensemble", "stop"), ["stop", { dir: "." }]);
-    assert.deepEqual(await optionsOf("ensemble", "--dir", "/x"), ["ensemble", { dir: "/x" }]);
+    assert.deepEqual(await parseOptions("ensemble", "stop"), ["stop", { dir: "." }]);
+    assert.deepEqual(await parseOptions("ensemble", "--dir", "/x"), ["ensemble", { dir: "/x" }]);
   });
 });

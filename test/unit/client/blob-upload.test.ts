@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { engineOf, keepBlob } from "../../../src/client/index.ts";
+import { detectEngine, keepBlob } from "../../../src/client/index.ts";
 import { ApacheBlobs } from "../../kit/apache-blobs.ts";
 import { Nimbuses } from "./nimbuses.ts";
 
@@ -10,7 +10,7 @@ describe("a content-addressed blob", () => {
   it("is uploaded only once, also after an interrupted upload", async () => {
     const nimbuses = new Nimbuses("a");
     const store = new ApacheBlobs();
-    store.places.add("broken");
+    store.reservedKeys.add("broken");
     await nimbuses.start("a", () => store.handlers);
     const client = nimbuses.open(["a"]);
     let asked = 0;
@@ -36,9 +36,9 @@ describe("the engine of a nimbus", () => {
     let conf = { "storm-lab.ui.token": "", "nimbus.seeds": ["a"] } as object;
     await nimbuses.start("a", () => ({ getNimbusConf: () => JSON.stringify(conf) }));
     const client = nimbuses.open(["a"]);
-    const engine = () => nimbuses.finish(engineOf(client.calls), "the answer");
-    assert.equal(await engine(), "apache-storm");
+    const fetchEngine = () => nimbuses.finish(detectEngine(client.calls), "the answer");
+    assert.equal(await fetchEngine(), "apache-storm");
     conf = { ...conf, "storm-lab.version": "0.1.0" };
-    assert.equal(await engine(), "storm-lab");
+    assert.equal(await fetchEngine(), "storm-lab");
   });
 });

@@ -8,7 +8,7 @@ import { Nimbuses } from "./nimbuses.ts";
 
 const noRetry = { retryTimes: 0 };
 
-async function failure(world: Nimbuses, promise: Promise<unknown>): Promise<Error> {
+async function catchFailure(world: Nimbuses, promise: Promise<unknown>): Promise<Error> {
   const caught = promise.then(
     () => assert.fail("it was to fail"),
     (error: unknown) => error as Error,
@@ -24,7 +24,7 @@ describe("a nimbus client", () => {
     await world.finish(client.calls.getTopologySummaries(), "the list");
     await world.finish(client.calls.activate({ name: "wc" }), "activate");
     assert.deepEqual(world.called, ["n1 getLeader", "n2 getTopologySummaries", "n2 activate"]);
-    assert.deepEqual(await world.finish(client.leader(), "the leader"), { host: "n2", port: 6627 });
+    assert.deepEqual(await world.finish(client.getLeader(), "the leader"), { host: "n2", port: 6627 });
     await world.finish(client.close(), "the end");
   });
 
@@ -43,7 +43,7 @@ describe("a nimbus client", () => {
     const client = world.open(["n1", "n2"]);
     await world.finish(client.calls.getTopologySummaries(), "the list");
     world.leader = "n2";
-    await world.finish(client.lookAgain(), "the connection is given up");
+    await world.finish(client.resetLeader(), "the connection is given up");
     await world.finish(client.calls.getTopologySummaries(), "the list");
     assert.equal(world.called.at(-1), "n2 getTopologySummaries");
   });
@@ -55,7 +55,7 @@ describe("a nimbus client", () => {
         throw NotAliveException.error({ msg: `${name} is not alive` });
       },
     }));
-    const error = await failure(world, world.open(["n1"]).calls.killTopology({ name: "wc" }));
+    const error = await catchFailure(world, world.open(["n1"]).calls.killTopology({ name: "wc" }));
     assert.ok(NotAliveException.is(error));
     assert.equal(world.called.filter((call) => call.endsWith("getLeader")).length, 1, "it was not asked again");
   });
@@ -67,7 +67,7 @@ describe("a nimbus client that finds no leader", () => {
     await world.start("n1");
     const delays: number[] = [];
     const client = world.open(["n1", "down"], { onRetry: (_, delayMs) => delays.push(delayMs) });
-    const error = await failure(world, client.calls.getTopologySummaries());
+    const error = await catchFailure(world, client.calls.getTopologySummaries());
     assert.ok(isStormLabError(error, "SL-NIMBUS-LEADER-NOT-FOUND"));
     assert.equal(error.message, "Could not find leader nimbus from seed hosts [n1, down]");
     assert.match(error.why, /^n1:6627 does not know who leads .*; nothing answers at down:6627 \(E/);
@@ -91,7 +91,7 @@ describe("a nimbus client that finds no leader", () => {
   it("hints at storm.local.hostname when the leader registered an unreachable name", async () => {
     const world = new Nimbuses("elsewhere");
     await world.start("n1");
-    const error = await failure(world, world.open(["n1"], noRetry).calls.getTopologySummaries());
+    const error = await catchFailure(world, world.open(["n1"], noRetry).calls.getTopologySummaries());
     assert.ok(isStormLabError(error, "SL-NIMBUS-LEADER-NOT-FOUND"));
     assert.match(error.why, /^n1:6627 says that elsewhere:6627 leads, but this machine cannot reach it/);
     assert.match(error.hint, /storm\.local\.hostname/);
@@ -101,7 +101,7 @@ describe("a nimbus client that finds no leader", () => {
     const world = new Nimbuses("n1");
     for (const host of ["n1", "n2"]) await world.start(host);
     world.kill("n1");
-    const error = await failure(world, world.open(["n1", "n2"], noRetry).calls.getTopologySummaries());
+    const error = await catchFailure(world, world.open(["n1", "n2"], noRetry).calls.getTopologySummaries());
     assert.ok(isStormLabError(error, "SL-NIMBUS-LEADER-NOT-FOUND"));
     assert.match(error.message, /: the leader n1:6627 does not answer, and there is no new one yet$/);
     assert.match(error.why, /^nothing answers at n1:6627 .*; n2:6627 says that n1:6627 leads/);
@@ -113,7 +113,7 @@ describe("a nimbus client that finds no leader", () => {
     await world.start("n1");
     const client = world.open(["n1"], noRetry);
     const both = [client.calls.getTopologySummaries(), client.calls.getTopologySummaries()];
-    for (const call of both) assert.ok(isStormLabError(await failure(world, call), "SL-NIMBUS-LEADER-NOT-FOUND"));
+    for (const call of both) assert.ok(isStormLabError(await catchFailure(world, call), "SL-NIMBUS-LEADER-NOT-FOUND"));
     assert.equal(world.called.length, 1, "one search for both");
     world.leader = "n1";
     assert.deepEqual(await world.finish(client.calls.getTopologySummaries(), "the list"), []);
@@ -126,18 +126,18 @@ describe("a nimbus client that finds no leader", () => {
     const behind = { listen: net.listen, connect: () => Promise.reject(closed) };
     const runtime = { name, clock, timers, random, net: behind, links, fs, databases, processes, threads, log };
     const client = world.open(["n1", "n2"], { runtime, onRetry: () => assert.fail("it is closed") });
-    assert.equal(await failure(world, client.calls.getTopologySummaries()), closed);
+    assert.equal(await catchFailure(world, client.calls.getTopologySummaries()), closed);
   });
 
   it("stops retrying when it is aborted or closed", async () => {
     const world = new Nimbuses(null);
     const ended = new AbortController();
     const client = world.open(["down"], { signal: ended.signal, onRetry: () => ended.abort(new Error("enough")) });
-    assert.equal((await failure(world, client.calls.getTopologySummaries())).message, "enough");
+    assert.equal((await catchFailure(world, client.calls.getTopologySummaries())).message, "enough");
 
     const closed = world.open(["down"]);
     await world.finish(closed.close(), "the end");
-    assert.match((await failure(world, closed.calls.getTopologySummaries())).message, /closed/);
+    assert.match((await catchFailure(world, closed.calls.getTopologySummaries())).message, /closed/);
   });
 });
 
@@ -168,7 +168,7 @@ describe("a nimbus client whose leader may change", () => {
     }));
     await world.start("n2");
     const client = world.open(["n1", "n2"]);
-    const error = await failure(world, client.calls.activate({ name: "wc" }));
+    const error = await catchFailure(world, client.calls.activate({ name: "wc" }));
     assert.ok(isStormLabError(error, "SL-RPC-LOST"));
     await world.finish(client.calls.activate({ name: "wc" }), "the caller's own second attempt");
     assert.equal(world.called.at(-1), "n2 activate");
@@ -178,7 +178,7 @@ describe("a nimbus client whose leader may change", () => {
     const world = new Nimbuses("n1");
     for (const host of ["n1", "n2"]) await world.start(host);
     const client = world.open(["n1", "n2"]);
-    await world.finish(client.leader(), "the leader");
+    await world.finish(client.getLeader(), "the leader");
     world.leader = "n2";
     await world.finish(client.calls.activate({ name: "wc" }), "activate");
     assert.deepEqual(world.called.slice(-4), ["n1 activate", "n1 getLeader", "n1 getLeader", "n2 activate"]);
@@ -193,7 +193,7 @@ describe("a nimbus client whose leader may change", () => {
         throw new Error("a mistake");
       },
     }));
-    const error = await failure(world, world.open(["n1"]).calls.activate({ name: "wc" }));
+    const error = await catchFailure(world, world.open(["n1"]).calls.activate({ name: "wc" }));
     assert.equal((error as { kind?: string }).kind, "INTERNAL_ERROR");
     assert.equal(activations, 1);
   });
@@ -214,9 +214,9 @@ describe("a file transfer with nimbus", () => {
       },
       finishFileUpload: ({ location }) => void done.push(location),
     }));
-    const told: string[] = [];
+    const events: string[] = [];
     const location = await world.finish(
-      uploadFile(world.open(["n1"]), file, (sent, total, to) => told.push(`${sent}/${total} ${to}`)),
+      uploadFile(world.open(["n1"]), file, (sent, total, to) => events.push(`${sent}/${total} ${to}`)),
       "the upload",
     );
     assert.deepEqual(done, [location]);
@@ -226,7 +226,7 @@ describe("a file transfer with nimbus", () => {
     );
     assert.ok(Buffer.concat(pieces).equals(file));
     assert.deepEqual(
-      told,
+      events,
       [0, 307_200, 614_400, 700_000].map((sent) => `${sent}/700000 ${location}`),
     );
   });
@@ -273,7 +273,7 @@ describe("a file transfer with nimbus", () => {
     assert.ok((await world.finish(download(), "the download")).equals(file));
     for (const wrong of [file.length - 1, file.length + 1]) {
       promised = wrong;
-      assert.ok(isStormLabError(await failure(world, download()), "SL-BLOB-CUT"));
+      assert.ok(isStormLabError(await catchFailure(world, download()), "SL-BLOB-CUT"));
     }
   });
 });

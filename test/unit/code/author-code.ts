@@ -1,12 +1,12 @@
 /** Writes an author's files into a folder of the test, and takes them to a worker and back. */
 import { mkdir, writeFile } from "node:fs/promises";
 import { dirname } from "node:path";
-import { type Runtime, realRuntime } from "../../../src/base/index.ts";
+import { createRealRuntime, type Runtime } from "../../../src/base/index.ts";
 import { defineTopology, openModule, packCode, topologyToThrift } from "../../../src/code/index.ts";
 import type { StormTopology } from "../../../src/wire/thrift/index.ts";
 import type { TemporaryDirectory } from "../../kit/index.ts";
 
-export const runtime: Runtime = realRuntime({ name: "test", self: { command: [] } });
+export const runtime: Runtime = createRealRuntime({ name: "test", self: { command: [] } });
 
 /** `files` gives the contents by the path below the folder. */
 export async function writeFiles(
@@ -52,7 +52,7 @@ export async function pack(
 }
 
 /** Returns the text of a topology with one spout. The spout's class is `Spout`, and `text` comes before it. */
-export function topologyText(text: string, name = '"wc"'): string {
+export function buildTopologySource(text: string, name = '"wc"'): string {
   return `${text}
 import { TopologyBuilder } from "storm-lab";
 export default (args) => {
@@ -64,19 +64,19 @@ export default (args) => {
 }
 
 /** `says` is an expression whose value the spout reports. */
-export function spoutText(says: string): string {
+export function buildSpoutSource(expression: string): string {
   return `
 import { BaseRichSpout } from "storm-lab";
 export class Spout extends BaseRichSpout {
-  constructor(args) { super(); this.args = args; this.made = ${says}; }
+  constructor(args) { super(); this.args = args; this.made = ${expression}; }
   nextTuple() {}
-  says() { return ${says}; }
+  says() { return ${expression}; }
   declareOutputFields(declarer) { declarer.declare(["word"]); }
 }
 `;
 }
 
-export interface Saying {
+export interface ReportingSpout {
   readonly made: unknown;
   readonly args: readonly string[];
   says(): unknown;

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { checkForApacheStorm, features, lessOnApacheStorm } from "../../../src/code/index.ts";
+import { checkForApacheStorm, features, findLimitedFeatures } from "../../../src/code/index.ts";
 import type { ComponentSpec, InputSpec, TopologyDescription } from "../../../src/topology/index.ts";
 
 const streams = {
@@ -10,7 +10,7 @@ const streams = {
 const spec: Omit<ComponentSpec, "id" | "kind"> = { parallelismHint: 1, streams, inputs: [], conf: {} };
 
 /** Makes a bolt "reader" with these inputs from a spout or from a program. */
-function reading(...inputs: readonly InputSpec[]): TopologyDescription {
+function describeReader(...inputs: readonly InputSpec[]): TopologyDescription {
   const components: ComponentSpec[] = [
     { ...spec, id: "lines", kind: "spout" },
     { ...spec, id: "program", kind: "rich-bolt", shell: ["python3", "split.py"] },
@@ -20,18 +20,18 @@ function reading(...inputs: readonly InputSpec[]): TopologyDescription {
 }
 
 const refused: Readonly<Record<string, TopologyDescription>> = {
-  partialKeyElse: reading({
+  partialKeyElse: describeReader({
     ...{ componentId: "lines", streamId: "default" },
     grouping: { type: "partial-key", fields: ["number"] },
   }),
-  customGrouping: reading({
+  customGrouping: describeReader({
     ...{ componentId: "lines", streamId: "default" },
     grouping: { type: "custom", className: "ToTheLast" },
   }),
-  directOfPrograms: reading({ componentId: "program", streamId: "named", grouping: { type: "direct" } }),
-  trident: reading({ componentId: "lines", streamId: "$batch-bg0", grouping: { type: "all" } }),
+  directOfPrograms: describeReader({ componentId: "program", streamId: "named", grouping: { type: "direct" } }),
+  trident: describeReader({ componentId: "lines", streamId: "$batch-bg0", grouping: { type: "all" } }),
 };
-const taken = reading(
+const taken = describeReader(
   { componentId: "lines", streamId: "default", grouping: { type: "partial-key", fields: ["line"] } },
   { componentId: "lines", streamId: "named", grouping: { type: "direct" } },
   { componentId: "program", streamId: "default", grouping: { type: "fields", fields: ["number"] } },
@@ -56,7 +56,7 @@ describe("a topology for Apache Storm", () => {
   it("gets each feature that is limited on Apache Storm reported once", () => {
     const source =
       "context.registerCounter(a); context.registerGauge(b); collector.resetTimeout(tuple); redis.publish(x);";
-    const found = lessOnApacheStorm([source, source]).map(({ name }) => name.en);
+    const found = findLimitedFeatures([source, source]).map(({ name }) => name.en);
     assert.deepEqual(found, [features.resetTimeout.name.en, features.metrics.name.en]);
   });
 });

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { SimulatedWorld } from "../../../src/base/index.ts";
-import { moduleVariable } from "../../../src/code/index.ts";
+import { findModuleVariable } from "../../../src/code/index.ts";
 
 const lines: readonly (readonly [line: string, name: string | null])[] = [
   ["let total = 0;", "total"],
@@ -28,7 +28,7 @@ test("module-level variables are found in user code, but not in packages", async
   for (const [line, name] of lines) {
     await world.finish(runtime.fs.writeFile(files[0], Buffer.from(`// A module.\n${line}\n`)), { what: "a file" });
     assert.equal(
-      await world.finish(moduleVariable(runtime, files), { what: line }),
+      await world.finish(findModuleVariable(runtime, files), { what: line }),
       name && `${name} (topology.ts:2)`,
       line,
     );

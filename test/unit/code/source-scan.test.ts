@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { mentionsIn } from "../../../src/code/archive/source-scan.ts";
+import { findReferences } from "../../../src/code/archive/source-scan.ts";
 
-const specifiers = (source: string) => mentionsIn(source).map(({ kind, specifier }) => `${kind} ${specifier}`);
+const listSpecifiers = (source: string) => findReferences(source).map(({ kind, specifier }) => `${kind} ${specifier}`);
 
 describe("the scan of a source file for dependencies", () => {
   it("finds imports in any form", () => {
@@ -16,7 +16,7 @@ import{i}from"./i.js";export{j}from"./j.js";
 const k = await import("./k.ts"), l = await import( 'l' );
 const m = require("./m.cjs");
 `;
-    assert.deepEqual(specifiers(source), [
+    assert.deepEqual(listSpecifiers(source), [
       "import ./a.ts",
       "import ./b.ts",
       "import c",
@@ -33,7 +33,7 @@ const m = require("./m.cjs");
 
   it("finds data files named relative to import.meta.url", () => {
     const source = 'read(new URL("../text/words.txt", import.meta.url)); new URL("http://x"); new URL("./no", base);';
-    assert.deepEqual(specifiers(source), ["data ../text/words.txt"]);
+    assert.deepEqual(listSpecifiers(source), ["data ../text/words.txt"]);
   });
 
   it("ignores type imports, comments, strings and computed paths", () => {
@@ -45,6 +45,6 @@ import type { A } from "./a.ts"; export type { B } from "./b.ts";
 const f = "import g"; export const h = "./i.ts";
 await import(\`./\${j}.ts\`); require(k); important("l");
 `;
-    assert.deepEqual(specifiers(source), []);
+    assert.deepEqual(listSpecifiers(source), []);
   });
 });

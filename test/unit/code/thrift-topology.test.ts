@@ -19,13 +19,13 @@ class ToTheLast implements CustomStreamGrouping {
   }
 }
 
-function builder(): TopologyBuilder {
+function createBuilder(): TopologyBuilder {
   const made = new TopologyBuilder();
   made.setSpout("lines", spout({ ...nothing, declares: ["line", "number"] }), 2).setNumTasks(4);
   return made;
 }
 
-function overTheWire(description: TopologyDescription): TopologyDescription {
+function roundTrip(description: TopologyDescription): TopologyDescription {
   return topologyFromThrift(StormTopology.decode(StormTopology.encode(topologyToThrift(description, entry))));
 }
 
@@ -33,14 +33,14 @@ describe("a topology encoded as Storm's Thrift", () => {
   it("survives a round trip unchanged", () => {
     fc.assert(
       fc.property(anyDescription, (description) => {
-        const { components } = overTheWire(description);
-        assert.deepEqual(plain(components), plain(description.components));
+        const { components } = roundTrip(description);
+        assert.deepEqual(toPlain(components), toPlain(description.components));
       }),
     );
   });
 
   it("uses Storm's own structures for groupings, streams, parallelism and conf", () => {
-    const made = builder();
+    const made = createBuilder();
     made.setBolt("shuffled", bolt({ execute: () => {} }), 3).shuffleGrouping("lines");
     made.setBolt("keyed", bolt({ execute: () => {} })).fieldsGrouping("lines", ["number"]);
     made.setBolt("one", basicBolt({ execute: () => {} })).globalGrouping("lines");
@@ -74,15 +74,15 @@ describe("a topology encoded as Storm's Thrift", () => {
   });
 
   it("uses another shell command when storm-lab is shipped with it, and decodes to the same components", () => {
-    const { description } = builder().createTopology();
-    const topology = topologyToThrift(description, entry, { isCarried: true });
+    const { description } = createBuilder().createTopology();
+    const topology = topologyToThrift(description, entry, { isBundled: true });
     const shell = { execution_command: "../storm-lab/start", script: "component labs/topology.ts#lines" };
     assert.deepEqual(topology.spouts.get("lines")?.spout_object, { shell });
-    assert.deepEqual(plain(topologyFromThrift(topology).components), plain(description.components));
+    assert.deepEqual(toPlain(topologyFromThrift(topology).components), toPlain(description.components));
   });
 
   it("keeps its warning about a cycle after a round trip", () => {
-    const made = builder();
+    const made = createBuilder();
     made
       .setBolt("a", bolt({ execute: () => {}, declares: ["x"] }))
       .shuffleGrouping("lines")
@@ -90,7 +90,7 @@ describe("a topology encoded as Storm's Thrift", () => {
     made.setBolt("b", bolt({ execute: () => {}, declares: ["x"] })).shuffleGrouping("a");
     const { description } = made.createTopology();
     assert.equal(description.warnings.length, 1);
-    assert.deepEqual(overTheWire(description).warnings, description.warnings);
+    assert.deepEqual(roundTrip(description).warnings, description.warnings);
   });
 });
 
@@ -104,19 +104,19 @@ describe("a value that JSON cannot represent", () => {
     ["a hole in a list", [undefined], /own\.key\.0 is of type undefined/],
     ["a value that contains itself", itself, /own\.key\.again contains itself/],
   ];
-  for (const [what, value, says] of values) {
+  for (const [what, value, expected] of values) {
     it(`is refused: ${what} in a conf`, () => {
-      const made = builder();
+      const made = createBuilder();
       made.setSpout("more", spout(nothing)).addConfiguration("own.key", value);
       const { description } = made.createTopology();
-      assert.throws(() => topologyToThrift(description, entry), { code: "SL-CONF-JSON", message: says });
+      assert.throws(() => topologyToThrift(description, entry), { code: "SL-CONF-JSON", message: expected });
     });
   }
 });
 
 describe("a shell component", () => {
   it("keeps its command in Storm's ShellComponent through a round trip", () => {
-    const made = builder();
+    const made = createBuilder();
     made.setBolt("split", new ShellBolt("python3", "split.py")).shuffleGrouping("lines");
     const topology = topologyToThrift(made.createTopology().description, entry);
     const shell = { execution_command: "python3", script: "split.py" };
@@ -147,7 +147,7 @@ describe("a component in Java", () => {
   }
 
   it("is refused: a grouping that is a Java object", () => {
-    const made = builder();
+    const made = createBuilder();
     made.setBolt("split", bolt({ execute: () => {} })).shuffleGrouping("lines");
     const topology = topologyToThrift(made.createTopology().description, entry);
     const split = topology.bolts.get("split") as Bolt;
@@ -166,6 +166,6 @@ describe("a component in Java", () => {
 });
 
 /** Makes plain copies, since frozen objects and objects without a prototype count as equal here. */
-function plain(components: TopologyDescription["components"]): unknown {
+function toPlain(components: TopologyDescription["components"]): unknown {
   return JSON.parse(writeJson(components));
 }

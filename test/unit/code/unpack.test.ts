@@ -4,28 +4,28 @@ import { describe, it } from "node:test";
 import { deflateRawSync } from "node:zlib";
 import { unzip, zip } from "../../../src/code/archive/zip.ts";
 import { unpackCode, unpackZip } from "../../../src/code/index.ts";
-import { temporaryDirectory } from "../../kit/index.ts";
-import { pack, runtime, spoutText, topologyText, writeFiles } from "./author-code.ts";
+import { createTemporaryDirectory } from "../../kit/index.ts";
+import { buildSpoutSource, buildTopologySource, pack, runtime, writeFiles } from "./author-code.ts";
 
-const bytes = (text: string) => new TextEncoder().encode(text);
+const toBytes = (text: string) => new TextEncoder().encode(text);
 
 /** Returns the paths that are written for an archive. */
-async function unpacked(archive: Uint8Array): Promise<string[]> {
-  await using worker = await temporaryDirectory();
+async function listUnpacked(archive: Uint8Array): Promise<string[]> {
+  await using worker = await createTemporaryDirectory();
   await unpackCode(runtime.fs, archive, worker.join("new"));
   return (await readdir(worker.path, { recursive: true })).sort();
 }
 
-async function assertRefused(archive: Uint8Array, says: RegExp): Promise<void> {
-  await using worker = await temporaryDirectory();
-  await assert.rejects(unpackCode(runtime.fs, archive, worker.path), { code: "SL-CODE-ARCHIVE", message: says });
+async function assertRefused(archive: Uint8Array, expected: RegExp): Promise<void> {
+  await using worker = await createTemporaryDirectory();
+  await assert.rejects(unpackCode(runtime.fs, archive, worker.path), { code: "SL-CODE-ARCHIVE", message: expected });
   assert.deepEqual(await readdir(worker.path), [], "nothing was written");
 }
 
-async function packedTopology(): Promise<Map<string, Uint8Array>> {
-  await using author = await temporaryDirectory();
-  await writeFiles(author, { "topology.mjs": topologyText(spoutText("1")) });
-  const [packed] = await pack(author.join("topology.mjs"));
+async function packTopology(): Promise<Map<string, Uint8Array>> {
+  await using userDir = await createTemporaryDirectory();
+  await writeFiles(userDir, { "topology.mjs": buildTopologySource(buildSpoutSource("1")) });
+  const [packed] = await pack(userDir.join("topology.mjs"));
   assert.ok(packed !== undefined);
   return unzip(packed.archive, () => true, { bytesMax: 1 << 30, filesMax: 1 << 20 });
 }
@@ -34,12 +34,12 @@ describe("an archive", () => {
   it("without a storm-lab manifest has only its resources folder unpacked", async () => {
     const jar = zip(
       new Map([
-        ["META-INF/MANIFEST.MF", bytes("x")],
-        ["resources/split.py", bytes("print()")],
+        ["META-INF/MANIFEST.MF", toBytes("x")],
+        ["resources/split.py", toBytes("print()")],
       ]),
     );
-    assert.deepEqual(await unpacked(jar), ["new", "new/resources", "new/resources/split.py"]);
-    assert.deepEqual(await unpacked(zip(new Map([["a.class", bytes("x")]]))), ["new", "new/resources"]);
+    assert.deepEqual(await listUnpacked(jar), ["new", "new/resources", "new/resources/split.py"]);
+    assert.deepEqual(await listUnpacked(zip(new Map([["a.class", toBytes("x")]]))), ["new", "new/resources"]);
   });
 
   for (const path of [
@@ -54,8 +54,8 @@ describe("an archive", () => {
     it(`with a path outside its folder is refused: ${path}`, async () => {
       const archive = zip(
         new Map([
-          ["resources/a", bytes("a")],
-          [path, bytes("x")],
+          ["resources/a", toBytes("a")],
+          [path, toBytes("x")],
         ]),
       );
       await assertRefused(archive, /it has a file named/);
@@ -63,7 +63,7 @@ describe("an archive", () => {
   }
 
   it("is refused when a file is changed, missing or extra, or its manifest is invalid", async () => {
-    const files = await packedTopology();
+    const files = await packTopology();
     const topology = "resources/storm-lab/topology.mjs";
     const other = Uint8Array.from(files.get(topology) ?? []);
     other[0] = 32;
@@ -71,33 +71,33 @@ describe("an archive", () => {
     await assertRefused(zip(new Map([...files].filter(([path]) => path !== topology))), /topology\.mjs is missing/);
     await assertRefused(zip(new Map([...files, ["resources/b.mjs", other]])), /b\.mjs was not packed/);
     const manifest = "resources/storm-lab.json";
-    await assertRefused(zip(new Map([...files, [manifest, bytes("{")]])), /is not JSON/);
-    await assertRefused(zip(new Map([...files, [manifest, bytes('{ "version": 2 }')]])), /has a wrong "entry"/);
-    const newer = zip(new Map([...files, [manifest, bytes('{ "version": 3 }')]]));
-    await assert.rejects(unpacked(newer), { code: "SL-CODE-VERSION" });
+    await assertRefused(zip(new Map([...files, [manifest, toBytes("{")]])), /is not JSON/);
+    await assertRefused(zip(new Map([...files, [manifest, toBytes('{ "version": 2 }')]])), /has a wrong "entry"/);
+    const newer = zip(new Map([...files, [manifest, toBytes('{ "version": 3 }')]]));
+    await assert.rejects(listUnpacked(newer), { code: "SL-CODE-VERSION" });
   });
 
   it("is refused when it is truncated at any point", async () => {
-    const archive = zip(await packedTopology());
+    const archive = zip(await packTopology());
     const directory = Buffer.from(archive).indexOf("PK\x01\x02");
     for (let length = 60; length < directory; length += 97)
-      await assert.rejects(unpacked(archive.subarray(0, length)), { code: "SL-CODE-ARCHIVE" }, `${length}`);
+      await assert.rejects(listUnpacked(archive.subarray(0, length)), { code: "SL-CODE-ARCHIVE" }, `${length}`);
   });
 
   it("of random bytes unpacks to an empty resources folder", async () => {
     const noise = Uint8Array.from({ length: 10_000 }, (_, index) => (index * 7919) % 251);
-    assert.deepEqual(await unpacked(noise), ["new", "new/resources"]);
+    assert.deepEqual(await listUnpacked(noise), ["new", "new/resources"]);
   });
 
   it("that understates its size is refused when unpacking reaches the limit", () => {
-    const bomb = liar("resources/bomb", deflateRawSync(new Uint8Array(8 * 1024 * 1024)), 10);
+    const bomb = forgeEntry("resources/bomb", deflateRawSync(new Uint8Array(8 * 1024 * 1024)), 10);
     const open = () => unzip(bomb, () => true, { bytesMax: 1024 * 1024, filesMax: 1 });
     assert.throws(open, { code: "SL-CODE-ARCHIVE", message: /unpacks to more than 1048576 bytes/ });
   });
 
   it("in a blob is refused when a path leaves its folder, or when it is not a zip file", async () => {
-    await using node = await temporaryDirectory();
-    for (const blob of [zip(new Map([["../x", bytes("x")]])), bytes("no archive")]) {
+    await using node = await createTemporaryDirectory();
+    for (const blob of [zip(new Map([["../x", toBytes("x")]])), toBytes("no archive")]) {
       await runtime.fs.writeFile(node.join("blob"), blob);
       await assert.rejects(unpackZip(runtime.fs, node.join("blob"), node.join("new")), { code: "SL-CODE-ARCHIVE" });
     }
@@ -105,7 +105,7 @@ describe("an archive", () => {
   });
 
   it("with too many files to unpack is refused", () => {
-    const many = zip(new Map(Array.from({ length: 11 }, (_, index) => [`resources/${index}`, bytes("")] as const)));
+    const many = zip(new Map(Array.from({ length: 11 }, (_, index) => [`resources/${index}`, toBytes("")] as const)));
     const open = () => unzip(many, () => true, { bytesMax: 10, filesMax: 10 });
     assert.throws(open, { code: "SL-CODE-ARCHIVE", message: /more than 10 files/ });
     const one = unzip(many, (path) => path === "resources/10", { bytesMax: 10, filesMax: 10 });
@@ -114,7 +114,7 @@ describe("an archive", () => {
 });
 
 /** Makes a file whose header claims another size. */
-function liar(path: string, packed: Uint8Array, claimed: number): Uint8Array {
+function forgeEntry(path: string, packed: Uint8Array, claimed: number): Uint8Array {
   const header = Buffer.alloc(30);
   header.writeUInt32LE(0x04034b50, 0);
   header.writeUInt16LE(20, 4);

@@ -3,8 +3,8 @@ import { rename } from "node:fs/promises";
 import { describe, it } from "node:test";
 import { unzip } from "../../../src/code/archive/zip.ts";
 import { loadCode, unpackCode } from "../../../src/code/index.ts";
-import { type TemporaryDirectory, temporaryDirectory } from "../../kit/index.ts";
-import { type Packed, pack, runtime, type Saying, spoutText, writeFiles } from "./author-code.ts";
+import { createTemporaryDirectory, type TemporaryDirectory } from "../../kit/index.ts";
+import { buildSpoutSource, type Packed, pack, type ReportingSpout, runtime, writeFiles } from "./author-code.ts";
 
 const project = {
   "app/topology.yaml": `
@@ -18,22 +18,22 @@ spouts:
     constructorArgs: [[\${name}, "\${left}"]]
     parallelism: 2
 `,
-  "shared/spouts.ts": `import { plus } from "./plus.ts";\n${spoutText("plus(1)")}`,
+  "shared/spouts.ts": `import { plus } from "./plus.ts";\n${buildSpoutSource("plus(1)")}`,
   "shared/plus.ts": "export const plus = (x: number): number => x + 1;",
   "dev.properties": "name=by-filter",
 };
 
-async function packed(author: TemporaryDirectory): Promise<Packed> {
-  await writeFiles(author, project);
-  const [one, ...others] = await pack(author.join("app/topology.yaml"), ["--filter", "dev.properties"], author.path);
+async function packProject(userDir: TemporaryDirectory): Promise<Packed> {
+  await writeFiles(userDir, project);
+  const [one, ...others] = await pack(userDir.join("app/topology.yaml"), ["--filter", "dev.properties"], userDir.path);
   assert.ok(one !== undefined && others.length === 0);
   return one;
 }
 
 describe("the archive of a topology in YAML", () => {
   it("holds the resolved YAML file, the modules that it names, and their imports", async () => {
-    await using author = await temporaryDirectory();
-    const { name, archive } = await packed(author);
+    await using userDir = await createTemporaryDirectory();
+    const { name, archive } = await packProject(userDir);
     const files = unzip(archive, () => true, { bytesMax: 1 << 20, filesMax: 100 });
     assert.equal(name, "by-filter");
     assert.deepEqual(
@@ -47,17 +47,17 @@ describe("the archive of a topology in YAML", () => {
   });
 
   it("makes the same topology on a worker, which has neither the filter nor the included file", async () => {
-    await using author = await temporaryDirectory();
-    await using worker = await temporaryDirectory();
-    const { archive, thrift } = await packed(author);
+    await using userDir = await createTemporaryDirectory();
+    await using worker = await createTemporaryDirectory();
+    const { archive, thrift } = await packProject(userDir);
     await unpackCode(runtime.fs, archive, worker.path);
-    await rename(author.path, `${author.path}-away`);
+    await rename(userDir.path, `${userDir.path}-away`);
     try {
       const { topology } = await loadCode(runtime, worker.path, thrift);
-      const [one, other] = [1, 2].map(() => topology.makeComponent("spout") as unknown as Saying);
+      const [one, other] = [1, 2].map(() => topology.makeComponent("spout") as unknown as ReportingSpout);
       assert.deepEqual([one?.says(), one?.args, other === one], [2, ["by-filter", `\${left}`], false]);
     } finally {
-      await rename(`${author.path}-away`, author.path);
+      await rename(`${userDir.path}-away`, userDir.path);
     }
   });
 });

@@ -2,19 +2,19 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { isSecretName, isStormLabError, SimulatedWorld, type StormLabError } from "../../../src/base/index.ts";
 import {
-  confWithoutSecrets,
-  forOwnEngine,
+  checkForOwnEngine,
   isSecretKey,
   knownKeys,
   parseOverrides,
   parseStormYaml,
   readStormConf,
+  redactConf,
   StormConf,
 } from "../../../src/conf/index.ts";
 
-function refusalOf(text: string): StormLabError {
+function catchError(text: string): StormLabError {
   try {
-    forOwnEngine(parseStormYaml(text, "storm.yaml"));
+    checkForOwnEngine(parseStormYaml(text, "storm.yaml"));
   } catch (error) {
     if (isStormLabError(error)) return error;
     throw error;
@@ -25,7 +25,7 @@ function refusalOf(text: string): StormLabError {
 describe("the known keys", () => {
   it("have defaults that pass their own validation", () => {
     for (const [key, spec] of Object.entries(knownKeys))
-      assert.ok((spec.default ?? null) === null || spec.rule.holds(spec.default), key);
+      assert.ok((spec.default ?? null) === null || spec.rule.isValid(spec.default), key);
   });
 
   it("have a reason exactly when they are not fully honoured", () => {
@@ -34,14 +34,14 @@ describe("the known keys", () => {
 
   it("have Storm's default values", () => {
     const conf = new StormConf({});
-    assert.equal(conf.number("nimbus.thrift.port"), 6627);
-    assert.equal(conf.text("storm.zookeeper.root"), "/storm");
-    assert.deepEqual(conf.numbers("supervisor.slots.ports"), [6700, 6701, 6702, 6703]);
-    assert.deepEqual(conf.texts("nimbus.seeds"), ["localhost"]);
-    assert.equal(conf.flag("supervisor.enable"), true);
-    assert.equal(conf.number("topology.message.timeout.secs"), 30);
+    assert.equal(conf.getNumber("nimbus.thrift.port"), 6627);
+    assert.equal(conf.getString("storm.zookeeper.root"), "/storm");
+    assert.deepEqual(conf.getNumbers("supervisor.slots.ports"), [6700, 6701, 6702, 6703]);
+    assert.deepEqual(conf.getStrings("nimbus.seeds"), ["localhost"]);
+    assert.equal(conf.getBoolean("supervisor.enable"), true);
+    assert.equal(conf.getNumber("topology.message.timeout.secs"), 30);
     assert.equal(
-      conf.optional((c) => c.text("storm.local.hostname"), "storm.local.hostname"),
+      conf.getOptional((c) => c.getString("storm.local.hostname"), "storm.local.hostname"),
       null,
     );
   });
@@ -49,7 +49,7 @@ describe("the known keys", () => {
 
 describe("a configuration shown to users", () => {
   it("masks keys that are declared secret, and unknown keys whose names suggest a secret", () => {
-    const told = confWithoutSecrets({
+    const redacted = redactConf({
       "storm-lab.ui.token": "a",
       "storm.zookeeper.auth.payload": "user:a",
       "storm.zookeeper.topology.auth.payload": "user:a",
@@ -59,7 +59,7 @@ describe("a configuration shown to users", () => {
       "my.database": { password: 123_456, "user.name": "anna", servers: ["redis://anna:a@127.0.0.1/0"] },
       "my.tokenizer": "words",
     });
-    assert.deepEqual(told, {
+    assert.deepEqual(redacted, {
       "storm-lab.ui.token": "*****",
       "storm.zookeeper.auth.payload": "*****",
       "storm.zookeeper.topology.auth.payload": "*****",
@@ -86,7 +86,7 @@ describe("a configuration shown to users", () => {
   });
 
   it("masks secrets in error messages too", () => {
-    const { message } = refusalOf("storm.zookeeper.auth.password: hunter2");
+    const { message } = catchError("storm.zookeeper.auth.password: hunter2");
     assert.match(message, /password is "\*{5}"/);
   });
 });
@@ -122,7 +122,7 @@ describe("storm.yaml", () => {
       "storm.yaml:5 a is in line 3, too; the last one counts, as in Storm",
     ]);
     const wrong = "ui.port: 8080\nui.port: all\n";
-    assert.match(refusalOf(wrong).message, /storm.yaml:2 ui.port is "all"/);
+    assert.match(catchError(wrong).message, /storm.yaml:2 ui.port is "all"/);
     const merged = "x: &x {a: 1}\ny: &y {b: 2}\nz:\n  <<: *x\n  <<: *y\n";
     const both = parseStormYaml(merged, "storm.yaml");
     assert.deepEqual([both.values.z, both.warnings], [{ a: 1, b: 2 }, []]);
@@ -145,7 +145,7 @@ describe("storm.yaml", () => {
     ["storm.zookeeper.auth.payload: word\n", "SL-CONF-VALUE", "storm.yaml:1 storm.zookeeper.auth.payload", /user:pass/],
   ] as const) {
     it(`refuses ${JSON.stringify(text)}`, () => {
-      const error = refusalOf(text);
+      const error = catchError(text);
       assert.equal(error.code, code);
       assert.ok(error.message.startsWith(what), error.message);
       assert.match(error.why, why);
@@ -154,9 +154,9 @@ describe("storm.yaml", () => {
 
   it("warns of keys that are probably misspelt, and of keys that are ignored", () => {
     const text = "nimbus.thrift.prot: 1\nnimbus.childopts: -Xmx1g\nmine: 1\nstorm.quantum.leaps: 1\nui.users: null\n";
-    const { warnings, unheeded } = parseStormYaml(text, "storm.yaml");
+    const { warnings, ignored } = parseStormYaml(text, "storm.yaml");
     assert.deepEqual(warnings, ["storm.yaml:1 nimbus.thrift.prot is no key of Storm's; is nimbus.thrift.port meant?"]);
-    assert.deepEqual(unheeded, {
+    assert.deepEqual(ignored, {
       "nimbus.childopts": "storm.yaml:2 nimbus.childopts is ignored: storm-lab's daemons are not Java processes",
       "storm.quantum.leaps": "storm.yaml:4 storm.quantum.leaps is ignored: storm-lab does not use it",
     });
@@ -188,7 +188,8 @@ describe("-c key=value", () => {
   });
 
   it("needs a key", () => {
-    for (const word of ["=1", "a", ""]) assert.throws(() => parseOverrides([word]), { code: "SL-CONF-OVERRIDE" });
+    for (const override of ["=1", "a", ""])
+      assert.throws(() => parseOverrides([override]), { code: "SL-CONF-OVERRIDE" });
   });
 });
 
@@ -208,9 +209,9 @@ describe("loading the conf", () => {
   it("lets the file override the defaults, and the command line override the file", async () => {
     const { conf, file } = await read({ file: "/conf/storm.yaml", overrides: ["nimbus.thrift.port=2"] });
     assert.equal(file, "/conf/storm.yaml");
-    assert.equal(conf.number("ui.pagination"), 30);
-    assert.equal(conf.number("nimbus.thrift.port"), 2);
-    assert.equal(conf.number("supervisor.thrift.port"), 6628);
+    assert.equal(conf.getNumber("ui.pagination"), 30);
+    assert.equal(conf.getNumber("nimbus.thrift.port"), 2);
+    assert.equal(conf.getNumber("supervisor.thrift.port"), 6628);
   });
 
   it("uses the first candidate file that exists, or none", async () => {

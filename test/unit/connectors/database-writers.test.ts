@@ -8,7 +8,11 @@ import { VirtualCluster, withCode } from "../../kit/virtual-cluster.ts";
 
 const address = "sqlite:/data/counts.db";
 
-function writing(items: readonly (readonly unknown[])[], record: ListRecord, bolt: SqliteInsertBolt): StormTopology {
+function buildWriterTopology(
+  items: readonly (readonly unknown[])[],
+  record: ListRecord,
+  bolt: SqliteInsertBolt,
+): StormTopology {
   const builder = new TopologyBuilder();
   builder.setSpout("counts", listSpout(items, record, { fields: ["word", "count"], replay: false }));
   builder.setBolt("store", bolt).shuffleGrouping("counts");
@@ -31,7 +35,7 @@ describe("SqliteInsertBolt", () => {
     const record = new ListRecord();
     const items = Array.from({ length: 5000 }, (_, index) => [`word ${index}`, index]);
     const beganMs = cluster.world.nowMs;
-    await cluster.complete(writing(items, record, new SqliteInsertBolt(address).withTableName("counts")));
+    await cluster.complete(buildWriterTopology(items, record, new SqliteInsertBolt(address).withTableName("counts")));
     assert.deepEqual([record.acks.length, record.fails.length], [5000, 0]);
     assert.deepEqual(await select(cluster, "SELECT word, count FROM counts ORDER BY count"), items);
     assert.ok(cluster.world.nowMs - beganMs < 1000, "it does not sync for each of them");
@@ -45,7 +49,9 @@ describe("SqliteInsertBolt", () => {
       ["nothing", null],
       ["bytes", Uint8Array.of(0, 255)],
     ];
-    await cluster.complete(writing(items, new ListRecord(), new SqliteInsertBolt(address).withTableName('a "table"')));
+    await cluster.complete(
+      buildWriterTopology(items, new ListRecord(), new SqliteInsertBolt(address).withTableName('a "table"')),
+    );
     const rows = await select(cluster, 'SELECT count FROM "a ""table"""');
     assert.deepEqual(rows.flat(), [1, '[1,{"a":null}]', null, Uint8Array.of(0, 255)]);
   });
@@ -58,7 +64,7 @@ describe("SqliteInsertBolt", () => {
     const record = new ListRecord();
     const items = Array.from({ length: 40 }, (_, index) => [`word ${index % 30}`, index]);
     const bolt = new SqliteInsertBolt(address).withInsertQuery("INSERT OR REPLACE INTO counts VALUES (?, ?)");
-    await cluster.complete(writing(items, record, bolt));
+    await cluster.complete(buildWriterTopology(items, record, bolt));
     assert.deepEqual(record.fails, [13]);
     assert.equal(record.acks.length, 39);
     assert.deepEqual(await select(cluster, "SELECT count(*), max(count) FROM counts"), [[29, 39]]);
@@ -84,7 +90,7 @@ describe("SqliteInsertBolt", () => {
     await open(cluster);
     cluster.world.setDisk("local", { full: true });
     const running = await cluster.submit(builder.createTopology());
-    await cluster.until(() => record.fails.length > 3, "some fail");
+    await cluster.runUntil(() => record.fails.length > 3, "some fail");
     assert.equal(record.acks.length, 0);
     cluster.world.setDisk("local", { full: false });
     await cluster.finish(running.waitForCompletion(), "the end");

@@ -56,8 +56,8 @@ class Reading {
     return report;
   }
 
-  until(count: number): Promise<void> {
-    return this.cluster.until(() => this.lines.length >= count, `${count} lines`);
+  waitForLines(count: number): Promise<void> {
+    return this.cluster.runUntil(() => this.lines.length >= count, `${count} lines`);
   }
 
   wait(delayMs: number): Promise<void> {
@@ -91,14 +91,14 @@ describe("FileSpout", () => {
     const reading = new Reading();
     await reading.write("app.log", "1\n");
     await reading.begin("/logs/app.log");
-    await reading.until(1);
+    await reading.waitForLines(1);
     await reading.write("app.log", "2\n3");
     await reading.wait(1000);
     assert.deepEqual(reading.lines, ["1", "2"], "the third may go on");
     await reading.rename("app.log", "app.log.1");
     await reading.write("app.log", "5\n");
     await reading.write("app.log.1", "3\n4\n");
-    await reading.until(5);
+    await reading.waitForLines(5);
     assert.deepEqual(reading.lines.toSorted(), ["1", "2", "33", "4", "5"]);
     await reading.end();
   });
@@ -107,12 +107,12 @@ describe("FileSpout", () => {
     const reading = new Reading();
     await reading.write("app.log", "a long first line\n");
     await reading.begin("/logs/*.log");
-    await reading.until(1);
+    await reading.waitForLines(1);
     await reading.cluster.finish(reading.cluster.runtime.fs.writeFile("/logs/app.log", Buffer.from("b\n")), "a cut");
-    await reading.until(2);
+    await reading.waitForLines(2);
     const same = "c long other line\nd\n";
     await reading.cluster.finish(reading.cluster.runtime.fs.writeFile("/logs/app.log", Buffer.from(same)), "a cut");
-    await reading.until(4);
+    await reading.waitForLines(4);
     assert.deepEqual(reading.lines, ["a long first line", "b", "c long other line", "d"]);
     await reading.end();
   });
@@ -123,7 +123,7 @@ describe("FileSpout", () => {
     for (const line of lines.filter((_, index) => index % 7 === 0)) reading.failures.set(line, 3);
     await reading.write("a.txt", `${lines.join("\n")}\n`);
     await reading.begin("/logs");
-    await reading.until(1);
+    await reading.waitForLines(1);
     await reading.cluster.finish(reading.cluster.runtime.fs.remove("/logs/a.txt"), "its removal");
     await reading.end();
     assert.deepEqual(reading.lines.toSorted(), lines.toSorted());
@@ -149,7 +149,7 @@ describe("FileSpout", () => {
     for (let minute = 0; minute < 6; minute++) await reading.wait(59_000);
     assert.equal(reading.cluster.errors.length, 2, "it is reported again before status forgets it");
     await reading.write("a.txt", "late\n");
-    await reading.until(1);
+    await reading.waitForLines(1);
     await reading.end();
   });
 });

@@ -5,7 +5,7 @@ import { pause } from "../../../src/base/index.ts";
 import { KafkaSpout, type KafkaSpoutConfig, TopologyBuilder } from "../../../src/index.ts";
 import { bolt } from "../../kit/scripted-components.ts";
 import { VirtualCluster, withCode } from "../../kit/virtual-cluster.ts";
-import { idleFetchMs, records, spoutOf, Topic } from "./made-up-topic.ts";
+import { createRecords, createSpout, idleFetchMs, Topic } from "./made-up-topic.ts";
 
 /** Starts a topology that records its tuples. `ack` decides whether a tuple is acked, or neither acked nor failed. */
 async function begin(
@@ -18,7 +18,7 @@ async function begin(
   const cluster = new VirtualCluster();
   const options = strategy === undefined ? {} : { firstPollOffsetStrategy: strategy };
   const builder = new TopologyBuilder();
-  builder.setSpout("t", () => spoutOf(topic, cluster.runtime, options), tasks);
+  builder.setSpout("t", () => createSpout(topic, cluster.runtime, options), tasks);
   const note = bolt({
     execute: (tuple, out) => {
       const value = tuple.getStringByField("value");
@@ -34,7 +34,11 @@ async function begin(
 
 describe("KafkaSpout, with a fake Kafka", () => {
   it("divides the partitions among its tasks, and commits up to the first unacked offset, across gaps", async () => {
-    const topic = new Topic(records([0, 1, 4, 9], "a"), records([2, 3], "b"), records([0, 1, 2, 3, 4], "c"));
+    const topic = new Topic(
+      createRecords([0, 1, 4, 9], "a"),
+      createRecords([2, 3], "b"),
+      createRecords([0, 1, 2, 3, 4], "c"),
+    );
     const failures = new Map([["a4", 2]]);
     const ack = (value: string) => {
       if (value === "c2") return null;
@@ -43,7 +47,7 @@ describe("KafkaSpout, with a fake Kafka", () => {
       return left <= 0;
     };
     const { cluster, values, running } = await begin(topic, 2, ack);
-    await cluster.until(() => values.length === 11, "all records");
+    await cluster.runUntil(() => values.length === 11, "all records");
     assert.deepEqual(values.toSorted(), ["a0", "a1", "a4", "a9", "b2", "b3", "c0", "c1", "c2", "c3", "c4"]);
     await cluster.finish(running.kill(), "the end");
     assert.deepEqual([...topic.committed].sort(), [
@@ -54,15 +58,15 @@ describe("KafkaSpout, with a fake Kafka", () => {
   });
 
   it("resumes after a Kafka outage, and skips and reports deleted offsets", async () => {
-    const topic = new Topic(records([0, 1, 2], "a"));
+    const topic = new Topic(createRecords([0, 1, 2], "a"));
     const { cluster, values, running } = await begin(topic, 1, () => true);
-    await cluster.until(() => values.length === 3, "the first records");
+    await cluster.runUntil(() => values.length === 3, "the first records");
     topic.isAway = true;
     await cluster.finish(pause(cluster.runtime.timers, 5000), "a while");
-    topic.partitions[0]?.push(...records([3, 50, 51], "a"));
+    topic.partitions[0]?.push(...createRecords([3, 50, 51], "a"));
     topic.firstOffset = 50;
     topic.isAway = false;
-    await cluster.until(() => values.length === 5, "the others");
+    await cluster.runUntil(() => values.length === 5, "the others");
     await cluster.finish(running.waitForCompletion(), "the end of the topic");
     await cluster.finish(running.kill(), "the end");
     assert.deepEqual(values, ["a0", "a1", "a2", "a50", "a51"]);
@@ -72,27 +76,31 @@ describe("KafkaSpout, with a fake Kafka", () => {
   });
 
   it("commits its start offset at once with UNCOMMITTED_LATEST", async () => {
-    const topic = new Topic(records([0, 1, 2], "a"));
+    const topic = new Topic(createRecords([0, 1, 2], "a"));
     const first = await begin(topic, 1, () => true, "UNCOMMITTED_LATEST");
     assert.deepEqual([...topic.committed], [["t-0", 3]]);
-    topic.partitions[0]?.push(...records([3], "a"));
-    await first.cluster.until(() => first.values.length === 1, "a record");
+    topic.partitions[0]?.push(...createRecords([3], "a"));
+    await first.cluster.runUntil(() => first.values.length === 1, "a record");
     assert.deepEqual(first.values, ["a3"]);
     await first.cluster.finish(first.running.kill(), "the end");
   });
 
   it("finds new partitions", async () => {
-    const topic = new Topic(records([0], "a"));
+    const topic = new Topic(createRecords([0], "a"));
     const { cluster, values, running } = await begin(topic, 2, () => true);
-    topic.partitions.push(records([0], "b"));
-    await cluster.until(() => values.length === 2, "both");
+    topic.partitions.push(createRecords([0], "b"));
+    await cluster.runUntil(() => values.length === 2, "both");
     await cluster.finish(running.kill(), "the end");
     assert.deepEqual(values.toSorted(), ["a0", "b0"]);
   });
 
   it("replays a failing record 12 times in 15 s, like storm-kafka-client 2.8.3, and completes after its ack", async () => {
     let [emits, isBroken] = [0, true];
-    const { cluster, values, running } = await begin(new Topic(records([0], "a")), 1, () => ++emits > 0 && !isBroken);
+    const { cluster, values, running } = await begin(
+      new Topic(createRecords([0], "a")),
+      1,
+      () => ++emits > 0 && !isBroken,
+    );
     await cluster.finish(pause(cluster.runtime.timers, 15_000), "a while");
     assert.equal(emits - 1, 12);
     isBroken = false;
@@ -104,16 +112,16 @@ describe("KafkaSpout, with a fake Kafka", () => {
   it("does not wait for an idle broker while another has records", async () => {
     const fetches = 100;
     const offsets = Array.from({ length: 3 * fetches }, (_, index) => index);
-    const topic = new Topic(records(offsets, "a"), []);
+    const topic = new Topic(createRecords(offsets, "a"), []);
     topic.leaders.push(1, 2);
     const { cluster, values, running } = await begin(topic, 1, () => true);
-    await cluster.until(() => values.length === offsets.length, "all records", (fetches * idleFetchMs) / 10);
+    await cluster.runUntil(() => values.length === offsets.length, "all records", (fetches * idleFetchMs) / 10);
     await cluster.finish(running.kill(), "the end");
   });
 
   it("emits each record once while its partition moves between brokers", async () => {
     const offsets = Array.from({ length: 3000 }, (_, index) => index);
-    const topic = new Topic(records(offsets, "a"));
+    const topic = new Topic(createRecords(offsets, "a"));
     const { cluster, values, running } = await begin(topic, 1, () => true);
     for (const leader of [2, null, 1, 3]) {
       topic.leaders[0] = leader;
@@ -128,7 +136,7 @@ describe("KafkaSpout, with a fake Kafka", () => {
   });
 
   it("logs once that an open transaction holds a partition back", async (context) => {
-    const topic = new Topic(records([0, 1, 2], "a"));
+    const topic = new Topic(createRecords([0, 1, 2], "a"));
     topic.stableOffset = 2;
     const { cluster, values, running } = await begin(topic, 1, () => true);
     const warnings: string[] = [];

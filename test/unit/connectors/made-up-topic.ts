@@ -2,11 +2,11 @@
 import { pause, type Runtime } from "../../../src/base/index.ts";
 import {
   type Fetched,
+  formatPartition,
   type KafkaReader,
   type KafkaRecord,
-  nameOf,
   type PartitionInfo,
-  type Place,
+  type PartitionOffset,
 } from "../../../src/connectors/kafka/kafka-reader.ts";
 import { KafkaSpout, type KafkaSpoutConfig } from "../../../src/index.ts";
 
@@ -31,66 +31,69 @@ export class Topic {
     this.partitions = partitions;
   }
 
-  reader(runtime: Runtime): KafkaReader {
-    const answer = async <T>(look: () => T): Promise<T> => {
+  createReader(runtime: Runtime): KafkaReader {
+    const respond = async <T>(look: () => T): Promise<T> => {
       await pause(runtime.timers, 1 + runtime.random.below(20));
       if (this.isAway) throw new Error("away");
       return look();
     };
-    const all = (): readonly PartitionInfo[] =>
+    const listPartitions = (): readonly PartitionInfo[] =>
       this.partitions.map((_, partition) => {
         const { [partition]: leader = 1 } = this.leaders;
         return { topic: "t", partition, leader };
       });
-    const edges = (offsetOf: (partition: number) => number) =>
-      new Map(all().map((each) => [nameOf(each), offsetOf(each.partition)]));
+    const mapOffsets = (offsetOf: (partition: number) => number) =>
+      new Map(listPartitions().map((each) => [formatPartition(each), offsetOf(each.partition)]));
     return {
-      partitions: () => answer(all),
-      committed: () => answer(() => new Map(this.committed)),
-      edges: (which) => answer(() => edges(which === "earliest" ? () => this.firstOffset : (each) => this.endOf(each))),
-      fetch: async (leader, places) => {
-        if (places.every(({ partition, offset }) => offset >= this.endOf(partition)))
+      listPartitions: () => respond(listPartitions),
+      fetchCommitted: () => respond(() => new Map(this.committed)),
+      listOffsets: (which) =>
+        respond(() => mapOffsets(which === "earliest" ? () => this.firstOffset : (each) => this.getEndOffset(each))),
+      fetch: async (leader, offsets) => {
+        if (offsets.every(({ partition, offset }) => offset >= this.getEndOffset(partition)))
           await pause(runtime.timers, idleFetchMs);
-        const isLeader = ({ partition }: Place) => all()[partition]?.leader === leader;
-        return answer(() =>
-          places.map((place) => (isLeader(place) ? this.fetched(place) : { ...place, ...notLeader })),
+        const isLeader = ({ partition }: PartitionOffset) => listPartitions()[partition]?.leader === leader;
+        return respond(() =>
+          offsets.map((position) =>
+            isLeader(position) ? this.fetchPartition(position) : { ...position, ...notLeader },
+          ),
         );
       },
-      commit: (places) =>
-        answer(() => {
-          for (const place of places) this.committed.set(nameOf(place), place.offset);
+      commit: (offsets) =>
+        respond(() => {
+          for (const position of offsets) this.committed.set(formatPartition(position), position.offset);
         }),
       close: async () => {},
     };
   }
 
-  private endOf(partition: number): number {
+  private getEndOffset(partition: number): number {
     return (this.partitions[partition]?.at(-1)?.[0] ?? -1) + 1;
   }
 
-  private fetched({ topic, partition, offset }: Place): Fetched {
+  private fetchPartition({ topic, partition, offset }: PartitionOffset): Fetched {
     if (offset < this.firstOffset) return { topic, partition, offset, kind: "out of range" };
     const records = (this.partitions[partition] ?? [])
       .filter(([each]) => each >= offset && each < this.stableOffset)
       .slice(0, 3)
       .map(([each, value]): KafkaRecord => ({ offset: each, key: null, value }));
     const next = (records.at(-1)?.offset ?? offset - 1) + 1;
-    const isAtEnd = next >= this.endOf(partition);
+    const isAtEnd = next >= this.getEndOffset(partition);
     return { topic, partition, offset, kind: "records", records, next, isAtEnd, isBlocked: next >= this.stableOffset };
   }
 }
 
 /** A spout that reads the topic in the world of `runtime`. */
-export function spoutOf(topic: Topic, runtime: Runtime, options: Partial<KafkaSpoutConfig> = {}): KafkaSpout {
+export function createSpout(topic: Topic, runtime: Runtime, options: Partial<KafkaSpoutConfig> = {}): KafkaSpout {
   class Spout extends KafkaSpout {
     protected override openReader(): Promise<KafkaReader> {
-      return Promise.resolve(topic.reader(runtime));
+      return Promise.resolve(topic.createReader(runtime));
     }
   }
   return new Spout({ bootstrapServers: "none", topics: ["t"], groupId: "g", offsetCommitPeriodMs: 1000, ...options });
 }
 
 /** Offsets, and values that begin with `name`. */
-export function records(offsets: readonly number[], name: string): [number, string][] {
+export function createRecords(offsets: readonly number[], name: string): [number, string][] {
   return offsets.map((each) => [each, `${name}${each}`]);
 }

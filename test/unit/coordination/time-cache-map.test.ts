@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { TimeCacheMap } from "../../../src/coordination/index.ts";
 
-function stage(expiryMs = 1000) {
+function createFixture(expiryMs = 1000) {
   const clock = { ms: 0, nowMs: () => clock.ms, monotonicMs: () => clock.ms };
   const expired: string[] = [];
   const map = new TimeCacheMap<string, number>(clock, expiryMs, (key) => expired.push(key));
@@ -11,7 +11,7 @@ function stage(expiryMs = 1000) {
 
 describe("a TimeCacheMap", () => {
   it("keeps an entry until it expires, and then calls the expiry callback", () => {
-    const { clock, expired, map } = stage();
+    const { clock, expired, map } = createFixture();
     clock.ms = 400;
     map.set("a", 1);
     clock.ms = 1399;
@@ -23,7 +23,7 @@ describe("a TimeCacheMap", () => {
   });
 
   it("removes a taken entry without the callback, and expires all entries after a long idle time", () => {
-    const { clock, expired, map } = stage();
+    const { clock, expired, map } = createFixture();
     map.set("a", 1);
     map.set("b", 2);
     assert.deepEqual([map.take("a"), map.take("a"), map.size], [1, undefined, 1]);

@@ -14,8 +14,8 @@ describe("a probe of the doctor", () => {
       attempts.to("three", 0, () => new Promise<number>(() => {})),
     ]);
     assert.deepEqual(await world.finish(asked, { what: "the answers", deadlineMs: 6000 }), [1, 0, 0]);
-    const told = attempts.findings().map(({ code, severity, values }) => [code, severity, values]);
-    assert.deepEqual(told, [
+    const findings = attempts.findings().map(({ code, severity, values }) => [code, severity, values]);
+    assert.deepEqual(findings, [
       ["SL-DOCTOR-UNCHECKED", "warning", { subject: "two", problem: "not now" }],
       ["SL-DOCTOR-UNCHECKED", "warning", { subject: "three", problem: "no end within 5000 ms" }],
     ]);

@@ -7,20 +7,26 @@ import { describe, it } from "node:test";
 import { StormLabError } from "../../../src/base/index.ts";
 import { type ClusterFacts, checkCluster } from "../../../src/doctor/cluster-checks.ts";
 import { checkHosts } from "../../../src/doctor/host-checks.ts";
-import { checkMachine, doctorTexts, type Finding, type MachineFacts, tellFinding } from "../../../src/doctor/index.ts";
+import {
+  checkMachine,
+  doctorTexts,
+  type Finding,
+  localizeFinding,
+  type MachineFacts,
+} from "../../../src/doctor/index.ts";
 import type { ServiceFacts } from "../../../src/doctor/storm/service-facts.ts";
 import { checkPeers } from "../../../src/doctor/zookeeper/peer-checks.ts";
 import { checkServers } from "../../../src/doctor/zookeeper/server-checks.ts";
-import type { ServerAnswer } from "../../../src/doctor/zookeeper/server-facts.ts";
+import type { ServerResponse } from "../../../src/doctor/zookeeper/server-facts.ts";
 import * as good from "./good-facts.ts";
 
-type Code = Finding["code"];
+type TopologyCode = Finding["code"];
 /** Codes about things that could not be asked. Other tests check them. */
 type Unasked = "SL-DOCTOR-UNCHECKED" | "SL-DOCTOR-CLUSTER-FILE";
 /** Codes about components that the doctor talks with. Other tests check them. */
-type Talked = Extract<Code, `SL-DOCTOR-SHELL-${string}`>;
+type Talked = Extract<TopologyCode, `SL-DOCTOR-SHELL-${string}`>;
 
-const { machine, server, yaml } = good;
+const { machine, createServerFacts, createYamlFacts } = good;
 const onMachine = (changes: Partial<MachineFacts>) => checkMachine({ ...machine, ...changes });
 const onCluster = (changes: Partial<ClusterFacts>) => checkCluster({ ...good.cluster, ...changes });
 const onServices = (changes: Partial<ServiceFacts>) => onCluster({ services: { ...good.services, ...changes } });
@@ -28,13 +34,13 @@ const onMemory = (changes: Partial<ServiceFacts["memory"]>) =>
   onServices({ memory: { ...good.services.memory, ...changes } });
 const onTopology = (changes: Partial<typeof good.topology>) =>
   onServices({ topologies: [{ ...good.topology, ...changes }] });
-const onFirst = (...changes: Parameters<typeof server> extends [number, ...infer Rest] ? Rest : never) =>
-  checkServers([server(1, ...changes), server(2), server(3)]);
+const onFirst = (...changes: Parameters<typeof createServerFacts> extends [number, ...infer Rest] ? Rest : never) =>
+  checkServers([createServerFacts(1, ...changes), createServerFacts(2), createServerFacts(3)]);
 const onHost = (changes: Readonly<Record<string, string | null>>) => [
-  ...checkHosts([good.hostLook("node2", changes), good.hostLook("node3")], "x86_64").findings,
+  ...checkHosts([good.createHostFacts("node2", changes), good.createHostFacts("node3")], "x86_64").findings,
 ];
-const answering = (state: ServerAnswer["state"]) => ({ answer: { state, counters: null } });
-const counting = (counters: Readonly<Record<string, number>>) => ({
+const withState = (state: ServerResponse["state"]) => ({ answer: { state, counters: null } });
+const withCounters = (counters: Readonly<Record<string, number>>) => ({
   answer: { state: "follower", counters: new Map(Object.entries(counters)) } as const,
 });
 const taken = {
@@ -47,7 +53,7 @@ const taken = {
 const failure = { component: "spout", worker: "127.0.0.2:6700", secondsAgo: 3 };
 const peer = { id: 3, host: "node3", electionPort: 3888, configFile: "/zoo.cfg", address: "10.0.0.3", problem: null };
 
-const faults: Readonly<Record<Exclude<Code, Unasked | Talked>, () => Finding[]>> = {
+const faults: Readonly<Record<Exclude<TopologyCode, Unasked | Talked>, () => Finding[]>> = {
   "SL-DOCTOR-NODE": () => onMachine({ nodeVersion: "v22.0.0" }),
   "SL-DOCTOR-LIBC": () => onMachine({ glibc: "2.17" }),
   "SL-DOCTOR-JAVA": () => onMachine({ java: "missing" }),
@@ -83,13 +89,17 @@ const faults: Readonly<Record<Exclude<Code, Unasked | Talked>, () => Finding[]>>
   "SL-DOCTOR-MYID-MISSING": () => onFirst({ myid: null }),
   "SL-DOCTOR-MYID": () => onFirst({ myid: "7" }),
   "SL-DOCTOR-MYID-TWICE": () => onFirst({ myid: "2" }),
-  "SL-DOCTOR-ZK-ABSENT": () => onFirst(answering("absent")),
-  "SL-DOCTOR-ZK-DOWN": () => onFirst(answering("looking")),
-  "SL-DOCTOR-ZK-CONNECTIONS": () => onFirst(answering("closed")),
+  "SL-DOCTOR-ZK-ABSENT": () => onFirst(withState("absent")),
+  "SL-DOCTOR-ZK-DOWN": () => onFirst(withState("looking")),
+  "SL-DOCTOR-ZK-CONNECTIONS": () => onFirst(withState("closed")),
   "SL-DOCTOR-ZK-MAJORITY": () =>
-    checkServers([server(1, answering("looking")), server(2, answering("absent")), server(3, answering("absent"))]),
-  "SL-DOCTOR-ZK-APART": () => checkServers([1, 2, 3].map((id) => server(id, answering("looking")))),
-  "SL-DOCTOR-ZK-LEADERS": () => onFirst(answering("leader")),
+    checkServers([
+      createServerFacts(1, withState("looking")),
+      createServerFacts(2, withState("absent")),
+      createServerFacts(3, withState("absent")),
+    ]),
+  "SL-DOCTOR-ZK-APART": () => checkServers([1, 2, 3].map((id) => createServerFacts(id, withState("looking")))),
+  "SL-DOCTOR-ZK-LEADERS": () => onFirst(withState("leader")),
   "SL-DOCTOR-ZK-HOST": () => checkPeers([{ ...peer, address: null }]),
   "SL-DOCTOR-ZK-LOOPBACK": () =>
     checkPeers(
@@ -97,8 +107,8 @@ const faults: Readonly<Record<Exclude<Code, Unasked | Talked>, () => Finding[]>>
       [{ host: "node1", address: "127.0.1.1", configFile: "/zoo.cfg" }],
     ),
   "SL-DOCTOR-ZK-PEER": () => checkPeers([{ ...peer, problem: "ECONNREFUSED" }]),
-  "SL-DOCTOR-ZK-REFUSED": () => onFirst(counting({ connection_rejected: 4 })),
-  "SL-DOCTOR-ZK-FSYNC": () => onFirst(counting({ avg_fsynctime: 250.5, cnt_fsynctime: 40, max_fsynctime: 900 })),
+  "SL-DOCTOR-ZK-REFUSED": () => onFirst(withCounters({ connection_rejected: 4 })),
+  "SL-DOCTOR-ZK-FSYNC": () => onFirst(withCounters({ avg_fsynctime: 250.5, cnt_fsynctime: 40, max_fsynctime: 900 })),
   "SL-DOCTOR-ZK-SESSIONS": () => onFirst({ lateClients: 10 }),
   "SL-DOCTOR-ZK-PURGE": () => onFirst({ dataBytes: 3e9 }),
 
@@ -117,37 +127,39 @@ const faults: Readonly<Record<Exclude<Code, Unasked | Talked>, () => Finding[]>>
       supervisors: [{ host: "127.0.0.2", slots: 0, usedSlots: 0, problem: "the disk is full: /storm-local" }],
     }),
   "SL-DOCTOR-SUPERVISOR-ID": () =>
-    onCluster({ yamls: [yaml("node2"), yaml("node3", { supervisorId: "id-of-node2" })] }),
+    onCluster({ yamls: [createYamlFacts("node2"), createYamlFacts("node3", { supervisorId: "id-of-node2" })] }),
   "SL-DOCTOR-STORM-YAML": () =>
     onCluster({
       yamls: [
-        yaml("node1"),
-        yaml("node2"),
-        yaml("node3", { shared: { ...yaml("node3").shared, "storm.zookeeper.root": "x" } }),
+        createYamlFacts("node1"),
+        createYamlFacts("node2"),
+        createYamlFacts("node3", { shared: { ...createYamlFacts("node3").shared, "storm.zookeeper.root": "x" } }),
       ],
     }),
   "SL-DOCTOR-DRPC-SERVERS": () =>
     onCluster({
       yamls: [
-        yaml("node1"),
-        yaml("node2"),
-        yaml("node3", { shared: { ...yaml("node3").shared, "drpc.servers": "null" } }),
+        createYamlFacts("node1"),
+        createYamlFacts("node2"),
+        createYamlFacts("node3", { shared: { ...createYamlFacts("node3").shared, "drpc.servers": "null" } }),
       ],
     }),
   "SL-DOCTOR-YAML-BROKEN": () =>
-    onCluster({ yamls: [yaml("node1", { problem: { what: "line 3", hint: "mend it" } })] }),
+    onCluster({ yamls: [createYamlFacts("node1", { problem: { what: "line 3", hint: "mend it" } })] }),
   "SL-DOCTOR-YAML-KEY": () => {
     const misspelt = [{ key: "nimbus.seed", guess: "nimbus.seeds" }];
-    return onCluster({ yamls: [yaml("node1", { misspelt }), yaml("node2", { misspelt })] });
+    return onCluster({ yamls: [createYamlFacts("node1", { misspelt }), createYamlFacts("node2", { misspelt })] });
   },
   "SL-DOCTOR-NAME": () =>
-    onCluster({ yamls: [yaml("node1", { hosts: [{ key: "nimbus.seeds", host: "nmbus", address: null }] })] }),
+    onCluster({
+      yamls: [createYamlFacts("node1", { hosts: [{ key: "nimbus.seeds", host: "nmbus", address: null }] })],
+    }),
   "SL-DOCTOR-LOOPBACK": () => {
     const hosts = [
       { key: "nimbus.seeds", host: "node1", address: "127.0.1.1" },
       { key: "nimbus.seeds", host: "node2", address: "10.0.0.2" },
     ];
-    return onCluster({ yamls: [yaml("node1", { hosts })] });
+    return onCluster({ yamls: [createYamlFacts("node1", { hosts })] });
   },
   "SL-DOCTOR-ZK-AWAY": () => onMemory({ state: "away" }),
   "SL-DOCTOR-ZK-ROOT": () => onMemory({ state: "missing" }),
@@ -161,7 +173,7 @@ const faults: Readonly<Record<Exclude<Code, Unasked | Talked>, () => Finding[]>>
   "SL-DOCTOR-DRPC": () => onServices({ silent: [{ place: "127.0.0.1:3773", key: "drpc.invocations.port" }] }),
   "SL-DOCTOR-DRPC-FUNCTION": () => onServices({ unfetched: [{ name: "reach", seconds: 12, place: "127.0.0.1:3774" }] }),
   "SL-DOCTOR-DRPC-TIMEOUT": () =>
-    onCluster({ yamls: [yaml("node1", { callSecs: 10 }), yaml("node2", { callSecs: 10 })] }),
+    onCluster({ yamls: [createYamlFacts("node1", { callSecs: 10 }), createYamlFacts("node2", { callSecs: 10 })] }),
 
   "SL-DOCTOR-SLOTS": () => onTopology({ workers: 1 }),
   "SL-DOCTOR-TOPOLOGY-HOST": () => onTopology({ workers: 0, host: "nod3" }),
@@ -191,23 +203,27 @@ describe("the doctor", () => {
       assert.ok(finding !== undefined);
       assert.deepEqual([finding.code, more.map((other) => other.code)], [code, []]);
       for (const language of ["en", "zh"] as const) {
-        const told = tellFinding(finding, language);
-        assert.doesNotMatch(`${told.what} ${told.why} ${told.fix}`, /\{\w+\}|undefined|null/, "every value is there");
-        assert.equal(/\p{Script=Han}/u.test(told.why), language === "zh");
+        const description = localizeFinding(finding, language);
+        assert.doesNotMatch(
+          `${description.what} ${description.why} ${description.fix}`,
+          /\{\w+\}|undefined|null/,
+          "every value is there",
+        );
+        assert.equal(/\p{Script=Han}/u.test(description.why), language === "zh");
       }
     });
   }
 
   it("checks each host, and merges a finding that several hosts share", () => {
     const off = {
-      ...good.hostLook("node1"),
+      ...good.createHostFacts("node1"),
       found: new StormLabError({ code: "SL-HOST-LOST", what: "", why: "", hint: "" }),
     };
     const changes = { away: "node1/10.0.0.1/6627 no answer", taken: "6700 12", libc: "glibc 2.17" };
-    const looks = [off, good.hostLook("node2", changes), good.hostLook("node3", { libc: "glibc 2.17" })];
+    const looks = [off, good.createHostFacts("node2", changes), good.createHostFacts("node3", { libc: "glibc 2.17" })];
     const { findings, lost } = checkHosts(looks, "x86_64");
     assert.deepEqual(
-      findings.map((finding) => tellFinding(finding, "en").what),
+      findings.map((finding) => localizeFinding(finding, "en").what),
       ["node2, node3: the C library is 2.17", "node2: port 6700 on node2 for a worker of node2 is taken by ?"],
     );
     assert.deepEqual(
@@ -228,33 +244,41 @@ describe("the doctor", () => {
   });
 
   it("infers a server's myid from its folder or by elimination", () => {
-    const wanted = (...changes: { myid: string | null; ownId: number | null }[]) =>
-      checkServers(changes.map((change, index) => server(index + 1, change))).map(
+    const listSuggestedIds = (...changes: { myid: string | null; ownId: number | null }[]) =>
+      checkServers(changes.map((change, index) => createServerFacts(index + 1, change))).map(
         ({ fix }) => /echo (\d)/.exec(fix ?? "")?.[1],
       );
     const none = { myid: null, ownId: null };
-    assert.deepEqual(wanted({ myid: "1", ownId: 1 }, { myid: "1", ownId: 2 }, { myid: "3", ownId: 3 }), ["2"]);
-    assert.deepEqual(wanted({ myid: "3", ownId: null }, none, { myid: "1", ownId: null }), ["2"]);
-    assert.deepEqual(wanted(none, none, { myid: "1", ownId: null }), [undefined, undefined], "nobody can tell");
+    assert.deepEqual(listSuggestedIds({ myid: "1", ownId: 1 }, { myid: "1", ownId: 2 }, { myid: "3", ownId: 3 }), [
+      "2",
+    ]);
+    assert.deepEqual(listSuggestedIds({ myid: "3", ownId: null }, none, { myid: "1", ownId: null }), ["2"]);
+    assert.deepEqual(
+      listSuggestedIds(none, none, { myid: "1", ownId: null }),
+      [undefined, undefined],
+      "nobody can tell",
+    );
   });
 
   it("accepts a standalone server without myid, and a server that may not report its mode", () => {
-    const alone = server(
+    const alone = createServerFacts(
       1,
       { myid: null, answer: { state: "standalone", counters: null } },
       { servers: [], serverLines: [] },
     );
     assert.deepEqual(checkServers([alone]), []);
-    assert.deepEqual(onFirst(answering("mute")), []);
+    assert.deepEqual(onFirst(withState("mute")), []);
   });
 
   it("reports a lost quorum, or a stopped ZooKeeper process, as a single finding", () => {
-    const down = [1, 2, 3].map((id) => server(id, answering("absent")));
-    const codes = (changes: Partial<ClusterFacts>) => onCluster(changes).map(({ code }) => code);
-    assert.deepEqual(codes({ servers: down, services: { ...good.services, leader: null } }), ["SL-DOCTOR-ZK-MAJORITY"]);
+    const down = [1, 2, 3].map((id) => createServerFacts(id, withState("absent")));
+    const listCodes = (changes: Partial<ClusterFacts>) => onCluster(changes).map(({ code }) => code);
+    assert.deepEqual(listCodes({ servers: down, services: { ...good.services, leader: null } }), [
+      "SL-DOCTOR-ZK-MAJORITY",
+    ]);
     const process = { ...good.supervisor, id: "zookeeper1", role: "zookeeper", state: "stopped" } as const;
-    const one = [server(1, answering("absent")), server(2), server(3)];
-    assert.deepEqual(codes({ servers: one, processes: [good.supervisor, process] }), ["SL-DOCTOR-STOPPED"]);
+    const one = [createServerFacts(1, withState("absent")), createServerFacts(2), createServerFacts(3)];
+    assert.deepEqual(listCodes({ servers: one, processes: [good.supervisor, process] }), ["SL-DOCTOR-STOPPED"]);
   });
 
   it("has only automatic fixes that kill no process and delete no data", () => {

@@ -1,5 +1,5 @@
 /** The facts of a healthy machine with healthy servers and a healthy cluster. Each test changes one of them. */
-import { type HostLook, hostFacts } from "../../../provision/index.ts";
+import { type HostInspection, parseHostFacts } from "../../../provision/index.ts";
 import type { ClusterFacts, ProcessFacts } from "../../../src/doctor/cluster-checks.ts";
 import type { MachineFacts } from "../../../src/doctor/index.ts";
 import type { ServiceFacts } from "../../../src/doctor/storm/service-facts.ts";
@@ -33,7 +33,7 @@ export const config: ConfigFacts = {
   quorumListenOnAllIps: false,
 };
 
-export function server(
+export function createServerFacts(
   id: number,
   changes: Partial<ServerFacts> = {},
   ofConfig: Partial<ConfigFacts> = {},
@@ -53,7 +53,7 @@ export function server(
   };
 }
 
-export const servers = [1, 2, 3].map((id) => server(id));
+export const servers = [1, 2, 3].map((id) => createServerFacts(id));
 
 export const topology: TopologyFacts = {
   id: "wc-1-1",
@@ -78,7 +78,7 @@ export const services: ServiceFacts = {
   unfetched: [],
 };
 
-export function yaml(name: string, changes: Partial<YamlFacts> = {}): YamlFacts {
+export function createYamlFacts(name: string, changes: Partial<YamlFacts> = {}): YamlFacts {
   return {
     name,
     file: `/${name}/conf/storm.yaml`,
@@ -108,7 +108,7 @@ export const cluster: ClusterFacts = {
   processes: [supervisor],
   faults: 0,
   servers,
-  yamls: [yaml("node1"), yaml("node2"), yaml("node3")],
+  yamls: [createYamlFacts("node1"), createYamlFacts("node2"), createYamlFacts("node3")],
   services,
   exits: [{ topologyId: "wc-1-1", slot: "node2:6700", count: 1, lastError: "killed", logFile: "/worker.log" }],
 };
@@ -128,12 +128,12 @@ const hostText = {
 };
 
 /** `changes` replaces lines by their names. Null removes a line. */
-export function hostLook(node: string, changes: Readonly<Record<string, string | null>> = {}): HostLook {
+export function createHostFacts(node: string, changes: Readonly<Record<string, string | null>> = {}): HostInspection {
   const lines = Object.entries({ ...hostText, ...changes }).flatMap(([name, value]) =>
     value === null ? [] : value.split("\n").map((one) => `${name} ${one}\n`),
   );
   const ports = [{ host: "node2", port: 6700, use: "a worker of node2" }];
   const known = { ports, folder: "/export/clusters/three", nowMs: Date.UTC(2026, 0, 1) + 250 };
   const needs = { processes: 2, idleMb: 115, fullMb: 555 };
-  return { node, address: "node2", home: "/export", needs, found: hostFacts(lines.join(""), known) };
+  return { node, address: "node2", home: "/export", needs, found: parseHostFacts(lines.join(""), known) };
 }

@@ -1,8 +1,8 @@
 /** Checks that a report hides secrets and shows everything else. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { secretsIn } from "../../../src/base/index.ts";
-import { masked } from "../../../src/doctor/mask.ts";
+import { findSecrets } from "../../../src/base/index.ts";
+import { maskText } from "../../../src/doctor/mask.ts";
 
 const homes = ["/srv/anna"];
 const otherHome = ["", "home", "bert"].join("/");
@@ -37,16 +37,16 @@ describe("secret masking in a report", () => {
     ["nimbus.thrift.port: 6627", "nimbus.thrift.port: 6627"],
     ["topology.message.timeout.secs: 30", "topology.message.timeout.secs: 30"],
   ];
-  for (const [text, told] of cases) it(JSON.stringify(text), () => assert.equal(masked(text, homes), told));
+  for (const [text, expected] of cases) it(JSON.stringify(text), () => assert.equal(maskText(text, homes), expected));
 
   it("masks a secret from the conf wherever it appears, and does not treat common values as secrets", () => {
-    const secrets = secretsIn('db.password: "hunter2"\nn: 1\nauth: true\ntoken: 1234567');
+    const secrets = findSecrets('db.password: "hunter2"\nn: 1\nauth: true\ntoken: 1234567');
     assert.deepEqual(secrets, ["hunter2"]);
-    assert.equal(masked("connecting as anna, hunter2", homes, secrets), "connecting as anna, *****");
+    assert.equal(maskText("connecting as anna, hunter2", homes, secrets), "connecting as anna, *****");
   });
 
   it("handles very long lines without hanging", () => {
     const text = `${"a.".repeat(30_000)}\n${" ".repeat(60_000)}x`;
-    assert.equal(masked(text, homes), text);
+    assert.equal(maskText(text, homes), text);
   });
 });

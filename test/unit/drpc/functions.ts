@@ -82,14 +82,14 @@ class WordsBolt extends Aggregating {
   }
 }
 
-export function exclamation(): LinearDRPCTopologyBuilder {
+export function buildExclamation(): LinearDRPCTopologyBuilder {
   const builder = new LinearDRPCTopologyBuilder("exclamation");
   builder.addBolt(new ExclaimBolt(), 3);
   return builder;
 }
 
 /** Counts the different words of the arguments with four tasks, and with one of three tasks that sums up. */
-export function uniqueWords(): LinearDRPCTopologyBuilder {
+export function buildUniqueWords(): LinearDRPCTopologyBuilder {
   const builder = new LinearDRPCTopologyBuilder("unique-words");
   builder.addBolt(new SplitBolt(), 2).shuffleGrouping();
   builder.addBolt(() => new UniqueBolt(), 4).fieldsGrouping(["id", "word"]);
@@ -98,7 +98,7 @@ export function uniqueWords(): LinearDRPCTopologyBuilder {
 }
 
 /** Sorts the different words of the arguments with four tasks, and with one of three tasks that joins them. */
-export function sortedWords(): LinearDRPCTopologyBuilder {
+export function buildSortedWords(): LinearDRPCTopologyBuilder {
   const builder = new LinearDRPCTopologyBuilder("sorted-words");
   builder.addBolt(new SplitBolt(), 2).shuffleGrouping();
   builder.addBolt(() => new WordsBolt(), 4).fieldsGrouping(["id", "word"]);

@@ -1,7 +1,7 @@
 /** Tests calls over HTTP by their bytes: the requests, and the answer for each way in which a call can end. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { Stage } from "./stage.ts";
+import { Harness } from "./stage.ts";
 
 interface Line {
   readonly received: () => string;
@@ -11,7 +11,7 @@ interface Line {
   destroy(): void;
 }
 
-async function dial(stage: Stage): Promise<Line> {
+async function connect(stage: Harness): Promise<Line> {
   const socket = await stage.finish(
     stage.clientRuntime.net.connect({ host: "server", port: 3774, timeoutMs: 5000 }).then((connected) => {
       connected.handle({
@@ -38,8 +38,8 @@ async function dial(stage: Stage): Promise<Line> {
 }
 
 /** Answers calls of f with their arguments and a mark. Calls that begin with "fail" fail. */
-async function answering(stage: Stage): Promise<void> {
-  const { calls } = await stage.topology();
+async function serveCalls(stage: Harness): Promise<void> {
+  const { calls } = await stage.connectTopology();
   const loop = async (): Promise<void> => {
     for (;;) {
       const requests = await calls.fetchRequests({ functionName: "f", max: 9, waitMs: 60_000 });
@@ -52,16 +52,16 @@ async function answering(stage: Stage): Promise<void> {
   loop().catch(() => {});
 }
 
-function lastBody(text: string): string {
+function getLastBody(text: string): string {
   return text.slice(text.lastIndexOf("\r\n\r\n") + 4);
 }
 
 describe("a DRPC call over HTTP", () => {
   it("has its arguments in the path or in the body, and gets the result as plain text", async () => {
-    const stage = new Stage();
+    const stage = new Harness();
     await stage.serve();
-    await answering(stage);
-    const line = await dial(stage);
+    await serveCalls(stage);
+    const line = await connect(stage);
     const requests: [string, string][] = [
       ["GET /drpc/f/hello HTTP/1.1\r\n\r\n", "hello!"],
       ["GET /drpc/f/gr%C3%BC%C3%9F%20dich%2F+1?x=y HTTP/1.1\r\n\r\n", "grüß dich/+1!"],
@@ -78,16 +78,16 @@ describe("a DRPC call over HTTP", () => {
         deadlineMs: 10_000,
       });
       await stage.settle();
-      assert.equal(lastBody(line.received()), result);
+      assert.equal(getLastBody(line.received()), result);
     }
     assert.match(line.received(), /Content-Type: text\/plain;charset=utf-8\r\nContent-Length: 6\r\n\r\nhello!/);
   });
 
   it("is answered in order when several are pipelined", async () => {
-    const stage = new Stage();
+    const stage = new Harness();
     await stage.serve();
-    await answering(stage);
-    const line = await dial(stage);
+    await serveCalls(stage);
+    const line = await connect(stage);
     line.send("GET /drpc/f/1 HTTP/1.1\r\n\r\nGET /drpc/f/2 HTTP/1.1\r\n\r\nGET /drpc/f/3 HTTP/1.0\r\n\r\n");
     await stage.world.until(line.isClosed, { what: "the end", deadlineMs: 10_000 });
     assert.deepEqual(line.received().match(/\d!/g), ["1!", "2!", "3!"]);
@@ -103,24 +103,27 @@ describe("a DRPC call over HTTP", () => {
     ["a long body", "POST /drpc/f HTTP/1.1\r\nContent-Length: 2000000\r\n\r\n", 413, { error: "Bad request" }],
   ] as const) {
     it(`responds to ${what} with status ${status} and a JSON error`, async () => {
-      const stage = new Stage({ "drpc.request.timeout.secs": 5 });
+      const stage = new Harness({ "drpc.request.timeout.secs": 5 });
       await stage.serve();
-      await answering(stage);
-      const line = await dial(stage);
+      await serveCalls(stage);
+      const line = await connect(stage);
       line.send(request);
-      const told = () => /\r\n\r\n\{.*\}/.test(line.received());
-      await stage.world.until(told, { what: "the answer", deadlineMs: 10_000 });
+      const hasResponse = () => /\r\n\r\n\{.*\}/.test(line.received());
+      await stage.world.until(hasResponse, { what: "the answer", deadlineMs: 10_000 });
       assert.match(line.received(), new RegExp(`^HTTP/1\\.1 ${status} `));
-      assert.deepEqual({ ...JSON.parse(lastBody(line.received())), ...body }, JSON.parse(lastBody(line.received())));
+      assert.deepEqual(
+        { ...JSON.parse(getLastBody(line.received())), ...body },
+        JSON.parse(getLastBody(line.received())),
+      );
     });
   }
 
   it("gets 503 when the server stops, and is not fetched after its client has disconnected", async () => {
-    const stage = new Stage();
+    const stage = new Harness();
     const server = await stage.serve();
-    const goes = await dial(stage);
-    const stays = await dial(stage);
-    const talks = await dial(stage);
+    const goes = await connect(stage);
+    const stays = await connect(stage);
+    const talks = await connect(stage);
     goes.send("GET /drpc/f/goes HTTP/1.1\r\n\r\n");
     // More bytes follow the first call than the server reads while that call waits.
     talks.send("GET /drpc/f/talks HTTP/1.1\r\n\r\n".repeat(9000));
@@ -129,7 +132,7 @@ describe("a DRPC call over HTTP", () => {
     goes.destroy();
     talks.end();
     await stage.settle();
-    const { calls } = await stage.topology();
+    const { calls } = await stage.connectTopology();
     const pushed = await stage.finish(calls.fetchRequests({ functionName: "f", max: 9, waitMs: 1000 }), "a fetch");
     assert.deepEqual(
       pushed.map(({ func_args }) => func_args),
@@ -144,10 +147,10 @@ describe("a DRPC call over HTTP", () => {
   });
 
   it("gets 408 when its request stays incomplete, and an idle connection is closed", async () => {
-    const stage = new Stage();
+    const stage = new Harness();
     await stage.serve();
-    const half = await dial(stage);
-    const idle = await dial(stage);
+    const half = await connect(stage);
+    const idle = await connect(stage);
     half.send("POST /drpc/f HTTP/1.1\r\nContent-Length: 10\r\n\r\nhalf");
     await stage.world.until(() => half.isClosed() && idle.isClosed(), { what: "their ends", deadlineMs: 90_000 });
     assert.match(half.received(), /^HTTP\/1\.1 408 /);

@@ -13,9 +13,9 @@ import {
   type Tuple,
 } from "../../../src/index.ts";
 import { VirtualCluster, withCode } from "../../kit/virtual-cluster.ts";
-import { ExclaimBolt, exclamation, uniqueWords } from "./functions.ts";
+import { buildExclamation, buildUniqueWords, ExclaimBolt } from "./functions.ts";
 
-function stage(seed = 1) {
+function createFixture(seed = 1) {
   const cluster = new VirtualCluster({ seed });
   const drpc = new LocalDRPC({ runtime: cluster.runtime });
   const submit = (builder: LinearDRPCTopologyBuilder, conf: Conf = {}) =>
@@ -26,8 +26,8 @@ function stage(seed = 1) {
 
 describe("a linear DRPC topology (Storm, Distributed RPC)", () => {
   it("answers each of many calls with its own result", async () => {
-    const { cluster, drpc, submit } = stage();
-    await submit(exclamation(), { "topology.workers": 2 });
+    const { cluster, drpc, submit } = createFixture();
+    await submit(buildExclamation(), { "topology.workers": 2 });
     const words = ["hello", "", "你好 🌩", "x".repeat(100_000), ...Array.from({ length: 500 }, (_, each) => `w${each}`)];
     const answers = await cluster.finish(Promise.all(words.map((word) => drpc.execute("exclamation", word))), "all");
     assert.deepEqual(
@@ -42,7 +42,7 @@ describe("a linear DRPC topology (Storm, Distributed RPC)", () => {
         collector.emit([tuple.getValue(0), JSON.parse(tuple.getString(1))]);
       }
     }
-    const { submit, call } = stage();
+    const { submit, call } = createFixture();
     const builder = new LinearDRPCTopologyBuilder("value");
     builder.addBolt(new Value());
     await submit(builder);
@@ -58,8 +58,8 @@ describe("a linear DRPC topology (Storm, Distributed RPC)", () => {
   });
 
   it("rejects only the call that failed", async () => {
-    const { cluster, drpc, submit, call } = stage();
-    await submit(exclamation());
+    const { cluster, drpc, submit, call } = createFixture();
+    await submit(buildExclamation());
     const [failed, fine] = [drpc.execute("exclamation", "fail"), drpc.execute("exclamation", "fine")];
     await assert.rejects(cluster.finish(failed, "it fails"), { message: "Request failed" });
     assert.equal(await cluster.finish(fine, "it answers"), "fine!");
@@ -67,21 +67,21 @@ describe("a linear DRPC topology (Storm, Distributed RPC)", () => {
   });
 
   it("gathers all tuples of a request before a batch bolt finishes it, also when there are none", async () => {
-    const { cluster, drpc, submit, call } = stage();
-    await submit(uniqueWords(), { "topology.workers": 3 });
+    const { cluster, drpc, submit, call } = createFixture();
+    await submit(buildUniqueWords(), { "topology.workers": 3 });
     assert.equal(await call("unique-words", "a b a c d e f a"), "6");
     assert.equal(await call("unique-words", ""), "0");
     await assert.rejects(call("unique-words", "a fail b"), { message: "Request failed" });
-    const text = (size: number) => Array.from({ length: size * 2 }, (_, each) => `w${each % size}`).join(" ");
+    const createText = (size: number) => Array.from({ length: size * 2 }, (_, each) => `w${each % size}`).join(" ");
     const sizes = Array.from({ length: 100 }, (_, each) => each * 7);
-    const answers = sizes.map((size) => drpc.execute("unique-words", text(size)));
+    const answers = sizes.map((size) => drpc.execute("unique-words", createText(size)));
     assert.deepEqual(await cluster.finish(Promise.all(answers), "all"), sizes.map(String));
   });
 
   it("times out a call to an unserved function, and rejects calls at and after the shutdown", async () => {
     const cluster = new VirtualCluster();
     const drpc = new LocalDRPC({ runtime: cluster.runtime, requestTimeoutMs: 5000 });
-    await cluster.submit(exclamation().createLocalTopology(drpc));
+    await cluster.submit(buildExclamation().createLocalTopology(drpc));
     await assert.rejects(cluster.finish(drpc.execute("other"), "it is over"), { message: "Timed Out" });
     const waiting = drpc.execute("other");
     drpc.shutdown();
@@ -92,7 +92,7 @@ describe("a linear DRPC topology (Storm, Distributed RPC)", () => {
   });
 
   it("fails what a bolt never acks within the message time-out", async () => {
-    const { submit, call } = stage();
+    const { submit, call } = createFixture();
     const builder = new LinearDRPCTopologyBuilder("silent");
     builder.addBolt(new SilentBolt());
     await submit(builder, { "topology.message.timeout.secs": 5 });
@@ -100,8 +100,8 @@ describe("a linear DRPC topology (Storm, Distributed RPC)", () => {
   });
 
   it("takes calls only while it is active", async () => {
-    const { cluster, drpc, submit } = stage();
-    const topology = await submit(exclamation());
+    const { cluster, drpc, submit } = createFixture();
+    const topology = await submit(buildExclamation());
     topology.deactivate();
     let answer: string | null = null;
     const call = drpc.execute("exclamation", "late").then((text) => {
@@ -124,8 +124,8 @@ describe("a linear DRPC topology (Storm, Distributed RPC)", () => {
   });
 
   it("fails with SL-DRPC-TOPOLOGY-SERVERS when no DRPC server is configured", async () => {
-    const { cluster } = stage();
-    const running = await cluster.submit(exclamation().createRemoteTopology());
+    const { cluster } = createFixture();
+    const running = await cluster.submit(buildExclamation().createRemoteTopology());
     await assert.rejects(cluster.finish(running.waitForCompletion(), "it ends"), (error: unknown) => {
       const { cause } = error as { readonly cause?: unknown };
       return withCode("SL-DRPC-TOPOLOGY-SERVERS")(error) || withCode("SL-DRPC-TOPOLOGY-SERVERS")(cause);
@@ -135,7 +135,7 @@ describe("a linear DRPC topology (Storm, Distributed RPC)", () => {
 
 describe("a KeyedFairBolt", () => {
   it("executes one tuple of each request in turn", async () => {
-    const { cluster, drpc, submit } = stage();
+    const { cluster, drpc, submit } = createFixture();
     const order: string[] = [];
     const builder = new LinearDRPCTopologyBuilder("fair");
     builder.addBolt(new ManyBolt());
@@ -143,8 +143,9 @@ describe("a KeyedFairBolt", () => {
     await submit(builder);
     const calls = [drpc.execute("fair", "a"), drpc.execute("fair", "b"), drpc.execute("fair", "c")];
     assert.deepEqual(await cluster.finish(Promise.all(calls), "all answer"), ["a done", "b done", "c done"]);
-    const last = (name: string) => order.lastIndexOf(name);
-    const spread = Math.max(last("a"), last("b"), last("c")) - Math.min(last("a"), last("b"), last("c"));
+    const findLast = (name: string) => order.lastIndexOf(name);
+    const spread =
+      Math.max(findLast("a"), findLast("b"), findLast("c")) - Math.min(findLast("a"), findLast("b"), findLast("c"));
     assert.equal(order.length, 3 * manyTuples);
     assert.ok(spread < manyTuples / 2, `the requests end within ${spread} of ${order.length} tuples`);
   });

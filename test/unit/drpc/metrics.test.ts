@@ -1,12 +1,12 @@
 /** Tests a DRPC server's metrics for Prometheus. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { drpcCounts } from "../../../src/client/index.ts";
-import { scrapeMetrics, sumOf } from "../../kit/prometheus.ts";
-import { ending, Stage } from "./stage.ts";
+import { fetchDrpcCounts } from "../../../src/client/index.ts";
+import { scrapeMetrics, sumSamples } from "../../kit/prometheus.ts";
+import { getOutcome, Harness } from "./stage.ts";
 
 /** Sends one request over HTTP, byte by byte. */
-async function ask(stage: Stage, request: string): Promise<{ readonly head: string; readonly body: string }> {
+async function sendRequest(stage: Harness, request: string): Promise<{ readonly head: string; readonly body: string }> {
   let received = "";
   const { promise: closed, resolve } = Promise.withResolvers<void>();
   const connected = stage.clientRuntime.net.connect({ host: "server", port: 3774, timeoutMs: 5000 });
@@ -27,17 +27,17 @@ async function ask(stage: Stage, request: string): Promise<{ readonly head: stri
   return { head: received.slice(0, end), body: received.slice(end + 4) };
 }
 
-function scrape(stage: Stage) {
+function scrape(stage: Harness) {
   return stage.finish(scrapeMetrics(stage.clientRuntime, "server", 3774), "the metrics");
 }
 
 describe("a DRPC server's metrics", () => {
   it("count executed, answered, failed and waiting calls, and their latency", async () => {
-    const stage = new Stage({ "drpc.request.timeout.secs": 5 });
+    const stage = new Harness({ "drpc.request.timeout.secs": 5 });
     const server = await stage.serve();
-    const { calls: client } = await stage.client();
-    const { calls: topology } = await stage.topology();
-    const call = (functionName: string) => ending(client.execute({ functionName, funcArgs: "x" }));
+    const { calls: client } = await stage.connectClient();
+    const { calls: topology } = await stage.connectTopology();
+    const call = (functionName: string) => getOutcome(client.execute({ functionName, funcArgs: "x" }));
     const answered = call("f");
     const failed = call("f");
     const [first, second] = await stage.finish(
@@ -53,48 +53,48 @@ describe("a DRPC server's metrics", () => {
     await stage.settle();
 
     const during = await scrape(stage);
-    assert.equal(sumOf(during, "storm_drpc_execute_calls_total", { function: "f" }), 2);
-    assert.equal(sumOf(during, "storm_drpc_answered_calls_total", { function: "f" }), 1);
-    assert.equal(sumOf(during, "storm_drpc_failed_calls_total", { function: "f", type: "FAILED_REQUEST" }), 1);
-    assert.equal(sumOf(during, "storm_drpc_waiting_calls", { function: "f" }), 0);
-    assert.equal(sumOf(during, "storm_drpc_waiting_calls", { function: 'g"\n' }), 1);
-    assert.equal(sumOf(during, "storm_drpc_answer_seconds_bucket", { function: "f", le: "0.1" }), 0);
-    assert.equal(sumOf(during, "storm_drpc_answer_seconds_bucket", { function: "f", le: "1" }), 1);
-    assert.ok(sumOf(during, "storm_lab_uptime_seconds") > 0.2);
-    const counts = drpcCounts(stage.clientRuntime, "server", 3774, "f");
+    assert.equal(sumSamples(during, "storm_drpc_execute_calls_total", { function: "f" }), 2);
+    assert.equal(sumSamples(during, "storm_drpc_answered_calls_total", { function: "f" }), 1);
+    assert.equal(sumSamples(during, "storm_drpc_failed_calls_total", { function: "f", type: "FAILED_REQUEST" }), 1);
+    assert.equal(sumSamples(during, "storm_drpc_waiting_calls", { function: "f" }), 0);
+    assert.equal(sumSamples(during, "storm_drpc_waiting_calls", { function: 'g"\n' }), 1);
+    assert.equal(sumSamples(during, "storm_drpc_answer_seconds_bucket", { function: "f", le: "0.1" }), 0);
+    assert.equal(sumSamples(during, "storm_drpc_answer_seconds_bucket", { function: "f", le: "1" }), 1);
+    assert.ok(sumSamples(during, "storm_lab_uptime_seconds") > 0.2);
+    const counts = fetchDrpcCounts(stage.clientRuntime, "server", 3774, "f");
     const wanted = { executed: 2, answered: 1, failed: 1, waiting: 0, late: 1 };
     assert.deepEqual(await stage.finish(counts, "a client that reads them"), wanted);
 
     assert.match(await stage.end(waits, "the call that nobody answers"), /SERVER_TIMEOUT/);
     const after = await scrape(stage);
-    assert.equal(sumOf(after, "storm_drpc_failed_calls_total", { function: 'g"\n', type: "SERVER_TIMEOUT" }), 1);
-    assert.equal(sumOf(after, "storm_drpc_waiting_calls"), 0);
+    assert.equal(sumSamples(after, "storm_drpc_failed_calls_total", { function: 'g"\n', type: "SERVER_TIMEOUT" }), 1);
+    assert.equal(sumSamples(after, "storm_drpc_waiting_calls"), 0);
     await stage.finish(server.stop(), "the end");
   });
 
   it("count a call whose client has disconnected, and one that is refused", async () => {
-    const stage = new Stage({ "storm-lab.drpc.function.waiting.max": 1 });
+    const stage = new Harness({ "storm-lab.drpc.function.waiting.max": 1 });
     await stage.serve();
-    const client = await stage.client();
-    const gone = ending(client.calls.execute({ functionName: "f", funcArgs: "" })).catch(() => {});
+    const client = await stage.connectClient();
+    const gone = getOutcome(client.calls.execute({ functionName: "f", funcArgs: "" })).catch(() => {});
     await stage.settle();
-    const { body } = await ask(stage, "GET /drpc/f/x");
+    const { body } = await sendRequest(stage, "GET /drpc/f/x");
     assert.match(body, /Too many calls wait/);
     await stage.finish(client.close(), "the client's end");
     await stage.finish(gone, "its call's end");
     await stage.settle();
     const read = await scrape(stage);
-    assert.equal(sumOf(read, "storm_drpc_failed_calls_total", { function: "f", type: "INTERNAL_ERROR" }), 1);
-    assert.equal(sumOf(read, "storm_drpc_withdrawn_calls_total", { function: "f" }), 1);
-    assert.equal(sumOf(read, "storm_drpc_waiting_calls"), 0);
+    assert.equal(sumSamples(read, "storm_drpc_failed_calls_total", { function: "f", type: "INTERNAL_ERROR" }), 1);
+    assert.equal(sumSamples(read, "storm_drpc_withdrawn_calls_total", { function: "f" }), 1);
+    assert.equal(sumSamples(read, "storm_drpc_waiting_calls"), 0);
   });
 
   it("label at most 100 functions, and none with a very long name", async () => {
-    const stage = new Stage();
+    const stage = new Harness();
     const server = await stage.serve();
-    const { calls } = await stage.client();
+    const { calls } = await stage.connectClient();
     const names = [...Array.from({ length: 150 }, (_, index) => `f${index}`), "n".repeat(1000)];
-    const ends = names.map((functionName) => ending(calls.execute({ functionName, funcArgs: "" })));
+    const ends = names.map((functionName) => getOutcome(calls.execute({ functionName, funcArgs: "" })));
     await stage.settle();
     const read = await scrape(stage);
     const { samples = [] } = read.get("storm_drpc_execute_calls_total") ?? {};
@@ -105,10 +105,10 @@ describe("a DRPC server's metrics", () => {
   });
 
   it("are served only for GET /metrics, on the HTTP port of the calls", async () => {
-    const stage = new Stage();
+    const stage = new Harness();
     await stage.serve();
-    assert.match((await ask(stage, "POST /metrics")).head, /^HTTP\/1\.1 405 .*\r\n/);
-    assert.match((await ask(stage, "GET /metrics?name[]=x")).head, /^HTTP\/1\.1 200 /);
-    assert.match((await ask(stage, "GET /metrics/x")).head, /^HTTP\/1\.1 404 /);
+    assert.match((await sendRequest(stage, "POST /metrics")).head, /^HTTP\/1\.1 405 .*\r\n/);
+    assert.match((await sendRequest(stage, "GET /metrics?name[]=x")).head, /^HTTP\/1\.1 200 /);
+    assert.match((await sendRequest(stage, "GET /metrics/x")).head, /^HTTP\/1\.1 404 /);
   });
 });

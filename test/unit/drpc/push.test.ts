@@ -1,21 +1,21 @@
 /** Tests how calls are pushed to topologies: many at once, evenly, and to others when a topology is lost. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { ending, Stage } from "./stage.ts";
+import { getOutcome, Harness } from "./stage.ts";
 
 const functionName = "f";
 const waitMs = 30_000;
 
 describe("a topology that polls a DRPC server", () => {
   it("gets simultaneous calls in one response, and no more than it asked for", async () => {
-    const stage = new Stage();
+    const stage = new Harness();
     await stage.serve();
-    const { calls: client } = await stage.client();
-    const { calls: topology } = await stage.topology();
+    const { calls: client } = await stage.connectClient();
+    const { calls: topology } = await stage.connectTopology();
     const first = topology.fetchRequests({ functionName, max: 3, waitMs });
     await stage.settle();
     const args = ["a", "b", "c", "d"];
-    const ends = args.map((funcArgs) => ending(client.execute({ functionName, funcArgs })));
+    const ends = args.map((funcArgs) => getOutcome(client.execute({ functionName, funcArgs })));
     const pushed = await stage.finish(first, "the first push");
     assert.deepEqual(
       pushed.map(({ func_args }) => func_args),
@@ -32,9 +32,9 @@ describe("a topology that polls a DRPC server", () => {
   });
 
   it("gets an empty response after its wait time, which the server caps at a minute", async () => {
-    const stage = new Stage();
+    const stage = new Harness();
     await stage.serve();
-    const { calls: topology } = await stage.topology();
+    const { calls: topology } = await stage.connectTopology();
     const { clock } = stage.clientRuntime;
     const beganMs = clock.monotonicMs();
     assert.deepEqual(await stage.finish(topology.fetchRequests({ functionName, max: 1, waitMs: 700 }), "nothing"), []);
@@ -44,10 +44,10 @@ describe("a topology that polls a DRPC server", () => {
   });
 
   it("shares calls evenly with other polling topologies", async () => {
-    const stage = new Stage();
+    const stage = new Harness();
     await stage.serve();
-    const { calls: client } = await stage.client();
-    const topologies = [await stage.topology(), await stage.topology()];
+    const { calls: client } = await stage.connectClient();
+    const topologies = [await stage.connectTopology(), await stage.connectTopology()];
     const polls = topologies.map(({ calls }) => calls.fetchRequests({ functionName, max: 100, waitMs }));
     await stage.settle();
     for (let index = 0; index < 10; index++) client.execute({ functionName, funcArgs: "x" }).catch(() => {});
@@ -59,18 +59,18 @@ describe("a topology that polls a DRPC server", () => {
   });
 
   it("has its calls requeued ahead of later ones when it disconnects", async () => {
-    const stage = new Stage();
+    const stage = new Harness();
     await stage.serve();
-    const { calls: client } = await stage.client();
-    const lost = await stage.topology();
-    const ends = ["a", "b"].map((funcArgs) => ending(client.execute({ functionName, funcArgs })));
+    const { calls: client } = await stage.connectClient();
+    const lost = await stage.connectTopology();
+    const ends = ["a", "b"].map((funcArgs) => getOutcome(client.execute({ functionName, funcArgs })));
     await stage.settle();
     await stage.finish(lost.calls.fetchRequests({ functionName, max: 9, waitMs }), "a push");
-    ends.push(ending(client.execute({ functionName, funcArgs: "c" })));
+    ends.push(getOutcome(client.execute({ functionName, funcArgs: "c" })));
     await stage.settle();
     await stage.finish(lost.close(), "it is lost");
     await stage.settle();
-    const { calls: other } = await stage.topology();
+    const { calls: other } = await stage.connectTopology();
     const pushed = await stage.finish(other.fetchRequests({ functionName, max: 9, waitMs }), "a push to another");
     assert.deepEqual(
       pushed.map(({ func_args }) => func_args),
@@ -82,12 +82,12 @@ describe("a topology that polls a DRPC server", () => {
   });
 
   it("fails a call when it is the third to disconnect while holding it", async () => {
-    const stage = new Stage();
+    const stage = new Harness();
     await stage.serve();
-    const { calls: client } = await stage.client();
-    const end = ending(client.execute({ functionName, funcArgs: "poison" }));
+    const { calls: client } = await stage.connectClient();
+    const end = getOutcome(client.execute({ functionName, funcArgs: "poison" }));
     for (let attempt = 1; attempt <= 3; attempt++) {
-      const topology = await stage.topology();
+      const topology = await stage.connectTopology();
       const { length } = await stage.finish(topology.calls.fetchRequests({ functionName, max: 9, waitMs }), "a push");
       assert.equal(length, 1);
       await stage.finish(topology.close(), "it is lost");
@@ -96,12 +96,12 @@ describe("a topology that polls a DRPC server", () => {
   });
 
   it("can still deliver a result after its spout disconnects, and the call is not fetched again", async () => {
-    const stage = new Stage();
+    const stage = new Harness();
     await stage.serve();
-    const { calls: client } = await stage.client();
-    const spout = await stage.topology();
-    const { calls: returning } = await stage.topology();
-    const end = ending(client.execute({ functionName, funcArgs: "a" }));
+    const { calls: client } = await stage.connectClient();
+    const spout = await stage.connectTopology();
+    const { calls: returning } = await stage.connectTopology();
+    const end = getOutcome(client.execute({ functionName, funcArgs: "a" }));
     const [request] = await stage.finish(spout.calls.fetchRequests({ functionName, max: 9, waitMs }), "a push");
     const id = request?.request_id ?? "";
     await stage.finish(spout.close(), "the spout is lost");
@@ -113,12 +113,12 @@ describe("a topology that polls a DRPC server", () => {
   });
 
   it("with Storm's fetchRequest keeps its calls when its connection closes", async () => {
-    const stage = new Stage();
+    const stage = new Harness();
     await stage.serve();
-    const { calls: client } = await stage.client();
-    const spout = await stage.topology();
-    const { calls: returning } = await stage.topology();
-    const end = ending(client.execute({ functionName, funcArgs: "a" }));
+    const { calls: client } = await stage.connectClient();
+    const spout = await stage.connectTopology();
+    const { calls: returning } = await stage.connectTopology();
+    const end = getOutcome(client.execute({ functionName, funcArgs: "a" }));
     await stage.settle();
     const request = await stage.finish(spout.calls.fetchRequest({ functionName }), "a fetch");
     await stage.finish(spout.close(), "the spout goes");
@@ -129,12 +129,12 @@ describe("a topology that polls a DRPC server", () => {
   });
 
   it("gets calls with long args in separate responses", async () => {
-    const stage = new Stage();
+    const stage = new Harness();
     await stage.serve();
-    const { calls: client } = await stage.client();
-    const { calls: topology } = await stage.topology();
+    const { calls: client } = await stage.connectClient();
+    const { calls: topology } = await stage.connectTopology();
     const long = "ü".repeat(200_000);
-    const ends = [1, 2, 3].map((number) => ending(client.execute({ functionName, funcArgs: `${number}${long}` })));
+    const ends = [1, 2, 3].map((number) => getOutcome(client.execute({ functionName, funcArgs: `${number}${long}` })));
     await stage.settle(2000);
     for (let number = 1; number <= 3; number++) {
       const pushed = await stage.finish(topology.fetchRequests({ functionName, max: 9, waitMs }), "a push");

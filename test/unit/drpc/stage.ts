@@ -11,7 +11,7 @@ type Topology = ThriftClient<typeof DistributedRPCInvocations.methods>;
 
 const host = "server";
 
-export class Stage {
+export class Harness {
   readonly log: LogLine[] = [];
   readonly world: SimulatedWorld;
   readonly serverRuntime: Runtime;
@@ -29,12 +29,12 @@ export class Stage {
     return this.finish(startDRPC({ runtime: this.serverRuntime, conf: new StormConf(this.#conf) }), "the server");
   }
 
-  client(): Promise<Client> {
+  connectClient(): Promise<Client> {
     const { clientRuntime: runtime } = this;
     return this.finish(connectThrift({ runtime, host, port: 3772, service: DistributedRPC }), "a client");
   }
 
-  topology(): Promise<Topology> {
+  connectTopology(): Promise<Topology> {
     const { clientRuntime: runtime } = this;
     return this.finish(connectThrift({ runtime, host, port: 3773, service: DistributedRPCInvocations }), "a topology");
   }
@@ -45,7 +45,7 @@ export class Stage {
 
   /** Returns how a call has ended: its result, or the kind of its failure with its message. */
   async end(call: Promise<string>, what: string, deadlineMs = 60_000): Promise<string> {
-    return this.finish(ending(call), what, deadlineMs);
+    return this.finish(getOutcome(call), what, deadlineMs);
   }
 
   /** Waits until nothing moves any more. */
@@ -54,7 +54,7 @@ export class Stage {
   }
 }
 
-export async function ending(call: Promise<string>): Promise<string> {
+export async function getOutcome(call: Promise<string>): Promise<string> {
   try {
     return await call;
   } catch (error) {

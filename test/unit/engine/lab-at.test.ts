@@ -9,10 +9,11 @@ it("a command applies to the unfinished lab of the working folder, or else to th
     ["inner", { folder: "/s/lab-2/lab-3", finishedMs: null }],
     ["sixteen", { folder: "/s/lab-16", finishedMs: null }],
   ]);
-  const meant = (current: string, directory: string) => findLabAt({ current, labs } as unknown as Progress, directory);
-  assert.equal(meant("sixteen", "/s/lab-2/src"), "two");
-  assert.equal(meant("sixteen", "/s/lab-2/lab-3"), "inner");
+  const findLab = (current: string, directory: string) =>
+    findLabAt({ current, labs } as unknown as Progress, directory);
+  assert.equal(findLab("sixteen", "/s/lab-2/src"), "two");
+  assert.equal(findLab("sixteen", "/s/lab-2/lab-3"), "inner");
   for (const directory of ["/s", "/s/lab-1", "/s/lab-20", "/elsewhere"])
-    assert.equal(meant("sixteen", directory), "sixteen");
-  assert.equal(meant("inner", "/s/lab-2"), "inner");
+    assert.equal(findLab("sixteen", directory), "sixteen");
+  assert.equal(findLab("inner", "/s/lab-2"), "inner");
 });

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { type FolderLab, labFiles, layFiles, movePorts } from "../../../labs/engine/index.ts";
+import { type FolderLab, installFiles, movePorts, readLabFiles } from "../../../labs/engine/index.ts";
 import { clearFolder } from "../../../labs/engine/lab-files.ts";
-import { portsMove } from "../../../labs/engine/lab-ports.ts";
+import { findPortOffset } from "../../../labs/engine/lab-ports.ts";
 import { SimulatedWorld } from "../../../src/base/index.ts";
 
 const lab: FolderLab = {
@@ -17,7 +17,7 @@ const lab: FolderLab = {
   steps: [],
 };
 
-function desk() {
+function createFixture() {
   const world = new SimulatedWorld({ seed: 1 });
   const { runtime } = world.start({ host: "desk" });
   const finish = <T>(promise: Promise<T>) => world.finish(promise, { what: "the disk and the ports" });
@@ -26,18 +26,18 @@ function desk() {
 
 describe("the ports of a lab", () => {
   it("are unchanged while all of them are free", async () => {
-    const { runtime, finish } = desk();
-    assert.equal(await finish(portsMove(runtime, lab)), 0);
+    const { runtime, finish } = createFixture();
+    assert.equal(await finish(findPortOffset(runtime, lab)), 0);
   });
 
   it("all shift by the same offset when one is taken", async () => {
-    const { runtime, finish } = desk();
+    const { runtime, finish } = createFixture();
     await finish(runtime.net.listen({ port: 8001 }, () => {}));
-    assert.equal(await finish(portsMove(runtime, lab)), 10_000);
+    assert.equal(await finish(findPortOffset(runtime, lab)), 10_000);
     await finish(runtime.net.listen({ port: 12_181 }, () => {}));
-    assert.equal(await finish(portsMove(runtime, lab)), 20_000);
+    assert.equal(await finish(findPortOffset(runtime, lab)), 20_000);
     await finish(runtime.net.listen({ port: 22_181 }, () => {}));
-    const move = await finish(portsMove(runtime, lab));
+    const move = await finish(findPortOffset(runtime, lab));
     assert.ok(![0, 10_000, 20_000].includes(move) && move > 0, `moved by ${move}`);
   });
 
@@ -49,36 +49,36 @@ describe("the ports of a lab", () => {
   });
 
   it("are replaced in the lab's files and folder names", async () => {
-    const { runtime, finish } = desk();
-    const bytes = (text: string) => new TextEncoder().encode(text);
+    const { runtime, finish } = createFixture();
+    const toBytes = (text: string) => new TextEncoder().encode(text);
     await finish(runtime.fs.makeDirectory("/labs/doors/solution/8001"));
-    await finish(runtime.fs.writeFile("/labs/doors/solution/8001/zoo.cfg", bytes("clientPort=2181\n")));
-    const files = await finish(labFiles(runtime, "/labs", lab, "solution", 10_000));
-    assert.deepEqual([...files], [["18001/zoo.cfg", bytes("clientPort=12181\n")]]);
+    await finish(runtime.fs.writeFile("/labs/doors/solution/8001/zoo.cfg", toBytes("clientPort=2181\n")));
+    const files = await finish(readLabFiles(runtime, "/labs", lab, "solution", 10_000));
+    assert.deepEqual([...files], [["18001/zoo.cfg", toBytes("clientPort=12181\n")]]);
   });
 });
 
 describe("resetting a lab", () => {
   it("saves the student's added and changed files, without overwriting an earlier backup", async () => {
-    const { runtime, finish } = desk();
-    const bytes = (text: string) => new TextEncoder().encode(text);
-    const given = new Map([["a.cfg", bytes("given")]]);
+    const { runtime, finish } = createFixture();
+    const toBytes = (text: string) => new TextEncoder().encode(text);
+    const given = new Map([["a.cfg", toBytes("given")]]);
     assert.deepEqual(await finish(clearFolder(runtime, given, "/student")), [], "a folder that was removed");
-    await finish(layFiles(runtime, given, "/student"));
-    await finish(layFiles(runtime, new Map([["mine/b.cfg", bytes("mine")]]), "/student"));
-    await finish(runtime.fs.writeFile("/student/a.cfg", bytes("changed")));
+    await finish(installFiles(runtime, given, "/student"));
+    await finish(installFiles(runtime, new Map([["mine/b.cfg", toBytes("mine")]]), "/student"));
+    await finish(runtime.fs.writeFile("/student/a.cfg", toBytes("changed")));
     for (let time = 0; time < 2; time++) {
       const expected = time === 0 ? ["before-reset/mine", "before-reset/a.cfg"] : [];
       const added = await finish(clearFolder(runtime, given, "/student"));
-      assert.deepEqual([...added, ...(await finish(layFiles(runtime, given, "/student")))], expected);
+      assert.deepEqual([...added, ...(await finish(installFiles(runtime, given, "/student")))], expected);
     }
     assert.deepEqual(await finish(runtime.fs.list("/student")), ["a.cfg", "before-reset"]);
     // A later reset must not overwrite the files that an earlier one has saved.
-    await finish(runtime.fs.writeFile("/student/a.cfg", bytes("again")));
+    await finish(runtime.fs.writeFile("/student/a.cfg", toBytes("again")));
     await finish(clearFolder(runtime, given, "/student"));
-    assert.deepEqual(await finish(layFiles(runtime, given, "/student")), ["before-reset-2/a.cfg"]);
-    assert.deepEqual(await finish(runtime.fs.readFile("/student/before-reset/a.cfg")), bytes("changed"));
+    assert.deepEqual(await finish(installFiles(runtime, given, "/student")), ["before-reset-2/a.cfg"]);
+    assert.deepEqual(await finish(runtime.fs.readFile("/student/before-reset/a.cfg")), toBytes("changed"));
     assert.deepEqual(await finish(runtime.fs.list("/student/before-reset")), ["a.cfg", "mine"]);
-    assert.deepEqual(await finish(runtime.fs.readFile("/student/before-reset/mine/b.cfg")), bytes("mine"));
+    assert.deepEqual(await finish(runtime.fs.readFile("/student/before-reset/mine/b.cfg")), toBytes("mine"));
   });
 });

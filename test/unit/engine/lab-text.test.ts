@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { parseLabText } from "../../../labs/engine/lab-text.ts";
-import { foreignImports, labFaults } from "../../../labs/engine/verify.ts";
+import { listForeignImports, validateLabs } from "../../../labs/engine/verify.ts";
 import { labTable } from "../../../labs/lab-table.ts";
 
 const markdown = `# Title
@@ -44,21 +44,21 @@ describe("the validation of labs", () => {
     const [lab] = labTable;
     if (lab === undefined) throw new Error("no labs");
     const text = parseLabText(markdown);
-    const faults = labFaults([lab, lab], new Map([[lab.id, { en: text, zh: text }]]));
+    const faults = validateLabs([lab, lab], new Map([[lab.id, { en: text, zh: text }]]));
     assert.ok(faults.includes(`two labs are called ${lab.id}`));
     assert.ok(faults.includes(`${lab.id}: en.md: step up has 2 hints of 3`));
     assert.ok(faults.includes(`${lab.id}: zh.md does not tell step count`));
   });
 
   it("reports imports of storm-lab's internal files", () => {
-    const file = (text: string) => new Map([["a.ts", new TextEncoder().encode(text)]]);
+    const createFiles = (text: string) => new Map([["a.ts", new TextEncoder().encode(text)]]);
     assert.deepEqual(
-      foreignImports(
-        file('import {\n  x,\n} from "storm-lab";\nimport y from "./y.ts";\nexport class A {\n  b = "c";\n}'),
+      listForeignImports(
+        createFiles('import {\n  x,\n} from "storm-lab";\nimport y from "./y.ts";\nexport class A {\n  b = "c";\n}'),
       ),
       [],
     );
-    assert.deepEqual(foreignImports(file('import { x } from "../../src/base/index.ts";')), [
+    assert.deepEqual(listForeignImports(createFiles('import { x } from "../../src/base/index.ts";')), [
       "a.ts imports ../../src/base/index.ts",
     ]);
   });

@@ -2,10 +2,10 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import type { Lab } from "../../../labs/engine/index.ts";
-import { labFaults } from "../../../labs/engine/verify.ts";
+import { validateLabs } from "../../../labs/engine/verify.ts";
 import { labTable } from "../../../labs/lab-table.ts";
 
-const findFaults = (lab: Lab) => labFaults([lab], new Map()).filter((fault) => !fault.endsWith("it has no texts"));
+const findFaults = (lab: Lab) => validateLabs([lab], new Map()).filter((fault) => !fault.endsWith("it has no texts"));
 
 describe("the half-right answers of the labs", () => {
   it("cover each step with a check, in TypeScript and in Java", () => {

@@ -1,22 +1,22 @@
 import assert from "node:assert/strict";
 import { appendFile, readFile } from "node:fs/promises";
 import { describe, it } from "node:test";
-import { type LabEvent, noProgress, progressAfter } from "../../../labs/engine/progress.ts";
+import { applyEvent, type LabEvent, noProgress } from "../../../labs/engine/progress.ts";
 import { ProgressFile } from "../../../labs/engine/progress-file.ts";
-import { realRuntime } from "../../../src/base/index.ts";
-import { temporaryDirectory } from "../../kit/index.ts";
+import { createRealRuntime } from "../../../src/base/index.ts";
+import { createTemporaryDirectory } from "../../kit/index.ts";
 
 const lab = "five-minutes";
 const started = { v: 1, atMs: 1, lab, event: "started", folder: "/f", cluster: null, content: "abc" } as const;
 const begun = { v: 1, atMs: 2, lab, event: "step-begun", step: "up", baseline: [7] } as const;
 
-function after(...events: readonly LabEvent[]) {
-  return events.reduce(progressAfter, noProgress).labs.get(lab);
+function applyEvents(...events: readonly LabEvent[]) {
+  return events.reduce(applyEvent, noProgress).labs.get(lab);
 }
 
 describe("progress in a lab", () => {
   it("is at the step that began last, and keeps that step's baseline", () => {
-    const progress = after(started, begun);
+    const progress = applyEvents(started, begun);
     assert.equal(progress?.step, "up");
     assert.deepEqual(progress?.steps.get("up")?.baseline, [7]);
   });
@@ -24,8 +24,8 @@ describe("progress in a lab", () => {
   it("marks a step done at its first passed check, even if a later check fails", () => {
     const check = (atMs: number, met: boolean) =>
       ({ v: 1, atMs, lab, event: "checked", step: "up", met, seen: "x" }) as const;
-    assert.equal(after(started, begun, check(3, false))?.steps.get("up")?.doneMs, null);
-    assert.equal(after(started, begun, check(3, true), check(4, false))?.steps.get("up")?.doneMs, 3);
+    assert.equal(applyEvents(started, begun, check(3, false))?.steps.get("up")?.doneMs, null);
+    assert.equal(applyEvents(started, begun, check(3, true), check(4, false))?.steps.get("up")?.doneMs, 3);
   });
 
   it("keeps a prediction and hints, and only the hints after a step is reset", () => {
@@ -35,26 +35,26 @@ describe("progress in a lab", () => {
       { v: 1, atMs: 3, lab, event: "hinted", step: "up", hint: 2 },
       { v: 1, atMs: 4, lab, event: "predicted", step: "up", answer: "b" },
     ];
-    assert.equal(after(...events)?.steps.get("up")?.prediction, "b");
-    const again = after(...events, { v: 1, atMs: 5, lab, event: "step-reset", step: "up" })?.steps.get("up");
+    assert.equal(applyEvents(...events)?.steps.get("up")?.prediction, "b");
+    const again = applyEvents(...events, { v: 1, atMs: 5, lab, event: "step-reset", step: "up" })?.steps.get("up");
     assert.deepEqual([again?.prediction, again?.doneMs, again?.hints, again?.begunMs], [null, null, 2, 5]);
   });
 
   it("resumes at the same step when the lab is started again, and is cleared by a reset", () => {
-    assert.equal(after(started, begun, { ...started, atMs: 9, folder: "/g" })?.step, "up");
-    assert.equal(after(started, begun, { ...started, atMs: 9, folder: "/g" })?.folder, "/g");
-    assert.equal(after(started, begun, { v: 1, atMs: 9, lab, event: "lab-reset" })?.step, null);
+    assert.equal(applyEvents(started, begun, { ...started, atMs: 9, folder: "/g" })?.step, "up");
+    assert.equal(applyEvents(started, begun, { ...started, atMs: 9, folder: "/g" })?.folder, "/g");
+    assert.equal(applyEvents(started, begun, { v: 1, atMs: 9, lab, event: "lab-reset" })?.step, null);
   });
 
   it("ignores events of a lab that was never started", () => {
-    assert.equal(after(begun), undefined);
+    assert.equal(applyEvents(begun), undefined);
   });
 });
 
 describe("the progress file", () => {
   it("is read back correctly despite a line that a crash has torn", async () => {
-    await using directory = await temporaryDirectory();
-    const runtime = realRuntime({ name: "test", self: { command: [] } });
+    await using directory = await createTemporaryDirectory();
+    const runtime = createRealRuntime({ name: "test", self: { command: [] } });
     const file = await ProgressFile.open(runtime, directory.join("labs"));
     await file.add({ lab, event: "started", folder: "/f", cluster: "c", content: "abc" });
     await appendFile(file.path, '{"v":1,"event":"step-be');

@@ -1,36 +1,36 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import type { FolderAsked, FolderLab } from "../../../labs/engine/index.ts";
+import type { FolderCheckContext, FolderLab } from "../../../labs/engine/index.ts";
 import type { Mistake, Proof } from "../../../labs/engine/lab.ts";
 import { proveLab, type StageReport } from "../../../labs/engine/verify.ts";
-import { interruption, pause, type Runtime, SimulatedWorld } from "../../../src/base/index.ts";
+import { pause, type Runtime, SimulatedWorld, waitForAbort } from "../../../src/base/index.ts";
 
 const folder = "/student";
 const root = "/labs";
 
 /** Checks whether a lamp is lit. It is lit if the file `lamp` exists. */
-async function isLit({ runtime, folder: where, baselines }: FolderAsked) {
+async function isLit({ runtime, folder: where, baselines }: FolderCheckContext) {
   const lit = (await runtime.fs.stat(`${where}/lamp`)) !== null;
   const text = `${lit ? "lit" : "dark"}, before: ${baselines.get("light")}`;
   return { met: lit, expected: { en: "lit", zh: "" }, seen: { en: text, zh: "" }, where: "" };
 }
 
 /** `lamp` lights the lamp until Ctrl-C, `late-lamp` does so after a moment, and `fail` fails. */
-async function stormLab(runtime: Runtime, [word]: readonly string[]): Promise<number> {
-  if (word === "late-lamp") await pause(runtime.timers, 700);
-  else if (word !== "lamp") return 1;
+async function runStormLab(runtime: Runtime, [command]: readonly string[]): Promise<number> {
+  if (command === "late-lamp") await pause(runtime.timers, 700);
+  else if (command !== "lamp") return 1;
   const end = new AbortController();
   runtime.processes.onSignal("SIGINT", () => end.abort());
   await runtime.fs.writeFile(`${folder}/lamp`, new Uint8Array());
   runtime.log.info("the lamp burns");
-  await interruption(end.signal);
+  await waitForAbort(end.signal);
   await runtime.fs.remove(`${folder}/lamp`);
   return 0;
 }
 
 async function prove(proof: Proof, mistakes: readonly Mistake[] = []) {
   const world = new SimulatedWorld({ seed: 1 });
-  world.registerProgram("storm-lab", stormLab);
+  world.registerProgram("storm-lab", runStormLab);
   const { runtime } = world.start({ host: "desk" });
   const lab: FolderLab = {
     id: "lamp",
@@ -92,7 +92,7 @@ describe("the verification of a lab without a cluster", () => {
   });
 
   it("tries a half-right answer before the solution, and then restores its files", async () => {
-    const mistake = { name: "buys a bulb", acts: [{ write: "bulb", text: "" }], fails: /^dark/ };
+    const mistake = { name: "buys a bulb", actions: [{ write: "bulb", text: "" }], fails: /^dark/ };
     const { isProven, stages, hasBulb } = await prove({ fails: /^dark/, solution: [lamp] }, [mistake]);
     assert.deepEqual(stages.slice(1), [
       'mistake "buys a bulb" true dark, before: night',
@@ -103,14 +103,14 @@ describe("the verification of a lab without a cluster", () => {
 
   it("fails when a half-right answer passes, or fails with an unexpected message", async () => {
     const proof = { fails: /^dark/, solution: [lamp] };
-    const passes = await prove(proof, [{ name: "it", acts: [lamp], fails: /./ }]);
+    const passes = await prove(proof, [{ name: "it", actions: [lamp], fails: /./ }]);
     assert.deepEqual([passes.isProven, passes.stages.at(-1)], [false, 'mistake "it" false lit, before: night']);
-    const other = await prove(proof, [{ name: "it", acts: [], fails: /^dim/ }]);
+    const other = await prove(proof, [{ name: "it", actions: [], fails: /^dim/ }]);
     assert.deepEqual([other.isProven, other.stages.at(-1)], [false, 'mistake "it" false dark, before: night']);
   });
 
   it("fails when a half-right answer passes shortly after it got the expected message", async () => {
-    const late = { name: "it", acts: [{ start: ["late-lamp"], name: "lamp" }], fails: /^dark/ };
+    const late = { name: "it", actions: [{ start: ["late-lamp"], name: "lamp" }], fails: /^dark/ };
     assert.equal(
       (await prove({ fails: /^dark/, solution: [] }, [late])).stages.at(-1),
       'mistake "it" false lit, before: night',

@@ -2,9 +2,9 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import {
+  buildLabReport,
   type FolderLab,
   LabSession,
-  labReport,
   ProgressFile,
   reportHtml,
   reportMarkdown,
@@ -28,7 +28,7 @@ const text = parseLabText("# 灯\n\n## light: 开灯\n\n请开灯。\n");
 async function finishLab() {
   const world = new SimulatedWorld({ seed: 1 });
   const { runtime } = world.start({ host: "desk" });
-  const play = async () => {
+  const runLab = async () => {
     const file = await ProgressFile.open(runtime, "/progress");
     const session = new LabSession(runtime, lab, file, () => Promise.reject(new Error("no cluster")));
     await session.start({ folder: "/student", cluster: null, content: "0", move: 0 });
@@ -37,19 +37,19 @@ async function finishLab() {
     await session.next();
     return session.progress ?? assert.fail("the lab has begun");
   };
-  return world.finish(play(), { what: "the lab", deadlineMs: 100_000 });
+  return world.finish(runLab(), { what: "the lab", deadlineMs: 100_000 });
 }
 
 describe("lab report", () => {
   it("contains no English words when it is in Chinese", async () => {
-    const report = labReport(lab, text, await finishLab(), "0", "zh");
+    const report = buildLabReport(lab, text, await finishLab(), "0", "zh");
     assert.match(reportMarkdown(report, "zh"), /开灯 \| 1 分 5 秒 .* 灯亮了/);
     assert.deepEqual(findEnglishWords(reportMarkdown(report, "zh")), []);
     assert.match(reportHtml(report, "zh"), /<td>灯亮了<\/td>/);
   });
 
   it("shows the same progress in English", async () => {
-    const report = labReport(lab, text, await finishLab(), "0", "en");
+    const report = buildLabReport(lab, text, await finishLab(), "0", "en");
     assert.match(reportMarkdown(report, "en"), /1 min 5 s .* the lamp is lit/);
   });
 });

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { LabCluster } from "../../../labs/engine/index.ts";
-import type { ClusterLayout, Place } from "../../../provision/index.ts";
+import type { ClusterLayout, ProvisionContext } from "../../../provision/index.ts";
 import { SimulatedWorld } from "../../../src/base/index.ts";
 import { UiClient } from "../../../src/client/index.ts";
 import { type HttpHandler, serveHttp } from "../../../src/http/index.ts";
@@ -31,8 +31,8 @@ async function readLog(status: number, topologyId: string): Promise<string> {
       return new UiClient({ runtime, url: "http://ui:8080" });
     }
   }
-  const cluster = new Cluster({ runtime } as Place, {} as ClusterLayout, new AbortController().signal);
-  return world.finish(cluster.workerLog(topologyId, "node2", 6700), limit);
+  const cluster = new Cluster({ runtime } as ProvisionContext, {} as ClusterLayout, new AbortController().signal);
+  return world.finish(cluster.readWorkerLog(topologyId, "node2", 6700), limit);
 }
 
 describe("a worker's log in a check", () => {

@@ -18,11 +18,11 @@ const trees = fc.record({
 const runs = { numRuns: 400 };
 
 /** Sends messages to an acker in a random order, as far as senders permit. Returns the spout tasks that it has told, and the streams. */
-function judge(messages: readonly AckMessage[], seed: number): Array<readonly [task: number, stream: string]> {
-  const told: Array<readonly [number, string]> = [];
+function runAcker(messages: readonly AckMessage[], seed: number): Array<readonly [task: number, stream: string]> {
+  const notified: Array<readonly [number, string]> = [];
   const acker = new Acker(() => 0);
   const collector: Partial<OutputCollector> = {
-    emitDirect: (task: number, stream: unknown) => void told.push([task, stream as string]),
+    emitDirect: (task: number, stream: unknown) => void notified.push([task, stream as string]),
     ack: () => {},
   };
   acker.prepare({}, {} as TopologyContext, collector as OutputCollector);
@@ -41,10 +41,10 @@ function judge(messages: readonly AckMessage[], seed: number): Array<readonly [t
     acker.execute(new TaskTuple(values, info, 1, 2, null, 0, 0));
     if (queue.length === 0) queues.splice(queues.indexOf(queue), 1);
   }
-  return told;
+  return notified;
 }
 
-function allActs(options: TreeOptions): Array<readonly [number, string]> {
+function listAllAcks(options: TreeOptions): Array<readonly [number, string]> {
   return Array.from({ length: options.roots }, (_, index) => [index + 1, ackAck] as const);
 }
 
@@ -57,7 +57,7 @@ describe("the XOR values that workers send to the ackers", () => {
         const grown = new AckTrees(options);
         grown.runUntil(0);
         grown.flush();
-        assert.deepEqual(judge(grown.messages, options.seed).sort(byTask), allActs(options));
+        assert.deepEqual(runAcker(grown.messages, options.seed).sort(byTask), listAllAcks(options));
       }),
       runs,
     );
@@ -70,11 +70,11 @@ describe("the XOR values that workers send to the ackers", () => {
         grown.runUntil(1);
         grown.flush();
         const open = grown.lastRoots.length;
-        const told = judge(grown.messages, options.seed);
-        assert.equal(told.length, options.roots - open, `one tuple of ${open} root(s) is not acked`);
+        const notified = runAcker(grown.messages, options.seed);
+        assert.equal(notified.length, options.roots - open, `one tuple of ${open} root(s) is not acked`);
         grown.runUntil(0);
         grown.flush();
-        assert.deepEqual(judge(grown.messages, options.seed).sort(byTask), allActs(options));
+        assert.deepEqual(runAcker(grown.messages, options.seed).sort(byTask), listAllAcks(options));
       }),
       runs,
     );
@@ -92,6 +92,6 @@ describe("the XOR values that workers send to the ackers", () => {
       folded.messages.length < plain.messages.length / 2,
       `${folded.messages.length}, ${plain.messages.length}`,
     );
-    assert.deepEqual(judge(folded.messages, 1).sort(byTask), judge(plain.messages, 1).sort(byTask));
+    assert.deepEqual(runAcker(folded.messages, 1).sort(byTask), runAcker(plain.messages, 1).sort(byTask));
   });
 });

@@ -3,7 +3,7 @@
  * check that the acker is told exactly what Storm's acker is told.
  */
 import { type Random, SeededRandom, type Timers } from "../../../src/base/index.ts";
-import { Acks, ackStreamsOf } from "../../../src/executor/acks.ts";
+import { AckBatcher, findAckStreams } from "../../../src/executor/acks.ts";
 import { EdgeIds } from "../../../src/executor/edge-ids.ts";
 import { Loop } from "../../../src/executor/loop.ts";
 import { OutStream, TaskOutputs } from "../../../src/executor/outputs.ts";
@@ -37,7 +37,7 @@ const idle: Timers = {
   every: () => ({ cancel: () => {} }),
   soon: () => {},
 };
-const info = (index: number, streamId: string, fields: number) =>
+const createStreamInfo = (index: number, streamId: string, fields: number) =>
   new StreamInfo(
     index,
     "bolt",
@@ -45,12 +45,17 @@ const info = (index: number, streamId: string, fields: number) =>
     Array.from({ length: fields }, (_, field) => `f${field}`),
     false,
   );
-const streams = [info(1, ackInit, 5), info(2, ackAck, 4), info(3, ackFail, 2), info(4, ackResetTimeout, 2)];
+const streams = [
+  createStreamInfo(1, ackInit, 5),
+  createStreamInfo(2, ackAck, 4),
+  createStreamInfo(3, ackFail, 2),
+  createStreamInfo(4, ackResetTimeout, 2),
+];
 const ackerTask = 99;
 
 /** On the first stream, a tuple goes to one task of a random worker. On the second, it goes to a task of every worker. */
 class TreeWorker {
-  readonly acks: Acks;
+  readonly acks: AckBatcher;
   readonly one: OutStream;
   readonly each: OutStream;
   readonly outputs: TaskOutputs;
@@ -64,12 +69,12 @@ class TreeWorker {
         number,
         new TaskTuple([root.hi, root.lo, 0, 0, spoutTask], streams[0] as StreamInfo, number, ackerTask, null, 0, 0),
       );
-    this.acks = new Acks(remote, loop, complete);
+    this.acks = new AckBatcher(remote, loop, complete);
     this.acks.setAckers([{ taskId: ackerTask, queue: null, only: [ackerTask] }]);
-    this.acks.addTask(number, ackStreamsOf(streams));
+    this.acks.addTask(number, findAckStreams(streams));
     const targets = Array.from({ length: workers }, (_, taskId) => ({ taskId, queue: null, only: [taskId] }));
-    this.one = new OutStream(info(0, "default", 1), [new NoneRoute(targets, ids)], new Map());
-    this.each = new OutStream(info(5, "each", 1), [new AllRoute(targets)], new Map());
+    this.one = new OutStream(createStreamInfo(0, "default", 1), [new NoneRoute(targets, ids)], new Map());
+    this.each = new OutStream(createStreamInfo(5, "each", 1), [new AllRoute(targets)], new Map());
     this.outputs = new TaskOutputs(number, remote, ids, loop);
   }
 }
@@ -89,7 +94,7 @@ export class AckTrees {
     const ids = new EdgeIds(this.random);
     this.workers = Array.from(
       { length: options.workers },
-      (_, number) => new TreeWorker(number, options.workers, ids, (from, tuple) => this.sent(from, tuple)),
+      (_, number) => new TreeWorker(number, options.workers, ids, (from, tuple) => this.onSent(from, tuple)),
     );
     for (let index = 0; index < options.roots; index++) this.startRoot(index, ids);
   }
@@ -124,8 +129,8 @@ export class AckTrees {
     const root = new Root(ids.hi, ids.lo);
     this.spoutTaskOfRoot.set(`${root.hi} ${root.lo}`, index + 1);
     worker.acks.start(root, index + 1);
-    worker.acks.addTask(index + 1, ackStreamsOf(streams));
-    worker.outputs.rooted(this.random.below(2) === 0 ? worker.one : worker.each, [index], root);
+    worker.acks.addTask(index + 1, findAckStreams(streams));
+    worker.outputs.emitRoot(this.random.below(2) === 0 ? worker.one : worker.each, [index], root);
     if (!this.options.folding) this.flush();
   }
 
@@ -140,8 +145,8 @@ export class AckTrees {
     const out = this.random.below(3) === 0 ? worker.each : worker.one;
     const [first] = anchors as [TaskTuple];
     this.emitted++;
-    if (anchors.length === 1) worker.outputs.anchored(out, ["child"], first);
-    else worker.outputs.anchoredToMany(out, ["child"], anchors);
+    if (anchors.length === 1) worker.outputs.emitAnchored(out, ["child"], first);
+    else worker.outputs.emitMultiAnchored(out, ["child"], anchors);
   }
 
   private ack(number: number): void {
@@ -151,19 +156,19 @@ export class AckTrees {
     (this.workers[number] as TreeWorker).acks.ack(done.tuple, number);
   }
 
-  private sent(from: number, tuple: TaskTuple): void {
+  private onSent(from: number, tuple: TaskTuple): void {
     if (tuple.targetTask === ackerTask) {
       const values = tuple.values as readonly number[];
       this.messages.push({ worker: from, stream: tuple.stream.streamId, values });
       return;
     }
     const worker = tuple.targetTask;
-    this.held.push({ worker, tuple: worker === from ? tuple : received(tuple) });
+    this.held.push({ worker, tuple: worker === from ? tuple : copyAsReceived(tuple) });
   }
 }
 
 /** Copies a tuple like a worker that reads it from a frame. Only ids are sent, and no object is shared with the sender. */
-function received(tuple: TaskTuple): TaskTuple {
+function copyAsReceived(tuple: TaskTuple): TaskTuple {
   const { values, stream, sourceTask, targetTask, root, edgeHi, edgeLo, more } = tuple;
   const copy = root === null ? null : new Root(root.hi, root.lo);
   const made = new TaskTuple(values, stream, sourceTask, targetTask, copy, edgeHi, edgeLo);

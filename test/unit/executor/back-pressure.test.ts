@@ -13,30 +13,30 @@ const info = new StreamInfo(0, "s", "default", ["v"], false);
 const tuple = (value: number) => new TaskTuple([value], info, 1, 2, null, 0, 0);
 
 describe("an executor's queue", () => {
-  function queueOf(highMark: number) {
-    const told: string[] = [];
+  function createQueue(highMark: number) {
+    const events: string[] = [];
     const loop = new Loop({ after: () => noTimer, every: () => noTimer, soon: () => {} }, () => false);
-    const pressure = { full: () => void told.push("full"), drained: () => void told.push("drained") };
-    return { queue: new ExecutorQueue(highMark, pressure, loop), told };
+    const pressure = { onFull: () => void events.push("full"), onDrained: () => void events.push("drained") };
+    return { queue: new ExecutorQueue(highMark, pressure, loop), events };
   }
 
   it("signals full once at its high-water mark, and drained once at half of it", () => {
-    const { queue, told } = queueOf(10);
+    const { queue, events } = createQueue(10);
     for (let i = 0; i < 9; i++) queue.push(tuple(i));
-    assert.deepEqual(told, []);
+    assert.deepEqual(events, []);
     for (let i = 9; i < 14; i++) queue.push(tuple(i));
-    assert.deepEqual(told, ["full"]);
+    assert.deepEqual(events, ["full"]);
     assert.equal(queue.isFull, true);
     for (let i = 0; i < 8; i++) queue.shift();
-    assert.deepEqual(told, ["full"]);
+    assert.deepEqual(events, ["full"]);
     queue.shift();
-    assert.deepEqual(told, ["full", "drained"]);
+    assert.deepEqual(events, ["full", "drained"]);
     while (queue.shift() !== undefined);
-    assert.deepEqual(told, ["full", "drained"]);
+    assert.deepEqual(events, ["full", "drained"]);
   });
 
   it("accepts tuples beyond its high-water mark, and keeps their order while it grows", () => {
-    const { queue } = queueOf(10);
+    const { queue } = createQueue(10);
     let next = 0;
     for (let i = 0; i < 2000; i++) {
       queue.push(tuple(i));
@@ -48,15 +48,15 @@ describe("an executor's queue", () => {
   });
 
   it("of capacity 1 is full with one tuple and drained with none", () => {
-    const { queue, told } = queueOf(1);
+    const { queue, events } = createQueue(1);
     queue.push(tuple(1));
     queue.shift();
-    assert.deepEqual(told, ["full", "drained"]);
+    assert.deepEqual(events, ["full", "drained"]);
   });
 });
 
 /** Makes an untracked spout that never stops, a fan-out, and a bolt that takes 1 ms for each tuple. */
-function flood(
+function buildFloodTopology(
   cluster: VirtualCluster,
   fanOut: number,
 ): { topology: StormTopology; counts: { made: number; done: number } } {
@@ -96,7 +96,7 @@ describe("back-pressure", () => {
   for (const workers of [1, 3]) {
     it(`throttles the spout for a slow bolt two hops away, with ${workers} worker(s)`, async () => {
       const cluster = new VirtualCluster();
-      const { topology, counts } = flood(cluster, 3);
+      const { topology, counts } = buildFloodTopology(cluster, 3);
       const running = await cluster.submit(topology, {
         "topology.executor.receive.buffer.size": 100,
         "topology.workers": workers,
@@ -118,7 +118,7 @@ describe("back-pressure", () => {
 
   it("throttles a spout by the status of remote tasks, not only by full outboxes", async () => {
     const cluster = new VirtualCluster();
-    const { topology, counts } = flood(cluster, 1);
+    const { topology, counts } = buildFloodTopology(cluster, 1);
     const running = await cluster.submit(topology, {
       "topology.executor.receive.buffer.size": 100,
       "topology.workers": 3,

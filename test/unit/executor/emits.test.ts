@@ -15,7 +15,7 @@ import { VirtualCluster, withCode } from "../../kit/virtual-cluster.ts";
 const sink = bolt({ execute: (tuple, out) => out.ack(tuple) });
 
 /** Makes a spout that does this in its only call of nextTuple. */
-function spoutDoing(act: (out: SpoutOutputCollector) => void): StormTopology {
+function buildSpoutTopology(act: (out: SpoutOutputCollector) => void): StormTopology {
   const builder = new TopologyBuilder();
   let done = false;
   builder.setSpout(
@@ -33,7 +33,7 @@ function spoutDoing(act: (out: SpoutOutputCollector) => void): StormTopology {
   return builder.createTopology();
 }
 
-function boltDoing(act: (tuple: Tuple, out: OutputCollector) => void): StormTopology {
+function buildBoltTopology(act: (tuple: Tuple, out: OutputCollector) => void): StormTopology {
   const builder = new TopologyBuilder();
   builder.setSpout("s", listSpout([[1]], new ListRecord()));
   builder
@@ -52,7 +52,7 @@ function boltDoing(act: (tuple: Tuple, out: OutputCollector) => void): StormTopo
   return builder.createTopology();
 }
 
-async function refused(topology: StormTopology, code: string, message: RegExp, conf: Conf = {}): Promise<void> {
+async function assertRejected(topology: StormTopology, code: string, message: RegExp, conf: Conf = {}): Promise<void> {
   const cluster = new VirtualCluster();
   await assert.rejects(cluster.complete(topology, conf), (error: Error) => {
     assert.ok(withCode(code)(error), `${String(error)} is not ${code}`);
@@ -63,7 +63,7 @@ async function refused(topology: StormTopology, code: string, message: RegExp, c
 }
 
 /** Any value that an author may pass in JavaScript. */
-const anything = (value: unknown) => value as readonly unknown[];
+const asValues = (value: unknown) => value as readonly unknown[];
 
 describe("emit refuses", () => {
   const wrongValues: ReadonlyArray<readonly [what: string, values: unknown, message: RegExp]> = [
@@ -79,24 +79,24 @@ describe("emit refuses", () => {
   for (const [what, values, message] of wrongValues) {
     const code = typeof values === "string" ? "SL-EMIT-STREAM" : "SL-EMIT-VALUES";
     it(`${what}, from a spout, a bolt and a bolt that anchors`, async () => {
-      await refused(
-        spoutDoing((out) => void out.emit(anything(values))),
+      await assertRejected(
+        buildSpoutTopology((out) => void out.emit(asValues(values))),
         code,
         message,
       );
-      await refused(
-        spoutDoing((out) => void out.emit(anything(values), "id")),
+      await assertRejected(
+        buildSpoutTopology((out) => void out.emit(asValues(values), "id")),
         code,
         message,
       );
-      await refused(
-        boltDoing((_tuple, out) => void out.emit(anything(values))),
+      await assertRejected(
+        buildBoltTopology((_tuple, out) => void out.emit(asValues(values))),
         code,
         message,
       );
       if (code === "SL-EMIT-VALUES")
-        await refused(
-          boltDoing((tuple, out) => void out.emit(tuple, anything(values))),
+        await assertRejected(
+          buildBoltTopology((tuple, out) => void out.emit(tuple, asValues(values))),
           code,
           message,
         );
@@ -104,31 +104,31 @@ describe("emit refuses", () => {
   }
 
   it("a stream that is not declared, and names those that are", async () => {
-    await refused(
-      spoutDoing((out) => void out.emit("wrong", [1])),
+    await assertRejected(
+      buildSpoutTopology((out) => void out.emit("wrong", [1])),
       "SL-EMIT-STREAM",
       /stream "wrong"/,
     );
-    await refused(
-      boltDoing((tuple, out) => void out.emit("constructor", tuple, [1])),
+    await assertRejected(
+      buildBoltTopology((tuple, out) => void out.emit("constructor", tuple, [1])),
       "SL-EMIT-STREAM",
       /"constructor"/,
     );
-    await refused(
-      boltDoing((_tuple, out) => void out.emit("__ack_ack", [1])),
+    await assertRejected(
+      buildBoltTopology((_tuple, out) => void out.emit("__ack_ack", [1])),
       "SL-EMIT-VALUES",
       /__ack_ack/,
     );
   });
 
   it("emitDirect on a stream that is not direct", async () => {
-    await refused(
-      spoutDoing((out) => out.emitDirect(3, [1, 2])),
+    await assertRejected(
+      buildSpoutTopology((out) => out.emitDirect(3, [1, 2])),
       "SL-EMIT-DIRECT",
       /task 3/,
     );
-    await refused(
-      boltDoing((tuple, out) => out.emitDirect(3, tuple, [1, 2])),
+    await assertRejected(
+      buildBoltTopology((tuple, out) => out.emitDirect(3, tuple, [1, 2])),
       "SL-EMIT-DIRECT",
       /task 3/,
     );

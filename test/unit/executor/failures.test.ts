@@ -4,14 +4,14 @@ import {
   BaseRichBolt,
   FailedException,
   ReportedFailedException,
-  systemContext,
   TopologyBuilder,
+  toSystemContext,
 } from "../../../src/topology/index.ts";
 import { ListRecord, listSpout } from "../../kit/list-spout.ts";
-import { basicBolt, bolt, pair, spout } from "../../kit/scripted-components.ts";
+import { basicBolt, bolt, buildSpoutBoltPair, spout } from "../../kit/scripted-components.ts";
 import { VirtualCluster, withCode } from "../../kit/virtual-cluster.ts";
 
-const numbers = (count: number) => Array.from({ length: count }, (_, index) => [index]);
+const numberTuples = (count: number) => Array.from({ length: count }, (_, index) => [index]);
 const acking = bolt({ execute: (tuple, out) => out.ack(tuple) });
 
 describe("errors of user code", () => {
@@ -20,15 +20,15 @@ describe("errors of user code", () => {
     const source = spout({
       declares: ["v"],
       open: (_out, context) =>
-        systemContext(context).atFailure(() => Promise.reject(new Error(`clean-up ${++cleanups}`))),
+        toSystemContext(context).addFailureCleanup(() => Promise.reject(new Error(`clean-up ${++cleanups}`))),
       nextTuple: (out) => void out.emit([1]),
     });
     const broken = bolt({ execute: () => assert.fail("my mistake") });
-    await assert.rejects(new VirtualCluster().complete(pair(source, broken)), /my mistake/);
+    await assert.rejects(new VirtualCluster().complete(buildSpoutBoltPair(source, broken)), /my mistake/);
     assert.equal(cleanups, 1);
   });
 
-  const where: ReadonlyArray<readonly [string, () => ReturnType<typeof pair>]> = [
+  const where: ReadonlyArray<readonly [string, () => ReturnType<typeof buildSpoutBoltPair>]> = [
     [
       "a constructor",
       () => {
@@ -41,13 +41,13 @@ describe("errors of user code", () => {
           override prepare(): void {}
           override execute(): void {}
         }
-        return pair(listSpout([], new ListRecord()), () => new Failing());
+        return buildSpoutBoltPair(listSpout([], new ListRecord()), () => new Failing());
       },
     ],
     [
       "open",
       () =>
-        pair(
+        buildSpoutBoltPair(
           spout({
             open: () => {
               throw new Error("boom");
@@ -61,7 +61,7 @@ describe("errors of user code", () => {
     [
       "activate",
       () =>
-        pair(
+        buildSpoutBoltPair(
           spout({
             activate: () => {
               throw new Error("boom");
@@ -75,7 +75,7 @@ describe("errors of user code", () => {
     [
       "nextTuple",
       () =>
-        pair(
+        buildSpoutBoltPair(
           spout({
             nextTuple: () => {
               throw new Error("boom");
@@ -88,7 +88,7 @@ describe("errors of user code", () => {
     [
       "ack",
       () =>
-        pair(
+        buildSpoutBoltPair(
           spout({
             nextTuple: (out) => void out.emit([1], 1),
             ack: () => {
@@ -102,7 +102,7 @@ describe("errors of user code", () => {
     [
       "fail",
       () =>
-        pair(
+        buildSpoutBoltPair(
           spout({
             nextTuple: (out) => void out.emit([1], 1),
             fail: () => {
@@ -116,7 +116,7 @@ describe("errors of user code", () => {
     [
       "prepare",
       () =>
-        pair(
+        buildSpoutBoltPair(
           listSpout([[1]], new ListRecord()),
           bolt({
             prepare: () => {
@@ -129,7 +129,7 @@ describe("errors of user code", () => {
     [
       "an asynchronous prepare",
       () =>
-        pair(
+        buildSpoutBoltPair(
           listSpout([[1]], new ListRecord()),
           bolt({ prepare: () => Promise.reject(new Error("boom")), execute: () => {} }),
         ),
@@ -137,7 +137,7 @@ describe("errors of user code", () => {
     [
       "execute",
       () =>
-        pair(
+        buildSpoutBoltPair(
           listSpout([[1]], new ListRecord()),
           bolt({
             execute: () => {
@@ -149,7 +149,7 @@ describe("errors of user code", () => {
     [
       "a basic bolt's execute",
       () =>
-        pair(
+        buildSpoutBoltPair(
           listSpout([[1]], new ListRecord()),
           basicBolt({
             execute: () => {
@@ -160,7 +160,11 @@ describe("errors of user code", () => {
     ],
     [
       "a basic bolt's asynchronous execute",
-      () => pair(listSpout([[1]], new ListRecord()), basicBolt({ execute: () => Promise.reject(new Error("boom")) })),
+      () =>
+        buildSpoutBoltPair(
+          listSpout([[1]], new ListRecord()),
+          basicBolt({ execute: () => Promise.reject(new Error("boom")) }),
+        ),
     ],
   ];
   for (const [what, make] of where) {
@@ -187,7 +191,7 @@ describe("errors of user code", () => {
       },
     });
     await assert.rejects(
-      cluster.complete(pair(listSpout([[1]], new ListRecord()), throwing)),
+      cluster.complete(buildSpoutBoltPair(listSpout([[1]], new ListRecord()), throwing)),
       /threw string: just text/,
     );
   });
@@ -202,7 +206,9 @@ describe("errors of user code", () => {
         throw new Error("boom");
       },
     });
-    await assert.rejects(cluster.complete(pair(listSpout(numbers(500), new ListRecord()), throwing, 5)));
+    await assert.rejects(
+      cluster.complete(buildSpoutBoltPair(listSpout(numberTuples(500), new ListRecord()), throwing, 5)),
+    );
     await cluster.world.run({ forMs: 10_000 });
     assert.equal(thrown, 1);
     assert.equal(cluster.errors.length, 1);
@@ -222,7 +228,7 @@ describe("errors of user code", () => {
         if (value === 3) throw new ReportedFailedException("reported");
       },
     });
-    await cluster.complete(pair(listSpout(numbers(5), record), sink));
+    await cluster.complete(buildSpoutBoltPair(listSpout(numberTuples(5), record), sink));
     assert.deepEqual(record.fails.toSorted(), [1, 2, 3]);
     assert.deepEqual(record.acks.toSorted(), [0, 1, 2, 3, 4]);
     assert.deepEqual(
@@ -240,7 +246,7 @@ describe("errors of user code", () => {
         out.ack(tuple);
       },
     });
-    await cluster.complete(pair(listSpout(numbers(5), record), sink));
+    await cluster.complete(buildSpoutBoltPair(listSpout(numberTuples(5), record), sink));
     assert.equal(record.acks.length, 5);
     assert.deepEqual(
       cluster.errors.map(({ code, message }) => [code, message]),
@@ -287,11 +293,14 @@ describe("errors of user code", () => {
           what === "publish" ? context.publish("r", read) : context.registerGauge("r", read),
         execute: (tuple, out) => out.ack(tuple),
       });
-      await assert.rejects(cluster.complete(pair(listSpout([[1]], new ListRecord()), sink)), (error: Error) => {
-        assert.ok(withCode("SL-COMPONENT-FAILED")(error), String(error));
-        assert.match(error.message, /component "b" \(task 2\) threw Error: boom/);
-        return true;
-      });
+      await assert.rejects(
+        cluster.complete(buildSpoutBoltPair(listSpout([[1]], new ListRecord()), sink)),
+        (error: Error) => {
+          assert.ok(withCode("SL-COMPONENT-FAILED")(error), String(error));
+          assert.match(error.message, /component "b" \(task 2\) threw Error: boom/);
+          return true;
+        },
+      );
     }
   });
 

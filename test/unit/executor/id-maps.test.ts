@@ -15,7 +15,7 @@ const step = fc.oneof(
 );
 const steps = fc.array(step, { maxLength: 400 });
 const runs = { numRuns: 300 };
-const named = ([hi, lo]: readonly [number, number]) => `${hi} ${lo}`;
+const formatId = ([hi, lo]: readonly [number, number]) => `${hi} ${lo}`;
 
 describe("LongMap", () => {
   it("behaves like a Map for any keys", () => {
@@ -28,16 +28,16 @@ describe("LongMap", () => {
           if (each.type === "set") {
             const value = { value: each.value };
             map.set(hi, lo, value);
-            model.set(named(each.key), value);
+            model.set(formatId(each.key), value);
           } else if (each.type === "take") {
-            assert.equal(map.take(hi, lo), model.get(named(each.key)));
-            model.delete(named(each.key));
-          } else assert.equal(map.get(hi, lo), model.get(named(each.key)));
+            assert.equal(map.take(hi, lo), model.get(formatId(each.key)));
+            model.delete(formatId(each.key));
+          } else assert.equal(map.get(hi, lo), model.get(formatId(each.key)));
           assert.equal(map.size, model.size);
         }
         const seen = new Map<string, { value: number }>();
         map.forEach((value, hi, lo) => {
-          seen.set(named([hi, lo]), value);
+          seen.set(formatId([hi, lo]), value);
         });
         assert.deepEqual(new Map([...seen].sort()), new Map([...model].sort()));
       }),
@@ -61,26 +61,26 @@ describe("RotatingMap", () => {
       fc.property(fc.integer({ min: 2, max: 4 }), steps, (buckets, all) => {
         const map = new RotatingMap<{ value: number }>(buckets);
         const model = Array.from({ length: buckets }, () => new Map<string, { value: number }>());
-        const holder = (name: string) => model.find((bucket) => bucket.has(name));
+        const findBucket = (name: string) => model.find((bucket) => bucket.has(name));
         for (const each of all) {
           const [hi, lo] = each.key;
-          const name = named(each.key);
-          const known = holder(name)?.get(name);
+          const name = formatId(each.key);
+          const known = findBucket(name)?.get(name);
           if (each.type === "set" && known === undefined) {
             const value = { value: each.value };
             map.set(hi, lo, value);
             model[0]?.set(name, value);
           } else if (each.type === "take") {
             assert.equal(map.take(hi, lo), known);
-            holder(name)?.delete(name);
+            findBucket(name)?.delete(name);
           } else if (each.type === "renew") {
             assert.equal(map.renew(hi, lo), known !== undefined);
-            holder(name)?.delete(name);
+            findBucket(name)?.delete(name);
             if (known !== undefined) model[0]?.set(name, known);
           } else if (each.type === "rotate") {
             const dropped = new Map<string, { value: number }>();
             map.rotate().forEach((value, high, low) => {
-              dropped.set(named([high, low]), value);
+              dropped.set(formatId([high, low]), value);
             });
             assert.deepEqual(new Map([...dropped].sort()), new Map([...(model.pop() ?? [])].sort()));
             model.unshift(new Map());

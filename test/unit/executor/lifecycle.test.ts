@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { type TaskHook, TopologyBuilder } from "../../../src/topology/index.ts";
-import { bolt, pair, type SpoutScript, spout } from "../../kit/scripted-components.ts";
+import { bolt, buildSpoutBoltPair, type SpoutScript, spout } from "../../kit/scripted-components.ts";
 import { VirtualCluster } from "../../kit/virtual-cluster.ts";
 
 const acking = bolt({ execute: (tuple, out) => out.ack(tuple) });
@@ -10,20 +10,24 @@ describe("the lifecycle of components (Storm, Concepts)", () => {
   it("bolts are prepared before spouts are opened; spouts are closed before bolts are cleaned up", async () => {
     const cluster = new VirtualCluster();
     const events: string[] = [];
-    const note = (what: string) => async () => {
+    const recordCall = (what: string) => async () => {
       await Promise.resolve();
       events.push(what);
     };
     const source: SpoutScript = {
       declares: ["v"],
-      open: note("open"),
+      open: recordCall("open"),
       activate: () => void events.push("activate"),
       nextTuple: (out) => out.exhausted(),
       deactivate: () => void events.push("deactivate"),
-      close: note("close"),
+      close: recordCall("close"),
     };
     await cluster.complete(
-      pair(spout(source), bolt({ prepare: note("prepare"), execute: () => {}, cleanup: note("cleanup") }), 2),
+      buildSpoutBoltPair(
+        spout(source),
+        bolt({ prepare: recordCall("prepare"), execute: () => {}, cleanup: recordCall("cleanup") }),
+        2,
+      ),
     );
     assert.deepEqual(events, ["prepare", "prepare", "open", "activate", "deactivate", "close", "cleanup", "cleanup"]);
   });
@@ -78,20 +82,20 @@ describe("the lifecycle of components (Storm, Concepts)", () => {
         if (waiting > 0) out.emit([waiting--]);
       },
     };
-    await cluster.submit(pair(spout(source), acking));
-    const askedWithin = async (forMs: number) => {
+    await cluster.submit(buildSpoutBoltPair(spout(source), acking));
+    const countCallsWithin = async (forMs: number) => {
       const before = asked;
       await cluster.world.run({ forMs });
       return asked - before;
     };
-    assert.ok((await askedWithin(10)) >= 8);
-    await askedWithin(1000);
-    const idle = await askedWithin(1000);
+    assert.ok((await countCallsWithin(10)) >= 8);
+    await countCallsWithin(1000);
+    const idle = await countCallsWithin(1000);
     assert.ok(idle >= 30 && idle <= 50, `asked ${idle} times a second`);
     waiting = 1000;
-    await askedWithin(30);
+    await countCallsWithin(30);
     assert.equal(waiting, 0);
-    assert.ok((await askedWithin(10)) >= 4);
+    assert.ok((await countCallsWithin(10)) >= 4);
   });
 
   it("a deactivated spout gets acks but no nextTuple calls, and resumes when it is activated", async () => {
@@ -105,8 +109,10 @@ describe("the lifecycle of components (Storm, Concepts)", () => {
       ack: () => void counts.acked++,
     };
     const slow = bolt({ execute: (tuple, out) => void cluster.runtime.timers.after(50, () => out.ack(tuple)) });
-    const topology = await cluster.submit(pair(spout(source), slow), { "topology.max.spout.pending": 10 });
-    await cluster.until(() => counts.emitted >= 50, "tuples");
+    const topology = await cluster.submit(buildSpoutBoltPair(spout(source), slow), {
+      "topology.max.spout.pending": 10,
+    });
+    await cluster.runUntil(() => counts.emitted >= 50, "tuples");
     topology.deactivate();
     topology.deactivate();
     const { emitted } = counts;
@@ -114,7 +120,7 @@ describe("the lifecycle of components (Storm, Concepts)", () => {
     assert.deepEqual([counts.emitted, counts.acked], [emitted, emitted]);
     topology.activate();
     topology.activate();
-    await cluster.until(() => counts.emitted > emitted + 20, "tuples again");
+    await cluster.runUntil(() => counts.emitted > emitted + 20, "tuples again");
     assert.deepEqual([counts.activated, counts.deactivated], [2, 1]);
     await cluster.finish(topology.kill(), "killed");
   });
@@ -166,7 +172,7 @@ describe("the lifecycle of components (Storm, Concepts)", () => {
       ack: () => void events++,
       fail: () => void events++,
     };
-    const topology = await cluster.submit(pair(spout(source), acking), { "topology.workers": 2 });
+    const topology = await cluster.submit(buildSpoutBoltPair(spout(source), acking), { "topology.workers": 2 });
     await cluster.world.run({ forMs: 100 });
     await cluster.finish(topology.kill(), "killed");
     const before = events;

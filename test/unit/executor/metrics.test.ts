@@ -1,22 +1,29 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import fc from "fast-check";
-import { componentMetrics, type TaskMetrics } from "../../../src/executor/metrics.ts";
-import { addLatency, InputStats, meanMs, noLatency, quantileMs, Sampler } from "../../../src/executor/stats.ts";
+import { aggregateMetrics, type TaskMetrics } from "../../../src/executor/metrics.ts";
+import {
+  addLatency,
+  computeMeanMs,
+  computeQuantileMs,
+  InputStats,
+  noLatency,
+  Sampler,
+} from "../../../src/executor/stats.ts";
 import { TopologyBuilder } from "../../../src/topology/index.ts";
 import { assertEvery } from "../../kit/index.ts";
 import { ListRecord, listSpout } from "../../kit/list-spout.ts";
 import { bolt } from "../../kit/scripted-components.ts";
 import { VirtualCluster } from "../../kit/virtual-cluster.ts";
 
-const numbers = (count: number) => Array.from({ length: count }, (_, index) => [index]);
+const numberTuples = (count: number) => Array.from({ length: count }, (_, index) => [index]);
 
 describe("the metrics of a run", () => {
   it("are exact at any sample rate: emitted counts each emit, transferred each target", async () => {
     for (const rate of [0.05, 1]) {
       const cluster = new VirtualCluster();
       const builder = new TopologyBuilder();
-      builder.setSpout("s", listSpout(numbers(1000), new ListRecord(), { replay: false }), 2);
+      builder.setSpout("s", listSpout(numberTuples(1000), new ListRecord(), { replay: false }), 2);
       const halving = bolt({
         declares: { default: ["v"], odd: ["v"] },
         execute: (tuple, out) => {
@@ -41,7 +48,7 @@ describe("the metrics of a run", () => {
   it("report the execute, process and complete latencies, and the capacity", async () => {
     const cluster = new VirtualCluster();
     const builder = new TopologyBuilder();
-    builder.setSpout("s", listSpout(numbers(100), new ListRecord()));
+    builder.setSpout("s", listSpout(numberTuples(100), new ListRecord()));
     const waiting = bolt({
       execute: async (tuple, out) => {
         const { promise, resolve } = Promise.withResolvers<void>();
@@ -56,14 +63,14 @@ describe("the metrics of a run", () => {
     const conf = { "topology.stats.sample.rate": 1, "topology.max.spout.pending": 1 };
     const { components } = await cluster.complete(builder.createTopology(), conf);
     const { s, b } = components;
-    const near = (value: number | undefined, wanted: number, by: number, what: string) =>
+    const assertNear = (value: number | undefined, wanted: number, by: number, what: string) =>
       assert.ok(value !== undefined && Math.abs(value - wanted) <= by, `${what}: ${value}, not ${wanted}`);
-    near(b?.executeLatencyMs, 20, 0.5, "execute");
-    near(b?.processLatencyMs, 10, 0.5, "process");
+    assertNear(b?.executeLatencyMs, 20, 0.5, "execute");
+    assertNear(b?.processLatencyMs, 10, 0.5, "process");
     // The next tuple is emitted when the previous one is acked, and waits until that execution ends.
-    near(s?.completeLatencyMs, 20, 1, "complete");
-    near(s?.completeLatencyP99Ms, 20, 2, "complete p99");
-    near(b?.capacity, 1, 0.05, "capacity");
+    assertNear(s?.completeLatencyMs, 20, 1, "complete");
+    assertNear(s?.completeLatencyP99Ms, 20, 2, "complete p99");
+    assertNear(b?.capacity, 1, 0.05, "capacity");
   });
 });
 
@@ -78,9 +85,9 @@ describe("latency statistics", () => {
           for (const us of all) latency.record(us);
           const snapshot = latency.snapshot();
           const mean = all.reduce((sum, us) => sum + us, 0) / all.length / 1000;
-          assert.ok(Math.abs(meanMs(snapshot) - mean) < 1e-6 * mean + 1e-9);
+          assert.ok(Math.abs(computeMeanMs(snapshot) - mean) < 1e-6 * mean + 1e-9);
           const wanted = (all.toSorted((a, b) => a - b)[Math.ceil(all.length * quantile) - 1] as number) / 1000;
-          const got = quantileMs(snapshot, quantile);
+          const got = computeQuantileMs(snapshot, quantile);
           const most = Math.max(wanted * 1.07, wanted + 0.001) + 1e-9;
           assert.ok(got >= wanted && got <= most, `${got} ms for ${wanted} ms`);
         },
@@ -96,8 +103,8 @@ describe("latency statistics", () => {
       (index % 2 === 0 ? first : second).record(us);
     }
     assert.deepEqual(addLatency(addLatency(noLatency, first.snapshot()), second.snapshot()), one.snapshot());
-    assert.equal(meanMs(noLatency), 0);
-    assert.equal(quantileMs(noLatency, 0.99), 0);
+    assert.equal(computeMeanMs(noLatency), 0);
+    assert.equal(computeQuantileMs(noLatency, 0.99), 0);
   });
 
   it("sample exactly one random tuple in each block of 1/rate tuples", () => {
@@ -107,12 +114,12 @@ describe("latency statistics", () => {
       return draws++ % bound;
     });
     for (let round = 0; round < 50; round++) {
-      const hits = Array.from({ length: 20 }, () => sampler.hit()).filter(Boolean);
+      const hits = Array.from({ length: 20 }, () => sampler.shouldSample()).filter(Boolean);
       assert.equal(hits.length, 1);
     }
     const each = new Sampler(1, () => 0);
     assertEvery(
-      Array.from({ length: 30 }, () => each.hit()),
+      Array.from({ length: 30 }, () => each.shouldSample()),
       Boolean,
     );
   });
@@ -141,7 +148,7 @@ describe("the sum of a component's tasks", () => {
 
   it("adds counts, and has the capacity of the busiest task (Storm, Capacity)", () => {
     const busy = { count: 10, totalUs: 10 * 5000, buckets: {} };
-    const summed = componentMetrics(
+    const summed = aggregateMetrics(
       [task(1, { executed: 100, execute: busy, acked: 3 }), task(2, { executed: 50, execute: busy, acked: 4 })],
       1000,
     );
@@ -153,7 +160,7 @@ describe("the sum of a component's tasks", () => {
   });
 
   it("adds the user's counters, and keeps a gauge for each task", () => {
-    const summed = componentMetrics(
+    const summed = aggregateMetrics(
       [
         task(1, { counters: { long: 2, constructor: 1 }, gauges: { size: 7 } }),
         task(2, { counters: { long: 3 }, gauges: { size: 8, age: 1 } }),
@@ -165,7 +172,7 @@ describe("the sum of a component's tasks", () => {
   });
 
   it("handles component ids such as constructor and toString", () => {
-    const summed = componentMetrics(
+    const summed = aggregateMetrics(
       [task(1, { componentId: "constructor", executed: 2 }), task(2, { componentId: "toString", executed: 3 })],
       1,
     );

@@ -5,7 +5,7 @@ import { ListRecord, listSpout } from "../../kit/list-spout.ts";
 import { basicBolt, bolt, spout } from "../../kit/scripted-components.ts";
 import { VirtualCluster, withCode } from "../../kit/virtual-cluster.ts";
 
-const numbers = (count: number) => Array.from({ length: count }, (_, index) => [index]);
+const numberTuples = (count: number) => Array.from({ length: count }, (_, index) => [index]);
 
 describe("the order of tuples", () => {
   for (const workers of [1, 3]) {
@@ -13,7 +13,7 @@ describe("the order of tuples", () => {
       const cluster = new VirtualCluster();
       const got = new Map<string, number[]>();
       const builder = new TopologyBuilder();
-      builder.setSpout("s", listSpout(numbers(3000), new ListRecord()), 3);
+      builder.setSpout("s", listSpout(numberTuples(3000), new ListRecord()), 3);
       builder
         .setBolt(
           "pass",
@@ -63,12 +63,12 @@ interface Overlap {
 }
 
 /** Runs executions that take virtual time. The earlier ones take longer. */
-async function overlapOf(conf: Conf, tasks = 1): Promise<Overlap> {
+async function measureOverlap(conf: Conf, tasks = 1): Promise<Overlap> {
   const cluster = new VirtualCluster();
   const overlap: Overlap = { finished: [], most: 0 };
   let now = 0;
   const builder = new TopologyBuilder();
-  builder.setSpout("s", listSpout(numbers(40), new ListRecord()));
+  builder.setSpout("s", listSpout(numberTuples(40), new ListRecord()));
   builder
     .setBolt(
       "slow",
@@ -92,30 +92,30 @@ async function overlapOf(conf: Conf, tasks = 1): Promise<Overlap> {
 
 describe("an asynchronous execute", () => {
   it("keeps the order by default: the next tuple waits", async () => {
-    const { finished, most } = await overlapOf({});
+    const { finished, most } = await measureOverlap({});
     assert.equal(most, 1);
-    assert.deepEqual(finished, numbers(40).flat());
+    assert.deepEqual(finished, numberTuples(40).flat());
   });
 
   it("overlaps with others of its task up to storm-lab.task.execute.max.in.flight", async () => {
-    const { finished, most } = await overlapOf({ "storm-lab.task.execute.max.in.flight": 7 });
+    const { finished, most } = await measureOverlap({ "storm-lab.task.execute.max.in.flight": 7 });
     assert.equal(most, 7);
     assert.deepEqual(
       finished.toSorted((a, b) => a - b),
-      numbers(40).flat(),
+      numberTuples(40).flat(),
     );
-    assert.notDeepEqual(finished, numbers(40).flat(), "later ones took less time");
+    assert.notDeepEqual(finished, numberTuples(40).flat(), "later ones took less time");
   });
 
   it("is limited by max.in.flight for each task when an executor has several tasks", async () => {
-    const { most } = await overlapOf({ "storm-lab.task.execute.max.in.flight": 2 }, 3);
+    const { most } = await measureOverlap({ "storm-lab.task.execute.max.in.flight": 2 }, 3);
     assert.ok(most >= 2 && most <= 6, `${most} at once`);
   });
 
   it("that rejects ends the topology with that error", async () => {
     const cluster = new VirtualCluster();
     const builder = new TopologyBuilder();
-    builder.setSpout("s", listSpout(numbers(3), new ListRecord()));
+    builder.setSpout("s", listSpout(numberTuples(3), new ListRecord()));
     builder.setBolt("b", bolt({ execute: () => Promise.reject(new Error("no database")) })).shuffleGrouping("s");
     await assert.rejects(cluster.complete(builder.createTopology()), (error: Error) => {
       assert.ok(withCode("SL-COMPONENT-FAILED")(error));
@@ -129,7 +129,7 @@ describe("an asynchronous execute", () => {
     const record = new ListRecord();
     const roots: boolean[] = [];
     const builder = new TopologyBuilder();
-    builder.setSpout("s", listSpout(numbers(20), record));
+    builder.setSpout("s", listSpout(numberTuples(20), record));
     builder
       .setBolt(
         "b",
@@ -158,11 +158,11 @@ describe("an asynchronous execute", () => {
     await cluster.complete(builder.createTopology(), { "storm-lab.task.execute.max.in.flight": 5 });
     assert.deepEqual(
       roots,
-      numbers(20).map(() => true),
+      numberTuples(20).map(() => true),
     );
     assert.deepEqual(
       record.acks.toSorted((a, b) => a - b),
-      numbers(20).flat(),
+      numberTuples(20).flat(),
     );
   });
 
@@ -202,7 +202,7 @@ describe("an asynchronous nextTuple", () => {
     let running = false;
     let next = 0;
     const builder = new TopologyBuilder();
-    const note = (what: string) => {
+    const recordCall = (what: string) => {
       assert.equal(running, false, `${what} during nextTuple`);
       events.push(what);
     };
@@ -211,7 +211,7 @@ describe("an asynchronous nextTuple", () => {
       spout({
         declares: ["v"],
         nextTuple: async (out) => {
-          note(`next ${next}`);
+          recordCall(`next ${next}`);
           if (next === 5) return out.exhausted();
           running = true;
           out.emit([next], next);
@@ -221,7 +221,7 @@ describe("an asynchronous nextTuple", () => {
           await promise;
           running = false;
         },
-        ack: (id) => note(`ack ${id}`),
+        ack: (id) => recordCall(`ack ${id}`),
       }),
     );
     builder.setBolt("b", bolt({ execute: (tuple, out) => out.ack(tuple) })).shuffleGrouping("s");

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { componentOf, planTopology, type TopologyPlan } from "../../../src/executor/plan.ts";
+import { getComponent, planTopology, type TopologyPlan } from "../../../src/executor/plan.ts";
 import { type Conf, TopologyBuilder } from "../../../src/topology/index.ts";
 import { bolt, spout } from "../../kit/scripted-components.ts";
 
@@ -22,7 +22,7 @@ function plan(
   return planTopology(builder.createTopology().description, conf);
 }
 
-function tasksOf(planned: TopologyPlan): Record<string, readonly number[]> {
+function getTasks(planned: TopologyPlan): Record<string, readonly number[]> {
   return Object.fromEntries([...planned.components].map(([id, { tasks }]) => [id, tasks]));
 }
 
@@ -38,10 +38,10 @@ describe("the plan of a topology", () => {
       ],
       noAckers,
     );
-    assert.deepEqual(tasksOf(planned), { Zebra: [1], count: [2, 3, 4], words: [5, 6] });
-    assert.equal(componentOf(planned, 4).id, "count");
-    assert.throws(() => componentOf(planned, 7));
-    assert.throws(() => componentOf(planned, 0));
+    assert.deepEqual(getTasks(planned), { Zebra: [1], count: [2, 3, 4], words: [5, 6] });
+    assert.equal(getComponent(planned, 4).id, "count");
+    assert.throws(() => getComponent(planned, 7));
+    assert.throws(() => getComponent(planned, 0));
   });
 
   it("uses the executor ranges of a rebalance, and keeps the task ids", () => {
@@ -64,7 +64,7 @@ describe("the plan of a topology", () => {
       ],
     );
     assert.deepEqual(cut.componentOfTask, asDeclared.componentOfTask);
-    assert.deepEqual(tasksOf(cut), tasksOf(asDeclared));
+    assert.deepEqual(getTasks(cut), getTasks(asDeclared));
     assert.throws(() => planTopology(description, noAckers, [[4, 5]]), /one component/);
     assert.throws(() => planTopology(description, noAckers, [[6, 7]]));
   });
@@ -77,7 +77,7 @@ describe("the plan of a topology", () => {
       ],
       { "topology.acker.executors": 2 },
     );
-    assert.deepEqual(tasksOf(planned), { Spout: [1], __acker: [2, 3], bolt: [4] });
+    assert.deepEqual(getTasks(planned), { Spout: [1], __acker: [2, 3], bolt: [4] });
     assert.deepEqual(planned.ackerTasks, [2, 3]);
   });
 
@@ -95,7 +95,7 @@ describe("the plan of a topology", () => {
 
   it("has as many tasks as the parallelism hint, unless topology.tasks says otherwise", () => {
     assert.deepEqual(
-      tasksOf(
+      getTasks(
         plan(
           [
             ["a", 2],
@@ -125,7 +125,7 @@ describe("the plan of a topology", () => {
       ],
       conf,
     );
-    assert.deepEqual(tasksOf(planned), { __acker: [1, 2, 3], a: [4, 5], b: [6, 7] });
+    assert.deepEqual(getTasks(planned), { __acker: [1, 2, 3], a: [4, 5], b: [6, 7] });
     assert.equal(planned.executors.filter(({ componentId }) => componentId === "b").length, 1);
   });
 
@@ -153,10 +153,10 @@ describe("the plan of a topology", () => {
       ["a", 1],
       ["b", 1],
     ]);
-    const named = ({ streams }: TopologyPlan) =>
+    const listStreamNames = ({ streams }: TopologyPlan) =>
       streams.map(({ componentId, streamId }) => `${componentId} ${streamId}`);
-    assert.deepEqual(named(planned), named(again));
-    assert.equal(new Set(named(planned)).size, planned.streams.length);
+    assert.deepEqual(listStreamNames(planned), listStreamNames(again));
+    assert.equal(new Set(listStreamNames(planned)).size, planned.streams.length);
   });
 
   it("lets a component's conf override the topology's and the defaults, except the message timeout", () => {

@@ -2,10 +2,10 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { type OutputCollector, TopologyBuilder, type Tuple } from "../../../src/topology/index.ts";
 import { ListRecord, listSpout } from "../../kit/list-spout.ts";
-import { bolt, pair, spout } from "../../kit/scripted-components.ts";
+import { bolt, buildSpoutBoltPair, spout } from "../../kit/scripted-components.ts";
 import { VirtualCluster } from "../../kit/virtual-cluster.ts";
 
-const numbers = (count: number) => Array.from({ length: count }, (_, index) => [index]);
+const numberTuples = (count: number) => Array.from({ length: count }, (_, index) => [index]);
 const acking = bolt({ execute: (tuple, out) => out.ack(tuple) });
 
 describe("guaranteed processing (Storm, Guaranteeing message processing)", () => {
@@ -72,10 +72,10 @@ describe("guaranteed processing (Storm, Guaranteeing message processing)", () =>
           failMs = cluster.world.nowMs;
         },
       });
-      const topology = await cluster.submit(pair(source, bolt({ execute: () => {} })), {
+      const topology = await cluster.submit(buildSpoutBoltPair(source, bolt({ execute: () => {} })), {
         "topology.message.timeout.secs": 3,
       });
-      await cluster.until(() => failMs > 0, "the time-out");
+      await cluster.runUntil(() => failMs > 0, "the time-out");
       const tookMs = failMs - emitMs;
       assert.ok(tookMs >= 3000 && tookMs <= 6010, `failed after ${tookMs} ms`);
       await cluster.finish(topology.kill(), "killed");
@@ -94,7 +94,7 @@ describe("guaranteed processing (Storm, Guaranteeing message processing)", () =>
         else out.fail(tuple);
       },
     });
-    await cluster.complete(pair(listSpout(numbers(10), record), sink));
+    await cluster.complete(buildSpoutBoltPair(listSpout(numberTuples(10), record), sink));
     for (let value = 0; value < 10; value++) {
       assert.equal(record.open(value), 0);
       assert.equal(record.fails.filter((id) => id === value).length, value % 2 === 0 ? 0 : 2);
@@ -118,7 +118,7 @@ describe("guaranteed processing (Storm, Guaranteeing message processing)", () =>
       },
     });
     const builder = new TopologyBuilder();
-    builder.setSpout("s", listSpout(numbers(3), record, { replay: false }));
+    builder.setSpout("s", listSpout(numberTuples(3), record, { replay: false }));
     builder.setBolt("relay", relay).shuffleGrouping("s");
     builder.setBolt("last", bolt({ execute: ackTwice })).shuffleGrouping("relay");
     await cluster.complete(builder.createTopology());
@@ -142,7 +142,7 @@ describe("guaranteed processing (Storm, Guaranteeing message processing)", () =>
     const record = new ListRecord();
     const held: Tuple[] = [];
     const builder = new TopologyBuilder();
-    builder.setSpout("s", listSpout(numbers(3), record, { replay: false }));
+    builder.setSpout("s", listSpout(numberTuples(3), record, { replay: false }));
     builder
       .setBolt(
         "join",
@@ -167,7 +167,7 @@ describe("guaranteed processing (Storm, Guaranteeing message processing)", () =>
     const cluster = new VirtualCluster();
     const record = new ListRecord();
     const builder = new TopologyBuilder();
-    builder.setSpout("s", listSpout(numbers(5), record));
+    builder.setSpout("s", listSpout(numberTuples(5), record));
     builder
       .setBolt(
         "b",
@@ -197,7 +197,9 @@ describe("guaranteed processing (Storm, Guaranteeing message processing)", () =>
         out.fail(tuple);
       },
     });
-    const report = await cluster.complete(pair(listSpout(numbers(4), record, { replay: false }), sink));
+    const report = await cluster.complete(
+      buildSpoutBoltPair(listSpout(numberTuples(4), record, { replay: false }), sink),
+    );
     assert.deepEqual([record.acks.toSorted(), record.fails], [[1, 2, 3], [0]]);
     assert.deepEqual([report.components.b?.acked, report.components.b?.failed], [8, 5]);
   });
@@ -206,7 +208,7 @@ describe("guaranteed processing (Storm, Guaranteeing message processing)", () =>
     const cluster = new VirtualCluster();
     const record = new ListRecord();
     const builder = new TopologyBuilder();
-    builder.setSpout("s", listSpout(numbers(3), record));
+    builder.setSpout("s", listSpout(numberTuples(3), record));
     await cluster.complete(builder.createTopology());
     assert.deepEqual(record.acks, [0, 1, 2]);
   });
@@ -214,7 +216,7 @@ describe("guaranteed processing (Storm, Guaranteeing message processing)", () =>
   it("without a message id a tuple is not tracked: neither ack nor fail is called", async () => {
     const cluster = new VirtualCluster();
     const record = new ListRecord();
-    await cluster.complete(pair(listSpout(numbers(5), record, { tracked: false }), acking));
+    await cluster.complete(buildSpoutBoltPair(listSpout(numberTuples(5), record, { tracked: false }), acking));
     assert.deepEqual([record.emits.length, record.acks.length, record.fails.length], [5, 0, 0]);
   });
 
@@ -231,9 +233,12 @@ describe("guaranteed processing (Storm, Guaranteeing message processing)", () =>
       },
       ack: (id) => void events.push(`acked ${id}`),
     });
-    const report = await cluster.complete(pair(source, bolt({ execute: (tuple, out) => out.fail(tuple) })), {
-      "topology.acker.executors": 0,
-    });
+    const report = await cluster.complete(
+      buildSpoutBoltPair(source, bolt({ execute: (tuple, out) => out.fail(tuple) })),
+      {
+        "topology.acker.executors": 0,
+      },
+    );
     assert.deepEqual(events, ["acked 0", "emitted", "acked 1", "emitted"]);
     assert.equal(report.components.s?.acked, 2);
     assert.equal(report.components.s?.failed, 0);
@@ -254,7 +259,7 @@ describe("message timeouts", () => {
         });
       },
     });
-    await cluster.complete(pair(listSpout([[1]], record), sink), { "topology.message.timeout.secs": 1 });
+    await cluster.complete(buildSpoutBoltPair(listSpout([[1]], record), sink), { "topology.message.timeout.secs": 1 });
     assert.deepEqual([record.acks, record.fails], [[0], []]);
     assert.ok(cluster.world.nowMs > 9000);
   });
@@ -263,7 +268,7 @@ describe("message timeouts", () => {
     const cluster = new VirtualCluster();
     const record = new ListRecord();
     const sink = bolt({ execute: (tuple, out) => void cluster.runtime.timers.after(20_000, () => out.ack(tuple)) });
-    await cluster.complete(pair(listSpout([[1]], record), sink), {
+    await cluster.complete(buildSpoutBoltPair(listSpout([[1]], record), sink), {
       "topology.message.timeout.secs": 1,
       "topology.enable.message.timeouts": false,
     });
@@ -274,7 +279,7 @@ describe("message timeouts", () => {
     const cluster = new VirtualCluster();
     const record = new ListRecord();
     const sink = bolt({ execute: (tuple, out) => void cluster.runtime.timers.after(2500, () => out.ack(tuple)) });
-    const topology = await cluster.submit(pair(listSpout([[1]], record, { replay: false }), sink), {
+    const topology = await cluster.submit(buildSpoutBoltPair(listSpout([[1]], record, { replay: false }), sink), {
       "topology.message.timeout.secs": 1,
     });
     await cluster.world.run({ forMs: 10_000 });
@@ -285,10 +290,13 @@ describe("message timeouts", () => {
   it("fail every replay when a bolt never acks", async () => {
     const cluster = new VirtualCluster();
     const record = new ListRecord();
-    const topology = await cluster.submit(pair(listSpout(numbers(3), record), bolt({ execute: () => {} })), {
-      "topology.message.timeout.secs": 1,
-    });
-    await cluster.until(() => record.fails.length === 12, "four rounds of failures");
+    const topology = await cluster.submit(
+      buildSpoutBoltPair(listSpout(numberTuples(3), record), bolt({ execute: () => {} })),
+      {
+        "topology.message.timeout.secs": 1,
+      },
+    );
+    await cluster.runUntil(() => record.fails.length === 12, "four rounds of failures");
     const { components } = topology.report();
     assert.equal(components.s?.failed, 12);
     assert.ok((components.b?.executed ?? 0) >= 12);

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import fc from "fast-check";
-import { Acks } from "../../../src/executor/acks.ts";
+import { AckBatcher } from "../../../src/executor/acks.ts";
 import { ExecutorQueue } from "../../../src/executor/executor-queue.ts";
 import { Loop } from "../../../src/executor/loop.ts";
 
@@ -9,16 +9,18 @@ const half = fc.oneof(fc.integer({ min: -(2 ** 31), max: 2 ** 31 - 1 }), fc.cons
 const timers = { after: () => ({ cancel: () => {} }), every: () => ({ cancel: () => {} }), soon: () => {} };
 
 /** Makes ackers. Those whose entry in `here` is true have a queue in this worker. */
-function acksWith(here: readonly boolean[]): Acks {
+function createAcks(here: readonly boolean[]): AckBatcher {
   const loop = new Loop(timers, () => false);
-  const acks = new Acks({ send: () => {} }, loop, () => {});
-  const queue = () => new ExecutorQueue(16, { full: () => {}, drained: () => {} }, loop);
-  acks.setAckers(here.map((near, index) => ({ taskId: index + 1, queue: near ? queue() : null, only: [index + 1] })));
+  const acks = new AckBatcher({ send: () => {} }, loop, () => {});
+  const createQueue = () => new ExecutorQueue(16, { onFull: () => {}, onDrained: () => {} }, loop);
+  acks.setAckers(
+    here.map((near, index) => ({ taskId: index + 1, queue: near ? createQueue() : null, only: [index + 1] })),
+  );
   return acks;
 }
 
 /** Returns the acker that every worker computes from a root's id, by fields grouping. */
-function ackerOf(hi: number, lo: number, ackers: number): number {
+function computeAcker(hi: number, lo: number, ackers: number): number {
   return ((hi ^ lo) >>> 0) % ackers;
 }
 
@@ -27,10 +29,10 @@ describe("the id of a new root", () => {
     fc.assert(
       fc.property(half, half, fc.array(fc.boolean(), { minLength: 1, maxLength: 9 }), (hi, lo, here) => {
         fc.pre(hi !== 0 || lo !== 0);
-        const low = acksWith(here).lowHalf(hi, lo);
+        const low = createAcks(here).chooseLowHalf(hi, lo);
         assert.equal(low, low | 0);
         assert.ok(hi !== 0 || low !== 0);
-        if (here.includes(true)) assert.equal(here[ackerOf(hi, low, here.length)], true);
+        if (here.includes(true)) assert.equal(here[computeAcker(hi, low, here.length)], true);
       }),
       { numRuns: 2000 },
     );
@@ -39,24 +41,24 @@ describe("the id of a new root", () => {
   it("is unchanged when its acker is already local, or when no acker is local", () => {
     fc.assert(
       fc.property(half, half, fc.array(fc.boolean(), { maxLength: 9 }), (hi, lo, here) => {
-        const needless = !here.includes(true) || here[ackerOf(hi, lo, here.length)] === true;
-        if (needless) assert.equal(acksWith(here).lowHalf(hi, lo), lo);
+        const needless = !here.includes(true) || here[computeAcker(hi, lo, here.length)] === true;
+        if (needless) assert.equal(createAcks(here).chooseLowHalf(hi, lo), lo);
       }),
       { numRuns: 2000 },
     );
   });
 
   it("loses no more randomness than the choice of an acker requires", () => {
-    const acks = acksWith([false, true]);
+    const acks = createAcks([false, true]);
     const seen = new Set<number>();
-    for (let lo = 0; lo < 1000; lo++) seen.add(acks.lowHalf(12345, lo));
+    for (let lo = 0; lo < 1000; lo++) seen.add(acks.chooseLowHalf(12345, lo));
     assert.equal(seen.size, 500);
   });
 
   it("reaches every acker of this worker", () => {
-    const acks = acksWith([true, false, true, false, false]);
+    const acks = createAcks([true, false, true, false, false]);
     const reached = new Set<number>();
-    for (let lo = 0; lo < 1000; lo++) reached.add(ackerOf(-7, acks.lowHalf(-7, lo), 5));
+    for (let lo = 0; lo < 1000; lo++) reached.add(computeAcker(-7, acks.chooseLowHalf(-7, lo), 5));
     assert.deepEqual([...reached].sort(), [0, 2]);
   });
 });

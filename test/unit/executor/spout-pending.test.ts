@@ -2,11 +2,11 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { TopologyBuilder } from "../../../src/topology/index.ts";
 import { ListRecord, listSpout } from "../../kit/list-spout.ts";
-import { basicBolt, bolt, pair, spout } from "../../kit/scripted-components.ts";
+import { basicBolt, bolt, buildSpoutBoltPair, spout } from "../../kit/scripted-components.ts";
 import { VirtualCluster } from "../../kit/virtual-cluster.ts";
 
 const acking = bolt({ execute: (tuple, out) => out.ack(tuple) });
-const numbers = (count: number) => Array.from({ length: count }, (_, index) => [index]);
+const numberTuples = (count: number) => Array.from({ length: count }, (_, index) => [index]);
 
 describe("topology.max.spout.pending", () => {
   it("is pooled among the tasks of an executor, as in Storm", async () => {
@@ -43,7 +43,9 @@ describe("topology.max.spout.pending", () => {
         cluster.runtime.timers.after(5, () => out.ack(tuple));
       },
     });
-    await cluster.complete(pair(listSpout(numbers(200), record), sink), { "topology.max.spout.pending": 7 });
+    await cluster.complete(buildSpoutBoltPair(listSpout(numberTuples(200), record), sink), {
+      "topology.max.spout.pending": 7,
+    });
     assert.equal(most, 7);
     assert.equal(record.acks.length, 200);
   });
@@ -51,9 +53,12 @@ describe("topology.max.spout.pending", () => {
   it("has no effect on untracked tuples", async () => {
     const cluster = new VirtualCluster();
     const record = new ListRecord();
-    await cluster.complete(pair(listSpout(numbers(200), record, { tracked: false }), bolt({ execute: () => {} })), {
-      "topology.max.spout.pending": 1,
-    });
+    await cluster.complete(
+      buildSpoutBoltPair(listSpout(numberTuples(200), record, { tracked: false }), bolt({ execute: () => {} })),
+      {
+        "topology.max.spout.pending": 1,
+      },
+    );
     assert.equal(record.emits.length, 200);
   });
 });
@@ -69,7 +74,7 @@ describe("exhausted()", () => {
         await promise;
       },
     });
-    await cluster.complete(pair(listSpout(numbers(3), record), sink));
+    await cluster.complete(buildSpoutBoltPair(listSpout(numberTuples(3), record), sink));
     assert.equal(record.acks.length, 3);
   });
 
@@ -84,7 +89,7 @@ describe("exhausted()", () => {
         got.push(tuple.getNumber(0));
       },
     });
-    await cluster.complete(pair(listSpout(numbers(4), new ListRecord(), { tracked: false }), sink), {
+    await cluster.complete(buildSpoutBoltPair(listSpout(numberTuples(4), new ListRecord(), { tracked: false }), sink), {
       "topology.workers": 2,
     });
     assert.deepEqual(got, [0, 1, 2, 3]);
@@ -121,7 +126,7 @@ describe("exhausted()", () => {
         } else out.ack(tuple);
       },
     });
-    await cluster.complete(pair(source, sink));
+    await cluster.complete(buildSpoutBoltPair(source, sink));
     assert.equal(got.length, 3);
   });
 
@@ -130,7 +135,7 @@ describe("exhausted()", () => {
     const record = new ListRecord();
     const builder = new TopologyBuilder();
     builder.setSpout("none", listSpout([], new ListRecord()));
-    builder.setSpout("many", listSpout(numbers(5000), record), 2);
+    builder.setSpout("many", listSpout(numberTuples(5000), record), 2);
     builder.setBolt("b", acking).shuffleGrouping("none").shuffleGrouping("many");
     await cluster.complete(builder.createTopology());
     assert.equal(record.acks.length, 5000);

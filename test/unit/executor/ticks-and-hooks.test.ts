@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { type TaskHook, TopologyBuilder } from "../../../src/topology/index.ts";
-import { bolt, pair, type SpoutScript, spout } from "../../kit/scripted-components.ts";
+import { bolt, buildSpoutBoltPair, type SpoutScript, spout } from "../../kit/scripted-components.ts";
 import { VirtualCluster } from "../../kit/virtual-cluster.ts";
 
 describe("tick tuples (Storm, topology.tick.tuple.freq.secs)", () => {
@@ -66,7 +66,7 @@ describe("task hooks (Storm, Hooks)", () => {
   it("are called for every emit, ack, fail and execute of their task, and for prepare and cleanup", async () => {
     const cluster = new VirtualCluster();
     const seen: string[] = [];
-    const hook = (name: string): TaskHook => ({
+    const createHook = (name: string): TaskHook => ({
       prepare: (_conf, { thisTaskId }) => void seen.push(`${name} prepare ${thisTaskId}`),
       emit: ({ values, stream, taskId, outTasks }) =>
         void seen.push(`${name} emit ${values} ${stream} ${taskId}→${outTasks}`),
@@ -95,14 +95,14 @@ describe("task hooks (Storm, Hooks)", () => {
     let next = 0;
     const source: SpoutScript = {
       declares: ["v"],
-      open: (_out, context) => context.addTaskHook(hook("s")),
+      open: (_out, context) => context.addTaskHook(createHook("s")),
       nextTuple: (out) => (next < 2 ? void out.emit([next], `m${next++}`) : out.exhausted()),
     };
     const sink = bolt({
-      prepare: (_out, context) => context.addTaskHook(hook("b")),
+      prepare: (_out, context) => context.addTaskHook(createHook("b")),
       execute: (tuple, out) => (tuple.getNumber(0) === 0 ? out.ack(tuple) : out.fail(tuple)),
     });
-    await cluster.complete(pair(spout(source), sink));
+    await cluster.complete(buildSpoutBoltPair(spout(source), sink));
     assert.deepEqual(
       seen.filter((line) => line.startsWith("b")),
       ["b prepare 2", "b boltAck 0", "b execute 0 2", "b boltFail 1", "b execute 1 2", "b cleanup"],

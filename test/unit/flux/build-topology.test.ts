@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { topologyFromThrift, topologyToThrift } from "../../../src/code/index.ts";
 import { TestWordSpout } from "../../../src/flux/classes/test-components.ts";
-import { buildTopology, resolvedText } from "../../../src/flux/index.ts";
+import { buildTopology, formatResolvedYaml } from "../../../src/flux/index.ts";
 import type { ModulesExports } from "../../../src/flux/make-object.ts";
 import { BaseWindowedBolt } from "../../../src/stateful/index.ts";
 import {
@@ -12,7 +12,7 @@ import {
   TopologyBuilder,
   type TopologyDefinition,
 } from "../../../src/topology/index.ts";
-import { readFiles, refusal } from "./flux-folder.ts";
+import { catchErrorLines, readFiles } from "./flux-folder.ts";
 
 const spout = "org.apache.storm.testing.TestWordSpout";
 const counter = "org.apache.storm.testing.TestWordCounter";
@@ -70,7 +70,7 @@ async function build(text: string): Promise<TopologyDefinition> {
   return buildTopology(await readFiles({ "topology.yaml": text }), modules);
 }
 
-function bolt(more: string, stream = "{ from: s, to: b, grouping: { type: SHUFFLE } }"): string {
+function buildBoltYaml(more: string, stream = "{ from: s, to: b, grouping: { type: SHUFFLE } }"): string {
   return `name: a
 components:
   - { id: one, className: ./b.ts#Bolt, constructorArgs: [1] }
@@ -84,8 +84,8 @@ streams:
 `;
 }
 
-async function made(more: string): Promise<Bolt> {
-  return (await build(bolt(`className: ./b.ts#Bolt\n${more}`))).topology.makeComponent("b") as Bolt;
+async function buildBolt(more: string): Promise<Bolt> {
+  return (await build(buildBoltYaml(`className: ./b.ts#Bolt\n${more}`))).topology.makeComponent("b") as Bolt;
 }
 
 describe("a topology in YAML", () => {
@@ -191,7 +191,7 @@ streams:
   });
 
   it("omits a bolt without an input stream, with a warning", async () => {
-    const text = bolt(`className: ${log}`).replace("bolts:", `bolts:\n  - { id: alone, className: ${log} }`);
+    const text = buildBoltYaml(`className: ${log}`).replace("bolts:", `bolts:\n  - { id: alone, className: ${log} }`);
     const { components, warnings } = (await build(text)).topology.description;
     assert.deepEqual(
       components.map(({ id }) => id),
@@ -203,10 +203,10 @@ streams:
 
 describe("an object defined in Flux", () => {
   it("gets long integers with every digit, also on a worker", async () => {
-    const definition = bolt(
+    const definition = buildBoltYaml(
       "className: ./b.ts#Bolt\nconstructorArgs: [123456789012345678]\nconfig: { id: 123456789012345678 }",
     );
-    for (const text of [definition, resolvedText(await readFiles({ "topology.yaml": definition }))]) {
+    for (const text of [definition, formatResolvedYaml(await readFiles({ "topology.yaml": definition }))]) {
       const { topology } = await build(text);
       assert.deepEqual((topology.makeComponent("b") as Bolt).args, [123456789012345678n]);
       const { bolts } = topologyToThrift(topology.description, "topology.yaml");
@@ -219,7 +219,7 @@ describe("an object defined in Flux", () => {
 
   it("gets its constructor args, properties and config methods, with references resolved", async () => {
     const { args, calls, field } =
-      await made(`constructorArgs: [a, { ref: one }, { reflist: [one, one] }, { ref: a, b: c }]
+      await buildBolt(`constructorArgs: [a, { ref: one }, { reflist: [one, one] }, { ref: a, b: c }]
 properties: [{ name: size, value: 3 }, { name: field, ref: one }]
 configMethods: [{ name: with }, { name: with, args: [x, { ref: one }] }]`);
     const [first, one, both, map] = args as [string, Bolt, Bolt[], object];
@@ -232,11 +232,11 @@ configMethods: [{ name: with }, { name: with, args: [x, { ref: one }] }]`);
   });
 
   it("is created by its factory method when there are no constructor args", async () => {
-    assert.deepEqual((await made("factory: made\nfactoryArgs: [1]")).args, ["by the factory", 1]);
+    assert.deepEqual((await buildBolt("factory: made\nfactoryArgs: [1]")).args, ["by the factory", 1]);
   });
 
   it("is created as an instance of its className", async () => {
-    const { topology } = await build(bolt("className: ./b.ts#Bolt"));
+    const { topology } = await build(buildBoltYaml("className: ./b.ts#Bolt"));
     assert.ok(topology.makeComponent("b") instanceof Bolt);
   });
 });
@@ -259,23 +259,27 @@ describe("an invalid Flux definition", () => {
   const cases: readonly (readonly [name: string, text: string, told: RegExp])[] = [
     [
       "a Java class",
-      bolt("className: org.apache.storm.kafka.bolt.KafkaBolt"),
+      buildBoltYaml("className: org.apache.storm.kafka.bolt.KafkaBolt"),
       /SL-FLUX-CLASS topology\.yaml:8 .*KafkaBolt here,storm-lab runs no Java/,
     ],
-    ["a misspelt class of Storm's", bolt(`className: ${log}s`), /SL-FLUX-CLASS topology\.yaml:8 .*probably misspelt/],
+    [
+      "a misspelt class of Storm's",
+      buildBoltYaml(`className: ${log}s`),
+      /SL-FLUX-CLASS topology\.yaml:8 .*probably misspelt/,
+    ],
     [
       "a class that its module lacks",
-      bolt("className: ./b.ts#text"),
+      buildBoltYaml("className: ./b.ts#text"),
       /SL-FLUX-CLASS topology\.yaml:8 .*exports Bolt, Source/,
     ],
     [
       "arguments that Storm's class does not take",
-      bolt(`className: ${log}\nconstructorArgs: [1]`),
+      buildBoltYaml(`className: ${log}\nconstructorArgs: [1]`),
       /topology\.yaml:9 new LogInfoBolt cannot be called with \[1\],it takes \(\)/,
     ],
     [
       "too many arguments for a method of Storm's class",
-      bolt(
+      buildBoltYaml(
         `className: org.apache.storm.flux.wrappers.bolts.FluxShellBolt
 constructorArgs: [[a, b]]
 configMethods:
@@ -285,42 +289,42 @@ configMethods:
     ],
     [
       "a method that is not there",
-      bolt("className: ./b.ts#Bolt\nconfigMethods:\n  - name: without"),
+      buildBoltYaml("className: ./b.ts#Bolt\nconfigMethods:\n  - name: without"),
       /SL-FLUX-CLASS topology\.yaml:10 .*no method without/,
     ],
     [
       "a property that is not there",
-      bolt("className: ./b.ts#Bolt\nproperties:\n  - { name: none, value: 1 }"),
+      buildBoltYaml("className: ./b.ts#Bolt\nproperties:\n  - { name: none, value: 1 }"),
       /SL-FLUX-CLASS topology\.yaml:10 Bolt has no none/,
     ],
     [
       "a reference to nothing",
-      bolt("className: ./b.ts#Bolt\nconstructorArgs:\n  - ref: two"),
+      buildBoltYaml("className: ./b.ts#Bolt\nconstructorArgs:\n  - ref: two"),
       /SL-FLUX-FILE topology\.yaml:10 there is no component "two" .*so far are: one/,
     ],
     [
       "a stream to a spout",
-      bolt(`className: ${log}`, "{ from: s, to: s, grouping: { type: ALL } }"),
+      buildBoltYaml(`className: ${log}`, "{ from: s, to: s, grouping: { type: ALL } }"),
       /SL-FLUX-FILE topology\.yaml:10 .*the bolts are –/,
     ],
     [
       "a stream from nowhere",
-      bolt(`className: ${log}`, "{ from: x, to: b, grouping: { type: ALL } }"),
+      buildBoltYaml(`className: ${log}`, "{ from: x, to: b, grouping: { type: ALL } }"),
       /SL-FLUX-FILE topology\.yaml:10 a stream comes from x/,
     ],
     [
       "fields without names",
-      bolt(`className: ${log}`, "{ from: s, to: b, grouping: { type: FIELDS } }"),
+      buildBoltYaml(`className: ${log}`, "{ from: s, to: b, grouping: { type: FIELDS } }"),
       /SL-FLUX-FILE topology\.yaml:10 a FIELDS grouping/,
     ],
     [
       "a field that is not there",
-      bolt(`className: ${log}`, "{ from: s, to: b, grouping: { type: FIELDS, args: [x] } }"),
+      buildBoltYaml(`className: ${log}`, "{ from: s, to: b, grouping: { type: FIELDS, args: [x] } }"),
       /SL-FIELD-UNKNOWN topology\.yaml:10 /,
     ],
     [
       "a stream that is not declared",
-      bolt(`className: ${log}`, "{ from: s, to: b, grouping: { type: ALL, streamId: x } }"),
+      buildBoltYaml(`className: ${log}`, "{ from: s, to: b, grouping: { type: ALL, streamId: x } }"),
       /SL-STREAM-UNKNOWN topology\.yaml:10 /,
     ],
     [
@@ -328,7 +332,7 @@ configMethods:
       `name: a\nspouts:\n  - { id: s, className: ${spout} }\n  - { id: b, className: ${log} }`,
       /SL-COMPONENT-KIND topology\.yaml:4 /,
     ],
-    ["too many executors", bolt(`className: ${log}\nparallelism: 0`), /SL-PARALLELISM topology\.yaml:7 /],
+    ["too many executors", buildBoltYaml(`className: ${log}\nparallelism: 0`), /SL-PARALLELISM topology\.yaml:7 /],
     ["a topology without spouts", "name: a", /SL-NO-SPOUT topology\.yaml:1 /],
     [
       "a topology without a name",
@@ -342,7 +346,7 @@ configMethods:
     ],
     [
       "two ways to make a topology",
-      `${bolt(`className: ${log}`)}topologySource: { className: ./b.ts }`,
+      `${buildBoltYaml(`className: ${log}`)}topologySource: { className: ./b.ts }`,
       /SL-FLUX-FILE topology\.yaml:11 /,
     ],
     [
@@ -357,12 +361,12 @@ configMethods:
     ],
     [
       "a worker hook",
-      `${bolt(`className: ${log}`)}workerHooks: [{ id: h, className: a.Hook }]`,
+      `${buildBoltYaml(`className: ${log}`)}workerHooks: [{ id: h, className: a.Hook }]`,
       /SL-FLUX-CLASS topology\.yaml:11 .*hook h/,
     ],
   ];
-  for (const [name, text, told] of cases)
+  for (const [name, text, expected] of cases)
     it(`is refused at its line: ${name}`, async () => {
-      assert.match((await refusal(build(text))).join(), told);
+      assert.match((await catchErrorLines(build(text))).join(), expected);
     });
 });

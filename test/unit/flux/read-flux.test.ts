@@ -2,9 +2,9 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import fc from "fast-check";
 import { writeJson } from "../../../src/base/index.ts";
-import { yamlText } from "../../../src/conf/index.ts";
-import { resolvedText } from "../../../src/flux/index.ts";
-import { readFiles, refusal } from "./flux-folder.ts";
+import { formatYaml } from "../../../src/conf/index.ts";
+import { formatResolvedYaml } from "../../../src/flux/index.ts";
+import { catchErrorLines, readFiles } from "./flux-folder.ts";
 
 describe("a Flux file", () => {
   it("has each value converted to the type of its key, as in Storm", async () => {
@@ -41,7 +41,7 @@ streams:
     grouping:
       type: SHUFLE
 `;
-    assert.deepEqual(await refusal(readFiles({ "topology.yaml": text })), [
+    assert.deepEqual(await catchErrorLines(readFiles({ "topology.yaml": text })), [
       'SL-FLUX-FILE topology.yaml:5 a bolt has no key "paralelism"',
       "parallelism is probably meant",
       'topology.yaml:8 parallelism is "two"',
@@ -53,7 +53,7 @@ streams:
 
   it("gets one error for a misspelt key, and no second one for the missing key", async () => {
     const text = "name: a\nbolts:\n  - id: b\n    clasName: x.Bolt\n";
-    assert.deepEqual(await refusal(readFiles({ "topology.yaml": text })), [
+    assert.deepEqual(await catchErrorLines(readFiles({ "topology.yaml": text })), [
       'SL-FLUX-FILE topology.yaml:4 a bolt has no key "clasName"',
       "className is probably meant",
     ]);
@@ -72,11 +72,11 @@ streams:
 
   it("is refused when it is not YAML, or not a mapping", async () => {
     assert.match(
-      (await refusal(readFiles({ "topology.yaml": "name: a\n\tb: 1" }))).join(),
+      (await catchErrorLines(readFiles({ "topology.yaml": "name: a\n\tb: 1" }))).join(),
       /SL-FLUX-FILE topology\.yaml:2:/,
     );
     assert.match(
-      (await refusal(readFiles({ "topology.yaml": "- a" }))).join(),
+      (await catchErrorLines(readFiles({ "topology.yaml": "- a" }))).join(),
       /SL-FLUX-FILE topology\.yaml:1 the file is \["a"\]/,
     );
   });
@@ -88,7 +88,7 @@ streams:
     ]);
     const wrong = "name: a\nspouts:\n  - id: s\n    className: a.S\n    config:\n      topology.debug: 3\n";
     assert.match(
-      (await refusal(readFiles({ "topology.yaml": wrong }))).join(),
+      (await catchErrorLines(readFiles({ "topology.yaml": wrong }))).join(),
       /SL-CONF-VALUE topology\.debug is 3 in topology\.yaml:6/,
     );
   });
@@ -132,17 +132,17 @@ includes: [{ file: never.yaml }]
   });
 
   it("are found in the working folder, and as resources in the folders above", async () => {
-    const at = (lines: string): string => `name: a\nincludes:\n  - ${lines}\n`;
+    const buildIncludeYaml = (lines: string): string => `name: a\nincludes:\n  - ${lines}\n`;
     const files = {
-      "configs/by-file.yaml": at("file: shared/b.yaml"),
-      "configs/by-resource.yaml": at("{ file: /shared/b.yaml, resource: true }"),
-      "configs/away.yaml": at("file: b.yaml"),
+      "configs/by-file.yaml": buildIncludeYaml("file: shared/b.yaml"),
+      "configs/by-resource.yaml": buildIncludeYaml("{ file: /shared/b.yaml, resource: true }"),
+      "configs/away.yaml": buildIncludeYaml("file: b.yaml"),
       "shared/b.yaml": "config: { found: true }",
     };
     for (const file of ["configs/by-file.yaml", "configs/by-resource.yaml"])
       assert.deepEqual((await readFiles(files, { file })).definition.config, { found: true });
     assert.match(
-      (await refusal(readFiles(files, { file: "configs/away.yaml" }))).join(),
+      (await catchErrorLines(readFiles(files, { file: "configs/away.yaml" }))).join(),
       /SL-FLUX-FILE configs\/away\.yaml:3 there is no file b\.yaml/,
     );
   });
@@ -156,7 +156,7 @@ describe("the resolved Flux file that is sent to workers", () => {
       "f.properties": "n=resolved",
     };
     const read = await readFiles(files, { args: ["-f", "f.properties"] });
-    const again = await readFiles({ "topology.yaml": resolvedText(read) }, { args: ["away"], isResolved: true });
+    const again = await readFiles({ "topology.yaml": formatResolvedYaml(read) }, { args: ["away"], isResolved: true });
     const { includes, ...wanted } = read.definition;
     assert.equal(includes?.length, 1);
     assert.deepEqual(again.definition, wanted);
@@ -166,7 +166,7 @@ describe("the resolved Flux file that is sent to workers", () => {
   it("preserves any JSON value in its config", async () => {
     await fc.assert(
       fc.asyncProperty(fc.dictionary(fc.oneof(fc.string(), fc.constant("<<")), fc.jsonValue()), async (config) => {
-        const text = yamlText({ name: "a", config }, "1.1");
+        const text = formatYaml({ name: "a", config }, "1.1");
         const { definition } = await readFiles({ "topology.yaml": text }, { isResolved: true });
         assert.equal(writeJson(definition.config), writeJson(config));
       }),

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { fillVariables } from "../../../src/flux/variables.ts";
-import { readFiles, refusal } from "./flux-folder.ts";
+import { catchErrorLines, readFiles } from "./flux-folder.ts";
 
 describe("variables of a Flux file", () => {
   const properties = new Map([
@@ -48,12 +48,12 @@ describe("variables of a Flux file", () => {
 
   it("are refused with their line when no filter is given", async () => {
     const yaml = { "topology.yaml": `name: a\nconfig:\n  a: [\${b}]\n`, "f.properties": "b=1" };
-    assert.deepEqual(await refusal(readFiles(yaml)), [
+    assert.deepEqual(await catchErrorLines(readFiles(yaml)), [
       `SL-FLUX-VARIABLE topology.yaml:3 \${b} has no value`,
       "its value comes from the file that --filter names",
     ]);
     assert.deepEqual((await readFiles(yaml, { args: ["-f", "f.properties"] })).definition.config, { a: [1] });
-    assert.match((await refusal(readFiles({ "topology.yaml": `name: \${ENV-USER}` }))).join(), /--env-filter/);
+    assert.match((await catchErrorLines(readFiles({ "topology.yaml": `name: \${ENV-USER}` }))).join(), /--env-filter/);
   });
 
   it("are left unchanged with a warning when the filter lacks them, as in Storm", async () => {
@@ -66,10 +66,16 @@ describe("variables of a Flux file", () => {
   it("are the only use of args: unknown args and a missing filter file are refused", async () => {
     const files = { "topology.yaml": "name: a" };
     assert.match(
-      (await refusal(readFiles(files, { args: ["--input", "x"] }))).join(),
+      (await catchErrorLines(readFiles(files, { args: ["--input", "x"] }))).join(),
       /SL-TOPOLOGY-ARGUMENT.* "--input"/,
     );
-    assert.match((await refusal(readFiles(files, { args: ["--filter"] }))).join(), /SL-TOPOLOGY-ARGUMENT.* --filter/);
-    assert.match((await refusal(readFiles(files, { args: ["--filter", "away"] }))).join(), /SL-FLUX-VARIABLE.*away/);
+    assert.match(
+      (await catchErrorLines(readFiles(files, { args: ["--filter"] }))).join(),
+      /SL-TOPOLOGY-ARGUMENT.* --filter/,
+    );
+    assert.match(
+      (await catchErrorLines(readFiles(files, { args: ["--filter", "away"] }))).join(),
+      /SL-FLUX-VARIABLE.*away/,
+    );
   });
 });

@@ -6,7 +6,7 @@ import { type HttpBytes, serveHttp } from "../../../src/http/index.ts";
 
 const length = 3_000_000;
 
-async function stage(answerOf: (close: () => void) => HttpBytes) {
+async function createFixture(answerOf: (close: () => void) => HttpBytes) {
   const world = new SimulatedWorld({ seed: 3, logLevel: "error" });
   const server = world.start({ host: "server" });
   const client = world.start({ host: "client" });
@@ -44,15 +44,15 @@ async function stage(answerOf: (close: () => void) => HttpBytes) {
   return { world, socket, seen, closed: () => closed };
 }
 
-function bytesOf(close: () => void, read: HttpBytes["read"]): HttpBytes {
+function createBytesResponse(close: () => void, read: HttpBytes["read"]): HttpBytes {
   return { status: 200, contentType: "text/plain", length, read, close };
 }
 
-const letters = async (position: number, max: number) => Buffer.alloc(max, position % 2 === 0 ? "a" : "b");
+const readLetters = async (position: number, max: number) => Buffer.alloc(max, position % 2 === 0 ? "a" : "b");
 
 describe("a streamed HTTP response", () => {
   it("is sent completely to a client that has half-closed its connection", async () => {
-    const { world, socket, seen } = await stage((close) => bytesOf(close, letters));
+    const { world, socket, seen } = await createFixture((close) => createBytesResponse(close, readLetters));
     socket.write(Buffer.from("GET /a HTTP/1.1\r\nHost: x\r\n\r\n"));
     socket.end();
     await world.until(() => seen.isClosed, { what: "the end" });
@@ -60,7 +60,7 @@ describe("a streamed HTTP response", () => {
   });
 
   it("is sent completely, and the connection stays open for the next request", async () => {
-    const { world, socket, seen, closed } = await stage((close) => bytesOf(close, letters));
+    const { world, socket, seen, closed } = await createFixture((close) => createBytesResponse(close, readLetters));
     socket.write(Buffer.from("GET /a HTTP/1.1\r\nHost: x\r\n\r\n"));
     await world.until(() => seen.text.length > length, { what: "the first" });
     assert.match(
@@ -75,10 +75,10 @@ describe("a streamed HTTP response", () => {
 
   it("is read no faster than the client reads, and is closed when the client disconnects", async () => {
     let furthest = 0;
-    const { world, socket, closed } = await stage((close) =>
-      bytesOf(close, (position, max) => {
+    const { world, socket, closed } = await createFixture((close) =>
+      createBytesResponse(close, (position, max) => {
         furthest = Math.max(furthest, position);
-        return letters(position, max);
+        return readLetters(position, max);
       }),
     );
     socket.write(Buffer.from("GET / HTTP/1.1\r\nHost: x\r\n\r\n"));
@@ -94,10 +94,10 @@ describe("a streamed HTTP response", () => {
 
   it("closes the connection when its file has shrunk or cannot be read", async () => {
     for (const read of [
-      async (position: number, max: number) => (position > 100_000 ? Buffer.alloc(0) : letters(position, max)),
+      async (position: number, max: number) => (position > 100_000 ? Buffer.alloc(0) : readLetters(position, max)),
       async () => Promise.reject(new Error("gone")),
     ]) {
-      const { world, socket, seen, closed } = await stage((close) => bytesOf(close, read));
+      const { world, socket, seen, closed } = await createFixture((close) => createBytesResponse(close, read));
       socket.write(Buffer.from("GET / HTTP/1.1\r\nHost: x\r\n\r\n"));
       await world.until(() => seen.isClosed, { what: "the end" });
       assert.ok(seen.text.length < length);

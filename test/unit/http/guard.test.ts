@@ -1,13 +1,13 @@
 /** Tests who may send requests over HTTP, for every daemon. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { type HttpGuard, refusal } from "../../../src/http/guard.ts";
-import { httpRequest } from "../../kit/http-request.ts";
+import { checkRequest, type HttpGuard } from "../../../src/http/guard.ts";
+import { createHttpRequest } from "../../kit/http-request.ts";
 
-const closed: HttpGuard = { names: ["nimbus.class"], isOpen: false, getActs: false };
+const closed: HttpGuard = { names: ["nimbus.class"], isOpen: false, hasUnsafeGet: false };
 
-function status(guard: HttpGuard, method: string, headers: Record<string, string>): number | null {
-  return refusal(httpRequest(method, headers), guard)?.status ?? null;
+function getStatus(guard: HttpGuard, method: string, headers: Record<string, string>): number | null {
+  return checkRequest(createHttpRequest(method, headers), guard)?.status ?? null;
 }
 
 describe("the guard of every HTTP port", () => {
@@ -20,7 +20,7 @@ describe("the guard of every HTTP port", () => {
       "10.0.0.7:8080",
       "nimbus.class:8080",
     ])
-      assert.equal(status(closed, "GET", { host }), null, host);
+      assert.equal(getStatus(closed, "GET", { host }), null, host);
     for (const host of [
       "elsewhere.example:8080",
       "127.0.0.1.elsewhere.example",
@@ -30,33 +30,33 @@ describe("the guard of every HTTP port", () => {
       "a b",
       "x:y:z",
     ])
-      assert.equal(status(closed, "GET", { host }), 403, host);
-    assert.equal(status(closed, "GET", {}), null, "HTTP/1.0");
+      assert.equal(getStatus(closed, "GET", { host }), 403, host);
+    assert.equal(getStatus(closed, "GET", {}), null, "HTTP/1.0");
   });
 
   it("accepts local network names when the daemon listens beyond this machine", () => {
     const open = { ...closed, isOpen: true };
     for (const host of ["node1:3774", "Teacher.local", "drpc.lan"])
-      assert.equal(status(open, "GET", { host }), null, host);
+      assert.equal(getStatus(open, "GET", { host }), null, host);
     for (const host of ["elsewhere.example", "local.elsewhere.example", "a b"])
-      assert.equal(status(open, "GET", { host }), 403, host);
+      assert.equal(getStatus(open, "GET", { host }), 403, host);
   });
 
   it("refuses foreign origins, and cross-site requests that change something", () => {
     const host = "127.0.0.1:8080";
-    const acting = { ...closed, getActs: true };
+    const acting = { ...closed, hasUnsafeGet: true };
     for (const [guard, method] of [
       [closed, "GET"],
       [closed, "POST"],
       [acting, "GET"],
     ] as const) {
-      assert.equal(status(guard, method, { host }), null, "curl");
-      assert.equal(status(guard, method, { host, origin: `http://${host}`, "sec-fetch-site": "same-origin" }), null);
+      assert.equal(getStatus(guard, method, { host }), null, "curl");
+      assert.equal(getStatus(guard, method, { host, origin: `http://${host}`, "sec-fetch-site": "same-origin" }), null);
       for (const origin of ["http://elsewhere.example", "null", "http://127.0.0.1:8081", `https://${host}`])
-        assert.equal(status(guard, method, { host, origin }), 403, origin);
+        assert.equal(getStatus(guard, method, { host, origin }), 403, origin);
       for (const site of ["cross-site", "same-site"])
         assert.equal(
-          status(guard, method, { host, "sec-fetch-site": site }),
+          getStatus(guard, method, { host, "sec-fetch-site": site }),
           guard === acting || method === "POST" ? 403 : null,
         );
     }

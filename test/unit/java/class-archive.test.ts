@@ -2,20 +2,20 @@
 import assert from "node:assert/strict";
 import { it } from "node:test";
 import { SimulatedWorld } from "../../../src/base/index.ts";
-import { classArchive } from "../../../src/java/daemon/class-archive.ts";
+import { createClassArchive } from "../../../src/java/daemon/class-archive.ts";
 
-function firstOptions(env: Record<string, string>): Promise<string[]> {
+function getFirstOptions(env: Record<string, string>): Promise<string[]> {
   const world = new SimulatedWorld({ seed: 1, logLevel: "error" });
   const { runtime } = world.start({ host: "a", name: "supervisor", env });
   const ask = async () => {
     await runtime.fs.makeDirectory("/jdk/lib/server");
     await runtime.fs.writeFile("/jdk/lib/server/classes.jsa", Buffer.from(""));
-    return classArchive(runtime, "/storm")("/jdk");
+    return createClassArchive(runtime, "/storm")("/jdk");
   };
   return world.finish(ask(), { what: "the options" });
 }
 
 it("the first Java worker dumps its class list, unless the user has set a shared class archive", async () => {
-  assert.match(`${await firstOptions({ JAVA_TOOL_OPTIONS: "-Xss1m" })}`, /^-XX:DumpLoadedClassList=\/storm\//);
-  assert.deepEqual(await firstOptions({ JAVA_TOOL_OPTIONS: "-Xss1m -XX:SharedArchiveFile=/own.jsa" }), []);
+  assert.match(`${await getFirstOptions({ JAVA_TOOL_OPTIONS: "-Xss1m" })}`, /^-XX:DumpLoadedClassList=\/storm\//);
+  assert.deepEqual(await getFirstOptions({ JAVA_TOOL_OPTIONS: "-Xss1m -XX:SharedArchiveFile=/own.jsa" }), []);
 });

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { StormConf } from "../../../src/conf/index.ts";
-import { type JavaWorker, javaCommand, javaWorkerConf } from "../../../src/java/worker/index.ts";
+import { buildJavaCommand, buildJavaWorkerConf, type JavaWorker } from "../../../src/java/worker/index.ts";
 
 const conf = new StormConf({
   "storm.zookeeper.servers": ["127.0.0.1:2181", "127.0.0.1:2182"],
@@ -25,7 +25,7 @@ const worker: JavaWorker = {
 describe("a Java worker", () => {
   it("gets the childopts of its node and its topology, with %ID% and the like substituted", () => {
     const childopts = ["-Da=%ID%,%WORKER-PORT%", "-Db=%WORKER-ID% %TOPOLOGY-ID%", "-Dc=%OTHER%"];
-    const { args } = javaCommand({ ...worker, topologyConf: { "topology.worker.childopts": childopts } });
+    const { args } = buildJavaCommand({ ...worker, topologyConf: { "topology.worker.childopts": childopts } });
     const wanted = ["-Xmx768m", "-Xloggc:/logs/words/gc.log", "-Da=6701,6701", "-Db=w1 words-1-2", "-Dc=%OTHER%"];
     assert.deepEqual(args.slice(args.indexOf("-Xmx768m"), args.indexOf("-cp")), wanted);
     assert.deepEqual(args.slice(-6), [
@@ -35,15 +35,15 @@ describe("a Java worker", () => {
   });
 
   it("has the heap that nimbus has planned, or else that of the topology", () => {
-    const heap = (parts: Partial<JavaWorker>) =>
-      javaCommand({ ...worker, ...parts }).args.find((word) => /^-Xmx/.test(word));
+    const getHeapArg = (parts: Partial<JavaWorker>) =>
+      buildJavaCommand({ ...worker, ...parts }).args.find((arg) => /^-Xmx/.test(arg));
     const resources = { mem_on_heap: 255.5 };
-    assert.equal(heap({ topologyConf: { "worker.heap.memory.mb": 512 } }), "-Xmx512m");
-    assert.equal(heap({ assignment: { ...worker.assignment, resources } }), "-Xmx256m");
+    assert.equal(getHeapArg({ topologyConf: { "worker.heap.memory.mb": 512 } }), "-Xmx512m");
+    assert.equal(getHeapArg({ assignment: { ...worker.assignment, resources } }), "-Xmx256m");
   });
 
   it("gets each ZooKeeper server's port, and Netty authentication with its topology's own secret", () => {
-    assert.deepEqual(javaWorkerConf(worker), {
+    assert.deepEqual(buildJavaWorkerConf(worker), {
       "storm.zookeeper.servers": ["127.0.0.1:2181,127.0.0.1"],
       "storm.zookeeper.port": 2182,
       // Source: ZooKeeper's own DigestAuthenticationProvider.

@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { requireClass } from "../../../src/java/jar-errors.ts";
-import { javaOptions } from "../../../src/java/jvm.ts";
-import { ErrorOutput, type ProgramRun, programFailed } from "../../../src/java/program-failure.ts";
+import { parseJavaOptions } from "../../../src/java/jvm.ts";
+import { ErrorOutput, type ProgramRun, programFailedError } from "../../../src/java/program-failure.ts";
 
 const run: ProgramRun = {
   command: "submit",
@@ -17,7 +17,7 @@ function explain(exception: string, changes: Partial<ProgramRun> = {}): string {
   const output = new ErrorOutput();
   const printed = `java.io.IOException: only logged\nException in thread "main" ${exception}\n\tat a.Main.main(Main.java:9)`;
   for (const line of printed.split("\n")) output.add(line);
-  const { message, why, hint } = programFailed({ ...run, ...changes }, 1, output.text);
+  const { message, why, hint } = programFailedError({ ...run, ...changes }, 1, output.text);
   return [message, why, hint].join("\n");
 }
 
@@ -79,7 +79,7 @@ describe("the error of a program that has failed", () => {
   });
 
   it("does not blame an exception that was only logged", () => {
-    assert.match(programFailed(run, 3, "java.io.IOException: only logged\n").message, /ended with exit code 3$/);
+    assert.match(programFailedError(run, 3, "java.io.IOException: only logged\n").message, /ended with exit code 3$/);
   });
 });
 
@@ -90,5 +90,5 @@ it("the corrected command for a wrong class keeps the program's arguments", () =
 });
 
 it("Java's options keep the blanks within quotes, as STORM_JAR_JVM_OPTS does with Storm 2.8.3", () => {
-  assert.deepEqual(javaOptions(` -Dx="a b"  -Xmx1g '-Dy=c "d"'`), ["-Dx=a b", "-Xmx1g", '-Dy=c "d"']);
+  assert.deepEqual(parseJavaOptions(` -Dx="a b"  -Xmx1g '-Dy=c "d"'`), ["-Dx=a b", "-Xmx1g", '-Dy=c "d"']);
 });

@@ -1,11 +1,11 @@
 /** Tests golden texts: blocks are found among prose, compared and rewritten. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { type Block, partsOf, played } from "../../kit/golden-text.ts";
+import { type Block, parseParts, replayGolden } from "../../kit/golden-text.ts";
 
-const spell = (_stage: null, { words, input }: Block) => {
+const spell = (_stage: null, { args, input }: Block) => {
   const letters = [...input.join("")].join(" ");
-  return words.includes("loudly") ? letters.toUpperCase() : letters;
+  return args.includes("loudly") ? letters.toUpperCase() : letters;
 };
 const text = `# Spelling
 
@@ -29,31 +29,31 @@ The end.
 describe("a golden text", () => {
   it("is parsed into blocks of verb, args, input and output among prose", () => {
     assert.deepEqual(
-      partsOf(text).filter((part) => typeof part !== "string"),
+      parseParts(text).filter((part) => typeof part !== "string"),
       [
-        { line: 6, verb: "spell", words: ["loudly"], input: ["storm"], output: "S T O R M" },
-        { line: 11, verb: "spell", words: [], input: ["ab", "cd"], output: "a b c d" },
+        { line: 6, verb: "spell", args: ["loudly"], input: ["storm"], output: "S T O R M" },
+        { line: 11, verb: "spell", args: [], input: ["ab", "cd"], output: "a b c d" },
       ],
     );
   });
 
   it("is unchanged when its outputs match, and is rewritten with the actual outputs otherwise", async () => {
-    assert.equal(await played(text, null, { spell }), text);
-    assert.equal(await played(text.replace("S T O R M", "S T O R N\nand more"), null, { spell }), text);
+    assert.equal(await replayGolden(text, null, { spell }), text);
+    assert.equal(await replayGolden(text.replace("S T O R M", "S T O R N\nand more"), null, { spell }), text);
     assert.equal(
-      await played(text, null, { spell: () => "" }),
+      await replayGolden(text, null, { spell: () => "" }),
       text.replace("S T O R M\n", "").replace("a b c d\n", ""),
     );
   });
 
   it("drops empty lines from an output, since they would end its block", async () => {
-    const spaced = await played(text, null, { spell: () => "a  \n\n\nb\n" });
-    assert.equal(await played(spaced, null, { spell: () => "a  \n\n\nb\n" }), spaced);
+    const spaced = await replayGolden(text, null, { spell: () => "a  \n\n\nb\n" });
+    assert.equal(await replayGolden(spaced, null, { spell: () => "a  \n\n\nb\n" }), spaced);
     assert.ok(spaced.includes("----\na\nb\n"));
   });
 
   it("rejects an unknown verb, and names its line", async () => {
-    await assert.rejects(played(text, null, { toString: spell }), /line 6: no verb spell; there are toString/);
-    await assert.rejects(played("constructor\n----\n", null, {}), /no verb constructor/);
+    await assert.rejects(replayGolden(text, null, { toString: spell }), /line 6: no verb spell; there are toString/);
+    await assert.rejects(replayGolden("constructor\n----\n", null, {}), /no verb constructor/);
   });
 });

@@ -4,15 +4,15 @@ import { existsSync, writeFileSync } from "node:fs";
 import { describe, it } from "node:test";
 import {
   assertEvery,
-  deadline,
+  createTemporaryDirectory,
   eventually,
-  freePorts,
-  leaksAmong,
+  findFreePorts,
+  findLeaks,
+  generateSeeds,
   mustCall,
-  seeds,
   startProcess,
-  temporaryDirectory,
   timeouts,
+  withDeadline,
 } from "../../kit/index.ts";
 import { parseTimeoutFactor } from "../../kit/timeouts.ts";
 
@@ -33,9 +33,9 @@ describe("the assertion on every item of a list", () => {
 
 describe("the wait helpers", () => {
   it("return a promise's value, or reject at the deadline with what was awaited", async () => {
-    assert.equal(await deadline(Promise.resolve(7), 1000, "seven"), 7);
-    await assert.rejects(deadline(new Promise(() => {}), 5, "the moon"), /waited 5 ms for the moon/);
-    await assert.rejects(deadline(Promise.reject(new Error("own")), 1000, "it"), /own/);
+    assert.equal(await withDeadline(Promise.resolve(7), 1000, "seven"), 7);
+    await assert.rejects(withDeadline(new Promise(() => {}), 5, "the moon"), /waited 5 ms for the moon/);
+    await assert.rejects(withDeadline(Promise.reject(new Error("own")), 1000, "it"), /own/);
   });
 
   it("poll until there is a value, or reject at the timeout with what was awaited", async () => {
@@ -52,7 +52,7 @@ describe("the wait helpers", () => {
     assert.equal(twice(1), 2);
     assert.throws(() => twice.verify(), /called 1 times, expected 2/);
     twice(2);
-    await deadline(twice.reached, 1000, "the second call");
+    await withDeadline(twice.reached, 1000, "the second call");
     twice.verify();
     assert.throws(() => twice(3), /called 3 times, expected 2/);
   });
@@ -62,7 +62,7 @@ describe("a test", () => {
   it("has its temporary folder removed with all its contents", async () => {
     let path = "";
     {
-      await using dir = await temporaryDirectory();
+      await using dir = await createTemporaryDirectory();
       path = dir.path;
       writeFileSync(dir.join("file"), "text");
     }
@@ -70,7 +70,7 @@ describe("a test", () => {
   });
 
   it("gets distinct free ports", async () => {
-    const ports = await freePorts(5);
+    const ports = await findFreePorts(5);
     assert.equal(new Set(ports).size, 5);
   });
 });
@@ -78,7 +78,7 @@ describe("a test", () => {
 describe("a process that a test starts", () => {
   it("can be awaited for an output line and for its exit code", async () => {
     await using child = startProcess("bash", ["-c", "cat; echo port 17 >&2; exit 4"], { input: "hello\n" });
-    assert.equal((await child.line(/port (\d+)/, timeouts.response))[1], "17");
+    assert.equal((await child.waitForLine(/port (\d+)/, timeouts.response))[1], "17");
     await child.assertExit(4, timeouts.response);
     assert.equal(child.stdout, "hello\n");
     await assert.rejects(child.assertExit(0, timeouts.response), /port 17/, "a wrong exit code shows what was said");
@@ -86,20 +86,20 @@ describe("a process that a test starts", () => {
 
   it("fails the wait at once when it exits without printing the expected line", async () => {
     await using child = startProcess("bash", ["-c", "echo other"]);
-    await assert.rejects(child.line(/never/, timeouts.test), /ended without this line: \/never\/[\s\S]*other/);
+    await assert.rejects(child.waitForLine(/never/, timeouts.test), /ended without this line: \/never\/[\s\S]*other/);
   });
 
   it("fails the wait with its earlier output when it is silent for too long", async () => {
     await using child = startProcess("bash", ["-c", "echo other; exec tail -f /dev/null"]);
-    await child.line(/other/, timeouts.response);
-    await assert.rejects(child.line(/never/, 1), /nothing came for 1 ms [\s\S]*\/never\/[\s\S]*other/);
+    await child.waitForLine(/other/, timeouts.response);
+    await assert.rejects(child.waitForLine(/never/, 1), /nothing came for 1 ms [\s\S]*\/never\/[\s\S]*other/);
   });
 
   it("is killed on disposal, even if it ignores SIGTERM", async () => {
     let pid = 0;
     {
       await using child = startProcess("bash", ["-c", "trap '' TERM; echo up; while :; do sleep 0.1; done"]);
-      await child.line(/up/, timeouts.response);
+      await child.waitForLine(/up/, timeouts.response);
       pid = child.pid;
     }
     assert.throws(() => process.kill(pid, 0), /ESRCH/);
@@ -113,9 +113,9 @@ describe("a process that a test starts", () => {
 
 describe("the leak check", () => {
   it("lets a test process keep its standard streams, and nothing else", () => {
-    assert.deepEqual(leaksAmong(["PipeWrap", "PipeWrap", "PipeWrap"]), []);
-    assert.deepEqual(leaksAmong(["PipeWrap", "TCPSocketWrap", "Timeout"]), ["TCPSocketWrap", "Timeout"]);
-    assert.deepEqual(leaksAmong(["PipeWrap", "PipeWrap", "PipeWrap", "PipeWrap"]), ["PipeWrap"]);
+    assert.deepEqual(findLeaks(["PipeWrap", "PipeWrap", "PipeWrap"]), []);
+    assert.deepEqual(findLeaks(["PipeWrap", "TCPSocketWrap", "Timeout"]), ["TCPSocketWrap", "Timeout"]);
+    assert.deepEqual(findLeaks(["PipeWrap", "PipeWrap", "PipeWrap", "PipeWrap"]), ["PipeWrap"]);
   });
 });
 
@@ -125,9 +125,9 @@ describe("seeds", () => {
     try {
       delete process.env.STORM_LAB_SEED;
       delete process.env.STORM_LAB_MINUTES;
-      assert.deepEqual([...seeds({ smoke: 3 })], [1, 2, 3]);
+      assert.deepEqual([...generateSeeds({ smoke: 3 })], [1, 2, 3]);
       process.env.STORM_LAB_SEED = "42";
-      assert.deepEqual([...seeds({ smoke: 3 })], [42]);
+      assert.deepEqual([...generateSeeds({ smoke: 3 })], [42]);
     } finally {
       if (seed === undefined) delete process.env.STORM_LAB_SEED;
       else process.env.STORM_LAB_SEED = seed;

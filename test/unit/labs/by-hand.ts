@@ -15,7 +15,7 @@ export interface Emitted {
   readonly messageId: unknown;
 }
 
-export interface SpoutByHand<S extends IRichSpout> {
+export interface SpoutHarness<S extends IRichSpout> {
   readonly spout: S;
   readonly emitted: Emitted[];
   readonly errors: Error[];
@@ -24,20 +24,24 @@ export interface SpoutByHand<S extends IRichSpout> {
   drain(onEmit?: (emitted: Emitted) => void): Promise<void>;
 }
 
-export interface BoltByHand {
+export interface BoltHarness {
   readonly emitted: Array<{ readonly anchors: unknown; readonly values: readonly unknown[] }>;
   readonly acked: Tuple[];
   readonly resets: Tuple[];
   readonly published: ReadonlyMap<string, Published | (() => Published)>;
   execute(tuple: Tuple): void;
   /** Resolves when the last `execute` has ended, if it returned a promise. */
-  settled(): Promise<void>;
+  waitUntilSettled(): Promise<void>;
 }
 
 /** No test needs so many calls. A spout that never ends then fails its test instead of blocking it. */
 const callsMax = 10_000_000;
 
-export async function openSpout<S extends IRichSpout>(spout: S, taskIndex = 0, taskCount = 1): Promise<SpoutByHand<S>> {
+export async function openSpout<S extends IRichSpout>(
+  spout: S,
+  taskIndex = 0,
+  taskCount = 1,
+): Promise<SpoutHarness<S>> {
   const published = new Map<string, Published | (() => Published)>();
   const emitted: Emitted[] = [];
   const errors: Error[] = [];
@@ -53,7 +57,7 @@ export async function openSpout<S extends IRichSpout>(spout: S, taskIndex = 0, t
       exhausted = true;
     },
   } as unknown as SpoutOutputCollector;
-  await spout.open({}, contextOf(published, taskIndex, taskCount), collector);
+  await spout.open({}, createContext(published, taskIndex, taskCount), collector);
   const drain = async (onEmit?: (emitted: Emitted) => void): Promise<void> => {
     exhausted = false;
     let seen = emitted.length;
@@ -67,7 +71,7 @@ export async function openSpout<S extends IRichSpout>(spout: S, taskIndex = 0, t
   return { spout, emitted, errors, published, drain };
 }
 
-export async function prepareBolt(bolt: BoltComponent): Promise<BoltByHand> {
+export async function prepareBolt(bolt: BoltComponent): Promise<BoltHarness> {
   const published = new Map<string, Published | (() => Published)>();
   const emitted: Array<{ anchors: unknown; values: readonly unknown[] }> = [];
   const acked: Tuple[] = [];
@@ -82,20 +86,20 @@ export async function prepareBolt(bolt: BoltComponent): Promise<BoltByHand> {
     resetTimeout: (tuple: Tuple) => void resets.push(tuple),
   } as unknown as OutputCollector;
   const rich = bolt as IRichBolt;
-  await rich.prepare({}, contextOf(published, 0, 1), collector);
+  await rich.prepare({}, createContext(published, 0, 1), collector);
   let last: void | Promise<void>;
   const execute = (tuple: Tuple): void => {
     last = rich.execute(tuple);
   };
-  return { emitted, acked, resets, published, execute, settled: async () => last };
+  return { emitted, acked, resets, published, execute, waitUntilSettled: async () => last };
 }
 
-export function publishedValue(source: { readonly published: SpoutByHand<IRichSpout>["published"] }, name: string) {
+export function getPublished(source: { readonly published: SpoutHarness<IRichSpout>["published"] }, name: string) {
   const value = source.published.get(name);
   return typeof value === "function" ? value() : value;
 }
 
-function contextOf(published: Map<string, Published | (() => Published)>, taskIndex: number, taskCount: number) {
+function createContext(published: Map<string, Published | (() => Published)>, taskIndex: number, taskCount: number) {
   const tasks = Array.from({ length: taskCount }, (_, index) => index + 1);
   return {
     thisTaskIndex: taskIndex,
@@ -106,7 +110,7 @@ function contextOf(published: Map<string, Published | (() => Published)>, taskIn
   } as unknown as TopologyContext;
 }
 
-export function tupleOf(values: readonly unknown[], ...fields: readonly string[]): Tuple {
+export function createTuple(values: readonly unknown[], ...fields: readonly string[]): Tuple {
   return {
     getString: (index: number) => values[index] as string,
     getNumber: (index: number) => values[index] as number,

@@ -1,16 +1,16 @@
 /** Tests the labs in Java as far as that needs no Java: their texts, and what the checks make of a Java worker's log. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { type LabCluster, labFiles, readLabTexts } from "../../../labs/engine/index.ts";
+import { type LabCluster, readLabFiles, readLabTexts } from "../../../labs/engine/index.ts";
 import { labTable } from "../../../labs/lab-table.ts";
-import { must, realRuntime } from "../../../src/base/index.ts";
+import { createRealRuntime, must } from "../../../src/base/index.ts";
 import { repositoryRoot } from "../../kit/index.ts";
 
 const root = `${repositoryRoot}/labs`;
-const runtime = realRuntime({ name: "test", self: { command: [process.execPath] }, level: "error" });
-const inJava = (id: string) => must(labTable.find((lab) => lab.id === id)?.java, `${id} in Java`);
+const runtime = createRealRuntime({ name: "test", self: { command: [process.execPath] }, level: "error" });
+const getJavaLab = (id: string) => must(labTable.find((lab) => lab.id === id)?.java, `${id} in Java`);
 
-for (const lab of [inJava("word-count"), inJava("drpc")])
+for (const lab of [getJavaLab("word-count"), getJavaLab("drpc")])
   describe(`${lab.id} in Java`, () => {
     it("has the steps of the TypeScript form in its texts, in the same order", async () => {
       const original = await readLabTexts(
@@ -26,14 +26,14 @@ for (const lab of [inJava("word-count"), inJava("drpc")])
     });
 
     it("builds the jar that its texts name", async () => {
-      const pom = new TextDecoder().decode((await labFiles(runtime, root, lab, "starter")).get("pom.xml"));
+      const pom = new TextDecoder().decode((await readLabFiles(runtime, root, lab, "starter")).get("pom.xml"));
       const jar = `target/${/<artifactId>(.*?)</.exec(pom)?.[1]}.jar`;
       for (const { steps } of Object.values(await readLabTexts(runtime, root, lab)))
         assert.deepEqual(new Set(JSON.stringify([...steps]).match(/target\/[\w-]+\.jar/g)), new Set([jar]));
     });
 
     it("names only files that the student has", async () => {
-      const files = await labFiles(runtime, root, lab, "starter");
+      const files = await readLabFiles(runtime, root, lab, "starter");
       for (const { steps } of Object.values(await readLabTexts(runtime, root, lab))) {
         const named = JSON.stringify([...steps]).match(/[\w/-]+\.(ts|java)\b/g);
         assert.deepEqual(
@@ -58,7 +58,7 @@ describe("the checks of a word count in Java", () => {
     ];
     const inputStats = [{ stream: "default", acked: 59 }];
     const cluster = {
-      place: { runtime },
+      context: { runtime },
       isJava: async () => true,
       topology: async () => ({
         id: "wordcount2-1",
@@ -69,7 +69,7 @@ describe("the checks of a word count in Java", () => {
       workerLog: async () => log,
       ui: { component: async () => ({ executors, inputStats, outputStats, executorStats: [{ emitted: 8 }] }) },
     } as unknown as LabCluster;
-    const found = must(inJava("word-count").steps.find(({ id }) => id === step)?.check, "a check");
+    const found = must(getJavaLab("word-count").steps.find(({ id }) => id === step)?.check, "a check");
     return found({ runtime, cluster, folder: `${root}/word-count/text`, baselines: new Map() });
   }
   const printed = "task 7: {the=1}\ntask 8: {the=9}\ntask 7: {the=40, 千=10}\n";

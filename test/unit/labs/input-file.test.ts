@@ -16,7 +16,7 @@ before(() => {
 });
 after(() => rmSync(folder, { recursive: true, force: true }));
 
-function refusalOf(...args: string[]): StormLabError {
+function catchError(...args: string[]): StormLabError {
   try {
     wordCount(args);
   } catch (error) {
@@ -40,16 +40,16 @@ test("a relative --input path is resolved against the working folder", () => {
 
 test("a missing input file is refused with SL-FILE-MISSING", () => {
   const path = join(folder, "none.txt");
-  const error = refusalOf("--input", path);
+  const error = catchError("--input", path);
   assert.equal(error.code, "SL-FILE-MISSING");
   assert.equal(error.exitCode, 2);
   assert.equal(error.message, `${path} does not exist`);
   writeFileSync(join(folder, "plain"), "");
-  assert.equal(refusalOf("--input", join(folder, "plain", "below")).code, "SL-FILE-MISSING");
+  assert.equal(catchError("--input", join(folder, "plain", "below")).code, "SL-FILE-MISSING");
 });
 
 test("a directory as input is refused with SL-FILE-DIRECTORY", () => {
-  const error = refusalOf("--input", folder);
+  const error = catchError("--input", folder);
   assert.equal(error.code, "SL-FILE-DIRECTORY");
   assert.equal(error.message, `${folder} is a directory`);
 });
@@ -57,21 +57,21 @@ test("a directory as input is refused with SL-FILE-DIRECTORY", () => {
 test("a pipe as input is refused with SL-FILE-PIPE, since several tasks cannot share it", () => {
   const path = join(folder, "pipe");
   execFileSync("mkfifo", [path]);
-  assert.equal(refusalOf("--input", path).code, "SL-FILE-PIPE");
+  assert.equal(catchError("--input", path).code, "SL-FILE-PIPE");
 });
 
 test("an input file without read permission is refused with SL-FILE-UNREADABLE", () => {
-  if (process.getuid?.() === 0) return asNobody();
+  if (process.getuid?.() === 0) return checkAsNobody();
   const path = join(folder, "secret.txt");
   writeFileSync(path, "a");
   chmodSync(path, 0);
-  const error = refusalOf("--input", path);
+  const error = catchError("--input", path);
   assert.equal(error.code, "SL-FILE-UNREADABLE");
   assert.match(error.why, /EACCES/);
 });
 
 /** Root may read every file, so a child process without root's rights asks the same question. */
-function asNobody(): void {
+function checkAsNobody(): void {
   const path = join(folder, "secret-of-root.txt");
   writeFileSync(path, "a");
   chmodSync(path, 0o600);
@@ -84,8 +84,8 @@ function asNobody(): void {
     try { inputFile(["--input", ${JSON.stringify(path)}]); } catch (error) {
       process.stdout.write(JSON.stringify([error.code, error.exitCode, error.why]));
     }`;
-  const said = execFileSync(process.execPath, ["--input-type=module", "-e", script], { encoding: "utf8" });
-  const [code, exitCode, why] = JSON.parse(said) as [string, number, string];
+  const output = execFileSync(process.execPath, ["--input-type=module", "-e", script], { encoding: "utf8" });
+  const [code, exitCode, why] = JSON.parse(output) as [string, number, string];
   assert.equal(code, "SL-FILE-UNREADABLE");
   assert.equal(exitCode, 2);
   assert.match(why, /EACCES/);
@@ -93,12 +93,12 @@ function asNobody(): void {
 
 test("unknown or malformed args are refused with SL-TOPOLOGY-ARGUMENT", () => {
   for (const args of [["--inptu", "x"], ["x"], ["--input"], ["--input", ""], ["--input", "a", "b"]]) {
-    const error = refusalOf(...args);
+    const error = catchError(...args);
     assert.equal(error.code, "SL-TOPOLOGY-ARGUMENT");
     assert.equal(error.exitCode, 2);
     assert.equal(error.message, `the word count does not understand: ${args.join(" ")}`);
     assert.equal(error.hint, "its only argument is --input FILE");
   }
-  assert.equal(refusalOf("--input", "").why, "the name of the file is empty");
-  assert.equal(refusalOf("--inptu", "x").why, "Unknown option '--inptu'");
+  assert.equal(catchError("--input", "").why, "the name of the file is empty");
+  assert.equal(catchError("--inptu", "x").why, "Unknown option '--inptu'");
 });

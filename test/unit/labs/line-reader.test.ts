@@ -24,13 +24,13 @@ function read(reader: LineReader, chunks: readonly Uint8Array[]): Line[] {
   return lines;
 }
 
-function textsOf(...chunks: string[]): string[] {
+function readTexts(...chunks: string[]): string[] {
   const bytes = chunks.map((chunk) => Buffer.from(chunk));
   return read(new LineReader(0, 1), bytes).map((line) => line.text);
 }
 
 /** Implements the same rule in another way. */
-function expectedLines(bytes: Uint8Array): string[] {
+function computeExpectedLines(bytes: Uint8Array): string[] {
   const lines = Buffer.from(bytes).toString("latin1").split("\n");
   if (lines.at(-1) === "") lines.pop();
   return lines.map((line) => Buffer.from(line.replace(/\r$/, ""), "latin1").toString("utf8"));
@@ -39,16 +39,16 @@ function expectedLines(bytes: Uint8Array): string[] {
 const lineBytes = fc.constantFrom(0x0a, 0x0a, 0x0d, 0x20, 0x61, 0xe4, 0xb8, 0xad, 0xff, 0xef, 0xbb, 0xbf);
 
 test("lines end with LF or CR LF, and the last one needs no newline", () => {
-  assert.deepEqual(textsOf(""), []);
-  assert.deepEqual(textsOf("\n"), [""]);
-  assert.deepEqual(textsOf("a\nb\n"), ["a", "b"]);
-  assert.deepEqual(textsOf("a\r\n\r\nb\r"), ["a", "", "b"]);
-  assert.deepEqual(textsOf("a\r\r\nb\rc"), ["a\r", "b\rc"], "one CR is dropped, and only before the line's end");
-  assert.deepEqual(textsOf("a\u2028b\u0085c"), ["a\u2028b\u0085c"], "no other character ends a line");
+  assert.deepEqual(readTexts(""), []);
+  assert.deepEqual(readTexts("\n"), [""]);
+  assert.deepEqual(readTexts("a\nb\n"), ["a", "b"]);
+  assert.deepEqual(readTexts("a\r\n\r\nb\r"), ["a", "", "b"]);
+  assert.deepEqual(readTexts("a\r\r\nb\rc"), ["a\r", "b\rc"], "one CR is dropped, and only before the line's end");
+  assert.deepEqual(readTexts("a\u2028b\u0085c"), ["a\u2028b\u0085c"], "no other character ends a line");
 });
 
 test("a byte order mark stays in the text, as Java leaves it", () => {
-  assert.deepEqual(textsOf("\ufeffa\n"), ["\ufeffa"]);
+  assert.deepEqual(readTexts("\ufeffa\n"), ["\ufeffa"]);
 });
 
 test("lines are read correctly when a chunk boundary splits a character or CR LF", () => {
@@ -76,7 +76,7 @@ test("each line is read once, by the task for its number, for any bytes, chunks 
       lines.sort((a, b) => a.number - b.number);
       assert.deepEqual(
         lines.map((line) => line.text),
-        expectedLines(Buffer.concat(bytes)),
+        computeExpectedLines(Buffer.concat(bytes)),
       );
       assert.deepEqual(
         lines.map((line) => line.number),

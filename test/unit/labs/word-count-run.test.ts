@@ -23,7 +23,7 @@ import { SplitBolt } from "../../../labs/word-count/solution/split-bolt.ts";
 import solution from "../../../labs/word-count/solution/topology.ts";
 import starter from "../../../labs/word-count/starter/topology.ts";
 import { toConf } from "../../../src/topology/index.ts";
-import { bundledTextTotals, countWords, digestOf } from "../../kit/word-count.ts";
+import { bundledTextTotals, computeDigest, countWords } from "../../kit/word-count.ts";
 
 let folder = "";
 before(() => {
@@ -45,7 +45,7 @@ async function run({ name, conf, topology }: TopologyDefinition, workers: number
   return { report, counts: new Map(Object.entries(report.results.counts ?? {}) as Array<[string, number]>), errors };
 }
 
-function fileOf(bytes: string | Uint8Array): string {
+function writeInput(bytes: string | Uint8Array): string {
   const path = join(folder, "text.txt");
   writeFileSync(path, bytes);
   return path;
@@ -53,7 +53,7 @@ function fileOf(bytes: string | Uint8Array): string {
 
 test("the solution counts the bundled text correctly, and acks every line", async () => {
   const { report, counts, errors } = await run(solution([]), 2);
-  assert.equal(digestOf(counts), bundledTextTotals.sha256);
+  assert.equal(computeDigest(counts), bundledTextTotals.sha256);
   assert.equal(report.components.spout?.acked, bundledTextTotals.lines);
   assert.equal(report.components.spout?.failed, 0);
   assert.deepEqual(errors, []);
@@ -65,7 +65,7 @@ test("the solution agrees with the independent count, for edge-case texts on 1 a
   for (const text of texts) {
     const bytes = Buffer.from(text);
     for (const workers of [1, 4]) {
-      const { counts, report } = await run(solution(["--input", fileOf(bytes)]), workers);
+      const { counts, report } = await run(solution(["--input", writeInput(bytes)]), workers);
       assert.deepEqual(counts, countWords(bytes).counts);
       assert.equal(report.components.spout?.acked, countWords(bytes).lines);
     }
@@ -73,7 +73,7 @@ test("the solution agrees with the independent count, for edge-case texts on 1 a
 });
 
 test("the solution reports invalid UTF-8 once, and completes the run", async () => {
-  const path = fileOf(Buffer.from("ok\n\xff\n\xfe\n\xff ok", "latin1"));
+  const path = writeInput(Buffer.from("ok\n\xff\n\xfe\n\xff ok", "latin1"));
   const { report, counts, errors } = await run(solution(["--input", path]), 2);
   assert.deepEqual(
     errors.map((error) => error.code),
@@ -117,7 +117,7 @@ class StumblingBolt extends BaseRichBolt {
 test("the solution replays a failed line until it is acked, and counts it once", async () => {
   const lines = Array.from({ length: 3000 }, (_, index) => `line ${index}`).join("\n");
   const builder = new TopologyBuilder();
-  const spout = builder.setSpout("spout", new FileSpout(fileOf(lines)), 2);
+  const spout = builder.setSpout("spout", new FileSpout(writeInput(lines)), 2);
   const stumbling = builder.setBolt("stumble", new StumblingBolt()).shuffleGrouping(spout);
   const words = builder.setBolt("split", new SplitBolt(), 2).shuffleGrouping(stumbling);
   builder.setBolt("count", new CountBolt(), 2).fieldsGrouping(words, ["word"]);
@@ -131,7 +131,7 @@ test("the solution replays a failed line until it is acked, and counts it once",
 test("the tutorial's starter doubles every count, and acks nothing", async () => {
   const text = Buffer.from("to be\r\nor not to be\r\n\r\nthat");
   const print = mock.method(console, "log", () => {});
-  const { report, counts } = await run(starter(["--input", fileOf(text)]), 2);
+  const { report, counts } = await run(starter(["--input", writeInput(text)]), 2);
   const prints = print.mock.callCount();
   print.mock.restore();
   assert.equal(prints, report.components.wordcountbolt?.executed);

@@ -11,7 +11,7 @@ import { SplitBolt } from "../../../labs/word-count/solution/split-bolt.ts";
 import wordCount from "../../../labs/word-count/solution/topology.ts";
 import { assertEvery } from "../../kit/index.ts";
 import { countWords } from "../../kit/word-count.ts";
-import { openSpout, prepareBolt, publishedValue, tupleOf } from "./by-hand.ts";
+import { createTuple, getPublished, openSpout, prepareBolt } from "./by-hand.ts";
 
 let folder = "";
 before(() => {
@@ -19,20 +19,20 @@ before(() => {
 });
 after(() => rmSync(folder, { recursive: true, force: true }));
 
-function fileOf(name: string, bytes: string | Uint8Array): string {
+function writeInput(name: string, bytes: string | Uint8Array): string {
   const path = join(folder, name);
   writeFileSync(path, bytes);
   return path;
 }
 
-async function linesOf(path: string): Promise<unknown[]> {
+async function readLines(path: string): Promise<unknown[]> {
   const { emitted, drain } = await openSpout(new FileSpout(path));
   await drain();
   return emitted.map(({ values }) => values[0]);
 }
 
 test("FileSpout gives each line to one of its tasks, tracked by its number", async () => {
-  const path = fileOf("seven.txt", "1\n2\n3\n4\n5\n6\n7");
+  const path = writeInput("seven.txt", "1\n2\n3\n4\n5\n6\n7");
   for (const taskCount of [1, 2, 3, 9]) {
     const seen: string[] = [];
     for (let task = 0; task < taskCount; task++) {
@@ -51,15 +51,15 @@ test("FileSpout gives each line to one of its tasks, tracked by its number", asy
 test("FileSpout reads plain, gzip and brotli files, and empty ones", async () => {
   const text = "道可道\r\n\r\nlast";
   const lines = ["道可道", "", "last"];
-  assert.deepEqual(await linesOf(fileOf("plain.txt", text)), lines);
-  assert.deepEqual(await linesOf(fileOf("packed.gz", gzipSync(text))), lines);
-  assert.deepEqual(await linesOf(fileOf("packed.br", brotliCompressSync(text))), lines);
-  assert.deepEqual(await linesOf(fileOf("empty.txt", "")), []);
-  assert.deepEqual(await linesOf(fileOf("empty.br", brotliCompressSync(""))), []);
+  assert.deepEqual(await readLines(writeInput("plain.txt", text)), lines);
+  assert.deepEqual(await readLines(writeInput("packed.gz", gzipSync(text))), lines);
+  assert.deepEqual(await readLines(writeInput("packed.br", brotliCompressSync(text))), lines);
+  assert.deepEqual(await readLines(writeInput("empty.txt", "")), []);
+  assert.deepEqual(await readLines(writeInput("empty.br", brotliCompressSync(""))), []);
 });
 
 test("FileSpout returns a promise only when it must read from the file", async () => {
-  const path = fileOf("many.txt", "line\n".repeat(10_000));
+  const path = writeInput("many.txt", "line\n".repeat(10_000));
   const { spout, emitted } = await openSpout(new FileSpout(path));
   let promises = 0;
   while (emitted.length < 10_000) {
@@ -72,7 +72,7 @@ test("FileSpout returns a promise only when it must read from the file", async (
 });
 
 test("FileSpout replays a failed line, and never an acked one", async () => {
-  const path = fileOf("replay.txt", "a\nb\nc\n");
+  const path = writeInput("replay.txt", "a\nb\nc\n");
   const { spout, emitted, drain } = await openSpout(new FileSpout(path));
   let failures = 0;
   await drain(({ messageId }) => {
@@ -93,28 +93,28 @@ test("FileSpout replays a failed line, and never an acked one", async () => {
 });
 
 test("FileSpout replaces invalid UTF-8, counts the invalid lines of each task, and reports it once", async () => {
-  const path = fileOf("invalid.txt", Buffer.from("ok\nb\xe4d\nok\n\xff\nbad \xe4\xb8\n", "latin1"));
-  const told: Error[] = [];
+  const path = writeInput("invalid.txt", Buffer.from("ok\nb\xe4d\nok\n\xff\nbad \xe4\xb8\n", "latin1"));
+  const errors: Error[] = [];
   let invalidLines = 0;
   for (let task = 0; task < 2; task++) {
     const run = await openSpout(new FileSpout(path), task, 2);
     await run.drain();
-    invalidLines += publishedValue(run, "invalidUtf8Lines") as number;
-    told.push(...run.errors);
+    invalidLines += getPublished(run, "invalidUtf8Lines") as number;
+    errors.push(...run.errors);
   }
   assert.equal(invalidLines, 3);
-  assert.equal(told.length, 1);
-  assert.ok(told[0] instanceof StormLabError);
-  assert.equal(told[0].code, "SL-INPUT-UTF8");
-  assert.equal(told[0].message, `line 2 of ${path} is not valid UTF-8`);
-  assert.deepEqual(await linesOf(path), ["ok", "b\ufffdd", "ok", "\ufffd", "bad \ufffd"]);
+  assert.equal(errors.length, 1);
+  assert.ok(errors[0] instanceof StormLabError);
+  assert.equal(errors[0].code, "SL-INPUT-UTF8");
+  assert.equal(errors[0].message, `line 2 of ${path} is not valid UTF-8`);
+  assert.deepEqual(await readLines(path), ["ok", "b\ufffdd", "ok", "\ufffd", "bad \ufffd"]);
 });
 
 test("FileSpout rejects a missing or corrupt file with its path and the cause", async () => {
-  const whole = brotliCompressSync("line\n".repeat(1000));
+  const intact = brotliCompressSync("line\n".repeat(1000));
   for (const path of [
-    fileOf("torn.br", whole.subarray(0, whole.length - 5)),
-    fileOf("no.gz", "not packed"),
+    writeInput("torn.br", intact.subarray(0, intact.length - 5)),
+    writeInput("no.gz", "not packed"),
     join(folder, "none"),
     join(folder, "none.br"),
   ]) {
@@ -130,7 +130,7 @@ test("FileSpout rejects a missing or corrupt file with its path and the cause", 
 
 test("SplitBolt cuts at U+0020 only, leaves empty words out, anchors each word and acks the line", async () => {
   const bolt = await prepareBolt(new SplitBolt());
-  const tuple = tupleOf([" To  be,\tor\u00a0not\u3000to be "]);
+  const tuple = createTuple([" To  be,\tor\u00a0not\u3000to be "]);
   bolt.execute(tuple);
   assert.deepEqual(
     bolt.emitted.map(({ values }) => values),
@@ -142,7 +142,7 @@ test("SplitBolt cuts at U+0020 only, leaves empty words out, anchors each word a
   );
   assertEvery(bolt.emitted, ({ anchors }) => anchors === tuple);
   assert.deepEqual(bolt.acked, [tuple]);
-  const empty = tupleOf([""]);
+  const empty = createTuple([""]);
   bolt.execute(empty);
   assert.equal(bolt.emitted.length, 3);
   assert.deepEqual(bolt.acked, [tuple, empty]);
@@ -151,11 +151,11 @@ test("SplitBolt cuts at U+0020 only, leaves empty words out, anchors each word a
 test("SplitBolt splits a very long line in steps, resets its timeout, and emits the same words", async () => {
   const long = ` ${"word  道 x ".repeat(50_000)}${"y".repeat(200_000)} end`;
   const bolt = await prepareBolt(new SplitBolt());
-  const tuple = tupleOf([long]);
+  const tuple = createTuple([long]);
   bolt.execute(tuple);
   assert.equal(bolt.acked.length, 0, "it gives way before it is done");
   assert.ok(bolt.emitted.length < 40_000);
-  await bolt.settled();
+  await bolt.waitUntilSettled();
   assert.deepEqual(bolt.acked, [tuple]);
   assert.ok(
     bolt.resets.length > 5 && bolt.resets.every((reset) => reset === tuple),
@@ -169,8 +169,8 @@ test("SplitBolt splits a very long line in steps, resets its timeout, and emits 
 
 test("CountBolt publishes a live map of its counts", async () => {
   const bolt = await prepareBolt(new CountBolt());
-  const counts = publishedValue(bolt, "counts") as ReadonlyMap<string, Published>;
-  for (const word of ["a", "b", "a"]) bolt.execute(tupleOf([word, 1]));
+  const counts = getPublished(bolt, "counts") as ReadonlyMap<string, Published>;
+  for (const word of ["a", "b", "a"]) bolt.execute(createTuple([word, 1]));
   assert.deepEqual(
     [...counts],
     [
@@ -211,8 +211,8 @@ test("the components agree with the independent count on edge-case texts", async
     const bytes = Buffer.from(text, text.includes("\xff") ? "latin1" : "utf8");
     const split = await prepareBolt(new SplitBolt());
     const count = await prepareBolt(new CountBolt());
-    for (const line of await linesOf(fileOf("odd.txt", bytes))) split.execute(tupleOf([line]));
-    for (const { values } of split.emitted) count.execute(tupleOf(values));
-    assert.deepEqual(publishedValue(count, "counts"), countWords(bytes).counts, JSON.stringify(text));
+    for (const line of await readLines(writeInput("odd.txt", bytes))) split.execute(createTuple([line]));
+    for (const { values } of split.emitted) count.execute(createTuple(values));
+    assert.deepEqual(getPublished(count, "counts"), countWords(bytes).counts, JSON.stringify(text));
   }
 });

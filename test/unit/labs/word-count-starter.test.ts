@@ -10,7 +10,7 @@ import wordCount from "../../../labs/word-count/starter/topology.ts";
 import { WordCountBolt } from "../../../labs/word-count/starter/word-count-bolt.ts";
 import { toConf } from "../../../src/topology/index.ts";
 import { bundledTextTotals, bundledTextUrl, countWords, sampleTextUrl } from "../../kit/word-count.ts";
-import { openSpout, prepareBolt, publishedValue, tupleOf } from "./by-hand.ts";
+import { createTuple, getPublished, openSpout, prepareBolt } from "./by-hand.ts";
 
 let folder = "";
 before(() => {
@@ -50,7 +50,7 @@ test("the starter keeps its intended bug: each spout task reads the whole file, 
 
 test("the starter keeps its intended bug: its bolts neither anchor nor ack", async () => {
   const split = await prepareBolt(new SplitBolt());
-  split.execute(tupleOf(["to  be"], "line"));
+  split.execute(createTuple(["to  be"], "line"));
   assert.deepEqual(split.emitted, [
     { anchors: undefined, values: ["to", "1"] },
     { anchors: undefined, values: ["be", "1"] },
@@ -58,12 +58,12 @@ test("the starter keeps its intended bug: its bolts neither anchor nor ack", asy
   assert.deepEqual(split.acked, []);
   const print = mock.method(console, "log", () => {});
   const count = await prepareBolt(new WordCountBolt());
-  for (const word of ["to", "be", "to"]) count.execute(tupleOf([word, "1"], "word", "num"));
+  for (const word of ["to", "be", "to"]) count.execute(createTuple([word, "1"], "word", "num"));
   const printed = print.mock.calls.map((call) => call.arguments.join());
   print.mock.restore();
   assert.deepEqual(printed, ["{to=1}", "{to=1, be=1}", "{to=2, be=1}"]);
   assert.deepEqual(
-    publishedValue(count, "counts"),
+    getPublished(count, "counts"),
     new Map([
       ["to", 2],
       ["be", 1],

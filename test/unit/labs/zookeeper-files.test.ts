@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import type { FolderAsked } from "../../../labs/engine/index.ts";
+import type { FolderCheckContext } from "../../../labs/engine/index.ts";
 import { areWritten } from "../../../labs/zookeeper/three-servers.ts";
 import { SimulatedWorld } from "../../../src/base/index.ts";
 
@@ -10,7 +10,7 @@ const servers = "server.1=127.0.0.1:8001:9001\nserver.2=127.0.0.1:8002:9002\nser
 type Files = Readonly<Record<string, string>>;
 
 /** The files from the lab's text. */
-function right(): Record<string, string> {
+function createValidFiles(): Record<string, string> {
   const files = [1, 2, 3].map((id) => {
     const data = `./zk-data/800${id}/data`;
     const rest = `tickTime=2000\ninitLimit=10\nsyncLimit=5\nclientPort=218${id}`;
@@ -22,43 +22,43 @@ function right(): Record<string, string> {
   return Object.assign({}, ...files);
 }
 
-async function seen(files: Files): Promise<{ met: boolean; text: string }> {
+async function runCheck(files: Files): Promise<{ met: boolean; text: string }> {
   const world = new SimulatedWorld({ seed: 1 });
   const { runtime } = world.start({ host: "desk" });
-  const asking = async () => {
+  const writeAndCheck = async () => {
     await runtime.fs.makeDirectory(folder);
     for (const [name, text] of Object.entries(files)) {
       const path = `${folder}/${name}`;
       await runtime.fs.makeDirectory(path.slice(0, path.lastIndexOf("/")));
       await runtime.fs.writeFile(path, new TextEncoder().encode(text));
     }
-    const asked: FolderAsked = { runtime, folder, baselines: new Map() };
+    const asked: FolderCheckContext = { runtime, folder, baselines: new Map() };
     return areWritten(asked);
   };
-  const { met, seen } = await world.finish(asking(), { what: "the check" });
+  const { met, seen } = await world.finish(writeAndCheck(), { what: "the check" });
   return { met, text: seen.en };
 }
 
 /** Returns the right files with one of them changed. */
 async function withChange(name: string, change: (text: string) => string | null): Promise<string> {
-  const files = right();
+  const files = createValidFiles();
   const text = change(files[name] ?? "");
   if (text === null) delete files[name];
   else files[name] = text;
-  const { met, text: told } = await seen(files);
-  assert.equal(met, false, told);
-  return told;
+  const { met, text: actual } = await runCheck(files);
+  assert.equal(met, false, actual);
+  return actual;
 }
 
 describe("the check of three configurations written by hand", () => {
   it("passes for the files in the lab's text, and fails without files", async () => {
-    assert.deepEqual(await seen(right()), { met: true, text: "3 of 3 configurations are right" });
-    assert.deepEqual(await seen({}), { met: false, text: "0 of 3 configurations are right" });
+    assert.deepEqual(await runCheck(createValidFiles()), { met: true, text: "3 of 3 configurations are right" });
+    assert.deepEqual(await runCheck({}), { met: false, text: "0 of 3 configurations are right" });
   });
 
   it("names a mistyped key with its file and line", async () => {
-    const told = await withChange("8002/zoo.cfg", (text) => text.replace("clientPort", "clientport"));
-    assert.equal(told, '8002/zoo.cfg, line 5: "clientport" is not a key of ZooKeeper');
+    const result = await withChange("8002/zoo.cfg", (text) => text.replace("clientPort", "clientport"));
+    assert.equal(result, '8002/zoo.cfg, line 5: "clientport" is not a key of ZooKeeper');
   });
 
   it("names a myid that is missing, wrong or duplicated", async () => {
@@ -85,7 +85,7 @@ describe("the check of three configurations written by hand", () => {
 
   it("names a folder without a zoo.cfg", async () => {
     assert.equal(await withChange("8002/zoo.cfg", () => null), "2 of 3 configurations are right");
-    const told = await seen({ ...right(), "8004/other": "" });
-    assert.equal(told.text, "8004/zoo.cfg does not exist");
+    const result = await runCheck({ ...createValidFiles(), "8004/other": "" });
+    assert.equal(result.text, "8004/zoo.cfg does not exist");
   });
 });

@@ -6,7 +6,7 @@ import { type StormTopology, TopologyBuilder } from "../../../src/topology/index
 import { basicBolt, bolt, spout } from "../../kit/scripted-components.ts";
 import { withCode } from "../../kit/virtual-cluster.ts";
 
-function wordCount(sourceId = "lines"): StormTopology {
+function buildWordCount(sourceId = "lines"): StormTopology {
   const builder = new TopologyBuilder();
   builder.setSpout(sourceId, spout({ declares: ["line"], nextTuple: () => assert.fail("the real spout runs") }), 2);
   builder
@@ -41,7 +41,7 @@ function wordCount(sourceId = "lines"): StormTopology {
   return builder.createTopology();
 }
 
-function inWorld<T>(
+function runInWorld<T>(
   act: (runtime: Runtime) => Promise<T>,
   seed = 1,
 ): { readonly world: SimulatedWorld; readonly result: Promise<T> } {
@@ -53,7 +53,7 @@ function inWorld<T>(
 describe("completeTopology (Storm, Testing.completeTopology)", () => {
   it("runs a topology on mocked spouts and returns what every component emitted", async () => {
     const mockSources = { lines: [["a b a"], [""], ["b"]] };
-    const { result } = inWorld((runtime) => completeTopology(wordCount(), { mockSources, runtime }));
+    const { result } = runInWorld((runtime) => completeTopology(buildWordCount(), { mockSources, runtime }));
     const completed = await result;
     assert.deepEqual(
       completed.emitted("lines").map(({ values }) => values),
@@ -75,15 +75,15 @@ describe("completeTopology (Storm, Testing.completeTopology)", () => {
 
   it("works on the real clock, too, and with several workers", async () => {
     const mockSources = { lines: [["a b"], ["c"]] };
-    const completed = await completeTopology(wordCount(), { mockSources, conf: { "topology.workers": 3 } });
+    const completed = await completeTopology(buildWordCount(), { mockSources, conf: { "topology.workers": 3 } });
     assert.equal(completed.emitted("count").length, 3);
   });
 
   it("gives the same tuples and trace for the same seed on virtual time", async () => {
     const mockSources = { lines: Array.from({ length: 50 }, (_, index) => [`a b ${index}`]) };
     const runs = [7, 7, 8].map((seed) =>
-      inWorld(
-        (runtime) => completeTopology(wordCount(), { mockSources, runtime, conf: { "topology.workers": 2 } }),
+      runInWorld(
+        (runtime) => completeTopology(buildWordCount(), { mockSources, runtime, conf: { "topology.workers": 2 } }),
         seed,
       ),
     );
@@ -113,7 +113,7 @@ describe("completeTopology (Storm, Testing.completeTopology)", () => {
       .shuffleGrouping("s")
       .shuffleGrouping("s", "other");
     const mockSources = { s: [["x"], { stream: "other", values: ["y"] }] };
-    const { result } = inWorld((runtime) => completeTopology(builder.createTopology(), { mockSources, runtime }));
+    const { result } = runInWorld((runtime) => completeTopology(builder.createTopology(), { mockSources, runtime }));
     const completed = await result;
     assert.deepEqual(
       completed.emitted("b").map(({ values }) => values[0]),
@@ -137,7 +137,7 @@ describe("completeTopology (Storm, Testing.completeTopology)", () => {
       .setBolt("b", basicBolt({ declares: ["v"], execute: (tuple, out) => void out.emit([tuple.getValue(0)]) }))
       .shuffleGrouping("constructor")
       .shuffleGrouping("mocked");
-    const { result } = inWorld((runtime) =>
+    const { result } = runInWorld((runtime) =>
       completeTopology(builder.createTopology(), { mockSources: { mocked: [["mocked"]] }, runtime }),
     );
     const values = (await result).emitted("b").map(({ values: [value] }) => value);
@@ -146,7 +146,10 @@ describe("completeTopology (Storm, Testing.completeTopology)", () => {
 
   it("refuses a source that is no spout", async () => {
     for (const id of ["split", "nobody"]) {
-      await assert.rejects(completeTopology(wordCount(), { mockSources: { [id]: [] } }), withCode("SL-MOCK-SOURCE"));
+      await assert.rejects(
+        completeTopology(buildWordCount(), { mockSources: { [id]: [] } }),
+        withCode("SL-MOCK-SOURCE"),
+      );
     }
   });
 
@@ -155,7 +158,9 @@ describe("completeTopology (Storm, Testing.completeTopology)", () => {
     builder.setSpout("s", spout({ declares: ["v"], nextTuple: () => {} }));
     builder.setBolt("b", bolt({ execute: () => {} })).shuffleGrouping("s");
     const options = { mockSources: { s: [[1]] }, deadlineMs: 5000 };
-    const { world, result } = inWorld((runtime) => completeTopology(builder.createTopology(), { ...options, runtime }));
+    const { world, result } = runInWorld((runtime) =>
+      completeTopology(builder.createTopology(), { ...options, runtime }),
+    );
     await assert.rejects(result, withCode("SL-DEADLINE"));
     const { events } = world.trace;
     await world.run({ forMs: 100_000 });
@@ -166,7 +171,7 @@ describe("completeTopology (Storm, Testing.completeTopology)", () => {
     const builder = new TopologyBuilder();
     builder.setSpout("s", spout({ declares: ["v"], nextTuple: () => {} }));
     builder.setBolt("b", bolt({ execute: () => assert.fail("odd") })).shuffleGrouping("s");
-    const { result } = inWorld((runtime) =>
+    const { result } = runInWorld((runtime) =>
       completeTopology(builder.createTopology(), { mockSources: { s: [[1]] }, runtime }),
     );
     await assert.rejects(result, withCode("SL-COMPONENT-FAILED"));

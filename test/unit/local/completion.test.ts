@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { planTopology } from "../../../src/executor/index.ts";
-import { dealTasks } from "../../../src/local/assign.ts";
+import { assignTasks } from "../../../src/local/assign.ts";
 import { Completion } from "../../../src/local/completion.ts";
 import { TopologyBuilder } from "../../../src/topology/index.ts";
 import { bolt, spout } from "../../kit/scripted-components.ts";
@@ -10,7 +10,7 @@ const worker = (sent: number, received: number, quiet = true) => {
   return { sent, received, quiet, resting: quiet, keptAt: null };
 };
 /** Nothing moves in this worker, but a component at this depth holds tuples. */
-const keeping = (keptAt: number | null) => ({ sent: 0, received: 0, quiet: false, resting: true, keptAt });
+const createHoldingWorker = (keptAt: number | null) => ({ sent: 0, received: 0, quiet: false, resting: true, keptAt });
 
 describe("completion detection", () => {
   it("needs two equal snapshots of idle workers that have received all that was sent", () => {
@@ -41,13 +41,13 @@ describe("completion detection", () => {
 
   it("first flushes the buffering components that are nearest to the spouts", () => {
     const completion = new Completion();
-    const looks = [keeping(3), keeping(null), keeping(2)];
+    const looks = [createHoldingWorker(3), createHoldingWorker(null), createHoldingWorker(2)];
     assert.deepEqual([completion.check(looks), completion.check(looks)], [null, { keptAt: 2 }]);
-    const still = [worker(0, 0), keeping(3)];
+    const still = [worker(0, 0), createHoldingWorker(3)];
     assert.deepEqual([completion.check(still), completion.check(still)], [null, { keptAt: 3 }]);
-    const moving = [worker(0, 0, false), keeping(3)];
+    const moving = [worker(0, 0, false), createHoldingWorker(3)];
     assert.deepEqual([completion.check(moving), completion.check(moving)], [null, null]);
-    const forgotten = [keeping(null)];
+    const forgotten = [createHoldingWorker(null)];
     assert.deepEqual([completion.check(forgotten), completion.check(forgotten)], [null, null], "a tuple never acked");
   });
 });
@@ -63,9 +63,9 @@ describe("the tasks of workers", () => {
 
   it("are assigned executor by executor, round-robin (Storm, default scheduler)", () => {
     // The executors are __acker [1], b [2–4], b [5–6], s [7] and s [8].
-    assert.deepEqual([...dealTasks(plan, 1).values()], [[1, 2, 3, 4, 5, 6, 7, 8]]);
+    assert.deepEqual([...assignTasks(plan, 1).values()], [[1, 2, 3, 4, 5, 6, 7, 8]]);
     assert.deepEqual(
-      [...dealTasks(plan, 2).values()],
+      [...assignTasks(plan, 2).values()],
       [
         [1, 5, 6, 8],
         [2, 3, 4, 7],
@@ -74,7 +74,7 @@ describe("the tasks of workers", () => {
   });
 
   it("leave no worker empty: with more workers than executors the last are left out", () => {
-    assert.equal(dealTasks(plan, 40).size, 5);
-    for (const tasks of dealTasks(plan, 40).values()) assert.ok(tasks.length > 0);
+    assert.equal(assignTasks(plan, 40).size, 5);
+    for (const tasks of assignTasks(plan, 40).values()) assert.ok(tasks.length > 0);
   });
 });

@@ -6,11 +6,11 @@ import { ListRecord, listSpout } from "../../kit/list-spout.ts";
 import { bolt, spout } from "../../kit/scripted-components.ts";
 import { VirtualCluster, withCode } from "../../kit/virtual-cluster.ts";
 
-const numbers = (count: number) => Array.from({ length: count }, (_, index) => [index]);
+const numberTuples = (count: number) => Array.from({ length: count }, (_, index) => [index]);
 
-function counting(record = new ListRecord(), count = 100) {
+function buildCounting(record = new ListRecord(), count = 100) {
   const builder = new TopologyBuilder();
-  builder.setSpout("s", listSpout(numbers(count), record));
+  builder.setSpout("s", listSpout(numberTuples(count), record));
   builder
     .setBolt(
       "b",
@@ -33,7 +33,7 @@ function counting(record = new ListRecord(), count = 100) {
 describe("LocalCluster (Storm, Local mode)", () => {
   it("runs a topology to completion, reports on it, and rejects further use after it is killed", async () => {
     const cluster = new VirtualCluster();
-    const topology = await cluster.submit(counting(), { "topology.workers": 2 }, "first");
+    const topology = await cluster.submit(buildCounting(), { "topology.workers": 2 }, "first");
     assert.equal(topology.name, "first");
     const report = await cluster.finish(topology.waitForCompletion(), "the end");
     assert.deepEqual({ ...report.results }, { executed: 100 });
@@ -47,26 +47,26 @@ describe("LocalCluster (Storm, Local mode)", () => {
     const cluster = new VirtualCluster();
     const records = [new ListRecord(), new ListRecord()];
     const [one, two] = [
-      await cluster.submit(counting(records[0]), {}, "one"),
-      await cluster.submit(counting(records[1], 50), {}, "two"),
+      await cluster.submit(buildCounting(records[0]), {}, "one"),
+      await cluster.submit(buildCounting(records[1], 50), {}, "two"),
     ];
-    await assert.rejects(cluster.submit(counting(), {}, "one"), withCode("SL-TOPOLOGY-EXISTS"));
+    await assert.rejects(cluster.submit(buildCounting(), {}, "one"), withCode("SL-TOPOLOGY-EXISTS"));
     await cluster.finish(Promise.all([one.waitForCompletion(), two.waitForCompletion()]), "both end");
     assert.deepEqual(
       records.map(({ acks }) => acks.length),
       [100, 50],
     );
     await cluster.finish(one.kill(), "killed");
-    await cluster.submit(counting(), {}, "one");
+    await cluster.submit(buildCounting(), {}, "one");
     await cluster.finish(cluster.cluster.shutdown(), "shut down");
   });
 
   it("refuses a name and a conf that Storm would refuse", async () => {
     const cluster = new VirtualCluster();
     for (const name of ["", "a/b", "a.b", "a:b", "a\\b"]) {
-      await assert.rejects(cluster.submit(counting(), {}, name), withCode("SL-TOPOLOGY-NAME"));
+      await assert.rejects(cluster.submit(buildCounting(), {}, name), withCode("SL-TOPOLOGY-NAME"));
     }
-    await assert.rejects(cluster.submit(counting(), { "topology.workers": 0 }), withCode("SL-CONF-VALUE"));
+    await assert.rejects(cluster.submit(buildCounting(), { "topology.workers": 0 }), withCode("SL-CONF-VALUE"));
   });
 
   it("waits no longer than the deadline, on its runtime's clock", async () => {
@@ -85,7 +85,7 @@ describe("LocalCluster (Storm, Local mode)", () => {
     const run = async (seed: number) => {
       const cluster = new VirtualCluster({ seed });
       const record = new ListRecord();
-      const report = await cluster.complete(counting(record), { "topology.workers": 3 });
+      const report = await cluster.complete(buildCounting(record), { "topology.workers": 3 });
       return { hash: cluster.world.trace.hash, acks: record.acks, report };
     };
     assert.deepEqual(await run(11), await run(11));
@@ -95,7 +95,7 @@ describe("LocalCluster (Storm, Local mode)", () => {
   it("runs on the real runtime when it is given none", async () => {
     await using cluster = new LocalCluster({ onError: (error) => assert.fail(error) });
     const record = new ListRecord();
-    const topology = await cluster.submitTopology("real", { "topology.workers": 2 }, counting(record));
+    const topology = await cluster.submitTopology("real", { "topology.workers": 2 }, buildCounting(record));
     await topology.waitForCompletion(30_000);
     assert.equal(record.acks.length, 100);
   });
@@ -103,7 +103,7 @@ describe("LocalCluster (Storm, Local mode)", () => {
   it("passes a topology's fatal error to onError, and waitForCompletion rejects with it", async () => {
     const cluster = new VirtualCluster();
     const builder = new TopologyBuilder();
-    builder.setSpout("s", listSpout(numbers(1), new ListRecord()));
+    builder.setSpout("s", listSpout(numberTuples(1), new ListRecord()));
     builder.setBolt("b", bolt({ execute: () => assert.fail("odd") })).shuffleGrouping("s");
     const topology = await cluster.submit(builder.createTopology());
     await assert.rejects(cluster.finish(topology.waitForCompletion(), "the end"), withCode("SL-COMPONENT-FAILED"));
@@ -162,7 +162,7 @@ describe("the context of a task", () => {
     const cluster = new VirtualCluster();
     const hook: TaskHook = {};
     const builder = new TopologyBuilder();
-    builder.setSpout("s", listSpout(numbers(10), new ListRecord()));
+    builder.setSpout("s", listSpout(numberTuples(10), new ListRecord()));
     builder
       .setBolt(
         "b",
@@ -193,7 +193,7 @@ describe("the context of a task", () => {
     assert.deepEqual({ ...(results.task as object) }, { 0: 1, 1: 1 });
     assert.deepEqual(
       (results.seen as number[]).toSorted((a, b) => a - b),
-      numbers(10).flat(),
+      numberTuples(10).flat(),
     );
   });
 });

@@ -18,22 +18,22 @@ export class CleanedLogs {
     this.runtime = this.world.start({ host: "node1", name: "ui" }).runtime;
   }
 
-  do<T>(promise: Promise<T>): Promise<T> {
+  run<T>(promise: Promise<T>): Promise<T> {
     return this.world.finish(promise, { what: "the disk", deadlineMs: 1000 * 24 * 60 * minuteMs });
   }
 
   /** `slot` has the form `<topology id>/<port>`. */
   async write(slot: string, name: string, size: number): Promise<void> {
     const path = `${root}/${slot}/${name}`;
-    await this.do(this.runtime.fs.makeDirectory(path.slice(0, path.lastIndexOf("/"))));
-    await this.do(this.runtime.fs.writeFile(path, Buffer.alloc(size, 1)));
+    await this.run(this.runtime.fs.makeDirectory(path.slice(0, path.lastIndexOf("/"))));
+    await this.run(this.runtime.fs.writeFile(path, Buffer.alloc(size, 1)));
   }
 
-  pass(ms: number): Promise<void> {
-    return this.do(pause(this.runtime.timers, ms));
+  passTime(ms: number): Promise<void> {
+    return this.run(pause(this.runtime.timers, ms));
   }
 
-  cleaner(settings: Partial<CleanerSettings> = {}, live?: () => Promise<LiveWorkers>): LogCleaner {
+  createCleaner(settings: Partial<CleanerSettings> = {}, live?: () => Promise<LiveWorkers>): LogCleaner {
     const usual = {
       intervalMs: 10 * minuteMs,
       ageMs: 10_080 * minuteMs,
@@ -48,7 +48,7 @@ export class CleanedLogs {
   }
 
   /** Returns every file's size, by `<topology id>/<port>/<name>`. */
-  async files(): Promise<Map<string, number>> {
+  async listFiles(): Promise<Map<string, number>> {
     const { fs } = this.runtime;
     const found = new Map<string, number>();
     const walk = async (folder: string): Promise<void> => {
@@ -58,7 +58,7 @@ export class CleanedLogs {
         else found.set(`${folder}/${name}`.slice(root.length + 1), stat?.size ?? 0);
       }
     };
-    await this.do(walk(root));
+    await this.run(walk(root));
     return found;
   }
 }

@@ -4,29 +4,32 @@ import { mkdir, symlink, writeFile } from "node:fs/promises";
 import { dirname } from "node:path";
 import { describe, it } from "node:test";
 import fc from "fast-check";
-import { realRuntime } from "../../../src/base/index.ts";
+import { createRealRuntime } from "../../../src/base/index.ts";
 import { LogViewer } from "../../../src/logviewer/index.ts";
 import { openLog } from "../../../src/logviewer/log-bytes.ts";
 import { searchLog } from "../../../src/logviewer/search.ts";
-import { type TemporaryDirectory, temporaryDirectory } from "../../kit/index.ts";
+import { createTemporaryDirectory, type TemporaryDirectory } from "../../kit/index.ts";
 
-const runtime = realRuntime({ name: "test", self: { command: [process.execPath] }, level: "error" });
+const runtime = createRealRuntime({ name: "test", self: { command: [process.execPath] }, level: "error" });
 const id = "wc-1-1700000000";
 
-async function viewerOf(directory: TemporaryDirectory, files: Readonly<Record<string, string>>): Promise<LogViewer> {
+async function createViewer(
+  directory: TemporaryDirectory,
+  files: Readonly<Record<string, string>>,
+): Promise<LogViewer> {
   for (const [path, text] of Object.entries(files)) {
     await mkdir(dirname(directory.join(path)), { recursive: true });
     await writeFile(directory.join(path), text);
   }
   const folders = { n1: [directory.join("n1")], n2: [directory.join("n2")] };
-  const urlOf = ({ host, name }: { readonly host: string; readonly name: string }) => `http://${host}/${name}?`;
-  return new LogViewer(runtime, { folders: () => Promise.resolve(folders), urlOf });
+  const toUrl = ({ host, name }: { readonly host: string; readonly name: string }) => `http://${host}/${name}?`;
+  return new LogViewer(runtime, { folders: () => Promise.resolve(folders), urlOf: toUrl });
 }
 
 /** Returns the answer. The bytes of a download become text. */
-async function ask(viewer: LogViewer, path: string) {
-  const [words = "", query = ""] = path.split("?");
-  const answer = await viewer.answer(words.split("/").map(decodeURIComponent), new Map(new URLSearchParams(query)));
+async function request(viewer: LogViewer, path: string) {
+  const [route = "", query = ""] = path.split("?");
+  const answer = await viewer.handle(route.split("/").map(decodeURIComponent), new Map(new URLSearchParams(query)));
   assert.ok(answer !== null, path);
   if (!("read" in answer)) return { status: answer.status, body: answer.body, headers: answer.headers ?? {} };
   const pieces: Buffer[] = [];
@@ -72,8 +75,8 @@ const hostileNames = [
 
 describe("the log viewer", () => {
   it("lists, shows and downloads the worker and daemon logs of each node", async () => {
-    await using directory = await temporaryDirectory();
-    const viewer = await viewerOf(directory, {
+    await using directory = await createTemporaryDirectory();
+    const viewer = await createViewer(directory, {
       [log]: "one\ntwo\nthree\n",
       [`n2/workers-artifacts/${id}/6700/worker.log`]: "other\n",
       [`n1/workers-artifacts/${id}/6700/worker.pid`]: "1",
@@ -81,41 +84,41 @@ describe("the log viewer", () => {
       "n2/supervisor.log": "supervises\n",
     });
     const name = `${id}/6700/worker.log`;
-    assert.deepEqual(JSON.parse((await ask(viewer, "listLogs")).body), [name]);
-    assert.deepEqual(JSON.parse((await ask(viewer, "searchLogs?topoId=another")).body), []);
-    assert.equal((await ask(viewer, `log?file=${name}`)).body, "one\ntwo\nthree\n");
-    assert.equal((await ask(viewer, `log?file=${name}&host=n2`)).body, "other\n");
-    const part = await ask(viewer, `log?file=${name}&start=4&length=4`);
+    assert.deepEqual(JSON.parse((await request(viewer, "listLogs")).body), [name]);
+    assert.deepEqual(JSON.parse((await request(viewer, "searchLogs?topoId=another")).body), []);
+    assert.equal((await request(viewer, `log?file=${name}`)).body, "one\ntwo\nthree\n");
+    assert.equal((await request(viewer, `log?file=${name}&host=n2`)).body, "other\n");
+    const part = await request(viewer, `log?file=${name}&start=4&length=4`);
     assert.deepEqual([part.body, part.headers], ["two\n", { "X-Log-Start": "4", "X-Log-Size": "14" }]);
-    assert.equal((await ask(viewer, `log?file=${name}&grep=t`)).body, "two\nthree\n");
-    assert.equal((await ask(viewer, "daemonlog?file=supervisor.log")).body, "supervises\n");
-    const given = await ask(viewer, `download?file=${name}`);
+    assert.equal((await request(viewer, `log?file=${name}&grep=t`)).body, "two\nthree\n");
+    assert.equal((await request(viewer, "daemonlog?file=supervisor.log")).body, "supervises\n");
+    const given = await request(viewer, `download?file=${name}`);
     assert.equal(given.body, "one\ntwo\nthree\n");
     assert.deepEqual(given.headers, {
       "Content-Disposition": `attachment; filename="n1-${id}-6700-worker.log"`,
     });
-    assert.equal((await ask(viewer, "daemondownload?file=nimbus.log")).body, "leads\n");
-    const dumps = await ask(viewer, `dumps/${id}/n1:6700`);
+    assert.equal((await request(viewer, "daemondownload?file=nimbus.log")).body, "leads\n");
+    const dumps = await request(viewer, `dumps/${id}/n1:6700`);
     assert.deepEqual([dumps.status, dumps.body], [200, ""]);
     for (const path of ["x/n1:6700", `${id}/n1:1`, `${id}/n3:6700`, `${id}/6700`, `${id}/n1:6700/worker.log`])
-      assert.equal((await ask(viewer, `dumps/${path}`)).status, 404, path);
-    assert.deepEqual(JSON.parse((await ask(viewer, "listLogs?port=6700")).body), [name]);
-    assert.match((await ask(viewer, "listLogs?port=x")).body, /Could not make an integer/);
-    assert.equal((await ask(viewer, `log?file=${name}&length=99999999`)).body, "one\ntwo\nthree\n");
-    assert.equal((await ask(viewer, `log?file=${name}&start=14`)).body, "");
-    const beyond = await ask(viewer, `log?file=${name}&start=15`);
+      assert.equal((await request(viewer, `dumps/${path}`)).status, 404, path);
+    assert.deepEqual(JSON.parse((await request(viewer, "listLogs?port=6700")).body), [name]);
+    assert.match((await request(viewer, "listLogs?port=x")).body, /Could not make an integer/);
+    assert.equal((await request(viewer, `log?file=${name}&length=99999999`)).body, "one\ntwo\nthree\n");
+    assert.equal((await request(viewer, `log?file=${name}&start=14`)).body, "");
+    const beyond = await request(viewer, `log?file=${name}&start=15`);
     assert.equal(beyond.status, 400);
     assert.match(beyond.body, /"errorMessage":"Cannot start past the end of the file"/);
-    assert.equal(await viewer.answer(["topology", "summary"], new Map()), null, "another's path");
+    assert.equal(await viewer.handle(["topology", "summary"], new Map()), null, "another's path");
     assert.deepEqual(
-      (await viewer.all()).map(({ host, name: each }) => `${host} ${each}`),
+      (await viewer.listAll()).map(({ host, name: each }) => `${host} ${each}`),
       ["n1 nimbus.log", "n2 supervisor.log", `n1 ${name}`, `n2 ${name}`],
     );
   });
 
   it("serves only log files, despite path traversal and symlinks", async () => {
-    await using directory = await temporaryDirectory();
-    const viewer = await viewerOf(directory, {
+    await using directory = await createTemporaryDirectory();
+    const viewer = await createViewer(directory, {
       [log]: "log",
       [`n1/workers-artifacts/${id}/6700/worker.yaml`]: "secret",
       secret: "secret",
@@ -127,11 +130,11 @@ describe("the log viewer", () => {
     await symlink(directory.join("secret"), directory.join("n1/nimbus.log"));
     await symlink(directory.path, directory.join("n1/workers-artifacts/linked"));
     await symlink(directory.join("n1"), directory.join("n1/workers-artifacts/6700"));
-    const words = ["log", "daemonlog", "download", "daemondownload", "search"];
+    const endpoints = ["log", "daemonlog", "download", "daemondownload", "search"];
     for (const name of hostileNames) {
-      for (const word of words) {
-        const asked = `${word}?search-string=secret&file=${encodeURIComponent(name)}`;
-        assert.equal((await ask(viewer, asked)).status, 404, asked);
+      for (const endpoint of endpoints) {
+        const asked = `${endpoint}?search-string=secret&file=${encodeURIComponent(name)}`;
+        assert.equal((await request(viewer, asked)).status, 404, asked);
       }
     }
     await fc.assert(
@@ -145,25 +148,29 @@ describe("the log viewer", () => {
             fc.string({ unit: "binary", maxLength: 3 }),
           ),
         ),
-        fc.constantFrom(...words),
-        async (steps, word) => {
-          const asked = `${word}?search-string=cret&file=${encodeURIComponent(steps.join(""))}`;
-          const { status, body } = await ask(viewer, asked);
+        fc.constantFrom(...endpoints),
+        async (steps, endpoint) => {
+          const asked = `${endpoint}?search-string=cret&file=${encodeURIComponent(steps.join(""))}`;
+          const { status, body } = await request(viewer, asked);
           assert.ok(status === 404 || steps.join("") === `${id}/6700/worker.log`, asked);
           assert.doesNotMatch(body, /secret/);
         },
       ),
       { numRuns: 300, seed: 7 },
     );
-    assert.equal((await ask(viewer, `log?file=${id}/6700/worker.log`)).status, 200);
+    assert.equal((await request(viewer, `log?file=${id}/6700/worker.log`)).status, 200);
   });
 
   it("searches as Storm does, with offsets, surrounding text and nextByteOffset", async () => {
-    await using directory = await temporaryDirectory();
+    await using directory = await createTemporaryDirectory();
     const name = `${id}/6700/worker.log`;
     const text = `${"x".repeat(200)}needle${"y".repeat(200)}needle é needle`;
-    const viewer = await viewerOf(directory, { [log]: text, [`${log}.1`]: "older needle", "n1/nimbus.log": "needle" });
-    const first = JSON.parse((await ask(viewer, `search?file=${name}&search-string=needle&num-matches=2`)).body);
+    const viewer = await createViewer(directory, {
+      [log]: text,
+      [`${log}.1`]: "older needle",
+      "n1/nimbus.log": "needle",
+    });
+    const first = JSON.parse((await request(viewer, `search?file=${name}&search-string=needle&num-matches=2`)).body);
     assert.deepEqual(Object.keys(first), ["searchString", "startByteOffset", "isDaemon", "matches", "nextByteOffset"]);
     assert.deepEqual(first.matches[0], {
       byteOffset: 200,
@@ -173,10 +180,12 @@ describe("the log viewer", () => {
       logviewerURL: `http://n1/${name}?&start=0&length=51200`,
     });
     assert.equal(first.nextByteOffset, 412);
-    const rest = JSON.parse((await ask(viewer, `search?file=${name}&search-string=needle&start-byte-offset=412`)).body);
+    const rest = JSON.parse(
+      (await request(viewer, `search?file=${name}&search-string=needle&start-byte-offset=412`)).body,
+    );
     assert.deepEqual([rest.matches.length, rest.matches[0].byteOffset, rest.nextByteOffset], [1, 416, undefined]);
     assert.match(
-      (await ask(viewer, "search?file=nimbus.log&is-daemon=yes&search-string=needle")).body,
+      (await request(viewer, "search?file=nimbus.log&is-daemon=yes&search-string=needle")).body,
       /"isDaemon":"yes"/,
     );
     for (const query of [
@@ -185,24 +194,24 @@ describe("the log viewer", () => {
       "search-string=n&start-byte-offset=9999",
       "search-string=n&num-matches=x",
     ])
-      assert.equal((await ask(viewer, `search?file=${name}&${query}`)).status, 400, query);
-    const deep = async (query: string) =>
-      JSON.parse((await ask(viewer, `deepSearch/${id}?search-string=needle&${query}`)).body);
-    const [all] = await deep("num-matches=9&search-archived=true");
+      assert.equal((await request(viewer, `search?file=${name}&${query}`)).status, 400, query);
+    const deepSearch = async (query: string) =>
+      JSON.parse((await request(viewer, `deepSearch/${id}?search-string=needle&${query}`)).body);
+    const [all] = await deepSearch("num-matches=9&search-archived=true");
     assert.deepEqual(
       all.matches.map((each: { fileName: string; matches: unknown[] }) => each.matches.length).sort(),
       [1, 3],
     );
-    assert.equal((await deep("port=6700")).matches[0].port, "6700");
-    assert.deepEqual(await deep("port=1"), []);
-    assert.deepEqual(await deep("port=6700&host=n2"), []);
-    assert.equal((await ask(viewer, `deepSearch/${id}?search-string=needle&port=x`)).status, 400);
-    assert.equal((await deep("num-matches=9&search-archived=no"))[0].matches.length, 1);
-    assert.equal((await ask(viewer, "deepSearch/..?search-string=needle")).body, "[]");
+    assert.equal((await deepSearch("port=6700")).matches[0].port, "6700");
+    assert.deepEqual(await deepSearch("port=1"), []);
+    assert.deepEqual(await deepSearch("port=6700&host=n2"), []);
+    assert.equal((await request(viewer, `deepSearch/${id}?search-string=needle&port=x`)).status, 400);
+    assert.equal((await deepSearch("num-matches=9&search-archived=no"))[0].matches.length, 1);
+    assert.equal((await request(viewer, "deepSearch/..?search-string=needle")).body, "[]");
   });
 
   it("finds what a naive search finds, in any file", async () => {
-    await using directory = await temporaryDirectory();
+    await using directory = await createTemporaryDirectory();
     const path = directory.join("file");
     const letters = fc.constantFrom("a", "b", "é", "\n");
     await fc.assert(

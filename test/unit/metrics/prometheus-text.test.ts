@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import fc from "fast-check";
 import { counter, gauge, Histogram, histogram } from "../../../src/metrics/index.ts";
-import { prometheusText } from "../../../src/metrics/prometheus-text.ts";
+import { formatPrometheus } from "../../../src/metrics/prometheus-text.ts";
 import { parsePrometheus } from "../../kit/prometheus.ts";
 
 describe("metrics in Prometheus' text format", () => {
@@ -25,18 +25,18 @@ a_total{function="reach"} 2
 # TYPE b gauge
 b 2.5
 `;
-    assert.equal(prometheusText(families), text);
-    assert.equal(prometheusText([...families].reverse()), text);
+    assert.equal(formatPrometheus(families), text);
+    assert.equal(formatPrometheus([...families].reverse()), text);
     parsePrometheus(text);
   });
 
   it("omit a family without samples", () => {
-    assert.equal(prometheusText([counter("a_total", "None.", [])]), "");
+    assert.equal(formatPrometheus([counter("a_total", "None.", [])]), "");
   });
 
   it("encode infinities and NaN", () => {
     const values = [Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY, Number.NaN, -0.5];
-    const text = prometheusText(values.map((value, index) => gauge(`g${index}`, "G.", value)));
+    const text = formatPrometheus(values.map((value, index) => gauge(`g${index}`, "G.", value)));
     const read = [...parsePrometheus(text).values()].map(({ samples }) => samples[0]?.value);
     assert.deepEqual(read, values);
   });
@@ -45,7 +45,7 @@ b 2.5
     const times = new Histogram([0.1, 1]);
     for (const seconds of [0.05, 0.1, 0.5, 7]) times.observe(seconds);
     assert.equal(
-      prometheusText([histogram("t_seconds", "Times.", [[{ f: "x" }, times]])]),
+      formatPrometheus([histogram("t_seconds", "Times.", [[{ f: "x" }, times]])]),
       `# HELP t_seconds Times.
 # TYPE t_seconds histogram
 t_seconds_bucket{f="x",le="0.1"} 2
@@ -59,7 +59,7 @@ t_seconds_count{f="x"} 4
 
   it("escape special characters in labels and HELP texts", () => {
     const name = 'a"b\\c\nd';
-    const text = prometheusText([gauge("g", "of a\\b\nc", [[{ topology: name }, 1]])]);
+    const text = formatPrometheus([gauge("g", "of a\\b\nc", [[{ topology: name }, 1]])]);
     assert.equal(text, '# HELP g of a\\\\b\\nc\n# TYPE g gauge\ng{topology="a\\"b\\\\c\\nd"} 1\n');
   });
 
@@ -80,18 +80,18 @@ t_seconds_count{f="x"} 4
           "Tuples.",
           each.map(([topology, component, value]) => [{ topology, component }, value] as const),
         );
-        const read = parsePrometheus(prometheusText([family])).get("emitted_total")?.samples ?? [];
-        const key = ({ topology = "", component = "" }: Record<string, string>) =>
+        const read = parsePrometheus(formatPrometheus([family])).get("emitted_total")?.samples ?? [];
+        const toKey = ({ topology = "", component = "" }: Record<string, string>) =>
           JSON.stringify([topology, component]);
-        const values = new Map(read.map(({ labels, value }) => [key(labels), value + 0]));
+        const values = new Map(read.map(({ labels, value }) => [toKey(labels), value + 0]));
         assert.equal(read.length, each.length);
         for (const [topology, component, value] of each)
-          assert.equal(values.get(key({ topology, component })), value + 0);
+          assert.equal(values.get(toKey({ topology, component })), value + 0);
       }),
     );
   });
 
   it("throw when two families have the same name", () => {
-    assert.throws(() => prometheusText([gauge("g", "One.", 1), gauge("g", "Two.", 2)]), /the metric g is told twice/);
+    assert.throws(() => formatPrometheus([gauge("g", "One.", 1), gauge("g", "Two.", 2)]), /the metric g is told twice/);
   });
 });

@@ -1,33 +1,36 @@
 /** Checks what `migrate storm-lab` finds while Apache Storm still runs a topology. */
 import assert from "node:assert/strict";
 import { it } from "node:test";
-import { lackOf } from "../../../provision/migrate/lacks.ts";
+import { findIncompatibility } from "../../../provision/migrate/lacks.ts";
 import type { Migration } from "../../../provision/migrate/migration.ts";
 import type { RunningTopology } from "../../../provision/migrate/running.ts";
 import { topologyToThrift } from "../../../src/code/index.ts";
 import { type Conf, TopologyBuilder } from "../../../src/topology/index.ts";
 import { spout } from "../../kit/scripted-components.ts";
 
-async function lackWith(conf: Conf, storm: Conf = {}, to = "storm-lab"): Promise<string | null> {
+async function findLack(conf: Conf, storm: Conf = {}, to = "storm-lab"): Promise<string | null> {
   const builder = new TopologyBuilder();
   builder.setSpout("spout", spout({ declares: ["word"], nextTuple: () => {} }));
   const topology = topologyToThrift(builder.createTopology().description, "topology.js");
-  const lack = await lackOf({ to, wanted: { spec: { storm } } } as Migration, { topology, conf } as RunningTopology);
+  const lack = await findIncompatibility(
+    { to, desiredLayout: { spec: { storm } } } as Migration,
+    { topology, conf } as RunningTopology,
+  );
   return lack === null ? null : `${lack.code} ${lack.message}`;
 }
 
 it("a key that storm-lab refuses stops a migration to storm-lab only", async () => {
   const conf = { "topology.spread.components": ["spout"] };
-  assert.match(`${await lackWith(conf)}`, /^SL-CONF-REFUSED .*topology\.spread\.components/);
-  assert.equal(await lackWith(conf, {}, "apache-storm"), null);
-  assert.match(`${await lackWith({ "topology.message.timeout.secs": "soon" })}`, /^SL-CONF-VALUE /);
+  assert.match(`${await findLack(conf)}`, /^SL-CONF-REFUSED .*topology\.spread\.components/);
+  assert.equal(await findLack(conf, {}, "apache-storm"), null);
+  assert.match(`${await findLack({ "topology.message.timeout.secs": "soon" })}`, /^SL-CONF-VALUE /);
 });
 
 it("a topology that exceeds a limit of the new nimbus stops the migration", async () => {
   const limit = { "nimbus.slots.perTopology": 2 };
   assert.match(
-    `${await lackWith({ "topology.workers": 3 }, limit)}`,
+    `${await findLack({ "topology.workers": 3 }, limit)}`,
     /^SL-MIGRATE-LACKS the new nimbus would refuse the topology/,
   );
-  assert.equal(await lackWith({ "topology.workers": 2 }, limit), null);
+  assert.equal(await findLack({ "topology.workers": 2 }, limit), null);
 });

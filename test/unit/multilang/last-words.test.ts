@@ -1,11 +1,11 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { LastWords } from "../../../src/multilang/last-words.ts";
+import { ErrorLineFinder } from "../../../src/multilang/last-words.ts";
 
-function lastOf(...texts: readonly string[]): string {
-  const words = new LastWords();
-  for (const text of texts) words.add(text);
-  return words.text;
+function getLastOutput(...texts: readonly string[]): string {
+  const tail = new ErrorLineFinder();
+  for (const text of texts) tail.add(text);
+  return tail.text;
 }
 
 describe("the error line in a dead process's output", () => {
@@ -28,14 +28,17 @@ describe("the error line in a dead process's output", () => {
     ["what names no error", "warming up\nout of money", "out of money"],
     ["nothing", "", ""],
   ];
-  for (const [what, said, told] of cases) {
+  for (const [what, output, expected] of cases) {
     it(`is extracted from ${what}`, () => {
-      assert.equal(lastOf(said), told);
-      assert.equal(lastOf(...said.split("\n")), told);
+      assert.equal(getLastOutput(output), expected);
+      assert.equal(getLastOutput(...output.split("\n")), expected);
     });
   }
 
   it("is the last line when the only error is far back in the output", () => {
-    assert.equal(lastOf("IOError: try again", ...Array.from({ length: 40 }, (_, index) => `line ${index}`)), "line 39");
+    assert.equal(
+      getLastOutput("IOError: try again", ...Array.from({ length: 40 }, (_, index) => `line ${index}`)),
+      "line 39",
+    );
   });
 });

@@ -1,19 +1,19 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { Unfinished } from "../../../src/multilang/unfinished.ts";
+import { PendingTuples } from "../../../src/multilang/unfinished.ts";
 import type { Tuple } from "../../../src/topology/index.ts";
 
 /** Gives tuples while there is room. Returns how many the process then has. */
-function fill(unfinished: Unfinished, from: number): number {
+function fill(unfinished: PendingTuples, from: number): number {
   let given = from;
-  for (; unfinished.room === null && given < 100_000; given++) unfinished.add(String(given), {} as Tuple);
+  for (; unfinished.whenNotFull === null && given < 100_000; given++) unfinished.add(String(given), {} as Tuple);
   return given;
 }
 
 describe("the limit on a shell process's unfinished tuples", () => {
   it("is 400, and admits more once half of them are finished", () => {
     let asked = 0;
-    const unfinished = new Unfinished(() => asked++);
+    const unfinished = new PendingTuples(() => asked++);
     const given = fill(unfinished, 0);
     assert.deepEqual([given, asked], [400, 1]);
     for (let id = 0; id < 199; id++) unfinished.delete(String(id));
@@ -23,7 +23,7 @@ describe("the limit on a shell process's unfinished tuples", () => {
   });
 
   it("doubles whenever the process has read all and finished none, and resets when it finishes them", () => {
-    const unfinished = new Unfinished(() => {});
+    const unfinished = new PendingTuples(() => {});
     let given = 0;
     for (const most of [400, 800, 1600, 3200]) {
       given = fill(unfinished, given);

@@ -2,12 +2,12 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { SimulatedWorld } from "../../../src/base/index.ts";
-import { delayedEvents } from "../../../src/nimbus/delayed-events.ts";
+import { createEventDelay } from "../../../src/nimbus/delayed-events.ts";
 
 function setUp() {
   const world = new SimulatedWorld({ seed: 1, logLevel: "error" });
   const term = new AbortController();
-  return { world, term, delay: delayedEvents(world.start({ host: "nimbus" }).runtime, term.signal) };
+  return { world, term, delay: createEventDelay(world.start({ host: "nimbus" }).runtime, term.signal) };
 }
 
 describe("a delayed event of a topology", () => {

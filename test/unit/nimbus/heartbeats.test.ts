@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { HeartbeatCache } from "../../../src/nimbus/heartbeats.ts";
-import { lifeRules } from "../../../src/nimbus/scheduling/cluster-view.ts";
+import { getLivenessRules } from "../../../src/nimbus/scheduling/cluster-view.ts";
 import type { Executor } from "../../../src/nimbus/system-topology.ts";
 import type { Assignment } from "../../../src/wire/thrift/index.ts";
 
@@ -11,7 +11,7 @@ const executors: readonly Executor[] = [
   [3, 3],
 ];
 
-function stage(startSecs = 1000) {
+function createFixture(startSecs = 1000) {
   const clock = { ms: 0, wallMs: startSecs * 1000, nowMs: () => clock.wallMs + clock.ms, monotonicMs: () => clock.ms };
   const cache = new HeartbeatCache(clock);
   cache.begin();
@@ -27,18 +27,19 @@ function stage(startSecs = 1000) {
     clock,
     cache,
     beat: (node: string | null = "n1", all: readonly Executor[] = executors) =>
-      cache.heard(
+      cache.record(
         { storm_id: "t", time_secs: 0, executors: all.map(([task_start, task_end]) => ({ task_start, task_end })) },
         node,
       ),
     alive: (changed: Partial<Assignment> = {}, present = ["n1"]) =>
-      cache.alive("t", executors, { ...assignment, ...changed }, rules, new Map(present.map((id) => [id, {}]))).length,
+      cache.findAlive("t", executors, { ...assignment, ...changed }, rules, new Map(present.map((id) => [id, {}])))
+        .length,
   };
 }
 
 describe("executors, as nimbus sees them,", () => {
   it("count as alive during the launch timeout, and afterwards only while they send heartbeats", () => {
-    const { clock, beat, alive } = stage();
+    const { clock, beat, alive } = createFixture();
     assert.equal(alive(), 2);
     clock.ms = 119_000;
     assert.equal(alive(), 2);
@@ -53,7 +54,7 @@ describe("executors, as nimbus sees them,", () => {
   });
 
   it("get no launch timeout when their supervisor is dead", () => {
-    const { clock, cache, beat, alive } = stage();
+    const { clock, cache, beat, alive } = createFixture();
     clock.ms = 40_000;
     assert.equal(alive({}, []), 0);
     assert.equal(alive({}, ["n2"]), 0);
@@ -67,7 +68,7 @@ describe("executors, as nimbus sees them,", () => {
   });
 
   it("get a fresh heartbeat timeout from a new leader", () => {
-    const { clock, cache, alive } = stage();
+    const { clock, cache, alive } = createFixture();
     clock.ms = 500_000;
     cache.begin();
     assert.equal(alive(), 2);
@@ -78,7 +79,7 @@ describe("executors, as nimbus sees them,", () => {
   });
 
   it("are not kept alive by heartbeats from another node, nor without an assignment", () => {
-    const { clock, beat, alive } = stage();
+    const { clock, beat, alive } = createFixture();
     clock.ms = 200_000;
     beat("n2");
     assert.equal(alive(), 0);
@@ -89,14 +90,14 @@ describe("executors, as nimbus sees them,", () => {
   });
 
   it("have their heartbeats cached for at most 10,000 topologies", () => {
-    const { cache } = stage();
-    for (let each = 0; each < 10_100; each++) cache.heard({ storm_id: `t${each}`, time_secs: 0, executors: [] }, "n");
+    const { cache } = createFixture();
+    for (let each = 0; each < 10_100; each++) cache.record({ storm_id: `t${each}`, time_secs: 0, executors: [] }, "n");
     assert.equal(cache.topologies.length, 10_000);
   });
 
   it("get a longer launch timeout in Java, whatever the cluster's pace", () => {
     const pace = { taskTimeoutSecs: 5, taskLaunchSecs: 30 };
-    assert.deepEqual(lifeRules({ conf: {}, isJava: true }, pace), { timeoutSecs: 5, launchSecs: 120 });
-    assert.deepEqual(lifeRules({ conf: {}, isJava: false }, pace), { timeoutSecs: 5, launchSecs: 30 });
+    assert.deepEqual(getLivenessRules({ conf: {}, isJava: true }, pace), { timeoutSecs: 5, launchSecs: 120 });
+    assert.deepEqual(getLivenessRules({ conf: {}, isJava: false }, pace), { timeoutSecs: 5, launchSecs: 30 });
   });
 });

@@ -2,11 +2,11 @@
 import assert from "node:assert/strict";
 import { readFile, writeFile } from "node:fs/promises";
 import { it } from "node:test";
-import { realRuntime } from "../../../src/base/index.ts";
+import { createRealRuntime } from "../../../src/base/index.ts";
 import { Inbox } from "../../../src/nimbus/inbox.ts";
-import { temporaryDirectory } from "../../kit/index.ts";
+import { createTemporaryDirectory } from "../../kit/index.ts";
 
-const runtime = realRuntime({ name: "test", self: { command: [process.execPath] }, level: "error" });
+const runtime = createRealRuntime({ name: "test", self: { command: [process.execPath] }, level: "error" });
 
 async function readAll(inbox: Inbox, location: string): Promise<string> {
   const pieces: Uint8Array[] = [];
@@ -15,10 +15,10 @@ async function readAll(inbox: Inbox, location: string): Promise<string> {
 }
 
 it("nimbus reads an archive only from an upload location in its inbox", async () => {
-  await using directory = await temporaryDirectory();
+  await using directory = await createTemporaryDirectory();
   const inbox = new Inbox(runtime, directory.path, 60_000);
   const location = await inbox.begin();
-  await inbox.chunk(location, Buffer.from("code"));
+  await inbox.writeChunk(location, Buffer.from("code"));
   await inbox.finish(location);
   assert.equal(await readAll(inbox, location), "code");
   for (const other of ["notes.txt", "nimbus/notes.txt", "nimbus/inbox/notes.txt"].map((name) => directory.join(name))) {

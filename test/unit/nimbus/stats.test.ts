@@ -2,11 +2,11 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import fc from "fast-check";
 import type { TopologyView } from "../../../src/nimbus/calls/topology-view.ts";
-import { componentNumbers } from "../../../src/nimbus/stats/component-stats.ts";
+import { aggregateComponentStats } from "../../../src/nimbus/stats/component-stats.ts";
 import type { ExecutorBeat } from "../../../src/nimbus/stats/executor-beats.ts";
 import { windows } from "../../../src/nimbus/stats/sums.ts";
-import { topologyNumbers } from "../../../src/nimbus/stats/topology-stats.ts";
-import { workerSummaries } from "../../../src/nimbus/stats/worker-summaries.ts";
+import { aggregateTopologyStats } from "../../../src/nimbus/stats/topology-stats.ts";
+import { listWorkerSummaries } from "../../../src/nimbus/stats/worker-summaries.ts";
 import {
   ComponentPageInfo,
   type ExecutorStats,
@@ -69,7 +69,7 @@ const boltStats = fc.record({
   }),
 });
 
-function beat(componentId: string, task: number, stats: unknown, uptimeSecs = 1000): ExecutorBeat {
+function createBeat(componentId: string, task: number, stats: unknown, uptimeSecs = 1000): ExecutorBeat {
   return {
     executor: [task, task + 1],
     componentId,
@@ -83,31 +83,32 @@ function beat(componentId: string, task: number, stats: unknown, uptimeSecs = 10
 
 const spoutBeats = fc
   .array(spoutStats, { maxLength: 4 })
-  .map((all) => all.map((stats, index) => beat("s", index * 2 + 1, stats)));
+  .map((all) => all.map((stats, index) => createBeat("s", index * 2 + 1, stats)));
 const boltBeats = fc
   .array(boltStats, { maxLength: 4 })
-  .map((all) => all.map((stats, index) => beat("b", index * 2 + 101, stats)));
+  .map((all) => all.map((stats, index) => createBeat("b", index * 2 + 101, stats)));
 const ackerBeats = fc
   .array(boltStats, { maxLength: 2 })
-  .map((all) => all.map((stats, index) => beat("__acker", index * 2 + 201, stats)));
+  .map((all) => all.map((stats, index) => createBeat("__acker", index * 2 + 201, stats)));
 const someWindow = fc.constantFrom(...windows);
 
-const total = (values: Iterable<number>): number => [...values].reduce((sum, value) => sum + value, 0);
-const near = (a: number, b: number) => Math.abs(a - b) <= 1e-9 * Math.max(1, Math.abs(a), Math.abs(b));
+const sumAll = (values: Iterable<number>): number => [...values].reduce((sum, value) => sum + value, 0);
+const isNear = (a: number, b: number) => Math.abs(a - b) <= 1e-9 * Math.max(1, Math.abs(a), Math.abs(b));
 
 describe("a topology's statistics", () => {
   it("are the sums of its components' statistics, for every window", () => {
     fc.assert(
       fc.property(spoutBeats, boltBeats, ackerBeats, fc.boolean(), (spouts, bolts, ackers, includeSys) => {
         for (const window of windows) {
-          const numbers = topologyNumbers([...spouts, ...bolts, ...ackers], window, includeSys);
+          const numbers = aggregateTopologyStats([...spouts, ...bolts, ...ackers], window, includeSys);
           const all = [...numbers.spouts.values(), ...numbers.bolts.values()];
-          const of = (key: "emitted" | "transferred") => total(all.map(({ common_stats }) => common_stats?.[key] ?? 0));
-          assert.equal(numbers.stats.window_to_emitted?.get(window), of("emitted"));
-          assert.equal(numbers.stats.window_to_transferred?.get(window), of("transferred"));
+          const sumStat = (key: "emitted" | "transferred") =>
+            sumAll(all.map(({ common_stats }) => common_stats?.[key] ?? 0));
+          assert.equal(numbers.stats.window_to_emitted?.get(window), sumStat("emitted"));
+          assert.equal(numbers.stats.window_to_transferred?.get(window), sumStat("transferred"));
           const trees = [...numbers.spouts.values()];
           for (const key of ["acked", "failed"] as const) {
-            const sum = total(trees.map(({ common_stats }) => common_stats?.[key] ?? 0));
+            const sum = sumAll(trees.map(({ common_stats }) => common_stats?.[key] ?? 0));
             assert.equal(numbers.stats[`window_to_${key}`]?.get(window), sum, "whole trees are the spouts'");
           }
           assert.equal(numbers.bolts.has("__acker"), includeSys && ackers.length > 0);
@@ -119,7 +120,7 @@ describe("a topology's statistics", () => {
   it("count every executor and task once", () => {
     fc.assert(
       fc.property(spoutBeats, boltBeats, someWindow, (spouts, bolts, window) => {
-        const numbers = topologyNumbers([...spouts, ...bolts], window, false);
+        const numbers = aggregateTopologyStats([...spouts, ...bolts], window, false);
         for (const [found, beats] of [
           [numbers.spouts.get("s"), spouts],
           [numbers.bolts.get("b"), bolts],
@@ -135,7 +136,7 @@ describe("a topology's statistics", () => {
     fc.assert(
       fc.property(boltBeats, someWindow, (bolts, window) => {
         const latency =
-          topologyNumbers(bolts, window, true).bolts.get("b")?.specific_stats?.bolt?.execute_latency_ms ?? 0;
+          aggregateTopologyStats(bolts, window, true).bolts.get("b")?.specific_stats?.bolt?.execute_latency_ms ?? 0;
         const parts = bolts.flatMap(({ stats }) =>
           (stats.specific.bolt?.execute_ms_avg.get(window) ?? []).map(([, each]) => each),
         );
@@ -145,8 +146,8 @@ describe("a topology's statistics", () => {
   });
 
   it("have the capacity of the busiest executor, over ten minutes or its uptime", () => {
-    const busy = (executed: number, average: number, uptimeSecs: number) =>
-      beat(
+    const createBusyBeat = (executed: number, average: number, uptimeSecs: number) =>
+      createBeat(
         "b",
         1,
         {
@@ -165,11 +166,11 @@ describe("a topology's statistics", () => {
         },
         uptimeSecs,
       );
-    const capacity = (...beats: ExecutorBeat[]) =>
-      topologyNumbers(beats, "86400", false).bolts.get("b")?.specific_stats?.bolt?.capacity;
-    assert.equal(capacity(busy(600_000, 0.5, 5000)), 0.5);
-    assert.equal(capacity(busy(1000, 10, 20), busy(1000, 10, 10)), 1);
-    assert.equal(capacity(busy(1000, 10, 0)), 0);
+    const getCapacity = (...beats: ExecutorBeat[]) =>
+      aggregateTopologyStats(beats, "86400", false).bolts.get("b")?.specific_stats?.bolt?.capacity;
+    assert.equal(getCapacity(createBusyBeat(600_000, 0.5, 5000)), 0.5);
+    assert.equal(getCapacity(createBusyBeat(1000, 10, 20), createBusyBeat(1000, 10, 10)), 1);
+    assert.equal(getCapacity(createBusyBeat(1000, 10, 0)), 0);
   });
 });
 
@@ -177,30 +178,30 @@ describe("a component's statistics", () => {
   it("have the same totals by executor, by stream and by window, and survive a Thrift round trip", () => {
     fc.assert(
       fc.property(boltBeats, someWindow, fc.boolean(), (bolts, window, includeSys) => {
-        const numbers = componentNumbers(bolts, "BOLT", window, includeSys);
-        const whole = numbers.window_to_stats?.get(window);
+        const numbers = aggregateComponentStats(bolts, "BOLT", window, includeSys);
+        const totals = numbers.window_to_stats?.get(window);
         for (const key of ["emitted", "transferred"] as const) {
-          const byOutput = total(
+          const byOutput = sumAll(
             [...(numbers.sid_to_output_stats?.values() ?? [])].map((each) => each.common_stats?.[key] ?? 0),
           );
-          const byExecutor = total((numbers.exec_stats ?? []).map(({ stats }) => stats?.common_stats?.[key] ?? 0));
-          assert.deepEqual([byOutput, byExecutor], [whole?.common_stats?.[key], whole?.common_stats?.[key]], key);
+          const byExecutor = sumAll((numbers.exec_stats ?? []).map(({ stats }) => stats?.common_stats?.[key] ?? 0));
+          assert.deepEqual([byOutput, byExecutor], [totals?.common_stats?.[key], totals?.common_stats?.[key]], key);
         }
         const in_ = (numbers.gsid_to_input_stats ?? []).map(([, each]) => each);
         for (const key of ["acked", "failed"] as const) {
-          assert.equal(total(in_.map((each) => each.common_stats?.[key] ?? 0)), whole?.common_stats?.[key]);
+          assert.equal(sumAll(in_.map((each) => each.common_stats?.[key] ?? 0)), totals?.common_stats?.[key]);
         }
         assert.equal(
-          total(in_.map((each) => each.specific_stats?.bolt?.executed ?? 0)),
-          whole?.specific_stats?.bolt?.executed,
+          sumAll(in_.map((each) => each.specific_stats?.bolt?.executed ?? 0)),
+          totals?.specific_stats?.bolt?.executed,
         );
-        const busyMs = total(
+        const busyMs = sumAll(
           in_.map(
             (each) => (each.specific_stats?.bolt?.execute_latency_ms ?? 0) * (each.specific_stats?.bolt?.executed ?? 0),
           ),
         );
-        const executed = whole?.specific_stats?.bolt?.executed ?? 0;
-        assert.ok(near(busyMs, (whole?.specific_stats?.bolt?.execute_latency_ms ?? 0) * executed));
+        const executed = totals?.specific_stats?.bolt?.executed ?? 0;
+        assert.ok(isNear(busyMs, (totals?.specific_stats?.bolt?.execute_latency_ms ?? 0) * executed));
         const page: ComponentPageInfo = { component_id: "b", component_type: "BOLT", ...numbers };
         assert.deepEqual(ComponentPageInfo.decode(ComponentPageInfo.encode(page)), page);
       }),
@@ -210,13 +211,13 @@ describe("a component's statistics", () => {
   it("are the sums over the output streams for a spout", () => {
     fc.assert(
       fc.property(spoutBeats, someWindow, (spouts, window) => {
-        const numbers = componentNumbers(spouts, "SPOUT", window, true);
-        const whole = numbers.window_to_stats?.get(window);
+        const numbers = aggregateComponentStats(spouts, "SPOUT", window, true);
+        const totals = numbers.window_to_stats?.get(window);
         for (const key of ["emitted", "transferred", "acked", "failed"] as const) {
-          const sum = total(
+          const sum = sumAll(
             [...(numbers.sid_to_output_stats?.values() ?? [])].map((each) => each.common_stats?.[key] ?? 0),
           );
-          assert.equal(sum, whole?.common_stats?.[key], key);
+          assert.equal(sum, totals?.common_stats?.[key], key);
         }
         assert.equal(numbers.gsid_to_input_stats, undefined);
       }),
@@ -226,7 +227,7 @@ describe("a component's statistics", () => {
   it("survive a Thrift round trip in TopologyPageInfo", () => {
     fc.assert(
       fc.property(spoutBeats, boltBeats, someWindow, (spouts, bolts, window) => {
-        const numbers = topologyNumbers([...spouts, ...bolts], window, true);
+        const numbers = aggregateTopologyStats([...spouts, ...bolts], window, true);
         const page: TopologyPageInfo = {
           id: "t",
           id_to_spout_agg_stats: numbers.spouts,
@@ -247,28 +248,36 @@ describe("a topology's worker summaries", () => {
       [3, "b"],
       [4, "s"],
     ]);
-    const place = (first: number, last: number, port: number) => ({
+    const createPlacement = (first: number, last: number, port: number) => ({
       executor: [first, last] as const,
       componentId: components.get(first) ?? "",
       node: port < 6702 ? "n1" : "n2",
       host: "h",
       port,
     });
-    const places = [place(1, 1, 6700), place(2, 3, 6701), place(4, 4, 6702)];
-    const known = { id: "t", name: "t", base: { owner: "me" }, assignment: null, places, beats: [], components };
+    const placements = [createPlacement(1, 1, 6700), createPlacement(2, 3, 6701), createPlacement(4, 4, 6702)];
+    const known = {
+      id: "t",
+      name: "t",
+      base: { owner: "me" },
+      assignment: null,
+      locations: placements,
+      beats: [],
+      components,
+    };
     const topology = known as unknown as TopologyView;
-    const seen = (includeSys: boolean, node?: string) =>
-      workerSummaries(topology, includeSys, node).map(({ port, num_executors, component_to_num_tasks }) => [
+    const listWorkers = (includeSys: boolean, node?: string) =>
+      listWorkerSummaries(topology, includeSys, node).map(({ port, num_executors, component_to_num_tasks }) => [
         port,
         num_executors,
         [...(component_to_num_tasks ?? [])],
       ]);
-    assert.deepEqual(seen(true), [
+    assert.deepEqual(listWorkers(true), [
       [6700, 1, [["__acker", 1]]],
       [6701, 1, [["b", 2]]],
       [6702, 1, [["s", 1]]],
     ]);
-    assert.deepEqual(seen(false, "n1"), [
+    assert.deepEqual(listWorkers(false, "n1"), [
       [6700, 1, []],
       [6701, 1, [["b", 2]]],
     ]);

@@ -6,16 +6,16 @@ import { StormConf } from "../../../src/conf/index.ts";
 import { planTopology } from "../../../src/executor/index.ts";
 import { normalizeConf, normalizeTopology, overrideResources } from "../../../src/nimbus/normalize.ts";
 import {
-  allComponents,
-  componentConf,
-  executorsOf,
+  buildSystemTopology,
+  computeExecutors,
+  getAllComponents,
+  getComponentConf,
+  mapTasksToComponents,
   startExecutors,
-  systemTopology,
-  taskComponents,
 } from "../../../src/nimbus/system-topology.ts";
 import type { ComponentSpec, TopologyDescription } from "../../../src/topology/index.ts";
 import { StormTopology } from "../../../src/wire/thrift/index.ts";
-import { wordCountThrift } from "../../kit/word-count-thrift.ts";
+import { buildWordCountThrift } from "../../kit/word-count-thrift.ts";
 
 const cluster = new StormConf({});
 const submission = { id: "t-1-1", name: "t", owner: "me" };
@@ -36,7 +36,7 @@ const described = names.chain((ids) =>
     .map(
       (sizes): TopologyDescription => ({
         warnings: [],
-        components: ids.map((id, index) => component(ids, id, index, sizes[index]!)),
+        components: ids.map((id, index) => arbitraryComponent(ids, id, index, sizes[index]!)),
       }),
     ),
 );
@@ -50,7 +50,7 @@ const confs = fc.record(
   { requiredKeys: [] },
 );
 
-function component(
+function arbitraryComponent(
   ids: readonly string[],
   id: string,
   index: number,
@@ -67,7 +67,7 @@ function component(
   };
 }
 
-function submitted(description: TopologyDescription, asked: Readonly<Record<string, unknown>>) {
+function submit(description: TopologyDescription, asked: Readonly<Record<string, unknown>>) {
   const thrift = topologyToThrift(description, "topology.ts");
   const conf = normalizeConf(cluster, { ...submission, conf: asked, topology: thrift });
   const merged = { ...cluster.values, ...conf };
@@ -79,12 +79,12 @@ describe("tasks and executors", () => {
   it("are numbered by nimbus exactly as by the workers", () => {
     fc.assert(
       fc.property(described, confs, (description, asked) => {
-        const { conf, topology } = submitted(description, asked);
+        const { conf, topology } = submit(description, asked);
         const plan = planTopology(description, { ...cluster.values, ...asked });
-        const components = taskComponents(conf, topology);
+        const components = mapTasksToComponents(conf, topology);
         assert.deepEqual([...components.values()], plan.componentOfTask);
         assert.deepEqual(
-          executorsOf(startExecutors(conf, topology), components).map(([first, last]) => [first, last]),
+          computeExecutors(startExecutors(conf, topology), components).map(([first, last]) => [first, last]),
           plan.executors.map(({ tasks }) => [tasks[0], tasks.at(-1)]),
         );
       }),
@@ -94,10 +94,10 @@ describe("tasks and executors", () => {
   it("cover every task once, whatever a rebalance asks for", () => {
     fc.assert(
       fc.property(described, confs, fc.integer({ min: 1, max: 20 }), (description, asked, count) => {
-        const { conf, topology } = submitted(description, asked);
-        const components = taskComponents(conf, topology);
+        const { conf, topology } = submit(description, asked);
+        const components = mapTasksToComponents(conf, topology);
         const counts = new Map([...startExecutors(conf, topology).keys()].map((id) => [id, count]));
-        const executors = executorsOf(counts, components);
+        const executors = computeExecutors(counts, components);
         const tasks = executors.flatMap(([first, last]) =>
           Array.from({ length: last - first + 1 }, (_, each) => first + each),
         );
@@ -115,14 +115,14 @@ describe("the running topology", () => {
   const description: TopologyDescription = {
     warnings: [],
     components: [
-      component(["s"], "s", 0, { hint: 1, tasks: undefined }),
-      component(["s"], "b", 1, { hint: 2, tasks: 4 }),
+      arbitraryComponent(["s"], "s", 0, { hint: 1, tasks: undefined }),
+      arbitraryComponent(["s"], "b", 1, { hint: 2, tasks: 4 }),
     ],
   };
 
   it("has Storm's system components and streams, and survives a Thrift round trip", () => {
-    const { conf, topology } = submitted(description, { "topology.workers": 2 });
-    const running = systemTopology(conf, topology);
+    const { conf, topology } = submit(description, { "topology.workers": 2 });
+    const running = buildSystemTopology(conf, topology);
     assert.deepEqual([...running.bolts.keys()], ["b", "__acker", "__system"]);
     assert.deepEqual(
       [...(running.spouts.get("s")?.common.streams.keys() ?? [])],
@@ -139,15 +139,15 @@ describe("the running topology", () => {
 
   it("has a normalized conf with ackers, id, users and task counts, but no storm.local.hostname", () => {
     const asked = { "topology.workers": 3, "storm.local.hostname": "there", "topology.users": ["you"], "my.key": 1 };
-    const conf = normalizeConf(cluster, { ...submission, conf: asked, topology: wordCountThrift() });
+    const conf = normalizeConf(cluster, { ...submission, conf: asked, topology: buildWordCountThrift() });
     assert.equal(conf["topology.acker.executors"], 3);
     assert.equal(conf["storm.id"], "t-1-1");
     assert.equal(conf["my.key"], 1);
     assert.deepEqual(conf["topology.users"], ["you", "me"]);
     assert.equal("storm.local.hostname" in conf, false);
-    const { topology } = submitted(description, {});
+    const { topology } = submit(description, {});
     assert.equal(topology.storm_version, "2.8.8");
-    const tasks = [...allComponents(topology)].map(([id, each]) => [id, componentConf(each)["topology.tasks"]]);
+    const tasks = [...getAllComponents(topology)].map(([id, each]) => [id, getComponentConf(each)["topology.tasks"]]);
     assert.deepEqual(tasks, [
       ["b", 4],
       ["s", 1],
@@ -156,7 +156,7 @@ describe("the running topology", () => {
 
   it("merges the Kryo settings of its components into its conf, and omits keys without a value", () => {
     const register = (...classes: unknown[]) => ({ "topology.kryo.register": classes });
-    const thrift = wordCountThrift();
+    const thrift = buildWordCountThrift();
     const [id, bolt] = [...thrift.bolts][0]!;
     const json_conf = JSON.stringify({
       ...register("a.A", { "a.B": "a.OfComponent" }),
@@ -171,7 +171,7 @@ describe("the running topology", () => {
   });
 
   it("takes resources from a rebalance under their normalized names", () => {
-    const { topology } = submitted(description, {});
+    const { topology } = submit(description, {});
     const before = {
       ...topology.bolts.get("b")!,
       common: { ...topology.bolts.get("b")!.common, json_conf: '{"topology.component.resources.onheap.memory.mb": 1}' },
@@ -188,7 +188,7 @@ describe("the running topology", () => {
         ],
       ]),
     );
-    assert.deepEqual(componentConf(changed.bolts.get("b")!), {
+    assert.deepEqual(getComponentConf(changed.bolts.get("b")!), {
       "topology.component.resources.map": { "onheap.memory.mb": 256, gpu: 1 },
     });
   });
@@ -197,7 +197,7 @@ describe("the running topology", () => {
 describe("metrics consumers", () => {
   it("get tasks under Storm's ids", () => {
     const consumers = [{ class: "B" }, { class: "A", "parallelism.hint": 2 }, { class: "B" }];
-    const tasks = taskComponents({ "topology.metrics.consumer.register": consumers }, wordCountThrift());
+    const tasks = mapTasksToComponents({ "topology.metrics.consumer.register": consumers }, buildWordCountThrift());
     assert.deepEqual([...tasks.values()].slice(0, 5), [
       "__acker",
       "__metrics_A",

@@ -14,7 +14,7 @@ const leadsTo: Readonly<Record<Exclude<Transition, "nothing" | "do-rebalance">, 
   "delay-do-rebalance": "REBALANCING",
 };
 
-function after(status: TopologyStatus, transition: Transition): readonly (TopologyStatus | null)[] {
+function listNextStatuses(status: TopologyStatus, transition: Transition): readonly (TopologyStatus | null)[] {
   if (transition === "nothing") return [status];
   if (transition === "do-rebalance") return ["ACTIVE", "INACTIVE"];
   return [leadsTo[transition]];
@@ -32,7 +32,8 @@ describe("the table of topology states", () => {
 
   it("lets a topology leave KILLED only by its removal", () => {
     for (const transition of Object.values(transitions.KILLED)) {
-      for (const next of after("KILLED", transition)) assert.ok(next === "KILLED" || next === null, transition);
+      for (const next of listNextStatuses("KILLED", transition))
+        assert.ok(next === "KILLED" || next === null, transition);
     }
   });
 

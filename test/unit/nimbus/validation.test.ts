@@ -44,7 +44,7 @@ function topology(parts: Partial<StormTopology> = {}): StormTopology {
   };
 }
 
-function refused(check: () => unknown, message: RegExp): void {
+function assertRejected(check: () => unknown, message: RegExp): void {
   assert.throws(check, (error) => {
     assert.ok(InvalidTopologyException.is(error), String(error));
     assert.match(error.value.msg, message);
@@ -53,7 +53,7 @@ function refused(check: () => unknown, message: RegExp): void {
 }
 
 const check = (parts: Partial<StormTopology>, conf = {}) => validateTopology(topology(parts), conf, cluster);
-const from = (componentId: string, streamId = "default", grouping: object = { shuffle: {} }) =>
+const createInputs = (componentId: string, streamId = "default", grouping: object = { shuffle: {} }) =>
   [[{ componentId, streamId }, grouping]] as never;
 
 describe("a topology's name", () => {
@@ -63,7 +63,7 @@ describe("a topology's name", () => {
 
   it("is rejected if it is blank, too long, or has characters that Storm or a file name forbids", () => {
     for (const name of ["", "a/b", "a.b", "a:b", "a\\b", " ", "a\nb", "a\0b", "x".repeat(300), "<b>"]) {
-      refused(() => validateName(name), /Topology name/);
+      assertRejected(() => validateName(name), /Topology name/);
     }
   });
 });
@@ -75,31 +75,33 @@ describe("a topology's conf", () => {
       "my.key": [1],
     });
     assert.deepEqual(validateConfText(""), {});
-    refused(() => validateConfText("{"), /no JSON object/);
-    refused(() => validateConfText("[]"), /no JSON object/);
-    refused(() => validateConfText("null"), /no JSON object/);
-    refused(() => validateConfText('{"topology.workers": "three"}'), /topology\.workers.*whole number/);
-    refused(() => validateConfText('{"topology.blobstore.map": {}}'), /topology\.blobstore\.map/);
+    assertRejected(() => validateConfText("{"), /no JSON object/);
+    assertRejected(() => validateConfText("[]"), /no JSON object/);
+    assertRejected(() => validateConfText("null"), /no JSON object/);
+    assertRejected(() => validateConfText('{"topology.workers": "three"}'), /topology\.workers.*whole number/);
+    assertRejected(() => validateConfText('{"topology.blobstore.map": {}}'), /topology\.blobstore\.map/);
   });
 
   it("may name only existing blobs, each with an unused local name inside the worker's folder", () => {
-    const blobs = (map: object) => () =>
+    const checkBlobs = (map: object) => () =>
       validateBlobs(validateConfText(JSON.stringify({ "topology.blobstore.map": map }), true), new Set(["a", "b"]));
-    blobs({ a: {}, b: { localname: "./words.txt", uncompress: true } })();
-    refused(blobs({ c: {} }), /"c" .* does not exist/);
-    for (const a of [null, { localname: 1 }, { uncompress: "yes" }]) refused(blobs({ a }), /must be a mapping such as/);
-    for (const localname of ["", "..", "../x", "/x"]) refused(blobs({ a: { localname } }), /cannot be named/);
-    for (const localname of ["a", "storm.yaml"]) refused(blobs({ a: {}, b: { localname } }), /is taken/);
+    checkBlobs({ a: {}, b: { localname: "./words.txt", uncompress: true } })();
+    assertRejected(checkBlobs({ c: {} }), /"c" .* does not exist/);
+    for (const a of [null, { localname: 1 }, { uncompress: "yes" }])
+      assertRejected(checkBlobs({ a }), /must be a mapping such as/);
+    for (const localname of ["", "..", "../x", "/x"])
+      assertRejected(checkBlobs({ a: { localname } }), /cannot be named/);
+    for (const localname of ["a", "storm.yaml"]) assertRejected(checkBlobs({ a: {}, b: { localname } }), /is taken/);
   });
 
   it("has metrics consumers only in Java, each with a class and a bounded number of tasks", () => {
     const conf = (consumer: unknown) => ({ "topology.metrics.consumer.register": [consumer] });
     validateConfText(JSON.stringify(conf({ class: "A" })), true);
-    refused(() => validateConfText(JSON.stringify(conf({ class: "A" }))), /only a Java topology/);
+    assertRejected(() => validateConfText(JSON.stringify(conf({ class: "A" }))), /only a Java topology/);
     for (const wrong of [null, "A", { class: "A", "parallelism.hint": 0 }])
-      refused(() => validateConfText(JSON.stringify(conf(wrong)), true), /must be a list such as/);
-    refused(() => check({}, conf({ class: "A", "parallelism.hint": 200_000 })), /\[__metrics_A\] has 200000/);
-    refused(() => validateConfText('{"topology.groups": ["a"]}', true), /does not check users/);
+      assertRejected(() => validateConfText(JSON.stringify(conf(wrong)), true), /must be a list such as/);
+    assertRejected(() => check({}, conf({ class: "A", "parallelism.hint": 200_000 })), /\[__metrics_A\] has 200000/);
+    assertRejected(() => validateConfText('{"topology.groups": ["a"]}', true), /does not check users/);
   });
 });
 
@@ -110,13 +112,16 @@ describe("a topology's structure", () => {
   });
 
   it("needs a spout without inputs, and valid, unique ids", () => {
-    refused(() => check({ spouts: new Map() }), /no spout.*add one with setSpout/);
-    refused(() => check({ bolts: new Map([["__b", bolt("__b")]]) }), /"__b" is not a valid component id/);
-    refused(() => check({ bolts: new Map([["s", bolt("s")]]) }), /Duplicate component ids: \[s\]/);
+    assertRejected(() => check({ spouts: new Map() }), /no spout.*add one with setSpout/);
+    assertRejected(() => check({ bolts: new Map([["__b", bolt("__b")]]) }), /"__b" is not a valid component id/);
+    assertRejected(() => check({ bolts: new Map([["s", bolt("s")]]) }), /Duplicate component ids: \[s\]/);
     const streams = new Map([["__x", { output_fields: [], direct: false }]]);
-    refused(() => check({ bolts: new Map([["b", bolt("b", { streams })]]) }), /"__x" of "b" is not a valid stream id/);
-    refused(
-      () => check({ spouts: new Map([["s", spout("s", { inputs: from("b") })]]) }),
+    assertRejected(
+      () => check({ bolts: new Map([["b", bolt("b", { streams })]]) }),
+      /"__x" of "b" is not a valid stream id/,
+    );
+    assertRejected(
+      () => check({ spouts: new Map([["s", spout("s", { inputs: createInputs("b") })]]) }),
       /May not declare inputs for a spout/,
     );
   });
@@ -124,41 +129,50 @@ describe("a topology's structure", () => {
   it("may subscribe only to existing components, streams and fields", () => {
     const with_ = (inputs: ComponentCommon["inputs"]) => () =>
       check({ bolts: new Map([["b", bolt("b", { inputs })]]) });
-    refused(with_(from("nobody")), /non-existent component \[nobody\]; the topology has: b, s/);
-    refused(with_(from("s", "other")), /non-existent stream: \[other\] of component \[s\]; it declares: default/);
-    refused(with_(from("s", "default", { fields: ["line"] })), /non-existent fields: \[line\]; its fields are: word/);
-    refused(with_(from("s", "default", { direct: {} })), /a direct stream and a direct grouping need each other/);
-    with_(from("s", "default", { fields: ["word"] }))();
-    with_(from("s", "default", { fields: [] }))();
-    with_(from("__system", "__tick"))();
+    assertRejected(with_(createInputs("nobody")), /non-existent component \[nobody\]; the topology has: b, s/);
+    assertRejected(
+      with_(createInputs("s", "other")),
+      /non-existent stream: \[other\] of component \[s\]; it declares: default/,
+    );
+    assertRejected(
+      with_(createInputs("s", "default", { fields: ["line"] })),
+      /non-existent fields: \[line\]; its fields are: word/,
+    );
+    assertRejected(
+      with_(createInputs("s", "default", { direct: {} })),
+      /a direct stream and a direct grouping need each other/,
+    );
+    with_(createInputs("s", "default", { fields: ["word"] }))();
+    with_(createInputs("s", "default", { fields: [] }))();
+    with_(createInputs("__system", "__tick"))();
     // Such a bolt may get ticks.
     with_([])();
   });
 
   it("may have shell and Java components, but no Java grouping on a non-Java bolt", () => {
-    const foreign = (object: object) => () =>
+    const checkForeign = (object: object) => () =>
       check({ bolts: new Map([["b", { ...bolt("b"), bolt_object: object as never }]]) });
-    foreign({ shell: { execution_command: "python3", script: "bolt.py" } })();
-    foreign({ serialized_java: Buffer.from("x") })();
-    foreign({ java_object: { full_class_name: "org.example.B", args_list: [] } })();
-    const inJava = from("s", "default", { custom_object: { full_class_name: "org.example.G", args_list: [] } });
-    const grouped = () => check({ bolts: new Map([["b", bolt("b", { inputs: inJava })]]) });
-    refused(grouped, /a grouping of component "b" is .*org\.example\.G/);
+    checkForeign({ shell: { execution_command: "python3", script: "bolt.py" } })();
+    checkForeign({ serialized_java: Buffer.from("x") })();
+    checkForeign({ java_object: { full_class_name: "org.example.B", args_list: [] } })();
+    const inJava = createInputs("s", "default", { custom_object: { full_class_name: "org.example.G", args_list: [] } });
+    const checkGrouping = () => check({ bolts: new Map([["b", bolt("b", { inputs: inJava })]]) });
+    assertRejected(checkGrouping, /a grouping of component "b" is .*org\.example\.G/);
   });
 
   it("is rejected if its numbers of executors, tasks or workers are out of range", () => {
-    const hinted =
+    const checkHint =
       (parallelism_hint: number, json_conf = "{}") =>
       () =>
         check({ bolts: new Map([["b", bolt("b", { parallelism_hint, json_conf })]]) });
-    for (const hint of [0, -1, 2_000_000_000]) refused(hinted(hint), /has .* executors/);
-    refused(hinted(1, '{"topology.tasks": 0}'), /0 tasks/);
-    refused(hinted(1, '{"topology.tasks": 1e9}'), /tasks/);
-    refused(hinted(1, "not json"), /JSON/);
-    refused(() => check({}, { "topology.workers": 0 }), /topology\.workers is 0/);
+    for (const hint of [0, -1, 2_000_000_000]) assertRejected(checkHint(hint), /has .* executors/);
+    assertRejected(checkHint(1, '{"topology.tasks": 0}'), /0 tasks/);
+    assertRejected(checkHint(1, '{"topology.tasks": 1e9}'), /tasks/);
+    assertRejected(checkHint(1, "not json"), /JSON/);
+    assertRejected(() => check({}, { "topology.workers": 0 }), /topology\.workers is 0/);
     const small = new StormConf({ "nimbus.slots.perTopology": 2, "nimbus.executors.perTopology": 3 });
-    refused(() => validateTopology(topology(), { "topology.workers": 3 }, small), /more than 2 workers/);
-    refused(
+    assertRejected(() => validateTopology(topology(), { "topology.workers": 3 }, small), /more than 2 workers/);
+    assertRejected(
       () => validateTopology(topology({ bolts: new Map([["b", bolt("b", { parallelism_hint: 3 })]]) }), {}, small),
       /more than 3 executors/,
     );

@@ -3,48 +3,60 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import type { UiGraph } from "../../../src/client/index.ts";
-import { Rates, shortNumber } from "../../../src/client/index.ts";
-import { emptyUiPicture, pictureAfter } from "../../../src/client/ui-picture.ts";
-import { placed } from "../../../src/page/graph-layout.ts";
-import { addressOf, placeOf } from "../../../src/page/route.ts";
-import { wordsIn } from "../../../src/page/words.ts";
+import { formatShortNumber, Rates } from "../../../src/client/index.ts";
+import { applyClusterEvent, emptyUiSnapshot } from "../../../src/client/ui-picture.ts";
+import { layoutGraph } from "../../../src/page/graph-layout.ts";
+import { formatRoute, parseRoute } from "../../../src/page/route.ts";
+import { createPageTranslator } from "../../../src/page/words.ts";
 import { assertEvery } from "../../kit/index.ts";
 
-const happened = (event: string, more: object = {}) => ({ seq: 1, atMs: 0, event, ...more });
+const createEvent = (event: string, more: object = {}) => ({ seq: 1, atMs: 0, event, ...more });
 const slot = (port: number) => ({ host: "n1", port });
 
 describe("the page's cluster snapshot", () => {
   it("applies topology, worker and error events, from submission to removal", () => {
     const id = "wc-1-1";
-    let picture = pictureAfter(emptyUiPicture, happened("topology-submitted", { id, name: "wc", status: "ACTIVE" }));
-    picture = pictureAfter(picture, happened("topology-scheduled", { id, given: [slot(1), slot(2)], taken: [] }));
-    picture = pictureAfter(picture, happened("worker-started", { id, place: slot(1) }));
-    const alive = picture.topologies[0];
+    let snapshot = applyClusterEvent(
+      emptyUiSnapshot,
+      createEvent("topology-submitted", { id, name: "wc", status: "ACTIVE" }),
+    );
+    snapshot = applyClusterEvent(
+      snapshot,
+      createEvent("topology-scheduled", { id, given: [slot(1), slot(2)], taken: [] }),
+    );
+    snapshot = applyClusterEvent(snapshot, createEvent("worker-started", { id, place: slot(1) }));
+    const alive = snapshot.topologies[0];
     assert.deepEqual([alive?.slots, alive?.beating], [[slot(1), slot(2)], [slot(1)]]);
-    picture = pictureAfter(picture, happened("worker-ended", { id, place: slot(1) }));
-    assert.deepEqual(picture.topologies[0]?.beating, []);
+    snapshot = applyClusterEvent(snapshot, createEvent("worker-ended", { id, place: slot(1) }));
+    assert.deepEqual(snapshot.topologies[0]?.beating, []);
     for (const error of ["first", "second"])
-      picture = pictureAfter(picture, happened("error", { id, component: "split", error, place: slot(2) }));
+      snapshot = applyClusterEvent(snapshot, createEvent("error", { id, component: "split", error, place: slot(2) }));
     const errors = [{ component: "split", error: "second", timeSecs: 0, place: slot(2) }];
-    assert.deepEqual(picture.topologies[0]?.errors, errors, "the last one of each component");
-    picture = pictureAfter(picture, happened("topology-scheduled", { id, given: [slot(3)], taken: [slot(1)] }));
-    assert.deepEqual(picture.topologies[0]?.slots, [slot(3), slot(2)]);
-    picture = pictureAfter(picture, happened("topology-status", { id, status: "KILLED" }));
-    assert.equal(picture.topologies[0]?.status, "KILLED");
-    assert.deepEqual(pictureAfter(picture, happened("topology-removed", { id })).topologies, []);
+    assert.deepEqual(snapshot.topologies[0]?.errors, errors, "the last one of each component");
+    snapshot = applyClusterEvent(
+      snapshot,
+      createEvent("topology-scheduled", { id, given: [slot(3)], taken: [slot(1)] }),
+    );
+    assert.deepEqual(snapshot.topologies[0]?.slots, [slot(3), slot(2)]);
+    snapshot = applyClusterEvent(snapshot, createEvent("topology-status", { id, status: "KILLED" }));
+    assert.equal(snapshot.topologies[0]?.status, "KILLED");
+    assert.deepEqual(applyClusterEvent(snapshot, createEvent("topology-removed", { id })).topologies, []);
   });
 
   it("tracks the leader, nimbuses and supervisors, and ignores unknown events", () => {
     const n1 = { host: "n1", port: 6627 };
-    let picture = pictureAfter(emptyUiPicture, happened("nimbus-joined", n1));
-    picture = pictureAfter(picture, happened("leader-elected", n1));
-    assert.deepEqual([picture.leader, picture.nimbuses], [n1, [n1]]);
-    assert.equal(pictureAfter(picture, happened("leader-lost", { host: "n2", port: 6627 })).leader, picture.leader);
-    assert.equal(pictureAfter(picture, happened("leader-lost", n1)).leader, null);
-    picture = pictureAfter(picture, happened("supervisor-joined", { id: "s", host: "n2", slots: 4 }));
-    assert.deepEqual(picture.supervisors, [{ id: "s", host: "n2", slots: 4 }]);
-    assert.deepEqual(pictureAfter(picture, happened("supervisor-lost", { id: "s" })).supervisors, []);
-    assert.deepEqual(pictureAfter(picture, happened("something-new", { id: "s" })), picture);
+    let snapshot = applyClusterEvent(emptyUiSnapshot, createEvent("nimbus-joined", n1));
+    snapshot = applyClusterEvent(snapshot, createEvent("leader-elected", n1));
+    assert.deepEqual([snapshot.leader, snapshot.nimbuses], [n1, [n1]]);
+    assert.equal(
+      applyClusterEvent(snapshot, createEvent("leader-lost", { host: "n2", port: 6627 })).leader,
+      snapshot.leader,
+    );
+    assert.equal(applyClusterEvent(snapshot, createEvent("leader-lost", n1)).leader, null);
+    snapshot = applyClusterEvent(snapshot, createEvent("supervisor-joined", { id: "s", host: "n2", slots: 4 }));
+    assert.deepEqual(snapshot.supervisors, [{ id: "s", host: "n2", slots: 4 }]);
+    assert.deepEqual(applyClusterEvent(snapshot, createEvent("supervisor-lost", { id: "s" })).supervisors, []);
+    assert.deepEqual(applyClusterEvent(snapshot, createEvent("something-new", { id: "s" })), snapshot);
   });
 });
 
@@ -68,18 +80,18 @@ describe("a rate", () => {
   });
 
   it("is formatted briefly, with k, M or G for large values", () => {
-    const texts = [0, 0.25, 7, 12.34, 999, 1234, 12_345, 123_456, 1_234_567, 12e9].map(shortNumber);
+    const texts = [0, 0.25, 7, 12.34, 999, 1234, 12_345, 123_456, 1_234_567, 12e9].map(formatShortNumber);
     assert.deepEqual(texts, ["0", "0.3", "7", "12.3", "999", "1234", "12.3k", "123k", "1.2M", "12.0G"]);
   });
 });
 
 describe("a URL of the page", () => {
   it("round-trips its view, also with special characters, and falls back to the cluster view", () => {
-    const place = { view: "component", id: "a/b-1", component: "c%d #é" } as const;
-    assert.deepEqual(placeOf(addressOf(place)), place);
-    assert.deepEqual(placeOf("#/topology/x"), { view: "topology", id: "x" });
+    const route = { view: "component", id: "a/b-1", component: "c%d #é" } as const;
+    assert.deepEqual(parseRoute(formatRoute(route)), route);
+    assert.deepEqual(parseRoute("#/topology/x"), { view: "topology", id: "x" });
     for (const hash of ["", "#", "#/", "#/nothing", "#/topology", "#/%ff"])
-      assert.deepEqual(placeOf(hash), { view: "cluster" });
+      assert.deepEqual(parseRoute(hash), { view: "cluster" });
   });
 });
 
@@ -97,7 +109,7 @@ describe("the graph of the page", () => {
   } as unknown as UiGraph;
 
   it("is laid out from left to right, with an edge for every stream, also with a cycle", () => {
-    const { nodes, edges } = placed(shape, false);
+    const { nodes, edges } = layoutGraph(shape, false);
     const x = Object.fromEntries(nodes.map((node) => [node.id, node.x]));
     assert.deepEqual(Object.keys(x), ["spout", "split", "count"]);
     assert.ok((x.spout ?? 0) < (x.split ?? 0) && (x.split ?? 0) < (x.count ?? 0));
@@ -106,14 +118,14 @@ describe("the graph of the page", () => {
       ["spout default split", "count again split", "split default count", "split odd count"],
     );
     assertEvery(edges, ({ points }) => points.length >= 2);
-    assert.equal(placed(shape, true).nodes.length, 4);
+    assert.equal(layoutGraph(shape, true).nodes.length, 4);
   });
 });
 
 describe("the page's messages", () => {
   it("interpolate values in both languages", () => {
     const values = { name: "wc", place: "n1:6700" };
-    assert.equal(wordsIn("en")("worker-ended", values), "wc: the worker on n1:6700 ended");
-    assert.equal(wordsIn("zh")("worker-ended", values), "wc：n1:6700 上的 worker 结束");
+    assert.equal(createPageTranslator("en")("worker-ended", values), "wc: the worker on n1:6700 ended");
+    assert.equal(createPageTranslator("zh")("worker-ended", values), "wc：n1:6700 上的 worker 结束");
   });
 });

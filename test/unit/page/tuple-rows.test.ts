@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { it } from "node:test";
 import type { UiTupleTree } from "../../../src/client/index.ts";
-import { rowsOf, sinceStart } from "../../../src/page/tuple-rows.ts";
+import { buildRows, formatSinceStart } from "../../../src/page/tuple-rows.ts";
 
 const tuple = (id: string, anchors: string[]) => ({
   id,
@@ -34,7 +34,7 @@ const tree: UiTupleTree = {
 
 it("each tuple is shown once, indented below its anchor", () => {
   assert.deepEqual(
-    rowsOf(tree).map((row) => [row.tuple.id, row.depth, row.isJoined]),
+    buildRows(tree).map((row) => [row.tuple.id, row.depth, row.isJoined]),
     [
       ["s", 0, false],
       ["a", 1, false],
@@ -47,7 +47,7 @@ it("each tuple is shown once, indented below its anchor", () => {
 
 it("times are shown relative to the spout's emit", () => {
   assert.deepEqual(
-    [sinceStart(tree, 100.5), sinceStart(tree, 99.999), sinceStart(tree, null)],
+    [formatSinceStart(tree, 100.5), formatSinceStart(tree, 99.999), formatSinceStart(tree, null)],
     ["+0.50 ms", "+0.00 ms", "–"],
   );
 });

@@ -3,17 +3,18 @@ import assert from "node:assert/strict";
 import { dirname } from "node:path";
 import { describe, it } from "node:test";
 import { unpackArchive } from "../../../provision/apache/archive.ts";
-import { artifactsOf } from "../../../provision/apache/maven.ts";
-import { softwareIn } from "../../../provision/apache/software.ts";
-import { javaFiles } from "../../../provision/hosts/containers/java-files.ts";
+import { listArtifacts } from "../../../provision/apache/maven.ts";
+import { resolveSoftware } from "../../../provision/apache/software.ts";
+import { collectJavaFiles } from "../../../provision/hosts/containers/java-files.ts";
 import { SimulatedWorld } from "../../../src/base/index.ts";
 
 describe("an Apache distribution", () => {
   it("is used in place only if it is a folder on the same machine", () => {
-    const homeOf = (source: string, isCopied = false) => softwareIn("/lab", "apache-storm", source, isCopied).home;
-    assert.equal(homeOf("/opt/storm"), "/opt/storm");
-    assert.equal(homeOf("/opt/storm", true), "/lab/apache/opt-storm");
-    assert.equal(homeOf("2.8.3"), "/lab/apache/apache-storm-2.8.3");
+    const getHome = (source: string, isCopied = false) =>
+      resolveSoftware("/lab", "apache-storm", source, isCopied).home;
+    assert.equal(getHome("/opt/storm"), "/opt/storm");
+    assert.equal(getHome("/opt/storm", true), "/lab/apache/opt-storm");
+    assert.equal(getHome("2.8.3"), "/lab/apache/apache-storm-2.8.3");
   });
 
   it("is not unpacked if gpg refuses the signature beside its archive", async () => {
@@ -25,7 +26,7 @@ describe("an Apache distribution", () => {
       await runtime.fs.makeDirectory("/dist");
       for (const name of ["storm.tar.gz", "storm.tar.gz.asc", "KEYS"])
         await runtime.fs.writeFile(`/dist/${name}`, Buffer.from("x"));
-      await unpackArchive(runtime, softwareIn("/lab", "apache-storm", "/dist/storm.tar.gz"), "/into");
+      await unpackArchive(runtime, resolveSoftware("/lab", "apache-storm", "/dist/storm.tar.gz"), "/into");
     };
     await assert.rejects(world.finish(unpack(), { what: "the refusal" }), {
       code: "SL-APACHE-ARCHIVE",
@@ -34,8 +35,8 @@ describe("an Apache distribution", () => {
   });
 
   it("comes from its own Maven group", () => {
-    assert.equal(artifactsOf("apache-storm", "2.8.3")[0]?.group, "org.apache.storm");
-    assert.equal(artifactsOf("apache-zookeeper", "3.9.7")[0]?.group, "org.apache.zookeeper");
+    assert.equal(listArtifacts("apache-storm", "2.8.3")[0]?.group, "org.apache.storm");
+    assert.equal(listArtifacts("apache-zookeeper", "3.9.7")[0]?.group, "org.apache.zookeeper");
   });
 });
 
@@ -50,7 +51,7 @@ it("a container gets Java's launcher, conf and libraries, without compilers and 
       await runtime.fs.makeDirectory(dirname(path));
       await runtime.fs.writeFile(path, Buffer.from("x"));
     }
-    return javaFiles(runtime, "/jdk");
+    return collectJavaFiles(runtime, "/jdk");
   };
   assert.deepEqual(await world.finish(select(), { what: "the files are selected" }), {
     paths: needed,

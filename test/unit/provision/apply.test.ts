@@ -7,7 +7,7 @@ import { applyPlan } from "../../../provision/processes/apply.ts";
 import { type Runtime, SimulatedWorld } from "../../../src/base/index.ts";
 
 /** Makes a machine with a program `storm-lab` that writes its pid file and runs until it is ended. */
-function machine() {
+function createMachine() {
   const world = new SimulatedWorld({ seed: 1, logLevel: "error" });
   world.registerProgram("storm-lab", async (runtime, [pidFile = ""]) => {
     await writePidFile(runtime, pidFile);
@@ -34,7 +34,7 @@ const daemon: Daemon = {
 
 async function startOn(runtime: Runtime) {
   const child = await runtime.processes.spawn({ program: "storm-lab", args: [daemon.pidFile], detached: true });
-  const identity = runtime.processes.identity(child.pid) ?? "";
+  const identity = runtime.processes.getIdentity(child.pid) ?? "";
   return { id: daemon.id, pid: child.pid, identity, pidFile: daemon.pidFile };
 }
 
@@ -67,7 +67,7 @@ async function apply(runtime: Runtime, actions: readonly Action[], fail: { verif
 
 describe("applying a plan", () => {
   it("runs every action in order and reports its start and end", async () => {
-    const { runtime, finish } = machine();
+    const { runtime, finish } = createMachine();
     const { steps, error } = await finish(apply(runtime, creation));
     assert.equal(error, null);
     assert.deepEqual(
@@ -82,7 +82,7 @@ describe("applying a plan", () => {
     ["the user interrupts it", { at: 3 }],
   ] as const) {
     it(`leaves nothing behind when ${what}`, async () => {
-      const { runtime, finish } = machine();
+      const { runtime, finish } = createMachine();
       const { steps, error } = await finish(apply(runtime, creation, fail));
       assert.notEqual(error, null);
       assert.deepEqual(
@@ -94,7 +94,7 @@ describe("applying a plan", () => {
   }
 
   it("leaves nothing behind on a disk that is full", async () => {
-    const { world, runtime, finish } = machine();
+    const { world, runtime, finish } = createMachine();
     await finish(runtime.fs.makeDirectory("/c"));
     world.setDisk("a", { full: true });
     const { error } = await finish(apply(runtime, creation.slice(1)));
@@ -104,7 +104,7 @@ describe("applying a plan", () => {
   });
 
   it("restores an overwritten file when the plan fails", async () => {
-    const { runtime, finish } = machine();
+    const { runtime, finish } = createMachine();
     await finish(apply(runtime, creation.slice(0, 2)));
     const rewrite: Action = {
       kind: "file",
@@ -119,7 +119,7 @@ describe("applying a plan", () => {
 
 describe("the process of a pid file", () => {
   it("is found while it runs, and its pid file is gone after it is terminated", async () => {
-    const { runtime, finish } = machine();
+    const { runtime, finish } = createMachine();
     const started = await finish(
       (async () => {
         await runtime.fs.makeDirectory("/c/run");
@@ -140,7 +140,7 @@ describe("the process of a pid file", () => {
   });
 
   it("is not confused with another process that has the same pid", async () => {
-    const { runtime, finish } = machine();
+    const { runtime, finish } = createMachine();
     const other = runtime.processes.pid;
     await finish(
       (async () => {

@@ -2,20 +2,20 @@ import assert from "node:assert/strict";
 import { appendFile, mkdir, writeFile } from "node:fs/promises";
 import { after, before, describe, it } from "node:test";
 import { type ClusterSpec, HostPool, openSshHost, parseClusterFile } from "../../../provision/index.ts";
-import { isStormLabError, type Listener, must, realRuntime, type Socket } from "../../../src/base/index.ts";
-import { Conversation, codeOf, text } from "../../contract/runtime/conversation.ts";
-import { deadline, type TemporaryDirectory, temporaryDirectory, timeouts } from "../../kit/index.ts";
+import { createRealRuntime, isStormLabError, type Listener, must, type Socket } from "../../../src/base/index.ts";
+import { Conversation, getErrorCode, toBytes } from "../../contract/runtime/conversation.ts";
+import { createTemporaryDirectory, type TemporaryDirectory, timeouts, withDeadline } from "../../kit/index.ts";
 import { type SshServer, startSshServer } from "../../kit/ssh-server.ts";
 
 describe("a daemon behind a jump host", () => {
-  const runtime = realRuntime({ name: "test", self: { command: [process.execPath] }, level: "error" });
+  const runtime = createRealRuntime({ name: "test", self: { command: [process.execPath] }, level: "error" });
   let home: TemporaryDirectory;
   let jump: SshServer;
   let node: SshServer;
   let closed: SshServer;
 
   before(async () => {
-    home = await temporaryDirectory();
+    home = await createTemporaryDirectory();
     [jump, node, closed] = await Promise.all([
       startSshServer(),
       startSshServer(),
@@ -38,16 +38,16 @@ supervisors: { count: 1 }\nhosts:\n  - { host: 127.0.0.1, ${entry} }\n  - { host
       askSecret: async () => null,
       acceptHostKey: async () => false,
     });
-    assert.equal(await pool.addressOf(spec, 1), "127.0.0.1");
+    assert.equal(await pool.resolveAddress(spec, 1), "127.0.0.1");
     return { pool, spec };
   }
-  const behind = (one: SshServer, other: SshServer) => `port: ${other.port}, proxyJump: "127.0.0.1:${one.port}"`;
+  const formatJump = (one: SshServer, other: SshServer) => `port: ${other.port}, proxyJump: "127.0.0.1:${one.port}"`;
 
   it("is reported as blocking us if SSH closes each connection at once, as after failed logins", async () => {
-    const told = new TextEncoder().encode("Not allowed at this time\r\n");
+    const banner = new TextEncoder().encode("Not allowed at this time\r\n");
     const listener = await runtime.net.listen({ host: "127.0.0.1", port: 0 }, (socket) => {
       socket.handle({ data: () => {}, close: () => {} });
-      socket.write(told);
+      socket.write(banner);
       socket.end();
     });
     const me = { name: "me", home: home.path };
@@ -61,12 +61,12 @@ supervisors: { count: 1 }\nhosts:\n  - { host: 127.0.0.1, ${entry} }\n  - { host
   });
 
   /** Opens a connection through both hosts, and passes its two ends on. */
-  async function connected(use: (client: Conversation, server: Conversation) => Promise<void>, answersEnd = true) {
+  async function withConnection(use: (client: Conversation, server: Conversation) => Promise<void>, answersEnd = true) {
     const arrived = Promise.withResolvers<Conversation>();
     const listener: Listener = await runtime.net.listen({ host: "127.0.0.1", port: 0 }, (socket) =>
       arrived.resolve(new Conversation(socket, { answersEnd })),
     );
-    const { pool } = await open(behind(jump, node));
+    const { pool } = await open(formatJump(jump, node));
     try {
       const socket: Socket | null = await pool.connect({
         host: "127.0.0.1",
@@ -76,7 +76,7 @@ supervisors: { count: 1 }\nhosts:\n  - { host: 127.0.0.1, ${entry} }\n  - { host
       const client = new Conversation(must(socket, "a way"), { answersEnd });
       assert.equal(node.forwarded.at(-1), `127.0.0.1:${listener.port}`);
       assert.equal(jump.forwarded.at(-1), `127.0.0.1:${node.port}`);
-      await deadline(use(client, await arrived.promise), timeouts.reaction, "the end of the conversation");
+      await withDeadline(use(client, await arrived.promise), timeouts.reaction, "the end of the conversation");
     } finally {
       await pool[Symbol.asyncDispose]();
       await listener.close();
@@ -84,23 +84,23 @@ supervisors: { count: 1 }\nhosts:\n  - { host: 127.0.0.1, ${entry} }\n  - { host
   }
 
   it("exchanges data in both directions, and the connection closes cleanly", () =>
-    connected(async (client, server) => {
+    withConnection(async (client, server) => {
       const block = new Uint8Array(5_000_000).fill(7);
       client.socket.write(block);
-      server.socket.write(text("welcome"));
-      await server.when(() => server.receivedBytes === block.length);
-      await client.when(() => client.text === "welcome");
+      server.socket.write(toBytes("welcome"));
+      await server.waitUntil(() => server.receivedBytes === block.length);
+      await client.waitUntil(() => client.text === "welcome");
       client.socket.end();
       assert.deepEqual(await Promise.all([client.closed, server.closed]), [undefined, undefined]);
       assert.equal(client.events.at(-1), "close");
     }));
 
   it("can respond after the client has half-closed the connection", () =>
-    connected(async (client, server) => {
-      client.socket.write(text("question"));
+    withConnection(async (client, server) => {
+      client.socket.write(toBytes("question"));
       client.socket.end();
-      await server.when(() => server.events.includes("end"));
-      server.socket.write(text("answer"));
+      await server.waitUntil(() => server.events.includes("end"));
+      server.socket.write(toBytes("answer"));
       server.socket.end();
       await Promise.all([client.closed, server.closed]);
       assert.deepEqual(client.events, ["data", "end", "close"]);
@@ -108,8 +108,8 @@ supervisors: { count: 1 }\nhosts:\n  - { host: 127.0.0.1, ${entry} }\n  - { host
     }, false));
 
   it("sees the connection close when the client destroys its socket with data unread", () =>
-    connected(async (client, server) => {
-      server.socket.write(text("unread"));
+    withConnection(async (client, server) => {
+      server.socket.write(toBytes("unread"));
       client.socket.pause();
       client.socket.destroy();
       client.socket.destroy();
@@ -118,7 +118,7 @@ supervisors: { count: 1 }\nhosts:\n  - { host: 127.0.0.1, ${entry} }\n  - { host
     }));
 
   it("is disconnected with ECONNRESET when the jump host drops the connection", () =>
-    connected(async (client) => {
+    withConnection(async (client) => {
       jump.cut();
       assert.equal((await client.closed)?.code, "ECONNRESET");
     }));
@@ -134,7 +134,7 @@ supervisors: { count: 1 }\nhosts:\n  - { host: 127.0.0.1, ${entry} }\n  - { host
       [closed, node, /^me@127\.0\.0\.1:\d+ does not forward connections/],
       [jump, closed, /^node1 does not forward connections/],
     ] as const) {
-      const { pool } = await open(behind(one, other));
+      const { pool } = await open(formatJump(one, other));
       const refused = pool.connect({ host: "127.0.0.1", port: 1, timeoutMs: timeouts.reaction });
       await assert.rejects(refused, (error) => isStormLabError(error, "SL-HOST-FORWARD") && name.test(error.message));
       await pool[Symbol.asyncDispose]();
@@ -144,16 +144,18 @@ supervisors: { count: 1 }\nhosts:\n  - { host: 127.0.0.1, ${entry} }\n  - { host
   it("fails with SL-HOST-UNREACHABLE within the given timeout when its host is off", async () => {
     await using silent = await startSshServer({ forwards: "silently" });
     await appendFile(home.join(".ssh", "known_hosts"), silent.known);
-    const { pool, spec } = await open(behind(silent, node), 100);
+    const { pool, spec } = await open(formatJump(silent, node), 100);
     const off = assert.rejects(pool.enter(spec), (error) => isStormLabError(error, "SL-HOST-UNREACHABLE"));
-    await deadline(off, timeouts.reaction / 2, "the host to be given up");
+    await withDeadline(off, timeouts.reaction / 2, "the host to be given up");
   });
 
   it("fails with EHOSTUNREACH when it does not listen", async () => {
-    const { pool } = await open(behind(jump, node));
+    const { pool } = await open(formatJump(jump, node));
     const nobody = await runtime.net.listen({ host: "127.0.0.1", port: 0 }, () => {});
     await nobody.close();
-    const code = await codeOf(pool.connect({ host: "127.0.0.1", port: nobody.port, timeoutMs: timeouts.reaction }));
+    const code = await getErrorCode(
+      pool.connect({ host: "127.0.0.1", port: nobody.port, timeoutMs: timeouts.reaction }),
+    );
     assert.equal(code, "EHOSTUNREACH");
     await pool[Symbol.asyncDispose]();
   });

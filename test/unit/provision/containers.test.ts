@@ -1,34 +1,34 @@
 import assert from "node:assert/strict";
 import { mkdir, writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
-import { containerConfig, differences } from "../../../provision/hosts/containers/container-config.ts";
+import { buildContainerConfig, listConfigDifferences } from "../../../provision/hosts/containers/container-config.ts";
 import type { ContainerFacts } from "../../../provision/hosts/containers/engine.ts";
-import { engineAddresses } from "../../../provision/hosts/containers/engine-address.ts";
+import { listEngineAddresses } from "../../../provision/hosts/containers/engine-address.ts";
 import { ProgramOutput } from "../../../provision/hosts/program-output.ts";
 import { openContainers, removeContainers } from "../../../provision/index.ts";
-import { realRuntime } from "../../../src/base/index.ts";
-import { temporaryDirectory } from "../../kit/index.ts";
+import { createRealRuntime } from "../../../src/base/index.ts";
+import { createTemporaryDirectory } from "../../kit/index.ts";
 import { startSshServer } from "../../kit/ssh-server.ts";
 
 describe("a container engine", () => {
   it("is looked for at Docker's and Podman's sockets, or only at DOCKER_HOST if that is set", () => {
-    const pathsOf = (environment: Record<string, string>) =>
-      engineAddresses(environment).map((address) => (address.kind === "socket" ? address.path : address.host));
-    assert.deepEqual(pathsOf({}), ["/var/run/docker.sock", "/run/podman/podman.sock"]);
-    assert.deepEqual(pathsOf({ XDG_RUNTIME_DIR: "/run/user/7" }), [
+    const listPaths = (environment: Record<string, string>) =>
+      listEngineAddresses(environment).map((address) => (address.kind === "socket" ? address.path : address.host));
+    assert.deepEqual(listPaths({}), ["/var/run/docker.sock", "/run/podman/podman.sock"]);
+    assert.deepEqual(listPaths({ XDG_RUNTIME_DIR: "/run/user/7" }), [
       "/var/run/docker.sock",
       "/run/user/7/docker.sock",
       "/run/user/7/podman/podman.sock",
       "/run/podman/podman.sock",
     ]);
-    assert.deepEqual(pathsOf({ DOCKER_HOST: "unix:///a/b.sock", XDG_RUNTIME_DIR: "/run/user/7" }), ["/a/b.sock"]);
-    assert.deepEqual(pathsOf({ DOCKER_HOST: "tcp://10.0.0.1:2376" }), ["tcp://10.0.0.1:2376"]);
+    assert.deepEqual(listPaths({ DOCKER_HOST: "unix:///a/b.sock", XDG_RUNTIME_DIR: "/run/user/7" }), ["/a/b.sock"]);
+    assert.deepEqual(listPaths({ DOCKER_HOST: "tcp://10.0.0.1:2376" }), ["tcp://10.0.0.1:2376"]);
   });
 
   it("that is unreachable is reported with its address and a hint", async () => {
-    await using folder = await temporaryDirectory();
+    await using folder = await createTemporaryDirectory();
     const options = {
-      runtime: realRuntime({ name: "test", self: { command: [] }, level: "error" }),
+      runtime: createRealRuntime({ name: "test", self: { command: [] }, level: "error" }),
       environment: { DOCKER_HOST: `unix://${folder.join("docker.sock")}` },
       localUser: { name: "me", home: folder.path },
       acceptHostKey: async () => false,
@@ -46,16 +46,16 @@ describe("a container engine", () => {
   });
 
   it("on another machine must show the host key that known_hosts has", async () => {
-    await using folder = await temporaryDirectory();
+    await using folder = await createTemporaryDirectory();
     await using server = await startSshServer();
     await using other = await startSshServer();
     const keyFile = folder.join(".ssh", "known_hosts");
     await mkdir(folder.join(".ssh"));
     const asked: string[] = [];
-    const refusal = async (known: string): Promise<string | undefined> => {
+    const catchError = async (known: string): Promise<string | undefined> => {
       await writeFile(keyFile, known);
       const removed = removeContainers("c", {
-        runtime: realRuntime({ name: "test", self: { command: [] }, level: "error" }),
+        runtime: createRealRuntime({ name: "test", self: { command: [] }, level: "error" }),
         environment: { DOCKER_HOST: `ssh://me@127.0.0.1:${server.port}` },
         localUser: { name: "me", home: folder.path },
         acceptHostKey: async ({ host }) => {
@@ -69,9 +69,9 @@ describe("a container engine", () => {
       );
     };
     const ofAnother = other.known.replace(`${other.port}`, `${server.port}`);
-    assert.equal(await refusal(ofAnother), "SL-HOST-KEY-CHANGED");
+    assert.equal(await catchError(ofAnother), "SL-HOST-KEY-CHANGED");
     assert.deepEqual(asked, []);
-    assert.equal(await refusal(""), "SL-HOST-KEY-UNKNOWN");
+    assert.equal(await catchError(""), "SL-HOST-KEY-UNKNOWN");
     assert.deepEqual(asked, ["127.0.0.1"]);
   });
 });
@@ -79,7 +79,7 @@ describe("a container engine", () => {
 describe("an existing container", () => {
   const node = { name: "node2", address: "127.0.0.2", ports: [2181, 6627] };
   const wanted = { cluster: "c", node, home: "/home", limits: { memoryBytes: 1e9, cpus: 0.5 }, needsJava: false };
-  const { HostConfig } = containerConfig(wanted, "i:1");
+  const { HostConfig } = buildContainerConfig(wanted, "i:1");
   const there = {
     Id: "1",
     State: { Status: "running", Running: true, Paused: false },
@@ -87,27 +87,27 @@ describe("an existing container", () => {
     HostConfig,
     NetworkSettings: { Networks: { "storm-lab-c": { IPAddress: "172.18.0.2" } } },
   } as unknown as ContainerFacts;
-  const differing = (changes: object, facts: object = {}) =>
-    differences({ ...wanted, ...changes }, { ...there, ...facts }).map(({ en }) => en);
+  const listDifferences = (changes: object, facts: object = {}) =>
+    listConfigDifferences({ ...wanted, ...changes }, { ...there, ...facts }).map(({ en }) => en);
 
   it("has no differences from the spec that it was created from", () => {
-    assert.deepEqual(differing({}), []);
+    assert.deepEqual(listDifferences({}), []);
   });
 
   it("differs from the spec if it lacks the Java that is needed", () => {
-    assert.deepEqual(differing({ needsJava: true }), ["Java"]);
-    const Config = { Image: "i:0", Labels: containerConfig({ ...wanted, needsJava: true }, "i:1").Labels };
-    assert.deepEqual(differing({ needsJava: true }, { Config }), []);
-    assert.deepEqual(differing({ needsJava: true, javaVersion: 25 }, { Config }), ["Java"]);
-    assert.deepEqual(differing({}, { Config }), []);
+    assert.deepEqual(listDifferences({ needsJava: true }), ["Java"]);
+    const Config = { Image: "i:0", Labels: buildContainerConfig({ ...wanted, needsJava: true }, "i:1").Labels };
+    assert.deepEqual(listDifferences({ needsJava: true }, { Config }), []);
+    assert.deepEqual(listDifferences({ needsJava: true, javaVersion: 25 }, { Config }), ["Java"]);
+    assert.deepEqual(listDifferences({}, { Config }), []);
   });
 
   it("differs from the spec if its ports, limits or network do", () => {
-    assert.deepEqual(differing({ node: { ...node, address: "127.0.0.3" } }), ["ports"]);
-    assert.deepEqual(differing({ node: { ...node, ports: [2181] } }), ["ports"]);
-    assert.deepEqual(differing({ limits: { memoryBytes: 1e9 } }), ["processors"]);
-    assert.deepEqual(differing({ limits: { cpus: 0.5 } }), ["memory"]);
-    assert.deepEqual(differing({}, { NetworkSettings: { Networks: {} } }), ["network"]);
+    assert.deepEqual(listDifferences({ node: { ...node, address: "127.0.0.3" } }), ["ports"]);
+    assert.deepEqual(listDifferences({ node: { ...node, ports: [2181] } }), ["ports"]);
+    assert.deepEqual(listDifferences({ limits: { memoryBytes: 1e9 } }), ["processors"]);
+    assert.deepEqual(listDifferences({ limits: { cpus: 0.5 } }), ["memory"]);
+    assert.deepEqual(listDifferences({}, { NetworkSettings: { Networks: {} } }), ["network"]);
   });
 });
 

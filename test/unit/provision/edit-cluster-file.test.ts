@@ -3,9 +3,9 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { defaultSpec } from "../../../provision/cluster/cluster-spec.ts";
 import { editClusterFile } from "../../../provision/cluster/edit-cluster-file.ts";
-import { copyOf, readCopy } from "../../../provision/cluster/file-copy.ts";
+import { formatClusterFileCopy, readCopy } from "../../../provision/cluster/file-copy.ts";
 import { parseClusterFile } from "../../../provision/cluster/read-cluster-file.ts";
-import { clusterFileText } from "../../../provision/cluster/template.ts";
+import { formatClusterFile } from "../../../provision/cluster/template.ts";
 
 const short = "# mine\nzookeeper: apache # as at work\npace: storm\n";
 
@@ -25,11 +25,11 @@ describe("editing cluster.yaml", () => {
 
   it("adds a supervisor for an added host, unless their count is set", async () => {
     const hosts = ["node1", "node2", "node3"].map((host) => ({ host }));
-    const text = clusterFileText({ ...defaultSpec, target: "ssh", hosts });
+    const text = formatClusterFile({ ...defaultSpec, target: "ssh", hosts });
     const more = await parseClusterFile(text.replace("- node3\n", "- node3\n  - node4\n"), "");
     assert.deepEqual([more.hosts.length, more.supervisors], [4, { count: 3, slots: 4 }]);
-    const said = clusterFileText({ ...defaultSpec, target: "ssh", hosts, supervisors: { count: 1, slots: 4 } });
-    assert.equal((await parseClusterFile(said, "")).supervisors.count, 1);
+    const fileText = formatClusterFile({ ...defaultSpec, target: "ssh", hosts, supervisors: { count: 1, slots: 4 } });
+    assert.equal((await parseClusterFile(fileText, "")).supervisors.count, 1);
   });
 });
 
@@ -44,8 +44,8 @@ describe("the copy of cluster.yaml in a cluster's folder", () => {
   it("round-trips the text and the path of the user's file", () => {
     for (const source of [null, "/srv/lab 1/cluster.yaml", '/a"b\\c/图.yaml']) {
       const file = { text: "# mine\nname: a\n", source };
-      assert.deepEqual(readCopy(copyOf(file)), file);
-      assert.ok(copyOf(file).endsWith(file.text));
+      assert.deepEqual(readCopy(formatClusterFileCopy(file)), file);
+      assert.ok(formatClusterFileCopy(file).endsWith(file.text));
     }
   });
 });

@@ -1,7 +1,7 @@
 /** Reads Maven's lists of a project's artifacts, in the forms of its different versions. */
 import assert from "node:assert/strict";
 import { it } from "node:test";
-import { filesIn } from "../../../provision/apache/get-artifacts.ts";
+import { parseArtifactList } from "../../../provision/apache/get-artifacts.ts";
 
 const jedis = "/m2/repository/redis/clients/jedis/2.9.0/jedis-2.9.0.jar";
 const test = "/my folder/repository/a/b/1/b-1-tests.jar";
@@ -17,5 +17,5 @@ for (const [version, ending] of [
       `   redis.clients:jedis:jar:2.9.0:compile:${jedis}${ending}`,
     ];
     const list = [...lines, `   a:b:jar:tests:1:runtime:${test}${ending}`, ""].join("\n");
-    assert.deepEqual(filesIn(list), { "redis.clients:jedis:jar:2.9.0": jedis, "a:b:jar:tests:1": test });
+    assert.deepEqual(parseArtifactList(list), { "redis.clients:jedis:jar:2.9.0": jedis, "a:b:jar:tests:1": test });
   });

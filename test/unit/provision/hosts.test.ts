@@ -2,10 +2,10 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { layoutCluster } from "../../../provision/cluster/layout.ts";
-import { partsOf } from "../../../provision/cluster/node-part.ts";
+import { listClusterParts } from "../../../provision/cluster/node-part.ts";
 import { callNode } from "../../../provision/hosts/call-node.ts";
 import { applyDownOnHosts } from "../../../provision/hosts/down.ts";
-import { defaultSpec, type Place } from "../../../provision/index.ts";
+import { defaultSpec, type ProvisionContext } from "../../../provision/index.ts";
 import { planDown } from "../../../provision/plan/make-plan.ts";
 import type { Host } from "../../../provision/site/host.ts";
 import { SimulatedWorld } from "../../../src/base/index.ts";
@@ -43,7 +43,7 @@ describe("down on hosts", () => {
         hostOf: async () => host,
         release: async (_: unknown, keep: boolean) => void released.push(keep),
       };
-      const parts = partsOf(layout).map((part) => ({ ...part, actions: [] }));
+      const parts = listClusterParts(layout).map((part) => ({ ...part, actions: [] }));
       const { actions } = planDown(
         "classroom",
         layout.folder,
@@ -52,7 +52,7 @@ describe("down on hosts", () => {
         false,
       );
       const plan = { summary: "", actions: [{ kind: "hosts", do: "down", parts }, ...actions] };
-      const down = applyDownOnHosts({ runtime, hosts } as unknown as Place, layout, plan as never, {
+      const down = applyDownOnHosts({ runtime, hosts } as unknown as ProvisionContext, layout, plan as never, {
         onStep: () => {},
       });
       await world.finish(down, { what: "down ends" });

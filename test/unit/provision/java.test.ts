@@ -4,15 +4,15 @@ import { execFileSync } from "node:child_process";
 import { chmod, mkdir, symlink, writeFile } from "node:fs/promises";
 import { dirname } from "node:path";
 import { describe, it } from "node:test";
-import { javaFactsIn, javaScriptFor } from "../../../provision/apache/java.ts";
-import { kindOf, softwareIn } from "../../../provision/apache/software.ts";
-import { jarProcess, stormProcess } from "../../../provision/index.ts";
+import { buildJavaProbeScript, parseJavaFacts } from "../../../provision/apache/java.ts";
+import { getSoftwareKind, resolveSoftware } from "../../../provision/apache/software.ts";
+import { buildJarProcess, describeStormProcess } from "../../../provision/index.ts";
 import { checkJava } from "../../../src/doctor/index.ts";
-import { type TemporaryDirectory, temporaryDirectory } from "../../kit/index.ts";
+import { createTemporaryDirectory, type TemporaryDirectory } from "../../kit/index.ts";
 
 /** Makes a machine with these tools and no other program, and returns what it says about Java. */
-async function machine(env: (at: TemporaryDirectory["join"]) => Record<string, string>, profile: string) {
-  await using directory = await temporaryDirectory();
+async function createMachine(env: (at: TemporaryDirectory["join"]) => Record<string, string>, profile: string) {
+  await using directory = await createTemporaryDirectory();
   const { join: at } = directory;
   await mkdir(at("bin"));
   for (const tool of ["bash", "sed", "tail"])
@@ -26,7 +26,7 @@ async function machine(env: (at: TemporaryDirectory["join"]) => Record<string, s
   }
   await writeFile(at(".bash_profile"), profile.replaceAll("~", directory.path));
   const clean = { HOME: directory.path, PATH: at("bin"), ...env(at) };
-  return javaFactsIn(execFileSync("/bin/sh", ["-c", javaScriptFor([])], { env: clean }).toString()).java;
+  return parseJavaFacts(execFileSync("/bin/sh", ["-c", buildJavaProbeScript([])], { env: clean }).toString()).java;
 }
 
 describe("the Java of a machine", () => {
@@ -35,38 +35,42 @@ describe("the Java of a machine", () => {
   it("is taken from JAVA_HOME, else from PATH, else from a login shell", async () => {
     const old = { home: "/opt/jdk-1.8", version: 8 };
     const modern = { home: "/opt/jdk-17", version: 17 };
-    assert.deepEqual(await machine((at) => ({ JAVA_HOME: at("jdk-1.8") }), login), old);
-    assert.deepEqual(await machine((at) => ({ PATH: `${at("bin")}:${at("jdk-1.8", "bin")}` }), login), old);
-    assert.deepEqual(await machine(() => ({}), login), modern);
+    assert.deepEqual(await createMachine((at) => ({ JAVA_HOME: at("jdk-1.8") }), login), old);
+    assert.deepEqual(await createMachine((at) => ({ PATH: `${at("bin")}:${at("jdk-1.8", "bin")}` }), login), old);
+    assert.deepEqual(await createMachine(() => ({}), login), modern);
   });
 
   it("is reported as missing if none is found, and as unneeded if it was not looked for", async () => {
-    assert.equal(await machine(() => ({}), "export PATH=~/bin\n"), "missing");
-    assert.equal(javaFactsIn("time 1767225600.250000000\n").java, "unneeded");
+    assert.equal(await createMachine(() => ({}), "export PATH=~/bin\n"), "missing");
+    assert.equal(parseJavaFacts("time 1767225600.250000000\n").java, "unneeded");
   });
 });
 
 describe("Apache Storm 3", () => {
   it("is detected by a version, by the name of its archive, or by the jars in its folder", async () => {
-    await using directory = await temporaryDirectory();
+    await using directory = await createTemporaryDirectory();
     for (const jar of ["new/lib-common/storm-client-3.2.0.jar", "old/lib/storm-client-2.8.3.jar"]) {
       await mkdir(dirname(directory.join(jar)), { recursive: true });
       await writeFile(directory.join(jar), "");
     }
-    const needed = (source: string) => {
-      const script = javaScriptFor([softwareIn("/storm-3.0/home", "apache-storm", source)]);
-      return javaFactsIn(execFileSync("/bin/sh", ["-c", script]).toString()).javaNeeded;
+    const findNeededJava = (source: string) => {
+      const script = buildJavaProbeScript([resolveSoftware("/storm-3.0/home", "apache-storm", source)]);
+      return parseJavaFacts(execFileSync("/bin/sh", ["-c", script]).toString()).javaNeeded;
     };
     for (const source of ["3.0.0-SNAPSHOT", "/a/apache-storm-3.2.0-lite.tar.gz", directory.join("new")])
-      assert.equal(needed(source), 25, source);
-    for (const source of ["2.6.0-641", directory.join("old")]) assert.equal(needed(source), undefined, source);
-    assert.deepEqual(["3.0.0-SNAPSHOT", "2.6.0-641", "3.2.0-lite.tgz"].map(kindOf), ["version", "version", "archive"]);
+      assert.equal(findNeededJava(source), 25, source);
+    for (const source of ["2.6.0-641", directory.join("old")]) assert.equal(findNeededJava(source), undefined, source);
+    assert.deepEqual(["3.0.0-SNAPSHOT", "2.6.0-641", "3.2.0-lite.tgz"].map(getSoftwareKind), [
+      "version",
+      "version",
+      "archive",
+    ]);
   });
 
   it("uses the default Java if it is new enough, else the oldest one that is", () => {
     const others = "java-other 26 /b\njava-other 25 /a\njava-other 21 /c\n";
     const on = (usual: number, rest = others) =>
-      javaFactsIn(`storm-name 3.2.0\n${rest}java-home /usual\njava-version ${usual}\n`);
+      parseJavaFacts(`storm-name 3.2.0\n${rest}java-home /usual\njava-version ${usual}\n`);
     assert.deepEqual(on(17).java, { home: "/a", version: 25 });
     assert.deepEqual(on(27).java, { home: "/usual", version: 27 });
     assert.deepEqual(checkJava(on(17)), []);
@@ -76,9 +80,9 @@ describe("Apache Storm 3", () => {
   it("has its shared jars on the class path of daemons and clients", () => {
     const rest = { home: "/s", config: "/c/storm.yaml", overrides: [], logFolder: "/l", childOptions: [], flags: [] };
     const jar = { library: "lib-worker", jar: "/a.jar", mainClass: "A", args: [], jars: [], artifacts: {} } as const;
-    assert.match(stormProcess("nimbus", rest).args.join(" "), /:\/s\/lib-common\/\*:\/s\/lib\/\*:/);
+    assert.match(describeStormProcess("nimbus", rest).args.join(" "), /:\/s\/lib-common\/\*:\/s\/lib\/\*:/);
     assert.match(
-      jarProcess({ ...rest, ...jar, launcher: "/l" }).args.join(" "),
+      buildJarProcess({ ...rest, ...jar, launcher: "/l" }).args.join(" "),
       /:\/s\/lib-common\/\*:\/s\/lib-worker\/\*:/,
     );
   });

@@ -1,13 +1,13 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import {
-  fingerprint,
+  computeFingerprint,
+  formatKnownHostName,
+  formatKnownHostsLine,
   type HostKey,
-  judgeHostKey,
-  knownHostsLine,
-  knownKinds,
-  knownName,
+  listKnownKeyTypes,
   parseKnownHosts,
+  verifyHostKey,
 } from "../../../provision/hosts/ssh/known-hosts.ts";
 
 /** Keys, fingerprints and hashed names that OpenSSH 9.2 has made. */
@@ -28,7 +28,7 @@ const hashed = [
 ].join("\n");
 
 const judge = (text: string, host: string, port: number, key: HostKey) =>
-  judgeHostKey(parseKnownHosts(text, "known"), host, port, key);
+  verifyHostKey(parseKnownHosts(text, "known"), host, port, key);
 
 describe("known_hosts", () => {
   it("matches hosts by plain names, patterns and hashed names, with their ports", () => {
@@ -46,9 +46,9 @@ describe("known_hosts", () => {
     const text = `node1 ${ecdsa.type} ${ecdsa.base64}`;
     const verdict = judge(`\n${text}`, "node1", 22, ed25519);
     assert.ok(verdict.kind === "changed");
-    assert.equal(verdict.known.place, "known:2");
+    assert.equal(verdict.known.location, "known:2");
     assert.deepEqual(verdict.known.key, ecdsa);
-    assert.deepEqual(knownKinds(parseKnownHosts(text, "known"), "node1", 22), [ecdsa.type]);
+    assert.deepEqual(listKnownKeyTypes(parseKnownHosts(text, "known"), "node1", 22), [ecdsa.type]);
   });
 
   it("accepts a key without a port on other ports too, but reports no changed key there", () => {
@@ -66,12 +66,18 @@ describe("known_hosts", () => {
 
   it("gets new lines in OpenSSH's format", () => {
     const salt = Buffer.from("vYkLYE4uCnPrdZ/vdmO2nzjQP8g=", "base64");
-    assert.equal(knownHostsLine(knownName("Node1", 2222), ecdsa, salt).trimEnd(), hashed.split("\n")[1]);
-    assert.equal(knownHostsLine(knownName("node1", 22), ed25519), `node1 ${ed25519.type} ${ed25519.base64}\n`);
+    assert.equal(
+      formatKnownHostsLine(formatKnownHostName("Node1", 2222), ecdsa, salt).trimEnd(),
+      hashed.split("\n")[1],
+    );
+    assert.equal(
+      formatKnownHostsLine(formatKnownHostName("node1", 22), ed25519),
+      `node1 ${ed25519.type} ${ed25519.base64}\n`,
+    );
   });
 
   it("shows fingerprints as ssh-keygen does", () => {
-    assert.equal(fingerprint(ed25519), "SHA256:G7gBAUhoi7JurSzkzYjuUFblChOOEp0NQ9CGG1cgzB8");
-    assert.equal(fingerprint(ecdsa), "SHA256:kQi/Q+PvCYiC6jiNFXW3V/d/a0O39d9EgPa4h/sXxMU");
+    assert.equal(computeFingerprint(ed25519), "SHA256:G7gBAUhoi7JurSzkzYjuUFblChOOEp0NQ9CGG1cgzB8");
+    assert.equal(computeFingerprint(ecdsa), "SHA256:kQi/Q+PvCYiC6jiNFXW3V/d/a0O39d9EgPa4h/sXxMU");
   });
 });

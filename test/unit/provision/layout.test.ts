@@ -1,20 +1,20 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { defaultSpec } from "../../../provision/cluster/cluster-spec.ts";
-import { clusterFiles } from "../../../provision/cluster/files.ts";
-import { type ClusterLayout, layoutCluster, layoutWithin } from "../../../provision/cluster/layout.ts";
-import { nodePart } from "../../../provision/cluster/node-part.ts";
+import { buildClusterFiles } from "../../../provision/cluster/files.ts";
+import { type ClusterLayout, layoutCluster, toInternalLayout } from "../../../provision/cluster/layout.ts";
+import { extractNodeLayout } from "../../../provision/cluster/node-part.ts";
 import { openPortLines } from "../../../provision/cluster/open-ports.ts";
 import { withSecret } from "../../../provision/cluster/secret.ts";
-import { clientStormYaml, nodeStormYaml } from "../../../provision/cluster/storm-yaml.ts";
-import { zooConfigText } from "../../../provision/zookeeper-ensemble/layout.ts";
+import { buildClientStormYaml, buildNodeStormYaml } from "../../../provision/cluster/storm-yaml.ts";
+import { formatZooConfig } from "../../../provision/zookeeper-ensemble/layout.ts";
 import { SeededRandom } from "../../../src/base/index.ts";
-import { digestId } from "../../../src/zookeeper/index.ts";
+import { computeDigestId } from "../../../src/zookeeper/index.ts";
 import { assertEvery } from "../../kit/index.ts";
 
 const folder = "/somewhere/.storm-lab/clusters/classroom";
 
-function portsOf(layout: ClusterLayout): string[] {
+function listPorts(layout: ClusterLayout): string[] {
   return layout.daemons.flatMap(({ ports }) => ports.map(({ host, port }) => `${host}:${port}`));
 }
 
@@ -38,14 +38,14 @@ describe("the layout of a cluster on one machine", () => {
 
   it("counts the ports upwards from node to node where all nodes share one address", () => {
     const { nodes } = layoutCluster(defaultSpec, folder, false);
-    const offsets = (key: "supervisorPort" | "supervisorMetricsPort") =>
+    const listOffsets = (key: "supervisorPort" | "supervisorMetricsPort") =>
       nodes.map((node) => Number(node[key]) - Number(nodes[0]?.[key]));
-    assert.deepEqual(offsets("supervisorPort"), [0, 1, 2]);
-    assert.deepEqual(offsets("supervisorMetricsPort"), [0, 1, 2]);
+    assert.deepEqual(listOffsets("supervisorPort"), [0, 1, 2]);
+    assert.deepEqual(listOffsets("supervisorMetricsPort"), [0, 1, 2]);
   });
 
   it("gives every node Storm's own ports, on an address of its own", () => {
-    const ports = portsOf(layoutCluster(defaultSpec, folder, true));
+    const ports = listPorts(layoutCluster(defaultSpec, folder, true));
     for (const port of ["127.0.0.1:2181", "127.0.0.1:8001", "127.0.0.1:9001", "127.0.0.1:6627", "127.0.0.3:6628"])
       assert.ok(ports.includes(port), port);
     assert.deepEqual(
@@ -57,33 +57,33 @@ describe("the layout of a cluster on one machine", () => {
   it("uses the addresses of ~/.ssh/config from outside, and gives clients the mapping", () => {
     const hosts = ["node1", "node2", "node3"].map((host) => ({ host }));
     const layout = layoutCluster({ ...defaultSpec, target: "ssh", hosts }, folder, true, ["::1", "::2", "::3"]);
-    assert.ok(portsOf(layout).includes("::2:2181"));
-    assert.ok(portsOf(layoutWithin(layout)).includes("node2:2181"));
+    assert.ok(listPorts(layout).includes("::2:2181"));
+    assert.ok(listPorts(toInternalLayout(layout)).includes("node2:2181"));
     assert.match(
-      clientStormYaml(layout),
+      buildClientStormYaml(layout),
       /^nimbus\.seeds: \["::1"\]$[\s\S]*^storm-lab\.client\.hosts: \{"node1":"::1"\}$/m,
     );
   });
 
   it("puts the DRPC servers in every node's and client's conf, and no DRPC keys if there are none", () => {
     const layout = layoutCluster({ ...defaultSpec, drpc: { count: 2 } }, folder, true);
-    const texts = [clientStormYaml(layout), ...layout.nodes.map((node) => nodeStormYaml(layout, node))];
+    const texts = [buildClientStormYaml(layout), ...layout.nodes.map((node) => buildNodeStormYaml(layout, node))];
     for (const text of texts) {
       assert.match(text, /^drpc\.servers: \["127\.0\.0\.1","127\.0\.0\.2"\]$/m);
       assert.match(text, /^drpc\.port: 3772$/m);
     }
-    assert.ok(portsOf(layout).includes("127.0.0.2:3773"));
+    assert.ok(listPorts(layout).includes("127.0.0.2:3773"));
     const none = layoutCluster({ ...defaultSpec, drpc: { count: 0 } }, folder, true);
-    assert.doesNotMatch(clientStormYaml(none), /drpc/);
+    assert.doesNotMatch(buildClientStormYaml(none), /drpc/);
     assertEvery(none.daemons, ({ role }) => role !== "drpc");
   });
 
   it("puts the metrics ports in each node's conf and in the list of needed ports", () => {
     const layout = layoutCluster(defaultSpec, folder, true);
-    assert.ok(portsOf(layout).includes("127.0.0.1:7010"));
-    assert.ok(portsOf(layout).includes("127.0.0.3:7020"));
+    assert.ok(listPorts(layout).includes("127.0.0.1:7010"));
+    assert.ok(listPorts(layout).includes("127.0.0.3:7020"));
     for (const node of layout.nodes) {
-      const text = nodeStormYaml(layout, node);
+      const text = buildNodeStormYaml(layout, node);
       assert.match(text, /^storm-lab\.nimbus\.metrics\.port: 7010$/m);
       assert.match(text, /^storm-lab\.supervisor\.metrics\.port: 7020$/m);
     }
@@ -102,7 +102,7 @@ describe("the layout of a cluster on one machine", () => {
           zookeeper: { ...defaultSpec.zookeeper, servers: 5 },
           drpc: { count: 1 },
         };
-        const all = portsOf(layoutCluster(spec, folder, ownAddresses));
+        const all = listPorts(layoutCluster(spec, folder, ownAddresses));
         assert.equal(new Set(all).size, all.length);
         if (ports === "classic") return;
         const numbers = all.map((port) => Number(port.split(":")[1]));
@@ -127,21 +127,21 @@ describe("the layout of a cluster on one machine", () => {
 });
 
 describe("the ports that are open to other machines", () => {
-  const told = (changes: Partial<typeof defaultSpec>, names: readonly string[] = []) =>
+  const listOpenPorts = (changes: Partial<typeof defaultSpec>, names: readonly string[] = []) =>
     openPortLines(layoutCluster({ ...defaultSpec, ...changes }, folder, true, names)).map(({ en }) => en);
 
   it("are none for a local cluster, except with Apache Storm, which listens on all interfaces", () => {
-    assert.deepEqual(told({}), []);
-    assert.deepEqual(told({ target: "containers" }), []);
-    assert.deepEqual(told({ zookeeper: { ...defaultSpec.zookeeper, engine: "apache" } }), []);
-    const [line = "", ...rest] = told({ engine: "apache-storm" });
+    assert.deepEqual(listOpenPorts({}), []);
+    assert.deepEqual(listOpenPorts({ target: "containers" }), []);
+    assert.deepEqual(listOpenPorts({ zookeeper: { ...defaultSpec.zookeeper, engine: "apache" } }), []);
+    const [line = "", ...rest] = listOpenPorts({ engine: "apache-storm" });
     assert.deepEqual(rest, []);
     assert.match(line, /port 6627, 6629-6630, 6710-6713, 6720-6723 /);
   });
 
   it("are listed for firewalls: those between the hosts, and those for users", () => {
     const hosts = ["node1", "node2", "node3"].map((host) => ({ host }));
-    const [line = ""] = told({ target: "ssh", hosts }, ["::1", "::2", "::3"]);
+    const [line = ""] = listOpenPorts({ target: "ssh", hosts }, ["::1", "::2", "::3"]);
     assert.match(line, /ports 2181, 2888, 3772-3774, 3888, 6627-6628, 6700-6703, .* between the hosts,/);
     assert.match(line, /and ports 2181, 3772-3774, 6627, 7001-7003, 7010, 7020, 8000, 8080 for users of the cluster\./);
   });
@@ -149,7 +149,7 @@ describe("the ports that are open to other machines", () => {
 
 describe("the cluster's secret", () => {
   const random = new SeededRandom(1);
-  const secretOf = (text: string, key: string) =>
+  const findSecret = (text: string, key: string) =>
     text
       .split("\n")
       .find((line) => line.startsWith(`${key}: `))
@@ -158,33 +158,35 @@ describe("the cluster's secret", () => {
 
   it("is generated once and is in each storm.yaml, while ZooKeeper servers get only its digest", () => {
     const first = withSecret(layoutCluster(defaultSpec, folder, true), null, random);
-    const client = clientStormYaml(first);
-    const secret = JSON.parse(secretOf(client, payload) ?? "") as string;
+    const client = buildClientStormYaml(first);
+    const secret = JSON.parse(findSecret(client, payload) ?? "") as string;
     assert.match(secret, /^storm:[0-9a-f]{32}$/);
     const again = withSecret(layoutCluster(defaultSpec, folder, true), client, random);
-    for (const node of again.nodes) assert.equal(secretOf(nodeStormYaml(again, node), payload), `"${secret}"`);
-    const [seat] = again.ensemble.seats;
-    const zoo = seat === undefined ? "" : zooConfigText(again.ensemble, seat);
+    for (const node of again.nodes) assert.equal(findSecret(buildNodeStormYaml(again, node), payload), `"${secret}"`);
+    const [server] = again.ensemble.seats;
+    const zoo = server === undefined ? "" : formatZooConfig(again.ensemble, server);
     assert.match(zoo, /^DigestAuthenticationProvider\.superDigest=storm:[\w+/]{27}=$/m);
     assert.ok(!zoo.includes(secret));
-    assert.ok(zoo.includes(`superDigest=${digestId(secret)}\n`), "as the server reckons it");
-    const part = clusterFiles(again, "", [], nodePart(again, "node1")).find(({ path }) => path.endsWith("/node.json"));
+    assert.ok(zoo.includes(`superDigest=${computeDigestId(secret)}\n`), "as the server reckons it");
+    const part = buildClusterFiles(again, "", [], extractNodeLayout(again, "node1")).find(({ path }) =>
+      path.endsWith("/node.json"),
+    );
     assert.ok(part !== undefined && !part.text.includes(secret));
   });
 
   it("is taken from cluster.yaml if it is set there", () => {
     const spec = { ...defaultSpec, storm: { [payload]: "me:mine" } };
     const layout = withSecret(layoutCluster(spec, folder, true), null, random);
-    assert.equal(secretOf(clientStormYaml(layout), payload), '"me:mine"');
-    assert.equal(layout.ensemble.superDigest, digestId("me:mine"));
+    assert.equal(findSecret(buildClientStormYaml(layout), payload), '"me:mine"');
+    assert.equal(layout.ensemble.superDigest, computeDigestId("me:mine"));
   });
 
   it("is passed to Apache's workers as storm.zookeeper.topology.auth.payload", () => {
     const spec = { ...defaultSpec, engine: "apache-storm" } as const;
     const layout = withSecret(layoutCluster(spec, folder, true), null, random);
-    const text = clientStormYaml(layout);
+    const text = buildClientStormYaml(layout);
     assert.match(text, /^storm\.zookeeper\.superACL: "digest:storm:[\w+/]{27}="$/m);
-    assert.equal(secretOf(text, "storm.zookeeper.topology.auth.payload"), secretOf(text, payload));
+    assert.equal(findSecret(text, "storm.zookeeper.topology.auth.payload"), findSecret(text, payload));
   });
 });
 
@@ -192,7 +194,7 @@ describe("the storm.yaml of a node", () => {
   const spec = { ...defaultSpec, storm: { "channel.id": 123456789012345678n, "topology.message.timeout.secs": 5 } };
   const layout = layoutCluster(spec, folder, true);
   const [, second] = layout.nodes;
-  const text = second === undefined ? "" : nodeStormYaml(layout, second);
+  const text = second === undefined ? "" : buildNodeStormYaml(layout, second);
 
   it("has the ensemble's addresses, the nimbus seeds, and the node's host, slots and local folder", () => {
     for (const line of [
@@ -207,13 +209,13 @@ describe("the storm.yaml of a node", () => {
 
   it("has the lines of cluster.yaml last, so that they win", () => {
     assert.match(text, /channel\.id: 123456789012345678\ntopology\.message\.timeout\.secs: 5\n$/);
-    assert.match(clientStormYaml(layout), /topology\.message\.timeout\.secs: 5\n$/);
+    assert.match(buildClientStormYaml(layout), /topology\.message\.timeout\.secs: 5\n$/);
   });
 
   it("has each key of cluster.yaml once, overriding the values of the pace and the node", () => {
     const storm = { "nimbus.task.timeout.secs": 7, "supervisor.slots.ports": [6800] };
     const changed = layoutCluster({ ...defaultSpec, storm }, folder, true);
-    const yaml = nodeStormYaml(changed, changed.nodes[1] as ClusterLayout["nodes"][number]);
+    const yaml = buildNodeStormYaml(changed, changed.nodes[1] as ClusterLayout["nodes"][number]);
     for (const [key, value] of Object.entries(storm))
       assert.deepEqual(
         yaml.split("\n").filter((line) => line.startsWith(key)),
@@ -223,19 +225,20 @@ describe("the storm.yaml of a node", () => {
   });
 
   it("has Apache's nimbuses copy the code before a submit is done, when there are several", () => {
-    const textOf = (engine: "storm-lab" | "apache-storm", count: number): string => {
+    const renderText = (engine: "storm-lab" | "apache-storm", count: number): string => {
       const layout = layoutCluster({ ...defaultSpec, target: "containers", engine, nimbus: { count } }, folder, true);
-      return nodeStormYaml(layout, layout.nodes[0] as ClusterLayout["nodes"][number]);
+      return buildNodeStormYaml(layout, layout.nodes[0] as ClusterLayout["nodes"][number]);
     };
-    assert.match(textOf("apache-storm", 2), /^topology\.min\.replication\.count: 2$/m);
-    assert.match(textOf("apache-storm", 5), /^topology\.min\.replication\.count: 3$/m);
-    for (const text of [textOf("apache-storm", 1), textOf("storm-lab", 2)]) assert.doesNotMatch(text, /replication/);
+    assert.match(renderText("apache-storm", 2), /^topology\.min\.replication\.count: 2$/m);
+    assert.match(renderText("apache-storm", 5), /^topology\.min\.replication\.count: 3$/m);
+    for (const text of [renderText("apache-storm", 1), renderText("storm-lab", 2)])
+      assert.doesNotMatch(text, /replication/);
   });
 
   it("keeps Storm's default timeouts with pace: storm", () => {
     assert.match(text, /nimbus\.task\.timeout\.secs: 5/);
     const slow = layoutCluster({ ...defaultSpec, pace: "storm" }, folder, true);
     const [node] = slow.nodes;
-    assert.ok(node !== undefined && !nodeStormYaml(slow, node).includes("nimbus.task.timeout.secs"));
+    assert.ok(node !== undefined && !buildNodeStormYaml(slow, node).includes("nimbus.task.timeout.secs"));
   });
 });

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { it } from "node:test";
 import { layoutCluster } from "../../../provision/cluster/layout.ts";
-import { defaultSpec, logSources, type Place } from "../../../provision/index.ts";
+import { defaultSpec, logSources, type ProvisionContext } from "../../../provision/index.ts";
 import { SimulatedWorld } from "../../../src/base/index.ts";
 
 it("a topology's name selects the logs of its last submission, also after a restart of nimbus", async () => {
@@ -15,7 +15,9 @@ it("a topology's name selects the logs of its last submission, also after a rest
     ["node3", "wc-2-200"],
   ])
     await finish(runtime.fs.makeDirectory(`/clusters/c/${node}/logs/workers-artifacts/${id}/6700`));
-  const sources = await finish(logSources({ runtime } as Place, layoutCluster(defaultSpec, "/clusters/c", true), "wc"));
+  const sources = await finish(
+    logSources({ runtime } as ProvisionContext, layoutCluster(defaultSpec, "/clusters/c", true), "wc"),
+  );
   assert.deepEqual(
     sources.map(({ name }) => name),
     ["node2:6700 wc-2-200", "node3:6700 wc-2-200"],

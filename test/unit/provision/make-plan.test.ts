@@ -1,15 +1,15 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { type ClusterSpec, defaultSpec } from "../../../provision/cluster/cluster-spec.ts";
-import { clusterFiles, clusterFolders } from "../../../provision/cluster/files.ts";
+import { buildClusterFiles, listClusterFolders } from "../../../provision/cluster/files.ts";
 import { layoutCluster } from "../../../provision/cluster/layout.ts";
-import { clusterFileText } from "../../../provision/cluster/template.ts";
+import { formatClusterFile } from "../../../provision/cluster/template.ts";
 import type { ManagedProcess } from "../../../provision/machine/managed-process.ts";
 import { describeAction } from "../../../provision/plan/actions.ts";
 import { type Observed, planDown, planUp, planUpgrade } from "../../../provision/plan/make-plan.ts";
 
 const folder = "/clusters/classroom";
-const nothing: Observed = {
+const emptyObserved: Observed = {
   files: new Map(),
   folders: new Set(),
   software: new Set(),
@@ -18,12 +18,12 @@ const nothing: Observed = {
   spareNodes: [],
 };
 
-function wanted(spec: ClusterSpec) {
+function buildDesired(spec: ClusterSpec) {
   const layout = layoutCluster(spec, folder, true);
   return {
     layout,
-    files: clusterFiles(layout, clusterFileText(spec), ["node", "storm-lab.mjs"]),
-    folders: clusterFolders(layout),
+    files: buildClusterFiles(layout, formatClusterFile(spec), ["node", "storm-lab.mjs"]),
+    folders: listClusterFolders(layout),
   };
 }
 
@@ -32,8 +32,8 @@ function process(id: string, pid: number): ManagedProcess {
 }
 
 /** Everything exists and runs. */
-function everything(spec: ClusterSpec): Observed {
-  const { layout, files, folders } = wanted(spec);
+function observeAllRunning(spec: ClusterSpec): Observed {
+  const { layout, files, folders } = buildDesired(spec);
   return {
     files: new Map(files.map(({ path, text }) => [path, text])),
     folders: new Set(folders),
@@ -44,8 +44,8 @@ function everything(spec: ClusterSpec): Observed {
   };
 }
 
-function up(spec: ClusterSpec, observed: Observed): { summary: string; lines: string[] } {
-  const { layout, files, folders } = wanted(spec);
+function plan(spec: ClusterSpec, observed: Observed): { summary: string; lines: string[] } {
+  const { layout, files, folders } = buildDesired(spec);
   const { summary, actions } = planUp(layout, files, folders, observed);
   return { summary: summary.en, lines: actions.map((action) => describeAction(action).en) };
 }
@@ -54,25 +54,25 @@ describe("the plan of up", () => {
   it("stops the daemons whose Apache version changes, and removes the old workers' local state", () => {
     const zookeeper = { ...defaultSpec.zookeeper, servers: 1, engine: "apache" } as const;
     const spec: ClusterSpec = { ...defaultSpec, engine: "apache-storm", zookeeper };
-    const ended = (apache: Partial<ClusterSpec["apache"]>) =>
-      up({ ...spec, apache: { ...spec.apache, ...apache } }, everything(spec))
+    const listStopped = (apache: Partial<ClusterSpec["apache"]>) =>
+      plan({ ...spec, apache: { ...spec.apache, ...apache } }, observeAllRunning(spec))
         .lines.filter((line) => /^(stop|remove) /.test(line))
         .map((line) => line.replace(/ \(process \d+\)|\/ and the old heartbeats.*/, ""));
-    assert.deepEqual(ended({}), []);
-    assert.deepEqual(ended({ zookeeper: "3.10.0" }), ["stop zookeeper1: Apache ZooKeeper 3.10.0 replaces it"]);
-    assert.deepEqual(ended({ storm: "3.2.0" }), [
+    assert.deepEqual(listStopped({}), []);
+    assert.deepEqual(listStopped({ zookeeper: "3.10.0" }), ["stop zookeeper1: Apache ZooKeeper 3.10.0 replaces it"]);
+    assert.deepEqual(listStopped({ storm: "3.2.0" }), [
       ...["nimbus1", "supervisor1", "worker node2:6700", "supervisor2"].map(
         (id) => `stop ${id}: Apache Storm 3.2.0 replaces it`,
       ),
       ...[2, 3].map((node) => `remove ${folder}/node${node}/storm-local/workers`),
     ]);
     assert.ok(
-      wanted(spec).files.some(({ text }) => text.includes(`location: "${folder}/node1/storm-local/storm_rocks"`)),
+      buildDesired(spec).files.some(({ text }) => text.includes(`location: "${folder}/node1/storm-local/storm_rocks"`)),
     );
   });
 
   it("makes folders, writes files, starts everything at once, and verifies", () => {
-    const { summary, lines } = up(defaultSpec, nothing);
+    const { summary, lines } = plan(defaultSpec, emptyObserved);
     assert.equal(summary, "create the cluster classroom");
     assert.equal(lines[0], `make ${folder}/`);
     assert.ok(lines.includes(`write ${folder}/node2/conf/storm.yaml`));
@@ -85,24 +85,24 @@ describe("the plan of up", () => {
   });
 
   it("has nothing to do for a cluster that is up", () => {
-    assert.deepEqual(up(defaultSpec, everything(defaultSpec)), {
+    assert.deepEqual(plan(defaultSpec, observeAllRunning(defaultSpec)), {
       summary: "the cluster classroom is up: nothing to do",
       lines: [],
     });
   });
 
   it("starts only the daemons that have died", () => {
-    const observed = everything(defaultSpec);
+    const observed = observeAllRunning(defaultSpec);
     const running = new Map([...observed.running].filter(([id]) => id !== "nimbus1"));
-    const { summary, lines } = up(defaultSpec, { ...observed, running });
+    const { summary, lines } = plan(defaultSpec, { ...observed, running });
     assert.equal(summary, "start the cluster classroom");
     assert.deepEqual(lines.slice(0, -1), ["start nimbus1 (127.0.0.1:6627)"]);
   });
 
   it("restarts the daemons whose configuration changes", () => {
-    const observed = everything(defaultSpec);
+    const observed = observeAllRunning(defaultSpec);
     const changed = { ...defaultSpec, storm: { "nimbus.task.timeout.secs": 9 } };
-    const stops = up(changed, observed).lines.filter((line) => line.startsWith("stop"));
+    const stops = plan(changed, observed).lines.filter((line) => line.startsWith("stop"));
     assert.deepEqual(stops, [
       "stop nimbus1 (process 103): its configuration changes",
       "stop supervisor1 (process 104): its configuration changes",
@@ -113,8 +113,8 @@ describe("the plan of up", () => {
   });
 
   it("stops a supervisor that is no longer needed, with its workers, and removes its folder", () => {
-    const observed = { ...everything(defaultSpec), spareNodes: [`${folder}/node2`, `${folder}/node3`] };
-    const { lines } = up({ ...defaultSpec, supervisors: { count: 0, slots: 4 } }, observed);
+    const observed = { ...observeAllRunning(defaultSpec), spareNodes: [`${folder}/node2`, `${folder}/node3`] };
+    const { lines } = plan({ ...defaultSpec, supervisors: { count: 0, slots: 4 } }, observed);
     assert.ok(lines.includes("stop worker node2:6700 (process 201): the cluster does not need it any more"));
     assert.ok(
       lines.indexOf(`remove ${folder}/node2/, because the cluster has one node less`) >
@@ -125,14 +125,14 @@ describe("the plan of up", () => {
 
 describe("the plan of upgrade", () => {
   it("stops and starts one node after the other, and waits until the cluster works in between", () => {
-    const { layout } = wanted(defaultSpec);
-    const { summary, actions } = planUpgrade(layout, everything(defaultSpec));
+    const { layout } = buildDesired(defaultSpec);
+    const { summary, actions } = planUpgrade(layout, observeAllRunning(defaultSpec));
     assert.equal(summary.en, "upgrade the cluster classroom, node by node");
-    const words = actions.map((action) => {
+    const descriptions = actions.map((action) => {
       if (action.kind === "stop") return `stop ${action.process.id}`;
       return action.kind === "start" ? `start ${action.daemons.map(({ id }) => id).join(" ")}` : action.kind;
     });
-    assert.deepEqual(words, [
+    assert.deepEqual(descriptions, [
       ...["stop zookeeper1", "stop nimbus1", "stop drpc1", "stop ui1", "start zookeeper1 nimbus1 drpc1 ui1", "verify"],
       ...["stop zookeeper2", "stop supervisor1", "stop worker node2:6700", "start zookeeper2 supervisor1"],
       ...["workers", "verify"],
@@ -143,7 +143,7 @@ describe("the plan of upgrade", () => {
 
 describe("the plan of down", () => {
   it("stops nimbus first, supervisors before their workers, ZooKeeper last, and removes the folder", () => {
-    const { actions } = planDown("classroom", folder, everything(defaultSpec), false);
+    const { actions } = planDown("classroom", folder, observeAllRunning(defaultSpec), false);
     const ids = actions.map((action) => (action.kind === "stop" ? action.process.id : action.kind));
     assert.deepEqual(ids, [
       "nimbus1",
@@ -160,7 +160,7 @@ describe("the plan of down", () => {
   });
 
   it("stops workers whose supervisor has died", () => {
-    const observed = { ...nothing, workers: new Map([["supervisor1", [process("worker node2:6700", 201)]]]) };
+    const observed = { ...emptyObserved, workers: new Map([["supervisor1", [process("worker node2:6700", 201)]]]) };
     const { summary, actions } = planDown("classroom", folder, observed, true);
     assert.deepEqual(summary, { en: "stop the cluster classroom", zh: "停止集群 classroom" });
     assert.deepEqual(actions.map(describeAction), [
@@ -172,19 +172,19 @@ describe("the plan of down", () => {
   });
 
   it("has nothing to do for a stopped cluster whose data is kept", () => {
-    assert.deepEqual(planDown("classroom", folder, nothing, true).actions, []);
+    assert.deepEqual(planDown("classroom", folder, emptyObserved, true).actions, []);
   });
 });
 
 describe("the plan for a cluster that an older version created", () => {
   it("restricts a folder that others can read to its owner, and restarts nothing", () => {
-    const { lines } = up(defaultSpec, { ...everything(defaultSpec), isPrivate: false });
+    const { lines } = plan(defaultSpec, { ...observeAllRunning(defaultSpec), isPrivate: false });
     assert.deepEqual(lines.slice(0, -1), [`let only its owner read ${folder}/`]);
   });
 
   it("restricts the folder of a host whose older storm-lab does not report its mode", () => {
-    const { layout, files, folders } = wanted(defaultSpec);
-    const [first] = planUp(layout, files, folders, everything(defaultSpec), "other").actions;
+    const { layout, files, folders } = buildDesired(defaultSpec);
+    const [first] = planUp(layout, files, folders, observeAllRunning(defaultSpec), "other").actions;
     assert.deepEqual(first, { kind: "restrict", path: folder });
   });
 });

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { clusterFiles } from "../../../provision/cluster/files.ts";
-import { layoutCluster, layoutWithin } from "../../../provision/cluster/layout.ts";
-import { partsOf } from "../../../provision/cluster/node-part.ts";
+import { buildClusterFiles } from "../../../provision/cluster/files.ts";
+import { layoutCluster, toInternalLayout } from "../../../provision/cluster/layout.ts";
+import { listClusterParts } from "../../../provision/cluster/node-part.ts";
 import { parseClusterFile } from "../../../provision/cluster/read-cluster-file.ts";
 import { hasSchedulerIn } from "../../../src/conf/index.ts";
 
@@ -13,11 +13,14 @@ describe("a scheduler in cluster.yaml", () => {
     it(`is copied to each nimbus node, and to no other: ${target.split("\n")[0]}`, async () => {
       const spec = await parseClusterFile(`${target}\nnimbus: { count: 2 }\n${named}`, "cluster.yaml");
       const layout = { ...layoutCluster(spec, "/clusters/c", true), schedulerCode: "MY-CODE" };
-      const files = partsOf(layout).flatMap((part) => clusterFiles(layoutWithin(layout), "", [], part.layout));
-      const having = (words: string) => files.filter(({ text }) => text.includes(words)).map(({ path }) => path);
-      const inConf = (name: string) => ["node1", "node2"].map((node) => `/clusters/c/${node}/conf/${name}`);
-      assert.deepEqual(having("MY-CODE"), inConf("fair.ts"));
-      assert.deepEqual(having('\nstorm.scheduler: "./fair.ts"'), inConf("storm.yaml"));
+      const files = listClusterParts(layout).flatMap((part) =>
+        buildClusterFiles(toInternalLayout(layout), "", [], part.layout),
+      );
+      const listFilesWith = (needle: string) =>
+        files.filter(({ text }) => text.includes(needle)).map(({ path }) => path);
+      const listConfPaths = (name: string) => ["node1", "node2"].map((node) => `/clusters/c/${node}/conf/${name}`);
+      assert.deepEqual(listFilesWith("MY-CODE"), listConfPaths("fair.ts"));
+      assert.deepEqual(listFilesWith('\nstorm.scheduler: "./fair.ts"'), listConfPaths("storm.yaml"));
     });
 
   it("belongs to a lab only if it lies in the lab's folder", () => {

@@ -4,7 +4,7 @@ import { existsSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
 import { readSshConfig } from "../../../provision/hosts/ssh/config.ts";
-import { outputOf, startProcess, temporaryDirectory, timeouts } from "../../kit/index.ts";
+import { createTemporaryDirectory, startProcess, timeouts, waitForOutput } from "../../kit/index.ts";
 
 const ssh = "/usr/bin/ssh";
 const skip = existsSync(ssh) ? false : `there is no ${ssh}`;
@@ -25,12 +25,15 @@ const cases: Readonly<Record<string, string>> = {
 describe("the user in ssh's configuration is the one that ssh finds", { skip }, () => {
   for (const [title, template] of Object.entries(cases))
     it(title, async () => {
-      await using folder = await temporaryDirectory();
+      await using folder = await createTemporaryDirectory();
       const [included, includedText] = [folder.join("included"), "User included\n"];
       const text = `${template.replace("INCLUDED", included)}Host *\n User fallback\n`;
       await writeFile(included, includedText, { mode: 0o600 });
       await writeFile(folder.join("config"), text);
-      const printed = await outputOf(startProcess(ssh, ["-G", "-F", folder.join("config"), "node"]), timeouts.command);
+      const printed = await waitForOutput(
+        startProcess(ssh, ["-G", "-F", folder.join("config"), "node"]),
+        timeouts.command,
+      );
       const { user } = readSshConfig(text, "node", new Map([[included, [includedText]]]));
       assert.equal(`user ${user}`, /^user .*$/m.exec(printed)?.[0]);
     });

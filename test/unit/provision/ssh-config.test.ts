@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { includesOf, matchesPatterns, readSshConfig } from "../../../provision/hosts/ssh/config.ts";
+import { listIncludes, matchesPatterns, readSshConfig } from "../../../provision/hosts/ssh/config.ts";
 
 describe("the user's ssh configuration", () => {
   const text = `
@@ -49,7 +49,7 @@ Host *
 
   it("applies an Include only in a matching block, and keeps its Host lines local to it", () => {
     const outer = "Host node1\n  Include lab.conf\n  Port 1\nHost *\n  Port 2\n";
-    assert.deepEqual(includesOf(outer), ["lab.conf"]);
+    assert.deepEqual(listIncludes(outer), ["lab.conf"]);
     const included = new Map([["lab.conf", ["User inner\nHost other\nUser never\n"]]]);
     assert.deepEqual(readSshConfig(outer, "node1", included), { user: "inner", port: 1, identityFiles: [] });
     assert.deepEqual(readSshConfig(outer, "node2", included), { port: 2, identityFiles: [] });

@@ -5,7 +5,7 @@ import type { Timers } from "../../../src/base/index.ts";
 
 describe("SSH sessions on one connection", () => {
   /** Makes timers that run out when the test says so. */
-  function timers(): Timers & { runOut(): void } {
+  function createManualTimers(): Timers & { runOut(): void } {
     const callbacks = new Set<() => void>();
     return {
       after: (_, callback) => {
@@ -25,11 +25,11 @@ describe("SSH sessions on one connection", () => {
   };
 
   it("are granted to waiting callers in order, as others are released", async () => {
-    const sessions = new Sessions(timers());
+    const sessions = new Sessions(createManualTimers());
     await fill(sessions);
     const order: string[] = [];
-    const first = sessions.enter(never).then((hasRoom) => order.push(`first ${hasRoom}`));
-    const second = sessions.enter(never).then((hasRoom) => order.push(`second ${hasRoom}`));
+    const first = sessions.enter(never).then((hasCapacity) => order.push(`first ${hasCapacity}`));
+    const second = sessions.enter(never).then((hasCapacity) => order.push(`second ${hasCapacity}`));
     sessions.leave();
     await first;
     assert.deepEqual(order, ["first true"]);
@@ -40,7 +40,7 @@ describe("SSH sessions on one connection", () => {
   });
 
   it("are no longer waited for after a timeout or an abort", async () => {
-    const clock = timers();
+    const clock = createManualTimers();
     const sessions = new Sessions(clock);
     await fill(sessions);
     const late = sessions.enter(never);

@@ -2,15 +2,15 @@ import assert from "node:assert/strict";
 import { mkdir, writeFile } from "node:fs/promises";
 import { after, before, describe, it } from "node:test";
 import { resolveTarget, type SshEntry } from "../../../provision/hosts/ssh/target.ts";
-import { isStormLabError, realRuntime } from "../../../src/base/index.ts";
-import { type TemporaryDirectory, temporaryDirectory } from "../../kit/index.ts";
+import { createRealRuntime, isStormLabError } from "../../../src/base/index.ts";
+import { createTemporaryDirectory, type TemporaryDirectory } from "../../kit/index.ts";
 
 describe("an SSH target", () => {
-  const { fs } = realRuntime({ name: "test", self: { command: [process.execPath] }, level: "error" });
+  const { fs } = createRealRuntime({ name: "test", self: { command: [process.execPath] }, level: "error" });
   let home: TemporaryDirectory;
 
   before(async () => {
-    home = await temporaryDirectory();
+    home = await createTemporaryDirectory();
     await mkdir(home.join(".ssh", "labs"), { recursive: true });
     const config = `Include labs/*.conf
 Host alias

@@ -1,22 +1,22 @@
 import assert from "node:assert/strict";
 import { it } from "node:test";
-import { freshErrors } from "../../../provision/operations/status.ts";
+import { listRecentErrors } from "../../../provision/operations/status.ts";
 import type { TopologyInfo } from "../../../src/wire/thrift/index.ts";
 
 it("status shows the newest error of each component with its age, and leaves out old ones", () => {
   const nowSecs = 1_800_000_000;
-  const errorAt = (secondsAgo: number) => ({
+  const createError = (secondsAgo: number) => ({
     error: "boom\n at x",
     error_time_secs: nowSecs - secondsAgo,
     host: "node2",
     port: 6700,
   });
   const errors = new Map([
-    ["split", [errorAt(5), errorAt(9)]],
-    ["count", [errorAt(86_400)]],
+    ["split", [createError(5), createError(9)]],
+    ["count", [createError(86_400)]],
     ["spout", []],
   ]);
-  assert.deepEqual(freshErrors({ errors } as unknown as TopologyInfo, nowSecs), [
+  assert.deepEqual(listRecentErrors({ errors } as unknown as TopologyInfo, nowSecs), [
     { component: "split", worker: "node2:6700", secondsAgo: 5, text: "boom" },
   ]);
 });

@@ -18,7 +18,7 @@ export interface RawLine {
   readonly isClosed: boolean;
 }
 
-export class Stage<M extends Methods> {
+export class Harness<M extends Methods> {
   readonly world: SimulatedWorld;
   readonly serverProcess: SimulatedProcess;
   readonly clientProcess: SimulatedProcess;
@@ -32,27 +32,27 @@ export class Stage<M extends Methods> {
     this.#options = options;
   }
 
-  /** The caller must wait for the promise with `finish` or `rejection`. */
-  serving(): Promise<ThriftServer> {
+  /** The caller must wait for the promise with `finish` or `catchError`. */
+  startServer(): Promise<ThriftServer> {
     return serveThrift({ runtime: this.serverProcess.runtime, port, ...this.#options });
   }
 
   serve(): Promise<ThriftServer> {
-    return this.finish(this.serving(), "the server");
+    return this.finish(this.startServer(), "the server");
   }
 
-  /** The caller must wait for the promise with `finish` or `rejection`. */
-  connecting(options: Connected<M> = {}): Promise<ThriftClient<M>> {
+  /** The caller must wait for the promise with `finish` or `catchError`. */
+  startConnecting(options: Connected<M> = {}): Promise<ThriftClient<M>> {
     const { service } = this.#options;
     const { runtime } = this.clientProcess;
     return connectThrift({ runtime, host: serverHost, port, service, ...options });
   }
 
   connect(options: Connected<M> = {}): Promise<ThriftClient<M>> {
-    return this.finish(this.connecting(options), "the connection");
+    return this.finish(this.startConnecting(options), "the connection");
   }
 
-  async dial(): Promise<RawLine> {
+  async connectRaw(): Promise<RawLine> {
     const line = { received: Buffer.alloc(0), isClosed: false };
     const { net } = this.clientProcess.runtime;
     const dialled = net.connect({ host: serverHost, port, timeoutMs: 5000 }).then((socket) => {
@@ -74,7 +74,7 @@ export class Stage<M extends Methods> {
   }
 
   /** Waits in virtual time, and returns the promise's error. */
-  async rejection(promise: Promise<unknown>, what: string): Promise<unknown> {
+  async catchError(promise: Promise<unknown>, what: string): Promise<unknown> {
     return this.finish(
       promise.then(
         () => {
@@ -86,7 +86,7 @@ export class Stage<M extends Methods> {
     );
   }
 
-  until(condition: () => boolean, what: string, deadlineMs = 60_000): Promise<void> {
+  waitUntil(condition: () => boolean, what: string, deadlineMs = 60_000): Promise<void> {
     return this.world.until(condition, { what, deadlineMs });
   }
 
@@ -96,7 +96,7 @@ export class Stage<M extends Methods> {
 }
 
 /** Makes a frame around bytes, which are given in hexadecimal or as they are. */
-export function frameOf(body: string | Uint8Array): Buffer {
+export function toFrame(body: string | Uint8Array): Buffer {
   const bytes = typeof body === "string" ? Buffer.from(body.replaceAll(" ", ""), "hex") : body;
   const frame = Buffer.alloc(4 + bytes.length);
   frame.writeInt32BE(bytes.length, 0);

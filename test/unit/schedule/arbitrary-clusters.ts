@@ -38,26 +38,26 @@ export function assertSound(
   { byResources }: { readonly byResources: boolean } = { byResources: false },
 ): void {
   const owners = new Set<string>();
-  const before = placesIn(snapshot.assignments);
+  const before = mapExecutorSlots(snapshot.assignments);
   const open = new Set(
     snapshot.supervisors
       .filter(({ host }) => snapshot.blacklistedHosts?.has(host) !== true)
       .flatMap(({ id, ports }) => ports.map((port) => `${id}:${port}`)),
   );
-  const dead = deadSlots(snapshot);
+  const dead = listDeadSlots(snapshot);
   for (const { id, components, numWorkers } of snapshot.topologies) {
     const workers = assignments.get(id) ?? [];
     assert.ok(byResources || workers.length <= numWorkers, `${id} has more workers than it wants`);
     const placed: string[] = [];
     for (const { slot, executors } of workers) {
-      const place = `${slot.node}:${slot.port}`;
+      const address = `${slot.node}:${slot.port}`;
       assert.ok(executors.length > 0, `${id} has a worker without executors`);
-      assert.ok(!owners.has(place), `${place} has two owners`);
-      owners.add(place);
+      assert.ok(!owners.has(address), `${address} has two owners`);
+      owners.add(address);
       for (const executor of executors) {
         placed.push(String(executor));
-        const stays = before.get(`${id} ${executor}`) === place && snapshot.topologies.some((one) => one.id === id);
-        assert.ok(stays || (open.has(place) && !dead.has(place)), `${id} ${executor} was placed on ${place}`);
+        const stays = before.get(`${id} ${executor}`) === address && snapshot.topologies.some((one) => one.id === id);
+        assert.ok(stays || (open.has(address) && !dead.has(address)), `${id} ${executor} was placed on ${address}`);
       }
     }
     const all = components.flatMap(({ executors }) => executors.map(String));
@@ -79,18 +79,18 @@ export function assertBalanced({ assignments }: Schedule): void {
 }
 
 /** Returns `node:port` by `topology executor`. */
-export function placesIn(assignments: ClusterSnapshot["assignments"]): Map<string, string> {
-  const places = new Map<string, string>();
+export function mapExecutorSlots(assignments: ClusterSnapshot["assignments"]): Map<string, string> {
+  const addresses = new Map<string, string>();
   for (const [id, workers] of assignments)
     for (const { slot, executors } of workers)
-      for (const executor of executors) places.set(`${id} ${executor}`, `${slot.node}:${slot.port}`);
-  return places;
+      for (const executor of executors) addresses.set(`${id} ${executor}`, `${slot.node}:${slot.port}`);
+  return addresses;
 }
 
-function deadSlots({ assignments, deadExecutors }: ClusterSnapshot): Set<string> {
-  const places = placesIn(assignments);
+function listDeadSlots({ assignments, deadExecutors }: ClusterSnapshot): Set<string> {
+  const addresses = mapExecutorSlots(assignments);
   const dead = new Set<string>();
   for (const [id, executors] of deadExecutors ?? [])
-    for (const executor of executors) dead.add(places.get(`${id} ${executor}`) ?? "");
+    for (const executor of executors) dead.add(addresses.get(`${id} ${executor}`) ?? "");
   return dead;
 }

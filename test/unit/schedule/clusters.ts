@@ -28,8 +28,8 @@ export function topology(
   let task = 1;
   const components = parallelism.map((count, index): ComponentDetails => {
     const executors = Array.from({ length: count }, () => [task, task++] as const);
-    const inputs = index === 0 ? [] : [{ componentId: letter(index - 1), shuffle: true }];
-    return { id: letter(index), kind: index === 0 ? "spout" : "bolt", executors, inputs, conf: {} };
+    const inputs = index === 0 ? [] : [{ componentId: toLetter(index - 1), shuffle: true }];
+    return { id: toLetter(index), kind: index === 0 ? "spout" : "bolt", executors, inputs, conf: {} };
   });
   const conf = {
     ...topologyDefaults,
@@ -41,26 +41,26 @@ export function topology(
 }
 
 /** Returns the snapshot for the next round. */
-export function after(snapshot: ClusterSnapshot, { assignments }: Schedule): ClusterSnapshot {
+export function applySchedule(snapshot: ClusterSnapshot, { assignments }: Schedule): ClusterSnapshot {
   return { supervisors: snapshot.supervisors, topologies: snapshot.topologies, assignments };
 }
 
 /** Shows each topology in one line: its status, then each worker with its executors. */
-export function shown({ assignments, status }: Schedule): string {
+export function formatSchedule({ assignments, status }: Schedule): string {
   return [...status]
     .map(([id, { message }]) => {
       const workers = (assignments.get(id) ?? []).map(
-        ({ slot, executors }) => `  ${slot.node}:${slot.port} ${executors.map(range).join(" ")}\n`,
+        ({ slot, executors }) => `  ${slot.node}:${slot.port} ${executors.map(formatRange).join(" ")}\n`,
       );
       return `${id}: ${message}\n${workers.join("")}`;
     })
     .join("");
 }
 
-function range([first, last]: readonly [number, number]): string {
+function formatRange([first, last]: readonly [number, number]): string {
   return first === last ? `${first}` : `${first}-${last}`;
 }
 
-function letter(index: number): string {
+function toLetter(index: number): string {
   return String.fromCharCode(97 + index);
 }

@@ -1,12 +1,12 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import fc from "fast-check";
-import { type ClusterSnapshot, schedulerOf } from "../../../src/schedule/index.ts";
+import { type ClusterSnapshot, createScheduler } from "../../../src/schedule/index.ts";
 import type { Schedule } from "../../../src/schedule/snapshot.ts";
-import { arbitraryCluster, assertBalanced, assertSound, placesIn } from "./arbitrary-clusters.ts";
-import { after } from "./clusters.ts";
+import { arbitraryCluster, assertBalanced, assertSound, mapExecutorSlots } from "./arbitrary-clusters.ts";
+import { applySchedule } from "./clusters.ts";
 
-const scheduler = schedulerOf({});
+const scheduler = createScheduler({});
 const pick = fc.nat(1000);
 
 describe("any schedule of the default scheduler", () => {
@@ -59,9 +59,9 @@ describe("any schedule of the default scheduler", () => {
         const wasFull = [...first.status.values()].every(({ message }) => message === "Fully Scheduled");
         if (free < lost || !wasFull) return;
         assertBalanced(second);
-        const before = placesIn(first.assignments);
-        for (const [executor, place] of placesIn(second.assignments)) {
-          if (before.get(executor) !== place) assert.ok(before.get(executor)?.startsWith(`${dead}:`), executor);
+        const before = mapExecutorSlots(first.assignments);
+        for (const [executor, address] of mapExecutorSlots(second.assignments)) {
+          if (before.get(executor) !== address) assert.ok(before.get(executor)?.startsWith(`${dead}:`), executor);
         }
       }),
     );
@@ -73,12 +73,12 @@ describe("any schedule of the default scheduler", () => {
         const { killed } = killOne(snapshot, which);
         let schedule = scheduler.schedule(killed);
         let rounds = 0;
-        for (let last: Schedule | undefined; rounds < 3 && !same(last, schedule); rounds++) {
+        for (let last: Schedule | undefined; rounds < 3 && !isSame(last, schedule); rounds++) {
           last = schedule;
-          schedule = scheduler.schedule(after(snapshot, schedule));
+          schedule = scheduler.schedule(applySchedule(snapshot, schedule));
         }
-        assert.ok(same(scheduler.schedule(after(snapshot, schedule)), schedule), "three rounds are enough");
-        assertSound(after(snapshot, schedule), schedule);
+        assert.ok(isSame(scheduler.schedule(applySchedule(snapshot, schedule)), schedule), "three rounds are enough");
+        assertSound(applySchedule(snapshot, schedule), schedule);
         assertBalanced(schedule);
       }),
     );
@@ -105,6 +105,6 @@ function killOne(snapshot: ClusterSnapshot, which: number) {
   return { first, dead, killed: { ...snapshot, supervisors, assignments: first.assignments, deadExecutors } };
 }
 
-function same(a: Schedule | undefined, b: Schedule): boolean {
+function isSame(a: Schedule | undefined, b: Schedule): boolean {
   return JSON.stringify([...(a?.assignments ?? [])]) === JSON.stringify([...b.assignments]);
 }

@@ -1,19 +1,19 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { type ClusterSnapshot, schedulerOf } from "../../../src/schedule/index.ts";
-import { after, noAssignments, shown, supervisor, topology } from "./clusters.ts";
+import { type ClusterSnapshot, createScheduler } from "../../../src/schedule/index.ts";
+import { applySchedule, formatSchedule, noAssignments, supervisor, topology } from "./clusters.ts";
 
-const scheduler = schedulerOf({});
+const scheduler = createScheduler({});
 
-function scheduled(snapshot: ClusterSnapshot): string {
-  return shown(scheduler.schedule(snapshot));
+function runScheduler(snapshot: ClusterSnapshot): string {
+  return formatSchedule(scheduler.schedule(snapshot));
 }
 
 describe("the default scheduler", () => {
   it("assigns executors round-robin across nodes, the node with the most free slots first", () => {
     const supervisors = [supervisor("s1", 2), supervisor("s2", 3), supervisor("s3", 4)];
     assert.equal(
-      scheduled({ supervisors, topologies: [topology("wc", 4, [2, 3, 4])], assignments: noAssignments }),
+      runScheduler({ supervisors, topologies: [topology("wc", 4, [2, 3, 4])], assignments: noAssignments }),
       `wc: Fully Scheduled
   s1:6700 3 7
   s2:6700 2 6
@@ -26,7 +26,7 @@ describe("the default scheduler", () => {
   it("reports how many workers or executors lack a slot, and why", () => {
     const supervisors = [supervisor("s1", 2)];
     assert.equal(
-      scheduled({
+      runScheduler({
         supervisors,
         topologies: [topology("a", 3, [4]), topology("b", 1, [2])],
         assignments: noAssignments,
@@ -38,7 +38,7 @@ b: Not enough slots for 2 of 2 executors: 2 in all, 0 free
 `,
     );
     assert.equal(
-      scheduled({ supervisors: [], topologies: [topology("a", 1, [1])], assignments: noAssignments }),
+      runScheduler({ supervisors: [], topologies: [topology("a", 1, [1])], assignments: noAssignments }),
       "a: Not enough slots for 1 of 1 executors: no supervisor offers a slot\n",
     );
   });
@@ -47,7 +47,7 @@ b: Not enough slots for 2 of 2 executors: 2 in all, 0 free
     const supervisors = [supervisor("s1", 1), supervisor("s2", 3)];
     const topologies = [topology("java", 2, [2], { closedNodes: new Set(["s2"]) }), topology("other", 1, [1])];
     assert.equal(
-      scheduled({ supervisors, topologies, assignments: noAssignments }),
+      runScheduler({ supervisors, topologies, assignments: noAssignments }),
       `java: Not enough slots for 2 workers, so all executors run in 1: 4 in all, 2 free
   s1:6700 1 2
 other: Fully Scheduled
@@ -60,7 +60,7 @@ other: Fully Scheduled
     const old = topology("z", 1, [1], { launchTimeSecs: 10 });
     const young = topology("a", 1, [1], { launchTimeSecs: 20 });
     assert.equal(
-      scheduled({ supervisors: [supervisor("s1", 1)], topologies: [young, old], assignments: noAssignments }),
+      runScheduler({ supervisors: [supervisor("s1", 1)], topologies: [young, old], assignments: noAssignments }),
       `z: Fully Scheduled
   s1:6700 1
 a: Not enough slots for 1 of 1 executors: 1 in all, 0 free
@@ -86,8 +86,8 @@ a: Not enough slots for 1 of 1 executors: 1 in all, 0 free
         ],
       ]),
     });
-    assert.equal(shown(first), "wc: Fully Scheduled\n  s1:6700 1 3\n  s2:6700 2 4\n");
-    assert.equal(shown(second), "wc: Fully Scheduled\n  s1:6701 1 3\n  s2:6700 2 4\n");
+    assert.equal(formatSchedule(first), "wc: Fully Scheduled\n  s1:6700 1 3\n  s2:6700 2 4\n");
+    assert.equal(formatSchedule(second), "wc: Fully Scheduled\n  s1:6701 1 3\n  s2:6700 2 4\n");
   });
 
   it("waits for the next round when only the slots of dead workers are left", () => {
@@ -97,11 +97,11 @@ a: Not enough slots for 1 of 1 executors: 1 in all, 0 free
     const deadExecutors = new Map([["wc", [[1, 1] as const]]]);
     const bare = scheduler.schedule({ supervisors, topologies, assignments, deadExecutors });
     assert.equal(
-      shown(bare),
+      formatSchedule(bare),
       "wc: Not enough slots for 1 of 1 executors: 1 in all, 0 free, 1 of dead workers, free in the next round\n",
     );
     assert.equal(
-      scheduled({ supervisors, topologies, assignments: bare.assignments }),
+      runScheduler({ supervisors, topologies, assignments: bare.assignments }),
       "wc: Fully Scheduled\n  s1:6700 1\n",
     );
   });
@@ -111,7 +111,7 @@ a: Not enough slots for 1 of 1 executors: 1 in all, 0 free
     const small = { supervisors: [supervisor("s1", 3)], topologies, assignments: noAssignments };
     const first = scheduler.schedule(small);
     assert.equal(
-      shown(first),
+      formatSchedule(first),
       `wc: Not enough slots for 4 workers, so all executors run in 3: 3 in all, 0 free
   s1:6700 1 4 7 10
   s1:6701 2 5 8
@@ -119,7 +119,7 @@ a: Not enough slots for 1 of 1 executors: 1 in all, 0 free
 `,
     );
     assert.equal(
-      scheduled({ ...after(small, first), supervisors: [supervisor("s1", 3), supervisor("s2", 2)] }),
+      runScheduler({ ...applySchedule(small, first), supervisors: [supervisor("s1", 3), supervisor("s2", 2)] }),
       `wc: Fully Scheduled
   s1:6700 4 10
   s1:6701 2 5 8
@@ -135,7 +135,7 @@ a: Not enough slots for 1 of 1 executors: 1 in all, 0 free
     const first = scheduler.schedule({ supervisors, topologies, assignments: noAssignments });
     const later = topology("b", 2, [2], { launchTimeSecs: 1 });
     assert.equal(
-      scheduled({
+      runScheduler({
         supervisors,
         topologies: [...topologies, later],
         assignments: first.assignments,
@@ -159,7 +159,7 @@ b: Not enough slots for 2 workers, so all executors run in 1: 4 in all, 0 free, 
       ["gone", [worker]],
     ]);
     assert.equal(
-      scheduled({ supervisors: [supervisor("s1", 2)], topologies, assignments }),
+      runScheduler({ supervisors: [supervisor("s1", 2)], topologies, assignments }),
       "a: Fully Scheduled\n  s1:6700 1\nb: Fully Scheduled\n  s1:6701 1\n",
     );
   });

@@ -1,12 +1,12 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import fc from "fast-check";
-import { schedulerOf } from "../../../src/schedule/index.ts";
+import { createScheduler } from "../../../src/schedule/index.ts";
 import { arbitraryCluster, assertBalanced, assertSound } from "./arbitrary-clusters.ts";
-import { noAssignments, shown, supervisor, topology } from "./clusters.ts";
+import { formatSchedule, noAssignments, supervisor, topology } from "./clusters.ts";
 
-function isolating(machines: Readonly<Record<string, number>>) {
-  return schedulerOf({
+function createIsolationScheduler(machines: Readonly<Record<string, number>>) {
+  return createScheduler({
     "storm.scheduler": "org.apache.storm.scheduler.IsolationScheduler",
     "isolation.scheduler.machines": machines,
   });
@@ -18,7 +18,9 @@ describe("the isolation scheduler", () => {
   it("gives whole machines to the topologies that are listed, and the rest to the others", () => {
     const topologies = [topology("free", 2, [4]), topology("prod", 3, [3, 3], { launchTimeSecs: 1 })];
     assert.equal(
-      shown(isolating({ prod: 2 }).schedule({ supervisors: three, topologies, assignments: noAssignments })),
+      formatSchedule(
+        createIsolationScheduler({ prod: 2 }).schedule({ supervisors: three, topologies, assignments: noAssignments }),
+      ),
       `free: Fully Scheduled
   s3:6700 1 3
   s3:6701 2 4
@@ -32,11 +34,13 @@ prod: Fully Scheduled
 
   it("evicts other topologies from a machine, and makes them wait until isolated ones are scheduled", () => {
     const free = topology("free", 4, [4]);
-    const before = schedulerOf({}).schedule({ supervisors: three, topologies: [free], assignments: noAssignments });
+    const before = createScheduler({}).schedule({ supervisors: three, topologies: [free], assignments: noAssignments });
     const { assignments } = before;
     const prod = topology("prod", 2, [2], { launchTimeSecs: 1 });
     assert.equal(
-      shown(isolating({ prod: 2 }).schedule({ supervisors: three, topologies: [free, prod], assignments })),
+      formatSchedule(
+        createIsolationScheduler({ prod: 2 }).schedule({ supervisors: three, topologies: [free, prod], assignments }),
+      ),
       `free: Not enough slots for 4 workers, so all executors run in 2: 6 in all, 0 free, 4 on hosts closed to it
   s3:6700 1 3
   s3:6701 2 4
@@ -47,7 +51,9 @@ prod: Fully Scheduled
     );
     const large = topology("prod", 6, [6], { launchTimeSecs: 1 });
     assert.equal(
-      shown(isolating({ prod: 2 }).schedule({ supervisors: three, topologies: [free, large], assignments })),
+      formatSchedule(
+        createIsolationScheduler({ prod: 2 }).schedule({ supervisors: three, topologies: [free, large], assignments }),
+      ),
       `free: Waits until isolated topologies have their machines: prod
 prod: Not enough machines: 0 of 2 for this isolated topology; the next must have 3 slots
 `,
@@ -56,19 +62,19 @@ prod: Not enough machines: 0 of 2 for this isolated topology; the next must have
 
   it("keeps an isolated topology's correct workers in place when another of its machines is lost", () => {
     const snapshot = { supervisors: three, topologies: [topology("prod", 3, [3])], assignments: noAssignments };
-    const scheduler = isolating({ prod: 2 });
+    const scheduler = createIsolationScheduler({ prod: 2 });
     const { assignments } = scheduler.schedule(snapshot);
     const [s1, ...others] = assignments.get("prod") ?? [];
     const half = new Map([["prod", others]]);
     assert.equal(s1?.slot.node, "s1");
     assert.equal(
-      shown(scheduler.schedule({ ...snapshot, supervisors: three.slice(1), assignments: half })),
+      formatSchedule(scheduler.schedule({ ...snapshot, supervisors: three.slice(1), assignments: half })),
       "prod: Fully Scheduled\n  s2:6700 3\n  s3:6700 1\n  s3:6701 2\n",
     );
   });
 
   it("makes valid, balanced and stable schedules in which isolated topologies share no host", () => {
-    const scheduler = isolating({ t0: 1, t1: 2, t2: 9 });
+    const scheduler = createIsolationScheduler({ t0: 1, t1: 2, t2: 9 });
     fc.assert(
       fc.property(arbitraryCluster, (snapshot) => {
         const first = scheduler.schedule(snapshot);

@@ -4,24 +4,24 @@ import fc from "fast-check";
 import {
   type ClusterSnapshot,
   type ComponentDetails,
-  schedulerOf,
+  createScheduler,
   type TopologyDetails,
 } from "../../../src/schedule/index.ts";
 import type { Schedule } from "../../../src/schedule/snapshot.ts";
-import { arbitraryCluster, assertSound, placesIn } from "./arbitrary-clusters.ts";
-import { noAssignments, shown, supervisor, topology } from "./clusters.ts";
+import { arbitraryCluster, assertSound, mapExecutorSlots } from "./arbitrary-clusters.ts";
+import { formatSchedule, noAssignments, supervisor, topology } from "./clusters.ts";
 
-const scheduler = schedulerOf({ "storm.scheduler": "org.apache.storm.scheduler.resource.ResourceAwareScheduler" });
+const scheduler = createScheduler({ "storm.scheduler": "org.apache.storm.scheduler.resource.ResourceAwareScheduler" });
 
 function node(id: string, memory: number, cpu = 400) {
   return supervisor(id, 4, { resources: { "memory.mb": memory, "cpu.pcore.percent": cpu } });
 }
 
-function scheduled(...[supervisors, topologies]: [ClusterSnapshot["supervisors"], ClusterSnapshot["topologies"]]) {
-  return shown(scheduler.schedule({ supervisors, topologies, assignments: noAssignments }));
+function runScheduler(...[supervisors, topologies]: [ClusterSnapshot["supervisors"], ClusterSnapshot["topologies"]]) {
+  return formatSchedule(scheduler.schedule({ supervisors, topologies, assignments: noAssignments }));
 }
 
-function lacking(memory: string, cpu: string): string {
+function describeShortage(memory: string, cpu: string): string {
   const lead = "Not enough resources to schedule after evicting lower priority topologies.";
   return `${lead} Additional Memory Required: ${memory}. Additional CPU Required: ${cpu}.`;
 }
@@ -33,7 +33,7 @@ function withConf(details: TopologyDetails, conf: TopologyDetails["conf"]): Topo
 describe("the resource-aware scheduler", () => {
   it("fills a worker up to its heap limit, and co-locates executors that communicate", () => {
     assert.equal(
-      scheduled([node("s1", 2000), node("s2", 3000)], [topology("wc", 1, [2, 4, 3])]),
+      runScheduler([node("s1", 2000), node("s2", 3000)], [topology("wc", 1, [2, 4, 3])]),
       `wc: Running - Fully Scheduled by DefaultResourceAwareStrategy (9 states traversed, backtracked 0 times)
   s2:6700 1 2 3 4 7 8
   s2:6701 5 6 9
@@ -43,29 +43,30 @@ describe("the resource-aware scheduler", () => {
 
   it("ignores the number of workers, and takes as many as needed", () => {
     const wide = withConf(topology("wc", 9, [4]), { "topology.worker.max.heap.size.mb": 256 });
-    assert.match(scheduled([node("s1", 2000)], [wide]), /6700 1 2\n {2}s1:6701 3 4\n$/);
+    assert.match(runScheduler([node("s1", 2000)], [wide]), /6700 1 2\n {2}s1:6701 3 4\n$/);
   });
 
   it("reports why a topology cannot be scheduled: missing resources, nodes or spouts", () => {
     assert.equal(
-      scheduled([node("s1", 500, 50)], [topology("big", 1, [6])]),
-      `big: ${lacking("768 MB (Available: 500 MB)", "60% CPU (Available: 50 % CPU)")}\n`,
+      runScheduler([node("s1", 500, 50)], [topology("big", 1, [6])]),
+      `big: ${describeShortage("768 MB (Available: 500 MB)", "60% CPU (Available: 50 % CPU)")}\n`,
     );
-    assert.equal(scheduled([], [topology("big", 1, [6])]), "big: No available nodes to schedule tasks on!\n");
+    assert.equal(runScheduler([], [topology("big", 1, [6])]), "big: No available nodes to schedule tasks on!\n");
     const bolts = topology("odd", 1, [1]);
     const spoutless = { ...bolts, components: bolts.components.map((one) => ({ ...one, kind: "bolt" as const })) };
-    assert.equal(scheduled([node("s1", 500)], [spoutless]), "odd: Cannot find a Spout!\n");
+    assert.equal(runScheduler([node("s1", 500)], [spoutless]), "odd: Cannot find a Spout!\n");
   });
 
   it("accepts a supported strategy, and reports an unknown one", () => {
     const key = "topology.scheduler.strategy";
-    const place = (name: string) => scheduled([node("s1", 2000)], [withConf(topology("a", 1, [1]), { [key]: name })]);
+    const scheduleWithStrategy = (name: string) =>
+      runScheduler([node("s1", 2000)], [withConf(topology("a", 1, [1]), { [key]: name })]);
     assert.match(
-      place("org.apache.storm.scheduler.resource.strategies.scheduling.GenericResourceAwareStrategy"),
+      scheduleWithStrategy("org.apache.storm.scheduler.resource.strategies.scheduling.GenericResourceAwareStrategy"),
       /Full/,
     );
     assert.match(
-      place("my.own.Strategy"),
+      scheduleWithStrategy("my.own.Strategy"),
       /^a: Unsuccessful in scheduling - there is no topology strategy my.own.Strat/,
     );
   });
@@ -75,14 +76,14 @@ describe("the resource-aware scheduler", () => {
     const lower = withConf(topology("lower", 1, [4]), { "topology.priority": 25 });
     const supervisors = [node("s1", 1100)];
     const first = scheduler.schedule({ supervisors, topologies: [low, lower], assignments: noAssignments });
-    assert.match(shown(first), /^low: Running.*\n.*\nlower: Running/);
+    assert.match(formatSchedule(first), /^low: Running.*\n.*\nlower: Running/);
     const urgent = withConf(topology("urgent", 1, [4], { launchTimeSecs: 9 }), { "topology.priority": 1 });
     const topologies = [low, lower, urgent];
     assert.equal(
-      shown(scheduler.schedule({ supervisors, topologies, assignments: first.assignments })),
+      formatSchedule(scheduler.schedule({ supervisors, topologies, assignments: first.assignments })),
       `low: Fully Scheduled
   s1:6700 1 2 3 4
-lower: ${lacking("512 MB (Available: 76 MB)", "40% CPU (Available: 320 % CPU)")}
+lower: ${describeShortage("512 MB (Available: 76 MB)", "40% CPU (Available: 320 % CPU)")}
 urgent: Running - Fully Scheduled by DefaultResourceAwareStrategy (4 states traversed, backtracked 0 times)
   s1:6701 1 2 3 4
 `,
@@ -102,15 +103,15 @@ urgent: Running - Fully Scheduled by DefaultResourceAwareStrategy (4 states trav
       conf: {},
     };
     assert.match(
-      scheduled([node("s1", 2000)], [{ ...base, components: [...base.components, ackers] }]),
+      runScheduler([node("s1", 2000)], [{ ...base, components: [...base.components, ackers] }]),
       /6700 1 2 5\n {2}s1:6701 3 4 6\n$/,
     );
     const share = { onHeap: 0, offHeapWorker: 100, offHeapNode: 300 };
     const components = base.components.map((one) => ({ ...one, sharedMemory: ["cache"] }));
     const sharing = { ...base, components, sharedMemory: { cache: share } };
     const needed = 4 * 128 + 2 * 100 + 300;
-    assert.match(scheduled([node("s1", needed)], [sharing]), /Running/);
-    assert.match(scheduled([node("s1", needed - 1)], [sharing]), /Not enough/);
+    assert.match(runScheduler([node("s1", needed)], [sharing]), /Running/);
+    assert.match(runScheduler([node("s1", needed - 1)], [sharing]), /Not enough/);
   });
 
   it("backtracks from a dead end until all executors fit", () => {
@@ -122,14 +123,14 @@ urgent: Running - Fully Scheduled by DefaultResourceAwareStrategy (4 states trav
     const tight = withConf({ ...topology("t", 1, []), components }, { "topology.worker.max.heap.size.mb": 700 });
     const one = supervisor("s1", 1, { resources: { "memory.mb": 600, "cpu.pcore.percent": 400 } });
     const two = supervisor("s2", 1, { resources: { "memory.mb": 900, "cpu.pcore.percent": 400 } });
-    assert.match(scheduled([one, two], [tight]), /backtracked 4 times\)\n {2}s1:6700 1 2\n {2}s2:6700 3\n$/);
+    assert.match(runScheduler([one, two], [tight]), /backtracked 4 times\)\n {2}s1:6700 1 2\n {2}s2:6700 3\n$/);
   });
 });
 
 describe("any schedule of the resource-aware scheduler", () => {
   const arbitrary = fc
     .tuple(arbitraryCluster, fc.array(fc.integer({ min: 1, max: 9 }), { minLength: 1, maxLength: 9 }))
-    .map(([snapshot, numbers]) => scarce(snapshot, numbers));
+    .map(([snapshot, numbers]) => makeScarce(snapshot, numbers));
 
   it("is valid, and exceeds no node's resources and no worker's heap limit", () => {
     fc.assert(
@@ -187,16 +188,16 @@ describe("any schedule of the resource-aware scheduler", () => {
         );
         const next = { ...snapshot, supervisors, assignments: first.assignments, deadExecutors };
         const second = scheduler.schedule(next);
-        const before = placesIn(first.assignments);
-        for (const [executor, place] of placesIn(second.assignments))
-          if (before.get(executor)?.startsWith(`${dead?.id}:`) === false) assert.equal(before.get(executor), place);
+        const before = mapExecutorSlots(first.assignments);
+        for (const [executor, address] of mapExecutorSlots(second.assignments))
+          if (before.get(executor)?.startsWith(`${dead?.id}:`) === false) assert.equal(before.get(executor), address);
       }),
     );
   });
 });
 
 /** Makes a cluster with little memory, unequal requests, and several users and priorities. */
-function scarce(snapshot: ClusterSnapshot, numbers: readonly number[]): ClusterSnapshot {
+function makeScarce(snapshot: ClusterSnapshot, numbers: readonly number[]): ClusterSnapshot {
   let turn = 0;
   const next = () => numbers[turn++ % numbers.length] ?? 1;
   return {

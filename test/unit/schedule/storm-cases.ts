@@ -33,7 +33,7 @@ export interface StormCase {
   readonly after: Workers;
 }
 
-export function snapshotOf({ supervisors, topologies, before }: StormCase): ClusterSnapshot {
+export function toSnapshot({ supervisors, topologies, before }: StormCase): ClusterSnapshot {
   return {
     supervisors: supervisors.map((supervisor) => ({ resources: {}, ...supervisor })),
     topologies: topologies.map(({ components, conf, ...details }) => ({
@@ -48,11 +48,11 @@ export function snapshotOf({ supervisors, topologies, before }: StormCase): Clus
         executors: tasks.map((task) => [task, task] as const),
       })),
     })),
-    assignments: assignmentsOf(before),
+    assignments: toAssignments(before),
   };
 }
 
-export function assignmentsOf(workers: Workers): ReadonlyMap<string, readonly ExistingWorker[]> {
+export function toAssignments(workers: Workers): ReadonlyMap<string, readonly ExistingWorker[]> {
   return new Map(
     Object.entries(workers).map(([id, theirs]) => [
       id,
@@ -65,7 +65,7 @@ export function assignmentsOf(workers: Workers): ReadonlyMap<string, readonly Ex
 }
 
 /** Shows each worker with its slot and its executors. */
-export function exactly(assignments: ClusterSnapshot["assignments"]): string[] {
+export function formatBySlot(assignments: ClusterSnapshot["assignments"]): string[] {
   return [...assignments]
     .flatMap(([id, workers]) =>
       workers.map(({ slot, executors }) => `${id} ${slot.node}:${slot.port} ${executors.map(([first]) => first)}`),
@@ -77,7 +77,7 @@ export function exactly(assignments: ClusterSnapshot["assignments"]): string[] {
  * Shows each worker by its node and its components, because the ports of a node are interchangeable, and so are the executors of a
  * component.
  */
-export function byComponents({ topologies }: StormCase, assignments: ClusterSnapshot["assignments"]): string[] {
+export function formatByComponent({ topologies }: StormCase, assignments: ClusterSnapshot["assignments"]): string[] {
   const names = new Map(
     topologies.flatMap(({ id, components }) =>
       components.flatMap((component) => component.tasks.map((task) => [`${id} ${task}`, component.id] as const)),
@@ -94,7 +94,7 @@ export function byComponents({ topologies }: StormCase, assignments: ClusterSnap
 }
 
 /** Returns the topologies that lack workers or executors. */
-export function needy({ topologies, before }: StormCase): string[] {
+export function listNeedy({ topologies, before }: StormCase): string[] {
   return topologies
     .filter(({ id, numWorkers, components }) => {
       const workers = before[id] ?? [];

@@ -2,36 +2,43 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, it } from "node:test";
-import { schedulerOf } from "../../../src/schedule/index.ts";
+import { createScheduler } from "../../../src/schedule/index.ts";
 import { repositoryRoot } from "../../kit/index.ts";
-import { assignmentsOf, byComponents, exactly, needy, type StormCase, snapshotOf } from "./storm-cases.ts";
+import {
+  formatByComponent,
+  formatBySlot,
+  listNeedy,
+  type StormCase,
+  toAssignments,
+  toSnapshot,
+} from "./storm-cases.ts";
 
 const file = join(repositoryRoot, "test", "unit", "schedule", "storm-schedules.json");
 const cases = JSON.parse(readFileSync(file, "utf8")) as readonly StormCase[];
 
 describe("Apache Storm and storm-lab make the same schedule", () => {
   it("with the default scheduler, down to the port, when at most one topology needs slots", () => {
-    const scheduler = schedulerOf({});
-    const alone = cases.filter((one) => one.scheduler === "default" && needy(one).length <= 1);
+    const scheduler = createScheduler({});
+    const alone = cases.filter((one) => one.scheduler === "default" && listNeedy(one).length <= 1);
     assert.ok(alone.length > 60, `${alone.length} cases`);
     for (const one of alone) {
-      const { assignments } = scheduler.schedule(snapshotOf(one));
-      assert.deepEqual(exactly(assignments), exactly(assignmentsOf(one.after)), JSON.stringify(one));
+      const { assignments } = scheduler.schedule(toSnapshot(one));
+      assert.deepEqual(formatBySlot(assignments), formatBySlot(toAssignments(one.after)), JSON.stringify(one));
     }
   });
 
   it("with the resource-aware scheduler, down to the node, including users, priorities and evictions", () => {
-    const scheduler = schedulerOf({
+    const scheduler = createScheduler({
       "storm.scheduler": "org.apache.storm.scheduler.resource.ResourceAwareScheduler",
       "resource.aware.scheduler.user.pools": { ann: { cpu: 200, memory: 2000 } },
     });
     const all = cases.filter((one) => one.scheduler === "resources");
     assert.equal(all.length, 60);
     for (const one of all) {
-      const { assignments } = scheduler.schedule(snapshotOf(one));
+      const { assignments } = scheduler.schedule(toSnapshot(one));
       assert.deepEqual(
-        byComponents(one, assignments),
-        byComponents(one, assignmentsOf(one.after)),
+        formatByComponent(one, assignments),
+        formatByComponent(one, toAssignments(one.after)),
         JSON.stringify(one),
       );
     }

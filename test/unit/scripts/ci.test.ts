@@ -6,7 +6,7 @@ import { describe, it } from "node:test";
 import { FullRun, recordResult } from "../../../scripts/ci/full-run.ts";
 import { runStep } from "../../../scripts/ci/steps.ts";
 import { appendResults, readResults } from "../../../scripts/test-results.ts";
-import { repositoryRoot, temporaryDirectory } from "../../kit/index.ts";
+import { createTemporaryDirectory, repositoryRoot } from "../../kit/index.ts";
 
 const passedFile = { name: "a.test.ts", passed: 3, failed: 0 };
 const failedFile = { name: "b.test.ts", passed: 1, failed: 2 };
@@ -28,7 +28,7 @@ describe("a step of the gate", () => {
   ];
   for (const [title, script, runsTestFiles, expected] of cases) {
     it(title, async () => {
-      await using directory = await temporaryDirectory();
+      await using directory = await createTemporaryDirectory();
       const options = { cwd: directory.path, resultsFile: directory.join("results"), write: () => {} };
       await runStep({ title: "step", command: ["sh", "-c", script, "sh"], runsTestFiles }, options);
       assert.deepEqual(readResults(options.resultsFile), expected);
@@ -36,7 +36,7 @@ describe("a step of the gate", () => {
   }
 
   it("does not run again once it has a result", async () => {
-    await using directory = await temporaryDirectory();
+    await using directory = await createTemporaryDirectory();
     const options = { cwd: directory.path, resultsFile: directory.join("results"), write: assert.fail };
     appendResults(options.resultsFile, [{ ...passedFile, name: "step" }]);
     assert.deepEqual(await runStep({ title: "step", command: ["false"], runsTestFiles: false }, options), []);
@@ -45,7 +45,7 @@ describe("a step of the gate", () => {
 
 describe("a stopped run of ci:full", () => {
   async function continueRun(first: string, second: string, resume: boolean) {
-    await using directory = await temporaryDirectory();
+    await using directory = await createTemporaryDirectory();
     const { resultsFile } = new FullRun(directory.path, first, false);
     appendResults(resultsFile, [passedFile, failedFile]);
     appendFileSync(resultsFile, '{"name":"cut off by a kill');

@@ -2,14 +2,14 @@
 import assert from "node:assert/strict";
 import { availableParallelism } from "node:os";
 import { it } from "node:test";
-import { sideBySide } from "../../../scripts/side-by-side.ts";
+import { runInParallel } from "../../../scripts/side-by-side.ts";
 
 it("parallel jobs each run once, as many at a time as there are cores", async () => {
   const cores = availableParallelism();
   const jobs = Array.from({ length: 3 * cores }, (_, job) => job);
   const begun: number[] = [];
   const together = Promise.withResolvers<void>();
-  await sideBySide(jobs, async (job) => {
+  await runInParallel(jobs, async (job) => {
     if (begun.push(job) === cores) together.resolve();
     await together.promise;
   });

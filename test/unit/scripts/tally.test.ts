@@ -7,10 +7,10 @@ import type { TestEvent } from "node:test/reporters";
 import { Tally } from "../../../scripts/tally.ts";
 import { runGroup } from "../../../scripts/test-group.ts";
 import {
+  createTemporaryDirectory,
   repositoryRoot,
   startProcess,
   type TemporaryDirectory,
-  temporaryDirectory,
   timeouts,
 } from "../../kit/index.ts";
 
@@ -18,41 +18,41 @@ const head = 'import assert from "node:assert"; import { after, describe, it, te
 
 describe("the summary of a run", () => {
   it("counts each test once and is a success when all passed", async () => {
-    const { text, ok } = await tallied({
+    const { text, ok } = await runTally({
       "a.test.mjs": 'test("one", () => {}); describe("s", () => { it("two", () => {}); it("three", () => {}); });',
       "b.test.mjs": 'test("four", () => {});',
     });
     assert.match(text, /✓ 1\/2 a\.test\.mjs {2}3 passed/);
-    assert.equal(lastLine(text), "4 passed, 0 failed");
+    assert.equal(getLastLine(text), "4 passed, 0 failed");
     assert.equal(ok, true);
   });
 
   it("shows what failed, with the error and what the file printed", async () => {
-    const { text, ok } = await tallied({
+    const { text, ok } = await runTally({
       "a.test.mjs":
         'test("good", () => {}); describe("s", () => { it("bad", () => { console.log("said"); assert.equal(1, 2); }); });',
     });
     assert.match(text, /FAILED +a\.test\.mjs › bad\n +AssertionError/);
     assert.match(text, /it printed:\nsaid/);
-    assert.equal(lastLine(text), "1 passed, 1 failed");
+    assert.equal(getLastLine(text), "1 passed, 1 failed");
     assert.equal(ok, false);
   });
 
   it("shows the tests' diagnostics only on request", async () => {
     const files = { "a.test.mjs": 'test("fast", (context) => context.diagnostic("7 ms"));' };
-    assert.doesNotMatch((await tallied(files)).text, /7 ms/);
-    const { text } = await tallied(files, { notes: true });
+    assert.doesNotMatch((await runTally(files)).text, /7 ms/);
+    const { text } = await runTally(files, { notes: true });
     assert.match(text, /^ {2}7 ms\n✓ 1\/1 a\.test\.mjs/);
   });
 
   it("counts skips with their reason, and as failures where nothing may be skipped", async () => {
     const files = { "a.test.mjs": 'test("good", () => {}); test("far", { skip: "no Java here" }, () => {});' };
-    const lenient = await tallied(files);
+    const lenient = await runTally(files);
     assert.match(lenient.text, /skipped +a\.test\.mjs › far: no Java here\n/);
-    assert.equal(lastLine(lenient.text), "1 passed, 0 failed, 1 skipped");
+    assert.equal(getLastLine(lenient.text), "1 passed, 0 failed, 1 skipped");
     assert.equal(lenient.ok, true);
-    const strict = await tallied(files, { forbidSkips: true });
-    assert.equal(lastLine(strict.text), "1 passed, 1 failed");
+    const strict = await runTally(files, { forbidSkips: true });
+    assert.equal(getLastLine(strict.text), "1 passed, 1 failed");
     assert.equal(strict.ok, false);
   });
 
@@ -90,9 +90,9 @@ describe("the summary of a run", () => {
   ];
   for (const [what, body, shown] of faults) {
     it(`is a failure for ${what}`, async () => {
-      const { text, ok } = await tallied({ "a.test.mjs": body });
+      const { text, ok } = await runTally({ "a.test.mjs": body });
       assert.match(text, shown);
-      assert.match(lastLine(text), /^\d+ passed, [1-9]\d* failed$/);
+      assert.match(getLastLine(text), /^\d+ passed, [1-9]\d* failed$/);
       assert.equal(ok, false);
     });
   }
@@ -101,14 +101,14 @@ describe("the summary of a run", () => {
     const body =
       'import net from "node:net"; const server = net.createServer().listen(0); const timer = setInterval(() => {}, 1000); ' +
       'after(async () => { clearInterval(timer); await new Promise((closed) => server.close(closed)); }); test("x", () => {});';
-    const { text, ok } = await tallied({ "a.test.mjs": body });
-    assert.equal(lastLine(text), "1 passed, 0 failed");
+    const { text, ok } = await runTally({ "a.test.mjs": body });
+    assert.equal(getLastLine(text), "1 passed, 0 failed");
     assert.equal(ok, true);
   });
 
   it("is a failure when nothing ran", async () => {
-    const { text, ok } = await tallied({});
-    assert.equal(lastLine(text), "0 passed, 0 failed");
+    const { text, ok } = await runTally({});
+    assert.equal(getLastLine(text), "0 passed, 0 failed");
     assert.equal(ok, false);
   });
 });
@@ -118,19 +118,19 @@ describe("npm test", () => {
     const args = [join(repositoryRoot, "scripts", "test.ts"), "no-file-has-this-name"];
     await using child = startProcess(process.execPath, args, { cwd: repositoryRoot });
     await child.assertExit(1, timeouts.command);
-    assert.equal(lastLine(child.stdout), "0 passed, 0 failed");
+    assert.equal(getLastLine(child.stdout), "0 passed, 0 failed");
   });
 });
 
 /** Runs the files each in a process of its own, then all in one. Both runs have to say the same, but for times. */
-async function tallied(
+async function runTally(
   files: Readonly<Record<string, string>>,
   options: { readonly forbidSkips?: boolean; readonly notes?: boolean } = {},
 ): Promise<{ text: string; ok: boolean }> {
-  await using dir = await temporaryDirectory();
+  await using dir = await createTemporaryDirectory();
   const paths = writeAll(dir, files);
   const execArgv = ["--import", join(repositoryRoot, "test", "kit", "leaks.ts")];
-  const settled = async (play: (add: (event: TestEvent) => void) => Promise<void>) => {
+  const tallyEvents = async (play: (add: (event: TestEvent) => void) => Promise<void>) => {
     let text = "";
     const write = (more: string) => (text += more);
     const tally = new Tally({
@@ -144,21 +144,21 @@ async function tallied(
     await play((event) => tally.add(event));
     return { ok: tally.finish(), text };
   };
-  if (paths.length === 0) return settled(async () => {});
+  if (paths.length === 0) return tallyEvents(async () => {});
   // A test file cannot start tests of its own while this variable says that it is a test itself.
   const context = process.env.NODE_TEST_CONTEXT;
   delete process.env.NODE_TEST_CONTEXT;
   const events = run({ files: paths, cwd: dir.path, concurrency: 1, execArgv });
-  const alone = settled(async (add) => {
+  const alone = tallyEvents(async (add) => {
     for await (const event of events) add(event);
   });
-  const together = settled((add) =>
+  const together = tallyEvents((add) =>
     runGroup({ files: paths, cwd: dir.path, timeoutMs: timeouts.command, execArgv }, add),
   );
   if (context !== undefined) process.env.NODE_TEST_CONTEXT = context;
   const { text, ok } = await alone;
   const other = await together;
-  assert.deepEqual([other.ok, lastLine(other.text)], [ok, lastLine(text)], other.text);
+  assert.deepEqual([other.ok, getLastLine(other.text)], [ok, getLastLine(text)], other.text);
   return { text, ok };
 }
 
@@ -169,6 +169,6 @@ function writeAll(dir: TemporaryDirectory, files: Readonly<Record<string, string
   });
 }
 
-function lastLine(text: string): string {
+function getLastLine(text: string): string {
   return text.trimEnd().split("\n").at(-1) ?? "";
 }

@@ -7,7 +7,7 @@ import { repositoryRoot } from "../../kit/index.ts";
 
 const allFiles = globSync("test/**/*.test.ts", { cwd: repositoryRoot }).sort();
 const plan = (selection: Partial<Selection>) => planTests(allFiles, { set: "quick", filters: [], ...selection });
-const kindsIn = (files: readonly string[]) => [...new Set(files.map((file) => file.split("/")[1]))].sort();
+const listKinds = (files: readonly string[]) => [...new Set(files.map((file) => file.split("/")[1]))].sort();
 
 describe("the plan of a test run", () => {
   it("has every test file once in ci:full, with every kind enabled", () => {
@@ -17,7 +17,7 @@ describe("the plan of a test run", () => {
   });
 
   it("has every kind in npm test or in the gate", () => {
-    assert.deepEqual(kindsIn([...plan({}).files, ...plan({ set: "gate" }).files]), kindsIn(allFiles));
+    assert.deepEqual(listKinds([...plan({}).files, ...plan({ set: "gate" }).files]), listKinds(allFiles));
   });
 
   it("divides the files that need only Node between npm test and npm run long", () => {

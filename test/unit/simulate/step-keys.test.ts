@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import type { Choice } from "../../../src/simulate/index.ts";
-import { meaningOf } from "../../../src/simulate/stepping/pages/step-keys.ts";
+import { interpretKey } from "../../../src/simulate/stepping/pages/step-keys.ts";
 
 const possible: readonly Choice[] = [
   { verb: "deliver", names: ["zk1", "zk2"] },
@@ -14,7 +14,9 @@ const possible: readonly Choice[] = [
 
 describe("a key press in a stepped simulation", () => {
   it("takes a step, or prompts for a choice if several steps match", () => {
-    const meanings = ["next", "2", "3", "w", "s", "k", "h", "b", "q", "x"].map((key) => meaningOf(key, possible, null));
+    const meanings = ["next", "2", "3", "w", "s", "k", "h", "b", "q", "x"].map((key) =>
+      interpretKey(key, possible, null),
+    );
     assert.deepEqual(meanings, [
       { does: "take", choice: "deliver zk1 zk2" },
       { does: "take", choice: "deliver zk2 zk1" },
@@ -30,8 +32,8 @@ describe("a key press in a stepped simulation", () => {
   });
 
   it("at a prompt selects one of the offered choices, or else does nothing", () => {
-    assert.deepEqual(meaningOf("2", possible, "kill"), { does: "take", choice: "kill zk2" });
+    assert.deepEqual(interpretKey("2", possible, "kill"), { does: "take", choice: "kill zk2" });
     for (const key of ["3", "next", "q", "\u001b"])
-      assert.deepEqual(meaningOf(key, possible, "kill"), { does: "nothing" });
+      assert.deepEqual(interpretKey(key, possible, "kill"), { does: "nothing" });
   });
 });

@@ -2,15 +2,15 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { readRecord, recordText } from "../../../src/simulate/index.ts";
-import { idsIn } from "../../../src/simulate/stepping/ack-news.ts";
+import { findXorIds } from "../../../src/simulate/stepping/ack-news.ts";
 import { Mailbox } from "../../../src/simulate/stepping/mailbox.ts";
 
 describe("the ids in an XOR", () => {
   it("are recovered: none for zero, and null if no subset matches", () => {
     const ids = ["00000000000000f1", "bbdf4509a71165e4", "617bdc22266e1c5f"];
-    assert.deepEqual(idsIn("bbdf4509a7116515", ids), ids.slice(0, 2));
-    assert.deepEqual(idsIn("0000000000000000", ids), []);
-    assert.equal(idsIn("0000000000000001", ids), null);
+    assert.deepEqual(findXorIds("bbdf4509a7116515", ids), ids.slice(0, 2));
+    assert.deepEqual(findXorIds("0000000000000000", ids), []);
+    assert.equal(findXorIds("0000000000000001", ids), null);
   });
 });
 
@@ -38,16 +38,22 @@ describe("a file of steps", () => {
 describe("a mailbox", () => {
   it("offers only the oldest message of each sender and receiver pair", () => {
     const mailbox = new Mailbox<number>();
-    const letter = (from: string, to: string, what: number) => ({ from, to, what, arrive() {}, lose() {} });
+    const createEnvelope = (from: string, to: string, payload: number) => ({
+      from,
+      to,
+      payload,
+      deliver() {},
+      drop() {},
+    });
     for (const [index, way] of ["ab", "ab", "ba", "ac"].entries())
-      mailbox.put(letter(way[0] ?? "", way[1] ?? "", index));
+      mailbox.put(createEnvelope(way[0] ?? "", way[1] ?? "", index));
     assert.deepEqual(
-      mailbox.first.map(({ what }) => what),
+      mailbox.first.map(({ payload }) => payload),
       [0, 2, 3],
     );
-    mailbox.withdraw(({ what }) => what === 0);
+    mailbox.withdraw(({ payload }) => payload === 0);
     assert.deepEqual(
-      mailbox.first.map(({ what }) => what),
+      mailbox.first.map(({ payload }) => payload),
       [1, 2, 3],
     );
   });

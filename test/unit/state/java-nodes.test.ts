@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { it } from "node:test";
-import { oldestJava, whyNoJava } from "../../../src/state/index.ts";
+import { explainNoJava, findOldestJava } from "../../../src/state/index.ts";
 
 const node = (hostname: string, version?: string) => ({
   time_secs: 1,
@@ -9,13 +9,13 @@ const node = (hostname: string, version?: string) => ({
 });
 
 it("a cluster's oldest Java is the oldest among the nodes that can run Java workers", () => {
-  assert.equal(oldestJava(new Map(["21", "11", "17"].map((version) => [version, node("a", version)]))), 17);
-  assert.equal(oldestJava(new Map([["a", node("a")]])), null);
+  assert.equal(findOldestJava(new Map(["21", "11", "17"].map((version) => [version, node("a", version)]))), 17);
+  assert.equal(findOldestJava(new Map([["a", node("a")]])), null);
 });
 
 it("a cluster lacks Java when none of its nodes has a new enough one", () => {
   const lacking = [node("a"), node("b", "11")].map((info) => [info.hostname, info] as const);
-  assert.equal(whyNoJava(new Map(lacking)), "a: none, b: Java 11");
-  assert.equal(whyNoJava(new Map([...lacking, ["c", node("c", "17")]])), null);
-  assert.equal(whyNoJava(new Map()), null, "its supervisors are still to come");
+  assert.equal(explainNoJava(new Map(lacking)), "a: none, b: Java 11");
+  assert.equal(explainNoJava(new Map([...lacking, ["c", node("c", "17")]])), null);
+  assert.equal(explainNoJava(new Map()), null, "its supervisors are still to come");
 });

@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import fc from "fast-check";
-import { stormValue } from "../../../src/state/storm-value.ts";
-import { dataJson, dataText } from "../../../src/state/znode-text.ts";
+import { decodeStormValue } from "../../../src/state/storm-value.ts";
+import { formatData, toDataJson } from "../../../src/state/znode-text.ts";
 import { ClusterWorkerHeartbeat, StormBase } from "../../../src/wire/thrift/index.ts";
 
 /** Apache Storm's nimbus wrote these bytes to /storm/nimbuses/127.0.0.1. */
@@ -20,34 +20,38 @@ const nimbus = {
   tlsPort: 0,
 };
 
-function field(type: number, id: number, ...value: number[]): number[] {
+function encodeField(type: number, id: number, ...value: number[]): number[] {
   return [type, 0, id, ...value];
 }
-function text(value: string): number[] {
+function encodeString(value: string): number[] {
   return [0, 0, 0, value.length, ...Buffer.from(value)];
 }
 const stop = 0;
-const long = (value: number): number[] => [0, 0, 0, 0, 0, 0, 0, value];
+const encodeLong = (value: number): number[] => [0, 0, 0, 0, 0, 0, 0, value];
 
 describe("a Storm value in a znode", () => {
   it("is shown with the names of its fields", () => {
     const path = "/storm/nimbuses/127.0.0.1";
-    assert.deepEqual(dataJson(path, nimbusBytes, false), { data: nimbus, encoding: "gzip+thrift" });
-    assert.deepEqual(JSON.parse(dataText(path, nimbusBytes, false)), nimbus);
-    assert.deepEqual(dataJson(path, nimbusBytes, true), { data: nimbusBytes.toString("base64"), encoding: "base64" });
+    assert.deepEqual(toDataJson(path, nimbusBytes, false), { data: nimbus, encoding: "gzip+thrift" });
+    assert.deepEqual(JSON.parse(formatData(path, nimbusBytes, false)), nimbus);
+    assert.deepEqual(toDataJson(path, nimbusBytes, true), { data: nimbusBytes.toString("base64"), encoding: "base64" });
   });
 
   it("is shown with field numbers if its path does not identify its type", () => {
-    const { data } = dataJson("/elsewhere", nimbusBytes, false);
+    const { data } = toDataJson("/elsewhere", nimbusBytes, false);
     assert.deepEqual(data, { 1: "127.0.0.1", 2: 21290, 3: 1795465827, 4: false, 5: "2.8.2", 6: 0 });
   });
 
   it("shows an assignment's executors and their slots readably", () => {
-    const node = [...field(11, 1, ...text("n1")), ...field(14, 2, 10, 0, 0, 0, 1, ...long(42)), stop];
-    const executor = [10, 0, 0, 0, 2, ...long(3), ...long(4)];
-    const places = field(13, 3, 15, 12, 0, 0, 0, 1, ...executor, ...node);
-    const bytes = Buffer.from([...field(11, 1, ...text("dir")), ...places, stop]);
-    assert.deepEqual(stormValue("/storm/assignments/wc-1-2", bytes), {
+    const node = [
+      ...encodeField(11, 1, ...encodeString("n1")),
+      ...encodeField(14, 2, 10, 0, 0, 0, 1, ...encodeLong(42)),
+      stop,
+    ];
+    const executor = [10, 0, 0, 0, 2, ...encodeLong(3), ...encodeLong(4)];
+    const executorSlots = encodeField(13, 3, 15, 12, 0, 0, 0, 1, ...executor, ...node);
+    const bytes = Buffer.from([...encodeField(11, 1, ...encodeString("dir")), ...executorSlots, stop]);
+    assert.deepEqual(decodeStormValue("/storm/assignments/wc-1-2", bytes), {
       master_code_dir: "dir",
       node_host: {},
       executor_node_port: { "[3,4]": { node: "n1", port: [42] } },
@@ -59,7 +63,7 @@ describe("a Storm value in a znode", () => {
 
   it("shows enums by name, and executors by their task ranges", () => {
     const base = { name: "words", status: "INACTIVE", num_workers: 2 } as const;
-    const shown = stormValue("/storm/storms/words-1-2", Buffer.from(StormBase.encode(base)));
+    const shown = decodeStormValue("/storm/storms/words-1-2", Buffer.from(StormBase.encode(base)));
     assert.deepEqual([(shown as typeof base).name, (shown as typeof base).status], ["words", "INACTIVE"]);
     const acked = new Map([[":all-time", new Map([["default", 7]])]]);
     const beat = {
@@ -79,7 +83,7 @@ describe("a Storm value in a znode", () => {
       uptime_secs: 2,
     } as const;
     const path = "/storm/workerbeats/words-1-2/n1-6700";
-    const { executor_stats } = stormValue(path, Buffer.from(ClusterWorkerHeartbeat.encode(beat))) as {
+    const { executor_stats } = decodeStormValue(path, Buffer.from(ClusterWorkerHeartbeat.encode(beat))) as {
       executor_stats: Record<string, { specific: unknown }>;
     };
     assert.deepEqual(executor_stats["[3,4]"]?.specific, {
@@ -88,24 +92,27 @@ describe("a Storm value in a znode", () => {
   });
 
   it("is not decoded from truncated, overlong or other bytes", () => {
-    const whole = Buffer.from([...field(8, 1, 0, 0, 0, 7), stop]);
-    assert.deepEqual(stormValue("/x", whole), { 1: 7 });
-    for (let length = 0; length < whole.length; length++)
-      assert.equal(stormValue("/x", whole.subarray(0, length)), null);
-    assert.equal(stormValue("/x", Buffer.concat([whole, Buffer.alloc(1)])), null);
-    assert.equal(stormValue("/x", Buffer.from([stop])), null);
-    assert.equal(stormValue("/x", Buffer.from(field(15, 1, 8, 0x7f, 0xff, 0xff, 0xff))), null);
+    const complete = Buffer.from([...encodeField(8, 1, 0, 0, 0, 7), stop]);
+    assert.deepEqual(decodeStormValue("/x", complete), { 1: 7 });
+    for (let length = 0; length < complete.length; length++)
+      assert.equal(decodeStormValue("/x", complete.subarray(0, length)), null);
+    assert.equal(decodeStormValue("/x", Buffer.concat([complete, Buffer.alloc(1)])), null);
+    assert.equal(decodeStormValue("/x", Buffer.from([stop])), null);
+    assert.equal(decodeStormValue("/x", Buffer.from(encodeField(15, 1, 8, 0x7f, 0xff, 0xff, 0xff))), null);
   });
 
   it("is read without throwing, whatever the bytes", () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {
         const data = Buffer.from(bytes);
-        assert.equal(typeof dataText("/storm/storms/x", data, false), "string");
-        assert.ok(dataJson("/storm/storms/x", data, false).encoding.length > 0);
+        assert.equal(typeof formatData("/storm/storms/x", data, false), "string");
+        assert.ok(toDataJson("/storm/storms/x", data, false).encoding.length > 0);
       }),
     );
     // Structs inside structs, deeper than any of Storm's.
-    assert.equal(stormValue("/x", Buffer.from(Array.from({ length: 100 }, () => field(12, 1)).flat())), null);
+    assert.equal(
+      decodeStormValue("/x", Buffer.from(Array.from({ length: 100 }, () => encodeField(12, 1)).flat())),
+      null,
+    );
   });
 });

@@ -35,7 +35,7 @@ class Bench {
     });
   }
 
-  async come(action: CheckpointAction, txid: number, ...tasks: readonly number[]): Promise<readonly string[]> {
+  async receive(action: CheckpointAction, txid: number, ...tasks: readonly number[]): Promise<readonly string[]> {
     for (const task of tasks) await this.markers.take(new TaskTuple([txid, action], stream, task, 9, null, 0, 0));
     return this.done.splice(0);
   }
@@ -44,38 +44,38 @@ class Bench {
 describe("a checkpoint marker", () => {
   it("takes effect once every upstream task has sent it; duplicates and old ones do not count", async () => {
     const bench = new Bench();
-    assert.deepEqual(await bench.come("PREPARE", 4, 1, 1), []);
-    assert.deepEqual(await bench.come("PREPARE", 4, 2), ["PREPARE 4", "→ PREPARE 4"]);
-    assert.deepEqual(await bench.come("COMMIT", 3, 1, 2), [], "an old one");
+    assert.deepEqual(await bench.receive("PREPARE", 4, 1, 1), []);
+    assert.deepEqual(await bench.receive("PREPARE", 4, 2), ["PREPARE 4", "→ PREPARE 4"]);
+    assert.deepEqual(await bench.receive("COMMIT", 3, 1, 2), [], "an old one");
   });
 
   it("that only some tasks had sent is discarded by a rollback", async () => {
     const bench = new Bench();
-    await bench.come("PREPARE", 4, 1);
-    assert.deepEqual(await bench.come("ROLLBACK", 4, 1, 2), ["ROLLBACK 4", "→ ROLLBACK 4"]);
-    assert.deepEqual(await bench.come("PREPARE", 4, 2), []);
-    assert.deepEqual(await bench.come("PREPARE", 4, 1), ["PREPARE 4", "→ PREPARE 4"]);
+    await bench.receive("PREPARE", 4, 1);
+    assert.deepEqual(await bench.receive("ROLLBACK", 4, 1, 2), ["ROLLBACK 4", "→ ROLLBACK 4"]);
+    assert.deepEqual(await bench.receive("PREPARE", 4, 2), []);
+    assert.deepEqual(await bench.receive("PREPARE", 4, 1), ["PREPARE 4", "→ PREPARE 4"]);
   });
 
   it("INITSTATE from a spout that lost its state rolls back, and restarts the transaction ids", async () => {
     const bench = new Bench();
-    await bench.come("PREPARE", 40, 1, 2);
+    await bench.receive("PREPARE", 40, 1, 2);
     const begun = ["ROLLBACK -1", "INITSTATE -1", "→ INITSTATE -1"];
-    assert.deepEqual(await bench.come("INITSTATE", -1, 1, 2), begun);
-    assert.deepEqual(await bench.come("PREPARE", 0, 1, 2), ["PREPARE 0", "→ PREPARE 0"]);
+    assert.deepEqual(await bench.receive("INITSTATE", -1, 1, 2), begun);
+    assert.deepEqual(await bench.receive("PREPARE", 0, 1, 2), ["PREPARE 0", "→ PREPARE 0"]);
   });
 
   it("is failed if its action is refused or the store is down; other errors are rethrown", async () => {
     const bench = new Bench();
     bench.answer = () => false;
-    assert.deepEqual(await bench.come("PREPARE", 1, 1, 2), ["PREPARE 1", "failed"]);
+    assert.deepEqual(await bench.receive("PREPARE", 1, 1, 2), ["PREPARE 1", "failed"]);
     bench.answer = () => {
       throw down;
     };
-    assert.deepEqual(await bench.come("COMMIT", 1, 1, 2), ["COMMIT 1", "away", "failed"]);
+    assert.deepEqual(await bench.receive("COMMIT", 1, 1, 2), ["COMMIT 1", "away", "failed"]);
     bench.answer = () => {
       throw new TypeError("the author's");
     };
-    await assert.rejects(bench.come("COMMIT", 1, 1, 2), TypeError);
+    await assert.rejects(bench.receive("COMMIT", 1, 1, 2), TypeError);
   });
 });

@@ -21,7 +21,7 @@ export class Join extends BaseWindowedBolt {
   }
 
   override execute(window: TupleWindow): void | Promise<void> {
-    this.collector.emit([valuesOf(window)]);
+    this.collector.emit([formatValues(window)]);
   }
 
   override declareOutputFields(declarer: OutputFieldsDeclarer) {
@@ -29,7 +29,7 @@ export class Join extends BaseWindowedBolt {
   }
 }
 
-export function valuesOf(window: TupleWindow): string {
+export function formatValues(window: TupleWindow): string {
   return window
     .get()
     .map((tuple) => tuple.getValue(0))
@@ -43,10 +43,10 @@ export class Seen {
 }
 
 /** Makes tuples with one value, counted from 1. */
-export const numbers = (count: number): number[][] => Array.from({ length: count }, (_, index) => [index + 1]);
+export const numberTuples = (count: number): number[][] => Array.from({ length: count }, (_, index) => [index + 1]);
 
 /** Makes a spout that emits one tuple in each second. It never says that it is exhausted. */
-export function slowSpout(
+export function createSlowSpout(
   { runtime }: VirtualCluster,
   items: readonly (readonly unknown[])[],
   declares: readonly string[] = ["value"],

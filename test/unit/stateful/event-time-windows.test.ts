@@ -4,27 +4,27 @@ import { describe, it } from "node:test";
 import { Count, Duration, TopologyBuilder } from "../../../src/index.ts";
 import { ListRecord, listSpout } from "../../kit/list-spout.ts";
 import { VirtualCluster, withCode } from "../../kit/virtual-cluster.ts";
-import { Join, Seen, slowSpout } from "./components.ts";
+import { createSlowSpout, Join, Seen } from "./components.ts";
 
 const fields = ["name", "ts"];
-const readings = (...seconds: readonly number[]) => seconds.map((at) => [`at ${at}`, 1000 * at]);
-const tumbling = () => new Join().withTumblingWindow(Duration.seconds(5)).withTimestampField("ts");
+const createReadings = (...seconds: readonly number[]) => seconds.map((at) => [`at ${at}`, 1000 * at]);
+const createTumbling = () => new Join().withTumblingWindow(Duration.seconds(5)).withTimestampField("ts");
 
 describe("event-time windows", () => {
   it("order tuples by timestamp, and emit late ones on a separate, type-checked stream", async () => {
     const cluster = new VirtualCluster();
     const [seen, late] = [new Seen(), new Seen()];
     const builder = new TopologyBuilder();
-    builder.setSpout("readings", slowSpout(cluster, readings(1, 4, 3, 8, 2, 12, 6, 10, 17, 1), fields));
-    const join = tumbling().withLag(Duration.seconds(6)).withLateTupleStream("late");
+    builder.setSpout("readings", createSlowSpout(cluster, createReadings(1, 4, 3, 8, 2, 12, 6, 10, 17, 1), fields));
+    const join = createTumbling().withLag(Duration.seconds(6)).withLateTupleStream("late");
     const joined = builder.setBolt("join", join).shuffleGrouping("readings");
     builder.setBolt("seen", seen.bolt).fieldsGrouping(joined, ["joined"]);
     builder.setBolt("late", late.bolt).fieldsGrouping(joined, "late", ["late_tuple"]);
     // @ts-expect-error no such stream
-    const wrong = () => builder.setBolt("early", late.bolt).shuffleGrouping(joined, "early");
-    assert.equal(typeof wrong, "function");
+    const subscribeWrongly = () => builder.setBolt("early", late.bolt).shuffleGrouping(joined, "early");
+    assert.equal(typeof subscribeWrongly, "function");
     const running = await cluster.submit(builder.createTopology());
-    await cluster.until(() => late.values.length > 0, "the late one");
+    await cluster.runUntil(() => late.values.length > 0, "the late one");
     assert.deepEqual(late.values, [{ name: "at 1", ts: 1000 }]);
     assert.deepEqual(seen.values, ["at 1 at 2 at 3 at 4", "at 6 at 8 at 10"]);
     assert.equal(running.report().components.join?.acked, 8);
@@ -36,8 +36,8 @@ describe("event-time windows", () => {
     const seen = new Seen();
     const record = new ListRecord();
     const builder = new TopologyBuilder();
-    builder.setSpout("readings", listSpout(readings(7, 1, 3, 12, 2), record, { fields }));
-    builder.setBolt("join", tumbling()).shuffleGrouping("readings");
+    builder.setSpout("readings", listSpout(createReadings(7, 1, 3, 12, 2), record, { fields }));
+    builder.setBolt("join", createTumbling()).shuffleGrouping("readings");
     builder.setBolt("seen", seen.bolt).shuffleGrouping("join");
     await cluster.complete(builder.createTopology());
     assert.deepEqual(seen.values, ["at 1 at 2 at 3", "at 7", "at 12"]);
@@ -48,7 +48,7 @@ describe("event-time windows", () => {
     const cluster = new VirtualCluster();
     const seen = new Seen();
     const builder = new TopologyBuilder();
-    builder.setSpout("readings", listSpout(readings(5, 4, 3, 2, 1), new ListRecord(), { fields }));
+    builder.setSpout("readings", listSpout(createReadings(5, 4, 3, 2, 1), new ListRecord(), { fields }));
     const counted = new Join().withTumblingWindow(Count.of(2)).withTimestampExtractor((tuple) => tuple.getNumber(1));
     builder.setBolt("join", counted).shuffleGrouping("readings");
     builder.setBolt("seen", seen.bolt).shuffleGrouping("join");
@@ -59,13 +59,13 @@ describe("event-time windows", () => {
   it("fail on a tuple whose timestamp is missing or not a number", async () => {
     const run = async (windowed: Join) => {
       const builder = new TopologyBuilder();
-      builder.setSpout("readings", listSpout(readings(1), new ListRecord(), { fields }));
+      builder.setSpout("readings", listSpout(createReadings(1), new ListRecord(), { fields }));
       builder.setBolt("join", windowed).shuffleGrouping("readings");
       await new VirtualCluster().complete(builder.createTopology());
     };
-    const window = () => new Join().withTumblingWindow(Duration.seconds(5));
-    await assert.rejects(run(window().withTimestampField("time")), withCode("SL-TUPLE-FIELD"));
-    const none = window().withTimestampExtractor(() => Number.NaN);
+    const createWindow = () => new Join().withTumblingWindow(Duration.seconds(5));
+    await assert.rejects(run(createWindow().withTimestampField("time")), withCode("SL-TUPLE-FIELD"));
+    const none = createWindow().withTimestampExtractor(() => Number.NaN);
     await assert.rejects(run(none), withCode("SL-WINDOW-TIMESTAMP"));
   });
 });

@@ -4,13 +4,13 @@ import fc from "fast-check";
 import { EventTime } from "../../../src/stateful/event-time.ts";
 import { Count, Duration } from "../../../src/stateful/window-length.ts";
 import { type WindowContents, Windows } from "../../../src/stateful/windows.ts";
-import { type Came, naiveWindows } from "./naive-windows.ts";
+import { type Came, computeWindowsNaively } from "./naive-windows.ts";
 
 /** A tuple, or a check of the watermark. */
 type Move = { readonly stream: string; readonly atMs: number } | "look";
 
 /** Finds the late tuples with the rule itself. */
-function naiveLate(moves: readonly Move[], streams: number, lagMs: number): Set<number> {
+function findLateNaively(moves: readonly Move[], streams: number, lagMs: number): Set<number> {
   const late = new Set<number>();
   const latest = new Map<string, number>();
   let markMs = Number.NEGATIVE_INFINITY;
@@ -68,13 +68,13 @@ describe("event time", () => {
           if (move === "look") take(time.advance(), () => made.next(time.markMs));
           else if (!time.add(item, move.stream, "default", move.atMs)) late.add(item);
         }
-        take(time.finish(), () => made.last());
-        assert.deepEqual(late, naiveLate(moves, 2, lagMs));
+        take(time.finish(), () => made.takeLast());
+        assert.deepEqual(late, findLateNaively(moves, 2, lagMs));
         const inTime = moves.flatMap((move, item) =>
           move === "look" || late.has(item) ? [] : [{ item, atMs: move.atMs }],
         );
         inTime.sort((a, b) => a.atMs - b.atMs);
-        assert.deepEqual(windows, naiveWindows({ length, slide }, inTime));
+        assert.deepEqual(windows, computeWindowsNaively({ length, slide }, inTime));
       }),
       { numRuns: 2000 },
     );

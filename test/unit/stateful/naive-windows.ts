@@ -11,8 +11,8 @@ export interface Came {
 }
 
 /** Returns all windows of a finished stream, in the order of time. Windows by time end at multiples of their slide. */
-export function naiveWindows({ length, slide }: WindowShape, all: readonly Came[]): WindowContents<number>[] {
-  const ends = slide instanceof Count ? everySo(all, slide.value) : timesOf(all, length, slide);
+export function computeWindowsNaively({ length, slide }: WindowShape, all: readonly Came[]): WindowContents<number>[] {
+  const ends = slide instanceof Count ? listEndsByCount(all, slide.value) : listEndsByTime(all, length, slide);
   const windows: WindowContents<number>[] = [];
   const gone = new Set<number>();
   let before: readonly number[] = [];
@@ -41,7 +41,7 @@ interface End {
 }
 
 /** Makes an end after each `count` tuples, and one more if some are left. */
-function everySo(all: readonly Came[], count: number): End[] {
+function listEndsByCount(all: readonly Came[], count: number): End[] {
   return all.flatMap(({ atMs }, index) => {
     const came = all.slice(0, index + 1);
     const missing = (count - (came.length % count)) % count;
@@ -49,7 +49,7 @@ function everySo(all: readonly Came[], count: number): End[] {
   });
 }
 
-function timesOf(all: readonly Came[], length: Count | Duration, slide: Duration): End[] {
+function listEndsByTime(all: readonly Came[], length: Count | Duration, slide: Duration): End[] {
   const lastMs = (all.at(-1)?.atMs ?? 0) + (length instanceof Count ? 0 : length.value) + slide.value;
   const firstMs = Math.floor((all[0]?.atMs ?? 0) / slide.value) * slide.value;
   const ends: End[] = [];

@@ -1,50 +1,50 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { inspect } from "node:util";
-import { findState, stateAddress } from "../../../src/stateful/state-place.ts";
+import { findState, getStateAddress } from "../../../src/stateful/state-place.ts";
 import { MemoryStore } from "../../../src/stateful/state-store.ts";
 import { type TopologyContext, topologyDefaults } from "../../../src/topology/index.ts";
 
-function address(provider?: string, config?: string): string | null {
+function getAddress(provider?: string, config?: string): string | null {
   const given = provider === undefined ? {} : { "topology.state.provider": provider };
   const conf = { ...topologyDefaults, ...given, "topology.state.provider.config": config ?? null };
-  return stateAddress(conf, "/srv/storm-lab", "word-count");
+  return getStateAddress(conf, "/srv/storm-lab", "word-count");
 }
 
 describe("the state provider", () => {
   it("is memory by default", () => {
-    assert.equal(address(), null);
-    assert.equal(address("memory"), null);
+    assert.equal(getAddress(), null);
+    assert.equal(getAddress("memory"), null);
   });
 
   it("sqlite uses one file for each topology, unless a file is configured", () => {
-    assert.equal(address("sqlite"), "sqlite:/srv/storm-lab/state/word-count.db");
-    assert.equal(address("sqlite", "sqlite:/data/counts.db"), "sqlite:/data/counts.db");
+    assert.equal(getAddress("sqlite"), "sqlite:/srv/storm-lab/state/word-count.db");
+    assert.equal(getAddress("sqlite", "sqlite:/data/counts.db"), "sqlite:/data/counts.db");
   });
 
   it("redis takes a URL, or the JSON config of Storm's own provider", () => {
     const provider = "org.apache.storm.redis.state.RedisKeyValueStateProvider";
-    assert.equal(address("redis"), "redis://127.0.0.1:6379/0");
-    assert.equal(address("redis", "redis://db:7000/1"), "redis://db:7000/1");
+    assert.equal(getAddress("redis"), "redis://127.0.0.1:6379/0");
+    assert.equal(getAddress("redis", "redis://db:7000/1"), "redis://db:7000/1");
     const pool = { host: "db", port: 7000, database: 2, password: "a:b@c" };
-    assert.equal(address(provider, JSON.stringify({ jedisPoolConfig: pool })), "redis://:a%3Ab%40c@db:7000/2");
-    assert.equal(address(provider, "{}"), "redis://127.0.0.1:6379/0");
+    assert.equal(getAddress(provider, JSON.stringify({ jedisPoolConfig: pool })), "redis://:a%3Ab%40c@db:7000/2");
+    assert.equal(getAddress(provider, "{}"), "redis://127.0.0.1:6379/0");
   });
 
   it("is rejected if it is unknown or its config is malformed, without leaking a password", () => {
-    assert.throws(() => address("org.apache.storm.hbase.state.HBaseKeyValueStateProvider"), {
+    assert.throws(() => getAddress("org.apache.storm.hbase.state.HBaseKeyValueStateProvider"), {
       code: "SL-STATEFUL-PROVIDER",
     });
-    assert.throws(() => address("redis", "{host"), { code: "SL-STATEFUL-PROVIDER" });
+    assert.throws(() => getAddress("redis", "{host"), { code: "SL-STATEFUL-PROVIDER" });
     assert.throws(
-      () => address("redis", '{"password": sesame}'),
+      () => getAddress("redis", '{"password": sesame}'),
       (error) => !inspect(error).includes("sesame"),
     );
   });
 });
 
 describe("a state that an older storm-lab saved under a task's id", () => {
-  const task = (thisTaskId: number) =>
+  const createContext = (thisTaskId: number) =>
     ({ topologyName: "wc", thisComponentId: "count", thisTaskId, thisTaskIndex: 0 }) as TopologyContext;
 
   it("moves to the task's index, and never replaces a state that is there", async () => {
@@ -52,7 +52,7 @@ describe("a state that an older storm-lab saved under a task's id", () => {
     const others = { "wc/count-30/value/a": "30", "wc/count-4/value/a": "4" };
     await store.write(new Map(Object.entries({ "wc/count-3/value/a": "3", ...others })));
     for (const id of [3, 3, 4]) {
-      assert.equal(await findState(store, task(id)), "wc/count#0");
+      assert.equal(await findState(store, createContext(id)), "wc/count#0");
       assert.deepEqual(Object.fromEntries(await store.scan("")), { "wc/count#0/value/a": "3", ...others });
     }
   });
@@ -61,7 +61,7 @@ describe("a state that an older storm-lab saved under a task's id", () => {
 it("a Redis cluster in Storm's JSON is refused, instead of using 127.0.0.1", () => {
   const config = JSON.stringify({ jedisClusterConfig: { nodes: ["node1:7000"] } });
   const conf = { "topology.state.provider": "redis", "topology.state.provider.config": config };
-  assert.throws(() => stateAddress(conf, "/lab", "words"), {
+  assert.throws(() => getStateAddress(conf, "/lab", "words"), {
     code: "SL-STATEFUL-PROVIDER",
     message: /jedisClusterConfig/,
   });

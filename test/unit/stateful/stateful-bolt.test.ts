@@ -17,7 +17,7 @@ import {
 import { ListRecord, listSpout } from "../../kit/list-spout.ts";
 import { basicBolt, bolt } from "../../kit/scripted-components.ts";
 import { VirtualCluster, withCode } from "../../kit/virtual-cluster.ts";
-import { Join, numbers, Seen } from "./components.ts";
+import { Join, numberTuples, Seen } from "./components.ts";
 
 type Counts = KeyValueState<string, number>;
 
@@ -124,7 +124,7 @@ describe("a stateful bolt", () => {
   it("fails on unanchored tuples, without ackers, or with an unknown state provider", async () => {
     const run = async (conf: Conf) => {
       const builder = new TopologyBuilder();
-      builder.setSpout("numbers", listSpout(numbers(1), new ListRecord()));
+      builder.setSpout("numbers", listSpout(numberTuples(1), new ListRecord()));
       const loose = bolt({
         declares: ["word"],
         execute: (tuple, out) => {
@@ -148,16 +148,16 @@ describe("a stateful bolt", () => {
     builder.setSpout("words", listSpout(words, record, { fields: ["word"] }));
     builder.setBolt("count", () => new WordCount()).shuffleGrouping("words");
     const running = await cluster.submit(builder.createTopology());
-    await cluster.until(() => record.emits.length === words.length, "all are emitted");
+    await cluster.runUntil(() => record.emits.length === words.length, "all are emitted");
     running.deactivate();
-    await cluster.until(() => record.acks.length === words.length, "all are acked", 5000);
+    await cluster.runUntil(() => record.acks.length === words.length, "all are acked", 5000);
     await cluster.finish(running.kill(), "the end");
     assert.deepEqual([record.fails, cluster.errors], [[], []]);
   });
 
   it("cannot be on a cycle", () => {
     const builder = new TopologyBuilder();
-    builder.setSpout("numbers", listSpout(numbers(1), new ListRecord()));
+    builder.setSpout("numbers", listSpout(numberTuples(1), new ListRecord()));
     builder
       .setBolt("count", () => new WordCount())
       .shuffleGrouping("numbers")
@@ -210,7 +210,7 @@ describe("a stateful bolt with windows", () => {
     const record = new ListRecord();
     const seen = new Seen();
     const builder = new TopologyBuilder();
-    builder.setSpout("numbers", listSpout(numbers(7), record));
+    builder.setSpout("numbers", listSpout(numberTuples(7), record));
     const windowed = new WindowSum().withTumblingWindow(Count.of(3));
     const sums = builder.setBolt("sums", windowed).shuffleGrouping("numbers");
     builder.setBolt("seen", seen.bolt).fieldsGrouping(sums, ["sum"]);

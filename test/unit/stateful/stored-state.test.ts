@@ -2,12 +2,12 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import fc from "fast-check";
 import { MemoryStore } from "../../../src/stateful/state-store.ts";
-import { valueFromText, valueToText } from "../../../src/stateful/state-text.ts";
+import { deserializeValue, serializeValue } from "../../../src/stateful/state-text.ts";
 import { StoredState } from "../../../src/stateful/stored-state.ts";
 
-const contents = (state: StoredState<unknown>) => new Map(state);
+const toMap = (state: StoredState<unknown>) => new Map(state);
 
-async function opened(store: MemoryStore): Promise<StoredState<unknown>> {
+async function openState(store: MemoryStore): Promise<StoredState<unknown>> {
   const state = new StoredState<unknown>(store, "topology/count-3");
   await state.load();
   return state;
@@ -16,15 +16,15 @@ async function opened(store: MemoryStore): Promise<StoredState<unknown>> {
 describe("a stored state", () => {
   it("has only committed values when it is reopened", async () => {
     const store = new MemoryStore();
-    const state = await opened(store);
+    const state = await openState(store);
     state.put("a", 1);
     state.put(7, [1, 2]);
     await state.prepare(0);
     state.put("a", 2);
-    assert.equal((await opened(store)).size, 0, "nobody sees what is only prepared");
-    await (await opened(store)).commit(0);
+    assert.equal((await openState(store)).size, 0, "nobody sees what is only prepared");
+    await (await openState(store)).commit(0);
     assert.deepEqual(
-      contents(await opened(store)),
+      toMap(await openState(store)),
       new Map<unknown, unknown>([
         ["a", 1],
         [7, [1, 2]],
@@ -35,11 +35,11 @@ describe("a stored state", () => {
     state.delete(7);
     await state.prepare(1);
     await state.commit(1);
-    assert.deepEqual(contents(await opened(store)), new Map([["a", 2]]));
+    assert.deepEqual(toMap(await openState(store)), new Map([["a", 2]]));
   });
 
   it("rolls back to the last commit", async () => {
-    const state = await opened(new MemoryStore());
+    const state = await openState(new MemoryStore());
     state.put("a", { count: 1 });
     await state.prepare(0);
     await state.commit(0);
@@ -48,7 +48,7 @@ describe("a stored state", () => {
     await state.prepare(1);
     await state.rollback();
     await state.commit(1);
-    assert.deepEqual(contents(state), new Map([["a", { count: 1 }]]));
+    assert.deepEqual(toMap(state), new Map([["a", { count: 1 }]]));
     assert.deepEqual([state.get("b"), state.get("b", 4), state.delete("b")], [undefined, 4, undefined]);
   });
 
@@ -64,7 +64,7 @@ describe("a stored state", () => {
     await fc.assert(
       fc.asyncProperty(fc.array(fc.oneof(put, other), { maxLength: 40 }), async (moves) => {
         const store = new MemoryStore();
-        let state = await opened(store);
+        let state = await openState(store);
         let now = new Map<unknown, unknown>();
         let committed = new Map<unknown, unknown>();
         for (const [txid, [move, name = "a", value]] of moves.entries()) {
@@ -79,11 +79,11 @@ describe("a stored state", () => {
             await state.commit(txid);
             committed = new Map(now);
           } else {
-            if (move === "die") state = await opened(store);
+            if (move === "die") state = await openState(store);
             else await state.rollback();
             now = new Map(committed);
           }
-          assert.deepEqual(contents(state), now);
+          assert.deepEqual(toMap(state), now);
         }
       }),
     );
@@ -117,7 +117,7 @@ describe("a state value encoded as text", () => {
     });
     fc.assert(
       fc.property(value, (each) => {
-        assert.deepEqual(valueFromText(valueToText(each)), each);
+        assert.deepEqual(deserializeValue(serializeValue(each)), each);
       }),
       { numRuns: 1000 },
     );
@@ -125,8 +125,8 @@ describe("a state value encoded as text", () => {
 
   it("is rejected if it cannot be decoded again, with the path of the offending part", () => {
     const wrong = [() => 1, Symbol("s"), new (class Car {})(), undefined];
-    for (const value of wrong) assert.throws(() => valueToText(value), { code: "SL-STATEFUL-VALUE" });
+    for (const value of wrong) assert.throws(() => serializeValue(value), { code: "SL-STATEFUL-VALUE" });
     const within = { code: "SL-STATEFUL-VALUE", message: "a value of a state has something at .cars[1] that is a Car" };
-    assert.throws(() => valueToText({ cars: [1, new (class Car {})()] }), within);
+    assert.throws(() => serializeValue({ cars: [1, new (class Car {})()] }), within);
   });
 });

@@ -6,7 +6,7 @@ import { Count, Duration, TopologyBuilder, type TupleWindow } from "../../../src
 import { ListRecord, listSpout } from "../../kit/list-spout.ts";
 import { bolt } from "../../kit/scripted-components.ts";
 import { VirtualCluster, withCode } from "../../kit/virtual-cluster.ts";
-import { Join, numbers, Seen, slowSpout, valuesOf } from "./components.ts";
+import { createSlowSpout, formatValues, Join, numberTuples, Seen } from "./components.ts";
 
 describe("a windowed bolt", () => {
   it("gets each window when it is full, and at the end of a run what is left; each tuple is acked once", async () => {
@@ -14,7 +14,7 @@ describe("a windowed bolt", () => {
     const record = new ListRecord();
     const seen = new Seen();
     const builder = new TopologyBuilder();
-    const source = builder.setSpout("numbers", listSpout(numbers(8), record));
+    const source = builder.setSpout("numbers", listSpout(numberTuples(8), record));
     const joined = builder.setBolt("join", new Join().withTumblingWindow(Count.of(3))).shuffleGrouping(source);
     builder.setBolt("seen", seen.bolt).fieldsGrouping(joined, ["joined"]);
     const beganMs = cluster.runtime.clock.monotonicMs();
@@ -29,12 +29,12 @@ describe("a windowed bolt", () => {
     const cluster = new VirtualCluster();
     const seen = new Seen();
     const builder = new TopologyBuilder();
-    builder.setSpout("ticks", slowSpout(cluster, numbers(5)));
+    builder.setSpout("ticks", createSlowSpout(cluster, numberTuples(5)));
     const sliding = new Join().withWindow(Duration.seconds(4), Duration.seconds(2));
     builder.setBolt("join", sliding).shuffleGrouping("ticks");
     builder.setBolt("seen", seen.bolt).shuffleGrouping("join");
     const running = await cluster.submit(builder.createTopology());
-    await cluster.until(() => seen.values.length === 4, "the last window");
+    await cluster.runUntil(() => seen.values.length === 4, "the last window");
     await cluster.finish(running.kill(), "the end");
     assert.deepEqual(seen.values, ["1", "1 2 3", "2 3 4 5", "4 5"]);
   });
@@ -48,11 +48,11 @@ describe("a windowed bolt", () => {
         assert.equal(++working, 1);
         await pause(cluster.runtime.timers, 700);
         working--;
-        this.collector.emit([valuesOf(window)]);
+        this.collector.emit([formatValues(window)]);
       }
     }
     const builder = new TopologyBuilder();
-    builder.setSpout("numbers", listSpout(numbers(5), new ListRecord()));
+    builder.setSpout("numbers", listSpout(numberTuples(5), new ListRecord()));
     builder.setBolt("join", () => new Slow().withWindow(Count.of(2))).shuffleGrouping("numbers");
     builder.setBolt("seen", seen.bolt).shuffleGrouping("join");
     await cluster.complete(builder.createTopology());
@@ -72,7 +72,7 @@ describe("a windowed bolt", () => {
       },
     });
     const builder = new TopologyBuilder();
-    builder.setSpout("numbers", listSpout(numbers(6), record));
+    builder.setSpout("numbers", listSpout(numberTuples(6), record));
     builder.setBolt("join", new Join().withTumblingWindow(Count.of(2))).shuffleGrouping("numbers");
     builder.setBolt("picky", picky).shuffleGrouping("join");
     await cluster.complete(builder.createTopology(), { "topology.workers": 2 });
@@ -84,40 +84,49 @@ describe("a windowed bolt", () => {
     const cluster = new VirtualCluster();
     const seen = new Seen();
     const builder = new TopologyBuilder();
-    builder.setSpout("numbers", listSpout(numbers(10), new ListRecord()), 2);
+    builder.setSpout("numbers", listSpout(numberTuples(10), new ListRecord()), 2);
     builder.setBolt("pairs", new Join().withTumblingWindow(Count.of(4)), 2).shuffleGrouping("numbers");
     builder.setBolt("all", new Join().withTumblingWindow(Duration.seconds(15))).globalGrouping("pairs");
     builder.setBolt("seen", seen.bolt).globalGrouping("all");
     await cluster.complete(builder.createTopology(), { "topology.workers": 3 });
     const [all, ...others] = seen.values;
     assert.deepEqual(others, []);
-    assert.deepEqual(new Set(String(all).split(" ").map(Number)), new Set(numbers(10).flat()));
+    assert.deepEqual(new Set(String(all).split(" ").map(Number)), new Set(numberTuples(10).flat()));
   });
 });
 
 describe("an invalid window", () => {
-  const refusal = async (windowed: Join, conf = {}) => {
+  const catchError = async (windowed: Join, conf = {}) => {
     const cluster = new VirtualCluster();
     const builder = new TopologyBuilder();
-    builder.setSpout("numbers", listSpout(numbers(1), new ListRecord()));
+    builder.setSpout("numbers", listSpout(numberTuples(1), new ListRecord()));
     builder.setBolt("join", windowed).shuffleGrouping("numbers");
     await cluster.complete(builder.createTopology(), conf);
   };
 
   it("is rejected if it exceeds topology.message.timeout.secs or topology.max.spout.pending", async () => {
-    const long = () => new Join().withWindow(Duration.seconds(20), Duration.seconds(10));
-    await refusal(long(), { "topology.message.timeout.secs": 30 });
-    await assert.rejects(refusal(long(), { "topology.message.timeout.secs": 29 }), withCode("SL-WINDOW-LIMIT"));
-    await refusal(long(), { "topology.message.timeout.secs": 29, "topology.enable.message.timeouts": false });
-    const wide = () => new Join().withTumblingWindow(Count.of(50));
-    await assert.rejects(refusal(wide(), { "topology.max.spout.pending": 99 }), withCode("SL-WINDOW-LIMIT"));
-    await refusal(wide(), { "topology.max.spout.pending": 100 });
+    const createLongWindow = () => new Join().withWindow(Duration.seconds(20), Duration.seconds(10));
+    await catchError(createLongWindow(), { "topology.message.timeout.secs": 30 });
+    await assert.rejects(
+      catchError(createLongWindow(), { "topology.message.timeout.secs": 29 }),
+      withCode("SL-WINDOW-LIMIT"),
+    );
+    await catchError(createLongWindow(), {
+      "topology.message.timeout.secs": 29,
+      "topology.enable.message.timeouts": false,
+    });
+    const createWideWindow = () => new Join().withTumblingWindow(Count.of(50));
+    await assert.rejects(
+      catchError(createWideWindow(), { "topology.max.spout.pending": 99 }),
+      withCode("SL-WINDOW-LIMIT"),
+    );
+    await catchError(createWideWindow(), { "topology.max.spout.pending": 100 });
   });
 
   it("is rejected if it is unset, has zero length, or has a late-tuple stream without timestamps", async () => {
-    await assert.rejects(refusal(new Join()), withCode("SL-WINDOW"));
-    await assert.rejects(refusal(new Join().withTumblingWindow(Duration.of(0))), withCode("SL-WINDOW"));
+    await assert.rejects(catchError(new Join()), withCode("SL-WINDOW"));
+    await assert.rejects(catchError(new Join().withTumblingWindow(Duration.of(0))), withCode("SL-WINDOW"));
     const late = new Join().withTumblingWindow(Count.of(1)).withLateTupleStream("late");
-    await assert.rejects(refusal(late), withCode("SL-WINDOW"));
+    await assert.rejects(catchError(late), withCode("SL-WINDOW"));
   });
 });

@@ -3,7 +3,7 @@ import { describe, it } from "node:test";
 import fc from "fast-check";
 import { Count, Duration } from "../../../src/stateful/window-length.ts";
 import { type WindowContents, type WindowShape, Windows } from "../../../src/stateful/windows.ts";
-import { type Came, naiveWindows } from "./naive-windows.ts";
+import { type Came, computeWindowsNaively } from "./naive-windows.ts";
 
 class Bench {
   readonly left: number[] = [];
@@ -17,17 +17,17 @@ class Bench {
   add(...all: readonly Came[]): this {
     for (const { item, atMs } of all) {
       this.made.add(item, atMs);
-      this.look(atMs);
+      this.poll(atMs);
     }
     return this;
   }
 
-  look(nowMs: number): this {
+  poll(nowMs: number): this {
     return this.take(() => this.made.next(nowMs));
   }
 
   end(): this {
-    return this.take(() => this.made.last());
+    return this.take(() => this.made.takeLast());
   }
 
   get items(): readonly (readonly number[])[] {
@@ -44,11 +44,11 @@ class Bench {
 }
 
 /** Makes the numbers from 1 on, which come at these times. */
-const at = (...times: readonly number[]): Came[] => times.map((atMs, index) => ({ item: index + 1, atMs }));
+const arriveAt = (...times: readonly number[]): Came[] => times.map((atMs, index) => ({ item: index + 1, atMs }));
 
 describe("windows", () => {
   it("that tumble by count fire when full, without overlap", () => {
-    const bench = new Bench({ length: Count.of(2), slide: Count.of(2) }).add(...at(0, 0, 0, 0, 0));
+    const bench = new Bench({ length: Count.of(2), slide: Count.of(2) }).add(...arriveAt(0, 0, 0, 0, 0));
     assert.deepEqual(bench.items, [
       [1, 2],
       [3, 4],
@@ -57,7 +57,7 @@ describe("windows", () => {
   });
 
   it("that slide by count fire at each slide, the first ones partly filled", () => {
-    const bench = new Bench({ length: Count.of(4), slide: Count.of(2) }).add(...at(0, 0, 0, 0, 0, 0));
+    const bench = new Bench({ length: Count.of(4), slide: Count.of(2) }).add(...arriveAt(0, 0, 0, 0, 0, 0));
     assert.deepEqual(bench.items, [
       [1, 2],
       [1, 2, 3, 4],
@@ -73,29 +73,29 @@ describe("windows", () => {
   });
 
   it("by time include tuples up to their end, and fire just after it", () => {
-    const bench = new Bench({ length: Duration.of(10), slide: Duration.of(5) }, 100).add(...at(101, 105, 106));
+    const bench = new Bench({ length: Duration.of(10), slide: Duration.of(5) }, 100).add(...arriveAt(101, 105, 106));
     assert.deepEqual([bench.items, bench.made.dueMs], [[[1, 2]], 111]);
-    bench.look(110);
+    bench.poll(110);
     assert.equal(bench.windows.length, 1);
-    bench.look(111);
+    bench.poll(111);
     assert.deepEqual(bench.windows.at(-1), { items: [1, 2, 3], fresh: [3], expired: [], startMs: 100, endMs: 110 });
-    assert.deepEqual(bench.look(1000).items.slice(2), [[3]]);
+    assert.deepEqual(bench.poll(1000).items.slice(2), [[3]]);
     assert.deepEqual([bench.left, bench.made.size, bench.made.dueMs], [[1, 2, 3], 0, null]);
   });
 
   it("with a time length and a count slide expire old tuples even when none arrive", () => {
-    const bench = new Bench({ length: Duration.of(10), slide: Count.of(2) }).add(...at(0, 8, 9));
+    const bench = new Bench({ length: Duration.of(10), slide: Count.of(2) }).add(...arriveAt(0, 8, 9));
     assert.deepEqual([bench.items, bench.made.dueMs], [[[1, 2]], 10]);
-    bench.look(18);
+    bench.poll(18);
     assert.deepEqual([bench.left, bench.made.dueMs], [[1, 2], 19]);
     bench.add({ item: 4, atMs: 20 });
     assert.deepEqual(bench.windows.at(-1), { items: [4], fresh: [4], expired: [1, 2, 3], startMs: 10, endMs: 20 });
   });
 
   it("with a count length and a time slide fire only if new tuples have arrived", () => {
-    const bench = new Bench({ length: Count.of(2), slide: Duration.of(5) }).add(...at(1, 2, 3)).look(1000);
+    const bench = new Bench({ length: Count.of(2), slide: Duration.of(5) }).add(...arriveAt(1, 2, 3)).poll(1000);
     assert.deepEqual([bench.items, bench.left, bench.made.dueMs], [[[2, 3]], [1], null]);
-    bench.add({ item: 4, atMs: 1001 }).look(1006);
+    bench.add({ item: 4, atMs: 1001 }).poll(1006);
     assert.deepEqual(bench.items, [
       [2, 3],
       [3, 4],
@@ -103,12 +103,12 @@ describe("windows", () => {
   });
 
   it("with gaps between them release tuples that belong to no window at once", () => {
-    const leftOf = (length: Count | Duration, slide: Count | Duration, times: number[]) =>
-      new Bench({ length, slide }).add(...at(...times)).made.size;
-    assert.equal(leftOf(Count.of(10), Count.of(500), Array(150).fill(0)), 0);
-    assert.equal(leftOf(Count.of(10), Count.of(500), Array(493).fill(0)), 3);
-    assert.equal(leftOf(Count.of(2), Duration.of(500), [1, 2, 3, 4, 5]), 2);
-    assert.equal(leftOf(Duration.of(10), Duration.of(500), [1, 2, 3, 491, 492]), 2);
+    const countRetained = (length: Count | Duration, slide: Count | Duration, times: number[]) =>
+      new Bench({ length, slide }).add(...arriveAt(...times)).made.size;
+    assert.equal(countRetained(Count.of(10), Count.of(500), Array(150).fill(0)), 0);
+    assert.equal(countRetained(Count.of(10), Count.of(500), Array(493).fill(0)), 3);
+    assert.equal(countRetained(Count.of(2), Duration.of(500), [1, 2, 3, 4, 5]), 2);
+    assert.equal(countRetained(Duration.of(10), Duration.of(500), [1, 2, 3, 491, 492]), 2);
   });
 
   it("match a naive implementation for any input, and release each tuple exactly once", () => {
@@ -124,7 +124,7 @@ describe("windows", () => {
         if (isHasty) bench.add(...all);
         else for (const { item, atMs } of all) bench.made.add(item, atMs);
         bench.end();
-        assert.deepEqual(bench.windows, naiveWindows({ length, slide }, all));
+        assert.deepEqual(bench.windows, computeWindowsNaively({ length, slide }, all));
         assert.deepEqual(
           bench.left,
           all.map(({ item }) => item),

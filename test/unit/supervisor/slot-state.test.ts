@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import fc from "fast-check";
 import {
-  equivalent,
+  isEquivalent,
   nextStep,
   type SlotFacts,
   type SlotState,
@@ -23,7 +23,7 @@ const other = assignment("wc-1-1", [1, 1]);
 const worker: SlotWorker = { workerId: "w", assignment: wc, sinceMs: 0 };
 const nothing: SlotFacts = {
   nowMs: 1000,
-  wanted: null,
+  desired: null,
   code: "absent",
   alive: false,
   beatAgeMs: null,
@@ -47,72 +47,72 @@ const relaunching: SlotState = { name: "KILL_AND_RELAUNCH", worker, sinceMs: 100
 describe("a slot", () => {
   for (const [what, state, facts, expected] of [
     ["stays empty with nothing to run", empty, {}, "EMPTY"],
-    ["fetches code first", empty, { wanted: wc }, "WAITING_FOR_BLOB_LOCALIZATION, fetch code"],
+    ["fetches code first", empty, { desired: wc }, "WAITING_FOR_BLOB_LOCALIZATION, fetch code"],
     [
       "launches at once with the code there",
       empty,
-      { wanted: wc, code: "present" },
+      { desired: wc, code: "present" },
       "WAITING_FOR_BLOB_LOCALIZATION, launch",
     ],
-    ["does not fetch twice", localizing, { wanted: wc, code: "coming" }, "WAITING_FOR_BLOB_LOCALIZATION"],
+    ["does not fetch twice", localizing, { desired: wc, code: "coming" }, "WAITING_FOR_BLOB_LOCALIZATION"],
     [
       "tries the download again after its pause",
       localizing,
-      { wanted: wc, notBeforeMs: 1001 },
+      { desired: wc, notBeforeMs: 1001 },
       "WAITING_FOR_BLOB_LOCALIZATION",
     ],
     [
       "launches when the code has come",
       localizing,
-      { wanted: wc, code: "present" },
+      { desired: wc, code: "present" },
       "WAITING_FOR_BLOB_LOCALIZATION, launch",
     ],
     ["forgets a download that nobody wants", localizing, {}, "EMPTY"],
-    ["waits for the first heartbeat", starting, { wanted: wc, alive: true }, "WAITING_FOR_WORKER_START"],
-    ["runs with the first heartbeat", starting, { wanted: wc, alive: true, beatAgeMs: 0 }, "RUNNING"],
-    ["gives a silent start up", starting, { wanted: wc, alive: true, nowMs: 120_001 }, "KILL_AND_RELAUNCH, terminate"],
+    ["waits for the first heartbeat", starting, { desired: wc, alive: true }, "WAITING_FOR_WORKER_START"],
+    ["runs with the first heartbeat", starting, { desired: wc, alive: true, beatAgeMs: 0 }, "RUNNING"],
+    ["gives a silent start up", starting, { desired: wc, alive: true, nowMs: 120_001 }, "KILL_AND_RELAUNCH, terminate"],
     [
       "starts again what got another conf while it started",
       starting,
-      { wanted: wc, alive: true, isStale: true },
+      { desired: wc, alive: true, isStale: true },
       "KILL_AND_RELAUNCH, terminate",
     ],
-    ["buries a start that died", starting, { wanted: wc }, "EMPTY, bury"],
-    ["goes on running", running, { wanted: wc, alive: true, beatAgeMs: 29_999 }, "RUNNING"],
-    ["kills what is silent", running, { wanted: wc, alive: true, beatAgeMs: 30_001 }, "KILL_AND_RELAUNCH, terminate"],
+    ["buries a start that died", starting, { desired: wc }, "EMPTY, bury"],
+    ["goes on running", running, { desired: wc, alive: true, beatAgeMs: 29_999 }, "RUNNING"],
+    ["kills what is silent", running, { desired: wc, alive: true, beatAgeMs: 30_001 }, "KILL_AND_RELAUNCH, terminate"],
     [
       "leaves what may be silent for longer",
       running,
-      { wanted: wc, alive: true, beatAgeMs: 59_999, beatAgeMsMax: 60_000 },
+      { desired: wc, alive: true, beatAgeMs: 59_999, beatAgeMsMax: 60_000 },
       "RUNNING",
     ],
     [
       "starts again what has another conf now",
       running,
-      { wanted: wc, alive: true, beatAgeMs: 0, isStale: true },
+      { desired: wc, alive: true, beatAgeMs: 0, isStale: true },
       "KILL_AND_RELAUNCH, terminate",
     ],
-    ["buries what died", running, { wanted: wc }, "EMPTY, bury"],
+    ["buries what died", running, { desired: wc }, "EMPTY, bury"],
     ["ends what is not wanted", running, { alive: true, beatAgeMs: 0 }, "KILL, terminate"],
-    ["ends what has other executors", running, { wanted: other, alive: true, beatAgeMs: 0 }, "KILL, terminate"],
+    ["ends what has other executors", running, { desired: other, alive: true, beatAgeMs: 0 }, "KILL, terminate"],
     ["gives time to end in order", killing, { alive: true, nowMs: 3999 }, "KILL"],
     ["then kills", killing, { alive: true, nowMs: 4000 }, "KILL, kill"],
     ["kills once", { ...killing, forced: true }, { alive: true, nowMs: 9000 }, "KILL"],
     ["is empty when it has ended", killing, {}, "EMPTY, bury"],
-    ["kills before a relaunch too", relaunching, { wanted: wc, alive: true, nowMs: 4000 }, "KILL_AND_RELAUNCH, kill"],
+    ["kills before a relaunch too", relaunching, { desired: wc, alive: true, nowMs: 4000 }, "KILL_AND_RELAUNCH, kill"],
   ] as const) {
     it(what, () => assert.equal(step(state, facts as Partial<SlotFacts>), expected));
   }
 
   it("treats assignments that differ only in the order of executors as equal", () => {
-    assert.ok(equivalent(wc, assignment("wc-1-1", [2, 3], [1, 1])));
-    assert.ok(!equivalent(wc, assignment("wc-2-1", [1, 1], [2, 3])));
+    assert.ok(isEquivalent(wc, assignment("wc-1-1", [2, 3], [1, 1])));
+    assert.ok(!isEquivalent(wc, assignment("wc-2-1", [1, 1], [2, 3])));
   });
 });
 
 describe("for any sequence of events, a slot", () => {
   const factsOf = fc.record({
-    wanted: fc.constantFrom(null, wc, other, assignment("rank-2-2", [1, 4])),
+    desired: fc.constantFrom(null, wc, other, assignment("rank-2-2", [1, 4])),
     code: fc.constantFrom("absent", "coming", "present"),
     alive: fc.boolean(),
     beatAgeMs: fc.option(fc.nat(60_000)),
@@ -155,7 +155,7 @@ describe("for any sequence of events, a slot", () => {
 
   it("converges to RUNNING with its assignment, or to EMPTY without one", () => {
     fc.assert(
-      fc.property(fc.array(factsOf, { maxLength: 30 }), fc.constantFrom(null, wc, other), (events, wanted) => {
+      fc.property(fc.array(factsOf, { maxLength: 30 }), fc.constantFrom(null, wc, other), (events, desired) => {
         let state: SlotState = empty;
         let nowMs = 0;
         for (const { laterMs, ...facts } of events) {
@@ -167,7 +167,7 @@ describe("for any sequence of events, a slot", () => {
           const dies = state.name === "KILL" || state.name === "KILL_AND_RELAUNCH";
           const facts = {
             nowMs,
-            wanted,
+            desired,
             code: "present" as const,
             alive: "worker" in state && !dies,
             beatAgeMs: 0,
@@ -184,10 +184,10 @@ describe("for any sequence of events, a slot", () => {
               worker: { workerId: "n", assignment: launch.assignment, sinceMs: nowMs },
             };
         }
-        if (wanted === null) assert.equal(state.name, "EMPTY");
+        if (desired === null) assert.equal(state.name, "EMPTY");
         else {
           assert.equal(state.name, "RUNNING");
-          assert.ok("worker" in state && equivalent(state.worker.assignment, wanted));
+          assert.ok("worker" in state && isEquivalent(state.worker.assignment, desired));
         }
       }),
     );

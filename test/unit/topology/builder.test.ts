@@ -9,25 +9,25 @@ import {
 } from "../../../src/topology/index.ts";
 import { LineSpout, SinkBolt, SplitBolt } from "./components.ts";
 
-function described(build: (builder: TopologyBuilder) => void): TopologyDescription {
+function describeTopology(build: (builder: TopologyBuilder) => void): TopologyDescription {
   const builder = new TopologyBuilder();
   build(builder);
   return builder.createTopology().description;
 }
 
-function component(description: TopologyDescription, id: string) {
+function getComponent(description: TopologyDescription, id: string) {
   const found = description.components.find((candidate) => candidate.id === id);
   assert.ok(found !== undefined);
   return found;
 }
 
-function inputText({ componentId, streamId, grouping }: InputSpec): string {
+function formatInput({ componentId, streamId, grouping }: InputSpec): string {
   assert.equal(componentId, "spout");
   return `${streamId} ${grouping.type}${"fields" in grouping ? `(${grouping.fields})` : ""}`;
 }
 
 test("a topology's description is plain data that round-trips through JSON", () => {
-  const description = described((builder) => {
+  const description = describeTopology((builder) => {
     const lines = builder.setSpout("lines", new LineSpout(), 2);
     const words = builder.setBolt("words", new SplitBolt(), 4).shuffleGrouping(lines).setNumTasks(8);
     builder.setBolt("count", new SinkBolt()).fieldsGrouping(words, ["word"]);
@@ -70,7 +70,7 @@ test("a topology's description is plain data that round-trips through JSON", () 
 test("components are in the order of their ids, whatever the order of the calls", () => {
   const ids = ["b", "B", "a10", "a9", "_", "词"];
   const orders = [ids, ids.toReversed(), ids.toSorted()].map((order) =>
-    described((builder) => {
+    describeTopology((builder) => {
       for (const id of order) builder.setSpout(id, new LineSpout());
     }).components.map(({ id }) => id),
   );
@@ -78,16 +78,16 @@ test("components are in the order of their ids, whatever the order of the calls"
 });
 
 test("each grouping is recorded, on the default stream or a named one, by handle or by id", () => {
-  const description = described((builder) => {
+  const description = describeTopology((builder) => {
     const spout = builder.setSpout("spout", new LineSpout());
-    const sink = (index: number) => builder.setBolt(`sink${index}`, new SinkBolt());
-    sink(0).shuffleGrouping(spout).localOrShuffleGrouping("spout", "errors");
-    sink(1).fieldsGrouping(spout, new Fields("number", "line")).fieldsGrouping(spout, "errors", ["message"]);
-    sink(2).partialKeyGrouping("spout", ["line"]).partialKeyGrouping(spout, "errors", new Fields("message"));
-    sink(3).allGrouping(spout).globalGrouping("spout", "errors");
-    sink(4).noneGrouping(spout).directGrouping(spout, "orders");
+    const addSink = (index: number) => builder.setBolt(`sink${index}`, new SinkBolt());
+    addSink(0).shuffleGrouping(spout).localOrShuffleGrouping("spout", "errors");
+    addSink(1).fieldsGrouping(spout, new Fields("number", "line")).fieldsGrouping(spout, "errors", ["message"]);
+    addSink(2).partialKeyGrouping("spout", ["line"]).partialKeyGrouping(spout, "errors", new Fields("message"));
+    addSink(3).allGrouping(spout).globalGrouping("spout", "errors");
+    addSink(4).noneGrouping(spout).directGrouping(spout, "orders");
   });
-  const inputs = description.components.flatMap((each) => each.inputs.map(inputText));
+  const inputs = description.components.flatMap((each) => each.inputs.map(formatInput));
   assert.deepEqual(inputs, [
     "default shuffle",
     "errors local-or-shuffle",
@@ -103,7 +103,7 @@ test("each grouping is recorded, on the default stream or a named one, by handle
 });
 
 test("the last grouping of a stream wins, as in Storm, with a warning", () => {
-  const description = described((builder) => {
+  const description = describeTopology((builder) => {
     const spout = builder.setSpout("spout", new LineSpout());
     builder
       .setBolt("sink", new SinkBolt())
@@ -112,7 +112,7 @@ test("the last grouping of a stream wins, as in Storm, with a warning", () => {
       .allGrouping(spout)
       .globalGrouping("spout");
   });
-  assert.deepEqual(component(description, "sink").inputs.map(inputText), ["default global", "errors shuffle"]);
+  assert.deepEqual(getComponent(description, "sink").inputs.map(formatInput), ["default global", "errors shuffle"]);
   assert.deepEqual(description.warnings, [
     'bolt "sink" subscribes twice to stream "default" of "spout": the last grouping counts',
   ]);
@@ -127,14 +127,14 @@ test("a handle exposes its id, and a bolt may subscribe to a component that is d
 });
 
 test("the builder's conf calls set Storm's keys, over the component's own", () => {
-  class Configured extends LineSpout {
+  class ConfiguredServer extends LineSpout {
     getComponentConfiguration() {
       return { "topology.max.spout.pending": 5, "topology.debug": true, own: 1 };
     }
   }
-  const description = described((builder) => {
+  const description = describeTopology((builder) => {
     builder
-      .setSpout("spout", new Configured())
+      .setSpout("spout", new ConfiguredServer())
       .setMaxSpoutPending(7)
       .setMaxTaskParallelism(3)
       .setMemoryLoad(128, 16)
@@ -145,7 +145,7 @@ test("the builder's conf calls set Storm's keys, over the component's own", () =
       .addConfigurations({ yours: null });
     builder.setBolt("sink", new SinkBolt()).shuffleGrouping("spout").setDebug(false);
   });
-  assert.deepEqual(component(description, "spout").conf, {
+  assert.deepEqual(getComponent(description, "spout").conf, {
     "topology.max.spout.pending": 7,
     "topology.debug": true,
     own: 1,
@@ -157,11 +157,11 @@ test("the builder's conf calls set Storm's keys, over the component's own", () =
     mine: [1],
     yours: null,
   });
-  assert.deepEqual(component(description, "sink").conf, { "topology.debug": false });
+  assert.deepEqual(getComponent(description, "sink").conf, { "topology.debug": false });
 });
 
 test("a topology-wide key in a component's conf gets a warning that it has no effect", () => {
-  const { warnings } = described((builder) => {
+  const { warnings } = describeTopology((builder) => {
     const spout = builder.setSpout("spout", new LineSpout()).setNumTasks(2).setMaxSpoutPending(7);
     spout.addConfiguration("topology.message.timeout.secs", 7).addConfiguration("own.key", 7);
   });

@@ -5,9 +5,9 @@ import {
   BaseBasicBolt,
   type BoltComponent,
   type CustomStreamGrouping,
-  rebuiltPerTask,
   type StormTopology,
   TopologyBuilder,
+  withRebuildPerTask,
 } from "../../../src/topology/index.ts";
 import { assertEvery } from "../../kit/index.ts";
 import { LineSpout, SinkBolt } from "./components.ts";
@@ -24,7 +24,7 @@ class HoldingBolt<T> extends BaseBasicBolt {
   override execute(): void {}
 }
 
-function topologyWith(bolt: BoltComponent | (() => BoltComponent)): StormTopology {
+function buildTopology(bolt: BoltComponent | (() => BoltComponent)): StormTopology {
   const builder = new TopologyBuilder();
   const spout = builder.setSpout("spout", new LineSpout());
   builder.setBolt("bolt", bolt, 2).shuffleGrouping(spout);
@@ -32,14 +32,14 @@ function topologyWith(bolt: BoltComponent | (() => BoltComponent)): StormTopolog
 }
 
 /** Returns what the second task gets of a member. */
-function copyOf<T>(held: T): T {
-  const topology = topologyWith(new HoldingBolt(held));
+function copyMember<T>(held: T): T {
+  const topology = buildTopology(new HoldingBolt(held));
   topology.makeComponent("bolt");
   return (topology.makeComponent("bolt") as HoldingBolt<T>).held;
 }
 
 function assertNotCopied(held: unknown, what: RegExp): void {
-  assertRefused(() => copyOf(held), {
+  assertRefused(() => copyMember(held), {
     code: "SL-COMPONENT-COPY",
     what,
     why: "a component with more than one task is copied, as Storm serialises it; only data can be copied",
@@ -49,7 +49,7 @@ function assertNotCopied(held: unknown, what: RegExp): void {
 
 test("the first task gets the user's object, and each further task its own copy of the same class", () => {
   const bolt = new HoldingBolt({ list: [1, { deep: true }] });
-  const topology = topologyWith(bolt);
+  const topology = buildTopology(bolt);
   const tasks = [0, 1, 2].map(() => topology.makeComponent("bolt") as typeof bolt);
   assert.equal(tasks[0], bolt);
   assert.equal(new Set(tasks).size, 3);
@@ -63,7 +63,7 @@ test("the first task gets the user's object, and each further task its own copy 
 
 test("one task needs no copy, so its members may be anything", () => {
   const bolt = new HoldingBolt(() => 1);
-  assert.equal(topologyWith(bolt).makeComponent("bolt"), bolt);
+  assert.equal(buildTopology(bolt).makeComponent("bolt"), bolt);
 });
 
 test("data of every kind is copied faithfully", () => {
@@ -94,7 +94,7 @@ test("data of every kind is copied faithfully", () => {
     point,
   };
   Object.defineProperty(held, "hidden", { value: [1], enumerable: false });
-  const copy = copyOf(held);
+  const copy = copyMember(held);
   assert.notEqual(copy, held);
   assert.deepEqual(copy, held);
   assert.ok(copy.buffer instanceof Buffer);
@@ -114,7 +114,7 @@ test("data of every kind is copied faithfully", () => {
 test("members that share an object still share one in the copy", () => {
   const shared = new Map([["a", 1]]);
   const bytes = new Uint8Array(4);
-  const copy = copyOf({ one: shared, two: shared, view: bytes, sameView: bytes });
+  const copy = copyMember({ one: shared, two: shared, view: bytes, sameView: bytes });
   assert.equal(copy.one, copy.two);
   assert.equal(copy.view, copy.sameView);
 });
@@ -152,7 +152,7 @@ test("SL-COMPONENT-COPY is thrown for #private members: own, inherited or nested
   }
   class Heir extends Secret {}
   for (const bolt of [new Secret(), new Heir()]) {
-    const topology = topologyWith(bolt);
+    const topology = buildTopology(bolt);
     assert.equal(topology.makeComponent("bolt"), bolt);
     assertRefused(() => topology.makeComponent("bolt"), {
       code: "SL-COMPONENT-COPY",
@@ -174,28 +174,28 @@ test("a # in a comment or a string is not mistaken for a private member", () => 
       return `${other.colour}#x` === "#y=";
     }
   }
-  const topology = topologyWith(new Mentions());
+  const topology = buildTopology(new Mentions());
   topology.makeComponent("bolt");
   assert.ok(topology.makeComponent("bolt") instanceof Mentions);
 });
 
 test("a factory function creates one component for each task, so its members may be anything", () => {
   let made = 0;
-  const topology = topologyWith(() => new HoldingBolt(() => made++));
+  const topology = buildTopology(() => new HoldingBolt(() => made++));
   const tasks = [0, 1, 2].map(() => topology.makeComponent("bolt"));
   assert.equal(new Set(tasks).size, 3);
 });
 
 test("a topology that is rebuilt for each task gives each task a new object, without copying", () => {
-  const build = () => topologyWith(new HoldingBolt(() => 1));
-  const topology = rebuiltPerTask(build(), build);
+  const build = () => buildTopology(new HoldingBolt(() => 1));
+  const topology = withRebuildPerTask(build(), build);
   const tasks = [0, 1, 2].map(() => topology.makeComponent("bolt"));
   assert.equal(new Set(tasks).size, 3);
   assert.deepEqual(topology.description, build().description);
 });
 
 test("each emitting task has its own custom grouping", () => {
-  class ByTurns implements CustomStreamGrouping {
+  class RoundRobinGrouping implements CustomStreamGrouping {
     tasks: readonly number[] = [];
     prepare(_context: unknown, _stream: unknown, targetTasks: readonly number[]): void {
       this.tasks = targetTasks;
@@ -204,15 +204,15 @@ test("each emitting task has its own custom grouping", () => {
       return this.tasks.slice(0, 1);
     }
   }
-  for (const grouping of [new ByTurns(), () => new ByTurns()]) {
+  for (const grouping of [new RoundRobinGrouping(), () => new RoundRobinGrouping()]) {
     const builder = new TopologyBuilder();
     const spout = builder.setSpout("spout", new LineSpout());
     builder.setBolt("bolt", new SinkBolt()).shuffleGrouping(spout, "errors").customGrouping(spout, grouping);
     const topology = builder.createTopology();
     const bolt = topology.description.components.find(({ id }) => id === "bolt");
-    assert.deepEqual(bolt?.inputs[1]?.grouping, { type: "custom", className: "ByTurns" });
+    assert.deepEqual(bolt?.inputs[1]?.grouping, { type: "custom", className: "RoundRobinGrouping" });
     const groupings = [0, 1, 2].map(() => topology.makeGrouping("bolt", 1));
     assert.equal(new Set(groupings).size, 3);
-    assertEvery(groupings, (made) => made instanceof ByTurns);
+    assertEvery(groupings, (made) => made instanceof RoundRobinGrouping);
   }
 });

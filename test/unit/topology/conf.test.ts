@@ -77,16 +77,16 @@ test("every default conf key has a validation rule, and its default value passes
   validateConf(topologyDefaults, "the defaults");
 });
 
-const described = (value: unknown) => (typeof value === "string" ? JSON.stringify(value) : String(value));
+const formatValue = (value: unknown) => (typeof value === "string" ? JSON.stringify(value) : String(value));
 
 test("SL-CONF-VALUE names the key, the value, the conf, the rule and Storm's default", () => {
   for (const [key, rule] of Object.entries(ruled)) {
     for (const value of bad[rule]) {
       assertRefused(() => validateConf({ [key]: value }, "the topology's conf"), {
         code: "SL-CONF-VALUE",
-        what: `${key} is ${described(value)} in the topology's conf`,
+        what: `${key} is ${formatValue(value)} in the topology's conf`,
         why: `${key} must be ${wants[rule]}`,
-        hint: `set it to ${wants[rule]}; Storm's default is ${described(topologyDefaults[key])}`,
+        hint: `set it to ${wants[rule]}; Storm's default is ${formatValue(topologyDefaults[key])}`,
       });
     }
     for (const value of good[rule]) validateConf({ [key]: value }, "the topology's conf");

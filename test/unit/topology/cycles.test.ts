@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import fc from "fast-check";
-import { type ComponentSpec, cyclesOf, TopologyBuilder } from "../../../src/topology/index.ts";
+import { type ComponentSpec, findCycles, TopologyBuilder } from "../../../src/topology/index.ts";
 import { LineSpout, SplitBolt } from "./components.ts";
 
-function graph(edges: Readonly<Record<string, readonly string[]>>): ComponentSpec[] {
+function buildGraph(edges: Readonly<Record<string, readonly string[]>>): ComponentSpec[] {
   return Object.entries(edges).map(([id, sources]) => ({
     id,
     kind: "rich-bolt",
@@ -16,14 +16,14 @@ function graph(edges: Readonly<Record<string, readonly string[]>>): ComponentSpe
 }
 
 test("chains and diamonds are no cycles", () => {
-  assert.deepEqual(cyclesOf(graph({ a: [], b: ["a"], c: ["a"], d: ["b", "c"] })), []);
+  assert.deepEqual(findCycles(buildGraph({ a: [], b: ["a"], c: ["a"], d: ["b", "c"] })), []);
 });
 
 test("self-subscriptions, rings and rings that share a component are found as cycles", () => {
-  assert.deepEqual(cyclesOf(graph({ a: [], b: ["a", "b"] })), [["b"]]);
-  assert.deepEqual(cyclesOf(graph({ a: [], b: ["a", "d"], c: ["b"], d: ["c"], e: ["d"] })), [["b", "c", "d"]]);
-  assert.deepEqual(cyclesOf(graph({ a: ["b", "c"], b: ["a"], c: ["a"], d: [] })), [["a", "b", "c"]]);
-  assert.deepEqual(cyclesOf(graph({ a: ["b"], b: ["a"], c: ["d", "a"], d: ["c"] })), [
+  assert.deepEqual(findCycles(buildGraph({ a: [], b: ["a", "b"] })), [["b"]]);
+  assert.deepEqual(findCycles(buildGraph({ a: [], b: ["a", "d"], c: ["b"], d: ["c"], e: ["d"] })), [["b", "c", "d"]]);
+  assert.deepEqual(findCycles(buildGraph({ a: ["b", "c"], b: ["a"], c: ["a"], d: [] })), [["a", "b", "c"]]);
+  assert.deepEqual(findCycles(buildGraph({ a: ["b"], b: ["a"], c: ["d", "a"], d: ["c"] })), [
     ["a", "b"],
     ["c", "d"],
   ]);
@@ -42,18 +42,18 @@ test("components are on one cycle exactly when each reaches the other", () => {
   const edges = fc.record(Object.fromEntries(ids.map((id) => [id, fc.subarray(ids)])));
   fc.assert(
     fc.property(edges, (sources) => {
-      const reaches = reachability(ids, sources);
-      const cycles = cyclesOf(graph(sources));
-      const together = (a: string, b: string) => cycles.some((cycle) => cycle.includes(a) && cycle.includes(b));
+      const reaches = computeReachability(ids, sources);
+      const cycles = findCycles(buildGraph(sources));
+      const isInSameCycle = (a: string, b: string) => cycles.some((cycle) => cycle.includes(a) && cycle.includes(b));
       for (const a of ids) {
-        for (const b of ids) assert.equal(together(a, b), reaches(a, b) && reaches(b, a), `${a} ${b}`);
+        for (const b of ids) assert.equal(isInSameCycle(a, b), reaches(a, b) && reaches(b, a), `${a} ${b}`);
       }
     }),
   );
 });
 
 /** Computes the same answer in another way, with Warshall's closure. */
-function reachability(ids: readonly string[], sources: Readonly<Record<string, readonly string[]>>) {
+function computeReachability(ids: readonly string[], sources: Readonly<Record<string, readonly string[]>>) {
   const pairs = new Set(ids.flatMap((id) => (sources[id] ?? []).map((source) => `${source}${id}`)));
   for (const via of ids) {
     for (const from of ids) {

@@ -35,7 +35,7 @@ const frame: TopologyFrame = {
   wrap: () => new Marking(),
 };
 
-class Guest implements HostedBolt {
+class ProxyConnection implements HostedBolt {
   readonly componentKind = "hosted-bolt";
   executor(): IRichBolt {
     return new Marking();
@@ -47,12 +47,16 @@ test("a component's required helper spout is added once, and its stream reaches 
   const builder = new TopologyBuilder();
   builder.setSpout("a", new LineSpout());
   builder.setSpout("b", new LineSpout());
-  builder.setBolt("first", new Guest(), 2).shuffleGrouping("a").shuffleGrouping("b").shuffleGrouping("a", "errors");
+  builder
+    .setBolt("first", new ProxyConnection(), 2)
+    .shuffleGrouping("a")
+    .shuffleGrouping("b")
+    .shuffleGrouping("a", "errors");
   builder
     .setBolt("plain", () => new SinkBolt())
     .allGrouping("first", "mark")
     .shuffleGrouping("b");
-  builder.setBolt("last", () => new Guest()).globalGrouping("first", "mark");
+  builder.setBolt("last", () => new ProxyConnection()).globalGrouping("first", "mark");
   const topology = builder.createTopology();
   const marks = topology.description.components.map(({ id, inputs }) => {
     const sources = inputs.filter(({ streamId, grouping }) => streamId === "mark" && grouping.type === "all");

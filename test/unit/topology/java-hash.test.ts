@@ -3,19 +3,19 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import fc from "fast-check";
-import { fieldsTaskIndex, javaHash, stringHash } from "../../../src/topology/index.ts";
+import { chooseFieldsTask, hashString, javaHashCode } from "../../../src/topology/index.ts";
 
-type Written = readonly [kind: string, what?: unknown];
+type StoredState = readonly [kind: string, what?: unknown];
 
 interface JavaHashes {
   readonly taskCounts: readonly number[];
-  readonly values: ReadonlyArray<{ readonly value: Written; readonly hash: number }>;
-  readonly keys: ReadonlyArray<{ readonly key: Written; readonly indexes: readonly number[] }>;
+  readonly values: ReadonlyArray<{ readonly value: StoredState; readonly hash: number }>;
+  readonly keys: ReadonlyArray<{ readonly key: StoredState; readonly indexes: readonly number[] }>;
 }
 
 const java = JSON.parse(readFileSync(new URL("java-hashes.json", import.meta.url), "utf8")) as JavaHashes;
 
-function fromWritten([kind, what]: Written): unknown {
+function parseWritten([kind, what]: StoredState): unknown {
   switch (kind) {
     case "null":
       return null;
@@ -23,7 +23,7 @@ function fromWritten([kind, what]: Written): unknown {
     case "boolean":
       return what;
     case "integer":
-      return integer(BigInt(what as string));
+      return toInteger(BigInt(what as string));
     case "double":
       return Number(what);
     case "bytes":
@@ -31,63 +31,64 @@ function fromWritten([kind, what]: Written): unknown {
     case "date":
       return new Date(what as number);
     case "list":
-      return (what as Written[]).map(fromWritten);
+      return (what as StoredState[]).map(parseWritten);
     case "set":
-      return new Set((what as Written[]).map(fromWritten));
+      return new Set((what as StoredState[]).map(parseWritten));
     case "map":
-      return new Map((what as Written[]).map((entry) => fromWritten(entry) as [unknown, unknown]));
+      return new Map((what as StoredState[]).map((entry) => parseWritten(entry) as [unknown, unknown]));
     default:
       assert.fail(`java-hashes.json has a ${kind}`);
   }
 }
 
 /** Returns a number if it is exact, as an author would write it. */
-function integer(value: bigint): number | bigint {
+function toInteger(value: bigint): number | bigint {
   return Number.isSafeInteger(Number(value)) ? Number(value) : value;
 }
 
 test("each value hashes as in Java", () => {
   assert.ok(java.values.length > 200);
-  for (const { value, hash } of java.values) assert.equal(javaHash(fromWritten(value)), hash, JSON.stringify(value));
+  for (const { value, hash } of java.values)
+    assert.equal(javaHashCode(parseWritten(value)), hash, JSON.stringify(value));
 });
 
 test("each key lands on the task index that Storm gives it", () => {
   for (const { key, indexes } of java.keys) {
-    const values = fromWritten(key) as unknown[];
+    const values = parseWritten(key) as unknown[];
     const all = values.map((_, index) => index);
-    const got = java.taskCounts.map((taskCount) => fieldsTaskIndex(values, all, taskCount));
+    const got = java.taskCounts.map((taskCount) => chooseFieldsTask(values, all, taskCount));
     assert.deepEqual(got, indexes, JSON.stringify(key));
   }
 });
 
 test("only the grouping's fields affect the task index, in their order", () => {
   for (const { key, indexes } of java.keys) {
-    const values = fromWritten(key) as unknown[];
+    const values = parseWritten(key) as unknown[];
     const among = ["before", ...values, Symbol.iterator];
     const own = values.map((_, index) => index + 1);
     assert.deepEqual(
-      java.taskCounts.map((taskCount) => fieldsTaskIndex(among, own, taskCount)),
+      java.taskCounts.map((taskCount) => chooseFieldsTask(among, own, taskCount)),
       indexes,
     );
   }
-  assert.notEqual(fieldsTaskIndex(["a", "b"], [0, 1], 1000), fieldsTaskIndex(["a", "b"], [1, 0], 1000));
+  assert.notEqual(chooseFieldsTask(["a", "b"], [0, 1], 1000), chooseFieldsTask(["a", "b"], [1, 0], 1000));
 });
 
 test("values that are equal in JavaScript hash alike", () => {
-  assert.equal(javaHash(-0), 0);
-  assert.equal(javaHash(7n), javaHash(7));
-  assert.equal(javaHash(-(2n ** 40n)), javaHash(-(2 ** 40)));
+  assert.equal(javaHashCode(-0), 0);
+  assert.equal(javaHashCode(7n), javaHashCode(7));
+  assert.equal(javaHashCode(-(2n ** 40n)), javaHashCode(-(2 ** 40)));
   assert.equal(
-    javaHash({ a: 1, b: [2] }),
-    javaHash(
+    javaHashCode({ a: 1, b: [2] }),
+    javaHashCode(
       new Map<string, unknown>([
         ["b", [2]],
         ["a", 1],
       ]),
     ),
   );
-  assert.equal(javaHash(Buffer.from("ab")), javaHash(new Uint8Array([97, 98])));
-  assert.equal(javaHash(undefined), javaHash(null));
+  assert.equal(javaHashCode(Buffer.from("ab")), javaHashCode(new Uint8Array([97, 98])));
+  assert.equal(javaHashCode(undefined), javaHashCode(null));
 });
 
 test("a hash is a 32-bit integer and an index is one of the tasks, whatever the value", () => {
@@ -100,8 +101,8 @@ test("a hash is a 32-bit integer and an index is one of the tasks, whatever the 
   });
   fc.assert(
     fc.property(fc.array(anything, { maxLength: 4 }), fc.integer({ min: 1, max: 10_000 }), (values, taskCount) => {
-      for (const value of values) assert.equal(javaHash(value), javaHash(value) | 0);
-      const index = fieldsTaskIndex(values, [...values.keys()], taskCount);
+      for (const value of values) assert.equal(javaHashCode(value), javaHashCode(value) | 0);
+      const index = chooseFieldsTask(values, [...values.keys()], taskCount);
       assert.ok(Number.isInteger(index) && index >= 0 && index < taskCount);
     }),
   );
@@ -109,7 +110,7 @@ test("a hash is a 32-bit integer and an index is one of the tasks, whatever the 
     fc.property(fc.string({ unit: "binary" }), fc.string({ unit: "binary" }), (head, tail) => {
       let power = 1;
       for (let i = 0; i < tail.length; i++) power = Math.imul(power, 31);
-      assert.equal(stringHash(head + tail), (Math.imul(stringHash(head), power) + stringHash(tail)) | 0);
+      assert.equal(hashString(head + tail), (Math.imul(hashString(head), power) + hashString(tail)) | 0);
     }),
   );
 });

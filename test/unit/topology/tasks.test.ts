@@ -1,15 +1,15 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import fc from "fast-check";
-import { partitionFixed, taskCount } from "../../../src/topology/index.ts";
+import { countTasks, partitionFixed } from "../../../src/topology/index.ts";
 
 describe("a component's number of tasks", () => {
   it("is topology.tasks, else the parallelism hint, capped by topology.max.task.parallelism", () => {
-    assert.equal(taskCount(3, {}), 3);
-    assert.equal(taskCount(3, { "topology.tasks": null, "topology.max.task.parallelism": null }), 3);
-    assert.equal(taskCount(3, { "topology.tasks": 8 }), 8);
-    assert.equal(taskCount(3, { "topology.tasks": 8, "topology.max.task.parallelism": 5 }), 5);
-    assert.equal(taskCount(3, { "topology.max.task.parallelism": 2 }), 2);
+    assert.equal(countTasks(3, {}), 3);
+    assert.equal(countTasks(3, { "topology.tasks": null, "topology.max.task.parallelism": null }), 3);
+    assert.equal(countTasks(3, { "topology.tasks": 8 }), 8);
+    assert.equal(countTasks(3, { "topology.tasks": 8, "topology.max.task.parallelism": 5 }), 5);
+    assert.equal(countTasks(3, { "topology.max.task.parallelism": 2 }), 2);
   });
 });
 

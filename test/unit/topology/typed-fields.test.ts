@@ -17,25 +17,25 @@ class UntypedSpout extends BaseRichSpout {
   }
 }
 
-function refused(code: string, build: (builder: TopologyBuilder) => void): void {
+function assertRejected(code: string, build: (builder: TopologyBuilder) => void): void {
   const builder = new TopologyBuilder();
   build(builder);
   assert.throws(() => builder.createTopology(), { code });
 }
 
 test("a field that the default stream lacks is rejected at compile time and at run time", () => {
-  refused("SL-FIELD-UNKNOWN", (builder) => {
+  assertRejected("SL-FIELD-UNKNOWN", (builder) => {
     const lines = builder.setSpout("lines", new LineSpout());
     const words = builder.setBolt("words", new SplitBolt()).shuffleGrouping(lines);
     // @ts-expect-error "wrod" is not a field of words
     builder.setBolt("count", new SinkBolt()).fieldsGrouping(words, ["wrod"]);
   });
-  refused("SL-FIELD-UNKNOWN", (builder) => {
+  assertRejected("SL-FIELD-UNKNOWN", (builder) => {
     const lines = builder.setSpout("lines", () => new LineSpout());
     // @ts-expect-error "message" is a field of another stream
     builder.setBolt("count", new SinkBolt()).partialKeyGrouping(lines, ["line", "message"]);
   });
-  refused("SL-FIELD-UNKNOWN", (builder) => {
+  assertRejected("SL-FIELD-UNKNOWN", (builder) => {
     const lines = builder.setSpout("lines", new LineSpout());
     // @ts-expect-error "none" is not a field of lines
     builder.setBolt("count", new SinkBolt()).fieldsGrouping(lines, new Fields("none"));
@@ -43,7 +43,7 @@ test("a field that the default stream lacks is rejected at compile time and at r
 });
 
 test("a field that a named stream lacks is rejected at compile time and at run time", () => {
-  refused("SL-FIELD-UNKNOWN", (builder) => {
+  assertRejected("SL-FIELD-UNKNOWN", (builder) => {
     const lines = builder.setSpout("lines", new LineSpout());
     // @ts-expect-error "line" is a field of the default stream
     builder.setBolt("count", new SinkBolt()).fieldsGrouping(lines, "errors", ["line"]);
@@ -51,12 +51,12 @@ test("a field that a named stream lacks is rejected at compile time and at run t
 });
 
 test("an undeclared stream is rejected at compile time and at run time", () => {
-  refused("SL-STREAM-UNKNOWN", (builder) => {
+  assertRejected("SL-STREAM-UNKNOWN", (builder) => {
     const lines = builder.setSpout("lines", new LineSpout());
     // @ts-expect-error "error" is not a stream of lines
     builder.setBolt("count", new SinkBolt()).shuffleGrouping(lines, "error");
   });
-  refused("SL-STREAM-UNKNOWN", (builder) => {
+  assertRejected("SL-STREAM-UNKNOWN", (builder) => {
     const lines = builder.setSpout("lines", new LineSpout());
     // @ts-expect-error "error" is not a stream of lines
     builder.setBolt("count", new SinkBolt()).fieldsGrouping(lines, "error", ["message"]);
@@ -64,11 +64,11 @@ test("an undeclared stream is rejected at compile time and at run time", () => {
 });
 
 test("a bolt passed as a spout, or the reverse, is rejected at compile time and at run time", () => {
-  refused("SL-COMPONENT-KIND", (builder) => {
+  assertRejected("SL-COMPONENT-KIND", (builder) => {
     // @ts-expect-error a bolt is no spout
     builder.setSpout("lines", new SplitBolt());
   });
-  refused("SL-COMPONENT-KIND", (builder) => {
+  assertRejected("SL-COMPONENT-KIND", (builder) => {
     // @ts-expect-error a spout is no bolt
     builder.setBolt("words", new LineSpout()).shuffleGrouping("words");
   });
@@ -86,7 +86,7 @@ test("valid field names compile, and those of an untyped source are checked only
     .fieldsGrouping(untyped, ["line"])
     .fieldsGrouping("lines", ["line"]);
   assert.equal(builder.createTopology().description.components.length, 3);
-  refused("SL-FIELD-UNKNOWN", (other) => {
+  assertRejected("SL-FIELD-UNKNOWN", (other) => {
     const source = other.setSpout("untyped", new UntypedSpout());
     other.setBolt("sink", new SinkBolt()).fieldsGrouping(source, ["nile"]);
   });

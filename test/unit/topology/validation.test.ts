@@ -12,7 +12,7 @@ import {
 import { DeclaringSpout, LineSpout, SinkBolt, SplitBolt } from "./components.ts";
 import { assertRefused } from "./refusal.ts";
 
-function built(build: (builder: TopologyBuilder) => void): () => unknown {
+function deferBuild(build: (builder: TopologyBuilder) => void): () => unknown {
   return () => {
     const builder = new TopologyBuilder();
     build(builder);
@@ -20,8 +20,8 @@ function built(build: (builder: TopologyBuilder) => void): () => unknown {
   };
 }
 
-function declaring(declaration: (declarer: OutputFieldsDeclarer) => unknown): () => unknown {
-  return built((builder) => builder.setSpout("spout", new DeclaringSpout(declaration)));
+function deferDeclare(declaration: (declarer: OutputFieldsDeclarer) => unknown): () => unknown {
+  return deferBuild((builder) => builder.setSpout("spout", new DeclaringSpout(declaration)));
 }
 
 test("a topology without a spout throws SL-NO-SPOUT", () => {
@@ -32,17 +32,17 @@ test("a topology without a spout throws SL-NO-SPOUT", () => {
     hint: "add one with setSpout",
   };
   assertRefused(
-    built(() => {}),
+    deferBuild(() => {}),
     expected,
   );
   assertRefused(
-    built((builder) => builder.setBolt("a", new SinkBolt()).shuffleGrouping("a")),
+    deferBuild((builder) => builder.setBolt("a", new SinkBolt()).shuffleGrouping("a")),
     expected,
   );
 });
 
 test("a bolt without inputs throws SL-NO-INPUT", () => {
-  const action = built((builder) => {
+  const action = deferBuild((builder) => {
     builder.setSpout("spout", new LineSpout());
     builder.setBolt("sink", new SinkBolt());
   });
@@ -55,13 +55,13 @@ test("a bolt without inputs throws SL-NO-INPUT", () => {
 });
 
 test("ticks count as a bolt's input, by subscription or by conf", () => {
-  built((builder) => {
+  deferBuild((builder) => {
     builder.setSpout("spout", new LineSpout());
     builder.setBolt("named", new SinkBolt()).shuffleGrouping("__system", "__tick");
     builder.setBolt("unnamed", new SinkBolt()).addConfiguration("topology.tick.tuple.freq.secs", 1);
   })();
   assertRefused(
-    built((builder) => {
+    deferBuild((builder) => {
       builder.setSpout("spout", new LineSpout());
       builder.setBolt("sink", new SinkBolt()).shuffleGrouping("__system", "__tock");
     }),
@@ -82,7 +82,7 @@ test("an empty or non-string component id throws SL-COMPONENT-ID", () => {
     [null, "null"],
   ] as const) {
     assertRefused(
-      built((builder) => builder.setSpout(id as string, new LineSpout())),
+      deferBuild((builder) => builder.setSpout(id as string, new LineSpout())),
       {
         code: "SL-COMPONENT-ID",
         what: `a component's id is ${shown}`,
@@ -94,7 +94,7 @@ test("an empty or non-string component id throws SL-COMPONENT-ID", () => {
 });
 
 test("a duplicate id, also between a spout and a bolt, throws SL-COMPONENT-DUPLICATE", () => {
-  const action = built((builder) => {
+  const action = deferBuild((builder) => {
     builder.setSpout("a", new LineSpout());
     builder.setSpout("b", new LineSpout());
     builder.setBolt("a", new SinkBolt()).shuffleGrouping("b");
@@ -114,14 +114,14 @@ test("a component or stream id that begins with __ throws SL-ID-RESERVED", () =>
     hint: "choose an id without the leading underscores",
   };
   assertRefused(
-    built((builder) => builder.setSpout("__acker", new LineSpout())),
+    deferBuild((builder) => builder.setSpout("__acker", new LineSpout())),
     { ...rest, what: 'component id "__acker" begins with __' },
   );
   assertRefused(
-    declaring((declarer) => declarer.declareStream("__tick", ["a"])),
+    deferDeclare((declarer) => declarer.declareStream("__tick", ["a"])),
     { ...rest, what: 'stream "__tick" of component "spout" begins with __' },
   );
-  built((builder) => builder.setSpout("_spout", new LineSpout()))();
+  deferBuild((builder) => builder.setSpout("_spout", new LineSpout()))();
 });
 
 test("the wrong kind of object in setSpout or setBolt throws SL-COMPONENT-KIND", () => {
@@ -135,18 +135,18 @@ test("the wrong kind of object in setSpout or setBolt throws SL-COMPONENT-KIND",
     [() => 7, "something that is neither a spout nor a bolt"],
   ] as const) {
     assertRefused(
-      built((builder) => builder.setSpout("a", spout as unknown as SpoutComponent)),
+      deferBuild((builder) => builder.setSpout("a", spout as unknown as SpoutComponent)),
       { code: "SL-COMPONENT-KIND", what: `setSpout("a", …) got ${got}`, why, hint: "pass a spout, or call setBolt" },
     );
   }
   assertRefused(
-    built((builder) => builder.setBolt("a", new LineSpout() as unknown as BoltComponent)),
+    deferBuild((builder) => builder.setBolt("a", new LineSpout() as unknown as BoltComponent)),
     { code: "SL-COMPONENT-KIND", what: 'setBolt("a", …) got a spout', why, hint: "pass a bolt, or call setSpout" },
   );
 });
 
 test("a class instead of an instance throws SL-COMPONENT-KIND", () => {
-  const action = built((builder) => builder.setSpout("a", LineSpout as unknown as () => LineSpout));
+  const action = deferBuild((builder) => builder.setSpout("a", LineSpout as unknown as () => LineSpout));
   assertRefused(action, {
     code: "SL-COMPONENT-KIND",
     what: 'setSpout("a", …) got the class LineSpout',
@@ -156,7 +156,7 @@ test("a class instead of an instance throws SL-COMPONENT-KIND", () => {
 });
 
 test("subscribing to an unknown component throws SL-COMPONENT-UNKNOWN", () => {
-  const action = built((builder) => {
+  const action = deferBuild((builder) => {
     builder.setSpout("spout", new LineSpout());
     builder.setBolt("sink", new SinkBolt()).shuffleGrouping("spuot");
   });
@@ -171,7 +171,7 @@ test("subscribing to an unknown component throws SL-COMPONENT-UNKNOWN", () => {
 test("subscribing to an undeclared stream throws SL-STREAM-UNKNOWN", () => {
   const hint = "declare it in declareOutputFields, or correct the stream's id";
   const to = (source: SpoutComponent, streamId?: string) =>
-    built((builder) => {
+    deferBuild((builder) => {
       builder.setSpout("spout", source);
       builder.setBolt("sink", new SinkBolt()).shuffleGrouping("spout", streamId);
     });
@@ -191,13 +191,13 @@ test("subscribing to an undeclared stream throws SL-STREAM-UNKNOWN", () => {
 
 test("a stream named like a member of Object.prototype is treated like any other stream", () => {
   for (const name of ["constructor", "toString", "__proto__"]) {
-    const action = built((builder) => {
+    const action = deferBuild((builder) => {
       builder.setSpout("spout", new LineSpout());
       builder.setBolt("sink", new SinkBolt()).shuffleGrouping("spout", name);
     });
     assertRefused(action, { code: "SL-STREAM-UNKNOWN", what: /does not declare$/, why: /declares/, hint: /declare/ });
   }
-  const declared = built((builder) => {
+  const declared = deferBuild((builder) => {
     builder.setSpout("spout", new DeclaringSpout((declarer) => declarer.declareStream("constructor", ["a"])));
     builder.setBolt("sink", new SinkBolt()).shuffleGrouping("spout", "constructor");
   });
@@ -206,7 +206,7 @@ test("a stream named like a member of Object.prototype is treated like any other
 
 test("a fields or partial key grouping on an unknown field throws SL-FIELD-UNKNOWN", () => {
   for (const grouping of ["fieldsGrouping", "partialKeyGrouping"] as const) {
-    const action = built((builder) => {
+    const action = deferBuild((builder) => {
       builder.setSpout("spout", new LineSpout());
       builder.setBolt("split", new SplitBolt()).shuffleGrouping("spout");
       builder.setBolt("count", new SinkBolt())[grouping]("split", ["num", "wrod"]);
@@ -218,7 +218,7 @@ test("a fields or partial key grouping on an unknown field throws SL-FIELD-UNKNO
       hint: "correct the field's name",
     });
     // Java programmers write this and forget `new Fields`.
-    const asText = built((builder) => {
+    const asText = deferBuild((builder) => {
       builder.setSpout("spout", new LineSpout());
       builder.setBolt("count", new SinkBolt())[grouping]("spout", "word" as never);
     });
@@ -238,28 +238,28 @@ test("a duplicate or malformed stream declaration throws SL-STREAM-DECLARED", ()
     hint: "correct declareOutputFields",
   };
   assertRefused(
-    declaring((declarer) => declarer.declare(["a"]).declare(["b"])),
+    deferDeclare((declarer) => declarer.declare(["a"]).declare(["b"])),
     { ...rest, what: 'stream "default" of component "spout" is declared twice' },
   );
   assertRefused(
-    declaring((declarer) => declarer.declareStream("s", ["a", "b", "a"])),
+    deferDeclare((declarer) => declarer.declareStream("s", ["a", "b", "a"])),
     { ...rest, what: 'stream "s" of component "spout" names a field twice: a, b, a' },
   );
   for (const field of ["", undefined, 7]) {
     assertRefused(
-      declaring((declarer) => declarer.declare(["a", field as string])),
+      deferDeclare((declarer) => declarer.declare(["a", field as string])),
       { ...rest, what: 'stream "default" of component "spout" has a field without a name' },
     );
   }
   for (const id of ["", undefined, 7]) {
     assertRefused(
-      declaring((declarer) => declarer.declareStream(id as string, ["a"])),
+      deferDeclare((declarer) => declarer.declareStream(id as string, ["a"])),
       { ...rest, what: /^component "spout" declares a stream whose id is (""|undefined|7)$/ },
     );
   }
   for (const fields of [undefined, "word", null, 7]) {
     assertRefused(
-      declaring((declarer) => declarer.declare(fields as unknown as string[])),
+      deferDeclare((declarer) => declarer.declare(fields as unknown as string[])),
       {
         ...rest,
         what: /^stream "default" of component "spout" is declared with .*, which is not a list of field names$/,
@@ -272,7 +272,7 @@ test("a duplicate or malformed stream declaration throws SL-STREAM-DECLARED", ()
 test("a direct stream without a direct grouping, or the reverse, throws SL-GROUPING-DIRECT", () => {
   const why = "only emitDirect names its task, so a direct stream and a direct grouping need each other";
   assertRefused(
-    built((builder) => {
+    deferBuild((builder) => {
       const spout = builder.setSpout("spout", new LineSpout());
       builder.setBolt("sink", new SinkBolt()).allGrouping(spout, "orders");
     }),
@@ -284,7 +284,7 @@ test("a direct stream without a direct grouping, or the reverse, throws SL-GROUP
     },
   );
   assertRefused(
-    built((builder) => {
+    deferBuild((builder) => {
       const spout = builder.setSpout("spout", new LineSpout());
       builder.setBolt("sink", new SinkBolt()).directGrouping(spout, "errors");
     }),
@@ -305,22 +305,22 @@ test("an invalid number of executors or tasks throws SL-PARALLELISM", () => {
   };
   for (const hint of [0, -1, 1.5, Number.NaN, 1e9, Number.POSITIVE_INFINITY, "2", null]) {
     assertRefused(
-      built((builder) => builder.setSpout("spout", new LineSpout(), hint as number)),
+      deferBuild((builder) => builder.setSpout("spout", new LineSpout(), hint as number)),
       { ...rest, what: `the parallelism of "spout" is ${hint}` },
     );
   }
   assertRefused(
-    built((builder) => builder.setSpout("spout", new LineSpout()).setNumTasks(1e9)),
+    deferBuild((builder) => builder.setSpout("spout", new LineSpout()).setNumTasks(1e9)),
     { ...rest, what: 'the number of tasks of "spout" is 1000000000' },
   );
-  built((builder) => builder.setSpout("spout", new LineSpout(), parallelismMax))();
+  deferBuild((builder) => builder.setSpout("spout", new LineSpout(), parallelismMax))();
 });
 
 test("an invalid value in a component's conf throws SL-CONF-VALUE", () => {
   const rest = { code: "SL-CONF-VALUE", hint: /^set it to / };
   for (const tasks of [0, Number.NaN, 2.5]) {
     assertRefused(
-      built((builder) => builder.setSpout("spout", new LineSpout()).setNumTasks(tasks)),
+      deferBuild((builder) => builder.setSpout("spout", new LineSpout()).setNumTasks(tasks)),
       {
         ...rest,
         what: `topology.tasks is ${tasks} in the conf of component "spout"`,
@@ -334,7 +334,7 @@ test("an invalid value in a component's conf throws SL-CONF-VALUE", () => {
     }
   }
   assertRefused(
-    built((builder) => builder.setSpout("spout", new PendingSpout())),
+    deferBuild((builder) => builder.setSpout("spout", new PendingSpout())),
     {
       ...rest,
       what: 'topology.max.spout.pending is "1000" in the conf of component "spout"',
@@ -345,12 +345,12 @@ test("an invalid value in a component's conf throws SL-CONF-VALUE", () => {
 
 test("null leaves a conf key at its default", () => {
   const conf = { "topology.tasks": null, "topology.max.spout.pending": null };
-  assert.doesNotThrow(built((builder) => builder.setSpout("spout", new LineSpout()).addConfigurations(conf)));
+  assert.doesNotThrow(deferBuild((builder) => builder.setSpout("spout", new LineSpout()).addConfigurations(conf)));
 });
 
 test("an error thrown by the user's declareOutputFields propagates unchanged", () => {
   const own = new Error("mine");
-  const action = declaring(() => {
+  const action = deferDeclare(() => {
     throw own;
   });
   assert.throws(action, own);
@@ -380,5 +380,5 @@ test("a class that implements IRichSpout without a base class is accepted as a s
     ack(): void {}
     fail(): void {}
   }
-  assert.doesNotThrow(built((builder) => builder.setSpout("spout", new Bare())));
+  assert.doesNotThrow(deferBuild((builder) => builder.setSpout("spout", new Bare())));
 });

@@ -6,26 +6,26 @@ import { Counters } from "../../../src/transport/counters.ts";
 import { Inbox } from "../../../src/transport/frames/inbox.ts";
 import { Senders } from "../../../src/transport/frames/senders.ts";
 import { FrameWriter, stampFrame } from "../../../src/wire/tuple/index.ts";
-import { addressed } from "../../kit/addressed-tuple.ts";
+import { createAddressedTuple } from "../../kit/addressed-tuple.ts";
 
 function make(onTuple: (value: unknown) => void = () => undefined) {
   const soon: (() => void)[] = [];
   const calls: string[] = [];
   const problems: string[] = [];
-  const never = () => {
+  const failOnTimer = () => {
     throw new Error("no timer is needed");
   };
-  const timers: Timers = { after: never, every: never, soon: (callback) => soon.push(callback) };
+  const timers: Timers = { after: failOnTimer, every: failOnTimer, soon: (callback) => soon.push(callback) };
   const counters = new Counters();
   const inbox = new Inbox({
     topology: 1,
     timers,
     counters,
-    senders: new Senders({ appeared: () => undefined, restarted: () => undefined, lost: () => undefined }),
-    sink: { tuple: (tuple) => onTuple(tuple.values[0]) },
-    pressure: () => undefined,
-    hello: () => undefined,
-    problem: (error) => problems.push(error.code),
+    senders: new Senders({ onPeerUp: () => undefined, onRestart: () => undefined, onFramesLost: () => undefined }),
+    sink: { onTuple: (tuple) => onTuple(tuple.values[0]) },
+    onPressure: () => undefined,
+    onHello: () => undefined,
+    onProblem: (error) => problems.push(error.code),
   });
   const link: PullLink = {
     address: "tcp://here:1",
@@ -34,15 +34,15 @@ function make(onTuple: (value: unknown) => void = () => undefined) {
     close: () => Promise.resolve(),
   };
   inbox.attach(link);
-  const turn = () => {
+  const runTurn = () => {
     for (const callback of soon.splice(0)) callback();
   };
-  return { inbox, calls, problems, counters, turn };
+  return { inbox, calls, problems, counters, turn: runTurn };
 }
 
-function frame(sequence: number, value: unknown, topology = 1): Uint8Array {
+function encodeFrame(sequence: number, value: unknown, topology = 1): Uint8Array {
   const writer = new FrameWriter({ topology, session: 2, sender: 3 });
-  writer.append(addressed(1, 1, 0, 0, 0, 0, 0, null, [value]));
+  writer.append(createAddressedTuple(1, 1, 0, 0, 0, 0, 0, null, [value]));
   const bytes = writer.finish();
   stampFrame(bytes, 0, sequence);
   return bytes;
@@ -51,15 +51,15 @@ function frame(sequence: number, value: unknown, topology = 1): Uint8Array {
 test("after 256 KiB the inbox pauses the link until the next turn of the event loop", () => {
   const { inbox, calls, turn } = make();
   const value = "x".repeat(60 * 1024);
-  for (let i = 0; i < 4; i++) inbox.receive(frame(i, value));
+  for (let i = 0; i < 4; i++) inbox.receive(encodeFrame(i, value));
   assert.deepEqual(calls, []);
-  inbox.receive(frame(4, value));
-  inbox.receive(frame(5, value));
+  inbox.receive(encodeFrame(4, value));
+  inbox.receive(encodeFrame(5, value));
   assert.deepEqual(calls, ["pause"]);
   turn();
   assert.deepEqual(calls, ["pause", "resume"]);
   for (let i = 6; i < 10; i++) {
-    inbox.receive(frame(i, value));
+    inbox.receive(encodeFrame(i, value));
     turn();
   }
   assert.deepEqual(calls, ["pause", "resume"], "a moderate flow is never paused");
@@ -69,8 +69,8 @@ test("every rejected frame is counted, and reported when the count is a power of
   const values: unknown[] = [];
   const { inbox, problems, counters } = make((value) => values.push(value));
   for (let i = 0; i < 6; i++) inbox.receive(Buffer.from("not a frame at all, but long enough"));
-  for (let i = 0; i < 4; i++) inbox.receive(frame(i, "foreign", 77));
-  inbox.receive(frame(0, "good"));
+  for (let i = 0; i < 4; i++) inbox.receive(encodeFrame(i, "foreign", 77));
+  inbox.receive(encodeFrame(0, "good"));
   assert.equal(counters.framesRefused, 10);
   assert.deepEqual(problems, ["SL-TUPLE-FRAME", "SL-TUPLE-FRAME", "SL-TUPLE-FRAME", "SL-TRANSPORT-FOREIGN"]);
   assert.deepEqual(values, ["good"]);
@@ -81,7 +81,7 @@ test("an error thrown by the worker's own code propagates, and is not reported a
     throw new TypeError("a bug");
   });
   assert.throws(
-    () => inbox.receive(frame(0, "good")),
+    () => inbox.receive(encodeFrame(0, "good")),
     (thrown) => thrown instanceof TypeError && !isStormLabError(thrown),
   );
   assert.deepEqual(problems, []);
@@ -91,6 +91,6 @@ test("after close nothing is delivered", async () => {
   const values: unknown[] = [];
   const { inbox } = make((value) => values.push(value));
   await inbox.close();
-  inbox.receive(frame(0, "late"));
+  inbox.receive(encodeFrame(0, "late"));
   assert.deepEqual(values, []);
 });

@@ -4,13 +4,13 @@ import { test } from "node:test";
 import type { PushLink } from "../../../src/base/index.ts";
 import { Counters } from "../../../src/transport/counters.ts";
 import { Outbox } from "../../../src/transport/frames/outbox.ts";
-import { FrameReader, helloFrame, pressureFrame, readHeader } from "../../../src/wire/tuple/index.ts";
-import { addressed } from "../../kit/addressed-tuple.ts";
+import { encodeHelloFrame, encodePressureFrame, FrameReader, readHeader } from "../../../src/wire/tuple/index.ts";
+import { createAddressedTuple } from "../../kit/addressed-tuple.ts";
 
 const identity = { topology: 1, session: 2, sender: 3 };
 
 /** A link that takes a frame, but resolves its promise only when the test says so. */
-class HandLink implements PushLink {
+class ManualLink implements PushLink {
   readonly address = "tcp://hand:1";
   readonly frames: Uint8Array[] = [];
   #waiting: PromiseWithResolvers<void> | null = null;
@@ -41,7 +41,7 @@ class HandLink implements PushLink {
 }
 
 function make(options: { highMarkBytes?: number; lowMarkBytes?: number; frameTuples?: number } = {}) {
-  const told: boolean[] = [];
+  const congestionEvents: boolean[] = [];
   const broken: unknown[] = [];
   const outbox = new Outbox({
     identity,
@@ -50,16 +50,16 @@ function make(options: { highMarkBytes?: number; lowMarkBytes?: number; frameTup
     highMarkBytes: options.highMarkBytes ?? 1e6,
     lowMarkBytes: options.lowMarkBytes ?? 1e5,
     counters: new Counters(),
-    congestion: (congested) => told.push(congested),
-    broken: (cause) => broken.push(cause),
+    onCongestion: (congested) => congestionEvents.push(congested),
+    onBroken: (cause) => broken.push(cause),
   });
-  const add = (value: unknown) => outbox.append(addressed(1, 1, 0, 0, 0, 0, 0, null, [value]));
-  return { outbox, told, broken, add };
+  const add = (value: unknown) => outbox.append(createAddressedTuple(1, 1, 0, 0, 0, 0, 0, null, [value]));
+  return { outbox, congestionEvents, broken, add };
 }
 
 test("a partial frame is sent on flush, and a full frame without a flush", () => {
   const { outbox, add } = make({ frameTuples: 3 });
-  const link = new HandLink();
+  const link = new ManualLink();
   outbox.attach(link, 0);
   add(1);
   assert.equal(link.frames.length, 0);
@@ -67,7 +67,7 @@ test("a partial frame is sent on flush, and a full frame without a flush", () =>
   assert.deepEqual(link.counts, [1]);
 
   const other = make({ frameTuples: 3 });
-  const second = new HandLink();
+  const second = new ManualLink();
   other.outbox.attach(second, 0);
   for (let i = 0; i < 3; i++) other.add(i);
   assert.deepEqual(second.counts, [3]);
@@ -75,7 +75,7 @@ test("a partial frame is sent on flush, and a full frame without a flush", () =>
 
 test("tuples flushed while the link is busy are sent in one frame, in order", async () => {
   const { outbox, add } = make();
-  const link = new HandLink();
+  const link = new ManualLink();
   outbox.attach(link, 0);
   add(0);
   outbox.flush();
@@ -91,19 +91,19 @@ test("tuples flushed while the link is busy are sent in one frame, in order", as
   assert.deepEqual(link.counts, [1, 10], "a frame that nobody flushed stays open");
   const values: unknown[] = [];
   const reader = new FrameReader();
-  for (const frame of link.frames) reader.read(frame, { tuple: (tuple) => values.push(tuple.values[0]) });
+  for (const frame of link.frames) reader.read(frame, { onTuple: (tuple) => values.push(tuple.values[0]) });
   assert.deepEqual(values, [0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10]);
 });
 
 test("tuple frames are numbered by connection; hello and status frames go first and use no number", async () => {
   const { outbox, add } = make({ frameTuples: 1 });
-  const link = new HandLink();
+  const link = new ManualLink();
   outbox.attach(link, 5);
   add(0);
   add(1);
-  outbox.sendStatus(pressureFrame(identity, [1]));
-  outbox.sendStatus(pressureFrame(identity, [1, 2]));
-  outbox.sendHello(helloFrame(identity));
+  outbox.sendStatus(encodePressureFrame(identity, [1]));
+  outbox.sendStatus(encodePressureFrame(identity, [1, 2]));
+  outbox.sendHello(encodeHelloFrame(identity));
   for (let i = 0; i < 4; i++) await link.release();
   const seen = link.frames
     .map((frame) => readHeader(frame))
@@ -118,11 +118,11 @@ test("tuple frames are numbered by connection; hello and status frames go first 
 
 test("a new link takes over the queued frames, renumbered; the old link's frame in flight is dropped", async () => {
   const { outbox, add } = make({ frameTuples: 1 });
-  const first = new HandLink();
+  const first = new ManualLink();
   outbox.attach(first, 0);
   for (let i = 0; i < 3; i++) add(i);
   assert.equal(outbox.detach(), first);
-  const second = new HandLink();
+  const second = new ManualLink();
   outbox.attach(second, 1);
   await first.release(new Error("closed"));
   for (let i = 0; i < 3; i++) await second.release();
@@ -135,28 +135,28 @@ test("a new link takes over the queued frames, renumbered; the old link's frame 
 });
 
 test("the high and low water marks are each reported once, counting the bytes in flight", async () => {
-  const { outbox, told, add } = make({ highMarkBytes: 2_000, lowMarkBytes: 500, frameTuples: 10 });
-  const link = new HandLink();
+  const { outbox, congestionEvents, add } = make({ highMarkBytes: 2_000, lowMarkBytes: 500, frameTuples: 10 });
+  const link = new ManualLink();
   outbox.attach(link, 0);
   while (!outbox.congested) add("x".repeat(50));
   assert.ok(outbox.waitingBytes > 2_000 && outbox.waitingBytes <= 2_100, `${outbox.waitingBytes}`);
   for (let i = 0; i < 5; i++) add("x".repeat(50));
-  assert.deepEqual(told, [true]);
+  assert.deepEqual(congestionEvents, [true]);
   outbox.flush();
   let last = outbox.waitingBytes;
   while (outbox.waitingBytes > 0) {
-    assert.equal(outbox.congested, told.length === 1);
+    assert.equal(outbox.congested, congestionEvents.length === 1);
     assert.equal(outbox.congested, last > 500, `${last} bytes wait`);
     await link.release();
     assert.ok(outbox.waitingBytes < last);
     last = outbox.waitingBytes;
   }
-  assert.deepEqual(told, [true, false]);
+  assert.deepEqual(congestionEvents, [true, false]);
 });
 
 test("a failed link is reported once, and is not used again", async () => {
   const { outbox, broken, add } = make({ frameTuples: 1 });
-  const link = new HandLink();
+  const link = new ManualLink();
   outbox.attach(link, 0);
   add(1);
   add(2);
@@ -169,11 +169,11 @@ test("a failed link is reported once, and is not used again", async () => {
 
 test("waiting for an empty outbox resolves only after the last frame is sent", async () => {
   const { outbox, add } = make();
-  const link = new HandLink();
+  const link = new ManualLink();
   outbox.attach(link, 0);
   add(1);
   let empty = false;
-  const emptied = outbox.emptied().then(() => {
+  const emptied = outbox.waitUntilEmpty().then(() => {
     empty = true;
   });
   await new Promise((resolve) => setImmediate(resolve));

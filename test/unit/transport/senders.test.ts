@@ -8,12 +8,20 @@ function watch() {
   const events: string[] = [];
   const appeared: number[] = [];
   const senders = new Senders({
-    appeared: (peer) => appeared.push(peer),
-    restarted: (peer) => events.push(`restarted ${peer}`),
-    lost: (peer, frames) => events.push(`lost ${peer} ${frames}`),
+    onPeerUp: (peer) => appeared.push(peer),
+    onRestart: (peer) => events.push(`restarted ${peer}`),
+    onFramesLost: (peer, frames) => events.push(`lost ${peer} ${frames}`),
   });
   const arrive = (session: number, connection: number, sequence: number, kind: FrameKind = "tuples") =>
-    senders.arrive({ kind, topology: 1, session, sender: 3, connection, sequence, count: 0 } satisfies FrameHeader);
+    senders.recordFrame({
+      kind,
+      topology: 1,
+      session,
+      sender: 3,
+      connection,
+      sequence,
+      count: 0,
+    } satisfies FrameHeader);
   return { events, appeared, arrive };
 }
 

@@ -7,7 +7,7 @@ import { ProjectStep } from "../../../src/trident/steps/join-step.ts";
 import { VirtualCluster } from "../../kit/virtual-cluster.ts";
 
 /** Makes a task that gets batches from a component with two tasks. That component reports its commits, like an opaque spout. */
-async function task() {
+async function createTask() {
   const { runtime } = new VirtualCluster();
   const group = {
     ...{ name: "bg0", coordinator: "coordinator", isSource: false, isCommitting: true, targets: [], steps: [0] },
@@ -17,11 +17,11 @@ async function task() {
   const step = { make: () => new ProjectStep([]), fields: [], children: [], outputs: [] };
   const bolt = new BatchBolt({ id: "b-0", steps: [step], groups: [group] });
   const answers: string[] = [];
-  const told = (what: string) => (tuple: Tuple) => void answers.push(`${what} ${tuple.getSourceStreamId()}`);
-  const collector = { ack: told("acked"), fail: told("failed") } as unknown as OutputCollector;
+  const record = (what: string) => (tuple: Tuple) => void answers.push(`${what} ${tuple.getSourceStreamId()}`);
+  const collector = { ack: record("acked"), fail: record("failed") } as unknown as OutputCollector;
   const context = { runtime, getComponentTasks: () => [1, 2] } as unknown as TopologyContext;
   await bolt.prepare({ "topology.message.timeout.secs": 30 } satisfies Conf, context, collector);
-  const hear = async (stream: string, ...values: Values) => {
+  const receive = async (stream: string, ...values: Values) => {
     const tuple = {
       getSourceStreamId: () => stream,
       getSourceComponent: () => "spout",
@@ -30,12 +30,12 @@ async function task() {
     } as unknown as Tuple;
     await bolt.execute(tuple);
   };
-  return { hear, answers };
+  return { hear: receive, answers };
 }
 
 describe("a task that waits for a whole batch", () => {
   it("leaves one tuple unacked until the batch is finished", async () => {
-    const { hear, answers } = await task();
+    const { hear, answers } = await createTask();
     await hear("$commit-bg0", 1, 0);
     await hear("$coord-bg0", 1, 0, 0);
     assert.deepEqual(answers, ["acked $coord-bg0"]);
@@ -44,7 +44,7 @@ describe("a task that waits for a whole batch", () => {
   });
 
   it("fails a batch whose tuples were lost, and ignores earlier attempts", async () => {
-    const { hear, answers } = await task();
+    const { hear, answers } = await createTask();
     await hear("$commit-bg0", 1, 1);
     await hear("$coord-bg0", 1, 1, 3);
     await hear("$coord-bg0", 1, 0, 5);

@@ -14,7 +14,7 @@ import {
 } from "../../../src/trident/index.ts";
 import { ListRecord, listSpout } from "../../kit/list-spout.ts";
 import { VirtualCluster, withCode } from "../../kit/virtual-cluster.ts";
-import { batches, quick } from "./stage.ts";
+import { createBatchSpout, quick } from "./stage.ts";
 
 const split = (tuple: TridentTuple, collector: { emit(values: readonly unknown[]): void }) => {
   for (const word of tuple.getString(0).split(" ")) collector.emit([word]);
@@ -25,7 +25,7 @@ describe("a Trident topology", () => {
     const cluster = new VirtualCluster();
     const drpc = new LocalDRPC({ runtime: cluster.runtime });
     const topology = new TridentTopology();
-    const sentences = batches(["sentence"], [["the cat sat"], ["the dog"]], [["a cat and the man"]]);
+    const sentences = createBatchSpout(["sentence"], [["the cat sat"], ["the dog"]], [["a cat and the man"]]);
     const counts = topology
       .newStream<"sentence">("sentences", sentences)
       .each(["sentence"], split, ["word"])
@@ -40,10 +40,10 @@ describe("a Trident topology", () => {
       .each(["count"], new FilterNull())
       .aggregate(["count"], new Sum(), ["sum"]);
     const running = await cluster.submit(topology.build(), quick);
-    const ask = (words: string) => cluster.finish(drpc.execute("words", words), "an answer");
-    for (let tries = 0; (await ask("man")) !== "[[1]]"; tries++) assert.ok(tries < 100);
-    assert.equal(await ask("cat dog the man"), "[[7]]");
-    assert.equal(await ask("nobody"), "[[0]]");
+    const query = (args: string) => cluster.finish(drpc.execute("words", args), "an answer");
+    for (let tries = 0; (await query("man")) !== "[[1]]"; tries++) assert.ok(tries < 100);
+    assert.equal(await query("cat dog the man"), "[[7]]");
+    assert.equal(await query("nobody"), "[[0]]");
     const many = Array.from({ length: 200 }, (_, index) => drpc.execute("words", index % 2 === 0 ? "the" : "cat the"));
     const answers = await cluster.finish(Promise.all(many), "all answers");
     assert.deepEqual(
@@ -74,7 +74,7 @@ describe("a Trident topology", () => {
 
   it("is rejected if a state is queried by a stream derived from it", () => {
     const topology = new TridentTopology();
-    const words = topology.newStream<"word">("words", batches(["word"], [["a"]]));
+    const words = topology.newStream<"word">("words", createBatchSpout(["word"], [["a"]]));
     const state = new MemoryMapStateFactory<number>("counts");
     const written = words.groupBy(["word"]).persistentAggregate(state, ["word"], new Count(), ["count"]);
     const sums = written.newValuesStream().groupBy(["count"]).aggregate(["word"], new Count(), ["words"]);

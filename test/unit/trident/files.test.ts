@@ -7,7 +7,7 @@ import { ListRecord, listSpout } from "../../kit/list-spout.ts";
 import { VirtualCluster } from "../../kit/virtual-cluster.ts";
 import { quick } from "./stage.ts";
 
-const numbered = (from: number, to: number) =>
+const createLines = (from: number, to: number) =>
   Array.from({ length: to - from }, (_, index) => `line ${from + index} ${"x".repeat(90)}\n`).join("");
 
 describe("a FileBatchSpout", () => {
@@ -27,7 +27,7 @@ describe("a FileBatchSpout", () => {
     const { fs } = cluster.runtime;
     await cluster.finish(fs.makeDirectory("/logs"), "a folder");
     // The file has more than one batch of 16 slices, and its last line has no end.
-    await cluster.finish(fs.writeFile("/logs/a.log", Buffer.from(numbered(0, 30_000))), "a file");
+    await cluster.finish(fs.writeFile("/logs/a.log", Buffer.from(createLines(0, 30_000))), "a file");
     await cluster.finish(fs.writeFile("/logs/b.log", Buffer.from("one\r\ntwo")), "a file");
     const topology = new TridentTopology();
     const seen: Values[] = [];
@@ -60,7 +60,7 @@ describe("a FileBatchSpout", () => {
     const topology = new TridentTopology();
     topology.newStream<"line" | "file">("logs", new FileBatchSpout("/logs/a.log")).each(["line"], fail, []);
     const running = await cluster.submit(topology.build(), quick);
-    await cluster.until(() => cluster.errors.length > 0, "it is missed");
+    await cluster.runUntil(() => cluster.errors.length > 0, "it is missed");
     assert.match(cluster.errors[0]?.message ?? "", /a\.log is gone/);
     await cluster.finish(fs.rename("/a.log", "/logs/a.log"), "it is back");
     await cluster.finish(running.waitForCompletion(), "the end");
@@ -84,7 +84,7 @@ describe("an ordinary spout in a Trident topology", () => {
       .aggregate(["value"], new Count(), ["count"])
       .peek((tuple) => counts.push(tuple.getNumber(0)));
     await cluster.submit(topology.build(), quick);
-    await cluster.until(() => record.acks.length === 3, "acks");
+    await cluster.runUntil(() => record.acks.length === 3, "acks");
     assert.equal(counts[0], 3);
     assert.deepEqual(record.fails, []);
   });

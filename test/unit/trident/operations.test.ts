@@ -4,10 +4,10 @@ import { describe, it } from "node:test";
 import type { TridentTuple } from "../../../src/trident/index.ts";
 import { Count, FilterNull, Sum, type TridentFunction } from "../../../src/trident/index.ts";
 import { withCode } from "../../kit/virtual-cluster.ts";
-import { batches, outputOf } from "./stage.ts";
+import { collectOutput, createBatchSpout } from "./stage.ts";
 
 const numbers = () =>
-  batches(
+  createBatchSpout(
     ["a", "b", "c"],
     [
       [1, 2, 3],
@@ -25,13 +25,13 @@ class Times implements TridentFunction {
 
 describe("operations within a partition", () => {
   it("yield the expected tuples for each, filter, project, map and flatMap", async () => {
-    const added = await outputOf((topology) => topology.newStream("n", numbers()).each(["b"], new Times(), ["d"]));
+    const added = await collectOutput((topology) => topology.newStream("n", numbers()).each(["b"], new Times(), ["d"]));
     assert.deepEqual(added, [
       [1, 2, 3, 0],
       [1, 2, 3, 1],
       [4, 1, 6, 0],
     ]);
-    const kept = await outputOf((topology) =>
+    const kept = await collectOutput((topology) =>
       topology
         .newStream<"a" | "b" | "c">("n", numbers())
         .each(["b", "a"], (t) => t.getNumber(0) < t.getNumber(1))
@@ -41,7 +41,7 @@ describe("operations within a partition", () => {
       [6, 4],
       [8, 3],
     ]);
-    const mapped = await outputOf((topology) =>
+    const mapped = await collectOutput((topology) =>
       topology
         .newStream("n", numbers())
         .map((tuple) => [tuple.getNumber(0) * 10], ["tens"])
@@ -52,9 +52,9 @@ describe("operations within a partition", () => {
 
   it("wait for async functions before they finish the batch", async () => {
     const order: number[] = [];
-    const seen = await outputOf((topology) =>
+    const seen = await collectOutput((topology) =>
       topology
-        .newStream<"a">("n", batches(["a"], [[1], [2], [3]]))
+        .newStream<"a">("n", createBatchSpout(["a"], [[1], [2], [3]]))
         .each(
           ["a"],
           async (tuple, collector) => {
@@ -75,7 +75,7 @@ describe("operations within a partition", () => {
 describe("aggregations", () => {
   it("yield a result for each batch, also an empty one, and for each group", async () => {
     const words = () =>
-      batches(
+      createBatchSpout(
         ["word", "n"],
         [
           ["a", 1],
@@ -88,7 +88,7 @@ describe("aggregations", () => {
           ["c", 6],
         ],
       );
-    const sums = await outputOf((topology) =>
+    const sums = await collectOutput((topology) =>
       topology
         .newStream<"word" | "n">("w", words())
         .shuffle()
@@ -97,7 +97,7 @@ describe("aggregations", () => {
         .aggregate(["n"], new Sum(), ["sum"]),
     );
     assert.deepEqual(sums, [[4], [5]]);
-    const none = await outputOf((topology) =>
+    const none = await collectOutput((topology) =>
       topology
         .newStream<"word" | "n">("w", words())
         .each(["n"], () => false)
@@ -105,7 +105,7 @@ describe("aggregations", () => {
         .parallelismHint(3),
     );
     assert.deepEqual(none, [[0], [0]]);
-    const grouped = await outputOf((topology) =>
+    const grouped = await collectOutput((topology) =>
       topology
         .newStream<"word" | "n">("w", words())
         .shuffle()
@@ -128,7 +128,7 @@ describe("aggregations", () => {
 
   it("find the smallest and the largest of a partition", async () => {
     const rows = () =>
-      batches(
+      createBatchSpout(
         ["key", "n"],
         [
           ["a", 3],
@@ -137,12 +137,12 @@ describe("aggregations", () => {
         ],
         [["d", 9]],
       );
-    const least = await outputOf((topology) => topology.newStream<"key" | "n">("r", rows()).minBy("n"));
+    const least = await collectOutput((topology) => topology.newStream<"key" | "n">("r", rows()).minBy("n"));
     assert.deepEqual(least, [
       ["b", 1],
       ["d", 9],
     ]);
-    const most = await outputOf((topology) => topology.newStream<"key" | "n">("r", rows()).maxBy("n"));
+    const most = await collectOutput((topology) => topology.newStream<"key" | "n">("r", rows()).maxBy("n"));
     assert.deepEqual(most, [
       ["a", 3],
       ["d", 9],
@@ -155,9 +155,9 @@ describe("aggregations", () => {
       reduce: (best: string, tuple: TridentTuple) =>
         tuple.getString(0).length > best.length ? tuple.getString(0) : best,
     };
-    const seen = await outputOf((topology) =>
+    const seen = await collectOutput((topology) =>
       topology
-        .newStream<"word">("w", batches(["word"], [["a"], ["ccc"], ["bb"]], [["dddd"]]))
+        .newStream<"word">("w", createBatchSpout(["word"], [["a"], ["ccc"], ["bb"]], [["dddd"]]))
         .shuffle()
         .aggregate(["word"], longest, ["longest"])
         .parallelismHint(2),
@@ -168,7 +168,7 @@ describe("aggregations", () => {
 
 describe("several streams", () => {
   const left = () =>
-    batches(
+    createBatchSpout(
       ["key", "x"],
       [
         ["a", 1],
@@ -177,7 +177,7 @@ describe("several streams", () => {
       ],
     );
   const right = () =>
-    batches(
+    createBatchSpout(
       ["y", "id"],
       [
         ["one", "b"],
@@ -186,7 +186,7 @@ describe("several streams", () => {
     );
 
   it("are merged into one that has the tuples of all", async () => {
-    const seen = await outputOf((topology) =>
+    const seen = await collectOutput((topology) =>
       topology.merge(topology.newStream("l", left()), topology.newStream("r", right())),
     );
     assert.deepEqual(seen, [
@@ -199,8 +199,8 @@ describe("several streams", () => {
   });
 
   it("are joined within a batch, with nulls on an outer side", async () => {
-    const joined = (type: "inner" | "outer") =>
-      outputOf((topology) =>
+    const runJoin = (type: "inner" | "outer") =>
+      collectOutput((topology) =>
         topology
           .join(
             [
@@ -211,11 +211,11 @@ describe("several streams", () => {
           )
           .parallelismHint(3),
       );
-    assert.deepEqual(await joined("inner"), [
+    assert.deepEqual(await runJoin("inner"), [
       ["b", 2, "one"],
       ["b", 3, "one"],
     ]);
-    assert.deepEqual(await joined("outer"), [
+    assert.deepEqual(await runJoin("outer"), [
       ["a", 1, null],
       ["b", 2, "one"],
       ["b", 3, "one"],
@@ -224,29 +224,29 @@ describe("several streams", () => {
 });
 
 describe("a mistake in a Trident topology", () => {
-  const made = (make: Parameters<typeof outputOf>[0]) => () => outputOf(make);
+  const deferRun = (make: Parameters<typeof collectOutput>[0]) => () => collectOutput(make);
   it("is rejected: an unknown or duplicate field, an invalid stream name, or a mismatched merge", async () => {
     await assert.rejects(
-      made((t) => t.newStream<string>("n", numbers()).project(["aa"])),
+      deferRun((t) => t.newStream<string>("n", numbers()).project(["aa"])),
       withCode("SL-FIELD-UNKNOWN"),
     );
     await assert.rejects(
-      made((t) => t.newStream<string>("n", numbers()).each(["a"], new Times(), ["b"])),
+      deferRun((t) => t.newStream<string>("n", numbers()).each(["a"], new Times(), ["b"])),
       withCode("SL-TRIDENT-FIELD"),
     );
     await assert.rejects(
-      made((t) => t.newStream("n/m", numbers())),
+      deferRun((t) => t.newStream("n/m", numbers())),
       withCode("SL-TRIDENT-STREAM"),
     );
     await assert.rejects(
-      made((t) => t.merge(t.newStream("a", numbers()), t.newStream("b", batches(["x"], [[1]])))),
+      deferRun((t) => t.merge(t.newStream("a", numbers()), t.newStream("b", createBatchSpout(["x"], [[1]])))),
       withCode("SL-TRIDENT-FIELD"),
     );
   });
 
   it("fails the run if a function emits too many values", async () => {
     await assert.rejects(
-      made((t) => t.newStream<string>("n", numbers()).each(["a"], (_, { emit }) => emit([1, 2]), ["z"])),
+      deferRun((t) => t.newStream<string>("n", numbers()).each(["a"], (_, { emit }) => emit([1, 2]), ["z"])),
       /SL-EMIT-VALUES|emitted/,
     );
   });

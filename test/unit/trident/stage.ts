@@ -6,7 +6,10 @@ import { VirtualCluster } from "../../kit/virtual-cluster.ts";
 export const quick = { "topology.trident.batch.emit.interval.millis": 1, "topology.workers": 2 };
 
 /** Returns the tuples of the stream that `make` makes, in any order. */
-export async function outputOf(make: (topology: TridentTopology) => Stream, conf = {}): Promise<readonly Values[]> {
+export async function collectOutput(
+  make: (topology: TridentTopology) => Stream,
+  conf = {},
+): Promise<readonly Values[]> {
   const topology = new TridentTopology();
   const seen: Values[] = [];
   make(topology).peek(({ values }) => seen.push(values));
@@ -16,7 +19,7 @@ export async function outputOf(make: (topology: TridentTopology) => Stream, conf
 }
 
 /** Makes a spout. Each list is a batch. */
-export function batches(fields: readonly string[], ...lists: readonly (readonly Values[])[]): FixedBatchSpout {
+export function createBatchSpout(fields: readonly string[], ...lists: readonly (readonly Values[])[]): FixedBatchSpout {
   const size = lists[0]?.length ?? 1;
   return new FixedBatchSpout(fields, size, ...lists.flat());
 }

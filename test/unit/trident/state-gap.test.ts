@@ -1,15 +1,15 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { Count, DatabaseMapStateFactory, TridentTopology } from "../../../src/trident/index.ts";
-import { KeyedMapState, type Note } from "../../../src/trident/state/map-state.ts";
+import { type CommitRecord, KeyedMapState } from "../../../src/trident/state/map-state.ts";
 import { VirtualCluster } from "../../kit/virtual-cluster.ts";
-import { batches, quick } from "./stage.ts";
+import { createBatchSpout, quick } from "./stage.ts";
 
 /** Returns what is reported when a state that has `lastTxid` gets `txid`. */
 async function listGaps(lastTxid: number | null, txid: number): Promise<string[]> {
-  const notes: Note<number>[] =
+  const notes: CommitRecord<number>[] =
     lastTxid === null ? [] : [{ txid: lastTxid, partition: 0, partitions: 1, checksum: 0, before: [] }];
-  const backing = { get: async () => [], write: async () => {}, notes: async () => notes, close: async () => {} };
+  const backing = { get: async () => [], write: async () => {}, readCommits: async () => notes, close: async () => {} };
   const gaps: string[] = [];
   const onGap = ({ message }: Error) => gaps.push(message);
   const state = await KeyedMapState.open({
@@ -35,7 +35,7 @@ describe("a Trident state in a database", () => {
     const cluster = new VirtualCluster();
     const topology = new TridentTopology();
     topology
-      .newStream<"word">("words", batches(["word"], [["a"]], [["b"]], [], [["c"]], [["d"]]))
+      .newStream<"word">("words", createBatchSpout(["word"], [["a"]], [["b"]], [], [["c"]], [["d"]]))
       .groupBy(["word"])
       .persistentAggregate(new DatabaseMapStateFactory<number>("sqlite:/counts.db", "counts"), ["word"], new Count(), [
         "count",

@@ -7,13 +7,13 @@ import { type PairStream, StreamBuilder, Sum, type ValueStream } from "../../../
 import { MemoryMapStateFactory } from "../../../src/trident/state/memory-map-state.ts";
 import type { WindowContents } from "../../../src/trident/state/windows.ts";
 import { VirtualCluster } from "../../kit/virtual-cluster.ts";
-import { batches, outputOf, quick } from "./stage.ts";
+import { collectOutput, createBatchSpout, quick } from "./stage.ts";
 
 /** The numbers 1 … 10 in batches of three. */
-const ten = () => batches(["n"], [[1], [2], [3]], [[4], [5], [6]], [[7], [8], [9]], [[10]]);
+const ten = () => createBatchSpout(["n"], [[1], [2], [3]], [[4], [5], [6]], [[7], [8], [9]], [[10]]);
 const store = () => new MemoryMapStateFactory<WindowContents>("windows");
 
-async function valuesOf<T>(
+async function collectValues<T>(
   make: (builder: StreamBuilder) => ValueStream<T> | PairStream<unknown, unknown>,
 ): Promise<T[]> {
   const builder = new StreamBuilder();
@@ -27,21 +27,21 @@ async function valuesOf<T>(
 
 describe("windows of a Trident stream", () => {
   it("by count span batch boundaries", async () => {
-    const sums = async (length: number, slide: number) => {
-      const made = await outputOf((topology) =>
+    const computeSums = async (length: number, slide: number) => {
+      const made = await collectOutput((topology) =>
         topology.newStream<"n">("n", ten()).slidingWindow({ length, slide }, store(), ["n"], new Sum(), ["sum"]),
       );
       return made.flat().sort((a, b) => Number(a) - Number(b));
     };
-    assert.deepEqual(await sums(4, 4), [10, 26]);
-    assert.deepEqual(await sums(4, 2), [3, 10, 18, 26, 34]);
-    assert.deepEqual(await sums(2, 5), [9, 19]);
+    assert.deepEqual(await computeSums(4, 4), [10, 26]);
+    assert.deepEqual(await computeSums(4, 2), [3, 10, 18, 26, 34]);
+    assert.deepEqual(await computeSums(2, 5), [9, 19]);
   });
 
   it("by time aggregate the batches that arrive within their duration", async () => {
     // There is one batch in each second, and a window has two seconds. So each window has two batches.
     const conf = { "topology.trident.batch.emit.interval.millis": 1000 };
-    const made = await outputOf(
+    const made = await collectOutput(
       (topology) =>
         topology.newStream<"n">("n", ten()).tumblingWindow(Duration.seconds(2), store(), ["n"], new Sum(), ["sum"]),
       conf,
@@ -53,21 +53,21 @@ describe("windows of a Trident stream", () => {
 });
 
 describe("streams of plain values", () => {
-  const lines = () => batches(["line"], [["a b a"], ["c"]], [["b b"]]);
+  const lines = () => createBatchSpout(["line"], [["a b a"], ["c"]], [["b b"]]);
   const words = (builder: StreamBuilder) =>
     builder.newStream<string>("lines", lines()).flatMap((line) => line.split(" "));
 
   it("support map, filter, reduce and countByKey", async () => {
     assert.deepEqual(
-      await valuesOf((b) =>
+      await collectValues((b) =>
         words(b)
           .filter((word) => word !== "b")
           .map((word) => word.toUpperCase()),
       ),
       ["A", "A", "C"],
     );
-    assert.deepEqual(await valuesOf((b) => words(b).reduce((one, two) => one + two)), ["abac", "bb"]);
-    const counted = await valuesOf<Values>((b) =>
+    assert.deepEqual(await collectValues((b) => words(b).reduce((one, two) => one + two)), ["abac", "bb"]);
+    const counted = await collectValues<Values>((b) =>
       words(b)
         .keyBy((word) => word)
         .countByKey(),
@@ -76,20 +76,20 @@ describe("streams of plain values", () => {
   });
 
   it("keep state by key across batches, and support windows", async () => {
-    const totals = await valuesOf<Values>((b) =>
+    const totals = await collectValues<Values>((b) =>
       words(b)
         .keyBy((word) => word)
         .updateStateByKey("totals", 0, (total) => total + 1),
     );
     assert.deepEqual(totals.map(String).sort(), ["a,2", "b,1", "b,3", "c,1"]);
-    const windows = await valuesOf<Values>((b) =>
+    const windows = await collectValues<Values>((b) =>
       words(b)
         .keyBy((word) => word)
         .window(6)
         .countByKey(),
     );
     assert.deepEqual(windows.map(String).sort(), ["a,2", "b,3", "c,1"]);
-    assert.deepEqual(await valuesOf((b) => words(b).window(2).toList()), [
+    assert.deepEqual(await collectValues((b) => words(b).window(2).toList()), [
       ["a", "b"],
       ["a", "c"],
       ["b", "b"],
@@ -97,11 +97,11 @@ describe("streams of plain values", () => {
   });
 
   it("support a left outer join by key", async () => {
-    const joined = await valuesOf<Values>((b) => {
+    const joined = await collectValues<Values>((b) => {
       const numbers = b
         .newStream<readonly [string, number]>(
           "n",
-          batches(
+          createBatchSpout(
             ["k", "n"],
             [
               ["a", 1],

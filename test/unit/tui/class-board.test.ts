@@ -1,32 +1,32 @@
 /** Tests the board of a class with golden screens, and its keys. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { widthOf } from "../../../src/language/index.ts";
-import { plainText } from "../../../src/tui/cells.ts";
-import { boardFrame } from "../../../src/tui/class/frame.ts";
-import { boardSay } from "../../../src/tui/class/index.ts";
-import { type BoardPressed, pressBoard } from "../../../src/tui/class/press.ts";
-import { type BoardState, firstBoardState } from "../../../src/tui/class/state.ts";
-import { goldenText } from "./golden-screens.ts";
-import { classOf } from "./recorded-board.ts";
+import { displayWidth } from "../../../src/language/index.ts";
+import { toPlainText } from "../../../src/tui/cells.ts";
+import { renderBoardFrame } from "../../../src/tui/class/frame.ts";
+import { getBoardTranslator } from "../../../src/tui/class/index.ts";
+import { type BoardKeyResult, handleBoardKey } from "../../../src/tui/class/press.ts";
+import { type BoardState, createBoardState } from "../../../src/tui/class/state.ts";
+import { assertGolden } from "./golden-screens.ts";
+import { createClass } from "./recorded-board.ts";
 
-const room = classOf(60);
-const start = firstBoardState({ lab: null, order: "stuck", isAnonymous: false });
-const say = boardSay("en");
+const classroom = createClass(60);
+const start = createBoardState({ lab: null, order: "stuck", isAnonymous: false });
+const t = getBoardTranslator("en");
 
-function pressed(...keys: string[]): BoardPressed {
-  return keys.reduce<BoardPressed>(
+function pressKeys(...keys: string[]): BoardKeyResult {
+  return keys.reduce<BoardKeyResult>(
     ({ state, effects }, key) => {
-      const next = pressBoard(state, key, room, say);
+      const next = handleBoardKey(state, key, classroom, t);
       return { state: next.state, effects: [...effects, ...next.effects] };
     },
     { state: start, effects: [] },
   );
 }
 
-function screen(state: BoardState, columns: number, rows: number, language: "en" | "zh" = "en"): string[] {
-  const { lines } = boardFrame(room, state, { columns, rows }, boardSay(language));
-  return lines.map(plainText);
+function renderScreen(state: BoardState, columns: number, rows: number, language: "en" | "zh" = "en"): string[] {
+  const { lines } = renderBoardFrame(classroom, state, { columns, rows }, getBoardTranslator(language));
+  return lines.map(toPlainText);
 }
 
 describe("the class board", () => {
@@ -35,47 +35,47 @@ describe("the class board", () => {
       [80, 24],
       [160, 50],
     ] as const;
-    const states = [start, pressed("enter").state, pressed("b").state, pressed("a", "s", "f").state];
+    const states = [start, pressKeys("enter").state, pressKeys("b").state, pressKeys("a", "s", "f").state];
     const all = (["en", "zh"] as const).flatMap((language) =>
       sizes.flatMap(([columns, rows]) =>
         states.flatMap((state) => {
-          const lines = screen(state, columns, rows, language);
+          const lines = renderScreen(state, columns, rows, language);
           assert.equal(lines.length, rows);
-          for (const line of lines) assert.equal(widthOf(line), columns, line);
+          for (const line of lines) assert.equal(displayWidth(line), columns, line);
           return [`=== ${columns}×${rows} ${language}`, ...lines.map((line) => line.trimEnd())];
         }),
       ),
     );
-    goldenText("class-screens.txt", `${all.join("\n")}\n`);
+    assertGolden("class-screens.txt", `${all.join("\n")}\n`);
   });
 
   it("keeps the same student selected when the rows are sorted", () => {
-    const { state } = pressed("down", "down", "s");
-    const chosen = (shown: BoardState) =>
-      screen(shown, 120, 70)
+    const { state } = pressKeys("down", "down", "s");
+    const findSelected = (shown: BoardState) =>
+      renderScreen(shown, 120, 70)
         .find((line) => line.startsWith("▸"))
         ?.slice(0, 20);
-    assert.equal(chosen(state), chosen(pressed("down", "down").state));
+    assert.equal(findSelected(state), findSelected(pressKeys("down", "down").state));
   });
 
   it("sends the typed message, the step to unlock, or the chosen fault, and nothing on escape", () => {
-    assert.deepEqual(pressed("b", "enter", "h", "i", "é", "backspace", "!", "enter").effects, [
+    assert.deepEqual(pressKeys("b", "enter", "h", "i", "é", "backspace", "!", "enter").effects, [
       { kind: "say", note: { kind: "text", text: "hi!" } },
     ]);
-    assert.deepEqual(pressed("b", "down", "down", "enter").effects, [
+    assert.deepEqual(pressKeys("b", "down", "down", "enter").effects, [
       { kind: "say", note: { kind: "unlock", lab: "word-count", step: "submit" } },
     ]);
-    assert.deepEqual(pressed("f", "enter").effects, [{ kind: "say", note: { kind: "fault", fault: "kill-worker" } }]);
-    assert.deepEqual(pressed("b", "enter", "q", "escape", "f", "escape").effects, []);
+    assert.deepEqual(pressKeys("f", "enter").effects, [{ kind: "say", note: { kind: "fault", fault: "kill-worker" } }]);
+    assert.deepEqual(pressKeys("b", "enter", "q", "escape", "f", "escape").effects, []);
   });
 
   it("removes a row only after confirmation, and hides names on request", () => {
-    assert.deepEqual(pressed("d", "n").effects, []);
-    const [effect] = pressed("d", "y").effects;
+    assert.deepEqual(pressKeys("d", "n").effects, []);
+    const [effect] = pressKeys("d", "y").effects;
     assert.equal(effect?.kind === "say" && effect.note.kind, "remove");
-    const all = pressed("D", "y").effects;
-    assert.equal(all.length, room.students.length, "they joined from one address");
-    const text = screen(pressed("a").state, 160, 70).join("\n");
-    for (const { name } of room.students) assert.ok(!text.includes(name), name);
+    const all = pressKeys("D", "y").effects;
+    assert.equal(all.length, classroom.students.length, "they joined from one address");
+    const text = renderScreen(pressKeys("a").state, 160, 70).join("\n");
+    for (const { name } of classroom.students) assert.ok(!text.includes(name), name);
   });
 });

@@ -1,12 +1,12 @@
 /** Tests the dashboard's screens with golden texts, and what each view shows of a changing cluster. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { widthOf } from "../../../src/language/index.ts";
+import { displayWidth } from "../../../src/language/index.ts";
 import { fit } from "../../../src/tui/cells.ts";
 import type { ClusterModel, TopologyLoad } from "../../../src/tui/dashboard/model.ts";
 import { viewKeys } from "../../../src/tui/dashboard/state.ts";
-import { pressed, screen, screenLines, smallest } from "./dashboard-driver.ts";
-import { goldenText } from "./golden-screens.ts";
+import { pressKeys, renderLines, renderScreen, smallest } from "./dashboard-driver.ts";
+import { assertGolden } from "./golden-screens.ts";
 import { recordedModel } from "./recorded-model.ts";
 
 const sizes = [smallest, { columns: 160, rows: 50 }];
@@ -17,49 +17,50 @@ describe("the dashboard's screen", () => {
     for (const language of ["en", "zh"] as const)
       for (const size of sizes)
         for (const key of [...Object.keys(viewKeys), "?", "f"]) {
-          const { state } = pressed([key]);
-          const lines = screenLines(recordedModel, state, size, language);
+          const { state } = pressKeys([key]);
+          const lines = renderLines(recordedModel, state, size, language);
           assert.equal(lines.length, size.rows);
-          for (const line of lines) assert.equal(widthOf(line), size.columns, line);
+          for (const line of lines) assert.equal(displayWidth(line), size.columns, line);
           all.push(
             `== ${language} ${size.columns}x${size.rows} ${key}\n${lines.map((line) => line.trimEnd()).join("\n")}`,
           );
         }
-    goldenText("dashboard-screens.txt", `${all.join("\n")}\n`);
+    assertGolden("dashboard-screens.txt", `${all.join("\n")}\n`);
   });
 
   it("truncates no text at 80 columns, even with fifty topologies and large numbers", () => {
-    const crowd = crowded();
+    const crowd = createCrowdedModel();
     for (const language of ["en", "zh"] as const)
       for (const key of [...Object.keys(viewKeys), "?", "f", "x"])
-        assert.doesNotMatch(screen(crowd, pressed([key]).state, smallest, language), /…/, `${language} ${key}`);
+        assert.doesNotMatch(renderScreen(crowd, pressKeys([key]).state, smallest, language), /…/, `${language} ${key}`);
   });
 
   it("lists unhealthy topologies first, and counts those that do not fit", () => {
-    const text = screen(crowded(), pressed(["1"]).state);
+    const text = renderScreen(createCrowdedModel(), pressKeys(["1"]).state);
     assert.match(text, /topologies .*\n✗ topology-37 .*\n● topology-1 [\s\S]* 45 more/);
-    const all = screen(crowded(), pressed(["1", "+", "+"]).state, { columns: 80, rows: 70 });
+    const all = renderScreen(createCrowdedModel(), pressKeys(["1", "+", "+"]).state, { columns: 80, rows: 70 });
     assert.match(all, /topology-50 /);
   });
 
   it("wraps the selected row instead of truncating it", () => {
-    const words = "a line of a log that is longer than the screen is wide, with all of its words, to the very last one";
-    const model = { ...recordedModel, logLines: [words, "short"] };
-    const { state } = pressed(["6", "enter", "g"]);
-    assert.match(screen(model, state), /▸ a line of a log .*\n {2}\S.*very last one/);
-    assert.match(screen(model, pressed(["j"], state, model).state), / a line of a log .*…\n▸ short/);
+    const longLine =
+      "a line of a log that is longer than the screen is wide, with all of its words, to the very last one";
+    const model = { ...recordedModel, logLines: [longLine, "short"] };
+    const { state } = pressKeys(["6", "enter", "g"]);
+    assert.match(renderScreen(model, state), /▸ a line of a log .*\n {2}\S.*very last one/);
+    assert.match(renderScreen(model, pressKeys(["j"], state, model).state), / a line of a log .*…\n▸ short/);
   });
 
   it("counts a Chinese character as two cells, and never cuts one in half", () => {
     assert.deepEqual(
-      [widthOf("汉a"), widthOf("e\u0301"), fit("汉字汉", 4), fit("ab", 4, "right")],
+      [displayWidth("汉a"), displayWidth("e\u0301"), fit("汉字汉", 4), fit("ab", 4, "right")],
       [3, 1, "汉… ", "  ab"],
     );
   });
 
   it("shows no control characters that a cluster sends", () => {
     for (const key of Object.keys(viewKeys))
-      assert.doesNotMatch(screen(recordedModel, pressed([key]).state).replaceAll("\n", ""), /\p{Cc}/u);
+      assert.doesNotMatch(renderScreen(recordedModel, pressKeys([key]).state).replaceAll("\n", ""), /\p{Cc}/u);
   });
 });
 
@@ -67,12 +68,12 @@ describe("the dashboard's screen", () => {
 const changes: readonly (readonly [key: string, seen: RegExp, change: (model: ClusterModel) => ClusterModel])[] = [
   ["1", /✗6700/, (model) => withTopology(model, { beating: [{ host: "127.0.0.2", port: 6700 }] })],
   ["1", /✗ word-count +0\/2/, (model) => withTopology(model, { beating: [] })],
-  ["1", /node1 +–/, (model) => ({ ...model, picture: { ...model.picture, nimbuses: [], leader: null } })],
-  ["1", /node1 +○ standby/, (model) => ({ ...model, picture: { ...model.picture, leader: null } })],
+  ["1", /node1 +–/, (model) => ({ ...model, snapshot: { ...model.snapshot, nimbuses: [], leader: null } })],
+  ["1", /node1 +○ standby/, (model) => ({ ...model, snapshot: { ...model.snapshot, leader: null } })],
   [
     "1",
     /2 of 4 slots used/,
-    (model) => ({ ...model, picture: { ...model.picture, supervisors: model.picture.supervisors.slice(1) } }),
+    (model) => ({ ...model, snapshot: { ...model.snapshot, supervisors: model.snapshot.supervisors.slice(1) } }),
   ],
   [
     "1",
@@ -85,17 +86,17 @@ const changes: readonly (readonly [key: string, seen: RegExp, change: (model: Cl
     (model) => ({ ...model, supervisors: model.supervisors.map((each) => ({ ...each, uptime: "9h" })) }),
   ],
   ["1", /◐ word-count INACTIVE/, (model) => withTopology(model, { status: "INACTIVE" })],
-  ["1", / 77\.7 +split 0\.912$/m, (model) => loaded(model, { latencyMs: "77.7" })],
-  ["1", / count 1\.700$/m, (model) => loaded(model, { busiest: { bolt: "count", capacity: 1.7 } })],
-  ["2", /◐ INACTIVE/, (model) => listed(model, { status: "INACTIVE" })],
-  ["2", / 77 /, (model) => listed(model, { executorsTotal: 77 })],
-  ["2", / 78 /, (model) => listed(model, { tasksTotal: 78 })],
-  ["2", /4h 4m/, (model) => listed(model, { uptime: "4h 4m" })],
-  ["2", /no slots left/, (model) => listed(model, { schedulerInfo: "no slots left" })],
+  ["1", / 77\.7 +split 0\.912$/m, (model) => withLoads(model, { latencyMs: "77.7" })],
+  ["1", / count 1\.700$/m, (model) => withLoads(model, { busiest: { bolt: "count", capacity: 1.7 } })],
+  ["2", /◐ INACTIVE/, (model) => withTopologies(model, { status: "INACTIVE" })],
+  ["2", / 77 /, (model) => withTopologies(model, { executorsTotal: 77 })],
+  ["2", / 78 /, (model) => withTopologies(model, { tasksTotal: 78 })],
+  ["2", /4h 4m/, (model) => withTopologies(model, { uptime: "4h 4m" })],
+  ["2", /no slots left/, (model) => withTopologies(model, { schedulerInfo: "no slots left" })],
   ["2", /1\/2/, (model) => withTopology(model, { beating: [{ host: "127.0.0.2", port: 6700 }] })],
-  ["3", /◐ INACTIVE/, (model) => page(model, { status: "INACTIVE" })],
+  ["3", /◐ INACTIVE/, (model) => withPage(model, { status: "INACTIVE" })],
   ["3", /1\/2 workers/, (model) => withTopology(model, { beating: [{ host: "127.0.0.2", port: 6700 }] })],
-  ["3", /77 executors {3}78 tasks/, (model) => page(model, { executorsTotal: 77, tasksTotal: 78 })],
+  ["3", /77 executors {3}78 tasks/, (model) => withPage(model, { executorsTotal: 77, tasksTotal: 78 })],
   [
     "3",
     /threads of \S+:6700: 97% 12%/,
@@ -121,28 +122,28 @@ const changes: readonly (readonly [key: string, seen: RegExp, change: (model: Cl
       cores: { threads: [], heldBack: [{ component: "split", command: "storm-lab rebalance" }] },
     }),
   ],
-  ["3", /up for 9h 9m$/m, (model) => page(model, { uptime: "9h 9m 9s" })],
+  ["3", /up for 9h 9m$/m, (model) => withPage(model, { uptime: "9h 9m 9s" })],
   ["3", /shuffle ── –\/s/, (model) => ({ ...model, rates: new Map() })],
   ["3", /shuffle ── 999\/s/, (model) => ({ ...model, rates: new Map([...model.rates].map(([key]) => [key, 999])) })],
-  ["3", /0\.777/, (model) => bolts(model, { capacity: "0.777" })],
-  ["3", /7\.77/, (model) => bolts(model, { executeLatency: "7.77" })],
-  ["3", / 42$/m, (model) => bolts(model, { failed: 42 })],
-  ["3", /✗ count/, (model) => bolts(model, { lastError: "oh" })],
-  ["3", /33 executors/, (model) => bolts(model, { executors: 33 })],
+  ["3", /0\.777/, (model) => withBolts(model, { capacity: "0.777" })],
+  ["3", /7\.77/, (model) => withBolts(model, { executeLatency: "7.77" })],
+  ["3", / 42$/m, (model) => withBolts(model, { failed: 42 })],
+  ["3", /✗ count/, (model) => withBolts(model, { lastError: "oh" })],
+  ["3", /33 executors/, (model) => withBolts(model, { executors: 33 })],
   [
     "4",
     /10m +77 +78 +79 +8\.1$/m,
-    (model) => windows(model, { emitted: 77, acked: 78, failed: 79, executeLatency: "8.1" }),
+    (model) => withWindows(model, { emitted: 77, acked: 78, failed: 79, executeLatency: "8.1" }),
   ],
-  ["4", /^all time /m, (model) => windows(model, { window: ":all-time" })],
-  ["4", /33 executors {3}34 tasks/, (model) => componentOf(model, { executors: 33, tasks: 34 })],
-  ["4", /\[77-77\] .* 8h 8m /, (model) => executors(model, { id: "[77-77]", uptime: "8h 8m 8s" })],
-  ["4", /127\.0\.0\.9:6709/, (model) => executors(model, { host: "127.0.0.9", port: 6709 })],
-  ["4", / 31313 /, (model) => executors(model, { emitted: 31_313 })],
-  ["4", / 41414 /, (model) => executors(model, { executed: 41_414 })],
-  ["4", / 515 /, (model) => executors(model, { failed: 515 })],
-  ["4", /0\.616/, (model) => executors(model, { capacity: "0.616" })],
-  ["4", /71\.7/, (model) => executors(model, { executeLatency: "71.7" })],
+  ["4", /^all time /m, (model) => withWindows(model, { window: ":all-time" })],
+  ["4", /33 executors {3}34 tasks/, (model) => withComponent(model, { executors: 33, tasks: 34 })],
+  ["4", /\[77-77\] .* 8h 8m /, (model) => withExecutors(model, { id: "[77-77]", uptime: "8h 8m 8s" })],
+  ["4", /127\.0\.0\.9:6709/, (model) => withExecutors(model, { host: "127.0.0.9", port: 6709 })],
+  ["4", / 31313 /, (model) => withExecutors(model, { emitted: 31_313 })],
+  ["4", / 41414 /, (model) => withExecutors(model, { executed: 41_414 })],
+  ["4", / 515 /, (model) => withExecutors(model, { failed: 515 })],
+  ["4", /0\.616/, (model) => withExecutors(model, { capacity: "0.616" })],
+  ["4", /71\.7/, (model) => withExecutors(model, { executeLatency: "71.7" })],
   [
     "4",
     /no errors/,
@@ -162,14 +163,14 @@ const changes: readonly (readonly [key: string, seen: RegExp, change: (model: Cl
     /connections 77/,
     (model) => ({ ...model, members: model.members.map((each) => ({ ...each, connections: 77 })) }),
   ],
-  ["5", /0x777 /, (model) => sessions(model, { id: "0x777" })],
-  ["5", / 127\.0\.0\.9:8009 /, (model) => sessions(model, { server: "127.0.0.9:8009" })],
-  ["5", / 77 +2$/m, (model) => sessions(model, { timeoutMs: 77_000 })],
-  ["5", /supervisor node3 .* 1$/m, (model) => sessions(model, { ephemerals: ["/storm/supervisors/s3"] })],
+  ["5", /0x777 /, (model) => withSessions(model, { id: "0x777" })],
+  ["5", / 127\.0\.0\.9:8009 /, (model) => withSessions(model, { server: "127.0.0.9:8009" })],
+  ["5", / 77 +2$/m, (model) => withSessions(model, { timeoutMs: 77_000 })],
+  ["5", /supervisor node3 .* 1$/m, (model) => withSessions(model, { ephemerals: ["/storm/supervisors/s3"] })],
   ["5", /0 sessions/, (model) => ({ ...model, sessions: [] })],
   ["5", /do not list their sessions/, (model) => ({ ...model, sessions: null })],
   ["5", /no such znode/, (model) => ({ ...model, znode: null })],
-  ["6", /node3 +77$/m, (model) => logs(model, { host: "127.0.0.3", size: 77 })],
+  ["6", /node3 +77$/m, (model) => withLogs(model, { host: "127.0.0.3", size: 77 })],
   [
     "6",
     /supervisor\.log/,
@@ -178,34 +179,34 @@ const changes: readonly (readonly [key: string, seen: RegExp, change: (model: Cl
   [
     "9",
     /supervisor 127\.0\.0\.9 is gone/,
-    (model) => ({ ...model, happenings: [{ seq: 9, atMs: 1, event: "supervisor-lost", host: "127.0.0.9" }] }),
+    (model) => ({ ...model, events: [{ seq: 9, atMs: 1, event: "supervisor-lost", host: "127.0.0.9" }] }),
   ],
   [
     "9",
     /\$ storm-lab list {3}\(ended with 4\)/,
     (model) => ({ ...model, commands: [{ atMs: 1, text: "storm-lab list", exitCode: 4, output: [] }] }),
   ],
-  ["1", /✗ ui daemon away for 7 s/, (model) => ({ ...model, connection: "away", nowMs: model.toldMs + 7000 })],
-  ["1", /data 9 s old/, (model) => ({ ...model, nowMs: model.toldMs + 9000 })],
+  ["1", /✗ ui daemon away for 7 s/, (model) => ({ ...model, connection: "away", nowMs: model.lastReceivedMs + 7000 })],
+  ["1", /data 9 s old/, (model) => ({ ...model, nowMs: model.lastReceivedMs + 9000 })],
   ["1", /nobody leads/, (model) => ({ ...model, failure: "nobody leads" })],
 ];
 
 /** Makes fifty topologies, one of which has lost its workers, with the numbers of some days. */
-function crowded(): ClusterModel {
+function createCrowdedModel(): ClusterModel {
   const names = Array.from({ length: 50 }, (_, index) => `topology-${index + 1}`);
   const [listed] = recordedModel.topologies ?? [];
-  const [pictured] = recordedModel.picture.topologies;
+  const [pictured] = recordedModel.snapshot.topologies;
   assert.ok(listed !== undefined && pictured !== undefined);
   const days = { uptime: "12d 13h 14m 15s", emitted: 1_234_567_890, executed: 1_234_567_890, acked: 987_654_321 };
-  const model = executors(recordedModel, { ...days, id: "[28-28]", port: 26_700, executeLatency: "1234.567" });
+  const model = withExecutors(recordedModel, { ...days, id: "[28-28]", port: 26_700, executeLatency: "1234.567" });
   const windows = model.component?.boltStats?.map((each) => ({ ...each, ...days })) ?? [];
   return {
     ...model,
     component: model.component && { ...model.component, boltStats: windows },
     topologies: names.map((name) => ({ ...listed, id: `${name}-1`, name, uptime: days.uptime })),
-    picture: {
-      ...model.picture,
-      supervisors: model.picture.supervisors.map((each) => ({ ...each, slots: 60 })),
+    snapshot: {
+      ...model.snapshot,
+      supervisors: model.snapshot.supervisors.map((each) => ({ ...each, slots: 60 })),
       topologies: names.map((name, index) => {
         const slots = pictured.slots.map(({ host }) => ({ host, port: 26_700 + index }));
         return { ...pictured, id: `${name}-1`, name, slots, beating: index === 36 ? [] : slots };
@@ -216,56 +217,62 @@ function crowded(): ClusterModel {
 
 function withTopology(
   model: ClusterModel,
-  change: Partial<ClusterModel["picture"]["topologies"][number]>,
+  change: Partial<ClusterModel["snapshot"]["topologies"][number]>,
 ): ClusterModel {
-  const topologies = model.picture.topologies.map((each) => ({ ...each, ...change }));
-  return { ...model, picture: { ...model.picture, topologies } };
+  const topologies = model.snapshot.topologies.map((each) => ({ ...each, ...change }));
+  return { ...model, snapshot: { ...model.snapshot, topologies } };
 }
 
-function listed(model: ClusterModel, change: Partial<NonNullable<ClusterModel["topologies"]>[number]>): ClusterModel {
+function withTopologies(
+  model: ClusterModel,
+  change: Partial<NonNullable<ClusterModel["topologies"]>[number]>,
+): ClusterModel {
   return { ...model, topologies: model.topologies?.map((each) => ({ ...each, ...change })) ?? null };
 }
 
-function loaded(model: ClusterModel, change: Partial<TopologyLoad>): ClusterModel {
+function withLoads(model: ClusterModel, change: Partial<TopologyLoad>): ClusterModel {
   const loads = [...model.loads].map(([id, load]) => [id, { ...load, ...change }] as const);
   return { ...model, loads: new Map(loads) };
 }
 
-function sessions(model: ClusterModel, change: Partial<NonNullable<ClusterModel["sessions"]>[number]>): ClusterModel {
+function withSessions(
+  model: ClusterModel,
+  change: Partial<NonNullable<ClusterModel["sessions"]>[number]>,
+): ClusterModel {
   return { ...model, sessions: model.sessions?.map((each) => ({ ...each, ...change })) };
 }
 
-function logs(model: ClusterModel, change: Partial<ClusterModel["logs"][number]>): ClusterModel {
+function withLogs(model: ClusterModel, change: Partial<ClusterModel["logs"][number]>): ClusterModel {
   return { ...model, logs: model.logs.map((each) => ({ ...each, ...change })) };
 }
 
-function page(model: ClusterModel, change: Partial<NonNullable<ClusterModel["topology"]>>): ClusterModel {
+function withPage(model: ClusterModel, change: Partial<NonNullable<ClusterModel["topology"]>>): ClusterModel {
   return { ...model, topology: model.topology && { ...model.topology, ...change } };
 }
 
-function componentOf(model: ClusterModel, change: Partial<NonNullable<ClusterModel["component"]>>): ClusterModel {
+function withComponent(model: ClusterModel, change: Partial<NonNullable<ClusterModel["component"]>>): ClusterModel {
   return { ...model, component: model.component && { ...model.component, ...change } };
 }
 
-function windows(
+function withWindows(
   model: ClusterModel,
   change: Partial<NonNullable<NonNullable<ClusterModel["component"]>["boltStats"]>[number]>,
 ): ClusterModel {
-  return componentOf(model, { boltStats: model.component?.boltStats?.map((each) => ({ ...each, ...change })) });
+  return withComponent(model, { boltStats: model.component?.boltStats?.map((each) => ({ ...each, ...change })) });
 }
 
-function bolts(
+function withBolts(
   model: ClusterModel,
   change: Partial<NonNullable<ClusterModel["topology"]>["bolts"][number]>,
 ): ClusterModel {
-  return page(model, { bolts: model.topology?.bolts.map((each) => ({ ...each, ...change })) ?? [] });
+  return withPage(model, { bolts: model.topology?.bolts.map((each) => ({ ...each, ...change })) ?? [] });
 }
 
-function executors(
+function withExecutors(
   model: ClusterModel,
   change: Partial<NonNullable<ClusterModel["component"]>["executorStats"][number]>,
 ): ClusterModel {
-  return componentOf(model, {
+  return withComponent(model, {
     executorStats: model.component?.executorStats.map((each) => ({ ...each, ...change })) ?? [],
   });
 }
@@ -273,19 +280,20 @@ function executors(
 describe("each view", () => {
   it("shows what changes on the cluster", () => {
     for (const [key, seen, change] of changes) {
-      const { state } = pressed([key]);
-      assert.doesNotMatch(screen(recordedModel, state), seen);
-      assert.match(screen(change(recordedModel), state), seen);
+      const { state } = pressKeys([key]);
+      assert.doesNotMatch(renderScreen(recordedModel, state), seen);
+      assert.match(renderScreen(change(recordedModel), state), seen);
     }
   });
 
   it("keeps its old data while frozen, and shows that it is frozen", () => {
-    const { state } = pressed(["2", " "]);
-    assert.match(screen(listed(recordedModel, { status: "INACTIVE" }), state), /frozen[\s\S]*● ACTIVE/);
+    const { state } = pressKeys(["2", " "]);
+    assert.match(renderScreen(withTopologies(recordedModel, { status: "INACTIVE" }), state), /frozen[\s\S]*● ACTIVE/);
   });
 
   it("shows how to submit a topology when there is none", () => {
     const empty = { ...recordedModel, topologies: [], topology: null, graph: null, component: null };
-    for (const key of ["2", "3", "4"]) assert.match(screen(empty, pressed([key]).state), /:submit FILE starts one/);
+    for (const key of ["2", "3", "4"])
+      assert.match(renderScreen(empty, pressKeys([key]).state), /:submit FILE starts one/);
   });
 });

@@ -1,7 +1,14 @@
 /** Makes a class with many students. Each student's number decides how far that student is. */
 import type { BoardLab, Student } from "../../../labs/class/index.ts";
-import type { ClassRoom } from "../../../src/tui/class/state.ts";
-import { begun, checked, type Deed, minuteMs, startMs, studentOf } from "../class/recorded-class.ts";
+import type { ClassSnapshot } from "../../../src/tui/class/state.ts";
+import {
+  createBegunEvent,
+  createCheckedEvent,
+  createStudent,
+  minuteMs,
+  startMs,
+  type TimedEvent,
+} from "../class/recorded-class.ts";
 
 const nowMinute = 25;
 const names = ["Anna", "Ben", "小明", "otter-17", "Maximiliane", "王小红", "Cleo", "Dan", "Eva", "gecko-42"];
@@ -14,25 +21,25 @@ const twelveSteps: BoardLab = {
   steps: ids.map((id) => ({ id, title: `Step ${id}` })),
 };
 
-function deedsOf(number: number): Deed[] {
+function createEvents(number: number): TimedEvent[] {
   const last = (number * 7) % ids.length;
-  const deeds = ids.slice(0, last).flatMap((id, at): Deed[] => [
-    [at * 2, begun(id)],
-    [at * 2 + 1 + (number % 2), checked(id, true)],
+  const events = ids.slice(0, last).flatMap((id, at): TimedEvent[] => [
+    [at * 2, createBegunEvent(id)],
+    [at * 2 + 1 + (number % 2), createCheckedEvent(id, true)],
   ]);
-  if (number % 11 === 3) return [...deeds, [24, { event: "finished" } as never]];
+  if (number % 11 === 3) return [...events, [24, { event: "finished" } as never]];
   const minute = nowMinute - (number % 9);
-  const now: Deed[] = [[minute, begun(ids[last] ?? "")]];
+  const now: TimedEvent[] = [[minute, createBegunEvent(ids[last] ?? "")]];
   if (number % 4 === 1) now.push([minute, { event: "hinted", step: ids[last], hint: 1 } as never]);
-  if (number % 3 === 0) now.push([minute, checked(ids[last] ?? "", false, "node1 has no words.txt")]);
-  return [...deeds, ...now];
+  if (number % 3 === 0) now.push([minute, createCheckedEvent(ids[last] ?? "", false, "node1 has no words.txt")]);
+  return [...events, ...now];
 }
 
-export function classOf(count: number): ClassRoom {
+export function createClass(count: number): ClassSnapshot {
   const students = Array.from({ length: count }, (_, number): Student => {
     const name = `${names[number % names.length]}${number < names.length ? "" : ` ${Math.floor(number / names.length)}`}`;
-    return studentOf(name, number % 13 === 12 ? [] : deedsOf(number), twelveSteps.id);
+    return createStudent(name, number % 13 === 12 ? [] : createEvents(number), twelveSteps.id);
   });
   const nowMs = startMs + nowMinute * minuteMs;
-  return { students, labs: [twelveSteps], word: "00H-8YY", isServed: true, nowMs, stuckMs: 5 * minuteMs };
+  return { students, labs: [twelveSteps], joinCode: "00H-8YY", isServed: true, nowMs, stuckMs: 5 * minuteMs };
 }

@@ -1,28 +1,28 @@
 /** The dashboard's model of a cluster at one moment: three nodes, a word count and an error. */
-import { edgeKey } from "../../../src/client/index.ts";
-import { boardSay } from "../../../src/tui/class/index.ts";
-import { classPicture } from "../../../src/tui/class/picture.ts";
-import { type ClusterModel, emptyModel } from "../../../src/tui/dashboard/model.ts";
-import { classOf } from "./recorded-board.ts";
+import { getEdgeKey } from "../../../src/client/index.ts";
+import { getBoardTranslator } from "../../../src/tui/class/index.ts";
+import { buildClassViews } from "../../../src/tui/class/picture.ts";
+import { type ClusterModel, createEmptyModel } from "../../../src/tui/dashboard/model.ts";
+import { createClass } from "./recorded-board.ts";
 
 const counts = { emitted: 2171, transferred: 2171, acked: 2151, failed: 0 };
 const atMs = Date.UTC(2026, 10, 25, 21, 36, 17);
 const id = "word-count-1-1795642576";
-const place = (host: string, port: number) => ({ host, port });
+const address = (host: string, port: number) => ({ host, port });
 
 /** The answers have only the fields that the dashboard reads. */
 export const recordedModel = {
-  ...emptyModel({
+  ...createEmptyModel({
     cluster: "classroom",
     url: "http://127.0.0.1:8080",
     nodes: [1, 2, 3].map((n) => ({ name: `node${n}`, host: `127.0.0.${n}`, zooKeeperPorts: [8000 + n] })),
   }),
   connection: "live",
-  toldMs: atMs,
+  lastReceivedMs: atMs,
   nowMs: atMs + 1000,
-  picture: {
-    leader: place("127.0.0.1", 6627),
-    nimbuses: [place("127.0.0.1", 6627)],
+  snapshot: {
+    leader: address("127.0.0.1", 6627),
+    nimbuses: [address("127.0.0.1", 6627)],
     supervisors: [
       { id: "s2", host: "127.0.0.2", slots: 4 },
       { id: "s3", host: "127.0.0.3", slots: 4 },
@@ -32,15 +32,15 @@ export const recordedModel = {
         id,
         name: "word-count",
         status: "ACTIVE",
-        slots: [place("127.0.0.2", 6700), place("127.0.0.3", 6700)],
-        beating: [place("127.0.0.2", 6700), place("127.0.0.3", 6700)],
+        slots: [address("127.0.0.2", 6700), address("127.0.0.3", 6700)],
+        beating: [address("127.0.0.2", 6700), address("127.0.0.3", 6700)],
         errors: [],
       },
     ],
   },
-  happenings: [
-    { seq: 3, atMs, event: "worker-started", id, place: place("127.0.0.3", 6700) },
-    { seq: 2, atMs, event: "topology-scheduled", id, given: [place("127.0.0.3", 6700)], taken: [] },
+  events: [
+    { seq: 3, atMs, event: "worker-started", id, place: address("127.0.0.3", 6700) },
+    { seq: 2, atMs, event: "topology-scheduled", id, given: [address("127.0.0.3", 6700)], taken: [] },
     {
       seq: 1,
       atMs: atMs - 1000,
@@ -158,8 +158,8 @@ export const recordedModel = {
     spout: { ":type": "spout", ":inputs": [] },
   },
   rates: new Map([
-    [edgeKey("spout", "default", "split"), 378],
-    [edgeKey("split", "default", "count"), 12_345],
+    [getEdgeKey("spout", "default", "split"), 378],
+    [getEdgeKey("split", "default", "count"), 12_345],
   ]),
   component: {
     id: "split",
@@ -205,13 +205,13 @@ export const recordedModel = {
     stat: { version: 3, numChildren: 2, dataLength: 6, ephemeralOwner: "0x0", mtime: "2026-11-25" },
   },
   logs: [{ host: "127.0.0.1", name: "nimbus.log", isDaemon: true, size: 1480, modifiedMs: 1 }],
-  classRoom: classPicture(classOf(30), boardSay("en")),
+  classViews: buildClassViews(createClass(30), getBoardTranslator("en")),
   lab: {
     labs: [
       { number: 1, title: "Five minutes", minutes: 5, state: "working" },
       { number: 2, title: "The word count and its traps", minutes: 25, state: "new" },
     ],
-    underWay: {
+    activeLab: {
       number: 1,
       title: "Five minutes",
       folder: "lab-1-five-minutes",

@@ -7,7 +7,7 @@ import { describe, it } from "node:test";
 import fc from "fast-check";
 import { parseClusterFile } from "../../../provision/index.ts";
 import type { Answers } from "../../../src/tui/wizard/answers.ts";
-import { type Draft, draftOf, keepsTheRest } from "../../../src/tui/wizard/draft.ts";
+import { canEditInPlace, createDraft, type Draft } from "../../../src/tui/wizard/draft.ts";
 
 const own = `# Ours, of room 12.
 name: blue # not green
@@ -20,24 +20,24 @@ storm:
 
 describe("a cluster.yaml that is edited in the wizard", () => {
   it("supplies the initial answers", async () => {
-    const { start } = await draft(own);
+    const { start } = await parseDraft(own);
     assert.deepEqual([start.name, start.supervisors, start.slots, start.zookeeper], ["blue", 3, 2, 3]);
   });
 
   it("stays as it is, byte for byte, when nothing is changed", async () => {
-    const { fileOf, start } = await draft(own);
+    const { fileOf, start } = await parseDraft(own);
     assert.equal(fileOf(start), own);
   });
 
   it("gets the changed values, and keeps its comments and other keys", async () => {
-    const { fileOf, commandOf, start } = await draft(own);
+    const { fileOf, commandOf, start } = await parseDraft(own);
     const answers = { ...start, slots: 5, drpc: 0, ending: "up" } as const;
     assert.equal(fileOf(answers), `${own.replace("slots: 2", "slots: 5")}drpc:\n  count: 0\n`);
     assert.equal(commandOf(answers).join(" "), "storm-lab init --edit --yes --file lab.yaml --slots 5 --drpc 0 --up");
   });
 
   it("keeps the number of supervisors that its hosts implied when the target changes", async () => {
-    const { fileOf, start } = await draft("target: ssh\nhosts: [a, b, c, d]\n");
+    const { fileOf, start } = await parseDraft("target: ssh\nhosts: [a, b, c, d]\n");
     assert.equal(start.supervisors, 3);
     assert.equal(fileOf(start), "target: ssh\nhosts: [a, b, c, d]\n");
     const answers = { ...start, target: "processes" } as const;
@@ -45,7 +45,7 @@ describe("a cluster.yaml that is edited in the wizard", () => {
   });
 
   it("parses back to the given answers, whatever they are, and keeps its comments", async () => {
-    const { fileOf, specOf, start } = await draft(own);
+    const { fileOf, specOf, start } = await parseDraft(own);
     const answers: fc.Arbitrary<Answers> = fc.record({
       target: fc.constantFrom("processes", "containers"),
       engine: fc.constant(start.engine),
@@ -73,27 +73,27 @@ describe("a cluster.yaml that is edited in the wizard", () => {
 
   it("keeps the short form for Apache's ZooKeeper as written, and changes it with the engine", async () => {
     const short = "zookeeper: apache # as at work\npace: storm\n";
-    const { fileOf, specOf, start } = await draft(short);
+    const { fileOf, specOf, start } = await parseDraft(short);
     assert.equal(fileOf({ ...start, pace: "classroom" }), short.replace("storm", "classroom"));
     for (const answers of [
       { ...start, zookeeper: 1 },
       { ...start, engine: "apache-storm" as const },
     ])
       assert.deepEqual(await parseClusterFile(fileOf(answers), "lab.yaml"), specOf(answers));
-    const back = await draft("engine: apache-storm\nzookeeper: apache\n");
+    const back = await parseDraft("engine: apache-storm\nzookeeper: apache\n");
     const ours = await parseClusterFile(back.fileOf({ ...back.start, engine: "storm-lab" }), "lab.yaml");
     assert.deepEqual([ours.engine, ours.zookeeper.engine], ["storm-lab", "storm-lab"]);
-    assert.equal(await keepsTheRest(back), true);
+    assert.equal(await canEditInPlace(back), true);
   });
 
   it("is refused if YAML anchors link its values", async () => {
-    assert.equal(await keepsTheRest(await draft(own)), true);
-    assert.equal(await keepsTheRest(await draft("")), true);
-    assert.equal(await keepsTheRest(await draft("drpc: &one { count: 1 }\nui: *one\n")), false);
-    assert.equal(await keepsTheRest(await draft("drpc: { count: &n 1 }\nui: { count: *n }\n")), false);
+    assert.equal(await canEditInPlace(await parseDraft(own)), true);
+    assert.equal(await canEditInPlace(await parseDraft("")), true);
+    assert.equal(await canEditInPlace(await parseDraft("drpc: &one { count: 1 }\nui: *one\n")), false);
+    assert.equal(await canEditInPlace(await parseDraft("drpc: { count: &n 1 }\nui: { count: *n }\n")), false);
   });
 });
 
-async function draft(text: string): Promise<Draft> {
-  return draftOf(text, await parseClusterFile(text, "lab.yaml"), "lab.yaml");
+async function parseDraft(text: string): Promise<Draft> {
+  return createDraft(text, await parseClusterFile(text, "lab.yaml"), "lab.yaml");
 }

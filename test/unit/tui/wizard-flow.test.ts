@@ -4,34 +4,40 @@ import { describe, it } from "node:test";
 import fc from "fast-check";
 import { parseClusterFile } from "../../../provision/index.ts";
 import {
-  answersWith,
-  commandOf,
+  computeFootprint,
   defaultAnswers,
-  fileOf,
-  footprintOf,
-  specOf,
+  mergeAnswers,
+  toClusterFileText,
+  toClusterSpec,
+  toCommandLine,
 } from "../../../src/tui/wizard/answers.ts";
-import { answersGiven } from "../../../src/tui/wizard/flags.ts";
-import { beginFlow, currentQuestion, type Flow, replied } from "../../../src/tui/wizard/flow.ts";
-import { freeName, questions } from "../../../src/tui/wizard/questions.ts";
-import { wizardSay } from "../../../src/tui/wizard/texts.ts";
+import { parseAnswerFlags } from "../../../src/tui/wizard/flags.ts";
+import { applyReply, beginFlow, type Flow, getCurrentQuestion } from "../../../src/tui/wizard/flow.ts";
+import { findFreeName, questions } from "../../../src/tui/wizard/questions.ts";
+import { getWizardTranslator } from "../../../src/tui/wizard/texts.ts";
 
-const say = wizardSay("en", false);
-const surroundings = { freeBlock: 12_200, classicFault: null, programFault: null, homes: ["/home/me"], isThere: false };
+const t = getWizardTranslator("en", false);
+const surroundings = {
+  freeBlock: 12_200,
+  classicFault: null,
+  programFault: null,
+  homes: ["/home/me"],
+  clusterExists: false,
+};
 const overSsh = { target: "ssh", hosts: "node1,student@10.0.0.2:2222,node3" } as const;
 
 describe("the flow of the wizard", () => {
   it("has seven questions for one machine, each with a valid default", () => {
     let flow = begin();
     assert.equal(flow.asked.length, 7);
-    while (currentQuestion(flow) !== null) flow = answer(flow, currentQuestion(flow)?.textOf(flow.answers) ?? "");
+    while (getCurrentQuestion(flow) !== null) flow = answer(flow, getCurrentQuestion(flow)?.textOf(flow.answers) ?? "");
     assert.deepEqual(flow.answers, defaultAnswers);
   });
 
   it("offers only choices that pass its own validation", () => {
     for (const question of questions)
-      for (const { text } of question.choices(surroundings, defaultAnswers, say)) {
-        const read = question.read(text, defaultAnswers, say);
+      for (const { text } of question.choices(surroundings, defaultAnswers, t)) {
+        const read = question.read(text, defaultAnswers, t);
         assert.ok(!("fault" in read), `${question.key}: ${text}`);
         assert.equal(question.textOf(read), text);
       }
@@ -43,16 +49,16 @@ describe("the flow of the wizard", () => {
     assert.match(flow.fault ?? "", /1 to 32 of a-z/);
     assert.deepEqual(flow.answers, defaultAnswers);
     const sizes = answer(answer(answer(begin(), "processes"), "mine"), "3 1 2");
-    assert.equal(currentQuestion(sizes)?.key, "sizes");
+    assert.equal(getCurrentQuestion(sizes)?.key, "sizes");
     assert.match(sizes.fault ?? "", /such as 3 1 2x4/);
   });
 
   it("goes back with the previous answer filled in, but not past the first question", () => {
     const there = answer(answer(answer(begin(), "processes"), "mine"), "5 2 4x2");
-    const back = replied(there, { kind: "back" }, say);
-    assert.equal(currentQuestion(back)?.key, "sizes");
-    assert.equal(currentQuestion(back)?.textOf(back.answers), "5 2 4x2");
-    assert.equal(replied(begin(), { kind: "back" }, say).at, 0);
+    const back = applyReply(there, { kind: "back" }, t);
+    assert.equal(getCurrentQuestion(back)?.key, "sizes");
+    assert.equal(getCurrentQuestion(back)?.textOf(back.answers), "5 2 4x2");
+    assert.equal(applyReply(begin(), { kind: "back" }, t).at, 0);
   });
 
   it("skips questions that flags have answered, and lets no answer override a flag", () => {
@@ -72,30 +78,30 @@ describe("the flow of the wizard", () => {
     assert.match(answer(home, "3 1 4x4").fault ?? "", /you have 4 hosts, but this needs 5/);
     assert.match(answer(answer(begin(), "ssh"), "node1,node1").fault ?? "", /node1 is in the list twice/);
     assert.match(answer(answer(begin(), "ssh"), "a b@").fault ?? "", /write names or addresses/);
-    assert.equal(answer(replied(flow, { kind: "back" }, say), "a,b,c,d").answers.supervisors, 3);
+    assert.equal(answer(applyReply(flow, { kind: "back" }, t), "a,b,c,d").answers.supervisors, 3);
   });
 
   it("infers the ssh target and the number of nodes from --hosts", async () => {
-    const file = await fileByFlags(["--hosts", overSsh.hosts, "--home", "/home/me"]);
+    const file = await buildFileFromFlags(["--hosts", overSsh.hosts, "--home", "/home/me"]);
     assert.match(
       file,
       /^target: ssh$[\s\S]*^hosts:\n {2}- node1\n {2}- \{ host: 10\.0\.0\.2, user: student, port: 2222 \}\n {2}- node3$/m,
     );
     assert.match(file, /^home: \/home\/me$/m);
     assert.equal((await parseClusterFile(file, "cluster.yaml")).supervisors.count, 2);
-    await assert.rejects(fileByFlags(["--hosts", "a", "--target", "containers"]), { code: "SL-USAGE" });
-    await assert.rejects(fileByFlags(["--hosts", "a b@"]), { code: "SL-USAGE" });
+    await assert.rejects(buildFileFromFlags(["--hosts", "a", "--target", "containers"]), { code: "SL-USAGE" });
+    await assert.rejects(buildFileFromFlags(["--hosts", "a b@"]), { code: "SL-USAGE" });
   });
 
   it("gives a valid file, and the same bytes by flags, after any sequence of answers and steps back", async () => {
     await fc.assert(
-      fc.asyncProperty(fc.array(fc.option(text(), { freq: 4 }), { maxLength: 40 }), async (steps) => {
+      fc.asyncProperty(fc.array(fc.option(arbitraryText(), { freq: 4 }), { maxLength: 40 }), async (steps) => {
         let flow = begin();
         for (const step of steps)
-          flow = step === null ? replied(flow, { kind: "back" }, say) : answer(flow, step.trim());
-        const file = fileOf(flow.answers);
-        assert.deepEqual(await parseClusterFile(file, "cluster.yaml"), specOf(flow.answers));
-        assert.equal(await fileByFlags(commandOf(flow.answers)), file);
+          flow = step === null ? applyReply(flow, { kind: "back" }, t) : answer(flow, step.trim());
+        const file = toClusterFileText(flow.answers);
+        assert.deepEqual(await parseClusterFile(file, "cluster.yaml"), toClusterSpec(flow.answers));
+        assert.equal(await buildFileFromFlags(toCommandLine(flow.answers)), file);
       }),
     );
   });
@@ -103,11 +109,11 @@ describe("the flow of the wizard", () => {
 
 describe("the estimate of memory", () => {
   it("grows with every daemon and every slot", () => {
-    const usual = footprintOf(defaultAnswers);
+    const usual = computeFootprint(defaultAnswers);
     assert.equal(usual.processes, 8);
     for (const key of ["zookeeper", "nimbus", "supervisors", "drpc", "ui"] as const)
-      assert.ok(footprintOf({ ...defaultAnswers, [key]: defaultAnswers[key] + 1 }).idleMb > usual.idleMb, key);
-    const more = footprintOf({ ...defaultAnswers, slots: defaultAnswers.slots + 1 });
+      assert.ok(computeFootprint({ ...defaultAnswers, [key]: defaultAnswers[key] + 1 }).idleMb > usual.idleMb, key);
+    const more = computeFootprint({ ...defaultAnswers, slots: defaultAnswers.slots + 1 });
     assert.equal(more.idleMb, usual.idleMb);
     assert.ok(more.fullMb > usual.fullMb);
   });
@@ -115,9 +121,9 @@ describe("the estimate of memory", () => {
 
 describe("choosing an unused name", () => {
   it("appends a number to a name that is taken", () => {
-    assert.equal(freeName([], "a"), "a");
-    assert.equal(freeName(["b"], "a"), "a");
-    assert.equal(freeName(["a", "a-2"], "a"), "a-3");
+    assert.equal(findFreeName([], "a"), "a");
+    assert.equal(findFreeName(["b"], "a"), "a");
+    assert.equal(findFreeName(["a", "a-2"], "a"), "a-3");
   });
 });
 
@@ -126,15 +132,15 @@ function begin(): Flow {
 }
 
 function answer(flow: Flow, text: string): Flow {
-  return replied(flow, { kind: "answer", text }, say);
+  return applyReply(flow, { kind: "answer", text }, t);
 }
 
 /** Texts that people type: right, almost right and wrong ones. */
-function text(): fc.Arbitrary<string> {
+function arbitraryText(): fc.Arbitrary<string> {
   const numbers = fc.tuple(fc.nat(10), fc.nat(6), fc.nat(40), fc.nat(60));
   return fc.oneof(
     fc.constantFrom(
-      ...questions.flatMap((question) => question.choices(surroundings, defaultAnswers, say)).map((c) => c.text),
+      ...questions.flatMap((question) => question.choices(surroundings, defaultAnswers, t)).map((c) => c.text),
     ),
     numbers.map(([zookeeper, nimbus, supervisors, slots]) => `${zookeeper} ${nimbus} ${supervisors}x${slots}`),
     fc.stringMatching(/^[a-z0-9-]{0,34}$/),
@@ -145,11 +151,11 @@ function text(): fc.Arbitrary<string> {
 }
 
 /** Reads these arguments like the command line. */
-async function fileByFlags(words: readonly string[]): Promise<string> {
+async function buildFileFromFlags(args: readonly string[]): Promise<string> {
   const options: Record<string, string | boolean> = {};
-  for (const [index, word] of words.entries())
-    if (word.startsWith("--"))
-      options[word.slice(2)] = words[index + 1]?.startsWith("--") === false ? (words[index + 1] ?? "") : true;
+  for (const [index, arg] of args.entries())
+    if (arg.startsWith("--"))
+      options[arg.slice(2)] = args[index + 1]?.startsWith("--") === false ? (args[index + 1] ?? "") : true;
   const runtime = undefined as never; // only --ports free looks at the world
-  return fileOf(answersWith(defaultAnswers, await answersGiven(runtime, options)));
+  return toClusterFileText(mergeAnswers(defaultAnswers, await parseAnswerFlags(runtime, options)));
 }

@@ -3,55 +3,55 @@ import assert from "node:assert/strict";
 import { EventEmitter } from "node:events";
 import { describe, it } from "node:test";
 import type { Timers } from "../../../src/base/index.ts";
-import { Keys, type TerminalInput } from "../../../src/tui/wizard/keys.ts";
+import { KeyRouter, type TerminalInput } from "../../../src/tui/wizard/keys.ts";
 
 describe("the wizard's key reader", () => {
   it("passes typed-ahead input to the question that it is meant for", () => {
-    const desk = new Desk();
-    desk.press("a\rb\r");
-    assert.deepEqual(desk.ask(), ["a", "\r"]);
-    assert.deepEqual(desk.ask(), ["b", "\r"]);
-    assert.deepEqual(desk.ask(), []);
+    const harness = new PromptHarness();
+    harness.press("a\rb\r");
+    assert.deepEqual(harness.openPrompt(), ["a", "\r"]);
+    assert.deepEqual(harness.openPrompt(), ["b", "\r"]);
+    assert.deepEqual(harness.openPrompt(), []);
   });
 
   it("distinguishes esc from an arrow key, also when the sequence arrives in two chunks", () => {
-    const desk = new Desk();
-    const seen = desk.ask();
-    desk.press("\u001b");
-    desk.press("[B");
+    const harness = new PromptHarness();
+    const seen = harness.openPrompt();
+    harness.press("\u001b");
+    harness.press("[B");
     assert.deepEqual(seen, ["\u001b[B"]);
-    desk.press("\u001b");
-    assert.deepEqual(desk.ends, []);
-    desk.pass();
-    assert.deepEqual(desk.ends, ["back"]);
+    harness.press("\u001b");
+    assert.deepEqual(harness.ends, []);
+    harness.passTime();
+    assert.deepEqual(harness.ends, ["back"]);
     assert.deepEqual(seen, ["\u001b[B"]);
   });
 
   it("ends a prompt on ? or Ctrl-C, and lets Ctrl-C overtake queued input", () => {
-    const desk = new Desk();
-    const seen = desk.ask();
-    desk.press("a?");
-    assert.deepEqual([seen, desk.ends], [["a"], ["help"]]);
-    desk.press("x\ry\u0003");
-    assert.deepEqual(desk.ask(), []);
-    assert.deepEqual(desk.ends, ["help", "interrupted"]);
+    const harness = new PromptHarness();
+    const seen = harness.openPrompt();
+    harness.press("a?");
+    assert.deepEqual([seen, harness.ends], [["a"], ["help"]]);
+    harness.press("x\ry\u0003");
+    assert.deepEqual(harness.openPrompt(), []);
+    assert.deepEqual(harness.ends, ["help", "interrupted"]);
   });
 
   it("leaves raw mode and removes its listener when it is closed", () => {
-    const desk = new Desk();
-    assert.equal(desk.raw, true);
-    desk.keys.close();
-    assert.equal(desk.raw, false);
-    assert.equal(desk.input.listenerCount("data"), 0);
+    const harness = new PromptHarness();
+    assert.equal(harness.raw, true);
+    harness.keys.close();
+    assert.equal(harness.raw, false);
+    assert.equal(harness.input.listenerCount("data"), 0);
   });
 });
 
 /** A keyboard and a clock that do nothing until the test says so. */
-class Desk {
+class PromptHarness {
   readonly input = new EventEmitter();
   readonly ends: string[] = [];
   raw = false;
-  readonly keys: Keys;
+  readonly keys: KeyRouter;
   private due: Array<() => void> = [];
 
   constructor() {
@@ -64,7 +64,7 @@ class Desk {
       return { cancel: () => (this.due = this.due.filter((one) => one !== callback)) };
     };
     const timers = { after, soon: (callback: () => void) => callback() } as unknown as Timers;
-    this.keys = new Keys(input, timers);
+    this.keys = new KeyRouter(input, timers);
   }
 
   press(text: string): void {
@@ -72,7 +72,7 @@ class Desk {
   }
 
   /** Opens a prompt, and returns the list of what it gets. */
-  ask(): string[] {
+  openPrompt(): string[] {
     const seen: string[] = [];
     const prompt = new EventEmitter();
     prompt.on("data", (bytes: Uint8Array) => seen.push(new TextDecoder().decode(bytes)));
@@ -80,7 +80,7 @@ class Desk {
     return seen;
   }
 
-  pass(): void {
+  passTime(): void {
     for (const callback of this.due.splice(0)) callback();
   }
 }

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { SimulatedWorld } from "../../../src/base/index.ts";
 import { LocalState } from "../../../src/state/index.ts";
-import { liveWorkers } from "../../../src/ui/live-workers.ts";
+import { findLiveWorkers } from "../../../src/ui/live-workers.ts";
 import { LSWorkerHeartbeat } from "../../../src/wire/thrift/index.ts";
 
 const local = "/storm-local";
@@ -14,37 +14,37 @@ describe("a node's live workers", () => {
     const { runtime } = world.start({ host: "node1" });
     const worker = world.start({ host: "node1" });
     const elsewhere = world.start({ host: "node2" });
-    const done = <T>(promise: Promise<T>) => world.finish(promise, { what: "the disk" });
-    const live = () => done(liveWorkers(runtime, local, 30_000));
-    assert.deepEqual(await live(), { ids: new Set(), slots: new Set() }, "a node without any");
+    const finish = <T>(promise: Promise<T>) => world.finish(promise, { what: "the disk" });
+    const findLive = () => finish(findLiveWorkers(runtime, local, 30_000));
+    assert.deepEqual(await findLive(), { ids: new Set(), slots: new Set() }, "a node without any");
 
-    const home = async (id: string, files: Readonly<Record<string, string>>): Promise<void> => {
+    const writeWorkerHome = async (id: string, files: Readonly<Record<string, string>>): Promise<void> => {
       for (const folder of ["pids", "heartbeats"])
-        await done(runtime.fs.makeDirectory(`${local}/workers/${id}/${folder}`));
+        await finish(runtime.fs.makeDirectory(`${local}/workers/${id}/${folder}`));
       for (const [name, text] of Object.entries({ port: "6700\n", topology: `${id}-1-1\n`, ...files }))
-        await done(runtime.fs.writeFile(`${local}/workers/${id}/${name}`, Buffer.from(text)));
+        await finish(runtime.fs.writeFile(`${local}/workers/${id}/${name}`, Buffer.from(text)));
     };
-    const identity = runtime.processes.identity(worker.pid) ?? "";
-    const beat = (id: string, agoSecs: number) => {
+    const identity = runtime.processes.getIdentity(worker.pid) ?? "";
+    const writeBeat = (id: string, agoSecs: number) => {
       const time_secs = Math.floor(runtime.clock.nowMs() / 1000) - agoSecs;
       const state = new LocalState(runtime, `${local}/workers/${id}/heartbeats`);
       const value = { time_secs, topology_id: `${id}-2-2`, executors: [], port: 6701 };
-      return done(state.put("worker-heartbeat", LSWorkerHeartbeat, value));
+      return finish(state.put("worker-heartbeat", LSWorkerHeartbeat, value));
     };
-    await home("runs", { [`pids/${worker.pid}`]: identity });
-    await home("another-has-its-pid", { [`pids/${worker.pid}`]: "somebody else" });
-    await home("ended", { "pids/4000000": "gone" });
-    await home("launched", {});
-    await home("beats", { "pids/4000000": "gone" });
-    await beat("beats", 20);
-    await home("silent", { "pids/4000000": "gone" });
-    await beat("silent", 31);
-    assert.deepEqual(await live(), {
+    await writeWorkerHome("runs", { [`pids/${worker.pid}`]: identity });
+    await writeWorkerHome("another-has-its-pid", { [`pids/${worker.pid}`]: "somebody else" });
+    await writeWorkerHome("ended", { "pids/4000000": "gone" });
+    await writeWorkerHome("launched", {});
+    await writeWorkerHome("beats", { "pids/4000000": "gone" });
+    await writeBeat("beats", 20);
+    await writeWorkerHome("silent", { "pids/4000000": "gone" });
+    await writeBeat("silent", 31);
+    assert.deepEqual(await findLive(), {
       ids: new Set(["beats", "launched", "runs"]),
       slots: new Set(["beats-1-1/6700", "beats-2-2/6701", "launched-1-1/6700", "runs-1-1/6700"]),
     });
     world.kill(worker.pid);
-    assert.deepEqual((await live()).ids, new Set(["beats", "launched"]));
+    assert.deepEqual((await findLive()).ids, new Set(["beats", "launched"]));
     world.kill(elsewhere.pid);
   });
 });

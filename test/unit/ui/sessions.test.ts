@@ -1,7 +1,7 @@
 /** Reads ZooKeeper's sessions from the answers of `cons` and `dump`. */
 import assert from "node:assert/strict";
 import { it } from "node:test";
-import { ephemeralsOf, sessionsOf } from "../../../src/ui/sessions.ts";
+import { parseEphemerals, parseSessions } from "../../../src/ui/sessions.ts";
 
 /** Apache ZooKeeper 3.8 writes the same lines. */
 const cons = [
@@ -27,11 +27,11 @@ const dump = [
 ].join("\n");
 
 it("a session is listed with its client, timeout and ephemeral znodes; four-letter-word clients are not", () => {
-  const ephemerals = new Map(ephemeralsOf(dump));
+  const ephemerals = new Map(parseEphemerals(dump));
   assert.deepEqual([...ephemerals.keys()], ["0x1a284010dc30001"]);
   const paths = ["/storm/nimbuses/127.0.0.1:6627", "/storm/leader-lock/latch-0000000000"];
   const server = "127.0.0.1:8001";
-  assert.deepEqual(sessionsOf(server, cons, ephemerals), [
+  assert.deepEqual(parseSessions(server, cons, ephemerals), [
     { id: "0x1a284010dc30001", server, client: "127.0.0.1:53568", timeoutMs: 5000, ephemerals: paths },
     { id: "0x2", server, client: "0:0:0:0:0:0:0:1:53416", timeoutMs: 30_000, ephemerals: [] },
   ]);

@@ -3,10 +3,10 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import * as z from "zod";
-import { urlEncoded } from "../../../src/base/index.ts";
+import { urlEncode } from "../../../src/base/index.ts";
 import { findSchemaError, integer, toJsonSchema } from "../../../src/client/ui-api/index.ts";
-import { decimals, genericText, uptimeText, windowText } from "../../../src/ui/rest/pretty.ts";
-import { pathParams } from "../../../src/ui/rest/route.ts";
+import { formatDecimals, formatGenericResources, formatUptime, formatWindow } from "../../../src/ui/rest/pretty.ts";
+import { matchPath } from "../../../src/ui/rest/route.ts";
 
 describe("a JSON validator", () => {
   const shape = z.strictObject({
@@ -48,25 +48,25 @@ describe("a JSON validator", () => {
 
 describe("a route pattern", () => {
   it("extracts parameters, and does not match empty or extra segments", () => {
-    assert.deepEqual(pathParams("topology/{id}/kill/{wait}", ["topology", "a/b", "kill", "0"]), {
+    assert.deepEqual(matchPath("topology/{id}/kill/{wait}", ["topology", "a/b", "kill", "0"]), {
       id: "a/b",
       wait: "0",
     });
-    assert.equal(pathParams("topology/{id}", ["topology", ""]), null);
-    assert.equal(pathParams("topology/{id}", ["topology", "x", "y"]), null);
+    assert.equal(matchPath("topology/{id}", ["topology", ""]), null);
+    assert.equal(matchPath("topology/{id}", ["topology", "x", "y"]), null);
   });
 });
 
 describe("formatted durations, numbers and resources", () => {
   it("match those of Storm's UI", () => {
-    const texts = [0, 5, 60, 3600, 93_784, 86_400].map(uptimeText);
+    const texts = [0, 5, 60, 3600, 93_784, 86_400].map(formatUptime);
     assert.deepEqual(texts, ["", "5s", "1m 0s", "1h 0m 0s", "1d 2h 3m 4s", "1d 0h 0m 0s"]);
-    assert.deepEqual([windowText("600"), windowText(":all-time")], ["10m 0s", "All time"]);
-    assert.deepEqual([decimals(1.23456), decimals(undefined)], ["1.235", "0"]);
+    assert.deepEqual([formatWindow("600"), formatWindow(":all-time")], ["10m 0s", "All time"]);
+    assert.deepEqual([formatDecimals(1.23456), formatDecimals(undefined)], ["1.235", "0"]);
     const resources = new Map(Object.entries({ net: 0.5, "memory.mb": 3, "gpu.count": 2 }));
-    assert.equal(genericText(resources), "gpu.count=2.0 net=0.5");
-    assert.equal(genericText(resources, new Map([["gpu.count", 2]])), "gpu.count=0.0 net=0.5");
-    assert.equal(genericText(undefined), "");
-    assert.equal(urlEncoded("a b/ü(~)*-._"), "a+b%2F%C3%BC%28%7E%29*-._");
+    assert.equal(formatGenericResources(resources), "gpu.count=2.0 net=0.5");
+    assert.equal(formatGenericResources(resources, new Map([["gpu.count", 2]])), "gpu.count=0.0 net=0.5");
+    assert.equal(formatGenericResources(undefined), "");
+    assert.equal(urlEncode("a b/ü(~)*-._"), "a+b%2F%C3%BC%28%7E%29*-._");
   });
 });

@@ -2,10 +2,10 @@
 import assert from "node:assert/strict";
 import { it } from "node:test";
 import type { TupleStep } from "../../../src/state/index.ts";
-import { treesOf } from "../../../src/ui/tuple-trees.ts";
+import { buildTrees } from "../../../src/ui/tuple-trees.ts";
 
 const root = "aa";
-const emitted = (id: string, anchors: string[], toComponent: string, timeMs: number): TupleStep => ({
+const createEmit = (id: string, anchors: string[], toComponent: string, timeMs: number): TupleStep => ({
   step: "emitted",
   root,
   id,
@@ -24,7 +24,7 @@ const end = (step: "executed" | "acked" | "failed", id: string, timeMs: number):
   id,
   timeMs,
 });
-const ofRoot = (step: "rooted" | "completed" | "given-up", timeMs: number, of = root): TupleStep => ({
+const createRootStep = (step: "rooted" | "completed" | "given-up", timeMs: number, of = root): TupleStep => ({
   step,
   root: of,
   component: "spout",
@@ -33,20 +33,20 @@ const ofRoot = (step: "rooted" | "completed" | "given-up", timeMs: number, of = 
   timeMs,
 });
 
-const spoutSide = [ofRoot("rooted", 100), emitted("s", [], "split", 100.1)];
+const spoutSide = [createRootStep("rooted", 100), createEmit("s", [], "split", 100.1)];
 const boltSide = [
   end("executed", "s", 100.5),
-  emitted("b", ["s"], "count", 100.7),
-  emitted("a", ["s"], "count", 100.6),
+  createEmit("b", ["s"], "count", 100.7),
+  createEmit("a", ["s"], "count", 100.6),
   end("acked", "s", 100.8),
 ];
-const workers = (...more: TupleStep[]) => [
+const createWorkerSteps = (...more: TupleStep[]) => [
   { worker: "n1:6700", steps: [...spoutSide, ...more] },
   { worker: "n2:6701", steps: boltSide },
 ];
 
 it("a tuple tree is assembled from the traces of all workers, in emit order", () => {
-  const [tree] = treesOf(workers());
+  const [tree] = buildTrees(createWorkerSteps());
   assert.deepEqual(
     [tree?.root, tree?.messageId, tree?.worker, tree?.startMs, tree?.end, tree?.endMs],
     [root, "m1", "n1:6700", 100, null, null],
@@ -62,17 +62,17 @@ it("a tuple tree is assembled from the traces of all workers, in emit order", ()
 });
 
 it("a tuple tree records its outcome, and which tuple failed", () => {
-  const [tree] = treesOf(workers(end("failed", "a", 101), ofRoot("given-up", 102)));
+  const [tree] = buildTrees(createWorkerSteps(end("failed", "a", 101), createRootStep("given-up", 102)));
   assert.deepEqual([tree?.end, tree?.endMs], ["given-up", 102]);
   assert.equal(tree?.tuples.find(({ id }) => id === "a")?.settled, "failed");
-  assert.equal(treesOf(workers(ofRoot("completed", 103)))[0]?.end, "completed");
+  assert.equal(buildTrees(createWorkerSteps(createRootStep("completed", 103)))[0]?.end, "completed");
 });
 
 it("tuple trees are listed newest first, and one without its root is omitted", () => {
-  const later = { worker: "n1:6700", steps: [ofRoot("rooted", 200, "bb"), end("acked", "x", 201)] };
+  const later = { worker: "n1:6700", steps: [createRootStep("rooted", 200, "bb"), end("acked", "x", 201)] };
   assert.deepEqual(
-    treesOf([...workers(), later]).map((tree) => tree.root),
+    buildTrees([...createWorkerSteps(), later]).map((tree) => tree.root),
     ["bb", root],
   );
-  assert.deepEqual(treesOf([{ worker: "n2:6701", steps: boltSide }]), []);
+  assert.deepEqual(buildTrees([{ worker: "n2:6701", steps: boltSide }]), []);
 });

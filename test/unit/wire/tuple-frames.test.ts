@@ -4,23 +4,23 @@ import { test } from "node:test";
 import fc from "fast-check";
 import { isStormLabError } from "../../../src/base/index.ts";
 import {
+  encodeHelloFrame,
+  encodePressureFrame,
   FrameReader,
   FrameWriter,
-  helloFrame,
-  pressureFrame,
   readHeader,
   readPressure,
   stampFrame,
 } from "../../../src/wire/tuple/index.ts";
-import { addressed, rowOf } from "../../kit/addressed-tuple.ts";
+import { createAddressedTuple, toTupleRow } from "../../kit/addressed-tuple.ts";
 
 const identity = { topology: 0x11223344, session: 0x55667788, sender: 3 };
 
 type Row = [number, number, number, number, number, number, number, readonly number[] | null, readonly unknown[]];
 
-function frameOf(rows: readonly Row[]): Uint8Array {
+function encodeFrame(rows: readonly Row[]): Uint8Array {
   const writer = new FrameWriter(identity);
-  for (const row of rows) writer.append(addressed(...row));
+  for (const row of rows) writer.append(createAddressedTuple(...row));
   assert.equal(writer.count, rows.length);
   const expected = writer.approximateBytes;
   const frame = writer.finish();
@@ -29,15 +29,15 @@ function frameOf(rows: readonly Row[]): Uint8Array {
   return frame;
 }
 
-function rowsOf(frame: Uint8Array): Row[] {
+function decodeRows(frame: Uint8Array): Row[] {
   const rows: Row[] = [];
-  new FrameReader().read(frame, { tuple: (tuple) => rows.push(rowOf(tuple)) });
+  new FrameReader().read(frame, { onTuple: (tuple) => rows.push(toTupleRow(tuple)) });
   return rows;
 }
 
 /** Returns a frame with one tuple, whose only value has these bytes, in hexadecimal. */
-function frameWithValue(hex: string): Uint8Array {
-  const head = frameOf([[1, 1, 0, 0, 0, 0, 0, null, [0]]]).subarray(0, -1);
+function encodeFrameWithValue(hex: string): Uint8Array {
+  const head = encodeFrame([[1, 1, 0, 0, 0, 0, 0, null, [0]]]).subarray(0, -1);
   return Buffer.concat([head, Buffer.from(hex.replaceAll(" ", ""), "hex")]);
 }
 
@@ -61,16 +61,18 @@ const goldenRows: Row[] = [
 
 test("a frame's bytes match the specified layout", () => {
   const bytes = Buffer.from(golden.replaceAll(" ", ""), "hex");
-  const frame = frameOf(goldenRows);
+  const frame = encodeFrame(goldenRows);
   stampFrame(frame, 2, 5);
   assert.equal(Buffer.from(frame).toString("hex"), bytes.toString("hex"));
-  assert.deepEqual(rowsOf(bytes), goldenRows);
+  assert.deepEqual(decodeRows(bytes), goldenRows);
   assert.deepEqual(readHeader(bytes), { ...identity, kind: "tuples", connection: 2, sequence: 5, count: 3 });
 });
 
 test("a tuple may have more than 65535 anchors, as from a large window", () => {
   const more = Array.from({ length: 4 * 70_000 }, (_, index) => index);
-  assert.deepEqual(rowsOf(frameOf([[1, 1, 1, 1, 1, 1, 1, more, ["sum"]]])), [[1, 1, 1, 1, 1, 1, 1, more, ["sum"]]]);
+  assert.deepEqual(decodeRows(encodeFrame([[1, 1, 1, 1, 1, 1, 1, more, ["sum"]]])), [
+    [1, 1, 1, 1, 1, 1, 1, more, ["sum"]],
+  ]);
 });
 
 test("tuples round-trip in order with their ids, whatever mixture a frame holds", () => {
@@ -88,30 +90,30 @@ test("tuples round-trip in order with their ids, whatever mixture a frame holds"
   );
   fc.assert(
     fc.property(fc.array(row, { maxLength: 40 }), (rows) => {
-      assert.deepStrictEqual(rowsOf(frameOf(rows)), rows);
+      assert.deepStrictEqual(decodeRows(encodeFrame(rows)), rows);
     }),
   );
 });
 
 test("a frame can be read at any offset of a larger buffer", () => {
-  const frame = frameOf(goldenRows);
+  const frame = encodeFrame(goldenRows);
   const larger = new Uint8Array(frame.length + 10);
   larger.set(frame, 3);
-  assert.deepEqual(rowsOf(larger.subarray(3, 3 + frame.length)), goldenRows);
+  assert.deepEqual(decodeRows(larger.subarray(3, 3 + frame.length)), goldenRows);
 });
 
 test("an untracked tuple uses no bytes for ids, and a repeated route none for the route", () => {
   const first: Row = [8, 4, 1, 0, 0, 0, 0, null, [1]];
   const tracked: Row = [8, 4, 1, 1, 2, 3, 4, null, [1]];
-  const one = frameOf([first]).length;
-  assert.equal(frameOf([first, first]).length - one, 6);
-  assert.equal(frameOf([first, tracked]).length - one, 22);
+  const one = encodeFrame([first]).length;
+  assert.equal(encodeFrame([first, first]).length - one, 6);
+  assert.equal(encodeFrame([first, tracked]).length - one, 22);
 });
 
 test("pressure and hello frames round-trip", () => {
   for (const tasks of [[], [5], [1, -1, 2 ** 31 - 1]])
-    assert.deepEqual(readPressure(pressureFrame(identity, tasks)), tasks);
-  const hello = helloFrame(identity);
+    assert.deepEqual(readPressure(encodePressureFrame(identity, tasks)), tasks);
+  const hello = encodeHelloFrame(identity);
   stampFrame(hello, 9, 10);
   assert.deepEqual(readHeader(hello), { ...identity, kind: "hello", connection: 9, sequence: 10, count: 0 });
 });
@@ -120,7 +122,7 @@ test("pressure and hello frames round-trip", () => {
 function receive(bytes: Uint8Array): "read" | "refused" {
   try {
     if (readHeader(bytes).kind === "pressure") readPressure(bytes);
-    else rowsOf(bytes);
+    else decodeRows(bytes);
     return "read";
   } catch (thrown) {
     if (isStormLabError(thrown, "SL-TUPLE-FRAME")) return "refused";
@@ -154,13 +156,13 @@ const rich: Row = [
 ];
 
 test("a frame that is truncated anywhere, or has trailing bytes, is rejected", () => {
-  const frame = frameOf([rich, [1, 2, 3, 0, 0, 0, 0, null, ["end"]]]);
+  const frame = encodeFrame([rich, [1, 2, 3, 0, 0, 0, 0, null, ["end"]]]);
   for (let length = 0; length < frame.length; length++) assert.equal(receive(frame.subarray(0, length)), "refused");
   assert.equal(receive(Buffer.concat([frame, Buffer.from([0])])), "refused", "bytes after the end");
 });
 
 test("random bytes and damaged frames either decode or throw SL-TUPLE-FRAME", () => {
-  const frame = frameOf([rich, rich]);
+  const frame = encodeFrame([rich, rich]);
   fc.assert(
     fc.property(fc.array(fc.tuple(fc.nat(frame.length - 1), fc.nat(255)), { minLength: 1, maxLength: 6 }), (damage) => {
       const bytes = Uint8Array.from(frame);
@@ -191,28 +193,28 @@ test("a length field that claims gigabytes is rejected without allocating memory
     "c900 ffffffff",
   ]) {
     const before = process.memoryUsage();
-    assert.throws(() => rowsOf(frameWithValue(value)), /it ends early|a bigint in it is malformed/);
+    assert.throws(() => decodeRows(encodeFrameWithValue(value)), /it ends early|a bigint in it is malformed/);
     const after = process.memoryUsage();
     assert.ok(after.heapUsed + after.arrayBuffers - before.heapUsed - before.arrayBuffers < 1e6, value);
   }
 });
 
 test("containers nested more than 64 deep are rejected", () => {
-  assert.throws(() => rowsOf(frameWithValue("cc01000000".repeat(100_000))), /nested more than 64 deep/);
-  assert.throws(() => rowsOf(frameWithValue("d000".repeat(100_000))), /a value that is no string/);
+  assert.throws(() => decodeRows(encodeFrameWithValue("cc01000000".repeat(100_000))), /nested more than 64 deep/);
+  assert.throws(() => decodeRows(encodeFrameWithValue("d000".repeat(100_000))), /a value that is no string/);
 });
 
 const long = "a sentence that is too long for a word";
-const rowWith = (...values: unknown[]): Row => [1, 1, 0, 0, 0, 0, 0, null, values];
+const createRow = (...values: unknown[]): Row => [1, 1, 0, 0, 0, 0, 0, null, values];
 
 test("a repeated long string is sent once in a frame, and then as a reference", () => {
-  assert.deepEqual(rowsOf(frameWithValue("cc 02000000 d0 07 83 666f78 d1 07")), [rowWith(["fox", "fox"])]);
-  assert.equal(frameOf([rowWith(long), rowWith(long)]).length - frameOf([rowWith(long)]).length, 5 + 2);
+  assert.deepEqual(decodeRows(encodeFrameWithValue("cc 02000000 d0 07 83 666f78 d1 07")), [createRow(["fox", "fox"])]);
+  assert.equal(encodeFrame([createRow(long), createRow(long)]).length - encodeFrame([createRow(long)]).length, 5 + 2);
 });
 
 test("strings that do not repeat are sent without reference numbers", () => {
-  const rows = Array.from({ length: 100 }, (_, index) => rowWith(`${long}${100 + index}`));
-  assert.equal(frameOf(rows).length - frameOf(rows.slice(1)).length, 5 + 1 + long.length + 3);
+  const rows = Array.from({ length: 100 }, (_, index) => createRow(`${long}${100 + index}`));
+  assert.equal(encodeFrame(rows).length - encodeFrame(rows.slice(1)).length, 5 + 1 + long.length + 3);
 });
 
 test("each frame can be read without the others, also after a refused tuple", () => {
@@ -226,11 +228,11 @@ test("each frame can be read without the others, also after a refused tuple", ()
     fc.property(tuples, (all) => {
       const good: unknown[][] = all.filter((values) => values.every((value) => typeof value === "string"));
       for (const values of all) {
-        const append = () => writer.append(addressed(...rowWith(...values)));
+        const append = () => writer.append(createAddressedTuple(...createRow(...values)));
         if (good.includes(values)) append();
         else assert.throws(append, { code: "SL-TUPLE-VALUE" });
       }
-      const read = rowsOf(writer.finish()).map((row) => row[8]);
+      const read = decodeRows(writer.finish()).map((row) => row[8]);
       assert.deepEqual(read, good);
     }),
   );
@@ -238,14 +240,14 @@ test("each frame can be read without the others, also after a refused tuple", ()
 
 test("a frame cannot refer to a string of another frame", () => {
   const reader = new FrameReader();
-  const read = (value: string) => reader.read(frameWithValue(value), { tuple: () => {} });
+  const read = (value: string) => reader.read(encodeFrameWithValue(value), { onTuple: () => {} });
   assert.throws(() => read("d0 07 83 666f78 00"), /goes on after/);
   assert.throws(() => read("d1 07"), /no string with the number 7/);
 });
 
 test("a received object with a __proto__ key cannot change a prototype", () => {
   const evil: unknown = JSON.parse('{"__proto__": {"polluted": true}}');
-  const [row] = rowsOf(frameOf([[1, 2, 3, 0, 0, 0, 0, null, [evil]]]));
+  const [row] = decodeRows(encodeFrame([[1, 2, 3, 0, 0, 0, 0, null, [evil]]]));
   const received = row?.[8][0];
   assert.ok(typeof received === "object" && received !== null);
   assert.equal(Object.getPrototypeOf(received), Object.prototype);
@@ -257,8 +259,8 @@ test("an error thrown by the tuple sink propagates unchanged", () => {
   const mine = new Error("mine");
   assert.throws(
     () =>
-      new FrameReader().read(frameOf(goldenRows), {
-        tuple: () => {
+      new FrameReader().read(encodeFrame(goldenRows), {
+        onTuple: () => {
           throw mine;
         },
       }),

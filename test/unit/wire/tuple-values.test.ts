@@ -4,16 +4,16 @@ import { test } from "node:test";
 import fc from "fast-check";
 import { isStormLabError } from "../../../src/base/index.ts";
 import { FrameReader, FrameWriter } from "../../../src/wire/tuple/index.ts";
-import { addressed } from "../../kit/addressed-tuple.ts";
+import { createAddressedTuple } from "../../kit/addressed-tuple.ts";
 
 const identity = { topology: 7, session: 8, sender: 9 };
 
 function roundTrip(values: readonly unknown[]): readonly unknown[] {
   const writer = new FrameWriter(identity);
-  writer.append(addressed(1, 2, 3, 0, 0, 0, 0, null, values));
+  writer.append(createAddressedTuple(1, 2, 3, 0, 0, 0, 0, null, values));
   let received: readonly unknown[] | undefined;
   new FrameReader().read(writer.finish(), {
-    tuple: ({ values }) => {
+    onTuple: ({ values }) => {
       received = values;
     },
   });
@@ -21,10 +21,10 @@ function roundTrip(values: readonly unknown[]): readonly unknown[] {
   return received;
 }
 
-function refusal(values: readonly unknown[]): string {
+function getEncodeError(values: readonly unknown[]): string {
   const writer = new FrameWriter(identity);
   try {
-    writer.append(addressed(1, 2, 3, 0, 0, 0, 0, null, values));
+    writer.append(createAddressedTuple(1, 2, 3, 0, 0, 0, 0, null, values));
   } catch (thrown) {
     assert.ok(isStormLabError(thrown, "SL-TUPLE-VALUE"), String(thrown));
     assert.equal(writer.count, 0);
@@ -123,19 +123,19 @@ test("a value that cannot be serialized is rejected, with its type and path", ()
     [[2n ** 600_000n], /value 0 is a bigint of more than 65536 bytes/],
     [new Array<number>(65_536).fill(1), /65536 values, more than 65535/],
   ];
-  for (const [values, expected] of cases) assert.match(refusal(values), expected);
+  for (const [values, expected] of cases) assert.match(getEncodeError(values), expected);
 });
 
 test("a refused tuple leaves the frame as it was", () => {
   const writer = new FrameWriter(identity);
-  writer.append(addressed(1, 2, 3, 0, 0, 0, 0, null, ["kept"]));
+  writer.append(createAddressedTuple(1, 2, 3, 0, 0, 0, 0, null, ["kept"]));
   const before = writer.approximateBytes;
-  assert.throws(() => writer.append(addressed(5, 6, 7, 1, 2, 3, 4, null, ["x".repeat(100_000), () => 0])));
+  assert.throws(() => writer.append(createAddressedTuple(5, 6, 7, 1, 2, 3, 4, null, ["x".repeat(100_000), () => 0])));
   assert.equal(writer.approximateBytes, before);
-  writer.append(addressed(9, 2, 3, 0, 0, 0, 0, null, ["after"]));
+  writer.append(createAddressedTuple(9, 2, 3, 0, 0, 0, 0, null, ["after"]));
   const seen: unknown[] = [];
   new FrameReader().read(writer.finish(), {
-    tuple: ({ targetTask, sourceTask, values }) => seen.push([targetTask, sourceTask, values]),
+    onTuple: ({ targetTask, sourceTask, values }) => seen.push([targetTask, sourceTask, values]),
   });
   assert.deepEqual(seen, [
     [1, 2, ["kept"]],

@@ -42,12 +42,12 @@ async function run(ackersOf: readonly number[]) {
   builder.setBolt("b", settle, 2).allGrouping("s");
   const topology = builder.createTopology();
   const plan = planTopology(topology.description, { "topology.acker.executors": ackersOf.length });
-  const tasksOf = (id: string) => plan.components.get(id)?.tasks ?? [];
-  const [first, second] = tasksOf("b") as [number, number];
-  const ackersIn = (worker: number) => tasksOf("__acker").filter((_, index) => ackersOf[index] === worker);
+  const getTasks = (id: string) => plan.components.get(id)?.tasks ?? [];
+  const [first, second] = getTasks("b") as [number, number];
+  const listAckers = (worker: number) => getTasks("__acker").filter((_, index) => ackersOf[index] === worker);
   const assignment = new Map([
-    [0, [...ackersIn(0), first, ...tasksOf("s")]],
-    [1, [...ackersIn(1), second]],
+    [0, [...listAckers(0), first, ...getTasks("s")]],
+    [1, [...listAckers(1), second]],
   ]);
   const hub = new InprocessHub(runtime);
   const workers = [0, 1].map(
@@ -62,13 +62,13 @@ async function run(ackersOf: readonly number[]) {
         worker,
         port: 0,
         codeDirectory: "/",
-        transport: spied(hub.transport({ worker }), (stream, values) => {
+        transport: spyOn(hub.createTransport({ worker }), (stream, values) => {
           rows.push({ from: worker, stream: plan.streams[stream]?.streamId ?? "?", values });
         }),
         listener: {
-          failed: ({ thrown }) => assert.fail(String(thrown)),
-          reported: ({ thrown }) => assert.fail(String(thrown)),
-          problem: (error) => assert.fail(error),
+          onFailure: ({ thrown }) => assert.fail(String(thrown)),
+          onReportedError: ({ thrown }) => assert.fail(String(thrown)),
+          onProblem: (error) => assert.fail(error),
         },
       }),
   );
@@ -82,7 +82,7 @@ async function run(ackersOf: readonly number[]) {
   return { acked: acked.length, failed: failed.length, rows, crossed: [...crossed].sort() };
 }
 
-function spied(transport: Transport, sent: (stream: number, values: readonly unknown[]) => void): Transport {
+function spyOn(transport: Transport, sent: (stream: number, values: readonly unknown[]) => void): Transport {
   return {
     open: async (handlers) => {
       const endpoint = await transport.open(handlers);

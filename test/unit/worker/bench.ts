@@ -5,7 +5,7 @@ import { type ComponentFailure, planTopology } from "../../../src/executor/index
 import { TopologyBuilder, type Tuple } from "../../../src/topology/index.ts";
 import type { AddressedTuple, Endpoint, Transport, TransportHandlers } from "../../../src/transport/index.ts";
 import { Worker } from "../../../src/worker/index.ts";
-import { addressed, rowOf, type TupleRow } from "../../kit/addressed-tuple.ts";
+import { createAddressedTuple, type TupleRow, toTupleRow } from "../../kit/addressed-tuple.ts";
 import { bolt, spout } from "../../kit/scripted-components.ts";
 
 export type Sent = readonly [peer: number, ...TupleRow];
@@ -31,12 +31,12 @@ class FakeEndpoint implements Endpoint {
     this.disconnected.push(peer);
   }
   send(peer: number, tuple: AddressedTuple): void {
-    this.sent.push([peer, ...rowOf(tuple)]);
+    this.sent.push([peer, ...toTupleRow(tuple)]);
   }
   flush(): void {
     this.flushes++;
   }
-  congested(): boolean {
+  isCongested(): boolean {
     return false;
   }
   sendPressure(tasks: readonly number[]): void {
@@ -53,7 +53,7 @@ class FakeEndpoint implements Endpoint {
 }
 
 /** The addresses of workers 0, 1, … */
-export function addresses(...all: string[]): Map<number, string> {
+export function toAddresses(...all: string[]): Map<number, string> {
   return new Map(all.entries());
 }
 
@@ -121,17 +121,17 @@ export class Bench {
       codeDirectory: "/",
       transport,
       listener: {
-        failed: (failure) => this.failures.push(failure),
-        reported: (failure) => this.failures.push(failure),
-        problem: (error) => this.problems.push(error),
-        appeared: (peer) => this.appeared.push(peer),
+        onFailure: (failure) => this.failures.push(failure),
+        onReportedError: (failure) => this.failures.push(failure),
+        onProblem: (error) => this.problems.push(error),
+        onPeerUp: (peer) => this.appeared.push(peer),
       },
     });
   }
 
   async listen(): Promise<void> {
     assert.equal(await this.finish(this.worker.listen()), "fake://0");
-    this.worker.connect(addresses("fake://0", "fake://1"));
+    this.worker.connect(toAddresses("fake://0", "fake://1"));
   }
 
   async start(): Promise<void> {
@@ -150,6 +150,6 @@ export class Bench {
     ids: readonly [number, number, number, number] = [0, 0, 0, 0],
     more: number[] | null = null,
   ): void {
-    this.handlers.tuple(addressed(1, 4, 1, ...ids, more, [value]));
+    this.handlers.onTuple(createAddressedTuple(1, 4, 1, ...ids, more, [value]));
   }
 }

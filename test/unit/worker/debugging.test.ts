@@ -15,7 +15,7 @@ const startMs = Date.UTC(2026, 0, 31, 12);
 const spoutPauseMs = 100;
 
 /** Emits a sentence of two words every 100 ms. The counter fails a word of every fourth sentence. */
-function sentencesAndWords({ clock }: Runtime, settled: string[]): StormTopology {
+function buildTopology({ clock }: Runtime, settled: string[]): StormTopology {
   const builder = new TopologyBuilder();
   let next = 0;
   let dueMs = 0;
@@ -52,12 +52,12 @@ async function run(conf: Record<string, unknown>, percentOf: (componentId: strin
   const world = new SimulatedWorld({ seed: 5, logLevel: "error", startMs });
   const { runtime } = world.start({ host: "a", name: "workers" });
   const settled: string[] = [];
-  const topology = sentencesAndWords(runtime, settled);
+  const topology = buildTopology(runtime, settled);
   const plan = planTopology(topology.description, conf);
-  const tasksOf = (...ids: string[]) => ids.flatMap((id) => plan.components.get(id)?.tasks ?? []);
+  const getTasks = (...ids: string[]) => ids.flatMap((id) => plan.components.get(id)?.tasks ?? []);
   const assignment = new Map([
-    [0, tasksOf("sentences", "count")],
-    [1, tasksOf("__acker", "__eventlogger", "split")],
+    [0, getTasks("sentences", "count")],
+    [1, getTasks("__acker", "__eventlogger", "split")],
   ]);
   const hub = new InprocessHub(runtime);
   const events: string[] = [];
@@ -74,11 +74,11 @@ async function run(conf: Record<string, unknown>, percentOf: (componentId: strin
         worker,
         port: 0,
         codeDirectory: "/",
-        transport: hub.transport({ worker }),
+        transport: hub.createTransport({ worker }),
         listener: {
-          failed: ({ thrown }) => assert.fail(String(thrown)),
-          reported: ({ thrown }) => assert.fail(String(thrown)),
-          problem: (error) => assert.fail(error),
+          onFailure: ({ thrown }) => assert.fail(String(thrown)),
+          onReportedError: ({ thrown }) => assert.fail(String(thrown)),
+          onProblem: (error) => assert.fail(error),
         },
         sightings: { event: (line) => events.push(line), step: (step) => steps.push({ worker, step }) },
       }),
@@ -86,14 +86,14 @@ async function run(conf: Record<string, unknown>, percentOf: (componentId: strin
   const addresses = await world.finish(Promise.all(workers.map((worker) => worker.listen())), { what: "both listen" });
   for (const worker of workers) worker.connect(new Map(addresses.entries()));
   for (const worker of workers) await world.finish(worker.open(), { what: "it is open" });
-  for (const worker of workers) worker.runner.debug(percentOf);
+  for (const worker of workers) worker.runner.setDebug(percentOf);
   for (const worker of workers) worker.runner.start(true);
   const settle = (more: number) => {
     const wanted = settled.length + more;
     return world.until(() => settled.length >= wanted, { what: `${wanted} sentences are acked or failed` });
   };
   await settle(20);
-  return { events, steps, settled, workers, settle, tasksOf };
+  return { events, steps, settled, workers, settle, tasksOf: getTasks };
 }
 
 const logged = { "topology.acker.executors": 1, "topology.eventlogger.executors": 1 };
@@ -119,7 +119,7 @@ describe("the event logger (Storm, EventLoggerBolt)", () => {
 
   it("writes nothing when debugging is off again, or when the topology has no event logger", async () => {
     const { events, steps, workers, settle } = await run(logged, () => 100);
-    for (const worker of workers) worker.runner.debug(() => 0);
+    for (const worker of workers) worker.runner.setDebug(() => 0);
     await settle(1);
     const before = [events.length, steps.length];
     await settle(10);

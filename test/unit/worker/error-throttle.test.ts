@@ -5,8 +5,9 @@ import { ErrorThrottle } from "../../../src/worker/cluster/error-throttle.ts";
 
 it("at most five errors of an executor are reported in ten seconds, counted for each executor", () => {
   const throttle = new ErrorThrottle(topologyDefaults);
-  const at = (executor: string, ...seconds: number[]) => seconds.map((s) => throttle.admits(executor, s * 1000));
-  assert.deepEqual(at("b 1", 0, 1, 2, 3, 4, 5, 9), [true, true, true, true, true, false, false]);
-  assert.deepEqual(at("b 2", 5), [true]);
-  assert.deepEqual(at("b 1", 10, 10.001, 11), [false, true, true]);
+  const admitAt = (executor: string, ...seconds: number[]) =>
+    seconds.map((s) => throttle.shouldReport(executor, s * 1000));
+  assert.deepEqual(admitAt("b 1", 0, 1, 2, 3, 4, 5, 9), [true, true, true, true, true, false, false]);
+  assert.deepEqual(admitAt("b 2", 5), [true]);
+  assert.deepEqual(admitAt("b 1", 10, 10.001, 11), [false, true, true]);
 });

@@ -2,8 +2,8 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import type { TaskCounters } from "../../../src/executor/index.ts";
 import { ExecutorStats } from "../../../src/wire/thrift/index.ts";
-import { executorStats, snapshotOf } from "../../../src/worker/cluster/executor-stats.ts";
-import { WeighedTimes } from "../../../src/worker/cluster/weighed-times.ts";
+import { buildExecutorStats, toSnapshot } from "../../../src/worker/cluster/executor-stats.ts";
+import { WeightedTimes } from "../../../src/worker/cluster/weighed-times.ts";
 
 const none = { count: 0, totalUs: 0 };
 
@@ -32,9 +32,9 @@ function spout(taskId: number, acked: number): TaskCounters {
 }
 
 describe("the statistics of executors", () => {
-  const before = snapshotOf([bolt(1, 10), bolt(2, 20)]);
-  const now = snapshotOf([bolt(1, 15), bolt(2, 40), spout(3, 4)]);
-  const stats = executorStats({
+  const before = toSnapshot([bolt(1, 10), bolt(2, 20)]);
+  const now = toSnapshot([bolt(1, 15), bolt(2, 40), spout(3, 4)]);
+  const stats = buildExecutorStats({
     executors: [
       [1, 2],
       [3, 3],
@@ -47,17 +47,17 @@ describe("the statistics of executors", () => {
     ],
     rate: 0.05,
   });
-  const of = (first: number) => stats.find(([{ task_start }]) => task_start === first)?.[1] as ExecutorStats;
+  const getStats = (first: number) => stats.find(([{ task_start }]) => task_start === first)?.[1] as ExecutorStats;
 
   it("are sums over the executor's tasks, by window and stream", () => {
-    const { emitted, transferred, specific } = of(1);
-    const by = (recent: number, ever: number) =>
+    const { emitted, transferred, specific } = getStats(1);
+    const byWindow = (recent: number, ever: number) =>
       new Map([
         ["600", new Map([["words", recent]])],
         [":all-time", new Map([["words", ever]])],
       ]);
-    assert.deepEqual(emitted, by(50, 110));
-    assert.deepEqual(transferred, by(100, 220));
+    assert.deepEqual(emitted, byWindow(50, 110));
+    assert.deepEqual(transferred, byWindow(100, 220));
     const input = { componentId: "s", streamId: "default" };
     assert.deepEqual(
       specific.bolt?.executed,
@@ -70,7 +70,7 @@ describe("the statistics of executors", () => {
   });
 
   it("have the mean of the durations within the window, and 0 without any", () => {
-    const { bolt: bolts } = of(1).specific;
+    const { bolt: bolts } = getStats(1).specific;
     const input = { componentId: "s", streamId: "default" };
     // Nothing was sampled between the two snapshots, although the totals differ. So there is no mean.
     assert.deepEqual(bolts?.execute_ms_avg.get("600"), [[input, 0]]);
@@ -79,15 +79,15 @@ describe("the statistics of executors", () => {
   });
 
   it("have spout statistics, and no bolt statistics, for a spout", () => {
-    const { spout: spouts, bolt: bolts } = of(3).specific;
+    const { spout: spouts, bolt: bolts } = getStats(3).specific;
     assert.equal(bolts, undefined);
     assert.deepEqual(spouts?.acked.get(":all-time"), new Map([["default", 4]]));
     assert.deepEqual(spouts?.complete_ms_avg.get("600"), new Map([["default", 1.5]]), "it began within the window");
   });
 
   it("exist for an acker too, without streams", () => {
-    assert.deepEqual(of(4).specific.bolt?.executed.get(":all-time"), []);
-    assert.deepEqual([...of(4).emitted.keys()], ["600", ":all-time"]);
+    assert.deepEqual(getStats(4).specific.bolt?.executed.get(":all-time"), []);
+    assert.deepEqual([...getStats(4).emitted.keys()], ["600", ":all-time"]);
   });
 
   it("round-trip through Storm's Thrift struct", () => {
@@ -96,13 +96,13 @@ describe("the statistics of executors", () => {
 });
 
 it("a mean latency weights each tuple equally, however many were sampled", () => {
-  const times = new WeighedTimes();
-  const after = (acked: number, count: number, totalUs: number) => {
+  const times = new WeightedTimes();
+  const getStatsAfter = (acked: number, count: number, totalUs: number) => {
     const task = spout(3, acked);
     const outputs = task.outputs.map((each) => ({ ...each, complete: { count, totalUs } }));
-    return times.of([{ ...task, outputs }])[0]?.outputs[0]?.complete;
+    return times.apply([{ ...task, outputs }])[0]?.outputs[0]?.complete;
   };
-  assert.deepEqual(after(10_000, 10, 10), { count: 10_000, totalUs: 10_000 });
-  assert.deepEqual(after(10_005, 10, 10), { count: 10_000, totalUs: 10_000 });
-  assert.deepEqual(after(10_020, 11, 510), { count: 10_020, totalUs: 10_000 + 20 * 500 });
+  assert.deepEqual(getStatsAfter(10_000, 10, 10), { count: 10_000, totalUs: 10_000 });
+  assert.deepEqual(getStatsAfter(10_005, 10, 10), { count: 10_000, totalUs: 10_000 });
+  assert.deepEqual(getStatsAfter(10_020, 11, 510), { count: 10_020, totalUs: 10_000 + 20 * 500 });
 });

@@ -1,25 +1,30 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { type ExecutorSummary, heldBack, type TopologyInfo, threadsOf } from "../../../src/wire/thrift/index.ts";
-import { executorStats, snapshotOf } from "../../../src/worker/cluster/executor-stats.ts";
+import {
+  type ExecutorSummary,
+  findBottlenecks,
+  listWorkerThreads,
+  type TopologyInfo,
+} from "../../../src/wire/thrift/index.ts";
+import { buildExecutorStats, toSnapshot } from "../../../src/worker/cluster/executor-stats.ts";
 
 type Row = readonly [componentId: string, first: number, last: number, thread: number, callMs: number];
 
-function infoOf(busy_percent: number, cores: number, ...rows: readonly Row[]): TopologyInfo {
+function createInfo(busy_percent: number, cores: number, ...rows: readonly Row[]): TopologyInfo {
   const executors = rows.flatMap(([componentId, first, last, number, callMs]): ExecutorSummary[] => {
     const execute = { count: 1, totalUs: callMs * 1000 };
     const inputs = [
       { componentId: "s", streamId: "default", executed: 9, acked: 9, failed: 0, execute, process: execute },
     ];
-    const now = snapshotOf([{ taskId: first, componentId, kind: "bolt", outputs: [], inputs }]);
-    const told = executorStats({
+    const now = toSnapshot([{ taskId: first, componentId, kind: "bolt", outputs: [], inputs }]);
+    const stats = buildExecutorStats({
       executors: [[first, last]],
       now,
       windows: [["600", null]],
       rate: 1,
       threadOf: () => ({ number, busy_percent, cores }),
     });
-    return told.map(([executor_info, stats]) => ({
+    return stats.map(([executor_info, stats]) => ({
       executor_info,
       stats,
       component_id: componentId,
@@ -32,25 +37,28 @@ function infoOf(busy_percent: number, cores: number, ...rows: readonly Row[]): T
 }
 
 test("each worker thread is listed with its user executors, without system ones", () => {
-  assert.deepEqual(threadsOf(infoOf(40, 2, ["b", 3, 3, 1, 1], ["__acker", 1, 1, 0, 0], ["b", 2, 2, 0, 1])), [
-    { host: "h", port: 1, thread: 0, busyPercent: 40, executors: { b: 1 } },
-    { host: "h", port: 1, thread: 1, busyPercent: 40, executors: { b: 1 } },
-  ]);
+  assert.deepEqual(
+    listWorkerThreads(createInfo(40, 2, ["b", 3, 3, 1, 1], ["__acker", 1, 1, 0, 0], ["b", 2, 2, 0, 1])),
+    [
+      { host: "h", port: 1, thread: 0, busyPercent: 40, executors: { b: 1 } },
+      { host: "h", port: 1, thread: 1, busyPercent: 40, executors: { b: 1 } },
+    ],
+  );
 });
 
 test("a bolt that is limited by one core is reported, with the command that helps", () => {
   const rebalance = "storm-lab rebalance t -w 0";
-  assert.deepEqual(heldBack(infoOf(99, 4, ["a", 1, 1, 0, 0.01], ["b", 2, 9, 0, 2])), [
+  assert.deepEqual(findBottlenecks(createInfo(99, 4, ["a", 1, 1, 0, 0.01], ["b", 2, 9, 0, 2])), [
     { component: "b", command: `${rebalance} -e b=4` },
   ]);
-  assert.deepEqual(heldBack(infoOf(99, 4, ["a", 1, 1, 0, 1], ["b", 2, 2, 0, 2])), [
+  assert.deepEqual(findBottlenecks(createInfo(99, 4, ["a", 1, 1, 0, 1], ["b", 2, 2, 0, 2])), [
     { component: "b", command: `${rebalance} -t '{"storm-lab.worker.threads":4}'` },
   ]);
-  assert.deepEqual(heldBack(infoOf(99, 4, ["b", 2, 2, 0, 2])), [{ component: "b", command: null }]);
+  assert.deepEqual(findBottlenecks(createInfo(99, 4, ["b", 2, 2, 0, 2])), [{ component: "b", command: null }]);
 });
 
 test("no bottleneck is reported if the thread has spare time, its bolts are light, or no core is free", () => {
-  assert.deepEqual(heldBack(infoOf(60, 4, ["b", 2, 9, 0, 2])), []);
-  assert.deepEqual(heldBack(infoOf(99, 4, ["b", 2, 9, 0, 0.01])), []);
-  assert.deepEqual(heldBack(infoOf(99, 2, ["b", 2, 5, 0, 2], ["b", 6, 9, 1, 2])), []);
+  assert.deepEqual(findBottlenecks(createInfo(60, 4, ["b", 2, 9, 0, 2])), []);
+  assert.deepEqual(findBottlenecks(createInfo(99, 4, ["b", 2, 9, 0, 0.01])), []);
+  assert.deepEqual(findBottlenecks(createInfo(99, 2, ["b", 2, 5, 0, 2], ["b", 6, 9, 1, 2])), []);
 });

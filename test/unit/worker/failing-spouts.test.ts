@@ -6,9 +6,9 @@ import { FailingSpouts } from "../../../src/worker/cluster/failing-spouts.ts";
 const executor = { task_start: 1, task_end: 1 };
 
 function makeStats(acked: number, failed: number): ExecutorStats {
-  const inWindows = (count: number) =>
+  const toWindows = (count: number) =>
     new Map(["600", ":all-time"].map((name) => [name, new Map([["default", count]])]));
-  const spout = { acked: inWindows(acked), failed: inWindows(failed), complete_ms_avg: new Map() };
+  const spout = { acked: toWindows(acked), failed: toWindows(failed), complete_ms_avg: new Map() };
   return { emitted: new Map(), transferred: new Map(), specific: { spout }, rate: 1 };
 }
 

@@ -2,13 +2,13 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { openTaskScope } from "../../../src/executor/index.ts";
-import { hangFinder } from "../../../src/worker/index.ts";
+import { createHangDetector } from "../../../src/worker/index.ts";
 
 /** Looks once a second for 200 s. `seen` returns for how long the loop is blocked, and how many calls have begun. */
-function toldSecs(seen: (second: number) => readonly [blockedSecs: number, calls: number]): number[] {
-  const told: number[] = [];
-  const find = hangFinder(20, ({ text }) =>
-    told.push(Number(/^component "b" \(task 2\) .* for (\d+) s/.exec(text.en)?.[1])),
+function listReportedSecs(seen: (second: number) => readonly [blockedSecs: number, calls: number]): number[] {
+  const reported: number[] = [];
+  const find = createHangDetector(20, ({ text }) =>
+    reported.push(Number(/^component "b" \(task 2\) .* for (\d+) s/.exec(text.en)?.[1])),
   );
   const scope = { componentId: "b", taskIds: [2], calls: 0 };
   for (let second = 0; second <= 200; second++) {
@@ -16,27 +16,27 @@ function toldSecs(seen: (second: number) => readonly [blockedSecs: number, calls
     scope.calls = calls;
     openTaskScope(scope).runInAsyncScope(find, null, blockedSecs);
   }
-  return told;
+  return reported;
 }
 
 describe("a hang", () => {
   it("is reported repeatedly, at intervals that grow to one minute", () => {
     assert.deepEqual(
-      toldSecs((second) => [second, 1]),
+      listReportedSecs((second) => [second, 1]),
       [20, 40, 80, 140, 200],
     );
   });
 
   it("is not reported for many slow calls in one step", () => {
     assert.deepEqual(
-      toldSecs((second) => [second, Math.floor(second / 15)]),
+      listReportedSecs((second) => [second, Math.floor(second / 15)]),
       [],
     );
   });
 
   it("is not reported for one slow call in each step", () => {
     assert.deepEqual(
-      toldSecs((second) => [second % 15, 1]),
+      listReportedSecs((second) => [second % 15, 1]),
       [],
     );
   });

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { addressed } from "../../kit/addressed-tuple.ts";
-import { addresses, Bench } from "./bench.ts";
+import { createAddressedTuple } from "../../kit/addressed-tuple.ts";
+import { Bench, toAddresses } from "./bench.ts";
 
 describe("a worker whose peers change", () => {
   const worker7 = new Map([
@@ -33,8 +33,8 @@ describe("a worker whose peers change", () => {
   });
 
   for (const [what, press] of [
-    ["pressure", (bench: Bench) => bench.handlers.pressure(1, [3])],
-    ["congestion", (bench: Bench) => bench.handlers.congestion(1, true)],
+    ["pressure", (bench: Bench) => bench.handlers.onPressure(1, [3])],
+    ["congestion", (bench: Bench) => bench.handlers.onCongestion(1, true)],
   ] as const) {
     it(`resumes despite the ${what} of a removed worker, also when that worker is added again`, async () => {
       const bench = new Bench();
@@ -50,7 +50,7 @@ describe("a worker whose peers change", () => {
           [0, [1, 2, 4]],
           [1, [3]],
         ]),
-        addresses("fake://0", "fake://1"),
+        toAddresses("fake://0", "fake://1"),
       );
       bench.receive("on");
       await bench.world.until(() => bench.executed.length === 2, { what: "it still goes on" });
@@ -61,7 +61,7 @@ describe("a worker whose peers change", () => {
     const bench = new Bench();
     await bench.start();
     bench.worker.reassign(worker7, at7);
-    bench.handlers.pressure(7, [3]);
+    bench.handlers.onPressure(7, [3]);
     bench.receive("waits");
     await bench.world.run({ forMs: 100 });
     assert.equal(bench.executed.length, 0);
@@ -70,7 +70,7 @@ describe("a worker whose peers change", () => {
   it("drops tuples for a task that no worker has", async () => {
     const bench = new Bench();
     await bench.start();
-    bench.worker.reassign(new Map([[0, [1, 2, 4]]]), addresses("fake://0"));
+    bench.worker.reassign(new Map([[0, [1, 2, 4]]]), toAddresses("fake://0"));
     bench.receive("one");
     await bench.world.until(() => bench.executed.length === 1, { what: "it is executed" });
     assert.deepEqual(bench.endpoint.sent, []);
@@ -79,10 +79,10 @@ describe("a worker whose peers change", () => {
   it("lists the peers that have not appeared yet, and sends hello only to them", async () => {
     const bench = new Bench();
     await bench.start();
-    assert.deepEqual(bench.worker.askAbsent(), [1]);
+    assert.deepEqual(bench.worker.probeAbsentPeers(), [1]);
     assert.deepEqual(bench.endpoint.greeted, [1]);
-    bench.handlers.appeared(1);
-    assert.deepEqual(bench.worker.askAbsent(), []);
+    bench.handlers.onPeerUp(1);
+    assert.deepEqual(bench.worker.probeAbsentPeers(), []);
     assert.deepEqual([bench.endpoint.greeted, bench.appeared], [[1], [1]]);
   });
 
@@ -90,7 +90,7 @@ describe("a worker whose peers change", () => {
     const bench = new Bench();
     await bench.start();
     const arrive = (task: number, stream: number) =>
-      bench.handlers.tuple(addressed(task, 4, stream, 0, 0, 0, 0, null, [1]));
+      bench.handlers.onTuple(createAddressedTuple(task, 4, stream, 0, 0, 0, 0, null, [1]));
     arrive(3, 1);
     arrive(1, 99);
     for (let more = 0; more < 5; more++) arrive(3, 1);

@@ -2,43 +2,43 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import fc from "fast-check";
 import type { Published } from "../../../src/topology/index.ts";
-import { mergeReports, type ResultValue, workerReport } from "../../../src/worker/results.ts";
+import { createWorkerReport, mergeReports, type ResultValue } from "../../../src/worker/results.ts";
 
 const awkward = ["__proto__", "constructor", "toString", "hasOwnProperty", "length", "", "a", "牛"];
 
-function merged(...values: Published[]): ResultValue | undefined {
-  return mergeReports([workerReport(new Map([["result", values]]), [])], 1).results.result;
+function merge(...values: Published[]): ResultValue | undefined {
+  return mergeReports([createWorkerReport(new Map([["result", values]]), [])], 1).results.result;
 }
 
 describe("results of several tasks", () => {
   it("that are numbers are summed", () => {
-    assert.equal(merged(1, 2, 3.5), 6.5);
+    assert.equal(merge(1, 2, 3.5), 6.5);
   });
 
   it("that are lists are concatenated in task order", () => {
-    assert.deepEqual(merged([1], [], [2, [3]]), [1, 2, [3]]);
+    assert.deepEqual(merge([1], [], [2, [3]]), [1, 2, [3]]);
   });
 
   it("that are maps or objects merge key by key, at any depth", () => {
-    const value = merged(new Map([["a", new Map([["x", 1]])]]), { a: { x: 2, y: [1] }, b: 1 }, { a: { y: [2] } });
+    const value = merge(new Map([["a", new Map([["x", 1]])]]), { a: { x: 2, y: [1] }, b: 1 }, { a: { y: [2] } });
     assert.deepEqual(JSON.parse(JSON.stringify(value)), { a: { x: 3, y: [1, 2] }, b: 1 });
   });
 
   it("of any other or mixed types resolve to the last one", () => {
-    assert.equal(merged("a", "b"), "b");
-    assert.equal(merged(true, null), null);
-    assert.equal(merged(1, "b"), "b");
-    assert.deepEqual(merged([1], new Map([["a", 1]])), Object.assign(Object.create(null), { a: 1 }));
+    assert.equal(merge("a", "b"), "b");
+    assert.equal(merge(true, null), null);
+    assert.equal(merge(1, "b"), "b");
+    assert.deepEqual(merge([1], new Map([["a", 1]])), Object.assign(Object.create(null), { a: 1 }));
   });
 
   it("that JSON cannot represent become a number, a string or null", () => {
     const odd = [10n, 2n ** 70n, undefined, () => 1, Symbol("s"), [undefined]] as unknown as Published;
-    assert.deepEqual(merged(odd), [10, "1180591620717411303424", null, null, null, [null]]);
+    assert.deepEqual(merge(odd), [10, "1180591620717411303424", null, null, null, [null]]);
   });
 
   it("may have keys that are built-in JavaScript property names", () => {
-    const counts = () => new Map(awkward.map((word, index) => [word, index + 1]));
-    const value = merged(counts(), counts()) as Record<string, number>;
+    const createCounts = () => new Map(awkward.map((word, index) => [word, index + 1]));
+    const value = merge(createCounts(), createCounts()) as Record<string, number>;
     assert.deepEqual(
       new Map(Object.entries(JSON.parse(JSON.stringify(value)) as object)),
       new Map(awkward.map((word, index) => [word, 2 * (index + 1)])),
@@ -47,7 +47,7 @@ describe("results of several tasks", () => {
 
   it("may be published under built-in JavaScript property names", () => {
     const results = new Map<string, Published[]>(awkward.map((name) => [name, [1, 2]]));
-    const report = mergeReports([workerReport(results, []), workerReport(results, [])], 1);
+    const report = mergeReports([createWorkerReport(results, []), createWorkerReport(results, [])], 1);
     assert.deepEqual(new Map(Object.entries(report.results)), new Map(awkward.map((name) => [name, 6])));
   });
 
@@ -61,7 +61,7 @@ describe("results of several tasks", () => {
           map.set(word, (map.get(word) ?? 0) + 1);
         }
         const reports = Array.from({ length: workers }, (_, worker) =>
-          workerReport(new Map([["counts", counts.filter((_map, task) => task % workers === worker)]]), []),
+          createWorkerReport(new Map([["counts", counts.filter((_map, task) => task % workers === worker)]]), []),
         );
         // Reports are sent between processes as JSON.
         const travelled = JSON.parse(JSON.stringify(reports)) as typeof reports;
@@ -74,11 +74,11 @@ describe("results of several tasks", () => {
 
   it("are merged without mutating the tasks' own values", () => {
     const live = new Map([["a", 1]]);
-    const value = merged(live, live);
+    const value = merge(live, live);
     assert.deepEqual({ ...(value as object) }, { a: 2 });
     assert.deepEqual([...live], [["a", 1]]);
     const plain = { a: { b: 1 } };
-    merged(plain, { a: { b: 2 } });
+    merge(plain, { a: { b: 2 } });
     assert.deepEqual(plain, { a: { b: 1 } });
   });
 });

@@ -22,15 +22,16 @@ describe("the windows of statistics", () => {
           nowMs += events.length % 7 === 0 ? ms * scale : ms;
           total += counted;
           events.push({ atMs: nowMs, counted });
-          windows.note(nowMs, total);
+          windows.record(nowMs, total);
         }
-        const since = (ms: number) => events.reduce((sum, { atMs, counted }) => sum + (atMs > ms ? counted : 0), 0);
+        const countSince = (ms: number) =>
+          events.reduce((sum, { atMs, counted }) => sum + (atMs > ms ? counted : 0), 0);
         for (const secs of windowsSecs) {
-          const within = total - (windows.before(secs) ?? 0);
+          const within = total - (windows.getBaseline(secs) ?? 0);
           const lengthMs = secs * 1000;
-          assert.ok(within >= since(nowMs - lengthMs), `window ${secs} forgets`);
+          assert.ok(within >= countSince(nowMs - lengthMs), `window ${secs} forgets`);
           const slackMs = lengthMs / buckets + 30_000 * scale;
-          assert.ok(within <= since(nowMs - lengthMs - slackMs), `window ${secs} remembers too much`);
+          assert.ok(within <= countSince(nowMs - lengthMs - slackMs), `window ${secs} remembers too much`);
         }
       }),
     );
@@ -38,22 +39,22 @@ describe("the windows of statistics", () => {
 
   it("count from the start until their length has passed", () => {
     const windows = new SnapshotWindows<number>({ startMs: 1000, buckets });
-    windows.note(1000 + 29_999, 7);
-    windows.note(1000 + 599_999, 8);
-    assert.equal(windows.before(600), null);
-    windows.note(1000 + 600_000, 9);
-    assert.equal(windows.before(600), null, "all that was counted is ten minutes old at most");
-    windows.note(1000 + 630_000, 10);
-    assert.equal(windows.before(600), 7, "the first bucket, with what was there before its end, is older");
-    assert.deepEqual([windows.before(10_800), windows.before(86_400)], [null, null]);
+    windows.record(1000 + 29_999, 7);
+    windows.record(1000 + 599_999, 8);
+    assert.equal(windows.getBaseline(600), null);
+    windows.record(1000 + 600_000, 9);
+    assert.equal(windows.getBaseline(600), null, "all that was counted is ten minutes old at most");
+    windows.record(1000 + 630_000, 10);
+    assert.equal(windows.getBaseline(600), 7, "the first bucket, with what was there before its end, is older");
+    assert.deepEqual([windows.getBaseline(10_800), windows.getBaseline(86_400)], [null, null]);
   });
 
   it("exclude what was counted before a long pause", () => {
     const windows = new SnapshotWindows<number>({ startMs: 0, buckets });
-    windows.note(1000, 5);
-    windows.note(86_400_000 * 3, 6);
+    windows.record(1000, 5);
+    windows.record(86_400_000 * 3, 6);
     assert.deepEqual(
-      windowsSecs.map((secs) => windows.before(secs)),
+      windowsSecs.map((secs) => windows.getBaseline(secs)),
       [5, 5, 5],
     );
   });

@@ -3,26 +3,26 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { pause, SimulatedWorld } from "../../../src/base/index.ts";
 import { StormConf } from "../../../src/conf/index.ts";
-import { planTopology, type TaskCounters, tracingOf } from "../../../src/executor/index.ts";
+import { planTopology, readTracingConf, type TaskCounters } from "../../../src/executor/index.ts";
 import { type Conf, TopologyBuilder } from "../../../src/topology/index.ts";
 import { serveMetrics } from "../../../src/worker/cluster/prometheus-reporter.ts";
-import type { WorkerSeat } from "../../../src/worker/cluster/registration.ts";
+import type { WorkerSlot } from "../../../src/worker/cluster/registration.ts";
 import { SpanExporter } from "../../../src/worker/cluster/span-exporter.ts";
-import { scrapeMetrics, sumOf } from "../../kit/prometheus.ts";
+import { scrapeMetrics, sumSamples } from "../../kit/prometheus.ts";
 import { spout } from "../../kit/scripted-components.ts";
 
 const reporter = { class: "org.apache.storm.metrics.prometheus.PrometheusStormReporter" };
 const tracer = { "topology.tracing.tracer": "org.apache.storm.opentelemetry.OpenTelemetryTupleTracer" };
 
-function stage() {
+function createFixture() {
   const world = new SimulatedWorld({ seed: 1, logLevel: "error" });
   const warnings: string[] = [];
   const { runtime: plain } = world.start({ host: "node2" });
   const runtime = { ...plain, log: { ...plain.log, info: () => {}, warn: (line: string) => void warnings.push(line) } };
   const finish = <T>(promise: Promise<T>) => world.finish(promise, { what: "an answer" });
-  const told = { executed: 0, totalUs: 0 };
-  const counters = async (): Promise<TaskCounters[]> => {
-    const { executed, totalUs } = told;
+  const totals = { executed: 0, totalUs: 0 };
+  const readCounters = async (): Promise<TaskCounters[]> => {
+    const { executed, totalUs } = totals;
     const times = { execute: { count: executed, totalUs }, process: { count: 0, totalUs: 0 } };
     const inputs = [{ componentId: "split", streamId: "default", executed, acked: executed, failed: 0, ...times }];
     return [{ taskId: 3, componentId: "count", kind: "bolt", outputs: [], inputs }];
@@ -31,18 +31,18 @@ function stage() {
   const serve = (topologyConf: Conf) =>
     finish(
       serveMetrics({
-        ...{ runtime, topologyConf, counters, seat: { topologyId: "wc-1-1", port: 6700 } as WorkerSeat },
+        ...{ runtime, topologyConf, counters: readCounters, slot: { topologyId: "wc-1-1", port: 6700 } as WorkerSlot },
         conf: new StormConf({ "storm.local.hostname": "node2" }),
         registered: () => [{ taskId: 3, componentId: "count", ...own }],
       }),
     );
   const scrape = (port: number) => finish(scrapeMetrics(runtime, "node2", port));
-  return { runtime, warnings, told, serve, scrape, finish, pass: (ms: number) => finish(pause(runtime.timers, ms)) };
+  return { runtime, warnings, totals, serve, scrape, finish, pass: (ms: number) => finish(pause(runtime.timers, ms)) };
 }
 
 describe("a worker's metrics", () => {
   it("are served only if configured, on the slot's port plus 1000; a port in use only causes a warning", async () => {
-    const { serve, scrape, warnings } = stage();
+    const { serve, scrape, warnings } = createFixture();
     assert.equal(await serve({}), null);
     await serve({ "topology.metrics.reporters": [{ class: "another" }, reporter] });
     await serve({ "topology.metrics.reporters": [{ ...reporter, "port.offset": 7 }] });
@@ -52,39 +52,44 @@ describe("a worker's metrics", () => {
   });
 
   it("report recent latency and capacity, and the metrics of user code", async () => {
-    const { serve, scrape, told, pass } = stage();
+    const { serve, scrape, totals, pass } = createFixture();
     await serve({ "topology.metrics.reporters": [reporter] });
     await pass(10_000);
-    Object.assign(told, { executed: 1000, totalUs: 1_000_000 });
+    Object.assign(totals, { executed: 1000, totalUs: 1_000_000 });
     await scrape(7700);
     await pass(10_000);
-    Object.assign(told, { executed: 2000, totalUs: 6_000_000 });
+    Object.assign(totals, { executed: 2000, totalUs: 6_000_000 });
     const all = await scrape(7700);
-    assert.equal(sumOf(all, "storm_execute_latency", { source_component: "split", task: "3" }), 5);
-    assert.equal(sumOf(all, "storm_capacity").toFixed(1), "0.5");
-    assert.deepEqual([sumOf(all, "_2_words_total", { scope: "a" }), sumOf(all, "storm_ack_count_total")], [4, 2000]);
+    assert.equal(sumSamples(all, "storm_execute_latency", { source_component: "split", task: "3" }), 5);
+    assert.equal(sumSamples(all, "storm_capacity").toFixed(1), "0.5");
+    assert.deepEqual(
+      [sumSamples(all, "_2_words_total", { scope: "a" }), sumSamples(all, "storm_ack_count_total")],
+      [4, 2000],
+    );
   });
 });
 
 describe("tracing", () => {
   it("is off without the tracer, and reads OpenTelemetry's environment variables", () => {
-    const shareOf = (sampler: string, arg: unknown) =>
-      tracingOf({ ...tracer, "topology.environment": { OTEL_TRACES_SAMPLER: sampler, OTEL_TRACES_SAMPLER_ARG: arg } })
-        ?.share;
-    assert.equal(tracingOf({ "topology.environment": { OTEL_TRACES_SAMPLER: "always_on" } }), null);
-    assert.deepEqual(tracingOf({ ...tracer, "topology.name": "wc" }), {
+    const getShare = (sampler: string, arg: unknown) =>
+      readTracingConf({
+        ...tracer,
+        "topology.environment": { OTEL_TRACES_SAMPLER: sampler, OTEL_TRACES_SAMPLER_ARG: arg },
+      })?.share;
+    assert.equal(readTracingConf({ "topology.environment": { OTEL_TRACES_SAMPLER: "always_on" } }), null);
+    assert.deepEqual(readTracingConf({ ...tracer, "topology.name": "wc" }), {
       share: 1,
       endpoint: "http://localhost:4318/v1/traces",
       service: "wc",
     });
     assert.deepEqual(
-      [shareOf("parentbased_traceidratio", "0.01"), shareOf("always_off", 1), shareOf("always_on", 0.5)],
+      [getShare("parentbased_traceidratio", "0.01"), getShare("always_off", 1), getShare("always_on", 0.5)],
       [0.01, 0, 1],
     );
   });
 
   it("warns once a minute while the collector is unreachable", async () => {
-    const { runtime, warnings, pass, finish } = stage();
+    const { runtime, warnings, pass, finish } = createFixture();
     const builder = new TopologyBuilder();
     builder.setSpout("spout", spout({ declares: ["word"], nextTuple: () => {} }));
     const plan = planTopology(builder.createTopology().description, {});

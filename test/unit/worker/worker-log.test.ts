@@ -31,7 +31,7 @@ describe("a worker's log", () => {
     log.sink({ ...line, level: "warn", message: "a problem" });
     log.sink({ ...line, level: "debug", message: "a detail" });
     log.threadName = () => "split-executor[3, 4]";
-    log.printed("hello from the author");
+    log.writeOutput("hello from the author");
     assert.deepEqual(lines, [
       "2026-01-31 12:00:00.007 worker main [WARN] a problem port=6700",
       "2026-01-31 12:00:00.000 STDIO split-executor[3, 4] [INFO] hello from the author",
@@ -43,46 +43,46 @@ describe("the log levels of a worker", () => {
   it("are INFO by default", () => {
     const levels = new LogLevels();
     assert.deepEqual(
-      (["trace", "debug", "info", "warn", "error"] as const).map((level) => levels.admits("worker", level)),
+      (["trace", "debug", "info", "warn", "error"] as const).map((level) => levels.isEnabled("worker", level)),
       [false, false, true, true, true],
     );
   });
 
   it("follow the logger's own setting, then that of ROOT", () => {
     const levels = new LogLevels();
-    const words = levels.apply(config(["ROOT", "ERROR"], ["STDIO", "debug"]), 0);
-    assert.deepEqual(words, ["Setting ROOT log level to: ERROR", "Setting STDIO log level to: DEBUG"]);
-    assert.equal(levels.admits("worker", "warn"), false);
-    assert.equal(levels.admits("STDIO", "debug"), true);
+    const messages = levels.apply(config(["ROOT", "ERROR"], ["STDIO", "debug"]), 0);
+    assert.deepEqual(messages, ["Setting ROOT log level to: ERROR", "Setting STDIO log level to: DEBUG"]);
+    assert.equal(levels.isEnabled("worker", "warn"), false);
+    assert.equal(levels.isEnabled("STDIO", "debug"), true);
     assert.deepEqual(levels.apply(config(["ROOT", "ERROR"], ["STDIO", "debug"]), 0), [], "nothing has changed");
   });
 
   it("are kept on UNCHANGED, and reset on REMOVE", () => {
     const levels = new LogLevels();
     levels.apply(config(["ROOT", "DEBUG"], ["STDIO", "OFF"]), 0);
-    const words = levels.apply(
+    const messages = levels.apply(
       config(["ROOT", "DEBUG", undefined, "UNCHANGED"], ["STDIO", "OFF", undefined, "REMOVE"]),
       0,
     );
-    assert.deepEqual(words, ["Resetting STDIO log level to INFO"]);
-    assert.ok(levels.admits("worker", "debug") && levels.admits("STDIO", "error"));
+    assert.deepEqual(messages, ["Resetting STDIO log level to INFO"]);
+    assert.ok(levels.isEnabled("worker", "debug") && levels.isEnabled("STDIO", "error"));
     assert.deepEqual(levels.apply(null, 0), ["Resetting ROOT log level to INFO"]);
-    assert.equal(levels.admits("worker", "debug"), false);
+    assert.equal(levels.isEnabled("worker", "debug"), false);
   });
 
   it("reset when their timeout expires, and an expired setting is ignored", () => {
     const levels = new LogLevels();
     levels.apply(config(["worker", "TRACE", 5000]), 1000);
     assert.deepEqual(levels.expire(4999), []);
-    assert.ok(levels.admits("worker", "trace"));
+    assert.ok(levels.isEnabled("worker", "trace"));
     assert.deepEqual(levels.expire(5000), ["Resetting worker log level to INFO"]);
-    assert.equal(levels.admits("worker", "trace"), false);
+    assert.equal(levels.isEnabled("worker", "trace"), false);
     assert.deepEqual(levels.apply(config(["worker", "TRACE", 5000]), 6000), []);
-    assert.equal(levels.admits("worker", "trace"), false);
+    assert.equal(levels.isEnabled("worker", "trace"), false);
   });
 
   it("report a setting for an unknown logger", () => {
-    const [words] = new LogLevels().apply(config(["org.apache.storm", "DEBUG"]), 0);
-    assert.match(words ?? "", /There is no logger org\.apache\.storm in this worker; it has ROOT, worker, STDIO/);
+    const [messages] = new LogLevels().apply(config(["org.apache.storm", "DEBUG"]), 0);
+    assert.match(messages ?? "", /There is no logger org\.apache\.storm in this worker; it has ROOT, worker, STDIO/);
   });
 });

@@ -1,12 +1,12 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { addresses, Bench, type Sent } from "./bench.ts";
+import { Bench, type Sent, toAddresses } from "./bench.ts";
 
 describe("a worker", () => {
   it("connects to every other worker, and reconnects when one's address changes", async () => {
     const bench = new Bench();
     await bench.listen();
-    bench.worker.connect(addresses("fake://0", "fake://elsewhere"));
+    bench.worker.connect(toAddresses("fake://0", "fake://elsewhere"));
     assert.deepEqual(bench.endpoint.connections, [
       [1, "fake://1"],
       [1, "fake://elsewhere"],
@@ -19,13 +19,13 @@ describe("a worker", () => {
     bench.receive("one", [1, 2, 3, 4]);
     bench.receive("two", [1, 2, 5, 6], [7, 8, 9, 10]);
     await bench.world.until(() => bench.executed.length === 2, { what: "both tuples" });
-    const wide = (hi: number, lo: number) => ((BigInt(hi) << 32n) | BigInt(lo)).toString();
-    assert.deepEqual([...(bench.executed[0]?.getMessageId() ?? [])], [[wide(1, 2), wide(3, 4)]]);
+    const toDecimal = (hi: number, lo: number) => ((BigInt(hi) << 32n) | BigInt(lo)).toString();
+    assert.deepEqual([...(bench.executed[0]?.getMessageId() ?? [])], [[toDecimal(1, 2), toDecimal(3, 4)]]);
     assert.deepEqual(
       [...(bench.executed[1]?.getMessageId() ?? [])],
       [
-        [wide(1, 2), wide(5, 6)],
-        [wide(7, 8), wide(9, 10)],
+        [toDecimal(1, 2), toDecimal(5, 6)],
+        [toDecimal(7, 8), toDecimal(9, 10)],
       ],
     );
     assert.deepEqual(
@@ -58,8 +58,11 @@ describe("a worker", () => {
   });
 
   for (const [what, press] of [
-    ["says that its task is under pressure", (bench: Bench, on: boolean) => bench.handlers.pressure(1, on ? [3] : [])],
-    ["cannot be sent more", (bench: Bench, on: boolean) => bench.handlers.congestion(1, on)],
+    [
+      "says that its task is under pressure",
+      (bench: Bench, on: boolean) => bench.handlers.onPressure(1, on ? [3] : []),
+    ],
+    ["cannot be sent more", (bench: Bench, on: boolean) => bench.handlers.onCongestion(1, on)],
   ] as const) {
     it(`pauses its spout and bolts while another worker ${what}`, async () => {
       const bench = new Bench();
@@ -85,13 +88,13 @@ describe("a worker", () => {
   it("resumes only when both backpressure and congestion have ended", async () => {
     const bench = new Bench();
     await bench.start();
-    bench.handlers.pressure(1, [3]);
-    bench.handlers.congestion(1, true);
+    bench.handlers.onPressure(1, [3]);
+    bench.handlers.onCongestion(1, true);
     bench.receive("waits");
-    bench.handlers.pressure(1, []);
+    bench.handlers.onPressure(1, []);
     await bench.world.run({ forMs: 100 });
     assert.equal(bench.executed.length, 0);
-    bench.handlers.congestion(1, false);
+    bench.handlers.onCongestion(1, false);
     await bench.world.until(() => bench.executed.length === 1, { what: "it goes on" });
   });
 
@@ -115,7 +118,7 @@ describe("a worker", () => {
   it("reports lost frames, and keeps running", async () => {
     const bench = new Bench();
     await bench.start();
-    bench.handlers.lost(1, 3);
+    bench.handlers.onFramesLost(1, 3);
     assert.deepEqual(
       bench.problems.map(({ code, message }) => [code, message]),
       [["SL-FRAMES-LOST", "3 frame(s) of tuples from worker 1 were lost"]],

@@ -7,12 +7,12 @@ import {
   FastLeaderElection,
   type Notification,
 } from "../../../src/zookeeper/server/quorum/fast-leader-election.ts";
-import { majorityVerifier } from "../../../src/zookeeper/server/quorum/quorum-verifier.ts";
+import { createMajorityVerifier } from "../../../src/zookeeper/server/quorum/quorum-verifier.ts";
 
 interface Scenario {
   readonly zxids: readonly number[];
   readonly down: readonly number[];
-  readonly apart: readonly number[];
+  readonly isolated: readonly number[];
 }
 
 const part = partTable.find(({ lab }) => lab === "election") ?? assert.fail("there is such a part");
@@ -20,20 +20,20 @@ const solution = new URL("../../../labs/election/solution/election.ts", import.m
 const { onVote } = (await import(solution.href)) as { readonly onVote: unknown };
 
 /** All votes arrive, the oldest first. Then the servers' timers expire. */
-function realLeaders({ zxids, down, apart }: Scenario): string[] {
+function electRealLeaders({ zxids, down, isolated }: Scenario): string[] {
   const ids = zxids.map((_, index) => index + 1);
-  const verifier = majorityVerifier(ids);
+  const verifier = createMajorityVerifier(ids);
   const up = ids.filter((id) => !down.includes(id));
   const servers = new Map(up.map((myId) => [myId, new FastLeaderElection({ myId, verifier })]));
   const way: (readonly [to: number, notification: Notification])[] = [];
   const send = (sid: number, effects: readonly ElectionEffect[] = []) => {
     for (const effect of effects)
-      if (effect.kind === "send" && apart.includes(effect.to) === apart.includes(sid))
+      if (effect.kind === "send" && isolated.includes(effect.to) === isolated.includes(sid))
         way.push([effect.to, { ...effect.vote, state: effect.state, sid, version: 2, configVersion: 0 }]);
   };
-  for (const [id, server] of servers) send(id, server.look(zxids[id - 1] ?? 0, 1));
+  for (const [id, server] of servers) send(id, server.startRound(zxids[id - 1] ?? 0, 1));
   for (const [to, notification] of way) send(to, servers.get(to)?.receive(notification));
-  for (const server of servers.values()) server.timeout(true);
+  for (const server of servers.values()) server.onTimeout(true);
   return up.filter((id) => servers.get(id)?.standing.state === "LEADING").map((id) => `zk${id}`);
 }
 
@@ -41,7 +41,7 @@ describe("the election of lab 16", () => {
   it("elects the same leader as the real election, or none, with dead servers and partitions", async () => {
     const outcomes = new Set<string>();
     for (let seed = 1; seed <= 300; seed++) {
-      const scenario = part.scenario(new SeededRandom(seed), "majority");
+      const scenario = part.createScenario(new SeededRandom(seed), "majority");
       const leaders: string[] = [];
       await part.run(
         onVote,
@@ -49,7 +49,7 @@ describe("the election of lab 16", () => {
         (event) => void ("at" in event && JSON.stringify(event.text).includes("LEADS") && leaders.push(event.at)),
         () => {},
       );
-      assert.deepEqual(leaders, realLeaders(scenario as Scenario), JSON.stringify(scenario));
+      assert.deepEqual(leaders, electRealLeaders(scenario as Scenario), JSON.stringify(scenario));
       outcomes.add(leaders.join());
     }
     assert.deepEqual([...outcomes].sort(), ["", "zk1", "zk2", "zk3", "zk4", "zk5"]);

@@ -1,10 +1,10 @@
 /** The errors that a database can cause, in words for people. */
 
 import type { Text } from "../../../language/index.ts";
-import { exitCodes, messageOf, StormLabError } from "../../errors.ts";
+import { exitCodes, getErrorMessage, StormLabError } from "../../errors.ts";
 
 /** How long a call waits for a database that is away or held: less than a tuple's timeout, more than a restart of a server. */
-export const databasePatienceMs = 10_000;
+export const databaseTimeoutMs = 10_000;
 
 export function databaseAddressError(address: string): StormLabError {
   // The address may hold a password.
@@ -22,13 +22,13 @@ export function databaseAddressError(address: string): StormLabError {
 }
 
 /** `cause`: what the last attempt came to. */
-export function databaseAway(shown: string, cause: unknown): StormLabError {
-  const seconds = databasePatienceMs / 1000;
+export function databaseUnreachableError(shown: string, cause: unknown): StormLabError {
+  const seconds = databaseTimeoutMs / 1000;
   return new StormLabError({
     code: "SL-DATABASE-AWAY",
     what: {
-      en: `The database ${shown} did not answer within ${seconds} seconds: ${messageOf(cause)}`,
-      zh: `数据库 ${shown} 在 ${seconds} 秒内没有应答：${messageOf(cause)}`,
+      en: `The database ${shown} did not answer within ${seconds} seconds: ${getErrorMessage(cause)}`,
+      zh: `数据库 ${shown} 在 ${seconds} 秒内没有应答：${getErrorMessage(cause)}`,
     },
     why: {
       en: "It does not run, cannot be reached, or another process has locked it. Your last write may have succeeded.",
@@ -40,7 +40,7 @@ export function databaseAway(shown: string, cause: unknown): StormLabError {
   });
 }
 
-export function databaseRefused(shown: string, cause: unknown): StormLabError {
+export function databaseRefusedError(shown: string, cause: unknown): StormLabError {
   return createRefusal(shown, cause, {
     why: {
       en: "The message comes from the database, for example about a wrong password, a full disk or a wrong file.",
@@ -58,8 +58,8 @@ function createRefusal(
   return new StormLabError({
     code: "SL-DATABASE-REFUSED",
     what: {
-      en: `The database ${shown} refuses: ${messageOf(cause)}`,
-      zh: `数据库 ${shown} 拒绝了：${messageOf(cause)}`,
+      en: `The database ${shown} refuses: ${getErrorMessage(cause)}`,
+      zh: `数据库 ${shown} 拒绝了：${getErrorMessage(cause)}`,
     },
     ...advice,
     cause,
@@ -67,9 +67,9 @@ function createRefusal(
 }
 
 /** A Redis has executed a transaction, but refused some of its commands. `causes` holds their errors by their indexes. */
-export function databaseRefusedSome(shown: string, causes: ReadonlyMap<number, unknown>): StormLabError {
-  const refusals = new Map([...causes].map(([index, cause]) => [index, databaseRefused(shown, cause)]));
-  return Object.assign(databaseRefused(shown, causes.values().next().value), { refusals });
+export function databasePartlyRefusedError(shown: string, causes: ReadonlyMap<number, unknown>): StormLabError {
+  const refusals = new Map([...causes].map(([index, cause]) => [index, databaseRefusedError(shown, cause)]));
+  return Object.assign(databaseRefusedError(shown, causes.values().next().value), { refusals });
 }
 
 /**
@@ -80,12 +80,12 @@ export function findRefusedStatements(error: unknown): ReadonlyMap<number, Storm
   return (error as { readonly refusals?: ReadonlyMap<number, StormLabError> } | null)?.refusals ?? null;
 }
 
-export function databaseIsReplica(shown: string, cause: unknown): StormLabError {
+export function databaseIsReplicaError(shown: string, cause: unknown): StormLabError {
   return new StormLabError({
     code: "SL-DATABASE-AWAY",
     what: {
-      en: `The database ${shown} is a replica, not a master: ${messageOf(cause)}`,
-      zh: `数据库 ${shown} 是副本（replica），不是主节点：${messageOf(cause)}`,
+      en: `The database ${shown} is a replica, not a master: ${getErrorMessage(cause)}`,
+      zh: `数据库 ${shown} 是副本（replica），不是主节点：${getErrorMessage(cause)}`,
     },
     why: {
       en: "Perhaps a failover has made another server the master. New connections to this address still reach the replica.",
@@ -100,7 +100,7 @@ export function databaseIsReplica(shown: string, cause: unknown): StormLabError 
   });
 }
 
-export function databaseFenceRefused(shown: string, cause: unknown): StormLabError {
+export function databaseFenceRefusedError(shown: string, cause: unknown): StormLabError {
   return createRefusal(shown, cause, {
     why: {
       en: "The user lacks a right. A write to KEY also uses a short-lived key KEY:fence:…, so that a lost write cannot arrive late.",
@@ -113,7 +113,7 @@ export function databaseFenceRefused(shown: string, cause: unknown): StormLabErr
   });
 }
 
-export function databaseEvicts(shown: string, policy: string): StormLabError {
+export function databaseEvictsError(shown: string, policy: string): StormLabError {
   return new StormLabError({
     code: "SL-DATABASE-REFUSED",
     what: {
@@ -131,7 +131,7 @@ export function databaseEvicts(shown: string, policy: string): StormLabError {
   });
 }
 
-export function databaseClosed(): StormLabError {
+export function databaseClosedError(): StormLabError {
   return new StormLabError({
     code: "SL-DATABASE-CLOSED",
     what: "A database was used after it was closed.",

@@ -1,15 +1,15 @@
 /** Every kind of database answers one call at a time, in the order in which it was called. */
 
 import type { Database } from "../runtime.ts";
-import { databaseClosed } from "./errors.ts";
+import { databaseClosedError } from "./errors.ts";
 
 /** Wraps a `database` so that it gets one call at a time, no empty calls, and none after `close`, which it gets once. */
-export function inOrder(database: Database): Database {
+export function serializeCalls(database: Database): Database {
   let last: Promise<unknown> = Promise.resolve();
   let closed: Promise<void> | null = null;
 
   const next = <T>(ask: () => Promise<T>): Promise<T> => {
-    if (closed !== null) return Promise.reject(databaseClosed());
+    if (closed !== null) return Promise.reject(databaseClosedError());
     const answer = last.then(ask);
     last = answer.catch(() => {});
     return answer;

@@ -45,12 +45,12 @@ export function parseFaultPlan(text: string): FaultPlan {
 }
 
 /** Returns the node that listens there, or null when it is no node of the cluster. */
-export function nodeAt({ nodes }: FaultPlan, host: string, port: number): string | null {
-  const place = `${host}:${port}`;
-  return nodes.find(({ hosts, places }) => places.includes(place) || hosts.includes(host))?.name ?? null;
+export function findNode({ nodes }: FaultPlan, host: string, port: number): string | null {
+  const endpoint = `${host}:${port}`;
+  return nodes.find(({ hosts, places }) => places.includes(endpoint) || hosts.includes(host))?.name ?? null;
 }
 
-export function gateBetween({ faults }: FaultPlan, own: string, other: string): GateState {
+export function computeGateState({ faults }: FaultPlan, own: string, other: string): GateState {
   const between = faults.filter(
     ({ a, b }) => own !== other && ((a.includes(own) && b.includes(other)) || (b.includes(own) && a.includes(other))),
   );

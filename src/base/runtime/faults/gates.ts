@@ -1,10 +1,10 @@
 /** A process has one gate for each node that it talks to. The fault plan's file opens and closes the gates. */
 import type { FileSystem, Timer, Timers } from "../runtime.ts";
-import { type FaultPlan, type GateState, gateBetween, nodeAt, openGate, parseFaultPlan } from "./fault-plan.ts";
+import { computeGateState, type FaultPlan, findNode, type GateState, openGate, parseFaultPlan } from "./fault-plan.ts";
 
 /** How often the file is checked. A fault begins and ends within this time, or at once where the system reports changes. */
-const lookMs = 200;
-const toldLookMs = 2000;
+const pollMs = 200;
+const watchedPollMs = 2000;
 
 /** Calls back when the file has changed. Returns null where the system does not report changes. */
 export type WatchFile = (file: string, changed: () => void) => { close(): void } | null;
@@ -36,8 +36,8 @@ export class Gates {
   readonly #gates = new Map<string, { readonly gate: Gate; readonly host: string; readonly port: number }>();
   #plan: FaultPlan = { v: 1, nodes: [], faults: [] };
   #text = "";
-  #looking = false;
-  #lookAgain = false;
+  #isPolling = false;
+  #shouldPollAgain = false;
   readonly #timer: Timer;
   readonly #watcher: { close(): void } | null;
 
@@ -46,9 +46,9 @@ export class Gates {
     this.#node = node;
     this.#file = file;
     this.#fs = fs;
-    this.#watcher = watch(file, () => this.#look());
-    this.#timer = timers.every(this.#watcher === null ? lookMs : toldLookMs, () => this.#look());
-    this.#look();
+    this.#watcher = watch(file, () => this.#poll());
+    this.#timer = timers.every(this.#watcher === null ? pollMs : watchedPollMs, () => this.#poll());
+    this.#poll();
   }
 
   /** Stops checking the file; the gates stay as they are. */
@@ -58,19 +58,19 @@ export class Gates {
   }
 
   to(host: string, port: number): Gate {
-    const place = `${host}:${port}`;
-    const known = this.#gates.get(place);
+    const endpoint = `${host}:${port}`;
+    const known = this.#gates.get(endpoint);
     if (known !== undefined) return known.gate;
     const gate = new Gate();
-    this.#gates.set(place, { gate, host, port });
-    gate.set(this.#stateOf(host, port));
+    this.#gates.set(endpoint, { gate, host, port });
+    gate.set(this.#getState(host, port));
     return gate;
   }
 
-  #look(): void {
-    this.#lookAgain = this.#looking;
-    if (this.#looking) return;
-    this.#looking = true;
+  #poll(): void {
+    this.#shouldPollAgain = this.#isPolling;
+    if (this.#isPolling) return;
+    this.#isPolling = true;
     this.#fs
       .readFile(this.#file)
       .then(
@@ -79,8 +79,8 @@ export class Gates {
         () => this.#take(""),
       )
       .finally(() => {
-        this.#looking = false;
-        if (this.#lookAgain) this.#look();
+        this.#isPolling = false;
+        if (this.#shouldPollAgain) this.#poll();
       })
       .catch(() => {});
   }
@@ -89,11 +89,11 @@ export class Gates {
     if (text === this.#text) return;
     this.#text = text;
     this.#plan = text === "" ? { v: 1, nodes: [], faults: [] } : parseFaultPlan(text);
-    for (const { gate, host, port } of this.#gates.values()) gate.set(this.#stateOf(host, port));
+    for (const { gate, host, port } of this.#gates.values()) gate.set(this.#getState(host, port));
   }
 
-  #stateOf(host: string, port: number): GateState {
-    const other = nodeAt(this.#plan, host, port);
-    return other === null ? openGate : gateBetween(this.#plan, this.#node, other);
+  #getState(host: string, port: number): GateState {
+    const other = findNode(this.#plan, host, port);
+    return other === null ? openGate : computeGateState(this.#plan, this.#node, other);
   }
 }

@@ -10,7 +10,7 @@ interface Frame {
   readonly bytes: Uint8Array;
 }
 
-export class HeldPushLink implements PushLink {
+export class GatedPushLink implements PushLink {
   readonly #link: PushLink;
   readonly #gate: Gate;
   readonly #timers: Timers;
@@ -20,7 +20,7 @@ export class HeldPushLink implements PushLink {
   #timer: Timer | null = null;
   #sending = false;
   #closed = false;
-  #room: (() => void) | null = null;
+  #onSpace: (() => void) | null = null;
   #empty: (() => void) | null = null;
 
   constructor(link: PushLink, gate: Gate, timers: Timers, nowMs: () => number) {
@@ -42,21 +42,21 @@ export class HeldPushLink implements PushLink {
     this.#flush();
     if (this.#frames.length < framesMax) return Promise.resolve();
     return new Promise((resolve) => {
-      this.#room = resolve;
+      this.#onSpace = resolve;
     });
   }
 
   async close(lingerMs = 0): Promise<void> {
     this.#closed = true;
     const startMs = this.#nowMs();
-    if (lingerMs > 0 && (this.#frames.length > 0 || this.#sending)) await this.#emptied(lingerMs);
+    if (lingerMs > 0 && (this.#frames.length > 0 || this.#sending)) await this.#waitUntilEmpty(lingerMs);
     this.#forget();
     this.#timer?.cancel();
-    this.#room?.();
+    this.#onSpace?.();
     await this.#link.close(Math.max(0, lingerMs - (this.#nowMs() - startMs)));
   }
 
-  #emptied(lingerMs: number): Promise<void> {
+  #waitUntilEmpty(lingerMs: number): Promise<void> {
     return new Promise((resolve) => {
       const timer = this.#timers.after(lingerMs, resolve);
       this.#empty = () => {
@@ -86,8 +86,8 @@ export class HeldPushLink implements PushLink {
       .send(first.bytes)
       .then(() => {
         this.#sending = false;
-        this.#room?.();
-        this.#room = null;
+        this.#onSpace?.();
+        this.#onSpace = null;
         this.#flush();
       })
       .catch(() => {

@@ -9,20 +9,20 @@ import type { Gate } from "./gates.ts";
 /** Above this size `write` asks its caller to wait. */
 const queuedBytesMax = 64 * 1024;
 
-interface Waiting {
+interface DelayedItem {
   readonly dueMs: number;
   readonly bytes: number;
-  go(): void;
+  deliver(): void;
 }
 
 /** Passes things on in their order, each when its time has come and the gate is open. */
-class Lane {
+class DelayQueue {
   bytes = 0;
   readonly #gate: Gate;
   readonly #timers: Timers;
   readonly #nowMs: () => number;
   readonly #moved: () => void;
-  #waiting: Waiting[] = [];
+  #waiting: DelayedItem[] = [];
   #timer: Timer | null = null;
 
   /** `moved` is called when something has passed that had to wait. */
@@ -38,13 +38,13 @@ class Lane {
   }
 
   /** Passes at once when nothing stands in the way. */
-  pass(bytes: number, go: () => void): void {
+  enqueue(bytes: number, deliver: () => void): void {
     const { cut, delayMs } = this.#gate.state;
     if (!cut && delayMs === 0 && this.isEmpty) {
-      go();
+      deliver();
       return;
     }
-    this.#waiting.push({ dueMs: this.#nowMs() + delayMs, bytes, go });
+    this.#waiting.push({ dueMs: this.#nowMs() + delayMs, bytes, deliver });
     this.bytes += bytes;
     this.flush();
   }
@@ -62,7 +62,7 @@ class Lane {
       }
       this.#waiting.shift();
       this.bytes -= first.bytes;
-      first.go();
+      first.deliver();
       this.#moved();
     }
   }
@@ -75,10 +75,10 @@ class Lane {
   }
 }
 
-export class HeldSocket extends ForwardingSocket {
+export class GatedSocket extends ForwardingSocket {
   readonly #timers: Timers;
-  readonly #out: Lane;
-  readonly #in: Lane;
+  readonly #out: DelayQueue;
+  readonly #in: DelayQueue;
   readonly #forget: () => void;
   #handlers: SocketHandlers | null = null;
   #paused = false;
@@ -90,8 +90,8 @@ export class HeldSocket extends ForwardingSocket {
   constructor(socket: Socket, gate: Gate, timers: Timers, nowMs: () => number) {
     super(socket);
     this.#timers = timers;
-    this.#out = new Lane(gate, timers, nowMs, () => this.#drained());
-    this.#in = new Lane(gate, timers, nowMs, () => this.#settleReading());
+    this.#out = new DelayQueue(gate, timers, nowMs, () => this.#onDrain());
+    this.#in = new DelayQueue(gate, timers, nowMs, () => this.#updateReading());
     this.#forget = gate.onChange(() => this.#flush());
   }
 
@@ -103,17 +103,17 @@ export class HeldSocket extends ForwardingSocket {
     this.#handlers = handlers;
     this.behind.handle({
       data: (bytes) => {
-        this.#in.pass(bytes.length, () => handlers.data(bytes));
-        this.#settleReading();
+        this.#in.enqueue(bytes.length, () => handlers.data(bytes));
+        this.#updateReading();
       },
-      drain: () => this.#drained(),
-      end: () => this.#in.pass(0, () => (handlers.end === undefined ? this.end() : handlers.end())),
-      ...(handlers.left === undefined ? {} : { left: () => this.#paused && handlers.left?.() }),
+      drain: () => this.#onDrain(),
+      end: () => this.#in.enqueue(0, () => (handlers.end === undefined ? this.end() : handlers.end())),
+      ...(handlers.peerClosed === undefined ? {} : { peerClosed: () => this.#paused && handlers.peerClosed?.() }),
       // The other side's word of its end may wait at the gate; this side knows of its own.
       close: (error) => {
         this.#closedBehind = true;
         if (this.#destroyed) this.#close(error);
-        else this.#in.pass(0, () => this.#close(error));
+        else this.#in.enqueue(0, () => this.#close(error));
       },
     });
   }
@@ -121,7 +121,7 @@ export class HeldSocket extends ForwardingSocket {
   override write(bytes: Uint8Array): boolean {
     if (this.#over || this.#destroyed) return true;
     let taken = true;
-    this.#out.pass(bytes.length, () => {
+    this.#out.enqueue(bytes.length, () => {
       taken = this.behind.write(bytes);
     });
     if (taken && this.#out.bytes <= queuedBytesMax) return true;
@@ -131,16 +131,16 @@ export class HeldSocket extends ForwardingSocket {
 
   override pause(): void {
     this.#paused = true;
-    this.#settleReading();
+    this.#updateReading();
   }
 
   override resume(): void {
     this.#paused = false;
-    this.#settleReading();
+    this.#updateReading();
   }
 
   override end(): void {
-    this.#out.pass(0, () => this.behind.end());
+    this.#out.enqueue(0, () => this.behind.end());
   }
 
   override destroy(): void {
@@ -158,12 +158,12 @@ export class HeldSocket extends ForwardingSocket {
   }
 
   /** While much waits at the gate, the socket is not read: that bounds what waits. */
-  #settleReading(): void {
+  #updateReading(): void {
     if (this.#paused || !this.#in.isEmpty) this.behind.pause();
     else this.behind.resume();
   }
 
-  #drained(): void {
+  #onDrain(): void {
     if (!this.#owesDrain || this.#out.bytes > 0 || this.behind.bufferedBytes > 0) return;
     this.#owesDrain = false;
     this.#handlers?.drain?.();

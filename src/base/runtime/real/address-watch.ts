@@ -7,7 +7,7 @@ import { createSocket, type Socket as DatagramSocket } from "node:dgram";
 import { lookup } from "node:dns/promises";
 import { isIP, isIPv4 } from "node:net";
 import { networkInterfaces } from "node:os";
-import { isLoopback, plainAddress } from "../addresses.ts";
+import { isLoopback, normalizeAddress } from "../addresses.ts";
 import type { Timer } from "../runtime.ts";
 
 /** The two ends of a connection. */
@@ -50,7 +50,7 @@ class AddressSnapshot {
 
   /** Returns why nothing can pass over the route any more. Null: its addresses are still valid, or the resolver does not answer. */
   async findChange({ localAddress, remoteAddress, host }: Route): Promise<string | null> {
-    const [local, remote] = [plainAddress(localAddress), plainAddress(remoteAddress)];
+    const [local, remote] = [normalizeAddress(localAddress), normalizeAddress(remoteAddress)];
     if (await this.isRemoved(local)) return `this machine no longer has the address ${local}`;
     if (host === undefined || isIP(host) !== 0) return null;
     const addresses = await this.resolve(host);
@@ -127,12 +127,12 @@ function probe(
 ): Promise<{ readonly localAddress?: string; readonly errorCode?: string | undefined }> {
   return new Promise((resolve) => {
     const socket = createSocket(isIPv4(address) ? "udp4" : "udp6").unref();
-    const done = (error?: NodeJS.ErrnoException): void => {
+    const onDone = (error?: NodeJS.ErrnoException): void => {
       resolve(error === undefined ? { localAddress: socket.address().address } : { errorCode: error.code });
       socket.close();
     };
-    socket.once("error", done);
-    use(socket, done);
+    socket.once("error", onDone);
+    use(socket, onDone);
   });
 }
 

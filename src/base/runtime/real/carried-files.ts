@@ -4,10 +4,10 @@
  */
 import { getRawAsset } from "node:sea";
 
-export type CarriedGroup = "program" | "source-maps" | "package";
+export type EmbeddedGroup = "program" | "source-maps" | "package";
 
-export function carriedFiles(group: CarriedGroup): ReadonlyMap<string, Buffer> {
-  return filesOf(Buffer.from(getRawAsset(group)));
+export function readEmbeddedFiles(group: EmbeddedGroup): ReadonlyMap<string, Buffer> {
+  return splitFiles(Buffer.from(getRawAsset(group)));
 }
 
 /** Writes the names and lengths as one line of JSON, then the files. */
@@ -16,7 +16,7 @@ export function joinFiles(files: ReadonlyMap<string, Uint8Array>): Buffer {
   return Buffer.concat([Buffer.from(`${JSON.stringify(lengths)}\n`), ...files.values()]);
 }
 
-export function filesOf(joined: Buffer): ReadonlyMap<string, Buffer> {
+export function splitFiles(joined: Buffer): ReadonlyMap<string, Buffer> {
   let start = joined.indexOf("\n") + 1;
   const lengths = JSON.parse(joined.toString("utf8", 0, start)) as [name: string, length: number][];
   return new Map(

@@ -1,7 +1,7 @@
 /** Opens the real databases. A process that opens none loads none of their code. */
 
 import { parseDatabaseAddress } from "../databases/address.ts";
-import { inOrder } from "../databases/in-order.ts";
+import { serializeCalls } from "../databases/in-order.ts";
 import type { Databases } from "../runtime.ts";
 
 export const realDatabases: Databases = {
@@ -9,9 +9,9 @@ export const realDatabases: Databases = {
     const address = parseDatabaseAddress(text);
     if (address.kind === "sqlite") {
       const { SqliteDatabase } = await import("./sqlite-database.ts");
-      return inOrder(await SqliteDatabase.open(address));
+      return serializeCalls(await SqliteDatabase.open(address));
     }
     const { RedisDatabase } = await import("./redis-database.ts");
-    return inOrder(await RedisDatabase.open(address));
+    return serializeCalls(await RedisDatabase.open(address));
   },
 };

@@ -6,7 +6,7 @@
 import fs from "node:fs";
 import { tmpdir } from "node:os";
 import { type FileHandle, type FileStat, type FileSystem, FsError, type OpenMode } from "../runtime.ts";
-import { noteError } from "./shortages.ts";
+import { reportShortage } from "./shortages.ts";
 
 const flags: Readonly<Record<OpenMode, string>> = {
   read: "r",
@@ -17,12 +17,12 @@ const flags: Readonly<Record<OpenMode, string>> = {
 };
 
 /** The umask decides who can read new files. */
-export const realFileSystem = fileSystem({ file: 0o666, folder: 0o777 });
+export const realFileSystem = createFileSystem({ file: 0o666, folder: 0o777 });
 
 /** Only this user can read new files. Existing files stay as they are. */
-export const privateFileSystem = fileSystem({ file: 0o600, folder: 0o700 });
+export const privateFileSystem = createFileSystem({ file: 0o600, folder: 0o700 });
 
-function fileSystem(rights: { readonly file: number; readonly folder: number }): FileSystem {
+function createFileSystem(rights: { readonly file: number; readonly folder: number }): FileSystem {
   return {
     temporaryDirectory: tmpdir(),
     open: async (path, mode) => {
@@ -160,7 +160,7 @@ function call<T>(
   return new Promise((resolve, reject) => {
     action((error, value) => {
       if (error === null || error === undefined) resolve(value as T);
-      else reject(noteError(new FsError(error.code ?? "EIO", path, error.message)));
+      else reject(reportShortage(new FsError(error.code ?? "EIO", path, error.message)));
     });
   });
 }

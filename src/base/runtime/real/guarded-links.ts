@@ -3,8 +3,8 @@
  * loopback behind the door. Links on loopback need no door.
  */
 import { isLoopback, loopbackAddress, parseAddress } from "../addresses.ts";
-import type { Answer, Links, PullLink, ReplyLink } from "../runtime.ts";
-import { type LinkDoorOptions, openLinkDoor, type WayIn } from "./link-door.ts";
+import type { Links, PullLink, ReplyLink, RequestHandler } from "../runtime.ts";
+import { type LinkProxyOptions, openLinkProxy, type ProxyUpstream } from "./link-door.ts";
 import { openReroutedLink } from "./rerouted-link.ts";
 
 /** The transport bounds each part of a message to the same size: the codec's largest tuple and its frame fit twice. */
@@ -13,7 +13,7 @@ const frameBytesMax = 512 * 1024 * 1024;
 const envelopeBytes = 1024;
 const behindAddress = `tcp://${loopbackAddress}:0`;
 
-export function guardedLinks(links: Links, options: Pick<LinkDoorOptions, "net" | "log">): Links {
+export function createGuardedLinks(links: Links, options: Pick<LinkProxyOptions, "net" | "log">): Links {
   return {
     push: (address) => openReroutedLink(links, address, options.net, options.log),
     request: (address, maxBytes) => links.request(address, maxBytes),
@@ -21,32 +21,32 @@ export function guardedLinks(links: Links, options: Pick<LinkDoorOptions, "net" 
       const host = openHost(address);
       if (host === null) return links.pull(address, onFrame);
       const behind = await links.pull(behindAddress, onFrame);
-      const way: WayIn = { port: portOf(behind), left: () => {} };
-      const door = { ...options, messageBytesMax: frameBytesMax, enter: async () => way };
-      const opened = await openDoor(door, address, behind);
+      const upstream: ProxyUpstream = { port: getPort(behind), onClose: () => {} };
+      const proxyOptions = { ...options, messageBytesMax: frameBytesMax, enter: async () => upstream };
+      const opened = await openProxy(proxyOptions, address, behind);
       return { ...opened, pause: () => behind.pause(), resume: () => behind.resume() } satisfies PullLink;
     },
     reply: async (address, answer, maxBytes) => {
       if (openHost(address) === null) return links.reply(address, answer, maxBytes);
-      const answerers = new Answerers(links, answer, maxBytes);
-      const enter = (from: string): Promise<WayIn> => answerers.enter(from);
-      return openDoor({ ...options, messageBytesMax: maxBytes + envelopeBytes, enter }, address, answerers);
+      const answerers = new ReplyLinkPool(links, answer, maxBytes);
+      const enter = (from: string): Promise<ProxyUpstream> => answerers.enter(from);
+      return openProxy({ ...options, messageBytesMax: maxBytes + envelopeBytes, enter }, address, answerers);
     },
   };
 }
 
-async function openDoor(
-  options: LinkDoorOptions,
+async function openProxy(
+  options: LinkProxyOptions,
   address: string,
   behind: { close(): Promise<void> },
 ): Promise<ReplyLink> {
   const host = openHost(address) ?? "*";
   try {
-    const door = await openLinkDoor(host, portOf({ address }), options);
+    const proxy = await openLinkProxy(host, getPort({ address }), options);
     return {
-      address: `tcp://${host}:${door.port}`,
+      address: `tcp://${host}:${proxy.port}`,
       close: async () => {
-        await door.close();
+        await proxy.close();
         await behind.close();
       },
     };
@@ -59,42 +59,42 @@ async function openDoor(
 /** Returns null when only this machine can reach the address. */
 function openHost(address: string): string | null {
   if (!address.startsWith("tcp://")) return null;
-  const place = parseAddress(address);
-  return place.kind === "tcp" && !isLoopback(place.host) ? place.host : null;
+  const parsed = parseAddress(address);
+  return parsed.kind === "tcp" && !isLoopback(parsed.host) ? parsed.host : null;
 }
 
-function portOf({ address }: { readonly address: string }): number {
+function getPort({ address }: { readonly address: string }): number {
   return Number(address.slice(address.lastIndexOf(":") + 1).replace("*", "0"));
 }
 
 /** ZeroMQ does not tell who asks, so each asker's address gets a link of its own. Questions are still answered one after the other. */
-class Answerers {
+class ReplyLinkPool {
   readonly #links: Links;
-  readonly #answer: Answer;
+  readonly #handler: RequestHandler;
   readonly #maxBytes: number;
   readonly #byAddress = new Map<string, { readonly link: Promise<ReplyLink>; connections: number }>();
   #last: Promise<unknown> = Promise.resolve();
 
-  constructor(links: Links, answer: Answer, maxBytes: number) {
+  constructor(links: Links, answer: RequestHandler, maxBytes: number) {
     this.#links = links;
-    this.#answer = answer;
+    this.#handler = answer;
     this.#maxBytes = maxBytes;
   }
 
-  async enter(from: string): Promise<WayIn> {
-    const answer: Answer = (question) => {
-      const answered = this.#last.then(() => this.#answer(question, from));
+  async enter(from: string): Promise<ProxyUpstream> {
+    const handleRequest: RequestHandler = (question) => {
+      const answered = this.#last.then(() => this.#handler(question, from));
       this.#last = answered;
       return answered;
     };
     const known = this.#byAddress.get(from);
-    const answerer = known ?? { link: this.#links.reply(behindAddress, answer, this.#maxBytes), connections: 0 };
+    const answerer = known ?? { link: this.#links.reply(behindAddress, handleRequest, this.#maxBytes), connections: 0 };
     this.#byAddress.set(from, answerer);
     answerer.connections++;
     const link = await answerer.link;
     return {
-      port: portOf(link),
-      left: () => {
+      port: getPort(link),
+      onClose: () => {
         if (--answerer.connections > 0) return;
         this.#byAddress.delete(from);
         void link.close();

@@ -7,32 +7,32 @@ import { readlinkSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import type net from "node:net";
 
-const betweenLooksMs = 1000;
+const pollMs = 1000;
 const tables = ["/proc/net/tcp", "/proc/net/tcp6"];
 /** The state of a connection that both sides use, and the inode of its socket. */
 const established = /^\s*\d+: \S+ \S+ 01 (?:\S+ +){5}(\d+)/gm;
 
 /** Paused sockets by their inode, and what to call once when the peer has left. */
 const watched = new Map<string, () => void>();
-let looking: NodeJS.Timeout | null = null;
+let pollTimer: NodeJS.Timeout | null = null;
 
 /** Calls `onLeft` at most once. The returned function ends the watch. */
 export function watchPeer(socket: net.Socket, onLeft: () => void): () => void {
-  const inode = inodeOf(socket);
+  const inode = findInode(socket);
   if (inode === null) return () => {};
   watched.set(inode, onLeft);
-  looking ??= setInterval(() => void look(), betweenLooksMs).unref();
+  pollTimer ??= setInterval(() => void poll(), pollMs).unref();
   return () => forget(inode);
 }
 
 function forget(inode: string): void {
   watched.delete(inode);
-  if (watched.size > 0 || looking === null) return;
-  clearInterval(looking);
-  looking = null;
+  if (watched.size > 0 || pollTimer === null) return;
+  clearInterval(pollTimer);
+  pollTimer = null;
 }
 
-async function look(): Promise<void> {
+async function poll(): Promise<void> {
   const before = [...watched.keys()];
   const texts = await Promise.all(tables.map((table) => readFile(table, "latin1").catch(() => "")));
   if (texts[0] === "") return;
@@ -45,7 +45,7 @@ async function look(): Promise<void> {
   }
 }
 
-function inodeOf(socket: net.Socket): string | null {
+function findInode(socket: net.Socket): string | null {
   const { _handle: handle } = socket as net.Socket & { readonly _handle?: { readonly fd?: number } | null };
   if (handle?.fd === undefined || handle.fd < 0) return null;
   try {

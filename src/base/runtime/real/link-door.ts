@@ -3,49 +3,49 @@
  * messages grow too long.
  */
 import { ConnectionTable, TableConnection } from "../../connection-table.ts";
-import { loopbackAddress, plainAddress } from "../addresses.ts";
+import { loopbackAddress, normalizeAddress } from "../addresses.ts";
 import type { Log, Net, Socket, Timer } from "../runtime.ts";
 import { realTimers } from "./time.ts";
 import { ZeromqMeter } from "./zeromq-meter.ts";
 
 /** Where the connections of one address are passed on to. */
-export interface WayIn {
+export interface ProxyUpstream {
   /** A port on loopback. */
   readonly port: number;
   /** Called when one of its connections has closed. */
-  left(): void;
+  onClose(): void;
 }
 
-export interface LinkDoorOptions {
+export interface LinkProxyOptions {
   readonly net: Net;
   readonly log: Log;
   /** The most bytes that one message may have, all its parts together. */
   readonly messageBytesMax: number;
-  readonly enter: (from: string) => Promise<WayIn>;
+  readonly enter: (from: string) => Promise<ProxyUpstream>;
 }
 
 /** Unfinished messages of all connections together may hold this many bytes; a single message may be longer. */
 const heldBytesMax = 64 * 1024 * 1024;
 const connectionsMax = 1000;
-const lookEveryMs = 60_000;
+const checkIntervalMs = 60_000;
 const connectTimeoutMs = 5000;
 /** ZeroMQ's answers that are on their way get this long after it has closed a connection. */
 const lingerMs = 1000;
 
 /** Rejects with `NetError`. */
-export async function openLinkDoor(host: string, port: number, options: LinkDoorOptions): Promise<ConnectionTable> {
+export async function openLinkProxy(host: string, port: number, options: LinkProxyOptions): Promise<ConnectionTable> {
   const { net, log, messageBytesMax } = options;
   const unfinishedBytesMax = Math.max(heldBytesMax, messageBytesMax);
-  const bounds = { name: `ZeroMQ, port ${port}`, connectionsMax, lookEveryMs, unfinishedBytesMax };
+  const bounds = { name: `ZeroMQ, port ${port}`, connectionsMax, checkIntervalMs, unfinishedBytesMax };
   const table = new ConnectionTable({ net, log, timers: realTimers }, bounds);
   await table.listen(host === "*" ? { port } : { host, port }, (outer) => {
-    table.makeRoom(outer);
-    table.add(new Guest(table, outer, options));
+    table.admit(outer);
+    table.add(new ProxyConnection(table, outer, options));
   });
   return table;
 }
 
-class Guest extends TableConnection {
+class ProxyConnection extends TableConnection {
   /** The connection that has been silent longest makes room for another. */
   readonly isIdle = true;
   readonly #meter: ZeromqMeter;
@@ -54,55 +54,55 @@ class Guest extends TableConnection {
   /** Runs once ZeroMQ has closed its side. */
   #lingering: Timer | null = null;
 
-  constructor(table: ConnectionTable, outer: Socket, options: LinkDoorOptions) {
+  constructor(table: ConnectionTable, outer: Socket, options: LinkProxyOptions) {
     super(table, outer);
     this.#meter = new ZeromqMeter(options.messageBytesMax);
     // Nothing is read before ZeroMQ's side is connected.
     this.pause(true);
-    this.#lead(options).catch((error: unknown) => this.#cut(`no way on from here: ${String(error)}`));
+    this.#connectUpstream(options).catch((error: unknown) => this.#reject(`no way on from here: ${String(error)}`));
   }
 
-  look(): void {}
+  checkIdle(): void {}
 
   resume(): void {}
 
-  protected received(bytes: Uint8Array): void {
+  protected onData(bytes: Uint8Array): void {
     const fault = this.#meter.take(bytes);
     const { unfinished } = this.table;
-    unfinished.changed(this, this.#meter.heldBytes);
+    unfinished.update(this, this.#meter.heldBytes);
     if (fault !== null) {
-      this.#cut(`it ${fault}`);
+      this.#reject(`it ${fault}`);
       return;
     }
     if (this.#inner?.write(bytes) === false) this.pause(true);
-    const most = unfinished.greediest as Guest | null;
+    const most = unfinished.greediest as ProxyConnection | null;
     if (most !== null)
-      most.#cut(`its message of ${most.#meter.heldBytes} bytes does not end, and there is no more room`);
+      most.#reject(`its message of ${most.#meter.heldBytes} bytes does not end, and there is no more room`);
   }
 
-  protected drained(): void {
+  protected onDrain(): void {
     this.#inner?.resume();
   }
 
   /** What it has sent is still passed on. */
-  protected override clientLeft(): void {}
+  protected override onClientGone(): void {}
 
-  protected clientEnded(): void {
+  protected onClientEnd(): void {
     this.#inner?.end();
   }
 
   /** Complete messages are still passed on. */
-  protected ended(): void {
+  protected onClose(): void {
     this.#lingering?.cancel();
     this.#inner?.end();
   }
 
-  async #lead({ net, enter }: LinkDoorOptions): Promise<void> {
-    const way = await enter(plainAddress(this.remoteAddress));
+  async #connectUpstream({ net, enter }: LinkProxyOptions): Promise<void> {
+    const upstream = await enter(normalizeAddress(this.remoteAddress));
     const inner = await net
-      .connect({ host: loopbackAddress, port: way.port, timeoutMs: connectTimeoutMs })
+      .connect({ host: loopbackAddress, port: upstream.port, timeoutMs: connectTimeoutMs })
       .catch((error: unknown) => {
-        way.left();
+        upstream.onClose();
         throw error;
       });
     inner.handle({
@@ -112,7 +112,7 @@ class Guest extends TableConnection {
       drain: () => this.pause(false),
       end: () => this.socket.end(),
       close: () => {
-        way.left();
+        upstream.onClose();
         this.socket.end();
         this.pause(false);
         if (!this.isOver) this.#lingering = realTimers.after(lingerMs, () => this.destroy());
@@ -123,9 +123,9 @@ class Guest extends TableConnection {
     else this.pause(false);
   }
 
-  #cut(reason: string): void {
+  #reject(reason: string): void {
     if (this.isOver) return;
-    this.table.tell(this, reason);
+    this.table.logClose(this, reason);
     this.destroy();
     this.#inner?.destroy();
   }

@@ -4,80 +4,80 @@ import { existsSync, readdirSync, readFileSync, readlinkSync, rmdirSync } from "
 import { mkdtemp, statfs } from "node:fs/promises";
 import { freemem, hostname, tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { messageOf } from "../../errors.ts";
+import { getErrorMessage } from "../../errors.ts";
 
 /** The doctor's `LocalMachine` describes each member. */
 export const thisMachine = {
-  addressOf: (name: string) =>
+  resolveAddress: (name: string) =>
     lookup(name).then(
       ({ address }) => address,
       () => null,
     ),
-  freeBytes: (folder: string) =>
+  readFreeBytes: (folder: string) =>
     statfs(folder).then(
       ({ bavail, bsize }) => bavail * bsize,
       () => null,
     ),
   readSystemFacts,
   isAdminServer,
-  listProcesses: () => processIds().map((pid) => ({ pid, command: commandOf(pid) })),
+  listProcesses: () => processIds().map((pid) => ({ pid, command: readCommandLine(pid) })),
 };
 
 async function readSystemFacts(folder: string) {
-  const path = nearestFolder(folder);
+  const path = findExistingAncestor(folder);
   const { bavail, bsize } = await statfs(path);
   return {
     nodeVersion: process.version,
     platform: process.platform,
-    glibc: glibcVersion(),
-    availableBytes: availableBytes(),
+    glibc: getGlibcVersion(),
+    availableBytes: readAvailableBytes(),
     openFilesMax: openFilesMax(),
     disk: { path, freeBytes: bavail * bsize },
     temp: {
       path: tmpdir(),
-      problem: await problemOf(async () => rmdirSync(await mkdtemp(join(tmpdir(), "storm-lab-doctor-")))),
+      problem: await catchErrorMessage(async () => rmdirSync(await mkdtemp(join(tmpdir(), "storm-lab-doctor-")))),
     },
-    hostName: { name: hostname(), problem: await problemOf(() => lookup(hostname())) },
+    hostName: { name: hostname(), problem: await catchErrorMessage(() => lookup(hostname())) },
   };
 }
 
-async function problemOf(work: () => Promise<unknown>): Promise<string | null> {
+async function catchErrorMessage(work: () => Promise<unknown>): Promise<string | null> {
   try {
     await work();
     return null;
   } catch (error) {
-    return messageOf(error);
+    return getErrorMessage(error);
   }
 }
 
 /** Returns the nearest existing parent of a folder that will be made later. */
-function nearestFolder(path: string): string {
-  return existsSync(path) || path === dirname(path) ? path : nearestFolder(dirname(path));
+function findExistingAncestor(path: string): string {
+  return existsSync(path) || path === dirname(path) ? path : findExistingAncestor(dirname(path));
 }
 
-function glibcVersion(): string | null {
+function getGlibcVersion(): string | null {
   const { header } = process.report.getReport() as { header: { glibcVersionRuntime?: string } };
   return header.glibcVersionRuntime ?? null;
 }
 
 /** Returns the memory that the system can give without ending other processes. Source: proc(5), MemAvailable. */
-function availableBytes(): number {
-  const kilobytes = /^MemAvailable:\s+(\d+) kB$/m.exec(textOf("/proc/meminfo"))?.[1];
+function readAvailableBytes(): number {
+  const kilobytes = /^MemAvailable:\s+(\d+) kB$/m.exec(readTextOrEmpty("/proc/meminfo"))?.[1];
   return kilobytes === undefined ? freemem() : Number(kilobytes) * 1024;
 }
 
 /** Returns the hard limit, since Node raises its own limit up to it. */
 export function openFilesMax(): number | null {
-  const limit = /^Max open files\s+\S+\s+(\d+)/m.exec(textOf("/proc/self/limits"))?.[1];
+  const limit = /^Max open files\s+\S+\s+(\d+)/m.exec(readTextOrEmpty("/proc/self/limits"))?.[1];
   return limit === undefined ? null : Number(limit);
 }
 
-const adminAnswerMs = 1000;
+const adminTimeoutMs = 1000;
 
 /** Source: ZooKeeper's JettyAdminServer. /commands lists its commands. */
 async function isAdminServer(host: string, port: number): Promise<boolean> {
   try {
-    const answer = await fetch(`http://${host}:${port}/commands`, { signal: AbortSignal.timeout(adminAnswerMs) });
+    const answer = await fetch(`http://${host}:${port}/commands`, { signal: AbortSignal.timeout(adminTimeoutMs) });
     return (await answer.text()).includes("/commands/");
   } catch {
     return false;
@@ -92,7 +92,7 @@ export function holderOf(host: string, port: number): { readonly pid: number; re
   const wanted = port.toString(16).toUpperCase().padStart(4, "0");
   const address = Buffer.from(host.split(".").map(Number).reverse()).toString("hex").toUpperCase();
   const listening = /^\s*\d+: ([0-9A-F]+):([0-9A-F]{4}) \S+ 0A +(?:\S+ +){5}(\d+)/gm;
-  const rows = ["/proc/net/tcp", "/proc/net/tcp6"].flatMap((file) => [...textOf(file).matchAll(listening)]);
+  const rows = ["/proc/net/tcp", "/proc/net/tcp6"].flatMap((file) => [...readTextOrEmpty(file).matchAll(listening)]);
   const inodes = rows
     .filter(
       ([, local = "", number]) =>
@@ -100,23 +100,23 @@ export function holderOf(host: string, port: number): { readonly pid: number; re
     )
     .map(([, , , inode]) => `socket:[${inode}]`);
   for (const pid of processIds()) {
-    if (namesIn(`/proc/${pid}/fd`).some((fd) => inodes.includes(linkOf(`/proc/${pid}/fd/${fd}`))))
-      return { pid, command: commandOf(pid) };
+    if (listDirectory(`/proc/${pid}/fd`).some((fd) => inodes.includes(readLinkOrEmpty(`/proc/${pid}/fd/${fd}`))))
+      return { pid, command: readCommandLine(pid) };
   }
   return null;
 }
 
 function processIds(): number[] {
-  return namesIn("/proc")
+  return listDirectory("/proc")
     .filter((name) => /^\d+$/.test(name))
     .map(Number);
 }
 
-function commandOf(pid: number): string {
-  return textOf(`/proc/${pid}/cmdline`).replaceAll("\0", " ").trim();
+function readCommandLine(pid: number): string {
+  return readTextOrEmpty(`/proc/${pid}/cmdline`).replaceAll("\0", " ").trim();
 }
 
-function textOf(path: string): string {
+function readTextOrEmpty(path: string): string {
   try {
     return readFileSync(path, "utf8");
   } catch {
@@ -124,7 +124,7 @@ function textOf(path: string): string {
   }
 }
 
-function namesIn(path: string): string[] {
+function listDirectory(path: string): string[] {
   try {
     return readdirSync(path);
   } catch {
@@ -132,7 +132,7 @@ function namesIn(path: string): string[] {
   }
 }
 
-function linkOf(path: string): string {
+function readLinkOrEmpty(path: string): string {
   try {
     return readlinkSync(path);
   } catch {

@@ -55,7 +55,7 @@ export async function openNamedPipes(): Promise<NamedPipes | null> {
 let readBuffer: Buffer | undefined;
 
 /** Emits `data` like any stream, but allocates no new buffer for each read. */
-export function pipeReader(descriptor: number): Socket {
+export function openPipeReader(descriptor: number): Socket {
   readBuffer ??= Buffer.allocUnsafeSlow(readBytes);
   const onread = {
     buffer: readBuffer,
@@ -68,6 +68,6 @@ export function pipeReader(descriptor: number): Socket {
   return socket;
 }
 
-export function pipeWriter(descriptor: number): Socket {
+export function openPipeWriter(descriptor: number): Socket {
   return new Socket({ fd: descriptor, readable: false, writable: true });
 }

@@ -1,7 +1,7 @@
 /** Implements TCP with Node's sockets. */
 
 import net from "node:net";
-import { isLoopback, isWildcard, plainAddress } from "../addresses.ts";
+import { isLoopback, isWildcard, normalizeAddress } from "../addresses.ts";
 import {
   type ConnectOptions,
   type Listener,
@@ -13,7 +13,7 @@ import {
 } from "../runtime.ts";
 import { watchAddresses, watchRoute } from "./address-watch.ts";
 import { watchPeer } from "./left-peers.ts";
-import { noteError } from "./shortages.ts";
+import { reportShortage } from "./shortages.ts";
 
 export const realNet: Net = { listen, connect, watchRoute };
 
@@ -51,7 +51,7 @@ function bind(options: ListenOptions, onConnection: (socket: Socket) => void): P
     const server = net.createServer({ allowHalfOpen: true, noDelay: true }, (socket) =>
       onConnection(new RealSocket(socket)),
     );
-    server.once("error", (error) => reject(netError(error)));
+    server.once("error", (error) => reject(toNetError(error)));
     server.listen({ port: options.port, ...(options.host === undefined ? {} : { host: options.host }) }, () => {
       const address = server.address();
       if (address === null || typeof address === "string") {
@@ -85,7 +85,7 @@ function connect(options: ConnectOptions): Promise<Socket> {
     }, timeoutMs);
     const onError = (error: Error): void => {
       clearTimeout(timer);
-      reject(netError(error));
+      reject(toNetError(error));
     };
     socket.once("error", onError);
     socket.once("connect", () => {
@@ -114,10 +114,10 @@ class RealSocket implements Socket {
     this.remoteAddress = socket.remoteAddress ?? "";
     this.remotePort = socket.remotePort ?? 0;
     socket.on("error", (error) => {
-      this.#error ??= netError(error);
+      this.#error ??= toNetError(error);
     });
     socket.on("close", () => this.#onClose());
-    if (this.remoteAddress !== "" && !isLoopback(plainAddress(this.remoteAddress))) this.#closeOnNewAddress(host);
+    if (this.remoteAddress !== "" && !isLoopback(normalizeAddress(this.remoteAddress))) this.#closeOnNewAddress(host);
   }
 
   get bufferedBytes(): number {
@@ -144,7 +144,7 @@ class RealSocket implements Socket {
 
   pause(): void {
     this.#socket.pause();
-    const left = this.#handlers?.left;
+    const left = this.#handlers?.peerClosed;
     if (left !== undefined) this.#endWatch ??= watchPeer(this.#socket, left);
   }
 
@@ -191,8 +191,8 @@ class RealSocket implements Socket {
 const sameCode: Readonly<Record<string, string>> = { EAI_AGAIN: "ENOTFOUND", ENETUNREACH: "EHOSTUNREACH" };
 
 /** When several addresses were tried, the first failure is the one to report. */
-function netError(error: Error): NetError {
+function toNetError(error: Error): NetError {
   const first = error instanceof AggregateError && error.errors[0] instanceof Error ? error.errors[0] : error;
   const code = "code" in first && typeof first.code === "string" ? first.code : "EIO";
-  return noteError(new NetError(sameCode[code] ?? code, first.message));
+  return reportShortage(new NetError(sameCode[code] ?? code, first.message));
 }

@@ -6,14 +6,14 @@ import { StringDecoder } from "node:string_decoder";
 /** A longer line is handed on in pieces, so that a child without line ends cannot fill the memory. */
 const longestLine = 1 << 20;
 
-export interface LineCutter {
+export interface LineSplitter {
   write(bytes: Uint8Array | string): void;
   /** Gives the last line, which needs no end. */
   end(): void;
 }
 
 /** Calls back with each line, without its end. */
-export function cutLines(onLine: (line: string) => void): LineCutter {
+export function createLineSplitter(onLine: (line: string) => void): LineSplitter {
   const decoder = new StringDecoder("utf8");
   let rest = "";
   const take = (text: string): void => {
@@ -36,7 +36,7 @@ export function cutLines(onLine: (line: string) => void): LineCutter {
 }
 
 export function readLines(stream: Readable, onLine: (line: string) => void): void {
-  const cutter = cutLines(onLine);
+  const cutter = createLineSplitter(onLine);
   stream.on("data", (bytes: Buffer) => cutter.write(bytes));
   stream.on("end", () => cutter.end());
   // A pipe that breaks has ended; the child's exit says why.

@@ -4,7 +4,7 @@
  */
 import { dirname, join, resolve } from "node:path";
 import { isSea } from "node:sea";
-import { unpackedPackage } from "./unpacked-package.ts";
+import { ensureUnpackedPackage } from "./unpacked-package.ts";
 
 let folder: string | null = null;
 
@@ -14,17 +14,17 @@ export function isSingleFile(): boolean {
 }
 
 /** The words that start this program again: the executable, or Node and the launcher. */
-export function ownCommand(): string[] {
-  return isSea() ? [process.execPath] : [process.execPath, join(packageFolder(), "bin", "storm-lab.mjs")];
+export function getSelfCommand(): string[] {
+  return isSea() ? [process.execPath] : [process.execPath, join(getPackageFolder(), "bin", "storm-lab.mjs")];
 }
 
 /** The package's files that are read by path: labs, the web page, package.json. Absolute. Throws SL-PACKAGE-UNPACK. */
-export function packageFolder(): string {
-  folder ??= isSea() ? unpackedPackage() : installedPackage(import.meta.dirname);
+export function getPackageFolder(): string {
+  folder ??= isSea() ? ensureUnpackedPackage() : findInstalledPackage(import.meta.dirname);
   return folder;
 }
 
 /** In the bundle, this file is in dist/ itself. */
-function installedPackage(here: string): string {
+function findInstalledPackage(here: string): string {
   return here.endsWith("/dist") ? dirname(here) : resolve(here, "../../../..");
 }

@@ -19,7 +19,7 @@ export class RealPipe implements Pipe {
     // Writing to a side that has closed is no error; `end` and `close` tell that it has closed.
     for (const stream of [input, output]) {
       stream.on("error", () => {});
-      stream.once("close", () => this.#closed());
+      stream.once("close", () => this.#onClose());
     }
   }
 
@@ -55,7 +55,7 @@ export class RealPipe implements Pipe {
     if (this.#output.writable) this.#output.end();
   }
 
-  #closed(): void {
+  #onClose(): void {
     if (--this.#open === 0) this.#handlers?.close();
   }
 }

@@ -8,7 +8,7 @@ import { BoundedQueue } from "../../queue.ts";
 import type { Child, ExitStatus, ParentChannel, Pipe, Processes, Signal, SpawnOptions } from "../runtime.ts";
 import { selfProgram, spawnError } from "../spawn-error.ts";
 import { lifelineVariable, oneArena, type RuntimeEnvironment } from "./environment.ts";
-import { type NamedPipes, openNamedPipes, pipeReader, pipeWriter } from "./named-pipes.ts";
+import { type NamedPipes, openNamedPipes, openPipeReader, openPipeWriter } from "./named-pipes.ts";
 import { readLines } from "./output-lines.ts";
 import { isSingleFile } from "./own-program.ts";
 import { RealPipe } from "./pipe.ts";
@@ -27,23 +27,23 @@ export interface ProcessesOptions {
   readonly parent: ParentChannel | null;
 }
 
-export function realProcesses(options: ProcessesOptions): Processes {
+export function createRealProcesses(options: ProcessesOptions): Processes {
   const handlers = new Map<Signal, () => void>();
   return {
     pid: process.pid,
     environment: options.environment.inherited,
     spawn: (wanted) => spawn(options, wanted),
-    alive: (pid) => sendSignal(pid, 0),
-    identity: processIdentity,
-    cpuMs: processCpuMs,
-    residentBytes: processResidentBytes,
+    isAlive: (pid) => sendSignal(pid, 0),
+    getIdentity: processIdentity,
+    getCpuMs: processCpuMs,
+    getResidentBytes: processResidentBytes,
     signal: (pid, signal) => sendSignal(pid, signal),
     onSignal: (signal, handler) => {
       if (!handlers.has(signal)) process.on(signal, () => handlers.get(signal)?.());
       handlers.set(signal, handler);
     },
     parentChannel: () => options.parent,
-    standardPipe: () => new RealPipe(process.stdin, process.stdout),
+    openStdio: () => new RealPipe(process.stdin, process.stdout),
   };
 }
 
@@ -61,15 +61,15 @@ function killDependantsAtExit(): void {
 
 async function spawn(options: ProcessesOptions, wanted: SpawnOptions): Promise<Child> {
   const isSelf = wanted.program === selfProgram;
-  const [executable, ...prefix] = isSelf ? selfCommand(options, wanted) : [wanted.program];
+  const [executable, ...prefix] = isSelf ? buildSelfCommand(options, wanted) : [wanted.program];
   if (executable === undefined) throw spawnError(wanted.program, "ENOENT");
   const lifeline = !isSelf || wanted.detached === true ? null : wanted.channel === true ? "channel" : "pipe";
   const pipes = wanted.output === "talk" ? await openNamedPipes() : null;
-  let output: OutputPlaces;
+  let output: OutputTargets;
   try {
     output = openOutput(wanted.output ?? "inherit", pipes);
   } catch (error) {
-    throw spawnError(wanted.program, codeOf(error), error);
+    throw spawnError(wanted.program, getErrorCode(error), error);
   }
   // Another program has no lifeline, but its input ends when this process ends.
   const talks = wanted.output === "talk" || !(isSelf || wanted.detached === true);
@@ -92,11 +92,11 @@ async function spawn(options: ProcessesOptions, wanted: SpawnOptions): Promise<C
     stdio,
   });
   for (const descriptor of output.opened) fs.closeSync(descriptor);
-  if (wanted.output === "talk" && child.pid !== undefined) letGoFirst(child.pid);
+  if (wanted.output === "talk" && child.pid !== undefined) lowerPriority(child.pid);
   return new Promise((resolve, reject) => {
     child.once("error", (error) => {
       if (pipes !== null) for (const descriptor of [pipes.input, pipes.output]) fs.closeSync(descriptor);
-      reject(spawnError(wanted.program, codeOf(error), error));
+      reject(spawnError(wanted.program, getErrorCode(error), error));
     });
     child.once("spawn", () => {
       child.removeAllListeners("error");
@@ -114,7 +114,7 @@ async function spawn(options: ProcessesOptions, wanted: SpawnOptions): Promise<C
  * wait for their answers. The kernel compares only processes of one session. A greater difference costs the child more than it helps
  * (docs/decisions/046).
  */
-function letGoFirst(pid: number): void {
+function lowerPriority(pid: number): void {
   try {
     os.setPriority(pid, Math.min(os.getPriority() + 2, os.constants.priority.PRIORITY_LOW));
   } catch {
@@ -134,7 +134,10 @@ const smallHeapFlags = ["--max-semi-space-size=1", "--optimize-for-size", "--v8-
  */
 const normalHeapFlags = ["--max-semi-space-size=8", "--expose-gc"];
 
-function selfCommand({ selfCommand: [executable, ...prefix] }: ProcessesOptions, { heap }: SpawnOptions): string[] {
+function buildSelfCommand(
+  { selfCommand: [executable, ...prefix] }: ProcessesOptions,
+  { heap }: SpawnOptions,
+): string[] {
   if (executable === undefined) return [];
   const flags = heap === "small" ? smallHeapFlags : normalHeapFlags;
   // The executable reads its own arguments first; the flags for the Node inside it have to come in one argument.
@@ -147,13 +150,13 @@ function keepWithParent(child: ChildProcess): void {
   child.once("exit", () => dependants.delete(child));
 }
 
-interface OutputPlaces {
+interface OutputTargets {
   readonly stdout: "inherit" | "pipe" | number;
   readonly stderr: "inherit" | "pipe" | number;
   readonly opened: readonly number[];
 }
 
-function openOutput(output: NonNullable<SpawnOptions["output"]>, pipes: NamedPipes | null): OutputPlaces {
+function openOutput(output: NonNullable<SpawnOptions["output"]>, pipes: NamedPipes | null): OutputTargets {
   if (output === "terminal") return { stdout: "inherit", stderr: "inherit", opened: [] };
   if (pipes !== null)
     return { stdout: pipes.childOutput, stderr: "pipe", opened: [pipes.childInput, pipes.childOutput] };
@@ -182,11 +185,11 @@ class RealChild implements Child {
     this.#child = child;
     this.pid = child.pid ?? 0;
     const { stderr } = child;
-    const stdin = pipes === null ? child.stdin : pipeWriter(pipes.output);
-    const stdout = pipes === null ? child.stdout : pipeReader(pipes.input);
+    const stdin = pipes === null ? child.stdin : openPipeWriter(pipes.output);
+    const stdout = pipes === null ? child.stdout : openPipeReader(pipes.input);
     // Node does the same with its own pipes.
     if (pipes !== null) child.once("exit", () => stdin?.destroy());
-    this.exited = stderr === null ? exitOf(child) : exitWithOutput(child, stdout);
+    this.exited = stderr === null ? waitForExit(child) : exitWithOutput(child, stdout);
     this.pipe = wanted.output === "talk" && stdin !== null && stdout !== null ? new RealPipe(stdout, stdin) : null;
     child.on("message", (message) => {
       if (this.#onMessage !== null) this.#onMessage(message);
@@ -215,7 +218,7 @@ class RealChild implements Child {
   }
 }
 
-function exitOf(child: ChildProcess): Promise<ExitStatus> {
+function waitForExit(child: ChildProcess): Promise<ExitStatus> {
   return new Promise((resolve) => {
     child.once("exit", (code, signal) => resolve({ code, signal }));
   });
@@ -223,8 +226,8 @@ function exitOf(child: ChildProcess): Promise<ExitStatus> {
 
 /** Resolves when the process has ended and its output has been read to the end. */
 function exitWithOutput(child: ChildProcess, stdout: Readable | null): Promise<ExitStatus> {
-  const closed = (each: ChildProcess | Readable) => new Promise((resolve) => each.once("close", resolve));
-  const isRead = Promise.all([closed(child), stdout === null || closed(stdout)]);
+  const waitForClose = (each: ChildProcess | Readable) => new Promise((resolve) => each.once("close", resolve));
+  const isRead = Promise.all([waitForClose(child), stdout === null || waitForClose(stdout)]);
   return new Promise((resolve) => {
     child.once("exit", (code, signal) => {
       const timer = setTimeout(() => resolve({ code, signal }), lastOutputMs);
@@ -242,10 +245,10 @@ function sendSignal(pid: number, signal: Signal | 0): boolean {
     process.kill(pid, signal);
     return true;
   } catch (error) {
-    return codeOf(error) === "EPERM" && signal === 0;
+    return getErrorCode(error) === "EPERM" && signal === 0;
   }
 }
 
-function codeOf(error: unknown): string {
+function getErrorCode(error: unknown): string {
   return error instanceof Error && "code" in error && typeof error.code === "string" ? error.code : "EIO";
 }

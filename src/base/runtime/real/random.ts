@@ -4,7 +4,7 @@ import crypto from "node:crypto";
 import { SeededRandom } from "../../random.ts";
 import type { Random } from "../runtime.ts";
 
-export function realRandom(): Random {
+export function createRealRandom(): Random {
   const random = new SeededRandom([...crypto.getRandomValues(new Uint32Array(4))]);
   return {
     uint32: () => random.uint32(),

@@ -4,20 +4,20 @@ import { setFlagsFromString } from "node:v8";
 import { isMainThread } from "node:worker_threads";
 import { StormLabError } from "../../errors.ts";
 import { createLog, type LogSink } from "../../log.ts";
-import { faultyLinks, faultyNet } from "../faults/faulty-network.ts";
+import { createFaultyLinks, createFaultyNet } from "../faults/faulty-network.ts";
 import { Gates } from "../faults/gates.ts";
 import type { Links, LogLevel, Net, Runtime } from "../runtime.ts";
 import { realDatabases } from "./databases.ts";
 import { type RuntimeEnvironment, readEnvironment } from "./environment.ts";
 import { privateFileSystem, realFileSystem } from "./file-system.ts";
-import { guardedLinks } from "./guarded-links.ts";
-import { outputSink } from "./log-sinks.ts";
+import { createGuardedLinks } from "./guarded-links.ts";
+import { createOutputSink } from "./log-sinks.ts";
 import { realNet } from "./net.ts";
 import { openParentChannel, watchParent } from "./parent-channel.ts";
-import { realProcesses } from "./processes.ts";
-import { realRandom } from "./random.ts";
-import { tellShortages } from "./shortages.ts";
-import { realThreads, threadChannel } from "./threads.ts";
+import { createRealProcesses } from "./processes.ts";
+import { createRealRandom } from "./random.ts";
+import { setShortageLog } from "./shortages.ts";
+import { openThreadChannel, realThreads } from "./threads.ts";
 import { realClock, realTimers } from "./time.ts";
 import { showUncaughtErrors } from "./uncaught-errors.ts";
 import { watchFile } from "./watch-file.ts";
@@ -52,7 +52,7 @@ const inlinedBytes = 3000;
  * The first Runtime of a process watches the parent, if the process must end with it, and has the channel to it. An author's code may make
  * more of them, for its clients.
  */
-export function realRuntime(options: RealRuntimeOptions): Runtime {
+export function createRealRuntime(options: RealRuntimeOptions): Runtime {
   const environment = readEnvironment();
   const isFirst = !isParentWatched;
   isParentWatched = true;
@@ -66,49 +66,49 @@ export function realRuntime(options: RealRuntimeOptions): Runtime {
     name: options.name,
     level: options.level ?? environment.logLevel,
     nowMs: realClock.nowMs,
-    sink: options.sink ?? outputSink("stderr", environment.logFormat),
+    sink: options.sink ?? createOutputSink("stderr", environment.logFormat),
   });
-  if (isFirst) tellShortages(log);
-  const guarded = guardedLinks(options.links ?? absentLinks, { net: realNet, log });
-  const { net, links } = networkOf(environment, guarded);
+  if (isFirst) setShortageLog(log);
+  const guarded = createGuardedLinks(options.links ?? absentLinks, { net: realNet, log });
+  const { net, links } = createNetwork(environment, guarded);
   return {
     name: options.name,
     clock: realClock,
     timers: realTimers,
-    random: realRandom(),
+    random: createRealRandom(),
     net,
     links,
     fs: options.keepsFilesPrivate === true ? privateFileSystem : realFileSystem,
     databases: realDatabases,
-    processes: realProcesses({
+    processes: createRealProcesses({
       selfCommand: options.self.command,
       environment,
-      parent: isFirst ? (threadChannel() ?? openParentChannel()) : null,
+      parent: isFirst ? (openThreadChannel() ?? openParentChannel()) : null,
     }),
     threads: realThreads,
     log,
   };
 }
 
-function networkOf({ faults }: RuntimeEnvironment, links: Links): { readonly net: Net; readonly links: Links } {
+function createNetwork({ faults }: RuntimeEnvironment, links: Links): { readonly net: Net; readonly links: Links } {
   if (faults === null) return { net: realNet, links };
   const gates = new Gates(faults.node, faults.file, realFileSystem, realTimers, watchFile);
   const parts = [gates, realTimers, realClock.monotonicMs] as const;
-  return { net: faultyNet(realNet, ...parts), links: faultyLinks(links, ...parts) };
+  return { net: createFaultyNet(realNet, ...parts), links: createFaultyLinks(links, ...parts) };
 }
 
 const absentLinks: Links = {
-  pull: () => Promise.reject(linksAbsent()),
+  pull: () => Promise.reject(linksAbsentError()),
   push: () => {
-    throw linksAbsent();
+    throw linksAbsentError();
   },
-  reply: () => Promise.reject(linksAbsent()),
+  reply: () => Promise.reject(linksAbsentError()),
   request: () => {
-    throw linksAbsent();
+    throw linksAbsentError();
   },
 };
 
-function linksAbsent(): StormLabError {
+function linksAbsentError(): StormLabError {
   return new StormLabError({
     code: "SL-LINKS-ABSENT",
     what: "This process cannot exchange tuples with other workers.",

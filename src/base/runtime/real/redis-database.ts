@@ -6,13 +6,13 @@ import { isStormLabError } from "../../errors.ts";
 import { pause } from "../../pause.ts";
 import type { RedisAddress } from "../databases/address.ts";
 import {
-  databaseAway,
-  databaseEvicts,
-  databaseFenceRefused,
-  databaseIsReplica,
-  databasePatienceMs,
-  databaseRefused,
-  databaseRefusedSome,
+  databaseEvictsError,
+  databaseFenceRefusedError,
+  databaseIsReplicaError,
+  databasePartlyRefusedError,
+  databaseRefusedError,
+  databaseTimeoutMs,
+  databaseUnreachableError,
 } from "../databases/errors.ts";
 import type { Database, Statement } from "../runtime.ts";
 import {
@@ -83,7 +83,7 @@ export class RedisDatabase implements Database {
       this.#openFence = fence;
       const executed = await executeTransaction(redis, commands).catch((error: unknown) => {
         // Without a reply the transaction may have been executed, so it is never sent again.
-        if (!isErrorReply(error)) throw databaseAway(this.#address.shown, error);
+        if (!isErrorReply(error)) throw databaseUnreachableError(this.#address.shown, error);
         this.#openFence = null;
         throw error;
       });
@@ -92,7 +92,7 @@ export class RedisDatabase implements Database {
       return executed;
     });
     const refusals = new Map(results.flatMap(([error], index) => (error === null ? [] : [[index, error] as const])));
-    if (refusals.size > 0) throw databaseRefusedSome(this.#address.shown, refusals);
+    if (refusals.size > 0) throw databasePartlyRefusedError(this.#address.shown, refusals);
     return results.map(([, reply]) => reply);
   }
 
@@ -103,7 +103,7 @@ export class RedisDatabase implements Database {
   /** Only states scan and write. A sink runs its own statements, and may fill a cache. */
   #refuseEviction(): void {
     const { allowsEviction, shown } = this.#address;
-    if (this.#evictionPolicy !== null && !allowsEviction) throw databaseEvicts(shown, this.#evictionPolicy);
+    if (this.#evictionPolicy !== null && !allowsEviction) throw databaseEvictsError(shown, this.#evictionPolicy);
   }
 
   /** A user who lacks a right for the fence learns it at the first write, not at the first lost connection. */
@@ -114,21 +114,21 @@ export class RedisDatabase implements Database {
       this.#isFenceAllowed = true;
     } catch (error) {
       const isDenied = isErrorReply(error) && error.message.startsWith("NOPERM");
-      throw isDenied ? databaseFenceRefused(this.#address.shown, error) : error;
+      throw isDenied ? databaseFenceRefusedError(this.#address.shown, error) : error;
     }
   }
 
   /** Repeats `operation` on new connections while there is time. A refusal ends that, and so does a StormLabError of `operation`. */
   async #request<T>(operation: (attempt: Attempt) => Promise<T>): Promise<T> {
     const { shown } = this.#address;
-    const endMs = realClock.monotonicMs() + databasePatienceMs;
+    const endMs = realClock.monotonicMs() + databaseTimeoutMs;
     let reason: unknown;
     do {
       try {
         return await this.#attempt(operation, endMs);
       } catch (error) {
         if (isStormLabError(error, "SL-DATABASE-REFUSED")) throw error;
-        if (isErrorReply(error) && !isTemporaryReply(error)) throw databaseRefused(shown, error);
+        if (isErrorReply(error) && !isTemporaryReply(error)) throw databaseRefusedError(shown, error);
         // After a failover, a new connection to the same name may reach the new master.
         this.#disconnect();
         if (isStormLabError(error)) throw error;
@@ -137,7 +137,7 @@ export class RedisDatabase implements Database {
       }
       await pause(realTimers, reconnectMs);
     } while (realClock.monotonicMs() < endMs);
-    throw isReplicaReply(reason) ? databaseIsReplica(shown, reason) : databaseAway(shown, reason);
+    throw isReplicaReply(reason) ? databaseIsReplicaError(shown, reason) : databaseUnreachableError(shown, reason);
   }
 
   /** Ends the connection, and with it every open call, at `endMs`. */
@@ -147,7 +147,7 @@ export class RedisDatabase implements Database {
     let timer = realTimers.after(endMs - realClock.monotonicMs(), () => redis.disconnect());
     const restartTimeout = (): void => {
       timer.cancel();
-      timer = realTimers.after(databasePatienceMs, () => redis.disconnect());
+      timer = realTimers.after(databaseTimeoutMs, () => redis.disconnect());
     };
     try {
       if (isNew) await this.#connect(redis);

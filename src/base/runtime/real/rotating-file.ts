@@ -28,10 +28,10 @@ export function openRotatingFile({ path, bytesMax, keptMax }: RotatingFileOption
   let closed = false;
 
   const rotate = (): void => {
-    const kept = (number: number) => (number === 0 ? path : `${path}.${number}`);
-    fs.rmSync(kept(keptMax), { force: true });
+    const getRotatedPath = (number: number) => (number === 0 ? path : `${path}.${number}`);
+    fs.rmSync(getRotatedPath(keptMax), { force: true });
     for (let number = keptMax - 1; number >= 0; number--) {
-      if (fs.existsSync(kept(number))) fs.renameSync(kept(number), kept(number + 1));
+      if (fs.existsSync(getRotatedPath(number))) fs.renameSync(getRotatedPath(number), getRotatedPath(number + 1));
     }
     const next = fs.openSync(path, "a");
     fs.closeSync(descriptor);

@@ -40,7 +40,7 @@ export class SqliteConnection {
   }
 
   get(keys: readonly string[]): readonly (string | undefined)[] {
-    return this.#transaction("DEFERRED", () => keys.map((key) => textOf(this.#get.get(key)?.value)));
+    return this.#transaction("DEFERRED", () => keys.map((key) => toText(this.#get.get(key)?.value)));
   }
 
   write(changes: ReadonlyMap<string, string | undefined>): void {
@@ -55,9 +55,9 @@ export class SqliteConnection {
   scan(prefix: string): ReadonlyMap<string, string> {
     const found = new Map<string, string>();
     for (const row of this.#from.iterate(prefix)) {
-      const key = textOf(row.key) ?? "";
+      const key = toText(row.key) ?? "";
       if (!key.startsWith(prefix)) break;
-      found.set(key, textOf(row.value) ?? "");
+      found.set(key, toText(row.value) ?? "");
     }
     return found;
   }
@@ -92,7 +92,7 @@ export class SqliteConnection {
   }
 }
 
-function textOf(value: unknown): string | undefined {
+function toText(value: unknown): string | undefined {
   return value instanceof Uint8Array ? Buffer.from(value).toString() : undefined;
 }
 

@@ -6,7 +6,7 @@
 import { dirname } from "node:path";
 import { pause } from "../../pause.ts";
 import type { SqliteAddress } from "../databases/address.ts";
-import { databaseAway, databasePatienceMs, databaseRefused } from "../databases/errors.ts";
+import { databaseRefusedError, databaseTimeoutMs, databaseUnreachableError } from "../databases/errors.ts";
 import { makeDurableDirectory } from "../replace-file.ts";
 import type { Database, Statement } from "../runtime.ts";
 import { realFileSystem } from "./file-system.ts";
@@ -14,7 +14,7 @@ import { SqliteConnection } from "./sqlite-connection.ts";
 import { realClock, realTimers } from "./time.ts";
 
 /** Another process usually holds the file for one sync of the disk. */
-const lookAgainMs = 5;
+const retryMs = 5;
 
 /** SQLITE_BUSY and SQLITE_LOCKED, the lower byte of the codes that say more. */
 const heldCodes = new Set([5, 6]);
@@ -32,25 +32,25 @@ export class SqliteDatabase implements Database {
     try {
       await makeDurableDirectory(realFileSystem, dirname(address.path));
     } catch (error) {
-      throw databaseRefused(address.shown, error);
+      throw databaseRefusedError(address.shown, error);
     }
-    return new SqliteDatabase(address, await whenFree(address, () => new SqliteConnection(address.path)));
+    return new SqliteDatabase(address, await retryWhileBusy(address, () => new SqliteConnection(address.path)));
   }
 
   get(keys: readonly string[]): Promise<readonly (string | undefined)[]> {
-    return whenFree(this.#address, () => this.#connection.get(keys));
+    return retryWhileBusy(this.#address, () => this.#connection.get(keys));
   }
 
   write(changes: ReadonlyMap<string, string | undefined>): Promise<void> {
-    return whenFree(this.#address, () => this.#connection.write(changes));
+    return retryWhileBusy(this.#address, () => this.#connection.write(changes));
   }
 
   scan(prefix: string): Promise<ReadonlyMap<string, string>> {
-    return whenFree(this.#address, () => this.#connection.scan(prefix));
+    return retryWhileBusy(this.#address, () => this.#connection.scan(prefix));
   }
 
   run(statements: readonly Statement[]): Promise<readonly unknown[]> {
-    return whenFree(this.#address, () => this.#connection.run(statements));
+    return retryWhileBusy(this.#address, () => this.#connection.run(statements));
   }
 
   async close(): Promise<void> {
@@ -59,16 +59,16 @@ export class SqliteDatabase implements Database {
 }
 
 /** Does the work as soon as no other process holds the file. */
-async function whenFree<T>(address: SqliteAddress, work: () => T): Promise<T> {
-  const endMs = realClock.monotonicMs() + databasePatienceMs;
+async function retryWhileBusy<T>(address: SqliteAddress, work: () => T): Promise<T> {
+  const endMs = realClock.monotonicMs() + databaseTimeoutMs;
   for (;;) {
     try {
       return work();
     } catch (error) {
-      if (!isHeld(error)) throw databaseRefused(address.shown, error);
-      if (realClock.monotonicMs() >= endMs) throw databaseAway(address.shown, error);
+      if (!isHeld(error)) throw databaseRefusedError(address.shown, error);
+      if (realClock.monotonicMs() >= endMs) throw databaseUnreachableError(address.shown, error);
     }
-    await pause(realTimers, lookAgainMs);
+    await pause(realTimers, retryMs);
   }
 }
 

@@ -2,11 +2,11 @@
 import { availableParallelism } from "node:os";
 import { getAsset } from "node:sea";
 import { parentPort, Worker, type WorkerOptions } from "node:worker_threads";
-import { messageOf } from "../../errors.ts";
+import { getErrorMessage } from "../../errors.ts";
 import type { ParentChannel } from "../runtime.ts";
 import type { Thread, ThreadEnd, ThreadOptions, Threads } from "../threads.ts";
 import { isSingleFile } from "./own-program.ts";
-import { newPulse, watchThread } from "./watchdogs.ts";
+import { createPulse, watchThread } from "./watchdogs.ts";
 
 export const realThreads: Threads = {
   get cores() {
@@ -23,14 +23,14 @@ export const realThreads: Threads = {
 };
 
 /** Returns the channel to the thread that has started this one. Null: this is the first thread of its process. */
-export function threadChannel(): ParentChannel | null {
+export function openThreadChannel(): ParentChannel | null {
   const port = parentPort;
   if (port === null) return null;
   return { send: (message) => port.postMessage(message), onMessage: (handler) => void port.on("message", handler) };
 }
 
 function start({ name, heapMbMax }: ThreadOptions): Thread {
-  const pulse = newPulse();
+  const pulse = createPulse();
   // A thread reads its name from its data: Node has `threadName` only from 24.6 on.
   const worker = startProgram({
     name,
@@ -45,7 +45,7 @@ function start({ name, heapMbMax }: ThreadOptions): Thread {
   });
   worker.on("exit", (code) => {
     unwatch();
-    const reason = failure === null ? `exit code ${code}` : messageOf(failure);
+    const reason = failure === null ? `exit code ${code}` : getErrorMessage(failure);
     resolve({ isOutOfMemory: failure?.code === "ERR_WORKER_OUT_OF_MEMORY", reason });
   });
   return {

@@ -6,21 +6,21 @@ import { createHash } from "node:crypto";
 import { lstatSync, mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { homedir, tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { exitCodes, messageOf, StormLabError } from "../../errors.ts";
-import { carriedFiles } from "./carried-files.ts";
+import { exitCodes, getErrorMessage, StormLabError } from "../../errors.ts";
+import { readEmbeddedFiles } from "./carried-files.ts";
 
 /** Returns the folder. Throws SL-PACKAGE-UNPACK. */
-export function unpackedPackage(): string {
-  const files = carriedFiles("package");
+export function ensureUnpackedPackage(): string {
+  const files = readEmbeddedFiles("package");
   const digest = createHash("sha256");
   for (const [path, bytes] of files) digest.update(`${path}\0${bytes.length}\0`).update(bytes);
   const name = `package-${digest.digest("hex").slice(0, 16)}`;
   const refusals: string[] = [];
-  for (const home of homes()) {
+  for (const home of listCacheFolders()) {
     try {
       return unpackInto(home, name, files);
     } catch (error) {
-      refusals.push(messageOf(error));
+      refusals.push(getErrorMessage(error));
     }
   }
   throw new StormLabError({
@@ -35,7 +35,7 @@ export function unpackedPackage(): string {
   });
 }
 
-function homes(): string[] {
+function listCacheFolders(): string[] {
   const { XDG_CACHE_HOME: cache = "" } = process.env;
   return [
     join(cache.startsWith("/") ? cache : join(homedir(), ".cache"), "storm-lab"),

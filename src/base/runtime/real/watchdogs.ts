@@ -5,9 +5,9 @@ import { isMainThread, Worker, workerData } from "node:worker_threads";
 
 /** A thread needs little memory; Node's default limits are those of a whole program. */
 const limits = { maxYoungGenerationSizeMb: 1, maxOldGenerationSizeMb: 8, stackSizeMb: 1 };
-const lookMs = 250;
+const checkMs = 250;
 /** An event loop that runs ends the count before it reaches this number. */
-const blockedLooksMin = 3;
+const blockedChecksMin = 3;
 const blockedKey = "storm-lab.blocked";
 const callBlocked = { expression: `globalThis[Symbol.for("${blockedKey}")]?.()` };
 
@@ -25,38 +25,38 @@ export function startParentWatchdog(): void {
  * process is stopped does not count. Call it once in a thread. A small thread watches the first one, and the first one watches the others.
  */
 export function startLoopWatchdog(blocked: (secs: number) => void): void {
-  const pulse = isMainThread ? newPulse() : (workerData as { pulse: Int32Array }).pulse;
-  setInterval(() => Atomics.store(pulse, 0, 0), lookMs).unref();
+  const pulse = isMainThread ? createPulse() : (workerData as { pulse: Int32Array }).pulse;
+  setInterval(() => Atomics.store(pulse, 0, 0), checkMs).unref();
   let calledMs = Number.NEGATIVE_INFINITY;
   Reflect.set(globalThis, Symbol.for(blockedKey), () => {
     calledMs = performance.now();
     Atomics.store(pulse, 1, 0);
-    blocked((Atomics.load(pulse, 0) * lookMs) / 1000);
+    blocked((Atomics.load(pulse, 0) * checkMs) / 1000);
   });
   Atomics.store(pulse, 1, 0);
   if (!isMainThread) return;
   // A process that ends during such a call would print that it waits for a debugger.
   process.on("exit", () => {
-    if (Atomics.load(pulse, 1) === 1 || performance.now() - calledMs < lookMs) closeSync(process.stderr.fd);
+    if (Atomics.load(pulse, 1) === 1 || performance.now() - calledMs < checkMs) closeSync(process.stderr.fd);
   });
-  const look = `
-    if (Atomics.add(data, 0, 1) + 1 < ${blockedLooksMin} || Atomics.exchange(data, 1, 1) === 1) return;
+  const checkScript = `
+    if (Atomics.add(data, 0, 1) + 1 < ${blockedChecksMin} || Atomics.exchange(data, 1, 1) === 1) return;
     const session = new (require("node:inspector").Session)();
     session.connectToMainThread();
     session.post("Runtime.evaluate", ${JSON.stringify(callBlocked)});
     session.disconnect();`;
-  startThread(look, pulse);
+  startThread(checkScript, pulse);
 }
 
 /** The first number counts the looks since the event loop has run. The second one is 1 while a call is on its way, or nobody takes it. */
-export function newPulse(): Int32Array {
+export function createPulse(): Int32Array {
   return new Int32Array(new SharedArrayBuffer(2 * Int32Array.BYTES_PER_ELEMENT)).fill(1, 1);
 }
 
 /** Watches another thread of this process until the returned function is called. */
 export function watchThread(threadId: number, pulse: Int32Array): () => void {
   const timer = setInterval(() => {
-    if (Atomics.add(pulse, 0, 1) + 1 < blockedLooksMin || Atomics.exchange(pulse, 1, 1) === 1) return;
+    if (Atomics.add(pulse, 0, 1) + 1 < blockedChecksMin || Atomics.exchange(pulse, 1, 1) === 1) return;
     const { Session } = createRequire(import.meta.url)("node:inspector") as typeof import("node:inspector");
     const session = new Session();
     const message = JSON.stringify({ id: 1, method: "Runtime.evaluate", params: callBlocked });
@@ -67,13 +67,13 @@ export function watchThread(threadId: number, pulse: Int32Array): () => void {
     });
     session.post("NodeWorker.enable", { waitForDebuggerOnStart: false });
     session.disconnect();
-  }, lookMs).unref();
+  }, checkMs).unref();
   return () => clearInterval(timer);
 }
 
 /** `look` is code as a text, so it starts wherever the program lies, and loads nothing else. It can read `data`. */
-function startThread(look: string, data: unknown): void {
-  const code = `const data = require("node:worker_threads").workerData; setInterval(() => { ${look} }, ${lookMs});`;
+function startThread(script: string, data: unknown): void {
+  const code = `const data = require("node:worker_threads").workerData; setInterval(() => { ${script} }, ${checkMs});`;
   const thread = new Worker(code, { eval: true, workerData: data, execArgv: [], env: {}, resourceLimits: limits });
   // The process can do its work without a watchdog.
   thread.on("error", () => {}).unref();

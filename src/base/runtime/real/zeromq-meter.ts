@@ -43,26 +43,26 @@ export class ZeromqMeter {
         this.heldBytes += taken;
       } else {
         this.#head[this.#headBytes++] = bytes[at++] ?? 0;
-        const length = this.#length();
+        const length = this.#readLength();
         if (length === null) continue;
         this.#heldBefore = this.heldBytes;
         this.heldBytes += partBytes;
         this.#bodyLeft = length;
         if (this.heldBytes + length > this.#maxBytes) return `sends a message of more than ${this.#maxBytes} bytes`;
       }
-      if (this.#bodyLeft === 0) this.#ended();
+      if (this.#bodyLeft === 0) this.#endFrame();
     }
     return null;
   }
 
   /** Null: the frame's head is not complete yet. */
-  #length(): number | null {
+  #readLength(): number | null {
     const isLong = ((this.#head[0] ?? 0) & long) !== 0;
     if (this.#headBytes < (isLong ? 9 : 2)) return null;
     return isLong ? Number(this.#head.readBigUInt64BE(1)) : (this.#head[1] ?? 0);
   }
 
-  #ended(): void {
+  #endFrame(): void {
     const flags = this.#head[0] ?? 0;
     this.#headBytes = 0;
     if ((flags & command) !== 0) this.heldBytes = this.#heldBefore;

@@ -1,7 +1,7 @@
 /** Opens the databases of a simulated process. */
 
 import { type DatabaseAddress, parseDatabaseAddress } from "../databases/address.ts";
-import { inOrder } from "../databases/in-order.ts";
+import { serializeCalls } from "../databases/in-order.ts";
 import type { Clock, Database, Databases, Links } from "../runtime.ts";
 import type { SimulatedFileSystem } from "./file-system.ts";
 import type { SimulatedProcess } from "./process.ts";
@@ -9,7 +9,7 @@ import { SimulatedRedisDatabase } from "./redis-database.ts";
 import { SimulatedSqliteDatabase } from "./sqlite-database.ts";
 
 /** `files`, `links` and `clock` are those of the process. */
-export function simulatedDatabases(
+export function createSimulatedDatabases(
   process: SimulatedProcess,
   files: SimulatedFileSystem,
   links: Links,
@@ -23,18 +23,18 @@ export function simulatedDatabases(
     return database;
   };
   /** A process can die when everything is written but before it learns of it. */
-  const heard = async <T>(written: Promise<T>): Promise<T> => {
+  const acknowledge = async <T>(written: Promise<T>): Promise<T> => {
     const result = await written;
-    return process.act() ? result : new Promise(() => {});
+    return process.beginCall() ? result : new Promise(() => {});
   };
   return {
     open: async (address) => {
       const database = await find(parseDatabaseAddress(address));
-      return inOrder({
+      return serializeCalls({
         get: (keys) => database.get(keys),
-        write: (changes) => heard(database.write(changes)),
+        write: (changes) => acknowledge(database.write(changes)),
         scan: (prefix) => database.scan(prefix),
-        run: (statements) => heard(database.run(statements)),
+        run: (statements) => acknowledge(database.run(statements)),
         close: () => database.close(),
       });
     },

@@ -39,7 +39,7 @@ export class DiskFile {
     return this.#pages.size * pageBytes;
   }
 
-  /** Names the changes made so far, for `synced`. */
+  /** Names the changes made so far, for `markSynced`. */
   get changes(): number {
     return this.#changes;
   }
@@ -72,7 +72,7 @@ export class DiskFile {
   }
 
   /** Everything up to this change is on stable storage. */
-  synced(changes: number): void {
+  markSynced(changes: number): void {
     const first = this.#unsynced.findIndex((change) => change.number > changes);
     this.#unsynced = first < 0 ? [] : this.#unsynced.slice(first);
   }
@@ -114,7 +114,7 @@ export class DiskFile {
 
   /** The first `count` bytes of a write, or a truncation. */
   #apply(change: Change, count: number): void {
-    if (change.after === null) this.#cut(change.position);
+    if (change.after === null) this.#resize(change.position);
     else if (count > 0) {
       this.#put(count === change.after.length ? change.after : change.after.subarray(0, count), change.position);
       this.size = Math.max(this.size, change.position + count);
@@ -122,7 +122,7 @@ export class DiskFile {
   }
 
   #revert(change: Change): void {
-    if (change.after !== null) this.#cut(change.sizeBefore);
+    if (change.after !== null) this.#resize(change.sizeBefore);
     this.size = change.sizeBefore;
     this.#put(change.before, change.position);
   }
@@ -143,7 +143,7 @@ export class DiskFile {
   }
 
   /** Sets the size; what lies behind a smaller one reads as zero when the file grows again. */
-  #cut(size: number): void {
+  #resize(size: number): void {
     if (size < this.size) {
       const last = Math.floor(size / pageBytes);
       for (const index of this.#pages.keys()) if (index > last) this.#pages.delete(index);

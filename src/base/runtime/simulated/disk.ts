@@ -55,11 +55,11 @@ export class Disk {
 
   /** `followsLast` false: a link at the end of the path is returned itself. */
   find(path: string, followsLast = true): DiskNode | undefined {
-    return this.#walk(namesOf(path), followsLast);
+    return this.#walk(splitPath(path), followsLast);
   }
 
   realPath(path: string): string | null {
-    const names = namesOf(path);
+    const names = splitPath(path);
     return this.#walk(names, true) === undefined ? null : `/${names.join("/")}`;
   }
 
@@ -71,7 +71,7 @@ export class Disk {
       node = node.entries.get(name);
       if (!(node instanceof DiskFile) || node.target === null || (!followsLast && index === names.length - 1)) continue;
       const folder = node.target.startsWith("/") ? "" : names.slice(0, index).join("/");
-      names.splice(0, index + 1, ...namesOf(`${folder}/${node.target}`));
+      names.splice(0, index + 1, ...splitPath(`${folder}/${node.target}`));
       return links < linksMax ? this.#walk(names, followsLast, links + 1) : undefined;
     }
     return node;
@@ -82,14 +82,14 @@ export class Disk {
     this.createFile(path).target = target;
   }
 
-  file(path: string): DiskFile {
+  getFile(path: string): DiskFile {
     const node = this.find(path);
     if (node === undefined) throw fsError("ENOENT", path);
     if (node instanceof DiskDirectory) throw fsError("EISDIR", path);
     return node;
   }
 
-  directory(path: string): DiskDirectory {
+  getDirectory(path: string): DiskDirectory {
     const node = this.find(path);
     if (node === undefined) throw fsError("ENOENT", path);
     if (node instanceof DiskFile) throw fsError("ENOTDIR", path);
@@ -105,7 +105,7 @@ export class Disk {
   /** Makes the folder and its parents. */
   makeDirectory(path: string): void {
     let directory = this.root;
-    const names = namesOf(path);
+    const names = splitPath(path);
     for (const [index, name] of names.entries()) {
       const next = this.#walk(names.slice(0, index + 1), true) ?? directory.entries.get(name);
       if (next instanceof DiskFile) throw fsError("EEXIST", path);
@@ -118,7 +118,8 @@ export class Disk {
     if (node === undefined) throw fsError("ENOENT", from);
     const target = this.find(to, false);
     if (target === node) return;
-    if (node instanceof DiskDirectory && normalPath(to).startsWith(`${normalPath(from)}/`)) throw fsError("EINVAL", to);
+    if (node instanceof DiskDirectory && normalizePath(to).startsWith(`${normalizePath(from)}/`))
+      throw fsError("EINVAL", to);
     if (target instanceof DiskDirectory) {
       if (node instanceof DiskFile) throw fsError("EISDIR", to);
       if (target.entries.size > 0) throw fsError("ENOTEMPTY", to);
@@ -134,24 +135,24 @@ export class Disk {
 
   /** The names in this folder are durable, with the other halves of their renames. */
   syncDirectory(path: string): void {
-    const directory = this.directory(path);
+    const directory = this.getDirectory(path);
     const groups = new Set<number>();
     for (const change of this.#unsynced) if (change.directory === directory) groups.add(change.group);
-    this.#settle((change) => groups.has(change.group));
+    this.#persist((change) => groups.has(change.group));
   }
 
   /** Throws ENOSPC when `bytes` more do not fit. */
   reserve(path: string, bytes: number): void {
     const { capacityBytes } = this.profile;
-    if (this.full || (capacityBytes !== Number.MAX_SAFE_INTEGER && this.usedBytes() + bytes > capacityBytes)) {
+    if (this.full || (capacityBytes !== Number.MAX_SAFE_INTEGER && this.countUsedBytes() + bytes > capacityBytes)) {
       throw fsError("ENOSPC", path);
     }
   }
 
-  usedBytes(directory: DiskDirectory = this.root): number {
+  countUsedBytes(directory: DiskDirectory = this.root): number {
     let sum = 0;
     for (const node of directory.entries.values())
-      sum += node instanceof DiskFile ? node.allocatedBytes : this.usedBytes(node);
+      sum += node instanceof DiskFile ? node.allocatedBytes : this.countUsedBytes(node);
     return sum;
   }
 
@@ -175,7 +176,7 @@ export class Disk {
     const { keepsUnsynced } = this.profile;
     const surviving = keepsUnsynced && this.#groups > 0 ? this.#random.below(this.#unsynced.length + 1) : 0;
     const lastGroup = surviving === 0 ? -1 : this.#unsynced[surviving - 1]!.group;
-    this.#settle((change) => change.group <= lastGroup);
+    this.#persist((change) => change.group <= lastGroup);
     this.#unsynced = [];
     this.#revert(this.root, new Set());
   }
@@ -195,7 +196,7 @@ export class Disk {
   }
 
   /** Moves changes to stable storage. Older ones of the same name that were left behind no longer matter. */
-  #settle(belongs: (change: EntryChange) => boolean): void {
+  #persist(belongs: (change: EntryChange) => boolean): void {
     const rest: EntryChange[] = [];
     for (const change of this.#unsynced) {
       if (!belongs(change)) {
@@ -221,12 +222,12 @@ export class Disk {
   }
 
   #link(path: string, node: DiskNode, group: number): void {
-    const { parent, name } = this.#parentOf(path);
+    const { parent, name } = this.#getParent(path);
     this.#change({ group, directory: parent, name, node });
   }
 
   #unlink(path: string, group: number): void {
-    const { parent, name } = this.#parentOf(path);
+    const { parent, name } = this.#getParent(path);
     this.#change({ group, directory: parent, name, node: null });
   }
 
@@ -237,11 +238,11 @@ export class Disk {
     change.directory.modifiedMs = this.#nowMs();
   }
 
-  #parentOf(path: string): { parent: DiskDirectory; name: string } {
-    const names = namesOf(path);
+  #getParent(path: string): { parent: DiskDirectory; name: string } {
+    const names = splitPath(path);
     const name = names.pop();
     if (name === undefined) throw fsError("EBUSY", path);
-    return { parent: this.directory(`/${names.join("/")}`), name };
+    return { parent: this.getDirectory(`/${names.join("/")}`), name };
   }
 }
 
@@ -250,11 +251,11 @@ export function fsError(code: string, path: string): FsError {
 }
 
 /** Absolute, without `.`, `..` and doubled slashes. */
-function normalPath(path: string): string {
-  return `/${namesOf(path).join("/")}`;
+function normalizePath(path: string): string {
+  return `/${splitPath(path).join("/")}`;
 }
 
-function namesOf(path: string): string[] {
+function splitPath(path: string): string[] {
   const names: string[] = [];
   for (const part of path.split("/")) {
     if (part === "..") names.pop();

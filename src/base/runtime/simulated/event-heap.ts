@@ -29,7 +29,7 @@ export class EventHeap {
     while (at > 0) {
       const parent = (at - 1) >> 1;
       const above = events[parent]!;
-      if (!before(event, above)) break;
+      if (!isBefore(event, above)) break;
       events[at] = above;
       at = parent;
     }
@@ -63,19 +63,19 @@ export class EventHeap {
   #removeTop(): void {
     const events = this.#events;
     const last = events.pop()!;
-    if (events.length > 0) this.#sink(0, last);
+    if (events.length > 0) this.#siftDown(0, last);
   }
 
-  #sink(from: number, event: SimulatedEvent): void {
+  #siftDown(from: number, event: SimulatedEvent): void {
     const events = this.#events;
     const length = events.length;
     let at = from;
     for (;;) {
       let child = 2 * at + 1;
       if (child >= length) break;
-      if (child + 1 < length && before(events[child + 1]!, events[child]!)) child++;
+      if (child + 1 < length && isBefore(events[child + 1]!, events[child]!)) child++;
       const below = events[child]!;
-      if (!before(below, event)) break;
+      if (!isBefore(below, event)) break;
       events[at] = below;
       at = child;
     }
@@ -85,10 +85,10 @@ export class EventHeap {
   #compact(): void {
     this.#events = this.#events.filter((event) => event.run !== null);
     this.#cancelled = 0;
-    for (let at = (this.#events.length >> 1) - 1; at >= 0; at--) this.#sink(at, this.#events[at]!);
+    for (let at = (this.#events.length >> 1) - 1; at >= 0; at--) this.#siftDown(at, this.#events[at]!);
   }
 }
 
-function before(a: SimulatedEvent, b: SimulatedEvent): boolean {
+function isBefore(a: SimulatedEvent, b: SimulatedEvent): boolean {
   return a.timeUs < b.timeUs || (a.timeUs === b.timeUs && a.sequence < b.sequence);
 }

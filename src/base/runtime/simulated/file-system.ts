@@ -7,12 +7,12 @@ import { type FileHandle, type FileStat, type FileSystem, FsError, type OpenMode
 import { DiskDirectory, fsError } from "./disk.ts";
 import type { DiskFile } from "./disk-file.ts";
 import type { Kernel } from "./kernel.ts";
-import type { EndKind, Holding, SimulatedProcess } from "./process.ts";
+import type { EndKind, OwnedResource, SimulatedProcess } from "./process.ts";
 import type { Range } from "./profile.ts";
 import { hashBytes, traced } from "./trace.ts";
 
 /** How much of a write a dying process still gets done: 0 … 1. */
-type Share = number;
+type WriteFraction = number;
 
 export class SimulatedFileSystem implements FileSystem {
   readonly temporaryDirectory = "/tmp";
@@ -27,13 +27,13 @@ export class SimulatedFileSystem implements FileSystem {
   open(path: string, mode: OpenMode): Promise<FileHandle> {
     const { disk } = this.#process.host;
     return this.operate("writeMs", `open ${path}`, 0, () => {
-      this.#process.needFile(path);
-      const found = disk.find(this.#absolute(path));
+      this.#process.acquireFile(path);
+      const found = disk.find(this.#toAbsolute(path));
       if (found instanceof DiskDirectory) throw fsError(mode === "create-new" ? "EEXIST" : "EISDIR", path);
       if (found !== undefined && mode === "create-new") throw fsError("EEXIST", path);
       if (found === undefined && (mode === "read" || mode === "read-write")) throw fsError("ENOENT", path);
       if (found === undefined) disk.reserve(path, 0);
-      const file = found ?? disk.createFile(this.#absolute(path));
+      const file = found ?? disk.createFile(this.#toAbsolute(path));
       if (mode === "create" && file.size > 0) file.truncate(0);
       return new SimulatedFileHandle(this, this.#process, file, path, mode);
     });
@@ -41,8 +41,8 @@ export class SimulatedFileSystem implements FileSystem {
 
   readFile(path: string): Promise<Uint8Array> {
     return this.operate("readMs", `read ${path}`, 0, () => {
-      this.#process.needFile(path);
-      const file = this.#process.host.disk.file(this.#absolute(path));
+      this.#process.acquireFile(path);
+      const file = this.#process.host.disk.getFile(this.#toAbsolute(path));
       this.failSometimes(path);
       const bytes = new Uint8Array(file.size);
       file.read(bytes, 0);
@@ -53,11 +53,11 @@ export class SimulatedFileSystem implements FileSystem {
   writeFile(path: string, bytes: Uint8Array): Promise<void> {
     const { disk } = this.#process.host;
     return this.operate("writeMs", `write ${path}`, hashBytes(bytes), (share) => {
-      this.#process.needFile(path);
-      const found = disk.find(this.#absolute(path));
+      this.#process.acquireFile(path);
+      const found = disk.find(this.#toAbsolute(path));
       if (found instanceof DiskDirectory) throw fsError("EISDIR", path);
       disk.reserve(path, bytes.length);
-      const file = found ?? disk.createFile(this.#absolute(path));
+      const file = found ?? disk.createFile(this.#toAbsolute(path));
       if (file.size > 0) file.truncate(0);
       file.write(bytes.subarray(0, Math.floor(bytes.length * share)), 0);
       disk.touch(file);
@@ -65,31 +65,31 @@ export class SimulatedFileSystem implements FileSystem {
   }
 
   rename(from: string, to: string): Promise<void> {
-    return this.#change(`rename ${from} → ${to}`, (disk) => disk.rename(this.#absolute(from), this.#absolute(to)));
+    return this.#change(`rename ${from} → ${to}`, (disk) => disk.rename(this.#toAbsolute(from), this.#toAbsolute(to)));
   }
 
   link(target: string, path: string): Promise<void> {
-    return this.#change(`link ${path} → ${target}`, (disk) => disk.createLink(target, this.#absolute(path)));
+    return this.#change(`link ${path} → ${target}`, (disk) => disk.createLink(target, this.#toAbsolute(path)));
   }
 
   remove(path: string): Promise<void> {
-    return this.#change(`remove ${path}`, (disk) => disk.remove(this.#absolute(path)));
+    return this.#change(`remove ${path}`, (disk) => disk.remove(this.#toAbsolute(path)));
   }
 
   makeDirectory(path: string): Promise<void> {
-    return this.#change(`make directory ${path}`, (disk) => disk.makeDirectory(this.#absolute(path)));
+    return this.#change(`make directory ${path}`, (disk) => disk.makeDirectory(this.#toAbsolute(path)));
   }
 
   list(path: string): Promise<string[]> {
     return this.operate("readMs", `list ${path}`, 0, () => {
-      this.#process.needFile(path);
-      return [...this.#process.host.disk.directory(this.#absolute(path)).entries.keys()].sort();
+      this.#process.acquireFile(path);
+      return [...this.#process.host.disk.getDirectory(this.#toAbsolute(path)).entries.keys()].sort();
     });
   }
 
   stat(path: string): Promise<FileStat | null> {
     return this.operate("readMs", `stat ${path}`, 0, () => {
-      const node = this.#process.host.disk.find(this.#absolute(path));
+      const node = this.#process.host.disk.find(this.#toAbsolute(path));
       if (node === undefined) return null;
       const { modifiedMs, inode } = node;
       if (node instanceof DiskDirectory) return { kind: "directory", size: 0, modifiedMs, inode };
@@ -99,7 +99,7 @@ export class SimulatedFileSystem implements FileSystem {
 
   realPath(path: string): Promise<string | null> {
     const { disk } = this.#process.host;
-    return this.operate("readMs", `real path of ${path}`, 0, () => disk.realPath(this.#absolute(path)));
+    return this.operate("readMs", `real path of ${path}`, 0, () => disk.realPath(this.#toAbsolute(path)));
   }
 
   /** The simulated disk has no permissions, so whatever exists can be written. */
@@ -109,7 +109,7 @@ export class SimulatedFileSystem implements FileSystem {
 
   syncDirectory(path: string): Promise<void> {
     return this.operate("syncMs", `sync directory ${path}`, 0, (share) => {
-      if (share === 1) this.#process.host.disk.syncDirectory(this.#absolute(path));
+      if (share === 1) this.#process.host.disk.syncDirectory(this.#toAbsolute(path));
     });
   }
 
@@ -125,11 +125,11 @@ export class SimulatedFileSystem implements FileSystem {
     latency: "readMs" | "writeMs" | "syncMs",
     what: string,
     detail: number,
-    action: (share: Share) => T,
+    action: (share: WriteFraction) => T,
   ): Promise<T> {
     return new Promise((resolve, reject) => {
       const process = this.#process;
-      if (!process.act()) return;
+      if (!process.beginCall()) return;
       const { scheduler } = this.#kernel;
       const range: Range = process.host.disk.profile[latency];
       const call = new FileCall(process, action);
@@ -137,7 +137,7 @@ export class SimulatedFileSystem implements FileSystem {
       scheduler.at(process.nowUs + process.host.random.between(range.min, range.max) * 1000, () => {
         if (!process.alive) return;
         process.release(call);
-        this.#kernel.note(process, traced.file, detail, () => what);
+        this.#kernel.record(process, traced.file, detail, () => what);
         try {
           const value = action(1);
           process.dispatch(() => resolve(value));
@@ -155,21 +155,21 @@ export class SimulatedFileSystem implements FileSystem {
     });
   }
 
-  #absolute(path: string): string {
+  #toAbsolute(path: string): string {
     return path.startsWith("/") ? path : `${this.#process.cwd}/${path}`;
   }
 }
 
-class FileCall<T> implements Holding {
+class FileCall<T> implements OwnedResource {
   readonly #process: SimulatedProcess;
-  readonly #action: (share: Share) => T;
+  readonly #action: (share: WriteFraction) => T;
 
-  constructor(process: SimulatedProcess, action: (share: Share) => T) {
+  constructor(process: SimulatedProcess, action: (share: WriteFraction) => T) {
     this.#process = process;
     this.#action = action;
   }
 
-  ownerEnded(how: EndKind): void {
+  onOwnerEnd(how: EndKind): void {
     const { random } = this.#process.host;
     const fate = random.below(3);
     if (how === "power off" || fate === 0) return;
@@ -219,7 +219,7 @@ class SimulatedFileHandle implements FileHandle {
   sync(): Promise<void> {
     const { changes } = this.#file;
     return this.#operate("syncMs", `sync ${this.#path}`, 0, (share) => {
-      if (share === 1) this.#file.synced(changes);
+      if (share === 1) this.#file.markSynced(changes);
     });
   }
 
@@ -244,7 +244,7 @@ class SimulatedFileHandle implements FileHandle {
     latency: "readMs" | "writeMs" | "syncMs",
     what: string,
     detail: number,
-    action: (share: Share) => T,
+    action: (share: WriteFraction) => T,
   ): Promise<T> {
     return this.#files.operate(latency, what, detail, (share) => {
       if (this.#closed) throw fsError("EBADF", this.#path);

@@ -11,7 +11,7 @@ import type { Network } from "./network.ts";
 export type FlowDeath = "ETIMEDOUT" | "ECONNRESET";
 
 /** The window bounds what is on the way; this only bounds a flow of empty items. */
-const itemsOnTheWay = 1 << 20;
+const inFlightMax = 1 << 20;
 
 export class Flow<T> {
   readonly #network: Network;
@@ -19,7 +19,7 @@ export class Flow<T> {
   readonly #to: SimulatedHost;
   readonly #arrive: (item: T) => void;
   readonly #die: (how: FlowDeath) => void;
-  readonly #items = new BoundedQueue<T>(itemsOnTheWay);
+  readonly #items = new BoundedQueue<T>(inFlightMax);
   #lastArrivalUs = 0;
   /** Arrivals that were planned before a stall belong to an older epoch and do not count. */
   #epoch = 0;
@@ -44,7 +44,7 @@ export class Flow<T> {
   }
 
   /** Items that were sent and have not arrived. */
-  get onTheWay(): number {
+  get inFlight(): number {
     return this.#items.size;
   }
 
@@ -65,15 +65,15 @@ export class Flow<T> {
   #plan(fromUs: number): void {
     const { scheduler } = this.#network;
     const epoch = this.#epoch;
-    this.#lastArrivalUs = Math.max(this.#lastArrivalUs, fromUs + this.#network.delayUs(this.#from, this.#to));
+    this.#lastArrivalUs = Math.max(this.#lastArrivalUs, fromUs + this.#network.drawDelayUs(this.#from, this.#to));
     scheduler.at(this.#lastArrivalUs, () => {
       if (epoch === this.#epoch) this.#onArrival();
     });
   }
 
   #onArrival(): void {
-    const cut = !this.#network.passes(this.#from, this.#to);
-    if (cut || this.#network.loses(this.#from, this.#to)) {
+    const cut = !this.#network.canReach(this.#from, this.#to);
+    if (cut || this.#network.shouldDrop(this.#from, this.#to)) {
       this.#stall(cut);
       return;
     }
@@ -95,13 +95,13 @@ export class Flow<T> {
     if (this.#closed) return;
     const { scheduler, profile, random } = this.#network;
     const { nowUs } = scheduler;
-    const cut = !this.#network.passes(this.#from, this.#to);
+    const cut = !this.#network.canReach(this.#from, this.#to);
     if (!cut && this.#wasCut && random.chance(profile.lostByPartition)) {
       this.#end("ECONNRESET");
       return;
     }
     this.#wasCut ||= cut;
-    if (cut || this.#network.loses(this.#from, this.#to)) {
+    if (cut || this.#network.shouldDrop(this.#from, this.#to)) {
       if (nowUs - this.#stalledSinceUs > profile.unacknowledgedMs * 1000) {
         this.#end("ETIMEDOUT");
         return;

@@ -38,7 +38,7 @@ export class SimulatedHost {
     this.name = name;
     this.index = kernel.hosts.size + 1;
     this.address = `10.0.${this.index >> 8}.${this.index & 255}`;
-    this.random = kernel.random(`host ${name}`);
+    this.random = kernel.createRandom(`host ${name}`);
     this.bootUs = -Math.floor(this.random.float() * 1e9);
     this.disk = new Disk(
       this.random,
@@ -54,7 +54,7 @@ export class SimulatedHost {
   }
 
   /** A port that nobody listens on. */
-  ephemeralPort(): number {
+  allocateEphemeralPort(): number {
     do {
       this.#nextPort = this.#nextPort >= lastEphemeralPort ? firstEphemeralPort : this.#nextPort + 1;
     } while (this.ports.has(this.#nextPort));
@@ -79,7 +79,7 @@ export class SimulatedHost {
   }
 
   /** Returns the owner of this port at `address` (the loopback's or the host's own). */
-  ownerOf(port: number, address: string): PortOwner | undefined {
+  findOwner(port: number, address: string): PortOwner | undefined {
     return this.ports.get(port)?.find((owner) => owner.boundAddress === null || owner.boundAddress === address);
   }
 }

@@ -79,11 +79,11 @@ export class Kernel {
     this.log = options.log;
     this.logLevel = options.logLevel;
     this.trace = new Trace(options.timeline);
-    this.network = new Network(this.scheduler, this.random("network"), options.profile.network);
+    this.network = new Network(this.scheduler, this.createRandom("network"), options.profile.network);
   }
 
   /** An independent sequence of the world's seed. */
-  random(stream: string): SeededRandom {
+  createRandom(stream: string): SeededRandom {
     return new SeededRandom(this.seed, stream);
   }
 
@@ -102,14 +102,14 @@ export class Kernel {
   }
 
   /** A trace entry and, when asked for, a line of the timeline. */
-  note(
+  record(
     who: { readonly id: number; readonly label: string } | null,
     what: number,
     detail: number,
     text: () => string,
   ): void {
     const { nowUs } = this.scheduler;
-    this.trace.note(nowUs, who?.id ?? 0, what, detail);
-    if (this.trace.readable) this.trace.line(nowUs, who?.label ?? "world", text());
+    this.trace.record(nowUs, who?.id ?? 0, what, detail);
+    if (this.trace.readable) this.trace.printLine(nowUs, who?.label ?? "world", text());
   }
 }

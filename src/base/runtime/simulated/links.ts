@@ -5,13 +5,13 @@
 
 import { parseAddress } from "../addresses.ts";
 import {
-  type Answer,
   type Links,
   type Net,
   NetError,
   type PullLink,
   type PushLink,
   type ReplyLink,
+  type RequestHandler,
   type RequestLink,
   type Timers,
 } from "../runtime.ts";
@@ -41,12 +41,12 @@ export class SimulatedLinks implements Links {
   pull(address: string, onFrame: (frame: Uint8Array) => void): Promise<PullLink> {
     const process = this.#process;
     return new Promise((resolve, reject) => {
-      if (!process.act()) return;
-      const place = parseAddress(address);
+      if (!process.beginCall()) return;
+      const parsed = parseAddress(address);
       const { scheduler } = this.#kernel;
       scheduler.at(process.nowUs + systemCallUs, () => {
         if (!process.alive) return;
-        const link = bindPull(this.#kernel, process, place, onFrame);
+        const link = bindPull(this.#kernel, process, parsed, onFrame);
         process.dispatch(() => (link instanceof NetError ? reject(link) : resolve(link)));
       });
     });
@@ -56,7 +56,7 @@ export class SimulatedLinks implements Links {
     return new SimulatedPushLink(this.#kernel, this.#process, address, parseAddress(address));
   }
 
-  reply(address: string, answer: Answer, maxBytes: number): Promise<ReplyLink> {
+  reply(address: string, answer: RequestHandler, maxBytes: number): Promise<ReplyLink> {
     return bindReply(this.#net, address, answer, maxBytes);
   }
 

@@ -5,7 +5,7 @@ import { type ConnectOptions, type Listener, type ListenOptions, type Net, NetEr
 import type { SimulatedEvent } from "./event-heap.ts";
 import type { PortOwner, SimulatedHost } from "./host.ts";
 import type { Kernel } from "./kernel.ts";
-import type { Holding, SimulatedProcess } from "./process.ts";
+import type { OwnedResource, SimulatedProcess } from "./process.ts";
 import { SimulatedSocket } from "./socket.ts";
 
 /** First repetition of an unanswered SYN; doubles (RFC 6298 §2.1). */
@@ -23,7 +23,7 @@ export class SimulatedNet implements Net {
   }
 
   listen(options: ListenOptions, onConnection: (socket: Socket) => void): Promise<Listener> {
-    return this.#later((resolve, reject) => {
+    return this.#defer((resolve, reject) => {
       const listener = bindListener(this.#kernel, this.#process, options, onConnection);
       if (listener instanceof NetError) reject(listener);
       else resolve(listener);
@@ -31,7 +31,7 @@ export class SimulatedNet implements Net {
   }
 
   connect(options: ConnectOptions): Promise<Socket> {
-    return this.#later((resolve, reject) => {
+    return this.#defer((resolve, reject) => {
       const target = findTarget(this.#kernel, this.#process.host, options.host);
       if (target instanceof NetError) return reject(target);
       new Handshake(this.#kernel, this.#process, target, options, resolve, reject).start();
@@ -39,10 +39,10 @@ export class SimulatedNet implements Net {
   }
 
   /** Answers in a later turn. A process that is dead by then never gets the answer. */
-  #later<T>(begin: (resolve: (value: T) => void, reject: (error: NetError) => void) => void): Promise<T> {
+  #defer<T>(begin: (resolve: (value: T) => void, reject: (error: NetError) => void) => void): Promise<T> {
     return new Promise((resolve, reject) => {
       const process = this.#process;
-      if (!process.act()) return;
+      if (!process.beginCall()) return;
       const { scheduler } = this.#kernel;
       scheduler.at(process.nowUs + systemCallUs, () => {
         if (!process.alive) return;
@@ -69,7 +69,7 @@ function findTarget(kernel: Kernel, from: SimulatedHost, name: string): Target |
   return new NetError("ENOTFOUND", `getaddrinfo ENOTFOUND ${name}`);
 }
 
-class SimulatedListener implements Listener, PortOwner, Holding {
+class SimulatedListener implements Listener, PortOwner, OwnedResource {
   readonly host: string;
   readonly port: number;
   readonly boundAddress: string | null;
@@ -96,13 +96,13 @@ class SimulatedListener implements Listener, PortOwner, Holding {
     this.process.dispatch(() => {
       if (this.#closed) return socket.destroy();
       if (socket.closed) return;
-      socket.opened();
+      socket.onOpen();
       this.#onConnection(socket);
     });
   }
 
   close(): Promise<void> {
-    if (!this.process.act()) return new Promise(() => {});
+    if (!this.process.beginCall()) return new Promise(() => {});
     if (!this.#closed) {
       this.#closed = true;
       this.process.release(this);
@@ -111,7 +111,7 @@ class SimulatedListener implements Listener, PortOwner, Holding {
     return new Promise((resolve) => this.process.dispatch(resolve));
   }
 
-  ownerEnded(): void {
+  onOwnerEnd(): void {
     this.#closed = true;
     this.process.host.unbind(this.port, this);
   }
@@ -132,7 +132,7 @@ function bindListener(
   }
   const boundAddress =
     wanted === undefined || isWildcard(wanted) ? null : isLoopback(wanted) ? loopbackAddress : host.address;
-  const port = options.port === 0 ? host.ephemeralPort() : options.port;
+  const port = options.port === 0 ? host.allocateEphemeralPort() : options.port;
   const listener = new SimulatedListener(
     process,
     boundAddress ?? (wanted === "0.0.0.0" ? wanted : "::"),
@@ -173,7 +173,7 @@ class Handshake {
     this.#options = options;
     this.#resolve = resolve;
     this.#reject = reject;
-    this.#localPort = process.host.ephemeralPort();
+    this.#localPort = process.host.allocateEphemeralPort();
   }
 
   start(): void {
@@ -188,14 +188,14 @@ class Handshake {
     const { network, scheduler } = this.#kernel;
     const { host } = this.#process;
     const there = this.#target.host;
-    if (!network.passes(host, there) || network.loses(host, there)) {
-      this.#again();
+    if (!network.canReach(host, there) || network.shouldDrop(host, there)) {
+      this.#retry();
       return;
     }
-    scheduler.at(scheduler.nowUs + network.delayUs(host, there), () => this.#onSyn());
+    scheduler.at(scheduler.nowUs + network.drawDelayUs(host, there), () => this.#onSyn());
   }
 
-  #again(): void {
+  #retry(): void {
     const { scheduler } = this.#kernel;
     scheduler.at(scheduler.nowUs + this.#retryUs, () => this.#sendSyn());
     this.#retryUs *= 2;
@@ -207,12 +207,12 @@ class Handshake {
     const { network, scheduler } = this.#kernel;
     const { host } = this.#process;
     const there = this.#target.host;
-    if (!network.passes(host, there) || !network.passes(there, host) || network.loses(there, host)) {
-      this.#again();
+    if (!network.canReach(host, there) || !network.canReach(there, host) || network.shouldDrop(there, host)) {
+      this.#retry();
       return;
     }
-    const backUs = scheduler.nowUs + network.delayUs(there, host);
-    const owner = there.ownerOf(this.#options.port, this.#target.address);
+    const backUs = scheduler.nowUs + network.drawDelayUs(there, host);
+    const owner = there.findOwner(this.#options.port, this.#target.address);
     if (!(owner instanceof SimulatedListener)) {
       scheduler.at(backUs, () => this.#fail("ECONNREFUSED"));
       return;
@@ -235,17 +235,17 @@ class Handshake {
     }
     this.#finish();
     if (socket.closed) {
-      this.#reject(new NetError("ECONNRESET", `connect ECONNRESET ${this.#where()}`));
+      this.#reject(new NetError("ECONNRESET", `connect ECONNRESET ${this.#formatTarget()}`));
       return;
     }
     this.#resolve(socket);
-    socket.opened();
+    socket.onOpen();
   }
 
   #fail(code: string): void {
     if (this.#done) return;
     this.#finish();
-    this.#reject(new NetError(code, `connect ${code} ${this.#where()}`));
+    this.#reject(new NetError(code, `connect ${code} ${this.#formatTarget()}`));
   }
 
   #finish(): void {
@@ -253,7 +253,7 @@ class Handshake {
     if (this.#timeout !== null) this.#kernel.scheduler.cancel(this.#timeout);
   }
 
-  #where(): string {
+  #formatTarget(): string {
     return `${this.#target.address}:${this.#options.port}`;
   }
 }

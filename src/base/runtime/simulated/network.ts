@@ -21,11 +21,11 @@ export class Network {
   }
 
   block(from: SimulatedHost, to: SimulatedHost): void {
-    this.#blocked.add(pair(from, to));
+    this.#blocked.add(toPairKey(from, to));
   }
 
   unblock(from: SimulatedHost, to: SimulatedHost): void {
-    this.#blocked.delete(pair(from, to));
+    this.#blocked.delete(toPairKey(from, to));
   }
 
   unblockAll(): void {
@@ -33,17 +33,17 @@ export class Network {
   }
 
   /** Whether what leaves `from` now gets to `to`. */
-  passes(from: SimulatedHost, to: SimulatedHost): boolean {
+  canReach(from: SimulatedHost, to: SimulatedHost): boolean {
     if (from === to) return from.up;
-    return from.up && to.up && (this.#blocked.size === 0 || !this.#blocked.has(pair(from, to)));
+    return from.up && to.up && (this.#blocked.size === 0 || !this.#blocked.has(toPairKey(from, to)));
   }
 
   /** Whether a segment is lost by chance. */
-  loses(from: SimulatedHost, to: SimulatedHost): boolean {
+  shouldDrop(from: SimulatedHost, to: SimulatedHost): boolean {
     return from !== to && this.profile.loss > 0 && this.random.chance(this.profile.loss);
   }
 
-  delayUs(from: SimulatedHost, to: SimulatedHost): number {
+  drawDelayUs(from: SimulatedHost, to: SimulatedHost): number {
     const { profile, random } = this;
     const range = from === to ? profile.loopbackMs : profile.delayMs;
     return random.between(range.min, range.max) * 1000;
@@ -52,13 +52,13 @@ export class Network {
   /** Something that is sent once and never again, such as a reset. */
   sendOnce(from: SimulatedHost, to: SimulatedHost, arrive: () => void): void {
     const { scheduler } = this;
-    if (!this.passes(from, to) || this.loses(from, to)) return;
-    scheduler.at(scheduler.nowUs + this.delayUs(from, to), () => {
-      if (this.passes(from, to)) arrive();
+    if (!this.canReach(from, to) || this.shouldDrop(from, to)) return;
+    scheduler.at(scheduler.nowUs + this.drawDelayUs(from, to), () => {
+      if (this.canReach(from, to)) arrive();
     });
   }
 }
 
-function pair(from: SimulatedHost, to: SimulatedHost): number {
+function toPairKey(from: SimulatedHost, to: SimulatedHost): number {
   return from.index * 65_536 + to.index;
 }

@@ -1,9 +1,9 @@
 /** The Runtime that a simulated process is given, and how such a process begins. */
 
-import { createLog, plainText } from "../../log.ts";
+import { createLog, formatPlainLine } from "../../log.ts";
 import { hashText } from "../../random.ts";
 import type { Clock, Log, ParentChannel, Random, Runtime, Timer, Timers } from "../runtime.ts";
-import { simulatedDatabases } from "./databases.ts";
+import { createSimulatedDatabases } from "./databases.ts";
 import type { SimulatedEvent } from "./event-heap.ts";
 import { SimulatedFileSystem } from "./file-system.ts";
 import type { Kernel, ProcessPlan } from "./kernel.ts";
@@ -11,13 +11,18 @@ import { SimulatedLinks } from "./links.ts";
 import { SimulatedNet } from "./net.ts";
 import { SimulatedProcess } from "./process.ts";
 import { SimulatedProcesses } from "./processes.ts";
-import { simulatedThreads } from "./threads.ts";
+import { createSimulatedThreads } from "./threads.ts";
 import { traced } from "./trace.ts";
 
 export function startProcess(kernel: Kernel, plan: ProcessPlan): SimulatedProcess {
   const process = new SimulatedProcess(kernel, plan);
   process.runtime = createRuntime(kernel, process, plan);
-  kernel.note(process, traced.start, hashText(plan.name), () => `started on ${plan.host.name} ${plan.args.join(" ")}`);
+  kernel.record(
+    process,
+    traced.start,
+    hashText(plan.name),
+    () => `started on ${plan.host.name} ${plan.args.join(" ")}`,
+  );
   const { program } = plan;
   if (program === null) return process;
   process.dispatch(() => {
@@ -31,20 +36,20 @@ export function startProcess(kernel: Kernel, plan: ProcessPlan): SimulatedProces
 
 function createRuntime(kernel: Kernel, process: SimulatedProcess, plan: ProcessPlan): Runtime {
   const channel: ParentChannel | null = plan.channel(process);
-  const timers = simulatedTimers(kernel, process);
+  const timers = createSimulatedTimers(kernel, process);
   const net = new SimulatedNet(kernel, process);
-  const clock = simulatedClock(kernel, process);
+  const clock = createSimulatedClock(kernel, process);
   const links = new SimulatedLinks(kernel, process, net, timers);
   const fs = new SimulatedFileSystem(kernel, process);
   return {
     name: plan.name,
     clock,
     timers,
-    random: simulatedRandom(process),
+    random: createSimulatedRandom(process),
     net,
     links,
     fs,
-    databases: simulatedDatabases(process, fs, links, clock),
+    databases: createSimulatedDatabases(process, fs, links, clock),
     processes: new SimulatedProcesses(
       kernel,
       process,
@@ -52,25 +57,25 @@ function createRuntime(kernel: Kernel, process: SimulatedProcess, plan: ProcessP
       channel,
       plan.pipe?.(process) ?? null,
     ),
-    threads: simulatedThreads(kernel, process, (thread) => startProcess(kernel, thread)),
-    log: simulatedLog(kernel, process, plan),
+    threads: createSimulatedThreads(kernel, process, (thread) => startProcess(kernel, thread)),
+    log: createSimulatedLog(kernel, process, plan),
   };
 }
 
-function simulatedClock(kernel: Kernel, process: SimulatedProcess): Clock {
+function createSimulatedClock(kernel: Kernel, process: SimulatedProcess): Clock {
   return {
     nowMs: () => {
-      process.act();
+      process.beginCall();
       return Math.floor(kernel.startMs + process.nowUs / 1000 + process.host.skewMs);
     },
     monotonicMs: () => {
-      process.act();
+      process.beginCall();
       return (process.nowUs - process.host.bootUs) / 1000;
     },
   };
 }
 
-function simulatedRandom(process: SimulatedProcess): Random {
+function createSimulatedRandom(process: SimulatedProcess): Random {
   const { random } = process;
   return {
     uint32: () => random.uint32(),
@@ -80,27 +85,27 @@ function simulatedRandom(process: SimulatedProcess): Random {
   };
 }
 
-function simulatedLog(kernel: Kernel, process: SimulatedProcess, plan: ProcessPlan): Log {
+function createSimulatedLog(kernel: Kernel, process: SimulatedProcess, plan: ProcessPlan): Log {
   return createLog({
     name: plan.name,
     level: kernel.logLevel,
     nowMs: () => kernel.startMs + process.nowUs / 1000 + process.host.skewMs,
     sink: (line) => {
       if (!process.alive) return;
-      kernel.note(process, traced.log, hashText(line.message), () => plainText(line).slice(24));
+      kernel.record(process, traced.log, hashText(line.message), () => formatPlainLine(line).slice(24));
       kernel.log?.(line, process);
-      plan.output?.(process, plainText(line));
+      plan.output?.(process, formatPlainLine(line));
     },
   });
 }
 
-function simulatedTimers(kernel: Kernel, process: SimulatedProcess): Timers {
+function createSimulatedTimers(kernel: Kernel, process: SimulatedProcess): Timers {
   let lastSoonUs = 0;
   return {
-    after: (delayMs, callback) => simulatedTimer(kernel, process, delayMs, callback, false),
-    every: (periodMs, callback) => simulatedTimer(kernel, process, Math.max(1, periodMs), callback, true),
+    after: (delayMs, callback) => createSimulatedTimer(kernel, process, delayMs, callback, false),
+    every: (periodMs, callback) => createSimulatedTimer(kernel, process, Math.max(1, periodMs), callback, true),
     soon: (callback) => {
-      if (!process.act()) return;
+      if (!process.beginCall()) return;
       const { min, max } = kernel.profile.cpu.soonUs;
       lastSoonUs = Math.max(lastSoonUs, process.nowUs + process.random.between(min, max));
       kernel.scheduler.at(lastSoonUs, () => process.dispatch(callback));
@@ -108,7 +113,7 @@ function simulatedTimers(kernel: Kernel, process: SimulatedProcess): Timers {
   };
 }
 
-function simulatedTimer(
+function createSimulatedTimer(
   { scheduler }: Kernel,
   process: SimulatedProcess,
   delayMs: number,
@@ -120,7 +125,7 @@ function simulatedTimer(
   let dueUs = process.nowUs + periodUs;
   /** `null` while its turn waits, and when it is over. */
   let event: SimulatedEvent | null = null;
-  let cancelled = !process.act();
+  let cancelled = !process.beginCall();
   const plan = (): void => {
     event = scheduler.at(dueUs, () => {
       event = null;

@@ -15,8 +15,8 @@ import { traced } from "./trace.ts";
 export type EndKind = "exit" | "kill" | "power off";
 
 /** What a process holds and the world takes back at its end: sockets, links, files, children. */
-export interface Holding {
-  ownerEnded(how: EndKind): void;
+export interface OwnedResource {
+  onOwnerEnd(how: EndKind): void;
 }
 
 /** Turns that wait for a busy or stopped process; more is a flood that real memory would not hold either. */
@@ -46,7 +46,7 @@ export class SimulatedProcess {
   /** `null` while it lives. */
   status: ExitStatus | null = null;
   readonly #kernel: Kernel;
-  readonly #holdings = new Set<Holding>();
+  readonly #holdings = new Set<OwnedResource>();
   readonly #waiting = new BoundedQueue<() => void>(waitingTurns);
   readonly #turn = () => this.#takeTurn();
   #busyUntilUs = 0;
@@ -76,7 +76,7 @@ export class SimulatedProcess {
     this.env = init.env;
     this.parent = init.parent;
     this.detached = init.detached;
-    this.random = kernel.random(`process ${this.pid}`);
+    this.random = kernel.createRandom(`process ${this.pid}`);
     this.exited = new Promise((resolve) => {
       this.#resolveExited = resolve;
     });
@@ -97,7 +97,7 @@ export class SimulatedProcess {
   }
 
   /** Every call through the Runtime passes here. False: the process is dead, the call must do nothing. */
-  act(): boolean {
+  beginCall(): boolean {
     if (this.status !== null) {
       // A loop that watches the clock must end even in a process that died within it.
       this.#busyUntilUs = this.nowUs + this.#kernel.profile.cpu.callUs;
@@ -117,7 +117,7 @@ export class SimulatedProcess {
   }
 
   /** Throws EMFILE as often as `openFailures` says. */
-  needFile(path: string): void {
+  acquireFile(path: string): void {
     if (this.openFailures > 0 && this.random.chance(this.openFailures)) throw fsError("EMFILE", path);
   }
 
@@ -131,11 +131,11 @@ export class SimulatedProcess {
     this.#planTurn();
   }
 
-  hold(holding: Holding): void {
+  hold(holding: OwnedResource): void {
     this.#holdings.add(holding);
   }
 
-  release(holding: Holding): void {
+  release(holding: OwnedResource): void {
     this.#holdings.delete(holding);
   }
 
@@ -165,9 +165,9 @@ export class SimulatedProcess {
     this.status = status;
     const kernel = this.#kernel;
     kernel.processes.delete(this.pid);
-    kernel.note(this, traced.exit, status.code ?? -1, () => `ended (${how}, ${status.signal ?? status.code})`);
+    kernel.record(this, traced.exit, status.code ?? -1, () => `ended (${how}, ${status.signal ?? status.code})`);
     this.#waiting.clear();
-    for (const holding of [...this.#holdings]) holding.ownerEnded(how);
+    for (const holding of [...this.#holdings]) holding.onOwnerEnd(how);
     this.#holdings.clear();
     this.#resolveExited(status);
   }
@@ -185,7 +185,7 @@ export class SimulatedProcess {
     if (this.#busyUntilUs <= scheduler.nowUs) {
       const callback = this.#waiting.shift();
       if (callback === undefined) return;
-      trace.note(scheduler.nowUs, this.pid, traced.turn, this.operations);
+      trace.record(scheduler.nowUs, this.pid, traced.turn, this.operations);
       const { min, max } = profile.cpu.turnUs;
       this.#busyUntilUs = scheduler.nowUs + this.random.between(min, max);
       try {

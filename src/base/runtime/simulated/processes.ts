@@ -5,7 +5,7 @@ import { BoundedQueue } from "../../queue.ts";
 import type { Child, ExitStatus, ParentChannel, Pipe, Processes, Signal, SpawnOptions } from "../runtime.ts";
 import { spawnError } from "../spawn-error.ts";
 import type { Kernel, Program, StartProcess } from "./kernel.ts";
-import type { EndKind, Holding, SimulatedProcess } from "./process.ts";
+import type { EndKind, OwnedResource, SimulatedProcess } from "./process.ts";
 import { type Addresses, SimulatedSocket } from "./socket.ts";
 
 /** How long a message, a line or the word of an end takes between parent and child, µs. */
@@ -47,7 +47,7 @@ export class SimulatedProcesses implements Processes {
     const parent = this.#process;
     const kernel = this.#kernel;
     return new Promise((resolve, reject) => {
-      if (!parent.act()) return;
+      if (!parent.beginCall()) return;
       const program = kernel.programs.get(options.program);
       if (program === undefined) {
         parent.dispatch(() => reject(spawnError(options.program, "ENOENT")));
@@ -57,36 +57,36 @@ export class SimulatedProcesses implements Processes {
         if (!parent.alive) return;
         const child = new SimulatedChild(kernel, parent, this.#start, program, options);
         parent.dispatch(() => {
-          child.pipe?.opened();
+          child.pipe?.onOpen();
           resolve(child);
         });
       });
     });
   }
 
-  alive(pid: number): boolean {
-    return this.#process.act() && this.#find(pid) !== undefined;
+  isAlive(pid: number): boolean {
+    return this.#process.beginCall() && this.#find(pid) !== undefined;
   }
 
-  identity(pid: number): string | null {
-    if (!this.#process.act()) return null;
-    this.#process.needFile(`/proc/${pid}/stat`);
+  getIdentity(pid: number): string | null {
+    if (!this.#process.beginCall()) return null;
+    this.#process.acquireFile(`/proc/${pid}/stat`);
     // The simulated world never reuses a process id.
     return this.#find(pid) === undefined ? null : `simulated:${pid}`;
   }
 
   /** The simulated world does not add up the time of turns. */
-  cpuMs(): null {
+  getCpuMs(): null {
     return null;
   }
 
   /** The simulated world does not measure memory. */
-  residentBytes(): null {
+  getResidentBytes(): null {
     return null;
   }
 
   signal(pid: number, signal: Signal): boolean {
-    if (!this.#process.act()) return false;
+    if (!this.#process.beginCall()) return false;
     const target = this.#find(pid);
     if (target === undefined) return false;
     sendSignal(this.#kernel, target, signal);
@@ -94,17 +94,17 @@ export class SimulatedProcesses implements Processes {
   }
 
   onSignal(signal: "SIGTERM" | "SIGINT", handler: () => void): void {
-    if (this.#process.act()) this.#process.signalHandlers.set(signal, handler);
+    if (this.#process.beginCall()) this.#process.signalHandlers.set(signal, handler);
   }
 
   parentChannel(): ParentChannel | null {
     return this.#channel;
   }
 
-  standardPipe(): Pipe {
+  openStdio(): Pipe {
     const pipe = must(this.#pipe, "a parent that talks over standard input and output");
     // The first bytes come in a later turn, when the process has set its handlers.
-    pipe.opened();
+    pipe.onOpen();
     return pipe;
   }
 
@@ -140,13 +140,13 @@ class ChannelEnd implements ParentChannel {
 
   send(message: unknown): void {
     const { other } = this;
-    if (!this.#process.act() || this.#closed || other === null) return;
+    if (!this.#process.beginCall() || this.#closed || other === null) return;
     const copy: unknown = structuredClone(message);
-    this.#kernel.scheduler.at(this.#process.nowUs + pipeUs, () => other.arrived(copy));
+    this.#kernel.scheduler.at(this.#process.nowUs + pipeUs, () => other.receive(copy));
   }
 
   /** From the other end. */
-  arrived(message: unknown): void {
+  receive(message: unknown): void {
     this.#process.dispatch(() => this.#deliver(message));
   }
 
@@ -156,7 +156,7 @@ class ChannelEnd implements ParentChannel {
   }
 
   /** The other process has ended. */
-  closed(): void {
+  onClose(): void {
     this.#closed = true;
   }
 
@@ -169,7 +169,7 @@ class ChannelEnd implements ParentChannel {
 /** Standard input and output are no connection, so they have no addresses. */
 const noAddresses: Addresses = { localAddress: "", localPort: 0, remoteAddress: "", remotePort: 0 };
 
-export class SimulatedChild implements Child, Holding {
+export class SimulatedChild implements Child, OwnedResource {
   readonly exited: Promise<ExitStatus>;
   pipe: SimulatedSocket | null = null;
   readonly #kernel: Kernel;
@@ -178,14 +178,14 @@ export class SimulatedChild implements Child, Holding {
   readonly #end: ChannelEnd | null;
   #childEnd: ChannelEnd | null = null;
   #onOutput: ((stream: "stdout" | "stderr", line: string) => void) | null = null;
-  #tellExited: (status: ExitStatus) => void = () => {};
+  #resolveExit: (status: ExitStatus) => void = () => {};
 
   constructor(kernel: Kernel, parent: SimulatedProcess, start: StartProcess, program: Program, options: SpawnOptions) {
     this.#kernel = kernel;
     this.#parent = parent;
     this.#end = options.channel === true ? new ChannelEnd(kernel, parent) : null;
     this.exited = new Promise((resolve) => {
-      this.#tellExited = resolve;
+      this.#resolveExit = resolve;
     });
     this.#process = start({
       name: options.args[0] ?? options.program,
@@ -197,11 +197,11 @@ export class SimulatedChild implements Child, Holding {
       args: options.args,
       env: options.env ?? {},
       channel: (process) => this.#join(process),
-      pipe: (process) => this.#talk(process, options),
-      output: (process, line) => this.#output(process, options, line),
+      pipe: (process) => this.#connectPipe(process, options),
+      output: (process, line) => this.#writeOutput(process, options, line),
     });
     parent.hold(this);
-    this.#process.hold({ ownerEnded: () => this.#childEnded() });
+    this.#process.hold({ onOwnerEnd: () => this.#onChildEnd() });
   }
 
   get pid(): number {
@@ -209,7 +209,7 @@ export class SimulatedChild implements Child, Holding {
   }
 
   signal(signal: Signal): void {
-    if (this.#parent.act() && this.#process.alive) sendSignal(this.#kernel, this.#process, signal);
+    if (this.#parent.beginCall() && this.#process.alive) sendSignal(this.#kernel, this.#process, signal);
   }
 
   send(message: unknown): void {
@@ -225,8 +225,8 @@ export class SimulatedChild implements Child, Holding {
   }
 
   /** The parent has ended. */
-  ownerEnded(how: EndKind): void {
-    this.#childEnd?.closed();
+  onOwnerEnd(how: EndKind): void {
+    this.#childEnd?.onClose();
     if (this.#process.detached || how === "power off") return;
     const { scheduler } = this.#kernel;
     scheduler.turnAt(scheduler.nowUs, () => this.#process.end("kill", { code: null, signal: "SIGKILL" }));
@@ -240,22 +240,22 @@ export class SimulatedChild implements Child, Holding {
     return this.#childEnd;
   }
 
-  #talk(process: SimulatedProcess, { output }: SpawnOptions): SimulatedSocket | null {
+  #connectPipe(process: SimulatedProcess, { output }: SpawnOptions): SimulatedSocket | null {
     if (output !== "talk") return null;
     const { dialled, accepted } = SimulatedSocket.pair(this.#kernel, this.#parent, process, noAddresses);
     this.pipe = dialled;
     return accepted;
   }
 
-  #childEnded(): void {
+  #onChildEnd(): void {
     const status = this.#process.status;
     if (status === null) return;
     this.#parent.release(this);
     const { scheduler } = this.#kernel;
-    scheduler.at(scheduler.nowUs + pipeUs, () => this.#parent.dispatch(() => this.#tellExited(status)));
+    scheduler.at(scheduler.nowUs + pipeUs, () => this.#parent.dispatch(() => this.#resolveExit(status)));
   }
 
-  #output(process: SimulatedProcess, options: SpawnOptions, line: string): void {
+  #writeOutput(process: SimulatedProcess, options: SpawnOptions, line: string): void {
     const { output } = options;
     if (output === "pipe" || output === "talk") {
       const { scheduler } = this.#kernel;

@@ -68,7 +68,7 @@ export interface Profile {
 export type ProfileOptions = { readonly [Part in keyof Profile]?: Partial<Profile[Part]> };
 
 /** A machine room: sub-millisecond network, no loss, an SSD. */
-export const machineRoom: Profile = {
+export const dataCenterProfile: Profile = {
   cpu: { turnUs: { min: 1, max: 4 }, callUs: 0.1, soonUs: { min: 1, max: 6 } },
   network: {
     delayMs: { min: 0.1, max: 0.5 },
@@ -94,7 +94,7 @@ export const machineRoom: Profile = {
   },
 };
 
-export function profileOf(base: Profile, options: ProfileOptions): Profile {
+export function mergeProfile(base: Profile, options: ProfileOptions): Profile {
   return {
     cpu: { ...base.cpu, ...options.cpu },
     network: { ...base.network, ...options.network },

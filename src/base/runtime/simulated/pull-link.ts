@@ -5,14 +5,14 @@ import { isLoopback, isWildcard, type LinkAddress, loopbackAddress } from "../ad
 import { NetError, type PullLink } from "../runtime.ts";
 import type { PortOwner } from "./host.ts";
 import type { Kernel } from "./kernel.ts";
-import type { EndKind, Holding, SimulatedProcess } from "./process.ts";
+import type { EndKind, OwnedResource, SimulatedProcess } from "./process.ts";
 import type { SimulatedPushLink } from "./push-link.ts";
 import { hashBytes, traced } from "./trace.ts";
 
 /** The pushers' windows bound what comes; this only bounds their sum. */
 const waitingFrames = 1 << 20;
 
-export class SimulatedPullLink implements PullLink, PortOwner, Holding {
+export class SimulatedPullLink implements PullLink, PortOwner, OwnedResource {
   readonly address: string;
   readonly boundAddress: string | null;
   readonly process: SimulatedProcess;
@@ -28,14 +28,14 @@ export class SimulatedPullLink implements PullLink, PortOwner, Holding {
   constructor(
     kernel: Kernel,
     process: SimulatedProcess,
-    place: { readonly address: string; readonly boundAddress: string | null },
+    binding: { readonly address: string; readonly boundAddress: string | null },
     unbind: (self: PortOwner) => void,
     onFrame: (frame: Uint8Array) => void,
   ) {
     this.#kernel = kernel;
     this.process = process;
-    this.address = place.address;
-    this.boundAddress = place.boundAddress;
+    this.address = binding.address;
+    this.boundAddress = binding.boundAddress;
     this.#unbind = () => unbind(this);
     this.#onFrame = onFrame;
   }
@@ -52,7 +52,7 @@ export class SimulatedPullLink implements PullLink, PortOwner, Holding {
     this.#pushers.delete(pusher);
   }
 
-  arrive(frame: Uint8Array, from: SimulatedPushLink): void {
+  receive(frame: Uint8Array, from: SimulatedPushLink): void {
     this.#inbox.push({ frame, from });
     this.#planRead();
   }
@@ -62,33 +62,33 @@ export class SimulatedPullLink implements PullLink, PortOwner, Holding {
   }
 
   resume(): void {
-    if (!this.process.act()) return;
+    if (!this.process.beginCall()) return;
     this.#paused = false;
     this.#planRead();
   }
 
   close(): Promise<void> {
-    if (!this.process.act()) return new Promise(() => {});
+    if (!this.process.beginCall()) return new Promise(() => {});
     if (!this.#closed) {
       this.process.release(this);
-      this.#leave(true);
+      this.#shutDown(true);
     }
     return new Promise((resolve) => this.process.dispatch(resolve));
   }
 
-  ownerEnded(how: EndKind): void {
-    this.#leave(how !== "power off");
+  onOwnerEnd(how: EndKind): void {
+    this.#shutDown(how !== "power off");
   }
 
-  #leave(tellsPushers: boolean): void {
+  #shutDown(notifiesPushers: boolean): void {
     this.#closed = true;
     this.#inbox.clear();
     this.#unbind();
     for (const pusher of this.#pushers) pusher.probeIfStuck();
-    if (!tellsPushers) return;
+    if (!notifiesPushers) return;
     const { network } = this.#kernel;
     for (const pusher of this.#pushers) {
-      network.sendOnce(this.process.host, pusher.process.host, () => pusher.disconnected(this));
+      network.sendOnce(this.process.host, pusher.process.host, () => pusher.onDisconnect(this));
     }
   }
 
@@ -104,13 +104,13 @@ export class SimulatedPullLink implements PullLink, PortOwner, Holding {
     const next = this.#inbox.shift();
     if (next === undefined) return;
     const { frame, from } = next;
-    this.#kernel.note(
+    this.#kernel.record(
       this.process,
       traced.frame,
       hashBytes(frame),
       () => `${this.address} received a frame of ${frame.length} bytes`,
     );
-    from.wasRead(this, frame.length);
+    from.onRead(this, frame.length);
     this.#planRead();
     this.#onFrame(frame);
   }
@@ -127,8 +127,8 @@ export function bindPull(
   if (address.kind === "ipc") {
     const { path } = address;
     if (host.paths.has(path)) return new NetError("EADDRINUSE", `address already in use: ipc://${path}`);
-    const place = { address: `ipc://${path}`, boundAddress: null };
-    const link = new SimulatedPullLink(kernel, process, place, () => host.paths.delete(path), onFrame);
+    const binding = { address: `ipc://${path}`, boundAddress: null };
+    const link = new SimulatedPullLink(kernel, process, binding, () => host.paths.delete(path), onFrame);
     host.paths.set(path, link);
     process.hold(link);
     return link;
@@ -136,11 +136,11 @@ export function bindPull(
   const anywhere = isWildcard(address.host);
   if (!anywhere && !host.isOwn(address.host))
     return new NetError("EADDRNOTAVAIL", `not an address of ${host.name}: ${address.host}`);
-  const port = address.port === 0 ? host.ephemeralPort() : address.port;
+  const port = address.port === 0 ? host.allocateEphemeralPort() : address.port;
   const boundAddress = anywhere ? null : isLoopback(address.host) ? loopbackAddress : host.address;
-  const place = { address: `tcp://${boundAddress ?? host.address}:${port}`, boundAddress };
-  const link = new SimulatedPullLink(kernel, process, place, (self) => host.unbind(port, self), onFrame);
-  if (!host.bind(port, link)) return new NetError("EADDRINUSE", `address already in use: ${place.address}`);
+  const binding = { address: `tcp://${boundAddress ?? host.address}:${port}`, boundAddress };
+  const link = new SimulatedPullLink(kernel, process, binding, (self) => host.unbind(port, self), onFrame);
+  if (!host.bind(port, link)) return new NetError("EADDRINUSE", `address already in use: ${binding.address}`);
   process.hold(link);
   return link;
 }

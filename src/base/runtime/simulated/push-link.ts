@@ -7,13 +7,13 @@ import type { PushLink } from "../runtime.ts";
 import { Flow } from "./flow.ts";
 import type { SimulatedHost } from "./host.ts";
 import type { Kernel } from "./kernel.ts";
-import type { EndKind, Holding, SimulatedProcess } from "./process.ts";
+import type { EndKind, OwnedResource, SimulatedProcess } from "./process.ts";
 import { SimulatedPullLink } from "./pull-link.ts";
 
-const hasRoom: Promise<void> = Promise.resolve();
+const writable: Promise<void> = Promise.resolve();
 const probeEveryUs = 5_000_000;
 
-export class SimulatedPushLink implements PushLink, Holding {
+export class SimulatedPushLink implements PushLink, OwnedResource {
   readonly address: string;
   readonly process: SimulatedProcess;
   readonly #kernel: Kernel;
@@ -36,31 +36,31 @@ export class SimulatedPushLink implements PushLink, Holding {
     this.#target = target;
     this.#queue = new BoundedQueue<Uint8Array>(kernel.profile.links.highWaterMark);
     process.hold(this);
-    if (process.act()) this.#dial();
+    if (process.beginCall()) this.#dial();
   }
 
   send(frame: Uint8Array): Promise<void> {
-    if (!this.process.act()) return new Promise(() => {});
-    if (this.#closed) return hasRoom;
+    if (!this.process.beginCall()) return new Promise(() => {});
+    if (this.#closed) return writable;
     assert(
       this.#waiting === null && this.#queue.push(frame),
       "a link takes one frame at a time: await send before the next",
     );
     this.#pump();
-    if (!this.#queue.full) return hasRoom;
+    if (!this.#queue.full) return writable;
     return new Promise((resolve) => {
       this.#waiting = resolve;
     });
   }
 
   close(lingerMs = 0): Promise<void> {
-    if (!this.process.act()) return new Promise(() => {});
+    if (!this.process.beginCall()) return new Promise(() => {});
     this.#closed = true;
     return new Promise((resolve) => {
       const finish = () => {
         if (this.#whenEmpty === null) return;
         this.#whenEmpty = null;
-        this.#leavePuller();
+        this.#detachPuller();
         if (this.#waiting !== null) this.process.dispatch(this.#waiting);
         this.#waiting = null;
         this.process.release(this);
@@ -74,7 +74,7 @@ export class SimulatedPushLink implements PushLink, Holding {
     });
   }
 
-  ownerEnded(how: EndKind): void {
+  onOwnerEnd(how: EndKind): void {
     this.#closed = true;
     this.#queue.clear();
     if (how === "power off") this.#flow?.close();
@@ -82,23 +82,23 @@ export class SimulatedPushLink implements PushLink, Holding {
   }
 
   /** The puller's process has taken a frame. */
-  wasRead(puller: SimulatedPullLink, bytes: number): void {
+  onRead(puller: SimulatedPullLink, bytes: number): void {
     if (puller !== this.#puller) return;
     this.#unreadFrames--;
     this.#unreadBytes -= bytes;
     if (this.#queue.size === 0) {
-      this.#tellIfEmpty();
+      this.#notifyIfEmpty();
       return;
     }
     const { scheduler, network } = this.#kernel;
-    scheduler.at(scheduler.nowUs + network.delayUs(puller.process.host, this.process.host), () => this.#pump());
+    scheduler.at(scheduler.nowUs + network.drawDelayUs(puller.process.host, this.process.host), () => this.#pump());
   }
 
   /** The puller has gone, and word of it has come. */
-  disconnected(puller: SimulatedPullLink): void {
+  onDisconnect(puller: SimulatedPullLink): void {
     if (puller !== this.#puller) return;
     this.#flow?.close();
-    this.#leavePuller();
+    this.#detachPuller();
     this.#dialLater();
   }
 
@@ -112,13 +112,13 @@ export class SimulatedPushLink implements PushLink, Holding {
       this.#isProbing = false;
       if (!this.process.alive) return;
       const [here, there] = [this.process.host, puller.process.host];
-      if (network.passes(here, there) && network.passes(there, here)) this.disconnected(puller);
+      if (network.canReach(here, there) && network.canReach(there, here)) this.onDisconnect(puller);
       this.probeIfStuck();
     });
   }
 
   /** What is on the way goes on. */
-  #leavePuller(): void {
+  #detachPuller(): void {
     this.#flow = null;
     this.#puller?.detach(this);
     this.#puller = null;
@@ -142,15 +142,15 @@ export class SimulatedPushLink implements PushLink, Holding {
       this.#waiting = null;
       this.process.dispatch(waiting);
     }
-    this.#tellIfEmpty();
+    this.#notifyIfEmpty();
   }
 
-  #tellIfEmpty(): void {
+  #notifyIfEmpty(): void {
     if (this.#whenEmpty !== null && this.#isEmpty()) this.#whenEmpty();
   }
 
   #isEmpty(): boolean {
-    return this.#queue.size === 0 && (this.#flow?.onTheWay ?? 0) === 0;
+    return this.#queue.size === 0 && (this.#flow?.inFlight ?? 0) === 0;
   }
 
   #dialLater(): void {
@@ -163,19 +163,19 @@ export class SimulatedPushLink implements PushLink, Holding {
     if (!this.process.alive || (this.#closed && this.#whenEmpty === null)) return;
     const { scheduler, network } = this.#kernel;
     const { host } = this.process;
-    const there = this.#targetHost();
-    if (there === undefined || !network.passes(host, there) || !network.passes(there, host)) {
+    const there = this.#findTargetHost();
+    if (there === undefined || !network.canReach(host, there) || !network.canReach(there, host)) {
       this.#dialLater();
       return;
     }
-    const roundTripUs = network.delayUs(host, there) + network.delayUs(there, host);
+    const roundTripUs = network.drawDelayUs(host, there) + network.drawDelayUs(there, host);
     scheduler.at(Math.max(scheduler.nowUs, this.process.nowUs) + roundTripUs, () => this.#connect(there));
   }
 
   #connect(there: SimulatedHost): void {
     if (!this.process.alive || (this.#closed && this.#whenEmpty === null)) return;
     const puller = this.#findPuller(there);
-    if (puller === undefined || !this.#kernel.network.passes(this.process.host, there)) {
+    if (puller === undefined || !this.#kernel.network.canReach(this.process.host, there)) {
       this.#dialLater();
       return;
     }
@@ -186,7 +186,7 @@ export class SimulatedPushLink implements PushLink, Holding {
       this.process.host,
       there,
       (frame) => this.#onArrival(puller, frame),
-      () => this.disconnected(puller),
+      () => this.onDisconnect(puller),
     );
     this.#flow = flow;
     this.#pump();
@@ -195,14 +195,14 @@ export class SimulatedPushLink implements PushLink, Holding {
   /** A frame has reached the puller's host. */
   #onArrival(puller: SimulatedPullLink, frame: Uint8Array): void {
     if (!puller.closed) {
-      puller.arrive(frame, this);
-      if (puller === this.#puller && this.#queue.size === 0) this.#tellIfEmpty();
+      puller.receive(frame, this);
+      if (puller === this.#puller && this.#queue.size === 0) this.#notifyIfEmpty();
       return;
     }
-    this.#kernel.network.sendOnce(puller.process.host, this.process.host, () => this.disconnected(puller));
+    this.#kernel.network.sendOnce(puller.process.host, this.process.host, () => this.onDisconnect(puller));
   }
 
-  #targetHost(): SimulatedHost | undefined {
+  #findTargetHost(): SimulatedHost | undefined {
     const target = this.#target;
     if (target.kind === "ipc" || isLoopback(target.host) || isWildcard(target.host)) return this.process.host;
     return this.#kernel.findHost(target.host);
@@ -214,7 +214,7 @@ export class SimulatedPushLink implements PushLink, Holding {
     const owner =
       target.kind === "ipc"
         ? there.paths.get(target.path)
-        : there.ownerOf(target.port, local ? loopbackAddress : there.address);
+        : there.findOwner(target.port, local ? loopbackAddress : there.address);
     return owner instanceof SimulatedPullLink ? owner : undefined;
   }
 }

@@ -2,14 +2,14 @@
  * Questions and answers of the simulated world, like ZeroMQ's REQ and REP. Each travels as its length and its bytes over a simulated TCP
  * connection, so partitions, delays and deaths act on them as on any connection.
  */
-import { FrameCutter } from "../../frame-cutter.ts";
+import { FrameDecoder } from "../../frame-cutter.ts";
 import { pause } from "../../pause.ts";
 import { parseAddress } from "../addresses.ts";
 import {
-  type Answer,
   type Net,
   NetError,
   type ReplyLink,
+  type RequestHandler,
   type RequestLink,
   type Socket,
   type Timers,
@@ -20,23 +20,30 @@ const reconnectMs = 50;
 const connectTimeoutMs = 5_000;
 const lengthBytes = 4;
 
-export async function bindReply(net: Net, address: string, answer: Answer, maxBytes: number): Promise<ReplyLink> {
-  const place = tcpPlace(address);
+export async function bindReply(
+  net: Net,
+  address: string,
+  answer: RequestHandler,
+  maxBytes: number,
+): Promise<ReplyLink> {
+  const endpoint = parseTcpEndpoint(address);
   const sockets = new Set<Socket>();
   let last: Promise<void> = Promise.resolve();
-  const listener = await net.listen({ host: place.host, port: place.port }, (socket) => {
+  const listener = await net.listen({ host: endpoint.host, port: endpoint.port }, (socket) => {
     sockets.add(socket);
-    const frames = new FrameCutter(maxBytes);
+    const frames = new FrameDecoder(maxBytes);
     const take = (question: Uint8Array): void => {
-      last = last.then(async () => socket.write(framed(await answer(question, socket.remoteAddress)))).then(() => {});
+      last = last
+        .then(async () => socket.write(prefixLength(await answer(question, socket.remoteAddress))))
+        .then(() => {});
     };
     socket.handle({
-      data: (bytes) => frames.cut(bytes, take) || socket.destroy(),
+      data: (bytes) => frames.decode(bytes, take) || socket.destroy(),
       close: () => sockets.delete(socket),
     });
   });
   return {
-    address: `tcp://${place.host}:${listener.port}`,
+    address: `tcp://${endpoint.host}:${listener.port}`,
     close: async () => {
       await listener.close();
       for (const socket of sockets) socket.destroy();
@@ -47,7 +54,7 @@ export async function bindReply(net: Net, address: string, answer: Answer, maxBy
 export class SimulatedRequestLink implements RequestLink {
   readonly #net: Net;
   readonly #timers: Timers;
-  readonly #place: { readonly host: string; readonly port: number };
+  readonly #endpoint: { readonly host: string; readonly port: number };
   readonly #maxBytes: number;
   #socket: Socket | null = null;
   #waiting: ((answer: Uint8Array | null) => void) | null = null;
@@ -56,20 +63,20 @@ export class SimulatedRequestLink implements RequestLink {
   constructor(net: Net, timers: Timers, address: string, maxBytes: number) {
     this.#net = net;
     this.#timers = timers;
-    this.#place = tcpPlace(address);
+    this.#endpoint = parseTcpEndpoint(address);
     this.#maxBytes = maxBytes;
   }
 
-  ask(question: Uint8Array, timeoutMs: number): Promise<Uint8Array | null> {
+  call(question: Uint8Array, timeoutMs: number): Promise<Uint8Array | null> {
     if (this.#closed) return Promise.resolve(null);
     const { promise, resolve } = Promise.withResolvers<Uint8Array | null>();
     const timer = this.#timers.after(timeoutMs, () => this.#end(null));
-    const waiting = (answer: Uint8Array | null): void => {
+    const onResponse = (answer: Uint8Array | null): void => {
       timer.cancel();
       resolve(answer);
     };
-    this.#waiting = waiting;
-    void this.#send(question, waiting);
+    this.#waiting = onResponse;
+    void this.#send(question, onResponse);
     return promise;
   }
 
@@ -93,24 +100,24 @@ export class SimulatedRequestLink implements RequestLink {
 
   async #send(question: Uint8Array, waiting: unknown): Promise<void> {
     while (this.#waiting === waiting) {
-      const socket = this.#socket ?? (await this.#connected());
+      const socket = this.#socket ?? (await this.#connect());
       if (socket === null) await pause(this.#timers, reconnectMs);
       else if (this.#waiting === waiting) {
-        socket.write(framed(question));
+        socket.write(prefixLength(question));
         return;
       }
     }
   }
 
-  async #connected(): Promise<Socket | null> {
-    const socket = await this.#net.connect({ ...this.#place, timeoutMs: connectTimeoutMs }).catch(() => null);
+  async #connect(): Promise<Socket | null> {
+    const socket = await this.#net.connect({ ...this.#endpoint, timeoutMs: connectTimeoutMs }).catch(() => null);
     if (socket === null) return null;
-    const frames = new FrameCutter(this.#maxBytes);
+    const frames = new FrameDecoder(this.#maxBytes);
     const take = (answer: Uint8Array): void => {
       if (this.#socket === socket) this.#end(answer);
     };
     socket.handle({
-      data: (bytes) => frames.cut(bytes, take) || socket.destroy(),
+      data: (bytes) => frames.decode(bytes, take) || socket.destroy(),
       close: () => {
         if (this.#socket === socket) this.#socket = null;
       },
@@ -124,15 +131,15 @@ export class SimulatedRequestLink implements RequestLink {
   }
 }
 
-function framed(frame: Uint8Array): Uint8Array {
+function prefixLength(frame: Uint8Array): Uint8Array {
   const bytes = new Uint8Array(lengthBytes + frame.length);
   new DataView(bytes.buffer).setUint32(0, frame.length);
   bytes.set(frame, lengthBytes);
   return bytes;
 }
 
-function tcpPlace(address: string): { readonly host: string; readonly port: number } {
-  const place = parseAddress(address);
-  if (place.kind === "tcp") return place;
+function parseTcpEndpoint(address: string): { readonly host: string; readonly port: number } {
+  const parsed = parseAddress(address);
+  if (parsed.kind === "tcp") return parsed;
   throw new NetError("EINVAL", `not the address of a host and its port: ${address}`);
 }

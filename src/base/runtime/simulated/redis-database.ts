@@ -4,12 +4,12 @@
  */
 
 import type { RedisAddress } from "../databases/address.ts";
-import { databaseAway, databasePatienceMs, databaseRefused } from "../databases/errors.ts";
+import { databaseRefusedError, databaseTimeoutMs, databaseUnreachableError } from "../databases/errors.ts";
 import type { Clock, Database, Links, RequestLink, Statement } from "../runtime.ts";
 import type { Program } from "./kernel.ts";
 
 /** Null is what JSON has for undefined. */
-type Question =
+type RedisRequest =
   | { readonly get: readonly string[] }
   | { readonly write: readonly (readonly [key: string, value: string | null])[] }
   | { readonly scan: string };
@@ -19,7 +19,7 @@ type Reply = { readonly value: unknown } | { readonly refused: string };
 const defaultPort = "6379";
 const maxBytes = 64 * 1024 * 1024;
 /** A question that changes nothing is asked again after this time: the server may have died. */
-const askAgainMs = 1000;
+const retryMs = 1000;
 
 /**
  * `world.start({ host: "db", program: redisServer })` starts the server `redis://db:6379/0`. An argument sets another port. After a kill
@@ -27,12 +27,13 @@ const askAgainMs = 1000;
  */
 export const redisServer: Program = async (runtime, [port = defaultPort]) => {
   const database = await runtime.databases.open(`sqlite:/var/lib/redis/${port}.db`);
-  const reply = async (question: Uint8Array): Promise<Uint8Array> => encode(await answer(database, decode(question)));
-  await runtime.links.reply(`tcp://0.0.0.0:${port}`, reply, maxBytes);
+  const handleBytes = async (question: Uint8Array): Promise<Uint8Array> =>
+    encode(await executeRequest(database, decode(question)));
+  await runtime.links.reply(`tcp://0.0.0.0:${port}`, handleBytes, maxBytes);
   return new Promise(() => {});
 };
 
-async function answer(database: Database, question: Question): Promise<Reply> {
+async function executeRequest(database: Database, question: RedisRequest): Promise<Reply> {
   try {
     if ("get" in question) return { value: (await database.get(question.get)).map((value) => value ?? null) };
     if ("scan" in question) return { value: [...(await database.scan(question.scan))] };
@@ -55,20 +56,20 @@ export class SimulatedRedisDatabase implements Database {
   }
 
   async get(keys: readonly string[]): Promise<readonly (string | undefined)[]> {
-    const values = (await this.#ask({ get: keys }, askAgainMs)) as (string | null)[];
+    const values = (await this.#request({ get: keys }, retryMs)) as (string | null)[];
     return values.map((value) => value ?? undefined);
   }
 
   async write(changes: ReadonlyMap<string, string | undefined>): Promise<void> {
-    await this.#ask({ write: [...changes].map(([key, value]) => [key, value ?? null]) }, databasePatienceMs);
+    await this.#request({ write: [...changes].map(([key, value]) => [key, value ?? null]) }, databaseTimeoutMs);
   }
 
   async scan(prefix: string): Promise<ReadonlyMap<string, string>> {
-    return new Map((await this.#ask({ scan: prefix }, askAgainMs)) as [string, string][]);
+    return new Map((await this.#request({ scan: prefix }, retryMs)) as [string, string][]);
   }
 
   run([statement]: readonly Statement[]): Promise<readonly unknown[]> {
-    return Promise.reject(databaseRefused(this.#address.shown, `ERR unknown command '${statement?.[0]}'`));
+    return Promise.reject(databaseRefusedError(this.#address.shown, `ERR unknown command '${statement?.[0]}'`));
   }
 
   close(): Promise<void> {
@@ -76,24 +77,24 @@ export class SimulatedRedisDatabase implements Database {
   }
 
   /** `timeoutMs` bounds one try. More tries follow while there is time. */
-  async #ask(question: Question, timeoutMs: number): Promise<unknown> {
-    const endMs = this.#clock.monotonicMs() + databasePatienceMs;
+  async #request(question: RedisRequest, timeoutMs: number): Promise<unknown> {
+    const endMs = this.#clock.monotonicMs() + databaseTimeoutMs;
     do {
-      const bytes = await this.#link.ask(encode(question), timeoutMs);
+      const bytes = await this.#link.call(encode(question), timeoutMs);
       if (bytes !== null) {
         const reply = decode<Reply>(bytes);
-        if ("refused" in reply) throw databaseRefused(this.#address.shown, reply.refused);
+        if ("refused" in reply) throw databaseRefusedError(this.#address.shown, reply.refused);
         return reply.value;
       }
     } while (this.#clock.monotonicMs() < endMs);
-    throw databaseAway(this.#address.shown, "no answer");
+    throw databaseUnreachableError(this.#address.shown, "no answer");
   }
 }
 
-function encode(message: Question | Reply): Uint8Array {
+function encode(message: RedisRequest | Reply): Uint8Array {
   return new TextEncoder().encode(JSON.stringify(message));
 }
 
-function decode<T = Question>(bytes: Uint8Array): T {
+function decode<T = RedisRequest>(bytes: Uint8Array): T {
   return JSON.parse(new TextDecoder().decode(bytes)) as T;
 }

@@ -82,7 +82,7 @@ export class Scheduler {
       this.#heap.pop();
       this.events++;
       if (next.timeUs > this.nowUs) this.#atOneTime = 0;
-      else if (++this.#atOneTime > eventsAtOneTime) throw new StormLabError(runaway(next.timeUs));
+      else if (++this.#atOneTime > eventsAtOneTime) throw new StormLabError(runawayError(next.timeUs));
       this.nowUs = next.timeUs;
       const run = next.run!;
       next.run = null;
@@ -99,7 +99,7 @@ const alreadyRunning = {
   hint: "Await each call before the next one.",
 };
 
-function runaway(timeUs: number) {
+function runawayError(timeUs: number) {
   return {
     code: "SL-SIM-RUNAWAY",
     what: `More than ${eventsAtOneTime} events happened at ${timeUs / 1000} ms of virtual time.`,

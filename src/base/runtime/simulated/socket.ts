@@ -5,7 +5,7 @@ import { BoundedQueue } from "../../queue.ts";
 import { NetError, type Socket, type SocketHandlers } from "../runtime.ts";
 import { Flow } from "./flow.ts";
 import type { Kernel } from "./kernel.ts";
-import type { EndKind, Holding, SimulatedProcess } from "./process.ts";
+import type { EndKind, OwnedResource, SimulatedProcess } from "./process.ts";
 import { hashBytes, traced } from "./trace.ts";
 
 export interface Addresses {
@@ -25,7 +25,7 @@ const waitingItems = 1 << 20;
 /** `null` is the end of the stream. */
 type Segment = Uint8Array | null;
 
-export class SimulatedSocket implements Socket, Holding {
+export class SimulatedSocket implements Socket, OwnedResource {
   readonly localAddress: string;
   readonly localPort: number;
   readonly remoteAddress: string;
@@ -85,7 +85,7 @@ export class SimulatedSocket implements Socket, Holding {
   }
 
   /** Called in the turn that gives the socket to its process, after the process has it. */
-  opened(): void {
+  onOpen(): void {
     this.#opened = true;
     this.#planRead();
   }
@@ -96,7 +96,7 @@ export class SimulatedSocket implements Socket, Holding {
   }
 
   write(bytes: Uint8Array): boolean {
-    if (!this.process.act() || this.#closed || this.#ended || bytes.length === 0) return true;
+    if (!this.process.beginCall() || this.#closed || this.#ended || bytes.length === 0) return true;
     this.#out.push(bytes);
     this.#bufferedBytes += bytes.length;
     this.#pump();
@@ -108,34 +108,34 @@ export class SimulatedSocket implements Socket, Holding {
   pause(): void {
     if (this.#paused) return;
     this.#paused = true;
-    if (this.#hasEnd()) this.#tellLeft();
+    if (this.#hasEnd()) this.#notifyPeerClosed();
   }
 
   resume(): void {
-    if (!this.process.act()) return;
+    if (!this.process.beginCall()) return;
     this.#paused = false;
     this.#planRead();
   }
 
   end(): void {
-    if (!this.process.act() || this.#closed || this.#ended) return;
+    if (!this.process.beginCall() || this.#closed || this.#ended) return;
     this.#ended = true;
     this.#pump();
   }
 
   destroy(): void {
-    if (!this.process.act() || this.#closed) return;
+    if (!this.process.beginCall() || this.#closed) return;
     const reset = this.#hasUnreadBytes();
-    this.#leave(reset);
+    this.#disconnect(reset);
     this.#close(undefined);
   }
 
-  ownerEnded(how: EndKind): void {
+  onOwnerEnd(how: EndKind): void {
     if (this.#closed) return;
     this.#closed = true;
     if (how === "power off") this.#flow.close();
     else
-      this.#leave(
+      this.#disconnect(
         this.#hasUnreadBytes() ||
           (how === "kill" && this.#kernel.network.random.chance(this.#kernel.profile.network.resetOnKill)),
       );
@@ -144,7 +144,7 @@ export class SimulatedSocket implements Socket, Holding {
   /** The other side says that this connection does not exist. */
   reset(code: string): void {
     if (this.#closed) return;
-    this.#kernel.note(this.process, traced.reset, this.localPort, () => `${this.#route()} closed: ${code}`);
+    this.#kernel.record(this.process, traced.reset, this.localPort, () => `${this.#route()} closed: ${code}`);
     this.#flow.close();
     this.#close(new NetError(code, `${code}: connection to ${this.remoteAddress}:${this.remotePort}`));
   }
@@ -155,7 +155,7 @@ export class SimulatedSocket implements Socket, Holding {
       this.#kernel.network,
       this.process.host,
       peer.process.host,
-      (segment) => peer.#arrive(segment),
+      (segment) => peer.#receive(segment),
       (how) => this.reset(how),
     );
   }
@@ -164,17 +164,17 @@ export class SimulatedSocket implements Socket, Holding {
   #pump(): void {
     const { profile, random } = this.#kernel.network;
     for (let bytes = this.#out.peek(); bytes !== undefined; bytes = this.#out.peek()) {
-      const room = profile.windowBytes - this.#unreadBytes;
-      if (room <= 0) return;
+      const freeBytes = profile.windowBytes - this.#unreadBytes;
+      if (freeBytes <= 0) return;
       const rest = this.#sentOfFirst === 0 ? bytes : bytes.subarray(this.#sentOfFirst);
-      if (rest.length > room) {
-        this.#sentOfFirst += room;
-        this.#sendPieces(rest.subarray(0, room), random.chance(profile.split));
+      if (rest.length > freeBytes) {
+        this.#sentOfFirst += freeBytes;
+        this.#sendSegments(rest.subarray(0, freeBytes), random.chance(profile.split));
         return;
       }
       this.#out.shift();
       this.#sentOfFirst = 0;
-      this.#sendPieces(rest, random.chance(profile.split));
+      this.#sendSegments(rest, random.chance(profile.split));
     }
     if (this.#wantsDrain) {
       this.#wantsDrain = false;
@@ -189,7 +189,7 @@ export class SimulatedSocket implements Socket, Holding {
     }
   }
 
-  #sendPieces(bytes: Uint8Array, split: boolean): void {
+  #sendSegments(bytes: Uint8Array, split: boolean): void {
     this.#bufferedBytes -= bytes.length;
     this.#unreadBytes += bytes.length;
     const { nowUs } = this.process;
@@ -201,20 +201,20 @@ export class SimulatedSocket implements Socket, Holding {
     }
   }
 
-  #arrive(segment: Segment): void {
+  #receive(segment: Segment): void {
     if (this.#closed) {
-      if (segment !== null) this.#answerReset();
+      if (segment !== null) this.#sendReset();
       return;
     }
     this.#inbox.push(segment);
-    if (segment === null) this.#tellLeft();
+    if (segment === null) this.#notifyPeerClosed();
     this.#planRead();
   }
 
-  #tellLeft(): void {
+  #notifyPeerClosed(): void {
     if (!this.#paused || !this.#hasUnreadBytes()) return;
     this.process.dispatch(() => {
-      if (this.#paused && !this.#closed) this.#handlers?.left?.();
+      if (this.#paused && !this.#closed) this.#handlers?.peerClosed?.();
     });
   }
 
@@ -238,13 +238,13 @@ export class SimulatedSocket implements Socket, Holding {
       return;
     }
     const bytes = this.#merge(segment);
-    this.#kernel.note(
+    this.#kernel.record(
       this.process,
       traced.segment,
       hashBytes(bytes),
       () => `${this.#route()} received ${bytes.length} bytes`,
     );
-    this.#peer.#wasRead(bytes.length);
+    this.#peer.#onRead(bytes.length);
     this.#planRead();
     handlers.data(bytes);
   }
@@ -276,7 +276,7 @@ export class SimulatedSocket implements Socket, Holding {
   }
 
   /** The peer's process has taken bytes: the window opens once word of it is back. */
-  #wasRead(count: number): void {
+  #onRead(count: number): void {
     this.#unreadBytes -= count;
     if (!this.#closed && this.#out.size > 0) this.#acknowledgeLater();
   }
@@ -285,8 +285,8 @@ export class SimulatedSocket implements Socket, Holding {
     const { network, scheduler } = this.#kernel;
     const { host } = this.process;
     const peerHost = this.#peer.process.host;
-    if (network.passes(peerHost, host)) {
-      scheduler.at(scheduler.nowUs + network.delayUs(peerHost, host), () => {
+    if (network.canReach(peerHost, host)) {
+      scheduler.at(scheduler.nowUs + network.drawDelayUs(peerHost, host), () => {
         if (!this.#closed) this.#pump();
       });
       return;
@@ -297,15 +297,15 @@ export class SimulatedSocket implements Socket, Holding {
   }
 
   /** The kernel closes the connection. The peer sees a reset, or the end of the stream and then a reset to whatever it sends. */
-  #leave(reset: boolean): void {
-    if (reset) this.#answerReset();
+  #disconnect(reset: boolean): void {
+    if (reset) this.#sendReset();
     else if (!this.#endSent) this.#flow.send(null, this.process.nowUs);
     this.#endSent = true;
     if (reset) this.#flow.close();
     this.#inbox.clear();
   }
 
-  #answerReset(): void {
+  #sendReset(): void {
     const peer = this.#peer;
     this.#kernel.network.sendOnce(this.process.host, peer.process.host, () => peer.reset("ECONNRESET"));
   }

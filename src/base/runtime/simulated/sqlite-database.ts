@@ -5,7 +5,7 @@
 
 import { posix } from "node:path";
 import type { SqliteAddress } from "../databases/address.ts";
-import { databaseRefused } from "../databases/errors.ts";
+import { databaseRefusedError } from "../databases/errors.ts";
 import type { SqliteConnection } from "../real/sqlite-connection.ts";
 import { type Database, FsError, type Statement } from "../runtime.ts";
 import type { Disk } from "./disk.ts";
@@ -34,7 +34,7 @@ export class SimulatedSqliteDatabase implements Database {
   static async open(address: SqliteAddress, files: SimulatedFileSystem, disk: Disk): Promise<SimulatedSqliteDatabase> {
     const { SqliteConnection } = await import("../real/sqlite-connection.ts");
     const connection = await change(address, files, "open", () => {
-      const file = fileFor(disk, address.path);
+      const file = ensureFile(disk, address.path);
       const connection = connectionOf.get(file) ?? new SqliteConnection(":memory:");
       connectionOf.set(file, connection);
       return connection;
@@ -63,8 +63,8 @@ export class SimulatedSqliteDatabase implements Database {
     return this.#read("close", () => {});
   }
 
-  #read<T>(what: string, look: () => T): Promise<T> {
-    return this.#files.operate("readMs", `${what} of ${this.#address.shown}`, 0, look);
+  #read<T>(what: string, query: () => T): Promise<T> {
+    return this.#files.operate("readMs", `${what} of ${this.#address.shown}`, 0, query);
   }
 
   #change<T>(what: string, action: () => T): Promise<T> {
@@ -91,11 +91,11 @@ async function change<T>(
     }
   });
   if (outcome !== null && "value" in outcome) return outcome.value;
-  throw databaseRefused(address.shown, outcome?.error);
+  throw databaseRefusedError(address.shown, outcome?.error);
 }
 
 /** The file, its folder and their names are durable at once. */
-function fileFor(disk: Disk, path: string): DiskFile {
+function ensureFile(disk: Disk, path: string): DiskFile {
   disk.makeDirectory(posix.dirname(path));
   const file = disk.find(path) ?? disk.createFile(path);
   if (!(file instanceof DiskFile)) throw new FsError("EISDIR", path, "unable to open database file");
@@ -103,7 +103,7 @@ function fileFor(disk: Disk, path: string): DiskFile {
   if (file.size > 0) throw new FsError("EINVAL", path, "file is not a database");
   disk.reserve(path, firstBytes.length);
   file.write(firstBytes, 0);
-  file.synced(file.changes);
+  file.markSynced(file.changes);
   for (let folder = posix.dirname(path); ; folder = posix.dirname(folder)) {
     disk.syncDirectory(folder);
     if (folder === posix.dirname(folder)) return file;

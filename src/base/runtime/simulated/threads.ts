@@ -8,7 +8,7 @@ import { SimulatedChild } from "./processes.ts";
 /** How long a sleeping thread takes to wake, µs. */
 const wakeUs = { min: 5, max: 100 };
 
-export function simulatedThreads(kernel: Kernel, process: SimulatedProcess, start: StartProcess): Threads {
+export function createSimulatedThreads(kernel: Kernel, process: SimulatedProcess, start: StartProcess): Threads {
   return {
     get cores() {
       return process.host.cores;
@@ -28,20 +28,20 @@ export function simulatedThreads(kernel: Kernel, process: SimulatedProcess, star
       };
     },
     wait: (cells, index, seen, woken) => {
-      if (!process.act()) return;
+      if (!process.beginCall()) return;
       // A copy of a SharedArrayBuffer does not tell which memory it is. So a cell that has changed counts as the notified one.
-      const sleeper = (notified: number): void => {
+      const onNotify = (notified: number): void => {
         if (process.alive && (notified !== index || cells[index] === seen)) return;
-        kernel.sleepers.delete(sleeper);
+        kernel.sleepers.delete(onNotify);
         const atUs = process.nowUs + process.random.between(wakeUs.min, wakeUs.max);
         kernel.scheduler.at(atUs, () => process.dispatch(woken));
       };
-      kernel.sleepers.add(sleeper);
-      sleeper(index);
+      kernel.sleepers.add(onNotify);
+      onNotify(index);
     },
     print: () => {},
     notify: (_cells, index) => {
-      if (process.act()) for (const sleeper of [...kernel.sleepers]) sleeper(index);
+      if (process.beginCall()) for (const sleeper of [...kernel.sleepers]) sleeper(index);
     },
   };
 }

@@ -18,19 +18,19 @@ export class Trace {
     return this.#timeline !== undefined;
   }
 
-  note(timeUs: number, who: number, what: number, detail = 0): void {
+  record(timeUs: number, who: number, what: number, detail = 0): void {
     this.count++;
     this.#low = foldNumber(foldNumber(this.#low, timeUs * 1000), detail);
     this.#high = foldNumber(foldNumber(this.#high, who), what);
   }
 
-  line(timeUs: number, who: string, text: string): void {
+  printLine(timeUs: number, who: string, text: string): void {
     this.#timeline?.(`${(timeUs / 1000).toFixed(3).padStart(14)} ms  ${who.padEnd(16)} ${text}`);
   }
 
   /** 16 hexadecimal digits. */
   get hash(): string {
-    return hex(this.#low) + hex(this.#high);
+    return toHex(this.#low) + toHex(this.#high);
   }
 }
 
@@ -58,6 +58,6 @@ export function hashBytes(bytes: Uint8Array): number {
   return hash | 0;
 }
 
-function hex(value: number): string {
+function toHex(value: number): string {
   return (value >>> 0).toString(16).padStart(8, "0");
 }

@@ -11,13 +11,13 @@ import { SimulatedHost } from "./host.ts";
 import { Kernel, type Program, type UncaughtPolicy } from "./kernel.ts";
 import type { SimulatedProcess } from "./process.ts";
 import { startProcess } from "./process-runtime.ts";
-import { machineRoom, type ProfileOptions, profileOf } from "./profile.ts";
+import { dataCenterProfile, mergeProfile, type ProfileOptions } from "./profile.ts";
 import { traced } from "./trace.ts";
 
 export interface WorldOptions {
   /** Any integer up to 2⁵³. */
   readonly seed: number;
-  /** What differs from `machineRoom`. */
+  /** What differs from `dataCenterProfile`. */
   readonly profile?: ProfileOptions;
   /** Wall clock at the beginning. Default 2026-01-01T00:00:00Z. */
   readonly startMs?: number;
@@ -62,7 +62,7 @@ export class SimulatedWorld {
     this.seed = options.seed;
     this.#kernel = new Kernel({
       seed: options.seed,
-      profile: profileOf(machineRoom, options.profile ?? {}),
+      profile: mergeProfile(dataCenterProfile, options.profile ?? {}),
       startMs: options.startMs ?? defaultStartMs,
       uncaught: options.uncaught ?? "fail the run",
       timeline: options.timeline,
@@ -102,9 +102,9 @@ export class SimulatedWorld {
 
   start(options: StartOptions): SimulatedProcess {
     const host = this.host(options.host);
-    if (!host.up) throw new StormLabError(hostIsDown(options.host));
+    if (!host.up) throw new StormLabError(hostIsDownError(options.host));
     const { program } = options;
-    const main = typeof program === "string" ? this.#program(program) : (program ?? null);
+    const main = typeof program === "string" ? this.#getProgram(program) : (program ?? null);
     return startProcess(this.#kernel, {
       name: options.name ?? (typeof program === "string" ? program : "process"),
       host,
@@ -121,7 +121,7 @@ export class SimulatedWorld {
 
   /** Kills the process like SIGKILL, between two turns. What it had handed to its kernel still goes out. */
   kill(pid: number): void {
-    this.#fault("kill", pid, () => `kill ${pid}`);
+    this.#recordFault("kill", pid, () => `kill ${pid}`);
     this.#kernel.processes.get(pid)?.end("kill", { code: null, signal: "SIGKILL" });
   }
 
@@ -132,27 +132,27 @@ export class SimulatedWorld {
 
   /** Lets the process fail to open a file so often, 0 … 1, as if too many were open. */
   failToOpen(pid: number, share: number): void {
-    this.#fault("open files", pid, () => `${pid} fails to open files: ${share}`);
+    this.#recordFault("open files", pid, () => `${pid} fails to open files: ${share}`);
     const target = this.#kernel.processes.get(pid);
     if (target !== undefined) target.openFailures = share;
   }
 
   /** Stops the process like SIGSTOP; time goes on without it. */
   pause(pid: number): void {
-    this.#fault("pause", pid, () => `pause ${pid}`);
+    this.#recordFault("pause", pid, () => `pause ${pid}`);
     this.#kernel.processes.get(pid)?.stop();
   }
 
   /** Continues the process like SIGCONT. Everything that was due meanwhile comes now, late and in order. */
   resume(pid: number): void {
-    this.#fault("resume", pid, () => `resume ${pid}`);
+    this.#recordFault("resume", pid, () => `resume ${pid}`);
     this.#kernel.processes.get(pid)?.resume();
   }
 
   /** The power fails: every process of the host is gone without a word, its disk keeps what was synced. */
   powerOff(name: string): void {
     const host = this.host(name);
-    this.#fault("power off", host.index, () => `power off ${name}`);
+    this.#recordFault("power off", host.index, () => `power off ${name}`);
     host.up = false;
     for (const process of this.processes) {
       if (process.host === host) process.end("power off", { code: null, signal: "SIGKILL" });
@@ -162,7 +162,7 @@ export class SimulatedWorld {
 
   /** The host is reachable again; nothing runs on it. */
   powerOn(name: string): void {
-    this.#fault("power on", 0, () => `power on ${name}`);
+    this.#recordFault("power on", 0, () => `power on ${name}`);
     this.host(name).up = true;
   }
 
@@ -174,12 +174,12 @@ export class SimulatedWorld {
 
   /** Cuts the groups of hosts from each other, or only what goes from the first to the second. */
   partition(from: readonly string[], to: readonly string[], options: { readonly oneWay?: boolean } = {}): void {
-    this.#fault(
+    this.#recordFault(
       "partition",
       from.length * 1000 + to.length,
       () => `partition ${from} ${options.oneWay ? "→" : "⇹"} ${to}`,
     );
-    this.#eachPair(from, to, (a, b) => {
+    this.#forEachPair(from, to, (a, b) => {
       this.#kernel.network.block(a, b);
       if (options.oneWay !== true) this.#kernel.network.block(b, a);
     });
@@ -187,13 +187,13 @@ export class SimulatedWorld {
 
   /** Joins the groups again; without groups, everything. */
   heal(from?: readonly string[], to?: readonly string[]): void {
-    this.#fault("heal", 0, () => `heal ${from ?? "all"} ${to ?? ""}`);
+    this.#recordFault("heal", 0, () => `heal ${from ?? "all"} ${to ?? ""}`);
     const { network } = this.#kernel;
     if (from === undefined || to === undefined) {
       network.unblockAll();
       return;
     }
-    this.#eachPair(from, to, (a, b) => {
+    this.#forEachPair(from, to, (a, b) => {
       network.unblock(a, b);
       network.unblock(b, a);
     });
@@ -201,14 +201,14 @@ export class SimulatedWorld {
 
   /** Changes the network from now on. */
   setNetwork(options: NonNullable<ProfileOptions["network"]>): void {
-    this.#fault("network", 0, () => `network ${JSON.stringify(options)}`);
+    this.#recordFault("network", 0, () => `network ${JSON.stringify(options)}`);
     const { network } = this.#kernel;
     network.profile = { ...network.profile, ...options };
   }
 
   /** Changes a host's disk from now on; `full: true` lets every write fail with ENOSPC. */
   setDisk(name: string, options: NonNullable<ProfileOptions["disk"]> & { readonly full?: boolean }): void {
-    this.#fault("disk", this.host(name).index, () => `disk of ${name} ${JSON.stringify(options)}`);
+    this.#recordFault("disk", this.host(name).index, () => `disk of ${name} ${JSON.stringify(options)}`);
     const { full, ...profile } = options;
     const { disk } = this.host(name);
     disk.profile = { ...disk.profile, ...profile };
@@ -217,13 +217,13 @@ export class SimulatedWorld {
 
   /** Sets how far the host's wall clock is ahead, in ms. The monotonic clock never jumps. */
   setClockSkew(name: string, skewMs: number): void {
-    this.#fault("skew", skewMs, () => `clock of ${name} off by ${skewMs} ms`);
+    this.#recordFault("skew", skewMs, () => `clock of ${name} off by ${skewMs} ms`);
     this.host(name).skewMs = skewMs;
   }
 
   /** True: what leaves the first host now gets to the second. */
-  reaches(from: string, to: string): boolean {
-    return this.#kernel.network.passes(this.host(from), this.host(to));
+  canReach(from: string, to: string): boolean {
+    return this.#kernel.network.canReach(this.host(from), this.host(to));
   }
 
   /** Tells of everything that arrives over a connection from now on. */
@@ -255,36 +255,40 @@ export class SimulatedWorld {
       holds = condition();
       return holds;
     });
-    if (!holds && !condition()) throw new StormLabError(missedDeadline(options.what, this.nowMs, this.seed));
+    if (!holds && !condition()) throw new StormLabError(missedDeadlineError(options.what, this.nowMs, this.seed));
   }
 
   /** Runs until the promise is settled, and gives its value or its error. */
   async finish<T>(promise: Promise<T>, options: WaitOptions): Promise<T> {
     let settled = false;
-    const note = () => {
+    const onSettled = () => {
       settled = true;
     };
-    promise.then(note, note);
+    promise.then(onSettled, onSettled);
     await this.until(() => settled, options);
     return promise;
   }
 
-  #program(name: string): Program {
+  #getProgram(name: string): Program {
     const program = this.#kernel.programs.get(name);
-    if (program === undefined) throw new StormLabError(noSuchProgram(name));
+    if (program === undefined) throw new StormLabError(noSuchProgramError(name));
     return program;
   }
 
-  #eachPair(from: readonly string[], to: readonly string[], visit: (a: SimulatedHost, b: SimulatedHost) => void): void {
+  #forEachPair(
+    from: readonly string[],
+    to: readonly string[],
+    visit: (a: SimulatedHost, b: SimulatedHost) => void,
+  ): void {
     for (const a of from) for (const b of to) if (a !== b) visit(this.host(a), this.host(b));
   }
 
-  #fault(kind: string, detail: number, text: () => string): void {
-    this.#kernel.note(null, traced.fault, hashText(kind) + detail, text);
+  #recordFault(kind: string, detail: number, text: () => string): void {
+    this.#kernel.record(null, traced.fault, hashText(kind) + detail, text);
   }
 }
 
-function hostIsDown(name: string) {
+function hostIsDownError(name: string) {
   return {
     code: "SL-SIM-HOST",
     what: `The simulated host ${name} is off.`,
@@ -293,7 +297,7 @@ function hostIsDown(name: string) {
   };
 }
 
-function noSuchProgram(name: string) {
+function noSuchProgramError(name: string) {
   return {
     code: "SL-SIM-PROGRAM",
     what: `The simulated world knows no program ${name}.`,
@@ -302,7 +306,7 @@ function noSuchProgram(name: string) {
   };
 }
 
-function missedDeadline(what: string, nowMs: number, seed: number) {
+function missedDeadlineError(what: string, nowMs: number, seed: number) {
   return {
     code: "SL-SIM-DEADLINE",
     what: `At ${nowMs.toFixed(3)} ms of virtual time this had not happened: ${what} (seed ${seed}).`,

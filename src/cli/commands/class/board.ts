@@ -1,39 +1,48 @@
 /** `storm-lab class board` shows how far each student is in a lab. It fills a terminal, and prints the board once where there is none. */
 import type { Board, BoardOrder, BoardRow } from "../../../../labs/class/index.ts";
 import type { CommandContext, CommandInput } from "../../command.ts";
-import { fillsTerminal, restoresAtEnd, themeOr } from "../../full-screen.ts";
-import { labOf } from "../lab/desk.ts";
-import { positiveNumber } from "../option-values.ts";
-import { boardLabs, openClassRuntime, servedClass } from "./place.ts";
+import { canUseFullScreen, createRestoreHook, resolveTheme } from "../../full-screen.ts";
+import { requireLab } from "../lab/desk.ts";
+import { parsePositiveNumber } from "../option-values.ts";
+import { loadBoardLabs, openClassRuntime, requireServedClass } from "./place.ts";
 
 const minuteMs = 60_000;
 
 export async function runBoard(context: CommandContext, input: CommandInput): Promise<void> {
-  const { boardIn, boardLines, boardSay, firstBoardState, nameIn, roomOf, runClassBoard } = await import(
-    "../../../tui/class/index.ts"
-  );
+  const {
+    computeBoard,
+    renderBoardLines,
+    getBoardTranslator,
+    createBoardState,
+    createNameFormatter,
+    takeClassSnapshot,
+    runClassBoard,
+  } = await import("../../../tui/class/index.ts");
   const { stdout, globals, interrupted } = context;
   const { language, ascii } = globals;
   const runtime = openClassRuntime(context);
-  const book = await servedClass(runtime);
-  const labs = await boardLabs(runtime, language);
-  const stuckMs = positiveNumber("--stuck", input.options.stuck) * minuteMs;
-  const lab = input.options.lab === undefined ? null : labOf(String(input.options.lab)).id;
+  const store = await requireServedClass(runtime);
+  const labs = await loadBoardLabs(runtime, language);
+  const stuckMs = parsePositiveNumber("--stuck", input.options.stuck) * minuteMs;
+  const lab = input.options.lab === undefined ? null : requireLab(String(input.options.lab)).id;
   const isAnonymous = input.options.anonymous === true;
-  const start = firstBoardState({ lab, order: input.options.sort as BoardOrder, isAnonymous });
-  if (globals.output === "text" && fillsTerminal(context)) {
-    const onOpen = restoresAtEnd(context);
-    const shown = { language, theme: themeOr("dark"), onlyAscii: ascii, signal: interrupted, onOpen };
-    await runClassBoard({ runtime, book, labs, stuckMs, start, ...shown });
+  const start = createBoardState({ lab, order: input.options.sort as BoardOrder, isAnonymous });
+  if (globals.output === "text" && canUseFullScreen(context)) {
+    const onOpen = createRestoreHook(context);
+    const shown = { language, theme: resolveTheme("dark"), onlyAscii: ascii, signal: interrupted, onOpen };
+    await runClassBoard({ runtime, store, labs, stuckMs, start, ...shown });
     return;
   }
-  const room = roomOf(book, labs, stuckMs, runtime.clock.nowMs());
-  const say = boardSay(language);
-  if (globals.output === "text") stdout.write(`${boardLines(room, start, stdout.columns, say).join("\n")}\n`);
-  else stdout.write(`${JSON.stringify(boardData(boardIn(room, start), nameIn(room, start, say)))}\n`);
+  const snapshot = takeClassSnapshot(store, labs, stuckMs, runtime.clock.nowMs());
+  const t = getBoardTranslator(language);
+  if (globals.output === "text") stdout.write(`${renderBoardLines(snapshot, start, stdout.columns, t).join("\n")}\n`);
+  else
+    stdout.write(
+      `${JSON.stringify(toBoardJson(computeBoard(snapshot, start), createNameFormatter(snapshot, start, t)))}\n`,
+    );
 }
 
-function boardData({ lab, rows, histogram, medianMs, finished, stuck }: Board, nameOf: (row: BoardRow) => string) {
+function toBoardJson({ lab, rows, histogram, medianMs, finished, stuck }: Board, nameOf: (row: BoardRow) => string) {
   return {
     v: 1,
     type: "class-board",

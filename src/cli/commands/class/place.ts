@@ -2,9 +2,9 @@
 import { homedir } from "node:os";
 import {
   type BoardLab,
-  type ClassBook,
   type ClassMember,
-  type MemberPlace,
+  type ClassStore,
+  type MemberContext,
   openJoinedClass,
   openServedClass,
   readBoardLabs,
@@ -12,35 +12,35 @@ import {
 import { labTable } from "../../../../labs/lab-table.ts";
 import type { Runtime } from "../../../base/index.ts";
 import type { Language } from "../../../language/index.ts";
-import { zeromqLinks } from "../../../transport/index.ts";
+import { createZeromqLinks } from "../../../transport/index.ts";
 import type { CommandContext } from "../../command.ts";
-import { clusterHome } from "../cluster/place.ts";
-import { labsRoot } from "../lab/desk.ts";
+import { getClusterHome } from "../cluster/place.ts";
+import { getLabsRoot } from "../lab/desk.ts";
 
 export function openClassRuntime(context: CommandContext): Runtime {
-  return context.openRuntime({ name: "class", level: "warn", keepsFilesPrivate: true, links: zeromqLinks() });
+  return context.openRuntime({ name: "class", level: "warn", keepsFilesPrivate: true, links: createZeromqLinks() });
 }
 
 /** The folder of the class that this machine serves. */
-export function servedFolder(): string {
-  return `${clusterHome()}/class/served`;
+export function getServedClassFolder(): string {
+  return `${getClusterHome()}/class/served`;
 }
 
 /** Throws SL-CLASS-NONE. */
-export function servedClass(runtime: Runtime): Promise<ClassBook> {
-  return openServedClass(runtime, servedFolder());
+export function requireServedClass(runtime: Runtime): Promise<ClassStore> {
+  return openServedClass(runtime, getServedClassFolder());
 }
 
-export function memberPlace(runtime: Runtime): MemberPlace {
-  const home = clusterHome();
+export function createMemberContext(runtime: Runtime): MemberContext {
+  const home = getClusterHome();
   return { runtime, folder: `${home}/class/joined`, eventsPath: `${home}/labs/events.ndjson`, home: homedir() };
 }
 
 /** Throws SL-CLASS-NONE. */
-export function joinedClass(runtime: Runtime): Promise<ClassMember> {
-  return openJoinedClass(memberPlace(runtime));
+export function requireJoinedClass(runtime: Runtime): Promise<ClassMember> {
+  return openJoinedClass(createMemberContext(runtime));
 }
 
-export function boardLabs(runtime: Runtime, language: Language): Promise<BoardLab[]> {
-  return readBoardLabs(runtime, labsRoot(), labTable, language);
+export function loadBoardLabs(runtime: Runtime, language: Language): Promise<BoardLab[]> {
+  return readBoardLabs(runtime, getLabsRoot(), labTable, language);
 }

@@ -1,26 +1,29 @@
 /** Reads the class for the dashboard. The teacher's machine sees everybody, and a student's machine only the student's own row. */
-import { ClassBook, ClassMember, joinWord, studentAlone } from "../../../../labs/class/index.ts";
+import { ClassMember, ClassStore, createLocalStudent, toJoinCode } from "../../../../labs/class/index.ts";
 import { ProgressFile } from "../../../../labs/engine/index.ts";
 import type { Runtime } from "../../../base/index.ts";
 import type { Language } from "../../../language/index.ts";
-import { type ClassRoom, roomOf } from "../../../tui/class/index.ts";
-import { clusterHome } from "../cluster/place.ts";
-import { boardLabs, memberPlace, servedFolder } from "./place.ts";
+import { type ClassSnapshot, takeClassSnapshot } from "../../../tui/class/index.ts";
+import { getClusterHome } from "../cluster/place.ts";
+import { createMemberContext, getServedClassFolder, loadBoardLabs } from "./place.ts";
 
 const stuckMs = 5 * 60_000;
 
-export async function classReader(runtime: Runtime, language: Language): Promise<() => Promise<ClassRoom | null>> {
-  const labs = await boardLabs(runtime, language);
-  let book: ClassBook | null = null;
+export async function createClassReader(
+  runtime: Runtime,
+  language: Language,
+): Promise<() => Promise<ClassSnapshot | null>> {
+  const labs = await loadBoardLabs(runtime, language);
+  let store: ClassStore | null = null;
   return async () => {
     const nowMs = runtime.clock.nowMs();
-    if (book === null) book = await ClassBook.open(runtime, servedFolder());
-    else await book.refresh();
-    if (book !== null) return roomOf(book, labs, stuckMs, nowMs);
-    const membership = (await ClassMember.open(memberPlace(runtime)))?.membership;
+    if (store === null) store = await ClassStore.open(runtime, getServedClassFolder());
+    else await store.refresh();
+    if (store !== null) return takeClassSnapshot(store, labs, stuckMs, nowMs);
+    const membership = (await ClassMember.open(createMemberContext(runtime)))?.membership;
     if (membership === undefined) return null;
-    const { progress } = await ProgressFile.open(runtime, `${clusterHome()}/labs`);
-    const word = joinWord(membership.meeting) ?? "";
-    return { students: [studentAlone(membership, progress)], labs, word, isServed: true, nowMs, stuckMs };
+    const { progress } = await ProgressFile.open(runtime, `${getClusterHome()}/labs`);
+    const joinCode = toJoinCode(membership.meeting) ?? "";
+    return { students: [createLocalStudent(membership, progress)], labs, joinCode, isServed: true, nowMs, stuckMs };
   };
 }

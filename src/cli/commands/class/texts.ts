@@ -1,9 +1,9 @@
 /** The texts of the class commands. */
-import { type Catalogue, type Language, type Say, speaker } from "../../../language/index.ts";
+import { type Catalogue, createTranslator, type Language, type Translate } from "../../../language/index.ts";
 
-export type ClassSay = Say<keyof typeof classWords>;
+export type ClassTranslator = Translate<keyof typeof classMessages>;
 
-const classWords = {
+const classMessages = {
   open: { en: "The class is open. Students type", zh: "课堂已开放。学生输入" },
   others: { en: "in other networks of this machine", zh: "本机的其他网络" },
   moved: {
@@ -29,7 +29,7 @@ const classWords = {
     en: "The class is closed and kept. storm-lab class serve goes on with it; storm-lab class export makes a table.",
     zh: "课堂已关闭，内容已保存。storm-lab class serve 继续；storm-lab class export 导出表格。",
   },
-  told: {
+  joinNotice: {
     en: "Your teacher will see how the labs go: your steps, checks, hints, predictions and times, sent as plain text; nothing else.",
     zh: "老师会看到你的实验进度：步骤、检查、提示、预测和用时。以明文发送，不发送其他内容。",
   },
@@ -47,11 +47,11 @@ const classWords = {
     en: "You have left the class, and it has deleted what it had of you.",
     zh: "你已离开课堂，课堂也删除了你的全部数据。",
   },
-  said: {
+  broadcastSent: {
     en: "Said to {count|student}; it shows with their labs.",
     zh: "已发送给 {count} 名学生，会显示在他们的实验里。",
   },
-  saidLater: {
+  broadcastQueued: {
     en: "Kept for {count|student}: they hear it once storm-lab class serve runs.",
     zh: "已为 {count} 名学生保存：storm-lab class serve 运行后他们就会看到。",
   },
@@ -63,6 +63,6 @@ const classWords = {
   },
 } as const satisfies Catalogue<string>;
 
-export function classSay(language: Language): ClassSay {
-  return speaker(classWords, language);
+export function getClassTranslator(language: Language): ClassTranslator {
+  return createTranslator(classMessages, language);
 }

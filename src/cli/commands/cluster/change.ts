@@ -1,8 +1,15 @@
 /** `storm-lab scale`, `storm-lab reload` and `storm-lab upgrade` change a running cluster. */
-import type { Place, ScaleChange, UpCallbacks, UpOptions, UpResult } from "../../../../provision/index.ts";
+import type { ProvisionContext, ScaleChange, UpCallbacks, UpOptions, UpResult } from "../../../../provision/index.ts";
 import type { CommandContext, CommandInput, CommandSpec } from "../../command.ts";
-import { badOption } from "../option-values.ts";
-import { clusterOption, dryRunOption, meantCluster, openPlace, retainOption, yesOption } from "./place.ts";
+import { badOptionError } from "../option-values.ts";
+import {
+  clusterOption,
+  dryRunOption,
+  openProvisionContext,
+  resolveTargetCluster,
+  retainOption,
+  yesOption,
+} from "./place.ts";
 import { parseUpOptions } from "./up.ts";
 
 export const scaleCommand: CommandSpec = {
@@ -29,10 +36,10 @@ export const scaleCommand: CommandSpec = {
   ],
   options: [clusterOption, dryRunOption, yesOption, retainOption],
   run: async (context, input) => {
-    const { scale } = await import("../../../../provision/index.ts");
+    const { createScale } = await import("../../../../provision/index.ts");
     const changes = (input.args.changes as readonly string[]).map(parseChange);
     return runChange(context, input, "scale", (place, name, options, callbacks) =>
-      scale(place, name, changes, options, callbacks),
+      createScale(place, name, changes, options, callbacks),
     );
   },
 };
@@ -69,12 +76,12 @@ async function runChange(
   context: CommandContext,
   input: CommandInput,
   command: string,
-  change: (place: Place, name: string, options: UpOptions, callbacks: UpCallbacks) => Promise<UpResult>,
+  change: (place: ProvisionContext, name: string, options: UpOptions, callbacks: UpCallbacks) => Promise<UpResult>,
 ): Promise<void> {
   const { createUpCallbacks, printUpResult } = await import("./up-output.ts");
-  const place = openPlace(context, command);
-  const name = await meantCluster(place, input);
-  printUpResult(context, await change(place, name, parseUpOptions(input), createUpCallbacks(context)));
+  const provisionContext = openProvisionContext(context, command);
+  const name = await resolveTargetCluster(provisionContext, input);
+  printUpResult(context, await change(provisionContext, name, parseUpOptions(input), createUpCallbacks(context)));
 }
 
 const roles = ["supervisor", "supervisors", "slots", "zookeeper", "nimbus", "drpc", "ui"] as const;
@@ -84,7 +91,7 @@ function parseChange(arg: string): ScaleChange {
   const [, name, sign = "", digits = ""] = /^(\w+)=([+-]?)(\d{1,4})$/.exec(arg) ?? [];
   const role = roles.find((each) => each === name);
   if (role === undefined)
-    throw badOption("<changes...>", arg, {
+    throw badOptionError("<changes...>", arg, {
       en: `like supervisor=4, supervisor=+1 or supervisor=-1; the roles are ${roles.join(", ")}`,
       zh: ` supervisor=4、supervisor=+1 或 supervisor=-1 这样的形式；角色有 ${roles.join("、")}`,
     });

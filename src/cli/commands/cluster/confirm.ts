@@ -6,32 +6,32 @@ import type { Text } from "../../../language/index.ts";
 import type { CommandContext } from "../../command.ts";
 
 /** True: a person reads the output on a terminal. */
-export function canAsk({ globals, stdout }: CommandContext): boolean {
+export function canPrompt({ globals, stdout }: CommandContext): boolean {
   return stdout.interactive && globals.output === "text";
 }
 
 /** Returns true only if the answer begins with y. An interrupted command gives false. */
 export async function confirm(context: CommandContext, question: string): Promise<boolean> {
-  return /^\s*y(es)?\s*$/i.test((await answerTo(context, `${question} [y/N] `)) ?? "");
+  return /^\s*y(es)?\s*$/i.test((await readAnswer(context, `${question} [y/N] `)) ?? "");
 }
 
 /** Returns `usual` if nothing is typed, and null if the command is interrupted. */
-export async function askLine(context: CommandContext, question: string, usual: string): Promise<string | null> {
-  const answer = (await answerTo(context, `${question} [${usual}] `))?.trim() ?? null;
+export async function promptLine(context: CommandContext, question: string, usual: string): Promise<string | null> {
+  const answer = (await readAnswer(context, `${question} [${usual}] `))?.trim() ?? null;
   return answer === "" ? usual : answer;
 }
 
 /** Does not show the answer. Returns null if nothing is typed, or if the command is interrupted. */
-export async function askSecretly(context: CommandContext, question: string): Promise<string | null> {
+export async function promptSecret(context: CommandContext, question: string): Promise<string | null> {
   if (context.interrupted.aborted) return null;
   context.stdout.write(`${question} `);
   const unseen = new Writable({ write: (_chunk, _encoding, done) => done() });
-  const answer = await answerTo(context, "", unseen);
+  const answer = await readAnswer(context, "", unseen);
   context.stdout.write("\n");
   return answer === "" ? null : answer;
 }
 
-async function answerTo(
+async function readAnswer(
   { interrupted }: CommandContext,
   question: string,
   output: Writable = process.stdout,
@@ -48,7 +48,7 @@ async function answerTo(
   }
 }
 
-export function notAgreed(
+export function notConfirmedError(
   hint: string | Text = {
     en: "run the command again and answer y, or add --yes",
     zh: "再运行一次并回答 y，或加上 --yes",
@@ -64,7 +64,7 @@ export function notAgreed(
 }
 
 /** The error when nobody can be asked. `actions` are the things that would be stopped or deleted. */
-export function needsYes(actions: readonly Text[]): StormLabError {
+export function needsYesError(actions: readonly Text[]): StormLabError {
   return new StormLabError({
     code: "SL-CONFIRM",
     what: {

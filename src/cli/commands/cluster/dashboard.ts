@@ -1,11 +1,11 @@
 /** `storm-lab dashboard` shows the cluster in this terminal. Without a terminal it prints the status line by line. */
-import type { ClusterLayout, Place } from "../../../../provision/index.ts";
+import type { ClusterLayout, ProvisionContext } from "../../../../provision/index.ts";
 import { exitCodes, pause, StormLabError } from "../../../base/index.ts";
 import type { CommandContext, CommandInput, CommandSpec } from "../../command.ts";
-import { fillsTerminal, restoresAtEnd, themeOr } from "../../full-screen.ts";
-import { aliasFor, ownFile } from "../../shell.ts";
-import { uiOf } from "./open.ts";
-import { clusterOption, meantLayout, openPlace } from "./place.ts";
+import { canUseFullScreen, createRestoreHook, resolveTheme } from "../../full-screen.ts";
+import { buildAlias, getProgramFile } from "../../shell.ts";
+import { findUiUrl } from "./open.ts";
+import { clusterOption, openProvisionContext, resolveLayout } from "./place.ts";
 
 export const dashboardCommand: CommandSpec = {
   name: "dashboard",
@@ -34,69 +34,73 @@ export const dashboardCommand: CommandSpec = {
   run,
 };
 
-const lookEveryMs = 2000;
+const pollIntervalMs = 2000;
 
 async function run(context: CommandContext, input: CommandInput): Promise<void> {
-  if (context.globals.output !== "text") throw notAsData(context.globals.output);
-  const { clusterNames, layoutWithin } = await import("../../../../provision/index.ts");
-  const place = openPlace(context, "dashboard", { onlyLooks: true });
-  const layout = await meantLayout(place, input);
-  if (!fillsTerminal(context)) return plain(context, place, layout);
-  const url = await uiOf(layout);
+  if (context.globals.output !== "text") throw unsupportedFormatError(context.globals.output);
+  const { listClusterNames, toInternalLayout } = await import("../../../../provision/index.ts");
+  const provisionContext = openProvisionContext(context, "dashboard", { isReadOnly: true });
+  const layout = await resolveLayout(provisionContext, input);
+  if (!canUseFullScreen(context)) return runPlainDashboard(context, provisionContext, layout);
+  const url = await findUiUrl(layout);
   // Questions of a login must come first, since the dashboard would overwrite them.
-  await place.hosts.enter(layout.spec);
-  const [{ runDashboard }, { commandTable }, { classReader }] = await Promise.all([
+  await provisionContext.hosts.enter(layout.spec);
+  const [{ runDashboard }, { commandTable }, { createClassReader }] = await Promise.all([
     import("../../../tui/dashboard/index.ts"),
     import("../../command-table.ts"),
     import("../class/reader.ts"),
   ]);
-  const said = await runDashboard({
-    runtime: place.runtime,
+  const exitMessage = await runDashboard({
+    runtime: provisionContext.runtime,
     cluster: layout.spec.name,
     url,
-    isOnlyCluster: (await clusterNames(place)).length === 1,
+    isOnlyCluster: (await listClusterNames(provisionContext)).length === 1,
     // The node names that the daemons themselves use.
-    nodes: layoutWithin(layout).nodes.map(({ name, address }) => ({
+    nodes: toInternalLayout(layout).nodes.map(({ name, address }) => ({
       name,
       host: address,
-      zooKeeperPorts: portsOn(layout, name),
+      zooKeeperPorts: listNodePorts(layout, name),
     })),
     language: context.globals.language,
-    theme: themeOr(input.options.theme as "dark" | "light" | "plain"),
+    theme: resolveTheme(input.options.theme as "dark" | "light" | "plain"),
     isReadOnly: input.options.readOnly === true,
     onlyAscii: context.globals.ascii,
     folder: process.cwd(),
     shell: process.env.SHELL ?? "/bin/sh",
-    alias: aliasFor(ownFile()),
-    openLabs: async () => (await import("../lab/labs-elsewhere.ts")).openLabDesk(context, input),
-    readClass: await classReader(place.runtime, context.globals.language),
+    alias: buildAlias(getProgramFile()),
+    openLabs: async () => (await import("../lab/labs-elsewhere.ts")).openLabSource(context, input),
+    readClass: await createClassReader(provisionContext.runtime, context.globals.language),
     commands: commandTable.filter(({ hidden }) => hidden !== true).map(({ name }) => name),
-    environment: sshPassword(),
+    environment: getSshPasswordEnv(),
     signal: context.interrupted,
-    onOpen: restoresAtEnd(context),
+    onOpen: createRestoreHook(context),
   });
-  context.stdout.write(`${said}\n`);
+  context.stdout.write(`${exitMessage}\n`);
 }
 
 /** Commands that the dashboard starts use the same password for hosts. */
-function sshPassword(): Readonly<Record<string, string>> {
+function getSshPasswordEnv(): Readonly<Record<string, string>> {
   const { STORM_LAB_SSH_PASSWORD: password } = process.env;
   return password === undefined ? {} : { STORM_LAB_SSH_PASSWORD: password };
 }
 
 /** Returns the ports of the ZooKeeper servers on a node. */
-function portsOn({ daemons }: ClusterLayout, name: string): number[] {
+function listNodePorts({ daemons }: ClusterLayout, name: string): number[] {
   const servers = daemons.filter(({ role, node }) => role === "zookeeper" && node === name);
   return servers.flatMap(({ ports }) => ports.map(({ port }) => port));
 }
 
 /** Prints the parts of the cluster whenever one of them has changed, until the command is interrupted. */
-async function plain(context: CommandContext, place: Place, layout: ClusterLayout): Promise<void> {
-  const { clusterStatus } = await import("../../../../provision/index.ts");
+async function runPlainDashboard(
+  context: CommandContext,
+  provisionContext: ProvisionContext,
+  layout: ClusterLayout,
+): Promise<void> {
+  const { fetchClusterStatus } = await import("../../../../provision/index.ts");
   const { stdout, interrupted, globals } = context;
-  let told = "";
+  let lastPrinted = "";
   while (!interrupted.aborted) {
-    const { parts, topologies } = await clusterStatus(place, layout);
+    const { parts, topologies } = await fetchClusterStatus(provisionContext, layout);
     const mark = (well: boolean): string => (globals.ascii ? (well ? "ok" : "!!") : well ? "✓" : "✗");
     const lines = [
       ...parts.map(({ well, text }) => `${mark(well)} ${text[globals.language]}`),
@@ -105,14 +109,14 @@ async function plain(context: CommandContext, place: Place, layout: ClusterLayou
       ),
     ];
     const text = `${lines.join("\n")}\n`;
-    if (text !== told)
-      stdout.write(`${new Date(place.runtime.clock.nowMs()).toISOString()} ${layout.spec.name}\n${text}`);
-    told = text;
-    await pause(place.runtime.timers, lookEveryMs, interrupted);
+    if (text !== lastPrinted)
+      stdout.write(`${new Date(provisionContext.runtime.clock.nowMs()).toISOString()} ${layout.spec.name}\n${text}`);
+    lastPrinted = text;
+    await pause(provisionContext.runtime.timers, pollIntervalMs, interrupted);
   }
 }
 
-function notAsData(format: string): StormLabError {
+function unsupportedFormatError(format: string): StormLabError {
   return new StormLabError({
     code: "SL-USAGE",
     what: `the dashboard has no ${format} form`,

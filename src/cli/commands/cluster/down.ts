@@ -1,10 +1,17 @@
 /** `storm-lab down` removes a cluster with everything that belongs to it. */
-import type { DownOptions, Place, Plan } from "../../../../provision/index.ts";
-import { textIn } from "../../../language/index.ts";
+import type { DownOptions, Plan, ProvisionContext } from "../../../../provision/index.ts";
+import { localize } from "../../../language/index.ts";
 import type { CommandContext, CommandInput, CommandSpec } from "../../command.ts";
-import { answer, commandSay, warn } from "../texts.ts";
-import { canAsk, confirm, needsYes, notAgreed } from "./confirm.ts";
-import { clusterOption, dryRunOption, fileOption, meantCluster, openPlace, yesOption } from "./place.ts";
+import { getCommandTranslator, printResult, warn } from "../texts.ts";
+import { canPrompt, confirm, needsYesError, notConfirmedError } from "./confirm.ts";
+import {
+  clusterOption,
+  dryRunOption,
+  fileOption,
+  openProvisionContext,
+  resolveTargetCluster,
+  yesOption,
+} from "./place.ts";
 
 export const downCommand: CommandSpec = {
   name: "down",
@@ -43,43 +50,56 @@ export const downCommand: CommandSpec = {
 };
 
 async function run(context: CommandContext, input: CommandInput): Promise<void> {
-  const { clusterNames } = await import("../../../../provision/index.ts");
+  const { listClusterNames } = await import("../../../../provision/index.ts");
   const { all, file, keepData, forget, dryRun, yes } = input.options;
-  const place = openPlace(context, "down");
+  const provisionContext = openProvisionContext(context, "down");
   const options = { keepData: keepData === true, forget: forget === true, dryRun: dryRun === true, yes: yes === true };
-  const names = all === true ? await clusterNames(place) : [await meantCluster(place, input, file)];
-  for (const name of names) await takeDown(context, options, place, name);
+  const names =
+    all === true
+      ? await listClusterNames(provisionContext)
+      : [await resolveTargetCluster(provisionContext, input, file)];
+  for (const name of names) await takeDown(context, options, provisionContext, name);
 }
 
 /** Removes everything without asking. */
-export async function removeCluster(context: CommandContext, place: Place, name: string): Promise<void> {
-  const { clusterNames } = await import("../../../../provision/index.ts");
-  if ((await clusterNames(place)).includes(name)) await takeDown(context, { yes: true }, place, name);
+export async function removeCluster(
+  context: CommandContext,
+  provisionContext: ProvisionContext,
+  name: string,
+): Promise<void> {
+  const { listClusterNames } = await import("../../../../provision/index.ts");
+  if ((await listClusterNames(provisionContext)).includes(name))
+    await takeDown(context, { yes: true }, provisionContext, name);
 }
 
-async function takeDown(context: CommandContext, options: DownOptions, place: Place, name: string): Promise<void> {
+async function takeDown(
+  context: CommandContext,
+  options: DownOptions,
+  place: ProvisionContext,
+  name: string,
+): Promise<void> {
   const { down } = await import("../../../../provision/index.ts");
-  const { StepLines, showPlan } = await import("./steps.ts");
+  const { StepPrinter, showPlan } = await import("./steps.ts");
   const { keepData = false, dryRun = false } = options;
-  const lines = new StepLines(context);
+  const lines = new StepPrinter(context);
   const plan = await down(place, name, options, {
     confirmRemoval: (planned) => confirmRemoval(context, planned, name),
-    openClientContext: () => openPlace(context, "down", { onlyLooks: true }),
+    openClientContext: () => openProvisionContext(context, "down", { isReadOnly: true }),
     onStep: (step) => lines.step(step),
     onStepsEnd: () => lines.flush(),
-    onWarning: (warning) => warn(context, textIn(context.globals.language, warning)),
+    onWarning: (warning) => warn(context, localize(context.globals.language, warning)),
   });
   if (dryRun) return showPlan(context, plan);
-  const text = commandSay(context)(keepData ? "isStopped" : "isGone", { name });
-  answer(context, { v: 1, type: "down", name, keepData }, `${text}\n`);
+  const text = getCommandTranslator(context)(keepData ? "isStopped" : "isGone", { name });
+  printResult(context, { v: 1, type: "down", name, keepData }, `${text}\n`);
 }
 
 async function confirmRemoval(context: CommandContext, plan: Plan, name: string): Promise<void> {
-  if (!canAsk(context))
-    throw needsYes([{ en: `remove the cluster ${name} with its data`, zh: `删除集群 ${name} 和它的数据` }]);
+  if (!canPrompt(context))
+    throw needsYesError([{ en: `remove the cluster ${name} with its data`, zh: `删除集群 ${name} 和它的数据` }]);
   (await import("./steps.ts")).showPlan(context, plan);
-  if (await confirm(context, commandSay(context)("remove"))) return;
-  throw notAgreed({
+  if (await confirm(context, getCommandTranslator(context)("remove"))) return;
+  throw notConfirmedError({
     en: "storm-lab down --keep-data   ends the processes and keeps the data",
     zh: "storm-lab down --keep-data   只结束进程，保留数据",
   });

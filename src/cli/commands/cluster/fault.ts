@@ -1,23 +1,23 @@
 /** `storm-lab fault …` breaks something on purpose, and says how to repair it. */
-import type { ClusterLayout, NetworkFault, Place, ProcessRow, Site } from "../../../../provision/index.ts";
+import type { ClusterLayout, NetworkFault, ProcessRow, ProvisionContext, Site } from "../../../../provision/index.ts";
 import type { ArgumentSpec, CommandInput, CommandSpec } from "../../command.ts";
-import { wholeNumber } from "../option-values.ts";
-import { answer, type CommandSay, commandSay, resultSay } from "../texts.ts";
-import { clusterOption, meantLayout, openPlace } from "./place.ts";
+import { parseInteger } from "../option-values.ts";
+import { type CommandTranslator, getCommandTranslator, getResultTranslator, printResult } from "../texts.ts";
+import { clusterOption, openProvisionContext, resolveLayout } from "./place.ts";
 
-interface Doing {
-  readonly say: CommandSay;
+interface FaultContext {
+  readonly t: CommandTranslator;
   readonly provision: typeof import("../../../../provision/index.ts");
-  readonly place: Place;
+  readonly provisionContext: ProvisionContext;
   readonly layout: ClusterLayout;
   readonly site: Site;
 }
 /** What was done, and the command that undoes it. */
-interface Done {
+interface FaultResult {
   readonly text: string;
   readonly undo: string | null;
 }
-type Act = (doing: Doing, input: CommandInput) => Promise<Done>;
+type FaultAction = (doing: FaultContext, input: CommandInput) => Promise<FaultResult>;
 
 const target: ArgumentSpec = {
   name: "<target>",
@@ -43,7 +43,7 @@ export const faultCommand: CommandSpec = {
     zh: "故意制造故障：kill、pause、partition、delay；heal 恢复一切",
   },
   subcommands: [
-    subcommand(kill, {
+    createSubcommand(kill, {
       name: "kill",
       summary: { en: "end processes at once, as kill -9 does", zh: "立即结束进程，和 kill -9 一样" },
       examples: [
@@ -55,7 +55,7 @@ export const faultCommand: CommandSpec = {
       ],
       args: [target],
     }),
-    subcommand(pause, {
+    createSubcommand(pause, {
       name: "pause",
       summary: {
         en: "freeze processes: they hold their connections and answer nobody",
@@ -64,7 +64,7 @@ export const faultCommand: CommandSpec = {
       examples: [["fault pause supervisor1", { en: "it stops sending heartbeats", zh: "它不再发心跳" }]],
       args: [target],
     }),
-    subcommand(network("partition"), {
+    createSubcommand(createNetworkAction("partition"), {
       name: "partition",
       summary: { en: "cut the network between nodes", zh: "切断节点之间的网络" },
       examples: [
@@ -73,7 +73,7 @@ export const faultCommand: CommandSpec = {
       ],
       args: [one, others],
     }),
-    subcommand(network("delay"), {
+    createSubcommand(createNetworkAction("delay"), {
       name: "delay",
       summary: { en: "slow the network between nodes", zh: "让节点之间的网络变慢" },
       examples: [["fault delay node2 200", { en: "200 milliseconds each way", zh: "单程 200 毫秒" }]],
@@ -83,12 +83,12 @@ export const faultCommand: CommandSpec = {
         others,
       ],
     }),
-    subcommand(list, {
+    createSubcommand(list, {
       name: "list",
       summary: { en: "show what is cut, slow, paused or killed", zh: "列出现有的故障：断网、延迟、暂停或杀掉的进程" },
       examples: [["fault list", { en: "list the faults with their numbers", zh: "列出故障及其编号" }]],
     }),
-    subcommand(heal, {
+    createSubcommand(heal, {
       name: "heal",
       summary: {
         en: "restore the network, resume paused processes and start killed ones",
@@ -111,72 +111,81 @@ export const faultCommand: CommandSpec = {
   ],
 };
 
-function subcommand(act: Act, spec: CommandSpec): CommandSpec {
+function createSubcommand(action: FaultAction, spec: CommandSpec): CommandSpec {
   return {
     ...spec,
     options: [clusterOption],
     run: async (context, input) => {
       const provision = await import("../../../../provision/index.ts");
-      const place = openPlace(context, "fault");
-      const layout = await meantLayout(place, input);
-      const doing = { say: resultSay(context), provision, place, layout, site: provision.siteOf(place, layout) };
-      const { text, undo: way } = await act(doing, input);
-      const undo = way === null ? null : context.hint(way);
-      const undoLine = undo === null ? "" : `${commandSay(context)("undo")}  ${undo}\n`;
-      answer(context, { text, undo }, `${text}\n${undoLine}`);
+      const provisionContext = openProvisionContext(context, "fault");
+      const layout = await resolveLayout(provisionContext, input);
+      const doing = {
+        t: getResultTranslator(context),
+        provision,
+        provisionContext,
+        layout,
+        site: provision.createSite(provisionContext, layout),
+      };
+      const { text, undo: undoCommand } = await action(doing, input);
+      const undo = undoCommand === null ? null : context.formatHint(undoCommand);
+      const undoLine = undo === null ? "" : `${getCommandTranslator(context)("undo")}  ${undo}\n`;
+      printResult(context, { text, undo }, `${text}\n${undoLine}`);
     },
   };
 }
 
-async function kill({ say, provision, site }: Doing, { args }: CommandInput): Promise<Done> {
-  const word = String(args.target);
-  const rows = provision.chooseProcesses(await site.list(), word);
+async function kill({ t, provision, site }: FaultContext, { args }: CommandInput): Promise<FaultResult> {
+  const selector = String(args.target);
+  const rows = provision.chooseProcesses(await site.list(), selector);
   const ids = await site.signal(rows, "SIGKILL");
-  if (ids.length === 0) return { text: say("noneRuns", { what: word }), undo: null };
+  if (ids.length === 0) return { text: t("noneRuns", { what: selector }), undo: null };
   const onlyWorkers = rows.every(({ role }) => role === "worker");
-  const undo = onlyWorkers ? null : `storm-lab start ${word}`;
-  return { text: say(onlyWorkers ? "killedWorkers" : "killed", { ids: ids.join(", ") }), undo };
+  const undo = onlyWorkers ? null : `storm-lab start ${selector}`;
+  return { text: t(onlyWorkers ? "killedWorkers" : "killed", { ids: ids.join(", ") }), undo };
 }
 
-async function pause({ say, provision, site }: Doing, { args }: CommandInput): Promise<Done> {
-  const word = String(args.target);
-  const rows = provision.chooseProcesses(await site.list(), word);
+async function pause({ t, provision, site }: FaultContext, { args }: CommandInput): Promise<FaultResult> {
+  const selector = String(args.target);
+  const rows = provision.chooseProcesses(await site.list(), selector);
   const ids = await site.signal(rows, "SIGSTOP");
-  if (ids.length === 0) return { text: say("noneRuns", { what: word }), undo: null };
-  return { text: say("paused", { ids: ids.join(", ") }), undo: `storm-lab resume ${word}` };
+  if (ids.length === 0) return { text: t("noneRuns", { what: selector }), undo: null };
+  return { text: t("paused", { ids: ids.join(", ") }), undo: `storm-lab resume ${selector}` };
 }
 
-function network(kind: NetworkFault["kind"]): Act {
-  return async ({ say, provision, place, layout }, { args }) => {
+function createNetworkAction(kind: NetworkFault["kind"]): FaultAction {
+  return async ({ t, provision, provisionContext, layout }, { args }) => {
     const delayMs =
-      kind === "delay" ? wholeNumber("milliseconds", String(args.milliseconds).replace(/ms$/, ""), 1, 999_999) : 0;
+      kind === "delay" ? parseInteger("milliseconds", String(args.milliseconds).replace(/ms$/, ""), 1, 999_999) : 0;
     const wanted = { kind, delayMs, a: [String(args.node)], b: (args.others ?? []) as readonly string[] };
-    const { fault, isForAll } = await provision.addNetworkFault(place, layout, wanted);
-    const text = say(isForAll ? "firewalls" : "ownDoors", { fault: inWords(fault, say) });
+    const { fault, isForAll } = await provision.addNetworkFault(provisionContext, layout, wanted);
+    const text = t(isForAll ? "firewalls" : "inProcessFault", { fault: describeFault(fault, t) });
     return { text, undo: `storm-lab fault heal ${fault.id}` };
   };
 }
 
-async function list({ say, provision, place, layout, site }: Doing): Promise<Done> {
-  const faults = await provision.networkFaults(place, layout);
+async function list({ t, provision, provisionContext, layout, site }: FaultContext): Promise<FaultResult> {
+  const faults = await provision.readNetworkFaults(provisionContext, layout);
   const rows = (await site.list()).filter(isFaulty);
   const lines = [
-    ...faults.map((fault) => `${fault.id}  ${inWords(fault, say)}`),
-    ...rows.map(({ id, state }) => say(state === "paused" ? "processPaused" : "hasDied", { id })),
+    ...faults.map((fault) => `${fault.id}  ${describeFault(fault, t)}`),
+    ...rows.map(({ id, state }) => t(state === "paused" ? "processPaused" : "hasDied", { id })),
   ];
-  return { text: lines.join("\n") || say("noFaults"), undo: lines.length === 0 ? null : "storm-lab fault heal" };
+  return { text: lines.join("\n") || t("noFaults"), undo: lines.length === 0 ? null : "storm-lab fault heal" };
 }
 
-async function heal({ say, provision, place, layout, site }: Doing, { args }: CommandInput): Promise<Done> {
-  const id = args.id === undefined ? null : wholeNumber("id", args.id, 1);
-  const network = await provision.healNetwork(place, layout, id);
+async function heal(
+  { t, provision, provisionContext, layout, site }: FaultContext,
+  { args }: CommandInput,
+): Promise<FaultResult> {
+  const id = args.id === undefined ? null : parseInteger("id", args.id, 1);
+  const network = await provision.healNetwork(provisionContext, layout, id);
   const rows = id === null ? (await site.list()).filter(isFaulty) : [];
   const healed = [
-    ...network.map((fault) => inWords(fault, say)),
-    ...(await provision.healProcesses(place, layout, rows)),
+    ...network.map((fault) => describeFault(fault, t)),
+    ...(await provision.healProcesses(provisionContext, layout, rows)),
   ];
   return {
-    text: healed.length === 0 ? say("nothingToMend") : say("mended", { faults: healed.join("; ") }),
+    text: healed.length === 0 ? t("nothingToMend") : t("mended", { faults: healed.join("; ") }),
     undo: null,
   };
 }
@@ -186,7 +195,7 @@ function isFaulty({ state, hasDied }: ProcessRow): boolean {
   return state === "paused" || hasDied === true;
 }
 
-function inWords({ kind, a, b, delayMs }: NetworkFault, say: CommandSay): string {
+function describeFault({ kind, a, b, delayMs }: NetworkFault, t: CommandTranslator): string {
   const ends = { a: a.join(", "), b: b.join(", ") };
-  return kind === "partition" ? say("cut", ends) : say("slowed", { ...ends, ms: delayMs });
+  return kind === "partition" ? t("cut", ends) : t("slowed", { ...ends, ms: delayMs });
 }

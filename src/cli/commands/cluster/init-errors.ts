@@ -1,7 +1,7 @@
 /** The errors for options and files that `storm-lab init` cannot use. */
-import { exitCodes, StormLabError, shellWord } from "../../../base/index.ts";
+import { exitCodes, quoteShellArg, StormLabError } from "../../../base/index.ts";
 
-export function cannotKeep(file: string): StormLabError {
+export function cannotEditError(file: string): StormLabError {
   return new StormLabError({
     code: "SL-INIT-EDIT",
     what: { en: `${file} cannot be edited by questions`, zh: `${file} 无法用提问的方式修改` },
@@ -10,14 +10,14 @@ export function cannotKeep(file: string): StormLabError {
       zh: "有些行共用同一个值（YAML 的 & 和 *）：改一处会改变或丢失另一处",
     },
     hint: {
-      en: `change it in an editor, then   storm-lab up --file ${shellWord(file)}`,
-      zh: `用编辑器修改它，然后   storm-lab up --file ${shellWord(file)}`,
+      en: `change it in an editor, then   storm-lab up --file ${quoteShellArg(file)}`,
+      zh: `用编辑器修改它，然后   storm-lab up --file ${quoteShellArg(file)}`,
     },
     exitCode: exitCodes.unsupported,
   });
 }
 
-export function nameTaken(name: string): StormLabError {
+export function nameTakenError(name: string): StormLabError {
   return new StormLabError({
     code: "SL-CLUSTER-EXISTS",
     what: { en: `there is a cluster ${name} already`, zh: `已经有名为 ${name} 的集群` },
@@ -30,7 +30,7 @@ export function nameTaken(name: string): StormLabError {
   });
 }
 
-export function nameMissing(name: string): StormLabError {
+export function nameMissingError(name: string): StormLabError {
   return new StormLabError({
     code: "SL-INIT-ANSWER",
     what: { en: "the new cluster needs a name", zh: "新集群需要一个名字" },

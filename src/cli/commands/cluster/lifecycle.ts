@@ -1,30 +1,30 @@
 /** `storm-lab start|stop|pause|resume|restart [what]` acts on a whole cluster, a node, a role or one process. All data is kept. */
 import type { ProcessRow, Site } from "../../../../provision/index.ts";
 import type { CommandSpec } from "../../command.ts";
-import { answer, type CommandSay, commandSay } from "../texts.ts";
-import { clusterOption, meantCluster, openPlace } from "./place.ts";
+import { type CommandTranslator, getCommandTranslator, printResult } from "../texts.ts";
+import { clusterOption, openProvisionContext, resolveTargetCluster } from "./place.ts";
 
-type Word = Parameters<CommandSay>[0];
+type MessageKey = Parameters<CommandTranslator>[0];
 
 interface Lifecycle extends Required<Pick<CommandSpec, "name" | "summary" | "examples">> {
   /** The answer, and the answer when no process was concerned. */
-  readonly words: readonly [done: Word, nothing: Word];
+  readonly messageKeys: readonly [done: MessageKey, nothing: MessageKey];
   /** Returns the ids of the processes that it acted on. */
-  readonly act: (site: Site, rows: readonly ProcessRow[]) => Promise<string[]>;
+  readonly action: (site: Site, rows: readonly ProcessRow[]) => Promise<string[]>;
 }
 
 export const lifecycleCommands: readonly CommandSpec[] = [
-  lifecycleCommand({
+  createLifecycleCommand({
     name: "start",
     summary: { en: "start stopped processes with the data that they had", zh: "启动没有在运行的进程；数据保持不变" },
     examples: [
       ["start", { en: "everything that does not run", zh: "所有没有在运行的进程" }],
       ["start supervisor1", { en: "one process", zh: "一个进程" }],
     ],
-    words: ["started", "nothingToStart"],
-    act: (site, rows) => site.start(rows),
+    messageKeys: ["started", "nothingToStart"],
+    action: (site, rows) => site.start(rows),
   }),
-  lifecycleCommand({
+  createLifecycleCommand({
     name: "stop",
     summary: { en: "end processes and keep their data", zh: "结束进程，保留数据" },
     examples: [
@@ -37,21 +37,21 @@ export const lifecycleCommands: readonly CommandSpec[] = [
       ],
       ["stop node2", { en: "what runs on a node", zh: "一个节点上运行的所有进程" }],
     ],
-    words: ["stopped", "nothingToStop"],
-    act: (site, rows) => site.stop(rows),
+    messageKeys: ["stopped", "nothingToStop"],
+    action: (site, rows) => site.stop(rows),
   }),
-  lifecycleCommand({
+  createLifecycleCommand({
     name: "restart",
     summary: { en: "end processes and start them again", zh: "结束进程，再重新启动" },
     examples: [["restart nimbus", { en: "it reads its configuration again", zh: "重新读取配置" }]],
-    words: ["restarted", "nothingToRestart"],
-    act: async (site, rows) => {
+    messageKeys: ["restarted", "nothingToRestart"],
+    action: async (site, rows) => {
       await site.stop(rows);
       const ids = new Set(rows.map(({ id }) => id));
       return site.start((await site.list()).filter(({ id }) => ids.has(id)));
     },
   }),
-  lifecycleCommand({
+  createLifecycleCommand({
     name: "pause",
     summary: {
       en: "freeze processes: they hold their connections and answer nobody",
@@ -63,15 +63,15 @@ export const lifecycleCommands: readonly CommandSpec[] = [
         { en: "the others think it is dead, but it only waits", zh: "其他进程会以为它死了，其实只是暂停" },
       ],
     ],
-    words: ["paused", "nothingToPause"],
-    act: (site, rows) => site.signal(rows, "SIGSTOP"),
+    messageKeys: ["paused", "nothingToPause"],
+    action: (site, rows) => site.signal(rows, "SIGSTOP"),
   }),
-  lifecycleCommand({
+  createLifecycleCommand({
     name: "resume",
     summary: { en: "let paused processes go on", zh: "让暂停的进程继续运行" },
     examples: [["resume", { en: "all that was paused", zh: "所有被暂停的进程" }]],
-    words: ["resumed", "nothingToResume"],
-    act: (site, rows) => site.signal(rows.filter(isPaused), "SIGCONT"),
+    messageKeys: ["resumed", "nothingToResume"],
+    action: (site, rows) => site.signal(rows.filter(isPaused), "SIGCONT"),
   }),
 ];
 
@@ -79,7 +79,7 @@ function isPaused({ state }: ProcessRow): boolean {
   return state === "paused";
 }
 
-function lifecycleCommand({ words: [done, nothing], act, ...spec }: Lifecycle): CommandSpec {
+function createLifecycleCommand({ messageKeys: [done, nothing], action, ...spec }: Lifecycle): CommandSpec {
   return {
     ...spec,
     args: [
@@ -94,15 +94,17 @@ function lifecycleCommand({ words: [done, nothing], act, ...spec }: Lifecycle): 
     ],
     options: [clusterOption],
     run: async (context, input) => {
-      const { chooseProcesses, loadCluster, siteOf, withClusterLock } = await import("../../../../provision/index.ts");
-      const place = openPlace(context, spec.name);
-      const name = await meantCluster(place, input);
-      const site = siteOf(place, await loadCluster(place, name));
-      return withClusterLock(place, name, async () => {
-        const word = input.args.what === undefined ? undefined : String(input.args.what);
-        const ids = await act(site, chooseProcesses(await site.list(), word));
-        const told = commandSay(context)(ids.length === 0 ? nothing : done, { ids: ids.join(", ") });
-        answer(context, { [done]: ids }, `${told}\n`);
+      const { chooseProcesses, loadCluster, createSite, withClusterLock } = await import(
+        "../../../../provision/index.ts"
+      );
+      const provisionContext = openProvisionContext(context, spec.name);
+      const name = await resolveTargetCluster(provisionContext, input);
+      const site = createSite(provisionContext, await loadCluster(provisionContext, name));
+      return withClusterLock(provisionContext, name, async () => {
+        const selector = input.args.what === undefined ? undefined : String(input.args.what);
+        const ids = await action(site, chooseProcesses(await site.list(), selector));
+        const message = getCommandTranslator(context)(ids.length === 0 ? nothing : done, { ids: ids.join(", ") });
+        printResult(context, { [done]: ids }, `${message}\n`);
       });
     },
   };

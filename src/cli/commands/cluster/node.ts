@@ -3,7 +3,7 @@ import { homedir } from "node:os";
 import { text } from "node:stream/consumers";
 import { writeJson } from "../../../base/index.ts";
 import type { CommandSpec } from "../../command.ts";
-import { openPlace } from "./place.ts";
+import { openProvisionContext } from "./place.ts";
 
 export const nodeCommand: CommandSpec = {
   name: "node",
@@ -14,13 +14,13 @@ export const nodeCommand: CommandSpec = {
   hidden: true,
   run: async (context) => {
     const { serveNode } = await import("../../../../provision/index.ts");
-    const place = openPlace(context, "node");
+    const place = openProvisionContext(context, "node");
     const write = (line: unknown) => context.stdout.write(`${writeJson(line)}\n`);
     const examine: Parameters<typeof serveNode>[0]["examine"] = async (layout, withFiles) => {
       const { examinePart } = await import("../../../doctor/index.ts");
       const { thisMachine } = await import("../../../base/runtime/real/machine.ts");
       return examinePart(place, thisMachine, layout, withFiles ? [place.home, homedir()] : null);
     };
-    await serveNode({ place, interrupted: context.interrupted, write, examine }, await text(process.stdin));
+    await serveNode({ context: place, interrupted: context.interrupted, write, examine }, await text(process.stdin));
   },
 };

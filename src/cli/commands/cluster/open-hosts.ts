@@ -6,25 +6,25 @@ import { userInfo } from "node:os";
 import { HostPool, type SshHostOptions } from "../../../../provision/index.ts";
 import type { Runtime } from "../../../base/index.ts";
 import type { CommandContext } from "../../command.ts";
-import { commandSay } from "../texts.ts";
-import { askSecretly, canAsk, confirm } from "./confirm.ts";
+import { getCommandTranslator } from "../texts.ts";
+import { canPrompt, confirm, promptSecret } from "./confirm.ts";
 
 /** After this time the kernel reports that no machine in its own network has the address. */
 const offAfterMs = 3000;
 
 /**
- * `onlyLooks` is for commands that change nothing. A host that does not answer soon then counts as off, and Ctrl-C ends the wait, since
+ * `isReadOnly` is for commands that change nothing. A host that does not answer soon then counts as off, and Ctrl-C ends the wait, since
  * there is no work to finish.
  */
-export function openHostsFor(context: CommandContext, runtime: Runtime, onlyLooks: boolean): HostPool {
-  const say = commandSay(context);
+export function openHostsFor(context: CommandContext, runtime: Runtime, isReadOnly: boolean): HostPool {
+  const t = getCommandTranslator(context);
   const { STORM_LAB_SSH_PASSWORD: password } = process.env;
-  const mayAsk = canAsk(context);
+  const mayAsk = canPrompt(context);
   // Hosts are connected at the same time, but a terminal can ask only one question at a time.
-  let asked: Promise<unknown> = Promise.resolve();
-  const inTurn = <T>(question: () => Promise<T>): Promise<T> => {
-    const answer = asked.then(question);
-    asked = answer.catch(() => {});
+  let promptQueue: Promise<unknown> = Promise.resolve();
+  const enqueuePrompt = <T>(question: () => Promise<T>): Promise<T> => {
+    const answer = promptQueue.then(question);
+    promptQueue = answer.catch(() => {});
     return answer;
   };
   // A host that let us in and then failed is tried again by the next step.
@@ -32,23 +32,23 @@ export function openHostsFor(context: CommandContext, runtime: Runtime, onlyLook
   return new HostPool({
     runtime,
     environment: process.env,
-    localUser: localUser(),
-    ...(onlyLooks ? { offAfterMs, signal: context.interrupted } : {}),
+    localUser: getLocalUser(),
+    ...(isReadOnly ? { offAfterMs, signal: context.interrupted } : {}),
     askSecret: async ({ kind, of, attempt }) => {
       if (kind === "password" && password !== undefined) return attempt === 1 ? password : null;
       const known = attempt === 1 ? answers.get(of) : undefined;
       if (known !== undefined || !mayAsk) return known ?? null;
-      const answer = await inTurn(() => askSecretly(context, say(kind, { of })));
+      const answer = await enqueuePrompt(() => promptSecret(context, t(kind, { of })));
       answers.set(of, answer);
       return answer;
     },
     acceptHostKey: async ({ host, type, fingerprint }) =>
-      mayAsk && (await inTurn(() => confirm(context, say("newHostKey", { host, type, fingerprint })))),
+      mayAsk && (await enqueuePrompt(() => confirm(context, t("newHostKey", { host, type, fingerprint })))),
   });
 }
 
 /** The user of this machine, as SSH needs it. */
-export function localUser(): SshHostOptions["localUser"] {
+export function getLocalUser(): SshHostOptions["localUser"] {
   const { username: name, homedir } = userInfo();
   const { SSH_AUTH_SOCK: agentSocket = "", HOME: home = homedir } = process.env;
   return { name, home, agentSocket: agentSocket === "" ? undefined : agentSocket };

@@ -1,10 +1,10 @@
 /** `storm-lab open` shows the cluster's page in a browser, or prints its address where there is no browser. */
 
 import type { ClusterLayout } from "../../../../provision/index.ts";
-import { exitCodes, messageOf, type Runtime, StormLabError } from "../../../base/index.ts";
+import { exitCodes, getErrorMessage, type Runtime, StormLabError } from "../../../base/index.ts";
 import type { CommandContext, CommandInput, CommandSpec } from "../../command.ts";
-import { answer, commandSay } from "../texts.ts";
-import { clusterOption, meantLayout, openPlace } from "./place.ts";
+import { getCommandTranslator, printResult } from "../texts.ts";
+import { clusterOption, openProvisionContext, resolveLayout } from "./place.ts";
 
 export const openCommand: CommandSpec = {
   name: "open",
@@ -18,12 +18,12 @@ export const openCommand: CommandSpec = {
 };
 
 async function run(context: CommandContext, input: CommandInput): Promise<void> {
-  const place = openPlace(context, "open");
-  const address = `${await uiOf(await meantLayout(place, input))}/`;
-  answer(context, { v: 1, type: "open", url: address }, `${address}\n`);
+  const provisionContext = openProvisionContext(context, "open");
+  const address = `${await findUiUrl(await resolveLayout(provisionContext, input))}/`;
+  printResult(context, { v: 1, type: "open", url: address }, `${address}\n`);
   if (input.options.print === true) return;
-  const failure = await openBrowser(place.runtime, address);
-  if (failure !== null) context.stderr.write(`${commandSay(context)("noBrowser", { failure })}\n`);
+  const failure = await openBrowser(provisionContext.runtime, address);
+  if (failure !== null) context.stderr.write(`${getCommandTranslator(context)("noBrowser", { failure })}\n`);
 }
 
 /** Returns what went wrong. Null: nothing did. */
@@ -35,18 +35,18 @@ async function openBrowser(runtime: Runtime, url: string): Promise<string | null
     const { code } = await child.exited;
     return code === 0 ? null : `${program} ended with ${code}`;
   } catch (error) {
-    return messageOf(error);
+    return getErrorMessage(error);
   }
 }
 
 /** Returns the URL of the cluster's first UI. Throws SL-CLUSTER-TARGET. */
-export async function uiOf(layout: ClusterLayout): Promise<string> {
-  const [url] = (await import("../../../../provision/index.ts")).uiUrls(layout);
-  if (url === undefined) throw noUi(layout.spec.name);
+export async function findUiUrl(layout: ClusterLayout): Promise<string> {
+  const [url] = (await import("../../../../provision/index.ts")).listUiUrls(layout);
+  if (url === undefined) throw noUiError(layout.spec.name);
   return url;
 }
 
-function noUi(name: string): StormLabError {
+function noUiError(name: string): StormLabError {
   return new StormLabError({
     code: "SL-CLUSTER-TARGET",
     what: { en: `the cluster ${name} has no UI`, zh: `集群 ${name} 没有 UI` },

@@ -2,8 +2,15 @@
 import { existsSync } from "node:fs";
 import { homedir } from "node:os";
 import { join, resolve } from "node:path";
-import type { ClusterLayout, Place } from "../../../../provision/index.ts";
-import { isSingleFile, type Links, type Net, ownCommand, packageFolder, type Runtime } from "../../../base/index.ts";
+import type { ClusterLayout, ProvisionContext } from "../../../../provision/index.ts";
+import {
+  getPackageFolder,
+  getSelfCommand,
+  isSingleFile,
+  type Links,
+  type Net,
+  type Runtime,
+} from "../../../base/index.ts";
 import type { CommandContext, CommandInput, OptionSpec } from "../../command.ts";
 
 export const clusterOption: OptionSpec = {
@@ -50,7 +57,7 @@ export const portsOption: OptionSpec = {
 };
 
 /** Clusters are in `STORM_LAB_HOME`, or in `.storm-lab` in the user's home folder. */
-export function clusterHome(): string {
+export function getClusterHome(): string {
   const { STORM_LAB_HOME: home = "" } = process.env;
   return home === "" ? join(homedir(), ".storm-lab") : resolve(home);
 }
@@ -58,58 +65,66 @@ export function clusterHome(): string {
 /**
  * Returns the program as one file: this one, the result of `npm run build:binary`, or the one that a variable names. Null: there is none.
  */
-export function ownExecutable(): string | null {
+export function findOwnExecutable(): string | null {
   const { STORM_LAB_EXECUTABLE: named = "" } = process.env;
   if (named !== "") return resolve(named);
   if (isSingleFile()) return process.execPath;
-  const built = join(packageFolder(), "dist", "storm-lab");
+  const built = join(getPackageFolder(), "dist", "storm-lab");
   return existsSync(built) ? built : null;
 }
 
-export interface PlaceOptions {
+export interface ProvisionContextOptions {
   readonly links?: Links;
   /** True: the command changes nothing on the hosts. So it does not wait long for a host that is off. */
-  readonly onlyLooks?: boolean;
+  readonly isReadOnly?: boolean;
   /** True: others may read the files that it writes, such as a student's own files. */
   readonly sharesFiles?: boolean;
 }
 
 /** The code for hosts is loaded only if a cluster has hosts. */
-function lazyHosts(context: CommandContext, runtime: Runtime, onlyLooks: boolean): Place["hosts"] {
-  let pool: Promise<Place["hosts"]> | null = null;
-  const opened = () =>
-    (pool ??= import("./open-hosts.ts").then(({ openHostsFor }) => openHostsFor(context, runtime, onlyLooks)));
+function createLazyHosts(context: CommandContext, runtime: Runtime, isReadOnly: boolean): ProvisionContext["hosts"] {
+  let pool: Promise<ProvisionContext["hosts"]> | null = null;
+  const getPool = () =>
+    (pool ??= import("./open-hosts.ts").then(({ openHostsFor }) => openHostsFor(context, runtime, isReadOnly)));
   return {
-    hostOf: async (spec, number) => (await opened()).hostOf(spec, number),
-    addressOf: async (spec, number) => (await opened()).addressOf(spec, number),
+    getHost: async (spec, number) => (await getPool()).getHost(spec, number),
+    resolveAddress: async (spec, number) => (await getPool()).resolveAddress(spec, number),
     connect: async (options) => (await pool)?.connect(options) ?? null,
     enter: async (spec) => (await pool)?.enter(spec) ?? false,
-    missing: async (layout) => (await opened()).missing(layout),
-    make: async (layout, file, onMade) => (await opened()).make(layout, file, onMade),
-    drop: async (spec, number) => (await opened()).drop(spec, number),
-    release: async (spec, keepData) => (await opened()).release(spec, keepData),
+    findMissing: async (layout) => (await getPool()).findMissing(layout),
+    make: async (layout, file, onMade) => (await getPool()).make(layout, file, onMade),
+    drop: async (spec, number) => (await getPool()).drop(spec, number),
+    release: async (spec, keepData) => (await getPool()).release(spec, keepData),
   };
 }
 
 /** `own` is the runtime of this process. The runtime of the returned place also reaches clusters behind a jump host. */
-export function placeOf(context: CommandContext, own: Runtime, { onlyLooks = false }: PlaceOptions = {}): Place {
-  const file = ownExecutable();
-  const hosts = lazyHosts(context, own, onlyLooks);
+export function createProvisionContext(
+  context: CommandContext,
+  own: Runtime,
+  { isReadOnly = false }: ProvisionContextOptions = {},
+): ProvisionContext {
+  const file = findOwnExecutable();
+  const hosts = createLazyHosts(context, own, isReadOnly);
   const net: Net = {
     listen: (options, onConnection) => own.net.listen(options, onConnection),
     connect: async (options) => (await hosts.connect(options)) ?? own.net.connect(options),
   };
   return {
     runtime: { ...own, net },
-    home: clusterHome(),
-    program: ownCommand(),
+    home: getClusterHome(),
+    program: getSelfCommand(),
     executable: file,
     hosts,
     portHolder: async (host, port) => (await import("../../../base/runtime/real/machine.ts")).holderOf(host, port),
   };
 }
 
-export function openPlace(context: CommandContext, name: string, options: PlaceOptions = {}): Place {
+export function openProvisionContext(
+  context: CommandContext,
+  name: string,
+  options: ProvisionContextOptions = {},
+): ProvisionContext {
   const { links, sharesFiles = false } = options;
   const runtime = context.openRuntime({
     name,
@@ -117,41 +132,57 @@ export function openPlace(context: CommandContext, name: string, options: PlaceO
     keepsFilesPrivate: !sharesFiles,
     ...(links === undefined ? {} : { links }),
   });
-  return placeOf(context, runtime, options);
+  return createProvisionContext(context, runtime, options);
 }
 
 /**
  * Decides which cluster a command is for: the one that is named, else that of `--file`, else the only one there is. A cluster that this
  * machine does not know is looked for on the hosts of its cluster.yaml. Throws SL-CLUSTER-NONE, SL-CLUSTER-WHICH and the errors of hosts.
  */
-export function meantCluster(place: Place, input: Pick<CommandInput, "options">, file?: unknown): Promise<string> {
-  return resolveCluster(place, namedCluster(input), file === undefined ? null : String(file));
+export function resolveTargetCluster(
+  place: ProvisionContext,
+  input: Pick<CommandInput, "options">,
+  file?: unknown,
+): Promise<string> {
+  return resolveCluster(place, getClusterOption(input), file === undefined ? null : String(file));
 }
 
-/** Like `meantCluster`, for a name and a file that are already parsed. */
-export async function resolveCluster(place: Place, named: string | null, file: string | null): Promise<string> {
-  const { adoptFromFile, onlyCluster } = await import("../../../../provision/index.ts");
+/** Like `resolveTargetCluster`, for a name and a file that are already parsed. */
+export async function resolveCluster(
+  place: ProvisionContext,
+  named: string | null,
+  file: string | null,
+): Promise<string> {
+  const { adoptFromFile, requireOnlyCluster } = await import("../../../../provision/index.ts");
   const adopted = await adoptFromFile(place, named, file);
-  return named ?? adopted ?? onlyCluster(place);
+  return named ?? adopted ?? requireOnlyCluster(place);
 }
 
-/** Loads the cluster that `meantCluster` chooses. */
-export async function meantLayout(
-  place: Place,
+/** Loads the cluster that `resolveTargetCluster` chooses. */
+export async function resolveLayout(
+  provisionContext: ProvisionContext,
   input: Pick<CommandInput, "options">,
   file?: unknown,
 ): Promise<ClusterLayout> {
-  return (await import("../../../../provision/index.ts")).loadCluster(place, await meantCluster(place, input, file));
+  return (await import("../../../../provision/index.ts")).loadCluster(
+    provisionContext,
+    await resolveTargetCluster(provisionContext, input, file),
+  );
 }
 
 /** Adds the cluster's name to each command in `text`, unless it is the only cluster. */
-export async function hintFor(context: CommandContext, place: Place, cluster: string, text: string): Promise<string> {
-  const { clusterNames } = await import("../../../../provision/index.ts");
-  return context.hint(text, (await clusterNames(place)).length > 1 ? cluster : undefined);
+export async function formatClusterHint(
+  context: CommandContext,
+  provisionContext: ProvisionContext,
+  cluster: string,
+  text: string,
+): Promise<string> {
+  const { listClusterNames } = await import("../../../../provision/index.ts");
+  return context.formatHint(text, (await listClusterNames(provisionContext)).length > 1 ? cluster : undefined);
 }
 
 /** Returns the name that the option or the environment gives. Null: neither does. */
-export function namedCluster({ options }: Pick<CommandInput, "options">): string | null {
+export function getClusterOption({ options }: Pick<CommandInput, "options">): string | null {
   return resolveClusterName(options.cluster === undefined ? undefined : String(options.cluster));
 }
 

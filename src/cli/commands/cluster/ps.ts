@@ -1,7 +1,7 @@
 /** `storm-lab ps` and `storm-lab clusters` list what runs on this machine. */
 import type { CommandContext, CommandInput, CommandSpec } from "../../command.ts";
-import { answer, commandSay, tableText } from "../texts.ts";
-import { clusterOption, meantLayout, openPlace } from "./place.ts";
+import { formatTextTable, getCommandTranslator, printResult } from "../texts.ts";
+import { clusterOption, openProvisionContext, resolveLayout } from "./place.ts";
 
 export const psCommand: CommandSpec = {
   name: "ps",
@@ -25,41 +25,41 @@ export const clustersCommand: CommandSpec = {
 };
 
 async function runPs(context: CommandContext, input: CommandInput): Promise<void> {
-  const { portRanges, siteOf } = await import("../../../../provision/index.ts");
-  const place = openPlace(context, "ps", { onlyLooks: true });
-  const layout = await meantLayout(place, input);
-  const rows = await siteOf(place, layout).list();
-  const say = commandSay(context);
-  const states = { running: say("running"), paused: say("isPaused"), stopped: say("notRunning"), lost: say("isLost") };
+  const { toPortRanges, createSite } = await import("../../../../provision/index.ts");
+  const provisionContext = openProvisionContext(context, "ps", { isReadOnly: true });
+  const layout = await resolveLayout(provisionContext, input);
+  const rows = await createSite(provisionContext, layout).list();
+  const t = getCommandTranslator(context);
+  const states = { running: t("running"), paused: t("isPaused"), stopped: t("notRunning"), lost: t("isLost") };
   const cells = rows.map(({ id, node, state, pid, ports, topology, isJava }) => [
     isJava ? `${id} (Java)` : id,
     node,
     states[state],
     String(pid ?? "-"),
-    portRanges(ports).join(" "),
+    toPortRanges(ports).join(" "),
     topology ?? "",
   ]);
-  const heads = [say("processHead"), say("nodeHead"), say("stateHead"), say("pidHead"), say("portsHead"), "topology"];
-  answer(context, rows, tableText([heads, ...cells]));
+  const heads = [t("processHead"), t("nodeHead"), t("stateHead"), t("pidHead"), t("portsHead"), "topology"];
+  printResult(context, rows, formatTextTable([heads, ...cells]));
 }
 
 async function runClusters(context: CommandContext): Promise<void> {
-  const say = commandSay(context);
-  const { clusterNames, loadCluster, siteOf } = await import("../../../../provision/index.ts");
-  const place = openPlace(context, "clusters", { onlyLooks: true });
+  const t = getCommandTranslator(context);
+  const { listClusterNames, loadCluster, createSite } = await import("../../../../provision/index.ts");
+  const provisionContext = openProvisionContext(context, "clusters", { isReadOnly: true });
   const rows = [];
-  for (const name of await clusterNames(place)) {
-    const layout = await loadCluster(place, name);
-    const processes = await siteOf(place, layout).list();
+  for (const name of await listClusterNames(provisionContext)) {
+    const layout = await loadCluster(provisionContext, name);
+    const processes = await createSite(provisionContext, layout).list();
     const running = processes.filter(({ pid }) => pid !== null).length;
     rows.push({ name, running, processes: processes.length, ports: layout.spec.ports, folder: layout.folder });
   }
   const cells = rows.map(({ name, running, processes, ports, folder }) => [
     name,
-    say("someRun", { running, all: processes }),
+    t("someRun", { running, all: processes }),
     String(ports),
     folder,
   ]);
-  const heads = [say("clusterHead"), say("processesHead"), say("portsHead"), say("folder")];
-  answer(context, rows, rows.length === 0 ? `${say("noClusters")}\n` : tableText([heads, ...cells]));
+  const heads = [t("clusterHead"), t("processesHead"), t("portsHead"), t("folder")];
+  printResult(context, rows, rows.length === 0 ? `${t("noClusters")}\n` : formatTextTable([heads, ...cells]));
 }

@@ -4,49 +4,49 @@
  */
 import { join, resolve } from "node:path";
 import {
-  askAnyNimbus,
   type ClusterLayout,
-  clusterFileText,
-  clusterNames,
+  callAnyNimbus,
   converge,
+  createSite,
   defaultSpec,
-  freePortBlock,
+  findFreePortBlock,
+  formatClusterFile,
+  listClusterNames,
   loadCluster,
-  type Place,
-  runningFile,
-  siteOf,
+  type ProvisionContext,
+  readRunningFile,
+  readWorkerResults,
   withClusterLock,
-  workerResults,
 } from "../../../../provision/index.ts";
-import { exitCodes, packageFolder, pause, type Runtime, StormLabError, shellWord } from "../../../base/index.ts";
+import { exitCodes, getPackageFolder, pause, quoteShellArg, type Runtime, StormLabError } from "../../../base/index.ts";
 import { type NimbusCalls, NimbusClient } from "../../../client/index.ts";
 import { parseStormYaml, StormConf } from "../../../conf/index.ts";
-import { leftTable } from "../../../language/index.ts";
-import { inFlowOrder } from "../../../local/index.ts";
+import { formatLeftTable } from "../../../language/index.ts";
+import { sortByFlow } from "../../../local/index.ts";
 import { type SubmittedFromFile, submitFile } from "../../../submit/index.ts";
-import { type Answers, fileOf, freeName, newDraft } from "../../../tui/wizard/index.ts";
+import { type Answers, findFreeName, newDraft, toClusterFileText } from "../../../tui/wizard/index.ts";
 import { mergeReports, type WorkerProgress, type WorkerReport } from "../../../worker/index.ts";
 import type { CommandContext, CommandInput } from "../../command.ts";
-import { aliasFor, ownFile } from "../../shell.ts";
+import { buildAlias, getProgramFile } from "../../shell.ts";
 import { LiveTable } from "../local/live-table.ts";
-import { progressLine } from "../local/report-text.ts";
+import { renderProgress } from "../local/report-text.ts";
 import { endRun } from "../local/screen.ts";
 import { printSubmitEvent } from "../submit-output.ts";
-import { commandSay, tellPerson } from "../texts.ts";
+import { getCommandTranslator, printText } from "../texts.ts";
 import { removeCluster } from "./down.ts";
 import { finish } from "./init-run.ts";
-import { hintFor, openPlace } from "./place.ts";
+import { formatClusterHint, openProvisionContext } from "./place.ts";
 import { createUpCallbacks, printUpResult } from "./up-output.ts";
-import { askForCluster, mayAsk } from "./wizard.ts";
+import { canRunWizard, promptForCluster } from "./wizard.ts";
 
 const usualName = "quickstart";
 const usualTopology = "word-count";
 /** A key in the conf of the topologies that this command submits. It tells a later run which topologies it may replace. */
 const runKey = "storm-lab.quickstart";
-const lookMs = 500;
+const pollIntervalMs = 500;
 const plainLineMs = 2000;
 /** The bundled text takes seconds. A machine that needs this long is stuck. */
-const patienceMs = 90_000;
+const timeoutMs = 90_000;
 
 interface Results extends WorkerProgress {
   readonly atMs: number;
@@ -54,130 +54,156 @@ interface Results extends WorkerProgress {
 }
 
 export async function runQuickstart(context: CommandContext, input: CommandInput): Promise<number> {
-  const place = openPlace(context, "quickstart");
+  const provisionContext = openProvisionContext(context, "quickstart");
   const keeps = context.stdout.interactive || input.options.keep === true;
-  const names = await clusterNames(place);
-  const again = names.includes(usualName) && (await canCount(place));
-  const asks = !again && input.options.ask === true && mayAsk(context, input);
-  const asked = asks ? await askFirst(context, place) : null;
-  if (typeof asked === "number") return asked;
-  const name = asked?.name ?? (again ? usualName : freeName(names, usualName));
-  const isMade = await withClusterLock(place, name, () => comeUp(context, place, name, asked));
+  const names = await listClusterNames(provisionContext);
+  const again = names.includes(usualName) && (await canCount(provisionContext));
+  const asks = !again && input.options.ask === true && canRunWizard(context, input);
+  const wizardAnswers = asks ? await runWizardFirst(context, provisionContext) : null;
+  if (typeof wizardAnswers === "number") return wizardAnswers;
+  const name = wizardAnswers?.name ?? (again ? usualName : findFreeName(names, usualName));
+  const isMade = await withClusterLock(provisionContext, name, () =>
+    ensureClusterUp(context, provisionContext, name, wizardAnswers),
+  );
   try {
-    await count(context, place, name, input);
+    await count(context, provisionContext, name, input);
   } finally {
-    if (isMade && !keeps) await leave(context, place, name);
+    if (isMade && !keeps) await removeIfUnused(context, provisionContext, name);
   }
-  if (keeps) tellPerson(context, await nextCommands(context, place, name));
+  if (keeps) printText(context, await nextCommands(context, provisionContext, name));
   return exitCodes.done;
 }
 
 /** Returns what to start. If the command was interrupted, or the person does not want a cluster, it returns the exit code. */
-async function askFirst(context: CommandContext, place: Place): Promise<Answers | number> {
-  const ports = await freePortBlock(place.runtime);
-  const name = freeName(await clusterNames(place), usualName);
-  const answers = await askForCluster(context, place, {
+async function runWizardFirst(context: CommandContext, provisionContext: ProvisionContext): Promise<Answers | number> {
+  const ports = await findFreePortBlock(provisionContext.runtime);
+  const name = findFreeName(await listClusterNames(provisionContext), usualName);
+  const answers = await promptForCluster(context, provisionContext, {
     draft: { ...newDraft, start: { ...newDraft.start, name, ports, ending: "up" } },
     // A new user's first cluster runs on this machine.
     given: { target: "processes" },
-    isThere: false,
+    clusterExists: false,
   });
   if (answers === null) return exitCodes.interrupted;
   return answers.ending === "up"
     ? answers
-    : finish(context, place, { draft: newDraft, file: null, isThere: false, yes: true }, answers);
+    : finish(context, provisionContext, { draft: newDraft, file: null, clusterExists: false, yes: true }, answers);
 }
 
 /** True: an existing cluster of this name runs on this machine, so its workers' results can be read. */
-async function canCount(place: Place): Promise<boolean> {
-  const layout = await loadCluster(place, usualName);
-  return siteOf(place, layout).localLayout !== null && layout.spec.engine === "storm-lab";
+async function canCount(provisionContext: ProvisionContext): Promise<boolean> {
+  const layout = await loadCluster(provisionContext, usualName);
+  return createSite(provisionContext, layout).localLayout !== null && layout.spec.engine === "storm-lab";
 }
 
 /** Returns true if this run has made the cluster. An existing cluster stays as it is, and only its stopped daemons are started. */
-async function comeUp(context: CommandContext, place: Place, name: string, asked: Answers | null): Promise<boolean> {
-  const isThere = (await clusterNames(place)).includes(name);
+async function ensureClusterUp(
+  context: CommandContext,
+  provisionContext: ProvisionContext,
+  name: string,
+  wizardAnswers: Answers | null,
+): Promise<boolean> {
+  const isThere = (await listClusterNames(provisionContext)).includes(name);
   if (isThere) {
-    const rows = await siteOf(place, await loadCluster(place, name)).list();
+    const rows = await createSite(provisionContext, await loadCluster(provisionContext, name)).list();
     if (rows.every(({ state }) => state === "running")) return false;
   }
-  const file = isThere ? await runningFile(place, name) : { text: await newText(place, name, asked), source: null };
+  const file = isThere
+    ? await readRunningFile(provisionContext, name)
+    : { text: await buildClusterFileText(provisionContext, name, wizardAnswers), source: null };
   const options = { yes: !isThere, skipIfUnchanged: true };
-  printUpResult(context, await converge(place, name, file, options, createUpCallbacks(context)));
+  printUpResult(context, await converge(provisionContext, name, file, options, createUpCallbacks(context)));
   return !isThere;
 }
 
-async function newText(place: Place, name: string, asked: Answers | null): Promise<string> {
-  if (asked !== null) return fileOf(asked);
+async function buildClusterFileText(
+  provisionContext: ProvisionContext,
+  name: string,
+  wizardAnswers: Answers | null,
+): Promise<string> {
+  if (wizardAnswers !== null) return toClusterFileText(wizardAnswers);
   // The word count needs neither DRPC nor the UI.
   const spec = { ...defaultSpec, name, drpc: { count: 0 }, ui: { count: 0 } };
-  return clusterFileText({ ...spec, ports: await freePortBlock(place.runtime) });
+  return formatClusterFile({ ...spec, ports: await findFreePortBlock(provisionContext.runtime) });
 }
 
 /** Removes the cluster that this run has made, unless somebody else has submitted a topology to it meanwhile. */
-async function leave(context: CommandContext, place: Place, name: string): Promise<void> {
-  if (!(await clusterNames(place)).includes(name)) return;
-  const there = await askAnyNimbus(place.runtime, await loadCluster(place, name), topologiesOn);
+async function removeIfUnused(
+  context: CommandContext,
+  provisionContext: ProvisionContext,
+  name: string,
+): Promise<void> {
+  if (!(await listClusterNames(provisionContext)).includes(name)) return;
+  const there = await callAnyNimbus(
+    provisionContext.runtime,
+    await loadCluster(provisionContext, name),
+    fetchTopologies,
+  );
   const others = (there ?? [])
     .filter(({ run, isKilled }) => run === null && !isKilled)
     .map((topology) => topology.name);
-  if (others.length === 0) return removeCluster(context, place, name);
-  tellPerson(context, `${commandSay(context)("staysForOthers", { name, topologies: others.join(", ") })}\n`);
+  if (others.length === 0) return removeCluster(context, provisionContext, name);
+  printText(context, `${getCommandTranslator(context)("staysForOthers", { name, topologies: others.join(", ") })}\n`);
 }
 
-async function count(context: CommandContext, place: Place, name: string, input: CommandInput): Promise<void> {
-  const { runtime } = place;
+async function count(
+  context: CommandContext,
+  provisionContext: ProvisionContext,
+  name: string,
+  input: CommandInput,
+): Promise<void> {
+  const { runtime } = provisionContext;
   const file =
     input.args.file === undefined
-      ? join(packageFolder(), "labs", "word-count", "solution", "topology.ts")
+      ? join(getPackageFolder(), "labs", "word-count", "solution", "topology.ts")
       : resolve(String(input.args.file));
-  const layout = await loadCluster(place, name);
+  const layout = await loadCluster(provisionContext, name);
   const yaml = Buffer.from(await runtime.fs.readFile(layout.clientYaml)).toString();
   const conf = new StormConf(parseStormYaml(yaml, layout.clientYaml).values);
   await using client = new NimbusClient({ runtime, conf, signal: context.interrupted });
   const others = await removeOld(runtime, client);
   const run = `${process.pid}-${runtime.clock.nowMs()}`;
   // The topologies of a user's file have names that are known only after the submit.
-  const names = input.args.file === undefined ? { name: freeName(others, usualTopology) } : {};
+  const names = input.args.file === undefined ? { name: findFreeName(others, usualTopology) } : {};
   const source = { path: file, args: input.rest, workingDirectory: process.cwd() };
   try {
     const [submitted] = await submitFile(
       { runtime, client, signal: context.interrupted, onEvent: (event) => printSubmitEvent(context, name, event) },
-      { ...source, ...names, conf: { [runKey]: run }, executable: place.executable },
+      { ...source, ...names, conf: { [runKey]: run }, executable: provisionContext.executable },
     );
-    if (submitted?.info == null) throw notWatchable(file);
-    if (submitted.info.executors.length === 0 && !context.interrupted.aborted) throw noSlots(submitted.name, name);
-    await watch(context, place, layout, submitted, submitted.info.id);
+    if (submitted?.info == null) throw notWatchableError(file);
+    if (submitted.info.executors.length === 0 && !context.interrupted.aborted) throw noSlotsError(submitted.name, name);
+    await watch(context, provisionContext, layout, submitted, submitted.info.id);
   } finally {
     // This also runs after Ctrl-C, when the client above no longer answers.
     if (!context.stdout.interactive)
-      await askAnyNimbus(runtime, layout, async (calls) => {
-        for (const topology of await topologiesOn(calls)) if (topology.run === run) await kill(calls, topology.name);
+      await callAnyNimbus(runtime, layout, async (calls) => {
+        for (const topology of await fetchTopologies(calls)) if (topology.run === run) await kill(calls, topology.name);
       });
   }
 }
 
 /** Kills the topologies that earlier runs have left. Returns the names of all others. */
 async function removeOld(runtime: Runtime, { calls }: NimbusClient): Promise<string[]> {
-  const deadlineMs = runtime.clock.monotonicMs() + patienceMs;
+  const deadlineMs = runtime.clock.monotonicMs() + timeoutMs;
   for (;;) {
-    const there = await topologiesOn(calls);
+    const there = await fetchTopologies(calls);
     const old = there.filter(({ run }) => run !== null);
     if (old.length === 0 || runtime.clock.monotonicMs() > deadlineMs)
       return there.flatMap(({ run, name }) => (run === null ? [name] : []));
     for (const { name, isKilled } of old) if (!isKilled) await kill(calls, name);
-    await pause(runtime.timers, lookMs);
+    await pause(runtime.timers, pollIntervalMs);
   }
 }
 
-interface OnCluster {
+interface ListedTopology {
   readonly name: string;
   readonly isKilled: boolean;
   /** The run of this command that has submitted it. Null: somebody else has. */
   readonly run: string | null;
 }
 
-async function topologiesOn(calls: NimbusCalls): Promise<OnCluster[]> {
+async function fetchTopologies(calls: NimbusCalls): Promise<ListedTopology[]> {
   const there = await calls.getTopologySummaries();
   return Promise.all(
     there.map(async ({ id, name, status }) => {
@@ -199,44 +225,51 @@ async function kill(calls: NimbusCalls, name: string): Promise<void> {
  */
 async function watch(
   context: CommandContext,
-  place: Place,
+  provisionContext: ProvisionContext,
   layout: ClusterLayout,
   submitted: SubmittedFromFile,
   topologyId: string,
 ): Promise<void> {
-  const { runtime } = place;
+  const { runtime } = provisionContext;
   const { stdout, interrupted } = context;
-  const say = commandSay(context);
-  const flow = inFlowOrder(submitted.topology.description.components);
+  const t = getCommandTranslator(context);
+  const flow = sortByFlow(submitted.topology.description.components);
   const live = stdout.interactive
-    ? new LiveTable({ terminal: stdout, timers: runtime.timers, name: submitted.name, flow, say })
+    ? new LiveTable({ terminal: stdout, timers: runtime.timers, name: submitted.name, flow, t })
     : null;
   const workers = new Set(submitted.info?.executors.map(({ host, port }) => `${host}:${port}`)).size;
   const startMs = runtime.clock.monotonicMs();
-  const seconds = () => (runtime.clock.monotonicMs() - startMs) / 1000;
+  const getElapsedSeconds = () => (runtime.clock.monotonicMs() - startMs) / 1000;
   let lineMs = startMs;
   let before = "";
   try {
     for (;;) {
-      const results = (await workerResults(place, layout, topologyId)).map((text) => JSON.parse(text) as Results);
+      const results = (await readWorkerResults(provisionContext, layout, topologyId)).map(
+        (text) => JSON.parse(text) as Results,
+      );
       const report = mergeReports(
         results.map((result) => result.report),
-        seconds() * 1000,
+        getElapsedSeconds() * 1000,
       );
       const now = results.map(({ sent, received }) => `${sent} ${received}`).join();
       const sum = (of: (result: Results) => number) => results.reduce((total, result) => total + of(result), 0);
       const quiet = results.length === workers && results.every((result) => result.quiet);
       if (quiet && sum((result) => result.sent) === sum((result) => result.received) && now === before)
-        return endRun(context, { live, flow }, report, seconds(), [say("counted", { seconds: seconds().toFixed(1) })]);
+        return endRun(context, { live, flow }, report, getElapsedSeconds(), [
+          t("counted", { seconds: getElapsedSeconds().toFixed(1) }),
+        ]);
       before = quiet ? now : "";
       if (interrupted.aborted) return;
-      if (seconds() * 1000 > patienceMs) throw notInTime(submitted.name, layout);
-      live?.draw(report, seconds());
+      if (getElapsedSeconds() * 1000 > timeoutMs) throw timeoutError(submitted.name, layout);
+      live?.draw(report, getElapsedSeconds());
       if (live === null && runtime.clock.monotonicMs() - lineMs >= plainLineMs) {
         lineMs = runtime.clock.monotonicMs();
-        tellPerson(context, `${progressLine(report.components, flow, seconds(), commandSay(context))}\n`);
+        printText(
+          context,
+          `${renderProgress(report.components, flow, getElapsedSeconds(), getCommandTranslator(context))}\n`,
+        );
       }
-      await pause(runtime.timers, lookMs);
+      await pause(runtime.timers, pollIntervalMs);
     }
   } catch (error) {
     live?.restore();
@@ -244,26 +277,30 @@ async function watch(
   }
 }
 
-async function nextCommands(context: CommandContext, place: Place, name: string): Promise<string> {
-  const words = commandSay(context);
-  const alias = aliasFor(ownFile());
-  const first = alias === null ? [] : ["", words("inEachTerminal"), `  ${alias}`];
+async function nextCommands(
+  context: CommandContext,
+  provisionContext: ProvisionContext,
+  name: string,
+): Promise<string> {
+  const t = getCommandTranslator(context);
+  const alias = buildAlias(getProgramFile());
+  const first = alias === null ? [] : ["", t("inEachTerminal"), `  ${alias}`];
   const commands = {
-    dashboard: words("lookDashboard"),
-    open: words("lookPage"),
-    "lab start 1": words("lookFirstLab"),
-    "lab start 2": words("lookTutorial"),
-    down: words("lookDown"),
+    dashboard: t("lookDashboard"),
+    open: t("lookPage"),
+    "lab start 1": t("lookFirstLab"),
+    "lab start 2": t("lookTutorial"),
+    down: t("lookDown"),
   };
   const rows = Object.entries(commands).map(async ([command, use]) => [
-    `  ${await hintFor(context, place, name, `storm-lab ${command}`)} `,
+    `  ${await formatClusterHint(context, provisionContext, name, `storm-lab ${command}`)} `,
     use,
   ]);
-  const looks = leftTable(await Promise.all(rows));
-  return `\n${[words("staysUp", { name }), ...first, "", words("lookAround"), ...looks].join("\n")}\n`;
+  const suggestions = formatLeftTable(await Promise.all(rows));
+  return `\n${[t("staysUp", { name }), ...first, "", t("lookAround"), ...suggestions].join("\n")}\n`;
 }
 
-function notWatchable(file: string): StormLabError {
+function notWatchableError(file: string): StormLabError {
   return new StormLabError({
     code: "SL-QUICKSTART",
     what: { en: `${file} submitted no topology that can be watched`, zh: `${file} 没有提交可以观察的 topology` },
@@ -272,14 +309,14 @@ function notWatchable(file: string): StormLabError {
       zh: "quickstart 显示一个 topology 的结果，直到它的 spout 没有更多数据",
     },
     hint: {
-      en: `storm-lab up   then   storm-lab submit ${shellWord(file)}`,
-      zh: `先 storm-lab up   再 storm-lab submit ${shellWord(file)}`,
+      en: `storm-lab up   then   storm-lab submit ${quoteShellArg(file)}`,
+      zh: `先 storm-lab up   再 storm-lab submit ${quoteShellArg(file)}`,
     },
     exitCode: exitCodes.usage,
   });
 }
 
-function noSlots(topology: string, cluster: string): StormLabError {
+function noSlotsError(topology: string, cluster: string): StormLabError {
   return new StormLabError({
     code: "SL-QUICKSTART",
     what: {
@@ -298,12 +335,12 @@ function noSlots(topology: string, cluster: string): StormLabError {
   });
 }
 
-function notInTime(topology: string, { folder }: ClusterLayout): StormLabError {
+function timeoutError(topology: string, { folder }: ClusterLayout): StormLabError {
   return new StormLabError({
     code: "SL-QUICKSTART",
     what: {
-      en: `${topology} did not come to an end within ${patienceMs / 1000} s`,
-      zh: `${topology} 在 ${patienceMs / 1000} 秒内没有运行结束`,
+      en: `${topology} did not come to an end within ${timeoutMs / 1000} s`,
+      zh: `${topology} 在 ${timeoutMs / 1000} 秒内没有运行结束`,
     },
     why: {
       en: "its workers do not start, or its spouts never say that they are exhausted",

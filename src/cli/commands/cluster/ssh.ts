@@ -1,8 +1,8 @@
 /** `storm-lab ssh NODE` opens a shell on a node of a cluster, wherever the node is. */
-import type { PersonsTerminal } from "../../../../provision/index.ts";
+import type { UserTerminal } from "../../../../provision/index.ts";
 import { exitCodes, StormLabError } from "../../../base/index.ts";
 import type { CommandContext, CommandInput, CommandSpec } from "../../command.ts";
-import { clusterOption, meantLayout, openPlace } from "./place.ts";
+import { clusterOption, openProvisionContext, resolveLayout } from "./place.ts";
 
 export const sshCommand: CommandSpec = {
   name: "ssh",
@@ -22,16 +22,17 @@ export const sshCommand: CommandSpec = {
 };
 
 async function run(context: CommandContext, input: CommandInput): Promise<number> {
-  const { requireNode, siteOf } = await import("../../../../provision/index.ts");
+  const { requireNode, createSite } = await import("../../../../provision/index.ts");
   const { stdout, stderr, interrupted } = context;
   const line = input.rest.length === 0 ? null : input.rest.join(" ");
-  if (line === null && !(stdout.interactive && process.stdin.isTTY === true)) throw noTerminal(String(input.args.node));
-  const place = openPlace(context, "ssh");
-  const layout = await meantLayout(place, input);
+  if (line === null && !(stdout.interactive && process.stdin.isTTY === true))
+    throw noTerminalError(String(input.args.node));
+  const provisionContext = openProvisionContext(context, "ssh");
+  const layout = await resolveLayout(provisionContext, input);
   const node = requireNode(layout, String(input.args.node));
-  const code = await siteOf(place, layout)
-    .workOn(node, line, {
-      terminal: ownTerminal(),
+  const code = await createSite(provisionContext, layout)
+    .runOnNode(node, line, {
+      terminal: getLocalTerminal(),
       onLine: (text) => stdout.write(`${text}\n`),
       onError: (text) => stderr.write(text),
       signal: interrupted,
@@ -43,7 +44,7 @@ async function run(context: CommandContext, input: CommandInput): Promise<number
 }
 
 /** Keys are passed on unchanged, also Ctrl-C. */
-function ownTerminal(): PersonsTerminal {
+function getLocalTerminal(): UserTerminal {
   const { stdin: input, stdout: output } = process;
   return {
     get input() {
@@ -60,7 +61,7 @@ function ownTerminal(): PersonsTerminal {
   };
 }
 
-function noTerminal(node: string): StormLabError {
+function noTerminalError(node: string): StormLabError {
   return new StormLabError({
     code: "SL-USAGE",
     what: { en: "a shell needs a terminal", zh: "shell 需要一个终端" },

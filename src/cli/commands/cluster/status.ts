@@ -1,10 +1,10 @@
 /** `storm-lab status` tells whether a cluster is healthy, and what runs on it. */
 import type { ClusterStatus } from "../../../../provision/index.ts";
-import { exitCodes, shellWord, visibleText } from "../../../base/index.ts";
-import { table } from "../../../language/index.ts";
+import { escapeControls, exitCodes, quoteShellArg } from "../../../base/index.ts";
+import { formatTable } from "../../../language/index.ts";
 import type { CommandContext, CommandInput, CommandSpec } from "../../command.ts";
-import { commandSay, markOf, tableText } from "../texts.ts";
-import { clusterOption, fileOption, meantLayout, openPlace } from "./place.ts";
+import { formatTextTable, getCommandTranslator, renderStatusMark } from "../texts.ts";
+import { clusterOption, fileOption, openProvisionContext, resolveLayout } from "./place.ts";
 
 export const statusCommand: CommandSpec = {
   name: "status",
@@ -31,10 +31,10 @@ export const statusCommand: CommandSpec = {
 const shownPercent = 50;
 
 async function run(context: CommandContext, input: CommandInput): Promise<number> {
-  const { clusterStatus } = await import("../../../../provision/index.ts");
-  const place = openPlace(context, "status", { onlyLooks: true });
-  const layout = await meantLayout(place, input, input.options.file);
-  const status = await clusterStatus(place, layout);
+  const { fetchClusterStatus } = await import("../../../../provision/index.ts");
+  const provisionContext = openProvisionContext(context, "status", { isReadOnly: true });
+  const layout = await resolveLayout(provisionContext, input, input.options.file);
+  const status = await fetchClusterStatus(provisionContext, layout);
   if (context.globals.output !== "text")
     context.stdout.write(
       `${JSON.stringify({ ...status, parts: status.parts.map(({ well, text }) => ({ well, text: text.en })) })}\n`,
@@ -46,55 +46,58 @@ async function run(context: CommandContext, input: CommandInput): Promise<number
 async function show(context: CommandContext, status: ClusterStatus): Promise<void> {
   const { describeScheduling } = await import("../../../../provision/index.ts");
   const { stdout, globals } = context;
-  const say = commandSay(context);
-  stdout.write(`${say("cluster", { name: status.name })}\n`);
-  for (const { well, text } of status.parts) stdout.write(`${markOf(context, well)} ${text[globals.language]}\n`);
+  const t = getCommandTranslator(context);
+  stdout.write(`${t("cluster", { name: status.name })}\n`);
+  for (const { well, text } of status.parts)
+    stdout.write(`${renderStatusMark(context, well)} ${text[globals.language]}\n`);
   if (status.topologies.length === 0) return;
   const cells = status.topologies.map(({ name, status: state, workers, isJava, executors, uptimeSecs, scheduling }) => [
     name,
     state,
     `${workers}${isJava ? " (Java)" : ""}`,
     String(executors),
-    say("seconds", { seconds: uptimeSecs }),
+    t("seconds", { seconds: uptimeSecs }),
     describeScheduling(scheduling, globals.language),
   ]);
   const heads = [
     "topology",
-    say("statusHead"),
-    say("workersHead"),
-    say("executorsHead"),
-    say("uptimeHead"),
-    say("schedulingHead"),
+    t("statusHead"),
+    t("workersHead"),
+    t("executorsHead"),
+    t("uptimeHead"),
+    t("schedulingHead"),
   ];
-  stdout.write(`\n${tableText([heads, ...cells])}`);
+  stdout.write(`\n${formatTextTable([heads, ...cells])}`);
   for (const topology of status.topologies) showThreads(context, topology);
   for (const { name, errors } of status.topologies) {
-    const word = shellWord(name);
+    const quotedName = quoteShellArg(name);
     if (errors.length > 0)
-      stdout.write(`${context.hint(`storm-lab get-errors ${word}   storm-lab logs ${word} --level error`)}\n`);
+      stdout.write(
+        `${context.formatHint(`storm-lab get-errors ${quotedName}   storm-lab logs ${quotedName} --level error`)}\n`,
+      );
   }
 }
 
 /** A topology whose workers each have one thread with time to spare needs no lines. */
 function showThreads(context: CommandContext, { name, threads, heldBack }: ClusterStatus["topologies"][number]): void {
   if (!threads.some(({ thread, busyPercent }) => thread > 0 || busyPercent >= shownPercent)) return;
-  const say = commandSay(context);
+  const t = getCommandTranslator(context);
   const cells = threads.map(({ host, port, thread, busyPercent, executors }) => [
     `${host}:${port}`,
     String(thread),
     `${busyPercent}%`,
-    visibleText(
+    escapeControls(
       Object.entries(executors)
         .map(([id, count]) => `${id} ${count}`)
         .join(", "),
     ),
   ]);
-  const lines = table([[say("workerOf", { name }), say("threadHead"), say("busyHead"), "executors"], ...cells]);
+  const lines = formatTable([[t("workerOf", { name }), t("threadHead"), t("busyHead"), "executors"], ...cells]);
   for (const { component, command } of heldBack) {
-    const words = { component: visibleText(component) };
+    const values = { component: escapeControls(component) };
     lines.push(
-      `! ${say(command === null ? "needsTasks" : "heldBack", words)}`,
-      ...(command === null ? [] : [`  ${context.hint(visibleText(command))}`]),
+      `! ${t(command === null ? "needsTasks" : "heldBack", values)}`,
+      ...(command === null ? [] : [`  ${context.formatHint(escapeControls(command))}`]),
     );
   }
   context.stdout.write(`\n${lines.map((line) => `${line.trimEnd()}\n`).join("")}`);

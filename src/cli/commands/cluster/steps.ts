@@ -1,25 +1,25 @@
 /** Shows a plan and its progress: ticked lines for people, and one event in a line for programs. */
-import { type Plan, type PlanStep, stepsOf } from "../../../../provision/index.ts";
-import { cut, type Text } from "../../../language/index.ts";
+import { listSteps, type Plan, type PlanStep } from "../../../../provision/index.ts";
+import { type Text, truncateLine } from "../../../language/index.ts";
 import type { CommandContext } from "../../command.ts";
-import { answer, commandSay } from "../texts.ts";
+import { getCommandTranslator, printResult } from "../texts.ts";
 
 export function showPlan(context: CommandContext, plan: Plan): void {
   const { globals } = context;
-  const steps = stepsOf(plan);
-  const say = commandSay(context);
+  const steps = listSteps(plan);
+  const t = getCommandTranslator(context);
   const folders = steps.filter(({ node, action }) => node === null && action.kind === "folder").length;
-  const told = new Set<string>();
+  const printed = new Set<string>();
   const lines = [
-    ...(folders > 0 ? [say("makeFolders", { count: folders })] : []),
+    ...(folders > 0 ? [t("makeFolders", { count: folders })] : []),
     ...steps.flatMap(({ node, action, text }) => {
       if (node === null) return action.kind === "folder" ? [] : [text[globals.language]];
       if (!isFile(action)) return [text[globals.language]];
       // One line stands for all files on a host.
-      if (told.has(node)) return [];
-      told.add(node);
+      if (printed.has(node)) return [];
+      printed.add(node);
       const count = steps.filter((other) => other.node === node && isFile(other.action)).length;
-      return [say("writeOnHost", { node, count })];
+      return [t("writeOnHost", { node, count })];
     }),
   ];
   const actions = steps.map(({ text }) => text);
@@ -35,7 +35,7 @@ export function showLines(
 ): void {
   const numbered = lines.map((line, index) => `${String(index + 1).padStart(4)}  ${line}\n`);
   const data = { v: 1, type: "plan", summary: summary.en, actions: actions.map(({ en }) => en) };
-  answer(context, data, `${summary[context.globals.language]}\n${numbered.join("")}`);
+  printResult(context, data, `${summary[context.globals.language]}\n${numbered.join("")}`);
 }
 
 function isFile({ kind }: Plan["actions"][number]): boolean {
@@ -45,15 +45,15 @@ function isFile({ kind }: Plan["actions"][number]): boolean {
 const marks = { done: ["green", "✓", "ok"], undone: ["yellow", "↶", "undone"], left: ["yellow", "!", "!"] } as const;
 
 const eraseBelow = "\u001b[J";
-const upBy = (lines: number) => `\u001b[${lines}A`;
+const moveCursorUp = (lines: number) => `\u001b[${lines}A`;
 
 /**
  * Steps that only write files, or delete them again, share one line. Below the finished steps a terminal shows the current ones. After
  * Ctrl-C these no longer change.
  */
-export class StepLines {
+export class StepPrinter {
   private readonly context: CommandContext;
-  private readonly underWay = new Map<string, string>();
+  private readonly inProgress = new Map<string, string>();
   private shown = 0;
   private written = 0;
   private removed = 0;
@@ -70,36 +70,36 @@ export class StepLines {
     const text = step.text[globals.language];
     if (step.state === "begin" || step.state === "going") {
       if (step.files) return;
-      this.underWay.set(step.text.en, step.percent === undefined ? text : `${text}  ${step.percent} %`);
-      this.show(this.underWay.values());
+      this.inProgress.set(step.text.en, step.percent === undefined ? text : `${text}  ${step.percent} %`);
+      this.show(this.inProgress.values());
       return;
     }
-    this.underWay.delete(step.text.en);
+    this.inProgress.delete(step.text.en);
     if (step.files && step.state === "done") this.written++;
     else if (step.files) this.removed++;
     else {
-      this.tellCounted();
-      this.line(step.state, text);
-      this.show(this.underWay.values());
+      this.printCounts();
+      this.printLine(step.state, text);
+      this.show(this.inProgress.values());
     }
   }
 
   /** Ends the list of current steps, and prints the counts that were not printed yet. */
   flush(): void {
-    this.underWay.clear();
-    this.tellCounted();
+    this.inProgress.clear();
+    this.printCounts();
     this.show([]);
   }
 
-  private tellCounted(): void {
-    const say = commandSay(this.context);
-    if (this.written > 0) this.line("done", say("wroteFiles", { count: this.written }));
-    if (this.removed > 0) this.line("undone", say("tookBack", { count: this.removed }));
+  private printCounts(): void {
+    const t = getCommandTranslator(this.context);
+    if (this.written > 0) this.printLine("done", t("wroteFiles", { count: this.written }));
+    if (this.removed > 0) this.printLine("undone", t("tookBack", { count: this.removed }));
     this.written = 0;
     this.removed = 0;
   }
 
-  private line(state: keyof typeof marks, text: string): void {
+  private printLine(state: keyof typeof marks, text: string): void {
     const { globals, stdout } = this.context;
     this.show([]);
     const [colour, mark, plain] = marks[state];
@@ -113,9 +113,9 @@ export class StepLines {
     const mark = globals.ascii ? "." : "·";
     const lines = [...texts]
       .slice(0, Math.max(0, stdout.rows - 2))
-      .map((text) => cut(`${mark} ${text}`, stdout.columns - 1));
+      .map((text) => truncateLine(`${mark} ${text}`, stdout.columns - 1));
     if (lines.length === 0 && this.shown === 0) return;
-    const erase = this.shown > 0 ? `${upBy(this.shown)}${eraseBelow}` : "";
+    const erase = this.shown > 0 ? `${moveCursorUp(this.shown)}${eraseBelow}` : "";
     stdout.write(erase + lines.map((line) => `${stdout.style("dim", line)}\n`).join(""));
     this.shown = lines.length;
   }

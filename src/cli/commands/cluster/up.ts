@@ -2,13 +2,13 @@
 import type { ClusterRequest, UpOptions } from "../../../../provision/index.ts";
 import type { CommandContext, CommandInput, CommandSpec } from "../../command.ts";
 import { isOnPath } from "../../shell.ts";
-import { badOption } from "../option-values.ts";
-import { tellPerson } from "../texts.ts";
+import { badOptionError } from "../option-values.ts";
+import { printText } from "../texts.ts";
 import {
   clusterOption,
   dryRunOption,
-  namedCluster,
-  openPlace,
+  getClusterOption,
+  openProvisionContext,
   paceOption,
   portsOption,
   retainOption,
@@ -73,10 +73,16 @@ export const upCommand: CommandSpec = {
 async function run(context: CommandContext, input: CommandInput): Promise<void> {
   const { up } = await import("../../../../provision/index.ts");
   const { createUpCallbacks, nextCommands, printUpResult } = await import("./up-output.ts");
-  const place = openPlace(context, "up");
-  const result = await up(place, await parseRequest(input), parseUpOptions(input), createUpCallbacks(context));
+  const provisionContext = openProvisionContext(context, "up");
+  const result = await up(
+    provisionContext,
+    await parseRequest(input),
+    parseUpOptions(input),
+    createUpCallbacks(context),
+  );
   printUpResult(context, result);
-  if (result.outcome === "up") tellPerson(context, await nextCommands(context, place, result.layout.spec.name));
+  if (result.outcome === "up")
+    printText(context, await nextCommands(context, provisionContext, result.layout.spec.name));
 }
 
 /** Reads the options that all commands which change a cluster share. */
@@ -86,16 +92,20 @@ export function parseUpOptions({ options }: CommandInput): UpOptions {
 
 /** Throws SL-COMMAND-VALUE. */
 async function parseRequest(input: CommandInput): Promise<ClusterRequest> {
-  const { schedulerFileOf } = await import("../../../conf/index.ts");
+  const { findSchedulerFile } = await import("../../../conf/index.ts");
   const { options } = input;
   const scheduler = options.scheduler?.toString();
-  if (scheduler !== undefined && scheduler !== "default" && schedulerFileOf({ "storm.scheduler": scheduler }) === null)
-    throw badOption("--scheduler", scheduler, {
+  if (
+    scheduler !== undefined &&
+    scheduler !== "default" &&
+    findSchedulerFile({ "storm.scheduler": scheduler }) === null
+  )
+    throw badOptionError("--scheduler", scheduler, {
       en: "a .ts or .js file, or default",
       zh: " .ts 或 .js 文件，或 default",
     });
   return {
-    name: namedCluster(input),
+    name: getClusterOption(input),
     file: options.file?.toString() ?? null,
     pace: options.pace?.toString(),
     ports: parseNumberOrText(options.ports?.toString()),

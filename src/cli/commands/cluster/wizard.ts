@@ -1,10 +1,10 @@
 /** Runs the wizard on this process's terminal. */
-import type { Place } from "../../../../provision/index.ts";
+import type { ProvisionContext } from "../../../../provision/index.ts";
 import type { Answers, WizardOptions } from "../../../tui/wizard/index.ts";
 import type { CommandContext, CommandInput } from "../../command.ts";
 
 /** True: a person who can answer sits at the terminal. */
-export function mayAsk({ globals, stdout }: CommandContext, { options }: CommandInput): boolean {
+export function canRunWizard({ globals, stdout }: CommandContext, { options }: CommandInput): boolean {
   const { CI = "", TERM = "" } = process.env;
   const isCi = !["", "0", "false"].includes(CI);
   const asksNot = options.yes === true || options.nonInteractive === true || globals.output !== "text";
@@ -12,17 +12,17 @@ export function mayAsk({ globals, stdout }: CommandContext, { options }: Command
 }
 
 /** Null: it was interrupted, and has said so. */
-export async function askForCluster(
+export async function promptForCluster(
   context: CommandContext,
-  place: Place,
-  asked: Pick<WizardOptions, "draft" | "given" | "isThere">,
+  place: ProvisionContext,
+  wizardOptions: Pick<WizardOptions, "draft" | "given" | "clusterExists">,
 ): Promise<Answers | null> {
-  const { runWizard, wizardSay } = await import("../../../tui/wizard/index.ts");
+  const { runWizard, getWizardTranslator } = await import("../../../tui/wizard/index.ts");
   const { openFilesMax } = await import("../../../base/runtime/real/machine.ts");
   const { globals, stdout, interrupted } = context;
-  const say = wizardSay(globals.language, globals.ascii);
+  const t = getWizardTranslator(globals.language, globals.ascii);
   const answers = await runWizard({
-    place,
+    context: place,
     language: globals.language,
     input: process.stdin,
     terminal: stdout,
@@ -33,12 +33,12 @@ export async function askForCluster(
       return () => process.stdout.off("resize", listener);
     },
     machine: { availableMb: process.availableMemory() / bytesOfMb, openFiles: openFilesMax() },
-    localUser: (await import("./open-hosts.ts")).localUser(),
-    ...asked,
+    localUser: (await import("./open-hosts.ts")).getLocalUser(),
+    ...wizardOptions,
   });
-  if (answers === null) stdout.write(`${say("kept")}\n`);
+  if (answers === null) stdout.write(`${t("kept")}\n`);
   else if (answers.ending !== "print")
-    stdout.write(`${say("sameAs")}  ${asked.draft.commandOf(answers).join(" ")}\n\n`);
+    stdout.write(`${t("sameAs")}  ${wizardOptions.draft.commandOf(answers).join(" ")}\n\n`);
   return answers;
 }
 

@@ -1,72 +1,74 @@
 /** Loads a component and runs it for the worker that has started this process. Errors are reported to that worker. */
 import {
   exitCodes,
-  interruption,
+  getErrorMessage,
   isStormLabError,
-  messageOf,
+  quoteShellArg,
   type Runtime,
   StormLabError,
-  shellWord,
+  waitForAbort,
 } from "../../../base/index.ts";
 import { type LoadedComponent, loadComponent } from "../../../code/index.ts";
-import { inModuleScope } from "../../../executor/index.ts";
-import { ComponentProcess, type ErrorWords, Parent } from "../../../multilang/child/index.ts";
+import { runInModuleScope } from "../../../executor/index.ts";
+import { ComponentProcess, type ErrorFormatter, Parent } from "../../../multilang/child/index.ts";
 import { ShellBolt, ShellSpout } from "../../../multilang/index.ts";
 import type { AnyComponent } from "../../../topology/index.ts";
 import type { Handshake } from "../../../wire/multilang/index.ts";
 import { componentError, publishComponentResults, reportedError } from "../../../worker/index.ts";
-import { catchPrints } from "../../author-output.ts";
+import { captureOutput } from "../../author-output.ts";
 import type { CommandContext } from "../../command.ts";
 import { renderError } from "../../render-error.ts";
-import { AuthorWatch } from "../local/author-watch.ts";
+import { UserCodeGuard } from "../local/author-watch.ts";
 
-export interface ComponentWords {
+export interface ComponentArgs {
   readonly file: string;
   readonly id: string;
   readonly args: readonly string[];
 }
 
-export async function runComponent(context: CommandContext, { file, id, args }: ComponentWords): Promise<number> {
+export async function runComponent(context: CommandContext, { file, id, args }: ComponentArgs): Promise<number> {
   const runtime = context.openRuntime({ name: "component" });
-  const author = new AuthorWatch<ComponentProcess>(context, (error) => author.run?.fail(error));
+  const userCodeGuard = new UserCodeGuard<ComponentProcess>(context, (error) => userCodeGuard.run?.fail(error));
   // Standard error also goes to the worker's log.
   const startCatching = () => {
-    author.releasePrints = catchPrints(process, (stream, line) => {
-      if (stream === "stdout" && author.run !== null) author.run.print(line);
+    userCodeGuard.releasePrints = captureOutput(process, (stream, line) => {
+      if (stream === "stdout" && userCodeGuard.run !== null) userCodeGuard.run.print(line);
       else context.stderr.write(`${line}\n`);
     });
   };
   startCatching();
-  const loading = inModuleScope(() => loadComponent(runtime, file, id, args));
-  const loaded = await Promise.race([loading, author.failed]).catch((thrown: unknown) => new NotLoaded(thrown));
+  const loading = runInModuleScope(() => loadComponent(runtime, file, id, args));
+  const loaded = await Promise.race([loading, userCodeGuard.failed]).catch(
+    (thrown: unknown) => new LoadFailure(thrown),
+  );
   // From now on, standard output belongs to the worker.
-  author.releasePrints();
-  if (!(loaded instanceof NotLoaded) && isProcess(loaded.component)) return becomeProcess(context, runtime, loaded);
+  userCodeGuard.releasePrints();
+  if (!(loaded instanceof LoadFailure) && isProcess(loaded.component)) return runAsSubprocess(context, runtime, loaded);
   const parent = new Parent(runtime);
   startCatching();
   try {
-    const handshake = await parent.handshake();
-    if (handshake !== null) await parent.greet(handshake);
-    if (loaded instanceof NotLoaded) throw loadError(loaded.thrown, id, handshake);
-    if (handshake === null) throw nobodyTalks(shellWord(file));
-    const { component, inAuthorsWords, ...places } = loaded;
-    const words = errorWords(inAuthorsWords);
-    author.run = new ComponentProcess({ runtime, parent, handshake, component, places, words });
-    await using _results = await publishComponentResults(runtime, handshake, author.run, process.ppid);
-    const error = await author.run.run(Promise.race([parent.ended, interruption(context.interrupted)]));
+    const handshake = await parent.readHandshake();
+    if (handshake !== null) await parent.sendPid(handshake);
+    if (loaded instanceof LoadFailure) throw loadError(loaded.thrown, id, handshake);
+    if (handshake === null) throw noParentProcessError(quoteShellArg(file));
+    const { component, mapUserPaths, ...directories } = loaded;
+    const errors = createErrorFormatter(mapUserPaths);
+    userCodeGuard.run = new ComponentProcess({ runtime, parent, handshake, component, directories, errors });
+    await using _results = await publishComponentResults(runtime, handshake, userCodeGuard.run, process.ppid);
+    const error = await userCodeGuard.run.run(Promise.race([parent.ended, waitForAbort(context.interrupted)]));
     if (error === null) return exitCodes.done;
-    context.stderr.write(inAuthorsWords(renderError(error, context.globals, context.stderr)));
+    context.stderr.write(mapUserPaths(renderError(error, context.globals, context.stderr)));
     return error.exitCode;
   } catch (thrown) {
-    if (parent.isGreeted) parent.say({ command: "error", msg: textOf(thrown) });
+    if (parent.isGreeted) parent.send({ command: "error", msg: describeThrown(thrown) });
     parent.flush();
     throw thrown;
   } finally {
-    author.release();
+    userCodeGuard.release();
   }
 }
 
-class NotLoaded {
+class LoadFailure {
   readonly thrown: unknown;
 
   constructor(thrown: unknown) {
@@ -88,27 +90,31 @@ function isProcess(component: AnyComponent): component is ShellBolt | ShellSpout
  * The component is a program of its own. It inherits this process's input and output, so the worker talks with it directly. Nothing of the
  * worker's input has been read yet.
  */
-async function becomeProcess(context: CommandContext, runtime: Runtime, loaded: LoadedComponent): Promise<number> {
-  const { words, env, inResources } = (loaded.component as ShellBolt | ShellSpout).command;
+async function runAsSubprocess(context: CommandContext, runtime: Runtime, loaded: LoadedComponent): Promise<number> {
+  const { args: words, env, inResources } = (loaded.component as ShellBolt | ShellSpout).command;
   const [program = "", ...args] = words;
-  const place = inResources ? { cwd: loaded.resourcesDirectory } : {};
-  const child = await runtime.processes.spawn({ program, args, env, ...place, output: "terminal" });
+  const cwdOption = inResources ? { cwd: loaded.resourcesDirectory } : {};
+  const child = await runtime.processes.spawn({ program, args, env, ...cwdOption, output: "terminal" });
   context.interrupted.addEventListener("abort", () => child.signal("SIGTERM"));
   return (await child.exited).code ?? exitCodes.refused;
 }
 
-function errorWords(inAuthorsWords: (text: string) => string): ErrorWords {
-  return { failed: componentError, reported: reportedError, textOf: (error) => inAuthorsWords(textOf(error)) };
+function createErrorFormatter(mapToUserSource: (text: string) => string): ErrorFormatter {
+  return {
+    toFatalError: componentError,
+    toReportedError: reportedError,
+    format: (error) => mapToUserSource(describeThrown(error)),
+  };
 }
 
 /** Makes a text for the worker's log and for Storm's UI, which have room for a few lines. */
-function textOf(thrown: unknown): string {
-  if (!isStormLabError(thrown)) return messageOf(thrown);
+function describeThrown(thrown: unknown): string {
+  if (!isStormLabError(thrown)) return getErrorMessage(thrown);
   const { message, why, trace } = thrown;
   return [message, ...(trace.length > 0 ? trace.map((frame) => `    ${frame}`) : [why])].join("\n");
 }
 
-function nobodyTalks(file: string): StormLabError {
+function noParentProcessError(file: string): StormLabError {
   return new StormLabError({
     code: "SL-COMPONENT-ALONE",
     what: {

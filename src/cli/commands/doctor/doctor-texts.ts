@@ -1,7 +1,7 @@
 /** The doctor's texts around its findings. */
-import type { Catalogue, Say } from "../../../language/index.ts";
+import type { Catalogue, Translate } from "../../../language/index.ts";
 
-export const doctorSays = {
+export const doctorMessages = {
   well: { en: "Nothing is wrong.", zh: "一切正常。" },
   summary: { en: "errors: {errors}, warnings: {warnings}", zh: "错误 {errors} 个，警告 {warnings} 个" },
   why: { en: "why ", zh: "原因" },
@@ -30,4 +30,4 @@ export const doctorSays = {
   wrote: { en: "wrote {file}", zh: "已写入 {file}" },
 } satisfies Catalogue<string>;
 
-export type DoctorSay = Say<keyof typeof doctorSays>;
+export type DoctorTranslator = Translate<keyof typeof doctorMessages>;

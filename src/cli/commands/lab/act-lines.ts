@@ -1,33 +1,33 @@
 /** Shows the actions of a lab's proof to a student who wants to see the solution. */
-import type { Act, EditAct } from "../../../../labs/engine/index.ts";
-import { shellWord } from "../../../base/index.ts";
-import type { Language, Say } from "../../../language/index.ts";
-import type { LabWord } from "./texts.ts";
+import type { Action, EditAction } from "../../../../labs/engine/index.ts";
+import { quoteShellArg } from "../../../base/index.ts";
+import type { Language, Translate } from "../../../language/index.ts";
+import type { LabMessageKey } from "./texts.ts";
 
 /** Files that were written are not shown, since the student can read them. */
-export function actLines(act: Act, say: Say<LabWord>, language: Language): string[] {
-  if (typeof act === "string") return [];
-  if ("start" in act) return [`${command(act.start)}   ${say("goesOn", { name: act.name })}`];
-  if ("stop" in act) return [say("stops", { name: act.stop })];
-  if ("write" in act) return [say("writes", { file: act.write }), ...act.text.trimEnd().split("\n").map(indented)];
-  if ("edit" in act) return [say("edits", { file: act.edit }), ...changedLines(act).map(indented)];
-  if ("shell" in act) return [act.shell];
-  if ("hands" in act) return [say("byHand", { what: act.hands[language] })];
-  return [command(act)];
+export function renderAction(action: Action, t: Translate<LabMessageKey>, language: Language): string[] {
+  if (typeof action === "string") return [];
+  if ("start" in action) return [`${formatCommand(action.start)}   ${t("goesOn", { name: action.name })}`];
+  if ("stop" in action) return [t("stops", { name: action.stop })];
+  if ("write" in action) return [t("writes", { file: action.write }), ...action.text.trimEnd().split("\n").map(indent)];
+  if ("edit" in action) return [t("edits", { file: action.edit }), ...renderChange(action).map(indent)];
+  if ("shell" in action) return [action.shell];
+  if ("hands" in action) return [t("byHand", { what: action.hands[language] })];
+  return [formatCommand(action)];
 }
 
 /** Shows the removed lines, then the new ones. */
-function changedLines({ from, to }: EditAct): string[] {
-  const linesOf = (text: string) => text.split("\n").filter((line) => line.trim() !== "");
-  const [before, after] = [linesOf(from), linesOf(to)];
+function renderChange({ from, to }: EditAction): string[] {
+  const splitLines = (text: string) => text.split("\n").filter((line) => line.trim() !== "");
+  const [before, after] = [splitLines(from), splitLines(to)];
   const gone = before.filter((line) => !after.includes(line)).map((line) => `- ${line.trim()}`);
   return [...gone, ...after.filter((line) => !before.includes(line)).map((line) => `+ ${line.trim()}`)];
 }
 
-function command(words: readonly string[]): string {
-  return `storm-lab ${words.map(shellWord).join(" ")}`;
+function formatCommand(commandArgs: readonly string[]): string {
+  return `storm-lab ${commandArgs.map(quoteShellArg).join(" ")}`;
 }
 
-function indented(line: string): string {
+function indent(line: string): string {
   return `    ${line}`;
 }

@@ -13,58 +13,58 @@ import {
   readLabTexts,
 } from "../../../../labs/engine/index.ts";
 import { labTable } from "../../../../labs/lab-table.ts";
-import { clusterNames, loadCluster, type Place, requireProgram } from "../../../../provision/index.ts";
-import { exitCodes, packageFolder, type Runtime, StormLabError, shellWord } from "../../../base/index.ts";
-import { type Say, speaker } from "../../../language/index.ts";
+import { listClusterNames, loadCluster, type ProvisionContext, requireProgram } from "../../../../provision/index.ts";
+import { exitCodes, getPackageFolder, quoteShellArg, type Runtime, StormLabError } from "../../../base/index.ts";
+import { createTranslator, type Translate } from "../../../language/index.ts";
 import type { CommandContext, CommandInput } from "../../command.ts";
-import { aliasFor, ownFile } from "../../shell.ts";
-import { meantCluster, namedCluster, openPlace } from "../cluster/place.ts";
-import { badOption } from "../option-values.ts";
-import { answer } from "../texts.ts";
+import { buildAlias, getProgramFile } from "../../shell.ts";
+import { getClusterOption, openProvisionContext, resolveTargetCluster } from "../cluster/place.ts";
+import { badOptionError } from "../option-values.ts";
+import { printResult } from "../texts.ts";
 import type { Page } from "./pages.ts";
-import { type LabWord, labWords } from "./texts.ts";
+import { type LabMessageKey, labMessages } from "./texts.ts";
 
-export interface Desk {
+export interface LabContext {
   readonly context: CommandContext;
   readonly input: CommandInput;
-  readonly place: Place;
+  readonly provisionContext: ProvisionContext;
   readonly runtime: Runtime;
-  readonly say: Say<LabWord>;
+  readonly t: Translate<LabMessageKey>;
   /** The package's folder `labs/`. */
   readonly root: string;
   readonly file: ProgressFile;
 }
 
-export async function openDesk(context: CommandContext, input: CommandInput): Promise<Desk> {
-  const { zeromqLinks } = await import("../../../transport/index.ts");
-  const place = openPlace(context, "lab", { links: zeromqLinks(), sharesFiles: true });
-  const { runtime } = place;
-  const file = await ProgressFile.open(runtime, `${place.home}/labs`);
-  const say = speaker(labWords, context.globals.language);
-  return { context, input, place, runtime, say, root: labsRoot(), file };
+export async function openLabContext(context: CommandContext, input: CommandInput): Promise<LabContext> {
+  const { createZeromqLinks } = await import("../../../transport/index.ts");
+  const provisionContext = openProvisionContext(context, "lab", { links: createZeromqLinks(), sharesFiles: true });
+  const { runtime } = provisionContext;
+  const file = await ProgressFile.open(runtime, `${provisionContext.home}/labs`);
+  const t = createTranslator(labMessages, context.globals.language);
+  return { context, input, provisionContext, runtime, t, root: getLabsRoot(), file };
 }
 
 /** Throws SL-LAB-UNKNOWN. */
-export function labOf(word: string): Lab {
-  return findLab(labTable, word);
+export function requireLab(arg: string): Lab {
+  return findLab(labTable, arg);
 }
 
 /** `language`: the value of --in. Throws SL-COMMAND-VALUE and SL-LAB-UNKNOWN. */
-export function labIn(lab: Lab, language: string): Lab {
+export function selectLabVariant(lab: Lab, language: string): Lab {
   return parseLabLanguage(language) === "java" ? findJavaLab(labTable, lab) : lab;
 }
 
 /** Throws SL-COMMAND-VALUE. */
 export function parseLabLanguage(value: string): LabLanguage {
   if (value === "java" || value === "typescript") return value;
-  throw badOption("--in", value, { en: "java or typescript", zh: " java 或 typescript" });
+  throw badOptionError("--in", value, { en: "java or typescript", zh: " java 或 typescript" });
 }
 
 /** Returns the session of the lab that the student means in the working directory. Throws SL-LAB-NONE. */
-export function currentSession(desk: Desk): LabSession {
-  const current = findLabAt(desk.file.progress, process.cwd());
+export function getCurrentSession(labContext: LabContext): LabSession {
+  const current = findLabAt(labContext.file.progress, process.cwd());
   const lab = labTable.find(({ id }) => id === current);
-  if (lab !== undefined) return sessionOf(desk, lab);
+  if (lab !== undefined) return createSession(labContext, lab);
   throw new StormLabError({
     code: "SL-LAB-NONE",
     what: { en: "no lab is under way", zh: "没有正在进行的实验" },
@@ -75,56 +75,64 @@ export function currentSession(desk: Desk): LabSession {
 }
 
 /** Returns the first lab with a higher number that the student has not finished. */
-export function unfinishedAfter({ file }: Desk, after: number): Lab | undefined {
+export function findNextUnfinishedLab({ file }: LabContext, after: number): Lab | undefined {
   return labTable.find(({ id, number }) => number > after && file.progress.labs.get(id)?.finishedMs == null);
 }
 
 /** The session has the lab in the language that the student chose last. */
-export function sessionOf(desk: Desk, lab: Lab): LabSession {
-  const chosen = desk.file.progress.labs.get(lab.id)?.isJava === true ? (lab.java ?? lab) : lab;
-  return new LabSession(desk.runtime, chosen, desk.file, () => openCluster(desk, lab));
+export function createSession(labContext: LabContext, lab: Lab): LabSession {
+  const chosen = labContext.file.progress.labs.get(lab.id)?.isJava === true ? (lab.java ?? lab) : lab;
+  return new LabSession(labContext.runtime, chosen, labContext.file, () => openCluster(labContext, lab));
 }
 
 /** Opens the cluster that the command names, or else the lab's own, or else the only one. Throws SL-CLUSTER-NONE and SL-CLUSTER-WHICH. */
-export async function openCluster({ context, input, place, file }: Desk, lab: Lab): Promise<LabCluster> {
+export async function openCluster(
+  { context, input, provisionContext, file }: LabContext,
+  lab: Lab,
+): Promise<LabCluster> {
   const own = file.progress.labs.get(lab.id)?.cluster ?? null;
-  const name = namedCluster(input) ?? own ?? (await meantCluster(place, input));
-  return new LabCluster(place, await loadCluster(place, name), context.interrupted);
+  const name = getClusterOption(input) ?? own ?? (await resolveTargetCluster(provisionContext, input));
+  return new LabCluster(provisionContext, await loadCluster(provisionContext, name), context.interrupted);
 }
 
-export function textsOf({ runtime, root, file }: Desk, lab: Lab): Promise<LabTexts> {
+export function loadLabTexts({ runtime, root, file }: LabContext, lab: Lab): Promise<LabTexts> {
   return readLabTexts(runtime, root, lab, file.progress.labs.get(lab.id)?.move);
 }
 
-export async function pageOf(desk: Desk, lab: Lab): Promise<Page> {
-  const { context, say } = desk;
-  return { context, say, text: (await textsOf(desk, lab))[context.globals.language] };
+export async function loadPage(labContext: LabContext, lab: Lab): Promise<Page> {
+  const { context, t } = labContext;
+  return { context, t, text: (await loadLabTexts(labContext, lab))[context.globals.language] };
 }
 
 /** Returns the commands that prepare a shell, so that the student can copy the commands of the lab's steps unchanged. */
-export async function shellLines({ place }: Desk, { lab, progress }: LabSession): Promise<string[]> {
+export async function buildShellSetup(
+  { provisionContext }: LabContext,
+  { lab, progress }: LabSession,
+): Promise<string[]> {
   const { folder = "", cluster = null } = progress ?? {};
-  const alias = aliasFor(ownFile());
-  const isOneOfSeveral = cluster !== null && (await clusterNames(place)).length > 1;
+  const alias = buildAlias(getProgramFile());
+  const isOneOfSeveral = cluster !== null && (await listClusterNames(provisionContext)).length > 1;
   return [
-    `cd ${shellWord(folder)}`,
+    `cd ${quoteShellArg(folder)}`,
     ...(alias === null ? [] : [alias]),
-    ...(lab.machines === undefined ? [] : [`export STORM_LAB_EXECUTABLE=${shellWord(await requireProgram(place))}`]),
+    ...(lab.machines === undefined
+      ? []
+      : [`export STORM_LAB_EXECUTABLE=${quoteShellArg(await requireProgram(provisionContext))}`]),
     ...(isOneOfSeveral ? [`export STORM_LAB_CLUSTER=${cluster}`] : []),
   ];
 }
 
 /** Prints the text, or one line of JSON if the user wants JSON. */
-export function told({ context }: Desk, text: string, data: Readonly<Record<string, unknown>>): void {
-  answer(context, { v: 1, ...data }, text);
+export function printLabResult({ context }: LabContext, text: string, data: Readonly<Record<string, unknown>>): void {
+  printResult(context, { v: 1, ...data }, text);
 }
 
 /** Returns a context that prints nothing and asks nobody. */
-export function muted({ context }: Desk): CommandContext {
+export function createMutedContext({ context }: LabContext): CommandContext {
   const silence = { write: { value: () => {} }, interactive: { value: false } };
   return { ...context, stdout: Object.create(context.stdout, silence) };
 }
 
-export function labsRoot(): string {
-  return join(packageFolder(), "labs");
+export function getLabsRoot(): string {
+  return join(getPackageFolder(), "labs");
 }

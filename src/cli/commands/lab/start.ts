@@ -2,54 +2,73 @@
 import { resolve } from "node:path";
 import { type Lab, LabCluster, LabSession, requireCapacity, startLab } from "../../../../labs/engine/index.ts";
 import { labTable } from "../../../../labs/lab-table.ts";
-import { clusterNames, defaultSpec, ensureUp, loadCluster } from "../../../../provision/index.ts";
-import { meantCluster, namedCluster } from "../cluster/place.ts";
+import { defaultSpec, ensureUp, listClusterNames, loadCluster } from "../../../../provision/index.ts";
+import { getClusterOption, resolveTargetCluster } from "../cluster/place.ts";
 import { createUpCallbacks, printUpResult } from "../cluster/up-output.ts";
-import { type Desk, labIn, labOf, openCluster, pageOf, sessionOf, shellLines, told, unfinishedAfter } from "./desk.ts";
-import { introPage, stepPage } from "./pages.ts";
-import { stepData, whatNext } from "./step-commands.ts";
+import {
+  buildShellSetup,
+  createSession,
+  findNextUnfinishedLab,
+  type LabContext,
+  loadPage,
+  openCluster,
+  printLabResult,
+  requireLab,
+  selectLabVariant,
+} from "./desk.ts";
+import { renderIntroPage, stepPage } from "./pages.ts";
+import { describeNextAction, stepData } from "./step-commands.ts";
 import { watchLab } from "./watch.ts";
 
-export async function runStart(desk: Desk): Promise<void> {
-  const { context, say } = desk;
-  const [wanted, language] = [wantedLab(desk), desk.input.options.in];
-  const lab = language === undefined ? sessionOf(desk, wanted).lab : labIn(wanted, String(language));
-  const session = new LabSession(desk.runtime, lab, desk.file, () => openCluster(desk, lab));
-  const { folder } = desk.input.options;
-  const { resumed: goesOn } = await startLab(desk.place, session, {
-    root: desk.root,
+export async function runStart(labContext: LabContext): Promise<void> {
+  const { context, t } = labContext;
+  const [wanted, language] = [resolveLab(labContext), labContext.input.options.in];
+  const lab =
+    language === undefined ? createSession(labContext, wanted).lab : selectLabVariant(wanted, String(language));
+  const session = new LabSession(labContext.runtime, lab, labContext.file, () => openCluster(labContext, lab));
+  const { folder } = labContext.input.options;
+  const { resumed: goesOn } = await startLab(labContext.provisionContext, session, {
+    root: labContext.root,
     folder: folder === undefined ? undefined : resolve(String(folder)),
     workingDirectory: process.cwd(),
-    prepareCluster: () => readyCluster(desk, lab),
+    prepareCluster: () => prepareCluster(labContext, lab),
   });
-  const page = await pageOf(desk, lab);
-  const watches = context.stdout.interactive && process.stdin.isTTY === true && desk.input.options.manual !== true;
-  const resumed = goesOn ? `${say("resumed")}\n\n` : "";
+  const page = await loadPage(labContext, lab);
+  const watches =
+    context.stdout.interactive && process.stdin.isTTY === true && labContext.input.options.manual !== true;
+  const resumed = goesOn ? `${t("resumed")}\n\n` : "";
   const isText = context.globals.output === "text";
-  const next = watches && isText ? "" : `\n${whatNext(page, session)}\n`;
-  told(
-    desk,
-    `${resumed}${introPage(page, session, await shellLines(desk, session))}${stepPage(page, session)}${next}`,
+  const next = watches && isText ? "" : `\n${describeNextAction(page, session)}\n`;
+  printLabResult(
+    labContext,
+    `${resumed}${renderIntroPage(page, session, await buildShellSetup(labContext, session))}${stepPage(page, session)}${next}`,
     stepData(page, session),
   );
-  if (watches && isText) await watchLab(desk, page, session);
+  if (watches && isText) await watchLab(labContext, page, session);
 }
 
 /** Returns the lab that the user names, or else the current one, or else the first unfinished one. */
-function wantedLab(desk: Desk): Lab {
-  if (desk.input.args.lab !== undefined) return labOf(String(desk.input.args.lab));
-  const under = labTable.find((lab) => lab.id === desk.file.progress.current && !sessionOf(desk, lab).isFinished);
-  return under ?? unfinishedAfter(desk, 0) ?? (labTable[0] as Lab);
+function resolveLab(labContext: LabContext): Lab {
+  if (labContext.input.args.lab !== undefined) return requireLab(String(labContext.input.args.lab));
+  const under = labTable.find(
+    (lab) => lab.id === labContext.file.progress.current && !createSession(labContext, lab).isFinished,
+  );
+  return under ?? findNextUnfinishedLab(labContext, 0) ?? (labTable[0] as Lab);
 }
 
 /** Null: starting the cluster is part of the lab, or the lab needs none. */
-async function readyCluster(desk: Desk, lab: Lab): Promise<string | null> {
-  const { context, place, input } = desk;
+async function prepareCluster(labContext: LabContext, lab: Lab): Promise<string | null> {
+  const { context, provisionContext, input } = labContext;
   if (lab.needs === null) return null;
-  if (!lab.needs.cluster) return namedCluster(input);
-  const names = await clusterNames(place);
-  const name = namedCluster(input) ?? (names.length === 0 ? defaultSpec.name : await meantCluster(place, input));
-  printUpResult(context, await ensureUp(place, name, createUpCallbacks(context)));
-  await requireCapacity(lab, new LabCluster(place, await loadCluster(place, name), context.interrupted));
+  if (!lab.needs.cluster) return getClusterOption(input);
+  const names = await listClusterNames(provisionContext);
+  const name =
+    getClusterOption(input) ??
+    (names.length === 0 ? defaultSpec.name : await resolveTargetCluster(provisionContext, input));
+  printUpResult(context, await ensureUp(provisionContext, name, createUpCallbacks(context)));
+  await requireCapacity(
+    lab,
+    new LabCluster(provisionContext, await loadCluster(provisionContext, name), context.interrupted),
+  );
   return name;
 }

@@ -1,77 +1,91 @@
 /** `storm-lab lab show|check|next|predict|hint` leads through a lab, one command at a time. */
 import { type Evidence, hintsPerStep, type LabSession } from "../../../../labs/engine/index.ts";
 import { exitCodes, StormLabError } from "../../../base/index.ts";
-import { currentSession, type Desk, pageOf, shellLines, told, unfinishedAfter } from "./desk.ts";
-import { evidenceLines, hintLines, introPage, type Page, stepPage, whyLines } from "./pages.ts";
+import {
+  buildShellSetup,
+  findNextUnfinishedLab,
+  getCurrentSession,
+  type LabContext,
+  loadPage,
+  printLabResult,
+} from "./desk.ts";
+import { type Page, renderEvidence, renderExplanation, renderHint, renderIntroPage, stepPage } from "./pages.ts";
 
-export async function runShow(desk: Desk): Promise<void> {
-  const session = currentSession(desk);
-  const page = await pageOf(desk, session.lab);
-  told(
-    desk,
-    `${introPage(page, session, await shellLines(desk, session))}${stepPage(page, session)}\n${whatNext(page, session)}\n`,
+export async function runShow(labContext: LabContext): Promise<void> {
+  const session = getCurrentSession(labContext);
+  const page = await loadPage(labContext, session.lab);
+  printLabResult(
+    labContext,
+    `${renderIntroPage(page, session, await buildShellSetup(labContext, session))}${stepPage(page, session)}\n${describeNextAction(page, session)}\n`,
     stepData(page, session),
   );
 }
 
-export async function runCheck(desk: Desk): Promise<number> {
-  const session = currentSession(desk);
-  const page = await pageOf(desk, session.lab);
+export async function runCheck(labContext: LabContext): Promise<number> {
+  const session = getCurrentSession(labContext);
+  const page = await loadPage(labContext, session.lab);
   const evidence = await session.check();
   if (evidence === null) {
-    told(desk, `${stepPage(page, session)}\n${whatNext(page, session)}\n`, stepData(page, session));
+    printLabResult(
+      labContext,
+      `${stepPage(page, session)}\n${describeNextAction(page, session)}\n`,
+      stepData(page, session),
+    );
     return exitCodes.done;
   }
-  return tellEvidence(desk, page, session, evidence);
+  return printEvidence(labContext, page, session, evidence);
 }
 
 /** Checks the step if that was not done yet, and goes on if it is solved. */
-export async function runNext(desk: Desk): Promise<number> {
-  const session = currentSession(desk);
-  const page = await pageOf(desk, session.lab);
+export async function runNext(labContext: LabContext): Promise<number> {
+  const session = getCurrentSession(labContext);
+  const page = await loadPage(labContext, session.lab);
   if (!session.isDone) {
     const { step, isUnlocked } = session;
-    if (step.kind === "predict" && !isUnlocked) throw noAnswer("", session);
+    if (step.kind === "predict" && !isUnlocked) throw invalidAnswerError("", session);
     const evidence = await session.check();
-    if (evidence !== null && !evidence.met && !isUnlocked) return tellEvidence(desk, page, session, evidence);
+    if (evidence !== null && !evidence.met && !isUnlocked) return printEvidence(labContext, page, session, evidence);
     if (step.kind === "read") await session.markRead();
-    else if (evidence !== null && desk.context.globals.output === "text") tellEvidence(desk, page, session, evidence);
+    else if (evidence !== null && labContext.context.globals.output === "text")
+      printEvidence(labContext, page, session, evidence);
   }
   const goesOn = await session.next();
-  const text = goesOn ? `${stepPage(page, session)}\n${whatNext(page, session)}\n` : `${endText(desk, session)}\n`;
-  told(desk, text, stepData(page, session));
+  const text = goesOn
+    ? `${stepPage(page, session)}\n${describeNextAction(page, session)}\n`
+    : `${endText(labContext, session)}\n`;
+  printLabResult(labContext, text, stepData(page, session));
   return exitCodes.done;
 }
 
-export async function runPredict(desk: Desk): Promise<void> {
-  const session = currentSession(desk);
-  const answer = String(desk.input.args.answer);
-  if (!(await session.predict(answer))) throw noAnswer(answer, session);
-  const page = await pageOf(desk, session.lab);
-  const text = `${page.say("predicted", { answer })}\n${page.say("goOn")}\n`;
-  told(desk, text, { ...stepData(page, session), prediction: answer });
+export async function runPredict(labContext: LabContext): Promise<void> {
+  const session = getCurrentSession(labContext);
+  const answer = String(labContext.input.args.answer);
+  if (!(await session.predict(answer))) throw invalidAnswerError(answer, session);
+  const page = await loadPage(labContext, session.lab);
+  const text = `${page.t("predicted", { answer })}\n${page.t("goOn")}\n`;
+  printLabResult(labContext, text, { ...stepData(page, session), prediction: answer });
 }
 
-export async function runHint(desk: Desk): Promise<void> {
-  const session = currentSession(desk);
-  const page = await pageOf(desk, session.lab);
-  const hint = await session.hint();
+export async function runHint(labContext: LabContext): Promise<void> {
+  const session = getCurrentSession(labContext);
+  const page = await loadPage(labContext, session.lab);
+  const hint = await session.takeHint();
   const text = page.text.steps.get(session.step.id)?.hints[hint - 1] ?? "";
-  told(desk, hintLines(page, session, hint, hintsPerStep), { ...stepData(page, session), hint, text });
+  printLabResult(labContext, renderHint(page, session, hint, hintsPerStep), { ...stepData(page, session), hint, text });
 }
 
 /** Tells the student what to type now. */
-export function whatNext({ say }: Page, session: LabSession): string {
+export function describeNextAction({ t }: Page, session: LabSession): string {
   const { step } = session;
-  if (step.kind === "predict" && !session.isDone) return say("answer", { choices: (step.choices ?? []).join("|") });
-  return step.check === undefined || session.isDone ? say("goOn") : say("doIt");
+  if (step.kind === "predict" && !session.isDone) return t("answer", { choices: (step.choices ?? []).join("|") });
+  return step.check === undefined || session.isDone ? t("goOn") : t("doIt");
 }
 
-export function endText(desk: Desk, { lab }: LabSession): string {
-  const { say } = desk;
-  const number = unfinishedAfter(desk, lab.number)?.number;
-  const next = number === undefined ? say("last") : say("another", { number });
-  return `\n${say("finished", { number: lab.number })}\n${next}`;
+export function endText(labContext: LabContext, { lab }: LabSession): string {
+  const { t } = labContext;
+  const number = findNextUnfinishedLab(labContext, lab.number)?.number;
+  const next = number === undefined ? t("last") : t("another", { number });
+  return `\n${t("finished", { number: lab.number })}\n${next}`;
 }
 
 /** The student's position in the lab, for `-o json`. */
@@ -95,11 +109,11 @@ export function stepData(page: Page, session: LabSession) {
   };
 }
 
-function tellEvidence(desk: Desk, page: Page, session: LabSession, evidence: Evidence): number {
+function printEvidence(labContext: LabContext, page: Page, session: LabSession, evidence: Evidence): number {
   const { met } = evidence;
-  const after = met ? `${whyLines(page, session)}\n${page.say("goOn")}\n` : "";
+  const after = met ? `${renderExplanation(page, session)}\n${page.t("goOn")}\n` : "";
   const { prediction } = session;
-  told(desk, `${evidenceLines(page, evidence)}${after}`, {
+  printLabResult(labContext, `${renderEvidence(page, evidence)}${after}`, {
     ...stepData(page, session),
     type: "lab-check",
     ...evidence,
@@ -108,7 +122,7 @@ function tellEvidence(desk: Desk, page: Page, session: LabSession, evidence: Evi
   return met ? exitCodes.done : exitCodes.labNotMet;
 }
 
-function noAnswer(answer: string, { step }: LabSession): StormLabError {
+function invalidAnswerError(answer: string, { step }: LabSession): StormLabError {
   const choices = (step.choices ?? []).join(", ");
   return new StormLabError({
     code: "SL-LAB-ANSWER",

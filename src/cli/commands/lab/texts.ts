@@ -1,13 +1,13 @@
 /** The texts of the lab commands. The labs have texts of their own. */
-import { stepWords } from "../../../../labs/engine/index.ts";
+import { stepMessages } from "../../../../labs/engine/index.ts";
 import type { Catalogue } from "../../../language/index.ts";
 
-export type LabWord = keyof typeof labWords;
+export type LabMessageKey = keyof typeof labMessages;
 
-export const labWords = {
-  ...stepWords,
+export const labMessages = {
+  ...stepMessages,
   lab: { en: "Lab {number}: {title}", zh: "实验 {number}：{title}" },
-  place: { en: "step {step} of {steps}, {kind}", zh: "第 {step} 步，共 {steps} 步，{kind}" },
+  position: { en: "step {step} of {steps}, {kind}", zh: "第 {step} 步，共 {steps} 步，{kind}" },
   read: { en: "read", zh: "阅读" },
   do: { en: "do", zh: "动手" },
   predict: { en: "predict", zh: "预测" },

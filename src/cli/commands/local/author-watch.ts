@@ -3,12 +3,12 @@
  * these are shown as the author's, and do not damage the screen or the result.
  */
 import { exitCodes, type StormLabError } from "../../../base/index.ts";
-import { authorExit } from "../../../code/index.ts";
+import { userCodeExitError } from "../../../code/index.ts";
 import { uncaughtError } from "../../../worker/index.ts";
 import type { CommandContext } from "../../command.ts";
 import { renderError } from "../../render-error.ts";
 
-export class AuthorWatch<Run extends { fail(error: StormLabError): void }> {
+export class UserCodeGuard<Run extends { fail(error: StormLabError): void }> {
   /** Rejects with an error that came before there was a `run`. */
   readonly failed: Promise<never>;
   /** Once it is set, it gets the errors. */
@@ -34,7 +34,7 @@ export class AuthorWatch<Run extends { fail(error: StormLabError): void }> {
     });
     context.claimExit((exitCode) => {
       this.releasePrints();
-      const error = authorExit(exitCode);
+      const error = userCodeExitError(exitCode);
       ending(error);
       context.stderr.write(renderError(error, context.globals, context.stderr));
       return exitCodes.refused;

@@ -2,7 +2,7 @@
 import { startLoopWatchdog, type Timers } from "../../../base/index.ts";
 import { hangSecs } from "../../../local/index.ts";
 import type { Conf } from "../../../topology/index.ts";
-import { type Hang, hangError, hangFinder } from "../../../worker/index.ts";
+import { createHangDetector, type Hang, hangError } from "../../../worker/index.ts";
 import type { CommandContext } from "../../command.ts";
 import type { Screen } from "./screen.ts";
 
@@ -16,26 +16,26 @@ export function watchLocalRun(
   timers: Timers,
   conf: () => Conf | undefined,
 ): void {
-  const tell = (hang: Hang): void => {
+  const reportHang = (hang: Hang): void => {
     if (!hang.isFatal) {
       showHang(context, screen, hang);
       return;
     }
     const error = hangError(hang);
     screen.restore();
-    screen.error(error);
+    screen.printError(error);
     context.claimExit(null);
     process.exit(error.exitCode);
   };
-  const letInterrupt = (): void => {
-    leaveSignalsToSystem(timers);
+  const allowInterrupt = (): void => {
+    suspendSignalListeners(timers);
     screen.live?.restore();
   };
-  const find = hangFinder(hangSecs, tell, () => conf()?.["storm-lab.executor.hang.secs"]);
-  const findLong = hangFinder(interruptibleSecs, letInterrupt);
+  const find = createHangDetector(hangSecs, reportHang, () => conf()?.["storm-lab.executor.hang.secs"]);
+  const findLong = createHangDetector(interruptibleSecs, allowInterrupt);
   startLoopWatchdog((blockedSecs) => {
     find(blockedSecs);
-    if (blockedSecs >= hangSecs) letInterrupt();
+    if (blockedSecs >= hangSecs) allowInterrupt();
     // Components that are being closed get more time.
     else if (!context.interrupted.aborted) findLong(blockedSecs);
   });
@@ -46,7 +46,7 @@ export function showHang({ globals }: CommandContext, screen: Screen, { text }: 
 }
 
 /** Listeners of signals need the event loop. Without them a signal ends the process. They come back when the loop runs again. */
-function leaveSignalsToSystem(timers: Timers): void {
+function suspendSignalListeners(timers: Timers): void {
   for (const signal of ["SIGINT", "SIGTERM"] as const) {
     for (const listener of process.listeners(signal)) {
       process.off(signal, listener);

@@ -1,10 +1,10 @@
 /** Draws a table again and again in the same place on a terminal. Lines that are printed meanwhile scroll above it. */
-import { type Timer, type Timers, visibleText } from "../../../base/index.ts";
-import { cut } from "../../../language/index.ts";
+import { escapeControls, type Timer, type Timers } from "../../../base/index.ts";
+import { truncateLine } from "../../../language/index.ts";
 import type { TopologyReport } from "../../../local/index.ts";
 import type { Terminal } from "../../command.ts";
-import type { CommandSay } from "../texts.ts";
-import { type Components, componentTable, handled, resultLines } from "./report-text.ts";
+import type { CommandTranslator } from "../texts.ts";
+import { type Components, countHandled, renderComponentTable, renderResults } from "./report-text.ts";
 
 /** Drawing is slow, so lines that come fast are collected for this time and shown together. */
 const printMs = 50;
@@ -18,7 +18,7 @@ export interface LiveTableOptions {
   readonly name: string;
   /** The component ids in the order of the rows. */
   readonly flow: readonly string[];
-  readonly say: CommandSay;
+  readonly t: CommandTranslator;
 }
 
 export class LiveTable {
@@ -43,15 +43,15 @@ export class LiveTable {
   draw({ components, results }: TopologyReport, seconds: number): void {
     const { before } = this;
     const spanSeconds = Math.max(0.001, seconds - before.seconds);
-    const rateOf = (id: string) => (handled(components[id]) - handled(before.components[id])) / spanSeconds;
+    const getRate = (id: string) => (countHandled(components[id]) - countHandled(before.components[id])) / spanSeconds;
     this.before = { components, seconds };
-    this.show(this.table(components, rateOf, seconds), resultLines({ results }, this.options.say));
+    this.show(this.renderTable(components, getRate, seconds), renderResults({ results }, this.options.t));
   }
 
   /** The last table stays on the screen, with the mean rates of the whole run. */
   end({ components, results }: TopologyReport, seconds: number): void {
-    const rateOf = (id: string) => handled(components[id]) / Math.max(0.001, seconds);
-    this.show(this.table(components, rateOf, seconds), resultLines({ results }, this.options.say));
+    const getRate = (id: string) => countHandled(components[id]) / Math.max(0.001, seconds);
+    this.show(this.renderTable(components, getRate, seconds), renderResults({ results }, this.options.t));
     this.drawn = [];
     this.restore();
   }
@@ -71,16 +71,18 @@ export class LiveTable {
     this.options.terminal.write(`${this.rewind()}${text}${this.drawn.map((line) => `${line}\n`).join("")}`);
   }
 
-  private table(components: Components, rateOf: (id: string) => number, seconds: number): string[] {
-    const { flow, terminal, name, say } = this.options;
-    const rows = componentTable(components, flow, rateOf, terminal.columns, say);
-    return ["", `${visibleText(name)}  ${say("elapsed", { seconds: seconds.toFixed(1) })}`, ...rows, ""];
+  private renderTable(components: Components, rateOf: (id: string) => number, seconds: number): string[] {
+    const { flow, terminal, name, t } = this.options;
+    const rows = renderComponentTable(components, flow, rateOf, terminal.columns, t);
+    return ["", `${escapeControls(name)}  ${t("elapsed", { seconds: seconds.toFixed(1) })}`, ...rows, ""];
   }
 
   private show(above: readonly string[], below: readonly string[]): void {
     const { terminal } = this.options;
     // Lines that have scrolled off the screen cannot be replaced.
-    const lines = [...above, ...below].slice(0, terminal.rows - 1).map((line) => cut(line, terminal.columns - 1));
+    const lines = [...above, ...below]
+      .slice(0, terminal.rows - 1)
+      .map((line) => truncateLine(line, terminal.columns - 1));
     terminal.hideCursor();
     this.flush();
     terminal.write(`${this.rewind()}${lines.map((line) => `${line}\n`).join("")}`);

@@ -1,27 +1,27 @@
 /** Runs `storm-lab local APP.jar CLASS`: it shows the run of the program that `prepareLocalJar` returns. */
-import { type JavaProgram, javaOptions, prepareLocalJar } from "../../../java/local/index.ts";
+import { type JavaProgram, parseJavaOptions, prepareLocalJar } from "../../../java/local/index.ts";
 import type { CommandContext } from "../../command.ts";
-import { clusterHome } from "../cluster/place.ts";
+import { getClusterHome } from "../cluster/place.ts";
 import { printStormInstallEvent } from "../java-output.ts";
-import { type Load, runLocal } from "./run-local.ts";
+import { type RunLoader, runLocal } from "./run-local.ts";
 
 /** `argv` is the class with `main`, followed by its arguments. */
 export async function runLocalJar(context: CommandContext, jar: string, argv: readonly string[]): Promise<void> {
   let program: JavaProgram | null = null;
-  const load: Load = async (screen) => {
+  const load: RunLoader = async (screen) => {
     const runtime = context.openRuntime({ name: "local", level: "error", keepsFilesPrivate: true });
     const prepared = await prepareLocalJar(
-      { runtime, labHome: clusterHome(), onEvent: (event) => printStormInstallEvent(context, event) },
+      { runtime, labHome: getClusterHome(), onEvent: (event) => printStormInstallEvent(context, event) },
       {
         jar,
         argv,
         stormHome: process.env.STORM_HOME,
-        jvmOptions: javaOptions(process.env.STORM_JAR_JVM_OPTS),
+        jvmOptions: parseJavaOptions(process.env.STORM_JAR_JVM_OPTS),
         onOutput: screen.printed,
-        onOpenPort: (port) => screen.note(`! ${screen.say("opensZooKeeper", { port })}`),
+        onOpenPort: (port) => screen.printNote(`! ${screen.t("opensZooKeeper", { port })}`),
       },
     );
-    screen.note(screen.say("startsStorm", { program: prepared.mainClass }));
+    screen.printNote(screen.t("startsStorm", { program: prepared.mainClass }));
     program = prepared.program;
     return program.run();
   };

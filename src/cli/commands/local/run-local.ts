@@ -1,31 +1,31 @@
 /** Runs a topology and shows it: as a live table on a terminal, else as plain lines. With JSON output it prints one object at the end. */
 import {
-  interruption,
+  escapeControls,
   isSingleFile,
   isStormLabError,
+  quoteShellArg,
   type Runtime,
-  shellWord,
   type Timer,
-  visibleText,
+  waitForAbort,
 } from "../../../base/index.ts";
 import { type LocalRun, loadLocalRun, type ProgressOptions, runToCompletion } from "../../../local/index.ts";
-import { zeromqLinks } from "../../../transport/index.ts";
-import { catchPrints } from "../../author-output.ts";
+import { createZeromqLinks } from "../../../transport/index.ts";
+import { captureOutput } from "../../author-output.ts";
 import type { CommandContext } from "../../command.ts";
-import type { CommandSay } from "../texts.ts";
-import { AuthorWatch } from "./author-watch.ts";
+import type { CommandTranslator } from "../texts.ts";
+import { UserCodeGuard } from "./author-watch.ts";
 import { showHang, watchLocalRun } from "./blocked-loop.ts";
-import { progressLine } from "./report-text.ts";
+import { renderProgress } from "./report-text.ts";
 import { endRun, Screen } from "./screen.ts";
 
-export interface LocalWords {
+export interface LocalArgs {
   readonly file: string;
   readonly args: readonly string[];
   readonly workers: number;
 }
 
 /** Starts what runs. Null: it has already ended. */
-export type Load = (screen: Screen, runtime: Runtime) => Promise<LocalRun | null>;
+export type RunLoader = (screen: Screen, runtime: Runtime) => Promise<LocalRun | null>;
 
 const redrawMs = 500;
 /** How often results are read, since they may be large. */
@@ -36,34 +36,38 @@ const slowMs = 5000;
 const slowJavaMs = 20_000;
 
 /** `load`: for programs that are no topology files. */
-export async function runLocal(context: CommandContext, words: LocalWords, load?: Load): Promise<void> {
-  const runtime = context.openRuntime({ name: "local", ...(words.workers > 1 ? { links: zeromqLinks() } : {}) });
+export async function runLocal(context: CommandContext, localArgs: LocalArgs, load?: RunLoader): Promise<void> {
+  const runtime = context.openRuntime({
+    name: "local",
+    ...(localArgs.workers > 1 ? { links: createZeromqLinks() } : {}),
+  });
   const screen = new Screen(context, runtime.timers);
-  const author = new AuthorWatch<LocalRun>(context, () => screen.restore());
+  const userCodeGuard = new UserCodeGuard<LocalRun>(context, () => screen.restore());
   const { globals, stdout } = context;
-  if (globals.output !== "text" || stdout.interactive) author.releasePrints = catchPrints(process, screen.printed);
-  if (load === undefined) watchLocalRun(context, screen, runtime.timers, () => author.run?.conf);
-  const patienceMs = load === undefined ? slowMs : slowJavaMs;
-  const slow = tellWhenSlow(runtime, screen, patienceMs, () => screen.say("toBeLoaded", { file: words.file }));
+  if (globals.output !== "text" || stdout.interactive)
+    userCodeGuard.releasePrints = captureOutput(process, screen.printed);
+  if (load === undefined) watchLocalRun(context, screen, runtime.timers, () => userCodeGuard.run?.conf);
+  const slowAfterMs = load === undefined ? slowMs : slowJavaMs;
+  const slow = warnWhenSlow(runtime, screen, slowAfterMs, () => screen.t("toBeLoaded", { file: localArgs.file }));
   // The module's top-level code may wait for something that never comes. Without this timer, Node would then end the process.
   const alive = runtime.timers.every(slowMs, () => {});
   try {
     const run = await Promise.race([
-      (load ?? loadFile(context, words))(screen, runtime),
-      author.failed,
-      interruption(context.interrupted).then(() => null),
+      (load ?? loadFile(context, localArgs))(screen, runtime),
+      userCodeGuard.failed,
+      waitForAbort(context.interrupted).then(() => null),
     ]);
     if (run === null) {
-      if (context.interrupted.aborted) screen.note(screen.say("stoppedBeforeLoaded"));
+      if (context.interrupted.aborted) screen.printNote(screen.t("stoppedBeforeLoaded"));
       return;
     }
     slow.cancel();
-    author.run = run;
+    userCodeGuard.run = run;
     run.completed.catch(() => {
-      author.hasFailed = true;
+      userCodeGuard.hasFailed = true;
     });
     screen.begin(run);
-    await runToItsEnd(context, { runtime, run, screen, words });
+    await runToItsEnd(context, { runtime, run, screen, localArgs });
   } catch (error) {
     // The program has already run its topology itself.
     if (isStormLabError(error, "SL-PROGRAM-RAN-ITSELF")) return;
@@ -71,34 +75,34 @@ export async function runLocal(context: CommandContext, words: LocalWords, load?
   } finally {
     slow.cancel();
     alive.cancel();
-    author.release();
+    userCodeGuard.release();
   }
 }
 
-function loadFile(context: CommandContext, words: LocalWords): Load {
+function loadFile(context: CommandContext, localArgs: LocalArgs): RunLoader {
   return (screen, runtime) =>
     loadLocalRun({
       runtime,
-      ...words,
+      ...localArgs,
       workerCommand: "local-worker",
-      onError: (error) => screen.error(error),
+      onError: (error) => screen.printError(error),
       onOutput: screen.printed,
       onHang: (hang) => showHang(context, screen, hang),
     });
 }
 
-interface Scene {
+interface LocalRunContext {
   readonly runtime: Runtime;
   readonly run: LocalRun;
   readonly screen: Screen;
-  readonly words: LocalWords;
+  readonly localArgs: LocalArgs;
 }
 
-async function runToItsEnd(context: CommandContext, scene: Scene): Promise<void> {
+async function runToItsEnd(context: CommandContext, scene: LocalRunContext): Promise<void> {
   const { globals, interrupted } = context;
-  const { runtime, run, screen, words } = scene;
-  const slow = tellWhenSlow(runtime, screen, slowMs, () => screen.say("toOpen", { components: run.awaited() }));
-  void interruption(interrupted).then(() => slow.cancel());
+  const { runtime, run, screen, localArgs } = scene;
+  const slow = warnWhenSlow(runtime, screen, slowMs, () => screen.t("toOpen", { components: run.describePending() }));
+  void waitForAbort(interrupted).then(() => slow.cancel());
   const abandon = () => {
     slow.cancel();
     screen.restore();
@@ -110,14 +114,14 @@ async function runToItsEnd(context: CommandContext, scene: Scene): Promise<void>
     onFailure: abandon,
   });
   try {
-    if (report === null) screen.note(screen.say("stoppedBeforeOpen", { seconds: seconds.toFixed(1) }));
+    if (report === null) screen.printNote(screen.t("stoppedBeforeOpen", { seconds: seconds.toFixed(1) }));
     else {
-      const last = lastLines(words, run, seconds, interrupted.aborted, screen.say);
+      const last = renderSummary(localArgs, run, seconds, interrupted.aborted, screen.t);
       endRun(context, { live: screen.live, flow: run.flow }, report, seconds, last);
     }
     if (closeError === null) return;
     // After an interruption, errors of the command are not shown. This one is the author's, so it is shown here.
-    if (interrupted.aborted) screen.error(closeError);
+    if (interrupted.aborted) screen.printError(closeError);
     throw closeError;
   } catch (error) {
     abandon();
@@ -125,9 +129,9 @@ async function runToItsEnd(context: CommandContext, scene: Scene): Promise<void>
   }
 }
 
-function tellWhenSlow(runtime: Runtime, screen: Screen, afterMs: number, what: () => string): Timer {
+function warnWhenSlow(runtime: Runtime, screen: Screen, afterMs: number, what: () => string): Timer {
   return runtime.timers.after(afterMs, () =>
-    screen.note(`! ${screen.say("stillWaiting", { seconds: afterMs / 1000, what: visibleText(what()) })}`),
+    screen.printNote(`! ${screen.t("stillWaiting", { seconds: afterMs / 1000, what: escapeControls(what()) })}`),
   );
 }
 
@@ -142,31 +146,37 @@ function showProgress({ flow }: LocalRun, screen: Screen): ProgressOptions {
   return {
     intervalMs: plainLineMs,
     resultsIntervalMs: null,
-    onProgress: ({ components }, seconds) => screen.note(progressLine(components, flow, seconds, screen.say)),
+    onProgress: ({ components }, seconds) => screen.printNote(renderProgress(components, flow, seconds, screen.t)),
   };
 }
 
-function lastLines(words: LocalWords, run: LocalRun, seconds: number, isStopped: boolean, say: CommandSay): string[] {
-  const lines = [say(isStopped ? "stoppedAfter" : "doneIn", { seconds: seconds.toFixed(1) }), ""];
+function renderSummary(
+  localArgs: LocalArgs,
+  run: LocalRun,
+  seconds: number,
+  isStopped: boolean,
+  t: CommandTranslator,
+): string[] {
+  const lines = [t(isStopped ? "stoppedAfter" : "doneIn", { seconds: seconds.toFixed(1) }), ""];
   if (isStopped) return lines;
-  if (run.hasOwnCluster === true) return [...lines, say("ownCluster")];
+  if (run.hasOwnCluster === true) return [...lines, t("ownCluster")];
   return [
     ...lines,
-    `${say("next")}:`,
-    ...nextCommands(words, say).flatMap(([what, command]) => [`  ${what}`, `    ${command}`]),
+    `${t("next")}:`,
+    ...nextCommands(localArgs, t).flatMap(([what, command]) => [`  ${what}`, `    ${command}`]),
   ];
 }
 
-function nextCommands({ file, args, workers }: LocalWords, say: CommandSay): Array<readonly [string, string]> {
-  const program = isSingleFile() ? shellWord(process.execPath) : "npx storm-lab";
-  const line = [file, ...args].map(shellWord).join(" ");
-  if (file.endsWith(".jar")) return [[say("onCluster"), `${program} up && ${program} submit ${line}`]];
+function nextCommands({ file, args, workers }: LocalArgs, t: CommandTranslator): Array<readonly [string, string]> {
+  const program = isSingleFile() ? quoteShellArg(process.execPath) : "npx storm-lab";
+  const line = [file, ...args].map(quoteShellArg).join(" ");
+  if (file.endsWith(".jar")) return [[t("onCluster"), `${program} up && ${program} submit ${line}`]];
   const again = `${program} local ${line}`;
   const next: Array<readonly [string, string]> = [];
-  if (workers === 1) next.push([say("inWorkers"), `${again} --workers 2`]);
-  next.push([say("asJson"), `${again} --output json`]);
+  if (workers === 1) next.push([t("inWorkers"), `${again} --workers 2`]);
+  next.push([t("asJson"), `${again} --output json`]);
   const starter = file.replace(/(?<=^|\/)solution(?=\/topology\.ts$)/, "starter");
   // The tutorial's version runs with its own short text, since it prints too much for a long one.
-  if (starter !== file) next.push([say("tutorials"), `${program} local ${shellWord(starter)}`]);
+  if (starter !== file) next.push([t("tutorials"), `${program} local ${quoteShellArg(starter)}`]);
   return next;
 }

@@ -1,11 +1,11 @@
 /** Prints the lines of a run: above the live table, to standard output, or to standard error if standard output is for JSON. */
-import { type StormLabError, type Timers, visiblePrint, visibleText } from "../../../base/index.ts";
+import { escapeControls, type StormLabError, sanitizeOutputLine, type Timers } from "../../../base/index.ts";
 import type { LocalRun, TopologyReport } from "../../../local/index.ts";
 import type { CommandContext } from "../../command.ts";
 import { renderError } from "../../render-error.ts";
-import { type CommandSay, commandSay } from "../texts.ts";
+import { type CommandTranslator, getCommandTranslator } from "../texts.ts";
 import { LiveTable } from "./live-table.ts";
-import { componentTable, handled, metricLines, resultLines } from "./report-text.ts";
+import { countHandled, renderComponentTable, renderMetrics, renderResults } from "./report-text.ts";
 
 /** The same reported error is shown at most this often. */
 const sameErrorMax = 3;
@@ -14,27 +14,26 @@ export class Screen {
   private readonly context: CommandContext;
   private readonly timers: Timers;
   private readonly seen = new Map<string, number>();
-  readonly say: CommandSay;
+  readonly t: CommandTranslator;
   live: LiveTable | null = null;
 
   constructor(context: CommandContext, timers: Timers) {
     this.context = context;
     this.timers = timers;
-    this.say = commandSay(context);
+    this.t = getCommandTranslator(context);
   }
 
   begin(run: LocalRun): void {
     const { globals, stdout } = this.context;
-    for (const warning of run.warnings) this.note(`! ${visibleText(warning)}`);
+    for (const warning of run.warnings) this.printNote(`! ${escapeControls(warning)}`);
     if (globals.output !== "text") return;
     const { name, flow, workers } = run;
-    this.note(this.say(workers === 1 ? "runsHere" : "runsInWorkers", { name: visibleText(name), workers }));
-    if (stdout.interactive)
-      this.live = new LiveTable({ terminal: stdout, timers: this.timers, name, flow, say: this.say });
+    this.printNote(this.t(workers === 1 ? "runsHere" : "runsInWorkers", { name: escapeControls(name), workers }));
+    if (stdout.interactive) this.live = new LiveTable({ terminal: stdout, timers: this.timers, name, flow, t: this.t });
   }
 
   /** Prints a line of storm-lab itself. */
-  note(line: string): void {
+  printNote(line: string): void {
     const { globals, stdout, stderr } = this.context;
     if (this.live !== null) this.live.print(`${line}\n`);
     else (globals.output === "text" ? stdout : stderr).write(`${line}\n`);
@@ -44,11 +43,11 @@ export class Screen {
   printed = (stream: "stdout" | "stderr", line: string): void => {
     const { globals, stdout, stderr } = this.context;
     const to = stream === "stdout" && globals.output === "text" ? stdout : stderr;
-    if (this.live !== null) this.live.print(`${visiblePrint(line)}\n`);
-    else to.write(`${to.interactive ? visiblePrint(line) : line}\n`);
+    if (this.live !== null) this.live.print(`${sanitizeOutputLine(line)}\n`);
+    else to.write(`${to.interactive ? sanitizeOutputLine(line) : line}\n`);
   };
 
-  error(error: StormLabError): void {
+  printError(error: StormLabError): void {
     const { globals, stderr } = this.context;
     const count = (this.seen.get(error.message) ?? 0) + 1;
     this.seen.set(error.message, count);
@@ -77,15 +76,15 @@ export function endRun(
     context.stdout.write(`${JSON.stringify({ ...results, components, seconds: Number(seconds.toFixed(3)) })}\n`);
     return;
   }
-  const say = commandSay(context);
-  const lines = [...metricLines(components, flow, say), ...lastLines];
-  const rateOf = (id: string) => handled(components[id]) / Math.max(0.001, seconds);
+  const t = getCommandTranslator(context);
+  const lines = [...renderMetrics(components, flow, t), ...lastLines];
+  const getRate = (id: string) => countHandled(components[id]) / Math.max(0.001, seconds);
   if (live !== null) live.end(report, seconds);
   else
     lines.unshift(
-      ...componentTable(components, flow, rateOf, context.stdout.columns, say),
+      ...renderComponentTable(components, flow, getRate, context.stdout.columns, t),
       "",
-      ...resultLines(report, say),
+      ...renderResults(report, t),
     );
   context.stdout.write(`${lines.join("\n")}\n`);
 }

@@ -1,5 +1,5 @@
 /** Finds out what a key means to a person who steps through a simulated world. This code is pure. */
-import { type Choice, choiceText, type Verb } from "../choice.ts";
+import { type Choice, formatChoice, type Verb } from "../choice.ts";
 
 /** The keys for faults, in the order in which they are shown. */
 export const faultKeys = {
@@ -10,29 +10,29 @@ export const faultKeys = {
   h: "heal",
 } as const satisfies Readonly<Record<string, Verb>>;
 
-export type Meaning =
+export type KeyAction =
   | { readonly does: "take"; readonly choice: string }
   /** The key has several possible targets, so a number must choose one. */
   | { readonly does: "ask"; readonly verb: Verb }
   | { readonly does: "back" | "quit" | "nothing" };
 
-/** `asked` is the question that the last key has led to. */
-export function meaningOf(key: string, possible: readonly Choice[], asked: Verb | null): Meaning {
-  if (/^[1-9]$/.test(key)) return take(ofVerb(possible, asked ?? "deliver")[Number(key) - 1]);
-  if (asked !== null) return { does: "nothing" };
+/** `pendingVerb` is the question that the last key has led to. */
+export function interpretKey(key: string, possible: readonly Choice[], pendingVerb: Verb | null): KeyAction {
+  if (/^[1-9]$/.test(key)) return take(filterByVerb(possible, pendingVerb ?? "deliver")[Number(key) - 1]);
+  if (pendingVerb !== null) return { does: "nothing" };
   if (key === "next") return take(possible[0]);
-  if (key === "w") return take(ofVerb(possible, "wait")[0]);
+  if (key === "w") return take(filterByVerb(possible, "wait")[0]);
   if (key === "b") return { does: "back" };
   if (key === "q") return { does: "quit" };
   const verb = Object.hasOwn(faultKeys, key) ? faultKeys[key as keyof typeof faultKeys] : null;
-  const choices = verb === null ? [] : ofVerb(possible, verb);
+  const choices = verb === null ? [] : filterByVerb(possible, verb);
   return verb !== null && choices.length > 1 ? { does: "ask", verb } : take(choices[0]);
 }
 
-export function ofVerb(choices: readonly Choice[], verb: Verb): readonly Choice[] {
+export function filterByVerb(choices: readonly Choice[], verb: Verb): readonly Choice[] {
   return choices.filter((choice) => choice.verb === verb);
 }
 
-function take(choice: Choice | undefined): Meaning {
-  return choice === undefined ? { does: "nothing" } : { does: "take", choice: choiceText(choice) };
+function take(choice: Choice | undefined): KeyAction {
+  return choice === undefined ? { does: "nothing" } : { does: "take", choice: formatChoice(choice) };
 }

@@ -1,9 +1,9 @@
 /** The texts of stepped worlds. */
 import type { Catalogue } from "../../../language/index.ts";
 
-export type StepWord = keyof typeof stepWords;
+export type SteppingKey = keyof typeof steppingMessages;
 
-export const stepWords = {
+export const steppingMessages = {
   election: { en: "Three ZooKeeper servers elect a leader", zh: "三个 ZooKeeper 服务器选举 leader" },
   ack: { en: "One sentence, and the acks of its tuples", zh: "一个句子，以及它的 tuple 的 ack" },
   place: { en: "seed {seed} · step {step}", zh: "种子 {seed} · 第 {step} 步" },

@@ -2,22 +2,22 @@
 import type { clusterSummaryShape, nimbusSummaryShape, ShapeType } from "../../../client/ui-api/index.ts";
 import { stormVersion } from "../../../state/index.ts";
 import type { ClusterSummary } from "../../../wire/thrift/index.ts";
-import type { ApiWorld } from "../api-world.ts";
-import { decimals, genericText, uptimeText } from "../pretty.ts";
-import { capacityOf } from "./supervisors.ts";
-import { linksElsewhere } from "./topology-page.ts";
+import type { ApiContext } from "../api-world.ts";
+import { formatDecimals, formatGenericResources, formatUptime } from "../pretty.ts";
+import { getCapacity } from "./supervisors.ts";
+import { getExternalLinks } from "./topology-page.ts";
 
-export function clusterSummary(
+export function buildClusterSummary(
   { supervisors, topologies }: ClusterSummary,
-  { displaysResources, conf }: ApiWorld,
+  { displaysResources, conf }: ApiContext,
 ): ShapeType<typeof clusterSummaryShape> {
   const slotsTotal = sum(supervisors, ({ num_workers }) => num_workers);
   const slotsUsed = sum(supervisors, ({ num_used_workers }) => num_used_workers);
-  const totalMem = sum(supervisors, (each) => capacityOf(each).mem);
-  const totalCpu = sum(supervisors, (each) => capacityOf(each).cpu);
+  const totalMem = sum(supervisors, (each) => getCapacity(each).mem);
+  const totalCpu = sum(supervisors, (each) => getCapacity(each).cpu);
   const usedMem = sum(supervisors, ({ used_mem = 0 }) => used_mem);
   const usedCpu = sum(supervisors, ({ used_cpu = 0 }) => used_cpu);
-  const total = summed(supervisors.map(({ total_resources: each }) => each));
+  const total = sumResources(supervisors.map(({ total_resources: each }) => each));
   return {
     user: null,
     stormVersion,
@@ -36,15 +36,18 @@ export function clusterSummary(
     availCpu: totalCpu - usedCpu,
     fragmentedMem: sum(supervisors, ({ fragmented_mem = 0 }) => fragmented_mem),
     fragmentedCpu: sum(supervisors, ({ fragmented_cpu = 0 }) => fragmented_cpu),
-    memAssignedPercentUtil: percent(usedMem, totalMem),
-    cpuAssignedPercentUtil: percent(usedCpu, totalCpu),
-    availGenerics: genericText(total, summed(supervisors.map(({ used_generic_resources: used }) => used))),
-    totalGenerics: genericText(total),
-    ...linksElsewhere(conf),
+    memAssignedPercentUtil: formatPercent(usedMem, totalMem),
+    cpuAssignedPercentUtil: formatPercent(usedCpu, totalCpu),
+    availGenerics: formatGenericResources(
+      total,
+      sumResources(supervisors.map(({ used_generic_resources: used }) => used)),
+    ),
+    totalGenerics: formatGenericResources(total),
+    ...getExternalLinks(conf),
   };
 }
 
-function summed(all: readonly (ReadonlyMap<string, number> | undefined)[]): Map<string, number> {
+function sumResources(all: readonly (ReadonlyMap<string, number> | undefined)[]): Map<string, number> {
   const total = new Map<string, number>();
   for (const [name, amount] of all.flatMap((each) => [...(each ?? [])]))
     total.set(name, (total.get(name) ?? 0) + amount);
@@ -52,14 +55,14 @@ function summed(all: readonly (ReadonlyMap<string, number> | undefined)[]): Map<
 }
 
 /** Also lists seeds that do not run. A seed with this machine's own address never counts as missing, as in Storm. */
-export function nimbusSummary(
+export function buildNimbusSummary(
   { nimbuses }: ClusterSummary,
-  { conf, links }: ApiWorld,
+  { conf, links }: ApiContext,
 ): ShapeType<typeof nimbusSummaryShape> {
   const there = new Set(nimbuses.map(({ host, port }) => `${host}:${port}`));
-  const port = conf.number("nimbus.thrift.port");
+  const port = conf.getNumber("nimbus.thrift.port");
   const offline = conf
-    .texts("nimbus.seeds")
+    .getStrings("nimbus.seeds")
     .filter((host) => !/^localhost$|^127\.0\.0\.1$|^::1$/.test(host) && !there.has(`${host}:${port}`));
   return {
     nimbuses: [
@@ -69,8 +72,8 @@ export function nimbusSummary(
         status: each.isLeader ? ("Leader" as const) : ("Not a Leader" as const),
         version: each.version,
         nimbusUpTimeSeconds: each.uptime_secs,
-        nimbusUpTime: uptimeText(each.uptime_secs),
-        nimbusLogLink: links.nimbus(each.host),
+        nimbusUpTime: formatUptime(each.uptime_secs),
+        nimbusLogLink: links.getNimbusLink(each.host),
       })),
       ...offline.map((host) => ({
         host,
@@ -79,7 +82,7 @@ export function nimbusSummary(
         version: notApplicable,
         nimbusUpTimeSeconds: notApplicable,
         nimbusUpTime: notApplicable,
-        nimbusLogLink: links.nimbus(host),
+        nimbusLogLink: links.getNimbusLink(host),
       })),
     ],
   };
@@ -87,8 +90,8 @@ export function nimbusSummary(
 
 const notApplicable = "Not applicable";
 
-function percent(used: number, total: number): string {
-  return total > 0 ? decimals((used * 100) / total) : "0.0";
+function formatPercent(used: number, total: number): string {
+  return total > 0 ? formatDecimals((used * 100) / total) : "0.0";
 }
 
 function sum<T>(all: readonly T[], of: (each: T) => number): number {

@@ -1,5 +1,5 @@
 /** Makes the answer of `topology/{id}/component/{component}`. Source of every field: UIHelpers of Storm 2.8. */
-import { urlEncoded } from "../../../base/index.ts";
+import { urlEncode } from "../../../base/index.ts";
 import type { componentPageShape, ShapeType } from "../../../client/ui-api/index.ts";
 import type {
   ComponentAggregateStats,
@@ -9,93 +9,93 @@ import type {
   GlobalStreamId,
   ProfileRequest,
 } from "../../../wire/thrift/index.ts";
-import type { ApiWorld } from "../api-world.ts";
-import { decimals, genericText, uptimeText, windowText } from "../pretty.ts";
-import { boltNumbers, commonNumbers, requestedOf, usualSamplingPct } from "./topology-page.ts";
+import type { ApiContext } from "../api-world.ts";
+import { formatDecimals, formatGenericResources, formatUptime, formatWindow } from "../pretty.ts";
+import { toBoltNumbers, toCommonNumbers, toRequestedResources, usualSamplingPct } from "./topology-page.ts";
 
 export type ComponentPage = ShapeType<typeof componentPageShape>;
 
-export function componentPage(
+export function buildComponentPage(
   page: ComponentPageInfo,
-  asked: { readonly id: string; readonly component: string; readonly window: string },
+  request: { readonly id: string; readonly component: string; readonly window: string },
   profiles: readonly ProfileRequest[],
-  world: ApiWorld,
+  world: ApiContext,
 ): ComponentPage {
-  const { id, component, window } = asked;
+  const { id, component, window } = request;
   const { debug_options: debug, eventlog_host: host, eventlog_port: port } = page;
-  const stats = page.component_type === "SPOUT" ? spoutPart(page, id, world) : boltPart(page, id, world);
+  const stats = page.component_type === "SPOUT" ? buildSpoutPart(page, id, world) : buildBoltPart(page, id, world);
   return {
     user: null,
     id: component,
-    encodedId: urlEncoded(component),
+    encodedId: urlEncode(component),
     name: page.topology_name ?? "",
     componentType: page.component_type === "SPOUT" ? "spout" : "bolt",
     executors: page.num_executors ?? 0,
     tasks: page.num_tasks ?? 0,
-    ...requestedOf(page.resources_map),
-    requestedGenericResources: genericText(page.resources_map),
+    ...toRequestedResources(page.resources_map),
+    requestedGenericResources: formatGenericResources(page.resources_map),
     schedulerDisplayResource: world.displaysResources,
     topologyId: id,
     topologyStatus: page.topology_status ?? "",
-    encodedTopologyId: urlEncoded(id),
+    encodedTopologyId: urlEncode(id),
     window,
-    windowHint: windowText(window),
+    windowHint: formatWindow(window),
     ...stats,
-    componentErrors: errorsOf(page.errors ?? [], id, world),
+    componentErrors: toErrors(page.errors ?? [], id, world),
     debug: debug?.enable ?? false,
     samplingPct: debug?.samplingpct ?? usualSamplingPct,
-    ...(host === undefined || port === undefined ? {} : { eventLogLink: world.links.events(host, port, id) }),
+    ...(host === undefined || port === undefined ? {} : { eventLogLink: world.links.getEventLogLink(host, port, id) }),
     profilingAndDebuggingCapable: true,
-    profileActionEnabled: world.conf.flag("worker.profiler.enabled"),
-    profilerActive: profiles.map((request) => profileOf(request, id, world)),
+    profileActionEnabled: world.conf.getBoolean("worker.profiler.enabled"),
+    profilerActive: profiles.map((request) => toProfileAction(request, id, world)),
   };
 }
 
-function spoutPart(page: ComponentPageInfo, id: string, world: ApiWorld) {
+function buildSpoutPart(page: ComponentPageInfo, id: string, world: ApiContext) {
   return {
     spoutSummary: [...(page.window_to_stats ?? [])].map(([window, stats]) => ({
       window,
-      windowPretty: windowText(window),
-      ...commonNumbers(stats.common_stats),
+      windowPretty: formatWindow(window),
+      ...toCommonNumbers(stats.common_stats),
       // Storm's UI answers a number only here.
       completeLatency: stats.specific_stats?.spout?.complete_latency_ms ?? 0,
       lastError: stats.last_error?.error ?? "",
     })),
     outputStats: [...(page.sid_to_output_stats ?? [])].map(([stream, stats]) => ({
       stream,
-      ...commonNumbers(stats.common_stats),
+      ...toCommonNumbers(stats.common_stats),
       completeLatency: completeLatency(stats),
     })),
     executorStats: (page.exec_stats ?? []).flatMap((each) =>
-      executorOf(each, id, world, (stats) => ({ completeLatency: completeLatency(stats) })),
+      toExecutorStats(each, id, world, (stats) => ({ completeLatency: completeLatency(stats) })),
     ),
   };
 }
 
-function boltPart(page: ComponentPageInfo, id: string, world: ApiWorld) {
+function buildBoltPart(page: ComponentPageInfo, id: string, world: ApiContext) {
   return {
     boltStats: [...(page.window_to_stats ?? [])].map(([window, stats]) => ({
       window,
-      windowPretty: windowText(window),
-      ...commonNumbers(stats.common_stats),
-      ...boltNumbers(stats),
+      windowPretty: formatWindow(window),
+      ...toCommonNumbers(stats.common_stats),
+      ...toBoltNumbers(stats),
     })),
-    inputStats: (page.gsid_to_input_stats ?? []).map(([input, stats]) => inputOf(input, stats)),
+    inputStats: (page.gsid_to_input_stats ?? []).map(([input, stats]) => toInputStats(input, stats)),
     outputStats: [...(page.sid_to_output_stats ?? [])].map(([stream, { common_stats: common }]) => ({
       stream,
       emitted: common?.emitted ?? 0,
       transferred: common?.transferred ?? 0,
     })),
-    executorStats: (page.exec_stats ?? []).flatMap((each) => executorOf(each, id, world, boltNumbers)),
+    executorStats: (page.exec_stats ?? []).flatMap((each) => toExecutorStats(each, id, world, toBoltNumbers)),
   };
 }
 
-function inputOf({ componentId, streamId }: GlobalStreamId, stats: ComponentAggregateStats) {
-  const { executeLatency, processLatency, executed } = boltNumbers(stats);
-  const { acked, failed } = commonNumbers(stats.common_stats);
+function toInputStats({ componentId, streamId }: GlobalStreamId, stats: ComponentAggregateStats) {
+  const { executeLatency, processLatency, executed } = toBoltNumbers(stats);
+  const { acked, failed } = toCommonNumbers(stats.common_stats);
   return {
     component: componentId,
-    encodedComponentId: urlEncoded(componentId),
+    encodedComponentId: urlEncode(componentId),
     stream: streamId,
     executeLatency,
     processLatency,
@@ -105,10 +105,10 @@ function inputOf({ componentId, streamId }: GlobalStreamId, stats: ComponentAggr
   };
 }
 
-function executorOf<T extends object>(
+function toExecutorStats<T extends object>(
   { exec_summary: summary, stats = {} }: ExecutorAggregateStats,
   topologyId: string,
-  { links }: ApiWorld,
+  { links }: ApiContext,
   numbers: (stats: ComponentAggregateStats) => T,
 ) {
   if (summary === undefined) return [];
@@ -117,20 +117,20 @@ function executorOf<T extends object>(
   return [
     {
       id,
-      encodedId: urlEncoded(id),
-      uptime: uptimeText(uptimeSeconds),
+      encodedId: urlEncode(id),
+      uptime: formatUptime(uptimeSeconds),
       uptimeSeconds,
       host,
       port,
-      ...commonNumbers(stats.common_stats),
+      ...toCommonNumbers(stats.common_stats),
       ...numbers(stats),
-      workerLogLink: links.worker(host, port, topologyId),
+      workerLogLink: links.getWorkerLink(host, port, topologyId),
     },
   ];
 }
 
 /** Oldest first. */
-function errorsOf(errors: readonly ErrorInfo[], id: string, { links, nowMs }: ApiWorld) {
+function toErrors(errors: readonly ErrorInfo[], id: string, { links, nowMs }: ApiContext) {
   return [...errors]
     .sort((a, b) => a.error_time_secs - b.error_time_secs)
     .map(({ error, error_time_secs: secs, host = "", port }) => ({
@@ -139,20 +139,24 @@ function errorsOf(errors: readonly ErrorInfo[], id: string, { links, nowMs }: Ap
       errorHost: host,
       errorPort: port ?? null,
       errorLapsedSecs: Math.max(0, Math.floor(nowMs() / 1000) - secs),
-      errorWorkerLogLink: host === "" || port === undefined ? "" : links.worker(host, port, id),
+      errorWorkerLogLink: host === "" || port === undefined ? "" : links.getWorkerLink(host, port, id),
     }));
 }
 
-function profileOf({ nodeInfo, time_stamp: until = 0 }: ProfileRequest, id: string, { links, nowMs }: ApiWorld) {
+function toProfileAction(
+  { nodeInfo, time_stamp: until = 0 }: ProfileRequest,
+  id: string,
+  { links, nowMs }: ApiContext,
+) {
   const [port = 0] = nodeInfo.port;
   return {
     host: nodeInfo.node,
     port: `${port}`,
-    dumplink: links.dumps(nodeInfo.node, port, id),
+    dumplink: links.getDumpsLink(nodeInfo.node, port, id),
     timestamp: nowMs() - until,
   };
 }
 
 function completeLatency({ specific_stats: specific }: ComponentAggregateStats): string {
-  return decimals(specific?.spout?.complete_latency_ms ?? 0);
+  return formatDecimals(specific?.spout?.complete_latency_ms ?? 0);
 }

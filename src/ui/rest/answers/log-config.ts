@@ -18,7 +18,7 @@ export function logConfig({ named_logger_level: levels }: LogConfig): ShapeType<
   return { namedLoggerLevels: Object.fromEntries(named) };
 }
 
-export function wantedLogConfig({ namedLoggerLevels }: ShapeType<typeof logConfigWantedShape>): LogConfig {
+export function toLogConfig({ namedLoggerLevels }: ShapeType<typeof logConfigWantedShape>): LogConfig {
   const named = Object.entries(namedLoggerLevels).map(([logger, { target_level: target, timeout }]) => {
     const level: LogLevel =
       target === null || target === undefined

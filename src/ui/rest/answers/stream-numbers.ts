@@ -28,32 +28,32 @@ export function streamNumbers(executors: readonly ExecutorSummary[], window: str
   const spouts = stats.flatMap(({ specific }) => specific.spout ?? []);
   const bolts = stats.flatMap(({ specific }) => specific.bolt ?? []);
   const spoutAcked = spouts.map(({ acked }) => acked.get(window) ?? new Map<string, number>());
-  const acked = bolts.map((each) => byInput(each.acked.get(window)));
-  const executed = bolts.map((each) => byInput(each.executed.get(window)));
+  const acked = bolts.map((each) => keyByInput(each.acked.get(window)));
+  const executed = bolts.map((each) => keyByInput(each.executed.get(window)));
   return {
-    emitted: sums(stats.map(({ emitted }) => emitted.get(window) ?? new Map())),
-    transferred: sums(stats.map(({ transferred }) => transferred.get(window) ?? new Map())),
+    emitted: sumByKey(stats.map(({ emitted }) => emitted.get(window) ?? new Map())),
+    transferred: sumByKey(stats.map(({ transferred }) => transferred.get(window) ?? new Map())),
     spout: {
-      acked: sums(spoutAcked),
-      failed: sums(spouts.map(({ failed }) => failed.get(window) ?? new Map())),
-      completeMs: averages(
+      acked: sumByKey(spoutAcked),
+      failed: sumByKey(spouts.map(({ failed }) => failed.get(window) ?? new Map())),
+      completeMs: averageByKey(
         spouts.map((each) => each.complete_ms_avg.get(window) ?? new Map()),
         spoutAcked,
       ),
     },
     bolt: {
-      acked: inputs(sums(acked)),
-      failed: inputs(sums(bolts.map(({ failed }) => byInput(failed.get(window))))),
-      executed: inputs(sums(executed)),
-      processMs: inputs(
-        averages(
-          bolts.map((each) => byInput(each.process_ms_avg.get(window))),
+      acked: toInputNumbers(sumByKey(acked)),
+      failed: toInputNumbers(sumByKey(bolts.map(({ failed }) => keyByInput(failed.get(window))))),
+      executed: toInputNumbers(sumByKey(executed)),
+      processMs: toInputNumbers(
+        averageByKey(
+          bolts.map((each) => keyByInput(each.process_ms_avg.get(window))),
           acked,
         ),
       ),
-      executeMs: inputs(
-        averages(
-          bolts.map((each) => byInput(each.execute_ms_avg.get(window))),
+      executeMs: toInputNumbers(
+        averageByKey(
+          bolts.map((each) => keyByInput(each.execute_ms_avg.get(window))),
           executed,
         ),
       ),
@@ -63,27 +63,27 @@ export function streamNumbers(executors: readonly ExecutorSummary[], window: str
 
 type Numbers = ReadonlyMap<string, number>;
 
-function sums(all: readonly Numbers[]): Map<string, number> {
+function sumByKey(all: readonly Numbers[]): Map<string, number> {
   const sum = new Map<string, number>();
   for (const numbers of all) for (const [key, value] of numbers) sum.set(key, (sum.get(key) ?? 0) + value);
   return sum;
 }
 
 /** Joins averages. Each is weighted by its number in `counts`. */
-function averages(all: readonly Numbers[], counts: readonly Numbers[]): Map<string, number> {
+function averageByKey(all: readonly Numbers[], counts: readonly Numbers[]): Map<string, number> {
   const weighed = all.map(
     (numbers, at) => new Map([...numbers].map(([key, ms]) => [key, ms * (counts[at]?.get(key) ?? 0)])),
   );
-  const total = sums(counts);
-  return new Map([...sums(weighed)].map(([key, sum]) => [key, sum === 0 ? 0 : sum / (total.get(key) ?? 1)]));
+  const total = sumByKey(counts);
+  return new Map([...sumByKey(weighed)].map(([key, sum]) => [key, sum === 0 ? 0 : sum / (total.get(key) ?? 1)]));
 }
 
 /** The key is joined with a line end, since no id contains one. */
-function byInput(pairs: readonly (readonly [GlobalStreamId, number])[] | undefined): Map<string, number> {
+function keyByInput(pairs: readonly (readonly [GlobalStreamId, number])[] | undefined): Map<string, number> {
   return new Map((pairs ?? []).map(([{ componentId, streamId }, value]) => [`${componentId}\n${streamId}`, value]));
 }
 
-function inputs(numbers: Numbers): InputNumber[] {
+function toInputNumbers(numbers: Numbers): InputNumber[] {
   return [...numbers].map(([key, value]) => {
     const [componentId = "", streamId = ""] = key.split("\n");
     return { componentId, streamId, value };

@@ -8,33 +8,39 @@ import type {
   workerShape,
 } from "../../../client/ui-api/index.ts";
 import type { SupervisorPageInfo, SupervisorSummary, TopologyInfo, WorkerSummary } from "../../../wire/thrift/index.ts";
-import type { ApiWorld } from "../api-world.ts";
-import { genericText, uptimeText } from "../pretty.ts";
+import type { ApiContext } from "../api-world.ts";
+import { formatGenericResources, formatUptime } from "../pretty.ts";
 
-export function supervisorSummary(
+export function buildSupervisorSummary(
   supervisors: readonly SupervisorSummary[],
-  world: ApiWorld,
+  world: ApiContext,
 ): ShapeType<typeof supervisorSummaryShape> {
   return {
-    ...viewerOf(world),
-    supervisors: supervisors.map((each) => supervisor(each, world)),
+    ...getLogviewer(world),
+    supervisors: supervisors.map((each) => toSupervisor(each, world)),
     schedulerDisplayResource: world.displaysResources,
   };
 }
 
-export function supervisorPage(page: SupervisorPageInfo, world: ApiWorld): ShapeType<typeof supervisorPageShape> {
+export function buildSupervisorPage(
+  page: SupervisorPageInfo,
+  world: ApiContext,
+): ShapeType<typeof supervisorPageShape> {
   return {
-    ...supervisorSummary(page.supervisor_summaries ?? [], world),
-    workers: (page.worker_summaries ?? []).map((each) => worker(each, world)),
+    ...buildSupervisorSummary(page.supervisor_summaries ?? [], world),
+    workers: (page.worker_summaries ?? []).map((each) => toWorker(each, world)),
   };
 }
 
-export function topologyWorkers({ executors }: TopologyInfo, world: ApiWorld): ShapeType<typeof topologyWorkersShape> {
-  const places = new Map(executors.map(({ host, port }) => [`${host}:${port}`, { host, port }]));
-  return { hostPortList: [...places.values()], ...viewerOf(world) };
+export function buildTopologyWorkers(
+  { executors }: TopologyInfo,
+  world: ApiContext,
+): ShapeType<typeof topologyWorkersShape> {
+  const addresses = new Map(executors.map(({ host, port }) => [`${host}:${port}`, { host, port }]));
+  return { hostPortList: [...addresses.values()], ...getLogviewer(world) };
 }
 
-export function worker(each: WorkerSummary, { links }: ApiWorld): ShapeType<typeof workerShape> {
+export function toWorker(each: WorkerSummary, { links }: ApiContext): ShapeType<typeof workerShape> {
   const { host = "", port = 0, topology_id: topologyId = "", uptime_secs: uptimeSeconds = 0 } = each;
   return {
     supervisorId: each.supervisor_id ?? "",
@@ -47,28 +53,28 @@ export function worker(each: WorkerSummary, { links }: ApiWorld): ShapeType<type
     assignedMemOffHeap: each.assigned_memoffheap ?? 0,
     assignedCpu: each.assigned_cpu ?? 0,
     componentNumTasks: Object.fromEntries(each.component_to_num_tasks ?? []),
-    uptime: uptimeText(uptimeSeconds),
+    uptime: formatUptime(uptimeSeconds),
     uptimeSeconds,
-    workerLogLink: links.worker(host, port, topologyId),
+    workerLogLink: links.getWorkerLink(host, port, topologyId),
     owner: each.owner ?? null,
   };
 }
 
 /** A supervisor names its resources as RAS does, or by its keys in storm.yaml. */
-export function capacityOf({ total_resources: total }: SupervisorSummary): { mem: number; cpu: number } {
+export function getCapacity({ total_resources: total }: SupervisorSummary): { mem: number; cpu: number } {
   return {
     mem: total?.get("memory.mb") ?? total?.get("supervisor.memory.capacity.mb") ?? 0,
     cpu: total?.get("cpu.pcore.percent") ?? total?.get("supervisor.cpu.capacity") ?? 0,
   };
 }
 
-function supervisor(each: SupervisorSummary, { links }: ApiWorld): ShapeType<typeof supervisorShape> {
-  const { mem: totalMem, cpu: totalCpu } = capacityOf(each);
+function toSupervisor(each: SupervisorSummary, { links }: ApiContext): ShapeType<typeof supervisorShape> {
+  const { mem: totalMem, cpu: totalCpu } = getCapacity(each);
   const { used_mem: usedMem = 0, used_cpu: usedCpu = 0 } = each;
   return {
     id: each.supervisor_id,
     host: each.host,
-    uptime: uptimeText(each.uptime_secs),
+    uptime: formatUptime(each.uptime_secs),
     uptimeSeconds: each.uptime_secs,
     slotsTotal: each.num_workers,
     slotsUsed: each.num_used_workers,
@@ -79,15 +85,15 @@ function supervisor(each: SupervisorSummary, { links }: ApiWorld): ShapeType<typ
     usedCpu,
     availMem: totalMem - usedMem,
     availCpu: totalCpu - usedCpu,
-    totalGenericResources: genericText(each.total_resources),
-    usedGenericResources: genericText(each.used_generic_resources),
-    availGenericResources: genericText(each.total_resources, each.used_generic_resources),
+    totalGenericResources: formatGenericResources(each.total_resources),
+    usedGenericResources: formatGenericResources(each.used_generic_resources),
+    availGenericResources: formatGenericResources(each.total_resources, each.used_generic_resources),
     version: each.version,
     blacklisted: each.blacklisted ?? false,
-    logLink: links.supervisor(each.host),
+    logLink: links.getSupervisorLink(each.host),
   };
 }
 
-function viewerOf({ links }: ApiWorld) {
+function getLogviewer({ links }: ApiContext) {
   return { logviewerPort: links.port, logviewerScheme: "http" } as const;
 }

@@ -1,5 +1,5 @@
 /** Makes the answers of `topology/summary`, `owner-resources` and `history/summary`. Source of every field: UIHelpers of Storm 2.8. */
-import { urlEncoded } from "../../../base/index.ts";
+import { urlEncode } from "../../../base/index.ts";
 import type {
   historyShape,
   ownerShape,
@@ -14,63 +14,63 @@ import type {
   TopologyPageInfo,
   TopologySummary,
 } from "../../../wire/thrift/index.ts";
-import type { ApiWorld } from "../api-world.ts";
-import { genericText, uptimeText } from "../pretty.ts";
+import type { ApiContext } from "../api-world.ts";
+import { formatGenericResources, formatUptime } from "../pretty.ts";
 
-export function topologies(
+export function buildTopologyList(
   all: readonly TopologySummary[],
-  { displaysResources }: ApiWorld,
+  { displaysResources }: ApiContext,
 ): ShapeType<typeof topologiesShape> {
-  return { topologies: all.map((each) => topology(each)), schedulerDisplayResource: displaysResources };
+  return { topologies: all.map((each) => toTopology(each)), schedulerDisplayResource: displaysResources };
 }
 
-export function owners(
+export function buildOwnerList(
   all: readonly OwnerResourceSummary[],
-  { displaysResources }: ApiWorld,
+  { displaysResources }: ApiContext,
 ): ShapeType<typeof ownersShape> {
-  return { owners: all.map(owner), schedulerDisplayResource: displaysResources };
+  return { owners: all.map(toOwner), schedulerDisplayResource: displaysResources };
 }
 
 /** For an owner without topologies, all numbers are 0. */
-export function ownerPage(
+export function buildOwnerPage(
   name: string,
   [found]: readonly OwnerResourceSummary[],
   all: readonly TopologySummary[],
-  { displaysResources }: ApiWorld,
+  { displaysResources }: ApiContext,
 ): ShapeType<typeof ownerShape> {
-  if (found === undefined) return owner({ owner: name });
-  const owned = all.filter((each) => each.owner === name).map(topology);
-  return { ...owner(found), topologies: owned, schedulerDisplayResource: displaysResources };
+  if (found === undefined) return toOwner({ owner: name });
+  const owned = all.filter((each) => each.owner === name).map(toTopology);
+  return { ...toOwner(found), topologies: owned, schedulerDisplayResource: displaysResources };
 }
 
-export function history({ topo_ids: ids = [] }: TopologyHistoryInfo): ShapeType<typeof historyShape> {
+export function buildHistory({ topo_ids: ids = [] }: TopologyHistoryInfo): ShapeType<typeof historyShape> {
   return { "topo-history": ids };
 }
 
 /** Returns what the list of topologies and the page of one have alike. */
-export function topology(each: TopologySummary | TopologyPageInfo): ShapeType<typeof topologyShape> {
+export function toTopology(each: TopologySummary | TopologyPageInfo): ShapeType<typeof topologyShape> {
   const { uptime_secs: uptimeSeconds = 0 } = each;
   return {
     id: each.id,
-    encodedId: urlEncoded(each.id),
+    encodedId: urlEncode(each.id),
     owner: each.owner ?? null,
     name: each.name ?? "",
     status: each.status ?? "",
-    uptime: uptimeText(uptimeSeconds),
+    uptime: formatUptime(uptimeSeconds),
     uptimeSeconds,
     tasksTotal: each.num_tasks ?? 0,
     workersTotal: each.num_workers ?? 0,
     executorsTotal: each.num_executors ?? 0,
     replicationCount: each.replication_count ?? 0,
     schedulerInfo: each.sched_status ?? null,
-    ...resourcesOf(each),
+    ...toResources(each),
     topologyVersion: each.topology_version ?? null,
     stormVersion: each.storm_version ?? null,
   };
 }
 
 /** The requested total follows Storm's documentation. Storm's code adds the assigned heap instead. */
-function resourcesOf(each: TopologySummary | TopologyPageInfo) {
+function toResources(each: TopologySummary | TopologyPageInfo) {
   const { requested_memonheap: requestedMemOnHeap = 0, requested_memoffheap: requestedMemOffHeap = 0 } = each;
   const { assigned_memonheap: assignedMemOnHeap = 0, assigned_memoffheap: assignedMemOffHeap = 0 } = each;
   return {
@@ -78,16 +78,16 @@ function resourcesOf(each: TopologySummary | TopologyPageInfo) {
     requestedMemOffHeap,
     requestedTotalMem: requestedMemOnHeap + requestedMemOffHeap,
     requestedCpu: each.requested_cpu ?? 0,
-    requestedGenericResources: genericText(each.requested_generic_resources),
+    requestedGenericResources: formatGenericResources(each.requested_generic_resources),
     assignedMemOnHeap,
     assignedMemOffHeap,
     assignedTotalMem: assignedMemOnHeap + assignedMemOffHeap,
     assignedCpu: each.assigned_cpu ?? 0,
-    assignedGenericResources: genericText(each.assigned_generic_resources),
+    assignedGenericResources: formatGenericResources(each.assigned_generic_resources),
   };
 }
 
-function owner(each: OwnerResourceSummary) {
+function toOwner(each: OwnerResourceSummary) {
   return {
     owner: each.owner,
     totalTopologies: each.total_topologies ?? 0,

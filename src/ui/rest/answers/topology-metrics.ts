@@ -3,64 +3,64 @@ import type { ShapeType, topologyMetricsShape } from "../../../client/ui-api/ind
 import { isSystemId } from "../../../client/ui-picture.ts";
 import {
   type ExecutorSummary,
-  heldBack,
+  findBottlenecks,
+  listWorkerThreads,
   type StormTopology,
   type TopologyInfo,
-  threadsOf,
 } from "../../../wire/thrift/index.ts";
-import { decimals, windowText } from "../pretty.ts";
+import { formatDecimals, formatWindow } from "../pretty.ts";
 import { type InputNumber, streamNumbers } from "./stream-numbers.ts";
 
-export function topologyMetrics(
+export function buildTopologyMetrics(
   info: TopologyInfo,
   topology: StormTopology,
   window: string,
   includesSystem: boolean,
 ): ShapeType<typeof topologyMetricsShape> {
-  const ofComponent = (id: string) => streamNumbers(executorsOf(info.executors, id), window);
-  const shown = (name: string) => includesSystem || !isSystemId(name);
-  const streams = (numbers: ReadonlyMap<string, number>) =>
-    [...numbers].filter(([stream]) => shown(stream)).map(([stream_id, value]) => ({ stream_id, value }));
+  const getNumbers = (id: string) => streamNumbers(filterExecutors(info.executors, id), window);
+  const isVisible = (name: string) => includesSystem || !isSystemId(name);
+  const toStreams = (numbers: ReadonlyMap<string, number>) =>
+    [...numbers].filter(([stream]) => isVisible(stream)).map(([stream_id, value]) => ({ stream_id, value }));
   return {
     window,
-    windowHint: windowText(window),
-    threads: threadsOf(info),
-    heldBack: heldBack(info),
+    windowHint: formatWindow(window),
+    threads: listWorkerThreads(info),
+    heldBack: findBottlenecks(info),
     spouts: [...topology.spouts.keys()].map((id) => {
-      const { emitted, transferred, spout } = ofComponent(id);
+      const { emitted, transferred, spout } = getNumbers(id);
       return {
         id,
-        emitted: streams(emitted),
-        transferred: streams(transferred),
-        acked: streams(spout.acked),
-        failed: streams(spout.failed),
-        complete_ms_avg: streams(spout.completeMs).map(asText),
+        emitted: toStreams(emitted),
+        transferred: toStreams(transferred),
+        acked: toStreams(spout.acked),
+        failed: toStreams(spout.failed),
+        complete_ms_avg: toStreams(spout.completeMs).map(formatValue),
       };
     }),
-    bolts: [...topology.bolts.keys()].filter(shown).map((id) => {
-      const { emitted, transferred, bolt } = ofComponent(id);
-      const inputs = (all: readonly InputNumber[]) =>
+    bolts: [...topology.bolts.keys()].filter(isVisible).map((id) => {
+      const { emitted, transferred, bolt } = getNumbers(id);
+      const toInputs = (all: readonly InputNumber[]) =>
         all
-          .filter(({ streamId }) => shown(streamId))
+          .filter(({ streamId }) => isVisible(streamId))
           .map(({ componentId, streamId, value }) => ({ component_id: componentId, stream_id: streamId, value }));
       return {
         id,
-        emitted: streams(emitted),
-        transferred: streams(transferred),
-        acked: inputs(bolt.acked),
-        failed: inputs(bolt.failed),
-        process_ms_avg: inputs(bolt.processMs).map(asText),
-        executed: inputs(bolt.executed),
-        executed_ms_avg: inputs(bolt.executeMs).map(asText),
+        emitted: toStreams(emitted),
+        transferred: toStreams(transferred),
+        acked: toInputs(bolt.acked),
+        failed: toInputs(bolt.failed),
+        process_ms_avg: toInputs(bolt.processMs).map(formatValue),
+        executed: toInputs(bolt.executed),
+        executed_ms_avg: toInputs(bolt.executeMs).map(formatValue),
       };
     }),
   };
 }
 
-export function executorsOf(executors: readonly ExecutorSummary[], component: string): ExecutorSummary[] {
+export function filterExecutors(executors: readonly ExecutorSummary[], component: string): ExecutorSummary[] {
   return executors.filter((each) => each.component_id === component);
 }
 
-function asText<T extends { readonly value: number }>(each: T) {
-  return { ...each, value: decimals(each.value) };
+function formatValue<T extends { readonly value: number }>(each: T) {
+  return { ...each, value: formatDecimals(each.value) };
 }

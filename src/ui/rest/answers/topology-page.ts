@@ -1,8 +1,8 @@
 /** Makes the answer of `topology/{id}`. Source of every field: UIHelpers of Storm 2.8 and its documentation of the REST API. */
-import { readJson, urlEncoded } from "../../../base/index.ts";
+import { readJson, urlEncode } from "../../../base/index.ts";
 import { hasJavaWorkers } from "../../../client/index.ts";
 import type { ShapeType, topologyPageShape } from "../../../client/ui-api/index.ts";
-import { confWithoutSecrets } from "../../../conf/index.ts";
+import { redactConf } from "../../../conf/index.ts";
 import type {
   CommonAggregateStats,
   ComponentAggregateStats,
@@ -10,75 +10,78 @@ import type {
   TopologyPageInfo,
   TopologyStats,
 } from "../../../wire/thrift/index.ts";
-import type { ApiWorld } from "../api-world.ts";
-import { decimals, genericText, windowText } from "../pretty.ts";
-import { worker } from "./supervisors.ts";
-import { topology } from "./topologies.ts";
+import type { ApiContext } from "../api-world.ts";
+import { formatDecimals, formatGenericResources, formatWindow } from "../pretty.ts";
+import { toWorker } from "./supervisors.ts";
+import { toTopology } from "./topologies.ts";
 
-export function topologyPage(
+export function buildTopologyPage(
   page: TopologyPageInfo,
   window: string,
-  world: ApiWorld,
+  world: ApiContext,
 ): ShapeType<typeof topologyPageShape> {
   const { id, debug_options: debug } = page;
   // Apache Storm's nimbus sends the whole conf, with its secrets.
-  const configuration = confWithoutSecrets(readJson(page.topology_conf ?? "{}") as Readonly<Record<string, unknown>>);
+  const configuration = redactConf(readJson(page.topology_conf ?? "{}") as Readonly<Record<string, unknown>>);
   return {
-    ...topology(page),
-    ...sharedMemoryOf(page),
+    ...toTopology(page),
+    ...toSharedMemory(page),
     user: null,
     schedulerDisplayResource: world.displaysResources,
     window,
-    windowHint: windowText(window),
+    windowHint: formatWindow(window),
     msgTimeout: Number(configuration["topology.message.timeout.secs"] ?? 0),
-    topologyStats: statsOf(page.topology_stats ?? {}),
+    topologyStats: toWindowStats(page.topology_stats ?? {}),
     spouts: [...(page.id_to_spout_agg_stats ?? [])].map(([spoutId, stats]) => ({
-      ...componentOf(stats, id, world),
+      ...toComponent(stats, id, world),
       spoutId,
-      encodedSpoutId: urlEncoded(spoutId),
-      completeLatency: decimals(stats.specific_stats?.spout?.complete_latency_ms ?? 0),
+      encodedSpoutId: urlEncode(spoutId),
+      completeLatency: formatDecimals(stats.specific_stats?.spout?.complete_latency_ms ?? 0),
     })),
     bolts: [...(page.id_to_bolt_agg_stats ?? [])].map(([boltId, stats]) => ({
-      ...componentOf(stats, id, world),
+      ...toComponent(stats, id, world),
       boltId,
-      encodedBoltId: urlEncoded(boltId),
-      ...boltNumbers(stats),
+      encodedBoltId: urlEncode(boltId),
+      ...toBoltNumbers(stats),
     })),
-    workers: (page.workers ?? []).map((each) => worker(each, world)),
+    workers: (page.workers ?? []).map((each) => toWorker(each, world)),
     isJava: hasJavaWorkers(configuration),
     configuration,
     debug: debug?.enable ?? false,
     samplingPct: debug?.enable === true ? (debug.samplingpct ?? usualSamplingPct) : usualSamplingPct,
     visualizationTable: [],
-    ...linksElsewhere(world.conf),
+    ...getExternalLinks(world.conf),
   };
 }
 
 /** A link is null if nobody has set it. */
-export function linksElsewhere(conf: ApiWorld["conf"]) {
-  const link = (key: string) => (conf.get(key) as string | undefined) ?? null;
-  return { "bugtracker-url": link("ui.project.bugtracker.url"), "central-log-url": link("ui.central.logging.url") };
+export function getExternalLinks(conf: ApiContext["conf"]) {
+  const getLink = (key: string) => (conf.get(key) as string | undefined) ?? null;
+  return {
+    "bugtracker-url": getLink("ui.project.bugtracker.url"),
+    "central-log-url": getLink("ui.central.logging.url"),
+  };
 }
 
 export const usualSamplingPct = 10;
 
-export function boltNumbers({ specific_stats: specific }: ComponentAggregateStats) {
+export function toBoltNumbers({ specific_stats: specific }: ComponentAggregateStats) {
   const { capacity = 0, execute_latency_ms = 0, executed = 0, process_latency_ms = 0 } = specific?.bolt ?? {};
   return {
-    capacity: decimals(capacity),
-    executeLatency: decimals(execute_latency_ms),
+    capacity: formatDecimals(capacity),
+    executeLatency: formatDecimals(execute_latency_ms),
     executed,
-    processLatency: decimals(process_latency_ms),
+    processLatency: formatDecimals(process_latency_ms),
   };
 }
 
-export function commonNumbers(stats: CommonAggregateStats | undefined) {
+export function toCommonNumbers(stats: CommonAggregateStats | undefined) {
   const { emitted = 0, transferred = 0, acked = 0, failed = 0 } = stats ?? {};
   return { emitted, transferred, acked, failed };
 }
 
 /** Returns the resources that a component requests from the scheduler. Without them it returns no fields. */
-export function requestedOf(resources: ReadonlyMap<string, number> | undefined) {
+export function toRequestedResources(resources: ReadonlyMap<string, number> | undefined) {
   return resources === undefined
     ? {}
     : {
@@ -88,20 +91,24 @@ export function requestedOf(resources: ReadonlyMap<string, number> | undefined) 
       };
 }
 
-function componentOf({ common_stats: common, last_error: last }: ComponentAggregateStats, id: string, world: ApiWorld) {
+function toComponent(
+  { common_stats: common, last_error: last }: ComponentAggregateStats,
+  id: string,
+  world: ApiContext,
+) {
   return {
     executors: common?.num_executors ?? 0,
     tasks: common?.num_tasks ?? 0,
-    ...commonNumbers(common),
-    ...requestedOf(common?.resources_map),
-    requestedGenericResourcesComp: genericText(common?.resources_map),
-    ...lastErrorOf(last, id, world),
+    ...toCommonNumbers(common),
+    ...toRequestedResources(common?.resources_map),
+    requestedGenericResourcesComp: formatGenericResources(common?.resources_map),
+    ...toLastError(last, id, world),
   };
 }
 
 const shownErrorMax = 200;
 
-function lastErrorOf(last: ErrorInfo | undefined, id: string, { links, nowMs }: ApiWorld) {
+function toLastError(last: ErrorInfo | undefined, id: string, { links, nowMs }: ApiContext) {
   const { host = "", port } = last ?? {};
   return {
     lastError: last?.error.slice(0, shownErrorMax) ?? "",
@@ -109,23 +116,23 @@ function lastErrorOf(last: ErrorInfo | undefined, id: string, { links, nowMs }: 
     errorPort: port ?? null,
     errorTime: last?.error_time_secs ?? null,
     errorLapsedSecs: last === undefined ? null : Math.max(0, Math.floor(nowMs() / 1000) - last.error_time_secs),
-    errorWorkerLogLink: host === "" || port === undefined ? "" : links.worker(host, port, id),
+    errorWorkerLogLink: host === "" || port === undefined ? "" : links.getWorkerLink(host, port, id),
   };
 }
 
-function statsOf(stats: TopologyStats) {
+function toWindowStats(stats: TopologyStats) {
   return [...(stats.window_to_emitted ?? [])].map(([window, emitted]) => ({
     window,
-    windowPretty: windowText(window),
+    windowPretty: formatWindow(window),
     emitted,
     transferred: stats.window_to_transferred?.get(window) ?? 0,
-    completeLatency: decimals(stats.window_to_complete_latencies_ms?.get(window)),
+    completeLatency: formatDecimals(stats.window_to_complete_latencies_ms?.get(window)),
     acked: stats.window_to_acked?.get(window) ?? 0,
     failed: stats.window_to_failed?.get(window) ?? 0,
   }));
 }
 
-function sharedMemoryOf(page: TopologyPageInfo) {
+function toSharedMemory(page: TopologyPageInfo) {
   return {
     requestedRegularOnHeapMem: page.requested_regular_on_heap_memory ?? 0,
     requestedSharedOnHeapMem: page.requested_shared_on_heap_memory ?? 0,

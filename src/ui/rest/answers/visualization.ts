@@ -11,19 +11,19 @@ import type {
   TopologyInfo,
   TopologyPageInfo,
 } from "../../../wire/thrift/index.ts";
-import { executorsOf } from "./topology-metrics.ts";
+import { filterExecutors } from "./topology-metrics.ts";
 
-export interface Drawn {
+export interface VisualizationInput {
   readonly info: TopologyInfo;
   readonly page: TopologyPageInfo;
   readonly topology: StormTopology;
 }
 
-export function visualization(
-  { info, page, topology }: Drawn,
+export function buildVisualization(
+  { info, page, topology }: VisualizationInput,
   includesSystem: boolean,
 ): ShapeType<typeof visualizationShape> {
-  const shape = (type: "spout" | "bolt", id: string, { inputs }: ComponentCommon) => {
+  const toNode = (type: "spout" | "bolt", id: string, { inputs }: ComponentCommon) => {
     const stats = (type === "spout" ? page.id_to_spout_agg_stats : page.id_to_bolt_agg_stats)?.get(id);
     const { spout, bolt } = stats?.specific_stats ?? {};
     return {
@@ -31,25 +31,25 @@ export function visualization(
       ":capacity": bolt?.capacity ?? 0,
       ":latency": spout?.complete_latency_ms ?? bolt?.process_latency_ms ?? 0,
       ":transferred": stats?.common_stats?.transferred ?? 0,
-      ":stats": executorsOf(info.executors, id).map(executorOf),
+      ":stats": filterExecutors(info.executors, id).map(toExecutorStats),
       ":link": `/#/topology/${encodeURIComponent(info.id)}/component/${encodeURIComponent(id)}`,
       ":inputs": inputs.map(([{ componentId, streamId }, grouping]) => ({
         ":component": componentId,
         ":stream": streamId,
-        ":sani-stream": sanitized(streamId),
+        ":sani-stream": sanitizeName(streamId),
         ":grouping": Object.keys(grouping)[0] ?? "none",
       })),
     };
   };
-  const shown = <T>([id]: readonly [string, T]) => includesSystem || !isSystemId(id);
+  const isVisible = <T>([id]: readonly [string, T]) => includesSystem || !isSystemId(id);
   return Object.fromEntries([
-    ...[...topology.spouts].map(([id, { common }]) => [id, shape("spout", id, common)] as const),
-    ...[...topology.bolts].filter(shown).map(([id, { common }]) => [id, shape("bolt", id, common)] as const),
+    ...[...topology.spouts].map(([id, { common }]) => [id, toNode("spout", id, common)] as const),
+    ...[...topology.bolts].filter(isVisible).map(([id, { common }]) => [id, toNode("bolt", id, common)] as const),
   ]);
 }
 
 /** Lists every stream that has subscribers, in rows of four. */
-export function visualizationInit(
+export function buildVisualizationInit(
   topology: StormTopology,
   includesSystem: boolean,
 ): ShapeType<typeof visualizationInitShape> {
@@ -58,7 +58,7 @@ export function visualizationInit(
   const streams = [...names]
     .filter((name) => includesSystem || !isSystemId(name))
     .sort()
-    .map((name) => ({ ":stream": name, ":sani-stream": sanitized(name), ":checked": !isSystemId(name) }));
+    .map((name) => ({ ":stream": name, ":sani-stream": sanitizeName(name), ":checked": !isSystemId(name) }));
   const rows = Array.from({ length: Math.ceil(streams.length / rowLength) }, (_, row) => ({
     ":row": streams.slice(row * rowLength, (row + 1) * rowLength),
   }));
@@ -67,10 +67,10 @@ export function visualizationInit(
 
 const rowLength = 4;
 
-function executorOf({ host, port, uptime_secs, stats }: ExecutorSummary) {
+function toExecutorStats({ host, port, uptime_secs, stats }: ExecutorSummary) {
   const transferred = [...(stats?.transferred ?? [])].map(
     ([window, streams]) =>
-      [window, Object.fromEntries([...streams].map(([name, value]) => [sanitized(name), value]))] as const,
+      [window, Object.fromEntries([...streams].map(([name, value]) => [sanitizeName(name), value]))] as const,
   );
   return {
     ":host": host,
@@ -81,7 +81,7 @@ function executorOf({ host, port, uptime_secs, stats }: ExecutorSummary) {
 }
 
 /** Makes a name that is a valid id in CSS and HTML. If it does not begin with a letter, one is added. */
-function sanitized(name: string): string {
+function sanitizeName(name: string): string {
   const begun = /^[A-Za-z]/.test(name) ? name : `_s${name}`;
   return begun.replace(/[^A-Za-z_\-:.]/g, "_");
 }

@@ -1,6 +1,6 @@
 /** The calls of a DRPC server: clients use port 3772, topologies port 3773. */
 import { list } from "../containers.ts";
-import { method, nothing, service } from "../service.ts";
+import { method, service, voidType } from "../service.ts";
 import { optional, required, struct } from "../struct.ts";
 import { i32, string, type TypeOf } from "../types.ts";
 import { AuthorizationException, DRPCExecutionException } from "./exceptions.ts";
@@ -38,10 +38,10 @@ export const DistributedRPC = service("DistributedRPC", {
  * once.
  */
 export const DistributedRPCInvocations = service("DistributedRPCInvocations", {
-  result: method({ id, result: optional(2, string) }, nothing, guarded),
+  result: method({ id, result: optional(2, string) }, voidType, guarded),
   fetchRequest: method({ functionName }, DRPCRequest, guarded),
-  failRequest: method({ id }, nothing, guarded),
-  failRequestV2: method({ id, e: required(2, DRPCExecutionException) }, nothing, guarded),
+  failRequest: method({ id }, voidType, guarded),
+  failRequestV2: method({ id, e: required(2, DRPCExecutionException) }, voidType, guarded),
   fetchRequests: method({ functionName, max: required(2, i32), waitMs: required(3, i32) }, list(DRPCRequest), guarded),
-  results: method({ results: required(1, list(DRPCResult)) }, nothing, guarded),
+  results: method({ results: required(1, list(DRPCResult)) }, voidType, guarded),
 });

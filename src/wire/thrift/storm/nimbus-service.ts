@@ -1,6 +1,6 @@
 /** The calls of nimbus, on port 6627. */
 import { list } from "../containers.ts";
-import { method, nothing, service } from "../service.ts";
+import { method, service, voidType } from "../service.ts";
 import { optional, required } from "../struct.ts";
 import { binary, bool, double, i32, string } from "../types.ts";
 import { BeginDownloadResult, ListBlobsResult, ReadableBlobMeta, SettableBlobMeta } from "./blobs.ts";
@@ -43,7 +43,7 @@ const location = required(1, string);
 const chunk = required(2, binary);
 
 const guarded = [AuthorizationException];
-const living = [NotAliveException, AuthorizationException];
+const aliveExceptions = [NotAliveException, AuthorizationException];
 const validated = [NotAliveException, InvalidTopologyException, AuthorizationException];
 const stored = [AuthorizationException, KeyNotFoundException];
 
@@ -57,26 +57,26 @@ const submitted = [AlreadyAliveException, InvalidTopologyException, Authorizatio
 const infoOptions = required(2, GetInfoOptions);
 
 const topologies = {
-  submitTopology: method(submission, nothing, submitted),
-  submitTopologyWithOpts: method({ ...submission, options: required(5, SubmitOptions) }, nothing, submitted),
-  killTopology: method({ name }, nothing, living),
-  killTopologyWithOpts: method({ name, options: optional(2, KillOptions) }, nothing, living),
-  activate: method({ name }, nothing, living),
-  deactivate: method({ name }, nothing, living),
-  rebalance: method({ name, options: required(2, RebalanceOptions) }, nothing, validated),
-  setLogConfig: method({ name, config: required(2, LogConfig) }, nothing),
+  submitTopology: method(submission, voidType, submitted),
+  submitTopologyWithOpts: method({ ...submission, options: required(5, SubmitOptions) }, voidType, submitted),
+  killTopology: method({ name }, voidType, aliveExceptions),
+  killTopologyWithOpts: method({ name, options: optional(2, KillOptions) }, voidType, aliveExceptions),
+  activate: method({ name }, voidType, aliveExceptions),
+  deactivate: method({ name }, voidType, aliveExceptions),
+  rebalance: method({ name, options: required(2, RebalanceOptions) }, voidType, validated),
+  setLogConfig: method({ name, config: required(2, LogConfig) }, voidType),
   getLogConfig: method({ name }, LogConfig),
   debug: method(
     { name, component: optional(2, string), enable: required(3, bool), samplingPercentage: required(4, double) },
-    nothing,
-    living,
+    voidType,
+    aliveExceptions,
   ),
-  setWorkerProfiler: method({ id, profileRequest: required(2, ProfileRequest) }, nothing),
+  setWorkerProfiler: method({ id, profileRequest: required(2, ProfileRequest) }, voidType),
   getComponentPendingProfileActions: method(
     { id, component_id: required(2, string), action: required(3, ProfileAction) },
     list(ProfileRequest),
   ),
-  uploadNewCredentials: method({ name, creds: required(2, Credentials) }, nothing, validated),
+  uploadNewCredentials: method({ name, creds: required(2, Credentials) }, voidType, validated),
 };
 
 const blobs = {
@@ -85,46 +85,46 @@ const blobs = {
     KeyAlreadyExistsException,
   ]),
   beginUpdateBlob: method({ key }, string, stored),
-  uploadBlobChunk: method({ session, chunk }, nothing, guarded),
-  finishBlobUpload: method({ session }, nothing, guarded),
-  cancelBlobUpload: method({ session }, nothing, guarded),
+  uploadBlobChunk: method({ session, chunk }, voidType, guarded),
+  finishBlobUpload: method({ session }, voidType, guarded),
+  cancelBlobUpload: method({ session }, voidType, guarded),
   getBlobMeta: method({ key }, ReadableBlobMeta, stored),
-  setBlobMeta: method({ key, meta: required(2, SettableBlobMeta) }, nothing, stored),
+  setBlobMeta: method({ key, meta: required(2, SettableBlobMeta) }, voidType, stored),
   beginBlobDownload: method({ key }, BeginDownloadResult, stored),
   downloadBlobChunk: method({ session }, binary, guarded),
-  deleteBlob: method({ key }, nothing, [AuthorizationException, KeyNotFoundException, IllegalStateException]),
+  deleteBlob: method({ key }, voidType, [AuthorizationException, KeyNotFoundException, IllegalStateException]),
   listBlobs: method({ session }, ListBlobsResult),
   getBlobReplication: method({ key }, i32, stored),
   updateBlobReplication: method({ key, replication: required(2, i32) }, i32, stored),
-  createStateInZookeeper: method({ key }, nothing),
+  createStateInZookeeper: method({ key }, voidType),
   beginFileUpload: method({}, string, guarded),
-  uploadChunk: method({ location, chunk }, nothing, guarded),
-  finishFileUpload: method({ location }, nothing, guarded),
+  uploadChunk: method({ location, chunk }, voidType, guarded),
+  finishFileUpload: method({ location }, voidType, guarded),
   downloadChunk: method({ id }, binary, guarded),
 };
 
 /** Storm's UI asks for a supervisor by id or by host, and for the history and resources of all users. */
-const questions = {
+const queries = {
   getNimbusConf: method({}, string, guarded),
   getClusterInfo: method({}, ClusterSummary, guarded),
   getTopologySummaries: method({}, list(TopologySummary), guarded),
-  getTopologySummaryByName: method({ name }, TopologySummary, living),
-  getTopologySummary: method({ id }, TopologySummary, living),
+  getTopologySummaryByName: method({ name }, TopologySummary, aliveExceptions),
+  getTopologySummary: method({ id }, TopologySummary, aliveExceptions),
   getLeader: method({}, NimbusSummary, guarded),
   isTopologyNameAllowed: method({ name }, bool, guarded),
-  getTopologyInfoByName: method({ name }, TopologyInfo, living),
-  getTopologyInfo: method({ id }, TopologyInfo, living),
-  getTopologyInfoByNameWithOpts: method({ name, options: infoOptions }, TopologyInfo, living),
-  getTopologyInfoWithOpts: method({ id, options: infoOptions }, TopologyInfo, living),
+  getTopologyInfoByName: method({ name }, TopologyInfo, aliveExceptions),
+  getTopologyInfo: method({ id }, TopologyInfo, aliveExceptions),
+  getTopologyInfoByNameWithOpts: method({ name, options: infoOptions }, TopologyInfo, aliveExceptions),
+  getTopologyInfoWithOpts: method({ id, options: infoOptions }, TopologyInfo, aliveExceptions),
   getTopologyPageInfo: method(
     { id, window: required(2, string), is_include_sys: required(3, bool) },
     TopologyPageInfo,
-    living,
+    aliveExceptions,
   ),
   getSupervisorPageInfo: method(
     { id: optional(1, string), host: optional(2, string), is_include_sys: required(3, bool) },
     SupervisorPageInfo,
-    living,
+    aliveExceptions,
   ),
   getComponentPageInfo: method(
     {
@@ -134,25 +134,25 @@ const questions = {
       is_include_sys: required(4, bool),
     },
     ComponentPageInfo,
-    living,
+    aliveExceptions,
   ),
-  getTopologyConf: method({ id }, string, living),
-  getTopology: method({ id }, StormTopology, living),
-  getUserTopology: method({ id }, StormTopology, living),
+  getTopologyConf: method({ id }, string, aliveExceptions),
+  getTopology: method({ id }, StormTopology, aliveExceptions),
+  getUserTopology: method({ id }, StormTopology, aliveExceptions),
   getTopologyHistory: method({ user: optional(1, string) }, TopologyHistoryInfo, guarded),
   getOwnerResourceSummaries: method({ owner: optional(1, string) }, list(OwnerResourceSummary), guarded),
 };
 
 const workers = {
   getSupervisorAssignments: method({ node: required(1, string) }, SupervisorAssignments, guarded),
-  sendSupervisorWorkerHeartbeats: method({ heartbeats: required(1, SupervisorWorkerHeartbeats) }, nothing, guarded),
+  sendSupervisorWorkerHeartbeats: method({ heartbeats: required(1, SupervisorWorkerHeartbeats) }, voidType, guarded),
   /** `heatbeat` is Storm's spelling. */
-  sendSupervisorWorkerHeartbeat: method({ heatbeat: required(1, SupervisorWorkerHeartbeat) }, nothing, [
+  sendSupervisorWorkerHeartbeat: method({ heatbeat: required(1, SupervisorWorkerHeartbeat) }, voidType, [
     AuthorizationException,
     NotAliveException,
   ]),
-  processWorkerMetrics: method({ metrics: required(1, WorkerMetrics) }, nothing),
+  processWorkerMetrics: method({ metrics: required(1, WorkerMetrics) }, voidType),
   isRemoteBlobExists: method({ blobKey: required(1, string) }, bool, guarded),
 };
 
-export const Nimbus = service("Nimbus", { ...topologies, ...blobs, ...questions, ...workers });
+export const Nimbus = service("Nimbus", { ...topologies, ...blobs, ...queries, ...workers });

@@ -1,5 +1,5 @@
 /** The calls of a supervisor, on port 6628. Nimbus pushes assignments; local workers send heartbeats and read their assignments. */
-import { method, nothing, service } from "../service.ts";
+import { method, service, voidType } from "../service.ts";
 import { required } from "../struct.ts";
 import { string } from "../types.ts";
 import { Assignment, SupervisorAssignments } from "./cluster-state.ts";
@@ -7,14 +7,14 @@ import { AuthorizationException, NotAliveException } from "./exceptions.ts";
 import { SupervisorWorkerHeartbeat } from "./heartbeats.ts";
 
 export const Supervisor = service("Supervisor", {
-  sendSupervisorAssignments: method({ assignments: required(1, SupervisorAssignments) }, nothing, [
+  sendSupervisorAssignments: method({ assignments: required(1, SupervisorAssignments) }, voidType, [
     AuthorizationException,
   ]),
   getLocalAssignmentForStorm: method({ id: required(1, string) }, Assignment, [
     NotAliveException,
     AuthorizationException,
   ]),
-  sendSupervisorWorkerHeartbeat: method({ heartbeat: required(1, SupervisorWorkerHeartbeat) }, nothing, [
+  sendSupervisorWorkerHeartbeat: method({ heartbeat: required(1, SupervisorWorkerHeartbeat) }, voidType, [
     AuthorizationException,
   ]),
 });

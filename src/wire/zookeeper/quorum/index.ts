@@ -10,15 +10,15 @@ export {
   decodeForwardedRequest,
   decodeInt,
   decodeLearnerInfo,
-  decodeRevalidateAnswer,
+  decodeRevalidateResponse,
   decodeTouchedSessions,
   encodeForwardedRequest,
   encodeInt,
   encodeLearnerInfo,
-  encodeRevalidateAnswer,
+  encodeRevalidateResponse,
   encodeTouchedSessions,
   type TouchedSession,
   zabProtocolVersion,
 } from "./payloads.ts";
-export { encodeQuorumPacket, packetName, packetType, type QuorumPacket } from "./quorum-packet.ts";
+export { encodeQuorumPacket, getPacketName, packetType, type QuorumPacket } from "./quorum-packet.ts";
 export { QuorumStream } from "./quorum-stream.ts";

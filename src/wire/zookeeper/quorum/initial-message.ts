@@ -12,7 +12,7 @@ export interface InitialMessage {
   readonly length: number;
 }
 
-export type InitialMessageReading =
+export type InitialMessageResult =
   | InitialMessage
   | { readonly kind: "incomplete" }
   | { readonly kind: "malformed"; readonly reason: string };
@@ -36,7 +36,7 @@ export function encodeInitialMessage(sid: number, address: string): Uint8Array {
 }
 
 /** Reads from the start of everything that the connection has received. */
-export function readInitialMessage(bytes: Uint8Array): InitialMessageReading {
+export function readInitialMessage(bytes: Uint8Array): InitialMessageResult {
   if (bytes.length < 8) return { kind: "incomplete" };
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
   const version = view.getBigInt64(0);

@@ -54,11 +54,11 @@ export function decodeTouchedSessions(data: Buffer): TouchedSession[] {
   return sessions;
 }
 
-export function encodeRevalidateAnswer(sessionId: bigint, valid: boolean): Buffer {
+export function encodeRevalidateResponse(sessionId: bigint, valid: boolean): Buffer {
   return new JuteWriter(9).long(sessionId).boolean(valid).take();
 }
 
-export function decodeRevalidateAnswer(data: Buffer): { readonly sessionId: bigint; readonly valid: boolean } {
+export function decodeRevalidateResponse(data: Buffer): { readonly sessionId: bigint; readonly valid: boolean } {
   const reader = new JuteReader(data);
   return { sessionId: reader.long(), valid: reader.boolean() };
 }

@@ -51,7 +51,7 @@ export function readQuorumPacket(reader: JuteReader): QuorumPacket {
 }
 
 /** Returns the type's name in ZooKeeper's spelling, for logs. */
-export function packetName(type: number): string {
+export function getPacketName(type: number): string {
   const entry = Object.entries(packetType).find(([, value]) => value === type);
   return entry === undefined ? `UNKNOWN(${type})` : entry[0].toUpperCase();
 }

@@ -1,25 +1,25 @@
 /** The admin commands by name. Each returns a JSON object. Source: server/admin/Commands of ZooKeeper 3.8. */
 
-import { withoutSecrets } from "../../../base/index.ts";
+import { redactSecrets } from "../../../base/index.ts";
 import { isEnsemble } from "../config/config.ts";
-import { clientHostOf } from "../config/config-hosts.ts";
+import { findClientHost } from "../config/config-hosts.ts";
 import type { ServerSpec } from "../config/server-spec.ts";
 import { versionFolder } from "../disk/file-database.ts";
-import { numberedFiles } from "../disk/recovery.ts";
-import { epochOf } from "../quorum/zxid.ts";
-import { sessionHex } from "../requests/session-tracker.ts";
+import { listNumberedFiles } from "../disk/recovery.ts";
+import { getZxidEpoch } from "../quorum/zxid.ts";
+import { formatSessionHex } from "../requests/session-tracker.ts";
 import { LearnerCounters } from "../role.ts";
 import type { ZooKeeperServer } from "../server.ts";
 import { ConnectionCounters } from "./connection-counters.ts";
-import { monitorValues } from "./monitor-values.ts";
+import { collectMonitorValues } from "./monitor-values.ts";
 import {
-  configurationValues,
-  diskBytes,
-  environmentValues,
+  countNodes,
+  groupWatchesByPath,
+  groupWatchesBySession,
   isServing,
-  nodeCount,
-  watchedPaths,
-  watchingSessions,
+  listConfigurationValues,
+  listEnvironmentValues,
+  measureDiskBytes,
   watchSummary,
 } from "./server-report.ts";
 import { ServerStats } from "./server-stats.ts";
@@ -33,35 +33,35 @@ const notServing = "This ZooKeeper instance is not currently serving requests";
 
 /** Commands that also answer without a quorum. */
 const always: ReadonlyMap<string, Command> = new Map<string, Command>([
-  ["environment", () => Object.fromEntries(environmentValues())],
+  ["environment", () => Object.fromEntries(listEnvironmentValues())],
   ["get_trace_mask", (server) => ({ tracemask: server.traceMask })],
-  ["initial_configuration", initialConfiguration],
+  ["initial_configuration", reportInitialConfiguration],
   ["ruok", () => ({})],
   ["set_trace_mask", setTraceMask],
-  ["system_properties", systemProperties],
-  ["zabstate", zabState],
+  ["system_properties", reportSystemProperties],
+  ["zabstate", reportZabState],
 ]);
 
 const whenServing: ReadonlyMap<string, Command> = new Map<string, Command>([
-  ["configuration", configuration],
+  ["configuration", reportConfiguration],
   ["connection_stat_reset", resetConnections],
-  ["connections", (server) => allConnections(server, "full")],
-  ["dirs", directories],
-  ["dump", dump],
+  ["connections", (server) => reportConnections(server, "full")],
+  ["dirs", reportDirectories],
+  ["dump", reportDump],
   ["hash", () => ({ digests: [] })],
   ["is_read_only", (server) => ({ read_only: server.role?.mode === "read-only" })],
-  ["last_snapshot", lastSnapshot],
-  ["leader", leader],
-  ["monitor", monitor],
+  ["last_snapshot", reportLastSnapshot],
+  ["leader", reportLeader],
+  ["monitor", reportMonitor],
   ["observer_connection_stat_reset", resetObservers],
-  ["observers", observers],
-  ["server_stats", statistics],
+  ["observers", reportObservers],
+  ["server_stats", reportStatistics],
   ["stat_reset", resetStats],
-  ["stats", async (server) => ({ ...(await statistics(server)), ...allConnections(server, "brief") })],
-  ["voting_view", votingView],
+  ["stats", async (server) => ({ ...(await reportStatistics(server)), ...reportConnections(server, "brief") })],
+  ["voting_view", reportVotingView],
   ["watch_summary", watchCounts],
-  ["watches", watches],
-  ["watches_by_path", watchesByPath],
+  ["watches", reportWatches],
+  ["watches_by_path", reportWatchesByPath],
 ]);
 
 /** Other names of each command. */
@@ -90,47 +90,47 @@ const otherNames: Readonly<Record<string, string>> = {
   wchs: "watch_summary",
 };
 
-export function adminCommandNames(): string[] {
+export function listAdminCommands(): string[] {
   return [...always.keys(), ...whenServing.keys()].sort();
 }
 
 /** `query`: the part of the URL after the question mark. */
-export async function runAdminCommand(server: ZooKeeperServer, asked: string, query: string): Promise<Json> {
-  const name = Object.hasOwn(otherNames, asked) ? (otherNames[asked] ?? asked) : asked;
+export async function runAdminCommand(server: ZooKeeperServer, requested: string, query: string): Promise<Json> {
+  const name = Object.hasOwn(otherNames, requested) ? (otherNames[requested] ?? requested) : requested;
   const parameters = new URLSearchParams(query);
   const free = always.get(name);
-  if (free !== undefined) return named(await free(server, parameters), name);
+  if (free !== undefined) return withCommandName(await free(server, parameters), name);
   const command = whenServing.get(name);
   if (command === undefined) return { command: name, error: `Unknown command: ${name}` };
   if (!isServing(server)) return { command: name, error: notServing };
-  return named(await command(server, parameters), name);
+  return withCommandName(await command(server, parameters), name);
 }
 
-function named(answer: Json, command: string): Json {
+function withCommandName(answer: Json, command: string): Json {
   return { ...answer, command, error: answer.error ?? null };
 }
 
-async function monitor(server: ZooKeeperServer): Promise<Json> {
-  return Object.fromEntries((await monitorValues(server)).map(([key, value]) => [key, numeric(value)]));
+async function reportMonitor(server: ZooKeeperServer): Promise<Json> {
+  return Object.fromEntries((await collectMonitorValues(server)).map(([key, value]) => [key, toNumeric(value)]));
 }
 
-function numeric(value: string | number): string | number {
+function toNumeric(value: string | number): string | number {
   return typeof value === "string" && /^-?\d+(\.\d+)?$/.test(value) ? Number(value) : value;
 }
 
-function configuration(server: ZooKeeperServer): Json {
-  const values = configurationValues(server, server.serverId).filter(([key]) => key !== "secureClientPort");
-  return Object.fromEntries(values.map(([key, value]) => [snakeCase(key), value]));
+function reportConfiguration(server: ZooKeeperServer): Json {
+  const values = listConfigurationValues(server, server.serverId).filter(([key]) => key !== "secureClientPort");
+  return Object.fromEntries(values.map(([key, value]) => [toSnakeCase(key), value]));
 }
 
-function snakeCase(name: string): string {
+function toSnakeCase(name: string): string {
   return name.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`);
 }
 
-async function initialConfiguration(server: ZooKeeperServer): Promise<Json> {
+async function reportInitialConfiguration(server: ZooKeeperServer): Promise<Json> {
   const { source } = server.config;
   const text = Buffer.from(await server.runtime.fs.readFile(source)).toString("utf8");
-  return { initial_configuration: withoutSecrets(text) };
+  return { initial_configuration: redactSecrets(text) };
 }
 
 function resetConnections(server: ZooKeeperServer): Json {
@@ -152,12 +152,12 @@ function setTraceMask(server: ZooKeeperServer, query: URLSearchParams): Json {
 }
 
 /** Only properties that make sense without a JVM are returned. */
-function systemProperties(): Json {
-  return Object.fromEntries(environmentValues().filter(([key]) => /^(os|user)\./.test(key)));
+function reportSystemProperties(): Json {
+  return Object.fromEntries(listEnvironmentValues().filter(([key]) => /^(os|user)\./.test(key)));
 }
 
 /** Only a leader has observers; other servers return none. */
-function observers({ role }: ZooKeeperServer): Json {
+function reportObservers({ role }: ZooKeeperServer): Json {
   const all = role?.observers ?? [];
   return {
     synced_observers: all.filter(({ synced }) => synced).length,
@@ -180,11 +180,11 @@ function resetObservers({ role }: ZooKeeperServer): Json {
   return {};
 }
 
-function allConnections(server: ZooKeeperServer, form: "brief" | "full"): Json {
-  return { connections: connections(server, form === "brief"), secure_connections: [] };
+function reportConnections(server: ZooKeeperServer, form: "brief" | "full"): Json {
+  return { connections: listConnections(server, form === "brief"), secure_connections: [] };
 }
 
-function connections(server: ZooKeeperServer, isBrief: boolean): Json[] {
+function listConnections(server: ZooKeeperServer, isBrief: boolean): Json[] {
   return [...server.connections].map((connection) => {
     const { address, socket, state, counters } = connection;
     const base = {
@@ -197,13 +197,13 @@ function connections(server: ZooKeeperServer, isBrief: boolean): Json[] {
     if (isBrief || state !== "open") return base;
     return {
       ...base,
-      session_id: sessionText(connection.sessionId),
+      session_id: formatSessionId(connection.sessionId),
       last_operation: counters.lastOp,
       established: Math.round(connection.establishedMs),
       session_timeout: connection.timeoutMs,
       last_cxid: counters.lastCxid,
       last_zxid: counters.lastZxid,
-      last_response_time: Math.round(connection.lastHeardMs),
+      last_response_time: Math.round(connection.lastReceivedMs),
       last_latency: counters.lastLatencyMs,
       min_latency: counters.minLatencyMs,
       avg_latency: counters.averageLatencyMs,
@@ -212,31 +212,31 @@ function connections(server: ZooKeeperServer, isBrief: boolean): Json[] {
   });
 }
 
-async function directories(server: ZooKeeperServer): Promise<Json> {
-  const { snapshots, logs } = await diskBytes(server);
+async function reportDirectories(server: ZooKeeperServer): Promise<Json> {
+  const { snapshots, logs } = await measureDiskBytes(server);
   return { datadir_size: snapshots, logdir_size: logs };
 }
 
-function dump(server: ZooKeeperServer): Json {
+function reportDump(server: ZooKeeperServer): Json {
   const expiry: Record<string, string[]> = {};
   const nowMs = server.runtime.clock.nowMs();
-  for (const { sessionId, inMs } of server.role?.sessionDeadlines() ?? []) {
+  for (const { sessionId, inMs } of server.role?.listSessionDeadlines() ?? []) {
     const at = String(Math.round(nowMs + inMs));
-    expiry[at] = [...(expiry[at] ?? []), sessionText(sessionId)];
+    expiry[at] = [...(expiry[at] ?? []), formatSessionId(sessionId)];
   }
-  const ephemerals = [...server.tree.ephemerals].map(([id, paths]) => [sessionText(id), [...paths]]);
+  const ephemerals = [...server.tree.ephemerals].map(([id, paths]) => [formatSessionId(id), [...paths]]);
   return { expiry_time_to_session_ids: expiry, session_id_to_ephemeral_paths: Object.fromEntries(ephemerals) };
 }
 
-async function lastSnapshot(server: ZooKeeperServer): Promise<Json> {
+async function reportLastSnapshot(server: ZooKeeperServer): Promise<Json> {
   const { fs } = server.runtime;
-  const newest = (await numberedFiles(fs, `${server.config.dataDir}/${versionFolder}`, "snapshot")).at(-1);
+  const newest = (await listNumberedFiles(fs, `${server.config.dataDir}/${versionFolder}`, "snapshot")).at(-1);
   if (newest === undefined) return { zxid: "-1", timestamp: -1 };
   const modifiedMs = (await fs.stat(newest.path))?.modifiedMs ?? 0;
   return { zxid: newest.zxid.toString(16), timestamp: Math.floor(modifiedMs / 1000) };
 }
 
-function leader(server: ZooKeeperServer): Json {
+function reportLeader(server: ZooKeeperServer): Json {
   const id = server.leaderId();
   if (id === null) return { error: "server is not initialized" };
   return {
@@ -247,7 +247,7 @@ function leader(server: ZooKeeperServer): Json {
 }
 
 /** A standalone server has no such state. */
-function zabState(server: ZooKeeperServer): Json {
+function reportZabState(server: ZooKeeperServer): Json {
   const own = isEnsemble(server.config) ? server.config.servers.get(server.serverId) : undefined;
   if (own === undefined) return { voting: false, zabstate: "" };
   return {
@@ -255,17 +255,17 @@ function zabState(server: ZooKeeperServer): Json {
     is_leader: server.role?.mode === "leader",
     quorum_address: `${own.host}:${own.quorumPort}`,
     election_address: `${own.host}:${own.electionPort}`,
-    client_address: `${clientHostOf(server.config, server.serverId) ?? "0.0.0.0"}:${server.clientPort ?? -1}`,
+    client_address: `${findClientHost(server.config, server.serverId) ?? "0.0.0.0"}:${server.clientPort ?? -1}`,
     voting: own.type === "participant",
     last_zxid: `0x${server.lastZxid.toString(16)}`,
-    zab_epoch: epochOf(server.lastZxid),
+    zab_epoch: getZxidEpoch(server.lastZxid),
     zab_counter: server.lastZxid % 2 ** 32,
     zabstate: isServing(server) ? "broadcast" : "election",
   };
 }
 
-async function statistics(server: ZooKeeperServer): Promise<Json> {
-  const { snapshots, logs } = await diskBytes(server);
+async function reportStatistics(server: ZooKeeperServer): Promise<Json> {
+  const { snapshots, logs } = await measureDiskBytes(server);
   const { stats, role } = server;
   return {
     version: versionText,
@@ -274,7 +274,7 @@ async function statistics(server: ZooKeeperServer): Promise<Json> {
       packets_sent: stats.packetsSent,
       packets_received: stats.packetsReceived,
       fsync_threshold_exceed_count: server.database.fsyncTimes.slowCount,
-      client_response_stats: sizes(stats.responses),
+      client_response_stats: toSizesJson(stats.responses),
       // ZooKeeper counts these three only on ports that speak TLS.
       auth_failed_count: 0,
       non_mtlsremote_conn_count: 0,
@@ -291,22 +291,22 @@ async function statistics(server: ZooKeeperServer): Promise<Json> {
       num_alive_client_connections: server.connections.size,
       uptime: Math.round(server.runtime.clock.nowMs() - server.startedMs),
     },
-    client_response: sizes(stats.responses),
-    ...(role?.mode === "leader" ? { proposal_stats: sizes(stats.proposals) } : {}),
-    node_count: nodeCount(server),
+    client_response: toSizesJson(stats.responses),
+    ...(role?.mode === "leader" ? { proposal_stats: toSizesJson(stats.proposals) } : {}),
+    node_count: countNodes(server),
   };
 }
 
-function sizes({ last, min, max }: Sizes): Json {
+function toSizesJson({ last, min, max }: Sizes): Json {
   return { last_buffer_size: last, min_buffer_size: min, max_buffer_size: max };
 }
 
-function votingView(server: ZooKeeperServer): Json {
+function reportVotingView(server: ZooKeeperServer): Json {
   const voters = [...server.config.servers.values()].filter((spec) => spec.type === "participant");
-  return { current_config: Object.fromEntries(voters.map((spec) => [spec.id, voterJson(spec)])) };
+  return { current_config: Object.fromEntries(voters.map((spec) => [spec.id, toVoterJson(spec)])) };
 }
 
-function voterJson(spec: ServerSpec): Json {
+function toVoterJson(spec: ServerSpec): Json {
   return {
     server_addresses: [`${spec.host}:${spec.quorumPort}`],
     election_addresses: [`${spec.host}:${spec.electionPort}`],
@@ -320,17 +320,17 @@ function watchCounts(server: ZooKeeperServer): Json {
   return { num_connections: connections, num_paths: paths, num_total_watches: total };
 }
 
-function watches(server: ZooKeeperServer): Json {
-  const bySession = [...watchedPaths(server)].map(([id, paths]) => [sessionText(id), paths]);
+function reportWatches(server: ZooKeeperServer): Json {
+  const bySession = [...groupWatchesBySession(server)].map(([id, paths]) => [formatSessionId(id), paths]);
   return { session_id_to_watched_paths: Object.fromEntries(bySession) };
 }
 
-function watchesByPath(server: ZooKeeperServer): Json {
-  const byPath = [...watchingSessions(server)].map(([path, ids]) => [path, ids.map(sessionText)]);
+function reportWatchesByPath(server: ZooKeeperServer): Json {
+  const byPath = [...groupWatchesByPath(server)].map(([path, ids]) => [path, ids.map(formatSessionId)]);
   return { path_to_session_ids: Object.fromEntries(byPath) };
 }
 
 /** Ids are texts, since JSON readers would round them. */
-function sessionText(id: bigint): string {
-  return `0x${sessionHex(id)}`;
+function formatSessionId(id: bigint): string {
+  return `0x${formatSessionHex(id)}`;
 }

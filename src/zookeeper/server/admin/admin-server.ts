@@ -2,13 +2,13 @@
  * Serves the admin commands over HTTP: `GET /commands/<name>` returns JSON. It is off unless admin.enableServer=true, because Storm's UI
  * has the same default port, 8080. Source: AdminServer and Commands of ZooKeeper 3.8.
  */
-import { isStormLabError, messageOf, type Runtime } from "../../../base/index.ts";
-import { type HttpAnswer, type HttpHandler, type HttpServer, serveHttp } from "../../../http/index.ts";
+import { getErrorMessage, isStormLabError, type Runtime } from "../../../base/index.ts";
+import { type HttpHandler, type HttpResponse, type HttpServer, serveHttp } from "../../../http/index.ts";
 import type { ZooConfig } from "../config/config.ts";
-import { hostNames } from "../config/config-hosts.ts";
+import { listHostNames } from "../config/config-hosts.ts";
 import { portError } from "../errors.ts";
 import type { ZooKeeperServer } from "../server.ts";
-import { adminCommandNames, runAdminCommand } from "./admin-commands.ts";
+import { listAdminCommands, runAdminCommand } from "./admin-commands.ts";
 
 const connectionsMax = 100;
 
@@ -21,10 +21,10 @@ export async function openAdminServer(
   const root = path.replace(/\/+$/, "");
   const options = {
     ...{ name: "ZooKeeper's admin server", portKey: "admin.serverPort", host, port, connectionsMax, bodyBytesMax: 0 },
-    names: hostNames(server.config),
+    names: listHostNames(server.config),
     // A GET can reset the statistics.
-    getActs: true,
-    handler: adminHandler(runtime, server, root),
+    hasUnsafeGet: true,
+    handler: createAdminHandler(runtime, server, root),
   };
   try {
     const admin = await serveHttp(runtime, options);
@@ -35,35 +35,35 @@ export async function openAdminServer(
   }
 }
 
-function adminHandler({ log }: Runtime, server: ZooKeeperServer, root: string): HttpHandler {
-  const route = async (method: string, target: string): Promise<HttpAnswer> => {
+function createAdminHandler({ log }: Runtime, server: ZooKeeperServer, root: string): HttpHandler {
+  const route = async (method: string, target: string): Promise<HttpResponse> => {
     const [path = "", query = ""] = target.split("?");
-    if (method !== "GET") return plain(405, "GET only\n");
-    if (path === root || path === `${root}/`) return { status: 200, contentType: "text/html", body: links(root) };
-    if (!path.startsWith(`${root}/`)) return plain(404, "not found\n");
+    if (method !== "GET") return createTextResponse(405, "GET only\n");
+    if (path === root || path === `${root}/`) return { status: 200, contentType: "text/html", body: renderLinks(root) };
+    if (!path.startsWith(`${root}/`)) return createTextResponse(404, "not found\n");
     const answer = await runAdminCommand(server, path.slice(root.length + 1), query);
-    return { status: 200, contentType: "application/json", body: javaJson(answer) };
+    return { status: 200, contentType: "application/json", body: formatJavaJson(answer) };
   };
   return ({ method, target }, answer) => {
     route(method, target).then(answer, (error: unknown) => {
-      log.warn(`admin command failed: ${messageOf(error)}`);
-      answer(plain(500, "the command failed\n"));
+      log.warn(`admin command failed: ${getErrorMessage(error)}`);
+      answer(createTextResponse(500, "the command failed\n"));
     });
     return null;
   };
 }
 
-function links(root: string): string {
-  return adminCommandNames()
+function renderLinks(root: string): string {
+  return listAdminCommands()
     .map((name) => `<a href="${root}/${name}">${name}</a>\n<br/>\n`)
     .join("");
 }
 
 /** Formats JSON like Jackson: two spaces of indentation, and a space on both sides of a colon. */
-function javaJson(value: unknown): string {
+function formatJavaJson(value: unknown): string {
   return JSON.stringify(value, null, 2).replace(/^(\s*"(?:[^"\\]|\\.)*"):/gm, "$1 :");
 }
 
-function plain(status: number, body: string): HttpAnswer {
+function createTextResponse(status: number, body: string): HttpResponse {
   return { status, contentType: "text/plain", body };
 }

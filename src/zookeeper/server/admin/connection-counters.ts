@@ -11,7 +11,7 @@ export class ConnectionCounters {
   #minLatencyMs = Number.POSITIVE_INFINITY;
   maxLatencyMs = 0;
   #totalLatencyMs = 0;
-  #answeredCount = 0;
+  #responseCount = 0;
 
   /** `none`: what counts as the last ids while there are none; ZooKeeper shows 0 at first and −1 after `crst`. */
   constructor(none = 0) {
@@ -19,24 +19,24 @@ export class ConnectionCounters {
     this.lastZxid = none;
   }
 
-  answered(type: number, xid: number, zxid: number, latencyMs: number): void {
+  recordResponse(type: number, xid: number, zxid: number, latencyMs: number): void {
     this.lastOp = opNames.get(type) ?? "NA";
     // Pings and similar requests have negative xids. Only the client's real requests count.
     if (xid >= 0) this.lastCxid = xid;
     this.lastZxid = zxid;
     this.lastLatencyMs = latencyMs;
     this.#totalLatencyMs += latencyMs;
-    this.#answeredCount++;
+    this.#responseCount++;
     if (latencyMs < this.#minLatencyMs) this.#minLatencyMs = latencyMs;
     if (latencyMs > this.maxLatencyMs) this.maxLatencyMs = latencyMs;
   }
 
   get minLatencyMs(): number {
-    return this.#answeredCount === 0 ? 0 : this.#minLatencyMs;
+    return this.#responseCount === 0 ? 0 : this.#minLatencyMs;
   }
 
   get averageLatencyMs(): number {
-    return this.#answeredCount === 0 ? 0 : Math.round(this.#totalLatencyMs / this.#answeredCount);
+    return this.#responseCount === 0 ? 0 : Math.round(this.#totalLatencyMs / this.#responseCount);
   }
 }
 

@@ -4,87 +4,87 @@
  */
 
 import type { Connection } from "../requests/connection.ts";
-import { sessionHex } from "../requests/session-tracker.ts";
+import { formatSessionHex } from "../requests/session-tracker.ts";
 import type { ZooKeeperServer } from "../server.ts";
 import { ConnectionCounters } from "./connection-counters.ts";
-import { monitorValues } from "./monitor-values.ts";
+import { collectMonitorValues } from "./monitor-values.ts";
 import {
-  configurationValues,
-  diskBytes,
-  environmentValues,
+  countNodes,
+  formatJavaDate,
+  formatJavaDouble,
+  groupWatchesByPath,
+  groupWatchesBySession,
   isServing,
-  javaDate,
-  javaDouble,
-  nodeCount,
-  watchedPaths,
-  watchingSessions,
+  listConfigurationValues,
+  listEnvironmentValues,
+  measureDiskBytes,
   watchSummary,
 } from "./server-report.ts";
 import { ServerStats } from "./server-stats.ts";
 import { versionText } from "./version.ts";
 
 const notServing = "This ZooKeeper instance is not currently serving requests\n";
-type Answer = string | Promise<string>;
+type WordResponse = string | Promise<string>;
 
-const words: ReadonlyMap<string, (server: ZooKeeperServer) => Answer> = new Map<
+const words: ReadonlyMap<string, (server: ZooKeeperServer) => WordResponse> = new Map<
   string,
-  (server: ZooKeeperServer) => Answer
+  (server: ZooKeeperServer) => WordResponse
 >([
-  ["conf", (server) => whenServing(server, () => configuration(server))],
-  ["cons", (server) => whenServing(server, () => `${connectionLines(server)}\n`)],
-  ["crst", (server) => whenServing(server, () => resetConnections(server))],
-  ["dirs", (server) => whenServing(server, () => directories(server))],
-  ["dump", (server) => whenServing(server, () => dump(server))],
+  ["conf", (server) => runIfServing(server, () => renderConfiguration(server))],
+  ["cons", (server) => runIfServing(server, () => `${renderConnections(server)}\n`)],
+  ["crst", (server) => runIfServing(server, () => resetConnections(server))],
+  ["dirs", (server) => runIfServing(server, () => renderDirectories(server))],
+  ["dump", (server) => runIfServing(server, () => renderDump(server))],
   [
     "envi",
     () =>
-      `Environment:\n${environmentValues()
+      `Environment:\n${listEnvironmentValues()
         .map(([key, value]) => `${key}=${value}\n`)
         .join("")}`,
   ],
   ["gtmk", (server) => String(server.traceMask)],
-  ["hash", (server) => whenServing(server, () => "\n")],
+  ["hash", (server) => runIfServing(server, () => "\n")],
   ["isro", (server) => (isServing(server) ? (server.role?.mode === "read-only" ? "ro" : "rw") : "null")],
-  ["mntr", (server) => whenServing(server, () => monitor(server))],
+  ["mntr", (server) => runIfServing(server, () => renderMonitor(server))],
   ["ruok", () => "imok"],
-  ["srst", (server) => whenServing(server, () => resetStats(server))],
-  ["srvr", (server) => whenServing(server, () => `Zookeeper version: ${versionText}\n${serverLines(server)}`)],
-  ["stat", (server) => whenServing(server, () => statistics(server))],
+  ["srst", (server) => runIfServing(server, () => resetStats(server))],
+  ["srvr", (server) => runIfServing(server, () => `Zookeeper version: ${versionText}\n${renderServer(server)}`)],
+  ["stat", (server) => runIfServing(server, () => renderStatistics(server))],
   ["stmk", (server) => String(server.traceMask)],
-  ["wchc", (server) => whenServing(server, () => watchesBySession(server))],
-  ["wchp", (server) => whenServing(server, () => watchesByPath(server))],
-  ["wchs", (server) => whenServing(server, () => watchCounts(server))],
+  ["wchc", (server) => runIfServing(server, () => renderWatchesBySession(server))],
+  ["wchp", (server) => runIfServing(server, () => renderWatchesByPath(server))],
+  ["wchs", (server) => runIfServing(server, () => watchCounts(server))],
 ]);
 
 const wordsByNumber = new Map([...words.keys()].map((word) => [Buffer.from(word, "latin1").readInt32BE(0), word]));
 
 /** Returns the word that these four bytes spell. Null: none. */
-export function wordOf(number: number): string | null {
+export function findFourLetterWord(number: number): string | null {
   return wordsByNumber.get(number) ?? null;
 }
 
-export function answerWord(server: ZooKeeperServer, word: string): Answer {
+export function runFourLetterWord(server: ZooKeeperServer, word: string): WordResponse {
   const allowed = server.config.fourLetterWords;
   if (!allowed.has("*") && !allowed.has(word)) return `${word} is not executed because it is not in the whitelist.\n`;
   return words.get(word)?.(server) ?? "";
 }
 
-function whenServing(server: ZooKeeperServer, answer: () => Answer): Answer {
+function runIfServing(server: ZooKeeperServer, answer: () => WordResponse): WordResponse {
   return isServing(server) ? answer() : notServing;
 }
 
-function serverLines(server: ZooKeeperServer): string {
+function renderServer(server: ZooKeeperServer): string {
   const { stats, role } = server;
   const { latency, proposals } = stats;
   const lines = [
-    `Latency min/avg/max: ${latency.min}/${javaDouble(latency.average)}/${latency.max}`,
+    `Latency min/avg/max: ${latency.min}/${formatJavaDouble(latency.average)}/${latency.max}`,
     `Received: ${stats.packetsReceived}`,
     `Sent: ${stats.packetsSent}`,
     `Connections: ${server.connections.size}`,
     `Outstanding: ${role?.outstandingCount ?? 0}`,
     `Zxid: 0x${server.lastZxid.toString(16)}`,
     `Mode: ${role?.mode ?? "none"}`,
-    `Node count: ${nodeCount(server)}`,
+    `Node count: ${countNodes(server)}`,
   ];
   if (role?.mode === "leader") {
     lines.push(`Proposal sizes last/min/max: ${proposals.last}/${proposals.min}/${proposals.max}`);
@@ -92,30 +92,30 @@ function serverLines(server: ZooKeeperServer): string {
   return `${lines.join("\n")}\n`;
 }
 
-function statistics(server: ZooKeeperServer): string {
-  const clients = [...server.connections].map((connection) => ` ${briefLine(connection)}\n`).join("");
-  return `Zookeeper version: ${versionText}\nClients:\n${clients}\n${serverLines(server)}`;
+function renderStatistics(server: ZooKeeperServer): string {
+  const clients = [...server.connections].map((connection) => ` ${renderBriefLine(connection)}\n`).join("");
+  return `Zookeeper version: ${versionText}\nClients:\n${clients}\n${renderServer(server)}`;
 }
 
-function briefLine(connection: Connection): string {
+function renderBriefLine(connection: Connection): string {
   const { address, socket, state, queuedCount, counters } = connection;
   const packets = `recved=${counters.packetsReceived},sent=${counters.packetsSent}`;
   return `/${address}:${socket.remotePort}[${state === "open" ? 1 : 0}](queued=${queuedCount},${packets})`;
 }
 
-function connectionLines(server: ZooKeeperServer): string {
-  return [...server.connections].map((connection) => ` ${fullLine(connection)}\n`).join("");
+function renderConnections(server: ZooKeeperServer): string {
+  return [...server.connections].map((connection) => ` ${renderFullLine(connection)}\n`).join("");
 }
 
-function fullLine(connection: Connection): string {
+function renderFullLine(connection: Connection): string {
   const { counters } = connection;
-  const brief = briefLine(connection);
+  const brief = renderBriefLine(connection);
   if (connection.state !== "open") return brief;
   const lastCxid = counters.lastCxid < 0 ? "" : `lcxid=0x${counters.lastCxid.toString(16)},`;
   return (
-    `${brief.slice(0, -1)},sid=0x${sessionHex(connection.sessionId)},lop=${counters.lastOp},est=${Math.round(connection.establishedMs)},` +
-    `to=${connection.timeoutMs},${lastCxid}lzxid=0x${sessionHex(BigInt(counters.lastZxid))},` +
-    `lresp=${Math.round(connection.lastHeardMs)},llat=${counters.lastLatencyMs},minlat=${counters.minLatencyMs},` +
+    `${brief.slice(0, -1)},sid=0x${formatSessionHex(connection.sessionId)},lop=${counters.lastOp},est=${Math.round(connection.establishedMs)},` +
+    `to=${connection.timeoutMs},${lastCxid}lzxid=0x${formatSessionHex(BigInt(counters.lastZxid))},` +
+    `lresp=${Math.round(connection.lastReceivedMs)},llat=${counters.lastLatencyMs},minlat=${counters.minLatencyMs},` +
     `avglat=${counters.averageLatencyMs},maxlat=${counters.maxLatencyMs})`
   );
 }
@@ -130,9 +130,9 @@ function resetStats(server: ZooKeeperServer): string {
   return "Server stats reset.\n";
 }
 
-async function configuration(server: ZooKeeperServer): Promise<string> {
-  const { snapshots, logs } = await diskBytes(server);
-  const lines = configurationValues(server, server.serverId).flatMap(([key, value]) => {
+async function renderConfiguration(server: ZooKeeperServer): Promise<string> {
+  const { snapshots, logs } = await measureDiskBytes(server);
+  const lines = listConfigurationValues(server, server.serverId).flatMap(([key, value]) => {
     const line = `${key}=${value}`;
     if (key === "dataDir") return [line, `dataDirSize=${snapshots}`];
     return key === "dataLogDir" ? [line, `dataLogSize=${logs}`] : [line];
@@ -140,32 +140,35 @@ async function configuration(server: ZooKeeperServer): Promise<string> {
   return `${[...lines, ...server.ensembleLines].join("\n")}\n`;
 }
 
-async function directories(server: ZooKeeperServer): Promise<string> {
-  const { snapshots, logs } = await diskBytes(server);
+async function renderDirectories(server: ZooKeeperServer): Promise<string> {
+  const { snapshots, logs } = await measureDiskBytes(server);
   return `datadir_size: ${snapshots}\nlogdir_size: ${logs}\n`;
 }
 
-function dump(server: ZooKeeperServer): string {
-  const sessions = [...(server.role?.sessionDeadlines() ?? [])].map(
-    ({ sessionId, inMs }) => [inMs, `0x${sessionHex(sessionId)}`] as const,
+function renderDump(server: ZooKeeperServer): string {
+  const sessions = [...(server.role?.listSessionDeadlines() ?? [])].map(
+    ({ sessionId, inMs }) => [inMs, `0x${formatSessionHex(sessionId)}`] as const,
   );
   const connections = server
-    .connectionDeadlines()
+    .listConnectionDeadlines()
     .map(
       ({ connection: { address, socket, sessionId }, inMs }) =>
-        [inMs, `ip: /${address}:${socket.remotePort} sessionId: 0x${sessionHex(sessionId)}`] as const,
+        [inMs, `ip: /${address}:${socket.remotePort} sessionId: 0x${formatSessionHex(sessionId)}`] as const,
     );
   const { ephemerals } = server.tree;
-  let text = `SessionTracker dump:\nSession ${expirySets(server, sessions)}`;
+  let text = `SessionTracker dump:\nSession ${renderExpirySets(server, sessions)}`;
   text += `ephemeral nodes dump:\nSessions with Ephemerals (${ephemerals.size}):\n`;
   for (const [sessionId, paths] of ephemerals) {
-    text += `0x${sessionHex(sessionId)}:\n${[...paths].map((path) => `\t${path}\n`).join("")}`;
+    text += `0x${formatSessionHex(sessionId)}:\n${[...paths].map((path) => `\t${path}\n`).join("")}`;
   }
-  return `${text}Connections dump:\nConnections ${expirySets(server, connections)}`;
+  return `${text}Connections dump:\nConnections ${renderExpirySets(server, connections)}`;
 }
 
 /** Sessions that expire together are listed together. Source: ExpiryQueue.dump of 3.8. */
-function expirySets(server: ZooKeeperServer, entries: readonly (readonly [inMs: number, text: string])[]): string {
+function renderExpirySets(
+  server: ZooKeeperServer,
+  entries: readonly (readonly [inMs: number, text: string])[],
+): string {
   const nowMs = server.runtime.clock.nowMs();
   const sets = new Map<number, string[]>();
   for (const [inMs, text] of entries) {
@@ -174,12 +177,12 @@ function expirySets(server: ZooKeeperServer, entries: readonly (readonly [inMs: 
   }
   const lines = [...sets]
     .sort(([a], [b]) => a - b)
-    .map(([at, texts]) => `${texts.length} expire at ${javaDate(at)}:\n${texts.join("")}`);
+    .map(([at, texts]) => `${texts.length} expire at ${formatJavaDate(at)}:\n${texts.join("")}`);
   return `Sets (${sets.size})/(${entries.length}):\n${lines.join("")}`;
 }
 
-async function monitor(server: ZooKeeperServer): Promise<string> {
-  return (await monitorValues(server)).map(([key, value]) => `zk_${key}\t${value}\n`).join("");
+async function renderMonitor(server: ZooKeeperServer): Promise<string> {
+  return (await collectMonitorValues(server)).map(([key, value]) => `zk_${key}\t${value}\n`).join("");
 }
 
 function watchCounts(server: ZooKeeperServer): string {
@@ -187,17 +190,17 @@ function watchCounts(server: ZooKeeperServer): string {
   return `${connections} connections watching ${paths} paths\nTotal watches:${watches}\n`;
 }
 
-function watchesByPath(server: ZooKeeperServer): string {
-  const lines = [...watchingSessions(server)].flatMap(([path, ids]) => [
+function renderWatchesByPath(server: ZooKeeperServer): string {
+  const lines = [...groupWatchesByPath(server)].flatMap(([path, ids]) => [
     path,
-    ...ids.map((id) => `\t0x${sessionHex(id)}`),
+    ...ids.map((id) => `\t0x${formatSessionHex(id)}`),
   ]);
   return `${lines.map((line) => `${line}\n`).join("")}\n`;
 }
 
-function watchesBySession(server: ZooKeeperServer): string {
-  const lines = [...watchedPaths(server)].flatMap(([id, paths]) => [
-    `0x${sessionHex(id)}`,
+function renderWatchesBySession(server: ZooKeeperServer): string {
+  const lines = [...groupWatchesBySession(server)].flatMap(([id, paths]) => [
+    `0x${formatSessionHex(id)}`,
     ...paths.map((path) => `\t${path}`),
   ]);
   return `${lines.map((line) => `${line}\n`).join("")}\n`;

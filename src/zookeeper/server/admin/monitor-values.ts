@@ -1,32 +1,32 @@
-/** The values of `mntr` and the admin command `monitor`, under ZooKeeper's names. Source: ServerMetrics, QuorumPeer of ZooKeeper 3.8. */
+/** The values of `mntr` and the admin command `listMonitorValues`, under ZooKeeper's names. Source: ServerMetrics, QuorumPeer of ZooKeeper 3.8. */
 import type { FileSystem } from "../../../base/index.ts";
 import type { ZooKeeperServer } from "../server.ts";
-import { javaDouble, nodeCount } from "./server-report.ts";
+import { countNodes, formatJavaDouble } from "./server-report.ts";
 import type { Summary } from "./summary.ts";
 import { versionText } from "./version.ts";
 
-type Value = readonly [key: string, value: string | number];
+type MonitorValue = readonly [key: string, value: string | number];
 /** A summary of times stands for several values. */
-export type Measured = readonly [key: string, value: string | number | Summary];
+export type Measurement = readonly [key: string, value: string | number | Summary];
 
 /** Returns the names without the prefix `zk_`. */
-export async function monitorValues(server: ZooKeeperServer): Promise<Value[]> {
-  const measured = await measuredValues(server);
-  return measured.flatMap(([key, value]) => (typeof value === "object" ? summary(key, value) : [[key, value]]));
+export async function collectMonitorValues(server: ZooKeeperServer): Promise<MonitorValue[]> {
+  const measured = await collectMeasurements(server);
+  return measured.flatMap(([key, value]) => (typeof value === "object" ? expandSummary(key, value) : [[key, value]]));
 }
 
 /** Returns the same values, but keeps summaries of times whole. */
-export async function measuredValues(server: ZooKeeperServer): Promise<Measured[]> {
+export async function collectMeasurements(server: ZooKeeperServer): Promise<Measurement[]> {
   const { stats, role, database } = server;
-  const files = await fileDescriptors(server.runtime.fs);
+  const files = await countFileDescriptors(server.runtime.fs);
   return [
     ["version", versionText],
     ["server_state", role?.mode ?? "none"],
     ["ephemerals_count", server.tree.ephemeralCount],
     ["num_alive_connections", server.connections.size],
-    ["avg_latency", javaDouble(stats.latency.average)],
+    ["avg_latency", formatJavaDouble(stats.latency.average)],
     ["outstanding_requests", role?.outstandingCount ?? 0],
-    ["znode_count", nodeCount(server)],
+    ["znode_count", countNodes(server)],
     ["global_sessions", database.sessions.size],
     ["local_sessions", 0],
     ["packets_sent", stats.packetsSent],
@@ -52,12 +52,12 @@ export async function measuredValues(server: ZooKeeperServer): Promise<Measured[
     ["updatelatency", stats.updateLatency],
     ["fsynctime", database.fsyncTimes],
     ["snapshottime", database.snapshotTimes],
-    ...(role?.mode === "leader" ? proposalSizes(server) : []),
-    ...(role?.monitor() ?? []),
+    ...(role?.mode === "leader" ? listProposalSizes(server) : []),
+    ...(role?.listMonitorValues() ?? []),
   ];
 }
 
-function proposalSizes({ stats }: ZooKeeperServer): Value[] {
+function listProposalSizes({ stats }: ZooKeeperServer): MonitorValue[] {
   const { last, min, max } = stats.proposals;
   return [
     ["last_proposal_size", last],
@@ -66,9 +66,9 @@ function proposalSizes({ stats }: ZooKeeperServer): Value[] {
   ];
 }
 
-function summary(name: string, times: Summary): Value[] {
+function expandSummary(name: string, times: Summary): MonitorValue[] {
   return [
-    [`avg_${name}`, javaDouble(times.average)],
+    [`avg_${name}`, formatJavaDouble(times.average)],
     [`min_${name}`, Math.round(times.min)],
     [`max_${name}`, Math.round(times.max)],
     [`cnt_${name}`, times.count],
@@ -77,7 +77,7 @@ function summary(name: string, times: Summary): Value[] {
 }
 
 /** Returns the file descriptors of this process; −1 where the system does not report them. */
-async function fileDescriptors(fs: FileSystem): Promise<{ readonly open: number; readonly max: number }> {
+async function countFileDescriptors(fs: FileSystem): Promise<{ readonly open: number; readonly max: number }> {
   try {
     const open = (await fs.list("/proc/self/fd")).length;
     const limits = Buffer.from(await fs.readFile("/proc/self/limits")).toString("utf8");

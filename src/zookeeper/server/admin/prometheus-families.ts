@@ -5,7 +5,7 @@
  */
 import { counter, gauge, type MetricFamily, summary } from "../../../metrics/index.ts";
 import type { ZooKeeperServer } from "../server.ts";
-import { measuredValues } from "./monitor-values.ts";
+import { collectMeasurements } from "./monitor-values.ts";
 import { isServing } from "./server-report.ts";
 
 /** These are counters in ServerMetrics. */
@@ -23,9 +23,9 @@ const counters: ReadonlySet<string> = new Set([
   "stale_sessions_expired",
 ]);
 
-export async function prometheusFamilies(server: ZooKeeperServer): Promise<MetricFamily[]> {
+export async function collectPrometheusFamilies(server: ZooKeeperServer): Promise<MetricFamily[]> {
   const serving = isServing(server);
-  return (await measuredValues(server)).flatMap(([name, value]): MetricFamily[] => {
+  return (await collectMeasurements(server)).flatMap(([name, value]): MetricFamily[] => {
     if (typeof value === "object") return [summary(name, name, value)];
     const number = Number(value);
     if (Number.isNaN(number)) return [];

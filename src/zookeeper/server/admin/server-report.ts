@@ -5,7 +5,7 @@ import type { ZooKeeperServer } from "../server.ts";
 import { versionText } from "./version.ts";
 
 /** ZooKeeper counts the root twice, since its map has it under two names. */
-export function nodeCount(server: ZooKeeperServer): number {
+export function countNodes(server: ZooKeeperServer): number {
   return server.tree.nodes.size + 1;
 }
 
@@ -14,19 +14,19 @@ export function isServing(server: ZooKeeperServer): boolean {
 }
 
 /** Java prints a whole double with one decimal. Averages are rounded to four. */
-export function javaDouble(value: number): string {
+export function formatJavaDouble(value: number): string {
   const rounded = Math.round(value * 10_000) / 10_000;
   return Number.isInteger(rounded) ? `${rounded}.0` : String(rounded);
 }
 
 /** Returns a text such as `Mon Nov 23 19:01:38 UTC 2026`. */
-export function javaDate(timeMs: number): string {
+export function formatJavaDate(timeMs: number): string {
   const [weekday, day, month, year, time] = new Date(timeMs).toUTCString().replace(",", "").split(" ");
   return `${weekday} ${month} ${day} ${time} UTC ${year}`;
 }
 
 /** The paths that each session watches for data. */
-export function watchedPaths(server: ZooKeeperServer): Map<SessionId, readonly string[]> {
+export function groupWatchesBySession(server: ZooKeeperServer): Map<SessionId, readonly string[]> {
   const watches = server.watches.dataWatches();
   return new Map(
     [...server.connections].flatMap((connection) => {
@@ -37,9 +37,9 @@ export function watchedPaths(server: ZooKeeperServer): Map<SessionId, readonly s
 }
 
 /** The sessions that watch each path for data. */
-export function watchingSessions(server: ZooKeeperServer): Map<string, readonly SessionId[]> {
+export function groupWatchesByPath(server: ZooKeeperServer): Map<string, readonly SessionId[]> {
   const byPath = new Map<string, SessionId[]>();
-  for (const [sessionId, paths] of watchedPaths(server)) {
+  for (const [sessionId, paths] of groupWatchesBySession(server)) {
     for (const path of paths) {
       const sessions = byPath.get(path);
       if (sessions === undefined) byPath.set(path, [sessionId]);
@@ -51,12 +51,15 @@ export function watchingSessions(server: ZooKeeperServer): Map<string, readonly 
 
 /** The numbers of watching connections, watched paths and watches, for `wchs`. */
 export function watchSummary(server: ZooKeeperServer): Record<"connections" | "paths" | "watches", number> {
-  const bySession = [...watchedPaths(server).values()];
+  const bySession = [...groupWatchesBySession(server).values()];
   return { connections: bySession.length, paths: new Set(bySession.flat()).size, watches: bySession.flat().length };
 }
 
 /** The values of `conf` without sizes, in ZooKeeper's order. Only an ensemble has ensemble keys. */
-export function configurationValues(server: ZooKeeperServer, serverId: number): (readonly [string, string | number])[] {
+export function listConfigurationValues(
+  server: ZooKeeperServer,
+  serverId: number,
+): (readonly [string, string | number])[] {
   const { config } = server;
   return [
     ["clientPort", server.clientPort ?? -1],
@@ -73,20 +76,23 @@ export function configurationValues(server: ZooKeeperServer, serverId: number): 
 }
 
 /** The bytes of all snapshots and of all logs. */
-export async function diskBytes({ runtime, config }: ZooKeeperServer): Promise<{ snapshots: number; logs: number }> {
-  const bytesIn = async (folder: string): Promise<number> => {
+export async function measureDiskBytes({
+  runtime,
+  config,
+}: ZooKeeperServer): Promise<{ snapshots: number; logs: number }> {
+  const measureFolder = async (folder: string): Promise<number> => {
     let bytes = 0;
     for (const name of await runtime.fs.list(folder)) bytes += (await runtime.fs.stat(`${folder}/${name}`))?.size ?? 0;
     return bytes;
   };
   return {
-    snapshots: await bytesIn(`${config.dataDir}/${versionFolder}`),
-    logs: await bytesIn(`${config.dataLogDir}/${versionFolder}`),
+    snapshots: await measureFolder(`${config.dataDir}/${versionFolder}`),
+    logs: await measureFolder(`${config.dataLogDir}/${versionFolder}`),
   };
 }
 
 /** The values of `envi`. Where its keys mean a JVM, the value says what is there instead. */
-export function environmentValues(): (readonly [string, string])[] {
+export function listEnvironmentValues(): (readonly [string, string])[] {
   return [
     ["zookeeper.version", versionText],
     ["host.name", "localhost"],

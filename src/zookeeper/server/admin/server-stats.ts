@@ -23,12 +23,12 @@ export class ServerStats {
   /** Sessions whose expiry this server has decided, standalone or as leader. */
   sessionsExpired = 0;
 
-  request(latencyMs: number, update: boolean): void {
+  recordRequest(latencyMs: number, update: boolean): void {
     this.latency.add(latencyMs);
     (update ? this.updateLatency : this.readLatency).add(latencyMs);
   }
 
-  response(bytes: number): void {
+  recordResponse(bytes: number): void {
     this.packetsSent++;
     this.responseBytes += bytes;
     this.responses.add(bytes);

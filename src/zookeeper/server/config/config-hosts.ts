@@ -7,20 +7,20 @@ import type { ZooConfig } from "./config.ts";
  * But when the servers reach each other at loopback addresses, all of them and their clients are on one machine, so this server then
  * listens only there.
  */
-export function clientHostOf(config: ZooConfig, serverId: number): string | null {
+export function findClientHost(config: ZooConfig, serverId: number): string | null {
   const own = config.servers.get(serverId) ?? [...config.servers.values()][0];
-  const asked = config.clientAddress ?? own?.client?.host ?? null;
-  return asked !== null || own === undefined ? asked : listenHost(own.host);
+  const configured = config.clientAddress ?? own?.client?.host ?? null;
+  return configured !== null || own === undefined ? configured : listenHost(own.host);
 }
 
 /** Returns the address for programs on the same machine. */
-export function nearClientHost(config: ZooConfig, serverId: number): string {
-  const host = clientHostOf(config, serverId);
+export function getLocalClientHost(config: ZooConfig, serverId: number): string {
+  const host = findClientHost(config, serverId);
   return host === null || host === "0.0.0.0" ? "127.0.0.1" : host;
 }
 
 /** Returns the servers' names in lower case. */
-export function hostNames({ servers }: ZooConfig): string[] {
+export function listHostNames({ servers }: ZooConfig): string[] {
   return [...servers.values()]
     .flatMap(({ host, client }) => [host, client?.host ?? host])
     .map((name) => name.toLowerCase());

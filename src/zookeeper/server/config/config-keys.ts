@@ -3,7 +3,7 @@
  * effect, or refuses it; the last two with a reason. Any other key is refused as a mistake, with the nearest known key. Source:
  * QuorumPeerConfig.parseProperties and the administrator's guide of ZooKeeper 3.8.
  */
-import { nearestWord } from "../../../base/index.ts";
+import { findNearest } from "../../../base/index.ts";
 
 /** Keys without the optional prefix `zookeeper.`. */
 export const honouredKeys: readonly string[] = [
@@ -217,12 +217,12 @@ export const refusedPrefixes: readonly (readonly [prefix: string, reason: string
 /** The keys that list the ensemble's servers. */
 export const serverKey = /^server\.(\d+)$/;
 
-export function withoutPrefix(key: string): string {
+export function stripPrefix(key: string): string {
   return key.startsWith("zookeeper.") ? key.slice("zookeeper.".length) : key;
 }
 
 /** Returns the known key that was probably meant. */
-export function nearestKey(key: string): string | null {
+export function findNearestKey(key: string): string | null {
   const known = [...honouredKeys, ...Object.keys(keysWithoutEffect), ...Object.keys(refusedKeys)];
-  return nearestWord(key, known, Math.max(2, Math.floor(key.length / 3)));
+  return findNearest(key, known, Math.max(2, Math.floor(key.length / 3)));
 }

@@ -8,14 +8,14 @@ import { databaseDefaults } from "../disk/file-database.ts";
 import { configError } from "../errors.ts";
 import { defaultDigestAlgorithm } from "../requests/auth.ts";
 import {
+  findNearestKey,
   honouredKeys,
   keysWithoutEffect,
-  nearestKey,
   prefixesWithoutEffect,
   refusedKeys,
   refusedPrefixes,
   serverKey,
-  withoutPrefix,
+  stripPrefix,
 } from "./config-keys.ts";
 import { parseServer, requireDistinctServers, type ServerSpec } from "./server-spec.ts";
 
@@ -87,7 +87,7 @@ export interface ZooConfig {
 }
 
 /** Reads values by their keys without the prefix, and throws for wrong ones. */
-class Values {
+class ConfigReader {
   readonly source: string;
   readonly #byKey = new Map<string, Property>();
   /** Start scripts append lines, so a key may be set twice. The last line counts, as in ZooKeeper. */
@@ -96,7 +96,7 @@ class Values {
   constructor(source: string, properties: readonly Property[]) {
     this.source = source;
     for (const property of properties) {
-      const key = withoutPrefix(property.key);
+      const key = stripPrefix(property.key);
       const before = this.#byKey.get(key);
       if (before !== undefined && before.value !== property.value) {
         this.repeated.push(
@@ -112,12 +112,12 @@ class Values {
     return this.#byKey;
   }
 
-  text(key: string): string | null {
+  string(key: string): string | null {
     const value = this.#byKey.get(key)?.value.trim();
     return value === undefined || value === "" ? null : value;
   }
 
-  bad(key: string, wanted: string): Error {
+  badValueError(key: string, wanted: string): Error {
     const property = this.#byKey.get(key);
     return configError(
       "SL-ZK-CONFIG-VALUE",
@@ -128,37 +128,37 @@ class Values {
   }
 
   integer(key: string, fallback: number, min: number, max = 2 ** 31 - 1): number {
-    const text = this.text(key);
+    const text = this.string(key);
     if (text === null) return fallback;
     const value = Number(text);
     if (!/^-?\d+$/.test(text) || value < min || value > max)
-      throw this.bad(key, `a whole number from ${min} to ${max}`);
+      throw this.badValueError(key, `a whole number from ${min} to ${max}`);
     return value;
   }
 
   decimal(key: string, fallback: number): number {
-    const text = this.text(key);
+    const text = this.string(key);
     if (text === null) return fallback;
-    if (!/^-?\d+(\.\d+)?$/.test(text)) throw this.bad(key, "a number");
+    if (!/^-?\d+(\.\d+)?$/.test(text)) throw this.badValueError(key, "a number");
     return Number(text);
   }
 
-  flag(key: string, fallback: boolean): boolean {
-    const text = this.text(key)?.toLowerCase();
+  boolean(key: string, fallback: boolean): boolean {
+    const text = this.string(key)?.toLowerCase();
     if (text === undefined) return fallback;
     if (text === "true" || text === "yes") return true;
     if (text === "false" || text === "no") return false;
-    throw this.bad(key, "true or false");
+    throw this.badValueError(key, "true or false");
   }
 }
 
 /** `source`: the file's name for messages. `windows`: true when this machine has drive letters. */
 export function parseZooConfig(text: string, source: string, windows = false): ZooConfig {
-  const values = new Values(source, parseProperties(text));
+  const values = new ConfigReader(source, parseProperties(text));
   const warnings = [...values.repeated, ...checkKeys(values)];
   const tickTimeMs = values.integer("tickTime", 3000, 1);
-  const minSessionTimeoutMs = session(values.integer("minSessionTimeout", -1, -1), 2 * tickTimeMs);
-  const maxSessionTimeoutMs = session(values.integer("maxSessionTimeout", -1, -1), 20 * tickTimeMs);
+  const minSessionTimeoutMs = resolveSessionTimeout(values.integer("minSessionTimeout", -1, -1), 2 * tickTimeMs);
+  const maxSessionTimeoutMs = resolveSessionTimeout(values.integer("maxSessionTimeout", -1, -1), 20 * tickTimeMs);
   if (minSessionTimeoutMs > maxSessionTimeoutMs) {
     throw configError(
       "SL-ZK-CONFIG-VALUE",
@@ -167,55 +167,57 @@ export function parseZooConfig(text: string, source: string, windows = false): Z
       "raise maxSessionTimeout or lower minSessionTimeout",
     );
   }
-  const dataDir = folder(values, "dataDir", windows);
-  if (dataDir === null) throw missing(values, "dataDir", "the folder of snapshots and myid", "dataDir=./zk-data");
+  const dataDir = readFolder(values, "dataDir", windows);
+  if (dataDir === null)
+    throw missingKeyError(values, "dataDir", "the folder of snapshots and myid", "dataDir=./zk-data");
   const electionAlg = values.integer("electionAlg", 3, 0);
-  if (electionAlg !== 3) throw values.bad("electionAlg", "3, the only algorithm since ZooKeeper 3.6");
+  if (electionAlg !== 3) throw values.badValueError("electionAlg", "3, the only algorithm since ZooKeeper 3.6");
   const servers = parseServers(values);
   const initLimit = values.integer("initLimit", 0, 1);
   const config: ZooConfig = {
     source,
     tickTimeMs,
-    clientPort: values.text("clientPort") === null ? null : values.integer("clientPort", 0, 0, 65_535),
-    clientAddress: values.text("clientPortAddress"),
+    clientPort: values.string("clientPort") === null ? null : values.integer("clientPort", 0, 0, 65_535),
+    clientAddress: values.string("clientPortAddress"),
     dataDir,
-    dataLogDir: folder(values, "dataLogDir", windows) ?? dataDir,
+    dataLogDir: readFolder(values, "dataLogDir", windows) ?? dataDir,
     initLimit,
     syncLimit: values.integer("syncLimit", 0, 1),
     connectToLearnerMasterLimit: values.integer("connectToLearnerMasterLimit", 0, 0) || initLimit,
     minSessionTimeoutMs,
     maxSessionTimeoutMs,
     servers,
-    standaloneEnabled: values.flag("standaloneEnabled", true),
-    ...ensembleParts(values),
-    ...limitParts(values),
-    ...diskParts(values),
-    ...accessParts(values),
+    standaloneEnabled: values.boolean("standaloneEnabled", true),
+    ...readEnsembleConfig(values),
+    ...readLimitConfig(values),
+    ...readDiskConfig(values),
+    ...readAccessConfig(values),
     warnings,
   };
   checkEnsemble(values, config);
   return Object.freeze(config);
 }
 
-function session(givenMs: number, fallbackMs: number): number {
+function resolveSessionTimeout(givenMs: number, fallbackMs: number): number {
   return givenMs === -1 ? fallbackMs : givenMs;
 }
 
-function ensembleParts(values: Values) {
-  const peerType = values.text("peerType") ?? "participant";
-  if (peerType !== "participant" && peerType !== "observer") throw values.bad("peerType", "participant or observer");
+function readEnsembleConfig(values: ConfigReader) {
+  const peerType = values.string("peerType") ?? "participant";
+  if (peerType !== "participant" && peerType !== "observer")
+    throw values.badValueError("peerType", "participant or observer");
   return {
     peerType,
-    quorumListenOnAllIps: values.flag("quorumListenOnAllIPs", false),
+    quorumListenOnAllIps: values.boolean("quorumListenOnAllIPs", false),
     cnxTimeoutMs: values.integer("cnxTimeout", 5000, 1),
     minNotificationMs: values.integer("fastleader.minNotificationInterval", 200, 1),
     maxNotificationMs: values.integer("fastleader.maxNotificationInterval", 60_000, 1),
     snapshotSizeFactor: values.decimal("snapshotSizeFactor", 0.33),
-    forceSnapshotSync: values.flag("forceSnapshotSync", false),
+    forceSnapshotSync: values.boolean("forceSnapshotSync", false),
   } as const;
 }
 
-function limitParts(values: Values) {
+function readLimitConfig(values: ConfigReader) {
   return {
     maxClientCnxns: values.integer("maxClientCnxns", 60, 0),
     maxCnxns: values.integer("maxCnxns", 0, 0),
@@ -226,11 +228,11 @@ function limitParts(values: Values) {
     sessionlessTimeoutMs: values.integer("nio.sessionlessCnxnTimeout", 10_000, 1),
     containerCheckMs: values.integer("znode.container.checkIntervalMs", 60_000, 1),
     containersPerMinute: values.integer("znode.container.maxPerMinute", 10_000, 1),
-    enforceQuota: values.flag("enforceQuota", false),
+    enforceQuota: values.boolean("enforceQuota", false),
   } as const;
 }
 
-function diskParts(values: Values) {
+function readDiskConfig(values: ConfigReader) {
   const snapSizeLimitKb = values.integer("snapSizeLimitInKb", databaseDefaults.snapBytes / 1024, -1);
   return {
     purge: {
@@ -242,28 +244,28 @@ function diskParts(values: Values) {
     snapBytes: snapSizeLimitKb * 1024,
     // ZooKeeper also raises a smaller number.
     commitLogCount: Math.max(500, values.integer("commitLogCount", databaseDefaults.commitLogCount, 0, 1_000_000)),
-    forceSync: values.flag("forceSync", true),
+    forceSync: values.boolean("forceSync", true),
     fsyncWarningMs: values.integer("fsync.warningthresholdms", databaseDefaults.fsyncWarningMs, 0),
-    trustEmptySnapshot: values.flag("snapshot.trust.empty", false),
-    extendedTypesEnabled: values.flag("extendedTypesEnabled", false),
+    trustEmptySnapshot: values.boolean("snapshot.trust.empty", false),
+    extendedTypesEnabled: values.boolean("extendedTypesEnabled", false),
   } as const;
 }
 
-function accessParts(values: Values) {
-  const words = (values.text("4lw.commands.whitelist") ?? "srvr").split(",").map((word) => word.trim());
+function readAccessConfig(values: ConfigReader) {
+  const words = (values.string("4lw.commands.whitelist") ?? "srvr").split(",").map((word) => word.trim());
   return {
     fourLetterWords: new Set(words.filter((word) => word !== "")),
     admin: {
       // ZooKeeper opens port 8080 by default, where Storm's UI listens. Here the port is opened only on request.
-      enabled: values.flag("admin.enableServer", false),
+      enabled: values.boolean("admin.enableServer", false),
       port: values.integer("admin.serverPort", 8080, 0, 65_535),
-      address: values.text("admin.serverAddress"),
-      path: values.text("admin.commandURL") ?? "/commands",
+      address: values.string("admin.serverAddress"),
+      path: values.string("admin.commandURL") ?? "/commands",
     },
-    metrics: metricsPart(values),
-    skipAcl: values.flag("skipACL", false),
-    superDigest: values.text("DigestAuthenticationProvider.superDigest"),
-    digestAlgorithm: values.text("DigestAuthenticationProvider.digestAlg") ?? defaultDigestAlgorithm,
+    metrics: readMetricsConfig(values),
+    skipAcl: values.boolean("skipACL", false),
+    superDigest: values.string("DigestAuthenticationProvider.superDigest"),
+    digestAlgorithm: values.string("DigestAuthenticationProvider.digestAlg") ?? defaultDigestAlgorithm,
   } as const;
 }
 
@@ -272,28 +274,28 @@ const metricsPackage = "org.apache.zookeeper.metrics";
 const defaultProvider = `${metricsPackage}.impl.DefaultMetricsProvider`;
 const prometheusProvider = `${metricsPackage}.prometheus.PrometheusMetricsProvider`;
 
-function metricsPart(values: Values): ZooConfig["metrics"] {
-  const provider = values.text("metricsProvider.className") ?? defaultProvider;
+function readMetricsConfig(values: ConfigReader): ZooConfig["metrics"] {
+  const provider = values.string("metricsProvider.className") ?? defaultProvider;
   if (provider !== defaultProvider && provider !== prometheusProvider)
-    throw values.bad("metricsProvider.className", `${prometheusProvider} or ${defaultProvider}`);
+    throw values.badValueError("metricsProvider.className", `${prometheusProvider} or ${defaultProvider}`);
   const port = values.integer("metricsProvider.httpPort", 7000, 0, 65_535);
-  const host = values.text("metricsProvider.httpHost") ?? "0.0.0.0";
+  const host = values.string("metricsProvider.httpHost") ?? "0.0.0.0";
   return provider === defaultProvider ? null : { host: host === "0.0.0.0" ? null : host, port };
 }
 
 /** Throws for refused and unknown keys. Returns texts for the log. */
-function checkKeys(values: Values): string[] {
+function checkKeys(values: ConfigReader): string[] {
   const warnings: string[] = [];
   for (const [key, property] of values.keys()) {
     if (honouredKeys.includes(key) || serverKey.test(key)) continue;
-    const idle = keysWithoutEffect[key] ?? reasonByPrefix(prefixesWithoutEffect, key);
+    const idle = keysWithoutEffect[key] ?? findReasonByPrefix(prefixesWithoutEffect, key);
     if (idle !== null) {
       warnings.push(`${key}=${property.value} has no effect: ${idle}`);
       continue;
     }
-    const reason = reasonByPrefix(refusedPrefixes, key);
+    const reason = findReasonByPrefix(refusedPrefixes, key);
     const refusal = refusedKeys[key] ?? (reason === null ? null : { unless: null, reason });
-    if (refusal === null) throw unknownKey(values.source, property);
+    if (refusal === null) throw unknownKeyError(values.source, property);
     if (property.value.trim().toLowerCase() === refusal.unless) continue;
     throw configError(
       "SL-ZK-CONFIG-REFUSED",
@@ -307,12 +309,15 @@ function checkKeys(values: Values): string[] {
   return warnings;
 }
 
-function reasonByPrefix(reasons: readonly (readonly [prefix: string, reason: string])[], key: string): string | null {
+function findReasonByPrefix(
+  reasons: readonly (readonly [prefix: string, reason: string])[],
+  key: string,
+): string | null {
   return reasons.find(([prefix]) => key.startsWith(prefix))?.[1] ?? null;
 }
 
-function unknownKey(source: string, property: Property): Error {
-  const near = nearestKey(withoutPrefix(property.key));
+function unknownKeyError(source: string, property: Property): Error {
+  const near = findNearestKey(stripPrefix(property.key));
   return configError(
     "SL-ZK-CONFIG-UNKNOWN",
     `${source}, line ${property.line}: "${property.key}" is not a key of ZooKeeper`,
@@ -321,7 +326,7 @@ function unknownKey(source: string, property: Property): Error {
   );
 }
 
-function missing(values: Values, key: string, what: string, example: string): Error {
+function missingKeyError(values: ConfigReader, key: string, what: string, example: string): Error {
   return configError(
     "SL-ZK-CONFIG-MISSING",
     `${values.source}: ${key} is not set`,
@@ -334,8 +339,8 @@ function missing(values: Values, key: string, what: string, example: string): Er
  * Returns a folder. Windows paths on other systems are refused elsewhere, with a text; the tutorial's spellings with single and doubled
  * backslashes are both known.
  */
-function folder(values: Values, key: string, windows: boolean): string | null {
-  const path = values.text(key);
+function readFolder(values: ConfigReader, key: string, windows: boolean): string | null {
+  const path = values.string(key);
   if (path === null) return null;
   if (!windows && (/^[A-Za-z]:/.test(path) || path.includes("\\"))) {
     throw configError(
@@ -348,7 +353,7 @@ function folder(values: Values, key: string, windows: boolean): string | null {
   return path.length > 1 ? path.replace(/\/+$/, "") : path;
 }
 
-function parseServers(values: Values): ReadonlyMap<number, ServerSpec> {
+function parseServers(values: ConfigReader): ReadonlyMap<number, ServerSpec> {
   const servers = new Map<number, ServerSpec>();
   for (const [key, property] of values.keys()) {
     const match = serverKey.exec(key);
@@ -365,17 +370,18 @@ export function isEnsemble(config: ZooConfig): boolean {
   return config.servers.size > 1 || (config.servers.size === 1 && !config.standaloneEnabled);
 }
 
-function checkEnsemble(values: Values, config: ZooConfig): void {
+function checkEnsemble(values: ConfigReader, config: ZooConfig): void {
   if (!isEnsemble(config)) {
     const own = [...config.servers.values()][0]?.client ?? null;
     if (config.clientPort === null && own === null) {
-      throw missing(values, "clientPort", "the port that clients connect to", "clientPort=2181");
+      throw missingKeyError(values, "clientPort", "the port that clients connect to", "clientPort=2181");
     }
     return;
   }
   if (config.initLimit === 0)
-    throw missing(values, "initLimit", "the ticks a follower has to connect and synchronise", "initLimit=10");
-  if (config.syncLimit === 0) throw missing(values, "syncLimit", "the ticks a follower may lag behind", "syncLimit=5");
+    throw missingKeyError(values, "initLimit", "the ticks a follower has to connect and synchronise", "initLimit=10");
+  if (config.syncLimit === 0)
+    throw missingKeyError(values, "syncLimit", "the ticks a follower may lag behind", "syncLimit=5");
   const voters = [...config.servers.values()].filter((server) => server.type === "participant");
   if (voters.length === 0) {
     throw configError(

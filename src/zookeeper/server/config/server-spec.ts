@@ -17,27 +17,27 @@ export interface ServerSpec {
 const serverIdMax = 254;
 
 export function parseServer(source: string, property: Property, id: number): ServerSpec {
-  const bad = (why: string): Error =>
+  const badSpecError = (why: string): Error =>
     configError(
       "SL-ZK-CONFIG-SERVER",
       `${source}, line ${property.line}: ${property.key}=${property.value} is not an address of a server: ${why}`,
       "the form is server.N=host:quorumPort:electionPort, as in server.1=127.0.0.1:8001:9001",
       "write the host, the port for followers, and the port for elections, in this order",
     );
-  if (id < 0 || id > serverIdMax) throw bad(`N must be 0 to ${serverIdMax}`);
+  if (id < 0 || id > serverIdMax) throw badSpecError(`N must be 0 to ${serverIdMax}`);
   const [servers, clientText] = property.value.trim().split(";");
-  if (servers === undefined || servers.includes("|")) throw bad("it may have only one address");
+  if (servers === undefined || servers.includes("|")) throw badSpecError("it may have only one address");
   const parts = splitAddress(servers.trim());
   const [host, quorumText, electionText, typeText] = parts;
   if (host === undefined || host === "" || parts.length < 3 || parts.length > 4)
-    throw bad("it needs a host and two ports");
-  const quorumPort = portOf(quorumText);
-  const electionPort = portOf(electionText);
-  if (quorumPort === null || electionPort === null) throw bad("a port is a number from 1 to 65535");
+    throw badSpecError("it needs a host and two ports");
+  const quorumPort = parsePort(quorumText);
+  const electionPort = parsePort(electionText);
+  if (quorumPort === null || electionPort === null) throw badSpecError("a port is a number from 1 to 65535");
   const type = (typeText ?? "participant").toLowerCase();
-  if (type !== "participant" && type !== "observer") throw bad("it ends in participant or observer");
-  const client = clientText === undefined ? null : clientOf(clientText.trim());
-  if (clientText !== undefined && client === null) throw bad("after ; comes the client port, or host:port");
+  if (type !== "participant" && type !== "observer") throw badSpecError("it ends in participant or observer");
+  const client = clientText === undefined ? null : parseClientAddress(clientText.trim());
+  if (clientText !== undefined && client === null) throw badSpecError("after ; comes the client port, or host:port");
   return { id, host, quorumPort, electionPort, type, client };
 }
 
@@ -50,15 +50,15 @@ function splitAddress(text: string): string[] {
   return [text.slice(1, end), ...(rest.startsWith(":") ? rest.slice(1).split(":") : [])];
 }
 
-function portOf(text: string | undefined): number | null {
+function parsePort(text: string | undefined): number | null {
   if (text === undefined || !/^\d{1,5}$/.test(text.trim())) return null;
   const port = Number(text);
   return port >= 1 && port <= 65_535 ? port : null;
 }
 
-function clientOf(text: string): ServerSpec["client"] {
+function parseClientAddress(text: string): ServerSpec["client"] {
   const parts = splitAddress(text);
-  const port = portOf(parts.at(-1));
+  const port = parsePort(parts.at(-1));
   if (port === null || parts.length > 2) return null;
   return { host: parts.length === 2 ? (parts[0] ?? null) : null, port };
 }

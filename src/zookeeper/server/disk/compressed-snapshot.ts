@@ -17,14 +17,14 @@ const snappyHeaderBytes = 16;
 const snappyBlockBytesMax = 512 * 1024 * 1024;
 
 /** Recognizes the compression by the first bytes, not by the file's name. Throws with a text when the file is damaged. */
-export async function uncompressed(file: SnapshotBytes): Promise<SnapshotBytes> {
+export async function decompressSnapshot(file: SnapshotBytes): Promise<SnapshotBytes> {
   const head = Buffer.alloc(snappyMagic.length);
   await file.read(head, 0);
   const isGzip = head.subarray(0, gzipMagic.length).equals(gzipMagic);
   if (!isGzip && !head.equals(snappyMagic)) return file;
-  const whole = Buffer.allocUnsafeSlow(await file.size());
-  if ((await file.read(whole, 0)) < whole.length) throw new Error("it ends early");
-  const bytes = isGzip ? gunzipSync(whole, { maxOutputLength: constants.MAX_LENGTH }) : ofSnappy(whole);
+  const contents = Buffer.allocUnsafeSlow(await file.size());
+  if ((await file.read(contents, 0)) < contents.length) throw new Error("it ends early");
+  const bytes = isGzip ? gunzipSync(contents, { maxOutputLength: constants.MAX_LENGTH }) : decompressSnappy(contents);
   return {
     read: async (into, position) => {
       const part = bytes.subarray(position, position + into.length);
@@ -36,7 +36,7 @@ export async function uncompressed(file: SnapshotBytes): Promise<SnapshotBytes> 
 }
 
 /** The length of each block stands before it. */
-function ofSnappy(bytes: Buffer): Buffer {
+function decompressSnappy(bytes: Buffer): Buffer {
   const blocks: Buffer[] = [];
   for (let at = snappyHeaderBytes; at < bytes.length; ) {
     const length = at + 4 <= bytes.length ? bytes.readInt32BE(at) : -1;

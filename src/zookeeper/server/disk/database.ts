@@ -52,7 +52,7 @@ export interface Database {
    * Returns committed transactions from the log files, in order, for a learner that is older than those in memory. The first one is the
    * last at or before `zxid`. Null: the log does not reach back to `zxid`, or the later files are larger than `bytesMax`.
    */
-  committedFromLog(zxid: Zxid, bytesMax: number): Promise<AsyncIterable<Proposal> | null>;
+  readCommittedFromLog(zxid: Zxid, bytesMax: number): Promise<AsyncIterable<Proposal> | null>;
   /** The size of the newest snapshot on disk in bytes; 0: there is none. snapshotSizeFactor needs it. */
   readonly newestSnapshotBytes: number;
 

@@ -1,8 +1,8 @@
 /** Reads and writes the files acceptedEpoch and currentEpoch: decimal text, replaced as a whole and durably. */
 
-import { type Runtime, replaceFile, textOf } from "../../../base/index.ts";
+import { type Runtime, readTextIfExists, replaceFile } from "../../../base/index.ts";
 import { epochError } from "../errors.ts";
-import { epochOf } from "../quorum/zxid.ts";
+import { getZxidEpoch } from "../quorum/zxid.ts";
 import type { Epochs } from "./database.ts";
 
 export class EpochFiles implements Epochs {
@@ -19,7 +19,7 @@ export class EpochFiles implements Epochs {
   /** `lastZxid`: that of the loaded database. */
   async load(lastZxid: number): Promise<void> {
     const current = await this.#read("currentEpoch");
-    this.current = Math.max(current ?? 0, epochOf(lastZxid));
+    this.current = Math.max(current ?? 0, getZxidEpoch(lastZxid));
     if (current !== null && current < this.current) {
       this.#runtime.log.warn(
         `The current epoch, ${current.toString(16)}, is older than the last zxid, ${lastZxid.toString(16)}`,
@@ -41,7 +41,7 @@ export class EpochFiles implements Epochs {
   }
 
   async #read(name: string): Promise<number | null> {
-    const epoch = Number.parseInt((await textOf(this.#runtime.fs, `${this.#directory}/${name}`)) ?? "", 10);
+    const epoch = Number.parseInt((await readTextIfExists(this.#runtime.fs, `${this.#directory}/${name}`)) ?? "", 10);
     return Number.isSafeInteger(epoch) && epoch >= 0 ? epoch : null;
   }
 

@@ -10,7 +10,14 @@ import { DataTree } from "../tree/data-tree.ts";
 import { CommittedRing } from "./committed-ring.ts";
 import type { ApplyResult, Database, SnapshotImage } from "./database.ts";
 import { EpochFiles } from "./epoch-files.ts";
-import { type CutLog, committedFromLog, cutLogAfter, cutTail, numberedFiles, recover } from "./recovery.ts";
+import {
+  listNumberedFiles,
+  readCommittedFromLog,
+  recover,
+  type TornLog,
+  truncateLogAfter,
+  truncateTail,
+} from "./recovery.ts";
 import { serializeImage } from "./snapshot-codec.ts";
 import { writeSnapshot } from "./snapshot-file.ts";
 import { TxnLog } from "./txn-log.ts";
@@ -65,8 +72,8 @@ export class FileDatabase implements Database {
   #log: TxnLog;
   #txnsSinceSnapshot = 0;
   #bytesSinceSnapshot = 0;
-  #txnsWanted = 0;
-  #bytesWanted = 0;
+  #snapshotTxnThreshold = 0;
+  #snapshotByteThreshold = 0;
   #snapshotting: Promise<void> | null = null;
   #closing = false;
   #onFailure: (error: unknown) => void = () => undefined;
@@ -78,7 +85,7 @@ export class FileDatabase implements Database {
     this.snapDirectory = `${options.dataDir}/${versionFolder}`;
     this.logDirectory = `${options.dataLogDir}/${versionFolder}`;
     this.epochs = new EpochFiles(runtime, this.snapDirectory);
-    this.#log = this.#newLog();
+    this.#log = this.#createLog();
   }
 
   /** Called when a snapshot cannot be written that nobody waits for. */
@@ -90,7 +97,7 @@ export class FileDatabase implements Database {
     try {
       await this.#finishSnapshot();
       await this.#log.close();
-      this.#log = this.#newLog();
+      this.#log = this.#createLog();
       await this.#makeDirectories();
       await this.#recover(Number.POSITIVE_INFINITY);
       await this.#makeDurable();
@@ -120,7 +127,7 @@ export class FileDatabase implements Database {
   apply(proposal: Proposal): ApplyResult {
     const result = this.#replay(proposal);
     this.#txnsSinceSnapshot++;
-    if (this.#snapshotDue()) void this.takeSnapshot().catch((error: unknown) => this.#onFailure(error));
+    if (this.#isSnapshotDue()) void this.takeSnapshot().catch((error: unknown) => this.#onFailure(error));
     return result;
   }
 
@@ -129,8 +136,8 @@ export class FileDatabase implements Database {
     if (zxid > this.lastLoggedZxid) this.lastLoggedZxid = zxid;
   }
 
-  committedFromLog(zxid: Zxid, bytesMax: number): Promise<AsyncIterable<Proposal> | null> {
-    return committedFromLog(this.#runtime.fs, this.logDirectory, zxid, this.lastProcessedZxid, bytesMax);
+  readCommittedFromLog(zxid: Zxid, bytesMax: number): Promise<AsyncIterable<Proposal> | null> {
+    return readCommittedFromLog(this.#runtime.fs, this.logDirectory, zxid, this.lastProcessedZxid, bytesMax);
   }
 
   async truncate(zxid: Zxid): Promise<void> {
@@ -160,7 +167,7 @@ export class FileDatabase implements Database {
 
   async takeSnapshot(): Promise<void> {
     while (this.#snapshotting !== null) await this.#snapshotting.catch(() => undefined);
-    const running = this.#snapshot();
+    const running = this.#writeSnapshot();
     this.#snapshotting = running;
     try {
       await running;
@@ -178,7 +185,7 @@ export class FileDatabase implements Database {
     await this.#log.close();
   }
 
-  #newLog(): TxnLog {
+  #createLog(): TxnLog {
     const { forceSync, fsyncWarningMs } = this.#options;
     return new TxnLog(this.#runtime, { directory: this.logDirectory, forceSync, fsyncWarningMs }, this.fsyncTimes);
   }
@@ -194,7 +201,7 @@ export class FileDatabase implements Database {
    */
   async #makeDurable(): Promise<void> {
     const { fs } = this.#runtime;
-    const newest = (await numberedFiles(fs, this.logDirectory, "log")).at(-1);
+    const newest = (await listNumberedFiles(fs, this.logDirectory, "log")).at(-1);
     if (newest !== undefined) {
       const handle = await fs.open(newest.path, "read-write");
       try {
@@ -218,21 +225,21 @@ export class FileDatabase implements Database {
       logDirectory: this.logDirectory,
       dataDir: this.#options.dataDir,
     };
-    const tails: CutLog[] = [];
+    const tails: TornLog[] = [];
     const found = await recover(fs, log, folders, this.#options.trustEmptySnapshot, {
-      image: (image, zxid) => {
+      onImage: (image, zxid) => {
         this.#adopt(image);
         this.historyFromZxid = zxid;
         this.lastProcessedZxid = zxid;
       },
-      transaction: (proposal) => {
+      onTransaction: (proposal) => {
         if (proposal.header.zxid <= upTo) this.#replay(proposal);
       },
-      torn: (tail) => tails.push(tail),
+      onTornTail: (tail) => tails.push(tail),
     });
-    this.#ownConfigNode();
+    this.#restoreConfigNode();
     // The disk is changed only now, when everything was found readable.
-    for (const tail of tails) await cutTail(fs, log, tail);
+    for (const tail of tails) await truncateTail(fs, log, tail);
     this.newestSnapshotBytes = found.snapshotBytes;
     this.lastLoggedZxid = this.lastProcessedZxid;
     this.#txnsSinceSnapshot = found.transactionCount;
@@ -241,18 +248,18 @@ export class FileDatabase implements Database {
   /** A transaction that the leader lacks was never committed. No restart may find it again. */
   async #forgetLogAfter(zxid: Zxid): Promise<void> {
     await this.#log.close();
-    await cutLogAfter(this.#runtime.fs, this.logDirectory, this.snapDirectory, zxid);
-    this.#log = this.#newLog();
+    await truncateLogAfter(this.#runtime.fs, this.logDirectory, this.snapDirectory, zxid);
+    this.#log = this.#createLog();
   }
 
   #adopt(image: SnapshotImage): void {
     this.tree.adopt(image.tree);
     this.sessions.clear();
     for (const [id, timeoutMs] of image.sessions) this.sessions.set(id, timeoutMs);
-    this.#ownConfigNode();
+    this.#restoreConfigNode();
   }
 
-  #ownConfigNode(): void {
+  #restoreConfigNode(): void {
     if (this.#options.configText != null) this.tree.setConfigNode(this.#options.configText, 0);
   }
 
@@ -266,21 +273,21 @@ export class FileDatabase implements Database {
     return result;
   }
 
-  #snapshotDue(): boolean {
+  #isSnapshotDue(): boolean {
     if (this.#snapshotting !== null || this.#closing) return false;
-    if (this.#txnsSinceSnapshot > this.#txnsWanted) return true;
-    return this.#options.snapBytes > 0 && this.#bytesSinceSnapshot > this.#bytesWanted;
+    if (this.#txnsSinceSnapshot > this.#snapshotTxnThreshold) return true;
+    return this.#options.snapBytes > 0 && this.#bytesSinceSnapshot > this.#snapshotByteThreshold;
   }
 
   /** The limit is half fixed and half random, so that the servers of an ensemble do not write snapshots at the same time. */
   #drawSnapshotTime(): void {
     const { snapCount, snapBytes } = this.#options;
     const { random } = this.#runtime;
-    this.#txnsWanted = Math.floor(snapCount / 2 + (random.float() * snapCount) / 2);
-    this.#bytesWanted = Math.floor(snapBytes / 2 + (random.float() * snapBytes) / 2);
+    this.#snapshotTxnThreshold = Math.floor(snapCount / 2 + (random.float() * snapCount) / 2);
+    this.#snapshotByteThreshold = Math.floor(snapBytes / 2 + (random.float() * snapBytes) / 2);
   }
 
-  async #snapshot(): Promise<void> {
+  async #writeSnapshot(): Promise<void> {
     const zxid = this.lastProcessedZxid;
     const startMs = this.#runtime.clock.monotonicMs();
     this.#txnsSinceSnapshot = 0;

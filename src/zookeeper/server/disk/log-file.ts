@@ -5,7 +5,7 @@
  */
 import type { FileHandle, FileSystem } from "../../../base/index.ts";
 import { decodeProposal, JuteError, type Proposal } from "../../../wire/zookeeper/index.ts";
-import { damagedLog } from "../errors.ts";
+import { damagedLogError } from "../errors.ts";
 import { adler32 } from "./adler32.ts";
 
 /** The bytes "ZKLG", version 2, database id 0. */
@@ -26,7 +26,7 @@ export function logName(zxid: number): string {
 }
 
 /** Returns the zxid in `log.<hex>` or `snapshot.<hex>`; Apache's servers may have compressed the file. Null: the file has another name. */
-export function zxidOfName(name: string, prefix: "log" | "snapshot"): number | null {
+export function parseFileZxid(name: string, prefix: "log" | "snapshot"): number | null {
   const zxid = names[prefix].exec(name)?.[1];
   return zxid === undefined ? null : Number.parseInt(zxid, 16);
 }
@@ -72,12 +72,12 @@ export async function* readLogFile(
   const handle = await fs.open(path, "read");
   try {
     const size = await handle.size();
-    const window = new Window(handle, size);
-    const header = await window.bytes(0, logHeader.length);
+    const window = new FileWindow(handle, size);
+    const header = await window.readBytes(0, logHeader.length);
     if (header === null || !header.equals(logHeader)) return await endAt(window, path, 0, syncedBytes, "no log header");
     let offset = logHeader.length;
     for (;;) {
-      const found = await entryAt(window, offset);
+      const found = await readEntry(window, offset);
       if (typeof found === "string") return await endAt(window, path, offset, syncedBytes, found);
       offset = found.end;
       yield found;
@@ -88,11 +88,11 @@ export async function* readLogFile(
 }
 
 /** The part of the file that is in memory. It moves along while the file is read. */
-class Window {
+class FileWindow {
   readonly #handle: FileHandle;
   readonly size: number;
   #start = 0;
-  #piece: Buffer = Buffer.alloc(0);
+  #chunk: Buffer = Buffer.alloc(0);
 
   constructor(handle: FileHandle, size: number) {
     this.#handle = handle;
@@ -100,14 +100,14 @@ class Window {
   }
 
   /** Returns null past the end of the file. */
-  async bytes(offset: number, count: number): Promise<Buffer | null> {
+  async readBytes(offset: number, count: number): Promise<Buffer | null> {
     if (offset + count > this.size) return null;
-    if (offset < this.#start || offset + count > this.#start + this.#piece.length) {
-      this.#piece = await readAt(this.#handle, offset, Math.min(Math.max(count, readBytes), this.size - offset));
+    if (offset < this.#start || offset + count > this.#start + this.#chunk.length) {
+      this.#chunk = await readAt(this.#handle, offset, Math.min(Math.max(count, readBytes), this.size - offset));
       this.#start = offset;
-      if (this.#piece.length < count) return null;
+      if (this.#chunk.length < count) return null;
     }
-    return this.#piece.subarray(offset - this.#start, offset - this.#start + count);
+    return this.#chunk.subarray(offset - this.#start, offset - this.#start + count);
   }
 
   /** Returns whether only zeros follow. They are read in pieces, because Apache pads its files with 64 MiB. */
@@ -119,7 +119,7 @@ class Window {
     return true;
   }
 
-  rest(offset: number): Promise<Buffer> {
+  readRest(offset: number): Promise<Buffer> {
     return readAt(this.#handle, offset, this.size - offset);
   }
 }
@@ -136,15 +136,15 @@ async function readAt(handle: FileHandle, offset: number, count: number): Promis
 }
 
 /** Returns the entry, or why there is none. */
-async function entryAt(window: Window, offset: number): Promise<LogEntry | string> {
-  const prefix = await window.bytes(offset, prefixBytes);
+async function readEntry(window: FileWindow, offset: number): Promise<LogEntry | string> {
+  const prefix = await window.readBytes(offset, prefixBytes);
   if (prefix === null) return "the file ends inside an entry";
   const checksum = prefix.readUInt32BE(4);
   const checksumHigh = prefix.readUInt32BE(0);
   const length = prefix.readInt32BE(8);
   if (length === 0) return "padding";
   if (length < entryBytesMin || length > entryBytesMax || checksumHigh !== 0) return `Unreasonable length = ${length}`;
-  const body = await window.bytes(offset + prefixBytes, length + 1);
+  const body = await window.readBytes(offset + prefixBytes, length + 1);
   if (body === null) return "the file ends inside an entry";
   return decodeEntry(body, length, checksum, offset + prefixBytes + length + 1);
 }
@@ -166,7 +166,7 @@ function decodeEntry(body: Buffer, length: number, checksum: number, end: number
  * damaged.
  */
 async function endAt(
-  window: Window,
+  window: FileWindow,
   path: string,
   offset: number,
   syncedBytes: number,
@@ -174,14 +174,14 @@ async function endAt(
 ): Promise<LogEnd> {
   if (await window.isPaddedFrom(offset)) return { goodBytes: offset, torn: false };
   if (offset >= syncedBytes) return { goodBytes: offset, torn: true };
-  const rest = await window.rest(offset);
+  const rest = await window.readRest(offset);
   for (let at = 1; at + prefixBytes + entryBytesMin < rest.length; at++) {
     const length = rest.readInt32BE(at + 8);
     if (length < entryBytesMin || at + prefixBytes + length >= rest.length || rest.readUInt32BE(at) !== 0) continue;
     const body = rest.subarray(at + prefixBytes, at + prefixBytes + length + 1);
     if (body[length] !== endOfRecord) continue;
     if (typeof decodeEntry(body, length, rest.readUInt32BE(at + 4), 0) !== "string")
-      throw damagedLog(path, offset, reason);
+      throw damagedLogError(path, offset, reason);
   }
   return { goodBytes: offset, torn: true };
 }

@@ -2,9 +2,9 @@
  * Removes snapshots and logs that no recovery can need. It keeps the newest N valid snapshots, and all logs from the one that covers the
  * oldest of them. Source: DatadirCleanupManager, PurgeTxnLog of ZooKeeper 3.8.
  */
-import { type FileSystem, messageOf, type Runtime } from "../../../base/index.ts";
+import { type FileSystem, getErrorMessage, type Runtime } from "../../../base/index.ts";
 import type { FileDatabase } from "./file-database.ts";
-import { numberedFiles } from "./recovery.ts";
+import { listNumberedFiles } from "./recovery.ts";
 import { isSealed } from "./snapshot-file.ts";
 
 export interface PurgeOptions {
@@ -17,7 +17,7 @@ export interface PurgeOptions {
 const hourMs = 60 * 60 * 1000;
 
 /** Purges now and at each interval. Returns a function that ends it. */
-export function purgeRegularly(
+export function schedulePurge(
   { fs, log, timers }: Runtime,
   { snapDirectory, logDirectory }: FileDatabase,
   { snapRetainCount, intervalHours }: PurgeOptions,
@@ -32,7 +32,7 @@ export function purgeRegularly(
     log.info("Purge task started.");
     return purge(fs, snapDirectory, logDirectory, snapRetainCount).then(
       (removed) => log.info(`Purge task completed. Removed ${removed.length} files`),
-      (error: unknown) => log.error(`Error occurred while purging: ${messageOf(error)}`),
+      (error: unknown) => log.error(`Error occurred while purging: ${getErrorMessage(error)}`),
     );
   };
   let running = run();
@@ -52,7 +52,7 @@ export async function purge(
   logDirectory: string,
   retainCount: number,
 ): Promise<string[]> {
-  const snapshots = await numberedFiles(fs, snapDirectory, "snapshot");
+  const snapshots = await listNumberedFiles(fs, snapDirectory, "snapshot");
   const valid: number[] = [];
   for (const file of [...snapshots].reverse()) {
     // A compressed snapshot of Apache's server may have a second one of the same moment beside it.
@@ -62,7 +62,7 @@ export async function purge(
   const oldestKept = valid.at(-1);
   if (oldestKept === undefined || valid.length < retainCount) return [];
   const removed = snapshots.filter((file) => file.zxid < oldestKept).map((file) => file.path);
-  const logs = await numberedFiles(fs, logDirectory, "log");
+  const logs = await listNumberedFiles(fs, logDirectory, "log");
   const covering = logs.findLast((file) => file.zxid <= oldestKept)?.zxid ?? 0;
   removed.push(...logs.filter((file) => file.zxid < covering).map((file) => file.path));
   for (const path of removed) await fs.remove(path);

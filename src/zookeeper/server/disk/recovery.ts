@@ -6,10 +6,10 @@
 
 import type { FileSystem, Log } from "../../../base/index.ts";
 import type { Proposal } from "../../../wire/zookeeper/index.ts";
-import { misplacedFile, missingTransactions, noSnapshot, unreadableSnapshots } from "../errors.ts";
-import { epochOf } from "../quorum/zxid.ts";
+import { misplacedFileError, missingTransactionsError, noSnapshotError, unreadableSnapshotsError } from "../errors.ts";
+import { getZxidEpoch } from "../quorum/zxid.ts";
 import type { SnapshotImage } from "./database.ts";
-import { logHeader, readLogFile, zxidOfName } from "./log-file.ts";
+import { logHeader, parseFileZxid, readLogFile } from "./log-file.ts";
 import { isUnfinishedSnapshot, readSnapshot, snapshotTriesMax } from "./snapshot-file.ts";
 import { readSyncedMark, type SyncedMark } from "./synced-mark.ts";
 
@@ -18,15 +18,15 @@ export interface NumberedFile {
   readonly zxid: number;
 }
 
-export interface CutLog {
+export interface TornLog {
   readonly path: string;
   readonly goodBytes: number;
 }
 
 export interface RecoverySink {
-  image(image: SnapshotImage, zxid: number): void;
-  transaction(proposal: Proposal): void;
-  torn(tail: CutLog): void;
+  onImage(image: SnapshotImage, zxid: number): void;
+  onTransaction(proposal: Proposal): void;
+  onTornTail(tail: TornLog): void;
 }
 
 export interface Folders {
@@ -35,14 +35,14 @@ export interface Folders {
   readonly dataDir: string;
 }
 
-export async function numberedFiles(
+export async function listNumberedFiles(
   fs: FileSystem,
   directory: string,
   prefix: "log" | "snapshot",
 ): Promise<NumberedFile[]> {
   const files: NumberedFile[] = [];
   for (const name of await fs.list(directory)) {
-    const zxid = zxidOfName(name, prefix);
+    const zxid = parseFileZxid(name, prefix);
     if (zxid !== null) files.push({ path: `${directory}/${name}`, zxid });
   }
   return files.sort((a, b) => a.zxid - b.zxid);
@@ -58,13 +58,13 @@ export async function recover(
 ): Promise<{ readonly snapshotBytes: number; readonly transactionCount: number }> {
   await checkFolders(fs, folders);
   await removeUnfinished(fs, folders.snapDirectory);
-  const logs = await numberedFiles(fs, folders.logDirectory, "log");
-  const snapshot = await newestSnapshot(fs, log, folders.snapDirectory);
-  if (snapshot === null) await requireWholeHistory(fs, folders.snapDirectory, logs, trustEmpty);
+  const logs = await listNumberedFiles(fs, folders.logDirectory, "log");
+  const snapshot = await loadNewestSnapshot(fs, log, folders.snapDirectory);
+  if (snapshot === null) await requireCompleteHistory(fs, folders.snapDirectory, logs, trustEmpty);
   const startZxid = snapshot?.zxid ?? 0;
   if (snapshot !== null) {
     log.info(`Reading snapshot ${snapshot.path}`);
-    sink.image(snapshot.image, startZxid);
+    sink.onImage(snapshot.image, startZxid);
   }
   const mark = await readSyncedMark(fs, folders.logDirectory);
   const transactionCount = await replayLogs(fs, logs, startZxid, snapshot !== null, mark, sink);
@@ -73,16 +73,16 @@ export async function recover(
 }
 
 /** Without its snapshot, the data in it would silently be lost, and would also be missing in everything written later. */
-async function requireWholeHistory(
+async function requireCompleteHistory(
   fs: FileSystem,
   directory: string,
   logs: readonly NumberedFile[],
   trustEmpty: boolean,
 ): Promise<void> {
   const unreadable = (await fs.list(directory)).filter((name) => name.startsWith("snapshot."));
-  if (unreadable.length > 0) throw unreadableSnapshots(directory, unreadable);
+  if (unreadable.length > 0) throw unreadableSnapshotsError(directory, unreadable);
   if (logs.length === 0 || trustEmpty) return;
-  throw noSnapshot(directory, firstZxids.includes(logs[0]?.zxid ?? 0));
+  throw noSnapshotError(directory, firstZxids.includes(logs[0]?.zxid ?? 0));
 }
 
 /** The first zxid of a standalone server, and that of an ensemble. */
@@ -91,12 +91,12 @@ const firstZxids = [1, 0x1_0000_0001];
 /** If somebody adds or changes dataLogDir later, all transactions since the last snapshot become invisible. */
 async function checkFolders(fs: FileSystem, { snapDirectory, logDirectory }: Folders): Promise<void> {
   if (snapDirectory === logDirectory) return;
-  const misplacedLog = (await numberedFiles(fs, snapDirectory, "log"))[0];
+  const misplacedLog = (await listNumberedFiles(fs, snapDirectory, "log"))[0];
   if (misplacedLog !== undefined)
-    throw misplacedFile(misplacedLog.path, "Snapshot directory has log files", "dataLogDir");
-  const misplacedSnapshot = (await numberedFiles(fs, logDirectory, "snapshot"))[0];
+    throw misplacedFileError(misplacedLog.path, "Snapshot directory has log files", "dataLogDir");
+  const misplacedSnapshot = (await listNumberedFiles(fs, logDirectory, "snapshot"))[0];
   if (misplacedSnapshot !== undefined) {
-    throw misplacedFile(misplacedSnapshot.path, "Log directory has snapshot files", "dataDir");
+    throw misplacedFileError(misplacedSnapshot.path, "Log directory has snapshot files", "dataDir");
   }
 }
 
@@ -104,12 +104,12 @@ async function removeUnfinished(fs: FileSystem, directory: string): Promise<void
   for (const name of await fs.list(directory)) if (isUnfinishedSnapshot(name)) await fs.remove(`${directory}/${name}`);
 }
 
-async function newestSnapshot(
+async function loadNewestSnapshot(
   fs: FileSystem,
   log: Log,
   directory: string,
 ): Promise<(NumberedFile & { readonly image: SnapshotImage; readonly bytes: number }) | null> {
-  const files = (await numberedFiles(fs, directory, "snapshot")).reverse().slice(0, snapshotTriesMax);
+  const files = (await listNumberedFiles(fs, directory, "snapshot")).reverse().slice(0, snapshotTriesMax);
   for (const file of files) {
     const image = await readSnapshot(fs, file.path);
     if (typeof image !== "string") return { ...file, image, bytes: (await fs.stat(file.path))?.size ?? 0 };
@@ -119,7 +119,7 @@ async function newestSnapshot(
 }
 
 /** Returns the files from the one that may contain `startZxid` + 1. */
-function filesFrom(logs: readonly NumberedFile[], startZxid: number): readonly NumberedFile[] {
+function selectLogsFrom(logs: readonly NumberedFile[], startZxid: number): readonly NumberedFile[] {
   let first = 0;
   for (let index = 0; index < logs.length; index++) if (logs[index]!.zxid <= startZxid) first = index;
   return logs.slice(first);
@@ -135,13 +135,13 @@ async function replayLogs(
 ): Promise<number> {
   let last = startZxid;
   let count = 0;
-  for (const file of filesFrom(logs, startZxid)) {
-    const entries = readLogFile(fs, file.path, syncedBytesOf(file, mark));
+  for (const file of selectLogsFrom(logs, startZxid)) {
+    const entries = readLogFile(fs, file.path, getSyncedBytes(file, mark));
     for (;;) {
       const step = await entries.next();
       if (step.done === true) {
         if (step.value.torn || step.value.goodBytes <= logHeader.length)
-          sink.torn({ path: file.path, goodBytes: step.value.goodBytes });
+          sink.onTornTail({ path: file.path, goodBytes: step.value.goodBytes });
         break;
       }
       const { proposal } = step.value;
@@ -149,26 +149,26 @@ async function replayLogs(
       if (zxid <= last) continue;
       // Within an epoch, zxids have no gaps. A log without any snapshot may begin anywhere.
       const anywhere = !hasSnapshot && count === 0;
-      if (!anywhere && zxid !== last + 1 && epochOf(zxid) === epochOf(last)) {
-        throw missingTransactions(file.path, `0x${last.toString(16)}`, `0x${zxid.toString(16)}`);
+      if (!anywhere && zxid !== last + 1 && getZxidEpoch(zxid) === getZxidEpoch(last)) {
+        throw missingTransactionsError(file.path, `0x${last.toString(16)}`, `0x${zxid.toString(16)}`);
       }
       last = zxid;
       count++;
-      sink.transaction(proposal);
+      sink.onTransaction(proposal);
     }
   }
   return count;
 }
 
 /** An older file was synced completely before the next one began. Nothing is known about a newer file than the marked one. */
-function syncedBytesOf(file: NumberedFile, mark: SyncedMark | null): number {
-  const marked = mark === null ? null : zxidOfName(mark.log, "log");
+function getSyncedBytes(file: NumberedFile, mark: SyncedMark | null): number {
+  const marked = mark === null ? null : parseFileZxid(mark.log, "log");
   if (mark === null || marked === null || file.zxid < marked) return Number.POSITIVE_INFINITY;
   return file.zxid === marked ? mark.bytes : 0;
 }
 
 /** Removes what an unfinished write has left. A file without a transaction is deleted, because its name will be needed again. */
-export async function cutTail(fs: FileSystem, log: Log, tail: CutLog): Promise<void> {
+export async function truncateTail(fs: FileSystem, log: Log, tail: TornLog): Promise<void> {
   if (tail.goodBytes <= logHeader.length) {
     log.warn(`Removing ${tail.path}: no transaction in it was completely written`);
     await fs.remove(tail.path);
@@ -176,10 +176,10 @@ export async function cutTail(fs: FileSystem, log: Log, tail: CutLog): Promise<v
     return;
   }
   log.warn(`Truncating ${tail.path} to ${tail.goodBytes} bytes: the last transaction was not completely written`);
-  await cutFile(fs, tail.path, tail.goodBytes);
+  await truncateFile(fs, tail.path, tail.goodBytes);
 }
 
-async function cutFile(fs: FileSystem, path: string, bytes: number): Promise<void> {
+async function truncateFile(fs: FileSystem, path: string, bytes: number): Promise<void> {
   const handle = await fs.open(path, "read-write");
   try {
     await handle.truncate(bytes);
@@ -190,30 +190,30 @@ async function cutFile(fs: FileSystem, path: string, bytes: number): Promise<voi
 }
 
 /** Does what TRUNC asks: removes every entry and snapshot after `zxid`. The newest files go first, so a crash leaves no gap. */
-export async function cutLogAfter(
+export async function truncateLogAfter(
   fs: FileSystem,
   logDirectory: string,
   snapDirectory: string,
   zxid: number,
 ): Promise<void> {
-  for (const file of (await numberedFiles(fs, snapDirectory, "snapshot")).reverse()) {
+  for (const file of (await listNumberedFiles(fs, snapDirectory, "snapshot")).reverse()) {
     if (file.zxid > zxid) await fs.remove(file.path);
   }
   await fs.syncDirectory(snapDirectory);
-  for (const file of (await numberedFiles(fs, logDirectory, "log")).reverse()) {
+  for (const file of (await listNumberedFiles(fs, logDirectory, "log")).reverse()) {
     if (file.zxid > zxid) {
       await fs.remove(file.path);
       await fs.syncDirectory(logDirectory);
       continue;
     }
-    const keep = await endOf(fs, file.path, zxid);
-    if (keep !== null) await cutFile(fs, file.path, keep);
+    const keep = await findTruncationOffset(fs, file.path, zxid);
+    if (keep !== null) await truncateFile(fs, file.path, keep);
     return;
   }
 }
 
 /** Returns the position after the last entry that stays. Null: all stay. */
-async function endOf(fs: FileSystem, path: string, zxid: number): Promise<number | null> {
+async function findTruncationOffset(fs: FileSystem, path: string, zxid: number): Promise<number | null> {
   let end = logHeader.length;
   for await (const entry of readLogFile(fs, path)) {
     if (entry.proposal.header.zxid > zxid) return end;
@@ -222,23 +222,23 @@ async function endOf(fs: FileSystem, path: string, zxid: number): Promise<number
   return null;
 }
 
-/** See `Database.committedFromLog`. */
-export async function committedFromLog(
+/** See `Database.readCommittedFromLog`. */
+export async function readCommittedFromLog(
   fs: FileSystem,
   directory: string,
   zxid: number,
   lastProcessed: number,
   bytesMax: number,
 ): Promise<AsyncIterable<Proposal> | null> {
-  const logs = await numberedFiles(fs, directory, "log");
-  const files = filesFrom(logs, zxid);
+  const logs = await listNumberedFiles(fs, directory, "log");
+  const files = selectLogsFrom(logs, zxid);
   if (files.length === 0 || files[0]!.zxid > zxid) return null;
   let bytes = 0;
   for (const file of files.slice(1)) bytes += (await fs.stat(file.path))?.size ?? 0;
-  return bytes > bytesMax ? null : proposalsFrom(fs, files, zxid, lastProcessed);
+  return bytes > bytesMax ? null : readProposals(fs, files, zxid, lastProcessed);
 }
 
-async function* proposalsFrom(
+async function* readProposals(
   fs: FileSystem,
   files: readonly NumberedFile[],
   zxid: number,

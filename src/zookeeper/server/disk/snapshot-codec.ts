@@ -17,7 +17,7 @@ import { DataTree } from "../tree/data-tree.ts";
 import type { SnapshotImage } from "./database.ts";
 
 /** A piece is returned when it has this many bytes. */
-const usualPieceBytes = 64 * 1024;
+const defaultChunkBytes = 64 * 1024;
 /** A node's data may be as long as the longest accepted packet. A larger length means damage. */
 const fieldBytesMax = 256 * 1024 * 1024;
 const endMark = "/";
@@ -30,7 +30,7 @@ const endMark = "/";
 export function* serializeImage(
   { tree, sessions }: Pick<SnapshotImage, "tree"> & { readonly sessions: ReadonlyMap<SessionId, number> },
   zxid: Zxid,
-  pieceBytes = usualPieceBytes,
+  pieceBytes = defaultChunkBytes,
 ): Generator<Buffer, void, void> {
   const writer = new JuteWriter(pieceBytes + 4096);
   writer.int(sessions.size);
@@ -58,14 +58,14 @@ function writeNode(writer: JuteWriter, path: string, node: DataNode): void {
   writer.int(node.version).int(node.cversion).int(node.aversion).long(node.owner).number(node.pzxid);
 }
 
-type Stage = "sessions" | "lists" | "nodes" | "done";
+type Section = "sessions" | "lists" | "nodes" | "done";
 
 /** Takes the body in pieces of any size, and builds the image. Throws `JuteError` when the bytes are no image. */
 export class SnapshotDecoder {
   readonly #tree = new DataTree();
   readonly #sessions = new Map<SessionId, number>();
   #pending: Buffer = Buffer.alloc(0);
-  #stage: Stage = "sessions";
+  #section: Section = "sessions";
   #left = -1;
 
   constructor() {
@@ -74,40 +74,40 @@ export class SnapshotDecoder {
 
   /** Returns null when more bytes are needed, or the bytes after the image. */
   push(bytes: Buffer): Buffer | null {
-    const whole = this.#pending.length === 0 ? bytes : Buffer.concat([this.#pending, bytes]);
-    const reader = new JuteReader(whole, 0, fieldBytesMax);
+    const combined = this.#pending.length === 0 ? bytes : Buffer.concat([this.#pending, bytes]);
+    const reader = new JuteReader(combined, 0, fieldBytesMax);
     let parsed = 0;
     try {
-      while (this.#stage !== "done") {
+      while (this.#section !== "done") {
         this.#step(reader);
         parsed = reader.offset;
       }
     } catch (error) {
       if (!(error instanceof JuteUnderflow)) throw error;
       // A copy, since the caller may reuse the buffer of the piece.
-      this.#pending = Buffer.from(whole.subarray(parsed));
+      this.#pending = Buffer.from(combined.subarray(parsed));
       return null;
     }
     this.#tree.finishSnapshot();
-    return whole.subarray(parsed);
+    return combined.subarray(parsed);
   }
 
   get image(): SnapshotImage {
-    if (this.#stage !== "done") throw new JuteError("the snapshot is not complete");
+    if (this.#section !== "done") throw new JuteError("the snapshot is not complete");
     return { tree: this.#tree, sessions: this.#sessions };
   }
 
   #step(reader: JuteReader): void {
-    if (this.#stage === "nodes") {
+    if (this.#section === "nodes") {
       this.#readNode(reader);
     } else if (this.#left < 0) {
       this.#left = reader.int();
       if (this.#left < 0) throw new JuteError(`Unreasonable count = ${this.#left}`);
     } else if (this.#left === 0) {
-      this.#stage = this.#stage === "sessions" ? "lists" : "nodes";
+      this.#section = this.#section === "sessions" ? "lists" : "nodes";
       this.#left = -1;
     } else {
-      if (this.#stage === "sessions") this.#readSession(reader);
+      if (this.#section === "sessions") this.#readSession(reader);
       else this.#readList(reader);
       this.#left--;
     }
@@ -126,7 +126,7 @@ export class SnapshotDecoder {
   #readNode(reader: JuteReader): void {
     const path = reader.string("path");
     if (path === endMark) {
-      this.#stage = "done";
+      this.#section = "done";
       return;
     }
     const bytes = reader.byteString();

@@ -3,11 +3,11 @@
  * another name, synced and then renamed, so a crash never leaves an incomplete one under a valid name. Digests are left out, which every
  * version accepts. Source: FileSnap, SnapStream of ZooKeeper 3.8.
  */
-import { type FileSystem, FsError, messageOf } from "../../../base/index.ts";
+import { type FileSystem, FsError, getErrorMessage } from "../../../base/index.ts";
 import type { SessionId } from "../../../wire/zookeeper/index.ts";
 import type { DataTree } from "../tree/data-tree.ts";
 import { adler32, adlerStart } from "./adler32.ts";
-import { type SnapshotBytes, uncompressed } from "./compressed-snapshot.ts";
+import { decompressSnapshot, type SnapshotBytes } from "./compressed-snapshot.ts";
 import type { SnapshotImage } from "./database.ts";
 import { SnapshotDecoder, serializeImage } from "./snapshot-codec.ts";
 
@@ -19,7 +19,7 @@ const readBytes = 256 * 1024;
 /** A start tries this many snapshots, the newest first. */
 export const snapshotTriesMax = 100;
 
-function snapshotName(zxid: number): string {
+function formatSnapshotName(zxid: number): string {
   return `snapshot.${zxid.toString(16)}`;
 }
 
@@ -39,7 +39,7 @@ export async function writeSnapshot(
   source: { readonly tree: DataTree; readonly sessions: ReadonlyMap<SessionId, number> },
   cancelled: () => boolean,
 ): Promise<number | null> {
-  const unfinished = `${directory}/unfinished-${snapshotName(zxid)}`;
+  const unfinished = `${directory}/unfinished-${formatSnapshotName(zxid)}`;
   const handle = await fs.open(unfinished, "create");
   let position = 0;
   try {
@@ -54,7 +54,7 @@ export async function writeSnapshot(
       await put(piece);
       if (cancelled()) break;
     }
-    await put(seal(checksum));
+    await put(encodeSeal(checksum));
     await handle.sync();
   } finally {
     await handle.close();
@@ -63,12 +63,12 @@ export async function writeSnapshot(
     await fs.remove(unfinished);
     return null;
   }
-  await fs.rename(unfinished, `${directory}/${snapshotName(zxid)}`);
+  await fs.rename(unfinished, `${directory}/${formatSnapshotName(zxid)}`);
   await fs.syncDirectory(directory);
   return position;
 }
 
-function seal(checksum: number): Buffer {
+function encodeSeal(checksum: number): Buffer {
   const bytes = Buffer.alloc(sealBytes);
   bytes.writeUInt32BE(checksum, 4);
   bytes.writeInt32BE(1, 8);
@@ -80,7 +80,7 @@ function seal(checksum: number): Buffer {
 export async function isSealed(fs: FileSystem, path: string): Promise<boolean> {
   const handle = await fs.open(path, "read");
   try {
-    const file = await uncompressed(handle);
+    const file = await decompressSnapshot(handle);
     const size = await file.size();
     const last = Buffer.alloc(5);
     return (
@@ -100,10 +100,10 @@ export async function isSealed(fs: FileSystem, path: string): Promise<boolean> {
 export async function readSnapshot(fs: FileSystem, path: string): Promise<SnapshotImage | string> {
   const handle = await fs.open(path, "read");
   try {
-    return await decodeFile(await uncompressed(handle));
+    return await decodeFile(await decompressSnapshot(handle));
   } catch (error) {
     if (error instanceof FsError) throw error;
-    return messageOf(error);
+    return getErrorMessage(error);
   } finally {
     await handle.close();
   }
@@ -128,5 +128,5 @@ async function decodeFile(handle: SnapshotBytes): Promise<SnapshotImage | string
   const sealAt = position - rest.length;
   const sealed = Buffer.alloc(sealBytes);
   if ((await handle.read(sealed, sealAt)) < sealBytes) return "it has no seal";
-  return sealed.equals(seal(checksum)) ? decoder.image : "CRC corruption";
+  return sealed.equals(encodeSeal(checksum)) ? decoder.image : "CRC corruption";
 }

@@ -4,7 +4,7 @@
  * written without a sync, so it may be too low, but never too high. Apache ZooKeeper ignores the file. Without it, every valid entry after
  * damage counts as acknowledged.
  */
-import { bytesOf, type FileHandle, type FileSystem, type Runtime } from "../../../base/index.ts";
+import { type FileHandle, type FileSystem, type Runtime, readBytesIfExists } from "../../../base/index.ts";
 import { adler32 } from "./adler32.ts";
 
 export interface SyncedMark {
@@ -16,8 +16,8 @@ export interface SyncedMark {
 const markName = "synced";
 const markBytes = 64;
 /** The mark has two places in different sectors, which are used in turn. An unfinished write leaves the other one readable. */
-const placeBytes = 512;
-const placeCount = 2;
+const slotBytes = 512;
+const slotCount = 2;
 
 export class SyncedMarkFile {
   readonly #runtime: Runtime;
@@ -25,7 +25,7 @@ export class SyncedMarkFile {
   #handle: FileHandle | null = null;
   #next: SyncedMark | null = null;
   #writing: Promise<void> | null = null;
-  #place = 0;
+  #slot = 0;
 
   constructor(runtime: Runtime, directory: string) {
     this.#runtime = runtime;
@@ -34,28 +34,28 @@ export class SyncedMarkFile {
 
   /** Begins a log file. It is durable when this resolves and the caller has synced the folder. */
   async begin(log: string): Promise<void> {
-    await this.#settle();
+    await this.#waitForWrites();
     this.#handle ??= await this.#runtime.fs.open(this.#path, "create");
-    const places = Buffer.alloc(placeCount * placeBytes);
-    for (let place = 0; place < placeCount; place++) encode({ log, bytes: 0 }).copy(places, place * placeBytes);
-    await this.#handle.write(places, 0);
+    const slots = Buffer.alloc(slotCount * slotBytes);
+    for (let slot = 0; slot < slotCount; slot++) encode({ log, bytes: 0 }).copy(slots, slot * slotBytes);
+    await this.#handle.write(slots, 0);
     await this.#handle.sync();
   }
 
   /** Records a mark without waiting. A newer mark replaces one that is not written yet. */
-  note(mark: SyncedMark): void {
+  record(mark: SyncedMark): void {
     this.#next = mark;
     this.#writing ??= this.#write();
   }
 
   async close(): Promise<void> {
-    await this.#settle();
+    await this.#waitForWrites();
     const handle = this.#handle;
     this.#handle = null;
     await handle?.close();
   }
 
-  async #settle(): Promise<void> {
+  async #waitForWrites(): Promise<void> {
     while (this.#writing !== null) await this.#writing;
   }
 
@@ -65,8 +65,8 @@ export class SyncedMarkFile {
       while (this.#next !== null && this.#handle !== null) {
         const mark = this.#next;
         this.#next = null;
-        this.#place = (this.#place + 1) % placeCount;
-        await this.#handle.write(encode(mark), this.#place * placeBytes);
+        this.#slot = (this.#slot + 1) % slotCount;
+        await this.#handle.write(encode(mark), this.#slot * slotBytes);
       }
     } catch {
       this.#next = null;
@@ -78,11 +78,11 @@ export class SyncedMarkFile {
 
 /** Returns the larger of the two marks. Null: none is readable. */
 export async function readSyncedMark(fs: FileSystem, directory: string): Promise<SyncedMark | null> {
-  const bytes = await bytesOf(fs, `${directory}/${markName}`);
+  const bytes = await readBytesIfExists(fs, `${directory}/${markName}`);
   if (bytes === null) return null;
   let best: SyncedMark | null = null;
-  for (let place = 0; place < placeCount; place++) {
-    const mark = decode(bytes.subarray(place * placeBytes, place * placeBytes + markBytes));
+  for (let slot = 0; slot < slotCount; slot++) {
+    const mark = decode(bytes.subarray(slot * slotBytes, slot * slotBytes + markBytes));
     if (mark !== null && (best === null || mark.bytes > best.bytes)) best = mark;
   }
   return best;

@@ -21,7 +21,7 @@ export interface TxnLogOptions {
 interface Batch {
   /** Set when a new file begins with these entries. */
   readonly startsFile: string | null;
-  readonly pieces: Buffer[];
+  readonly chunks: Buffer[];
 }
 
 interface Waiter {
@@ -58,12 +58,12 @@ export class TxnLog {
     const entry = encodeEntry(proposal);
     if (this.#rollNext) {
       this.#rollNext = false;
-      this.#pending.push({ startsFile: logName(proposal.header.zxid), pieces: [logHeader, entry] });
+      this.#pending.push({ startsFile: logName(proposal.header.zxid), chunks: [logHeader, entry] });
       return;
     }
     const last = this.#pending.at(-1);
-    if (last === undefined) this.#pending.push({ startsFile: null, pieces: [entry] });
-    else last.pieces.push(entry);
+    if (last === undefined) this.#pending.push({ startsFile: null, chunks: [entry] });
+    else last.chunks.push(entry);
   }
 
   /** Makes the next entry begin a new file. */
@@ -76,7 +76,7 @@ export class TxnLog {
     if (this.#failure !== null) return Promise.reject(this.#failure);
     if (this.#pending.length === 0) return this.#next?.promise ?? this.#running?.promise ?? Promise.resolve();
     if (this.#next !== null) return this.#next.promise;
-    const waiter = newWaiter();
+    const waiter = createWaiter();
     this.#next = waiter;
     // `#run` takes `#next` at once.
     if (this.#running === null) void this.#run();
@@ -120,7 +120,7 @@ export class TxnLog {
   async #flush(batches: readonly Batch[]): Promise<void> {
     for (const batch of batches) {
       if (batch.startsFile !== null) await this.#open(batch.startsFile);
-      const bytes = batch.pieces.length === 1 ? batch.pieces[0]! : Buffer.concat(batch.pieces);
+      const bytes = batch.chunks.length === 1 ? batch.chunks[0]! : Buffer.concat(batch.chunks);
       await must(this.#handle, "the open log file").write(bytes, this.#position);
       this.#position += bytes.length;
     }
@@ -146,7 +146,7 @@ export class TxnLog {
     await must(this.#handle, "the open log file").sync();
     const tookMs = this.#runtime.clock.monotonicMs() - startMs;
     this.fsyncTimes.add(tookMs);
-    this.#mark.note({ log: this.#name, bytes: this.#position });
+    this.#mark.record({ log: this.#name, bytes: this.#position });
     if (tookMs > this.#options.fsyncWarningMs) {
       this.fsyncTimes.slowCount++;
       this.#log.warn(
@@ -157,7 +157,7 @@ export class TxnLog {
   }
 }
 
-function newWaiter(): Waiter {
+function createWaiter(): Waiter {
   const { promise, resolve, reject } = Promise.withResolvers<void>();
   // If one caller has stopped waiting, an error of the disk must not become an unhandled rejection. The others still get it.
   promise.catch(() => undefined);

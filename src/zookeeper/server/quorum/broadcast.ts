@@ -9,7 +9,7 @@ import type { Database } from "../disk/database.ts";
 import type { ServerRequest } from "../requests/request.ts";
 import type { Ensemble } from "./ensemble.ts";
 import type { LearnerHandler } from "./learner-handler.ts";
-import { ProposalLedger, type Proposed } from "./proposal-ledger.ts";
+import { type OutstandingProposal, ProposalTracker } from "./proposal-ledger.ts";
 
 export interface BroadcastOptions {
   readonly runtime: Runtime;
@@ -25,7 +25,7 @@ export interface BroadcastOptions {
 
 export class Broadcast {
   readonly #options: BroadcastOptions;
-  readonly ledger: ProposalLedger;
+  readonly proposals: ProposalTracker;
   #proposals = 0;
   #commits = 0;
   #hasEnded = false;
@@ -35,12 +35,12 @@ export class Broadcast {
   constructor(options: BroadcastOptions) {
     this.#options = options;
     this.#loggedUpTo = options.database.lastProcessedZxid;
-    this.ledger = new ProposalLedger(options.ensemble.verifier, this.#loggedUpTo);
+    this.proposals = new ProposalTracker(options.ensemble.verifier, this.#loggedUpTo);
   }
 
   /** Proposals that are not committed, oldest first. They are complete in the log after `Database.sync`. */
   get uncommitted(): readonly Proposal[] {
-    return this.ledger.outstanding.map((entry) => entry.proposal);
+    return this.proposals.outstanding.map((entry) => entry.proposal);
   }
 
   get counts(): { readonly proposals: number; readonly commits: number } {
@@ -52,7 +52,7 @@ export class Broadcast {
     if (this.#hasEnded) return;
     const { runtime, database, learners } = this.#options;
     this.#proposals++;
-    this.ledger.propose(proposal, request, runtime.clock.monotonicMs());
+    this.proposals.propose(proposal, request, runtime.clock.monotonicMs());
     database.append(proposal);
     const { zxid } = proposal.header;
     const packet = encodeQuorumPacket({ type: packetType.proposal, zxid, data: proposal.bytes, authInfo: null });
@@ -63,7 +63,7 @@ export class Broadcast {
   /** Server `sid` has everything up to `zxid` on disk. */
   acknowledge(sid: number, zxid: Zxid): void {
     if (this.#hasEnded) return;
-    for (const committed of this.ledger.ack(sid, zxid)) this.#commit(committed);
+    for (const committed of this.proposals.ack(sid, zxid)) this.#commit(committed);
   }
 
   end(): void {
@@ -72,10 +72,10 @@ export class Broadcast {
 
   /** One fsync serves everything that was proposed during the one before it. It counts as this server's own vote. */
   #sync(): void {
-    if (this.#isSyncing || this.#hasEnded || this.ledger.lastProposed === this.#loggedUpTo) return;
+    if (this.#isSyncing || this.#hasEnded || this.proposals.lastProposed === this.#loggedUpTo) return;
     const { database, ensemble, failed } = this.#options;
     this.#isSyncing = true;
-    const upTo = this.ledger.lastProposed;
+    const upTo = this.proposals.lastProposed;
     database.sync().then(() => {
       this.#isSyncing = false;
       this.#loggedUpTo = upTo;
@@ -84,7 +84,7 @@ export class Broadcast {
     }, failed);
   }
 
-  #commit({ proposal, request, onCommit }: Proposed): void {
+  #commit({ proposal, request, onCommit }: OutstandingProposal): void {
     this.#commits++;
     const { zxid } = proposal.header;
     const commit = encodeQuorumPacket({ type: packetType.commit, zxid, data: null, authInfo: null });

@@ -4,10 +4,10 @@
  * one waits for each server, and a new connection begins with the last one sent.
  */
 import {
-  FrameCutter,
+  FrameDecoder,
   formatAddress,
+  getErrorMessage,
   type Listener,
-  messageOf,
   NetError,
   pause,
   type Runtime,
@@ -21,7 +21,7 @@ import {
   readInitialMessage,
 } from "../../../wire/zookeeper/quorum/index.ts";
 import { portError } from "../errors.ts";
-import { type Ensemble, printedAddress } from "./ensemble.ts";
+import { type Ensemble, formatPeerAddress } from "./ensemble.ts";
 
 export interface ElectionConnectionsOptions {
   /** Gets notifications of other servers and of this one, without their length. */
@@ -46,7 +46,7 @@ interface Peer {
   /** True: the socket's buffer is full, and `waiting` is sent at `drain`. */
   blocked: boolean;
   /** When the link was made or has last received something (monotonic). */
-  heardMs: number;
+  lastReceivedMs: number;
 }
 
 export class ElectionConnections {
@@ -76,7 +76,7 @@ export class ElectionConnections {
         break;
       } catch (error) {
         this.#runtime.log.error(`Exception while listening to address ${formatAddress(me.host, me.electionPort)}`, {
-          error: messageOf(error),
+          error: getErrorMessage(error),
         });
         if (this.#closed || attempt >= bindAttempts)
           throw portError(error, me.electionPort, `election port of server.${me.sid}`);
@@ -84,7 +84,7 @@ export class ElectionConnections {
       }
     }
     if (this.#closed) await this.#listener.close();
-    const address = printedAddress(me.host, me.electionPort, true);
+    const address = formatPeerAddress(me.host, me.electionPort, true);
     this.#runtime.log.info(`${me.sid} is accepting connections now, my election bind port: ${address}`);
   }
 
@@ -97,7 +97,7 @@ export class ElectionConnections {
       });
       return;
     }
-    const peer = this.#peer(sid);
+    const peer = this.#findPeer(sid);
     if (peer === null) return;
     peer.waiting = message;
     if (peer.link === null) this.#dial(peer);
@@ -105,16 +105,16 @@ export class ElectionConnections {
   }
 
   connectAll(): void {
-    for (const sid of this.#peers.keys()) this.#dial(this.#peer(sid)!);
+    for (const sid of this.#peers.keys()) this.#dial(this.#findPeer(sid)!);
   }
 
   /**
    * Replaces links that are older than `sinceMs` and have received nothing since. A network that was cut may have forgotten them, and TCP
    * itself notices that only after many minutes.
    */
-  renewSilent(sinceMs: number): void {
+  reconnectSilent(sinceMs: number): void {
     for (const peer of this.#peers.values()) {
-      if (peer.link === null || peer.heardMs >= sinceMs) continue;
+      if (peer.link === null || peer.lastReceivedMs >= sinceMs) continue;
       this.#runtime.log.debug(`Connecting to ${peer.sid} again: it has not answered`);
       this.#drop(peer);
       this.#dial(peer);
@@ -139,11 +139,19 @@ export class ElectionConnections {
     }
   }
 
-  #peer(sid: number): Peer | null {
+  #findPeer(sid: number): Peer | null {
     const known = this.#peers.get(sid);
     if (known !== undefined) return known;
     if (this.#peers.size >= peersMax && !this.#ensemble.members.has(sid)) return null;
-    const peer: Peer = { sid, link: null, dialing: false, waiting: null, lastSent: null, blocked: false, heardMs: 0 };
+    const peer: Peer = {
+      sid,
+      link: null,
+      dialing: false,
+      waiting: null,
+      lastSent: null,
+      blocked: false,
+      lastReceivedMs: 0,
+    };
     this.#peers.set(sid, peer);
     return peer;
   }
@@ -160,22 +168,22 @@ export class ElectionConnections {
     this.#runtime.net.connect({ ...target, timeoutMs: this.#ensemble.connectTimeoutMs }).then(
       (socket) => {
         peer.dialing = false;
-        this.#called(peer, socket);
+        this.#onConnect(peer, socket);
       },
       (error: unknown) => {
         peer.dialing = false;
         if (this.#closed) return;
         const resolved = !(error instanceof NetError && error.code === "ENOTFOUND");
-        const address = printedAddress(target.host, target.port, resolved);
+        const address = formatPeerAddress(target.host, target.port, resolved);
         this.#runtime.log.warn(`Cannot open channel to ${peer.sid} at election address ${address}`, {
-          error: messageOf(error),
+          error: getErrorMessage(error),
         });
       },
     );
   }
 
   /** Call it when the other server has accepted the connection. */
-  #called(peer: Peer, socket: Socket): void {
+  #onConnect(peer: Peer, socket: Socket): void {
     if (this.#closed || this.#peers.get(peer.sid) !== peer) {
       this.#ignore(socket);
       return;
@@ -212,7 +220,7 @@ export class ElectionConnections {
     const timer = this.#runtime.timers.after(givesUpMs, () => socket.destroy());
     let handlers: { data(bytes: Uint8Array): void; drain(): void; close(): void } | null = null;
     let received = Buffer.alloc(0);
-    const identified = (): void => {
+    const onIdentified = (): void => {
       timer.cancel();
       this.#unidentified.delete(socket);
     };
@@ -225,7 +233,7 @@ export class ElectionConnections {
         received = Buffer.concat([received, bytes]);
         const reading = readInitialMessage(received);
         if (reading.kind === "incomplete") return;
-        identified();
+        onIdentified();
         if (reading.kind === "malformed") {
           this.#runtime.log.error("Initial message parsing error!", { reason: reading.reason, from: caller });
           socket.destroy();
@@ -233,17 +241,17 @@ export class ElectionConnections {
         }
         const rest = received.subarray(reading.length);
         received = Buffer.alloc(0);
-        handlers = this.#introduced(socket, reading.sid, reading.address, rest);
+        handlers = this.#onInitialMessage(socket, reading.sid, reading.address, rest);
       },
       drain: () => handlers?.drain(),
       close: () => {
-        identified();
+        onIdentified();
         handlers?.close();
       },
     });
   }
 
-  #introduced(
+  #onInitialMessage(
     socket: Socket,
     claimed: bigint,
     address: string,
@@ -258,7 +266,7 @@ export class ElectionConnections {
       socket.destroy();
       return null;
     }
-    const peer = this.#peer(sid);
+    const peer = this.#findPeer(sid);
     if (peer === null) {
       socket.destroy();
       return null;
@@ -281,13 +289,13 @@ export class ElectionConnections {
     this.#drop(peer);
     peer.link = socket;
     peer.blocked = false;
-    peer.heardMs = this.#runtime.clock.monotonicMs();
-    const frames = new FrameCutter(maxNotificationBytes, 1);
+    peer.lastReceivedMs = this.#runtime.clock.monotonicMs();
+    const frames = new FrameDecoder(maxNotificationBytes, 1);
     const handlers = {
       data: (bytes: Uint8Array) => {
         if (peer.link !== socket) return;
-        peer.heardMs = this.#runtime.clock.monotonicMs();
-        if (!frames.cut(bytes, (payload) => this.#options.onMessage(peer.sid, payload))) {
+        peer.lastReceivedMs = this.#runtime.clock.monotonicMs();
+        if (!frames.decode(bytes, (payload) => this.#options.onMessage(peer.sid, payload))) {
           this.#runtime.log.warn(`Connection broken for id ${peer.sid}, my id = ${this.#ensemble.myId}`, {
             error: "Received packet with invalid packet length",
           });

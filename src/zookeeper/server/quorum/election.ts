@@ -7,7 +7,7 @@ import { decodeNotification, encodeNotification, notificationStates } from "../.
 import { ElectionConnections } from "./election-connections.ts";
 import type { Ensemble } from "./ensemble.ts";
 import { type ElectionEffect, FastLeaderElection, type Notification } from "./fast-leader-election.ts";
-import type { ServerState, Standing, Vote } from "./vote.ts";
+import type { ElectionStatus, ServerState, Vote } from "./vote.ts";
 
 export interface ElectionResult {
   readonly state: Exclude<ServerState, "LOOKING">;
@@ -33,11 +33,11 @@ export class Election {
       maxNotificationIntervalMs: ensemble.maxNotificationMs,
     });
     this.#connections = new ElectionConnections(runtime, ensemble, {
-      onMessage: (sid, payload) => this.#received(sid, payload),
+      onMessage: (sid, payload) => this.#onMessage(sid, payload),
     });
   }
 
-  get standing(): Standing {
+  get standing(): ElectionStatus {
     return this.#machine.standing;
   }
 
@@ -51,13 +51,13 @@ export class Election {
     return new Promise((resolve) => {
       this.#decided = resolve;
       this.#lookingSinceMs = this.#runtime.clock.monotonicMs();
-      this.#perform(this.#machine.look(zxid, epoch));
+      this.#perform(this.#machine.startRound(zxid, epoch));
     });
   }
 
   /** Tells the epoch that this server now serves in to servers that ask. */
-  serving(epoch: number): void {
-    this.#machine.serving(epoch);
+  setServingEpoch(epoch: number): void {
+    this.#machine.setServingEpoch(epoch);
   }
 
   async close(): Promise<void> {
@@ -66,7 +66,7 @@ export class Election {
     await this.#connections.close();
   }
 
-  #received(sid: number, payload: Uint8Array): void {
+  #onMessage(sid: number, payload: Uint8Array): void {
     const message = decodeNotification(payload);
     const state = message === null ? undefined : notificationStates[message.state];
     if (message === null) this.#runtime.log.warn(`Got a short response from ${sid}: ${payload.length}`);
@@ -79,7 +79,7 @@ export class Election {
       electionEpoch: Number(message.electionEpoch),
       peerEpoch: Number(message.peerEpoch),
       version: message.version,
-      configVersion: configVersion(message.config),
+      configVersion: parseConfigVersion(message.config),
     };
     if (!isExact(notification)) {
       this.#runtime.log.warn(`Skipping the processing of a partial / malformed response message sent by sid=${sid}`);
@@ -92,11 +92,11 @@ export class Election {
     for (const effect of effects) {
       switch (effect.kind) {
         case "send":
-          this.#connections.send(effect.to, this.#encoded(effect.state, effect.vote));
+          this.#connections.send(effect.to, this.#encodeNotification(effect.state, effect.vote));
           break;
         case "arm":
           this.#timer?.cancel();
-          this.#timer = this.#runtime.timers.after(effect.delayMs, () => this.#timeout());
+          this.#timer = this.#runtime.timers.after(effect.delayMs, () => this.#onTimeout());
           break;
         case "disarm":
           this.#timer?.cancel();
@@ -116,12 +116,12 @@ export class Election {
     }
   }
 
-  #timeout(): void {
-    this.#connections.renewSilent(this.#lookingSinceMs);
-    this.#perform(this.#machine.timeout(this.#connections.haveDelivered()));
+  #onTimeout(): void {
+    this.#connections.reconnectSilent(this.#lookingSinceMs);
+    this.#perform(this.#machine.onTimeout(this.#connections.haveDelivered()));
   }
 
-  #encoded(state: ServerState, vote: Vote): Uint8Array {
+  #encodeNotification(state: ServerState, vote: Vote): Uint8Array {
     return encodeNotification({
       state: notificationStates.indexOf(state),
       leader: BigInt(vote.leader),
@@ -139,7 +139,7 @@ function isExact(notification: Notification): boolean {
   return [leader, zxid, electionEpoch, peerEpoch].every((value) => Number.isSafeInteger(value) || value === -(2 ** 63));
 }
 
-function configVersion(config: string): number {
+function parseConfigVersion(config: string): number {
   const match = /^version=([0-9a-fA-F]+)$/m.exec(config);
   return match === null ? 0 : Number.parseInt(match[1]!, 16);
 }

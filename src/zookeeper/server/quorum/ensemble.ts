@@ -1,7 +1,7 @@
 /** The members of an ensemble from its configuration, and the time limits between them. */
 import { formatAddress, must } from "../../../base/index.ts";
 import type { ZooConfig } from "../config/config.ts";
-import { majorityVerifier } from "./quorum-verifier.ts";
+import { createMajorityVerifier } from "./quorum-verifier.ts";
 
 export interface EnsembleMember {
   readonly sid: number;
@@ -12,9 +12,9 @@ export interface EnsembleMember {
   readonly type: "participant" | "observer";
 }
 
-export type Ensemble = Readonly<ReturnType<typeof ensembleOf>>;
+export type Ensemble = Readonly<ReturnType<typeof createEnsemble>>;
 
-export function ensembleOf(config: ZooConfig, myId: number) {
+export function createEnsemble(config: ZooConfig, myId: number) {
   const members = new Map<number, EnsembleMember>();
   for (const { id, host, quorumPort, electionPort, type } of config.servers.values()) {
     members.set(id, { sid: id, host, quorumPort, electionPort, type });
@@ -25,9 +25,9 @@ export function ensembleOf(config: ZooConfig, myId: number) {
     /** The server's own `myid`. */
     myId,
     members,
-    verifier: majorityVerifier(voters),
+    verifier: createMajorityVerifier(voters),
     /** The content of `/zookeeper/config`: lines `server.N=…` and `version=0`, without a newline at the end. */
-    configText: configTextOf(config),
+    configText: formatConfigText(config),
     tickMs: config.tickTimeMs,
     /** How many ticks connecting to a leader and catching up may take. */
     initLimit: config.initLimit,
@@ -55,7 +55,7 @@ export function ensembleOf(config: ZooConfig, myId: number) {
 }
 
 /** Writes the members like ZooKeeper, for `/zookeeper/config`, notifications and NEWLEADER. */
-export function configTextOf(config: ZooConfig): string {
+export function formatConfigText(config: ZooConfig): string {
   const lines = [...config.servers.values()].map(({ id, host, quorumPort, electionPort, type, client }) => {
     const clientPart = client === null ? "" : `;${formatAddress(client.host ?? "0.0.0.0", client.port)}`;
     return `server.${id}=${formatAddress(host, quorumPort)}:${electionPort}:${type}${clientPart}`;
@@ -64,7 +64,7 @@ export function configTextOf(config: ZooConfig): string {
 }
 
 /** Writes an unreachable address like ZooKeeper. */
-export function printedAddress(host: string, port: number, resolved: boolean): string {
+export function formatPeerAddress(host: string, port: number, resolved: boolean): string {
   if (!resolved) return `${host}/<unresolved>:${port}`;
   const literal = /^[\d.]+$/.test(host) || host.includes(":");
   return literal ? `/${formatAddress(host, port)}` : formatAddress(host, port);

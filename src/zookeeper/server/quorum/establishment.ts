@@ -5,11 +5,11 @@
  */
 import type { Zxid } from "../../../wire/zookeeper/index.ts";
 import type { QuorumVerifier } from "./quorum-verifier.ts";
-import { firstOf } from "./zxid.ts";
+import { getEpochStartZxid } from "./zxid.ts";
 
-export type EpochAnswer = "counted" | "not-counted" | "ahead";
+export type EpochAckResult = "counted" | "not-counted" | "ahead";
 
-export class Establishment {
+export class EpochNegotiation {
   readonly #myId: number;
   readonly #verifier: QuorumVerifier;
   readonly #currentEpoch: number;
@@ -59,10 +59,10 @@ export class Establishment {
    * `currentEpoch` −1: the learner had already accepted the epoch, which adds nothing. `ahead`: the learner knows more than this leader and
    * must not follow it.
    */
-  ackEpoch(sid: number, currentEpoch: number, lastZxid: Zxid): EpochAnswer {
+  ackEpoch(sid: number, currentEpoch: number, lastZxid: Zxid): EpochAckResult {
     // Once a quorum has agreed, a late server's extra transactions cannot have been committed, and will be cut.
     if (currentEpoch === -1 || this.elected) return "not-counted";
-    const mine = Math.max(this.#lastZxid, firstOf(this.#currentEpoch));
+    const mine = Math.max(this.#lastZxid, getEpochStartZxid(this.#currentEpoch));
     if (currentEpoch > this.#currentEpoch) return "ahead";
     if (currentEpoch === this.#currentEpoch && lastZxid > mine) return "ahead";
     if (!this.#verifier.isVoter(sid)) return "not-counted";

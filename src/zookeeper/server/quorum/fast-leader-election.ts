@@ -5,10 +5,10 @@
  */
 import { assert } from "../../../base/index.ts";
 import type { QuorumVerifier } from "./quorum-verifier.ts";
-import { isBetter, type ServerState, type Standing, type StatedVote, sameVote, type Vote } from "./vote.ts";
+import { type ElectionStatus, isBetter, isSameVote, type ServerState, type Vote, type VoteWithState } from "./vote.ts";
 
 /** A server's vote as it tells it to another server. */
-export interface Notification extends StatedVote {
+export interface Notification extends VoteWithState {
   /** The id of the sending server. */
   readonly sid: number;
   readonly configVersion: number;
@@ -53,8 +53,8 @@ export class FastLeaderElection {
   private initial: Vote;
   private proposal: Vote;
   private settled: Vote;
-  private received = new Map<number, StatedVote>();
-  private outOfElection = new Map<number, StatedVote>();
+  private received = new Map<number, VoteWithState>();
+  private outOfElection = new Map<number, VoteWithState>();
   private effects: ElectionEffect[] = [];
 
   constructor(options: ElectionOptions) {
@@ -69,14 +69,14 @@ export class FastLeaderElection {
     this.settled = this.initial;
   }
 
-  get standing(): Standing {
+  get standing(): ElectionStatus {
     const { state, phase } = this;
     const vote = state === "LOOKING" ? { ...this.proposal, electionEpoch: this.round } : this.settled;
     return { state, vote, isAboutToDecide: phase === "finalizing" };
   }
 
   /** Begins a round. `zxid` is the last logged one, `epoch` the current epoch on disk. */
-  look(zxid: number, epoch: number): ElectionEffect[] {
+  startRound(zxid: number, epoch: number): ElectionEffect[] {
     const mayLead = this.verifier.isVoter(this.myId);
     this.state = "LOOKING";
     this.phase = "waiting";
@@ -89,14 +89,14 @@ export class FastLeaderElection {
       : { leader: noVote, zxid: noVote, electionEpoch: this.round, peerEpoch: noVote };
     this.proposal = this.initial;
     this.settled = { leader: this.myId, zxid, electionEpoch: this.round, peerEpoch: epoch };
-    this.log(`New election. My id = ${this.myId}, proposed zxid=0x${hex(this.initial.zxid)}`);
-    this.tellAll();
+    this.log(`New election. My id = ${this.myId}, proposed zxid=0x${toHex(this.initial.zxid)}`);
+    this.notifyAll();
     this.arm(this.intervalMs);
     return this.take();
   }
 
   /** Sets the epoch that this server now serves in, for servers that come late. */
-  serving(peerEpoch: number): void {
+  setServingEpoch(peerEpoch: number): void {
     this.settled = { ...this.settled, peerEpoch };
   }
 
@@ -126,11 +126,11 @@ export class FastLeaderElection {
    * Call it when the timer has expired without a useful notification. `delivered`: a send queue is empty, so other servers were reached but
    * did not answer. False: they were not reached.
    */
-  timeout(delivered: boolean): ElectionEffect[] {
+  onTimeout(delivered: boolean): ElectionEffect[] {
     if (this.phase === "finalizing") {
       this.decide(this.proposal);
     } else if (this.phase === "waiting") {
-      if (delivered) this.tellAll();
+      if (delivered) this.notifyAll();
       else this.effects.push({ kind: "connect-all" });
       this.intervalMs = Math.min(this.intervalMs * 2, this.maxIntervalMs);
       this.log(`Notification time out: ${this.intervalMs} ms`);
@@ -160,13 +160,13 @@ export class FastLeaderElection {
       this.round = notification.electionEpoch;
       this.received = new Map();
       this.propose(isBetter(notification, this.initial) ? notification : this.initial);
-      this.tellAll();
+      this.notifyAll();
     } else if (isBetter(notification, this.proposal)) {
       this.propose(notification);
-      this.tellAll();
+      this.notifyAll();
     }
-    this.received.set(notification.sid, voteOf(notification));
-    if (this.supported(this.received, { ...this.proposal, state: "LOOKING", version: notification.version })) {
+    this.received.set(notification.sid, toVote(notification));
+    if (this.hasQuorum(this.received, { ...this.proposal, state: "LOOKING", version: notification.version })) {
       this.phase = "finalizing";
       this.arm(this.finalizeWaitMs);
     }
@@ -174,29 +174,29 @@ export class FastLeaderElection {
 
   /** Joins a quorum that has settled already, but only if the leader itself says that it leads. */
   private considerSettled(notification: Notification): void {
-    const vote = voteOf(notification);
+    const vote = toVote(notification);
     if (notification.electionEpoch === this.round) {
       this.received.set(notification.sid, vote);
-      if (this.supported(this.received, vote) && this.leads(this.received, vote)) {
+      if (this.hasQuorum(this.received, vote) && this.isLeading(this.received, vote)) {
         this.decide(vote);
         return;
       }
     }
     this.outOfElection.set(notification.sid, vote);
-    if (this.supported(this.outOfElection, vote) && this.leads(this.outOfElection, vote)) {
+    if (this.hasQuorum(this.outOfElection, vote) && this.isLeading(this.outOfElection, vote)) {
       this.round = vote.electionEpoch;
       this.decide(vote);
     }
   }
 
-  private leads(votes: ReadonlyMap<number, StatedVote>, vote: Vote): boolean {
+  private isLeading(votes: ReadonlyMap<number, VoteWithState>, vote: Vote): boolean {
     if (vote.leader === this.myId) return vote.electionEpoch === this.round;
     return votes.get(vote.leader)?.state === "LEADING";
   }
 
-  private supported(votes: ReadonlyMap<number, StatedVote>, vote: StatedVote): boolean {
+  private hasQuorum(votes: ReadonlyMap<number, VoteWithState>, vote: VoteWithState): boolean {
     const supporters = new Set<number>();
-    for (const [sid, other] of votes) if (sameVote(other, vote)) supporters.add(sid);
+    for (const [sid, other] of votes) if (isSameVote(other, vote)) supporters.add(sid);
     return this.verifier.containsQuorum(supporters);
   }
 
@@ -219,7 +219,7 @@ export class FastLeaderElection {
     this.effects.push({ kind: "disarm" }, { kind: "decided", state: this.state, vote: this.settled });
   }
 
-  private tellAll(): void {
+  private notifyAll(): void {
     for (const sid of this.verifier.voters) this.send(sid, { ...this.proposal, electionEpoch: this.round });
   }
 
@@ -242,7 +242,7 @@ export class FastLeaderElection {
   }
 }
 
-function voteOf(notification: Notification): StatedVote {
+function toVote(notification: Notification): VoteWithState {
   const { leader, zxid, electionEpoch, peerEpoch, state, version } = notification;
   return { leader, zxid, electionEpoch, peerEpoch, state, version };
 }
@@ -251,12 +251,12 @@ function voteOf(notification: Notification): StatedVote {
 function describe(n: Notification, myState: ServerState): string {
   return (
     `Notification: my state:${myState}; n.sid:${n.sid}, n.state:${n.state}, n.leader:${n.leader}, ` +
-    `n.round:0x${hex(n.electionEpoch)}, n.peerEpoch:0x${hex(n.peerEpoch)}, n.zxid:0x${hex(n.zxid)}, ` +
-    `message format version:0x${hex(n.version)}, n.config version:0x${hex(n.configVersion)}`
+    `n.round:0x${toHex(n.electionEpoch)}, n.peerEpoch:0x${toHex(n.peerEpoch)}, n.zxid:0x${toHex(n.zxid)}, ` +
+    `message format version:0x${toHex(n.version)}, n.config version:0x${toHex(n.configVersion)}`
   );
 }
 
 /** Writes a number like Java's long in hexadecimal: two's complement without leading zeros. */
-function hex(value: number): string {
+function toHex(value: number): string {
   return BigInt.asUintN(64, BigInt(value)).toString(16);
 }

@@ -12,10 +12,10 @@ import {
   type Zxid,
 } from "../../../wire/zookeeper/index.ts";
 import {
-  decodeRevalidateAnswer,
+  decodeRevalidateResponse,
   encodeForwardedRequest,
   encodeTouchedSessions,
-  packetName,
+  getPacketName,
   packetType,
   type QuorumPacket,
 } from "../../../wire/zookeeper/quorum/index.ts";
@@ -23,7 +23,7 @@ import type { Database } from "../disk/database.ts";
 import type { ServerRequest } from "../requests/request.ts";
 import type { Role, RoleHost } from "../role.ts";
 import { ForwardedRequests } from "./forwarded-requests.ts";
-import type { Synchronised } from "./learner.ts";
+import type { SyncResult } from "./learner.ts";
 import type { QuorumConnection } from "./quorum-connection.ts";
 import { printZxid } from "./zxid.ts";
 
@@ -59,7 +59,7 @@ export class FollowerRole implements Role {
   #proposalCount = 0;
   #commitCount = 0;
 
-  constructor(options: FollowerRoleOptions, synchronised: Synchronised) {
+  constructor(options: FollowerRoleOptions, synchronised: SyncResult) {
     this.mode = options.observer ? "observer" : "follower";
     this.#options = options;
     this.#database = options.database;
@@ -83,7 +83,7 @@ export class FollowerRole implements Role {
 
   submit(request: ServerRequest): void {
     if (this.#closed) return;
-    if (request.type === opCode.sync) this.#syncs.push(() => this.#options.host.answer(request, 0));
+    if (request.type === opCode.sync) this.#syncs.push(() => this.#options.host.respond(request, 0));
     else this.#requests.add(request, this.#database.lastLoggedZxid);
     const { sessionId, cxid, type, body } = request;
     this.#connection.send({
@@ -111,11 +111,11 @@ export class FollowerRole implements Role {
     this.#connection.send({ type: packetType.revalidate, zxid: -1, data, authInfo: null });
   }
 
-  sessionDeadlines(): Iterable<{ readonly sessionId: SessionId; readonly inMs: number }> {
+  listSessionDeadlines(): Iterable<{ readonly sessionId: SessionId; readonly inMs: number }> {
     return [];
   }
 
-  monitor(): Iterable<readonly [key: string, value: string | number]> {
+  listMonitorValues(): Iterable<readonly [key: string, value: string | number]> {
     return [
       ["peer_state", `${this.#options.observer ? "observing" : "following"} - broadcast`],
       ["quorum_size", this.#options.quorumSize],
@@ -146,10 +146,10 @@ export class FollowerRole implements Role {
         if (this.#propose(packet)) this.#commit(this.#uncommitted[0]!.header.zxid);
         return;
       case packetType.ping:
-        this.#pong(packet);
+        this.#handlePing(packet);
         return;
       case packetType.revalidate:
-        this.#revalidated(packet);
+        this.#handleRevalidate(packet);
         return;
       case packetType.sync: {
         const synced = this.#syncs.shift();
@@ -165,13 +165,13 @@ export class FollowerRole implements Role {
         this.#connection.close("the leader changes the ensemble's members, which is not supported here");
         return;
       default:
-        this.#options.runtime.log.warn(`Unknown packet type: ${packetName(packet.type)}`);
+        this.#options.runtime.log.warn(`Unknown packet type: ${getPacketName(packet.type)}`);
     }
   }
 
   #propose(packet: QuorumPacket): boolean {
     if (packet.data === null) {
-      this.#connection.close(`${packetName(packet.type)} without data`);
+      this.#connection.close(`${getPacketName(packet.type)} without data`);
       return false;
     }
     const proposal = decodeProposal(packet.data);
@@ -222,7 +222,7 @@ export class FollowerRole implements Role {
     this.#options.host.commit(next, this.#requests.take(next));
   }
 
-  #pong(packet: QuorumPacket): void {
+  #handlePing(packet: QuorumPacket): void {
     this.#requests.sweep(this.#options.runtime.clock.monotonicMs());
     const touched = this.#touched;
     this.#touched = new Map();
@@ -231,16 +231,16 @@ export class FollowerRole implements Role {
     this.#connection.send({ type: packetType.ping, zxid: packet.zxid, data, authInfo: packet.authInfo });
   }
 
-  #revalidated(packet: QuorumPacket): void {
+  #handleRevalidate(packet: QuorumPacket): void {
     if (packet.data === null) return;
-    const { sessionId, valid } = decodeRevalidateAnswer(packet.data);
+    const { sessionId, valid } = decodeRevalidateResponse(packet.data);
     const waiting = this.#revalidations.get(sessionId);
     const done = waiting?.shift();
     if (waiting?.length === 0) this.#revalidations.delete(sessionId);
     if (done === undefined)
       this.#options.runtime.log.warn(`Missing session 0x${sessionId.toString(16)} for validation`);
     else {
-      if (valid) this.#requests.arrived(sessionId, this.#options.runtime.clock.monotonicMs());
+      if (valid) this.#requests.onReconnect(sessionId, this.#options.runtime.clock.monotonicMs());
       if (valid && this.#options.observer) this.#afterOlderRequests(sessionId, () => done(true));
       else done(valid);
     }

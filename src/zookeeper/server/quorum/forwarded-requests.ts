@@ -13,7 +13,7 @@ import {
 } from "../../../wire/zookeeper/index.ts";
 import type { ServerRequest } from "../requests/request.ts";
 
-interface Forwarded {
+interface ForwardedEntry {
   readonly request: ServerRequest;
   /** The request's own transaction comes after this one, which was the last known when it was sent. */
   readonly afterZxid: Zxid;
@@ -21,7 +21,7 @@ interface Forwarded {
 
 export class ForwardedRequests {
   /** The requests of each session, in order. */
-  readonly #bySession = new Map<SessionId, Forwarded[]>();
+  readonly #bySession = new Map<SessionId, ForwardedEntry[]>();
   /** When sessions came here from another server. They are kept only as long as it matters. */
   readonly #arrivedMs = new Map<SessionId, number>();
   readonly #lateMs: number;
@@ -52,7 +52,7 @@ export class ForwardedRequests {
     this.#dropClosedHeads(queue);
     const head = queue[0];
     const mine = head !== undefined && head.request.cxid === cxid && zxid > head.afterZxid;
-    const answered = mine && this.#isAnswer(proposal, head.request) ? head.request : null;
+    const answered = mine && this.#isResultFor(proposal, head.request) ? head.request : null;
     if (answered !== null) {
       queue.shift();
       this.#count--;
@@ -64,7 +64,7 @@ export class ForwardedRequests {
   /**
    * Call it when the session's client has connected again, here or from another server. Nobody gets the answers to its earlier requests.
    */
-  arrived(sessionId: SessionId, nowMs: number): void {
+  onReconnect(sessionId: SessionId, nowMs: number): void {
     this.#count -= this.#bySession.get(sessionId)?.length ?? 0;
     this.#bySession.delete(sessionId);
     this.#arrivedMs.set(sessionId, nowMs);
@@ -82,16 +82,16 @@ export class ForwardedRequests {
   }
 
   /** An observer sees no proposals, so it cannot exclude older transactions this way. */
-  #isAnswer({ header, txn }: Proposal, request: ServerRequest): boolean {
+  #isResultFor({ header, txn }: Proposal, request: ServerRequest): boolean {
     if (txn.kind === "error") {
       // Soon after a session came here, a refusal as moved belongs to a request that was sent late through its old server.
       return txn.error !== errorCode.sessionMoved || !this.#arrivedMs.has(header.clientId);
     }
     if (header.type !== request.type) return false;
-    return !("path" in txn) || txn.path.startsWith(pathOf(request) ?? "//");
+    return !("path" in txn) || txn.path.startsWith(findPath(request) ?? "//");
   }
 
-  #dropClosedHeads(queue: Forwarded[]): void {
+  #dropClosedHeads(queue: ForwardedEntry[]): void {
     while (queue[0]?.request.client?.closed === true) {
       queue.shift();
       this.#count--;
@@ -100,7 +100,7 @@ export class ForwardedRequests {
 }
 
 /** Every request about one node begins with its path. A sequential node gets its number after that. */
-function pathOf(request: ServerRequest): string | null {
+function findPath(request: ServerRequest): string | null {
   try {
     return new JuteReader(request.body).ustring();
   } catch (error) {

@@ -1,4 +1,4 @@
 /** Runs a server as a member of an ensemble. */
-export { configTextOf } from "./ensemble.ts";
+export { formatConfigText } from "./ensemble.ts";
 export { QuorumPeer, type QuorumPeerOptions } from "./quorum-peer.ts";
-export type { ServerState, Standing, Vote } from "./vote.ts";
+export type { ElectionStatus, ServerState, Vote } from "./vote.ts";

@@ -12,9 +12,9 @@ import { Preparer } from "../requests/preparer.ts";
 import type { ServerRequest } from "../requests/request.ts";
 import { SessionTracker } from "../requests/session-tracker.ts";
 import type { ObserverConnection, Role, RoleHost } from "../role.ts";
-import { ownRequest } from "../standalone.ts";
+import { createInternalRequest } from "../standalone.ts";
 import type { Leader } from "./leader.ts";
-import { firstOf, isLastOfEpoch } from "./zxid.ts";
+import { getEpochStartZxid, isLastOfEpoch } from "./zxid.ts";
 
 export interface LeaderRoleOptions {
   readonly runtime: Runtime;
@@ -43,16 +43,16 @@ export class LeaderRole implements Role {
     this.#preparer = new Preparer(options.database.tree, this.#sessions, options.config);
     const reaper = { checkMs: options.config.containerCheckMs, perMinute: options.config.containersPerMinute };
     this.#reaper = reapNodes(options.runtime, options.database.tree, reaper, (request) => this.submit(request));
-    this.#lastZxid = firstOf(options.epoch);
+    this.#lastZxid = getEpochStartZxid(options.epoch);
   }
 
   get outstandingCount(): number {
-    return this.#options.leader.broadcast.ledger.outstanding.length;
+    return this.#options.leader.broadcast.proposals.outstanding.length;
   }
 
   submit(request: ServerRequest): void {
     const { host } = this.#options;
-    if (request.type === opCode.sync) this.#sync(request, (error) => host.answer(request, error));
+    if (request.type === opCode.sync) this.#sync(request, (error) => host.respond(request, error));
     else this.#propose(request, request);
   }
 
@@ -84,27 +84,27 @@ export class LeaderRole implements Role {
     return this.#sessions.setOwner(session.sessionId, owner);
   }
 
-  committed(proposal: Proposal): void {
+  onCommit(proposal: Proposal): void {
     const { zxid, type, clientId } = proposal.header;
-    this.#preparer.applied(zxid);
+    this.#preparer.onApplied(zxid);
     if (type === opCode.closeSession) this.#sessions.remove(clientId);
   }
 
   /** Proposes to close expired sessions. */
   expireSessions(): void {
     const nowMs = this.#nowMs();
-    for (const sessionId of this.#sessions.expired(nowMs)) {
-      this.#options.host.expired(sessionId, this.#sessions.timeoutMsOf(sessionId));
-      this.#propose(ownRequest(sessionId, opCode.closeSession, Buffer.alloc(0), nowMs), null);
+    for (const sessionId of this.#sessions.pollExpired(nowMs)) {
+      this.#options.host.onSessionExpired(sessionId, this.#sessions.getTimeoutMs(sessionId));
+      this.#propose(createInternalRequest(sessionId, opCode.closeSession, Buffer.alloc(0), nowMs), null);
     }
   }
 
-  sessionDeadlines(): Iterable<{ readonly sessionId: SessionId; readonly inMs: number }> {
-    return this.#sessions.deadlines(this.#nowMs());
+  listSessionDeadlines(): Iterable<{ readonly sessionId: SessionId; readonly inMs: number }> {
+    return this.#sessions.listDeadlines(this.#nowMs());
   }
 
-  monitor(): Iterable<readonly [key: string, value: string | number]> {
-    return this.#options.leader.monitor();
+  listMonitorValues(): Iterable<readonly [key: string, value: string | number]> {
+    return this.#options.leader.listMonitorValues();
   }
 
   get observers(): readonly ObserverConnection[] {
@@ -138,7 +138,7 @@ export class LeaderRole implements Role {
   #sync(request: ServerRequest, answer: (error: number) => void): void {
     const code = this.#sessions.check(request.sessionId, request.owner);
     if (code !== errorCode.ok) answer(code);
-    else this.#options.leader.broadcast.ledger.afterOutstanding(() => answer(errorCode.ok));
+    else this.#options.leader.broadcast.proposals.afterOutstanding(() => answer(errorCode.ok));
   }
 
   #nowMs(): number {

@@ -2,7 +2,7 @@
  * Leads an ensemble (Leader, LeaderZooKeeperServer): it accepts learners, opens a new epoch with them (new-epoch.ts), and then orders every
  * change (broadcast.ts). It decides which sessions have expired, and gives up as soon as it may have lost its majority.
  */
-import { type Listener, messageOf, type Runtime, type Timer } from "../../../base/index.ts";
+import { getErrorMessage, type Listener, type Runtime, type Timer } from "../../../base/index.ts";
 import { packetType, type TouchedSession } from "../../../wire/zookeeper/quorum/index.ts";
 import type { Database } from "../disk/database.ts";
 import type { ServerRequest } from "../requests/request.ts";
@@ -13,7 +13,7 @@ import type { LeaderRole } from "./leader-role.ts";
 import { LearnerHandler } from "./learner-handler.ts";
 import { NewEpoch } from "./new-epoch.ts";
 import { QuorumConnection, QuorumConnectionEnded } from "./quorum-connection.ts";
-import { firstOf, printZxid } from "./zxid.ts";
+import { getEpochStartZxid, printZxid } from "./zxid.ts";
 
 export interface LeaderOptions {
   readonly runtime: Runtime;
@@ -56,7 +56,7 @@ export class Leader {
       ...{ runtime, ensemble, database, learners: this.#learners },
       committed: (proposal, request) => {
         host.commit(proposal, request);
-        this.#role?.committed(proposal);
+        this.#role?.onCommit(proposal);
       },
       failed: (error) => host.fail(error),
     });
@@ -94,7 +94,7 @@ export class Leader {
     return [...this.#learners].filter((learner) => learner.observer);
   }
 
-  *monitor(): Iterable<readonly [key: string, value: string | number]> {
+  *listMonitorValues(): Iterable<readonly [key: string, value: string | number]> {
     const synced = [...this.#learners].filter((learner) => learner.synced);
     const followers = synced.filter((learner) => !learner.observer);
     const nowMs = this.runtime.clock.monotonicMs();
@@ -113,14 +113,14 @@ export class Leader {
   }
 
   /** Called when a learner has said who it is. An older connection of the same learner ends. */
-  joined(learner: LearnerHandler): void {
+  addLearner(learner: LearnerHandler): void {
     for (const other of [...this.#learners]) {
       if (other !== learner && other.sid === learner.sid) other.connection.close("the same learner connected again");
     }
-    this.broadcast.ledger.forget(learner.sid);
+    this.broadcast.proposals.forget(learner.sid);
   }
 
-  request(learner: LearnerHandler, request: ServerRequest): void {
+  handleRequest(learner: LearnerHandler, request: ServerRequest): void {
     this.#role?.submitForwarded(request, () => learner.send(packetType.sync, 0, null));
   }
 
@@ -132,7 +132,7 @@ export class Leader {
     return this.#role?.revalidateFor(learner, session) ?? false;
   }
 
-  left(learner: LearnerHandler): void {
+  removeLearner(learner: LearnerHandler): void {
     this.#learners.delete(learner);
   }
 
@@ -145,8 +145,8 @@ export class Leader {
         this.#accept(new QuorumConnection(this.runtime, socket, this.ensemble.maxFieldBytes)),
       );
     } catch (error) {
-      this.runtime.log.error(`Couldn't bind to ${me.host}:${me.quorumPort}`, { error: messageOf(error) });
-      throw new QuorumConnectionEnded(messageOf(error));
+      this.runtime.log.error(`Couldn't bind to ${me.host}:${me.quorumPort}`, { error: getErrorMessage(error) });
+      throw new QuorumConnectionEnded(getErrorMessage(error));
     }
   }
 
@@ -164,27 +164,27 @@ export class Leader {
 
   #serve(epoch: number): void {
     const { host, makeRole, onServing } = this.#options;
-    this.database.advanceTo(firstOf(epoch));
+    this.database.advanceTo(getEpochStartZxid(epoch));
     this.#role = makeRole(this, epoch);
     this.#servingSinceMs = this.runtime.clock.monotonicMs();
     host.serve(this.#role);
     onServing(epoch);
-    const supporters = `sids: [ ${this.#syncedSids().join(",")} ]`;
-    const zxid = printZxid(firstOf(epoch));
+    const supporters = `sids: [ ${this.#listSyncedSids().join(",")} ]`;
+    const zxid = printZxid(getEpochStartZxid(epoch));
     this.runtime.log.info(
       `Have quorum of supporters, ${supporters}; starting up and setting last processed zxid: ${zxid}`,
     );
-    this.#timer = this.runtime.timers.every(this.ensemble.tickMs / 2, () => this.#halfTick());
+    this.#timer = this.runtime.timers.every(this.ensemble.tickMs / 2, () => this.#onHalfTick());
     this.newEpoch.serve();
   }
 
   /** Data that arrived while this process could not run is read first. */
-  #halfTick(): void {
+  #onHalfTick(): void {
     this.runtime.timers.soon(() => {
       if (this.#ended !== null) return;
       this.#role?.expireSessions();
       for (const learner of this.#learners) {
-        if (learner.synced) learner.send(packetType.ping, this.broadcast.ledger.lastProposed, null);
+        if (learner.synced) learner.send(packetType.ping, this.broadcast.proposals.lastProposed, null);
       }
       this.#halfTicks++;
       if (this.#halfTicks % 2 === 0) this.#checkQuorum();
@@ -195,23 +195,23 @@ export class Leader {
     const nowMs = this.runtime.clock.monotonicMs();
     const limitMs = this.ensemble.syncLimit * this.ensemble.tickMs;
     for (const learner of [...this.#learners]) {
-      const oldestMs = learner.synced ? this.broadcast.ledger.oldestUnackedMs(learner.sid) : null;
+      const oldestMs = learner.synced ? this.broadcast.proposals.findOldestUnackedMs(learner.sid) : null;
       if (!learner.observer && oldestMs !== null && nowMs - oldestMs > limitMs) {
         learner.connection.close("Closing connection to peer due to transaction timeout.");
       }
     }
-    const sids = this.#syncedSids();
+    const sids = this.#listSyncedSids();
     if (this.ensemble.verifier.containsQuorum(new Set(sids))) return;
     this.giveUp(`Not sufficient followers synced, only synced with sids: [ ${sids.join(",")} ]`);
   }
 
   /** Returns this server and the voters that were heard within syncLimit ticks. */
-  #syncedSids(): number[] {
+  #listSyncedSids(): number[] {
     const nowMs = this.runtime.clock.monotonicMs();
     const limitMs = this.ensemble.syncLimit * this.ensemble.tickMs;
     const sids = new Set([this.ensemble.myId]);
     for (const learner of this.#learners) {
-      const alive = learner.connection.isOpen && nowMs - learner.connection.lastHeardMs <= limitMs;
+      const alive = learner.connection.isOpen && nowMs - learner.connection.lastReceivedMs <= limitMs;
       if (alive && !learner.observer && learner.forwarding) sids.add(learner.sid);
     }
     return [...sids].sort((a, b) => a - b);

@@ -10,8 +10,8 @@ import {
   decodeTouchedSessions,
   encodeInt,
   encodeQuorumPacket,
-  encodeRevalidateAnswer,
-  packetName,
+  encodeRevalidateResponse,
+  getPacketName,
   packetType,
   type QuorumPacket,
   type TouchedSession,
@@ -22,7 +22,7 @@ import { LearnerCounters } from "../role.ts";
 import type { Leader } from "./leader.ts";
 import { type QuorumConnection, QuorumConnectionEnded } from "./quorum-connection.ts";
 import { chooseSync, chooseSyncFromLog, type SyncChoice } from "./sync-choice.ts";
-import { counterOf, epochOf, firstOf, printZxid } from "./zxid.ts";
+import { getEpochStartZxid, getZxidCounter, getZxidEpoch, printZxid } from "./zxid.ts";
 
 const snapshotSignature = Buffer.from("\0\0\0\nBenWasHere", "latin1");
 /** So many bytes take about a millisecond to encode. */
@@ -65,7 +65,7 @@ export class LearnerHandler {
       if (!(error instanceof QuorumConnectionEnded || error instanceof JuteError)) throw error;
       log.warn(`******* GOODBYE ${this.connection.remote} ********`, { reason: error.message, sid: this.sid });
       this.connection.close(error.message);
-      this.#master.left(this);
+      this.#master.removeLearner(this);
     }
   }
 
@@ -90,25 +90,30 @@ export class LearnerHandler {
   async #join(): Promise<void> {
     const { ensemble } = this.#master;
     this.connection.setReadTimeout(ensemble.initLimit * ensemble.tickMs);
-    const acceptedEpoch = await this.#introduction();
-    const epoch = await this.#master.newEpoch.epochFor(this.sid, acceptedEpoch);
+    const acceptedEpoch = await this.#readLearnerInfo();
+    const epoch = await this.#master.newEpoch.waitForEpoch(this.sid, acceptedEpoch);
     const protocol = encodeInt(zabProtocolVersion);
-    this.connection.send({ type: packetType.leaderInfo, zxid: firstOf(epoch), data: protocol, authInfo: null });
+    this.connection.send({
+      type: packetType.leaderInfo,
+      zxid: getEpochStartZxid(epoch),
+      data: protocol,
+      authInfo: null,
+    });
     const ack = await this.connection.receive();
     if (ack.type !== packetType.ackEpoch || ack.data === null) {
-      throw new QuorumConnectionEnded(`${packetName(ack.type)} is not ACKEPOCH`);
+      throw new QuorumConnectionEnded(`${getPacketName(ack.type)} is not ACKEPOCH`);
     }
     if (!this.#master.newEpoch.acknowledgeEpoch(this.sid, decodeInt(ack.data), ack.zxid)) {
       throw new QuorumConnectionEnded(`Follower is ahead of the leader, last zxid ${printZxid(ack.zxid)}`);
     }
-    await this.#master.newEpoch.elected();
+    await this.#master.newEpoch.waitUntilElected();
     await this.#synchronise(ack.zxid, epoch);
     const promise = await this.connection.receive();
-    if (promise.type !== packetType.ack || promise.zxid !== firstOf(epoch)) {
+    if (promise.type !== packetType.ack || promise.zxid !== getEpochStartZxid(epoch)) {
       throw new QuorumConnectionEnded("Next packet was supposed to be an ACK of NEWLEADER");
     }
     this.#master.newEpoch.acknowledgeLeader(this.sid);
-    await this.#master.newEpoch.serving();
+    await this.#master.newEpoch.waitUntilServing();
     // The learner was waiting for this leader, so its silence counts only from now on.
     this.connection.setReadTimeout(ensemble.syncLimit * ensemble.tickMs);
     this.send(packetType.upToDate, -1, null);
@@ -120,17 +125,19 @@ export class LearnerHandler {
           reason: reason.message,
           sid: this.sid,
         });
-        this.#master.left(this);
+        this.#master.removeLearner(this);
       },
     );
   }
 
   /** Returns the epoch that the learner has accepted. */
-  async #introduction(): Promise<number> {
+  async #readLearnerInfo(): Promise<number> {
     const { log } = this.#master.runtime;
     const packet = await this.connection.receive();
     if ((packet.type !== packetType.followerInfo && packet.type !== packetType.observerInfo) || packet.data === null) {
-      throw new QuorumConnectionEnded(`First packet ${packetName(packet.type)} is not FOLLOWERINFO or OBSERVERINFO!`);
+      throw new QuorumConnectionEnded(
+        `First packet ${getPacketName(packet.type)} is not FOLLOWERINFO or OBSERVERINFO!`,
+      );
     }
     const info = decodeLearnerInfo(packet.data);
     if (info.protocolVersion < zabProtocolVersion) {
@@ -142,8 +149,8 @@ export class LearnerHandler {
     this.sid = Number(info.sid);
     this.observer = packet.type === packetType.observerInfo;
     log.info(`${this.observer ? "Observer" : "Follower"} sid: ${this.sid} : info : ${this.connection.remote}`);
-    this.#master.joined(this);
-    return epochOf(packet.zxid);
+    this.#master.addLearner(this);
+    return getZxidEpoch(packet.zxid);
   }
 
   async #synchronise(learnerZxid: Zxid, epoch: number): Promise<void> {
@@ -162,8 +169,8 @@ export class LearnerHandler {
       }
     }
     this.forwarding = true;
-    this.send(packetType.newLeader, firstOf(epoch), Buffer.from(this.#master.ensemble.configText));
-    if (pieces !== null) await this.#sendPieces(pieces);
+    this.send(packetType.newLeader, getEpochStartZxid(epoch), Buffer.from(this.#master.ensemble.configText));
+    if (pieces !== null) await this.#sendChunks(pieces);
   }
 
   #choose(learnerZxid: Zxid): SyncChoice {
@@ -196,11 +203,11 @@ export class LearnerHandler {
   }
 
   /** Clients are served between two turns, however large the tree is. */
-  async #sendPieces(pieces: Iterable<Uint8Array>): Promise<void> {
+  async #sendChunks(pieces: Iterable<Uint8Array>): Promise<void> {
     let bytesInTurn = 0;
     for (const piece of pieces) {
       this.connection.sendBytes(piece);
-      if (!this.connection.flush()) await this.connection.drained();
+      if (!this.connection.flush()) await this.connection.waitForDrain();
       bytesInTurn += piece.length;
       if (bytesInTurn < bytesInTurnMax) continue;
       bytesInTurn = 0;
@@ -218,7 +225,7 @@ export class LearnerHandler {
     const { snapshotSizeFactor } = this.#master.ensemble;
     if (learnerZxid < this.#database.historyFromZxid || snapshotSizeFactor < 0) return proposals;
     const bytesMax = this.#database.newestSnapshotBytes * snapshotSizeFactor;
-    const entries = await this.#database.committedFromLog(learnerZxid, bytesMax);
+    const entries = await this.#database.readCommittedFromLog(learnerZxid, bytesMax);
     if (entries === null) return proposals;
     let bytes = 0;
     for await (const proposal of entries) {
@@ -234,7 +241,7 @@ export class LearnerHandler {
     if (packet.type === packetType.ack) this.counters.lastZxid = packet.zxid;
     switch (packet.type) {
       case packetType.ack:
-        if (counterOf(packet.zxid) !== 0) this.#master.broadcast.acknowledge(this.sid, packet.zxid);
+        if (getZxidCounter(packet.zxid) !== 0) this.#master.broadcast.acknowledge(this.sid, packet.zxid);
         return;
       case packetType.ping:
         if (packet.data !== null) this.#master.touch(decodeTouchedSessions(packet.data));
@@ -245,23 +252,23 @@ export class LearnerHandler {
         return;
       }
       case packetType.request:
-        if (packet.data !== null) this.#request(packet, packet.data);
+        if (packet.data !== null) this.#handleRequest(packet, packet.data);
         return;
       default:
-        this.#master.runtime.log.warn(`unexpected quorum packet, type: ${packetName(packet.type)}`);
+        this.#master.runtime.log.warn(`unexpected quorum packet, type: ${getPacketName(packet.type)}`);
     }
   }
 
   #revalidate(session: TouchedSession): void {
     const valid = this.#master.revalidate(this, session);
-    this.send(packetType.revalidate, -1, encodeRevalidateAnswer(session.sessionId, valid));
+    this.send(packetType.revalidate, -1, encodeRevalidateResponse(session.sessionId, valid));
   }
 
-  #request(packet: QuorumPacket, data: Buffer): void {
+  #handleRequest(packet: QuorumPacket, data: Buffer): void {
     this.counters.requests++;
     const { sessionId, cxid, type, body }: { sessionId: SessionId; cxid: number; type: number; body: Buffer } =
       decodeForwardedRequest(data);
-    this.#master.request(this, {
+    this.#master.handleRequest(this, {
       sessionId,
       cxid,
       type,

@@ -2,22 +2,22 @@
  * Connects a follower or observer to its leader, and gives it the leader's history (Learner): it agrees on the epoch, synchronises by DIFF,
  * TRUNC or SNAP, and confirms that everything is on disk. Whatever an acknowledgement promises is durable before it is sent.
  */
-import { messageOf, pause, type Runtime } from "../../../base/index.ts";
+import { getErrorMessage, pause, type Runtime } from "../../../base/index.ts";
 import { decodeProposal, type Proposal, type Zxid } from "../../../wire/zookeeper/index.ts";
 import {
   decodeInt,
   encodeInt,
   encodeLearnerInfo,
-  packetName,
+  getPacketName,
   packetType,
   type QuorumPacket,
   zabProtocolVersion,
 } from "../../../wire/zookeeper/quorum/index.ts";
 import type { Database } from "../disk/database.ts";
 import { SnapshotDecoder } from "../disk/snapshot-codec.ts";
-import { type Ensemble, printedAddress } from "./ensemble.ts";
+import { type Ensemble, formatPeerAddress } from "./ensemble.ts";
 import { QuorumConnection, QuorumConnectionEnded } from "./quorum-connection.ts";
-import { counterOf, epochOf, firstOf, printZxid } from "./zxid.ts";
+import { getEpochStartZxid, getZxidCounter, getZxidEpoch, printZxid } from "./zxid.ts";
 
 export interface LearnerOptions {
   readonly runtime: Runtime;
@@ -27,7 +27,7 @@ export interface LearnerOptions {
   readonly observer: boolean;
 }
 
-export interface Synchronised {
+export interface SyncResult {
   readonly epoch: number;
   /** Transactions in the log and on disk that are not committed yet. They are acknowledged now, and applied when the commits come. */
   readonly uncommitted: readonly Proposal[];
@@ -55,19 +55,19 @@ export async function connectToLeader(options: LearnerOptions, leaderSid: number
       connection.setReadTimeout(ensemble.initLimit * ensemble.tickMs);
       return connection;
     } catch (error) {
-      const address = printedAddress(leader.host, leader.quorumPort, true);
+      const address = formatPeerAddress(leader.host, leader.quorumPort, true);
       const left = `remaining init limit=${Math.round(leftMs)}`;
       runtime.log.warn(`Unexpected exception, tries=${attempt}, ${left}, connecting to ${address}`, {
-        error: messageOf(error),
+        error: getErrorMessage(error),
       });
-      if (attempt + 1 >= connectAttempts) throw new QuorumConnectionEnded(messageOf(error));
+      if (attempt + 1 >= connectAttempts) throw new QuorumConnectionEnded(getErrorMessage(error));
     }
     await pause(runtime.timers, connectRetryMs);
   }
 }
 
 /** Resolves when the leader has sent UPTODATE. Clients may be served from then on. */
-export async function synchronise(options: LearnerOptions, connection: QuorumConnection): Promise<Synchronised> {
+export async function synchronise(options: LearnerOptions, connection: QuorumConnection): Promise<SyncResult> {
   const epoch = await discover(options, connection);
   const synchronisation = new Synchronisation(options, connection, epoch);
   try {
@@ -91,7 +91,7 @@ async function discover(options: LearnerOptions, connection: QuorumConnection): 
     protocolVersion: zabProtocolVersion,
     configVersion: 0n,
   });
-  connection.send({ type, zxid: firstOf(database.epochs.accepted), data, authInfo: null });
+  connection.send({ type, zxid: getEpochStartZxid(database.epochs.accepted), data, authInfo: null });
   const info = await connection.receive();
   if (info.type !== packetType.leaderInfo || info.data === null) {
     throw new QuorumConnectionEnded("First packet should have been LEADERINFO");
@@ -99,7 +99,7 @@ async function discover(options: LearnerOptions, connection: QuorumConnection): 
   const protocol = decodeInt(info.data);
   if (protocol < zabProtocolVersion)
     throw new QuorumConnectionEnded(`the leader speaks protocol 0x${protocol.toString(16)}`);
-  const epoch = epochOf(info.zxid);
+  const epoch = getZxidEpoch(info.zxid);
   const { accepted, current } = database.epochs;
   if (epoch < accepted) {
     throw new QuorumConnectionEnded(`Leaders epoch, ${epoch} is less than accepted epoch, ${accepted}`);
@@ -135,7 +135,7 @@ class Synchronisation {
     this.#epoch = epoch;
   }
 
-  async run(): Promise<Synchronised> {
+  async run(): Promise<SyncResult> {
     await this.#takeHistory(await this.#connection.receive());
     for (;;) {
       const packet = await this.#connection.receive();
@@ -143,7 +143,7 @@ class Synchronisation {
       await this.#handle(packet);
     }
     if (!this.#promised) throw new QuorumConnectionEnded("UPTODATE came before NEWLEADER");
-    this.#connection.send({ type: packetType.ack, zxid: firstOf(this.#epoch), data: null, authInfo: null });
+    this.#connection.send({ type: packetType.ack, zxid: getEpochStartZxid(this.#epoch), data: null, authInfo: null });
     this.#connection.setReadTimeout(this.#options.ensemble.syncLimit * this.#options.ensemble.tickMs);
     if (this.#pending.length > 0) await this.#database.sync();
     return { epoch: this.#epoch, uncommitted: this.#pending };
@@ -167,14 +167,14 @@ class Synchronisation {
         await this.#takeImage(packet.zxid);
         return;
       default:
-        throw new QuorumConnectionEnded(`Got unexpected packet from leader: ${packetName(packet.type)}`);
+        throw new QuorumConnectionEnded(`Got unexpected packet from leader: ${getPacketName(packet.type)}`);
     }
   }
 
   /** An image that was cut has less than the leader believes, so the leader must hear of it. */
   #requireCut(zxid: Zxid): void {
     const { lastProcessedZxid } = this.#database;
-    if (lastProcessedZxid === zxid || counterOf(zxid) === 0) return;
+    if (lastProcessedZxid === zxid || getZxidCounter(zxid) === 0) return;
     throw new QuorumConnectionEnded(
       `Not able to truncate the log to ${printZxid(zxid)}, it ends at ${printZxid(lastProcessedZxid)}`,
     );
@@ -199,19 +199,19 @@ class Synchronisation {
   async #handle(packet: QuorumPacket): Promise<void> {
     switch (packet.type) {
       case packetType.proposal:
-        this.#proposed(decodeProposal(this.#dataOf(packet)));
+        this.#onProposal(decodeProposal(this.#getData(packet)));
         return;
       case packetType.commit:
         this.#commit(packet.zxid);
         return;
       case packetType.inform: {
-        const proposal = decodeProposal(this.#dataOf(packet));
-        this.#proposed(proposal);
+        const proposal = decodeProposal(this.#getData(packet));
+        this.#onProposal(proposal);
         this.#commit(proposal.header.zxid);
         return;
       }
       case packetType.newLeader:
-        await this.#promise();
+        await this.#ackNewLeader();
         return;
       case packetType.commitAndActivate:
       case packetType.informAndActivate:
@@ -221,12 +221,12 @@ class Synchronisation {
     }
   }
 
-  #dataOf(packet: QuorumPacket): Buffer {
-    if (packet.data === null) throw new QuorumConnectionEnded(`${packetName(packet.type)} without data`);
+  #getData(packet: QuorumPacket): Buffer {
+    if (packet.data === null) throw new QuorumConnectionEnded(`${getPacketName(packet.type)} without data`);
     return packet.data;
   }
 
-  #proposed(proposal: Proposal): void {
+  #onProposal(proposal: Proposal): void {
     const last = Math.max(this.#database.lastLoggedZxid, this.#pending.at(-1)?.header.zxid ?? 0);
     if (proposal.header.zxid <= last) {
       throw new QuorumConnectionEnded(`Got zxid ${printZxid(proposal.header.zxid)} expected above ${printZxid(last)}`);
@@ -258,7 +258,7 @@ class Synchronisation {
   }
 
   /** Answers NEWLEADER: makes everything received durable, then the epoch, and then tells the leader. */
-  async #promise(): Promise<void> {
+  async #ackNewLeader(): Promise<void> {
     if (this.#imageMode) {
       await this.#database.takeSnapshot();
       for (const proposal of this.#pending) this.#database.append(proposal);
@@ -267,6 +267,6 @@ class Synchronisation {
     await this.#applyCommitted();
     await this.#database.epochs.setCurrent(this.#epoch);
     this.#promised = true;
-    this.#connection.send({ type: packetType.ack, zxid: firstOf(this.#epoch), data: null, authInfo: null });
+    this.#connection.send({ type: packetType.ack, zxid: getEpochStartZxid(this.#epoch), data: null, authInfo: null });
   }
 }

@@ -6,7 +6,7 @@ import type { Runtime, Timer } from "../../../base/index.ts";
 import type { Zxid } from "../../../wire/zookeeper/index.ts";
 import type { Database } from "../disk/database.ts";
 import type { Ensemble } from "./ensemble.ts";
-import { Establishment } from "./establishment.ts";
+import { EpochNegotiation } from "./establishment.ts";
 import { QuorumConnectionEnded } from "./quorum-connection.ts";
 
 export interface NewEpochOptions {
@@ -26,7 +26,7 @@ interface Waiter {
 
 export class NewEpoch {
   readonly #options: NewEpochOptions;
-  readonly #votes: Establishment;
+  readonly #votes: EpochNegotiation;
   #waiters: Waiter[] = [];
   #timer: Timer | null = null;
   #isAccepted = false;
@@ -38,7 +38,7 @@ export class NewEpoch {
     this.#options = options;
     const { myId, verifier } = options.ensemble;
     const { epochs, lastProcessedZxid } = options.database;
-    this.#votes = new Establishment(myId, verifier, epochs.current, lastProcessedZxid);
+    this.#votes = new EpochNegotiation(myId, verifier, epochs.current, lastProcessedZxid);
   }
 
   /** Returns the new epoch when a quorum of servers has this leader's data. */
@@ -47,7 +47,7 @@ export class NewEpoch {
     const { epochs } = database;
     const votes = this.#votes;
     votes.offer(ensemble.myId, epochs.accepted);
-    await this.#quorum(
+    await this.#waitForQuorum(
       () => votes.epoch !== null,
       () => "Timeout while waiting for epoch from quorum",
     );
@@ -55,14 +55,14 @@ export class NewEpoch {
     await epochs.setAccepted(epoch);
     this.#isAccepted = true;
     votes.ackEpoch(ensemble.myId, epochs.current, database.lastProcessedZxid);
-    await this.#quorum(
+    await this.#waitForQuorum(
       () => votes.elected,
       () => "Timeout while waiting for epoch to be acked by quorum",
     );
     await epochs.setCurrent(epoch);
     this.#isElected = true;
     votes.ackNewLeader(ensemble.myId);
-    await this.#quorum(
+    await this.#waitForQuorum(
       () => votes.established,
       () => `Waiting for a quorum of followers, only synced with sids: [ ${votes.syncedSids.join(",")} ]`,
     );
@@ -70,42 +70,42 @@ export class NewEpoch {
   }
 
   /** Returns the new epoch for a learner that has accepted this one before. */
-  async epochFor(sid: number, acceptedEpoch: number): Promise<number> {
+  async waitForEpoch(sid: number, acceptedEpoch: number): Promise<number> {
     const { epoch } = this.#votes;
     if (epoch !== null && acceptedEpoch > epoch && this.#options.ensemble.verifier.isVoter(sid)) {
       // That server may not follow a leader of an older epoch, so only a new election can include it.
       this.#options.giveUp(`Server ${sid} has accepted epoch ${acceptedEpoch}, above this leader's ${epoch}`);
     }
     this.#votes.offer(sid, acceptedEpoch);
-    this.#look();
-    await this.#until(() => this.#isAccepted);
+    this.#checkWaiters();
+    await this.#waitUntil(() => this.#isAccepted);
     return this.#votes.epoch ?? 0;
   }
 
   /** Returns false when the learner is ahead of this leader. */
   acknowledgeEpoch(sid: number, currentEpoch: number, lastZxid: Zxid): boolean {
     const answer = this.#votes.ackEpoch(sid, currentEpoch, lastZxid);
-    this.#look();
+    this.#checkWaiters();
     return answer !== "ahead";
   }
 
-  elected(): Promise<void> {
-    return this.#until(() => this.#isElected);
+  waitUntilElected(): Promise<void> {
+    return this.#waitUntil(() => this.#isElected);
   }
 
   acknowledgeLeader(sid: number): void {
     this.#votes.ackNewLeader(sid);
-    this.#look();
+    this.#checkWaiters();
   }
 
-  serving(): Promise<void> {
-    return this.#until(() => this.#isServing);
+  waitUntilServing(): Promise<void> {
+    return this.#waitUntil(() => this.#isServing);
   }
 
   /** The leader serves clients now. */
   serve(): void {
     this.#isServing = true;
-    this.#look();
+    this.#checkWaiters();
   }
 
   /** The leadership is over. Whoever waits gets the reason. */
@@ -115,21 +115,21 @@ export class NewEpoch {
     for (const { reject } of this.#waiters.splice(0)) reject(new QuorumConnectionEnded(reason));
   }
 
-  #until(isDone: () => boolean): Promise<void> {
+  #waitUntil(isDone: () => boolean): Promise<void> {
     if (this.#ended !== null) return Promise.reject(new QuorumConnectionEnded(this.#ended));
     if (isDone()) return Promise.resolve();
     return new Promise((resolve, reject) => this.#waiters.push({ isDone, resolve, reject }));
   }
 
-  #look(): void {
+  #checkWaiters(): void {
     const done = this.#waiters.filter(({ isDone }) => isDone());
     this.#waiters = this.#waiters.filter((waiter) => !done.includes(waiter));
     for (const { resolve } of done) resolve();
   }
 
-  async #quorum(isDone: () => boolean, timeoutReason: () => string): Promise<void> {
+  async #waitForQuorum(isDone: () => boolean, timeoutReason: () => string): Promise<void> {
     const { runtime, ensemble, giveUp } = this.#options;
-    this.#look();
+    this.#checkWaiters();
     this.#timer = runtime.timers.after(ensemble.initLimit * ensemble.tickMs, () => {
       // Answers that arrived while this process could not run still count.
       runtime.timers.soon(() => {
@@ -137,7 +137,7 @@ export class NewEpoch {
       });
     });
     try {
-      await this.#until(isDone);
+      await this.#waitUntil(isDone);
     } finally {
       this.#timer.cancel();
     }

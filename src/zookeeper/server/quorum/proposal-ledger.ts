@@ -7,7 +7,7 @@ import type { Proposal, Zxid } from "../../../wire/zookeeper/index.ts";
 import type { ServerRequest } from "../requests/request.ts";
 import type { QuorumVerifier } from "./quorum-verifier.ts";
 
-export interface Proposed {
+export interface OutstandingProposal {
   readonly proposal: Proposal;
   /** The request of this server's own client. Null: another server has asked. */
   readonly request: ServerRequest | null;
@@ -16,9 +16,9 @@ export interface Proposed {
   readonly onCommit: (() => void)[];
 }
 
-export class ProposalLedger {
+export class ProposalTracker {
   readonly #verifier: QuorumVerifier;
-  readonly #outstanding: Proposed[] = [];
+  readonly #outstanding: OutstandingProposal[] = [];
   readonly #ackedUpTo = new Map<number, Zxid>();
   #lastProposed: Zxid;
   #lastCommitted: Zxid;
@@ -38,7 +38,7 @@ export class ProposalLedger {
   }
 
   /** Sorted oldest first. */
-  get outstanding(): readonly Proposed[] {
+  get outstanding(): readonly OutstandingProposal[] {
     return this.#outstanding;
   }
 
@@ -56,7 +56,7 @@ export class ProposalLedger {
   }
 
   /** Server `sid` has everything up to `zxid` on disk. Returns the proposals that a quorum has now, oldest first. */
-  ack(sid: number, zxid: Zxid): Proposed[] {
+  ack(sid: number, zxid: Zxid): OutstandingProposal[] {
     if (!this.#verifier.isVoter(sid) || zxid <= (this.#ackedUpTo.get(sid) ?? -1)) return [];
     this.#ackedUpTo.set(sid, zxid);
     let count = 0;
@@ -73,7 +73,7 @@ export class ProposalLedger {
   }
 
   /** Returns when `sid` got the oldest proposal that it has not acknowledged. Null: it has acknowledged all. */
-  oldestUnackedMs(sid: number): number | null {
+  findOldestUnackedMs(sid: number): number | null {
     const acked = this.#ackedUpTo.get(sid) ?? -1;
     return this.#outstanding.find((entry) => entry.proposal.header.zxid > acked)?.proposedMs ?? null;
   }

@@ -19,7 +19,7 @@ const unsentMaxBytes = 0x1000_0000;
 export class QuorumConnection {
   readonly remote: string;
   /** When bytes last arrived (monotonic). */
-  lastHeardMs: number;
+  lastReceivedMs: number;
   readonly #runtime: Runtime;
   readonly #socket: Socket;
   readonly #stream: QuorumStream;
@@ -40,9 +40,9 @@ export class QuorumConnection {
     this.#runtime = runtime;
     this.#socket = socket;
     this.remote = `/${socket.remoteAddress}:${socket.remotePort}`;
-    this.lastHeardMs = runtime.clock.monotonicMs();
+    this.lastReceivedMs = runtime.clock.monotonicMs();
     const handlers: SocketHandlers = {
-      data: (bytes) => this.#arrived(bytes),
+      data: (bytes) => this.#onData(bytes),
       drain: () => this.#drain(),
       close: (error?: NetError) => this.close(error?.message ?? "the connection was closed by the other side"),
     };
@@ -55,7 +55,7 @@ export class QuorumConnection {
 
   /** From now on, this much silence ends the connection. */
   setReadTimeout(timeoutMs: number): void {
-    this.lastHeardMs = this.#runtime.clock.monotonicMs();
+    this.lastReceivedMs = this.#runtime.clock.monotonicMs();
     this.#readTimeoutMs = timeoutMs;
     this.#watch();
   }
@@ -115,13 +115,13 @@ export class QuorumConnection {
     const bytes = Buffer.concat(this.#outbox);
     this.#outbox = [];
     const behindBytes = this.#socket.bufferedBytes;
-    const room = this.#socket.write(bytes);
+    const isWritable = this.#socket.write(bytes);
     if (behindBytes > unsentMaxBytes) this.close("the other side does not read");
-    return room;
+    return isWritable;
   }
 
   /** Resolves when the socket has room again, or is closed. */
-  drained(): Promise<void> {
+  waitForDrain(): Promise<void> {
     if (this.#ended !== null || this.#socket.bufferedBytes === 0) return Promise.resolve();
     return new Promise((resolve) => this.#drained.push(resolve));
   }
@@ -137,9 +137,9 @@ export class QuorumConnection {
     this.#onEnd?.(this.#ended);
   }
 
-  #arrived(bytes: Uint8Array): void {
+  #onData(bytes: Uint8Array): void {
     if (this.#ended !== null) return;
-    this.lastHeardMs = this.#runtime.clock.monotonicMs();
+    this.lastReceivedMs = this.#runtime.clock.monotonicMs();
     this.#stream.push(bytes);
     if (this.#onPacket !== null) {
       this.#dispatch();
@@ -206,11 +206,11 @@ export class QuorumConnection {
   #watch(): void {
     this.#watchdog?.cancel();
     if (this.#ended !== null || this.#readTimeoutMs === Number.POSITIVE_INFINITY) return;
-    const leftMs = this.lastHeardMs + this.#readTimeoutMs - this.#runtime.clock.monotonicMs();
+    const leftMs = this.lastReceivedMs + this.#readTimeoutMs - this.#runtime.clock.monotonicMs();
     this.#watchdog = this.#runtime.timers.after(Math.max(leftMs, 0), () => {
       // After a pause of the whole process, the bytes that have arrived meanwhile must be read first.
       this.#runtime.timers.soon(() => {
-        const silentMs = this.#runtime.clock.monotonicMs() - this.lastHeardMs;
+        const silentMs = this.#runtime.clock.monotonicMs() - this.lastReceivedMs;
         if (silentMs >= this.#readTimeoutMs) this.close(`Read timed out after ${Math.round(silentMs)} ms`);
         else this.#watch();
       });

@@ -2,21 +2,21 @@
  * A member of an ensemble (QuorumPeer). It looks for a leader, leads or follows, and looks again. When a role ends, the database goes back
  * to what is on disk before the next election, because the server's vote promises that.
  */
-import { messageOf, pause, type Runtime } from "../../../base/index.ts";
+import { getErrorMessage, pause, type Runtime } from "../../../base/index.ts";
 import { JuteError, type Proposal, type SessionId } from "../../../wire/zookeeper/index.ts";
 import type { ZooConfig } from "../config/config.ts";
 import type { Database } from "../disk/database.ts";
-import { firstSessionId } from "../requests/session-tracker.ts";
+import { computeFirstSessionId } from "../requests/session-tracker.ts";
 import type { RoleHost } from "../role.ts";
 import { Election, type ElectionResult } from "./election.ts";
-import { type Ensemble, ensembleOf } from "./ensemble.ts";
+import { createEnsemble, type Ensemble } from "./ensemble.ts";
 import { FollowerRole } from "./follower-role.ts";
 import { Leader } from "./leader.ts";
 import { LeaderRole } from "./leader-role.ts";
 import { connectToLeader, type LearnerOptions, synchronise } from "./learner.ts";
 import { type QuorumConnection, QuorumConnectionEnded } from "./quorum-connection.ts";
-import type { ServerState, Standing } from "./vote.ts";
-import { firstOf } from "./zxid.ts";
+import type { ElectionStatus, ServerState } from "./vote.ts";
+import { getEpochStartZxid } from "./zxid.ts";
 
 export interface QuorumPeerOptions {
   readonly runtime: Runtime;
@@ -46,9 +46,9 @@ export class QuorumPeer {
   constructor(options: QuorumPeerOptions) {
     this.#options = options;
     this.#runtime = options.runtime;
-    this.#ensemble = ensembleOf(options.config, options.myId);
+    this.#ensemble = createEnsemble(options.config, options.myId);
     this.#election = new Election(options.runtime, this.#ensemble);
-    this.#lastSessionId = firstSessionId(options.myId, options.runtime.clock.nowMs());
+    this.#lastSessionId = computeFirstSessionId(options.myId, options.runtime.clock.nowMs());
   }
 
   get state(): ServerState {
@@ -60,7 +60,7 @@ export class QuorumPeer {
     return this.#leaderSid;
   }
 
-  get standing(): Standing {
+  get standing(): ElectionStatus {
     return this.#election.standing;
   }
 
@@ -100,7 +100,7 @@ export class QuorumPeer {
     this.#runtime.log.info(state);
     const startMs = this.#runtime.clock.monotonicMs();
     const onServing = (epoch: number): void => {
-      this.#election.serving(epoch);
+      this.#election.setServingEpoch(epoch);
       const tookMs = Math.round(this.#runtime.clock.monotonicMs() - startMs);
       this.#runtime.log.info(`${state} - LEADER ELECTION TOOK - ${tookMs} MS`);
     };
@@ -136,7 +136,7 @@ export class QuorumPeer {
       if (connection !== null) await this.#learn(learner, connection, onServing);
     } catch (error) {
       if (!(error instanceof QuorumConnectionEnded || error instanceof JuteError)) throw error;
-      runtime.log.warn("Exception when following the leader", { reason: messageOf(error) });
+      runtime.log.warn("Exception when following the leader", { reason: getErrorMessage(error) });
       // The next election may quickly give the same leader, which may need a moment.
       await pause(runtime.timers, refusedPauseMs);
     } finally {
@@ -154,7 +154,7 @@ export class QuorumPeer {
     this.#endRole = (reason) => connection.close(reason);
     if (this.#closed) connection.close("Shutting down");
     const synchronised = await synchronise(learner, connection);
-    database.advanceTo(firstOf(synchronised.epoch));
+    database.advanceTo(getEpochStartZxid(synchronised.epoch));
     const nextSessionId = (): SessionId => this.#nextSessionId();
     const { observer } = learner;
     const quorumSize = this.#ensemble.verifier.voters.length;

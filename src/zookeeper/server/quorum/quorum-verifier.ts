@@ -7,16 +7,16 @@ export interface QuorumVerifier {
   containsQuorum(supporters: ReadonlySet<number>): boolean;
 }
 
-export function majorityVerifier(voters: readonly number[]): QuorumVerifier {
+export function createMajorityVerifier(voters: readonly number[]): QuorumVerifier {
   const members = new Set(voters);
   return {
     voters: [...members].sort((a, b) => a - b),
     isVoter: (sid) => members.has(sid),
-    containsQuorum: (supporters) => countOf(members, supporters) * 2 > members.size,
+    containsQuorum: (supporters) => countSupporters(members, supporters) * 2 > members.size,
   };
 }
 
-function countOf(members: ReadonlySet<number>, supporters: ReadonlySet<number>): number {
+function countSupporters(members: ReadonlySet<number>, supporters: ReadonlySet<number>): number {
   let count = 0;
   for (const sid of supporters) if (members.has(sid)) count++;
   return count;

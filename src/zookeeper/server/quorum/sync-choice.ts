@@ -4,7 +4,7 @@
  */
 import type { Proposal, Zxid } from "../../../wire/zookeeper/index.ts";
 import type { CommittedWindow } from "../disk/database.ts";
-import { counterOf, epochOf } from "./zxid.ts";
+import { getZxidCounter, getZxidEpoch } from "./zxid.ts";
 
 export type SyncChoice =
   | { readonly kind: "diff"; readonly zxid: Zxid; readonly missing: readonly Proposal[] }
@@ -24,7 +24,9 @@ export function chooseSync(learnerZxid: Zxid, leader: LeaderHistory): SyncChoice
   if (learnerZxid === lastProcessedZxid) return { kind: "diff", zxid: learnerZxid, missing: [] };
   if (learnerZxid > committed.maxZxid) {
     // Counter 0 is the start of an epoch and no transaction, so there is nothing to cut.
-    return counterOf(learnerZxid) === 0 ? { kind: "snap" } : { kind: "trunc", zxid: committed.maxZxid, missing: [] };
+    return getZxidCounter(learnerZxid) === 0
+      ? { kind: "snap" }
+      : { kind: "trunc", zxid: committed.maxZxid, missing: [] };
   }
   if (learnerZxid < committed.minZxid) return { kind: "log" };
   return walkWindow(learnerZxid, committed);
@@ -51,8 +53,8 @@ export function chooseSyncFromLog(learnerZxid: Zxid, fromLog: readonly Proposal[
     if (proposal.header.zxid > last) missing.push(proposal);
   }
   if (shared === learnerZxid) return { kind: "diff", zxid: committed.maxZxid, missing };
-  const following = missing[0]?.header.zxid;
-  if (following === undefined || epochOf(following) !== epochOf(learnerZxid)) return { kind: "snap" };
+  const nextZxid = missing[0]?.header.zxid;
+  if (nextZxid === undefined || getZxidEpoch(nextZxid) !== getZxidEpoch(learnerZxid)) return { kind: "snap" };
   return { kind: "trunc", zxid: shared, missing };
 }
 
@@ -62,8 +64,9 @@ function walkWindow(learnerZxid: Zxid, committed: CommittedWindow): SyncChoice {
   const found = next < committed.length && committed.at(next).header.zxid === learnerZxid;
   const missing: Proposal[] = [];
   for (let index = found ? next + 1 : next; index < committed.length; index++) missing.push(committed.at(index));
-  if (found || counterOf(learnerZxid) === 0) return { kind: "diff", zxid: committed.maxZxid, missing };
-  const following = missing[0]?.header.zxid;
-  if (next === 0 || following === undefined || epochOf(following) !== epochOf(learnerZxid)) return { kind: "snap" };
+  if (found || getZxidCounter(learnerZxid) === 0) return { kind: "diff", zxid: committed.maxZxid, missing };
+  const nextZxid = missing[0]?.header.zxid;
+  if (next === 0 || nextZxid === undefined || getZxidEpoch(nextZxid) !== getZxidEpoch(learnerZxid))
+    return { kind: "snap" };
   return { kind: "trunc", zxid: committed.at(next - 1).header.zxid, missing };
 }

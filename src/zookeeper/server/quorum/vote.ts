@@ -13,14 +13,14 @@ export interface Vote {
   readonly peerEpoch: number;
 }
 
-export interface StatedVote extends Vote {
+export interface VoteWithState extends Vote {
   readonly state: ServerState;
   /** The format version of the notification that contained the vote. */
   readonly version: number;
 }
 
 /** A server's state in an election, and its vote. */
-export interface Standing {
+export interface ElectionStatus {
   readonly state: ServerState;
   readonly vote: Vote;
   /** True: a quorum has the same vote. It becomes final unless a better one comes soon. */
@@ -41,7 +41,7 @@ export function isBetter(
  * Votes of two settled servers agree when both follow the same leader in the same epoch; rounds and zxids may differ, since members join at
  * different times. When one of them is still looking, everything must be equal.
  */
-export function sameVote(a: StatedVote, b: StatedVote): boolean {
+export function isSameVote(a: VoteWithState, b: VoteWithState): boolean {
   if (a.state === "LOOKING" || b.state === "LOOKING") {
     return (
       a.leader === b.leader && a.zxid === b.zxid && a.electionEpoch === b.electionEpoch && a.peerEpoch === b.peerEpoch

@@ -3,22 +3,22 @@ import type { Zxid } from "../../../wire/zookeeper/index.ts";
 
 const counters = 0x1_0000_0000;
 
-export function epochOf(zxid: Zxid): number {
+export function getZxidEpoch(zxid: Zxid): number {
   return Math.floor(zxid / counters);
 }
 
-export function counterOf(zxid: Zxid): number {
+export function getZxidCounter(zxid: Zxid): number {
   return zxid % counters;
 }
 
 /** Returns the zxid before the first transaction of an epoch. NEWLEADER and its acknowledgement carry it. */
-export function firstOf(epoch: number): Zxid {
+export function getEpochStartZxid(epoch: number): Zxid {
   return epoch * counters;
 }
 
 /** The counter cannot grow any more, so the next transaction needs a new epoch and a new election. */
 export function isLastOfEpoch(zxid: Zxid): boolean {
-  return counterOf(zxid) === counters - 1;
+  return getZxidCounter(zxid) === counters - 1;
 }
 
 export function printZxid(zxid: Zxid): string {

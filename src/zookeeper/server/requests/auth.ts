@@ -3,14 +3,14 @@
  * connection. Source: DigestAuthenticationProvider, IPAuthenticationProvider, ZooKeeperServer.checkACL of 3.8.
  */
 import { createHash } from "node:crypto";
-import { isSameSecret, networkOf } from "../../../base/index.ts";
+import { isSameSecret, parseSubnet } from "../../../base/index.ts";
 import { type Acl, errorCode, type Id } from "../../../wire/zookeeper/index.ts";
 
 /** The default of zookeeper.DigestAuthenticationProvider.digestAlg. */
 export const defaultDigestAlgorithm = "SHA1";
 
 /** Returns `user:base64(hash(user:password))`, the id in access lists. Null: the text has not the form `user:password`. */
-export function digestId(userAndPassword: string, algorithm = defaultDigestAlgorithm): string | null {
+export function computeDigestId(userAndPassword: string, algorithm = defaultDigestAlgorithm): string | null {
   const colon = userAndPassword.indexOf(":");
   if (colon < 0) return null;
   const hash = createHash(algorithm.replace("-", "").toLowerCase()).update(userAndPassword, "utf8").digest("base64");
@@ -32,7 +32,7 @@ export function authenticate(
 ): readonly Id[] | null {
   if (scheme === "ip") return [{ scheme: "ip", id: address }];
   if (scheme !== "digest") return null;
-  const id = digestId(data, options.digestAlgorithm);
+  const id = computeDigestId(data, options.digestAlgorithm);
   if (id === null) return null;
   const ids: Id[] = [];
   if (options.superDigest !== null && isSameSecret(id, options.superDigest)) ids.push({ scheme: "super", id: "" });
@@ -56,7 +56,7 @@ export function checkAcl(acl: readonly Acl[], perms: number, ids: readonly Id[])
 
 function matches(entry: Acl, id: string): boolean {
   if (entry.scheme === "digest") return isSameSecret(id, entry.id);
-  return entry.scheme === "ip" && networkOf(entry.id)?.(id) === true;
+  return entry.scheme === "ip" && parseSubnet(entry.id)?.(id) === true;
 }
 
 /**
@@ -94,10 +94,10 @@ function isValidId(scheme: string, id: string): boolean {
     const parts = id.split(":");
     return parts.length === 2 && parts[0] !== undefined && parts[1] !== "";
   }
-  return scheme === "ip" && networkOf(id) !== null;
+  return scheme === "ip" && parseSubnet(id) !== null;
 }
 
 /** Returns a name that a person recognizes, for whoAmI. It is never a hash. */
-export function userNameOf(id: Id): string {
+export function getUserName(id: Id): string {
   return id.scheme === "digest" ? id.id.slice(0, Math.max(0, id.id.indexOf(":"))) : id.id;
 }

@@ -3,7 +3,7 @@
  * connection comes before it; then it waits. Everything that is kept for a client is bounded: a client that reads slowly or floods the
  * server is not read from until it has caught up. Source: NIOServerCnxn, CommitProcessor's ordering rule of ZooKeeper 3.8.
  */
-import { FrameCutter, plainAddress, type Socket } from "../../../base/index.ts";
+import { FrameDecoder, normalizeAddress, type Socket } from "../../../base/index.ts";
 import {
   type Acl,
   errorCode,
@@ -22,8 +22,8 @@ import { ConnectionCounters } from "../admin/connection-counters.ts";
 import type { ApplyResult } from "../disk/database.ts";
 import type { ZooKeeperServer } from "../server.ts";
 import { checkAcl } from "./auth.ts";
-import { answerRead, answersWithoutRecord, isRead, type Reader } from "./reads.ts";
-import { headerError, writeResult } from "./replies.ts";
+import { executeRead, hasHeaderOnlyReply, isRead, type Reader } from "./reads.ts";
+import { getHeaderError, writeResult } from "./replies.ts";
 import { clientWrites, localOwner, type PendingRequest, type RequestClient, type ServerRequest } from "./request.ts";
 
 /** When more requests wait on one connection, it is not read from. */
@@ -43,7 +43,7 @@ export class Connection implements RequestClient, Reader {
   readonly socket: Socket;
   /** The client's address in its plain form. */
   readonly address: string;
-  readonly #frames: FrameCutter;
+  readonly #frames: FrameDecoder;
   #out = new JuteWriter(0);
   #queue: PendingRequest[] = [];
   #head = 0;
@@ -52,7 +52,7 @@ export class Connection implements RequestClient, Reader {
   #paused = false;
   #flushPending = false;
   #closed = false;
-  #isAnsweringWord = false;
+  #isFourLetterWord = false;
   /** `open`: the session is established. While it is `connecting`, nothing is read. */
   state: "new" | "connecting" | "open" = "new";
   sessionId: SessionId = 0n;
@@ -61,7 +61,7 @@ export class Connection implements RequestClient, Reader {
   legacy = false;
   ids: readonly Id[];
   establishedMs: number;
-  lastHeardMs: number;
+  lastReceivedMs: number;
   /** The tick in which the session was last touched; see `ZooKeeperServer.heard`. */
   touchedTick = -1;
   counters = new ConnectionCounters();
@@ -69,19 +69,19 @@ export class Connection implements RequestClient, Reader {
   constructor(host: ZooKeeperServer, socket: Socket, nowMs: number) {
     this.host = host;
     this.socket = socket;
-    this.#frames = new FrameCutter(host.maxBufferBytes);
-    this.address = plainAddress(socket.remoteAddress);
+    this.#frames = new FrameDecoder(host.maxBufferBytes);
+    this.address = normalizeAddress(socket.remoteAddress);
     this.ids = [{ scheme: "ip", id: this.address }];
     this.establishedMs = nowMs;
-    this.lastHeardMs = nowMs;
+    this.lastReceivedMs = nowMs;
     socket.handle({
-      data: (bytes) => this.#received(bytes),
-      drain: () => this.#drained(),
+      data: (bytes) => this.#onData(bytes),
+      drain: () => this.#onDrain(),
       // Clients that send four-letter words, such as Apache's and `nc`, end their side after the word and then read the answer.
       end: () => {
-        if (!this.#isAnsweringWord) socket.end();
+        if (!this.#isFourLetterWord) socket.end();
       },
-      close: () => this.#gone(),
+      close: () => this.#onClose(),
     });
   }
 
@@ -114,7 +114,7 @@ export class Connection implements RequestClient, Reader {
   /** Sends the answer to a four-letter word, and then ends the connection. Nothing more is read. */
   sendTextAndEnd(text: string | Promise<string>): void {
     this.state = "connecting";
-    this.#isAnsweringWord = true;
+    this.#isFourLetterWord = true;
     if (typeof text === "string") this.#endWithText(text);
     else
       text.then(
@@ -133,7 +133,7 @@ export class Connection implements RequestClient, Reader {
   }
 
   /** Call it when the session is established. Reads packets that have come meanwhile. */
-  opened(): void {
+  onOpen(): void {
     this.state = "open";
     this.#pump();
   }
@@ -143,8 +143,8 @@ export class Connection implements RequestClient, Reader {
     if (this.#closed) return;
     const pending = request as PendingRequest;
     pending.result = result;
-    pending.error = result === null ? error : headerError(result);
-    this.#answerQueue();
+    pending.error = result === null ? error : getHeaderError(result);
+    this.#processQueue();
     if (this.#paused) this.#pump();
   }
 
@@ -175,28 +175,28 @@ export class Connection implements RequestClient, Reader {
   close(reason: string): void {
     if (this.#closed) return;
     this.#closed = true;
-    this.host.closing(this, reason);
+    this.host.logClose(this, reason);
     this.socket.destroy();
     this.host.forget(this);
   }
 
-  #gone(): void {
+  #onClose(): void {
     if (this.#closed) return;
     this.#closed = true;
     this.host.forget(this);
   }
 
-  #received(bytes: Uint8Array): void {
+  #onData(bytes: Uint8Array): void {
     if (this.#closed) return;
     this.#frames.push(bytes);
-    this.host.heard(this);
+    this.host.touchConnection(this);
     this.#pump();
   }
 
-  #drained(): void {
+  #onDrain(): void {
     this.#blocked = false;
     if (this.#closed) return;
-    this.#answerQueue();
+    this.#processQueue();
     this.#pump();
   }
 
@@ -218,7 +218,7 @@ export class Connection implements RequestClient, Reader {
       }
     } catch (error) {
       if (!(error instanceof JuteError)) throw error;
-      this.host.malformed(this, error);
+      this.host.onMalformed(this, error);
       this.close(error.message);
     }
     if (this.#closed) return;
@@ -235,7 +235,7 @@ export class Connection implements RequestClient, Reader {
     if (this.state === "new") {
       const word = this.#frames.peekInt();
       if (word === null) return false;
-      if (this.host.fourLetterWord(this, word)) return false;
+      if (this.host.handleFourLetterWord(this, word)) return false;
     }
     const body = this.#frames.next();
     if (this.#frames.fault !== null) throw new JuteError(`Len error: it ${this.#frames.fault}`);
@@ -246,18 +246,18 @@ export class Connection implements RequestClient, Reader {
     if (this.state === "new") {
       this.state = "connecting";
       this.host.connect(this, body);
-    } else this.#request(body);
+    } else this.#handleRequest(body);
     return true;
   }
 
-  #request(body: Buffer): void {
+  #handleRequest(body: Buffer): void {
     if (body.length < requestHeaderBytes) throw new JuteError("a request without header");
     const xid = body.readInt32BE(0);
     const type = body.readInt32BE(4);
     const idle = this.#head === this.#queue.length;
     if (type === opCode.auth) this.#authenticate(xid, body);
-    else if (idle && type === opCode.ping) this.#answerPing(xid, this.lastHeardMs);
-    else if (idle && isRead(type)) this.#answerRead(xid, type, body, requestHeaderBytes, this.lastHeardMs);
+    else if (idle && type === opCode.ping) this.#replyToPing(xid, this.lastReceivedMs);
+    else if (idle && isRead(type)) this.#replyToRead(xid, type, body, requestHeaderBytes, this.lastReceivedMs);
     else this.#enqueue(xid, type, body);
   }
 
@@ -272,7 +272,7 @@ export class Connection implements RequestClient, Reader {
       ids: this.ids,
       owner: localOwner,
       client: this,
-      receivedMs: this.lastHeardMs,
+      receivedMs: this.lastReceivedMs,
       isRead: read,
       result: null,
       error: read || clientWrites.has(type) ? null : errorCode.unimplemented,
@@ -281,19 +281,19 @@ export class Connection implements RequestClient, Reader {
     this.#pendingBytes += own.length;
     if (read) return;
     if (pending.error === null) this.host.submit(pending);
-    else this.#answerQueue();
+    else this.#processQueue();
   }
 
   /** Answers the first requests of the queue whose results are known. */
-  #answerQueue(): void {
+  #processQueue(): void {
     while (this.#head < this.#queue.length && !this.#closed && !this.#blocked) {
       const pending = this.#queue[this.#head]!;
       if (!pending.isRead && pending.error === null) break;
       this.#head++;
       this.#pendingBytes -= pending.body.length;
-      if (pending.type === opCode.ping) this.#answerPing(pending.cxid, pending.receivedMs);
-      else if (pending.isRead) this.#answerRead(pending.cxid, pending.type, pending.body, 0, pending.receivedMs);
-      else this.#answerWrite(pending);
+      if (pending.type === opCode.ping) this.#replyToPing(pending.cxid, pending.receivedMs);
+      else if (pending.isRead) this.#replyToRead(pending.cxid, pending.type, pending.body, 0, pending.receivedMs);
+      else this.#replyToWrite(pending);
     }
     if (this.#head === this.#queue.length) {
       this.#queue = [];
@@ -304,17 +304,17 @@ export class Connection implements RequestClient, Reader {
     }
   }
 
-  #answerPing(xid: number, receivedMs: number): void {
+  #replyToPing(xid: number, receivedMs: number): void {
     this.#finish(this.#begin(xid, this.host.lastZxid, errorCode.ok));
-    this.answered(opCode.ping, xid, receivedMs);
+    this.recordResponse(opCode.ping, xid, receivedMs);
   }
 
-  #answerRead(xid: number, type: number, body: Buffer, offset: number, receivedMs: number): void {
-    if (answersWithoutRecord(type)) {
+  #replyToRead(xid: number, type: number, body: Buffer, offset: number, receivedMs: number): void {
+    if (hasHeaderOnlyReply(type)) {
       // The read may send events, which must leave before its reply begins.
       const error = this.#runRead(type, body, offset);
       this.#finish(this.#begin(xid, this.host.lastZxid, error));
-      this.answered(type, xid, receivedMs);
+      this.recordResponse(type, xid, receivedMs);
       return;
     }
     const start = this.#begin(xid, this.host.lastZxid, errorCode.ok);
@@ -325,19 +325,19 @@ export class Connection implements RequestClient, Reader {
       this.#out.patchInt(start + 16, error);
     }
     this.#finish(start);
-    this.answered(type, xid, receivedMs);
+    this.recordResponse(type, xid, receivedMs);
   }
 
   #runRead(type: number, body: Buffer, offset: number): number {
     try {
-      return answerRead(this.host, type, this, new JuteReader(body, offset, this.host.maxFieldBytes), this.#out);
+      return executeRead(this.host, type, this, new JuteReader(body, offset, this.host.maxFieldBytes), this.#out);
     } catch (error) {
       if (error instanceof JuteError) return errorCode.marshallingError;
       throw error;
     }
   }
 
-  #answerWrite(pending: PendingRequest): void {
+  #replyToWrite(pending: PendingRequest): void {
     const error = pending.error ?? errorCode.systemError;
     const known = clientWrites.has(pending.type);
     const zxid = pending.result?.zxid ?? this.host.lastZxid;
@@ -347,7 +347,7 @@ export class Connection implements RequestClient, Reader {
       else if (pending.type === opCode.sync) this.#out.raw(pending.body);
     }
     this.#finish(start);
-    this.answered(pending.type, pending.cxid, pending.receivedMs);
+    this.recordResponse(pending.type, pending.cxid, pending.receivedMs);
     // After a request that no client should send, the connection ends.
     if (pending.type === opCode.closeSession || !known) this.end();
   }
@@ -376,7 +376,7 @@ export class Connection implements RequestClient, Reader {
     const bytes = this.#out.length - start - 4;
     this.#out.patchInt(start, bytes);
     this.counters.packetsSent++;
-    this.host.stats.response(bytes);
+    this.host.stats.recordResponse(bytes);
     if (this.#out.length >= outgoingBytesMax) this.flush();
     else if (!this.#flushPending) {
       this.#flushPending = true;
@@ -385,7 +385,7 @@ export class Connection implements RequestClient, Reader {
   }
 
   /** Counts an answered request. */
-  answered(type: number, xid: number, receivedMs: number): void {
-    this.counters.answered(type, xid, this.host.lastZxid, this.host.answered(type, receivedMs));
+  recordResponse(type: number, xid: number, receivedMs: number): void {
+    this.counters.recordResponse(type, xid, this.host.lastZxid, this.host.recordResponse(type, receivedMs));
   }
 }

@@ -4,7 +4,7 @@
  */
 import type { Runtime, Timer } from "../../../base/index.ts";
 import { JuteWriter, opCode } from "../../../wire/zookeeper/index.ts";
-import { ttlMsOf } from "../tree/data-node.ts";
+import { decodeTtlMs } from "../tree/data-node.ts";
 import type { DataTree } from "../tree/data-tree.ts";
 import type { ServerRequest } from "./request.ts";
 
@@ -16,14 +16,14 @@ export interface ReaperOptions {
 }
 
 /** Returns the paths that may be deleted now. A container must have had a child. */
-export function* reapable(tree: DataTree, nowMs: number): Generator<string, void, void> {
+export function* listReapable(tree: DataTree, nowMs: number): Generator<string, void, void> {
   for (const path of tree.containers) {
     const node = tree.get(path);
     if (node !== undefined && node.cversion > 0 && node.childCount === 0) yield path;
   }
   for (const path of tree.ttls) {
     const node = tree.get(path);
-    if (node !== undefined && node.childCount === 0 && nowMs - node.mtimeMs > ttlMsOf(node.owner)) yield path;
+    if (node !== undefined && node.childCount === 0 && nowMs - node.mtimeMs > decodeTtlMs(node.owner)) yield path;
   }
 }
 
@@ -36,7 +36,7 @@ export function reapNodes(
 ): Timer {
   return timers.every(checkMs, () => {
     let left = Math.max(1, Math.floor((perMinute * checkMs) / 60_000));
-    for (const path of reapable(tree, clock.nowMs())) {
+    for (const path of listReapable(tree, clock.nowMs())) {
       if (left-- === 0) return;
       log.info(`Attempting to delete candidate container: ${path}`);
       submit({

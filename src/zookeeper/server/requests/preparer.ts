@@ -27,9 +27,9 @@ import {
   type Txn,
 } from "../../../wire/zookeeper/index.ts";
 import { type ChangeRecord, ChangeRecords } from "../tree/change-records.ts";
-import { checkPath, containerOwner, isSession, parentOf, ttlMsMax, ttlOwner } from "../tree/data-node.ts";
+import { checkPath, containerOwner, encodeTtlOwner, getParentPath, isSession, ttlMsMax } from "../tree/data-node.ts";
 import { type DataTree, isSpecialPath } from "../tree/data-tree.ts";
-import { limitsPath, parseQuota, quotaPathOver, statsPath } from "../tree/quotas.ts";
+import { findQuotaPath, getLimitsPath, getStatsPath, parseQuota } from "../tree/quotas.ts";
 import { checkAcl, fixupAcl } from "./auth.ts";
 import type { ServerRequest } from "./request.ts";
 import type { SessionTracker } from "./session-tracker.ts";
@@ -44,7 +44,7 @@ export interface PreparerOptions {
 }
 
 /** Refuses a request with this code. Only `Preparer` throws and catches it. */
-class Refusal extends Error {
+class RequestRejected extends Error {
   readonly code: number;
   constructor(code: number) {
     super(`refused with ${code}`);
@@ -52,7 +52,7 @@ class Refusal extends Error {
   }
 }
 
-interface Step {
+interface PrepareContext {
   readonly request: ServerRequest;
   readonly zxid: number;
   readonly timeMs: number;
@@ -78,23 +78,23 @@ export class Preparer {
 
   /** Never throws because of what a client has sent. `zxid` must grow with each call; `timeMs` is the wall clock. */
   prepare(request: ServerRequest, zxid: number, timeMs: number): Proposal {
-    const step: Step = { request, zxid, timeMs };
+    const step: PrepareContext = { request, zxid, timeMs };
     let txn: Txn;
     try {
-      txn = this.#txnOf(step);
+      txn = this.#buildTxn(step);
     } catch (error) {
-      txn = { kind: "error", type: opCode.error, error: codeOf(error) };
+      txn = { kind: "error", type: opCode.error, error: getErrorCode(error) };
     }
     const type = txn.kind === "error" ? opCode.error : request.type;
     return encodeProposal({ clientId: request.sessionId, cxid: request.cxid, zxid, timeMs, type }, txn);
   }
 
   /** Call it when the tree contains the transaction with this zxid. */
-  applied(zxid: number): void {
-    this.#records.applied(zxid);
+  onApplied(zxid: number): void {
+    this.#records.onApplied(zxid);
   }
 
-  #txnOf(step: Step): Txn {
+  #buildTxn(step: PrepareContext): Txn {
     const { body } = step.request;
     const reader = new JuteReader(body, 0, body.length);
     const { type } = step.request;
@@ -121,13 +121,13 @@ export class Preparer {
       case opCode.closeSession:
         return this.#closeSession(step);
       case opCode.reconfig:
-        throw new Refusal(errorCode.reconfigDisabled);
+        throw new RequestRejected(errorCode.reconfigDisabled);
       default:
-        throw new Refusal(errorCode.unimplemented);
+        throw new RequestRejected(errorCode.unimplemented);
     }
   }
 
-  #part(step: Step, part: MultiPart<MultiBody>): Txn {
+  #preparePart(step: PrepareContext, part: MultiPart<MultiBody>): Txn {
     switch (part.type) {
       case opCode.delete:
         return this.#delete(step, part.body as PathVersionBody);
@@ -143,55 +143,55 @@ export class Preparer {
     }
   }
 
-  #multi(step: Step, parts: readonly MultiPart<MultiBody>[]): Txn {
+  #multi(step: PrepareContext, parts: readonly MultiPart<MultiBody>[]): Txn {
     let failed = false;
     const txns = parts.map((part): Txn => {
       if (failed) return { kind: "error", type: opCode.error, error: errorCode.runtimeInconsistency };
       try {
-        return this.#part(step, part);
+        return this.#preparePart(step, part);
       } catch (error) {
         failed = true;
         this.#records.rollBack(step.zxid);
-        return { kind: "error", type: opCode.error, error: codeOf(error) };
+        return { kind: "error", type: opCode.error, error: getErrorCode(error) };
       }
     });
     return { kind: "multi", type: opCode.multi, txns };
   }
 
-  #checkSession(step: Step): void {
+  #checkSession(step: PrepareContext): void {
     const code = this.#sessions.check(step.request.sessionId, step.request.owner);
-    if (code !== errorCode.ok) throw new Refusal(code);
+    if (code !== errorCode.ok) throw new RequestRejected(code);
   }
 
   #record(path: string, zxid: number): ChangeRecord {
     const record = this.#records.get(path, zxid);
-    if (record === null) throw new Refusal(errorCode.noNode);
+    if (record === null) throw new RequestRejected(errorCode.noNode);
     return record;
   }
 
-  #checkAcl(acl: readonly Acl[], perms: number, step: Step): void {
+  #checkAcl(acl: readonly Acl[], perms: number, step: PrepareContext): void {
     if (this.#options.skipAcl) return;
     const code = checkAcl(acl, perms, step.request.ids);
-    if (code !== errorCode.ok) throw new Refusal(code);
+    if (code !== errorCode.ok) throw new RequestRejected(code);
   }
 
-  #fixupAcl(acl: readonly Acl[] | null, step: Step): readonly Acl[] {
+  #fixupAcl(acl: readonly Acl[] | null, step: PrepareContext): readonly Acl[] {
     const fixed = fixupAcl(acl, step.request.ids);
-    if (fixed === null) throw new Refusal(errorCode.invalidAcl);
+    if (fixed === null) throw new RequestRejected(errorCode.invalidAcl);
     return fixed;
   }
 
-  #create(step: Step, type: number, body: CreateBody): Txn {
-    const owner = this.#ownerOf(step, body);
+  #create(step: PrepareContext, type: number, body: CreateBody): Txn {
+    const owner = this.#computeOwner(step, body);
     this.#checkSession(step);
-    if (!body.path.includes("/") || body.path.includes("\0")) throw new Refusal(errorCode.badArguments);
+    if (!body.path.includes("/") || body.path.includes("\0")) throw new RequestRejected(errorCode.badArguments);
     const acl = this.#fixupAcl(body.acl, step);
-    const parent = this.#record(parentOf(body.path), step.zxid);
+    const parent = this.#record(getParentPath(body.path), step.zxid);
     this.#checkAcl(parent.acl, permission.create, step);
-    const path = isSequential(body.flags) ? body.path + sequenceSuffix(parent.cversion) : body.path;
+    const path = isSequential(body.flags) ? body.path + formatSequenceSuffix(parent.cversion) : body.path;
     requirePath(path);
-    if (this.#records.get(path, step.zxid) !== null) throw new Refusal(errorCode.nodeExists);
-    if (isSession(parent.owner)) throw new Refusal(errorCode.noChildrenForEphemerals);
+    if (this.#records.get(path, step.zxid) !== null) throw new RequestRejected(errorCode.nodeExists);
+    if (isSession(parent.owner)) throw new RequestRejected(errorCode.noChildrenForEphemerals);
     const dataBytes = body.data?.length ?? 0;
     this.#checkQuota(path, dataBytes, 1);
     const parentCversion = parent.cversion + 1;
@@ -215,49 +215,50 @@ export class Preparer {
   }
 
   /** Returns the owner field of a node in this mode. Refuses modes and TTLs that are not allowed. */
-  #ownerOf(step: Step, body: CreateBody): bigint {
+  #computeOwner(step: PrepareContext, body: CreateBody): bigint {
     const { flags, ttlMs } = body;
     if (!Number.isInteger(flags) || flags < createMode.persistent || flags > createMode.persistentSequentialWithTtl) {
-      throw new Refusal(errorCode.badArguments);
+      throw new RequestRejected(errorCode.badArguments);
     }
     const withTtl = flags === createMode.persistentWithTtl || flags === createMode.persistentSequentialWithTtl;
-    if (withTtl && !this.#options.extendedTypesEnabled) throw new Refusal(errorCode.unimplemented);
-    if (withTtl ? ttlMs <= 0 || ttlMs > ttlMsMax : ttlMs >= 0) throw new Refusal(errorCode.badArguments);
-    if (withTtl) return ttlOwner(ttlMs);
+    if (withTtl && !this.#options.extendedTypesEnabled) throw new RequestRejected(errorCode.unimplemented);
+    if (withTtl ? ttlMs <= 0 || ttlMs > ttlMsMax : ttlMs >= 0) throw new RequestRejected(errorCode.badArguments);
+    if (withTtl) return encodeTtlOwner(ttlMs);
     if (flags === createMode.container) return containerOwner;
     const ephemeral = flags === createMode.ephemeral || flags === createMode.ephemeralSequential;
     return ephemeral ? step.request.sessionId : 0n;
   }
 
-  #delete(step: Step, body: PathVersionBody): Txn {
+  #delete(step: PrepareContext, body: PathVersionBody): Txn {
     this.#checkSession(step);
     const { path, version } = body;
-    if (!path.includes("/") || path.includes("\0") || isSpecialPath(path)) throw new Refusal(errorCode.badArguments);
-    const parent = this.#record(parentOf(path), step.zxid);
+    if (!path.includes("/") || path.includes("\0") || isSpecialPath(path))
+      throw new RequestRejected(errorCode.badArguments);
+    const parent = this.#record(getParentPath(path), step.zxid);
     this.#checkAcl(parent.acl, permission.delete, step);
     const node = this.#record(path, step.zxid);
     requireVersion(node.version, version);
-    if (node.childCount > 0) throw new Refusal(errorCode.notEmpty);
+    if (node.childCount > 0) throw new RequestRejected(errorCode.notEmpty);
     this.#recordDelete(step, node, parent);
     return { kind: "delete", type: opCode.delete, path };
   }
 
-  #deleteContainer(step: Step, path: string): Txn {
-    if (isSpecialPath(path)) throw new Refusal(errorCode.badArguments);
+  #deleteContainer(step: PrepareContext, path: string): Txn {
+    if (isSpecialPath(path)) throw new RequestRejected(errorCode.badArguments);
     const node = this.#record(path, step.zxid);
-    if (node.childCount > 0) throw new Refusal(errorCode.notEmpty);
-    if (isSession(node.owner)) throw new Refusal(errorCode.badVersion);
-    this.#recordDelete(step, node, this.#record(parentOf(path), step.zxid));
+    if (node.childCount > 0) throw new RequestRejected(errorCode.notEmpty);
+    if (isSession(node.owner)) throw new RequestRejected(errorCode.badVersion);
+    this.#recordDelete(step, node, this.#record(getParentPath(path), step.zxid));
     return { kind: "delete", type: opCode.deleteContainer, path };
   }
 
-  #recordDelete(step: Step, node: ChangeRecord, parent: ChangeRecord): void {
+  #recordDelete(step: PrepareContext, node: ChangeRecord, parent: ChangeRecord): void {
     const { zxid } = step;
     this.#records.add({ ...parent, zxid, childCount: parent.childCount - 1 });
     this.#records.add({ ...node, zxid, exists: false });
   }
 
-  #setData(step: Step, body: SetDataBody): Txn {
+  #setData(step: PrepareContext, body: SetDataBody): Txn {
     this.#checkSession(step);
     const { path, data } = body;
     requirePath(path);
@@ -270,7 +271,7 @@ export class Preparer {
     return { kind: "setData", type: opCode.setData, path, data, version };
   }
 
-  #setAcl(step: Step, body: SetAclBody): Txn {
+  #setAcl(step: PrepareContext, body: SetAclBody): Txn {
     this.#checkSession(step);
     const { path } = body;
     requirePath(path);
@@ -282,7 +283,7 @@ export class Preparer {
     return { kind: "setAcl", type: opCode.setAcl, path, acl, version };
   }
 
-  #check(step: Step, body: PathVersionBody): Txn {
+  #check(step: PrepareContext, body: PathVersionBody): Txn {
     this.#checkSession(step);
     const { path } = body;
     requirePath(path);
@@ -292,12 +293,12 @@ export class Preparer {
   }
 
   /** The session is not checked: its expiry asks for this without owning it, and this is its last request. */
-  #closeSession(step: Step): Txn {
+  #closeSession(step: PrepareContext): Txn {
     const { sessionId } = step.request;
-    const paths = [...this.#records.ephemeralsOf(sessionId)];
+    const paths = [...this.#records.listEphemerals(sessionId)];
     for (const path of paths) {
       const node = this.#records.get(path, step.zxid);
-      const parent = this.#records.get(parentOf(path), step.zxid);
+      const parent = this.#records.get(getParentPath(path), step.zxid);
       if (node !== null && parent !== null) this.#recordDelete(step, node, parent);
     }
     this.#sessions.setClosing(sessionId);
@@ -306,29 +307,29 @@ export class Preparer {
 
   #checkQuota(path: string, bytes: number, count: number): void {
     if (!this.#options.enforceQuota) return;
-    const limited = quotaPathOver(this.#tree.limitedPaths, path);
+    const limited = findQuotaPath(this.#tree.limitedPaths, path);
     if (limited === null) return;
-    const limits = parseQuota(this.#tree.get(limitsPath(limited))?.data?.toString("utf8") ?? "");
-    const used = parseQuota(this.#tree.get(statsPath(limited))?.data?.toString("utf8") ?? "");
+    const limits = parseQuota(this.#tree.get(getLimitsPath(limited))?.data?.toString("utf8") ?? "");
+    const used = parseQuota(this.#tree.get(getStatsPath(limited))?.data?.toString("utf8") ?? "");
     const tooMany = count > 0 && limits.countHardLimit > -1 && used.count + count > limits.countHardLimit;
     const tooLarge = bytes > 0 && limits.byteHardLimit > -1 && used.bytes + bytes > limits.byteHardLimit;
-    if (tooMany || tooLarge) throw new Refusal(errorCode.quotaExceeded);
+    if (tooMany || tooLarge) throw new RequestRejected(errorCode.quotaExceeded);
   }
 }
 
-function codeOf(error: unknown): number {
-  if (error instanceof Refusal) return error.code;
+function getErrorCode(error: unknown): number {
+  if (error instanceof RequestRejected) return error.code;
   if (error instanceof JuteError) return errorCode.marshallingError;
   throw error;
 }
 
 function requirePath(path: string): void {
-  if (checkPath(path) !== errorCode.ok) throw new Refusal(errorCode.badArguments);
+  if (checkPath(path) !== errorCode.ok) throw new RequestRejected(errorCode.badArguments);
 }
 
 /** Returns the next version. −1 matches any version. */
 function requireVersion(current: number, expected: number): number {
-  if (expected !== -1 && expected !== current) throw new Refusal(errorCode.badVersion);
+  if (expected !== -1 && expected !== current) throw new RequestRejected(errorCode.badVersion);
   return current + 1;
 }
 
@@ -341,6 +342,6 @@ function isSequential(flags: number): boolean {
 }
 
 /** Formats a signed int like Java's `%010d`. */
-function sequenceSuffix(count: number): string {
+function formatSequenceSuffix(count: number): string {
   return count < 0 ? `-${String(-count).padStart(9, "0")}` : String(count).padStart(10, "0");
 }

@@ -25,7 +25,7 @@ import type { ZooConfig } from "../config/config.ts";
 import type { DataNode } from "../tree/data-node.ts";
 import type { DataTree } from "../tree/data-tree.ts";
 import type { Watcher, WatchTable } from "../tree/watch-table.ts";
-import { checkAcl, userNameOf } from "./auth.ts";
+import { checkAcl, getUserName } from "./auth.ts";
 import { writeEndOfParts, writePartHeader } from "./replies.ts";
 
 export interface ReadContext {
@@ -42,13 +42,13 @@ export interface Reader extends Watcher {
   readonly ids: readonly Id[];
 }
 
-/** Returns whether `answerRead` knows the operation. */
+/** Returns whether `executeRead` knows the operation. */
 export function isRead(type: number): boolean {
   return readOps.has(type);
 }
 
 /** Operations whose reply is only a header. */
-export function answersWithoutRecord(type: number): boolean {
+export function hasHeaderOnlyReply(type: number): boolean {
   return (
     type === opCode.setWatches ||
     type === opCode.setWatches2 ||
@@ -60,7 +60,7 @@ export function answersWithoutRecord(type: number): boolean {
 type ReadOp = (context: ReadContext, reader: Reader, body: JuteReader, into: JuteWriter) => number;
 
 /** Writes the reply's record and returns `ok`, or returns an error code; the record written so far is then invalid. */
-export function answerRead(
+export function executeRead(
   context: ReadContext,
   type: number,
   reader: Reader,
@@ -89,19 +89,19 @@ const readOps = new Map<number, ReadOp>([
   [opCode.sasl, refuseSasl],
 ]);
 
-function allowed(context: ReadContext, reader: Reader, acl: readonly Acl[], perms: number): boolean {
+function isAllowed(context: ReadContext, reader: Reader, acl: readonly Acl[], perms: number): boolean {
   return context.skipAcl || checkAcl(acl, perms, reader.ids) === errorCode.ok;
 }
 
-function readable(context: ReadContext, reader: Reader, node: DataNode): boolean {
-  return allowed(context, reader, context.tree.aclOf(node), permission.read);
+function isReadable(context: ReadContext, reader: Reader, node: DataNode): boolean {
+  return isAllowed(context, reader, context.tree.getAcl(node), permission.read);
 }
 
 function exists(context: ReadContext, reader: Reader, body: JuteReader, into: JuteWriter): number {
   const { path, watch } = readPathWatch(body);
   if (path.includes("\0")) return errorCode.badArguments;
   const node = context.tree.get(path);
-  if (node !== undefined && !readable(context, reader, node)) return errorCode.noAuth;
+  if (node !== undefined && !isReadable(context, reader, node)) return errorCode.noAuth;
   if (watch) context.watches.addData(path, reader);
   if (node === undefined) return errorCode.noNode;
   writeStat(into, node.stat());
@@ -117,7 +117,7 @@ function getData(
 ): number {
   const node = context.tree.get(request.path);
   if (node === undefined) return errorCode.noNode;
-  if (!readable(context, reader, node)) return errorCode.noAuth;
+  if (!isReadable(context, reader, node)) return errorCode.noAuth;
   if (request.watch) context.watches.addData(request.path, reader);
   into.byteString(node.bytes);
   if (withStat) writeStat(into, node.stat());
@@ -133,7 +133,7 @@ function getChildren(
 ): number {
   const node = context.tree.get(request.path);
   if (node === undefined) return errorCode.noNode;
-  if (!readable(context, reader, node)) return errorCode.noAuth;
+  if (!isReadable(context, reader, node)) return errorCode.noAuth;
   if (request.watch) context.watches.addChild(request.path, reader);
   into.int(node.childCount);
   for (const name of node.children ?? []) into.ustring(name);
@@ -145,18 +145,18 @@ function getChildren(
 function getAcl(context: ReadContext, reader: Reader, body: JuteReader, into: JuteWriter): number {
   const node = context.tree.get(body.string("path"));
   if (node === undefined) return errorCode.noNode;
-  const acl = context.tree.aclOf(node);
-  if (!allowed(context, reader, acl, permission.read | permission.admin)) return errorCode.noAuth;
-  const full = allowed(context, reader, acl, permission.admin);
+  const acl = context.tree.getAcl(node);
+  if (!isAllowed(context, reader, acl, permission.read | permission.admin)) return errorCode.noAuth;
+  const full = isAllowed(context, reader, acl, permission.admin);
   writeAcls(
     into,
-    full ? acl : acl.map((entry) => (entry.scheme === "digest" ? { ...entry, id: masked(entry.id) } : entry)),
+    full ? acl : acl.map((entry) => (entry.scheme === "digest" ? { ...entry, id: maskDigest(entry.id) } : entry)),
   );
   writeStat(into, node.stat());
   return errorCode.ok;
 }
 
-function masked(digestId: string): string {
+function maskDigest(digestId: string): string {
   return `${digestId.slice(0, Math.max(0, digestId.indexOf(":")))}:x`;
 }
 
@@ -164,7 +164,7 @@ function getAllChildrenNumber(context: ReadContext, reader: Reader, body: JuteRe
   const path = body.string("path");
   const node = context.tree.get(path);
   if (node === undefined) return errorCode.noNode;
-  if (!readable(context, reader, node)) return errorCode.noAuth;
+  if (!isReadable(context, reader, node)) return errorCode.noAuth;
   let count = path === "/" ? context.tree.nodes.size - 1 : 0;
   if (path !== "/") for (const other of context.tree.nodes.keys()) if (other.startsWith(`${path}/`)) count++;
   into.int(count);
@@ -229,7 +229,7 @@ function removeWatches(context: ReadContext, reader: Reader, body: JuteReader): 
 }
 
 function whoAmI(_context: ReadContext, reader: Reader, _body: JuteReader, into: JuteWriter): number {
-  into.vector(reader.ids, (writer, id) => writer.ustring(id.scheme).ustring(userNameOf(id)));
+  into.vector(reader.ids, (writer, id) => writer.ustring(id.scheme).ustring(getUserName(id)));
   return errorCode.ok;
 }
 

@@ -3,7 +3,7 @@ import { errorCode, type JuteWriter, opCode, type Stat, writeStat } from "../../
 import type { ApplyResult } from "../disk/database.ts";
 
 /** Returns the error for the reply header. A failed multi has its errors only in its parts. */
-export function headerError(result: ApplyResult): number {
+export function getHeaderError(result: ApplyResult): number {
   return result.parts === null ? result.error : errorCode.ok;
 }
 
@@ -16,11 +16,11 @@ export function writeResult(writer: JuteWriter, requestType: number, result: App
     case opCode.createContainer:
     case opCode.createTtl:
       writer.ustring(result.path);
-      writeStatOf(writer, result.stat);
+      writeResultStat(writer, result.stat);
       return;
     case opCode.setData:
     case opCode.setAcl:
-      writeStatOf(writer, result.stat);
+      writeResultStat(writer, result.stat);
       return;
     case opCode.multi:
       writeParts(writer, result.parts ?? []);
@@ -28,7 +28,7 @@ export function writeResult(writer: JuteWriter, requestType: number, result: App
   }
 }
 
-function writeStatOf(writer: JuteWriter, stat: Stat | null): void {
+function writeResultStat(writer: JuteWriter, stat: Stat | null): void {
   if (stat !== null) writeStat(writer, stat);
 }
 
@@ -38,7 +38,7 @@ function writeParts(writer: JuteWriter, parts: readonly ApplyResult[]): void {
       writePartHeader(writer, opCode.error, part.error);
       writer.int(part.error);
     } else {
-      writePartHeader(writer, partType(part.type), errorCode.ok);
+      writePartHeader(writer, toReplyType(part.type), errorCode.ok);
       writeResult(writer, part.type, part);
     }
   }
@@ -46,7 +46,7 @@ function writeParts(writer: JuteWriter, parts: readonly ApplyResult[]): void {
 }
 
 /** Containers and TTL nodes get the same reply as create2. */
-function partType(type: number): number {
+function toReplyType(type: number): number {
   return type === opCode.createContainer || type === opCode.createTtl ? opCode.create2 : type;
 }
 

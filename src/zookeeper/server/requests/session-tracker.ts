@@ -74,7 +74,7 @@ export class SessionTracker {
   }
 
   /** Returns expired sessions, each once, and marks them as closing. */
-  expired(nowMs: number): SessionId[] {
+  pollExpired(nowMs: number): SessionId[] {
     const ids: SessionId[] = [];
     while (this.#nextMs <= nowMs) {
       const bucket = this.#buckets.get(this.#nextMs);
@@ -121,24 +121,24 @@ export class SessionTracker {
   }
 
   /** Returns 0 for an unknown session. */
-  timeoutMsOf(id: SessionId): number {
+  getTimeoutMs(id: SessionId): number {
     return this.#sessions.get(id)?.timeoutMs ?? 0;
   }
 
-  *deadlines(nowMs: number): Generator<{ readonly sessionId: SessionId; readonly inMs: number }> {
+  *listDeadlines(nowMs: number): Generator<{ readonly sessionId: SessionId; readonly inMs: number }> {
     for (const session of this.#sessions.values()) yield { sessionId: session.id, inMs: session.expiresMs - nowMs };
   }
 }
 
 /** Writes an id like ZooKeeper's logs and words: hexadecimal digits without a sign. `0x` comes before it. */
-export function sessionHex(id: SessionId): string {
+export function formatSessionHex(id: SessionId): string {
   return BigInt.asUintN(64, id).toString(16);
 }
 
 const lowest56Bits = 0x00ff_ffff_ffff_ffffn;
 
 /** Returns the first id that a server uses: its own id in the top byte, then 40 bits of the time, then zeros for counting. */
-export function firstSessionId(serverId: number, nowMs: number): SessionId {
+export function computeFirstSessionId(serverId: number, nowMs: number): SessionId {
   const time = BigInt.asUintN(64, BigInt(Math.floor(nowMs)) << 24n) >> 8n;
   const id = (time & lowest56Bits) | (BigInt(serverId & 0xff) << 56n);
   return BigInt.asIntN(64, id);
@@ -149,12 +149,12 @@ const multiplier = 0x5_deec_e66dn;
 const mask48 = (1n << 48n) - 1n;
 
 /** Returns the 16 bytes that only the client and the servers know. Any server computes them from the id. */
-export function sessionPassword(id: SessionId): Buffer {
+export function computeSessionPassword(id: SessionId): Buffer {
   let state = (BigInt.asUintN(64, id ^ passwordSalt) ^ multiplier) & mask48;
   const password = Buffer.alloc(16);
-  for (let word = 0; word < 4; word++) {
+  for (let index = 0; index < 4; index++) {
     state = (state * multiplier + 0xbn) & mask48;
-    password.writeUInt32LE(Number(BigInt.asUintN(32, state >> 16n)), word * 4);
+    password.writeUInt32LE(Number(BigInt.asUintN(32, state >> 16n)), index * 4);
   }
   return password;
 }

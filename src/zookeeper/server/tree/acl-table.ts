@@ -9,7 +9,7 @@ export const openAclKey = -1;
  */
 export const unresolvedAclKey = -2;
 const openAcl: readonly Acl[] = [{ perms: 31, scheme: "world", id: "anyone" }];
-const nobody: readonly Acl[] = [{ perms: 0, scheme: "world", id: "anyone" }];
+const denyAllAcl: readonly Acl[] = [{ perms: 0, scheme: "world", id: "anyone" }];
 
 interface Entry {
   readonly acl: readonly Acl[];
@@ -25,7 +25,7 @@ export class AclTable {
   /** Returns the key of this list, and counts one more use. */
   use(acl: readonly Acl[] | null): number {
     if (acl === null) return openAclKey;
-    const text = textOf(acl);
+    const text = toAclKey(acl);
     const known = this.#byText.get(text);
     if (known !== undefined) {
       this.#byKey.get(known)!.useCount++;
@@ -49,7 +49,7 @@ export class AclTable {
   /** Only a damaged snapshot can contain an unknown key. Nobody may use its node. */
   list(key: number): readonly Acl[] {
     if (key === openAclKey) return openAcl;
-    return this.#byKey.get(key)?.acl ?? nobody;
+    return this.#byKey.get(key)?.acl ?? denyAllAcl;
   }
 
   get size(): number {
@@ -58,7 +58,7 @@ export class AclTable {
 
   /** Loads a snapshot: first the entries, then one count for each node that names them. */
   restore(key: number, acl: readonly Acl[]): void {
-    const text = textOf(acl);
+    const text = toAclKey(acl);
     this.#byKey.set(key, { acl, text, useCount: 0 });
     this.#byText.set(text, key);
     if (key > this.#lastKey) this.#lastKey = key;
@@ -83,7 +83,7 @@ export class AclTable {
 }
 
 /** Writes the length of each part, so that no two lists give the same text. */
-function textOf(acl: readonly Acl[]): string {
+function toAclKey(acl: readonly Acl[]): string {
   let text = "";
   for (const { perms, scheme, id } of acl) text += `${perms}:${scheme.length}:${scheme}${id.length}:${id}`;
   return text;

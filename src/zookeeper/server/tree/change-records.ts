@@ -51,7 +51,7 @@ export class ChangeRecords {
       cversion: node.cversion,
       aversion: node.aversion,
       childCount: node.childCount,
-      acl: this.#tree.aclOf(node),
+      acl: this.#tree.getAcl(node),
       dataBytes: node.dataLength,
     };
   }
@@ -62,7 +62,7 @@ export class ChangeRecords {
   }
 
   /** Call it when the tree contains everything up to `zxid`. */
-  applied(zxid: number): void {
+  onApplied(zxid: number): void {
     while (this.#applied < this.#entries.length && this.#entries[this.#applied]!.record.zxid <= zxid) {
       const { record } = this.#entries[this.#applied]!;
       if (this.#newest.get(record.path) === record) this.#newest.delete(record.path);
@@ -87,7 +87,7 @@ export class ChangeRecords {
   }
 
   /** Returns the session's ephemeral nodes as they will be when all open changes are applied. */
-  ephemeralsOf(sessionId: bigint): Set<string> {
+  listEphemerals(sessionId: bigint): Set<string> {
     const paths = new Set(this.#tree.ephemerals.get(sessionId));
     for (let index = this.#applied; index < this.#entries.length; index++) {
       const { record } = this.#entries[index]!;

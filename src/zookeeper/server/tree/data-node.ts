@@ -77,7 +77,7 @@ const ttlMark = 0xff00_0000_0000_0000n;
 /** In milliseconds; the owner field has 40 bits for it. */
 export const ttlMsMax = 2 ** 40 - 1;
 
-export function ttlOwner(ttlMs: number): bigint {
+export function encodeTtlOwner(ttlMs: number): bigint {
   return BigInt.asIntN(64, ttlMark | BigInt(ttlMs));
 }
 
@@ -90,7 +90,7 @@ export function isTtl(owner: bigint): boolean {
   return BigInt.asUintN(64, owner) >> 56n === 0xffn;
 }
 
-export function ttlMsOf(owner: bigint): number {
+export function decodeTtlMs(owner: bigint): number {
   return Number(BigInt.asUintN(40, owner));
 }
 
@@ -99,12 +99,12 @@ export function isSession(owner: bigint): boolean {
   return owner !== 0n && owner !== containerOwner && !isTtl(owner);
 }
 
-export function parentOf(path: string): string {
+export function getParentPath(path: string): string {
   const slash = path.lastIndexOf("/");
   return slash <= 0 ? "/" : path.slice(0, slash);
 }
 
-export function nameOf(path: string): string {
+export function getNodeName(path: string): string {
   return path.slice(path.lastIndexOf("/") + 1);
 }
 
@@ -118,7 +118,7 @@ export function checkPath(path: string): number {
     return errorCode.badArguments;
   }
   for (let index = 0; index < path.length; index++) {
-    if (forbidden(path.charCodeAt(index))) return errorCode.badArguments;
+    if (isForbidden(path.charCodeAt(index))) return errorCode.badArguments;
   }
   if (path.includes("//")) return errorCode.badArguments;
   if (path.includes("/.") && path.split("/").some((element) => element === "." || element === "..")) {
@@ -127,7 +127,7 @@ export function checkPath(path: string): number {
   return errorCode.ok;
 }
 
-function forbidden(unit: number): boolean {
+function isForbidden(unit: number): boolean {
   return (
     unit < 0x20 ||
     (unit >= 0x7f && unit <= 0x9f) ||

@@ -17,23 +17,32 @@ import {
 } from "../../../wire/zookeeper/index.ts";
 import type { ApplyResult } from "../disk/database.ts";
 import { AclTable, openAclKey, unresolvedAclKey } from "./acl-table.ts";
-import { containerOwner, DataNode, isContainer, isSession, isTtl, nameOf, parentOf, ttlOwner } from "./data-node.ts";
 import {
+  containerOwner,
+  DataNode,
+  encodeTtlOwner,
+  getNodeName,
+  getParentPath,
+  isContainer,
+  isSession,
+  isTtl,
+} from "./data-node.ts";
+import {
+  findQuotaPath,
   formatQuota,
-  limitedPathOf,
+  getStatsPath,
   limitsName,
   parseQuota,
-  quotaPathOver,
   quotaRoot,
   statsName,
-  statsPath,
+  toLimitedPath,
 } from "./quotas.ts";
 
 /** Called after every change. `acl` is the list of the changed node: whoever may not read the node must not get its events. */
 export interface TreeListener {
-  created(path: string, acl: readonly Acl[], parentAcl: readonly Acl[], zxid: number): void;
-  deleted(path: string, acl: readonly Acl[], parentAcl: readonly Acl[], zxid: number): void;
-  dataChanged(path: string, acl: readonly Acl[], zxid: number): void;
+  onCreated(path: string, acl: readonly Acl[], parentAcl: readonly Acl[], zxid: number): void;
+  onDeleted(path: string, acl: readonly Acl[], parentAcl: readonly Acl[], zxid: number): void;
+  onDataChanged(path: string, acl: readonly Acl[], zxid: number): void;
 }
 
 const zookeeperPath = "/zookeeper";
@@ -109,7 +118,7 @@ export class DataTree {
     return this.nodes.get(path);
   }
 
-  aclOf(node: DataNode): readonly Acl[] {
+  getAcl(node: DataNode): readonly Acl[] {
     return this.acls.list(node.aclKey);
   }
 
@@ -140,7 +149,7 @@ export class DataTree {
     this.#addOwnNodes();
     for (const path of this.nodes.keys()) {
       if (path.endsWith(`/${limitsName}`)) {
-        const limited = limitedPathOf(parentOf(path));
+        const limited = toLimitedPath(getParentPath(path));
         if (limited !== null) this.#limited.add(limited);
       }
     }
@@ -162,26 +171,26 @@ export class DataTree {
       case "create":
         return this.#create(header, txn);
       case "delete":
-        return this.#result(header, txn.type, this.#deletePath(txn.path, header.zxid), txn.path, null);
+        return this.#createResult(header, txn.type, this.#deletePath(txn.path, header.zxid), txn.path, null);
       case "setData":
         return this.#setData(header, txn);
       case "setAcl":
         return this.#setAcl(header, txn);
       case "check":
-        return this.#result(header, txn.type, errorCode.ok, txn.path, null);
+        return this.#createResult(header, txn.type, errorCode.ok, txn.path, null);
       case "error":
-        return this.#result(header, txn.type, txn.error, null, null);
+        return this.#createResult(header, txn.type, txn.error, null, null);
       case "createSession":
-        return this.#result(header, txn.type, errorCode.ok, null, null);
+        return this.#createResult(header, txn.type, errorCode.ok, null, null);
       case "closeSession":
         this.#closeSession(header, txn);
-        return this.#result(header, txn.type, errorCode.ok, null, null);
+        return this.#createResult(header, txn.type, errorCode.ok, null, null);
       case "multi":
         return this.#multi(header, txn);
     }
   }
 
-  #result(header: TxnHeader, type: number, error: number, path: string | null, stat: Stat | null): ApplyResult {
+  #createResult(header: TxnHeader, type: number, error: number, path: string | null, stat: Stat | null): ApplyResult {
     return { zxid: header.zxid, type, error, path, stat, parts: null };
   }
 
@@ -191,32 +200,32 @@ export class DataTree {
       if (failed < 0) return this.#applyTxn(header, part);
       let error: number = index < failed ? errorCode.ok : errorCode.runtimeInconsistency;
       if (index === failed && part.kind === "error") error = part.error;
-      return this.#result(header, opCode.error, error, null, null);
+      return this.#createResult(header, opCode.error, error, null, null);
     });
     const error = parts.find((part) => part.error !== errorCode.ok)?.error ?? errorCode.ok;
     return { zxid: header.zxid, type: txn.type, error, path: null, stat: null, parts };
   }
 
   #create(header: TxnHeader, txn: TxnOf<"create">): ApplyResult {
-    const parentPath = parentOf(txn.path);
+    const parentPath = getParentPath(txn.path);
     const parent = this.nodes.get(parentPath);
-    if (parent === undefined) return this.#result(header, txn.type, errorCode.noNode, txn.path, null);
+    if (parent === undefined) return this.#createResult(header, txn.type, errorCode.noNode, txn.path, null);
     const aclKey = this.acls.use(txn.acl);
     const known = this.nodes.get(txn.path);
-    if (known !== undefined && parent.children?.has(nameOf(txn.path)) === true) {
+    if (known !== undefined && parent.children?.has(getNodeName(txn.path)) === true) {
       // A fuzzy snapshot may have the node without its list.
       if (known.aclKey === unresolvedAclKey && known.czxid === header.zxid) known.aclKey = aclKey;
       else this.acls.release(aclKey);
       this.#raiseCversion(parent, txn.parentCversion, header.zxid);
-      return this.#result(header, txn.type, errorCode.nodeExists, txn.path, null);
+      return this.#createResult(header, txn.type, errorCode.nodeExists, txn.path, null);
     }
     if (known !== undefined) this.#dropOrphan(txn.path, known);
     this.#raiseCversion(parent, txn.parentCversion, header.zxid);
-    const node = new DataNode(txn.data, aclKey, header.zxid, header.timeMs, ownerOf(txn, header.clientId));
+    const node = new DataNode(txn.data, aclKey, header.zxid, header.timeMs, computeOwner(txn, header.clientId));
     this.#insert(txn.path, node);
     this.#trackQuotaCreated(txn.path, node);
-    this.#listener?.created(txn.path, txn.acl, this.aclOf(parent), header.zxid);
-    return this.#result(header, txn.type, errorCode.ok, txn.path, node.stat());
+    this.#listener?.onCreated(txn.path, txn.acl, this.getAcl(parent), header.zxid);
+    return this.#createResult(header, txn.type, errorCode.ok, txn.path, node.stat());
   }
 
   /**
@@ -239,21 +248,21 @@ export class DataTree {
 
   #insert(path: string, node: DataNode): boolean {
     if (path !== "/") {
-      const parent = this.nodes.get(parentOf(path));
+      const parent = this.nodes.get(getParentPath(path));
       if (parent === undefined) return false;
       parent.children ??= new Set();
-      parent.children.add(nameOf(path));
+      parent.children.add(getNodeName(path));
     }
     this.nodes.set(path, node);
     this.approximateDataBytes += path.length + node.dataLength;
     if (node.owner === 0n) return true;
     if (isContainer(node.owner)) this.containers.add(path);
     else if (isTtl(node.owner)) this.ttls.add(path);
-    else this.#ephemeralsOf(node.owner).add(path);
+    else this.#getEphemeralSet(node.owner).add(path);
     return true;
   }
 
-  #ephemeralsOf(sessionId: SessionId): Set<string> {
+  #getEphemeralSet(sessionId: SessionId): Set<string> {
     let paths = this.ephemerals.get(sessionId);
     if (paths === undefined) {
       paths = new Set();
@@ -263,18 +272,18 @@ export class DataTree {
   }
 
   #deletePath(path: string, zxid: number): number {
-    const parent = this.nodes.get(parentOf(path));
+    const parent = this.nodes.get(getParentPath(path));
     if (parent === undefined || path === "/") return errorCode.noNode;
     // This also happens when the child is gone already: the parent's pzxid in a fuzzy snapshot may be older.
-    parent.children?.delete(nameOf(path));
+    parent.children?.delete(getNodeName(path));
     if (zxid > parent.pzxid) parent.pzxid = zxid;
     const node = this.nodes.get(path);
     if (node === undefined) return errorCode.noNode;
-    const acl = this.aclOf(node);
+    const acl = this.getAcl(node);
     this.#forget(path, node);
     this.acls.release(node.aclKey);
     this.#trackQuotaDeleted(path, node);
-    this.#listener?.deleted(path, acl, this.aclOf(parent), zxid);
+    this.#listener?.onDeleted(path, acl, this.getAcl(parent), zxid);
     return errorCode.ok;
   }
 
@@ -291,7 +300,7 @@ export class DataTree {
 
   #setData(header: TxnHeader, txn: TxnOf<"setData">): ApplyResult {
     const node = this.nodes.get(txn.path);
-    if (node === undefined) return this.#result(header, txn.type, errorCode.noNode, txn.path, null);
+    if (node === undefined) return this.#createResult(header, txn.type, errorCode.noNode, txn.path, null);
     const growth = (txn.data?.length ?? 0) - node.dataLength;
     node.data = txn.data;
     node.mzxid = header.zxid;
@@ -299,18 +308,18 @@ export class DataTree {
     node.version = txn.version;
     this.approximateDataBytes += growth;
     this.#addToQuota(txn.path, growth, 0);
-    this.#listener?.dataChanged(txn.path, this.aclOf(node), header.zxid);
-    return this.#result(header, txn.type, errorCode.ok, txn.path, node.stat());
+    this.#listener?.onDataChanged(txn.path, this.getAcl(node), header.zxid);
+    return this.#createResult(header, txn.type, errorCode.ok, txn.path, node.stat());
   }
 
   #setAcl(header: TxnHeader, txn: TxnOf<"setAcl">): ApplyResult {
     const node = this.nodes.get(txn.path);
-    if (node === undefined) return this.#result(header, txn.type, errorCode.noNode, txn.path, null);
+    if (node === undefined) return this.#createResult(header, txn.type, errorCode.noNode, txn.path, null);
     const before = node.aclKey;
     node.aclKey = this.acls.use(txn.acl);
     this.acls.release(before);
     node.aversion = txn.version;
-    return this.#result(header, txn.type, errorCode.ok, txn.path, node.stat());
+    return this.#createResult(header, txn.type, errorCode.ok, txn.path, node.stat());
   }
 
   #closeSession(header: TxnHeader, txn: TxnOf<"closeSession">): void {
@@ -321,24 +330,24 @@ export class DataTree {
   }
 
   #trackQuotaCreated(path: string, node: DataNode): void {
-    const limited = limitedPathOf(parentOf(path));
+    const limited = toLimitedPath(getParentPath(path));
     if (limited !== null) {
-      if (nameOf(path) === limitsName) this.#limited.add(limited);
-      else if (nameOf(path) === statsName) this.#recount(limited);
+      if (getNodeName(path) === limitsName) this.#limited.add(limited);
+      else if (getNodeName(path) === statsName) this.#recount(limited);
     }
     this.#addToQuota(path, node.dataLength, 1);
   }
 
   #trackQuotaDeleted(path: string, node: DataNode): void {
-    const limited = limitedPathOf(parentOf(path));
-    if (limited !== null && nameOf(path) === limitsName) this.#limited.delete(limited);
+    const limited = toLimitedPath(getParentPath(path));
+    if (limited !== null && getNodeName(path) === limitsName) this.#limited.delete(limited);
     this.#addToQuota(path, -node.dataLength, -1);
   }
 
   #addToQuota(path: string, bytes: number, count: number): void {
-    const limited = quotaPathOver(this.#limited, path);
+    const limited = findQuotaPath(this.#limited, path);
     if (limited === null) return;
-    const node = this.nodes.get(statsPath(limited));
+    const node = this.nodes.get(getStatsPath(limited));
     if (node === undefined) return;
     const track = parseQuota(node.data?.toString("utf8") ?? "");
     track.bytes += bytes;
@@ -348,7 +357,7 @@ export class DataTree {
 
   /** Counts the subtree again. This is rare: a quota was set, or a snapshot loaded. */
   #recount(limited: string): void {
-    const node = this.nodes.get(statsPath(limited));
+    const node = this.nodes.get(getStatsPath(limited));
     if (node === undefined) return;
     const track = parseQuota("");
     track.bytes = 0;
@@ -365,8 +374,8 @@ export class DataTree {
   }
 }
 
-function ownerOf(txn: TxnOf<"create">, sessionId: SessionId): bigint {
+function computeOwner(txn: TxnOf<"create">, sessionId: SessionId): bigint {
   if (txn.type === opCode.createContainer) return containerOwner;
-  if (txn.type === opCode.createTtl) return txn.ttlMs > 0 ? ttlOwner(txn.ttlMs) : 0n;
+  if (txn.type === opCode.createTtl) return txn.ttlMs > 0 ? encodeTtlOwner(txn.ttlMs) : 0n;
   return txn.ephemeral ? sessionId : 0n;
 }

@@ -16,7 +16,7 @@ export interface QuotaTrack {
 }
 
 /** Returns the longest path with a quota that contains `path` or equals it. Null: there is none. */
-export function quotaPathOver(limited: ReadonlySet<string>, path: string): string | null {
+export function findQuotaPath(limited: ReadonlySet<string>, path: string): string | null {
   if (limited.size === 0) return null;
   let candidate = path;
   while (candidate.length > 1) {
@@ -27,15 +27,15 @@ export function quotaPathOver(limited: ReadonlySet<string>, path: string): strin
 }
 
 /** Turns `/zookeeper/quota/a/b` into `/a/b`; null outside the quota tree. */
-export function limitedPathOf(quotaNodePath: string): string | null {
+export function toLimitedPath(quotaNodePath: string): string | null {
   return quotaNodePath.startsWith(`${quotaRoot}/`) ? quotaNodePath.slice(quotaRoot.length) : null;
 }
 
-export function statsPath(limitedPath: string): string {
+export function getStatsPath(limitedPath: string): string {
   return `${quotaRoot}${limitedPath}/${statsName}`;
 }
 
-export function limitsPath(limitedPath: string): string {
+export function getLimitsPath(limitedPath: string): string {
   return `${quotaRoot}${limitedPath}/${limitsName}`;
 }
 

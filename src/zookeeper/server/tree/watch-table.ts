@@ -4,7 +4,7 @@
  * WatchManager, DataTree.setWatches of ZooKeeper (several modes on one path are kept apart, as from 3.9).
  */
 import { type Acl, eventType, type SetWatchesBody, watcherType } from "../../../wire/zookeeper/index.ts";
-import { parentOf } from "./data-node.ts";
+import { getParentPath } from "./data-node.ts";
 import type { DataTree, TreeListener } from "./data-tree.ts";
 
 /** A connection that watches. */
@@ -95,35 +95,35 @@ export class WatchTable implements TreeListener {
 
   /** Returns whether the watcher has a watch of this `watcherType` on exactly this path. */
   has(path: string, watcher: Watcher, type: number): boolean {
-    return kindsOf(type).some((kind) => this.#tables[kind].has(path, watcher));
+    return getWatchKinds(type).some((kind) => this.#tables[kind].has(path, watcher));
   }
 
   /** Returns false when there was none. */
   remove(path: string, watcher: Watcher, type: number): boolean {
     let removed = false;
-    for (const kind of kindsOf(type)) if (this.#tables[kind].remove(path, watcher)) removed = true;
+    for (const kind of getWatchKinds(type)) if (this.#tables[kind].remove(path, watcher)) removed = true;
     return removed;
   }
 
-  created(path: string, acl: readonly Acl[], parentAcl: readonly Acl[], zxid: number): void {
-    this.#tellNode(eventType.nodeCreated, path, acl, zxid);
-    this.#tellParent(path, parentAcl, zxid);
+  onCreated(path: string, acl: readonly Acl[], parentAcl: readonly Acl[], zxid: number): void {
+    this.#notifyNode(eventType.nodeCreated, path, acl, zxid);
+    this.#notifyParent(path, parentAcl, zxid);
   }
 
-  deleted(path: string, acl: readonly Acl[], parentAcl: readonly Acl[], zxid: number): void {
-    const told = this.#tellNode(eventType.nodeDeleted, path, acl, zxid);
+  onDeleted(path: string, acl: readonly Acl[], parentAcl: readonly Acl[], zxid: number): void {
+    const notified = this.#notifyNode(eventType.nodeDeleted, path, acl, zxid);
     for (const watcher of this.#tables.child.take(path) ?? []) {
-      if (!told?.has(watcher)) watcher.deliver(eventType.nodeDeleted, path, acl, zxid);
+      if (!notified?.has(watcher)) watcher.deliver(eventType.nodeDeleted, path, acl, zxid);
     }
-    this.#tellParent(path, parentAcl, zxid);
+    this.#notifyParent(path, parentAcl, zxid);
   }
 
-  dataChanged(path: string, acl: readonly Acl[], zxid: number): void {
-    this.#tellNode(eventType.nodeDataChanged, path, acl, zxid);
+  onDataChanged(path: string, acl: readonly Acl[], zxid: number): void {
+    this.#notifyNode(eventType.nodeDataChanged, path, acl, zxid);
   }
 
   /** Notifies data watchers of the node, persistent ones, and recursive ones of the node and everything above it, each once. */
-  #tellNode(type: number, path: string, acl: readonly Acl[], zxid: number): Set<Watcher> | undefined {
+  #notifyNode(type: number, path: string, acl: readonly Acl[], zxid: number): Set<Watcher> | undefined {
     const { data, persistent, recursive } = this.#tables;
     const oneShot = data.take(path);
     const lasting = persistent.byPath.get(path);
@@ -143,13 +143,13 @@ export class WatchTable implements TreeListener {
     for (;;) {
       for (const watcher of this.#tables.recursive.byPath.get(above) ?? []) into.add(watcher);
       if (above === "/") return;
-      above = parentOf(above);
+      above = getParentPath(above);
     }
   }
 
-  #tellParent(path: string, parentAcl: readonly Acl[], zxid: number): void {
+  #notifyParent(path: string, parentAcl: readonly Acl[], zxid: number): void {
     const { child, persistent } = this.#tables;
-    const parent = parentOf(path);
+    const parent = getParentPath(path);
     const oneShot = child.take(parent);
     const lasting = persistent.byPath.get(parent);
     for (const watcher of oneShot ?? []) watcher.deliver(eventType.nodeChildrenChanged, parent, parentAcl, zxid);
@@ -166,18 +166,18 @@ export class WatchTable implements TreeListener {
     for (const path of body.data) {
       const node = tree.get(path);
       if (node === undefined) watcher.deliver(eventType.nodeDeleted, path, null);
-      else if (node.mzxid > body.relativeZxid) watcher.deliver(eventType.nodeDataChanged, path, tree.aclOf(node));
+      else if (node.mzxid > body.relativeZxid) watcher.deliver(eventType.nodeDataChanged, path, tree.getAcl(node));
       else this.addData(path, watcher);
     }
     for (const path of body.exist) {
       const node = tree.get(path);
       if (node === undefined) this.addData(path, watcher);
-      else watcher.deliver(eventType.nodeCreated, path, tree.aclOf(node));
+      else watcher.deliver(eventType.nodeCreated, path, tree.getAcl(node));
     }
     for (const path of body.child) {
       const node = tree.get(path);
       if (node === undefined) watcher.deliver(eventType.nodeDeleted, path, null);
-      else if (node.pzxid > body.relativeZxid) watcher.deliver(eventType.nodeChildrenChanged, path, tree.aclOf(node));
+      else if (node.pzxid > body.relativeZxid) watcher.deliver(eventType.nodeChildrenChanged, path, tree.getAcl(node));
       else this.addChild(path, watcher);
     }
     for (const path of body.persistent) this.addPersistent(path, watcher, false);
@@ -210,7 +210,7 @@ export class WatchTable implements TreeListener {
   }
 }
 
-function kindsOf(type: number): readonly Kind[] {
+function getWatchKinds(type: number): readonly Kind[] {
   if (type === watcherType.data) return ["data"];
   if (type === watcherType.children) return ["child"];
   if (type === watcherType.persistent) return ["persistent"];

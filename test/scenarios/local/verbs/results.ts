@@ -1,7 +1,7 @@
 /** `results` shows the merged results that the tasks have published. */
-import type { Stage } from "../stage.ts";
+import type { ScenarioHarness } from "../stage.ts";
 
-export async function results(stage: Stage): Promise<string> {
+export async function showResults(stage: ScenarioHarness): Promise<string> {
   const { counts } = (await stage.start()).report().results;
   const entries = Object.entries((counts ?? {}) as Readonly<Record<string, number>>);
   return entries

@@ -3,7 +3,7 @@ import { planTopology } from "../../../../src/executor/index.ts";
 import { type Conf, TopologyBuilder } from "../../../../src/index.ts";
 import type { Block } from "../../../kit/golden-text.ts";
 import { addComponent } from "../components.ts";
-import type { Stage } from "../stage.ts";
+import type { ScenarioHarness } from "../stage.ts";
 
 const keys: Readonly<Record<string, string>> = {
   workers: "topology.workers",
@@ -14,22 +14,22 @@ const keys: Readonly<Record<string, string>> = {
   queue: "topology.executor.receive.buffer.size",
 };
 
-export async function topology(stage: Stage, { words, input }: Block): Promise<string> {
-  await stage.begin(Object.fromEntries(words.map(setting)));
+export async function defineTopology(stage: ScenarioHarness, { args, input }: Block): Promise<string> {
+  await stage.begin(Object.fromEntries(args.map(parseSetting)));
   const builder = new TopologyBuilder();
   for (const line of input) addComponent(builder, stage, line);
   stage.topology = builder.createTopology();
   const plan = planTopology(stage.topology.description, stage.conf);
-  return [...plan.components.values()].map(({ id, tasks }) => `${id}: ${tasksInWords(tasks)}`).join("\n");
+  return [...plan.components.values()].map(({ id, tasks }) => `${id}: ${formatTasks(tasks)}`).join("\n");
 }
 
-function setting(word: string): [string, Conf[string]] {
-  const [name = "", value = ""] = word.split("=");
+function parseSetting(arg: string): [string, Conf[string]] {
+  const [name = "", value = ""] = arg.split("=");
   const key = Object.hasOwn(keys, name) ? keys[name] : undefined;
   if (key === undefined) throw new Error(`no setting: ${name}`);
   return [key, value === "off" ? true : Number(value)];
 }
 
-function tasksInWords(tasks: readonly number[]): string {
+function formatTasks(tasks: readonly number[]): string {
   return `${tasks.length === 1 ? "task" : "tasks"} ${tasks.join(", ")}`;
 }

@@ -22,19 +22,19 @@ for (const side of bothSides.slice(-2)) {
           await fs.writeFile(`${directory}/${path}`, new Uint8Array(1));
           await new Promise<void>((resolve) => timers.after(15, resolve));
         }
-        const found = async (pattern: string): Promise<string[]> =>
+        const find = async (pattern: string): Promise<string[]> =>
           (await findFiles(fs, `${directory}${pattern}`)).map(({ path }) => path.slice(directory.length + 1));
-        assert.deepEqual(await found(""), ["b.log", "a.log", "c.log.1", "(a+).log"]);
-        assert.deepEqual(await found("/"), ["b.log", "a.log", "c.log.1", "(a+).log"]);
-        assert.deepEqual(await found("/*.log*"), ["b.log", "a.log", "c.log.1", "(a+).log"]);
-        assert.deepEqual(await found("/?.log"), ["b.log", "a.log"]);
-        assert.deepEqual(await found("/*/x.log"), ["in/x.log"]);
-        assert.deepEqual(await found("/i*/*/x*"), ["in/deeper/x.log"]);
-        assert.deepEqual(await found("/.h*"), [".hidden"]);
-        assert.deepEqual(await found("/c.log.2.gz"), ["c.log.2.gz"]);
-        assert.deepEqual(await found("/(a+).log"), ["(a+).log"]);
-        assert.deepEqual(await found("/none/*"), []);
-        assert.deepEqual(await found("/a.log/*"), []);
+        assert.deepEqual(await find(""), ["b.log", "a.log", "c.log.1", "(a+).log"]);
+        assert.deepEqual(await find("/"), ["b.log", "a.log", "c.log.1", "(a+).log"]);
+        assert.deepEqual(await find("/*.log*"), ["b.log", "a.log", "c.log.1", "(a+).log"]);
+        assert.deepEqual(await find("/?.log"), ["b.log", "a.log"]);
+        assert.deepEqual(await find("/*/x.log"), ["in/x.log"]);
+        assert.deepEqual(await find("/i*/*/x*"), ["in/deeper/x.log"]);
+        assert.deepEqual(await find("/.h*"), [".hidden"]);
+        assert.deepEqual(await find("/c.log.2.gz"), ["c.log.2.gz"]);
+        assert.deepEqual(await find("/(a+).log"), ["(a+).log"]);
+        assert.deepEqual(await find("/none/*"), []);
+        assert.deepEqual(await find("/a.log/*"), []);
       }));
   });
 }

@@ -3,7 +3,7 @@ import { describe, it } from "node:test";
 import { FailedException, type TopologyContext, type Tuple } from "../../../../src/topology/index.ts";
 import { loadMsgpackCodec } from "../../../../src/wire/multilang/index.ts";
 import { basicBolt, bolt } from "../../../kit/scripted-components.ts";
-import { sentence, splitHandshake, WorkerSide, withConf } from "./worker-side.ts";
+import { createSentence, FakeWorker, splitHandshake, withConf } from "./worker-side.ts";
 
 const splitting = bolt({
   execute: (tuple, out) => {
@@ -12,7 +12,7 @@ const splitting = bolt({
   },
 });
 
-const emitted = (id: string, word: string) => ({
+const createEmit = (id: string, word: string) => ({
   command: "emit",
   need_task_ids: false,
   anchors: [id],
@@ -21,13 +21,13 @@ const emitted = (id: string, word: string) => ({
 
 describe("a bolt in a process of its own", () => {
   it("sends its anchored emits and its acks, those of one turn in one write", async () => {
-    const side = await WorkerSide.start(splitting);
-    side.tell(sentence("-12", "say hello"), sentence("34", "über"));
-    assert.deepEqual(await side.words(5), [
-      emitted("-12", "say"),
-      emitted("-12", "hello"),
+    const side = await FakeWorker.start(splitting);
+    side.send(createSentence("-12", "say hello"), createSentence("34", "über"));
+    assert.deepEqual(await side.waitForMessages(5), [
+      createEmit("-12", "say"),
+      createEmit("-12", "hello"),
       { command: "ack", id: "-12" },
-      emitted("34", "über"),
+      createEmit("34", "über"),
       { command: "ack", id: "34" },
     ]);
     assert.equal(side.writes, 1);
@@ -35,7 +35,7 @@ describe("a bolt in a process of its own", () => {
   });
 
   it("reports its metrics and published values, as in a storm-lab worker", async () => {
-    const side = await WorkerSide.start(
+    const side = await FakeWorker.start(
       bolt({
         prepare: (_conf, context) => context.publish("words", 3),
         execute: (tuple, out) => {
@@ -44,8 +44,8 @@ describe("a bolt in a process of its own", () => {
         },
       }),
     );
-    side.tell(sentence("1", "a"), sentence("2", "b"));
-    await side.words(4);
+    side.send(createSentence("1", "a"), createSentence("2", "b"));
+    await side.waitForMessages(4);
     const [task] = side.component?.metrics() ?? [];
     assert.deepEqual(
       [task?.executed, task?.acked, task?.emitted, task?.emittedByStream],
@@ -55,15 +55,15 @@ describe("a bolt in a process of its own", () => {
   });
 
   it("uses MessagePack when its worker does", async () => {
-    const side = await WorkerSide.start(splitting, splitHandshake, await loadMsgpackCodec());
-    side.tell(sentence("1", "say"));
-    const [emit, ack] = await side.words(2);
+    const side = await FakeWorker.start(splitting, splitHandshake, await loadMsgpackCodec());
+    side.send(createSentence("1", "say"));
+    const [emit, ack] = await side.waitForMessages(2);
     assert.deepEqual([emit?.tuple, ack], [["say"], { command: "ack", id: "1" }]);
   });
 
   it("answers heartbeats, also while it is busy, and gets ticks as tuples", async () => {
     const { promise, resolve } = Promise.withResolvers<void>();
-    const side = await WorkerSide.start(
+    const side = await FakeWorker.start(
       bolt({
         execute: async (tuple, out) => {
           if (tuple.getSourceStreamId() === "__tick") out.emit([tuple.getNumberByField("rate_secs")]);
@@ -73,10 +73,10 @@ describe("a bolt in a process of its own", () => {
       }),
     );
     const system = { comp: "__system", stream: "__tick", task: -1, tuple: [7], id: "2" };
-    side.tell(sentence("1", "a"), system, { comp: null, stream: "__heartbeat", task: -1, tuple: [], id: "" });
-    assert.deepEqual(await side.words(1), [{ command: "sync" }]);
+    side.send(createSentence("1", "a"), system, { comp: null, stream: "__heartbeat", task: -1, tuple: [], id: "" });
+    assert.deepEqual(await side.waitForMessages(1), [{ command: "sync" }]);
     resolve();
-    assert.deepEqual((await side.words(4)).slice(1), [
+    assert.deepEqual((await side.waitForMessages(4)).slice(1), [
       { command: "ack", id: "1" },
       { command: "emit", need_task_ids: false, anchors: [], tuple: [7] },
       { command: "ack", id: "2" },
@@ -84,7 +84,7 @@ describe("a bolt in a process of its own", () => {
   });
 
   it("fails the input of a basic bolt for a FailedException, and acks it otherwise", async () => {
-    const side = await WorkerSide.start(
+    const side = await FakeWorker.start(
       basicBolt({
         execute: (tuple, out) => {
           if (tuple.getString(0) === "bad") throw new FailedException("no");
@@ -92,10 +92,10 @@ describe("a bolt in a process of its own", () => {
         },
       }),
     );
-    side.tell(sentence("1", "bad"), sentence("2", "good"));
-    assert.deepEqual(await side.words(3), [
+    side.send(createSentence("1", "bad"), createSentence("2", "good"));
+    assert.deepEqual(await side.waitForMessages(3), [
       { command: "fail", id: "1" },
-      emitted("2", "good"),
+      createEmit("2", "good"),
       { command: "ack", id: "2" },
     ]);
   });
@@ -103,18 +103,18 @@ describe("a bolt in a process of its own", () => {
   it("takes as many tuples at a time as the conf allows", async () => {
     const waiting: Array<() => void> = [];
     const script = { execute: () => new Promise<void>((resolve) => waiting.push(resolve)) };
-    const side = await WorkerSide.start(bolt(script), withConf({ "storm-lab.task.execute.max.in.flight": 3 }));
-    side.tell(...Array.from({ length: 900 }, (_, index) => sentence(`${index}`, "a")));
-    await side.until(() => waiting.length === 3, "three executions");
+    const side = await FakeWorker.start(bolt(script), withConf({ "storm-lab.task.execute.max.in.flight": 3 }));
+    side.send(...Array.from({ length: 900 }, (_, index) => createSentence(`${index}`, "a")));
+    await side.waitUntil(() => waiting.length === 3, "three executions");
     for (let done = 0; done < 900; done++) {
-      await side.until(() => waiting.length > done, "the next execution");
+      await side.waitUntil(() => waiting.length > done, "the next execution");
       assert.ok(waiting.length <= done + 3);
       waiting[done]?.();
     }
   });
 
   it("sends direct emits to subscribed tasks, and exits with an error for any other task", async () => {
-    const side = await WorkerSide.start(
+    const side = await FakeWorker.start(
       bolt({
         execute: (tuple, out, context) => {
           const [task = 0] = context.getComponentTasks("longest");
@@ -123,8 +123,8 @@ describe("a bolt in a process of its own", () => {
         },
       }),
     );
-    side.tell(sentence("1", "a"));
-    const [emit, error] = await side.words(2);
+    side.send(createSentence("1", "a"));
+    const [emit, error] = await side.waitForMessages(2);
     assert.deepEqual(emit, {
       ...{ command: "emit", need_task_ids: false, stream: "longest" },
       ...{ task: 2 ** 32 + 4, anchors: ["1"], tuple: ["a"] },
@@ -134,7 +134,7 @@ describe("a bolt in a process of its own", () => {
   });
 
   it("continues after reportError, and sends the error and exits when the component throws", async () => {
-    const side = await WorkerSide.start(
+    const side = await FakeWorker.start(
       bolt({
         execute: (tuple, out) => {
           out.reportError(new Error("odd"));
@@ -143,14 +143,14 @@ describe("a bolt in a process of its own", () => {
         },
       }),
     );
-    side.tell(sentence("1", "a"), sentence("2", "b"));
-    assert.deepEqual(await side.words(3), [
+    side.send(createSentence("1", "a"), createSentence("2", "b"));
+    assert.deepEqual(await side.waitForMessages(3), [
       { command: "error", msg: 'component "split" (task 8) reported Error: odd' },
       { command: "ack", id: "1" },
       { command: "error", msg: 'component "split" (task 8) threw TypeError: broken' },
     ]);
     assert.equal(await side.exitCode(), 11);
-    assert.equal(side.said.length, 3);
+    assert.equal(side.received.length, 3);
   });
 
   it("cleans up when the worker has ended", async () => {
@@ -158,16 +158,16 @@ describe("a bolt in a process of its own", () => {
     const cleanup = () => {
       isClean = true;
     };
-    const side = await WorkerSide.start(bolt({ execute: () => {}, cleanup }));
+    const side = await FakeWorker.start(bolt({ execute: () => {}, cleanup }));
     assert.equal(await side.end(), 0);
     assert.ok(isClean);
   });
 
   it("answers heartbeats and exits even when prepare never finishes", async () => {
     const never = new Promise<void>(() => {});
-    const side = await WorkerSide.start(bolt({ prepare: () => never, execute: () => {}, cleanup: () => never }));
-    side.tell({ comp: null, stream: "__heartbeat", task: -1, tuple: [], id: "" });
-    assert.deepEqual(await side.words(1), [{ command: "sync" }]);
+    const side = await FakeWorker.start(bolt({ prepare: () => never, execute: () => {}, cleanup: () => never }));
+    side.send({ comp: null, stream: "__heartbeat", task: -1, tuple: [], id: "" });
+    assert.deepEqual(await side.waitForMessages(1), [{ command: "sync" }]);
     assert.equal(await side.end(), 0);
   });
 });
@@ -175,33 +175,33 @@ describe("a bolt in a process of its own", () => {
 describe("the context of a component in a process of its own", () => {
   it("throws a specific error for data that multilang lacks, such as target tasks or the worker's port", async () => {
     const asked: string[] = [];
-    const ask = (question: () => unknown): void => {
+    const probe = (question: () => unknown): void => {
       try {
         asked.push(String(question()));
       } catch (error) {
         asked.push((error as Error).message);
       }
     };
-    const side = await WorkerSide.start(
+    const side = await FakeWorker.start(
       bolt({
         execute: (tuple: Tuple, out, context) => {
           const tasks = out.emit(tuple, ["a"]);
-          ask(() => tasks.length);
-          ask(() => [...tasks]);
-          ask(() => context.thisWorkerTasks);
-          ask(() => context.thisWorkerPort);
-          ask(() => context.getComponentStreams("count"));
-          ask(() => context.getSources("count"));
-          ask(() => tuple.getMessageId());
-          ask(() => context.getComponentTasks("nobody"));
+          probe(() => tasks.length);
+          probe(() => [...tasks]);
+          probe(() => context.thisWorkerTasks);
+          probe(() => context.thisWorkerPort);
+          probe(() => context.getComponentStreams("count"));
+          probe(() => context.getSources("count"));
+          probe(() => tuple.getMessageId());
+          probe(() => context.getComponentTasks("nobody"));
           out.resetTimeout(tuple);
           out.resetTimeout(tuple);
           out.ack(tuple);
         },
       }),
     );
-    side.tell(sentence("1", "a"));
-    const [, warning, ack] = await side.words(3);
+    side.send(createSentence("1", "a"));
+    const [, warning, ack] = await side.waitForMessages(3);
     assert.deepEqual(asked, [
       'component "split" asked to which tasks its tuple went',
       'component "split" asked to which tasks its tuple went',
@@ -218,9 +218,9 @@ describe("the context of a component in a process of its own", () => {
   });
 
   it("provides the ids, tasks, streams and groupings from Apache Storm's handshake", async () => {
-    let told: unknown;
+    let received: unknown;
     const prepare = (_out: unknown, context: TopologyContext) => {
-      told = {
+      received = {
         ids: [context.topologyId, context.topologyName, context.thisComponentId, context.thisTaskId],
         components: context.getComponentIds(),
         index: context.thisTaskIndex,
@@ -231,9 +231,9 @@ describe("the context of a component in a process of its own", () => {
         targets: context.getTargets("split").get("default")?.get("count"),
       };
     };
-    const side = await WorkerSide.start(bolt({ prepare, execute: () => {} }), splitHandshake);
-    await side.until(() => told !== undefined, "prepare");
-    assert.deepEqual(told, {
+    const side = await FakeWorker.start(bolt({ prepare, execute: () => {} }), splitHandshake);
+    await side.waitUntil(() => received !== undefined, "prepare");
+    assert.deepEqual(received, {
       ids: ["wc-1-1797838941", "wc", "split", 8],
       components: ["count", "longest", "sentences", "split"],
       index: 0,
@@ -249,13 +249,13 @@ describe("the context of a component in a process of its own", () => {
   });
 
   it("passes a tuple's target tasks to hooks once the worker has returned them", async () => {
-    const told: unknown[] = [];
-    const side = await WorkerSide.start(
+    const received: unknown[] = [];
+    const side = await FakeWorker.start(
       bolt({
         prepare: (_out, context) =>
           context.addTaskHook({
-            emit: ({ values, outTasks }) => told.push([values, outTasks]),
-            boltAck: ({ tuple, ackingTaskId }) => told.push([tuple.getString(0), ackingTaskId]),
+            emit: ({ values, outTasks }) => received.push([values, outTasks]),
+            boltAck: ({ tuple, ackingTaskId }) => received.push([tuple.getString(0), ackingTaskId]),
           }),
         execute: (tuple, out) => {
           out.emit(tuple, ["a"]);
@@ -264,11 +264,11 @@ describe("the context of a component in a process of its own", () => {
         },
       }),
     );
-    side.tell(sentence("1", "ab"));
-    assert.equal((await side.words(3))[0]?.need_task_ids, true);
-    side.tell([2], [3]);
-    await side.until(() => told.length === 3, "the hooks");
-    assert.deepEqual(told, [
+    side.send(createSentence("1", "ab"));
+    assert.equal((await side.waitForMessages(3))[0]?.need_task_ids, true);
+    side.send([2], [3]);
+    await side.waitUntil(() => received.length === 3, "the hooks");
+    assert.deepEqual(received, [
       ["ab", 8],
       [["a"], [2]],
       [["b"], [3]],

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { assertEvery } from "../../../kit/index.ts";
 import { spout } from "../../../kit/scripted-components.ts";
-import { splitHandshake, WorkerSide } from "./worker-side.ts";
+import { FakeWorker, splitHandshake } from "./worker-side.ts";
 
 const handshake = {
   ...splitHandshake,
@@ -16,7 +16,7 @@ describe("a spout in a process of its own", () => {
     const log: unknown[] = [];
     const ids = [{ an: "object" }, 7, null];
     let count = 0;
-    const side = await WorkerSide.start(
+    const side = await FakeWorker.start(
       spout({
         activate: () => log.push("activate"),
         deactivate: () => log.push("deactivate"),
@@ -31,9 +31,9 @@ describe("a spout in a process of its own", () => {
       }),
       handshake,
     );
-    side.tell({ command: "activate", id: "" }, next, next, next, next);
+    side.send({ command: "activate", id: "" }, next, next, next, next);
     const emit = { command: "emit", need_task_ids: false };
-    assert.deepEqual(await side.words(9), [
+    assert.deepEqual(await side.waitForMessages(9), [
       sync,
       { ...emit, id: 1, tuple: ["1"] },
       sync,
@@ -44,27 +44,27 @@ describe("a spout in a process of its own", () => {
       { ...emit, anchors: [], tuple: ["untracked"] },
       sync,
     ]);
-    side.tell({ command: "fail", id: 1 }, { command: "ack", id: 3 }, { command: "ack", id: 2 });
-    side.tell({ command: "ack", id: 2 }, { command: "deactivate", id: "" });
-    await side.words(14);
+    side.send({ command: "fail", id: 1 }, { command: "ack", id: 3 }, { command: "ack", id: 2 });
+    side.send({ command: "ack", id: 2 }, { command: "deactivate", id: "" });
+    await side.waitForMessages(14);
     assert.deepEqual(log, ["activate", ["fail", ids[0]], ["ack", null], ["ack", 7], "deactivate"]);
     assert.equal(log[1]?.[1 as never], ids[0], "the very object");
     assert.equal(await side.end(), 0);
   });
 
   it("answers thousands of pipelined commands", async () => {
-    const side = await WorkerSide.start(spout({ nextTuple: async () => {} }), handshake);
+    const side = await FakeWorker.start(spout({ nextTuple: async () => {} }), handshake);
     const commands = Array.from({ length: 5000 }, () => next);
-    side.tell(...commands);
-    await side.words(5000);
-    assertEvery(side.said, (message) => message.command === "sync");
+    side.send(...commands);
+    await side.waitForMessages(5000);
+    assertEvery(side.received, (message) => message.command === "sync");
   });
 
   it("sends the error and exits when nextTuple rejects", async () => {
     const nextTuple = () => Promise.reject(new Error("no more"));
-    const side = await WorkerSide.start(spout({ nextTuple }), handshake);
-    side.tell(next, next);
-    assert.deepEqual(await side.words(1), [
+    const side = await FakeWorker.start(spout({ nextTuple }), handshake);
+    side.send(next, next);
+    assert.deepEqual(await side.waitForMessages(1), [
       { command: "error", msg: 'component "split" (task 8) threw Error: no more' },
     ]);
     assert.equal(await side.exitCode(), 11);

@@ -2,7 +2,7 @@
  * Does what a worker of Storm does with a component's process: it starts it in a simulated world, talks with it, and reads its messages.
  */
 import { type Child, type Runtime, SimulatedWorld } from "../../../../src/base/index.ts";
-import { ComponentProcess, type ErrorWords, Parent } from "../../../../src/multilang/child/index.ts";
+import { ComponentProcess, type ErrorFormatter, Parent } from "../../../../src/multilang/child/index.ts";
 import type { AnyComponent } from "../../../../src/topology/index.ts";
 import { type ChildMessage, type Codec, type Handshake, jsonCodec } from "../../../../src/wire/multilang/index.ts";
 import { componentError, reportedError } from "../../../../src/worker/index.ts";
@@ -31,15 +31,19 @@ export function withConf(conf: Readonly<Record<string, unknown>>): Handshake {
 }
 
 /** Makes a tuple for `split`. */
-export function sentence(id: string, ...tuple: readonly unknown[]) {
+export function createSentence(id: string, ...tuple: readonly unknown[]) {
   return { id, comp: "sentences", stream: "default", task: 6, tuple };
 }
 
-const words: ErrorWords = { failed: componentError, reported: reportedError, textOf: ({ message }) => message };
+const errorMessages: ErrorFormatter = {
+  toFatalError: componentError,
+  toReportedError: reportedError,
+  format: ({ message }) => message,
+};
 
-export class WorkerSide {
+export class FakeWorker {
   /** The messages without the first one, which is the pid. */
-  readonly said: ChildMessage[] = [];
+  readonly received: ChildMessage[] = [];
   /** The number of pieces in which the messages came. */
   writes = 0;
   hasEnded = false;
@@ -52,41 +56,41 @@ export class WorkerSide {
   private constructor(world: SimulatedWorld, codec: Codec) {
     this.#world = world;
     this.#codec = codec;
-    this.#writer = codec.writer();
+    this.#writer = codec.createWriter();
   }
 
   static async start(
     make: () => AnyComponent,
     handshake: Handshake = splitHandshake,
     codec: Codec = jsonCodec,
-  ): Promise<WorkerSide> {
+  ): Promise<FakeWorker> {
     const world = new SimulatedWorld({ seed: 1 });
     const runtime = world.start({ host: "a" }).runtime;
-    const side = new WorkerSide(world, codec);
+    const side = new FakeWorker(world, codec);
     world.registerProgram("storm-lab", (own) =>
-      componentProgram(own, make, (component) => {
+      runComponent(own, make, (component) => {
         side.component = component;
       }),
     );
-    const child = await world.finish(side.#meet(runtime, handshake), { what: "the child" });
+    const child = await world.finish(side.#spawnChild(runtime, handshake), { what: "the child" });
     side.#child = child;
     return side;
   }
 
   /** Sends all messages in one piece. */
-  tell(...messages: readonly unknown[]): void {
+  send(...messages: readonly unknown[]): void {
     for (const message of messages) this.#writer.write(message);
     this.#child?.pipe?.write(this.#writer.take());
   }
 
-  async until(condition: () => boolean, what: string): Promise<void> {
-    await this.#world.until(condition, { what: `${what}; it said ${JSON.stringify(this.said)}` });
+  async waitUntil(condition: () => boolean, what: string): Promise<void> {
+    await this.#world.until(condition, { what: `${what}; it said ${JSON.stringify(this.received)}` });
   }
 
   /** Returns the child's messages when there are this many. */
-  async words(count: number): Promise<readonly ChildMessage[]> {
-    await this.until(() => this.said.length >= count, `${count} messages`);
-    return this.said;
+  async waitForMessages(count: number): Promise<readonly ChildMessage[]> {
+    await this.waitUntil(() => this.received.length >= count, `${count} messages`);
+    return this.received;
   }
 
   /** Closes the standard input, and returns the exit code. */
@@ -100,10 +104,10 @@ export class WorkerSide {
     return code;
   }
 
-  async #meet(runtime: Runtime, handshake: Handshake): Promise<Child> {
+  async #spawnChild(runtime: Runtime, handshake: Handshake): Promise<Child> {
     await runtime.fs.makeDirectory(handshake.pidDir);
     const child = await runtime.processes.spawn({ program: "storm-lab", args: [], output: "talk" });
-    const reader = this.#codec.reader();
+    const reader = this.#codec.createReader();
     const met = Promise.withResolvers<void>();
     child.pipe?.handle({
       data: (bytes) => {
@@ -111,7 +115,7 @@ export class WorkerSide {
         reader.push(bytes);
         for (let message = reader.next(); message !== undefined; message = reader.next()) {
           if ("pid" in (message as object)) met.resolve();
-          else this.said.push(message as ChildMessage);
+          else this.received.push(message as ChildMessage);
         }
       },
       close: () => {
@@ -126,17 +130,24 @@ export class WorkerSide {
   }
 }
 
-export async function componentProgram(
+export async function runComponent(
   runtime: Runtime,
   make: () => AnyComponent,
   onStart: (component: ComponentProcess) => void = () => {},
 ): Promise<number> {
   const parent = new Parent(runtime);
-  const handshake = await parent.handshake();
+  const handshake = await parent.readHandshake();
   if (handshake === null) return 98;
-  await parent.greet(handshake);
-  const places = { codeDirectory: "/code", resourcesDirectory: "/code/resources" };
-  const component = new ComponentProcess({ runtime, parent, handshake, component: make(), places, words });
+  await parent.sendPid(handshake);
+  const directories = { codeDirectory: "/code", resourcesDirectory: "/code/resources" };
+  const component = new ComponentProcess({
+    runtime,
+    parent,
+    handshake,
+    component: make(),
+    directories,
+    errors: errorMessages,
+  });
   onStart(component);
   const error = await component.run(parent.ended);
   return error === null ? 0 : 11;

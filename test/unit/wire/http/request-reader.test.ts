@@ -10,18 +10,18 @@ const bodyBytesMax = 1000;
 function readAll(text: string, cuts: readonly number[] = []): string[] {
   const bytes = Buffer.from(text, "latin1");
   const reader = new HttpRequestReader(bodyBytesMax);
-  const told: string[] = [];
+  const events: string[] = [];
   const at = [0, ...[...cuts].map((cut) => cut % (bytes.length + 1)).sort((a, b) => a - b), bytes.length];
   for (let index = 1; index < at.length; index++) {
     reader.push(bytes.subarray(at[index - 1], at[index]));
     for (let read = reader.read(); read !== null; read = reader.read()) {
       if (read === "continue") continue;
-      if ("status" in read) return [...told, `${read.status} ${read.message}`];
+      if ("status" in read) return [...events, `${read.status} ${read.message}`];
       const { method, target, body, keepsAlive } = read;
-      told.push(`${method} ${target} [${Buffer.from(body).toString("latin1")}] ${keepsAlive}`);
+      events.push(`${method} ${target} [${Buffer.from(body).toString("latin1")}] ${keepsAlive}`);
     }
   }
-  return told;
+  return events;
 }
 
 function post(headers: string, body: string): string {
@@ -38,23 +38,23 @@ describe("an HTTP request", () => {
       post("Expect: 100-continue\r\nContent-Length: 2", "ok"),
       "GET /last HTTP/1.1\r\nConnection: Close\r\n\r\n",
     ].join("");
-    const whole = [
+    const complete = [
       "GET /drpc/f/a%20b [] true",
       "POST /drpc/f [hello] true",
       "POST /drpc/f [abc0123456789] true",
       "POST /drpc/f [ok] true",
       "GET /last [] false",
     ];
-    assert.deepEqual(readAll(stream), whole);
+    assert.deepEqual(readAll(stream), complete);
     fc.assert(
-      fc.property(fc.array(fc.nat(), { maxLength: 40 }), (cuts) => assert.deepEqual(readAll(stream, cuts), whole)),
+      fc.property(fc.array(fc.nat(), { maxLength: 40 }), (cuts) => assert.deepEqual(readAll(stream, cuts), complete)),
     );
     assert.deepEqual(
       readAll(
         stream,
         [...stream].map((_, index) => index),
       ),
-      whole,
+      complete,
     );
   });
 

@@ -8,28 +8,28 @@ import { EventParser, HttpResponseReader } from "../../../../src/wire/http/index
 
 /** Returns `status [body] end`, or a text with `fault: …`. The bytes come in pieces with these cuts. */
 function readAll(text: string, cuts: readonly number[] = []): string {
-  let told = "";
+  let received = "";
   let body = "";
   const reader = new HttpResponseReader({
-    head: ({ status, headers }) => {
-      told += `${status} ${headers.get("x") ?? "-"} `;
+    onHead: ({ status, headers }) => {
+      received += `${status} ${headers.get("x") ?? "-"} `;
     },
-    body: (piece) => {
+    onBody: (piece) => {
       body += Buffer.from(piece).toString("latin1");
     },
     end: () => {
-      told += `[${body}] end`;
+      received += `[${body}] end`;
     },
-    fault: (message) => {
-      told += `[${body}] fault: ${message}`;
+    onError: (message) => {
+      received += `[${body}] fault: ${message}`;
     },
   });
-  for (const piece of pieces(Buffer.from(text, "latin1"), cuts)) reader.push(piece);
-  reader.closed();
-  return told;
+  for (const piece of splitAt(Buffer.from(text, "latin1"), cuts)) reader.push(piece);
+  reader.onClose();
+  return received;
 }
 
-function pieces(bytes: Buffer, cuts: readonly number[]): Buffer[] {
+function splitAt(bytes: Buffer, cuts: readonly number[]): Buffer[] {
   const at = [0, ...[...cuts].map((cut) => cut % (bytes.length + 1)).sort((a, b) => a - b), bytes.length];
   return at.slice(1).map((end, index) => bytes.subarray(at[index], end));
 }
@@ -92,13 +92,13 @@ describe("server-sent events", () => {
   it("are parsed the same however they are chunked", () => {
     fc.assert(
       fc.property(fc.array(fc.nat(), { maxLength: 30 }), (cuts) => {
-        const told: string[] = [];
+        const events: string[] = [];
         const parser = new EventParser({
-          event: ({ id, event, data }) => void told.push(`${id} ${event} ${data}`),
-          retry: (delayMs) => void told.push(`retry ${delayMs}`),
+          onEvent: ({ id, event, data }) => void events.push(`${id} ${event} ${data}`),
+          retry: (delayMs) => void events.push(`retry ${delayMs}`),
         });
-        for (const piece of pieces(Buffer.from(stream), cuts)) parser.push(piece);
-        assert.deepEqual(told, expected);
+        for (const piece of splitAt(Buffer.from(stream), cuts)) parser.push(piece);
+        assert.deepEqual(events, expected);
         assert.equal(parser.heldLength, "data: has no end".length);
       }),
     );

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { NoMessage } from "../../../../src/wire/multilang/index.ts";
+import { MalformedMessageError } from "../../../../src/wire/multilang/index.ts";
 import { msgpackCodec } from "../../../../src/wire/multilang/msgpack.ts";
 
 const messages = [
@@ -12,11 +12,11 @@ const messages = [
 
 describe("multilang MessagePack", () => {
   it("round-trips messages however the bytes are chunked", () => {
-    const writer = msgpackCodec.writer();
+    const writer = msgpackCodec.createWriter();
     for (const message of messages) writer.write(message);
     const bytes = writer.take();
     for (let piece = 1; piece < bytes.length; piece++) {
-      const reader = msgpackCodec.reader();
+      const reader = msgpackCodec.createReader();
       const read: unknown[] = [];
       for (let at = 0; at < bytes.length; at += piece) {
         reader.push(bytes.subarray(at, at + piece));
@@ -27,7 +27,7 @@ describe("multilang MessagePack", () => {
   });
 
   it("writes plain maps with string keys, without msgpackr's extensions, for Python's msgpack", () => {
-    const writer = msgpackCodec.writer();
+    const writer = msgpackCodec.createWriter();
     writer.write({ "1": "a" });
     // A fixmap or map 16 with one pair, then fixstr "1" and fixstr "a": https://github.com/msgpack/msgpack/blob/master/spec.md
     const bytes = [...writer.take()];
@@ -36,13 +36,13 @@ describe("multilang MessagePack", () => {
   });
 
   it("throws on bytes that are not a message", () => {
-    const reader = msgpackCodec.reader();
+    const reader = msgpackCodec.createReader();
     assert.throws(
       () => {
         reader.push(Buffer.from("hello"));
         reader.next();
       },
-      (thrown) => thrown instanceof NoMessage,
+      (thrown) => thrown instanceof MalformedMessageError,
     );
   });
 });

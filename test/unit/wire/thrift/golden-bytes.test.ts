@@ -5,8 +5,8 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { describe, it } from "node:test";
-import * as door from "../../../../src/wire/thrift/index.ts";
-import { plain } from "./plain.ts";
+import * as thriftModule from "../../../../src/wire/thrift/index.ts";
+import { toPlain } from "./plain.ts";
 
 interface GoldenStruct {
   readonly name: string;
@@ -31,33 +31,33 @@ interface GoldenMessage {
   readonly replies: readonly GoldenReply[];
 }
 
-const { messageType, readMessageHead, ThriftReader, ThriftWriter } = door;
+const { messageType, readMessageHead, ThriftReader, ThriftWriter } = thriftModule;
 /** Only a Grouping contains a NullStruct, and its bytes show both. */
-const structs = fixture<GoldenStruct>("structs").filter(({ name }) => name !== "NullStruct");
-const messages = fixture<GoldenMessage>("messages");
-const structTypes = door as unknown as Readonly<Record<string, door.StructType<unknown>>>;
-const services: Readonly<Record<string, door.Service>> = {
-  Nimbus: door.Nimbus,
-  Supervisor: door.Supervisor,
-  DistributedRPC: door.DistributedRPC,
-  DistributedRPCInvocations: door.DistributedRPCInvocations,
+const structs = readFixture<GoldenStruct>("structs").filter(({ name }) => name !== "NullStruct");
+const messages = readFixture<GoldenMessage>("messages");
+const structTypes = thriftModule as unknown as Readonly<Record<string, thriftModule.StructType<unknown>>>;
+const services: Readonly<Record<string, thriftModule.Service>> = {
+  Nimbus: thriftModule.Nimbus,
+  Supervisor: thriftModule.Supervisor,
+  DistributedRPC: thriftModule.DistributedRPC,
+  DistributedRPCInvocations: thriftModule.DistributedRPCInvocations,
 };
 
-function fixture<T>(name: string): readonly T[] {
+function readFixture<T>(name: string): readonly T[] {
   return JSON.parse(readFileSync(new URL(`fixtures/${name}.json`, import.meta.url), "utf8")) as T[];
 }
 
-function bytesOf(base64: string): Buffer {
+function fromBase64(base64: string): Buffer {
   return Buffer.from(base64, "base64");
 }
 
 /** Returns a reader for the message in a frame. */
-function readerOf(frame: Buffer): InstanceType<typeof ThriftReader> {
+function createReader(frame: Buffer): InstanceType<typeof ThriftReader> {
   assert.equal(frame.readInt32BE(0), frame.length - 4);
   return new ThriftReader(frame.subarray(4));
 }
 
-function framed(write: (writer: InstanceType<typeof ThriftWriter>) => void): Buffer {
+function toFramed(write: (writer: InstanceType<typeof ThriftWriter>) => void): Buffer {
   const writer = new ThriftWriter();
   writer.i32(0);
   write(writer);
@@ -80,11 +80,11 @@ describe("a struct of Apache Storm", () => {
     it(`${name} decodes to the expected value, and encodes to the same bytes`, () => {
       const type = structTypes[name]!;
       for (const golden of structs.filter((each) => each.name === name)) {
-        const value = type.decode(bytesOf(golden.bytes));
-        assert.deepEqual(plain(value), golden.value);
+        const value = type.decode(fromBase64(golden.bytes));
+        assert.deepEqual(toPlain(value), golden.value);
         assert.equal(Buffer.from(type.encode(value)).toString("base64"), golden.bytes);
-        const packed = door.gzipThrift(type);
-        assert.deepEqual(packed.decode(bytesOf(golden.gzip)), value);
+        const packed = thriftModule.gzipThrift(type);
+        assert.deepEqual(packed.decode(fromBase64(golden.gzip)), value);
         assert.deepEqual(packed.decode(packed.encode(value)), value);
       }
     });
@@ -108,15 +108,15 @@ describe("a message of Apache Storm", () => {
     const method = services[service]!.methods[methodName]!;
 
     it(`${service}.${methodName} has the same request bytes in storm-lab`, () => {
-      const call = bytesOf(golden.call);
-      const reader = readerOf(call);
+      const call = fromBase64(golden.call);
+      const reader = createReader(call);
       const { sequenceId, ...head } = readMessageHead(reader);
       assert.deepEqual(head, { type: messageType.call, name: methodName });
       const args = method.args.read(reader);
       assert.equal(reader.remaining, 0);
-      assert.deepEqual(plain(args), golden.args);
+      assert.deepEqual(toPlain(args), golden.args);
       assert.deepEqual(
-        framed((writer) => method.writeCall(writer, sequenceId, args)),
+        toFramed((writer) => method.writeCall(writer, sequenceId, args)),
         call,
       );
     });
@@ -127,18 +127,18 @@ describe("a message of Apache Storm", () => {
   }
 });
 
-function checkReply(method: door.Method<unknown, unknown>, golden: GoldenReply): void {
-  const frame = bytesOf(golden.bytes);
-  const reader = readerOf(frame);
+function checkReply(method: thriftModule.Method<unknown, unknown>, golden: GoldenReply): void {
+  const frame = fromBase64(golden.bytes);
+  const reader = createReader(frame);
   const { type, name, sequenceId } = readMessageHead(reader);
   assert.equal(name, method.name);
   if (golden.field < 0) {
     assert.equal(type, messageType.exception);
-    const error = door.readApplicationException(reader);
+    const error = thriftModule.readApplicationException(reader);
     assert.equal(error.kind, "INTERNAL_ERROR");
-    const again = framed((writer) => {
-      door.writeMessageHead(writer, messageType.exception, name, sequenceId);
-      door.writeApplicationException(writer, "INTERNAL_ERROR", `Internal error processing ${name}`);
+    const again = toFramed((writer) => {
+      thriftModule.writeMessageHead(writer, messageType.exception, name, sequenceId);
+      thriftModule.writeApplicationException(writer, "INTERNAL_ERROR", `Internal error processing ${name}`);
     });
     assert.deepEqual(again, frame);
     return;
@@ -148,20 +148,21 @@ function checkReply(method: door.Method<unknown, unknown>, golden: GoldenReply):
   try {
     result = method.readReply(reader);
   } catch (error) {
-    if (golden.field === 0) assert.ok(golden.value === undefined && door.isApplicationError(error, "MISSING_RESULT"));
+    if (golden.field === 0)
+      assert.ok(golden.value === undefined && thriftModule.isApplicationError(error, "MISSING_RESULT"));
     else checkException(method, golden, error, frame, sequenceId);
     if (golden.field > 0) return;
   }
   assert.equal(reader.remaining, 0);
-  if (result !== null) assert.deepEqual(plain(result), golden.value);
+  if (result !== null) assert.deepEqual(toPlain(result), golden.value);
   assert.deepEqual(
-    framed((writer) => method.writeReply(writer, sequenceId, result)),
+    toFramed((writer) => method.writeReply(writer, sequenceId, result)),
     frame,
   );
 }
 
 function checkException(
-  method: door.Method<unknown, unknown>,
+  method: thriftModule.Method<unknown, unknown>,
   golden: GoldenReply,
   error: unknown,
   frame: Buffer,
@@ -170,7 +171,7 @@ function checkException(
   const exception = method.exceptions[golden.field - 1];
   assert.equal(exception?.name, golden.exception);
   assert.ok(exception?.is(error), String(error));
-  assert.deepEqual(plain(error.value), golden.value);
-  const again = framed((writer) => assert.ok(method.writeException(writer, sequenceId, error)));
+  assert.deepEqual(toPlain(error.value), golden.value);
+  const again = toFramed((writer) => assert.ok(method.writeException(writer, sequenceId, error)));
   assert.deepEqual(again, frame);
 }

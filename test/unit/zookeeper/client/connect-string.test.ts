@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { SeededRandom } from "../../../../src/base/index.ts";
-import { HostRotation, hostText, parseConnectString } from "../../../../src/zookeeper/client/connect-string.ts";
+import { formatHost, HostRotation, parseConnectString } from "../../../../src/zookeeper/client/connect-string.ts";
 
 describe("a connect string", () => {
   it("lists servers, with ZooKeeper's port where none is given", () => {
@@ -15,7 +15,7 @@ describe("a connect string", () => {
       { host: "a", port: 1 },
       { host: "b", port: 2 },
     ]);
-    assert.deepEqual(parseConnectString("[::1]:3,a:1").map(hostText), ["[::1]:3", "a:1"]);
+    assert.deepEqual(parseConnectString("[::1]:3,a:1").map(formatHost), ["[::1]:3", "a:1"]);
   });
 
   it("is rejected if it has no valid address", () => {
@@ -45,7 +45,7 @@ describe("the rotation of servers", () => {
     const rotation = new HostRotation(hosts, new SeededRandom(1));
     const order = [rotation.next(), rotation.next(), rotation.next()].map(({ host }) => host);
     rotation.next();
-    rotation.succeeded();
+    rotation.onSuccess();
     assert.deepEqual(rotation.next(), { host: order[1], delayMs: 0 });
   });
 

@@ -7,7 +7,7 @@ import { Delivery } from "../../../../src/zookeeper/client/delivery.ts";
  * Returns the order in which user code sees `arrivals`. Replies resolve promises that are awaited three levels deep, and events call at
  * once.
  */
-async function order(arrivals: readonly string[]): Promise<string[]> {
+async function recordOrder(arrivals: readonly string[]): Promise<string[]> {
   const world = new SimulatedWorld({ seed: 1 });
   const seen: string[] = [];
   world.start({
@@ -16,7 +16,7 @@ async function order(arrivals: readonly string[]): Promise<string[]> {
     program: (runtime) => {
       const delivery = new Delivery(runtime.timers);
       for (const arrival of arrivals) {
-        if (arrival.startsWith("event")) delivery.event(() => seen.push(arrival));
+        if (arrival.startsWith("event")) delivery.deliverEvent(() => seen.push(arrival));
         else {
           const answer = Promise.withResolvers<void>();
           const outer = async () => {
@@ -26,7 +26,7 @@ async function order(arrivals: readonly string[]): Promise<string[]> {
             seen.push(arrival);
           };
           void outer();
-          delivery.reply(() => answer.resolve());
+          delivery.deliverReply(() => answer.resolve());
         }
       }
       return new Promise(() => {});
@@ -44,7 +44,7 @@ describe("the delivery of responses and watch events", () => {
       ["event 1", "event 2", "reply 1", "reply 2", "event 3", "reply 3", "event 4", "event 5", "reply 4"],
       ["reply 1", "reply 2", "event 1", "reply 3"],
     ]) {
-      assert.deepEqual(await order(arrivals), arrivals);
+      assert.deepEqual(await recordOrder(arrivals), arrivals);
     }
   });
 });

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { operations } from "../../../../src/zookeeper/client/operations.ts";
+import { createOperations } from "../../../../src/zookeeper/client/operations.ts";
 import { checkPath } from "../../../../src/zookeeper/client/paths.ts";
 
 describe("a znode's path", () => {
@@ -16,7 +16,7 @@ describe("a znode's path", () => {
       whoAmI: _,
       getEphemerals: __,
       ...client
-    } = operations(() => assert.fail("a request was sent"), undefined as never, null);
+    } = createOperations(() => assert.fail("a request was sent"), undefined as never, null);
     const path = "no-slash";
     const parts = [{ op: "delete", path }];
     for (const [name, operation] of Object.entries(client)) {

@@ -2,27 +2,27 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { encodeRequest, JuteReader, readReply } from "../../../../src/wire/zookeeper/index.ts";
-import { requestBytes, requestBytesMax } from "../../../../src/zookeeper/client/request-rules.ts";
+import { countRequestBytes, requestBytesMax } from "../../../../src/zookeeper/client/request-rules.ts";
 
 const open = [{ perms: 31, scheme: "world", id: "anyone" }] as const;
-const hex = (bytes: Buffer) => bytes.toString("hex");
+const toHex = (bytes: Buffer) => bytes.toString("hex");
 
 describe("the client's wire format", () => {
   it("encodes requests byte for byte like the Java client", () => {
     const body = "00000002 2f61 00000001 78 00000001 0000001f 00000005 776f726c64 00000006 616e796f6e65 00000000";
     const create = encodeRequest(1, { op: "create", path: "/a", data: Buffer.from("x"), acl: open, flags: 0 });
-    assert.equal(hex(create), `00000032 00000001 00000001${body}`.replaceAll(" ", ""));
+    assert.equal(toHex(create), `00000032 00000001 00000001${body}`.replaceAll(" ", ""));
     const set = encodeRequest(5, { op: "setData", path: "/a", data: Buffer.from("yy"), version: -1 });
-    assert.equal(hex(set), "00000018 00000005 00000005 00000002 2f61 00000002 7979 ffffffff".replaceAll(" ", ""));
-    assert.equal(hex(encodeRequest(6, { op: "sync", path: "/a" })), "0000000e0000000600000009000000022f61");
-    assert.equal(hex(encodeRequest(-2, { op: "ping" })), "00000008fffffffe0000000b");
-    assert.equal(hex(encodeRequest(8, { op: "closeSession" })), "0000000800000008fffffff5");
+    assert.equal(toHex(set), "00000018 00000005 00000005 00000002 2f61 00000002 7979 ffffffff".replaceAll(" ", ""));
+    assert.equal(toHex(encodeRequest(6, { op: "sync", path: "/a" })), "0000000e0000000600000009000000022f61");
+    assert.equal(toHex(encodeRequest(-2, { op: "ping" })), "00000008fffffffe0000000b");
+    assert.equal(toHex(encodeRequest(8, { op: "closeSession" })), "0000000800000008fffffff5");
   });
 
   it("ends a multi with a terminating header", () => {
     const multi = encodeRequest(1, { op: "multi", operations: [{ op: "check", path: "/a", version: 2 }] });
     const expected = "0000002400000001 0000000e 0000000d00ffffffff 000000022f61 00000002 ffffffff01ffffffff";
-    assert.equal(hex(multi), expected.replaceAll(" ", ""));
+    assert.equal(toHex(multi), expected.replaceAll(" ", ""));
   });
 
   it("rejects a multi result of an unknown operation", () => {
@@ -45,10 +45,11 @@ describe("the estimated size of a request", () => {
       },
     ] as const) {
       const sent = encodeRequest(1, request).length - 4;
-      assert.ok(Math.abs(requestBytes(request) - sent) < 40, `${requestBytes(request)} for ${sent}`);
+      assert.ok(Math.abs(countRequestBytes(request) - sent) < 40, `${countRequestBytes(request)} for ${sent}`);
     }
     assert.ok(
-      requestBytes({ op: "setData", path: "/a", data: Buffer.alloc(requestBytesMax), version: 0 }) > requestBytesMax,
+      countRequestBytes({ op: "setData", path: "/a", data: Buffer.alloc(requestBytesMax), version: 0 }) >
+        requestBytesMax,
     );
   });
 });

@@ -5,19 +5,19 @@ import { WatchTable } from "../../../../src/zookeeper/client/watch-table.ts";
 import type { WatchEvent } from "../../../../src/zookeeper/index.ts";
 
 /** Makes a table with a handler for each kind of watch on `/a`, and records which ones are called. */
-function tableWithAll() {
+function createFullTable() {
   const table = new WatchTable();
-  const told: string[] = [];
+  const fired: string[] = [];
   for (const kind of ["data", "exist", "child", "persistent", "persistentRecursive"] as const) {
-    table.add(kind, "/a", () => told.push(kind), null);
+    table.add(kind, "/a", () => fired.push(kind), null);
   }
   return {
     table,
-    tell(type: number, path: string): string[] {
-      told.length = 0;
+    trigger(type: number, path: string): string[] {
+      fired.length = 0;
       const taken = table.take({ type, path, state: 3 });
       for (const handler of taken?.handlers ?? []) handler(taken?.event as WatchEvent);
-      return [...told].sort();
+      return [...fired].sort();
     },
   };
 }
@@ -32,17 +32,17 @@ describe("the client's watch table", () => {
       [nodeDeleted, ["child", "data", "exist", ...lasting], lasting],
       [nodeChildrenChanged, ["child", "persistent"], ["persistent"]],
     ] as const) {
-      const { tell } = tableWithAll();
-      assert.deepEqual(tell(type, "/a"), [...first].sort());
-      assert.deepEqual(tell(type, "/a"), second);
+      const { trigger } = createFullTable();
+      assert.deepEqual(trigger(type, "/a"), [...first].sort());
+      assert.deepEqual(trigger(type, "/a"), second);
     }
   });
 
   it("fires recursive watches for descendants, but not for siblings or child-list events", () => {
-    const { tell } = tableWithAll();
-    assert.deepEqual(tell(eventType.nodeCreated, "/a/b/c"), ["persistentRecursive"]);
-    assert.deepEqual(tell(eventType.nodeChildrenChanged, "/a/b"), []);
-    assert.deepEqual(tell(eventType.nodeCreated, "/ab"), []);
+    const { trigger } = createFullTable();
+    assert.deepEqual(trigger(eventType.nodeCreated, "/a/b/c"), ["persistentRecursive"]);
+    assert.deepEqual(trigger(eventType.nodeChildrenChanged, "/a/b"), []);
+    assert.deepEqual(trigger(eventType.nodeCreated, "/ab"), []);
     const table = new WatchTable();
     table.add("persistentRecursive", "/", () => {}, null);
     assert.equal(table.take({ type: eventType.nodeCreated, path: "/x/y", state: 3 })?.handlers.length, 1);
@@ -70,7 +70,7 @@ describe("the client's watch table", () => {
   });
 
   it("ignores events that match no watch", () => {
-    const { table } = tableWithAll();
+    const { table } = createFullTable();
     assert.equal(table.take({ type: eventType.none, path: "", state: 0 }), null);
     assert.equal(table.take({ type: eventType.dataWatchRemoved, path: "/a", state: 3 }), null);
     assert.equal(table.take({ type: eventType.nodeDeleted, path: "/b", state: 3 }), null);

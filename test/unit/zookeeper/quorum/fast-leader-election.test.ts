@@ -6,26 +6,26 @@ import {
   FastLeaderElection,
   type Notification,
 } from "../../../../src/zookeeper/server/quorum/fast-leader-election.ts";
-import { majorityVerifier } from "../../../../src/zookeeper/server/quorum/quorum-verifier.ts";
+import { createMajorityVerifier } from "../../../../src/zookeeper/server/quorum/quorum-verifier.ts";
 import type { ServerState, Vote } from "../../../../src/zookeeper/server/quorum/vote.ts";
 
-const decisionOf = (effects: readonly ElectionEffect[]): ElectionEffect | undefined =>
+const findDecision = (effects: readonly ElectionEffect[]): ElectionEffect | undefined =>
   effects.find((effect) => effect.kind === "decided");
-const sent = (effects: readonly ElectionEffect[]) => effects.filter((effect) => effect.kind === "send");
+const filterSends = (effects: readonly ElectionEffect[]) => effects.filter((effect) => effect.kind === "send");
 
 function notification(sid: number, state: ServerState, vote: Vote): Notification {
   return { sid, state, ...vote, version: 2, configVersion: 0 };
 }
 
-function threeServers(myId: number): FastLeaderElection {
-  return new FastLeaderElection({ myId, verifier: majorityVerifier([1, 2, 3]) });
+function createElection(myId: number): FastLeaderElection {
+  return new FastLeaderElection({ myId, verifier: createMajorityVerifier([1, 2, 3]) });
 }
 
 describe("FastLeaderElection", () => {
   it("starts by sending its vote to every voter, including itself", () => {
-    const effects = threeServers(1).look(0x100000005, 1);
+    const effects = createElection(1).startRound(0x100000005, 1);
     assert.deepEqual(
-      sent(effects).map((effect) => effect.to),
+      filterSends(effects).map((effect) => effect.to),
       [1, 2, 3],
     );
     assert.ok(
@@ -42,106 +42,108 @@ describe("FastLeaderElection", () => {
       [1, 5, 3],
     ];
     for (const [peerEpoch, zxid, leader] of better) {
-      const election = new FastLeaderElection({ myId: 2, verifier: majorityVerifier([1, 2, 3, 5]) });
-      election.look(5, 1);
+      const election = new FastLeaderElection({ myId: 2, verifier: createMajorityVerifier([1, 2, 3, 5]) });
+      election.startRound(5, 1);
       const effects = election.receive(
         notification(leader === 1 ? 1 : leader, "LOOKING", { leader, zxid, electionEpoch: 1, peerEpoch }),
       );
-      assert.equal(sent(effects)[0]?.vote.leader, leader);
+      assert.equal(filterSends(effects)[0]?.vote.leader, leader);
     }
   });
 
   it("waits 200 ms for a better vote before it takes a quorum's vote as final", () => {
-    const election = threeServers(1);
-    election.look(0, 0);
+    const election = createElection(1);
+    election.startRound(0, 0);
     const vote: Vote = { leader: 3, zxid: 0, electionEpoch: 1, peerEpoch: 0 };
     election.receive(notification(3, "LOOKING", vote));
     const quorum = election.receive(notification(1, "LOOKING", vote));
-    assert.equal(decisionOf(quorum), undefined);
+    assert.equal(findDecision(quorum), undefined);
     assert.deepEqual(quorum.filter((effect) => effect.kind === "arm").at(-1), { kind: "arm", delayMs: 200 });
-    const decided = decisionOf(election.timeout(true));
+    const decided = findDecision(election.onTimeout(true));
     assert.deepEqual(decided, { kind: "decided", state: "FOLLOWING", vote });
   });
 
   it("adopts and broadcasts a better vote that arrives during the final wait", () => {
-    const election = new FastLeaderElection({ myId: 1, verifier: majorityVerifier([1, 2, 3]) });
-    election.look(0, 0);
+    const election = new FastLeaderElection({ myId: 1, verifier: createMajorityVerifier([1, 2, 3]) });
+    election.startRound(0, 0);
     const two: Vote = { leader: 2, zxid: 0, electionEpoch: 1, peerEpoch: 0 };
     election.receive(notification(2, "LOOKING", two));
     election.receive(notification(1, "LOOKING", two));
     const effects = election.receive(notification(3, "LOOKING", { ...two, leader: 3 }));
     assert.deepEqual(
-      sent(effects).map((effect) => effect.vote.leader),
+      filterSends(effects).map((effect) => effect.vote.leader),
       [3, 3, 3],
     );
   });
 
   it("doubles its timeout from 200 ms to a minute, and reconnects when nothing could be delivered", () => {
-    const election = threeServers(1);
-    election.look(0, 0);
+    const election = createElection(1);
+    election.startRound(0, 0);
     const delays: number[] = [];
     for (let index = 0; index < 11; index++) {
-      const effects = election.timeout(false);
+      const effects = election.onTimeout(false);
       assert.ok(effects.some((effect) => effect.kind === "connect-all"));
       for (const effect of effects) if (effect.kind === "arm") delays.push(effect.delayMs);
     }
     assert.deepEqual(delays, [400, 800, 1600, 3200, 6400, 12800, 25600, 51200, 60000, 60000, 60000]);
     assert.deepEqual(
-      sent(election.timeout(true)).map((effect) => effect.to),
+      filterSends(election.onTimeout(true)).map((effect) => effect.to),
       [1, 2, 3],
     );
   });
 
   it("adopts a higher round, and responds to a lower one with its proposal", () => {
-    const election = threeServers(2);
-    election.look(7, 1);
+    const election = createElection(2);
+    election.startRound(7, 1);
     const higher = election.receive(notification(1, "LOOKING", { leader: 1, zxid: 3, electionEpoch: 9, peerEpoch: 1 }));
-    assert.deepEqual(sent(higher)[0]?.vote, { leader: 2, zxid: 7, electionEpoch: 9, peerEpoch: 1 });
+    assert.deepEqual(filterSends(higher)[0]?.vote, { leader: 2, zxid: 7, electionEpoch: 9, peerEpoch: 1 });
     const lower = election.receive(notification(3, "LOOKING", { leader: 3, zxid: 9, electionEpoch: 4, peerEpoch: 1 }));
-    assert.deepEqual(sent(lower), [
+    assert.deepEqual(filterSends(lower), [
       { kind: "send", to: 3, state: "LOOKING", vote: { leader: 2, zxid: 7, electionEpoch: 9, peerEpoch: 1 } },
     ]);
   });
 
   it("joins an established quorum only after the leader itself reports LEADING", () => {
-    const election = threeServers(1);
-    election.look(0, 0);
+    const election = createElection(1);
+    election.startRound(0, 0);
     const vote: Vote = { leader: 3, zxid: 8, electionEpoch: 4, peerEpoch: 2 };
-    assert.equal(decisionOf(election.receive(notification(2, "FOLLOWING", vote))), undefined);
-    const decided = decisionOf(election.receive(notification(3, "LEADING", vote)));
+    assert.equal(findDecision(election.receive(notification(2, "FOLLOWING", vote))), undefined);
+    const decided = findDecision(election.receive(notification(3, "LEADING", vote)));
     assert.equal(decided?.kind === "decided" && decided.state, "FOLLOWING");
   });
 
   it("does not follow a leader that no quorum confirms", () => {
-    const election = threeServers(1);
-    election.look(0, 0);
+    const election = createElection(1);
+    election.startRound(0, 0);
     const vote: Vote = { leader: 3, zxid: 8, electionEpoch: 4, peerEpoch: 2 };
     for (let index = 0; index < 5; index++) {
-      assert.equal(decisionOf(election.receive(notification(3, "LEADING", vote))), undefined);
+      assert.equal(findDecision(election.receive(notification(3, "LEADING", vote))), undefined);
     }
   });
 
   it("responds to LOOKING servers, once decided, with its final vote and current epoch", () => {
-    const election = threeServers(1);
-    election.look(0, 0);
+    const election = createElection(1);
+    election.startRound(0, 0);
     const vote: Vote = { leader: 3, zxid: 8, electionEpoch: 4, peerEpoch: 2 };
     election.receive(notification(2, "FOLLOWING", vote));
     election.receive(notification(3, "LEADING", vote));
-    election.serving(3);
+    election.setServingEpoch(3);
     const effects = election.receive(
       notification(2, "LOOKING", { leader: 2, zxid: 8, electionEpoch: 5, peerEpoch: 3 }),
     );
-    assert.deepEqual(sent(effects), [{ kind: "send", to: 2, state: "FOLLOWING", vote: { ...vote, peerEpoch: 3 } }]);
-    assert.deepEqual(sent(election.receive(notification(3, "LEADING", vote))), []);
+    assert.deepEqual(filterSends(effects), [
+      { kind: "send", to: 2, state: "FOLLOWING", vote: { ...vote, peerEpoch: 3 } },
+    ]);
+    assert.deepEqual(filterSends(election.receive(notification(3, "LEADING", vote))), []);
   });
 
   it("proposes no candidate as an observer, and ends up OBSERVING", () => {
-    const election = new FastLeaderElection({ myId: 9, verifier: majorityVerifier([1, 2, 3]) });
-    const proposed = sent(election.look(5, 1))[0]?.vote;
+    const election = new FastLeaderElection({ myId: 9, verifier: createMajorityVerifier([1, 2, 3]) });
+    const proposed = filterSends(election.startRound(5, 1))[0]?.vote;
     assert.equal(proposed?.zxid, -(2 ** 63));
     const vote: Vote = { leader: 3, zxid: 8, electionEpoch: 4, peerEpoch: 2 };
     election.receive(notification(3, "LEADING", vote));
-    const decided = decisionOf(election.receive(notification(1, "FOLLOWING", vote)));
+    const decided = findDecision(election.receive(notification(1, "FOLLOWING", vote)));
     assert.equal(decided?.kind === "decided" && decided.state, "OBSERVING");
   });
 
@@ -169,7 +171,7 @@ function electAll(
   picks: IterableIterator<number>,
 ): (number | undefined)[] {
   const voters = servers.map((_, index) => index + 1);
-  const machines = voters.map((myId) => new FastLeaderElection({ myId, verifier: majorityVerifier(voters) }));
+  const machines = voters.map((myId) => new FastLeaderElection({ myId, verifier: createMajorityVerifier(voters) }));
   const channels = new Map<string, { readonly to: number; readonly message: Notification }[]>();
   const decided: (number | undefined)[] = servers.map(() => undefined);
   const perform = (sid: number, effects: readonly ElectionEffect[]): void => {
@@ -183,7 +185,7 @@ function electAll(
     }
   };
   servers.forEach((one, index) => {
-    perform(index + 1, machines[index]!.look(one.zxid, one.epoch));
+    perform(index + 1, machines[index]!.startRound(one.zxid, one.epoch));
   });
   for (let step = 0; step < 5_000; step++) {
     const busy = [...channels.values()].filter((queue) => queue.length > 0);
@@ -194,7 +196,7 @@ function electAll(
       return decided;
     } else {
       machines.forEach((machine, index) => {
-        perform(index + 1, machine.timeout(true));
+        perform(index + 1, machine.onTimeout(true));
       });
     }
   }

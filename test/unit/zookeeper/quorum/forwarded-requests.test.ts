@@ -21,11 +21,11 @@ function request(
   return { sessionId: session, cxid, type, body: Buffer.alloc(0), ids: [], owner: null, client, receivedMs: 0 };
 }
 
-function answer(zxid: number, cxid: number, txn: Txn = refusal(errorCode.noNode)): Proposal {
+function createProposal(zxid: number, cxid: number, txn: Txn = createErrorTxn(errorCode.noNode)): Proposal {
   return encodeProposal({ clientId: session, cxid, zxid, timeMs: 0, type: txn.type }, txn);
 }
 
-function refusal(error: number): Txn {
+function createErrorTxn(error: number): Txn {
   return { kind: "error", type: opCode.error, error };
 }
 
@@ -37,9 +37,9 @@ describe("the requests that a learner has forwarded", () => {
     const [first, second] = [request(1), request(2)];
     forwarded.add(first, 10);
     forwarded.add(second, 10);
-    assert.equal(forwarded.take(answer(11, 9)), null);
-    assert.equal(forwarded.take(answer(12, 1)), first);
-    assert.equal(forwarded.take(answer(13, 2)), second);
+    assert.equal(forwarded.take(createProposal(11, 9)), null);
+    assert.equal(forwarded.take(createProposal(12, 1)), first);
+    assert.equal(forwarded.take(createProposal(13, 2)), second);
     assert.equal(forwarded.count, 0);
   });
 
@@ -47,32 +47,32 @@ describe("the requests that a learner has forwarded", () => {
     const forwarded = new ForwardedRequests(1000);
     const mine = request(1);
     forwarded.add(mine, 20);
-    assert.equal(forwarded.take(answer(20, 1)), null);
-    assert.equal(forwarded.take(answer(21, 1)), mine);
+    assert.equal(forwarded.take(createProposal(20, 1)), null);
+    assert.equal(forwarded.take(createProposal(21, 1)), mine);
   });
 
   it("do not match a session-moved error meant for the previous server, soon after a session moves", () => {
     const forwarded = new ForwardedRequests(1000);
-    const moved = refusal(errorCode.sessionMoved);
+    const moved = createErrorTxn(errorCode.sessionMoved);
     const mine = request(1);
-    forwarded.arrived(session, 5000);
+    forwarded.onReconnect(session, 5000);
     forwarded.add(mine, 20);
-    assert.equal(forwarded.take(answer(21, 1, moved)), null);
-    assert.equal(forwarded.take(answer(22, 1)), mine);
+    assert.equal(forwarded.take(createProposal(21, 1, moved)), null);
+    assert.equal(forwarded.take(createProposal(22, 1)), mine);
     forwarded.sweep(6001);
     const late = request(2);
     forwarded.add(late, 22);
-    assert.equal(forwarded.take(answer(23, 2, moved)), late, "long after, it is this server that it has left");
+    assert.equal(forwarded.take(createProposal(23, 2, moved)), late, "long after, it is this server that it has left");
   });
 
   it("do not match the session's expiry, whose cxid is 0 like that of a first request", () => {
     const forwarded = new ForwardedRequests(1000);
     const [write, close] = [request(0), request(0, opCode.closeSession)];
     forwarded.add(write, 0);
-    assert.equal(forwarded.take(answer(1, 0, closing)), null);
-    assert.equal(forwarded.take(answer(2, 0)), write);
+    assert.equal(forwarded.take(createProposal(1, 0, closing)), null);
+    assert.equal(forwarded.take(createProposal(2, 0)), write);
     forwarded.add(close, 2);
-    assert.equal(forwarded.take(answer(3, 0, closing)), close);
+    assert.equal(forwarded.take(createProposal(3, 0, closing)), close);
   });
 
   it("do not match another operation, or one on another znode", () => {
@@ -89,9 +89,9 @@ describe("the requests that a learner has forwarded", () => {
       parentCversion: 1,
       ttlMs: 0,
     } as const;
-    assert.equal(forwarded.take(answer(1, 1, { kind: "delete", type: opCode.delete, path: "/a/n-" })), null);
-    assert.equal(forwarded.take(answer(2, 1, { ...created, path: "/a/m" })), null);
-    assert.equal(forwarded.take(answer(3, 1, { ...created, path: "/a/n-0000000003" })), mine);
+    assert.equal(forwarded.take(createProposal(1, 1, { kind: "delete", type: opCode.delete, path: "/a/n-" })), null);
+    assert.equal(forwarded.take(createProposal(2, 1, { ...created, path: "/a/m" })), null);
+    assert.equal(forwarded.take(createProposal(3, 1, { ...created, path: "/a/n-0000000003" })), mine);
   });
 
   it("are dropped when their connection closes", () => {
@@ -102,13 +102,13 @@ describe("the requests that a learner has forwarded", () => {
     client.closed = true;
     const again = request(1);
     forwarded.add(again, 5);
-    assert.equal(forwarded.take(answer(6, 1)), again);
+    assert.equal(forwarded.take(createProposal(6, 1)), again);
     assert.equal(forwarded.count, 0);
     forwarded.add(request(3, opCode.setData, client), 6);
     forwarded.sweep(0);
     assert.equal(forwarded.count, 0);
     forwarded.add(request(4), 6);
-    forwarded.arrived(session, 0);
+    forwarded.onReconnect(session, 0);
     assert.equal(forwarded.count, 0);
   });
 });

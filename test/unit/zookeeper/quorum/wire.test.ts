@@ -14,14 +14,14 @@ import {
   encodeLearnerInfo,
   encodeNotification,
   encodeQuorumPacket,
-  encodeRevalidateAnswer,
+  encodeRevalidateResponse,
   encodeTouchedSessions,
   packetType,
   QuorumStream,
   readInitialMessage,
 } from "../../../../src/wire/zookeeper/quorum/index.ts";
 
-const hex = (text: string): Buffer => Buffer.from(text.replaceAll(" ", ""), "hex");
+const fromHex = (text: string): Buffer => Buffer.from(text.replaceAll(" ", ""), "hex");
 
 const captured = {
   introduction: `ffffffffffff0000 0000000000000001 0000000f ${Buffer.from("127.0.0.1:42321").toString("hex")}`,
@@ -39,8 +39,8 @@ const captured = {
 
 describe("the election port's protocol", () => {
   it("encodes and decodes the initial message as ZooKeeper does", () => {
-    assert.deepEqual(Buffer.from(encodeInitialMessage(1, "127.0.0.1:42321")), hex(captured.introduction));
-    assert.deepEqual(readInitialMessage(hex(captured.introduction)), {
+    assert.deepEqual(Buffer.from(encodeInitialMessage(1, "127.0.0.1:42321")), fromHex(captured.introduction));
+    assert.deepEqual(readInitialMessage(fromHex(captured.introduction)), {
       kind: "message",
       sid: 1n,
       address: "127.0.0.1:42321",
@@ -49,9 +49,9 @@ describe("the election port's protocol", () => {
   });
 
   it("treats a truncated initial message as incomplete", () => {
-    const whole = hex(captured.introduction);
-    for (let length = 0; length < whole.length; length++) {
-      assert.equal(readInitialMessage(whole.subarray(0, length)).kind, "incomplete");
+    const complete = fromHex(captured.introduction);
+    for (let length = 0; length < complete.length; length++) {
+      assert.equal(readInitialMessage(complete.subarray(0, length)).kind, "incomplete");
     }
   });
 
@@ -62,17 +62,17 @@ describe("the election port's protocol", () => {
       "ffffffffffff0000 0000000000000001 00000801",
       "ffffffffffff0000 0000000000000001 00000003 616263",
     ];
-    for (const bytes of refused) assert.equal(readInitialMessage(hex(bytes)).kind, "malformed", bytes);
+    for (const bytes of refused) assert.equal(readInitialMessage(fromHex(bytes)).kind, "malformed", bytes);
   });
 
   it("accepts several addresses in the initial message, and skips the wildcard", () => {
     const address = Buffer.from("0.0.0.0:3888|[::1]:3889");
-    const bytes = Buffer.concat([hex("ffffffffffff0001 0000000000000002 00000017"), address]);
+    const bytes = Buffer.concat([fromHex("ffffffffffff0001 0000000000000002 00000017"), address]);
     assert.deepEqual(readInitialMessage(bytes), { kind: "message", sid: 2n, address: "[::1]:3889", length: 43 });
   });
 
   it("encodes and decodes a vote as ZooKeeper does", () => {
-    const bytes = hex(captured.notification);
+    const bytes = fromHex(captured.notification);
     const read = decodeNotification(bytes.subarray(4));
     assert.ok(read);
     const { config, ...vote } = read;
@@ -82,7 +82,7 @@ describe("the election port's protocol", () => {
   });
 
   it("decodes the older, shorter forms of a vote too", () => {
-    const old = hex("00000002 0000000000000003 0000000400000007 0000000000000009");
+    const old = fromHex("00000002 0000000000000003 0000000400000007 0000000000000009");
     assert.deepEqual(decodeNotification(old), {
       state: 2,
       leader: 3n,
@@ -92,7 +92,7 @@ describe("the election port's protocol", () => {
       version: 0,
       config: "",
     });
-    assert.equal(decodeNotification(Buffer.concat([old, hex("0000000000000005 00000000")]))?.peerEpoch, 5n);
+    assert.equal(decodeNotification(Buffer.concat([old, fromHex("0000000000000005 00000000")]))?.peerEpoch, 5n);
     assert.equal(decodeNotification(old.subarray(1)), null);
   });
 });
@@ -101,15 +101,15 @@ describe("the quorum port's protocol", () => {
   it("encodes and decodes FOLLOWERINFO as ZooKeeper does", () => {
     const data = encodeLearnerInfo({ sid: 1n, protocolVersion: 0x10000, configVersion: 0n });
     const packet = { type: packetType.followerInfo, zxid: 0, data, authInfo: null };
-    assert.deepEqual(encodeQuorumPacket(packet), hex(captured.followerInfo));
+    assert.deepEqual(encodeQuorumPacket(packet), fromHex(captured.followerInfo));
     const stream = new QuorumStream();
-    stream.push(hex(captured.followerInfo));
+    stream.push(fromHex(captured.followerInfo));
     assert.deepEqual(stream.next(), packet);
     assert.deepEqual(decodeLearnerInfo(data), { sid: 1n, protocolVersion: 0x10000, configVersion: 0n });
   });
 
   it("decodes ZooKeeper's forwarded request and its proposal", () => {
-    const request = decodeForwardedRequest(hex(captured.createSession));
+    const request = decodeForwardedRequest(fromHex(captured.createSession));
     assert.deepEqual(
       { ...request, body: request.body.toString("hex") },
       {
@@ -119,8 +119,8 @@ describe("the quorum port's protocol", () => {
         body: "00004e20",
       },
     );
-    assert.deepEqual(encodeForwardedRequest(request), hex(captured.createSession));
-    const { header, txn } = decodeProposal(hex(captured.createSessionProposal));
+    assert.deepEqual(encodeForwardedRequest(request), fromHex(captured.createSession));
+    const { header, txn } = decodeProposal(fromHex(captured.createSessionProposal));
     assert.equal(header.zxid, 0x100000001);
     assert.deepEqual(txn, { kind: "createSession", type: -10, timeoutMs: 20_000 });
   });
@@ -131,11 +131,11 @@ describe("the quorum port's protocol", () => {
       { sessionId: -1n, timeoutMs: 4000 },
     ];
     const bytes = encodeTouchedSessions(sessions);
-    assert.deepEqual(bytes, hex("01000016b6880000 00004e20 ffffffffffffffff 00000fa0"));
+    assert.deepEqual(bytes, fromHex("01000016b6880000 00004e20 ffffffffffffffff 00000fa0"));
     assert.deepEqual(decodeTouchedSessions(bytes), sessions);
     assert.deepEqual(decodeTouchedSessions(Buffer.alloc(0)), []);
-    assert.deepEqual(encodeRevalidateAnswer(5n, true), hex("0000000000000005 01"));
-    assert.deepEqual(encodeInt(-1), hex("ffffffff"));
+    assert.deepEqual(encodeRevalidateResponse(5n, true), fromHex("0000000000000005 01"));
+    assert.deepEqual(encodeInt(-1), fromHex("ffffffff"));
   });
 
   it("yields the same packets however the bytes are chunked", () => {
@@ -172,7 +172,7 @@ describe("the quorum port's protocol", () => {
 
   it("throws on an oversized packet instead of buffering without limit", () => {
     const stream = new QuorumStream();
-    stream.push(hex("00000001 0000000000000000 7fffffff 00"));
+    stream.push(fromHex("00000001 0000000000000000 7fffffff 00"));
     stream.push(Buffer.alloc(5 * 1024 * 1024));
     assert.throws(() => stream.next(), JuteError);
   });
@@ -180,7 +180,7 @@ describe("the quorum port's protocol", () => {
   it("allows raw snapshot bytes between two packets", () => {
     const stream = new QuorumStream();
     const packet = encodeQuorumPacket({ type: packetType.snap, zxid: 7, data: null, authInfo: null });
-    stream.push(Buffer.concat([packet, Buffer.from("image"), hex("0000000a"), Buffer.from("BenWas")]));
+    stream.push(Buffer.concat([packet, Buffer.from("image"), fromHex("0000000a"), Buffer.from("BenWas")]));
     assert.equal(stream.next()?.zxid, 7);
     const rest = stream.takeRest();
     assert.equal(rest.subarray(0, 5).toString(), "image");

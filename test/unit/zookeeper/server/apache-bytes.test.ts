@@ -5,26 +5,26 @@ import { decodeProposal, encodeProposal, opCode } from "../../../../src/wire/zoo
 import { parseZooConfig } from "../../../../src/zookeeper/server/config/config.ts";
 import { startServer } from "../../../../src/zookeeper/server/main.ts";
 import type { DataTree } from "../../../../src/zookeeper/server/tree/data-tree.ts";
-import { apacheExchange, apacheFiles, compressedApacheFiles } from "./apache-fixtures.ts";
+import { readApacheExchange, readApacheFiles, readCompressedApacheFiles } from "./apache-fixtures.ts";
 import { Disk } from "./database-disk.ts";
 
-function pictureOf(tree: DataTree): unknown {
+function dumpTree(tree: DataTree): unknown {
   const nodes = [...tree.nodes].map(([path, node]) => [
     path,
     node.data?.toString("hex") ?? null,
     node.stat(),
     node.owner,
-    tree.aclOf(node),
+    tree.getAcl(node),
   ]);
   return nodes.sort(([a], [b]) => (String(a) < String(b) ? -1 : 1));
 }
 
 /** Makes a disk with the folder, but with only some of its snapshots. */
-async function diskWith(snapshots: readonly string[]): Promise<Disk> {
+async function createDisk(snapshots: readonly string[]): Promise<Disk> {
   const disk = new Disk();
   await disk.run(disk.runtime.fs.makeDirectory("/data/version-2"));
   await disk.run(disk.runtime.fs.makeDirectory("/log/version-2"));
-  for (const [name, bytes] of apacheFiles()) {
+  for (const [name, bytes] of readApacheFiles()) {
     if (name.startsWith("log."))
       await disk.replace(`/log/version-2/${name}`, Buffer.concat([bytes, Buffer.alloc(5000)]));
     else if (snapshots.includes(name)) await disk.replace(`/data/version-2/${name}`, bytes);
@@ -34,13 +34,13 @@ async function diskWith(snapshots: readonly string[]): Promise<Disk> {
 
 describe("a data folder of Apache ZooKeeper", () => {
   it("restores the same tree from each of its fuzzy snapshots", async () => {
-    const pictures: unknown[] = [];
+    const dumps: unknown[] = [];
     for (const snapshot of ["snapshot.0", "snapshot.5", "snapshot.9", "snapshot.d", "snapshot.11"]) {
-      const database = await (await diskWith([snapshot])).open();
+      const database = await (await createDisk([snapshot])).open();
       assert.equal(database.lastProcessedZxid, 0x12, snapshot);
-      pictures.push(pictureOf(database.tree));
+      dumps.push(dumpTree(database.tree));
     }
-    for (const picture of pictures) assert.deepEqual(picture, pictures[0]);
+    for (const dump of dumps) assert.deepEqual(dump, dumps[0]);
   });
 
   for (const method of ["gz", "snappy"] as const)
@@ -48,17 +48,17 @@ describe("a data folder of Apache ZooKeeper", () => {
       const folder = "/data/version-2";
       const disk = new Disk();
       await disk.run(disk.runtime.fs.makeDirectory(folder));
-      const files = compressedApacheFiles(method);
+      const files = readCompressedApacheFiles(method);
       for (const [name, bytes] of files) await disk.replace(`${folder}/${name}`, bytes);
       const { tree } = await disk.open({ dataLogDir: "/data" });
       assert.equal(tree.get("/top")?.data?.toString(), `${"x".repeat(33_000)}end`);
       for (let node = 1; node <= 48; node++) assert.equal(tree.get(`/n${node}`)?.data?.toString(), `data ${node}`);
 
       // If the only snapshot is damaged or has an unknown form, the server does not start without it, whatever the options say.
-      const [[snapshot = "", whole = Buffer.alloc(0)] = []] = files;
-      const names = await disk.names(folder);
+      const [[snapshot = "", complete = Buffer.alloc(0)] = []] = files;
+      const names = await disk.list(folder);
       for (const name of names) if (!files.has(name)) await disk.run(disk.runtime.fs.remove(`${folder}/${name}`));
-      const halves = [whole.subarray(0, whole.length / 2), Buffer.alloc(0), Buffer.from("(µ/ý of another form")];
+      const halves = [complete.subarray(0, complete.length / 2), Buffer.alloc(0), Buffer.from("(µ/ý of another form")];
       for (const bytes of halves) {
         await disk.replace(`${folder}/${snapshot}`, bytes);
         const opening = disk.open({ dataLogDir: "/data", trustEmptySnapshot: true });
@@ -69,9 +69,9 @@ describe("a data folder of Apache ZooKeeper", () => {
     });
 
   it("restores its data, ACLs, special znodes and sessions", async () => {
-    const { tree, sessions } = await (await diskWith(["snapshot.d"])).open();
+    const { tree, sessions } = await (await createDisk(["snapshot.d"])).open();
     assert.equal(tree.get("/a")?.data?.toString(), "yy");
-    assert.deepEqual(tree.aclOf(tree.get("/a")!), [
+    assert.deepEqual(tree.getAcl(tree.get("/a")!), [
       { perms: 1, scheme: "world", id: "anyone" },
       { perms: 31, scheme: "digest", id: "u:6gMBD9KRlbLh3hqTxiGKnXhPLVM=" },
     ]);
@@ -89,7 +89,7 @@ describe("a data folder of Apache ZooKeeper", () => {
 
   it("has transactions that storm-lab encodes byte for byte, except for the digest", () => {
     let compared = 0;
-    for (const [name, bytes] of apacheFiles()) {
+    for (const [name, bytes] of readApacheFiles()) {
       if (!name.startsWith("log.")) continue;
       for (let at = 16; at + 12 < bytes.length; ) {
         const length = bytes.readInt32BE(at + 8);
@@ -111,7 +111,7 @@ describe("a data folder of Apache ZooKeeper", () => {
 });
 
 /** Removes the times, since only they may differ. */
-function timeless(hex: string): string {
+function stripTimes(hex: string): string {
   return hex.replace(/000001(a2|9b)[0-9a-f]{8}/g, "<time>");
 }
 
@@ -137,7 +137,7 @@ describe("storm-lab's ZooKeeper server", () => {
     const connect = Buffer.from(`0000002d${"00".repeat(12)}00002710${"00".repeat(8)}00000010${"00".repeat(17)}`, "hex");
     socket.write(connect);
     await world.until(() => received.length === 41, { what: "the session" });
-    for (const { request, reply } of apacheExchange()) {
+    for (const { request, reply } of readApacheExchange()) {
       received = Buffer.alloc(0);
       socket.write(Buffer.from(request));
       const isWhoAmI = request.readInt32BE(8) === opCode.whoAmI;
@@ -146,9 +146,12 @@ describe("storm-lab's ZooKeeper server", () => {
       await world.run({ forMs: 5 });
       // The addresses of the two clients differ.
       // ZooKeeper 3.8 sends no zxid with an event. The contract suite compares that with a newer one.
-      const ours = timeless(received.toString("hex")).replace(/ffffffff0{14}..(?=0{15}[1-4]00000003)/g, "f".repeat(24));
+      const ours = stripTimes(received.toString("hex")).replace(
+        /ffffffff0{14}..(?=0{15}[1-4]00000003)/g,
+        "f".repeat(24),
+      );
       if (isWhoAmI) assert.match(ours, /6469676573740000000175$/);
-      else assert.equal(ours, timeless(reply), request.toString("hex"));
+      else assert.equal(ours, stripTimes(reply), request.toString("hex"));
     }
     await world.until(() => closed, { what: "the end after an unknown operation" });
     await world.finish(running.stop(), { what: "the end" });

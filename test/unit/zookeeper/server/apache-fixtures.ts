@@ -3,15 +3,15 @@ import { readFileSync } from "node:fs";
 
 const folder = new URL("fixtures/", import.meta.url);
 
-function lines(name: string): string[] {
+function readLines(name: string): string[] {
   return readFileSync(new URL(name, folder), "latin1").split("\n");
 }
 
 /** Returns the files of one `version-2` folder by name. The padding of the logs is removed. */
-export function apacheFiles(): Map<string, Buffer> {
+export function readApacheFiles(): Map<string, Buffer> {
   const files = new Map<string, string>();
   let name = "";
-  for (const line of lines("apache-data.hex")) {
+  for (const line of readLines("apache-data.hex")) {
     if (/^(log|snapshot)\./.test(line)) name = line;
     else if (/^[0-9a-f]+$/.test(line)) files.set(name, (files.get(name) ?? "") + line);
   }
@@ -19,10 +19,10 @@ export function apacheFiles(): Map<string, Buffer> {
 }
 
 /** Returns the same files of a server that compresses its snapshots. */
-export function compressedApacheFiles(method: "gz" | "snappy"): Map<string, Buffer> {
+export function readCompressedApacheFiles(method: "gz" | "snappy"): Map<string, Buffer> {
   const files = new Map<string, string>();
   let name: string | null = null;
-  for (const line of lines("apache-compressed.hex")) {
+  for (const line of readLines("apache-compressed.hex")) {
     const [, by, file = ""] = /^(gz|snappy) (\S+)$/.exec(line) ?? [];
     if (by !== undefined) name = by === method ? file : null;
     else if (name !== null && /^[0-9a-f]+$/.test(line)) files.set(name, (files.get(name) ?? "") + line);
@@ -31,9 +31,9 @@ export function compressedApacheFiles(method: "gz" | "snappy"): Map<string, Buff
 }
 
 /** Returns the requests and their answers, as whole frames. */
-export function apacheExchange(): { readonly request: Buffer; readonly reply: string }[] {
+export function readApacheExchange(): { readonly request: Buffer; readonly reply: string }[] {
   const exchange: { request: Buffer; reply: string }[] = [];
-  for (const line of lines("apache-exchange.hex")) {
+  for (const line of readLines("apache-exchange.hex")) {
     if (line.startsWith("> ")) exchange.push({ request: Buffer.from(line.slice(2), "hex"), reply: "" });
     else if (line.startsWith("< ")) exchange.at(-1)!.reply = line.slice(2);
   }

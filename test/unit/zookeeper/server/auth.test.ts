@@ -5,9 +5,9 @@ import { errorCode, permission } from "../../../../src/wire/zookeeper/index.ts";
 import {
   authenticate,
   checkAcl,
-  digestId,
+  computeDigestId,
   fixupAcl,
-  userNameOf,
+  getUserName,
 } from "../../../../src/zookeeper/server/requests/auth.ts";
 
 const options = { superDigest: null, digestAlgorithm: "SHA1" };
@@ -16,8 +16,8 @@ const superDigest = "super:D/InIHSb7yEEbrWz8b9l71RjZJU=";
 
 describe("the digest scheme", () => {
   it("computes an id as the user and the base64 of SHA-1, as Java does", () => {
-    assert.equal(digestId("super:test"), superDigest);
-    assert.equal(digestId("no colon"), null);
+    assert.equal(computeDigestId("super:test"), superDigest);
+    assert.equal(computeDigestId("no colon"), null);
   });
 
   it("authenticates an identity, and also grants super to the configured one", () => {
@@ -33,8 +33,8 @@ describe("the digest scheme", () => {
   });
 
   it("shows the user name and never the hash", () => {
-    assert.equal(userNameOf({ scheme: "digest", id: superDigest }), "super");
-    assert.equal(userNameOf({ scheme: "ip", id: "10.0.0.1" }), "10.0.0.1");
+    assert.equal(getUserName({ scheme: "digest", id: superDigest }), "super");
+    assert.equal(getUserName({ scheme: "ip", id: "10.0.0.1" }), "10.0.0.1");
   });
 });
 

@@ -5,14 +5,14 @@ import { describe, it } from "node:test";
 import fc from "fast-check";
 import { isStormLabError, parseProperties, type StormLabError } from "../../../../src/base/index.ts";
 import { isEnsemble, parseZooConfig } from "../../../../src/zookeeper/server/config/config.ts";
-import { clientHostOf } from "../../../../src/zookeeper/server/config/config-hosts.ts";
+import { findClientHost } from "../../../../src/zookeeper/server/config/config-hosts.ts";
 import { honouredKeys, keysWithoutEffect, refusedKeys } from "../../../../src/zookeeper/server/config/config-keys.ts";
 import { zooKeeperServerErrorCodes } from "../../../../src/zookeeper/server/error-codes.ts";
 
 const minimal = "dataDir=/data\nclientPort=2181\n";
 const ensemble = `${minimal}initLimit=10\nsyncLimit=5\n`;
 
-function refusal(text: string): StormLabError {
+function catchError(text: string): StormLabError {
   try {
     parseZooConfig(text, "zoo.cfg");
   } catch (error) {
@@ -111,16 +111,16 @@ describe("zoo.cfg", () => {
   });
 
   it("binds the client port to loopback for an all-local ensemble, else to the given or all addresses", () => {
-    const hostOf = (lines: string, id = 2) => clientHostOf(parseZooConfig(`${ensemble}${lines}`, "zoo.cfg"), id);
-    const servers = (...hosts: string[]) =>
+    const getHost = (lines: string, id = 2) => findClientHost(parseZooConfig(`${ensemble}${lines}`, "zoo.cfg"), id);
+    const formatServers = (...hosts: string[]) =>
       hosts.map((host, index) => `server.${index + 1}=${host}:1${index}:2${index}\n`);
-    const local = servers("127.0.0.1", "127.0.0.2", "localhost").join("");
-    assert.equal(hostOf(local), "127.0.0.2");
-    assert.equal(hostOf(local, 3), "127.0.0.1");
-    assert.equal(hostOf(`${local}clientPortAddress=0.0.0.0\n`), "0.0.0.0");
-    assert.equal(hostOf(servers("node1", "node2").join("")), null);
-    assert.equal(hostOf("server.1=a:1:2;10.0.0.1:2181\n", 0), "10.0.0.1");
-    assert.equal(hostOf("", 0), null);
+    const local = formatServers("127.0.0.1", "127.0.0.2", "localhost").join("");
+    assert.equal(getHost(local), "127.0.0.2");
+    assert.equal(getHost(local, 3), "127.0.0.1");
+    assert.equal(getHost(`${local}clientPortAddress=0.0.0.0\n`), "0.0.0.0");
+    assert.equal(getHost(formatServers("node1", "node2").join("")), null);
+    assert.equal(getHost("server.1=a:1:2;10.0.0.1:2181\n", 0), "10.0.0.1");
+    assert.equal(getHost("", 0), null);
   });
 
   it("with one server line means standalone, unless standaloneEnabled is false", () => {
@@ -148,11 +148,11 @@ describe("a server line", () => {
 
   for (const line of ["a", "a:1", "a:x:2", "a:1:70000", ":1:2", "a:1:2:king", "a:1:2;x", "[::1:1:2", "a:1:2|b:3:4"]) {
     it(`is rejected if it is ${line}`, () =>
-      assert.equal(refusal(`${ensemble}server.1=${line}`).code, "SL-ZK-CONFIG-SERVER"));
+      assert.equal(catchError(`${ensemble}server.1=${line}`).code, "SL-ZK-CONFIG-SERVER"));
   }
 
   it("may not share a port with another one on the same host", () => {
-    const error = refusal(`${ensemble}server.1=h:1:2\nserver.2=h:3:2`);
+    const error = catchError(`${ensemble}server.1=h:1:2\nserver.2=h:3:2`);
     assert.match(error.message, /h:2 is both the election port of server\.1 and the election port of server\.2/);
   });
 });
@@ -166,7 +166,7 @@ it("the last of two zoo.cfg lines with the same key wins, with a warning", () =>
 });
 
 describe("the validation of zoo.cfg", () => {
-  for (const [text, code, words] of [
+  for (const [text, code, expected] of [
     ["clientPort=2181", "SL-ZK-CONFIG-MISSING", /dataDir/],
     ["dataDir=/d", "SL-ZK-CONFIG-MISSING", /clientPort/],
     [`${minimal}server.1=a:1:2\nserver.2=b:1:2`, "SL-ZK-CONFIG-MISSING", /initLimit/],
@@ -183,15 +183,15 @@ describe("the validation of zoo.cfg", () => {
     [`${ensemble}server.1=a:1:2:observer\nserver.2=b:1:2:observer`, "SL-ZK-CONFIG-VALUE", /observer/],
   ] as const) {
     it(`reports the error in ${JSON.stringify(text.slice(-40))}`, () => {
-      const error = refusal(text);
+      const error = catchError(text);
       assert.equal(error.code, code);
-      assert.match(error.message, words);
+      assert.match(error.message, expected);
     });
   }
 
   it("suggests the intended key for a typo", () => {
-    assert.match(refusal(`${minimal}tikTime=2000`).hint, /did you mean tickTime/);
-    assert.match(refusal(`${minimal}clientport=2000`).hint, /did you mean clientPort/);
+    assert.match(catchError(`${minimal}tikTime=2000`).hint, /did you mean tickTime/);
+    assert.match(catchError(`${minimal}clientport=2000`).hint, /did you mean clientPort/);
   });
 
   it("accepts Windows paths on Windows", () => {
@@ -232,19 +232,19 @@ describe("a known zoo.cfg key", () => {
   });
 
   it("under metricsProvider selects the default or the Prometheus provider, and rejects others", () => {
-    const metrics = (lines: string) => parseZooConfig(minimal + lines, "zoo.cfg").metrics;
+    const parseMetrics = (lines: string) => parseZooConfig(minimal + lines, "zoo.cfg").metrics;
     const provider = "metricsProvider.className=org.apache.zookeeper.metrics.";
-    assert.equal(metrics(""), null);
-    assert.equal(metrics(`${provider}impl.DefaultMetricsProvider\nmetricsProvider.httpPort=1\n`), null);
+    assert.equal(parseMetrics(""), null);
+    assert.equal(parseMetrics(`${provider}impl.DefaultMetricsProvider\nmetricsProvider.httpPort=1\n`), null);
     const prometheus = `${provider}prometheus.PrometheusMetricsProvider\n`;
-    assert.deepEqual(metrics(prometheus), { host: null, port: 7000 });
-    const told = `${prometheus}metricsProvider.httpHost=127.0.0.1\nmetricsProvider.httpPort=7001\n`;
-    assert.deepEqual(metrics(told), { host: "127.0.0.1", port: 7001 });
+    assert.deepEqual(parseMetrics(prometheus), { host: null, port: 7000 });
+    const configText = `${prometheus}metricsProvider.httpHost=127.0.0.1\nmetricsProvider.httpPort=7001\n`;
+    assert.deepEqual(parseMetrics(configText), { host: "127.0.0.1", port: 7001 });
     assert.match(
-      refusal(`${minimal}metricsProvider.className=mine.Provider`).message,
+      catchError(`${minimal}metricsProvider.className=mine.Provider`).message,
       /mine\.Provider is not org\.apache/,
     );
-    assert.match(refusal(`${minimal}metricsProvider.httpport=1`).hint, /did you mean metricsProvider\.httpPort/);
+    assert.match(catchError(`${minimal}metricsProvider.httpport=1`).hint, /did you mean metricsProvider\.httpPort/);
   });
 
   it("may be written with or without the zookeeper. prefix", () => {

@@ -5,7 +5,7 @@ import {
   FileDatabase,
   type FileDatabaseOptions,
 } from "../../../../src/zookeeper/server/disk/file-database.ts";
-import { createTxn, proposalOf } from "./proposals.ts";
+import { createProposal, createTxn } from "./proposals.ts";
 
 export class Disk {
   readonly world: SimulatedWorld;
@@ -44,14 +44,14 @@ export class Disk {
   /** Creates `/n<zxid>` for each zxid, and syncs and applies it. */
   async write(database: FileDatabase, first: number, last: number): Promise<void> {
     for (let zxid = first; zxid <= last; zxid++) {
-      const proposal = proposalOf(zxid, createTxn(`/n${zxid}`, { data: "some data" }));
+      const proposal = createProposal(zxid, createTxn(`/n${zxid}`, { data: "some data" }));
       database.append(proposal);
       await this.run(database.sync());
       database.apply(proposal);
     }
   }
 
-  async bytes(path: string): Promise<Buffer> {
+  async readBytes(path: string): Promise<Buffer> {
     return Buffer.from(await this.run(this.runtime.fs.readFile(path)));
   }
 
@@ -59,7 +59,7 @@ export class Disk {
     await this.run(this.runtime.fs.writeFile(path, bytes));
   }
 
-  async names(directory: string): Promise<string[]> {
+  async list(directory: string): Promise<string[]> {
     return await this.run(this.runtime.fs.list(directory));
   }
 }

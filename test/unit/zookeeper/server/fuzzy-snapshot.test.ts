@@ -8,27 +8,27 @@ import { describe, it } from "node:test";
 import fc from "fast-check";
 import { opCode, type Proposal, type SessionId } from "../../../../src/wire/zookeeper/index.ts";
 import { SnapshotDecoder, serializeImage } from "../../../../src/zookeeper/server/disk/snapshot-codec.ts";
-import { DataNode, parentOf } from "../../../../src/zookeeper/server/tree/data-node.ts";
+import { DataNode, getParentPath } from "../../../../src/zookeeper/server/tree/data-node.ts";
 import { DataTree } from "../../../../src/zookeeper/server/tree/data-tree.ts";
-import { createTxn, deleteTxn, openAcl, proposalOf, setDataTxn } from "./proposals.ts";
+import { createProposal, createTxn, deleteTxn, openAcl, setDataTxn } from "./proposals.ts";
 
 const sessions = new Map([[9n, 4000]]);
 
-function treeOf(...proposals: readonly Proposal[]): DataTree {
+function buildTree(...proposals: readonly Proposal[]): DataTree {
   const tree = new DataTree();
   for (const proposal of proposals) tree.apply(proposal);
   return tree;
 }
 
 /** Returns everything that a client or a restart could see. */
-function pictureOf(tree: DataTree): unknown {
+function dumpTree(tree: DataTree): unknown {
   const nodes = [...tree.nodes].map(([path, node]) => [
     path,
     node.data?.toString("hex") ?? null,
     node.stat(),
     node.cversion,
     node.owner,
-    tree.aclOf(node),
+    tree.getAcl(node),
     [...(node.children ?? [])].sort(),
   ]);
   nodes.sort(([a], [b]) => (String(a) < String(b) ? -1 : 1));
@@ -39,7 +39,7 @@ function pictureOf(tree: DataTree): unknown {
 }
 
 /** Makes a history of valid transactions, like a preparer. */
-function history(choices: readonly (readonly [number, number, number])[]): Proposal[] {
+function buildHistory(choices: readonly (readonly [number, number, number])[]): Proposal[] {
   const tree = new DataTree();
   const proposals: Proposal[] = [];
   for (const [kind, pick, session] of choices) {
@@ -53,26 +53,26 @@ function history(choices: readonly (readonly [number, number, number])[]): Propo
     if (kind === 0 && node !== undefined && node.owner === 0n && tree.get(name) === undefined) {
       const acl = pick % 3 === 0 ? openAcl : [{ perms: pick % 31, scheme: "ip", id: `10.0.0.${pick % 9}` }];
       const options = { data: `d${zxid}`, ephemeral: pick % 4 === 0, cversion: node.cversion + 1, acl };
-      proposal = proposalOf(zxid, createTxn(name, options), clientId);
+      proposal = createProposal(zxid, createTxn(name, options), clientId);
     } else if (kind === 1 && path !== "/" && node?.childCount === 0) {
-      proposal = proposalOf(zxid, deleteTxn(path), clientId);
+      proposal = createProposal(zxid, deleteTxn(path), clientId);
     } else if (kind === 2 && node !== undefined) {
-      proposal = proposalOf(zxid, setDataTxn(path, `s${zxid}`, node.version + 1), clientId);
+      proposal = createProposal(zxid, setDataTxn(path, `s${zxid}`, node.version + 1), clientId);
     } else if (kind === 3) {
       const own = [...(tree.ephemerals.get(clientId) ?? [])];
-      proposal = proposalOf(zxid, { kind: "closeSession", type: opCode.closeSession, paths: own }, clientId);
+      proposal = createProposal(zxid, { kind: "closeSession", type: opCode.closeSession, paths: own }, clientId);
     } else if (kind === 4 && node !== undefined) {
       const acl = [{ perms: pick % 31, scheme: "ip", id: `10.0.0.${pick % 9}` }];
-      proposal = proposalOf(zxid, { kind: "setAcl", type: opCode.setAcl, path, acl, version: node.aversion + 1 });
+      proposal = createProposal(zxid, { kind: "setAcl", type: opCode.setAcl, path, acl, version: node.aversion + 1 });
     } else if (kind === 5 && path !== "/" && node?.owner === 0n && node.childCount === 0) {
       // The node is deleted and created again with a child, all with one zxid.
-      const parentCversion = (tree.get(parentOf(path))?.cversion ?? 0) + 1;
+      const parentCversion = (tree.get(getParentPath(path))?.cversion ?? 0) + 1;
       const txns = [
         deleteTxn(path),
         createTxn(path, { data: `m${zxid}`, cversion: parentCversion }),
         createTxn(`${path}/n${zxid % 5}`, { ephemeral: pick % 2 === 0, cversion: 1 }),
       ];
-      proposal = proposalOf(zxid, { kind: "multi", type: opCode.multi, txns }, clientId);
+      proposal = createProposal(zxid, { kind: "multi", type: opCode.multi, txns }, clientId);
     }
     if (proposal === null) continue;
     tree.apply(proposal);
@@ -82,7 +82,7 @@ function history(choices: readonly (readonly [number, number, number])[]): Propo
 }
 
 /** Runs `between` after every node that is written. A real snapshot is never so fuzzy. */
-function writtenByUs(tree: DataTree, zxid: number, between: () => void): DataTree {
+function writeLikeOurs(tree: DataTree, zxid: number, between: () => void): DataTree {
   const decoder = new SnapshotDecoder();
   for (const piece of serializeImage({ tree, sessions }, zxid, 1)) {
     decoder.push(piece);
@@ -91,7 +91,7 @@ function writtenByUs(tree: DataTree, zxid: number, between: () => void): DataTre
   return decoder.image.tree;
 }
 
-function writtenByApache(tree: DataTree, between: () => void): DataTree {
+function writeLikeApache(tree: DataTree, between: () => void): DataTree {
   const image = new DataTree();
   image.clear();
   for (const [key, acl] of tree.acls.entries()) image.acls.restore(key, acl);
@@ -115,7 +115,7 @@ describe("a snapshot", () => {
   it("restores the tree and sessions, from chunks of any size", () => {
     fc.assert(
       fc.property(choices, fc.integer({ min: 1, max: 300 }), (steps, pieceBytes) => {
-        const tree = treeOf(...history(steps));
+        const tree = buildTree(...buildHistory(steps));
         const bytes = Buffer.concat([...serializeImage({ tree, sessions }, steps.length), Buffer.from("rest")]);
         const decoder = new SnapshotDecoder();
         let rest: Buffer | null = null;
@@ -124,7 +124,7 @@ describe("a snapshot", () => {
         assert.equal(Buffer.concat([rest, bytes.subarray(at)]).toString(), "rest");
         const other = new DataTree();
         other.adopt(decoder.image.tree);
-        assert.deepEqual(pictureOf(other), pictureOf(tree));
+        assert.deepEqual(dumpTree(other), dumpTree(tree));
         assert.deepEqual(decoder.image.sessions, sessions);
       }),
       { numRuns: 60 },
@@ -137,20 +137,20 @@ describe("a fuzzy snapshot", () => {
     it(`written by ${writer} ends in the same tree when the transactions are replayed`, () => {
       fc.assert(
         fc.property(choices, fc.nat(60), fc.nat(60), (steps, begin, step) => {
-          const proposals = history(steps);
+          const proposals = buildHistory(steps);
           const start = Math.min(begin, proposals.length);
-          const tree = treeOf(...proposals.slice(0, start));
+          const tree = buildTree(...proposals.slice(0, start));
           let next = start;
           let visited = 0;
-          const between = (): void => {
+          const applyNext = (): void => {
             if (visited++ % (1 + (step % 3)) === 0 && next < proposals.length) tree.apply(proposals[next++]!);
           };
-          const image = writer === "us" ? writtenByUs(tree, start, between) : writtenByApache(tree, between);
+          const image = writer === "us" ? writeLikeOurs(tree, start, applyNext) : writeLikeApache(tree, applyNext);
           for (const proposal of proposals.slice(start)) image.apply(proposal);
           for (const proposal of proposals.slice(next)) tree.apply(proposal);
-          assert.deepEqual(pictureOf(image), pictureOf(tree));
+          assert.deepEqual(dumpTree(image), dumpTree(tree));
           // The next snapshot must also list parents before their children.
-          assert.deepEqual(pictureOf(writtenByUs(image, proposals.length, () => undefined)), pictureOf(tree));
+          assert.deepEqual(dumpTree(writeLikeOurs(image, proposals.length, () => undefined)), dumpTree(tree));
         }),
         { numRuns: 200 },
       );
@@ -158,15 +158,15 @@ describe("a fuzzy snapshot", () => {
   }
 
   it("replays correctly if it has a re-created parent and child before the old parent's delete", () => {
-    const before = [proposalOf(1, createTxn("/a", { cversion: 1 }))];
+    const before = [createProposal(1, createTxn("/a", { cversion: 1 }))];
     const during = [
-      proposalOf(2, deleteTxn("/a")),
-      proposalOf(3, createTxn("/a", { cversion: 2 })),
-      proposalOf(4, createTxn("/a/b", { cversion: 1, ephemeral: true }), 7n),
+      createProposal(2, deleteTxn("/a")),
+      createProposal(3, createTxn("/a", { cversion: 2 })),
+      createProposal(4, createTxn("/a/b", { cversion: 1, ephemeral: true }), 7n),
     ];
-    const tree = treeOf(...before);
+    const tree = buildTree(...before);
     let left = [...during];
-    const image = writtenByApache(tree, () => {
+    const image = writeLikeApache(tree, () => {
       for (const proposal of left) tree.apply(proposal);
       left = [];
     });
@@ -174,18 +174,18 @@ describe("a fuzzy snapshot", () => {
     for (const proposal of during) image.apply(proposal);
     const stat = image.get("/a")?.stat();
     assert.deepEqual([stat?.cversion, stat?.numChildren, stat?.czxid, stat?.pzxid], [1, 1, 3, 4]);
-    assert.deepEqual(pictureOf(image), pictureOf(tree));
+    assert.deepEqual(dumpTree(image), dumpTree(tree));
   });
 
   it("written by storm-lab has no path twice", () => {
-    const tree = treeOf(proposalOf(1, createTxn("/a")), proposalOf(2, createTxn("/b")));
+    const tree = buildTree(createProposal(1, createTxn("/a")), createProposal(2, createTxn("/b")));
     let left = [
-      proposalOf(3, deleteTxn("/a")),
-      proposalOf(4, createTxn("/a", { ephemeral: true }), 7n),
-      proposalOf(5, setDataTxn("/b", "later", 1)),
+      createProposal(3, deleteTxn("/a")),
+      createProposal(4, createTxn("/a", { ephemeral: true }), 7n),
+      createProposal(5, setDataTxn("/b", "later", 1)),
     ];
     let visited = 0;
-    const image = writtenByUs(tree, 2, () => {
+    const image = writeLikeOurs(tree, 2, () => {
       // The nodes "/", the three of /zookeeper and /a itself are written by now.
       if (++visited < 5) return;
       for (const proposal of left) tree.apply(proposal);

@@ -3,40 +3,40 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { SimulatedWorld } from "../../../../src/base/index.ts";
 import { opCode, type TxnOf } from "../../../../src/wire/zookeeper/index.ts";
-import { reapable, reapNodes } from "../../../../src/zookeeper/server/requests/node-reaper.ts";
+import { listReapable, reapNodes } from "../../../../src/zookeeper/server/requests/node-reaper.ts";
 import { DataTree } from "../../../../src/zookeeper/server/tree/data-tree.ts";
-import { createTxn, deleteTxn, proposalOf, setDataTxn } from "./proposals.ts";
+import { createProposal, createTxn, deleteTxn, setDataTxn } from "./proposals.ts";
 
-function special(path: string, type: number, ttlMs = 0): TxnOf<"create"> {
+function createSpecialTxn(path: string, type: number, ttlMs = 0): TxnOf<"create"> {
   return { ...(createTxn(path) as TxnOf<"create">), type, ttlMs };
 }
 
-/** The nodes are made at 1001 ms and later. See `proposalOf`. */
-function treeWithBoth(): DataTree {
+/** The nodes are made at 1001 ms and later. See `createProposal`. */
+function buildTreeWithBoth(): DataTree {
   const tree = new DataTree();
-  tree.apply(proposalOf(1, special("/c", opCode.createContainer)));
-  tree.apply(proposalOf(2, special("/t", opCode.createTtl, 5000)));
+  tree.apply(createProposal(1, createSpecialTxn("/c", opCode.createContainer)));
+  tree.apply(createProposal(2, createSpecialTxn("/t", opCode.createTtl, 5000)));
   return tree;
 }
 
 describe("a znode that the reaper may delete", () => {
   it("is a container that had a child and has none", () => {
-    const tree = treeWithBoth();
-    assert.deepEqual([...reapable(tree, 2000)], [], "it never had a child");
-    tree.apply(proposalOf(3, createTxn("/c/child")));
-    assert.deepEqual([...reapable(tree, 2000)], []);
-    tree.apply(proposalOf(4, deleteTxn("/c/child")));
-    assert.deepEqual([...reapable(tree, 2000)], ["/c"]);
+    const tree = buildTreeWithBoth();
+    assert.deepEqual([...listReapable(tree, 2000)], [], "it never had a child");
+    tree.apply(createProposal(3, createTxn("/c/child")));
+    assert.deepEqual([...listReapable(tree, 2000)], []);
+    tree.apply(createProposal(4, deleteTxn("/c/child")));
+    assert.deepEqual([...listReapable(tree, 2000)], ["/c"]);
   });
 
   it("is a TTL znode without children that was not modified within its TTL", () => {
-    const tree = treeWithBoth();
-    assert.deepEqual([...reapable(tree, 6002)], []);
-    assert.deepEqual([...reapable(tree, 6003)], ["/t"]);
-    tree.apply(proposalOf(3, setDataTxn("/t", "x", 1)));
-    assert.deepEqual([...reapable(tree, 6003)], []);
-    tree.apply(proposalOf(4, createTxn("/t/child")));
-    assert.deepEqual([...reapable(tree, 60_000)], []);
+    const tree = buildTreeWithBoth();
+    assert.deepEqual([...listReapable(tree, 6002)], []);
+    assert.deepEqual([...listReapable(tree, 6003)], ["/t"]);
+    tree.apply(createProposal(3, setDataTxn("/t", "x", 1)));
+    assert.deepEqual([...listReapable(tree, 6003)], []);
+    tree.apply(createProposal(4, createTxn("/t/child")));
+    assert.deepEqual([...listReapable(tree, 60_000)], []);
   });
 });
 
@@ -46,9 +46,9 @@ describe("the reaper", () => {
     const { runtime } = world.start({ host: "zk" });
     const tree = new DataTree();
     for (let zxid = 1; zxid <= 30; zxid += 3) {
-      tree.apply(proposalOf(zxid, special(`/c${zxid}`, opCode.createContainer)));
-      tree.apply(proposalOf(zxid + 1, createTxn(`/c${zxid}/x`)));
-      tree.apply(proposalOf(zxid + 2, deleteTxn(`/c${zxid}/x`)));
+      tree.apply(createProposal(zxid, createSpecialTxn(`/c${zxid}`, opCode.createContainer)));
+      tree.apply(createProposal(zxid + 1, createTxn(`/c${zxid}/x`)));
+      tree.apply(createProposal(zxid + 2, deleteTxn(`/c${zxid}/x`)));
     }
     const asked: number[] = [];
     const reaper = reapNodes(runtime, tree, { checkMs: 30_000, perMinute: 8 }, ({ type }) => asked.push(type));

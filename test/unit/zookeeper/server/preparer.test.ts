@@ -16,11 +16,11 @@ import { Preparer, type PreparerOptions } from "../../../../src/zookeeper/server
 import type { ServerRequest } from "../../../../src/zookeeper/server/requests/request.ts";
 import { SessionTracker } from "../../../../src/zookeeper/server/requests/session-tracker.ts";
 import { DataTree } from "../../../../src/zookeeper/server/tree/data-tree.ts";
-import { createBody, multiBody, pathVersion, requestOf, setDataBody } from "./proposals.ts";
+import { createBody, createRequest, encodeMulti, encodePathVersion, setDataBody } from "./proposals.ts";
 
 const options: PreparerOptions = { extendedTypesEnabled: true, enforceQuota: false, skipAcl: false };
 
-class World {
+class WorldClient {
   readonly tree = new DataTree();
   readonly sessions = new SessionTracker(2000, 0);
   readonly preparer: Preparer;
@@ -34,7 +34,7 @@ class World {
   }
 
   prepare(type: number, body: Buffer, changed: Partial<ServerRequest> = {}): Txn {
-    const proposal = this.preparer.prepare(requestOf(type, body, changed), ++this.zxid, 500);
+    const proposal = this.preparer.prepare(createRequest(type, body, changed), ++this.zxid, 500);
     assert.equal(proposal.header.zxid, this.zxid);
     this.waiting.push(proposal);
     return proposal.txn;
@@ -48,19 +48,19 @@ class World {
   settle(): void {
     for (const proposal of this.waiting.splice(0)) {
       this.tree.apply(proposal);
-      this.preparer.applied(proposal.header.zxid);
+      this.preparer.onApplied(proposal.header.zxid);
     }
     assert.equal(this.preparer.outstandingCount, 0);
   }
 }
 
-function errorOf(txn: Txn): number {
+function getError(txn: Txn): number {
   return txn.kind === "error" ? txn.error : errorCode.ok;
 }
 
 describe("create", () => {
   it("numbers sequential znodes by all creates under the parent, including outstanding and plain ones", () => {
-    const world = new World();
+    const world = new WorldClient();
     world.create("/a");
     world.create("/a/plain");
     const flags = createMode.persistentSequential;
@@ -68,7 +68,7 @@ describe("create", () => {
       .map(() => world.create("/a/s-", { flags }))
       .map((txn) => (txn.kind === "create" ? txn.path : txn.kind));
     assert.deepEqual(names, ["/a/s-0000000001", "/a/s-0000000002", "/a/s-0000000003"]);
-    world.prepare(opCode.delete, pathVersion("/a/s-0000000003"));
+    world.prepare(opCode.delete, encodePathVersion("/a/s-0000000003"));
     world.settle();
     const next = world.create("/a/s-", { flags });
     assert.equal(next.kind === "create" && next.path, "/a/s-0000000004");
@@ -90,76 +90,81 @@ describe("create", () => {
     ["/日本語", errorCode.ok],
   ] as const) {
     it(`returns code ${error} for the path ${JSON.stringify(path)}`, () => {
-      const world = new World();
+      const world = new WorldClient();
       world.create("/a");
-      assert.equal(errorOf(world.create(path)), error);
+      assert.equal(getError(world.create(path)), error);
     });
   }
 
   it("refuses children below an ephemeral node that is not even applied yet", () => {
-    const world = new World();
+    const world = new WorldClient();
     world.create("/e", { flags: createMode.ephemeral });
-    assert.equal(errorOf(world.create("/e/child")), errorCode.noChildrenForEphemerals);
+    assert.equal(getError(world.create("/e/child")), errorCode.noChildrenForEphemerals);
   });
 
   it("validates the ACL before it looks for the parent", () => {
-    const world = new World();
-    assert.equal(errorOf(world.create("/missing/child", { acl: [] })), errorCode.invalidAcl);
+    const world = new WorldClient();
+    assert.equal(getError(world.create("/missing/child", { acl: [] })), errorCode.invalidAcl);
     assert.equal(
-      errorOf(world.create("/a", { acl: [{ perms: 31, scheme: "nonsense", id: "x" }] })),
+      getError(world.create("/a", { acl: [{ perms: 31, scheme: "nonsense", id: "x" }] })),
       errorCode.invalidAcl,
     );
-    assert.equal(errorOf(world.create("/a", { acl: [{ perms: 31, scheme: "auth", id: "" }] })), errorCode.invalidAcl);
+    assert.equal(getError(world.create("/a", { acl: [{ perms: 31, scheme: "auth", id: "" }] })), errorCode.invalidAcl);
   });
 
   it("stores the caller's own ids for the scheme auth", () => {
-    const world = new World();
+    const world = new WorldClient();
     const ids: Id[] = [
       { scheme: "ip", id: "127.0.0.1" },
       { scheme: "digest", id: "u:hash" },
     ];
     const txn = world.create("/a", { acl: [{ perms: 31, scheme: "auth", id: "" }] }, { ids });
     assert.deepEqual(txn.kind === "create" && txn.acl, [{ perms: 31, scheme: "digest", id: "u:hash" }]);
-    assert.equal(errorOf(world.create("/a/b", {}, { ids })), errorCode.ok);
-    assert.equal(errorOf(world.create("/a/c")), errorCode.noAuth);
+    assert.equal(getError(world.create("/a/b", {}, { ids })), errorCode.ok);
+    assert.equal(getError(world.create("/a/c")), errorCode.noAuth);
   });
 
   it("accepts a TTL only with extended types, in a TTL mode, and within range", () => {
     const flags = createMode.persistentWithTtl;
-    const ttl = (world: World, ttlMs: number, mode: number = flags) =>
-      errorOf(world.prepare(opCode.createTtl, createBody(`/t${world.zxid}`, { flags: mode, ttlMs })));
-    assert.equal(ttl(new World({ extendedTypesEnabled: false }), 1000), errorCode.unimplemented);
-    const world = new World();
+    const prepareTtl = (world: WorldClient, ttlMs: number, mode: number = flags) =>
+      getError(world.prepare(opCode.createTtl, createBody(`/t${world.zxid}`, { flags: mode, ttlMs })));
+    assert.equal(prepareTtl(new WorldClient({ extendedTypesEnabled: false }), 1000), errorCode.unimplemented);
+    const world = new WorldClient();
     assert.deepEqual(
-      [ttl(world, 1000), ttl(world, 0), ttl(world, 2 ** 40), ttl(world, 5, createMode.persistent)],
+      [
+        prepareTtl(world, 1000),
+        prepareTtl(world, 0),
+        prepareTtl(world, 2 ** 40),
+        prepareTtl(world, 5, createMode.persistent),
+      ],
       [errorCode.ok, errorCode.badArguments, errorCode.badArguments, errorCode.badArguments],
     );
-    assert.equal(errorOf(world.create("/mode", { flags: 7 })), errorCode.badArguments);
+    assert.equal(getError(world.create("/mode", { flags: 7 })), errorCode.badArguments);
   });
 });
 
 describe("versions", () => {
   it("are checked against outstanding changes", () => {
-    const world = new World();
+    const world = new WorldClient();
     world.create("/a");
     assert.deepEqual(world.prepare(opCode.setData, setDataBody("/a", "1", 0)).kind, "setData");
-    assert.equal(errorOf(world.prepare(opCode.setData, setDataBody("/a", "2", 0))), errorCode.badVersion);
+    assert.equal(getError(world.prepare(opCode.setData, setDataBody("/a", "2", 0))), errorCode.badVersion);
     const last = world.prepare(opCode.setData, setDataBody("/a", "3", -1));
     assert.equal(last.kind === "setData" && last.version, 2);
-    assert.equal(errorOf(world.prepare(opCode.delete, pathVersion("/a", 1))), errorCode.badVersion);
-    assert.equal(errorOf(world.prepare(opCode.delete, pathVersion("/a", 2))), errorCode.ok);
-    assert.equal(errorOf(world.prepare(opCode.setData, setDataBody("/a", "4"))), errorCode.noNode);
+    assert.equal(getError(world.prepare(opCode.delete, encodePathVersion("/a", 1))), errorCode.badVersion);
+    assert.equal(getError(world.prepare(opCode.delete, encodePathVersion("/a", 2))), errorCode.ok);
+    assert.equal(getError(world.prepare(opCode.setData, setDataBody("/a", "4"))), errorCode.noNode);
   });
 
   it("of the ACL are counted separately from those of the data", () => {
-    const world = new World();
+    const world = new WorldClient();
     world.create("/a");
     const body = new JuteWriter().ustring("/a");
     writeAcls(body, [{ perms: 1, scheme: "world", id: "anyone" }]);
     const txn = world.prepare(opCode.setAcl, body.int(0).flush());
     assert.equal(txn.kind === "setAcl" && txn.version, 1);
     assert.equal(
-      errorOf(world.prepare(opCode.setData, setDataBody("/a", "x"))),
+      getError(world.prepare(opCode.setData, setDataBody("/a", "x"))),
       errorCode.noAuth,
       "the new list counts at once",
     );
@@ -168,54 +173,54 @@ describe("versions", () => {
 
 describe("delete", () => {
   it("never deletes ZooKeeper's own nodes, nor a node with children that are outstanding", () => {
-    const world = new World();
+    const world = new WorldClient();
     for (const path of ["/", "/zookeeper", "/zookeeper/quota", "/zookeeper/config"]) {
-      assert.equal(errorOf(world.prepare(opCode.delete, pathVersion(path))), errorCode.badArguments, path);
+      assert.equal(getError(world.prepare(opCode.delete, encodePathVersion(path))), errorCode.badArguments, path);
     }
     world.create("/a");
     world.create("/a/b");
-    assert.equal(errorOf(world.prepare(opCode.delete, pathVersion("/a"))), errorCode.notEmpty);
-    world.prepare(opCode.delete, pathVersion("/a/b"));
-    assert.equal(errorOf(world.prepare(opCode.delete, pathVersion("/a"))), errorCode.ok);
+    assert.equal(getError(world.prepare(opCode.delete, encodePathVersion("/a"))), errorCode.notEmpty);
+    world.prepare(opCode.delete, encodePathVersion("/a/b"));
+    assert.equal(getError(world.prepare(opCode.delete, encodePathVersion("/a"))), errorCode.ok);
   });
 });
 
 describe("sessions", () => {
   it("that are closing, unknown or moved have their requests rejected", () => {
-    const world = new World();
+    const world = new WorldClient();
     const [here, there] = [{}, {}];
-    assert.equal(errorOf(world.create("/a", {}, { owner: here })), errorCode.ok);
-    assert.equal(errorOf(world.create("/b", {}, { owner: there })), errorCode.sessionMoved);
+    assert.equal(getError(world.create("/a", {}, { owner: here })), errorCode.ok);
+    assert.equal(getError(world.create("/b", {}, { owner: there })), errorCode.sessionMoved);
     world.prepare(opCode.closeSession, Buffer.alloc(0));
-    assert.equal(errorOf(world.create("/c", {}, { owner: here })), errorCode.sessionExpired);
-    assert.equal(errorOf(world.create("/d", {}, { sessionId: 99n })), errorCode.sessionExpired);
+    assert.equal(getError(world.create("/c", {}, { owner: here })), errorCode.sessionExpired);
+    assert.equal(getError(world.create("/d", {}, { sessionId: 99n })), errorCode.sessionExpired);
   });
 
   it("delete all their ephemeral znodes on close, including outstanding ones", () => {
-    const world = new World();
+    const world = new WorldClient();
     const flags = createMode.ephemeral;
     world.create("/e1", { flags });
     world.settle();
     world.create("/e2", { flags });
     world.create("/other", { flags }, { sessionId: 2n });
-    world.prepare(opCode.delete, pathVersion("/e1"));
+    world.prepare(opCode.delete, encodePathVersion("/e1"));
     world.create("/e1", { flags });
     const close = world.prepare(opCode.closeSession, Buffer.alloc(0));
     assert.deepEqual(close.kind === "closeSession" && [...(close.paths ?? [])].sort(), ["/e1", "/e2"]);
-    assert.equal(errorOf(world.prepare(opCode.delete, pathVersion("/e1"), { sessionId: 2n })), errorCode.noNode);
+    assert.equal(getError(world.prepare(opCode.delete, encodePathVersion("/e1"), { sessionId: 2n })), errorCode.noNode);
   });
 });
 
 describe("multi", () => {
   it("sees the effects of its own earlier operations", () => {
-    const world = new World();
+    const world = new WorldClient();
     const txn = world.prepare(
       opCode.multi,
-      multiBody([
+      encodeMulti([
         [opCode.create, createBody("/a")],
         [opCode.create, createBody("/a/s-", { flags: createMode.persistentSequential })],
         [opCode.setData, setDataBody("/a", "x", 0)],
-        [opCode.check, pathVersion("/a", 1)],
+        [opCode.check, encodePathVersion("/a", 1)],
       ]),
     );
     assert.deepEqual(txn.kind === "multi" && txn.txns.map((part) => part.kind), [
@@ -227,42 +232,42 @@ describe("multi", () => {
   });
 
   it("rolls back its own changes on failure, and keeps earlier outstanding ones", () => {
-    const world = new World();
+    const world = new WorldClient();
     world.create("/kept");
     const txn = world.prepare(
       opCode.multi,
-      multiBody([
+      encodeMulti([
         [opCode.setData, setDataBody("/kept", "x", 0)],
         [opCode.create, createBody("/gone")],
-        [opCode.delete, pathVersion("/missing")],
+        [opCode.delete, encodePathVersion("/missing")],
         [opCode.create, createBody("/never")],
       ]),
     );
-    assert.deepEqual(txn.kind === "multi" && txn.txns.map(errorOf), [
+    assert.deepEqual(txn.kind === "multi" && txn.txns.map(getError), [
       0,
       0,
       errorCode.noNode,
       errorCode.runtimeInconsistency,
     ]);
-    assert.equal(errorOf(world.prepare(opCode.setData, setDataBody("/gone", "x"))), errorCode.noNode);
-    assert.equal(errorOf(world.prepare(opCode.setData, setDataBody("/kept", "y", 0))), errorCode.ok);
+    assert.equal(getError(world.prepare(opCode.setData, setDataBody("/gone", "x"))), errorCode.noNode);
+    assert.equal(getError(world.prepare(opCode.setData, setDataBody("/kept", "y", 0))), errorCode.ok);
   });
 });
 
 describe("quotas", () => {
   it("reject writes beyond a hard limit when they are enforced", () => {
-    const world = new World({ enforceQuota: true });
+    const world = new WorldClient({ enforceQuota: true });
     for (const path of ["/q", "/zookeeper/quota/q"]) world.create(path);
     const data = "count=-1,bytes=-1;byteHardLimit=10;countHardLimit=3";
     world.create("/zookeeper/quota/q/zookeeper_limits", { data });
     world.create("/zookeeper/quota/q/zookeeper_stats", { data: "count=0,bytes=0" });
     world.create("/q/1", { data: "1234" });
     world.settle();
-    assert.equal(errorOf(world.create("/q/2", { data: "1234567" })), errorCode.quotaExceeded);
-    assert.equal(errorOf(world.create("/q/2", { data: "" })), errorCode.ok);
+    assert.equal(getError(world.create("/q/2", { data: "1234567" })), errorCode.quotaExceeded);
+    assert.equal(getError(world.create("/q/2", { data: "" })), errorCode.ok);
     world.settle();
-    assert.equal(errorOf(world.create("/q/3", { data: "" })), errorCode.quotaExceeded);
-    assert.equal(errorOf(world.prepare(opCode.setData, setDataBody("/q/1", "12345678901"))), errorCode.quotaExceeded);
+    assert.equal(getError(world.create("/q/3", { data: "" })), errorCode.quotaExceeded);
+    assert.equal(getError(world.prepare(opCode.setData, setDataBody("/q/1", "12345678901"))), errorCode.quotaExceeded);
   });
 });
 
@@ -281,14 +286,14 @@ describe("malformed bodies", () => {
     ];
     fc.assert(
       fc.property(fc.constantFrom(...writes), fc.uint8Array({ maxLength: 80 }), (type, bytes) => {
-        const world = new World();
+        const world = new WorldClient();
         const txn = world.prepare(type, Buffer.from(bytes));
         if (txn.kind === "error") assert.notEqual(txn.error, errorCode.ok);
         world.settle();
       }),
     );
-    assert.equal(errorOf(new World().prepare(opCode.create, Buffer.alloc(3))), errorCode.marshallingError);
-    assert.equal(errorOf(new World().prepare(opCode.reconfig, Buffer.alloc(0))), errorCode.reconfigDisabled);
+    assert.equal(getError(new WorldClient().prepare(opCode.create, Buffer.alloc(3))), errorCode.marshallingError);
+    assert.equal(getError(new WorldClient().prepare(opCode.reconfig, Buffer.alloc(0))), errorCode.reconfigDisabled);
   });
 });
 
@@ -301,17 +306,17 @@ describe("outstanding records", () => {
     fc.integer({ min: 1, max: 2 }),
   );
 
-  function run(world: World, [kind, path, version, session]: readonly [number, string, number, number]): Txn {
+  function run(world: WorldClient, [kind, path, version, session]: readonly [number, string, number, number]): Txn {
     const sessionId = BigInt(session);
     if (kind === 0) return world.create(path, {}, { sessionId });
-    if (kind === 1) return world.prepare(opCode.delete, pathVersion(path, version), { sessionId });
+    if (kind === 1) return world.prepare(opCode.delete, encodePathVersion(path, version), { sessionId });
     if (kind === 2) return world.prepare(opCode.setData, setDataBody(path, "x", version), { sessionId });
     if (kind === 3) return world.create(path, { flags: createMode.ephemeral }, { sessionId });
     const parts = [
       [opCode.create, createBody(path)],
       [opCode.setData, setDataBody("/a", "m", version)],
     ] as const;
-    return world.prepare(opCode.multi, multiBody(parts), { sessionId });
+    return world.prepare(opCode.multi, encodeMulti(parts), { sessionId });
   }
 
   it("give the same results as an applied tree would", () => {
@@ -320,8 +325,8 @@ describe("outstanding records", () => {
         fc.array(step, { maxLength: 40 }),
         fc.array(fc.boolean(), { minLength: 40, maxLength: 40 }),
         (steps, settles) => {
-          const eager = new World();
-          const lazy = new World();
+          const eager = new WorldClient();
+          const lazy = new WorldClient();
           for (const [index, each] of steps.entries()) {
             assert.deepEqual(run(lazy, each), run(eager, each));
             eager.settle();

@@ -14,7 +14,7 @@ import type { ServerRequest } from "../../../../src/zookeeper/server/requests/re
 
 export const openAcl: readonly Acl[] = [{ perms: 31, scheme: "world", id: "anyone" }];
 
-export function proposalOf(zxid: number, txn: Txn, clientId: SessionId = 1n): Proposal {
+export function createProposal(zxid: number, txn: Txn, clientId: SessionId = 1n): Proposal {
   return encodeProposal({ clientId, cxid: zxid, zxid, timeMs: 1000 + zxid, type: txn.type }, txn);
 }
 
@@ -42,7 +42,7 @@ export function setDataTxn(path: string, data: string, version: number): Txn {
   return { kind: "setData", type: opCode.setData, path, data: Buffer.from(data), version };
 }
 
-export function requestOf(type: number, body: Buffer, options: Partial<ServerRequest> = {}): ServerRequest {
+export function createRequest(type: number, body: Buffer, options: Partial<ServerRequest> = {}): ServerRequest {
   return { sessionId: 1n, cxid: 1, type, body, ids: [], owner: null, client: null, receivedMs: 0, ...options };
 }
 
@@ -57,7 +57,7 @@ export function createBody(
   return writer.flush();
 }
 
-export function pathVersion(path: string, version = -1): Buffer {
+export function encodePathVersion(path: string, version = -1): Buffer {
   return new JuteWriter().ustring(path).int(version).flush();
 }
 
@@ -66,7 +66,7 @@ export function setDataBody(path: string, data: string, version = -1): Buffer {
 }
 
 /** Makes the body of a multi from the type and the record of each part. */
-export function multiBody(parts: readonly (readonly [type: number, body: Buffer])[]): Buffer {
+export function encodeMulti(parts: readonly (readonly [type: number, body: Buffer])[]): Buffer {
   const writer = new JuteWriter();
   for (const [type, body] of parts) writer.int(type).boolean(false).int(-1).raw(body);
   return writer.int(-1).boolean(true).int(-1).flush();

@@ -3,22 +3,22 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { errorCode, JuteReader, JuteWriter, opCode } from "../../../../src/wire/zookeeper/index.ts";
 import { parseZooConfig } from "../../../../src/zookeeper/server/config/config.ts";
-import { answerRead, type Reader } from "../../../../src/zookeeper/server/requests/reads.ts";
+import { executeRead, type Reader } from "../../../../src/zookeeper/server/requests/reads.ts";
 import { DataTree } from "../../../../src/zookeeper/server/tree/data-tree.ts";
 import { WatchTable } from "../../../../src/zookeeper/server/tree/watch-table.ts";
-import { createTxn, multiBody, proposalOf } from "./proposals.ts";
+import { createProposal, createTxn, encodeMulti } from "./proposals.ts";
 
 const reader: Reader = { sessionId: 1n, ids: [], deliver: () => undefined };
 
 /** Returns the error of a multiRead that reads this node so many times. */
 function multiRead(settings: string, times: number): number {
   const tree = new DataTree();
-  tree.apply(proposalOf(1, createTxn("/a", { data: "0123456789" })));
+  tree.apply(createProposal(1, createTxn("/a", { data: "0123456789" })));
   const config = parseZooConfig(`dataDir=/data\nclientPort=2181\n${settings}`, "zoo.cfg");
   const context = { runtime: undefined as never, tree, watches: new WatchTable(), skipAcl: false, config };
   const part = new JuteWriter().ustring("/a").boolean(false).flush();
-  const body = multiBody(Array.from({ length: times }, () => [opCode.getData, part] as const));
-  return answerRead(context, opCode.multiRead, reader, new JuteReader(body), new JuteWriter());
+  const body = encodeMulti(Array.from({ length: times }, () => [opCode.getData, part] as const));
+  return executeRead(context, opCode.multiRead, reader, new JuteReader(body), new JuteWriter());
 }
 
 describe("a multiRead", () => {

@@ -6,12 +6,12 @@ import { opCode, type Proposal } from "../../../../src/wire/zookeeper/index.ts";
 import { purge } from "../../../../src/zookeeper/server/disk/purge.ts";
 import { SnapshotDecoder } from "../../../../src/zookeeper/server/disk/snapshot-codec.ts";
 import { Disk } from "./database-disk.ts";
-import { createTxn, proposalOf } from "./proposals.ts";
+import { createProposal, createTxn } from "./proposals.ts";
 
 const snapshots = "/data/version-2";
 const logs = "/log/version-2";
 
-async function refusalOf(promise: Promise<unknown>): Promise<string> {
+async function catchError(promise: Promise<unknown>): Promise<string> {
   try {
     await promise;
   } catch (error) {
@@ -22,7 +22,7 @@ async function refusalOf(promise: Promise<unknown>): Promise<string> {
 }
 
 /** Writes ten transactions, and closes the database in an orderly way. */
-async function tenTransactions(): Promise<Disk> {
+async function writeTenTransactions(): Promise<Disk> {
   const disk = new Disk();
   const database = await disk.open();
   await disk.write(database, 1, 10);
@@ -34,7 +34,7 @@ describe("an empty data folder", () => {
   it("gets snapshot.0 when it is first opened", async () => {
     const disk = new Disk();
     await disk.open();
-    assert.deepEqual(await disk.names(snapshots), ["snapshot.0"]);
+    assert.deepEqual(await disk.list(snapshots), ["snapshot.0"]);
     assert.equal((await disk.open()).lastProcessedZxid, 0);
   });
 });
@@ -43,7 +43,7 @@ describe("a restart", () => {
   it("restores every transaction, sessions included", async () => {
     const disk = new Disk();
     const database = await disk.open();
-    const session = proposalOf(1, { kind: "createSession", type: opCode.createSession, timeoutMs: 9000 }, 5n);
+    const session = createProposal(1, { kind: "createSession", type: opCode.createSession, timeoutMs: 9000 }, 5n);
     database.append(session);
     await disk.run(database.sync());
     database.apply(session);
@@ -65,12 +65,12 @@ describe("a restart", () => {
     await disk.run(database.takeSnapshot());
     await disk.write(database, 9, 10);
     await disk.run(database.close());
-    assert.deepEqual(await disk.names(snapshots), ["snapshot.0", "snapshot.4", "snapshot.8"]);
+    assert.deepEqual(await disk.list(snapshots), ["snapshot.0", "snapshot.4", "snapshot.8"]);
     assert.deepEqual(
-      (await disk.names(logs)).filter((name) => name.startsWith("log.")),
+      (await disk.list(logs)).filter((name) => name.startsWith("log.")),
       ["log.1", "log.5", "log.9"],
     );
-    const newest = await disk.bytes(`${snapshots}/snapshot.8`);
+    const newest = await disk.readBytes(`${snapshots}/snapshot.8`);
     newest[100] = newest[100]! ^ 0x40;
     await disk.replace(`${snapshots}/snapshot.8`, newest);
     const again = await disk.open();
@@ -83,7 +83,7 @@ describe("a restart", () => {
     const database = await disk.open({ snapCount: 20 });
     await disk.write(database, 1, 60);
     await disk.run(database.close());
-    const zxids = (await disk.names(snapshots))
+    const zxids = (await disk.list(snapshots))
       .map((name) => Number.parseInt(name.split(".")[1] ?? "", 16))
       .sort((a, b) => a - b);
     assert.ok(zxids.length >= 3, String(zxids));
@@ -97,10 +97,10 @@ describe("a restart", () => {
 
 describe("a torn last write", () => {
   it("is truncated wherever it was torn, and the log continues after it", async () => {
-    const original = await (await tenTransactions()).bytes(`${logs}/log.1`);
+    const original = await (await writeTenTransactions()).readBytes(`${logs}/log.1`);
     const lastLength = original.length / 10;
     for (let cut = 1; cut < lastLength; cut += 7) {
-      const disk = await tenTransactions();
+      const disk = await writeTenTransactions();
       await disk.replace(`${logs}/log.1`, original.subarray(0, original.length - cut));
       const database = await disk.open();
       assert.equal(database.lastProcessedZxid, 9, `cut by ${cut}`);
@@ -117,7 +117,7 @@ describe("a torn last write", () => {
       await disk.write(database, 1, 5);
       const late: Proposal[] = [];
       for (let zxid = 6; zxid <= 40; zxid++)
-        late.push(proposalOf(zxid, createTxn(`/n${zxid}`, { data: "x".repeat(100) })));
+        late.push(createProposal(zxid, createTxn(`/n${zxid}`, { data: "x".repeat(100) })));
       for (const proposal of late) database.append(proposal);
       // The power fails during this write, so nobody was told that it succeeded.
       void database.sync().catch(() => undefined);
@@ -138,27 +138,27 @@ describe("a torn last write", () => {
   });
 
   it("is not confused with the zero padding that Apache writes", async () => {
-    const disk = await tenTransactions();
+    const disk = await writeTenTransactions();
     const path = `${logs}/log.1`;
-    await disk.replace(path, Buffer.concat([await disk.bytes(path), Buffer.alloc(2_000_000)]));
+    await disk.replace(path, Buffer.concat([await disk.readBytes(path), Buffer.alloc(2_000_000)]));
     assert.equal((await disk.open()).lastProcessedZxid, 10);
-    assert.equal((await disk.bytes(path)).length > 2_000_000, true, "padding is left alone");
+    assert.equal((await disk.readBytes(path)).length > 2_000_000, true, "padding is left alone");
   });
 });
 
 describe("damage", () => {
   it("to any byte of an acknowledged transaction prevents the start, and leaves the log unchanged", async () => {
-    const disk = await tenTransactions();
+    const disk = await writeTenTransactions();
     const path = `${logs}/log.1`;
-    const original = await disk.bytes(path);
+    const original = await disk.readBytes(path);
     const entryBytes = (original.length - 16) / 10;
     assert.ok(Number.isInteger(entryBytes) === false || entryBytes > 0);
     for (let at = 0; at < original.length * 0.7; at += 13) {
       const damaged = Buffer.from(original);
       damaged[at] = damaged[at]! ^ 0xff;
       await disk.replace(path, damaged);
-      assert.equal(await refusalOf(disk.open()), "SL-ZK-LOG-DAMAGED", `byte ${at}`);
-      assert.ok((await disk.bytes(path)).equals(damaged), "the file is as it was");
+      assert.equal(await catchError(disk.open()), "SL-ZK-LOG-DAMAGED", `byte ${at}`);
+      assert.ok((await disk.readBytes(path)).equals(damaged), "the file is as it was");
     }
     await disk.replace(path, original);
     assert.equal((await disk.open()).lastProcessedZxid, 10);
@@ -175,16 +175,16 @@ describe("damage", () => {
     for (const name of ["snapshot.3", "snapshot.6", "snapshot.9"])
       await disk.run(disk.runtime.fs.remove(`${snapshots}/${name}`));
     await disk.run(disk.runtime.fs.remove(`${logs}/log.4`));
-    assert.equal(await refusalOf(disk.open()), "SL-ZK-LOG-DAMAGED");
+    assert.equal(await catchError(disk.open()), "SL-ZK-LOG-DAMAGED");
   });
 
   it("to every snapshot prevents the start; only missing ones can be overridden by an option", async () => {
-    const disk = await tenTransactions();
+    const disk = await writeTenTransactions();
     await disk.replace(`${snapshots}/snapshot.0`, Buffer.from("nonsense"));
-    assert.equal(await refusalOf(disk.open()), "SL-ZK-NO-SNAPSHOT");
-    assert.equal(await refusalOf(disk.open({ trustEmptySnapshot: true })), "SL-ZK-NO-SNAPSHOT");
+    assert.equal(await catchError(disk.open()), "SL-ZK-NO-SNAPSHOT");
+    assert.equal(await catchError(disk.open({ trustEmptySnapshot: true })), "SL-ZK-NO-SNAPSHOT");
     await disk.run(disk.runtime.fs.remove(`${snapshots}/snapshot.0`));
-    assert.equal(await refusalOf(disk.open()), "SL-ZK-NO-SNAPSHOT");
+    assert.equal(await catchError(disk.open()), "SL-ZK-NO-SNAPSHOT");
     assert.equal((await disk.open({ trustEmptySnapshot: true })).lastProcessedZxid, 10);
   });
 });
@@ -195,7 +195,7 @@ describe("a data or log folder that was changed in zoo.cfg", () => {
     const database = await disk.open({ dataLogDir: "/data" });
     await disk.write(database, 1, 5);
     await disk.run(database.close());
-    assert.equal(await refusalOf(disk.open()), "SL-ZK-FOLDERS");
+    assert.equal(await catchError(disk.open()), "SL-ZK-FOLDERS");
     assert.equal((await disk.open({ dataLogDir: "/data" })).lastProcessedZxid, 5);
     await disk.run(disk.runtime.fs.makeDirectory("/log/version-2"));
     for (const name of ["log.1", "synced"]) {
@@ -203,7 +203,7 @@ describe("a data or log folder that was changed in zoo.cfg", () => {
     }
     assert.equal((await disk.open()).lastProcessedZxid, 5);
     await disk.run(disk.runtime.fs.rename("/data/version-2/snapshot.0", "/log/version-2/snapshot.0"));
-    assert.equal(await refusalOf(disk.open()), "SL-ZK-FOLDERS");
+    assert.equal(await catchError(disk.open()), "SL-ZK-FOLDERS");
   });
 });
 
@@ -217,7 +217,7 @@ describe("the epochs", () => {
     const { epochs } = await disk.open();
     assert.deepEqual([epochs.accepted, epochs.current], [7, 6]);
     await disk.replace(`${snapshots}/acceptedEpoch`, Buffer.from("5"));
-    assert.equal(await refusalOf(disk.open()), "SL-ZK-EPOCH");
+    assert.equal(await catchError(disk.open()), "SL-ZK-EPOCH");
   });
 });
 
@@ -244,7 +244,7 @@ describe("TRUNC", () => {
     await disk.write(database, 1, 4);
     await disk.run(database.takeSnapshot());
     await disk.run(database.truncate(2));
-    assert.deepEqual(await disk.names(snapshots), ["snapshot.0"]);
+    assert.deepEqual(await disk.list(snapshots), ["snapshot.0"]);
     assert.equal((await disk.open()).lastProcessedZxid, 2);
   });
 });
@@ -272,7 +272,7 @@ describe("SNAP", () => {
 });
 
 describe("reading committed proposals from the log", () => {
-  async function zxids(proposals: AsyncIterable<Proposal> | null): Promise<number[] | null> {
+  async function listZxids(proposals: AsyncIterable<Proposal> | null): Promise<number[] | null> {
     if (proposals === null) return null;
     const found: number[] = [];
     for await (const proposal of proposals) found.push(proposal.header.zxid);
@@ -285,9 +285,9 @@ describe("reading committed proposals from the log", () => {
     await disk.write(database, 1, 3);
     await disk.run(database.takeSnapshot());
     await disk.write(database, 4, 6);
-    database.append(proposalOf(7, createTxn("/n7")));
+    database.append(createProposal(7, createTxn("/n7")));
     await disk.run(database.sync());
-    const read = (zxid: number, bytes: number) => disk.run(database.committedFromLog(zxid, bytes).then(zxids));
+    const read = (zxid: number, bytes: number) => disk.run(database.readCommittedFromLog(zxid, bytes).then(listZxids));
     assert.deepEqual(await read(2, 1e9), [2, 3, 4, 5, 6]);
     assert.deepEqual(await read(3, 1e9), [3, 4, 5, 6]);
     assert.deepEqual(await read(6, 0), [6]);
@@ -307,9 +307,9 @@ describe("purge", () => {
     await disk.write(database, 19, 20);
     await disk.run(database.close());
     await disk.run(purge(disk.runtime.fs, snapshots, logs, 3));
-    assert.deepEqual(await disk.names(snapshots), ["snapshot.12", "snapshot.c", "snapshot.f"]);
+    assert.deepEqual(await disk.list(snapshots), ["snapshot.12", "snapshot.c", "snapshot.f"]);
     assert.deepEqual(
-      (await disk.names(logs)).filter((name) => name.startsWith("log.")),
+      (await disk.list(logs)).filter((name) => name.startsWith("log.")),
       ["log.10", "log.13", "log.a", "log.d"],
     );
     await disk.run(disk.runtime.fs.remove(`${snapshots}/snapshot.12`));
@@ -318,7 +318,7 @@ describe("purge", () => {
   });
 
   it("removes nothing while there are too few snapshots", async () => {
-    const disk = await tenTransactions();
+    const disk = await writeTenTransactions();
     assert.deepEqual(await disk.run(purge(disk.runtime.fs, snapshots, logs, 3)), []);
   });
 });
@@ -331,17 +331,17 @@ describe("a full disk", () => {
     let written = 0;
     const fill = async (): Promise<void> => {
       for (let zxid = 1; zxid < 1000; zxid++) {
-        const proposal = proposalOf(zxid, createTxn(`/n${zxid}`, { data: "x".repeat(2000) }));
+        const proposal = createProposal(zxid, createTxn(`/n${zxid}`, { data: "x".repeat(2000) }));
         database.append(proposal);
         await disk.run(database.sync());
         database.apply(proposal);
         written = zxid;
       }
     };
-    assert.equal(await refusalOf(fill()), "SL-ZK-DISK-FULL");
+    assert.equal(await catchError(fill()), "SL-ZK-DISK-FULL");
     assert.ok(written > 10);
     await assert.rejects(disk.run(database.sync()), "no later sync may claim success");
-    assert.equal(await refusalOf(disk.open()), "SL-ZK-DISK-FULL", "no start without room for its snapshot");
+    assert.equal(await catchError(disk.open()), "SL-ZK-DISK-FULL", "no start without room for its snapshot");
     await disk.run(disk.runtime.fs.remove("/data/other-files"));
     const again = await disk.open();
     assert.equal(again.lastProcessedZxid >= written, true);

@@ -7,9 +7,9 @@ import { describe, it } from "node:test";
 import fc from "fast-check";
 import { errorCode } from "../../../../src/wire/zookeeper/index.ts";
 import {
-  firstSessionId,
+  computeFirstSessionId,
+  computeSessionPassword,
   SessionTracker,
-  sessionPassword,
 } from "../../../../src/zookeeper/server/requests/session-tracker.ts";
 
 describe("session expiry", () => {
@@ -17,9 +17,9 @@ describe("session expiry", () => {
     const tracker = new SessionTracker(2000, 0);
     tracker.track(1n, 4000, 100);
     tracker.track(2n, 4000, 1900);
-    assert.deepEqual(tracker.expired(5999), []);
-    assert.deepEqual(tracker.expired(6000), [1n, 2n]);
-    assert.deepEqual(tracker.expired(20_000), [], "each is handed out once");
+    assert.deepEqual(tracker.pollExpired(5999), []);
+    assert.deepEqual(tracker.pollExpired(6000), [1n, 2n]);
+    assert.deepEqual(tracker.pollExpired(20_000), [], "each is handed out once");
   });
 
   it("is never early and at most a tick late, whatever touches there were", () => {
@@ -38,7 +38,7 @@ describe("session expiry", () => {
           }
           let nowMs = 0;
           const check = () => {
-            for (const id of tracker.expired(nowMs)) {
+            for (const id of tracker.pollExpired(nowMs)) {
               assert.ok(nowMs >= (lastMs.get(id) ?? 0) + timeoutMs, `session ${id} expired early`);
               lastMs.delete(id);
             }
@@ -63,7 +63,7 @@ describe("session expiry", () => {
     const tracker = new SessionTracker(1000, 0);
     tracker.track(1n, 5000, 10_000);
     tracker.touch(1n, 5000, 2000);
-    assert.deepEqual(tracker.expired(15_000), []);
+    assert.deepEqual(tracker.pollExpired(15_000), []);
   });
 });
 
@@ -87,14 +87,14 @@ describe("a session's owner", () => {
 
 describe("session ids and passwords", () => {
   it("match Java's: a password is derived from its id in the same way", () => {
-    assert.equal(sessionPassword(0x100000000000000n).toString("hex"), "f22acd4a97e69d6d20a49bb638eadb38");
-    assert.equal(sessionPassword(0x200001234560000n).toString("hex"), "28dca4e895de729d466f3f4d668d25c0");
-    assert.equal(sessionPassword(1n).toString("hex"), "054cc74a37327db215e702e20c73f005");
+    assert.equal(computeSessionPassword(0x100000000000000n).toString("hex"), "f22acd4a97e69d6d20a49bb638eadb38");
+    assert.equal(computeSessionPassword(0x200001234560000n).toString("hex"), "28dca4e895de729d466f3f4d668d25c0");
+    assert.equal(computeSessionPassword(1n).toString("hex"), "054cc74a37327db215e702e20c73f005");
   });
 
   it("have the server id in the id's top byte, signed as in Java", () => {
-    assert.equal(BigInt.asUintN(64, firstSessionId(3, 1_795_460_947_988)) >> 56n, 3n);
-    assert.ok(firstSessionId(200, 1_795_460_947_988) < 0n);
-    assert.notEqual(firstSessionId(1, 1_795_460_947_988), firstSessionId(1, 1_795_460_947_989));
+    assert.equal(BigInt.asUintN(64, computeFirstSessionId(3, 1_795_460_947_988)) >> 56n, 3n);
+    assert.ok(computeFirstSessionId(200, 1_795_460_947_988) < 0n);
+    assert.notEqual(computeFirstSessionId(1, 1_795_460_947_988), computeFirstSessionId(1, 1_795_460_947_989));
   });
 });

@@ -17,7 +17,7 @@ const session = 0x01000016b6880000n;
 const open: readonly Acl[] = [{ perms: 31, scheme: "world", id: "anyone" }];
 const aclHex = "000000010000001f00000005776f726c6400000006616e796f6e65";
 
-function hex(text: string): Buffer {
+function fromHex(text: string): Buffer {
   return Buffer.from(text.replaceAll(" ", ""), "hex");
 }
 
@@ -68,21 +68,21 @@ const goldens: readonly Golden[] = [
 describe("the transaction codec", () => {
   for (const { name, header, txn, bytes } of goldens) {
     it(`writes ${name} as Apache does`, () => {
-      assert.equal(encodeProposal(header, txn).bytes.toString("hex"), hex(bytes).toString("hex"));
+      assert.equal(encodeProposal(header, txn).bytes.toString("hex"), fromHex(bytes).toString("hex"));
     });
     it(`reads ${name}, with or without a trailing digest`, () => {
       for (const digest of ["", "00000002 0000000051c6d660"]) {
-        const whole = hex(bytes + digest);
-        const proposal = decodeProposal(whole);
+        const complete = fromHex(bytes + digest);
+        const proposal = decodeProposal(complete);
         assert.deepEqual(proposal.header, header);
         assert.deepEqual(proposal.txn, txn);
-        assert.equal(proposal.bytes, whole);
+        assert.equal(proposal.bytes, complete);
       }
     });
   }
 
   it("reads closeSession with the paths it deletes", () => {
-    const bytes = hex(
+    const bytes = fromHex(
       "01000016b6880000 00000008 0000000100000007 000001a20729a8de fffffff5 00000001 00000004 2f612f65 00000002 00000002685a2123",
     );
     assert.deepEqual(decodeProposal(bytes).txn, { kind: "closeSession", type: opCode.closeSession, paths: ["/a/e"] });
@@ -90,14 +90,17 @@ describe("the transaction codec", () => {
 
   it("frames a log entry as Apache does", () => {
     assert.equal(logHeader.toString("hex"), "5a4b4c47000000020000000000000000");
-    const bytes = hex(`${goldens[0]?.bytes}00000002 0000000051c6d660`);
+    const bytes = fromHex(`${goldens[0]?.bytes}00000002 0000000051c6d660`);
     const entry = encodeEntry(decodeProposal(bytes));
-    assert.equal(entry.toString("hex"), hex(`00000000b60909b4 00000030 ${bytes.toString("hex")} 42`).toString("hex"));
+    assert.equal(
+      entry.toString("hex"),
+      fromHex(`00000000b60909b4 00000030 ${bytes.toString("hex")} 42`).toString("hex"),
+    );
   });
 
   it("round-trips every kind of transaction", () => {
     fc.assert(
-      fc.property(anyTxn(), fc.nat(), (txn, counter) => {
+      fc.property(arbitraryTxn(), fc.nat(), (txn, counter) => {
         const header = { clientId: -5n, cxid: 3, zxid: 2 ** 33 + counter, timeMs: 7, type: txn.type };
         assert.deepEqual(decodeProposal(encodeProposal(header, txn).bytes).txn, txn);
       }),
@@ -105,10 +108,10 @@ describe("the transaction codec", () => {
   });
 
   it("refuses damaged bytes with a JuteError only", () => {
-    const whole = encodeProposal(goldens[1]!.header, goldens[1]!.txn).bytes;
+    const complete = encodeProposal(goldens[1]!.header, goldens[1]!.txn).bytes;
     fc.assert(
-      fc.property(fc.nat(whole.length - 1), fc.nat(255), fc.nat(whole.length), (at, byte, length) => {
-        const bytes = Buffer.from(whole);
+      fc.property(fc.nat(complete.length - 1), fc.nat(255), fc.nat(complete.length), (at, byte, length) => {
+        const bytes = Buffer.from(complete);
         bytes[at] = byte;
         try {
           decodeProposal(bytes.subarray(0, length));
@@ -120,7 +123,7 @@ describe("the transaction codec", () => {
   });
 });
 
-function anyTxn(): fc.Arbitrary<Txn> {
+function arbitraryTxn(): fc.Arbitrary<Txn> {
   const path = fc.string().map((text) => `/${text}`);
   const data = fc.option(fc.uint8Array().map((bytes) => Buffer.from(bytes)));
   const acl = fc.array(

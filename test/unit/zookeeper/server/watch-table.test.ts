@@ -4,7 +4,7 @@ import { describe, it } from "node:test";
 import { type Acl, eventType, watcherType } from "../../../../src/wire/zookeeper/index.ts";
 import { DataTree } from "../../../../src/zookeeper/server/tree/data-tree.ts";
 import { type Watcher, WatchTable } from "../../../../src/zookeeper/server/tree/watch-table.ts";
-import { createTxn, deleteTxn, openAcl, proposalOf, setDataTxn } from "./proposals.ts";
+import { createProposal, createTxn, deleteTxn, openAcl, setDataTxn } from "./proposals.ts";
 
 class Recorder implements Watcher {
   readonly events: string[] = [];
@@ -31,7 +31,7 @@ function setUp() {
   const watches = new WatchTable();
   tree.listen(watches);
   let zxid = 0;
-  const apply = (txn: Parameters<typeof proposalOf>[1]) => tree.apply(proposalOf(++zxid, txn));
+  const apply = (txn: Parameters<typeof createProposal>[1]) => tree.apply(createProposal(++zxid, txn));
   return { tree, watches, apply, one: new Recorder(), two: new Recorder() };
 }
 
