@@ -17,10 +17,10 @@ const settleMs = 50;
 const answerLimitMs = 30_000;
 
 export class Rival implements Disposable {
-  private readonly child: ChildProcess;
+  readonly #child: ChildProcess;
 
   private constructor(child: ChildProcess) {
-    this.child = child;
+    this.#child = child;
   }
 
   /** Runs for `warmUpMs`, then stops. */
@@ -30,49 +30,49 @@ export class Rival implements Disposable {
     const child = spawn(process.execPath, nodeArgs, { detached: true, stdio: ["ignore", "inherit", "inherit", "ipc"] });
     const rival = new Rival(child);
     process.once("exit", rival[Symbol.dispose]);
-    await rival.nextMessage();
+    await rival.#nextMessage();
     await sleep(warmUpMs);
-    rival.signal("SIGSTOP");
+    rival.#signal("SIGSTOP");
     return rival;
   }
 
   /** Returns what the process does in a second, measured for `ms`. */
   async run(ms: number): Promise<number> {
-    this.signal("SIGCONT");
+    this.#signal("SIGCONT");
     await sleep(settleMs);
-    const before = await this.fetchProgress();
+    const before = await this.#fetchProgress();
     await sleep(ms);
-    const after = await this.fetchProgress();
-    this.signal("SIGSTOP");
+    const after = await this.#fetchProgress();
+    this.#signal("SIGSTOP");
     return ((after.done - before.done) / (after.atMs - before.atMs)) * 1000;
   }
 
   readonly [Symbol.dispose] = (): void => {
     process.off("exit", this[Symbol.dispose]);
-    if (this.child.exitCode === null && this.child.signalCode === null) this.signal("SIGKILL");
+    if (this.#child.exitCode === null && this.#child.signalCode === null) this.#signal("SIGKILL");
   };
 
-  private async fetchProgress(): Promise<Progress> {
-    this.child.send("progress");
-    return (await this.nextMessage()) as Progress;
+  async #fetchProgress(): Promise<Progress> {
+    this.#child.send("progress");
+    return (await this.#nextMessage()) as Progress;
   }
 
   /** Returns the next message. Rejects when the process has ended, or is silent for long. */
-  private async nextMessage(): Promise<unknown> {
+  async #nextMessage(): Promise<unknown> {
     const silent = new AbortController();
     const signal = AbortSignal.any([silent.signal, AbortSignal.timeout(answerLimitMs)]);
     try {
-      const ended = once(this.child, "exit", { signal }).then(([code]) => {
+      const ended = once(this.#child, "exit", { signal }).then(([code]) => {
         throw new Error(`the measured process ended with ${code}`);
       });
-      const [message] = await Promise.race([once(this.child, "message", { signal }), ended]);
+      const [message] = await Promise.race([once(this.#child, "message", { signal }), ended]);
       return message;
     } finally {
       silent.abort();
     }
   }
 
-  private signal(name: NodeJS.Signals): void {
-    process.kill(-(this.child.pid as number), name);
+  #signal(name: NodeJS.Signals): void {
+    process.kill(-(this.#child.pid as number), name);
   }
 }

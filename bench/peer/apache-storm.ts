@@ -39,10 +39,10 @@ interface Parts {
 }
 
 export class ApacheStorm implements ComparedCluster {
-  private readonly parts: Parts;
+  readonly #parts: Parts;
 
   private constructor(parts: Parts) {
-    this.parts = parts;
+    this.#parts = parts;
   }
 
   /** Prepares everything, but starts no process. */
@@ -83,45 +83,45 @@ export class ApacheStorm implements ComparedCluster {
   }
 
   get config(): string {
-    return join(this.parts.folder, "storm", "conf", "storm.yaml");
+    return join(this.#parts.folder, "storm", "conf", "storm.yaml");
   }
 
   async start(): Promise<void> {
-    const { zooKeeper, commands, folder, jar, callPorts } = this.parts;
+    const { zooKeeper, commands, folder, jar, callPorts } = this.#parts;
     for (const server of zooKeeper.servers) server.start();
     await Promise.all(zooKeeper.servers.map((server) => server.waitUntilServing()));
-    const leads = this.startDaemon("nimbus", commands.nimbus, /gained leadership/);
+    const leads = this.#startDaemon("nimbus", commands.nimbus, /gained leadership/);
     // Storm's own DRPC program is in no registry. This runs the same services without the HTTP port. It prints nothing when it is ready.
     const [program = "", ...args] = commands.submit(jar, "StockServer", callPorts.map(String));
     spawn(program, args, { cwd: folder, stdio: "ignore" });
-    await Promise.all([leads, this.startDaemon("supervisor", commands.supervisor, /Starting supervisor with id/)]);
+    await Promise.all([leads, this.#startDaemon("supervisor", commands.supervisor, /Starting supervisor with id/)]);
   }
 
   async submit(options: TopologyOptions): Promise<void> {
-    const [program = "", ...args] = this.parts.commands.submit(this.parts.jar, "PeerTopology", [
+    const [program = "", ...args] = this.#parts.commands.submit(this.#parts.jar, "PeerTopology", [
       JSON.stringify(options),
     ]);
-    await run(program, args, { timeout: timeoutMs, cwd: this.parts.folder, maxBuffer: outputBytesMax });
+    await run(program, args, { timeout: timeoutMs, cwd: this.#parts.folder, maxBuffer: outputBytesMax });
   }
 
   async kill(name: string): Promise<void> {
-    const { thriftPort: port } = this.parts;
+    const { thriftPort: port } = this.#parts;
     const client = await connectThrift({ runtime, host, port, service: Nimbus, timeoutMs: timeoutMs });
     await client.calls.killTopologyWithOpts({ name, options: { wait_secs: 0 } }).finally(() => client.close());
     await waitUntil("the end of the workers", async () => (await listWorkers(this, name)).length === 0);
   }
 
   getLocalCommand(options: TopologyOptions): readonly string[] {
-    return this.parts.commands.submit(this.parts.jar, "PeerTopology", [JSON.stringify(options), "local"]);
+    return this.#parts.commands.submit(this.#parts.jar, "PeerTopology", [JSON.stringify(options), "local"]);
   }
 
   /** Returns the processes whose command lines contain the folder of this run. */
   async processes(): Promise<readonly ClusterProcess[]> {
     const found: ClusterProcess[] = [];
-    for (const { pid } of this.parts.zooKeeper.servers) if (pid !== null) found.push({ role: "zookeeper", pid });
+    for (const { pid } of this.#parts.zooKeeper.servers) if (pid !== null) found.push({ role: "zookeeper", pid });
     for (const pid of (await readdir("/proc")).filter((name) => /^\d+$/.test(name))) {
       const command = await readFile(`/proc/${pid}/cmdline`, "utf8").catch(() => "");
-      const role = command.includes(this.parts.folder) && roles.find(([mainClass]) => command.includes(mainClass));
+      const role = command.includes(this.#parts.folder) && roles.find(([mainClass]) => command.includes(mainClass));
       if (role) found.push({ role: role[1], pid: Number(pid) });
     }
     return found;
@@ -133,13 +133,13 @@ export class ApacheStorm implements ComparedCluster {
       const chosen = (await this.processes()).filter(({ role }) => role.includes(wanted));
       signalProcesses(chosen, "SIGKILL");
     }
-    await this.parts.zooKeeper.stop();
-    await rm(this.parts.folder, { recursive: true, force: true, maxRetries: 5 });
+    await this.#parts.zooKeeper.stop();
+    await rm(this.#parts.folder, { recursive: true, force: true, maxRetries: 5 });
   }
 
   /** Resolves when the daemon prints that it is ready. */
-  private async startDaemon(name: string, [program = "", ...args]: readonly string[], ready: RegExp): Promise<void> {
-    const child = spawn(program, args, { cwd: this.parts.folder, stdio: ["ignore", "pipe", "ignore"] });
+  async #startDaemon(name: string, [program = "", ...args]: readonly string[], ready: RegExp): Promise<void> {
+    const child = spawn(program, args, { cwd: this.#parts.folder, stdio: ["ignore", "pipe", "ignore"] });
     let last = "";
     await new Promise<void>((resolve, reject) => {
       const late = setTimeout(() => reject(new Error(`${name} is not ready: ${last}`)), timeoutMs);

@@ -71,13 +71,13 @@ export async function measureInterleaved(
 
 class Runner {
   readonly contestant: Contestant;
-  private readonly options: TopologyOptions;
-  private readonly workers: readonly ClusterProcess[];
+  readonly #options: TopologyOptions;
+  readonly #workers: readonly ClusterProcess[];
 
   private constructor(contestant: Contestant, options: TopologyOptions, workers: readonly ClusterProcess[]) {
     this.contestant = contestant;
-    this.options = options;
-    this.workers = workers;
+    this.#options = options;
+    this.#workers = workers;
   }
 
   static async start(contestant: Contestant, work: string, topology: Topology): Promise<Runner> {
@@ -90,26 +90,26 @@ class Runner {
 
   pause(): void {
     this.assertAlive();
-    signalProcesses(this.workers, "SIGSTOP");
+    signalProcesses(this.#workers, "SIGSTOP");
   }
 
   assertAlive(): void {
-    assertWorkersAlive(this.workers, `${this.options.name} on ${this.contestant.column}`);
+    assertWorkersAlive(this.#workers, `${this.#options.name} on ${this.contestant.column}`);
   }
 
   async runResumed<T>(work: () => Promise<T>): Promise<T> {
     this.assertAlive();
-    signalProcesses(this.workers, "SIGCONT");
+    signalProcesses(this.#workers, "SIGCONT");
     const result = await work();
     this.pause();
     return result;
   }
 
   async measure(measureMs: number, perTuple: number): Promise<Measurement> {
-    const { folder, acked } = this.options;
+    const { folder, acked } = this.#options;
     const read = () => readMeters(folder, acked ? "spout" : "sink");
     await sleep(settleMs);
-    const costs = await watchCosts(this.workers);
+    const costs = await watchCosts(this.#workers);
     const before = await read();
     await sleep(measureMs);
     const after = await read();
@@ -123,7 +123,7 @@ class Runner {
   }
 
   async end(): Promise<void> {
-    signalProcesses(this.workers, "SIGCONT");
-    await this.contestant.side.kill(this.options.name);
+    signalProcesses(this.#workers, "SIGCONT");
+    await this.contestant.side.kill(this.#options.name);
   }
 }

@@ -16,34 +16,34 @@ export interface Reading {
 const writeMs = 500;
 
 export class Meter {
-  private count = 0;
-  private firstMs = 0;
-  private readonly buckets = new Float64Array(bucketCount);
-  private readonly timer: NodeJS.Timeout;
+  #count = 0;
+  #firstMs = 0;
+  readonly #buckets = new Float64Array(bucketCount);
+  readonly #timer: NodeJS.Timeout;
 
   constructor(folder: string, name: string) {
-    this.timer = setInterval(() => this.write(join(folder, name)), writeMs);
+    this.#timer = setInterval(() => this.#write(join(folder, name)), writeMs);
   }
 
   recordTuples(tuples = 1): void {
-    if (this.count === 0) this.firstMs = Date.now();
-    this.count += tuples;
+    if (this.#count === 0) this.#firstMs = Date.now();
+    this.#count += tuples;
   }
 
   /** `messageId` is the time of the emit, or 0 when the tuple's latency is not measured. */
   recordAck(messageId: number): void {
     this.recordTuples();
-    if (messageId !== 0) this.buckets[toBucket(performance.now() - messageId)]!++;
+    if (messageId !== 0) this.#buckets[toBucket(performance.now() - messageId)]!++;
   }
 
   close(): void {
-    clearInterval(this.timer);
+    clearInterval(this.#timer);
   }
 
   /** The file is written under another name first, so that a reader never sees half of it. */
-  private write(file: string): void {
-    const buckets = Object.fromEntries([...this.buckets.entries()].filter(([, count]) => count > 0));
-    const reading: Reading = { atMs: performance.now(), firstMs: this.firstMs, count: this.count, buckets };
+  #write(file: string): void {
+    const buckets = Object.fromEntries([...this.#buckets.entries()].filter(([, count]) => count > 0));
+    const reading: Reading = { atMs: performance.now(), firstMs: this.#firstMs, count: this.#count, buckets };
     writeFileSync(`${file}.new`, JSON.stringify(reading));
     renameSync(`${file}.new`, file);
   }

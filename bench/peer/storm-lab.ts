@@ -11,13 +11,13 @@ const topology = fileURLToPath(new URL("topology.ts", import.meta.url));
 const sizes = ["--zookeeper", "1", "--nimbus", "1", "--supervisors", "1", "--slots", String(slots), "--ui", "0"];
 
 export class StormLab implements ComparedCluster {
-  private readonly lab: BenchCluster;
-  private readonly file: string;
-  private jar: Promise<string> | undefined;
+  readonly #lab: BenchCluster;
+  readonly #file: string;
+  #jar: Promise<string> | undefined;
 
   private constructor(lab: BenchCluster, file: string) {
-    this.lab = lab;
-    this.file = file;
+    this.#lab = lab;
+    this.#file = file;
   }
 
   /** Prepares everything, but starts no process. `stormsPace`: uses Storm's timeouts, not those for a classroom. */
@@ -30,26 +30,26 @@ export class StormLab implements ComparedCluster {
   }
 
   get config(): string {
-    return join(this.lab.folder, "conf", "storm.yaml");
+    return join(this.#lab.folder, "conf", "storm.yaml");
   }
 
   async start(): Promise<void> {
-    await this.lab.run("up", "--file", this.file);
+    await this.#lab.run("up", "--file", this.#file);
   }
 
   async submit(options: TopologyOptions): Promise<void> {
-    if (options.isJar) this.jar ??= buildTopologyJar(this.lab.home);
-    const args = options.isJar ? [`${await this.jar}`, "PeerTopology"] : [topology];
-    await this.lab.run("submit", ...args, JSON.stringify(options));
+    if (options.isJar) this.#jar ??= buildTopologyJar(this.#lab.home);
+    const args = options.isJar ? [`${await this.#jar}`, "PeerTopology"] : [topology];
+    await this.#lab.run("submit", ...args, JSON.stringify(options));
   }
 
   async kill(name: string): Promise<void> {
-    await this.lab.run("kill", name, "-w", "0");
+    await this.#lab.run("kill", name, "-w", "0");
     await waitUntil("the end of the workers", async () => (await listWorkers(this, name)).length === 0);
   }
 
   processes(): Promise<readonly ClusterProcess[]> {
-    return this.lab.processes();
+    return this.#lab.processes();
   }
 
   getLocalCommand(options: TopologyOptions): readonly string[] {
@@ -57,6 +57,6 @@ export class StormLab implements ComparedCluster {
   }
 
   async stop(): Promise<void> {
-    await this.lab[Symbol.asyncDispose]();
+    await this.#lab[Symbol.asyncDispose]();
   }
 }

@@ -29,7 +29,7 @@ export abstract class TableConnection {
       end: () => this.onClientEnd(),
       peerClosed: () => this.onClientGone(),
       close: () => {
-        this.unregister();
+        this.#unregister();
         table.forget(this);
       },
     });
@@ -57,7 +57,7 @@ export abstract class TableConnection {
 
   /** Sends what was answered, then closes. */
   end(): void {
-    this.unregister();
+    this.#unregister();
     this.socket.end();
     // What still comes is read and dropped; otherwise the client's own end would never show.
     this.pause(false);
@@ -69,7 +69,7 @@ export abstract class TableConnection {
   }
 
   destroy(): void {
-    this.unregister();
+    this.#unregister();
     this.socket.destroy();
   }
 
@@ -80,7 +80,7 @@ export abstract class TableConnection {
     else this.socket.resume();
   }
 
-  private unregister(): void {
+  #unregister(): void {
     if (this.isOver) return;
     this.isOver = true;
     this.table.unfinished.update(this, 0);

@@ -19,28 +19,28 @@ export function findAckStreams(streams: readonly StreamInfo[]) {
 }
 
 export class AckBatcher {
-  private ackers: readonly Target[] = [];
+  #ackers: readonly Target[] = [];
   /** Indexes of the ackers in this worker. The list is empty unless there are also ackers elsewhere. */
-  private near: readonly number[] = [];
-  private readonly remote: RemoteTasks;
-  private readonly loop: Loop;
+  #near: readonly number[] = [];
+  readonly #remote: RemoteTasks;
+  readonly #loop: Loop;
   /** The streams by task id. An XOR is sent in the name of a task. */
-  private readonly streamsOfTask: Array<AckStreams | undefined> = [];
-  private dirty: Root[] = [];
+  readonly #streamsOfTask: Array<AckStreams | undefined> = [];
+  #dirty: Root[] = [];
   /** Called with a root whose whole tree was processed before the acker was told of it. */
-  private readonly complete: (root: Root, spoutTask: number) => void;
+  readonly #complete: (root: Root, spoutTask: number) => void;
 
   constructor(remote: RemoteTasks, loop: Loop, complete: (root: Root, spoutTask: number) => void) {
-    this.complete = complete;
-    this.remote = remote;
-    this.loop = loop;
+    this.#complete = complete;
+    this.#remote = remote;
+    this.#loop = loop;
   }
 
   /** Called once, when all queues of the worker exist. */
   setAckers(ackers: readonly Target[]): void {
-    this.ackers = ackers;
+    this.#ackers = ackers;
     const near = ackers.flatMap(({ queue }, index) => (queue === null ? [] : [index]));
-    this.near = near.length < ackers.length ? near : [];
+    this.#near = near.length < ackers.length ? near : [];
   }
 
   /**
@@ -49,35 +49,35 @@ export class AckBatcher {
    * random bits, and nobody else needs to know.
    */
   chooseLowHalf(hi: number, lo: number): number {
-    const { near } = this;
+    const near = this.#near;
     if (near.length === 0) return lo;
-    const { length } = this.ackers;
+    const { length } = this.#ackers;
     const index = chooseAcker(hi, lo, length);
-    if (this.ackers[index]?.queue !== null) return lo;
+    if (this.#ackers[index]?.queue !== null) return lo;
     const hash = hashRoot(hi, lo) - index + (near[index % near.length] as number);
     // The hash has 32 bits, and an id must never be 0.
     return hi ^ (hash > 0xffffffff ? hash - length : hash === 0 ? hash + length : hash);
   }
 
   addTask(taskId: number, streams: AckStreams): void {
-    this.streamsOfTask[taskId] = streams;
+    this.#streamsOfTask[taskId] = streams;
   }
 
   /** Starts a new root of a spout task. The first flush sends the init, even if the tuple went to no task at all. */
   start(root: Root, spoutTask: number): void {
     root.spoutTask = spoutTask;
-    this.mark(root, spoutTask);
+    this.#mark(root, spoutTask);
   }
 
   ack(tuple: TaskTuple, taskId: number): void {
     const { root } = tuple;
     if (root === null) return;
     root.fold(tuple.edgeHi, tuple.edgeLo);
-    if (!root.dirty) this.mark(root, taskId);
+    if (!root.dirty) this.#mark(root, taskId);
     if (tuple.more === null) return;
     for (const anchor of tuple.more) {
       anchor.root.fold(anchor.edgeHi, anchor.edgeLo);
-      if (!anchor.root.dirty) this.mark(anchor.root, taskId);
+      if (!anchor.root.dirty) this.#mark(anchor.root, taskId);
     }
   }
 
@@ -91,33 +91,33 @@ export class AckBatcher {
   }
 
   fail(tuple: TaskTuple, taskId: number): void {
-    this.sendForEachRoot(tuple, taskId, "fail");
+    this.#sendForEachRoot(tuple, taskId, "fail");
   }
 
   resetTimeout(tuple: TaskTuple, taskId: number): void {
-    this.sendForEachRoot(tuple, taskId, "resetTimeout");
+    this.#sendForEachRoot(tuple, taskId, "resetTimeout");
   }
 
   /** True: `flush` has something to send. */
   get pending(): boolean {
-    return this.dirty.length > 0;
+    return this.#dirty.length > 0;
   }
 
   flush(): void {
-    if (this.dirty.length === 0) return;
-    const roots = this.dirty;
-    this.dirty = [];
-    for (let i = 0; i < roots.length; i++) this.send(roots[i] as Root);
+    if (this.#dirty.length === 0) return;
+    const roots = this.#dirty;
+    this.#dirty = [];
+    for (let i = 0; i < roots.length; i++) this.#send(roots[i] as Root);
   }
 
-  private mark(root: Root, taskId: number): void {
+  #mark(root: Root, taskId: number): void {
     root.dirty = true;
     root.sender = taskId;
-    this.dirty.push(root);
-    if (this.loop.idle) this.loop.wake();
+    this.#dirty.push(root);
+    if (this.#loop.idle) this.#loop.wake();
   }
 
-  private send(root: Root): void {
+  #send(root: Root): void {
     const { hi, lo, xorHi, xorLo, spoutTask } = root;
     root.dirty = false;
     root.xorHi = 0;
@@ -125,27 +125,27 @@ export class AckBatcher {
     root.spoutTask = 0;
     const isComplete = xorHi === 0 && xorLo === 0;
     if (spoutTask === 0) {
-      if (!isComplete) this.emit(root, root.sender, this.streamsOfTask[root.sender]?.ack, [hi, lo, xorHi, xorLo]);
-    } else if (isComplete) this.complete(root, spoutTask);
-    else this.emit(root, spoutTask, this.streamsOfTask[spoutTask]?.init, [hi, lo, xorHi, xorLo, spoutTask]);
+      if (!isComplete) this.#emit(root, root.sender, this.#streamsOfTask[root.sender]?.ack, [hi, lo, xorHi, xorLo]);
+    } else if (isComplete) this.#complete(root, spoutTask);
+    else this.#emit(root, spoutTask, this.#streamsOfTask[spoutTask]?.init, [hi, lo, xorHi, xorLo, spoutTask]);
   }
 
-  private sendForEachRoot(tuple: TaskTuple, taskId: number, what: "fail" | "resetTimeout"): void {
+  #sendForEachRoot(tuple: TaskTuple, taskId: number, what: "fail" | "resetTimeout"): void {
     if (tuple.root === null) return;
-    const stream = this.streamsOfTask[taskId]?.[what];
-    this.emit(tuple.root, taskId, stream, [tuple.root.hi, tuple.root.lo]);
-    for (const { root } of tuple.more ?? []) this.emit(root, taskId, stream, [root.hi, root.lo]);
+    const stream = this.#streamsOfTask[taskId]?.[what];
+    this.#emit(tuple.root, taskId, stream, [tuple.root.hi, tuple.root.lo]);
+    for (const { root } of tuple.more ?? []) this.#emit(root, taskId, stream, [root.hi, root.lo]);
   }
 
   /** All messages about a root go to one acker, by fields grouping on the root. */
-  private emit(root: Root, taskId: number, stream: StreamInfo | undefined, values: readonly unknown[]): void {
-    const { length } = this.ackers;
-    const target = this.ackers[length === 1 ? 0 : chooseAcker(root.hi, root.lo, length)];
+  #emit(root: Root, taskId: number, stream: StreamInfo | undefined, values: readonly unknown[]): void {
+    const { length } = this.#ackers;
+    const target = this.#ackers[length === 1 ? 0 : chooseAcker(root.hi, root.lo, length)];
     // Without ackers no tuple is tracked, so no root exists.
     if (stream === undefined || target === undefined) return;
     const tuple = new TaskTuple(values, stream, taskId, target.taskId, null, 0, 0);
     if (target.queue !== null) target.queue.push(tuple);
-    else this.remote.send(tuple);
+    else this.#remote.send(tuple);
   }
 }
 

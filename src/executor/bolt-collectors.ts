@@ -7,54 +7,54 @@ import { TaskTuple } from "./tuple.ts";
 const noAnchors: readonly TaskTuple[] = Object.freeze([]);
 
 export class BoltCollector implements OutputCollector {
-  private readonly task: BoltTask;
-  private readonly outputs: TaskOutputs;
+  readonly #task: BoltTask;
+  readonly #outputs: TaskOutputs;
 
   constructor(task: BoltTask) {
-    this.task = task;
-    this.outputs = task.outputs;
+    this.#task = task;
+    this.#outputs = task.outputs;
   }
 
   /** The arguments are `(values)`, `(anchors, values)`, `(stream, values)` or `(stream, anchors, values)`. */
   emit(first: string | Anchors | readonly unknown[], second?: unknown, third?: unknown): readonly number[] {
     // Nearly every bolt calls it this way, so this case comes first and is fast.
     if (first instanceof TaskTuple) {
-      const out = this.outputs.stream(null);
+      const out = this.#outputs.stream(null);
       out.check(second as readonly unknown[]);
-      return this.outputs.emitAnchored(out, second as readonly unknown[], first);
+      return this.#outputs.emitAnchored(out, second as readonly unknown[], first);
     }
     if (typeof first === "string") {
-      return third === undefined ? this.send(first, noAnchors, second) : this.send(first, second as Anchors, third);
+      return third === undefined ? this.#send(first, noAnchors, second) : this.#send(first, second as Anchors, third);
     }
-    if (second === undefined) return this.send(null, noAnchors, first);
-    return this.send(null, first as Anchors, second);
+    if (second === undefined) return this.#send(null, noAnchors, first);
+    return this.#send(null, first as Anchors, second);
   }
 
   /** The arguments are `(task, values)`, `(task, anchors, values)`, `(task, stream, values)` or `(task, stream, anchors, values)`. */
   emitDirect(taskId: number, second: unknown, third?: unknown, fourth?: unknown): void {
-    if (typeof second !== "string") this.sendDirect(taskId, null, second, third);
-    else this.sendDirect(taskId, second, third, fourth);
+    if (typeof second !== "string") this.#sendDirect(taskId, null, second, third);
+    else this.#sendDirect(taskId, second, third, fourth);
   }
 
   ack(tuple: Tuple): void {
-    this.task.ack(tuple as TaskTuple);
+    this.#task.ack(tuple as TaskTuple);
   }
 
   fail(tuple: Tuple): void {
-    this.task.failTuple(tuple as TaskTuple);
+    this.#task.failTuple(tuple as TaskTuple);
   }
 
   resetTimeout(tuple: Tuple): void {
-    this.task.resetTimeout(tuple as TaskTuple);
+    this.#task.resetTimeout(tuple as TaskTuple);
   }
 
   reportError(error: Error): void {
-    this.task.report(error);
+    this.#task.report(error);
   }
 
   /** `first` holds the anchors, or the values if `second` is left out. */
-  private sendDirect(taskId: number, streamId: string | null, first: unknown, second: unknown): void {
-    const { outputs } = this.task;
+  #sendDirect(taskId: number, streamId: string | null, first: unknown, second: unknown): void {
+    const { outputs } = this.#task;
     const values = (second === undefined ? first : second) as readonly unknown[];
     const out = outputs.stream(streamId);
     out.check(values);
@@ -63,8 +63,8 @@ export class BoltCollector implements OutputCollector {
     else outputs.emitDirect(out, values, toAnchorList(first as Anchors), target);
   }
 
-  private send(streamId: string | null, anchors: Anchors, values: unknown): readonly number[] {
-    const { outputs } = this.task;
+  #send(streamId: string | null, anchors: Anchors, values: unknown): readonly number[] {
+    const { outputs } = this.#task;
     const out = outputs.stream(streamId);
     out.check(values as readonly unknown[]);
     if (anchors instanceof TaskTuple) return outputs.emitAnchored(out, values as readonly unknown[], anchors);
@@ -81,17 +81,17 @@ function toAnchorList(anchors: Anchors): readonly TaskTuple[] {
 /** The collector of a basic bolt. It anchors every tuple to `input`. */
 export class BasicCollector implements BasicOutputCollector {
   input: TaskTuple;
-  private readonly task: BoltTask;
+  readonly #task: BoltTask;
 
   constructor(task: BoltTask, input: TaskTuple) {
-    this.task = task;
+    this.#task = task;
     this.input = input;
   }
 
   emit(first: string | readonly unknown[], second?: readonly unknown[]): readonly number[] {
     const named = typeof first === "string";
     const values = (named ? second : first) as readonly unknown[];
-    const { outputs } = this.task;
+    const { outputs } = this.#task;
     const out = outputs.stream(named ? first : null);
     out.check(values);
     return outputs.emitAnchored(out, values, this.input);
@@ -100,17 +100,17 @@ export class BasicCollector implements BasicOutputCollector {
   emitDirect(taskId: number, first: string | readonly unknown[], second?: readonly unknown[]): void {
     const named = typeof first === "string";
     const values = (named ? second : first) as readonly unknown[];
-    const { outputs } = this.task;
+    const { outputs } = this.#task;
     const out = outputs.stream(named ? first : null);
     out.check(values);
     outputs.emitDirect(out, values, [this.input], outputs.getDirectTarget(out, taskId));
   }
 
   resetTimeout(): void {
-    this.task.resetTimeout(this.input);
+    this.#task.resetTimeout(this.input);
   }
 
   reportError(error: Error): void {
-    this.task.report(error);
+    this.#task.report(error);
   }
 }

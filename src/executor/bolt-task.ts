@@ -19,45 +19,45 @@ export class BoltTask {
   /** The number of executions that have returned a promise which has not settled. */
   inFlight = 0;
   protected readonly environment: TaskEnvironment;
-  private readonly component: BoltComponent;
-  private readonly collector: BoltCollector;
-  private readonly rich: IRichBolt | null;
-  private readonly basic: IBasicBolt | null;
+  readonly #component: BoltComponent;
+  readonly #collector: BoltCollector;
+  readonly #rich: IRichBolt | null;
+  readonly #basic: IBasicBolt | null;
   readonly sampler: Sampler;
-  private readonly shared: BasicCollector | null;
-  private readonly inFlightMax: number;
-  private hooked = false;
+  readonly #shared: BasicCollector | null;
+  readonly #inFlightMax: number;
+  #hooked = false;
   /** The stream of the last tuple, and its counters. Most tasks read only one stream. */
-  private stream: StreamInfo | null = null;
-  private stats = new InputStats();
+  #stream: StreamInfo | null = null;
+  #stats = new InputStats();
   /** The tuple that is being executed, if it is measured. The next field tells whether it was acked meanwhile. */
-  private sampled: TaskTuple | null = null;
-  private ackedWithin = false;
+  #sampled: TaskTuple | null = null;
+  #ackedWithin = false;
   /** Called with true when the task has as many executions under way as it may have, and with false when one of them has settled. */
   fullChanged: (full: boolean) => void = () => {};
 
   constructor(component: BoltComponent, context: TaskContext, outputs: TaskOutputs, environment: TaskEnvironment) {
-    this.component = component;
+    this.#component = component;
     this.context = context;
     this.outputs = outputs;
     this.environment = environment;
-    this.collector = new BoltCollector(this);
-    this.rich = component.componentKind === "rich-bolt" ? component : null;
-    this.basic = component.componentKind === "basic-bolt" ? component : null;
+    this.#collector = new BoltCollector(this);
+    this.#rich = component.componentKind === "rich-bolt" ? component : null;
+    this.#basic = component.componentKind === "basic-bolt" ? component : null;
     const rate = context.conf["topology.stats.sample.rate"] as number;
     this.sampler = new Sampler(rate, (bound) => environment.random.below(bound));
-    this.inFlightMax = context.conf["storm-lab.task.execute.max.in.flight"] as number;
+    this.#inFlightMax = context.conf["storm-lab.task.execute.max.in.flight"] as number;
     // With one execution at a time, one collector serves them all, and gets its input before each execution.
-    this.shared =
-      this.basic !== null && this.inFlightMax === 1 ? new BasicCollector(this, null as unknown as TaskTuple) : null;
+    this.#shared =
+      this.#basic !== null && this.#inFlightMax === 1 ? new BasicCollector(this, null as unknown as TaskTuple) : null;
   }
 
   async prepare(): Promise<void> {
     const { conf } = this.context;
-    if (this.rich !== null) await this.rich.prepare(conf, this.context, this.collector);
-    else await this.basic?.prepare(conf, this.context);
+    if (this.#rich !== null) await this.#rich.prepare(conf, this.context, this.#collector);
+    else await this.#basic?.prepare(conf, this.context);
     if (this.context.hooks.length === 0) return;
-    this.hooked = true;
+    this.#hooked = true;
     this.sampler.takeAll();
     this.outputs.setHooks(this.context.hooks);
     for (const hook of this.context.hooks) hook.prepare?.(conf, this.context);
@@ -65,7 +65,7 @@ export class BoltTask {
 
   async cleanup(): Promise<void> {
     try {
-      await this.component.cleanup();
+      await this.#component.cleanup();
     } finally {
       this.outputs.close();
       for (const hook of this.context.hooks) hook.cleanup?.();
@@ -73,33 +73,33 @@ export class BoltTask {
   }
 
   execute(tuple: TaskTuple): void {
-    const stats = tuple.stream === this.stream ? this.stats : this.getStats(tuple.stream);
+    const stats = tuple.stream === this.#stream ? this.#stats : this.#getStats(tuple.stream);
     stats.executed++;
     const measured = this.sampler.shouldSample();
-    if (measured) this.sample(tuple);
+    if (measured) this.#sample(tuple);
     if (this.outputs.tracer !== null) this.outputs.tracer.traceTuple("executed", tuple);
-    const answer = this.rich !== null ? this.rich.execute(tuple) : this.executeBasic(tuple);
-    if (answer !== undefined && isPromise(answer)) this.await(answer, tuple, stats);
-    else if (measured) this.measure(tuple, stats);
+    const answer = this.#rich !== null ? this.#rich.execute(tuple) : this.#executeBasic(tuple);
+    if (answer !== undefined && isPromise(answer)) this.#await(answer, tuple, stats);
+    else if (measured) this.#measure(tuple, stats);
   }
 
   ack(tuple: TaskTuple): void {
     if (tuple.settled && !this.environment.acks.prepareRepeat()) return;
     tuple.settled = true;
-    const stats = tuple.stream === this.stream ? this.stats : this.getStats(tuple.stream);
+    const stats = tuple.stream === this.#stream ? this.#stats : this.#getStats(tuple.stream);
     stats.acked++;
     if (tuple.root !== null) {
       this.trackedAcks++;
       this.environment.acks.ack(tuple, this.context.thisTaskId);
     }
     if (this.outputs.tracer !== null) this.outputs.tracer.traceTuple("acked", tuple);
-    if (tuple.sampledUs !== 0) this.recordAckLatency(tuple, stats);
+    if (tuple.sampledUs !== 0) this.#recordAckLatency(tuple, stats);
   }
 
   failTuple(tuple: TaskTuple): void {
     if (tuple.settled && !this.environment.acks.prepareRepeat()) return;
     tuple.settled = true;
-    this.getStats(tuple.stream).failed++;
+    this.#getStats(tuple.stream).failed++;
     this.environment.acks.fail(tuple, this.context.thisTaskId);
     this.outputs.tracer?.traceTuple("failed", tuple);
     if (this.context.hooks.length === 0) return;
@@ -117,92 +117,92 @@ export class BoltTask {
     this.environment.listener.onReportedError({ componentId, taskId, thrown });
   }
 
-  private executeBasic(tuple: TaskTuple): void | Promise<void> {
-    const collector = this.shared ?? new BasicCollector(this, tuple);
+  #executeBasic(tuple: TaskTuple): void | Promise<void> {
+    const collector = this.#shared ?? new BasicCollector(this, tuple);
     collector.input = tuple;
     try {
-      const promise = (this.basic as IBasicBolt).execute(tuple, collector);
+      const promise = (this.#basic as IBasicBolt).execute(tuple, collector);
       if (!isPromise(promise)) {
         this.ack(tuple);
         return undefined;
       }
       return promise.then(
         () => this.ack(tuple),
-        (thrown: unknown) => this.failBasic(tuple, thrown),
+        (thrown: unknown) => this.#failBasic(tuple, thrown),
       );
     } catch (thrown) {
-      this.failBasic(tuple, thrown);
+      this.#failBasic(tuple, thrown);
       return undefined;
     }
   }
 
   /** A `FailedException` fails the input. Any other error ends the worker. */
-  private failBasic(tuple: TaskTuple, thrown: unknown): void {
+  #failBasic(tuple: TaskTuple, thrown: unknown): void {
     if (!isFailedException(thrown)) throw thrown;
     if (thrown.name === "ReportedFailedException") this.report(thrown);
     else this.environment.log.debug(`tuple failed: ${getErrorMessage(thrown)}`);
     this.failTuple(tuple);
   }
 
-  private await(promise: Promise<void>, tuple: TaskTuple, stats: InputStats): void {
-    if (++this.inFlight === this.inFlightMax) this.fullChanged(true);
-    if (this.ackedWithin) stats.process.record(elapsedUsSince(this.environment, tuple.sampledUs));
-    this.ackedWithin = false;
-    this.sampled = null;
+  #await(promise: Promise<void>, tuple: TaskTuple, stats: InputStats): void {
+    if (++this.inFlight === this.#inFlightMax) this.fullChanged(true);
+    if (this.#ackedWithin) stats.process.record(elapsedUsSince(this.environment, tuple.sampledUs));
+    this.#ackedWithin = false;
+    this.#sampled = null;
     promise.then(
       () => {
-        if (tuple.sampledUs !== 0) this.measure(tuple, stats);
-        this.onFinished();
+        if (tuple.sampledUs !== 0) this.#measure(tuple, stats);
+        this.#onFinished();
       },
       (thrown: unknown) => {
-        this.onFinished();
+        this.#onFinished();
         const { thisComponentId: componentId, thisTaskId: taskId } = this.context;
         this.environment.fail({ componentId, taskId, thrown });
       },
     );
   }
 
-  private onFinished(): void {
-    if (this.inFlight-- === this.inFlightMax) this.fullChanged(false);
+  #onFinished(): void {
+    if (this.inFlight-- === this.#inFlightMax) this.fullChanged(false);
     this.environment.wake();
   }
 
   /**
    * Reading the clock costs as much as a small bolt. So an ack within the execution uses the reading at its end, unless there are hooks.
    */
-  private sample(tuple: TaskTuple): void {
-    this.sampled = this.hooked ? null : tuple;
-    this.ackedWithin = false;
+  #sample(tuple: TaskTuple): void {
+    this.#sampled = this.#hooked ? null : tuple;
+    this.#ackedWithin = false;
     tuple.sampledUs = nowUs(this.environment);
   }
 
-  private recordAckLatency(tuple: TaskTuple, stats: InputStats): void {
-    if (tuple === this.sampled) {
-      this.ackedWithin = true;
+  #recordAckLatency(tuple: TaskTuple, stats: InputStats): void {
+    if (tuple === this.#sampled) {
+      this.#ackedWithin = true;
       return;
     }
     const latencyUs = elapsedUsSince(this.environment, tuple.sampledUs);
     stats.process.record(latencyUs);
-    if (!this.hooked) return;
+    if (!this.#hooked) return;
     const info = { tuple, ackingTaskId: this.context.thisTaskId, processLatencyMs: latencyUs / 1000 };
     for (const hook of this.context.hooks) hook.boltAck?.(info);
   }
 
-  private getStats(stream: StreamInfo): InputStats {
+  #getStats(stream: StreamInfo): InputStats {
     const stats = this.inputs[stream.index] ?? new InputStats();
     this.inputs[stream.index] = stats;
-    this.stream = stream;
-    this.stats = stats;
+    this.#stream = stream;
+    this.#stats = stats;
     return stats;
   }
 
-  private measure(tuple: TaskTuple, stats: InputStats): void {
+  #measure(tuple: TaskTuple, stats: InputStats): void {
     const latencyUs = elapsedUsSince(this.environment, tuple.sampledUs);
     stats.execute.record(latencyUs);
-    if (this.ackedWithin) stats.process.record(latencyUs);
-    this.ackedWithin = false;
-    this.sampled = null;
-    if (!this.hooked) return;
+    if (this.#ackedWithin) stats.process.record(latencyUs);
+    this.#ackedWithin = false;
+    this.#sampled = null;
+    if (!this.#hooked) return;
     const info = { tuple, executingTaskId: this.context.thisTaskId, executeLatencyMs: latencyUs / 1000 };
     for (const hook of this.context.hooks) hook.boltExecute?.(info);
   }

@@ -11,20 +11,20 @@ export class EdgeIds {
   /** The id that the last `next()` made. It is never 0 as a whole. */
   hi = 0;
   lo = 0;
-  private readonly state: Int32Array;
-  private readonly batch = new Int32Array(batchSize);
-  private used = batchSize;
+  readonly #state: Int32Array;
+  readonly #batch = new Int32Array(batchSize);
+  #used = batchSize;
 
   constructor(random: Random) {
-    this.state = Int32Array.of(random.uint32() | 1, random.uint32(), random.uint32(), random.uint32());
+    this.#state = Int32Array.of(random.uint32() | 1, random.uint32(), random.uint32(), random.uint32());
   }
 
   next(): void {
-    if (this.used === batchSize) this.refill();
-    this.hi = this.batch[this.used] as number;
+    if (this.#used === batchSize) this.#refill();
+    this.hi = this.#batch[this.#used] as number;
     // An edge of 0 would change no XOR. So a low half of 0, one in 2³², becomes 1.
-    this.lo = (this.batch[this.used + 1] as number) || 1;
-    this.used += 2;
+    this.lo = (this.#batch[this.#used + 1] as number) || 1;
+    this.#used += 2;
   }
 
   /** Returns a random integer with 0 ≤ x < bound. */
@@ -33,8 +33,9 @@ export class EdgeIds {
     return (this.hi >>> 0) % bound;
   }
 
-  private refill(): void {
-    const { batch, state } = this;
+  #refill(): void {
+    const batch = this.#batch;
+    const state = this.#state;
     let [a, b, c, d] = state as unknown as [number, number, number, number];
     for (let i = 0; i < batchSize; i++) {
       batch[i] = a + d;
@@ -47,7 +48,7 @@ export class EdgeIds {
       d = (d << 11) | (d >>> 21);
     }
     state.set([a, b, c, d]);
-    this.used = 0;
+    this.#used = 0;
   }
 }
 

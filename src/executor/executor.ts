@@ -35,8 +35,8 @@ export abstract class Executor implements TaskScope {
   /** Runs in place of each step, for somebody who times the executor. */
   timed: ((limit: number) => boolean) | null = null;
   protected readonly environment: TaskEnvironment;
-  private readonly scope: AsyncResource;
-  private ticks: Timer | null = null;
+  readonly #scope: AsyncResource;
+  #ticks: Timer | null = null;
 
   constructor(
     componentId: string,
@@ -48,30 +48,30 @@ export abstract class Executor implements TaskScope {
     this.componentId = componentId;
     this.taskIds = taskIds;
     this.environment = environment;
-    this.scope = openTaskScope(this);
+    this.#scope = openTaskScope(this);
     this.queue = new ExecutorQueue(
       queueSize,
-      { onFull: () => this.adjustPressure(1), onDrained: () => this.adjustPressure(-1) },
+      { onFull: () => this.#adjustPressure(1), onDrained: () => this.#adjustPressure(-1) },
       loop,
     );
   }
 
   /** Sends each task a tick tuple every `seconds`. */
   startTicks(timers: Timers, stream: StreamInfo, seconds: number): void {
-    this.ticks = timers.every(seconds * 1000, () => {
+    this.#ticks = timers.every(seconds * 1000, () => {
       for (const taskId of this.taskIds)
         this.queue.push(new TaskTuple([seconds], stream, systemTask, taskId, null, 0, 0));
     });
   }
 
   stopTicks(): void {
-    this.ticks?.cancel();
-    this.ticks = null;
+    this.#ticks?.cancel();
+    this.#ticks = null;
   }
 
   /** Calls `step` as this executor, so that what its tasks throw later is known to be theirs. */
   enter(limit: number): boolean {
-    return this.scope.runInAsyncScope(this.timed ?? this.step, this, limit);
+    return this.#scope.runInAsyncScope(this.timed ?? this.step, this, limit);
   }
 
   /** Says that there is work which no tuple brings. */
@@ -86,7 +86,7 @@ export abstract class Executor implements TaskScope {
   /** True: nothing moves, though a component may hold tuples until others come. */
   abstract get resting(): boolean;
 
-  private adjustPressure(change: 1 | -1): void {
+  #adjustPressure(change: 1 | -1): void {
     for (const producer of this.producers) producer.blocked += change;
     this.environment.listener.onPressure(this.taskIds, change === 1);
   }
@@ -94,9 +94,9 @@ export abstract class Executor implements TaskScope {
 
 export class BoltExecutor extends Executor {
   readonly tasks: readonly BoltTask[];
-  private readonly firstTask: number;
+  readonly #firstTask: number;
   /** The number of tasks that have as many executions under way as they may have. */
-  private busy = 0;
+  #busy = 0;
 
   constructor(
     componentId: string,
@@ -108,11 +108,11 @@ export class BoltExecutor extends Executor {
     const taskIds = tasks.map((task) => task.context.thisTaskId);
     super(componentId, taskIds, queueSize, environment, loop);
     this.tasks = tasks;
-    this.firstTask = taskIds[0] as number;
+    this.#firstTask = taskIds[0] as number;
     for (const task of tasks) {
       task.fullChanged = (full) => {
-        this.busy += full ? 1 : -1;
-        if (this.busy === 0) this.environment.resume(this);
+        this.#busy += full ? 1 : -1;
+        if (this.#busy === 0) this.environment.resume(this);
       };
     }
   }
@@ -134,11 +134,11 @@ export class BoltExecutor extends Executor {
     let done = 0;
     let task = this.tasks[0] as BoltTask;
     try {
-      while (done < limit && this.blocked === 0 && this.busy === 0) {
+      while (done < limit && this.blocked === 0 && this.#busy === 0) {
         const tuple = this.queue.shift();
         if (tuple === undefined) break;
         this.calls = ++done;
-        if (this.tasks.length > 1) task = this.tasks[tuple.targetTask - this.firstTask] as BoltTask;
+        if (this.tasks.length > 1) task = this.tasks[tuple.targetTask - this.#firstTask] as BoltTask;
         task.execute(tuple);
       }
     } catch (thrown) {
@@ -151,14 +151,14 @@ export class BoltExecutor extends Executor {
 export class SpoutExecutor extends Executor {
   readonly tasks: readonly SpoutTask[];
   active = false;
-  private readonly firstTask: number;
-  private readonly waitMs: number;
-  private readonly maxPending: number;
-  private sleepUntilMs = 0;
+  readonly #firstTask: number;
+  readonly #waitMs: number;
+  readonly #maxPending: number;
+  #sleepUntilMs = 0;
   /** The time since which the spout has had nothing to emit. */
-  private idleSinceMs: number | null = null;
+  #idleSinceMs: number | null = null;
   /** Roots of its tasks (see `sender`) that were complete before an acker heard of them. */
-  private completed: Root[] = [];
+  #completed: Root[] = [];
 
   constructor(
     componentId: string,
@@ -170,14 +170,14 @@ export class SpoutExecutor extends Executor {
     const taskIds = tasks.map((task) => task.context.thisTaskId);
     super(componentId, taskIds, queueSize, environment, loop);
     this.tasks = tasks;
-    this.firstTask = taskIds[0] as number;
+    this.#firstTask = taskIds[0] as number;
     const conf = (tasks[0] as SpoutTask).context.conf;
-    this.waitMs = conf["topology.sleep.spout.wait.strategy.time.ms"] as number;
-    this.maxPending = ((conf["topology.max.spout.pending"] ?? Number.POSITIVE_INFINITY) as number) * tasks.length;
+    this.#waitMs = conf["topology.sleep.spout.wait.strategy.time.ms"] as number;
+    this.#maxPending = ((conf["topology.max.spout.pending"] ?? Number.POSITIVE_INFINITY) as number) * tasks.length;
     for (const task of tasks) {
       task.settled = (emitted) => {
-        if (emitted) this.idleSinceMs = null;
-        else this.sleep();
+        if (emitted) this.#idleSinceMs = null;
+        else this.#sleep();
       };
     }
   }
@@ -195,29 +195,29 @@ export class SpoutExecutor extends Executor {
     try {
       let done = 0;
       this.calls = 0;
-      while (done < limit && !this.awaiting) {
+      while (done < limit && !this.#awaiting) {
         const tuple = this.queue.shift();
         if (tuple === undefined) break;
         done++;
-        task = this.tasks[tuple.targetTask - this.firstTask] as SpoutTask;
+        task = this.tasks[tuple.targetTask - this.#firstTask] as SpoutTask;
         this.calls++;
         task.receive(tuple);
       }
-      if (this.completed.length > 0 && !this.awaiting) {
-        const roots = this.completed;
-        this.completed = [];
+      if (this.#completed.length > 0 && !this.#awaiting) {
+        const roots = this.#completed;
+        this.#completed = [];
         done += roots.length;
         for (let i = 0; i < roots.length; i++) {
           const root = roots[i] as Root;
-          task = this.tasks[root.sender - this.firstTask] as SpoutTask;
+          task = this.tasks[root.sender - this.#firstTask] as SpoutTask;
           this.calls++;
           task.onCompleted(root);
         }
       }
-      if (done > 0) this.sleepUntilMs = 0;
-      if (!this.active || this.blocked > 0 || this.isSleeping()) return done > 0;
+      if (done > 0) this.#sleepUntilMs = 0;
+      if (!this.active || this.blocked > 0 || this.#isSleeping()) return done > 0;
       let emitted = false;
-      for (let call = 0, goesOn = true; goesOn && call < spoutCallsPerStep && this.mayEmit; call++) {
+      for (let call = 0, goesOn = true; goesOn && call < spoutCallsPerStep && this.#mayEmit; call++) {
         goesOn = false;
         for (let i = 0; i < this.tasks.length && this.blocked === 0; i++) {
           task = this.tasks[i] as SpoutTask;
@@ -226,8 +226,8 @@ export class SpoutExecutor extends Executor {
         }
         if (goesOn) emitted = true;
       }
-      if (emitted) this.idleSinceMs = null;
-      else if (!this.awaiting) this.sleep();
+      if (emitted) this.#idleSinceMs = null;
+      else if (!this.#awaiting) this.#sleep();
       return emitted || done > 0;
     } catch (thrown) {
       this.environment.fail({ componentId: this.componentId, taskId: task.context.thisTaskId, thrown });
@@ -236,45 +236,45 @@ export class SpoutExecutor extends Executor {
   }
 
   override wakeUp(): void {
-    this.sleepUntilMs = 0;
+    this.#sleepUntilMs = 0;
     super.wakeUp();
   }
 
   complete(root: Root, spoutTask: number): void {
     root.sender = spoutTask;
-    this.completed.push(root);
+    this.#completed.push(root);
   }
 
-  private get awaiting(): boolean {
+  get #awaiting(): boolean {
     for (let i = 0; i < this.tasks.length; i++) if ((this.tasks[i] as SpoutTask).awaiting) return true;
     return false;
   }
 
   /** The executor has one limit for all its tasks, as in Storm: one task may use what the others leave. */
-  private get mayEmit(): boolean {
+  get #mayEmit(): boolean {
     let pending = 0;
     for (let i = 0; i < this.tasks.length; i++) pending += (this.tasks[i] as SpoutTask).pendingCount;
-    return pending < this.maxPending;
+    return pending < this.#maxPending;
   }
 
   /** A spout with nothing to emit is asked again after the wait strategy's time. */
-  private sleep(): void {
+  #sleep(): void {
     const nowMs = this.environment.nowMs();
-    this.idleSinceMs ??= nowMs;
-    const idleWaitMs = Math.min(idleWaitMsMax, Math.floor((nowMs - this.idleSinceMs) * idleWaitShare));
-    const waitMs = Math.max(this.waitMs, idleWaitMs);
-    this.sleepUntilMs = nowMs + waitMs;
+    this.#idleSinceMs ??= nowMs;
+    const idleWaitMs = Math.min(idleWaitMsMax, Math.floor((nowMs - this.#idleSinceMs) * idleWaitShare));
+    const waitMs = Math.max(this.#waitMs, idleWaitMs);
+    this.#sleepUntilMs = nowMs + waitMs;
     this.environment.wakeAfter(waitMs);
   }
 
-  private isSleeping(): boolean {
-    if (this.sleepUntilMs === 0) return false;
-    const leftMs = this.sleepUntilMs - this.environment.nowMs();
+  #isSleeping(): boolean {
+    if (this.#sleepUntilMs === 0) return false;
+    const leftMs = this.#sleepUntilMs - this.environment.nowMs();
     if (leftMs > 0) {
       this.environment.wakeAfter(leftMs);
       return true;
     }
-    this.sleepUntilMs = 0;
+    this.#sleepUntilMs = 0;
     return false;
   }
 }

@@ -13,34 +13,34 @@ export function pickJavaRandomPair(seed: number, bound: number): [number, number
 }
 
 class JavaRandom {
-  private high: number;
-  private low: number;
+  #high: number;
+  #low: number;
 
   /** `seed` is an int. It is sign-extended to a long, as in Java. */
   constructor(seed: number) {
     const scrambled = (BigInt.asUintN(48, BigInt(seed)) ^ 0x5deece66dn) & 0xffffffffffffn;
-    this.high = Number(scrambled >> 24n);
-    this.low = Number(scrambled & 0xffffffn);
+    this.#high = Number(scrambled >> 24n);
+    this.#low = Number(scrambled & 0xffffffn);
   }
 
   /** Returns an integer with 0 ≤ x < bound. */
   nextInt(bound: number): number {
-    let bits = this.next31();
+    let bits = this.#next31();
     if ((bound & -bound) === bound) return Math.floor((bound * bits) / 0x80000000);
     let value = bits % bound;
     while (bits - value + (bound - 1) > 0x7fffffff) {
-      bits = this.next31();
+      bits = this.#next31();
       value = bits % bound;
     }
     return value;
   }
 
-  private next31(): number {
-    const product = this.low * multiplierLow + 0xb;
+  #next31(): number {
+    const product = this.#low * multiplierLow + 0xb;
     const low = product % half;
     const carry = Math.floor(product / half);
-    this.high = (this.high * multiplierLow + this.low * multiplierHigh + carry) % half;
-    this.low = low;
-    return Math.floor((this.high * half + low) / 0x20000);
+    this.#high = (this.#high * multiplierLow + this.#low * multiplierHigh + carry) % half;
+    this.#low = low;
+    return Math.floor((this.#high * half + low) / 0x20000);
   }
 }

@@ -22,65 +22,65 @@ export interface LocalityBounds {
 }
 
 export class LoadAwareShuffleRoute extends Route {
-  private readonly ids: EdgeIds;
-  private readonly bounds: LocalityBounds;
-  private readonly all: readonly number[];
-  private readonly local: readonly number[];
-  private readonly weights: number[];
-  private scope: readonly number[];
-  private ring: readonly number[] = [];
-  private next = 0;
+  readonly #ids: EdgeIds;
+  readonly #bounds: LocalityBounds;
+  readonly #all: readonly number[];
+  readonly #local: readonly number[];
+  readonly #weights: number[];
+  #scope: readonly number[];
+  #ring: readonly number[] = [];
+  #next = 0;
 
   constructor(targets: readonly Target[], ids: EdgeIds, bounds: LocalityBounds) {
     super(targets);
-    this.ids = ids;
-    this.bounds = bounds;
-    this.all = targets.map((_, index) => index);
-    this.local = this.all.filter((index) => isNear(targets[index] as Target));
-    this.weights = targets.map(() => weightMax);
-    this.scope = this.local.length > 0 ? this.local : this.all;
-    this.fillRing();
+    this.#ids = ids;
+    this.#bounds = bounds;
+    this.#all = targets.map((_, index) => index);
+    this.#local = this.#all.filter((index) => isNear(targets[index] as Target));
+    this.#weights = targets.map(() => weightMax);
+    this.#scope = this.#local.length > 0 ? this.#local : this.#all;
+    this.#fillRing();
   }
 
   pick(): number {
-    const index = this.ring[this.next] as number;
-    this.next = this.next + 1 === this.ring.length ? 0 : this.next + 1;
+    const index = this.#ring[this.#next] as number;
+    this.#next = this.#next + 1 === this.#ring.length ? 0 : this.#next + 1;
     return index;
   }
 
   override refreshLoad(loadOf: LoadLookup, busy: number): void {
     const loads = this.targets.map((target) => loadOf(target.taskId));
-    this.moveScope(loads, busy);
-    const lowest = Math.min(...this.scope.map((index) => loads[index] as number));
-    for (const index of this.scope) {
+    this.#moveScope(loads, busy);
+    const lowest = Math.min(...this.#scope.map((index) => loads[index] as number));
+    for (const index of this.#scope) {
       const near = (loads[index] as number) <= lowest + nearLowest;
-      const weight = (this.weights[index] as number) + (near ? weightGain : -weightLoss);
-      this.weights[index] = Math.min(weightMax, Math.max(1, weight));
+      const weight = (this.#weights[index] as number) + (near ? weightGain : -weightLoss);
+      this.#weights[index] = Math.min(weightMax, Math.max(1, weight));
     }
-    this.fillRing();
+    this.#fillRing();
   }
 
   /**
    * In Storm, the queue of a thread that cannot keep up grows. Here executors share a thread, which stops asking spouts before queues
    * grow long. So if the thread has no time left, its tasks count as loaded, however short their queues are.
    */
-  private moveScope(loads: readonly number[], busy: number): void {
-    if (this.local.length === 0 || this.local.length === this.all.length) return;
-    const queueMean = this.local.reduce((sum, index) => sum + (loads[index] as number), 0) / this.local.length;
+  #moveScope(loads: readonly number[], busy: number): void {
+    if (this.#local.length === 0 || this.#local.length === this.#all.length) return;
+    const queueMean = this.#local.reduce((sum, index) => sum + (loads[index] as number), 0) / this.#local.length;
     const localMean = Math.max(queueMean, busy);
-    if (this.scope === this.local && localMean > this.bounds.higher) this.scope = this.all;
-    else if (this.scope === this.all && localMean < this.bounds.lower) this.scope = this.local;
+    if (this.#scope === this.#local && localMean > this.#bounds.higher) this.#scope = this.#all;
+    else if (this.#scope === this.#all && localMean < this.#bounds.lower) this.#scope = this.#local;
   }
 
-  private fillRing(): void {
-    const size = Math.max(ringSizeMin, this.scope.length * slotsPerTarget);
-    const total = this.scope.reduce((sum, index) => sum + (this.weights[index] as number), 0);
+  #fillRing(): void {
+    const size = Math.max(ringSizeMin, this.#scope.length * slotsPerTarget);
+    const total = this.#scope.reduce((sum, index) => sum + (this.#weights[index] as number), 0);
     const slots: number[] = [];
-    for (const index of this.scope) {
-      const share = Math.max(1, Math.floor((size * (this.weights[index] as number)) / total));
+    for (const index of this.#scope) {
+      const share = Math.max(1, Math.floor((size * (this.#weights[index] as number)) / total));
       for (let slot = 0; slot < share; slot++) slots.push(index);
     }
-    this.ring = shuffle(slots, this.ids);
-    this.next = 0;
+    this.#ring = shuffle(slots, this.#ids);
+    this.#next = 0;
   }
 }

@@ -36,40 +36,40 @@ export class OutStream {
   readonly directTargets: ReadonlyMap<number, Target>;
   emitted = 0;
   /** The number of deliveries beyond one for each emit. */
-  private further = 0;
+  #further = 0;
   /** Counters of a spout's tracked tuples on this stream. */
   readonly tracked = new SpoutStats();
   /** The only route, if it always picks a single target and nobody listens to emits. This is the fastest path. */
   sole: Route | null;
-  private readonly only: Route | null;
-  private readonly width: number;
+  readonly #only: Route | null;
+  readonly #width: number;
 
   constructor(info: StreamInfo, routes: readonly Route[], directTargets: ReadonlyMap<number, Target>) {
     this.info = info;
     this.routes = routes;
-    this.only = routes.length === 1 && routes[0]?.single ? (routes[0] as Route) : null;
-    this.sole = this.only;
+    this.#only = routes.length === 1 && routes[0]?.single ? (routes[0] as Route) : null;
+    this.sole = this.#only;
     this.directTargets = directTargets;
-    this.width = info.fields.size;
+    this.#width = info.fields.size;
   }
 
   get transferred(): number {
-    return this.emitted + this.further;
+    return this.emitted + this.#further;
   }
 
   /** Says whether somebody wants to know of each emit. */
   setObserved(isListened: boolean): void {
-    this.sole = isListened ? null : this.only;
+    this.sole = isListened ? null : this.#only;
   }
 
   /** Counts one emit that went to this number of tasks. */
   countEmit(tasks: number): void {
-    this.further += tasks - 1;
+    this.#further += tasks - 1;
   }
 
   /** Throws SL-EMIT-VALUES. */
   check(values: readonly unknown[]): void {
-    const { width } = this;
+    const width = this.#width;
     if (!Array.isArray(values) || values.length !== width) throw wrongValuesError(this.info, values);
     for (let i = 0; i < width; i++) if (values[i] === undefined) throw wrongValuesError(this.info, values);
   }
@@ -84,58 +84,58 @@ const noAnchors: readonly TaskTuple[] = Object.freeze([]);
 export class TaskOutputs {
   readonly taskId: number;
   streams: ReadonlyMap<string, OutStream> = new Map();
-  private hooks: readonly TaskHook[] = [];
-  private sampler: EmitSampler | null = null;
+  #hooks: readonly TaskHook[] = [];
+  #sampler: EmitSampler | null = null;
   /** The message id of the spout's current emit. It is set only while emits are sampled. */
   messageId: unknown = null;
   /** Null: no tuple is followed. */
   tracer: TupleTracer | null = null;
   /** The stream "default". Null: there is none, or `close` was called. */
-  private defaultStream: OutStream | null = null;
-  private readonly remote: RemoteTasks;
-  private readonly ids: EdgeIds;
-  private readonly loop: Loop;
-  private closed = false;
+  #defaultStream: OutStream | null = null;
+  readonly #remote: RemoteTasks;
+  readonly #ids: EdgeIds;
+  readonly #loop: Loop;
+  #closed = false;
 
   constructor(taskId: number, remote: RemoteTasks, ids: EdgeIds, loop: Loop) {
     this.taskId = taskId;
-    this.remote = remote;
-    this.ids = ids;
-    this.loop = loop;
+    this.#remote = remote;
+    this.#ids = ids;
+    this.#loop = loop;
   }
 
   /** Called once, when all queues of the worker exist. */
   connect(streams: readonly OutStream[]): void {
     this.streams = new Map(streams.map((stream) => [stream.info.streamId, stream]));
-    this.defaultStream = this.streams.get("default") ?? null;
+    this.#defaultStream = this.streams.get("default") ?? null;
   }
 
   /** These hooks are told of every emit. */
   setHooks(hooks: readonly TaskHook[]): void {
-    this.hooks = hooks;
-    this.listen();
+    this.#hooks = hooks;
+    this.#listen();
   }
 
   /** Null: emits are no longer sampled. */
   sampleBy(sampler: EmitSampler | null): void {
-    this.sampler = sampler;
-    this.listen();
+    this.#sampler = sampler;
+    this.#listen();
   }
 
   get sampled(): boolean {
-    return this.sampler !== null;
+    return this.#sampler !== null;
   }
 
   /** After this call, every emit throws SL-EMIT-CLOSED. */
   close(): void {
-    this.closed = true;
-    this.defaultStream = null;
+    this.#closed = true;
+    this.#defaultStream = null;
   }
 
   /** Throws SL-EMIT-STREAM and SL-EMIT-CLOSED. */
   stream(streamId: string | null): OutStream {
-    if (streamId === null && this.defaultStream !== null) return this.defaultStream;
-    return this.resolveStream(streamId ?? "default");
+    if (streamId === null && this.#defaultStream !== null) return this.#defaultStream;
+    return this.#resolveStream(streamId ?? "default");
   }
 
   emitUntracked(out: OutStream, values: readonly unknown[]): readonly number[] {
@@ -143,10 +143,10 @@ export class TaskOutputs {
     out.emitted++;
     if (sole !== null) {
       const target = sole.targets[sole.pick(values)] as Target;
-      this.deliver(target, new TaskTuple(values, out.info, this.taskId, target.taskId, null, 0, 0));
+      this.#deliver(target, new TaskTuple(values, out.info, this.taskId, target.taskId, null, 0, 0));
       return target.only;
     }
-    return this.toEach(
+    return this.#toEach(
       out,
       values,
       (target) => new TaskTuple(values, out.info, this.taskId, target.taskId, null, 0, 0),
@@ -159,16 +159,16 @@ export class TaskOutputs {
     out.emitted++;
     if (sole !== null) {
       const target = sole.targets[sole.pick(values)] as Target;
-      this.deliver(target, this.createRootTuple(out, values, root, target));
+      this.#deliver(target, this.#createRootTuple(out, values, root, target));
       return target.only;
     }
-    return this.toEach(out, values, (target) => this.createRootTuple(out, values, root, target));
+    return this.#toEach(out, values, (target) => this.#createRootTuple(out, values, root, target));
   }
 
   emitRootTo(out: OutStream, values: readonly unknown[], root: Root, target: Target): void {
     out.emitted++;
-    this.deliver(target, this.createRootTuple(out, values, root, target));
-    this.notifyEmit(out, values, target.only);
+    this.#deliver(target, this.#createRootTuple(out, values, root, target));
+    this.#notifyEmit(out, values, target.only);
   }
 
   emitAnchored(out: OutStream, values: readonly unknown[], anchor: TaskTuple): readonly number[] {
@@ -177,27 +177,27 @@ export class TaskOutputs {
     out.emitted++;
     if (sole !== null) {
       const target = sole.targets[sole.pick(values)] as Target;
-      this.deliver(target, this.createChild(out, values, anchor, target));
+      this.#deliver(target, this.#createChild(out, values, anchor, target));
       return target.only;
     }
-    return this.toEach(out, values, (target) => this.createChild(out, values, anchor, target));
+    return this.#toEach(out, values, (target) => this.#createChild(out, values, anchor, target));
   }
 
   emitMultiAnchored(out: OutStream, values: readonly unknown[], anchors: readonly TaskTuple[]): readonly number[] {
     out.emitted++;
-    return this.toEach(out, values, (target) => this.createMultiChild(out, values, anchors, target));
+    return this.#toEach(out, values, (target) => this.#createMultiChild(out, values, anchors, target));
   }
 
   emitDirectUntracked(out: OutStream, values: readonly unknown[], target: Target): void {
     out.emitted++;
-    this.deliver(target, new TaskTuple(values, out.info, this.taskId, target.taskId, null, 0, 0));
-    this.notifyEmit(out, values, target.only);
+    this.#deliver(target, new TaskTuple(values, out.info, this.taskId, target.taskId, null, 0, 0));
+    this.#notifyEmit(out, values, target.only);
   }
 
   emitDirect(out: OutStream, values: readonly unknown[], anchors: readonly TaskTuple[], target: Target): void {
     out.emitted++;
-    this.deliver(target, this.createMultiChild(out, values, anchors, target));
-    this.notifyEmit(out, values, target.only);
+    this.#deliver(target, this.#createMultiChild(out, values, anchors, target));
+    this.#notifyEmit(out, values, target.only);
   }
 
   /** Throws SL-EMIT-DIRECT. */
@@ -207,24 +207,24 @@ export class TaskOutputs {
     return target;
   }
 
-  private resolveStream(streamId: string): OutStream {
-    if (this.closed) throw emitClosed(this.taskId);
+  #resolveStream(streamId: string): OutStream {
+    if (this.#closed) throw emitClosed(this.taskId);
     const stream = this.streams.get(streamId);
     if (stream === undefined) throw unknownStreamError(streamId, [...this.streams.keys()]);
     return stream;
   }
 
-  private deliver(target: Target, tuple: TaskTuple): void {
+  #deliver(target: Target, tuple: TaskTuple): void {
     if (target.queue !== null) {
       target.queue.push(tuple);
       return;
     }
-    this.remote.send(tuple);
-    if (this.loop.idle) this.loop.wake();
+    this.#remote.send(tuple);
+    if (this.#loop.idle) this.#loop.wake();
   }
 
-  private createRootTuple(out: OutStream, values: readonly unknown[], root: Root, target: Target): TaskTuple {
-    const { ids } = this;
+  #createRootTuple(out: OutStream, values: readonly unknown[], root: Root, target: Target): TaskTuple {
+    const ids = this.#ids;
     ids.next();
     root.fold(ids.hi, ids.lo);
     const tuple = new TaskTuple(values, out.info, this.taskId, target.taskId, root, ids.hi, ids.lo);
@@ -232,8 +232,8 @@ export class TaskOutputs {
     return tuple;
   }
 
-  private createChild(out: OutStream, values: readonly unknown[], anchor: TaskTuple, target: Target): TaskTuple {
-    const { ids } = this;
+  #createChild(out: OutStream, values: readonly unknown[], anchor: TaskTuple, target: Target): TaskTuple {
+    const ids = this.#ids;
     ids.next();
     addEdge(ids, anchor);
     const tuple = new TaskTuple(values, out.info, this.taskId, target.taskId, anchor.root, ids.hi, ids.lo);
@@ -243,7 +243,7 @@ export class TaskOutputs {
   }
 
   /** Makes a tuple with one edge for each anchor. */
-  private createMultiChild(
+  #createMultiChild(
     out: OutStream,
     values: readonly unknown[],
     anchors: readonly TaskTuple[],
@@ -252,7 +252,7 @@ export class TaskOutputs {
     const edges = new Edges();
     for (const anchor of anchors) {
       if (anchor.root === null) continue;
-      const { ids } = this;
+      const ids = this.#ids;
       ids.next();
       addEdge(ids, anchor);
       edges.add(anchor.root, ids);
@@ -267,32 +267,32 @@ export class TaskOutputs {
   }
 
   /** The general case: any number of routes, each with one target or a list of targets. */
-  private toEach(out: OutStream, values: readonly unknown[], make: (target: Target) => TaskTuple): readonly number[] {
+  #toEach(out: OutStream, values: readonly unknown[], make: (target: Target) => TaskTuple): readonly number[] {
     let tasks: number[] | null = null;
     for (const route of out.routes) {
       const index = route.pick(values);
       const picked = index >= 0 ? [index] : route.picked;
       for (const each of picked) {
         const target = route.targets[each] as Target;
-        this.deliver(target, make(target));
+        this.#deliver(target, make(target));
         if (tasks === null) tasks = [target.taskId];
         else tasks.push(target.taskId);
       }
     }
     out.countEmit(tasks === null ? 0 : tasks.length);
-    this.notifyEmit(out, values, tasks ?? noTasks);
+    this.#notifyEmit(out, values, tasks ?? noTasks);
     return tasks ?? noTasks;
   }
 
-  private listen(): void {
-    for (const stream of this.streams.values()) stream.setObserved(this.hooks.length > 0 || this.sampler !== null);
+  #listen(): void {
+    for (const stream of this.streams.values()) stream.setObserved(this.#hooks.length > 0 || this.#sampler !== null);
   }
 
-  private notifyEmit(out: OutStream, values: readonly unknown[], outTasks: readonly number[]): void {
-    if (this.sampler !== null && !out.info.system) this.sampler(this, values);
-    if (this.hooks.length === 0) return;
+  #notifyEmit(out: OutStream, values: readonly unknown[], outTasks: readonly number[]): void {
+    if (this.#sampler !== null && !out.info.system) this.#sampler(this, values);
+    if (this.#hooks.length === 0) return;
     const info = { values, stream: out.info.streamId, taskId: this.taskId, outTasks };
-    for (const hook of this.hooks) hook.emit?.(info);
+    for (const hook of this.#hooks) hook.emit?.(info);
   }
 }
 

@@ -44,41 +44,41 @@ export abstract class Route {
 }
 
 export class FieldsRoute extends Route {
-  private readonly indexes: readonly number[];
+  readonly #indexes: readonly number[];
   /** A mask for the usual case: one field, and a number of tasks that is a power of two. Else −1. */
-  private readonly mask: number;
+  readonly #mask: number;
 
   constructor(targets: readonly Target[], indexes: readonly number[]) {
     super(targets);
-    this.indexes = indexes;
-    this.mask = indexes.length === 1 && (targets.length & (targets.length - 1)) === 0 ? targets.length - 1 : -1;
+    this.#indexes = indexes;
+    this.#mask = indexes.length === 1 && (targets.length & (targets.length - 1)) === 0 ? targets.length - 1 : -1;
   }
 
   pick(values: readonly unknown[]): number {
-    if (this.mask >= 0) {
-      const value = values[this.indexes[0] as number];
-      if (typeof value === "string") return (31 + hashString(value)) & this.mask;
+    if (this.#mask >= 0) {
+      const value = values[this.#indexes[0] as number];
+      if (typeof value === "string") return (31 + hashString(value)) & this.#mask;
     }
-    return chooseFieldsTask(values, this.indexes, this.targets.length);
+    return chooseFieldsTask(values, this.#indexes, this.targets.length);
   }
 }
 
 /** The shuffle with `topology.disable.loadaware.messaging`: round-robin over a list that is shuffled once. */
 export class ShuffleRoute extends Route {
-  private readonly order: number[];
-  private next = 0;
+  readonly #order: number[];
+  #next = 0;
 
   constructor(targets: readonly Target[], ids: EdgeIds) {
     super(targets);
-    this.order = shuffle(
+    this.#order = shuffle(
       targets.map((_, index) => index),
       ids,
     );
   }
 
   pick(): number {
-    const index = this.order[this.next] as number;
-    this.next = this.next + 1 === this.order.length ? 0 : this.next + 1;
+    const index = this.#order[this.#next] as number;
+    this.#next = this.#next + 1 === this.#order.length ? 0 : this.#next + 1;
     return index;
   }
 }
@@ -103,52 +103,52 @@ export class GlobalRoute extends Route {
 
 /** Chooses a task at random for each tuple. */
 export class NoneRoute extends Route {
-  private readonly ids: EdgeIds;
+  readonly #ids: EdgeIds;
 
   constructor(targets: readonly Target[], ids: EdgeIds) {
     super(targets);
-    this.ids = ids;
+    this.#ids = ids;
   }
 
   pick(): number {
-    return this.ids.nextInt(this.targets.length);
+    return this.#ids.nextInt(this.targets.length);
   }
 }
 
 /** Each key has two candidates. It goes to the one that this source has used less. */
 export class PartialKeyRoute extends Route {
-  private readonly indexes: readonly number[];
-  private readonly sent: number[];
+  readonly #indexes: readonly number[];
+  readonly #sent: number[];
 
   constructor(targets: readonly Target[], indexes: readonly number[]) {
     super(targets);
-    this.indexes = indexes;
-    this.sent = targets.map(() => 0);
+    this.#indexes = indexes;
+    this.#sent = targets.map(() => 0);
   }
 
   pick(values: readonly unknown[]): number {
-    const [first, second] = pickJavaRandomPair(hashKey(values, this.indexes), this.targets.length);
-    const index = (this.sent[first] as number) > (this.sent[second] as number) ? second : first;
-    this.sent[index] = (this.sent[index] as number) + 1;
+    const [first, second] = pickJavaRandomPair(hashKey(values, this.#indexes), this.targets.length);
+    const index = (this.#sent[first] as number) > (this.#sent[second] as number) ? second : first;
+    this.#sent[index] = (this.#sent[index] as number) + 1;
     return index;
   }
 }
 
 export class CustomRoute extends Route {
-  private readonly grouping: CustomStreamGrouping;
-  private readonly taskId: number;
-  private readonly indexOf = new Map<number, number>();
+  readonly #grouping: CustomStreamGrouping;
+  readonly #taskId: number;
+  readonly #indexOf = new Map<number, number>();
 
   constructor(targets: readonly Target[], grouping: CustomStreamGrouping, taskId: number) {
     super(targets, false);
-    this.grouping = grouping;
-    this.taskId = taskId;
-    for (const [index, target] of targets.entries()) this.indexOf.set(target.taskId, index);
+    this.#grouping = grouping;
+    this.#taskId = taskId;
+    for (const [index, target] of targets.entries()) this.#indexOf.set(target.taskId, index);
   }
 
   pick(values: readonly unknown[]): number {
-    this.picked = this.grouping.chooseTasks(this.taskId, values).map((taskId) => {
-      const index = this.indexOf.get(taskId);
+    this.picked = this.#grouping.chooseTasks(this.#taskId, values).map((taskId) => {
+      const index = this.#indexOf.get(taskId);
       if (index === undefined)
         throw new RangeError(`the custom grouping chose task ${taskId}, which is no target of the stream`);
       return index;
@@ -157,7 +157,7 @@ export class CustomRoute extends Route {
   }
 
   override refreshLoad(loadOf: LoadLookup): void {
-    this.grouping.refreshLoad?.({ load: loadOf });
+    this.#grouping.refreshLoad?.({ load: loadOf });
   }
 }
 

@@ -28,15 +28,15 @@ export class SpoutTask {
   awaiting = false;
   /** Called when an asynchronous `nextTuple` is done. The argument tells whether it emitted. */
   settled: (emitted: boolean) => void = () => {};
-  private readonly spout: IRichSpout;
-  private readonly environment: TaskEnvironment;
-  private readonly ids: EdgeIds;
+  readonly #spout: IRichSpout;
+  readonly #environment: TaskEnvironment;
+  readonly #ids: EdgeIds;
   readonly sampler: Sampler;
   /** The share of new roots to follow, in percent, while there is a follower. */
   tracePercent = 0;
-  private readonly tracked: boolean;
-  private pending = new RotatingMap<Pending>(pendingBuckets);
-  private emits = 0;
+  readonly #tracked: boolean;
+  #pending = new RotatingMap<Pending>(pendingBuckets);
+  #emits = 0;
 
   constructor(
     spout: IRichSpout,
@@ -46,23 +46,23 @@ export class SpoutTask {
     ids: EdgeIds,
     environment: TaskEnvironment,
   ) {
-    this.spout = spout;
+    this.#spout = spout;
     this.context = context;
     this.outputs = outputs;
-    this.tracked = tracked;
-    this.ids = ids;
-    this.environment = environment;
+    this.#tracked = tracked;
+    this.#ids = ids;
+    this.#environment = environment;
     const rate = context.conf["topology.stats.sample.rate"] as number;
     this.sampler = new Sampler(rate, (bound) => environment.random.below(bound));
   }
 
   get pendingCount(): number {
-    return this.pending.size;
+    return this.#pending.size;
   }
 
   async open(): Promise<void> {
     const { conf } = this.context;
-    await this.spout.open(conf, this.context, this.createCollector());
+    await this.#spout.open(conf, this.context, this.#createCollector());
     if (this.context.hooks.length === 0) return;
     this.outputs.setHooks(this.context.hooks);
     for (const hook of this.context.hooks) hook.prepare?.(conf, this.context);
@@ -70,16 +70,16 @@ export class SpoutTask {
 
   activate(): void {
     this.exhausted = false;
-    this.spout.activate();
+    this.#spout.activate();
   }
 
   deactivate(): void {
-    this.spout.deactivate();
+    this.#spout.deactivate();
   }
 
   async close(): Promise<void> {
     try {
-      await this.spout.close();
+      await this.#spout.close();
     } finally {
       this.outputs.close();
       for (const hook of this.context.hooks) hook.cleanup?.();
@@ -88,19 +88,19 @@ export class SpoutTask {
 
   /** Returns true if it emitted, or may still emit because it returned a promise. */
   nextTuple(): boolean {
-    const before = this.emits;
-    const promise = this.spout.nextTuple();
-    if (!isPromise(promise)) return this.emits !== before;
+    const before = this.#emits;
+    const promise = this.#spout.nextTuple();
+    if (!isPromise(promise)) return this.#emits !== before;
     this.awaiting = true;
     promise.then(
       () => {
         this.awaiting = false;
-        this.settled(this.emits !== before);
-        this.environment.wake();
+        this.settled(this.#emits !== before);
+        this.#environment.wake();
       },
       (thrown: unknown) => {
         const { thisComponentId: componentId, thisTaskId: taskId } = this.context;
-        this.environment.fail({ componentId, taskId, thrown });
+        this.#environment.fail({ componentId, taskId, thrown });
       },
     );
     return true;
@@ -108,7 +108,7 @@ export class SpoutTask {
 
   /** Called for a tree that was complete without an acker. */
   onCompleted(root: Root): void {
-    this.onAcked(this.pending.take(root.hi, root.lo), root.hi, root.lo);
+    this.#onAcked(this.#pending.take(root.hi, root.lo), root.hi, root.lo);
   }
 
   /** Handles the messages of ackers, and ticks. */
@@ -117,113 +117,113 @@ export class SpoutTask {
     const lo = tuple.values[1] as number;
     switch (tuple.stream.streamId) {
       case ackAck:
-        this.onAcked(this.pending.take(hi, lo), hi, lo);
+        this.#onAcked(this.#pending.take(hi, lo), hi, lo);
         return;
       case ackFail:
-        this.onFailed(this.pending.take(hi, lo), hi, lo, "given-up");
+        this.#onFailed(this.#pending.take(hi, lo), hi, lo, "given-up");
         return;
       case ackResetTimeout:
-        this.pending.renew(hi, lo);
+        this.#pending.renew(hi, lo);
         return;
       case tickStream:
-        this.pending.rotate().forEach((entry, rootHi, rootLo) => {
-          this.onFailed(entry, rootHi, rootLo, "timed-out");
+        this.#pending.rotate().forEach((entry, rootHi, rootLo) => {
+          this.#onFailed(entry, rootHi, rootLo, "timed-out");
         });
         return;
     }
   }
 
-  private createCollector(): SpoutOutputCollector {
+  #createCollector(): SpoutOutputCollector {
     return {
       emit: (first: string | readonly unknown[], second?: unknown, third?: unknown) =>
         typeof first === "string"
-          ? this.emit(first, second as readonly unknown[], third)
-          : this.emit(null, first, second),
+          ? this.#emit(first, second as readonly unknown[], third)
+          : this.#emit(null, first, second),
       emitDirect: (taskId: number, first: string | readonly unknown[], second?: unknown, third?: unknown) =>
         typeof first === "string"
-          ? this.emitDirect(taskId, first, second as readonly unknown[], third)
-          : this.emitDirect(taskId, null, first, second),
-      reportError: (thrown: Error) => this.report(thrown),
+          ? this.#emitDirect(taskId, first, second as readonly unknown[], third)
+          : this.#emitDirect(taskId, null, first, second),
+      reportError: (thrown: Error) => this.#report(thrown),
       exhausted: () => {
         this.exhausted = true;
       },
     };
   }
 
-  private emit(streamId: string | null, values: readonly unknown[], messageId: unknown): readonly number[] {
-    const out = this.begin(streamId, values, messageId);
+  #emit(streamId: string | null, values: readonly unknown[], messageId: unknown): readonly number[] {
+    const out = this.#begin(streamId, values, messageId);
     if (messageId === undefined) return this.outputs.emitUntracked(out, values);
-    if (!this.tracked) {
+    if (!this.#tracked) {
       const tasks = this.outputs.emitUntracked(out, values);
-      this.onAcked({ messageId, out, startUs: 0 }, 0, 0);
+      this.#onAcked({ messageId, out, startUs: 0 }, 0, 0);
       return tasks;
     }
-    return this.outputs.emitRoot(out, values, this.createRoot(out, messageId));
+    return this.outputs.emitRoot(out, values, this.#createRoot(out, messageId));
   }
 
-  private emitDirect(taskId: number, streamId: string | null, values: readonly unknown[], messageId: unknown): void {
-    const out = this.begin(streamId, values, messageId);
+  #emitDirect(taskId: number, streamId: string | null, values: readonly unknown[], messageId: unknown): void {
+    const out = this.#begin(streamId, values, messageId);
     const target = this.outputs.getDirectTarget(out, taskId);
-    if (messageId !== undefined && this.tracked) {
-      this.outputs.emitRootTo(out, values, this.createRoot(out, messageId), target);
+    if (messageId !== undefined && this.#tracked) {
+      this.outputs.emitRootTo(out, values, this.#createRoot(out, messageId), target);
       return;
     }
     this.outputs.emitDirectUntracked(out, values, target);
-    if (messageId !== undefined) this.onAcked({ messageId, out, startUs: 0 }, 0, 0);
+    if (messageId !== undefined) this.#onAcked({ messageId, out, startUs: 0 }, 0, 0);
   }
 
-  private begin(streamId: string | null, values: readonly unknown[], messageId: unknown): OutStream {
+  #begin(streamId: string | null, values: readonly unknown[], messageId: unknown): OutStream {
     const out = this.outputs.stream(streamId);
     out.check(values);
     if (this.outputs.sampled) this.outputs.messageId = messageId;
-    this.emits++;
+    this.#emits++;
     this.exhausted = false;
     return out;
   }
 
-  private createRoot(out: OutStream, messageId: unknown): Root {
-    const { ids } = this;
-    const { acks } = this.environment;
+  #createRoot(out: OutStream, messageId: unknown): Root {
+    const ids = this.#ids;
+    const { acks } = this.#environment;
     const { tracer } = this.outputs;
     ids.next();
     const { thisTaskId } = this.context;
     const hi = tracer === null ? ids.hi : tracer.markRoot(ids.hi, thisTaskId, this.tracePercent);
     const root = new Root(hi, acks.chooseLowHalf(hi, ids.lo));
     if (tracer !== null) tracer.traceRoot("rooted", root.hi, root.lo, thisTaskId, messageId);
-    const startUs = this.sampler.shouldSample() || this.context.hooks.length > 0 ? nowUs(this.environment) : 0;
-    this.pending.set(root.hi, root.lo, { messageId, out, startUs });
+    const startUs = this.sampler.shouldSample() || this.context.hooks.length > 0 ? nowUs(this.#environment) : 0;
+    this.#pending.set(root.hi, root.lo, { messageId, out, startUs });
     acks.start(root, thisTaskId);
     return root;
   }
 
-  private onAcked(entry: Pending | undefined, hi: number, lo: number): void {
+  #onAcked(entry: Pending | undefined, hi: number, lo: number): void {
     if (entry === undefined) return;
     this.outputs.tracer?.traceRoot("completed", hi, lo, this.context.thisTaskId, entry.messageId);
     const stats = entry.out.tracked;
     stats.acked++;
-    const latencyUs = entry.startUs === 0 ? undefined : elapsedUsSince(this.environment, entry.startUs);
+    const latencyUs = entry.startUs === 0 ? undefined : elapsedUsSince(this.#environment, entry.startUs);
     if (latencyUs !== undefined) stats.complete.record(latencyUs);
-    this.spout.ack(entry.messageId);
+    this.#spout.ack(entry.messageId);
     if (this.context.hooks.length === 0) return;
     const completeLatencyMs = latencyUs === undefined ? undefined : latencyUs / 1000;
     const info = { messageId: entry.messageId, spoutTaskId: this.context.thisTaskId, completeLatencyMs };
     for (const hook of this.context.hooks) hook.spoutAck?.(info);
   }
 
-  private onFailed(entry: Pending | undefined, hi: number, lo: number, how: "given-up" | "timed-out"): void {
+  #onFailed(entry: Pending | undefined, hi: number, lo: number, how: "given-up" | "timed-out"): void {
     if (entry === undefined) return;
     this.outputs.tracer?.traceRoot(how, hi, lo, this.context.thisTaskId, entry.messageId);
     entry.out.tracked.failed++;
     this.exhausted = false;
-    this.spout.fail(entry.messageId);
+    this.#spout.fail(entry.messageId);
     if (this.context.hooks.length === 0) return;
-    const failLatencyMs = entry.startUs === 0 ? undefined : elapsedUsSince(this.environment, entry.startUs) / 1000;
+    const failLatencyMs = entry.startUs === 0 ? undefined : elapsedUsSince(this.#environment, entry.startUs) / 1000;
     const info = { messageId: entry.messageId, spoutTaskId: this.context.thisTaskId, failLatencyMs };
     for (const hook of this.context.hooks) hook.spoutFail?.(info);
   }
 
-  private report(thrown: unknown): void {
+  #report(thrown: unknown): void {
     const { thisComponentId: componentId, thisTaskId: taskId } = this.context;
-    this.environment.listener.onReportedError({ componentId, taskId, thrown });
+    this.#environment.listener.onReportedError({ componentId, taskId, thrown });
   }
 }

@@ -5,18 +5,18 @@ class Latency {
   count = 0;
   totalUs = 0;
   /** Made with the first sample, since most streams of most tasks have none. */
-  private buckets: Uint32Array | null = null;
+  #buckets: Uint32Array | null = null;
 
   record(us: number): void {
     this.count++;
     this.totalUs += us;
-    this.buckets ??= new Uint32Array(bucketCount);
+    this.#buckets ??= new Uint32Array(bucketCount);
     const bucket = toBucket(us);
-    this.buckets[bucket] = (this.buckets[bucket] as number) + 1;
+    this.#buckets[bucket] = (this.#buckets[bucket] as number) + 1;
   }
 
   snapshot(): LatencySnapshot {
-    return { count: this.count, totalUs: this.totalUs, buckets: this.buckets === null ? {} : toSparse(this.buckets) };
+    return { count: this.count, totalUs: this.totalUs, buckets: this.#buckets === null ? {} : toSparse(this.#buckets) };
   }
 }
 
@@ -105,49 +105,49 @@ const samplesPerSecondMax = 2000;
  * a rate of 1, every tuple is measured.
  */
 export class Sampler {
-  private everyMin: number;
-  private every: number;
+  #everyMin: number;
+  #every: number;
   /** The number of tuples up to the next measured one. The field below holds the tuples that then remain of this round. */
-  private until: number;
-  private after: number;
-  private samples = 0;
-  private readonly below: (bound: number) => number;
+  #until: number;
+  #after: number;
+  #samples = 0;
+  readonly #below: (bound: number) => number;
 
   constructor(rate: number, below: (bound: number) => number) {
-    this.everyMin = Math.max(1, Math.round(1 / rate));
-    this.every = this.everyMin;
-    this.below = below;
-    const position = below(this.every);
-    this.until = position + 1;
-    this.after = this.every - this.until;
+    this.#everyMin = Math.max(1, Math.round(1 / rate));
+    this.#every = this.#everyMin;
+    this.#below = below;
+    const position = below(this.#every);
+    this.#until = position + 1;
+    this.#after = this.#every - this.#until;
   }
 
   shouldSample(): boolean {
-    if (--this.until > 0) return false;
-    this.next();
+    if (--this.#until > 0) return false;
+    this.#next();
     return true;
   }
 
   /** After this call, every tuple is measured. */
   takeAll(): void {
-    this.everyMin = 1;
-    this.every = 1;
-    this.until = 1;
-    this.after = 0;
+    this.#everyMin = 1;
+    this.#every = 1;
+    this.#until = 1;
+    this.#after = 0;
   }
 
   /** Called once a second. */
   adapt(): void {
-    if (this.everyMin === 1) return;
-    const wanted = Math.ceil((this.every * this.samples) / samplesPerSecondMax);
-    this.every = Math.max(this.everyMin, wanted);
-    this.samples = 0;
+    if (this.#everyMin === 1) return;
+    const wanted = Math.ceil((this.#every * this.#samples) / samplesPerSecondMax);
+    this.#every = Math.max(this.#everyMin, wanted);
+    this.#samples = 0;
   }
 
-  private next(): void {
-    this.samples++;
-    const position = this.every > 1 ? this.below(this.every) : 0;
-    this.until = this.after + position + 1;
-    this.after = this.every - position - 1;
+  #next(): void {
+    this.#samples++;
+    const position = this.#every > 1 ? this.#below(this.#every) : 0;
+    this.#until = this.#after + position + 1;
+    this.#after = this.#every - position - 1;
   }
 }

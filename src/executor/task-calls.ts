@@ -10,13 +10,13 @@ import { runInTaskScope, type TaskScope } from "./task-scope.ts";
 export class TaskCalls {
   /** The task whose `prepare`, `open`, `close` or `cleanup` is still running. */
   awaited: TaskScope | null = null;
-  private readonly opened = new Set<TaskContext>();
-  private readonly fail: (failure: ComponentFailure) => void;
-  private readonly log: Log;
+  readonly #opened = new Set<TaskContext>();
+  readonly #fail: (failure: ComponentFailure) => void;
+  readonly #log: Log;
 
   constructor(fail: (failure: ComponentFailure) => void, log: Log) {
-    this.fail = fail;
-    this.log = log;
+    this.#fail = fail;
+    this.#log = log;
   }
 
   /** If the call throws, the task fails and the error is thrown again. */
@@ -24,7 +24,7 @@ export class TaskCalls {
     try {
       return runInTaskScope(toScope(context), call);
     } catch (thrown) {
-      this.fail(toFailure(context, thrown));
+      this.#fail(toFailure(context, thrown));
       throw thrown;
     }
   }
@@ -34,9 +34,9 @@ export class TaskCalls {
     this.awaited = toScope(context);
     try {
       await runInTaskScope(this.awaited, open);
-      this.opened.add(context);
+      this.#opened.add(context);
     } catch (thrown) {
-      this.fail(toFailure(context, thrown));
+      this.#fail(toFailure(context, thrown));
       throw thrown;
     } finally {
       this.awaited = null;
@@ -45,12 +45,12 @@ export class TaskCalls {
 
   /** Closes an open task. An error is only logged. */
   async close(context: TaskContext, close: () => Promise<void> | void): Promise<void> {
-    if (!this.opened.has(context)) return;
+    if (!this.#opened.has(context)) return;
     this.awaited = toScope(context);
     try {
       await runInTaskScope(this.awaited, close);
     } catch (thrown) {
-      this.log.warn(`a component failed while it was closed: ${getErrorMessage(thrown)}`);
+      this.#log.warn(`a component failed while it was closed: ${getErrorMessage(thrown)}`);
     } finally {
       this.awaited = null;
     }

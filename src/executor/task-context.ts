@@ -65,14 +65,14 @@ export class TaskContext implements SystemContext {
   readonly resourcesDirectory: string;
   readonly pidDirectory: string | null;
   readonly transactional: TransactionalState;
-  private readonly plan: TopologyPlan;
-  private readonly published = new Map<string, Published | (() => Published)>();
-  private readonly counters = new Map<string, number>();
-  private readonly gauges = new Map<string, () => number>();
+  readonly #plan: TopologyPlan;
+  readonly #published = new Map<string, Published | (() => Published)>();
+  readonly #counters = new Map<string, number>();
+  readonly #gauges = new Map<string, () => number>();
 
   constructor(plan: TopologyPlan, worker: WorkerIdentity, taskId: number, system: TaskSystem) {
     const component = getComponent(plan, taskId);
-    this.plan = plan;
+    this.#plan = plan;
     this.runtime = system.runtime;
     this.wakeUp = system.wakeUp;
     this.fail = system.fail;
@@ -95,25 +95,25 @@ export class TaskContext implements SystemContext {
   }
 
   getComponentIds(): readonly string[] {
-    return [...this.plan.components.values()].filter(({ kind }) => !isSystemKind(kind)).map(({ id }) => id);
+    return [...this.#plan.components.values()].filter(({ kind }) => !isSystemKind(kind)).map(({ id }) => id);
   }
 
   getComponentTasks(componentId: string): readonly number[] {
-    return this.getComponent(componentId).tasks;
+    return this.#getComponent(componentId).tasks;
   }
 
   getComponentId(taskId: number): string {
-    return getComponent(this.plan, taskId).id;
+    return getComponent(this.#plan, taskId).id;
   }
 
   getComponentStreams(componentId: string): readonly string[] {
-    return this.getComponent(componentId)
+    return this.#getComponent(componentId)
       .streams.filter((stream) => !stream.system)
       .map((stream) => stream.streamId);
   }
 
   getComponentOutputFields(componentId: string, streamId: string): Fields {
-    const component = this.getComponent(componentId);
+    const component = this.#getComponent(componentId);
     return must(
       component.streams.find((stream) => stream.streamId === streamId),
       `stream ${streamId} of ${componentId}`,
@@ -122,14 +122,14 @@ export class TaskContext implements SystemContext {
 
   getSources(componentId: string): ReadonlyMap<string, ReadonlyMap<string, GroupingSpec>> {
     const sources = new Map<string, Map<string, GroupingSpec>>();
-    for (const input of this.getComponent(componentId).inputs)
+    for (const input of this.#getComponent(componentId).inputs)
       put(sources, input.componentId, input.streamId, input.grouping);
     return sources;
   }
 
   getTargets(componentId: string): ReadonlyMap<string, ReadonlyMap<string, GroupingSpec>> {
     const targets = new Map<string, Map<string, GroupingSpec>>();
-    for (const component of this.plan.components.values()) {
+    for (const component of this.#plan.components.values()) {
       if (isSystemKind(component.kind)) continue;
       for (const input of component.inputs) {
         if (input.componentId === componentId) put(targets, input.streamId, component.id, input.grouping);
@@ -139,7 +139,7 @@ export class TaskContext implements SystemContext {
   }
 
   publish(name: string, value: Published | (() => Published)): void {
-    this.published.set(name, value);
+    this.#published.set(name, value);
   }
 
   addTaskHook(hook: TaskHook): void {
@@ -147,26 +147,26 @@ export class TaskContext implements SystemContext {
   }
 
   registerCounter(name: string): Counter {
-    this.counters.set(name, this.counters.get(name) ?? 0);
-    return { increment: (by = 1) => void this.counters.set(name, (this.counters.get(name) ?? 0) + Number(by)) };
+    this.#counters.set(name, this.#counters.get(name) ?? 0);
+    return { increment: (by = 1) => void this.#counters.set(name, (this.#counters.get(name) ?? 0) + Number(by)) };
   }
 
   registerGauge(name: string, read: () => number): void {
-    this.gauges.set(name, read);
+    this.#gauges.set(name, read);
   }
 
   /** Returns the published values, read now. */
   results(): Map<string, Published> {
-    return new Map([...this.published].map(([name, value]) => [name, typeof value === "function" ? value() : value]));
+    return new Map([...this.#published].map(([name, value]) => [name, typeof value === "function" ? value() : value]));
   }
 
   userMetrics(): UserMetrics {
-    const gauges = [...this.gauges].map(([name, read]): [string, number] => [name, Number(read())]);
-    return { counters: Object.fromEntries(this.counters), gauges: Object.fromEntries(gauges) };
+    const gauges = [...this.#gauges].map(([name, read]): [string, number] => [name, Number(read())]);
+    return { counters: Object.fromEntries(this.#counters), gauges: Object.fromEntries(gauges) };
   }
 
-  private getComponent(componentId: string): PlannedComponent {
-    const component = this.plan.components.get(componentId);
+  #getComponent(componentId: string): PlannedComponent {
+    const component = this.#plan.components.get(componentId);
     if (component !== undefined) return component;
     throw new StormLabError({
       code: "SL-COMPONENT-UNKNOWN",

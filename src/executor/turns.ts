@@ -39,36 +39,36 @@ export interface TurnSchedulerOptions {
 export class TurnScheduler {
   /** The time when the current step began. Reading the clock for every root would cost too much. */
   stepMs = 0;
-  private readonly options: TurnSchedulerOptions;
-  private busyMs = 0;
+  readonly #options: TurnSchedulerOptions;
+  #busyMs = 0;
   /** The number of resumes since the last turn. */
-  private resumes = 0;
-  private ended = false;
-  private stepTuples: number;
+  #resumes = 0;
+  #ended = false;
+  #stepTuples: number;
 
   constructor(options: TurnSchedulerOptions) {
-    this.options = options;
-    this.stepTuples = options.keepsStepsShort === true ? 1 : stepTuplesMax;
+    this.#options = options;
+    this.#stepTuples = options.keepsStepsShort === true ? 1 : stepTuplesMax;
   }
 
   /** Returns true if there is more to do at once. */
   take(): boolean {
-    const { clock, remote } = this.options;
+    const { clock, remote } = this.#options;
     const startMs = clock.monotonicMs();
-    if (this.resumes > 0) this.busyMs += startMs - this.stepMs;
-    this.resumes = 0;
+    if (this.#resumes > 0) this.#busyMs += startMs - this.stepMs;
+    this.#resumes = 0;
     this.stepMs = startMs;
     let progress = true;
-    for (let steps = 0; progress && steps < turnStepsMax && !this.ended; steps++) {
+    for (let steps = 0; progress && steps < turnStepsMax && !this.#ended; steps++) {
       const beforeMs = this.stepMs;
-      progress = this.stepAll();
+      progress = this.#stepAll();
       this.stepMs = clock.monotonicMs();
-      if (progress && this.options.keepsStepsShort === true) this.adaptStepSize(this.stepMs - beforeMs);
+      if (progress && this.#options.keepsStepsShort === true) this.#adaptStepSize(this.stepMs - beforeMs);
       if (this.stepMs - startMs >= (remote.sending ? sendingTurnMsMax : turnMsMax)) break;
     }
     remote.flush();
-    this.busyMs += this.stepMs - startMs;
-    return progress && !this.ended;
+    this.#busyMs += this.stepMs - startMs;
+    return progress && !this.#ended;
   }
 
   /**
@@ -76,38 +76,38 @@ export class TurnScheduler {
    * be served as often as after a turn.
    */
   resume(executor: Pick<BoltExecutor, "step">): void {
-    if (this.ended || this.resumes++ >= resumesMax) return;
-    if (this.options.clock.monotonicMs() - this.stepMs < turnMsMax) executor.step(stepTuplesMax);
+    if (this.#ended || this.#resumes++ >= resumesMax) return;
+    if (this.#options.clock.monotonicMs() - this.stepMs < turnMsMax) executor.step(stepTuplesMax);
   }
 
   /** No executor steps any more, in this turn or a later one. */
   end(): void {
-    this.ended = true;
+    this.#ended = true;
   }
 
   /** Returns the time that turns have taken since the last call. */
   takeBusyMs(): number {
-    const { busyMs } = this;
-    this.busyMs = 0;
+    const busyMs = this.#busyMs;
+    this.#busyMs = 0;
     return busyMs;
   }
 
   /** A step grows slowly, since a short one may only have had few tuples. */
-  private adaptStepSize(tookMs: number): void {
-    const fitting = Math.floor((this.stepTuples * turnMsMax) / Math.max(tookMs, Number.EPSILON));
-    this.stepTuples = Math.max(1, Math.min(fitting, this.stepTuples + 1, stepTuplesMax));
+  #adaptStepSize(tookMs: number): void {
+    const fitting = Math.floor((this.#stepTuples * turnMsMax) / Math.max(tookMs, Number.EPSILON));
+    this.#stepTuples = Math.max(1, Math.min(fitting, this.#stepTuples + 1, stepTuplesMax));
   }
 
-  private stepAll(): boolean {
-    const { spouts, bolts, systemBolts, acks } = this.options;
+  #stepAll(): boolean {
+    const { spouts, bolts, systemBolts, acks } = this.#options;
     let progress = false;
-    for (let i = 0; i < spouts.length && !this.ended; i++) {
+    for (let i = 0; i < spouts.length && !this.#ended; i++) {
       if ((spouts[i] as SpoutExecutor).enter(stepTuplesMax)) progress = true;
     }
-    for (let i = 0; i < bolts.length && !this.ended; i++) {
+    for (let i = 0; i < bolts.length && !this.#ended; i++) {
       const bolt = bolts[i] as BoltExecutor;
       // Most of a thousand executors have nothing to do, and entering one costs more than looking at its queue.
-      if (bolt.queue.size > 0 && bolt.enter(this.stepTuples)) progress = true;
+      if (bolt.queue.size > 0 && bolt.enter(this.#stepTuples)) progress = true;
     }
     acks.flush();
     for (let i = 0; i < systemBolts.length; i++)

@@ -30,26 +30,26 @@ export interface WiringOptions {
 }
 
 export class Wiring {
-  private readonly options: WiringOptions;
-  private readonly targets = new Map<number, Target>();
+  readonly #options: WiringOptions;
+  readonly #targets = new Map<number, Target>();
   /** The targets by component id. */
-  private readonly targetsOf = new Map<string, readonly Target[]>();
-  private readonly shared = new Map<string, Route>();
-  private readonly cycleOf = new Map<string, number>();
+  readonly #targetsOf = new Map<string, readonly Target[]>();
+  readonly #shared = new Map<string, Route>();
+  readonly #cycleOf = new Map<string, number>();
 
   constructor(options: WiringOptions) {
-    this.options = options;
+    this.#options = options;
     const components = [...options.topology.description.components];
     for (const [number, cycle] of findCycles(components).entries())
-      for (const id of cycle) this.cycleOf.set(id, number);
+      for (const id of cycle) this.#cycleOf.set(id, number);
   }
 
   getTarget(taskId: number): Target {
-    const known = this.targets.get(taskId);
+    const known = this.#targets.get(taskId);
     if (known !== undefined) return known;
-    const queue = this.options.findExecutor(taskId)?.queue ?? null;
-    const target = { taskId, queue, isNear: this.options.near.has(taskId), only: Object.freeze([taskId]) };
-    this.targets.set(taskId, target);
+    const queue = this.#options.findExecutor(taskId)?.queue ?? null;
+    const target = { taskId, queue, isNear: this.#options.near.has(taskId), only: Object.freeze([taskId]) };
+    this.#targets.set(taskId, target);
     return target;
   }
 
@@ -58,16 +58,16 @@ export class Wiring {
     return component.streams.map((info) => {
       const routes: Route[] = [];
       const directTargets = new Map<number, Target>();
-      for (const { consumer, input, inputIndex } of this.listSubscriptions(info)) {
-        const targets = this.getAllTargets(consumer);
+      for (const { consumer, input, inputIndex } of this.#listSubscriptions(info)) {
+        const targets = this.#getAllTargets(consumer);
         const { type } = input.grouping;
-        const make = () => this.route(info, consumer, input, inputIndex, targets, context);
+        const make = () => this.#route(info, consumer, input, inputIndex, targets, context);
         if (type === "direct") for (const target of targets) directTargets.set(target.taskId, target);
         else if (type === "custom" || type === "partial-key") routes.push(make());
-        else routes.push(this.getSharedRoute(`${info.index} ${inputIndex} ${consumer.id}`, make));
+        else routes.push(this.#getSharedRoute(`${info.index} ${inputIndex} ${consumer.id}`, make));
       }
       if (component.kind === "acker")
-        for (const target of this.listSpoutTargets()) directTargets.set(target.taskId, target);
+        for (const target of this.#listSpoutTargets()) directTargets.set(target.taskId, target);
       return new OutStream(info, routes, directTargets);
     });
   }
@@ -80,8 +80,8 @@ export class Wiring {
     const feeders = new Map<number, Executor[]>();
     for (const [componentId, producers] of Map.groupBy(executors, (executor) => executor.componentId)) {
       const consumers = new Set<Executor>();
-      for (const taskId of this.listConsumerTasks(componentId)) {
-        const consumer = this.options.findExecutor(taskId);
+      for (const taskId of this.#listConsumerTasks(componentId)) {
+        const consumer = this.#options.findExecutor(taskId);
         if (consumer === undefined) feeders.set(taskId, [...(feeders.get(taskId) ?? []), ...producers]);
         else consumers.add(consumer);
       }
@@ -90,39 +90,39 @@ export class Wiring {
     return feeders;
   }
 
-  private getAllTargets({ id, tasks }: PlannedComponent): readonly Target[] {
-    const targets = this.targetsOf.get(id) ?? tasks.map((taskId) => this.getTarget(taskId));
-    this.targetsOf.set(id, targets);
+  #getAllTargets({ id, tasks }: PlannedComponent): readonly Target[] {
+    const targets = this.#targetsOf.get(id) ?? tasks.map((taskId) => this.getTarget(taskId));
+    this.#targetsOf.set(id, targets);
     return targets;
   }
 
   /** All tasks of a component share a route. Otherwise thousands of tasks that feed thousands would hold millions of targets. */
-  private getSharedRoute(name: string, make: () => Route): Route {
-    const route = this.shared.get(name) ?? make();
-    this.shared.set(name, route);
+  #getSharedRoute(name: string, make: () => Route): Route {
+    const route = this.#shared.get(name) ?? make();
+    this.#shared.set(name, route);
     return route;
   }
 
-  private listConsumerTasks(componentId: string): number[] {
+  #listConsumerTasks(componentId: string): number[] {
     const tasks = new Set<number>();
-    for (const consumer of this.options.plan.components.values()) {
-      if (consumer.id === ackerId || this.onOneCycle(componentId, consumer.id)) continue;
+    for (const consumer of this.#options.plan.components.values()) {
+      if (consumer.id === ackerId || this.#onOneCycle(componentId, consumer.id)) continue;
       if (!consumer.inputs.some((input) => input.componentId === componentId)) continue;
       for (const taskId of consumer.tasks) tasks.add(taskId);
     }
     return [...tasks];
   }
 
-  private onOneCycle(a: string, b: string): boolean {
-    const cycle = this.cycleOf.get(a);
-    return cycle !== undefined && cycle === this.cycleOf.get(b);
+  #onOneCycle(a: string, b: string): boolean {
+    const cycle = this.#cycleOf.get(a);
+    return cycle !== undefined && cycle === this.#cycleOf.get(b);
   }
 
-  private listSubscriptions(info: StreamInfo) {
+  #listSubscriptions(info: StreamInfo) {
     const found: Array<{ consumer: PlannedComponent; input: InputSpec; inputIndex: number }> = [];
     // Acks and inits go to the ackers through `Acks`, folded. They are not emits of the task.
     if (info.acks) return found;
-    for (const consumer of this.options.plan.components.values()) {
+    for (const consumer of this.#options.plan.components.values()) {
       for (const [inputIndex, input] of consumer.inputs.entries()) {
         if (input.componentId === info.componentId && input.streamId === info.streamId)
           found.push({ consumer, input, inputIndex });
@@ -131,12 +131,12 @@ export class Wiring {
     return found;
   }
 
-  private listSpoutTargets(): Target[] {
-    const spouts = [...this.options.plan.components.values()].filter((component) => component.kind === "spout");
+  #listSpoutTargets(): Target[] {
+    const spouts = [...this.#options.plan.components.values()].filter((component) => component.kind === "spout");
     return spouts.flatMap((spout) => spout.tasks.map((taskId) => this.getTarget(taskId)));
   }
 
-  private route(
+  #route(
     info: StreamInfo,
     consumer: PlannedComponent,
     input: InputSpec,
@@ -145,7 +145,7 @@ export class Wiring {
     context: TaskContext,
   ): Route {
     const { grouping } = input;
-    const { ids, topology } = this.options;
+    const { ids, topology } = this.#options;
     const local = targets.filter(isNear);
     switch (grouping.type) {
       case "fields":
@@ -161,20 +161,20 @@ export class Wiring {
       case "none":
         return new NoneRoute(targets, ids);
       case "local-or-shuffle":
-        return this.createShuffleRoute(local.length > 0 ? local : targets, context);
+        return this.#createShuffleRoute(local.length > 0 ? local : targets, context);
       case "custom": {
         const custom = topology.makeGrouping(consumer.id, inputIndex);
         custom.prepare(context, { componentId: info.componentId, streamId: info.streamId }, consumer.tasks);
         return new CustomRoute(targets, custom, context.thisTaskId);
       }
       default:
-        return this.createShuffleRoute(targets, context);
+        return this.#createShuffleRoute(targets, context);
     }
   }
 
-  private createShuffleRoute(targets: readonly Target[], context: TaskContext): Route {
+  #createShuffleRoute(targets: readonly Target[], context: TaskContext): Route {
     const { conf } = context;
-    const { ids } = this.options;
+    const { ids } = this.#options;
     if (conf["topology.disable.loadaware.messaging"] === true) return new ShuffleRoute(targets, ids);
     return new LoadAwareShuffleRoute(targets, ids, {
       higher: conf["topology.localityaware.higher.bound"] as number,

@@ -10,15 +10,15 @@ import type { LocalProgress } from "../worker/index.ts";
 export type CompletionState = "over" | { readonly keptAt: number };
 
 export class Completion {
-  private before: string | null = null;
+  #before: string | null = null;
 
   /** `progress`: the answers of all workers from one round. Null: something is under way. */
   check(progress: readonly LocalProgress[]): CompletionState | null {
     const ending = computeState(progress);
     const now =
       ending === null ? null : JSON.stringify([ending, progress.map(({ sent, received }) => [sent, received])]);
-    const isSettled = now !== null && this.before === now;
-    this.before = now;
+    const isSettled = now !== null && this.#before === now;
+    this.#before = now;
     return isSettled ? ending : null;
   }
 }

@@ -41,28 +41,28 @@ export class InProcessTopology {
   readonly completed: Promise<void>;
   /** An error of the author's code that came after `completed` had settled, or during `stop`. */
   lateFailure: StormLabError | null = null;
-  private readonly options: InProcessOptions;
-  private readonly workers: Worker[];
-  private readonly poll: Timer;
-  private readonly startedMs: number;
-  private failure: StormLabError | null = null;
-  private over = false;
-  private readonly settle: { reject: (error: StormLabError) => void };
+  readonly #options: InProcessOptions;
+  readonly #workers: Worker[];
+  readonly #poll: Timer;
+  readonly #startedMs: number;
+  #failure: StormLabError | null = null;
+  #over = false;
+  readonly #settle: { reject: (error: StormLabError) => void };
 
   /** Makes the components; nothing runs before `open`. */
   constructor(options: InProcessOptions) {
     const { runtime, topology, conf, hooks } = options;
-    this.options = options;
+    this.#options = options;
     const plan = planTopology(topology.description, mergeConf(conf, { "topology.workers": options.workers }));
     const assignment = assignTasks(plan, options.workers);
     const hub = new InprocessHub(runtime);
     const { promise, resolve, reject } = Promise.withResolvers<void>();
     this.completed = promise;
-    this.settle = { reject };
+    this.#settle = { reject };
     // Callers need not wait for completion.
     promise.catch(() => {});
-    this.startedMs = runtime.clock.monotonicMs();
-    this.workers = [...assignment.keys()].map(
+    this.#startedMs = runtime.clock.monotonicMs();
+    this.#workers = [...assignment.keys()].map(
       (worker) =>
         new Worker({
           runtime,
@@ -78,22 +78,22 @@ export class InProcessTopology {
           ...(hooks === undefined ? {} : { hooks }),
           ...(options.threads === undefined ? {} : { threads: options.threads }),
           listener: {
-            onFailure: (failure) => this.onFailure(failure),
+            onFailure: (failure) => this.#onFailure(failure),
             onReportedError: (failure) => options.onError?.(reportedError(failure)),
             onProblem: (error) => options.onError?.(error),
           },
         }),
     );
     const completion = new Completion();
-    this.poll = runtime.timers.every(completionPollMs, () => {
-      const ending = completion.check(this.workers.map((worker) => worker.localProgress));
+    this.#poll = runtime.timers.every(completionPollMs, () => {
+      const ending = completion.check(this.#workers.map((worker) => worker.localProgress));
       if (ending === null) return;
       if (ending !== "over") {
-        for (const worker of this.workers) worker.releaseHeld(ending.keptAt);
+        for (const worker of this.#workers) worker.releaseHeld(ending.keptAt);
         return;
       }
-      this.poll.cancel();
-      this.over = true;
+      this.#poll.cancel();
+      this.#over = true;
       resolve();
     });
   }
@@ -106,68 +106,68 @@ export class InProcessTopology {
 
   /** Opens the components, then lets the spouts emit. If the author's code fails, `completed` rejects. */
   async open(): Promise<void> {
-    const addresses = await Promise.all(this.workers.map((worker) => worker.listen()));
-    for (const worker of this.workers) worker.connect(new Map(addresses.entries()));
-    for (const worker of this.workers) {
+    const addresses = await Promise.all(this.#workers.map((worker) => worker.listen()));
+    for (const worker of this.#workers) worker.connect(new Map(addresses.entries()));
+    for (const worker of this.#workers) {
       if (!(await worker.open())) return;
     }
-    for (const worker of this.workers) worker.start(true);
+    for (const worker of this.#workers) worker.start(true);
   }
 
   /** The task that `open` or `stop` waits for. */
   get awaited(): TaskScope | null {
-    return this.workers.map((worker) => worker.runner.awaited).find((scope) => scope !== null) ?? null;
+    return this.#workers.map((worker) => worker.runner.awaited).find((scope) => scope !== null) ?? null;
   }
 
   /** Throws the error that `completed` rejects with when the author's code fails while its values are read. */
   report(results = true): TopologyReport {
-    const reports = this.workers.map((worker) => this.readReport(worker, results));
-    return mergeReports(reports, this.options.runtime.clock.monotonicMs() - this.startedMs);
+    const reports = this.#workers.map((worker) => this.#readReport(worker, results));
+    return mergeReports(reports, this.#options.runtime.clock.monotonicMs() - this.#startedMs);
   }
 
   /** Works like `report`, after the further threads have answered. */
   async gatherReport(results: boolean): Promise<TopologyReport> {
-    for (const worker of this.workers) await worker.gather(results);
+    for (const worker of this.#workers) await worker.gather(results);
     return this.report(results);
   }
 
   activate(): void {
-    for (const worker of this.workers) worker.setActive(true);
+    for (const worker of this.#workers) worker.setActive(true);
   }
 
   deactivate(): void {
-    for (const worker of this.workers) worker.setActive(false);
+    for (const worker of this.#workers) worker.setActive(false);
   }
 
   /** Ends the topology with an error that the author's code has thrown outside of the components' methods. */
   fail(error: StormLabError): void {
-    for (const worker of this.workers) worker.abandon();
-    this.end(error);
+    for (const worker of this.#workers) worker.abandon();
+    this.#end(error);
   }
 
   async stop(): Promise<void> {
-    this.poll.cancel();
-    this.over = true;
-    for (const worker of this.workers) await worker.stop();
+    this.#poll.cancel();
+    this.#over = true;
+    for (const worker of this.#workers) await worker.stop();
   }
 
-  private readReport(worker: Worker, results: boolean): WorkerReport {
+  #readReport(worker: Worker, results: boolean): WorkerReport {
     try {
       return worker.report(results);
     } catch (thrown) {
-      throw this.failure ?? thrown;
+      throw this.#failure ?? thrown;
     }
   }
 
-  private onFailure(failure: ComponentFailure): void {
-    this.end(componentError(failure));
+  #onFailure(failure: ComponentFailure): void {
+    this.#end(componentError(failure));
   }
 
-  private end(error: StormLabError): void {
-    this.poll.cancel();
-    this.failure ??= error;
-    if (this.over) this.lateFailure ??= error;
-    this.over = true;
-    this.settle.reject(error);
+  #end(error: StormLabError): void {
+    this.#poll.cancel();
+    this.#failure ??= error;
+    if (this.#over) this.lateFailure ??= error;
+    this.#over = true;
+    this.#settle.reject(error);
   }
 }

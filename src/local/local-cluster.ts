@@ -42,16 +42,16 @@ export interface LocalTopology {
  * const report = await topology.waitForCompletion();
  */
 export class LocalCluster implements AsyncDisposable {
-  private readonly runtime: Runtime;
-  private readonly onError: (error: StormLabError) => void;
-  private readonly running = new Map<string, InProcessTopology>();
-  private readonly overs = new Map<string, () => void>();
-  private submitted = 0;
+  readonly #runtime: Runtime;
+  readonly #onError: (error: StormLabError) => void;
+  readonly #running = new Map<string, InProcessTopology>();
+  readonly #overs = new Map<string, () => void>();
+  #submitted = 0;
 
   /** Makes an empty cluster in this process. End it with `shutdown`, or declare it with `await using`. */
   constructor(options: LocalClusterOptions = {}) {
-    this.runtime = options.runtime ?? createRealRuntime({ name: "local", self: { command: [] } });
-    this.onError = options.onError ?? ((error) => this.runtime.log.error(formatErrorLine(error)));
+    this.#runtime = options.runtime ?? createRealRuntime({ name: "local", self: { command: [] } });
+    this.#onError = options.onError ?? ((error) => this.#runtime.log.error(formatErrorLine(error)));
   }
 
   /**
@@ -62,20 +62,20 @@ export class LocalCluster implements AsyncDisposable {
     validateTopologyName(name);
     const plain = toConf(conf);
     validateConf(plain, "the topology's conf");
-    if (this.running.has(name)) throw topologyExistsError(name);
+    if (this.#running.has(name)) throw topologyExistsError(name);
     const started = await InProcessTopology.start({
-      runtime: this.runtime,
-      topologyId: `${name}-${++this.submitted}-${Math.floor(this.runtime.clock.nowMs() / 1000)}`,
+      runtime: this.#runtime,
+      topologyId: `${name}-${++this.#submitted}-${Math.floor(this.#runtime.clock.nowMs() / 1000)}`,
       name,
       conf: plain,
       topology,
       workers: (plain["topology.workers"] as number | undefined) ?? 1,
       codeDirectory: dirname(process.argv[1] ?? "."),
-      onError: this.onError,
+      onError: this.#onError,
     });
-    started.completed.catch((error: StormLabError) => this.onError(error));
-    this.running.set(name, started);
-    this.overs.set(name, beginLocalRun());
+    started.completed.catch((error: StormLabError) => this.#onError(error));
+    this.#running.set(name, started);
+    this.#overs.set(name, beginLocalRun());
     return {
       name,
       waitForCompletion: (deadlineMs) => this.waitForCompletion(name, deadlineMs),
@@ -91,26 +91,26 @@ export class LocalCluster implements AsyncDisposable {
    * SL-TOPOLOGY-UNKNOWN, SL-DEADLINE and errors of the author's code.
    */
   async waitForCompletion(name: string, deadlineMs = 60_000): Promise<TopologyReport> {
-    const topology = this.getRunning(name);
-    await completeWithin(this.runtime, topology.completed, name, deadlineMs);
+    const topology = this.#getRunning(name);
+    await completeWithin(this.#runtime, topology.completed, name, deadlineMs);
     return topology.report();
   }
 
   /** Stops the topology's tasks, then closes spouts and cleans up bolts. Throws SL-TOPOLOGY-UNKNOWN. */
   async killTopology(name: string): Promise<void> {
-    const topology = this.getRunning(name);
-    this.running.delete(name);
+    const topology = this.#getRunning(name);
+    this.#running.delete(name);
     try {
       await topology.stop();
     } finally {
-      this.overs.get(name)?.();
-      this.overs.delete(name);
+      this.#overs.get(name)?.();
+      this.#overs.delete(name);
     }
   }
 
   /** Kills all running topologies, one after the other, like Storm's `LocalCluster.shutdown`. */
   async shutdown(): Promise<void> {
-    for (const name of [...this.running.keys()]) await this.killTopology(name);
+    for (const name of [...this.#running.keys()]) await this.killTopology(name);
   }
 
   /** Calls `shutdown` at the end of an `await using` block. */
@@ -118,13 +118,13 @@ export class LocalCluster implements AsyncDisposable {
     return this.shutdown();
   }
 
-  private getRunning(name: string): InProcessTopology {
-    const topology = this.running.get(name);
+  #getRunning(name: string): InProcessTopology {
+    const topology = this.#running.get(name);
     if (topology !== undefined) return topology;
     throw new StormLabError({
       code: "SL-TOPOLOGY-UNKNOWN",
       what: `this local cluster has no topology "${name}"`,
-      why: this.running.size === 0 ? "it has no topologies" : `running: ${[...this.running.keys()].join(", ")}`,
+      why: this.#running.size === 0 ? "it has no topologies" : `running: ${[...this.#running.keys()].join(", ")}`,
       hint: "submit it first, or correct the name",
       exitCode: exitCodes.noCluster,
     });

@@ -24,38 +24,38 @@ export class ProcessesTopology {
   readonly completed: Promise<void>;
   /** See `InProcessTopology.lateFailure`. */
   lateFailure: StormLabError | null = null;
-  private readonly options: ProcessesOptions;
-  private readonly children: Child[] = [];
+  readonly #options: ProcessesOptions;
+  readonly #children: Child[] = [];
   /** The numbers of the running workers, from 1. */
-  private readonly alive = new Set<number>();
-  private readonly settle: { resolve: () => void; reject: (error: StormLabError) => void };
-  private readonly waiting = new Map<string, PromiseWithResolvers<FromWorker[]>>();
-  private readonly responses = new Map<string, FromWorker[]>();
-  private poll: Timer | null = null;
-  private startedMs = 0;
-  private round = 0;
-  private stopping = false;
-  private over = false;
-  private spawned: Promise<void> = Promise.resolve();
+  readonly #alive = new Set<number>();
+  readonly #settle: { resolve: () => void; reject: (error: StormLabError) => void };
+  readonly #waiting = new Map<string, PromiseWithResolvers<FromWorker[]>>();
+  readonly #responses = new Map<string, FromWorker[]>();
+  #poll: Timer | null = null;
+  #startedMs = 0;
+  #round = 0;
+  #stopping = false;
+  #over = false;
+  #spawned: Promise<void> = Promise.resolve();
 
   constructor(options: ProcessesOptions) {
-    this.options = options;
+    this.#options = options;
     const { promise, resolve, reject } = Promise.withResolvers<void>();
     this.completed = promise;
-    this.settle = { resolve, reject };
+    this.#settle = { resolve, reject };
     promise.catch(() => {});
   }
 
   /** Resolves when all workers have opened their components, or when the topology has ended before that. */
   async open(): Promise<void> {
     // If a worker fails after that, `completed` rejects.
-    await Promise.race([this.launch(), this.completed.catch(() => {})]);
+    await Promise.race([this.#launch(), this.completed.catch(() => {})]);
   }
 
   /** The workers that `open` waits for, numbered from 1. */
   get absent(): number[] {
-    const [waitedFor] = this.waiting.keys();
-    return waitedFor === undefined ? [] : this.listUnresponsive(waitedFor);
+    const [waitedFor] = this.#waiting.keys();
+    return waitedFor === undefined ? [] : this.#listUnresponsive(waitedFor);
   }
 
   /**
@@ -63,139 +63,141 @@ export class ProcessesTopology {
    * `execute` is left out after a while, and `onError` hears of it.
    */
   async report(results: boolean): Promise<TopologyReport> {
-    const pending = this.request("report", (round) => ({ type: "ask-report", round, results }));
-    const { round } = this;
-    const timer = this.options.runtime.timers.after(responseTimeoutMs, () => this.resolvePartially(`report ${round}`));
+    const pending = this.#request("report", (round) => ({ type: "ask-report", round, results }));
+    const round = this.#round;
+    const timer = this.#options.runtime.timers.after(responseTimeoutMs, () =>
+      this.#resolvePartially(`report ${round}`),
+    );
     const answers = await pending.finally(() => timer.cancel());
     const reports = answers.flatMap((answer): WorkerReport[] => (answer.type === "report" ? [answer.report] : []));
-    return mergeReports(reports, this.options.runtime.clock.monotonicMs() - this.startedMs);
+    return mergeReports(reports, this.#options.runtime.clock.monotonicMs() - this.#startedMs);
   }
 
   /** Ends the topology with an error of the author's code in this process, which only builds the topology. */
   fail(error: StormLabError): void {
-    this.end(error);
+    this.#end(error);
   }
 
   /** Stops in good order. Kills a worker that does not end in time. */
   async stop(): Promise<void> {
-    this.stopping = true;
-    this.over = true;
-    this.poll?.cancel();
-    await this.spawned.catch(() => {});
-    this.broadcast({ type: "stop" });
-    const killer = this.options.runtime.timers.after(closeMsMax, () => {
-      this.options.onError(closeTimeoutError(`worker process ${[...this.alive].join(" and ")}`));
-      for (const child of this.children) child.signal("SIGKILL");
+    this.#stopping = true;
+    this.#over = true;
+    this.#poll?.cancel();
+    await this.#spawned.catch(() => {});
+    this.#broadcast({ type: "stop" });
+    const killer = this.#options.runtime.timers.after(closeMsMax, () => {
+      this.#options.onError(closeTimeoutError(`worker process ${[...this.#alive].join(" and ")}`));
+      for (const child of this.#children) child.signal("SIGKILL");
     });
-    await Promise.all(this.children.map((child) => child.exited));
+    await Promise.all(this.#children.map((child) => child.exited));
     killer.cancel();
   }
 
-  private async launch(): Promise<void> {
-    const listening = this.awaitAll("listening");
-    this.spawned = this.spawn();
-    await this.spawned;
+  async #launch(): Promise<void> {
+    const listening = this.#awaitAll("listening");
+    this.#spawned = this.#spawn();
+    await this.#spawned;
     const addresses = (await listening).map((answer) => (answer.type === "listening" ? answer.address : ""));
-    const opened = this.awaitAll("opened");
-    this.broadcast({ type: "connect", addresses });
+    const opened = this.#awaitAll("opened");
+    this.#broadcast({ type: "connect", addresses });
     await opened;
-    this.startedMs = this.options.runtime.clock.monotonicMs();
-    this.broadcast({ type: "start" });
-    this.watchCompletion();
+    this.#startedMs = this.#options.runtime.clock.monotonicMs();
+    this.#broadcast({ type: "start" });
+    this.#watchCompletion();
   }
 
-  private async spawn(): Promise<void> {
-    const { runtime, order, workerCommand, onOutput } = this.options;
-    for (let worker = 0; worker < order.workers && !this.stopping; worker++) {
+  async #spawn(): Promise<void> {
+    const { runtime, order, workerCommand, onOutput } = this.#options;
+    for (let worker = 0; worker < order.workers && !this.#stopping; worker++) {
       const child = await runtime.processes.spawn({
         program: "storm-lab",
         args: [workerCommand],
         channel: true,
         output: "pipe",
       });
-      this.children.push(child);
-      this.alive.add(worker + 1);
+      this.#children.push(child);
+      this.#alive.add(worker + 1);
       child.onOutput(onOutput);
-      child.onMessage((message) => this.onMessage(worker, message as FromWorker));
-      child.exited.then(({ code, signal }) => this.onExit(worker, code, signal)).catch(() => {});
+      child.onMessage((message) => this.#onMessage(worker, message as FromWorker));
+      child.exited.then(({ code, signal }) => this.#onExit(worker, code, signal)).catch(() => {});
       child.send({ type: "load", order: { ...order, worker } } satisfies ToWorker);
     }
   }
 
-  private watchCompletion(): void {
+  #watchCompletion(): void {
     const completion = new Completion();
     let asking = false;
-    this.poll = this.options.runtime.timers.every(completionPollMs, () => {
+    this.#poll = this.#options.runtime.timers.every(completionPollMs, () => {
       if (asking) return;
       asking = true;
-      this.request("progress", (round) => ({ type: "ask-progress", round }))
+      this.#request("progress", (round) => ({ type: "ask-progress", round }))
         .then((answers) => {
           asking = false;
           const progress = answers.flatMap((answer) => (answer.type === "progress" ? [answer.progress] : []));
           const ending = completion.check(progress);
           if (ending === null) return;
           if (ending !== "over") {
-            this.broadcast({ type: "let-go", depth: ending.keptAt });
+            this.#broadcast({ type: "let-go", depth: ending.keptAt });
             return;
           }
-          this.poll?.cancel();
-          this.over = true;
-          this.settle.resolve();
+          this.#poll?.cancel();
+          this.#over = true;
+          this.#settle.resolve();
         })
         .catch(() => {});
     });
   }
 
-  private request(type: "progress" | "report", question: (round: number) => ToWorker): Promise<FromWorker[]> {
-    const round = ++this.round;
-    const answers = this.awaitAll(`${type} ${round}`);
-    this.broadcast(question(round));
+  #request(type: "progress" | "report", question: (round: number) => ToWorker): Promise<FromWorker[]> {
+    const round = ++this.#round;
+    const answers = this.#awaitAll(`${type} ${round}`);
+    this.#broadcast(question(round));
     return answers;
   }
 
   /** Returns one message of this kind from each worker, sorted by their numbers. */
-  private awaitAll(kind: string): Promise<FromWorker[]> {
+  #awaitAll(kind: string): Promise<FromWorker[]> {
     const waiting = Promise.withResolvers<FromWorker[]>();
-    this.responses.set(kind, []);
-    this.waiting.set(kind, waiting);
+    this.#responses.set(kind, []);
+    this.#waiting.set(kind, waiting);
     return waiting.promise;
   }
 
-  private resolvePartially(kind: string): void {
-    const answers = this.responses.get(kind) ?? [];
-    this.options.onError(workersTimeoutError(this.listUnresponsive(kind)));
-    this.waiting.get(kind)?.resolve(answers);
-    this.waiting.delete(kind);
-    this.responses.delete(kind);
+  #resolvePartially(kind: string): void {
+    const answers = this.#responses.get(kind) ?? [];
+    this.#options.onError(workersTimeoutError(this.#listUnresponsive(kind)));
+    this.#waiting.get(kind)?.resolve(answers);
+    this.#waiting.delete(kind);
+    this.#responses.delete(kind);
   }
 
   /** The workers that have not sent this message, numbered from 1. */
-  private listUnresponsive(kind: string): number[] {
-    const answers = this.responses.get(kind) ?? [];
-    return this.children.flatMap((_, worker) => (answers[worker] === undefined ? [worker + 1] : []));
+  #listUnresponsive(kind: string): number[] {
+    const answers = this.#responses.get(kind) ?? [];
+    return this.#children.flatMap((_, worker) => (answers[worker] === undefined ? [worker + 1] : []));
   }
 
-  private onMessage(worker: number, message: FromWorker): void {
-    if (message.type === "failed") this.end(fromErrorData(message.error));
-    if (message.type === "reported") this.options.onError(fromErrorData(message.error));
+  #onMessage(worker: number, message: FromWorker): void {
+    if (message.type === "failed") this.#end(fromErrorData(message.error));
+    if (message.type === "reported") this.#options.onError(fromErrorData(message.error));
     const kind = "round" in message ? `${message.type} ${message.round}` : message.type;
-    const answers = this.responses.get(kind);
+    const answers = this.#responses.get(kind);
     if (answers === undefined) return;
     answers[worker] = message;
-    if (answers.filter((answer) => answer !== undefined).length < this.options.order.workers) return;
-    this.waiting.get(kind)?.resolve(answers);
-    this.waiting.delete(kind);
-    this.responses.delete(kind);
+    if (answers.filter((answer) => answer !== undefined).length < this.#options.order.workers) return;
+    this.#waiting.get(kind)?.resolve(answers);
+    this.#waiting.delete(kind);
+    this.#responses.delete(kind);
   }
 
-  private onExit(worker: number, code: number | null, signal: string | null): void {
-    this.alive.delete(worker + 1);
-    if (this.stopping) return;
+  #onExit(worker: number, code: number | null, signal: string | null): void {
+    this.#alive.delete(worker + 1);
+    if (this.#stopping) return;
     const how = signal === null ? `with exit code ${code}` : `by ${signal}`;
-    this.end(
+    this.#end(
       new StormLabError({
         code: "SL-WORKER-DIED",
-        what: `worker process ${worker + 1} of ${this.options.order.workers} ended ${how}`,
+        what: `worker process ${worker + 1} of ${this.#options.order.workers} ended ${how}`,
         why: "it was killed, ran out of memory, or the topology's code called process.exit",
         hint: "read its output above; on a cluster, the supervisor starts it again",
         exitCode: exitCodes.refused,
@@ -203,17 +205,17 @@ export class ProcessesTopology {
     );
   }
 
-  private end(error: StormLabError): void {
-    this.poll?.cancel();
-    if (this.over) this.lateFailure ??= error;
-    this.over = true;
-    this.settle.reject(error);
+  #end(error: StormLabError): void {
+    this.#poll?.cancel();
+    if (this.#over) this.lateFailure ??= error;
+    this.#over = true;
+    this.#settle.reject(error);
     // A caller that waits for a report would otherwise wait for the failed worker.
-    for (const [kind, { reject }] of this.waiting) if (kind.startsWith("report ")) reject(error);
+    for (const [kind, { reject }] of this.#waiting) if (kind.startsWith("report ")) reject(error);
   }
 
-  private broadcast(message: ToWorker): void {
-    for (const child of this.children) child.send(message);
+  #broadcast(message: ToWorker): void {
+    for (const child of this.#children) child.send(message);
   }
 }
 

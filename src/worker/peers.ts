@@ -29,21 +29,21 @@ export class Peers implements RemoteOutlet, TransportHandlers {
   sending = false;
   /** Workers that have sent something. */
   readonly present = new Set<number>();
-  private readonly worker: number;
-  private readonly plan: TopologyPlan;
-  private readonly runner: () => TaskRunner;
-  private readonly listener: Pick<WorkerListener, "onProblem" | "onPeerUp">;
+  readonly #worker: number;
+  readonly #plan: TopologyPlan;
+  readonly #runner: () => TaskRunner;
+  readonly #listener: Pick<WorkerListener, "onProblem" | "onPeerUp">;
   /** The worker of each task, by task id. */
-  private readonly workerOfTask: Int32Array;
-  private tasksOfWorker: TasksByWorker = new Map();
-  private readonly pressed = new Map<number, ReadonlySet<number>>();
-  private readonly congested = new Set<number>();
+  readonly #workerOfTask: Int32Array;
+  #tasksOfWorker: TasksByWorker = new Map();
+  readonly #pressed = new Map<number, ReadonlySet<number>>();
+  readonly #congested = new Set<number>();
   /** The tasks on this side that take no more tuples. */
-  private readonly ownPressure = new Set<number>();
+  readonly #ownPressure = new Set<number>();
   /** Tuples of one tree usually follow each other. They share this root, so that their acks can be combined. */
-  private lastRoot = new Root(0, 0);
-  private strays = 0;
-  private bridged: Peers | null = null;
+  #lastRoot = new Root(0, 0);
+  #strays = 0;
+  #bridged: Peers | null = null;
 
   constructor(
     worker: number,
@@ -52,44 +52,44 @@ export class Peers implements RemoteOutlet, TransportHandlers {
     runner: () => TaskRunner,
     listener: Pick<WorkerListener, "onProblem" | "onPeerUp">,
   ) {
-    this.worker = worker;
-    this.plan = plan;
-    this.runner = runner;
-    this.listener = listener;
-    this.workerOfTask = new Int32Array(plan.componentOfTask.length + 1).fill(noWorker);
-    this.setRoutes(assignment);
+    this.#worker = worker;
+    this.#plan = plan;
+    this.#runner = runner;
+    this.#listener = listener;
+    this.#workerOfTask = new Int32Array(plan.componentOfTask.length + 1).fill(noWorker);
+    this.#setRoutes(assignment);
   }
 
   /** From now on, these two pass on what concerns the other. `threads` is new, and learns of the pressure that holds now. */
   bridge(threads: Peers): void {
-    this.bridged = threads;
-    threads.bridged = this;
-    const held = [...this.workerOfTask.keys()].filter((taskId) => this.isHeld(taskId));
-    threads.reportOwnPressure([...this.ownPressure, ...held], true);
+    this.#bridged = threads;
+    threads.#bridged = this;
+    const held = [...this.#workerOfTask.keys()].filter((taskId) => this.#isHeld(taskId));
+    threads.#reportOwnPressure([...this.#ownPressure, ...held], true);
   }
 
   /** Sends tuples by this assignment from now on. All its workers must be connected. */
   reroute(assignment: TasksByWorker): void {
-    const before = this.workerOfTask.slice();
-    this.setRoutes(assignment);
-    for (const [taskId, peer] of this.workerOfTask.entries()) if (peer !== before[taskId]) this.updateHeld(taskId);
+    const before = this.#workerOfTask.slice();
+    this.#setRoutes(assignment);
+    for (const [taskId, peer] of this.#workerOfTask.entries()) if (peer !== before[taskId]) this.#updateHeld(taskId);
   }
 
   /** Forgets a worker that the topology no longer has. No task is routed to it. */
   forget(peer: number): void {
     this.present.delete(peer);
-    this.pressed.delete(peer);
-    this.congested.delete(peer);
+    this.#pressed.delete(peer);
+    this.#congested.delete(peer);
   }
 
   send(tuple: TaskTuple): void {
-    const peer = this.workerOfTask[tuple.targetTask] as number;
+    const peer = this.#workerOfTask[tuple.targetTask] as number;
     const { root } = tuple;
     const endpoint = this.endpoint;
     if (endpoint === null || peer === noWorker) return;
     this.sending = true;
     if (peer === here) {
-      this.bridged?.send(tuple);
+      this.#bridged?.send(tuple);
       return;
     }
     if (tuple.stream.acks) {
@@ -112,42 +112,42 @@ export class Peers implements RemoteOutlet, TransportHandlers {
   flush(): void {
     this.sending = false;
     this.endpoint?.flush();
-    this.bridged?.endpoint?.flush();
+    this.#bridged?.endpoint?.flush();
   }
 
-  loadOf = (taskId: number): number => (this.isHeld(taskId) ? 1 : 0);
+  loadOf = (taskId: number): number => (this.#isHeld(taskId) ? 1 : 0);
 
   onTuple({ targetTask, sourceTask, stream, rootHi, rootLo, edgeHi, edgeLo, more, values }: AddressedTuple): void {
-    const info = this.plan.streams[stream];
+    const info = this.#plan.streams[stream];
     if (info === undefined) {
-      this.reportStray(targetTask);
+      this.#reportStray(targetTask);
       return;
     }
-    const root = info.acks || (rootHi === 0 && rootLo === 0) ? null : this.getRoot(rootHi, rootLo);
+    const root = info.acks || (rootHi === 0 && rootLo === 0) ? null : this.#getRoot(rootHi, rootLo);
     const tuple = info.acks
       ? new TaskTuple([rootHi, rootLo, edgeHi, edgeLo, sourceTask], info, sourceTask, targetTask, null, 0, 0)
       : new TaskTuple(values, info, sourceTask, targetTask, root, edgeHi, edgeLo);
     if (more !== null) tuple.more = unflatten(more);
-    if (!this.runner().receive(tuple)) this.forward(tuple);
+    if (!this.#runner().receive(tuple)) this.#forward(tuple);
   }
 
   onPressure(peer: number, tasks: readonly number[]): void {
-    const before = this.pressed.get(peer) ?? new Set<number>();
+    const before = this.#pressed.get(peer) ?? new Set<number>();
     const now = new Set(tasks);
-    this.pressed.set(peer, now);
-    for (const taskId of before) if (!now.has(taskId)) this.updateHeld(taskId);
-    for (const taskId of now) if (!before.has(taskId)) this.updateHeld(taskId);
+    this.#pressed.set(peer, now);
+    for (const taskId of before) if (!now.has(taskId)) this.#updateHeld(taskId);
+    for (const taskId of now) if (!before.has(taskId)) this.#updateHeld(taskId);
   }
 
   onCongestion(peer: number, congested: boolean): void {
-    if (congested) this.congested.add(peer);
-    else this.congested.delete(peer);
-    for (const taskId of this.tasksOfWorker.get(peer) ?? []) this.updateHeld(taskId);
+    if (congested) this.#congested.add(peer);
+    else this.#congested.delete(peer);
+    for (const taskId of this.#tasksOfWorker.get(peer) ?? []) this.#updateHeld(taskId);
   }
 
   onPeerUp(peer: number): void {
     this.present.add(peer);
-    this.listener.onPeerUp?.(peer);
+    this.#listener.onPeerUp?.(peer);
   }
 
   onFramesLost(peer: number, frames: number): void {
@@ -162,62 +162,62 @@ export class Peers implements RemoteOutlet, TransportHandlers {
   }
 
   onProblem(error: StormLabError): void {
-    this.listener.onProblem(error);
+    this.#listener.onProblem(error);
   }
 
   reportPressure(taskIds: readonly number[], full: boolean): void {
-    this.reportOwnPressure(taskIds, full);
-    this.bridged?.reportOwnPressure(taskIds, full);
+    this.#reportOwnPressure(taskIds, full);
+    if (this.#bridged !== null) this.#bridged.#reportOwnPressure(taskIds, full);
   }
 
-  private reportOwnPressure(taskIds: readonly number[], full: boolean): void {
+  #reportOwnPressure(taskIds: readonly number[], full: boolean): void {
     for (const taskId of taskIds) {
-      if (full) this.ownPressure.add(taskId);
-      else this.ownPressure.delete(taskId);
+      if (full) this.#ownPressure.add(taskId);
+      else this.#ownPressure.delete(taskId);
     }
-    this.endpoint?.sendPressure([...this.ownPressure]);
+    this.endpoint?.sendPressure([...this.#ownPressure]);
   }
 
-  private setRoutes(assignment: TasksByWorker): void {
-    this.tasksOfWorker = assignment;
-    this.workerOfTask.fill(noWorker);
+  #setRoutes(assignment: TasksByWorker): void {
+    this.#tasksOfWorker = assignment;
+    this.#workerOfTask.fill(noWorker);
     for (const [peer, tasks] of assignment) {
-      for (const taskId of tasks) this.workerOfTask[taskId] = peer === this.worker ? here : peer;
+      for (const taskId of tasks) this.#workerOfTask[taskId] = peer === this.#worker ? here : peer;
     }
   }
 
-  private updateHeld(taskId: number): void {
-    if (this.workerOfTask[taskId] === here) return;
-    const isHeld = this.isHeld(taskId);
-    this.runner().setHeld(taskId, isHeld);
-    this.bridged?.reportOwnPressure([taskId], isHeld);
+  #updateHeld(taskId: number): void {
+    if (this.#workerOfTask[taskId] === here) return;
+    const isHeld = this.#isHeld(taskId);
+    this.#runner().setHeld(taskId, isHeld);
+    if (this.#bridged !== null) this.#bridged.#reportOwnPressure([taskId], isHeld);
   }
 
   /** The next turn ends with a flush. */
-  private forward(tuple: TaskTuple): void {
-    if (this.bridged === null || (this.bridged.workerOfTask[tuple.targetTask] ?? noWorker) < 0) {
-      this.reportStray(tuple.targetTask);
+  #forward(tuple: TaskTuple): void {
+    if (this.#bridged === null || (this.#bridged.#workerOfTask[tuple.targetTask] ?? noWorker) < 0) {
+      this.#reportStray(tuple.targetTask);
       return;
     }
-    this.bridged.send(tuple);
-    this.runner().loop.wake();
+    this.#bridged.send(tuple);
+    this.#runner().loop.wake();
   }
 
-  private isHeld(taskId: number): boolean {
-    const peer = this.workerOfTask[taskId];
+  #isHeld(taskId: number): boolean {
+    const peer = this.#workerOfTask[taskId];
     if (peer === undefined || peer < 0) return false;
-    return this.congested.has(peer) || this.pressed.get(peer)?.has(taskId) === true;
+    return this.#congested.has(peer) || this.#pressed.get(peer)?.has(taskId) === true;
   }
 
   /** Reports the 1st, 2nd, 4th, 8th … tuple for a task that is not here. */
-  private reportStray(taskId: number): void {
-    const strays = ++this.strays;
+  #reportStray(taskId: number): void {
+    const strays = ++this.#strays;
     if ((strays & (strays - 1)) === 0) this.onProblem(strayTuplesError(taskId, strays));
   }
 
-  private getRoot(hi: number, lo: number): Root {
-    if (this.lastRoot.hi !== hi || this.lastRoot.lo !== lo) this.lastRoot = new Root(hi, lo);
-    return this.lastRoot;
+  #getRoot(hi: number, lo: number): Root {
+    if (this.#lastRoot.hi !== hi || this.#lastRoot.lo !== lo) this.#lastRoot = new Root(hi, lo);
+    return this.#lastRoot;
   }
 }
 

@@ -95,17 +95,17 @@ export interface LocalProgress extends WorkerProgress {
 }
 
 export class Worker {
-  private readonly options: WorkerOptions;
+  readonly #options: WorkerOptions;
   readonly runner: TaskRunner;
-  private readonly peers: Peers;
-  private readonly connected = new Set<number>();
-  private readonly threads: WorkerThreads | null;
-  private endpoint: Endpoint | null = null;
+  readonly #peers: Peers;
+  readonly #connected = new Set<number>();
+  readonly #threads: WorkerThreads | null;
+  #endpoint: Endpoint | null = null;
 
   constructor(options: WorkerOptions) {
     const { runtime, plan, topology, listener } = options;
-    this.options = options;
-    this.peers = new Peers(options.worker, options.assignment, plan, () => this.runner, options.listener);
+    this.#options = options;
+    this.#peers = new Peers(options.worker, options.assignment, plan, () => this.runner, options.listener);
     const tasks = must(options.assignment.get(options.worker), `tasks of worker ${options.worker}`);
     const identity = {
       topologyId: options.topologyId,
@@ -124,42 +124,43 @@ export class Worker {
       topology,
       worker: identity,
       ...(options.workerTasks === undefined ? {} : { threadTasks: tasks }),
-      remote: this.peers,
+      remote: this.#peers,
       hooks: options.hooks ?? [],
       ...(options.sightings === undefined ? {} : { sightings: options.sightings }),
       listener: {
         onFailure: (failure) => {
-          this.threads?.abandon();
+          this.#threads?.abandon();
           listener.onFailure(failure);
         },
         onReportedError: (failure) => listener.onReportedError(failure),
-        onPressure: (taskIds, full) => this.peers.reportPressure(taskIds, full),
+        onPressure: (taskIds, full) => this.#peers.reportPressure(taskIds, full),
       },
     });
-    const { runner, peers } = this;
+    const runner = this.runner;
+    const peers = this.#peers;
     const { threads } = options;
-    this.threads = threads === undefined ? null : new WorkerThreads({ ...options, threads, identity, runner, peers });
+    this.#threads = threads === undefined ? null : new WorkerThreads({ ...options, threads, identity, runner, peers });
   }
 
   /** The topology's conf, with every key. */
   get conf(): Conf {
-    return this.options.plan.conf;
+    return this.#options.plan.conf;
   }
 
   /** Listens. Resolves with the address for the other workers. */
   async listen(): Promise<string> {
-    this.endpoint = await this.options.transport.open(this.peers);
-    this.peers.endpoint = this.endpoint;
-    return this.endpoint.address;
+    this.#endpoint = await this.#options.transport.open(this.#peers);
+    this.#peers.endpoint = this.#endpoint;
+    return this.#endpoint.address;
   }
 
   /** Takes the addresses of all workers by number. Call it again when one has moved. */
   connect(addresses: ReadonlyMap<number, string>): void {
-    const endpoint = must(this.endpoint, "an open endpoint");
+    const endpoint = must(this.#endpoint, "an open endpoint");
     for (const [peer, address] of addresses) {
-      if (peer === this.options.worker) continue;
+      if (peer === this.#options.worker) continue;
       endpoint.connect(peer, address);
-      this.connected.add(peer);
+      this.#connected.add(peer);
     }
   }
 
@@ -169,26 +170,26 @@ export class Worker {
    */
   reassign(assignment: TasksByWorker, addresses: ReadonlyMap<number, string>): void {
     this.connect(addresses);
-    this.peers.reroute(assignment);
-    for (const peer of this.connected) {
+    this.#peers.reroute(assignment);
+    for (const peer of this.#connected) {
       if (addresses.has(peer)) continue;
-      this.connected.delete(peer);
-      this.endpoint?.disconnect(peer);
-      this.peers.forget(peer);
+      this.#connected.delete(peer);
+      this.#endpoint?.disconnect(peer);
+      this.#peers.forget(peer);
     }
   }
 
   /** Returns connected workers that have sent nothing yet, and asks them for a sign of life. */
   probeAbsentPeers(): number[] {
-    const absent = [...this.connected].filter((peer) => !this.peers.present.has(peer));
-    for (const peer of absent) this.endpoint?.greet(peer);
+    const absent = [...this.#connected].filter((peer) => !this.#peers.present.has(peer));
+    for (const peer of absent) this.#endpoint?.greet(peer);
     return absent;
   }
 
   /** Prepares bolts and opens spouts. Returns false when the author's code threw; the listener knows by then. */
   async open(): Promise<boolean> {
     try {
-      const opened = this.threads?.open() ?? null;
+      const opened = this.#threads?.open() ?? null;
       if (opened !== null && !(await opened.released)) return false;
       await this.runner.open();
       return opened === null || (await opened.done);
@@ -201,50 +202,52 @@ export class Worker {
   /** Starts the turns. Spouts emit at once if `active` is true. */
   start(active: boolean): void {
     this.runner.start(active);
-    this.threads?.start(active);
+    this.#threads?.start(active);
   }
 
   setActive(active: boolean): void {
     if (active) this.runner.activate();
     else this.runner.deactivate();
-    this.threads?.update({ active });
+    this.#threads?.update({ active });
   }
 
   /** Sets the share of each component's emits that is sampled, in percent. */
   setDebug(percentOf: (componentId: string) => number): void {
     this.runner.setDebug(percentOf);
-    this.threads?.update({ debug: new Map([...this.options.plan.components.keys()].map((id) => [id, percentOf(id)])) });
+    this.#threads?.update({
+      debug: new Map([...this.#options.plan.components.keys()].map((id) => [id, percentOf(id)])),
+    });
   }
 
   /** Tells the components at this depth that no further tuples will come. */
   releaseHeld(depth: number): void {
     this.runner.idleCheck.releaseHeld(depth);
-    this.threads?.pool?.broadcast({ type: "let-go", depth });
+    this.#threads?.pool?.broadcast({ type: "let-go", depth });
   }
 
   /** Stops at once and for good, in all threads. */
   abandon(): void {
     this.runner.abandon();
-    this.threads?.abandon();
+    this.#threads?.abandon();
   }
 
   /** Storm's name for the thread that would run the author's code now, such as `split-executor[3, 4]`. Null: none does. */
   get threadName(): string | null {
     const executing = this.runner.executing;
-    if (executing === null) return this.threads?.pool?.speaker ?? null;
+    if (executing === null) return this.#threads?.pool?.speaker ?? null;
     const { componentId, tasks } = executing;
     return `${componentId}-executor[${tasks[0]}, ${tasks.at(-1)}]`;
   }
 
   get progress(): WorkerProgress {
-    const { quiet, sent, received } = this.readProgress();
+    const { quiet, sent, received } = this.#readProgress();
     return { quiet, sent, received };
   }
 
   /** Further threads count with their answers to the previous call. Until these have come, the worker counts as busy. */
   get localProgress(): LocalProgress {
-    const progress = this.readProgress();
-    return this.threads?.pool?.requestProgress() === false ? { ...progress, quiet: false, resting: false } : progress;
+    const progress = this.#readProgress();
+    return this.#threads?.pool?.requestProgress() === false ? { ...progress, quiet: false, resting: false } : progress;
   }
 
   /**
@@ -252,49 +255,49 @@ export class Worker {
    * Null: there is only this thread.
    */
   gather(results: boolean): Promise<void> | null {
-    return this.threads?.pool?.gather(results) ?? null;
+    return this.#threads?.pool?.gather(results) ?? null;
   }
 
   counters(): TaskCounters[] {
-    return [...this.runner.counters(), ...this.further.flatMap(({ counters }) => counters)];
+    return [...this.runner.counters(), ...this.#further.flatMap(({ counters }) => counters)];
   }
 
   metrics(): TaskMetrics[] {
-    return [...this.runner.metrics(), ...this.further.flatMap(({ report }) => report.tasks)];
+    return [...this.runner.metrics(), ...this.#further.flatMap(({ report }) => report.tasks)];
   }
 
   /** Throws what the author's code throws while its values are read, after the listener was told. */
   report(results: boolean): WorkerReport {
     const own = createWorkerReport(results ? this.runner.results() : new Map(), this.runner.metrics());
-    return joinReports([own, ...this.further.map(({ report }) => (results ? report : { ...report, results: {} }))]);
+    return joinReports([own, ...this.#further.map(({ report }) => (results ? report : { ...report, results: {} }))]);
   }
 
   /** One entry for each thread, this one first. */
   get threadFacts(): ThreadInfo[] {
     const own = { busy: this.runner.load, tasks: this.runner.executors.flatMap(({ taskIds }) => taskIds) };
-    return [own, ...this.further.map(({ facts }) => facts)];
+    return [own, ...this.#further.map(({ facts }) => facts)];
   }
 
   /** Closes spouts, cleans up bolts, then closes the endpoint after `lingerMs` at most. */
   async stop(lingerMs = 0): Promise<void> {
-    const stopped = this.threads?.stop() ?? null;
+    const stopped = this.#threads?.stop() ?? null;
     await this.runner.stop();
     if (stopped !== null) {
       // A `nextTuple` that was waiting may still emit while the other threads close. That is no error of the run.
       this.runner.abandon();
       await stopped;
     }
-    await this.endpoint?.close(lingerMs);
+    await this.#endpoint?.close(lingerMs);
   }
 
-  private get further() {
-    return this.threads?.pool?.responses ?? [];
+  get #further() {
+    return this.#threads?.pool?.responses ?? [];
   }
 
-  private readProgress(): LocalProgress {
+  #readProgress(): LocalProgress {
     const { quiet, resting, keptAt } = this.runner.idleCheck;
-    const stats = this.endpoint?.stats();
+    const stats = this.#endpoint?.stats();
     const own = { quiet, resting, keptAt, sent: stats?.tuplesSent ?? 0, received: stats?.tuplesReceived ?? 0 };
-    return this.threads?.mergeProgress(own) ?? own;
+    return this.#threads?.mergeProgress(own) ?? own;
   }
 }

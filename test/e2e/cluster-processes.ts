@@ -46,7 +46,7 @@ export class ClusterHome implements AsyncDisposable {
     return `${this.home}/clusters/${name}`;
   }
 
-  private get env(): Record<string, string | undefined> {
+  get #env(): Record<string, string | undefined> {
     return {
       STORM_LAB_HOME: this.home,
       STORM_LAB_CLUSTER: undefined,
@@ -59,19 +59,19 @@ export class ClusterHome implements AsyncDisposable {
 
   /** Runs the command in the home folder. */
   start(args: readonly string[], input?: string): RunningProcess {
-    const { env } = this;
+    const env = this.#env;
     return startStormLab(args, { cwd: this.directory.path, env, ...(input === undefined ? {} : { input }) });
   }
 
   /** Runs Node itself in the home folder. */
   startNode(args: readonly string[]): RunningProcess {
-    return startProcess(process.execPath, args, { cwd: this.directory.path, env: this.env });
+    return startProcess(process.execPath, args, { cwd: this.directory.path, env: this.#env });
   }
 
   /** Returns what a terminal shows of the command while this input is typed. `script` of util-linux provides the terminal. */
   async onTerminal(args: readonly string[], input: string): Promise<string> {
     const command = [...getStormLabCommand(), ...args];
-    const env = { ...this.env, TERM: "xterm-256color", CI: undefined };
+    const env = { ...this.#env, TERM: "xterm-256color", CI: undefined };
     const argv = ["-qc", command.map((arg) => `'${arg}'`).join(" "), "/dev/null"];
     await using shell = startProcess("script", argv, { cwd: this.directory.path, env, input });
     await shell.exit(timeouts.cluster);
@@ -83,7 +83,7 @@ export class ClusterHome implements AsyncDisposable {
     const printed: string[] = [];
     for (const [command] of text.matchAll(/storm-lab (?:(?! {3}).)+/g)) {
       const argv = ["-c", command.replace("storm-lab", '"$@"'), "sh", ...getStormLabCommand()];
-      await using shell = startProcess("sh", argv, { cwd: this.directory.path, env: this.env });
+      await using shell = startProcess("sh", argv, { cwd: this.directory.path, env: this.#env });
       await shell.assertExit(0, timeouts.command);
       printed.push(shell.stdout);
     }

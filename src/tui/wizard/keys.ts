@@ -31,85 +31,85 @@ interface OpenPrompt {
 }
 
 export class KeyRouter {
-  private readonly input: TerminalInput;
-  private readonly timers: Timers;
-  private readonly decoder = new TextDecoder();
-  private waiting: string[] = [];
-  private escape: Timer | null = null;
-  private open: OpenPrompt | null = null;
-  private interrupted = false;
+  readonly #input: TerminalInput;
+  readonly #timers: Timers;
+  readonly #decoder = new TextDecoder();
+  #waiting: string[] = [];
+  #escape: Timer | null = null;
+  #open: OpenPrompt | null = null;
+  #interrupted = false;
 
   constructor(input: TerminalInput, timers: Timers) {
-    this.input = input;
-    this.timers = timers;
+    this.#input = input;
+    this.#timers = timers;
     input.setRawMode(true);
-    input.on("data", this.onData);
+    input.on("data", this.#onData);
     input.resume();
   }
 
   /** Passes keys to `prompt` as the data of a stream, until one of them ends it. Enter also ends it, after it was passed on. */
   feed(prompt: EventEmitter, end: (how: PromptEnd) => void, kind: "plain" | "secret" = "plain"): void {
-    this.open = { prompt, end, kind };
+    this.#open = { prompt, end, kind };
     // A prompt listens only after it has been drawn.
-    this.timers.soon(() => this.pump());
+    this.#timers.soon(() => this.#pump());
   }
 
   /** Handles Ctrl-C and similar events. */
   interrupt(): void {
-    this.interrupted = true;
-    this.pump();
+    this.#interrupted = true;
+    this.#pump();
   }
 
   /** Says that the question must be drawn again. */
   redraw(): void {
-    this.finish("redraw");
+    this.#finish("redraw");
   }
 
   close(): void {
-    this.escape?.cancel();
-    this.input.off("data", this.onData);
-    this.input.setRawMode(false);
-    this.input.pause();
+    this.#escape?.cancel();
+    this.#input.off("data", this.#onData);
+    this.#input.setRawMode(false);
+    this.#input.pause();
   }
 
-  private readonly onData = (bytes: Uint8Array): void => {
-    this.escape?.cancel();
-    this.escape = null;
-    const before = this.waiting.at(-1) === esc ? (this.waiting.pop() ?? "") : "";
-    const pressed: readonly string[] = (before + this.decoder.decode(bytes, { stream: true })).match(key) ?? [];
-    this.waiting = [...this.waiting, ...pressed.filter((one) => one !== ctrlZ)].slice(0, waitingMax);
-    if (pressed.includes(ctrlC) || pressed.includes(ctrlD)) this.interrupted = true;
-    this.pump();
+  readonly #onData = (bytes: Uint8Array): void => {
+    this.#escape?.cancel();
+    this.#escape = null;
+    const before = this.#waiting.at(-1) === esc ? (this.#waiting.pop() ?? "") : "";
+    const pressed: readonly string[] = (before + this.#decoder.decode(bytes, { stream: true })).match(key) ?? [];
+    this.#waiting = [...this.#waiting, ...pressed.filter((one) => one !== ctrlZ)].slice(0, waitingMax);
+    if (pressed.includes(ctrlC) || pressed.includes(ctrlD)) this.#interrupted = true;
+    this.#pump();
   };
 
-  private pump(): void {
-    while (this.open !== null && (this.waiting.length > 0 || this.interrupted)) {
-      if (this.interrupted) {
-        this.finish("interrupted");
+  #pump(): void {
+    while (this.#open !== null && (this.#waiting.length > 0 || this.#interrupted)) {
+      if (this.#interrupted) {
+        this.#finish("interrupted");
         return;
       }
-      const [next = ""] = this.waiting;
-      if (next === esc && this.waiting.length === 1 && this.escape === null) {
-        this.escape = this.timers.after(escapeMs, () => this.pump());
+      const [next = ""] = this.#waiting;
+      if (next === esc && this.#waiting.length === 1 && this.#escape === null) {
+        this.#escape = this.#timers.after(escapeMs, () => this.#pump());
         return;
       }
-      this.waiting.shift();
+      this.#waiting.shift();
       const end = ends.get(next);
       // A password may contain question marks.
-      if (end !== undefined && !(end === "help" && this.open.kind === "secret")) {
-        this.finish(end);
+      if (end !== undefined && !(end === "help" && this.#open.kind === "secret")) {
+        this.#finish(end);
         return;
       }
-      const { prompt } = this.open;
-      if (next === "\r" || next === "\n") this.open = null;
+      const { prompt } = this.#open;
+      if (next === "\r" || next === "\n") this.#open = null;
       prompt.emit("data", new TextEncoder().encode(next));
     }
   }
 
-  private finish(how: PromptEnd): void {
-    const { open } = this;
-    this.open = null;
-    this.escape = null;
+  #finish(how: PromptEnd): void {
+    const open = this.#open;
+    this.#open = null;
+    this.#escape = null;
     open?.end(how);
   }
 }

@@ -64,207 +64,212 @@ export async function runWizard(options: WizardOptions): Promise<Answers | null>
 const other = "other";
 
 class Wizard implements AsyncDisposable {
-  private readonly options: WizardOptions;
-  private readonly keys: KeyRouter;
-  private readonly screen: Screen;
-  private readonly t: WizardTranslator;
-  private flow: Flow;
-  private helps = false;
+  readonly #options: WizardOptions;
+  readonly #keys: KeyRouter;
+  readonly #screen: Screen;
+  readonly #t: WizardTranslator;
+  #flow: Flow;
+  #helps = false;
   /** The typed text that was not accepted. */
-  private typed: string | null = null;
+  #typed: string | null = null;
   /** True: the person types an answer instead of choosing one. */
-  private types = false;
-  private surroundings: MachineState;
-  private heading: Heading;
-  private readonly subPrompt: SubPrompt;
-  private readonly logins: HostLogins;
+  #types = false;
+  #surroundings: MachineState;
+  #heading: Heading;
+  readonly #subPrompt: SubPrompt;
+  readonly #logins: HostLogins;
 
   constructor(options: WizardOptions, keys: KeyRouter, screen: Screen, t: WizardTranslator) {
-    this.options = options;
-    this.keys = keys;
-    this.screen = screen;
-    this.t = t;
-    this.flow = beginFlow(options.draft.start, options.given);
+    this.#options = options;
+    this.#keys = keys;
+    this.#screen = screen;
+    this.#t = t;
+    this.#flow = beginFlow(options.draft.start, options.given);
     const { clusterExists, context, localUser, language, draft } = options;
-    this.surroundings = { freeBlock: null, classicFault: null, programFault: null, homes: [], clusterExists };
-    this.heading = { title: this.title(), answered: [] };
-    this.subPrompt = new SubPrompt(keys, screen, t, () => ({ ...this.heading, answers: this.flow.answers }));
+    this.#surroundings = { freeBlock: null, classicFault: null, programFault: null, homes: [], clusterExists };
+    this.#heading = { title: this.#title(), answered: [] };
+    this.#subPrompt = new SubPrompt(keys, screen, t, () => ({ ...this.#heading, answers: this.#flow.answers }));
     const known = draft.specOf(draft.start).hosts;
-    this.logins = new HostLogins({ context, localUser, language, known }, this.subPrompt, t);
+    this.#logins = new HostLogins({ context, localUser, language, known }, this.#subPrompt, t);
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
-    await this.logins[Symbol.asyncDispose]();
+    await this.#logins[Symbol.asyncDispose]();
   }
 
   async run(): Promise<Answers | null> {
-    const { context, draft } = this.options;
+    const { context, draft } = this.#options;
     const kept = await readKept(context, draft.file);
     if (kept.length > 0) {
-      const resume = await this.askResume();
+      const resume = await this.#askResume();
       if (resume === null) return null;
-      if (resume) await this.replay(kept);
+      if (resume) await this.#replay(kept);
     }
-    await this.reachGiven();
+    await this.#reachGiven();
     for (;;) {
-      const question = getCurrentQuestion(this.flow);
+      const question = getCurrentQuestion(this.#flow);
       if (question === null) break;
-      await this.inspectMachine(question);
-      const prompted = await this.ask(question);
+      await this.#inspectMachine(question);
+      const prompted = await this.#ask(question);
       if (prompted.kind === "redraw") continue;
       if (prompted.kind === "interrupted") {
-        await saveAnswers(context, draft.file, this.listAnswered());
+        await saveAnswers(context, draft.file, this.#listAnswered());
         return null;
       }
-      await this.take(question, prompted);
+      await this.#take(question, prompted);
     }
     await deleteSavedAnswers(context);
-    return this.flow.answers;
+    return this.#flow.answers;
   }
 
   /** If the hosts of a flag cannot be reached, the person is asked for hosts after all. */
-  private async reachGiven(): Promise<void> {
-    const { answers, given } = this.flow;
+  async #reachGiven(): Promise<void> {
+    const { answers, given } = this.#flow;
     const { hosts, ...others } = given;
     if (hosts === undefined || answers.target !== "ssh") return;
-    const fault = await this.tryAnswer(getQuestion("hosts"), answers);
-    if (fault !== null) this.flow = { ...beginFlow(answers, others), fault: fault === "" ? null : fault };
+    const fault = await this.#tryAnswer(getQuestion("hosts"), answers);
+    if (fault !== null) this.#flow = { ...beginFlow(answers, others), fault: fault === "" ? null : fault };
   }
 
-  private async take(question: Question, prompted: PromptResult): Promise<void> {
-    this.helps = prompted.kind === "help";
-    if (this.helps) return;
-    const { types } = this;
-    this.typed = null;
-    this.types = false;
-    if (prompted.kind === "again") this.flow = { ...this.flow, fault: null };
-    if (prompted.kind === "back") this.flow = applyReply(this.flow, { kind: "back" }, this.t);
+  async #take(question: Question, prompted: PromptResult): Promise<void> {
+    this.#helps = prompted.kind === "help";
+    if (this.#helps) return;
+    const types = this.#types;
+    this.#typed = null;
+    this.#types = false;
+    if (prompted.kind === "again") this.#flow = { ...this.#flow, fault: null };
+    if (prompted.kind === "back") this.#flow = applyReply(this.#flow, { kind: "back" }, this.#t);
     if (prompted.kind !== "answer") return;
-    const next = applyReply(this.flow, { kind: "answer", text: prompted.text }, this.t);
-    const live = next.fault === null ? await this.tryAnswer(question, next.answers) : null;
-    this.flow = live === null ? next : { ...this.flow, fault: live === "" ? null : live };
+    const next = applyReply(this.#flow, { kind: "answer", text: prompted.text }, this.#t);
+    const live = next.fault === null ? await this.#tryAnswer(question, next.answers) : null;
+    this.#flow = live === null ? next : { ...this.#flow, fault: live === "" ? null : live };
     if (live === null && next.fault === null) return;
-    this.typed = prompted.text;
-    this.types = types;
+    this.#typed = prompted.text;
+    this.#types = types;
   }
 
   /** Returns why the answer does not work now. An empty text means that the person has gone back. Null: it works. */
-  private async tryAnswer({ key }: Question, answers: Answers): Promise<string | null> {
-    const { context } = this.options;
+  async #tryAnswer({ key }: Question, answers: Answers): Promise<string | null> {
+    const { context } = this.#options;
     if (key === "hosts") {
-      const reached = await this.logins.reach(answers);
+      const reached = await this.#logins.reach(answers);
       return reached === "reached" ? null : reached === "left" ? "" : reached.fault;
     }
     if (key === "home") {
-      const node = await this.logins.findRefusingHost(answers.home);
-      return node === null ? null : this.t("homeRefused", { node, home: answers.home });
+      const node = await this.#logins.findRefusingHost(answers.home);
+      return node === null ? null : this.#t("homeRefused", { node, home: answers.home });
     }
-    return checkAnswer(context, this.logins.hosts, key, answers, this.t);
+    return checkAnswer(context, this.#logins.hosts, key, answers, this.#t);
   }
 
   /** Finds out what the choices of a question depend on. */
-  private async inspectMachine({ key }: Question): Promise<void> {
-    const { context } = this.options;
+  async #inspectMachine({ key }: Question): Promise<void> {
+    const { context } = this.#options;
     if (key === "target")
-      this.surroundings = { ...this.surroundings, programFault: await checkProgram(context, this.options.language) };
-    if (key === "home") await this.findHomes();
+      this.#surroundings = { ...this.#surroundings, programFault: await checkProgram(context, this.#options.language) };
+    if (key === "home") await this.#findHomes();
     if (key !== "ports") return;
-    const classic: Answers = { ...this.flow.answers, ports: "classic" };
-    const classicFault = await checkAnswer(context, this.logins.hosts, "ports", classic, this.t);
-    const freeBlock = this.surroundings.freeBlock ?? (await this.findDefaultPortBlock());
-    this.surroundings = { ...this.surroundings, freeBlock, classicFault };
-    const { ports } = this.flow.answers;
+    const classic: Answers = { ...this.#flow.answers, ports: "classic" };
+    const classicFault = await checkAnswer(context, this.#logins.hosts, "ports", classic, this.#t);
+    const freeBlock = this.#surroundings.freeBlock ?? (await this.#findDefaultPortBlock());
+    this.#surroundings = { ...this.#surroundings, freeBlock, classicFault };
+    const { ports } = this.#flow.answers;
     if (ports === "classic" && classicFault !== null && freeBlock !== null)
-      this.flow = { ...this.flow, answers: { ...this.flow.answers, ports: freeBlock } };
+      this.#flow = { ...this.#flow, answers: { ...this.#flow.answers, ports: freeBlock } };
   }
 
-  private async findHomes(): Promise<void> {
-    const { answers } = this.flow;
-    const own = new Set(this.logins.hosts.map(({ home }) => `${home}/storm-lab`));
-    const homes = await this.logins.filterCreatableHomes([answers.home, ...(own.size === 1 ? own : [])]);
-    this.surroundings = { ...this.surroundings, homes };
+  async #findHomes(): Promise<void> {
+    const { answers } = this.#flow;
+    const own = new Set(this.#logins.hosts.map(({ home }) => `${home}/storm-lab`));
+    const homes = await this.#logins.filterCreatableHomes([answers.home, ...(own.size === 1 ? own : [])]);
+    this.#surroundings = { ...this.#surroundings, homes };
     const [first = answers.home] = homes;
-    this.flow = { ...this.flow, answers: { ...answers, home: first } };
+    this.#flow = { ...this.#flow, answers: { ...answers, home: first } };
   }
 
   /** Returns the block of ports that is offered in any case, if there is one. */
-  private async findDefaultPortBlock(): Promise<number | null> {
-    const { context, draft } = this.options;
+  async #findDefaultPortBlock(): Promise<number | null> {
+    const { context, draft } = this.#options;
     return typeof draft.start.ports === "number"
       ? draft.start.ports
       : findFreePortBlock(context.runtime).catch(() => null);
   }
 
-  private async ask(question: Question): Promise<PromptResult> {
-    const { t, flow, screen } = this;
+  async #ask(question: Question): Promise<PromptResult> {
+    const t = this.#t;
+    const flow = this.#flow;
+    const screen = this.#screen;
     const { answers, asked, at } = flow;
     const isLast = question.key === "ending";
-    const choices = question.choices(this.surroundings, answers, t);
-    this.heading = {
-      title: `${this.title()}   ${t("progress", { number: at + 1, total: asked.length })}`,
+    const choices = question.choices(this.#surroundings, answers, t);
+    this.#heading = {
+      title: `${this.#title()}   ${t("progress", { number: at + 1, total: asked.length })}`,
       answered: asked.slice(0, at).map(getQuestion),
     };
     screen.showQuestion(answers, question, {
-      ...this.heading,
-      notes: this.helps ? [t(`${question.key}Help`)] : [],
-      warnings: isLast ? listWarnings(this.options.machine, answers, t) : [],
+      ...this.#heading,
+      notes: this.#helps ? [t(`${question.key}Help`)] : [],
+      warnings: isLast ? listWarnings(this.#options.machine, answers, t) : [],
       fault: flow.fault,
     });
     const { columns } = screen.getPromptStyle();
     if (isLast) screen.printLines([...planLines(answers, t), ...wrapText(formatFootprint(answers, t), columns), ""]);
-    if (choices.length === 0) return this.askText(question, `${t(`${question.key}Ask`)}`);
-    if (this.types) return this.askTyped(question);
-    const prompted = await this.choose(question, choices);
-    return prompted.kind === "answer" && prompted.text === other ? this.askTyped(question) : prompted;
+    if (choices.length === 0) return this.#askText(question, `${t(`${question.key}Ask`)}`);
+    if (this.#types) return this.#askTyped(question);
+    const prompted = await this.#choose(question, choices);
+    return prompted.kind === "answer" && prompted.text === other ? this.#askTyped(question) : prompted;
   }
 
-  private choose(question: Question, choices: readonly Choice[]): Promise<PromptResult> {
-    const { t, flow, screen } = this;
+  #choose(question: Question, choices: readonly Choice[]): Promise<PromptResult> {
+    const t = this.#t;
+    const flow = this.#flow;
+    const screen = this.#screen;
     const more = question.open ? [{ text: other, label: t("other"), note: "" }] : [];
     const current = question.textOf(flow.answers);
-    return choose(this.keys, screen.getPromptStyle(), {
+    return choose(this.#keys, screen.getPromptStyle(), {
       message: t(`${question.key}Ask`),
       choices: [...choices, ...more],
       current: choices.some(({ text }) => text === current) || !question.open ? current : other,
       tip: t("keysChoice"),
-      onPoint: (text) => this.preview(question, text),
+      onPoint: (text) => this.#preview(question, text),
     });
   }
 
   /** Lets the person type an answer. Esc returns to the choices. */
-  private async askTyped(question: Question): Promise<PromptResult> {
-    this.types = true;
+  async #askTyped(question: Question): Promise<PromptResult> {
+    this.#types = true;
     const message = { sizes: "sizesTyped", home: "homeTyped" } as const;
     const { key } = question;
-    const prompted = await this.askText(question, this.t(key in message ? message[key as "home"] : "portsTyped"));
+    const prompted = await this.#askText(question, this.#t(key in message ? message[key as "home"] : "portsTyped"));
     return prompted.kind === "back" ? { kind: "again" } : prompted;
   }
 
-  private askText(question: Question, message: string): Promise<PromptResult> {
-    const { t, flow } = this;
-    return promptText(this.keys, this.screen.getPromptStyle(), {
+  #askText(question: Question, message: string): Promise<PromptResult> {
+    const t = this.#t;
+    const flow = this.#flow;
+    return promptText(this.#keys, this.#screen.getPromptStyle(), {
       message,
-      current: this.typed ?? question.textOf(flow.answers),
-      mend: this.typed !== null,
+      current: this.#typed ?? question.textOf(flow.answers),
+      mend: this.#typed !== null,
       tip: t("keysText"),
       lead: (typed) => {
-        const sized = this.preview(question, typed === "" ? question.textOf(flow.answers) : typed);
+        const sized = this.#preview(question, typed === "" ? question.textOf(flow.answers) : typed);
         return question.key === "sizes" ? `[${formatShortFootprint(sized, t)}] ` : "";
       },
     });
   }
 
-  private preview(question: Question, text: string): Answers {
-    const read = question.read(text, this.flow.answers, this.t);
-    const answers = isFault(read) ? this.flow.answers : read;
-    this.screen.preview(answers);
+  #preview(question: Question, text: string): Answers {
+    const read = question.read(text, this.#flow.answers, this.#t);
+    const answers = isFault(read) ? this.#flow.answers : read;
+    this.#screen.preview(answers);
     return answers;
   }
 
   /** Null: it was interrupted. */
-  private async askResume(): Promise<boolean | null> {
-    const { t } = this;
-    const answer = await this.subPrompt.choose({
+  async #askResume(): Promise<boolean | null> {
+    const t = this.#t;
+    const answer = await this.#subPrompt.choose({
       message: t("resumeAsk"),
       choices: [
         { text: "yes", label: t("resumeYes"), note: t("resumeYesNote") },
@@ -276,24 +281,24 @@ class Wizard implements AsyncDisposable {
   }
 
   /** Gives the saved answers again, up to the first one that is no longer accepted. */
-  private async replay(kept: SavedAnswers): Promise<void> {
+  async #replay(kept: SavedAnswers): Promise<void> {
     const texts = new Map(kept);
     for (;;) {
-      const question = getCurrentQuestion(this.flow);
+      const question = getCurrentQuestion(this.#flow);
       const text = question === null ? undefined : texts.get(question.key);
       if (question === null || text === undefined) return;
-      await this.take(question, { kind: "answer", text });
-      if (this.flow.fault !== null) return;
+      await this.#take(question, { kind: "answer", text });
+      if (this.#flow.fault !== null) return;
     }
   }
 
-  private title(): string {
-    const { draft } = this.options;
-    return draft.file === null ? this.t("title") : this.t("titleEdit", { file: draft.file });
+  #title(): string {
+    const { draft } = this.#options;
+    return draft.file === null ? this.#t("title") : this.#t("titleEdit", { file: draft.file });
   }
 
-  private listAnswered(): SavedAnswers {
-    const { answers, asked, at } = this.flow;
+  #listAnswered(): SavedAnswers {
+    const { answers, asked, at } = this.#flow;
     return asked.slice(0, at).map((key) => [key, getQuestion(key).textOf(answers)]);
   }
 }

@@ -26,139 +26,141 @@ export interface QuestionHeader {
 }
 
 export class Screen {
-  private readonly terminal: WizardTerminal;
-  private readonly draft: Draft;
-  private readonly t: WizardTranslator;
-  private readonly ascii: boolean;
-  private wide = false;
-  private shown: { answers: Answers; question: Question | null } | null = null;
-  private answeredShown = 0;
-  private titleShown = "";
-  private notesShown: readonly string[] = [];
+  readonly #terminal: WizardTerminal;
+  readonly #draft: Draft;
+  readonly #t: WizardTranslator;
+  readonly #ascii: boolean;
+  #wide = false;
+  #shown: { answers: Answers; question: Question | null } | null = null;
+  #answeredShown = 0;
+  #titleShown = "";
+  #notesShown: readonly string[] = [];
 
   constructor(terminal: WizardTerminal, draft: Draft, t: WizardTranslator, ascii: boolean) {
-    this.draft = draft;
-    this.terminal = terminal;
-    this.t = t;
-    this.ascii = ascii;
-    this.fit();
+    this.#draft = draft;
+    this.#terminal = terminal;
+    this.#t = t;
+    this.#ascii = ascii;
+    this.#fit();
   }
 
   /** True: a new size of the terminal changes the picture. Output line by line is never drawn again. */
   get dependsOnSize(): boolean {
-    return this.wide || isWide(this.terminal);
+    return this.#wide || isWide(this.#terminal);
   }
 
   /** Draws the texts above the next prompt. */
   showQuestion(answers: Answers, question: Question | null, above: QuestionHeader): void {
-    this.fit();
-    this.shown = { answers, question };
-    const { terminal } = this;
-    if (this.wide) {
+    this.#fit();
+    this.#shown = { answers, question };
+    const terminal = this.#terminal;
+    if (this.#wide) {
       terminal.write(`${esc}[2J${esc}[H`);
-      this.printLines([this.paint("bold", above.title), ""]);
-      for (const answered of above.answered) this.printAnswered(answers, answered);
+      this.printLines([this.#paint("bold", above.title), ""]);
+      for (const answered of above.answered) this.#printAnswered(answers, answered);
       if (above.answered.length > 0) this.printLines([""]);
     } else {
-      const changed = above.answered.length > this.answeredShown ? above.answered.at(-1) : undefined;
-      if (changed !== undefined) this.printChange(answers, changed);
-      this.answeredShown = above.answered.length;
+      const changed = above.answered.length > this.#answeredShown ? above.answered.at(-1) : undefined;
+      if (changed !== undefined) this.#printChange(answers, changed);
+      this.#answeredShown = above.answered.length;
       // If a question is repeated after help or an error, its title is already there.
-      if (above.title !== this.titleShown) this.printLines(["", this.paint("dim", above.title)]);
-      this.titleShown = above.title;
+      if (above.title !== this.#titleShown) this.printLines(["", this.#paint("dim", above.title)]);
+      this.#titleShown = above.title;
     }
-    for (const note of above.notes) if (this.wide || !this.notesShown.includes(note)) this.printText("dim", note);
-    this.notesShown = above.notes;
-    for (const warning of above.warnings) this.printText("yellow", `! ${warning}`);
-    if (this.wide && above.notes.length + above.warnings.length > 0) this.printLines([""]);
-    if (above.fault !== null) this.printText("red", `${this.ascii ? "x" : "✗"} ${above.fault}`);
+    for (const note of above.notes) if (this.#wide || !this.#notesShown.includes(note)) this.#printText("dim", note);
+    this.#notesShown = above.notes;
+    for (const warning of above.warnings) this.#printText("yellow", `! ${warning}`);
+    if (this.#wide && above.notes.length + above.warnings.length > 0) this.printLines([""]);
+    if (above.fault !== null) this.#printText("red", `${this.#ascii ? "x" : "✗"} ${above.fault}`);
   }
 
   /** Prints lines without wrapping them, such as a table. */
   printLines(lines: readonly string[]): void {
-    this.terminal.write(lines.map((line) => `${line}\n`).join(""));
+    this.#terminal.write(lines.map((line) => `${line}\n`).join(""));
   }
 
   /** Shows what the highlighted answer would change. */
   preview(answers: Answers): void {
-    if (this.shown !== null) this.shown = { ...this.shown, answers };
+    if (this.#shown !== null) this.#shown = { ...this.#shown, answers };
   }
 
   getPromptStyle(): PromptStyle {
-    const { terminal, ascii, wide } = this;
+    const terminal = this.#terminal;
+    const ascii = this.#ascii;
+    const wide = this.#wide;
     const colours = { ask: "bold", pointed: "cyan", quiet: "dim" } as const;
     return {
       ascii,
-      columns: this.columns,
-      style: (kind, text) => this.paint(colours[kind], text),
+      columns: this.#columns,
+      style: (kind, text) => this.#paint(colours[kind], text),
       write: (text) => {
         terminal.write(text);
-        if (wide) terminal.write(this.renderPane());
+        if (wide) terminal.write(this.#renderPane());
       },
     };
   }
 
   /** Restores the terminal. With output line by line, the cursor is after the last answer. */
   close(): void {
-    if (this.wide) this.terminal.write(`${esc}[?1049l`);
-    this.terminal.write(`${esc}[?25h`);
+    if (this.#wide) this.#terminal.write(`${esc}[?1049l`);
+    this.#terminal.write(`${esc}[?25h`);
   }
 
-  private fit(): void {
-    const { terminal } = this;
-    if (this.wide === isWide(terminal)) return;
-    this.wide = !this.wide;
-    this.titleShown = "";
-    this.notesShown = [];
-    terminal.write(`${esc}[?1049${this.wide ? "h" : "l"}`);
+  #fit(): void {
+    const terminal = this.#terminal;
+    if (this.#wide === isWide(terminal)) return;
+    this.#wide = !this.#wide;
+    this.#titleShown = "";
+    this.#notesShown = [];
+    terminal.write(`${esc}[?1049${this.#wide ? "h" : "l"}`);
   }
 
-  private get columns(): number {
-    const { columns } = this.terminal;
-    return this.wide ? columns - computePaneWidth(columns) - gutter : columns - 1;
+  get #columns(): number {
+    const { columns } = this.#terminal;
+    return this.#wide ? columns - computePaneWidth(columns) - gutter : columns - 1;
   }
 
-  private printText(colour: WizardColour, text: string): void {
-    this.printLines(wrapText(text, this.columns).map((line) => this.paint(colour, line)));
+  #printText(colour: WizardColour, text: string): void {
+    this.printLines(wrapText(text, this.#columns).map((line) => this.#paint(colour, line)));
   }
 
-  private printAnswered(answers: Answers, question: Question): void {
-    const { name, answer } = formatAnsweredLine(answers, question, this.t);
-    const mark = this.paint("green", this.ascii ? "ok" : "✓");
-    const [first = "", ...rest] = wrapText(answer, this.columns - answerIndent);
+  #printAnswered(answers: Answers, question: Question): void {
+    const { name, answer } = formatAnsweredLine(answers, question, this.#t);
+    const mark = this.#paint("green", this.#ascii ? "ok" : "✓");
+    const [first = "", ...rest] = wrapText(answer, this.#columns - answerIndent);
     const padding = " ".repeat(Math.max(1, nameColumns - displayWidth(name)));
     this.printLines([`${mark} ${name}${padding}${first}`, ...rest.map((line) => `${" ".repeat(answerIndent)}${line}`)]);
   }
 
-  private printChange(answers: Answers, question: Question): void {
-    this.printAnswered(answers, question);
+  #printChange(answers: Answers, question: Question): void {
+    this.#printAnswered(answers, question);
     this.printLines(
-      changeLines(this.draft, answers, question, this.t, this.columns - 2).map((line) =>
-        this.paint("dim", `  ${line}`),
+      changeLines(this.#draft, answers, question, this.#t, this.#columns - 2).map((line) =>
+        this.#paint("dim", `  ${line}`),
       ),
     );
   }
 
   /** The pane is painted again after each key, because prompts clear whole lines. */
-  private renderPane(): string {
-    if (this.shown === null) return "";
-    const { columns, rows } = this.terminal;
+  #renderPane(): string {
+    if (this.#shown === null) return "";
+    const { columns, rows } = this.#terminal;
     const width = computePaneWidth(columns);
-    const bar = this.ascii ? "|" : "│";
-    const lines = renderPaneLines(this.draft, this.shown.answers, this.shown.question, this.t, width - 2).slice(
+    const bar = this.#ascii ? "|" : "│";
+    const lines = renderPaneLines(this.#draft, this.#shown.answers, this.#shown.question, this.#t, width - 2).slice(
       0,
       rows - 1,
     );
     const painted = Array.from({ length: Math.min(rows - 1, paneRows) }, (_, index) => {
       const line = lines[index];
-      const text = line === undefined ? "" : line.marked ? this.paint("cyan", line.text) : line.text;
-      return `${esc}[${index + 1};${columns - width + 1}H${esc}[K${this.paint("dim", bar)} ${text}`;
+      const text = line === undefined ? "" : line.marked ? this.#paint("cyan", line.text) : line.text;
+      return `${esc}[${index + 1};${columns - width + 1}H${esc}[K${this.#paint("dim", bar)} ${text}`;
     });
     return `${esc}7${painted.join("")}${esc}8`;
   }
 
-  private paint(colour: WizardColour, text: string): string {
-    return text === "" ? "" : this.terminal.style(colour, text);
+  #paint(colour: WizardColour, text: string): string {
+    return text === "" ? "" : this.#terminal.style(colour, text);
   }
 }
 

@@ -19,7 +19,7 @@ export class ScenarioHarness {
   conf: Conf = {};
   running: LocalTopology | null = null;
   events: Event[] = [];
-  private startMs = 0;
+  #startMs = 0;
 
   /** Removes everything of earlier scenarios. */
   async begin(conf: Conf): Promise<void> {
@@ -38,12 +38,12 @@ export class ScenarioHarness {
   async start(): Promise<LocalTopology> {
     if (this.topology === null) throw new Error("there is no topology yet");
     if (this.running !== null) return this.running;
-    this.startMs = this.cluster.world.nowMs;
+    this.#startMs = this.cluster.world.nowMs;
     this.running = await this.cluster.submit(this.topology, this.conf);
     return this.running;
   }
 
   record(componentId: string, taskId: number, what: Event["what"], value: string): void {
-    this.events.push({ atMs: this.cluster.world.nowMs - this.startMs, componentId, taskId, what, value });
+    this.events.push({ atMs: this.cluster.world.nowMs - this.#startMs, componentId, taskId, what, value });
   }
 }

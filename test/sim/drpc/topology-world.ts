@@ -47,8 +47,8 @@ class Run {
   kills = 0;
   /** The time of the last kill or restart. */
   troubledMs = Number.NEGATIVE_INFINITY;
-  private calls = 0;
-  private readonly pids = new Map<string, number>();
+  #calls = 0;
+  readonly #pids = new Map<string, number>();
 
   constructor(seed: number) {
     this.world = new SimulatedWorld({ seed, logLevel: "error" });
@@ -77,7 +77,7 @@ class Run {
       await serveThrift({ runtime, port: 3772, service: DistributedRPC, handlers: createClientHandlers(drpc) });
       return new Promise(() => {});
     };
-    this.pids.set(host, this.world.start({ host, program }).pid);
+    this.#pids.set(host, this.world.start({ host, program }).pid);
   }
 
   injectFault(): void {
@@ -89,17 +89,17 @@ class Run {
       return;
     }
     const host = servers[this.random.below(servers.length)] as string;
-    const pid = this.pids.get(host);
+    const pid = this.#pids.get(host);
     // The process is already being restarted.
     if (pid === undefined) return;
-    this.pids.delete(host);
+    this.#pids.delete(host);
     this.world.kill(pid);
     this.world.at(this.world.nowMs + 300 + this.random.below(1500), () => this.startServer(host));
   }
 
   async call(client: DRPCClient, mayFail: boolean): Promise<void> {
     const { world, random } = this;
-    const number = ++this.calls;
+    const number = ++this.#calls;
     const words = Array.from({ length: random.below(30) }, () => `w${random.below(12)}`);
     const fails = random.below(15) === 0;
     const text = [`call${number}`, ...words, ...(fails ? ["fail"] : [])].join(" ");

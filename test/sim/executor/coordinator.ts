@@ -36,52 +36,52 @@ export class Coordinator {
   readonly problems: StormLabError[] = [];
   readonly failures: unknown[] = [];
   deaths = 0;
-  private readonly options: CoordinatorOptions;
-  private readonly assignment: readonly (readonly number[])[];
-  private readonly lives: Life[] = [];
-  private readonly addresses: string[];
-  private readonly incarnations: number[];
+  readonly #options: CoordinatorOptions;
+  readonly #assignment: readonly (readonly number[])[];
+  readonly #lives: Life[] = [];
+  readonly #addresses: string[];
+  readonly #incarnations: number[];
 
   constructor(options: CoordinatorOptions) {
     const { world, workers, conf, makeTopology } = options;
-    this.options = options;
+    this.#options = options;
     const process = world.start({ host: "coordinator", name: "coordinator" });
     const { description } = makeTopology(process, "plan");
     this.plan = planTopology(description, mergeConf(conf, { "topology.workers": workers }));
     const assignment: number[][] = Array.from({ length: workers }, () => []);
     for (const [index, { tasks }] of this.plan.executors.entries()) assignment[index % workers]?.push(...tasks);
-    this.assignment = assignment;
-    this.incarnations = assignment.map(() => 0);
-    this.addresses = assignment.map((_, worker) => this.getAddress(worker, 0));
+    this.#assignment = assignment;
+    this.#incarnations = assignment.map(() => 0);
+    this.#addresses = assignment.map((_, worker) => this.#getAddress(worker, 0));
   }
 
   startAll(): void {
-    for (const worker of this.assignment.keys()) this.start(worker);
+    for (const worker of this.#assignment.keys()) this.#start(worker);
   }
 
   get allStarted(): boolean {
     return (
-      this.lives.length === this.assignment.length && this.lives.every((life) => life.started && life.process.alive)
+      this.#lives.length === this.#assignment.length && this.#lives.every((life) => life.started && life.process.alive)
     );
   }
 
   /** True: in all workers nothing is queued or pending, and the spouts are exhausted. */
   get quiet(): boolean {
-    return this.allStarted && this.lives.every(({ worker }) => worker.progress.quiet);
+    return this.allStarted && this.#lives.every(({ worker }) => worker.progress.quiet);
   }
 
   /** The names of the running spouts, in the form of the word count. */
   get livingSpouts(): Set<string> {
     const spouts = this.plan.components.get("spout")?.tasks ?? [];
     return new Set(
-      this.lives.flatMap(({ name }, worker) =>
-        spouts.filter((task) => this.assignment[worker]?.includes(task)).map((task) => `${name} task ${task}`),
+      this.#lives.flatMap(({ name }, worker) =>
+        spouts.filter((task) => this.#assignment[worker]?.includes(task)).map((task) => `${name} task ${task}`),
       ),
     );
   }
 
   findPid(worker: number): number | undefined {
-    const process = this.lives[worker]?.process;
+    const process = this.#lives[worker]?.process;
     return process?.alive === true ? process.pid : undefined;
   }
 
@@ -89,18 +89,18 @@ export class Coordinator {
     return `node${worker}`;
   }
 
-  private getAddress(worker: number, move: number): string {
-    const { address } = this.options.world.host(this.getHost(worker));
+  #getAddress(worker: number, move: number): string {
+    const { address } = this.#options.world.host(this.getHost(worker));
     return `tcp://${address}:${firstPort + worker * portsOfWorker + move}`;
   }
 
-  private start(number: number): void {
-    const { world, makeTopology, restartDelayMs, moves, transactional } = this.options;
-    const incarnation = this.incarnations[number]!++;
-    if (incarnation > 0 && moves()) this.addresses[number] = this.getAddress(number, incarnation);
+  #start(number: number): void {
+    const { world, makeTopology, restartDelayMs, moves, transactional } = this.#options;
+    const incarnation = this.#incarnations[number]!++;
+    if (incarnation > 0 && moves()) this.#addresses[number] = this.#getAddress(number, incarnation);
     const name = `worker ${number} life ${incarnation}`;
     const process = world.start({ host: this.getHost(number), name });
-    const listen = this.addresses[number] as string;
+    const listen = this.#addresses[number] as string;
     const transport = createFrameTransport(process.runtime, {
       worker: number,
       topologyId: "word-count-1",
@@ -113,7 +113,7 @@ export class Coordinator {
       topologyName: "word-count",
       topology: makeTopology(process, name),
       plan: this.plan,
-      assignment: new Map(this.assignment.entries()),
+      assignment: new Map(this.#assignment.entries()),
       worker: number,
       port: firstPort,
       codeDirectory: "/",
@@ -126,19 +126,19 @@ export class Coordinator {
       },
     });
     const life: Life = { process, worker, name, listens: false, started: false };
-    this.lives[number] = life;
-    void this.bringUp(life);
+    this.#lives[number] = life;
+    void this.#bringUp(life);
     void process.exited.then(() => {
       this.deaths++;
-      world.at(world.nowMs + restartDelayMs(), () => this.start(number));
+      world.at(world.nowMs + restartDelayMs(), () => this.#start(number));
     });
   }
 
-  private async bringUp(life: Life): Promise<void> {
+  async #bringUp(life: Life): Promise<void> {
     await life.worker.listen();
     life.listens = true;
-    for (const { worker, listens, process } of this.lives)
-      if (listens && process.alive) worker.connect(new Map(this.addresses.entries()));
+    for (const { worker, listens, process } of this.#lives)
+      if (listens && process.alive) worker.connect(new Map(this.#addresses.entries()));
     if (!(await life.worker.open()) || !life.process.alive) return;
     life.worker.runner.start(true);
     life.started = true;

@@ -33,31 +33,32 @@ const conf: Conf = {
 class Run {
   readonly violations: string[] = [];
   readonly coordinator: Coordinator;
-  private readonly isOpaque: boolean;
-  private readonly random: SeededRandom;
-  private readonly world: SimulatedWorld;
-  private readonly topic: Topic;
-  private readonly workers: number;
-  private readonly spoutTasks: number;
-  private readonly countTasks: number;
-  private databaseId: number;
+  readonly #isOpaque: boolean;
+  readonly #random: SeededRandom;
+  readonly #world: SimulatedWorld;
+  readonly #topic: Topic;
+  readonly #workers: number;
+  readonly #spoutTasks: number;
+  readonly #countTasks: number;
+  #databaseId: number;
 
   constructor(seed: number, isOpaque: boolean) {
-    this.isOpaque = isOpaque;
-    this.random = new SeededRandom(seed, "trident");
-    this.world = new SimulatedWorld({ seed, logLevel: "error" });
-    this.databaseId = this.startDatabase();
-    const { random, world } = this;
-    this.topic = new Topic(random, 1 + random.below(4), rowsOfPartition);
-    this.workers = 1 + random.below(3);
-    this.spoutTasks = 1 + random.below(3);
-    this.countTasks = 1 + random.below(3);
+    this.#isOpaque = isOpaque;
+    this.#random = new SeededRandom(seed, "trident");
+    this.#world = new SimulatedWorld({ seed, logLevel: "error" });
+    this.#databaseId = this.#startDatabase();
+    const random = this.#random;
+    const world = this.#world;
+    this.#topic = new Topic(random, 1 + random.below(4), rowsOfPartition);
+    this.#workers = 1 + random.below(3);
+    this.#spoutTasks = 1 + random.below(3);
+    this.#countTasks = 1 + random.below(3);
     const memory = createRemoteState(random);
     this.coordinator = new Coordinator({
       world,
-      workers: this.workers,
-      conf: { ...conf, "topology.max.spout.pending": 1 + random.below(4), "topology.acker.executors": this.workers },
-      makeTopology: () => this.buildTopology(),
+      workers: this.#workers,
+      conf: { ...conf, "topology.max.spout.pending": 1 + random.below(4), "topology.acker.executors": this.#workers },
+      makeTopology: () => this.#buildTopology(),
       restartDelayMs: () => random.below(1500),
       moves: () => random.below(3) === 0,
       transactional: ({ runtime }) => memory(runtime),
@@ -65,64 +66,66 @@ class Run {
   }
 
   async waitUntilCounted(): Promise<void> {
-    const { world, topic } = this;
+    const world = this.#world;
+    const topic = this.#topic;
     const total = sumCounts(topic.counts);
     const endMs = world.nowMs + recoveryMs;
-    while (world.nowMs < faultyMs || sumCounts(await this.readCounts()) < total) {
-      if (world.nowMs > endMs) throw new Error(`${sumCounts(await this.readCounts())} of ${total} words are counted`);
+    while (world.nowMs < faultyMs || sumCounts(await this.#readCounts()) < total) {
+      if (world.nowMs > endMs) throw new Error(`${sumCounts(await this.#readCounts())} of ${total} words are counted`);
       await world.run({ forMs: lookMs });
     }
     await world.run({ forMs: settleMs });
   }
 
   async compare(): Promise<void> {
-    const found = await this.readCounts();
-    for (const [word, count] of this.topic.counts)
+    const found = await this.#readCounts();
+    for (const [word, count] of this.#topic.counts)
       if (found.get(word) !== count) this.violations.push(`${word}: ${count}, and counted ${found.get(word)}`);
   }
 
   /** Kills workers at one of their own calls, or pauses them. The database is killed and started again. */
   injectFaults(): void {
-    const { world, random } = this;
+    const world = this.#world;
+    const random = this.#random;
     for (let kill = 1 + random.below(6); kill > 0; kill--) {
       const operation = 1 + random.below(300);
       world.at(random.below(faultyMs), () => {
-        const pid = this.pickWorker();
+        const pid = this.#pickWorker();
         if (pid !== undefined) world.killAtOperation(pid, operation);
       });
     }
     if (random.chance(0.3))
       world.at(random.below(faultyMs / 2), () => {
-        const pid = this.pickWorker();
+        const pid = this.#pickWorker();
         if (pid === undefined) return;
         world.pause(pid);
         world.at(world.nowMs + random.below(faultyMs / 2), () => world.resume(pid));
       });
     if (random.chance(0.5))
       world.at(random.below(faultyMs / 2), () => {
-        world.kill(this.databaseId);
+        world.kill(this.#databaseId);
         world.at(world.nowMs + random.below(faultyMs / 2), () => {
-          this.databaseId = this.startDatabase();
+          this.#databaseId = this.#startDatabase();
         });
       });
     world.at(faultyMs, () => {
-      for (let worker = 0; worker < this.workers; worker++) {
+      for (let worker = 0; worker < this.#workers; worker++) {
         const pid = this.coordinator.findPid(worker);
         if (pid !== undefined) world.killAtOperation(pid, Number.POSITIVE_INFINITY);
       }
     });
   }
 
-  private buildTopology(): StormTopology {
-    const sizes = new SeededRandom(this.random.uint32(), "sizes");
-    const spout = this.isOpaque
-      ? new OpaqueTopicSpout(this.topic, sizes)
-      : new TransactionalTopicSpout(this.topic, sizes);
-    const state = new DatabaseMapStateFactory<number>(database, "counts", this.isOpaque ? "opaque" : "transactional");
+  #buildTopology(): StormTopology {
+    const sizes = new SeededRandom(this.#random.uint32(), "sizes");
+    const spout = this.#isOpaque
+      ? new OpaqueTopicSpout(this.#topic, sizes)
+      : new TransactionalTopicSpout(this.#topic, sizes);
+    const state = new DatabaseMapStateFactory<number>(database, "counts", this.#isOpaque ? "opaque" : "transactional");
     const topology = new TridentTopology();
     topology
       .newStream<"sentence">("topic", spout)
-      .parallelismHint(this.spoutTasks)
+      .parallelismHint(this.#spoutTasks)
       .flatMap(
         (tuple) =>
           tuple
@@ -133,29 +136,29 @@ class Run {
       )
       .groupBy(["word"])
       .persistentAggregate(state, ["word"], new Count(), ["count"])
-      .parallelismHint(this.countTasks);
+      .parallelismHint(this.#countTasks);
     return topology.build();
   }
 
-  private async readCounts(): Promise<Map<string, number>> {
-    const { runtime } = this.world.start({ host: "eye" });
+  async #readCounts(): Promise<Map<string, number>> {
+    const { runtime } = this.#world.start({ host: "eye" });
     const read = async () => {
       const opened = await runtime.databases.open(database);
       const found = await opened.scan("counts:");
       await opened.close();
       return found;
     };
-    const found = await this.world.finish(read(), { what: "the counts" });
+    const found = await this.#world.finish(read(), { what: "the counts" });
     const parseWord = (key: string) => String((JSON.parse(key.slice("counts:".length)) as unknown[])[0]);
     return new Map([...found].map(([key, text]) => [parseWord(key), Number(text)]));
   }
 
-  private pickWorker(): number | undefined {
-    return this.coordinator.findPid(this.random.below(this.workers));
+  #pickWorker(): number | undefined {
+    return this.coordinator.findPid(this.#random.below(this.#workers));
   }
 
-  private startDatabase(): number {
-    return this.world.start({ host: "db", program: redisServer }).pid;
+  #startDatabase(): number {
+    return this.#world.start({ host: "db", program: redisServer }).pid;
   }
 }
 

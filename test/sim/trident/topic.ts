@@ -36,12 +36,12 @@ interface Range {
 
 abstract class TopicSpout {
   protected readonly topic: Topic;
-  private readonly random: SeededRandom;
+  readonly #random: SeededRandom;
 
   /** `random` decides how many rows a batch gets. */
   constructor(topic: Topic, random: SeededRandom) {
     this.topic = topic;
-    this.random = random;
+    this.#random = random;
   }
 
   getOutputFields(): FieldList {
@@ -54,14 +54,14 @@ abstract class TopicSpout {
 
   protected next(partition: string, previous: Range | null): Range {
     const from = previous?.to ?? 0;
-    return { from, to: Math.min(from + this.random.below(6), this.getRows(partition).length) };
+    return { from, to: Math.min(from + this.#random.below(6), this.#getRows(partition).length) };
   }
 
   protected emit(collector: TridentCollector, partition: string, { from, to }: Range): void {
-    for (const row of this.getRows(partition).slice(from, to)) collector.emit([row]);
+    for (const row of this.#getRows(partition).slice(from, to)) collector.emit([row]);
   }
 
-  private getRows(partition: string): readonly string[] {
+  #getRows(partition: string): readonly string[] {
     return this.topic.partitions.get(partition) ?? [];
   }
 }

@@ -48,14 +48,14 @@ export class Topic {
       listPartitions: () => respond(listPartitions),
       fetchCommitted: () => respond(() => new Map(this.committed)),
       listOffsets: (which) =>
-        respond(() => mapOffsets(which === "earliest" ? () => this.firstOffset : (each) => this.getEndOffset(each))),
+        respond(() => mapOffsets(which === "earliest" ? () => this.firstOffset : (each) => this.#getEndOffset(each))),
       fetch: async (leader, offsets) => {
-        if (offsets.every(({ partition, offset }) => offset >= this.getEndOffset(partition)))
+        if (offsets.every(({ partition, offset }) => offset >= this.#getEndOffset(partition)))
           await pause(runtime.timers, idleFetchMs);
         const isLeader = ({ partition }: PartitionOffset) => listPartitions()[partition]?.leader === leader;
         return respond(() =>
           offsets.map((position) =>
-            isLeader(position) ? this.fetchPartition(position) : { ...position, ...notLeader },
+            isLeader(position) ? this.#fetchPartition(position) : { ...position, ...notLeader },
           ),
         );
       },
@@ -67,18 +67,18 @@ export class Topic {
     };
   }
 
-  private getEndOffset(partition: number): number {
+  #getEndOffset(partition: number): number {
     return (this.partitions[partition]?.at(-1)?.[0] ?? -1) + 1;
   }
 
-  private fetchPartition({ topic, partition, offset }: PartitionOffset): Fetched {
+  #fetchPartition({ topic, partition, offset }: PartitionOffset): Fetched {
     if (offset < this.firstOffset) return { topic, partition, offset, kind: "out of range" };
     const records = (this.partitions[partition] ?? [])
       .filter(([each]) => each >= offset && each < this.stableOffset)
       .slice(0, 3)
       .map(([each, value]): KafkaRecord => ({ offset: each, key: null, value }));
     const next = (records.at(-1)?.offset ?? offset - 1) + 1;
-    const isAtEnd = next >= this.getEndOffset(partition);
+    const isAtEnd = next >= this.#getEndOffset(partition);
     return { topic, partition, offset, kind: "records", records, next, isAtEnd, isBlocked: next >= this.stableOffset };
   }
 }

@@ -82,88 +82,88 @@ class TreeWorker {
 export class AckTrees {
   readonly messages: AckMessage[] = [];
   readonly spoutTaskOfRoot = new Map<string, number>();
-  private readonly random: Random;
-  private readonly options: TreeOptions;
-  private readonly workers: TreeWorker[];
-  private readonly held: Held[] = [];
-  private emitted = 0;
+  readonly #random: Random;
+  readonly #options: TreeOptions;
+  readonly #workers: TreeWorker[];
+  readonly #held: Held[] = [];
+  #emitted = 0;
 
   constructor(options: TreeOptions) {
-    this.options = options;
-    this.random = new SeededRandom(options.seed);
-    const ids = new EdgeIds(this.random);
-    this.workers = Array.from(
+    this.#options = options;
+    this.#random = new SeededRandom(options.seed);
+    const ids = new EdgeIds(this.#random);
+    this.#workers = Array.from(
       { length: options.workers },
-      (_, number) => new TreeWorker(number, options.workers, ids, (from, tuple) => this.onSent(from, tuple)),
+      (_, number) => new TreeWorker(number, options.workers, ids, (from, tuple) => this.#onSent(from, tuple)),
     );
-    for (let index = 0; index < options.roots; index++) this.startRoot(index, ids);
+    for (let index = 0; index < options.roots; index++) this.#startRoot(index, ids);
   }
 
   get openTuples(): number {
-    return this.held.length;
+    return this.#held.length;
   }
 
   /** The roots of the open tuple, if exactly one is left. */
   get lastRoots(): string[] {
-    return this.held.flatMap(({ tuple }) => [...tuple.getMessageId().keys()]);
+    return this.#held.flatMap(({ tuple }) => [...tuple.getMessageId().keys()]);
   }
 
   /** Emits with random anchors and acks random tuples until `left` are open. */
   runUntil(left: number): void {
-    while (this.held.length > left) {
-      const { worker } = this.held[this.random.below(this.held.length)] as Held;
-      if (this.emitted < this.options.emits && this.random.below(3) > 0) this.emit(worker);
-      else this.ack(worker);
-      if (!this.options.folding || this.random.below(4) === 0) this.flush();
+    while (this.#held.length > left) {
+      const { worker } = this.#held[this.#random.below(this.#held.length)] as Held;
+      if (this.#emitted < this.#options.emits && this.#random.below(3) > 0) this.#emit(worker);
+      else this.#ack(worker);
+      if (!this.#options.folding || this.#random.below(4) === 0) this.flush();
     }
   }
 
   flush(): void {
-    for (const { acks } of this.workers) acks.flush();
+    for (const { acks } of this.#workers) acks.flush();
   }
 
-  private startRoot(index: number, ids: EdgeIds): void {
-    const number = this.random.below(this.workers.length);
-    const worker = this.workers[number] as TreeWorker;
+  #startRoot(index: number, ids: EdgeIds): void {
+    const number = this.#random.below(this.#workers.length);
+    const worker = this.#workers[number] as TreeWorker;
     ids.next();
     const root = new Root(ids.hi, ids.lo);
     this.spoutTaskOfRoot.set(`${root.hi} ${root.lo}`, index + 1);
     worker.acks.start(root, index + 1);
     worker.acks.addTask(index + 1, findAckStreams(streams));
-    worker.outputs.emitRoot(this.random.below(2) === 0 ? worker.one : worker.each, [index], root);
-    if (!this.options.folding) this.flush();
+    worker.outputs.emitRoot(this.#random.below(2) === 0 ? worker.one : worker.each, [index], root);
+    if (!this.#options.folding) this.flush();
   }
 
   /** Anchors the new tuple to up to four tuples of the worker. The same one may be chosen twice. */
-  private emit(number: number): void {
-    const worker = this.workers[number] as TreeWorker;
-    const mine = this.held.filter((held) => held.worker === number);
+  #emit(number: number): void {
+    const worker = this.#workers[number] as TreeWorker;
+    const mine = this.#held.filter((held) => held.worker === number);
     const anchors = Array.from(
-      { length: 1 + this.random.below(4) },
-      () => (mine[this.random.below(mine.length)] as Held).tuple,
+      { length: 1 + this.#random.below(4) },
+      () => (mine[this.#random.below(mine.length)] as Held).tuple,
     );
-    const out = this.random.below(3) === 0 ? worker.each : worker.one;
+    const out = this.#random.below(3) === 0 ? worker.each : worker.one;
     const [first] = anchors as [TaskTuple];
-    this.emitted++;
+    this.#emitted++;
     if (anchors.length === 1) worker.outputs.emitAnchored(out, ["child"], first);
     else worker.outputs.emitMultiAnchored(out, ["child"], anchors);
   }
 
-  private ack(number: number): void {
-    const mine = this.held.filter((held) => held.worker === number);
-    const done = mine[this.random.below(mine.length)] as Held;
-    this.held.splice(this.held.indexOf(done), 1);
-    (this.workers[number] as TreeWorker).acks.ack(done.tuple, number);
+  #ack(number: number): void {
+    const mine = this.#held.filter((held) => held.worker === number);
+    const done = mine[this.#random.below(mine.length)] as Held;
+    this.#held.splice(this.#held.indexOf(done), 1);
+    (this.#workers[number] as TreeWorker).acks.ack(done.tuple, number);
   }
 
-  private onSent(from: number, tuple: TaskTuple): void {
+  #onSent(from: number, tuple: TaskTuple): void {
     if (tuple.targetTask === ackerTask) {
       const values = tuple.values as readonly number[];
       this.messages.push({ worker: from, stream: tuple.stream.streamId, values });
       return;
     }
     const worker = tuple.targetTask;
-    this.held.push({ worker, tuple: worker === from ? tuple : copyAsReceived(tuple) });
+    this.#held.push({ worker, tuple: worker === from ? tuple : copyAsReceived(tuple) });
   }
 }
 

@@ -23,18 +23,18 @@ class Bench {
   }
 
   poll(nowMs: number): this {
-    return this.take(() => this.made.next(nowMs));
+    return this.#take(() => this.made.next(nowMs));
   }
 
   end(): this {
-    return this.take(() => this.made.takeLast());
+    return this.#take(() => this.made.takeLast());
   }
 
   get items(): readonly (readonly number[])[] {
     return this.windows.map(({ items }) => items);
   }
 
-  private take(next: () => WindowContents<number> | null): this {
+  #take(next: () => WindowContents<number> | null): this {
     for (let window = next(); window !== null; window = next()) {
       for (const item of window.items) assert.ok(!this.left.includes(item), `${item} left before its window came`);
       this.windows.push(window);

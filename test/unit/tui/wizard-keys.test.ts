@@ -52,7 +52,7 @@ class PromptHarness {
   readonly ends: string[] = [];
   raw = false;
   readonly keys: KeyRouter;
-  private due: Array<() => void> = [];
+  #due: Array<() => void> = [];
 
   constructor() {
     const setRawMode = (on: boolean): void => {
@@ -60,8 +60,8 @@ class PromptHarness {
     };
     const input: TerminalInput = Object.assign(this.input, { setRawMode, resume: () => {}, pause: () => {} });
     const after = (_: number, callback: () => void) => {
-      this.due.push(callback);
-      return { cancel: () => (this.due = this.due.filter((one) => one !== callback)) };
+      this.#due.push(callback);
+      return { cancel: () => (this.#due = this.#due.filter((one) => one !== callback)) };
     };
     const timers = { after, soon: (callback: () => void) => callback() } as unknown as Timers;
     this.keys = new KeyRouter(input, timers);
@@ -81,6 +81,6 @@ class PromptHarness {
   }
 
   passTime(): void {
-    for (const callback of this.due.splice(0)) callback();
+    for (const callback of this.#due.splice(0)) callback();
   }
 }

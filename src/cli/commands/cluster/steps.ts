@@ -52,71 +52,71 @@ const moveCursorUp = (lines: number) => `\u001b[${lines}A`;
  * Ctrl-C these no longer change.
  */
 export class StepPrinter {
-  private readonly context: CommandContext;
-  private readonly inProgress = new Map<string, string>();
-  private shown = 0;
-  private written = 0;
-  private removed = 0;
+  readonly #context: CommandContext;
+  readonly #inProgress = new Map<string, string>();
+  #shown = 0;
+  #written = 0;
+  #removed = 0;
 
   constructor(context: CommandContext) {
-    this.context = context;
+    this.#context = context;
   }
 
   step(step: PlanStep): void {
-    const { globals, stdout } = this.context;
+    const { globals, stdout } = this.#context;
     if (globals.output === "ndjson")
       stdout.write(`${JSON.stringify({ v: 1, type: "step", ...step, text: step.text.en })}\n`);
     if (globals.output !== "text") return;
     const text = step.text[globals.language];
     if (step.state === "begin" || step.state === "going") {
       if (step.files) return;
-      this.inProgress.set(step.text.en, step.percent === undefined ? text : `${text}  ${step.percent} %`);
-      this.show(this.inProgress.values());
+      this.#inProgress.set(step.text.en, step.percent === undefined ? text : `${text}  ${step.percent} %`);
+      this.#show(this.#inProgress.values());
       return;
     }
-    this.inProgress.delete(step.text.en);
-    if (step.files && step.state === "done") this.written++;
-    else if (step.files) this.removed++;
+    this.#inProgress.delete(step.text.en);
+    if (step.files && step.state === "done") this.#written++;
+    else if (step.files) this.#removed++;
     else {
-      this.printCounts();
-      this.printLine(step.state, text);
-      this.show(this.inProgress.values());
+      this.#printCounts();
+      this.#printLine(step.state, text);
+      this.#show(this.#inProgress.values());
     }
   }
 
   /** Ends the list of current steps, and prints the counts that were not printed yet. */
   flush(): void {
-    this.inProgress.clear();
-    this.printCounts();
-    this.show([]);
+    this.#inProgress.clear();
+    this.#printCounts();
+    this.#show([]);
   }
 
-  private printCounts(): void {
-    const t = getCommandTranslator(this.context);
-    if (this.written > 0) this.printLine("done", t("wroteFiles", { count: this.written }));
-    if (this.removed > 0) this.printLine("undone", t("tookBack", { count: this.removed }));
-    this.written = 0;
-    this.removed = 0;
+  #printCounts(): void {
+    const t = getCommandTranslator(this.#context);
+    if (this.#written > 0) this.#printLine("done", t("wroteFiles", { count: this.#written }));
+    if (this.#removed > 0) this.#printLine("undone", t("tookBack", { count: this.#removed }));
+    this.#written = 0;
+    this.#removed = 0;
   }
 
-  private printLine(state: keyof typeof marks, text: string): void {
-    const { globals, stdout } = this.context;
-    this.show([]);
+  #printLine(state: keyof typeof marks, text: string): void {
+    const { globals, stdout } = this.#context;
+    this.#show([]);
     const [colour, mark, plain] = marks[state];
     stdout.write(`${stdout.style(colour, globals.ascii ? plain : mark)} ${text}\n`);
   }
 
   /** Replaces the lines that it showed before. */
-  private show(texts: Iterable<string>): void {
-    const { globals, stdout, interrupted } = this.context;
+  #show(texts: Iterable<string>): void {
+    const { globals, stdout, interrupted } = this.#context;
     if (!stdout.interactive || interrupted.aborted) return;
     const mark = globals.ascii ? "." : "·";
     const lines = [...texts]
       .slice(0, Math.max(0, stdout.rows - 2))
       .map((text) => truncateLine(`${mark} ${text}`, stdout.columns - 1));
-    if (lines.length === 0 && this.shown === 0) return;
-    const erase = this.shown > 0 ? `${moveCursorUp(this.shown)}${eraseBelow}` : "";
+    if (lines.length === 0 && this.#shown === 0) return;
+    const erase = this.#shown > 0 ? `${moveCursorUp(this.#shown)}${eraseBelow}` : "";
     stdout.write(erase + lines.map((line) => `${stdout.style("dim", line)}\n`).join(""));
-    this.shown = lines.length;
+    this.#shown = lines.length;
   }
 }

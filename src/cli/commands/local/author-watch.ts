@@ -17,11 +17,11 @@ export class UserCodeGuard<Run extends { fail(error: StormLabError): void }> {
   hasFailed = false;
   /** Ends the catching of what is printed. */
   releasePrints: () => void = () => {};
-  private readonly context: CommandContext;
+  readonly #context: CommandContext;
 
   /** `ending` is called when the code calls `process.exit`. */
   constructor(context: CommandContext, ending: (error: StormLabError) => void) {
-    this.context = context;
+    this.#context = context;
     const { promise, reject } = Promise.withResolvers<never>();
     this.failed = promise;
     promise.catch(() => {});
@@ -42,7 +42,7 @@ export class UserCodeGuard<Run extends { fail(error: StormLabError): void }> {
   }
 
   release(): void {
-    this.context.claimExit(null);
+    this.#context.claimExit(null);
     this.releasePrints();
   }
 }

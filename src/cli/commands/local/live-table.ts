@@ -22,74 +22,74 @@ export interface LiveTableOptions {
 }
 
 export class LiveTable {
-  private readonly options: LiveTableOptions;
-  private printed = "";
-  private flushing: Timer | null = null;
-  private drawn: readonly string[] = [];
-  private before: { readonly components: Components; readonly seconds: number } = { components: {}, seconds: 0 };
+  readonly #options: LiveTableOptions;
+  #printed = "";
+  #flushing: Timer | null = null;
+  #drawn: readonly string[] = [];
+  #before: { readonly components: Components; readonly seconds: number } = { components: {}, seconds: 0 };
 
   constructor(options: LiveTableOptions) {
-    this.options = options;
+    this.#options = options;
   }
 
   /** Prints lines above the table. They appear a little later, many at once. */
   print(text: string): void {
-    this.printed += text;
-    if (this.printed.length > printedMax) this.flush();
-    else this.flushing ??= this.options.timers.after(printMs, () => this.flush());
+    this.#printed += text;
+    if (this.#printed.length > printedMax) this.#flush();
+    else this.#flushing ??= this.#options.timers.after(printMs, () => this.#flush());
   }
 
   /** Rates are measured since the last drawing. */
   draw({ components, results }: TopologyReport, seconds: number): void {
-    const { before } = this;
+    const before = this.#before;
     const spanSeconds = Math.max(0.001, seconds - before.seconds);
     const getRate = (id: string) => (countHandled(components[id]) - countHandled(before.components[id])) / spanSeconds;
-    this.before = { components, seconds };
-    this.show(this.renderTable(components, getRate, seconds), renderResults({ results }, this.options.t));
+    this.#before = { components, seconds };
+    this.#show(this.#renderTable(components, getRate, seconds), renderResults({ results }, this.#options.t));
   }
 
   /** The last table stays on the screen, with the mean rates of the whole run. */
   end({ components, results }: TopologyReport, seconds: number): void {
     const getRate = (id: string) => countHandled(components[id]) / Math.max(0.001, seconds);
-    this.show(this.renderTable(components, getRate, seconds), renderResults({ results }, this.options.t));
-    this.drawn = [];
+    this.#show(this.#renderTable(components, getRate, seconds), renderResults({ results }, this.#options.t));
+    this.#drawn = [];
     this.restore();
   }
 
   /** Leaves the screen as it is, and shows the cursor again. */
   restore(): void {
-    this.flush();
-    this.options.terminal.showCursor();
+    this.#flush();
+    this.#options.terminal.showCursor();
   }
 
-  private flush(): void {
-    this.flushing?.cancel();
-    this.flushing = null;
-    if (this.printed === "") return;
-    const text = this.printed;
-    this.printed = "";
-    this.options.terminal.write(`${this.rewind()}${text}${this.drawn.map((line) => `${line}\n`).join("")}`);
+  #flush(): void {
+    this.#flushing?.cancel();
+    this.#flushing = null;
+    if (this.#printed === "") return;
+    const text = this.#printed;
+    this.#printed = "";
+    this.#options.terminal.write(`${this.#rewind()}${text}${this.#drawn.map((line) => `${line}\n`).join("")}`);
   }
 
-  private renderTable(components: Components, rateOf: (id: string) => number, seconds: number): string[] {
-    const { flow, terminal, name, t } = this.options;
+  #renderTable(components: Components, rateOf: (id: string) => number, seconds: number): string[] {
+    const { flow, terminal, name, t } = this.#options;
     const rows = renderComponentTable(components, flow, rateOf, terminal.columns, t);
     return ["", `${escapeControls(name)}  ${t("elapsed", { seconds: seconds.toFixed(1) })}`, ...rows, ""];
   }
 
-  private show(above: readonly string[], below: readonly string[]): void {
-    const { terminal } = this.options;
+  #show(above: readonly string[], below: readonly string[]): void {
+    const { terminal } = this.#options;
     // Lines that have scrolled off the screen cannot be replaced.
     const lines = [...above, ...below]
       .slice(0, terminal.rows - 1)
       .map((line) => truncateLine(line, terminal.columns - 1));
     terminal.hideCursor();
-    this.flush();
-    terminal.write(`${this.rewind()}${lines.map((line) => `${line}\n`).join("")}`);
-    this.drawn = lines;
+    this.#flush();
+    terminal.write(`${this.#rewind()}${lines.map((line) => `${line}\n`).join("")}`);
+    this.#drawn = lines;
   }
 
-  private rewind(): string {
-    return this.drawn.length === 0 ? "" : `\u001b[${this.drawn.length}A\r${clearBelow}`;
+  #rewind(): string {
+    return this.#drawn.length === 0 ? "" : `\u001b[${this.#drawn.length}A\r${clearBelow}`;
   }
 }

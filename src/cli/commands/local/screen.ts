@@ -11,46 +11,47 @@ import { countHandled, renderComponentTable, renderMetrics, renderResults } from
 const sameErrorMax = 3;
 
 export class Screen {
-  private readonly context: CommandContext;
-  private readonly timers: Timers;
-  private readonly seen = new Map<string, number>();
+  readonly #context: CommandContext;
+  readonly #timers: Timers;
+  readonly #seen = new Map<string, number>();
   readonly t: CommandTranslator;
   live: LiveTable | null = null;
 
   constructor(context: CommandContext, timers: Timers) {
-    this.context = context;
-    this.timers = timers;
+    this.#context = context;
+    this.#timers = timers;
     this.t = getCommandTranslator(context);
   }
 
   begin(run: LocalRun): void {
-    const { globals, stdout } = this.context;
+    const { globals, stdout } = this.#context;
     for (const warning of run.warnings) this.printNote(`! ${escapeControls(warning)}`);
     if (globals.output !== "text") return;
     const { name, flow, workers } = run;
     this.printNote(this.t(workers === 1 ? "runsHere" : "runsInWorkers", { name: escapeControls(name), workers }));
-    if (stdout.interactive) this.live = new LiveTable({ terminal: stdout, timers: this.timers, name, flow, t: this.t });
+    if (stdout.interactive)
+      this.live = new LiveTable({ terminal: stdout, timers: this.#timers, name, flow, t: this.t });
   }
 
   /** Prints a line of storm-lab itself. */
   printNote(line: string): void {
-    const { globals, stdout, stderr } = this.context;
+    const { globals, stdout, stderr } = this.#context;
     if (this.live !== null) this.live.print(`${line}\n`);
     else (globals.output === "text" ? stdout : stderr).write(`${line}\n`);
   }
 
   /** Prints a line of the author's code. It stays unchanged unless it goes to a terminal. */
   printed = (stream: "stdout" | "stderr", line: string): void => {
-    const { globals, stdout, stderr } = this.context;
+    const { globals, stdout, stderr } = this.#context;
     const to = stream === "stdout" && globals.output === "text" ? stdout : stderr;
     if (this.live !== null) this.live.print(`${sanitizeOutputLine(line)}\n`);
     else to.write(`${to.interactive ? sanitizeOutputLine(line) : line}\n`);
   };
 
   printError(error: StormLabError): void {
-    const { globals, stderr } = this.context;
-    const count = (this.seen.get(error.message) ?? 0) + 1;
-    this.seen.set(error.message, count);
+    const { globals, stderr } = this.#context;
+    const count = (this.#seen.get(error.message) ?? 0) + 1;
+    this.#seen.set(error.message, count);
     if (count > sameErrorMax) return;
     const text = renderError(error, globals, stderr);
     if (this.live !== null) this.live.print(text);

@@ -41,85 +41,86 @@ export interface ElectionOptions {
 const noVote = -(2 ** 63);
 
 export class FastLeaderElection {
-  private readonly myId: number;
-  private readonly verifier: QuorumVerifier;
-  private readonly finalizeWaitMs: number;
-  private readonly minIntervalMs: number;
-  private readonly maxIntervalMs: number;
-  private state: ServerState = "LOOKING";
-  private phase: "idle" | "waiting" | "finalizing" = "idle";
-  private round = 0;
-  private intervalMs: number;
-  private initial: Vote;
-  private proposal: Vote;
-  private settled: Vote;
-  private received = new Map<number, VoteWithState>();
-  private outOfElection = new Map<number, VoteWithState>();
-  private effects: ElectionEffect[] = [];
+  readonly #myId: number;
+  readonly #verifier: QuorumVerifier;
+  readonly #finalizeWaitMs: number;
+  readonly #minIntervalMs: number;
+  readonly #maxIntervalMs: number;
+  #state: ServerState = "LOOKING";
+  #phase: "idle" | "waiting" | "finalizing" = "idle";
+  #round = 0;
+  #intervalMs: number;
+  #initial: Vote;
+  #proposal: Vote;
+  #settled: Vote;
+  #received = new Map<number, VoteWithState>();
+  #outOfElection = new Map<number, VoteWithState>();
+  #effects: ElectionEffect[] = [];
 
   constructor(options: ElectionOptions) {
-    this.myId = options.myId;
-    this.verifier = options.verifier;
-    this.finalizeWaitMs = options.finalizeWaitMs ?? 200;
-    this.minIntervalMs = options.minNotificationIntervalMs ?? 200;
-    this.maxIntervalMs = options.maxNotificationIntervalMs ?? 60_000;
-    this.intervalMs = this.minIntervalMs;
-    this.initial = { leader: options.myId, zxid: 0, electionEpoch: 0, peerEpoch: 0 };
-    this.proposal = this.initial;
-    this.settled = this.initial;
+    this.#myId = options.myId;
+    this.#verifier = options.verifier;
+    this.#finalizeWaitMs = options.finalizeWaitMs ?? 200;
+    this.#minIntervalMs = options.minNotificationIntervalMs ?? 200;
+    this.#maxIntervalMs = options.maxNotificationIntervalMs ?? 60_000;
+    this.#intervalMs = this.#minIntervalMs;
+    this.#initial = { leader: options.myId, zxid: 0, electionEpoch: 0, peerEpoch: 0 };
+    this.#proposal = this.#initial;
+    this.#settled = this.#initial;
   }
 
   get standing(): ElectionStatus {
-    const { state, phase } = this;
-    const vote = state === "LOOKING" ? { ...this.proposal, electionEpoch: this.round } : this.settled;
+    const state = this.#state;
+    const phase = this.#phase;
+    const vote = state === "LOOKING" ? { ...this.#proposal, electionEpoch: this.#round } : this.#settled;
     return { state, vote, isAboutToDecide: phase === "finalizing" };
   }
 
   /** Begins a round. `zxid` is the last logged one, `epoch` the current epoch on disk. */
   startRound(zxid: number, epoch: number): ElectionEffect[] {
-    const mayLead = this.verifier.isVoter(this.myId);
-    this.state = "LOOKING";
-    this.phase = "waiting";
-    this.round += 1;
-    this.intervalMs = this.minIntervalMs;
-    this.received = new Map();
-    this.outOfElection = new Map();
-    this.initial = mayLead
-      ? { leader: this.myId, zxid, electionEpoch: this.round, peerEpoch: epoch }
-      : { leader: noVote, zxid: noVote, electionEpoch: this.round, peerEpoch: noVote };
-    this.proposal = this.initial;
-    this.settled = { leader: this.myId, zxid, electionEpoch: this.round, peerEpoch: epoch };
-    this.log(`New election. My id = ${this.myId}, proposed zxid=0x${toHex(this.initial.zxid)}`);
-    this.notifyAll();
-    this.arm(this.intervalMs);
-    return this.take();
+    const mayLead = this.#verifier.isVoter(this.#myId);
+    this.#state = "LOOKING";
+    this.#phase = "waiting";
+    this.#round += 1;
+    this.#intervalMs = this.#minIntervalMs;
+    this.#received = new Map();
+    this.#outOfElection = new Map();
+    this.#initial = mayLead
+      ? { leader: this.#myId, zxid, electionEpoch: this.#round, peerEpoch: epoch }
+      : { leader: noVote, zxid: noVote, electionEpoch: this.#round, peerEpoch: noVote };
+    this.#proposal = this.#initial;
+    this.#settled = { leader: this.#myId, zxid, electionEpoch: this.#round, peerEpoch: epoch };
+    this.#log(`New election. My id = ${this.#myId}, proposed zxid=0x${toHex(this.#initial.zxid)}`);
+    this.#notifyAll();
+    this.#arm(this.#intervalMs);
+    return this.#take();
   }
 
   /** Sets the epoch that this server now serves in, for servers that come late. */
   setServingEpoch(peerEpoch: number): void {
-    this.settled = { ...this.settled, peerEpoch };
+    this.#settled = { ...this.#settled, peerEpoch };
   }
 
   /** Stops taking part. The server still answers when it has settled. */
   stop(): ElectionEffect[] {
-    this.phase = "idle";
-    this.effects.push({ kind: "disarm" });
-    return this.take();
+    this.#phase = "idle";
+    this.#effects.push({ kind: "disarm" });
+    return this.#take();
   }
 
   receive(notification: Notification): ElectionEffect[] {
-    this.log(describe(notification, this.state));
-    if (!this.verifier.isVoter(notification.sid)) {
-      this.send(notification.sid, { ...this.settled, electionEpoch: this.round });
-    } else if (this.state !== "LOOKING") {
-      if (notification.state === "LOOKING") this.send(notification.sid, this.settled);
+    this.#log(describe(notification, this.#state));
+    if (!this.#verifier.isVoter(notification.sid)) {
+      this.#send(notification.sid, { ...this.#settled, electionEpoch: this.#round });
+    } else if (this.#state !== "LOOKING") {
+      if (notification.state === "LOOKING") this.#send(notification.sid, this.#settled);
     } else {
-      if (notification.state === "LOOKING" && notification.electionEpoch < this.round) {
-        this.send(notification.sid, this.proposal);
+      if (notification.state === "LOOKING" && notification.electionEpoch < this.#round) {
+        this.#send(notification.sid, this.#proposal);
       }
-      if (this.verifier.isVoter(notification.leader)) this.consider(notification);
+      if (this.#verifier.isVoter(notification.leader)) this.#consider(notification);
     }
-    return this.take();
+    return this.#take();
   }
 
   /**
@@ -127,117 +128,117 @@ export class FastLeaderElection {
    * did not answer. False: they were not reached.
    */
   onTimeout(delivered: boolean): ElectionEffect[] {
-    if (this.phase === "finalizing") {
-      this.decide(this.proposal);
-    } else if (this.phase === "waiting") {
-      if (delivered) this.notifyAll();
-      else this.effects.push({ kind: "connect-all" });
-      this.intervalMs = Math.min(this.intervalMs * 2, this.maxIntervalMs);
-      this.log(`Notification time out: ${this.intervalMs} ms`);
-      this.arm(this.intervalMs);
+    if (this.#phase === "finalizing") {
+      this.#decide(this.#proposal);
+    } else if (this.#phase === "waiting") {
+      if (delivered) this.#notifyAll();
+      else this.#effects.push({ kind: "connect-all" });
+      this.#intervalMs = Math.min(this.#intervalMs * 2, this.#maxIntervalMs);
+      this.#log(`Notification time out: ${this.#intervalMs} ms`);
+      this.#arm(this.#intervalMs);
     }
-    return this.take();
+    return this.#take();
   }
 
-  private consider(notification: Notification): void {
-    if (this.phase === "idle") return;
-    if (this.phase === "finalizing") {
-      if (!isBetter(notification, this.proposal)) {
-        this.arm(this.finalizeWaitMs);
+  #consider(notification: Notification): void {
+    if (this.#phase === "idle") return;
+    if (this.#phase === "finalizing") {
+      if (!isBetter(notification, this.#proposal)) {
+        this.#arm(this.#finalizeWaitMs);
         return;
       }
-      this.phase = "waiting";
+      this.#phase = "waiting";
     }
-    this.arm(this.intervalMs);
-    if (notification.state === "LOOKING") this.considerLooking(notification);
-    else if (notification.state !== "OBSERVING") this.considerSettled(notification);
+    this.#arm(this.#intervalMs);
+    if (notification.state === "LOOKING") this.#considerLooking(notification);
+    else if (notification.state !== "OBSERVING") this.#considerSettled(notification);
   }
 
-  private considerLooking(notification: Notification): void {
-    if (this.initial.zxid === -1 || notification.zxid === -1) return;
-    if (notification.electionEpoch < this.round) return;
-    if (notification.electionEpoch > this.round) {
-      this.round = notification.electionEpoch;
-      this.received = new Map();
-      this.propose(isBetter(notification, this.initial) ? notification : this.initial);
-      this.notifyAll();
-    } else if (isBetter(notification, this.proposal)) {
-      this.propose(notification);
-      this.notifyAll();
+  #considerLooking(notification: Notification): void {
+    if (this.#initial.zxid === -1 || notification.zxid === -1) return;
+    if (notification.electionEpoch < this.#round) return;
+    if (notification.electionEpoch > this.#round) {
+      this.#round = notification.electionEpoch;
+      this.#received = new Map();
+      this.#propose(isBetter(notification, this.#initial) ? notification : this.#initial);
+      this.#notifyAll();
+    } else if (isBetter(notification, this.#proposal)) {
+      this.#propose(notification);
+      this.#notifyAll();
     }
-    this.received.set(notification.sid, toVote(notification));
-    if (this.hasQuorum(this.received, { ...this.proposal, state: "LOOKING", version: notification.version })) {
-      this.phase = "finalizing";
-      this.arm(this.finalizeWaitMs);
+    this.#received.set(notification.sid, toVote(notification));
+    if (this.#hasQuorum(this.#received, { ...this.#proposal, state: "LOOKING", version: notification.version })) {
+      this.#phase = "finalizing";
+      this.#arm(this.#finalizeWaitMs);
     }
   }
 
   /** Joins a quorum that has settled already, but only if the leader itself says that it leads. */
-  private considerSettled(notification: Notification): void {
+  #considerSettled(notification: Notification): void {
     const vote = toVote(notification);
-    if (notification.electionEpoch === this.round) {
-      this.received.set(notification.sid, vote);
-      if (this.hasQuorum(this.received, vote) && this.isLeading(this.received, vote)) {
-        this.decide(vote);
+    if (notification.electionEpoch === this.#round) {
+      this.#received.set(notification.sid, vote);
+      if (this.#hasQuorum(this.#received, vote) && this.#isLeading(this.#received, vote)) {
+        this.#decide(vote);
         return;
       }
     }
-    this.outOfElection.set(notification.sid, vote);
-    if (this.hasQuorum(this.outOfElection, vote) && this.isLeading(this.outOfElection, vote)) {
-      this.round = vote.electionEpoch;
-      this.decide(vote);
+    this.#outOfElection.set(notification.sid, vote);
+    if (this.#hasQuorum(this.#outOfElection, vote) && this.#isLeading(this.#outOfElection, vote)) {
+      this.#round = vote.electionEpoch;
+      this.#decide(vote);
     }
   }
 
-  private isLeading(votes: ReadonlyMap<number, VoteWithState>, vote: Vote): boolean {
-    if (vote.leader === this.myId) return vote.electionEpoch === this.round;
+  #isLeading(votes: ReadonlyMap<number, VoteWithState>, vote: Vote): boolean {
+    if (vote.leader === this.#myId) return vote.electionEpoch === this.#round;
     return votes.get(vote.leader)?.state === "LEADING";
   }
 
-  private hasQuorum(votes: ReadonlyMap<number, VoteWithState>, vote: VoteWithState): boolean {
+  #hasQuorum(votes: ReadonlyMap<number, VoteWithState>, vote: VoteWithState): boolean {
     const supporters = new Set<number>();
     for (const [sid, other] of votes) if (isSameVote(other, vote)) supporters.add(sid);
-    return this.verifier.containsQuorum(supporters);
+    return this.#verifier.containsQuorum(supporters);
   }
 
-  private propose(vote: Vote): void {
-    this.proposal = {
+  #propose(vote: Vote): void {
+    this.#proposal = {
       leader: vote.leader,
       zxid: vote.zxid,
-      electionEpoch: this.round,
+      electionEpoch: this.#round,
       peerEpoch: vote.peerEpoch,
     };
   }
 
-  private decide(vote: Vote): void {
-    assert(this.state === "LOOKING", "only a looking server decides an election");
+  #decide(vote: Vote): void {
+    assert(this.#state === "LOOKING", "only a looking server decides an election");
     const { leader, zxid, peerEpoch, electionEpoch } = vote;
-    this.settled = { leader, zxid, electionEpoch, peerEpoch };
-    this.phase = "idle";
-    if (leader === this.myId) this.state = "LEADING";
-    else this.state = this.verifier.isVoter(this.myId) ? "FOLLOWING" : "OBSERVING";
-    this.effects.push({ kind: "disarm" }, { kind: "decided", state: this.state, vote: this.settled });
+    this.#settled = { leader, zxid, electionEpoch, peerEpoch };
+    this.#phase = "idle";
+    if (leader === this.#myId) this.#state = "LEADING";
+    else this.#state = this.#verifier.isVoter(this.#myId) ? "FOLLOWING" : "OBSERVING";
+    this.#effects.push({ kind: "disarm" }, { kind: "decided", state: this.#state, vote: this.#settled });
   }
 
-  private notifyAll(): void {
-    for (const sid of this.verifier.voters) this.send(sid, { ...this.proposal, electionEpoch: this.round });
+  #notifyAll(): void {
+    for (const sid of this.#verifier.voters) this.#send(sid, { ...this.#proposal, electionEpoch: this.#round });
   }
 
-  private send(to: number, vote: Vote): void {
-    this.effects.push({ kind: "send", to, state: this.state, vote });
+  #send(to: number, vote: Vote): void {
+    this.#effects.push({ kind: "send", to, state: this.#state, vote });
   }
 
-  private arm(delayMs: number): void {
-    this.effects.push({ kind: "arm", delayMs });
+  #arm(delayMs: number): void {
+    this.#effects.push({ kind: "arm", delayMs });
   }
 
-  private log(message: string): void {
-    this.effects.push({ kind: "log", message });
+  #log(message: string): void {
+    this.#effects.push({ kind: "log", message });
   }
 
-  private take(): ElectionEffect[] {
-    const effects = this.effects;
-    this.effects = [];
+  #take(): ElectionEffect[] {
+    const effects = this.#effects;
+    this.#effects = [];
     return effects;
   }
 }
