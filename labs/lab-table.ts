@@ -1,26 +1,27 @@
 /** All labs, sorted by number. */
-import { ownAcker } from "./acker/lab.ts";
-import { atLeastOnce } from "./acking/lab.ts";
-import { daemonsLab } from "./daemons/lab.ts";
-import { functionCallsInJava } from "./drpc/in-java.ts";
-import { functionCalls } from "./drpc/lab.ts";
-import { ownElection } from "./election/lab.ts";
-import { type Lab, withJava } from "./engine/index.ts";
-import { exactlyOnce } from "./exactly-once/lab.ts";
-import { fiveMinutes } from "./five-minutes/lab.ts";
-import { groupingsLab } from "./groupings/lab.ts";
-import { workersExecutorsTasks } from "./parallelism/lab.ts";
-import { boltInPython } from "./python/lab.ts";
-import { realThing } from "./real-thing/lab.ts";
-import { ownScheduler } from "./scheduler/lab.ts";
-import { simulated } from "./simulated/lab.ts";
-import { ownSink } from "./sink/lab.ts";
-import { ownGrouping } from "./skew/lab.ts";
-import { threeHosts } from "./three-hosts/lab.ts";
-import { wordCountInJava } from "./word-count/in-java.ts";
-import { wordCountTraps } from "./word-count/lab.ts";
-import { zeromqPatterns } from "./zeromq/lab.ts";
-import { zooKeeperLab } from "./zookeeper/lab.ts";
+
+import { type Lab, withJava } from "../src/teaching/lab-engine/index.ts";
+import { fiveMinutes } from "./01-five-minutes/lab.ts";
+import { wordCountInJava } from "./02-word-count/in-java.ts";
+import { wordCountTraps } from "./02-word-count/lab.ts";
+import { groupingsLab } from "./03-groupings/lab.ts";
+import { workersExecutorsTasks } from "./04-parallelism/lab.ts";
+import { atLeastOnce } from "./05-acking/lab.ts";
+import { functionCallsInJava } from "./06-drpc/in-java.ts";
+import { functionCalls } from "./06-drpc/lab.ts";
+import { zooKeeperLab } from "./07-zookeeper/lab.ts";
+import { daemonsLab } from "./08-daemons/lab.ts";
+import { zeromqPatterns } from "./09-zeromq/lab.ts";
+import { simulated } from "./10-simulated/lab.ts";
+import { threeHosts } from "./11-three-hosts/lab.ts";
+import { boltInPython } from "./12-python/lab.ts";
+import { realThing } from "./13-real-thing/lab.ts";
+import { exactlyOnce } from "./14-exactly-once/lab.ts";
+import { ownAcker } from "./15-acker/lab.ts";
+import { ownElection } from "./16-election/lab.ts";
+import { ownScheduler } from "./17-scheduler/lab.ts";
+import { ownGrouping } from "./18-skew/lab.ts";
+import { ownSink } from "./19-sink/lab.ts";
 
 export const labTable: readonly Lab[] = [
   fiveMinutes,

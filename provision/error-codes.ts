@@ -1,5 +1,5 @@
-/** The codes of this room's errors. */
-import type { ErrorCodes } from "../src/base/index.ts";
+/** The codes of this module's errors. */
+import type { ErrorCodes } from "../src/platform/base/index.ts";
 
 export const provisionErrorCodes: ErrorCodes = {
   "SL-APACHE-ARCHIVE": {

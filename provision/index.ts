@@ -7,11 +7,11 @@ import type { KeySetup } from "./hosts/ssh/key-setup.ts";
 import type { SshHostOptions } from "./hosts/ssh/ssh-host.ts";
 import type { Host, ProgramFile } from "./site/host.ts";
 
-export type { NetworkFault } from "../src/base/index.ts";
+export type { NetworkFault } from "../src/runtime/index.ts";
 export { getArtifacts } from "./apache/get-artifacts.ts";
 export { getSoftware, install, isSoftwareInstalled } from "./apache/get-software.ts";
 export { findLocalJava, type Java, type JavaFacts, javaMin, readLocalJavaFacts } from "./apache/java.ts";
-export { buildJarProcess, buildZooKeeperProcess, describeStormProcess } from "./apache/java-words.ts";
+export { buildJarProcess, buildZooKeeperProcess, describeStormProcess } from "./apache/java-process.ts";
 export { submitterLogging, workerLogging } from "./apache/log-files.ts";
 export {
   type Artifact,
@@ -40,6 +40,7 @@ export {
 } from "./cluster/cluster-spec.ts";
 export { editClusterFile } from "./cluster/edit-cluster-file.ts";
 export { type ClusterFile, formatClusterFileCopy, readCopy } from "./cluster/file-copy.ts";
+export { estimateFootprint, type Footprint } from "./cluster/footprint.ts";
 export { buildGrafanaDashboards } from "./cluster/grafana.ts";
 export {
   type ClusterLayout,
@@ -50,7 +51,6 @@ export {
   type Role,
   toInternalLayout,
 } from "./cluster/layout.ts";
-export { estimateFootprint, type Footprint } from "./cluster/memory.ts";
 export { openPortLines, toPortRanges } from "./cluster/open-ports.ts";
 export { parseClusterFile, readClusterFile, readClusterFileText } from "./cluster/read-cluster-file.ts";
 export { getTraits } from "./cluster/target-traits.ts";
@@ -81,6 +81,7 @@ export {
 export { chooseProcesses, requireNode } from "./operations/choose.ts";
 export { readEditableFile, readRunningFile } from "./operations/cluster-file.ts";
 export { converge, type Preflight, type UpCallbacks, type UpOptions, type UpResult } from "./operations/converge.ts";
+export { createSite, loadSiteForRemoval } from "./operations/create-site.ts";
 export { type DownOptions, down } from "./operations/down.ts";
 export { addNetworkFault, healNetwork, healProcesses } from "./operations/faults.ts";
 export { findFreePortBlock } from "./operations/free-ports.ts";
@@ -90,7 +91,6 @@ export { logSources } from "./operations/log-sources.ts";
 export { type NamedEntry, readLogs } from "./operations/read-logs.ts";
 export { readDeployedEngine } from "./operations/refuse-move.ts";
 export { readWorkerResults } from "./operations/results.ts";
-export { createSite, loadSiteForRemoval } from "./operations/site-of.ts";
 export {
   type ClusterStatus,
   type ComponentError,
@@ -102,7 +102,7 @@ export {
 export { prepareClient } from "./operations/stored-state.ts";
 export { prepareChange, prepareUp } from "./operations/up.ts";
 export { listSteps, type Plan, type PlanStep } from "./plan/actions.ts";
-export { callAnyNimbus } from "./processes/ask-nimbus.ts";
+export { callAnyNimbus } from "./processes/call-nimbus.ts";
 export { readNetworkFaults } from "./processes/fault-file.ts";
 export { findStaleListeners, type StaleListener } from "./processes/stale-listeners.ts";
 export { findStalePidFiles, removeStalePidFile } from "./processes/stale-pid-files.ts";
@@ -115,7 +115,7 @@ export {
   requireCluster,
   requireOnlyCluster,
   resolveClusterLayout,
-} from "./site/place.ts";
+} from "./site/provision-context.ts";
 export type { PreparedUp, ProcessRow, Site } from "./site/site.ts";
 export {
   connectString,

@@ -6,12 +6,12 @@ import type { PluginOptions } from "typedoc-plugin-markdown";
 const root = join(import.meta.dirname, "..");
 
 /** TypeDoc names a module after its path. The keys are those names, and the values are the names of the pages. */
-const pageNames: Readonly<Record<string, string>> = { index: "storm-lab", trident: "trident" };
+const pageNames: Readonly<Record<string, string>> = { index: "storm-lab", "extensions/trident": "trident" };
 
 /** Replaces the contents of `folder`. Throws if TypeDoc reports an error. */
 export async function writeApiReference(folder: string): Promise<void> {
   const options: TypeDocOptions & PluginOptions = {
-    entryPoints: [join(root, "src/index.ts"), join(root, "src/trident/index.ts")],
+    entryPoints: [join(root, "src/index.ts"), join(root, "src/extensions/trident/index.ts")],
     tsconfig: join(root, "scripts/tsconfig.api.json"),
     plugin: ["typedoc-plugin-markdown"],
     out: folder,

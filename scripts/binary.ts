@@ -6,7 +6,7 @@ import { chmodSync, copyFileSync, globSync, readFileSync, renameSync, statSync, 
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
-import { joinFiles } from "../src/base/index.ts";
+import { joinFiles } from "../src/runtime/index.ts";
 import { collectLicences } from "./binary/licences.ts";
 import { type Architecture, architectures, readZeromqAddon, resolveNode } from "./binary/native-files.ts";
 import { buildProgramFiles, startScript } from "./binary/program-files.ts";

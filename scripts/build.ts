@@ -35,8 +35,8 @@ const result = await build({
     cli: "src/cli/main.ts",
     thread: "src/cli/thread.ts",
     index: "src/index.ts",
-    trident: "src/trident/index.ts",
-    zeromq: "src/transport/zeromq/library.ts",
+    trident: "src/extensions/trident/index.ts",
+    zeromq: "src/storm/transport/zeromq/library.ts",
     zookeeper: "src/zookeeper/client/package-library.ts",
   },
   outdir: "dist",
@@ -58,7 +58,7 @@ const result = await build({
 
 const page = await build({
   absWorkingDir: root,
-  entryPoints: { page: "src/page/main.ts" },
+  entryPoints: { page: "src/web/page/main.ts" },
   outdir: "dist",
   bundle: true,
   minify: true,
@@ -77,7 +77,7 @@ const written = new Set<string>();
 // Chunks are written first, so that an entry never names a missing one.
 const pageFiles = ["page.html", "page.css"].map((name) => ({
   path: join(dist, name),
-  contents: readFileSync(join(root, "src", "page", name)),
+  contents: readFileSync(join(root, "src", "web", "page", name)),
 }));
 pageFiles.push({ path: join(dist, "playground.html"), contents: playground });
 const programFiles = result.outputFiles.map(({ path, contents }) => ({

@@ -1,6 +1,12 @@
 /** Writes docs/commands.md and commands.zh.md from the table of commands. */
 import type { CommandSpec, OptionSpec } from "../src/cli/index.ts";
-import { type Catalogue, createTranslator, type Language, type Text, type Translate } from "../src/language/index.ts";
+import {
+  type Catalogue,
+  createTranslator,
+  type Language,
+  type Text,
+  type Translate,
+} from "../src/platform/i18n/index.ts";
 
 const texts = {
   title: { en: "Commands", zh: "命令" },

@@ -1,5 +1,5 @@
 /** Writes docs/engines.md. */
-import type { features as allFeatures, Feature } from "../src/code/index.ts";
+import type { features as allFeatures, Feature } from "../src/storm/user-code/index.ts";
 
 const yes = "**yes**";
 const onlyOurs = "only in TypeScript";

@@ -1,6 +1,6 @@
 /** Writes docs/errors.md and errors.zh.md. */
-import { type Explanation, exitCodes } from "../src/base/index.ts";
-import { type Catalogue, createTranslator, type Language, type Translate } from "../src/language/index.ts";
+import { type Explanation, exitCodes } from "../src/platform/base/index.ts";
+import { type Catalogue, createTranslator, type Language, type Translate } from "../src/platform/i18n/index.ts";
 
 const exitMeanings: Catalogue<keyof typeof exitCodes> = {
   done: { en: "done", zh: "完成" },

@@ -10,7 +10,7 @@ const typedFolders = ["src", "provision", "labs", "test", "bench", "scripts"];
 /** The arguments of node for each check. Paths are relative to the repository. */
 const checks: Readonly<Record<string, readonly string[]>> = {
   "types (tsc)": [compiler, ...types],
-  "types of the page (tsc)": [compiler, "--noEmit", "-p", "src/page"],
+  "types of the page (tsc)": [compiler, "--noEmit", "-p", "src/web/page"],
   "format and lint (biome)": ["node_modules/@biomejs/biome/bin/biome", "check", "--error-on-warnings"],
   // Only the rules that need types are on. Biome has the others.
   "promises (oxlint)": ["node_modules/oxlint/bin/oxlint", "--type-aware", ...typedFolders],

@@ -7,16 +7,16 @@ import { globSync, readFileSync, writeFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
-import { SeededRandom } from "../src/base/index.ts";
+import { SeededRandom } from "../src/runtime/index.ts";
 import { timeouts } from "../test/kit/timeouts.ts";
 import { applyMutant, findMutants, type Mutant } from "./mutation/mutants.ts";
 import { Workspace } from "./mutation/workspace.ts";
-import { groupFiles, planTests } from "./test-plan.ts";
+import { findModuleFolder, groupFiles, planTests } from "./test-plan.ts";
 
 const folders: Readonly<Record<string, string>> = {
-  executor: "src/executor",
-  nimbus: "src/nimbus",
-  supervisor: "src/supervisor",
+  executor: "src/storm/executor",
+  nimbus: "src/storm/nimbus",
+  supervisor: "src/storm/supervisor",
   zookeeper: "src/zookeeper",
   provision: "provision",
 };
@@ -89,7 +89,9 @@ function drawFaults(module: string): Omit<Fault, "number">[] {
 
 /** The scenarios run topologies in one process, so they test the executor. */
 function isModuleTest(file: string, module: string): boolean {
-  return file.split("/")[2] === module || (module === "executor" && file.startsWith("test/scenarios/"));
+  return (
+    `src/${findModuleFolder(file)}` === folders[module] || (module === "executor" && file.startsWith("test/scenarios/"))
+  );
 }
 
 async function tryFault(fault: Fault, workspace: Workspace): Promise<void> {

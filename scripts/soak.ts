@@ -116,7 +116,7 @@ const soaks: Readonly<Record<string, Soak>> = {
   "java-labs": {
     what: "labs 2 and 6 in Java, from a bundle, with a Maven that reaches no repository",
     kind: "interop",
-    tests: "interop/labs/java-class-room",
+    tests: "interop/labs/java-classroom",
     measure: "every step",
     env: { STORM_LAB_EVERY_STEP: "1" },
   },

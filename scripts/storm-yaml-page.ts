@@ -1,5 +1,5 @@
 /** Writes docs/storm-yaml.md. */
-import type { KeySpec, KeySupport, Keys } from "../src/conf/index.ts";
+import type { KeySpec, KeySupport, Keys } from "../src/storm/conf/index.ts";
 
 const supportLabels: Readonly<Record<KeySupport, string>> = { yes: "yes", no: "no", refused: "refused" };
 

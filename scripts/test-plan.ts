@@ -18,14 +18,29 @@ const longFiles: readonly string[] = [
     "hostile-ports",
   ]),
   ...toTestPaths("e2e", ["completion", "stateful-bolts", "submitting-program", "local-word-count", "ui-daemon"]),
-  ...toTestPaths("sim", ["simulate/cluster-seeds", "zookeeper/ensemble-seeds", "simulate/planted-bugs"]),
-  ...toTestPaths("sim", ["drpc/topology-seeds", "trident/exactly-once", "stateful/checkpoints"]),
+  ...toTestPaths("sim", [
+    "teaching/simulation/cluster-seeds",
+    "zookeeper/ensemble-seeds",
+    "teaching/simulation/planted-bugs",
+  ]),
+  ...toTestPaths("sim", [
+    "storm/drpc/topology-seeds",
+    "extensions/trident/exactly-once",
+    "extensions/stateful/checkpoints",
+  ]),
   ...toTestPaths("e2e", ["nimbus", "zk-command", "doctor-topologies", "local-terminal", "topology-commands"]),
-  ...toTestPaths("e2e", ["local-author-errors", "yaml-topology", "logs-command", "migrate", "metrics", "drpc-calls"]),
+  ...toTestPaths("e2e", [
+    "local-user-code-errors",
+    "yaml-topology",
+    "logs-command",
+    "migrate",
+    "metrics",
+    "drpc-calls",
+  ]),
   ...toTestPaths("e2e", ["zookeeper-server", "zookeeper-leader-kill", "class", "part-labs", "doctor-files"]),
-  ...toTestPaths("sim", ["simulate/playground", "drpc/calls-seeds", "zookeeper/planted-bugs"]),
-  ...toTestPaths("contract", ["zookeeper/ensemble", "transport/zeromq-ipc"]),
-  ...toTestPaths("sim", ["connectors/file-spout", "state/leader-latch"]),
+  ...toTestPaths("sim", ["teaching/simulation/playground", "storm/drpc/calls-seeds", "zookeeper/planted-bugs"]),
+  ...toTestPaths("contract", ["zookeeper/ensemble", "storm/transport/zeromq-ipc"]),
+  ...toTestPaths("sim", ["extensions/connectors/file-spout", "storm/cluster-state/leader-latch"]),
   ...toTestPaths("e2e", ["zookeeper-hostile", "threads", "zookeeper-troubles", "jump-host", "doctor-multilang"]),
 ];
 
@@ -86,10 +101,15 @@ export function planTests(allFiles: readonly string[], { set, kinds, filters }: 
   return { files, enabledKinds, leftOut: set === "quick" && !isNamed ? longFiles.length : 0 };
 }
 
-/** Puts the unit tests of each room into one group, and each other file into a group of its own. A group is one process. */
+/** Puts the unit tests of each module into one group, and each other file into a group of its own. A group is one process. */
 export function groupFiles(files: readonly string[]): string[][] {
   const isShared = (file: string) => getKind(file) === "unit" && !aloneFiles.includes(file);
-  return [...Map.groupBy(files, (file) => (isShared(file) ? file.split("/")[2] : file)).values()];
+  return [...Map.groupBy(files, (file) => (isShared(file) ? findModuleFolder(file) : file)).values()];
+}
+
+/** Returns the folder of a test's module, such as `zookeeper` or `storm/nimbus`. Tests mirror the folders of `src`. */
+export function findModuleFolder(file: string): string | undefined {
+  return /^test\/\w+\/((?:(?:platform|storm|extensions|web|teaching)\/)?[^/]+)\//.exec(file)?.[1];
 }
 
 /** A Java cluster's timeouts run out when three clusters start their workers on two cores. */

@@ -1,6 +1,6 @@
 /**
  * Runs the tests and says how it went. scripts/test-plan.ts chooses the files. Each file is a process of its own, but the unit tests of a
- * room share one.
+ * module share one.
  *
  *   npm test                                   the quick files that need nothing but Node
  *   npm test -- --long                         the other files that need nothing but Node
@@ -22,7 +22,7 @@ import { join } from "node:path";
 import { run } from "node:test";
 import { parseArgs } from "node:util";
 import { measureTimeoutFactor } from "./machine-speed.ts";
-import { runInParallel } from "./side-by-side.ts";
+import { runInParallel } from "./run-in-parallel.ts";
 import { Tally } from "./tally.ts";
 import { runGroup } from "./test-group.ts";
 import { groupFiles, planTests, startsJavaClusters } from "./test-plan.ts";

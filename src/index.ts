@@ -1,7 +1,5 @@
 /** The published package `storm-lab`, which authors, lab starters and solutions import. */
-export { StormLabError } from "./base/index.ts";
-export { DRPCClient, type DRPCClientOptions, type DRPCServerAddress, type ExecuteOptions } from "./client/index.ts";
-export { StormSubmitter } from "./code/index.ts";
+
 export {
   FileSpout,
   type FirstPollOffsetStrategy,
@@ -13,30 +11,8 @@ export {
   RedisStoreBolt,
   type RedisStoreMapper,
   SqliteInsertBolt,
-} from "./connectors/index.ts";
-export { BaseBatchBolt, type BatchOutputCollector, type IBatchBolt } from "./coordination/index.ts";
-export {
-  DRPCSpout,
-  KeyedFairBolt,
-  type LinearBolt,
-  type LinearDRPCInputDeclarer,
-  LinearDRPCTopologyBuilder,
-  LocalDRPC,
-  type LocalDRPCOptions,
-  ReturnResults,
-} from "./drpc/topology/index.ts";
-export {
-  type CompletedTopology,
-  type CompleteTopologyOptions,
-  completeTopology,
-  type EmittedTuple,
-  LocalCluster,
-  type LocalClusterOptions,
-  type LocalTopology,
-  type MockedTuple,
-  type TopologyReport,
-} from "./local/index.ts";
-export { ShellBolt, ShellSpout } from "./multilang/index.ts";
+} from "./extensions/connectors/index.ts";
+export { BaseBatchBolt, type BatchOutputCollector, type IBatchBolt } from "./extensions/coordination/index.ts";
 export {
   BaseStatefulBolt,
   BaseStatefulWindowedBolt,
@@ -49,7 +25,36 @@ export {
   type StateKey,
   type TimestampExtractor,
   type TupleWindow,
-} from "./stateful/index.ts";
+} from "./extensions/stateful/index.ts";
+export { StormLabError } from "./platform/base/index.ts";
+export {
+  DRPCClient,
+  type DRPCClientOptions,
+  type DRPCServerAddress,
+  type ExecuteOptions,
+} from "./storm/client/index.ts";
+export {
+  DRPCSpout,
+  KeyedFairBolt,
+  type LinearBolt,
+  type LinearDRPCInputDeclarer,
+  LinearDRPCTopologyBuilder,
+  LocalDRPC,
+  type LocalDRPCOptions,
+  ReturnResults,
+} from "./storm/drpc/topology/index.ts";
+export {
+  type CompletedTopology,
+  type CompleteTopologyOptions,
+  completeTopology,
+  type EmittedTuple,
+  LocalCluster,
+  type LocalClusterOptions,
+  type LocalTopology,
+  type MockedTuple,
+  type TopologyReport,
+} from "./storm/local/index.ts";
+export { ShellBolt, ShellSpout } from "./storm/multilang/index.ts";
 export type {
   AlsoEmits,
   Anchors,
@@ -89,7 +94,7 @@ export type {
   TopologyFunction,
   Tuple,
   WorkerTopologyContext,
-} from "./topology/index.ts";
+} from "./storm/topology/index.ts";
 export {
   BaseBasicBolt,
   BaseRichBolt,
@@ -101,4 +106,5 @@ export {
   ReportedFailedException,
   TopologyBuilder,
   Values,
-} from "./topology/index.ts";
+} from "./storm/topology/index.ts";
+export { StormSubmitter } from "./storm/user-code/index.ts";

@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
-import { mergeReports, type TopologyReport, type WorkerReport } from "../../src/worker/index.ts";
+import { mergeReports, type TopologyReport, type WorkerReport } from "../../src/storm/worker/index.ts";
 import { readCpuSeconds, readMemoryMb } from "../processes.ts";
 
 const program = fileURLToPath(new URL("../../bin/storm-lab.mjs", import.meta.url));

@@ -19,8 +19,8 @@ const { values } = parseArgs({
   options: { rounds: { type: "string", default: "3" }, quick: { type: "boolean", default: false } },
 });
 const scale = values.quick ? 0.1 : 1;
-const exclamation = fileURLToPath(new URL("../../labs/drpc/solution/exclamation.ts", import.meta.url));
-const reach = fileURLToPath(new URL("../../labs/drpc/solution/reach-topology.ts", import.meta.url));
+const exclamation = fileURLToPath(new URL("../../labs/06-drpc/solution/exclamation.ts", import.meta.url));
+const reach = fileURLToPath(new URL("../../labs/06-drpc/solution/reach-topology.ts", import.meta.url));
 /** The number of clients, and of the calls of all of them together. */
 const loads: ReadonlyArray<readonly [clients: number, calls: number]> = [
   [1, 20_000 * scale],

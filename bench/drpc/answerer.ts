@@ -1,7 +1,8 @@
 /** Answers calls of `exclamation` without a topology. Calls are pushed to it, or it polls like Storm's spout. Arguments: port, way. */
-import { createRealRuntime } from "../../src/base/index.ts";
-import { connectThrift } from "../../src/rpc/index.ts";
-import { DistributedRPCInvocations } from "../../src/wire/thrift/index.ts";
+
+import { connectThrift } from "../../src/platform/rpc/index.ts";
+import { DistributedRPCInvocations } from "../../src/platform/wire/thrift/index.ts";
+import { createRealRuntime } from "../../src/runtime/index.ts";
 
 const functionName = "exclamation";
 const [port = "", way = "push"] = process.argv.slice(2);

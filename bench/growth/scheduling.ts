@@ -2,10 +2,10 @@
  * Measures how long nimbus takes to place many topologies on many supervisors in one round. Nimbus, the ZooKeeper server and the
  * supervisors are real, on simulated machines in this process. It also measures the scheduler alone.
  */
-import { NimbusClient, uploadFile } from "../../src/client/index.ts";
-import { topologyToThrift } from "../../src/code/index.ts";
-import { type ClusterSnapshot, type ComponentDetails, createScheduler } from "../../src/schedule/index.ts";
-import { getTiming, SimulatedCluster, slotPorts } from "../../src/simulate/index.ts";
+import { NimbusClient, uploadFile } from "../../src/storm/client/index.ts";
+import { type ClusterSnapshot, type ComponentDetails, createScheduler } from "../../src/storm/scheduler/index.ts";
+import { topologyToThrift } from "../../src/storm/user-code/index.ts";
+import { getTiming, SimulatedCluster, slotPorts } from "../../src/teaching/simulation/index.ts";
 import smallTopology from "../dashboard/small-topology.ts";
 
 /** In virtual time. */

@@ -1,9 +1,10 @@
 /** Measures the cost of tracking: the XORs that a worker collects and sends, and the acker's ledger. */
-import { Acker } from "../../src/executor/acker.ts";
-import { AckBatcher, findAckStreams } from "../../src/executor/acks.ts";
-import { ackAck, ackFail, ackInit, ackResetTimeout } from "../../src/executor/plan.ts";
-import { Root, TaskTuple } from "../../src/executor/tuple.ts";
-import type { OutputCollector, TopologyContext } from "../../src/topology/index.ts";
+
+import { AckBatcher, findAckStreams } from "../../src/storm/executor/ack-batcher.ts";
+import { Acker } from "../../src/storm/executor/acker.ts";
+import { ackAck, ackFail, ackInit, ackResetTimeout } from "../../src/storm/executor/plan.ts";
+import { Root, TaskTuple } from "../../src/storm/executor/tuple.ts";
+import type { OutputCollector, TopologyContext } from "../../src/storm/topology/index.ts";
 import type { MicroCase, MicroCases } from "./harness.ts";
 import { batch, createIdBatch, createQueue, loop, stream } from "./parts.ts";
 

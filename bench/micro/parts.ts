@@ -1,9 +1,9 @@
 /** Parts that the cases share: words, ids, and the pieces of a worker that they need. */
-import { SeededRandom } from "../../src/base/index.ts";
-import { EdgeIds } from "../../src/executor/edge-ids.ts";
-import { ExecutorQueue } from "../../src/executor/executor-queue.ts";
-import { Loop } from "../../src/executor/loop.ts";
-import { StreamInfo } from "../../src/executor/plan.ts";
+import { SeededRandom } from "../../src/runtime/index.ts";
+import { EdgeIds } from "../../src/storm/executor/edge-ids.ts";
+import { ExecutorQueue } from "../../src/storm/executor/executor-queue.ts";
+import { Loop } from "../../src/storm/executor/loop.ts";
+import { StreamInfo } from "../../src/storm/executor/plan.ts";
 
 /** The number of operations of most cases. */
 export const batch = 1024;

@@ -1,5 +1,5 @@
 /** The other process of `zeromq.ts`: pushes as many frames as it is told to, until the first process ends. */
-import { createZeromqLinks } from "../../src/transport/index.ts";
+import { createZeromqLinks } from "../../src/storm/transport/index.ts";
 
 const [address = "", bytes] = process.argv.slice(2);
 const link = createZeromqLinks().push(address);

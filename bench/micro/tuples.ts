@@ -1,12 +1,13 @@
 /** Measures a tuple's way within a worker: creation, delivery, queueing, sampling, and its ids. */
 
-import { RotatingMap, SeededRandom } from "../../src/base/index.ts";
-import { LongMap } from "../../src/base/long-map.ts";
-import type { ExecutorQueue } from "../../src/executor/executor-queue.ts";
-import { OutStream, TaskOutputs } from "../../src/executor/outputs.ts";
-import { GlobalRoute } from "../../src/executor/routes.ts";
-import { Sampler } from "../../src/executor/stats.ts";
-import { Root, TaskTuple } from "../../src/executor/tuple.ts";
+import { RotatingMap } from "../../src/platform/base/index.ts";
+import { LongMap } from "../../src/platform/base/long-map.ts";
+import { SeededRandom } from "../../src/runtime/index.ts";
+import type { ExecutorQueue } from "../../src/storm/executor/executor-queue.ts";
+import { OutStream, TaskOutputs } from "../../src/storm/executor/outputs.ts";
+import { GlobalRoute } from "../../src/storm/executor/routes.ts";
+import { Sampler } from "../../src/storm/executor/stats.ts";
+import { Root, TaskTuple } from "../../src/storm/executor/tuple.ts";
 import type { MicroCase, MicroCases } from "./harness.ts";
 import { batch, createIdBatch, createIds, createQueue, loop, rows, stream } from "./parts.ts";
 

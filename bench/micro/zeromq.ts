@@ -2,7 +2,7 @@
 import { fork } from "node:child_process";
 import { once } from "node:events";
 import { fileURLToPath } from "node:url";
-import { createZeromqLinks } from "../../src/transport/index.ts";
+import { createZeromqLinks } from "../../src/storm/transport/index.ts";
 import type { MicroCase, MicroCases } from "./harness.ts";
 
 const frameBytes = 64 * 1024;

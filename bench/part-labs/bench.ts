@@ -2,6 +2,7 @@
  * `npm run bench -- part-labs` does labs 15 and 16 in a pseudo-terminal. It measures the time from `lab start` to the first failing run,
  * and from a save to its answer. The saves are the lab's typical mistakes, each in its own world.
  */
+import { globSync } from "node:fs";
 import { readFile, writeFile } from "node:fs/promises";
 import { setTimeout as sleep } from "node:timers/promises";
 import { partTable } from "../../labs/part-table.ts";
@@ -15,7 +16,7 @@ print(describeMachine());
 for (const { lab, file, worlds, mistakes } of partTable.slice(0, 2)) {
   await using home = await createTemporaryDirectory();
   const path = home.join(`lab/${file}`);
-  const solution = await readFile(`${repositoryRoot}/labs/${lab}/solution/${file}`, "utf8");
+  const solution = await readFile(globSync(`${repositoryRoot}/labs/??-${lab}/solution/${file}`).join(), "utf8");
   const command = [...getStormLabCommand(), "lab", "start", lab, "--folder", home.join("lab")];
   await using terminal = new TestTerminal(command, { STORM_LAB_HOME: home.path, STORM_LAB_LANG: "en" });
   const measureUntil = async (shown: RegExp, act: () => unknown) => {

@@ -8,11 +8,18 @@ import { promisify } from "node:util";
 import { type ApacheStorm as Commands, prepareApacheStorm } from "../../scripts/interop/apache-storm.ts";
 import { type ApacheEnsemble, prepareApacheZooKeeper } from "../../scripts/interop/apache-zookeeper.ts";
 import { findFreePorts } from "../../scripts/interop/free-ports.ts";
-import { createRealRuntime } from "../../src/base/index.ts";
-import { connectThrift } from "../../src/rpc/index.ts";
-import { Nimbus } from "../../src/wire/thrift/index.ts";
+import { connectThrift } from "../../src/platform/rpc/index.ts";
+import { Nimbus } from "../../src/platform/wire/thrift/index.ts";
+import { createRealRuntime } from "../../src/runtime/index.ts";
+import {
+  type ClusterProcess,
+  type ComparedCluster,
+  listWorkers,
+  slots,
+  timeoutMs,
+  waitUntil,
+} from "./compared-cluster.ts";
 import type { TopologyOptions } from "./options.ts";
-import { type ClusterProcess, type ComparedCluster, listWorkers, slots, timeoutMs, waitUntil } from "./side.ts";
 import { buildTopologyJar } from "./topology-jar.ts";
 import { signalProcesses } from "./worker-processes.ts";
 

@@ -11,13 +11,13 @@ import { inspect, parseArgs } from "node:util";
 import { apacheStormVersion } from "../../scripts/interop/apache-storm-jars.ts";
 import { apacheZooKeeperVersion } from "../../scripts/interop/apache-zookeeper-jars.ts";
 import { unpackStormAdapters } from "../../scripts/interop/multilang.ts";
-import { quoteShellArg } from "../../src/base/index.ts";
+import { quoteShellArg } from "../../src/platform/base/index.ts";
 import { describeMachine, print } from "../kit.ts";
 import { ApacheStorm } from "./apache-storm.ts";
-import { measureInterleaved } from "./by-turns.ts";
 import { type OtherCase, otherCases, type TopologyCase, topologyCases } from "./cases.ts";
+import type { ComparedCluster } from "./compared-cluster.ts";
+import { measureInterleaved } from "./interleaved.ts";
 import { type Column, columns, type Entry, formatCosts, formatTable, withOutput } from "./report.ts";
-import type { ComparedCluster } from "./side.ts";
 import { StormLab } from "./storm-lab.ts";
 import { repeatIfWorkerEnds } from "./worker-processes.ts";
 import { yardsticks } from "./yardsticks.ts";
@@ -55,7 +55,7 @@ if (topologies.some(({ topology: { shape } }) => ["python", "lab-python", "node"
   await unpackStormAdapters(work);
   await cp(resolveHere("splitters"), resources, { recursive: true });
   await cp(resolveHere("splitters/split.py"), join(resources, "lab", "split.py"));
-  await cp(resolveHere("../../labs/python/starter/resources/storm.py"), join(resources, "lab", "storm.py"));
+  await cp(resolveHere("../../labs/12-python/starter/resources/storm.py"), join(resources, "lab", "storm.py"));
 }
 const file = values.resume ?? join(tmpdir(), `storm-lab-peers-${Date.now()}.jsonl`);
 const entries = (await readFile(file, "utf8").catch(() => ""))

@@ -6,10 +6,10 @@ import { mkdtemp } from "node:fs/promises";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { readCpuSeconds, readMemoryMb } from "../processes.ts";
+import { type ClusterProcess, type ComparedCluster, waitUntil } from "./compared-cluster.ts";
 import type { TopologyOptions } from "./options.ts";
 import { findFirstAfter, readMeters } from "./readings.ts";
 import type { Column, Measurement } from "./report.ts";
-import { type ClusterProcess, type ComparedCluster, waitUntil } from "./side.ts";
 import { signalProcesses } from "./worker-processes.ts";
 
 /** Where to measure, and for how long. */

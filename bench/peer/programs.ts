@@ -5,9 +5,9 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { print } from "../kit.ts";
+import { timeoutMs } from "./compared-cluster.ts";
 import { type Arena, createOptions, measureFirstTuple, plainWords, type Topology } from "./measure.ts";
 import type { Measurement } from "./report.ts";
-import { timeoutMs } from "./side.ts";
 
 const program = fileURLToPath(new URL("../../bin/storm-lab.mjs", import.meta.url));
 const answerPollMs = 100;

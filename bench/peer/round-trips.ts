@@ -6,7 +6,7 @@ import { fork } from "node:child_process";
 import { once } from "node:events";
 import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
-import { createZeromqLinks } from "../../src/transport/index.ts";
+import { createZeromqLinks } from "../../src/storm/transport/index.ts";
 import { computePercentiles } from "./readings.ts";
 
 const anyPort = "tcp://127.0.0.1:0";

@@ -2,8 +2,8 @@
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { BenchCluster } from "../cluster/lab.ts";
+import { type ClusterProcess, type ComparedCluster, listWorkers, slots, waitUntil } from "./compared-cluster.ts";
 import type { TopologyOptions } from "./options.ts";
-import { type ClusterProcess, type ComparedCluster, listWorkers, slots, waitUntil } from "./side.ts";
 import { buildTopologyJar } from "./topology-jar.ts";
 
 const program = fileURLToPath(new URL("../../bin/storm-lab.mjs", import.meta.url));

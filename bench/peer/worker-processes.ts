@@ -1,6 +1,6 @@
 /** Signals the measured processes, and deals with one that has ended. A supervisor ends a worker that was paused for too long. */
 import { readFileSync } from "node:fs";
-import type { ClusterProcess } from "./side.ts";
+import type { ClusterProcess } from "./compared-cluster.ts";
 
 const attemptsMax = 3;
 

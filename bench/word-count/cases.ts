@@ -1,8 +1,8 @@
 /** The measured cases. Each runs in its own process and prints one JSON object. */
 import { fileURLToPath } from "node:url";
-import { createOutputSink, createRealRuntime } from "../../src/base/index.ts";
-import { type LocalRun, loadLocalRun, type TopologyReport } from "../../src/local/index.ts";
-import { createZeromqLinks } from "../../src/transport/index.ts";
+import { createOutputSink, createRealRuntime } from "../../src/runtime/index.ts";
+import { type LocalRun, loadLocalRun, type TopologyReport } from "../../src/storm/local/index.ts";
+import { createZeromqLinks } from "../../src/storm/transport/index.ts";
 import { runBareAckedLoop, runBareLoop } from "./bare.ts";
 import { wordsPerSentence } from "./sentences.ts";
 

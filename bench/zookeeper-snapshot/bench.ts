@@ -3,7 +3,8 @@
  * follower. Each round kills the follower, changes every znode, and starts the follower again. Apache ZooKeeper runs for comparison.
  */
 import { parseArgs } from "node:util";
-import { createRealRuntime, must } from "../../src/base/index.ts";
+import { must } from "../../src/platform/base/index.ts";
+import { createRealRuntime } from "../../src/runtime/index.ts";
 import { openZooKeeper, type ZooKeeperClient } from "../../src/zookeeper/index.ts";
 import { describeMachine, print } from "../kit.ts";
 import { type Engine, fetchModes, prepareEnsemble, waitUntilHealthy } from "../zookeeper/ensembles.ts";

@@ -2,8 +2,9 @@
  * Produces the load of one case: `node bench/zookeeper/load.ts CASE PORTS MEASURE_MS` prints one JSON object. The same client code, without
  * a session loop, serves both engines, so its share of the machine is the same.
  */
-import { createRealRuntime } from "../../src/base/index.ts";
-import type { ClientReplies, ClientRequest } from "../../src/wire/zookeeper/index.ts";
+
+import type { ClientReplies, ClientRequest } from "../../src/platform/wire/zookeeper/index.ts";
+import { createRealRuntime } from "../../src/runtime/index.ts";
 import { Connection, openZooKeeper } from "../../src/zookeeper/index.ts";
 
 const [name = "", portText = "", measureText = "3000"] = process.argv.slice(2);

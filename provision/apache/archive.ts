@@ -4,8 +4,9 @@
  */
 
 import { dirname } from "node:path";
-import { exitCodes, type Runtime, StormLabError } from "../../src/base/index.ts";
-import type { Text } from "../../src/language/index.ts";
+import { exitCodes, StormLabError } from "../../src/platform/base/index.ts";
+import type { Text } from "../../src/platform/i18n/index.ts";
+import type { Runtime } from "../../src/runtime/index.ts";
 import { computeChecksum } from "../machine/local-file.ts";
 import { runTool } from "../machine/tool.ts";
 import { type ApacheSoftware, formatSoftwareTitle } from "./software.ts";

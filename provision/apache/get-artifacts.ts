@@ -2,7 +2,8 @@
  * Gets a Java program's Maven artifacts as files on this machine. `storm jar` uses a resolver of its own that Maven Central does not have.
  * `mvn` resolves the same, and knows this machine's mirrors, proxies and passwords.
  */
-import { exitCodes, type Runtime, StormLabError } from "../../src/base/index.ts";
+import { exitCodes, StormLabError } from "../../src/platform/base/index.ts";
+import type { Runtime } from "../../src/runtime/index.ts";
 import type { ToolRun } from "../machine/tool.ts";
 import { type Artifact, type ArtifactRepository, buildPom, describeMavenFailure, runMaven } from "./maven.ts";
 

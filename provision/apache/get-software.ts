@@ -1,5 +1,6 @@
 /** Installs one of Apache's programs on this machine, whole or not at all. It stays for later clusters. */
-import { exitCodes, type Runtime, StormLabError } from "../../src/base/index.ts";
+import { exitCodes, StormLabError } from "../../src/platform/base/index.ts";
+import type { Runtime } from "../../src/runtime/index.ts";
 import { unpackArchive } from "./archive.ts";
 import { assemble, type OnDownload } from "./maven.ts";
 import { type ApacheSoftware, formatSoftwareTitle, getSoftwareKind } from "./software.ts";

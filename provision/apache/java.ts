@@ -1,5 +1,6 @@
 /** Finds the Java of a machine, for Apache's daemons. */
-import { quoteShellArg, type Runtime } from "../../src/base/index.ts";
+import { quoteShellArg } from "../../src/platform/base/index.ts";
+import type { Runtime } from "../../src/runtime/index.ts";
 import { runTool } from "../machine/tool.ts";
 import { type ApacheSoftware, parseStormMajorFromName } from "./software.ts";
 

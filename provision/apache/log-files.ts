@@ -2,7 +2,7 @@
  * Configures the logs of Apache's daemons: they write to their output, which goes to a file, in the usual lines of Storm and ZooKeeper.
  * This code is pure.
  */
-import { hiddenText } from "../../src/base/index.ts";
+import { hiddenText } from "../../src/platform/base/index.ts";
 
 /** Storm writes a whole configuration or a password after these words. Everybody who reaches the web page reads the logs. */
 const beforeSecrets = [

@@ -3,7 +3,8 @@
  * and checks what it gets. The folder looks like that of Apache's own archive, without the parts that Maven Central lacks: the command
  * `storm`, the UI and the DRPC server.
  */
-import { exitCodes, type Runtime, StormLabError } from "../../src/base/index.ts";
+import { exitCodes, StormLabError } from "../../src/platform/base/index.ts";
+import type { Runtime } from "../../src/runtime/index.ts";
 import { runTool, type ToolRun } from "../machine/tool.ts";
 import { type ApacheProgram, type ApacheSoftware, formatSoftwareTitle } from "./software.ts";
 

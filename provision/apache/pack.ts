@@ -1,6 +1,7 @@
 /** Packs one of Apache's programs into one file, for machines that get it from this one: hosts of a cluster, or readers of a bundle. */
-import { exitCodes, type Runtime, StormLabError } from "../../src/base/index.ts";
-import type { Text } from "../../src/language/index.ts";
+import { exitCodes, StormLabError } from "../../src/platform/base/index.ts";
+import type { Text } from "../../src/platform/i18n/index.ts";
+import type { Runtime } from "../../src/runtime/index.ts";
 import { runTool } from "../machine/tool.ts";
 
 /** The folders that daemons and workers read; extlib is for jars of the cluster's owner. */

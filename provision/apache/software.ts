@@ -1,5 +1,5 @@
 /** Decides which of Apache's programs a cluster runs, and in which folder each machine has them. This code is pure. */
-import type { Text } from "../../src/language/index.ts";
+import type { Text } from "../../src/platform/i18n/index.ts";
 
 /** The version that clusters use unless somebody names another. */
 export const apacheStormVersion = "2.8.3";

@@ -1,5 +1,5 @@
 /** Finds the workers of Apache Storm on this machine by their command lines. */
-import type { Runtime } from "../../src/base/index.ts";
+import type { Runtime } from "../../src/runtime/index.ts";
 
 export interface ApacheWorker {
   readonly workerId: string;

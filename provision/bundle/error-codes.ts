@@ -1,5 +1,5 @@
 /** The error codes of bundles. */
-import type { ErrorCodes } from "../../src/base/index.ts";
+import type { ErrorCodes } from "../../src/platform/base/index.ts";
 
 export const bundleErrorCodes: ErrorCodes = {
   "SL-BUNDLE-DAMAGED": {

@@ -1,6 +1,6 @@
 /** The errors of `storm-lab bundle`. */
-import { exitCodes, StormLabError } from "../../src/base/index.ts";
-import type { Text } from "../../src/language/index.ts";
+import { exitCodes, StormLabError } from "../../src/platform/base/index.ts";
+import type { Text } from "../../src/platform/i18n/index.ts";
 
 export function bundleDamagedError(file: string, why: string): StormLabError {
   return new StormLabError({

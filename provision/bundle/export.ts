@@ -5,11 +5,12 @@ import { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import { createGzip } from "node:zlib";
 import packageFile from "../../package.json" with { type: "json" };
-import { encodeTarEntry, type FileSystem, listFiles, type TarFile, tarEnd } from "../../src/base/index.ts";
+import { encodeTarEntry, type TarFile, tarEnd } from "../../src/platform/base/index.ts";
+import { type FileSystem, listFiles } from "../../src/runtime/index.ts";
 import type { ProvisionContext } from "../index.ts";
-import { listMavenFiles } from "./carried-maven.ts";
-import { type FetchedNode, fetchNode, findNodePackage } from "./carried-node.ts";
-import { packFor, packStorm } from "./carried-software.ts";
+import { listMavenFiles } from "./bundled-maven.ts";
+import { type FetchedNode, fetchNode, findNodePackage } from "./bundled-node.ts";
+import { packFor, packStorm } from "./bundled-software.ts";
 import { bundleIncompleteError, bundleNotNeededError, pathOccupiedError } from "./errors.ts";
 import type { Installation } from "./installation.ts";
 

@@ -2,10 +2,11 @@
 import { createHash } from "node:crypto";
 import { dirname, join } from "node:path";
 import { gunzipSync } from "node:zlib";
-import { exitCodes, type FileSystem, readTar, StormLabError, type TarFile } from "../../src/base/index.ts";
+import { exitCodes, readTar, StormLabError, type TarFile } from "../../src/platform/base/index.ts";
+import type { FileSystem } from "../../src/runtime/index.ts";
 import type { ProvisionContext } from "../index.ts";
-import { installMavenFiles } from "./carried-maven.ts";
-import { excludeSoftware, installSoftware } from "./carried-software.ts";
+import { installMavenFiles } from "./bundled-maven.ts";
+import { excludeSoftware, installSoftware } from "./bundled-software.ts";
 import { bundleDamagedError, pathOccupiedError } from "./errors.ts";
 import type { Installation } from "./installation.ts";
 

@@ -1,5 +1,5 @@
 /** Describes the storm-lab that exports or imports a bundle. */
-import type { FileSystem } from "../../src/base/index.ts";
+import type { FileSystem } from "../../src/runtime/index.ts";
 
 export interface Installation {
   /** The folder with storm-lab's package.json. */

@@ -1,7 +1,7 @@
 /** Defines what cluster.yaml may contain. Only this file knows zod. Commands that read or write cluster files load it; daemons never do. */
 import * as z from "zod";
-import { findSchedulerFile } from "../../src/conf/index.ts";
-import type { Text } from "../../src/language/index.ts";
+import type { Text } from "../../src/platform/i18n/index.ts";
+import { findSchedulerFile } from "../../src/storm/conf/index.ts";
 import { versionPattern } from "../apache/software.ts";
 import {
   type ClusterSpec,

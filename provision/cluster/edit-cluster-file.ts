@@ -1,5 +1,5 @@
 /** Changes single values of cluster.yaml, and keeps comments, order and everything else. This code is pure. */
-import { editYaml, parseYaml } from "../../src/conf/index.ts";
+import { editYaml, parseYaml } from "../../src/storm/conf/index.ts";
 import { isShortZooKeeper } from "./cluster-spec.ts";
 
 /** The text must parse. The short form `zookeeper: apache` is written out when another key is added to it. */

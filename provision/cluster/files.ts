@@ -1,9 +1,9 @@
 /** Lists every file and folder of a cluster that `up` writes. This code is pure. */
 
 import { basename } from "node:path";
-import { writeJson } from "../../src/base/index.ts";
+import { writeJson } from "../../src/platform/base/index.ts";
 import { clusterLogging, workerLogging } from "../apache/log-files.ts";
-import type { DesiredFile } from "../machine/wanted-file.ts";
+import type { DesiredFile } from "../machine/desired-file.ts";
 import { buildEnsembleFiles, listEnsembleFolders } from "../zookeeper-ensemble/tree.ts";
 import { startHostsScript, stopHostsScript } from "./hosts-scripts.ts";
 import type { ClusterLayout, Node } from "./layout.ts";

@@ -2,7 +2,7 @@
  * Makes two dashboards for Grafana. Where Apache Storm 3.2 has a name for a number, a query asks for that name and for storm-lab's own, so
  * the dashboards serve both. Source of the format: Grafana's dashboard JSON model, schema version 39. This code is pure.
  */
-import { writeJson } from "../../src/base/index.ts";
+import { writeJson } from "../../src/platform/base/index.ts";
 
 /** If a series is in the results of several queries, the first one gives its value. */
 type Panel = readonly [title: string, unit: string, legend: string, ...queries: string[]];

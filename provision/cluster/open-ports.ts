@@ -1,6 +1,6 @@
 /** Says which ports of a cluster other machines can reach, and which machines must. This code is pure. */
 
-import type { Text } from "../../src/language/index.ts";
+import type { Text } from "../../src/platform/i18n/index.ts";
 import { type ClusterLayout, type PlannedPort, toInternalLayout } from "./layout.ts";
 import { getTraits } from "./target-traits.ts";
 

@@ -1,7 +1,8 @@
 /** Reads cluster.yaml. Every mistake is reported with its line. */
-import { exitCodes, type Runtime, StormLabError } from "../../src/base/index.ts";
-import { parseYaml } from "../../src/conf/index.ts";
-import type { Language, Text } from "../../src/language/index.ts";
+import { exitCodes, StormLabError } from "../../src/platform/base/index.ts";
+import type { Language, Text } from "../../src/platform/i18n/index.ts";
+import type { Runtime } from "../../src/runtime/index.ts";
+import { parseYaml } from "../../src/storm/conf/index.ts";
 import type { ClusterSpec } from "./cluster-spec.ts";
 
 /** Throws SL-CLUSTER-FILE. `file` is null if only values of the command line can be wrong. */

@@ -1,8 +1,9 @@
 /** Reads the scheduler that cluster.yaml names. Each nimbus gets a copy, wherever it runs. */
 import { dirname, resolve } from "node:path";
-import { exitCodes, type Runtime, readTextIfExists, StormLabError } from "../../src/base/index.ts";
-import { findSchedulerFile } from "../../src/conf/index.ts";
-import type { Text } from "../../src/language/index.ts";
+import { exitCodes, StormLabError } from "../../src/platform/base/index.ts";
+import type { Text } from "../../src/platform/i18n/index.ts";
+import { type Runtime, readTextIfExists } from "../../src/runtime/index.ts";
+import { findSchedulerFile } from "../../src/storm/conf/index.ts";
 import type { ClusterLayout } from "./layout.ts";
 
 /** `source`: the place of the cluster file, if it is not in the cluster's folder. Throws SL-CLUSTER-SCHEDULER. */

@@ -3,7 +3,7 @@
  * beside it. They do the same as `up` and `down --keep-data`, without a plan. `ps`, `status` and `down` see what they start. This code is
  * pure.
  */
-import { quoteShellArg } from "../../src/base/index.ts";
+import { quoteShellArg } from "../../src/platform/base/index.ts";
 import { workerFolderProperty } from "../apache/workers.ts";
 import { pidFileFunctions } from "../machine/pid-file-script.ts";
 import type { ClusterLayout, Daemon } from "./layout.ts";

@@ -2,7 +2,7 @@
  * A cluster's daemons and clients authenticate to ZooKeeper with Storm's own keys and a password that the cluster makes. Each storm.yaml
  * contains it. The servers know its digest, and let its owner change every node.
  */
-import type { Random } from "../../src/base/index.ts";
+import type { Random } from "../../src/runtime/index.ts";
 import { computeDigestId } from "../../src/zookeeper/index.ts";
 import type { ClusterLayout } from "./layout.ts";
 

@@ -1,6 +1,6 @@
 /** Writes cluster.yaml like a person would, with every key, its value and its meaning. This code is pure. */
 
-import { writeJson } from "../../src/base/index.ts";
+import { writeJson } from "../../src/platform/base/index.ts";
 import { type ClusterSpec, getDefaultSupervisorCount } from "./cluster-spec.ts";
 import { getTraits } from "./target-traits.ts";
 

@@ -2,9 +2,9 @@
  * Carries out the parts of hosts, on all of them at the same time. After a failure, finished steps stay, and the same command continues
  * from there.
  */
-import type { Text } from "../../src/language/index.ts";
+import type { Text } from "../../src/platform/i18n/index.ts";
 import { type Action, describeAction, type HostPart, onNode, type PlanStep } from "../plan/actions.ts";
-import type { ProvisionContext } from "../site/place.ts";
+import type { ProvisionContext } from "../site/provision-context.ts";
 import { callNode, getProgramPath } from "./call-node.ts";
 import { openPartHost } from "./cluster-parts.ts";
 import { changeService } from "./host-service.ts";

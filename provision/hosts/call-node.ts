@@ -1,5 +1,5 @@
 /** Calls `storm-lab node` on a host. */
-import { exitCodes, fromErrorData, readJson, StormLabError, writeJson } from "../../src/base/index.ts";
+import { exitCodes, fromErrorData, readJson, StormLabError, writeJson } from "../../src/platform/base/index.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import type { PlanStep } from "../plan/actions.ts";
 import type { Host } from "../site/host.ts";

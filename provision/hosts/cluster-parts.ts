@@ -1,10 +1,11 @@
 /** A cluster has a part on the host of each node, and on hosts that it has left, until everything there is removed. */
-import { isStormLabError, readJson, readTextIfExists, replaceFile, writeJson } from "../../src/base/index.ts";
+import { isStormLabError, readJson, writeJson } from "../../src/platform/base/index.ts";
+import { readTextIfExists, replaceFile } from "../../src/runtime/index.ts";
 import type { ClusterSpec } from "../cluster/cluster-spec.ts";
 import { type ClusterLayout, countNodes } from "../cluster/layout.ts";
 import { type ClusterPart, extractNodeLayout, listClusterParts } from "../cluster/node-part.ts";
 import type { Host } from "../site/host.ts";
-import { getClusterFolder, type ProvisionContext } from "../site/place.ts";
+import { getClusterFolder, type ProvisionContext } from "../site/provision-context.ts";
 
 export function openPartHost({ hosts }: ProvisionContext, { spec, number }: ClusterPart): Promise<Host> {
   return hosts.getHost(spec, number);

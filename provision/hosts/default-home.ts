@@ -1,5 +1,5 @@
 /** Chooses the folder of storm-lab on hosts without logging in to them. */
-import type { FileSystem } from "../../src/base/index.ts";
+import type { FileSystem } from "../../src/runtime/index.ts";
 import { defaultSpec, type SshHostSpec } from "../cluster/cluster-spec.ts";
 import { toSshEntry } from "./host-pool.ts";
 import type { LocalUser } from "./ssh/target.ts";

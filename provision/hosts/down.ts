@@ -3,13 +3,13 @@
  * later.
  */
 
-import { exitCodes, isStormLabError, StormLabError } from "../../src/base/index.ts";
+import { exitCodes, isStormLabError, StormLabError } from "../../src/platform/base/index.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import { type ClusterPart, listClusterParts } from "../cluster/node-part.ts";
 import { getTraits } from "../cluster/target-traits.ts";
 import { describeAction, type HostPart, listSteps, type Plan } from "../plan/actions.ts";
 import { planDown } from "../plan/make-plan.ts";
-import { getClusterFolder, type ProvisionContext } from "../site/place.ts";
+import { getClusterFolder, type ProvisionContext } from "../site/provision-context.ts";
 import type { ApplyDownOptions } from "../site/site.ts";
 import { applyOnHosts, StepReporter } from "./apply-on-hosts.ts";
 import { callNode, hasProgram } from "./call-node.ts";

@@ -3,9 +3,9 @@
  * cut can be repaired. The rules vanish when the host restarts.
  */
 import { createHash } from "node:crypto";
-import { computeGateState, type NetworkFault } from "../../src/base/index.ts";
+import { computeGateState, type NetworkFault } from "../../src/runtime/index.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
-import type { ProvisionContext } from "../site/place.ts";
+import type { ProvisionContext } from "../site/provision-context.ts";
 
 /**
  * $1: the chain of rules, then the names or addresses that are cut off. Only incoming packets are dropped: for an outgoing packet, the

@@ -3,7 +3,8 @@
  * library is loaded only when it is needed.
  */
 
-import { type ConnectOptions, isStormLabError, must, type Socket } from "../../src/base/index.ts";
+import { isStormLabError, must } from "../../src/platform/base/index.ts";
+import type { ConnectOptions, Socket } from "../../src/runtime/index.ts";
 import type { ClusterSpec, SshHostSpec } from "../cluster/cluster-spec.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import { getTraits } from "../cluster/target-traits.ts";

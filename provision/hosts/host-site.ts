@@ -1,6 +1,7 @@
 /** The site of a cluster whose nodes have machines of their own. Each host does its part by itself; this machine tells it what. */
 
-import { isStormLabError, type NetworkFault, type Signal } from "../../src/base/index.ts";
+import { isStormLabError } from "../../src/platform/base/index.ts";
+import type { NetworkFault, Signal } from "../../src/runtime/index.ts";
 import type { ApacheSoftware } from "../apache/software.ts";
 import type { ClusterSpec } from "../cluster/cluster-spec.ts";
 import { type ClusterLayout, type Daemon, getFaultFilePath, type Node, toInternalLayout } from "../cluster/layout.ts";
@@ -9,7 +10,7 @@ import { getTraits } from "../cluster/target-traits.ts";
 import type { Plan } from "../plan/actions.ts";
 import { formatFaultFile, readNetworkFaults, writeFaults } from "../processes/fault-file.ts";
 import type { Host, RunOptions } from "../site/host.ts";
-import type { ProvisionContext } from "../site/place.ts";
+import type { ProvisionContext } from "../site/provision-context.ts";
 import type {
   ApplyDownOptions,
   ApplyUpOptions,

@@ -2,10 +2,11 @@
  * The messages between the machine that controls a cluster and `storm-lab node` on each host. The request is JSON on standard input. The
  * answer is on standard output, one JSON text in each line: finished steps, then a result or an error.
  */
-import type { ErrorData, Signal } from "../../src/base/index.ts";
+import type { ErrorData } from "../../src/platform/base/index.ts";
+import type { Signal } from "../../src/runtime/index.ts";
 import type { ClusterSpec } from "../cluster/cluster-spec.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
-import type { DesiredFile } from "../machine/wanted-file.ts";
+import type { DesiredFile } from "../machine/desired-file.ts";
 import type { Plan, PlanStep } from "../plan/actions.ts";
 import type { Observed } from "../plan/make-plan.ts";
 import type { ProcessRow } from "../site/site.ts";

@@ -3,7 +3,7 @@
  * line does not belong to the program's output, and neither does what the user's start files print before it.
  */
 import { StringDecoder } from "node:string_decoder";
-import { createLineSplitter } from "../../src/base/index.ts";
+import { createLineSplitter } from "../../src/runtime/index.ts";
 
 export const groupMark = "storm-lab runs it in ";
 const preambleMax = 64 * 1024;

@@ -1,9 +1,10 @@
 /** The storm-lab executable, for machines that have nothing else of storm-lab. */
-import { exitCodes, type Runtime, StormLabError } from "../../src/base/index.ts";
+import { exitCodes, StormLabError } from "../../src/platform/base/index.ts";
+import type { Runtime } from "../../src/runtime/index.ts";
 import { computeChecksum } from "../machine/local-file.ts";
 import { runTool } from "../machine/tool.ts";
 import type { Host, ProgramFile } from "../site/host.ts";
-import type { ProvisionContext } from "../site/place.ts";
+import type { ProvisionContext } from "../site/provision-context.ts";
 import { getProgramPath } from "./call-node.ts";
 
 /** Returns the path. Throws SL-HOST-EXECUTABLE. */

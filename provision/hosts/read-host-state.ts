@@ -1,5 +1,5 @@
 /** Reads from a host which node of a cluster it is. It needs only `sh`, so any version of storm-lab may have written the files. */
-import { readJson } from "../../src/base/index.ts";
+import { readJson } from "../../src/platform/base/index.ts";
 import type { ClusterSpec, Engine } from "../cluster/cluster-spec.ts";
 import { getNodePartPath } from "../cluster/files.ts";
 import { type ClusterLayout, getClientYamlPath } from "../cluster/layout.ts";

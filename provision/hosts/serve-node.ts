@@ -1,18 +1,18 @@
 /** Runs `storm-lab node` on a host: it carries out one request, with the same code as on a machine that has a whole cluster. */
-import { assertNever, isStormLabError, readJson, toErrorData } from "../../src/base/index.ts";
+import { assertNever, isStormLabError, readJson, toErrorData } from "../../src/platform/base/index.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import type { PlanStep } from "../plan/actions.ts";
 import { LocalSite } from "../processes/local-site.ts";
 import { observe } from "../processes/observe.ts";
 import { verifyCluster } from "../processes/verify.ts";
-import type { ProvisionContext } from "../site/place.ts";
+import type { ProvisionContext } from "../site/provision-context.ts";
 import { type NodeLine, type NodeRequest, type NodeResponses, serializeObserved } from "./node-messages.ts";
 
 export interface NodeServiceOptions {
   readonly context: ProvisionContext;
   readonly interrupted: AbortSignal;
   readonly write: (line: NodeLine) => void;
-  /** Calls the doctor, which this room must not import. */
+  /** Calls the doctor, which this module must not import. */
   readonly examine: (layout: ClusterLayout, withFiles: boolean) => Promise<unknown>;
 }
 

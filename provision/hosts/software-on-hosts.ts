@@ -8,7 +8,7 @@ import { type ApacheSoftware, getSoftwareKind, resolveSoftware } from "../apache
 import type { ClusterLayout } from "../cluster/layout.ts";
 import type { Action, HostPart } from "../plan/actions.ts";
 import type { Host, UploadOptions } from "../site/host.ts";
-import type { ProvisionContext } from "../site/place.ts";
+import type { ProvisionContext } from "../site/provision-context.ts";
 
 /** Returns the home folders of programs that the host has. storm-lab itself may be missing there, so a plain command asks. */
 export async function listInstalledSoftware(

@@ -3,19 +3,19 @@
  * carries it out.
  */
 
-import type { Text } from "../../src/language/index.ts";
+import type { Text } from "../../src/platform/i18n/index.ts";
 import { readCopy } from "../cluster/file-copy.ts";
 import { buildClientFiles, buildClusterFiles, listClusterFolders } from "../cluster/files.ts";
 import { type ClusterLayout, toInternalLayout } from "../cluster/layout.ts";
 import { type ClusterPart, listClusterParts } from "../cluster/node-part.ts";
 import { getTraits } from "../cluster/target-traits.ts";
-import type { DesiredFile } from "../machine/wanted-file.ts";
+import type { DesiredFile } from "../machine/desired-file.ts";
 import { type Action, type HostPart, listSteps, type Plan } from "../plan/actions.ts";
 import { changeText, describeUpgrade, type Observed, planUp, verifyText } from "../plan/make-plan.ts";
 import { applyPlan } from "../processes/apply.ts";
 import { observe } from "../processes/observe.ts";
 import type { MissingMachine, ProgramFile } from "../site/host.ts";
-import { getClusterFolder, type ProvisionContext } from "../site/place.ts";
+import { getClusterFolder, type ProvisionContext } from "../site/provision-context.ts";
 import type { ApplyUpOptions, PreparedUp } from "../site/site.ts";
 import { applyOnHosts, StepReporter } from "./apply-on-hosts.ts";
 import { buildProgramArgs, callNode, getProgramPath, hasProgram } from "./call-node.ts";

@@ -2,7 +2,8 @@
  * Copies a file to a host, whole or not at all. It is written beside its place, compared, and then moved. An interrupted transfer is
  * continued.
  */
-import { must, type Runtime } from "../../src/base/index.ts";
+import { must } from "../../src/platform/base/index.ts";
+import type { Runtime } from "../../src/runtime/index.ts";
 import { computeChecksum, readFrom } from "../machine/local-file.ts";
 import type { RunOptions, RunResult, UploadOptions } from "../site/host.ts";
 import { diskFullError, writeRefusedError } from "./ssh/errors.ts";

@@ -1,6 +1,7 @@
 /** Reads the last output of a daemon that has ended. */
-import { type Runtime, readTextIfExists } from "../../src/base/index.ts";
-import type { Text } from "../../src/language/index.ts";
+
+import type { Text } from "../../src/platform/i18n/index.ts";
+import { type Runtime, readTextIfExists } from "../../src/runtime/index.ts";
 
 /** Reads why a daemon has ended. An error of storm-lab is taken apart; other output gives its last three lines, and no hint. */
 export async function readExitReason(

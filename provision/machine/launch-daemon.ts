@@ -1,7 +1,7 @@
 /** Starts daemons of storm-lab on this machine. */
 
 import { dirname } from "node:path";
-import { type Child, type NetError, pause, type Runtime } from "../../src/base/index.ts";
+import { type Child, type NetError, pause, type Runtime } from "../../src/runtime/index.ts";
 import { type ManagedProcess, readPidFile } from "./managed-process.ts";
 
 export interface DaemonStart {

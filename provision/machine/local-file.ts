@@ -1,6 +1,7 @@
 /** Reads a file for hosts in pieces, however large it is. */
 import { createHash } from "node:crypto";
-import { FsError, must, type Runtime } from "../../src/base/index.ts";
+import { must } from "../../src/platform/base/index.ts";
+import { FsError, type Runtime } from "../../src/runtime/index.ts";
 
 const chunkBytes = 1 << 20;
 

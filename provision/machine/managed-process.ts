@@ -4,7 +4,8 @@
  */
 
 import { dirname } from "node:path";
-import { exitCodes, pause, type Runtime, readTextIfExists, replaceFile, StormLabError } from "../../src/base/index.ts";
+import { exitCodes, StormLabError } from "../../src/platform/base/index.ts";
+import { pause, type Runtime, readTextIfExists, replaceFile } from "../../src/runtime/index.ts";
 
 export interface ManagedProcess {
   /** An id such as `nimbus1` or `worker node2:6700`. */

@@ -1,7 +1,8 @@
 /** Lets other programs start `storm-lab` by its name, even where it is not installed. */
 import { resolve } from "node:path";
-import { getSelfCommand, quoteShellArg, type Runtime } from "../../src/base/index.ts";
-import { makeExecutable } from "./wanted-file.ts";
+import { quoteShellArg } from "../../src/platform/base/index.ts";
+import { getSelfCommand, type Runtime } from "../../src/runtime/index.ts";
+import { makeExecutable } from "./desired-file.ts";
 
 /** Writes a script into `folder` that starts this very program. Returns `path` with that folder in front. */
 export async function addStormLabToPath(

@@ -1,5 +1,5 @@
 /** Runs a well-known tool of this machine to its end. */
-import type { Runtime } from "../../src/base/index.ts";
+import type { Runtime } from "../../src/runtime/index.ts";
 
 export interface ToolRun {
   /** Null: a signal has ended it. */

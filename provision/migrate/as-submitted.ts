@@ -3,10 +3,10 @@
  * adds its own again. Changes of a rebalance stay. This code is pure.
  */
 import { isDeepStrictEqual } from "node:util";
-import { bundledProgram } from "../../src/code/index.ts";
-import { isTopologyKey } from "../../src/conf/index.ts";
-import type { Conf } from "../../src/topology/index.ts";
-import type { ComponentCommon, StormBase, StormTopology } from "../../src/wire/thrift/index.ts";
+import type { ComponentCommon, StormBase, StormTopology } from "../../src/platform/wire/thrift/index.ts";
+import { isTopologyKey } from "../../src/storm/conf/index.ts";
+import type { Conf } from "../../src/storm/topology/index.ts";
+import { bundledProgram } from "../../src/storm/user-code/index.ts";
 
 /** Nimbus writes these keys for each topology. Source: Nimbus.normalizeConf of Storm 2.8. */
 const nimbusWrites = new Set([

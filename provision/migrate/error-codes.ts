@@ -1,5 +1,5 @@
 /** The error codes of migrations. */
-import type { ErrorCodes } from "../../src/base/index.ts";
+import type { ErrorCodes } from "../../src/platform/base/index.ts";
 
 export const migrateErrorCodes: ErrorCodes = {
   "SL-MIGRATE-INTERRUPTED": {

@@ -1,6 +1,6 @@
 /** The errors that prevent a migration. */
-import { exitCodes, quoteShellArg, StormLabError } from "../../src/base/index.ts";
-import type { Text } from "../../src/language/index.ts";
+import { exitCodes, quoteShellArg, StormLabError } from "../../src/platform/base/index.ts";
+import type { Text } from "../../src/platform/i18n/index.ts";
 
 /** `reasons` holds a reason for each topology. */
 export function cannotRunError(title: string, names: readonly string[], reasons: Text): StormLabError {

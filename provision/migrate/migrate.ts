@@ -1,6 +1,6 @@
 /** Moves a cluster to the other engine: it checks whether that can work, makes the plan, asks, and carries it out. */
 import { dirname } from "node:path";
-import { requireOwnKeys } from "../../src/doctor/preflight.ts";
+import { requireOwnKeys } from "../doctor/preflight.ts";
 import {
   createSite,
   editClusterFile,
@@ -16,9 +16,9 @@ import {
   resolveClusterLayout,
   withClusterLock,
 } from "../index.ts";
-import { executeMigration } from "./carry-out.ts";
-import { MigrationStore } from "./kept.ts";
+import { executeMigration } from "./execute-migration.ts";
 import { createOperations, type Engine, type Migration, type MigrationProgress } from "./migration.ts";
+import { MigrationStore } from "./migration-store.ts";
 import { describeMigration, type MigrationPlan, requireRunnable, type UserClusterFile } from "./plan.ts";
 import { fetchRunningTopologies, type RunningTopology } from "./running.ts";
 import { getMigrateText } from "./texts.ts";

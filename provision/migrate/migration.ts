@@ -1,9 +1,9 @@
 /** Describes one migration: the cluster, its old and new engine, and the way to its daemons and its state. */
-import { NimbusClient } from "../../src/client/index.ts";
-import { getZooKeeperSettings } from "../../src/conf/index.ts";
-import type { JavaEvent } from "../../src/java/index.ts";
-import { type ClusterState, openClusterState } from "../../src/state/index.ts";
-import type { SubmitEvent } from "../../src/submit/index.ts";
+import { NimbusClient } from "../../src/storm/client/index.ts";
+import { type ClusterState, openClusterState } from "../../src/storm/cluster-state/index.ts";
+import { getZooKeeperSettings } from "../../src/storm/conf/index.ts";
+import type { JavaEvent } from "../../src/storm/java/index.ts";
+import type { SubmitEvent } from "../../src/storm/submit/index.ts";
 import {
   type ClusterFile,
   type ClusterLayout,
@@ -17,7 +17,7 @@ import {
   type UpOptions,
   type UpResult,
 } from "../index.ts";
-import type { MigrationStore } from "./kept.ts";
+import type { MigrationStore } from "./migration-store.ts";
 
 export type Engine = ClusterSpec["engine"];
 

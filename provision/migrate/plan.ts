@@ -1,9 +1,9 @@
 /** Describes what a migration will do, and checks whether the other engine can run the topologies. */
 
-import type { StormLabError } from "../../src/base/index.ts";
-import { topologyFromThrift } from "../../src/code/index.ts";
-import { type Language, localize, type Text } from "../../src/language/index.ts";
-import { isJavaTopology } from "../../src/wire/thrift/index.ts";
+import type { StormLabError } from "../../src/platform/base/index.ts";
+import { type Language, localize, type Text } from "../../src/platform/i18n/index.ts";
+import { isJavaTopology } from "../../src/platform/wire/thrift/index.ts";
+import { topologyFromThrift } from "../../src/storm/user-code/index.ts";
 import {
   type ApacheSoftware,
   createSite,
@@ -13,7 +13,7 @@ import {
   isSoftwareInstalled,
   resolveSoftware,
 } from "../index.ts";
-import { findIncompatibility } from "./lacks.ts";
+import { findIncompatibility } from "./incompatibility.ts";
 import { cannotRunError } from "./migrate-errors.ts";
 import { type Migration, titles } from "./migration.ts";
 import type { RunningTopology } from "./running.ts";

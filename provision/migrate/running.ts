@@ -2,16 +2,16 @@
 
 import { buffer } from "node:stream/consumers";
 import { gunzipSync } from "node:zlib";
-import { readJson } from "../../src/base/index.ts";
-import { downloadBlob, type NimbusClient } from "../../src/client/index.ts";
-import { confFromJson } from "../../src/code/index.ts";
-import type { ClusterState } from "../../src/state/index.ts";
-import { isProgramKey } from "../../src/submit/apache.ts";
-import type { Conf } from "../../src/topology/index.ts";
-import { gzipThrift, type StormBase, StormTopology } from "../../src/wire/thrift/index.ts";
+import { readJson } from "../../src/platform/base/index.ts";
+import { gzipThrift, type StormBase, StormTopology } from "../../src/platform/wire/thrift/index.ts";
+import { downloadBlob, type NimbusClient } from "../../src/storm/client/index.ts";
+import type { ClusterState } from "../../src/storm/cluster-state/index.ts";
+import { isProgramKey } from "../../src/storm/submit/apache.ts";
+import type { Conf } from "../../src/storm/topology/index.ts";
+import { confFromJson } from "../../src/storm/user-code/index.ts";
 import { applyCurrentParallelism, restoreSubmittedConf } from "./as-submitted.ts";
-import type { MigrationStore } from "./kept.ts";
 import { topologyUnreadableError } from "./migrate-errors.ts";
+import type { MigrationStore } from "./migration-store.ts";
 
 export interface RunningTopology {
   readonly id: string;

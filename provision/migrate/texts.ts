@@ -1,5 +1,5 @@
 /** The texts of the steps of a migration. */
-import { type Catalogue, createTranslator, type Text, type Translate } from "../../src/language/index.ts";
+import { type Catalogue, createTranslator, type Text, type Translate } from "../../src/platform/i18n/index.ts";
 
 const texts = {
   summary: { en: "migrate the cluster {name} to {engine}", zh: "把集群 {name} 迁移到 {engine}" },

@@ -1,12 +1,12 @@
 /** Lets commands work on a cluster on hosts that this machine knows only from a cluster.yaml. */
 import { resolve } from "node:path";
-import { isStormLabError } from "../../src/base/index.ts";
-import type { Text } from "../../src/language/index.ts";
+import { isStormLabError } from "../../src/platform/base/index.ts";
+import type { Text } from "../../src/platform/i18n/index.ts";
 import { editClusterFile } from "../cluster/edit-cluster-file.ts";
 import type { ClusterFile } from "../cluster/file-copy.ts";
 import { parseClusterFile, readClusterFileText } from "../cluster/read-cluster-file.ts";
 import { getTraits } from "../cluster/target-traits.ts";
-import { listClusterNames, type ProvisionContext } from "../site/place.ts";
+import { listClusterNames, type ProvisionContext } from "../site/provision-context.ts";
 import { adoptCluster } from "./adopt.ts";
 import { findLocalClusterFile, readRunningFile, resolveClusterFile } from "./cluster-file.ts";
 import { withClusterLock } from "./lock.ts";

@@ -4,7 +4,8 @@
  */
 
 import { isDeepStrictEqual } from "node:util";
-import { isStormLabError, readTextIfExists } from "../../src/base/index.ts";
+import { isStormLabError } from "../../src/platform/base/index.ts";
+import { readTextIfExists } from "../../src/runtime/index.ts";
 import type { ClusterSpec, SshHostSpec } from "../cluster/cluster-spec.ts";
 import { editClusterFile } from "../cluster/edit-cluster-file.ts";
 import { type ClusterFile, formatClusterFileCopy, readCopy } from "../cluster/file-copy.ts";
@@ -16,7 +17,7 @@ import { readFormerSpecs, saveFormerSpecs } from "../hosts/cluster-parts.ts";
 import { type HostState, readHostState } from "../hosts/read-host-state.ts";
 import { planOwnFiles } from "../hosts/up.ts";
 import { applyPlan } from "../processes/apply.ts";
-import { getClusterFilePath, type ProvisionContext, resolveClusterLayout } from "../site/place.ts";
+import { getClusterFilePath, type ProvisionContext, resolveClusterLayout } from "../site/provision-context.ts";
 import { readDeployedEngine } from "./refuse-move.ts";
 
 export interface AdoptOptions {

@@ -11,8 +11,8 @@ import {
   loadCluster,
   type PortHolder,
   type ProvisionContext,
-} from "../site/place.ts";
-import { createSite } from "./site-of.ts";
+} from "../site/provision-context.ts";
+import { createSite } from "./create-site.ts";
 
 export interface BusyPort extends PlannedPort {
   /** The daemon that needs the port, such as `zookeeper1`. */

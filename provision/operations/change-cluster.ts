@@ -1,13 +1,13 @@
 /** The ways to bring a cluster up or to change it. Each takes the cluster's lock, chooses the wanted file, and calls `converge`. */
 import { dirname, resolve } from "node:path";
-import { findSchedulerFile } from "../../src/conf/index.ts";
+import { findSchedulerFile } from "../../src/storm/conf/index.ts";
 import { type ClusterSpec, defaultSpec } from "../cluster/cluster-spec.ts";
 import { editClusterFile } from "../cluster/edit-cluster-file.ts";
 import type { ClusterFile } from "../cluster/file-copy.ts";
 import { parseClusterFile, readClusterFileText } from "../cluster/read-cluster-file.ts";
 import { getTraits } from "../cluster/target-traits.ts";
 import { formatClusterFile } from "../cluster/template.ts";
-import { listClusterNames, type ProvisionContext, requireCluster } from "../site/place.ts";
+import { listClusterNames, type ProvisionContext, requireCluster } from "../site/provision-context.ts";
 import { findLocalClusterFile, readEditableFile, readRunningFile, resolveClusterFile } from "./cluster-file.ts";
 import { converge, type UpCallbacks, type UpOptions, type UpResult } from "./converge.ts";
 import { findFreePortBlock } from "./free-ports.ts";

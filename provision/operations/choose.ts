@@ -1,6 +1,6 @@
 /** Finds the processes and the node that a person means. */
-import { exitCodes, StormLabError } from "../../src/base/index.ts";
-import type { Text } from "../../src/language/index.ts";
+import { exitCodes, StormLabError } from "../../src/platform/base/index.ts";
+import type { Text } from "../../src/platform/i18n/index.ts";
 import type { ClusterLayout, Node } from "../cluster/layout.ts";
 import type { ProcessRow } from "../site/site.ts";
 

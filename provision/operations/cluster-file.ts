@@ -3,7 +3,7 @@ import { resolve } from "node:path";
 import { type ClusterFile, readCopy } from "../cluster/file-copy.ts";
 import { parseClusterFile } from "../cluster/read-cluster-file.ts";
 import type { Plan } from "../plan/actions.ts";
-import { getClusterFilePath, type ProvisionContext } from "../site/place.ts";
+import { getClusterFilePath, type ProvisionContext } from "../site/provision-context.ts";
 
 /** Returns the file of the cluster as it runs, even if the person's own file has changed since. */
 export async function readRunningFile(provisionContext: ProvisionContext, name: string): Promise<ClusterFile> {

@@ -1,16 +1,16 @@
 /** Brings a cluster to the state that its cluster.yaml describes. `up`, `scale`, `reload`, `upgrade` and `migrate` all end here. */
-import type { Text } from "../../src/language/index.ts";
+import type { Text } from "../../src/platform/i18n/index.ts";
 import { type ClusterFile, formatClusterFileCopy } from "../cluster/file-copy.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import { parseClusterFile } from "../cluster/read-cluster-file.ts";
 import { getTraits } from "../cluster/target-traits.ts";
 import { listDestructiveSteps, listSteps, type Plan, type PlanStep } from "../plan/actions.ts";
-import type { ProvisionContext } from "../site/place.ts";
+import type { ProvisionContext } from "../site/provision-context.ts";
 import type { PreparedUp } from "../site/site.ts";
 import { adoptBeforeUp } from "./adopt-from-file.ts";
 import { withSource } from "./cluster-file.ts";
+import { createSite } from "./create-site.ts";
 import { removeOldHeartbeats } from "./old-heartbeats.ts";
-import { createSite } from "./site-of.ts";
 import { prepareUp } from "./up.ts";
 
 export interface UpOptions {

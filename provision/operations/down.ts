@@ -1,12 +1,12 @@
 /** Stops a cluster, or removes it with everything that belongs to it. */
-import { getErrorMessage } from "../../src/base/index.ts";
-import type { Text } from "../../src/language/index.ts";
+import { getErrorMessage } from "../../src/platform/base/index.ts";
+import type { Text } from "../../src/platform/i18n/index.ts";
 import { getZooKeeperRoot } from "../cluster/storm-yaml.ts";
 import type { Plan, PlanStep } from "../plan/actions.ts";
-import { loadCluster, type ProvisionContext, requireCluster } from "../site/place.ts";
+import { loadCluster, type ProvisionContext, requireCluster } from "../site/provision-context.ts";
 import { adoptBeforeDown } from "./adopt-from-file.ts";
+import { loadSiteForRemoval } from "./create-site.ts";
 import { withClusterLock } from "./lock.ts";
-import { loadSiteForRemoval } from "./site-of.ts";
 import { prepareClient, withClusterState } from "./stored-state.ts";
 
 export interface DownOptions {

@@ -2,13 +2,14 @@
  * Causes and ends faults in a cluster. Signals kill and stop processes. Network faults between nodes act inside the processes themselves,
  * and firewalls of hosts can also cut programs that do not belong to the cluster.
  */
-import { exitCodes, type NetworkFault, StormLabError } from "../../src/base/index.ts";
+import { exitCodes, StormLabError } from "../../src/platform/base/index.ts";
+import type { NetworkFault } from "../../src/runtime/index.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import { readNetworkFaults } from "../processes/fault-file.ts";
-import type { ProvisionContext } from "../site/place.ts";
+import type { ProvisionContext } from "../site/provision-context.ts";
 import type { ProcessRow, Site } from "../site/site.ts";
 import { requireNode } from "./choose.ts";
-import { createSite } from "./site-of.ts";
+import { createSite } from "./create-site.ts";
 
 export interface AddedFault {
   readonly fault: NetworkFault;

@@ -1,6 +1,7 @@
 /** Explains a disk's error: a cluster's folder cannot be written, read or removed. */
-import { exitCodes, FsError, StormLabError } from "../../src/base/index.ts";
-import type { Text } from "../../src/language/index.ts";
+import { exitCodes, StormLabError } from "../../src/platform/base/index.ts";
+import type { Text } from "../../src/platform/i18n/index.ts";
+import { FsError } from "../../src/runtime/index.ts";
 
 interface Reason {
   readonly why: Text;

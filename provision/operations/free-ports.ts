@@ -1,5 +1,6 @@
 /** Finds a free block of ports, for a cluster that must not disturb others. */
-import { exitCodes, type Runtime, StormLabError } from "../../src/base/index.ts";
+import { exitCodes, StormLabError } from "../../src/platform/base/index.ts";
+import type { Runtime } from "../../src/runtime/index.ts";
 import { portsInBlock } from "../cluster/cluster-spec.ts";
 import { probePort } from "../machine/launch-daemon.ts";
 

@@ -1,9 +1,10 @@
 /** Writes the cluster.yaml of `storm-lab init`, and the folder of the cluster that it describes. */
 import { dirname, resolve } from "node:path";
-import { exitCodes, FsError, StormLabError } from "../../src/base/index.ts";
+import { exitCodes, StormLabError } from "../../src/platform/base/index.ts";
+import { FsError } from "../../src/runtime/index.ts";
 import { type ClusterFile, formatClusterFileCopy } from "../cluster/file-copy.ts";
 import { parseClusterFile, readClusterFileText } from "../cluster/read-cluster-file.ts";
-import type { ProvisionContext } from "../site/place.ts";
+import type { ProvisionContext } from "../site/provision-context.ts";
 import { resolveClusterFile } from "./cluster-file.ts";
 import { converge, type UpCallbacks, type UpOptions, type UpResult } from "./converge.ts";
 import { withClusterLock } from "./lock.ts";

@@ -1,6 +1,7 @@
 /** Lets only one command at a time change a cluster. */
-import { exitCodes, FsError, readTextIfExists, StormLabError } from "../../src/base/index.ts";
-import { getClusterFolder, type ProvisionContext } from "../site/place.ts";
+import { exitCodes, StormLabError } from "../../src/platform/base/index.ts";
+import { FsError, readTextIfExists } from "../../src/runtime/index.ts";
+import { getClusterFolder, type ProvisionContext } from "../site/provision-context.ts";
 import { withFolderErrors } from "./folder-errors.ts";
 
 /**

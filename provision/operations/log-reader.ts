@@ -1,7 +1,7 @@
 /**
  * Reads one log together with its rotated files (`worker.log.1` is the previous one): the last entries, and those that are appended later.
  */
-import { type FileHandle, type FileSystem, FsError } from "../../src/base/index.ts";
+import { type FileHandle, type FileSystem, FsError } from "../../src/runtime/index.ts";
 
 /** A line with a time, and the lines without a time that follow it. */
 export interface LogEntry {

@@ -1,7 +1,7 @@
 /** Finds the logs of a cluster: of every daemon, and of every worker that has ever run on its nodes. */
-import { listFolderIfExists } from "../../src/base/index.ts";
+import { listFolderIfExists } from "../../src/runtime/index.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
-import type { ProvisionContext } from "../site/place.ts";
+import type { ProvisionContext } from "../site/provision-context.ts";
 import { unknownNameError } from "./choose.ts";
 
 export interface LogSource {

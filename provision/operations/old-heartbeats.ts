@@ -1,8 +1,8 @@
 /** Finishes the change from Apache Storm 2 to 3, once no worker of Storm 2 runs on any node. */
 import { parseStormMajorFromName } from "../apache/software.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
-import { callAnyNimbus } from "../processes/ask-nimbus.ts";
-import type { ProvisionContext } from "../site/place.ts";
+import { callAnyNimbus } from "../processes/call-nimbus.ts";
+import type { ProvisionContext } from "../site/provision-context.ts";
 import { prepareClient, withClusterState } from "./stored-state.ts";
 
 /** Servers that have just started must elect a leader first, and Java's take longer. */

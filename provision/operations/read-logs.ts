@@ -1,11 +1,11 @@
 /** Reads the logs of a cluster, merged by time. Where the nodes have machines of their own, each host reads its own logs. */
-import { pause } from "../../src/base/index.ts";
+import { pause } from "../../src/runtime/index.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
-import type { ProvisionContext } from "../site/place.ts";
+import type { ProvisionContext } from "../site/provision-context.ts";
 import type { Site } from "../site/site.ts";
+import { createSite } from "./create-site.ts";
 import { type LogEntry, type LogFilter, LogReader } from "./log-reader.ts";
 import { logSources } from "./log-sources.ts";
-import { createSite } from "./site-of.ts";
 
 const pollMs = 200;
 /** How often it looks for new logs while it follows them. */

@@ -3,8 +3,8 @@
  * it would be empty.
  */
 
-import { exitCodes, StormLabError } from "../../src/base/index.ts";
-import type { Text } from "../../src/language/index.ts";
+import { exitCodes, StormLabError } from "../../src/platform/base/index.ts";
+import type { Text } from "../../src/platform/i18n/index.ts";
 import { readLocalJavaFacts } from "../apache/java.ts";
 import { getSoftwareKind, parseStormMajorFromName, resolveSoftware } from "../apache/software.ts";
 import type { ClusterSpec } from "../cluster/cluster-spec.ts";
@@ -12,7 +12,7 @@ import { countNodes } from "../cluster/layout.ts";
 import { getLogFolder } from "../cluster/storm-yaml.ts";
 import { getTraits } from "../cluster/target-traits.ts";
 import { readFormerSpecs } from "../hosts/cluster-parts.ts";
-import { getClusterFolder, loadCluster, type ProvisionContext } from "../site/place.ts";
+import { getClusterFolder, loadCluster, type ProvisionContext } from "../site/provision-context.ts";
 
 /** Throws SL-CLUSTER-MOVED. */
 export async function refuseMove(context: ProvisionContext, spec: ClusterSpec): Promise<void> {

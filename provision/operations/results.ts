@@ -1,7 +1,7 @@
 /** Reads what the workers of a topology have published from their files on this machine. */
-import { listFolderIfExists, readTextIfExists } from "../../src/base/index.ts";
+import { listFolderIfExists, readTextIfExists } from "../../src/runtime/index.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
-import type { ProvisionContext } from "../site/place.ts";
+import type { ProvisionContext } from "../site/provision-context.ts";
 
 /** Returns the texts of `results.json`, one for each worker that has written it. With Apache Storm, each component's process writes one. */
 export async function readWorkerResults(

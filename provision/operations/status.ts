@@ -1,7 +1,6 @@
 /** Describes the state of a cluster: a sentence for each part, and the topologies. It asks the cluster itself. */
-import { diskFullPrefix, escapeControls, getErrorHeadline, notEnoughSlots } from "../../src/base/index.ts";
-import { parseSchedulerFailure, schedulerFailed } from "../../src/conf/index.ts";
-import { type Language, type Text, translateScheduling } from "../../src/language/index.ts";
+import { escapeControls, getErrorHeadline } from "../../src/platform/base/index.ts";
+import { type Language, type Text, translateScheduling } from "../../src/platform/i18n/index.ts";
 import {
   type Bottleneck,
   type ClusterSummary,
@@ -11,14 +10,16 @@ import {
   type TopologyInfo,
   type TopologySummary,
   type WorkerThreadInfo,
-} from "../../src/wire/thrift/index.ts";
+} from "../../src/platform/wire/thrift/index.ts";
+import { diskFullPrefix, notEnoughSlots } from "../../src/runtime/index.ts";
+import { parseSchedulerFailure, schedulerFailed } from "../../src/storm/conf/index.ts";
 import { type ClusterLayout, listUiUrls, toInternalLayout } from "../cluster/layout.ts";
-import { fetchClusterSummary, fetchTopologyInfo } from "../processes/ask-nimbus.ts";
+import { fetchClusterSummary, fetchTopologyInfo } from "../processes/call-nimbus.ts";
 import { findSilentDaemons } from "../processes/silent-daemons.ts";
-import type { ProvisionContext } from "../site/place.ts";
+import type { ProvisionContext } from "../site/provision-context.ts";
 import type { ProcessRow } from "../site/site.ts";
 import { fetchServerRole } from "../zookeeper-ensemble/servers.ts";
-import { createSite } from "./site-of.ts";
+import { createSite } from "./create-site.ts";
 
 export interface ClusterStatus {
   readonly name: string;

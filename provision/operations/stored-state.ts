@@ -1,8 +1,9 @@
 /** Opens what a cluster stores in ZooKeeper, as a client on this machine. */
-import { getZooKeeperSettings, readStormConf, type StormConf } from "../../src/conf/index.ts";
-import type { ClusterState } from "../../src/state/index.ts";
+
+import type { ClusterState } from "../../src/storm/cluster-state/index.ts";
+import { getZooKeeperSettings, readStormConf, type StormConf } from "../../src/storm/conf/index.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
-import type { ProvisionContext } from "../site/place.ts";
+import type { ProvisionContext } from "../site/provision-context.ts";
 
 /** Reads the storm.yaml of the cluster's clients, and logs in to the jump host if the cluster is behind one. */
 export async function prepareClient(
@@ -24,7 +25,7 @@ export async function withClusterState(
   work: (state: ClusterState) => Promise<unknown>,
 ): Promise<void> {
   // Few commands need this code.
-  const { openClusterState } = await import("../../src/state/index.ts");
+  const { openClusterState } = await import("../../src/storm/cluster-state/index.ts");
   const state = openClusterState(runtime, { ...getZooKeeperSettings(conf), connectionTimeoutMs: timeoutMs });
   await work(state).finally(() => state.close());
 }

@@ -3,10 +3,10 @@ import type { ClusterSpec } from "../cluster/cluster-spec.ts";
 import { readCopy } from "../cluster/file-copy.ts";
 import { withScheduler } from "../cluster/scheduler-code.ts";
 import { applyPlan } from "../processes/apply.ts";
-import { type ProvisionContext, prepareLayout } from "../site/place.ts";
+import { type ProvisionContext, prepareLayout } from "../site/provision-context.ts";
 import type { PreparedUp, Site } from "../site/site.ts";
+import { createSite } from "./create-site.ts";
 import { refuseMove } from "./refuse-move.ts";
-import { createSite } from "./site-of.ts";
 
 /** Reads and plans, but changes nothing. `clusterFile`: the text of `spec`. `upgrade`: see `Site.planUp`. Throws SL-CLUSTER-MOVED. */
 export async function prepareUp(

@@ -2,14 +2,14 @@
  * Computes the actions that lead from the present state of a cluster to the wanted one. This code is pure, so the plan that is shown is the
  * one that is carried out.
  */
-import { quoteShellArg } from "../../src/base/index.ts";
-import type { Catalogue, Text } from "../../src/language/index.ts";
+import { quoteShellArg } from "../../src/platform/base/index.ts";
+import type { Catalogue, Text } from "../../src/platform/i18n/index.ts";
 import { formatSoftwareTitle } from "../apache/software.ts";
 import type { ClusterLayout, Daemon } from "../cluster/layout.ts";
 import { extractNodeLayout } from "../cluster/node-part.ts";
 import { getLocalStateFolder } from "../cluster/storm-yaml.ts";
+import type { DesiredFile } from "../machine/desired-file.ts";
 import type { ManagedProcess } from "../machine/managed-process.ts";
-import type { DesiredFile } from "../machine/wanted-file.ts";
 import type { Action, Plan } from "./actions.ts";
 
 /** The running processes. */

@@ -2,12 +2,13 @@
  * Carries out a plan, action by action. When one fails, or the user interrupts, the finished actions are undone in reverse order. So a
  * failed `up` leaves what was there before.
  */
-import { must, type Runtime, replaceFile } from "../../src/base/index.ts";
-import type { Text } from "../../src/language/index.ts";
+import { must } from "../../src/platform/base/index.ts";
+import type { Text } from "../../src/platform/i18n/index.ts";
+import { type Runtime, replaceFile } from "../../src/runtime/index.ts";
 import { getSoftware } from "../apache/get-software.ts";
 import type { Daemon } from "../cluster/layout.ts";
+import { makeExecutable, makeFolderPrivate, makePrivate } from "../machine/desired-file.ts";
 import { endProcess, type ManagedProcess } from "../machine/managed-process.ts";
-import { makeExecutable, makeFolderPrivate, makePrivate } from "../machine/wanted-file.ts";
 import { type Action, describeAction, type Plan, type PlanStep } from "../plan/actions.ts";
 import { waitForWorkers } from "./workers.ts";
 

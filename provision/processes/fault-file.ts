@@ -1,6 +1,6 @@
 /**
  * The file that lists the faults on the network between a cluster's nodes. The daemons watch it, and cut or slow their own connections
- * (`src/base/runtime/faults`), since there is no cable to pull between two processes.
+ * (`src/runtime/faults`), since there is no cable to pull between two processes.
  */
 
 import { dirname } from "node:path";
@@ -10,9 +10,9 @@ import {
   parseFaultPlan,
   readTextIfExists,
   replaceFile,
-} from "../../src/base/index.ts";
+} from "../../src/runtime/index.ts";
 import { type ClusterLayout, getFaultFilePath, toInternalLayout } from "../cluster/layout.ts";
-import { getClusterFolder, type ProvisionContext } from "../site/place.ts";
+import { getClusterFolder, type ProvisionContext } from "../site/provision-context.ts";
 
 /** Returns the present network faults. */
 export async function readNetworkFaults(

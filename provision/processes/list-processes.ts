@@ -1,5 +1,5 @@
 /** Lists the processes of a cluster on this machine. */
-import { type Runtime, readTextIfExists } from "../../src/base/index.ts";
+import { type Runtime, readTextIfExists } from "../../src/runtime/index.ts";
 import type { ClusterLayout, Daemon } from "../cluster/layout.ts";
 import type { ManagedProcess } from "../machine/managed-process.ts";
 import type { ProcessRow } from "../site/site.ts";

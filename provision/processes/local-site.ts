@@ -1,5 +1,6 @@
 /** The site of a cluster whose nodes are folders and processes of this machine. */
-import { exitCodes, type NetworkFault, type Signal, StormLabError } from "../../src/base/index.ts";
+import { exitCodes, StormLabError } from "../../src/platform/base/index.ts";
+import type { NetworkFault, Signal } from "../../src/runtime/index.ts";
 import type { ApacheSoftware } from "../apache/software.ts";
 import type { ClusterSpec } from "../cluster/cluster-spec.ts";
 import { buildClusterFiles, listClusterFolders } from "../cluster/files.ts";
@@ -9,7 +10,7 @@ import { type LaunchedDaemon, launchDaemon } from "../machine/launch-daemon.ts";
 import { endProcess, type ManagedProcess } from "../machine/managed-process.ts";
 import type { Plan } from "../plan/actions.ts";
 import { planDown, planUp, planUpgrade, stopOrder } from "../plan/make-plan.ts";
-import type { ProvisionContext } from "../site/place.ts";
+import type { ProvisionContext } from "../site/provision-context.ts";
 import type { ApplyDownOptions, ApplyUpOptions, PreparedUp, ProcessRow, Site } from "../site/site.ts";
 import { applyPlan } from "./apply.ts";
 import { writeFaults } from "./fault-file.ts";

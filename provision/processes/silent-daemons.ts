@@ -1,5 +1,5 @@
 /** Checks whether the daemons of a role answer. It asks them over HTTP, which all of them serve. */
-import type { Runtime } from "../../src/base/index.ts";
+import type { Runtime } from "../../src/runtime/index.ts";
 import { type ClusterLayout, listNodesWithRole } from "../cluster/layout.ts";
 
 /** A starting daemon is asked again soon. */

@@ -1,5 +1,5 @@
 /** Removes pid files without a process, which a kill -9 or a power failure leaves behind. */
-import { listFolderIfExists, type Runtime, readTextIfExists } from "../../src/base/index.ts";
+import { listFolderIfExists, type Runtime, readTextIfExists } from "../../src/runtime/index.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import { readPidFile, removeFiles } from "../machine/managed-process.ts";
 

@@ -1,11 +1,12 @@
 /** Says why a daemon cannot start: a port is taken, or the daemon has ended. */
 
-import { exitCodes, type NetError, type Runtime, StormLabError } from "../../src/base/index.ts";
+import { exitCodes, StormLabError } from "../../src/platform/base/index.ts";
+import type { NetError, Runtime } from "../../src/runtime/index.ts";
 import type { ClusterLayout, Daemon, PlannedPort } from "../cluster/layout.ts";
 import { readExitReason } from "../machine/last-output.ts";
 import { type LaunchedDaemon, probePort } from "../machine/launch-daemon.ts";
 import type { ManagedProcess } from "../machine/managed-process.ts";
-import type { PortHolder, ProvisionContext } from "../site/place.ts";
+import type { PortHolder, ProvisionContext } from "../site/provision-context.ts";
 
 /** Throws SL-PORT-BUSY for a taken port that a cluster on this machine does not have yet. */
 export async function requireNewPorts(

@@ -1,9 +1,10 @@
 /** Waits until a cluster works. If it does not, the error says what was missing. */
-import { exitCodes, pause, type Runtime, StormLabError } from "../../src/base/index.ts";
+import { exitCodes, StormLabError } from "../../src/platform/base/index.ts";
+import { pause, type Runtime } from "../../src/runtime/index.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 import type { LaunchedDaemon } from "../machine/launch-daemon.ts";
 import { fetchServerRole, type ServerRole } from "../zookeeper-ensemble/servers.ts";
-import { fetchClusterSummary } from "./ask-nimbus.ts";
+import { fetchClusterSummary } from "./call-nimbus.ts";
 import { findSilentDaemons } from "./silent-daemons.ts";
 import { daemonExitedError } from "./start-errors.ts";
 

@@ -2,7 +2,7 @@
  * Finds the workers that a node's supervisor has recorded, in the files `storm-local/workers/<worker id>/pids/<pid>` as in Storm. A file
  * contains what tells the process from a later one with the same id; Apache Storm's files are empty.
  */
-import { listFolderIfExists, pause, type Runtime, readTextIfExists } from "../../src/base/index.ts";
+import { listFolderIfExists, pause, type Runtime, readTextIfExists } from "../../src/runtime/index.ts";
 import { findApacheWorkers } from "../apache/workers.ts";
 import type { Node } from "../cluster/layout.ts";
 import { getLocalStateFolder, getLogFolder } from "../cluster/storm-yaml.ts";

@@ -3,8 +3,8 @@
  * storm-lab executable, and a way to run it.
  */
 import type { Readable, Writable } from "node:stream";
-import type { ConnectOptions, Socket } from "../../src/base/index.ts";
-import type { Text } from "../../src/language/index.ts";
+import type { Text } from "../../src/platform/i18n/index.ts";
+import type { ConnectOptions, Socket } from "../../src/runtime/index.ts";
 import type { ClusterSpec } from "../cluster/cluster-spec.ts";
 import type { ClusterLayout } from "../cluster/layout.ts";
 

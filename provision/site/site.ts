@@ -2,7 +2,7 @@
  * The site of a cluster: the machines that its nodes are on, and what can be done there. One kind has all nodes as processes of this
  * machine, the other has them on hosts. `createSite` chooses, so nothing else needs to know where a cluster lives.
  */
-import type { NetworkFault, Signal } from "../../src/base/index.ts";
+import type { NetworkFault, Signal } from "../../src/runtime/index.ts";
 import type { ApacheSoftware } from "../apache/software.ts";
 import type { ClusterSpec } from "../cluster/cluster-spec.ts";
 import type { ClusterLayout, Node, Role } from "../cluster/layout.ts";

@@ -1,5 +1,5 @@
 /** Creates, starts, watches and stops a ZooKeeper ensemble on this machine, outside of any cluster. */
-import { pause, type Runtime } from "../../src/base/index.ts";
+import { pause, type Runtime } from "../../src/runtime/index.ts";
 import { noEnsembleError, noQuorumError, requireSame, startFailed } from "./errors.ts";
 import type { EnsembleLayout, EnsembleServer } from "./layout.ts";
 import {

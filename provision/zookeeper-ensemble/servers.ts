@@ -1,5 +1,6 @@
 /** Starts, stops and observes the servers of an ensemble on this machine. */
-import { exitCodes, type NetError, type Runtime, StormLabError } from "../../src/base/index.ts";
+import { exitCodes, StormLabError } from "../../src/platform/base/index.ts";
+import type { NetError, Runtime } from "../../src/runtime/index.ts";
 import { loadZooKeeperServer, sendFourLetterWord } from "../../src/zookeeper/index.ts";
 import { launchDaemon, probePort } from "../machine/launch-daemon.ts";
 import { endProcess, type ManagedProcess, readPidFile } from "../machine/managed-process.ts";

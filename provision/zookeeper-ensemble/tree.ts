@@ -1,7 +1,7 @@
 /** Writes the folders, configurations and scripts of an ensemble. */
-import type { Runtime } from "../../src/base/index.ts";
+import type { Runtime } from "../../src/runtime/index.ts";
 import { zooKeeperLogging } from "../apache/log-files.ts";
-import { type DesiredFile, makeExecutable } from "../machine/wanted-file.ts";
+import { type DesiredFile, makeExecutable } from "../machine/desired-file.ts";
 import { type EnsembleLayout, type EnsembleServer, formatZooConfig } from "./layout.ts";
 import { buildZkServerScript } from "./script.ts";
 

@@ -1,4 +1,4 @@
 /** Runs in the executable before a student's file: it lets `import … from "storm-lab"` mean the code inside the executable. */
-import { resolvePackageToThisProgram } from "../../src/code/index.ts";
+import { resolvePackageToThisProgram } from "../../src/storm/user-code/index.ts";
 
 resolvePackageToThisProgram();

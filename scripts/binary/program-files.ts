@@ -31,8 +31,8 @@ export async function buildProgramFiles(root: string): Promise<ProgramFiles> {
       cli: "src/cli/main.ts",
       thread: "src/cli/thread.ts",
       index: "src/index.ts",
-      trident: "src/trident/index.ts",
-      zeromq: "src/transport/zeromq/library.ts",
+      trident: "src/extensions/trident/index.ts",
+      zeromq: "src/storm/transport/zeromq/library.ts",
       zookeeper: "src/zookeeper/client/package-library.ts",
       "own-package": "scripts/binary/own-package.ts",
     },
@@ -85,7 +85,7 @@ function embeddedZeromqPlugin(root: string): Plugin {
   return {
     name: "zeromq inside",
     setup: ({ onLoad }) => {
-      onLoad({ filter: /\/src\/transport\/zeromq\/library\.ts$/ }, () => ({
+      onLoad({ filter: /\/src\/storm\/transport\/zeromq\/library\.ts$/ }, () => ({
         contents: exports,
         resolveDir: root,
       }));

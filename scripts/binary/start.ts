@@ -10,7 +10,8 @@ import { pathToFileURL } from "node:url";
 import { isMainThread } from "node:worker_threads";
 import { wantsStacks } from "../../bin/wants-stacks.mjs";
 import packageFile from "../../package.json" with { type: "json" };
-import { asNodeVariable, must, readEmbeddedFiles } from "../../src/base/index.ts";
+import { must } from "../../src/platform/base/index.ts";
+import { asNodeVariable, readEmbeddedFiles } from "../../src/runtime/index.ts";
 
 const inside = `${pathToFileURL(process.execPath).href}/`;
 const program = readEmbeddedFiles("program");

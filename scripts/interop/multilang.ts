@@ -1,8 +1,8 @@
 /** Installs other people's multilang adapters: Storm's own for Python, Ruby and JavaScript, and streamparse with pystorm. */
 import { readdir, readFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import { createRealRuntime } from "../../src/base/index.ts";
-import { unpackCode } from "../../src/code/index.ts";
+import { createRealRuntime } from "../../src/runtime/index.ts";
+import { unpackCode } from "../../src/storm/user-code/index.ts";
 import { apacheStormVersion as version } from "./apache-storm-jars.ts";
 import { fetchMavenJars } from "./maven-jars.ts";
 import { installPythonPackages } from "./python-packages.ts";

@@ -1,6 +1,6 @@
 /**
  * Records how Apache Storm's own schedulers place topologies on small clusters. `node scripts/interop/storm-schedules.ts` writes the
- * fixture of test/unit/schedule again, by test/interop/schedule/storm-schedules.java. It needs Java and Maven.
+ * fixture of test/unit/storm/scheduler again, by test/interop/schedule/storm-schedules.java. It needs Java and Maven.
  */
 
 import { execFile } from "node:child_process";
@@ -13,7 +13,7 @@ import { timeouts } from "../../test/kit/timeouts.ts";
 import { fetchStormJars } from "./apache-storm-jars.ts";
 
 const root = fileURLToPath(new URL("../../", import.meta.url));
-export const schedulesFixture = join(root, "test", "unit", "schedule", "storm-schedules.json");
+export const schedulesFixture = join(root, "test", "unit", "storm", "scheduler", "storm-schedules.json");
 
 /** Returns the fixture's text, with a case in each line. */
 export async function captureSchedules(): Promise<string> {

@@ -1,6 +1,6 @@
 /**
  * Records the Thrift bytes that Apache Storm's own classes write. `node scripts/interop/storm-thrift-bytes.ts` writes the fixtures of
- * test/unit/wire/thrift again, by test/interop/thrift/golden-bytes.java. It needs Java and Maven.
+ * test/unit/platform/wire/thrift again, by test/interop/thrift/golden-bytes.java. It needs Java and Maven.
  */
 
 import { execFile } from "node:child_process";
@@ -16,7 +16,7 @@ import { fetchStormJars } from "./apache-storm-jars.ts";
 export type GoldenFiles = ReadonlyMap<string, string>;
 
 const root = fileURLToPath(new URL("../../", import.meta.url));
-export const goldenFolder = join(root, "test", "unit", "wire", "thrift", "fixtures");
+export const goldenFolder = join(root, "test", "unit", "platform", "wire", "thrift", "fixtures");
 
 export async function captureGoldenFiles(): Promise<GoldenFiles> {
   const folder = await mkdtemp(join(tmpdir(), "storm-lab-thrift-bytes-"));

@@ -10,7 +10,7 @@ const policy =
 
 export async function buildPlayground(root: string): Promise<Buffer<ArrayBuffer>> {
   const [page, world] = await Promise.all([
-    bundle(root, { entryPoints: ["src/page/playground/main.ts"] }),
+    bundle(root, { entryPoints: ["src/web/page/playground/main.ts"] }),
     bundle(root, {
       entryPoints: ["scripts/playground/world.ts"],
       inject: ["scripts/playground/globals.ts"],
@@ -19,7 +19,9 @@ export async function buildPlayground(root: string): Promise<Buffer<ArrayBuffer>
       define: { "import.meta": JSON.stringify({ url: "file:///playground.js" }) },
     }),
   ]);
-  const styles = ["page.css", "playground/playground.css"].map((name) => readFileSync(join(root, "src/page", name)));
+  const styles = ["page.css", "playground/playground.css"].map((name) =>
+    readFileSync(join(root, "src/web/page", name)),
+  );
   const folders = listPackageFolders({ ...page.inputs, ...world.inputs }).map((folder) => join(root, folder));
   return Buffer.from(`<!doctype html>
 <html lang="en"><head><meta charset="utf-8"><title>storm-lab playground</title>

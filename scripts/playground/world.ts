@@ -1,7 +1,7 @@
 /** The playground's web worker runs this. Each order of the page comes with a port for its answer. */
-import { getErrorMessage, isStormLabError } from "../../src/base/index.ts";
-import { Playground } from "../../src/simulate/index.ts";
-import type { ClusterRequest, WalkRequest } from "../../src/simulate/playground/messages.ts";
+import { getErrorMessage, isStormLabError } from "../../src/platform/base/index.ts";
+import { Playground } from "../../src/teaching/simulation/index.ts";
+import type { ClusterRequest, WalkRequest } from "../../src/teaching/simulation/playground/messages.ts";
 
 const playground = new Playground();
 

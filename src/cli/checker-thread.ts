@@ -1,11 +1,11 @@
 /** The thread in which a student's part is tried. It answers one order, and the first thread then ends it. */
 import { basename } from "node:path";
 import { pathToFileURL } from "node:url";
-import { type CheckerRequest, Trial, type Verdict, withVariable } from "../../labs/checker/index.ts";
 import { partTable } from "../../labs/part-table.ts";
-import { must } from "../base/index.ts";
-import { findModuleVariable, importModule } from "../code/index.ts";
-import { findErrorLocations, guardThread, port, receiveFirstMessage } from "./author-thread.ts";
+import { must } from "../platform/base/index.ts";
+import { findModuleVariable, importModule } from "../storm/user-code/index.ts";
+import { type CheckerRequest, Trial, type Verdict, withVariable } from "../teaching/checker/index.ts";
+import { findErrorLocations, guardThread, port, receiveFirstMessage } from "./user-code-thread.ts";
 
 const sendVerdict = (verdict: Verdict): void => port.postMessage(verdict);
 const { lab, path, world, seeds } = await receiveFirstMessage<CheckerRequest>();

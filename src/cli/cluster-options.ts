@@ -1,5 +1,5 @@
 /** Hints keep the options that say where the cluster is, so that they work as printed. Pure. */
-import { quoteShellArg } from "../base/index.ts";
+import { quoteShellArg } from "../platform/base/index.ts";
 import type { CommandInput, CommandSpec } from "./command.ts";
 
 /** These options say where a cluster is. */

@@ -2,9 +2,10 @@
  * Defines what a command is. Each command is one file in `commands/` and one line in `command-table.ts`. The file holds the texts for help,
  * and imports the code that does the work only when the command runs.
  */
-import type { RealRuntimeOptions, Runtime } from "../base/index.ts";
-import type { Language, Text } from "../language/index.ts";
-import type { ErrorClaim, ExitClaim } from "./last-resort.ts";
+
+import type { Language, Text } from "../platform/i18n/index.ts";
+import type { RealRuntimeOptions, Runtime } from "../runtime/index.ts";
+import type { ErrorClaim, ExitClaim } from "./crash-handler.ts";
 
 export interface CommandSpec {
   readonly name: string;

@@ -1,5 +1,5 @@
-/** The codes of this room's errors, and those of the launcher and the scripts, which run before any room does. */
-import type { ErrorCodes } from "../base/index.ts";
+/** The codes of this module's errors, and those of the launcher and the scripts, which run before any module does. */
+import type { ErrorCodes } from "../platform/base/index.ts";
 
 export const cliErrorCodes: ErrorCodes = {
   "SL-USAGE": {

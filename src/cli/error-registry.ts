@@ -1,41 +1,42 @@
-/** The error codes of every room in one table: for `explain`, for errors in Chinese, and for docs/errors.md, which is made from it. */
-import { classErrorCodes } from "../../labs/class/error-codes.ts";
-import { labErrorCodes } from "../../labs/engine/error-codes.ts";
+/** The error codes of every module in one table: for `explain`, for errors in Chinese, and for docs/errors.md, which is made from it. */
+
 import { bundleErrorCodes } from "../../provision/bundle/error-codes.ts";
+import { doctorErrorCodes } from "../../provision/doctor/error-codes.ts";
 import { provisionErrorCodes } from "../../provision/error-codes.ts";
 import { migrateErrorCodes } from "../../provision/migrate/error-codes.ts";
-import { baseErrorCodes } from "../base/error-codes.ts";
-import type { ErrorCodes, Explanation } from "../base/index.ts";
-import { clientErrorCodes } from "../client/error-codes.ts";
-import { codeErrorCodes } from "../code/error-codes.ts";
-import { confErrorCodes } from "../conf/error-codes.ts";
-import { connectorsErrorCodes } from "../connectors/error-codes.ts";
-import { doctorErrorCodes } from "../doctor/error-codes.ts";
-import { drpcErrorCodes } from "../drpc/error-codes.ts";
-import { executorErrorCodes } from "../executor/error-codes.ts";
-import { fluxErrorCodes } from "../flux/error-codes.ts";
-import { httpErrorCodes } from "../http/error-codes.ts";
-import { javaErrorCodes } from "../java/error-codes.ts";
-import type { Language } from "../language/index.ts";
-import { localErrorCodes } from "../local/error-codes.ts";
-import { childErrorCodes } from "../multilang/child/error-codes.ts";
-import { multilangErrorCodes } from "../multilang/error-codes.ts";
-import { nimbusErrorCodes } from "../nimbus/error-codes.ts";
-import { plotErrorCodes } from "../plot/error-codes.ts";
-import { rpcErrorCodes } from "../rpc/error-codes.ts";
-import { scheduleErrorCodes } from "../schedule/error-codes.ts";
-import { simulateErrorCodes } from "../simulate/error-codes.ts";
-import { stateErrorCodes } from "../state/error-codes.ts";
-import { statefulErrorCodes } from "../stateful/error-codes.ts";
-import { submitErrorCodes } from "../submit/error-codes.ts";
-import { supervisorErrorCodes } from "../supervisor/error-codes.ts";
-import { topologyErrorCodes } from "../topology/error-codes.ts";
-import { transportErrorCodes } from "../transport/error-codes.ts";
-import { tridentErrorCodes } from "../trident/error-codes.ts";
-import { uiErrorCodes } from "../ui/error-codes.ts";
-import { thriftErrorCodes } from "../wire/thrift/error-codes.ts";
-import { tupleErrorCodes } from "../wire/tuple/error-codes.ts";
-import { workerErrorCodes } from "../worker/error-codes.ts";
+import { connectorsErrorCodes } from "../extensions/connectors/error-codes.ts";
+import { fluxErrorCodes } from "../extensions/flux/error-codes.ts";
+import { statefulErrorCodes } from "../extensions/stateful/error-codes.ts";
+import { tridentErrorCodes } from "../extensions/trident/error-codes.ts";
+import type { ErrorCodes, Explanation } from "../platform/base/index.ts";
+import { httpErrorCodes } from "../platform/http/error-codes.ts";
+import type { Language } from "../platform/i18n/index.ts";
+import { rpcErrorCodes } from "../platform/rpc/error-codes.ts";
+import { thriftErrorCodes } from "../platform/wire/thrift/error-codes.ts";
+import { tupleErrorCodes } from "../platform/wire/tuple/error-codes.ts";
+import { runtimeErrorCodes } from "../runtime/error-codes.ts";
+import { clientErrorCodes } from "../storm/client/error-codes.ts";
+import { stateErrorCodes } from "../storm/cluster-state/error-codes.ts";
+import { confErrorCodes } from "../storm/conf/error-codes.ts";
+import { drpcErrorCodes } from "../storm/drpc/error-codes.ts";
+import { executorErrorCodes } from "../storm/executor/error-codes.ts";
+import { javaErrorCodes } from "../storm/java/error-codes.ts";
+import { localErrorCodes } from "../storm/local/error-codes.ts";
+import { childErrorCodes } from "../storm/multilang/child/error-codes.ts";
+import { multilangErrorCodes } from "../storm/multilang/error-codes.ts";
+import { nimbusErrorCodes } from "../storm/nimbus/error-codes.ts";
+import { scheduleErrorCodes } from "../storm/scheduler/error-codes.ts";
+import { submitErrorCodes } from "../storm/submit/error-codes.ts";
+import { supervisorErrorCodes } from "../storm/supervisor/error-codes.ts";
+import { topologyErrorCodes } from "../storm/topology/error-codes.ts";
+import { transportErrorCodes } from "../storm/transport/error-codes.ts";
+import { codeErrorCodes } from "../storm/user-code/error-codes.ts";
+import { workerErrorCodes } from "../storm/worker/error-codes.ts";
+import { classErrorCodes } from "../teaching/classroom/error-codes.ts";
+import { labErrorCodes } from "../teaching/lab-engine/error-codes.ts";
+import { simulateErrorCodes } from "../teaching/simulation/error-codes.ts";
+import { plotErrorCodes } from "../web/plot/error-codes.ts";
+import { uiErrorCodes } from "../web/ui/error-codes.ts";
 import { zooKeeperClientErrorCodes } from "../zookeeper/client/error-codes.ts";
 import { zooKeeperServerErrorCodes } from "../zookeeper/server/error-codes.ts";
 import { cliErrorCodes } from "./error-codes.ts";
@@ -43,7 +44,7 @@ import { cliErrorCodes } from "./error-codes.ts";
 export const allErrorCodes: ErrorCodes = Object.fromEntries(
   [
     cliErrorCodes,
-    baseErrorCodes,
+    runtimeErrorCodes,
     topologyErrorCodes,
     clientErrorCodes,
     codeErrorCodes,

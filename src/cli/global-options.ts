@@ -1,5 +1,5 @@
 /** The options that every command takes. Help, completion and the command reference show them. */
-import { languages } from "../language/index.ts";
+import { languages } from "../platform/i18n/index.ts";
 import type { OptionSpec } from "./command.ts";
 
 export interface GlobalOptionSpec extends OptionSpec {

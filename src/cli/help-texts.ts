@@ -1,5 +1,5 @@
 /** The texts of help besides the table of commands, and the errors for words that are not in the table. */
-import type { Catalogue } from "../language/index.ts";
+import type { Catalogue } from "../platform/i18n/index.ts";
 
 export const helpTexts = {
   about: { en: "A Storm cluster for a classroom, on this machine.", zh: "在本机运行一个课堂用的 Storm 集群。" },

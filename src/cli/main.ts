@@ -1,15 +1,16 @@
 /** The process `storm-lab`. It reads the command line, runs one command, and ends with its exit code. */
-import { createRealRuntime, exitCodes, getSelfCommand, type RealRuntimeOptions, type Runtime } from "../base/index.ts";
+import { exitCodes } from "../platform/base/index.ts";
+import { createRealRuntime, getSelfCommand, type RealRuntimeOptions, type Runtime } from "../runtime/index.ts";
 import { withClusterOptions } from "./cluster-options.ts";
 import type { CommandContext, CommandInput } from "./command.ts";
 import { commandTable } from "./command-table.ts";
 import { getCommandTranslator, warn } from "./commands/texts.ts";
 import { version } from "./commands/version.ts";
+import { installCrashHandler } from "./crash-handler.ts";
 import { type Interruption, interruptedExitCode, watchForInterruption } from "./interruption.ts";
-import { installCrashHandler } from "./last-resort.ts";
-import { findMisplacedShortOptions } from "./ordered-words.ts";
 import { parseCommandLine, parseGlobalsForError } from "./program.ts";
 import { getExitCode, loadExplanations, renderError } from "./render-error.ts";
+import { findMisplacedShortOptions } from "./reorder-args.ts";
 import { openTerminal } from "./terminal.ts";
 
 const argv = process.argv.slice(2);

@@ -8,7 +8,7 @@ import {
   languages,
   type Translate,
   wrapText,
-} from "../language/index.ts";
+} from "../platform/i18n/index.ts";
 import type {
   CommandInput,
   CommandSpec,
@@ -20,7 +20,7 @@ import type {
 } from "./command.ts";
 import { type GlobalOptionSpec, globalOptionSpecs } from "./global-options.ts";
 import { helpTexts } from "./help-texts.ts";
-import { reorderArgs } from "./ordered-words.ts";
+import { reorderArgs } from "./reorder-args.ts";
 import { normalizeScriptArgs } from "./storm-script.ts";
 import { usageError } from "./usage-error.ts";
 

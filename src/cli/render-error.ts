@@ -6,9 +6,9 @@ import {
   exitCodes,
   getErrorMessage,
   isStormLabError,
-  toShortageError,
-} from "../base/index.ts";
-import { type Catalogue, createTranslator, type Language, localize } from "../language/index.ts";
+} from "../platform/base/index.ts";
+import { type Catalogue, createTranslator, type Language, localize } from "../platform/i18n/index.ts";
+import { toShortageError } from "../runtime/index.ts";
 import type { GlobalOptions, Terminal } from "./command.ts";
 
 /** What each error code means, in Chinese. Null: errors are told in English, or nobody has loaded it. */

@@ -1,9 +1,9 @@
 /** The thread in which nimbus calls a user's scheduler. It answers one question, and nimbus then ends it. */
 import { basename } from "node:path";
-import { getErrorMessage, isStormLabError } from "../base/index.ts";
-import { importModule, listUserFrames } from "../code/index.ts";
-import type { FromScheduler, ToScheduler } from "../nimbus/index.ts";
-import { findErrorLocations, guardThread, port, receiveFirstMessage } from "./author-thread.ts";
+import { getErrorMessage, isStormLabError } from "../platform/base/index.ts";
+import type { FromScheduler, ToScheduler } from "../storm/nimbus/index.ts";
+import { importModule, listUserFrames } from "../storm/user-code/index.ts";
+import { findErrorLocations, guardThread, port, receiveFirstMessage } from "./user-code-thread.ts";
 
 const printedMax = 100;
 

@@ -1,7 +1,8 @@
 /** Finds out how the person's shell can call `storm-lab`. */
 import { existsSync } from "node:fs";
 import { delimiter, join } from "node:path";
-import { getSelfCommand, must, quoteShellArg } from "../base/index.ts";
+import { must, quoteShellArg } from "../platform/base/index.ts";
+import { getSelfCommand } from "../runtime/index.ts";
 
 /** Returns the real file of the program. npx uses a link in a cache that may be deleted. */
 export function getProgramFile(): string {

@@ -1,5 +1,5 @@
 /** Turns commander's messages about a wrong command line into errors in both languages, with a hint. */
-import { exitCodes, StormLabError } from "../base/index.ts";
+import { exitCodes, StormLabError } from "../platform/base/index.ts";
 
 /** Commander's sentences, and the same in Chinese. */
 const commanderMessages: readonly (readonly [RegExp, string])[] = [

@@ -1,7 +1,7 @@
 /** A further thread of a worker begins here. It loads nothing of the command line. */
-import { createRealRuntime, getSelfCommand, startLoopWatchdog } from "../base/index.ts";
-import { ExecutorThread } from "../worker/index.ts";
-import { captureOutput } from "./author-output.ts";
+import { createRealRuntime, getSelfCommand, startLoopWatchdog } from "../runtime/index.ts";
+import { ExecutorThread } from "../storm/worker/index.ts";
+import { captureOutput } from "./user-code-output.ts";
 
 const runtime = createRealRuntime({
   name: "thread",

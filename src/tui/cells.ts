@@ -1,5 +1,5 @@
 /** Puts styled text into a terminal's cells and fits it to a width. This code is pure. */
-import { displayWidth } from "../language/index.ts";
+import { displayWidth } from "../platform/i18n/index.ts";
 
 export type Style = "plain" | "dim" | "bold" | "bar" | "key" | "good" | "warn" | "bad" | "accent" | "selected";
 export type Theme = "dark" | "light" | "plain";

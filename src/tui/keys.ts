@@ -1,5 +1,5 @@
 /** What keys do alike on the dashboard and on the class board: moving through rows, typing, and menus. This code is pure. */
-import { displayWidth } from "../language/index.ts";
+import { displayWidth } from "../platform/i18n/index.ts";
 import { type Line, type Span, span } from "./cells.ts";
 
 /** Returns the number of rows by which a key moves. Undefined: it does not move. */

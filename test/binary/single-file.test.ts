@@ -29,7 +29,7 @@ const megabyte = 1_000_000;
 describe("the executable", { skip: binarySkipped }, () => {
   it("runs a topology over two processes, with ZeroMQ between them", async () => {
     await using sandbox = await createBareMachine();
-    cpSync(join(repositoryRoot, "labs", "word-count", "solution"), sandbox.join("mine"), { recursive: true });
+    cpSync(join(repositoryRoot, "labs", "02-word-count", "solution"), sandbox.join("mine"), { recursive: true });
     await using run = start(sandbox, ["local", "mine/topology.ts", "--workers", "2", "--output", "json"]);
     await run.assertExit(0, timeouts.command);
     const { counts } = JSON.parse(run.stdout.trimEnd().split("\n").at(-1) ?? "");
@@ -110,7 +110,7 @@ describe("the executable", { skip: binarySkipped }, () => {
     const bytes = readFileSync(sandbox.join("other"));
     assert.equal(bytes.readUInt16LE(18), machine);
     assert.ok(bytes.includes(Buffer.from(await startScript(repositoryRoot))), "the script that it runs first");
-    assert.ok(bytes.includes(readFileSync(join(repositoryRoot, "labs", "word-count", "text", "text.txt.br"))));
+    assert.ok(bytes.includes(readFileSync(join(repositoryRoot, "labs", "02-word-count", "text", "text.txt.br"))));
   });
 });
 

@@ -53,7 +53,7 @@ describe("a bundle for a classroom without a network", () => {
     assert.match(versionRun.stdout, /^storm-lab \d+\.\d+\.\d+ \(Node v/);
     const text = directory.join("text.txt");
     await writeFile(text, "a b a\nb a\n");
-    const topology = directory.join("room/lab/labs/word-count/solution/topology.ts");
+    const topology = directory.join("room/lab/labs/02-word-count/solution/topology.ts");
     await using counting = startProcess(program, ["local", topology, "--input", text, "--output", "json"], {
       cwd,
       env,

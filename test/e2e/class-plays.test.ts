@@ -2,9 +2,9 @@ import assert from "node:assert/strict";
 import { mkdir, symlink } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, it } from "node:test";
-import { type Action, installFiles, readLabFiles } from "../../labs/engine/index.ts";
 import { labTable } from "../../labs/lab-table.ts";
-import { createRealRuntime } from "../../src/base/index.ts";
+import { createRealRuntime } from "../../src/runtime/index.ts";
+import { type Action, installFiles, readLabFiles } from "../../src/teaching/lab-engine/index.ts";
 import { eventually, findFreePort, repositoryRoot, startStormLab, timeouts } from "../kit/index.ts";
 import { type ClusterHome, createClusterHome } from "./cluster-processes.ts";
 

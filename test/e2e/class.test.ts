@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { readdir } from "node:fs/promises";
 import { after, describe, it } from "node:test";
-import { ClassMember, parseClassAddress } from "../../labs/class/index.ts";
-import { ProgressFile } from "../../labs/engine/index.ts";
-import { createRealRuntime } from "../../src/base/index.ts";
-import { createZeromqLinks } from "../../src/transport/index.ts";
+import { createRealRuntime } from "../../src/runtime/index.ts";
+import { createZeromqLinks } from "../../src/storm/transport/index.ts";
+import { ClassMember, parseClassAddress } from "../../src/teaching/classroom/index.ts";
+import { ProgressFile } from "../../src/teaching/lab-engine/index.ts";
 import {
   createTemporaryDirectory,
   eventually,

@@ -14,7 +14,7 @@ import {
   timeouts,
 } from "../kit/index.ts";
 import { createClusterHome } from "./cluster-processes.ts";
-import { assertNimbusFailover } from "./nimbus-take-over.ts";
+import { assertNimbusFailover } from "./nimbus-failover.ts";
 import { assertCommandsNeedClusterName } from "./which-cluster.ts";
 
 describe("a cluster", { concurrency: 2 }, () => {
@@ -162,7 +162,7 @@ describe("a cluster", { concurrency: 2 }, () => {
     await lab.run(["init", "--yes", "--zookeeper", "1", "--supervisors", "1", "--ui", "0", "--drpc", "0"]);
     await lab.up();
     assert.match(await readFile(file, "utf8"), /^ports: \d+$/m);
-    await lab.run(["submit", join(repositoryRoot, "labs/word-count/solution/topology.ts"), "--inactive"]);
+    await lab.run(["submit", join(repositoryRoot, "labs/02-word-count/solution/topology.ts"), "--inactive"]);
     // The first one is restarted too. So the second one may be elected before it has the topology's code.
     await lab.run(["scale", "nimbus=2"]);
     assert.match(await readFile(file, "utf8"), /^nimbus:\n {2}# One nimbus leads.*\n {2}count: 2$/m);

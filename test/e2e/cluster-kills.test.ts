@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { repositoryRoot, timeouts } from "../kit/index.ts";
 import { assertAcksUnderKills } from "./cluster-kills.ts";
 import { createClusterHome } from "./cluster-processes.ts";
-import { kinds } from "./strikes.ts";
+import { kinds } from "./process-faults.ts";
 
 const seconds = Number(process.env.STORM_LAB_CLUSTER_KILL_SECONDS ?? 30);
 const topology = join(repositoryRoot, "test", "kit", "recorded-word-count", "topology.ts");

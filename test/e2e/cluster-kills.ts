@@ -6,12 +6,12 @@ import assert from "node:assert/strict";
 import { existsSync } from "node:fs";
 import { createServer } from "node:net";
 import type { TestContext } from "node:test";
-import { SeededRandom } from "../../src/base/index.ts";
+import { SeededRandom } from "../../src/runtime/index.ts";
 import { generateSeeds } from "../kit/index.ts";
 import { readAccount } from "../kit/recorded-word-count/account.ts";
 import { Acked } from "../kit/recorded-word-count/acked.ts";
 import type { ClusterHome, ListedProcess } from "./cluster-processes.ts";
-import { chooseVictims, type Kind, killProcesses, shuffleKinds } from "./strikes.ts";
+import { chooseVictims, type Kind, killProcesses, shuffleKinds } from "./process-faults.ts";
 import { runtime } from "./zookeeper-process.ts";
 
 export interface Kills {

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { mkdir, writeFile } from "node:fs/promises";
 import { after, before, describe, it } from "node:test";
-import { unpackCode } from "../../src/code/index.ts";
+import { unpackCode } from "../../src/storm/user-code/index.ts";
 import {
   createTemporaryDirectory,
   eventually,
@@ -12,7 +12,7 @@ import {
   type TemporaryDirectory,
   timeouts,
 } from "../kit/index.ts";
-import { pack, runtime } from "../unit/code/author-code.ts";
+import { pack, runtime } from "../unit/storm/user-code/user-code.ts";
 import { ComponentUnderTest } from "./component-process.ts";
 import { assertThreeLines } from "./local-runs.ts";
 

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { readdir } from "node:fs/promises";
-import { type ChildMessage, type HandshakeContext, jsonCodec } from "../../src/wire/multilang/index.ts";
+import { type ChildMessage, type HandshakeContext, jsonCodec } from "../../src/platform/wire/multilang/index.ts";
 import {
   createTemporaryDirectory,
   eventually,

@@ -4,7 +4,7 @@ import { mkdir, readFile, rename, truncate, writeFile } from "node:fs/promises";
 import { connect, type Socket } from "node:net";
 import { describe, it } from "node:test";
 import { createTemporaryDirectory, eventually, findFreePorts, startStormLab, timeouts } from "../kit/index.ts";
-import { fetchFindingCodes, readFindings } from "./doctor-answers.ts";
+import { fetchFindingCodes, readFindings } from "./doctor-findings.ts";
 import { runtime, ZooKeeperProcess } from "./zookeeper-process.ts";
 
 /** The tutorial's three servers on one machine, without their myid; server N serves clients on the Nth port. */

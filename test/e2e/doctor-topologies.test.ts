@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { describe, it } from "node:test";
 import { eventually, repositoryRoot, timeoutFactor, timeouts } from "../kit/index.ts";
 import { createClusterHome } from "./cluster-processes.ts";
-import { type ReportedFinding, readFindings } from "./doctor-answers.ts";
+import { type ReportedFinding, readFindings } from "./doctor-findings.ts";
 
 const ackDelayMs = 3500;
 

@@ -6,7 +6,7 @@ import { describe, it } from "node:test";
 import { unzipSync } from "fflate";
 import { eventually, timeouts } from "../kit/index.ts";
 import { type ClusterHome, createClusterHome } from "./cluster-processes.ts";
-import { type ReportedFinding, readFindings } from "./doctor-answers.ts";
+import { type ReportedFinding, readFindings } from "./doctor-findings.ts";
 import { ZooKeeperProcess } from "./zookeeper-process.ts";
 
 describe("the doctor on a real cluster", () => {

@@ -5,7 +5,7 @@
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { describe, it } from "node:test";
-import { DRPCClient } from "../../src/client/index.ts";
+import { DRPCClient } from "../../src/storm/client/index.ts";
 import {
   createTemporaryDirectory,
   findFreePort,
@@ -13,8 +13,8 @@ import {
   timeouts,
   withDeadline,
 } from "../kit/index.ts";
-import { startResponder } from "./drpc-answers.ts";
 import { freePorts, startDRPCProcess } from "./drpc-process.ts";
+import { startResponder } from "./drpc-responder.ts";
 import { runtime } from "./zookeeper-process.ts";
 
 const callCount = Number(process.env.STORM_LAB_DRPC_CALLS ?? 20_000);

@@ -1,8 +1,12 @@
 /** Tests `storm-lab drpc` as a process: its output, its clients, and what waiting clients get when it ends. */
 import assert from "node:assert/strict";
 import { it } from "node:test";
-import { connectThrift, type ThriftClient } from "../../src/rpc/index.ts";
-import { DistributedRPC, DistributedRPCInvocations, DRPCExecutionException } from "../../src/wire/thrift/index.ts";
+import { connectThrift, type ThriftClient } from "../../src/platform/rpc/index.ts";
+import {
+  DistributedRPC,
+  DistributedRPCInvocations,
+  DRPCExecutionException,
+} from "../../src/platform/wire/thrift/index.ts";
 import { createTemporaryDirectory, startStormLab, timeouts, withDeadline } from "../kit/index.ts";
 import { freePorts, startDRPCProcess } from "./drpc-process.ts";
 import { runtime } from "./zookeeper-process.ts";

@@ -7,13 +7,13 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { pause, SeededRandom } from "../../src/base/index.ts";
-import { DRPCClient } from "../../src/client/index.ts";
+import { pause, SeededRandom } from "../../src/runtime/index.ts";
+import { DRPCClient } from "../../src/storm/client/index.ts";
 import { generateSeeds, repositoryRoot, timeouts } from "../kit/index.ts";
 import { readAccount } from "../kit/recorded-word-count/account.ts";
 import { Acked } from "../kit/recorded-word-count/acked.ts";
 import { createClusterHome, type ListedProcess } from "./cluster-processes.ts";
-import { attacks, visit } from "./strangers.ts";
+import { attacks, visit } from "./port-attacks.ts";
 import { runtime } from "./zookeeper-process.ts";
 
 const seconds = Number(process.env.STORM_LAB_HOSTILE_SECONDS ?? 8);
@@ -34,7 +34,7 @@ const grownMiBMax = 60;
 const slowerMax = 3;
 const shortRunMs = 500;
 const topology = join(repositoryRoot, "test", "kit", "recorded-word-count", "topology.ts");
-const exclamation = join(repositoryRoot, "labs", "drpc", "solution", "exclamation.ts");
+const exclamation = join(repositoryRoot, "labs", "06-drpc", "solution", "exclamation.ts");
 
 function readResidentMiB({ pid }: ListedProcess): number {
   return Number(/^VmRSS:\s+(\d+)/m.exec(readFileSync(`/proc/${pid}/status`, "utf8"))?.[1]) / 1024;

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { chmod, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, it } from "node:test";
+import { examineParts } from "../../provision/doctor/index.ts";
 import {
   createSite,
   HostPool,
@@ -13,8 +14,7 @@ import {
   prepareUp,
   readDeployedEngine,
 } from "../../provision/index.ts";
-import { createRealRuntime } from "../../src/base/index.ts";
-import { examineParts } from "../../src/doctor/index.ts";
+import { createRealRuntime } from "../../src/runtime/index.ts";
 import { createTemporaryDirectory, repositoryRoot, startStormLab, timeouts } from "../kit/index.ts";
 import { LocalHost } from "../kit/local-hosts.ts";
 
@@ -106,7 +106,7 @@ describe("a cluster on three hosts", { skip: why ?? false }, () => {
       );
       assert.equal((await hosts[1]?.run(["test", "-x", `${layout.folder}/start-all.sh`]))?.code, 0);
 
-      const topologyPath = join(repositoryRoot, "labs", "word-count", "solution", "topology.ts");
+      const topologyPath = join(repositoryRoot, "labs", "02-word-count", "solution", "topology.ts");
       await using submit = startStormLab(["submit", topologyPath, "--config", layout.clientYaml]);
       await submit.assertExit(0, timeouts.command);
       assert.ok(

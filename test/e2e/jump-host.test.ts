@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { mkdir, writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
-import { serveThrift } from "../../src/rpc/index.ts";
-import { Nimbus } from "../../src/wire/thrift/index.ts";
+import { serveThrift } from "../../src/platform/rpc/index.ts";
+import { Nimbus } from "../../src/platform/wire/thrift/index.ts";
 import {
   createTemporaryDirectory,
   eventually,

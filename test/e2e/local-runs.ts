@@ -7,8 +7,8 @@ import { type RunningProcess, repositoryRoot, startStormLab, type TemporaryDirec
 
 /** No colours and no stacks, whatever the environment of the tests says. */
 export const plain = { NO_COLOR: undefined, FORCE_COLOR: undefined, STORM_LAB_VERBOSE: undefined };
-export const solution = join(repositoryRoot, "labs", "word-count", "solution", "topology.ts");
-export const starter = join(repositoryRoot, "labs", "word-count", "starter", "topology.ts");
+export const solution = join(repositoryRoot, "labs", "02-word-count", "solution", "topology.ts");
+export const starter = join(repositoryRoot, "labs", "02-word-count", "starter", "topology.ts");
 
 export interface JsonResult {
   readonly counts: Readonly<Record<string, number>>;

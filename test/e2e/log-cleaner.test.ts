@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { mkdir, readdir, rename, stat, utimes, writeFile } from "node:fs/promises";
 import { dirname } from "node:path";
 import { it } from "node:test";
-import { createRealRuntime } from "../../src/base/index.ts";
+import { createRealRuntime } from "../../src/runtime/index.ts";
 import { createTemporaryDirectory, eventually, findFreePort, startStormLab, timeouts } from "../kit/index.ts";
 
 const runtime = createRealRuntime({ name: "test", self: { command: [] } });

@@ -6,9 +6,9 @@ import { it } from "node:test";
 import { eventually, repositoryRoot, timeouts } from "../kit/index.ts";
 import { parsePrometheus, type ScrapedFamily, sumSamples } from "../kit/prometheus.ts";
 import { type ClusterHome, createClusterHome } from "./cluster-processes.ts";
-import { assertRefusesOtherPages } from "./strange-requests.ts";
+import { assertRefusesOtherPages } from "./cross-site-requests.ts";
 
-const wordCount = join(repositoryRoot, "labs", "word-count", "solution", "topology.ts");
+const wordCount = join(repositoryRoot, "labs", "02-word-count", "solution", "topology.ts");
 const steadyWordCount = join(repositoryRoot, "test", "kit", "recorded-word-count", "topology.ts");
 const totalWords = 1_131_840;
 

@@ -1,7 +1,7 @@
 /** Runs `storm-lab nimbus` as a process of its own, and calls it as clients do. */
 import { writeFile } from "node:fs/promises";
-import { connectThrift, type ThriftClient } from "../../src/rpc/index.ts";
-import { Nimbus, type StormTopology } from "../../src/wire/thrift/index.ts";
+import { connectThrift, type ThriftClient } from "../../src/platform/rpc/index.ts";
+import { Nimbus, type StormTopology } from "../../src/platform/wire/thrift/index.ts";
 import {
   eventually,
   findFreePort,

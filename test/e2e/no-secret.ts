@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { glob, readFile, stat, writeFile } from "node:fs/promises";
 import { unzipSync } from "fflate";
-import { apiRoot } from "../../src/ui/index.ts";
+import { apiRoot } from "../../src/web/ui/index.ts";
 import type { ClusterHome } from "./cluster-processes.ts";
 import { EventReader } from "./event-reader.ts";
 

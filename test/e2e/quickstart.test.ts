@@ -7,7 +7,7 @@ import { describe, it } from "node:test";
 import { eventually, repositoryRoot, timeouts } from "../kit/index.ts";
 import { createClusterHome } from "./cluster-processes.ts";
 
-const solution = join(repositoryRoot, "labs/word-count/solution/topology.ts");
+const solution = join(repositoryRoot, "labs/02-word-count/solution/topology.ts");
 
 describe("storm-lab quickstart", () => {
   it("counts the bundled text on a cluster of its own, prints the totals, and leaves nothing", async () => {

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { readFile, writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
-import { replay } from "../../src/simulate/index.ts";
+import { replay } from "../../src/teaching/simulation/index.ts";
 import { createTemporaryDirectory, startStormLab, timeouts } from "../kit/index.ts";
 import { assertThreeLines } from "./local-runs.ts";
 

@@ -2,9 +2,15 @@
 import assert from "node:assert/strict";
 import { mkdir, symlink, writeFile } from "node:fs/promises";
 import { after, before, describe, it } from "node:test";
-import { zipFiles } from "../../src/code/index.ts";
-import { noJavaReasonKey, oldestJavaKey, ownNimbusKey, serveThrift, type ThriftServer } from "../../src/rpc/index.ts";
-import { Nimbus } from "../../src/wire/thrift/index.ts";
+import {
+  noJavaReasonKey,
+  oldestJavaKey,
+  ownNimbusKey,
+  serveThrift,
+  type ThriftServer,
+} from "../../src/platform/rpc/index.ts";
+import { Nimbus } from "../../src/platform/wire/thrift/index.ts";
+import { zipFiles } from "../../src/storm/user-code/index.ts";
 import {
   createTemporaryDirectory,
   findFreePort,

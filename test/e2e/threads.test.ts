@@ -1,4 +1,4 @@
-/** Checks real threads in local runs. test/sim/worker/threads.test.ts has the rest. */
+/** Checks real threads in local runs. test/sim/storm/worker/threads.test.ts has the rest. */
 import assert from "node:assert/strict";
 import { appendFile } from "node:fs/promises";
 import { availableParallelism } from "node:os";

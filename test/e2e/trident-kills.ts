@@ -3,10 +3,10 @@ import assert from "node:assert/strict";
 import { appendFile, mkdir } from "node:fs/promises";
 import { join } from "node:path";
 import type { TestContext } from "node:test";
-import { type Random, SeededRandom } from "../../src/base/index.ts";
+import { type Random, SeededRandom } from "../../src/runtime/index.ts";
 import { eventually, generateSeeds, repositoryRoot, timeouts } from "../kit/index.ts";
 import { type ClusterHome, createClusterHome, type ListedProcess } from "./cluster-processes.ts";
-import { chooseVictims, type Kind, killProcesses, kinds, shuffleKinds } from "./strikes.ts";
+import { chooseVictims, type Kind, killProcesses, kinds, shuffleKinds } from "./process-faults.ts";
 import { runtime } from "./zookeeper-process.ts";
 
 export interface KillsOptions {

@@ -4,17 +4,17 @@ import { connect } from "node:net";
 import { userInfo } from "node:os";
 import { join } from "node:path";
 import { describe, it } from "node:test";
-import { createRealRuntime } from "../../src/base/index.ts";
-import { UiClient, type UiClusterEvent } from "../../src/client/index.ts";
-import { findSchemaError } from "../../src/client/ui-api/index.ts";
-import { apiRoot, routeFor, routes } from "../../src/ui/index.ts";
+import { createRealRuntime } from "../../src/runtime/index.ts";
+import { UiClient, type UiClusterEvent } from "../../src/storm/client/index.ts";
+import { findSchemaError } from "../../src/storm/client/ui-api/index.ts";
+import { apiRoot, routeFor, routes } from "../../src/web/ui/index.ts";
 import { assertEvery, eventually, repositoryRoot, timeouts, withDeadline } from "../kit/index.ts";
 import { type ClusterHome, createClusterHome } from "./cluster-processes.ts";
 import { EventReader } from "./event-reader.ts";
 import { assertSecretNotLeaked, withSecret } from "./no-secret.ts";
 import { assertLikeStormUi, findMissingFields, stormUiFields } from "./ui-fields.ts";
 
-const wordCount = join(repositoryRoot, "labs", "word-count", "solution", "topology.ts");
+const wordCount = join(repositoryRoot, "labs", "02-word-count", "solution", "topology.ts");
 const steady = join(repositoryRoot, "test", "kit", "recorded-word-count", "topology.ts");
 
 interface Ui {

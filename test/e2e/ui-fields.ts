@@ -3,7 +3,7 @@
  * field inside another.
  */
 import assert from "node:assert/strict";
-import type { UiComponent, UiResponses, UiTopology } from "../../src/client/index.ts";
+import type { UiComponent, UiResponses, UiTopology } from "../../src/storm/client/index.ts";
 import { eventually, timeouts } from "../kit/index.ts";
 
 const worker =

@@ -3,16 +3,16 @@ import assert from "node:assert/strict";
 import { readdir, readFile } from "node:fs/promises";
 import { resolve } from "node:path";
 import { describe, it } from "node:test";
-import { createRealRuntime } from "../../src/base/index.ts";
-import { defineTopology, openModule, packCode, topologyToThrift } from "../../src/code/index.ts";
-import { connectThrift } from "../../src/rpc/index.ts";
-import { toConf } from "../../src/topology/index.ts";
-import { Nimbus } from "../../src/wire/thrift/index.ts";
+import { connectThrift } from "../../src/platform/rpc/index.ts";
+import { Nimbus } from "../../src/platform/wire/thrift/index.ts";
+import { createRealRuntime } from "../../src/runtime/index.ts";
+import { toConf } from "../../src/storm/topology/index.ts";
+import { defineTopology, openModule, packCode, topologyToThrift } from "../../src/storm/user-code/index.ts";
 import { eventually, repositoryRoot, timeouts } from "../kit/index.ts";
 import { bundledTextTotals } from "../kit/word-count.ts";
 import { createClusterHome } from "./cluster-processes.ts";
 
-const file = resolve(repositoryRoot, "labs/word-count/solution/topology.ts");
+const file = resolve(repositoryRoot, "labs/02-word-count/solution/topology.ts");
 
 /** The size that Storm uses. */
 const chunkBytes = 307_200;

@@ -11,7 +11,7 @@ import {
   type TemporaryDirectory,
   timeouts,
 } from "../kit/index.ts";
-import { writeFiles } from "../unit/code/author-code.ts";
+import { writeFiles } from "../unit/storm/user-code/user-code.ts";
 import { createClusterHome } from "./cluster-processes.ts";
 import { assertThreeLines, plain } from "./local-runs.ts";
 

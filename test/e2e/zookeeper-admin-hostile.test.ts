@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { connect, type Socket } from "node:net";
 import { describe, it } from "node:test";
-import { SeededRandom } from "../../src/base/index.ts";
+import { SeededRandom } from "../../src/runtime/index.ts";
 import { createTemporaryDirectory, findFreePort, timeouts, withDeadline } from "../kit/index.ts";
 import { ZooKeeperProcess } from "./zookeeper-process.ts";
 

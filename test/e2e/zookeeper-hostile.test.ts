@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { describe, it } from "node:test";
-import { SeededRandom, type Socket } from "../../src/base/index.ts";
+import { SeededRandom, type Socket } from "../../src/runtime/index.ts";
 import { createTemporaryDirectory, eventually, type RunningProcess, timeouts, withDeadline } from "../kit/index.ts";
 import { runtime, ZooKeeperProcess } from "./zookeeper-process.ts";
 

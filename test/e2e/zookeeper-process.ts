@@ -1,6 +1,6 @@
 /** Runs `storm-lab zookeeper` as a process of its own, in a folder of the test. */
 import { mkdir, writeFile } from "node:fs/promises";
-import { createRealRuntime } from "../../src/base/index.ts";
+import { createRealRuntime } from "../../src/runtime/index.ts";
 import { openZooKeeper, ownSessionAdapter, type ZooKeeperClient } from "../../src/zookeeper/index.ts";
 import { findFreePort, type RunningProcess, startStormLab, type TemporaryDirectory, timeouts } from "../kit/index.ts";
 

@@ -5,7 +5,7 @@ import { get } from "node:http";
 import { describe, it } from "node:test";
 import { sendFourLetterWord } from "../../src/zookeeper/index.ts";
 import { createTemporaryDirectory, findFreePort, startStormLab, timeouts, withDeadline } from "../kit/index.ts";
-import { assertRefusesOtherPages } from "./strange-requests.ts";
+import { assertRefusesOtherPages } from "./cross-site-requests.ts";
 import { runtime, ZooKeeperProcess } from "./zookeeper-process.ts";
 
 function queryServer(port: number, name: string): Promise<string> {

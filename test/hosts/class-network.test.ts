@@ -1,7 +1,7 @@
 /** Serves a class on a machine whose network comes later. The machine is a network namespace. */
 import assert from "node:assert/strict";
 import { it } from "node:test";
-import { parseClassAddress } from "../../labs/class/index.ts";
+import { parseClassAddress } from "../../src/teaching/classroom/index.ts";
 import { createTemporaryDirectory, getStormLabCommand, startProcess, timeouts } from "../kit/index.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 

@@ -14,7 +14,7 @@ describe("a cluster in three containers", { skip: hostsSkipped }, () => {
 
   describeClusterContract(
     () => ({
-      topology: join(repositoryRoot, "labs", "word-count", "solution", "topology.ts"),
+      topology: join(repositoryRoot, "labs", "02-word-count", "solution", "topology.ts"),
       javaNodes: ["node2", "node3"],
       stormLab: lab.stormLab,
       listLeftovers: async (node) => {

@@ -1,7 +1,8 @@
 /** Makes a container that is used as a host. */
 import { after, before } from "node:test";
 import { openContainers } from "../../provision/index.ts";
-import { createRealRuntime, must } from "../../src/base/index.ts";
+import { must } from "../../src/platform/base/index.ts";
+import { createRealRuntime } from "../../src/runtime/index.ts";
 import { type ContainerEngine, type EngineKind, startContainerEngine } from "./container-engine.ts";
 import { describeHostContract } from "./host-contract.ts";
 

@@ -4,7 +4,8 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { openSshHost } from "../../provision/index.ts";
-import { createRealRuntime, must } from "../../src/base/index.ts";
+import { must } from "../../src/platform/base/index.ts";
+import { createRealRuntime } from "../../src/runtime/index.ts";
 import { eventually, repositoryRoot, timeouts, waitForOutput } from "../kit/index.ts";
 import { TestTerminal } from "../tui/terminal.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
@@ -51,7 +52,7 @@ describe("a cluster behind a jump host", { skip: hostsSkipped }, () => {
   });
 
   it("accepts a topology, and responds to list, status, zk and doctor", async () => {
-    await run("submit", join(repositoryRoot, "labs", "word-count", "solution", "topology.ts"));
+    await run("submit", join(repositoryRoot, "labs", "02-word-count", "solution", "topology.ts"));
     assert.match(await run("list"), /word-count +ACTIVE/);
     const status = await run("status", "--exit-code");
     assert.match(status, /ZooKeeper: 3 of 3 serve/);

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { chmod, mkdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
-import { must } from "../../src/base/index.ts";
+import { must } from "../../src/platform/base/index.ts";
 import { buildRecordedWordCountJar } from "../interop/word-count-jar.ts";
 import { createTemporaryDirectory, eventually, repositoryRoot, timeouts, waitForOutput } from "../kit/index.ts";
 import { Acked } from "../kit/recorded-word-count/acked.ts";
@@ -35,7 +35,7 @@ describe("a cluster whose hosts get new addresses", { skip: hostsSkipped }, () =
   }
 
   it("moves its ports and connections to the new address of nimbus, and restarts nothing", async () => {
-    await run("submit", join(repositoryRoot, "labs", "word-count", "solution", "topology.ts"));
+    await run("submit", join(repositoryRoot, "labs", "02-word-count", "solution", "topology.ts"));
     await waitUntilHealthy();
     await run("kill", "word-count", "-w", "0");
     await waitUntilNoWorkerRuns();

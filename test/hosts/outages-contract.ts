@@ -6,7 +6,7 @@ import assert from "node:assert/strict";
 import { chmod, mkdir } from "node:fs/promises";
 import { join } from "node:path";
 import { it } from "node:test";
-import { createRealRuntime } from "../../src/base/index.ts";
+import { createRealRuntime } from "../../src/runtime/index.ts";
 import { type RunningProcess, repositoryRoot, timeouts, waitForOutput } from "../kit/index.ts";
 import { readAccount } from "../kit/recorded-word-count/account.ts";
 import { Acked } from "../kit/recorded-word-count/acked.ts";

@@ -18,7 +18,7 @@ describe("a cluster of processes on this machine", { skip: hostsSkipped }, () =>
   const listContents = (folder: string) => readdir(folder).catch(() => []);
   describeClusterContract(
     () => ({
-      topology: join(repositoryRoot, "labs", "word-count", "solution", "topology.ts"),
+      topology: join(repositoryRoot, "labs", "02-word-count", "solution", "topology.ts"),
       javaNodes: [],
       stormLab: (...args) => {
         const env = { HOME: home.path, STORM_LAB_HOME: undefined, STORM_LAB_CLUSTER: undefined, NO_COLOR: "1" };

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { cp, readdir, readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
-import { must } from "../../src/base/index.ts";
+import { must } from "../../src/platform/base/index.ts";
 import { timeouts, waitForOutput } from "../kit/index.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 import { hostUser, type SshHosts } from "./ssh-hosts.ts";

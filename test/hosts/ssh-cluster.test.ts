@@ -1,7 +1,7 @@
 import { readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe } from "node:test";
-import { must } from "../../src/base/index.ts";
+import { must } from "../../src/platform/base/index.ts";
 import { repositoryRoot } from "../kit/index.ts";
 import { describeClusterContract } from "./cluster-contract.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
@@ -17,7 +17,7 @@ describe("a cluster on three hosts over SSH", { skip: hostsSkipped }, () => {
 
   describeClusterContract(
     () => ({
-      topology: join(repositoryRoot, "labs", "word-count", "solution", "topology.ts"),
+      topology: join(repositoryRoot, "labs", "02-word-count", "solution", "topology.ts"),
       javaNodes: ["node2"],
       stormLab: (...args) => startStormLab(lab, ...args),
       listLeftovers: async (node) => {

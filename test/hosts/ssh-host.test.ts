@@ -1,6 +1,6 @@
 import { after, before, describe } from "node:test";
 import { openSshHost } from "../../provision/index.ts";
-import { createRealRuntime } from "../../src/base/index.ts";
+import { createRealRuntime } from "../../src/runtime/index.ts";
 import { describeHostContract } from "./host-contract.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 import { hostUser, type SshHosts, startSshHosts } from "./ssh-hosts.ts";

@@ -4,7 +4,8 @@ import { appendFileSync, cpSync, existsSync, mkdirSync, readFileSync, rmSync, st
 import { join } from "node:path";
 import { after, afterEach, before, beforeEach, describe, it } from "node:test";
 import { openSshHost, type SshHostOptions, setUpKeys } from "../../provision/index.ts";
-import { createRealRuntime, isStormLabError, must } from "../../src/base/index.ts";
+import { isStormLabError, must } from "../../src/platform/base/index.ts";
+import { createRealRuntime } from "../../src/runtime/index.ts";
 import { startProcess, timeouts, withDeadline } from "../kit/index.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 import { hostUser, type SshHostMachine, type SshHosts, startSshHosts } from "./ssh-hosts.ts";

@@ -1,5 +1,5 @@
 import { after, before, describe } from "node:test";
-import { must } from "../../src/base/index.ts";
+import { must } from "../../src/platform/base/index.ts";
 import { timeouts } from "../kit/index.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 import { describeOutagesContract } from "./outages-contract.ts";

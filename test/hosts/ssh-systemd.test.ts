@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
-import { must } from "../../src/base/index.ts";
+import { must } from "../../src/platform/base/index.ts";
 import { eventually, timeouts, waitForOutput } from "../kit/index.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";
 import type { SshHosts } from "./ssh-hosts.ts";

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { appendFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
-import { must } from "../../src/base/index.ts";
+import { must } from "../../src/platform/base/index.ts";
 import { type RunningProcess, repositoryRoot, timeouts } from "../kit/index.ts";
 import { startAtHome } from "./at-home.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";

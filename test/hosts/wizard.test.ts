@@ -4,7 +4,7 @@ import { existsSync } from "node:fs";
 import { mkdir, readdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
-import { must } from "../../src/base/index.ts";
+import { must } from "../../src/platform/base/index.ts";
 import { repositoryRoot, startProcess, timeouts, waitForOutput } from "../kit/index.ts";
 import { TestTerminal } from "../tui/terminal.ts";
 import { hostsSkipped } from "./hosts-skipped.ts";

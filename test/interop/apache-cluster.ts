@@ -2,7 +2,7 @@
 import { existsSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import { prepareApacheStorm } from "../../scripts/interop/apache-storm.ts";
-import { startOurs } from "../contract/zookeeper/ours.ts";
+import { startOurs } from "../contract/zookeeper/our-servers.ts";
 import {
   createTemporaryDirectory,
   findFreePorts,

@@ -1,5 +1,5 @@
 /** Writes tuples between workers as rows, which are short enough for a test. */
-import type { AddressedTuple } from "../../src/wire/tuple/index.ts";
+import type { AddressedTuple } from "../../src/platform/wire/tuple/index.ts";
 
 export type TupleRow = [
   ...[targetTask: number, sourceTask: number, stream: number],

@@ -1,8 +1,8 @@
 /**
  * Imitates Apache Storm's blob store as callers see it. A key exists as soon as an upload begins, and has its content when the upload ends.
  */
-import type { Handlers } from "../../src/rpc/index.ts";
-import { KeyAlreadyExistsException, KeyNotFoundException, type Nimbus } from "../../src/wire/thrift/index.ts";
+import type { Handlers } from "../../src/platform/rpc/index.ts";
+import { KeyAlreadyExistsException, KeyNotFoundException, type Nimbus } from "../../src/platform/wire/thrift/index.ts";
 
 export class ApacheBlobs {
   readonly reservedKeys = new Set<string>();

@@ -6,7 +6,7 @@ import { spawn, spawnSync } from "node:child_process";
 import { chmod, copyFile, mkdir } from "node:fs/promises";
 import { dirname, join, relative } from "node:path";
 import type { Host, RunOptions, RunResult } from "../../provision/index.ts";
-import { StormLabError } from "../../src/base/index.ts";
+import { StormLabError } from "../../src/platform/base/index.ts";
 
 const namespace = ["--map-root-user", "--mount"];
 

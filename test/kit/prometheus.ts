@@ -3,7 +3,7 @@
  * Source: Prometheus, Exposition formats, text-based format 0.0.4.
  */
 import assert from "node:assert/strict";
-import type { Runtime } from "../../src/base/index.ts";
+import type { Runtime } from "../../src/runtime/index.ts";
 
 export interface ScrapedFamily {
   readonly help: string;

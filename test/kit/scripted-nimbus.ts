@@ -3,17 +3,7 @@
  * heartbeats.
  */
 import { gzipSync } from "node:zlib";
-import type { Runtime, SimulatedProcess, SimulatedWorld } from "../../src/base/index.ts";
-import { topologyToThrift } from "../../src/code/index.ts";
-import { serveThrift } from "../../src/rpc/index.ts";
-import {
-  BlobChecksum,
-  type ClusterState,
-  type Leadership,
-  type LeaderWrites,
-  openClusterState,
-} from "../../src/state/index.ts";
-import type { Conf, TopologyDescription } from "../../src/topology/index.ts";
+import { serveThrift } from "../../src/platform/rpc/index.ts";
 import {
   type Assignment,
   gzipThrift,
@@ -21,7 +11,17 @@ import {
   StormTopology,
   type SupervisorWorkerHeartbeat,
   type TopologyStatus,
-} from "../../src/wire/thrift/index.ts";
+} from "../../src/platform/wire/thrift/index.ts";
+import type { Runtime, SimulatedProcess, SimulatedWorld } from "../../src/runtime/index.ts";
+import {
+  BlobChecksum,
+  type ClusterState,
+  type Leadership,
+  type LeaderWrites,
+  openClusterState,
+} from "../../src/storm/cluster-state/index.ts";
+import type { Conf, TopologyDescription } from "../../src/storm/topology/index.ts";
+import { topologyToThrift } from "../../src/storm/user-code/index.ts";
 
 /** The executor, its node and its port. */
 export type ExecutorPlacement = readonly [first: number, last: number, node: string, port: number];

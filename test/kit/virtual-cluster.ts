@@ -1,5 +1,5 @@
 /** A LocalCluster in a simulated world. Topologies run on virtual time, and the same seed always gives exactly the same run. */
-import { type Runtime, SimulatedWorld, StormLabError } from "../../src/base/index.ts";
+
 import {
   type Conf,
   LocalCluster,
@@ -7,6 +7,8 @@ import {
   type StormTopology,
   type TopologyReport,
 } from "../../src/index.ts";
+import { StormLabError } from "../../src/platform/base/index.ts";
+import { type Runtime, SimulatedWorld } from "../../src/runtime/index.ts";
 
 export interface VirtualClusterOptions {
   /** The default is 1. */

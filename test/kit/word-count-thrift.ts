@@ -1,7 +1,8 @@
 /** A word count in Storm's Thrift format, for tests of code that accepts topologies without running them. */
-import { topologyToThrift } from "../../src/code/index.ts";
-import type { TopologyDescription } from "../../src/topology/index.ts";
-import type { StormTopology } from "../../src/wire/thrift/index.ts";
+
+import type { StormTopology } from "../../src/platform/wire/thrift/index.ts";
+import type { TopologyDescription } from "../../src/storm/topology/index.ts";
+import { topologyToThrift } from "../../src/storm/user-code/index.ts";
 
 /** A spout of sentences, a bolt that splits them, and one that counts words. */
 export function buildWordCountThrift(hints: { readonly split?: number; readonly count?: number } = {}): StormTopology {

@@ -9,7 +9,7 @@ import {
   parseCommandLine,
   type Terminal,
 } from "../../src/cli/index.ts";
-import { languages } from "../../src/language/index.ts";
+import { languages } from "../../src/platform/i18n/index.ts";
 import { codeFiles } from "./repository.ts";
 
 interface CommandEntry {

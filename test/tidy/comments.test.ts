@@ -15,7 +15,7 @@ describe("comments", () => {
   });
 
   it("are distinguished from strings by the check, which reads each of their sentences", () => {
-    const countViolations = (text: string) => findLateSentences(parseSourceFile("src/base/a.ts", text)).length;
+    const countViolations = (text: string) => findLateSentences(parseSourceFile("src/platform/base/a.ts", text)).length;
     assert.equal(countViolations("/**\n * Of a file. It\n * is there. As it was.\n */\nconst a = 1; // Its size"), 3);
     assert.equal(countViolations("const a = '/* Of a */ As b'; const c = `// By c`; // It is of use as it is."), 0);
   });

@@ -11,11 +11,11 @@ import { renderErrorsPage } from "../../scripts/errors-page.ts";
 import { findAbsent, type Lockfile } from "../../scripts/lockfile-gaps.ts";
 import { renderStormYamlPage } from "../../scripts/storm-yaml-page.ts";
 import { allErrorCodes, commandTable, getErrorExplanations, globalOptionSpecs } from "../../src/cli/index.ts";
-import { features } from "../../src/code/index.ts";
-import { knownKeys } from "../../src/conf/index.ts";
+import { knownKeys } from "../../src/storm/conf/index.ts";
+import { features } from "../../src/storm/user-code/index.ts";
 import { assertEvery, repositoryRoot } from "../kit/index.ts";
+import { modules } from "./modules.ts";
 import { codeFiles, read, textFiles } from "./repository.ts";
-import { modules } from "./rooms.ts";
 import { walk } from "./rule.ts";
 
 describe("the module table", () => {
@@ -30,7 +30,8 @@ describe("the module table", () => {
   });
 
   it("lists exactly the folders of src", () => {
-    const folders = readdirSync(join(repositoryRoot, "src")).map((name) => `src/${name}`);
+    const list = (folder: string) => readdirSync(join(repositoryRoot, folder)).map((name) => `${folder}/${name}`);
+    const folders = list("src").flatMap((path) => (modules.some((module) => module.path === path) ? path : list(path)));
     assert.deepEqual(
       folders.sort(),
       modules
@@ -101,7 +102,7 @@ describe("error codes and generated documents", () => {
 
 describe("docs/storm-yaml.md", () => {
   it("marks a key as honoured only if some source file reads it", () => {
-    const readers = codeFiles.filter(({ path }) => path.startsWith("src/") && !path.startsWith("src/conf/keys/"));
+    const readers = codeFiles.filter(({ path }) => path.startsWith("src/") && !path.startsWith("src/storm/conf/keys/"));
     const unread = Object.entries(knownKeys)
       .filter(([, { honoured }]) => honoured === "yes")
       .map(([key]) => key)

@@ -15,7 +15,7 @@ interface Exported {
 }
 
 /** Where both packages export a name, an example of Trident means Trident's. */
-const entries = ["src/trident/index.ts", "src/index.ts"].map((path) => join(repositoryRoot, path));
+const entries = ["src/extensions/trident/index.ts", "src/index.ts"].map((path) => join(repositoryRoot, path));
 const config = ts.readConfigFile(join(repositoryRoot, "tsconfig.json"), ts.sys.readFile).config;
 const options: ts.CompilerOptions = {
   ...ts.parseJsonConfigFileContent(config, ts.sys, repositoryRoot).options,
@@ -25,7 +25,7 @@ const options: ts.CompilerOptions = {
 /** The signature in a hover, without its comment, fits three lines of 80 characters. */
 const hoverLengthMax = 240;
 const wordCount = `
-import { BaseBasicBolt, BaseRichSpout, type OutputFieldsDeclarer, TopologyBuilder } from "./topology/index.ts";
+import { BaseBasicBolt, BaseRichSpout, type OutputFieldsDeclarer, TopologyBuilder } from "./storm/topology/index.ts";
 declare class Lines extends BaseRichSpout { open(): void; nextTuple(): void; declareOutputFields: typeof declareLine; }
 const declareLine = (declarer: OutputFieldsDeclarer) => declarer.declare(["line"]);
 class Split extends BaseBasicBolt {

@@ -3,16 +3,16 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { carriedPackages } from "../../scripts/bundled-packages.ts";
 import { findFolderCycles, findImportCycles, findUnusedExports, listLoadedFiles, mapPackageUsers } from "./graph.ts";
+import { findModule } from "./modules.ts";
 import { codeFiles, parseSourceFile, read } from "./repository.ts";
-import { findModule } from "./rooms.ts";
 
 /** Files that are started by their path, and the published packages. */
 const free = [
   ".test.ts",
   "src/cli/main.ts",
   "src/cli/thread.ts",
-  "src/page/main.ts",
-  "src/page/playground/main.ts",
+  "src/web/page/main.ts",
+  "src/web/page/playground/main.ts",
   "scripts/",
   "bench/",
   "bin/",
@@ -20,31 +20,31 @@ const free = [
   ".d.ts",
   "error-codes.ts",
   "src/index.ts",
-  "src/trident/index.ts",
-  "src/transport/zeromq/library.ts",
+  "src/extensions/trident/index.ts",
+  "src/storm/transport/zeromq/library.ts",
   "src/zookeeper/client/package-library.ts",
   ...codeFiles.map(({ path }) => path).filter((path) => findModule(path)?.path === "labs"),
 ];
 
 /** Pure parts of a file that tests try alone. This list may only become shorter. */
 const triedAlone = [
-  "src/base/runtime/real/carried-files.ts: filesOf",
-  "src/schedule/blacklist.ts: emptyBlacklist",
-  "src/schedule/blacklist.ts: nextBlacklist",
-  "src/stateful/state-place.ts: getStateAddress",
-  "src/supervisor/slot-state.ts: equivalent",
-  "src/ui/events/event-stream.ts: streamStart",
-  "src/ui/events/event-stream.ts: formatEvent",
-  "src/ui/sessions.ts: parseSessions",
-  "src/ui/sessions.ts: ephemeralsOf",
-  "src/ui/tuple-trees.ts: buildTrees",
+  "src/runtime/real/embedded-files.ts: filesOf",
+  "src/storm/scheduler/blacklist.ts: emptyBlacklist",
+  "src/storm/scheduler/blacklist.ts: nextBlacklist",
+  "src/extensions/stateful/state-provider.ts: getStateAddress",
+  "src/storm/supervisor/slot-state.ts: equivalent",
+  "src/web/ui/events/event-stream.ts: streamStart",
+  "src/web/ui/events/event-stream.ts: formatEvent",
+  "src/web/ui/sessions.ts: parseSessions",
+  "src/web/ui/sessions.ts: ephemeralsOf",
+  "src/web/ui/tuple-trees.ts: buildTrees",
   "src/zookeeper/server/disk/purge.ts: purge",
   "src/zookeeper/server/requests/node-reaper.ts: reapable",
   "provision/apache/get-artifacts.ts: parseArtifactList",
   "provision/bundle/import.ts: readVerifiedFiles",
   "provision/hosts/containers/node-image.ts: parseLddOutput",
   "provision/operations/log-reader.ts: entriesOf",
-  "labs/class/answers.ts: studentsMax",
+  "src/teaching/classroom/class-handler.ts: studentsMax",
 ];
 
 const packageFile = JSON.parse(read("package.json")) as {
@@ -74,13 +74,13 @@ describe("the files of the repository", () => {
   it("load only the modules cli, base and language before the command is parsed", () => {
     const loaded = listLoadedFiles(codeFiles, "src/cli/main.ts");
     assert.deepEqual(
-      loaded.filter((path) => !/^src\/(cli|base|language)\//.test(path) && path !== "package.json"),
+      loaded.filter((path) => !/^src\/(cli|runtime|platform\/(base|i18n))\//.test(path) && path !== "package.json"),
       [],
     );
   });
 
   it("import each package in one adapter only, and exactly the declared dependencies", () => {
-    const isOfPage = (path: string) => path.startsWith("src/page/");
+    const isOfPage = (path: string) => path.startsWith("src/web/page/");
     const isBundled = (name: string) => carriedPackages.includes(name);
     const program = codeFiles.filter(({ path }) => /^(src|provision)\//.test(path));
     const importers = mapPackageUsers(program.filter(({ path }) => !isOfPage(path)));
@@ -102,7 +102,12 @@ describe("the files of the repository", () => {
       importers.filter((path) => !/^src\/(client\/ui-api|ui\/rest)\//.test(path)),
       ["provision/cluster/cluster-schema.ts"],
     );
-    for (const entry of ["src/index.ts", "src/client/index.ts", "src/worker/cluster/index.ts", "src/page/main.ts"]) {
+    for (const entry of [
+      "src/index.ts",
+      "src/storm/client/index.ts",
+      "src/storm/worker/cluster/index.ts",
+      "src/web/page/main.ts",
+    ]) {
       const loaded = listLoadedFiles(codeFiles, entry).filter((path) => importers.includes(path));
       assert.deepEqual(loaded, [], entry);
     }
@@ -126,17 +131,17 @@ describe("the import graph checks", () => {
   const file = parseSourceFile;
 
   it("find a cycle, also through a re-export, but not through type imports or lazy imports", () => {
-    const a = file("src/base/a.ts", 'import { b } from "./b.ts";');
+    const a = file("src/platform/base/a.ts", 'import { b } from "./b.ts";');
     assert.deepEqual(
       findImportCycles([
         a,
-        file("src/base/b.ts", 'export { c } from "./c.ts";'),
-        file("src/base/c.ts", 'import "./a.ts";'),
+        file("src/platform/base/b.ts", 'export { c } from "./c.ts";'),
+        file("src/platform/base/c.ts", 'import "./a.ts";'),
       ]),
-      [["src/base/a.ts", "src/base/b.ts", "src/base/c.ts", "src/base/a.ts"]],
+      [["src/platform/base/a.ts", "src/platform/base/b.ts", "src/platform/base/c.ts", "src/platform/base/a.ts"]],
     );
-    assert.deepEqual(findImportCycles([a, file("src/base/b.ts", 'import type { A } from "./a.ts";')]), []);
-    assert.deepEqual(findImportCycles([a, file("src/base/b.ts", 'await import("./a.ts");')]), []);
+    assert.deepEqual(findImportCycles([a, file("src/platform/base/b.ts", 'import type { A } from "./a.ts";')]), []);
+    assert.deepEqual(findImportCycles([a, file("src/platform/base/b.ts", 'await import("./a.ts");')]), []);
   });
 
   it("find a cycle of folders, also through type imports", () => {
@@ -159,42 +164,45 @@ describe("the import graph checks", () => {
   it("find unused exports and unused files", () => {
     const files = [
       file(
-        "src/base/a.ts",
+        "src/platform/base/a.ts",
         "export const used = 1; export type Unused = 1; export function lost() {} export type Part = 2; export const whole: Part = 2;",
       ),
-      file("src/base/b.ts", 'import { used, whole } from "./a.ts"; console.log(used);'),
-      file("src/base/index.ts", "export const forOthers = 1;"),
+      file("src/platform/base/b.ts", 'import { used, whole } from "./a.ts"; console.log(used);'),
+      file("src/platform/base/index.ts", "export const forOthers = 1;"),
     ];
     assert.deepEqual(findUnusedExports(files, []), [
-      "src/base/a.ts: Unused",
-      "src/base/a.ts: lost",
-      "src/base/b.ts: nothing imports it",
-      "src/base/index.ts: nothing imports it",
+      "src/platform/base/a.ts: Unused",
+      "src/platform/base/a.ts: lost",
+      "src/platform/base/b.ts: nothing imports it",
+      "src/platform/base/index.ts: nothing imports it",
     ]);
-    assert.deepEqual(findUnusedExports(files.slice(1), ["src/base/b.ts", "index.ts"]), []);
+    assert.deepEqual(findUnusedExports(files.slice(1), ["src/platform/base/b.ts", "index.ts"]), []);
   });
 
   it("find an export that only its module's own tests use, also through the entry point", () => {
     const files = [
-      file("src/base/a.ts", "export const a = 1; export const b = 2; export const c = 3;"),
-      file("src/base/index.ts", 'export { a, b, c } from "./a.ts";'),
-      file("src/cli/main.ts", 'const { a } = await import("../base/index.ts");'),
-      file("test/unit/base/a.test.ts", 'import { b } from "../../../src/base/index.ts";'),
-      file("test/e2e/a.test.ts", 'import { c } from "../../src/base/index.ts";'),
+      file("src/platform/base/a.ts", "export const a = 1; export const b = 2; export const c = 3;"),
+      file("src/platform/base/index.ts", 'export { a, b, c } from "./a.ts";'),
+      file("src/cli/main.ts", 'const { a } = await import("../platform/base/index.ts");'),
+      file("test/unit/platform/base/a.test.ts", 'import { b } from "../../../../src/platform/base/index.ts";'),
+      file("test/e2e/a.test.ts", 'import { c } from "../../src/platform/base/index.ts";'),
     ];
-    assert.deepEqual(findUnusedExports(files, ["main.ts", ".test.ts"]), ["src/base/a.ts: b", "src/base/index.ts: b"]);
+    assert.deepEqual(findUnusedExports(files, ["main.ts", ".test.ts"]), [
+      "src/platform/base/a.ts: b",
+      "src/platform/base/index.ts: b",
+    ]);
   });
 
   it("find a package that two files import, also by a deep path", () => {
     const files = [
-      file("src/base/a.ts", 'import { x } from "zeromq"; import "node:path"; import "./b.ts";'),
-      file("src/base/b.ts", 'const y = await import("zeromq/lib"); import z from "@scope/name/deep";'),
+      file("src/platform/base/a.ts", 'import { x } from "zeromq"; import "node:path"; import "./b.ts";'),
+      file("src/platform/base/b.ts", 'const y = await import("zeromq/lib"); import z from "@scope/name/deep";'),
     ];
     assert.deepEqual(
       [...mapPackageUsers(files)],
       [
-        ["zeromq", ["src/base/a.ts", "src/base/b.ts"]],
-        ["@scope/name", ["src/base/b.ts"]],
+        ["zeromq", ["src/platform/base/a.ts", "src/platform/base/b.ts"]],
+        ["@scope/name", ["src/platform/base/b.ts"]],
       ],
     );
   });

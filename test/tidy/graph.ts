@@ -1,7 +1,7 @@
 /** Finds import cycles, exports that nobody uses, and packages that several files import. */
 import ts from "typescript";
+import { canImportInternals, findModule, isEntryPoint } from "./modules.ts";
 import type { SourceFile } from "./repository.ts";
-import { canImportInternals, findModule, isEntryPoint } from "./rooms.ts";
 import { type Import, listImports, walk } from "./rule.ts";
 
 /** Returns cycles of files that need each other to load, each as the list of its files. Imports of types do not count. */
@@ -9,7 +9,7 @@ export function findImportCycles(files: readonly SourceFile[]): string[][] {
   return findCycles(new Map(files.map((file) => [file.path, listEagerImports(file)])));
 }
 
-/** Returns cycles of a room's folders whose files import each other, even if only types. */
+/** Returns cycles of a module's folders whose files import each other, even if only types. */
 export function findFolderCycles(files: readonly SourceFile[], modulePath: string): string[][] {
   const findFolder = (path: string) => new RegExp(`^${modulePath}/[^/]+(?=/)`).exec(path)?.[0];
   const edges = new Map<string, string[]>();
@@ -49,7 +49,7 @@ export function listLoadedFiles(files: readonly SourceFile[], path: string): str
 
 /**
  * Returns unused exports as `path: name`, and files that nothing imports or starts. What a test imports is not used by that, except what it
- * takes through the door of another room, or from the tests' own folders. The files in `free` are for everybody, or started by their path.
+ * takes through the entry point of another module, or from the tests' own folders. The files in `free` are for everybody, or started by their path.
  */
 export function findUnusedExports(files: readonly SourceFile[], free: readonly string[]): string[] {
   const edges = new Map(files.map((file) => [file.path, listImports(file)]));

@@ -3,15 +3,15 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { codeFiles, parseSourceFile, type SourceFile, textFiles } from "./repository.ts";
 import type { Rule } from "./rule.ts";
+import { bannedTextRules } from "./rules/banned-text.ts";
 import { commandLineRules } from "./rules/command-line.ts";
-import { entryPointRules } from "./rules/doors.ts";
+import { entryPointRules } from "./rules/entry-points.ts";
 import { languageRules } from "./rules/language.ts";
 import { nameRules } from "./rules/names.ts";
 import { outsideWorldRules } from "./rules/outside-world.ts";
 import { siteRules } from "./rules/site.ts";
 import { sizeRules } from "./rules/size.ts";
 import { testRules } from "./rules/tests.ts";
-import { bannedTextRules } from "./rules/words.ts";
 
 const codeRules = [
   ...entryPointRules,

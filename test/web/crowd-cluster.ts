@@ -7,11 +7,11 @@
 import { readFile } from "node:fs/promises";
 import { createServer, type Socket as RealSocket } from "node:net";
 import { join } from "node:path";
-import type { Runtime, Socket } from "../../src/base/index.ts";
-import { createRealRuntime, SeededRandom } from "../../src/base/index.ts";
-import { StormConf } from "../../src/conf/index.ts";
-import { getTiming, SimulatedCluster, Student } from "../../src/simulate/index.ts";
-import { startUi } from "../../src/ui/index.ts";
+import type { Runtime, Socket } from "../../src/runtime/index.ts";
+import { createRealRuntime, SeededRandom } from "../../src/runtime/index.ts";
+import { StormConf } from "../../src/storm/conf/index.ts";
+import { getTiming, SimulatedCluster, Student } from "../../src/teaching/simulation/index.ts";
+import { startUi } from "../../src/web/ui/index.ts";
 import { repositoryRoot } from "../kit/index.ts";
 
 const [nodes = 0, topologies = 0, workers = 0] = process.argv.slice(2).map(Number);

@@ -238,7 +238,11 @@ describe("the page", { skip: webSkipped }, () => {
   });
 
   it("calls a DRPC function and shows its result", async () => {
-    await lab.run(["submit", join(repositoryRoot, "labs", "drpc", "solution", "exclamation.ts"), "exclamation-drpc"]);
+    await lab.run([
+      "submit",
+      join(repositoryRoot, "labs", "06-drpc", "solution", "exclamation.ts"),
+      "exclamation-drpc",
+    ]);
     await using browser = await TestBrowser.launch();
     const page = await browser.open(url);
     await page.getByRole("link", { name: "DRPC", exact: true }).click();

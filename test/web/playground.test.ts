@@ -4,7 +4,7 @@ import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { pathToFileURL } from "node:url";
-import { replay } from "../../src/simulate/index.ts";
+import { replay } from "../../src/teaching/simulation/index.ts";
 import {
   createTemporaryDirectory,
   repositoryRoot,

@@ -1,5 +1,5 @@
 /** Describes the container of one node for the engine, and compares it with an existing one. This code is pure. */
-import type { Text } from "../../../src/language/index.ts";
+import type { Text } from "../../../src/platform/i18n/index.ts";
 import type { ContainerConfig, ContainerFacts, HostConfig, Labels } from "./engine.ts";
 import { healthFile, initFile } from "./node-image.ts";
 

@@ -1,7 +1,8 @@
 /**
  * A node in a container, with the interface of all hosts. The engine starts programs, so no process of storm-lab waits in the container.
  */
-import { exitCodes, pause, type Runtime, waitForAbort } from "../../../src/base/index.ts";
+import { exitCodes } from "../../../src/platform/base/index.ts";
+import { pause, type Runtime, waitForAbort } from "../../../src/runtime/index.ts";
 import type { Host, RunResult, UploadOptions, UserTerminal } from "../../site/host.ts";
 import { groupMark, ProgramOutput } from "../program-output.ts";
 import { buildShellCommand } from "../shell.ts";

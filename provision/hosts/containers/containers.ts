@@ -3,8 +3,9 @@
  * network. Nothing is stored here: the engine's labels show what belongs to a cluster.
  */
 import { createHash } from "node:crypto";
-import { isStormLabError, pause, type Runtime } from "../../../src/base/index.ts";
-import type { Text } from "../../../src/language/index.ts";
+import { isStormLabError } from "../../../src/platform/base/index.ts";
+import type { Text } from "../../../src/platform/i18n/index.ts";
+import { pause, type Runtime } from "../../../src/runtime/index.ts";
 import { findLocalJava, type Java, javaMin, readLocalJavaFacts } from "../../apache/java.ts";
 import type { ClusterLayout } from "../../cluster/layout.ts";
 import type { Host, MissingMachine, ProgramFile } from "../../site/host.ts";

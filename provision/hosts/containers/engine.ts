@@ -1,7 +1,8 @@
 /** Speaks Docker's API over a socket, with Docker or Podman. Only this file knows the package dockerode. */
 import { type Duplex, Readable } from "node:stream";
 import type Docker from "dockerode";
-import { getErrorMessage, type Runtime } from "../../../src/base/index.ts";
+import { getErrorMessage } from "../../../src/platform/base/index.ts";
+import type { Runtime } from "../../../src/runtime/index.ts";
 import type { TerminalSize, UserTerminal } from "../../site/host.ts";
 import { joinTerminal } from "../shell.ts";
 import { type AcceptHostKey, createHostVerifier, openHostKeyCheck } from "../ssh/host-keys.ts";

@@ -1,5 +1,5 @@
 /** The errors of nodes in containers. */
-import { exitCodes, getErrorMessage, StormLabError } from "../../../src/base/index.ts";
+import { exitCodes, getErrorMessage, StormLabError } from "../../../src/platform/base/index.ts";
 
 export function noEngineError(tried: readonly { readonly address: string; readonly error: unknown }[]): StormLabError {
   const reasons = tried.map(

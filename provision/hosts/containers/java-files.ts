@@ -1,5 +1,5 @@
 /** Selects the parts of this machine's Java that nodes need for Apache's programs. Compilers, graphics and sound are left out. */
-import type { Runtime } from "../../../src/base/index.ts";
+import type { Runtime } from "../../../src/runtime/index.ts";
 
 export interface JavaFiles {
   /** The paths, which are the same on this machine and in a node. */

@@ -2,12 +2,13 @@
  * Collects facts about the machines for a cluster, before storm-lab is installed there. All machines are asked at the same time, for a
  * limited time.
  */
-import { isStormLabError, type Runtime, type StormLabError } from "../../../src/base/index.ts";
+import { isStormLabError, type StormLabError } from "../../../src/platform/base/index.ts";
+import type { Runtime } from "../../../src/runtime/index.ts";
 import { buildJavaProbeScript, type JavaFacts, parseJavaFacts } from "../../apache/java.ts";
+import { estimateFootprint, type Footprint } from "../../cluster/footprint.ts";
 import { type ClusterLayout, type Daemon, type PlannedPort, toInternalLayout } from "../../cluster/layout.ts";
-import { estimateFootprint, type Footprint } from "../../cluster/memory.ts";
 import type { Host } from "../../site/host.ts";
-import type { PortHolder, ProvisionContext } from "../../site/place.ts";
+import type { PortHolder, ProvisionContext } from "../../site/provision-context.ts";
 import { hostLostError } from "../ssh/errors.ts";
 import { probeScript } from "./probe-script.ts";
 

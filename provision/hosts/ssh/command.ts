@@ -4,7 +4,8 @@
  * nobody else on the host sees the environment.
  */
 import { pipeline, Readable } from "node:stream";
-import { getErrorMessage, isStormLabError, pause, quoteShellArg, type Runtime } from "../../../src/base/index.ts";
+import { getErrorMessage, isStormLabError, quoteShellArg } from "../../../src/platform/base/index.ts";
+import { pause, type Runtime } from "../../../src/runtime/index.ts";
 import type { RunResult } from "../../site/host.ts";
 import { groupMark, ProgramOutput } from "../program-output.ts";
 import type { Input, RunWithBytes } from "../upload.ts";

@@ -1,6 +1,6 @@
 /** Reads ssh's configuration files for a host, with the files that they include. */
 import { basename, dirname, isAbsolute, join } from "node:path";
-import { type FileSystem, FsError } from "../../../src/base/index.ts";
+import { type FileSystem, FsError } from "../../../src/runtime/index.ts";
 import { listIncludes, matchesPatterns, readSshConfig, type SshConfig } from "./config.ts";
 
 const systemFolder = "/etc/ssh";

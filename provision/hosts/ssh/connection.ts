@@ -1,5 +1,6 @@
 /** A connection to a host. It is made within seconds, and a dead one is noticed within seconds. */
-import { isStormLabError, pause, type Runtime, type StormLabError, type Timer } from "../../../src/base/index.ts";
+import { isStormLabError, type StormLabError } from "../../../src/platform/base/index.ts";
+import { pause, type Runtime, type Timer } from "../../../src/runtime/index.ts";
 import {
   formatTarget,
   forwardFailedError,

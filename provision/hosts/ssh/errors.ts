@@ -1,6 +1,7 @@
 /** The errors of reaching a host and working on it. */
-import { exitCodes, NetError, quoteShellArg, StormLabError } from "../../../src/base/index.ts";
-import type { Text } from "../../../src/language/index.ts";
+import { exitCodes, quoteShellArg, StormLabError } from "../../../src/platform/base/index.ts";
+import type { Text } from "../../../src/platform/i18n/index.ts";
+import { NetError } from "../../../src/runtime/index.ts";
 import { computeFingerprint, formatKnownHostName, type HostKey, type KnownHost } from "./known-hosts.ts";
 import type { Target } from "./target.ts";
 

@@ -7,7 +7,7 @@ import {
   type SocketHandlers,
   type Timers,
   withTimeout,
-} from "../../../src/base/index.ts";
+} from "../../../src/runtime/index.ts";
 import { type Connection, forward } from "./connection.ts";
 import type { Channel } from "./library.ts";
 

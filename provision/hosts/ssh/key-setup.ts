@@ -1,6 +1,7 @@
 /** Sets up a login without a password, like `ssh-keygen` and `ssh-copy-id`: the host gets our public key. */
 import { dirname, join } from "node:path";
-import { exitCodes, isStormLabError, quoteShellArg, type Runtime, StormLabError } from "../../../src/base/index.ts";
+import { exitCodes, isStormLabError, quoteShellArg, StormLabError } from "../../../src/platform/base/index.ts";
+import type { Runtime } from "../../../src/runtime/index.ts";
 import { runTool } from "../../machine/tool.ts";
 import { readText } from "./config-files.ts";
 import { writeRefusedError } from "./errors.ts";

@@ -1,6 +1,7 @@
 /** Tries the ways to log in, in ssh's order: keys, the agent, keys with a passphrase, the password. */
-import type { FileSystem, StormLabError } from "../../../src/base/index.ts";
-import type { Text } from "../../../src/language/index.ts";
+import type { StormLabError } from "../../../src/platform/base/index.ts";
+import type { Text } from "../../../src/platform/i18n/index.ts";
+import type { FileSystem } from "../../../src/runtime/index.ts";
 import { readText } from "./config-files.ts";
 import { formatTarget, loginRefusedError } from "./errors.ts";
 import type { LoginTry, ParsedKey, SshLibrary } from "./library.ts";

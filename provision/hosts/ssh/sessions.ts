@@ -1,5 +1,5 @@
 /** Limits how many programs run on one connection at a time. sshd allows ten, and ending a program needs one more. */
-import { pause, type Timers } from "../../../src/base/index.ts";
+import { pause, type Timers } from "../../../src/runtime/index.ts";
 
 const sessionsMax = 8;
 /** Other sessions may run until somebody ends them, so the wait is limited. */

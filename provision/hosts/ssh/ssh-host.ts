@@ -1,5 +1,6 @@
 /** A host that is reached over SSH, with the interface of all hosts. */
-import { type ConnectOptions, quoteShellArg, type Runtime, type Socket } from "../../../src/base/index.ts";
+import { quoteShellArg } from "../../../src/platform/base/index.ts";
+import type { ConnectOptions, Runtime, Socket } from "../../../src/runtime/index.ts";
 import type { Host, RunResult, UploadOptions, UserTerminal } from "../../site/host.ts";
 import { buildShellCommand, joinTerminal } from "../shell.ts";
 import { type RunWithBytes, uploadFile } from "../upload.ts";

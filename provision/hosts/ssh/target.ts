@@ -1,6 +1,6 @@
 /** Decides where and as whom to log in: the values of cluster.yaml, completed by the user's ssh configuration, like `ssh NAME`. */
 import { join } from "node:path";
-import type { FileSystem } from "../../../src/base/index.ts";
+import type { FileSystem } from "../../../src/runtime/index.ts";
 import type { SshConfig } from "./config.ts";
 import { expandHome, loadHostConfig } from "./config-files.ts";
 import { jumpLoopError } from "./errors.ts";

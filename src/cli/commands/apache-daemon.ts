@@ -20,7 +20,7 @@ export async function execApacheDaemon(
   daemon: "zookeeper" | "nimbus" | "supervisor",
 ): Promise<never> {
   const { writePidFile } = await import("../../../provision/index.ts");
-  const { buildApacheDaemonCommand, parseJavaOptions } = await import("../../java/daemon/index.ts");
+  const { buildApacheDaemonCommand, parseJavaOptions } = await import("../../storm/java/daemon/index.ts");
   const runtime = context.openRuntime({ name: daemon, keepsFilesPrivate: true });
   const { options } = input;
   const home = resolve(String(options.apache));

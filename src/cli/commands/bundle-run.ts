@@ -2,9 +2,10 @@
 import { homedir } from "node:os";
 import { basename, resolve } from "node:path";
 import { exportBundle, type Installation, importBundle } from "../../../provision/bundle/index.ts";
-import { getPackageFolder, isSingleFile, quoteShellArg, realFileSystem } from "../../base/index.ts";
+import { quoteShellArg } from "../../platform/base/index.ts";
+import { getPackageFolder, isSingleFile, realFileSystem } from "../../runtime/index.ts";
 import type { CommandContext, CommandInput } from "../command.ts";
-import { openProvisionContext } from "./cluster/place.ts";
+import { openProvisionContext } from "./cluster/provision-context.ts";
 import { getCommandTranslator, printResult } from "./texts.ts";
 
 export async function runExport(context: CommandContext, { args, options }: CommandInput): Promise<void> {

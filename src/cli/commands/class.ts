@@ -1,7 +1,7 @@
 /** `storm-lab class …` connects a classroom that does labs together, and shows its teacher a board of everybody's progress. */
-import type { BoardOrder, ClassFault } from "../../../labs/class/index.ts";
+import type { BoardOrder, ClassFault } from "../../teaching/classroom/index.ts";
 import type { CommandSpec, OptionSpec } from "../command.ts";
-import { yesOption } from "./cluster/place.ts";
+import { yesOption } from "./cluster/provision-context.ts";
 
 const lab: OptionSpec = {
   flags: "--lab <lab>",

@@ -56,7 +56,7 @@ async function complete(context: CommandContext, { rest }: CommandInput): Promis
     context.stdout.write(summary === null ? `${value}\n` : `${value}\t${summary[context.globals.language]}\n`);
   if (kind === "file") context.stdout.write(":files\n");
   else if (kind !== null) {
-    const { listDynamicCandidates } = await import("../completion/living-words.ts");
+    const { listDynamicCandidates } = await import("../completion/dynamic-candidates.ts");
     const values = await listDynamicCandidates(kind, rest, context);
     for (const value of values.filter((name) => name.startsWith(typed))) context.stdout.write(`${value}\n`);
   }

@@ -1,5 +1,5 @@
 /** `storm-lab component FILE#ID` is what Storm starts for each task of a topology that storm-lab has packed. */
-import { exitCodes, quoteShellArg, StormLabError } from "../../base/index.ts";
+import { exitCodes, quoteShellArg, StormLabError } from "../../platform/base/index.ts";
 import type { CommandSpec } from "../command.ts";
 import { badOptionError } from "./option-values.ts";
 
@@ -7,7 +7,7 @@ export const componentCommand: CommandSpec = {
   name: "component",
   examples: [
     [
-      "component labs/word-count/solution/topology.ts#split",
+      "component labs/02-word-count/solution/topology.ts#split",
       { en: "what a ShellBolt of Storm starts", zh: "Storm 的 ShellBolt 启动的就是这条命令" },
     ],
   ],

@@ -1,5 +1,5 @@
 /** `storm-lab localconfvalue KEY` does the same as Storm's command. */
-import { exitCodes, findNearest, StormLabError, writeJson } from "../../base/index.ts";
+import { exitCodes, findNearest, StormLabError, writeJson } from "../../platform/base/index.ts";
 import type { CommandContext, CommandSpec } from "../command.ts";
 import { confOptions, parseConfSource, readConf } from "./storm-conf.ts";
 
@@ -12,7 +12,7 @@ export const localConfValueCommand: CommandSpec = {
   args: [{ name: "<key>", summary: { en: "such as nimbus.thrift.port", zh: "例如 nimbus.thrift.port" } }],
   options: confOptions,
   run: async (context, input) => {
-    const { knownKeys } = await import("../../conf/index.ts");
+    const { knownKeys } = await import("../../storm/conf/index.ts");
     const conf = await readConf(
       context,
       context.openRuntime({ name: "localconfvalue" }),

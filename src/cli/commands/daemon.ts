@@ -1,6 +1,6 @@
 /** Runs a daemon in the foreground, until Ctrl-C or SIGTERM, or until it cannot go on. */
-import { type Runtime, waitForAbort } from "../../base/index.ts";
-import type { StormConf } from "../../conf/index.ts";
+import { type Runtime, waitForAbort } from "../../runtime/index.ts";
+import type { StormConf } from "../../storm/conf/index.ts";
 import type { CommandContext, CommandInput } from "../command.ts";
 import { withPidFile } from "./pid-file.ts";
 import { parseConfSource, readConf } from "./storm-conf.ts";

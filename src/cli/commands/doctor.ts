@@ -1,6 +1,6 @@
 /** `storm-lab doctor` says what is wrong with this machine, its clusters or some files, why, and how to fix it. */
 import type { CommandSpec } from "../command.ts";
-import { clusterOption } from "./cluster/place.ts";
+import { clusterOption } from "./cluster/provision-context.ts";
 import { doctorMultilangCommand } from "./doctor/multilang.ts";
 
 export const doctorCommand: CommandSpec = {

@@ -1,6 +1,6 @@
 /** `storm-lab drpc bench` measures how many calls a second a function answers, and how long each takes for its clients. */
-import { exitCodes } from "../../base/index.ts";
-import type { DRPCBenchmarkReport } from "../../client/index.ts";
+import { exitCodes } from "../../platform/base/index.ts";
+import type { DRPCBenchmarkReport } from "../../storm/client/index.ts";
 import type { CommandSpec } from "../command.ts";
 import { callOptions, openServers, parseTimeoutMs } from "./drpc-call.ts";
 import { parseInteger, parseOptionalInteger } from "./option-values.ts";
@@ -51,7 +51,7 @@ export const drpcBenchCommand: CommandSpec = {
     const seconds = parseOptionalInteger("--seconds", input.options.seconds, 1) ?? Number.POSITIVE_INFINITY;
     const timeoutMs = parseTimeoutMs(input);
     const functionName = String(input.options.function);
-    const { benchmarkDRPC } = await import("../../client/index.ts");
+    const { benchmarkDRPC } = await import("../../storm/client/index.ts");
     const { runtime, servers } = await openServers(context, input, "drpc-bench");
     const translate = getCommandTranslator(context);
     const report = await benchmarkDRPC(runtime, {

@@ -1,6 +1,6 @@
 /** `storm-lab drpc call` calls a function once and prints the result. */
-import type { Runtime } from "../../base/index.ts";
-import type { DRPCServerAddress } from "../../client/index.ts";
+import type { Runtime } from "../../runtime/index.ts";
+import type { DRPCServerAddress } from "../../storm/client/index.ts";
 import type { CommandContext, CommandInput, CommandSpec, OptionSpec } from "../command.ts";
 import { badOptionError, parseInteger } from "./option-values.ts";
 import { clientOptions, openClient } from "./storm-conf.ts";
@@ -43,7 +43,7 @@ export const drpcCallCommand: CommandSpec = {
     const functionName = String(input.args.function);
     const args = String(input.args.arguments ?? "");
     const timeoutMs = parseTimeoutMs(input);
-    const { DRPCClient } = await import("../../client/index.ts");
+    const { DRPCClient } = await import("../../storm/client/index.ts");
     const { runtime, servers } = await openServers(context, input, "drpc-call");
     await using client = new DRPCClient(servers, servers[0]?.port, { runtime });
     const beganMs = runtime.clock.monotonicMs();
@@ -63,7 +63,7 @@ export async function openServers(
   input: CommandInput,
   name: string,
 ): Promise<{ readonly runtime: Runtime; readonly servers: readonly DRPCServerAddress[] }> {
-  const { listDrpcServers, drpcPort } = await import("../../client/index.ts");
+  const { listDrpcServers, drpcPort } = await import("../../storm/client/index.ts");
   const named = (input.options.server ?? []) as readonly string[];
   if (named.length > 0) {
     const servers = named.map((server) => parseAddress(server, drpcPort));

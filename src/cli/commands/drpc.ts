@@ -35,7 +35,7 @@ export const drpcCommand: CommandSpec = {
   ],
   subcommands: [drpcCallCommand, drpcBenchCommand],
   run: async (context, input) => {
-    const { startDRPC } = await import("../../drpc/index.ts");
+    const { startDRPC } = await import("../../storm/drpc/index.ts");
     const presets = input.options.standalone === true ? [hereOnly] : [];
     return runDaemon(context, input, "drpc", (runtime, conf) => startDRPC({ runtime, conf }), presets);
   },

@@ -1,5 +1,5 @@
 /** `storm-lab explain CODE` prints the long text of an error code. Without a code it lists them all. */
-import { type Explanation, exitCodes, StormLabError } from "../../base/index.ts";
+import { type Explanation, exitCodes, StormLabError } from "../../platform/base/index.ts";
 import type { CommandContext, CommandSpec } from "../command.ts";
 import { printResult } from "./texts.ts";
 

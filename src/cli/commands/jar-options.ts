@@ -4,7 +4,7 @@
  */
 import { basename } from "node:path";
 import type { Artifact, ArtifactRepository } from "../../../provision/index.ts";
-import { exitCodes, StormLabError } from "../../base/index.ts";
+import { exitCodes, StormLabError } from "../../platform/base/index.ts";
 import type { CommandInput } from "../command.ts";
 import { badOptionError } from "./option-values.ts";
 

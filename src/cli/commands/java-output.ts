@@ -1,6 +1,6 @@
 /** Prints what the functions for Java programs report. */
 import { getSoftwareKind, getText } from "../../../provision/index.ts";
-import type { JavaEvent, StormInstallEvent } from "../../java/index.ts";
+import type { JavaEvent, StormInstallEvent } from "../../storm/java/index.ts";
 import type { CommandContext } from "../command.ts";
 import { printSubmitEvent } from "./submit-output.ts";
 import { getCommandTranslator, warn } from "./texts.ts";

@@ -1,9 +1,9 @@
 /** `storm-lab lab …` runs labs on a terminal. A real cluster checks them. */
-import type { Text } from "../../language/index.ts";
+import type { Text } from "../../platform/i18n/index.ts";
 import type { ArgumentSpec, CommandContext, CommandInput, CommandSpec, ExampleSpec, OptionSpec } from "../command.ts";
-import { clusterOption } from "./cluster/place.ts";
+import { clusterOption } from "./cluster/provision-context.ts";
 
-type LabContext = import("./lab/desk.ts").LabContext;
+type LabContext = import("./lab/lab-context.ts").LabContext;
 type Run = (labContext: LabContext) => Promise<number> | Promise<void>;
 
 const lab: ArgumentSpec = { name: "[lab]", summary: { en: "its number or name", zh: "实验的编号或名字" } };
@@ -179,7 +179,7 @@ function createLabSubcommand(
     args,
     options: [clusterOption, ...options],
     run: async (context: CommandContext, input: CommandInput) => {
-      const { openLabContext } = await import("./lab/desk.ts");
+      const { openLabContext } = await import("./lab/lab-context.ts");
       const run = await load();
       const labContext = await openLabContext(context, input);
       try {

@@ -1,5 +1,6 @@
 /** `storm-lab local FILE` runs a topology to its end, without a cluster. */
-import { exitCodes, StormLabError, startLoopWatchdog } from "../../base/index.ts";
+import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import { startLoopWatchdog } from "../../runtime/index.ts";
 import type { CommandSpec } from "../command.ts";
 import { fluxOptions } from "./flux-options.ts";
 import { parseInteger } from "./option-values.ts";
@@ -10,11 +11,11 @@ export const localCommand: CommandSpec = {
   name: "local",
   examples: [
     [
-      "local labs/word-count/solution/topology.ts --input text.txt",
+      "local labs/02-word-count/solution/topology.ts --input text.txt",
       { en: "count the words of a text", zh: "统计一段文本的词频" },
     ],
     [
-      "local labs/word-count/solution/topology.ts --workers 2",
+      "local labs/02-word-count/solution/topology.ts --workers 2",
       { en: "the same in two processes", zh: "同上，使用两个进程" },
     ],
     [
@@ -79,8 +80,8 @@ export const localWorkerCommand: CommandSpec = {
   hidden: true,
   run: async (context) => {
     const [{ runWorkerProcess }, { createZeromqLinks }] = await Promise.all([
-      import("../../local/index.ts"),
-      import("../../transport/index.ts"),
+      import("../../storm/local/index.ts"),
+      import("../../storm/transport/index.ts"),
     ]);
     const runtime = context.openRuntime({ name: "local-worker", links: createZeromqLinks(), runsCodeOfOthers: true });
     const parent = runtime.processes.parentChannel();

@@ -6,10 +6,10 @@ import {
   migrateCluster,
   titles,
 } from "../../../provision/migrate/index.ts";
-import { type Catalogue, createTranslator } from "../../language/index.ts";
+import { type Catalogue, createTranslator } from "../../platform/i18n/index.ts";
 import type { CommandContext, CommandInput } from "../command.ts";
 import { canPrompt, confirm, needsYesError, notConfirmedError } from "./cluster/confirm.ts";
-import { openProvisionContext, resolveTargetCluster } from "./cluster/place.ts";
+import { openProvisionContext, resolveTargetCluster } from "./cluster/provision-context.ts";
 import { showLines } from "./cluster/steps.ts";
 import { createUpCallbacks, printUpResult } from "./cluster/up-output.ts";
 import { printJavaEvent } from "./java-output.ts";

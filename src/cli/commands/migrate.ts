@@ -1,6 +1,6 @@
 /** `storm-lab migrate ENGINE` moves a cluster to the other engine, and back. The topologies and the ZooKeeper data stay. */
 import type { CommandSpec } from "../command.ts";
-import { clusterOption, dryRunOption, yesOption } from "./cluster/place.ts";
+import { clusterOption, dryRunOption, yesOption } from "./cluster/provision-context.ts";
 
 export const migrateCommand: CommandSpec = {
   name: "migrate",

@@ -1,6 +1,6 @@
 /** Checks files that a command writes where the user says. Existing files are never overwritten. */
 import { open } from "node:fs/promises";
-import { exitCodes, StormLabError } from "../../base/index.ts";
+import { exitCodes, StormLabError } from "../../platform/base/index.ts";
 
 const headBytes = 256;
 

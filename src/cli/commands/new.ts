@@ -1,6 +1,7 @@
 /** `storm-lab new java NAME` and `storm-lab new typescript NAME` write a project that builds and runs as it is. */
 import { join } from "node:path";
-import { getPackageFolder, quoteShellArg, realFileSystem } from "../../base/index.ts";
+import { quoteShellArg } from "../../platform/base/index.ts";
+import { getPackageFolder, realFileSystem } from "../../runtime/index.ts";
 import type { CommandContext, CommandInput, CommandSpec } from "../command.ts";
 import { requireNewFile } from "./new-file.ts";
 import { badOptionError } from "./option-values.ts";
@@ -51,7 +52,7 @@ async function writeProject(
       zh: "小写字母、数字、点、- 和 _，并以字母或数字开头",
     });
   await requireNewFile(name);
-  const { createProject } = await import("../../../labs/engine/new-project.ts");
+  const { createProject } = await import("../../teaching/lab-engine/new-project.ts");
   await createProject(realFileSystem, join(getPackageFolder(), "labs"), language, name);
   const first = language === "java" ? "mvn package" : "storm-lab local topology.ts";
   const message = getCommandTranslator(context)("wroteProject", { folder: name });

@@ -1,7 +1,8 @@
 /** Holds what all commands that ask nimbus share: the configuration, the leader, and messages while they wait. */
-import { isStormLabError, type Runtime } from "../../base/index.ts";
-import type { NimbusCalls } from "../../client/index.ts";
-import { localize } from "../../language/index.ts";
+import { isStormLabError } from "../../platform/base/index.ts";
+import { localize } from "../../platform/i18n/index.ts";
+import type { Runtime } from "../../runtime/index.ts";
+import type { NimbusCalls } from "../../storm/client/index.ts";
 import type { CommandContext, CommandInput } from "../command.ts";
 import { type OwnEngineProblems, openClient, reportConfProblems } from "./storm-conf.ts";
 import { getCommandTranslator } from "./texts.ts";
@@ -13,7 +14,7 @@ export async function withNimbus<T>(
   command: string,
   work: (calls: NimbusCalls, runtime: Runtime) => Promise<T>,
 ): Promise<T> {
-  const { NimbusClient } = await import("../../client/index.ts");
+  const { NimbusClient } = await import("../../storm/client/index.ts");
   const { runtime, conf, ifOwn } = await openClient(context, input, command);
   await using client = new NimbusClient({
     runtime,
@@ -35,7 +36,7 @@ export async function checkConfForEngine(
   calls: NimbusCalls,
 ): Promise<void> {
   if (Object.keys({ ...ifOwn.ignored, ...ifOwn.refusals }).length === 0) return;
-  const { detectEngine } = await import("../../client/index.ts");
+  const { detectEngine } = await import("../../storm/client/index.ts");
   if ((await detectEngine(calls)) === "storm-lab") reportConfProblems(context, ifOwn);
 }
 
@@ -52,6 +53,6 @@ export function createRetryReporter(context: CommandContext): (error: Error, del
 
 /** Throws SL-TOPOLOGY-NAME. */
 export async function checkNames(names: readonly string[]): Promise<void> {
-  const { validateTopologyName } = await import("../../topology/index.ts");
+  const { validateTopologyName } = await import("../../storm/topology/index.ts");
   names.forEach(validateTopologyName);
 }

@@ -28,7 +28,7 @@ export const nimbusCommand: CommandSpec = {
   options: [...confOptions, pidFileOption, apacheOption],
   run: async (context, input) => {
     if (input.options.apache !== undefined) return execApacheDaemon(context, input, "nimbus");
-    const { startNimbus } = await import("../../nimbus/index.ts");
+    const { startNimbus } = await import("../../storm/nimbus/index.ts");
     return runDaemon(context, input, "nimbus", (runtime, conf) =>
       startNimbus({ runtime, conf, hostName: hostname(), user: getUserName() }),
     );

@@ -1,6 +1,6 @@
 /** Checks the values of options and arguments. */
-import { exitCodes, StormLabError } from "../../base/index.ts";
-import type { Text } from "../../language/index.ts";
+import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import type { Text } from "../../platform/i18n/index.ts";
 
 /** Returns undefined if the option was omitted. Throws SL-COMMAND-VALUE. */
 export function parseOptionalInteger(option: string, value: unknown, min: number): number | undefined {

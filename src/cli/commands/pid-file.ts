@@ -1,6 +1,6 @@
 /** Handles `--pid-file` of the daemons. `up`, `ps` and the one-key scripts find processes by these files. */
 import { resolve } from "node:path";
-import type { Runtime } from "../../base/index.ts";
+import type { Runtime } from "../../runtime/index.ts";
 import type { CommandInput, OptionSpec } from "../command.ts";
 
 export const pidFileOption: OptionSpec = {

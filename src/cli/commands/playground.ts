@@ -1,7 +1,7 @@
 /** `storm-lab playground` writes the playground: one HTML file with a whole simulated cluster inside. */
 import { join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
-import { getPackageFolder } from "../../base/index.ts";
+import { getPackageFolder } from "../../runtime/index.ts";
 import type { CommandContext, CommandInput, CommandSpec } from "../command.ts";
 import { requireNewFile } from "./new-file.ts";
 import { printResult } from "./texts.ts";

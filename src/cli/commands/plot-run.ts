@@ -1,11 +1,11 @@
 /** Runs `storm-lab plot`: it checks the options, and writes the image. */
 import { writeFile } from "node:fs/promises";
-import { exitCodes, getErrorMessage, StormLabError } from "../../base/index.ts";
-import { UiClient } from "../../client/index.ts";
-import { fetchCurves, madeBy, renderPlot } from "../../plot/index.ts";
+import { exitCodes, getErrorMessage, StormLabError } from "../../platform/base/index.ts";
+import { UiClient } from "../../storm/client/index.ts";
+import { fetchCurves, madeBy, renderPlot } from "../../web/plot/index.ts";
 import type { CommandContext, CommandInput } from "../command.ts";
 import { findUiUrl } from "./cluster/open.ts";
-import { openProvisionContext, resolveLayout } from "./cluster/place.ts";
+import { openProvisionContext, resolveLayout } from "./cluster/provision-context.ts";
 import { requireNewFile } from "./new-file.ts";
 import { printResult } from "./texts.ts";
 

@@ -1,6 +1,6 @@
 /** `storm-lab plot NAME` writes the curves of a topology into a picture. */
 import type { CommandSpec } from "../command.ts";
-import { clusterOption } from "./cluster/place.ts";
+import { clusterOption } from "./cluster/provision-context.ts";
 
 export const plotCommand: CommandSpec = {
   name: "plot",

@@ -1,6 +1,6 @@
 /** `up` starts Prometheus with this command. The process becomes Prometheus and keeps its id, so its pid file stays right. */
 import { resolve } from "node:path";
-import { exitCodes, StormLabError } from "../../base/index.ts";
+import { exitCodes, StormLabError } from "../../platform/base/index.ts";
 import type { CommandSpec } from "../command.ts";
 import { onPath } from "../shell.ts";
 import { pidFileOption } from "./pid-file.ts";

@@ -2,7 +2,7 @@
  * Returns unused memory to the system. V8 keeps the memory of a worker's busiest time until memory gets short. On a classroom's machine
  * many workers wait most of the time, so a worker that has become idle gives it back.
  */
-import type { Runtime, Timer } from "../../base/index.ts";
+import type { Runtime, Timer } from "../../runtime/index.ts";
 
 const pollIntervalMs = 10_000;
 /**

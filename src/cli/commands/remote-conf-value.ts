@@ -1,5 +1,5 @@
 /** `storm-lab remoteconfvalue KEY` prints nimbus' value of a key, like Storm's command. */
-import { readJson } from "../../base/index.ts";
+import { readJson } from "../../platform/base/index.ts";
 import type { CommandSpec } from "../command.ts";
 import { printConfValue, unknownKeyError } from "./conf-value.ts";
 import { withNimbus } from "./nimbus-call.ts";

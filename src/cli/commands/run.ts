@@ -1,17 +1,18 @@
 /** `storm-lab run FILE` runs a program like `node FILE`. The program can import `storm-lab` even if nobody has installed it there. */
 import { join, resolve } from "node:path";
-import { asNodeVariable, getPackageFolder, isSingleFile, must } from "../../base/index.ts";
+import { must } from "../../platform/base/index.ts";
+import { asNodeVariable, getPackageFolder, isSingleFile } from "../../runtime/index.ts";
 import type { CommandSpec } from "../command.ts";
 
 export const runCommand: CommandSpec = {
   name: "run",
   examples: [
     [
-      "run labs/zeromq/starter/push.ts",
+      "run labs/09-zeromq/starter/push.ts",
       { en: "hand out tasks over ZeroMQ, until Ctrl-C", zh: "通过 ZeroMQ 分发任务，直到按 Ctrl-C" },
     ],
     [
-      "run labs/drpc/solution/exclamation.ts",
+      "run labs/06-drpc/solution/exclamation.ts",
       { en: "a program that calls its own function", zh: "一个调用自己的函数的程序" },
     ],
   ],
@@ -33,7 +34,7 @@ export const runCommand: CommandSpec = {
   args: [{ name: "<file>", summary: { en: "the program", zh: "要运行的程序" }, completes: "file" }],
   takesLine: true,
   run: async (context, { args, rest }) => {
-    const { checkModuleFile } = await import("../../code/index.ts");
+    const { checkModuleFile } = await import("../../storm/user-code/index.ts");
     const file = resolve(String(args.file));
     const runtime = context.openRuntime({ name: "run" });
     await checkModuleFile(runtime, file);

@@ -3,8 +3,8 @@
  * is named, the choices are saved there after each step.
  */
 import { createInterface } from "node:readline";
-import { type Runtime, replaceFile, waitForAbort } from "../../base/index.ts";
-import { createTranslator, type Translate } from "../../language/index.ts";
+import { createTranslator, type Translate } from "../../platform/i18n/index.ts";
+import { type Runtime, replaceFile, waitForAbort } from "../../runtime/index.ts";
 import {
   filterByVerb,
   interpretKey,
@@ -20,9 +20,9 @@ import {
   type Verb,
   Walk,
   type WalkRecord,
-} from "../../simulate/index.ts";
+} from "../../teaching/simulation/index.ts";
 import type { CommandContext } from "../command.ts";
-import { KeyReader } from "../keys.ts";
+import { KeyReader } from "../key-reader.ts";
 
 export interface StepOptions {
   readonly scene: SceneName;

@@ -2,8 +2,8 @@
  * `storm-lab simulate` runs a whole cluster on virtual time, with faults, and prints a timeline. The same seed always gives the same
  * timeline.
  */
-import { exitCodes } from "../../base/index.ts";
-import type { FaultKind, SimulationEvent, SimulationReport } from "../../simulate/index.ts";
+import { exitCodes } from "../../platform/base/index.ts";
+import type { FaultKind, SimulationEvent, SimulationReport } from "../../teaching/simulation/index.ts";
 import type { CommandContext, CommandInput, CommandSpec } from "../command.ts";
 import { requireNewFile } from "./new-file.ts";
 import { badOptionError, parseInteger } from "./option-values.ts";
@@ -109,7 +109,7 @@ export const simulateCommand: CommandSpec = {
   run,
 };
 
-type Simulation = typeof import("../../simulate/index.ts");
+type Simulation = typeof import("../../teaching/simulation/index.ts");
 
 const nodesMax = 1000;
 const topologiesMax = 20;
@@ -118,7 +118,7 @@ const durationSecsMax = 3600;
 async function run(context: CommandContext, input: CommandInput): Promise<number | undefined> {
   const { options } = input;
   if (options.step === "failure") return (await import("./lab/step-failure.ts")).stepFailure(context, input);
-  const simulation = await import("../../simulate/index.ts");
+  const simulation = await import("../../teaching/simulation/index.ts");
   const seed = parseInteger("--seed", options.seed, 0, Number.MAX_SAFE_INTEGER);
   const scene = simulation.sceneNames.find((name) => name === options.step);
   if (scene === undefined) return runFullSimulation(context, options, simulation, seed);

@@ -2,10 +2,16 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { homedir } from "node:os";
 import { basename, dirname, join, resolve } from "node:path";
-import { exitCodes, type Runtime, StormLabError } from "../../base/index.ts";
-import type { CheckedConf, ReadConf, StormConf } from "../../conf/index.ts";
+import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import type { Runtime } from "../../runtime/index.ts";
+import type { CheckedConf, ReadConf, StormConf } from "../../storm/conf/index.ts";
 import type { CommandContext, CommandInput, OptionSpec } from "../command.ts";
-import { createProvisionContext, getClusterHome, resolveCluster, resolveClusterName } from "./cluster/place.ts";
+import {
+  createProvisionContext,
+  getClusterHome,
+  resolveCluster,
+  resolveClusterName,
+} from "./cluster/provision-context.ts";
 import { warn } from "./texts.ts";
 
 const fileOption: OptionSpec = {
@@ -154,7 +160,7 @@ async function readConfFile(
   source: ConfSource,
   role: ConfReaderKind,
 ): Promise<ReadConf> {
-  const { readStormConf } = await import("../../conf/index.ts");
+  const { readStormConf } = await import("../../storm/conf/index.ts");
   const { file: config, overrides: conf = [] } = source;
   const found = role === "client" ? await findClientConfFile(context, runtime, source) : null;
   // Where nothing names a cluster, there is probably none, and the person need not wait for one.

@@ -1,9 +1,9 @@
 /** `storm-lab submit --dry-run` shows the topology that would be submitted, as text or as JSON. */
-import { escapeControls, writeJson } from "../../base/index.ts";
-import { formatLeftTable } from "../../language/index.ts";
-import { sortByFlow } from "../../local/index.ts";
-import type { DryRun } from "../../submit/index.ts";
-import type { ComponentSpec, InputSpec } from "../../topology/index.ts";
+import { escapeControls, writeJson } from "../../platform/base/index.ts";
+import { formatLeftTable } from "../../platform/i18n/index.ts";
+import { sortByFlow } from "../../storm/local/index.ts";
+import type { DryRun } from "../../storm/submit/index.ts";
+import type { ComponentSpec, InputSpec } from "../../storm/topology/index.ts";
 import type { CommandContext } from "../command.ts";
 import { getCommandTranslator } from "./texts.ts";
 

@@ -1,11 +1,11 @@
 /** Runs `storm-lab submit APP.jar CLASS`: it reads the options, and prints what `submitJar` reports. */
 import { resolve } from "node:path";
 import { createSite, listClusterNames, loadCluster } from "../../../provision/index.ts";
-import { exitCodes } from "../../base/index.ts";
-import { NimbusClient } from "../../client/index.ts";
-import { parseJavaOptions, submitJar } from "../../java/index.ts";
+import { exitCodes } from "../../platform/base/index.ts";
+import { NimbusClient } from "../../storm/client/index.ts";
+import { parseJavaOptions, submitJar } from "../../storm/java/index.ts";
 import type { CommandContext, CommandInput } from "../command.ts";
-import { createProvisionContext } from "./cluster/place.ts";
+import { createProvisionContext } from "./cluster/provision-context.ts";
 import { notForJarsError, parseArtifactsOptions } from "./jar-options.ts";
 import { printJavaEvent } from "./java-output.ts";
 import { createRetryReporter } from "./nimbus-call.ts";

@@ -1,8 +1,8 @@
 /** Prints what a submission reports: its progress, what runs where, and what to do next. */
-import { escapeControls, quoteShellArg } from "../../base/index.ts";
-import { translateScheduling } from "../../language/index.ts";
-import type { SubmitEvent, SubmittedTopology } from "../../submit/index.ts";
-import type { ExecutorSummary } from "../../wire/thrift/index.ts";
+import { escapeControls, quoteShellArg } from "../../platform/base/index.ts";
+import { translateScheduling } from "../../platform/i18n/index.ts";
+import type { ExecutorSummary } from "../../platform/wire/thrift/index.ts";
+import type { SubmitEvent, SubmittedTopology } from "../../storm/submit/index.ts";
 import type { CommandContext, CommandInput } from "../command.ts";
 import { printDryRun } from "./submit-dry-run.ts";
 import { getCommandTranslator, printText, warn } from "./texts.ts";

@@ -1,11 +1,11 @@
 /** Runs `storm-lab submit`: it reads the options, and prints what `submitFile` reports. */
 import { resolve } from "node:path";
-import { exitCodes } from "../../base/index.ts";
-import { NimbusClient } from "../../client/index.ts";
-import { parseOverrides } from "../../conf/index.ts";
-import { submitFile } from "../../submit/index.ts";
+import { exitCodes } from "../../platform/base/index.ts";
+import { NimbusClient } from "../../storm/client/index.ts";
+import { parseOverrides } from "../../storm/conf/index.ts";
+import { submitFile } from "../../storm/submit/index.ts";
 import type { CommandContext, CommandInput } from "../command.ts";
-import { findOwnExecutable } from "./cluster/place.ts";
+import { findOwnExecutable } from "./cluster/provision-context.ts";
 import { refuseJarsOptions } from "./jar-options.ts";
 import { checkConfForEngine, createRetryReporter } from "./nimbus-call.ts";
 import { openClient } from "./storm-conf.ts";

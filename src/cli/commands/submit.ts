@@ -6,13 +6,13 @@ import { clientOptions } from "./storm-conf.ts";
 export const submitCommand: CommandSpec = {
   name: "submit",
   examples: [
-    ["submit labs/word-count/solution/topology.ts", { en: "the word count", zh: "word count" }],
+    ["submit labs/02-word-count/solution/topology.ts", { en: "the word count", zh: "word count" }],
     [
-      "submit labs/word-count/solution/topology.ts --name second",
+      "submit labs/02-word-count/solution/topology.ts --name second",
       { en: "once more under another name", zh: "换个名字再提交一次" },
     ],
     [
-      "submit labs/word-count/starter/driver.ts cluster",
+      "submit labs/02-word-count/starter/driver.ts cluster",
       { en: "a program that calls StormSubmitter", zh: "一个调用 StormSubmitter 的程序" },
     ],
     [

@@ -1,10 +1,10 @@
 /** `storm-lab supervisor`, `kill_workers` and `node-health-check` are the commands of a worker node. */
 import { hostname } from "node:os";
 import { resolve } from "node:path";
-import { exitCodes } from "../../base/index.ts";
+import { exitCodes } from "../../platform/base/index.ts";
 import type { CommandContext, CommandInput, CommandSpec } from "../command.ts";
 import { apacheOption, execApacheDaemon } from "./apache-daemon.ts";
-import { getClusterHome } from "./cluster/place.ts";
+import { getClusterHome } from "./cluster/provision-context.ts";
 import { runDaemon } from "./daemon.ts";
 import { pidFileOption } from "./pid-file.ts";
 import { confOptions, parseConfSource, readConf } from "./storm-conf.ts";
@@ -21,9 +21,9 @@ export const supervisorCommand: CommandSpec = {
   run: async (context, input) => {
     if (input.options.apache !== undefined) return execApacheDaemon(context, input, "supervisor");
     const [{ startSupervisor }, { isSecretKey }, { createNodeJava }] = await Promise.all([
-      import("../../supervisor/index.ts"),
-      import("../../conf/index.ts"),
-      import("../../java/daemon/index.ts"),
+      import("../../storm/supervisor/index.ts"),
+      import("../../storm/conf/index.ts"),
+      import("../../storm/java/daemon/index.ts"),
     ]);
     return runDaemon(context, input, "supervisor", (runtime, conf) =>
       startSupervisor({
@@ -34,10 +34,10 @@ export const supervisorCommand: CommandSpec = {
         java: {
           ...createNodeJava(runtime, getClusterHome(), conf.get("storm-lab.java.storm.version")?.toString()),
           unzip: async (file, directory) =>
-            (await import("../../code/index.ts")).unpackZip(runtime.fs, file, directory),
+            (await import("../../storm/user-code/index.ts")).unpackZip(runtime.fs, file, directory),
         },
         unpack: async ({ fs }, archive, directory) =>
-          (await import("../../code/index.ts")).unpackCode(fs, archive, directory),
+          (await import("../../storm/user-code/index.ts")).unpackCode(fs, archive, directory),
       }),
     );
   },
@@ -52,7 +52,7 @@ export const killWorkersCommand: CommandSpec = {
   },
   options: confOptions,
   run: async (context, input) => {
-    const { killWorkers, readSupervisorSettings } = await import("../../supervisor/index.ts");
+    const { killWorkers, readSupervisorSettings } = await import("../../storm/supervisor/index.ts");
     const runtime = context.openRuntime({ name: "kill_workers", level: "error" });
     const conf = await readConf(context, runtime, parseConfSource(input), "daemon");
     const ports = await killWorkers(runtime, readSupervisorSettings(conf, hostname()));
@@ -76,7 +76,7 @@ export const nodeHealthCheckCommand: CommandSpec = {
 };
 
 async function runHealthCheck(context: CommandContext, input: CommandInput): Promise<number> {
-  const { checkHealth, readSupervisorSettings } = await import("../../supervisor/index.ts");
+  const { checkHealth, readSupervisorSettings } = await import("../../storm/supervisor/index.ts");
   const runtime = context.openRuntime({ name: "node-health-check", level: "error" });
   const conf = await readConf(context, runtime, parseConfSource(input), "daemon");
   const { healthCheckDir: directory, healthCheckTimeoutMs: timeoutMs } = readSupervisorSettings(conf, hostname());

@@ -2,7 +2,7 @@
  * The texts that commands show to people. Data for programs (`-o json`), lines that Storm's own commands print in exactly these words
  * (list, kill, activate, monitor …), and logs are elsewhere.
  */
-import { type Catalogue, createTranslator, formatTable, type Row, type Translate } from "../../language/index.ts";
+import { type Catalogue, createTranslator, formatTable, type Row, type Translate } from "../../platform/i18n/index.ts";
 import type { CommandContext, GlobalOptions } from "../command.ts";
 
 export type CommandTranslator = Translate<keyof typeof texts>;

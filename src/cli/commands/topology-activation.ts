@@ -1,5 +1,5 @@
 /** `storm-lab activate NAME` and `deactivate NAME` decide whether a topology's spouts emit. */
-import type { Text } from "../../language/index.ts";
+import type { Text } from "../../platform/i18n/index.ts";
 import type { CommandSpec } from "../command.ts";
 import { checkNames, withNimbus } from "./nimbus-call.ts";
 import { clientOptions } from "./storm-conf.ts";

@@ -14,7 +14,7 @@ export const getErrorsCommand: CommandSpec = {
   options: clientOptions,
   run: async (context, input) => {
     const name = String(input.args.name);
-    const { NotAliveException } = await import("../../wire/thrift/index.ts");
+    const { NotAliveException } = await import("../../platform/wire/thrift/index.ts");
     const answer = await withNimbus(context, input, "get-errors", async (calls) => {
       try {
         const info = await calls.getTopologyInfoByNameWithOpts({ name, options: { num_err_choice: "ONE" } });

@@ -1,5 +1,5 @@
 /** `storm-lab kill NAME…` kills topologies, with Storm's options. */
-import { exitCodes, getErrorMessage, isStormLabError } from "../../base/index.ts";
+import { exitCodes, getErrorMessage, isStormLabError } from "../../platform/base/index.ts";
 import type { CommandSpec } from "../command.ts";
 import { checkNames, withNimbus } from "./nimbus-call.ts";
 import { parseOptionalInteger } from "./option-values.ts";

@@ -1,5 +1,5 @@
 /** `storm-lab list` prints the cluster's topologies in Storm's format. */
-import type { TopologySummary } from "../../wire/thrift/index.ts";
+import type { TopologySummary } from "../../platform/wire/thrift/index.ts";
 import type { CommandSpec } from "../command.ts";
 import { withNimbus } from "./nimbus-call.ts";
 import { clientOptions } from "./storm-conf.ts";

@@ -1,5 +1,5 @@
 /** `storm-lab set_log_level NAME` changes the log levels of a topology's workers, with Storm's options. */
-import type { LogLevel } from "../../wire/thrift/index.ts";
+import type { LogLevel } from "../../platform/wire/thrift/index.ts";
 import type { CommandInput, CommandSpec } from "../command.ts";
 import { checkNames, withNimbus } from "./nimbus-call.ts";
 import { badOptionError, parseOptionalInteger } from "./option-values.ts";

@@ -1,6 +1,7 @@
 /** `storm-lab monitor NAME` prints how much a component emits, line by line, in the format of Storm's Monitor. */
-import { exitCodes, pause, quoteShellArg, StormLabError } from "../../base/index.ts";
-import type { ExecutorStats, ExecutorSummary } from "../../wire/thrift/index.ts";
+import { exitCodes, quoteShellArg, StormLabError } from "../../platform/base/index.ts";
+import type { ExecutorStats, ExecutorSummary } from "../../platform/wire/thrift/index.ts";
+import { pause } from "../../runtime/index.ts";
 import type { CommandSpec } from "../command.ts";
 import { checkNames, withNimbus } from "./nimbus-call.ts";
 import { parseInteger } from "./option-values.ts";

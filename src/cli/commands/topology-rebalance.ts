@@ -1,6 +1,6 @@
 /** `storm-lab rebalance NAME` changes the numbers of workers and executors, the resources and the conf, with Storm's options. */
-import { getErrorMessage, isRecord, readJson, writeJson } from "../../base/index.ts";
-import type { RebalanceOptions } from "../../wire/thrift/index.ts";
+import { getErrorMessage, isRecord, readJson, writeJson } from "../../platform/base/index.ts";
+import type { RebalanceOptions } from "../../platform/wire/thrift/index.ts";
 import type { CommandInput, CommandSpec } from "../command.ts";
 import { checkNames, withNimbus } from "./nimbus-call.ts";
 import { badOptionError, parseOptionalInteger } from "./option-values.ts";
@@ -50,7 +50,7 @@ export const rebalanceCommand: CommandSpec = {
 };
 
 async function parseRebalanceOptions({ options }: CommandInput): Promise<RebalanceOptions> {
-  const { parseOverrides } = await import("../../conf/index.ts");
+  const { parseOverrides } = await import("../../storm/conf/index.ts");
   const executors = (options.executor ?? []) as readonly string[];
   const own = parseOverrides((options.conf ?? []) as readonly string[]);
   const conf = {

@@ -1,6 +1,6 @@
 /** `storm-lab ui` runs the daemon in the foreground until Ctrl-C. */
 import { join } from "node:path";
-import { getPackageFolder } from "../../base/index.ts";
+import { getPackageFolder } from "../../runtime/index.ts";
 import type { CommandSpec } from "../command.ts";
 import { runDaemon } from "./daemon.ts";
 import { pidFileOption } from "./pid-file.ts";
@@ -26,7 +26,7 @@ export const uiCommand: CommandSpec = {
   },
   options: [...confOptions, pidFileOption],
   run: async (context, input) => {
-    const { startUi } = await import("../../ui/index.ts");
+    const { startUi } = await import("../../web/ui/index.ts");
     const pageFolder = join(getPackageFolder(), "dist");
     return runDaemon(context, input, "ui", (runtime, conf) => startUi({ runtime, conf, pageFolder }));
   },

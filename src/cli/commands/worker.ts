@@ -1,8 +1,9 @@
 /** `storm-lab worker` is the process that a supervisor starts for a slot. */
 import { basename } from "node:path";
-import { exitCodes, openRotatingFile, type RotatingFile, startLoopWatchdog, waitForAbort } from "../../base/index.ts";
-import { captureOutput } from "../author-output.ts";
+import { exitCodes } from "../../platform/base/index.ts";
+import { openRotatingFile, type RotatingFile, startLoopWatchdog, waitForAbort } from "../../runtime/index.ts";
 import type { CommandContext, CommandInput, CommandSpec } from "../command.ts";
+import { captureOutput } from "../user-code-output.ts";
 import { parseInteger } from "./option-values.ts";
 import { releaseMemoryWhenIdle } from "./release-memory.ts";
 import { confOptions, parseConfSource, readConf } from "./storm-conf.ts";
@@ -30,9 +31,9 @@ const logsKeptMax = 9;
 
 async function run(context: CommandContext, input: CommandInput): Promise<number> {
   const [{ ClusterWorker, WorkerLog }, { createZeromqLinks }, { userCodeExitError }] = await Promise.all([
-    import("../../worker/cluster/index.ts"),
-    import("../../transport/index.ts"),
-    import("../../code/index.ts"),
+    import("../../storm/worker/cluster/index.ts"),
+    import("../../storm/transport/index.ts"),
+    import("../../storm/user-code/index.ts"),
   ]);
   const { storm_id: topologyId, node, worker_id: workerId } = input.args as Readonly<Record<string, string>>;
   const port = parseInteger("port", input.args.port, 1, 65_535);
@@ -83,7 +84,7 @@ async function run(context: CommandContext, input: CommandInput): Promise<number
 
 /** Others read it: arguments of the program may hold secrets. */
 async function describePortHolder(host: string, port: number): Promise<string | null> {
-  const { holderOf } = await import("../../base/runtime/real/machine.ts");
+  const { holderOf } = await import("../../runtime/real/machine.ts");
   const holder = holderOf(host, port);
   return holder === null ? null : `${basename(holder.command.split(" ")[0] ?? "")} (process ${holder.pid})`;
 }

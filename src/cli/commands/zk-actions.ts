@@ -1,6 +1,6 @@
 /** Runs the `zk` commands, and prints their results. Each command opens a client of its own. */
-import { quoteShellArg } from "../../base/index.ts";
-import { formatData, formatStat, toDataJson, toStatJson } from "../../state/index.ts";
+import { quoteShellArg } from "../../platform/base/index.ts";
+import { formatData, formatStat, toDataJson, toStatJson } from "../../storm/cluster-state/index.ts";
 import {
   type AuthInfo,
   askEachServer,
@@ -66,7 +66,7 @@ async function openServers(
     const runtime = context.openRuntime({ name: "zk", level: "error" });
     return { runtime, isBehindJump: false, servers: String(server), auth: [] };
   }
-  const { getZooKeeperAuth, getConnectString } = await import("../../conf/index.ts");
+  const { getZooKeeperAuth, getConnectString } = await import("../../storm/conf/index.ts");
   const { runtime, isBehindJump, conf } = await openClient(context, input, "zk");
   return { runtime, isBehindJump, servers: getConnectString(conf), auth: getZooKeeperAuth(conf) };
 }

@@ -1,5 +1,5 @@
 /** `storm-lab zk …` reads and changes the data of a ZooKeeper by hand, storm-lab's or Apache's. */
-import type { Text } from "../../language/index.ts";
+import type { Text } from "../../platform/i18n/index.ts";
 import type { ArgumentSpec, CommandSpec, ExampleSpec, OptionSpec } from "../command.ts";
 import { clusterSelectionOptions } from "./storm-conf.ts";
 

@@ -13,7 +13,7 @@ import {
   startServers,
   stopServers,
 } from "../../../provision/index.ts";
-import { getSelfCommand, type Runtime } from "../../base/index.ts";
+import { getSelfCommand, type Runtime } from "../../runtime/index.ts";
 import type { CommandContext, CommandInput } from "../command.ts";
 import { parseInteger } from "./option-values.ts";
 import { type CommandTranslator, getCommandTranslator, printResult, printText } from "./texts.ts";

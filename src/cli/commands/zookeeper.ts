@@ -1,5 +1,5 @@
 /** `storm-lab zookeeper` runs one ZooKeeper server in the foreground until Ctrl-C. */
-import { type Runtime, waitForAbort } from "../../base/index.ts";
+import { type Runtime, waitForAbort } from "../../runtime/index.ts";
 import type { RunningServer } from "../../zookeeper/index.ts";
 import type { CommandContext, CommandInput, CommandSpec } from "../command.ts";
 import { apacheOption, execApacheDaemon } from "./apache-daemon.ts";

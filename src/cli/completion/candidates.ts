@@ -1,5 +1,5 @@
 /** Finds what a shell can put in place of the word that is being typed. It uses only the table of commands. */
-import type { Text } from "../../language/index.ts";
+import type { Text } from "../../platform/i18n/index.ts";
 import type { ArgumentSpec, CommandSpec, CompletionKind, OptionSpec } from "../command.ts";
 import { globalOptionSpecs } from "../global-options.ts";
 import { helpTexts } from "../help-texts.ts";

@@ -1,10 +1,10 @@
 /**
  * Shows a class's board, with a row for each student and a column for each step, and one student's way through the lab. This code is pure.
  */
-import type { Board, BoardRow, StepState } from "../../../labs/class/index.ts";
+import type { Board, BoardRow, StepState } from "../../teaching/classroom/index.ts";
 import { type Line, type Span, type Style, span } from "../cells.ts";
 import { cell, type Row, type View } from "../dashboard/view.ts";
-import type { BoardTranslator } from "./words.ts";
+import type { BoardTranslator } from "./messages.ts";
 
 const minuteMs = 60_000;
 

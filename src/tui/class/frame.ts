@@ -1,9 +1,10 @@
 /** Shows the board as a whole screen: a head, the rows or one student or a menu, a message, and the keys. This code is pure. */
-import { displayWidth } from "../../language/index.ts";
+import { displayWidth } from "../../platform/i18n/index.ts";
 import { fit, fitLine, type Line, span, toPlainText } from "../cells.ts";
 import { renderView } from "../dashboard/table.ts";
 import { renderKeyHints, renderMenu } from "../keys.ts";
 import { buildBoardView, buildStudentView, renderCounts } from "./board-view.ts";
+import type { BoardTranslator } from "./messages.ts";
 import {
   type BoardState,
   type ClassSnapshot,
@@ -13,7 +14,6 @@ import {
   getSelectedIndex,
   listMenuItems,
 } from "./state.ts";
-import type { BoardTranslator } from "./words.ts";
 
 export interface BoardFrame {
   readonly lines: readonly Line[];

@@ -1,13 +1,15 @@
 /** Connects the board's parts: the class's book, the keys and the screen. */
-import { type BoardLab, type ClassStore, formatResultsCsv } from "../../../labs/class/index.ts";
-import { getErrorMessage, type Runtime, waitForAbort } from "../../base/index.ts";
-import type { Language } from "../../language/index.ts";
+
+import { getErrorMessage } from "../../platform/base/index.ts";
+import type { Language } from "../../platform/i18n/index.ts";
+import { type Runtime, waitForAbort } from "../../runtime/index.ts";
+import { type BoardLab, type ClassStore, formatResultsCsv } from "../../teaching/classroom/index.ts";
 import { findKeyAt, paintLine, type Theme } from "../cells.ts";
 import { openScreen, type Screen } from "../screen.ts";
 import { type BoardFrame, renderBoardFrame } from "./frame.ts";
-import { type BoardEffect, handleBoardKey } from "./press.ts";
+import { type BoardEffect, handleBoardKey } from "./handle-key.ts";
+import { type BoardTranslator, getBoardTranslator } from "./messages.ts";
 import { type BoardState, type ClassSnapshot, takeClassSnapshot } from "./state.ts";
-import { type BoardTranslator, getBoardTranslator } from "./words.ts";
 
 export interface BoardOptions {
   readonly runtime: Runtime;

@@ -11,8 +11,8 @@ import {
   findBusiestLab,
   type NewNote,
   type Student,
-} from "../../../labs/class/index.ts";
-import type { BoardTranslator } from "./words.ts";
+} from "../../teaching/classroom/index.ts";
+import type { BoardTranslator } from "./messages.ts";
 
 /** What the board shows of the class's book. */
 export interface ClassSnapshot {

@@ -1,8 +1,9 @@
 /** Handles the keys that act on the cluster. Each gives a command, which runs, needs a confirmation, or is refused. This code is pure. */
-import type { LabSnapshot } from "./lab-watch.ts";
+
+import { type KeyResult, withoutEffects } from "./key-result.ts";
+import type { LabSnapshot } from "./lab-poller.ts";
 import type { ClusterModel } from "./model.ts";
 import { getSelectedRow, type KeyContext } from "./navigation.ts";
-import { type KeyResult, withoutEffects } from "./pressed.ts";
 import type { UiState } from "./state.ts";
 import type { Row } from "./view.ts";
 

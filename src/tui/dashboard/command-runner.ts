@@ -1,5 +1,6 @@
 /** Runs storm-lab's commands for the dashboard, one at a time, and stores their output. */
-import { getErrorMessage, pause, quoteShellArg, type Runtime } from "../../base/index.ts";
+import { getErrorMessage, quoteShellArg } from "../../platform/base/index.ts";
+import { pause, type Runtime } from "../../runtime/index.ts";
 import type { CommandRun } from "./model.ts";
 
 const outputLinesMax = 200;

@@ -1,7 +1,7 @@
 /** View 9 shows the cluster's events and the commands that were run from here. This code is pure. */
-import { escapeControls } from "../../base/index.ts";
-import type { UiClusterEvent } from "../../client/index.ts";
-import { formatClockTime, formatClusterEvent } from "../../client/ui-picture.ts";
+import { escapeControls } from "../../platform/base/index.ts";
+import type { UiClusterEvent } from "../../storm/client/index.ts";
+import { formatClockTime, formatClusterEvent } from "../../storm/client/ui-snapshot.ts";
 import { type Span, span } from "../cells.ts";
 import { type ClusterModel, formatAddress } from "./model.ts";
 import { cell, type DashboardTranslator, type Row, type View } from "./view.ts";

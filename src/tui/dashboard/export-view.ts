@@ -1,7 +1,7 @@
 /** Writes the current view with all its rows, as text or as JSON. This code is pure. */
 import { type Line, toPlainText } from "../cells.ts";
+import { buildCurrentView, getTableSelection } from "./current-view.ts";
 import type { ClusterModel } from "./model.ts";
-import { buildCurrentView, getTableSelection } from "./open-view.ts";
 import type { UiState } from "./state.ts";
 import { computeNaturalWidth, renderView } from "./table.ts";
 import type { DashboardTranslator } from "./view.ts";

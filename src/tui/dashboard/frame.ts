@@ -2,16 +2,16 @@
  * Builds the whole screen from lines of cells: the head, the names of the views, the current view, the last command, and the keys. This
  * code is pure.
  */
-import { escapeControls, quoteShellArg } from "../../base/index.ts";
-import { displayWidth } from "../../language/index.ts";
+import { escapeControls, quoteShellArg } from "../../platform/base/index.ts";
+import { displayWidth } from "../../platform/i18n/index.ts";
 import { fit, fitLine, type Line, type Span, span, toPlainText } from "../cells.ts";
 import { renderKeyHints, renderMenu } from "../keys.ts";
+import { buildCurrentView, getTableSelection } from "./current-view.ts";
+import { dashboardKeys } from "./messages.ts";
 import type { ClusterModel } from "./model.ts";
-import { buildCurrentView, getTableSelection } from "./open-view.ts";
 import { type UiState, viewKeys } from "./state.ts";
 import { renderView } from "./table.ts";
 import type { DashboardTranslator, View } from "./view.ts";
-import { dashboardKeys } from "./words.ts";
 
 export interface Frame {
   readonly lines: readonly Line[];

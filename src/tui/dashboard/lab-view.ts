@@ -1,8 +1,9 @@
 /** View 7 shows the current lab, or the list of labs. This code is pure. */
-import { setText } from "../../../labs/engine/index.ts";
-import { displayWidth, wrapText } from "../../language/index.ts";
+
+import { displayWidth, wrapText } from "../../platform/i18n/index.ts";
+import { setText } from "../../teaching/lab-engine/index.ts";
 import { fit, type Line, type Style, span } from "../cells.ts";
-import type { ActiveLab, LabSnapshot } from "./lab-watch.ts";
+import type { ActiveLab, LabSnapshot } from "./lab-poller.ts";
 import type { ClusterModel } from "./model.ts";
 import { cell, type DashboardTranslator, type Row, type View } from "./view.ts";
 

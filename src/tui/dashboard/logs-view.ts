@@ -1,5 +1,5 @@
 /** View 6 lists all logs, or shows the end of one. This code is pure. */
-import { escapeControls, sanitizeOutputLine } from "../../base/index.ts";
+import { escapeControls, sanitizeOutputLine } from "../../platform/base/index.ts";
 import type { Style } from "../cells.ts";
 import { type ClusterModel, formatAddress } from "./model.ts";
 import type { UiState } from "./state.ts";

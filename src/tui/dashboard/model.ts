@@ -17,10 +17,10 @@ import {
   type UiTopologyMetrics,
   type UiTopologySummary,
   type UiZnode,
-} from "../../client/index.ts";
+} from "../../storm/client/index.ts";
 import type { Style } from "../cells.ts";
-import type { ClassViews } from "../class/picture.ts";
-import type { LabSnapshot } from "./lab-watch.ts";
+import type { ClassViews } from "../class/class-views.ts";
+import type { LabSnapshot } from "./lab-poller.ts";
 
 /** A command that was run from here. */
 export interface CommandRun {

@@ -1,7 +1,7 @@
 /** Moves through the views: rows up and down, into a row and back, sorting and filtering. This code is pure. */
 import { getScrollStep } from "../keys.ts";
+import { buildCurrentView, getSelectedRowIndex, matchesFilter } from "./current-view.ts";
 import type { ClusterModel } from "./model.ts";
-import { buildCurrentView, getSelectedRowIndex, matchesFilter } from "./open-view.ts";
 import { type UiState, type ViewName, viewKeys, zooms } from "./state.ts";
 import type { DashboardTranslator, Row, Target } from "./view.ts";
 

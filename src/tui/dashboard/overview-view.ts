@@ -1,6 +1,6 @@
 /** View 1 shows the nodes with their processes, the topologies that need attention, and the latest events. This code is pure. */
-import { escapeControls } from "../../base/index.ts";
-import type { UiSnapshotTopology } from "../../client/index.ts";
+import { escapeControls } from "../../platform/base/index.ts";
+import type { UiSnapshotTopology } from "../../storm/client/index.ts";
 import { type Line, type Span, span } from "../cells.ts";
 import { renderEvent } from "./events-view.ts";
 import { type ClusterModel, formatUptime, getStatusMark, sortByUrgency, topologiesShown } from "./model.ts";

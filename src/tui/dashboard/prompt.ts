@@ -1,8 +1,8 @@
 /** Handles keys while the person types a command, a filter, or a name as a confirmation. This code is pure. */
 import { applyTypedKey } from "../keys.ts";
 import { requestCommand } from "./actions.ts";
+import { type KeyResult, withoutEffects } from "./key-result.ts";
 import { clearFilter, type KeyContext, openView } from "./navigation.ts";
-import { type KeyResult, withoutEffects } from "./pressed.ts";
 import { type Prompt, type UiState, viewKeys } from "./state.ts";
 
 export function handlePromptKey(state: UiState, prompt: Prompt, key: string, around: KeyContext): KeyResult {

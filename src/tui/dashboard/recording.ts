@@ -1,5 +1,5 @@
 /** Records the screen as an asciicast (version 2), which asciinema plays. */
-import type { Runtime } from "../../base/index.ts";
+import type { Runtime } from "../../runtime/index.ts";
 
 interface Size {
   readonly columns: number;

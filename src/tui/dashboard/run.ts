@@ -1,25 +1,26 @@
 /** Connects the dashboard's parts: the feed, the keys, the screen, and the commands that it runs. */
-import { getErrorMessage, type Runtime } from "../../base/index.ts";
-import { UiClient } from "../../client/index.ts";
-import { createTranslator, type Language } from "../../language/index.ts";
+import { getErrorMessage } from "../../platform/base/index.ts";
+import { createTranslator, type Language } from "../../platform/i18n/index.ts";
+import type { Runtime } from "../../runtime/index.ts";
+import { UiClient } from "../../storm/client/index.ts";
 import { findKeyAt, paintLine, type Theme } from "../cells.ts";
-import { buildClassViews } from "../class/picture.ts";
+import { buildClassViews } from "../class/class-views.ts";
+import { getBoardTranslator } from "../class/messages.ts";
 import type { ClassSnapshot } from "../class/state.ts";
-import { getBoardTranslator } from "../class/words.ts";
 import { openScreen, type Screen } from "../screen.ts";
+import { ClusterFeed } from "./cluster-feed.ts";
 import { createCommandRunner } from "./command-runner.ts";
 import { exportViewAsJson, exportViewAsText } from "./export-view.ts";
-import { ClusterFeed } from "./feed.ts";
+import { createFileExporter } from "./file-exporter.ts";
 import { type Frame, renderFrame } from "./frame.ts";
-import { createFileExporter } from "./kept-files.ts";
-import { createLabPoller, type LabSource } from "./lab-watch.ts";
+import { handleClick, handleKey } from "./handle-key.ts";
+import type { Effect, KeyResult } from "./key-result.ts";
+import { createLabPoller, type LabSource } from "./lab-poller.ts";
+import { dashboardMessages } from "./messages.ts";
 import { type ClusterModel, createEmptyModel } from "./model.ts";
 import type { KeyContext } from "./navigation.ts";
-import { handleClick, handleKey } from "./press.ts";
-import type { Effect, KeyResult } from "./pressed.ts";
-import { startPolling } from "./repeated.ts";
+import { startPolling } from "./polling.ts";
 import { createInitialState, type UiState } from "./state.ts";
-import { dashboardMessages } from "./words.ts";
 
 export interface DashboardOptions {
   readonly runtime: Runtime;

@@ -1,6 +1,6 @@
 /** Draws the latest points of a topology's curves with one letter each. This code is pure. */
-import { escapeControls } from "../../base/index.ts";
-import { formatShortNumber, type UiCurves } from "../../client/index.ts";
+import { escapeControls } from "../../platform/base/index.ts";
+import { formatShortNumber, type UiCurves } from "../../storm/client/index.ts";
 import { type Line, span } from "../cells.ts";
 import { cell, type DashboardTranslator, renderNumbers } from "./view.ts";
 

@@ -1,5 +1,5 @@
 /** Fits a view to a size: lines above, the rows around the chosen one, lines below. This code is pure. */
-import { displayWidth, wrapText } from "../../language/index.ts";
+import { displayWidth, wrapText } from "../../platform/i18n/index.ts";
 import { fit, type Line, type Span, span, toPlainText } from "../cells.ts";
 import type { Column, Row, View } from "./view.ts";
 

@@ -1,6 +1,6 @@
 /** View 2 lists all topologies. This code is pure. */
-import { escapeControls } from "../../base/index.ts";
-import { translateScheduling } from "../../language/index.ts";
+import { escapeControls } from "../../platform/base/index.ts";
+import { translateScheduling } from "../../platform/i18n/index.ts";
 import { type ClusterModel, formatUptime, getStatusMark } from "./model.ts";
 import { cell, type DashboardTranslator, type Row, type View } from "./view.ts";
 

@@ -1,7 +1,7 @@
 /** The views of one topology: the graph as text, with the tuples in a second on each stream, and one component. This code is pure. */
-import { escapeControls } from "../../base/index.ts";
-import { formatShortNumber, getEdgeKey, type UiGraph, type UiTopology } from "../../client/index.ts";
-import { isSystemId } from "../../client/ui-picture.ts";
+import { escapeControls } from "../../platform/base/index.ts";
+import { formatShortNumber, getEdgeKey, type UiGraph, type UiTopology } from "../../storm/client/index.ts";
+import { isSystemId } from "../../storm/client/ui-snapshot.ts";
 import { type Line, type Style, span } from "../cells.ts";
 import { type ClusterModel, countText, formatAddress, formatUptime, getStatusMark } from "./model.ts";
 import { renderSparklines } from "./sparklines.ts";

@@ -1,9 +1,9 @@
 /** Defines a view: lines above, a table of rows, lines below. */
-import type { Translator } from "../../language/index.ts";
-import { displayWidth } from "../../language/index.ts";
+import type { Translator } from "../../platform/i18n/index.ts";
+import { displayWidth } from "../../platform/i18n/index.ts";
 import { fit, type Line, type Span, type Style, span } from "../cells.ts";
+import type { DashboardMessageKey } from "./messages.ts";
 import type { OpenLog } from "./state.ts";
-import type { DashboardMessageKey } from "./words.ts";
 
 export type DashboardTranslator = Translator<DashboardMessageKey>;
 

@@ -1,5 +1,5 @@
 /** View 5 shows the ensemble's leader, ZooKeeper's tree, and the sessions with their owners. This code is pure. */
-import { escapeControls } from "../../base/index.ts";
+import { escapeControls } from "../../platform/base/index.ts";
 import { fit, type Line, span } from "../cells.ts";
 import { type ClusterModel, formatAddress } from "./model.ts";
 import { getMemberMark } from "./overview-view.ts";

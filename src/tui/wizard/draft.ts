@@ -9,7 +9,7 @@ import {
   getDefaultSupervisorCount,
   parseClusterFile,
 } from "../../../provision/index.ts";
-import { parseYaml } from "../../conf/index.ts";
+import { parseYaml } from "../../storm/conf/index.ts";
 import {
   type Answers,
   defaultAnswers,

@@ -1,6 +1,7 @@
 /** Reads the wizard's answers from flags. */
 import { findFreePortBlock } from "../../../provision/index.ts";
-import { exitCodes, type Runtime, StormLabError } from "../../base/index.ts";
+import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import type { Runtime } from "../../runtime/index.ts";
 import type { Answers } from "./answers.ts";
 import { formatHosts, parseHosts } from "./host-names.ts";
 

@@ -1,8 +1,8 @@
 /** Asks questions on the terminal, one at a time. Only this file uses inquirer. */
 import { EventEmitter } from "node:events";
 import inquirer from "inquirer";
-import { wrapText } from "../../language/index.ts";
-import type { KeyRouter, PromptEnd } from "./keys.ts";
+import { wrapText } from "../../platform/i18n/index.ts";
+import type { KeyRouter, PromptEnd } from "./key-router.ts";
 import type { Choice } from "./questions.ts";
 
 export type PromptResult = { readonly kind: "answer"; readonly text: string } | { readonly kind: PromptEnd | "again" };

@@ -3,18 +3,18 @@
  * time.
  */
 import { findFreePortBlock, type ProvisionContext } from "../../../provision/index.ts";
-import { type Language, wrapText } from "../../language/index.ts";
+import { type Language, wrapText } from "../../platform/i18n/index.ts";
 import type { Answers } from "./answers.ts";
-import { type Heading, SubPrompt } from "./aside.ts";
 import { checkAnswer, checkProgram, listWarnings, type MachineLimits } from "./checks.ts";
 import type { Draft } from "./draft.ts";
 import { applyReply, beginFlow, type Flow, getCurrentQuestion } from "./flow.ts";
-import { deleteSavedAnswers, readKept, type SavedAnswers, saveAnswers } from "./kept-answers.ts";
-import { KeyRouter, type TerminalInput } from "./keys.ts";
+import { HostLogins, type HostsOptions } from "./host-logins.ts";
+import { KeyRouter, type TerminalInput } from "./key-router.ts";
 import { choose, type PromptResult, promptText } from "./prompts.ts";
 import { type Choice, formatFootprint, getQuestion, isFault, type MachineState, type Question } from "./questions.ts";
-import { HostLogins, type HostsOptions } from "./reach-hosts.ts";
+import { deleteSavedAnswers, readKept, type SavedAnswers, saveAnswers } from "./saved-answers.ts";
 import { Screen, type WizardTerminal } from "./screen.ts";
+import { type Heading, SubPrompt } from "./sub-prompt.ts";
 import { getWizardTranslator, type WizardTranslator } from "./texts.ts";
 import { formatShortFootprint, planLines } from "./view.ts";
 

@@ -1,5 +1,5 @@
 /** All texts of the wizard. */
-import { type Catalogue, createTranslator, type Language, type Translate } from "../../language/index.ts";
+import { type Catalogue, createTranslator, type Language, type Translate } from "../../platform/i18n/index.ts";
 
 export type WizardTranslator = Translate<keyof typeof texts>;
 

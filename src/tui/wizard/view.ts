@@ -1,5 +1,5 @@
 /** Makes the lines that the wizard shows next to its questions. This code is pure. */
-import { displayWidth, padEnd, truncateLine, wrapText } from "../../language/index.ts";
+import { displayWidth, padEnd, truncateLine, wrapText } from "../../platform/i18n/index.ts";
 import { type Answers, computeFootprint } from "./answers.ts";
 import type { Draft } from "./draft.ts";
 import { formatAnswer, formatFootprint, type Question } from "./questions.ts";

@@ -1,6 +1,6 @@
 /** Turns every error of a ZooKeeper client into a StormLabError: the protocol's error numbers, and the client's own errors. */
-import { exitCodes, StormLabError } from "../../base/index.ts";
-import { errorCode } from "../../wire/zookeeper/index.ts";
+import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import { errorCode } from "../../platform/wire/zookeeper/index.ts";
 import { zooKeeperClientErrorCodes } from "./error-codes.ts";
 
 export type ClientErrorCode = keyof typeof zooKeeperClientErrorCodes;

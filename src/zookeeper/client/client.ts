@@ -5,7 +5,7 @@
  * `ZooKeeperSession`). Watches that are set through the client outlive the session: they are set again in the next one, which also reports
  * changes made meanwhile. No wait is endless: every request ends with a result or one error.
  */
-import type { Acl, Id, MultiReadOperation, MultiResult, Stat } from "../../wire/zookeeper/index.ts";
+import type { Acl, Id, MultiReadOperation, MultiResult, Stat } from "../../platform/wire/zookeeper/index.ts";
 import type { ClientErrorCode } from "./client-errors.ts";
 import type { AuthInfo } from "./session-adapter.ts";
 

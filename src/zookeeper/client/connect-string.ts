@@ -1,5 +1,5 @@
 /** Reads ZooKeeper's connect string, and decides in which order the servers are tried. */
-import { formatAddress, type Random } from "../../base/index.ts";
+import { formatAddress, type Random } from "../../runtime/index.ts";
 import { clientError } from "./client-errors.ts";
 
 export interface Host {

@@ -2,7 +2,7 @@
  * One TCP connection to a ZooKeeper server, from the handshake to its end. It sends requests without waiting for earlier answers, receives
  * replies in order and watch events, sends pings, and notices a silent server. It never reconnects.
  */
-import { FrameDecoder, getErrorMessage, NetError, type Runtime, type Socket, type Timer } from "../../base/index.ts";
+import { FrameDecoder, getErrorMessage } from "../../platform/base/index.ts";
 import {
   type ClientOp,
   type ClientRequest,
@@ -20,7 +20,8 @@ import {
   readWatcherEvent,
   specialXid,
   type WatcherEvent,
-} from "../../wire/zookeeper/index.ts";
+} from "../../platform/wire/zookeeper/index.ts";
+import { NetError, type Runtime, type Socket, type Timer } from "../../runtime/index.ts";
 import { formatHost, type Host } from "./connect-string.ts";
 import type { Outcome } from "./session-adapter.ts";
 

@@ -5,7 +5,7 @@
  * once, so it would overtake the replies before it. Therefore an event after replies waits until the code that they have woken has run, and
  * everything behind the event waits, too.
  */
-import type { Timers } from "../../base/index.ts";
+import type { Timers } from "../../runtime/index.ts";
 
 export class Delivery {
   readonly #timers: Timers;

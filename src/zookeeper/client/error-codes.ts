@@ -1,5 +1,5 @@
 /** The codes of the client's errors, each with its meaning and the way out. */
-import { type ErrorCodes, type ExitCode, exitCodes } from "../../base/index.ts";
+import { type ErrorCodes, type ExitCode, exitCodes } from "../../platform/base/index.ts";
 
 interface ClientErrorText {
   /** Default: `refused`. */

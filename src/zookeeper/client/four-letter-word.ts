@@ -1,5 +1,6 @@
 /** Sends one of ZooKeeper's four-letter words to a server. The server answers with text and closes the connection. */
-import { getErrorMessage, type NetError, type Runtime, type Timer } from "../../base/index.ts";
+import { getErrorMessage } from "../../platform/base/index.ts";
+import type { NetError, Runtime, Timer } from "../../runtime/index.ts";
 import { clientError } from "./client-errors.ts";
 import { formatHost, type Host } from "./connect-string.ts";
 

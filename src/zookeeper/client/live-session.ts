@@ -1,5 +1,5 @@
 /** One session of the session loop: how long it is surely alive, its end, and the operations bound to it. */
-import type { Runtime, Timer } from "../../base/index.ts";
+import type { Runtime, Timer } from "../../runtime/index.ts";
 import type { ZooKeeperOperations, ZooKeeperSession } from "./client.ts";
 import type { ProtocolSession, SessionInfo } from "./session-adapter.ts";
 import type { SessionLifetime } from "./session-lifetime.ts";

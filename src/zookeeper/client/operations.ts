@@ -9,7 +9,7 @@ import {
   type MultiOperation,
   type MultiResult,
   permission,
-} from "../../wire/zookeeper/index.ts";
+} from "../../platform/wire/zookeeper/index.ts";
 import type {
   CallOptions,
   CreateOptions,

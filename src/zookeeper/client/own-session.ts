@@ -3,14 +3,15 @@
  * simulated world. It keeps one session over many connections: it tries the servers in turn, resumes the session, authenticates, and sets
  * the watches again.
  */
-import type { Runtime, Timer } from "../../base/index.ts";
+
 import {
   type ClientRequest,
   type ConnectResponse,
   errorCode,
   passwordBytes,
   type WatchPaths,
-} from "../../wire/zookeeper/index.ts";
+} from "../../platform/wire/zookeeper/index.ts";
+import type { Runtime, Timer } from "../../runtime/index.ts";
 import { formatHost, type Host, HostRotation } from "./connect-string.ts";
 import { connectTimeoutFor } from "./connect-timeout.ts";
 import { Connection } from "./connection.ts";

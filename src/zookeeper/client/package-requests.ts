@@ -11,7 +11,7 @@ import {
   type MultiResult,
   opCode,
   type Stat,
-} from "../../wire/zookeeper/index.ts";
+} from "../../platform/wire/zookeeper/index.ts";
 import { ACL, Id, type PackageAcl, type PackageClient, type PackageStat, type Watcher } from "./package-library.ts";
 import type { Outcome } from "./session-adapter.ts";
 

@@ -4,8 +4,8 @@
  * closes the connection when no answer comes. docs/decisions say when to use it.
  */
 
-import type { Runtime, Timer } from "../../base/index.ts";
-import { type ClientRequest, errorCode, eventType } from "../../wire/zookeeper/index.ts";
+import { type ClientRequest, errorCode, eventType } from "../../platform/wire/zookeeper/index.ts";
+import type { Runtime, Timer } from "../../runtime/index.ts";
 import { formatHost } from "./connect-string.ts";
 import { connectTimeoutFor } from "./connect-timeout.ts";
 import { createClient, type PackageClient, State } from "./package-library.ts";

@@ -1,8 +1,9 @@
 /**
  * Requests that wait for a connection. Their number and their time are limited. They leave in order, or when their caller gives them up.
  */
-import type { Runtime, Timer } from "../../base/index.ts";
-import type { ClientRequest } from "../../wire/zookeeper/index.ts";
+
+import type { ClientRequest } from "../../platform/wire/zookeeper/index.ts";
+import type { Runtime, Timer } from "../../runtime/index.ts";
 import type { LiveSession } from "./live-session.ts";
 import type { Outcome } from "./session-adapter.ts";
 

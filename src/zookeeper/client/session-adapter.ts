@@ -3,8 +3,15 @@
  * There are two implementations: storm-lab's own (own-session.ts) and the package node-zookeeper-client (package-session.ts). Fencing, new
  * sessions, queues and promises are built on top of it.
  */
-import type { Runtime } from "../../base/index.ts";
-import type { ClientReplies, ClientRequest, SessionId, WatcherEvent, WatchPaths } from "../../wire/zookeeper/index.ts";
+
+import type {
+  ClientReplies,
+  ClientRequest,
+  SessionId,
+  WatcherEvent,
+  WatchPaths,
+} from "../../platform/wire/zookeeper/index.ts";
+import type { Runtime } from "../../runtime/index.ts";
 import type { Host } from "./connect-string.ts";
 import type { SessionLifetime } from "./session-lifetime.ts";
 

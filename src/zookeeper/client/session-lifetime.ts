@@ -7,7 +7,7 @@
  * since the last such moment, an answer proves nothing, since the leader may already be closing the session. Then only a new connection
  * helps, which the leader confirms.
  */
-import type { Clock } from "../../base/index.ts";
+import type { Clock } from "../../runtime/index.ts";
 
 /** A follower may take this part of the timeout to report a session to the leader. */
 const reportPart = 1 / 4;

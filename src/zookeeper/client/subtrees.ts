@@ -1,5 +1,5 @@
 /** Operations on several znodes, like `ls -R` and `deleteall` of ZooKeeper's own command line. They are not atomic. */
-import { exitCodes, StormLabError } from "../../base/index.ts";
+import { exitCodes, StormLabError } from "../../platform/base/index.ts";
 import type { ZooKeeperClient } from "./client.ts";
 
 /** The maximum number of nodes that `ls -R` and `delete -r` visit. */

@@ -1,5 +1,10 @@
 /** Knows which handler waits for which change. The table belongs to the client, not to a connection, so watches outlive a session. */
-import { type ClientRequest, eventType, type WatcherEvent, type WatchPaths } from "../../wire/zookeeper/index.ts";
+import {
+  type ClientRequest,
+  eventType,
+  type WatcherEvent,
+  type WatchPaths,
+} from "../../platform/wire/zookeeper/index.ts";
 import type { WatchEvent, WatchHandler } from "./client.ts";
 
 export type WatchKind = keyof WatchPaths;

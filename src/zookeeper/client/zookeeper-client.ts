@@ -2,8 +2,9 @@
  * The session loop. It opens a session, keeps requests while the session is disconnected, ends it when the servers must have given it up,
  * opens the next one, and sets the watches in it. It works with any `SessionAdapter`.
  */
-import type { Runtime } from "../../base/index.ts";
-import { type ClientRequest, errorCode, type WatcherEvent } from "../../wire/zookeeper/index.ts";
+
+import { type ClientRequest, errorCode, type WatcherEvent } from "../../platform/wire/zookeeper/index.ts";
+import type { Runtime } from "../../runtime/index.ts";
 import { parseChroot, withChroot } from "./chroot.ts";
 import type {
   CallOptions,

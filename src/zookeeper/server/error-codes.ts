@@ -1,5 +1,5 @@
 /** The codes of a server's errors, each with its meaning and the way out. */
-import type { ErrorCodes } from "../../base/index.ts";
+import type { ErrorCodes } from "../../platform/base/index.ts";
 
 export const zooKeeperServerErrorCodes: ErrorCodes = {
   "SL-ZK-CONFIG-READ": {

@@ -1,13 +1,6 @@
 /** The errors of a server that cannot go on: at its start, in its configuration, or on its disk. */
-import {
-  type ExitCode,
-  exitCodes,
-  FsError,
-  getErrorMessage,
-  NetError,
-  StormLabError,
-  toShortageError,
-} from "../../base/index.ts";
+import { type ExitCode, exitCodes, getErrorMessage, StormLabError } from "../../platform/base/index.ts";
+import { FsError, NetError, toShortageError } from "../../runtime/index.ts";
 
 export function configError(code: string, what: string, why: string, hint: string): StormLabError {
   return new StormLabError({ code, what, why, hint, exitCode: exitCodes.preflight });

@@ -2,9 +2,10 @@
  * Runs one server from its configuration to its end: database, client port, role, purge, admin port. The quorum's code is loaded only when
  * zoo.cfg describes an ensemble.
  */
-import { getErrorMessage, isStormLabError, type Runtime } from "../../base/index.ts";
-import { servePages } from "../../http/index.ts";
-import { createMetricsPage } from "../../metrics/index.ts";
+import { getErrorMessage, isStormLabError } from "../../platform/base/index.ts";
+import { servePages } from "../../platform/http/index.ts";
+import { createMetricsPage } from "../../platform/metrics/index.ts";
+import type { Runtime } from "../../runtime/index.ts";
 import { openAdminServer } from "./admin/admin-server.ts";
 import { collectPrometheusFamilies } from "./admin/prometheus-families.ts";
 import { versionText } from "./admin/version.ts";

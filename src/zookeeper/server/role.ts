@@ -12,7 +12,7 @@
  *
  * Without a role (LOOKING), no client is served: connections are closed at once, and four-letter words say so.
  */
-import type { Proposal, SessionId } from "../../wire/zookeeper/index.ts";
+import type { Proposal, SessionId } from "../../platform/wire/zookeeper/index.ts";
 import type { ServerRequest } from "./requests/request.ts";
 
 export type ServerMode = "standalone" | "leader" | "follower" | "observer" | "read-only";

@@ -1,12 +1,5 @@
 /** A ZooKeeper server as its clients see it. Requests that need agreement go to the current role (role.ts). Nothing waits for the disk. */
-import {
-  getErrorMessage,
-  isSameSecret,
-  type Listener,
-  normalizeAddress,
-  type Runtime,
-  type Socket,
-} from "../../base/index.ts";
+import { getErrorMessage, isSameSecret } from "../../platform/base/index.ts";
 import {
   type ConnectRequest,
   errorCode,
@@ -19,7 +12,8 @@ import {
   readConnectRequest,
   type SessionId,
   writeConnectResponse,
-} from "../../wire/zookeeper/index.ts";
+} from "../../platform/wire/zookeeper/index.ts";
+import { type Listener, normalizeAddress, type Runtime, type Socket } from "../../runtime/index.ts";
 import { findFourLetterWord, runFourLetterWord } from "./admin/four-letter-words.ts";
 import { ServerStats } from "./admin/server-stats.ts";
 import type { ZooConfig } from "./config/config.ts";

@@ -3,8 +3,8 @@
  * Prep → Sync → Final of 3.8.
  */
 
-import type { Runtime, Timer } from "../../base/index.ts";
-import { JuteReader, opCode, type Proposal, type SessionId } from "../../wire/zookeeper/index.ts";
+import { JuteReader, opCode, type Proposal, type SessionId } from "../../platform/wire/zookeeper/index.ts";
+import type { Runtime, Timer } from "../../runtime/index.ts";
 import type { Database } from "./disk/database.ts";
 import { type ReaperOptions, reapNodes } from "./requests/node-reaper.ts";
 import type { Preparer } from "./requests/preparer.ts";

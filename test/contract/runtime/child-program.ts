@@ -1,5 +1,5 @@
 /** The program of the children in the process suite. It is the same for simulated and real processes. */
-import type { Runtime } from "../../../src/base/index.ts";
+import type { Runtime } from "../../../src/runtime/index.ts";
 
 const forever = new Promise<number>(() => {});
 

@@ -1,5 +1,5 @@
 /** Runs the child of the process suite as a real process. */
-import { createRealRuntime } from "../../../src/base/index.ts";
+import { createRealRuntime } from "../../../src/runtime/index.ts";
 import { runChildProgram } from "./child-program.ts";
 
 const command = [process.execPath, ...process.execArgv, process.argv[1] ?? ""];

@@ -1,5 +1,5 @@
 /** A socket that records every call, for suites that check the order of calls. */
-import type { NetError, Runtime, Socket } from "../../../src/base/index.ts";
+import type { NetError, Runtime, Socket } from "../../../src/runtime/index.ts";
 
 export class Conversation {
   readonly socket: Socket;

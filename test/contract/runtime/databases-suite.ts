@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import fc from "fast-check";
-import type { Database, Runtime } from "../../../src/base/index.ts";
+import type { Database, Runtime } from "../../../src/runtime/index.ts";
 import { getErrorCode } from "./conversation.ts";
 
 interface DatabaseContext {

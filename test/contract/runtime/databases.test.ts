@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { redisServer, SimulatedWorld } from "../../../src/base/index.ts";
+import { redisServer, SimulatedWorld } from "../../../src/runtime/index.ts";
 import { timeouts } from "../../kit/index.ts";
 import { getErrorCode, toBytes } from "./conversation.ts";
 import { type DatabaseHarness, defineDatabasesSuite } from "./databases-suite.ts";
-import { bothSides, createRealHarness } from "./sides.ts";
+import { bothSides, createRealHarness } from "./harness.ts";
 
 const realSqlite: DatabaseHarness = {
   name: "SQLite",

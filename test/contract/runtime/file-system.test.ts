@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { assertEvery } from "../../kit/index.ts";
 import { getErrorCode, toBytes } from "./conversation.ts";
-import { bothSides } from "./sides.ts";
+import { bothSides } from "./harness.ts";
 
 function toText(bytes: Uint8Array): string {
   return new TextDecoder().decode(bytes);

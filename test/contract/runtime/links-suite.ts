@@ -1,11 +1,11 @@
-/** The contract of message links. It runs here for the simulated ones, and for ZeroMQ's in the tests of the transport room. */
+/** The contract of message links. It runs here for the simulated ones, and for ZeroMQ's in the tests of the transport module. */
 
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import type { PullLink, PushLink, Runtime } from "../../../src/base/index.ts";
+import type { PullLink, PushLink, Runtime } from "../../../src/runtime/index.ts";
 import { assertEvery } from "../../kit/index.ts";
 import { getErrorCode, pause, toBytes } from "./conversation.ts";
-import type { RuntimeContext, RuntimeHarness } from "./sides.ts";
+import type { RuntimeContext, RuntimeHarness } from "./harness.ts";
 
 export interface LinksSuiteOptions {
   /** The transport of the addresses. With `ipc`, both runtimes must be on one host. */

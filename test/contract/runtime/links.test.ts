@@ -1,5 +1,5 @@
+import { createSimulatedHarness } from "./harness.ts";
 import { defineLinksSuite } from "./links-suite.ts";
-import { createSimulatedHarness } from "./sides.ts";
 
 for (const seed of [1, 2, 3]) {
   defineLinksSuite(createSimulatedHarness(seed), { scheme: "tcp" });

@@ -1,8 +1,14 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import type { Socket } from "../../../src/base/index.ts";
+import type { Socket } from "../../../src/runtime/index.ts";
 import { Conversation, getErrorCode, pause, toBytes } from "./conversation.ts";
-import { bothSides, createRealHarness, createSimulatedHarness, type RuntimeContext, withFaultGates } from "./sides.ts";
+import {
+  bothSides,
+  createRealHarness,
+  createSimulatedHarness,
+  type RuntimeContext,
+  withFaultGates,
+} from "./harness.ts";
 
 const timeoutMs = 5000;
 

@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import type { Child, Runtime, SpawnOptions } from "../../../src/base/index.ts";
+import type { Child, Runtime, SpawnOptions } from "../../../src/runtime/index.ts";
 import { assertEvery, eventually, timeouts } from "../../kit/index.ts";
 import { getErrorCode, pause } from "./conversation.ts";
-import { bothSides } from "./sides.ts";
+import { bothSides } from "./harness.ts";
 
 /** The number of times, 10 ms apart, that the test looks for what another process does. */
 const looks = 1500;

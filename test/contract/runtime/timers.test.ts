@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { pause } from "./conversation.ts";
-import { bothSides } from "./sides.ts";
+import { bothSides } from "./harness.ts";
 
 for (const side of bothSides) {
   describe(`clock and timers, ${side.name}`, () => {

@@ -2,11 +2,11 @@
 import { loadPackageSessionAdapter, ownSessionAdapter } from "../../../src/zookeeper/index.ts";
 import { accessRules } from "./access-rules.ts";
 import { describeContract } from "./contract.ts";
-import { countingRules } from "./counting-rules.ts";
-import { lookingRules } from "./looking-rules.ts";
+import { lookingRules } from "./four-letter-word-rules.ts";
+import { countingRules } from "./metrics-rules.ts";
 import { multiRules } from "./multi-rules.ts";
 import { nodeRules } from "./node-rules.ts";
-import { startOurs } from "./ours.ts";
+import { startOurs } from "./our-servers.ts";
 import { restartRules } from "./restart-rules.ts";
 import { sessionRules } from "./session-rules.ts";
 import { watchRules } from "./watch-rules.ts";

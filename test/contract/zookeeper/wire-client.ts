@@ -1,6 +1,12 @@
 /** A raw connection with promises. It shows what a server really sends, with error numbers, zxids and events. */
-import type { Runtime } from "../../../src/base/index.ts";
-import type { ClientReplies, ClientRequest, ConnectResponse, WatcherEvent } from "../../../src/wire/zookeeper/index.ts";
+
+import type {
+  ClientReplies,
+  ClientRequest,
+  ConnectResponse,
+  WatcherEvent,
+} from "../../../src/platform/wire/zookeeper/index.ts";
+import type { Runtime } from "../../../src/runtime/index.ts";
 import { Connection } from "../../../src/zookeeper/index.ts";
 import { timeouts, withDeadline } from "../../kit/index.ts";
 

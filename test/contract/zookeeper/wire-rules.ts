@@ -1,7 +1,7 @@
 /** The rules for the client protocol itself: error numbers, zxids, special xids, handshakes, and what a server refuses. */
 import assert from "node:assert/strict";
 import { connect } from "node:net";
-import type { Acl } from "../../../src/wire/zookeeper/index.ts";
+import type { Acl } from "../../../src/platform/wire/zookeeper/index.ts";
 import { timeouts, withDeadline } from "../../kit/index.ts";
 import { type Rule, tickTimeMs } from "./contract.ts";
 import type { World } from "./world.ts";

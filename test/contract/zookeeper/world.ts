@@ -1,5 +1,5 @@
 /** What a rule works with: clients, raw connections, a cuttable link, and paths of its own. All are closed when the rule ends. */
-import { createRealRuntime } from "../../../src/base/index.ts";
+import { createRealRuntime } from "../../../src/runtime/index.ts";
 import type { SessionAdapter } from "../../../src/zookeeper/client/session-adapter.ts";
 import {
   openZooKeeper,

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import type { ProcessRow } from "../../../provision/index.ts";
-import { createRealRuntime, pause } from "../../../src/base/index.ts";
+import { createRealRuntime, pause } from "../../../src/runtime/index.ts";
 import { eventually, timeouts, waitForOutput } from "../../kit/index.ts";
 import { startAtHome } from "../at-home.ts";
 import type { SshHostMachine } from "../ssh-hosts.ts";

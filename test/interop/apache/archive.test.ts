@@ -7,7 +7,7 @@ import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { getSoftware, resolveSoftware } from "../../../provision/index.ts";
-import { createRealRuntime } from "../../../src/base/index.ts";
+import { createRealRuntime } from "../../../src/runtime/index.ts";
 import { createTemporaryDirectory, type TemporaryDirectory } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 

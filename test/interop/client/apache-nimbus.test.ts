@@ -3,12 +3,16 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { prepareApacheStorm } from "../../../scripts/interop/apache-storm.ts";
-import { detectEngine, downloadBlob, keepBlob, NimbusClient, uploadFile } from "../../../src/client/index.ts";
-import { topologyFromThrift, topologyToThrift } from "../../../src/code/index.ts";
-import { StormConf } from "../../../src/conf/index.ts";
-import { type StormTopology, TopologyBuilder } from "../../../src/topology/index.ts";
-import { AlreadyAliveException, KeyNotFoundException, NotAliveException } from "../../../src/wire/thrift/index.ts";
-import { startOurs } from "../../contract/zookeeper/ours.ts";
+import {
+  AlreadyAliveException,
+  KeyNotFoundException,
+  NotAliveException,
+} from "../../../src/platform/wire/thrift/index.ts";
+import { detectEngine, downloadBlob, keepBlob, NimbusClient, uploadFile } from "../../../src/storm/client/index.ts";
+import { StormConf } from "../../../src/storm/conf/index.ts";
+import { type StormTopology, TopologyBuilder } from "../../../src/storm/topology/index.ts";
+import { topologyFromThrift, topologyToThrift } from "../../../src/storm/user-code/index.ts";
+import { startOurs } from "../../contract/zookeeper/our-servers.ts";
 import { runtime } from "../../contract/zookeeper/world.ts";
 import { createTemporaryDirectory, findFreePort, startProcess } from "../../kit/index.ts";
 import { basicBolt, bolt, spout } from "../../kit/scripted-components.ts";

@@ -4,7 +4,7 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe, it } from "node:test";
 import { type ClusterHome, createClusterHome } from "../../e2e/cluster-processes.ts";
-import { readFindings } from "../../e2e/doctor-answers.ts";
+import { readFindings } from "../../e2e/doctor-findings.ts";
 import { timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 import { shareStorm } from "../shared-storm.ts";

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { promisify } from "node:util";
 import { fetchStormJars } from "../../../scripts/interop/apache-storm-jars.ts";
-import { knownKeys } from "../../../src/conf/index.ts";
+import { knownKeys } from "../../../src/storm/conf/index.ts";
 import { repositoryRoot, timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 

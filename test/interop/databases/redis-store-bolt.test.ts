@@ -2,7 +2,6 @@ import assert from "node:assert/strict";
 import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, it } from "node:test";
-import type { Statement } from "../../../src/base/index.ts";
 import {
   LocalCluster,
   type RedisDataType,
@@ -12,12 +11,13 @@ import {
   TopologyBuilder,
   type Tuple,
 } from "../../../src/index.ts";
-import { createRealHarness } from "../../contract/runtime/sides.ts";
+import type { Statement } from "../../../src/runtime/index.ts";
+import { createRealHarness } from "../../contract/runtime/harness.ts";
 import { assertFirstError } from "../../e2e/first-error.ts";
 import { findFreePort } from "../../kit/index.ts";
 import { ListRecord, listSpout } from "../../kit/list-spout.ts";
 import { interopSkipped } from "../interop.ts";
-import { DelayingProxy } from "./delayed-way.ts";
+import { DelayingProxy } from "./delaying-proxy.ts";
 import { RedisServer } from "./redis-server.ts";
 
 class Mapper implements RedisStoreMapper {

@@ -1,12 +1,12 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import type { Clock, Database } from "../../../src/base/index.ts";
+import type { Clock, Database } from "../../../src/runtime/index.ts";
 import { getErrorCode } from "../../contract/runtime/conversation.ts";
 import { defineDatabasesSuite } from "../../contract/runtime/databases-suite.ts";
-import { createRealHarness } from "../../contract/runtime/sides.ts";
+import { createRealHarness } from "../../contract/runtime/harness.ts";
 import { findFreePort } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
-import { DelayingProxy } from "./delayed-way.ts";
+import { DelayingProxy } from "./delaying-proxy.ts";
 import { RedisServer } from "./redis-server.ts";
 
 type Open = (port?: number, user?: string) => Promise<Database>;

@@ -11,7 +11,7 @@ import {
   type TopologyContext,
   type Tuple,
 } from "../../../src/index.ts";
-import { createRealHarness } from "../../contract/runtime/sides.ts";
+import { createRealHarness } from "../../contract/runtime/harness.ts";
 import { findFreePort } from "../../kit/index.ts";
 import { ListRecord, listSpout } from "../../kit/list-spout.ts";
 import { interopSkipped } from "../interop.ts";

@@ -6,7 +6,7 @@ import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test } from "node:test";
 import { fetchStormJars } from "../../../scripts/interop/apache-storm-jars.ts";
-import { DRPCClient } from "../../../src/client/index.ts";
+import { DRPCClient } from "../../../src/storm/client/index.ts";
 import { runtime } from "../../e2e/zookeeper-process.ts";
 import {
   createTemporaryDirectory,

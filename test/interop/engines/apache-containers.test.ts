@@ -9,7 +9,7 @@ import { interopSkipped } from "../interop.ts";
 import { buildWordCountJar } from "../word-count-jar.ts";
 import { quickJava } from "./engine.ts";
 
-const wordCount = join(repositoryRoot, "labs/word-count/solution/topology.ts");
+const wordCount = join(repositoryRoot, "labs/02-word-count/solution/topology.ts");
 const small = `name: three
 target: containers
 pace: storm

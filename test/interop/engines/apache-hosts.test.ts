@@ -11,7 +11,7 @@ import { eventually, repositoryRoot, timeouts, waitForOutput } from "../../kit/i
 import { interopSkipped } from "../interop.ts";
 import { quickHosts, quickJava } from "./engine.ts";
 
-const wordCount = join(repositoryRoot, "labs/word-count/solution/topology.ts");
+const wordCount = join(repositoryRoot, "labs/02-word-count/solution/topology.ts");
 /** A classroom's timeouts are too short for Java on a machine that runs all hosts at once. */
 const plan = `pace: storm
 engine: apache-storm

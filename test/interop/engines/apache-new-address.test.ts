@@ -1,7 +1,7 @@
 /** Apache ZooKeeper 3.9.7 binds its election port once, and stays there when its host gets a new address. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { must } from "../../../src/base/index.ts";
+import { must } from "../../../src/platform/base/index.ts";
 import { startNamedHosts, startStormLab } from "../../hosts/steering.ts";
 import { timeouts, waitForOutput } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";

@@ -11,7 +11,7 @@ import { eventually, repositoryRoot, timeouts, waitForOutput } from "../../kit/i
 import { interopSkipped } from "../interop.ts";
 import { quickHosts, quickJava } from "./engine.ts";
 
-const wordCount = join(repositoryRoot, "labs/word-count/solution/topology.ts");
+const wordCount = join(repositoryRoot, "labs/02-word-count/solution/topology.ts");
 const plan = `engine: apache-storm
 zookeeper: { servers: 1 }
 nimbus: { count: 2 }

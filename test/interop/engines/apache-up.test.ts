@@ -9,7 +9,7 @@ import { assertEvery, eventually, repositoryRoot, startProcess, timeouts } from 
 import { interopSkipped } from "../interop.ts";
 import { quickJava } from "./engine.ts";
 
-const wordCount = join(repositoryRoot, "labs/word-count/solution/topology.ts");
+const wordCount = join(repositoryRoot, "labs/02-word-count/solution/topology.ts");
 
 describe("a cluster of Apache's daemons", { skip: interopSkipped }, () => {
   it("starts, runs a topology, is stopped and started by its scripts, and leaves no process after down", async () => {

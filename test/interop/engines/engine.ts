@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { smallWorkers } from "../../../scripts/interop/apache-storm.ts";
-import { type Feature, features } from "../../../src/code/index.ts";
+import { type Feature, features } from "../../../src/storm/user-code/index.ts";
 import { type ClusterHome, createClusterHome } from "../../e2e/cluster-processes.ts";
 import { eventually, type RunningProcess, timeouts } from "../../kit/index.ts";
 import { shareStorm } from "../shared-storm.ts";

@@ -1,9 +1,10 @@
 /** Checks each grouping by the fruits that bolts print into their workers' logs. */
 import assert from "node:assert/strict";
 import { join } from "node:path";
-import { installFiles, readLabFiles } from "../../../labs/engine/index.ts";
 import { labTable } from "../../../labs/lab-table.ts";
-import { createRealRuntime, must } from "../../../src/base/index.ts";
+import { must } from "../../../src/platform/base/index.ts";
+import { createRealRuntime } from "../../../src/runtime/index.ts";
+import { installFiles, readLabFiles } from "../../../src/teaching/lab-engine/index.ts";
 import { assertEvery, eventually, repositoryRoot, timeouts } from "../../kit/index.ts";
 import { type Engine, type LogLine, listLogLines } from "./engine.ts";
 

@@ -103,7 +103,7 @@ class ByKind implements CustomStreamGrouping {
   }
 }
 
-/** The keys are the names of the features in src/code/engines.ts. */
+/** The keys are the names of the features in src/storm/user-code/engines.ts. */
 const further: Readonly<Record<string, (builder: TopologyBuilder) => void>> = {
   partialKeyElse: (builder) => {
     builder.setBolt("pair-by-number", new BasketBolt(), 4).partialKeyGrouping("fruits", ["number"]);

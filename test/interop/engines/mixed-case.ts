@@ -3,9 +3,9 @@ import assert from "node:assert/strict";
 import { cp, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { zipSync } from "fflate";
-import { createRealRuntime } from "../../../src/base/index.ts";
-import { keepBlob, type NimbusCalls, NimbusClient } from "../../../src/client/index.ts";
-import { readStormConf } from "../../../src/conf/index.ts";
+import { createRealRuntime } from "../../../src/runtime/index.ts";
+import { keepBlob, type NimbusCalls, NimbusClient } from "../../../src/storm/client/index.ts";
+import { readStormConf } from "../../../src/storm/conf/index.ts";
 import { eventually, repositoryRoot, timeouts } from "../../kit/index.ts";
 import { buildJar, compileJava } from "../word-count-jar.ts";
 import type { Engine } from "./engine.ts";
@@ -125,7 +125,9 @@ async function buildJars(engine: Engine): Promise<string[]> {
   const further = await buildJar(engine.getPath("facts.jar"), classes, ["Facts.class"]);
   await rm(join(classes, "Facts.class"));
   for (const part of ["starter", "solution"])
-    await cp(join(repositoryRoot, "labs/python", part, "resources"), join(classes, "resources"), { recursive: true });
+    await cp(join(repositoryRoot, "labs/12-python", part, "resources"), join(classes, "resources"), {
+      recursive: true,
+    });
   await cp(join(import.meta.dirname, "shout-topology.ts"), join(classes, "resources/shout.ts"));
   return ["--jars", further, await buildJar(engine.getPath("mixed.jar"), classes, ["."])];
 }

@@ -13,7 +13,7 @@ import { interopSkipped } from "../interop.ts";
 const sentences = 200;
 const topology = join(repositoryRoot, "test", "kit", "recorded-word-count", "topology.ts");
 const name = "recorded-word-count";
-const exclamation = join(repositoryRoot, "labs", "drpc", "solution", "exclamation.ts");
+const exclamation = join(repositoryRoot, "labs", "06-drpc", "solution", "exclamation.ts");
 
 describe(`on Apache Storm ${olderApacheStormVersion}`, { skip: interopSkipped }, () => {
   let cluster: ApacheCluster;

@@ -3,13 +3,13 @@ import assert from "node:assert/strict";
 import { globSync, readFileSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import type { WorkerReport } from "../../../src/worker/index.ts";
+import type { WorkerReport } from "../../../src/storm/worker/index.ts";
 import { assertLikeStormUi } from "../../e2e/ui-fields.ts";
 import { eventually, repositoryRoot, timeouts } from "../../kit/index.ts";
 import { generateSentence } from "../../kit/recorded-word-count/text.ts";
 import type { Engine } from "./engine.ts";
 
-const lab = join(repositoryRoot, "labs", "word-count", "solution", "topology.ts");
+const lab = join(repositoryRoot, "labs", "02-word-count", "solution", "topology.ts");
 const lines = 200;
 
 type Counts = Readonly<Record<string, number>>;

@@ -4,8 +4,8 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import { fetchFluxJars, fetchStormJars } from "../../../scripts/interop/apache-storm-jars.ts";
-import { loadTopology, topologyToThrift } from "../../../src/code/index.ts";
-import type { ComponentCommon } from "../../../src/wire/thrift/index.ts";
+import type { ComponentCommon } from "../../../src/platform/wire/thrift/index.ts";
+import { loadTopology, topologyToThrift } from "../../../src/storm/user-code/index.ts";
 import { runtime } from "../../e2e/zookeeper-process.ts";
 import {
   createTemporaryDirectory,

@@ -1,7 +1,7 @@
 /** Runs two brokers of Kafka 3.9.2 with three of storm-lab's servers as their ZooKeeper, while a KafkaSpout reads. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { startOurs } from "../../contract/zookeeper/ours.ts";
+import { startOurs } from "../../contract/zookeeper/our-servers.ts";
 import { createTemporaryDirectory, timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 import { killLeader } from "../zookeeper/kill-leader.ts";

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { after, before, describe, it } from "node:test";
 import { Consumer } from "@platformatic/kafka";
-import { fetchKafkaLag } from "../../../src/connectors/index.ts";
+import { fetchKafkaLag } from "../../../src/extensions/connectors/index.ts";
 import { KafkaSpout, type KafkaSpoutConfig } from "../../../src/index.ts";
 import { runtime } from "../../contract/zookeeper/world.ts";
 import { assertFirstError } from "../../e2e/first-error.ts";

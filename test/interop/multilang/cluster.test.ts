@@ -4,7 +4,7 @@ import { cp, readdir, readFile, writeFile } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { after, before, describe, test } from "node:test";
 import { installStreamparse, unpackStormAdapters } from "../../../scripts/interop/multilang.ts";
-import { zipFiles } from "../../../src/code/index.ts";
+import { zipFiles } from "../../../src/storm/user-code/index.ts";
 import { type ClusterHome, createClusterHome } from "../../e2e/cluster-processes.ts";
 import { listDescendants } from "../../e2e/local-runs.ts";
 import { eventually, repositoryRoot, startProcess, timeouts } from "../../kit/index.ts";

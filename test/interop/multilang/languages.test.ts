@@ -4,7 +4,6 @@ import { cp } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, describe, test } from "node:test";
 import { installStreamparse, unpackStormAdapters } from "../../../scripts/interop/multilang.ts";
-import { createRealRuntime } from "../../../src/base/index.ts";
 import {
   type Conf,
   LocalCluster,
@@ -15,6 +14,7 @@ import {
   type StormTopology,
   TopologyBuilder,
 } from "../../../src/index.ts";
+import { createRealRuntime } from "../../../src/runtime/index.ts";
 import {
   createTemporaryDirectory,
   eventually,

@@ -5,8 +5,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { prepareApacheStorm } from "../../../scripts/interop/apache-storm.ts";
-import { connectThrift } from "../../../src/rpc/index.ts";
-import { Nimbus } from "../../../src/wire/thrift/index.ts";
+import { connectThrift } from "../../../src/platform/rpc/index.ts";
+import { Nimbus } from "../../../src/platform/wire/thrift/index.ts";
 import { runtime } from "../../contract/zookeeper/world.ts";
 import { NimbusProcess } from "../../e2e/nimbus-process.ts";
 import { ZooKeeperProcess } from "../../e2e/zookeeper-process.ts";

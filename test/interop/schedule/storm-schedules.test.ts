@@ -4,7 +4,7 @@ import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { captureSchedules, schedulesFixture } from "../../../scripts/interop/storm-schedules.ts";
-import { formatByComponent, type StormCase, toAssignments } from "../../unit/schedule/storm-cases.ts";
+import { formatByComponent, type StormCase, toAssignments } from "../../unit/storm/scheduler/storm-cases.ts";
 import { interopSkipped } from "../interop.ts";
 
 test("Apache Storm still produces the schedules recorded in the fixture", { skip: interopSkipped }, async () => {

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test } from "node:test";
 import { fetchStormJars } from "../../../scripts/interop/apache-storm-jars.ts";
-import { connectThrift, serveThrift } from "../../../src/rpc/index.ts";
+import { connectThrift, serveThrift } from "../../../src/platform/rpc/index.ts";
 import {
   type ClusterSummary,
   DistributedRPC,
@@ -11,7 +11,7 @@ import {
   isApplicationError,
   Nimbus,
   NotAliveException,
-} from "../../../src/wire/thrift/index.ts";
+} from "../../../src/platform/wire/thrift/index.ts";
 import { runtime } from "../../contract/zookeeper/world.ts";
 import {
   eventually,

@@ -6,9 +6,9 @@ import { apacheZooKeeperVersion, olderApacheZooKeeperVersion } from "../../../sc
 import { loadPackageSessionAdapter, ownSessionAdapter } from "../../../src/zookeeper/index.ts";
 import { accessRules } from "../../contract/zookeeper/access-rules.ts";
 import { describeContract, tickTimeMs } from "../../contract/zookeeper/contract.ts";
-import { countingRules } from "../../contract/zookeeper/counting-rules.ts";
 import { ensembleRules } from "../../contract/zookeeper/ensemble-rules.ts";
-import { lookingRules } from "../../contract/zookeeper/looking-rules.ts";
+import { lookingRules } from "../../contract/zookeeper/four-letter-word-rules.ts";
+import { countingRules } from "../../contract/zookeeper/metrics-rules.ts";
 import { multiRules } from "../../contract/zookeeper/multi-rules.ts";
 import { nodeRules } from "../../contract/zookeeper/node-rules.ts";
 import { restartRules } from "../../contract/zookeeper/restart-rules.ts";

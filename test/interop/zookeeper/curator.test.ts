@@ -4,7 +4,7 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import { fetchMavenJars } from "../../../scripts/interop/maven-jars.ts";
-import { startOurs } from "../../contract/zookeeper/ours.ts";
+import { startOurs } from "../../contract/zookeeper/our-servers.ts";
 import { createTemporaryDirectory, startProcess, timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 import { killLeader } from "./kill-leader.ts";

@@ -7,7 +7,7 @@ import { test } from "node:test";
 import { startApacheZooKeeper } from "../../../scripts/interop/apache-zookeeper.ts";
 import { openZooKeeper, type ZooKeeperClient } from "../../../src/zookeeper/index.ts";
 import { type ContractEnsemble, tickTimeMs } from "../../contract/zookeeper/contract.ts";
-import { startOurs } from "../../contract/zookeeper/ours.ts";
+import { startOurs } from "../../contract/zookeeper/our-servers.ts";
 import { runtime } from "../../contract/zookeeper/world.ts";
 import { createTemporaryDirectory, findFreePort, timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";

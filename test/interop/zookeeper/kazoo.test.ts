@@ -6,7 +6,7 @@ import { startApacheZooKeeper } from "../../../scripts/interop/apache-zookeeper.
 import { olderApacheZooKeeperVersion } from "../../../scripts/interop/apache-zookeeper-jars.ts";
 import { installKazoo } from "../../../scripts/interop/kazoo.ts";
 import { tickTimeMs } from "../../contract/zookeeper/contract.ts";
-import { startOurs } from "../../contract/zookeeper/ours.ts";
+import { startOurs } from "../../contract/zookeeper/our-servers.ts";
 import { repositoryRoot, startProcess, timeouts } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 

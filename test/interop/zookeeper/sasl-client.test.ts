@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { startApacheZooKeeper } from "../../../scripts/interop/apache-zookeeper.ts";
 import { runZooKeeperMain } from "../../../scripts/interop/zoo-keeper-main.ts";
 import { tickTimeMs } from "../../contract/zookeeper/contract.ts";
-import { startOurs } from "../../contract/zookeeper/ours.ts";
+import { startOurs } from "../../contract/zookeeper/our-servers.ts";
 import { createTemporaryDirectory } from "../../kit/index.ts";
 import { interopSkipped } from "../interop.ts";
 

@@ -6,10 +6,10 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { prepareApacheStorm } from "../../../scripts/interop/apache-storm.ts";
 import { fetchServerMode } from "../../../scripts/interop/four-letter-word.ts";
-import { connectThrift } from "../../../src/rpc/index.ts";
-import { Nimbus, NotAliveException } from "../../../src/wire/thrift/index.ts";
+import { connectThrift } from "../../../src/platform/rpc/index.ts";
+import { Nimbus, NotAliveException } from "../../../src/platform/wire/thrift/index.ts";
 import { openZooKeeper, type ZooKeeperClient } from "../../../src/zookeeper/index.ts";
-import { startOurs } from "../../contract/zookeeper/ours.ts";
+import { startOurs } from "../../contract/zookeeper/our-servers.ts";
 import { runtime } from "../../contract/zookeeper/world.ts";
 import {
   createTemporaryDirectory,

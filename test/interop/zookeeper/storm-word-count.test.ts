@@ -9,11 +9,11 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { prepareApacheStorm } from "../../../scripts/interop/apache-storm.ts";
 import { fetchServerMode } from "../../../scripts/interop/four-letter-word.ts";
-import { connectThrift } from "../../../src/rpc/index.ts";
-import { type ClusterState, openClusterState } from "../../../src/state/index.ts";
-import { Nimbus } from "../../../src/wire/thrift/index.ts";
+import { connectThrift } from "../../../src/platform/rpc/index.ts";
+import { Nimbus } from "../../../src/platform/wire/thrift/index.ts";
+import { type ClusterState, openClusterState } from "../../../src/storm/cluster-state/index.ts";
 import type { ContractEnsemble } from "../../contract/zookeeper/contract.ts";
-import { startOurs } from "../../contract/zookeeper/ours.ts";
+import { startOurs } from "../../contract/zookeeper/our-servers.ts";
 import { runtime } from "../../contract/zookeeper/world.ts";
 import {
   createTemporaryDirectory,

@@ -8,10 +8,10 @@ import {
   writePidFile,
 } from "../../../provision/index.ts";
 import type { DownCallbacks } from "../../../provision/operations/down.ts";
-import { type Runtime, SimulatedWorld } from "../../../src/base/index.ts";
-import { localize } from "../../../src/language/index.ts";
-import { serveThrift } from "../../../src/rpc/index.ts";
-import { Nimbus } from "../../../src/wire/thrift/index.ts";
+import { localize } from "../../../src/platform/i18n/index.ts";
+import { serveThrift } from "../../../src/platform/rpc/index.ts";
+import { Nimbus } from "../../../src/platform/wire/thrift/index.ts";
+import { type Runtime, SimulatedWorld } from "../../../src/runtime/index.ts";
 
 export class SimulatedMachine {
   readonly world = new SimulatedWorld({ seed: 1, logLevel: "error" });

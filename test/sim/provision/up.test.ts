@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { type ClusterRequest, createScale, down, ensureUp, type UpOptions, up } from "../../../provision/index.ts";
-import { readTextIfExists } from "../../../src/base/index.ts";
+import { readTextIfExists } from "../../../src/runtime/index.ts";
 import { SimulatedMachine } from "./simulated-machine.ts";
 
 const file = "/course/cluster.yaml";

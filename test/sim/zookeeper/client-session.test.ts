@@ -4,8 +4,9 @@
  */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { isStormLabError, type Runtime, SeededRandom, SimulatedWorld } from "../../../src/base/index.ts";
-import type { Proposal } from "../../../src/wire/zookeeper/index.ts";
+import { isStormLabError } from "../../../src/platform/base/index.ts";
+import type { Proposal } from "../../../src/platform/wire/zookeeper/index.ts";
+import { type Runtime, SeededRandom, SimulatedWorld } from "../../../src/runtime/index.ts";
 import { openZooKeeper, type ZooKeeperClient, type ZooKeeperSession } from "../../../src/zookeeper/index.ts";
 import type { RoleHost } from "../../../src/zookeeper/server/role.ts";
 import { generateSeeds } from "../../kit/index.ts";

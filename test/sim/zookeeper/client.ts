@@ -2,8 +2,9 @@
  * A client of the simulated ensemble. It keeps a session, sends random requests, and checks every answer against all that this session and
  * the other clients were told before.
  */
-import type { Runtime } from "../../../src/base/index.ts";
-import { type ClientRequest, createMode, errorCode, type Stat } from "../../../src/wire/zookeeper/index.ts";
+
+import { type ClientRequest, createMode, errorCode, type Stat } from "../../../src/platform/wire/zookeeper/index.ts";
+import type { Runtime } from "../../../src/runtime/index.ts";
 import type { Host } from "../../../src/zookeeper/client/connect-string.ts";
 import { Connection } from "../../../src/zookeeper/index.ts";
 import { type History, toHex } from "./history.ts";

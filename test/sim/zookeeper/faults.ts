@@ -1,5 +1,5 @@
 /** Chooses the faults of a seed and their times. The seed alone decides them, so a failing seed fails again. */
-import { SeededRandom } from "../../../src/base/index.ts";
+import { SeededRandom } from "../../../src/runtime/index.ts";
 import type { SimulatedEnsemble } from "./ensemble.ts";
 
 export interface FaultPlan {

@@ -1,8 +1,12 @@
 /** Sends bad messages to the ports between servers. The ensemble must go on serving, and its memory must stay bounded. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { SeededRandom, SimulatedWorld, type Socket } from "../../../src/base/index.ts";
-import { encodeInitialMessage, encodeQuorumPacket, packetType } from "../../../src/wire/zookeeper/quorum/index.ts";
+import {
+  encodeInitialMessage,
+  encodeQuorumPacket,
+  packetType,
+} from "../../../src/platform/wire/zookeeper/quorum/index.ts";
+import { SeededRandom, SimulatedWorld, type Socket } from "../../../src/runtime/index.ts";
 import { openZooKeeper } from "../../../src/zookeeper/index.ts";
 import { SimulatedEnsemble } from "./ensemble.ts";
 

@@ -1,8 +1,8 @@
 /** Tests the limits of one server whose clients send faster than its disk can write. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { SimulatedWorld, type Socket } from "../../../src/base/index.ts";
-import { createMode, JuteWriter, opCode, writeAcls } from "../../../src/wire/zookeeper/index.ts";
+import { createMode, JuteWriter, opCode, writeAcls } from "../../../src/platform/wire/zookeeper/index.ts";
+import { SimulatedWorld, type Socket } from "../../../src/runtime/index.ts";
 import { parseZooConfig } from "../../../src/zookeeper/server/config/config.ts";
 import { type RunningServer, startServer } from "../../../src/zookeeper/server/main.ts";
 import { clientWrites } from "../../../src/zookeeper/server/requests/request.ts";

@@ -1,5 +1,5 @@
 /** A much smaller implementation of transactions on a tree. The tests compare the servers' trees with it. */
-import type { Proposal, Txn } from "../../../src/wire/zookeeper/index.ts";
+import type { Proposal, Txn } from "../../../src/platform/wire/zookeeper/index.ts";
 
 export interface ModelNode {
   readonly owner: bigint;

@@ -1,8 +1,8 @@
 /** Checks that a session belongs to the server that its client is connected to, and that the client may move it. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { type Runtime, SimulatedWorld } from "../../../src/base/index.ts";
-import { type ClientRequest, errorCode } from "../../../src/wire/zookeeper/index.ts";
+import { type ClientRequest, errorCode } from "../../../src/platform/wire/zookeeper/index.ts";
+import { type Runtime, SimulatedWorld } from "../../../src/runtime/index.ts";
 import { Connection } from "../../../src/zookeeper/index.ts";
 import { type Member, SimulatedEnsemble } from "./ensemble.ts";
 

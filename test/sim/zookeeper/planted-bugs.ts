@@ -2,7 +2,7 @@
  * Bugs that an ensemble must not have. The test puts each between the quorum and its surroundings, and the seeds must find it. Nothing in
  * src/ knows of them.
  */
-import { opCode } from "../../../src/wire/zookeeper/index.ts";
+import { opCode } from "../../../src/platform/wire/zookeeper/index.ts";
 import type { Database, Epochs } from "../../../src/zookeeper/server/disk/database.ts";
 import type { Role, RoleHost } from "../../../src/zookeeper/server/role.ts";
 import type { SeedOptions } from "./run-seed.ts";

@@ -1,7 +1,8 @@
 /** Tests one server on a disk that loses everything that was not synced. After any crash, all acknowledged writes must be there. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { getErrorMessage, SeededRandom, SimulatedWorld } from "../../../src/base/index.ts";
+import { getErrorMessage } from "../../../src/platform/base/index.ts";
+import { SeededRandom, SimulatedWorld } from "../../../src/runtime/index.ts";
 import { openZooKeeper, ownSessionAdapter, type ZooKeeperClient } from "../../../src/zookeeper/index.ts";
 import { parseZooConfig } from "../../../src/zookeeper/server/config/config.ts";
 import { databaseDefaults, FileDatabase } from "../../../src/zookeeper/server/disk/file-database.ts";

@@ -2,7 +2,7 @@
  * Watches every server's database from outside, and checks what Zab promises: one transaction for a zxid, one leader for an epoch, and a
  * leader that begins with everything that was ever committed.
  */
-import { decodeProposal, type Proposal } from "../../../src/wire/zookeeper/index.ts";
+import { decodeProposal, type Proposal } from "../../../src/platform/wire/zookeeper/index.ts";
 import type { Database } from "../../../src/zookeeper/server/disk/database.ts";
 import type { RoleHost } from "../../../src/zookeeper/server/role.ts";
 import { type History, toHex } from "./history.ts";

@@ -1,7 +1,7 @@
 /** Rules that keep `src/cli` thin: nothing depends on it, and commands share typed functions instead of calling each other. */
 import ts from "typescript";
+import { findModule } from "../modules.ts";
 import type { SourceFile } from "../repository.ts";
-import { findModule } from "../rooms.ts";
 import { getLineNumber, listImports, type Rule, walk } from "../rule.ts";
 
 const cli = "src/cli";
@@ -19,12 +19,12 @@ export const commandLineRules: readonly Rule[] = [
     },
     bad: [
       ["provision/migrate/a.ts", 'import type { CommandContext } from "../../src/cli/command.ts";'],
-      ["labs/engine/a.ts", 'const { x } = await import("../../src/cli/index.ts");'],
-      ["src/doctor/a.ts", 'export { x } from "../cli/error-codes.ts";'],
+      ["src/teaching/lab-engine/a.ts", 'const { x } = await import("../../src/cli/index.ts");'],
+      ["provision/doctor/a.ts", 'export { x } from "../cli/error-codes.ts";'],
     ],
     good: [
       ["src/cli/commands/a.ts", 'import type { CommandContext } from "../command.ts";'],
-      ["src/doctor/a.ts", 'import { x } from "../client/index.ts";'],
+      ["provision/doctor/a.ts", 'import { x } from "../client/index.ts";'],
       ["scripts/a.ts", 'import { x } from "../src/cli/index.ts";'],
     ],
   },

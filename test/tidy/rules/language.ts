@@ -6,7 +6,7 @@ import { getLineNumber, type Rule, walk } from "../rule.ts";
 /** A topology file is loaded by its path, so it has a default export. Node and other tools load some files in this form too. */
 const mayExportDefault = [
   /^(labs|bench)\/.*topology[^/]*\.ts$/,
-  /^labs\/exactly-once\/(starter|solution)\/(most|least|once)\.ts$/,
+  /^labs\/14-exactly-once\/(starter|solution)\/(most|least|once)\.ts$/,
   /^test\/.*topolog[^/]*\.(ts|mjs)$/,
   /^scripts\/event-reporter\.ts$/,
   /\.d\.ts$/,
@@ -17,34 +17,34 @@ export const languageRules: readonly Rule[] = [
     name: "gives every export a name",
     check: (file) => (mayExportDefault.some((pattern) => pattern.test(file.path)) ? [] : findDefaultExports(file)),
     bad: [
-      ["src/base/a.ts", "export default function f() {}"],
-      ["src/base/a.ts", "const a = 1; export default a;"],
-      ["src/base/a.ts", "const a = 1; export { a as default };"],
+      ["src/platform/base/a.ts", "export default function f() {}"],
+      ["src/platform/base/a.ts", "const a = 1; export default a;"],
+      ["src/platform/base/a.ts", "const a = 1; export { a as default };"],
     ],
     good: [
-      ["src/base/a.ts", "export const a = 1;"],
-      ["labs/word-count/starter/topology.ts", "export default () => 1;"],
+      ["src/platform/base/a.ts", "export const a = 1;"],
+      ["labs/02-word-count/starter/topology.ts", "export default () => 1;"],
     ],
   },
   {
     name: "says what it holds: no any",
     check: (file) =>
       findMatchingNodes(file, (node) => node.kind === ts.SyntaxKind.AnyKeyword, "any; use unknown, or the type"),
-    bad: [["src/base/a.ts", "const a: any = 1;"]],
-    good: [["src/base/a.ts", 'const any = "any"; // any']],
+    bad: [["src/platform/base/a.ts", "const a: any = 1;"]],
+    good: [["src/platform/base/a.ts", 'const any = "any"; // any']],
   },
   {
     name: "uses only syntax that type stripping removes",
     check: (file) => findMatchingNodes(file, isNotErasable, "enum, namespace or parameter property"),
     bad: [
-      ["src/base/a.ts", "enum E { A }"],
-      ["src/base/a.ts", "const enum E { A }"],
-      ["src/base/a.ts", "namespace N { export const a = 1; }"],
-      ["src/base/a.ts", "class C { constructor(private readonly a: number) {} }"],
+      ["src/platform/base/a.ts", "enum E { A }"],
+      ["src/platform/base/a.ts", "const enum E { A }"],
+      ["src/platform/base/a.ts", "namespace N { export const a = 1; }"],
+      ["src/platform/base/a.ts", "class C { constructor(private readonly a: number) {} }"],
     ],
     good: [
-      ["src/base/a.ts", "class C { private readonly a: number; constructor(a: number) { this.a = a; } }"],
-      ["src/base/a.ts", 'declare module "x" { export const a: number; }'],
+      ["src/platform/base/a.ts", "class C { private readonly a: number; constructor(a: number) { this.a = a; } }"],
+      ["src/platform/base/a.ts", 'declare module "x" { export const a: number; }'],
     ],
   },
   {
@@ -56,10 +56,10 @@ export const languageRules: readonly Rule[] = [
         "repair the type, or @ts-expect-error in a test of types",
       ),
     bad: [
-      ["src/base/a.ts", `// @ts-${"ignore"}\nf();`],
-      ["src/base/a.ts", `// @ts-${"nocheck"}`],
+      ["src/platform/base/a.ts", `// @ts-${"ignore"}\nf();`],
+      ["src/platform/base/a.ts", `// @ts-${"nocheck"}`],
     ],
-    good: [["test/unit/base/a.test.ts", "// @ts-expect-error no such field\nf();"]],
+    good: [["test/unit/platform/base/a.test.ts", "// @ts-expect-error no such field\nf();"]],
   },
   {
     name: "begins by saying why it exists",
@@ -72,11 +72,11 @@ export const languageRules: readonly Rule[] = [
         : [`${path} has no module comment /** … */ at its head`];
     },
     bad: [
-      ["src/base/a.ts", 'import "./b.ts";\n/** Late. */'],
-      ["src/base/a.ts", "/** */\nexport {};"],
+      ["src/platform/base/a.ts", 'import "./b.ts";\n/** Late. */'],
+      ["src/platform/base/a.ts", "/** */\nexport {};"],
     ],
     good: [
-      ["src/base/a.ts", "/** Words that every room needs. */"],
+      ["src/platform/base/a.ts", "/** Words that every module needs. */"],
       ["bin/a.mjs", "#!/usr/bin/env node\n/** The command. */"],
     ],
   },

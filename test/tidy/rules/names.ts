@@ -15,15 +15,15 @@ export const nameRules: readonly Rule[] = [
         return stem.split("-").some((word) => empty.includes(word)) ? [`${part} does not say what is in it`] : [];
       }),
     bad: [
-      ["src/base/LongMap.ts", ""],
-      ["src/base/long_map.ts", ""],
-      [`src/base/net-${"utils"}.ts`, ""],
+      ["src/platform/base/LongMap.ts", ""],
+      ["src/platform/base/long_map.ts", ""],
+      [`src/platform/base/net-${"utils"}.ts`, ""],
       [`src/${"helpers"}/net.ts`, ""],
     ],
     good: [
-      ["src/base/long-map.ts", ""],
-      ["test/unit/base/long-map.test.ts", ""],
-      ["src/wire/zookeeper/4lw.ts", ""],
+      ["src/platform/base/long-map.ts", ""],
+      ["test/unit/platform/base/long-map.test.ts", ""],
+      ["src/platform/wire/zookeeper/4lw.ts", ""],
     ],
   },
   {
@@ -37,13 +37,13 @@ export const nameRules: readonly Rule[] = [
       return top === "test" && kinds.includes(kind) ? [] : [`tests lie in test/<kind>/: ${kinds.join(", ")}`];
     },
     bad: [
-      ["src/base/a.test.ts", ""],
+      ["src/platform/base/a.test.ts", ""],
       ["test/speed/a.test.ts", ""],
       ["test/a.test.ts", ""],
-      ["test/unit/base/a.spec.ts", ""],
+      ["test/unit/platform/base/a.spec.ts", ""],
     ],
     good: [
-      ["test/unit/base/a.test.ts", ""],
+      ["test/unit/platform/base/a.test.ts", ""],
       ["test/kit/waiting.ts", ""],
     ],
   },

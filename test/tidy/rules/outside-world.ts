@@ -26,16 +26,16 @@ const pureModules = new Set(
 
 /** Code that may use the outside world. The page runs in a browser, and a student's own program in Node. */
 const exemptPaths = [
-  "src/base/runtime/real/",
+  "src/runtime/real/",
   "src/cli/",
-  "src/page/",
+  "src/web/page/",
   "scripts/",
   "bin/",
   "bench/",
   "test/kit/",
-  "labs/exactly-once/starter/",
-  "labs/sink/starter/",
-  "labs/zeromq/starter/",
+  "labs/14-exactly-once/starter/",
+  "labs/19-sink/starter/",
+  "labs/09-zeromq/starter/",
 ];
 
 /** A call or a value, and what to use instead. */
@@ -69,7 +69,7 @@ const openInLabs = ["console.*", "performance.now"];
 
 export const outsideWorldRules: readonly Rule[] = [
   {
-    name: "leaves Node's own doors to the outside to src/base/runtime/real",
+    name: "leaves Node's own entry points to the outside to src/runtime/real",
     check: (file) => {
       if (isOpen(file.path) || file.path.startsWith("test/") || file.path.startsWith("labs/")) return [];
       return listImports(file)
@@ -77,35 +77,38 @@ export const outsideWorldRules: readonly Rule[] = [
         .map(({ specifier, line }) => `line ${line}: ${specifier}; it comes through the Runtime`);
     },
     bad: [
-      ["src/topology/a.ts", 'import { readFile } from "node:fs/promises";'],
-      ["src/transport/a.ts", 'import net from "node:net";'],
-      ["src/executor/a.ts", 'const { spawn } = await import("node:child_process");'],
-      ["src/base/runtime/simulated/a.ts", 'import "node:timers";'],
+      ["src/storm/topology/a.ts", 'import { readFile } from "node:fs/promises";'],
+      ["src/storm/transport/a.ts", 'import net from "node:net";'],
+      ["src/storm/executor/a.ts", 'const { spawn } = await import("node:child_process");'],
+      ["src/runtime/simulated/a.ts", 'import "node:timers";'],
     ],
     good: [
-      ["src/base/runtime/real/a.ts", 'import net from "node:net";'],
-      ["src/topology/a.ts", 'import { join } from "node:path";'],
-      ["src/topology/a.ts", 'import type { Socket } from "node:net";'],
+      ["src/runtime/real/a.ts", 'import net from "node:net";'],
+      ["src/storm/topology/a.ts", 'import { join } from "node:path";'],
+      ["src/storm/topology/a.ts", 'import type { Socket } from "node:net";'],
     ],
   },
   {
     name: "asks the Runtime for time, chance, environment and output",
     check: (file) => (isOpen(file.path) ? [] : findBannedUses(file)),
     bad: [
-      ...closed.map(([banned]): [string, string] => ["src/topology/a.ts", `const x = ${banned.replace("*", "log")};`]),
-      ["labs/word-count/a.ts", "process.exit(1);"],
-      ["src/topology/a.ts", "const now = new Date();"],
-      ["src/topology/a.ts", "globalThis.setTimeout(f, 1);"],
-      ["test/unit/base/a.test.ts", "await new Promise((resolve) => setTimeout(resolve, 50));"],
-      ["test/unit/base/a.test.ts", "const seed = Math.random();"],
-      ["src/base/runtime/simulated/a.ts", "Math.random();"],
+      ...closed.map(([banned]): [string, string] => [
+        "src/storm/topology/a.ts",
+        `const x = ${banned.replace("*", "log")};`,
+      ]),
+      ["labs/02-word-count/a.ts", "process.exit(1);"],
+      ["src/storm/topology/a.ts", "const now = new Date();"],
+      ["src/storm/topology/a.ts", "globalThis.setTimeout(f, 1);"],
+      ["test/unit/platform/base/a.test.ts", "await new Promise((resolve) => setTimeout(resolve, 50));"],
+      ["test/unit/platform/base/a.test.ts", "const seed = Math.random();"],
+      ["src/runtime/simulated/a.ts", "Math.random();"],
     ],
     good: [
-      ["src/base/runtime/real/a.ts", "setTimeout(f, Date.now());"],
-      ["src/topology/a.ts", "const then = new Date(nowMs); clock.now(); x.setTimeout(5); this.process.on(1);"],
+      ["src/runtime/real/a.ts", "setTimeout(f, Date.now());"],
+      ["src/storm/topology/a.ts", "const then = new Date(nowMs); clock.now(); x.setTimeout(5); this.process.on(1);"],
       ["test/e2e/a.test.ts", "process.kill(process.pid, 0); setImmediate(f);"],
-      ["labs/word-count/a.ts", "console.log(map, performance.now());"],
-      ["src/topology/a.ts", "class C { setTimeout(ms: number) {} }"],
+      ["labs/02-word-count/a.ts", "console.log(map, performance.now());"],
+      ["src/storm/topology/a.ts", "class C { setTimeout(ms: number) {} }"],
     ],
   },
 ];

@@ -5,7 +5,7 @@ import { getLineNumber, type Rule, walk } from "../rule.ts";
 const targets = ["processes", "containers", "ssh"];
 
 /** Here the site is chosen, cluster.yaml is validated, and a person is asked for the target. */
-const allowed = ["provision/operations/site-of.ts", "provision/cluster/cluster-schema.ts", "src/tui/wizard/"];
+const allowed = ["provision/operations/create-site.ts", "provision/cluster/cluster-schema.ts", "src/tui/wizard/"];
 
 export const siteRules: readonly Rule[] = [
   {
@@ -23,11 +23,11 @@ export const siteRules: readonly Rule[] = [
     bad: [
       ["provision/operations/a.ts", 'if (spec.target === "ssh") f();'],
       ["src/cli/a.ts", 'const x = "processes" !== last?.target;'],
-      ["src/doctor/a.ts", 'switch (target) { case "containers": break; }'],
-      ["labs/engine/a.ts", 'const x = ["ssh", "containers"].includes(spec.target);'],
+      ["provision/doctor/a.ts", 'switch (target) { case "containers": break; }'],
+      ["src/teaching/lab-engine/a.ts", 'const x = ["ssh", "containers"].includes(spec.target);'],
     ],
     good: [
-      ["provision/operations/site-of.ts", 'if (spec.target === "processes") f();'],
+      ["provision/operations/create-site.ts", 'if (spec.target === "processes") f();'],
       ["provision/operations/a.ts", 'const spec = { target: "ssh" }; if (getTraits(spec).isShared) f();'],
       ["src/cli/a.ts", 'if (command === "ssh" || target === null) f();'],
     ],

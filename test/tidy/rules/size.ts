@@ -15,13 +15,13 @@ export const sizeRules: readonly Rule[] = [
       return lines <= fileLines ? [] : [`${lines} lines`];
     },
     bad: [
-      ["src/base/a.ts", "x;\n".repeat(fileLines + 1)],
-      ["src/base/a.ts", "/** Text. */ let x;\n".repeat(fileLines + 1)],
-      ["src/base/a.ts", `x = \`\n${"/** Text. */\n".repeat(fileLines)}\`;`],
+      ["src/platform/base/a.ts", "x;\n".repeat(fileLines + 1)],
+      ["src/platform/base/a.ts", "/** Text. */ let x;\n".repeat(fileLines + 1)],
+      ["src/platform/base/a.ts", `x = \`\n${"/** Text. */\n".repeat(fileLines)}\`;`],
     ],
     good: [
-      ["src/base/a.ts", "x;\n".repeat(fileLines)],
-      ["src/base/a.ts", "/**\n * Text.\n */\nlet x;\n".repeat(fileLines)],
+      ["src/platform/base/a.ts", "x;\n".repeat(fileLines)],
+      ["src/platform/base/a.ts", "/**\n * Text.\n */\nlet x;\n".repeat(fileLines)],
     ],
   },
   {
@@ -31,21 +31,21 @@ export const sizeRules: readonly Rule[] = [
         const length = [...line].length;
         return length <= columns ? [] : [`line ${index + 1}: ${length} characters`];
       }),
-    bad: [["src/base/a.ts", `// ${"x".repeat(columns)}`]],
-    good: [["src/base/a.ts", "😀".repeat(columns)]],
+    bad: [["src/platform/base/a.ts", `// ${"x".repeat(columns)}`]],
+    good: [["src/platform/base/a.ts", "😀".repeat(columns)]],
   },
   {
     name: `has functions of at most ${functionLines} lines`,
     check: findLongFunctions,
     bad: [
-      ["src/base/a.ts", `function f() {\n${"x;\n".repeat(functionLines)}}`],
-      ["src/base/a.ts", `class C { m() {\n${"x;\n".repeat(functionLines)}} }`],
-      ["test/unit/base/a.test.ts", `it("x", () => {\n${"x;\n".repeat(functionLines)}});`],
+      ["src/platform/base/a.ts", `function f() {\n${"x;\n".repeat(functionLines)}}`],
+      ["src/platform/base/a.ts", `class C { m() {\n${"x;\n".repeat(functionLines)}} }`],
+      ["test/unit/platform/base/a.test.ts", `it("x", () => {\n${"x;\n".repeat(functionLines)}});`],
     ],
     good: [
-      ["src/base/a.ts", `function f() {\n${"x;\n".repeat(functionLines - 2)}}`],
-      ["src/base/a.ts", `function f() {\nreturn \`${"x\n".repeat(functionLines)}\`;\n}`],
-      ["test/unit/base/a.test.ts", `describe("x", () => {\n${"x;\n".repeat(functionLines)}});`],
+      ["src/platform/base/a.ts", `function f() {\n${"x;\n".repeat(functionLines - 2)}}`],
+      ["src/platform/base/a.ts", `function f() {\nreturn \`${"x\n".repeat(functionLines)}\`;\n}`],
+      ["test/unit/platform/base/a.test.ts", `describe("x", () => {\n${"x;\n".repeat(functionLines)}});`],
       ["test/contract/base/suite.ts", `function suite() {\nit("x", f);\n${"x;\n".repeat(functionLines)}}`],
     ],
   },

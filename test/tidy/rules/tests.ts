@@ -24,7 +24,7 @@ export const testRules: readonly Rule[] = [
     good: [
       ["test/e2e/a.test.ts", 'deadline(done, timeouts.command, "the end");\ndeadline(never, 50, "nothing");'],
       ["test/e2e/a.test.ts", 'it("x", { timeout: seconds * 1000 + timeouts.job }, f);'],
-      ["test/sim/nimbus/a.test.ts", 'stage.eventually(isGone, 10_000, "virtual time");'],
+      ["test/sim/storm/nimbus/a.test.ts", 'stage.eventually(isGone, 10_000, "virtual time");'],
     ],
   },
   {

@@ -1,13 +1,13 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { type Evidence, type FolderLab, LabSession, ProgressFile } from "../../../labs/engine/index.ts";
 import { labTable } from "../../../labs/lab-table.ts";
-import { pause, type Runtime, readTextIfExists, SimulatedWorld } from "../../../src/base/index.ts";
-import type { LabContext } from "../../../src/cli/commands/lab/desk.ts";
+import type { LabContext } from "../../../src/cli/commands/lab/lab-context.ts";
 import { endText } from "../../../src/cli/commands/lab/step-commands.ts";
 import { labMessages } from "../../../src/cli/commands/lab/texts.ts";
 import { watchLab } from "../../../src/cli/commands/lab/watch.ts";
-import { createTranslator } from "../../../src/language/index.ts";
+import { createTranslator } from "../../../src/platform/i18n/index.ts";
+import { pause, type Runtime, readTextIfExists, SimulatedWorld } from "../../../src/runtime/index.ts";
+import { type Evidence, type FolderLab, LabSession, ProgressFile } from "../../../src/teaching/lab-engine/index.ts";
 import { createRecordedTerminal } from "./recorded-terminal.ts";
 
 const toText = (text: string) => ({ en: text, zh: text });

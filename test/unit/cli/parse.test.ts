@@ -1,11 +1,11 @@
 /** Checks that words become a command, its input and the global options, or a usage error. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { isStormLabError, StormLabError } from "../../../src/base/index.ts";
 import type { CommandSpec } from "../../../src/cli/command.ts";
-import { findMisplacedShortOptions } from "../../../src/cli/ordered-words.ts";
 import { parseCommandLine, parseGlobalsForError } from "../../../src/cli/program.ts";
-import { displayWidth } from "../../../src/language/index.ts";
+import { findMisplacedShortOptions } from "../../../src/cli/reorder-args.ts";
+import { isStormLabError, StormLabError } from "../../../src/platform/base/index.ts";
+import { displayWidth } from "../../../src/platform/i18n/index.ts";
 import { createRecordedTerminal } from "./recorded-terminal.ts";
 
 const run = async (): Promise<number> => 0;

@@ -1,8 +1,8 @@
 /** Checks that a worker gives memory back only when it is idle and uses more than before. */
 import assert from "node:assert/strict";
 import { it } from "node:test";
-import type { Runtime } from "../../../src/base/index.ts";
 import { releaseMemoryWhenIdle } from "../../../src/cli/commands/release-memory.ts";
+import type { Runtime } from "../../../src/runtime/index.ts";
 
 const megabyte = 1024 * 1024;
 

@@ -1,8 +1,14 @@
 /** Checks that every error has three lines: what, why, and what to try. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { AssertionFailure, exitCodes, fromErrorData, StormLabError, toErrorData } from "../../../src/base/index.ts";
 import { getExitCode, loadExplanations, renderError } from "../../../src/cli/render-error.ts";
+import {
+  AssertionFailure,
+  exitCodes,
+  fromErrorData,
+  StormLabError,
+  toErrorData,
+} from "../../../src/platform/base/index.ts";
 import { createRecordedTerminal } from "./recorded-terminal.ts";
 
 const busy = new StormLabError({

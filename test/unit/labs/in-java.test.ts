@@ -1,9 +1,10 @@
 /** Tests the labs in Java as far as that needs no Java: their texts, and what the checks make of a Java worker's log. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { type LabCluster, readLabFiles, readLabTexts } from "../../../labs/engine/index.ts";
 import { labTable } from "../../../labs/lab-table.ts";
-import { createRealRuntime, must } from "../../../src/base/index.ts";
+import { must } from "../../../src/platform/base/index.ts";
+import { createRealRuntime } from "../../../src/runtime/index.ts";
+import { type LabCluster, readLabFiles, readLabTexts } from "../../../src/teaching/lab-engine/index.ts";
 import { repositoryRoot } from "../../kit/index.ts";
 
 const root = `${repositoryRoot}/labs`;

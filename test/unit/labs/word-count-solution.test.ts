@@ -5,13 +5,13 @@ import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { brotliCompressSync, gzipSync } from "node:zlib";
 import { type Published, StormLabError } from "storm-lab";
-import { CountBolt } from "../../../labs/word-count/solution/count-bolt.ts";
-import { FileSpout } from "../../../labs/word-count/solution/file-spout.ts";
-import { SplitBolt } from "../../../labs/word-count/solution/split-bolt.ts";
-import wordCount from "../../../labs/word-count/solution/topology.ts";
+import { CountBolt } from "../../../labs/02-word-count/solution/count-bolt.ts";
+import { FileSpout } from "../../../labs/02-word-count/solution/file-spout.ts";
+import { SplitBolt } from "../../../labs/02-word-count/solution/split-bolt.ts";
+import wordCount from "../../../labs/02-word-count/solution/topology.ts";
 import { assertEvery } from "../../kit/index.ts";
 import { countWords } from "../../kit/word-count.ts";
-import { createTuple, getPublished, openSpout, prepareBolt } from "./by-hand.ts";
+import { createTuple, getPublished, openSpout, prepareBolt } from "./component-harness.ts";
 
 let folder = "";
 before(() => {

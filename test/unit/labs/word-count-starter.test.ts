@@ -4,13 +4,13 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, mock, test } from "node:test";
 import { fileURLToPath } from "node:url";
-import { ReadFileSpout } from "../../../labs/word-count/starter/read-file-spout.ts";
-import { SplitBolt } from "../../../labs/word-count/starter/split-bolt.ts";
-import wordCount from "../../../labs/word-count/starter/topology.ts";
-import { WordCountBolt } from "../../../labs/word-count/starter/word-count-bolt.ts";
-import { toConf } from "../../../src/topology/index.ts";
+import { ReadFileSpout } from "../../../labs/02-word-count/starter/read-file-spout.ts";
+import { SplitBolt } from "../../../labs/02-word-count/starter/split-bolt.ts";
+import wordCount from "../../../labs/02-word-count/starter/topology.ts";
+import { WordCountBolt } from "../../../labs/02-word-count/starter/word-count-bolt.ts";
+import { toConf } from "../../../src/storm/topology/index.ts";
 import { bundledTextTotals, bundledTextUrl, countWords, sampleTextUrl } from "../../kit/word-count.ts";
-import { createTuple, getPublished, openSpout, prepareBolt } from "./by-hand.ts";
+import { createTuple, getPublished, openSpout, prepareBolt } from "./component-harness.ts";
 
 let folder = "";
 before(() => {

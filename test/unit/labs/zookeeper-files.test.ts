@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import type { FolderCheckContext } from "../../../labs/engine/index.ts";
-import { areWritten } from "../../../labs/zookeeper/three-servers.ts";
-import { SimulatedWorld } from "../../../src/base/index.ts";
+import { areWritten } from "../../../labs/07-zookeeper/three-servers.ts";
+import { SimulatedWorld } from "../../../src/runtime/index.ts";
+import type { FolderCheckContext } from "../../../src/teaching/lab-engine/index.ts";
 
 const folder = "/student";
 const servers = "server.1=127.0.0.1:8001:9001\nserver.2=127.0.0.1:8002:9002\nserver.3=127.0.0.1:8003:9003";

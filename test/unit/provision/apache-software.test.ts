@@ -6,7 +6,7 @@ import { unpackArchive } from "../../../provision/apache/archive.ts";
 import { listArtifacts } from "../../../provision/apache/maven.ts";
 import { resolveSoftware } from "../../../provision/apache/software.ts";
 import { collectJavaFiles } from "../../../provision/hosts/containers/java-files.ts";
-import { SimulatedWorld } from "../../../src/base/index.ts";
+import { SimulatedWorld } from "../../../src/runtime/index.ts";
 
 describe("an Apache distribution", () => {
   it("is used in place only if it is a folder on the same machine", () => {

@@ -5,12 +5,12 @@ import { readFrom } from "../../../provision/machine/local-file.ts";
 import {
   encodeTarEntry,
   readTar,
-  SimulatedWorld,
   type TarEntry,
   tarEnd,
   toTarContent,
   writeTar,
-} from "../../../src/base/index.ts";
+} from "../../../src/platform/base/index.ts";
+import { SimulatedWorld } from "../../../src/runtime/index.ts";
 import { assertEvery } from "../../kit/index.ts";
 
 const block = 512;

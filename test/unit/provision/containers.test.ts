@@ -6,7 +6,7 @@ import type { ContainerFacts } from "../../../provision/hosts/containers/engine.
 import { listEngineAddresses } from "../../../provision/hosts/containers/engine-address.ts";
 import { ProgramOutput } from "../../../provision/hosts/program-output.ts";
 import { openContainers, removeContainers } from "../../../provision/index.ts";
-import { createRealRuntime } from "../../../src/base/index.ts";
+import { createRealRuntime } from "../../../src/runtime/index.ts";
 import { createTemporaryDirectory } from "../../kit/index.ts";
 import { startSshServer } from "../../kit/ssh-server.ts";
 

@@ -6,8 +6,8 @@ import { dirname } from "node:path";
 import { describe, it } from "node:test";
 import { buildJavaProbeScript, parseJavaFacts } from "../../../provision/apache/java.ts";
 import { getSoftwareKind, resolveSoftware } from "../../../provision/apache/software.ts";
+import { checkJava } from "../../../provision/doctor/index.ts";
 import { buildJarProcess, describeStormProcess } from "../../../provision/index.ts";
-import { checkJava } from "../../../src/doctor/index.ts";
 import { createTemporaryDirectory, type TemporaryDirectory } from "../../kit/index.ts";
 
 /** Makes a machine with these tools and no other program, and returns what it says about Java. */

@@ -8,7 +8,7 @@ import { openPortLines } from "../../../provision/cluster/open-ports.ts";
 import { withSecret } from "../../../provision/cluster/secret.ts";
 import { buildClientStormYaml, buildNodeStormYaml } from "../../../provision/cluster/storm-yaml.ts";
 import { formatZooConfig } from "../../../provision/zookeeper-ensemble/layout.ts";
-import { SeededRandom } from "../../../src/base/index.ts";
+import { SeededRandom } from "../../../src/runtime/index.ts";
 import { computeDigestId } from "../../../src/zookeeper/index.ts";
 import { assertEvery } from "../../kit/index.ts";
 

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { appendFile, rename, writeFile } from "node:fs/promises";
 import { describe, it } from "node:test";
 import { LogReader, parseLogEntries } from "../../../provision/operations/log-reader.ts";
-import { createRealRuntime } from "../../../src/base/index.ts";
+import { createRealRuntime } from "../../../src/runtime/index.ts";
 import { createTemporaryDirectory } from "../../kit/index.ts";
 
 const formatLine = (second: number, text: string, level = "INFO") =>

@@ -4,7 +4,7 @@ import { buildClusterFiles } from "../../../provision/cluster/files.ts";
 import { layoutCluster, toInternalLayout } from "../../../provision/cluster/layout.ts";
 import { listClusterParts } from "../../../provision/cluster/node-part.ts";
 import { parseClusterFile } from "../../../provision/cluster/read-cluster-file.ts";
-import { hasSchedulerIn } from "../../../src/conf/index.ts";
+import { hasSchedulerIn } from "../../../src/storm/conf/index.ts";
 
 const named = "storm:\n  storm.scheduler: ../mine/fair.ts\n";
 

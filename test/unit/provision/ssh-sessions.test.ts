@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { Sessions } from "../../../provision/hosts/ssh/sessions.ts";
-import type { Timers } from "../../../src/base/index.ts";
+import type { Timers } from "../../../src/runtime/index.ts";
 
 describe("SSH sessions on one connection", () => {
   /** Makes timers that run out when the test says so. */

@@ -2,7 +2,8 @@ import assert from "node:assert/strict";
 import { mkdir, writeFile } from "node:fs/promises";
 import { after, before, describe, it } from "node:test";
 import { resolveTarget, type SshEntry } from "../../../provision/hosts/ssh/target.ts";
-import { createRealRuntime, isStormLabError } from "../../../src/base/index.ts";
+import { isStormLabError } from "../../../src/platform/base/index.ts";
+import { createRealRuntime } from "../../../src/runtime/index.ts";
 import { createTemporaryDirectory, type TemporaryDirectory } from "../../kit/index.ts";
 
 describe("an SSH target", () => {

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { it } from "node:test";
 import { listRecentErrors } from "../../../provision/operations/status.ts";
-import type { TopologyInfo } from "../../../src/wire/thrift/index.ts";
+import type { TopologyInfo } from "../../../src/platform/wire/thrift/index.ts";
 
 it("status shows the newest error of each component with its age, and leaves out old ones", () => {
   const nowSecs = 1_800_000_000;

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { availableParallelism } from "node:os";
 import { it } from "node:test";
-import { runInParallel } from "../../../scripts/side-by-side.ts";
+import { runInParallel } from "../../../scripts/run-in-parallel.ts";
 
 it("parallel jobs each run once, as many at a time as there are cores", async () => {
   const cores = availableParallelism();

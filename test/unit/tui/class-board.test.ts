@@ -1,11 +1,11 @@
 /** Tests the board of a class with golden screens, and its keys. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { displayWidth } from "../../../src/language/index.ts";
+import { displayWidth } from "../../../src/platform/i18n/index.ts";
 import { toPlainText } from "../../../src/tui/cells.ts";
 import { renderBoardFrame } from "../../../src/tui/class/frame.ts";
+import { type BoardKeyResult, handleBoardKey } from "../../../src/tui/class/handle-key.ts";
 import { getBoardTranslator } from "../../../src/tui/class/index.ts";
-import { type BoardKeyResult, handleBoardKey } from "../../../src/tui/class/press.ts";
 import { type BoardState, createBoardState } from "../../../src/tui/class/state.ts";
 import { assertGolden } from "./golden-screens.ts";
 import { createClass } from "./recorded-board.ts";

@@ -1,9 +1,9 @@
 /** Tests a class in the dashboard: the teacher's board, or the student's own row. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { createLocalStudent } from "../../../labs/class/index.ts";
+import { createLocalStudent } from "../../../src/teaching/classroom/index.ts";
+import { buildClassViews } from "../../../src/tui/class/class-views.ts";
 import { getBoardTranslator } from "../../../src/tui/class/index.ts";
-import { buildClassViews } from "../../../src/tui/class/picture.ts";
 import { pressKeys, renderScreen } from "./dashboard-driver.ts";
 import { createClass } from "./recorded-board.ts";
 import { recordedModel } from "./recorded-model.ts";

@@ -1,12 +1,12 @@
 /** Runs the dashboard without a terminal. It shows the screen as text, and presses keys one after the other. */
-import { createTranslator, type Language } from "../../../src/language/index.ts";
+import { createTranslator, type Language } from "../../../src/platform/i18n/index.ts";
 import { findKeyAt, toPlainText } from "../../../src/tui/cells.ts";
 import { renderFrame } from "../../../src/tui/dashboard/frame.ts";
+import { handleClick, handleKey } from "../../../src/tui/dashboard/handle-key.ts";
+import type { Effect } from "../../../src/tui/dashboard/key-result.ts";
+import { dashboardMessages } from "../../../src/tui/dashboard/messages.ts";
 import type { ClusterModel } from "../../../src/tui/dashboard/model.ts";
-import { handleClick, handleKey } from "../../../src/tui/dashboard/press.ts";
-import type { Effect } from "../../../src/tui/dashboard/pressed.ts";
 import { createInitialState, type UiState } from "../../../src/tui/dashboard/state.ts";
-import { dashboardMessages } from "../../../src/tui/dashboard/words.ts";
 import { recordedModel } from "./recorded-model.ts";
 
 // The dashboard shows times in the person's time zone.

@@ -1,10 +1,10 @@
 /** Tests what keys and clicks do on the dashboard. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { createTranslator } from "../../../src/language/index.ts";
+import { createTranslator } from "../../../src/platform/i18n/index.ts";
 import { exportViewAsJson, exportViewAsText } from "../../../src/tui/dashboard/export-view.ts";
+import { dashboardMessages } from "../../../src/tui/dashboard/messages.ts";
 import type { ClusterModel } from "../../../src/tui/dashboard/model.ts";
-import { dashboardMessages } from "../../../src/tui/dashboard/words.ts";
 import { clickText, first, pressKeys, renderScreen, toKeys } from "./dashboard-driver.ts";
 import { recordedModel } from "./recorded-model.ts";
 

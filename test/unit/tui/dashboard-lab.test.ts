@@ -1,7 +1,7 @@
 /** Tests the lab in the dashboard: its step, the result of the check, and the keys that run commands. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import type { ActiveLab, LabSnapshot } from "../../../src/tui/dashboard/lab-watch.ts";
+import type { ActiveLab, LabSnapshot } from "../../../src/tui/dashboard/lab-poller.ts";
 import type { ClusterModel } from "../../../src/tui/dashboard/model.ts";
 import { first, pressKeys, renderScreen, toKeys } from "./dashboard-driver.ts";
 import { recordedModel } from "./recorded-model.ts";

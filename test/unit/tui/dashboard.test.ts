@@ -1,7 +1,7 @@
 /** Tests the dashboard's screens with golden texts, and what each view shows of a changing cluster. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { displayWidth } from "../../../src/language/index.ts";
+import { displayWidth } from "../../../src/platform/i18n/index.ts";
 import { fit } from "../../../src/tui/cells.ts";
 import type { ClusterModel, TopologyLoad } from "../../../src/tui/dashboard/model.ts";
 import { viewKeys } from "../../../src/tui/dashboard/state.ts";

@@ -1,5 +1,5 @@
 /** Makes a class with many students. Each student's number decides how far that student is. */
-import type { BoardLab, Student } from "../../../labs/class/index.ts";
+import type { BoardLab, Student } from "../../../src/teaching/classroom/index.ts";
 import type { ClassSnapshot } from "../../../src/tui/class/state.ts";
 import {
   createBegunEvent,
@@ -8,7 +8,7 @@ import {
   minuteMs,
   startMs,
   type TimedEvent,
-} from "../class/recorded-class.ts";
+} from "../teaching/classroom/recorded-class.ts";
 
 const nowMinute = 25;
 const names = ["Anna", "Ben", "小明", "otter-17", "Maximiliane", "王小红", "Cleo", "Dan", "Eva", "gecko-42"];

@@ -1,7 +1,7 @@
 /** The dashboard's model of a cluster at one moment: three nodes, a word count and an error. */
-import { getEdgeKey } from "../../../src/client/index.ts";
+import { getEdgeKey } from "../../../src/storm/client/index.ts";
+import { buildClassViews } from "../../../src/tui/class/class-views.ts";
 import { getBoardTranslator } from "../../../src/tui/class/index.ts";
-import { buildClassViews } from "../../../src/tui/class/picture.ts";
 import { type ClusterModel, createEmptyModel } from "../../../src/tui/dashboard/model.ts";
 import { createClass } from "./recorded-board.ts";
 

@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { EventEmitter } from "node:events";
 import { describe, it } from "node:test";
-import type { Timers } from "../../../src/base/index.ts";
-import { KeyRouter, type TerminalInput } from "../../../src/tui/wizard/keys.ts";
+import type { Timers } from "../../../src/runtime/index.ts";
+import { KeyRouter, type TerminalInput } from "../../../src/tui/wizard/key-router.ts";
 
 describe("the wizard's key reader", () => {
   it("passes typed-ahead input to the question that it is meant for", () => {

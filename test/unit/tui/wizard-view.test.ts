@@ -1,7 +1,7 @@
 /** Tests what the wizard shows next to its questions. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { displayWidth } from "../../../src/language/index.ts";
+import { displayWidth } from "../../../src/platform/i18n/index.ts";
 import { defaultAnswers } from "../../../src/tui/wizard/answers.ts";
 import { newDraft } from "../../../src/tui/wizard/draft.ts";
 import { getQuestion } from "../../../src/tui/wizard/questions.ts";

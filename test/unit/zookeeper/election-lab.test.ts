@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { partTable } from "../../../labs/part-table.ts";
-import { SeededRandom } from "../../../src/base/index.ts";
+import { SeededRandom } from "../../../src/runtime/index.ts";
 import {
   type ElectionEffect,
   FastLeaderElection,
@@ -16,7 +16,7 @@ interface Scenario {
 }
 
 const part = partTable.find(({ lab }) => lab === "election") ?? assert.fail("there is such a part");
-const solution = new URL("../../../labs/election/solution/election.ts", import.meta.url);
+const solution = new URL("../../../labs/16-election/solution/election.ts", import.meta.url);
 const { onVote } = (await import(solution.href)) as { readonly onVote: unknown };
 
 /** All votes arrive, the oldest first. Then the servers' timers expire. */

@@ -1,10 +1,10 @@
 /** `storm-lab class board` shows how far each student is in a lab. It fills a terminal, and prints the board once where there is none. */
-import type { Board, BoardOrder, BoardRow } from "../../../../labs/class/index.ts";
+import type { Board, BoardOrder, BoardRow } from "../../../teaching/classroom/index.ts";
 import type { CommandContext, CommandInput } from "../../command.ts";
 import { canUseFullScreen, createRestoreHook, resolveTheme } from "../../full-screen.ts";
-import { requireLab } from "../lab/desk.ts";
+import { requireLab } from "../lab/lab-context.ts";
 import { parsePositiveNumber } from "../option-values.ts";
-import { loadBoardLabs, openClassRuntime, requireServedClass } from "./place.ts";
+import { loadBoardLabs, openClassRuntime, requireServedClass } from "./class-context.ts";
 
 const minuteMs = 60_000;
 

@@ -1,11 +1,12 @@
 /** `storm-lab class broadcast` sends the teacher's messages without the board. */
-import { type BoardLab, type ClassFault, findBusiestLab, type NewNote } from "../../../../labs/class/index.ts";
-import { exitCodes, StormLabError } from "../../../base/index.ts";
+
+import { exitCodes, StormLabError } from "../../../platform/base/index.ts";
+import { type BoardLab, type ClassFault, findBusiestLab, type NewNote } from "../../../teaching/classroom/index.ts";
 import type { CommandContext, CommandInput } from "../../command.ts";
-import { requireLab } from "../lab/desk.ts";
+import { requireLab } from "../lab/lab-context.ts";
 import { badOptionError } from "../option-values.ts";
 import { printResult } from "../texts.ts";
-import { loadBoardLabs, openClassRuntime, requireServedClass } from "./place.ts";
+import { loadBoardLabs, openClassRuntime, requireServedClass } from "./class-context.ts";
 import { getClassTranslator } from "./texts.ts";
 
 export async function runBroadcast(context: CommandContext, input: CommandInput): Promise<void> {

@@ -1,8 +1,8 @@
 /** `storm-lab class export` writes the class as a table for a spreadsheet. */
-import { formatResultsCsv, formatStepsCsv } from "../../../../labs/class/index.ts";
+import { formatResultsCsv, formatStepsCsv } from "../../../teaching/classroom/index.ts";
 import type { CommandContext, CommandInput } from "../../command.ts";
 import { requireNewFile } from "../new-file.ts";
-import { loadBoardLabs, openClassRuntime, requireServedClass } from "./place.ts";
+import { loadBoardLabs, openClassRuntime, requireServedClass } from "./class-context.ts";
 import { getClassTranslator } from "./texts.ts";
 
 export async function runExport(context: CommandContext, input: CommandInput): Promise<void> {

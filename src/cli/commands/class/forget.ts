@@ -1,9 +1,9 @@
 /** `storm-lab class forget` deletes the class that this machine has served, and all earlier ones. */
-import { forgetClasses } from "../../../../labs/class/index.ts";
+import { forgetClasses } from "../../../teaching/classroom/index.ts";
 import type { CommandContext, CommandInput } from "../../command.ts";
 import { canPrompt, confirm, needsYesError, notConfirmedError } from "../cluster/confirm.ts";
 import { printResult } from "../texts.ts";
-import { getServedClassFolder, openClassRuntime } from "./place.ts";
+import { getServedClassFolder, openClassRuntime } from "./class-context.ts";
 import { getClassTranslator } from "./texts.ts";
 
 export async function runForget(context: CommandContext, { options }: CommandInput): Promise<void> {

@@ -1,11 +1,13 @@
 /** `storm-lab class join|leave|data` is how a student joins a class, leaves it, and sees the shared data. */
-import { ClassMember, parseClassAddress } from "../../../../labs/class/index.ts";
-import { quoteShellArg, type Runtime } from "../../../base/index.ts";
+
+import { quoteShellArg } from "../../../platform/base/index.ts";
+import type { Runtime } from "../../../runtime/index.ts";
+import { ClassMember, parseClassAddress } from "../../../teaching/classroom/index.ts";
 import type { CommandContext, CommandInput } from "../../command.ts";
 import { confirm, notConfirmedError, promptLine } from "../cluster/confirm.ts";
 import { canRunWizard } from "../cluster/wizard.ts";
 import { printResult } from "../texts.ts";
-import { createMemberContext, openClassRuntime, requireJoinedClass } from "./place.ts";
+import { createMemberContext, openClassRuntime, requireJoinedClass } from "./class-context.ts";
 import { type ClassTranslator, getClassTranslator } from "./texts.ts";
 
 const syncMs = 5_000;

@@ -1,11 +1,12 @@
 /** Reads the class for the dashboard. The teacher's machine sees everybody, and a student's machine only the student's own row. */
-import { ClassMember, ClassStore, createLocalStudent, toJoinCode } from "../../../../labs/class/index.ts";
-import { ProgressFile } from "../../../../labs/engine/index.ts";
-import type { Runtime } from "../../../base/index.ts";
-import type { Language } from "../../../language/index.ts";
+
+import type { Language } from "../../../platform/i18n/index.ts";
+import type { Runtime } from "../../../runtime/index.ts";
+import { ClassMember, ClassStore, createLocalStudent, toJoinCode } from "../../../teaching/classroom/index.ts";
+import { ProgressFile } from "../../../teaching/lab-engine/index.ts";
 import { type ClassSnapshot, takeClassSnapshot } from "../../../tui/class/index.ts";
-import { getClusterHome } from "../cluster/place.ts";
-import { createMemberContext, getServedClassFolder, loadBoardLabs } from "./place.ts";
+import { getClusterHome } from "../cluster/provision-context.ts";
+import { createMemberContext, getServedClassFolder, loadBoardLabs } from "./class-context.ts";
 
 const stuckMs = 5 * 60_000;
 

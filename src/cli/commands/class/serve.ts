@@ -1,10 +1,10 @@
 /** `storm-lab class serve` shows the join code and the students who join, until Ctrl-C. */
 import { networkInterfaces } from "node:os";
-import { serveClass } from "../../../../labs/class/index.ts";
+import { serveClass } from "../../../teaching/classroom/index.ts";
 import type { CommandContext, CommandInput } from "../../command.ts";
 import { parseInteger } from "../option-values.ts";
 import { printResult } from "../texts.ts";
-import { getServedClassFolder, openClassRuntime } from "./place.ts";
+import { getServedClassFolder, openClassRuntime } from "./class-context.ts";
 import { renderQrCode } from "./qr.ts";
 import { type ClassTranslator, getClassTranslator } from "./texts.ts";
 

@@ -1,5 +1,5 @@
 /** The texts of the class commands. */
-import { type Catalogue, createTranslator, type Language, type Translate } from "../../../language/index.ts";
+import { type Catalogue, createTranslator, type Language, type Translate } from "../../../platform/i18n/index.ts";
 
 export type ClassTranslator = Translate<keyof typeof classMessages>;
 

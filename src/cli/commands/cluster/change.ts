@@ -9,7 +9,7 @@ import {
   resolveTargetCluster,
   retainOption,
   yesOption,
-} from "./place.ts";
+} from "./provision-context.ts";
 import { parseUpOptions } from "./up.ts";
 
 export const scaleCommand: CommandSpec = {

@@ -1,8 +1,8 @@
 /** Asks questions of one line on a terminal. */
 import { createInterface } from "node:readline/promises";
 import { Writable } from "node:stream";
-import { exitCodes, StormLabError } from "../../../base/index.ts";
-import type { Text } from "../../../language/index.ts";
+import { exitCodes, StormLabError } from "../../../platform/base/index.ts";
+import type { Text } from "../../../platform/i18n/index.ts";
 import type { CommandContext } from "../../command.ts";
 
 /** True: a person reads the output on a terminal. */

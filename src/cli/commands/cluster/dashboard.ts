@@ -1,11 +1,12 @@
 /** `storm-lab dashboard` shows the cluster in this terminal. Without a terminal it prints the status line by line. */
 import type { ClusterLayout, ProvisionContext } from "../../../../provision/index.ts";
-import { exitCodes, pause, StormLabError } from "../../../base/index.ts";
+import { exitCodes, StormLabError } from "../../../platform/base/index.ts";
+import { pause } from "../../../runtime/index.ts";
 import type { CommandContext, CommandInput, CommandSpec } from "../../command.ts";
 import { canUseFullScreen, createRestoreHook, resolveTheme } from "../../full-screen.ts";
 import { buildAlias, getProgramFile } from "../../shell.ts";
 import { findUiUrl } from "./open.ts";
-import { clusterOption, openProvisionContext, resolveLayout } from "./place.ts";
+import { clusterOption, openProvisionContext, resolveLayout } from "./provision-context.ts";
 
 export const dashboardCommand: CommandSpec = {
   name: "dashboard",
@@ -68,7 +69,7 @@ async function run(context: CommandContext, input: CommandInput): Promise<void> 
     folder: process.cwd(),
     shell: process.env.SHELL ?? "/bin/sh",
     alias: buildAlias(getProgramFile()),
-    openLabs: async () => (await import("../lab/labs-elsewhere.ts")).openLabSource(context, input),
+    openLabs: async () => (await import("../lab/lab-source.ts")).openLabSource(context, input),
     readClass: await createClassReader(provisionContext.runtime, context.globals.language),
     commands: commandTable.filter(({ hidden }) => hidden !== true).map(({ name }) => name),
     environment: getSshPasswordEnv(),

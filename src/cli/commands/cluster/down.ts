@@ -1,6 +1,6 @@
 /** `storm-lab down` removes a cluster with everything that belongs to it. */
 import type { DownOptions, Plan, ProvisionContext } from "../../../../provision/index.ts";
-import { localize } from "../../../language/index.ts";
+import { localize } from "../../../platform/i18n/index.ts";
 import type { CommandContext, CommandInput, CommandSpec } from "../../command.ts";
 import { getCommandTranslator, printResult, warn } from "../texts.ts";
 import { canPrompt, confirm, needsYesError, notConfirmedError } from "./confirm.ts";
@@ -11,7 +11,7 @@ import {
   openProvisionContext,
   resolveTargetCluster,
   yesOption,
-} from "./place.ts";
+} from "./provision-context.ts";
 
 export const downCommand: CommandSpec = {
   name: "down",

@@ -3,7 +3,7 @@ import type { ClusterLayout, NetworkFault, ProcessRow, ProvisionContext, Site } 
 import type { ArgumentSpec, CommandInput, CommandSpec } from "../../command.ts";
 import { parseInteger } from "../option-values.ts";
 import { type CommandTranslator, getCommandTranslator, getResultTranslator, printResult } from "../texts.ts";
-import { clusterOption, openProvisionContext, resolveLayout } from "./place.ts";
+import { clusterOption, openProvisionContext, resolveLayout } from "./provision-context.ts";
 
 interface FaultContext {
   readonly t: CommandTranslator;

@@ -1,5 +1,5 @@
 /** The errors for options and files that `storm-lab init` cannot use. */
-import { exitCodes, quoteShellArg, StormLabError } from "../../../base/index.ts";
+import { exitCodes, quoteShellArg, StormLabError } from "../../../platform/base/index.ts";
 
 export function cannotEditError(file: string): StormLabError {
   return new StormLabError({

@@ -1,5 +1,6 @@
 /** Collects the answers of `storm-lab init` from its flags or from the wizard, and prints what was saved. */
 import { dirname, resolve } from "node:path";
+import { requireJava } from "../../../../provision/doctor/preflight.ts";
 import {
   type ClusterSpec,
   chooseDefaultHome,
@@ -15,9 +16,8 @@ import {
   saveAndStartCluster,
   saveCluster,
 } from "../../../../provision/index.ts";
-import { exitCodes, isStormLabError, quoteShellArg } from "../../../base/index.ts";
-import { requireJava } from "../../../doctor/preflight.ts";
-import { localize } from "../../../language/index.ts";
+import { exitCodes, isStormLabError, quoteShellArg } from "../../../platform/base/index.ts";
+import { localize } from "../../../platform/i18n/index.ts";
 import {
   type Answers,
   canEditInPlace,
@@ -33,7 +33,7 @@ import type { CommandContext, CommandInput } from "../../command.ts";
 import { getCommandTranslator, printResult, printText, warn } from "../texts.ts";
 import { cannotEditError, nameMissingError, nameTakenError } from "./init-errors.ts";
 import { getLocalUser } from "./open-hosts.ts";
-import { openProvisionContext } from "./place.ts";
+import { openProvisionContext } from "./provision-context.ts";
 import { createUpCallbacks, nextCommands, printUpResult } from "./up-output.ts";
 import { canRunWizard, promptForCluster } from "./wizard.ts";
 

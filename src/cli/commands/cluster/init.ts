@@ -1,6 +1,6 @@
 /** `storm-lab init` plans a cluster, with questions on a terminal or with flags. */
 import type { CommandSpec } from "../../command.ts";
-import { paceOption, portsOption } from "./place.ts";
+import { paceOption, portsOption } from "./provision-context.ts";
 
 export const initCommand: CommandSpec = {
   name: "init",

@@ -2,7 +2,7 @@
 import type { ProcessRow, Site } from "../../../../provision/index.ts";
 import type { CommandSpec } from "../../command.ts";
 import { type CommandTranslator, getCommandTranslator, printResult } from "../texts.ts";
-import { clusterOption, openProvisionContext, resolveTargetCluster } from "./place.ts";
+import { clusterOption, openProvisionContext, resolveTargetCluster } from "./provision-context.ts";
 
 type MessageKey = Parameters<CommandTranslator>[0];
 

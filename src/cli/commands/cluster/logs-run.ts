@@ -1,10 +1,10 @@
 /** Parses the options of `storm-lab logs`, and prints the entries. */
 import { type NamedEntry, readLogs } from "../../../../provision/index.ts";
-import { exitCodes, getErrorMessage, sanitizeOutputLine } from "../../../base/index.ts";
+import { exitCodes, getErrorMessage, sanitizeOutputLine } from "../../../platform/base/index.ts";
 import type { CommandContext, CommandInput } from "../../command.ts";
 import { badOptionError, parseInteger } from "../option-values.ts";
 import { getCommandTranslator } from "../texts.ts";
-import { openProvisionContext, resolveLayout } from "./place.ts";
+import { openProvisionContext, resolveLayout } from "./provision-context.ts";
 
 export async function runLogs(context: CommandContext, input: CommandInput): Promise<number> {
   const { args, options } = input;

@@ -1,6 +1,6 @@
 /** `storm-lab logs` shows what the daemons and workers of a cluster have written, and what they write now. */
 import type { CommandSpec } from "../../command.ts";
-import { clusterOption } from "./place.ts";
+import { clusterOption } from "./provision-context.ts";
 
 export const logsCommand: CommandSpec = {
   name: "logs",

@@ -1,9 +1,9 @@
 /** `storm-lab node` runs one request on a host. The machine that manages a cluster on several hosts sends it. */
 import { homedir } from "node:os";
 import { text } from "node:stream/consumers";
-import { writeJson } from "../../../base/index.ts";
+import { writeJson } from "../../../platform/base/index.ts";
 import type { CommandSpec } from "../../command.ts";
-import { openProvisionContext } from "./place.ts";
+import { openProvisionContext } from "./provision-context.ts";
 
 export const nodeCommand: CommandSpec = {
   name: "node",
@@ -17,8 +17,8 @@ export const nodeCommand: CommandSpec = {
     const place = openProvisionContext(context, "node");
     const write = (line: unknown) => context.stdout.write(`${writeJson(line)}\n`);
     const examine: Parameters<typeof serveNode>[0]["examine"] = async (layout, withFiles) => {
-      const { examinePart } = await import("../../../doctor/index.ts");
-      const { thisMachine } = await import("../../../base/runtime/real/machine.ts");
+      const { examinePart } = await import("../../../../provision/doctor/index.ts");
+      const { thisMachine } = await import("../../../runtime/real/machine.ts");
       return examinePart(place, thisMachine, layout, withFiles ? [place.home, homedir()] : null);
     };
     await serveNode({ context: place, interrupted: context.interrupted, write, examine }, await text(process.stdin));

@@ -4,7 +4,7 @@
  */
 import { userInfo } from "node:os";
 import { HostPool, type SshHostOptions } from "../../../../provision/index.ts";
-import type { Runtime } from "../../../base/index.ts";
+import type { Runtime } from "../../../runtime/index.ts";
 import type { CommandContext } from "../../command.ts";
 import { getCommandTranslator } from "../texts.ts";
 import { canPrompt, confirm, promptSecret } from "./confirm.ts";

@@ -1,10 +1,11 @@
 /** `storm-lab open` shows the cluster's page in a browser, or prints its address where there is no browser. */
 
 import type { ClusterLayout } from "../../../../provision/index.ts";
-import { exitCodes, getErrorMessage, type Runtime, StormLabError } from "../../../base/index.ts";
+import { exitCodes, getErrorMessage, StormLabError } from "../../../platform/base/index.ts";
+import type { Runtime } from "../../../runtime/index.ts";
 import type { CommandContext, CommandInput, CommandSpec } from "../../command.ts";
 import { getCommandTranslator, printResult } from "../texts.ts";
-import { clusterOption, openProvisionContext, resolveLayout } from "./place.ts";
+import { clusterOption, openProvisionContext, resolveLayout } from "./provision-context.ts";
 
 export const openCommand: CommandSpec = {
   name: "open",

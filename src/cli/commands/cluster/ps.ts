@@ -1,7 +1,7 @@
 /** `storm-lab ps` and `storm-lab clusters` list what runs on this machine. */
 import type { CommandContext, CommandInput, CommandSpec } from "../../command.ts";
 import { formatTextTable, getCommandTranslator, printResult } from "../texts.ts";
-import { clusterOption, openProvisionContext, resolveLayout } from "./place.ts";
+import { clusterOption, openProvisionContext, resolveLayout } from "./provision-context.ts";
 
 export const psCommand: CommandSpec = {
   name: "ps",

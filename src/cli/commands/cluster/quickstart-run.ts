@@ -18,14 +18,15 @@ import {
   readWorkerResults,
   withClusterLock,
 } from "../../../../provision/index.ts";
-import { exitCodes, getPackageFolder, pause, quoteShellArg, type Runtime, StormLabError } from "../../../base/index.ts";
-import { type NimbusCalls, NimbusClient } from "../../../client/index.ts";
-import { parseStormYaml, StormConf } from "../../../conf/index.ts";
-import { formatLeftTable } from "../../../language/index.ts";
-import { sortByFlow } from "../../../local/index.ts";
-import { type SubmittedFromFile, submitFile } from "../../../submit/index.ts";
+import { exitCodes, quoteShellArg, StormLabError } from "../../../platform/base/index.ts";
+import { formatLeftTable } from "../../../platform/i18n/index.ts";
+import { getPackageFolder, pause, type Runtime } from "../../../runtime/index.ts";
+import { type NimbusCalls, NimbusClient } from "../../../storm/client/index.ts";
+import { parseStormYaml, StormConf } from "../../../storm/conf/index.ts";
+import { sortByFlow } from "../../../storm/local/index.ts";
+import { type SubmittedFromFile, submitFile } from "../../../storm/submit/index.ts";
+import { mergeReports, type WorkerProgress, type WorkerReport } from "../../../storm/worker/index.ts";
 import { type Answers, findFreeName, newDraft, toClusterFileText } from "../../../tui/wizard/index.ts";
-import { mergeReports, type WorkerProgress, type WorkerReport } from "../../../worker/index.ts";
 import type { CommandContext, CommandInput } from "../../command.ts";
 import { buildAlias, getProgramFile } from "../../shell.ts";
 import { LiveTable } from "../local/live-table.ts";
@@ -35,7 +36,7 @@ import { printSubmitEvent } from "../submit-output.ts";
 import { getCommandTranslator, printText } from "../texts.ts";
 import { removeCluster } from "./down.ts";
 import { finish } from "./init-run.ts";
-import { formatClusterHint, openProvisionContext } from "./place.ts";
+import { formatClusterHint, openProvisionContext } from "./provision-context.ts";
 import { createUpCallbacks, printUpResult } from "./up-output.ts";
 import { canRunWizard, promptForCluster } from "./wizard.ts";
 
@@ -155,7 +156,7 @@ async function count(
   const { runtime } = provisionContext;
   const file =
     input.args.file === undefined
-      ? join(getPackageFolder(), "labs", "word-count", "solution", "topology.ts")
+      ? join(getPackageFolder(), "labs", "02-word-count", "solution", "topology.ts")
       : resolve(String(input.args.file));
   const layout = await loadCluster(provisionContext, name);
   const yaml = Buffer.from(await runtime.fs.readFile(layout.clientYaml)).toString();

@@ -1,8 +1,8 @@
 /** `storm-lab ssh NODE` opens a shell on a node of a cluster, wherever the node is. */
 import type { UserTerminal } from "../../../../provision/index.ts";
-import { exitCodes, StormLabError } from "../../../base/index.ts";
+import { exitCodes, StormLabError } from "../../../platform/base/index.ts";
 import type { CommandContext, CommandInput, CommandSpec } from "../../command.ts";
-import { clusterOption, openProvisionContext, resolveLayout } from "./place.ts";
+import { clusterOption, openProvisionContext, resolveLayout } from "./provision-context.ts";
 
 export const sshCommand: CommandSpec = {
   name: "ssh",

@@ -1,10 +1,10 @@
 /** `storm-lab status` tells whether a cluster is healthy, and what runs on it. */
 import type { ClusterStatus } from "../../../../provision/index.ts";
-import { escapeControls, exitCodes, quoteShellArg } from "../../../base/index.ts";
-import { formatTable } from "../../../language/index.ts";
+import { escapeControls, exitCodes, quoteShellArg } from "../../../platform/base/index.ts";
+import { formatTable } from "../../../platform/i18n/index.ts";
 import type { CommandContext, CommandInput, CommandSpec } from "../../command.ts";
 import { formatTextTable, getCommandTranslator, renderStatusMark } from "../texts.ts";
-import { clusterOption, fileOption, openProvisionContext, resolveLayout } from "./place.ts";
+import { clusterOption, fileOption, openProvisionContext, resolveLayout } from "./provision-context.ts";
 
 export const statusCommand: CommandSpec = {
   name: "status",

@@ -1,6 +1,6 @@
 /** Shows a plan and its progress: ticked lines for people, and one event in a line for programs. */
 import { listSteps, type Plan, type PlanStep } from "../../../../provision/index.ts";
-import { type Text, truncateLine } from "../../../language/index.ts";
+import { type Text, truncateLine } from "../../../platform/i18n/index.ts";
 import type { CommandContext } from "../../command.ts";
 import { getCommandTranslator, printResult } from "../texts.ts";
 

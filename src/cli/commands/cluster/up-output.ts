@@ -1,4 +1,6 @@
 /** Connects the typed functions that bring a cluster up to the terminal: it asks their questions, and prints their progress and results. */
+
+import { createPreflight } from "../../../../provision/doctor/preflight.ts";
 import {
   type ClusterLayout,
   listUiUrls,
@@ -7,13 +9,12 @@ import {
   type UpCallbacks,
   type UpResult,
 } from "../../../../provision/index.ts";
-import { isStormLabError } from "../../../base/index.ts";
-import { createPreflight } from "../../../doctor/preflight.ts";
-import { formatLeftTable, localize } from "../../../language/index.ts";
+import { isStormLabError } from "../../../platform/base/index.ts";
+import { formatLeftTable, localize } from "../../../platform/i18n/index.ts";
 import type { CommandContext } from "../../command.ts";
 import { getCommandTranslator, printResult, printText, warn } from "../texts.ts";
 import { canPrompt, confirm, needsYesError, notConfirmedError } from "./confirm.ts";
-import { formatClusterHint } from "./place.ts";
+import { formatClusterHint } from "./provision-context.ts";
 import { StepPrinter, showPlan } from "./steps.ts";
 
 /** The callbacks can serve several runs, one after the other. */

@@ -13,7 +13,7 @@ import {
   portsOption,
   retainOption,
   yesOption,
-} from "./place.ts";
+} from "./provision-context.ts";
 
 export const upCommand: CommandSpec = {
   name: "up",
@@ -92,7 +92,7 @@ export function parseUpOptions({ options }: CommandInput): UpOptions {
 
 /** Throws SL-COMMAND-VALUE. */
 async function parseRequest(input: CommandInput): Promise<ClusterRequest> {
-  const { findSchedulerFile } = await import("../../../conf/index.ts");
+  const { findSchedulerFile } = await import("../../../storm/conf/index.ts");
   const { options } = input;
   const scheduler = options.scheduler?.toString();
   if (

@@ -18,7 +18,7 @@ export async function promptForCluster(
   wizardOptions: Pick<WizardOptions, "draft" | "given" | "clusterExists">,
 ): Promise<Answers | null> {
   const { runWizard, getWizardTranslator } = await import("../../../tui/wizard/index.ts");
-  const { openFilesMax } = await import("../../../base/runtime/real/machine.ts");
+  const { openFilesMax } = await import("../../../runtime/real/machine.ts");
   const { globals, stdout, interrupted } = context;
   const t = getWizardTranslator(globals.language, globals.ascii);
   const answers = await runWizard({

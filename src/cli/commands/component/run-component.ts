@@ -4,21 +4,20 @@ import {
   getErrorMessage,
   isStormLabError,
   quoteShellArg,
-  type Runtime,
   StormLabError,
-  waitForAbort,
-} from "../../../base/index.ts";
-import { type LoadedComponent, loadComponent } from "../../../code/index.ts";
-import { runInModuleScope } from "../../../executor/index.ts";
-import { ComponentProcess, type ErrorFormatter, Parent } from "../../../multilang/child/index.ts";
-import { ShellBolt, ShellSpout } from "../../../multilang/index.ts";
-import type { AnyComponent } from "../../../topology/index.ts";
-import type { Handshake } from "../../../wire/multilang/index.ts";
-import { componentError, publishComponentResults, reportedError } from "../../../worker/index.ts";
-import { captureOutput } from "../../author-output.ts";
+} from "../../../platform/base/index.ts";
+import type { Handshake } from "../../../platform/wire/multilang/index.ts";
+import { type Runtime, waitForAbort } from "../../../runtime/index.ts";
+import { runInModuleScope } from "../../../storm/executor/index.ts";
+import { ComponentProcess, type ErrorFormatter, Parent } from "../../../storm/multilang/child/index.ts";
+import { ShellBolt, ShellSpout } from "../../../storm/multilang/index.ts";
+import type { AnyComponent } from "../../../storm/topology/index.ts";
+import { type LoadedComponent, loadComponent } from "../../../storm/user-code/index.ts";
+import { componentError, publishComponentResults, reportedError } from "../../../storm/worker/index.ts";
 import type { CommandContext } from "../../command.ts";
 import { renderError } from "../../render-error.ts";
-import { UserCodeGuard } from "../local/author-watch.ts";
+import { captureOutput } from "../../user-code-output.ts";
+import { UserCodeGuard } from "../local/user-code-guard.ts";
 
 export interface ComponentArgs {
   readonly file: string;

@@ -1,8 +1,8 @@
 /** Applies the safe fixes, after it has shown them and asked. */
 
+import { applyFix, type Finding, type SafeFix } from "../../../../provision/doctor/index.ts";
 import type { ProvisionContext } from "../../../../provision/index.ts";
-import { exitCodes, StormLabError } from "../../../base/index.ts";
-import { applyFix, type Finding, type SafeFix } from "../../../doctor/index.ts";
+import { exitCodes, StormLabError } from "../../../platform/base/index.ts";
 import type { CommandContext } from "../../command.ts";
 import { confirm } from "../cluster/confirm.ts";
 import { printText } from "../texts.ts";

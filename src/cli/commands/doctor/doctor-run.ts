@@ -1,13 +1,13 @@
 /** Runs the doctor: it collects facts, checks them, shows the findings, and applies safe fixes if told to. */
 import { homedir } from "node:os";
 import { resolve } from "node:path";
+import * as doctor from "../../../../provision/doctor/index.ts";
 import type * as provision from "../../../../provision/index.ts";
-import { exitCodes } from "../../../base/index.ts";
-import { thisMachine } from "../../../base/runtime/real/machine.ts";
-import * as doctor from "../../../doctor/index.ts";
-import { createTranslator } from "../../../language/index.ts";
+import { exitCodes } from "../../../platform/base/index.ts";
+import { createTranslator } from "../../../platform/i18n/index.ts";
+import { thisMachine } from "../../../runtime/real/machine.ts";
 import type { CommandContext, CommandInput } from "../../command.ts";
-import { getClusterOption, openProvisionContext } from "../cluster/place.ts";
+import { getClusterOption, openProvisionContext } from "../cluster/provision-context.ts";
 import { requireNewFile } from "../new-file.ts";
 import { version } from "../version.ts";
 import { applyFixes } from "./apply-fixes.ts";
@@ -73,7 +73,7 @@ async function report(
   const summary = { storm_lab: version, node: process.version, platform, arch, facts, findings };
   const homes = [provisionContext.home, homedir()];
   const files = await doctor.reportFiles(provisionContext, layouts, { summary, files: configurations, masked, homes });
-  const { zipFiles } = await import("../../../code/index.ts");
+  const { zipFiles } = await import("../../../storm/user-code/index.ts");
   await provisionContext.runtime.fs.writeFile(file, await zipFiles(files));
   if (context.globals.output === "text") context.stdout.write(`${t("wrote", { file })}\n`);
 }

@@ -1,5 +1,5 @@
 /** The doctor's texts around its findings. */
-import type { Catalogue, Translate } from "../../../language/index.ts";
+import type { Catalogue, Translate } from "../../../platform/i18n/index.ts";
 
 export const doctorMessages = {
   well: { en: "Nothing is wrong.", zh: "一切正常。" },

@@ -1,7 +1,7 @@
 /** Prints one line for each machine of a cluster that the doctor has examined. */
 import type { HostFacts, HostInspection } from "../../../../provision/index.ts";
-import { isStormLabError } from "../../../base/index.ts";
-import { formatLeftTable } from "../../../language/index.ts";
+import { isStormLabError } from "../../../platform/base/index.ts";
+import { formatLeftTable } from "../../../platform/i18n/index.ts";
 import type { DoctorTranslator } from "./doctor-texts.ts";
 
 const gigabyte = 1_000_000_000;

@@ -1,8 +1,9 @@
 /** Tries out a component and prints the result. */
-import { escapeControls, exitCodes, getErrorMessage } from "../../../base/index.ts";
-import { parseOverrides } from "../../../conf/index.ts";
-import { examineComponent, localizeFinding, resolveCommand } from "../../../doctor/index.ts";
-import { createTranslator } from "../../../language/index.ts";
+
+import { examineComponent, localizeFinding, resolveCommand } from "../../../../provision/doctor/index.ts";
+import { escapeControls, exitCodes, getErrorMessage } from "../../../platform/base/index.ts";
+import { createTranslator } from "../../../platform/i18n/index.ts";
+import { parseOverrides } from "../../../storm/conf/index.ts";
 import type { CommandContext, CommandInput } from "../../command.ts";
 import { badOptionError, parsePositiveNumber } from "../option-values.ts";
 import { doctorMessages } from "./doctor-texts.ts";

@@ -1,6 +1,7 @@
 /** Shows findings to people, each with its cause, its place and its fix. */
-import { escapeControls } from "../../../base/index.ts";
-import type { LocalizedFinding } from "../../../doctor/index.ts";
+
+import type { LocalizedFinding } from "../../../../provision/doctor/index.ts";
+import { escapeControls } from "../../../platform/base/index.ts";
 import type { CommandContext } from "../../command.ts";
 import type { DoctorTranslator } from "./doctor-texts.ts";
 

@@ -2,12 +2,20 @@
  * Connects a lab with a class. With each lab command, and all the time while `lab start` runs, the class gets the student's progress, and
  * the student gets the teacher's messages. A student without a class notices nothing, and nobody waits long for a teacher who is away.
  */
-import { type ClassFault, ClassMember, classFaults, type Note, type SentNote } from "../../../../labs/class/index.ts";
+
 import { labTable } from "../../../../labs/lab-table.ts";
 import { runTool } from "../../../../provision/index.ts";
-import { isStormLabError, pause } from "../../../base/index.ts";
-import { createMemberContext } from "../class/place.ts";
-import { getCurrentSession, type LabContext, loadLabTexts, openCluster } from "./desk.ts";
+import { isStormLabError } from "../../../platform/base/index.ts";
+import { pause } from "../../../runtime/index.ts";
+import {
+  type ClassFault,
+  ClassMember,
+  classFaults,
+  type Note,
+  type SentNote,
+} from "../../../teaching/classroom/index.ts";
+import { createMemberContext } from "../class/class-context.ts";
+import { getCurrentSession, type LabContext, loadLabTexts, openCluster } from "./lab-context.ts";
 
 /** A command waits at most this long. */
 const timeoutMs = 700;

@@ -1,4 +1,8 @@
 /** `storm-lab lab list|reset|undo|solution|report` shows where a student is, and offers ways back. */
+
+import { labTable } from "../../../../labs/lab-table.ts";
+import { exitCodes, StormLabError } from "../../../platform/base/index.ts";
+import { formatLeftTable } from "../../../platform/i18n/index.ts";
 import {
   buildLabReport,
   healCluster,
@@ -10,11 +14,7 @@ import {
   reportHtml,
   reportMarkdown,
   resetLab,
-} from "../../../../labs/engine/index.ts";
-import { labTable } from "../../../../labs/lab-table.ts";
-import { exitCodes, StormLabError } from "../../../base/index.ts";
-import { formatLeftTable } from "../../../language/index.ts";
-import { renderAction } from "./act-lines.ts";
+} from "../../../teaching/lab-engine/index.ts";
 import {
   createMutedContext,
   createSession,
@@ -26,8 +26,9 @@ import {
   openCluster,
   printLabResult,
   requireLab,
-} from "./desk.ts";
+} from "./lab-context.ts";
 import { stepPage } from "./pages.ts";
+import { renderAction } from "./render-action.ts";
 import { describeNextAction, stepData } from "./step-commands.ts";
 
 export async function runList(labContext: LabContext): Promise<void> {

@@ -1,7 +1,8 @@
 /** Formats a lab's pages for a terminal: Markdown, wrapped to its width, evidence and choices. */
-import { toAsciiDiagram } from "../../../../labs/checker/index.ts";
-import { type Evidence, type LabSession, type LabText, setText } from "../../../../labs/engine/index.ts";
-import { padEnd, type Translate, wrapText } from "../../../language/index.ts";
+
+import { padEnd, type Translate, wrapText } from "../../../platform/i18n/index.ts";
+import { toAsciiDiagram } from "../../../teaching/checker/index.ts";
+import { type Evidence, type LabSession, type LabText, setText } from "../../../teaching/lab-engine/index.ts";
 import type { CommandContext, Terminal } from "../../command.ts";
 import type { LabMessageKey } from "./texts.ts";
 

@@ -1,9 +1,9 @@
 /** `storm-lab lab start` writes the files, starts or borrows a cluster, and shows the first step. On a terminal it stays and watches. */
 import { resolve } from "node:path";
-import { type Lab, LabCluster, LabSession, requireCapacity, startLab } from "../../../../labs/engine/index.ts";
 import { labTable } from "../../../../labs/lab-table.ts";
 import { defaultSpec, ensureUp, listClusterNames, loadCluster } from "../../../../provision/index.ts";
-import { getClusterOption, resolveTargetCluster } from "../cluster/place.ts";
+import { type Lab, LabCluster, LabSession, requireCapacity, startLab } from "../../../teaching/lab-engine/index.ts";
+import { getClusterOption, resolveTargetCluster } from "../cluster/provision-context.ts";
 import { createUpCallbacks, printUpResult } from "../cluster/up-output.ts";
 import {
   buildShellSetup,
@@ -15,7 +15,7 @@ import {
   printLabResult,
   requireLab,
   selectLabVariant,
-} from "./desk.ts";
+} from "./lab-context.ts";
 import { renderIntroPage, stepPage } from "./pages.ts";
 import { describeNextAction, stepData } from "./step-commands.ts";
 import { watchLab } from "./watch.ts";

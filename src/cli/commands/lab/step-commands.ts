@@ -1,6 +1,7 @@
 /** `storm-lab lab show|check|next|predict|hint` leads through a lab, one command at a time. */
-import { type Evidence, hintsPerStep, type LabSession } from "../../../../labs/engine/index.ts";
-import { exitCodes, StormLabError } from "../../../base/index.ts";
+
+import { exitCodes, StormLabError } from "../../../platform/base/index.ts";
+import { type Evidence, hintsPerStep, type LabSession } from "../../../teaching/lab-engine/index.ts";
 import {
   buildShellSetup,
   findNextUnfinishedLab,
@@ -8,7 +9,7 @@ import {
   type LabContext,
   loadPage,
   printLabResult,
-} from "./desk.ts";
+} from "./lab-context.ts";
 import { type Page, renderEvidence, renderExplanation, renderHint, renderIntroPage, stepPage } from "./pages.ts";
 
 export async function runShow(labContext: LabContext): Promise<void> {

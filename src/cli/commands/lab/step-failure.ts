@@ -1,10 +1,12 @@
 /** `storm-lab simulate --step failure` goes through the failing run of the student's lab, and shows what the processes hold. */
-import { diagramColumns, type Run, renderDiagram, runFile, toAsciiDiagram } from "../../../../labs/checker/index.ts";
-import { exitCodes, readTextIfExists, StormLabError, waitForAbort } from "../../../base/index.ts";
-import { localize, type Text, wrapText } from "../../../language/index.ts";
+
+import { exitCodes, StormLabError } from "../../../platform/base/index.ts";
+import { localize, type Text, wrapText } from "../../../platform/i18n/index.ts";
+import { readTextIfExists, waitForAbort } from "../../../runtime/index.ts";
+import { diagramColumns, type Run, renderDiagram, runFile, toAsciiDiagram } from "../../../teaching/checker/index.ts";
 import type { CommandContext, CommandInput } from "../../command.ts";
-import { KeyReader } from "../../keys.ts";
-import { getCurrentSession, openLabContext, printLabResult } from "./desk.ts";
+import { KeyReader } from "../../key-reader.ts";
+import { getCurrentSession, openLabContext, printLabResult } from "./lab-context.ts";
 
 const clearScreen = "\u001b[H\u001b[J";
 

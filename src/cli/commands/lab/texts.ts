@@ -1,6 +1,7 @@
 /** The texts of the lab commands. The labs have texts of their own. */
-import { stepMessages } from "../../../../labs/engine/index.ts";
-import type { Catalogue } from "../../../language/index.ts";
+
+import type { Catalogue } from "../../../platform/i18n/index.ts";
+import { stepMessages } from "../../../teaching/lab-engine/index.ts";
 
 export type LabMessageKey = keyof typeof labMessages;
 

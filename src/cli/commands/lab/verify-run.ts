@@ -2,7 +2,7 @@
  * `storm-lab lab verify` solves every lab for real. Labs that need a Storm cluster share one. The command makes that cluster and removes it
  * again, unless the user names one.
  */
-import { type Lab, lintLabs, verifyLabs } from "../../../../labs/engine/index.ts";
+
 import { labTable } from "../../../../labs/lab-table.ts";
 import {
   converge,
@@ -11,11 +11,12 @@ import {
   formatClusterFile,
   withClusterLock,
 } from "../../../../provision/index.ts";
-import { exitCodes } from "../../../base/index.ts";
+import { exitCodes } from "../../../platform/base/index.ts";
+import { type Lab, lintLabs, verifyLabs } from "../../../teaching/lab-engine/index.ts";
 import { removeCluster } from "../cluster/down.ts";
-import { getClusterOption } from "../cluster/place.ts";
+import { getClusterOption } from "../cluster/provision-context.ts";
 import { createUpCallbacks, printUpResult } from "../cluster/up-output.ts";
-import { createMutedContext, type LabContext, parseLabLanguage, printLabResult, requireLab } from "./desk.ts";
+import { createMutedContext, type LabContext, parseLabLanguage, printLabResult, requireLab } from "./lab-context.ts";
 
 export async function runVerify(labContext: LabContext): Promise<number> {
   const { input, context, root } = labContext;

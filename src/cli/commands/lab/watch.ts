@@ -1,10 +1,11 @@
 /** Runs a lab on a terminal. It checks every two seconds and whenever a file is saved, and goes on when a key is pressed. */
-import { diagramColumns } from "../../../../labs/checker/index.ts";
-import { type Evidence, findLastChangeMs, hintsPerStep, type LabSession } from "../../../../labs/engine/index.ts";
-import { pause } from "../../../base/index.ts";
-import { KeyReader } from "../../keys.ts";
+
+import { pause } from "../../../runtime/index.ts";
+import { diagramColumns } from "../../../teaching/checker/index.ts";
+import { type Evidence, findLastChangeMs, hintsPerStep, type LabSession } from "../../../teaching/lab-engine/index.ts";
+import { KeyReader } from "../../key-reader.ts";
 import { ClassLink } from "./class-link.ts";
-import type { LabContext } from "./desk.ts";
+import type { LabContext } from "./lab-context.ts";
 import {
   type Page,
   renderDiagram,

@@ -1,8 +1,8 @@
 /** Tells of an author's code that does not return, and lets Ctrl-C end the run all the same. */
-import { startLoopWatchdog, type Timers } from "../../../base/index.ts";
-import { hangSecs } from "../../../local/index.ts";
-import type { Conf } from "../../../topology/index.ts";
-import { createHangDetector, type Hang, hangError } from "../../../worker/index.ts";
+import { startLoopWatchdog, type Timers } from "../../../runtime/index.ts";
+import { hangSecs } from "../../../storm/local/index.ts";
+import type { Conf } from "../../../storm/topology/index.ts";
+import { createHangDetector, type Hang, hangError } from "../../../storm/worker/index.ts";
 import type { CommandContext } from "../../command.ts";
 import type { Screen } from "./screen.ts";
 

@@ -1,7 +1,8 @@
 /** Draws a table again and again in the same place on a terminal. Lines that are printed meanwhile scroll above it. */
-import { escapeControls, type Timer, type Timers } from "../../../base/index.ts";
-import { truncateLine } from "../../../language/index.ts";
-import type { TopologyReport } from "../../../local/index.ts";
+import { escapeControls } from "../../../platform/base/index.ts";
+import { truncateLine } from "../../../platform/i18n/index.ts";
+import type { Timer, Timers } from "../../../runtime/index.ts";
+import type { TopologyReport } from "../../../storm/local/index.ts";
 import type { Terminal } from "../../command.ts";
 import type { CommandTranslator } from "../texts.ts";
 import { type Components, countHandled, renderComponentTable, renderResults } from "./report-text.ts";

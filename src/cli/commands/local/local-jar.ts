@@ -1,7 +1,7 @@
 /** Runs `storm-lab local APP.jar CLASS`: it shows the run of the program that `prepareLocalJar` returns. */
-import { type JavaProgram, parseJavaOptions, prepareLocalJar } from "../../../java/local/index.ts";
+import { type JavaProgram, parseJavaOptions, prepareLocalJar } from "../../../storm/java/local/index.ts";
 import type { CommandContext } from "../../command.ts";
-import { getClusterHome } from "../cluster/place.ts";
+import { getClusterHome } from "../cluster/provision-context.ts";
 import { printStormInstallEvent } from "../java-output.ts";
 import { type RunLoader, runLocal } from "./run-local.ts";
 

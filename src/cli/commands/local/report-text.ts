@@ -1,7 +1,7 @@
 /** Puts a topology's report into words. This code does not know what the topology computes, and formats results by their type. */
-import { escapeControls } from "../../../base/index.ts";
-import { displayWidth, formatLeftTable, formatTable, type Row } from "../../../language/index.ts";
-import type { ResultValue, TopologyReport } from "../../../local/index.ts";
+import { escapeControls } from "../../../platform/base/index.ts";
+import { displayWidth, formatLeftTable, formatTable, type Row } from "../../../platform/i18n/index.ts";
+import type { ResultValue, TopologyReport } from "../../../storm/local/index.ts";
 import type { CommandTranslator } from "../texts.ts";
 
 export type Components = TopologyReport["components"];

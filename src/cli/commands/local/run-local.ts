@@ -1,22 +1,15 @@
 /** Runs a topology and shows it: as a live table on a terminal, else as plain lines. With JSON output it prints one object at the end. */
-import {
-  escapeControls,
-  isSingleFile,
-  isStormLabError,
-  quoteShellArg,
-  type Runtime,
-  type Timer,
-  waitForAbort,
-} from "../../../base/index.ts";
-import { type LocalRun, loadLocalRun, type ProgressOptions, runToCompletion } from "../../../local/index.ts";
-import { createZeromqLinks } from "../../../transport/index.ts";
-import { captureOutput } from "../../author-output.ts";
+import { escapeControls, isStormLabError, quoteShellArg } from "../../../platform/base/index.ts";
+import { isSingleFile, type Runtime, type Timer, waitForAbort } from "../../../runtime/index.ts";
+import { type LocalRun, loadLocalRun, type ProgressOptions, runToCompletion } from "../../../storm/local/index.ts";
+import { createZeromqLinks } from "../../../storm/transport/index.ts";
 import type { CommandContext } from "../../command.ts";
+import { captureOutput } from "../../user-code-output.ts";
 import type { CommandTranslator } from "../texts.ts";
-import { UserCodeGuard } from "./author-watch.ts";
 import { showHang, watchLocalRun } from "./blocked-loop.ts";
 import { renderProgress } from "./report-text.ts";
 import { endRun, Screen } from "./screen.ts";
+import { UserCodeGuard } from "./user-code-guard.ts";
 
 export interface LocalArgs {
   readonly file: string;

@@ -1,6 +1,7 @@
 /** Prints the lines of a run: above the live table, to standard output, or to standard error if standard output is for JSON. */
-import { escapeControls, type StormLabError, sanitizeOutputLine, type Timers } from "../../../base/index.ts";
-import type { LocalRun, TopologyReport } from "../../../local/index.ts";
+import { escapeControls, type StormLabError, sanitizeOutputLine } from "../../../platform/base/index.ts";
+import type { Timers } from "../../../runtime/index.ts";
+import type { LocalRun, TopologyReport } from "../../../storm/local/index.ts";
 import type { CommandContext } from "../../command.ts";
 import { renderError } from "../../render-error.ts";
 import { type CommandTranslator, getCommandTranslator } from "../texts.ts";

@@ -1,6 +1,6 @@
 /** The admin commands by name. Each returns a JSON object. Source: server/admin/Commands of ZooKeeper 3.8. */
 
-import { redactSecrets } from "../../../base/index.ts";
+import { redactSecrets } from "../../../platform/base/index.ts";
 import { isEnsemble } from "../config/config.ts";
 import { findClientHost } from "../config/config-hosts.ts";
 import type { ServerSpec } from "../config/server-spec.ts";

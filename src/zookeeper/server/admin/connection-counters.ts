@@ -1,5 +1,5 @@
 /** Counts what `cons` and `stat` show of one connection. Source: ServerCnxn of ZooKeeper 3.8. */
-import { opCode } from "../../../wire/zookeeper/index.ts";
+import { opCode } from "../../../platform/wire/zookeeper/index.ts";
 
 export class ConnectionCounters {
   packetsReceived = 0;

@@ -1,5 +1,5 @@
 /** What a server knows about itself, as data. The four-letter words and the admin commands print it in their own ways. */
-import type { SessionId } from "../../../wire/zookeeper/index.ts";
+import type { SessionId } from "../../../platform/wire/zookeeper/index.ts";
 import { versionFolder } from "../disk/file-database.ts";
 import type { ZooKeeperServer } from "../server.ts";
 import { versionText } from "./version.ts";

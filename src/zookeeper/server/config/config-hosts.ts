@@ -1,5 +1,5 @@
 /** Finds the addresses and names of a configuration's servers. */
-import { listenHost } from "../../../base/index.ts";
+import { listenHost } from "../../../runtime/index.ts";
 import type { ZooConfig } from "./config.ts";
 
 /**

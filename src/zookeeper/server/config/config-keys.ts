@@ -3,7 +3,7 @@
  * effect, or refuses it; the last two with a reason. Any other key is refused as a mistake, with the nearest known key. Source:
  * QuorumPeerConfig.parseProperties and the administrator's guide of ZooKeeper 3.8.
  */
-import { findNearest } from "../../../base/index.ts";
+import { findNearest } from "../../../platform/base/index.ts";
 
 /** Keys without the optional prefix `zookeeper.`. */
 export const honouredKeys: readonly string[] = [

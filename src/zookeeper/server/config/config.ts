@@ -2,8 +2,8 @@
  * Reads zoo.cfg into a frozen object with types. Mistakes are reported at the start, with their line and a hint. Source: QuorumPeerConfig
  * of ZooKeeper 3.8, which also gives the defaults.
  */
-import { type Property, parseProperties } from "../../../base/index.ts";
-import { defaultMaxBufferBytes } from "../../../wire/zookeeper/index.ts";
+import { type Property, parseProperties } from "../../../platform/base/index.ts";
+import { defaultMaxBufferBytes } from "../../../platform/wire/zookeeper/index.ts";
 import { databaseDefaults } from "../disk/file-database.ts";
 import { configError } from "../errors.ts";
 import { defaultDigestAlgorithm } from "../requests/auth.ts";

@@ -1,5 +1,5 @@
 /** Reads `dataDir/myid`, which says which of the configured servers this one is. Source: QuorumPeerConfig.setupMyId of ZooKeeper 3.8. */
-import type { Runtime } from "../../../base/index.ts";
+import type { Runtime } from "../../../runtime/index.ts";
 import { configError } from "../errors.ts";
 import type { ZooConfig } from "./config.ts";
 

@@ -1,5 +1,5 @@
 /** Reads `server.N=host:quorumPort:electionPort[:participant|observer][;[clientHost:]clientPort]` of zoo.cfg. */
-import type { Property } from "../../../base/index.ts";
+import type { Property } from "../../../platform/base/index.ts";
 import { configError } from "../errors.ts";
 
 export interface ServerSpec {

@@ -1,6 +1,6 @@
 /** Keeps the last committed transactions in memory. A learner that was away for a short time gets them as DIFF. */
-import { must } from "../../../base/index.ts";
-import type { Proposal } from "../../../wire/zookeeper/index.ts";
+import { must } from "../../../platform/base/index.ts";
+import type { Proposal } from "../../../platform/wire/zookeeper/index.ts";
 import type { CommittedWindow } from "./database.ts";
 
 /** Large transactions fill this limit before the number is reached, so clients cannot fill the memory. */

@@ -5,7 +5,7 @@
 import { constants } from "node:buffer";
 import { gunzipSync } from "node:zlib";
 import { uncompress } from "snappyjs";
-import type { FileHandle } from "../../../base/index.ts";
+import type { FileHandle } from "../../../runtime/index.ts";
 
 export type SnapshotBytes = Pick<FileHandle, "read" | "size">;
 

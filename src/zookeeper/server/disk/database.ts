@@ -4,7 +4,7 @@
  *   proposal (encodeProposal or decodeProposal) → `append` → `sync` → [agreement] → `apply`
  * Only then anybody hears of it. `FileDatabase` implements the interface with `Runtime.fs`.
  */
-import type { Proposal, SessionId, Stat, Zxid } from "../../../wire/zookeeper/index.ts";
+import type { Proposal, SessionId, Stat, Zxid } from "../../../platform/wire/zookeeper/index.ts";
 import type { Summary } from "../admin/summary.ts";
 import type { DataTree } from "../tree/data-tree.ts";
 

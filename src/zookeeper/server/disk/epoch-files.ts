@@ -1,6 +1,6 @@
 /** Reads and writes the files acceptedEpoch and currentEpoch: decimal text, replaced as a whole and durably. */
 
-import { type Runtime, readTextIfExists, replaceFile } from "../../../base/index.ts";
+import { type Runtime, readTextIfExists, replaceFile } from "../../../runtime/index.ts";
 import { epochError } from "../errors.ts";
 import { getZxidEpoch } from "../quorum/zxid.ts";
 import type { Epochs } from "./database.ts";

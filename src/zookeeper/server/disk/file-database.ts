@@ -2,8 +2,9 @@
  * A server's database on disk. Tree and sessions are in memory, log and snapshots in `version-2`. recovery.ts and purge.ts contain recovery
  * and purging; log-file.ts and snapshot-file.ts the format of the files.
  */
-import { assert, makeDurableDirectory, type Runtime } from "../../../base/index.ts";
-import { opCode, type Proposal, type SessionId, type Zxid } from "../../../wire/zookeeper/index.ts";
+import { assert } from "../../../platform/base/index.ts";
+import { opCode, type Proposal, type SessionId, type Zxid } from "../../../platform/wire/zookeeper/index.ts";
+import { makeDurableDirectory, type Runtime } from "../../../runtime/index.ts";
 import { Summary } from "../admin/summary.ts";
 import { diskError } from "../errors.ts";
 import { DataTree } from "../tree/data-tree.ts";

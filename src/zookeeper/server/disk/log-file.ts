@@ -3,8 +3,9 @@
  * can end in three ways: cleanly, torn (the last write did not finish, and nothing valid follows) or damaged. Source: FileTxnLog of
  * ZooKeeper 3.8.
  */
-import type { FileHandle, FileSystem } from "../../../base/index.ts";
-import { decodeProposal, JuteError, type Proposal } from "../../../wire/zookeeper/index.ts";
+
+import { decodeProposal, JuteError, type Proposal } from "../../../platform/wire/zookeeper/index.ts";
+import type { FileHandle, FileSystem } from "../../../runtime/index.ts";
 import { damagedLogError } from "../errors.ts";
 import { adler32 } from "./adler32.ts";
 

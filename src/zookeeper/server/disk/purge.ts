@@ -2,7 +2,8 @@
  * Removes snapshots and logs that no recovery can need. It keeps the newest N valid snapshots, and all logs from the one that covers the
  * oldest of them. Source: DatadirCleanupManager, PurgeTxnLog of ZooKeeper 3.8.
  */
-import { type FileSystem, getErrorMessage, type Runtime } from "../../../base/index.ts";
+import { getErrorMessage } from "../../../platform/base/index.ts";
+import type { FileSystem, Runtime } from "../../../runtime/index.ts";
 import type { FileDatabase } from "./file-database.ts";
 import { listNumberedFiles } from "./recovery.ts";
 import { isSealed } from "./snapshot-file.ts";

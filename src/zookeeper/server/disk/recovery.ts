@@ -4,8 +4,8 @@
  * FileTxnLog.truncate of ZooKeeper 3.8.
  */
 
-import type { FileSystem, Log } from "../../../base/index.ts";
-import type { Proposal } from "../../../wire/zookeeper/index.ts";
+import type { Proposal } from "../../../platform/wire/zookeeper/index.ts";
+import type { FileSystem, Log } from "../../../runtime/index.ts";
 import { misplacedFileError, missingTransactionsError, noSnapshotError, unreadableSnapshotsError } from "../errors.ts";
 import { getZxidEpoch } from "../quorum/zxid.ts";
 import type { SnapshotImage } from "./database.ts";

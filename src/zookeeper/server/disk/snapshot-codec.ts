@@ -11,7 +11,7 @@ import {
   type SessionId,
   writeAcls,
   type Zxid,
-} from "../../../wire/zookeeper/index.ts";
+} from "../../../platform/wire/zookeeper/index.ts";
 import { DataNode } from "../tree/data-node.ts";
 import { DataTree } from "../tree/data-tree.ts";
 import type { SnapshotImage } from "./database.ts";

@@ -3,8 +3,9 @@
  * another name, synced and then renamed, so a crash never leaves an incomplete one under a valid name. Digests are left out, which every
  * version accepts. Source: FileSnap, SnapStream of ZooKeeper 3.8.
  */
-import { type FileSystem, FsError, getErrorMessage } from "../../../base/index.ts";
-import type { SessionId } from "../../../wire/zookeeper/index.ts";
+import { getErrorMessage } from "../../../platform/base/index.ts";
+import type { SessionId } from "../../../platform/wire/zookeeper/index.ts";
+import { type FileSystem, FsError } from "../../../runtime/index.ts";
 import type { DataTree } from "../tree/data-tree.ts";
 import { adler32, adlerStart } from "./adler32.ts";
 import { decompressSnapshot, type SnapshotBytes } from "./compressed-snapshot.ts";

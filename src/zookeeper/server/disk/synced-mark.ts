@@ -4,7 +4,7 @@
  * written without a sync, so it may be too low, but never too high. Apache ZooKeeper ignores the file. Without it, every valid entry after
  * damage counts as acknowledged.
  */
-import { type FileHandle, type FileSystem, type Runtime, readBytesIfExists } from "../../../base/index.ts";
+import { type FileHandle, type FileSystem, type Runtime, readBytesIfExists } from "../../../runtime/index.ts";
 import { adler32 } from "./adler32.ts";
 
 export interface SyncedMark {

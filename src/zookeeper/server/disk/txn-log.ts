@@ -2,8 +2,9 @@
  * Writes the log. Entries collect in memory until `sync`. One write and one fsync store everything that has collected during the previous
  * fsync (group commit). After `roll`, the next entry begins a new file.
  */
-import { type FileHandle, type Log, must, type Runtime } from "../../../base/index.ts";
-import type { Proposal } from "../../../wire/zookeeper/index.ts";
+import { must } from "../../../platform/base/index.ts";
+import type { Proposal } from "../../../platform/wire/zookeeper/index.ts";
+import type { FileHandle, Log, Runtime } from "../../../runtime/index.ts";
 import type { Summary } from "../admin/summary.ts";
 import { diskError } from "../errors.ts";
 import { encodeEntry, logHeader, logName } from "./log-file.ts";

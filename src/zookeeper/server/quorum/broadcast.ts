@@ -1,15 +1,16 @@
 /**
- * The second phase of a leader: each change is proposed, written by a majority, and committed, in the order of zxids. proposal-ledger.ts
+ * The second phase of a leader: each change is proposed, written by a majority, and committed, in the order of zxids. proposal-tracker.ts
  * counts the acknowledgements.
  */
-import type { Runtime } from "../../../base/index.ts";
-import type { Proposal, Zxid } from "../../../wire/zookeeper/index.ts";
-import { encodeQuorumPacket, packetType } from "../../../wire/zookeeper/quorum/index.ts";
+
+import type { Proposal, Zxid } from "../../../platform/wire/zookeeper/index.ts";
+import { encodeQuorumPacket, packetType } from "../../../platform/wire/zookeeper/quorum/index.ts";
+import type { Runtime } from "../../../runtime/index.ts";
 import type { Database } from "../disk/database.ts";
 import type { ServerRequest } from "../requests/request.ts";
 import type { Ensemble } from "./ensemble.ts";
 import type { LearnerHandler } from "./learner-handler.ts";
-import { type OutstandingProposal, ProposalTracker } from "./proposal-ledger.ts";
+import { type OutstandingProposal, ProposalTracker } from "./proposal-tracker.ts";
 
 export interface BroadcastOptions {
   readonly runtime: Runtime;

@@ -3,23 +3,15 @@
  * drops a call from the lower one and calls back, so a restarted server gets a new connection. Old votes are useless, so only the newest
  * one waits for each server, and a new connection begins with the last one sent.
  */
-import {
-  FrameDecoder,
-  formatAddress,
-  getErrorMessage,
-  type Listener,
-  NetError,
-  pause,
-  type Runtime,
-  type Socket,
-} from "../../../base/index.ts";
+import { FrameDecoder, getErrorMessage } from "../../../platform/base/index.ts";
 import {
   anonymousObserver,
   encodeInitialMessage,
   maxNotificationBytes,
   parseAddress,
   readInitialMessage,
-} from "../../../wire/zookeeper/quorum/index.ts";
+} from "../../../platform/wire/zookeeper/quorum/index.ts";
+import { formatAddress, type Listener, NetError, pause, type Runtime, type Socket } from "../../../runtime/index.ts";
 import { portError } from "../errors.ts";
 import { type Ensemble, formatPeerAddress } from "./ensemble.ts";
 

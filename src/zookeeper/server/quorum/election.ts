@@ -2,8 +2,13 @@
  * Runs the election: it connects the pure state machine with the network and a timer. It listens as long as the server lives, because
  * servers that look for a leader ask the settled ones.
  */
-import type { Runtime, Timer } from "../../../base/index.ts";
-import { decodeNotification, encodeNotification, notificationStates } from "../../../wire/zookeeper/quorum/index.ts";
+
+import {
+  decodeNotification,
+  encodeNotification,
+  notificationStates,
+} from "../../../platform/wire/zookeeper/quorum/index.ts";
+import type { Runtime, Timer } from "../../../runtime/index.ts";
 import { ElectionConnections } from "./election-connections.ts";
 import type { Ensemble } from "./ensemble.ts";
 import { type ElectionEffect, FastLeaderElection, type Notification } from "./fast-leader-election.ts";

@@ -1,5 +1,6 @@
 /** The members of an ensemble from its configuration, and the time limits between them. */
-import { formatAddress, must } from "../../../base/index.ts";
+import { must } from "../../../platform/base/index.ts";
+import { formatAddress } from "../../../runtime/index.ts";
 import type { ZooConfig } from "../config/config.ts";
 import { createMajorityVerifier } from "./quorum-verifier.ts";
 

@@ -3,7 +3,7 @@
  * do: notifications to send, timers to set, and at last the decision. It knows no sockets and no clock; `election.ts` carries out the
  * effects.
  */
-import { assert } from "../../../base/index.ts";
+import { assert } from "../../../platform/base/index.ts";
 import type { QuorumVerifier } from "./quorum-verifier.ts";
 import { type ElectionStatus, isBetter, isSameVote, type ServerState, type Vote, type VoteWithState } from "./vote.ts";
 

@@ -2,7 +2,7 @@
  * Serves the clients of a follower or observer. It answers reads itself. Everything else goes to the leader, and comes back as proposals
  * and commits (FollowerZooKeeperServer, ObserverZooKeeperServer).
  */
-import type { Runtime } from "../../../base/index.ts";
+
 import {
   decodeProposal,
   JuteWriter,
@@ -10,7 +10,7 @@ import {
   type Proposal,
   type SessionId,
   type Zxid,
-} from "../../../wire/zookeeper/index.ts";
+} from "../../../platform/wire/zookeeper/index.ts";
 import {
   decodeRevalidateResponse,
   encodeForwardedRequest,
@@ -18,7 +18,8 @@ import {
   getPacketName,
   packetType,
   type QuorumPacket,
-} from "../../../wire/zookeeper/quorum/index.ts";
+} from "../../../platform/wire/zookeeper/quorum/index.ts";
+import type { Runtime } from "../../../runtime/index.ts";
 import type { Database } from "../disk/database.ts";
 import type { ServerRequest } from "../requests/request.ts";
 import type { Role, RoleHost } from "../role.ts";

@@ -10,7 +10,7 @@ import {
   type Proposal,
   type SessionId,
   type Zxid,
-} from "../../../wire/zookeeper/index.ts";
+} from "../../../platform/wire/zookeeper/index.ts";
 import type { ServerRequest } from "../requests/request.ts";
 
 interface ForwardedEntry {

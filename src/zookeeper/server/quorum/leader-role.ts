@@ -2,9 +2,10 @@
  * Serves the leader's own clients and the requests that learners forward. It prepares transactions, gives them to the broadcast, and
  * watches the sessions of the whole ensemble.
  */
-import type { Runtime, Timer } from "../../../base/index.ts";
-import { errorCode, opCode, type Proposal, type SessionId, type Zxid } from "../../../wire/zookeeper/index.ts";
-import type { TouchedSession } from "../../../wire/zookeeper/quorum/index.ts";
+
+import { errorCode, opCode, type Proposal, type SessionId, type Zxid } from "../../../platform/wire/zookeeper/index.ts";
+import type { TouchedSession } from "../../../platform/wire/zookeeper/quorum/index.ts";
+import type { Runtime, Timer } from "../../../runtime/index.ts";
 import type { ZooConfig } from "../config/config.ts";
 import type { Database } from "../disk/database.ts";
 import { reapNodes } from "../requests/node-reaper.ts";

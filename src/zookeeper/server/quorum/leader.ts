@@ -2,8 +2,9 @@
  * Leads an ensemble (Leader, LeaderZooKeeperServer): it accepts learners, opens a new epoch with them (new-epoch.ts), and then orders every
  * change (broadcast.ts). It decides which sessions have expired, and gives up as soon as it may have lost its majority.
  */
-import { getErrorMessage, type Listener, type Runtime, type Timer } from "../../../base/index.ts";
-import { packetType, type TouchedSession } from "../../../wire/zookeeper/quorum/index.ts";
+import { getErrorMessage } from "../../../platform/base/index.ts";
+import { packetType, type TouchedSession } from "../../../platform/wire/zookeeper/quorum/index.ts";
+import type { Listener, Runtime, Timer } from "../../../runtime/index.ts";
 import type { Database } from "../disk/database.ts";
 import type { ServerRequest } from "../requests/request.ts";
 import type { RoleHost } from "../role.ts";

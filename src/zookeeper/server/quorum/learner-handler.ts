@@ -2,7 +2,7 @@
  * The leader's side of one learner (LearnerHandler). It lets the learner join, and brings it to the leader's state. Then it sends proposals
  * and commits, and takes acknowledgements and requests of the learner's clients.
  */
-import { JuteError, type Proposal, type SessionId, type Zxid } from "../../../wire/zookeeper/index.ts";
+import { JuteError, type Proposal, type SessionId, type Zxid } from "../../../platform/wire/zookeeper/index.ts";
 import {
   decodeForwardedRequest,
   decodeInt,
@@ -16,7 +16,7 @@ import {
   type QuorumPacket,
   type TouchedSession,
   zabProtocolVersion,
-} from "../../../wire/zookeeper/quorum/index.ts";
+} from "../../../platform/wire/zookeeper/quorum/index.ts";
 import type { Database } from "../disk/database.ts";
 import { LearnerCounters } from "../role.ts";
 import type { Leader } from "./leader.ts";

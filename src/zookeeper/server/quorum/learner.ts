@@ -2,8 +2,8 @@
  * Connects a follower or observer to its leader, and gives it the leader's history (Learner): it agrees on the epoch, synchronises by DIFF,
  * TRUNC or SNAP, and confirms that everything is on disk. Whatever an acknowledgement promises is durable before it is sent.
  */
-import { getErrorMessage, pause, type Runtime } from "../../../base/index.ts";
-import { decodeProposal, type Proposal, type Zxid } from "../../../wire/zookeeper/index.ts";
+import { getErrorMessage } from "../../../platform/base/index.ts";
+import { decodeProposal, type Proposal, type Zxid } from "../../../platform/wire/zookeeper/index.ts";
 import {
   decodeInt,
   encodeInt,
@@ -12,7 +12,8 @@ import {
   packetType,
   type QuorumPacket,
   zabProtocolVersion,
-} from "../../../wire/zookeeper/quorum/index.ts";
+} from "../../../platform/wire/zookeeper/quorum/index.ts";
+import { pause, type Runtime } from "../../../runtime/index.ts";
 import type { Database } from "../disk/database.ts";
 import { SnapshotDecoder } from "../disk/snapshot-codec.ts";
 import { type Ensemble, formatPeerAddress } from "./ensemble.ts";

@@ -1,12 +1,13 @@
 /**
  * The first phase of a leader: a quorum agrees on a new epoch, then on this leader, and then has its data. Each step may take initLimit
- * ticks. establishment.ts counts the votes.
+ * ticks. epoch-negotiation.ts counts the votes.
  */
-import type { Runtime, Timer } from "../../../base/index.ts";
-import type { Zxid } from "../../../wire/zookeeper/index.ts";
+
+import type { Zxid } from "../../../platform/wire/zookeeper/index.ts";
+import type { Runtime, Timer } from "../../../runtime/index.ts";
 import type { Database } from "../disk/database.ts";
 import type { Ensemble } from "./ensemble.ts";
-import { EpochNegotiation } from "./establishment.ts";
+import { EpochNegotiation } from "./epoch-negotiation.ts";
 import { QuorumConnectionEnded } from "./quorum-connection.ts";
 
 export interface NewEpochOptions {

@@ -2,9 +2,10 @@
  * One connection between leader and learner. At first, code reads it packet by packet (`receive`); later, packets are delivered as they
  * come (`deliver`). Everything that is sent in one turn leaves in one write.
  */
-import type { NetError, Runtime, Socket, SocketHandlers, Timer } from "../../../base/index.ts";
-import { JuteError } from "../../../wire/zookeeper/index.ts";
-import { encodeQuorumPacket, type QuorumPacket, QuorumStream } from "../../../wire/zookeeper/quorum/index.ts";
+
+import { JuteError } from "../../../platform/wire/zookeeper/index.ts";
+import { encodeQuorumPacket, type QuorumPacket, QuorumStream } from "../../../platform/wire/zookeeper/quorum/index.ts";
+import type { NetError, Runtime, Socket, SocketHandlers, Timer } from "../../../runtime/index.ts";
 
 /** The other side is gone, silent for too long, or breaks the protocol. A role can end this way normally. */
 export class QuorumConnectionEnded extends Error {

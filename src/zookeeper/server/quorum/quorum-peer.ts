@@ -2,8 +2,9 @@
  * A member of an ensemble (QuorumPeer). It looks for a leader, leads or follows, and looks again. When a role ends, the database goes back
  * to what is on disk before the next election, because the server's vote promises that.
  */
-import { getErrorMessage, pause, type Runtime } from "../../../base/index.ts";
-import { JuteError, type Proposal, type SessionId } from "../../../wire/zookeeper/index.ts";
+import { getErrorMessage } from "../../../platform/base/index.ts";
+import { JuteError, type Proposal, type SessionId } from "../../../platform/wire/zookeeper/index.ts";
+import { pause, type Runtime } from "../../../runtime/index.ts";
 import type { ZooConfig } from "../config/config.ts";
 import type { Database } from "../disk/database.ts";
 import { computeFirstSessionId } from "../requests/session-tracker.ts";

@@ -2,7 +2,7 @@
  * Decides how a leader brings a learner to its own state (LearnerHandler.syncFollower): with the missing transactions (DIFF), by cutting
  * what nobody else has (TRUNC), or with the whole image (SNAP). It only compares zxids. This code is pure.
  */
-import type { Proposal, Zxid } from "../../../wire/zookeeper/index.ts";
+import type { Proposal, Zxid } from "../../../platform/wire/zookeeper/index.ts";
 import type { CommittedWindow } from "../disk/database.ts";
 import { getZxidCounter, getZxidEpoch } from "./zxid.ts";
 

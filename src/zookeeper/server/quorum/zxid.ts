@@ -1,5 +1,5 @@
 /** A zxid is epoch·2³² + counter, stored in a number. */
-import type { Zxid } from "../../../wire/zookeeper/index.ts";
+import type { Zxid } from "../../../platform/wire/zookeeper/index.ts";
 
 const counters = 0x1_0000_0000;
 

@@ -3,8 +3,9 @@
  * connection. Source: DigestAuthenticationProvider, IPAuthenticationProvider, ZooKeeperServer.checkACL of 3.8.
  */
 import { createHash } from "node:crypto";
-import { isSameSecret, parseSubnet } from "../../../base/index.ts";
-import { type Acl, errorCode, type Id } from "../../../wire/zookeeper/index.ts";
+import { isSameSecret } from "../../../platform/base/index.ts";
+import { type Acl, errorCode, type Id } from "../../../platform/wire/zookeeper/index.ts";
+import { parseSubnet } from "../../../runtime/index.ts";
 
 /** The default of zookeeper.DigestAuthenticationProvider.digestAlg. */
 export const defaultDigestAlgorithm = "SHA1";

@@ -3,7 +3,7 @@
  * connection comes before it; then it waits. Everything that is kept for a client is bounded: a client that reads slowly or floods the
  * server is not read from until it has caught up. Source: NIOServerCnxn, CommitProcessor's ordering rule of ZooKeeper 3.8.
  */
-import { FrameDecoder, normalizeAddress, type Socket } from "../../../base/index.ts";
+import { FrameDecoder } from "../../../platform/base/index.ts";
 import {
   type Acl,
   errorCode,
@@ -17,7 +17,8 @@ import {
   readAuthBody,
   type SessionId,
   specialXid,
-} from "../../../wire/zookeeper/index.ts";
+} from "../../../platform/wire/zookeeper/index.ts";
+import { normalizeAddress, type Socket } from "../../../runtime/index.ts";
 import { ConnectionCounters } from "../admin/connection-counters.ts";
 import type { ApplyResult } from "../disk/database.ts";
 import type { ZooKeeperServer } from "../server.ts";

@@ -2,8 +2,9 @@
  * The leader or a standalone server deletes containers that have lost their last child, and TTL nodes that nobody has changed for a while.
  * Source: ContainerManager of ZooKeeper 3.8.
  */
-import type { Runtime, Timer } from "../../../base/index.ts";
-import { JuteWriter, opCode } from "../../../wire/zookeeper/index.ts";
+
+import { JuteWriter, opCode } from "../../../platform/wire/zookeeper/index.ts";
+import type { Runtime, Timer } from "../../../runtime/index.ts";
 import { decodeTtlMs } from "../tree/data-node.ts";
 import type { DataTree } from "../tree/data-tree.ts";
 import type { ServerRequest } from "./request.ts";

@@ -25,7 +25,7 @@ import {
   type SetAclBody,
   type SetDataBody,
   type Txn,
-} from "../../../wire/zookeeper/index.ts";
+} from "../../../platform/wire/zookeeper/index.ts";
 import { type ChangeRecord, ChangeRecords } from "../tree/change-records.ts";
 import { checkPath, containerOwner, encodeTtlOwner, getParentPath, isSession, ttlMsMax } from "../tree/data-node.ts";
 import { type DataTree, isSpecialPath } from "../tree/data-tree.ts";

@@ -2,7 +2,7 @@
  * Answers requests from the server's own memory: reads, and everything about watches. It makes no promise, and does not copy the tree.
  * Source: FinalRequestProcessor of ZooKeeper 3.8.
  */
-import type { Runtime } from "../../../base/index.ts";
+
 import {
   type Acl,
   addWatchMode,
@@ -20,7 +20,8 @@ import {
   type SessionId,
   writeAcls,
   writeStat,
-} from "../../../wire/zookeeper/index.ts";
+} from "../../../platform/wire/zookeeper/index.ts";
+import type { Runtime } from "../../../runtime/index.ts";
 import type { ZooConfig } from "../config/config.ts";
 import type { DataNode } from "../tree/data-node.ts";
 import type { DataTree } from "../tree/data-tree.ts";

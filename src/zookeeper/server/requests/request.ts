@@ -1,5 +1,5 @@
 /** A request on its way through a server. It comes from a client or from the server itself, which creates and closes sessions. */
-import { type Id, opCode, type SessionId } from "../../../wire/zookeeper/index.ts";
+import { type Id, opCode, type SessionId } from "../../../platform/wire/zookeeper/index.ts";
 import type { ApplyResult } from "../disk/database.ts";
 
 export interface ServerRequest {

@@ -3,7 +3,7 @@
  * sessions expire together, and a touch needs two map operations at most. This code is pure: the caller passes the time. Source:
  * SessionTrackerImpl, ExpiryQueue of ZooKeeper 3.8.
  */
-import { errorCode, type SessionId } from "../../../wire/zookeeper/index.ts";
+import { errorCode, type SessionId } from "../../../platform/wire/zookeeper/index.ts";
 
 interface TrackedSession {
   readonly id: SessionId;

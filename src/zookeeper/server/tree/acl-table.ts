@@ -1,5 +1,5 @@
 /** Stores each access list once, under a small key, and counts the nodes that use it (ReferenceCountedACLCache). */
-import type { Acl } from "../../../wire/zookeeper/index.ts";
+import type { Acl } from "../../../platform/wire/zookeeper/index.ts";
 
 /** The key of world:anyone:cdrwa, for nodes that were made without a list. The table has no entry for it. */
 export const openAclKey = -1;

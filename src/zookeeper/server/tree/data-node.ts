@@ -1,5 +1,5 @@
 /** One node of the tree in memory. The owner field tells ephemeral nodes, containers and TTL nodes apart. */
-import { errorCode, type Stat } from "../../../wire/zookeeper/index.ts";
+import { errorCode, type Stat } from "../../../platform/wire/zookeeper/index.ts";
 
 export class DataNode {
   /**

@@ -3,7 +3,7 @@
  * results and changes. After a fuzzy snapshot, transactions are applied again, and must not change what they have changed before. Source:
  * DataTree of ZooKeeper 3.8.
  */
-import { must } from "../../../base/index.ts";
+import { must } from "../../../platform/base/index.ts";
 import {
   type Acl,
   errorCode,
@@ -14,7 +14,7 @@ import {
   type Txn,
   type TxnHeader,
   type TxnOf,
-} from "../../../wire/zookeeper/index.ts";
+} from "../../../platform/wire/zookeeper/index.ts";
 import type { ApplyResult } from "../disk/database.ts";
 import { AclTable, openAclKey, unresolvedAclKey } from "./acl-table.ts";
 import {

@@ -3,7 +3,7 @@
  * the server that the client is connected to, and is not replicated. This code is pure: it calls a watcher's `deliver`. Source:
  * WatchManager, DataTree.setWatches of ZooKeeper (several modes on one path are kept apart, as from 3.9).
  */
-import { type Acl, eventType, type SetWatchesBody, watcherType } from "../../../wire/zookeeper/index.ts";
+import { type Acl, eventType, type SetWatchesBody, watcherType } from "../../../platform/wire/zookeeper/index.ts";
 import { getParentPath } from "./data-node.ts";
 import type { DataTree, TreeListener } from "./data-tree.ts";
 

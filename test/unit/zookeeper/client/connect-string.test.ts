@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { SeededRandom } from "../../../../src/base/index.ts";
+import { SeededRandom } from "../../../../src/runtime/index.ts";
 import { formatHost, HostRotation, parseConnectString } from "../../../../src/zookeeper/client/connect-string.ts";
 
 describe("a connect string", () => {

@@ -1,7 +1,7 @@
 /** Tests the bytes of requests against those of a Java client, and requests that are refused before anything is sent. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { encodeRequest, JuteReader, readReply } from "../../../../src/wire/zookeeper/index.ts";
+import { encodeRequest, JuteReader, readReply } from "../../../../src/platform/wire/zookeeper/index.ts";
 import { countRequestBytes, requestBytesMax } from "../../../../src/zookeeper/client/request-rules.ts";
 
 const open = [{ perms: 31, scheme: "world", id: "anyone" }] as const;

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { eventType } from "../../../../src/wire/zookeeper/index.ts";
+import { eventType } from "../../../../src/platform/wire/zookeeper/index.ts";
 import { WatchTable } from "../../../../src/zookeeper/client/watch-table.ts";
 import type { WatchEvent } from "../../../../src/zookeeper/index.ts";
 

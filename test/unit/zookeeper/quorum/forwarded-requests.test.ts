@@ -7,7 +7,7 @@ import {
   opCode,
   type Proposal,
   type Txn,
-} from "../../../../src/wire/zookeeper/index.ts";
+} from "../../../../src/platform/wire/zookeeper/index.ts";
 import { ForwardedRequests } from "../../../../src/zookeeper/server/quorum/forwarded-requests.ts";
 import type { ServerRequest } from "../../../../src/zookeeper/server/requests/request.ts";
 

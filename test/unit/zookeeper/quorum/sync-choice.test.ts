@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { encodeProposal, opCode, type Proposal } from "../../../../src/wire/zookeeper/index.ts";
+import { encodeProposal, opCode, type Proposal } from "../../../../src/platform/wire/zookeeper/index.ts";
 import type { CommittedWindow } from "../../../../src/zookeeper/server/disk/database.ts";
 import { chooseSync, chooseSyncFromLog, type SyncChoice } from "../../../../src/zookeeper/server/quorum/sync-choice.ts";
 

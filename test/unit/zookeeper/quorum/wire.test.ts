@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import fc from "fast-check";
-import { decodeProposal, JuteError, JuteReader } from "../../../../src/wire/zookeeper/index.ts";
+import { decodeProposal, JuteError, JuteReader } from "../../../../src/platform/wire/zookeeper/index.ts";
 import {
   decodeForwardedRequest,
   decodeLearnerInfo,
@@ -19,7 +19,7 @@ import {
   packetType,
   QuorumStream,
   readInitialMessage,
-} from "../../../../src/wire/zookeeper/quorum/index.ts";
+} from "../../../../src/platform/wire/zookeeper/quorum/index.ts";
 
 const fromHex = (text: string): Buffer => Buffer.from(text.replaceAll(" ", ""), "hex");
 

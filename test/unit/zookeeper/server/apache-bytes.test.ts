@@ -1,7 +1,7 @@
 /** Opens a data folder of Apache ZooKeeper, and checks that storm-lab's server gives the same answers as Apache's. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { decodeProposal, encodeProposal, opCode } from "../../../../src/wire/zookeeper/index.ts";
+import { decodeProposal, encodeProposal, opCode } from "../../../../src/platform/wire/zookeeper/index.ts";
 import { parseZooConfig } from "../../../../src/zookeeper/server/config/config.ts";
 import { startServer } from "../../../../src/zookeeper/server/main.ts";
 import type { DataTree } from "../../../../src/zookeeper/server/tree/data-tree.ts";

@@ -1,7 +1,7 @@
 /** Tests identities and access lists. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { errorCode, permission } from "../../../../src/wire/zookeeper/index.ts";
+import { errorCode, permission } from "../../../../src/platform/wire/zookeeper/index.ts";
 import {
   authenticate,
   checkAcl,

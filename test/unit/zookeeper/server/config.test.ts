@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { describe, it } from "node:test";
 import fc from "fast-check";
-import { isStormLabError, parseProperties, type StormLabError } from "../../../../src/base/index.ts";
+import { isStormLabError, parseProperties, type StormLabError } from "../../../../src/platform/base/index.ts";
 import { isEnsemble, parseZooConfig } from "../../../../src/zookeeper/server/config/config.ts";
 import { findClientHost } from "../../../../src/zookeeper/server/config/config-hosts.ts";
 import { honouredKeys, keysWithoutEffect, refusedKeys } from "../../../../src/zookeeper/server/config/config-keys.ts";

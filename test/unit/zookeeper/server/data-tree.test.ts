@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import fc from "fast-check";
-import { errorCode, opCode, type Proposal } from "../../../../src/wire/zookeeper/index.ts";
+import { errorCode, opCode, type Proposal } from "../../../../src/platform/wire/zookeeper/index.ts";
 import { DataTree } from "../../../../src/zookeeper/server/tree/data-tree.ts";
 import { parseQuota } from "../../../../src/zookeeper/server/tree/quotas.ts";
 import { assertEvery } from "../../../kit/index.ts";

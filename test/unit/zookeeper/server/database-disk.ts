@@ -1,5 +1,5 @@
 /** Writes a database to a simulated disk by hand. */
-import { type Runtime, SimulatedWorld } from "../../../../src/base/index.ts";
+import { type Runtime, SimulatedWorld } from "../../../../src/runtime/index.ts";
 import {
   databaseDefaults,
   FileDatabase,

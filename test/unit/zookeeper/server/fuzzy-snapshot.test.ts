@@ -6,7 +6,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import fc from "fast-check";
-import { opCode, type Proposal, type SessionId } from "../../../../src/wire/zookeeper/index.ts";
+import { opCode, type Proposal, type SessionId } from "../../../../src/platform/wire/zookeeper/index.ts";
 import { SnapshotDecoder, serializeImage } from "../../../../src/zookeeper/server/disk/snapshot-codec.ts";
 import { DataNode, getParentPath } from "../../../../src/zookeeper/server/tree/data-node.ts";
 import { DataTree } from "../../../../src/zookeeper/server/tree/data-tree.ts";

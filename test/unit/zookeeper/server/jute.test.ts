@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import fc from "fast-check";
-import { JuteError, JuteReader, JuteUnderflow, JuteWriter } from "../../../../src/wire/zookeeper/index.ts";
+import { JuteError, JuteReader, JuteUnderflow, JuteWriter } from "../../../../src/platform/wire/zookeeper/index.ts";
 
 describe("jute", () => {
   it("round-trips every kind of value", () => {

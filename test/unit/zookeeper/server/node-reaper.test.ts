@@ -1,8 +1,8 @@
 /** Tests which containers and TTL nodes may be deleted, and that they are. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { SimulatedWorld } from "../../../../src/base/index.ts";
-import { opCode, type TxnOf } from "../../../../src/wire/zookeeper/index.ts";
+import { opCode, type TxnOf } from "../../../../src/platform/wire/zookeeper/index.ts";
+import { SimulatedWorld } from "../../../../src/runtime/index.ts";
 import { listReapable, reapNodes } from "../../../../src/zookeeper/server/requests/node-reaper.ts";
 import { DataTree } from "../../../../src/zookeeper/server/tree/data-tree.ts";
 import { createProposal, createTxn, deleteTxn, setDataTxn } from "./proposals.ts";

@@ -11,7 +11,7 @@ import {
   type Proposal,
   type Txn,
   writeAcls,
-} from "../../../../src/wire/zookeeper/index.ts";
+} from "../../../../src/platform/wire/zookeeper/index.ts";
 import { Preparer, type PreparerOptions } from "../../../../src/zookeeper/server/requests/preparer.ts";
 import type { ServerRequest } from "../../../../src/zookeeper/server/requests/request.ts";
 import { SessionTracker } from "../../../../src/zookeeper/server/requests/session-tracker.ts";

@@ -9,7 +9,7 @@ import {
   type SessionId,
   type Txn,
   writeAcls,
-} from "../../../../src/wire/zookeeper/index.ts";
+} from "../../../../src/platform/wire/zookeeper/index.ts";
 import type { ServerRequest } from "../../../../src/zookeeper/server/requests/request.ts";
 
 export const openAcl: readonly Acl[] = [{ perms: 31, scheme: "world", id: "anyone" }];

@@ -1,7 +1,7 @@
 /** Tests answers from memory, without a server. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { errorCode, JuteReader, JuteWriter, opCode } from "../../../../src/wire/zookeeper/index.ts";
+import { errorCode, JuteReader, JuteWriter, opCode } from "../../../../src/platform/wire/zookeeper/index.ts";
 import { parseZooConfig } from "../../../../src/zookeeper/server/config/config.ts";
 import { executeRead, type Reader } from "../../../../src/zookeeper/server/requests/reads.ts";
 import { DataTree } from "../../../../src/zookeeper/server/tree/data-tree.ts";

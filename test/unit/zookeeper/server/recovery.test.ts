@@ -1,8 +1,8 @@
 /** Tests what a start does with the files on disk. An incomplete end is cut off. Damage stops the start, and nothing is overwritten. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import { isStormLabError } from "../../../../src/base/index.ts";
-import { opCode, type Proposal } from "../../../../src/wire/zookeeper/index.ts";
+import { isStormLabError } from "../../../../src/platform/base/index.ts";
+import { opCode, type Proposal } from "../../../../src/platform/wire/zookeeper/index.ts";
 import { purge } from "../../../../src/zookeeper/server/disk/purge.ts";
 import { SnapshotDecoder } from "../../../../src/zookeeper/server/disk/snapshot-codec.ts";
 import { Disk } from "./database-disk.ts";

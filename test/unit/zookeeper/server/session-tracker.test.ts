@@ -5,7 +5,7 @@
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import fc from "fast-check";
-import { errorCode } from "../../../../src/wire/zookeeper/index.ts";
+import { errorCode } from "../../../../src/platform/wire/zookeeper/index.ts";
 import {
   computeFirstSessionId,
   computeSessionPassword,

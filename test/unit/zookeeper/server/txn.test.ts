@@ -10,7 +10,7 @@ import {
   opCode,
   type Txn,
   type TxnHeader,
-} from "../../../../src/wire/zookeeper/index.ts";
+} from "../../../../src/platform/wire/zookeeper/index.ts";
 import { encodeEntry, logHeader } from "../../../../src/zookeeper/server/disk/log-file.ts";
 
 const session = 0x01000016b6880000n;

@@ -1,0 +1,23 @@
+/** The half-right answers that students give in lab 1. `lab verify` proves that each one fails. */
+import type { Action, Mistakes } from "../../src/teaching/lab-engine/index.ts";
+
+const submit: Action = ["submit", "topology.ts"];
+const kill: Action = ["kill", "five-minutes", "-w", "0"];
+
+export const mistakes: Mistakes = {
+  up: [{ name: "starts one supervisor", actions: [["start", "supervisor1"]], fails: /^1 supervisors/ }],
+  count: [
+    {
+      name: "runs on one worker",
+      actions: [{ edit: "topology.ts", from: "setNumWorkers(2)", to: "setNumWorkers(1)" }, submit],
+      fails: /^1 workers, [1-9]\d* words/,
+      undo: [kill],
+    },
+  ],
+  kill: [
+    { name: "kills the topology", actions: [kill], fails: /^the topology five-minutes is gone/ },
+    { name: "submits it again", actions: [submit], fails: /^five-minutes was submitted again/, resetsStep: true },
+  ],
+  return: { none: "the student only watches" },
+  tidy: [{ name: "deactivates it", actions: [["deactivate", "five-minutes"]], fails: /^five-minutes is INACTIVE/ }],
+};

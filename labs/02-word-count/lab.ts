@@ -1,0 +1,285 @@
+/** Lab 2: the tutorial's word count and its traps: a missing file, a file that is read twice, scattered counts, and tuples without acks. */
+
+import type { UiTopology } from "../../src/storm/client/index.ts";
+import { isSystemId } from "../../src/storm/client/ui-snapshot.ts";
+import {
+  type Action,
+  type CheckContext,
+  type ClusterLab,
+  type Evidence,
+  getSpoutError,
+  type LabCluster,
+} from "../../src/teaching/lab-engine/index.ts";
+import { mistakes } from "./mistakes.ts";
+import { type BoltAcks, readBoltAcks, readCounts, type WordCounts } from "./word-counts.ts";
+
+const topology = "wordcount2";
+const text = "sample.txt";
+const kill: Action = ["kill", topology, "-w", "0"];
+const submit: Action = ["submit", "driver.ts", "cluster", "--input", text];
+const repaired: readonly Action[] = [kill, "solution", submit];
+const again: readonly Action[] = [kill, "starter", submit];
+const whereToLook = "storm-lab status   storm-lab logs wordcount2   storm-lab open";
+/** Java workers log their settings in braces, too, but not all of those are numbers. */
+const printedMap = /\{\S+=\d+(, \S+=\d+)*\}$/;
+const notRunningText = { en: "no topology wordcount2 runs", zh: "没有名为 wordcount2 的 topology 在运行" };
+
+export const wordCountTraps: ClusterLab = {
+  id: "word-count",
+  number: 2,
+  minutes: 25,
+  needs: { cluster: true, supervisors: 2, freeSlots: 2 },
+  topologies: [topology],
+  files: ["02-word-count/text/sample.txt"],
+  mistakes,
+  steps: [
+    { id: "guess-file", kind: "predict", choices: ["1", "2", "3"] },
+    {
+      id: "missing",
+      kind: "do",
+      check: checkFileMissing,
+      reveals: "guess-file",
+      proof: {
+        fails: /^no topology wordcount2 runs/,
+        solution: [["submit", "driver.ts", "cluster", "--input", "/stormdata/wordcount.txt"]],
+      },
+    },
+    {
+      id: "count",
+      kind: "do",
+      check: checkCounting,
+      proof: { fails: /^0 different words/, solution: [kill, submit] },
+    },
+    {
+      id: "log",
+      kind: "observe",
+      check: checkPrintsToLogs,
+      proof: { starter: [kill], fails: /^no topology wordcount2 runs/, solution: [submit] },
+    },
+    { id: "guess-twice", kind: "predict", choices: ["1", "2", "3"] },
+    {
+      id: "once",
+      kind: "do",
+      check: checkReadsOnce,
+      reveals: "guess-twice",
+      proof: { starter: again, fails: /^118 words counted, the text has 59/, solution: repaired },
+    },
+    { id: "guess-split", kind: "predict", choices: ["1", "2", "3"] },
+    {
+      id: "together",
+      kind: "do",
+      check: checkFieldsGrouping,
+      reveals: "guess-split",
+      proof: {
+        starter: again,
+        fails: /^[1-9]\d* of 47 words are counted in two places .*; grouping SHUFFLE/,
+        solution: repaired,
+      },
+    },
+    {
+      id: "acked",
+      kind: "do",
+      check: isAcked,
+      proof: {
+        starter: again,
+        fails: /^0 of 8 lines acked/,
+        solution: repaired,
+      },
+    },
+  ],
+};
+
+/** Returns what the checks need of the running topology. Null: none runs. */
+async function readRunning({ cluster }: CheckContext): Promise<(WordCounts & { readonly page: UiTopology }) | null> {
+  const running = await cluster.findTopology(topology);
+  return running === null ? null : { page: running, ...(await readCounts(cluster, running)) };
+}
+
+async function checkFileMissing({ cluster }: CheckContext): Promise<Evidence> {
+  const expected = {
+    en: "the spout's error on the cluster: no such file",
+    zh: "集群上 spout 报错：没有这个文件（no such file）",
+  };
+  const where = "storm-lab get-errors wordcount2   storm-lab status";
+  const running = await cluster.findTopology(topology);
+  if (running === null) return { met: false, expected, seen: notRunningText, where };
+  const error = getSpoutError(running);
+  const met = /ENOENT|NoSuchFileException|FileNotFoundException/.test(error);
+  const seen = {
+    en:
+      error === ""
+        ? `${topology} is ${running.status}, without an error`
+        : `${topology} is ${running.status}: ${error}`,
+    zh:
+      error === ""
+        ? `${topology} 的状态是 ${running.status}，没有错误`
+        : `${topology} 的状态是 ${running.status}：${error}`,
+  };
+  return { met, expected, seen, where, ...(met ? { reality: "2" } : {}) };
+}
+
+async function checkCounting(context: CheckContext): Promise<Evidence> {
+  const expected = { en: "words are counted", zh: "单词有了计数" };
+  const running = await readRunning(context);
+  if (running === null) return { met: false, expected, seen: notRunningText, where: whereToLook };
+  // A later step asks for the total number.
+  const different = new Set(running.counts.flatMap((task) => Object.keys(task))).size;
+  return {
+    met: different > 0,
+    expected,
+    seen: { en: `${different} different words counted`, zh: `数到了 ${different} 个不同的单词` },
+    where: whereToLook,
+  };
+}
+
+/** The tutorial's bolt prints `{the=1, cow=1}` for each word. */
+async function checkPrintsToLogs({ cluster }: CheckContext): Promise<Evidence> {
+  const expected = {
+    en: "maps such as {the=1, cow=1} in a worker's log",
+    zh: "worker 的日志里有 {the=1, cow=1} 这样的内容",
+  };
+  const running = await cluster.findTopology(topology);
+  const where = "storm-lab logs wordcount2";
+  if (running === null) return { met: false, expected, seen: notRunningText, where };
+  const logs = await Promise.all(
+    running.workers.map(async ({ host, port }) => {
+      const log = await cluster.readWorkerLog(running.id, host, port);
+      return { address: `${host}:${port}`, printed: log.split("\n").filter((line) => printedMap.test(line)).length };
+    }),
+  );
+  const found = logs.filter(({ printed }) => printed > 0).map(({ address }) => address);
+  return {
+    met: found.length > 0,
+    expected,
+    seen: {
+      en: `printed in worker.log of ${found.length} of ${logs.length} workers: ${found.join(", ")}`,
+      zh: `${logs.length} 个 worker 中有 ${found.length} 个的 worker.log 里有打印内容：${found.join("、")}`,
+    },
+    where,
+  };
+}
+
+async function checkReadsOnce(context: CheckContext): Promise<Evidence> {
+  const { lines, words } = await countText(context);
+  const expected = {
+    en: `${words} words counted: each word of ${text} once`,
+    zh: `数出 ${words} 个单词：${text} 里的每个词恰好数一次`,
+  };
+  const running = await readRunning(context);
+  if (running === null) return { met: false, expected, seen: notRunningText, where: whereToLook };
+  const total = sumCounts(running.counts);
+  const { spouts } = running;
+  const read = spouts.reduce((sum, { emitted }) => sum + emitted, 0);
+  const often =
+    total === words && read > lines
+      ? { en: `; but its ${lines} lines were read ${read} times`, zh: `；但 ${lines} 行文本一共读了 ${read} 次` }
+      : { en: "", zh: "" };
+  return {
+    // A count that will be twice as large passes the right number on its way, and stays near it while one of two workers is still starting.
+    met: total === words && read === lines && running.isComplete,
+    expected,
+    seen: {
+      en: `${total} words counted, the text has ${words}${often.en}`,
+      zh: `数出 ${total} 个单词，文本里有 ${words} 个${often.zh}`,
+    },
+    where: whereToLook,
+    ...(total === words * 2 ? { reality: "2" } : {}),
+  };
+}
+
+async function checkFieldsGrouping(context: CheckContext): Promise<Evidence> {
+  const expected = {
+    en: "every word counted by one task only, by fields grouping",
+    zh: "每个单词只由一个 task 计数，使用 fields grouping",
+  };
+  const running = await readRunning(context);
+  if (running === null) return { met: false, expected, seen: notRunningText, where: whereToLook };
+  const tasks = running.counts;
+  const words = new Set(tasks.flatMap((task) => Object.keys(task)));
+  const torn = [...words].filter((word) => tasks.filter((task) => Object.hasOwn(task, word)).length > 1);
+  const grouping = await fetchCounterGrouping(context.cluster, running.page.id);
+  const example = torn[0] === undefined ? "" : ` ("${torn[0]}")`;
+  // Global grouping, and a field that is the same in all tuples, keep each word in one place, too.
+  const isOneTask = tasks.filter((task) => Object.keys(task).length > 0).length === 1;
+  const advice = isOneTask
+    ? {
+        en: "; but one task counts all words. Keep 2 tasks, and group by the field word",
+        zh: "；但所有单词都由一个 task 计数。请保留 2 个 task，并按字段 word 分组",
+      }
+    : { en: "", zh: "" };
+  // While the text is being read, a word may not have reached its second task yet.
+  const isComplete = sumCounts(tasks) >= (await countText(context)).words;
+  return {
+    met: torn.length === 0 && isComplete && !isOneTask && grouping.startsWith("FIELDS"),
+    expected,
+    seen: {
+      en: `${torn.length} of ${words.size} words are counted in two places${example}; grouping ${grouping}${advice.en}`,
+      zh: `${words.size} 个单词中有 ${torn.length} 个在两处计数${example}；grouping 是 ${grouping}${advice.zh}`,
+    },
+    where: whereToLook,
+    ...(torn.length > 0 ? { reality: "3" } : {}),
+  };
+}
+
+async function isAcked(context: CheckContext): Promise<Evidence> {
+  const { lines } = await countText(context);
+  const expected = {
+    en: `${lines} of ${lines} lines acked with their words, none failed`,
+    zh: `${lines} 行连同其中的单词全部 ack，没有失败`,
+  };
+  const running = await readRunning(context);
+  if (running === null) return { met: false, expected, seen: notRunningText, where: whereToLook };
+  const { spouts } = running;
+  const sum = (of: (task: (typeof spouts)[number]) => number) => spouts.reduce((total, task) => total + of(task), 0);
+  const acked = sum((task) => task.acked);
+  const failed = sum((task) => task.failed);
+  const pending = sum((task) => task.pending);
+  const areLinesAcked = acked === lines && failed === 0 && pending === 0 && running.isComplete;
+  // Lines are acked also when no word is anchored to them.
+  const untracked = areLinesAcked
+    ? (await readBoltAcks(context.cluster, running.page)).find(({ tracked }) => tracked === 0)
+    : undefined;
+  const gap = describeUntracked(untracked);
+  return {
+    met: areLinesAcked && untracked === undefined,
+    expected,
+    seen: {
+      en: `${acked} of ${lines} lines acked, ${failed} failed, ${pending} waiting${gap.en}`,
+      zh: `${lines} 行中 ack 了 ${acked} 行，失败 ${failed} 行，等待中 ${pending} 行${gap.zh}`,
+    },
+    where: "storm-lab open   storm-lab logs wordcount2",
+  };
+}
+
+function sumCounts(tasks: WordCounts["counts"]): number {
+  return tasks.flatMap((task) => Object.values(task)).reduce((sum, count) => sum + count, 0);
+}
+
+function describeUntracked(bolt: BoltAcks | undefined): Evidence["seen"] {
+  if (bolt === undefined) return { en: "", zh: "" };
+  if (bolt.acked === 0)
+    return { en: `; but ${bolt.id} has acked no tuple`, zh: `；但 ${bolt.id} 还没有 ack 任何 tuple` };
+  return {
+    en: `; but the tuples of ${bolt.id} are not anchored, so nobody would notice a lost one`,
+    zh: `；但 ${bolt.id} 收到的 tuple 没有锚定，丢了也不会有人发现`,
+  };
+}
+
+/** Counts the text in another way than the topology. */
+async function countText({
+  cluster,
+  folder,
+}: CheckContext): Promise<{ readonly lines: number; readonly words: number }> {
+  const content = new TextDecoder().decode(await cluster.context.runtime.fs.readFile(`${folder}/${text}`));
+  const lines = content.split("\n").filter((line) => line !== "").length;
+  return { lines, words: (content.match(/[^ \r\n]+/g) ?? []).length };
+}
+
+/** Returns the grouping of the bolt that no other component reads. */
+async function fetchCounterGrouping(cluster: LabCluster, id: string): Promise<string> {
+  const graph = Object.entries(await cluster.ui.getGraph(id)).filter(([name]) => !isSystemId(name));
+  const read = new Set(graph.flatMap(([, component]) => component[":inputs"].map((input) => input[":component"])));
+  const last = graph.find(([name, component]) => component[":type"] === "bolt" && !read.has(name));
+  const inputs = last?.[1][":inputs"].filter((input) => !isSystemId(input[":component"])) ?? [];
+  return inputs.map((input) => input[":grouping"].toUpperCase()).join(", ") || "NONE";
+}

@@ -1,0 +1,85 @@
+/** Finds what a running word count has read and counted, in either language. */
+import type { UiTopology } from "../../src/storm/client/index.ts";
+import type { LabCluster } from "../../src/teaching/lab-engine/index.ts";
+
+export interface WordCounts {
+  /** The map of each task that counts. */
+  readonly counts: readonly Readonly<Record<string, number>>[];
+  readonly spouts: readonly Readonly<Record<"emitted" | "acked" | "failed" | "pending", number>>[];
+  /** False: a spout task has not told its numbers yet. */
+  readonly isComplete: boolean;
+}
+
+/** What the tasks of a bolt have acked. `tracked` counts the tuples that belonged to a tuple tree. */
+export interface BoltAcks {
+  readonly id: string;
+  readonly acked: number;
+  readonly tracked: number;
+}
+
+/** A Java spout that has emitted nothing for this time has nothing to read. Before, its worker may still be starting. */
+const silentSecs = 30;
+
+export async function readCounts(cluster: LabCluster, running: UiTopology): Promise<WordCounts> {
+  if (await cluster.isJava(running.id)) return readJavaCounts(cluster, running);
+  const published = await cluster.readPublished(running.id);
+  const spouts = published.flatMap(({ tasks }) => tasks.filter(({ kind }) => kind === "spout"));
+  return {
+    counts: published.flatMap(({ results }) => (results.counts ?? []) as Record<string, number>[]),
+    spouts,
+    isComplete: spouts.length === running.spouts.reduce((sum, { tasks }) => sum + tasks, 0),
+  };
+}
+
+export async function readBoltAcks(cluster: LabCluster, { id, bolts }: UiTopology): Promise<BoltAcks[]> {
+  const ids = bolts.map(({ boltId }) => boltId);
+  if (await cluster.isJava(id)) return Promise.all(ids.map((boltId) => readJavaAcks(cluster, id, boltId)));
+  const tasks = (await cluster.readPublished(id)).flatMap((report) => report.tasks);
+  return ids.map((boltId) => {
+    const own = tasks.filter(({ componentId }) => componentId === boltId);
+    // A component in Apache Storm's worker does not know the trees of its tuples.
+    const tracked = own.reduce((sum, { acked, trackedAcks = acked }) => sum + trackedAcks, 0);
+    return { id: boltId, acked: own.reduce((sum, { acked }) => sum + acked, 0), tracked };
+  });
+}
+
+/** A bolt tells the acker of each tuple that belongs to a tree. */
+async function readJavaAcks(cluster: LabCluster, topologyId: string, id: string): Promise<BoltAcks> {
+  const { inputStats = [], outputStats } = await cluster.ui.getComponent(topologyId, id, { query: { sys: "true" } });
+  const acked = inputStats.find(({ stream }) => stream === "default")?.acked ?? 0;
+  return { id, acked, tracked: outputStats.find(({ stream }) => stream === "__ack_ack")?.emitted ?? 0 };
+}
+
+async function readJavaCounts(cluster: LabCluster, { id, workers, spouts }: UiTopology): Promise<WordCounts> {
+  const logs = await Promise.all(workers.map(({ host, port }) => cluster.readWorkerLog(id, host, port)));
+  const pages = await Promise.all(
+    spouts.map(({ spoutId }) => cluster.ui.getComponent(id, spoutId, { query: { sys: "true" } })),
+  );
+  return {
+    counts: parsePrintedCounts(logs.join("\n")),
+    spouts: pages.map(({ outputStats }) => {
+      const findStream = (name: string) => outputStats.find(({ stream }) => stream === name);
+      const { emitted = 0, acked = 0, failed = 0 } = findStream("default") ?? {};
+      // A spout tells the acker of each tuple that has a message id.
+      return {
+        emitted,
+        acked,
+        failed,
+        pending: Math.max(0, (findStream("__ack_init")?.emitted ?? 0) - acked - failed),
+      };
+    }),
+    isComplete: pages.every(({ executors, executorStats }) => executorStats.filter(hasBegun).length === executors),
+  };
+}
+
+function hasBegun({ emitted, uptimeSeconds }: Readonly<Record<"emitted" | "uptimeSeconds", number>>): boolean {
+  return emitted > 0 || uptimeSeconds > silentSecs;
+}
+
+/** Returns the last map that each task has printed, from lines such as `task 7: {the=2, cow=1}`. */
+function parsePrintedCounts(log: string): Record<string, number>[] {
+  const last = new Map([...log.matchAll(/task (\d+): \{(.*)\}$/gm)].map(([, task, map = ""]) => [task, map]));
+  return [...last.values()].map((map) =>
+    Object.fromEntries([...map.matchAll(/(\S+)=(\d+)/g)].map(([, word, count]) => [word, Number(count)])),
+  );
+}

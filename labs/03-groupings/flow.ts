@@ -1,0 +1,97 @@
+/** Finds out how many tuples each task has got, from the cluster's graph and the tasks' own counters. */
+
+import { isSystemId } from "../../src/storm/client/ui-snapshot.ts";
+import type { Evidence, LabCluster } from "../../src/teaching/lab-engine/index.ts";
+
+export interface Flow {
+  readonly topologyId: string;
+  /** How many tuples the spout has emitted on each stream. */
+  readonly emitted: Readonly<Record<string, number>>;
+  readonly readers: readonly Reader[];
+}
+
+/** A bolt and one stream that it reads. */
+export interface Reader {
+  readonly bolt: string;
+  readonly stream: string;
+  /** The name in Storm's REST API. */
+  readonly grouping: string;
+  /** Sorted by id. */
+  readonly tasks: readonly ReaderTask[];
+}
+
+interface ReaderTask {
+  readonly taskId: number;
+  /** The worker's number. */
+  readonly worker: number;
+  readonly got: number;
+  /** How many fruits of each kind the task has, as `BasketBolt` publishes it. */
+  readonly basket: Readonly<Record<string, number>>;
+}
+
+/**
+ * Returns null when no such topology runs. It also waits until every worker has reported, since the tasks of the others would look idle.
+ */
+export async function readFlow(cluster: LabCluster, name: string): Promise<Flow | null> {
+  const running = await cluster.findTopology(name);
+  if (running === null) return null;
+  const [graph, published] = await Promise.all([cluster.ui.getGraph(running.id), cluster.readPublished(running.id)]);
+  if (published.length < running.workersTotal) return { topologyId: running.id, emitted: {}, readers: [] };
+  const kept = Object.assign({}, ...published.flatMap(({ results }) => results.baskets ?? []));
+  const tasks = published.flatMap((report, worker) => report.tasks.map((task) => ({ ...task, worker })));
+  const getTasks = (bolt: string) =>
+    tasks
+      .filter(({ componentId }) => componentId === bolt)
+      .map(({ taskId, worker, executed }) => {
+        return { taskId, worker, got: executed, basket: kept[`${bolt}, task ${taskId}`] ?? {} };
+      })
+      .sort((a, b) => a.taskId - b.taskId);
+  const readers = Object.entries(graph).flatMap(([bolt, { ":inputs": inputs }]) =>
+    inputs
+      .filter((input) => !isSystemId(bolt) && !isSystemId(input[":component"]))
+      .map((input) => ({
+        bolt,
+        stream: input[":stream"],
+        grouping: input[":grouping"],
+        tasks: getTasks(bolt),
+      })),
+  );
+  return {
+    topologyId: running.id,
+    emitted: tasks.find(({ kind }) => kind === "spout")?.emittedByStream ?? {},
+    readers,
+  };
+}
+
+export function countTuples({ tasks }: Reader): number {
+  return tasks.reduce((sum, { got }) => sum + got, 0);
+}
+
+export function countWorkersReached({ tasks }: Reader): number {
+  return new Set(tasks.flatMap(({ worker, got }) => (got > 0 ? [worker] : []))).size;
+}
+
+/** True when several tasks read the stream, and one has everything. */
+export function isAllInOneTask({ tasks, stream }: Reader, emitted: Flow["emitted"]): boolean {
+  const busy = tasks.filter(({ got }) => got > 0);
+  return tasks.length > 1 && busy.length === 1 && busy[0]?.got === emitted[stream];
+}
+
+export function describeSpread(...readers: readonly Reader[]): Evidence["seen"] {
+  return toText(readers.map((reader) => formatReader(reader, ({ got }) => String(got))).join("; "));
+}
+
+/** Works like `describeSpread`, and shows the kinds of fruit. */
+export function describeBaskets(reader: Reader): Evidence["seen"] {
+  const listKinds = ({ basket }: ReaderTask) => Object.entries(basket).map(([kind, count]) => `${count} ${kind}`);
+  return toText(formatReader(reader, (task) => listKinds(task).join(" + ") || "0"));
+}
+
+function formatReader({ bolt, tasks }: Reader, what: (task: ReaderTask) => string): string {
+  return `${bolt}: ${tasks.map((task) => `task ${task.taskId} → ${what(task)}`).join(", ")}`;
+}
+
+/** Names and numbers are the same in every language. */
+function toText(text: string): Evidence["seen"] {
+  return { en: text, zh: text };
+}

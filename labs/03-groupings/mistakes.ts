@@ -1,0 +1,60 @@
+/** The half-right answers that students give in lab 3. `lab verify` proves that each one fails. */
+import type { Action, Mistake, Mistakes } from "../../src/teaching/lab-engine/index.ts";
+
+const kill: Action = ["kill", "groupings", "-w", "0"];
+const submit: Action = ["submit", "topology.ts"];
+const conf = "  const conf =";
+
+export const mistakes: Mistakes = {
+  shuffle: [
+    { name: "runs it without the cluster", actions: [["local", "topology.ts"]], fails: /^no topology groupings/ },
+  ],
+  near: [
+    resubmitWith(
+      "forgets the line for conf",
+      /Shuffle stays in one worker/,
+      addBolt(4, 'localOrShuffleGrouping("fruits")'),
+    ),
+    resubmitWith("changes the first bolt", /^no bolt reads by shuffle/, {
+      edit: "topology.ts",
+      from: "shuffleGrouping",
+      to: "localOrShuffleGrouping",
+    }),
+  ],
+  fields: [
+    resubmitWith(
+      "groups by number, too",
+      /group by kind alone/,
+      addBolt(4, 'fieldsGrouping("fruits", ["kind", "number"])'),
+    ),
+    resubmitWith("has one task", /give the bolt 4 tasks/, addBolt(1, 'fieldsGrouping("fruits", ["kind"])')),
+  ],
+  all: [
+    resubmitWith("takes global for all", /^no bolt reads by all/, addBolt(4, 'globalGrouping("fruits")')),
+    resubmitWith("has one task", /give the bolt 4 tasks/, addBolt(1, 'allGrouping("fruits")')),
+  ],
+  global: [
+    resubmitWith("has one task", /give the bolt 4 tasks/, addBolt(1, 'shuffleGrouping("fruits")')),
+    resubmitWith("stays in one worker", /in the spout's worker/, addBolt(2, 'localOrShuffleGrouping("fruits")')),
+  ],
+  stream: [
+    resubmitWith("reads the default stream", /rotten \(10\); bolts read only default/, "solution", {
+      edit: "topology.ts",
+      from: '"fruits", "rotten"',
+      to: '"fruits"',
+    }),
+    resubmitWith("forgets the else", /on both streams/, "solution", { edit: "fruit-spout.ts", from: "else ", to: "" }),
+  ],
+};
+
+function addBolt(tasks: number, grouping: string): Action {
+  return {
+    edit: "topology.ts",
+    from: conf,
+    to: `  builder.setBolt("mine", new BasketBolt(), ${tasks}).${grouping};\n${conf}`,
+  };
+}
+
+function resubmitWith(name: string, fails: RegExp, ...edits: readonly Action[]): Mistake {
+  return { name, actions: [kill, ...edits, submit], fails };
+}

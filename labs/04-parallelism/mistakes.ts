@@ -1,0 +1,77 @@
+/** The half-right answers that students give in lab 4. `lab verify` proves that each one fails. */
+import type { Action, Mistakes } from "../../src/teaching/lab-engine/index.ts";
+
+const submit = ["submit", "topology.ts"];
+const kill = (name: string): Action => ["kill", name, "-w", "0"];
+const rebalance = (name: string, ...args: readonly string[]): Action => ["rebalance", name, ...args, "-w", "0"];
+const eightExecutors = rebalance("parallelism", "-e", "work=8");
+
+export const mistakes: Mistakes = {
+  count: [
+    {
+      name: "submits the other file",
+      actions: [["submit", "primes-topology.ts"]],
+      fails: /^no topology parallelism/,
+      undo: [kill("primes")],
+    },
+  ],
+  more: [
+    {
+      name: "asks for workers",
+      actions: [rebalance("parallelism", "-n", "4")],
+      fails: /^work: 4 tasks in 2 executors/,
+      undo: [rebalance("parallelism", "-n", "2")],
+    },
+  ],
+  eight: [
+    {
+      name: "asks for the spout",
+      actions: [rebalance("parallelism", "-e", "numbers=8")],
+      fails: /^asked for [24] executors/,
+    },
+  ],
+  tasks: [
+    { name: "does not submit again", actions: ["solution", eightExecutors], fails: /^work: 4 tasks in 4 executors/ },
+    {
+      name: "does not rebalance",
+      actions: [kill("parallelism"), "solution", submit],
+      fails: /^work: 8 tasks in 2 executors/,
+    },
+    {
+      name: "raises the executors, not the tasks",
+      actions: [kill("parallelism"), { edit: "topology.ts", from: "WorkBolt(), 2)", to: "WorkBolt(), 8)" }, submit],
+      fails: /^work: 4 tasks in 4 executors/,
+    },
+  ],
+  workers: [
+    {
+      name: "asks for executors",
+      actions: [rebalance("parallelism", "-e", "work=4")],
+      fails: /^parallelism is ACTIVE on 2 workers/,
+      undo: [eightExecutors],
+    },
+  ],
+  full: [
+    {
+      name: "leaves slots free",
+      actions: [[...submit, "--name", "second"]],
+      fails: /^second is ACTIVE on 2 workers/,
+      undo: [kill("second")],
+    },
+  ],
+  share: [
+    {
+      name: "lets second ask for less",
+      actions: [rebalance("second", "-n", "1")],
+      fails: /^parallelism: 8 workers, second: 0 workers/,
+    },
+  ],
+  cores: [
+    {
+      name: "asks for workers",
+      actions: [["submit", "primes-topology.ts"], rebalance("primes", "-n", "2")],
+      fails: /^work: 4 tasks in 1 executors/,
+      undo: [kill("primes")],
+    },
+  ],
+};

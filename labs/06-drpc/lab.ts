@@ -1,0 +1,226 @@
+/** Lab 6: a topology answers function calls: in the student's program, on the cluster, with many tasks, and while its workers die. */
+import type { CheckContext, ClusterLab, Evidence } from "../../src/teaching/lab-engine/index.ts";
+import { createLocalRunCheck } from "./local-run.ts";
+import { mistakes } from "./mistakes.ts";
+import { reachOf } from "./solution/follower-graph.ts";
+
+const exclamation = "exclamation-drpc";
+const reach = "reach-drpc";
+const url = "http://baidu.com";
+/** LinearDRPCTopologyBuilder gives this name to the bolt that counts followers. */
+const uniquer = "bolt2";
+/** The bolt before it, which emits the followers. */
+const emitter = "bolt1";
+/** Each task of the previous bolts also sends a report for every call; these are at most this many tuples. */
+const fewTuples = 100;
+const bench = ["drpc", "bench", "--function", "reach", "--arguments", url, "--clients", "4", "--seconds", "20"];
+
+export const functionCalls: ClusterLab = {
+  id: "drpc",
+  number: 6,
+  minutes: 20,
+  needs: { cluster: true, supervisors: 2, freeSlots: 5 },
+  topologies: [exclamation, reach],
+  files: ["exclamation", "count-aggregator", "follower-graph", "get-followers", "get-tweeters", "partial-uniquer"].map(
+    (name) => `06-drpc/solution/${name}.ts`,
+  ),
+  mistakes,
+  steps: [
+    {
+      id: "here",
+      kind: "do",
+      check: createLocalRunCheck("exclamation.ts"),
+      proof: { fails: /^Results for 'hello': hello$/, solution: ["solution"] },
+    },
+    { id: "guess-nobody", kind: "predict", choices: ["1", "2", "3"] },
+    {
+      id: "early",
+      kind: "do",
+      check: callWaits,
+      reveals: "guess-nobody",
+      proof: {
+        fails: /^calls of exclamation that wait: 0/,
+        solution: [{ start: ["drpc", "call", "exclamation", "hello"], name: "call" }],
+      },
+    },
+    {
+      id: "answer",
+      kind: "do",
+      check: checkExclamation,
+      proof: { fails: /^no topology exclamation-drpc runs/, solution: [["submit", "exclamation.ts", exclamation]] },
+    },
+    { id: "http", kind: "read" },
+    { id: "guess-parts", kind: "predict", choices: ["1", "2", "3"] },
+    {
+      id: "parts",
+      kind: "do",
+      check: isShared,
+      reveals: "guess-parts",
+      proof: {
+        starter: ["starter", ["submit", "reach-topology.ts"]],
+        fails: /^0 of 4 tasks have counted/,
+        solution: [["drpc", "call", "reach", url]],
+      },
+    },
+    {
+      id: "once",
+      kind: "do",
+      check: checkCountsOnce,
+      proof: {
+        fails: /^reach says [1-9]\d*, by 4 tasks$/,
+        solution: [["kill", reach, "-w", "0"], "solution", ["submit", "reach-topology.ts"]],
+      },
+    },
+    { id: "guess-kill", kind: "predict", choices: ["1", "2", "3"] },
+    {
+      id: "kill",
+      kind: "break",
+      baseline: readKillBaseline,
+      check: checkOutlivesWorkers,
+      reveals: "guess-kill",
+      proof: {
+        fails: /^no worker of reach-drpc has ended/,
+        solution: [{ start: bench, name: "bench", ready: /^reach / }, ["fault", "kill", "worker"]],
+      },
+    },
+  ],
+};
+
+function describeNotRunning(name: string): Evidence["seen"] {
+  return { en: `no topology ${name} runs`, zh: `没有名为 ${name} 的 topology 在运行` };
+}
+
+async function callWaits({ cluster }: CheckContext): Promise<Evidence> {
+  const { waiting } = await cluster.fetchDrpcCounts("exclamation");
+  const met = waiting > 0;
+  return {
+    met,
+    expected: { en: "a call of exclamation that waits", zh: "有一个对 exclamation 的调用在等待" },
+    seen: { en: `calls of exclamation that wait: ${waiting}`, zh: `有 ${waiting} 个对 exclamation 的调用在等待` },
+    where: "storm-lab drpc call exclamation hello",
+    ...(met ? { reality: "2" } : {}),
+  };
+}
+
+async function checkExclamation({ cluster }: CheckContext): Promise<Evidence> {
+  const expected = { en: 'exclamation("hello") is hello!', zh: 'exclamation("hello") 的结果是 hello!' };
+  const where = "storm-lab list   storm-lab drpc call exclamation hello";
+  if ((await cluster.findTopology(exclamation)) === null)
+    return { met: false, expected, seen: describeNotRunning(exclamation), where };
+  const answer = await cluster.call("exclamation", "hello");
+  const seen =
+    answer === null
+      ? { en: "it was called, and no answer came", zh: "调用了，但没有结果" }
+      : { en: `exclamation("hello") is ${answer}`, zh: `exclamation("hello") 的结果是 ${answer}` };
+  const other = answer === "hello!" ? await cluster.call("exclamation", "storm") : null;
+  if (other === null || other === "storm!") return { met: other !== null, expected, seen, where };
+  const fixed = {
+    en: `${seen.en}, but exclamation("storm") is ${other}. The answer must come from the argument`,
+    zh: `${seen.zh}，但 exclamation("storm") 的结果是 ${other}。结果必须由参数得出`,
+  };
+  return { met: false, expected, seen: fixed, where };
+}
+
+/** Returns how many tuples each task of the counting bolt has got. Null: the topology does not run. */
+async function countFollowersByTask({ cluster }: CheckContext): Promise<readonly number[] | null> {
+  const running = await cluster.findTopology(reach);
+  if (running === null) return null;
+  if (await cluster.isJava(running.id))
+    return (await cluster.ui.getComponent(running.id, uniquer)).executorStats.map(({ executed = 0 }) => executed);
+  const tasks = (await cluster.readPublished(running.id)).flatMap((worker) => worker.tasks);
+  return tasks.filter(({ componentId }) => componentId === uniquer).map(({ executed }) => executed);
+}
+
+async function isShared(context: CheckContext): Promise<Evidence> {
+  const expected = { en: "reach was called, and several tasks have counted", zh: "调用了 reach，有多个 task 参与计数" };
+  const where = "storm-lab list   storm-lab open";
+  const counted = await countFollowersByTask(context);
+  if (counted === null) return { met: false, expected, seen: describeNotRunning(reach), where };
+  const busy = counted.filter((followers) => followers > fewTuples);
+  const met = busy.length > 1;
+  return {
+    met,
+    expected,
+    seen: {
+      en: `${busy.length} of ${counted.length} tasks have counted${met ? `: ${busy.join(", ")} followers` : ""}`,
+      zh: `${counted.length} 个 task 中有 ${busy.length} 个参与了计数${met ? `，各收到粉丝 ${busy.join("、")} 个` : ""}`,
+    },
+    where,
+    ...(met ? { reality: "3" } : {}),
+  };
+}
+
+async function checkCountsOnce({ cluster }: CheckContext): Promise<Evidence> {
+  const people = reachOf(url);
+  const expected = {
+    en: `reach says ${people}, by 2 tasks or more`,
+    zh: `reach 的结果是 ${people}，由至少 2 个 task 计数`,
+  };
+  const where = `storm-lab drpc call reach ${url}`;
+  const running = await cluster.findTopology(reach);
+  if (running === null) return { met: false, expected, seen: describeNotRunning(reach), where };
+  const answer = await cluster.call("reach", url);
+  const tasks = running.bolts.find(({ boltId }) => boltId === uniquer)?.tasks ?? 0;
+  const isRight = answer === String(people) && tasks > 1;
+  // Grouped by the request id alone, the answer is right, but one task counts the whole call.
+  if (isRight && (await cluster.readGroupingFields(running.id, uniquer, emitter))?.includes("follower") !== true) {
+    const seen = {
+      en: `reach says ${answer}, but one task counts the whole call. Group by the field follower, too`,
+      zh: `reach 的结果是 ${answer}，但整个调用都由一个 task 计数。请同时按字段 follower 分组`,
+    };
+    return { met: false, expected, seen, where };
+  }
+  return {
+    met: isRight,
+    expected,
+    seen: {
+      en: answer === null ? "reach was called, and no answer came" : `reach says ${answer}, by ${tasks} tasks`,
+      zh: answer === null ? "调用了 reach，但没有结果" : `reach 的结果是 ${answer}，由 ${tasks} 个 task 计数`,
+    },
+    where,
+  };
+}
+
+interface KillBaseline {
+  readonly pids: readonly (number | null)[];
+  readonly late: number;
+  readonly failed: number;
+  /** Calls that failed, or whose callers gave up. */
+  readonly lost: number;
+}
+
+async function readKillBaseline({ cluster }: CheckContext): Promise<KillBaseline> {
+  const [workers, { late, failed, executed, answered, waiting }] = await Promise.all([
+    cluster.listWorkers(reach),
+    cluster.fetchDrpcCounts("reach"),
+  ]);
+  return { pids: workers.map(({ pid }) => pid), late, failed, lost: executed - answered - waiting };
+}
+
+/** The server does not give the calls of a Java spout to another one, so they are lost with it. */
+export async function checkOutlivesWorkers(
+  context: CheckContext,
+  bad: "failed" | "lost" = "failed",
+): Promise<Evidence> {
+  const before = context.baselines.get("kill") as KillBaseline | undefined;
+  const now = await readKillBaseline(context);
+  const ended = (before?.pids ?? []).filter((pid) => !now.pids.includes(pid));
+  const late = now.late - (before?.late ?? 0);
+  const failed = now[bad] - (before?.[bad] ?? 0);
+  // Java answers its first calls late even without a fault.
+  const met = ended.length > 0 && (bad === "lost" ? failed : late + failed) > 0;
+  const advice = met ? { en: "", zh: "" } : { en: ". Were calls running?", zh: "。当时有调用在进行吗？" };
+  return {
+    met,
+    expected: { en: "workers end while reach is called", zh: "reach 正在被调用时，worker 结束了" },
+    seen:
+      ended.length === 0
+        ? { en: "no worker of reach-drpc has ended", zh: "reach-drpc 的 worker 都还在" }
+        : {
+            en: `${ended.length} workers ended; calls that were answered late: ${late}, that failed: ${failed}${advice.en}`,
+            zh: `${ended.length} 个 worker 结束了；${late} 个调用晚了一些才得到结果，${failed} 个失败${advice.zh}`,
+          },
+    where: "storm-lab ps",
+    ...(met ? { reality: failed > 0 ? "3" : "2" } : {}),
+  };
+}

@@ -1,0 +1,55 @@
+/** The half-right answers that students give in lab 6. `lab verify` proves that each one fails. */
+import type { Action, Mistakes } from "../../src/teaching/lab-engine/index.ts";
+
+const killReach: Action = ["kill", "reach-drpc", "-w", "0"];
+const answerWith = (value: string): Action => ({
+  edit: "exclaim-bolt.ts",
+  from: `\`\${tuple.getString(1)}!\``,
+  to: value,
+});
+const countWith = (to: string): readonly Action[] => [
+  killReach,
+  { edit: "reach-topology.ts", from: "PartialUniquer(), tasks).shuffleGrouping()", to: `PartialUniquer(), ${to}` },
+  ["submit", "reach-topology.ts"],
+];
+
+export const mistakes: Mistakes = {
+  here: [
+    { name: "puts the mark first", actions: ["solution", answerWith('"!" + tuple.getString(1)')], fails: /: !hello$/ },
+  ],
+  early: [
+    {
+      name: "misspells the function",
+      actions: [{ start: ["drpc", "call", "exclaim", "hello"], name: "misspelt" }],
+      fails: /^calls of exclamation that wait: 0/,
+      undo: [{ stop: "misspelt" }],
+    },
+  ],
+  answer: [
+    {
+      name: "always answers hello!",
+      actions: [answerWith('"hello!"'), ["submit", "exclamation.ts", "exclamation-drpc"]],
+      fails: /must come from the argument/,
+      undo: [["kill", "exclamation-drpc", "-w", "0"]],
+    },
+  ],
+  parts: [{ name: "misspells the page", actions: [["drpc", "call", "reach", "baidu"]], fails: /^0 of 4 tasks/ }],
+  once: [
+    { name: "counts in one task", actions: countWith("1).shuffleGrouping()"), fails: /^reach says 8340, by 1 tasks/ },
+    {
+      name: "groups by id alone",
+      actions: countWith('tasks).fieldsGrouping(["id"])'),
+      fails: /one task counts the whole call/,
+    },
+  ],
+  kill: [
+    {
+      name: "kills while nobody calls",
+      actions: [["fault", "kill", "worker"]],
+      fails: /Were calls running/,
+      // The answer shows that the workers are back.
+      undo: [["drpc", "call", "reach", "http://baidu.com"]],
+      resetsStep: true,
+    },
+  ],
+};

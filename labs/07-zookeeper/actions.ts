@@ -1,0 +1,15 @@
+/** What the student of lab 7 types, for its solutions and its mistakes. */
+import type { Action } from "../../src/teaching/lab-engine/index.ts";
+
+/** These lines of zoo_sample.cfg matter here. */
+export const sample = "dataDir=./zk-data/data\ndataLogDir=./zk-data/log\nclientPort=2181\n";
+export const alone: Action = { start: ["zookeeper"], name: "one", ready: /serves clients/ };
+export const all = "127.0.0.1:2181,127.0.0.1:2182,127.0.0.1:2183";
+
+export function startServer(id: number): Action {
+  return { start: ["zookeeper", "--config", `800${id}/zoo.cfg`], name: `800${id}`, ready: /looks for its ensemble/ };
+}
+
+export function startCandidate(name: string, ready: RegExp): Action {
+  return { start: ["run", "leader.ts", name], name, ready };
+}

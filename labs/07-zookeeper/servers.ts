@@ -1,0 +1,46 @@
+/** Asks the student's servers like any client: with four-letter words, and through the client protocol. */
+
+import type { FolderCheckContext } from "../../src/teaching/lab-engine/index.ts";
+import { openZooKeeper, sendFourLetterWord } from "../../src/zookeeper/index.ts";
+import type { ServerConfig } from "./server-configs.ts";
+
+type Runtime = FolderCheckContext["runtime"];
+
+/** `waits`: the server runs, but serves nobody without a majority. `silent`: nothing answers. */
+export type Mode = "leader" | "follower" | "standalone" | "waits" | "silent";
+
+export interface ServerStatus {
+  readonly id: number;
+  readonly port: number;
+  readonly mode: Mode;
+}
+
+const responseTimeoutMs = 2000;
+
+/** Returns null when nothing answers. */
+export async function queryServer(runtime: Runtime, port: number, word: string): Promise<string | null> {
+  return sendFourLetterWord(runtime, { host: "127.0.0.1", port }, word, responseTimeoutMs).catch(() => null);
+}
+
+export async function fetchMode(runtime: Runtime, port: number): Promise<Mode> {
+  const answer = await queryServer(runtime, port, "srvr");
+  const mode = /^Mode: (leader|follower|standalone)$/m.exec(answer ?? "")?.[1];
+  return (mode ?? (answer === null ? "silent" : "waits")) as Mode;
+}
+
+export function fetchStatuses(runtime: Runtime, servers: readonly ServerConfig[]): Promise<ServerStatus[]> {
+  return Promise.all(
+    servers.map(async ({ id, clientPort: port }) => ({ id, port, mode: await fetchMode(runtime, port) })),
+  );
+}
+
+export function isServing({ mode }: ServerStatus): boolean {
+  return mode === "leader" || mode === "follower";
+}
+
+/** Reads a node's text from one server that answers clients. Null: there is no such node, or no answer in time. */
+export async function readNode(runtime: Runtime, port: number, path: string): Promise<string | null> {
+  await using client = openZooKeeper(runtime, { servers: `127.0.0.1:${port}`, connectionTimeoutMs: responseTimeoutMs });
+  const node = await client.getData(path).catch(() => null);
+  return node === null ? null : (node.data ?? "").toString();
+}

@@ -1,0 +1,173 @@
+/** The checks of the lab's second half: three servers with a zoo.cfg in three folders. */
+import type { Evidence, FolderCheckContext } from "../../src/teaching/lab-engine/index.ts";
+import { expectedServers, findMistake, readServerConfigs, readValidConfigs } from "./server-configs.ts";
+import { fetchMode, fetchStatuses, isServing, type Mode, readNode, type ServerStatus } from "./servers.ts";
+
+const node = "/lab";
+
+export async function areWritten(context: FolderCheckContext): Promise<Evidence> {
+  const found = await readServerConfigs(context);
+  const wrong = findMistake(found);
+  const ports = found.flatMap((server) => ("id" in server ? [server.clientPort] : []));
+  const modes = await Promise.all(ports.map((port) => fetchMode(context.runtime, port)));
+  const old = ports[modes.indexOf("standalone")];
+  const count = `${found.length} of ${expectedServers}`;
+  const seen =
+    wrong !== null
+      ? wrong.mistake
+      : old !== undefined
+        ? { en: `the first server still runs on port ${old}: Ctrl-C`, zh: `第一个服务器还占着端口 ${old}：请按 Ctrl-C` }
+        : {
+            en: `${count} configurations are right`,
+            zh: `${expectedServers} 份配置中有 ${found.length} 份正确`,
+          };
+  return {
+    met: wrong === null && old === undefined && found.length === expectedServers,
+    expected: {
+      en: "3 folders with a zoo.cfg, the same server lines in each, and 1, 2, 3 in their myid",
+      zh: "3 个文件夹各有一个 zoo.cfg，server 行完全相同，myid 分别是 1、2、3",
+    },
+    seen,
+    where: wrong?.file ?? "storm-lab lab show",
+  };
+}
+
+export function checkWaitsAlone(context: FolderCheckContext): Promise<Evidence> {
+  return isAlone(context, {
+    en: "one server that runs, the others not yet",
+    zh: "只有一个服务器在运行，其他的还没启动",
+  });
+}
+
+export function isLost(context: FolderCheckContext): Promise<Evidence> {
+  return isAlone(context, { en: "one server is left, and serves nobody", zh: "只剩一个服务器，而且不再提供服务" });
+}
+
+/** One server runs, and serves nobody. */
+async function isAlone(context: FolderCheckContext, expected: Evidence["expected"]): Promise<Evidence> {
+  const { statuses, ...observation } = await observeEnsemble(context);
+  const running = statuses.filter(({ mode }) => mode !== "silent");
+  const met = running.length === 1 && running[0]?.mode === "waits";
+  return { ...observation, met, expected, ...(met ? { reality: "2" } : {}) };
+}
+
+export async function checkLeader(context: FolderCheckContext): Promise<Evidence> {
+  const { statuses, ...observation } = await observeEnsemble(context);
+  const leader = statuses.find(({ mode }) => mode === "leader");
+  return {
+    ...observation,
+    met: leader !== undefined,
+    expected: { en: "a leader", zh: "选出一个 leader" },
+    ...(leader === undefined ? {} : { reality: String(leader.id) }),
+  };
+}
+
+/** The last server must not take over the lead, although its number is the highest. */
+export async function checkFollower(context: FolderCheckContext): Promise<Evidence> {
+  const { statuses, ...observation } = await observeEnsemble(context);
+  const met = statuses.length === expectedServers && statuses.every(isServing);
+  return {
+    ...observation,
+    met,
+    expected: { en: "three servers, one of them leads", zh: "三个服务器，其中一个是 leader" },
+    ...(met ? { reality: statuses.at(-1)?.mode === "leader" ? "1" : "2" } : {}),
+  };
+}
+
+export async function isCopied(context: FolderCheckContext): Promise<Evidence> {
+  const { runtime } = context;
+  const answers = (await fetchStatuses(runtime, await readValidConfigs(context))).filter(isServing);
+  const texts = await Promise.all(answers.map(({ port }) => readNode(runtime, port, node)));
+  const [first = null] = texts;
+  const met = texts.length === expectedServers && first !== null && texts.every((text) => text === first);
+  return {
+    met,
+    expected: { en: `${node} on each of the three servers`, zh: `三个服务器上都有 ${node}` },
+    seen: texts.every((text) => text === null)
+      ? { en: `there is no node ${node}`, zh: `没有节点 ${node}` }
+      : {
+          en: answers.map(({ id }, index) => `server ${id}: "${texts[index]}"`).join(", "),
+          zh: answers.map(({ id }, index) => `服务器 ${id}："${texts[index]}"`).join("，"),
+        },
+    where: `storm-lab zk get ${node} --server 127.0.0.1:${answers.at(-1)?.port}`,
+  };
+}
+
+/** Returns the ensemble's present value. Null: no server answers. */
+export async function readEnsembleNode(context: FolderCheckContext): Promise<string | null> {
+  const serving = (await fetchStatuses(context.runtime, await readValidConfigs(context))).find(isServing);
+  return serving === undefined ? null : readNode(context.runtime, serving.port, node);
+}
+
+/** Returns the ensemble's present value, and the number of its leader. */
+export async function readEnsemble(
+  context: FolderCheckContext,
+): Promise<{ readonly text: string | null; readonly leader?: number | undefined }> {
+  const { statuses } = await observeEnsemble(context);
+  return { text: await readEnsembleNode(context), leader: statuses.find(({ mode }) => mode === "leader")?.id };
+}
+
+export async function checkStillWrites(context: FolderCheckContext): Promise<Evidence> {
+  const { statuses, ...observation } = await observeEnsemble(context);
+  const text = await readEnsembleNode(context);
+  const before = context.baselines.get("lose-one") as Awaited<ReturnType<typeof readEnsemble>> | null | undefined;
+  const isLess = statuses.filter(isServing).length === expectedServers - 1;
+  const kept = statuses.find(({ id, mode }) => id === before?.leader && mode === "leader");
+  const advice =
+    isLess && kept !== undefined
+      ? {
+          en: `. You have stopped a follower. Start it again, and stop server ${kept.id}`,
+          zh: `。你停掉的是 follower。请重新启动它，再停掉服务器 ${kept.id}`,
+        }
+      : { en: "", zh: "" };
+  return {
+    ...observation,
+    met: isLess && kept === undefined && text !== null && text !== before?.text,
+    expected: { en: `two servers, and another text in ${node}`, zh: `剩下两个服务器，并且 ${node} 有了新内容` },
+    seen: {
+      en: `${observation.seen.en}; ${node} holds "${text}"${advice.en}`,
+      zh: `${observation.seen.zh}；${node} 的内容是 "${text}"${advice.zh}`,
+    },
+  };
+}
+
+export async function isBack(context: FolderCheckContext): Promise<Evidence> {
+  const { statuses, ...observation } = await observeEnsemble(context);
+  const text = await readEnsembleNode(context);
+  const before = context.baselines.get("lose-two") ?? null;
+  const isServed = statuses.filter(isServing).length >= expectedServers - 1;
+  const rest =
+    text === null ? { en: "", zh: "" } : { en: `; ${node} holds "${text}"`, zh: `；${node} 的内容是 "${text}"` };
+  return {
+    ...observation,
+    met: isServed && text !== null && text === before,
+    expected: {
+      en: `two servers that serve, and "${before}" still in ${node}`,
+      zh: `两个服务器在服务，${node} 的内容仍是 "${before}"`,
+    },
+    seen: { en: observation.seen.en + rest.en, zh: observation.seen.zh + rest.zh },
+  };
+}
+
+async function observeEnsemble(
+  context: FolderCheckContext,
+): Promise<{ readonly statuses: readonly ServerStatus[] } & Pick<Evidence, "seen" | "where">> {
+  const statuses = await fetchStatuses(context.runtime, await readValidConfigs(context));
+  const hosts = statuses.map(({ port }) => `127.0.0.1:${port}`).join(",");
+  return {
+    statuses,
+    seen: {
+      en: `server ${statuses.map(({ id, mode }) => `${id} ${modes[mode].en}`).join(", ")}`,
+      zh: `服务器 ${statuses.map(({ id, mode }) => `${id} ${modes[mode].zh}`).join("，")}`,
+    },
+    where: `storm-lab zk four-letter srvr --server ${hosts}`,
+  };
+}
+
+const modes: Readonly<Record<Mode, Evidence["seen"]>> = {
+  leader: { en: "leads", zh: "是 leader" },
+  follower: { en: "follows", zh: "是 follower" },
+  standalone: { en: "serves alone", zh: "单独服务" },
+  waits: { en: "waits for others", zh: "在等待其他服务器" },
+  silent: { en: "is silent", zh: "没有应答" },
+};

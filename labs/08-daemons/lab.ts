@@ -1,0 +1,84 @@
+/** Lab 8: Storm's daemons keep their state in ZooKeeper. Each is killed while a topology runs on, and continues where it was. */
+import type { Action, ClusterLab } from "../../src/teaching/lab-engine/index.ts";
+import {
+  checkCounting,
+  checkRecovered,
+  checkRunsWithoutNimbus,
+  checkRunsWithoutSupervisor,
+  isKnownAgain,
+  isMoved,
+  listWorkerAddresses,
+  listWorkerPids,
+  topology,
+} from "./checks.ts";
+import { mistakes } from "./mistakes.ts";
+
+const kill = (what: string): Action => ["fault", "kill", what];
+const choices = ["1", "2", "3"];
+
+export const daemonsLab: ClusterLab = {
+  id: "daemons",
+  number: 8,
+  minutes: 20,
+  needs: { cluster: true, supervisors: 2, freeSlots: 2 },
+  topologies: [topology],
+  // The lab uses the program of lab 1, which the student knows.
+  starter: "01-five-minutes/starter",
+  solution: "01-five-minutes/starter",
+  mistakes,
+  steps: [
+    {
+      id: "count",
+      kind: "do",
+      check: checkCounting,
+      proof: { fails: /^no topology words runs/, solution: [["submit", "topology.ts", "--name", topology]] },
+    },
+    { id: "guess-nimbus", kind: "predict", choices },
+    {
+      id: "kill-nimbus",
+      kind: "break",
+      baseline: ({ cluster }) => listWorkerPids(cluster),
+      check: checkRunsWithoutNimbus,
+      reveals: "guess-nimbus",
+      proof: { fails: /^nimbus lives/, solution: [kill("nimbus")] },
+    },
+    { id: "ask", kind: "read" },
+    { id: "look", kind: "read" },
+    { id: "guess-back", kind: "predict", choices },
+    {
+      id: "back",
+      kind: "do",
+      baseline: ({ cluster }) => listWorkerPids(cluster),
+      check: isKnownAgain,
+      reveals: "guess-back",
+      proof: { fails: /^no nimbus/, solution: [["start", "nimbus"]] },
+    },
+    { id: "guess-supervisor", kind: "predict", choices },
+    {
+      id: "kill-supervisor",
+      kind: "break",
+      baseline: ({ cluster }) => listWorkerPids(cluster),
+      check: checkRunsWithoutSupervisor,
+      reveals: "guess-supervisor",
+      proof: { fails: /^every supervisor lives/, solution: [kill("supervisor1")] },
+    },
+    { id: "guess-moved", kind: "predict", choices },
+    {
+      id: "kill-workers",
+      kind: "break",
+      baseline: ({ cluster }) => listWorkerAddresses(cluster),
+      check: isMoved,
+      reveals: "guess-moved",
+      proof: { fails: /^no worker has moved/, solution: [kill("worker")] },
+    },
+    {
+      id: "mend",
+      kind: "do",
+      check: checkRecovered,
+      proof: {
+        fails: /^not running: supervisor1; words is ACTIVE/,
+        solution: [["start"], ["kill", topology, "-w", "0"]],
+      },
+    },
+  ],
+};

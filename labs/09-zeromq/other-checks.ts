@@ -1,0 +1,141 @@
+/** The checks of the other patterns, of the ways between programs, and of workers that push to each other. */
+
+import { pause } from "../../src/teaching/lab-engine/index.ts";
+import { parseNumbers, pullTasks } from "./pipeline-checks.ts";
+import { createSocketCheck, describeSilence, next, type Observation, withSocket } from "./socket-check.ts";
+
+/** How long to wait for something that comes at once, or never. */
+const timeoutMs = 700;
+/** How long the check leaves an answer unread. */
+const unreadMs = 300;
+/** How long to wait for the words that a worker shows. */
+const wordsTimeoutMs = 2500;
+/** `worker.ts` sends this many words in turn. */
+const wordsTotal = 8;
+
+export const checkPubSub = createSocketCheck({
+  addressName: "news",
+  expected: { en: "news of publish.ts, but not the first ones", zh: "收到 publish.ts 的新闻，但不是从第一条开始" },
+  where: "storm-lab run publish.ts   storm-lab run subscribe.ts",
+  see: (zeromq, address) =>
+    withSocket(new zeromq.Subscriber(), async (socket) => {
+      socket.connect(address);
+      socket.subscribe("news");
+      const [number] = parseNumbers(await next(socket, timeoutMs));
+      if (number === undefined) return describeSilence(address);
+      const seen = {
+        en: `this check subscribed late: it first got news ${number}, and missed the ${number - 1} before`,
+        zh: `检查来晚了：收到的第一条是 news ${number}，之前的 ${number - 1} 条已经没有了`,
+      };
+      return { met: number > 1, seen, reality: "2" };
+    }),
+});
+
+export const checkRequestReply = createSocketCheck({
+  addressName: "questions",
+  expected: { en: "an answer, and a second question that waits for it", zh: "收到答案，而第二个问题要等这个答案" },
+  where: "storm-lab run answer.ts   storm-lab run ask.ts",
+  see: (zeromq, address, { runtime }) =>
+    withSocket(new zeromq.Request({ linger: 0 }), async (socket): Promise<Observation> => {
+      socket.connect(address);
+      await socket.send("apple");
+      let isSecondSent = false;
+      const second = socket.send("pear").then(
+        () => {
+          isSecondSent = true;
+        },
+        // The socket was closed before the message could leave.
+        () => {},
+      );
+      await pause(runtime.timers, unreadMs);
+      const leftAtOnce = isSecondSent;
+      const answer = await next(socket, timeoutMs);
+      if (answer === null)
+        return { met: false, seen: { en: `no answer came from ${address}`, zh: `${address} 没有回答` } };
+      await second;
+      const seen = {
+        en: `apple? ${answer[0]} And pear? left ${leftAtOnce ? "at once" : "only when that answer was read"}`,
+        zh: `问 apple?，答 ${answer[0]}；第二个问题 pear? ${leftAtOnce ? "马上就发出去了" : "等读完这个答案才发出去"}`,
+      };
+      return { met: true, seen, reality: leftAtOnce ? "1" : "2" };
+    }),
+});
+
+export const usesIpc = createSocketCheck({
+  addressName: "tasks",
+  expected: { en: "a task that comes by ipc", zh: "通过 ipc 收到任务" },
+  where: "places.ts   storm-lab run push.ts",
+  see: async (zeromq, address) => {
+    if (!address.startsWith("ipc:")) {
+      const seen = { en: `places.ts has tasks at ${address}`, zh: `places.ts 里 tasks 的地址是 ${address}` };
+      return { met: false, seen };
+    }
+    const [task] = await pullTasks(zeromq, address, 1);
+    if (task === undefined) return describeSilence(address);
+    const { capability, version } = zeromq;
+    const hasMulticast = capability.pgm === true || capability.norm === true;
+    const seen = {
+      en: `task ${task} came by ipc. ZeroMQ ${version} says that it was built ${hasMulticast ? "with" : "without"} multicast`,
+      zh: `通过 ipc 收到了 task ${task}。ZeroMQ ${version} 说自己编译时${hasMulticast ? "带有" : "不带"}多播`,
+    };
+    return { met: true, seen, reality: hasMulticast ? "3" : "2" };
+  },
+});
+
+export const checkWordRouting = createSocketCheck({
+  addressName: "workers",
+  expected: {
+    en: "both workers push to worker 3, always the same words",
+    zh: "两个 worker 都 push 给 worker 3，而且总是那几个单词",
+  },
+  where: "storm-lab run worker.ts 1   storm-lab run worker.ts 2",
+  see: (zeromq, address, { runtime }) =>
+    withSocket(new zeromq.Pull(), async (socket) => {
+      await socket.bind(address);
+      const { clock } = runtime;
+      const endMs = clock.monotonicMs() + wordsTimeoutMs;
+      const sent = new Map<string, string[]>();
+      // Each worker sends eight words in turn. If it deals them out, all of them arrive somewhere.
+      while (sent.size < 2 || [...sent.values()].some((words) => words.length < wordsTotal)) {
+        const message = await next(socket, Math.max(1, endMs - clock.monotonicMs()));
+        if (message === null) return describeTooFew(sent);
+        const [word = "", sender = ""] = message;
+        sent.set(sender, [...(sent.get(sender) ?? []), word]);
+      }
+      return judgeWords([...sent.values()]);
+    }),
+});
+
+function describeTooFew(sent: ReadonlyMap<string, readonly string[]>): Observation {
+  const senders = [...sent.keys()].sort().join(", ");
+  return {
+    met: false,
+    seen: {
+      en: senders === "" ? "nothing comes to worker 3" : `too little comes to worker 3, from ${senders}`,
+      zh: senders === "" ? "worker 3 什么也没有收到" : `worker 3 收到的太少，只来自 ${senders}`,
+    },
+  };
+}
+
+/** If the word alone decides, each worker sends the same few words, again and again in the same order. */
+function judgeWords(bySender: readonly (readonly string[])[]): Observation {
+  const words = new Set(bySender.flat());
+  const met = words.size < wordsTotal;
+  const isRepeating = (sent: readonly string[]) =>
+    new Set(sent.slice(0, words.size)).size === words.size && sent.every((word, at) => word === sent[at % words.size]);
+  if (met && !bySender.every(isRepeating)) {
+    const seen = {
+      en: "a word comes to worker 3 only sometimes, or only from one worker. Compute the place from the word alone",
+      zh: "有的单词只是偶尔来到 worker 3，或者只来自一个 worker。请只根据单词来计算 place",
+    };
+    return { met: false, seen };
+  }
+  const list = [...words].sort().join(", ");
+  return {
+    met,
+    seen: {
+      en: met ? `only ${list} come to worker 3, of ${wordsTotal} words` : `all ${wordsTotal} words come to worker 3`,
+      zh: met ? `${wordsTotal} 个单词中，只有 ${list} 来到 worker 3` : `全部 ${wordsTotal} 个单词都来到 worker 3`,
+    },
+  };
+}

@@ -1,0 +1,115 @@
+/** The checks of PUSH and PULL. */
+
+import { pause } from "../../src/teaching/lab-engine/index.ts";
+import {
+  createSocketCheck,
+  describeSilence,
+  type Library,
+  next,
+  type Observation,
+  withSocket,
+} from "./socket-check.ts";
+
+/** How long to wait for the first task, which a pusher sends at once. */
+const firstMs = 700;
+/** How long to wait for later tasks: five a second, shared by a few pullers. */
+const nextMs = 2000;
+/** How long the check takes no task. */
+const idleMs = 500;
+/** The sockets hold some megabytes of tasks from before that; this is more than they can hold. */
+const heldMax = 1000;
+/** Other pullers may take a few tasks meanwhile. */
+const strayTasks = 3;
+
+export const pushWaits = createSocketCheck({
+  addressName: "tasks",
+  expected: { en: "task 1, which push.ts has kept", zh: "收到 push.ts 一直留着的 task 1" },
+  where: "storm-lab run push.ts",
+  see: async (zeromq, address) => {
+    const [task = null] = await pullTasks(zeromq, address, 1);
+    if (task === null) return describeSilence(address);
+    if (task > 1) {
+      const seen = {
+        en: `task ${task} came, because other programs took those before. Stop them, and start push.ts again`,
+        zh: `收到的是 task ${task}，之前的已经被别的程序取走了。请停掉它们，再启动 push.ts`,
+      };
+      return { met: false, seen };
+    }
+    const seen = { en: "task 1 came when this check pulled", zh: "检查一来 pull，task 1 就到了" };
+    return { met: true, seen, reality: "2" };
+  },
+});
+
+export const sharesTasks = createSocketCheck({
+  addressName: "tasks",
+  expected: {
+    en: "2 other programs pull, and each task goes to one",
+    zh: "另外有 2 个程序在 pull，每个任务只给其中一个",
+  },
+  where: "storm-lab run pull.ts",
+  see: async (zeromq, address) => {
+    const [first = null, second = null] = await pullTasks(zeromq, address, 2);
+    if (first === null || second === null) return describeSilence(address);
+    const others = second - first - 1;
+    const met = others >= 2;
+    const seen = {
+      en: `${others} other program${others === 1 ? " pulls" : "s pull"}: after task ${first} this check got task ${second}`,
+      zh: `另外有 ${others} 个程序在 pull：检查收到 task ${first} 之后，下一个是 task ${second}`,
+    };
+    return { met, seen, ...(met ? { reality: "2" } : {}) };
+  },
+});
+
+export const standsStill = createSocketCheck({
+  addressName: "flood",
+  expected: { en: "flood.ts stops while nobody takes tasks", zh: "没人取任务时，flood.ts 停下来" },
+  where: "storm-lab run flood.ts   storm-lab run slow.ts",
+  see: (zeromq, address, { runtime }) =>
+    withSocket(new zeromq.Pull({ receiveHighWaterMark: 1 }), async (socket) => {
+      socket.connect(address);
+      let before = parseNumbers(await next(socket, firstMs));
+      if (before.length === 0) return describeSilence(address);
+      await pause(runtime.timers, idleMs);
+      for (let count = 0; count < heldMax; count++) {
+        const task = parseNumbers(await next(socket, nextMs));
+        const found = findStall(before, task);
+        if (found !== null) return found;
+        before = task;
+      }
+      return {
+        met: false,
+        seen: { en: "it never stops, because other programs take its tasks", zh: "它没有停过：有别的程序在取任务" },
+      };
+    }),
+});
+
+/** Compares two tasks, each with its number and the time at which it was made. */
+function findStall([number = 0, madeMs = 0]: readonly number[], next: readonly number[]): Observation | null {
+  const [nextNumber = 0, nextMadeMs = 0] = next;
+  const stillMs = nextMadeMs - madeMs;
+  if (stillMs < idleMs / 2 || nextNumber - number > strayTasks) return null;
+  const seen = {
+    en: `it stopped for ${stillMs} ms after task ${number}, because this check took no tasks`,
+    zh: `在 task ${number} 之后停了 ${stillMs} 毫秒，因为检查没有取任务`,
+  };
+  return { met: true, seen, reality: "2" };
+}
+
+/** Returns the numbers of the next tasks; fewer when they do not come. */
+export function pullTasks(zeromq: Library, address: string, wanted: number): Promise<number[]> {
+  return withSocket(new zeromq.Pull({ receiveHighWaterMark: 1 }), async (socket) => {
+    socket.connect(address);
+    const numbers: number[] = [];
+    while (numbers.length < wanted) {
+      const [number] = parseNumbers(await next(socket, numbers.length === 0 ? firstMs : nextMs));
+      if (number === undefined) break;
+      numbers.push(number);
+    }
+    return numbers;
+  });
+}
+
+/** Reads the numbers in a message's first part. */
+export function parseNumbers(message: readonly string[] | null): number[] {
+  return (message?.[0]?.match(/\d+/g) ?? []).map(Number);
+}

@@ -1,0 +1,85 @@
+/** The checks of this lab connect to the student's programs with their own socket, at the address in `places.ts`. */
+import { relative, resolve } from "node:path";
+import type { Check, Evidence, FolderCheckContext } from "../../src/teaching/lab-engine/index.ts";
+
+export type Library = typeof import("storm-lab/zeromq");
+export type Observation = Pick<Evidence, "met" | "seen" | "reality">;
+
+interface SocketProbe {
+  /** The address's name in `places.ts`. */
+  readonly addressName: "tasks" | "flood" | "news" | "questions" | "workers";
+  readonly expected: Evidence["expected"];
+  readonly where: string;
+  readonly see: (zeromq: Library, address: string, context: FolderCheckContext) => Promise<Observation>;
+}
+
+export function createSocketCheck({ addressName, expected, where, see }: SocketProbe): Check<FolderCheckContext> {
+  return async (context) => {
+    const address = await readAddress(context, addressName);
+    if (address === null) return { expected, where: "places.ts", ...describeMissingAddress(addressName) };
+    const found = see(await import("storm-lab/zeromq"), address, context);
+    return { expected, where, ...(await found.catch((error: unknown) => describeSocketError(address, error))) };
+  };
+}
+
+/** Closes the socket after its use. */
+export async function withSocket<S extends { close(): void }, T>(
+  socket: S,
+  use: (socket: S) => Promise<T>,
+): Promise<T> {
+  try {
+    return await use(socket);
+  } finally {
+    socket.close();
+  }
+}
+
+interface Receiver {
+  receiveTimeout: number;
+  receive(): Promise<readonly Uint8Array[]>;
+}
+
+/** Returns the parts of the next message. Null: none came in time. */
+export async function next(socket: Receiver, withinMs: number): Promise<readonly string[] | null> {
+  socket.receiveTimeout = withinMs;
+  try {
+    return (await socket.receive()).map((part) => new TextDecoder().decode(part));
+  } catch (error) {
+    if (getErrorCode(error) === "EAGAIN") return null;
+    throw error;
+  }
+}
+
+export function describeSilence(address: string): Observation {
+  return { met: false, seen: { en: `nothing came from ${address}`, zh: `从 ${address} 没有收到任何东西` } };
+}
+
+/** When there are several addresses, the last one is left free for the check. */
+async function readAddress({ runtime, folder }: FolderCheckContext, addressName: string): Promise<string | null> {
+  const text = new TextDecoder().decode(await runtime.fs.readFile(`${folder}/places.ts`));
+  const line = new RegExp(`^export const ${addressName} = (.*)$`, "m").exec(text)?.[1] ?? "";
+  const address = [...line.matchAll(/"([^"]*)"/g)].at(-1)?.[1];
+  if (address === undefined) return null;
+  // The programs run in the student's folder, but this check may run anywhere, and a socket's path must be short.
+  const path = /^ipc:\/\/(?!@)(.+)$/.exec(address)?.[1];
+  return path === undefined ? address : `ipc://${relative("", resolve(folder, path))}`;
+}
+
+function describeMissingAddress(addressName: string): Observation {
+  const line = `export const ${addressName} = "…"`;
+  return { met: false, seen: { en: `places.ts has no line ${line}`, zh: `places.ts 里没有这一行：${line}` } };
+}
+
+/** The library's errors have the operating system's codes. */
+function describeSocketError(address: string, error: unknown): Observation {
+  if (getErrorCode(error) === "") throw error;
+  const { message } = error as Error;
+  return {
+    met: false,
+    seen: { en: `ZeroMQ refuses ${address}: ${message}`, zh: `ZeroMQ 不接受 ${address}：${message}` },
+  };
+}
+
+function getErrorCode(error: unknown): string {
+  return error instanceof Error && "code" in error ? String(error.code) : "";
+}

@@ -1,0 +1,57 @@
+/** Checks what has happened to the sentence that the student has stepped through a topology. */
+import type { Evidence, FolderCheckContext } from "../../src/teaching/lab-engine/index.ts";
+import { createMissingFileEvidence, walkIn } from "./replay.ts";
+
+/** Choice 3: the acker's value became 0 when it received an ack. */
+const zeroOnAckChoice = "3";
+
+export async function isAcked(context: FolderCheckContext): Promise<Evidence> {
+  const [file, where] = ["ack.steps", "storm-lab simulate --step ack --steps ack.steps"];
+  const expected = { en: "the spout's ack() is called, its fail() is not", zh: "spout 的 ack() 被调用，fail() 没有" };
+  const walked = await walkIn(context, file, "ack");
+  if (walked?.scene.name !== "ack") return createMissingFileEvidence(file, expected, where);
+  const { acked, failed } = walked.scene.view;
+  const met = acked > 0 && failed === 0;
+  const isZeroWhenAcked = walked.news.some((each) => each.news === "told" && each.ledger === null);
+  return {
+    met,
+    expected,
+    seen: describeCalls(acked, failed),
+    where,
+    ...(met && isZeroWhenAcked ? { reality: zeroOnAckChoice } : {}),
+  };
+}
+
+/** An ack was lost, not a word, so every word is counted again. */
+export async function isTwice(context: FolderCheckContext): Promise<Evidence> {
+  const [file, where] = ["lost.steps", "storm-lab simulate --step ack --steps lost.steps"];
+  const expected = {
+    en: "an ack is lost: the spout's fail() is called, and later its ack()",
+    zh: "丢了一个 ack：先调用 spout 的 fail()，后来调用 ack()",
+  };
+  const walked = await walkIn(context, file, "ack");
+  if (walked?.scene.name !== "ack") return createMissingFileEvidence(file, expected, where);
+  const { acked, failed, counts } = walked.scene.view;
+  const counted = counts.hello ?? 0;
+  const callsText = describeCalls(acked, failed);
+  const seen = {
+    en: `${callsText.en}; times that "hello" was counted: ${counted}`,
+    zh: `${callsText.zh}；“hello” 被数了 ${counted} 次`,
+  };
+  const met = acked > 0 && failed > 0 && counted > 1;
+  if (met && Object.values(counts).some((count) => count < 2)) {
+    const word = {
+      en: `${seen.en}. But you have lost a word, not an ack. Delete ${file}, and drop a message to the acker`,
+      zh: `${seen.zh}。但你丢掉的是单词，不是 ack。请删除 ${file}，再丢掉一条发给 acker 的消息`,
+    };
+    return { met: false, expected, seen: word, where };
+  }
+  return { met, expected, seen, where, ...(met ? { reality: "2" } : {}) };
+}
+
+function describeCalls(acked: number, failed: number): Evidence["seen"] {
+  return {
+    en: `calls of ack(): ${acked}, of fail(): ${failed}`,
+    zh: `ack() 调用 ${acked} 次，fail() 调用 ${failed} 次`,
+  };
+}

@@ -1,0 +1,46 @@
+/** Checks which server leads after the elections that the student has stepped through. */
+import type { Evidence, FolderCheckContext } from "../../src/teaching/lab-engine/index.ts";
+import { createMissingFileEvidence, walkIn } from "./replay.ts";
+
+const all = 3;
+const majority = 2;
+
+export function isElected(context: FolderCheckContext): Promise<Evidence> {
+  return checkLeader(context, "election.steps", all, null);
+}
+
+export function isUpset(context: FolderCheckContext): Promise<Evidence> {
+  return checkLeader(context, "upset.steps", majority, "zk1");
+}
+
+/** This many servers must answer clients, and one of them must lead; `leader`, if given. */
+async function checkLeader(
+  context: FolderCheckContext,
+  file: string,
+  wanted: number,
+  leader: string | null,
+): Promise<Evidence> {
+  const where = `storm-lab simulate --step election --steps ${file}`;
+  const expected = {
+    en: `${leader ?? "one server"} is LEADING, ${wanted} servers serve clients`,
+    zh: `${leader === null ? "有一个服务器" : `${leader} `}处于 LEADING，${wanted} 个服务器在服务客户端`,
+  };
+  const walked = await walkIn(context, file, "election");
+  if (walked?.scene.name !== "election") return createMissingFileEvidence(file, expected, where);
+  const { servers } = walked.scene.view;
+  const serving = servers.filter(({ serves }) => serves);
+  const leading = serving.find(({ standing }) => standing?.state === "LEADING");
+  const describeStates = (down: string) =>
+    servers.map(({ name, standing }) => `${name} ${standing?.state ?? down}`).join(", ");
+  const met = leading !== undefined && serving.length >= wanted && (leader === null || leading.name === leader);
+  return {
+    met,
+    expected,
+    seen: {
+      en: `${describeStates("down")}; ${serving.length} serve clients`,
+      zh: `${describeStates("已停止")}；${serving.length} 个在服务客户端`,
+    },
+    where,
+    ...(met ? { reality: leading.name.slice(2) } : {}),
+  };
+}

@@ -1,0 +1,75 @@
+/** Lab 10: an election and an ack, step by step, and simulated clusters that repeat from their seeds. */
+import type { Action, FolderLab } from "../../src/teaching/lab-engine/index.ts";
+import { isAcked, isTwice } from "./acks.ts";
+import { isElected, isUpset } from "./elections.ts";
+import { mistakes } from "./mistakes.ts";
+import { isFound, isReplayed } from "./runs.ts";
+
+export const simulated: FolderLab = {
+  id: "simulated",
+  number: 10,
+  minutes: 20,
+  needs: null,
+  mistakes,
+  steps: [
+    { id: "candidates", kind: "predict", choices: ["1", "2", "3"] },
+    {
+      id: "elect",
+      kind: "do",
+      check: isElected,
+      reveals: "candidates",
+      proof: { starter: [beginWalk("election", "election.steps")], fails: /^zk1 LOOKING/, solution: ["solution"] },
+    },
+    {
+      id: "upset",
+      kind: "break",
+      check: isUpset,
+      proof: { starter: [beginWalk("election", "upset.steps")], fails: /^zk1 LOOKING/, solution: ["solution"] },
+    },
+    { id: "ledger", kind: "predict", choices: ["1", "2", "3"] },
+    {
+      id: "ack",
+      kind: "do",
+      check: isAcked,
+      reveals: "ledger",
+      proof: { starter: [beginWalk("ack", "ack.steps")], fails: /^calls of ack\(\): 0/, solution: ["solution"] },
+    },
+    { id: "twice", kind: "predict", choices: ["1", "2", "3"] },
+    {
+      id: "lose",
+      kind: "break",
+      check: isTwice,
+      reveals: "twice",
+      proof: { starter: [beginWalk("ack", "lost.steps")], fails: /fail\(\): 0;/, solution: ["solution"] },
+    },
+    {
+      id: "replay",
+      kind: "do",
+      check: isReplayed,
+      proof: {
+        starter: [saveRun("5", "one.txt"), saveRun("6", "two.txt")],
+        fails: /^the two files differ/,
+        solution: [saveRun("5", "two.txt")],
+      },
+    },
+    {
+      id: "search",
+      kind: "do",
+      check: isFound,
+      proof: {
+        starter: [[...saveRun("1", "found.txt"), "--faults", "crash"]],
+        fails: /^with seed 1: nimbus\d$/,
+        solution: [[...saveRun("7", "found.txt"), "--faults", "crash"]],
+      },
+    },
+  ],
+};
+
+/** Begins a walk without taking a step. */
+function beginWalk(scene: "election" | "ack", file: string): Action {
+  return { write: file, text: `storm-lab simulate --step ${scene} --seed 3\n` };
+}
+
+function saveRun(seed: string, file: string): readonly string[] {
+  return ["simulate", "--seed", seed, "--duration", "10", "--save", file];
+}

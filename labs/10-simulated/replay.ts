@@ -1,0 +1,49 @@
+/** Repeats on the simulated world what the student has saved. Checks look at the result, not at the text of the file. */
+
+import type { Evidence, FolderCheckContext } from "../../src/teaching/lab-engine/index.ts";
+import type { Walk } from "../../src/teaching/simulation/index.ts";
+
+/** The results by file. Checks come every two seconds, and the same text always gives the same result. */
+const last = new Map<string, { readonly text: string; readonly answer: Promise<unknown> }>();
+
+/** Returns null when there is no such file. */
+export async function readText({ runtime: { fs }, folder }: FolderCheckContext, name: string): Promise<string | null> {
+  const path = `${folder}/${name}`;
+  return (await fs.stat(path)) === null ? null : new TextDecoder().decode(await fs.readFile(path));
+}
+
+export function memoize<Answer>(name: string, text: string, ask: () => Promise<Answer>): Promise<Answer> {
+  const known = last.get(name);
+  if (known?.text === text) return known.answer as Promise<Answer>;
+  const answer = ask();
+  last.set(name, { text, answer });
+  return answer;
+}
+
+export interface WalkResult {
+  readonly scene: Walk["scene"];
+  /** The news of all steps together. */
+  readonly news: readonly Walk["scene"]["news"][number][];
+}
+
+/** Repeats the steps in a file. Returns null when it has none yet. */
+export async function walkIn(
+  context: FolderCheckContext,
+  name: string,
+  scene: Walk["scene"]["name"],
+): Promise<WalkResult | null> {
+  const text = await readText(context, name);
+  if (text === null) return null;
+  return memoize(name, text, async () => {
+    const { readRecord, Walk } = await import("../../src/teaching/simulation/index.ts");
+    const news: WalkResult["news"][number][] = [];
+    const walk = await Walk.replay(readRecord(text, name, scene), (each) => news.push(...each.scene.news));
+    return { scene: walk.scene, news };
+  });
+}
+
+/** Nothing was saved yet. */
+export function createMissingFileEvidence(name: string, expected: Evidence["expected"], where: string): Evidence {
+  const seen = { en: `there is no ${name} in the lab's folder`, zh: `实验文件夹里还没有 ${name}` };
+  return { met: false, expected, seen, where };
+}

@@ -1,0 +1,86 @@
+/** Asks the student's three machines with the same `ssh` that the student types. */
+import type { Evidence, FolderCheckContext } from "../../src/teaching/lab-engine/index.ts";
+
+type Runtime = FolderCheckContext["runtime"];
+type Text = Evidence["seen"];
+
+export const machines = ["node1", "node2", "node3"] as const;
+/** The folder of storm-lab on the machines, as cluster.yaml and the scripts name it. */
+export const home = "/opt/storm-lab";
+
+export interface SshResult {
+  readonly name: string;
+  /** Null: the script has run there. */
+  readonly trouble: SshProblem | null;
+  readonly code: number | null;
+  readonly stdout: string;
+  readonly stderr: string;
+}
+
+type SshProblem = "unnamed" | "refused" | "silent" | "changed" | "unseen" | "password" | "other";
+
+const connectSeconds = 3;
+/** ssh ends with code 255 when it cannot log in, and prints one of these. */
+const sshFailed = 255;
+const troubles: readonly (readonly [RegExp, SshProblem])[] = [
+  [/Could not resolve hostname/, "unnamed"],
+  [/Connection refused/, "refused"],
+  [/timed out|No route to host|unreachable/, "silent"],
+  [/IDENTIFICATION HAS CHANGED/, "changed"],
+  [/Host key verification failed/, "unseen"],
+  [/Permission denied/, "password"],
+];
+/**
+ * A machine locks out clients that fail to log in every few seconds, even the student: 5 s for each failure (PerSourcePenalties of
+ * sshd_config). So failed machines are asked less often.
+ */
+const failedLoginMs = 10_000;
+const failedLogins = new Map<string, { readonly atMs: number; readonly result: SshResult }>();
+
+export async function runRemote({ clock, processes }: Runtime, name: string, script: string): Promise<SshResult> {
+  const failed = failedLogins.get(name);
+  if (failed !== undefined && clock.monotonicMs() - failed.atMs < failedLoginMs) return failed.result;
+  const options = ["-n", "-o", "BatchMode=yes", "-o", `ConnectTimeout=${connectSeconds}`];
+  const child = await processes.spawn({ program: "ssh", args: [...options, name, script], output: "pipe" });
+  const output = { stdout: "", stderr: "" };
+  child.onOutput((stream, line) => {
+    output[stream] += `${line}\n`;
+  });
+  const { code } = await child.exited;
+  const trouble =
+    code === sshFailed ? (troubles.find(([pattern]) => pattern.test(output.stderr))?.[1] ?? "other") : null;
+  const result = { name, trouble, code, ...output };
+  if (trouble === "password") failedLogins.set(name, { atMs: clock.monotonicMs(), result });
+  return result;
+}
+
+export function runOnAll(runtime: Runtime, script: string): Promise<SshResult[]> {
+  return Promise.all(machines.map((name) => runRemote(runtime, name, script)));
+}
+
+/** Says why the first unreachable machine cannot be asked. Null: all can. */
+export function findSshProblem(answers: readonly SshResult[]): Text | null {
+  for (const answer of answers) {
+    const { name, trouble } = answer;
+    if (trouble === "other")
+      return { en: `${name}: ${getLastLine(answer.stderr)}`, zh: `${name}：${getLastLine(answer.stderr)}` };
+    if (trouble !== null) return problemTexts[trouble](name);
+  }
+  return null;
+}
+
+export function getLastLine(text: string): string {
+  return text.trimEnd().split("\n").at(-1) ?? "";
+}
+
+const problemTexts: Readonly<Record<Exclude<SshProblem, "other">, (name: string) => Text>> = {
+  unnamed: (name) => ({ en: `this machine knows no ${name}`, zh: `这台机器不认识 ${name}` }),
+  refused: (name) => ({ en: `${name} has no SSH server that answers`, zh: `${name} 上没有 SSH 服务器应答` }),
+  silent: (name) => ({ en: `${name} does not answer`, zh: `${name} 没有应答` }),
+  changed: (name) => ({
+    en: `${name} is another machine than ssh remembers: ssh-keygen -R ${name}`,
+    zh: `${name} 不是 ssh 记得的那台机器：ssh-keygen -R ${name}`,
+  }),
+  unseen: (name) => ({ en: `ssh does not know ${name} yet`, zh: `ssh 还没有见过 ${name}` }),
+  password: (name) => ({ en: `${name} asks for a password`, zh: `${name} 要求输入密码` }),
+};

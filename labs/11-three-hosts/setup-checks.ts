@@ -1,0 +1,96 @@
+/** The checks of the lab's first half, in which the student sets up three machines by hand. */
+import type { Evidence, FolderCheckContext } from "../../src/teaching/lab-engine/index.ts";
+import { findSshProblem, getLastLine, home, machines, runOnAll, type SshResult } from "./machines.ts";
+
+type Text = Evidence["seen"];
+
+const all = { en: machines.join(", "), zh: machines.join("、") };
+
+export async function areNamed({ runtime }: FolderCheckContext): Promise<Evidence> {
+  const answers = await runOnAll(runtime, "true");
+  // A machine that asks for a password, or shows its key, is reachable.
+  const missing = findSshProblem(answers.filter(({ trouble }) => trouble !== "password" && trouble !== "unseen"));
+  return {
+    met: missing === null,
+    expected: { en: `an SSH server at ${all.en}`, zh: `${all.zh} 上都有 SSH 服务器应答` },
+    seen: missing ?? { en: `${all.en} answer`, zh: `${all.zh} 都有应答` },
+    where: "ssh node1   cat /etc/hosts",
+  };
+}
+
+export function areOpen({ runtime }: FolderCheckContext): Promise<Evidence> {
+  const expected = { en: "a login to each machine, without a password", zh: "登录每台机器都不用密码" };
+  return checkEachMachine(runtime, "true", expected, "ssh node1", () => null);
+}
+
+/** The other machines cannot reach a loopback address. */
+export function checkHostNames({ runtime }: FolderCheckContext): Promise<Evidence> {
+  const expected = { en: "each machine knows the three names", zh: "每台机器都认识这三个名字" };
+  const script = `uname -n; getent hosts ${machines.join(" ")}`;
+  return checkEachMachine(runtime, script, expected, "ssh node1 cat /etc/hosts", ({ name, stdout }) => {
+    const [own = "", ...lines] = stdout.trimEnd().split("\n");
+    if (own !== name) return { en: `${name} calls itself ${own}`, zh: `${name} 自称 ${own}` };
+    for (const other of machines) {
+      const [address] = lines.find((line) => line.split(/\s+/).includes(other))?.split(/\s+/) ?? [];
+      if (address === undefined) return { en: `${name} does not know ${other}`, zh: `${name} 不认识 ${other}` };
+      if (/^(127\.|::1$)/.test(address))
+        return {
+          en: `${name} takes ${other} for ${address}: delete that line there`,
+          zh: `${name} 把 ${other} 当作 ${address}：请在那里删掉这一行`,
+        };
+    }
+    return null;
+  });
+}
+
+export function checkProgram({ runtime }: FolderCheckContext): Promise<Evidence> {
+  const program = `${home}/bin/storm-lab`;
+  const expected = { en: `${program} runs on each machine`, zh: `${program} 能在每台机器上运行` };
+  return checkEachMachine(runtime, `${program} version`, expected, `ssh node1 ${program} version`, describeFailure);
+}
+
+export function areConfigured({ runtime }: FolderCheckContext): Promise<Evidence> {
+  const expected = {
+    en: "zoo.cfg with three servers and storm.yaml on each machine, and a myid of its own",
+    zh: "每台机器都有写着三个服务器的 zoo.cfg 和 storm.yaml，以及自己的 myid",
+  };
+  const script = "cd by-hand && cat storm.yaml >/dev/null && cat zk-data/myid zoo.cfg";
+  return checkEachMachine(
+    runtime,
+    script,
+    expected,
+    "ssh node2 'cat by-hand/zoo.cfg by-hand/zk-data/myid'",
+    (answer) => {
+      const { name, stdout, code } = answer;
+      if (code !== 0) return describeFailure(answer);
+      const servers = new Map(
+        [...stdout.matchAll(/^server\.(\d+)=([^:\s]+):\d+:\d+/gm)].map(([, n, host]) => [n, host]),
+      );
+      const unnamed = machines.find((other) => ![...servers.values()].includes(other));
+      const myid = stdout.split("\n")[0]?.trim() ?? "";
+      if (unnamed !== undefined)
+        return { en: `zoo.cfg on ${name} has no server ${unnamed}`, zh: `${name} 的 zoo.cfg 里没有服务器 ${unnamed}` };
+      if (servers.get(myid) === name) return null;
+      return { en: `myid on ${name} says ${myid || "nothing"}`, zh: `${name} 的 myid 是 ${myid || "空的"}` };
+    },
+  );
+}
+
+/** Returns the first machine with a mistake, in the words of `mistakeOf`. */
+async function checkEachMachine(
+  runtime: FolderCheckContext["runtime"],
+  script: string,
+  expected: Text,
+  where: string,
+  mistakeOf: (answer: SshResult) => Text | null,
+): Promise<Evidence> {
+  const answers = await runOnAll(runtime, script);
+  let mistake = findSshProblem(answers);
+  for (const answer of answers) mistake ??= mistakeOf(answer);
+  const right = { en: `right on ${all.en}`, zh: `${all.zh} 上都对` };
+  return { met: mistake === null, expected, seen: mistake ?? right, where };
+}
+
+function describeFailure({ name, code, stderr }: SshResult): Text | null {
+  return code === 0 ? null : { en: `${name}: ${getLastLine(stderr)}`, zh: `${name}：${getLastLine(stderr)}` };
+}

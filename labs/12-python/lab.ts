@@ -1,0 +1,151 @@
+/** Lab 12: a bolt in Python. It is a process beside the worker: what it says, and what happens to its tuples when it dies. */
+import {
+  type Action,
+  type CheckContext,
+  type ClusterLab,
+  describeResubmit,
+  type Evidence,
+  type LabCluster,
+} from "../../src/teaching/lab-engine/index.ts";
+import { mistakes } from "./mistakes.ts";
+
+const topology = "python";
+const submit: Action = ["submit", "topology.ts"];
+const kill: Action = ["kill", topology, "-w", "0"];
+const log = 'storm-lab logs python --grep "splitting in process"';
+const notRunningText = { en: "no topology python runs", zh: "没有名为 python 的 topology 在运行" };
+/** The splitter writes this into the worker's log, after the time. */
+const ofSplitter = "splitting in process [0-9]+";
+/** Source: starter/topology.ts. */
+const allWords = "the cow jumped over the moon an apple a day keeps the doctor away".split(" ");
+
+export const boltInPython: ClusterLab = {
+  id: "python",
+  number: 12,
+  minutes: 15,
+  needs: { cluster: true, supervisors: 1, freeSlots: 1 },
+  programs: ["python3"],
+  topologies: [topology],
+  mistakes,
+  steps: [
+    { id: "guess-place", kind: "predict", choices: ["1", "2", "3"] },
+    {
+      id: "run",
+      kind: "do",
+      check: checkSubprocess,
+      reveals: "guess-place",
+      proof: { fails: /^no topology python runs/, solution: [submit] },
+    },
+    {
+      id: "split",
+      kind: "do",
+      check: checkWordsCounted,
+      proof: { fails: /^counted as one word: "[a-z]+ /, solution: [kill, "solution", submit] },
+    },
+    { id: "guess-death", kind: "predict", choices: ["1", "2", "3"] },
+    {
+      id: "death",
+      kind: "break",
+      baseline: ({ cluster }) => findSplitter(cluster),
+      check: checkRestarted,
+      reveals: "guess-death",
+      proof: {
+        fails: /^process \d+ still splits/,
+        solution: [
+          { shell: `kill -9 $(grep -rhE "${ofSplitter}" "$STORM_LAB_HOME" | sort | tail -n 1 | grep -oE "[0-9]+$")` },
+        ],
+      },
+    },
+  ],
+};
+
+interface Splitter {
+  /** The worker's process id. */
+  readonly worker: number;
+  /** The id of the process that the worker has started. */
+  readonly pid: number;
+  readonly topologyId: string;
+}
+
+/** Returns the newest splitter. Null: none has reported. */
+async function findSplitter(cluster: LabCluster): Promise<Splitter | null> {
+  const running = await cluster.findTopology(topology);
+  const [worker] = await cluster.listWorkers(topology);
+  const [slot] = running?.workers ?? [];
+  if (running === null || worker?.pid === undefined || worker.pid === null || slot === undefined) return null;
+  const text = await cluster.readWorkerLog(running.id, slot.host, slot.port);
+  const pid = [...text.matchAll(new RegExp(ofSplitter, "g"))].at(-1)?.[0].match(/\d+$/)?.[0];
+  return pid === undefined ? null : { worker: worker.pid, pid: Number(pid), topologyId: running.id };
+}
+
+/** Returns the count of each word. Null: no topology runs, or nothing was counted yet. */
+async function readCounts(cluster: LabCluster): Promise<Readonly<Record<string, number>> | null> {
+  const running = await cluster.findTopology(topology);
+  if (running === null) return null;
+  const published = await cluster.readPublished(running.id);
+  const [counts = {}] = published.flatMap(({ results }) => (results.counts ?? []) as Record<string, number>[]);
+  return counts;
+}
+
+async function checkSubprocess({ cluster }: CheckContext): Promise<Evidence> {
+  const expected = { en: "a Python process works for the bolt split", zh: "有一个 Python 进程在为 bolt split 工作" };
+  if ((await cluster.findTopology(topology)) === null)
+    return { met: false, expected, seen: notRunningText, where: log };
+  const splitter = await findSplitter(cluster);
+  if (splitter === null) {
+    const seen = { en: "it has not started yet", zh: "它还没有启动" };
+    return { met: false, expected, seen, where: log };
+  }
+  const { worker, pid } = splitter;
+  const seen = { en: `worker ${worker}, and Python process ${pid}`, zh: `worker ${worker}，以及 Python 进程 ${pid}` };
+  return { met: true, expected, seen, where: log, reality: "2" };
+}
+
+async function checkWordsCounted({ cluster }: CheckContext): Promise<Evidence> {
+  const expected = { en: "single words are counted", zh: "逐个单词计数" };
+  const where = "storm-lab logs python   storm-lab open";
+  const counts = await readCounts(cluster);
+  if (counts === null) return { met: false, expected, seen: notRunningText, where };
+  const words = Object.keys(counts);
+  const unsplit = words.find((word) => word.trim().includes(" "));
+  if (unsplit !== undefined) {
+    const seen = { en: `counted as one word: "${unsplit}"`, zh: `被当成一个单词来计数："${unsplit}"` };
+    return { met: false, expected, seen, where };
+  }
+  const missing = words.length === 0 ? undefined : allWords.find((word) => !words.includes(word));
+  if (missing !== undefined) {
+    const some = words.slice(0, 3).map((word) => `"${word}"`);
+    const seen = {
+      en: `"${missing}" is not counted, only words such as ${some.join(", ")}`,
+      zh: `没有数到 "${missing}"，只数到了 ${some.join("、")} 这样的词`,
+    };
+    return { met: false, expected, seen, where };
+  }
+  const seen = {
+    en: `${words.length} words, "the" ${counts.the ?? 0} times`,
+    zh: `${words.length} 个单词，"the" ${counts.the ?? 0} 次`,
+  };
+  return { met: words.length > 0, expected, seen, where };
+}
+
+async function checkRestarted({ cluster, baselines }: CheckContext): Promise<Evidence> {
+  const expected = { en: "another process splits, and words are counted", zh: "换了一个进程在拆分，单词继续计数" };
+  const before = baselines.get("death") as Splitter | null | undefined;
+  const running = await cluster.findTopology(topology);
+  const now = await findSplitter(cluster);
+  // The step can begin again only when the new splitter has started.
+  const resubmit =
+    running !== null && now === null ? null : describeResubmit(topology, before?.topologyId, running?.id);
+  if (resubmit !== null) return { met: false, expected, seen: resubmit, where: log };
+  if (now === null) return { met: false, expected, seen: { en: "nobody splits", zh: "没有进程在拆分" }, where: log };
+  if (before === null || before === undefined || now.pid === before.pid) {
+    const seen = { en: `process ${now.pid} still splits`, zh: `还是进程 ${now.pid} 在拆分` };
+    return { met: false, expected, seen, where: log };
+  }
+  const isCounting = Object.keys((await readCounts(cluster)) ?? {}).length > 0;
+  const seen = {
+    en: `process ${before.pid} of worker ${before.worker} has died; now ${now.pid} splits, in worker ${now.worker}`,
+    zh: `worker ${before.worker} 的进程 ${before.pid} 死了；现在是 worker ${now.worker} 的进程 ${now.pid} 在拆分`,
+  };
+  return { met: isCounting, expected, seen, where: log, reality: now.worker === before.worker ? "3" : "2" };
+}

@@ -1,0 +1,152 @@
+/**
+ * Lab 13: the student's cluster becomes Apache Storm's, with its running topologies, and comes back. It shows what is the same and what
+ * differs.
+ */
+import {
+  type CheckContext,
+  type ClusterLab,
+  describeResubmit,
+  type Evidence,
+  type LabCluster,
+} from "../../src/teaching/lab-engine/index.ts";
+import { mistakes } from "./mistakes.ts";
+
+const wordsTopology = "five-minutes";
+const shouting = "exclamation-drpc";
+const choices = ["1", "2", "3"];
+/** Even a short benchmark makes this many calls. */
+const expectedCalls = 20;
+const whereToLook = "storm-lab list   storm-lab drpc call exclamation hello";
+
+export const realThing: ClusterLab = {
+  id: "real-thing",
+  number: 13,
+  minutes: 20,
+  needs: { cluster: true, supervisors: 1, freeSlots: 3 },
+  programs: ["java", "mvn"],
+  fetches: "Apache Storm",
+  topologies: [wordsTopology, shouting],
+  starter: "01-five-minutes/starter",
+  solution: "01-five-minutes/starter",
+  files: ["06-drpc/solution/exclamation.ts", "06-drpc/solution/exclaim-bolt.ts"],
+  mistakes,
+  steps: [
+    {
+      id: "ours",
+      kind: "do",
+      check: ({ cluster }) => checkEngine(cluster, "storm-lab"),
+      proof: {
+        fails: /^engine storm-lab; no words counted; exclamation does not answer/,
+        solution: [
+          ["submit", "topology.ts"],
+          ["submit", "exclamation.ts", shouting, "1"],
+        ],
+      },
+    },
+    { id: "guess-code", kind: "predict", choices },
+    {
+      id: "over",
+      kind: "do",
+      check: async ({ cluster }) => {
+        const evidence = await checkEngine(cluster, "apache-storm");
+        return { ...evidence, ...(evidence.met ? { reality: "2" } : {}) };
+      },
+      reveals: "guess-code",
+      proof: { fails: /^engine storm-lab;/, solution: [["migrate", "apache-storm", "--yes", "-w", "1"]] },
+    },
+    { id: "guess-death", kind: "predict", choices },
+    {
+      id: "death",
+      kind: "break",
+      baseline: async ({ cluster }) => ({
+        pids: await listPids(cluster),
+        id: (await cluster.findTopology(wordsTopology))?.id,
+      }),
+      check: checkRestarted,
+      reveals: "guess-death",
+      proof: { fails: /^the workers are still/, solution: [["fault", "kill", "worker"]] },
+    },
+    {
+      id: "calls",
+      kind: "do",
+      baseline: ({ cluster }) => countAnsweredCalls(cluster),
+      check: isMeasured,
+      proof: {
+        fails: /^0 calls answered/,
+        solution: [
+          ["drpc", "bench", "--function", "exclamation", "--arguments", "hello", "--clients", "4", "--seconds", "5"],
+        ],
+      },
+    },
+    {
+      id: "back",
+      kind: "do",
+      check: ({ cluster }) => checkEngine(cluster, "storm-lab"),
+      proof: { fails: /^engine apache-storm;/, solution: [["migrate", "storm-lab", "--yes", "-w", "1"]] },
+    },
+    { id: "differs", kind: "read" },
+  ],
+};
+
+async function checkEngine(cluster: LabCluster, wanted: "storm-lab" | "apache-storm"): Promise<Evidence> {
+  const { engine } = cluster.layout.spec;
+  const running = await cluster.findTopology(wordsTopology);
+  const counted = running === null ? 0 : await cluster.sumPublished("counted", running.id);
+  // Without a topology, the call would wait for one.
+  const answer = (await cluster.findTopology(shouting)) === null ? null : await cluster.call("exclamation", "hello");
+  const isAnswered = answer === "hello!";
+  return {
+    met: engine === wanted && counted > 0 && isAnswered,
+    expected: {
+      en: `engine ${wanted}; topology words counts, exclamation answers hello!`,
+      zh: `引擎是 ${wanted}；单词有计数，exclamation 回答 hello!`,
+    },
+    seen: {
+      en: `engine ${engine}; ${counted || "no"} words counted; exclamation ${isAnswered ? "answers hello!" : "does not answer"}`,
+      zh: `引擎是 ${engine}；数出 ${counted} 个单词；exclamation ${isAnswered ? "回答 hello!" : "没有回答"}`,
+    },
+    where: whereToLook,
+  };
+}
+
+async function listPids(cluster: LabCluster): Promise<number[]> {
+  return (await cluster.listWorkers(wordsTopology)).flatMap(({ pid }) => (pid === null ? [] : [pid]));
+}
+
+async function checkRestarted({ cluster, baselines }: CheckContext): Promise<Evidence> {
+  const { pids: before = [], id } = (baselines.get("death") ?? {}) as {
+    readonly pids?: readonly number[];
+    readonly id?: string;
+  };
+  const now = await listPids(cluster);
+  const running = await cluster.findTopology(wordsTopology);
+  const expected = { en: "new workers count words", zh: "新的 worker 在数单词" };
+  const resubmit = describeResubmit(wordsTopology, id, running?.id);
+  if (resubmit !== null) return { met: false, expected, seen: resubmit, where: "storm-lab list" };
+  const isNew = now.length > 0 && now.every((pid) => !before.includes(pid));
+  const met = isNew && running !== null && (await cluster.sumPublished("counted", running.id)) > 0;
+  const [old, fresh] = [before.join(", "), now.join(", ")];
+  return {
+    met,
+    expected,
+    seen: isNew
+      ? { en: `workers ${old} have ended; now there are ${fresh}`, zh: `worker ${old} 结束了；现在是 ${fresh}` }
+      : { en: `the workers are still ${fresh}`, zh: `worker 还是 ${fresh}` },
+    where: "storm-lab ps",
+    ...(met ? { reality: "2" } : {}),
+  };
+}
+
+async function countAnsweredCalls(cluster: LabCluster): Promise<number> {
+  return (await cluster.fetchDrpcCounts("exclamation")).answered;
+}
+
+async function isMeasured({ cluster, baselines }: CheckContext): Promise<Evidence> {
+  const answered = (await countAnsweredCalls(cluster)) - Number(baselines.get("calls") ?? 0);
+  return {
+    met: answered >= expectedCalls,
+    expected: { en: `${expectedCalls} calls or more are answered`, zh: `至少 ${expectedCalls} 个调用得到回答` },
+    seen: { en: `${answered} calls answered`, zh: `${answered} 个调用得到了回答` },
+    where: "storm-lab drpc bench",
+  };
+}

@@ -1,0 +1,13 @@
+/** Lab 15: the student writes Storm's acker. */
+import { createPartSteps, listPartMistakes } from "../../src/teaching/checker/index.ts";
+import type { FolderLab } from "../../src/teaching/lab-engine/index.ts";
+import { ackerPart } from "./part.ts";
+
+export const ownAcker: FolderLab = {
+  id: "acker",
+  number: 15,
+  minutes: 30,
+  needs: null,
+  mistakes: listPartMistakes(ackerPart),
+  steps: [{ id: "ledger", kind: "read" }, ...createPartSteps(ackerPart)],
+};

@@ -1,0 +1,13 @@
+/** Lab 16: the student writes what a ZooKeeper server does with a vote. */
+import { createPartSteps, listPartMistakes } from "../../src/teaching/checker/index.ts";
+import type { FolderLab } from "../../src/teaching/lab-engine/index.ts";
+import { electionPart } from "./part.ts";
+
+export const ownElection: FolderLab = {
+  id: "election",
+  number: 16,
+  minutes: 40,
+  needs: null,
+  mistakes: listPartMistakes(electionPart),
+  steps: [{ id: "votes", kind: "read" }, ...createPartSteps(electionPart)],
+};

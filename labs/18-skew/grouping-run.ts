@@ -1,0 +1,162 @@
+/** Two senders group a text by the student's function. A few single words come first, since they make the shortest failures. */
+import { inspect } from "node:util";
+import { type RunEvent, type Violation, violation } from "../../src/teaching/checker/index.ts";
+
+export type Grouping = (tasks: number, frequent: { word: string; share: number }[]) => unknown;
+
+export interface Scenario {
+  readonly tasks: number;
+  /** The words that come more than once in the text, and how often. The most frequent is first. */
+  readonly frequent: readonly (readonly [word: string, count: number])[];
+  /** What is sent before the text. Null: the sender is restarted. */
+  readonly first: readonly (readonly [sender: number, word: string | null])[];
+}
+
+export const textLength = 2000;
+/** The busiest task may get this many times its fair share. */
+export const overloadMax = 1.2;
+
+const syllables = "ba ka lo mi nu re sa sha shi so sta su ti".split(" ");
+/** Like real words, these differ little in length, and many begin alike. */
+const madeUp = Array.from({ length: textLength - 3 }, (_, number) =>
+  [1, 13, 169].map((divisor) => syllables[Math.floor(number / divisor) % 13]).join(""),
+);
+/** The last ones are those that diagrams show. */
+export const rareWords = [...madeUp, "cat", "dog", "owl"];
+/** This prime mixes the text. */
+const stride = 797;
+
+interface Sent {
+  readonly sender: number;
+  readonly task: number;
+  readonly starts: number;
+}
+
+export class GroupingRun {
+  readonly #grouping: Grouping;
+  readonly #scenario: Scenario;
+  readonly #onEvent: (event: RunEvent) => void;
+  readonly #senders: { choose: unknown; starts: number }[] = [];
+  readonly #sent = new Map<string, Sent>();
+
+  constructor(grouping: Grouping, scenario: Scenario, onEvent: (event: RunEvent) => void) {
+    this.#grouping = grouping;
+    this.#scenario = scenario;
+    this.#onEvent = onEvent;
+  }
+
+  run(): Violation | null {
+    const { frequent, first, tasks } = this.#scenario;
+    for (const sender of [0, 1]) this.#start(sender);
+    for (const [sender, word] of first) {
+      const at = `split${sender + 1}`;
+      if (word === null) {
+        this.#onEvent({ kind: "death", at, text: { en: "its worker dies", zh: "它的 worker 死了" } });
+        this.#onEvent({ kind: "start", at, text: { en: "calls grouping again", zh: "再次调用 grouping" } });
+        this.#start(sender);
+      }
+      const task = word === null ? 0 : this.#send(sender, word, true);
+      if (typeof task !== "number") return task;
+    }
+    this.#onEvent({
+      kind: "note",
+      at: "split1",
+      text: { en: `both send ${textLength} words`, zh: `两边共发 ${textLength} 个词` },
+    });
+    const repeated = frequent.flatMap(([word, count]) => new Array<string>(count).fill(word));
+    const loads = new Array<number>(tasks).fill(0);
+    for (let turn = 0; turn < textLength; turn++) {
+      const at = (turn * stride) % textLength;
+      const task = this.#send(turn % 2, repeated[at] ?? rareWords[at] ?? "", false, at >= repeated.length);
+      if (typeof task !== "number") return task;
+      loads[task] = (loads[task] ?? 0) + 1;
+    }
+    return Math.max(...loads) > (overloadMax * textLength) / tasks ? this.#explainBottleneck(loads) : null;
+  }
+
+  #start(sender: number): void {
+    const { tasks, frequent } = this.#scenario;
+    const shares = frequent.map(([word, count]) => ({ word, share: count / textLength }));
+    this.#senders[sender] = { choose: this.#grouping(tasks, shares), starts: (this.#senders[sender]?.starts ?? 0) + 1 };
+  }
+
+  /** `isLast`: the word will not come again, so its task is not kept. */
+  #send(sender: number, word: string, isReported: boolean, isLast = false): number | Violation {
+    const { choose, starts = 0 } = this.#senders[sender] ?? {};
+    const { tasks } = this.#scenario;
+    if (typeof choose !== "function")
+      return violation(
+        "task",
+        "split1",
+        "grouping must return a function: (word) => task.",
+        "grouping 必须返回一个函数：(word) => task。",
+      );
+    const task: number = choose(word);
+    if (!Number.isInteger(task) || task < 0 || task >= tasks) {
+      const [shown, at] = [inspect(task).slice(0, 40), `split${sender + 1}`];
+      this.#onEvent({ kind: "note", at, text: `"${word}": ${shown}` });
+      const en = `You return ${shown} for "${word}", but a task is a whole number from 0 to ${tasks - 1}.`;
+      return violation("task", at, en, `你为 "${word}" 返回了 ${shown}，可是 task 必须是 0 到 ${tasks - 1} 的整数。`);
+    }
+    const [before, now] = [this.#sent.get(word), { sender, task, starts }];
+    if (before === undefined && !isLast) this.#sent.set(word, now);
+    const isSplit = before !== undefined && before.task !== task;
+    if (isSplit && !isReported) this.#reportMessage(before, `"${word}"`);
+    if (isSplit || isReported) this.#reportMessage(now, `"${word}"`);
+    return isSplit ? explainSplitWord(word, before, now) : task;
+  }
+
+  #reportMessage({ sender, task }: Sent, text: string): void {
+    this.#onEvent({ kind: "message", from: `split${sender + 1}`, to: `task${task}`, text });
+  }
+
+  #explainBottleneck(loads: readonly number[]): Violation {
+    const { frequent, tasks } = this.#scenario;
+    const on = (task: number) => frequent.filter(([word]) => this.#sent.get(word)?.task === task);
+    const sumOn = (task: number) => on(task).reduce((sum, [, count]) => sum + count, 0);
+    for (const [task, load] of loads.entries()) {
+      for (const [word, count] of on(task))
+        this.#reportMessage({ sender: 0, task, starts: 0 }, `"${word}": ${formatPercent(count)}`);
+      const [rare, all] = [formatPercent(load - sumOn(task)), formatPercent(load)];
+      const text = { en: `rare words ${rare}, in all ${all}`, zh: `低频词 ${rare}，共 ${all}` };
+      this.#onEvent({ kind: "note", at: `task${task}`, text });
+    }
+    const [most, limit] = [Math.max(...loads), (overloadMax * textLength) / tasks];
+    const task = loads.indexOf(most);
+    const words = on(task).map(([word]) => `"${word}"`);
+    const [en, zh] =
+      words.length === 0
+        ? ["too many rare words go there", "发到那里的低频词太多了"]
+        : sumOn(task) > limit
+          ? [`the frequent words ${words.join(", ")} meet there`, `高频词 ${words.join("、")} 挤在了一起`]
+          : [
+              `it has ${words.join(", ")}, so it needs fewer rare words`,
+              `它已经有 ${words.join("、")}，低频词就该少分一些`,
+            ];
+    return violation(
+      "even",
+      `task${task}`,
+      `task${task} is the bottleneck, with ${formatPercent(most)} of the text where ${formatPercent(limit)} is allowed: ${en}.`,
+      `task${task} 是瓶颈，它分到了文本的 ${formatPercent(most)}，最多允许 ${formatPercent(limit)}：${zh}。`,
+    );
+  }
+}
+
+function explainSplitWord(word: string, before: Sent, now: Sent): Violation {
+  const [en, zh] =
+    before.sender !== now.sender
+      ? ["the two senders disagree, and they share no memory", "两个发送方选得不一样，而它们不共享内存"]
+      : before.starts !== now.starts
+        ? ["the sender has forgotten its choice in the restart", "发送方重启后忘了原来的选择"]
+        : ["one sender has changed its mind", "同一个发送方前后选得不一样"];
+  return violation(
+    "place",
+    `task${now.task}`,
+    `"${word}" is counted in task${before.task} and in task${now.task}: ${en}.`,
+    `"${word}" 在 task${before.task} 和 task${now.task} 两处计数：${zh}。`,
+  );
+}
+
+function formatPercent(count: number): string {
+  return `${Number(((100 * count) / textLength).toFixed(1))}%`;
+}

@@ -1,0 +1,188 @@
+/** Sends batches to the student's sink, lets its worker die between any two operations, and compares the counts with the truth. */
+import { type RunEvent, type Violation, violation } from "../../src/teaching/checker/index.ts";
+
+interface Store {
+  get(key: string): unknown;
+  set(key: string, entry: unknown): void;
+}
+
+export type Sink = (batch: { txid: number; words: string[] }, store: Store, ack: () => void) => unknown;
+
+export interface Batch {
+  readonly words: readonly string[];
+  /** What goes wrong in each try but the last. */
+  readonly mishaps: readonly Fault[];
+}
+
+export interface Fault {
+  /** The worker dies after this many operations, if it does more. An ack is one, too. Null: the ack gets lost. */
+  readonly after: number | null;
+  /** The batch then comes again with these further words. */
+  readonly more: readonly string[];
+}
+
+type RunListener = (event: RunEvent) => void;
+
+/** What has happened to one batch. */
+interface BatchHistory {
+  tries: number;
+  hasDied: boolean;
+  hasGrown: boolean;
+  diedAfterAck: boolean;
+  /** The sink has written a key that is no word. */
+  hasMark: boolean;
+}
+
+export function runBatches(
+  sink: Sink,
+  batches: readonly Batch[],
+  onEvent: RunListener,
+  show: (state: () => string[]) => void,
+): Violation | null {
+  const stored = new Map<string, string>();
+  const truth = new Map<string, number>();
+  const report: RunListener = (event) => {
+    onEvent(event);
+    show(() => [...stored].map(([key, json]) => `${key}: ${formatEntry(json)}`));
+  };
+  for (const [index, batch] of batches.entries()) {
+    const txid = index + 1;
+    const history: BatchHistory = { tries: 0, hasDied: false, hasGrown: false, diedAfterAck: false, hasMark: false };
+    let { words } = batch;
+    for (const mishap of [...batch.mishaps, null]) {
+      const end = runAttempt(sink, { txid, words }, mishap, { stored, history, onEvent: report });
+      if (end === "acked") break;
+      if (end === "silent")
+        return violation(
+          "acks",
+          "sink",
+          `You return from batch ${txid} without ack(), so no further batch comes.`,
+          `处理批次 ${txid} 时你没有调用 ack() 就返回了，后面的批次不会再来。`,
+        );
+      history.hasGrown ||= mishap?.more.length !== 0;
+      words = [...words, ...(mishap?.more ?? [])];
+    }
+    for (const word of words) truth.set(word, (truth.get(word) ?? 0) + 1);
+    for (const [word, right] of truth) {
+      const count = JSON.parse(stored.get(word) ?? '{"count":0}')?.count;
+      if (count !== right)
+        return explainWrongCount(
+          { word, count, right, txid, isTwice: words.indexOf(word) !== words.lastIndexOf(word) },
+          history,
+        );
+    }
+  }
+  return null;
+}
+
+/** A dead worker's code goes on with a copy of the store, so that it can neither notice nor catch its death. */
+function runAttempt(
+  sink: Sink,
+  { txid, words }: { readonly txid: number; readonly words: readonly string[] },
+  mishap: Fault | null,
+  {
+    stored,
+    history,
+    onEvent,
+  }: { readonly stored: Map<string, string>; readonly history: BatchHistory; readonly onEvent: RunListener },
+): "acked" | "again" | "silent" {
+  const now = { entries: stored, done: 0, isAcked: false, isLost: false };
+  const isStillAlive = (): boolean => {
+    if (now.done++ === mishap?.after) {
+      onEvent({ kind: "death", at: "sink", text: "kill -9" });
+      [now.entries, history.hasDied, history.diedAfterAck] = [new Map(stored), true, now.isAcked];
+    }
+    return now.entries === stored;
+  };
+  const store: Store = {
+    get: (key) => {
+      const json = now.entries.get(String(key));
+      if (isStillAlive())
+        onEvent({ kind: "message", from: "store", to: "sink", text: `get ${key}: ${formatEntry(json)}` });
+      return json === undefined ? undefined : JSON.parse(json);
+    },
+    set: (key, entry) => {
+      const [isAlive, json] = [isStillAlive(), JSON.stringify(entry) ?? "null"];
+      now.entries.set(String(key), json);
+      history.hasMark ||= !words.includes(key);
+      if (isAlive) onEvent({ kind: "message", from: "sink", to: "store", text: `set ${key}: ${formatEntry(json)}` });
+    },
+  };
+  const ack = () => {
+    if (!isStillAlive()) return;
+    now.isLost = mishap?.after === null;
+    now.isAcked = !now.isLost;
+    onEvent({ kind: now.isLost ? "lost" : "message", from: "sink", to: "spout", text: `ack ${txid}` });
+  };
+  const text = {
+    en: `batch ${txid}${history.tries++ > 0 ? " again" : ""}: ${words.join(" ")}`,
+    zh: `${history.tries > 1 ? "重发" : ""}批次 ${txid}：${words.join(" ")}`,
+  };
+  onEvent({ kind: "message", from: "spout", to: "sink", text });
+  sink({ txid, words: [...words] }, store, ack);
+  if (now.entries !== stored) onEvent({ kind: "start", at: "sink", text: { en: "a new worker", zh: "新的 worker" } });
+  return now.isAcked ? "acked" : now.isLost || now.entries !== stored ? "again" : "silent";
+}
+
+interface Mismatch {
+  readonly word: string;
+  readonly count: unknown;
+  readonly right: number;
+  readonly txid: number;
+  /** The word comes more than once in this batch. */
+  readonly isTwice: boolean;
+}
+
+function explainWrongCount(wrong: Mismatch, story: BatchHistory): Violation {
+  const { word, count, right } = wrong;
+  if (typeof count !== "number")
+    return violation(
+      "counts",
+      "store",
+      `The entry of "${word}" has no number in its field count.`,
+      `"${word}" 这一项的 count 字段不是数字。`,
+    );
+  const [en, zh] = describeReason(wrong, count > right, story);
+  return violation(
+    "counts",
+    "store",
+    `The store has ${count} for "${word}", but the truth is ${right}: ${en}.`,
+    `存储里 "${word}" 是 ${count}，正确的是 ${right}：${zh}。`,
+  );
+}
+
+function describeReason(
+  { txid, isTwice }: Mismatch,
+  isMore: boolean,
+  story: BatchHistory,
+): readonly [en: string, zh: string] {
+  if (story.diedAfterAck) return [`you acked batch ${txid} before it was stored`, `批次 ${txid} 还没存好，你就 ack 了`];
+  if (story.tries === 1)
+    return isTwice && !isMore
+      ? [`the word comes more than once in batch ${txid}`, `这个词在批次 ${txid} 里不止出现一次`]
+      : [`batch ${txid} came only once, and is added wrongly`, `批次 ${txid} 只来了一次，却加错了`];
+  if (story.hasDied && story.hasMark)
+    return [
+      "your mark and this count are two writes, and the worker died between them",
+      "你的标记和这个计数是两次写入，worker 死在了两者之间",
+    ];
+  if (isMore && story.tries > 2)
+    return [
+      `batch ${txid} came ${story.tries} times, and an earlier replay has overwritten what you need to undo it`,
+      `批次 ${txid} 来了 ${story.tries} 次，前一次重发时你改掉了撤销它所需的旧值`,
+    ];
+  if (isMore) return [`batch ${txid} came again, and you added it again`, `批次 ${txid} 重发了，你又加了一遍`];
+  return story.hasGrown
+    ? [
+        `batch ${txid} came again with more words, and you skipped them`,
+        `批次 ${txid} 重发时多了几个词，你把它们跳过了`,
+      ]
+    : [
+        `batch ${txid} came again, and you skipped what was not stored yet`,
+        `批次 ${txid} 重发了，你跳过了还没存下的部分`,
+      ];
+}
+
+function formatEntry(json: string | undefined): string {
+  return json === undefined ? "undefined" : json.replaceAll('"', "").replaceAll(/[:,]/g, "$& ").slice(0, 80);
+}

@@ -1,0 +1,55 @@
+/** Lab 19: the student writes a sink that counts exactly once, first under simulated crashes, then under real ones. */
+import { createPartSteps } from "../../src/teaching/checker/index.ts";
+import type { Action, CheckContext, ClusterLab, Evidence } from "../../src/teaching/lab-engine/index.ts";
+import { mistakes } from "./mistakes.ts";
+import { sinkPart } from "./part.ts";
+
+/** Source: starter/topology.ts. */
+const [topology, textLength, truth] = ["sink", 400, 80];
+const submit: Action = ["submit", "topology.ts"];
+
+export const ownSink: ClusterLab = {
+  id: "sink",
+  number: 19,
+  minutes: 35,
+  needs: { cluster: true, supervisors: 1, freeSlots: 1 },
+  topologies: [topology],
+  mistakes,
+  steps: [
+    ...createPartSteps(sinkPart),
+    {
+      id: "real",
+      kind: "break",
+      check: areCountsTrue,
+      proof: {
+        starter: ["starter", submit],
+        fails: /^the worker was killed 2 times; storm (?!80)\d+, /,
+        solution: [["kill", topology, "-w", "0"], "solution", submit],
+      },
+    },
+  ],
+};
+
+async function areCountsTrue({ cluster }: CheckContext): Promise<Evidence> {
+  const expected = {
+    en: `the worker is killed, and each word is counted ${truth} times`,
+    zh: `worker 被杀掉过，而每个词正好数了 ${truth} 次`,
+  };
+  const fail = (en: string, zh: string) => ({ met: false, expected, seen: { en, zh }, where: "storm-lab logs sink" });
+  const running = await cluster.findTopology(topology);
+  if (running === null) return fail("no topology sink runs", "没有名为 sink 的 topology 在运行");
+  const { acked = [], deaths = [], counts = [] } = (await cluster.readPublished(running.id))[0]?.results ?? {};
+  const [done, killed] = [Number(acked[0] ?? 0), Number(deaths[0] ?? 0)];
+  if (done < textLength)
+    return fail(`${done} of ${textLength} words are acked`, `${textLength} 个词中 ack 了 ${done} 个`);
+  const found = Object.entries(counts[0] ?? {});
+  const summary = found.map(([word, count]) => `${word} ${count}`).join(", ");
+  const met = killed > 0 && found.length > 0 && found.every(([, count]) => count === truth);
+  const [en, zh] = [`the worker was killed ${killed} times; ${summary}`, `worker 被杀掉了 ${killed} 次；${summary}`];
+  if (met) return { ...fail(en, zh), met };
+  const again = `storm-lab kill ${topology} -w 0`;
+  return fail(
+    `${en}. The run is over, and ${truth} is right. Mend the sink, type ${again} and submit again.`,
+    `${zh}。运行已经结束，正确的是 ${truth}。请修改 sink，输入 ${again}，再重新提交。`,
+  );
+}

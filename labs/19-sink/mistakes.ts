@@ -1,0 +1,21 @@
+/** The half-right answers that students give in lab 19. `lab verify` proves that each one fails. */
+import { listPartMistakes } from "../../src/teaching/checker/index.ts";
+import type { Action, Mistakes } from "../../src/teaching/lab-engine/index.ts";
+import { sinkPart } from "./part.ts";
+
+const skipReplay: Action = {
+  edit: "sink.ts",
+  from: "const before = old.txid === batch.txid ? old.before : old.count;",
+  to: "if (old.txid === batch.txid) continue;\n    const before = old.count;",
+};
+
+export const mistakes: Mistakes = {
+  ...listPartMistakes(sinkPart),
+  real: [
+    {
+      name: "submits the code of the step crashes",
+      actions: [["kill", "sink", "-w", "0"], "solution", skipReplay, ["submit", "topology.ts"]],
+      fails: /^the worker was killed 2 times; .* Mend the sink/,
+    },
+  ],
+};

@@ -1,9 +1,0 @@
-/** Puts an error into what a check reports. */
-import { getErrorMessage, isStormLabError } from "../../src/base/index.ts";
-import { localize, type Text } from "../../src/language/index.ts";
-
-/** Returns what went wrong, in both languages. An error that has only an English text gives that one twice. */
-export function describeError(error: unknown): Text {
-  const what = isStormLabError(error) ? error.words.what : getErrorMessage(error);
-  return { en: localize("en", what), zh: localize("zh", what) };
-}

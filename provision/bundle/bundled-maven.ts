@@ -1,0 +1,64 @@
+/** Carries what Maven needs to build the projects of `new java` and of the labs. `mvn package` then works without a network. */
+import { dirname, join } from "node:path";
+import type { TarFile } from "../../src/platform/base/index.ts";
+import { copyFolder, createTemporaryFolder, listFiles } from "../../src/runtime/index.ts";
+import { describeMavenFailure, type ProvisionContext, runTool } from "../index.ts";
+import { notBuiltError } from "./errors.ts";
+import type { Installation } from "./installation.ts";
+
+export const mavenInBundle = "maven/";
+
+/** Maven 3.8 adds this library to the plugin that runs tests. A newer Maven would not fetch it for the class. */
+const forOlderMaven = `<dependencies><dependency>
+<groupId>org.codehaus.plexus</groupId><artifactId>plexus-utils</artifactId><version>1.1</version>
+</dependency></dependencies>`;
+
+/**
+ * Builds the project with a repository of its own, which stays for the next export. Returns the source file for each path in the
+ * bundle. Throws SL-APACHE-MAVEN.
+ */
+export async function listMavenFiles(
+  { runtime, home }: ProvisionContext,
+  packageFolder: string,
+): Promise<[string, string][]> {
+  const { fs } = runtime;
+  const repository = `${home}/apache/maven-repository`;
+  await using work = await createTemporaryFolder(runtime, "storm-lab-");
+  const project = work.path;
+  await copyFolder(fs, join(packageFolder, "labs/projects/java"), project);
+  const pom = Buffer.from(await fs.readFile(`${project}/pom.xml`)).toString("utf8");
+  await fs.writeFile(
+    `${project}/pom.xml`,
+    Buffer.from(pom.replace("maven-surefire-plugin</artifactId>", `$&${forOlderMaven}`)),
+  );
+  // Maven fetches what runs tests even when no test has this tag.
+  const options = ["-B", "-q", "-U", "-f", project, `-Dmaven.repo.local=${repository}`, "-Dgroups=nothing"];
+  const run = await runTool(runtime, "mvn", [...options, "clean", "package"]);
+  if (run?.code !== 0) throw notBuiltError(describeMavenFailure(run));
+  // The other files say where each one came from. A Maven with another mirror would then download it again.
+  const paths = (await listFiles(fs, repository)).filter((path) => /\.(jar|pom)$/.test(path));
+  return paths.sort().map((path) => [`${mavenInBundle}${path}`, join(repository, path)]);
+}
+
+/** Adds the files that this user's Maven lacks to its repository, and returns that folder. Null: the bundle has no such files. */
+export async function installMavenFiles(
+  { runtime }: ProvisionContext,
+  { fs, userHome, packageFolder }: Installation,
+  files: readonly TarFile[],
+): Promise<string | null> {
+  const carried = files.filter(({ path }) => path.startsWith(mavenInBundle));
+  if (carried.length === 0) return null;
+  let repository = join(userHome, ".m2/repository");
+  // Settings may name another folder. Maven tells it, and then finds no project in ours.
+  await runTool(runtime, "mvn", ["-B", "-o", "-X", "-f", packageFolder], (line) => {
+    repository = /Using local repository at (.+)$/.exec(line)?.[1] ?? repository;
+  });
+  for (const { path, bytes } of carried) {
+    const target = join(repository, path.slice(mavenInBundle.length));
+    if ((await fs.stat(target)) !== null) continue;
+    await fs.makeDirectory(dirname(target));
+    await fs.writeFile(`${target}.${runtime.processes.pid}`, bytes);
+    await fs.rename(`${target}.${runtime.processes.pid}`, target);
+  }
+  return repository;
+}

@@ -1,0 +1,37 @@
+/** Applies the fixes that cannot destroy anything. */
+import { dirname } from "node:path";
+import { createSite, loadCluster, type ProvisionContext, removeStalePidFile, withClusterLock } from "../index.ts";
+import type { SafeFix } from "./finding.ts";
+
+/** Applies one safe fix. It takes the cluster's lock if the fix concerns a process. */
+export async function applyFix(place: ProvisionContext, one: SafeFix): Promise<void> {
+  const { fs } = place.runtime;
+  if (one.kind === "remove-pid-file") await removeStalePidFile(place.runtime, one.path);
+  else if (one.kind === "write-file") await writeNew(place, one.path, Buffer.from(one.text));
+  else if (one.kind === "copy-file") await writeNew(place, one.path, await fs.readFile(one.from));
+  else await wake(place, one);
+}
+
+/** Creates a new file, and never overwrites one that somebody has written meanwhile. */
+async function writeNew({ runtime: { fs } }: ProvisionContext, path: string, bytes: Uint8Array): Promise<void> {
+  await fs.makeDirectory(dirname(path));
+  const file = await fs.open(path, "create-new");
+  try {
+    await file.write(bytes, 0);
+  } finally {
+    await file.close();
+  }
+}
+
+async function wake(
+  place: ProvisionContext,
+  { kind, cluster, process: id }: Extract<SafeFix, { kind: "start" | "resume" }>,
+): Promise<void> {
+  const layout = await loadCluster(place, cluster);
+  await withClusterLock(place, cluster, async () => {
+    const site = createSite(place, layout);
+    const rows = (await site.list()).filter((row) => row.id === id);
+    if (kind === "start") await site.start(rows);
+    else await site.signal(rows, "SIGCONT");
+  });
+}

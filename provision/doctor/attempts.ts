@@ -1,0 +1,32 @@
+/** Asks questions that may fail or never end. Each has a time limit, and a question without an answer becomes a finding. */
+import { getErrorMessage } from "../../src/platform/base/index.ts";
+import { type Runtime, withTimeout } from "../../src/runtime/index.ts";
+import { type Finding, warning } from "./finding.ts";
+
+/** One question may ask several servers at once, and waits 2 s for each answer. */
+const limitMs = 5000;
+
+export class Attempts {
+  readonly #runtime: Runtime;
+  readonly #missed: { readonly subject: string; readonly problem: string }[] = [];
+
+  constructor(runtime: Runtime) {
+    this.#runtime = runtime;
+  }
+
+  /** Returns the result of `work`, or `otherwise` if it fails. `subject` names a file, an address or a call. */
+  async to<T>(subject: string, otherwise: T, work: () => Promise<T>): Promise<T> {
+    try {
+      return await withTimeout(this.#runtime.timers, limitMs, work(), () => {
+        throw new Error(`no end within ${limitMs} ms`);
+      });
+    } catch (error) {
+      this.#missed.push({ subject, problem: getErrorMessage(error) });
+      return otherwise;
+    }
+  }
+
+  findings(): Finding[] {
+    return this.#missed.map(({ subject, problem }) => warning("SL-DOCTOR-UNCHECKED", { subject, problem }, subject));
+  }
+}

@@ -1,0 +1,102 @@
+/** Finds out what is wrong with a cluster of this machine, from facts about it. This code is pure. */
+import type { ProcessRow, StaleListener } from "../index.ts";
+import { error, type Finding, warning } from "./finding.ts";
+import { checkServices } from "./storm/service-checks.ts";
+import type { ServiceFacts } from "./storm/service-facts.ts";
+import { checkYamls } from "./storm/yaml-checks.ts";
+import type { YamlFacts } from "./storm/yaml-facts.ts";
+import { checkServers } from "./zookeeper/server-checks.ts";
+import type { ServerFacts } from "./zookeeper/server-facts.ts";
+
+export interface ClusterFacts {
+  readonly name: string;
+  readonly processes: readonly ProcessFacts[];
+  readonly faults: number;
+  readonly servers: readonly ServerFacts[];
+  readonly yamls: readonly YamlFacts[];
+  /** Null: it could not be asked. */
+  readonly services: ServiceFacts | null;
+  /** The slots whose workers have ended recently. */
+  readonly exits: readonly WorkerExits[];
+}
+
+export interface ProcessFacts extends Pick<ProcessRow, "id" | "role" | "state" | "pid"> {
+  /** The node's own name. */
+  readonly host: string;
+  /** The error at the end of its log. Null: there is none. */
+  readonly lastError: string | null;
+  readonly logFile: string;
+  /** Absent: it listens at no old address. */
+  readonly staleListener?: StaleListener | undefined;
+}
+
+export interface WorkerExits {
+  readonly topologyId: string;
+  readonly slot: string;
+  readonly count: number;
+  readonly lastError: string;
+  readonly logFile: string;
+}
+
+/** If a daemon does not run, the findings that only follow from this are left out. */
+const consequences = new Map<ProcessFacts["role"], Finding["code"]>([
+  ["nimbus", "SL-DOCTOR-NIMBUS-LEADER"],
+  ["drpc", "SL-DOCTOR-DRPC"],
+]);
+/** A single exit is a fault that the supervisor has already repaired. */
+const exitsMin = 3;
+
+export function checkCluster(facts: ClusterFacts): Finding[] {
+  const { name, processes, servers, yamls, services, exits } = facts;
+  const idle = new Set(processes.filter(({ state }) => state !== "running").map(({ id }) => id));
+  const ofServers = checkServers(servers, ({ ownId }) => idle.has(`zookeeper${ownId}`));
+  const isAsleep = ofServers.some(({ code }) => code === "SL-DOCTOR-ZK-MAJORITY" || code === "SL-DOCTOR-ZK-APART");
+  const reported = new Set(
+    processes.flatMap(({ role, state }) => (state === "running" ? [] : [consequences.get(role)])),
+  );
+  const reach = { option: `--cluster ${name}`, isOurs: true };
+  return [
+    ...ofServers,
+    ...checkYamls(yamls),
+    ...checkProcesses(facts),
+    ...(services === null || isAsleep ? [] : checkServices(services, reach)).filter(({ code }) => !reported.has(code)),
+    ...exits
+      .filter(({ count }) => count >= exitsMin)
+      .map(({ topologyId, slot, count, lastError, logFile }) =>
+        error("SL-DOCTOR-WORKER-LOOP", { slot, count, error: findFirstError(facts, topologyId) ?? lastError }, logFile),
+      ),
+  ];
+}
+
+/** The last error in a Java worker's log is often only a result of the reported one. That counts while no component has failed. */
+function findFirstError({ services }: ClusterFacts, topologyId: string): string | undefined {
+  const topology = services?.topologies.find(({ id }) => id === topologyId);
+  const [only, ...others] = topology?.hasStarted === false ? topology.errors : [];
+  return only?.component === "__system" && others.length === 0 ? only.text : undefined;
+}
+
+function checkProcesses({ name, processes, faults, services }: ClusterFacts): Finding[] {
+  const on = (args: string) => `storm-lab ${args} --cluster ${name}`;
+  const found: Finding[] = [];
+  if (faults > 0) found.push(warning("SL-DOCTOR-NETWORK-FAULT", { faults }, on("fault list"), on("fault heal")));
+  const known = services?.supervisors?.map(({ host }) => host) ?? null;
+  for (const { id, role, state, pid, host, lastError, logFile, staleListener } of processes) {
+    if (state === "stopped") {
+      const safe = { kind: "start", cluster: name, process: id } as const;
+      found.push(
+        lastError === null
+          ? error("SL-DOCTOR-STOPPED", { process: id }, on("ps"), on(`start ${id}`), safe)
+          : error("SL-DOCTOR-ENDED", { process: id, error: lastError }, logFile, on(`start ${id}`), safe),
+      );
+    } else if (state === "paused") {
+      const safe = { kind: "resume", cluster: name, process: id } as const;
+      found.push(warning("SL-DOCTOR-PAUSED", { process: id }, `process ${pid}`, on(`resume "${id}"`), safe));
+    } else if (staleListener !== undefined) {
+      const { address, port } = staleListener;
+      found.push(error("SL-DOCTOR-OLD-ADDRESS", { process: id, address }, `${address}:${port}`, on(`restart ${id}`)));
+    } else if (role === "supervisor" && known !== null && !known.includes(host)) {
+      found.push(error("SL-DOCTOR-SUPERVISOR", { process: id }, `process ${pid}`, on(`logs ${id}`)));
+    }
+  }
+  return found;
+}

@@ -1,0 +1,126 @@
+/** Collects the facts about a cluster of this machine from its files, its processes, its daemons and its logs. */
+
+import type { Runtime } from "../../src/runtime/index.ts";
+import {
+  type ClusterLayout,
+  createSite,
+  findStaleListeners,
+  type ProcessRow,
+  type ProvisionContext,
+  readNetworkFaults,
+} from "../index.ts";
+import { Attempts } from "./attempts.ts";
+import type { ClusterFacts, ProcessFacts, WorkerExits } from "./cluster-checks.ts";
+import { findFinalError, parseWorkerExits } from "./daemon-log.ts";
+import { readTail } from "./file-tail.ts";
+import type { Finding } from "./finding.ts";
+import type { Machine } from "./machine.ts";
+import { gatherServiceFacts } from "./storm/service-facts.ts";
+import { type LoadedYaml, readYaml } from "./storm/yaml-facts.ts";
+import { gatherServerFacts, type ServerFacts } from "./zookeeper/server-facts.ts";
+
+/** Older exits no longer matter. */
+const freshMs = 10 * 60_000;
+
+/** `missed` are findings about what could not be found out. */
+export async function gatherClusterFacts(
+  context: ProvisionContext,
+  machine: Machine,
+  layout: ClusterLayout,
+): Promise<{ readonly facts: ClusterFacts; readonly missed: readonly Finding[] }> {
+  const { runtime } = context;
+  const { spec, nodes, clientYaml } = layout;
+  const attempts = new Attempts(runtime);
+  const [rows, faults, servers, yamls, client, exits] = await Promise.all([
+    attempts.to("ps", [], () => createSite(context, layout).list()),
+    attempts.to("fault list", [], () => readNetworkFaults(context, layout)),
+    gatherServers(runtime, layout, attempts),
+    gatherYamls(runtime, machine, layout, attempts),
+    readYaml(runtime, machine, { name: clientYaml, file: clientYaml, engine: spec.engine }),
+    Promise.all(nodes.map((node) => attempts.to(node.folder, [], () => readWorkerExits(runtime, node)))),
+  ]);
+  const { conf } = client;
+  const services = conf === null ? null : await attempts.to(clientYaml, null, () => gatherServiceFacts(runtime, conf));
+  const running = (services?.topologies ?? []).map(({ id }) => id);
+  const facts = {
+    name: spec.name,
+    processes: await Promise.all(rows.map((row) => processFacts(runtime, layout, yamls, row))),
+    faults: faults.length,
+    servers,
+    yamls: [...yamls, ...(conf === null ? [client] : [])].map((yaml) => yaml.facts),
+    services,
+    exits: exits.flat().filter(({ topologyId }) => running.includes(topologyId)),
+  };
+  return { facts, missed: attempts.findings() };
+}
+
+async function gatherServers(runtime: Runtime, layout: ClusterLayout, attempts: Attempts): Promise<ServerFacts[]> {
+  const found = await Promise.all(
+    layout.ensemble.seats.map(({ id, configFile }) => {
+      const start = `storm-lab start zookeeper${id} --cluster ${layout.spec.name}`;
+      return attempts.to(configFile, null, () => gatherServerFacts(runtime, { configFile, ownId: id, start }));
+    }),
+  );
+  return found.filter((server) => server !== null);
+}
+
+/** Reads the storm.yaml files. A node has none if no daemon on it needs one. */
+async function gatherYamls(
+  runtime: Runtime,
+  machine: Machine,
+  { spec: { engine }, nodes }: ClusterLayout,
+  attempts: Attempts,
+): Promise<LoadedYaml[]> {
+  const found = await Promise.all(
+    nodes.map(({ name, stormYaml: file }) =>
+      attempts.to(file, null, async () =>
+        (await runtime.fs.stat(file)) === null ? null : readYaml(runtime, machine, { name, file, engine }),
+      ),
+    ),
+  );
+  return found.filter((yaml) => yaml !== null);
+}
+
+async function processFacts(
+  runtime: Runtime,
+  { daemons, nodes }: ClusterLayout,
+  yamls: readonly LoadedYaml[],
+  { id, role, state, pid, node }: ProcessRow,
+): Promise<ProcessFacts> {
+  const daemon = daemons.find((one) => one.id === id);
+  const logFile = daemon?.outputFile ?? "";
+  const [staleListener] = await findStaleListeners(runtime, daemon === undefined ? [] : [daemon]);
+  const log = state === "stopped" ? await readTail(runtime, logFile) : null;
+  const own = yamls.find(({ facts }) => facts.name === node)?.conf?.get("storm.local.hostname");
+  const host = String(own ?? nodes.find(({ name }) => name === node)?.address);
+  return { id, role, state, pid, host, logFile, lastError: findFinalError(log ?? ""), staleListener };
+}
+
+/** From the supervisor's own log, by topology and port. */
+async function readWorkerExits(
+  runtime: Runtime,
+  { name, folder }: ClusterLayout["nodes"][number],
+): Promise<WorkerExits[]> {
+  const log = (await readTail(runtime, `${folder}/logs/supervisor.log`)) ?? "";
+  const nowMs = runtime.clock.nowMs();
+  const fresh = parseWorkerExits(log).filter(({ atMs }) => nowMs - atMs <= freshMs);
+  const bySlot = Map.groupBy(fresh, ({ topologyId, port }) => `${topologyId}/${port}`);
+  return Promise.all(
+    [...bySlot].map(async ([slot, exits]) => {
+      const logFile = `${folder}/logs/workers-artifacts/${slot}/worker.log`;
+      const lines = ((await readTail(runtime, logFile)) ?? "").split("\n");
+      const lastError =
+        lines.findLast((line) => line.includes("Halting process: Worker died: ")) ??
+        lines.findLast((line) => line.includes("[ERROR]")) ??
+        "";
+      const [{ topologyId, port } = { topologyId: "", port: "" }] = exits;
+      return {
+        topologyId,
+        slot: `${name}:${port}`,
+        count: exits.length,
+        lastError: lastError.replace(/^.*\[ERROR\] (?:Halting process: Worker died: )?/, ""),
+        logFile,
+      };
+    }),
+  );
+}

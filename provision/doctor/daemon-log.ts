@@ -1,0 +1,59 @@
+/**
+ * Finds in the logs of daemons why they ended, and which workers have exited. It knows the lines of storm-lab and of Apache. This code is
+ * pure.
+ */
+import { readJavaException } from "../../src/storm/java/java-exception.ts";
+
+/** An error that has ended the process is in the last lines of the log. Java's stack frames do not count. */
+const lastLines = 10;
+const javaFrame = /^\s+(?:at |\.\.\. \d+ )/;
+/** Error lines of storm-lab's daemons, Apache Storm's, ZooKeeper's, and Java itself. */
+const errorLine = /(?:^[✗x] |\[ERROR\] | - ERROR +\[[^\]]*\] - |^Error: |^# (?=There is insufficient memory))(.*)/;
+
+/** Returns the error at the end of the log. Null: there is none. */
+export function findFinalError(log: string): string | null {
+  const lines = log
+    .split("\n")
+    .filter((line) => !javaFrame.test(line) && line !== "")
+    .slice(-lastLines);
+  // The last exception is the original cause.
+  const thrown = lines.flatMap((line) => readJavaException(line)).at(-1);
+  if (thrown !== undefined) return thrown.message === "" ? thrown.type : `${thrown.message} (${thrown.type})`;
+  return lines.flatMap((line) => errorLine.exec(line)?.[1] ?? []).at(-1) ?? null;
+}
+
+/** In the log of a supervisor, ours or Apache Storm's. */
+const launched =
+  /Launching worker with assignment (?:LocalAssignment\(topology_id:)?([^\s,]+).* on port (\d+) with id (\S+)/g;
+const exited = /^(\S+ \S+) .*Worker [Pp]rocess (\S+) (?:on port \d+ )?exited with (?:code: )?(\S+)/gm;
+/** Somebody has asked for these. Java's exit codes of killed processes are 128 and the signal's number. */
+const requestedExits = new Set(["0", "SIGTERM", "143", "SIGKILL", "137"]);
+/** A client that lives comes back to a session that has expired; one that was killed does not. */
+const lateClient = /^(\S+ \S+) .*Invalid session 0x\w+ for client \S+, probably expired/gm;
+
+export interface WorkerExit {
+  readonly topologyId: string;
+  readonly port: string;
+  readonly atMs: number;
+}
+
+/** Ends of workers that nobody has asked for. */
+export function parseWorkerExits(log: string): WorkerExit[] {
+  const workers = new Map(
+    [...log.matchAll(launched)].map(([, topologyId = "", port = "", id]) => [id, { topologyId, port }]),
+  );
+  return [...log.matchAll(exited)].flatMap(([, time = "", id, status = ""]) => {
+    const worker = workers.get(id);
+    return worker === undefined || requestedExits.has(status) ? [] : [{ ...worker, atMs: parseTime(time) }];
+  });
+}
+
+/** When clients came back too late, in the log of a ZooKeeper server. */
+export function parseLateClients(log: string): number[] {
+  return [...log.matchAll(lateClient)].map(([, time = ""]) => parseTime(time));
+}
+
+/** Daemons write the time of the machine's own zone. */
+function parseTime(text: string): number {
+  return new Date(text.replace(" ", "T").replace(",", ".")).getTime();
+}

@@ -1,0 +1,150 @@
+/** Chooses what the doctor examines: this machine with all its clusters, or what the user names. */
+
+import { getErrorMessage } from "../../src/platform/base/index.ts";
+import {
+  type ClusterLayout,
+  type ClusterSpec,
+  createSite,
+  defaultSpec,
+  getClusterFilePath,
+  getTraits,
+  listClusterNames,
+  loadCluster,
+  type ProvisionContext,
+  parseClusterFile,
+  readClusterFileText,
+  requireCluster,
+  resolveClusterLayout,
+} from "../index.ts";
+import { checkCluster } from "./cluster-checks.ts";
+import { gatherClusterFacts } from "./cluster-facts.ts";
+import { type ExaminedHosts, examineHosts } from "./examine-hosts.ts";
+import { checkFiles } from "./files/check-files.ts";
+import { error, type Finding } from "./finding.ts";
+import type { LocalMachine } from "./machine.ts";
+import { checkMachine } from "./machine-checks.ts";
+import { gatherMachineFacts } from "./machine-facts.ts";
+import { type ExaminedParts, examineParts } from "./part-report.ts";
+import type { NamedText } from "./report.ts";
+
+export interface ExamineResult {
+  readonly findings: readonly Finding[];
+  readonly layouts: readonly ClusterLayout[];
+  /** The machines that are reached over SSH, by cluster. */
+  readonly hosts: readonly ExaminedHosts[];
+  /** The files that the user has named. */
+  readonly configurations: readonly string[];
+  /** Files from other machines, for a report. */
+  readonly files: readonly NamedText[];
+  /** Only for a report. */
+  readonly facts: unknown;
+}
+
+/** Recognizes a cluster.yaml of any name, since Storm has no such keys. */
+const clusterFile = /^(?:target|pace|supervisors):/m;
+
+/** Examines the named files. For a cluster.yaml it checks whether its machines could run that cluster. */
+export async function examineFiles(
+  place: ProvisionContext,
+  machine: LocalMachine,
+  files: readonly string[],
+): Promise<ExamineResult> {
+  const plans: ClusterSpec[] = [];
+  const others: string[] = [];
+  for (const file of files) {
+    const isYaml = /\.ya?ml$/.test(file) && (await place.runtime.fs.stat(file))?.kind === "file";
+    const text = isYaml ? await readClusterFileText(place.runtime, file) : "";
+    if (clusterFile.test(text)) plans.push(await parseClusterFile(text, file));
+    else others.push(file);
+  }
+  const planned = await Promise.all(plans.map((spec) => examinePlan(place, machine, spec)));
+  const { findings, configurations } =
+    others.length === 0 ? { findings: [], configurations: [] } : await checkFiles(place.runtime, machine, others);
+  const hosts = planned.flatMap((one) => one.hosts);
+  return {
+    findings: [...planned.flatMap((one) => one.findings), ...findings],
+    layouts: [],
+    hosts,
+    configurations: [...configurations, ...files.filter((file) => !others.includes(file))],
+    files: [],
+    facts: null,
+  };
+}
+
+/** Checks whether the machines that the file names could run this cluster. */
+async function examinePlan(
+  place: ProvisionContext,
+  machine: LocalMachine,
+  spec: ClusterSpec,
+): Promise<Pick<ExamineResult, "findings" | "hosts">> {
+  const layout = await resolveClusterLayout(place, spec);
+  const site = createSite(place, layout);
+  if (getTraits(spec).usesHostList) {
+    const hosts = await examineHosts(place, layout);
+    return { findings: hosts.findings, hosts: [hosts] };
+  }
+  // Containers have ports of their own. They are not made just to be examined.
+  const needed = site.localLayout === null ? [] : [site.localLayout];
+  return { findings: checkMachine(await gatherMachineFacts(place, machine, needed, [])), hosts: [] };
+}
+
+/** Examines this machine and the `named` cluster, or all clusters. `withFiles`: for a report. Rejects with SL-CLUSTER-NONE. */
+export async function examineAll(
+  place: ProvisionContext,
+  machine: LocalMachine,
+  named: string | null,
+  withFiles: boolean,
+): Promise<ExamineResult> {
+  if (named !== null) await requireCluster(place, named);
+  const broken: Finding[] = [];
+  const loaded = await Promise.all(
+    (await listClusterNames(place)).map((name) =>
+      loadCluster(place, name).catch((cause: unknown) => {
+        const file = getClusterFilePath(place, name);
+        broken.push(error("SL-DOCTOR-CLUSTER-FILE", { cluster: name, problem: getErrorMessage(cause) }, file));
+        return null;
+      }),
+    ),
+  );
+  const known = loaded.filter((layout) => layout !== null);
+  const layouts = known.filter(({ spec }) => named === null || spec.name === named);
+  const here = layouts.flatMap((layout) => createSite(place, layout).localLayout ?? []);
+  const needed = layouts.length > 0 ? here : [await resolveClusterLayout(place, defaultSpec)];
+  const away = layouts.filter((layout) => !here.includes(layout));
+  const [local, hosts, clusters] = await Promise.all([
+    gatherMachineFacts(place, machine, needed, known),
+    Promise.all(away.map((layout) => examineAway(place, machine, layout, withFiles))),
+    Promise.all(here.map((layout) => gatherClusterFacts(place, machine, layout))),
+  ]);
+  const findings = [
+    ...checkMachine(local),
+    ...broken,
+    ...hosts.flatMap((one) => one.findings),
+    ...clusters.flatMap(({ facts, missed }) => [...checkCluster(facts), ...missed]),
+  ];
+  const facts = {
+    machine: local,
+    clusters: [...clusters.map((one) => one.facts), ...hosts.flatMap((one) => one.facts)],
+  };
+  return { findings, layouts, hosts, configurations: [], files: hosts.flatMap(({ files }) => files), facts };
+}
+
+/** Examines a cluster's other machines, and the files on them. */
+async function examineAway(
+  place: ProvisionContext,
+  machine: LocalMachine,
+  layout: ClusterLayout,
+  withFiles: boolean,
+): Promise<ExaminedHosts & ExaminedParts> {
+  const [machines, parts] = await Promise.all([
+    examineHosts(place, layout),
+    examineParts(place, machine, layout, withFiles),
+  ]);
+  const isKnown = (node: string) => machines.lost.some((one) => one.node === node);
+  return {
+    ...parts,
+    inspections: machines.inspections,
+    findings: [...machines.findings, ...parts.findings],
+    lost: [...machines.lost, ...parts.lost.filter(({ node }) => !isKnown(node))],
+  };
+}

@@ -1,0 +1,87 @@
+/** Defines a finding of the doctor: a code, the place where it was seen, and the fix. The texts in both languages are in `texts/`. */
+import type { StormLabError } from "../../src/platform/base/index.ts";
+import { createTranslator, type Language, localize } from "../../src/platform/i18n/index.ts";
+import { type DoctorCode, doctorTexts } from "./texts/index.ts";
+
+export interface Finding {
+  readonly code: DoctorCode;
+  /** An error prevents something from working, and a warning may do so. */
+  readonly severity: "error" | "warning";
+  /** The values for the text of the code. */
+  readonly values: Readonly<Record<string, string | number>>;
+  /** The file, the process or the answer that shows the problem. */
+  readonly where: string;
+  /** A command. Null: the code's hint says what a person has to do. */
+  readonly fix: string | null;
+  /** What `--fix` may do by itself. It never ends a running process, and never deletes what somebody has written. */
+  readonly safe: SafeFix | null;
+  /** The machines that it is about, such as `node2`. Null: this machine, or none. */
+  readonly on: string | null;
+}
+
+export type SafeFix =
+  | { readonly kind: "remove-pid-file"; readonly path: string }
+  | { readonly kind: "start" | "resume"; readonly cluster: string; readonly process: string }
+  /** Writes the file only if there is none. */
+  | { readonly kind: "write-file"; readonly path: string; readonly text: string }
+  | { readonly kind: "copy-file"; readonly from: string; readonly path: string };
+
+/** A finding with its texts, for people and for programs. */
+export interface LocalizedFinding extends Pick<Finding, "severity" | "where"> {
+  readonly code: string;
+  readonly what: string;
+  readonly why: string;
+  readonly fix: string;
+}
+
+type FindingArgs = readonly [
+  code: Finding["code"],
+  values: Finding["values"],
+  where: string,
+  fix?: string | null,
+  safe?: SafeFix | null,
+];
+
+export function error(...[code, values, where, fix = null, safe = null]: FindingArgs): Finding {
+  return { code, severity: "error", values, where, fix, safe, on: null };
+}
+
+export function warning(...parts: FindingArgs): Finding {
+  return { ...error(...parts), severity: "warning" };
+}
+
+/** Joins equal findings of several machines into one that names them all. */
+export function mergeFindings(found: readonly { readonly node: string; readonly finding: Finding }[]): Finding[] {
+  const byText = new Map<string, { finding: Finding; nodes: string[] }>();
+  for (const { node, finding } of found) {
+    const text = JSON.stringify(finding);
+    const same = byText.get(text) ?? { finding, nodes: [] };
+    same.nodes.push(node);
+    byText.set(text, same);
+  }
+  return [...byText.values()].map(({ finding, nodes }) => ({ ...finding, on: nodes.join(", ") }));
+}
+
+export function localizeFinding(finding: Finding, language: Language): LocalizedFinding {
+  const { code, severity, values, where, fix, on } = finding;
+  const t = createTranslator(doctorTexts[code], language);
+  const what = addHostPrefix(on, t("what", values), language);
+  return { code, severity, what, why: t("why"), where, fix: fix ?? t("hint", values) };
+}
+
+/** Makes a finding of the error that kept the doctor away from a machine, with the error's own text. */
+export function localizeError({ code, words }: StormLabError, on: string, language: Language): LocalizedFinding {
+  const [what, why, fix] = [words.what, words.why, words.hint].map((text) => localize(language, text));
+  return {
+    code,
+    severity: "error",
+    what: addHostPrefix(on, what ?? "", language),
+    why: why ?? "",
+    where: on,
+    fix: fix ?? "",
+  };
+}
+
+function addHostPrefix(on: string | null, text: string, language: Language): string {
+  return on === null ? text : `${on}${language === "zh" ? "：" : ": "}${text}`;
+}

@@ -1,0 +1,79 @@
+/**
+ * Checks whether machines can be hosts of a cluster, from facts about them. With an error, `up` would fail, so it does not start. A warning
+ * may be harmless. This code is pure.
+ */
+
+import { isStormLabError, type StormLabError } from "../../src/platform/base/index.ts";
+import type { HostFacts, HostInspection } from "../index.ts";
+import { error, type Finding, mergeFindings, warning } from "./finding.ts";
+import { checkDisk, checkJava, checkLibc, checkOpenFiles, reportTakenPort } from "./machine-checks.ts";
+import { skewMaxMs } from "./storm/service-checks.ts";
+
+export interface HostFindings {
+  readonly findings: readonly Finding[];
+  /** The hosts that could not be asked. */
+  readonly lost: readonly { readonly node: string; readonly error: StormLabError }[];
+}
+
+const megabyte = 1_000_000;
+
+/** `processor` is the one that the program was built for, as `uname -m` prints it. Null: there is no program for the hosts yet. */
+export function checkHosts(inspections: readonly HostInspection[], processor: string | null): HostFindings {
+  const lost = inspections.flatMap(({ node, found }) => (isStormLabError(found) ? [{ node, error: found }] : []));
+  const isLost = (name: string) => lost.some(({ node }) => node === name);
+  const found = inspections.flatMap((inspection) => {
+    if (isStormLabError(inspection.found)) return [];
+    // If a machine is off, it is clear that others cannot reach it, so this is left out.
+    const facts = { ...inspection.found, awayNodes: inspection.found.awayNodes.filter(({ node }) => !isLost(node)) };
+    return checkHost(inspection, facts, processor).map((finding) => ({ node: inspection.node, finding }));
+  });
+  return { findings: mergeFindings(found), lost };
+}
+
+function checkHost(inspection: HostInspection, facts: HostFacts, processor: string | null): Finding[] {
+  const { home } = inspection;
+  const { kernel, hasCppLibrary, glibc, homeProblem, freeBytes, openFilesMax, takenPorts } = facts;
+  const isOther = kernel !== "Linux" || (processor !== null && facts.processor !== processor);
+  const wanted = processor ?? "x86_64, aarch64";
+  // On another system, all further problems only follow from this one.
+  if (isOther) return [error("SL-DOCTOR-HOST-SYSTEM", { kernel, processor: facts.processor, wanted }, "uname -s -m")];
+  return [
+    ...checkLibc(glibc, "getconf GNU_LIBC_VERSION"),
+    ...(hasCppLibrary || glibc === null ? [] : [error("SL-DOCTOR-HOST-LIBRARY", {}, "/usr/lib")]),
+    ...(homeProblem === null ? [] : [error("SL-DOCTOR-HOST-HOME", { home, problem: homeProblem }, home)]),
+    ...(freeBytes === null ? [] : checkDisk({ path: home, freeBytes })),
+    ...checkMemory(inspection, facts),
+    ...checkOpenFiles(openFilesMax, "ulimit -H -n"),
+    ...takenPorts.map((taken) => reportTakenPort({ ...taken, isAdminServer: false })),
+    ...checkNames(inspection, facts),
+    ...checkClock(facts),
+    ...checkJava(facts),
+  ];
+}
+
+function checkMemory({ needs }: HostInspection, { availableBytes, runsOurs }: HostFacts): Finding[] {
+  const { idleMb: idle, fullMb: full } = needs;
+  if (availableBytes === null || runsOurs || availableBytes >= full * megabyte) return [];
+  const available = Math.round(availableBytes / megabyte);
+  return [warning("SL-DOCTOR-HOST-MEMORY", { available, idle, full }, "/proc/meminfo")];
+}
+
+function checkNames({ address: name }: HostInspection, facts: HostFacts): Finding[] {
+  const { ownAddress: address, isForeign, unknownNames, awayNodes } = facts;
+  const found: Finding[] = [];
+  const unknown = [...(address === null ? [name] : []), ...unknownNames].sort();
+  if (unknown.length > 0) found.push(error("SL-DOCTOR-HOST-UNKNOWN", { names: unknown.join(", ") }, "/etc/hosts"));
+  if (address !== null && /^127\.|^::1$/.test(address))
+    found.push(error("SL-DOCTOR-HOST-LOOPBACK", { name, address }, "/etc/hosts"));
+  else if (isForeign) found.push(error("SL-DOCTOR-HOST-FOREIGN", { name, address: address ?? "" }, "ip address"));
+  if (awayNodes.length > 0) {
+    const addresses = awayNodes.map(({ node, port }) => `${node}:${port}`).join(", ");
+    found.push(error("SL-DOCTOR-HOST-AWAY", { places: addresses, problem: awayNodes[0]?.problem ?? "" }, addresses));
+  }
+  return found;
+}
+
+function checkClock({ aheadMs }: HostFacts): Finding[] {
+  if (aheadMs === null || Math.abs(aheadMs) <= skewMaxMs) return [];
+  return [warning("SL-DOCTOR-HOST-CLOCK", { seconds: Math.round(Math.abs(aheadMs) / 1000) }, "date")];
+}

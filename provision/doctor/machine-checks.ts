@@ -1,0 +1,114 @@
+/** Finds out what is wrong with this machine, from facts about it. This code is pure. */
+import { type JavaFacts, javaMin } from "../index.ts";
+import { error, type Finding, warning } from "./finding.ts";
+
+export interface MachineFacts extends JavaFacts {
+  readonly nodeVersion: string;
+  readonly platform: string;
+  /** Null: the system has another C library, or does not tell its version. */
+  readonly glibc: string | null;
+  readonly availableBytes: number;
+  /** Null: the system does not tell it. */
+  readonly openFilesMax: number | null;
+  readonly disk: { readonly path: string; readonly freeBytes: number };
+  readonly temp: { readonly path: string; readonly problem: string | null };
+  readonly hostName: { readonly name: string; readonly problem: string | null };
+  readonly nowMs: number;
+  /** Ports that a cluster needs, but that other processes use. */
+  readonly takenPorts: readonly TakenPort[];
+  readonly leftPidFiles: readonly { readonly path: string; readonly pid: number }[];
+  readonly leftProcesses: readonly { readonly pid: number; readonly command: string; readonly cluster: string }[];
+}
+
+export interface TakenPort {
+  readonly host: string;
+  readonly port: number;
+  readonly use: string;
+  /** Null: it cannot be found out. */
+  readonly holder: { readonly pid: number; readonly command: string } | null;
+  /** True: it answers like the admin server of a ZooKeeper. */
+  readonly isAdminServer: boolean;
+}
+
+/** This is enough to recognize a program. */
+const commandMax = 60;
+const megabyte = 1024 * 1024;
+const nodeMajorMin = 24;
+/** Source: Node's BUILDING.md, and the prebuilt binaries of zeromq.js. */
+const glibcMin = [2, 28] as const;
+const memoryMinBytes = 700 * megabyte;
+const diskMinBytes = 1024 * megabyte;
+const diskFullBytes = 100 * megabyte;
+const openFilesMin = 4096;
+/** A time before storm-lab's first release. A clock that shows it was never set. */
+const clockMinMs = Date.UTC(2025, 0, 1);
+
+export function checkMachine(facts: MachineFacts): Finding[] {
+  return [
+    ...checkPrograms(facts),
+    ...checkResources(facts),
+    ...checkNames(facts),
+    ...facts.takenPorts.map(reportTakenPort),
+    ...facts.leftPidFiles.map(({ path, pid }) =>
+      warning("SL-DOCTOR-PID-FILE", { pid }, path, "storm-lab doctor --fix", { kind: "remove-pid-file", path }),
+    ),
+    ...facts.leftProcesses.map(({ pid, command, cluster }) =>
+      warning("SL-DOCTOR-PROCESS-LEFT", { pid, cluster }, command.slice(0, commandMax), `kill ${pid}`),
+    ),
+  ];
+}
+
+function checkPrograms({ nodeVersion, platform, glibc, ...java }: MachineFacts): Finding[] {
+  const found: Finding[] = [];
+  if (Number(/^v(\d+)/.exec(nodeVersion)?.[1] ?? 0) < nodeMajorMin)
+    found.push(error("SL-DOCTOR-NODE", { version: nodeVersion }, "process.version"));
+  if (platform === "linux") found.push(...checkLibc(glibc, "process.report"));
+  return [...found, ...checkJava(java)];
+}
+
+/** Checks Java for Apache's own daemons. */
+export function checkJava({ java, javaNeeded: needed = javaMin }: JavaFacts): Finding[] {
+  if (java === "missing") return [error("SL-DOCTOR-JAVA", {}, "JAVA_HOME, PATH")];
+  if (java === "unneeded" || java.version >= needed) return [];
+  const storm = needed > javaMin ? "Apache Storm 3" : "Apache Storm";
+  return [error("SL-DOCTOR-JAVA-OLD", { version: java.version, needed, storm }, java.home)];
+}
+
+export function checkLibc(glibc: string | null, where: string): Finding[] {
+  const [major = 0, minor = 0] = (glibc ?? "").split(".").map(Number);
+  const isOld = major < glibcMin[0] || (major === glibcMin[0] && minor < glibcMin[1]);
+  return isOld ? [error("SL-DOCTOR-LIBC", { version: glibc ?? "no glibc" }, where)] : [];
+}
+
+function checkResources({ availableBytes, openFilesMax, disk, temp }: MachineFacts): Finding[] {
+  const found: Finding[] = [];
+  if (availableBytes < memoryMinBytes)
+    found.push(warning("SL-DOCTOR-MEMORY", { available: Math.round(availableBytes / megabyte) }, "/proc/meminfo"));
+  found.push(...checkOpenFiles(openFilesMax, "/proc/self/limits"), ...checkDisk(disk));
+  if (temp.problem !== null) found.push(error("SL-DOCTOR-TEMP", { path: temp.path, problem: temp.problem }, temp.path));
+  return found;
+}
+
+export function checkOpenFiles(limit: number | null, where: string): Finding[] {
+  return limit !== null && limit < openFilesMin ? [warning("SL-DOCTOR-OPEN-FILES", { limit }, where)] : [];
+}
+
+export function checkDisk({ path, freeBytes }: MachineFacts["disk"]): Finding[] {
+  if (freeBytes >= diskMinBytes) return [];
+  const createFinding = freeBytes < diskFullBytes ? error : warning;
+  return [createFinding("SL-DOCTOR-DISK", { free: Math.floor(freeBytes / megabyte), path }, path)];
+}
+
+function checkNames({ hostName, nowMs }: MachineFacts): Finding[] {
+  const found: Finding[] = [];
+  if (hostName.problem !== null)
+    found.push(warning("SL-DOCTOR-HOST-NAME", { name: hostName.name, problem: hostName.problem }, "/etc/hosts"));
+  if (nowMs < clockMinMs) found.push(error("SL-DOCTOR-CLOCK", { time: new Date(nowMs).toISOString() }, "date"));
+  return found;
+}
+
+export function reportTakenPort({ host, port, use, holder, isAdminServer }: TakenPort): Finding {
+  if (isAdminServer) return error("SL-DOCTOR-ADMIN-PORT", { host, port, use }, `${host}:${port}`);
+  const by = holder === null ? "?" : `${holder.pid} (${holder.command.slice(0, commandMax)})`;
+  return error("SL-DOCTOR-PORT", { host, port, use, holder: by }, `${host}:${port}`);
+}

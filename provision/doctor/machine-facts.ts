@@ -1,0 +1,84 @@
+/** Collects the facts about this machine that the doctor's checks need. */
+import {
+  type ClusterLayout,
+  createSite,
+  findStalePidFiles,
+  type ProvisionContext,
+  probePort,
+  readLocalJavaFacts,
+} from "../index.ts";
+import type { LocalMachine } from "./machine.ts";
+import type { MachineFacts, TakenPort } from "./machine-checks.ts";
+
+/** `needed` are clusters whose stopped daemons will need their ports. */
+export async function gatherMachineFacts(
+  place: ProvisionContext,
+  machine: LocalMachine,
+  needed: readonly ClusterLayout[],
+  known: readonly ClusterLayout[],
+): Promise<MachineFacts> {
+  // Nodes in containers use this machine's Java.
+  const software = [...needed, ...known].flatMap((layout) =>
+    createSite(place, layout).javaSource === "host" ? [] : layout.software,
+  );
+  const local = known.flatMap((layout) => createSite(place, layout).localLayout ?? []);
+  return {
+    ...(await machine.readSystemFacts(place.home)),
+    ...(software.length === 0 ? { java: "unneeded" } : await readLocalJavaFacts(place.runtime, software)),
+    nowMs: place.runtime.clock.nowMs(),
+    takenPorts: (await Promise.all(needed.map((layout) => findTakenPorts(place, machine, layout)))).flat(),
+    leftPidFiles: (await Promise.all(local.map((layout) => listStalePidFiles(place, layout)))).flat(),
+    leftProcesses: findOrphanProcesses(machine, place.home, known),
+  };
+}
+
+/** Pid files of known daemons do not matter, since a daemon writes its file again when it starts. */
+async function listStalePidFiles(
+  provisionContext: ProvisionContext,
+  layout: ClusterLayout,
+): Promise<MachineFacts["leftPidFiles"]> {
+  const own = new Set(layout.daemons.map(({ pidFile }) => pidFile));
+  return (await findStalePidFiles(provisionContext.runtime, layout)).filter(({ path }) => !own.has(path));
+}
+
+async function findTakenPorts(
+  place: ProvisionContext,
+  machine: LocalMachine,
+  layout: ClusterLayout,
+): Promise<TakenPort[]> {
+  const rows = await createSite(place, layout).list();
+  const own = new Set(
+    rows
+      .filter(({ state }) => state !== "stopped")
+      .flatMap(({ node, ports }) => ports.map((port) => `${node}:${port}`)),
+  );
+  const stopped = new Set(rows.filter(({ state }) => state === "stopped").map(({ id }) => id));
+  const found: TakenPort[] = [];
+  for (const { id, node, ports } of layout.daemons) {
+    for (const { host, port, use } of stopped.has(id) ? ports : []) {
+      if (own.has(`${node}:${port}`) || (await probePort(place.runtime, host, port)) === null) continue;
+      found.push({
+        host,
+        port,
+        use,
+        holder: await place.portHolder(host, port),
+        isAdminServer: await machine.isAdminServer(host, port),
+      });
+    }
+  }
+  return found;
+}
+
+/** Finds daemons and workers of clusters in this home whose folders were deleted. */
+function findOrphanProcesses(
+  machine: LocalMachine,
+  home: string,
+  known: readonly ClusterLayout[],
+): MachineFacts["leftProcesses"] {
+  const names = new Set(known.map(({ spec }) => spec.name));
+  return machine.listProcesses().flatMap(({ pid, command }) => {
+    const at = command.includes("storm-lab") ? command.indexOf(`${home}/clusters/`) : -1;
+    const cluster = at < 0 ? "" : (command.slice(at + home.length + "/clusters/".length).split("/")[0] ?? "");
+    return cluster === "" || names.has(cluster) ? [] : [{ pid, command, cluster }];
+  });
+}

@@ -1,0 +1,78 @@
+/** Finds the command that runs a component's file, as a ShellBolt or ShellSpout would name it. */
+import { basename, dirname, extname, resolve } from "node:path";
+import { exitCodes, quoteShellArg, StormLabError } from "../../../src/platform/base/index.ts";
+import type { Runtime } from "../../../src/runtime/index.ts";
+import type { ComponentToExamine } from "./examiner.ts";
+
+/** Programs by the extension of the files that they run, with the names that the authors of adapters use. */
+const programs: Readonly<Record<string, string>> = {
+  ".py": "python3",
+  ".rb": "ruby",
+  ".js": "node",
+  ".mjs": "node",
+  ".cjs": "node",
+  ".php": "php",
+  ".pl": "perl",
+};
+
+/**
+ * `file` is a script, which runs in its folder, or a folder in which `program` runs. `program` is the program with its arguments. Without
+ * it, the file's extension or first line decides. Throws SL-DOCTOR-NO-PROGRAM and SL-FILE-MISSING.
+ */
+export async function resolveCommand(
+  { fs }: Runtime,
+  file: string,
+  program: readonly string[],
+): Promise<Pick<ComponentToExamine, "argv" | "folder" | "role">> {
+  const path = resolve(file);
+  const stat = await fs.stat(path);
+  if (stat === null) throw noFileError(path);
+  if (stat.kind === "directory") {
+    if (program.length === 0) throw noProgramError(file, true);
+    return { argv: program, folder: path, role: detectRole(program.join(" ")) };
+  }
+  const text = new TextDecoder().decode(await fs.readFile(path));
+  const own = programs[extname(path)];
+  const args = program.length > 0 ? program : own === undefined ? parseShebang(text) : [own];
+  if (args.length === 0) throw noProgramError(file, false);
+  return { argv: [...args, basename(path)], folder: dirname(path), role: detectRole(text) };
+}
+
+/** Reads `#!/usr/bin/env python3` as the system does. */
+function parseShebang(text: string): string[] {
+  const [, line = ""] = /^#!\s*(\S.*)/.exec(text) ?? [];
+  const args = line.trim().split(/\s+/).filter(Boolean);
+  return args[0]?.endsWith("/env") === true ? args.slice(1) : args;
+}
+
+function detectRole(text: string): ComponentToExamine["role"] {
+  return /spout/i.test(text) && !/bolt/i.test(text) ? "spout" : "bolt";
+}
+
+function noFileError(path: string): StormLabError {
+  return new StormLabError({
+    code: "SL-FILE-MISSING",
+    what: { en: `there is no file ${path}`, zh: `没有文件 ${path}` },
+    why: { en: "the path is wrong, or relative to another folder", zh: "路径写错了，或相对路径的起点不对" },
+    hint: { en: "give the path of your spout's or bolt's script", zh: "指定你的 spout 或 bolt 脚本的路径" },
+    exitCode: exitCodes.usage,
+  });
+}
+
+function noProgramError(file: string, isFolder: boolean): StormLabError {
+  return new StormLabError({
+    code: "SL-DOCTOR-NO-PROGRAM",
+    what: { en: `nothing says which program runs ${file}`, zh: `看不出用哪个程序运行 ${file}` },
+    why: isFolder
+      ? {
+          en: "it is a folder, so the command must name the program and the script in it",
+          zh: "它是文件夹，所以命令里必须写出程序和其中的脚本",
+        }
+      : {
+          en: "its file extension is unknown, and it does not begin with a line such as #!/usr/bin/env python3",
+          zh: "无法识别文件的扩展名，第一行也不是 #!/usr/bin/env python3 这样的写法",
+        },
+    hint: `storm-lab doctor multilang ${quoteShellArg(file)} -- python3${isFolder ? " SCRIPT" : ""}`,
+    exitCode: exitCodes.usage,
+  });
+}

@@ -1,0 +1,286 @@
+/** Has one conversation with a component's process, and notes what was wrong in it. */
+import { getErrorMessage, isStormLabError, truncateText } from "../../../src/platform/base/index.ts";
+import {
+  type ChildMessage,
+  type Handshake,
+  heartbeatStream,
+  type TupleMessage,
+} from "../../../src/platform/wire/multilang/index.ts";
+import { pause, type Runtime } from "../../../src/runtime/index.ts";
+import { error, type Finding, warning } from "../finding.ts";
+import { ComponentProcess } from "./component-process.ts";
+import { findError } from "./error-lines.ts";
+
+export interface ComponentToExamine {
+  /** The program and its arguments. */
+  readonly argv: readonly string[];
+  /** The working directory. */
+  readonly folder: string;
+  readonly tuple: readonly unknown[];
+  /** Keys that the component reads, besides those of the handshake. */
+  readonly conf: Readonly<Record<string, unknown>>;
+  /** The role that is tried first. */
+  readonly role: ComponentRole;
+  /** The maximum time for each answer. */
+  readonly timeoutMs: number;
+}
+
+export type ComponentRole = "spout" | "bolt";
+
+/** An interpreter first loads its libraries, so the first answer takes longer. */
+const startTimeoutFactor = 6;
+/** Storm's Python adapter creates its pid file only after it has sent its pid. */
+const pidFilePolls = 20;
+const pollMs = 25;
+const shownMax = 160;
+const tupleId = "1";
+/** The ids of the tasks that the component emits to. */
+const taskIds = [1];
+
+/** How the wait for an answer has ended. */
+type WaitResult = "given" | "silence" | "ended" | "noise";
+
+export class Examiner {
+  readonly findings: Finding[] = [];
+  readonly emitted: (readonly unknown[])[] = [];
+  readonly #runtime: Runtime;
+  readonly #component: ComponentToExamine;
+  readonly #pidDir: string;
+  readonly #command: string;
+  /** The ids of tuples, or of a spout's messages, that were neither acked nor failed. */
+  readonly #open = new Set<unknown>();
+  /** The errors that it has reported by the protocol. */
+  readonly #errors: string[] = [];
+  #lastSent = "";
+
+  /** `pidDir` is an empty folder. */
+  constructor(runtime: Runtime, component: ComponentToExamine, pidDir: string) {
+    this.#runtime = runtime;
+    this.#component = component;
+    this.#pidDir = pidDir;
+    this.#command = component.argv.join(" ");
+  }
+
+  /** Returns false if it does not answer in this role, and may have the other one. */
+  async examine(role: ComponentRole): Promise<boolean> {
+    await using talk = await this.#start();
+    if (talk === null) return true;
+    if (!(await this.#shakeHands(talk))) return true;
+    const isRole = role === "bolt" ? await this.#testBolt(talk) : await this.#testSpout(talk);
+    for (const text of this.#errors) {
+      const { message, location } = findError(text) ?? { message: text, location: null };
+      const values = { command: this.#command, error: truncateText(message, shownMax) };
+      this.#find(warning("SL-DOCTOR-SHELL-ERROR", values, location ?? this.#component.folder));
+    }
+    return isRole;
+  }
+
+  async #start(): Promise<ComponentProcess | null> {
+    const { argv, folder } = this.#component;
+    try {
+      return await ComponentProcess.start(this.#runtime, argv, folder, buildHandshake(this.#pidDir, this.#component));
+    } catch (thrown) {
+      const reason = isStormLabError(thrown) ? thrown.message : getErrorMessage(thrown);
+      this.#find(error("SL-DOCTOR-SHELL-PROGRAM", { program: argv[0] ?? "", error: reason }, folder));
+      return null;
+    }
+  }
+
+  async #shakeHands(talk: ComponentProcess): Promise<boolean> {
+    const timeoutMs = this.#component.timeoutMs * startTimeoutFactor;
+    const received = await talk.next(timeoutMs);
+    const values = { command: this.#command };
+    switch (received.kind) {
+      case "ended":
+        this.#find(error("SL-DOCTOR-SHELL-START", { ...values, status: received.status }, this.#describeError(talk)));
+        return false;
+      case "noise":
+        this.#reportNoise(talk, received.text);
+        return false;
+      case "silence":
+        if (received.rest !== "") this.#reportUnfinished(talk, received.rest);
+        else
+          this.#find(error("SL-DOCTOR-SHELL-PID", { ...values, seconds: timeoutMs / 1000 }, this.#describeError(talk)));
+        return false;
+      case "message": {
+        const { pid } = received.message as { readonly pid?: unknown };
+        if (typeof pid === "number") await this.#waitForPidFile(pid);
+        else
+          this.#find(
+            error(
+              "SL-DOCTOR-SHELL-FIRST",
+              { ...values, text: formatValue(received.message) },
+              this.#describeError(talk),
+            ),
+          );
+        return typeof pid === "number";
+      }
+    }
+  }
+
+  async #testBolt(talk: ComponentProcess): Promise<boolean> {
+    const { tuple, timeoutMs } = this.#component;
+    const alive = await this.#sendHeartbeat(talk);
+    if (alive !== "given") return alive === "noise";
+    this.#open.add(tupleId);
+    this.#send(talk, { id: tupleId, comp: "source", stream: "default", task: 2, tuple } satisfies TupleMessage);
+    const settled = await this.#waitForResponse(talk, () => this.#open.size === 0);
+    const values = { command: this.#command, tuple: formatValue(tuple), seconds: timeoutMs / 1000 };
+    if (settled === "silence") this.#find(warning("SL-DOCTOR-SHELL-ACK", values, this.#describeError(talk)));
+    // The component may first send other messages about the tuple.
+    if (settled === "given") await this.#sendHeartbeat(talk);
+    return true;
+  }
+
+  async #sendHeartbeat(talk: ComponentProcess): Promise<WaitResult> {
+    this.#send(talk, { id: "0", comp: null, stream: heartbeatStream, task: -1, tuple: [] } satisfies TupleMessage);
+    const alive = await this.#waitForResponse(talk, ({ command }) => command === "sync");
+    const values = { command: this.#command, seconds: this.#component.timeoutMs / 1000 };
+    if (alive === "silence") this.#find(error("SL-DOCTOR-SHELL-HEARTBEAT", values, this.#describeError(talk)));
+    return alive;
+  }
+
+  async #testSpout(talk: ComponentProcess): Promise<boolean> {
+    const commands = ["activate", "next", "ack"] as const;
+    const unanswered: string[] = [];
+    for (const command of commands) {
+      const [id] = this.#open;
+      if (command === "ack" && id === undefined) continue;
+      this.#send(talk, { command, id: command === "ack" ? id : "" });
+      const answer = await this.#waitForResponse(talk, (message) => message.command === "sync");
+      if (answer === "silence") unanswered.push(command);
+      else if (answer !== "given") return answer === "noise" || command !== "activate";
+    }
+    const isSpout = unanswered.length < commands.length - 1 || this.emitted.length > 0;
+    const values = { command: this.#command, commands: unanswered.join(", ") };
+    const make = unanswered.includes("next") ? error : warning;
+    if (unanswered.length > 0) this.#find(make("SL-DOCTOR-SHELL-SYNC", values, this.#describeError(talk)));
+    return isSpout;
+  }
+
+  #send(talk: ComponentProcess, message: unknown): void {
+    this.#lastSent = formatValue(message);
+    talk.send(message);
+  }
+
+  /** Handles all messages until the wanted one comes. */
+  async #waitForResponse(talk: ComponentProcess, isGiven: (message: ChildMessage) => boolean): Promise<WaitResult> {
+    const { clock } = this.#runtime;
+    const endMs = clock.monotonicMs() + this.#component.timeoutMs;
+    for (;;) {
+      const received = await talk.next(endMs - clock.monotonicMs());
+      switch (received.kind) {
+        case "message":
+          this.#take(talk, received.message);
+          if (isGiven(received.message)) return "given";
+          break;
+        case "noise":
+          this.#reportNoise(talk, received.text);
+          return "noise";
+        case "silence":
+          if (received.rest === "") return "silence";
+          this.#reportUnfinished(talk, received.rest);
+          return "noise";
+        case "ended": {
+          const values = { command: this.#command, status: received.status, message: this.#lastSent };
+          // The last reported error is the reason for the end.
+          this.#find(error("SL-DOCTOR-SHELL-ENDED", values, this.#describeError(talk, this.#errors.pop())));
+          return "ended";
+        }
+      }
+    }
+  }
+
+  #take(talk: ComponentProcess, message: ChildMessage): void {
+    const { command, id, tuple, anchors = [], task, need_task_ids, msg } = message;
+    const unknown = [anchors].flat().some((anchor) => !this.#open.has(anchor));
+    switch (command) {
+      case "emit":
+        if (!Array.isArray(tuple) || unknown) break;
+        this.emitted.push(tuple);
+        if (id !== undefined && id !== null) this.#open.add(id);
+        if (need_task_ids !== false && (task ?? 0) === 0) talk.send(taskIds);
+        return;
+      case "ack":
+      case "fail":
+        if (this.#open.delete(id)) return;
+        break;
+      case "error":
+        this.#errors.push(String(msg));
+        return;
+      case "sync":
+      case "log":
+      case "metrics":
+        return;
+    }
+    this.#find(
+      error("SL-DOCTOR-SHELL-MESSAGE", { command: this.#command, text: formatValue(message) }, this.#lastSent),
+    );
+  }
+
+  #reportNoise(talk: ComponentProcess, text: string): void {
+    const [line = ""] = text.trimStart().split("\n");
+    this.#find(
+      error(
+        "SL-DOCTOR-SHELL-NOISE",
+        { command: this.#command, text: truncateText(line, shownMax) },
+        this.#describeError(talk),
+      ),
+    );
+  }
+
+  #reportUnfinished(talk: ComponentProcess, text: string): void {
+    if (!/^[{[]/.test(text)) this.#reportNoise(talk, text);
+    else
+      this.#find(
+        error(
+          "SL-DOCTOR-SHELL-END",
+          { command: this.#command, text: truncateText(text, shownMax) },
+          this.#describeError(talk),
+        ),
+      );
+  }
+
+  async #waitForPidFile(pid: number): Promise<void> {
+    const { fs, timers } = this.#runtime;
+    const path = `${this.#pidDir}/${pid}`;
+    for (let attempt = 0; attempt < pidFilePolls; attempt++) {
+      if ((await fs.stat(path)) !== null) return;
+      await pause(timers, pollMs);
+    }
+    this.#find(warning("SL-DOCTOR-SHELL-PID-FILE", { command: this.#command, pid }, path));
+  }
+
+  #find(finding: Finding): void {
+    this.findings.push(finding);
+  }
+
+  /** Returns the component's error message and its place. */
+  #describeError(talk: ComponentProcess, text = talk.printed): string {
+    const { message, location } = findError(text) ?? { message: this.#component.folder, location: null };
+    return location === null ? message : `${message} (${location})`;
+  }
+}
+
+function buildHandshake(pidDir: string, { tuple, conf }: ComponentToExamine): Handshake {
+  const fields = Array.from({ length: tuple.length }, (_, index) => `field${index + 1}`);
+  const shuffle = { default: { type: "SHUFFLE" } } as const;
+  return {
+    conf: { "topology.name": "doctor", "topology.debug": false, "topology.message.timeout.secs": 30, ...conf },
+    pidDir,
+    context: {
+      taskid: 3,
+      componentid: "component",
+      "task->component": { 1: "reader", 2: "source", 3: "component" },
+      streams: ["default"],
+      "stream->outputfields": { default: [] },
+      "stream->target->grouping": { default: { reader: { type: "SHUFFLE" } } },
+      "source->stream->grouping": { source: shuffle },
+      "source->stream->fields": { source: { default: fields } },
+    },
+  };
+}
+
+function formatValue(value: unknown): string {
+  return truncateText(JSON.stringify(value) ?? "", shownMax);
+}

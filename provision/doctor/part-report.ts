@@ -1,0 +1,104 @@
+/**
+ * Examines a cluster whose nodes have machines of their own. On each machine the doctor examines that machine's part, and here it examines
+ * what clients see. The machines send findings, not facts, because some differences are odd between servers of one machine but normal
+ * between several.
+ */
+
+import { isStormLabError, type StormLabError } from "../../src/platform/base/index.ts";
+import { type ClusterLayout, createSite, type ProvisionContext } from "../index.ts";
+import { Attempts } from "./attempts.ts";
+import { type ClusterFacts, checkCluster } from "./cluster-checks.ts";
+import { gatherClusterFacts } from "./cluster-facts.ts";
+import { type Finding, mergeFindings } from "./finding.ts";
+import type { Machine } from "./machine.ts";
+import { maskTexts, type NamedText, readClusterTexts } from "./report.ts";
+import { gatherServiceFacts } from "./storm/service-facts.ts";
+import { readYaml } from "./storm/yaml-facts.ts";
+
+/** What one machine reports about its part. */
+export interface PartReport {
+  readonly findings: readonly Finding[];
+  readonly facts: ClusterFacts;
+  /** Configurations and the ends of logs. Empty: they were not asked for. */
+  readonly files: readonly NamedText[];
+}
+
+export interface ExaminedParts {
+  readonly findings: readonly Finding[];
+  readonly lost: readonly { readonly node: string; readonly error: StormLabError }[];
+  readonly facts: readonly ClusterFacts[];
+  readonly files: readonly NamedText[];
+}
+
+/** Runs on the machine itself. See `masked` for `homes`. Null: no files are wanted. */
+export async function examinePart(
+  context: ProvisionContext,
+  machine: Machine,
+  part: ClusterLayout,
+  homes: readonly string[] | null,
+): Promise<PartReport> {
+  const { facts, missed } = await gatherClusterFacts(context, machine, part);
+  const files = homes === null ? [] : maskTexts(await readClusterTexts(context, part), homes);
+  // Only the machine that has asked examines what clients see of the daemons.
+  return { findings: [...checkCluster({ ...facts, services: null }), ...missed], facts, files };
+}
+
+/** Runs on the machine that manages the cluster. */
+export async function examineParts(
+  context: ProvisionContext,
+  machine: Machine,
+  layout: ClusterLayout,
+  withFiles: boolean,
+): Promise<ExaminedParts> {
+  const attempts = new Attempts(context.runtime);
+  const [answers, client] = await Promise.all([
+    createSite(context, layout).examineNodes(withFiles),
+    examineAsClient(context, machine, layout, attempts),
+  ]);
+  const lost = answers.flatMap(({ node, answer }) => (isStormLabError(answer) ? [{ node, error: answer }] : []));
+  const reports = answers.flatMap(({ node, answer }) =>
+    isStormLabError(answer) ? [] : [{ node, report: answer as PartReport }],
+  );
+  // If a machine is away, resolving its name makes others wait. So their findings about unanswered questions are left out.
+  const shouldReport = ({ code }: Finding) => lost.length === 0 || code !== "SL-DOCTOR-UNCHECKED";
+  const found = reports.flatMap(({ node, report }) =>
+    report.findings.filter(shouldReport).map((finding) => ({ node, finding })),
+  );
+  const facts = reports.map(({ report }) => report.facts);
+  const processes = facts.flatMap((part) => part.processes);
+  const seen = checkCluster({ name: layout.spec.name, processes, faults: 0, servers: [], exits: [], ...client });
+  return {
+    // If all machines are away, everything else only follows from this.
+    findings: [
+      ...mergeFindings(found).map(toRemoteFinding),
+      ...(reports.length === 0 ? [] : seen.filter(isSeenHere)),
+      ...attempts.findings(),
+    ],
+    lost,
+    facts,
+    files: reports.flatMap(({ report }) => report.files),
+  };
+}
+
+/** Files on another machine must be repaired there. */
+function toRemoteFinding(finding: Finding): Finding {
+  const { safe } = finding;
+  return safe?.kind === "start" || safe?.kind === "resume" ? finding : { ...finding, safe: null };
+}
+
+/** Each machine reports the state of its own processes. */
+function isSeenHere({ code }: Finding): boolean {
+  return !["SL-DOCTOR-STOPPED", "SL-DOCTOR-ENDED", "SL-DOCTOR-PAUSED", "SL-DOCTOR-OLD-ADDRESS"].includes(code);
+}
+
+/** Examines the daemons as a client of this machine sees them. */
+async function examineAsClient(
+  { runtime }: ProvisionContext,
+  machine: Machine,
+  { spec: { engine }, clientYaml: file }: ClusterLayout,
+  attempts: Attempts,
+): Promise<Pick<ClusterFacts, "services" | "yamls">> {
+  const { conf, facts } = await readYaml(runtime, machine, { name: file, file, engine });
+  if (conf === null) return { services: null, yamls: [facts] };
+  return { services: await attempts.to(file, null, () => gatherServiceFacts(runtime, conf)), yamls: [] };
+}

@@ -1,0 +1,117 @@
+/**
+ * Checks, before anything is changed, that the hosts are suitable and that this machine has the Java which Apache's programs need. The
+ * doctor decides what would make `up` fail.
+ */
+
+import { exitCodes, isStormLabError, quoteShellArg, StormLabError } from "../../src/platform/base/index.ts";
+import type { Text } from "../../src/platform/i18n/index.ts";
+import { checkConf, checkForOwnEngine } from "../../src/storm/conf/index.ts";
+import {
+  type ClusterLayout,
+  type ClusterSpec,
+  getTraits,
+  listSteps,
+  type Preflight,
+  type PreparedUp,
+  type ProvisionContext,
+  readLocalJavaFacts,
+} from "../index.ts";
+import type { Finding } from "./finding.ts";
+
+/** Most runs of `up` need no check, so the checks and their texts are loaded only when they are used. */
+const loadChecks = async () => ({
+  checkJava: (await import("./machine-checks.ts")).checkJava,
+  examineHosts: (await import("./examine-hosts.ts")).examineHosts,
+  tellFinding: (await import("./finding.ts")).localizeFinding,
+});
+
+/** `onWarning` gets each finding that does not keep the cluster from working, with its code. */
+export function createPreflight(onWarning: (code: string, what: Text) => void): Preflight {
+  return {
+    check: (place, prepared, file) => requireFitHosts(place, prepared, file, onWarning),
+    diagnose: throwWithCause,
+  };
+}
+
+/**
+ * Throws the first problem that would make `up` fail, and warns about others. Hosts that already have all they need are not asked. `file`
+ * is the cluster's file.
+ */
+async function requireFitHosts(
+  place: ProvisionContext,
+  { layout, plan }: PreparedUp,
+  file: string,
+  onWarning: (code: string, what: Text) => void,
+): Promise<void> {
+  const steps = listSteps(plan);
+  if (steps.some(({ action }) => action.kind === "stop")) requireOwnKeys(layout.spec, file);
+  const needsJava = layout.software.length > 0 && steps.length > 0;
+  const isNew = steps.some(
+    ({ action: { kind } }) => kind === "install" || kind === "put" || (needsJava && kind === "stop"),
+  );
+  const checksHosts = getTraits(layout.spec).usesHostList;
+  if (!(checksHosts ? isNew : needsJava)) return;
+  const { checkJava, examineHosts, tellFinding } = await loadChecks();
+  const { findings, lost } = checksHosts
+    ? await examineHosts(place, layout)
+    : { findings: checkJava(await readLocalJavaFacts(place.runtime, layout.software)), lost: [] };
+  if (lost[0] !== undefined) throw lost[0].error;
+  const errors = findings.filter(({ severity }) => severity === "error");
+  const [first] = errors;
+  if (first !== undefined) throw await preflightError(first, errors.length - 1, file);
+  for (const finding of findings)
+    onWarning(finding.code, { en: tellFinding(finding, "en").what, zh: tellFinding(finding, "zh").what });
+}
+
+/**
+ * Throws the cause when a cluster on hosts has not come up in time and the doctor finds one, such as a host that resolves its own name to
+ * 127.0.1.1. Otherwise throws `error`.
+ */
+async function throwWithCause(
+  place: ProvisionContext,
+  layout: ClusterLayout,
+  file: string,
+  error: unknown,
+): Promise<never> {
+  if (!isStormLabError(error, "SL-UP-DEADLINE")) throw error;
+  const { examineHosts } = await loadChecks();
+  const [first, ...others] = (await examineHosts(place, layout)).findings.filter(({ code }) => networkCodes.has(code));
+  throw first === undefined ? error : await preflightError(first, others.length, file);
+}
+
+/** The findings that keep running daemons from finding each other. */
+const networkCodes = new Set([
+  "SL-DOCTOR-HOST-UNKNOWN",
+  "SL-DOCTOR-HOST-LOOPBACK",
+  "SL-DOCTOR-HOST-FOREIGN",
+  "SL-DOCTOR-HOST-AWAY",
+]);
+
+/** A daemon refuses a key only when it starts, and by then the old one has been stopped. Throws SL-CONF-REFUSED and SL-CONF-VALUE. */
+export function requireOwnKeys({ engine, storm }: ClusterSpec, file: string): void {
+  if (engine === "storm-lab") checkForOwnEngine(checkConf(storm, () => `below storm: in ${file},`));
+}
+
+/** Checks the Java of this machine for Apache's programs. Throws SL-DOCTOR-JAVA and SL-DOCTOR-JAVA-OLD. */
+export async function requireJava({ runtime }: ProvisionContext): Promise<void> {
+  const { checkJava } = await loadChecks();
+  const [first] = checkJava(await readLocalJavaFacts(runtime, []));
+  if (first !== undefined) throw await preflightError(first, 0, "");
+}
+
+async function preflightError(finding: Finding, others: number, file: string): Promise<StormLabError> {
+  const { tellFinding } = await loadChecks();
+  const [en, zh] = [tellFinding(finding, "en"), tellFinding(finding, "zh")];
+  const toText = (key: "what" | "why" | "fix"): Text => ({ en: en[key], zh: zh[key] });
+  const { en: fix, zh: fixZh } = toText("fix");
+  const seeAll = `storm-lab doctor ${quoteShellArg(file)}`;
+  const [more, moreZh] =
+    others === 0 ? ["", ""] : [`; ${others} more: ${seeAll}`, `；还有 ${others} 个问题：${seeAll}`];
+  return new StormLabError({
+    code: en.code,
+    what: toText("what"),
+    why: toText("why"),
+    hint: { en: `${fix}${more}`, zh: `${fixZh}${moreZh}` },
+    exitCode: exitCodes.preflight,
+  });
+}

@@ -1,0 +1,64 @@
+/** Finds out what is wrong with the storm.yaml files of a cluster, from facts about them. This code is pure. */
+import { isLoopback } from "../../../src/runtime/index.ts";
+import { error, type Finding, warning } from "../finding.ts";
+import { findOutliers } from "../outliers.ts";
+import type { YamlFacts } from "./yaml-facts.ts";
+
+export function checkYamls(yamls: readonly YamlFacts[]): Finding[] {
+  const usable = yamls.filter(({ problem }) => problem === null);
+  return [
+    ...yamls.flatMap(({ name, file, problem }) =>
+      problem === null ? [] : [error("SL-DOCTOR-YAML-BROKEN", { name, problem: problem.what }, file, problem.hint)],
+    ),
+    ...checkValues(usable),
+    ...checkShared(usable),
+    ...checkIds(usable),
+    ...checkHosts(usable),
+  ];
+}
+
+/** If many files have the same problem, it is reported once. */
+function checkValues(yamls: readonly YamlFacts[]): Finding[] {
+  const found = new Map<string, Finding>();
+  for (const { file, misspelt, callSecs, messageSecs } of yamls) {
+    const own = misspelt.map(({ key, guess }) => warning("SL-DOCTOR-YAML-KEY", { key, guess }, file));
+    if (callSecs < messageSecs) own.push(warning("SL-DOCTOR-DRPC-TIMEOUT", { callSecs, messageSecs }, file));
+    for (const one of own) {
+      const findingKey = JSON.stringify([one.code, one.values]);
+      if (!found.has(findingKey)) found.set(findingKey, one);
+    }
+  }
+  return [...found.values()];
+}
+
+function checkShared(yamls: readonly YamlFacts[]): Finding[] {
+  return Object.keys(yamls[0]?.shared ?? {}).flatMap((key) =>
+    findOutliers(yamls, ({ shared }) => shared[key] ?? "").map(({ odd: { name, file }, usual }) => {
+      const code = key.startsWith("drpc.") ? "SL-DOCTOR-DRPC-SERVERS" : "SL-DOCTOR-STORM-YAML";
+      return error(code, { name, other: usual.name, key }, file);
+    }),
+  );
+}
+
+/** Two supervisors have the same id if a machine was cloned, or if they share a folder. Nimbus then takes them for one. */
+function checkIds(yamls: readonly YamlFacts[]): Finding[] {
+  const first = new Map<string, string>();
+  return yamls.flatMap(({ name, file, supervisorId }) => {
+    if (supervisorId === null) return [];
+    const other = first.get(supervisorId);
+    first.set(supervisorId, other ?? name);
+    return other === undefined ? [] : [error("SL-DOCTOR-SUPERVISOR-ID", { name, other }, file)];
+  });
+}
+
+function checkHosts(yamls: readonly YamlFacts[]): Finding[] {
+  const hosts = yamls.flatMap(({ file, hosts: own }) => own.map((one) => ({ ...one, file })));
+  const isOne = hosts.every(({ address }) => address === null || isLoopback(address));
+  const seen = new Set<string>();
+  return hosts.flatMap(({ key, host, address, file }) => {
+    if (seen.has(host) || (address !== null && (isOne || !isLoopback(address)))) return [];
+    seen.add(host);
+    if (address === null) return [error("SL-DOCTOR-NAME", { host, key }, file)];
+    return [warning("SL-DOCTOR-LOOPBACK", { host, key, address }, file)];
+  });
+}

@@ -1,0 +1,90 @@
+/** Collects the facts about one storm.yaml, a node's or one that the user names. */
+
+import { getErrorMessage, isStormLabError, writeJson } from "../../../src/platform/base/index.ts";
+import { LSSupervisorId } from "../../../src/platform/wire/thrift/index.ts";
+import type { Runtime } from "../../../src/runtime/index.ts";
+import { LocalState, localStateKeys, NodePaths } from "../../../src/storm/cluster-state/index.ts";
+import { checkForOwnEngine, parseStormYaml, StormConf, suggestKey } from "../../../src/storm/conf/index.ts";
+import type { ClusterSpec } from "../../index.ts";
+import type { Machine } from "../machine.ts";
+
+export interface YamlFacts {
+  /** The node's name, or the file's path. */
+  readonly name: string;
+  readonly file: string;
+  /** Why the file cannot be used. */
+  readonly problem: { readonly what: string; readonly hint: string } | null;
+  /** Misspelt keys, and the keys that are probably meant. */
+  readonly misspelt: readonly { readonly key: string; readonly guess: string }[];
+  /** The values, as JSON, of the keys that must be equal on all nodes. */
+  readonly shared: Readonly<Record<string, string>>;
+  /** The names of machines. A missing address means that the name does not resolve. */
+  readonly hosts: readonly { readonly key: string; readonly host: string; readonly address: string | null }[];
+  /** The id of the supervisor whose folder the file names. Null: no supervisor has run there. */
+  readonly supervisorId: string | null;
+  readonly callSecs: number;
+  readonly messageSecs: number;
+}
+
+export interface LoadedYaml {
+  readonly facts: YamlFacts;
+  /** Null: the file cannot be used. */
+  readonly conf: StormConf | null;
+}
+
+const sharedKeys = [
+  "storm.zookeeper.servers",
+  "storm.zookeeper.port",
+  "storm.zookeeper.root",
+  "drpc.servers",
+  "drpc.invocations.port",
+];
+const hostKeys = ["storm.local.hostname", "nimbus.seeds", "storm.zookeeper.servers", "drpc.servers"];
+
+/** `engine` says whose daemons read the file. The default is storm-lab. */
+export async function readYaml(
+  runtime: Runtime,
+  machine: Machine,
+  { name, file, engine = "storm-lab" }: Pick<YamlFacts, "name" | "file"> & { readonly engine?: ClusterSpec["engine"] },
+): Promise<LoadedYaml> {
+  const nothing = { name, file, misspelt: [], shared: {}, hosts: [], supervisorId: null, callSecs: 0, messageSecs: 0 };
+  try {
+    const yaml = parseStormYaml(Buffer.from(await runtime.fs.readFile(file)).toString("utf8"), file);
+    const { values } = engine === "storm-lab" ? checkForOwnEngine(yaml) : yaml;
+    const conf = new StormConf(values);
+    const misspelt = Object.keys(values).flatMap((key) => {
+      const guess = suggestKey(key);
+      return guess === null ? [] : [{ key, guess }];
+    });
+    const facts = {
+      name,
+      file,
+      problem: null,
+      misspelt,
+      shared: Object.fromEntries(sharedKeys.map((key) => [key, writeJson(conf.get(key))])),
+      hosts: await resolveHosts(machine, conf),
+      supervisorId: await readSupervisorId(runtime, conf),
+      callSecs: conf.getNumber("drpc.request.timeout.secs"),
+      messageSecs: conf.getNumber("topology.message.timeout.secs"),
+    };
+    return { facts, conf };
+  } catch (error) {
+    const problem = { what: getErrorMessage(error), hint: isStormLabError(error) ? error.hint : "" };
+    return { facts: { ...nothing, problem }, conf: null };
+  }
+}
+
+async function resolveHosts(machine: Machine, conf: StormConf): Promise<YamlFacts["hosts"]> {
+  const named = hostKeys.flatMap((key) =>
+    [conf.get(key) ?? []].flat().map((host) => ({ key, host: String(host).replace(/:\d+$/, "") })),
+  );
+  return Promise.all(named.map(async (one) => ({ ...one, address: await machine.resolveAddress(one.host) })));
+}
+
+/** A relative folder is below Storm's own folder, which the file does not name. */
+async function readSupervisorId(runtime: Runtime, conf: StormConf): Promise<string | null> {
+  const folder = String(conf.get("storm.local.dir") ?? "");
+  if (!folder.startsWith("/")) return null;
+  const state = new LocalState(runtime, new NodePaths(folder, "").supervisorState);
+  return (await state.get(localStateKeys.supervisorId, LSSupervisorId))?.supervisor_id ?? null;
+}

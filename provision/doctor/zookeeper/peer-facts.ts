@@ -1,0 +1,60 @@
+/** Checks whether this machine can reach the servers of a zoo.cfg that have no configuration here. */
+import { NetError, type Runtime } from "../../../src/runtime/index.ts";
+import type { Machine } from "../machine.ts";
+import type { ServerFacts } from "./server-facts.ts";
+
+export interface PeerFacts {
+  readonly id: number;
+  readonly host: string;
+  readonly electionPort: number;
+  readonly configFile: string;
+  /** Null: the name does not resolve. */
+  readonly address: string | null;
+  /** Why the election port does not answer. Null: it does. */
+  readonly problem: string | null;
+}
+
+/** The name in a server's own `server.N` line, to whose address it binds the ports for other servers. */
+export interface OwnHost {
+  readonly host: string;
+  readonly address: string | null;
+  readonly configFile: string;
+}
+
+const connectMs = 2000;
+
+export async function gatherPeerFacts(
+  runtime: Runtime,
+  machine: Machine,
+  servers: readonly ServerFacts[],
+): Promise<PeerFacts[]> {
+  const own = new Set(servers.flatMap(({ myid, ownId }) => [myid, String(ownId)]));
+  const [first] = servers.filter(({ config }) => config !== null);
+  const peers = (first?.config?.servers ?? []).filter(({ id }) => !own.has(String(id)));
+  return Promise.all(
+    peers.map(async (peer) => {
+      const address = await machine.resolveAddress(peer.host);
+      const problem = address === null ? null : await probePort(runtime, address, peer.electionPort);
+      return { ...peer, configFile: first?.configFile ?? "", address, problem };
+    }),
+  );
+}
+
+/** Leaves out servers that listen on every address. */
+export function findOwnHosts(machine: Machine, servers: readonly ServerFacts[]): Promise<OwnHost[]> {
+  const own = servers.flatMap(({ config, myid, configFile }) => {
+    const line =
+      config?.quorumListenOnAllIps === false ? config.servers.find(({ id }) => String(id) === myid) : undefined;
+    return line === undefined ? [] : [{ host: line.host, configFile }];
+  });
+  return Promise.all(own.map(async (each) => ({ ...each, address: await machine.resolveAddress(each.host) })));
+}
+
+async function probePort(runtime: Runtime, host: string, port: number): Promise<string | null> {
+  try {
+    (await runtime.net.connect({ host, port, timeoutMs: connectMs })).destroy();
+    return null;
+  } catch (error) {
+    return error instanceof NetError ? error.code : String(error);
+  }
+}

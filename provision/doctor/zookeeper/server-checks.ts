@@ -1,0 +1,162 @@
+/** Finds out what is wrong with ZooKeeper servers, from facts about them. This code is pure. */
+import { error, type Finding, warning } from "../finding.ts";
+import { findOutliers } from "../outliers.ts";
+import type { ServerFacts } from "./server-facts.ts";
+
+type ConfiguredServer = ServerFacts & { readonly config: NonNullable<ServerFacts["config"]> };
+
+/** `isReported` returns true if another finding already reports the server's process. */
+export function checkServers(
+  servers: readonly ServerFacts[],
+  isReported: (server: ServerFacts) => boolean = () => false,
+): Finding[] {
+  const configured = servers.filter((server): server is ConfiguredServer => server.config !== null);
+  return [
+    ...servers.flatMap(checkConfig),
+    ...checkNumbers(configured),
+    ...checkLists(configured),
+    ...checkShared(configured),
+    ...checkServing(configured, isReported),
+    ...configured.flatMap(checkCounters),
+  ];
+}
+
+function checkConfig({ configFile, problem }: ServerFacts): Finding[] {
+  if (problem === null) return [];
+  const { what, hint, sample } = problem;
+  if (sample === null) return [error("SL-DOCTOR-ZOO-CFG-BROKEN", { problem: what }, configFile, hint)];
+  const copy = { kind: "copy-file", from: sample, path: configFile } as const;
+  return [error("SL-DOCTOR-ZOO-SAMPLE", { file: configFile }, sample, `cp ${sample} ${configFile}`, copy)];
+}
+
+/** In an ensemble, each server needs a number of its own in myid, and a line `server.N` with this number. */
+function checkNumbers(servers: readonly ConfiguredServer[]): Finding[] {
+  const members = servers.filter(({ config }) => config.servers.length > 1);
+  const owners = new Map<string, ConfiguredServer>();
+  const isListed = ({ config, myid }: ConfiguredServer) => config.servers.some(({ id }) => String(id) === myid);
+  for (const sure of [true, false])
+    for (const server of members.filter(isListed))
+      if (!owners.has(String(server.myid)) && (!sure || server.myid === String(server.ownId)))
+        owners.set(String(server.myid), server);
+  return members
+    .filter((server) => owners.get(String(server.myid)) !== server)
+    .map((server) => reportWrongId(server, owners));
+}
+
+function reportWrongId(
+  { config, myid, ownId }: ConfiguredServer,
+  owners: ReadonlyMap<string, ConfiguredServer>,
+): Finding {
+  const free = config.servers.map(({ id }) => String(id)).filter((id) => !owners.has(id));
+  const wanted = ownId !== null && free.includes(String(ownId)) ? [String(ownId)] : free;
+  const [id] = wanted;
+  const file = `${config.dataDir}/myid`;
+  const isSure = id !== undefined && wanted.length === 1;
+  const write = isSure ? `echo ${id} > ${file}` : null;
+  const values = { file, id: wanted.join(" / "), found: myid ?? "" };
+  if (myid === null) {
+    const safe = isSure ? ({ kind: "write-file", path: file, text: `${id}\n` } as const) : null;
+    return error("SL-DOCTOR-MYID-MISSING", values, file, write, safe);
+  }
+  const other = owners.get(myid);
+  if (other !== undefined)
+    return error("SL-DOCTOR-MYID-TWICE", { ...values, other: `${other.config.dataDir}/myid` }, file, write);
+  return error("SL-DOCTOR-MYID", values, file, write);
+}
+
+function checkLists(servers: readonly ConfiguredServer[]): Finding[] {
+  return findOutliers(servers, ({ config }) => config.serverLines.join("\n")).map(({ odd, usual }) =>
+    error("SL-DOCTOR-ZOO-CFG", { file: odd.configFile, other: usual.configFile }, odd.configFile),
+  );
+}
+
+/** Copies of one zoo.cfg on one machine may share a folder or a port that only one server can use. */
+function checkShared(servers: readonly ConfiguredServer[]): Finding[] {
+  const hosts = new Set(servers.flatMap(({ config }) => config.servers.map(({ host }) => host)));
+  if (hosts.size > 1) return [];
+  const found: Finding[] = [];
+  for (const key of ["dataDir", "clientPort"] as const) {
+    const first = new Map<string, string>();
+    for (const { config, configFile } of servers) {
+      const value = config[key];
+      if (value === null) continue;
+      const other = first.get(String(value));
+      if (other === undefined) first.set(String(value), configFile);
+      else found.push(error("SL-DOCTOR-ZK-SHARED", { file: configFile, other, key, value }, configFile));
+    }
+  }
+  return found;
+}
+
+const modes = new Set<string>(["leader", "follower", "observer", "standalone", "mute"]);
+
+function checkServing(servers: readonly ConfiguredServer[], isReported: (server: ServerFacts) => boolean): Finding[] {
+  const members = Math.max(servers.length, ...servers.map(({ config }) => config.servers.length));
+  const serving = servers.filter(({ answer }) => modes.has(answer.state));
+  const down = servers.filter((server) => !serving.includes(server));
+  if (members > 1 && servers.length > 1 && serving.length === 0) return [reportNoMajority(servers, members)];
+  const leaders = servers.filter(({ answer }) => answer.state === "leader" || answer.state === "standalone");
+  return [
+    ...(leaders.length > 1 ? [error("SL-DOCTOR-ZK-LEADERS", { leaders: leaders.length }, "srvr")] : []),
+    ...down.filter((server) => !isReported(server)).map(reportNotServing),
+  ];
+}
+
+function reportNoMajority(servers: readonly ConfiguredServer[], members: number): Finding {
+  const absent = servers.filter(({ answer }) => answer.state === "absent");
+  const running = servers.length - absent.length;
+  const needed = Math.floor(members / 2) + 1;
+  const values = { running, servers: members, needed };
+  const code = running < needed ? "SL-DOCTOR-ZK-MAJORITY" : "SL-DOCTOR-ZK-APART";
+  return error(code, values, servers.map(formatClientAddress).join(", "), running < needed ? absent[0]?.start : null);
+}
+
+function reportNotServing(server: ConfiguredServer): Finding {
+  const { answer, start } = server;
+  const values = { server: formatName(server), place: formatClientAddress(server) };
+  if (answer.state === "absent") return warning("SL-DOCTOR-ZK-ABSENT", values, server.configFile, start);
+  const code = answer.state === "closed" ? "SL-DOCTOR-ZK-CONNECTIONS" : "SL-DOCTOR-ZK-DOWN";
+  return warning(code, values, formatClientAddress(server));
+}
+
+/** A tenth of the time at which ZooKeeper warns about a single one, `fsync.warningthresholdms`. */
+const slowSyncMs = 100;
+/** Fewer slow ones are chance, and say nothing about the disk. */
+const syncsMin = 10;
+/** Fewer are those of a machine that slept. */
+const lateClientsMin = 10;
+const gigabyte = 1024 ** 3;
+
+function checkCounters(server: ConfiguredServer): Finding[] {
+  const { answer, config, configFile, dataBytes, lateClients } = server;
+  const count = (name: string) => answer.counters?.get(name) ?? 0;
+  const where = `mntr, ${formatClientAddress(server)}`;
+  const name = formatName(server);
+  const found: Finding[] = [];
+  const syncMs = Math.round(count("avg_fsynctime"));
+  if (syncMs >= slowSyncMs && count("cnt_fsynctime") >= syncsMin)
+    found.push(warning("SL-DOCTOR-ZK-FSYNC", { server: name, syncMs, max: count("max_fsynctime") }, where));
+  const refused = count("connection_rejected");
+  if (refused > 0) found.push(warning("SL-DOCTOR-ZK-REFUSED", { server: name, refused }, where));
+  if (lateClients >= lateClientsMin)
+    found.push(warning("SL-DOCTOR-ZK-SESSIONS", { server: name, expired: lateClients }, where));
+  if (config.purgeHours === 0 && dataBytes > gigabyte)
+    found.push(
+      warning(
+        "SL-DOCTOR-ZK-PURGE",
+        { folder: config.dataDir, gigabytes: (dataBytes / gigabyte).toFixed(1) },
+        configFile,
+      ),
+    );
+  return found;
+}
+
+/** Returns the server's number, or the address for its clients. */
+function formatName(server: ConfiguredServer): string {
+  const { config, myid, ownId } = server;
+  return config.servers.length > 1 ? (myid ?? String(ownId ?? "?")) : formatClientAddress(server);
+}
+
+function formatClientAddress({ config }: ConfiguredServer): string {
+  return `127.0.0.1:${config.clientPort ?? "?"}`;
+}

@@ -1,0 +1,172 @@
+/** Collects the facts about one ZooKeeper server, storm-lab's or Apache's: its zoo.cfg, its data folder and its answers. */
+import { getErrorMessage, isStormLabError } from "../../../src/platform/base/index.ts";
+import { NetError, type Runtime } from "../../../src/runtime/index.ts";
+import { loadZooKeeperServer, sendFourLetterWord, type ZooConfig } from "../../../src/zookeeper/index.ts";
+import { parseLateClients } from "../daemon-log.ts";
+import { readTail } from "../file-tail.ts";
+
+export interface ServerFacts {
+  readonly configFile: string;
+  /** Null: the file cannot be used, and `problem` says why. */
+  readonly config: ConfigFacts | null;
+  readonly problem: ConfigProblem | null;
+  /** The number that its place among the others suggests. Null: nothing suggests one. */
+  readonly ownId: number | null;
+  /** Null: there is none. */
+  readonly myid: string | null;
+  /** The size of the snapshots and logs. */
+  readonly dataBytes: number;
+  readonly answer: ServerResponse;
+  /** How often, within ten minutes, a client came back to a session that had expired. */
+  readonly lateClients: number;
+  /** The command that starts it. */
+  readonly start: string;
+}
+
+export interface ConfigFacts extends Pick<ZooConfig, "dataDir" | "dataLogDir" | "clientPort" | "quorumListenOnAllIps"> {
+  readonly servers: readonly { readonly id: number; readonly host: string; readonly electionPort: number }[];
+  /** The sorted lines `server.N=…`. */
+  readonly serverLines: readonly string[];
+  /** 0: old snapshots and logs are never deleted. */
+  readonly purgeHours: number;
+}
+
+export interface ConfigProblem {
+  readonly what: string;
+  readonly hint: string;
+  /** The path of ZooKeeper's example, if there is only that. */
+  readonly sample: string | null;
+}
+
+export interface ServerResponse {
+  /**
+   * `absent`: nobody listens. `silent`: somebody listens but never answers. `closed`: connections are closed without an answer. `looking`:
+   * the server runs but does not serve. `mute`: the server may not answer. Otherwise it is the server's mode.
+   */
+  readonly state: "absent" | "silent" | "closed" | "looking" | "mute" | ServingMode;
+  /** The counters of `mntr`. Null: the server does not tell them. */
+  readonly counters: ReadonlyMap<string, number> | null;
+}
+
+type ServingMode = "leader" | "follower" | "observer" | "standalone";
+
+export interface ServerTarget {
+  readonly configFile: string;
+  readonly ownId: number | null;
+  readonly start: string;
+}
+
+export async function gatherServerFacts(runtime: Runtime, target: ServerTarget): Promise<ServerFacts> {
+  const read = await readConfig(runtime, target.configFile);
+  if ("problem" in read) {
+    const answer = { state: "absent", counters: null } as const;
+    return { ...target, ...read, config: null, myid: null, dataBytes: 0, answer, lateClients: 0 };
+  }
+  const { config } = read;
+  const ownId = target.ownId ?? findIdByPort(config, target.configFile);
+  const host = (await loadZooKeeperServer()).getLocalClientHost(config, ownId ?? 0);
+  const [myid, dataBytes, lateClients, answer] = await Promise.all([
+    readTail(runtime, `${config.dataDir}/myid`),
+    measureData(runtime, [...new Set([config.dataDir, config.dataLogDir])]),
+    countLateClients(runtime, target.configFile),
+    config.clientPort === null ? null : queryServer(runtime, { host, port: config.clientPort }),
+  ]);
+  return {
+    ...target,
+    config: toConfigFacts(config),
+    problem: null,
+    ownId,
+    myid: myid?.trim() ?? null,
+    dataBytes,
+    lateClients,
+    answer: answer ?? { state: "absent", counters: null },
+  };
+}
+
+const tenMinutesMs = 600_000;
+
+/** The logs of a server lie in `logs` beside the `conf` of its zoo.cfg. */
+async function countLateClients(runtime: Runtime, configFile: string): Promise<number> {
+  const folder = configFile.replace(/[^/]*\/[^/]*$/, "logs");
+  const names = await runtime.fs.list(folder).catch(() => []);
+  const logs = await Promise.all(names.map((name) => readTail(runtime, `${folder}/${name}`)));
+  const nowMs = runtime.clock.nowMs();
+  return logs.flatMap((log) => parseLateClients(log ?? "")).filter((atMs) => nowMs - atMs <= tenMinutesMs).length;
+}
+
+async function readConfig(
+  runtime: Runtime,
+  file: string,
+): Promise<{ readonly config: ZooConfig } | { readonly problem: ConfigProblem }> {
+  const { readZooConfig } = await loadZooKeeperServer();
+  try {
+    return { config: await readZooConfig(runtime, file) };
+  } catch (error) {
+    const sample = `${file.slice(0, file.lastIndexOf("/") + 1)}zoo_sample.cfg`;
+    const onlySample = (await runtime.fs.stat(file)) === null && (await runtime.fs.stat(sample)) !== null;
+    const hint = isStormLabError(error) ? error.hint : "";
+    return { problem: { what: getErrorMessage(error), hint, sample: onlySample ? sample : null } };
+  }
+}
+
+function toConfigFacts(config: ZooConfig): ConfigFacts {
+  const { dataDir, dataLogDir, clientPort, purge } = config;
+  const servers = [...config.servers.values()];
+  return {
+    dataDir,
+    dataLogDir,
+    clientPort,
+    servers: servers.map(({ id, host, electionPort }) => ({ id, host, electionPort })),
+    serverLines: servers.map((one) => `server.${one.id}=${one.host}:${one.quorumPort}:${one.electionPort}:${one.type}`),
+    purgeHours: purge.intervalHours,
+    quorumListenOnAllIps: config.quorumListenOnAllIps,
+  };
+}
+
+/** Folders of servers on one machine are named after a port: 8001 is that of `server.1=127.0.0.1:8001:9001`. */
+function findIdByPort({ servers, dataDir }: ZooConfig, configFile: string): number | null {
+  const folders = new Set([...configFile.split("/"), ...dataDir.split("/")]);
+  const named = [...servers.values()].filter(({ quorumPort, electionPort, client }) =>
+    [quorumPort, electionPort, client?.port].some((port) => folders.has(String(port))),
+  );
+  return named.length === 1 ? (named[0]?.id ?? null) : null;
+}
+
+const responseTimeoutMs = 2000;
+
+async function queryServer(runtime: Runtime, host: { host: string; port: number }): Promise<ServerResponse> {
+  let text: string;
+  try {
+    text = await sendFourLetterWord(runtime, host, "srvr", responseTimeoutMs);
+  } catch (error) {
+    return { state: classifyError(error), counters: null };
+  }
+  if (text === "") return { state: "closed", counters: null };
+  const mode = /^Mode: (leader|follower|observer|standalone)$/m.exec(text)?.[1];
+  if (mode === undefined) return { state: text.includes("whitelist") ? "mute" : "looking", counters: null };
+  const monitored = await sendFourLetterWord(runtime, host, "mntr", responseTimeoutMs).catch(() => "");
+  const lines = [...monitored.matchAll(/^zk_(\w+)\t(-?[\d.]+)$/gm)];
+  return {
+    state: mode as ServingMode,
+    counters: lines.length === 0 ? null : new Map(lines.map(([, name = "", value]) => [name, Number(value)])),
+  };
+}
+
+function classifyError(error: unknown): ServerResponse["state"] {
+  const cause = error instanceof Error ? error.cause : null;
+  if (!(cause instanceof NetError)) return "silent";
+  return cause.code === "ECONNRESET" ? "closed" : cause.code === "ETIMEDOUT" ? "silent" : "absent";
+}
+
+/** A folder of ZooKeeper's holds a few files, or some thousand if they are never purged. */
+const filesMax = 2000;
+
+async function measureData({ fs }: Runtime, folders: readonly string[]): Promise<number> {
+  let bytes = 0;
+  for (const folder of folders) {
+    const names = await fs.list(`${folder}/version-2`).catch(() => []);
+    const files = names.filter((name) => /^(log|snapshot)\./.test(name)).slice(0, filesMax);
+    for (const name of files) bytes += (await fs.stat(`${folder}/version-2/${name}`))?.size ?? 0;
+  }
+  return bytes;
+}

@@ -1,0 +1,115 @@
+/** Carries out the steps of a migration. Each step may run again: it notices what an earlier attempt has already done. */
+
+import type { Text } from "../../src/platform/i18n/index.ts";
+import { pause } from "../../src/runtime/index.ts";
+import type { ClusterState } from "../../src/storm/cluster-state/index.ts";
+import { getSoftware, getText, isSoftwareInstalled } from "../index.ts";
+import { leftoversError, migrationInterruptedError, stillRunningError } from "./migrate-errors.ts";
+import type { Migration } from "./migration.ts";
+import { listRequiredSoftware } from "./plan.ts";
+import { storeAgain, submitAgain } from "./resubmit.ts";
+import { isPeoplesBlob, keepBlobs, keepTopology, type RunningTopology } from "./running.ts";
+import { getMigrateText } from "./texts.ts";
+
+type StepRunner = (text: Text, work: () => Promise<unknown>) => Promise<void>;
+
+/** `running` is null if nimbus does not run. */
+export async function executeMigration(
+  migration: Migration,
+  running: readonly RunningTopology[] | null,
+): Promise<void> {
+  const { operations, place, layout, from, to, formerFile, clusterFile } = migration;
+  // The hosts may have an older version of the program, which does not know all requests.
+  if (operations.site.installsProgram && from !== to && from === layout.spec.engine)
+    await operations.converge(formerFile, { yes: true, skipIfUnchanged: true });
+  await withSteps(migration, async (step) => {
+    // Missing programs are downloaded first, while nothing is lost yet.
+    for (const software of listRequiredSoftware(migration, running ?? []))
+      if (!(await isSoftwareInstalled(place.runtime, software)))
+        await step(getText(software), () => getSoftware(place.runtime, software));
+    if (from === to) return;
+    if (running !== null) await saveAndKillTopologies(migration, running, step);
+    await step(getMigrateText("daemons"), () => changeHands(migration));
+  });
+  await operations.converge(clusterFile, { yes: true });
+  await withSteps(migration, (step) => restoreTopologies(migration, step));
+}
+
+async function withSteps({ progress: { up } }: Migration, work: (step: StepRunner) => Promise<void>): Promise<void> {
+  let count = 0;
+  const step: StepRunner = async (text, doIt) => {
+    if (up.signal.aborted) throw migrationInterruptedError();
+    const one = { step: ++count, total: count, text, files: false };
+    up.onStep({ ...one, state: "begin" });
+    await doIt();
+    up.onStep({ ...one, state: "done" });
+  };
+  await work(step).finally(() => up.onStepsEnd());
+}
+
+async function saveAndKillTopologies(
+  migration: Migration,
+  running: readonly RunningTopology[],
+  step: StepRunner,
+): Promise<void> {
+  const { kept, waitSecs } = migration;
+  const names = running.map(({ base }) => base.name).join(", ");
+  await using cluster = await migration.operations.connect();
+  const { client, state } = cluster;
+  await keepBlobs(kept, client);
+  if (running.length === 0) return waitUntilGone(migration, state);
+  await step(getMigrateText("keep", { names }), async () => {
+    for (const topology of running) await keepTopology(kept, client, topology);
+  });
+  await step(getMigrateText("stop", { names }), async () => {
+    for (const { base } of running)
+      await client.calls.killTopologyWithOpts({ name: base.name, options: { wait_secs: waitSecs } });
+    await waitUntilGone(migration, state);
+  });
+}
+
+const goneMs = 60_000;
+const pollMs = 200;
+
+/** Waits until nimbus has removed the topologies, which it does after their wait time. */
+async function waitUntilGone({ progress: { up }, place: { runtime } }: Migration, state: ClusterState): Promise<void> {
+  const sinceMs = runtime.clock.monotonicMs();
+  for (;;) {
+    const ids = await state.listTopologyIds();
+    if (ids.length === 0) return;
+    if (up.signal.aborted) throw migrationInterruptedError();
+    const bases = await Promise.all(ids.map((id) => state.getStormBase(id)));
+    const waits = bases.map((base) => base?.topology_action_options?.kill_options?.wait_secs ?? 0);
+    if (runtime.clock.monotonicMs() - sinceMs > Math.max(...waits) * 1000 + goneMs) throw stillRunningError(ids);
+    await pause(runtime.timers, pollMs);
+  }
+}
+
+/** Runs between the two engines. Only ZooKeeper runs then, and Storm's data in it is deleted. */
+async function changeHands(migration: Migration): Promise<void> {
+  const { kept, to } = migration;
+  const { site } = migration.operations;
+  const rows = await site.list();
+  const ofStorm = rows.filter(({ role }) => !["zookeeper", "drpc", "prometheus"].includes(role));
+  await site.stop(ofStorm);
+  await site.start(rows.filter(({ role }) => role === "zookeeper"));
+  await using cluster = await migration.operations.connect();
+  const ids = await cluster.state.listTopologyIds();
+  const keptBlobs = new Set(await kept.listBlobs());
+  const blobs = (await cluster.state.listBlobKeys()).filter((key) => isPeoplesBlob(key) && !keptBlobs.has(key));
+  // Either nimbus did not run before, or somebody has just submitted something.
+  if (ids.length + blobs.length > 0) throw leftoversError([...ids, ...blobs]);
+  await cluster.state.forget();
+  await site.changeEngine(to);
+}
+
+async function restoreTopologies(migration: Migration, step: StepRunner): Promise<void> {
+  const { kept } = migration;
+  await using cluster = await migration.operations.connect();
+  const { client } = cluster;
+  if ((await kept.listBlobs()).length > 0)
+    await step(getMigrateText("submitBlobs"), () => storeAgain(migration, client));
+  for (const topology of await kept.listTopologies())
+    await step(getMigrateText("submit", { names: topology }), () => submitAgain(migration, client, topology));
+  await kept.close();
+}

@@ -1,0 +1,69 @@
+/** Asks everything that the other engine will ask of a topology, while the old engine still runs it. */
+
+import { exitCodes, isStormLabError, StormLabError } from "../../src/platform/base/index.ts";
+import { InvalidTopologyException, isJavaTopology } from "../../src/platform/wire/thrift/index.ts";
+import { checkConf, checkForOwnEngine, StormConf } from "../../src/storm/conf/index.ts";
+import { listJarClasses, requireBytecode } from "../../src/storm/java/index.ts";
+import { validateTopology } from "../../src/storm/nimbus/index.ts";
+import { checkForApacheStorm, topologyFromThrift } from "../../src/storm/user-code/index.ts";
+import { createSite, inspectHosts, javaMin, readLocalJavaFacts } from "../index.ts";
+import type { Migration } from "./migration.ts";
+import { type RunningTopology, readBlobContent } from "./running.ts";
+
+const lacks = new Set(["SL-TOPOLOGY-FOREIGN", "SL-ENGINE-LACKS", "SL-CONF-REFUSED", "SL-CONF-VALUE", "SL-JAR-JAVA"]);
+
+/** Returns why the other engine cannot run the topology. Null: it can. */
+export async function findIncompatibility(
+  migration: Migration,
+  running: RunningTopology,
+): Promise<StormLabError | null> {
+  const { topology, conf } = running;
+  const isJava = isJavaTopology(topology);
+  try {
+    const description = isJava ? null : topologyFromThrift(topology);
+    if (migration.to === "apache-storm") {
+      if (description !== null) checkForApacheStorm(description);
+      return null;
+    }
+    checkForOwnEngine(
+      checkConf(conf, () => "in its configuration"),
+      isJava,
+    );
+    const cluster = new StormConf(migration.desiredLayout.spec.storm);
+    validateTopology(topology, { ...cluster.values, ...conf }, cluster);
+    if (isJava) await requireJavaOnNodes(migration, running);
+    return null;
+  } catch (error) {
+    if (isStormLabError(error) && lacks.has(error.code)) return error;
+    if (!InvalidTopologyException.is(error)) throw error;
+    const messages = {
+      what: "the new nimbus would refuse the topology",
+      why: error.message,
+      hint: "change it, and submit it again",
+    };
+    return new StormLabError({ code: "SL-MIGRATE-LACKS", ...messages, exitCode: exitCodes.unsupported });
+  }
+}
+
+/** Storm 3 may run with a newer Java than a node's usual one, which storm-lab's supervisors take. */
+async function requireJavaOnNodes(migration: Migration, { id, base }: RunningTopology): Promise<void> {
+  const { place, layout, kept } = migration;
+  const { fs } = place.runtime;
+  const facts =
+    createSite(place, layout).javaSource === "host"
+      ? (await inspectHosts(place, layout)).flatMap(({ found }) => (isStormLabError(found) ? [] : [found]))
+      : [await readLocalJavaFacts(place.runtime, [])];
+  const versions = facts.flatMap(({ java, usualJava = java }) =>
+    typeof usualJava === "string" ? [] : [usualJava.version],
+  );
+  const jar = `${kept.folder}.${base.name}.jar`;
+  await using cluster = await migration.operations.connect();
+  try {
+    await fs.writeFile(jar, await readBlobContent(cluster.client, `${id}-stormjar.jar`));
+    const fit = versions.filter((version) => version >= javaMin);
+    const oldest = fit.length === 0 ? Math.max(0, ...versions) : Math.min(...fit);
+    requireBytecode(new Map([[`${base.name}.jar`, await listJarClasses(fs, jar)]]), "", oldest, true);
+  } finally {
+    await fs.remove(jar);
+  }
+}

@@ -1,0 +1,104 @@
+/**
+ * Stores on disk what neither engine has during a migration: the topologies as they were submitted, and people's own blobs. Each file is
+ * deleted when the cluster has its content again. So a migration that fails halfway loses nothing.
+ */
+import { readJson, writeJson } from "../../src/platform/base/index.ts";
+import { gzipThrift, StormTopology } from "../../src/platform/wire/thrift/index.ts";
+import { listFolderIfExists, type Runtime, replaceFile } from "../../src/runtime/index.ts";
+import type { Conf } from "../../src/storm/topology/index.ts";
+
+export interface SavedTopology {
+  readonly name: string;
+  readonly status: "ACTIVE" | "INACTIVE";
+  readonly conf: Conf;
+  readonly topology: StormTopology;
+  readonly credentials?: Readonly<Record<string, string>>;
+  /** The code archive, which Storm calls a jar. */
+  readonly archive: Uint8Array<ArrayBuffer>;
+}
+
+type TopologyMetadata = Pick<SavedTopology, "status" | "conf" | "credentials">;
+
+const thrift = gzipThrift(StormTopology);
+/** Topology names have no dot, so no two topologies share a file. */
+const extensions = { conf: ".conf.json", topology: ".topology", archive: ".jar" } as const;
+
+export class MigrationStore {
+  /** The folder, with `listTopologies` and `listBlobs` below it. */
+  readonly folder: string;
+  readonly #runtime: Runtime;
+
+  /** The files are in the cluster folder's `migration`. */
+  constructor(runtime: Runtime, clusterFolder: string) {
+    this.#runtime = runtime;
+    this.folder = `${clusterFolder}/migration`;
+  }
+
+  /** Returns the sorted names. */
+  async listTopologies(): Promise<string[]> {
+    const names = await this.#list("topologies");
+    return names
+      .flatMap((name) => (name.endsWith(extensions.conf) ? [name.slice(0, -extensions.conf.length)] : []))
+      .sort();
+  }
+
+  /** The conf file is written last. A topology without it does not count, so each is stored completely or not at all. */
+  async keepTopology({ name, topology, archive, ...metadata }: SavedTopology): Promise<void> {
+    await this.#write("topologies", `${name}${extensions.archive}`, archive);
+    await this.#write("topologies", `${name}${extensions.topology}`, thrift.encode(topology));
+    await this.#write("topologies", `${name}${extensions.conf}`, Buffer.from(`${writeJson(metadata)}\n`));
+  }
+
+  async readTopology(name: string): Promise<SavedTopology> {
+    const read = (ending: string) => this.#read("topologies", `${name}${ending}`);
+    const metadata = readJson(Buffer.from(await read(extensions.conf)).toString()) as TopologyMetadata;
+    const topology = thrift.decode(await read(extensions.topology));
+    return { name, ...metadata, topology, archive: new Uint8Array(await read(extensions.archive)) };
+  }
+
+  async dropTopology(name: string): Promise<void> {
+    for (const ending of Object.values(extensions)) await this.#remove("topologies", `${name}${ending}`);
+  }
+
+  /** Returns the keys. */
+  async listBlobs(): Promise<string[]> {
+    const names = await this.#list("blobs");
+    return names.flatMap((name) =>
+      name.endsWith(".blob") ? [decodeURIComponent(name.slice(0, -".blob".length))] : [],
+    );
+  }
+
+  keepBlob(key: string, bytes: Uint8Array): Promise<void> {
+    return this.#write("blobs", `${encodeURIComponent(key)}.blob`, bytes);
+  }
+
+  readBlob(key: string): Promise<Uint8Array> {
+    return this.#read("blobs", `${encodeURIComponent(key)}.blob`);
+  }
+
+  dropBlob(key: string): Promise<void> {
+    return this.#remove("blobs", `${encodeURIComponent(key)}.blob`);
+  }
+
+  /** Deletes the folder, once the cluster has everything again. */
+  async close(): Promise<void> {
+    await this.#runtime.fs.remove(this.folder);
+  }
+
+  #list(what: string): Promise<string[]> {
+    return listFolderIfExists(this.#runtime.fs, `${this.folder}/${what}`);
+  }
+
+  #read(what: string, file: string): Promise<Uint8Array> {
+    return this.#runtime.fs.readFile(`${this.folder}/${what}/${file}`);
+  }
+
+  async #write(what: string, file: string, bytes: Uint8Array): Promise<void> {
+    await this.#runtime.fs.makeDirectory(`${this.folder}/${what}`);
+    await replaceFile(this.#runtime.fs, `${this.folder}/${what}/${file}`, bytes);
+  }
+
+  #remove(what: string, file: string): Promise<void> {
+    return this.#runtime.fs.remove(`${this.folder}/${what}/${file}`);
+  }
+}

@@ -1,0 +1,70 @@
+/** Gives a migrated cluster its topologies and blobs again, in the form that its new engine needs. */
+
+import { isJavaTopology } from "../../src/platform/wire/thrift/index.ts";
+import { keepBlob, type NimbusClient, uploadFile } from "../../src/storm/client/index.ts";
+import { installStorm, resolveStorm, uploadStorm } from "../../src/storm/java/index.ts";
+import { createZooKeeperAuth, prepareForApacheStorm } from "../../src/storm/submit/apache.ts";
+import { waitForAssignment } from "../../src/storm/submit/index.ts";
+import { confToJson, readArchive, topologyFromThrift, topologyToThrift } from "../../src/storm/user-code/index.ts";
+import { createSite, getWorkerStormVersion } from "../index.ts";
+import type { Migration } from "./migration.ts";
+import type { SavedTopology } from "./migration-store.ts";
+
+/** Blobs come first, since topologies may refer to them. */
+export async function storeAgain({ kept }: Migration, client: NimbusClient): Promise<void> {
+  for (const key of await kept.listBlobs()) {
+    await keepBlob(client, key, () => kept.readBlob(key));
+    await kept.dropBlob(key);
+  }
+}
+
+/** Resolves when the topology has its slots. If a topology of this name already runs, an earlier attempt has submitted it. */
+export async function submitAgain(migration: Migration, client: NimbusClient, name: string): Promise<void> {
+  const { progress, place, kept } = migration;
+  const { runtime } = place;
+  const isFree = await client.calls.isTopologyNameAllowed({ name });
+  if (isFree) {
+    const topology = await kept.readTopology(name);
+    const sent = await prepareForTargetEngine(migration, client, topology);
+    const uploadedJarLocation = await uploadFile(client, topology.archive);
+    const creds = new Map(Object.entries(topology.credentials ?? {}));
+    const options = { initial_status: topology.status, ...(creds.size === 0 ? {} : { creds: { creds } }) };
+    await client.calls.submitTopologyWithOpts({ name, uploadedJarLocation, ...sent, options });
+  }
+  await kept.dropTopology(name);
+  if (isFree) await waitForAssignment({ runtime, client, signal: progress.up.signal }, name);
+}
+
+async function prepareForTargetEngine(
+  { progress, place, to, desiredLayout }: Migration,
+  client: NimbusClient,
+  kept: SavedTopology,
+) {
+  const { archive, conf, topology } = kept;
+  const { runtime } = place;
+  if (isJavaTopology(topology)) {
+    if (to === "storm-lab") {
+      // Apache's daemons may have had another version, and nodes have no Maven.
+      const version = getWorkerStormVersion(desiredLayout.spec);
+      const java = { runtime, labHome: place.home, onEvent: progress.onJavaEvent };
+      const { home } = await installStorm(java, resolveStorm(place.home, version));
+      if (!createSite(place, desiredLayout).sharesDownloads) await uploadStorm(java, client, home, version);
+    }
+    // Storm 3 refuses a topology that names Storm 2. Each nimbus takes one without a version for its own.
+    const { storm_version: _, ...anyVersion } = topology;
+    // Storm's own client sends the proof to both engines.
+    return {
+      topology: anyVersion,
+      jsonConf: confToJson({ ...createZooKeeperAuth({ runtime, client }), ...conf }, "the topology's conf"),
+    };
+  }
+  const description = topologyFromThrift(topology);
+  const packed = await readArchive(archive);
+  if (to === "storm-lab")
+    return { topology: topologyToThrift(description, packed.entry), jsonConf: confToJson(conf, "the topology's conf") };
+  const onEvent = progress.onSubmitEvent;
+  return prepareForApacheStorm(
+    { runtime, client, onEvent },
+    { description, packed, conf, executable: place.executable },
+  );
+}

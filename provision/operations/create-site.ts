@@ -1,0 +1,17 @@
+/** Decides where a cluster lives. */
+import { defaultSpec } from "../cluster/cluster-spec.ts";
+import { type ClusterLayout, layoutCluster } from "../cluster/layout.ts";
+import { HostSite } from "../hosts/host-site.ts";
+import { LocalSite } from "../processes/local-site.ts";
+import { getClusterFolder, loadCluster, type ProvisionContext } from "../site/provision-context.ts";
+import type { Site } from "../site/site.ts";
+
+export function createSite(context: ProvisionContext, layout: ClusterLayout): Site {
+  return layout.spec.target === "processes" ? new LocalSite(context, layout) : new HostSite(context, layout);
+}
+
+/** For `down`. When the cluster's file is unreadable, only this machine's part is known. */
+export async function loadSiteForRemoval(context: ProvisionContext, name: string): Promise<Site> {
+  const layout = await loadCluster(context, name).catch(() => null);
+  return createSite(context, layout ?? layoutCluster({ ...defaultSpec, name }, getClusterFolder(context, name), true));
+}

@@ -1,0 +1,44 @@
+/** Asks nimbus about the cluster: which nimbus leads, which supervisors there are, and what runs. */
+
+import { type Calls, connectThrift } from "../../src/platform/rpc/index.ts";
+import { type ClusterSummary, Nimbus, type TopologyInfo } from "../../src/platform/wire/thrift/index.ts";
+import type { Runtime } from "../../src/runtime/index.ts";
+import type { ClusterLayout } from "../cluster/layout.ts";
+
+/** A starting nimbus is asked again soon, so no answer may delay that. */
+const responseTimeoutMs = 2000;
+
+/** Returns null when no nimbus can be reached, or none leads. */
+export function fetchClusterSummary(runtime: Runtime, layout: ClusterLayout): Promise<ClusterSummary | null> {
+  return callAnyNimbus(runtime, layout, (calls) => calls.getClusterInfo());
+}
+
+/** With the newest error of each component; null as above, or when there is no such topology. */
+export function fetchTopologyInfo(runtime: Runtime, layout: ClusterLayout, id: string): Promise<TopologyInfo | null> {
+  const options = { num_err_choice: "ONE" as const };
+  return callAnyNimbus(runtime, layout, (calls) => calls.getTopologyInfoWithOpts({ id, options }));
+}
+
+/** Returns the answer of the first nimbus that gives one. Null: none does. */
+export async function callAnyNimbus<T>(
+  runtime: Runtime,
+  layout: ClusterLayout,
+  ask: (calls: Calls<typeof Nimbus.methods>) => Promise<T>,
+): Promise<T | null> {
+  for (const { address, nimbusPort } of layout.nodes.slice(0, layout.spec.nimbus.count)) {
+    try {
+      await using nimbus = await connectThrift({
+        runtime,
+        host: address,
+        port: nimbusPort,
+        service: Nimbus,
+        connectTimeoutMs: responseTimeoutMs,
+        timeoutMs: responseTimeoutMs,
+      });
+      return await ask(nimbus.calls);
+    } catch {
+      // This nimbus is missing or does not lead, but the next one may.
+    }
+  }
+  return null;
+}

@@ -1,0 +1,130 @@
+/** All clusters of this machine are in one folder. Each has a folder in it, and stores nothing outside. */
+
+import { exitCodes, readJson, StormLabError } from "../../src/platform/base/index.ts";
+import { type Runtime, readTextIfExists } from "../../src/runtime/index.ts";
+import type { ClusterSpec } from "../cluster/cluster-spec.ts";
+import { getNodePartPath } from "../cluster/files.ts";
+import { type ClusterLayout, countNodes, getClientYamlPath, layoutCluster } from "../cluster/layout.ts";
+import { readClusterFile } from "../cluster/read-cluster-file.ts";
+import { withSecret } from "../cluster/secret.ts";
+import { getTraits } from "../cluster/target-traits.ts";
+import { probePort } from "../machine/launch-daemon.ts";
+import type { Hosts } from "./host.ts";
+
+export interface ProvisionContext {
+  readonly runtime: Runtime;
+  /** The folder that contains `clusters/NAME/`. */
+  readonly home: string;
+  /** The command that starts storm-lab, for scripts. */
+  readonly program: readonly string[];
+  /** The storm-lab executable, for hosts that have nothing of storm-lab. Null: there is none. */
+  readonly executable: string | null;
+  /** The machines of clusters that run elsewhere. */
+  readonly hosts: Hosts;
+  /** Returns the program that listens on a port of this machine. Null: unknown. */
+  readonly portHolder: (host: string, port: number) => Promise<PortHolder | null>;
+}
+
+export interface PortHolder {
+  readonly pid: number;
+  readonly command: string;
+}
+
+export function getClusterFolder({ home }: ProvisionContext, name: string): string {
+  return `${home}/clusters/${name}`;
+}
+
+export function getClusterFilePath(context: ProvisionContext, name: string): string {
+  return `${getClusterFolder(context, name)}/cluster.yaml`;
+}
+
+/** Returns the names, sorted. */
+export async function listClusterNames(context: ProvisionContext): Promise<string[]> {
+  const { fs } = context.runtime;
+  const root = `${context.home}/clusters`;
+  if ((await fs.stat(root))?.kind !== "directory") return [];
+  const names = await fs.list(root);
+  const stats = await Promise.all(names.map((name) => fs.stat(getClusterFilePath(context, name))));
+  return names.filter((_, index) => stats[index]?.kind === "file");
+}
+
+/** Throws SL-CLUSTER-NONE. */
+export async function requireCluster(context: ProvisionContext, name: string): Promise<void> {
+  if ((await context.runtime.fs.stat(getClusterFilePath(context, name))) === null)
+    throw await noClusterError(context, name);
+}
+
+/** Reads the cluster from its folder. Throws SL-CLUSTER-NONE. */
+export async function loadCluster(context: ProvisionContext, name: string): Promise<ClusterLayout> {
+  await requireCluster(context, name);
+  const part = await readTextIfExists(context.runtime.fs, getNodePartPath(getClusterFolder(context, name)));
+  if (part !== null) return readJson(part) as ClusterLayout;
+  const file = getClusterFilePath(context, name);
+  const spec = await readClusterFile(context.runtime, file);
+  // The folder's name is the cluster's name, even if the file has been edited.
+  return resolveClusterLayout(context, { ...spec, name });
+}
+
+/** Computes where the nodes and daemons are, and their ports. */
+export async function resolveClusterLayout(context: ProvisionContext, spec: ClusterSpec): Promise<ClusterLayout> {
+  const folder = getClusterFolder(context, spec.name);
+  const { sharesMachine, usesHostList } = getTraits(spec);
+  if (sharesMachine) return layoutCluster(spec, folder, await hasLoopbackAliases(context.runtime));
+  // Containers publish the same ports that a cluster of processes has.
+  const addresses = await Promise.all(
+    Array.from({ length: countNodes(spec) }, async (_, index) =>
+      usesHostList ? context.hosts.resolveAddress(spec, index + 1) : `127.0.0.${index + 1}`,
+    ),
+  );
+  const layout = layoutCluster(spec, `${spec.home}/clusters/${spec.name}`, true, addresses);
+  return { ...layout, clientYaml: getClientYamlPath(folder) };
+}
+
+/** Returns the layout with everything for its files. The cluster keeps its secret, or gets a new one. */
+export async function prepareLayout(context: ProvisionContext, spec: ClusterSpec): Promise<ClusterLayout> {
+  const layout = await resolveClusterLayout(context, spec);
+  return withSecret(layout, await readTextIfExists(context.runtime.fs, layout.clientYaml), context.runtime.random);
+}
+
+/** Returns whether nodes can have their own loopback addresses, such as 127.0.0.2. On Linux they always exist. */
+export async function hasLoopbackAliases(runtime: Runtime): Promise<boolean> {
+  return (await probePort(runtime, "127.0.0.2", 0)) === null;
+}
+
+/** Returns the only cluster, for commands that name none. Throws SL-CLUSTER-NONE and SL-CLUSTER-WHICH. */
+export async function requireOnlyCluster(context: ProvisionContext): Promise<string> {
+  const names = await listClusterNames(context);
+  const [first] = names;
+  if (first === undefined) throw await noClusterError(context, null);
+  if (names.length === 1) return first;
+  throw new StormLabError({
+    code: "SL-CLUSTER-WHICH",
+    what: {
+      en: `there are ${names.length} clusters here: ${names.join(", ")}`,
+      zh: `这里有 ${names.length} 个集群：${names.join(", ")}`,
+    },
+    why: { en: "the command does not say which one you mean", zh: "命令没有说明是哪一个" },
+    hint: { en: `add --cluster ${first}`, zh: `加上 --cluster ${first}` },
+    exitCode: exitCodes.usage,
+  });
+}
+
+async function noClusterError(context: ProvisionContext, name: string | null): Promise<StormLabError> {
+  const names = await listClusterNames(context);
+  return new StormLabError({
+    code: "SL-CLUSTER-NONE",
+    what: {
+      en: name === null ? "this machine has no cluster" : `this machine has no cluster ${name}`,
+      zh: name === null ? "本机没有集群" : `本机没有集群 ${name}`,
+    },
+    why: {
+      en: names.length === 0 ? `${context.home}/clusters is empty` : `its clusters are: ${names.join(", ")}`,
+      zh: names.length === 0 ? `${context.home}/clusters 是空的` : `现有的集群：${names.join(", ")}`,
+    },
+    hint:
+      names.length === 0
+        ? { en: "storm-lab up   makes one", zh: "storm-lab up   会创建一个" }
+        : { en: `name one of these, such as --cluster ${names[0]}`, zh: `指定其中一个，例如 --cluster ${names[0]}` },
+    exitCode: exitCodes.noCluster,
+  });
+}

@@ -1,0 +1,46 @@
+/** Finds the files of a class on this machine, for the teacher and for a student, and the labs for the board. */
+import { homedir } from "node:os";
+import { labTable } from "../../../../labs/lab-table.ts";
+import type { Language } from "../../../platform/i18n/index.ts";
+import type { Runtime } from "../../../runtime/index.ts";
+import { createZeromqLinks } from "../../../storm/transport/index.ts";
+import {
+  type BoardLab,
+  type ClassMember,
+  type ClassStore,
+  type MemberContext,
+  openJoinedClass,
+  openServedClass,
+  readBoardLabs,
+} from "../../../teaching/classroom/index.ts";
+import type { CommandContext } from "../../command.ts";
+import { getClusterHome } from "../cluster/provision-context.ts";
+import { getLabsRoot } from "../lab/lab-context.ts";
+
+export function openClassRuntime(context: CommandContext): Runtime {
+  return context.openRuntime({ name: "class", level: "warn", keepsFilesPrivate: true, links: createZeromqLinks() });
+}
+
+/** The folder of the class that this machine serves. */
+export function getServedClassFolder(): string {
+  return `${getClusterHome()}/class/served`;
+}
+
+/** Throws SL-CLASS-NONE. */
+export function requireServedClass(runtime: Runtime): Promise<ClassStore> {
+  return openServedClass(runtime, getServedClassFolder());
+}
+
+export function createMemberContext(runtime: Runtime): MemberContext {
+  const home = getClusterHome();
+  return { runtime, folder: `${home}/class/joined`, eventsPath: `${home}/labs/events.ndjson`, home: homedir() };
+}
+
+/** Throws SL-CLASS-NONE. */
+export function requireJoinedClass(runtime: Runtime): Promise<ClassMember> {
+  return openJoinedClass(createMemberContext(runtime));
+}
+
+export function loadBoardLabs(runtime: Runtime, language: Language): Promise<BoardLab[]> {
+  return readBoardLabs(runtime, getLabsRoot(), labTable, language);
+}

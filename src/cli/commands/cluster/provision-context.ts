@@ -1,0 +1,193 @@
+/** Finds the cluster that a command means, and its folder. */
+import { existsSync } from "node:fs";
+import { homedir } from "node:os";
+import { join, resolve } from "node:path";
+import type { ClusterLayout, ProvisionContext } from "../../../../provision/index.ts";
+import {
+  getPackageFolder,
+  getSelfCommand,
+  isSingleFile,
+  type Links,
+  type Net,
+  type Runtime,
+} from "../../../runtime/index.ts";
+import type { CommandContext, CommandInput, OptionSpec } from "../../command.ts";
+
+export const clusterOption: OptionSpec = {
+  flags: "--cluster <name>",
+  summary: {
+    en: "the cluster's name. Default: the only cluster (env: STORM_LAB_CLUSTER)",
+    zh: "哪个集群；只有一个时可以省略（环境变量 STORM_LAB_CLUSTER）",
+  },
+  completes: "cluster",
+};
+
+export const fileOption: OptionSpec = {
+  flags: "-f, --file <file>",
+  summary: {
+    en: "the cluster file. It is enough for a cluster on hosts that another machine has made",
+    zh: "集群文件；即使主机上的集群是别的机器创建的，有这个文件就够了",
+  },
+};
+
+export const yesOption: OptionSpec = { flags: "-y, --yes", summary: { en: "do not ask", zh: "不再询问" } };
+export const dryRunOption: OptionSpec = {
+  flags: "--dry-run",
+  summary: { en: "show the plan and change nothing", zh: "只显示计划，不做任何改动" },
+};
+export const retainOption: OptionSpec = {
+  flags: "--retain",
+  summary: {
+    en: "keep processes and files after a failure, so that you can examine them",
+    zh: "失败后保留现场，便于查看",
+  },
+};
+
+export const paceOption: OptionSpec = {
+  flags: "--pace <pace>",
+  summary: { en: "time-outs: short ones, or Storm's own", zh: "超时：classroom 较短，storm 为 Storm 的默认值" },
+  choices: ["classroom", "storm"],
+};
+export const portsOption: OptionSpec = {
+  flags: "--ports <ports>",
+  summary: {
+    en: "classic (Storm's usual ports), free (any free ports), or the first port of a block of 200",
+    zh: "classic（Storm 的常用端口）、free（任意空闲端口），或端口段（200 个端口）的起始端口",
+  },
+};
+
+/** Clusters are in `STORM_LAB_HOME`, or in `.storm-lab` in the user's home folder. */
+export function getClusterHome(): string {
+  const { STORM_LAB_HOME: home = "" } = process.env;
+  return home === "" ? join(homedir(), ".storm-lab") : resolve(home);
+}
+
+/**
+ * Returns the program as one file: this one, the result of `npm run build:binary`, or the one that a variable names. Null: there is none.
+ */
+export function findOwnExecutable(): string | null {
+  const { STORM_LAB_EXECUTABLE: named = "" } = process.env;
+  if (named !== "") return resolve(named);
+  if (isSingleFile()) return process.execPath;
+  const built = join(getPackageFolder(), "dist", "storm-lab");
+  return existsSync(built) ? built : null;
+}
+
+export interface ProvisionContextOptions {
+  readonly links?: Links;
+  /** True: the command changes nothing on the hosts. So it does not wait long for a host that is off. */
+  readonly isReadOnly?: boolean;
+  /** True: others may read the files that it writes, such as a student's own files. */
+  readonly sharesFiles?: boolean;
+}
+
+/** The code for hosts is loaded only if a cluster has hosts. */
+function createLazyHosts(context: CommandContext, runtime: Runtime, isReadOnly: boolean): ProvisionContext["hosts"] {
+  let pool: Promise<ProvisionContext["hosts"]> | null = null;
+  const getPool = () =>
+    (pool ??= import("./open-hosts.ts").then(({ openHostsFor }) => openHostsFor(context, runtime, isReadOnly)));
+  return {
+    getHost: async (spec, number) => (await getPool()).getHost(spec, number),
+    resolveAddress: async (spec, number) => (await getPool()).resolveAddress(spec, number),
+    connect: async (options) => (await pool)?.connect(options) ?? null,
+    enter: async (spec) => (await pool)?.enter(spec) ?? false,
+    findMissing: async (layout) => (await getPool()).findMissing(layout),
+    make: async (layout, file, onMade) => (await getPool()).make(layout, file, onMade),
+    drop: async (spec, number) => (await getPool()).drop(spec, number),
+    release: async (spec, keepData) => (await getPool()).release(spec, keepData),
+  };
+}
+
+/** `own` is the runtime of this process. The runtime of the returned place also reaches clusters behind a jump host. */
+export function createProvisionContext(
+  context: CommandContext,
+  own: Runtime,
+  { isReadOnly = false }: ProvisionContextOptions = {},
+): ProvisionContext {
+  const file = findOwnExecutable();
+  const hosts = createLazyHosts(context, own, isReadOnly);
+  const net: Net = {
+    listen: (options, onConnection) => own.net.listen(options, onConnection),
+    connect: async (options) => (await hosts.connect(options)) ?? own.net.connect(options),
+  };
+  return {
+    runtime: { ...own, net },
+    home: getClusterHome(),
+    program: getSelfCommand(),
+    executable: file,
+    hosts,
+    portHolder: async (host, port) => (await import("../../../runtime/real/machine.ts")).holderOf(host, port),
+  };
+}
+
+export function openProvisionContext(
+  context: CommandContext,
+  name: string,
+  options: ProvisionContextOptions = {},
+): ProvisionContext {
+  const { links, sharesFiles = false } = options;
+  const runtime = context.openRuntime({
+    name,
+    level: "error",
+    keepsFilesPrivate: !sharesFiles,
+    ...(links === undefined ? {} : { links }),
+  });
+  return createProvisionContext(context, runtime, options);
+}
+
+/**
+ * Decides which cluster a command is for: the one that is named, else that of `--file`, else the only one there is. A cluster that this
+ * machine does not know is looked for on the hosts of its cluster.yaml. Throws SL-CLUSTER-NONE, SL-CLUSTER-WHICH and the errors of hosts.
+ */
+export function resolveTargetCluster(
+  place: ProvisionContext,
+  input: Pick<CommandInput, "options">,
+  file?: unknown,
+): Promise<string> {
+  return resolveCluster(place, getClusterOption(input), file === undefined ? null : String(file));
+}
+
+/** Like `resolveTargetCluster`, for a name and a file that are already parsed. */
+export async function resolveCluster(
+  place: ProvisionContext,
+  named: string | null,
+  file: string | null,
+): Promise<string> {
+  const { adoptFromFile, requireOnlyCluster } = await import("../../../../provision/index.ts");
+  const adopted = await adoptFromFile(place, named, file);
+  return named ?? adopted ?? requireOnlyCluster(place);
+}
+
+/** Loads the cluster that `resolveTargetCluster` chooses. */
+export async function resolveLayout(
+  provisionContext: ProvisionContext,
+  input: Pick<CommandInput, "options">,
+  file?: unknown,
+): Promise<ClusterLayout> {
+  return (await import("../../../../provision/index.ts")).loadCluster(
+    provisionContext,
+    await resolveTargetCluster(provisionContext, input, file),
+  );
+}
+
+/** Adds the cluster's name to each command in `text`, unless it is the only cluster. */
+export async function formatClusterHint(
+  context: CommandContext,
+  provisionContext: ProvisionContext,
+  cluster: string,
+  text: string,
+): Promise<string> {
+  const { listClusterNames } = await import("../../../../provision/index.ts");
+  return context.formatHint(text, (await listClusterNames(provisionContext)).length > 1 ? cluster : undefined);
+}
+
+/** Returns the name that the option or the environment gives. Null: neither does. */
+export function getClusterOption({ options }: Pick<CommandInput, "options">): string | null {
+  return resolveClusterName(options.cluster === undefined ? undefined : String(options.cluster));
+}
+
+/** Returns `given`, or else the name in STORM_LAB_CLUSTER. Null: there is neither. */
+export function resolveClusterName(given: string | undefined): string | null {
+  const name = given ?? process.env.STORM_LAB_CLUSTER ?? "";
+  return name === "" ? null : name;
+}

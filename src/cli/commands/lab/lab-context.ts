@@ -1,0 +1,139 @@
+/** Holds what every lab command needs: the labs, the student's progress, and the cluster. */
+import { join } from "node:path";
+import { labTable } from "../../../../labs/lab-table.ts";
+import { listClusterNames, loadCluster, type ProvisionContext, requireProgram } from "../../../../provision/index.ts";
+import { exitCodes, quoteShellArg, StormLabError } from "../../../platform/base/index.ts";
+import { createTranslator, type Translate } from "../../../platform/i18n/index.ts";
+import { getPackageFolder, type Runtime } from "../../../runtime/index.ts";
+import {
+  findJavaLab,
+  findLab,
+  findLabAt,
+  type Lab,
+  LabCluster,
+  type LabLanguage,
+  LabSession,
+  type LabTexts,
+  ProgressFile,
+  readLabTexts,
+} from "../../../teaching/lab-engine/index.ts";
+import type { CommandContext, CommandInput } from "../../command.ts";
+import { buildAlias, getProgramFile } from "../../shell.ts";
+import { getClusterOption, openProvisionContext, resolveTargetCluster } from "../cluster/provision-context.ts";
+import { badOptionError } from "../option-values.ts";
+import { printResult } from "../texts.ts";
+import type { Page } from "./pages.ts";
+import { type LabMessageKey, labMessages } from "./texts.ts";
+
+export interface LabContext {
+  readonly context: CommandContext;
+  readonly input: CommandInput;
+  readonly provisionContext: ProvisionContext;
+  readonly runtime: Runtime;
+  readonly t: Translate<LabMessageKey>;
+  /** The package's folder `labs/`. */
+  readonly root: string;
+  readonly file: ProgressFile;
+}
+
+export async function openLabContext(context: CommandContext, input: CommandInput): Promise<LabContext> {
+  const { createZeromqLinks } = await import("../../../storm/transport/index.ts");
+  const provisionContext = openProvisionContext(context, "lab", { links: createZeromqLinks(), sharesFiles: true });
+  const { runtime } = provisionContext;
+  const file = await ProgressFile.open(runtime, `${provisionContext.home}/labs`);
+  const t = createTranslator(labMessages, context.globals.language);
+  return { context, input, provisionContext, runtime, t, root: getLabsRoot(), file };
+}
+
+/** Throws SL-LAB-UNKNOWN. */
+export function requireLab(arg: string): Lab {
+  return findLab(labTable, arg);
+}
+
+/** `language`: the value of --in. Throws SL-COMMAND-VALUE and SL-LAB-UNKNOWN. */
+export function selectLabVariant(lab: Lab, language: string): Lab {
+  return parseLabLanguage(language) === "java" ? findJavaLab(labTable, lab) : lab;
+}
+
+/** Throws SL-COMMAND-VALUE. */
+export function parseLabLanguage(value: string): LabLanguage {
+  if (value === "java" || value === "typescript") return value;
+  throw badOptionError("--in", value, { en: "java or typescript", zh: " java 或 typescript" });
+}
+
+/** Returns the session of the lab that the student means in the working directory. Throws SL-LAB-NONE. */
+export function getCurrentSession(labContext: LabContext): LabSession {
+  const current = findLabAt(labContext.file.progress, process.cwd());
+  const lab = labTable.find(({ id }) => id === current);
+  if (lab !== undefined) return createSession(labContext, lab);
+  throw new StormLabError({
+    code: "SL-LAB-NONE",
+    what: { en: "no lab is under way", zh: "没有正在进行的实验" },
+    why: { en: "none was started here yet", zh: "这里还没有开始过实验" },
+    hint: "storm-lab lab start 1",
+    exitCode: exitCodes.usage,
+  });
+}
+
+/** Returns the first lab with a higher number that the student has not finished. */
+export function findNextUnfinishedLab({ file }: LabContext, after: number): Lab | undefined {
+  return labTable.find(({ id, number }) => number > after && file.progress.labs.get(id)?.finishedMs == null);
+}
+
+/** The session has the lab in the language that the student chose last. */
+export function createSession(labContext: LabContext, lab: Lab): LabSession {
+  const chosen = labContext.file.progress.labs.get(lab.id)?.isJava === true ? (lab.java ?? lab) : lab;
+  return new LabSession(labContext.runtime, chosen, labContext.file, () => openCluster(labContext, lab));
+}
+
+/** Opens the cluster that the command names, or else the lab's own, or else the only one. Throws SL-CLUSTER-NONE and SL-CLUSTER-WHICH. */
+export async function openCluster(
+  { context, input, provisionContext, file }: LabContext,
+  lab: Lab,
+): Promise<LabCluster> {
+  const own = file.progress.labs.get(lab.id)?.cluster ?? null;
+  const name = getClusterOption(input) ?? own ?? (await resolveTargetCluster(provisionContext, input));
+  return new LabCluster(provisionContext, await loadCluster(provisionContext, name), context.interrupted);
+}
+
+export function loadLabTexts({ runtime, root, file }: LabContext, lab: Lab): Promise<LabTexts> {
+  return readLabTexts(runtime, root, lab, file.progress.labs.get(lab.id)?.move);
+}
+
+export async function loadPage(labContext: LabContext, lab: Lab): Promise<Page> {
+  const { context, t } = labContext;
+  return { context, t, text: (await loadLabTexts(labContext, lab))[context.globals.language] };
+}
+
+/** Returns the commands that prepare a shell, so that the student can copy the commands of the lab's steps unchanged. */
+export async function buildShellSetup(
+  { provisionContext }: LabContext,
+  { lab, progress }: LabSession,
+): Promise<string[]> {
+  const { folder = "", cluster = null } = progress ?? {};
+  const alias = buildAlias(getProgramFile());
+  const isOneOfSeveral = cluster !== null && (await listClusterNames(provisionContext)).length > 1;
+  return [
+    `cd ${quoteShellArg(folder)}`,
+    ...(alias === null ? [] : [alias]),
+    ...(lab.machines === undefined
+      ? []
+      : [`export STORM_LAB_EXECUTABLE=${quoteShellArg(await requireProgram(provisionContext))}`]),
+    ...(isOneOfSeveral ? [`export STORM_LAB_CLUSTER=${cluster}`] : []),
+  ];
+}
+
+/** Prints the text, or one line of JSON if the user wants JSON. */
+export function printLabResult({ context }: LabContext, text: string, data: Readonly<Record<string, unknown>>): void {
+  printResult(context, { v: 1, ...data }, text);
+}
+
+/** Returns a context that prints nothing and asks nobody. */
+export function createMutedContext({ context }: LabContext): CommandContext {
+  const silence = { write: { value: () => {} }, interactive: { value: false } };
+  return { ...context, stdout: Object.create(context.stdout, silence) };
+}
+
+export function getLabsRoot(): string {
+  return join(getPackageFolder(), "labs");
+}

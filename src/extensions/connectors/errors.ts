@@ -1,0 +1,35 @@
+/** The errors of impossible sources and sinks. */
+import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+
+export function missingAdditionalKeyError(dataType: string): StormLabError {
+  return new StormLabError({
+    code: "SL-REDIS-MAPPER",
+    what: {
+      en: `A RedisDataTypeDescription of type ${dataType} has no additional key.`,
+      zh: `类型为 ${dataType} 的 RedisDataTypeDescription 没有 additionalKey。`,
+    },
+    why: {
+      en: "All entries are kept under one additional key. The key of a tuple only names an entry.",
+      zh: "它的条目都放在一个 additionalKey 下面；tuple 的键只是条目的名字。",
+    },
+    hint: `new RedisDataTypeDescription("${dataType}", "wordCount")`,
+    exitCode: exitCodes.usage,
+  });
+}
+
+export function noFilesError(pattern: string): StormLabError {
+  return new StormLabError({
+    code: "SL-FILES-NONE",
+    what: { en: `No file matches ${pattern}.`, zh: `没有与 ${pattern} 匹配的文件。` },
+    why: {
+      en: "The file does not exist yet, or only on another machine. The spout keeps looking for it.",
+      zh: "文件还不存在，或只在另一台机器上；spout 会继续查找。",
+    },
+    hint: {
+      en:
+        "If the file exists, check the path: a relative path begins in the folder where you submitted the topology. " +
+        "If only one host has the file, name it in storm-lab.topology.host.",
+      zh: "如果文件存在，请检查路径：相对路径从提交 topology 的文件夹算起。如果只有一台主机有这个文件，请在 storm-lab.topology.host 中指定它。",
+    },
+  });
+}

@@ -1,0 +1,157 @@
+/** Emits the lines of files as they grow, like `tail -F`, each at least once. */
+import { resolve } from "node:path";
+import {
+  BaseRichSpout,
+  type Conf,
+  MemoryTransactionalState,
+  type OutputFieldsDeclarer,
+  type SpoutOutputCollector,
+  type SystemContext,
+  type TopologyContext,
+  type TransactionalState,
+  toSystemContext,
+} from "../../storm/topology/index.ts";
+import { FileOffsets } from "./files/file-offsets.ts";
+import { FileTailer, type ReadLines } from "./files/file-tailer.ts";
+import { requireFilesHost } from "./files/files-host.ts";
+import type { Line } from "./files/lines.ts";
+import { MissingFiles } from "./files/missing-files.ts";
+import type { TailedFile } from "./files/tailed-file.ts";
+import { RetryBackoff } from "./retry-backoff.ts";
+import { Unacked } from "./unacked.ts";
+
+/** When nothing is left to read, the files are checked again after this time. */
+const pollIntervalMs = 100;
+/** An emitted line. It is the message id, which debugging shows as `app.log:1234`. */
+class EmittedLine {
+  readonly file: TailedFile;
+  readonly line: Line;
+  failures = 0;
+
+  constructor(file: TailedFile, line: Line) {
+    this.file = file;
+    this.line = line;
+  }
+
+  get bytes(): number {
+    return this.line.to - this.line.from;
+  }
+
+  toJSON(): string {
+    return `${this.file.path}:${this.line.from}`;
+  }
+}
+
+/**
+ * Emits `line` and `file`, its path, for each line of the files that a pattern names: a folder, a path, or one with `*` and `?`.
+ *
+ * The spout's tasks share the files, so each task must see all of them: on one machine, or in a folder that all machines have. Renamed
+ * files are read to their end, and new ones are found within a second. A failed line is emitted again, ever less often. ZooKeeper keeps
+ * how far all lines are acked, under the names of topology and spout. A restarted worker, or a topology that is submitted again, continues
+ * there. `storm-lab local` ends when every file is read. If a task comes to a host without these files, the whole topology moves back.
+ *
+ * @example
+ * new TopologyBuilder().setSpout("lines", new FileSpout("/var/log/nginx/access.log*"), 2);
+ */
+export class FileSpout extends BaseRichSpout {
+  private readonly pattern: string;
+  private context!: SystemContext;
+  private collector!: SpoutOutputCollector;
+  private files!: FileTailer;
+  private backoff!: RetryBackoff;
+  private read: ReadLines | null = null;
+  private nextLine = 0;
+  private readonly unacked = new Unacked<EmittedLine>();
+  private nextPollMs = 0;
+
+  /** A relative path starts at the folder where the topology is started or submitted. */
+  constructor(pattern: string) {
+    super();
+    this.pattern = resolve(pattern);
+  }
+
+  override declareOutputFields(declarer: OutputFieldsDeclarer) {
+    return declarer.declare(["line", "file"]);
+  }
+
+  /** Loads the saved offsets, and begins to follow this task's share of the files. */
+  override async open(_conf: Conf, context: TopologyContext, collector: SpoutOutputCollector): Promise<void> {
+    this.context = toSystemContext(context);
+    this.collector = collector;
+    const { runtime, thisTaskIndex, thisComponentId } = this.context;
+    this.backoff = new RetryBackoff(runtime.timers);
+    const tasks = BigInt(context.getComponentTasks(thisComponentId).length);
+    const offsets = new FileOffsets(this.state, `files/${context.topologyName}/${thisComponentId}`, this.context.host);
+    const kept = await offsets.load();
+    await requireFilesHost(this.context, kept);
+    const missing = thisTaskIndex === 0 ? new MissingFiles(this.context, this.pattern) : null;
+    this.files = new FileTailer({
+      runtime,
+      pattern: this.pattern,
+      offsets,
+      isMine: (inode) => BigInt(inode) % tasks === BigInt(thisTaskIndex),
+      onFound: (count) => missing?.check(count),
+    });
+    this.context.addFailureCleanup(() => this.close());
+    await this.files.begin(kept);
+  }
+
+  override nextTuple(): void | Promise<void> {
+    const failed = this.unacked.next();
+    if (failed !== undefined) this.emit(failed);
+    else if (!this.unacked.isFull) {
+      const { read } = this;
+      const line = read?.lines[this.nextLine++];
+      if (read === null || line === undefined) return this.readOn();
+      const emitted = new EmittedLine(read.file, line);
+      this.unacked.add(emitted);
+      this.emit(emitted);
+    }
+  }
+
+  /** Marks the line as processed, so that the saved offset can move past it. */
+  override ack(messageId: unknown): void {
+    const emitted = messageId as EmittedLine;
+    this.unacked.ack(emitted);
+    emitted.file.acked.add(emitted.line.from, emitted.line.to);
+  }
+
+  /** Emits the line again after a delay. */
+  override fail(messageId: unknown): void {
+    const emitted = messageId as EmittedLine;
+    this.backoff.schedule(++emitted.failures, () => {
+      this.unacked.fail(emitted);
+      this.context.wakeUp();
+    });
+  }
+
+  /** Stops following the files. */
+  override close(): Promise<void> {
+    this.backoff.cancel();
+    return this.files.close();
+  }
+
+  /** Apache Storm tells a process nothing about its ZooKeeper. There the offsets live as long as the process. */
+  private get state(): TransactionalState {
+    return this.context.defersTaskIds ? new MemoryTransactionalState() : this.context.transactional;
+  }
+
+  private emit(emitted: EmittedLine): void {
+    this.collector.emit([emitted.line.text, emitted.file.path], emitted);
+  }
+
+  private async readOn(): Promise<void> {
+    const { clock } = this.context.runtime;
+    if (clock.monotonicMs() < this.nextPollMs) return;
+    const next = await this.files.next();
+    if (typeof next === "object") {
+      this.read = next;
+      this.nextLine = 0;
+      await this.nextTuple();
+      return;
+    }
+    this.read = null;
+    this.nextPollMs = clock.monotonicMs() + pollIntervalMs;
+    if (next === "read" && this.backoff.isEmpty) this.collector.exhausted();
+  }
+}

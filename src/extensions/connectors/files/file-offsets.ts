@@ -1,0 +1,53 @@
+/** Stores how far files were read, for the process that comes after this one. */
+import type { TransactionalState } from "../../../storm/topology/index.ts";
+
+export interface Offset {
+  /** The last known path of the file. */
+  readonly path: string;
+  readonly position: number;
+  /** A mark of the text before the position, made by `markAt`. */
+  readonly mark: string;
+  /** The host that has read the file. Absent: a local run. */
+  readonly host?: string;
+}
+
+export class FileOffsets {
+  private readonly state: TransactionalState;
+  private readonly folder: string;
+  private readonly host: Pick<Offset, "host">;
+  /** The last written offset of each file, by inode. */
+  private readonly kept = new Map<string, Offset>();
+
+  /** `host`: it is written with each offset. Null: a local run. */
+  constructor(state: TransactionalState, folder: string, host: string | null) {
+    this.host = host === null ? {} : { host };
+    this.state = state;
+    this.folder = folder;
+  }
+
+  /** Returns the offsets by inode. */
+  async load(): Promise<Map<string, Offset>> {
+    const offsets = new Map<string, Offset>();
+    for (const inode of await this.state.list(this.folder)) {
+      const text = await this.state.get(`${this.folder}/${inode}`);
+      if (text !== null) offsets.set(inode, JSON.parse(text) as Offset);
+    }
+    return offsets;
+  }
+
+  /** Returns whether this offset was the last one written. */
+  has(inode: string, path: string, position: number): boolean {
+    const kept = this.kept.get(inode);
+    return kept?.path === path && kept.position === position;
+  }
+
+  async keep(inode: string, offset: Offset): Promise<void> {
+    await this.state.set(`${this.folder}/${inode}`, JSON.stringify({ ...this.host, ...offset }));
+    this.kept.set(inode, offset);
+  }
+
+  async forget(inode: string): Promise<void> {
+    this.kept.delete(inode);
+    await this.state.remove(`${this.folder}/${inode}`);
+  }
+}

@@ -1,0 +1,149 @@
+/** Finds the files of a pattern for one task, follows them through renames, and stores how far they were read. */
+import { getErrorMessage } from "../../../platform/base/index.ts";
+import type { Runtime, Timer } from "../../../runtime/index.ts";
+import type { FileOffsets, Offset } from "./file-offsets.ts";
+import { type FoundFile, findFiles, findRenamed } from "./find-files.ts";
+import { type Line, markAt } from "./lines.ts";
+import { TailedFile } from "./tailed-file.ts";
+
+/** How often new files are looked for and offsets are stored. */
+const roundMs = 1000;
+
+interface FileTailerOptions {
+  readonly runtime: Runtime;
+  readonly pattern: string;
+  readonly offsets: FileOffsets;
+  /** Decides by inode which of all files belong to this task. */
+  readonly isMine: (inode: string) => boolean;
+  /** Gets the number of files for all tasks after each search. */
+  readonly onFound: (count: number) => void;
+}
+
+export interface ReadLines {
+  readonly file: TailedFile;
+  readonly lines: readonly Line[];
+}
+
+export class FileTailer {
+  private readonly options: FileTailerOptions;
+  /** The files by inode. The one that was read last comes last. Only `next` closes a file. */
+  private readonly files = new Map<string, TailedFile>();
+  private readonly done = new Set<string>();
+  private timer: Timer | null = null;
+  private round: Promise<void> | null = null;
+
+  constructor(options: FileTailerOptions) {
+    this.options = options;
+  }
+
+  /** `kept`: the loaded offsets. */
+  async begin(kept: ReadonlyMap<string, Offset>): Promise<void> {
+    const { runtime } = this.options;
+    await this.find(kept);
+    for (const [inode, offset] of kept)
+      if (this.options.isMine(inode) && !this.files.has(inode)) await this.tailRenamed(inode, offset);
+    this.timer = runtime.timers.every(roundMs, () => {
+      this.round ??= this.scan();
+    });
+  }
+
+  /** Returns lines of one of the files. `read`: all files are read to the end. `later`: a last line may be incomplete. */
+  async next(): Promise<ReadLines | "read" | "later"> {
+    let isAllRead = true;
+    for (const [inode, file] of [...this.files]) {
+      const answer = await file.poll();
+      if (answer === "emptied") await this.beginAnew(file);
+      else if (answer === "unended") isAllRead = false;
+      else if (answer !== "pending") {
+        this.files.delete(inode);
+        this.files.set(inode, file);
+        return { file, lines: answer.lines };
+      } else if (file.isDone) await this.release(file);
+    }
+    return isAllRead ? "read" : "later";
+  }
+
+  async close(): Promise<void> {
+    this.timer?.cancel();
+    await this.round;
+    await this.tryToKeep(() => this.keepOffsets());
+    await Promise.all([...this.files.values()].map(({ handle }) => handle.close()));
+    this.files.clear();
+  }
+
+  private async scan(): Promise<void> {
+    await this.tryToKeep(async () => {
+      await this.find(new Map());
+      await this.keepOffsets();
+    });
+    this.round = null;
+  }
+
+  /** The work fails when a file was closed meanwhile or ZooKeeper is away. The next round repeats it. */
+  private async tryToKeep(work: () => Promise<void>): Promise<void> {
+    try {
+      await work();
+    } catch (error) {
+      this.options.runtime.log.info(`the positions in the files could not be saved: ${getErrorMessage(error)}`);
+    }
+  }
+
+  private async find(kept: ReadonlyMap<string, Offset>): Promise<void> {
+    const { runtime, pattern, isMine } = this.options;
+    const found = await findFiles(runtime.fs, pattern);
+    for (const each of found.filter(({ inode }) => isMine(inode))) {
+      const known = this.files.get(each.inode);
+      if (known === undefined) await this.tail(each, kept.get(each.inode) ?? null);
+      else known.path = each.path;
+    }
+    const inodes = new Set(found.map(({ inode }) => inode));
+    for (const file of this.files.values()) file.isLeft = !inodes.has(file.inode);
+    this.options.onFound(found.length);
+  }
+
+  private async tail(found: FoundFile, before: Offset | null): Promise<TailedFile | null> {
+    const file = await TailedFile.open(this.options.runtime, found, before);
+    if (file !== null) this.files.set(found.inode, file);
+    return file;
+  }
+
+  /** Finds a file that was renamed while nobody looked, so that the pattern no longer matches. */
+  private async tailRenamed(inode: string, offset: Offset): Promise<void> {
+    const { runtime, offsets } = this.options;
+    const found = await findRenamed(runtime.fs, offset.path, inode);
+    const file = found === undefined ? null : await this.tail(found, offset);
+    if (file?.acked.position === offset.position) {
+      file.isLeft = true;
+      return;
+    }
+    // Another file has the inode by now.
+    if (file !== null) await this.release(file);
+    else await offsets.forget(inode);
+  }
+
+  /** Reads an emptied file from the start. Lines that were read before and are not acked stay in memory. */
+  private async beginAnew(file: TailedFile): Promise<void> {
+    await this.release(file);
+    const found = await findFiles(this.options.runtime.fs, file.path);
+    for (const each of found) if (each.inode === file.inode) await this.tail(each, null);
+  }
+
+  private async release(file: TailedFile): Promise<void> {
+    this.files.delete(file.inode);
+    this.done.add(file.inode);
+    await file.handle.close();
+  }
+
+  private async keepOffsets(): Promise<void> {
+    const { offsets } = this.options;
+    for (const inode of this.done) {
+      if (!this.files.has(inode)) await offsets.forget(inode);
+      this.done.delete(inode);
+    }
+    for (const { inode, path, acked, handle } of this.files.values()) {
+      const { position } = acked;
+      if (!offsets.has(inode, path, position))
+        await offsets.keep(inode, { path, position, mark: await markAt(handle, position) });
+    }
+  }
+}

@@ -1,0 +1,77 @@
+/** Finds files by a pattern: a folder, a path, or a path with `*` and `?`. */
+import { posix } from "node:path";
+import type { FileHandle, FileSystem } from "../../../runtime/index.ts";
+
+export interface FoundFile {
+  readonly path: string;
+  readonly inode: string;
+  readonly size: number;
+  readonly modifiedMs: number;
+}
+
+/** A last line without an end counts as a line when the file has not changed for this long. Before that, its end may still come. */
+export const quietMs = 5000;
+/** A program that writes to a renamed file may take this long to notice. */
+export const leftMs = 60_000;
+
+/** Compressed files were read before they were rotated away, and their bytes are no lines. */
+const compressed = /\.(gz|bz2|xz|zst|zip)$/;
+
+/**
+ * Returns each file once, the oldest first. For a folder, returns the files directly in it. Hidden files are found only by a pattern with
+ * the dot, and compressed files only by their own names.
+ */
+export async function findFiles(fs: FileSystem, pattern: string): Promise<FoundFile[]> {
+  const isFolder = (await fs.stat(pattern))?.kind === "directory";
+  const paths = await expand(fs, isFolder ? posix.join(pattern, "*") : pattern);
+  const found = new Map<string, FoundFile>();
+  for (const path of paths) {
+    const stat = await fs.stat(path);
+    if (stat?.kind !== "file") continue;
+    const { inode, size, modifiedMs } = stat;
+    found.set(inode, { path, inode, size, modifiedMs });
+  }
+  return [...found.values()].sort((a, b) => a.modifiedMs - b.modifiedMs || (a.path < b.path ? -1 : 1));
+}
+
+/** Finds a renamed file, which is most likely still in its folder. */
+export async function findRenamed(fs: FileSystem, path: string, inode: string): Promise<FoundFile | undefined> {
+  const others = await findFiles(fs, posix.dirname(path));
+  return others.find((other) => other.inode === inode);
+}
+
+/** Returns null when another file has this name by now, or none. */
+export async function openFound(
+  fs: FileSystem,
+  { path, inode }: Pick<FoundFile, "path" | "inode">,
+): Promise<FileHandle | null> {
+  const handle = await fs.open(path, "read").catch(() => null);
+  if (handle === null || (await fs.stat(path))?.inode === inode) return handle;
+  await handle.close();
+  return null;
+}
+
+async function expand(fs: FileSystem, pattern: string): Promise<string[]> {
+  let paths = ["/"];
+  for (const part of pattern.split("/").filter((each) => each !== "")) {
+    if (!/[*?]/.test(part)) {
+      paths = paths.map((path) => posix.join(path, part));
+      continue;
+    }
+    const names = await Promise.all(paths.map(async (path) => ({ path, names: await listNames(fs, path) })));
+    const matches = (name: string): boolean =>
+      globToRegex(part).test(name) && (part.startsWith(".") || !name.startsWith(".")) && !compressed.test(name);
+    paths = names.flatMap(({ path, names }) => names.filter(matches).map((name) => posix.join(path, name)));
+  }
+  return paths;
+}
+
+/** Returns no names when the folder is missing or cannot be read. */
+function listNames(fs: FileSystem, folder: string): Promise<string[]> {
+  return fs.list(folder).catch(() => []);
+}
+
+function globToRegex(part: string): RegExp {
+  const escaped = part.replace(/[.+^${}()|[\]\\]/g, "\\$&");
+  return new RegExp(`^${escaped.replaceAll("*", ".*").replaceAll("?", ".")}$`, "s");
+}

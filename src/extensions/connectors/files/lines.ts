@@ -1,0 +1,85 @@
+/** Reads lines by their positions in a file. The same positions always give the same lines. */
+import { createHash } from "node:crypto";
+import type { FileHandle } from "../../../runtime/index.ts";
+
+export interface Line {
+  /** The text without its end, LF or CR LF. */
+  readonly text: string;
+  /** The position of its first byte, and of the first byte after it. */
+  readonly from: number;
+  readonly to: number;
+}
+
+/** Longer lines come in pieces. */
+const lineBytesMax = 1024 * 1024;
+
+const lineFeed = 10;
+const carriageReturn = 13;
+
+/** The mark of a position covers this many bytes before it. Lines of logs contain their time, so the mark is unique. */
+const markBytes = 64;
+
+export interface ReadOptions {
+  /** The most bytes to read, unless the next line is longer. Default 1 MiB. */
+  readonly bytes?: number;
+  /** True: the text after the last line end is a line, too, since nobody will continue it. */
+  readonly takesRest: boolean;
+}
+
+/** Returns the end of the last complete line that can be read from `from` on, where a line begins. Returns `from` when there is none. */
+export async function endOfLines(file: FileHandle, from: number, options: ReadOptions): Promise<number> {
+  const { bytes: bytesMax = lineBytesMax, takesRest } = options;
+  const left = Math.max(0, (await file.size()) - from);
+  if (takesRest && left <= bytesMax) return from + left;
+  const to = from + Math.min(left, bytesMax);
+  const start = Math.max(from, to - lineBytesMax);
+  const bytes = await readBytes(file, start, to - start);
+  const last = bytes.lastIndexOf(lineFeed);
+  if (last >= 0) return start + last + 1;
+  if (bytesMax < lineBytesMax && bytesMax < left) return endOfLines(file, from, { takesRest });
+  return bytes.length < lineBytesMax ? from : start + findLastCharacter(bytes);
+}
+
+/** Returns all lines between two such positions. */
+export async function readLines(file: FileHandle, from: number, to: number): Promise<Line[]> {
+  return splitLines(await readBytes(file, from, to - from), from);
+}
+
+/** Returns a short text for what stands before a position. If it differs later, the file was replaced or emptied. */
+export async function markAt(file: FileHandle, position: number): Promise<string> {
+  const from = Math.max(0, position - markBytes);
+  const bytes = await readBytes(file, from, position - from);
+  return createHash("sha256").update(bytes).digest("hex").slice(0, 16);
+}
+
+/** `bytes` begin at `at` in their file. */
+function splitLines(bytes: Buffer, at: number): Line[] {
+  const lines: Line[] = [];
+  let start = 0;
+  for (let end = bytes.indexOf(lineFeed); end >= 0; end = bytes.indexOf(lineFeed, start)) {
+    const textEnd = end > start && bytes[end - 1] === carriageReturn ? end - 1 : end;
+    lines.push({ text: decodeText(bytes, start, textEnd, at), from: at + start, to: at + end + 1 });
+    start = end + 1;
+  }
+  if (start < bytes.length)
+    lines.push({ text: decodeText(bytes, start, bytes.length, at), from: at + start, to: at + bytes.length });
+  return lines;
+}
+
+/** Editors on Windows begin a file with a byte order mark, which is no text. */
+function decodeText(bytes: Buffer, start: number, end: number, at: number): string {
+  const text = bytes.toString("utf8", start, end);
+  return at + start === 0 && text.startsWith("\ufeff") ? text.slice(1) : text;
+}
+
+/** Returns where the last character begins. It may continue after these bytes. */
+function findLastCharacter(bytes: Buffer): number {
+  let start = bytes.length - 1;
+  while (start > 0 && (bytes[start]! & 0xc0) === 0x80) start--;
+  return start;
+}
+
+async function readBytes(file: FileHandle, from: number, count: number): Promise<Buffer> {
+  const bytes = Buffer.alloc(Math.max(0, count));
+  return bytes.subarray(0, await file.read(bytes, from));
+}

@@ -1,0 +1,76 @@
+/** Follows a file that may still grow, even after it was renamed. */
+import type { FileHandle, Runtime } from "../../../runtime/index.ts";
+import { AckedRanges } from "../acked-ranges.ts";
+import { type FoundFile, leftMs, openFound, quietMs } from "./find-files.ts";
+import { endOfLines, type Line, markAt, readLines } from "./lines.ts";
+
+export type PollResult =
+  | { readonly lines: readonly Line[] }
+  /** `pending`: nothing more until somebody writes. `unended`: the last line may be incomplete. */
+  | "pending"
+  | "unended"
+  /** The file was emptied and begins anew. */
+  | "emptied";
+
+export class TailedFile {
+  readonly inode: string;
+  path: string;
+  /** True: no name that the pattern finds leads to the file any more. */
+  isLeft = false;
+  readonly acked: AckedRanges;
+  readonly handle: FileHandle;
+  private readonly runtime: Runtime;
+  private position: number;
+  private mark: string;
+  /** When the file last changed, on the monotonic clock. */
+  private changedMs: number;
+  /** The size at the last look. Null: there was none. */
+  private size: number | null = null;
+
+  private constructor(runtime: Runtime, found: FoundFile, handle: FileHandle, position: number, mark: string) {
+    this.runtime = runtime;
+    this.inode = found.inode;
+    this.path = found.path;
+    this.handle = handle;
+    this.position = position;
+    this.mark = mark;
+    this.acked = new AckedRanges(position);
+    this.changedMs = runtime.clock.monotonicMs() - Math.max(0, runtime.clock.nowMs() - found.modifiedMs);
+  }
+
+  /** Returns null when the file has another name by now. `before`: the earlier reader's offset and mark. */
+  static async open(
+    runtime: Runtime,
+    found: FoundFile,
+    before: { readonly position: number; readonly mark: string } | null,
+  ): Promise<TailedFile | null> {
+    const handle = await openFound(runtime.fs, found);
+    if (handle === null) return null;
+    const isSame = before !== null && (await markAt(handle, before.position)) === before.mark;
+    const position = isSame ? before.position : 0;
+    return new TailedFile(runtime, found, handle, position, await markAt(handle, position));
+  }
+
+  async poll(): Promise<PollResult> {
+    const size = await this.handle.size();
+    if (size < this.position) return "emptied";
+    const nowMs = this.runtime.clock.monotonicMs();
+    if (this.size !== null && size !== this.size) this.changedMs = nowMs;
+    this.size = size;
+    if (size === this.position) return "pending";
+    if ((await markAt(this.handle, this.position)) !== this.mark) return "emptied";
+    const isQuiet = nowMs - this.changedMs >= quietMs;
+    const end = await endOfLines(this.handle, this.position, { takesRest: isQuiet });
+    if (end === this.position) return "unended";
+    const lines = await readLines(this.handle, this.position, end);
+    this.position = end;
+    this.mark = await markAt(this.handle, end);
+    return { lines };
+  }
+
+  /** True when no name leads to the file, all of it is acked, and nobody has written to it for a while. */
+  get isDone(): boolean {
+    if (!this.isLeft || this.acked.position !== this.position || this.size !== this.position) return false;
+    return this.runtime.clock.monotonicMs() - this.changedMs >= leftMs;
+  }
+}

@@ -1,0 +1,19 @@
+/** These spouts and bolts connect a topology to files, databases and Kafka. */
+export { FileSpout } from "./file-spout.ts";
+export { FileOffsets, type Offset } from "./files/file-offsets.ts";
+export { requireFilesHost } from "./files/files-host.ts";
+export { type FoundFile, findFiles, findRenamed, leftMs, openFound, quietMs } from "./files/find-files.ts";
+export { endOfLines, type Line, markAt, readLines } from "./files/lines.ts";
+export { MissingFiles } from "./files/missing-files.ts";
+export { reopenFile } from "./files/reopen-file.ts";
+export type { IsolationLevel } from "./kafka/kafka-reader.ts";
+export { fetchKafkaLag, type KafkaLag } from "./kafka/offset-lag.ts";
+export type { FirstPollOffsetStrategy } from "./kafka/topic-consumer.ts";
+export { KafkaSpout, type KafkaSpoutConfig } from "./kafka-spout.ts";
+export {
+  type RedisDataType,
+  RedisDataTypeDescription,
+  RedisStoreBolt,
+  type RedisStoreMapper,
+} from "./redis-store-bolt.ts";
+export { SqliteInsertBolt } from "./sqlite-insert-bolt.ts";

@@ -1,0 +1,182 @@
+/** Emits records of Kafka, each at least once. Source: KafkaSpout of storm-kafka-client 2.8. */
+import { isStormLabError } from "../../platform/base/index.ts";
+import {
+  BaseRichSpout,
+  type Conf,
+  type OutputFieldsDeclarer,
+  type SpoutOutputCollector,
+  type SystemContext,
+  type TopologyContext,
+  toSystemContext,
+} from "../../storm/topology/index.ts";
+import { invalidOptionError, kafkaUnreachableError } from "./kafka/errors.ts";
+import {
+  formatPartition,
+  type IsolationLevel,
+  type KafkaReader,
+  type KafkaReaderOptions,
+} from "./kafka/kafka-reader.ts";
+import { createLagConf } from "./kafka/offset-lag.ts";
+import { type FetchedRecord, type FirstPollOffsetStrategy, TopicConsumer } from "./kafka/topic-consumer.ts";
+import { RetryBackoff } from "./retry-backoff.ts";
+import { Unacked } from "./unacked.ts";
+
+/** Where a KafkaSpout reads, and how it keeps its progress. */
+export interface KafkaSpoutConfig {
+  /** One or more brokers, `host:port` separated by commas. They know the others. */
+  readonly bootstrapServers: string;
+  /** The names of the topics to read. The spout throws SL-KAFKA-TOPIC if none of them exists. */
+  readonly topics: readonly string[];
+  /** Kafka remembers the progress under this name. No other consumer may use the group. */
+  readonly groupId: string;
+  /** Where to begin when nothing was committed. Default `UNCOMMITTED_EARLIEST`. */
+  readonly firstPollOffsetStrategy?: FirstPollOffsetStrategy;
+  /** How often the progress is committed. After a crash, this much may be emitted again. Default 30,000. */
+  readonly offsetCommitPeriodMs?: number;
+  /** `read_committed` skips aborted transactions, and waits for open ones. Default `read_uncommitted`, as in Storm and Kafka. */
+  readonly isolationLevel?: IsolationLevel;
+}
+
+const commitMsDefault = 30_000;
+
+/** An emitted record. It is the message id, which debugging shows as `words-0@42`. */
+class EmittedRecord {
+  readonly fetched: FetchedRecord;
+  failures = 0;
+
+  constructor(fetched: FetchedRecord) {
+    this.fetched = fetched;
+  }
+
+  get bytes(): number {
+    const { key, value } = this.fetched.record;
+    return (key?.length ?? 0) + (value?.length ?? 0);
+  }
+
+  toJSON(): string {
+    return `${formatPartition(this.fetched.source)}@${this.fetched.record.offset}`;
+  }
+}
+
+/**
+ * Emits `topic`, `partition`, `offset`, `key` and `value` for each record, the last two as texts, or null. Like Storm's spout, it deals the
+ * partitions to its tasks, emits failed records again with growing delays, and commits to Kafka how far all are acked. `storm-lab local`
+ * ends at the end of the topics. It reports a missing topic and records that Kafka has deleted, and reads on. The constructor throws
+ * SL-KAFKA-CONFIG.
+ *
+ * @example
+ * new KafkaSpout({ bootstrapServers: "localhost:9092", topics: ["words"], groupId: "word-count" });
+ */
+export class KafkaSpout extends BaseRichSpout {
+  private readonly config: KafkaSpoutConfig;
+  private context!: SystemContext;
+  private collector!: SpoutOutputCollector;
+  private topics: TopicConsumer | null = null;
+  private backoff!: RetryBackoff;
+  private readonly unacked = new Unacked<EmittedRecord>();
+
+  /** `config` names the brokers, the topics and the consumer group. The spout connects in `open`. */
+  constructor(config: KafkaSpoutConfig) {
+    super();
+    checkOption("isolationLevel", config.isolationLevel, ["read_uncommitted", "read_committed"]);
+    checkOption("firstPollOffsetStrategy", config.firstPollOffsetStrategy, [
+      "UNCOMMITTED_EARLIEST",
+      "UNCOMMITTED_LATEST",
+    ]);
+    this.config = config;
+  }
+
+  override declareOutputFields(declarer: OutputFieldsDeclarer) {
+    return declarer.declare(["topic", "partition", "offset", "key", "value"]);
+  }
+
+  /** Returns the conf keys by which the spout's lag is looked up. */
+  getComponentConfiguration(): Conf {
+    return createLagConf(this.config);
+  }
+
+  /** Throws SL-KAFKA-AWAY, SL-KAFKA-GROUP, and SL-KAFKA-TOPIC if none of the topics exists. */
+  override async open(_conf: Conf, context: TopologyContext, collector: SpoutOutputCollector): Promise<void> {
+    this.context = toSystemContext(context);
+    this.collector = collector;
+    this.backoff = new RetryBackoff(this.context.runtime.timers);
+    const { thisTaskIndex, thisComponentId, topologyName } = context;
+    const { bootstrapServers, topics, groupId, firstPollOffsetStrategy, offsetCommitPeriodMs } = this.config;
+    const clientId = `${topologyName}-${thisComponentId}-${thisTaskIndex}`;
+    const tasks = context.getComponentTasks(thisComponentId).length;
+    const isolationLevel = this.config.isolationLevel ?? "read_uncommitted";
+    const reader = await this.openReader({ bootstrapServers, topics, groupId, clientId, isolationLevel });
+    const consumer = new TopicConsumer({
+      runtime: this.context.runtime,
+      reader,
+      topics,
+      strategy: firstPollOffsetStrategy ?? "UNCOMMITTED_EARLIEST",
+      commitMs: offsetCommitPeriodMs ?? commitMsDefault,
+      isMine: (index) => index % tasks === thisTaskIndex,
+      onRecords: () => this.context.wakeUp(),
+      onError: (error) => collector.reportError(error),
+    });
+    this.topics = consumer;
+    this.context.addFailureCleanup(() => this.stop());
+    await consumer.begin().catch((error: unknown) => {
+      throw isStormLabError(error) ? error : kafkaUnreachableError(bootstrapServers, error);
+    });
+  }
+
+  override nextTuple(): void {
+    const failed = this.unacked.next();
+    if (failed !== undefined) this.emit(failed);
+    else if (!this.unacked.isFull) {
+      const fetched = this.topics?.take();
+      if (fetched !== undefined) {
+        const emitted = new EmittedRecord(fetched);
+        this.unacked.add(emitted);
+        this.emit(emitted);
+      } else if (this.topics?.isAtEnd === true && this.backoff.isEmpty) this.collector.exhausted();
+    }
+  }
+
+  /** Marks the record as processed, so that the committed offset can move past it. */
+  override ack(messageId: unknown): void {
+    const emitted = messageId as EmittedRecord;
+    this.unacked.ack(emitted);
+    const { source, from, to } = emitted.fetched;
+    source.acked.add(from, to);
+  }
+
+  /** Emits the record again after a delay. */
+  override fail(messageId: unknown): void {
+    const emitted = messageId as EmittedRecord;
+    this.backoff.schedule(++emitted.failures, () => {
+      this.unacked.fail(emitted);
+      this.context.wakeUp();
+    });
+  }
+
+  /** Stops reading from Kafka. */
+  override close(): Promise<void> {
+    return this.stop();
+  }
+
+  /** The client is large, so it is loaded only when the spout runs. */
+  protected async openReader(options: KafkaReaderOptions): Promise<KafkaReader> {
+    const { openKafka } = await import("./kafka/platformatic-reader.ts");
+    return openKafka(options);
+  }
+
+  private async stop(): Promise<void> {
+    if (this.topics === null) return;
+    this.backoff.cancel();
+    await this.topics.close();
+  }
+
+  private emit(emitted: EmittedRecord): void {
+    const { source, record } = emitted.fetched;
+    this.collector.emit([source.topic, source.partition, record.offset, record.key, record.value], emitted);
+  }
+}
+
+/** JavaScript and YAML have no types that would catch a wrong value. */
+function checkOption(name: string, value: string | undefined, allowed: readonly string[]): void {
+  if (value !== undefined && !allowed.includes(value)) throw invalidOptionError(name, value, allowed);
+}

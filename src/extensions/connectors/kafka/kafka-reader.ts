@@ -1,0 +1,79 @@
+/** The interface between the spout and a Kafka client. */
+import { getErrorMessage } from "../../../platform/base/index.ts";
+
+export interface Partition {
+  readonly topic: string;
+  readonly partition: number;
+}
+
+export interface PartitionOffset extends Partition {
+  /** The offset of the next record. */
+  readonly offset: number;
+}
+
+export interface KafkaRecord {
+  readonly offset: number;
+  readonly key: string | null;
+  readonly value: string | null;
+}
+
+export interface PartitionInfo extends Partition {
+  /** The id of the broker that serves the partition. Null: none does. */
+  readonly leader: number | null;
+}
+
+/** Kafka's `isolation.level`. `read_committed` leaves out the records of aborted transactions, and waits for open ones. */
+export type IsolationLevel = "read_uncommitted" | "read_committed";
+
+export interface RecordsResult {
+  readonly kind: "records";
+  readonly records: readonly KafkaRecord[];
+  /** The offset to continue at. */
+  readonly next: number;
+  /** True: there are no more records at the moment. */
+  readonly isAtEnd: boolean;
+  /** True: there are more records, but an open transaction holds them back. */
+  readonly isBlocked: boolean;
+}
+
+/** `out of range`: the offset does not exist, or no longer. `refused`: for example, the broker no longer leads the partition. */
+export type FetchResult =
+  | RecordsResult
+  | { readonly kind: "out of range" }
+  | { readonly kind: "refused"; readonly errorCode: number };
+
+/** The requested offset, and what Kafka has there. */
+export type Fetched = PartitionOffset & FetchResult;
+
+export interface KafkaReader {
+  /** Returns all partitions of the topics that exist, in order. */
+  listPartitions(): Promise<readonly PartitionInfo[]>;
+  /** Returns the group's committed offsets, by `formatPartition`. */
+  fetchCommitted(partitions: readonly Partition[]): Promise<ReadonlyMap<string, number>>;
+  /** Returns the offset of the first existing record, or of the next new one, by `formatPartition`. */
+  listOffsets(which: "earliest" | "latest", partitions: readonly Partition[]): Promise<ReadonlyMap<string, number>>;
+  /** Asks one broker, which waits half a second when it has nothing. It may leave out partitions without news. */
+  fetch(leader: number, positions: readonly PartitionOffset[]): Promise<readonly Fetched[]>;
+  /** Rejects with SL-KAFKA-GROUP while the group has members. */
+  commit(positions: readonly PartitionOffset[]): Promise<void>;
+  close(): Promise<void>;
+}
+
+export interface KafkaReaderOptions {
+  readonly bootstrapServers: string;
+  readonly topics: readonly string[];
+  readonly groupId: string;
+  readonly clientId: string;
+  readonly isolationLevel: IsolationLevel;
+}
+
+/** Returns the name as Kafka writes it: `words-0`. */
+export function formatPartition({ topic, partition }: Partition): string {
+  return `${topic}-${partition}`;
+}
+
+/** Finds the real cause: the client wraps the error of each try in another one. */
+export function findRootCause(error: unknown): string {
+  const [first] = error instanceof AggregateError ? (error.errors as unknown[]) : [];
+  return first === undefined ? getErrorMessage(error) : findRootCause(first);
+}

@@ -1,0 +1,158 @@
+/**
+ * Reads Kafka by the package @platformatic/kafka. It commits offsets to the consumer group but does not join it, so Kafka never takes a
+ * partition from a task whose tuples are under way.
+ */
+/// <reference path="./platformatic-kafka.d.ts" />
+import { Consumer, type FetchRequestTopic, type FetchResponse, type MetadataResponse } from "@platformatic/kafka";
+import { getErrorMessage } from "../../../platform/base/index.ts";
+import { groupInUse } from "./errors.ts";
+import { parsePartition } from "./fetch-response.ts";
+import {
+  type Fetched,
+  formatPartition,
+  type KafkaReader,
+  type KafkaReaderOptions,
+  type Partition,
+  type PartitionInfo,
+  type PartitionOffset,
+} from "./kafka-reader.ts";
+
+const waitMs = 500;
+const partitionBytes = 1024 * 1024;
+const fetchBytes = 16 * 1024 * 1024;
+/** A commit carries these values when the client is no member of the group. */
+const noMember = { generationId: -1, memberId: "" };
+const timestamps = { earliest: -2n, latest: -1n };
+const isolationLevels = { read_uncommitted: 0, read_committed: 1 };
+/** Kafka's error codes for a fetch session that is no longer valid. The package then starts a new one. */
+const sessionErrorCodes: ReadonlySet<number> = new Set([70, 71, 106]);
+
+export function openKafka(options: KafkaReaderOptions): KafkaReader {
+  return new PlatformaticReader(options);
+}
+
+/** After a refused commit, @platformatic/kafka 2.15.0 joins the group, and so takes partitions from its members. This client does not. */
+class NonMemberConsumer extends Consumer {
+  override joinGroup(_options: object, callback: (error: Error) => void): void {
+    Object.assign(this, noMember);
+    callback(groupInUse(this.groupId));
+  }
+}
+
+class PlatformaticReader implements KafkaReader {
+  readonly #options: KafkaReaderOptions;
+  readonly #consumer: Consumer;
+  /** It has connections of its own, so no commit waits behind a fetch. It repeats nothing, so no partition waits for another's error. */
+  readonly #fetcher: Consumer;
+  readonly #topicIds = new Map<string, string>();
+
+  constructor(options: KafkaReaderOptions) {
+    const { bootstrapServers, groupId, clientId, isolationLevel } = options;
+    const bootstrapBrokers = bootstrapServers.split(",").map((server) => server.trim());
+    const client = { clientId, groupId, bootstrapBrokers, isolationLevel: isolationLevels[isolationLevel] };
+    this.#options = options;
+    this.#consumer = Object.assign(new NonMemberConsumer(client), noMember);
+    this.#fetcher = new Consumer({ ...client, retries: 0 });
+  }
+
+  /** Asks for each topic alone. For several, the package fails if one is missing, and may name another. */
+  async listPartitions(): Promise<readonly PartitionInfo[]> {
+    const lists = [...new Set(this.#options.topics)].sort().map(async (topic) => {
+      const leaders = await this.#findLeaders(topic);
+      return leaders.map((leader, partition) => ({ topic, partition, leader: leader < 0 ? null : leader }));
+    });
+    return (await Promise.all(lists)).flat();
+  }
+
+  async fetchCommitted(partitions: readonly Partition[]): Promise<ReadonlyMap<string, number>> {
+    const topics = [...Map.groupBy(partitions, ({ topic }) => topic)].map(([topic, each]) => ({
+      topic,
+      partitions: each.map(({ partition }) => partition),
+    }));
+    return toOffsetsByName(await this.#consumer.listCommittedOffsets({ topics }));
+  }
+
+  async listOffsets(
+    which: "earliest" | "latest",
+    partitions: readonly Partition[],
+  ): Promise<ReadonlyMap<string, number>> {
+    const topics = [...new Set(partitions.map(({ topic }) => topic))];
+    return toOffsetsByName(await this.#consumer.listOffsets({ topics, timestamp: timestamps[which] }));
+  }
+
+  async fetch(leader: number, positions: readonly PartitionOffset[]): Promise<readonly Fetched[]> {
+    const byTopic = Map.groupBy(positions, ({ topic }) => this.#topicIds.get(topic) ?? "");
+    const { responses } = await this.#requestRecords(leader, [...byTopic].map(toRequestTopic));
+    return responses.flatMap(({ topicId, partitions }) =>
+      partitions.flatMap((response) => {
+        const position = byTopic.get(topicId)?.find(({ partition }) => partition === response.partitionIndex);
+        if (position === undefined) return [];
+        return [{ ...position, ...parsePartition(response, position.offset, this.#options.isolationLevel) }];
+      }),
+    );
+  }
+
+  async commit(positions: readonly PartitionOffset[]): Promise<void> {
+    const offsets = positions.map((position) => ({ ...position, offset: BigInt(position.offset), leaderEpoch: -1 }));
+    await this.#consumer.commit({ offsets });
+  }
+
+  async close(): Promise<void> {
+    await Promise.all([this.#consumer.close(true), this.#fetcher.close(true)]);
+  }
+
+  /** Returns the broker of each partition, −1 where there is none. A missing topic has no partitions. */
+  async #findLeaders(topic: string): Promise<readonly number[]> {
+    try {
+      const { topics } = await this.#consumer.metadata({ topics: [topic], forceUpdate: true, retries: 0 });
+      const metadata = topics.get(topic);
+      if (metadata !== undefined) this.#topicIds.set(topic, metadata.id);
+      return metadata?.partitions.map(({ leader }) => leader) ?? [];
+    } catch (error) {
+      // The package gives this error no code of its own.
+      if (getErrorMessage(error).startsWith("Unknown topic ")) return [];
+      // A partition without a leader is an error that comes with the leaders of the others.
+      const metadata = (error as { readonly response?: MetadataResponse }).response?.topics?.[0];
+      if (metadata?.errorCode !== 0) throw error;
+      this.#topicIds.set(topic, metadata.topicId);
+      return metadata.partitions
+        .toSorted((a, b) => a.partitionIndex - b.partitionIndex)
+        .map(({ leaderId }) => leaderId);
+    }
+  }
+
+  async #requestRecords(node: number, topics: readonly FetchRequestTopic[]): Promise<FetchResponse> {
+    try {
+      return await this.#fetcher.fetch({ node, maxWaitTime: waitMs, minBytes: 1, maxBytes: fetchBytes, topics });
+    } catch (error) {
+      // The error of one partition comes with the records of the others.
+      const response = (error as { readonly response?: FetchResponse }).response;
+      if (response?.responses !== undefined && (response.errorCode === 0 || sessionErrorCodes.has(response.errorCode)))
+        return response;
+      // The broker may be new, or have a new address.
+      this.#fetcher.clearMetadata();
+      throw error;
+    }
+  }
+}
+
+function toRequestTopic([topicId, positions]: readonly [string, readonly PartitionOffset[]]): FetchRequestTopic {
+  return {
+    topicId,
+    partitions: positions.map(({ partition, offset }) => ({
+      partition,
+      fetchOffset: BigInt(offset),
+      currentLeaderEpoch: -1,
+      lastFetchedEpoch: -1,
+      partitionMaxBytes: partitionBytes,
+    })),
+  };
+}
+
+/** Leaves out partitions without a known offset, −1. */
+function toOffsetsByName(offsets: ReadonlyMap<string, readonly bigint[]>): Map<string, number> {
+  const named = [...offsets].flatMap(([topic, each]) =>
+    each.map((offset, partition) => [formatPartition({ topic, partition }), Number(offset)] as const),
+  );
+  return new Map(named.filter(([, offset]) => offset >= 0));
+}

@@ -1,0 +1,31 @@
+/** Finds the modules whose classes a definition names. */
+import { dirname, resolve } from "node:path";
+import type { Runtime } from "../../runtime/index.ts";
+import { parseModuleClass } from "./class-names.ts";
+import type { ObjectDef } from "./definition.ts";
+import { fluxClassError } from "./flux-errors.ts";
+import type { FluxTopology } from "./read-flux.ts";
+
+/** Returns absolute paths by the path in the definition. Throws SL-FLUX-CLASS if a module does not exist. */
+export async function resolveModules(runtime: Runtime, flux: FluxTopology): Promise<ReadonlyMap<string, string>> {
+  const { definition, locations } = flux;
+  const modules = new Map<string, string>();
+  const { components = [], spouts = [], bolts = [], workerHooks = [], streams = [], topologySource } = definition;
+  const objects: ObjectDef[] = [...components, ...spouts, ...bolts, ...workerHooks];
+  if (topologySource !== undefined) objects.push(topologySource);
+  for (const { grouping } of streams) if (grouping.customClass !== undefined) objects.push(grouping.customClass);
+  for (const object of objects) {
+    const file = parseModuleClass(object.className)?.file;
+    if (file === undefined || modules.has(file)) continue;
+    const path = resolve(dirname(flux.path), file);
+    if ((await runtime.fs.stat(path))?.kind !== "file") throw noModuleError(locations.get(object, "className"), path);
+    modules.set(file, path);
+  }
+  return modules;
+}
+
+function noModuleError(location: string, path: string): Error {
+  const what = { en: `there is no file ${path}`, zh: `没有文件 ${path}` };
+  const why = { en: "a class is named from the folder of the YAML file", zh: "类的路径从 YAML 文件所在的文件夹算起" };
+  return fluxClassError({ location, what, why }, { en: "correct the path", zh: "改正路径" });
+}

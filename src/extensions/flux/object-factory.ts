@@ -1,0 +1,187 @@
+/** Makes objects from their definitions, as Flux does. Source: Storm's FluxBuilder (buildObject, applyProperties and others), 2.8. */
+import { findNearest } from "../../platform/base/index.ts";
+import type { Text } from "../../platform/i18n/index.ts";
+import { parseModuleClass } from "./class-names.ts";
+import type { BeanDef, ObjectDef } from "./definition.ts";
+import { fluxClassError, fluxFileError } from "./flux-errors.ts";
+import { type AnyClass, checkCall, javaClasses, javaClassNames } from "./java-classes.ts";
+import type { SourceLocations } from "./source-locations.ts";
+
+/** The exports of the modules that a definition names, by the path in the definition. */
+export type ModulesExports = ReadonlyMap<string, Readonly<Record<string, unknown>>>;
+
+type Members = Record<string, unknown>;
+
+export class ObjectFactory {
+  readonly #modules: ModulesExports;
+  readonly #locations: SourceLocations;
+  readonly #components = new Map<string, unknown>();
+
+  constructor(modules: ModulesExports, locations: SourceLocations) {
+    this.#modules = modules;
+    this.#locations = locations;
+  }
+
+  /** Makes a component that later definitions can refer to. */
+  makeComponent(def: BeanDef): void {
+    this.#components.set(def.id, this.make(def));
+  }
+
+  /** Throws SL-FLUX-CLASS, SL-FLUX-FILE and what the author's code throws. */
+  make(def: ObjectDef): unknown {
+    const made = this.#construct(def, this.resolveClass(def)) as Members;
+    for (const property of def.properties ?? []) {
+      const { name, value, ref } = property;
+      this.#setProperty(made, name, ref === undefined ? value : this.#getComponent(ref, property, "ref"), property);
+    }
+    for (const method of def.configMethods ?? []) this.#call(made, def.className, method.name, method.args, method);
+    return made;
+  }
+
+  /** Throws SL-FLUX-CLASS. */
+  resolveClass(def: ObjectDef): AnyClass {
+    const { className } = def;
+    const location = this.#locations.get(def, "className");
+    const found = parseModuleClass(className);
+    if (found === null) {
+      const known = javaClasses.get(className);
+      if (known === undefined) throw unknownJavaClassError(location, className);
+      return known.type;
+    }
+    const exports = this.#modules.get(found.file) ?? {};
+    const exported = exports[found.exportName ?? "default"];
+    if (typeof exported === "function") return exported as AnyClass;
+    throw noSuchExportError(location, className, exports);
+  }
+
+  #construct(def: ObjectDef, type: AnyClass): unknown {
+    const { className, constructorArgs = [], factory, factoryArgs } = def;
+    if (constructorArgs.length === 0 && factory !== undefined)
+      return this.#call(type as unknown as Members, className, factory, factoryArgs, def, "factory");
+    const args = this.#resolveArgs(constructorArgs);
+    checkCall(className, "new", args, this.#locations.get(def, "constructorArgs"));
+    return new type(...(args as never[]));
+  }
+
+  #call(
+    on: Members,
+    className: string,
+    name: string,
+    args: readonly unknown[] = [],
+    part: object,
+    key = "name",
+  ): unknown {
+    const location = this.#locations.get(part, key);
+    const method = on[name];
+    if (typeof method !== "function")
+      throw noSuchMemberError(location, className, { en: `method ${name}`, zh: `方法 ${name}` });
+    const resolved = this.#resolveArgs(args);
+    checkCall(className, name, resolved, location);
+    return method.apply(on, resolved) as unknown;
+  }
+
+  #setProperty(on: Members, name: string, value: unknown, part: object): void {
+    const setter = on[`set${name.charAt(0).toUpperCase()}${name.slice(1)}`];
+    if (typeof setter === "function") setter.call(on, value);
+    else if (name in on) on[name] = value;
+    else
+      throw noSuchMemberError(this.#locations.get(part, "name"), on.constructor?.name ?? "", {
+        en: name,
+        zh: `属性 ${name}`,
+      });
+  }
+
+  #resolveArgs(args: readonly unknown[]): readonly unknown[] {
+    return args.map((arg, index) => {
+      const [key, value] = getOnlyEntry(arg);
+      if (key === "ref") return this.#getComponent(String(value), args, index);
+      if (key === "reflist" && Array.isArray(value))
+        return value.map((id) => this.#getComponent(String(id), args, index));
+      return arg;
+    });
+  }
+
+  #getComponent(id: string, part: object, key: string | number): unknown {
+    if (this.#components.has(id)) return this.#components.get(id);
+    const known = [...this.#components.keys()].join(", ");
+    const what = {
+      en: `there is no component "${id}" above this reference`,
+      zh: `这个引用的上面没有 component "${id}"`,
+    };
+    const why =
+      known === ""
+        ? {
+            en: "a reference names an entry under components:, and there is none yet",
+            zh: "引用的是文件里的 component，但还没有声明任何一个",
+          }
+        : { en: `the components so far are: ${known}`, zh: `到这里为止的 component 有：${known}` };
+    const hint = {
+      en: `correct the name, or declare "- id: ${id}" with its className under components:`,
+      zh: `改正名字，或在 components: 下声明 "- id: ${id}" 和它的 className`,
+    };
+    throw fluxFileError([{ location: this.#locations.get(part, key), what, why }], hint);
+  }
+}
+
+/** Returns the only key and value of an object such as `{ ref: ID }`. */
+function getOnlyEntry(value: unknown): readonly [string, unknown] | readonly [] {
+  if (typeof value !== "object" || value === null || Array.isArray(value)) return [];
+  const [entry, ...others] = Object.entries(value);
+  return entry === undefined || others.length > 0 ? [] : entry;
+}
+
+const otherClass: Text = {
+  en:
+    "className: ./bolts.ts#MyBolt   for a TypeScript class; for Java classes, pack them and flux-core into a jar: " +
+    "storm-lab submit APP.jar org.apache.storm.flux.Flux FILE.yaml",
+  zh:
+    "className: ./bolts.ts#MyBolt   使用 TypeScript 的类；Java 的类要和 flux-core 一起打进 jar：" +
+    "storm-lab submit APP.jar org.apache.storm.flux.Flux FILE.yaml",
+};
+
+function unknownJavaClassError(location: string, className: string): Error {
+  const near = findNearest(className, javaClassNames, 3);
+  const shortNames = javaClassNames.map((name) => name.slice(name.lastIndexOf(".") + 1)).join(", ");
+  const what = { en: `there is no class ${className} here`, zh: `这里没有类 ${className}` };
+  if (near !== null)
+    return fluxClassError(
+      { location, what, why: { en: "it is probably misspelt", zh: "可能是写错了" } },
+      `className: ${near}`,
+    );
+  const why = {
+    en: `storm-lab runs no Java classes for a YAML topology; of Storm's own classes it has ${shortNames}`,
+    zh: `YAML topology 在这里不能使用 Java 类；可用的 Storm 自带类有 ${shortNames}`,
+  };
+  return fluxClassError({ location, what, why }, otherClass);
+}
+
+function noSuchExportError(location: string, className: string, exports: Readonly<Record<string, unknown>>): Error {
+  const classes = Object.keys(exports).filter((name) => typeof exports[name] === "function");
+  const file = parseModuleClass(className)?.file ?? className;
+  const example = classes.find((name) => name !== "default") ?? "MyBolt";
+  return fluxClassError(
+    {
+      location,
+      what: { en: `${className} is not a class`, zh: `${className} 不是类` },
+      why: {
+        en: `${file} exports ${classes.join(", ") || "no class"}`,
+        zh: `${file} 导出的类：${classes.join("、") || "没有"}`,
+      },
+    },
+    `className: ${file}#${example}`,
+  );
+}
+
+function noSuchMemberError(location: string, className: string, member: Text): Error {
+  return fluxClassError(
+    {
+      location,
+      what: { en: `${className} has no ${member.en}`, zh: `${className} 没有${member.zh}` },
+      why: {
+        en: "a property needs a setter (set…) or a member that the constructor creates; a config method must be a method of the class",
+        zh: "property 要有对应的 set… 方法，或在构造之后就存在的成员；config method 是一个方法",
+      },
+    },
+    { en: "correct the name, or add it to the class", zh: "改正名字，或在类里加上它" },
+  );
+}

@@ -1,0 +1,135 @@
+/** Reads a YAML topology with its variables and the files that it includes. */
+import { dirname, join, relative, resolve, sep } from "node:path";
+import type { Runtime } from "../../runtime/index.ts";
+import { rebaseClassName } from "./class-names.ts";
+import type { BeanDef, IncludeDef, TopologyDef } from "./definition.ts";
+import { readVariableSources } from "./flux-args.ts";
+import { fluxFileError } from "./flux-errors.ts";
+import { type ReadDefinition, readDefinition } from "./read-definition.ts";
+import { SourceLocations } from "./source-locations.ts";
+import type { VariableSources } from "./variables.ts";
+
+export interface FluxFile {
+  /** An absolute path. */
+  readonly path: string;
+  /** The arguments after the file on the command line. */
+  readonly args: readonly string[];
+  /** An absolute path. */
+  readonly workingDirectory: string;
+  /** True: `formatResolvedYaml` has made the file. Then nothing in it is a variable, and its lines are not the author's. */
+  readonly isResolved: boolean;
+}
+
+export interface FluxTopology extends ReadDefinition {
+  /** The path of the topology's own file. */
+  readonly path: string;
+  readonly locations: SourceLocations;
+}
+
+/** Throws SL-FLUX-FILE, SL-FLUX-VARIABLE, SL-TOPOLOGY-ARGUMENT and SL-CONF-VALUE. Errors in the file name the line. */
+export async function readFlux(runtime: Runtime, file: FluxFile): Promise<FluxTopology> {
+  const { path, args, workingDirectory, isResolved } = file;
+  const variables = isResolved ? null : await readVariableSources(runtime, args, workingDirectory);
+  const locations = new SourceLocations();
+  const files = { runtime, root: dirname(path), workingDirectory, variables, locations };
+  const main = await readOne(files, path);
+  let { definition } = main;
+  const warnings = [...main.warnings];
+  for (const include of definition.includes ?? []) {
+    const found = await findIncluded(files, path, include);
+    if (found === null) throw includeNotFoundError(locations.get(include, "file"), include);
+    const included = await readOne(files, found);
+    warnings.push(...included.warnings);
+    if (included.definition.includes !== undefined)
+      warnings.push(
+        `${locations.get(included.definition, "includes")} includes of an included file are not read, as in Flux`,
+      );
+    definition = merge(definition, included.definition, include.override ?? false);
+    locations.recordAs(definition, main.definition);
+  }
+  return { path, definition, warnings, locations };
+}
+
+interface Files {
+  readonly runtime: Runtime;
+  /** The directory of the topology's own file. */
+  readonly root: string;
+  readonly workingDirectory: string;
+  readonly variables: VariableSources | null;
+  readonly locations: SourceLocations;
+}
+
+async function readOne(files: Files, path: string): Promise<ReadDefinition> {
+  const { runtime, root, workingDirectory, variables, locations } = files;
+  const isBelow = path.startsWith(workingDirectory + sep);
+  return readDefinition(
+    {
+      file: isBelow ? relative(workingDirectory, path) : path,
+      text: new TextDecoder().decode(await runtime.fs.readFile(path)),
+      variables,
+      classNameHere: (className) => rebaseClassName(root, className, dirname(path)),
+    },
+    locations,
+  );
+}
+
+/**
+ * Finds an included file next to the topology's file, or in the working directory, where Flux looks. A resource of the class path is looked
+ * for in the topology's directory and then in each one above it.
+ */
+async function findIncluded(
+  files: Files,
+  path: string,
+  { file, resource = false }: IncludeDef,
+): Promise<string | null> {
+  const { runtime, root, workingDirectory } = files;
+  const candidates = resource
+    ? listAncestors(root).map((folder) => join(folder, file))
+    : [resolve(root, file), resolve(workingDirectory, file)];
+  for (const candidate of candidates)
+    if (candidate !== path && (await runtime.fs.stat(candidate))?.kind === "file") return candidate;
+  return null;
+}
+
+function listAncestors(folder: string): string[] {
+  const above = dirname(folder);
+  return above === folder ? [folder] : [folder, ...listAncestors(above)];
+}
+
+function includeNotFoundError(location: string, { file, resource = false }: IncludeDef): Error {
+  const what = { en: `there is no file ${file} to include`, zh: `没有可以包含的文件 ${file}` };
+  const why = resource
+    ? {
+        en: "a resource is looked for in the folder of the topology's file and those above it",
+        zh: "resource 会在 topology 文件所在的文件夹及其上层文件夹里查找",
+      }
+    : {
+        en: "a file is looked for beside the topology's file, then in the working folder",
+        zh: "文件先在 topology 文件旁边查找，再在当前工作文件夹里查找",
+      };
+  return fluxFileError([{ location, what, why }]);
+}
+
+/**
+ * With `override`, the included file wins where both set the same thing. Streams are added. Hooks and topology sources of included files
+ * are ignored. Source: Storm's FluxParser.processIncludes and TopologyDef, 2.8.
+ */
+function merge(into: TopologyDef, included: TopologyDef, override: boolean): TopologyDef {
+  const name = override ? (included.name ?? into.name) : (into.name ?? included.name);
+  const [first, last] = override ? [into, included] : [included, into];
+  return {
+    ...into,
+    ...(name === undefined ? {} : { name }),
+    config: { ...first.config, ...last.config },
+    components: mergeById(into.components, included.components, override),
+    spouts: mergeById(into.spouts, included.spouts, override),
+    bolts: mergeById(into.bolts, included.bolts, override),
+    streams: [...(into.streams ?? []), ...(included.streams ?? [])],
+  };
+}
+
+function mergeById<T extends BeanDef>(into: readonly T[] = [], included: readonly T[] = [], override: boolean): T[] {
+  const all = new Map(into.map((each) => [each.id, each]));
+  for (const each of included) if (override || !all.has(each.id)) all.set(each.id, each);
+  return [...all.values()];
+}

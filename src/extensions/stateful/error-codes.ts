@@ -1,0 +1,88 @@
+/** The codes of this module's errors. */
+import type { ErrorCodes } from "../../platform/base/index.ts";
+
+export const statefulErrorCodes: ErrorCodes = {
+  "SL-STATEFUL-ACKERS": {
+    meaning: "A topology with stateful bolts has no ackers, so nobody would know when a checkpoint is done.",
+    hint: "Leave out `topology.acker.executors: 0`.",
+    zh: {
+      meaning: "topology 里有带状态的 bolt，却没有 acker，因此无法判断 checkpoint 何时完成。",
+      hint: "去掉 `topology.acker.executors: 0`。",
+    },
+  },
+  "SL-STATEFUL-ANCHOR": {
+    meaning:
+      "A bolt emitted a tuple without an anchor, in a topology with stateful bolts: if it is lost, nobody emits it again.",
+    hint: "Anchor it to its input tuple: collector.emit(tuple, values).",
+    zh: {
+      meaning: "topology 里有带状态的 bolt，而某个 bolt 发出了没有锚定的 tuple：这样的 tuple 丢失后不会重发。",
+      hint: "把它锚定到输入的 tuple：collector.emit(tuple, values)。",
+    },
+  },
+  "SL-STATEFUL-CYCLE": {
+    meaning: "A topology with stateful bolts has a cycle: a bolt on it would wait for its own part of a checkpoint.",
+    hint: "Take the cycle out.",
+    zh: { meaning: "带状态的 topology 里有环：环上的 bolt 会一直等待自己的那一份 checkpoint。", hint: "去掉这个环。" },
+  },
+  "SL-STATEFUL-FILE-GONE": {
+    meaning:
+      "The SQLite file of a state was removed. A topology that has used the file does not go on. One that was submitted later begins " +
+      "with an empty state.",
+    hint: "Put the file back. Or kill the topology and submit it again, to begin anew.",
+    zh: {
+      meaning:
+        "保存状态的 SQLite 文件被删除了。用过这个文件的 topology 不会继续运行；之后提交的 topology 从空状态开始。",
+      hint: "把文件放回去。或者终止 topology 并重新提交，从头开始。",
+    },
+  },
+  "SL-STATEFUL-FOREIGN": {
+    meaning:
+      "A bolt starts with an empty state, although Apache Storm's storm-redis has saved one for a bolt of that name.",
+    hint: "To continue with that state, submit the Java topology that wrote it.",
+    zh: {
+      meaning: "bolt 从空状态开始，但 Apache Storm 的 storm-redis 为同名的 bolt 保存过状态。",
+      hint: "要接着使用那个状态，请提交写入它的 Java topology。",
+    },
+  },
+  "SL-STATEFUL-PROVIDER": {
+    meaning: "`topology.state.provider` or its config names no place where states can be kept.",
+    hint: "Set it to memory, sqlite or redis.",
+    zh: {
+      meaning: "`topology.state.provider` 或它的配置没有指定有效的状态存储。",
+      hint: "设为 memory、sqlite 或 redis。",
+    },
+  },
+  "SL-STATEFUL-VALUE": {
+    meaning: "A state has a value that cannot be saved: a function, a symbol, an instance of a class.",
+    hint: "Use plain data: texts, numbers, lists, plain objects, Map, Set, Date or bytes.",
+    zh: {
+      meaning: "状态里有无法保存的值：函数、symbol、类的实例。",
+      hint: "保存普通数据：字符串、数字、列表、普通对象、Map、Set、Date 或字节。",
+    },
+  },
+  "SL-WINDOW": {
+    meaning: "A windowed bolt has no window, or its window's length or slide is not a whole number above 0.",
+    hint: "Say how long it is: .withWindow(Duration.seconds(10), Duration.seconds(5)).",
+    zh: {
+      meaning: "窗口 bolt 没有窗口，或者窗口的长度、滑动间隔不是大于 0 的整数。",
+      hint: "设置窗口长度：.withWindow(Duration.seconds(10), Duration.seconds(5))。",
+    },
+  },
+  "SL-WINDOW-LIMIT": {
+    meaning:
+      "A window keeps its tuples longer than `topology.message.timeout.secs`, or more of them than `topology.max.spout.pending`.",
+    hint: "Raise that key in the topology's conf, or make the window smaller.",
+    zh: {
+      meaning: "窗口保留 tuple 的时间超过 `topology.message.timeout.secs`，或者数量超过 `topology.max.spout.pending`。",
+      hint: "在 topology 的配置里调大这个配置项，或把窗口改小。",
+    },
+  },
+  "SL-WINDOW-TIMESTAMP": {
+    meaning: "A tuple for a window by event time has no time, or its time is not a number.",
+    hint: "Name the field with the milliseconds in withTimestampField.",
+    zh: {
+      meaning: "事件时间窗口收到的 tuple 没有时间戳，或时间戳不是数字。",
+      hint: "在 withTimestampField 里写上保存毫秒数的字段。",
+    },
+  },
+};

@@ -1,0 +1,29 @@
+/** Stores keep the states of a worker that ends, for its successor. Keys and values are texts. */
+import type { Database } from "../../runtime/index.ts";
+
+export type StateStore = Pick<Database, "get" | "write" | "scan" | "close">;
+
+/** Keeps texts as long as the process or the task lives. */
+export class MemoryStore<T = string> {
+  protected readonly values = new Map<string, T>();
+
+  get(keys: readonly string[]): Promise<readonly (T | undefined)[]> {
+    return Promise.resolve(keys.map((key) => this.values.get(key)));
+  }
+
+  write(changes: ReadonlyMap<string, T | undefined>): Promise<void> {
+    for (const [key, value] of changes) {
+      if (value === undefined) this.values.delete(key);
+      else this.values.set(key, value);
+    }
+    return Promise.resolve();
+  }
+
+  scan(prefix: string): Promise<ReadonlyMap<string, T>> {
+    return Promise.resolve(new Map([...this.values].filter(([key]) => key.startsWith(prefix))));
+  }
+
+  close(): Promise<void> {
+    return Promise.resolve();
+  }
+}

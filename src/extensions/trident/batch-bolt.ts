@@ -1,0 +1,222 @@
+/**
+ * Runs the operations between two repartitionings of a Trident topology. The tuples of a batch are sent without tracking. Instead, each
+ * task tells the next ones how many tuples it has sent, and these messages are tracked. A component that writes a state finishes a batch
+ * with the commit, every other one when it has the whole batch. Source: TridentBoltExecutor and SubtopologyBolt of Storm 2.8.
+ */
+import type { Runtime } from "../../runtime/index.ts";
+import {
+  type Conf,
+  type IRichBolt,
+  isFailedException,
+  type OutputCollector,
+  type OutputFieldsDeclarer,
+  type TopologyContext,
+  type Tuple,
+  toSystemContext,
+  type Values,
+} from "../../storm/topology/index.ts";
+import { BatchesInProgress, type BatchProgress } from "./batch-group.ts";
+import { declareStreams, groupStreams } from "./group-streams.ts";
+import type { GroupPlan, SegmentPlan, StepPlan } from "./plan/segment-plan.ts";
+import type { State } from "./state/state.ts";
+import { SourceStep } from "./steps/source-step.ts";
+import type { Next, StateNode, Step } from "./steps/step.ts";
+
+interface Group {
+  readonly plan: GroupPlan;
+  readonly steps: readonly Step[];
+  readonly batches: BatchesInProgress;
+  readonly targetTasks: readonly number[];
+  /** Components that report after the commit, not before. */
+  readonly lateReporters: ReadonlySet<string>;
+}
+
+type Message = "report" | "batch" | "commit" | "success";
+
+/** What the tuples of an input stream mean. */
+type InputRoute =
+  | { readonly kind: "data"; readonly group: Group; readonly step: Step; readonly input: number }
+  | { readonly kind: Message; readonly group: Group };
+
+export class BatchBolt implements IRichBolt {
+  private readonly plan: SegmentPlan;
+  private collector!: OutputCollector;
+  private runtime!: Runtime;
+  private steps!: readonly Step[];
+  private routes!: Map<string, InputRoute>;
+  private states!: Map<StateNode, Promise<unknown>>;
+
+  constructor(plan: SegmentPlan) {
+    this.plan = plan;
+  }
+
+  get componentKind(): "rich-bolt" {
+    return "rich-bolt";
+  }
+
+  declareOutputFields(declarer: OutputFieldsDeclarer): void {
+    declareStreams(this.plan, declarer);
+  }
+
+  async prepare(conf: Conf, context: TopologyContext, collector: OutputCollector): Promise<void> {
+    this.collector = collector;
+    this.runtime = toSystemContext(context).runtime;
+    this.states = new Map();
+    this.steps = this.plan.steps.map(({ make }) => make());
+    for (const [index, step] of this.steps.entries()) {
+      const next = this.createNext(this.plan.steps[index] as StepPlan);
+      const getState = (node: StateNode) => this.getState(node, conf, context);
+      await step.open({ index, conf, context, next, getState, report: (error) => collector.reportError(error) });
+    }
+    this.routes = this.buildRoutes(conf, context);
+  }
+
+  execute(tuple: Tuple): void | Promise<void> {
+    const route = this.routes.get(tuple.getSourceStreamId()) as InputRoute;
+    const txid = tuple.getNumber(0);
+    const attempt = tuple.getNumber(1);
+    if (route.kind === "success") return this.onSuccess(route.group, txid, attempt);
+    const batch = route.group.batches.find(txid, attempt);
+    if (batch === null || batch.isOver) {
+      this.collector.ack(tuple);
+      return undefined;
+    }
+    if (route.kind !== "data") return this.handleControlTuple(route, batch, tuple);
+    batch.received++;
+    if (batch.failure !== null) return undefined;
+    try {
+      route.step.execute(batch, tuple.getValues().slice(2), route.input);
+    } catch (thrown) {
+      this.failBatch(batch, thrown);
+    }
+    return undefined;
+  }
+
+  async cleanup(): Promise<void> {
+    for (const step of this.steps) await step.close();
+    for (const state of this.states.values()) await ((await state) as Partial<State>).close?.();
+  }
+
+  /** Takes a message. Each one may be the last that the batch waited for. */
+  private async handleControlTuple(
+    route: Exclude<InputRoute, { kind: "data" }>,
+    batch: BatchProgress,
+    tuple: Tuple,
+  ): Promise<void> {
+    const { group } = route;
+    if (route.kind === "report") {
+      if (group.lateReporters.has(tuple.getSourceComponent())) batch.late++;
+      else batch.early++;
+      batch.announced += tuple.getNumber(2);
+    } else if (route.kind === "commit") batch.isCommitting = true;
+    else await this.begin(group, batch, tuple.getValue(2) as Readonly<Record<string, unknown>>);
+    const { expected } = group.batches;
+    const isComplete = batch.early === expected.early && batch.late === expected.late;
+    // A task sends its tuples before the message that counts them, so whatever has not come by now is lost.
+    const isLost = isComplete ? batch.received !== batch.announced : batch.isCommitting && batch.early < expected.early;
+    if (batch.failure === null && isComplete && !isLost && (batch.isCommitting || !group.plan.isCommitting))
+      await this.finish(group, batch, tuple);
+    const isCommitted = batch.isCommitting || batch.late > 0;
+    this.ackOrFail(batch, tuple, isLost, isCommitted ? isComplete : batch.early === expected.early);
+  }
+
+  /** `isAll`: the batch is complete, as far as the commit or altogether. */
+  private ackOrFail(batch: BatchProgress, tuple: Tuple, isLost: boolean, isAll: boolean): void {
+    const { held } = batch;
+    const hasFailed = batch.failure !== null || isLost;
+    if (!hasFailed && !isAll && held === null) {
+      batch.held = tuple;
+      return;
+    }
+    const answered = held !== null && (hasFailed || isAll) ? [held, tuple] : [tuple];
+    if (answered.length > 1) batch.held = null;
+    for (const each of answered) {
+      if (hasFailed) this.collector.fail(each);
+      else this.collector.ack(each);
+    }
+  }
+
+  private async begin(group: Group, batch: BatchProgress, metadata: Readonly<Record<string, unknown>>): Promise<void> {
+    batch.early++;
+    try {
+      for (const step of group.steps) if (step instanceof SourceStep) await step.begin(batch, metadata);
+    } catch (thrown) {
+      this.failBatch(batch, thrown);
+    }
+  }
+
+  private async finish(group: Group, batch: BatchProgress, tuple: Tuple): Promise<void> {
+    const { report } = groupStreams(group.plan.name);
+    try {
+      for (const step of group.steps) await step.finish(batch);
+    } catch (thrown) {
+      this.failBatch(batch, thrown);
+      return;
+    }
+    for (const task of group.targetTasks)
+      this.collector.emitDirect(task, report, tuple, [batch.txid, batch.attempt, batch.sent.get(task) ?? 0]);
+    if (group.plan.coordinator === null) group.batches.forget(batch);
+    else group.batches.end(batch);
+  }
+
+  private async onSuccess({ steps }: Group, txid: number, attempt: number): Promise<void> {
+    for (const step of steps) if (step instanceof SourceStep) await step.onSuccess(txid, attempt);
+  }
+
+  /** Fails the batch; the coordinator replays all of it. */
+  private failBatch(batch: BatchProgress, thrown: unknown): void {
+    if (!isFailedException(thrown)) throw thrown;
+    if (thrown.name === "ReportedFailedException") this.collector.reportError(thrown);
+    else this.runtime.log.debug(`batch ${batch.txid} failed: ${thrown.message}`);
+    batch.failure = thrown;
+  }
+
+  private createNext({ children, outputs }: StepPlan): Next {
+    const [only] = children;
+    if (children.length === 1 && outputs.length === 0 && only !== undefined) {
+      const { input } = only;
+      const step = this.steps[only.step] as Step;
+      return (batch, values) => step.execute(batch, values, input);
+    }
+    return (batch, values) => {
+      for (const { step, input } of children) (this.steps[step] as Step).execute(batch, values, input);
+      for (const { streamId } of outputs) this.send(streamId, batch as BatchProgress, values);
+    };
+  }
+
+  private send(streamId: string, batch: BatchProgress, values: Values): void {
+    batch.countSent(this.collector.emit(streamId, [batch.txid, batch.attempt, ...values]));
+  }
+
+  private getState(node: StateNode, conf: Conf, context: TopologyContext): Promise<unknown> {
+    const known = this.states.get(node) ?? Promise.resolve(node.factory.makeState(conf, context));
+    this.states.set(node, known);
+    return known;
+  }
+
+  private buildRoutes(conf: Conf, context: TopologyContext): Map<string, InputRoute> {
+    const routes = new Map<string, InputRoute>();
+    // The tree of a batch may live for two message timeouts.
+    const expiryMs = (conf["topology.message.timeout.secs"] as number) * 2000;
+    for (const plan of this.plan.groups) {
+      const getTasks = (id: string) => context.getComponentTasks(id);
+      const count = (isLate: boolean) =>
+        plan.reporters
+          .filter((reporter) => reporter.isLate === isLate)
+          .reduce((sum, { id, isAlone }) => sum + (isAlone ? 1 : getTasks(id).length), 0);
+      const expected = { early: count(false) + (plan.isSource ? 1 : 0), late: count(true) };
+      const group: Group = {
+        plan,
+        steps: plan.steps.map((index) => this.steps[index] as Step),
+        batches: new BatchesInProgress(this.runtime.clock, expiryMs, expected),
+        targetTasks: plan.targets.flatMap(getTasks),
+        lateReporters: new Set(plan.reporters.filter(({ isLate }) => isLate).map(({ id }) => id)),
+      };
+      for (const kind of ["report", "batch", "commit", "success"] as const)
+        routes.set(groupStreams(plan.name)[kind], { kind, group });
+      for (const { streamId, step, input } of plan.inputs)
+        routes.set(streamId, { kind: "data", group, step: this.steps[step] as Step, input });
+    }
+    return routes;
+  }
+}

@@ -1,0 +1,90 @@
+/** Counts, in one task, what has come of each batch of a group, and what is still to come. */
+
+import type { Clock } from "../../runtime/index.ts";
+import type { Tuple } from "../../storm/topology/index.ts";
+import { TimeCacheMap } from "../coordination/index.ts";
+import type { Batch } from "./steps/step.ts";
+
+/** How many reports a task expects for each batch. */
+export interface ExpectedReports {
+  /** Reports before the commit: from tasks that do not wait for it, and from the coordinator where a stream begins. */
+  readonly early: number;
+  /** Reports from tasks that have committed. */
+  readonly late: number;
+}
+
+export class BatchProgress implements Batch {
+  readonly txid: number;
+  readonly attempt: number;
+  memory: unknown[] = [];
+  /** Tuples that have come; `announced` are those that reports have counted. */
+  received = 0;
+  announced = 0;
+  early = 0;
+  late = 0;
+  isCommitting = false;
+  /** True: the batch needs nothing more from this task. */
+  isOver = false;
+  failure: Error | null = null;
+  /**
+   * One message is acked only after everything has come. If the task dies and restarts meanwhile, this message fails, and the batch is
+   * replayed. Otherwise nobody would notice what the task has forgotten.
+   */
+  held: Tuple | null = null;
+  /** Tuples sent to each task. */
+  readonly sent = new Map<number, number>();
+
+  constructor(txid: number, attempt: number) {
+    this.txid = txid;
+    this.attempt = attempt;
+  }
+
+  countSent(tasks: readonly number[]): void {
+    for (let i = 0; i < tasks.length; i++) {
+      const task = tasks[i] as number;
+      this.sent.set(task, (this.sent.get(task) ?? 0) + 1);
+    }
+  }
+}
+
+export class BatchesInProgress {
+  readonly expected: ExpectedReports;
+  private readonly batches: TimeCacheMap<number, BatchProgress>;
+  private latest: BatchProgress | null = null;
+
+  /** `expiryMs`: how long a batch may take. */
+  constructor(clock: Clock, expiryMs: number, expected: ExpectedReports) {
+    this.expected = expected;
+    this.batches = new TimeCacheMap(clock, expiryMs);
+  }
+
+  /** Returns the batch, or null when a later attempt has already begun. */
+  find(txid: number, attempt: number): BatchProgress | null {
+    const { latest } = this;
+    if (latest !== null && latest.txid === txid && latest.attempt === attempt) return latest;
+    const known = this.batches.get(txid);
+    if (known !== undefined && known.attempt > attempt) return null;
+    if (known !== undefined && known.attempt === attempt) {
+      this.latest = known;
+      return known;
+    }
+    if (known !== undefined) this.batches.take(txid);
+    const begun = new BatchProgress(txid, attempt);
+    this.batches.set(txid, begun);
+    this.latest = begun;
+    return begun;
+  }
+
+  /** Ends the batch. It stays known, so that late tuples of an earlier attempt are recognized. */
+  end(batch: BatchProgress): void {
+    batch.isOver = true;
+    batch.memory = [];
+    batch.sent.clear();
+  }
+
+  /** Forgets a batch that has no other attempts. */
+  forget(batch: BatchProgress): void {
+    this.batches.take(batch.txid);
+    if (this.latest === batch) this.latest = null;
+  }
+}

@@ -1,0 +1,221 @@
+/**
+ * The coordinator begins batches, several at a time, and commits them one after the other. One node of ZooKeeper keeps what must survive
+ * the coordinator: the next transaction to commit, and the attempt and metadata of each transaction under way. Source:
+ * MasterBatchCoordinator and TridentSpoutCoordinator of Storm 2.8.
+ */
+import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import {
+  BaseRichSpout,
+  type Conf,
+  type OutputFieldsDeclarer,
+  type SpoutOutputCollector,
+  type SystemContext,
+  type TopologyContext,
+  toSystemContext,
+} from "../../storm/topology/index.ts";
+import { groupStreams } from "./group-streams.ts";
+import type { BatchCoordinator, ITridentSpout, TransactionAttempt } from "./spout/spout.ts";
+
+export interface CoordinatedSource {
+  readonly streamId: string;
+  readonly spout: ITridentSpout<unknown>;
+}
+
+interface StoredProgress {
+  /** The next transaction to commit. */
+  readonly currtx: number;
+  /** Each transaction's attempt. */
+  readonly attempts: Readonly<Record<string, number>>;
+  /** Each transaction's metadata for each stream. The transaction before `currtx` is included. */
+  readonly metadata: Readonly<Record<string, Readonly<Record<string, unknown>>>>;
+  /** The coordinator that wrote it. Two coordinators never write the same text. */
+  readonly by: string;
+}
+
+/** The phases of a batch: its tuples are on their way, all of them have been processed, it is being committed. */
+type Phase = "processing" | "processed" | "committing";
+
+interface ActiveBatch extends TransactionAttempt {
+  phase: Phase;
+}
+
+interface Source {
+  readonly streamId: string;
+  readonly coordinator: BatchCoordinator<unknown>;
+}
+
+export class MasterBatchCoordinator extends BaseRichSpout {
+  private readonly group: string;
+  private readonly given: readonly CoordinatedSource[];
+  private sources: readonly Source[] = [];
+  private context!: SystemContext;
+  private collector!: SpoutOutputCollector;
+  private path = "";
+  private pendingMax = 1;
+  private everyMs = 0;
+  private begunMs = Number.NEGATIVE_INFINITY;
+  private text: string | null = null;
+  private by = "";
+  private current = 1;
+  private readonly attempts = new Map<number, number>();
+  private readonly metadata = new Map<number, Readonly<Record<string, unknown>>>();
+  private readonly active = new Map<number, ActiveBatch>();
+  /** A transaction that was committed, while ZooKeeper does not know it yet. */
+  private committed: TransactionAttempt | null = null;
+
+  /** `group`: the name of the batches whose streams meet. */
+  constructor(group: string, sources: readonly CoordinatedSource[]) {
+    super();
+    this.group = group;
+    this.given = sources;
+  }
+
+  override declareOutputFields(declarer: OutputFieldsDeclarer): unknown {
+    const { batch, commit, success } = groupStreams(this.group);
+    declarer.declareStream(batch, ["$txid", "$attempt", "metadata"]);
+    declarer.declareStream(commit, ["$txid", "$attempt"]);
+    return declarer.declareStream(success, ["$txid", "$attempt"]);
+  }
+
+  override async open(conf: Conf, context: TopologyContext, collector: SpoutOutputCollector): Promise<void> {
+    this.context = toSystemContext(context);
+    this.collector = collector;
+    this.pendingMax = (conf["topology.max.spout.pending"] as number | null) ?? 1;
+    this.everyMs = conf["topology.trident.batch.emit.interval.millis"] as number;
+    this.by = Buffer.from(this.context.runtime.random.bytes(8)).toString("hex");
+    this.path = `${this.given.map(({ streamId }) => streamId).join("+")}/coordinator`;
+    this.sources = await Promise.all(
+      this.given.map(async ({ streamId, spout }) => ({
+        streamId,
+        coordinator: await spout.getCoordinator(streamId, conf, context),
+      })),
+    );
+    this.text = await this.context.transactional.get(this.path);
+    if (this.text === null) return;
+    const remembered = JSON.parse(this.text) as StoredProgress;
+    this.current = remembered.currtx;
+    for (const [txid, attempt] of Object.entries(remembered.attempts)) this.attempts.set(Number(txid), attempt);
+    for (const [txid, each] of Object.entries(remembered.metadata)) this.metadata.set(Number(txid), each);
+  }
+
+  override nextTuple(): void | Promise<void> {
+    if (this.committed !== null) return this.step(null);
+    const next = this.active.get(this.current);
+    if (next?.phase === "processed") {
+      next.phase = "committing";
+      this.collector.emit(groupStreams(this.group).commit, [next.txid, next.attempt], next);
+      return undefined;
+    }
+    const txid = this.nextToBegin();
+    return txid === null ? undefined : this.step(txid);
+  }
+
+  override ack(messageId: unknown): void {
+    const batch = messageId as ActiveBatch;
+    if (this.active.get(batch.txid) !== batch) return;
+    if (batch.phase === "processing") {
+      batch.phase = "processed";
+      return;
+    }
+    this.active.delete(batch.txid);
+    this.committed = batch;
+  }
+
+  /** Replays this batch and all later ones, since they build on it. */
+  override fail(messageId: unknown): void {
+    const batch = messageId as ActiveBatch;
+    if (this.active.get(batch.txid) !== batch) return;
+    for (const txid of this.active.keys()) if (txid >= batch.txid) this.active.delete(txid);
+  }
+
+  override async close(): Promise<void> {
+    for (const { coordinator } of this.sources) await coordinator.close?.();
+  }
+
+  private get isOver(): boolean {
+    return this.sources.every(({ coordinator }) => coordinator.isExhausted?.() === true);
+  }
+
+  /** Returns the earliest transaction that is not under way, if it may begin now. */
+  private nextToBegin(): number | null {
+    if (this.active.size >= this.pendingMax) return null;
+    if (this.context.runtime.clock.monotonicMs() - this.begunMs < this.everyMs) return null;
+    let txid = this.current;
+    while (this.active.has(txid)) txid++;
+    return txid;
+  }
+
+  /** Records a commit, begins a batch, or does both in one write. No task is told before the write is done. */
+  private async step(wanted: number | null): Promise<void> {
+    const { committed } = this;
+    if (committed !== null) {
+      this.current = committed.txid + 1;
+      for (const txid of this.attempts.keys()) if (txid < this.current) this.attempts.delete(txid);
+      for (const txid of this.metadata.keys()) if (txid < committed.txid) this.metadata.delete(txid);
+    }
+    const txid = wanted ?? this.nextToBegin();
+    const isBegun = txid !== null && (await this.initialize(txid));
+    if (committed === null && !isBegun) {
+      if (this.active.size === 0 && this.isOver) this.collector.exhausted();
+      return;
+    }
+    await this.saveProgress();
+    this.committed = null;
+    const streams = groupStreams(this.group);
+    if (committed !== null) {
+      for (const { coordinator } of this.sources) coordinator.success?.(committed.txid);
+      this.collector.emit(streams.success, [committed.txid, committed.attempt]);
+    }
+    if (txid === null || !isBegun) return;
+    this.begunMs = this.context.runtime.clock.monotonicMs();
+    const batch: ActiveBatch = { txid, attempt: this.attempts.get(txid) ?? 0, phase: "processing" };
+    this.active.set(txid, batch);
+    this.collector.emit(streams.batch, [txid, batch.attempt, this.metadata.get(txid)], batch);
+  }
+
+  /** Returns false when the sources have nothing for the batch yet. */
+  private async initialize(txid: number): Promise<boolean> {
+    if (!this.metadata.has(txid)) {
+      const getPrevious = ({ streamId }: Source) => this.metadata.get(txid - 1)?.[streamId] ?? null;
+      const ready = await Promise.all(
+        this.sources.map(async (source) => {
+          const { coordinator } = source;
+          return (
+            (await coordinator.isReady?.(txid, getPrevious(source))) !== false || coordinator.isExhausted?.() === true
+          );
+        }),
+      );
+      if (this.isOver || ready.includes(false)) return false;
+      const metadata: Record<string, unknown> = {};
+      for (const source of this.sources)
+        metadata[source.streamId] = await source.coordinator.initializeTransaction(txid, getPrevious(source));
+      this.metadata.set(txid, metadata);
+    }
+    this.attempts.set(txid, (this.attempts.get(txid) ?? -1) + 1);
+    return true;
+  }
+
+  private async saveProgress(): Promise<void> {
+    const remembered: StoredProgress = {
+      currtx: this.current,
+      attempts: Object.fromEntries(this.attempts),
+      metadata: Object.fromEntries(this.metadata),
+      by: this.by,
+    };
+    const text = JSON.stringify(remembered);
+    if (text !== this.text && !(await this.context.transactional.replace(this.path, this.text, text)))
+      throw coordinatorReplacedError(this.path);
+    this.text = text;
+  }
+}
+
+/** ZooKeeper holds another coordinator's text: this worker was taken for dead, or a second topology reads the same stream. */
+function coordinatorReplacedError(path: string): StormLabError {
+  return new StormLabError({
+    code: "SL-TRIDENT-COORDINATOR",
+    what: `another Trident coordinator has taken over the stream at ${path} in ZooKeeper`,
+    why: "nimbus has moved the tasks of this worker, or two topologies have a stream with the same name",
+    hint: "if two topologies share this name, change it in one newStream; after a move you need not do anything",
+    exitCode: exitCodes.refused,
+  });
+}

@@ -1,0 +1,78 @@
+/** The codes of this module's errors. */
+import type { ErrorCodes } from "../../platform/base/index.ts";
+
+export const tridentErrorCodes: ErrorCodes = {
+  "SL-TRIDENT-STREAM": {
+    meaning: "A Trident stream has no valid, unique name. ZooKeeper saves the stream's position under that name.",
+    hint: "Give each stream of newStream a plain name of its own.",
+    zh: {
+      meaning: "Trident stream 没有自己的名字，ZooKeeper 无法用它记住 stream 读到了哪里。",
+      hint: "调用 newStream 时，给每个 stream 取一个简单且不重复的名字。",
+    },
+  },
+  "SL-TRIDENT-FIELD": {
+    meaning:
+      "Fields of Trident streams do not fit together: one is there twice, or streams have different numbers of them.",
+    hint: "Project the streams first, or choose other names.",
+    zh: {
+      meaning: "Trident stream 的字段对不上：某个字段出现两次，或者几个 stream 的字段数不同。",
+      hint: "先用 project 选取字段，或换别的名字。",
+    },
+  },
+  "SL-TRIDENT-CYCLE": {
+    meaning: "A Trident stream comes back to the state that it was made from.",
+    hint: "Query the state before you write it, or use a second state.",
+    zh: { meaning: "Trident stream 又回到了产生它的 state。", hint: "在写入之前查询 state，或另外保留一个 state。" },
+  },
+  "SL-TRIDENT-ANSWER": {
+    meaning: "The stream of a DRPC function has several ends, or none: it is not known which is the answer.",
+    hint: "Merge them, or leave out what nobody needs.",
+    zh: {
+      meaning: "DRPC 函数的 stream 有多个末端，或没有末端，无法确定哪个是结果。",
+      hint: "用 merge 合并它们，或去掉多余的分支。",
+    },
+  },
+  "SL-TRIDENT-GUARANTEE": {
+    meaning: "A state needs a stronger guarantee than its spout gives, so tuples would be counted wrongly.",
+    hint: "Use an opaque state, which allows a replayed batch to have other tuples.",
+    zh: {
+      meaning: "state 对 spout 的要求超过了 spout 的保证，tuple 会被数错。",
+      hint: "使用 opaque state，它允许重发的批次含有不同的 tuple。",
+    },
+  },
+  "SL-TRIDENT-REPLAY": {
+    meaning: "A batch came again with other tuples, though its spout promises to replay it as it was.",
+    hint: "Use an opaque state, or correct the spout's emitBatch.",
+    zh: {
+      meaning: "spout 保证原样重发批次，但重发的批次含有不同的 tuple。",
+      hint: "使用 opaque state，或改正 spout 的 emitBatch。",
+    },
+  },
+  "SL-TRIDENT-GAP": {
+    meaning:
+      "A state in a database lacks earlier batches of its stream. The topology goes on, and its results lack these tuples.",
+    hint: "Use the database that has counted them. To count from the beginning, give the stream and the state new names.",
+    zh: {
+      meaning: "数据库里的状态缺少它的 stream 之前的 batch。topology 会继续运行，但结果里没有这些 tuple。",
+      hint: "请使用统计过它们的数据库。要从头统计，请给 stream 和状态都换个名字。",
+    },
+  },
+  "SL-TRIDENT-PARTITIONS": {
+    meaning: "A transactional state was left in the middle of a commit, and now has another number of partitions.",
+    hint: "Start the topology once with as many tasks as before, or use an opaque state.",
+    zh: {
+      meaning: "transactional state 停在提交的中途，而现在分区数和原来不同。",
+      hint: "先用原来的 task 数启动一次 topology，或使用 opaque state。",
+    },
+  },
+  "SL-TRIDENT-COORDINATOR": {
+    meaning:
+      "Another coordinator has taken over a Trident stream: nimbus has moved this worker's tasks, or two topologies share a stream name.",
+    hint: "Give each stream a name of its own.",
+    zh: {
+      meaning:
+        "另一个 coordinator 接管了这个 Trident stream：原来的 worker 已被判定失效，或者两个 topology 用了同一个名字。",
+      hint: "给每个 stream 一个自己的名字。",
+    },
+  },
+};

@@ -1,0 +1,69 @@
+/** A flow is a place in the author's plan where tuples come out, and where further operations can be added. */
+import { exitCodes, findNearest, StormLabError } from "../../platform/base/index.ts";
+import { copyComponent } from "../../storm/topology/index.ts";
+import type { Edge, Node, Repartition } from "./plan/node.ts";
+import { Selection } from "./trident-tuple.ts";
+
+export interface Flow {
+  /** All operations of the topology. The list grows. */
+  readonly nodes: Node[];
+  readonly node: Node;
+  /** How tuples are repartitioned on the way to the next operation. */
+  readonly repartition: Repartition | null;
+}
+
+type Draft = Omit<Node, "number" | "inputs">;
+
+/** Adds an operation that reads one stream or several. */
+export function addOperation(flows: readonly [Flow, ...Flow[]], draft: Draft): Flow {
+  const { nodes } = flows[0];
+  const inputs: Edge[] = flows.map(({ node, repartition }) => ({ from: node, repartition }));
+  return { nodes, node: addNode(nodes, inputs, draft), repartition: null };
+}
+
+export function begin(nodes: Node[], draft: Draft): Flow {
+  return { nodes, node: addNode(nodes, [], draft), repartition: null };
+}
+
+function addNode(nodes: Node[], inputs: readonly Edge[], draft: Draft): Node {
+  const node: Node = { ...draft, number: nodes.length, inputs };
+  nodes.push(node);
+  return node;
+}
+
+export function withRepartition(flow: Flow, repartition: Repartition): Flow {
+  return { ...flow, repartition };
+}
+
+/** Throws SL-FIELD-UNKNOWN. */
+export function select({ node }: Flow, wanted: readonly string[]): Selection {
+  const unknown = wanted.find((field) => !node.fields.includes(field));
+  if (unknown === undefined) return new Selection(node.fields, wanted);
+  const near = findNearest(unknown, [...node.fields], 2);
+  throw new StormLabError({
+    code: "SL-FIELD-UNKNOWN",
+    what: `an operation of a Trident stream asks for the field "${unknown}"`,
+    why: `the stream has: ${node.fields.join(", ") || "no fields"}`,
+    hint: near === null ? "correct the name of the field" : `did you mean ${near}?`,
+    exitCode: exitCodes.usage,
+  });
+}
+
+/** Returns the stream's fields and those that an operation adds. Throws SL-TRIDENT-FIELD. */
+export function withFields({ node }: Flow, added: readonly string[]): readonly string[] {
+  const twice = added.find((field, index) => node.fields.includes(field) || added.indexOf(field) !== index);
+  if (twice === undefined) return [...node.fields, ...added];
+  throw new StormLabError({
+    code: "SL-TRIDENT-FIELD",
+    what: `an operation adds the field "${twice}" to a Trident stream that has it already`,
+    why: `the stream has: ${node.fields.join(", ")}`,
+    hint: "choose another name, or project the stream first",
+    exitCode: exitCodes.usage,
+  });
+}
+
+/** Gives each task its own copy of an operation. Functions and plain objects are shared. */
+export function copyForTask<T extends object>(operation: T): T {
+  const isShared = typeof operation === "function" || Object.getPrototypeOf(operation) === Object.prototype;
+  return isShared ? operation : copyComponent(operation, operation.constructor.name);
+}

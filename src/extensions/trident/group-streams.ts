@@ -1,0 +1,25 @@
+/** Names the streams between the components of a Trident topology. Source of the idea: MasterBatchCoordinator of Storm 2.8. */
+import type { OutputFieldsDeclarer } from "../../storm/topology/index.ts";
+import type { SegmentPlan } from "./plan/segment-plan.ts";
+
+/** `group`: the name of a group of batches, such as `bg0`. */
+export function groupStreams(group: string) {
+  return {
+    /** A batch begins: the sources emit their parts of it. */
+    batch: `$batch-${group}`,
+    /** The batch has been processed, and all earlier ones are committed. */
+    commit: `$commit-${group}`,
+    /** The batch was committed, and will not be replayed. */
+    success: `$success-${group}`,
+    /** Tells a task how many tuples of a batch another task has sent to it. */
+    report: `$coord-${group}`,
+  };
+}
+
+/** Declares a component's streams: its tuples, and the reports that count them. */
+export function declareStreams({ steps, groups }: SegmentPlan, declarer: OutputFieldsDeclarer): void {
+  for (const { fields, outputs } of steps)
+    for (const { streamId } of outputs) declarer.declareStream(streamId, ["$txid", "$attempt", ...fields]);
+  for (const { name, targets } of groups)
+    if (targets.length > 0) declarer.declareStream(groupStreams(name).report, true, ["$txid", "$attempt", "count"]);
+}

@@ -1,0 +1,224 @@
+/**
+ * Makes a Storm topology of an author's operations: a coordinator for each group of batches, and a bolt for each segment. Source:
+ * TridentTopology.build of Storm 2.8.
+ */
+import { exitCodes, must, StormLabError } from "../../../platform/base/index.ts";
+import {
+  type BoltDeclarer,
+  type StormTopology,
+  type StreamFields,
+  TopologyBuilder,
+} from "../../../storm/topology/index.ts";
+import { BatchBolt } from "../batch-bolt.ts";
+import { CallSpout } from "../call-spout.ts";
+import { MasterBatchCoordinator } from "../coordinator.ts";
+import { groupStreams } from "../group-streams.ts";
+import type { Edge, Node, Repartition } from "./node.ts";
+import type { GroupPlan, Reporter, SegmentPlan, StepPlan } from "./segment-plan.ts";
+import { assignBatchGroups, buildSegments, type Segment } from "./segments.ts";
+
+/** A stream from one component to another. */
+interface Link {
+  readonly streamId: string;
+  readonly from: Segment;
+  readonly edge: Edge;
+  readonly to: Segment;
+  readonly node: Node;
+  readonly input: number;
+}
+
+/** Throws SL-TRIDENT-CYCLE, SL-TRIDENT-GUARANTEE and the errors of `TopologyBuilder.createTopology`. */
+export function assemble(nodes: readonly Node[]): StormTopology {
+  const blueprint = new Blueprint(nodes);
+  const builder = new TopologyBuilder();
+  for (const group of blueprint.groups) {
+    const sources = nodes.filter((node) => blueprint.getGroup(node) === group).flatMap(({ source }) => source ?? []);
+    if (sources.length > 0)
+      builder.setSpout(formatCoordinatorId(group), () => new MasterBatchCoordinator(group, sources));
+  }
+  for (const segment of blueprint.segments) {
+    const parallelism = Math.max(1, ...segment.nodes.map((node) => node.parallelism ?? 1));
+    const calls = segment.nodes[0]?.calls;
+    const plan = blueprint.plan(segment);
+    if (calls === undefined)
+      subscribe(
+        builder.setBolt(plan.id, () => new BatchBolt(plan), parallelism),
+        plan,
+        blueprint,
+      );
+    else builder.setSpout(plan.id, () => new CallSpout(calls, plan), parallelism);
+  }
+  return builder.createTopology();
+}
+
+class Blueprint {
+  readonly segments: readonly Segment[];
+  readonly links: readonly Link[];
+  private readonly groupsByNode: ReadonlyMap<Node, string>;
+
+  constructor(nodes: readonly Node[]) {
+    this.segments = buildSegments(nodes);
+    this.groupsByNode = assignBatchGroups(nodes);
+    this.links = nodes.flatMap((node) => this.listLinksTo(node));
+    for (const node of nodes)
+      refuseWeakSources(
+        node,
+        nodes.filter((each) => this.getGroup(each) === this.getGroup(node)),
+      );
+  }
+
+  get groups(): readonly string[] {
+    return [...new Set(this.groupsByNode.values())];
+  }
+
+  getGroup(node: Node): string {
+    return must(this.groupsByNode.get(node), "a group for each operation");
+  }
+
+  plan(segment: Segment): SegmentPlan {
+    const groups = [...new Set(segment.nodes.map((node) => this.getGroup(node)))];
+    return {
+      id: formatSegmentId(segment),
+      steps: segment.nodes.map((node) => this.step(segment, node)),
+      groups: groups.map((group) => this.group(segment, group)),
+    };
+  }
+
+  private step(segment: Segment, node: Node): StepPlan {
+    const children = segment.nodes.flatMap((child, step) =>
+      child.inputs.flatMap((edge, input) => (edge.from === node && edge.repartition === null ? [{ step, input }] : [])),
+    );
+    const outputs = this.links.filter(({ edge }) => edge.from === node);
+    return { make: node.make, fields: node.fields, children, outputs };
+  }
+
+  private group(segment: Segment, name: string): GroupPlan {
+    const own = segment.nodes.filter((node) => this.getGroup(node) === name);
+    const links = this.links.filter(({ node }) => this.getGroup(node) === name);
+    const incoming = links.filter(({ to }) => to === segment);
+    const targets = links.filter(({ from }) => from === segment).map(({ to }) => formatSegmentId(to));
+    return {
+      name,
+      coordinator: links.some(({ from }) => isCalls(from)) ? null : formatCoordinatorId(name),
+      isSource: own.some(({ source }) => source !== undefined),
+      isCommitting: own.some(isCommitting),
+      reporters: [...new Set(incoming.map(({ from }) => from))].map((from) => this.createReporter(from, name)),
+      targets: [...new Set(targets)],
+      steps: own.map((node) => segment.nodes.indexOf(node)),
+      inputs: incoming.map(({ streamId, node, input }) => ({ streamId, step: segment.nodes.indexOf(node), input })),
+    };
+  }
+
+  private createReporter(segment: Segment, group: string): Reporter {
+    return { id: formatSegmentId(segment), isAlone: isCalls(segment), isLate: this.isLate(segment, group) };
+  }
+
+  /** True when the segment finishes a batch with the commit, or after another segment that does. */
+  private isLate(segment: Segment, group: string): boolean {
+    if (segment.nodes.some((node) => this.getGroup(node) === group && isCommitting(node))) return true;
+    return this.links.some(
+      ({ from, to, node }) => to === segment && this.getGroup(node) === group && this.isLate(from, group),
+    );
+  }
+
+  private listLinksTo(node: Node): Link[] {
+    const getSegment = (one: Node) =>
+      must(
+        this.segments.find(({ nodes }) => nodes.includes(one)),
+        "a segment for each operation",
+      );
+    return node.inputs.flatMap((edge, input) => {
+      const [from, to] = [getSegment(edge.from), getSegment(node)];
+      if (from === to && edge.repartition === null) return [];
+      return [{ streamId: `s${edge.from.number}-${node.number}-${input}`, from, edge, to, node, input }];
+    });
+  }
+}
+
+function subscribe(declarer: BoltDeclarer<StreamFields>, plan: SegmentPlan, blueprint: Blueprint): void {
+  for (const { streamId, from, edge, to } of blueprint.links)
+    if (formatSegmentId(to) === plan.id) declareGrouping(declarer, formatSegmentId(from), streamId, edge.repartition);
+  for (const { name, coordinator, reporters, isSource, isCommitting: commits } of plan.groups) {
+    const streams = groupStreams(name);
+    for (const { id } of reporters) declarer.directGrouping(id, streams.report);
+    if (coordinator === null) continue;
+    if (isSource) declarer.allGrouping(coordinator, streams.batch).allGrouping(coordinator, streams.success);
+    if (commits) declarer.allGrouping(coordinator, streams.commit);
+  }
+}
+
+function declareGrouping(
+  declarer: BoltDeclarer<StreamFields>,
+  source: string,
+  streamId: string,
+  wanted: Repartition | null,
+): void {
+  switch (wanted?.type) {
+    case "shuffle":
+      declarer.shuffleGrouping(source, streamId);
+      return;
+    case "all":
+      declarer.allGrouping(source, streamId);
+      return;
+    case "global":
+      declarer.globalGrouping(source, streamId);
+      return;
+    case "batch":
+      declarer.fieldsGrouping(source, streamId, ["$txid"]);
+      return;
+    case "fields":
+      declarer.fieldsGrouping(source, streamId, wanted.fields);
+      return;
+    case "custom":
+      declarer.customGrouping(source, wanted.grouping, streamId);
+      return;
+    default:
+      declarer.localOrShuffleGrouping(source, streamId);
+  }
+}
+
+function formatCoordinatorId(group: string): string {
+  return `$mastercoord-${group}`;
+}
+
+/** Returns the component's id: `b-0-name` as in Storm, `spout-…` for one that takes calls. */
+function formatSegmentId(segment: Segment): string {
+  const names = segment.nodes.flatMap(({ name }) => name ?? []);
+  return [isCalls(segment) ? "spout" : "b", segment.index, ...new Set(names)].join("-");
+}
+
+function isCalls({ nodes }: Segment): boolean {
+  return nodes[0]?.calls !== undefined;
+}
+
+function isCommitting({ isPersisting, source }: Node): boolean {
+  return isPersisting === true || source?.spout.guarantee === "opaque";
+}
+
+/** Refuses sources that may replay a batch with other tuples into a transactional state. */
+function refuseWeakSources({ state, isPersisting, name }: Node, group: readonly Node[]): void {
+  if (isPersisting !== true) return;
+  const calls = group.find((each) => each.calls !== undefined);
+  if (calls !== undefined) throw drpcWritesStateError(calls.name ?? "");
+  if (state?.factory.guarantee !== "transactional") return;
+  for (const { source } of group) {
+    if (source === undefined || source.spout.guarantee === "transactional") continue;
+    throw new StormLabError({
+      code: "SL-TRIDENT-GUARANTEE",
+      what: `a transactional state${name === undefined ? "" : ` (${name})`} is written from the stream "${source.streamId}"`,
+      why: "its spout is opaque: it may repeat a batch with other tuples, but such a state would not count them",
+      hint: "use an opaque state, or a transactional spout",
+      exitCode: exitCodes.usage,
+    });
+  }
+}
+
+function drpcWritesStateError(functionName: string): StormLabError {
+  return new StormLabError({
+    code: "SL-TRIDENT-GUARANTEE",
+    what: `the stream of the DRPC function "${functionName}" writes a state`,
+    why: "calls have no order for the commits, and a failed call is not repeated",
+    hint: "write the state from a stream of newStream, and read it with stateQuery",
+    exitCode: exitCodes.usage,
+  });
+}

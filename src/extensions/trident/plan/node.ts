@@ -1,0 +1,47 @@
+/** An author's calls leave a graph: operations, and how tuples get from one to the next. */
+import type { LocalDRPC } from "../../../storm/drpc/topology/index.ts";
+import type { CustomStreamGrouping } from "../../../storm/topology/index.ts";
+import type { ITridentSpout } from "../spout/spout.ts";
+import type { StateFactory } from "../state/state.ts";
+import type { StateNode, Step } from "../steps/step.ts";
+
+/** How a stream is divided among tasks. `batch`: one task gets the whole batch, and another task the next one. */
+export type Repartition =
+  | { readonly type: "shuffle" | "local-or-shuffle" | "all" | "global" | "batch" }
+  | { readonly type: "fields"; readonly fields: readonly string[] }
+  | { readonly type: "custom"; readonly grouping: () => CustomStreamGrouping };
+
+export interface Edge {
+  readonly from: Node;
+  /** Null: tuples stay in their task, if possible. */
+  readonly repartition: Repartition | null;
+}
+
+/** Where a DRPC stream begins: it has its own spout. */
+export interface Calls {
+  readonly functionName: string;
+  readonly drpc: LocalDRPC | undefined;
+}
+
+export interface PersistedState extends StateNode {
+  readonly factory: StateFactory<unknown>;
+}
+
+export interface Node {
+  /** Numbers follow the author's calls: an operation has a higher number than those before it. */
+  readonly number: number;
+  readonly inputs: readonly Edge[];
+  /** The fields of the tuples that come out. */
+  readonly fields: readonly string[];
+  /** Makes the operation for one task. */
+  readonly make: () => Step;
+  readonly source?: { readonly streamId: string; readonly spout: ITridentSpout<unknown> };
+  readonly calls?: Calls;
+  /** Nodes with the same state run in the same tasks. */
+  readonly state?: PersistedState;
+  /** True: the node writes its state. */
+  readonly isPersisting?: boolean;
+  /** The author's name for the operation, which becomes part of the component's id. */
+  name?: string;
+  parallelism?: number;
+}

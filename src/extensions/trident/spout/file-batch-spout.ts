@@ -1,0 +1,78 @@
+/** Emits the lines of files in batches. A replayed batch has the same lines, so each line counts once. */
+import { resolve } from "node:path";
+import {
+  type Conf,
+  type FieldList,
+  ReportedFailedException,
+  type SystemContext,
+  type TopologyContext,
+  toSystemContext,
+} from "../../../storm/topology/index.ts";
+import { FileOffsets, type Line, readLines, reopenFile, requireFilesHost } from "../../connectors/index.ts";
+import type { TridentCollector } from "../operations.ts";
+import { FileBatches, type FileRange } from "./file-batches.ts";
+import type { BatchCoordinator, Emitter, ITridentSpout } from "./spout.ts";
+
+/**
+ * Emits `line` and `file`, its path, for each line of the files that a pattern names, like FileSpout. The tasks share the files, so each
+ * task must see all of them. `storm-lab local` ends when every file is read. A batch is read again when it fails or its worker dies. So its
+ * files must exist until it is committed; they may be renamed.
+ *
+ * @example
+ * new TridentTopology().newStream("lines", new FileBatchSpout("/var/log/nginx/access.log*"));
+ */
+export class FileBatchSpout implements ITridentSpout<readonly FileRange[]> {
+  readonly componentKind = "trident-spout";
+  readonly guarantee = "transactional";
+  private readonly pattern: string;
+
+  /** A relative path starts at the folder where the topology is started or submitted. */
+  constructor(pattern: string) {
+    this.pattern = resolve(pattern);
+  }
+
+  /** Returns the field names of the spout's tuples. */
+  getOutputFields(): FieldList {
+    return ["line", "file"];
+  }
+
+  getCoordinator(streamId: string, _conf: Conf, context: TopologyContext): BatchCoordinator<readonly FileRange[]> {
+    const system = toSystemContext(context);
+    return new FileBatches(
+      system,
+      this.pattern,
+      new FileOffsets(system.transactional, `${streamId}/files`, system.host),
+    );
+  }
+
+  getEmitter(_streamId: string, _conf: Conf, context: TopologyContext): Emitter<readonly FileRange[]> {
+    const { thisTaskIndex, thisComponentId } = context;
+    const tasks = context.getComponentTasks(thisComponentId).length;
+    return {
+      emitBatch: async (_transaction, ranges, collector) => {
+        for (const [index, range] of ranges.entries())
+          if (index % tasks === thisTaskIndex) await emitRange(toSystemContext(context), range, collector);
+      },
+    };
+  }
+}
+
+async function emitRange(context: SystemContext, range: FileRange, collector: TridentCollector): Promise<void> {
+  const { path, from, to } = range;
+  const lines = await readRange(context.runtime.fs, range);
+  if (lines === null) await requireFilesHost(context, new Map([[range.inode, { ...range, position: to }]]));
+  if (lines === null)
+    throw new ReportedFailedException(`${path} is gone, and its lines from byte ${from} to ${to} were not counted yet`);
+  for (const { text } of lines) collector.emit([text, path]);
+}
+
+/** Returns null when the lines are no longer there. */
+async function readRange(fs: SystemContext["runtime"]["fs"], range: FileRange): Promise<readonly Line[] | null> {
+  const file = await reopenFile(fs, { ...range, position: range.to });
+  if (file === null) return null;
+  try {
+    return await readLines(file, range.from, range.to);
+  } finally {
+    await file.close();
+  }
+}

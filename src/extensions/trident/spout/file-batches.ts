@@ -1,0 +1,161 @@
+/** Decides which lines of which files belong to a batch. Each batch begins where the one before it ended. */
+import type { Runtime } from "../../../runtime/index.ts";
+import type { SystemContext } from "../../../storm/topology/index.ts";
+import {
+  endOfLines,
+  type FileOffsets,
+  type FoundFile,
+  findFiles,
+  findRenamed,
+  leftMs,
+  MissingFiles,
+  markAt,
+  type Offset,
+  openFound,
+  quietMs,
+  requireFilesHost,
+} from "../../connectors/index.ts";
+import type { BatchCoordinator } from "./spout.ts";
+
+/** Whole lines of a file, for one task to read. */
+export interface FileRange {
+  readonly inode: string;
+  readonly path: string;
+  readonly from: number;
+  readonly to: number;
+  /** A mark of the text before `to`, made by `markAt`. */
+  readonly mark: string;
+  /** The host that has found the file. Absent: a local run. */
+  readonly host?: string;
+}
+
+/**
+ * A batch has at most this many ranges. Batches begin twice a second, and a laptop reads this much in that time, even from many small
+ * files.
+ */
+const rangesMax = 256;
+const batchBytes = 16 * 1024 * 1024;
+/** When there was nothing to read, the files are looked for again after this time. */
+const pollIntervalMs = 200;
+
+export class FileBatches implements BatchCoordinator<readonly FileRange[]> {
+  readonly #context: SystemContext;
+  readonly #runtime: Runtime;
+  readonly #pattern: string;
+  readonly #missing: MissingFiles;
+  readonly #offsets: FileOffsets;
+  /** For each inode, how far the batches have read. Null: not known yet. */
+  #positions: Map<string, Offset> | null = null;
+  /** The ranges of the next batch. Empty: the last look found nothing. */
+  #next: readonly FileRange[] = [];
+  #isAllRead = false;
+  #nextPollMs = 0;
+
+  constructor(context: SystemContext, pattern: string, offsets: FileOffsets) {
+    this.#context = context;
+    this.#runtime = context.runtime;
+    this.#pattern = pattern;
+    this.#missing = new MissingFiles(context, pattern);
+    this.#offsets = offsets;
+  }
+
+  async isReady(_txid: number, previous: readonly FileRange[] | null): Promise<boolean> {
+    if (this.#next.length > 0) return true;
+    const nowMs = this.#runtime.clock.monotonicMs();
+    if (nowMs < this.#nextPollMs) return false;
+    this.#positions ??= await this.#restorePositions(previous ?? []);
+    this.#next = await this.#take(this.#positions);
+    if (this.#next.length === 0) this.#nextPollMs = nowMs + pollIntervalMs;
+    return this.#next.length > 0;
+  }
+
+  isExhausted(): boolean {
+    return this.#isAllRead && this.#next.length === 0;
+  }
+
+  /** ZooKeeper has the previous batch by now. Only then may this batch say how far that one went. */
+  async initializeTransaction(_txid: number, previous: readonly FileRange[] | null): Promise<readonly FileRange[]> {
+    const ends = new Map((previous ?? []).map((range) => [range.inode, toEndOffset(range)]));
+    await Promise.all([...ends].map(([inode, offset]) => this.#offsets.keep(inode, offset)));
+    const ranges = this.#next;
+    this.#next = [];
+    return ranges;
+  }
+
+  /** Continues where the last coordinator stopped. */
+  async #restorePositions(previous: readonly FileRange[]): Promise<Map<string, Offset>> {
+    const positions = await this.#offsets.load();
+    for (const range of previous) positions.set(range.inode, toEndOffset(range));
+    await requireFilesHost(this.#context, positions);
+    return positions;
+  }
+
+  async #take(positions: Map<string, Offset>): Promise<readonly FileRange[]> {
+    const ranges: FileRange[] = [];
+    this.#isAllRead = true;
+    let left = batchBytes;
+    for (const found of await this.#find(positions)) {
+      let offset = positions.get(found.inode);
+      if (found.size === (offset?.position ?? 0)) continue;
+      do {
+        const range = left > 0 && ranges.length < rangesMax ? await this.#findRange(found, offset) : null;
+        if (range === null) {
+          this.#isAllRead = false;
+          break;
+        }
+        ranges.push(range);
+        left -= range.to - range.from;
+        offset = toEndOffset(range);
+        positions.set(found.inode, offset);
+      } while (offset.position < found.size);
+    }
+    return ranges;
+  }
+
+  /** Finds the files that match the pattern, and files that once did and are not finished. */
+  async #find(positions: Map<string, Offset>): Promise<readonly FoundFile[]> {
+    const { fs, clock } = this.#runtime;
+    const found = await findFiles(fs, this.#pattern);
+    const inodes = new Set(found.map(({ inode }) => inode));
+    for (const [inode, { path, position }] of positions) {
+      if (inodes.has(inode)) continue;
+      const renamed = await findRenamed(fs, path, inode);
+      const isDone = renamed?.size === position && clock.nowMs() - renamed.modifiedMs > leftMs;
+      if (renamed !== undefined && !isDone) found.push(renamed);
+      else {
+        positions.delete(inode);
+        await this.#offsets.forget(inode);
+      }
+    }
+    this.#missing.check(found.length);
+    return found;
+  }
+
+  /** Returns null when the file has no further whole line. */
+  async #findRange(found: FoundFile, offset: Offset | undefined): Promise<FileRange | null> {
+    const { fs, clock } = this.#runtime;
+    const file = await openFound(fs, found);
+    if (file === null) return null;
+    try {
+      const isSame = offset !== undefined && (await markAt(file, offset.position)) === offset.mark;
+      const from = isSame ? offset.position : 0;
+      const to = await endOfLines(file, from, { takesRest: clock.nowMs() - found.modifiedMs >= quietMs });
+      if (to === from) return null;
+      const { host } = this.#context;
+      return {
+        inode: found.inode,
+        path: found.path,
+        from,
+        to,
+        mark: await markAt(file, to),
+        ...(host === null ? {} : { host }),
+      };
+    } finally {
+      await file.close();
+    }
+  }
+}
+
+function toEndOffset({ path, to, mark, host }: FileRange): Offset {
+  return { path, position: to, mark, ...(host === undefined ? {} : { host }) };
+}

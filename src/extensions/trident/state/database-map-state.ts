@@ -1,0 +1,117 @@
+/**
+ * Keeps a state in a database, so that it outlives the topology: SQLite on one machine, Redis on several. Each value is a text under its
+ * own key, and other programs can read it: `counts:["storm"]` is `3`. Source of the idea: RedisMapState of Storm 2.8.
+ */
+import type { Database } from "../../../runtime/index.ts";
+import { type Conf, type TopologyContext, toSystemContext } from "../../../storm/topology/index.ts";
+import { openStateDatabase } from "../../stateful/index.ts";
+import { type Backing, type CommitRecord, KeyedMapState } from "./map-state.ts";
+import type { Guarantee, MapState, StateFactory } from "./state.ts";
+
+/** A task remembers this many values, those that it read or wrote last. */
+const rememberedMax = 10_000;
+
+/**
+ * Keeps a state in a database, so that it outlives the topology. Values must be JSON data.
+ *
+ * @example
+ * new DatabaseMapStateFactory<number>("redis://localhost:6379/0", "counts");
+ */
+export class DatabaseMapStateFactory<T> implements StateFactory<MapState<T>> {
+  /** The guarantee that the constructor was given. Default: `opaque`. */
+  readonly guarantee: Guarantee;
+  private readonly database: string;
+  private readonly name: string;
+
+  /**
+   * `database`: `sqlite:/folder/file.db` or `redis://host:port/0`. `name`: the state's name, which must be unique in the database.
+   * `guarantee`: default `opaque`, which accepts every spout.
+   */
+  constructor(database: string, name: string, guarantee: Guarantee = "opaque") {
+    this.database = database;
+    this.name = name;
+    this.guarantee = guarantee;
+  }
+
+  /** Throws SL-TRIDENT-PARTITIONS and the errors of `openStateDatabase`. */
+  async makeState(_conf: Conf, context: TopologyContext): Promise<MapState<T>> {
+    const { name, guarantee } = this;
+    const backing = new DatabaseBacking<T>(await openStateDatabase(toSystemContext(context), this.database), name);
+    const partitions = context.getComponentTasks(context.thisComponentId).length;
+    return KeyedMapState.open({
+      name,
+      guarantee,
+      backing,
+      partition: context.thisTaskIndex,
+      partitions,
+      onGap: toSystemContext(context).reportError,
+    });
+  }
+}
+
+class DatabaseBacking<T> implements Backing<T> {
+  private readonly database: Database;
+  private readonly name: string;
+  /** Only this task writes its keys, so it may remember their values. */
+  private readonly remembered = new Map<string, T | undefined>();
+
+  constructor(database: Database, name: string) {
+    this.database = database;
+    this.name = name;
+  }
+
+  async get(keys: readonly string[]): Promise<readonly (T | undefined)[]> {
+    const missing = keys.filter((key) => !this.remembered.has(key));
+    const found = new Map<string, T | undefined>();
+    if (missing.length > 0) {
+      const texts = await this.database.get(missing.map((key) => this.toStoreKey(key)));
+      for (const [index, key] of missing.entries()) found.set(key, parseValue<T>(texts[index]));
+    }
+    const values = keys.map((key) => (found.has(key) ? found.get(key) : this.remembered.get(key)));
+    for (const [index, key] of keys.entries()) this.cacheValue(key, values[index]);
+    return values;
+  }
+
+  async write(changes: ReadonlyMap<string, T | undefined>, note: CommitRecord<T> | null): Promise<void> {
+    const texts = new Map<string, string | undefined>();
+    for (const [key, value] of changes)
+      texts.set(this.toStoreKey(key), value === undefined ? undefined : JSON.stringify(value));
+    if (note !== null) texts.set(`${this.notesAt}${note.partition}`, JSON.stringify(note));
+    try {
+      await this.database.write(texts);
+    } catch (error) {
+      // The write may have been done all the same.
+      this.remembered.clear();
+      throw error;
+    }
+    for (const [key, value] of changes) this.cacheValue(key, value);
+  }
+
+  async readCommits(): Promise<readonly CommitRecord<T>[]> {
+    return [...(await this.database.scan(this.notesAt)).values()].map((text) => JSON.parse(text) as CommitRecord<T>);
+  }
+
+  close(): Promise<void> {
+    return this.database.close();
+  }
+
+  private get notesAt(): string {
+    return `${this.name}/transaction/`;
+  }
+
+  private toStoreKey(key: string): string {
+    return `${this.name}:${key}`;
+  }
+
+  private cacheValue(key: string, value: T | undefined): void {
+    this.remembered.delete(key);
+    this.remembered.set(key, value);
+    if (this.remembered.size <= rememberedMax) return;
+    const [oldest = ""] = this.remembered.keys();
+    this.remembered.delete(oldest);
+  }
+}
+
+function parseValue<T>(text: string | undefined): T | undefined {
+  return text === undefined ? undefined : (JSON.parse(text) as T);
+}

@@ -1,0 +1,208 @@
+/**
+ * Keeps values by key, and counts each batch once. A batch is written whole or not at all, together with a note of its transaction. When
+ * the batch is replayed, a transactional state skips it. An opaque state first undoes the earlier attempt, since the tuples may be others
+ * now. Storm stores a transaction id with each value instead. It therefore counts a tuple twice when an opaque batch had it, lacks it in
+ * the replay, and a later batch brings it.
+ */
+import { exitCodes, getErrorMessage, StormLabError } from "../../../platform/base/index.ts";
+import { chooseFieldsTask, hashString, ReportedFailedException, type Values } from "../../../storm/topology/index.ts";
+import type { Guarantee, MapState } from "./state.ts";
+
+/** The last batch that a partition has committed. */
+export interface CommitRecord<T> {
+  readonly txid: number;
+  /** The index of the task, and how many tasks there were. */
+  readonly partition: number;
+  readonly partitions: number;
+  /** A checksum of what the batch brought. Only in transactional states. */
+  readonly checksum: number;
+  /** The values that the batch's keys had before. Null: none. Only in opaque states. */
+  readonly before: readonly (readonly [key: string, value: T | null])[];
+}
+
+export interface Backing<T> {
+  get(keys: readonly string[]): Promise<readonly (T | undefined)[]>;
+  /** Writes everything or nothing. `note`: null when the state keeps none. */
+  write(changes: ReadonlyMap<string, T | undefined>, note: CommitRecord<T> | null): Promise<void>;
+  /** Returns the notes of all partitions. */
+  readCommits(): Promise<readonly CommitRecord<T>[]>;
+  close(): Promise<void>;
+}
+
+export interface MapStateOptions<T> {
+  readonly name: string;
+  readonly guarantee: Guarantee;
+  readonly backing: Backing<T>;
+  readonly partition: number;
+  readonly partitions: number;
+  /** Gets SL-TRIDENT-GAP when the state lacks earlier batches of its stream. Default: nobody. */
+  readonly onGap?: (error: StormLabError) => void;
+}
+
+export class KeyedMapState<T> implements MapState<T> {
+  private readonly options: MapStateOptions<T>;
+  private last: CommitRecord<T> | null;
+  /** True: a write has failed but may have been done, so the notes must be read again. */
+  private isUnsure = false;
+  /** Changes of the batch that is being committed. */
+  private changes = new Map<string, T | undefined>();
+  private before = new Map<string, T | undefined>();
+  private checksum = 0;
+  private isDone = false;
+
+  static async open<T>(options: MapStateOptions<T>): Promise<KeyedMapState<T>> {
+    return new KeyedMapState(options, findLastCommit(await options.backing.readCommits(), options));
+  }
+
+  private constructor(options: MapStateOptions<T>, last: CommitRecord<T> | null) {
+    this.options = options;
+    this.last = last;
+  }
+
+  multiGet(keys: readonly Values[]): Promise<readonly (T | undefined)[]> {
+    return this.options.backing.get(keys.map(formatKey));
+  }
+
+  async beginCommit(txid: number): Promise<void> {
+    const { name, guarantee, backing } = this.options;
+    if (this.isUnsure) this.last = findLastCommit(await backing.readCommits(), this.options);
+    this.isUnsure = false;
+    this.changes = new Map();
+    this.before = new Map();
+    this.checksum = 0;
+    if (this.last !== null && txid < this.last.txid) throw stateAheadError(name, this.last.txid, txid);
+    const nextTxid = (this.last?.txid ?? 0) + 1;
+    if (txid > nextTxid && guarantee !== "none") this.options.onGap?.(missingBatchesError(name, nextTxid, txid - 1));
+    const isAgain = txid === this.last?.txid;
+    this.isDone = isAgain && guarantee === "transactional";
+    if (!isAgain || guarantee !== "opaque") return;
+    for (const [key, value] of this.last?.before ?? []) {
+      this.changes.set(key, value ?? undefined);
+      this.before.set(key, value ?? undefined);
+    }
+  }
+
+  async multiUpdate<A>(
+    keys: readonly Values[],
+    additions: readonly A[],
+    update: (stored: T | undefined, addition: A) => T,
+  ): Promise<readonly T[]> {
+    const texts = keys.map(formatKey);
+    if (this.options.guarantee === "transactional") {
+      for (const [index, key] of texts.entries())
+        this.checksum = (this.checksum + hashString(`${key} ${JSON.stringify(additions[index])}`)) | 0;
+    }
+    const stored = await this.read(texts);
+    if (this.isDone) return stored as readonly T[];
+    return texts.map((key, index) => {
+      if (!this.before.has(key)) this.before.set(key, stored[index]);
+      // The batch may bring the same key twice.
+      const value = update(this.changes.has(key) ? this.changes.get(key) : stored[index], additions[index] as A);
+      this.changes.set(key, value);
+      return value;
+    });
+  }
+
+  async commit(txid: number): Promise<void> {
+    const { name, guarantee, backing, partition, partitions } = this.options;
+    if (this.isDone) {
+      if (this.last?.partitions === partitions && this.last.checksum !== this.checksum)
+        throw notReplayedError(name, txid);
+      return;
+    }
+    const before = [...this.before].map(([key, value]) => [key, value ?? null] as const);
+    const note: CommitRecord<T> = {
+      txid,
+      partition,
+      partitions,
+      checksum: this.checksum,
+      before: guarantee === "opaque" ? before : [],
+    };
+    try {
+      await backing.write(this.changes, guarantee === "none" ? null : note);
+    } catch (error) {
+      this.isUnsure = true;
+      throw new ReportedFailedException(`the state "${name}" was not written: ${getErrorMessage(error)}`);
+    }
+    if (guarantee !== "none") this.last = note;
+  }
+
+  close(): Promise<void> {
+    return this.options.backing.close();
+  }
+
+  private async read(keys: readonly string[]): Promise<readonly (T | undefined)[]> {
+    const missing = keys.filter((key) => !this.changes.has(key));
+    const found = missing.length === 0 ? [] : await this.options.backing.get(missing);
+    const values = new Map(missing.map((key, index) => [key, found[index]]));
+    return keys.map((key) => (values.has(key) ? values.get(key) : this.changes.get(key)));
+  }
+}
+
+function formatKey(key: Values): string {
+  return JSON.stringify(key);
+}
+
+/** Returns the note to continue from. After a restart with another number of tasks, a task has keys of several earlier ones. */
+function findLastCommit<T>(notes: readonly CommitRecord<T>[], options: MapStateOptions<T>): CommitRecord<T> | null {
+  const { partition, partitions, guarantee, name } = options;
+  const newest = Math.max(0, ...notes.map(({ txid }) => txid));
+  const latest = notes.filter((note) => note.txid === newest);
+  const first = latest[0];
+  if (first === undefined || guarantee === "none") return null;
+  if (first.partitions === partitions) return notes.find((note) => note.partition === partition) ?? null;
+  if (latest.length < first.partitions && guarantee === "transactional")
+    throw halfCommittedError(name, first, partitions);
+  const isOwn = (key: string) => {
+    const values = JSON.parse(key) as Values;
+    const indexes = values.map((_, index) => index);
+    return chooseFieldsTask(values, indexes, partitions) === partition;
+  };
+  return { ...first, before: latest.flatMap(({ before }) => before.filter(([key]) => isOwn(key))) };
+}
+
+/** The state is ahead of this transaction. Either a replaced coordinator sent it, or ZooKeeper has forgotten how far the stream was. */
+function stateAheadError(name: string, newest: number, txid: number): ReportedFailedException {
+  return new ReportedFailedException(
+    `the state "${name}" has transaction ${newest}, and refuses the older transaction ${txid}. If the stream started from the beginning, ` +
+      "use a new state with another name",
+  );
+}
+
+function missingBatchesError(name: string, first: number, last: number): StormLabError {
+  return new StormLabError({
+    code: "SL-TRIDENT-GAP",
+    what: {
+      en: `the state "${name}" lacks the transactions ${first} to ${last} of its stream`,
+      zh: `状态 "${name}" 缺少它的 stream 的第 ${first} 到 ${last} 个事务`,
+    },
+    why: {
+      en: "the stream goes on where it was, but this database is new or an older one",
+      zh: "stream 从上次的位置继续，但这个数据库是新的，或是较早的版本",
+    },
+    hint: {
+      en: "use the database that has counted them; to count from the beginning, give the stream and the state new names",
+      zh: "请使用统计过这些事务的数据库；要从头统计，请给 stream 和状态都换个名字",
+    },
+  });
+}
+
+function notReplayedError(name: string, txid: number): StormLabError {
+  return new StormLabError({
+    code: "SL-TRIDENT-REPLAY",
+    what: `transaction ${txid} came again with other tuples, but the state "${name}" has counted the first ones`,
+    why: "a transactional state needs a spout that repeats each batch with the same tuples",
+    hint: "use an opaque state, or correct the spout's emitBatch",
+    exitCode: exitCodes.refused,
+  });
+}
+
+function halfCommittedError<T>(name: string, { txid, partitions }: CommitRecord<T>, now: number): StormLabError {
+  return new StormLabError({
+    code: "SL-TRIDENT-PARTITIONS",
+    what: `the state "${name}" has transaction ${txid} in some of its ${partitions} partitions, and now there are ${now}`,
+    why: "only the earlier partitions know which keys are not counted yet",
+    hint: `run the topology once with ${partitions} tasks for this state, then change their number; or use an opaque state`,
+    exitCode: exitCodes.refused,
+  });
+}

@@ -1,0 +1,98 @@
+/** Aggregates a task's part of a batch, as a whole or for each group. */
+import { chooseFieldsTask, type Values } from "../../../storm/topology/index.ts";
+import type { Selection } from "../trident-tuple.ts";
+import { type Aggregation, type AggregationRunner, createRunner } from "./aggregation.ts";
+import { type Batch, Step, type StepContext } from "./step.ts";
+
+export interface AggregateStepOptions {
+  /** Several aggregators usually emit one tuple each. If they emit more, each group gives every combination. */
+  readonly aggregations: readonly Aggregation[];
+  /** The fields of the groups, whose values come before the results. Null: all tuples are one group. */
+  readonly groupedBy: Selection | null;
+  /** Decides who answers for a batch without tuples. True: only the task that the transaction would be grouped to. False: every task. */
+  readonly isSingle: boolean;
+}
+
+interface Group {
+  readonly key: Values;
+  /** The state of each aggregation. */
+  readonly states: unknown[];
+}
+
+const noKey: Values = [];
+const createGroups = () => new Map<unknown, Group>();
+
+export class AggregateStep extends Step {
+  private readonly options: AggregateStepOptions;
+  private workers: readonly AggregationRunner[] = [];
+  /** The index of the only field of the groups, which is the usual case; otherwise -1. */
+  private readonly keyIndex: number;
+
+  constructor(options: AggregateStepOptions) {
+    super();
+    this.options = options;
+    const indexes = options.groupedBy?.indexes ?? [];
+    this.keyIndex = indexes.length === 1 ? (indexes[0] as number) : -1;
+  }
+
+  override async open(step: StepContext): Promise<void> {
+    await super.open(step);
+    this.workers = this.options.aggregations.map((aggregation) => createRunner(aggregation, step.report));
+    for (const { aggregator } of this.options.aggregations)
+      if ("aggregate" in aggregator) await aggregator.prepare?.(step.conf, step.context);
+  }
+
+  execute(batch: Batch, values: Values): void {
+    const groups = this.getBatchState(batch, createGroups);
+    const only = this.keyIndex < 0 ? null : values[this.keyIndex];
+    const name = typeof only === "string" ? only : this.toGroupKey(values);
+    let group = groups.get(name);
+    if (group === undefined) {
+      group = this.begin(batch, this.options.groupedBy?.select(values) ?? noKey);
+      groups.set(name, group);
+    }
+    const { states } = group;
+    for (let i = 0; i < this.workers.length; i++)
+      states[i] = (this.workers[i] as AggregationRunner).add(states[i], values);
+  }
+
+  override finish(batch: Batch): void {
+    const groups = this.getBatchState(batch, createGroups);
+    if (groups.size === 0 && this.options.groupedBy === null && this.isResponsible(batch))
+      groups.set(null, this.begin(batch, noKey));
+    for (const { key, states } of groups.values()) {
+      const results = this.workers.map((worker, index) => worker.complete(states[index]));
+      for (const result of crossJoin(results)) this.step.next(batch, [...key, ...result]);
+    }
+  }
+
+  override async close(): Promise<void> {
+    for (const { aggregator } of this.options.aggregations) if ("aggregate" in aggregator) await aggregator.cleanup?.();
+  }
+
+  private begin(batch: Batch, key: Values): Group {
+    return { key, states: this.workers.map((worker) => worker.init(batch.txid)) };
+  }
+
+  /** Returns a name that is equal for equal keys. It never equals a plain text, since a key of one text stands for itself. */
+  private toGroupKey(values: Values): unknown {
+    const { groupedBy } = this.options;
+    return groupedBy === null ? null : `\0${JSON.stringify(groupedBy.select(values))}`;
+  }
+
+  private isResponsible({ txid }: Batch): boolean {
+    const { thisTaskIndex, thisComponentId } = this.step.context;
+    if (!this.options.isSingle) return true;
+    const tasks = this.step.context.getComponentTasks(thisComponentId).length;
+    return chooseFieldsTask([txid], [0], tasks) === thisTaskIndex;
+  }
+}
+
+function crossJoin(lists: readonly (readonly Values[])[]): readonly Values[] {
+  const [only] = lists;
+  if (lists.length === 1 && only !== undefined) return only;
+  return lists.reduce<Values[]>(
+    (found, list) => found.flatMap((before) => list.map((values) => [...before, ...values])),
+    [[]],
+  );
+}

@@ -1,0 +1,93 @@
+/** Runs functions and filters, and every operation that takes one tuple at a time. */
+import { exitCodes, type MaybeAsync, StormLabError } from "../../../platform/base/index.ts";
+import type { Values } from "../../../storm/topology/index.ts";
+import type { TridentCollector, TridentFunction } from "../operations.ts";
+import type { Selection } from "../trident-tuple.ts";
+import { type Batch, Step, type StepContext } from "./step.ts";
+
+export interface FunctionStepOptions {
+  readonly operation: TridentFunction;
+  readonly input: Selection;
+  /** The names of the emitted values. */
+  readonly output: readonly string[];
+  /** True: emitted values come after the tuple's own. False: they replace them. */
+  readonly isAdded: boolean;
+}
+
+export class FunctionStep extends Step {
+  readonly options: FunctionStepOptions;
+  private collected: FunctionCollector | null = null;
+
+  constructor(options: FunctionStepOptions) {
+    super();
+    this.options = options;
+  }
+
+  override async open(step: StepContext): Promise<void> {
+    await super.open(step);
+    await this.options.operation.prepare?.(step.conf, step.context);
+  }
+
+  execute(batch: Batch, values: Values): void {
+    const { operation, input } = this.options;
+    // One collector serves all tuples, except those whose function is still running when it returns.
+    this.collected ??= new FunctionCollector(this.options, this.step);
+    const emits = this.collected;
+    emits.batch = batch;
+    emits.values = values;
+    const promise = operation.execute(input.toTuple(values), emits);
+    if (promise === undefined) return;
+    this.collected = null;
+    // The promise may fail before the end of the batch awaits it.
+    promise.catch(() => {});
+    this.getBatchState<Promise<void>[]>(batch, () => []).push(promise);
+  }
+
+  override async finish(batch: Batch): Promise<void> {
+    await Promise.all(this.getBatchState<Promise<void>[]>(batch, () => []));
+  }
+
+  override close(): MaybeAsync {
+    return this.options.operation.cleanup?.();
+  }
+}
+
+class FunctionCollector implements TridentCollector {
+  batch!: Batch;
+  values!: Values;
+  private readonly options: FunctionStepOptions;
+  private readonly step: StepContext;
+
+  constructor(options: FunctionStepOptions, step: StepContext) {
+    this.options = options;
+    this.step = step;
+  }
+
+  /** An arrow function, since an author may pass `emit` on by itself. */
+  readonly emit = (values: Values): void => {
+    const { output, isAdded } = this.options;
+    if (!Array.isArray(values) || values.length !== output.length) throw wrongValuesError(output, values);
+    if (!isAdded) this.step.next(this.batch, values);
+    else this.step.next(this.batch, output.length === 0 ? this.values : concatValues(this.values, values));
+  };
+
+  readonly reportError = (error: Error): void => this.step.report(error);
+}
+
+/** For so few values, Array.concat is several times slower. */
+function concatValues(values: Values, more: Values): Values {
+  if (values.length === 1 && more.length === 1) return [values[0], more[0]];
+  const all = values.slice();
+  for (let i = 0; i < more.length; i++) all.push(more[i]);
+  return all;
+}
+
+export function wrongValuesError(fields: readonly string[], values: unknown): StormLabError {
+  return new StormLabError({
+    code: "SL-EMIT-VALUES",
+    what: `an operation of a Trident stream emitted ${JSON.stringify(values)}`,
+    why: `it must emit a list with one value for each of its fields: ${fields.join(", ") || "none"}`,
+    hint: "correct the emit, or the list of output fields that follows the function, as in each(…)",
+    exitCode: exitCodes.refused,
+  });
+}

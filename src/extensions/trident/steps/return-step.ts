@@ -1,0 +1,45 @@
+/** Answers a DRPC call with the tuples of the function's stream, as a JSON list. Source: ReturnResultsReducer of Storm 2.8. */
+import { getErrorMessage } from "../../../platform/base/index.ts";
+import { ResultSenders } from "../../../storm/drpc/topology/index.ts";
+import { ReportedFailedException, toSystemContext, type Values } from "../../../storm/topology/index.ts";
+import { type Batch, Step, type StepContext } from "./step.ts";
+
+interface CallResult {
+  readonly results: Values[];
+  returnInfo: unknown;
+}
+
+/** The first input has the results. The second has the call: its arguments, and where the answer goes. */
+export class ReturnStep extends Step {
+  private senders!: ResultSenders;
+
+  override async open(step: StepContext): Promise<void> {
+    await super.open(step);
+    this.senders = new ResultSenders(toSystemContext(step.context).runtime, step.conf);
+  }
+
+  execute(batch: Batch, values: Values, input: number): void {
+    const answer = this.getResult(batch);
+    if (input === 0) answer.results.push(values);
+    else answer.returnInfo = values[1];
+  }
+
+  override async finish(batch: Batch): Promise<void> {
+    const { results, returnInfo } = this.getResult(batch);
+    // One task gets everything that belongs to a call.
+    if (returnInfo === undefined) return;
+    try {
+      await this.senders.send(returnInfo, JSON.stringify(results));
+    } catch (error) {
+      throw new ReportedFailedException(getErrorMessage(error));
+    }
+  }
+
+  override close(): Promise<void> {
+    return this.senders.close();
+  }
+
+  private getResult(batch: Batch): CallResult {
+    return this.getBatchState<CallResult>(batch, () => ({ results: [], returnInfo: undefined }));
+  }
+}

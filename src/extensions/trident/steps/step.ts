@@ -1,0 +1,63 @@
+/** A step is one operation of a stream, in one task. */
+import type { MaybeAsync } from "../../../platform/base/index.ts";
+import type { Conf, TopologyContext, Values } from "../../../storm/topology/index.ts";
+import type { TridentCollector } from "../operations.ts";
+
+/** A batch as one task sees it. */
+export interface Batch {
+  readonly txid: number;
+  readonly attempt: number;
+  /** Each step's memory of the batch, at the step's index. */
+  readonly memory: unknown[];
+}
+
+export type Next = (batch: Batch, values: Values) => void;
+
+export interface StepContext {
+  /** The step's index in the memory of a batch. */
+  readonly index: number;
+  readonly conf: Conf;
+  readonly context: TopologyContext;
+  /** Passes values to the next steps. */
+  readonly next: Next;
+  /** Returns this task's state, and makes it at the first call. */
+  getState(state: StateNode): Promise<unknown>;
+  report(error: Error): void;
+}
+
+/** A state that several steps use. They run in the same tasks. */
+export interface StateNode {
+  readonly factory: { makeState(conf: Conf, context: TopologyContext): MaybeAsync<unknown> };
+}
+
+/** Steps handle several batches at a time: one batch may begin before an earlier one is finished. */
+export abstract class Step {
+  protected step!: StepContext;
+
+  open(step: StepContext): MaybeAsync {
+    this.step = step;
+  }
+
+  /** `input`: the number of the input that the values come from. */
+  abstract execute(batch: Batch, values: Values, input: number): void;
+
+  /**
+   * Called when the step has the whole batch, in the order of the steps. A step may still pass on values here; the next steps get them
+   * before their own `finish`.
+   */
+  finish(_batch: Batch): MaybeAsync {}
+
+  close(): MaybeAsync {}
+
+  protected createCollector(batch: Batch): TridentCollector {
+    const { next, report } = this.step;
+    return { emit: (values) => next(batch, values), reportError: report };
+  }
+
+  /** Returns this step's memory of the batch; calls `make` at first. */
+  protected getBatchState<T>(batch: Batch, make: () => T): T {
+    const { index } = this.step;
+    batch.memory[index] ??= make();
+    return batch.memory[index] as T;
+  }
+}

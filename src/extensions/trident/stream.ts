@@ -1,0 +1,442 @@
+/**
+ * A stream of batches, and what can be made of it. Each call gives a new stream and leaves this one as it is. `F`: names of its fields,
+ * which the compiler checks. Source: Stream and GroupedStream of Storm 2.8's Trident.
+ */
+
+import { type CustomStreamGrouping, type FieldList, toFieldNames, type Values } from "../../storm/topology/index.ts";
+import type { Duration } from "../stateful/index.ts";
+import { type AggregateSpec, aggregateBatch, aggregatePartitions } from "./aggregating.ts";
+import { addOperation, copyForTask, type Flow, select, withFields, withRepartition } from "./flow.ts";
+import type {
+  Aggregator,
+  AnyAggregator,
+  CombinerAggregator,
+  Filter,
+  FilterLike,
+  FunctionLike,
+  ReducerAggregator,
+  TridentFunction,
+} from "./operations.ts";
+import { type Persisted, persistAggregate, persistPartitions, persistWindows } from "./persisting.ts";
+import type { PersistedState, Repartition } from "./plan/node.ts";
+import type { MapState, QueryFunction, State, StateFactory, StateUpdater } from "./state/state.ts";
+import type { TridentWindow, WindowContents } from "./state/windows.ts";
+import { FunctionStep } from "./steps/function-step.ts";
+import { ProjectStep } from "./steps/join-step.ts";
+import { QueryStep } from "./steps/state-steps.ts";
+import type { TridentTuple } from "./trident-tuple.ts";
+
+/** A state that `stateQuery` can read. */
+export class StaticState<S = unknown> {
+  /** @internal */
+  readonly node: PersistedState;
+  /** Exists only for the compiler. */
+  declare readonly state?: S;
+
+  /** @internal */
+  constructor(node: PersistedState) {
+    this.node = node;
+  }
+}
+
+/** A state that the topology writes. `F`: the fields of its new values. */
+export class TridentState<S = unknown, F extends string = string> extends StaticState<S> {
+  private readonly values: Flow;
+
+  /**
+   * `values`: the stream of its new values.
+   *
+   * @internal
+   */
+  constructor(node: PersistedState, values: Flow) {
+    super(node);
+    this.values = values;
+  }
+
+  /** Emits the values that each commit has changed: the key, then the value. */
+  newValuesStream(): Stream<F> {
+    return new Stream<F>(this.values);
+  }
+
+  /** Sets the number of executors that hold the state. Each has a part of the keys. Default: 1. */
+  parallelismHint(executors: number): this {
+    this.values.node.parallelism = executors;
+    return this;
+  }
+}
+
+/** A stream of batches. Each method returns a new stream, and leaves this one as it is. */
+export class Stream<F extends string = string> {
+  /** @internal */
+  readonly flow: Flow;
+
+  /** @internal */
+  constructor(flow: Flow) {
+    this.flow = flow;
+  }
+
+  /** Returns the field names of this stream's tuples. */
+  getOutputFields(): readonly string[] {
+    return this.flow.node.fields;
+  }
+
+  /** Names the component: the name becomes part of its id, and the web page shows it. */
+  name(name: string): this {
+    this.flow.node.name = name;
+    return this;
+  }
+
+  /** Sets the number of executors for all operations back to the last repartitioning. If there are several hints, the largest counts. */
+  parallelismHint(executors: number): this {
+    this.flow.node.parallelism = executors;
+    return this;
+  }
+
+  /** With a filter it keeps some tuples; with a function it adds `functionFields` to them. */
+  each<I extends F>(inputFields: FieldList<I>, filter: FilterLike): Stream<F>;
+  /** Calls a function with the `inputFields` of each tuple. Each emit makes a tuple with all old fields and `functionFields`. */
+  each<I extends F, const O extends string>(
+    inputFields: FieldList<I>,
+    operation: FunctionLike,
+    functionFields: FieldList<O>,
+  ): Stream<F | O>;
+  each(inputFields: FieldList, operation: FilterLike | FunctionLike, functionFields?: FieldList): Stream {
+    if (functionFields === undefined)
+      return this.apply(inputFields, () => toFilterFunction(operation as FilterLike), [], true);
+    return this.apply(inputFields, () => toFunction(operation as FunctionLike), toFieldNames(functionFields), true);
+  }
+
+  /**
+   * Keeps the tuples for which the filter returns true. The filter sees all fields.
+   *
+   * @example
+   * new TridentTopology().newStream("lines", new FileBatchSpout("texts")).filter((tuple) => tuple.getString(0) !== "");
+   */
+  filter(filter: FilterLike): Stream<F> {
+    return this.each(this.fields, filter);
+  }
+
+  /** Replaces each tuple with the returned values. The field names stay the same unless others are given. */
+  map(operation: (tuple: TridentTuple) => Values): Stream<F>;
+  /** Replaces each tuple with the returned values, which get the names `outputFields`. */
+  map<const O extends string>(operation: (tuple: TridentTuple) => Values, outputFields: FieldList<O>): Stream<O>;
+  map(operation: (tuple: TridentTuple) => Values, outputFields: FieldList = this.fields): Stream {
+    return this.flatMap((tuple) => [operation(tuple)], outputFields);
+  }
+
+  /** Replaces each tuple with any number of tuples. The field names stay the same. */
+  flatMap(operation: (tuple: TridentTuple) => Iterable<Values>): Stream<F>;
+  /**
+   * Replaces each tuple with any number of tuples, whose fields are `outputFields`.
+   *
+   * @example
+   * const lines = new TridentTopology().newStream("lines", new FileBatchSpout("texts"));
+   * lines.flatMap((tuple) => tuple.getString(0).split(" ").map((word) => [word]), ["word"]);
+   */
+  flatMap<const O extends string>(
+    operation: (tuple: TridentTuple) => Iterable<Values>,
+    outputFields: FieldList<O>,
+  ): Stream<O>;
+  flatMap(operation: (tuple: TridentTuple) => Iterable<Values>, outputFields: FieldList = this.fields): Stream {
+    const execute: TridentFunction["execute"] = (tuple, collector) => {
+      for (const values of operation(tuple)) collector.emit(values);
+    };
+    return this.apply(this.fields, () => ({ execute }), toFieldNames(outputFields), false);
+  }
+
+  /** Looks at tuples as they pass. */
+  peek(action: (tuple: TridentTuple) => void): Stream<F> {
+    return this.filter((tuple) => {
+      action(tuple);
+      return true;
+    });
+  }
+
+  /** Keeps only these fields of each tuple, in this order. The stream must have them. */
+  project<I extends F>(keepFields: FieldList<I>): Stream<I> {
+    const names = toFieldNames(keepFields);
+    const selection = select(this.flow, names);
+    return new Stream(addOperation([this.flow], { fields: names, make: () => new ProjectStep([selection]) }));
+  }
+
+  /** Keeps the tuple with the smallest value in a field, for each task's part of a batch. */
+  minBy(field: F): Stream<F> {
+    return this.keepFirst(([a], [b]) => (a as number) < (b as number), [field]);
+  }
+
+  /** Keeps the tuple with the largest value in a field, for each task's part of a batch. */
+  maxBy(field: F): Stream<F> {
+    return this.keepFirst(([a], [b]) => (a as number) > (b as number), [field]);
+  }
+
+  /** Aggregates each task's part of a batch; only the results go on. */
+  partitionAggregate<I extends F, const O extends string>(
+    inputFields: FieldList<I>,
+    aggregator: AnyAggregator,
+    functionFields: FieldList<O>,
+  ): Stream<O> {
+    return new Stream(aggregatePartitions(this.flow, [toSpec(inputFields, aggregator, functionFields)], null));
+  }
+
+  /** Aggregates each batch; only the results go on. */
+  aggregate<I extends F, const O extends string>(
+    inputFields: FieldList<I>,
+    aggregator: AnyAggregator,
+    functionFields: FieldList<O>,
+  ): Stream<O> {
+    return new Stream(aggregateBatch(this.flow, [toSpec(inputFields, aggregator, functionFields)], null));
+  }
+
+  /** Runs several aggregators over each batch and puts their results side by side: `chainedAgg().aggregate(…).aggregate(…).chainEnd()`. */
+  chainedAgg(): ChainedAggregators<F, never> {
+    return new ChainedAggregators(this.flow, null, []);
+  }
+
+  /**
+   * Groups the tuples with equal values in `fields`, so that the next aggregation gives one result for each group.
+   *
+   * @example
+   * const lines = new TridentTopology().newStream("lines", new FileBatchSpout("texts"));
+   * lines.groupBy(["line"]).persistentAggregate(new MemoryMapStateFactory<number>("counts"), ["line"], new Count(), ["count"]);
+   */
+  groupBy<K extends F>(fields: FieldList<K>): GroupedStream<F, K> {
+    return new GroupedStream(this.flow, toFieldNames(fields) as readonly K[]);
+  }
+
+  /** Keeps one aggregate over all batches. `MapGet` finds it under the empty key. */
+  persistentAggregate<T, I extends F, const O extends string>(
+    factory: StateFactory<MapState<T>>,
+    inputFields: FieldList<I>,
+    aggregator: CombinerAggregator<T> | ReducerAggregator<T>,
+    functionFields: FieldList<O>,
+  ): TridentState<MapState<T>, O> {
+    const spec = toSpec(inputFields, aggregator, functionFields);
+    return toTridentState(persistAggregate(this.flow, [], factory, spec));
+  }
+
+  /**
+   * Aggregates each window: a number of tuples or a length of time, whatever their batches. `factory`: keeps the tuples until their window
+   * ends.
+   */
+  tumblingWindow<I extends F, const O extends string>(
+    length: number | Duration,
+    factory: StateFactory<MapState<WindowContents>>,
+    inputFields: FieldList<I>,
+    aggregator: AnyAggregator,
+    functionFields: FieldList<O>,
+  ): Stream<O> {
+    return this.slidingWindow({ length, slide: length }, factory, inputFields, aggregator, functionFields);
+  }
+
+  /** Aggregates the last `length` tuples after every `slide` tuples, or the last `length` of time after every `slide` of time. */
+  slidingWindow<I extends F, const O extends string>(
+    window: TridentWindow,
+    factory: StateFactory<MapState<WindowContents>>,
+    inputFields: FieldList<I>,
+    aggregator: AnyAggregator,
+    functionFields: FieldList<O>,
+  ): Stream<O> {
+    return new Stream(persistWindows(this.flow, window, factory, toSpec(inputFields, aggregator, functionFields)));
+  }
+
+  /** Applies each batch to a state, in each task with its own tuples. `functionFields`: the names of what the updater emits. */
+  partitionPersist<S extends State, I extends F, const O extends string = never>(
+    factory: StateFactory<S>,
+    inputFields: FieldList<I>,
+    updater: StateUpdater<S>,
+    functionFields: FieldList<O> = [],
+  ): TridentState<S, O> {
+    const make = () => copyForTask(updater);
+    return toTridentState(
+      persistPartitions(this.flow, factory, toFieldNames(inputFields), make, toFieldNames(functionFields)),
+    );
+  }
+
+  /** Adds the state's answer to each tuple. The state gets one call for each batch. */
+  stateQuery<S, T, I extends F, const O extends string>(
+    state: StaticState<S>,
+    inputFields: FieldList<I>,
+    query: QueryFunction<S, T>,
+    functionFields: FieldList<O>,
+  ): Stream<F | O> {
+    const input = select(this.flow, toFieldNames(inputFields));
+    const fields = withFields(this.flow, toFieldNames(functionFields));
+    const make = () => new QueryStep(state.node, copyForTask(query) as QueryFunction<unknown, unknown>, input);
+    return new Stream(addOperation([this.flow], { fields, make, state: state.node }));
+  }
+
+  /** Spreads the tuples over the tasks of the next operation, like a shuffle grouping. */
+  shuffle(): Stream<F> {
+    return this.repartition({ type: "shuffle" });
+  }
+
+  /** Shuffles the tuples among the next operation's tasks in the same worker, or among all if it has none. */
+  localOrShuffle(): Stream<F> {
+    return this.repartition({ type: "local-or-shuffle" });
+  }
+
+  /** Sends every tuple to every task. */
+  broadcast(): Stream<F> {
+    return this.repartition({ type: "all" });
+  }
+
+  /** Sends tuples with equal values in `fields` to the same task, like a fields grouping. */
+  partitionBy<K extends F>(fields: FieldList<K>): Stream<F> {
+    const names = toFieldNames(fields);
+    select(this.flow, names);
+    return this.repartition({ type: "fields", fields: names });
+  }
+
+  /** Sends all tuples to one task. */
+  global(): Stream<F> {
+    return this.repartition({ type: "global" });
+  }
+
+  /** Sends all tuples of a batch to one task, and the next batch to another task. */
+  batchGlobal(): Stream<F> {
+    return this.repartition({ type: "batch" });
+  }
+
+  /** `grouping` makes a grouping for each emitting task. The values that it gets begin with the batch's transaction and attempt. */
+  partition(grouping: () => CustomStreamGrouping): Stream<F> {
+    return this.repartition({ type: "custom", grouping });
+  }
+
+  /** Keeps the tuple that comes before all others, compared by these fields. */
+  private keepFirst(isBefore: (a: Values, b: Values) => boolean, by: readonly F[]): Stream<F> {
+    const { indexes } = select(this.flow, by);
+    const getKey = (values: Values) => indexes.map((index) => values[index]);
+    const aggregator: Aggregator<{ best: Values | null }> = {
+      init: () => ({ best: null }),
+      aggregate: (state, { values }) => {
+        if (state.best === null || isBefore(getKey(values), getKey(state.best))) state.best = values;
+      },
+      complete: ({ best }, collector) => {
+        if (best !== null) collector.emit(best);
+      },
+    };
+    return this.partitionAggregate(this.fields, aggregator, this.fields);
+  }
+
+  private get fields(): FieldList<F> {
+    return this.flow.node.fields as readonly F[];
+  }
+
+  private repartition(repartition: Repartition): Stream<F> {
+    return new Stream(withRepartition(this.flow, repartition));
+  }
+
+  private apply(
+    inputFields: FieldList,
+    operation: () => TridentFunction,
+    output: readonly string[],
+    isAdded: boolean,
+  ): Stream {
+    const input = select(this.flow, toFieldNames(inputFields));
+    const fields = isAdded ? withFields(this.flow, output) : output;
+    const make = () => new FunctionStep({ operation: operation(), input, output, isAdded });
+    return new Stream(addOperation([this.flow], { fields, make }));
+  }
+}
+
+/** A stream whose tuples are grouped by some fields. `groupBy` returns it. */
+export class GroupedStream<F extends string, K extends string> {
+  private readonly flow: Flow;
+  private readonly groupFields: readonly K[];
+
+  /** @internal */
+  constructor(flow: Flow, groupFields: readonly K[]) {
+    select(flow, groupFields);
+    this.flow = flow;
+    this.groupFields = groupFields;
+  }
+
+  /** Aggregates each group of each batch. The group's fields come before the results. */
+  aggregate<I extends F, const O extends string>(
+    inputFields: FieldList<I>,
+    aggregator: AnyAggregator,
+    functionFields: FieldList<O>,
+  ): Stream<K | O> {
+    return new Stream(aggregateBatch(this.flow, [toSpec(inputFields, aggregator, functionFields)], this.groupFields));
+  }
+
+  /** Runs several aggregators over each group of a batch: `chainedAgg().aggregate(…).aggregate(…).chainEnd()`. */
+  chainedAgg(): ChainedAggregators<F, K> {
+    return new ChainedAggregators(this.flow, this.groupFields, []);
+  }
+
+  /** Keeps a value for each group over all batches. */
+  persistentAggregate<T, I extends F, const O extends string>(
+    factory: StateFactory<MapState<T>>,
+    inputFields: FieldList<I>,
+    aggregator: CombinerAggregator<T> | ReducerAggregator<T>,
+    functionFields: FieldList<O>,
+  ): TridentState<MapState<T>, K | O> {
+    const spec = toSpec(inputFields, aggregator, functionFields);
+    return toTridentState(persistAggregate(this.flow, this.groupFields, factory, spec));
+  }
+
+  /** Adds the state's answer to each tuple. Each tuple asks the task that has its group. */
+  stateQuery<S, T, I extends F, const O extends string>(
+    state: StaticState<S>,
+    inputFields: FieldList<I>,
+    query: QueryFunction<S, T>,
+    functionFields: FieldList<O>,
+  ): Stream<F | O> {
+    const stream = new Stream<F>(withRepartition(this.flow, { type: "fields", fields: this.groupFields }));
+    return stream.stateQuery(state, inputFields, query, functionFields);
+  }
+}
+
+/** Several aggregators side by side. `K`: the fields of the groups. */
+export class ChainedAggregators<F extends string, K extends string, O extends string = never> {
+  private readonly flow: Flow;
+  private readonly groupFields: readonly K[] | null;
+  private readonly specs: readonly AggregateSpec[];
+
+  /** @internal */
+  constructor(flow: Flow, groupFields: readonly K[] | null, specs: readonly AggregateSpec[]) {
+    this.flow = flow;
+    this.groupFields = groupFields;
+    this.specs = specs;
+  }
+
+  /** Adds an aggregator that reads `inputFields`, and whose results are named `functionFields`. */
+  aggregate<I extends F, const P extends string>(
+    inputFields: FieldList<I>,
+    aggregator: AnyAggregator,
+    functionFields: FieldList<P>,
+  ): ChainedAggregators<F, K, O | P> {
+    const specs = [...this.specs, toSpec(inputFields, aggregator, functionFields)];
+    return new ChainedAggregators<F, K, O | P>(this.flow, this.groupFields, specs);
+  }
+
+  /** Ends the chain. The stream has the fields of the group, if any, and then the results of all aggregators. */
+  chainEnd(): Stream<K | O> {
+    return new Stream(aggregateBatch(this.flow, this.specs, this.groupFields));
+  }
+}
+
+function toSpec(input: FieldList, aggregator: AnyAggregator, output: FieldList): AggregateSpec {
+  return { input: toFieldNames(input), aggregator, output: toFieldNames(output) };
+}
+
+function toTridentState<S, F extends string>({ state, values }: Persisted): TridentState<S, F> {
+  return new TridentState<S, F>(state, values);
+}
+
+function toFunction(operation: FunctionLike): TridentFunction {
+  return typeof operation === "function" ? { execute: operation } : copyForTask(operation);
+}
+
+/** A function that adds nothing to the tuples that are kept. */
+function toFilterFunction(filter: FilterLike): TridentFunction {
+  const own: Filter = typeof filter === "function" ? { isKeep: filter } : copyForTask(filter);
+  return {
+    prepare: (conf, context) => own.prepare?.(conf, context),
+    execute: (tuple, collector) => {
+      if (own.isKeep(tuple)) collector.emit([]);
+    },
+    cleanup: () => own.cleanup?.(),
+  };
+}

@@ -1,0 +1,159 @@
+/** A Trident topology begins here. Source: TridentTopology of Storm 2.8. */
+import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import type { LocalDRPC } from "../../storm/drpc/topology/index.ts";
+import { type FieldList, type IRichSpout, type StormTopology, toFieldNames } from "../../storm/topology/index.ts";
+import { addOperation, begin, copyForTask, type Flow, select, withRepartition } from "./flow.ts";
+import { assemble } from "./plan/assemble.ts";
+import type { Node } from "./plan/node.ts";
+import { type AnyPartitionedSpout, PartitionedSpoutExecutor } from "./spout/partitioned-spout.ts";
+import { RichSpoutBatchExecutor } from "./spout/rich-spout-batches.ts";
+import type { ITridentSpout } from "./spout/spout.ts";
+import type { StateFactory } from "./state/state.ts";
+import { JoinStep, type JoinType, ProjectStep } from "./steps/join-step.ts";
+import { ReturnStep } from "./steps/return-step.ts";
+import { SourceStep } from "./steps/source-step.ts";
+import { StaticState, Stream } from "./stream.ts";
+
+/** A source of batches. With an ordinary spout, or a function that makes one for each task, each tuple counts at least once. */
+export type AnySource<M> = ITridentSpout<M> | AnyPartitionedSpout<M> | IRichSpout | (() => IRichSpout);
+
+/** One side of a join. */
+export interface Joined<F extends string = string> {
+  /** The stream on this side of the join. */
+  readonly stream: Stream<F>;
+  /** The key's fields, in the same order as on the other side. */
+  readonly keyFields: FieldList<F>;
+  /** Default `inner`. */
+  readonly type?: JoinType;
+}
+
+/**
+ * Builds a topology that processes streams in batches, so that each tuple counts once.
+ *
+ * @example
+ * const topology = new TridentTopology();
+ * topology
+ *   .newStream("lines", new FileBatchSpout("texts"))
+ *   .each(["line"], (tuple, collector) => tuple.getString(0).split(" ").forEach((word) => collector.emit([word])), ["word"])
+ *   .groupBy(["word"])
+ *   .persistentAggregate(new MemoryMapStateFactory("counts"), ["word"], new Count(), ["count"]);
+ * export default () => ({ name: "word-count", topology: topology.build() });
+ */
+export class TridentTopology {
+  private readonly nodes: Node[] = [];
+
+  /**
+   * Begins a stream. ZooKeeper remembers under `streamId` how far it has been read, even for a later topology, so each stream of the
+   * cluster needs its own. Throws SL-TRIDENT-STREAM.
+   */
+  newStream<const F extends string = string, M = unknown>(streamId: string, spout: AnySource<M>): Stream<F> {
+    if (!/^[^/+]+$/.test(streamId) || this.nodes.some(({ source }) => source?.streamId === streamId))
+      throw badStreamIdError(streamId);
+    const own = toBatchSpout(spout) as ITridentSpout<unknown>;
+    const make = () => new SourceStep(streamId, own);
+    const fields = toFieldNames(own.getOutputFields());
+    return new Stream(begin(this.nodes, { fields, make, source: { streamId, spout: own }, name: streamId }));
+  }
+
+  /**
+   * Answers calls of a DRPC function. Each call is a batch of one tuple `args`, and the stream's last tuples are its answer, as a JSON
+   * list. `drpc`: takes calls from there, not from DRPC servers.
+   */
+  newDRPCStream(functionName: string, drpc?: LocalDRPC): Stream<"args"> {
+    const make = () => new ProjectStep([]);
+    const calls = { functionName, drpc };
+    const flow = begin(this.nodes, { fields: ["args", "return-info"], make, calls, name: functionName });
+    return new Stream<"args">(flow).project(["args"]);
+  }
+
+  /** A state that the topology reads and never writes. */
+  newStaticState<S>(factory: StateFactory<S>): StaticState<S> {
+    return new StaticState<S>({ factory: factory as StateFactory<unknown> });
+  }
+
+  /** Puts the tuples of all streams into one. All must have the same number of fields; the names are those of the first stream. */
+  merge<F extends string>(first: Stream<F>, ...others: readonly Stream[]): Stream<F> {
+    const flows: [Flow, ...Flow[]] = [first.flow, ...others.map(({ flow }) => flow)];
+    const fields = first.getOutputFields();
+    const other = flows.find(({ node }) => node.fields.length !== fields.length)?.node.fields;
+    if (other !== undefined)
+      throw fieldMismatchError(`merge got streams with the fields (${fields.join(", ")}) and (${other.join(", ")})`);
+    const inputs = flows.map((flow) => select(flow, flow.node.fields));
+    return new Stream(addOperation(flows, { fields, make: () => new ProjectStep(inputs) }));
+  }
+
+  /** Joins streams within each batch. The result has the key, then the other fields of each side, named by `outputFields`. */
+  join<const O extends string>(sides: readonly [Joined, Joined, ...Joined[]], outputFields: FieldList<O>): Stream<O> {
+    const parts = sides.map(({ stream: { flow }, keyFields, type = "inner" }) => {
+      const keys = toFieldNames(keyFields);
+      const rest = flow.node.fields.filter((field) => !keys.includes(field));
+      const together = withRepartition(flow, { type: "fields", fields: keys });
+      return { flow: together, side: { key: select(flow, keys), rest: select(flow, rest), type } };
+    });
+    const fields = toFieldNames(outputFields);
+    const keyLength = parts[0]?.side.key.indexes.length ?? 0;
+    const given = parts.reduce((sum, { side }) => sum + side.rest.indexes.length, keyLength);
+    if (fields.length !== given)
+      throw fieldMismatchError(`join makes ${given} field(s), but its output fields are (${fields.join(", ")})`);
+    const flows = parts.map(({ flow }) => flow) as [Flow, ...Flow[]];
+    return new Stream(addOperation(flows, { fields, make: () => new JoinStep(parts.map(({ side }) => side)) }));
+  }
+
+  /** Throws SL-TRIDENT-CYCLE, SL-TRIDENT-GUARANTEE, SL-TRIDENT-ANSWER and the errors of `TopologyBuilder.createTopology`. */
+  build(): StormTopology {
+    const nodes = [...this.nodes];
+    for (const node of this.nodes) if (node.calls !== undefined) this.addReturnNode(node, nodes);
+    return assemble(nodes);
+  }
+
+  /** Sends the last tuples of a function's stream back to the caller. */
+  private addReturnNode(calls: Node, nodes: Node[]): void {
+    const reached = new Set([calls]);
+    for (const node of this.nodes) if (node.inputs.some(({ from }) => reached.has(from))) reached.add(node);
+    const ends = [...reached].filter(
+      (node) => !this.nodes.some(({ inputs }) => inputs.some(({ from }) => from === node)),
+    );
+    const [last] = ends;
+    if (last === undefined || last === calls || ends.length > 1)
+      throw noResultStreamError(calls.name ?? "", ends.length);
+    const toOne = (node: Node): Flow => ({ nodes, node, repartition: { type: "batch" } });
+    addOperation([toOne(last), toOne(calls)], { fields: [], make: () => new ReturnStep() });
+  }
+}
+
+function toBatchSpout<M>(spout: AnySource<M>): ITridentSpout<M> | ITridentSpout<null> | PartitionedSpoutExecutor<M> {
+  if (typeof spout === "function") return new RichSpoutBatchExecutor(spout);
+  if (spout.componentKind === "trident-spout") return spout;
+  if (spout.componentKind === "spout") return new RichSpoutBatchExecutor(() => copyForTask(spout));
+  return new PartitionedSpoutExecutor(spout);
+}
+
+function badStreamIdError(streamId: string): StormLabError {
+  return new StormLabError({
+    code: "SL-TRIDENT-STREAM",
+    what: `the stream id ${JSON.stringify(streamId)} is empty, has a / or +, or is used twice`,
+    why: "ZooKeeper saves the position of the stream under this id",
+    hint: "give each newStream a different name without / and +",
+    exitCode: exitCodes.usage,
+  });
+}
+
+function fieldMismatchError(what: string): StormLabError {
+  return new StormLabError({
+    code: "SL-TRIDENT-FIELD",
+    what,
+    why: "merged streams must have the same number of fields; a join names its key once, then all other fields",
+    hint: "drop fields with project first, or give the join one output name for each field",
+    exitCode: exitCodes.usage,
+  });
+}
+
+function noResultStreamError(functionName: string, ends: number): StormLabError {
+  return new StormLabError({
+    code: "SL-TRIDENT-ANSWER",
+    what: `the stream of the DRPC function "${functionName}" has ${ends} ends`,
+    why: "it must have one end, which gives the answer to a call",
+    hint: "merge the ends, or remove those that nobody needs",
+    exitCode: exitCodes.usage,
+  });
+}

@@ -1,0 +1,51 @@
+/** The tuple that an operation of a Trident stream gets: the fields that it asked for, by name. */
+import { Fields, NamedValues, type Values } from "../../storm/topology/index.ts";
+
+/** The fields that an operation asked for, in its order. */
+export class TridentTuple extends NamedValues {
+  /** The values of the operation's input fields, in their order. */
+  readonly values: Values;
+  private readonly fields: Fields;
+
+  /** @internal */
+  constructor(values: Values, fields: Fields) {
+    super();
+    this.values = values;
+    this.fields = fields;
+  }
+
+  /** Returns the names of the operation's input fields. */
+  getFields(): Fields {
+    return this.fields;
+  }
+
+  protected describe(): string {
+    return "a tuple of a Trident stream";
+  }
+}
+
+/** Selects some fields of a stream, in the order in which an operation wants them. */
+export class Selection {
+  readonly fields: Fields;
+  readonly indexes: readonly number[];
+  private readonly isIdentity: boolean;
+  /** The index of the only selected field, which is the usual case; otherwise -1. */
+  private readonly only: number;
+
+  /** `given` contains all of `wanted`. */
+  constructor(given: readonly string[], wanted: readonly string[]) {
+    this.fields = new Fields(...wanted);
+    this.indexes = wanted.map((name) => given.indexOf(name));
+    this.isIdentity = wanted.length === given.length && this.indexes.every((index, at) => index === at);
+    this.only = this.indexes.length === 1 ? (this.indexes[0] as number) : -1;
+  }
+
+  select(values: Values): Values {
+    if (this.isIdentity) return values;
+    return this.only >= 0 ? [values[this.only]] : this.indexes.map((index) => values[index]);
+  }
+
+  toTuple(values: Values): TridentTuple {
+    return new TridentTuple(this.select(values), this.fields);
+  }
+}

@@ -1,4 +1,0 @@
-/** Daemons measure with this room, and Prometheus reads the result. */
-export { counter, gauge, histogram, type Labels, type MetricFamily, summary } from "./families.ts";
-export { Histogram, secondsBounds } from "./histogram.ts";
-export { createMetricsPage } from "./metrics-page.ts";

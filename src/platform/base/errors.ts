@@ -1,0 +1,148 @@
+/**
+ * The one error type that reaches a person: what happened, why, what to try, and a stable code.
+ * Errors cross processes as JSON, so they are told apart by `code`, never by `instanceof`.
+ */
+import { inspect } from "node:util";
+import type { Text } from "../i18n/index.ts";
+
+/** Exit codes of the command line; the meaning of each is documented in docs/errors.md. */
+export const exitCodes = {
+  done: 0,
+  bug: 1,
+  usage: 2,
+  preflight: 3,
+  noCluster: 4,
+  conflict: 5,
+  deadline: 6,
+  partlyDone: 7,
+  labNotMet: 8,
+  access: 9,
+  unsupported: 10,
+  refused: 11,
+  interrupted: 130,
+} as const;
+
+export type ExitCode = (typeof exitCodes)[keyof typeof exitCodes];
+
+export interface ErrorParts {
+  /** Stable, `SL-` followed by capitals and dashes; registered in `error-codes.ts` of the module that throws it. */
+  readonly code: string;
+  /** One sentence: what went wrong, with the offending value in it. In every language where students meet it. */
+  readonly what: string | Text;
+  /** One sentence: the usual cause. */
+  readonly why: string | Text;
+  /** One sentence or command: the way out. A command alone needs no translation. */
+  readonly hint: string | Text;
+  /** Default: `exitCodes.bug`. */
+  readonly exitCode?: ExitCode;
+  /** Whether the same call may succeed later without a change by the caller. Default: false. */
+  readonly retriable?: boolean;
+  /** Stack frames of the author's own code, shown under the three lines. Default: none. */
+  readonly trace?: readonly string[];
+  /** Values for code that handles the error. They cross threads and processes. Default: none. */
+  readonly details?: Readonly<Record<string, string>>;
+  readonly cause?: unknown;
+}
+
+/**
+ * The error that all of storm-lab throws. `message` says what happened, `why` the usual cause, and `hint` what to try. Tell errors apart by
+ * `code`: they may come from another process.
+ *
+ * @example
+ * await new DRPCClient("localhost").execute("reach").catch((error: StormLabError) => {
+ *   if (error.code === "SL-DRPC-NO-SERVER") console.error(error.hint);
+ * });
+ */
+export class StormLabError extends Error {
+  /** The same for all errors of storm-lab. Use `code` to tell them apart. */
+  override readonly name = "StormLabError";
+  /** The stable code, such as `SL-CONF-VALUE`. docs/errors.md explains each. */
+  readonly code: string;
+  /** The usual cause, in English. */
+  readonly why: string;
+  /** What to try, in English. */
+  readonly hint: string;
+  /** The exit code of a command that ends with this error. Default: 1. */
+  readonly exitCode: ExitCode;
+  /** True: the same call may succeed later without a change. Default: false. */
+  readonly retriable: boolean;
+  /** Values for code that handles the error. Default: none. */
+  readonly details: Readonly<Record<string, string>>;
+  /** The stack frames of the user's code that led to the error. Default: none. */
+  readonly trace: readonly string[];
+  /** The texts in every language in which they were given. */
+  readonly words: Pick<ErrorParts, "what" | "why" | "hint">;
+
+  /** Makes an error from its code, what happened, why, and what to try. */
+  constructor(parts: ErrorParts) {
+    super(toEnglish(parts.what), parts.cause === undefined ? undefined : { cause: parts.cause });
+    const { what, why, hint } = parts;
+    this.words = { what, why, hint };
+    this.code = parts.code;
+    this.why = toEnglish(why);
+    this.hint = toEnglish(hint);
+    this.exitCode = parts.exitCode ?? exitCodes.bug;
+    this.retriable = parts.retriable ?? false;
+    this.trace = parts.trace ?? [];
+    this.details = parts.details ?? {};
+  }
+}
+
+/** An error as plain data, for another process. `cause` keeps its message and stack only. */
+export interface ErrorData extends Omit<ErrorParts, "cause"> {
+  readonly cause?: { readonly message: string; readonly stack: string };
+}
+
+export function isStormLabError(error: unknown, code?: string): error is StormLabError {
+  return (
+    error instanceof Error &&
+    error.name === "StormLabError" &&
+    (code === undefined || ("code" in error && error.code === code))
+  );
+}
+
+export function toErrorData(error: StormLabError): ErrorData {
+  const cause = error.cause instanceof Error ? error.cause : undefined;
+  return {
+    code: error.code,
+    ...error.words,
+    exitCode: error.exitCode,
+    retriable: error.retriable,
+    trace: error.trace,
+    ...(Object.keys(error.details).length === 0 ? {} : { details: error.details }),
+    ...(cause === undefined ? {} : { cause: { message: cause.message, stack: cause.stack ?? cause.message } }),
+  };
+}
+
+export function fromErrorData(data: ErrorData): StormLabError {
+  const { cause, ...parts } = data;
+  if (cause === undefined) return new StormLabError(parts);
+  const original = new Error(cause.message);
+  original.stack = cause.stack;
+  return new StormLabError({ ...parts, cause: original });
+}
+
+/** Returns the message of anything that was thrown. */
+export function getErrorMessage(thrown: unknown): string {
+  if (thrown instanceof Error) return String(thrown.message);
+  return typeof thrown === "object" && thrown !== null ? inspect(thrown, { breakLength: Infinity }) : String(thrown);
+}
+
+/** Returns the whole error as one line of a log: `SL-CODE what. Why: why. Try: hint`. */
+export function formatErrorLine({ code, message, why, hint }: StormLabError): string {
+  const withPeriod = (text: string) => (text.endsWith(".") ? text : `${text}.`);
+  return `${code} ${withPeriod(message)} Why: ${withPeriod(why)} Try: ${hint}`;
+}
+
+function toEnglish(text: string | Text): string {
+  return typeof text === "string" ? text : text.en;
+}
+
+/** What an error code means, and what to do about it. */
+export interface Explanation {
+  readonly meaning: string;
+  readonly hint: string;
+}
+
+/** A module's register of its codes, in `error-codes.ts`, with the same in Chinese. `explain CODE` and docs/errors.md are made from it. */
+export type ErrorCodes = Readonly<Record<string, Explanation & { readonly zh: Explanation }>>;

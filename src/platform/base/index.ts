@@ -1,0 +1,40 @@
+/** This module holds what every other room needs. Nothing here knows Storm. */
+export { AssertionFailure, assert, assertNever, must } from "./assert.ts";
+export { getErrorHeadline } from "./error-headline.ts";
+export {
+  type ErrorCodes,
+  type ErrorData,
+  type ErrorParts,
+  type ExitCode,
+  type Explanation,
+  exitCodes,
+  formatErrorLine,
+  fromErrorData,
+  getErrorMessage,
+  isStormLabError,
+  StormLabError,
+  toErrorData,
+} from "./errors.ts";
+export { escapeControls, escapeMarkup, sanitizeOutputLine, truncateText } from "./escape-text.ts";
+export { isRecord, readJson, readPythonJson, writeJson } from "./exact-json.ts";
+export { FrameDecoder } from "./frame-decoder.ts";
+export { LongMap } from "./long-map.ts";
+export type { MaybeAsync } from "./maybe-async.ts";
+export { findNearest } from "./nearest.ts";
+export { type Property, parseProperties } from "./properties.ts";
+export { BoundedQueue } from "./queue.ts";
+export { RotatingMap } from "./rotating-map.ts";
+export { isSameSecret } from "./same-secret.ts";
+export { findSecrets, hiddenText, isSecretName, redactSecrets } from "./secrets.ts";
+export { quoteShellArg } from "./shell-quote.ts";
+export { createShutdown, type Shutdown } from "./shutdown.ts";
+export {
+  encodeTarEntry,
+  readTar,
+  type TarContent,
+  type TarEntry,
+  type TarFile,
+  tarEnd,
+  toTarContent,
+  writeTar,
+} from "./tar.ts";

@@ -1,0 +1,8 @@
+/** Daemons call each other here: this module serves and calls Storm's services over framed Thrift. */
+
+export type { CallOptions } from "./client-connection.ts";
+export { type Calls, connectThrift, type ThriftClient } from "./connect.ts";
+export type { CallerConnection } from "./incoming-call.ts";
+export { noJavaReasonKey, oldestJavaKey, ownNimbusKey, workerKindKey } from "./own-nimbus.ts";
+export { type Handlers, serveThrift, type ThriftServer } from "./serve.ts";
+export type { ServerLimits } from "./server-limits.ts";

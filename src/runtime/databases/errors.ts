@@ -1,0 +1,141 @@
+/** The errors that a database can cause, in words for people. */
+
+import { exitCodes, getErrorMessage, StormLabError } from "../../platform/base/index.ts";
+import type { Text } from "../../platform/i18n/index.ts";
+
+/** How long a call waits for a database that is away or held: less than a tuple's timeout, more than a restart of a server. */
+export const databaseTimeoutMs = 10_000;
+
+export function databaseAddressError(address: string): StormLabError {
+  // The address may hold a password.
+  const shown = address.replace(/:[^:@/]*@/, ":…@");
+  return new StormLabError({
+    code: "SL-DATABASE-ADDRESS",
+    what: { en: `${shown} is not an address of a database.`, zh: `${shown} 不是数据库的地址。` },
+    why: {
+      en: "An address is sqlite:/folder/file.db, with the whole path, or redis://host:port/0.",
+      zh: "地址写作 sqlite:/文件夹/文件.db（完整路径）或 redis://主机:端口/0。",
+    },
+    hint: { en: "Write it in one of these two ways.", zh: "请用这两种写法之一。" },
+    exitCode: exitCodes.usage,
+  });
+}
+
+/** `cause`: what the last attempt came to. */
+export function databaseUnreachableError(shown: string, cause: unknown): StormLabError {
+  const seconds = databaseTimeoutMs / 1000;
+  return new StormLabError({
+    code: "SL-DATABASE-AWAY",
+    what: {
+      en: `The database ${shown} did not answer within ${seconds} seconds: ${getErrorMessage(cause)}`,
+      zh: `数据库 ${shown} 在 ${seconds} 秒内没有应答：${getErrorMessage(cause)}`,
+    },
+    why: {
+      en: "It does not run, cannot be reached, or another process has locked it. Your last write may have succeeded.",
+      zh: "它没有运行、无法连接，或被另一个进程锁定。最后一次写入可能已经成功。",
+    },
+    hint: { en: "Check whether it runs, and try again.", zh: "检查它是否在运行，然后再试。" },
+    retriable: true,
+    cause,
+  });
+}
+
+export function databaseRefusedError(shown: string, cause: unknown): StormLabError {
+  return createRefusal(shown, cause, {
+    why: {
+      en: "The message comes from the database, for example about a wrong password, a full disk or a wrong file.",
+      zh: "这是数据库自己的说明：密码错误、磁盘已满、文件不是数据库等。",
+    },
+    hint: { en: "Correct what the message names.", zh: "修复它所说的问题。" },
+  });
+}
+
+function createRefusal(
+  shown: string,
+  cause: unknown,
+  advice: { readonly why: Text; readonly hint: Text },
+): StormLabError {
+  return new StormLabError({
+    code: "SL-DATABASE-REFUSED",
+    what: {
+      en: `The database ${shown} refuses: ${getErrorMessage(cause)}`,
+      zh: `数据库 ${shown} 拒绝了：${getErrorMessage(cause)}`,
+    },
+    ...advice,
+    cause,
+  });
+}
+
+/** A Redis has executed a transaction, but refused some of its commands. `causes` holds their errors by their indexes. */
+export function databasePartlyRefusedError(shown: string, causes: ReadonlyMap<number, unknown>): StormLabError {
+  const refusals = new Map([...causes].map(([index, cause]) => [index, databaseRefusedError(shown, cause)]));
+  return Object.assign(databaseRefusedError(shown, causes.values().next().value), { refusals });
+}
+
+/**
+ * Takes an error of `Database.run`. Returns the errors of the refused statements by their indexes, if all other statements were executed.
+ * Returns null for any other error.
+ */
+export function findRefusedStatements(error: unknown): ReadonlyMap<number, StormLabError> | null {
+  return (error as { readonly refusals?: ReadonlyMap<number, StormLabError> } | null)?.refusals ?? null;
+}
+
+export function databaseIsReplicaError(shown: string, cause: unknown): StormLabError {
+  return new StormLabError({
+    code: "SL-DATABASE-AWAY",
+    what: {
+      en: `The database ${shown} is a replica, not a master: ${getErrorMessage(cause)}`,
+      zh: `数据库 ${shown} 是副本（replica），不是主节点：${getErrorMessage(cause)}`,
+    },
+    why: {
+      en: "Perhaps a failover has made another server the master. New connections to this address still reach the replica.",
+      zh: "可能是故障转移后另一台服务器成了主节点。连到这个地址的新连接仍然到达副本。",
+    },
+    hint: {
+      en: "Use the master's address, or a name that always leads to the master. `redis-cli role` on the replica shows its master.",
+      zh: "请使用主节点的地址，或始终指向主节点的域名。在副本上运行 `redis-cli role` 可以看到它的主节点。",
+    },
+    retriable: true,
+    cause,
+  });
+}
+
+export function databaseFenceRefusedError(shown: string, cause: unknown): StormLabError {
+  return createRefusal(shown, cause, {
+    why: {
+      en: "The user lacks a right. A write to KEY also uses a short-lived key KEY:fence:…, so that a lost write cannot arrive late.",
+      zh: "这个用户缺少权限。写入 KEY 时还会用到临时的 KEY:fence:…，以免丢失的写入迟到。",
+    },
+    hint: {
+      en: "Give the user +@transaction +set +del, and key patterns that cover its keys and end in *.",
+      zh: "给这个用户加上 +@transaction +set +del，以及覆盖它的 key 并以 * 结尾的 key 模式。",
+    },
+  });
+}
+
+export function databaseEvictsError(shown: string, policy: string): StormLabError {
+  return new StormLabError({
+    code: "SL-DATABASE-REFUSED",
+    what: {
+      en: `The database ${shown} cannot keep a state: its maxmemory-policy is ${policy}.`,
+      zh: `数据库 ${shown} 不能用来保存状态：它的 maxmemory-policy 是 ${policy}。`,
+    },
+    why: {
+      en: "When its memory is full, it removes keys without a word, although their tuples were acked.",
+      zh: "内存满了以后，它会悄悄删除 key，即使对应的 tuple 已经 ack。",
+    },
+    hint: {
+      en: "Set maxmemory-policy to noeviction. If you accept the loss, end the address with ?eviction=allow.",
+      zh: "把 maxmemory-policy 设为 noeviction。如果可以接受丢失，在地址末尾加上 ?eviction=allow。",
+    },
+  });
+}
+
+export function databaseClosedError(): StormLabError {
+  return new StormLabError({
+    code: "SL-DATABASE-CLOSED",
+    what: "A database was used after it was closed.",
+    why: "Some code still writes to it.",
+    hint: "Await all writes before close.",
+  });
+}

@@ -1,0 +1,75 @@
+/**
+ * The Runtime is the only way to time, random numbers, sockets, files, databases, processes, threads and the log. `real/` implements it with
+ * Node. `simulated/` implements it with virtual time, a network and disks that fail, all determined by one seed.
+ */
+
+export {
+  formatAddress,
+  isLoopback,
+  listenHost,
+  loopbackAddress,
+  normalizeAddress,
+  urlEncode,
+} from "./addresses.ts";
+export { ConnectionTable, TableConnection } from "./connection-table.ts";
+export { parseDatabaseAddress } from "./databases/address.ts";
+export { findRefusedStatements } from "./databases/errors.ts";
+export { computeGateState, type FaultPlan, type NetworkFault, parseFaultPlan } from "./faults/fault-plan.ts";
+export { createFaultyLinks, createFaultyNet } from "./faults/faulty-network.ts";
+export { Gates } from "./faults/gates.ts";
+export { copyFolder, createTemporaryFolder, listFiles } from "./folders.ts";
+export { ForwardingSocket } from "./forwarding-socket.ts";
+export type { LogLine, LogSink } from "./log.ts";
+export { listFolderIfExists, readBytesIfExists, readTextIfExists } from "./optional-files.ts";
+export { pause, waitForAbort, withTimeout } from "./pause.ts";
+export { SeededRandom } from "./random.ts";
+export { joinFiles, readEmbeddedFiles } from "./real/embedded-files.ts";
+export { asNodeVariable } from "./real/environment.ts";
+export { realFileSystem } from "./real/file-system.ts";
+export { createOutputSink } from "./real/log-sinks.ts";
+export { createLineSplitter } from "./real/output-lines.ts";
+export { createRealRuntime, type RealRuntimeOptions } from "./real/real-runtime.ts";
+export { openRotatingFile, type RotatingFile } from "./real/rotating-file.ts";
+export { getPackageFolder, getSelfCommand, isSingleFile } from "./real/self-command.ts";
+export { parseSubnet } from "./real/subnet.ts";
+export { startLoopWatchdog } from "./real/watchdogs.ts";
+export { makeDurableDirectory, replaceFile } from "./replace-file.ts";
+export { RunningClock } from "./running-clock.ts";
+export {
+  type Child,
+  type Clock,
+  type ConnectOptions,
+  type Database,
+  type FileHandle,
+  type FileSystem,
+  FsError,
+  type Links,
+  type Listener,
+  type Log,
+  type LogLevel,
+  type Net,
+  NetError,
+  type ParentChannel,
+  type Pipe,
+  type PullLink,
+  type PushLink,
+  type Random,
+  type ReplyLink,
+  type RequestHandler,
+  type RequestLink,
+  type Runtime,
+  type Signal,
+  type Socket,
+  type SocketHandlers,
+  type SpawnOptions,
+  type Statement,
+  type Timer,
+  type Timers,
+} from "./runtime.ts";
+export { diskFullPrefix, notEnoughSlots, toShortageError } from "./shortage.ts";
+export type { Program } from "./simulated/kernel.ts";
+export type { SimulatedProcess } from "./simulated/process.ts";
+export type { ProfileOptions } from "./simulated/profile.ts";
+export { redisServer } from "./simulated/redis-database.ts";
+export { SimulatedWorld } from "./simulated/world.ts";
+export type { Thread, ThreadEnd, Threads } from "./threads.ts";

@@ -1,0 +1,17 @@
+/** Opens the real databases. A process that opens none loads none of their code. */
+
+import { parseDatabaseAddress } from "../databases/address.ts";
+import { serializeCalls } from "../databases/serialize-calls.ts";
+import type { Databases } from "../runtime.ts";
+
+export const realDatabases: Databases = {
+  open: async (text) => {
+    const address = parseDatabaseAddress(text);
+    if (address.kind === "sqlite") {
+      const { SqliteDatabase } = await import("./sqlite-database.ts");
+      return serializeCalls(await SqliteDatabase.open(address));
+    }
+    const { RedisDatabase } = await import("./redis-database.ts");
+    return serializeCalls(await RedisDatabase.open(address));
+  },
+};

@@ -1,0 +1,54 @@
+/** This is the one place that reads the process's environment for the Runtime. */
+
+import { isSecretName } from "../../platform/base/index.ts";
+import { logLevels } from "../log.ts";
+import type { LogLevel } from "../runtime.ts";
+
+/** A child notices the end of its parent by its message channel, or by a pipe that the parent holds open. */
+export type Lifeline = "channel" | "pipe" | "none";
+
+export interface RuntimeEnvironment {
+  /** `STORM_LAB_LOG_LEVEL`; default `info`. */
+  readonly logLevel: LogLevel;
+  /** `STORM_LAB_LOG_FORMAT`: `plain` (default) or `json`. */
+  readonly logFormat: "plain" | "json";
+  /** `STORM_LAB_LIFELINE`, set by the process that spawned this one. */
+  readonly lifeline: Lifeline;
+  /** `STORM_LAB_FAULTS` is the file of network faults, `STORM_LAB_NODE` the cluster's node that this process belongs to. */
+  readonly faults: { readonly file: string; readonly node: string } | null;
+  /** Everything else, for children; without the secrets of this program, such as `STORM_LAB_SSH_PASSWORD`. */
+  readonly inherited: Readonly<Record<string, string>>;
+}
+
+/** Makes the executable run a file as `node FILE` does, in its children too: to them it is what `process.execPath` names. */
+export const asNodeVariable = "STORM_LAB_AS_NODE";
+/**
+ * An environment for processes of this program. glibc gives each thread a heap of its own, which never shrinks; a process of Node has one
+ * busy thread. Measured on the workers of a word count: a fifth less memory, and a little faster.
+ */
+export const oneArena = { MALLOC_ARENA_MAX: "1" } as const;
+export const lifelineVariable = "STORM_LAB_LIFELINE";
+/** The pipe's descriptor follows the three standard ones. */
+export const lifelineDescriptor = 3;
+
+export function readEnvironment(env: Readonly<NodeJS.ProcessEnv> = process.env): RuntimeEnvironment {
+  const inherited: Record<string, string> = {};
+  for (const [name, value] of Object.entries(env)) {
+    const isOurs =
+      name === lifelineVariable ||
+      name.startsWith("NODE_CHANNEL") ||
+      (name.startsWith("STORM_LAB_") && isSecretName(name)) ||
+      oneArena[name as keyof typeof oneArena] === value;
+    if (value !== undefined && !isOurs) inherited[name] = value;
+  }
+  const level = logLevels.find((known) => known === env.STORM_LAB_LOG_LEVEL?.toLowerCase());
+  const lifeline = env[lifelineVariable];
+  const { STORM_LAB_FAULTS: file, STORM_LAB_NODE: node } = env;
+  return {
+    logLevel: level ?? "info",
+    logFormat: env.STORM_LAB_LOG_FORMAT === "json" ? "json" : "plain",
+    faults: file === undefined || node === undefined ? null : { file, node },
+    lifeline: lifeline === "channel" || lifeline === "pipe" ? lifeline : "none",
+    inherited,
+  };
+}

@@ -1,0 +1,108 @@
+/**
+ * Other machines can reach these links, so a `LinkDoor` stands before each: it bounds what a connection may send. ZeroMQ itself listens on
+ * loopback behind the proxy. Links on loopback need no proxy.
+ */
+import { isLoopback, loopbackAddress, parseAddress } from "../addresses.ts";
+import type { Links, PullLink, ReplyLink, RequestHandler } from "../runtime.ts";
+import { type LinkProxyOptions, openLinkProxy, type ProxyUpstream } from "./link-proxy.ts";
+import { openReroutedLink } from "./rerouted-link.ts";
+
+/** The transport bounds each part of a message to the same size: the codec's largest tuple and its frame fit twice. */
+const frameBytesMax = 512 * 1024 * 1024;
+/** A question's message holds this many bytes beside the question itself. */
+const envelopeBytes = 1024;
+const behindAddress = `tcp://${loopbackAddress}:0`;
+
+export function createGuardedLinks(links: Links, options: Pick<LinkProxyOptions, "net" | "log">): Links {
+  return {
+    push: (address) => openReroutedLink(links, address, options.net, options.log),
+    request: (address, maxBytes) => links.request(address, maxBytes),
+    pull: async (address, onFrame) => {
+      const host = openHost(address);
+      if (host === null) return links.pull(address, onFrame);
+      const behind = await links.pull(behindAddress, onFrame);
+      const upstream: ProxyUpstream = { port: getPort(behind), onClose: () => {} };
+      const proxyOptions = { ...options, messageBytesMax: frameBytesMax, enter: async () => upstream };
+      const opened = await openProxy(proxyOptions, address, behind);
+      return { ...opened, pause: () => behind.pause(), resume: () => behind.resume() } satisfies PullLink;
+    },
+    reply: async (address, answer, maxBytes) => {
+      if (openHost(address) === null) return links.reply(address, answer, maxBytes);
+      const answerers = new ReplyLinkPool(links, answer, maxBytes);
+      const enter = (from: string): Promise<ProxyUpstream> => answerers.enter(from);
+      return openProxy({ ...options, messageBytesMax: maxBytes + envelopeBytes, enter }, address, answerers);
+    },
+  };
+}
+
+async function openProxy(
+  options: LinkProxyOptions,
+  address: string,
+  behind: { close(): Promise<void> },
+): Promise<ReplyLink> {
+  const host = openHost(address) ?? "*";
+  try {
+    const proxy = await openLinkProxy(host, getPort({ address }), options);
+    return {
+      address: `tcp://${host}:${proxy.port}`,
+      close: async () => {
+        await proxy.close();
+        await behind.close();
+      },
+    };
+  } catch (error) {
+    await behind.close();
+    throw error;
+  }
+}
+
+/** Returns null when only this machine can reach the address. */
+function openHost(address: string): string | null {
+  if (!address.startsWith("tcp://")) return null;
+  const parsed = parseAddress(address);
+  return parsed.kind === "tcp" && !isLoopback(parsed.host) ? parsed.host : null;
+}
+
+function getPort({ address }: { readonly address: string }): number {
+  return Number(address.slice(address.lastIndexOf(":") + 1).replace("*", "0"));
+}
+
+/** ZeroMQ does not tell who asks, so each asker's address gets a link of its own. Questions are still answered one after the other. */
+class ReplyLinkPool {
+  readonly #links: Links;
+  readonly #handler: RequestHandler;
+  readonly #maxBytes: number;
+  readonly #byAddress = new Map<string, { readonly link: Promise<ReplyLink>; connections: number }>();
+  #last: Promise<unknown> = Promise.resolve();
+
+  constructor(links: Links, answer: RequestHandler, maxBytes: number) {
+    this.#links = links;
+    this.#handler = answer;
+    this.#maxBytes = maxBytes;
+  }
+
+  async enter(from: string): Promise<ProxyUpstream> {
+    const handleRequest: RequestHandler = (question) => {
+      const answered = this.#last.then(() => this.#handler(question, from));
+      this.#last = answered;
+      return answered;
+    };
+    const known = this.#byAddress.get(from);
+    const answerer = known ?? { link: this.#links.reply(behindAddress, handleRequest, this.#maxBytes), connections: 0 };
+    this.#byAddress.set(from, answerer);
+    answerer.connections++;
+    const link = await answerer.link;
+    return {
+      port: getPort(link),
+      onClose: () => {
+        if (--answerer.connections > 0) return;
+        this.#byAddress.delete(from);
+        void link.close();
+      },
+    };
+  }
+
+  async close(): Promise<void> {
+    await Promise.all([...this.#byAddress.values()].map(async ({ link }) => (await link).close()));
+  }
+}

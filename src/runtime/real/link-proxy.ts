@@ -1,0 +1,133 @@
+/**
+ * The proxy listens where other machines reach a ZeroMQ link. It counts what comes, passes it on to loopback, and closes connections whose
+ * messages grow too long.
+ */
+
+import { loopbackAddress, normalizeAddress } from "../addresses.ts";
+import { ConnectionTable, TableConnection } from "../connection-table.ts";
+import type { Log, Net, Socket, Timer } from "../runtime.ts";
+import { realTimers } from "./time.ts";
+import { ZeromqMeter } from "./zeromq-meter.ts";
+
+/** Where the connections of one address are passed on to. */
+export interface ProxyUpstream {
+  /** A port on loopback. */
+  readonly port: number;
+  /** Called when one of its connections has closed. */
+  onClose(): void;
+}
+
+export interface LinkProxyOptions {
+  readonly net: Net;
+  readonly log: Log;
+  /** The most bytes that one message may have, all its parts together. */
+  readonly messageBytesMax: number;
+  readonly enter: (from: string) => Promise<ProxyUpstream>;
+}
+
+/** Unfinished messages of all connections together may hold this many bytes; a single message may be longer. */
+const heldBytesMax = 64 * 1024 * 1024;
+const connectionsMax = 1000;
+const checkIntervalMs = 60_000;
+const connectTimeoutMs = 5000;
+/** ZeroMQ's answers that are on their way get this long after it has closed a connection. */
+const lingerMs = 1000;
+
+/** Rejects with `NetError`. */
+export async function openLinkProxy(host: string, port: number, options: LinkProxyOptions): Promise<ConnectionTable> {
+  const { net, log, messageBytesMax } = options;
+  const unfinishedBytesMax = Math.max(heldBytesMax, messageBytesMax);
+  const bounds = { name: `ZeroMQ, port ${port}`, connectionsMax, checkIntervalMs, unfinishedBytesMax };
+  const table = new ConnectionTable({ net, log, timers: realTimers }, bounds);
+  await table.listen(host === "*" ? { port } : { host, port }, (outer) => {
+    table.admit(outer);
+    table.add(new ProxyConnection(table, outer, options));
+  });
+  return table;
+}
+
+class ProxyConnection extends TableConnection {
+  /** The connection that has been silent longest makes room for another. */
+  readonly isIdle = true;
+  readonly #meter: ZeromqMeter;
+  /** ZeroMQ's side. */
+  #inner: Socket | null = null;
+  /** Runs once ZeroMQ has closed its side. */
+  #lingering: Timer | null = null;
+
+  constructor(table: ConnectionTable, outer: Socket, options: LinkProxyOptions) {
+    super(table, outer);
+    this.#meter = new ZeromqMeter(options.messageBytesMax);
+    // Nothing is read before ZeroMQ's side is connected.
+    this.pause(true);
+    this.#connectUpstream(options).catch((error: unknown) => this.#reject(`no way on from here: ${String(error)}`));
+  }
+
+  checkIdle(): void {}
+
+  resume(): void {}
+
+  protected onData(bytes: Uint8Array): void {
+    const fault = this.#meter.take(bytes);
+    const { unfinished } = this.table;
+    unfinished.update(this, this.#meter.heldBytes);
+    if (fault !== null) {
+      this.#reject(`it ${fault}`);
+      return;
+    }
+    if (this.#inner?.write(bytes) === false) this.pause(true);
+    const most = unfinished.greediest as ProxyConnection | null;
+    if (most !== null)
+      most.#reject(`its message of ${most.#meter.heldBytes} bytes does not end, and there is no more room`);
+  }
+
+  protected onDrain(): void {
+    this.#inner?.resume();
+  }
+
+  /** What it has sent is still passed on. */
+  protected override onClientGone(): void {}
+
+  protected onClientEnd(): void {
+    this.#inner?.end();
+  }
+
+  /** Complete messages are still passed on. */
+  protected onClose(): void {
+    this.#lingering?.cancel();
+    this.#inner?.end();
+  }
+
+  async #connectUpstream({ net, enter }: LinkProxyOptions): Promise<void> {
+    const upstream = await enter(normalizeAddress(this.remoteAddress));
+    const inner = await net
+      .connect({ host: loopbackAddress, port: upstream.port, timeoutMs: connectTimeoutMs })
+      .catch((error: unknown) => {
+        upstream.onClose();
+        throw error;
+      });
+    inner.handle({
+      data: (bytes) => {
+        if (!this.socket.write(bytes)) inner.pause();
+      },
+      drain: () => this.pause(false),
+      end: () => this.socket.end(),
+      close: () => {
+        upstream.onClose();
+        this.socket.end();
+        this.pause(false);
+        if (!this.isOver) this.#lingering = realTimers.after(lingerMs, () => this.destroy());
+      },
+    });
+    this.#inner = inner;
+    if (this.isOver) inner.destroy();
+    else this.pause(false);
+  }
+
+  #reject(reason: string): void {
+    if (this.isOver) return;
+    this.table.logClose(this, reason);
+    this.destroy();
+    this.#inner?.destroy();
+  }
+}

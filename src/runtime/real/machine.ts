@@ -1,0 +1,141 @@
+/** Asks the operating system what the Runtime does not offer: limits, free space, and the processes of other programs. */
+import { lookup } from "node:dns/promises";
+import { existsSync, readdirSync, readFileSync, readlinkSync, rmdirSync } from "node:fs";
+import { mkdtemp, statfs } from "node:fs/promises";
+import { freemem, hostname, tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { getErrorMessage } from "../../platform/base/index.ts";
+
+/** The doctor's `LocalMachine` describes each member. */
+export const thisMachine = {
+  resolveAddress: (name: string) =>
+    lookup(name).then(
+      ({ address }) => address,
+      () => null,
+    ),
+  readFreeBytes: (folder: string) =>
+    statfs(folder).then(
+      ({ bavail, bsize }) => bavail * bsize,
+      () => null,
+    ),
+  readSystemFacts,
+  isAdminServer,
+  listProcesses: () => processIds().map((pid) => ({ pid, command: readCommandLine(pid) })),
+};
+
+async function readSystemFacts(folder: string) {
+  const path = findExistingAncestor(folder);
+  const { bavail, bsize } = await statfs(path);
+  return {
+    nodeVersion: process.version,
+    platform: process.platform,
+    glibc: getGlibcVersion(),
+    availableBytes: readAvailableBytes(),
+    openFilesMax: openFilesMax(),
+    disk: { path, freeBytes: bavail * bsize },
+    temp: {
+      path: tmpdir(),
+      problem: await catchErrorMessage(async () => rmdirSync(await mkdtemp(join(tmpdir(), "storm-lab-doctor-")))),
+    },
+    hostName: { name: hostname(), problem: await catchErrorMessage(() => lookup(hostname())) },
+  };
+}
+
+async function catchErrorMessage(work: () => Promise<unknown>): Promise<string | null> {
+  try {
+    await work();
+    return null;
+  } catch (error) {
+    return getErrorMessage(error);
+  }
+}
+
+/** Returns the nearest existing parent of a folder that will be made later. */
+function findExistingAncestor(path: string): string {
+  return existsSync(path) || path === dirname(path) ? path : findExistingAncestor(dirname(path));
+}
+
+function getGlibcVersion(): string | null {
+  const { header } = process.report.getReport() as { header: { glibcVersionRuntime?: string } };
+  return header.glibcVersionRuntime ?? null;
+}
+
+/** Returns the memory that the system can give without ending other processes. Source: proc(5), MemAvailable. */
+function readAvailableBytes(): number {
+  const kilobytes = /^MemAvailable:\s+(\d+) kB$/m.exec(readTextOrEmpty("/proc/meminfo"))?.[1];
+  return kilobytes === undefined ? freemem() : Number(kilobytes) * 1024;
+}
+
+/** Returns the hard limit, since Node raises its own limit up to it. */
+export function openFilesMax(): number | null {
+  const limit = /^Max open files\s+\S+\s+(\d+)/m.exec(readTextOrEmpty("/proc/self/limits"))?.[1];
+  return limit === undefined ? null : Number(limit);
+}
+
+const adminTimeoutMs = 1000;
+
+/** Source: ZooKeeper's JettyAdminServer. /commands lists its commands. */
+async function isAdminServer(host: string, port: number): Promise<boolean> {
+  try {
+    const answer = await fetch(`http://${host}:${port}/commands`, { signal: AbortSignal.timeout(adminTimeoutMs) });
+    return (await answer.text()).includes("/commands/");
+  } catch {
+    return false;
+  }
+}
+
+/**
+ * Which process listens there; `0.0.0.0`: on any address. Processes of other users are not seen.
+ * Source: proc(5): /proc/net/tcp names a socket's inode, /proc/PID/fd whose it is.
+ */
+export function holderOf(host: string, port: number): { readonly pid: number; readonly command: string } | null {
+  const wanted = port.toString(16).toUpperCase().padStart(4, "0");
+  const address = Buffer.from(host.split(".").map(Number).reverse()).toString("hex").toUpperCase();
+  const listening = /^\s*\d+: ([0-9A-F]+):([0-9A-F]{4}) \S+ 0A +(?:\S+ +){5}(\d+)/gm;
+  const rows = ["/proc/net/tcp", "/proc/net/tcp6"].flatMap((file) => [...readTextOrEmpty(file).matchAll(listening)]);
+  const inodes = rows
+    .filter(
+      ([, local = "", number]) =>
+        number === wanted && (local === address || /^0+$/.test(local) || local.endsWith(address)),
+    )
+    .map(([, , , inode]) => `socket:[${inode}]`);
+  for (const pid of processIds()) {
+    if (listDirectory(`/proc/${pid}/fd`).some((fd) => inodes.includes(readLinkOrEmpty(`/proc/${pid}/fd/${fd}`))))
+      return { pid, command: readCommandLine(pid) };
+  }
+  return null;
+}
+
+function processIds(): number[] {
+  return listDirectory("/proc")
+    .filter((name) => /^\d+$/.test(name))
+    .map(Number);
+}
+
+function readCommandLine(pid: number): string {
+  return readTextOrEmpty(`/proc/${pid}/cmdline`).replaceAll("\0", " ").trim();
+}
+
+function readTextOrEmpty(path: string): string {
+  try {
+    return readFileSync(path, "utf8");
+  } catch {
+    return "";
+  }
+}
+
+function listDirectory(path: string): string[] {
+  try {
+    return readdirSync(path);
+  } catch {
+    return [];
+  }
+}
+
+function readLinkOrEmpty(path: string): string {
+  try {
+    return readlinkSync(path);
+  } catch {
+    return "";
+  }
+}

@@ -1,0 +1,198 @@
+/** Implements TCP with Node's sockets. */
+
+import net from "node:net";
+import { isLoopback, isWildcard, normalizeAddress } from "../addresses.ts";
+import {
+  type ConnectOptions,
+  type Listener,
+  type ListenOptions,
+  type Net,
+  NetError,
+  type Socket,
+  type SocketHandlers,
+} from "../runtime.ts";
+import { watchAddresses, watchRoute } from "./address-watch.ts";
+import { watchPeer } from "./peer-watch.ts";
+import { reportShortage } from "./shortages.ts";
+
+export const realNet: Net = { listen, connect, watchRoute };
+
+async function listen(options: ListenOptions, onConnection: (socket: Socket) => void): Promise<Listener> {
+  let listener = await bind(options, onConnection);
+  const { host: name = "" } = options;
+  if (isWildcard(name) || net.isIP(name) !== 0 || isLoopback(listener.host)) return listener;
+  let isClosed = false;
+  const watch = watchAddresses(async (snapshot) => {
+    if (!(await snapshot.isRemoved(listener.host))) return;
+    for (const host of await snapshot.resolve(name)) {
+      // The name may still lead to the old address. The next check tries again.
+      const next = await bind({ ...options, host, port: listener.port }, onConnection).catch(() => null);
+      if (next === null) continue;
+      const stale = isClosed ? next : listener;
+      listener = next;
+      return stale.close();
+    }
+  });
+  return {
+    get host() {
+      return listener.host;
+    },
+    port: listener.port,
+    close: () => {
+      isClosed = true;
+      watch.cancel();
+      return listener.close();
+    },
+  };
+}
+
+function bind(options: ListenOptions, onConnection: (socket: Socket) => void): Promise<Listener> {
+  return new Promise((resolve, reject) => {
+    const server = net.createServer({ allowHalfOpen: true, noDelay: true }, (socket) =>
+      onConnection(new RealSocket(socket)),
+    );
+    server.once("error", (error) => reject(toNetError(error)));
+    server.listen({ port: options.port, ...(options.host === undefined ? {} : { host: options.host }) }, () => {
+      const address = server.address();
+      if (address === null || typeof address === "string") {
+        reject(new NetError("EINVAL", "the listener has no port"));
+        return;
+      }
+      server.removeAllListeners("error");
+      // When an accept fails because descriptors are short, Node tries again with the next connection.
+      server.on("error", () => {});
+      if (options.isBackground === true) server.unref();
+      resolve({ host: address.address, port: address.port, close: () => closeServer(server) });
+    });
+  });
+}
+
+/** The port is free in the next turn; Node's own callback would wait for every established socket. */
+function closeServer(server: net.Server): Promise<void> {
+  if (server.listening) server.close();
+  return new Promise((resolve) => {
+    setImmediate(resolve);
+  });
+}
+
+function connect(options: ConnectOptions): Promise<Socket> {
+  const { host, port, timeoutMs } = options;
+  return new Promise((resolve, reject) => {
+    const socket = net.connect({ host, port, allowHalfOpen: true, noDelay: true });
+    const timer = setTimeout(() => {
+      socket.destroy();
+      reject(new NetError("ETIMEDOUT", `connect ETIMEDOUT ${host}:${port}`));
+    }, timeoutMs);
+    const onError = (error: Error): void => {
+      clearTimeout(timer);
+      reject(toNetError(error));
+    };
+    socket.once("error", onError);
+    socket.once("connect", () => {
+      clearTimeout(timer);
+      socket.removeListener("error", onError);
+      resolve(new RealSocket(socket, host));
+    });
+  });
+}
+
+class RealSocket implements Socket {
+  readonly localAddress: string;
+  readonly localPort: number;
+  readonly remoteAddress: string;
+  readonly remotePort: number;
+  readonly #socket: net.Socket;
+  #handlers: SocketHandlers | null = null;
+  #error: NetError | undefined;
+  #endWatch: (() => void) | null = null;
+
+  /** `host` is the name that was called. An accepted socket has none. */
+  constructor(socket: net.Socket, host?: string) {
+    this.#socket = socket;
+    this.localAddress = socket.localAddress ?? "";
+    this.localPort = socket.localPort ?? 0;
+    this.remoteAddress = socket.remoteAddress ?? "";
+    this.remotePort = socket.remotePort ?? 0;
+    socket.on("error", (error) => {
+      this.#error ??= toNetError(error);
+    });
+    socket.on("close", () => this.#onClose());
+    if (this.remoteAddress !== "" && !isLoopback(normalizeAddress(this.remoteAddress))) this.#closeOnNewAddress(host);
+  }
+
+  get bufferedBytes(): number {
+    return this.#socket.destroyed ? 0 : this.#socket.writableLength;
+  }
+
+  handle(handlers: SocketHandlers): void {
+    if (this.#handlers !== null) throw new Error("Socket.handle was called twice");
+    this.#handlers = handlers;
+    const socket = this.#socket;
+    socket.on("drain", () => handlers.drain?.());
+    socket.on("end", () => {
+      if (handlers.end === undefined) socket.end();
+      else handlers.end();
+    });
+    socket.on("data", (bytes: Uint8Array) => handlers.data(bytes));
+    if (socket.closed) setImmediate(() => this.#onClose());
+  }
+
+  write(bytes: Uint8Array): boolean {
+    if (!this.#socket.writable || bytes.length === 0) return true;
+    return this.#socket.write(bytes);
+  }
+
+  pause(): void {
+    this.#socket.pause();
+    const left = this.#handlers?.peerClosed;
+    if (left !== undefined) this.#endWatch ??= watchPeer(this.#socket, left);
+  }
+
+  resume(): void {
+    this.#unwatch();
+    this.#socket.resume();
+  }
+
+  end(): void {
+    if (this.#socket.writable) this.#socket.end();
+  }
+
+  destroy(): void {
+    this.#socket.destroy();
+  }
+
+  /** A peer that still sends has not moved, whatever its name says now: some names lead to several machines in turn. */
+  #closeOnNewAddress(host: string | undefined): void {
+    const { localAddress, remoteAddress } = this;
+    const socket = this.#socket;
+    let bytesRead = socket.bytesRead;
+    const watch = watchAddresses(async (snapshot) => {
+      const isSilent = socket.bytesRead === bytesRead;
+      bytesRead = socket.bytesRead;
+      const reason = isSilent ? await snapshot.findChange({ localAddress, remoteAddress, host }) : null;
+      if (reason !== null) socket.destroy(new NetError("ECONNRESET", reason));
+    });
+    socket.once("close", () => watch.cancel());
+  }
+
+  #unwatch(): void {
+    this.#endWatch?.();
+    this.#endWatch = null;
+  }
+
+  #onClose(): void {
+    this.#unwatch();
+    if (this.#error === undefined) this.#handlers?.close();
+    else this.#handlers?.close(this.#error);
+  }
+}
+
+/** These codes mean the same as one that the Runtime names. */
+const sameCode: Readonly<Record<string, string>> = { EAI_AGAIN: "ENOTFOUND", ENETUNREACH: "EHOSTUNREACH" };
+
+/** When several addresses were tried, the first failure is the one to report. */
+function toNetError(error: Error): NetError {
+  const first = error instanceof AggregateError && error.errors[0] instanceof Error ? error.errors[0] : error;
+  const code = "code" in first && typeof first.code === "string" ? first.code : "EIO";
+  return reportShortage(new NetError(sameCode[code] ?? code, first.message));
+}

@@ -1,0 +1,254 @@
+/** Starts and signals processes by Node. */
+
+import { type ChildProcess, type StdioOptions, spawn as spawnProcess } from "node:child_process";
+import fs from "node:fs";
+import os from "node:os";
+import type { Readable } from "node:stream";
+import { BoundedQueue } from "../../platform/base/index.ts";
+import type { Child, ExitStatus, ParentChannel, Pipe, Processes, Signal, SpawnOptions } from "../runtime.ts";
+import { selfProgram, spawnError } from "../spawn-error.ts";
+import { lifelineVariable, oneArena, type RuntimeEnvironment } from "./environment.ts";
+import { type NamedPipes, openNamedPipes, openPipeReader, openPipeWriter } from "./named-pipes.ts";
+import { readLines } from "./output-lines.ts";
+import { RealPipe } from "./pipe.ts";
+import { processCpuMs, processIdentity, processResidentBytes } from "./process-info.ts";
+import { isSingleFile } from "./self-command.ts";
+
+/**
+ * A child's last output may still be in its pipe when the child has ended; grandchildren can hold the pipe open. Reading goes on this long.
+ */
+const lastOutputMs = 1000;
+const messagesBeforeHandler = 10_000;
+
+export interface ProcessesOptions {
+  /** The command that starts this program again: the executable, then its first arguments. */
+  readonly selfCommand: readonly string[];
+  readonly environment: RuntimeEnvironment;
+  readonly parent: ParentChannel | null;
+}
+
+export function createRealProcesses(options: ProcessesOptions): Processes {
+  const handlers = new Map<Signal, () => void>();
+  return {
+    pid: process.pid,
+    environment: options.environment.inherited,
+    spawn: (wanted) => spawn(options, wanted),
+    isAlive: (pid) => sendSignal(pid, 0),
+    getIdentity: processIdentity,
+    getCpuMs: processCpuMs,
+    getResidentBytes: processResidentBytes,
+    signal: (pid, signal) => sendSignal(pid, signal),
+    onSignal: (signal, handler) => {
+      if (!handlers.has(signal)) process.on(signal, () => handlers.get(signal)?.());
+      handlers.set(signal, handler);
+    },
+    parentChannel: () => options.parent,
+    openStdio: () => new RealPipe(process.stdin, process.stdout),
+  };
+}
+
+/** Children that must not outlive this process; killed when it ends in order. */
+const dependants = new Set<ChildProcess>();
+let killsDependants = false;
+
+function killDependantsAtExit(): void {
+  if (killsDependants) return;
+  killsDependants = true;
+  process.on("exit", () => {
+    for (const child of dependants) child.kill("SIGKILL");
+  });
+}
+
+async function spawn(options: ProcessesOptions, wanted: SpawnOptions): Promise<Child> {
+  const isSelf = wanted.program === selfProgram;
+  const [executable, ...prefix] = isSelf ? buildSelfCommand(options, wanted) : [wanted.program];
+  if (executable === undefined) throw spawnError(wanted.program, "ENOENT");
+  const lifeline = !isSelf || wanted.detached === true ? null : wanted.channel === true ? "channel" : "pipe";
+  const pipes = wanted.output === "talk" ? await openNamedPipes() : null;
+  let output: OutputTargets;
+  try {
+    output = openOutput(wanted.output ?? "inherit", pipes);
+  } catch (error) {
+    throw spawnError(wanted.program, getErrorCode(error), error);
+  }
+  // Another program has no lifeline, but its input ends when this process ends.
+  const talks = wanted.output === "talk" || !(isSelf || wanted.detached === true);
+  const input = wanted.output === "terminal" ? "inherit" : talks ? "pipe" : "ignore";
+  const stdio: StdioOptions = [pipes?.childInput ?? input, output.stdout, wanted.pipesErrors ? "pipe" : output.stderr];
+  if (wanted.channel === true) stdio.push("ipc");
+  else if (lifeline === "pipe") stdio.push("pipe");
+  const child = spawnProcess(executable, [...prefix, ...wanted.args], {
+    ...(wanted.cwd === undefined ? {} : { cwd: wanted.cwd }),
+    env: {
+      ...(isSelf ? oneArena : {}),
+      ...options.environment.inherited,
+      ...wanted.env,
+      ...(lifeline === null ? {} : { [lifelineVariable]: lifeline }),
+    },
+    // Ctrl-C reaches every process of the terminal's group. A child that talks is kept out of it, so that this process can end it in good
+    // order.
+    detached: wanted.detached === true || (wanted.output === "talk" && wanted.inSession !== true),
+    serialization: "advanced",
+    stdio,
+  });
+  for (const descriptor of output.opened) fs.closeSync(descriptor);
+  if (wanted.output === "talk" && child.pid !== undefined) lowerPriority(child.pid);
+  return new Promise((resolve, reject) => {
+    child.once("error", (error) => {
+      if (pipes !== null) for (const descriptor of [pipes.input, pipes.output]) fs.closeSync(descriptor);
+      reject(spawnError(wanted.program, getErrorCode(error), error));
+    });
+    child.once("spawn", () => {
+      child.removeAllListeners("error");
+      // The message or signal came too late; the exit status says the rest.
+      child.on("error", () => {});
+      if (wanted.detached !== true) keepWithParent(child);
+      else child.unref();
+      resolve(new RealChild(child, wanted, pipes));
+    });
+  });
+}
+
+/**
+ * Lowers the child's priority. Each write of this process wakes the child, which would often take the processor while other children still
+ * wait for their answers. The kernel compares only processes of one session. A greater difference costs the child more than it helps
+ * (docs/decisions/046).
+ */
+function lowerPriority(pid: number): void {
+  try {
+    os.setPriority(pid, Math.min(os.getPriority() + 2, os.constants.priority.PRIORITY_LOW));
+  } catch {
+    // It has ended already.
+  }
+}
+
+/**
+ * Flags for a process that mostly waits: a young generation of 1 MiB, small code rather than fast code, one helper thread. Measured on an
+ * idle supervisor: 4 of 38 MB less.
+ */
+const smallHeapFlags = ["--max-semi-space-size=1", "--optimize-for-size", "--v8-pool-size=1"];
+
+/**
+ * Flags for a busy process: half of Node's young generation. Measured on a worker at full speed: 40 of 140 MB less, and as fast. A worker
+ * itself gives back the memory that loading has left.
+ */
+const normalHeapFlags = ["--max-semi-space-size=8", "--expose-gc"];
+
+function buildSelfCommand(
+  { selfCommand: [executable, ...prefix] }: ProcessesOptions,
+  { heap }: SpawnOptions,
+): string[] {
+  if (executable === undefined) return [];
+  const flags = heap === "small" ? smallHeapFlags : normalHeapFlags;
+  // The executable reads its own arguments first; the flags for the Node inside it have to come in one argument.
+  return isSingleFile() ? [executable, `--node-options=${flags.join(" ")}`] : [executable, ...flags, ...prefix];
+}
+
+function keepWithParent(child: ChildProcess): void {
+  killDependantsAtExit();
+  dependants.add(child);
+  child.once("exit", () => dependants.delete(child));
+}
+
+interface OutputTargets {
+  readonly stdout: "inherit" | "pipe" | number;
+  readonly stderr: "inherit" | "pipe" | number;
+  readonly opened: readonly number[];
+}
+
+function openOutput(output: NonNullable<SpawnOptions["output"]>, pipes: NamedPipes | null): OutputTargets {
+  if (output === "terminal") return { stdout: "inherit", stderr: "inherit", opened: [] };
+  if (pipes !== null)
+    return { stdout: pipes.childOutput, stderr: "pipe", opened: [pipes.childInput, pipes.childOutput] };
+  if (output === "talk") return { stdout: "pipe", stderr: "pipe", opened: [] };
+  if (typeof output === "string") return { stdout: output, stderr: output, opened: [] };
+  const stdout = fs.openSync(output.stdout, "a");
+  try {
+    const stderr = output.stderr === output.stdout ? stdout : fs.openSync(output.stderr, "a");
+    return { stdout, stderr, opened: stderr === stdout ? [stdout] : [stdout, stderr] };
+  } catch (error) {
+    fs.closeSync(stdout);
+    throw error;
+  }
+}
+
+class RealChild implements Child {
+  readonly pid: number;
+  readonly exited: Promise<ExitStatus>;
+  readonly pipe: Pipe | null;
+  readonly #child: ChildProcess;
+  readonly #early = new BoundedQueue<unknown>(messagesBeforeHandler);
+  #onMessage: ((message: unknown) => void) | null = null;
+  #onOutput: ((stream: "stdout" | "stderr", line: string) => void) | null = null;
+
+  constructor(child: ChildProcess, wanted: SpawnOptions, pipes: NamedPipes | null) {
+    this.#child = child;
+    this.pid = child.pid ?? 0;
+    const { stderr } = child;
+    const stdin = pipes === null ? child.stdin : openPipeWriter(pipes.output);
+    const stdout = pipes === null ? child.stdout : openPipeReader(pipes.input);
+    // Node does the same with its own pipes.
+    if (pipes !== null) child.once("exit", () => stdin?.destroy());
+    this.exited = stderr === null ? waitForExit(child) : exitWithOutput(child, stdout);
+    this.pipe = wanted.output === "talk" && stdin !== null && stdout !== null ? new RealPipe(stdout, stdin) : null;
+    child.on("message", (message) => {
+      if (this.#onMessage !== null) this.#onMessage(message);
+      else if (!this.#early.push(message)) child.disconnect();
+    });
+    if (wanted.detached === true) child.channel?.unref();
+    if (stdout !== null && this.pipe === null) readLines(stdout, (line) => this.#onOutput?.("stdout", line));
+    if (stderr !== null) readLines(stderr, (line) => this.#onOutput?.("stderr", line));
+  }
+
+  signal(signal: Signal): void {
+    this.#child.kill(signal);
+  }
+
+  send(message: unknown): void {
+    if (this.#child.connected && typeof message !== "undefined") this.#child.send(message as object, () => {});
+  }
+
+  onMessage(handler: (message: unknown) => void): void {
+    this.#onMessage = handler;
+    for (let early = this.#early.shift(); early !== undefined; early = this.#early.shift()) handler(early);
+  }
+
+  onOutput(handler: (stream: "stdout" | "stderr", line: string) => void): void {
+    this.#onOutput = handler;
+  }
+}
+
+function waitForExit(child: ChildProcess): Promise<ExitStatus> {
+  return new Promise((resolve) => {
+    child.once("exit", (code, signal) => resolve({ code, signal }));
+  });
+}
+
+/** Resolves when the process has ended and its output has been read to the end. */
+function exitWithOutput(child: ChildProcess, stdout: Readable | null): Promise<ExitStatus> {
+  const waitForClose = (each: ChildProcess | Readable) => new Promise((resolve) => each.once("close", resolve));
+  const isRead = Promise.all([waitForClose(child), stdout === null || waitForClose(stdout)]);
+  return new Promise((resolve) => {
+    child.once("exit", (code, signal) => {
+      const timer = setTimeout(() => resolve({ code, signal }), lastOutputMs);
+      void isRead.then(() => {
+        clearTimeout(timer);
+        resolve({ code, signal });
+      });
+    });
+  });
+}
+
+/** Whether the process exists; signal 0 only asks. */
+function sendSignal(pid: number, signal: Signal | 0): boolean {
+  try {
+    process.kill(pid, signal);
+    return true;
+  } catch (error) {
+    return getErrorCode(error) === "EPERM" && signal === 0;
+  }
+}
+
+function getErrorCode(error: unknown): string {
+  return error instanceof Error && "code" in error && typeof error.code === "string" ? error.code : "EIO";
+}

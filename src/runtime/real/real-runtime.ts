@@ -1,0 +1,118 @@
+/** The real Runtime is made of Node. */
+
+import { setFlagsFromString } from "node:v8";
+import { isMainThread } from "node:worker_threads";
+import { StormLabError } from "../../platform/base/index.ts";
+import { createFaultyLinks, createFaultyNet } from "../faults/faulty-network.ts";
+import { Gates } from "../faults/gates.ts";
+import { createLog, type LogSink } from "../log.ts";
+import type { Links, LogLevel, Net, Runtime } from "../runtime.ts";
+import { realDatabases } from "./databases.ts";
+import { type RuntimeEnvironment, readEnvironment } from "./environment.ts";
+import { privateFileSystem, realFileSystem } from "./file-system.ts";
+import { createGuardedLinks } from "./guarded-links.ts";
+import { createOutputSink } from "./log-sinks.ts";
+import { realNet } from "./net.ts";
+import { openParentChannel, watchParent } from "./parent-channel.ts";
+import { createRealProcesses } from "./processes.ts";
+import { createRealRandom } from "./random.ts";
+import { setShortageLog } from "./shortages.ts";
+import { openThreadChannel, realThreads } from "./threads.ts";
+import { realClock, realTimers } from "./time.ts";
+import { showUncaughtErrors } from "./uncaught-errors.ts";
+import { watchFile } from "./watch-file.ts";
+import { startParentWatchdog } from "./watchdogs.ts";
+
+export interface RealRuntimeOptions {
+  /** The process's name in logs, such as `nimbus` or `worker-6700`. */
+  readonly name: string;
+  /** How to start this program again, for `spawn` of `storm-lab`: the executable, then its first arguments. */
+  readonly self: { readonly command: readonly string[] };
+  /** ZeroMQ's links, from `transport`. Without them, using `links` throws `SL-LINKS-ABSENT`. */
+  readonly links?: Links;
+  /** True when this process runs an author's code, which may never return. The process then still ends with its parent. Default false. */
+  readonly runsCodeOfOthers?: boolean;
+  /** True: only this user can read the files and folders that this process makes. Default false: the umask decides. */
+  readonly keepsFilesPrivate?: boolean;
+  /** Default: standard error, plain text, or JSON with `STORM_LAB_LOG_FORMAT=json`. */
+  readonly sink?: LogSink;
+  /** Default: `STORM_LAB_LOG_LEVEL`, or `info`. */
+  readonly level?: LogLevel;
+}
+
+let isParentWatched = false;
+
+/**
+ * V8 inlines this much bytecode into one optimized function; its default is 920 bytes. A tuple's path through an executor, the author's
+ * component and its collector is longer. Inlined whole, it is a sixth faster (`npm run bench -- word-count`).
+ */
+const inlinedBytes = 3000;
+
+/**
+ * The first Runtime of a process watches the parent, if the process must end with it, and has the channel to it. An author's code may make
+ * more of them, for its clients.
+ */
+export function createRealRuntime(options: RealRuntimeOptions): Runtime {
+  const environment = readEnvironment();
+  const isFirst = !isParentWatched;
+  isParentWatched = true;
+  if (isFirst && isMainThread) {
+    setFlagsFromString(`--max-inlined-bytecode-size-cumulative=${inlinedBytes}`);
+    watchParent(environment.lifeline);
+    showUncaughtErrors();
+  }
+  if (options.runsCodeOfOthers === true && environment.lifeline !== "none") startParentWatchdog();
+  const log = createLog({
+    name: options.name,
+    level: options.level ?? environment.logLevel,
+    nowMs: realClock.nowMs,
+    sink: options.sink ?? createOutputSink("stderr", environment.logFormat),
+  });
+  if (isFirst) setShortageLog(log);
+  const guarded = createGuardedLinks(options.links ?? absentLinks, { net: realNet, log });
+  const { net, links } = createNetwork(environment, guarded);
+  return {
+    name: options.name,
+    clock: realClock,
+    timers: realTimers,
+    random: createRealRandom(),
+    net,
+    links,
+    fs: options.keepsFilesPrivate === true ? privateFileSystem : realFileSystem,
+    databases: realDatabases,
+    processes: createRealProcesses({
+      selfCommand: options.self.command,
+      environment,
+      parent: isFirst ? (openThreadChannel() ?? openParentChannel()) : null,
+    }),
+    threads: realThreads,
+    log,
+  };
+}
+
+function createNetwork({ faults }: RuntimeEnvironment, links: Links): { readonly net: Net; readonly links: Links } {
+  if (faults === null) return { net: realNet, links };
+  const gates = new Gates(faults.node, faults.file, realFileSystem, realTimers, watchFile);
+  const parts = [gates, realTimers, realClock.monotonicMs] as const;
+  return { net: createFaultyNet(realNet, ...parts), links: createFaultyLinks(links, ...parts) };
+}
+
+const absentLinks: Links = {
+  pull: () => Promise.reject(linksAbsentError()),
+  push: () => {
+    throw linksAbsentError();
+  },
+  reply: () => Promise.reject(linksAbsentError()),
+  request: () => {
+    throw linksAbsentError();
+  },
+};
+
+function linksAbsentError(): StormLabError {
+  return new StormLabError({
+    code: "SL-LINKS-ABSENT",
+    what: "This process cannot exchange tuples with other workers.",
+    why: "This process was started without ZeroMQ.",
+    hint: "This is a mistake in storm-lab: run the command again with --verbose, and report what it prints.",
+  });
+}

@@ -1,0 +1,201 @@
+/** Keeps keys and values in Redis, by the package ioredis. The package connects; this file decides when and how often. */
+
+import { randomUUID } from "node:crypto";
+import { Redis } from "ioredis";
+import { isStormLabError } from "../../platform/base/index.ts";
+import type { RedisAddress } from "../databases/address.ts";
+import {
+  databaseEvictsError,
+  databaseFenceRefusedError,
+  databaseIsReplicaError,
+  databasePartlyRefusedError,
+  databaseRefusedError,
+  databaseTimeoutMs,
+  databaseUnreachableError,
+} from "../databases/errors.ts";
+import { pause } from "../pause.ts";
+import type { Database, Statement } from "../runtime.ts";
+import {
+  executeTransaction,
+  invalidateWatches,
+  isErrorReply,
+  isReplicaReply,
+  isTemporaryReply,
+  readEvictionPolicy,
+  scanPrefix,
+} from "./redis-commands.ts";
+import { realClock, realTimers } from "./time.ts";
+
+const reconnectMs = 100;
+
+/** One try of a request, on one connection. */
+interface Attempt {
+  readonly redis: Redis;
+  /** Gives the attempt its full time again, because it makes progress. */
+  restartTimeout(): void;
+}
+
+export class RedisDatabase implements Database {
+  readonly #address: RedisAddress;
+  #connection: Redis | null = null;
+  /** The key that a transaction without a response watches. That transaction may still be on its way to the server. */
+  #openFence: string | null = null;
+  /** True: the server has shown that this user may use a fence. */
+  #isFenceAllowed = false;
+  /** The server's policy if it may evict keys that never expire. Null: it does not, or does not say. */
+  #evictionPolicy: string | null = null;
+
+  private constructor(address: RedisAddress) {
+    this.#address = address;
+  }
+
+  static async open(address: RedisAddress): Promise<RedisDatabase> {
+    const database = new RedisDatabase(address);
+    await database
+      .#request(({ redis }) => redis.ping())
+      .catch(async (error: unknown) => {
+        await database.close();
+        throw error;
+      });
+    return database;
+  }
+
+  async get(keys: readonly string[]): Promise<readonly (string | undefined)[]> {
+    const values = await this.#request(({ redis }) => redis.mget([...keys]));
+    return values.map((value) => value ?? undefined);
+  }
+
+  async write(changes: ReadonlyMap<string, string | undefined>): Promise<void> {
+    this.#refuseEviction();
+    await this.run([...changes].map(([key, value]) => (value === undefined ? ["DEL", key] : ["SET", key, value])));
+  }
+
+  async scan(prefix: string): Promise<ReadonlyMap<string, string>> {
+    this.#refuseEviction();
+    return this.#request(({ redis, restartTimeout }) => scanPrefix(redis, prefix, restartTimeout));
+  }
+
+  async run(commands: readonly Statement[]): Promise<readonly unknown[]> {
+    const results = await this.#request(async ({ redis }) => {
+      // The fence begins like a key of the user, so that it matches the user's key patterns.
+      const fence = `${commands[0]?.[1] ?? ""}:fence:${randomUUID()}`;
+      await this.#watchFence(redis, fence);
+      this.#openFence = fence;
+      const executed = await executeTransaction(redis, commands).catch((error: unknown) => {
+        // Without a reply the transaction may have been executed, so it is never sent again.
+        if (!isErrorReply(error)) throw databaseUnreachableError(this.#address.shown, error);
+        this.#openFence = null;
+        throw error;
+      });
+      this.#openFence = null;
+      if (executed === null) throw new Error("Redis discarded the transaction");
+      return executed;
+    });
+    const refusals = new Map(results.flatMap(([error], index) => (error === null ? [] : [[index, error] as const])));
+    if (refusals.size > 0) throw databasePartlyRefusedError(this.#address.shown, refusals);
+    return results.map(([, reply]) => reply);
+  }
+
+  async close(): Promise<void> {
+    this.#disconnect();
+  }
+
+  /** Only states scan and write. A sink runs its own statements, and may fill a cache. */
+  #refuseEviction(): void {
+    const { allowsEviction, shown } = this.#address;
+    if (this.#evictionPolicy !== null && !allowsEviction) throw databaseEvictsError(shown, this.#evictionPolicy);
+  }
+
+  /** A user who lacks a right for the fence learns it at the first write, not at the first lost connection. */
+  async #watchFence(redis: Redis, fence: string): Promise<void> {
+    try {
+      if (!this.#isFenceAllowed) await invalidateWatches(redis, fence);
+      await redis.watch(fence);
+      this.#isFenceAllowed = true;
+    } catch (error) {
+      const isDenied = isErrorReply(error) && error.message.startsWith("NOPERM");
+      throw isDenied ? databaseFenceRefusedError(this.#address.shown, error) : error;
+    }
+  }
+
+  /** Repeats `operation` on new connections while there is time. A refusal ends that, and so does a StormLabError of `operation`. */
+  async #request<T>(operation: (attempt: Attempt) => Promise<T>): Promise<T> {
+    const { shown } = this.#address;
+    const endMs = realClock.monotonicMs() + databaseTimeoutMs;
+    let reason: unknown;
+    do {
+      try {
+        return await this.#attempt(operation, endMs);
+      } catch (error) {
+        if (isStormLabError(error, "SL-DATABASE-REFUSED")) throw error;
+        if (isErrorReply(error) && !isTemporaryReply(error)) throw databaseRefusedError(shown, error);
+        // After a failover, a new connection to the same name may reach the new master.
+        this.#disconnect();
+        if (isStormLabError(error)) throw error;
+        // An attempt that our own timeout has ended says less than the one before.
+        if (reason === undefined || realClock.monotonicMs() < endMs - reconnectMs) reason = error;
+      }
+      await pause(realTimers, reconnectMs);
+    } while (realClock.monotonicMs() < endMs);
+    throw isReplicaReply(reason) ? databaseIsReplicaError(shown, reason) : databaseUnreachableError(shown, reason);
+  }
+
+  /** Ends the connection, and with it every open call, at `endMs`. */
+  async #attempt<T>(operation: (attempt: Attempt) => Promise<T>, endMs: number): Promise<T> {
+    const isNew = this.#connection?.status !== "ready";
+    const redis = isNew || this.#connection === null ? this.#createConnection() : this.#connection;
+    let timer = realTimers.after(endMs - realClock.monotonicMs(), () => redis.disconnect());
+    const restartTimeout = (): void => {
+      timer.cancel();
+      timer = realTimers.after(databaseTimeoutMs, () => redis.disconnect());
+    };
+    try {
+      if (isNew) await this.#connect(redis);
+      // A transaction that was given up must not arrive after newer requests.
+      if (this.#openFence !== null) await invalidateWatches(redis, this.#openFence);
+      this.#openFence = null;
+      return await operation({ redis, restartTimeout });
+    } finally {
+      timer.cancel();
+    }
+  }
+
+  async #connect(redis: Redis): Promise<void> {
+    // Keeps the system's error; ioredis itself only says that the connection is closed.
+    let failure: unknown;
+    redis.on("error", (error) => {
+      failure = error;
+    });
+    try {
+      await redis.connect();
+      await redis.select(this.#address.index);
+      this.#evictionPolicy = await readEvictionPolicy(redis);
+      this.#connection = redis;
+    } catch (error) {
+      redis.disconnect();
+      throw failure ?? error;
+    }
+  }
+
+  #disconnect(): void {
+    this.#connection?.disconnect();
+    this.#connection = null;
+  }
+
+  #createConnection(): Redis {
+    const { host, port, user, password } = this.#address;
+    return new Redis({
+      host,
+      port,
+      ...(user === undefined ? {} : { username: user }),
+      ...(password === undefined ? {} : { password }),
+      lazyConnect: true,
+      enableOfflineQueue: false,
+      // That check needs INFO, which a user with -@dangerous may not send. A server that still loads says so in its reply.
+      enableReadyCheck: false,
+      retryStrategy: null,
+      disableClientInfo: true,
+      disconnectTimeout: 0,
+    });
+  }
+}

@@ -1,0 +1,77 @@
+/**
+ * Keeps keys and values in a file of SQLite, for several processes. A call blocks the process while it runs: a write takes as long as the
+ * disk needs to sync. While another process holds the file, the call waits here instead, and the event loop goes on.
+ */
+
+import { dirname } from "node:path";
+import type { SqliteAddress } from "../databases/address.ts";
+import { databaseRefusedError, databaseTimeoutMs, databaseUnreachableError } from "../databases/errors.ts";
+import { pause } from "../pause.ts";
+import { makeDurableDirectory } from "../replace-file.ts";
+import type { Database, Statement } from "../runtime.ts";
+import { realFileSystem } from "./file-system.ts";
+import { SqliteConnection } from "./sqlite-connection.ts";
+import { realClock, realTimers } from "./time.ts";
+
+/** Another process usually holds the file for one sync of the disk. */
+const retryMs = 5;
+
+/** SQLITE_BUSY and SQLITE_LOCKED, the lower byte of the codes that say more. */
+const heldCodes = new Set([5, 6]);
+
+export class SqliteDatabase implements Database {
+  readonly #address: SqliteAddress;
+  readonly #connection: SqliteConnection;
+
+  private constructor(address: SqliteAddress, connection: SqliteConnection) {
+    this.#address = address;
+    this.#connection = connection;
+  }
+
+  static async open(address: SqliteAddress): Promise<SqliteDatabase> {
+    try {
+      await makeDurableDirectory(realFileSystem, dirname(address.path));
+    } catch (error) {
+      throw databaseRefusedError(address.shown, error);
+    }
+    return new SqliteDatabase(address, await retryWhileBusy(address, () => new SqliteConnection(address.path)));
+  }
+
+  get(keys: readonly string[]): Promise<readonly (string | undefined)[]> {
+    return retryWhileBusy(this.#address, () => this.#connection.get(keys));
+  }
+
+  write(changes: ReadonlyMap<string, string | undefined>): Promise<void> {
+    return retryWhileBusy(this.#address, () => this.#connection.write(changes));
+  }
+
+  scan(prefix: string): Promise<ReadonlyMap<string, string>> {
+    return retryWhileBusy(this.#address, () => this.#connection.scan(prefix));
+  }
+
+  run(statements: readonly Statement[]): Promise<readonly unknown[]> {
+    return retryWhileBusy(this.#address, () => this.#connection.run(statements));
+  }
+
+  async close(): Promise<void> {
+    this.#connection.close();
+  }
+}
+
+/** Does the work as soon as no other process holds the file. */
+async function retryWhileBusy<T>(address: SqliteAddress, work: () => T): Promise<T> {
+  const endMs = realClock.monotonicMs() + databaseTimeoutMs;
+  for (;;) {
+    try {
+      return work();
+    } catch (error) {
+      if (!isHeld(error)) throw databaseRefusedError(address.shown, error);
+      if (realClock.monotonicMs() >= endMs) throw databaseUnreachableError(address.shown, error);
+    }
+    await pause(realTimers, retryMs);
+  }
+}
+
+function isHeld(error: unknown): boolean {
+  return error instanceof Error && "errcode" in error && heldCodes.has(Number(error.errcode) & 0xff);
+}

@@ -1,0 +1,64 @@
+/** Threads by Node's worker_threads. */
+import { availableParallelism } from "node:os";
+import { getAsset } from "node:sea";
+import { parentPort, Worker, type WorkerOptions } from "node:worker_threads";
+import { getErrorMessage } from "../../platform/base/index.ts";
+import type { ParentChannel } from "../runtime.ts";
+import type { Thread, ThreadEnd, ThreadOptions, Threads } from "../threads.ts";
+import { isSingleFile } from "./self-command.ts";
+import { createPulse, watchThread } from "./watchdogs.ts";
+
+export const realThreads: Threads = {
+  get cores() {
+    return availableParallelism();
+  },
+  start,
+  wait: (cells, index, seen, woken) => {
+    const waiting = Atomics.waitAsync(cells, index, seen);
+    if (waiting.async) void waiting.value.then(woken);
+    else setImmediate(woken);
+  },
+  notify: (cells, index) => void Atomics.notify(cells, index),
+  print: (stream, line) => void process[stream].write(`${line}\n`),
+};
+
+/** Returns the channel to the thread that has started this one. Null: this is the first thread of its process. */
+export function openThreadChannel(): ParentChannel | null {
+  const port = parentPort;
+  if (port === null) return null;
+  return { send: (message) => port.postMessage(message), onMessage: (handler) => void port.on("message", handler) };
+}
+
+function start({ name, heapMbMax }: ThreadOptions): Thread {
+  const pulse = createPulse();
+  // A thread reads its name from its data: Node has `threadName` only from 24.6 on.
+  const worker = startProgram({
+    name,
+    workerData: { name, pulse },
+    resourceLimits: { maxOldGenerationSizeMb: heapMbMax },
+  });
+  const unwatch = watchThread(worker.threadId, pulse);
+  const { promise: exited, resolve } = Promise.withResolvers<ThreadEnd>();
+  let failure: NodeJS.ErrnoException | null = null;
+  worker.on("error", (error: Error) => {
+    failure = error;
+  });
+  worker.on("exit", (code) => {
+    unwatch();
+    const reason = failure === null ? `exit code ${code}` : getErrorMessage(failure);
+    resolve({ isOutOfMemory: failure?.code === "ERR_WORKER_OUT_OF_MEMORY", reason });
+  });
+  return {
+    exited,
+    send: (message) => worker.postMessage(message),
+    onMessage: (handler) => void worker.on("message", handler),
+    kill: () => void worker.terminate(),
+  };
+}
+
+/** In the executable, a thread begins with the same script as the process, since that script finds the program's chunks. */
+function startProgram(options: WorkerOptions): Worker {
+  if (isSingleFile()) return new Worker(getAsset("start.cjs", "utf8"), { ...options, eval: true });
+  const isBundled = !import.meta.url.endsWith(".ts");
+  return new Worker(new URL(isBundled ? "./thread.js" : "../../cli/thread.ts", import.meta.url), options);
+}

@@ -1,0 +1,71 @@
+/**
+ * The executable loads its own code from itself, but labs are files that students read, copy and run. These files are unpacked when first
+ * needed, once for each user and build.
+ */
+import { createHash } from "node:crypto";
+import { lstatSync, mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { homedir, tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { exitCodes, getErrorMessage, StormLabError } from "../../platform/base/index.ts";
+import { readEmbeddedFiles } from "./embedded-files.ts";
+
+/** Returns the folder. Throws SL-PACKAGE-UNPACK. */
+export function ensureUnpackedPackage(): string {
+  const files = readEmbeddedFiles("package");
+  const digest = createHash("sha256");
+  for (const [path, bytes] of files) digest.update(`${path}\0${bytes.length}\0`).update(bytes);
+  const name = `package-${digest.digest("hex").slice(0, 16)}`;
+  const refusals: string[] = [];
+  for (const home of listCacheFolders()) {
+    try {
+      return unpackInto(home, name, files);
+    } catch (error) {
+      refusals.push(getErrorMessage(error));
+    }
+  }
+  throw new StormLabError({
+    code: "SL-PACKAGE-UNPACK",
+    what: { en: "the files of the labs and the web page cannot be written", zh: "无法写出实验和网页的文件" },
+    why: refusals.join("; "),
+    hint: {
+      en: "name a folder where you can write: XDG_CACHE_HOME=/path storm-lab …",
+      zh: "指定一个属于你自己、可以写入的文件夹：XDG_CACHE_HOME=/path storm-lab …",
+    },
+    exitCode: exitCodes.preflight,
+  });
+}
+
+function listCacheFolders(): string[] {
+  const { XDG_CACHE_HOME: cache = "" } = process.env;
+  return [
+    join(cache.startsWith("/") ? cache : join(homedir(), ".cache"), "storm-lab"),
+    join(tmpdir(), `storm-lab-${process.getuid?.() ?? 0}`),
+  ];
+}
+
+/** The folder's name is a hash of its content, and the folder gets this name only when it is complete. So an existing folder is right. */
+function unpackInto(home: string, name: string, files: ReadonlyMap<string, Uint8Array>): string {
+  mkdirSync(home, { recursive: true, mode: 0o700 });
+  const { uid, mode } = lstatSync(home);
+  // Code is loaded from this folder, so nobody else may write to it.
+  if (uid !== process.getuid?.() || (mode & 0o022) !== 0) throw new Error(`others can write to ${home}`);
+  const folder = join(home, name);
+  if (isFolder(folder)) return folder;
+  const aside = mkdtempSync(join(home, "new-"));
+  try {
+    for (const [path, bytes] of files) {
+      mkdirSync(dirname(join(aside, path)), { recursive: true });
+      writeFileSync(join(aside, path), bytes);
+    }
+    renameSync(aside, folder);
+  } catch (error) {
+    rmSync(aside, { recursive: true, force: true });
+    // Another process was faster.
+    if (!isFolder(folder)) throw error;
+  }
+  return folder;
+}
+
+function isFolder(path: string): boolean {
+  return lstatSync(path, { throwIfNoEntry: false })?.isDirectory() === true;
+}

@@ -1,0 +1,53 @@
+/** A machine or a process can run out of disk or of open files. The code that meets the shortage is not at fault. */
+import { exitCodes, StormLabError } from "../platform/base/index.ts";
+
+/** A path follows these words. Supervisors report the English ones to nimbus, and `status` recognizes them. */
+export const diskFullPrefix = { en: "the disk is full: ", zh: "磁盘已满：" } as const;
+/** The scheduling status of a topology begins with these words while it lacks slots. */
+export const notEnoughSlots = "Not enough slots";
+
+const diskCodes = ["ENOSPC", "EDQUOT"];
+const fileCodes = ["EMFILE", "ENFILE"];
+
+/** Returns the shortage, with what the system said, found in the error or in one of its causes. Null: the error is of another kind. */
+export function toShortageError(error: unknown): StormLabError | null {
+  for (let at = error; at instanceof Error; at = at.cause) {
+    const { code, path = "" } = at as Error & { readonly code?: unknown; readonly path?: string };
+    if (diskCodes.includes(String(code))) return diskFullError(path, at);
+    if (fileCodes.includes(String(code))) return tooManyFilesError(code === "ENFILE", at);
+  }
+  return null;
+}
+
+function diskFullError(path: string, cause: Error): StormLabError {
+  return new StormLabError({
+    code: "SL-DISK-FULL",
+    what: { en: `${diskFullPrefix.en}${path}`, zh: `${diskFullPrefix.zh}${path}` },
+    why: { en: "there is no space left, or your quota is used up", zh: "没有剩余空间，或你的配额已用完" },
+    hint: { en: "delete what you do not need; df -h shows the disks", zh: "删除不需要的文件；df -h 会列出各个磁盘" },
+    exitCode: exitCodes.preflight,
+    cause,
+  });
+}
+
+function tooManyFilesError(isMachine: boolean, cause: Error): StormLabError {
+  return new StormLabError({
+    code: "SL-OPEN-FILES",
+    what: isMachine
+      ? { en: "this machine has reached its limit of open files", zh: "这台机器打开的文件数已达上限" }
+      : {
+          en: "this process has reached its limit of open files and connections",
+          zh: "这个进程打开的文件和连接数已达上限",
+        },
+    why: {
+      en: "it has many connections, or its limit is low; ulimit -n shows the limit",
+      zh: "连接太多，或上限太低；ulimit -n 会显示上限",
+    },
+    hint: {
+      en: "raise the limit (LimitNOFILE= of a systemd unit, nofile in /etc/security/limits.conf), then start it again",
+      zh: "提高上限（systemd 单元的 LimitNOFILE=，或 /etc/security/limits.conf 的 nofile），然后重新启动",
+    },
+    exitCode: exitCodes.preflight,
+    cause,
+  });
+}

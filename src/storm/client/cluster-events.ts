@@ -1,0 +1,53 @@
+/** Says in words what happens in a cluster. The page and the dashboard both show these sentences. This code is pure. */
+import { parseTopologyName } from "../topology/topology-id.ts";
+import type { UiClusterEvent } from "./ui-responses.ts";
+
+export const clusterEventTexts = {
+  "nimbus-joined": { en: "nimbus {place} joined", zh: "nimbus {place} 加入" },
+  "nimbus-lost": { en: "nimbus {place} is gone", zh: "nimbus {place} 离线" },
+  "leader-elected": { en: "nimbus {place} leads", zh: "nimbus {place} 成为 leader" },
+  "leader-lost": { en: "nimbus {place} leads no more", zh: "nimbus {place} 不再是 leader" },
+  "supervisor-joined": {
+    en: "supervisor {place} joined with {slots|slot}",
+    zh: "supervisor {place} 加入，有 {slots} 个 slot",
+  },
+  "supervisor-lost": { en: "supervisor {place} is gone", zh: "supervisor {place} 离线" },
+  "topology-submitted": { en: "{name} was submitted", zh: "{name} 已提交" },
+  "topology-status": { en: "{name}: {from} to {status}", zh: "{name}：{from} 变为 {status}" },
+  "topology-removed": { en: "{name} was removed", zh: "{name} 已移除" },
+  "topology-scheduled": {
+    en: "{name} was scheduled; slots given: {given}, taken: {taken}",
+    zh: "{name} 已调度：得到 {given} 个 slot，收回 {taken} 个",
+  },
+  "worker-started": { en: "{name}: a worker started on {place}", zh: "{name}：{place} 上的 worker 启动" },
+  "worker-ended": { en: "{name}: the worker on {place} ended", zh: "{name}：{place} 上的 worker 结束" },
+  "tuple-sampled": {
+    en: "{name}: {component} emitted {values}, which is followed",
+    zh: "{name}：{component} 发出 {values}，正在跟踪",
+  },
+  error: { en: "{name}: {component} failed: {error}", zh: "{name}：{component} 出错：{error}" },
+} as const;
+
+/** An unknown event is shown by its name. `formatAddress` gets no port for a supervisor. */
+export function formatClusterEvent(
+  clusterEvent: UiClusterEvent,
+  t: (key: keyof typeof clusterEventTexts, values: Readonly<Record<string, string | number>>) => string,
+  formatAddress: (host: string, port: number | null) => string,
+): string {
+  const { event, id = "", name = parseTopologyName(id), given = [], taken = [] } = clusterEvent;
+  if (!Object.hasOwn(clusterEventTexts, event)) return event;
+  const { slots = 0, from = "", status = "", component = "", error = "", values = "" } = clusterEvent;
+  const { host = "", port = null } = clusterEvent.place ?? clusterEvent;
+  const placeholders = {
+    name,
+    slots,
+    from,
+    status,
+    component,
+    error,
+    values,
+    given: given.length,
+    taken: taken.length,
+  };
+  return t(event as keyof typeof clusterEventTexts, { ...placeholders, place: formatAddress(host, port) });
+}

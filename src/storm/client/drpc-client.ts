@@ -1,0 +1,168 @@
+/**
+ * Calls functions that topologies answer, like Storm's DRPCClient: `new DRPCClient("drpc-host", 3772).execute("reach",
+ * "http://baidu.com")`. One connection carries any number of calls at once. With several servers, the client picks one at random. When that
+ * server cannot be reached or ends, the call goes to the next one. The function may then be computed twice, but only one result is
+ * returned.
+ */
+import { isStormLabError } from "../../platform/base/index.ts";
+import { connectThrift, type ThriftClient } from "../../platform/rpc/index.ts";
+import { DistributedRPC, DRPCExecutionException } from "../../platform/wire/thrift/index.ts";
+import { createRealRuntime, type Runtime } from "../../runtime/index.ts";
+import type { StormConf } from "../conf/index.ts";
+import {
+  drpcTimeoutError,
+  noDRPCServerError,
+  noDRPCServersConfiguredError,
+  type ServerFailure,
+  withFunction,
+} from "./drpc-errors.ts";
+
+/** How a DRPCClient waits. */
+export interface DRPCClientOptions {
+  /** How long a call may take with all its attempts. Default 610 s, so that the server's own limit of 600 s comes first. */
+  readonly timeoutMs?: number;
+  /** How long connecting may take. Default 5 s. */
+  readonly connectTimeoutMs?: number;
+  /** Default: the real world. */
+  readonly runtime?: Runtime;
+}
+
+/** How one call waits. Default: as its client. */
+export interface ExecuteOptions {
+  /** The milliseconds that the call may take with all its attempts. Default: the client's `timeoutMs`. */
+  readonly timeoutMs?: number;
+  /** Gives the call up: it rejects with SL-RPC-ABORTED. */
+  readonly signal?: AbortSignal;
+}
+
+/** Where a DRPC server listens. Default port of Storm: 3772. */
+export interface DRPCServerAddress {
+  /** The server's host name or IP address. */
+  readonly host: string;
+  /** The server's `drpc.port`, usually 3772. */
+  readonly port: number;
+}
+
+type Connection = ThriftClient<typeof DistributedRPC.methods>;
+
+const defaultTimeoutMs = 610_000;
+const defaultConnectTimeoutMs = 5000;
+export const drpcPort = 3772;
+
+/**
+ * Calls functions that topologies answer.
+ *
+ * @example
+ * await using client = new DRPCClient("localhost");
+ * const reach = await client.execute("reach", "http://baidu.com");
+ */
+export class DRPCClient implements AsyncDisposable {
+  readonly #servers: readonly DRPCServerAddress[];
+  readonly #runtime: Runtime;
+  readonly #timeoutMs: number;
+  readonly #connectTimeoutMs: number;
+  /** The connections, by the server's index in the list. */
+  readonly #connections = new Map<number, Promise<Connection>>();
+  #current: number;
+  #isClosed = false;
+
+  /** `host`: one server or several. */
+  constructor(
+    host: string | readonly (string | DRPCServerAddress)[],
+    port = drpcPort,
+    options: DRPCClientOptions = {},
+  ) {
+    const hosts = typeof host === "string" ? [host] : host;
+    if (hosts.length === 0) throw noDRPCServersConfiguredError();
+    this.#servers = hosts.map((each) => (typeof each === "string" ? { host: each, port } : each));
+    this.#runtime = options.runtime ?? createRealRuntime({ name: "drpc-client", self: { command: [] } });
+    this.#timeoutMs = options.timeoutMs ?? defaultTimeoutMs;
+    this.#connectTimeoutMs = options.connectTimeoutMs ?? defaultConnectTimeoutMs;
+    this.#current = this.#runtime.random.below(this.#servers.length);
+  }
+
+  /**
+   * Returns the function's result. Rejects with a DRPCExecutionException (SL-STORM-DRPC-EXECUTION), with SL-DRPC-NO-SERVER when no server
+   * answers, and with SL-DRPC-DEADLINE or SL-RPC-ABORTED.
+   */
+  async execute(functionName: string, args = "", options: ExecuteOptions = {}): Promise<string> {
+    const { clock } = this.#runtime;
+    const timeoutMs = options.timeoutMs ?? this.#timeoutMs;
+    const endMs = clock.monotonicMs() + timeoutMs;
+    const failures: ServerFailure[] = [];
+    // Tries each server once, and the first one twice, since its connection may have been broken for a while.
+    for (let attempt = 0; attempt <= this.#servers.length; attempt++) {
+      const index = this.#current;
+      const leftMs = Math.max(1, endMs - clock.monotonicMs());
+      const { signal } = options;
+      try {
+        const { calls } = await this.#getConnection(index, leftMs);
+        const nowLeftMs = Math.max(1, Math.ceil(endMs - clock.monotonicMs()));
+        return await calls.execute(
+          { functionName, funcArgs: args },
+          { timeoutMs: nowLeftMs, ...(signal && { signal }) },
+        );
+      } catch (error) {
+        if (isStormLabError(error, "SL-RPC-DEADLINE")) throw drpcTimeoutError(functionName, timeoutMs, error);
+        if (this.#isClosed || !isTheServers(error)) throw withFunction(functionName, error);
+        failures.push({ server: this.#servers[index]!, error });
+        // Another call may have chosen the next server already.
+        if (this.#current === index) this.#current = (index + 1) % this.#servers.length;
+        if (clock.monotonicMs() >= endMs) break;
+      }
+    }
+    throw noDRPCServerError(functionName, failures);
+  }
+
+  /** Open calls reject with SL-RPC-LOST. Idempotent. */
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    const connections = [...this.#connections.values()];
+    this.#connections.clear();
+    await Promise.all(connections.map((each) => each.then((connection) => connection.close()).catch(() => {})));
+  }
+
+  /** Calls `close` at the end of an `await using` block. */
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close();
+  }
+
+  /** Returns an open connection, and makes one if necessary. */
+  async #getConnection(index: number, leftMs: number): Promise<Connection> {
+    const there = await this.#connections.get(index)?.catch(() => null);
+    if (there?.isOpen === true) return there;
+    const now = this.#connections.get(index);
+    if (now !== undefined && (await now.catch(() => null)) !== there) return now;
+    const connecting = this.#connect(this.#servers[index]!, leftMs);
+    this.#connections.set(index, connecting);
+    connecting.catch(() => {
+      if (this.#connections.get(index) === connecting) this.#connections.delete(index);
+    });
+    return connecting;
+  }
+
+  async #connect({ host, port }: DRPCServerAddress, leftMs: number): Promise<Connection> {
+    const connectTimeoutMs = Math.min(this.#connectTimeoutMs, leftMs);
+    const connection = await connectThrift({
+      runtime: this.#runtime,
+      host,
+      port,
+      service: DistributedRPC,
+      connectTimeoutMs,
+    });
+    if (this.#isClosed) await connection.close();
+    return connection;
+  }
+}
+
+/** Returns the servers in `drpc.servers` with `drpc.port`; empty: the configuration names none. */
+export function listDrpcServers(conf: StormConf): readonly DRPCServerAddress[] {
+  const port = conf.getNumber("drpc.port");
+  return conf.get("drpc.servers") === null ? [] : conf.getStrings("drpc.servers").map((host) => ({ host, port }));
+}
+
+/** True when another server may answer. */
+function isTheServers(error: unknown): boolean {
+  if (isStormLabError(error, "SL-RPC-UNREACHABLE") || isStormLabError(error, "SL-RPC-LOST")) return true;
+  return DRPCExecutionException.is(error) && error.value.type === "SERVER_SHUTDOWN";
+}

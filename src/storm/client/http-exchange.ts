@@ -1,0 +1,110 @@
+/** Sends one HTTP request on its own connection over the Runtime's sockets, and passes on the answer piece by piece. */
+import { getErrorMessage } from "../../platform/base/index.ts";
+import { type HttpResponseHead, HttpResponseReader } from "../../platform/wire/http/index.ts";
+import { formatAddress, NetError, type Runtime } from "../../runtime/index.ts";
+
+export interface HttpExchange {
+  readonly host: string;
+  readonly port: number;
+  readonly method: "GET" | "POST";
+  /** Path and query, percent-encoded. */
+  readonly target: string;
+  readonly headers: Readonly<Record<string, string>>;
+  readonly body?: string | Uint8Array;
+  readonly connectTimeoutMs: number;
+  /** The request is given up after this long without a byte. */
+  readonly silenceMs: number;
+  readonly signal?: AbortSignal;
+  readonly onHead: (head: HttpResponseHead) => void;
+  readonly onBody: (piece: Uint8Array) => void;
+}
+
+/**
+ * Resolves at the end of the answer, or when `signal` is aborted; the caller checks which it was. Rejects with NetError when there is no
+ * connection, when it ends too early, or when it is silent. Errors of the callbacks reject it, too.
+ */
+export async function exchangeHttp(runtime: Runtime, exchange: HttpExchange): Promise<void> {
+  const { host, port, connectTimeoutMs, signal } = exchange;
+  if (hasEnded(signal)) return;
+  const socket = await runtime.net.connect({ host, port, timeoutMs: connectTimeoutMs });
+  const over = Promise.withResolvers<void>();
+  const fail = (error: unknown): void => {
+    over.reject(error);
+    socket.destroy();
+  };
+  const reader = new HttpResponseReader({
+    onHead: exchange.onHead,
+    onBody: exchange.onBody,
+    end: () => over.resolve(),
+    onError: (message) => fail(new NetError("EPROTO", message)),
+  });
+  const silence = createIdleTimer(runtime, exchange.silenceMs, () =>
+    fail(new NetError("ETIMEDOUT", `nothing came for ${exchange.silenceMs} ms`)),
+  );
+  const onAbort = (): void => over.resolve();
+  signal?.addEventListener("abort", onAbort, { once: true });
+  socket.handle({
+    data: (bytes) => {
+      silence.touch();
+      try {
+        reader.push(bytes);
+      } catch (error) {
+        fail(error);
+      }
+    },
+    end: () => reader.onClose(),
+    close: (error) => {
+      if (error === undefined) reader.onClose();
+      else over.reject(new NetError(error.code, getErrorMessage(error)));
+    },
+  });
+  socket.write(encodeRequest(exchange));
+  if (hasEnded(signal)) onAbort();
+  try {
+    await over.promise;
+  } finally {
+    silence.stop();
+    signal?.removeEventListener("abort", onAbort);
+    socket.destroy();
+  }
+}
+
+/** The signal may have changed during an await, so TypeScript must not remember its value. */
+function hasEnded(signal: AbortSignal | undefined): boolean {
+  return signal?.aborted === true;
+}
+
+function encodeRequest({ host, port, method, target, headers, body }: HttpExchange): Buffer {
+  const length = method === "POST" ? [`Content-Length: ${Buffer.byteLength(body ?? "")}`] : [];
+  const lines = [
+    `${method} ${target} HTTP/1.1`,
+    `Host: ${formatAddress(host, port)}`,
+    "Connection: close",
+    ...Object.entries(headers).map(([name, value]) => `${name}: ${value}`),
+    ...length,
+  ];
+  const head = `${lines.join("\r\n")}\r\n\r\n`;
+  return typeof body === "object" ? Buffer.concat([Buffer.from(head), body]) : Buffer.from(head + (body ?? ""));
+}
+
+/** One timer serves many pieces: when it fires, it checks whether something has come meanwhile. */
+function createIdleTimer(
+  { timers, clock }: Runtime,
+  silenceMs: number,
+  onSilence: () => void,
+): { touch(): void; stop(): void } {
+  let lastMs = clock.monotonicMs();
+  const wait = (delayMs: number) =>
+    timers.after(delayMs, () => {
+      const leftMs = lastMs + silenceMs - clock.monotonicMs();
+      if (leftMs <= 0) onSilence();
+      else timer = wait(leftMs);
+    });
+  let timer = wait(silenceMs);
+  return {
+    touch: () => {
+      lastMs = clock.monotonicMs();
+    },
+    stop: () => timer.cancel(),
+  };
+}

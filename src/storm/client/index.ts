@@ -1,0 +1,29 @@
+/** Calls the ports of a cluster, storm-lab's or Apache Storm's, with types. */
+export { type BlobDownload, downloadBlob } from "./blob-download.ts";
+export { keepBlob } from "./blob-upload.ts";
+export { benchmarkDRPC, type DRPCBenchmarkReport } from "./drpc-benchmark.ts";
+export {
+  DRPCClient,
+  type DRPCClientOptions,
+  type DRPCServerAddress,
+  drpcPort,
+  type ExecuteOptions,
+  listDrpcServers,
+} from "./drpc-client.ts";
+export { type DRPCCounts, fetchDrpcCounts } from "./drpc-counts.ts";
+export { detectEngine, type Engine, fetchJavaEngineInfo, hasJavaWorkers } from "./engine.ts";
+export { type UploadProgress, uploadFile } from "./file-upload.ts";
+export { exchangeHttp } from "./http-exchange.ts";
+export { type LeaderAddress, type NimbusCalls, NimbusClient, type NimbusClientOptions } from "./nimbus-client.ts";
+export { formatShortNumber, getEdgeKey, Rates } from "./rates.ts";
+export {
+  buildUiPath,
+  getRefusalStatus,
+  UiClient,
+  type UiClientOptions,
+  type UiLogText,
+  type UiRequestOptions,
+} from "./ui-client.ts";
+export type { UiEventStream, UiStreamListener } from "./ui-event-stream.ts";
+export type * from "./ui-responses.ts";
+export { applyClusterEvent, emptyUiSnapshot, type UiSnapshot, type UiSnapshotTopology } from "./ui-snapshot.ts";

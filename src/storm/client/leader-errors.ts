@@ -1,0 +1,88 @@
+/** Explains why no leader was found, for the person who has to repair it. */
+import { exitCodes, getErrorMessage, isStormLabError, StormLabError } from "../../platform/base/index.ts";
+
+export interface SeedFailure {
+  /** The seed as `host:port`. */
+  readonly seed: string;
+  /** The leader that this seed names, if it answered: `host:port` as it is registered, and as it is reached from here. */
+  readonly leader: { readonly name: string; readonly address: string } | null;
+  readonly error: unknown;
+}
+
+interface BilingualText {
+  readonly en: string;
+  readonly zh: string;
+}
+
+/** Storm throws NimbusLeaderNotFoundException here. */
+export function leaderNotFoundError(hosts: readonly string[], failures: readonly SeedFailure[]): StormLabError {
+  const lost = findLostLeader(failures);
+  const [more, moreInChinese] =
+    lost === null
+      ? ["", ""]
+      : [
+          `: the leader ${lost} does not answer, and there is no new one yet`,
+          `：原来的 leader ${lost} 没有应答，新的 leader 还没有选出`,
+        ];
+  return new StormLabError({
+    code: "SL-NIMBUS-LEADER-NOT-FOUND",
+    what: {
+      en: `Could not find leader nimbus from seed hosts [${hosts.join(", ")}]${more}`,
+      zh: `在 nimbus.seeds [${hosts.join(", ")}] 里找不到 nimbus leader${moreInChinese}`,
+    },
+    why: {
+      en: failures.map((failure) => describeFailure(failure).en).join("; "),
+      zh: failures.map((failure) => describeFailure(failure).zh).join("；"),
+    },
+    hint: buildHint(failures, lost),
+    exitCode: exitCodes.noCluster,
+    retriable: true,
+    cause: failures[0]?.error,
+  });
+}
+
+/** Returns `host:port` of a seed that is away while others still name it as the leader. */
+function findLostLeader(failures: readonly SeedFailure[]): string | null {
+  const reportedLeaders = new Set(failures.map(({ leader }) => leader?.address));
+  return failures.find(({ seed, leader }) => leader === null && reportedLeaders.has(seed))?.seed ?? null;
+}
+
+function buildHint(failures: readonly SeedFailure[], lost: string | null): BilingualText {
+  if (lost !== null)
+    return {
+      en: "try again soon: a new one is elected after storm.zookeeper.session.timeout",
+      zh: "稍后再试：过了 storm.zookeeper.session.timeout，就会选出新的 leader",
+    };
+  if (failures.some(({ leader }) => leader !== null))
+    return {
+      en: "on that nimbus, set storm.local.hostname to a name by which this machine can reach it",
+      zh: "在那个 nimbus 上把 storm.local.hostname 设为从这里能连到它的名字",
+    };
+  return {
+    en: "storm-lab up   makes a cluster; storm-lab start   starts a stopped one; --cluster NAME or --config FILE names another",
+    zh: "storm-lab up   创建集群；storm-lab start   启动已停止的集群；--cluster 名字 或 --config 文件 指定另一个集群",
+  };
+}
+
+function describeFailure({ seed, leader, error }: SeedFailure): BilingualText {
+  const detail = describeError(error);
+  if (leader !== null)
+    return {
+      en: `${seed} says that ${leader.name} leads, but this machine cannot reach it (${detail})`,
+      zh: `${seed} 说 leader 是 ${leader.name}，但从这里连不到它（${detail}）`,
+    };
+  if (isStormLabError(error, "SL-RPC-UNREACHABLE"))
+    return { en: `nothing answers at ${seed} (${detail})`, zh: `${seed} 没有应答（${detail}）` };
+  if (isStormLabError(error, "SL-RPC-DEADLINE"))
+    return {
+      en: `${seed} accepts calls, but does not answer: it hangs, is paused or is overloaded`,
+      zh: `${seed} 接受了调用却没有应答：它卡住了、被暂停了，或负载过重`,
+    };
+  return { en: `${seed} does not know who leads (${detail})`, zh: `${seed} 不知道谁是 leader（${detail}）` };
+}
+
+/** Returns the system's own error code where there is one. */
+function describeError(error: unknown): string {
+  const cause = error instanceof Error ? error.cause : undefined;
+  return typeof cause === "object" && cause !== null && "code" in cause ? String(cause.code) : getErrorMessage(error);
+}

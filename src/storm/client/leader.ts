@@ -1,0 +1,82 @@
+/**
+ * Finds the leading nimbus: any seed names it, and calls go to the host and port that the leader has registered. Source: Storm's
+ * NimbusClient.Builder, 2.8.
+ */
+import { isStormLabError } from "../../platform/base/index.ts";
+import { connectThrift, type ThriftClient } from "../../platform/rpc/index.ts";
+import { Nimbus } from "../../platform/wire/thrift/index.ts";
+import { pause, type Runtime } from "../../runtime/index.ts";
+import { leaderNotFoundError, type SeedFailure } from "./leader-errors.ts";
+import { type RetryRule, retryDelayMs } from "./retry-delays.ts";
+
+export type NimbusConnection = ThriftClient<typeof Nimbus.methods>;
+
+export interface Leader {
+  readonly host: string;
+  readonly port: number;
+  readonly connection: NimbusConnection;
+}
+
+export interface LeaderSearch {
+  readonly runtime: Runtime;
+  readonly seeds: readonly string[];
+  readonly port: number;
+  /** Addresses of hosts that cannot be looked up, by name. */
+  readonly hosts: Readonly<Record<string, unknown>>;
+  readonly retry: RetryRule;
+  readonly timeoutMs: number;
+  readonly signal: AbortSignal;
+  /** Called before each wait, with the failure so far. */
+  readonly onRetry: (error: Error, delayMs: number) => void;
+}
+
+const connectTimeoutMs = 5_000;
+
+/** Rejects with SL-NIMBUS-LEADER-NOT-FOUND, with SL-RPC-ABORTED, or with an error that concerns all seeds. */
+export async function findLeader(search: LeaderSearch): Promise<Leader> {
+  for (let retry = 0; ; retry++) {
+    const failures: SeedFailure[] = [];
+    for (const seed of search.seeds) {
+      const found = await querySeed(search, seed);
+      if ("connection" in found) return found;
+      failures.push(found);
+    }
+    const error = leaderNotFoundError(search.seeds, failures);
+    if (retry >= search.retry.times) throw error;
+    const delayMs = retryDelayMs(search.retry, retry, search.runtime.random);
+    search.onRetry(error, delayMs);
+    await pause(search.runtime.timers, delayMs, search.signal);
+    search.signal.throwIfAborted();
+  }
+}
+
+async function querySeed(search: LeaderSearch, host: string): Promise<Leader | SeedFailure> {
+  const { port } = search;
+  const seed = `${host}:${port}`;
+  let leader: SeedFailure["leader"] = null;
+  let connection: NimbusConnection | null = null;
+  try {
+    connection = await connect(search, host, port);
+    const response = await connection.calls.getLeader({}, { timeoutMs: connectTimeoutMs });
+    const reachableHost = String(search.hosts[response.host] ?? response.host);
+    if (reachableHost === host && response.port === port) return { host: response.host, port, connection };
+    await connection.close();
+    leader = { name: `${response.host}:${response.port}`, address: `${reachableHost}:${response.port}` };
+    return {
+      host: response.host,
+      port: response.port,
+      connection: await connect(search, reachableHost, response.port),
+    };
+  } catch (error) {
+    await connection?.close();
+    search.signal.throwIfAborted();
+    const cause = error instanceof Error ? error.cause : null;
+    // This error concerns all seeds, and its hint says what to do.
+    if (isStormLabError(cause) && !cause.retriable) throw cause;
+    return { seed, leader, error };
+  }
+}
+
+function connect({ runtime, signal, timeoutMs }: LeaderSearch, host: string, port: number): Promise<NimbusConnection> {
+  return connectThrift({ runtime, host, port, service: Nimbus, connectTimeoutMs, timeoutMs, signal });
+}

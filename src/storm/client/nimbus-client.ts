@@ -1,0 +1,151 @@
+/**
+ * Calls the leading nimbus. The client looks for the leader at the first call, and again when it no longer leads or answers. It repeats a
+ * call only when that cannot do anything twice.
+ */
+import { isStormLabError } from "../../platform/base/index.ts";
+import type { CallOptions, Calls } from "../../platform/rpc/index.ts";
+import { isApplicationError, Nimbus } from "../../platform/wire/thrift/index.ts";
+import type { Runtime } from "../../runtime/index.ts";
+import type { StormConf } from "../conf/index.ts";
+import { findLeader, type Leader, type NimbusConnection } from "./leader.ts";
+
+export type NimbusCalls = Calls<typeof Nimbus.methods>;
+
+export interface NimbusClientOptions {
+  readonly runtime: Runtime;
+  /** `nimbus.seeds`, `nimbus.thrift.port`, `storm.nimbus.retry.*`, `storm.thrift.socket.timeout.ms`. */
+  readonly conf: StormConf;
+  /** Aborting it closes the client. */
+  readonly signal?: AbortSignal;
+  /** How many more attempts to find a leader follow the first. Default: `storm.nimbus.retry.times`. */
+  readonly retryTimes?: number;
+  /** Called before each further attempt, with the failure so far. Default: none. */
+  readonly onRetry?: (error: Error, delayMs: number) => void;
+}
+
+export interface LeaderAddress {
+  readonly host: string;
+  readonly port: number;
+}
+
+/** How often one call follows a leader that has changed. */
+const followsMax = 3;
+
+export class NimbusClient implements AsyncDisposable {
+  /** Use it like `client.calls.killTopologyWithOpts({ name, options })`. Every call may also reject with SL-NIMBUS-LEADER-NOT-FOUND. */
+  readonly calls: NimbusCalls;
+  readonly #options: NimbusClientOptions;
+  readonly #ended = new AbortController();
+  #leader: Promise<Leader> | null = null;
+
+  constructor(options: NimbusClientOptions) {
+    this.#options = options;
+    const { signal } = options;
+    if (signal?.aborted === true) this.#ended.abort(signal.reason);
+    signal?.addEventListener("abort", this.#abort, { once: true });
+    const names = Object.keys(Nimbus.methods) as (keyof NimbusCalls)[];
+    const calls = names.map((name) => [name, (args: never, how?: CallOptions) => this.#call(name, args, how)] as const);
+    this.calls = Object.fromEntries(calls) as unknown as NimbusCalls;
+  }
+
+  /** Returns the nimbus that calls go to. Rejects with SL-NIMBUS-LEADER-NOT-FOUND. */
+  async getLeader(): Promise<LeaderAddress> {
+    const { host, port } = await this.#ensureLeader();
+    return { host, port };
+  }
+
+  /** Returns the calls of one connection. Use it for sessions such as uploads, which only one nimbus knows. */
+  async getPinnedCalls(): Promise<NimbusCalls> {
+    return (await this.#ensureLeader()).connection.calls;
+  }
+
+  /** The configuration that the client was made with. */
+  get conf(): StormConf {
+    return this.#options.conf;
+  }
+
+  /**
+   * The next call looks for the leader again. Use it when this one may be cut off and not know that it no longer leads. Open calls reject.
+   */
+  async resetLeader(): Promise<void> {
+    await this.#drop();
+  }
+
+  /** Open calls reject. Idempotent. */
+  async close(): Promise<void> {
+    this.#options.signal?.removeEventListener("abort", this.#abort);
+    this.#ended.abort(new Error("the client was closed"));
+    await this.#drop();
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close();
+  }
+
+  #abort = (): void => this.#ended.abort(this.#options.signal?.reason);
+
+  async #call(name: keyof NimbusCalls, args: never, how: CallOptions | undefined): Promise<unknown> {
+    for (let redirects = 0; ; redirects++) {
+      const { connection, host, port } = await this.#ensureLeader();
+      try {
+        return await connection.calls[name](args, how as never);
+      } catch (error) {
+        if (redirects === followsMax || !(await mayRepeat(name, error, connection, { host, port }))) throw error;
+        await this.#drop();
+      }
+    }
+  }
+
+  async #ensureLeader(): Promise<Leader> {
+    for (;;) {
+      const lookup = this.#leader ?? this.#startLookup();
+      const leader = await lookup;
+      if (leader.connection.isOpen) return leader;
+      if (this.#leader === lookup) this.#leader = null;
+    }
+  }
+
+  #startLookup(): Promise<Leader> {
+    const { runtime, conf, retryTimes, onRetry } = this.#options;
+    const lookup = findLeader({
+      runtime,
+      seeds: conf.getStrings("nimbus.seeds"),
+      port: conf.getNumber("nimbus.thrift.port"),
+      hosts: conf.get("storm-lab.client.hosts") as Readonly<Record<string, unknown>>,
+      retry: {
+        times: retryTimes ?? conf.getNumber("storm.nimbus.retry.times"),
+        intervalMs: conf.getNumber("storm.nimbus.retry.interval.millis"),
+        ceilingMs: conf.getNumber("storm.nimbus.retry.intervalceiling.millis"),
+      },
+      timeoutMs: conf.getNumber("storm.thrift.socket.timeout.ms"),
+      signal: this.#ended.signal,
+      onRetry: onRetry ?? (() => {}),
+    });
+    this.#leader = lookup;
+    lookup.catch(() => {
+      if (this.#leader === lookup) this.#leader = null;
+    });
+    return lookup;
+  }
+
+  async #drop(): Promise<void> {
+    const leader = await this.#leader?.catch(() => null);
+    this.#leader = null;
+    await leader?.connection.close();
+  }
+}
+
+/** A question may always be repeated. A change may be repeated only when the nimbus did not lead, and so did nothing. */
+async function mayRepeat(
+  name: keyof NimbusCalls,
+  error: unknown,
+  connection: NimbusConnection,
+  queried: LeaderAddress,
+): Promise<boolean> {
+  if (isStormLabError(error, "SL-RPC-LOST")) return /^(get|is)/.test(name);
+  if (!isApplicationError(error, "INTERNAL_ERROR")) return false;
+  const leader = await connection.calls.getLeader({}, { timeoutMs: leaderTimeoutMs }).catch(() => null);
+  return leader !== null && (leader.host !== queried.host || leader.port !== queried.port);
+}
+
+const leaderTimeoutMs = 5_000;

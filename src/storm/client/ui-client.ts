@@ -1,0 +1,253 @@
+/**
+ * Calls the ui daemon: Storm's REST API, actions, logs, and event streams that resume after the daemon was away. Use it like `await
+ * ui.get("cluster/summary")`.
+ */
+import { exitCodes, getErrorMessage, isStormLabError, StormLabError } from "../../platform/base/index.ts";
+import type { HttpResponseHead } from "../../platform/wire/http/index.ts";
+import type { Runtime } from "../../runtime/index.ts";
+import { exchangeHttp, type HttpExchange } from "./http-exchange.ts";
+import { subscribeToUiEvents, type UiEventStream, type UiStreamListener } from "./ui-event-stream.ts";
+import type { UiComponent, UiCurves, UiGraph, UiResponses, UiTopology, UiTopologyMetrics } from "./ui-responses.ts";
+
+export interface UiClientOptions {
+  readonly runtime: Runtime;
+  /** The daemon's address, such as `http://127.0.0.1:8080`. */
+  readonly url: string;
+  /** `storm-lab.ui.token`. A daemon that listens beyond this machine requires it for every change. */
+  readonly token?: string | null;
+  /** How long an answer may take. Default 10 s, since the daemon calls nimbus for it. */
+  readonly timeoutMs?: number;
+}
+
+export interface UiRequestOptions {
+  readonly query?: Readonly<Record<string, string>>;
+  /** Gives the request up: it rejects with SL-UI-ABORTED. */
+  readonly signal?: AbortSignal;
+}
+
+/** A part of a log. `start` and `size` are in bytes. */
+export interface UiLogText {
+  readonly text: string;
+  readonly start: number;
+  readonly size: number;
+}
+
+/** Answers are read into memory; every real one is smaller than this. */
+const responseBytesMax = 32 * 1024 * 1024;
+const usualTimeoutMs = 10_000;
+const connectTimeoutMs = 3000;
+/** The daemon sends something every 15 s, so a longer silence means that it is away. */
+const streamSilenceMs = 40_000;
+const apiRoot = "/api/v1/";
+
+export class UiClient {
+  readonly url: string;
+  readonly #runtime: Runtime;
+  readonly #host: string;
+  readonly #port: number;
+  readonly #token: string | null;
+  readonly #timeoutMs: number;
+
+  constructor({ runtime, url, token = null, timeoutMs = usualTimeoutMs }: UiClientOptions) {
+    const { protocol, hostname, port, origin } = new URL(url);
+    if (protocol !== "http:") throw notHttpError(url);
+    this.url = origin;
+    this.#runtime = runtime;
+    this.#host = hostname.replace(/^\[(.*)\]$/, "$1");
+    this.#port = port === "" ? 80 : Number(port);
+    this.#token = token;
+    this.#timeoutMs = timeoutMs;
+  }
+
+  /**
+   * Returns the daemon's answer for a path under `/api/v1/`. Rejects with SL-UI-AWAY when no answer comes, and with SL-UI-REFUSED when the
+   * daemon refuses, for instance because nimbus does not lead.
+   */
+  async get<P extends keyof UiResponses>(path: P, options?: UiRequestOptions): Promise<UiResponses[P]> {
+    return (await this.getPath(path, options)) as UiResponses[P];
+  }
+
+  getTopology(id: string, options?: UiRequestOptions): Promise<UiTopology> {
+    return this.getPath(buildUiPath("topology", id), options) as Promise<UiTopology>;
+  }
+
+  getTopologyMetrics(id: string, options?: UiRequestOptions): Promise<UiTopologyMetrics> {
+    return this.getPath(buildUiPath("storm-lab", "topology", id, "streams"), options) as Promise<UiTopologyMetrics>;
+  }
+
+  /** Takes an id or a name. Null: no such topology has run within the last hour. */
+  async getCurves(topology: string): Promise<UiCurves | null> {
+    return (
+      (await this.getPath(buildUiPath("storm-lab", "topology", topology, "curves"))) as { curves: UiCurves | null }
+    ).curves;
+  }
+
+  getGraph(id: string, options?: UiRequestOptions): Promise<UiGraph> {
+    return this.getPath(buildUiPath("topology", id, "visualization"), options) as Promise<UiGraph>;
+  }
+
+  getComponent(id: string, component: string, options?: UiRequestOptions): Promise<UiComponent> {
+    return this.getPath(buildUiPath("topology", id, "component", component), options) as Promise<UiComponent>;
+  }
+
+  /** Works like `get` for any path. Each part of the path must be percent-encoded (`buildUiPath`). */
+  async getPath(path: string, { query = {}, signal }: UiRequestOptions = {}): Promise<unknown> {
+    return JSON.parse((await this.#exchange("GET", buildTarget(path, query), { signal })).text);
+  }
+
+  /** Changes something: `ui.act("topology/ID/kill/0")`. Rejects like `get`. */
+  async post(path: string, body?: unknown, { signal }: UiRequestOptions = {}): Promise<unknown> {
+    const sent = body === undefined ? {} : { body: JSON.stringify(body) };
+    return JSON.parse((await this.#exchange("POST", buildTarget(path, {}), { ...sent, signal })).text);
+  }
+
+  /** Returns a part of a log: `log` or `daemonlog` with `file`, `host`, `start`, `length` and `grep`. Rejects like `get`. */
+  async log(path: "log" | "daemonlog", { query = {}, signal }: UiRequestOptions): Promise<UiLogText> {
+    const { text, head } = await this.#exchange("GET", buildTarget(path, query), { signal });
+    const getNumberHeader = (name: string) => Number(head.headers.get(name) ?? 0);
+    return { text, start: getNumberHeader("x-log-start"), size: getNumberHeader("x-log-size") };
+  }
+
+  /**
+   * Follows the server-sent events of a path: `events` or `storm-lab/znode-changes`. After each break it connects again and continues after
+   * the last id, until it is stopped.
+   */
+  subscribe(path: string, listener: UiStreamListener, query: Readonly<Record<string, string>> = {}): UiEventStream {
+    const { signal, ...exchange } = this.#request("GET", buildTarget(path, query), {});
+    return subscribeToUiEvents(this.#runtime, { ...exchange, silenceMs: streamSilenceMs }, listener);
+  }
+
+  async #exchange(
+    method: "GET" | "POST",
+    target: string,
+    given: { readonly body?: string; readonly signal: AbortSignal | undefined },
+  ): Promise<{ readonly head: HttpResponseHead; readonly text: string }> {
+    const { timers } = this.#runtime;
+    const ended = new AbortController();
+    const timer = timers.after(this.#timeoutMs, () => ended.abort());
+    const abort = (): void => ended.abort();
+    given.signal?.addEventListener("abort", abort, { once: true });
+    if (given.signal?.aborted === true) abort();
+    let answered: HttpResponseHead | null = null;
+    const pieces: Uint8Array[] = [];
+    let bytes = 0;
+    try {
+      await exchangeHttp(this.#runtime, {
+        ...this.#request(method, target, { ...given, signal: ended.signal }),
+        onHead: (head) => {
+          answered = head;
+        },
+        onBody: (piece) => {
+          bytes += piece.length;
+          if (bytes > responseBytesMax) throw new Error(`the answer has more than ${responseBytesMax} bytes`);
+          pieces.push(piece);
+        },
+      });
+    } catch (error) {
+      throw uiUnreachableError(this.url, getErrorMessage(error), error);
+    } finally {
+      timer.cancel();
+      given.signal?.removeEventListener("abort", abort);
+    }
+    if (given.signal?.aborted === true) throw requestAbortedError(target);
+    const head = answered as HttpResponseHead | null;
+    if (ended.signal.aborted || head === null)
+      throw uiUnreachableError(this.url, `no answer within ${this.#timeoutMs} ms`);
+    const text = Buffer.concat(pieces).toString("utf8");
+    if (head.status !== 200) throw requestRefusedError(target, head.status, text);
+    return { head, text };
+  }
+
+  #request(
+    method: "GET" | "POST",
+    target: string,
+    { body, signal }: { readonly body?: string; readonly signal?: AbortSignal | undefined },
+  ): Omit<HttpExchange, "onHead" | "onBody"> {
+    const needsToken = method === "POST" && this.#token !== null;
+    return {
+      host: this.#host,
+      port: this.#port,
+      method,
+      target,
+      headers: {
+        ...(needsToken ? { Authorization: `Bearer ${this.#token}` } : {}),
+        ...(body === undefined ? {} : { "Content-Type": "application/json" }),
+      },
+      connectTimeoutMs: Math.min(connectTimeoutMs, this.#timeoutMs),
+      silenceMs: this.#timeoutMs,
+      ...(body === undefined ? {} : { body }),
+      ...(signal === undefined ? {} : { signal }),
+    };
+  }
+}
+
+/** Joins parts to a path and percent-encodes each: `buildUiPath("topology", id)`. */
+export function buildUiPath(...parts: readonly string[]): string {
+  return parts.map(encodeURIComponent).join("/");
+}
+
+function buildTarget(path: string, query: Readonly<Record<string, string>>): string {
+  const queryString = new URLSearchParams(query).toString();
+  return `${apiRoot}${path}${queryString === "" ? "" : `?${queryString}`}`;
+}
+
+function uiUnreachableError(url: string, reason: string, cause?: unknown): StormLabError {
+  return new StormLabError({
+    code: "SL-UI-AWAY",
+    what: { en: `the ui daemon at ${url} does not answer: ${reason}`, zh: `${url} 的 ui 守护进程没有应答：${reason}` },
+    why: "it does not run, is busy, or another program uses its port",
+    hint: "storm-lab status   shows whether it runs; storm-lab start ui1   starts it",
+    exitCode: exitCodes.noCluster,
+    retriable: true,
+    cause,
+  });
+}
+
+/** Returns the HTTP status with which the ui daemon has refused a call of a `UiClient` in this process. Null: it is another error. */
+export function getRefusalStatus(error: unknown): number | null {
+  return isStormLabError(error, "SL-UI-REFUSED") && "status" in error ? Number(error.status) : null;
+}
+
+/** Uses the daemon's own text as the reason. */
+function requestRefusedError(target: string, status: number, text: string): StormLabError {
+  const error = new StormLabError({
+    code: "SL-UI-REFUSED",
+    what: { en: `the ui daemon answers ${status} to ${target}`, zh: `ui 守护进程对 ${target} 的回答是 ${status}` },
+    why: parseErrorMessage(text) ?? "it gives no reason",
+    hint: status === 401 || status === 403 ? 'read the section "Who may ask" in docs/ui.md' : "storm-lab status",
+    exitCode: exitCodes.refused,
+    retriable: status >= 500,
+  });
+  return Object.assign(error, { status });
+}
+
+function parseErrorMessage(text: string): string | null {
+  try {
+    const parsed: unknown = JSON.parse(text);
+    const message =
+      typeof parsed === "object" && parsed !== null && "errorMessage" in parsed ? parsed.errorMessage : null;
+    return typeof message === "string" ? message : null;
+  } catch {
+    return null;
+  }
+}
+
+function requestAbortedError(target: string): StormLabError {
+  return new StormLabError({
+    code: "SL-UI-ABORTED",
+    what: `the request ${target} was cancelled before the UI answered`,
+    why: "somebody pressed Ctrl-C, or the command was ending",
+    hint: "run the same command again",
+    exitCode: exitCodes.interrupted,
+  });
+}
+
+function notHttpError(url: string): StormLabError {
+  return new StormLabError({
+    code: "SL-UI-AWAY",
+    what: `${url} is not an address of a ui daemon`,
+    why: "the address must begin with http:",
+    hint: "storm-lab open --print   shows the right address",
+    exitCode: exitCodes.usage,
+  });
+}

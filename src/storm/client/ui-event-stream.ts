@@ -1,0 +1,87 @@
+/**
+ * A stream of server-sent events that resumes by itself. After the daemon was away, it connects again and asks for everything after the
+ * last event. Source: HTML standard, "Server-sent events".
+ */
+import { getErrorMessage } from "../../platform/base/index.ts";
+import { EventParser } from "../../platform/wire/http/index.ts";
+import { NetError, pause, type Runtime } from "../../runtime/index.ts";
+import { exchangeHttp, type HttpExchange } from "./http-exchange.ts";
+
+export interface UiStreamListener {
+  /** `data`: parsed JSON. */
+  onEvent(name: string, data: unknown): void;
+  /** The daemon answers: called at the beginning and after each absence. */
+  onConnected?(): void;
+  /** The daemon does not answer, and is tried again after `retryMs`. */
+  onDisconnected?(reason: string, retryMs: number): void;
+}
+
+export interface UiEventStream extends AsyncDisposable {
+  /** Idempotent. The listener is not called after it has resolved. */
+  stop(): Promise<void>;
+}
+
+/** Used until the daemon sends its own value. */
+const firstRetryMs = 1000;
+/** The waits for an absent daemon grow up to this. */
+const retryMsMax = 5000;
+/** The picture of any classroom's cluster is smaller. */
+const eventLengthMax = 32 * 1024 * 1024;
+
+export function subscribeToUiEvents(
+  runtime: Runtime,
+  exchange: Omit<HttpExchange, "onHead" | "onBody" | "signal">,
+  listener: UiStreamListener,
+): UiEventStream {
+  const stopped = new AbortController();
+  const streaming = streamEvents(runtime, exchange, listener, stopped.signal);
+  const stop = (): Promise<void> => {
+    stopped.abort();
+    return streaming;
+  };
+  return { stop, [Symbol.asyncDispose]: stop };
+}
+
+async function streamEvents(
+  runtime: Runtime,
+  exchange: Omit<HttpExchange, "onHead" | "onBody" | "signal">,
+  listener: UiStreamListener,
+  signal: AbortSignal,
+): Promise<void> {
+  let lastId = "";
+  let serverRetryMs = firstRetryMs;
+  let retryMs = serverRetryMs;
+  while (!signal.aborted) {
+    const parser = new EventParser({
+      onEvent: (event) => {
+        lastId = event.id;
+        if (!signal.aborted) listener.onEvent(event.event, JSON.parse(event.data));
+      },
+      retry: (delayMs) => {
+        serverRetryMs = Math.min(delayMs, retryMsMax);
+        retryMs = serverRetryMs;
+      },
+    });
+    const headers = { ...exchange.headers, Accept: "text/event-stream" };
+    const reason = await exchangeHttp(runtime, {
+      ...exchange,
+      headers: lastId === "" ? headers : { ...headers, "Last-Event-ID": lastId },
+      signal,
+      onHead: ({ status }) => {
+        if (status !== 200) throw new NetError("EPROTO", `the ui daemon answers ${status}`);
+        if (!signal.aborted) listener.onConnected?.();
+      },
+      onBody: (piece) => {
+        parser.push(piece);
+        if (parser.heldLength > eventLengthMax) throw new NetError("EPROTO", "an event is too long");
+      },
+    }).then(
+      () => "the ui daemon ended the stream",
+      (error: unknown) => getErrorMessage(error),
+    );
+    if (signal.aborted) return;
+    listener.onDisconnected?.(reason, retryMs);
+    await pause(runtime.timers, retryMs, signal);
+    retryMs = Math.min(retryMs * 2, retryMsMax);
+  }
+}

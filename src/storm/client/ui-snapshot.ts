@@ -1,0 +1,101 @@
+/** The state of the cluster as the ui daemon's event stream sends it: first a picture, then each change. This code is pure. */
+import type { UiAddress, UiClusterEvent } from "./ui-responses.ts";
+
+export { isSystemId } from "../topology/topology-id.ts";
+export * from "./charts.ts";
+export * from "./cluster-events.ts";
+export { formatShortNumber, getEdgeKey, Rates } from "./rates.ts";
+
+export interface UiSnapshotError {
+  /** `__system`: a worker died of it. */
+  readonly component: string;
+  /** The first line of the error. */
+  readonly error: string;
+  readonly timeSecs: number;
+  readonly place: UiAddress | null;
+}
+
+export interface UiSnapshotTopology {
+  readonly id: string;
+  readonly name: string;
+  readonly status: string;
+  /** The slots that the topology is assigned to. */
+  readonly slots: readonly UiAddress[];
+  /** The slots whose workers send heartbeats. */
+  readonly beating: readonly UiAddress[];
+  /** The last one of each component. */
+  readonly errors: readonly UiSnapshotError[];
+}
+
+export interface UiSnapshot {
+  readonly leader: UiAddress | null;
+  readonly nimbuses: readonly UiAddress[];
+  readonly supervisors: readonly { readonly id: string; readonly host: string; readonly slots: number }[];
+  readonly topologies: readonly UiSnapshotTopology[];
+}
+
+export const emptyUiSnapshot: UiSnapshot = { leader: null, nimbuses: [], supervisors: [], topologies: [] };
+
+/** Returns the picture after a change. */
+export function applyClusterEvent(snapshot: UiSnapshot, clusterEvent: UiClusterEvent): UiSnapshot {
+  const { event, id = "", host = "", port = 0 } = clusterEvent;
+  const address: UiAddress = { host, port };
+  switch (event) {
+    case "nimbus-joined":
+      return { ...snapshot, nimbuses: [...removeAddress(snapshot.nimbuses, address), address] };
+    case "nimbus-lost":
+      return { ...snapshot, nimbuses: removeAddress(snapshot.nimbuses, address) };
+    case "leader-elected":
+      return { ...snapshot, leader: address };
+    case "leader-lost":
+      return {
+        ...snapshot,
+        leader: snapshot.leader !== null && isSame(snapshot.leader, address) ? null : snapshot.leader,
+      };
+    case "supervisor-joined": {
+      const others = snapshot.supervisors.filter((each) => each.id !== id);
+      return { ...snapshot, supervisors: [...others, { id, host, slots: clusterEvent.slots ?? 0 }] };
+    }
+    case "supervisor-lost":
+      return { ...snapshot, supervisors: snapshot.supervisors.filter((each) => each.id !== id) };
+    case "topology-submitted": {
+      const { name = id, status = "" } = clusterEvent;
+      const others = snapshot.topologies.filter((each) => each.id !== id);
+      return { ...snapshot, topologies: [...others, { id, name, status, slots: [], beating: [], errors: [] }] };
+    }
+    case "topology-removed":
+      return { ...snapshot, topologies: snapshot.topologies.filter((each) => each.id !== id) };
+    default:
+      return {
+        ...snapshot,
+        topologies: snapshot.topologies.map((each) => (each.id === id ? applyTopologyEvent(each, clusterEvent) : each)),
+      };
+  }
+}
+
+function applyTopologyEvent(
+  topology: UiSnapshotTopology,
+  { event, status, place, given = [], taken = [], component = "", error = "", atMs }: UiClusterEvent,
+): UiSnapshotTopology {
+  const { slots, beating, errors } = topology;
+  if (event === "error") {
+    const others = errors.filter((each) => each.component !== component);
+    return { ...topology, errors: [...others, { component, error, timeSecs: atMs / 1000, place: place ?? null }] };
+  }
+  if (event === "topology-status") return { ...topology, status: status ?? topology.status };
+  if (event === "topology-scheduled") {
+    const kept = slots.filter((slot) => ![...given, ...taken].some((each) => isSame(each, slot)));
+    return { ...topology, slots: [...given, ...kept] };
+  }
+  if (event === "worker-started" && place) return { ...topology, beating: [...removeAddress(beating, place), place] };
+  if (event === "worker-ended" && place) return { ...topology, beating: removeAddress(beating, place) };
+  return topology;
+}
+
+function isSame(a: UiAddress, b: UiAddress): boolean {
+  return a.host === b.host && a.port === b.port;
+}
+
+function removeAddress(addresses: readonly UiAddress[], address: UiAddress): UiAddress[] {
+  return addresses.filter((each) => !isSame(each, address));
+}

@@ -1,0 +1,46 @@
+/**
+ * Compares the clocks of a cluster. ZooKeeper's leader dates every znode by its own clock, and each supervisor writes its own time into its
+ * node. The difference shows how wrong the supervisor's clock is, however long the message took.
+ */
+import { isStormLabError } from "../../platform/base/index.ts";
+import { SupervisorInfo } from "../../platform/wire/thrift/index.ts";
+import type { ZooKeeperClient } from "../../zookeeper/index.ts";
+import { Paths } from "./paths.ts";
+import { decodeValue } from "./values.ts";
+
+export interface SupervisorClock {
+  readonly id: string;
+  readonly host: string;
+  /** How far the clock is ahead of that of ZooKeeper's leader; negative: it is behind. */
+  readonly aheadMs: number;
+}
+
+/** Returns one for each supervisor in ZooKeeper. Unreadable nodes are left out. */
+export async function readSupervisorClocks(client: ZooKeeperClient, root: string): Promise<SupervisorClock[]> {
+  const paths = new Paths(root);
+  const ids = (await client.getChildren(paths.base("supervisors")))?.children ?? [];
+  const clocks = await Promise.all(
+    ids.map(async (id) => {
+      const path = paths.supervisor(id);
+      const node = await client.getData(path);
+      if (node === null) return [];
+      try {
+        const { hostname, time_secs } = decodeValue(SupervisorInfo, node.data, path);
+        return [{ id, host: hostname, aheadMs: time_secs * 1000 - node.stat.mtimeMs }];
+      } catch (error) {
+        if (isStormLabError(error, "SL-STATE-VALUE")) return [];
+        throw error;
+      }
+    }),
+  );
+  return clocks.flat();
+}
+
+/** Returns the time of ZooKeeper's leader, by creating a node and deleting it again. Null: there is no such root. Throws SL-ZK-NO-AUTH. */
+export async function readZooKeeperTime(client: ZooKeeperClient, root: string): Promise<number | null> {
+  const path = new Paths(root).root;
+  if ((await client.exists(path === "" ? "/" : path)) === null) return null;
+  const made = await client.createWithStat(`${path}/storm-lab-doctor-`, null, { mode: "ephemeralSequential" });
+  await client.delete(made.path);
+  return made.stat.ctimeMs;
+}

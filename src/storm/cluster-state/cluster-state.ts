@@ -1,0 +1,339 @@
+/**
+ * The state of the cluster that all daemons share through ZooKeeper. Everybody may read it. Supervisors and workers write what only they
+ * know. Only the leading nimbus writes everything else, through `createLeaderWrites`.
+ */
+
+import {
+  Assignment,
+  ClusterWorkerHeartbeat,
+  Credentials,
+  detectCompression,
+  ErrorInfo,
+  LogConfig,
+  NimbusSummary,
+  ProfileRequest,
+  StormBase,
+  type StructType,
+  SupervisorInfo,
+} from "../../platform/wire/thrift/index.ts";
+import type { Runtime } from "../../runtime/index.ts";
+import { type AuthInfo, openZooKeeper, type ZooKeeperClient } from "../../zookeeper/index.ts";
+import {
+  joinLeaderLatch,
+  type LeaderLatch,
+  type LeaderLatchOptions,
+  type Leadership,
+  listLatchParticipants,
+} from "./leader-latch.ts";
+import { LeaderWrites } from "./leader-writes.ts";
+import { parseNimbusInfo } from "./nimbus-info.ts";
+import { getOwnerAclOptions, ownersAcl, takeOver } from "./ownership.ts";
+import { baseNodes, otherNodes, Paths } from "./paths.ts";
+import { type PersistentNode, PersistentNodes } from "./persistent-nodes.ts";
+import { StructNodes } from "./struct-nodes.ts";
+import { type Admission, admit } from "./topology-login.ts";
+import { decodeVersion, encodeValue } from "./values.ts";
+import { Znodes } from "./znodes.ts";
+
+export interface ClusterStateOptions {
+  /** ZooKeeper's connect string: `storm.zookeeper.servers` with `storm.zookeeper.port`. */
+  readonly servers: string;
+  /** `storm.zookeeper.root`. */
+  readonly root: string;
+  readonly sessionTimeoutMs: number;
+  /** How long a request waits for a connection: `storm.zookeeper.connection.timeout`. */
+  readonly connectionTimeoutMs: number;
+  /** The owner of new nodes: others may read them, but not write. Empty: everybody may write. */
+  readonly auth?: readonly AuthInfo[];
+  /** True: an unreadable node is an error, SL-STATE-VALUE, for callers that keep what they read before. Default: it is left out. */
+  readonly isStrict?: boolean;
+}
+
+export interface Versioned<T> {
+  readonly value: T;
+  /** The znode's version, for `replaceStorm`. */
+  readonly version: number;
+}
+
+/** A nimbus that has a blob, and the version that it has. */
+export interface BlobHolder {
+  /** `host:port:tlsPort`. */
+  readonly nimbusId: string;
+  readonly version: number;
+}
+
+/** How many errors of a component are kept, as in Storm. */
+const errorsKept = 10;
+/** How often a permanent node is checked, besides the times at which its value changes. */
+const keptEveryMs = 10_000;
+
+/** Connects at once. It never fails without servers; its calls do, after `connectionTimeoutMs`. */
+export function openClusterState(runtime: Runtime, options: ClusterStateOptions): ClusterState {
+  return new ClusterState(runtime, openZooKeeper(runtime, { ...options, ...getOwnerAclOptions(options) }), options);
+}
+
+/** `watch` is called once, at the next change of what was read. `id` is a topology's id. Null: the node is missing or unreadable. */
+export class ClusterState implements AsyncDisposable {
+  readonly #runtime: Runtime;
+  readonly #client: ZooKeeperClient;
+  readonly #znodes: Znodes;
+  readonly #structs: StructNodes;
+  readonly #paths: Paths;
+  readonly #kept: PersistentNodes;
+  readonly #hasOwners: boolean;
+
+  constructor(
+    runtime: Runtime,
+    client: ZooKeeperClient,
+    options: Pick<ClusterStateOptions, "root" | "isStrict" | "auth">,
+  ) {
+    this.#runtime = runtime;
+    this.#client = client;
+    this.#paths = new Paths(options.root);
+    this.#znodes = new Znodes(client);
+    this.#hasOwners = (options.auth ?? []).length > 0;
+    this.#structs = new StructNodes(runtime, this.#znodes, options.isStrict === true);
+    this.#kept = new PersistentNodes(runtime, client, this.#znodes);
+  }
+
+  /** Makes the nodes that every daemon of Storm makes when it starts. Throws SL-ZK-UNREACHABLE. */
+  async makeBaseNodes(): Promise<void> {
+    for (const name of baseNodes) await this.#znodes.makePath(this.#paths.base(name));
+  }
+
+  /** Gives nodes that everybody may write to the daemons. */
+  async takeOver(): Promise<void> {
+    if (this.#hasOwners) await takeOver(this.#client, this.#paths);
+  }
+
+  /** Lets the workers of a Java topology use their nodes with a login of their own. It changes nothing the second time. */
+  async admit(admission: Admission): Promise<void> {
+    await admit(this.#client, this.#paths, admission, await this.listTopologyIds());
+  }
+
+  /**
+   * Deletes everything that Storm keeps, for an engine that begins anew. What topologies keep elsewhere, such as Trident's state, stays. No
+   * daemon of Storm may run.
+   */
+  async forget(): Promise<void> {
+    for (const name of [...baseNodes, ...otherNodes]) await this.#znodes.deleteTree(this.#paths.base(name));
+  }
+
+  /** Deletes the heartbeats of Storm 2's workers, which are in gzip. While they are there, Storm 3's nimbus places nothing. */
+  async forgetOldBeats(): Promise<void> {
+    for (const id of await this.#znodes.listChildren(this.#paths.base("workerbeats")))
+      for (const name of await this.#znodes.listChildren(this.#paths.workerBeats(id))) {
+        const path = `${this.#paths.workerBeats(id)}/${name}`;
+        const data = (await this.#znodes.read(path))?.data;
+        if (data != null && detectCompression(data) === "gzip") await this.#znodes.deleteTree(path);
+      }
+  }
+
+  /** Deletes the root and everything below it. Use it only where nobody else keeps anything. */
+  forgetRoot(): Promise<void> {
+    return this.#znodes.deleteTree(this.#paths.root);
+  }
+
+  listTopologyIds(watch?: () => void): Promise<string[]> {
+    return this.#znodes.listChildren(this.#paths.base("storms"), watch);
+  }
+
+  async getStormBase(id: string, watch?: () => void): Promise<StormBase | null> {
+    return (await this.getVersionedStormBase(id, watch))?.value ?? null;
+  }
+
+  async getVersionedStormBase(id: string, watch?: () => void): Promise<Versioned<StormBase> | null> {
+    const found = await this.#structs.find(StormBase, this.#paths.storm(id), watch);
+    return found === null || found.value === null ? null : { value: found.value, version: found.version };
+  }
+
+  /** Topologies by id. Null: the topology exists, but its data is unreadable. */
+  async getStormBases(): Promise<Map<string, StormBase | null>> {
+    return this.#structs.getAll(StormBase, await this.listTopologyIds(), (id) => this.#paths.storm(id));
+  }
+
+  listAssignmentIds(watch?: () => void): Promise<string[]> {
+    return this.#znodes.listChildren(this.#paths.base("assignments"), watch);
+  }
+
+  getAssignment(id: string, watch?: () => void): Promise<Assignment | null> {
+    return this.#structs.get(Assignment, this.#paths.assignment(id), watch);
+  }
+
+  /** Assignments by id. Null: an unreadable one. */
+  async getAssignments(watch?: () => void): Promise<Map<string, Assignment | null>> {
+    return this.#structs.getAll(
+      Assignment,
+      await this.listAssignmentIds(watch),
+      (id) => this.#paths.assignment(id),
+      watch,
+    );
+  }
+
+  listSupervisorIds(watch?: () => void): Promise<string[]> {
+    return this.#znodes.listChildren(this.#paths.base("supervisors"), watch);
+  }
+
+  getSupervisorInfo(id: string, watch?: () => void): Promise<SupervisorInfo | null> {
+    return this.#structs.get(SupervisorInfo, this.#paths.supervisor(id), watch);
+  }
+
+  /** Supervisors by id. `watch` is called when a supervisor comes or goes. */
+  async getSupervisorInfos(watch?: () => void): Promise<Map<string, SupervisorInfo>> {
+    return this.#filterReadable(SupervisorInfo, await this.listSupervisorIds(watch), (id) =>
+      this.#paths.supervisor(id),
+    );
+  }
+
+  /** `uptime_secs` is the second of its start, as in Storm's znodes. */
+  async listNimbuses(): Promise<NimbusSummary[]> {
+    const ids = await this.#znodes.listChildren(this.#paths.base("nimbuses"));
+    const found = await this.#filterReadable(NimbusSummary, ids, (id) => this.#paths.nimbus(id));
+    return [...found.values()];
+  }
+
+  getWorkerBeat(id: string, node: string, port: number): Promise<ClusterWorkerHeartbeat | null> {
+    return this.#structs.get(ClusterWorkerHeartbeat, this.#paths.workerBeat(id, node, port));
+  }
+
+  /** Returns the newest errors first. */
+  async listErrors(id: string, component: string): Promise<ErrorInfo[]> {
+    const folder = this.#paths.errors(id, component);
+    const names = await this.#znodes.listChildren(folder);
+    const found = await this.#filterReadable(ErrorInfo, names, (name) => `${folder}/${name}`);
+    // Errors of the same second are sorted by their numbers, the newest first.
+    return [...found.values()].reverse().sort((a, b) => b.error_time_secs - a.error_time_secs);
+  }
+
+  getLastError(id: string, component: string): Promise<ErrorInfo | null> {
+    return this.#structs.get(ErrorInfo, this.#paths.lastError(id, component));
+  }
+
+  getCredentials(id: string, watch?: () => void): Promise<Credentials | null> {
+    return this.#structs.get(Credentials, this.#paths.credentials(id), watch);
+  }
+
+  logConfig(id: string, watch?: () => void): Promise<LogConfig | null> {
+    return this.#structs.get(LogConfig, this.#paths.logConfig(id), watch);
+  }
+
+  async listProfileRequests(id: string, watch?: () => void): Promise<ProfileRequest[]> {
+    const folder = this.#paths.profilerConfigs(id);
+    const names = await this.#znodes.listChildren(folder, watch);
+    return [...(await this.#filterReadable(ProfileRequest, names, (name) => `${folder}/${name}`)).values()];
+  }
+
+  /** Later reads see everything that was written before this call. */
+  sync(): Promise<void> {
+    return this.#client.sync(this.#paths.base("storms"));
+  }
+
+  listBlobKeys(watch?: () => void): Promise<string[]> {
+    return this.#znodes.listChildren(this.#paths.base("blobstore"), watch);
+  }
+
+  async listBlobHolders(key: string, watch?: () => void): Promise<BlobHolder[]> {
+    return (await this.#znodes.listChildren(this.#paths.blob(key), watch)).flatMap((name) => {
+      const [, nimbusId = "", version] = /^(.+)-(\d+)$/.exec(name) ?? [];
+      return parseNimbusInfo(nimbusId) === null ? [] : [{ nimbusId, version: Number(version) }];
+    });
+  }
+
+  /** Returns the highest version that the blob has ever had. */
+  async getBlobMaxVersion(key: string): Promise<number | null> {
+    const path = this.#paths.blobMaxVersion(key);
+    const node = await this.#znodes.read(path);
+    return node === null ? null : this.#structs.tryDecode(path, node, (data) => decodeVersion(data, path));
+  }
+
+  /** Returns the ids of topologies that have left data behind, running or not. */
+  async listIdsWithData(): Promise<Set<string>> {
+    const ids = new Set<string>();
+    for (const name of ["workerbeats", "errors", "backpressure"] as const) {
+      for (const id of await this.#znodes.listChildren(this.#paths.base(name))) ids.add(id);
+    }
+    return ids;
+  }
+
+  /** Returns `host:port:tlsPort` of the nimbuses that want to lead, the leader first. */
+  listLeaderQueue(watch?: () => void): Promise<string[]> {
+    return listLatchParticipants(this.#znodes, this.#paths.base("leader-lock"), watch);
+  }
+
+  joinLeaderLatch(options: Omit<LeaderLatchOptions, "path">): LeaderLatch {
+    const path = this.#paths.base("leader-lock");
+    return joinLeaderLatch(this.#runtime, this.#client, this.#znodes, { ...options, path });
+  }
+
+  /** Returns the writes that succeed only while this leadership holds. */
+  createLeaderWrites({ barrier }: Leadership): LeaderWrites {
+    return new LeaderWrites(new Znodes(this.#client, barrier), this.#paths, this.#hasOwners ? ownersAcl : undefined);
+  }
+
+  /** Keeps the supervisor's node until it is closed. `info` is called at every write. */
+  keepSupervisor(id: string, everyMs: number, info: () => SupervisorInfo): PersistentNode {
+    return this.#kept.keep(this.#paths.supervisor(id), everyMs, () => encodeValue(SupervisorInfo, info()));
+  }
+
+  keepNimbus(nimbusId: string, summary: NimbusSummary): PersistentNode {
+    return this.#kept.keep(this.#paths.nimbus(nimbusId), keptEveryMs, () => encodeValue(NimbusSummary, summary));
+  }
+
+  /** Announces that a nimbus has this version of a blob, and no other. */
+  async keepBlob(key: string, nimbusId: string, version: number): Promise<PersistentNode> {
+    const path = this.#paths.blobHolder(key, nimbusId, version);
+    for (const holder of await this.listBlobHolders(key)) {
+      const old = this.#paths.blobHolder(key, holder.nimbusId, holder.version);
+      if (holder.nimbusId === nimbusId && old !== path) await this.#client.delete(old);
+    }
+    const kept = this.#kept.keep(path, keptEveryMs, () => new Uint8Array());
+    await kept.refresh();
+    return kept;
+  }
+
+  setWorkerBeat(id: string, node: string, port: number, beat: ClusterWorkerHeartbeat): Promise<void> {
+    return this.#znodes.put(this.#paths.workerBeat(id, node, port), encodeValue(ClusterWorkerHeartbeat, beat));
+  }
+
+  removeWorkerBeat(id: string, node: string, port: number): Promise<void> {
+    return this.#znodes.deleteTree(this.#paths.workerBeat(id, node, port));
+  }
+
+  /**
+   * Keeps the ten newest errors of a component. Storm's own nodes are ephemeral, so a worker's errors vanish with the worker that died of
+   * them. These stay until the topology is cleaned up.
+   */
+  async reportError(id: string, component: string, error: ErrorInfo): Promise<void> {
+    const bytes = encodeValue(ErrorInfo, error);
+    const folder = this.#paths.errors(id, component);
+    await this.#znodes.append(`${folder}/e`, bytes);
+    await this.#znodes.put(this.#paths.lastError(id, component), bytes);
+    const names = await this.#znodes.listChildren(folder);
+    for (const name of names.slice(0, Math.max(0, names.length - errorsKept))) {
+      await this.#znodes.deleteTree(`${folder}/${name}`);
+    }
+  }
+
+  onConnection(listener: Parameters<ZooKeeperClient["onState"]>[0]): () => void {
+    return this.#client.onState(listener);
+  }
+
+  /** Closes the session, which deletes its ephemeral nodes at once. */
+  async close(): Promise<void> {
+    this.#kept.stop();
+    await this.#client.close();
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close();
+  }
+
+  async #filterReadable<T>(
+    type: StructType<T>,
+    names: readonly string[],
+    pathOf: (name: string) => string,
+  ): Promise<Map<string, T>> {
+    const found = await this.#structs.getAll(type, names, pathOf);
+    return new Map([...found].flatMap(([name, value]) => (value === null ? [] : [[name, value] as const])));
+  }
+}

@@ -1,0 +1,21 @@
+/** The cluster's state: what Storm keeps in ZooKeeper, with types. */
+export { computeDigestId } from "../../zookeeper/index.ts";
+export { BlobChecksum } from "./blob-checksum.ts";
+export { readSupervisorClocks, readZooKeeperTime, type SupervisorClock } from "./clocks.ts";
+export { type BlobHolder, ClusterState, openClusterState, type Versioned } from "./cluster-state.ts";
+export { canRunJava, explainNoJava, findOldestJava, javaVersionKey } from "./java-nodes.ts";
+export type { LeaderLatch, Leadership } from "./leader-latch.ts";
+export type { AssignmentChange, LeaderWrites } from "./leader-writes.ts";
+export { LocalState } from "./local-state.ts";
+export { formatNimbusInfo, type NimbusInfo, parseNimbusInfo } from "./nimbus-info.ts";
+export { type HangReport, hangFile, localStateKeys, NodePaths, stormDistFiles } from "./node-paths.ts";
+export { problemKey, readProblem } from "./node-problem.ts";
+export type { PersistentNode } from "./persistent-nodes.ts";
+export { stormVersion } from "./storm-version.ts";
+export { deriveTopologyLogin } from "./topology-login.ts";
+export { TransactionalZnodes } from "./transactional-znodes.ts";
+export { parseTupleStep, type TupleStep, tupleStepsFile } from "./tuple-steps.ts";
+export { findUnreadableNodes, type UnreadableNode } from "./unreadable-nodes.ts";
+export { createUuid } from "./uuid.ts";
+export { formatData, formatStat, toDataJson, toStatJson } from "./znode-text.ts";
+export { watchZnodes, type ZnodeWatcher } from "./znode-watcher.ts";

@@ -1,0 +1,31 @@
+/** Supervisors tell nimbus which Java their nodes have, among the facts about nodes that Storm has for schedulers. */
+import type { SupervisorInfo } from "../../platform/wire/thrift/index.ts";
+
+/** The major version. Absent: none. */
+export const javaVersionKey = "storm-lab.java.version";
+
+/** The oldest Java that runs the workers of Storm 2.8. */
+const versionMin = 17;
+
+export function canRunJava({ scheduler_meta: facts }: SupervisorInfo): boolean {
+  return Number(facts?.get(javaVersionKey) ?? 0) >= versionMin;
+}
+
+/** Returns the oldest Java that may get a worker. Null: no node runs Java topologies. */
+export function findOldestJava(supervisors: ReadonlyMap<string, SupervisorInfo>): number | null {
+  const versions = [...supervisors.values()]
+    .filter(canRunJava)
+    .map((info) => Number(info.scheduler_meta?.get(javaVersionKey)));
+  return versions.length === 0 ? null : Math.min(...versions);
+}
+
+/** Returns which Java each node has, such as `host-1: none, host-2: Java 11`. Null: there is a node that runs Java topologies. */
+export function explainNoJava(supervisors: ReadonlyMap<string, SupervisorInfo>): string | null {
+  const all = [...supervisors.values()];
+  if (all.length === 0 || all.some(canRunJava)) return null;
+  const versions = all.map(({ hostname, scheduler_meta: facts }) => {
+    const version = facts?.get(javaVersionKey);
+    return `${hostname}: ${version === undefined ? "none" : `Java ${version}`}`;
+  });
+  return versions.join(", ");
+}

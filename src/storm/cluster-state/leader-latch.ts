@@ -1,0 +1,294 @@
+/**
+ * Elects the leading nimbus with Curator's LeaderLatch, node by node, so nimbuses of Apache Storm can join the same line. Each candidate
+ * has an ephemeral sequential node that contains its id. The lowest node leads; every other candidate watches the one before it.
+ *
+ * A leader may be paused for a minute and not know that its session has ended. So its writes go through the session that owns its node,
+ * each in one transaction with a check that the node still exists.
+ * Source: LeaderLatch and StandardLockInternalsDriver of Curator 5, as Storm 2.8 uses them.
+ */
+import { getErrorMessage, isStormLabError } from "../../platform/base/index.ts";
+import type { Stat } from "../../platform/wire/zookeeper/index.ts";
+import type { Runtime, Timer } from "../../runtime/index.ts";
+import type { ZooKeeperClient, ZooKeeperSession } from "../../zookeeper/index.ts";
+import { createUuid } from "./uuid.ts";
+import type { WriteBarrier, Znodes } from "./znodes.ts";
+
+export interface LeaderLatchOptions {
+  /** The path of `leader-lock`, under Storm's root. */
+  readonly path: string;
+  /** The id `host:port:tlsPort`. The caller must listen there already, so that nobody else has this id. */
+  readonly id: string;
+  readonly onGained: (leadership: Leadership) => void;
+}
+
+/** A watch may be lost, so the line is also checked this often. */
+const pollMs = 5000;
+const troubleMs = 1000;
+const nodeName = /^(?:_c_[0-9a-f-]{36}-)?latch-(\d{10})$/;
+
+export function joinLeaderLatch(
+  runtime: Runtime,
+  client: ZooKeeperClient,
+  znodes: Znodes,
+  options: LeaderLatchOptions,
+): LeaderLatch {
+  const latch = new LeaderLatch(runtime, client, znodes, options);
+  void latch.run();
+  return latch;
+}
+
+/** Returns the ids of the candidates for the lock at `path`. The first one leads. */
+export async function listLatchParticipants(znodes: Znodes, path: string, watch?: () => void): Promise<string[]> {
+  const ids: string[] = [];
+  for (const name of sortCandidates(await znodes.listChildren(path, watch))) {
+    const node = await znodes.read(`${path}/${name}`);
+    if (node !== null && isCandidate(node.stat)) ids.push(node.data?.toString("utf8") ?? "");
+  }
+  return ids;
+}
+
+export class LeaderLatch {
+  readonly #runtime: Runtime;
+  readonly #client: ZooKeeperClient;
+  readonly #znodes: Znodes;
+  readonly #options: LeaderLatchOptions;
+  readonly #closing = new AbortController();
+  readonly #ended = Promise.withResolvers<void>();
+  #leadership: Leadership | null = null;
+  #quitMs = 0;
+  /** True: it waits for the end of `quitFor`. */
+  #isOut = false;
+  #first = true;
+  #wake: () => void = () => {};
+  /** All reads share this function, so that the client sets the watch once. */
+  readonly #watch = () => this.#wake();
+
+  constructor(runtime: Runtime, client: ZooKeeperClient, znodes: Znodes, options: LeaderLatchOptions) {
+    this.#runtime = runtime;
+    this.#client = client;
+    this.#znodes = znodes;
+    this.#options = options;
+  }
+
+  /** Null: another nimbus leads, or none. */
+  get leadership(): Leadership | null {
+    return this.#leadership;
+  }
+
+  /** Leaves the line and joins it again after this time. Storm does so when the code of a topology is missing. */
+  quitFor(delayMs: number): void {
+    this.#quitMs = Math.max(1, delayMs);
+    this.#lose();
+    this.#wake();
+  }
+
+  /** Joins the line again at once, since the reason for leaving it is gone. */
+  requeue(): void {
+    this.#quitMs = 0;
+    if (this.#isOut) this.#wake();
+  }
+
+  /** Leaves the line. */
+  async close(): Promise<void> {
+    this.#closing.abort();
+    this.#lose();
+    this.#wake();
+    await this.#ended.promise;
+  }
+
+  async run(): Promise<void> {
+    let inTrouble = false;
+    while (!this.#closing.signal.aborted) {
+      try {
+        await this.#runCandidacy();
+        inTrouble = false;
+      } catch (error) {
+        if (isStormLabError(error, "SL-ZK-CLOSED")) break;
+        if (!inTrouble && !this.#closing.signal.aborted) {
+          this.#runtime.log.warn(`Could not queue for the leader lock: ${getErrorMessage(error)}`);
+        }
+        inTrouble = true;
+        await this.#pause(troubleMs);
+      }
+      const quitMs = this.#quitMs;
+      this.#quitMs = 0;
+      this.#isOut = quitMs > 0;
+      if (quitMs > 0) await this.#pause(quitMs);
+      this.#isOut = false;
+    }
+    this.#ended.resolve();
+  }
+
+  /** Follows one node in the line from its creation to its end. */
+  async #runCandidacy(): Promise<void> {
+    const session = await this.#client.session();
+    await this.#znodes.makePath(this.#options.path);
+    if (this.#first) await this.#removeFormerSelf();
+    this.#first = false;
+    const node = await this.#enqueue(session);
+    try {
+      while (!this.#closing.signal.aborted && this.#quitMs === 0) {
+        const line = sortCandidates((await session.getChildren(this.#options.path))?.children ?? []);
+        const position = line.indexOf(node);
+        if (position < 0) return;
+        const woken = this.#waitForWakeUp(session);
+        try {
+          const watched = await this.#watchBefore(session, line.slice(0, position + 1));
+          if (watched === null) continue;
+          if (watched === node) this.#lead(session, node);
+          await woken;
+        } finally {
+          this.#wake();
+        }
+      }
+    } finally {
+      this.#lose();
+      await this.#leave(session, node);
+    }
+  }
+
+  /**
+   * Watches the candidate before the last one of these. The first candidate watches itself, since somebody may delete its node. Null: the
+   * line has changed.
+   */
+  async #watchBefore(session: ZooKeeperSession, line: readonly string[]): Promise<string | null> {
+    for (const [index, name] of [...line.slice(0, -1).reverse(), ...line.slice(-1)].entries()) {
+      const stat = await session.exists(this.#getPath(name), { watch: this.#watch });
+      if (stat === null) return null;
+      if (isCandidate(stat) || index === line.length - 1) return name;
+    }
+    return null;
+  }
+
+  /**
+   * Removes the node of this nimbus's previous process. After kill -9 it would hold the line until its session ends. This is done only
+   * once: two nimbuses with the same id would otherwise throw each other out for ever.
+   */
+  async #removeFormerSelf(): Promise<void> {
+    const { path, id } = this.#options;
+    for (const name of sortCandidates(await this.#znodes.listChildren(path))) {
+      const node = await this.#znodes.read(this.#getPath(name));
+      if (node?.data?.toString("utf8") === id) await this.#client.delete(this.#getPath(name));
+    }
+  }
+
+  /** The node may be created even if the answer is lost. The uuid in its name finds it again, as with Curator's protection. */
+  async #enqueue(session: ZooKeeperSession): Promise<string> {
+    const prefix = `_c_${createUuid(this.#runtime.random)}-latch-`;
+    for (;;) {
+      try {
+        const data = Buffer.from(this.#options.id);
+        const path = await session.create(this.#getPath(prefix), data, { mode: "ephemeralSequential" });
+        return path.slice(path.lastIndexOf("/") + 1);
+      } catch (error) {
+        if (!isStormLabError(error, "SL-ZK-CONNECTION-LOSS")) throw error;
+        const line = (await session.getChildren(this.#options.path))?.children ?? [];
+        const done = line.find((name) => name.startsWith(prefix));
+        if (done !== undefined) return done;
+      }
+    }
+  }
+
+  /** A node that cannot be deleted vanishes with its session. */
+  async #leave(session: ZooKeeperSession, node: string): Promise<void> {
+    try {
+      await session.delete(this.#getPath(node));
+    } catch (error) {
+      if (!isStormLabError(error)) throw error;
+    }
+  }
+
+  #lead(session: ZooKeeperSession, node: string): void {
+    if (this.#leadership !== null) return;
+    this.#leadership = new Leadership(session, this.#getPath(node));
+    this.#options.onGained(this.#leadership);
+  }
+
+  #lose(): void {
+    this.#leadership?.lose();
+    this.#leadership = null;
+  }
+
+  /** Resolves when the watch fires, when the session ends, when the line has to be left, or after a while. */
+  #waitForWakeUp(session: ZooKeeperSession): Promise<void> {
+    return new Promise((resolve) => {
+      const timers: Timer[] = [];
+      const wake = () => {
+        for (const timer of timers) timer.cancel();
+        session.ended.removeEventListener("abort", wake);
+        resolve();
+      };
+      this.#wake = wake;
+      timers.push(this.#runtime.timers.after(pollMs, wake));
+      session.ended.addEventListener("abort", wake, { once: true });
+    });
+  }
+
+  #pause(delayMs: number): Promise<void> {
+    if (this.#closing.signal.aborted) return Promise.resolve();
+    return new Promise((resolve) => {
+      const timer = this.#runtime.timers.after(delayMs, () => this.#wake());
+      this.#wake = () => {
+        timer.cancel();
+        resolve();
+      };
+    });
+  }
+
+  #getPath(node: string): string {
+    return `${this.#options.path}/${node}`;
+  }
+}
+
+/** A candidate's node is ephemeral. A permanent one was made by hand, and nobody can lead with it. */
+function isCandidate({ ephemeralOwner }: Pick<Stat, "ephemeralOwner">): boolean {
+  return ephemeralOwner !== 0n;
+}
+
+/** `path`: a node among the candidates. */
+export function isHandMadeCandidate(path: string, stat: Pick<Stat, "ephemeralOwner">): boolean {
+  return nodeName.test(path.slice(path.lastIndexOf("/") + 1)) && !isCandidate(stat);
+}
+
+/** Lasts from the moment this nimbus begins to lead until it no longer does. The next time is another object. */
+export class Leadership {
+  readonly barrier: WriteBarrier;
+  readonly #session: ZooKeeperSession;
+  readonly #lost = new AbortController();
+  /**
+   * `AbortSignal.any` is not used: Node would keep its signals and their listeners until they are aborted, which in a simulated crash never
+   * happens.
+   */
+  readonly #sessionEnded = () => this.#lost.abort();
+
+  constructor(session: ZooKeeperSession, node: string) {
+    this.#session = session;
+    this.barrier = { operations: session, guards: [{ op: "check", path: node }] };
+    session.ended.addEventListener("abort", this.#sessionEnded, { once: true });
+    if (session.ended.aborted) this.#lost.abort();
+  }
+
+  /** Aborted when the leadership is lost. */
+  get lost(): AbortSignal {
+    return this.#lost.signal;
+  }
+
+  /** True: nobody else can lead at this moment, as far as the ZooKeeper servers have confirmed. */
+  get held(): boolean {
+    return !this.lost.aborted && this.#session.assuredMs() > 0;
+  }
+
+  lose(): void {
+    this.#session.ended.removeEventListener("abort", this.#sessionEnded);
+    this.#lost.abort();
+  }
+}
+
+/** Sorts the candidates by their numbers, and ignores other nodes. */
+function sortCandidates(names: readonly string[]): string[] {
+  const numbered = names.flatMap((name) => {
+    const number = nodeName.exec(name)?.[1];
+    return number === undefined ? [] : [{ name, number }];
+  });
+  return numbered.sort((a, b) => (a.number < b.number ? -1 : 1)).map(({ name }) => name);
+}

@@ -1,0 +1,161 @@
+/** These writes belong to the leading nimbus. Each is one transaction with a check that it still leads. */
+import { Assignment, Credentials, LogConfig, ProfileRequest, StormBase } from "../../platform/wire/thrift/index.ts";
+import type { Acl } from "../../platform/wire/zookeeper/index.ts";
+import type { MultiPart } from "../../zookeeper/index.ts";
+import type { Paths } from "./paths.ts";
+import { stateError } from "./state-errors.ts";
+import { encodeValue, encodeVersion } from "./values.ts";
+import type { Znodes } from "./znodes.ts";
+
+export interface AssignmentChange {
+  readonly id: string;
+  readonly assignment: Assignment;
+  /** True: the topology had no assignment. */
+  readonly isNew: boolean;
+}
+
+const attemptsMax = 8;
+/** This is half the size that ZooKeeper allows for a request. */
+const transactionBytesMax = 512 * 1024;
+
+/** All methods throw SL-STATE-NOT-LEADER once another nimbus may lead, and SL-ZK-SESSION-EXPIRED. `id` is a topology's id. */
+export class LeaderWrites {
+  readonly #znodes: Znodes;
+  readonly #paths: Paths;
+  readonly #secretAcl: readonly Acl[] | undefined;
+
+  /**
+   * `znodes` must write behind the barrier of a leadership. `secretAcl`: the ACL of nodes that only daemons may read. Default: the client's
+   * ACL.
+   */
+  constructor(znodes: Znodes, paths: Paths, secretAcl?: readonly Acl[]) {
+    this.#znodes = znodes;
+    this.#paths = paths;
+    this.#secretAcl = secretAcl;
+  }
+
+  /** Makes the folders for what the topology's workers will report. */
+  async setupTopology(id: string): Promise<void> {
+    await this.#znodes.makePath(this.#paths.workerBeats(id));
+    await this.#znodes.makePath(this.#paths.topologyErrors(id));
+  }
+
+  /** Returns false when the topology exists already. */
+  createStorm(id: string, base: StormBase): Promise<boolean> {
+    return this.#znodes.create(this.#paths.storm(id), encodeValue(StormBase, base));
+  }
+
+  /** Returns false when the topology was changed or removed since this version was read. */
+  replaceStorm(id: string, base: StormBase, version: number): Promise<boolean> {
+    return this.#znodes.replace(this.#paths.storm(id), encodeValue(StormBase, base), version);
+  }
+
+  /** Returns false, and writes nothing, when the topology no longer exists. */
+  async setAssignment(id: string, assignment: Assignment): Promise<boolean> {
+    const path = this.#paths.assignment(id);
+    const data = encodeValue(Assignment, assignment);
+    const alive = { op: "check" as const, path: this.#paths.storm(id) };
+    for (let attempt = 0; attempt < attemptsMax; attempt++) {
+      const changed = await this.#znodes.transact([alive, { op: "setData", path, data }]);
+      if (changed === null) return true;
+      if (changed.failed === 0) return false;
+      const made = await this.#znodes.transact([alive, { op: "create", path, data }]);
+      if (made === null) return true;
+      if (made.failed === 0) return false;
+      if (made.error === "SL-ZK-NO-NODE") await this.#znodes.makePath(this.#paths.base("assignments"));
+    }
+    throw stateError("SL-STATE-CONTENDED", `${path} was made and deleted by others again and again`);
+  }
+
+  /**
+   * Writes all assignments in one transaction, so that no reader ever sees a slot with two owners. More than fit go into several. False:
+   * the cluster has changed since it was read, or the answer was lost; some assignments may be written. Read again.
+   */
+  async setAssignments(changes: readonly AssignmentChange[]): Promise<boolean> {
+    const parts = changes.map(({ id, assignment, isNew }): readonly MultiPart[] => [
+      { op: "check", path: this.#paths.storm(id) },
+      { op: isNew ? "create" : "setData", path: this.#paths.assignment(id), data: encodeValue(Assignment, assignment) },
+    ]);
+    for (const batch of splitIntoBatches(parts)) if ((await this.#znodes.transact(batch)) !== null) return false;
+    return true;
+  }
+
+  /** Removes the assignment of a topology that is gone. */
+  removeAssignment(id: string): Promise<void> {
+    return this.#znodes.deleteTree(this.#paths.assignment(id));
+  }
+
+  /** Removes the topology. Base and assignment go in one transaction, so no assignment can follow. */
+  async removeStorm(id: string): Promise<void> {
+    await this.#znodes.deleteTree(this.#paths.credentials(id));
+    await this.#znodes.deleteTree(this.#paths.logConfig(id));
+    await this.#znodes.deleteTree(this.#paths.profilerConfigs(id));
+    const base = { op: "delete" as const, path: this.#paths.storm(id) };
+    const assignment = { op: "delete" as const, path: this.#paths.assignment(id) };
+    for (let attempt = 0; attempt < attemptsMax; attempt++) {
+      const both = await this.#znodes.transact([base, assignment]);
+      if (both === null) return;
+      if (both.error === "SL-ZK-NOT-EMPTY") {
+        // Somebody has made children by hand: neither node has any of its own.
+        await this.#znodes.deleteBelow(both.failed === 0 ? base.path : assignment.path);
+        continue;
+      }
+      if (both.failed === 0) {
+        await this.removeAssignment(id);
+        return;
+      }
+      if ((await this.#znodes.read(assignment.path)) === null && (await this.#znodes.transact([base])) === null) return;
+    }
+    throw stateError("SL-STATE-CONTENDED", `${base.path} could not be deleted: others write there`);
+  }
+
+  /** Removes what the topology's workers have left. */
+  async removeRemains(id: string): Promise<void> {
+    await this.#znodes.deleteTree(this.#paths.workerBeats(id));
+    await this.#znodes.deleteTree(this.#paths.topologyErrors(id));
+    await this.#znodes.deleteTree(this.#paths.backpressure(id));
+  }
+
+  setCredentials(id: string, credentials: Credentials): Promise<void> {
+    return this.#znodes.put(this.#paths.credentials(id), encodeValue(Credentials, credentials), this.#secretAcl);
+  }
+
+  setLogConfig(id: string, config: LogConfig): Promise<void> {
+    return this.#znodes.put(this.#paths.logConfig(id), encodeValue(LogConfig, config));
+  }
+
+  setProfileRequest(id: string, request: ProfileRequest): Promise<void> {
+    const path = this.#paths.profilerConfig(id, request);
+    return this.#znodes.put(path, encodeValue(ProfileRequest, request));
+  }
+
+  /** Sets the highest version that the blob has ever had. */
+  setBlobMaxVersion(key: string, version: number): Promise<void> {
+    return this.#znodes.put(this.#paths.blobMaxVersion(key), encodeVersion(version));
+  }
+
+  async removeBlob(key: string): Promise<void> {
+    await this.#znodes.deleteTree(this.#paths.blobMaxVersion(key));
+    await this.#znodes.deleteTree(this.#paths.blob(key));
+  }
+}
+
+/** Joins changes into transactions that ZooKeeper accepts. */
+function* splitIntoBatches(changes: readonly (readonly MultiPart[])[]): Iterable<readonly MultiPart[]> {
+  let batch: MultiPart[] = [];
+  let bytes = 0;
+  for (const parts of changes) {
+    const more = parts.reduce(
+      (sum, part) => sum + ("data" in part ? (part.data?.length ?? 0) : 0) + part.path.length,
+      0,
+    );
+    if (batch.length > 0 && bytes + more > transactionBytesMax) {
+      yield batch;
+      batch = [];
+      bytes = 0;
+    }
+    batch.push(...parts);
+    bytes += more;
+  }
+  if (batch.length > 0) yield batch;
+}

@@ -1,0 +1,125 @@
+/**
+ * Keeps a daemon's own data on disk, in the files of Storm's LocalState. Each version is a file named by its number. An empty file
+ * `<number>.version` beside it says that it is complete. Storm's daemons can read these files, and storm-lab can read Storm's.
+ */
+import { getErrorMessage } from "../../platform/base/index.ts";
+import { LocalStateData, type StructType, type ThriftSerializedObject } from "../../platform/wire/thrift/index.ts";
+import { listFolderIfExists, makeDurableDirectory, type Runtime, toShortageError } from "../../runtime/index.ts";
+
+/** How many complete versions are kept, as in Storm. */
+const versionsKept = 4;
+const completeSuffix = ".version";
+const javaPackage = "org.apache.storm.generated";
+
+type Parts = ReadonlyMap<string, ThriftSerializedObject>;
+
+interface StoredState {
+  readonly parts: Parts;
+  /** The complete versions, oldest first. */
+  readonly versions: readonly number[];
+}
+
+export class LocalState {
+  readonly #runtime: Runtime;
+  readonly #directory: string;
+  readonly #synced: boolean;
+  #made = false;
+  /** The result of the last successful `put`. Only this process writes, so it need not read its own files again. */
+  #written: StoredState | null = null;
+  #queueTail: Promise<unknown> = Promise.resolve();
+
+  /**
+   * The first `put` makes the directory. `synced: false` is for data that is worthless after a power failure, such as a heartbeat; it still
+   * survives the process.
+   */
+  constructor(runtime: Runtime, directory: string, options: { readonly synced?: boolean } = {}) {
+    this.#runtime = runtime;
+    this.#directory = directory;
+    this.#synced = options.synced ?? true;
+  }
+
+  get<T>(key: string, type: StructType<T>): Promise<T | null> {
+    return this.#runSerially(async () => {
+      const part = (await this.#read()).get(key);
+      return part === undefined ? null : type.decode(part.bits);
+    });
+  }
+
+  /** Writes one key and keeps the others. The data is on stable storage when it resolves, if `synced` is true. */
+  put<T>(key: string, type: StructType<T>, value: T): Promise<void> {
+    return this.#runSerially(async () => {
+      const parts = new Map(this.#written?.parts ?? (await this.#read()));
+      parts.set(key, { name: `${javaPackage}.${type.name}`, bits: type.encode(value) });
+      await this.#write(parts);
+    });
+  }
+
+  /** A version holds all keys, so changes run one after the other. */
+  #runSerially<T>(work: () => Promise<T>): Promise<T> {
+    const done = this.#queueTail.then(work);
+    this.#queueTail = done.catch(() => undefined);
+    return done;
+  }
+
+  /** Reads the newest readable version. */
+  async #read(): Promise<Parts> {
+    for (const version of (await this.#listVersions()).reverse()) {
+      const path = this.#getPath(version);
+      try {
+        const bytes = await this.#runtime.fs.readFile(path);
+        if (bytes.length > 0) return LocalStateData.decode(bytes).serialized_parts;
+        this.#runtime.log.warn(`LocalState file '${path}' contained no data, resetting state`);
+        return new Map();
+      } catch (error) {
+        // This process cannot read now, and the version before would be out of date.
+        if (toShortageError(error) !== null) throw error;
+        this.#runtime.log.warn(
+          `LocalState file '${path}' is corrupted, taking the version before: ${getErrorMessage(error)}`,
+        );
+      }
+    }
+    return new Map();
+  }
+
+  async #write(parts: Parts): Promise<void> {
+    const { fs, clock } = this.#runtime;
+    if (!this.#made)
+      await (this.#synced ? makeDurableDirectory(fs, this.#directory) : fs.makeDirectory(this.#directory));
+    this.#made = true;
+    const versions = this.#written?.versions ?? (await this.#listVersions());
+    this.#written = null;
+    const version = Math.max(clock.nowMs(), (versions.at(-1) ?? 0) + 1);
+    await this.#writeFile(this.#getPath(version), LocalStateData.encode({ serialized_parts: parts }));
+    await this.#writeFile(this.#getPath(version) + completeSuffix, new Uint8Array());
+    if (this.#synced) await fs.syncDirectory(this.#directory);
+    const spare = Math.max(0, versions.length + 1 - versionsKept);
+    for (const old of versions.slice(0, spare)) {
+      await fs.remove(this.#getPath(old) + completeSuffix);
+      await fs.remove(this.#getPath(old));
+    }
+    this.#written = { parts, versions: [...versions.slice(spare), version] };
+  }
+
+  async #writeFile(path: string, bytes: Uint8Array): Promise<void> {
+    const file = await this.#runtime.fs.open(path, "create");
+    try {
+      await file.write(bytes, 0);
+      if (this.#synced) await file.sync();
+    } finally {
+      await file.close();
+    }
+  }
+
+  /** Returns the complete versions, oldest first. */
+  async #listVersions(): Promise<number[]> {
+    const names = new Set(await listFolderIfExists(this.#runtime.fs, this.#directory));
+    return [...names]
+      .filter((name) => /^\d+$/.test(name) && names.has(name + completeSuffix))
+      .map(Number)
+      .sort((a, b) => a - b);
+  }
+
+  #getPath(version: number): string {
+    return `${this.#directory}/${version}`;
+  }
+}

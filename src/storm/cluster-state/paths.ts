@@ -1,0 +1,113 @@
+/** The paths of Storm 2.8 in ZooKeeper. No other module writes such a path. Source: ClusterUtils and Nimbus of Storm 2.8.8. */
+import { urlEncode } from "../../runtime/index.ts";
+
+/** The nodes below `storm.zookeeper.root` that every daemon makes when it starts. */
+export const baseNodes = [
+  "assignments",
+  "storms",
+  "supervisors",
+  "workerbeats",
+  "errors",
+  "blobstore",
+  "nimbuses",
+  "logconfigs",
+  "backpressure",
+] as const;
+
+/** Further nodes, which are made when needed. */
+export const otherNodes = [
+  "leader-lock",
+  "leader-info",
+  "credentials",
+  "profilerconfigs",
+  "blobstoremaxkeysequencenumber",
+  "secretkeys",
+] as const;
+
+/** The part of a ProfileRequest that its path holds: host, port, and Storm's name of the action. */
+interface ProfileRequestKey {
+  readonly nodeInfo: { readonly node: string; readonly port: ReadonlySet<number> };
+  readonly action: string;
+}
+
+export class Paths {
+  /** Has no `/` at its end. Empty when the cluster owns the whole tree. */
+  readonly root: string;
+
+  constructor(root: string) {
+    this.root = root.replace(/\/+$/, "");
+  }
+
+  base(name: (typeof baseNodes)[number] | (typeof otherNodes)[number]): string {
+    return `${this.root}/${name}`;
+  }
+
+  supervisor(id: string): string {
+    return `${this.base("supervisors")}/${id}`;
+  }
+
+  storm(topologyId: string): string {
+    return `${this.base("storms")}/${topologyId}`;
+  }
+
+  assignment(topologyId: string): string {
+    return `${this.base("assignments")}/${topologyId}`;
+  }
+
+  workerBeats(topologyId: string): string {
+    return `${this.base("workerbeats")}/${topologyId}`;
+  }
+
+  workerBeat(topologyId: string, node: string, port: number): string {
+    return `${this.workerBeats(topologyId)}/${node}-${port}`;
+  }
+
+  topologyErrors(topologyId: string): string {
+    return `${this.base("errors")}/${topologyId}`;
+  }
+
+  errors(topologyId: string, component: string): string {
+    return `${this.topologyErrors(topologyId)}/${urlEncode(component)}`;
+  }
+
+  lastError(topologyId: string, component: string): string {
+    return `${this.errors(topologyId, component)}-last-error`;
+  }
+
+  nimbus(nimbusId: string): string {
+    return `${this.base("nimbuses")}/${nimbusId}`;
+  }
+
+  blob(key: string): string {
+    return `${this.base("blobstore")}/${key}`;
+  }
+
+  blobHolder(key: string, nimbusId: string, version: number): string {
+    return `${this.blob(key)}/${nimbusId}-${version}`;
+  }
+
+  blobMaxVersion(key: string): string {
+    return `${this.base("blobstoremaxkeysequencenumber")}/${key}`;
+  }
+
+  credentials(topologyId: string): string {
+    return `${this.base("credentials")}/${topologyId}`;
+  }
+
+  logConfig(topologyId: string): string {
+    return `${this.base("logconfigs")}/${topologyId}`;
+  }
+
+  profilerConfigs(topologyId: string): string {
+    return `${this.base("profilerconfigs")}/${topologyId}`;
+  }
+
+  /** Each request has its node; a later request for the same action replaces it. */
+  profilerConfig(topologyId: string, { nodeInfo, action }: ProfileRequestKey): string {
+    return `${this.profilerConfigs(topologyId)}/${nodeInfo.node}_${[...nodeInfo.port][0]}_${action}`;
+  }
+
+  backpressure(topologyId: string): string {
+    return `${this.base("backpressure")}/${topologyId}`;
+  }
+}

@@ -1,0 +1,162 @@
+/**
+ * Keeps ephemeral nodes as long as the process wants them. They are written again in each new session and after somebody has deleted them,
+ * and taken over from the session of this process's predecessor.
+ */
+import { getErrorMessage, isStormLabError } from "../../platform/base/index.ts";
+import type { Runtime, Timer } from "../../runtime/index.ts";
+import type { ZooKeeperClient, ZooKeeperSession } from "../../zookeeper/index.ts";
+import { stateError } from "./state-errors.ts";
+import { getParentPath, type Znodes } from "./znodes.ts";
+
+/** Tries for one write: it may meet the end of an older session, or lose its answer. */
+const attemptsMax = 8;
+const troubleMs = 1000;
+
+export class PersistentNodes {
+  readonly #runtime: Runtime;
+  readonly #client: ZooKeeperClient;
+  readonly #znodes: Znodes;
+  readonly #kept = new Set<PersistentNode>();
+  readonly #stopListening: () => void;
+
+  constructor(runtime: Runtime, client: ZooKeeperClient, znodes: Znodes) {
+    this.#runtime = runtime;
+    this.#client = client;
+    this.#znodes = znodes;
+    this.#stopListening = client.onState((state) => {
+      if (state === "connected") for (const each of this.#kept) each.refreshSoon();
+    });
+  }
+
+  /** `bytes` is called for every write: at once, every `everyMs`, and in every new session. */
+  keep(path: string, everyMs: number, bytes: () => Uint8Array): PersistentNode {
+    const node: PersistentNode = new PersistentNode(this.#runtime, {
+      everyMs,
+      path,
+      write: () => putEphemeral(this.#client, this.#znodes, path, bytes()),
+      remove: async () => {
+        this.#kept.delete(node);
+        await deleteOwn(this.#client, path);
+      },
+    });
+    this.#kept.add(node);
+    node.refreshSoon();
+    return node;
+  }
+
+  /** Stops writing. The nodes stay until the session ends. */
+  stop(): void {
+    this.#stopListening();
+    for (const each of this.#kept) each.stop();
+    this.#kept.clear();
+  }
+}
+
+interface PersistentNodeOptions {
+  readonly path: string;
+  readonly everyMs: number;
+  readonly write: () => Promise<void>;
+  readonly remove: () => Promise<void>;
+}
+
+export class PersistentNode {
+  readonly #runtime: Runtime;
+  readonly #keeping: PersistentNodeOptions;
+  #timer: Timer | null = null;
+  #writing: Promise<void> | null = null;
+  #stopped = false;
+  #inTrouble = false;
+
+  constructor(runtime: Runtime, keeping: PersistentNodeOptions) {
+    this.#runtime = runtime;
+    this.#keeping = keeping;
+  }
+
+  refreshSoon(): void {
+    this.refresh().catch(() => undefined);
+  }
+
+  /** Writes the present value. The node exists when it resolves. */
+  async refresh(): Promise<void> {
+    // A write under way may hold the older value, or belong to the session before.
+    while (this.#writing !== null) await this.#writing.catch(() => undefined);
+    if (this.#stopped) return;
+    const writing = this.#write();
+    this.#writing = writing;
+    try {
+      await writing;
+    } finally {
+      // This must not be part of the write itself: a write that fails before its first await would end before it is recorded, and be
+      // awaited for ever.
+      if (this.#writing === writing) this.#writing = null;
+    }
+  }
+
+  /** Deletes the node, if it belongs to this process. */
+  async close(): Promise<void> {
+    this.stop();
+    await this.#writing?.catch(() => undefined);
+    await this.#keeping.remove();
+  }
+
+  stop(): void {
+    this.#stopped = true;
+    this.#timer?.cancel();
+  }
+
+  async #write(): Promise<void> {
+    this.#timer?.cancel();
+    let nextMs = this.#keeping.everyMs;
+    try {
+      await this.#keeping.write();
+      this.#inTrouble = false;
+    } catch (error) {
+      nextMs = Math.min(nextMs, troubleMs);
+      if (!this.#inTrouble && !this.#stopped) {
+        this.#runtime.log.warn(`Could not write ${this.#keeping.path}: ${getErrorMessage(error)}`);
+      }
+      this.#inTrouble = true;
+      throw error;
+    } finally {
+      if (!this.#stopped) this.#timer = this.#runtime.timers.after(nextMs, () => this.refreshSoon());
+    }
+  }
+}
+
+async function putEphemeral(client: ZooKeeperClient, znodes: Znodes, path: string, data: Uint8Array): Promise<void> {
+  for (let attempt = 0; attempt < attemptsMax; attempt++) {
+    const session = await client.session();
+    try {
+      if (await writeOwn(session, znodes, path, data)) return;
+    } catch (error) {
+      const passing = ["SL-ZK-CONNECTION-LOSS", "SL-ZK-SESSION-EXPIRED", "SL-ZK-NO-NODE", "SL-ZK-NODE-EXISTS"];
+      if (!passing.some((code) => isStormLabError(error, code))) throw error;
+    }
+  }
+  throw stateError("SL-STATE-CONTENDED", `${path} was written by others again and again`);
+}
+
+/** Returns false when another process was faster. */
+async function writeOwn(session: ZooKeeperSession, znodes: Znodes, path: string, data: Uint8Array): Promise<boolean> {
+  const stat = await session.exists(path);
+  if (stat === null) {
+    await znodes.makePath(getParentPath(path));
+    await session.create(path, data, { mode: "ephemeral" });
+    return true;
+  }
+  if (stat.ephemeralOwner === session.id) {
+    await session.setData(path, data);
+    return true;
+  }
+  const outcome = await session.multi([
+    { op: "delete", path },
+    { op: "create", path, data, options: { mode: "ephemeral" } },
+  ]);
+  return outcome.done;
+}
+
+async function deleteOwn(client: ZooKeeperClient, path: string): Promise<void> {
+  const session = await client.session();
+  const stat = await session.exists(path);
+  if (stat?.ephemeralOwner === session.id) await session.delete(path, stat.version);
+}

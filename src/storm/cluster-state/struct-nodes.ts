@@ -1,0 +1,79 @@
+/**
+ * Reads Storm's structs from znodes. Everybody who reaches ZooKeeper can write there, so a node may hold anything. Unreadable nodes are
+ * left out, and logged once for each time that they were written.
+ */
+import { getErrorMessage, isStormLabError } from "../../platform/base/index.ts";
+import type { StructType } from "../../platform/wire/thrift/index.ts";
+import type { Runtime } from "../../runtime/index.ts";
+import type { NodeData } from "../../zookeeper/index.ts";
+import { decodeValue } from "./values.ts";
+import type { Znodes } from "./znodes.ts";
+
+export interface FoundStruct<T> {
+  /** Null: the data is unreadable. */
+  readonly value: T | null;
+  /** The znode's version. */
+  readonly version: number;
+}
+
+/** How many logged nodes are remembered; the oldest is forgotten first. */
+const namedMax = 1000;
+
+export class StructNodes {
+  readonly #runtime: Runtime;
+  readonly #znodes: Znodes;
+  readonly #isStrict: boolean;
+  /** For each unreadable node, the transaction that wrote it. */
+  readonly #named = new Map<string, number | bigint>();
+
+  /** `isStrict`: an unreadable node is an error, SL-STATE-VALUE. */
+  constructor(runtime: Runtime, znodes: Znodes, isStrict: boolean) {
+    this.#runtime = runtime;
+    this.#znodes = znodes;
+    this.#isStrict = isStrict;
+  }
+
+  /** Returns null when there is no such node. */
+  async find<T>(type: StructType<T>, path: string, watch?: () => void): Promise<FoundStruct<T> | null> {
+    const node = await this.#znodes.read(path, watch);
+    if (node === null) return null;
+    return { value: this.tryDecode(path, node, (data) => decodeValue(type, data, path)), version: node.stat.version };
+  }
+
+  /** Returns null when there is no such node, or it is unreadable. */
+  async get<T>(type: StructType<T>, path: string, watch?: () => void): Promise<T | null> {
+    return (await this.find(type, path, watch))?.value ?? null;
+  }
+
+  /** Returns the existing nodes by name. Null: an unreadable one. */
+  async getAll<T>(
+    type: StructType<T>,
+    names: readonly string[],
+    pathOf: (name: string) => string,
+    watch?: () => void,
+  ): Promise<Map<string, T | null>> {
+    const found = await Promise.all(names.map((name) => this.find(type, pathOf(name), watch)));
+    return new Map(names.flatMap((name, index) => (found[index] == null ? [] : [[name, found[index].value] as const])));
+  }
+
+  tryDecode<T>(path: string, { data, stat }: NodeData, read: (data: Buffer | null) => T): T | null {
+    try {
+      const value = read(data);
+      this.#named.delete(path);
+      return value;
+    } catch (error) {
+      if (this.#isStrict || !isStormLabError(error, "SL-STATE-VALUE")) throw error;
+      this.logSkipped(path, stat.mzxid, getErrorMessage(error));
+      return null;
+    }
+  }
+
+  logSkipped(path: string, writtenBy: number | bigint, why: string): void {
+    if (this.#named.get(path) === writtenBy) return;
+    this.#named.delete(path);
+    this.#named.set(path, writtenBy);
+    const [oldest] = this.#named.keys();
+    if (this.#named.size > namedMax && oldest !== undefined) this.#named.delete(oldest);
+    this.#runtime.log.warn(`${why}: it is ignored, and storm-lab doctor says more`);
+  }
+}

@@ -1,0 +1,202 @@
+/**
+ * Operations on znodes that need several requests. They work while others write, and when the answer to a write is lost, since each may be
+ * done twice. Nothing here knows the content of a node.
+ */
+import { isStormLabError } from "../../platform/base/index.ts";
+import type { Acl } from "../../platform/wire/zookeeper/index.ts";
+import type { MultiPart, NodeData, ZooKeeperClient, ZooKeeperOperations } from "../../zookeeper/index.ts";
+import { stateError } from "./state-errors.ts";
+
+/** The session that a write goes through, and what must hold at that moment. */
+export interface WriteBarrier {
+  readonly operations: ZooKeeperOperations;
+  /** Checked in one transaction with each write. When a check fails, the write throws SL-STATE-NOT-LEADER. */
+  readonly guards: readonly MultiPart[];
+}
+
+/** Nothing was done, since the part with this index did not hold. */
+export interface Failure {
+  readonly failed: number;
+  readonly error: string;
+}
+
+/** Storm writes this into nodes that are only folders. */
+const folderBytes = Uint8Array.of(7);
+/** Tries for one operation: it may meet other writers, or lose answers. Storm's default for Curator is `storm.zookeeper.retry.times`, 5. */
+const attemptsMax = 8;
+/** The most deletions in one transaction. */
+const deletionsMax = 100;
+
+export class Znodes {
+  readonly #client: ZooKeeperClient;
+  readonly #barrier: WriteBarrier;
+
+  constructor(client: ZooKeeperClient, barrier: WriteBarrier = { operations: client, guards: [] }) {
+    this.#client = client;
+    this.#barrier = barrier;
+  }
+
+  /** `watch` is called at the next change, also when the node is created. */
+  async read(path: string, watch?: () => void): Promise<NodeData | null> {
+    for (let attempt = 0; attempt < attemptsMax; attempt++) {
+      const found = await this.#client.getData(path, toWatchOptions(watch));
+      if (found !== null || watch === undefined) return found;
+      if ((await this.#client.exists(path, toWatchOptions(watch))) === null) return null;
+    }
+    return null;
+  }
+
+  /** Returns the names sorted; none when there is no such node. */
+  async listChildren(path: string, watch?: () => void): Promise<string[]> {
+    for (let attempt = 0; attempt < attemptsMax; attempt++) {
+      const found = await this.#client.getChildren(path, toWatchOptions(watch));
+      if (found !== null) return [...found.children].sort();
+      if (watch === undefined || (await this.#client.exists(path, toWatchOptions(watch))) === null) return [];
+    }
+    return [];
+  }
+
+  /** Makes the node and its parents. An existing node is no error. */
+  async makePath(path: string): Promise<void> {
+    for (const at of listSelfAndParents(path)) {
+      if ((await this.#client.exists(at)) !== null) continue;
+      await this.#execute([{ op: "create", path: at, data: folderBytes }], { alreadyDone: "SL-ZK-NODE-EXISTS" });
+    }
+  }
+
+  /** Creates or overwrites a persistent node. `acl`: that of a new node. Default: the client's ACL. */
+  async put(path: string, data: Uint8Array, acl?: readonly Acl[]): Promise<void> {
+    for (let attempt = 0; attempt < attemptsMax; attempt++) {
+      if (await this.#execute([{ op: "setData", path, data }], { otherwise: "SL-ZK-NO-NODE" })) return;
+      if (await this.create(path, data, acl)) return;
+    }
+    throw stateError("SL-STATE-CONTENDED", `${path} was made and deleted by others again and again`);
+  }
+
+  /**
+   * Makes the node and its parents. Returns false when there is one with other bytes. A node with the same bytes is this call's own, whose
+   * answer was lost.
+   */
+  async create(path: string, data: Uint8Array, acl?: readonly Acl[]): Promise<boolean> {
+    const options = acl === undefined ? {} : { acl };
+    for (let attempt = 0; attempt < attemptsMax; attempt++) {
+      const failure = await this.#try([{ op: "create", path, data, options }]);
+      if (failure === null) return true;
+      if (failure.error === "SL-ZK-NODE-EXISTS") return isSame(await this.read(path), data);
+      if (failure.error !== "SL-ZK-NO-NODE") throw unexpectedError(failure.error, path);
+      await this.makePath(getParentPath(path));
+    }
+    throw stateError("SL-STATE-CONTENDED", `the parents of ${path} were deleted by others again and again`);
+  }
+
+  /**
+   * Does all parts or none. Returns null when done, or else the part that did not hold, and why. A call whose answer is lost is repeated,
+   * so use it only for parts that may be done twice.
+   */
+  transact(parts: readonly MultiPart[]): Promise<Failure | null> {
+    return this.#try(parts);
+  }
+
+  /**
+   * Overwrites exactly this version. Returns false when somebody has written or deleted the node meanwhile. Not repeated when the answer is
+   * lost.
+   */
+  async replace(path: string, data: Uint8Array, version: number): Promise<boolean> {
+    const { operations, guards } = this.#barrier;
+    const outcome = await operations.multi([...guards, { op: "setData", path, data, version }]);
+    if (outcome.done) return true;
+    if (outcome.failed < guards.length) throw notLeaderError(path);
+    if (outcome.error !== "SL-ZK-BAD-VERSION" && outcome.error !== "SL-ZK-NO-NODE") {
+      throw unexpectedError(outcome.error, path);
+    }
+    return false;
+  }
+
+  /** Adds a persistent node to a sequence. If the answer is lost, there may be two. */
+  async append(prefix: string, data: Uint8Array): Promise<string> {
+    await this.makePath(getParentPath(prefix));
+    return await this.#client.create(prefix, data, { mode: "persistentSequential" });
+  }
+
+  /** Deletes the node and everything below it. A missing node is no error. */
+  async deleteTree(path: string): Promise<void> {
+    for (let attempt = 0; attempt < attemptsMax; attempt++) {
+      const found = await this.#client.getChildren(path);
+      if (found === null) return;
+      const names = [...found.children].sort();
+      for (let at = 0; at < names.length; at += deletionsMax) {
+        const paths = names.slice(at, at + deletionsMax).map((name) => `${path}/${name}`);
+        if (await this.#deleteAll(paths)) continue;
+        for (const each of paths) await this.deleteTree(each);
+      }
+      if (await this.#deleteAll([path])) return;
+    }
+    throw stateError("SL-STATE-CONTENDED", `others write below ${path} while it is deleted`);
+  }
+
+  async deleteBelow(path: string): Promise<void> {
+    for (const name of await this.listChildren(path)) await this.deleteTree(`${path}/${name}`);
+  }
+
+  /** Returns false, and deletes nothing, when one of them is gone or has children. */
+  async #deleteAll(paths: readonly string[]): Promise<boolean> {
+    const failure = await this.#try(paths.map((path) => ({ op: "delete", path })));
+    if (failure === null) return true;
+    if (failure.error === "SL-ZK-NOT-EMPTY" || failure.error === "SL-ZK-NO-NODE") return false;
+    throw unexpectedError(failure.error, paths[0] ?? "");
+  }
+
+  /** Returns false when the error was `otherwise`. `alreadyDone`: an error that means that the work is done. */
+  async #execute(
+    parts: readonly MultiPart[],
+    expected: { readonly otherwise?: string; readonly alreadyDone?: string },
+  ) {
+    const failure = await this.#try(parts);
+    if (failure === null || failure.error === expected.alreadyDone) return true;
+    if (failure.error === expected.otherwise) return false;
+    throw unexpectedError(failure.error, parts[0]?.path ?? "");
+  }
+
+  /** Returns null when done, or else why not. A call whose answer is lost is repeated, so use it only for parts that may be done twice. */
+  async #try(parts: readonly MultiPart[]): Promise<Failure | null> {
+    const { operations, guards } = this.#barrier;
+    for (let attempt = 1; ; attempt++) {
+      try {
+        const outcome = await operations.multi([...guards, ...parts]);
+        if (outcome.done) return null;
+        if (outcome.failed < guards.length) throw notLeaderError(parts[0]?.path ?? "");
+        return { failed: outcome.failed - guards.length, error: outcome.error };
+      } catch (error) {
+        if (!isStormLabError(error, "SL-ZK-CONNECTION-LOSS") || attempt >= attemptsMax) throw error;
+      }
+    }
+  }
+}
+
+export function getParentPath(path: string): string {
+  return path.slice(0, Math.max(1, path.lastIndexOf("/")));
+}
+
+function* listSelfAndParents(path: string): Iterable<string> {
+  for (let end = path.indexOf("/", 1); end > 0; end = path.indexOf("/", end + 1)) yield path.slice(0, end);
+  if (path !== "/" && path !== "") yield path;
+}
+
+function isSame(node: NodeData | null, data: Uint8Array): boolean {
+  return node !== null && Buffer.from(data).equals(node.data ?? Buffer.alloc(0));
+}
+
+function toWatchOptions(watch: (() => void) | undefined) {
+  return watch === undefined ? {} : { watch };
+}
+
+function notLeaderError(path: string): Error {
+  return stateError(
+    "SL-STATE-NOT-LEADER",
+    `${path} was not written: this nimbus does not hold the leader latch any more`,
+  );
+}
+
+function unexpectedError(error: string, path: string): Error {
+  return stateError("SL-STATE-REFUSED", `ZooKeeper refused a write to ${path}: ${error}`);
+}

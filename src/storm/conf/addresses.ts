@@ -1,0 +1,86 @@
+/** Reads from the configuration where daemons listen and where ZooKeeper is. */
+import { listenHost } from "../../runtime/index.ts";
+import type { StormConf } from "./storm-conf.ts";
+
+/** Returns the hosts that a configuration names, in lower case. A request with one of these host names is meant for the cluster. */
+export function listHostNames(conf: StormConf): string[] {
+  const keys = ["storm.local.hostname", "ui.host", "nimbus.seeds", "drpc.servers", "storm.zookeeper.servers"];
+  const names = keys.flatMap((key) => conf.get(key) ?? []).map((name) => String(name).toLowerCase());
+  return [...new Set(names.map((name) => name.replace(/:\d+$/, "")))];
+}
+
+export interface MetricsAddress {
+  readonly portKey: string;
+  /** Null: every address of the machine. */
+  readonly host: string | null;
+  readonly port: number;
+  /** The host names that the daemon may have. */
+  readonly names: readonly string[];
+}
+
+/**
+ * Returns where a daemon serves its metrics. Only this machine can reach them, unless `storm.local.hostname` names the daemon for others.
+ * Null: nowhere.
+ */
+export function getMetricsAddress(conf: StormConf, portKey: string): MetricsAddress | null {
+  const own = conf.get("storm.local.hostname");
+  const port = conf.getNumber(portKey);
+  const host = listenHost(typeof own === "string" ? own : "localhost");
+  return port === -1 ? null : { portKey, host, port, names: listHostNames(conf) };
+}
+
+/** Returns ZooKeeper's connect string. Each server may have its own port, since several may run on one machine. */
+export function getConnectString(conf: StormConf): string {
+  return connectString(conf.getStrings("storm.zookeeper.servers"), conf.getNumber("storm.zookeeper.port"));
+}
+
+/** Returns the servers that store transactions: the cluster's own ZooKeeper, unless `transactional.zookeeper.servers` names another. */
+function getTransactionalServers(conf: StormConf): string {
+  if (conf.get("transactional.zookeeper.servers") === null) return getConnectString(conf);
+  const port = conf.get("transactional.zookeeper.port") ?? conf.getNumber("storm.zookeeper.port");
+  return connectString(conf.getStrings("transactional.zookeeper.servers"), port as number);
+}
+
+function connectString(servers: readonly string[], port: number): string {
+  return servers.map((server) => (/:\d+$/.test(server) ? server : `${server}:${port}`)).join(",");
+}
+
+/** What a client needs to reach the cluster's ZooKeeper. */
+export interface ZooKeeperSettings {
+  /** ZooKeeper's connect string. */
+  readonly servers: string;
+  readonly root: string;
+  readonly sessionTimeoutMs: number;
+  readonly connectionTimeoutMs: number;
+  readonly auth: readonly ZooKeeperAuth[];
+}
+
+interface ZooKeeperAuth {
+  readonly scheme: string;
+  readonly auth: Uint8Array;
+}
+
+export function getZooKeeperSettings(conf: StormConf): ZooKeeperSettings {
+  return {
+    servers: getConnectString(conf),
+    root: conf.getString("storm.zookeeper.root"),
+    sessionTimeoutMs: conf.getNumber("storm.zookeeper.session.timeout"),
+    connectionTimeoutMs: conf.getNumber("storm.zookeeper.connection.timeout"),
+    auth: getZooKeeperAuth(conf),
+  };
+}
+
+/** Returns where transactions are stored. */
+export function getTransactionalSettings(conf: StormConf): ZooKeeperSettings {
+  return {
+    ...getZooKeeperSettings(conf),
+    servers: getTransactionalServers(conf),
+    root: conf.getString("transactional.zookeeper.root"),
+  };
+}
+
+/** Returns what a daemon, a worker or a command authenticates with. Empty: everybody may read and write the cluster's state. */
+export function getZooKeeperAuth(conf: StormConf): readonly ZooKeeperAuth[] {
+  const [scheme, payload] = [conf.get("storm.zookeeper.auth.scheme"), conf.get("storm.zookeeper.auth.payload")];
+  return typeof scheme === "string" && typeof payload === "string" ? [{ scheme, auth: Buffer.from(payload) }] : [];
+}

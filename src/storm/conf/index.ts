@@ -1,0 +1,39 @@
+/** Reads the configuration of daemons and clients: Storm's keys, and YAML. */
+
+export {
+  getConnectString,
+  getMetricsAddress,
+  getTransactionalSettings,
+  getZooKeeperAuth,
+  getZooKeeperSettings,
+  listHostNames,
+  type MetricsAddress,
+  type ZooKeeperSettings,
+} from "./addresses.ts";
+export { listMappedBlobs, type MappedBlob } from "./blob-map.ts";
+export { classroomTimeouts, shortBlacklist } from "./classroom-pace.ts";
+export type { KeySpec, KeySupport, Keys } from "./key.ts";
+export { knownKeys } from "./known-keys.ts";
+export { type ConfSources, parseOverrides, parseStormYaml, type ReadConf, readStormConf } from "./read-conf.ts";
+export { findSchedulerFile, hasSchedulerIn, parseSchedulerFailure, schedulerFailed } from "./scheduler-file.ts";
+export { isSecretKey, redactConf, redactNested } from "./secrets.ts";
+export {
+  type CheckedConf,
+  checkConf,
+  checkForOwnEngine,
+  findIgnoredKeys,
+  type LocateKey,
+  StormConf,
+  suggestKey,
+} from "./storm-conf.ts";
+export { isTopologyKey } from "./topology-key.ts";
+export {
+  editYaml,
+  formatYaml,
+  listRepeatedKeyWarnings,
+  parseYaml,
+  type YamlPath,
+  type YamlPosition,
+  type YamlProblem,
+  type YamlText,
+} from "./yaml-text.ts";

@@ -1,0 +1,114 @@
+/** Describes one key of storm.yaml. */
+import { isRecord } from "../../platform/base/index.ts";
+import type { ConfRule as Rule } from "../topology/index.ts";
+
+/**
+ * `yes`: daemons use the key. `no`: it can be set but has no effect, and `why` tells the reason. `unsupported`: only the default is permitted.
+ */
+export type KeySupport = "yes" | "no" | "refused";
+
+export interface KeySpec {
+  /** Undefined: Storm's defaults.yaml does not set it. */
+  readonly default: unknown;
+  readonly rule: Rule;
+  readonly meaning: string;
+  readonly honoured: KeySupport;
+  /** Empty if the key is honoured. */
+  readonly why: string;
+  /** True: only the process that needs the value may know it. */
+  readonly isSecret?: true;
+  /** True: the key is not refused when a Java topology is submitted. */
+  readonly isForJava?: true;
+}
+
+export type Keys = Readonly<Record<string, KeySpec>>;
+
+export function supported(byDefault: unknown, rule: Rule, meaning: string): KeySpec {
+  return { default: byDefault, rule, meaning, honoured: "yes", why: "" };
+}
+
+export function ignored(byDefault: unknown, rule: Rule, meaning: string, why: string): KeySpec {
+  return { default: byDefault, rule, meaning, honoured: "no", why };
+}
+
+export function unsupported(byDefault: unknown, rule: Rule, meaning: string, why: string): KeySpec {
+  return { default: byDefault, rule, meaning, honoured: "refused", why };
+}
+
+/** Makes a key that only Apache Storm's own worker can honour. */
+export function javaOnly(rule: Rule, meaning: string): KeySpec {
+  const why = "only a Java topology can set it, and only when it is submitted";
+  return { ...unsupported(null, nullable(rule), meaning, why), isForJava: true };
+}
+
+/** Marks a key whose value no answer, log or report may show. See `../secrets.ts`. */
+export function secret(spec: KeySpec): KeySpec {
+  return { ...spec, isSecret: true };
+}
+
+export const anything: Rule = { wants: "a value", isValid: () => true };
+export const text: Rule = { wants: "a text", isValid: (value) => typeof value === "string" };
+/** A user and a password, as ZooKeeper's digest scheme wants them. */
+export const userAndPassword: Rule = {
+  wants: "a text, user:password",
+  isValid: (value) => typeof value === "string" && /^[^:\s]+:\S+$/.test(value),
+};
+export const boolean: Rule = { wants: "true or false", isValid: (value) => typeof value === "boolean" };
+export const positive: Rule = {
+  wants: "a number above 0",
+  isValid: (value) => typeof value === "number" && Number.isFinite(value) && value > 0,
+};
+export const notNegative: Rule = {
+  wants: "a number, 0 or more",
+  isValid: (value) => typeof value === "number" && Number.isFinite(value) && value >= 0,
+};
+export const count: Rule = {
+  wants: "a whole number, 0 or more",
+  isValid: (value) => Number.isSafeInteger(value) && (value as number) >= 0,
+};
+export const atLeastOne: Rule = {
+  wants: "a whole number, 1 or more",
+  isValid: (value) => Number.isSafeInteger(value) && (value as number) >= 1,
+};
+const isPort = (value: unknown) => Number.isInteger(value) && (value as number) >= 0 && (value as number) <= 65_535;
+/** 0 chooses a free port. */
+export const port: Rule = { wants: "a port, 0 to 65535", isValid: isPort };
+export const portOrOff: Rule = { wants: "a port, or -1 for none", isValid: (value) => value === -1 || isPort(value) };
+/** A port that clients must know, so 0 cannot choose a free one. */
+export const fixedPortOrOff: Rule = {
+  wants: "a port, 1 to 65535, or -1 for none",
+  isValid: (value) => value !== 0 && portOrOff.isValid(value),
+};
+export const ports: Rule = {
+  wants: "a list of different ports",
+  isValid: (value) => Array.isArray(value) && value.every(isPort) && new Set(value).size === value.length,
+};
+export const texts: Rule = {
+  wants: "a list of texts",
+  isValid: (value) =>
+    Array.isArray(value) && value.length > 0 && value.every((one) => typeof one === "string" && one !== ""),
+};
+export const mapping: Rule = {
+  wants: "a mapping",
+  isValid: isRecord,
+};
+export const textOrTexts: Rule = {
+  wants: "a text or a list of texts",
+  isValid: (value) => text.isValid(value) || texts.isValid(value),
+};
+
+export function nullable(rule: Rule): Rule {
+  return { wants: `${rule.wants}, or null`, isValid: (value) => value === null || rule.isValid(value) };
+}
+
+/** Makes a rule for values of the same kind as the example. */
+export function sameTypeAs(example: unknown): Rule {
+  if (typeof example === "number") return notNegative;
+  if (typeof example === "boolean") return boolean;
+  if (typeof example === "string") return text;
+  return Array.isArray(example) ? { wants: "a list", isValid: Array.isArray } : mapping;
+}
+
+export function oneOf(...choices: readonly string[]): Rule {
+  return { wants: `one of ${choices.join(", ")}`, isValid: (value) => choices.includes(value as string) };
+}

@@ -1,0 +1,134 @@
+/**
+ * Reads storm.yaml and `-c key=value` with Storm's precedence: defaults < file < command line. Source: Storm's ConfigUtils.readStormConfig
+ * and Utils.readCommandLineOpts, 2.8.
+ */
+import { dirname, resolve } from "node:path";
+import { exitCodes, getErrorMessage, readJson, StormLabError } from "../../platform/base/index.ts";
+import { FsError, type Runtime } from "../../runtime/index.ts";
+import type { Conf } from "../topology/index.ts";
+import { findSchedulerFile } from "./scheduler-file.ts";
+import { type CheckedConf, checkConf, StormConf } from "./storm-conf.ts";
+import { listRepeatedKeyWarnings, parseYaml } from "./yaml-text.ts";
+
+export interface ConfSources {
+  /** The file of `--config`, which must exist. Null: the first existing one of `candidates`, or none. */
+  readonly file: string | null;
+  readonly candidates: readonly string[];
+  /** One `key=value` each. */
+  readonly overrides: readonly string[];
+}
+
+export interface ReadConf extends CheckedConf {
+  readonly conf: StormConf;
+  /** The file that was read. Null: none exists. */
+  readonly file: string | null;
+}
+
+/** Throws SL-CONF-FILE, SL-CONF-OVERRIDE, SL-CONF-VALUE and SL-CONF-REFUSED. */
+export async function readStormConf(runtime: Runtime, sources: ConfSources): Promise<ReadConf> {
+  const file = sources.file ?? (await findFirstFile(runtime, sources.candidates));
+  const fromFile = file === null ? { values: {}, ...noFindings } : parseStormYaml(await readText(runtime, file), file);
+  const overrides = parseOverrides(sources.overrides);
+  const { warnings, ignored, refusals } = checkConf(overrides, () => "-c");
+  const conf = new StormConf({
+    ...resolvePaths(dirname(file ?? "."), fromFile.values),
+    ...resolvePaths(".", overrides),
+  });
+  return {
+    ...{ conf, file },
+    warnings: [...fromFile.warnings, ...warnings],
+    ignored: { ...fromFile.ignored, ...ignored },
+    refusals: { ...fromFile.refusals, ...refusals },
+  };
+}
+
+/** Throws SL-CONF-FILE, SL-CONF-VALUE and SL-CONF-REFUSED, each with the line. */
+export function parseStormYaml(text: string, file: string): CheckedConf & { readonly values: Conf } {
+  const yaml = parseYaml(text, "1.1");
+  const [fault] = yaml.faults;
+  if (fault !== undefined)
+    throw invalidYamlError(`${file}:${fault.line}:${fault.column} is not YAML: ${fault.message}`, fault.message);
+  const { value } = yaml;
+  if (value === null) return { values: {}, ...noFindings };
+  if (typeof value !== "object" || Array.isArray(value))
+    throw invalidYamlError(
+      `${file} holds ${Array.isArray(value) ? "a list" : "one text"} instead of keys with values`,
+      "missing space after the colon",
+    );
+  const values = value as Conf;
+  const checked = checkConf(values, (key) => `${file}:${yaml.locate([key]).line}`);
+  return { values, ...checked, warnings: [...listRepeatedKeyWarnings(yaml, file), ...checked.warnings] };
+}
+
+const noFindings: CheckedConf = { warnings: [], ignored: {}, refusals: {} };
+
+/** A value that parses as JSON is JSON, and any other is a text, as with Storm's `-c`. Throws SL-CONF-OVERRIDE. */
+export function parseOverrides(choices: readonly string[]): Conf {
+  return Object.fromEntries(
+    choices.map((arg) => {
+      const equals = arg.indexOf("=");
+      if (equals <= 0) throw badOverrideError(arg);
+      const text = arg.slice(equals + 1);
+      try {
+        return [arg.slice(0, equals).trim(), readJson(text)];
+      } catch {
+        return [arg.slice(0, equals).trim(), text];
+      }
+    }),
+  );
+}
+
+/** The path of a scheduler counts from the folder of the file that names it. */
+function resolvePaths(folder: string, values: Conf): Conf {
+  const scheduler = findSchedulerFile(values);
+  return scheduler === null ? values : { ...values, "storm.scheduler": resolve(folder, scheduler) };
+}
+
+async function findFirstFile(runtime: Runtime, candidates: readonly string[]): Promise<string | null> {
+  for (const path of candidates) if ((await runtime.fs.stat(path))?.kind === "file") return path;
+  return null;
+}
+
+async function readText(runtime: Runtime, file: string): Promise<string> {
+  try {
+    return Buffer.from(await runtime.fs.readFile(file)).toString("utf8");
+  } catch (error) {
+    throw new StormLabError({
+      code: "SL-CONF-FILE",
+      what: `the configuration ${file} cannot be read`,
+      why:
+        error instanceof FsError
+          ? `it is not there, is a folder, or belongs to somebody else (${error.code})`
+          : getErrorMessage(error),
+      hint: "give the path of a storm.yaml with --config",
+      exitCode: exitCodes.usage,
+      cause: error,
+    });
+  }
+}
+
+function invalidYamlError(what: string, fault: string): StormLabError {
+  const tab = /tab/i.test(fault);
+  const colon = /implicit (map )?key|missing space/i.test(fault);
+  return new StormLabError({
+    code: "SL-CONF-FILE",
+    what,
+    why: tab
+      ? "YAML is indented by spaces only"
+      : colon
+        ? "each key needs a colon, and the colon must be followed by a space"
+        : "the line, or the one before it, is not what YAML allows there",
+    hint: tab ? "replace the tabs in that line with spaces" : "write each key like this:   nimbus.thrift.port: 6627",
+    exitCode: exitCodes.usage,
+  });
+}
+
+function badOverrideError(arg: string): StormLabError {
+  return new StormLabError({
+    code: "SL-CONF-OVERRIDE",
+    what: `-c ${arg} has no key and value`,
+    why: "it must look like key=value",
+    hint: "write it like this: -c nimbus.thrift.port=6627",
+    exitCode: exitCodes.usage,
+  });
+}

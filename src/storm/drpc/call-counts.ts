@@ -1,0 +1,111 @@
+/**
+ * Counts the outcomes of calls by function. Clients choose the names, so only the first functions are counted by name; all others share one
+ * count without a name.
+ */
+import {
+  counter,
+  gauge,
+  Histogram,
+  histogram,
+  type Labels,
+  type MetricFamily,
+  secondsBounds,
+} from "../../platform/metrics/index.ts";
+import type { FailureType } from "./failures.ts";
+
+export class CallCounts {
+  readonly #functions = new Map<string, FunctionCounts>();
+  readonly #others = new FunctionCounts({});
+
+  getCounts(functionName: string): FunctionCounts {
+    const known = this.#functions.get(functionName);
+    if (known !== undefined) return known;
+    if (this.#functions.size >= functionsMax || functionName.length > nameLengthMax) return this.#others;
+    const counts = new FunctionCounts({ function: functionName });
+    this.#functions.set(functionName, counts);
+    return counts;
+  }
+
+  /** `oldestMs`: how long the oldest call has waited for a topology. */
+  toFamilies(oldestMs: ReadonlyMap<FunctionCounts, number> = new Map()): MetricFamily[] {
+    const all = [...this.#functions.values(), ...(this.#others.executed > 0 ? [this.#others] : [])];
+    const mapCounts = (number: (counts: FunctionCounts) => number) =>
+      all.map((counts) => [counts.labels, number(counts)] as const);
+    return [
+      counter(
+        "storm_drpc_execute_calls_total",
+        "Calls that clients made.",
+        mapCounts(({ executed }) => executed),
+      ),
+      counter(
+        "storm_drpc_answered_calls_total",
+        "Calls that got a result.",
+        mapCounts(({ succeeded }) => succeeded),
+      ),
+      counter(
+        "storm_drpc_failed_calls_total",
+        "Calls that failed, by the type of the DRPCExecutionException.",
+        all.flatMap(({ labels, failed }) => [...failed].map(([type, count]) => [{ ...labels, type }, count] as const)),
+      ),
+      counter(
+        "storm_drpc_withdrawn_calls_total",
+        "Calls whose clients disconnected before the result came.",
+        mapCounts(({ withdrawn }) => withdrawn),
+      ),
+      gauge(
+        "storm_drpc_waiting_calls",
+        "Calls that wait for a result.",
+        mapCounts(({ waiting }) => waiting),
+      ),
+      gauge(
+        "storm_drpc_unfetched_seconds",
+        "The time that the oldest call has waited for a topology.",
+        [...oldestMs].map(([{ labels }, ms]) => [labels, ms / 1000] as const),
+      ),
+      histogram(
+        "storm_drpc_answer_seconds",
+        "The time from a call to its result.",
+        all.map(({ labels, responseSeconds }) => [labels, responseSeconds] as const),
+      ),
+    ];
+  }
+}
+
+const functionsMax = 100;
+const nameLengthMax = 200;
+
+export class FunctionCounts {
+  readonly labels: Labels;
+  readonly failed = new Map<FailureType, number>();
+  readonly responseSeconds = new Histogram(secondsBounds);
+  executed = 0;
+  succeeded = 0;
+  withdrawn = 0;
+  /** Calls that are open. */
+  waiting = 0;
+
+  constructor(labels: Labels) {
+    this.labels = labels;
+  }
+
+  recordCall(): void {
+    this.executed++;
+    this.waiting++;
+  }
+
+  recordResult(tookMs: number): void {
+    this.waiting--;
+    this.succeeded++;
+    this.responseSeconds.observe(tookMs / 1000);
+  }
+
+  recordFailure(type: FailureType): void {
+    this.waiting--;
+    this.failed.set(type, (this.failed.get(type) ?? 0) + 1);
+  }
+
+  recordCancel(): void {
+    this.waiting--;
+    this.withdrawn++;
+  }
+}

@@ -1,0 +1,23 @@
+/** A DRPC server reads these settings from storm.yaml once, when it starts. */
+import { listenHost } from "../../runtime/index.ts";
+import { listHostNames, type StormConf } from "../conf/index.ts";
+
+export type DRPCSettings = Readonly<ReturnType<typeof readSettings>>;
+
+export function readSettings(conf: StormConf) {
+  const own = conf.get("storm.local.hostname");
+  const httpPort = conf.getNumber("drpc.http.port");
+  return {
+    /** Null: it listens on every address of the machine. */
+    host: typeof own === "string" ? listenHost(own) : null,
+    port: conf.getNumber("drpc.port"),
+    /** The server's names, for the check of HTTP requests. */
+    names: listHostNames(conf),
+    invocationsPort: conf.getNumber("drpc.invocations.port"),
+    /** Null: HTTP is not served. */
+    httpPort: httpPort === -1 ? null : httpPort,
+    maxFrameBytes: conf.getNumber("drpc.max_buffer_size"),
+    requestTimeoutMs: conf.getNumber("drpc.request.timeout.secs") * 1000,
+    functionWaitingMax: conf.getNumber("storm-lab.drpc.function.waiting.max"),
+  };
+}

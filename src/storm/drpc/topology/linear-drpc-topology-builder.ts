@@ -1,0 +1,254 @@
+/**
+ * Builds a DRPC function as a line of bolts. The first gets `(request id, arguments)`, each further one gets what the one before it emits,
+ * and the last emits `(request id, result)`. The request id is the first value of every tuple. A batch bolt learns when it has all tuples
+ * of a request. Source: LinearDRPCTopologyBuilder of Storm 2.8, with the same component ids.
+ */
+import {
+  BasicBoltExecutor,
+  BatchBoltExecutor,
+  CoordinatedBolt,
+  type CoordinationSpec,
+  coordinatedStreamId,
+  hasFinishedCallback,
+  type IBatchBolt,
+} from "../../../extensions/coordination/index.ts";
+import {
+  type BoltComponent,
+  type BoltDeclarer,
+  type Conf,
+  type ConfLike,
+  type CustomStreamGrouping,
+  type FieldList,
+  type IBasicBolt,
+  type IRichBolt,
+  type IRichSpout,
+  type StormTopology,
+  type StreamFields,
+  TopologyBuilder,
+  toConf,
+} from "../../topology/index.ts";
+import { DRPCSpout } from "./drpc-spout.ts";
+import { JoinResult } from "./join-result.ts";
+import type { LocalDRPC } from "./local-drpc.ts";
+import { PrepareRequest, prepareStreams } from "./prepare-request.ts";
+import { getResultStream, notABoltError } from "./result-stream.ts";
+import { ReturnResults } from "./return-results.ts";
+
+/** Everything that `addBolt` takes. */
+export type LinearBolt = BoltComponent | IBatchBolt;
+
+type Declarer = BoltDeclarer<StreamFields>;
+type Grouping = (declarer: Declarer, source: string) => void;
+
+interface Draft {
+  /** A function makes the bolt for one task. */
+  readonly bolt: IRichBolt | (() => IRichBolt);
+  readonly example: IRichBolt;
+  readonly parallelism: number;
+  conf: Conf;
+  readonly groupings: Grouping[];
+}
+
+const spoutId = "spout";
+const prepareId = "prepare-request";
+
+/**
+ * Builds a DRPC function as a line of bolts. The first gets `(request id, arguments)`, and the last emits `(request id, result)`.
+ *
+ * @example
+ * class Exclaim extends BaseBasicBolt {
+ *   override declareOutputFields(declarer: OutputFieldsDeclarer) {
+ *     return declarer.declare(["id", "result"]);
+ *   }
+ *   execute(tuple: Tuple, collector: BasicOutputCollector) {
+ *     collector.emit([tuple.getValue(0), `${tuple.getString(1)}!`]);
+ *   }
+ * }
+ * const builder = new LinearDRPCTopologyBuilder("exclamation");
+ * builder.addBolt(new Exclaim(), 3);
+ * export default () => ({ name: "exclamation", topology: builder.createRemoteTopology() });
+ */
+export class LinearDRPCTopologyBuilder {
+  private readonly functionName: string;
+  private readonly drafts: Draft[] = [];
+
+  /** `functionName` is the name by which DRPC clients call the topology. */
+  constructor(functionName: string) {
+    this.functionName = functionName;
+  }
+
+  /** `bolt`: an object, or a function that makes one for each task (for a batch bolt, for each request). Throws SL-DRPC-TOPOLOGY-BOLT. */
+  addBolt(bolt: LinearBolt | (() => LinearBolt), parallelism = 1): LinearDRPCInputDeclarer {
+    const draft: Draft = { ...toRichBoltDraft(this.functionName, bolt), parallelism, conf: {}, groupings: [] };
+    this.drafts.push(draft);
+    return new LinearDRPCInputDeclarer(draft);
+  }
+
+  /** Takes calls from `drpc` in this process. Throws the same errors as `createRemoteTopology`. */
+  createLocalTopology(drpc: LocalDRPC): StormTopology {
+    return this.createTopology(new DRPCSpout(this.functionName, drpc));
+  }
+
+  /**
+   * Takes calls from `drpc.servers`. Throws SL-DRPC-TOPOLOGY-RESULT, SL-DRPC-TOPOLOGY-EMPTY and the errors of
+   * TopologyBuilder.createTopology.
+   */
+  createRemoteTopology(): StormTopology {
+    return this.createTopology(new DRPCSpout(this.functionName));
+  }
+
+  private createTopology(spout: IRichSpout): StormTopology {
+    const result = getResultStream(this.functionName, this.drafts.at(-1)?.example);
+    const builder = new TopologyBuilder();
+    builder.setSpout(spoutId, spout);
+    builder.setBolt(prepareId, new PrepareRequest()).noneGrouping(spoutId);
+    for (const [index, draft] of this.drafts.entries()) this.setBolt(builder, index, draft);
+    const count = this.drafts.length;
+    builder
+      .setBolt(formatBoltId(count), new JoinResult(prepareId))
+      .fieldsGrouping(formatBoltId(count - 1), result.streamId, [result.requestField])
+      .fieldsGrouping(prepareId, prepareStreams.return, ["request"]);
+    builder.setBolt(formatBoltId(count + 1), new ReturnResults()).noneGrouping(formatBoltId(count));
+    return builder.createTopology();
+  }
+
+  private setBolt(
+    builder: TopologyBuilder,
+    index: number,
+    { bolt, example, parallelism, conf, groupings }: Draft,
+  ): void {
+    const before = index === 0 ? prepareId : formatBoltId(index - 1);
+    const isDetecting = index === this.drafts.length - 1 && hasFinishedCallback(example);
+    const spec: CoordinationSpec = {
+      // A request reaches one task of the first bolt. From later bolts every task reports, even without a tuple of the request.
+      sources: index === 0 ? {} : { [before]: index === 1 ? "single" : "all" },
+      idStream: isDetecting ? { componentId: prepareId, streamId: prepareStreams.id } : null,
+    };
+    const coordinated =
+      typeof bolt === "function" ? () => new CoordinatedBolt(bolt(), spec) : new CoordinatedBolt(bolt, spec);
+    const declarer: Declarer = builder.setBolt(formatBoltId(index), coordinated, parallelism).addConfigurations(conf);
+    if (isDetecting) declarer.fieldsGrouping(prepareId, prepareStreams.id, ["request"]);
+    if (groupings.length === 0) declarer.noneGrouping(before);
+    for (const group of groupings) group(declarer, before);
+    if (index > 0) declarer.directGrouping(before, coordinatedStreamId);
+  }
+}
+
+/** Sets how a bolt gets the tuples of the one before it. Default: `noneGrouping`. */
+export class LinearDRPCInputDeclarer {
+  private readonly draft: Draft;
+
+  /** @internal */
+  constructor(draft: Draft) {
+    this.draft = draft;
+  }
+
+  /** Sends tuples with equal values in `fields` to the same task. Group by the request's id to get a whole request in one task. */
+  fieldsGrouping(fields: FieldList): this;
+  /** Sends the tuples of a named stream with equal values in `fields` to the same task. */
+  fieldsGrouping(streamId: string, fields: FieldList): this;
+  fieldsGrouping(first: string | FieldList, second?: FieldList): this {
+    return this.group((declarer, source) =>
+      typeof first === "string"
+        ? declarer.fieldsGrouping(source, first, second ?? [])
+        : declarer.fieldsGrouping(source, first),
+    );
+  }
+
+  /** Divides the tuples with equal values in `fields` between two tasks. */
+  partialKeyGrouping(fields: FieldList): this;
+  /** Divides the tuples of a named stream with equal values in `fields` between two tasks. */
+  partialKeyGrouping(streamId: string, fields: FieldList): this;
+  partialKeyGrouping(first: string | FieldList, second?: FieldList): this {
+    return this.group((declarer, source) =>
+      typeof first === "string"
+        ? declarer.partialKeyGrouping(source, first, second ?? [])
+        : declarer.partialKeyGrouping(source, first),
+    );
+  }
+
+  /** Spreads the tuples over the bolt's tasks. Default stream: `default`. */
+  shuffleGrouping(streamId?: string): this {
+    return this.group((declarer, source) => declarer.shuffleGrouping(source, streamId));
+  }
+
+  /** Shuffles the tuples among the tasks in the sender's worker, or among all if it has none. Default stream: `default`. */
+  localOrShuffleGrouping(streamId?: string): this {
+    return this.group((declarer, source) => declarer.localOrShuffleGrouping(source, streamId));
+  }
+
+  /** Sends each tuple to a random task. Default stream: `default`. */
+  noneGrouping(streamId?: string): this {
+    return this.group((declarer, source) => declarer.noneGrouping(source, streamId));
+  }
+
+  /** Sends all tuples to the task with the lowest id. Default stream: `default`. */
+  globalGrouping(streamId?: string): this {
+    return this.group((declarer, source) => declarer.globalGrouping(source, streamId));
+  }
+
+  /** Sends every tuple to every task. Default stream: `default`. */
+  allGrouping(streamId?: string): this {
+    return this.group((declarer, source) => declarer.allGrouping(source, streamId));
+  }
+
+  /** Lets the sender choose the task with `emitDirect`. The stream must be declared direct. Default stream: `default`. */
+  directGrouping(streamId?: string): this {
+    return this.group((declarer, source) => declarer.directGrouping(source, streamId));
+  }
+
+  /** Lets your own `CustomStreamGrouping` choose the tasks. Default stream: `default`. */
+  customGrouping(grouping: CustomStreamGrouping | (() => CustomStreamGrouping), streamId?: string): this {
+    return this.group((declarer, source) => declarer.customGrouping(source, grouping, streamId));
+  }
+
+  /** Sets a conf key for this bolt alone. */
+  addConfiguration(key: string, value: unknown): this {
+    return this.addConfigurations({ [key]: value });
+  }
+
+  /** Sets several conf keys for this bolt alone. */
+  addConfigurations(conf: ConfLike): this {
+    this.draft.conf = { ...this.draft.conf, ...toConf(conf) };
+    return this;
+  }
+
+  private group(grouping: Grouping): this {
+    this.draft.groupings.push(grouping);
+    return this;
+  }
+}
+
+function formatBoltId(index: number): string {
+  return `bolt${index}`;
+}
+
+function toRichBoltDraft(functionName: string, bolt: LinearBolt | (() => LinearBolt)): Pick<Draft, "bolt" | "example"> {
+  if (typeof bolt !== "function") {
+    const rich = toRichBolt(functionName, bolt);
+    return { bolt: rich, example: rich };
+  }
+  // Authors may pass a class by mistake, where an object of it was meant.
+  if (Function.prototype.toString.call(bolt).startsWith("class"))
+    throw notABoltError(functionName, `the class ${bolt.name}`);
+  const example = bolt();
+  if (example.componentKind === "batch-bolt") {
+    const make = bolt as () => IBatchBolt;
+    return { bolt: () => new BatchBoltExecutor(make), example: new BatchBoltExecutor(make) };
+  }
+  return { bolt: () => toRichBolt(functionName, bolt()), example: toRichBolt(functionName, example) };
+}
+
+function toRichBolt(functionName: string, bolt: LinearBolt): IRichBolt {
+  const kind = (bolt as Partial<LinearBolt> | null)?.componentKind;
+  switch (kind) {
+    case "rich-bolt":
+      return bolt as IRichBolt;
+    case "basic-bolt":
+      return new BasicBoltExecutor(bolt as IBasicBolt);
+    case "batch-bolt":
+      return new BatchBoltExecutor(bolt as IBatchBolt);
+    default:
+      throw notABoltError(functionName, kind === undefined ? "something that is no bolt" : `a ${String(kind)}`);
+  }
+}

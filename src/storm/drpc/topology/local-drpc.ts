@@ -1,0 +1,66 @@
+/** DRPC without a server: this process calls functions, and a topology in its LocalCluster answers. Source: LocalDRPC of Storm 2.8. */
+import { createRealRuntime, type Runtime } from "../../../runtime/index.ts";
+import { DRPC } from "../drpc.ts";
+import { shutdownError } from "../failures.ts";
+import { registerService, unregisterService } from "./local-services.ts";
+
+/** How a LocalDRPC calls. */
+export interface LocalDRPCOptions {
+  /** How long a call may take. Default 600 s, like `drpc.request.timeout.secs`. */
+  readonly requestTimeoutMs?: number;
+  /** Default: the real world. Use the runtime of the LocalCluster. */
+  readonly runtime?: Runtime;
+}
+
+const defaultTimeoutMs = 600_000;
+/** The default of storm-lab.drpc.function.waiting.max. */
+const functionWaitingMax = 20_000;
+const heldCharactersMax = 128 * 1024 * 1024;
+
+/**
+ * Calls functions of topologies that run in a LocalCluster of this process. It needs no DRPC server.
+ *
+ * @example
+ * await using cluster = new LocalCluster();
+ * using drpc = new LocalDRPC();
+ * const builder = new TopologyBuilder();
+ * const calls = builder.setSpout("calls", new DRPCSpout("echo", drpc));
+ * builder.setBolt("answers", new ReturnResults()).shuffleGrouping(calls);
+ * await cluster.submitTopology("echo", null, builder.createTopology());
+ * await drpc.execute("echo", "hello"); // "hello"
+ */
+export class LocalDRPC implements Disposable {
+  /** Topologies refer to it by this name. */
+  readonly serviceId: string;
+  readonly #calls: DRPC;
+  #isShutDown = false;
+
+  /** Starts a DRPC service in this process. End it with `shutdown`, or declare it with `using`. */
+  constructor(options: LocalDRPCOptions = {}) {
+    const requestTimeoutMs = options.requestTimeoutMs ?? defaultTimeoutMs;
+    const runtime = options.runtime ?? createRealRuntime({ name: "local-drpc", self: { command: [] } });
+    this.#calls = new DRPC(runtime, { requestTimeoutMs, functionWaitingMax, heldCharactersMax });
+    this.serviceId = registerService(this.#calls);
+  }
+
+  /** Returns the function's result. Rejects with a DRPCExecutionException (SL-STORM-DRPC-EXECUTION). */
+  async execute(functionName: string, args = ""): Promise<string> {
+    if (this.#isShutDown) throw shutdownError();
+    const { promise, resolve, reject } = Promise.withResolvers<string>();
+    this.#calls.execute(functionName, args, { onResult: resolve, onFailure: reject });
+    return promise;
+  }
+
+  /** Open calls reject with SERVER_SHUTDOWN. Idempotent. */
+  shutdown(): void {
+    if (this.#isShutDown) return;
+    this.#isShutDown = true;
+    unregisterService(this.serviceId);
+    this.#calls.close();
+  }
+
+  /** Calls `shutdown` at the end of a `using` block. */
+  [Symbol.dispose](): void {
+    this.shutdown();
+  }
+}

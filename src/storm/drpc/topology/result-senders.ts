@@ -1,0 +1,46 @@
+/** Returns results to where the calls came from, with one connection for each server. */
+import { getErrorMessage } from "../../../platform/base/index.ts";
+import type { Runtime } from "../../../runtime/index.ts";
+import type { Conf } from "../../topology/index.ts";
+import { decodeReturnInfo, type ReturnInfo } from "./return-info.ts";
+import { readSettings } from "./settings.ts";
+import { type BorrowedSender, borrowSender } from "./shared-senders.ts";
+
+export class ResultSenders {
+  private readonly runtime: Runtime;
+  private readonly maxFrameBytes: number;
+  private readonly senders = new Map<string, BorrowedSender>();
+
+  constructor(runtime: Runtime, conf: Conf) {
+    this.runtime = runtime;
+    this.maxFrameBytes = readSettings(conf).maxFrameBytes;
+  }
+
+  /** `returnInfo`: as the DRPCSpout has emitted it. Resolves when the server has the result. Rejects with a text when it has not. */
+  async send(returnInfo: unknown, result: string): Promise<void> {
+    const info = decodeReturnInfo(returnInfo);
+    if (info === null) throw new Error(`A result without return information: ${JSON.stringify(returnInfo)}`);
+    try {
+      await this.getSender(info).send({ request_id: info.id, result });
+    } catch (error) {
+      throw new Error(`The result of call ${info.id} did not reach ${formatServer(info)}: ${getErrorMessage(error)}`);
+    }
+  }
+
+  async close(): Promise<void> {
+    for (const sender of this.senders.values()) await sender.release();
+  }
+
+  private getSender(info: ReturnInfo): BorrowedSender {
+    const name = formatServer(info);
+    const known = this.senders.get(name);
+    if (known !== undefined) return known;
+    const sender = borrowSender(this.runtime, info.host, info.port, this.maxFrameBytes);
+    this.senders.set(name, sender);
+    return sender;
+  }
+}
+
+function formatServer({ host, port }: ReturnInfo): string {
+  return port === 0 ? host : `${host}:${port}`;
+}

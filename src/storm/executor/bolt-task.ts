@@ -1,0 +1,209 @@
+/** Runs one instance of a bolt: it executes, acks and fails tuples, and counts them. */
+import { getErrorMessage } from "../../platform/base/index.ts";
+import { type BoltComponent, type IBasicBolt, type IRichBolt, isFailedException } from "../topology/index.ts";
+import { BasicCollector, BoltCollector } from "./bolt-collectors.ts";
+import { elapsedUsSince, isPromise, nowUs, type TaskEnvironment } from "./environment.ts";
+import type { TaskOutputs } from "./outputs.ts";
+import type { StreamInfo } from "./plan.ts";
+import { InputStats, Sampler } from "./stats.ts";
+import type { TaskContext } from "./task-context.ts";
+import type { TaskTuple } from "./tuple.ts";
+
+export class BoltTask {
+  /** How many of the acked tuples belonged to a tuple tree. */
+  trackedAcks = 0;
+  readonly context: TaskContext;
+  readonly outputs: TaskOutputs;
+  /** Counters by the number of the input stream. An entry is made when the stream's first tuple comes. */
+  readonly inputs: InputStats[] = [];
+  /** The number of executions that have returned a promise which has not settled. */
+  inFlight = 0;
+  protected readonly environment: TaskEnvironment;
+  readonly #component: BoltComponent;
+  readonly #collector: BoltCollector;
+  readonly #rich: IRichBolt | null;
+  readonly #basic: IBasicBolt | null;
+  readonly sampler: Sampler;
+  readonly #shared: BasicCollector | null;
+  readonly #inFlightMax: number;
+  #hooked = false;
+  /** The stream of the last tuple, and its counters. Most tasks read only one stream. */
+  #stream: StreamInfo | null = null;
+  #stats = new InputStats();
+  /** The tuple that is being executed, if it is measured. The next field tells whether it was acked meanwhile. */
+  #sampled: TaskTuple | null = null;
+  #ackedWithin = false;
+  /** Called with true when the task has as many executions under way as it may have, and with false when one of them has settled. */
+  fullChanged: (full: boolean) => void = () => {};
+
+  constructor(component: BoltComponent, context: TaskContext, outputs: TaskOutputs, environment: TaskEnvironment) {
+    this.#component = component;
+    this.context = context;
+    this.outputs = outputs;
+    this.environment = environment;
+    this.#collector = new BoltCollector(this);
+    this.#rich = component.componentKind === "rich-bolt" ? component : null;
+    this.#basic = component.componentKind === "basic-bolt" ? component : null;
+    const rate = context.conf["topology.stats.sample.rate"] as number;
+    this.sampler = new Sampler(rate, (bound) => environment.random.below(bound));
+    this.#inFlightMax = context.conf["storm-lab.task.execute.max.in.flight"] as number;
+    // With one execution at a time, one collector serves them all, and gets its input before each execution.
+    this.#shared =
+      this.#basic !== null && this.#inFlightMax === 1 ? new BasicCollector(this, null as unknown as TaskTuple) : null;
+  }
+
+  async prepare(): Promise<void> {
+    const { conf } = this.context;
+    if (this.#rich !== null) await this.#rich.prepare(conf, this.context, this.#collector);
+    else await this.#basic?.prepare(conf, this.context);
+    if (this.context.hooks.length === 0) return;
+    this.#hooked = true;
+    this.sampler.takeAll();
+    this.outputs.setHooks(this.context.hooks);
+    for (const hook of this.context.hooks) hook.prepare?.(conf, this.context);
+  }
+
+  async cleanup(): Promise<void> {
+    try {
+      await this.#component.cleanup();
+    } finally {
+      this.outputs.close();
+      for (const hook of this.context.hooks) hook.cleanup?.();
+    }
+  }
+
+  execute(tuple: TaskTuple): void {
+    const stats = tuple.stream === this.#stream ? this.#stats : this.#getStats(tuple.stream);
+    stats.executed++;
+    const measured = this.sampler.shouldSample();
+    if (measured) this.#sample(tuple);
+    if (this.outputs.tracer !== null) this.outputs.tracer.traceTuple("executed", tuple);
+    const answer = this.#rich !== null ? this.#rich.execute(tuple) : this.#executeBasic(tuple);
+    if (answer !== undefined && isPromise(answer)) this.#await(answer, tuple, stats);
+    else if (measured) this.#measure(tuple, stats);
+  }
+
+  ack(tuple: TaskTuple): void {
+    if (tuple.settled && !this.environment.acks.prepareRepeat()) return;
+    tuple.settled = true;
+    const stats = tuple.stream === this.#stream ? this.#stats : this.#getStats(tuple.stream);
+    stats.acked++;
+    if (tuple.root !== null) {
+      this.trackedAcks++;
+      this.environment.acks.ack(tuple, this.context.thisTaskId);
+    }
+    if (this.outputs.tracer !== null) this.outputs.tracer.traceTuple("acked", tuple);
+    if (tuple.sampledUs !== 0) this.#recordAckLatency(tuple, stats);
+  }
+
+  failTuple(tuple: TaskTuple): void {
+    if (tuple.settled && !this.environment.acks.prepareRepeat()) return;
+    tuple.settled = true;
+    this.#getStats(tuple.stream).failed++;
+    this.environment.acks.fail(tuple, this.context.thisTaskId);
+    this.outputs.tracer?.traceTuple("failed", tuple);
+    if (this.context.hooks.length === 0) return;
+    const failLatencyMs = tuple.sampledUs === 0 ? undefined : elapsedUsSince(this.environment, tuple.sampledUs) / 1000;
+    const info = { tuple, failingTaskId: this.context.thisTaskId, failLatencyMs };
+    for (const hook of this.context.hooks) hook.boltFail?.(info);
+  }
+
+  resetTimeout(tuple: TaskTuple): void {
+    this.environment.acks.resetTimeout(tuple, this.context.thisTaskId);
+  }
+
+  report(thrown: unknown): void {
+    const { thisComponentId: componentId, thisTaskId: taskId } = this.context;
+    this.environment.listener.onReportedError({ componentId, taskId, thrown });
+  }
+
+  #executeBasic(tuple: TaskTuple): void | Promise<void> {
+    const collector = this.#shared ?? new BasicCollector(this, tuple);
+    collector.input = tuple;
+    try {
+      const promise = (this.#basic as IBasicBolt).execute(tuple, collector);
+      if (!isPromise(promise)) {
+        this.ack(tuple);
+        return undefined;
+      }
+      return promise.then(
+        () => this.ack(tuple),
+        (thrown: unknown) => this.#failBasic(tuple, thrown),
+      );
+    } catch (thrown) {
+      this.#failBasic(tuple, thrown);
+      return undefined;
+    }
+  }
+
+  /** A `FailedException` fails the input. Any other error ends the worker. */
+  #failBasic(tuple: TaskTuple, thrown: unknown): void {
+    if (!isFailedException(thrown)) throw thrown;
+    if (thrown.name === "ReportedFailedException") this.report(thrown);
+    else this.environment.log.debug(`tuple failed: ${getErrorMessage(thrown)}`);
+    this.failTuple(tuple);
+  }
+
+  #await(promise: Promise<void>, tuple: TaskTuple, stats: InputStats): void {
+    if (++this.inFlight === this.#inFlightMax) this.fullChanged(true);
+    if (this.#ackedWithin) stats.process.record(elapsedUsSince(this.environment, tuple.sampledUs));
+    this.#ackedWithin = false;
+    this.#sampled = null;
+    promise.then(
+      () => {
+        if (tuple.sampledUs !== 0) this.#measure(tuple, stats);
+        this.#onFinished();
+      },
+      (thrown: unknown) => {
+        this.#onFinished();
+        const { thisComponentId: componentId, thisTaskId: taskId } = this.context;
+        this.environment.fail({ componentId, taskId, thrown });
+      },
+    );
+  }
+
+  #onFinished(): void {
+    if (this.inFlight-- === this.#inFlightMax) this.fullChanged(false);
+    this.environment.wake();
+  }
+
+  /**
+   * Reading the clock costs as much as a small bolt. So an ack within the execution uses the reading at its end, unless there are hooks.
+   */
+  #sample(tuple: TaskTuple): void {
+    this.#sampled = this.#hooked ? null : tuple;
+    this.#ackedWithin = false;
+    tuple.sampledUs = nowUs(this.environment);
+  }
+
+  #recordAckLatency(tuple: TaskTuple, stats: InputStats): void {
+    if (tuple === this.#sampled) {
+      this.#ackedWithin = true;
+      return;
+    }
+    const latencyUs = elapsedUsSince(this.environment, tuple.sampledUs);
+    stats.process.record(latencyUs);
+    if (!this.#hooked) return;
+    const info = { tuple, ackingTaskId: this.context.thisTaskId, processLatencyMs: latencyUs / 1000 };
+    for (const hook of this.context.hooks) hook.boltAck?.(info);
+  }
+
+  #getStats(stream: StreamInfo): InputStats {
+    const stats = this.inputs[stream.index] ?? new InputStats();
+    this.inputs[stream.index] = stats;
+    this.#stream = stream;
+    this.#stats = stats;
+    return stats;
+  }
+
+  #measure(tuple: TaskTuple, stats: InputStats): void {
+    const latencyUs = elapsedUsSince(this.environment, tuple.sampledUs);
+    stats.execute.record(latencyUs);
+    if (this.#ackedWithin) stats.process.record(latencyUs);
+    this.#ackedWithin = false;
+    this.#sampled = null;
+    if (!this.#hooked) return;
+    const info = { tuple, executingTaskId: this.context.thisTaskId, executeLatencyMs: latencyUs / 1000 };
+    for (const hook of this.context.hooks) hook.boltExecute?.(info);
+  }
+}

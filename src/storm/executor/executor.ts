@@ -1,0 +1,280 @@
+/**
+ * Runs executors. An executor is a cooperative loop over one bounded queue and its tasks, and may share its thread with others. It waits
+ * while any queue that it feeds is full, unless that queue is on a cycle with it: it would then wait for ever.
+ */
+import type { AsyncResource } from "node:async_hooks";
+import type { Timer, Timers } from "../../runtime/index.ts";
+import type { BoltTask } from "./bolt-task.ts";
+import type { TaskEnvironment } from "./environment.ts";
+import { ExecutorQueue } from "./executor-queue.ts";
+import type { Loop } from "./loop.ts";
+import { type StreamInfo, systemTask } from "./plan.ts";
+import type { SpoutTask } from "./spout-task.ts";
+import { openTaskScope, type TaskScope } from "./task-scope.ts";
+import { type Root, TaskTuple } from "./tuple.ts";
+
+/** How often one step calls a task's `nextTuple`. The number is small, so that queues stay short and in the processor's cache. */
+const spoutCallsPerStep = 32;
+
+/**
+ * A spout that has had nothing to emit for long is asked less often. It waits for this share of the time since then, up to a maximum.
+ * Asking every millisecond would take some 4 % of a core for each worker.
+ */
+const idleWaitShare = 0.1;
+const idleWaitMsMax = 25;
+
+export abstract class Executor implements TaskScope {
+  readonly componentId: string;
+  readonly taskIds: readonly number[];
+  readonly queue: ExecutorQueue;
+  /** The executors of this worker that feed the queue, and wait when it is full. */
+  readonly producers: Executor[] = [];
+  /** The number of full queues, here and in other workers, that this executor feeds. */
+  blocked = 0;
+  calls = 0;
+  /** Runs in place of each step, for somebody who times the executor. */
+  timed: ((limit: number) => boolean) | null = null;
+  protected readonly environment: TaskEnvironment;
+  readonly #scope: AsyncResource;
+  #ticks: Timer | null = null;
+
+  constructor(
+    componentId: string,
+    taskIds: readonly number[],
+    queueSize: number,
+    environment: TaskEnvironment,
+    loop: Loop,
+  ) {
+    this.componentId = componentId;
+    this.taskIds = taskIds;
+    this.environment = environment;
+    this.#scope = openTaskScope(this);
+    this.queue = new ExecutorQueue(
+      queueSize,
+      { onFull: () => this.#adjustPressure(1), onDrained: () => this.#adjustPressure(-1) },
+      loop,
+    );
+  }
+
+  /** Sends each task a tick tuple every `seconds`. */
+  startTicks(timers: Timers, stream: StreamInfo, seconds: number): void {
+    this.#ticks = timers.every(seconds * 1000, () => {
+      for (const taskId of this.taskIds)
+        this.queue.push(new TaskTuple([seconds], stream, systemTask, taskId, null, 0, 0));
+    });
+  }
+
+  stopTicks(): void {
+    this.#ticks?.cancel();
+    this.#ticks = null;
+  }
+
+  /** Calls `step` as this executor, so that what its tasks throw later is known to be theirs. */
+  enter(limit: number): boolean {
+    return this.#scope.runInAsyncScope(this.timed ?? this.step, this, limit);
+  }
+
+  /** Says that there is work which no tuple brings. */
+  wakeUp(): void {
+    this.environment.wake();
+  }
+
+  /** Does some of the waiting work. Returns true if it did anything. */
+  abstract step(limit: number): boolean;
+  /** True: nothing is queued or being executed. */
+  abstract get quiet(): boolean;
+  /** True: nothing moves, though a component may hold tuples until others come. */
+  abstract get resting(): boolean;
+
+  #adjustPressure(change: 1 | -1): void {
+    for (const producer of this.producers) producer.blocked += change;
+    this.environment.listener.onPressure(this.taskIds, change === 1);
+  }
+}
+
+export class BoltExecutor extends Executor {
+  readonly tasks: readonly BoltTask[];
+  readonly #firstTask: number;
+  /** The number of tasks that have as many executions under way as they may have. */
+  #busy = 0;
+
+  constructor(
+    componentId: string,
+    tasks: readonly BoltTask[],
+    queueSize: number,
+    environment: TaskEnvironment,
+    loop: Loop,
+  ) {
+    const taskIds = tasks.map((task) => task.context.thisTaskId);
+    super(componentId, taskIds, queueSize, environment, loop);
+    this.tasks = tasks;
+    this.#firstTask = taskIds[0] as number;
+    for (const task of tasks) {
+      task.fullChanged = (full) => {
+        this.#busy += full ? 1 : -1;
+        if (this.#busy === 0) this.environment.resume(this);
+      };
+    }
+  }
+
+  get quiet(): boolean {
+    return this.resting && this.kept === 0;
+  }
+
+  get resting(): boolean {
+    return this.queue.size === 0 && this.tasks.every((task) => task.inFlight + task.context.unfinished === 0);
+  }
+
+  /** The number of tuples that the components hold until others come. */
+  get kept(): number {
+    return this.tasks.reduce((sum, { context }) => sum + (context.holder?.size ?? 0), 0);
+  }
+
+  step(limit: number): boolean {
+    let done = 0;
+    let task = this.tasks[0] as BoltTask;
+    try {
+      while (done < limit && this.blocked === 0 && this.#busy === 0) {
+        const tuple = this.queue.shift();
+        if (tuple === undefined) break;
+        this.calls = ++done;
+        if (this.tasks.length > 1) task = this.tasks[tuple.targetTask - this.#firstTask] as BoltTask;
+        task.execute(tuple);
+      }
+    } catch (thrown) {
+      this.environment.fail({ componentId: this.componentId, taskId: task.context.thisTaskId, thrown });
+    }
+    return done > 0;
+  }
+}
+
+export class SpoutExecutor extends Executor {
+  readonly tasks: readonly SpoutTask[];
+  active = false;
+  readonly #firstTask: number;
+  readonly #waitMs: number;
+  readonly #maxPending: number;
+  #sleepUntilMs = 0;
+  /** The time since which the spout has had nothing to emit. */
+  #idleSinceMs: number | null = null;
+  /** Roots of its tasks (see `sender`) that were complete before an acker heard of them. */
+  #completed: Root[] = [];
+
+  constructor(
+    componentId: string,
+    tasks: readonly SpoutTask[],
+    queueSize: number,
+    environment: TaskEnvironment,
+    loop: Loop,
+  ) {
+    const taskIds = tasks.map((task) => task.context.thisTaskId);
+    super(componentId, taskIds, queueSize, environment, loop);
+    this.tasks = tasks;
+    this.#firstTask = taskIds[0] as number;
+    const conf = (tasks[0] as SpoutTask).context.conf;
+    this.#waitMs = conf["topology.sleep.spout.wait.strategy.time.ms"] as number;
+    this.#maxPending = ((conf["topology.max.spout.pending"] ?? Number.POSITIVE_INFINITY) as number) * tasks.length;
+    for (const task of tasks) {
+      task.settled = (emitted) => {
+        if (emitted) this.#idleSinceMs = null;
+        else this.#sleep();
+      };
+    }
+  }
+
+  get quiet(): boolean {
+    return this.resting && this.tasks.every((task) => task.pendingCount === 0);
+  }
+
+  get resting(): boolean {
+    return this.queue.size === 0 && this.tasks.every((task) => task.exhausted && !task.awaiting);
+  }
+
+  step(limit: number): boolean {
+    let task = this.tasks[0] as SpoutTask;
+    try {
+      let done = 0;
+      this.calls = 0;
+      while (done < limit && !this.#awaiting) {
+        const tuple = this.queue.shift();
+        if (tuple === undefined) break;
+        done++;
+        task = this.tasks[tuple.targetTask - this.#firstTask] as SpoutTask;
+        this.calls++;
+        task.receive(tuple);
+      }
+      if (this.#completed.length > 0 && !this.#awaiting) {
+        const roots = this.#completed;
+        this.#completed = [];
+        done += roots.length;
+        for (let i = 0; i < roots.length; i++) {
+          const root = roots[i] as Root;
+          task = this.tasks[root.sender - this.#firstTask] as SpoutTask;
+          this.calls++;
+          task.onCompleted(root);
+        }
+      }
+      if (done > 0) this.#sleepUntilMs = 0;
+      if (!this.active || this.blocked > 0 || this.#isSleeping()) return done > 0;
+      let emitted = false;
+      for (let call = 0, goesOn = true; goesOn && call < spoutCallsPerStep && this.#mayEmit; call++) {
+        goesOn = false;
+        for (let i = 0; i < this.tasks.length && this.blocked === 0; i++) {
+          task = this.tasks[i] as SpoutTask;
+          this.calls++;
+          if (!task.awaiting && task.nextTuple()) goesOn = true;
+        }
+        if (goesOn) emitted = true;
+      }
+      if (emitted) this.#idleSinceMs = null;
+      else if (!this.#awaiting) this.#sleep();
+      return emitted || done > 0;
+    } catch (thrown) {
+      this.environment.fail({ componentId: this.componentId, taskId: task.context.thisTaskId, thrown });
+      return true;
+    }
+  }
+
+  override wakeUp(): void {
+    this.#sleepUntilMs = 0;
+    super.wakeUp();
+  }
+
+  complete(root: Root, spoutTask: number): void {
+    root.sender = spoutTask;
+    this.#completed.push(root);
+  }
+
+  get #awaiting(): boolean {
+    for (let i = 0; i < this.tasks.length; i++) if ((this.tasks[i] as SpoutTask).awaiting) return true;
+    return false;
+  }
+
+  /** The executor has one limit for all its tasks, as in Storm: one task may use what the others leave. */
+  get #mayEmit(): boolean {
+    let pending = 0;
+    for (let i = 0; i < this.tasks.length; i++) pending += (this.tasks[i] as SpoutTask).pendingCount;
+    return pending < this.#maxPending;
+  }
+
+  /** A spout with nothing to emit is asked again after the wait strategy's time. */
+  #sleep(): void {
+    const nowMs = this.environment.nowMs();
+    this.#idleSinceMs ??= nowMs;
+    const idleWaitMs = Math.min(idleWaitMsMax, Math.floor((nowMs - this.#idleSinceMs) * idleWaitShare));
+    const waitMs = Math.max(this.#waitMs, idleWaitMs);
+    this.#sleepUntilMs = nowMs + waitMs;
+    this.environment.wakeAfter(waitMs);
+  }
+
+  #isSleeping(): boolean {
+    if (this.#sleepUntilMs === 0) return false;
+    const leftMs = this.#sleepUntilMs - this.environment.nowMs();
+    if (leftMs > 0) {
+      this.environment.wakeAfter(leftMs);
+      return true;
+    }
+    this.#sleepUntilMs = 0;
+    return false;
+  }
+}

@@ -1,0 +1,53 @@
+/** Finds out whether anything in a worker still moves. At the end of a local run, it makes components release the tuples that they hold. */
+import type { AckBatcher } from "./ack-batcher.ts";
+import type { BoltExecutor, Executor, SpoutExecutor } from "./executor.ts";
+import { computeDepths, type TopologyPlan } from "./plan.ts";
+
+export interface IdleCheckOptions {
+  readonly plan: TopologyPlan;
+  readonly acks: AckBatcher;
+  readonly spouts: readonly SpoutExecutor[];
+  readonly bolts: readonly BoltExecutor[];
+  readonly systemBolts: readonly BoltExecutor[];
+}
+
+export class IdleCheck {
+  readonly #options: IdleCheckOptions;
+  #depthOf: ReadonlyMap<string, number> | null = null;
+
+  constructor(options: IdleCheckOptions) {
+    this.#options = options;
+  }
+
+  /** True: nothing is queued or pending, and every spout task says that it is exhausted. */
+  get quiet(): boolean {
+    return this.#checkAll((executor) => executor.quiet);
+  }
+
+  /** True: nothing moves, though components may hold tuples until others come. */
+  get resting(): boolean {
+    return this.#checkAll((executor) => executor.resting);
+  }
+
+  /** The lowest depth of a component that holds tuples until others come. Null: there is none. */
+  get keptAt(): number | null {
+    const keeping = this.#options.bolts.filter((bolt) => bolt.kept > 0);
+    return keeping.length === 0 ? null : Math.min(...keeping.map((bolt) => this.#getDepth(bolt)));
+  }
+
+  /** Tells the components at this depth that no further tuples will come. */
+  releaseHeld(depth: number): void {
+    for (const bolt of this.#options.bolts)
+      if (this.#getDepth(bolt) === depth) for (const { context } of bolt.tasks) context.holder?.releaseHeld();
+  }
+
+  #checkAll(isStill: (executor: Executor) => boolean): boolean {
+    const { acks, spouts, bolts, systemBolts } = this.#options;
+    return !acks.pending && spouts.every(isStill) && bolts.every(isStill) && systemBolts.every(isStill);
+  }
+
+  #getDepth({ componentId }: Executor): number {
+    this.#depthOf ??= computeDepths(this.#options.plan);
+    return this.#depthOf.get(componentId) ?? 0;
+  }
+}

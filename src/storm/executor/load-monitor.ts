@@ -1,0 +1,80 @@
+/** Measures once a second how busy this thread is, and tells the routes how loaded their targets are. */
+import type { Runtime, Timer } from "../../runtime/index.ts";
+import type { BoltExecutor, Executor, SpoutExecutor } from "./executor.ts";
+import type { RemoteOutlet } from "./outputs.ts";
+import type { LoadLookup, Route } from "./routes.ts";
+import type { TaskCalls } from "./task-calls.ts";
+import type { TurnScheduler } from "./turn-scheduler.ts";
+
+export interface LoadMonitorOptions {
+  readonly runtime: Runtime;
+  readonly turns: TurnScheduler;
+  readonly calls: TaskCalls;
+  /** The tasks elsewhere that take no more tuples. */
+  readonly held: ReadonlySet<number>;
+  readonly remote: RemoteOutlet;
+  readonly executorOf: (taskId: number) => Executor | undefined;
+}
+
+const refreshMs = 1000;
+
+export class LoadMonitor {
+  /** The share of the last second that turns took, from 0 to 1. */
+  busyShare = 0;
+  readonly #options: LoadMonitorOptions;
+  #timer: Timer | null = null;
+  /** The processor time of the process at the last look. Null: the system does not tell it. */
+  #cpuMs: number | null = null;
+
+  constructor(options: LoadMonitorOptions) {
+    this.#options = options;
+  }
+
+  start(executors: () => readonly (SpoutExecutor | BoltExecutor)[]): void {
+    this.#timer = this.#options.runtime.timers.every(refreshMs, () => this.#refresh(executors()));
+  }
+
+  stop(): void {
+    this.#timer?.cancel();
+  }
+
+  /** The share for the routes counts no more than the processor time of this process, since other workers lack the rest too. */
+  #takeBusyShare(): number {
+    const { processes } = this.#options.runtime;
+    const before = this.#cpuMs;
+    this.#cpuMs = processes.getCpuMs(processes.pid);
+    const hadMs = before === null || this.#cpuMs === null ? refreshMs : this.#cpuMs - before;
+    this.busyShare = Math.min(this.#options.turns.takeBusyMs() / refreshMs, 1);
+    return Math.min(this.busyShare, hadMs / refreshMs);
+  }
+
+  #refresh(executors: readonly (SpoutExecutor | BoltExecutor)[]): void {
+    const { remote, held, calls, executorOf } = this.#options;
+    const busy = this.#takeBusyShare();
+    const getLoad: LoadLookup = (taskId) => {
+      const executor = executorOf(taskId);
+      if (executor !== undefined) return Math.min(1, executor.queue.load);
+      return held.has(taskId) ? 1 : remote.loadOf(taskId);
+    };
+    // The tasks of one component share routes.
+    const done = new Set<Route>();
+    for (const executor of executors) {
+      for (const { context, outputs, sampler } of executor.tasks) {
+        sampler.adapt();
+        const refresh = (): void => {
+          for (const out of outputs.streams.values()) {
+            for (const route of out.routes) {
+              if (!done.has(route)) route.refreshLoad(getLoad, busy);
+              done.add(route);
+            }
+          }
+        };
+        try {
+          calls.runSync(context, refresh);
+        } catch {
+          return;
+        }
+      }
+    }
+  }
+}

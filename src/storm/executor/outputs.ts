@@ -1,0 +1,362 @@
+/**
+ * The emit path of one task. It checks the values, asks each route for its target, makes the tuples, and puts them into queues or hands
+ * them to the transport. It makes no promise and no closure for a tuple.
+ */
+import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import { isSystemId, type TaskHook } from "../topology/index.ts";
+import type { EdgeIds } from "./edge-ids.ts";
+import { Edges } from "./edges.ts";
+import type { Loop } from "./loop.ts";
+import type { StreamInfo } from "./plan.ts";
+import type { LoadLookup, Route, Target } from "./routes.ts";
+import { SpoutStats } from "./stats.ts";
+import { type Root, TaskTuple } from "./tuple.ts";
+import { mayBeTraced, type TupleTracer } from "./tuple-tracer.ts";
+
+/** Takes tuples for tasks of other workers. They are sent at the end of the turn. */
+export interface RemoteTasks {
+  send(tuple: TaskTuple): void;
+}
+
+/** The connection to the other workers. */
+export interface RemoteOutlet extends RemoteTasks {
+  /** True: something was sent since the last flush. */
+  readonly sending: boolean;
+  /** Called at the end of a turn. What was sent leaves now. */
+  flush(): void;
+  /** The last known load of a task in another worker, from 0 to 1. */
+  loadOf: LoadLookup;
+}
+
+/** One stream that the task may emit to. */
+export class OutStream {
+  readonly info: StreamInfo;
+  readonly routes: readonly Route[];
+  /** The targets that subscribe by direct grouping. */
+  readonly directTargets: ReadonlyMap<number, Target>;
+  emitted = 0;
+  /** The number of deliveries beyond one for each emit. */
+  #further = 0;
+  /** Counters of a spout's tracked tuples on this stream. */
+  readonly tracked = new SpoutStats();
+  /** The only route, if it always picks a single target and nobody listens to emits. This is the fastest path. */
+  sole: Route | null;
+  readonly #only: Route | null;
+  readonly #width: number;
+
+  constructor(info: StreamInfo, routes: readonly Route[], directTargets: ReadonlyMap<number, Target>) {
+    this.info = info;
+    this.routes = routes;
+    this.#only = routes.length === 1 && routes[0]?.single ? (routes[0] as Route) : null;
+    this.sole = this.#only;
+    this.directTargets = directTargets;
+    this.#width = info.fields.size;
+  }
+
+  get transferred(): number {
+    return this.emitted + this.#further;
+  }
+
+  /** Says whether somebody wants to know of each emit. */
+  setObserved(isListened: boolean): void {
+    this.sole = isListened ? null : this.#only;
+  }
+
+  /** Counts one emit that went to this number of tasks. */
+  countEmit(tasks: number): void {
+    this.#further += tasks - 1;
+  }
+
+  /** Throws SL-EMIT-VALUES. */
+  check(values: readonly unknown[]): void {
+    const width = this.#width;
+    if (!Array.isArray(values) || values.length !== width) throw wrongValuesError(this.info, values);
+    for (let i = 0; i < width; i++) if (values[i] === undefined) throw wrongValuesError(this.info, values);
+  }
+}
+
+/** Called with every emit of a task. */
+export type EmitSampler = (outputs: TaskOutputs, values: readonly unknown[]) => void;
+
+const noTasks: readonly number[] = Object.freeze([]);
+const noAnchors: readonly TaskTuple[] = Object.freeze([]);
+
+export class TaskOutputs {
+  readonly taskId: number;
+  streams: ReadonlyMap<string, OutStream> = new Map();
+  #hooks: readonly TaskHook[] = [];
+  #sampler: EmitSampler | null = null;
+  /** The message id of the spout's current emit. It is set only while emits are sampled. */
+  messageId: unknown = null;
+  /** Null: no tuple is followed. */
+  tracer: TupleTracer | null = null;
+  /** The stream "default". Null: there is none, or `close` was called. */
+  #defaultStream: OutStream | null = null;
+  readonly #remote: RemoteTasks;
+  readonly #ids: EdgeIds;
+  readonly #loop: Loop;
+  #closed = false;
+
+  constructor(taskId: number, remote: RemoteTasks, ids: EdgeIds, loop: Loop) {
+    this.taskId = taskId;
+    this.#remote = remote;
+    this.#ids = ids;
+    this.#loop = loop;
+  }
+
+  /** Called once, when all queues of the worker exist. */
+  connect(streams: readonly OutStream[]): void {
+    this.streams = new Map(streams.map((stream) => [stream.info.streamId, stream]));
+    this.#defaultStream = this.streams.get("default") ?? null;
+  }
+
+  /** These hooks are told of every emit. */
+  setHooks(hooks: readonly TaskHook[]): void {
+    this.#hooks = hooks;
+    this.#listen();
+  }
+
+  /** Null: emits are no longer sampled. */
+  sampleBy(sampler: EmitSampler | null): void {
+    this.#sampler = sampler;
+    this.#listen();
+  }
+
+  get sampled(): boolean {
+    return this.#sampler !== null;
+  }
+
+  /** After this call, every emit throws SL-EMIT-CLOSED. */
+  close(): void {
+    this.#closed = true;
+    this.#defaultStream = null;
+  }
+
+  /** Throws SL-EMIT-STREAM and SL-EMIT-CLOSED. */
+  stream(streamId: string | null): OutStream {
+    if (streamId === null && this.#defaultStream !== null) return this.#defaultStream;
+    return this.#resolveStream(streamId ?? "default");
+  }
+
+  emitUntracked(out: OutStream, values: readonly unknown[]): readonly number[] {
+    const { sole } = out;
+    out.emitted++;
+    if (sole !== null) {
+      const target = sole.targets[sole.pick(values)] as Target;
+      this.#deliver(target, new TaskTuple(values, out.info, this.taskId, target.taskId, null, 0, 0));
+      return target.only;
+    }
+    return this.#toEach(
+      out,
+      values,
+      (target) => new TaskTuple(values, out.info, this.taskId, target.taskId, null, 0, 0),
+    );
+  }
+
+  /** Emits a root's first tuples. Their edges gather in the root, which then has to send the acker an init. */
+  emitRoot(out: OutStream, values: readonly unknown[], root: Root): readonly number[] {
+    const { sole } = out;
+    out.emitted++;
+    if (sole !== null) {
+      const target = sole.targets[sole.pick(values)] as Target;
+      this.#deliver(target, this.#createRootTuple(out, values, root, target));
+      return target.only;
+    }
+    return this.#toEach(out, values, (target) => this.#createRootTuple(out, values, root, target));
+  }
+
+  emitRootTo(out: OutStream, values: readonly unknown[], root: Root, target: Target): void {
+    out.emitted++;
+    this.#deliver(target, this.#createRootTuple(out, values, root, target));
+    this.#notifyEmit(out, values, target.only);
+  }
+
+  emitAnchored(out: OutStream, values: readonly unknown[], anchor: TaskTuple): readonly number[] {
+    if (anchor.root === null) return this.emitUntracked(out, values);
+    const { sole } = out;
+    out.emitted++;
+    if (sole !== null) {
+      const target = sole.targets[sole.pick(values)] as Target;
+      this.#deliver(target, this.#createChild(out, values, anchor, target));
+      return target.only;
+    }
+    return this.#toEach(out, values, (target) => this.#createChild(out, values, anchor, target));
+  }
+
+  emitMultiAnchored(out: OutStream, values: readonly unknown[], anchors: readonly TaskTuple[]): readonly number[] {
+    out.emitted++;
+    return this.#toEach(out, values, (target) => this.#createMultiChild(out, values, anchors, target));
+  }
+
+  emitDirectUntracked(out: OutStream, values: readonly unknown[], target: Target): void {
+    out.emitted++;
+    this.#deliver(target, new TaskTuple(values, out.info, this.taskId, target.taskId, null, 0, 0));
+    this.#notifyEmit(out, values, target.only);
+  }
+
+  emitDirect(out: OutStream, values: readonly unknown[], anchors: readonly TaskTuple[], target: Target): void {
+    out.emitted++;
+    this.#deliver(target, this.#createMultiChild(out, values, anchors, target));
+    this.#notifyEmit(out, values, target.only);
+  }
+
+  /** Throws SL-EMIT-DIRECT. */
+  getDirectTarget(out: OutStream, taskId: number): Target {
+    const target = out.directTargets.get(taskId);
+    if (target === undefined) throw directEmitError(out, taskId);
+    return target;
+  }
+
+  #resolveStream(streamId: string): OutStream {
+    if (this.#closed) throw emitClosed(this.taskId);
+    const stream = this.streams.get(streamId);
+    if (stream === undefined) throw unknownStreamError(streamId, [...this.streams.keys()]);
+    return stream;
+  }
+
+  #deliver(target: Target, tuple: TaskTuple): void {
+    if (target.queue !== null) {
+      target.queue.push(tuple);
+      return;
+    }
+    this.#remote.send(tuple);
+    if (this.#loop.idle) this.#loop.wake();
+  }
+
+  #createRootTuple(out: OutStream, values: readonly unknown[], root: Root, target: Target): TaskTuple {
+    const ids = this.#ids;
+    ids.next();
+    root.fold(ids.hi, ids.lo);
+    const tuple = new TaskTuple(values, out.info, this.taskId, target.taskId, root, ids.hi, ids.lo);
+    if (this.tracer !== null) this.tracer.traceEmit(tuple, noAnchors);
+    return tuple;
+  }
+
+  #createChild(out: OutStream, values: readonly unknown[], anchor: TaskTuple, target: Target): TaskTuple {
+    const ids = this.#ids;
+    ids.next();
+    addEdge(ids, anchor);
+    const tuple = new TaskTuple(values, out.info, this.taskId, target.taskId, anchor.root, ids.hi, ids.lo);
+    if (anchor.more !== null) tuple.more = anchor.more.map(({ root }) => ({ root, edgeHi: ids.hi, edgeLo: ids.lo }));
+    if (this.tracer !== null && mayBeTraced(tuple)) this.tracer.traceEmit(tuple, [anchor]);
+    return tuple;
+  }
+
+  /** Makes a tuple with one edge for each anchor. */
+  #createMultiChild(
+    out: OutStream,
+    values: readonly unknown[],
+    anchors: readonly TaskTuple[],
+    target: Target,
+  ): TaskTuple {
+    const edges = new Edges();
+    for (const anchor of anchors) {
+      if (anchor.root === null) continue;
+      const ids = this.#ids;
+      ids.next();
+      addEdge(ids, anchor);
+      edges.add(anchor.root, ids);
+      for (const { root } of anchor.more ?? []) edges.add(root, ids);
+    }
+    const [first, ...rest] = edges.all;
+    if (first === undefined) return new TaskTuple(values, out.info, this.taskId, target.taskId, null, 0, 0);
+    const tuple = new TaskTuple(values, out.info, this.taskId, target.taskId, first.root, first.edgeHi, first.edgeLo);
+    if (rest.length > 0) tuple.more = rest;
+    if (this.tracer !== null) this.tracer.traceEmit(tuple, anchors);
+    return tuple;
+  }
+
+  /** The general case: any number of routes, each with one target or a list of targets. */
+  #toEach(out: OutStream, values: readonly unknown[], make: (target: Target) => TaskTuple): readonly number[] {
+    let tasks: number[] | null = null;
+    for (const route of out.routes) {
+      const index = route.pick(values);
+      const picked = index >= 0 ? [index] : route.picked;
+      for (const each of picked) {
+        const target = route.targets[each] as Target;
+        this.#deliver(target, make(target));
+        if (tasks === null) tasks = [target.taskId];
+        else tasks.push(target.taskId);
+      }
+    }
+    out.countEmit(tasks === null ? 0 : tasks.length);
+    this.#notifyEmit(out, values, tasks ?? noTasks);
+    return tasks ?? noTasks;
+  }
+
+  #listen(): void {
+    for (const stream of this.streams.values()) stream.setObserved(this.#hooks.length > 0 || this.#sampler !== null);
+  }
+
+  #notifyEmit(out: OutStream, values: readonly unknown[], outTasks: readonly number[]): void {
+    if (this.#sampler !== null && !out.info.system) this.#sampler(this, values);
+    if (this.#hooks.length === 0) return;
+    const info = { values, stream: out.info.streamId, taskId: this.taskId, outTasks };
+    for (const hook of this.#hooks) hook.emit?.(info);
+  }
+}
+
+/**
+ * Adds a new edge below a tuple, in all its trees. If the anchor is already acked or failed, the acker is not told, as in Storm. The tree
+ * then times out.
+ */
+function addEdge(edge: EdgeIds, anchor: TaskTuple): void {
+  if (anchor.settled) return;
+  anchor.root?.fold(edge.hi, edge.lo);
+  if (anchor.more !== null) for (const { root } of anchor.more) root.fold(edge.hi, edge.lo);
+}
+
+function wrongValuesError(stream: StreamInfo, values: unknown): StormLabError {
+  const fields = stream.fields.names;
+  const where = `stream "${stream.streamId}" of "${stream.componentId}"`;
+  const undefinedAt = Array.isArray(values) ? [...values].indexOf(undefined) : -1;
+  const what = !Array.isArray(values)
+    ? `${where} was given ${values === undefined ? "undefined" : `a ${typeof values}`} instead of a list of values`
+    : values.length !== fields.length
+      ? `${where} was given ${values.length} value(s) for ${fields.length} field(s)`
+      : `${where} was given undefined for its field "${fields[undefinedAt]}"`;
+  return new StormLabError({
+    code: "SL-EMIT-VALUES",
+    what,
+    why: fields.length === 0 ? "the stream declares no fields" : `the stream declares: ${fields.join(", ")}`,
+    hint: Array.isArray(values)
+      ? "emit one value for each declared field; null is a value, undefined is not"
+      : "put the values into one list: emit([a, b])",
+    exitCode: exitCodes.refused,
+  });
+}
+
+function unknownStreamError(streamId: string, known: readonly string[]): StormLabError {
+  const declared = known.filter((id) => !isSystemId(id)).join(", ") || "none";
+  return new StormLabError({
+    code: "SL-EMIT-STREAM",
+    what: `a tuple was emitted on stream "${streamId}", which the component does not declare`,
+    why: `it declares: ${declared}`,
+    hint: `if "${streamId}" is a value, put all values into one list: emit(["${streamId}", …]); else declare the stream, or correct its id`,
+    exitCode: exitCodes.refused,
+  });
+}
+
+function directEmitError(out: OutStream, taskId: number): StormLabError {
+  const { info } = out;
+  const why = info.direct
+    ? `the tasks that subscribe to it by direct grouping are: ${[...out.directTargets.keys()].join(", ") || "none"}`
+    : "the stream is not declared direct";
+  return new StormLabError({
+    code: "SL-EMIT-DIRECT",
+    what: `emitDirect on stream "${info.streamId}" of "${info.componentId}" cannot send to task ${taskId}`,
+    why,
+    hint: "declare the stream direct, subscribe with directGrouping, and take task ids from context.getComponentTasks",
+    exitCode: exitCodes.refused,
+  });
+}
+
+function emitClosed(taskId: number): StormLabError {
+  return new StormLabError({
+    code: "SL-EMIT-CLOSED",
+    what: `task ${taskId} emitted after it was closed`,
+    why: "a timer, a promise or a thread of the component still ran after cleanup or close",
+    hint: "stop them in cleanup (bolt) or close (spout)",
+    exitCode: exitCodes.refused,
+  });
+}

@@ -1,0 +1,254 @@
+/**
+ * Plans the tasks, the executors and the numbered streams of a topology, with the system components, from its description and conf. This
+ * code is pure and deterministic: every worker makes the same plan, so workers can send numbers instead of names. Source of the numbering:
+ * Storm's StormCommon (components in sorted order, tasks from 1, a contiguous range for each executor).
+ */
+import { assert, must } from "../../platform/base/index.ts";
+import {
+  type ComponentKind,
+  type ComponentSpec,
+  type Conf,
+  Constants,
+  countTasks,
+  Fields,
+  type InputSpec,
+  isComponentKey,
+  isSystemId,
+  mergeConf,
+  partitionFixed,
+  type TopologyDescription,
+  topologyDefaults,
+} from "../topology/index.ts";
+
+export const ackerId = "__acker";
+export const eventLoggerId = "__eventlogger";
+export const systemTask = -1;
+
+/** The names of Storm's system streams. */
+export const ackInit = "__ack_init";
+export const ackAck = "__ack_ack";
+export const ackFail = "__ack_fail";
+export const ackResetTimeout = "__ack_reset_timeout";
+export const tickStream = Constants.SYSTEM_TICK_STREAM_ID;
+/** The stream to the event logger. */
+export const eventLogStream = "__eventlog";
+
+/** One stream of one component. `index` is its number in this topology. */
+export class StreamInfo {
+  readonly index: number;
+  readonly componentId: string;
+  readonly streamId: string;
+  readonly fields: Fields;
+  readonly direct: boolean;
+  /** True: the stream carries acks, ticks or samples. It is not counted as the author's. */
+  readonly system: boolean;
+  /** True: the stream carries acks. All its values are integers, and the two halves of the root come first. */
+  readonly acks: boolean;
+
+  constructor(index: number, componentId: string, streamId: string, fields: readonly string[], direct: boolean) {
+    this.index = index;
+    this.componentId = componentId;
+    this.streamId = streamId;
+    this.fields = new Fields(...fields);
+    this.direct = direct;
+    this.system = isSystemId(streamId);
+    this.acks = streamId.startsWith("__ack");
+  }
+}
+
+export interface PlannedComponent {
+  readonly id: string;
+  readonly kind: ComponentKind | "acker" | "event-logger";
+  readonly conf: Conf;
+  readonly inputs: readonly InputSpec[];
+  /** In ascending order. */
+  readonly tasks: readonly number[];
+  readonly streams: readonly StreamInfo[];
+}
+
+export interface ExecutorPlan {
+  readonly componentId: string;
+  /** A contiguous range in ascending order. */
+  readonly tasks: readonly number[];
+}
+
+export interface TopologyPlan {
+  readonly conf: Conf;
+  readonly components: ReadonlyMap<string, PlannedComponent>;
+  /** The index is the task id − 1. */
+  readonly componentOfTask: readonly string[];
+  readonly streams: readonly StreamInfo[];
+  /** In the order of their tasks. */
+  readonly executors: readonly ExecutorPlan[];
+  readonly ackerTasks: readonly number[];
+  readonly tick: StreamInfo;
+}
+
+/** The first and the last task of an executor. */
+export type ExecutorRange = readonly [first: number, last: number];
+
+/**
+ * `conf` overrides the defaults, and what counts of a component's own conf overrides `conf`. `ranges` are the executors after a rebalance.
+ * Without it, the parallelism hints decide. The tasks are the same either way.
+ */
+export function planTopology(
+  description: TopologyDescription,
+  topologyConf: Conf,
+  ranges?: readonly ExecutorRange[],
+): TopologyPlan {
+  const conf = mergeConf(topologyDefaults, topologyConf);
+  const ackers = (conf["topology.acker.executors"] ?? conf["topology.workers"]) as number;
+  const eventLoggers = countEventLoggers(conf);
+  const streams = new StreamNumbers();
+  const components = new Map<string, PlannedComponent>();
+  const executors: ExecutorPlan[] = [];
+  const componentOfTask: string[] = [];
+  const drafts: Draft[] = [...description.components];
+  if (ackers > 0) drafts.push(createAckerDraft(ackers, description));
+  if (eventLoggers > 0) drafts.push(createEventLoggerDraft(eventLoggers, description));
+  for (const draft of drafts.sort((a, b) => (a.id < b.id ? -1 : 1))) {
+    const count = computeParallelism(draft.parallelismHint, mergeConf(conf, draft.conf), isSystemKind(draft.kind));
+    const tasks = Array.from({ length: count.tasks }, () => componentOfTask.push(draft.id));
+    for (const range of partitionFixed(tasks, count.executors)) executors.push({ componentId: draft.id, tasks: range });
+    components.set(draft.id, {
+      id: draft.id,
+      kind: draft.kind,
+      conf: mergeConf(conf, Object.fromEntries(Object.entries(draft.conf).filter(([key]) => isComponentKey(key)))),
+      inputs: draft.inputs,
+      tasks,
+      streams: streams.add(draft.id, draft.streams, [
+        ...(ackers > 0 ? ackStreams[draft.kind] : []),
+        ...(eventLoggers > 0 && !isSystemKind(draft.kind) ? [eventStream] : []),
+      ]),
+    });
+  }
+  const tick = streams.next(Constants.SYSTEM_COMPONENT_ID, tickStream, ["rate_secs"], false);
+  const ackerTasks = components.get(ackerId)?.tasks ?? [];
+  return {
+    conf,
+    components,
+    componentOfTask,
+    streams: streams.all,
+    executors: ranges === undefined ? executors : ranges.map((range) => planExecutor(range, componentOfTask)),
+    ackerTasks,
+    tick,
+  };
+}
+
+function planExecutor([first, last]: ExecutorRange, componentOfTask: readonly string[]): ExecutorPlan {
+  const componentId = must(componentOfTask[first - 1], `task ${first}`);
+  assert(first <= last && componentOfTask[last - 1] === componentId, `tasks ${first} to ${last} are of one component`);
+  return { componentId, tasks: Array.from({ length: last - first + 1 }, (_, index) => first + index) };
+}
+
+export function getComponent(plan: TopologyPlan, taskId: number): PlannedComponent {
+  return must(
+    plan.components.get(must(plan.componentOfTask[taskId - 1], `task ${taskId}`)),
+    `component of task ${taskId}`,
+  );
+}
+
+/**
+ * Returns the number of steps on the longest way from a spout, by component id. On a cycle it is at most the number of components.
+ * Executors step in this order, so a tuple can pass the whole topology in one turn. The XORs of its tree then fold into 0 before an acker
+ * hears of it.
+ */
+export function computeDepths(plan: TopologyPlan): Map<string, number> {
+  // Ackers and event loggers read from every component, so they have their own place in a turn.
+  const components = [...plan.components.values()].filter(({ kind }) => !isSystemKind(kind));
+  const found = new Map(components.map(({ id }) => [id, 0]));
+  let deepened = true;
+  for (let round = 1; deepened && round < components.length; round++) {
+    deepened = false;
+    for (const { id, inputs } of components) {
+      for (const { componentId } of inputs) {
+        const depth = Math.min(round, (found.get(componentId) ?? 0) + 1);
+        if (depth <= (found.get(id) ?? 0)) continue;
+        found.set(id, depth);
+        deepened = true;
+      }
+    }
+  }
+  return found;
+}
+
+/** True: a component of the system, not of the author. */
+export function isSystemKind(kind: PlannedComponent["kind"]): kind is "acker" | "event-logger" {
+  return kind === "acker" || kind === "event-logger";
+}
+
+/** Null: one for each worker, as in Storm. */
+function countEventLoggers(conf: Conf): number {
+  const count = conf["topology.eventlogger.executors"];
+  return (count === null ? conf["topology.workers"] : (count ?? 0)) as number;
+}
+
+function computeParallelism(hint: number, conf: Conf, ofSystem: boolean): { tasks: number; executors: number } {
+  const tasks = ofSystem ? hint : countTasks(hint, conf);
+  return { tasks, executors: Math.min(hint, tasks) };
+}
+
+type Draft = Omit<ComponentSpec, "kind"> & { readonly kind: PlannedComponent["kind"] };
+
+function createAckerDraft(parallelismHint: number, description: TopologyDescription): Draft {
+  const inputs: InputSpec[] = description.components.flatMap((component) => {
+    const streams = component.kind === "spout" ? [ackInit] : [ackAck, ackFail, ackResetTimeout];
+    return streams.map((streamId) => ({
+      componentId: component.id,
+      streamId,
+      grouping: { type: "fields" as const, fields: ["root_hi", "root_lo"] },
+    }));
+  });
+  return { id: ackerId, kind: "acker" as const, parallelismHint, inputs, conf: {}, streams: {} };
+}
+
+/** Source: StormCommon.addEventLogger of Storm 2.8. */
+function createEventLoggerDraft(parallelismHint: number, description: TopologyDescription): Draft {
+  const inputs = description.components.map(({ id }): InputSpec => {
+    return { componentId: id, streamId: eventLogStream, grouping: { type: "fields", fields: ["component-id"] } };
+  });
+  return { id: eventLoggerId, kind: "event-logger" as const, parallelismHint, inputs, conf: {}, streams: {} };
+}
+
+/** Numbers the streams in the order in which components are added. */
+class StreamNumbers {
+  readonly all: StreamInfo[] = [];
+
+  next(componentId: string, streamId: string, fields: readonly string[], direct: boolean): StreamInfo {
+    const stream = new StreamInfo(this.all.length, componentId, streamId, fields, direct);
+    this.all.push(stream);
+    return stream;
+  }
+
+  add(
+    id: string,
+    declared: Readonly<Record<string, { fields: readonly string[]; direct: boolean }>>,
+    ofSystem: readonly SystemStream[],
+  ): StreamInfo[] {
+    const streams = Object.entries(declared).map(([streamId, spec]) =>
+      this.next(id, streamId, spec.fields, spec.direct),
+    );
+    for (const [streamId, fields, direct] of ofSystem) streams.push(this.next(id, streamId, fields, direct));
+    return streams;
+  }
+}
+
+const root = ["root_hi", "root_lo"] as const;
+type SystemStream = readonly [streamId: string, fields: readonly string[], direct: boolean];
+const eventStream: SystemStream = [eventLogStream, ["component-id", "message-id", "ts", "values"], false];
+const boltStreams: readonly SystemStream[] = [
+  [ackAck, [...root, "xor_hi", "xor_lo"], false],
+  [ackFail, root, false],
+  [ackResetTimeout, root, false],
+];
+const ackStreams: Readonly<Record<PlannedComponent["kind"], readonly SystemStream[]>> = {
+  spout: [[ackInit, [...root, "xor_hi", "xor_lo", "spout_task"], false]],
+  "rich-bolt": boltStreams,
+  "basic-bolt": boltStreams,
+  "event-logger": [],
+  acker: [
+    [ackAck, [...root, "elapsed_ms"], true],
+    [ackFail, [...root, "elapsed_ms"], true],
+    [ackResetTimeout, [...root, "elapsed_ms"], true],
+  ],
+};

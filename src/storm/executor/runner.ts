@@ -1,0 +1,423 @@
+/** Makes, opens, measures and closes all tasks of one thread of a worker, and runs their turns. Tuples for other tasks go to `remote`. */
+import { must } from "../../platform/base/index.ts";
+import type { Runtime } from "../../runtime/index.ts";
+import type { IRichSpout, Published, StormTopology, TaskHook } from "../topology/index.ts";
+import { AckBatcher, findAckStreams } from "./ack-batcher.ts";
+import { Acker, type PendingRoot } from "./acker.ts";
+import { BoltTask } from "./bolt-task.ts";
+import { snapshotBolt, snapshotSpout, type TaskCounters, type TaskSnapshot } from "./counters.ts";
+import { DebugSampler, type DebugSink } from "./debug-sampler.ts";
+import { EdgeIds } from "./edge-ids.ts";
+import type { ComponentFailure, RunnerListener, TaskEnvironment } from "./environment.ts";
+import { EventLogger } from "./event-logger.ts";
+import { BoltExecutor, type Executor, SpoutExecutor } from "./executor.ts";
+import { FailureCleanups } from "./failure-cleanups.ts";
+import { IdleCheck } from "./idle-check.ts";
+import { LoadMonitor } from "./load-monitor.ts";
+import { Loop } from "./loop.ts";
+import { summarizeTask, type TaskMetrics } from "./metrics.ts";
+import { type RemoteOutlet, TaskOutputs } from "./outputs.ts";
+import {
+  computeDepths,
+  type ExecutorPlan,
+  getComponent,
+  isSystemKind,
+  type PlannedComponent,
+  type TopologyPlan,
+} from "./plan.ts";
+import { SpoutTask } from "./spout-task.ts";
+import { TaskCalls } from "./task-calls.ts";
+import { TaskContext, type WorkerIdentity } from "./task-context.ts";
+import { getUserCodeScope, type TaskScope } from "./task-scope.ts";
+import type { TaskTuple } from "./tuple.ts";
+import { TurnScheduler } from "./turn-scheduler.ts";
+import { Wiring } from "./wiring.ts";
+
+export interface RunnerOptions {
+  readonly runtime: Runtime;
+  readonly topology: StormTopology;
+  readonly plan: TopologyPlan;
+  readonly worker: WorkerIdentity;
+  /** Only for a further thread: those tasks of the worker that it runs. */
+  readonly threadTasks?: readonly number[];
+  readonly remote: RemoteOutlet;
+  readonly listener: RunnerListener;
+  /** Every task of the author gets these hooks. */
+  readonly hooks: readonly TaskHook[];
+  /** Takes what debugging sees. Without it nothing is reported. */
+  readonly sightings?: DebugSink;
+}
+
+/**
+ * The maximum number of tuples in a queue, even if `topology.executor.receive.buffer.size` allows more. It is two steps of an executor.
+ * With Storm's default of 32,768, each garbage collection copies whole queues of live tuples, and two workers reach a sixth less
+ * throughput.
+ */
+const queueTuplesMax = 2048;
+
+export class TaskRunner {
+  readonly idleCheck: IdleCheck;
+  readonly #options: RunnerOptions;
+  readonly loop: Loop;
+  readonly #turns: TurnScheduler;
+  readonly #ids: EdgeIds;
+  readonly #environment: TaskEnvironment & { readonly acks: AckBatcher };
+  readonly #executorOfTask = new Map<number, Executor>();
+  readonly #spouts: SpoutExecutor[] = [];
+  readonly #bolts: BoltExecutor[] = [];
+  /** The executors of ackers and event loggers. */
+  readonly #systemBolts: BoltExecutor[] = [];
+  readonly #ackers: Acker[] = [];
+  readonly #feeders: Map<number, Executor[]>;
+  readonly #held = new Set<number>();
+  readonly #calls: TaskCalls;
+  readonly #loads: LoadMonitor;
+  readonly #wiring: Wiring;
+  readonly #withheld = new Set<Executor>();
+  readonly #debugging: DebugSampler;
+  #made = false;
+  #halted = false;
+  #failed = false;
+  /** The error of an author's constructor or grouping, thrown while the tasks were made. `open` reports it. */
+  #unmade: ComponentFailure | null = null;
+  readonly #cleanups: FailureCleanups;
+
+  constructor(options: RunnerOptions) {
+    const { runtime, plan, topology, remote, listener } = options;
+    this.#options = options;
+    this.#cleanups = new FailureCleanups(runtime.log);
+    this.loop = new Loop(runtime.timers, () => this.#turns.take());
+    this.#ids = new EdgeIds(runtime.random);
+    this.#debugging = new DebugSampler({ runtime, plan, sightings: options.sightings ?? null });
+    this.#calls = new TaskCalls((failure) => this.#fail(failure), runtime.log);
+    const findExecutor = (taskId: number) => this.#executorOfTask.get(taskId);
+    const wiring = new Wiring({ plan, topology, ids: this.#ids, near: new Set(options.worker.tasks), findExecutor });
+    this.#wiring = wiring;
+    const acks = new AckBatcher(remote, this.loop, (root, spoutTask) => {
+      (this.#executorOfTask.get(spoutTask) as SpoutExecutor).complete(root, spoutTask);
+    });
+    const spouts = this.#spouts;
+    const bolts = this.#bolts;
+    const systemBolts = this.#systemBolts;
+    this.#turns = new TurnScheduler({
+      clock: runtime.clock,
+      acks,
+      spouts,
+      bolts,
+      systemBolts,
+      remote,
+      keepsStepsShort: options.threadTasks !== undefined,
+    });
+    this.#loads = new LoadMonitor({
+      runtime,
+      turns: this.#turns,
+      calls: this.#calls,
+      held: this.#held,
+      remote,
+      executorOf: findExecutor,
+    });
+    this.idleCheck = new IdleCheck({ plan, acks, spouts, bolts, systemBolts });
+    this.#environment = {
+      log: runtime.log,
+      random: runtime.random,
+      remote,
+      acks,
+      listener,
+      nowMs: () => runtime.clock.monotonicMs(),
+      wake: () => this.loop.wake(),
+      resume: (executor) => {
+        this.#turns.resume(executor);
+        this.loop.wake();
+      },
+      wakeAfter: (delayMs) => this.loop.wakeAfter(delayMs),
+      fail: (failure) => this.#fail(failure),
+    };
+    const mine = new Set(options.threadTasks ?? options.worker.tasks);
+    const executors = plan.executors.filter((executor) => executor.tasks.every((taskId) => mine.has(taskId)));
+    try {
+      for (const executor of executors) this.#addExecutor(executor);
+      const depthOf = computeDepths(plan);
+      this.#bolts.sort((a, b) => (depthOf.get(a.componentId) ?? 0) - (depthOf.get(b.componentId) ?? 0));
+      // Routes need all queues, so they are made after all executors.
+      acks.setAckers(plan.ackerTasks.map((taskId) => wiring.getTarget(taskId)));
+      this.#wire(wiring);
+    } catch (thrown) {
+      if (this.#unmade === null) throw thrown;
+    }
+    this.#made = true;
+    this.#feeders = wiring.connectBackpressure(this.executors);
+  }
+
+  /** Prepares bolts, then opens spouts. Rejects with the value that user code threw. `toFailure` tells which component threw it. */
+  async open(): Promise<void> {
+    if (this.#unmade !== null) {
+      this.#fail(this.#unmade);
+      throw this.#unmade.thrown;
+    }
+    const calls = this.#calls;
+    for (const { tasks } of [...this.#systemBolts, ...this.#bolts].filter((bolt) => !this.#withheld.has(bolt)))
+      for (const task of tasks) if (!this.#halted) await calls.open(task.context, () => task.prepare());
+    for (const { tasks } of this.#spouts)
+      for (const task of tasks) if (!this.#halted) await calls.open(task.context, () => task.open());
+  }
+
+  /** The executors of the author's components. */
+  get executors(): (SpoutExecutor | BoltExecutor)[] {
+    return [...this.#spouts, ...this.#bolts];
+  }
+
+  /** Call it before `open`. The executor is not prepared, and its tuples wait, until `admit` or `release`. */
+  withhold(executor: BoltExecutor): void {
+    this.#withheld.add(executor);
+    executor.blocked++;
+  }
+
+  /** Prepares a withheld executor, and lets it run. Rejects like `open`. */
+  async admit(executor: BoltExecutor): Promise<void> {
+    for (const task of executor.tasks) if (!this.#halted) await this.#calls.open(task.context, () => task.prepare());
+    executor.blocked--;
+    this.loop.wake();
+  }
+
+  /** Gives an executor that was never opened to another thread. Waiting tuples go to `remote`. Throws SL-TUPLE-VALUE. */
+  release(executor: Executor): void {
+    executor.stopTicks();
+    for (const list of [this.#spouts, this.#bolts] as Executor[][])
+      if (list.includes(executor)) list.splice(list.indexOf(executor), 1);
+    for (let tuple = executor.queue.shift(); tuple !== undefined; tuple = executor.queue.shift())
+      this.#options.remote.send(tuple);
+    for (const taskId of executor.taskIds) {
+      this.#executorOfTask.delete(taskId);
+      this.#wiring.getTarget(taskId).queue = null;
+      this.#feeders.set(taskId, executor.producers);
+    }
+    this.loop.wake();
+  }
+
+  /** The task that `open` or `stop` is waiting for. */
+  get awaited(): TaskScope | null {
+    return this.#calls.awaited;
+  }
+
+  /** Stops at once and for good: no turn and no timer runs, and none of the author's code is called any more. */
+  abandon(): void {
+    this.#failed = true;
+    this.#halt();
+  }
+
+  /** Starts the turns. Spouts emit at once if `active` is true. */
+  start(active: boolean): void {
+    if (this.#halted) return;
+    const { runtime, plan } = this.#options;
+    for (const executor of [...this.#spouts, ...this.#bolts, ...this.#systemBolts]) {
+      const { conf } = getComponent(plan, executor.taskIds[0] as number);
+      const timeouts = this.#bolts.includes(executor as BoltExecutor)
+        ? false
+        : conf["topology.enable.message.timeouts"];
+      if (timeouts === true)
+        executor.startTicks(runtime.timers, plan.tick, conf["topology.message.timeout.secs"] as number);
+      const tickSecs = conf["topology.tick.tuple.freq.secs"];
+      if (typeof tickSecs === "number" && this.#bolts.includes(executor as BoltExecutor))
+        executor.startTicks(runtime.timers, plan.tick, tickSecs);
+    }
+    this.#loads.start(() => this.executors);
+    if (active) this.activate();
+    this.loop.start();
+  }
+
+  activate(): void {
+    this.#setSpoutsActive(true);
+  }
+
+  deactivate(): void {
+    this.#setSpoutsActive(false);
+  }
+
+  /** Sets the share of each component's emits that is sampled, in percent. */
+  setDebug(percentOf: (componentId: string) => number): void {
+    this.#debugging.sample(percentOf, this.executors);
+  }
+
+  /** Takes a tuple from another worker. False: its task is not here. */
+  receive(tuple: TaskTuple): boolean {
+    const executor = this.#executorOfTask.get(tuple.targetTask);
+    executor?.queue.push(tuple);
+    return executor !== undefined;
+  }
+
+  /** Says whether a task of another worker is full. Local producers wait while it is. */
+  setHeld(taskId: number, held: boolean): void {
+    if (this.#held.has(taskId) === held) return;
+    if (held) this.#held.add(taskId);
+    else this.#held.delete(taskId);
+    for (const executor of this.#feeders.get(taskId) ?? []) executor.blocked += held ? 1 : -1;
+    if (!held) this.loop.wake();
+  }
+
+  /** The component and tasks whose code runs now, also in a timer or after an `await`. Null: no author's code runs. */
+  get executing(): ExecutorPlan | null {
+    const scope = getUserCodeScope();
+    const executor = scope === null || scope === "module" ? undefined : this.#executorOfTask.get(scope.taskIds[0] ?? 0);
+    return executor === undefined ? null : { componentId: executor.componentId, tasks: executor.taskIds };
+  }
+
+  /** The share of the last second that turns took, from 0 to 1. */
+  get load(): number {
+    return this.#loads.busyShare;
+  }
+
+  /** Throws the error of an author's gauge, after the listener was told. `results` does the same. */
+  metrics(): TaskMetrics[] {
+    const readUserMetrics = (context: TaskContext) => this.#calls.runSync(context, () => context.userMetrics());
+    return this.#mapSnapshots((snapshot, context) => summarizeTask(snapshot, readUserMetrics(context)));
+  }
+
+  /** The roots that this worker's ackers remember. */
+  get pendingRoots(): readonly PendingRoot[] {
+    return this.#ackers.flatMap(({ entries }) => entries);
+  }
+
+  /** Returns the counts by stream. It calls none of the author's code. */
+  counters(): TaskCounters[] {
+    return this.#mapSnapshots((snapshot) => snapshot);
+  }
+
+  #mapSnapshots<T>(convert: (snapshot: TaskSnapshot, context: TaskContext) => T): T[] {
+    const { streams } = this.#options.plan;
+    return [
+      ...this.#spouts.flatMap(({ tasks }) => tasks.map((task) => convert(snapshotSpout(task), task.context))),
+      ...this.#bolts.flatMap(({ tasks }) => tasks.map((task) => convert(snapshotBolt(task, streams), task.context))),
+    ];
+  }
+
+  /** Returns what tasks have published, by name, with one value for each task. */
+  results(): Map<string, Published[]> {
+    const results = new Map<string, Published[]>();
+    for (const executor of [...this.#spouts, ...this.#bolts]) {
+      for (const { context } of executor.tasks) {
+        for (const [name, value] of this.#calls.runSync(context, () => context.results()))
+          results.set(name, [...(results.get(name) ?? []), value]);
+      }
+    }
+    return results;
+  }
+
+  /**
+   * Stops turns and timers at once. Then it closes the spouts and cleans up the bolts that were opened, unless one has failed. Errors of
+   * user code are logged.
+   */
+  async stop(): Promise<void> {
+    this.#halt();
+    if (this.#failed) return this.#cleanups.run();
+    const calls = this.#calls;
+    for (const { active, tasks } of this.#spouts)
+      if (active) for (const task of tasks) await calls.close(task.context, () => task.deactivate());
+    for (const { tasks } of this.#spouts) for (const task of tasks) await calls.close(task.context, () => task.close());
+    for (const { tasks } of this.#bolts)
+      for (const task of tasks) await calls.close(task.context, () => task.cleanup());
+  }
+
+  #addExecutor(planned: ExecutorPlan): void {
+    const component = must(this.#options.plan.components.get(planned.componentId), `component ${planned.componentId}`);
+    const queueSize = Math.min(component.conf["topology.executor.receive.buffer.size"] as number, queueTuplesMax);
+    const make = (taskId: number) => this.#makeTask(component, taskId);
+    const executor =
+      component.kind === "spout"
+        ? new SpoutExecutor(
+            component.id,
+            planned.tasks.map(make) as SpoutTask[],
+            queueSize,
+            this.#environment,
+            this.loop,
+          )
+        : new BoltExecutor(
+            component.id,
+            planned.tasks.map(make) as BoltTask[],
+            queueSize,
+            this.#environment,
+            this.loop,
+          );
+    for (const taskId of planned.tasks) this.#executorOfTask.set(taskId, executor);
+    if (executor instanceof SpoutExecutor) this.#spouts.push(executor);
+    else if (isSystemKind(component.kind)) this.#systemBolts.push(executor);
+    else this.#bolts.push(executor);
+  }
+
+  #makeTask(component: PlannedComponent, taskId: number): SpoutTask | BoltTask {
+    const { plan, topology, worker, remote } = this.#options;
+    const context = new TaskContext(plan, worker, taskId, {
+      runtime: this.#options.runtime,
+      wakeUp: () => this.#executorOfTask.get(taskId)?.wakeUp(),
+      fail: (thrown) => this.#fail({ componentId: component.id, taskId, thrown }),
+      reportError: (thrown) => this.#options.listener.onReportedError({ componentId: component.id, taskId, thrown }),
+      isBlocked: () => (this.#executorOfTask.get(taskId)?.blocked ?? 0) > 0,
+      addFailureCleanup: (cleanup) => this.#cleanups.add(cleanup),
+    });
+    if (!isSystemKind(component.kind)) for (const hook of this.#options.hooks) context.addTaskHook(hook);
+    const outputs = new TaskOutputs(taskId, remote, this.#ids, this.loop);
+    this.#environment.acks.addTask(taskId, findAckStreams(component.streams));
+    const made = isSystemKind(component.kind)
+      ? this.#makeSystemBolt(component.kind)
+      : this.#calls.runSync(context, () => topology.makeComponent(component.id));
+    if (made.componentKind !== "spout") return new BoltTask(made, context, outputs, this.#environment);
+    return new SpoutTask(
+      made as IRichSpout,
+      context,
+      outputs,
+      plan.ackerTasks.length > 0,
+      this.#ids,
+      this.#environment,
+    );
+  }
+
+  #makeSystemBolt(kind: "acker" | "event-logger"): Acker | EventLogger {
+    if (kind === "event-logger") return new EventLogger(this.#options.sightings?.event ?? (() => {}));
+    const acker = new Acker(() => Math.round(this.#turns.stepMs));
+    this.#ackers.push(acker);
+    return acker;
+  }
+
+  #wire(wiring: Wiring): void {
+    for (const executor of [...this.#spouts, ...this.#bolts, ...this.#systemBolts]) {
+      for (const { outputs, context } of executor.tasks) {
+        const component = getComponent(this.#options.plan, context.thisTaskId);
+        outputs.connect(this.#calls.runSync(context, () => wiring.createOutStreams(component, context)));
+      }
+    }
+  }
+
+  #setSpoutsActive(active: boolean): void {
+    for (const executor of this.#spouts) {
+      if (executor.active === active) continue;
+      executor.active = active;
+      for (const task of executor.tasks) {
+        try {
+          this.#calls.runSync(task.context, () => (active ? task.activate() : task.deactivate()));
+        } catch {
+          return;
+        }
+      }
+    }
+    this.loop.wake();
+  }
+
+  #fail(failure: ComponentFailure): void {
+    if (this.#failed) return;
+    if (!this.#made) {
+      this.#unmade = failure;
+      return;
+    }
+    this.#failed = true;
+    this.#halt();
+    this.#options.listener.onFailure(failure);
+  }
+
+  #halt(): void {
+    this.#halted = true;
+    this.#turns.end();
+    this.loop.stop();
+    this.#loads.stop();
+    for (const executor of [...this.#spouts, ...this.#bolts, ...this.#systemBolts]) executor.stopTicks();
+    if (this.#failed) void this.#cleanups.run();
+  }
+}

@@ -1,0 +1,229 @@
+/** Runs one instance of a spout: its loop step, its pending tuples, and their acks and fails. */
+import { RotatingMap } from "../../platform/base/index.ts";
+import type { IRichSpout, SpoutOutputCollector } from "../topology/index.ts";
+import type { EdgeIds } from "./edge-ids.ts";
+import { elapsedUsSince, isPromise, nowUs, type TaskEnvironment } from "./environment.ts";
+import type { OutStream, TaskOutputs } from "./outputs.ts";
+import { ackAck, ackFail, ackResetTimeout, tickStream } from "./plan.ts";
+import { Sampler } from "./stats.ts";
+import type { TaskContext } from "./task-context.ts";
+import { Root, type TaskTuple } from "./tuple.ts";
+
+interface Pending {
+  readonly messageId: unknown;
+  readonly out: OutStream;
+  /** 0: the tuple is not sampled. */
+  readonly startUs: number;
+}
+
+/** Storm rotates two buckets every message timeout. So a tuple fails after one to two timeouts. */
+const pendingBuckets = 2;
+
+export class SpoutTask {
+  readonly context: TaskContext;
+  readonly outputs: TaskOutputs;
+  /** True: the last `nextTuple` said that the spout is exhausted, and nothing has happened since. */
+  exhausted = false;
+  /** True: an asynchronous `nextTuple` is under way. */
+  awaiting = false;
+  /** Called when an asynchronous `nextTuple` is done. The argument tells whether it emitted. */
+  settled: (emitted: boolean) => void = () => {};
+  readonly #spout: IRichSpout;
+  readonly #environment: TaskEnvironment;
+  readonly #ids: EdgeIds;
+  readonly sampler: Sampler;
+  /** The share of new roots to follow, in percent, while there is a follower. */
+  tracePercent = 0;
+  readonly #tracked: boolean;
+  #pending = new RotatingMap<Pending>(pendingBuckets);
+  #emits = 0;
+
+  constructor(
+    spout: IRichSpout,
+    context: TaskContext,
+    outputs: TaskOutputs,
+    tracked: boolean,
+    ids: EdgeIds,
+    environment: TaskEnvironment,
+  ) {
+    this.#spout = spout;
+    this.context = context;
+    this.outputs = outputs;
+    this.#tracked = tracked;
+    this.#ids = ids;
+    this.#environment = environment;
+    const rate = context.conf["topology.stats.sample.rate"] as number;
+    this.sampler = new Sampler(rate, (bound) => environment.random.below(bound));
+  }
+
+  get pendingCount(): number {
+    return this.#pending.size;
+  }
+
+  async open(): Promise<void> {
+    const { conf } = this.context;
+    await this.#spout.open(conf, this.context, this.#createCollector());
+    if (this.context.hooks.length === 0) return;
+    this.outputs.setHooks(this.context.hooks);
+    for (const hook of this.context.hooks) hook.prepare?.(conf, this.context);
+  }
+
+  activate(): void {
+    this.exhausted = false;
+    this.#spout.activate();
+  }
+
+  deactivate(): void {
+    this.#spout.deactivate();
+  }
+
+  async close(): Promise<void> {
+    try {
+      await this.#spout.close();
+    } finally {
+      this.outputs.close();
+      for (const hook of this.context.hooks) hook.cleanup?.();
+    }
+  }
+
+  /** Returns true if it emitted, or may still emit because it returned a promise. */
+  nextTuple(): boolean {
+    const before = this.#emits;
+    const promise = this.#spout.nextTuple();
+    if (!isPromise(promise)) return this.#emits !== before;
+    this.awaiting = true;
+    promise.then(
+      () => {
+        this.awaiting = false;
+        this.settled(this.#emits !== before);
+        this.#environment.wake();
+      },
+      (thrown: unknown) => {
+        const { thisComponentId: componentId, thisTaskId: taskId } = this.context;
+        this.#environment.fail({ componentId, taskId, thrown });
+      },
+    );
+    return true;
+  }
+
+  /** Called for a tree that was complete without an acker. */
+  onCompleted(root: Root): void {
+    this.#onAcked(this.#pending.take(root.hi, root.lo), root.hi, root.lo);
+  }
+
+  /** Handles the messages of ackers, and ticks. */
+  receive(tuple: TaskTuple): void {
+    const hi = tuple.values[0] as number;
+    const lo = tuple.values[1] as number;
+    switch (tuple.stream.streamId) {
+      case ackAck:
+        this.#onAcked(this.#pending.take(hi, lo), hi, lo);
+        return;
+      case ackFail:
+        this.#onFailed(this.#pending.take(hi, lo), hi, lo, "given-up");
+        return;
+      case ackResetTimeout:
+        this.#pending.renew(hi, lo);
+        return;
+      case tickStream:
+        this.#pending.rotate().forEach((entry, rootHi, rootLo) => {
+          this.#onFailed(entry, rootHi, rootLo, "timed-out");
+        });
+        return;
+    }
+  }
+
+  #createCollector(): SpoutOutputCollector {
+    return {
+      emit: (first: string | readonly unknown[], second?: unknown, third?: unknown) =>
+        typeof first === "string"
+          ? this.#emit(first, second as readonly unknown[], third)
+          : this.#emit(null, first, second),
+      emitDirect: (taskId: number, first: string | readonly unknown[], second?: unknown, third?: unknown) =>
+        typeof first === "string"
+          ? this.#emitDirect(taskId, first, second as readonly unknown[], third)
+          : this.#emitDirect(taskId, null, first, second),
+      reportError: (thrown: Error) => this.#report(thrown),
+      exhausted: () => {
+        this.exhausted = true;
+      },
+    };
+  }
+
+  #emit(streamId: string | null, values: readonly unknown[], messageId: unknown): readonly number[] {
+    const out = this.#begin(streamId, values, messageId);
+    if (messageId === undefined) return this.outputs.emitUntracked(out, values);
+    if (!this.#tracked) {
+      const tasks = this.outputs.emitUntracked(out, values);
+      this.#onAcked({ messageId, out, startUs: 0 }, 0, 0);
+      return tasks;
+    }
+    return this.outputs.emitRoot(out, values, this.#createRoot(out, messageId));
+  }
+
+  #emitDirect(taskId: number, streamId: string | null, values: readonly unknown[], messageId: unknown): void {
+    const out = this.#begin(streamId, values, messageId);
+    const target = this.outputs.getDirectTarget(out, taskId);
+    if (messageId !== undefined && this.#tracked) {
+      this.outputs.emitRootTo(out, values, this.#createRoot(out, messageId), target);
+      return;
+    }
+    this.outputs.emitDirectUntracked(out, values, target);
+    if (messageId !== undefined) this.#onAcked({ messageId, out, startUs: 0 }, 0, 0);
+  }
+
+  #begin(streamId: string | null, values: readonly unknown[], messageId: unknown): OutStream {
+    const out = this.outputs.stream(streamId);
+    out.check(values);
+    if (this.outputs.sampled) this.outputs.messageId = messageId;
+    this.#emits++;
+    this.exhausted = false;
+    return out;
+  }
+
+  #createRoot(out: OutStream, messageId: unknown): Root {
+    const ids = this.#ids;
+    const { acks } = this.#environment;
+    const { tracer } = this.outputs;
+    ids.next();
+    const { thisTaskId } = this.context;
+    const hi = tracer === null ? ids.hi : tracer.markRoot(ids.hi, thisTaskId, this.tracePercent);
+    const root = new Root(hi, acks.chooseLowHalf(hi, ids.lo));
+    if (tracer !== null) tracer.traceRoot("rooted", root.hi, root.lo, thisTaskId, messageId);
+    const startUs = this.sampler.shouldSample() || this.context.hooks.length > 0 ? nowUs(this.#environment) : 0;
+    this.#pending.set(root.hi, root.lo, { messageId, out, startUs });
+    acks.start(root, thisTaskId);
+    return root;
+  }
+
+  #onAcked(entry: Pending | undefined, hi: number, lo: number): void {
+    if (entry === undefined) return;
+    this.outputs.tracer?.traceRoot("completed", hi, lo, this.context.thisTaskId, entry.messageId);
+    const stats = entry.out.tracked;
+    stats.acked++;
+    const latencyUs = entry.startUs === 0 ? undefined : elapsedUsSince(this.#environment, entry.startUs);
+    if (latencyUs !== undefined) stats.complete.record(latencyUs);
+    this.#spout.ack(entry.messageId);
+    if (this.context.hooks.length === 0) return;
+    const completeLatencyMs = latencyUs === undefined ? undefined : latencyUs / 1000;
+    const info = { messageId: entry.messageId, spoutTaskId: this.context.thisTaskId, completeLatencyMs };
+    for (const hook of this.context.hooks) hook.spoutAck?.(info);
+  }
+
+  #onFailed(entry: Pending | undefined, hi: number, lo: number, how: "given-up" | "timed-out"): void {
+    if (entry === undefined) return;
+    this.outputs.tracer?.traceRoot(how, hi, lo, this.context.thisTaskId, entry.messageId);
+    entry.out.tracked.failed++;
+    this.exhausted = false;
+    this.#spout.fail(entry.messageId);
+    if (this.context.hooks.length === 0) return;
+    const failLatencyMs = entry.startUs === 0 ? undefined : elapsedUsSince(this.#environment, entry.startUs) / 1000;
+    const info = { messageId: entry.messageId, spoutTaskId: this.context.thisTaskId, failLatencyMs };
+    for (const hook of this.context.hooks) hook.spoutFail?.(info);
+  }
+
+  #report(thrown: unknown): void {
+    const { thisComponentId: componentId, thisTaskId: taskId } = this.context;
+    this.#environment.listener.onReportedError({ componentId, taskId, thrown });
+  }
+}

@@ -1,0 +1,186 @@
+/** Implements `TopologyContext` with a plan. */
+import { exitCodes, must, StormLabError } from "../../platform/base/index.ts";
+import type { Runtime } from "../../runtime/index.ts";
+import type {
+  Conf,
+  Counter,
+  Fields,
+  GroupingSpec,
+  Published,
+  SystemContext,
+  TaskHook,
+  TransactionalState,
+  TupleHolder,
+} from "../topology/index.ts";
+import { getComponent, isSystemKind, type PlannedComponent, type TopologyPlan } from "./plan.ts";
+
+/** The data that is the same for all tasks of a worker. */
+export interface WorkerIdentity {
+  readonly topologyId: string;
+  readonly topologyName: string;
+  /** Null: the worker is not part of a cluster. */
+  readonly host: string | null;
+  readonly port: number;
+  /** In ascending order. */
+  readonly tasks: readonly number[];
+  readonly codeDirectory: string;
+  /** For components that are processes: their working directory, and the directory for their process ids (null: none). */
+  readonly resourcesDirectory: string;
+  readonly pidDirectory: string | null;
+  readonly transactional: TransactionalState;
+}
+
+/** What a SystemContext knows about its task's surroundings. */
+export type TaskSystem = Pick<
+  SystemContext,
+  "runtime" | "wakeUp" | "fail" | "reportError" | "isBlocked" | "addFailureCleanup"
+>;
+
+/** The author's counters and gauges by name. Gauges are read now. */
+export interface UserMetrics {
+  readonly counters: Readonly<Record<string, number>>;
+  readonly gauges: Readonly<Record<string, number>>;
+}
+
+export class TaskContext implements SystemContext {
+  readonly topologyId: string;
+  readonly topologyName: string;
+  readonly thisWorkerPort: number;
+  readonly thisWorkerTasks: readonly number[];
+  readonly codeDirectory: string;
+  readonly thisTaskId: number;
+  readonly thisComponentId: string;
+  readonly thisTaskIndex: number;
+  readonly conf: Conf;
+  readonly hooks: TaskHook[] = [];
+  readonly runtime: Runtime;
+  readonly wakeUp: () => void;
+  readonly fail: (thrown: unknown) => void;
+  readonly reportError: (error: unknown) => void;
+  readonly host: string | null;
+  readonly isBlocked: () => boolean;
+  readonly addFailureCleanup: (end: () => Promise<unknown>) => void;
+  readonly defersTaskIds: boolean = false;
+  unfinished = 0;
+  holder: TupleHolder | null = null;
+  readonly resourcesDirectory: string;
+  readonly pidDirectory: string | null;
+  readonly transactional: TransactionalState;
+  readonly #plan: TopologyPlan;
+  readonly #published = new Map<string, Published | (() => Published)>();
+  readonly #counters = new Map<string, number>();
+  readonly #gauges = new Map<string, () => number>();
+
+  constructor(plan: TopologyPlan, worker: WorkerIdentity, taskId: number, system: TaskSystem) {
+    const component = getComponent(plan, taskId);
+    this.#plan = plan;
+    this.runtime = system.runtime;
+    this.wakeUp = system.wakeUp;
+    this.fail = system.fail;
+    this.reportError = system.reportError;
+    this.host = worker.host;
+    this.isBlocked = system.isBlocked;
+    this.addFailureCleanup = system.addFailureCleanup;
+    this.resourcesDirectory = worker.resourcesDirectory;
+    this.pidDirectory = worker.pidDirectory;
+    this.transactional = worker.transactional;
+    this.topologyId = worker.topologyId;
+    this.topologyName = worker.topologyName;
+    this.thisWorkerPort = worker.port;
+    this.thisWorkerTasks = worker.tasks;
+    this.codeDirectory = worker.codeDirectory;
+    this.thisTaskId = taskId;
+    this.thisComponentId = component.id;
+    this.thisTaskIndex = component.tasks.indexOf(taskId);
+    this.conf = component.conf;
+  }
+
+  getComponentIds(): readonly string[] {
+    return [...this.#plan.components.values()].filter(({ kind }) => !isSystemKind(kind)).map(({ id }) => id);
+  }
+
+  getComponentTasks(componentId: string): readonly number[] {
+    return this.#getComponent(componentId).tasks;
+  }
+
+  getComponentId(taskId: number): string {
+    return getComponent(this.#plan, taskId).id;
+  }
+
+  getComponentStreams(componentId: string): readonly string[] {
+    return this.#getComponent(componentId)
+      .streams.filter((stream) => !stream.system)
+      .map((stream) => stream.streamId);
+  }
+
+  getComponentOutputFields(componentId: string, streamId: string): Fields {
+    const component = this.#getComponent(componentId);
+    return must(
+      component.streams.find((stream) => stream.streamId === streamId),
+      `stream ${streamId} of ${componentId}`,
+    ).fields;
+  }
+
+  getSources(componentId: string): ReadonlyMap<string, ReadonlyMap<string, GroupingSpec>> {
+    const sources = new Map<string, Map<string, GroupingSpec>>();
+    for (const input of this.#getComponent(componentId).inputs)
+      put(sources, input.componentId, input.streamId, input.grouping);
+    return sources;
+  }
+
+  getTargets(componentId: string): ReadonlyMap<string, ReadonlyMap<string, GroupingSpec>> {
+    const targets = new Map<string, Map<string, GroupingSpec>>();
+    for (const component of this.#plan.components.values()) {
+      if (isSystemKind(component.kind)) continue;
+      for (const input of component.inputs) {
+        if (input.componentId === componentId) put(targets, input.streamId, component.id, input.grouping);
+      }
+    }
+    return targets;
+  }
+
+  publish(name: string, value: Published | (() => Published)): void {
+    this.#published.set(name, value);
+  }
+
+  addTaskHook(hook: TaskHook): void {
+    this.hooks.push(hook);
+  }
+
+  registerCounter(name: string): Counter {
+    this.#counters.set(name, this.#counters.get(name) ?? 0);
+    return { increment: (by = 1) => void this.#counters.set(name, (this.#counters.get(name) ?? 0) + Number(by)) };
+  }
+
+  registerGauge(name: string, read: () => number): void {
+    this.#gauges.set(name, read);
+  }
+
+  /** Returns the published values, read now. */
+  results(): Map<string, Published> {
+    return new Map([...this.#published].map(([name, value]) => [name, typeof value === "function" ? value() : value]));
+  }
+
+  userMetrics(): UserMetrics {
+    const gauges = [...this.#gauges].map(([name, read]): [string, number] => [name, Number(read())]);
+    return { counters: Object.fromEntries(this.#counters), gauges: Object.fromEntries(gauges) };
+  }
+
+  #getComponent(componentId: string): PlannedComponent {
+    const component = this.#plan.components.get(componentId);
+    if (component !== undefined) return component;
+    throw new StormLabError({
+      code: "SL-COMPONENT-UNKNOWN",
+      what: `component "${this.thisComponentId}" asked for "${componentId}", which does not exist`,
+      why: `the topology has: ${this.getComponentIds().join(", ")}`,
+      hint: "correct the id",
+      exitCode: exitCodes.refused,
+    });
+  }
+}
+
+function put(map: Map<string, Map<string, GroupingSpec>>, first: string, second: string, grouping: GroupingSpec): void {
+  const inner = map.get(first) ?? new Map<string, GroupingSpec>();
+  inner.set(second, grouping);
+  map.set(first, inner);
+}

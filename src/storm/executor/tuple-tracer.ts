@@ -1,0 +1,200 @@
+/**
+ * Follows some tuples of a debugged or traced spout: every worker reports each step of their trees. The spout marks a followed root in the
+ * high half of its id. So all workers know it, and no further data has to be sent.
+ */
+import type { Clock, Random } from "../../runtime/index.ts";
+import type { TupleStep } from "../topology/index.ts";
+import { formatId } from "./edge-ids.ts";
+import { formatValue, formatValues } from "./event-logger.ts";
+import { getComponent, type TopologyPlan } from "./plan.ts";
+import type { ExtraAnchor, Root, TaskTuple } from "./tuple.ts";
+
+/** The mark has 20 bits. So one in a million roots of a spout that is not debugged is followed by chance. */
+const markMask = 0xfffff;
+const mark = 0x5702a;
+
+/** People look at the trees one by one, and each tree takes some kilobytes. */
+const rootsPerSecondMax = 2;
+/** A spout task traces no more roots than this, whatever their share. */
+const tracedPerSecondMax = 100;
+/** The maximum for one tree in one worker. */
+const stepsMax = 500;
+/** If the clocks differ by more than this, somebody has set the clock. */
+const clockStepMs = 2;
+/** The maximum number of trees whose steps are counted. */
+const treesMax = 256;
+
+type RootStep = "rooted" | "completed" | "given-up" | "timed-out";
+
+interface Tree {
+  readonly root: string;
+  /** The number of its tuples' steps in this worker. */
+  steps: number;
+}
+
+export interface TupleTracerOptions {
+  readonly clock: Clock;
+  readonly random: Random;
+  readonly plan: TopologyPlan;
+  /** The share of roots that are traced, from 0 to 1. */
+  readonly tracedShare: number;
+  readonly onStep: (step: TupleStep) => void;
+}
+
+/** The public methods are tiny, since the compiler copies them into the hot path. */
+export class TupleTracer {
+  readonly #options: TupleTracerOptions;
+  readonly #tracedBelow: number;
+  /** The time from which a spout task may follow another root, by task id. */
+  readonly #nextMs = new Map<number, number>();
+  /** The current second and the roots that were traced in it, by task id. */
+  readonly #traced = new Map<number, readonly [second: number, count: number]>();
+  /** How far the wall clock is ahead of the monotonic clock. */
+  #aheadMs = Number.NEGATIVE_INFINITY;
+  readonly #trees = new Map<number, Tree>();
+  /** Only people who debug see a tuple's values. Spans have none. */
+  includesValues = true;
+
+  constructor(options: TupleTracerOptions) {
+    this.#options = options;
+    this.#tracedBelow = Math.ceil(options.tracedShare * (markMask + 1)) | 0;
+  }
+
+  /** Makes the high half of a new root's id from a random one. It has the mark if the root is to be followed, and surely not otherwise. */
+  markRoot(hi: number, taskId: number, percent: number): number {
+    // The bits that the mark replaces are random, so they decide the sampling.
+    const bits = hi & markMask;
+    return bits >= this.#tracedBelow && bits !== mark && percent === 0 ? hi : this.#sampleRoot(hi, taskId, percent);
+  }
+
+  #sampleRoot(hi: number, taskId: number, percent: number): number {
+    const isSampled = (hi & markMask) < this.#tracedBelow;
+    if ((isSampled && this.#mayTrace(taskId)) || (percent > 0 && this.#isDue(taskId, percent)))
+      return (hi & ~markMask) | mark;
+    return isMarked(hi) ? hi ^ 1 : hi;
+  }
+
+  #isDue(taskId: number, percent: number): boolean {
+    const nowMs = this.#options.clock.monotonicMs();
+    const isDue = nowMs >= (this.#nextMs.get(taskId) ?? 0) && this.#options.random.float() * 100 < percent;
+    if (isDue) this.#nextMs.set(taskId, nowMs + 1000 / rootsPerSecondMax);
+    return isDue;
+  }
+
+  #mayTrace(taskId: number): boolean {
+    const now = Math.floor(this.#options.clock.monotonicMs() / 1000);
+    const [second, count] = this.#traced.get(taskId) ?? [now, 0];
+    const traced = second === now ? count + 1 : 1;
+    this.#traced.set(taskId, [now, traced]);
+    return traced <= tracedPerSecondMax;
+  }
+
+  /** Reports the beginning or the end of the root itself, in its spout task. */
+  traceRoot(step: RootStep, hi: number, lo: number, taskId: number, messageId: unknown): void {
+    if (isMarked(hi)) this.#traceRoot(step, hi, lo, taskId, messageId);
+  }
+
+  #traceRoot(step: RootStep, hi: number, lo: number, taskId: number, messageId: unknown): void {
+    const { id: component } = getComponent(this.#options.plan, taskId);
+    const event = {
+      step: step === "timed-out" ? "given-up" : step,
+      root: formatId(hi, lo),
+      component,
+      task: taskId,
+      messageId: formatValue(messageId),
+      timeMs: this.#nowMs(),
+    } as const;
+    this.#options.onStep(step === "timed-out" ? { ...event, timedOut: true } : event);
+    if (step !== "rooted") this.#trees.delete(toTreeKey(hi, lo));
+  }
+
+  traceEmit(tuple: TaskTuple, anchors: readonly TaskTuple[]): void {
+    if (mayBeTraced(tuple)) this.#traceEmit(tuple, anchors);
+  }
+
+  traceTuple(step: "executed" | "acked" | "failed", tuple: TaskTuple): void {
+    if (mayBeTraced(tuple)) this.#traceTuple(step, tuple);
+  }
+
+  #traceEmit(tuple: TaskTuple, anchors: readonly TaskTuple[]): void {
+    for (const edge of listTracedEdges(tuple)) {
+      const above: string[] = [];
+      for (const anchor of anchors) {
+        for (const { root, edgeHi, edgeLo } of listTracedEdges(anchor))
+          if (root.hi === edge.root.hi && root.lo === edge.root.lo) above.push(formatId(edgeHi, edgeLo));
+      }
+      const tree = this.#getTree(edge.root);
+      if (++tree.steps > stepsMax) continue;
+      this.#options.onStep({
+        step: "emitted",
+        root: tree.root,
+        id: formatId(edge.edgeHi, edge.edgeLo),
+        anchors: above,
+        component: tuple.getSourceComponent(),
+        task: tuple.sourceTask,
+        stream: tuple.getSourceStreamId(),
+        toComponent: getComponent(this.#options.plan, tuple.targetTask).id,
+        toTask: tuple.targetTask,
+        values: this.includesValues ? formatValues(tuple.values) : "",
+        timeMs: this.#nowMs(),
+      });
+    }
+  }
+
+  #traceTuple(step: "executed" | "acked" | "failed", tuple: TaskTuple): void {
+    const { componentId: source, streamId: stream } = tuple.stream;
+    for (const edge of listTracedEdges(tuple)) {
+      const tree = this.#getTree(edge.root);
+      if (++tree.steps > stepsMax) continue;
+      const { root } = tree;
+      const id = formatId(edge.edgeHi, edge.edgeLo);
+      const timeMs = this.#nowMs();
+      if (step === "executed") this.#options.onStep({ step, task: tuple.targetTask, source, stream, root, id, timeMs });
+      else this.#options.onStep({ step, root, id, timeMs });
+    }
+  }
+
+  #getTree({ hi, lo }: Root): Tree {
+    const key = toTreeKey(hi, lo);
+    const known = this.#trees.get(key);
+    if (known !== undefined) return known;
+    const tree = { root: formatId(hi, lo), steps: 0 };
+    this.#trees.set(key, tree);
+    if (this.#trees.size > treesMax) this.#trees.delete(this.#trees.keys().next().value as number);
+    return tree;
+  }
+
+  /**
+   * Returns the wall-clock time with fractions of a millisecond, since a few microseconds matter. All workers of a machine agree on it. The
+   * wall clock has only whole milliseconds. The greatest difference to the monotonic clock that was seen is the right one, because it was
+   * read just after a millisecond began.
+   */
+  #nowMs(): number {
+    const { clock } = this.#options;
+    const monotonicMs = clock.monotonicMs();
+    const aheadMs = clock.nowMs() - monotonicMs;
+    if (aheadMs > this.#aheadMs || aheadMs < this.#aheadMs - clockStepMs) this.#aheadMs = aheadMs;
+    return Math.round((monotonicMs + this.#aheadMs) * 1000) / 1000;
+  }
+}
+
+/** Most tuples are not followed. This test comes before anything is allocated for them. */
+export function mayBeTraced({ root, more }: TaskTuple): boolean {
+  return more !== null || (root !== null && isMarked(root.hi));
+}
+
+function isMarked(hi: number): boolean {
+  return (hi & markMask) === mark;
+}
+
+/** Returns the tuple's edge in each followed tree. */
+function listTracedEdges(tuple: TaskTuple): ExtraAnchor[] {
+  const { root, edgeHi, edgeLo, more } = tuple;
+  const own = root !== null && isMarked(root.hi) ? [{ root, edgeHi, edgeLo }] : [];
+  return more === null ? own : [...own, ...more.filter((edge) => isMarked(edge.root.hi))];
+}
+
+/** Returns the 44 bits of a followed root's id that are not the mark. */
+function toTreeKey(hi: number, lo: number): number {
+  return (hi >>> 20) * 2 ** 32 + (lo >>> 0);
+}

@@ -1,0 +1,40 @@
+/** Defines what the functions for Java programs need, and what they report while they work. */
+import type { ApacheSoftware, Artifact } from "../../../provision/index.ts";
+import type { Runtime } from "../../runtime/index.ts";
+import type { SubmitEvent } from "../submit/index.ts";
+
+export interface JavaContext<Event = JavaEvent> {
+  readonly runtime: Runtime;
+  /** STORM_LAB_HOME, an absolute path. Apache Storm and the launcher are kept there. */
+  readonly labHome: string;
+  readonly onEvent: (event: Event) => void;
+}
+
+/** A program in a jar, and how Java runs it. */
+export interface JarOptions {
+  /** The path of the jar; for a submission an absolute one. */
+  readonly jar: string;
+  /** The class with `main`, followed by its arguments. */
+  readonly argv: readonly string[];
+  /** Apache Storm's folder, archive or version. Absent or empty: the cluster's version, or storm-lab's default without a cluster. */
+  readonly stormHome?: string | undefined;
+  /** Further options of `java`, as Storm's STORM_JAR_JVM_OPTS has them. Default: none. */
+  readonly jvmOptions?: readonly string[];
+}
+
+export type StormInstallEvent =
+  /** Apache Storm is missing on this machine, and is downloaded or unpacked now. */
+  | { readonly type: "stormInstallStarted"; readonly software: ApacheSoftware }
+  | { readonly type: "stormInstallProgress"; readonly receivedBytes: number }
+  | { readonly type: "stormInstallFinished" };
+
+export type JavaEvent =
+  | StormInstallEvent
+  /** The cluster lacks Apache Storm for its nodes, and gets it now. */
+  | { readonly type: "stormUploadStarted"; readonly version: string; readonly totalBytes: number }
+  | { readonly type: "artifactsDownloadStarted"; readonly artifacts: readonly Artifact[] }
+  /** The program has printed a line. */
+  | { readonly type: "output"; readonly stream: "stdout" | "stderr"; readonly line: string }
+  /** A submitted topology sets a key that has no effect on storm-lab's own engine. */
+  | { readonly type: "keyIgnored"; readonly key: string; readonly name: string }
+  | Extract<SubmitEvent, { readonly type: "uploadProgress" | "submitted" }>;

@@ -1,0 +1,56 @@
+/** Makes the command that runs one of Apache's own daemons with this machine's Java. */
+import { join } from "node:path";
+import { buildZooKeeperProcess, describeStormProcess, readLocalJavaFacts } from "../../../../provision/index.ts";
+import type { Runtime } from "../../../runtime/index.ts";
+import { readStormConf } from "../../conf/index.ts";
+import { parseJavaOptions, requireJavaHome } from "../jvm.ts";
+
+/** `home` is Apache's folder, and `config` the daemon's zoo.cfg or storm.yaml. Both are absolute paths. */
+export type ApacheDaemonOptions = { readonly home: string; readonly config: string } & (
+  | { readonly daemon: "zookeeper"; readonly jvmOptions: readonly string[] }
+  /** `overrides`: `KEY=VALUE`; each overrides storm.yaml. */
+  | { readonly daemon: "nimbus" | "supervisor"; readonly overrides: readonly string[] }
+);
+
+export interface ApacheDaemonCommand {
+  /** The path of `java`. */
+  readonly program: string;
+  readonly args: readonly string[];
+  /** The whole environment. */
+  readonly env: Readonly<Record<string, string>>;
+}
+
+/** Throws SL-APACHE-JAVA, and the errors of a wrong storm.yaml. */
+export async function buildApacheDaemonCommand(
+  runtime: Runtime,
+  options: ApacheDaemonOptions,
+): Promise<ApacheDaemonCommand> {
+  const { home, config } = options;
+  const program = options.daemon === "zookeeper" ? "apache-zookeeper" : "apache-storm";
+  const javaHome = requireJavaHome(await readLocalJavaFacts(runtime, [{ program, source: home, home }]));
+  const { args, env } =
+    options.daemon === "zookeeper"
+      ? buildZooKeeperProcess(home, config, options.jvmOptions)
+      : await buildStormProcess(runtime, options);
+  // A supervisor starts its workers with the Java that JAVA_HOME names.
+  return {
+    program: `${javaHome}/bin/java`,
+    args,
+    env: { ...runtime.processes.environment, JAVA_HOME: javaHome, ...env },
+  };
+}
+
+async function buildStormProcess(
+  runtime: Runtime,
+  { daemon, home, config, overrides }: Exclude<ApacheDaemonOptions, { daemon: "zookeeper" }>,
+) {
+  // The warnings about keys that only Java supports do not apply here.
+  const { conf } = await readStormConf(runtime, { file: config, candidates: [], overrides });
+  return describeStormProcess(daemon, {
+    home,
+    config,
+    overrides,
+    logFolder: String(conf.get("storm.log.dir") ?? join(home, "logs")),
+    childOptions: parseJavaOptions(conf.get(`${daemon}.childopts`)),
+  });
+}

@@ -1,0 +1,67 @@
+/**
+ * Lets Java workers start from an archive of Storm's classes, which Java has parsed and verified already. The first worker on a machine
+ * lists the classes that it loads, and Java makes the archive from that list in the background. It holds no class of a topology. Java
+ * checks it against its own version and Storm's jars, and starts without it if they differ.
+ */
+import { createHash } from "node:crypto";
+import { runTool } from "../../../../provision/index.ts";
+import { getErrorMessage } from "../../../platform/base/index.ts";
+import { pause, type Runtime, readTextIfExists } from "../../../runtime/index.ts";
+
+/** A worker loads this class when it runs its first executor. */
+const runningClass = "org/apache/storm/executor/Executor";
+/** The worker gets so long to start, and then so long for its first tuples. */
+const wait = { looks: 120, lookMs: 1000, tuplesMs: 3000 } as const;
+
+/** Runs its arguments when the machine has time, and ends them when the supervisor ends. */
+const inBackground = `exec 3<&0; nice "$@" & work=$!; { read -r _ <&3; kill -9 $work; } >/dev/null 2>&1 &
+wait $work; code=$?; kill $!; exit $code`;
+
+/** Returns a function that gives the options of Java for the next worker. `storm`: the folder of Apache Storm. */
+export function createClassArchive(runtime: Runtime, storm: string): (javaHome: string) => Promise<string[]> {
+  const { fs, log, processes } = runtime;
+  /** A process tries each archive once. */
+  const tried = new Set<string>();
+  return async (javaHome) => {
+    // Options on the command line would override the archive that the user has named.
+    if (processes.environment.JAVA_TOOL_OPTIONS?.includes("-XX:SharedArchiveFile=")) return [];
+    // An update of Java keeps its folder.
+    const modules = await fs.stat(`${javaHome}/lib/modules`);
+    const ofJava = createHash("sha1").update(`${javaHome} ${modules?.size} ${modules?.modifiedMs}`).digest("hex");
+    const archive = `${storm}/classes-${ofJava.slice(0, 8)}.jsa`;
+    if ((await fs.stat(archive)) !== null) return [`-XX:SharedArchiveFile=${archive}`];
+    // A Java without an archive of its own classes, such as OpenJ9, has other options.
+    if (tried.has(archive) || (await fs.stat(`${javaHome}/lib/server/classes.jsa`)) === null) return [];
+    tried.add(archive);
+    const work = `${archive}.${processes.pid}`;
+    await fs.makeDirectory(work);
+    void make(runtime, javaHome, storm, work)
+      .then(() => fs.rename(`${work}/archive`, archive))
+      .then(
+        () => log.info(`Java workers start from ${archive} from now on`),
+        (error: unknown) => log.info(`Java workers start without an archive of classes: ${getErrorMessage(error)}`),
+      )
+      .then(() => fs.remove(work))
+      .catch(() => {});
+    return [`-XX:DumpLoadedClassList=${work}/loaded`];
+  };
+}
+
+async function make(runtime: Runtime, javaHome: string, storm: string, work: string): Promise<void> {
+  const { fs, timers } = runtime;
+  const readLoadedClasses = async () => (await readTextIfExists(fs, `${work}/loaded`)) ?? "";
+  for (let attempt = 0; !(await readLoadedClasses()).includes(runningClass); attempt++) {
+    if (attempt === wait.looks) throw new Error("the first worker has not started");
+    await pause(timers, wait.lookMs);
+  }
+  await pause(timers, wait.tuplesMs);
+  // The worker is still writing its last line.
+  await fs.writeFile(`${work}/list`, Buffer.from((await readLoadedClasses()).replace(/[^\n]*$/, "")));
+  const options = [`-XX:SharedClassListFile=${work}/list`, `-XX:SharedArchiveFile=${work}/archive`];
+  const dump = [`${javaHome}/bin/java`, "-Xshare:dump", ...options, "-cp", `${storm}/lib-worker/*`];
+  const run = await runTool(runtime, "sh", ["-c", inBackground, "sh", ...dump]);
+  if (run?.code !== 0) throw new Error(run?.output ?? "sh is missing");
+  // Java trusts the archive's content, so a power failure must not leave half of it.
+  const file = await fs.open(`${work}/archive`, "read");
+  await file.sync().finally(() => file.close());
+}

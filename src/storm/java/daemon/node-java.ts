@@ -1,0 +1,69 @@
+/** Finds Java on a node of storm-lab's own engine, and gets Apache Storm for its Java topologies. */
+import {
+  addStormLabToPath,
+  apacheStormVersion,
+  findLocalJava,
+  getSoftware,
+  getStormBlobKey,
+  install,
+  isSoftwareInstalled,
+  type Java,
+  resolveSoftware,
+  runTool,
+  unpackSoftware,
+} from "../../../../provision/index.ts";
+import { KeyNotFoundException } from "../../../platform/wire/thrift/index.ts";
+import type { Runtime } from "../../../runtime/index.ts";
+import { writeWorkerLogging } from "../launcher/shared-files.ts";
+import { createClassArchive } from "./class-archive.ts";
+
+/** Writes a blob of the cluster into a file. */
+type Download = (key: string, path: string) => Promise<void>;
+
+/** `base`: STORM_LAB_HOME. Clusters on one machine share what is there. */
+export function createNodeJava(runtime: Runtime, base: string, stormVersion = apacheStormVersion) {
+  const storm = resolveSoftware(base, "apache-storm", stormVersion);
+  /** Several slots may need it at the same time. */
+  let coming: Promise<void> | null = null;
+  const archiveOptions = createClassArchive(runtime, storm.home);
+  const find = async (): Promise<Java | null> => {
+    const java = await findLocalJava(runtime);
+    return typeof java === "string" ? null : java;
+  };
+  const get = async (download: Download): Promise<void> => {
+    if (await isSoftwareInstalled(runtime, storm)) return;
+    try {
+      await install(runtime, storm, async (work) => {
+        try {
+          await download(getStormBlobKey(stormVersion), `${work}.tar`);
+          await unpackSoftware(runtime, work);
+        } finally {
+          await runtime.fs.remove(`${work}.tar`);
+        }
+      });
+    } catch (error) {
+      if (!KeyNotFoundException.is(error)) throw error;
+      await getSoftware(runtime, storm);
+    }
+  };
+  const resolvePrograms = async (download: Download) => {
+    const java = await find();
+    coming ??= get(download).finally(() => {
+      coming = null;
+    });
+    await coming;
+    const logging = await writeWorkerLogging(runtime, storm.home);
+    const quickStart = java === null ? [] : await archiveOptions(java.home);
+    return { java: java === null ? "java" : `${java.home}/bin/java`, storm: storm.home, logging, quickStart };
+  };
+  const untar = async (file: string, directory: string): Promise<void> => {
+    const run = await runTool(runtime, "tar", ["-xof", file, "-C", directory]);
+    if (run?.code !== 0) throw new Error(`tar has failed: ${run?.output ?? "this node does not have it"}`);
+  };
+  return {
+    readVersion: async () => (await find())?.version ?? null,
+    fetchPrograms: resolvePrograms,
+    preparePath: (folder: string, path?: string) => addStormLabToPath(runtime, folder, path),
+    untar,
+  };
+}

@@ -1,0 +1,54 @@
+/** The codes of this module's errors. */
+import type { ErrorCodes } from "../../platform/base/index.ts";
+
+export const javaErrorCodes: ErrorCodes = {
+  "SL-JAR": {
+    meaning: "The file is not a jar, or it is damaged.",
+    hint: "Build it again, for example with `mvn package`, and give the path of the jar.",
+    zh: {
+      meaning: "指定的文件不是 jar，或已经损坏。",
+      hint: "重新构建它（例如 mvn package），再指定 jar 的路径。",
+    },
+  },
+  "SL-JAR-CLASS": {
+    meaning: "The command names no class that submits the topology, or the jar does not have that class.",
+    hint: "Write the class's full name after the jar: storm-lab submit APP.jar org.example.WordCountTopology.",
+    zh: {
+      meaning: "没有指定提交 topology 的主类，或 jar 里没有这个类。",
+      hint: "在 jar 后面写出完整的类名：storm-lab submit APP.jar org.example.WordCountTopology。",
+    },
+  },
+  "SL-JAR-STORM": {
+    meaning: "A jar contains Apache Storm's own classes. Workers have them already, and two copies conflict.",
+    hint: "Set Storm's scope to `provided` in pom.xml, and build the jar again.",
+    zh: {
+      meaning: "jar 里包含 Apache Storm 自己的类。worker 已有这些类，两份会冲突。",
+      hint: "在 pom.xml 里把 Storm 的 scope 写成 provided，再重新构建 jar。",
+    },
+  },
+  "SL-JAR-JAVA": {
+    meaning: "A jar was compiled for a newer Java than this machine or a node has.",
+    hint: "Set maven.compiler.release in pom.xml to the older Java and build the jar again, or install the newer Java.",
+    zh: {
+      meaning: "编译 jar 所用的 Java 版本比本机或节点上的新。",
+      hint: "把 pom.xml 里的 maven.compiler.release 设为较旧的版本并重新构建 jar，或安装较新的 Java。",
+    },
+  },
+  "SL-JAR-FAILED": {
+    meaning: "A Java program ended with an error. The message of Java tells why.",
+    hint: "Correct the program, or write its arguments after its class.",
+    zh: {
+      meaning: "Java 程序出错退出了，原因见 Java 的输出。",
+      hint: "改正程序，或在类名后面写上它需要的参数。",
+    },
+  },
+  "SL-APACHE-JAVA": {
+    meaning:
+      "Apache's servers and topologies in a jar need Java, but this machine or the cluster has no suitable Java.",
+    hint: "Install Java 17, or set JAVA_HOME.",
+    zh: {
+      meaning: "Apache 自己的服务器和 jar 里的程序需要 Java，而这台机器或集群上没有可用的 Java。",
+      hint: "安装 Java 17，或设置 JAVA_HOME。",
+    },
+  },
+};

@@ -1,0 +1,27 @@
+/**
+ * Runs topologies that are written in Java, with Apache Storm's own jars. There are five entry points, so that each process loads only its
+ * part:
+ *
+ * - `index.ts` submits a jar, and gets Apache Storm for this machine and for a cluster.
+ * - `local/index.ts` runs a jar in Storm's local mode.
+ * - `worker/index.ts` makes the command and the storm.yaml of a Java worker, for the supervisor.
+ * - `daemon/index.ts` finds Java and Storm for a supervisor's node, and makes the commands of Apache's own daemons.
+ * - `java-exception.ts` reads Java's stack traces.
+ *
+ * Some code about Java is a format or an algorithm of another module, and stays there:
+ *
+ * - `src/platform/wire/thrift/java-topology.ts` decides whether a topology is in Java.
+ * - `src/storm/cluster-state/java-nodes.ts` reads the Java version of each node from the supervisors' data in ZooKeeper.
+ * - `src/storm/client/engine.ts` asks nimbus for those versions.
+ * - `src/storm/supervisor/java-routes.ts` restarts a Java worker whose peers have a new address.
+ * - `src/storm/topology/java-hash.ts` and `src/storm/executor/java-random.ts` compute as Java does, so that both engines group and draw alike.
+ * - `src/extensions/flux/java-classes.ts` knows the Java classes that a Flux file may name.
+ * - `provision/apache` finds Java on a machine, runs Maven, and knows the class paths of Apache's scripts; `up` needs these too.
+ * - `provision/hosts/containers/java-files.ts` brings this machine's Java into containers.
+ */
+export { requireBytecode } from "./bytecode.ts";
+export type { JavaEvent, StormInstallEvent } from "./context.ts";
+export { listJarClasses } from "./jar-classes.ts";
+export { parseJavaOptions } from "./jvm.ts";
+export { installStorm, resolveStorm, uploadStorm } from "./storm-home.ts";
+export { submitJar } from "./submit/submit-jar.ts";

@@ -1,0 +1,158 @@
+/** The errors of a jar and of the program in it. */
+import { basename } from "node:path";
+import { exitCodes, findNearest, quoteShellArg, StormLabError } from "../../platform/base/index.ts";
+
+export type JarCommand = "submit" | "local";
+
+/**
+ * Returns the class that the user names. `rest`: the command's arguments after the jar. Throws SL-JAR-CLASS if there is none, and
+ * SL-JAR-STORM if the jar contains Storm.
+ */
+export function requireClass(
+  command: JarCommand,
+  jar: string,
+  rest: readonly string[],
+  classes: ReadonlySet<string>,
+): string {
+  const [mainClass] = rest;
+  if (mainClass === undefined || mainClass.startsWith("-")) throw classNotFoundError(command, jar, rest, classes);
+  if (classes.has("org.apache.storm.Config")) throw stormInJarError(jar);
+  // On a cluster the class may also be one of Storm's own.
+  if (command === "local" && !classes.has(mainClass)) throw wrongClassError(command, jar, rest, classes);
+  return mainClass;
+}
+
+function classNotFoundError(
+  command: JarCommand,
+  jar: string,
+  args: readonly string[],
+  classes: ReadonlySet<string>,
+): StormLabError {
+  const file = basename(jar);
+  return new StormLabError({
+    code: "SL-JAR-CLASS",
+    what: { en: `the command does not say which class of ${file} to run`, zh: `没有写明运行 ${file} 的哪个类` },
+    why: {
+      en: "a jar has many classes; one of them submits the topology",
+      zh: "jar 里有很多类，其中一个负责提交 topology",
+    },
+    hint: formatCommand(command, [jar, guessMainClass(classes) ?? "CLASS"], args),
+    exitCode: exitCodes.usage,
+  });
+}
+
+export function wrongClassError(
+  command: JarCommand,
+  jar: string,
+  [mainClass = "", ...args]: readonly string[],
+  classes: ReadonlySet<string>,
+): StormLabError {
+  const file = basename(jar);
+  const meant = suggestClass(mainClass, classes);
+  return new StormLabError({
+    code: "SL-JAR-CLASS",
+    what: { en: `${file} has no class ${mainClass}`, zh: `${file} 里没有类 ${mainClass}` },
+    why: { en: "its name is wrong, or its package is missing", zh: "类名写错了，或缺少包名" },
+    hint:
+      meant === undefined
+        ? {
+            en: `jar tf ${quoteShellArg(jar)} lists what is in it`,
+            zh: `jar tf ${quoteShellArg(jar)} 会列出其中的内容`,
+          }
+        : formatCommand(command, [jar, meant], args),
+    exitCode: exitCodes.usage,
+  });
+}
+
+/** Nimbus ends the connection of a call that is too long, as Storm's does. So the program learns no reason. */
+export function submissionBrokenError(callBytesMax: number): StormLabError {
+  const limit = `${Math.round(callBytesMax / 1024)} kB (nimbus.thrift.max_buffer_size)`;
+  return new StormLabError({
+    code: "SL-JAR-FAILED",
+    what: { en: "nimbus closed the connection while it got the topology", zh: "nimbus 在接收 topology 时断开了连接" },
+    why: {
+      en: `the topology is probably too large: its spouts, bolts and conf may take ${limit}`,
+      zh: `topology 很可能太大：它的 spout、bolt 和配置最多只能占 ${limit}`,
+    },
+    hint: {
+      en: "load large data in open or prepare, not in a constructor; storm-lab logs nimbus   shows the size",
+      zh: "在 open 或 prepare 里加载大的数据，不要在构造函数里；storm-lab logs nimbus   会显示大小",
+    },
+    exitCode: exitCodes.refused,
+  });
+}
+
+/** `versions`: which Java each node has. `isInContainers`: the nodes have this machine's Java. */
+export function noJavaOnNodesError(versions: string, isInContainers: boolean): StormLabError {
+  return new StormLabError({
+    code: "SL-APACHE-JAVA",
+    what: { en: "no node of this cluster can run Java topologies", zh: "这个集群没有能运行 Java topology 的节点" },
+    why: { en: `they need Java 17 or later (${versions})`, zh: `需要 Java 17 或更新的版本（${versions}）` },
+    hint: isInContainers
+      ? {
+          en: "install Java on this machine, such as the package openjdk-17-jre-headless; then run storm-lab up",
+          zh: "在本机安装 Java，例如软件包 openjdk-17-jre-headless，再运行 storm-lab up",
+        }
+      : {
+          en: "install Java on a node, such as the package openjdk-17-jre-headless; the cluster notices it within a minute",
+          zh: "在节点上安装 Java，例如软件包 openjdk-17-jre-headless；集群一分钟内就会发现",
+        },
+    exitCode: exitCodes.preflight,
+  });
+}
+
+function stormInJarError(jar: string): StormLabError {
+  return new StormLabError({
+    code: "SL-JAR-STORM",
+    what: { en: `${basename(jar)} contains Apache Storm itself`, zh: `${basename(jar)} 里包含 Apache Storm 本身` },
+    why: { en: "workers have Storm already, and do not start with two", zh: "worker 已有 Storm，有两份就无法启动" },
+    hint: {
+      en: "write <scope>provided</scope> for Storm in pom.xml, and build the jar again",
+      zh: "在 pom.xml 里给 Storm 写上 <scope>provided</scope>，再重新构建 jar",
+    },
+    exitCode: exitCodes.usage,
+  });
+}
+
+/** Options of the program stand after two dashes, so that storm-lab takes none of them for its own. */
+export function formatCommand(command: JarCommand, program: readonly string[], args: readonly string[]): string {
+  const dashes = args.some((arg) => arg.startsWith("-")) ? ["--"] : [];
+  return `storm-lab ${command} ${[...program, ...dashes, ...args].map(quoteShellArg).join(" ")}`;
+}
+
+/** `home`: the folder that STORM_HOME or --storm-home names. */
+export function stormTooOldError(home: string, version: string): StormLabError {
+  return new StormLabError({
+    code: "SL-APACHE-HOME",
+    what: {
+      en: `Apache Storm ${version} is too old to run a jar here`,
+      zh: `Apache Storm ${version} 太旧，无法在这里运行 jar`,
+    },
+    why: {
+      en: `STORM_HOME or --storm-home names ${home}, but storm-lab needs Storm 2 or later`,
+      zh: `STORM_HOME 或 --storm-home 指向 ${home}，而 storm-lab 需要 Storm 2 或更新的版本`,
+    },
+    hint: {
+      en: "unset STORM_HOME   and leave out --storm-home; then storm-lab gets the right Storm itself",
+      zh: "unset STORM_HOME   并去掉 --storm-home；storm-lab 会自己获取合适的 Storm",
+    },
+    exitCode: exitCodes.preflight,
+  });
+}
+
+/** Finds a class with the same name in another package, or else the most similar name. */
+function suggestClass(wanted: string, classes: ReadonlySet<string>): string | undefined {
+  const simple = getSimpleName(wanted);
+  const all = [...classes];
+  const same = all.find((name) => getSimpleName(name).toLowerCase() === simple.toLowerCase());
+  return same ?? findNearest(wanted, all, Math.max(1, Math.floor(wanted.length / 5))) ?? undefined;
+}
+
+/** Finds a class with a typical name for a program that submits a topology. */
+function guessMainClass(classes: ReadonlySet<string>): string | undefined {
+  return [...classes].find((name) => /(Topology|Main)$/.test(name));
+}
+
+function getSimpleName(name: string): string {
+  return name.slice(name.lastIndexOf(".") + 1);
+}

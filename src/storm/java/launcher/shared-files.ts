@@ -1,0 +1,33 @@
+/** Writes the files that all Java processes of a machine share: how Log4j logs, and the launcher of the program in a jar. */
+
+import { submitterLogging, workerLogging } from "../../../../provision/index.ts";
+import { type Runtime, readBytesIfExists, replaceFile } from "../../../runtime/index.ts";
+import { launcherClassBase64 } from "./launcher-class.ts";
+
+/** Returns the file's path. `storm`: the folder of Apache Storm. */
+export function writeWorkerLogging(runtime: Runtime, storm: string): Promise<string> {
+  return keep(runtime, `${storm}/storm-lab-worker.xml`, Buffer.from(workerLogging));
+}
+
+/** Returns the file's path. `base`: STORM_LAB_HOME. */
+export async function writeSubmitterLogging(runtime: Runtime, base: string): Promise<string> {
+  await runtime.fs.makeDirectory(base);
+  return keep(runtime, `${base}/submitter-log4j2.xml`, Buffer.from(submitterLogging));
+}
+
+/** The class that runs the program in a jar; see StormLabLauncher.java. It takes the program's class and arguments. */
+export const launcherClass = "StormLabLauncher";
+
+/** Returns the folder that must be on the class path. `base`: STORM_LAB_HOME. */
+export async function writeLauncher(runtime: Runtime, base: string): Promise<string> {
+  const folder = `${base}/launcher`;
+  await runtime.fs.makeDirectory(folder);
+  await keep(runtime, `${folder}/${launcherClass}.class`, Buffer.from(launcherClassBase64, "base64"));
+  return folder;
+}
+
+/** Other processes may read or write the file right now. Workers forget their log levels when it changes. */
+async function keep({ fs, random }: Runtime, path: string, bytes: Buffer): Promise<string> {
+  if (!(await readBytesIfExists(fs, path))?.equals(bytes)) await replaceFile(fs, path, bytes, `.${random.uint32()}`);
+  return path;
+}

@@ -1,0 +1,308 @@
+/**
+ * Runs a Java program in Apache Storm's own local mode, in a Java process. It reads how far the topology is from the ZooKeeper servers of
+ * that mode. Source: LocalCluster of Storm 2.8.
+ */
+
+import { gunzipSync } from "node:zlib";
+import { addStormLabToPath } from "../../../../provision/index.ts";
+import type { StormLabError } from "../../../platform/base/index.ts";
+import { type ComponentAggregateStats, gzipThrift, StormTopology } from "../../../platform/wire/thrift/index.ts";
+import { type Child, pause, type Runtime, withTimeout } from "../../../runtime/index.ts";
+import { loadZooKeeperServer } from "../../../zookeeper/index.ts";
+import { type ClusterState, NodePaths, openClusterState, stormDistFiles } from "../../cluster-state/index.ts";
+import { closeTimeoutError, type LocalRun, sortByFlow, type TopologyReport } from "../../local/index.ts";
+import { readNumbers, type TopologyTotals } from "../../nimbus/index.ts";
+import { parseTopologyName } from "../../topology/index.ts";
+import { ErrorOutput } from "../program-failure.ts";
+
+export interface JavaRunOptions {
+  readonly runtime: Runtime;
+  readonly java: string;
+  /** Makes the arguments of `java`. `flags`: options that the local mode needs. */
+  readonly argsWith: (flags: readonly string[]) => readonly string[];
+  readonly onOutput: (stream: "stdout" | "stderr", line: string) => void;
+  /** Called when the program opens a ZooKeeper server of Apache's, which listens on every address. */
+  readonly onOpenPort: (port: number) => void;
+  /** The error of a program that ended with this exit code. `errors` is the text of its `ErrorOutput`. */
+  readonly failed: (code: number | null, errors: string) => StormLabError;
+}
+
+interface TopologyCode {
+  readonly conf: Readonly<Record<string, unknown>>;
+  readonly topology: StormTopology;
+}
+
+interface FoundTopology extends TopologyCode {
+  readonly state: ClusterState;
+  readonly id: string;
+}
+
+const pollIntervalMs = 500;
+/** A topology in which nothing has moved for this time has done its work. */
+const idleMs = 5000;
+/** Tuples that are still pending may fail, and come again. Storm's time-out for them is 30 s. */
+const pendingIdleMs = 40_000;
+/** Longer than anybody waits. This process ends the program before. */
+const ttlSecs = 10 ** 7;
+/** The time for `close` and `cleanup` of all components. */
+const closeMs = 15_000;
+const empty = new Uint8Array();
+const mark = "storm-lab: ";
+
+/** Storm's own lines stay away, except errors. The program's lines are shown. Marked lines are for this process. */
+const logging = `<configuration>
+  <appenders>
+    <Console name="SHOWN" target="SYSTEM_ERR"><PatternLayout pattern="%d{HH:mm:ss} %c{1} [%p] %msg%n"/></Console>
+    <Console name="TOLD" target="SYSTEM_ERR"><PatternLayout pattern="${mark}%replace{%msg}{\\s+}{ }%n"/></Console>
+  </appenders>
+  <loggers>
+    <logger name="org.apache" level="error"/>
+    <logger name="org.apache.storm.metricstore" level="off"/>
+    <!-- Curator logs an error when Storm closes a client that has only just connected. -->
+    <logger name="org.apache.storm.shade.org.apache.curator.framework.imps.CuratorFrameworkImpl" level="off"/>
+    <logger name="org.apache.storm.starter" level="info"/>
+    <logger name="org.apache.storm.LocalCluster" level="info" additivity="false"><appender-ref ref="TOLD"/></logger>
+    <logger name="org.apache.storm.zookeeper.Zookeeper" level="info" additivity="false"><appender-ref ref="TOLD"/></logger>
+    <root level="info"><appender-ref ref="SHOWN"/></root>
+  </loggers>
+</configuration>
+`;
+
+function createLocalRun(program: JavaProgram, { id, topology }: FoundTopology): LocalRun {
+  const components = [
+    ...[...topology.spouts].map(([component, { common }]) => ({ id: component, kind: "spout" as const, common })),
+    ...[...topology.bolts].map(([component, { common }]) => ({ id: component, kind: "bolt" as const, common })),
+  ].map(({ common, ...rest }) => ({ ...rest, inputs: common.inputs.map(([input]) => input) }));
+  return {
+    name: parseTopologyName(id),
+    workers: 1,
+    warnings: [],
+    hasOwnCluster: program.hasOwnCluster,
+    flow: sortByFlow(components),
+    completed: program.waitForCompletion(),
+    open: async () => {},
+    describePending: () => "the Java program",
+    report: () => program.report,
+    fail: () => {},
+    stop: () => program.stop(),
+  };
+}
+
+export class JavaProgram {
+  report: TopologyReport = { results: {}, components: {} };
+  /** True once the program has made a LocalCluster of its own. */
+  hasOwnCluster = false;
+  readonly #errors = new ErrorOutput();
+  readonly #options: JavaRunOptions;
+  readonly #folder: string;
+  readonly #states = new Map<number, ClusterState>();
+  /** The code of each topology that was seen, by its id. */
+  readonly #codes = new Map<string, TopologyCode>();
+  #child: Child | null = null;
+  #exitCode: number | null | undefined;
+  #hasReturned = false;
+  #stopServer = async (): Promise<void> => {};
+
+  constructor(options: JavaRunOptions) {
+    const { fs, random } = options.runtime;
+    this.#options = options;
+    this.#folder = `${fs.temporaryDirectory}/storm-lab-${random.uint32().toString(16)}`;
+  }
+
+  /** Resolves when the program has submitted a topology. Null: it has ended without one that was seen. */
+  async run(): Promise<LocalRun | null> {
+    await this.#start();
+    const found = await this.#findTopology();
+    return found === null ? null : createLocalRun(this, found);
+  }
+
+  async #start(): Promise<void> {
+    const { runtime, java, argsWith, onOutput } = this.#options;
+    const folder = this.#folder;
+    await runtime.fs.makeDirectory(`${folder}/tmp`);
+    await runtime.fs.writeFile(`${folder}/log4j2.xml`, Buffer.from(logging));
+    const port = await this.#serveZooKeeper();
+    this.#states.set(port, this.#open(port));
+    const flags = [
+      `-Djava.io.tmpdir=${folder}/tmp`,
+      `-Dlog4j.configurationFile=${folder}/log4j2.xml`,
+      `-Dstorm.local.sleeptime=${ttlSecs}`,
+      `-Dstorm-lab.stop.file=${folder}/stop`,
+      `-Dstorm.local.zookeeper=127.0.0.1:${port}`,
+    ];
+    const env = { PATH: await addStormLabToPath(runtime, `${folder}/bin`) };
+    const child = await runtime.processes.spawn({ program: java, args: argsWith(flags), env, output: "pipe" });
+    this.#child = child;
+    child.onOutput((stream, line) => {
+      if (line.startsWith(mark)) return this.#handleOutputLine(line.slice(mark.length));
+      if (stream === "stderr") this.#errors.add(line);
+      onOutput(stream, line);
+    });
+    void child.exited.then(({ code }) => {
+      this.#exitCode = code;
+    });
+  }
+
+  /** Resolves when the program has a topology. Null: it ended without one. Rejects when it failed. */
+  async #findTopology(): Promise<FoundTopology | null> {
+    for (;;) {
+      const found = await this.#find();
+      if (found !== null) return found;
+      if (this.#isOver()) return null;
+      await pause(this.#options.runtime.timers, pollIntervalMs);
+    }
+  }
+
+  /** Resolves when the program has ended, or when its `main` has returned and nothing moves any more. */
+  async waitForCompletion(): Promise<void> {
+    const { timers, clock } = this.#options.runtime;
+    let [before, movedMs] = ["", clock.monotonicMs()];
+    while (!this.#isOver()) {
+      const found = await this.#find();
+      if (found === null && this.#hasReturned) return;
+      const counted = found && (await readNumbers(found.state, found.id, found.conf, found.topology).catch(() => null));
+      const report = buildReport(counted);
+      // A cluster that is closing has fewer tasks from look to look.
+      if (countTasks(report) >= countTasks(this.report)) this.report = report;
+      const now = serializeCounts(this.report);
+      if (now !== before || now === "" || !this.#hasReturned) [before, movedMs] = [now, clock.monotonicMs()];
+      const idleTimeoutMs = (counted?.pending ?? 0) > 0 ? pendingIdleMs : idleMs;
+      if (clock.monotonicMs() - movedMs > idleTimeoutMs) return;
+      await pause(timers, pollIntervalMs);
+    }
+  }
+
+  /** Lets the components close, and ends Java. Returns SL-CLOSE-LATE if they have not closed in time. May be called repeatedly. */
+  async stop(): Promise<StormLabError | null> {
+    const late = await this.#closeComponents();
+    this.#child?.signal("SIGKILL");
+    await this.#child?.exited;
+    for (const state of this.#states.values()) await state[Symbol.asyncDispose]();
+    this.#states.clear();
+    await this.#stopServer();
+    await this.#options.runtime.fs.remove(this.#folder);
+    return late;
+  }
+
+  /** The launcher watches for the stop file. */
+  async #closeComponents(): Promise<StormLabError | null> {
+    if (this.#child === null || this.#exitCode !== undefined || this.#codes.size === 0) return null;
+    const { fs, timers } = this.#options.runtime;
+    await fs.writeFile(`${this.#folder}/stop`, empty);
+    const closed = this.#child.exited.then((): StormLabError | null => null);
+    return withTimeout(timers, closeMs, closed, () => closeTimeoutError("a Java spout or bolt", closeMs));
+  }
+
+  /** Throws when the program has failed. */
+  #isOver(): boolean {
+    if (this.#exitCode === undefined) return false;
+    if (this.#exitCode !== 0) throw this.#options.failed(this.#exitCode, this.#errors.text);
+    return true;
+  }
+
+  #handleOutputLine(outputLine: string): void {
+    const port = Number(/^Starting inprocess zookeeper at port (\d+)/.exec(outputLine)?.[1] ?? 0);
+    if (port > 0) {
+      this.hasOwnCluster = true;
+      this.#options.onOpenPort(port);
+      this.#states.set(port, this.#open(port));
+    }
+    if (/^\s*RUNNING LOCAL CLUSTER/.test(outputLine)) this.#hasReturned = true;
+    if (outputLine.startsWith("Shutting down in process zookeeper")) this.#closeLast();
+  }
+
+  #closeLast(): void {
+    const [port, state] = [...this.#states].at(-1) ?? [];
+    if (port === undefined) return;
+    this.#states.delete(port);
+    void state?.[Symbol.asyncDispose]();
+  }
+
+  /** A program that makes a LocalCluster has a second cluster, with the topology. */
+  async #find(): Promise<FoundTopology | null> {
+    for (const state of this.#states.values()) {
+      const ids = await state.listTopologyIds().catch(() => []);
+      for (const id of ids) {
+        const code = this.#codes.get(id) ?? (await this.#readCode(id));
+        if (code === null) continue;
+        this.#codes.set(id, code);
+        return { state, id, ...code };
+      }
+    }
+    return null;
+  }
+
+  /** Returns null while no supervisor has the code. */
+  async #readCode(id: string): Promise<TopologyCode | null> {
+    const { fs } = this.#options.runtime;
+    for (const name of await fs.list(`${this.#folder}/tmp`)) {
+      const folder = new NodePaths(`${this.#folder}/tmp/${name}`, "").stormDist(id);
+      const paths = [`${folder}/${stormDistFiles.code}`, `${folder}/${stormDistFiles.conf}`];
+      if ((await Promise.all(paths.map((path) => fs.stat(path)))).includes(null)) continue;
+      const [code = empty, conf = empty] = await Promise.all(paths.map((path) => fs.readFile(path)));
+      return {
+        topology: gzipThrift(StormTopology).decode(code),
+        conf: JSON.parse(gunzipSync(conf).toString()) as TopologyCode["conf"],
+      };
+    }
+    return null;
+  }
+
+  #open(port: number): ClusterState {
+    const times = { sessionTimeoutMs: 20_000, connectionTimeoutMs: 2000 };
+    return openClusterState(this.#options.runtime, { servers: `127.0.0.1:${port}`, root: "/storm", ...times });
+  }
+
+  /** Storm's local mode can use a ZooKeeper server that only this machine reaches. */
+  async #serveZooKeeper(): Promise<number> {
+    const { runtime } = this.#options;
+    const { readZooConfig, startServer } = await loadZooKeeperServer();
+    const file = `${this.#folder}/zoo.cfg`;
+    const lines = ["tickTime=2000", `dataDir=${this.#folder}/zookeeper`, "clientPort=0", "clientPortAddress=127.0.0.1"];
+    await runtime.fs.writeFile(file, Buffer.from(`${[...lines, "admin.enableServer=false"].join("\n")}\n`));
+    const server = await startServer(runtime, await readZooConfig(runtime, file));
+    this.#stopServer = () => server.stop();
+    return server.clientPort ?? 0;
+  }
+}
+
+/** Latencies and capacities change even when nothing moves. */
+function serializeCounts({ components }: TopologyReport): string {
+  return Object.values(components)
+    .map(({ emitted, executed, acked, failed }) => `${emitted} ${executed} ${acked} ${failed}`)
+    .join();
+}
+
+function countTasks({ components }: TopologyReport): number {
+  return Object.values(components).reduce((sum, { tasks }) => sum + tasks, 0);
+}
+
+function buildReport(counted: TopologyTotals | null): TopologyReport {
+  const components = [
+    ...[...(counted?.spouts ?? [])].map(([id, stats]) => [id, computeMetrics("spout", stats)] as const),
+    ...[...(counted?.bolts ?? [])].map(([id, stats]) => [id, computeMetrics("bolt", stats)] as const),
+  ];
+  return { results: {}, components: Object.fromEntries(components) };
+}
+
+function computeMetrics(
+  kind: "spout" | "bolt",
+  { common_stats: common, specific_stats: specific }: ComponentAggregateStats,
+): TopologyReport["components"][string] {
+  return {
+    kind,
+    tasks: common?.num_tasks ?? 0,
+    emitted: common?.emitted ?? 0,
+    transferred: common?.transferred ?? 0,
+    acked: common?.acked ?? 0,
+    failed: common?.failed ?? 0,
+    executed: specific?.bolt?.executed ?? 0,
+    executeLatencyMs: specific?.bolt?.execute_latency_ms ?? 0,
+    processLatencyMs: specific?.bolt?.process_latency_ms ?? 0,
+    completeLatencyMs: specific?.spout?.complete_latency_ms ?? 0,
+    completeLatencyP99Ms: 0,
+    capacity: specific?.bolt?.capacity ?? 0,
+    counters: {},
+    gauges: {},
+  };
+}

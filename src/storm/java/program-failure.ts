@@ -1,0 +1,182 @@
+/** Explains why the program in a jar has failed, from the exception that Java has printed. This code is pure. */
+import { basename } from "node:path";
+import { exitCodes, quoteShellArg, StormLabError } from "../../platform/base/index.ts";
+import type { Text } from "../../platform/i18n/index.ts";
+import { formatCommand, type JarCommand } from "./jar-errors.ts";
+import { formatJavaException, type JavaException, readJavaException } from "./java-exception.ts";
+
+export interface ProgramRun {
+  readonly command: JarCommand;
+  readonly jar: string;
+  readonly mainClass: string;
+  readonly args: readonly string[];
+  /** The version of Apache Storm that has run the program. */
+  readonly stormVersion: string;
+}
+
+/** Java prints this before the exception that ends `main`. */
+const mainFailed = 'Exception in thread "main" ';
+/** A deep stack trace with several causes fits into this. */
+const errorCharactersMax = 64_000;
+/** How the StormSubmitter of Storm 2.8, those of older versions, and nimbus refuse a name. */
+const refusedNames = [
+  /^Topology name (.+) is either not allowed or it already exists/,
+  /^Topology with name `(.+)` already exists/,
+  /^(\S+) is already (?:active|alive)/,
+];
+/** Frames of Java itself, of Storm and of the launcher. */
+const foreignFrame = /^(java|jdk|sun|org\.apache\.(storm|thrift)|StormLabLauncher)\./;
+
+/** Keeps a part of Java's standard error: the exception of `main` if there is one, otherwise the last lines. */
+export class ErrorOutput {
+  text = "";
+
+  add(line: string): void {
+    const start = line.indexOf(mainFailed);
+    if (this.text.startsWith(mainFailed)) this.text = `${this.text}${line}\n`.slice(0, errorCharactersMax);
+    else this.text = start >= 0 ? `${line.slice(start)}\n` : `${this.text}${line}\n`.slice(-errorCharactersMax);
+  }
+}
+
+/** Returns SL-JAR-FAILED. `code` is null if a signal ended the program. `errors` is the text of its `ErrorOutput`. */
+export function programFailedError(run: ProgramRun, code: number | null, errors: string): StormLabError {
+  const chain = errors.startsWith(mainFailed) ? readJavaException(errors) : [];
+  const program = { en: `${run.mainClass} of ${basename(run.jar)}`, zh: `${basename(run.jar)} 的 ${run.mainClass}` };
+  const known = chain.map((exception) => ({ exception, advice: advise(exception, run) })).find(({ advice }) => advice);
+  const exception = known?.exception ?? chain.at(-1);
+  const how =
+    exception !== undefined
+      ? { en: `threw ${formatJavaException(exception)}`, zh: `抛出了 ${formatJavaException(exception)}` }
+      : code === null
+        ? { en: "was ended by a signal", zh: "被信号结束" }
+        : { en: `ended with exit code ${code}`, zh: `以退出码 ${code} 结束` };
+  const frame = chain
+    .toReversed()
+    .flatMap(({ frames }) => frames)
+    .find((each) => !foreignFrame.test(each));
+  return new StormLabError({
+    code: "SL-JAR-FAILED",
+    what: { en: `${program.en} ${how.en}`, zh: `${program.zh} ${how.zh}` },
+    why:
+      known?.advice?.why ??
+      (frame === undefined
+        ? { en: "Java's own message is above", zh: "原因见上面 Java 的输出" }
+        : { en: `it was thrown at ${frame}`, zh: `抛出的位置：${frame}` }),
+    hint: known?.advice?.hint ?? { en: "correct the program or its arguments", zh: "改正程序或它的参数" },
+    exitCode: exitCodes.refused,
+  });
+}
+
+interface Advice {
+  readonly why: Text;
+  readonly hint: Text | string;
+}
+
+/** Returns undefined for an exception that has no usual cause. */
+function advise({ type, message, frames }: JavaException, run: ProgramRun): Advice | undefined {
+  const name = refusedNames.map((pattern) => pattern.exec(message)?.[1]).find((found) => found !== undefined);
+  if (name !== undefined)
+    return /[/.:\\]/.test(name) ? badName : run.command === "submit" ? adviseKill(name) : undefined;
+  if (type === "NoSuchMethodException" && message.includes(".main(")) return noMain;
+  if (type === "InvalidTopologyException") return invalidTopology;
+  const isMissingClass = type === "NoClassDefFoundError" || type === "ClassNotFoundException";
+  if (isMissingClass && /^(backtype[./]storm|storm[./]trident)/.test(message)) return adviseStorm0(run.stormVersion);
+  const isLinkError = isMissingClass || /^(NoSuchMethod|NoSuchField|AbstractMethod)Error$/.test(type);
+  if (isLinkError && /org[./]apache[./]storm[./]LocalCluster$/.test(message)) return adviseLocal(run);
+  if (isLinkError && !isMissingClass && /org[./]apache[./]storm/.test(message)) return adviseVersion(run.stormVersion);
+  if (isMissingClass && !message.startsWith("Could not initialize")) return missingClass[run.command];
+  const isInMain = frames[0]?.startsWith(`${run.mainClass}.main(`) === true;
+  if (type === "ArrayIndexOutOfBoundsException" && isInMain && message.endsWith(`for length ${run.args.length}`))
+    return adviseArguments(run, frames[0] ?? "");
+  return undefined;
+}
+
+function adviseKill(name: string): Advice {
+  const kill = `storm-lab kill ${quoteShellArg(name)} -w 0`;
+  return {
+    why: { en: `a topology named ${name} runs on this cluster`, zh: `这个集群上已有名为 ${name} 的 topology` },
+    hint: { en: `${kill}   ends it; then submit again`, zh: `${kill}   会终止它；然后再提交` },
+  };
+}
+
+function adviseStorm0(version: string): Advice {
+  return {
+    why: {
+      en: "the jar was built for Storm 0.x, whose packages had other names",
+      zh: "这个 jar 是为 Storm 0.x 构建的，那时的包名不同",
+    },
+    hint: {
+      en: `in the imports, write org.apache.storm for backtype.storm; name Storm ${version} in pom.xml; then: mvn clean package`,
+      zh: `把 import 里的 backtype.storm 改成 org.apache.storm；在 pom.xml 里改用 Storm ${version}；再运行：mvn clean package`,
+    },
+  };
+}
+
+function adviseVersion(version: string): Advice {
+  return {
+    why: {
+      en: `the jar was built for another version of Storm, and runs on ${version} here`,
+      zh: `这个 jar 是为另一个版本的 Storm 构建的，而这里运行的是 ${version}`,
+    },
+    hint: {
+      en: `name Storm ${version} in pom.xml; then: mvn clean package`,
+      zh: `在 pom.xml 里改用 Storm ${version}；再运行：mvn clean package`,
+    },
+  };
+}
+
+function adviseLocal({ jar, mainClass, args }: ProgramRun): Advice {
+  return {
+    why: {
+      en: "the program makes its own LocalCluster; only a StormSubmitter submits to a cluster",
+      zh: "程序自己创建了 LocalCluster；只有 StormSubmitter 才会提交到集群",
+    },
+    hint: formatCommand("local", [jar, mainClass], args),
+  };
+}
+
+function adviseArguments({ args }: ProgramRun, frame: string): Advice {
+  return {
+    why: {
+      en: `the program got ${args.length} argument(s), and probably reads a further one at ${frame}`,
+      zh: `程序得到 ${args.length} 个参数，而 ${frame} 很可能还要读更多`,
+    },
+    hint: { en: "write the program's arguments after the name of its class", zh: "把程序的参数写在类名之后" },
+  };
+}
+
+const badName: Advice = {
+  why: { en: "a topology's name must not contain / . : or \\", zh: "topology 的名字不能含有 / . : 或 \\" },
+  hint: {
+    en: "give it another name in submitTopology; then: mvn package",
+    zh: "在 submitTopology 里换一个名字；再运行：mvn package",
+  },
+};
+
+const noMain: Advice = {
+  why: { en: "this class has no method public static void main", zh: "这个类没有 public static void main 方法" },
+  hint: { en: "name the class that builds the topology", zh: "请写出构建 topology 的那个类" },
+};
+
+const invalidTopology: Advice = {
+  why: { en: "nimbus has refused the topology", zh: "nimbus 拒绝了这个 topology" },
+  hint: { en: "correct what the message names; then: mvn package", zh: "改正消息里指出的问题；再运行：mvn package" },
+};
+
+const notInJar = { en: "this class is neither in the jar nor in Storm", zh: "jar 和 Storm 里都没有这个类" };
+const missingClass: Readonly<Record<JarCommand, Advice>> = {
+  submit: {
+    why: notInJar,
+    hint: {
+      en: "add its library with --jars or --artifacts, or pack it into the jar with maven-shade-plugin",
+      zh: "用 --jars 或 --artifacts 添加它所在的库，或用 maven-shade-plugin 把它打进 jar",
+    },
+  },
+  local: {
+    why: notInJar,
+    hint: {
+      en: "pack its library into the jar with maven-shade-plugin",
+      zh: "用 maven-shade-plugin 把它所在的库打进 jar",
+    },
+  },
+};

@@ -1,0 +1,153 @@
+/** Runs the program in a jar on this machine, like `storm jar`. The program's StormSubmitter uploads and submits the topology. */
+import {
+  type Artifact,
+  type ArtifactRepository,
+  apacheStormVersion,
+  buildJarProcess,
+  getArtifacts,
+  type Site,
+} from "../../../../provision/index.ts";
+import { fetchJavaEngineInfo, type NimbusClient } from "../../client/index.ts";
+import { findIgnoredKeys } from "../../conf/index.ts";
+import { type SubmittedTopology, waitForAssignment } from "../../submit/index.ts";
+import type { Conf } from "../../topology/index.ts";
+import { findCompatibleJava } from "../bytecode.ts";
+import type { JarOptions, JavaContext } from "../context.ts";
+import { type JarClasses, listJarClasses } from "../jar-classes.ts";
+import { noJavaOnNodesError, requireClass, submissionBrokenError, wrongClassError } from "../jar-errors.ts";
+import { launcherClass, writeLauncher, writeSubmitterLogging } from "../launcher/shared-files.ts";
+import { ErrorOutput, programFailedError } from "../program-failure.ts";
+import { installStorm, resolveStorm, uploadStorm } from "../storm-home.ts";
+import { type ClusterAccess, openNimbusProxy } from "./nimbus-proxy.ts";
+
+export interface SubmitJarContext extends JavaContext, ClusterAccess {
+  readonly client: NimbusClient;
+  /** Ends the program with SIGTERM, and the wait for slots. */
+  readonly signal: AbortSignal;
+  /** Where the cluster lives. Null: `up` has not made it. */
+  readonly site: Pick<Site, "javaSource" | "sharesDownloads" | "software"> | null;
+}
+
+export interface SubmitJarOptions extends JarOptions {
+  /** Further jars for the program and the workers, as absolute paths. Default: none. */
+  readonly jars?: readonly string[];
+  /** Maven artifacts for the program and the workers. Default: none. */
+  readonly artifacts?: readonly Artifact[];
+  /** Further repositories for `artifacts`. Default: none. */
+  readonly repositories?: readonly ArtifactRepository[];
+  /** `KEY=VALUE`, as Storm's `-c` has them; each overrides storm.yaml. Default: none. */
+  readonly overrides?: readonly string[];
+  /** False: does not wait until the topologies have slots. Default: true. */
+  readonly wait?: boolean;
+  /** True: the program shares this process's standard output, and only its errors come as events. Default: false. */
+  readonly inheritStdout?: boolean;
+}
+
+export type SubmitJarResult =
+  | { readonly status: "interrupted" }
+  /** `topologies` is empty if the program has submitted none. */
+  | { readonly status: "finished"; readonly mainClass: string; readonly topologies: readonly SubmittedTopology[] };
+
+/** A key in the conf of the topologies that this run submits, since others may submit at the same time. */
+const runKey = "storm-lab.submit.run";
+
+/** Most programs end within seconds, before Java's better compiler pays. */
+const quickStart = "-XX:TieredStopAtLevel=1";
+
+/** This is in Java's stack when the connection breaks during the submission itself. */
+const brokenSubmission = /TTransportException: (?!.*Timeout)[\s\S]*Nimbus\$Client\.\w+_submitTopology/;
+
+/**
+ * Runs the program to its end, and returns the topologies that it has submitted. Throws SL-JAR, SL-JAR-CLASS, SL-JAR-STORM, SL-JAR-JAVA,
+ * SL-JAR-ARTIFACTS, SL-APACHE-JAVA and SL-APACHE-HOME before Java starts, and SL-JAR-FAILED if the program fails.
+ */
+export async function submitJar(context: SubmitJarContext, options: SubmitJarOptions): Promise<SubmitJarResult> {
+  const { runtime, client, site, labHome, onEvent } = context;
+  const { jar, argv, jars = [] } = options;
+  const found = new Map<string, JarClasses>();
+  for (const path of [jar, ...jars]) found.set(path, await listJarClasses(runtime.fs, path));
+  const classes = new Set([...found.values()].flatMap((each) => [...each.keys()]));
+  const mainClass = requireClass("submit", jar, argv, classes);
+  const { engine, whyNoJava, oldestJava, stormVersion, callBytesMax } = await fetchJavaEngineInfo(client.calls);
+  if (whyNoJava !== null) throw noJavaOnNodesError(whyNoJava, site?.javaSource === "image");
+  const version =
+    engine === "storm-lab" ? (stormVersion ?? apacheStormVersion) : (await client.calls.getLeader()).version;
+  // Apache's nimbus wants a client of its own version. The cluster's own programs have one, even if Maven Central does not.
+  const ofCluster = site?.software.find(({ program }) => program === "apache-storm");
+  const software = resolveStorm(labHome, options.stormHome || (ofCluster?.source ?? version));
+  const java = await findCompatibleJava(runtime, found, mainClass, oldestJava, software);
+  const storm = await installStorm(context, software);
+  // Nodes on this machine have the same folder.
+  if (engine === "storm-lab" && site?.sharesDownloads !== true) await uploadStorm(context, client, storm.home, version);
+  const artifacts = await downloadArtifacts(context, options);
+  const before = new Set((await client.calls.getTopologySummaries()).map(({ id }) => id));
+  const run = `run-${runtime.random.uint32()}`;
+  const logging = `-Dlog4j.configurationFile=${await writeSubmitterLogging(runtime, labHome)}`;
+  // The proxy writes into `labHome`, which the line above has made.
+  await using proxy = await openNimbusProxy(client, context, labHome);
+  const { args } = buildJarProcess({
+    ...{ home: storm.home, library: "lib-worker", jar, jars, artifacts, config: proxy.config },
+    ...{ launcher: await writeLauncher(runtime, labHome), mainClass: launcherClass, args: argv },
+    overrides: [...(options.overrides ?? []), `${runKey}=${run}`],
+    flags: [quickStart, logging, ...(options.jvmOptions ?? [])],
+  });
+  const { code, errors } = await runJava(context, java, args, options.inheritStdout === true ? "terminal" : "pipe");
+  if (context.signal.aborted) return { status: "interrupted" };
+  if (code !== 0 && brokenSubmission.test(errors)) throw submissionBrokenError(callBytesMax);
+  if (code !== 0 && !classes.has(mainClass)) throw wrongClassError("submit", jar, argv, classes);
+  if (code !== 0) {
+    const stormVersion = storm.version ?? version;
+    throw programFailedError({ command: "submit", jar, mainClass, args: argv.slice(1), stormVersion }, code, errors);
+  }
+  const codeBytes = (await runtime.fs.stat(jar))?.size ?? 0;
+  const topologies: SubmittedTopology[] = [];
+  for (const [name, conf] of await fetchSubmittedConfs(run, before, client)) {
+    for (const key of engine === "storm-lab" ? findIgnoredKeys(conf) : []) onEvent({ type: "keyIgnored", key, name });
+    const topology = { name, codeBytes, info: options.wait === false ? null : await waitForAssignment(context, name) };
+    onEvent({ type: "submitted", topology });
+    topologies.push(topology);
+  }
+  return { status: "finished", mainClass, topologies };
+}
+
+/** Returns the files by their coordinates. Throws SL-JAR-ARTIFACTS. */
+async function downloadArtifacts(
+  { runtime, onEvent }: JavaContext,
+  { artifacts = [], repositories = [] }: SubmitJarOptions,
+): Promise<Readonly<Record<string, string>>> {
+  if (artifacts.length === 0) return {};
+  onEvent({ type: "artifactsDownloadStarted", artifacts });
+  return getArtifacts(runtime, artifacts, repositories);
+}
+
+/** Returns the confs of the topologies that this run has submitted, by their names. `before` holds the ids that already existed. */
+async function fetchSubmittedConfs(
+  run: string,
+  before: ReadonlySet<string>,
+  { calls }: NimbusClient,
+): Promise<Map<string, Conf>> {
+  const confs = new Map<string, Conf>();
+  for (const { id, name } of await calls.getTopologySummaries()) {
+    const conf = before.has(id) ? {} : (JSON.parse(await calls.getTopologyConf({ id })) as Conf);
+    if (conf[runKey] === run) confs.set(name, conf);
+  }
+  return confs;
+}
+
+/** Returns the program's exit code, which is null after a signal, and the part of its standard error that explains a failure. */
+async function runJava(
+  { runtime, signal, onEvent }: SubmitJarContext,
+  program: string,
+  args: readonly string[],
+  output: "terminal" | "pipe",
+) {
+  const child = await runtime.processes.spawn({ program, args, output, pipesErrors: true });
+  const errors = new ErrorOutput();
+  child.onOutput((stream, line) => {
+    onEvent({ type: "output", stream, line });
+    errors.add(line);
+  });
+  signal.addEventListener("abort", () => child.signal("SIGTERM"));
+  const { code } = await child.exited;
+  return { code, errors: errors.text };
+}

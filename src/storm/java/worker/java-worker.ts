@@ -1,0 +1,155 @@
+/** Makes the command that starts Apache Storm's own worker, for Java topologies. Source: BasicContainer.mkLaunchCommand of Storm 2.8. */
+
+import {
+  gzipThrift,
+  isJavaTopology,
+  type LocalAssignment,
+  StormTopology,
+} from "../../../platform/wire/thrift/index.ts";
+import type { Runtime, SpawnOptions } from "../../../runtime/index.ts";
+import { computeDigestId, deriveTopologyLogin } from "../../cluster-state/index.ts";
+import { getConnectString, knownKeys, type StormConf } from "../../conf/index.ts";
+
+type Conf = Readonly<Record<string, unknown>>;
+
+/** The folder for the jars that a Java topology needs besides its own. */
+export const dependenciesFolder = "dependencies";
+
+/** Java on this node. */
+export interface NodeJava {
+  /** Returns its major version. Null: there is none. */
+  readVersion(): Promise<number | null>;
+  /** Gets Apache Storm if it is missing. `download` writes a blob of the cluster into a file. */
+  fetchPrograms(download: (key: string, path: string) => Promise<void>): Promise<JavaPrograms>;
+  /** Returns a PATH on which a ShellBolt finds `storm-lab`, in the new `folder`. Without `path`, the node's own PATH follows. */
+  preparePath(folder: string, path?: string): Promise<string>;
+}
+
+/** The programs that run a Java topology, as absolute paths. */
+export interface JavaPrograms {
+  readonly java: string;
+  /** The folder of Apache Storm, with `lib-worker`. */
+  readonly storm: string;
+  /** Log4j's configuration for workers. */
+  readonly logging: string;
+  /** Options that let Java start sooner. */
+  readonly quickStart: readonly string[];
+}
+
+export interface JavaWorker extends JavaPrograms {
+  readonly conf: StormConf;
+  readonly topologyConf: Conf;
+  readonly assignment: LocalAssignment;
+  readonly supervisorId: string;
+  readonly thriftPort: number;
+  readonly port: number;
+  readonly workerId: string;
+  readonly codeDirectory: string;
+  /** `storm.log.dir`. */
+  readonly logDir: string;
+  /** The folder for this worker's logs. */
+  readonly artifacts: string;
+  /** The worker's own folder, with the `storm.yaml` that it reads. */
+  readonly home: string;
+  readonly localDir: string;
+}
+
+/** Returns the ids of its spouts and bolts. Null: it is no Java topology. */
+export async function readJavaComponents({ fs }: Runtime, codeDirectory: string): Promise<Set<string> | null> {
+  const topology = gzipThrift(StormTopology).decode(await fs.readFile(`${codeDirectory}/stormcode.ser`));
+  return isJavaTopology(topology) ? new Set([...topology.spouts.keys(), ...topology.bolts.keys()]) : null;
+}
+
+/** Returns the login of a topology's workers. Null: the cluster has no password. */
+export function findLogin(conf: StormConf, topologyId: string): string | null {
+  const payload = conf.get("storm.zookeeper.auth.payload");
+  return typeof payload === "string" ? deriveTopologyLogin(payload, topologyId) : null;
+}
+
+/**
+ * Returns the worker's storm.yaml: what this node's has, as Storm's workers need it. They listen on every address of the machine, so they
+ * take tuples only from those who know their topology's login. The cluster's own login is left out.
+ */
+export function buildJavaWorkerConf({ conf, localDir, assignment }: JavaWorker): Conf {
+  const own = Object.entries(conf.values).filter(
+    ([key, value]) => value !== knownKeys[key]?.default && !key.startsWith("storm.zookeeper.auth."),
+  );
+  // Storm has one port for all servers, and writes it behind the last one.
+  const [, servers, port] = /^(.*):(\d+)$/.exec(getConnectString(conf)) ?? [];
+  const login = findLogin(conf, assignment.topology_id);
+  const proof = {
+    "storm.zookeeper.superACL": `digest:${computeDigestId(String(conf.get("storm.zookeeper.auth.payload")))}`,
+    "storm.zookeeper.topology.auth.scheme": "digest",
+    "storm.zookeeper.topology.auth.payload": login,
+    "storm.messaging.netty.authentication": true,
+  };
+  return {
+    ...Object.fromEntries(own),
+    "storm.zookeeper.servers": [servers],
+    "storm.zookeeper.port": Number(port),
+    "storm.local.dir": localDir,
+    ...(login === null ? {} : proof),
+  };
+}
+
+export function buildJavaCommand(worker: JavaWorker): Pick<SpawnOptions, "program" | "args" | "cwd"> {
+  const { assignment, port, workerId, codeDirectory, home, logDir, storm, conf } = worker;
+  const merged: Conf = { ...conf.values, ...worker.topologyConf };
+  const expandOptions = (value: unknown) => splitArgs(value).map((arg) => substitute(arg, worker, merged));
+  const properties = {
+    "logging.sensitivity": "S3",
+    "logfile.name": "worker.log",
+    "storm.home": storm,
+    "workers.artifacts": `${logDir}/workers-artifacts`,
+    "storm.id": assignment.topology_id,
+    "worker.id": workerId,
+    "worker.port": port,
+    "storm.log.dir": logDir,
+    "storm.local.dir": worker.localDir,
+    "storm.conf.file": `${home}/storm.yaml`,
+    "storm.options": "",
+    "java.io.tmpdir": `${home}/tmp`,
+    "java.library.path": `${codeDirectory}/resources:${merged["java.library.path"]}`,
+    "log4j.configurationFile": worker.logging,
+    Log4jContextSelector: "org.apache.logging.log4j.core.selector.BasicContextSelector",
+  };
+  const classPath = [
+    `${storm}/lib-worker/*`,
+    `${codeDirectory}/stormjar.jar`,
+    `${codeDirectory}/${dependenciesFolder}/*`,
+    ...splitArgs(merged["topology.classpath"]),
+  ];
+  const args = [
+    "-server",
+    ...worker.quickStart,
+    ...Object.entries(properties).map(([key, value]) => `-D${key}=${value}`),
+    ...expandOptions(conf.get("worker.childopts")),
+    ...expandOptions(merged["topology.worker.childopts"]),
+    ...expandOptions(merged["topology.worker.gc.childopts"] ?? conf.get("worker.gc.childopts")),
+    ...["-cp", classPath.join(":")],
+    "org.apache.storm.daemon.worker.Worker",
+    ...[assignment.topology_id, worker.supervisorId, `${worker.thriftPort}`, `${port}`, workerId],
+  ];
+  return { program: worker.java, args, cwd: home };
+}
+
+function splitArgs(value: unknown): string[] {
+  if (Array.isArray(value)) return value.map(String);
+  return typeof value === "string" ? value.split(/\s+/).filter((arg) => arg !== "") : [];
+}
+
+/** Puts the worker's own values into an option of Java. `artifacts/` is the folder of its logs. */
+function substitute(option: string, { port, workerId, assignment, artifacts }: JavaWorker, merged: Conf): string {
+  const { mem_on_heap: onHeap = 0, mem_off_heap: offHeap = 0 } = assignment.resources ?? {};
+  const values: Readonly<Record<string, string | number>> = {
+    ID: port,
+    "WORKER-ID": workerId,
+    "TOPOLOGY-ID": assignment.topology_id,
+    "WORKER-PORT": port,
+    "HEAP-MEM": Math.ceil(onHeap > 0 ? onHeap : Number(merged["worker.heap.memory.mb"])),
+    "OFF-HEAP-MEM": Math.ceil(offHeap),
+  };
+  return option
+    .replace(/%([A-Z-]+)%/g, (placeholder, name: string) => String(values[name] ?? placeholder))
+    .replace(/([:=])artifacts\//, (_, before: string) => `${before}${artifacts}/`);
+}

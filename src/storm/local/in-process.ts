@@ -1,0 +1,174 @@
+/** Runs a topology whose workers are all in this process, for LocalCluster and for `storm-lab local` with one worker. */
+import type { StormLabError } from "../../platform/base/index.ts";
+import type { Runtime, Timer } from "../../runtime/index.ts";
+import { type ComponentFailure, planTopology, type TaskScope } from "../executor/index.ts";
+import { type Conf, mergeConf, type StormTopology, type TaskHook } from "../topology/index.ts";
+import { InprocessHub } from "../transport/index.ts";
+import {
+  componentError,
+  mergeReports,
+  reportedError,
+  type ThreadOptions,
+  type TopologyReport,
+  Worker,
+  type WorkerReport,
+} from "../worker/index.ts";
+import { assignTasks } from "./assign.ts";
+import { Completion } from "./completion.ts";
+
+export interface InProcessOptions {
+  readonly runtime: Runtime;
+  readonly topologyId: string;
+  readonly name: string;
+  readonly conf: Conf;
+  readonly topology: StormTopology;
+  readonly workers: number;
+  readonly codeDirectory: string;
+  /** Every task gets these hooks, for instance to see its emits. */
+  readonly hooks?: readonly TaskHook[];
+  /** Only for one worker whose topology comes from a file. Default: one thread. */
+  readonly threads?: ThreadOptions;
+  /** Gets reported errors and problems between workers; the topology goes on. An error that ends it rejects `completed`. */
+  readonly onError?: (error: StormLabError) => void;
+}
+
+const completionPollMs = 10;
+
+export class InProcessTopology {
+  /**
+   * Resolves when every spout is exhausted and nothing is pending or queued. Rejects when the author's code has failed. Never settles after
+   * `stop`.
+   */
+  readonly completed: Promise<void>;
+  /** An error of the author's code that came after `completed` had settled, or during `stop`. */
+  lateFailure: StormLabError | null = null;
+  readonly #options: InProcessOptions;
+  readonly #workers: Worker[];
+  readonly #poll: Timer;
+  readonly #startedMs: number;
+  #failure: StormLabError | null = null;
+  #over = false;
+  readonly #settle: { reject: (error: StormLabError) => void };
+
+  /** Makes the components; nothing runs before `open`. */
+  constructor(options: InProcessOptions) {
+    const { runtime, topology, conf, hooks } = options;
+    this.#options = options;
+    const plan = planTopology(topology.description, mergeConf(conf, { "topology.workers": options.workers }));
+    const assignment = assignTasks(plan, options.workers);
+    const hub = new InprocessHub(runtime);
+    const { promise, resolve, reject } = Promise.withResolvers<void>();
+    this.completed = promise;
+    this.#settle = { reject };
+    // Callers need not wait for completion.
+    promise.catch(() => {});
+    this.#startedMs = runtime.clock.monotonicMs();
+    this.#workers = [...assignment.keys()].map(
+      (worker) =>
+        new Worker({
+          runtime,
+          topologyId: options.topologyId,
+          topologyName: options.name,
+          topology,
+          plan,
+          assignment,
+          worker,
+          port: 0,
+          codeDirectory: options.codeDirectory,
+          transport: hub.createTransport({ worker }),
+          ...(hooks === undefined ? {} : { hooks }),
+          ...(options.threads === undefined ? {} : { threads: options.threads }),
+          listener: {
+            onFailure: (failure) => this.#onFailure(failure),
+            onReportedError: (failure) => options.onError?.(reportedError(failure)),
+            onProblem: (error) => options.onError?.(error),
+          },
+        }),
+    );
+    const completion = new Completion();
+    this.#poll = runtime.timers.every(completionPollMs, () => {
+      const ending = completion.check(this.#workers.map((worker) => worker.localProgress));
+      if (ending === null) return;
+      if (ending !== "over") {
+        for (const worker of this.#workers) worker.releaseHeld(ending.keptAt);
+        return;
+      }
+      this.#poll.cancel();
+      this.#over = true;
+      resolve();
+    });
+  }
+
+  static async start(options: InProcessOptions): Promise<InProcessTopology> {
+    const running = new InProcessTopology(options);
+    await running.open();
+    return running;
+  }
+
+  /** Opens the components, then lets the spouts emit. If the author's code fails, `completed` rejects. */
+  async open(): Promise<void> {
+    const addresses = await Promise.all(this.#workers.map((worker) => worker.listen()));
+    for (const worker of this.#workers) worker.connect(new Map(addresses.entries()));
+    for (const worker of this.#workers) {
+      if (!(await worker.open())) return;
+    }
+    for (const worker of this.#workers) worker.start(true);
+  }
+
+  /** The task that `open` or `stop` waits for. */
+  get awaited(): TaskScope | null {
+    return this.#workers.map((worker) => worker.runner.awaited).find((scope) => scope !== null) ?? null;
+  }
+
+  /** Throws the error that `completed` rejects with when the author's code fails while its values are read. */
+  report(results = true): TopologyReport {
+    const reports = this.#workers.map((worker) => this.#readReport(worker, results));
+    return mergeReports(reports, this.#options.runtime.clock.monotonicMs() - this.#startedMs);
+  }
+
+  /** Works like `report`, after the further threads have answered. */
+  async gatherReport(results: boolean): Promise<TopologyReport> {
+    for (const worker of this.#workers) await worker.gather(results);
+    return this.report(results);
+  }
+
+  activate(): void {
+    for (const worker of this.#workers) worker.setActive(true);
+  }
+
+  deactivate(): void {
+    for (const worker of this.#workers) worker.setActive(false);
+  }
+
+  /** Ends the topology with an error that the author's code has thrown outside of the components' methods. */
+  fail(error: StormLabError): void {
+    for (const worker of this.#workers) worker.abandon();
+    this.#end(error);
+  }
+
+  async stop(): Promise<void> {
+    this.#poll.cancel();
+    this.#over = true;
+    for (const worker of this.#workers) await worker.stop();
+  }
+
+  #readReport(worker: Worker, results: boolean): WorkerReport {
+    try {
+      return worker.report(results);
+    } catch (thrown) {
+      throw this.#failure ?? thrown;
+    }
+  }
+
+  #onFailure(failure: ComponentFailure): void {
+    this.#end(componentError(failure));
+  }
+
+  #end(error: StormLabError): void {
+    this.#poll.cancel();
+    this.#failure ??= error;
+    if (this.#over) this.lateFailure ??= error;
+    this.#over = true;
+    this.#settle.reject(error);
+  }
+}

@@ -1,0 +1,143 @@
+/** `LocalCluster` runs topologies in this process, for programs and tests. Source: Storm, Local mode. */
+import { dirname } from "node:path";
+import { exitCodes, formatErrorLine, StormLabError } from "../../platform/base/index.ts";
+import { createRealRuntime, type Runtime } from "../../runtime/index.ts";
+import { type ConfLike, type StormTopology, toConf, validateConf, validateTopologyName } from "../topology/index.ts";
+import { beginLocalRun } from "../user-code/index.ts";
+import type { TopologyReport } from "../worker/index.ts";
+import { completeWithin } from "./deadline.ts";
+import { InProcessTopology } from "./in-process.ts";
+
+/** The surroundings of a LocalCluster. */
+export interface LocalClusterOptions {
+  /** Default: the real world. A simulated process's runtime gives virtual time. */
+  readonly runtime?: Runtime;
+  /** Gets errors that components report or throw, and problems between workers. Default: the log. */
+  readonly onError?: (error: StormLabError) => void;
+}
+
+/** A submitted topology. */
+export interface LocalTopology {
+  /** The name under which the topology was submitted. */
+  readonly name: string;
+  /** Works like `LocalCluster.waitForCompletion`. */
+  waitForCompletion(deadlineMs?: number): Promise<TopologyReport>;
+  /** Returns the current counters and published results, without waiting. */
+  report(): TopologyReport;
+  /** Lets the spouts emit again after `deactivate`. */
+  activate(): void;
+  /** Stops the calls of `nextTuple`. Tuples that are under way are still processed. */
+  deactivate(): void;
+  /** Stops the topology, like `LocalCluster.killTopology`. Throws SL-TOPOLOGY-UNKNOWN if it is already killed. */
+  kill(): Promise<void>;
+}
+
+/**
+ * Runs topologies in this process, for programs and tests.
+ *
+ * @example
+ * const builder = new TopologyBuilder();
+ * builder.setSpout("lines", new FileSpout("texts"));
+ * await using cluster = new LocalCluster();
+ * const topology = await cluster.submitTopology("read-lines", null, builder.createTopology());
+ * const report = await topology.waitForCompletion();
+ */
+export class LocalCluster implements AsyncDisposable {
+  readonly #runtime: Runtime;
+  readonly #onError: (error: StormLabError) => void;
+  readonly #running = new Map<string, InProcessTopology>();
+  readonly #overs = new Map<string, () => void>();
+  #submitted = 0;
+
+  /** Makes an empty cluster in this process. End it with `shutdown`, or declare it with `await using`. */
+  constructor(options: LocalClusterOptions = {}) {
+    this.#runtime = options.runtime ?? createRealRuntime({ name: "local", self: { command: [] } });
+    this.#onError = options.onError ?? ((error) => this.#runtime.log.error(formatErrorLine(error)));
+  }
+
+  /**
+   * Runs the topology until it is killed. The conf's `topology.workers` (default 1) sets the number of logical workers. Throws
+   * SL-TOPOLOGY-NAME, SL-TOPOLOGY-EXISTS and SL-CONF-VALUE.
+   */
+  async submitTopology(name: string, conf: ConfLike | null, topology: StormTopology): Promise<LocalTopology> {
+    validateTopologyName(name);
+    const plain = toConf(conf);
+    validateConf(plain, "the topology's conf");
+    if (this.#running.has(name)) throw topologyExistsError(name);
+    const started = await InProcessTopology.start({
+      runtime: this.#runtime,
+      topologyId: `${name}-${++this.#submitted}-${Math.floor(this.#runtime.clock.nowMs() / 1000)}`,
+      name,
+      conf: plain,
+      topology,
+      workers: (plain["topology.workers"] as number | undefined) ?? 1,
+      codeDirectory: dirname(process.argv[1] ?? "."),
+      onError: this.#onError,
+    });
+    started.completed.catch((error: StormLabError) => this.#onError(error));
+    this.#running.set(name, started);
+    this.#overs.set(name, beginLocalRun());
+    return {
+      name,
+      waitForCompletion: (deadlineMs) => this.waitForCompletion(name, deadlineMs),
+      report: () => started.report(),
+      activate: () => started.activate(),
+      deactivate: () => started.deactivate(),
+      kill: () => this.killTopology(name),
+    };
+  }
+
+  /**
+   * Waits until `exhausted()` of every spout task has returned true and nothing is pending or queued. `deadlineMs`: default 60,000. Throws
+   * SL-TOPOLOGY-UNKNOWN, SL-DEADLINE and errors of the author's code.
+   */
+  async waitForCompletion(name: string, deadlineMs = 60_000): Promise<TopologyReport> {
+    const topology = this.#getRunning(name);
+    await completeWithin(this.#runtime, topology.completed, name, deadlineMs);
+    return topology.report();
+  }
+
+  /** Stops the topology's tasks, then closes spouts and cleans up bolts. Throws SL-TOPOLOGY-UNKNOWN. */
+  async killTopology(name: string): Promise<void> {
+    const topology = this.#getRunning(name);
+    this.#running.delete(name);
+    try {
+      await topology.stop();
+    } finally {
+      this.#overs.get(name)?.();
+      this.#overs.delete(name);
+    }
+  }
+
+  /** Kills all running topologies, one after the other, like Storm's `LocalCluster.shutdown`. */
+  async shutdown(): Promise<void> {
+    for (const name of [...this.#running.keys()]) await this.killTopology(name);
+  }
+
+  /** Calls `shutdown` at the end of an `await using` block. */
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.shutdown();
+  }
+
+  #getRunning(name: string): InProcessTopology {
+    const topology = this.#running.get(name);
+    if (topology !== undefined) return topology;
+    throw new StormLabError({
+      code: "SL-TOPOLOGY-UNKNOWN",
+      what: `this local cluster has no topology "${name}"`,
+      why: this.#running.size === 0 ? "it has no topologies" : `running: ${[...this.#running.keys()].join(", ")}`,
+      hint: "submit it first, or correct the name",
+      exitCode: exitCodes.noCluster,
+    });
+  }
+}
+
+function topologyExistsError(name: string): StormLabError {
+  return new StormLabError({
+    code: "SL-TOPOLOGY-EXISTS",
+    what: `this LocalCluster already runs a topology "${name}"`,
+    why: "names are unique in a cluster",
+    hint: `await cluster.killTopology("${name}") first, or choose another name`,
+    exitCode: exitCodes.conflict,
+  });
+}

@@ -1,0 +1,231 @@
+/** Runs a topology in several worker processes on this machine, connected by ZeroMQ: `storm-lab local --workers N`. */
+import { exitCodes, fromErrorData, StormLabError } from "../../platform/base/index.ts";
+import type { Child, Runtime, Timer } from "../../runtime/index.ts";
+import { mergeReports, type TopologyReport, type WorkerReport } from "../worker/index.ts";
+import { closeMsMax, closeTimeoutError } from "./closing.ts";
+import { Completion } from "./completion.ts";
+import type { FromWorker, ToWorker, WorkerSpec } from "./messages.ts";
+
+export interface ProcessesOptions {
+  readonly runtime: Runtime;
+  /** The storm-lab command that runs a worker. */
+  readonly workerCommand: string;
+  readonly order: Omit<WorkerSpec, "worker">;
+  readonly onError: (error: StormLabError) => void;
+  /** Gets the lines that the author's code prints. */
+  readonly onOutput: (stream: "stdout" | "stderr", line: string) => void;
+}
+
+const completionPollMs = 20;
+/** A worker has this long to report its counters and results; a healthy one needs milliseconds. */
+const responseTimeoutMs = 5000;
+
+export class ProcessesTopology {
+  /** See `InProcessTopology.completed`. */
+  readonly completed: Promise<void>;
+  /** See `InProcessTopology.lateFailure`. */
+  lateFailure: StormLabError | null = null;
+  readonly #options: ProcessesOptions;
+  readonly #children: Child[] = [];
+  /** The numbers of the running workers, from 1. */
+  readonly #alive = new Set<number>();
+  readonly #settle: { resolve: () => void; reject: (error: StormLabError) => void };
+  readonly #waiting = new Map<string, PromiseWithResolvers<FromWorker[]>>();
+  readonly #responses = new Map<string, FromWorker[]>();
+  #poll: Timer | null = null;
+  #startedMs = 0;
+  #round = 0;
+  #stopping = false;
+  #over = false;
+  #spawned: Promise<void> = Promise.resolve();
+
+  constructor(options: ProcessesOptions) {
+    this.#options = options;
+    const { promise, resolve, reject } = Promise.withResolvers<void>();
+    this.completed = promise;
+    this.#settle = { resolve, reject };
+    promise.catch(() => {});
+  }
+
+  /** Resolves when all workers have opened their components, or when the topology has ended before that. */
+  async open(): Promise<void> {
+    // If a worker fails after that, `completed` rejects.
+    await Promise.race([this.#launch(), this.completed.catch(() => {})]);
+  }
+
+  /** The workers that `open` waits for, numbered from 1. */
+  get absent(): number[] {
+    const [waitedFor] = this.#waiting.keys();
+    return waitedFor === undefined ? [] : this.#listUnresponsive(waitedFor);
+  }
+
+  /**
+   * With `results`, the answer is as large as the topology makes it; otherwise it has only counters. A worker that is busy in one long
+   * `execute` is left out after a while, and `onError` hears of it.
+   */
+  async report(results: boolean): Promise<TopologyReport> {
+    const pending = this.#request("report", (round) => ({ type: "ask-report", round, results }));
+    const round = this.#round;
+    const timer = this.#options.runtime.timers.after(responseTimeoutMs, () =>
+      this.#resolvePartially(`report ${round}`),
+    );
+    const answers = await pending.finally(() => timer.cancel());
+    const reports = answers.flatMap((answer): WorkerReport[] => (answer.type === "report" ? [answer.report] : []));
+    return mergeReports(reports, this.#options.runtime.clock.monotonicMs() - this.#startedMs);
+  }
+
+  /** Ends the topology with an error of the author's code in this process, which only builds the topology. */
+  fail(error: StormLabError): void {
+    this.#end(error);
+  }
+
+  /** Stops in good order. Kills a worker that does not end in time. */
+  async stop(): Promise<void> {
+    this.#stopping = true;
+    this.#over = true;
+    this.#poll?.cancel();
+    await this.#spawned.catch(() => {});
+    this.#broadcast({ type: "stop" });
+    const killer = this.#options.runtime.timers.after(closeMsMax, () => {
+      this.#options.onError(closeTimeoutError(`worker process ${[...this.#alive].join(" and ")}`));
+      for (const child of this.#children) child.signal("SIGKILL");
+    });
+    await Promise.all(this.#children.map((child) => child.exited));
+    killer.cancel();
+  }
+
+  async #launch(): Promise<void> {
+    const listening = this.#awaitAll("listening");
+    this.#spawned = this.#spawn();
+    await this.#spawned;
+    const addresses = (await listening).map((answer) => (answer.type === "listening" ? answer.address : ""));
+    const opened = this.#awaitAll("opened");
+    this.#broadcast({ type: "connect", addresses });
+    await opened;
+    this.#startedMs = this.#options.runtime.clock.monotonicMs();
+    this.#broadcast({ type: "start" });
+    this.#watchCompletion();
+  }
+
+  async #spawn(): Promise<void> {
+    const { runtime, order, workerCommand, onOutput } = this.#options;
+    for (let worker = 0; worker < order.workers && !this.#stopping; worker++) {
+      const child = await runtime.processes.spawn({
+        program: "storm-lab",
+        args: [workerCommand],
+        channel: true,
+        output: "pipe",
+      });
+      this.#children.push(child);
+      this.#alive.add(worker + 1);
+      child.onOutput(onOutput);
+      child.onMessage((message) => this.#onMessage(worker, message as FromWorker));
+      child.exited.then(({ code, signal }) => this.#onExit(worker, code, signal)).catch(() => {});
+      child.send({ type: "load", order: { ...order, worker } } satisfies ToWorker);
+    }
+  }
+
+  #watchCompletion(): void {
+    const completion = new Completion();
+    let asking = false;
+    this.#poll = this.#options.runtime.timers.every(completionPollMs, () => {
+      if (asking) return;
+      asking = true;
+      this.#request("progress", (round) => ({ type: "ask-progress", round }))
+        .then((answers) => {
+          asking = false;
+          const progress = answers.flatMap((answer) => (answer.type === "progress" ? [answer.progress] : []));
+          const ending = completion.check(progress);
+          if (ending === null) return;
+          if (ending !== "over") {
+            this.#broadcast({ type: "let-go", depth: ending.keptAt });
+            return;
+          }
+          this.#poll?.cancel();
+          this.#over = true;
+          this.#settle.resolve();
+        })
+        .catch(() => {});
+    });
+  }
+
+  #request(type: "progress" | "report", question: (round: number) => ToWorker): Promise<FromWorker[]> {
+    const round = ++this.#round;
+    const answers = this.#awaitAll(`${type} ${round}`);
+    this.#broadcast(question(round));
+    return answers;
+  }
+
+  /** Returns one message of this kind from each worker, sorted by their numbers. */
+  #awaitAll(kind: string): Promise<FromWorker[]> {
+    const waiting = Promise.withResolvers<FromWorker[]>();
+    this.#responses.set(kind, []);
+    this.#waiting.set(kind, waiting);
+    return waiting.promise;
+  }
+
+  #resolvePartially(kind: string): void {
+    const answers = this.#responses.get(kind) ?? [];
+    this.#options.onError(workersTimeoutError(this.#listUnresponsive(kind)));
+    this.#waiting.get(kind)?.resolve(answers);
+    this.#waiting.delete(kind);
+    this.#responses.delete(kind);
+  }
+
+  /** The workers that have not sent this message, numbered from 1. */
+  #listUnresponsive(kind: string): number[] {
+    const answers = this.#responses.get(kind) ?? [];
+    return this.#children.flatMap((_, worker) => (answers[worker] === undefined ? [worker + 1] : []));
+  }
+
+  #onMessage(worker: number, message: FromWorker): void {
+    if (message.type === "failed") this.#end(fromErrorData(message.error));
+    if (message.type === "reported") this.#options.onError(fromErrorData(message.error));
+    const kind = "round" in message ? `${message.type} ${message.round}` : message.type;
+    const answers = this.#responses.get(kind);
+    if (answers === undefined) return;
+    answers[worker] = message;
+    if (answers.filter((answer) => answer !== undefined).length < this.#options.order.workers) return;
+    this.#waiting.get(kind)?.resolve(answers);
+    this.#waiting.delete(kind);
+    this.#responses.delete(kind);
+  }
+
+  #onExit(worker: number, code: number | null, signal: string | null): void {
+    this.#alive.delete(worker + 1);
+    if (this.#stopping) return;
+    const how = signal === null ? `with exit code ${code}` : `by ${signal}`;
+    this.#end(
+      new StormLabError({
+        code: "SL-WORKER-DIED",
+        what: `worker process ${worker + 1} of ${this.#options.order.workers} ended ${how}`,
+        why: "it was killed, ran out of memory, or the topology's code called process.exit",
+        hint: "read its output above; on a cluster, the supervisor starts it again",
+        exitCode: exitCodes.refused,
+      }),
+    );
+  }
+
+  #end(error: StormLabError): void {
+    this.#poll?.cancel();
+    if (this.#over) this.lateFailure ??= error;
+    this.#over = true;
+    this.#settle.reject(error);
+    // A caller that waits for a report would otherwise wait for the failed worker.
+    for (const [kind, { reject }] of this.#waiting) if (kind.startsWith("report ")) reject(error);
+  }
+
+  #broadcast(message: ToWorker): void {
+    for (const child of this.#children) child.send(message);
+  }
+}
+
+function workersTimeoutError(workers: readonly number[]): StormLabError {
+  return new StormLabError({
+    code: "SL-WORKER-SILENT",
+    what: `worker process ${workers.join(", ")} has not answered for ${responseTimeoutMs / 1000} s, so its counts are missing here`,
+    why: "an execute or nextTuple does not return, and blocks its whole worker",
+    hint: "split long computations, or await between their parts",
+    exitCode: exitCodes.refused,
+  });
+}

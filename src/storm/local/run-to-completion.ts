@@ -1,0 +1,91 @@
+/** Takes a loaded run through its life: it opens the components, waits for the end or an interruption, reports, and closes them. */
+import type { StormLabError } from "../../platform/base/index.ts";
+import { type Runtime, type Timer, waitForAbort } from "../../runtime/index.ts";
+import type { TopologyReport } from "../worker/index.ts";
+import type { LocalRun } from "./run.ts";
+
+export interface ProgressOptions {
+  readonly intervalMs: number;
+  /** How often the results are read anew, since they may be large. Null: they stay empty. */
+  readonly resultsIntervalMs: number | null;
+  /** `seconds` counts from the start of the run. A report that is still being read delays the next one. */
+  readonly onProgress: (report: TopologyReport, seconds: number) => void;
+}
+
+export interface CompletionOptions {
+  /** Ends the run early. The components are still closed. */
+  readonly signal: AbortSignal;
+  /** Null: nobody watches. */
+  readonly progress: ProgressOptions | null;
+  /** Called when the components are open. */
+  readonly onOpen?: () => void;
+  /** Called when the run has failed, before its components are closed. */
+  readonly onFailure?: () => void;
+}
+
+export interface RunOutcome {
+  /** The last numbers, with results. Null: the run was interrupted before its components were open. */
+  readonly report: TopologyReport | null;
+  /** The time until the end or the interruption, without the closing. */
+  readonly seconds: number;
+  /** An error that came while the components were closed. */
+  readonly closeError: StormLabError | null;
+}
+
+/** Always stops the run. Rejects with the run's own error, even if the closing brings another. */
+export async function runToCompletion(
+  runtime: Runtime,
+  run: LocalRun,
+  options: CompletionOptions,
+): Promise<RunOutcome> {
+  const startedMs = runtime.clock.monotonicMs();
+  const elapsedSecs = (): number => (runtime.clock.monotonicMs() - startedMs) / 1000;
+  const interrupted = waitForAbort(options.signal);
+  let timer: Timer | null = null;
+  try {
+    const isOpen = await Promise.race([run.open().then(() => true), interrupted.then(() => false)]);
+    if (isOpen) {
+      options.onOpen?.();
+      if (options.progress !== null) timer = pollProgress(runtime, run, options.progress, elapsedSecs);
+      await Promise.race([run.completed, interrupted]);
+    }
+    const seconds = elapsedSecs();
+    const report = isOpen ? await run.report(true) : null;
+    timer?.cancel();
+    return { report, seconds, closeError: await run.stop() };
+  } catch (error) {
+    timer?.cancel();
+    options.onFailure?.();
+    await run.stop();
+    throw error;
+  }
+}
+
+function pollProgress(
+  runtime: Runtime,
+  run: LocalRun,
+  { intervalMs, resultsIntervalMs, onProgress }: ProgressOptions,
+  elapsedSecs: () => number,
+): Timer {
+  let reading = false;
+  let results: TopologyReport["results"] = {};
+  let resultsReadMs = Number.NEGATIVE_INFINITY;
+  return runtime.timers.every(intervalMs, () => {
+    if (reading) return;
+    reading = true;
+    const nowMs = runtime.clock.monotonicMs();
+    const readResults = resultsIntervalMs !== null && nowMs - resultsReadMs >= resultsIntervalMs;
+    Promise.resolve(run.report(readResults))
+      .then((report) => {
+        reading = false;
+        if (readResults) {
+          results = report.results;
+          resultsReadMs = nowMs;
+        }
+        onProgress({ ...report, results }, elapsedSecs());
+      })
+      .catch(() => {
+        // The run is over, and its own promise tells why.
+      });
+  });
+}

@@ -1,0 +1,123 @@
+/** Runs a topology file to its end: `storm-lab local`. */
+import { resolve } from "node:path";
+import type { StormLabError } from "../../platform/base/index.ts";
+import type { Runtime } from "../../runtime/index.ts";
+import { planTopology, runInModuleScope } from "../executor/index.ts";
+import { type Conf, mergeConf } from "../topology/index.ts";
+import { type LoadedTopology, loadTopology } from "../user-code/index.ts";
+import { describeScope, type Hang, hangError, type TopologyReport } from "../worker/index.ts";
+import { assignTasks } from "./assign.ts";
+import { closeInTime, closeTimeoutError } from "./closing.ts";
+import { InProcessTopology } from "./in-process.ts";
+import { hangSecs, type WorkerSpec } from "./messages.ts";
+import { ProcessesTopology } from "./processes.ts";
+import { sortByFlow } from "./sort-by-flow.ts";
+
+export interface LocalRunOptions {
+  readonly runtime: Runtime;
+  readonly file: string;
+  /** The arguments of the module's function. */
+  readonly args: readonly string[];
+  /** The number of worker processes; 1 runs in this process. */
+  readonly workers: number;
+  readonly workerCommand: string;
+  /** Gets reported errors and problems; the run goes on. */
+  readonly onError: (error: StormLabError) => void;
+  readonly onOutput: (stream: "stdout" | "stderr", line: string) => void;
+  /** Gets a call of a further thread that does not return. Default: nobody. */
+  readonly onHang?: (hang: Hang) => void;
+}
+
+export interface LocalRun {
+  readonly name: string;
+  readonly workers: number;
+  readonly warnings: readonly string[];
+  /** The topology's own conf. Default: none. */
+  readonly conf?: Conf;
+  /** True: the program makes its own LocalCluster, so `submit` would not bring its topology to a cluster. Default: false. */
+  readonly hasOwnCluster?: boolean;
+  /** Component ids, each after those that feed it. */
+  readonly flow: readonly string[];
+  /** Resolves when the topology is complete; rejects when it failed. */
+  readonly completed: Promise<void>;
+  /** Opens the components and lets the spouts emit. Also resolves when the author's code fails; then `completed` rejects. */
+  open(): Promise<void>;
+  /** Describes what `open` waits for. */
+  describePending(): string;
+  /** Reading `results` takes longer the more the topology has published. Without them they are empty. */
+  report(results: boolean): TopologyReport | Promise<TopologyReport>;
+  /** Ends the run with an error of the author's code that nobody has caught, as if a component had thrown it. */
+  fail(error: StormLabError): void;
+  /**
+   * May be called at any time and repeatedly. Closes what was opened, and waits a few seconds at most. Returns an error that came
+   * meanwhile, or null.
+   */
+  stop(): Promise<StormLabError | null>;
+}
+
+export async function loadLocalRun(options: LocalRunOptions): Promise<LocalRun> {
+  const { runtime, file, args } = options;
+  const loaded = await runInModuleScope(() => loadTopology(runtime, file, args));
+  const topologyId = `${loaded.name}-1-${Math.floor(runtime.clock.nowMs() / 1000)}`;
+  const conf = { "topology.workers": options.workers };
+  const plan = planTopology(loaded.topology.description, mergeConf(loaded.conf, conf));
+  const workers = assignTasks(plan, options.workers).size;
+  const { warnings, components } = loaded.topology.description;
+  const described = { name: loaded.name, conf: loaded.conf, workers, warnings, flow: sortByFlow(components) };
+  if (workers === 1) return { ...described, ...runHere(options, loaded, topologyId) };
+  return { ...described, ...runInProcesses(options, { file: resolve(file), args, topologyId, conf, workers }) };
+}
+
+type Running = Omit<LocalRun, "name" | "workers" | "warnings" | "flow">;
+
+function runHere(options: LocalRunOptions, loaded: LoadedTopology, topologyId: string): Running {
+  const { runtime, file, args, onError } = options;
+  const { name, conf, topology, codeDirectory } = loaded;
+  const running: InProcessTopology = new InProcessTopology({
+    runtime,
+    topologyId,
+    name,
+    conf,
+    topology,
+    workers: 1,
+    codeDirectory,
+    onError,
+    threads: {
+      code: { file: resolve(file), args, conf: { "topology.workers": 1 } },
+      cores: runtime.threads.cores,
+      hangSecs,
+      onHang: (hang) => (hang.isFatal ? running.fail(hangError(hang)) : options.onHang?.(hang)),
+    },
+  });
+  let stopped: Promise<StormLabError | null> | null = null;
+  const stop = async (): Promise<StormLabError | null> => {
+    await closeInTime(runtime, running.stop(), () => onError(closeTimeoutError(describePending())));
+    return running.lateFailure;
+  };
+  const describePending = (): string => (running.awaited === null ? "the components" : describeScope(running.awaited));
+  return {
+    completed: running.completed,
+    // If a component fails after opening, `completed` rejects.
+    open: () => Promise.race([running.open(), running.completed.catch(() => {})]),
+    describePending,
+    report: (results) => running.gatherReport(results),
+    fail: (error) => running.fail(error),
+    stop: () => (stopped ??= stop()),
+  };
+}
+
+function runInProcesses(options: LocalRunOptions, order: Omit<WorkerSpec, "worker">): Running {
+  const { runtime, workerCommand, onError, onOutput } = options;
+  const running = new ProcessesTopology({ runtime, workerCommand, order, onError, onOutput });
+  return {
+    completed: running.completed,
+    open: () => running.open(),
+    describePending: () => `worker process ${running.absent.join(", ")}`,
+    report: (results) => running.report(results),
+    fail: (error) => running.fail(error),
+    stop: async () => {
+      await running.stop();
+      return running.lateFailure;
+    },
+  };
+}

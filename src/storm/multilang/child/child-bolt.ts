@@ -1,0 +1,94 @@
+/** Runs a bolt that gets its tuples from the worker over a pipe. */
+
+import { heartbeatStream, type TupleMessage } from "../../../platform/wire/multilang/index.ts";
+import {
+  BoltExecutor,
+  BoltTask,
+  Root,
+  StreamInfo,
+  snapshotBolt,
+  summarizeTask,
+  type TaskMetrics,
+  type TopologyPlan,
+} from "../../executor/index.ts";
+import type { BoltComponent } from "../../topology/index.ts";
+import { type ChildOutputs, ChildTuple } from "./child-outputs.ts";
+import { type ChildTask, createOutputs, type TaskParts } from "./child-task.ts";
+
+/** When more tuples wait here, the worker is told to wait. It keeps some itself (`topology.shellbolt.max.pending`, 100). */
+const queueTuplesMax = 256;
+
+/** The worker knows the tuple trees; this process only needs to know that there is one. */
+const anyRoot = new Root(0, 0);
+
+export class ChildBolt implements ChildTask {
+  readonly outputs: ChildOutputs;
+  readonly #parts: TaskParts;
+  readonly #task: BoltTask;
+  readonly #executor: BoltExecutor;
+  readonly #streams: StreamNumbers;
+
+  constructor(parts: TaskParts<BoltComponent>) {
+    const { component, context, environment, loop, plan } = parts;
+    this.#parts = parts;
+    this.#streams = new StreamNumbers(plan);
+    this.outputs = createOutputs(parts);
+    this.#task = new BoltTask(component, context, this.outputs, environment);
+    this.#executor = new BoltExecutor(context.thisComponentId, [this.#task], queueTuplesMax, environment, loop);
+  }
+
+  open(): Promise<void> {
+    return this.#task.prepare();
+  }
+
+  receive(message: unknown): void {
+    const { id, comp, stream, task, tuple: values } = message as TupleMessage;
+    // The answer shows that this process reads, however much waits.
+    if (stream === heartbeatStream) {
+      this.#parts.send({ command: "sync" });
+      this.#parts.loop.wake();
+      return;
+    }
+    const info = this.#streams.getStream(comp ?? "__system", stream);
+    const tuple = new ChildTuple(values, info, task, this.#parts.handshakeContext.taskid, anyRoot, 0, 0);
+    tuple.id = id;
+    this.#executor.queue.push(tuple);
+  }
+
+  step(): boolean {
+    return this.#executor.enter(1);
+  }
+
+  metrics(): TaskMetrics {
+    return summarizeTask(snapshotBolt(this.#task, this.#streams.all), this.#task.context.userMetrics());
+  }
+
+  close(): Promise<void> {
+    return this.#task.cleanup();
+  }
+}
+
+/** Numbers streams by name. The next tuple usually has the same stream as the last one. */
+class StreamNumbers {
+  readonly #streams: StreamInfo[];
+  #last: StreamInfo;
+
+  constructor({ streams, tick }: TopologyPlan) {
+    this.#streams = [...streams];
+    this.#last = tick;
+  }
+
+  /** The streams, at the index of their numbers. */
+  get all(): readonly StreamInfo[] {
+    return this.#streams;
+  }
+
+  getStream(componentId: string, streamId: string): StreamInfo {
+    const last = this.#last;
+    if (last.streamId === streamId && last.componentId === componentId) return last;
+    const known = this.#streams.find((each) => each.streamId === streamId && each.componentId === componentId);
+    this.#last = known ?? new StreamInfo(this.#streams.length, componentId, streamId, [], false);
+    if (known === undefined) this.#streams.push(this.#last);
+    return this.#last;
+  }
+}

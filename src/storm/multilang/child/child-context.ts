@@ -1,0 +1,93 @@
+/**
+ * The `TopologyContext` of a component in its own process. It knows what Storm tells such a process, and throws a clear error for
+ * everything else.
+ */
+import { exitCodes, StormLabError } from "../../../platform/base/index.ts";
+import type { HandshakeContext } from "../../../platform/wire/multilang/index.ts";
+import { TaskContext, type TaskSystem, type TopologyPlan, type WorkerIdentity } from "../../executor/index.ts";
+import { type Fields, type GroupingSpec, MemoryTransactionalState } from "../../topology/index.ts";
+
+type Groupings = ReadonlyMap<string, ReadonlyMap<string, GroupingSpec>>;
+
+/** Folders that the component may use. */
+export type TaskDirectories = Pick<WorkerIdentity, "codeDirectory" | "resourcesDirectory" | "pidDirectory">;
+
+export class ChildContext extends TaskContext {
+  override readonly defersTaskIds = true;
+  readonly #handshakeContext: HandshakeContext;
+
+  /** Questions about the worker's port or tasks, or about components that are no neighbours, throw SL-CHILD-UNTOLD. */
+  constructor(
+    plan: TopologyPlan,
+    handshakeContext: HandshakeContext,
+    directories: TaskDirectories,
+    system: TaskSystem,
+  ) {
+    const topologyName = String(plan.conf["topology.name"] ?? "");
+    const topologyId = String(plan.conf["storm.id"] ?? topologyName);
+    const transactional = new MemoryTransactionalState();
+    super(
+      plan,
+      { topologyId, topologyName, host: null, port: 0, tasks: [], transactional, ...directories },
+      handshakeContext.taskid,
+      system,
+    );
+    this.#handshakeContext = handshakeContext;
+    this.#refuse("thisWorkerPort", "the port of its worker");
+    this.#refuse("thisWorkerTasks", "the other tasks of its worker");
+    this.#refuse("transactional", "state that survives its worker");
+  }
+
+  override getComponentStreams(componentId: string): readonly string[] {
+    this.#checkStreams(componentId);
+    return super.getComponentStreams(componentId);
+  }
+
+  override getComponentOutputFields(componentId: string, streamId: string): Fields {
+    this.#checkStreams(componentId);
+    return super.getComponentOutputFields(componentId, streamId);
+  }
+
+  override getSources(componentId: string): Groupings {
+    this.#checkOwn(componentId, "sources");
+    return super.getSources(componentId);
+  }
+
+  override getTargets(componentId: string): Groupings {
+    this.#checkOwn(componentId, "targets");
+    return super.getTargets(componentId);
+  }
+
+  #checkStreams(componentId: string): void {
+    const isKnown = Object.hasOwn(this.#handshakeContext["source->stream->fields"], componentId);
+    if (!isKnown) this.#checkOwn(componentId, "streams");
+  }
+
+  /** For a component that does not exist, the topology itself throws. */
+  #checkOwn(componentId: string, what: string): void {
+    if (componentId === this.thisComponentId || this.getComponentTasks(componentId).length === 0) return;
+    throw this.#notInHandshakeError(`the ${what} of "${componentId}"`);
+  }
+
+  #refuse(key: "thisWorkerPort" | "thisWorkerTasks" | "transactional", what: string): void {
+    const get = (): never => {
+      throw this.#notInHandshakeError(what);
+    };
+    Object.defineProperty(this, key, { get });
+  }
+
+  #notInHandshakeError(what: string): StormLabError {
+    return notInHandshakeError(`component "${this.thisComponentId}" asked for ${what}`);
+  }
+}
+
+/** `what`: who asked for what. */
+export function notInHandshakeError(what: string): StormLabError {
+  return new StormLabError({
+    code: "SL-CHILD-UNTOLD",
+    what,
+    why: "it runs as a separate process, and Storm's multilang protocol does not tell such processes that",
+    hint: "do without it here, or run the topology on storm-lab, where the component gets it: storm-lab submit FILE",
+    exitCode: exitCodes.refused,
+  });
+}

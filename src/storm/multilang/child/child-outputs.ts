@@ -1,0 +1,135 @@
+/** Sends a task's emits as messages to the worker, which does the grouping. */
+
+import type { ChildMessage } from "../../../platform/wire/multilang/index.ts";
+import { EdgeIds, type OutStream, type Root, type Target, TaskOutputs, TaskTuple } from "../../executor/index.ts";
+import { defaultStreamId, type EmitInfo, type TaskHook } from "../../topology/index.ts";
+import { notInHandshakeError } from "./child-context.ts";
+
+/** A tuple from the worker, which knows it by `id`. */
+export class ChildTuple extends TaskTuple {
+  id = "";
+
+  override getMessageId(): never {
+    throw notInHandshakeError("a bolt asked for the ids of a tuple's trees");
+  }
+}
+
+/** The ids of a spout's tuples. The worker only returns them, so counting is enough. */
+export class RootNumbers extends EdgeIds {
+  override next(): void {
+    this.lo = (this.lo + 1) | 0;
+    if (this.lo === 0) this.hi++;
+  }
+}
+
+const halfSize = 2 ** 32;
+
+function toRootNumber({ hi, lo }: { readonly hi: number; readonly lo: number }): number {
+  return hi * halfSize + (lo >>> 0);
+}
+
+export function toRootId(number: number): [hi: number, lo: number] {
+  return [Math.floor(number / halfSize), number | 0];
+}
+
+type Send = (message: ChildMessage) => void;
+
+export class ChildOutputs extends TaskOutputs {
+  readonly #send: Send;
+  readonly #taskIds: readonly number[];
+  #emitHooks: readonly TaskHook[] = [];
+  /** Emits for which the worker has not named the target tasks yet. Hooks hear of them then. */
+  readonly #unanswered: Omit<EmitInfo, "outTasks">[] = [];
+
+  /** `base`: the arguments of every task. */
+  constructor(send: Send, componentId: string, ...base: ConstructorParameters<typeof TaskOutputs>) {
+    super(...base);
+    this.#send = send;
+    this.#taskIds = createUnknownTaskList(componentId);
+  }
+
+  /** Takes the worker's answer to an emit that asked for one. */
+  onTaskIds(outTasks: readonly number[]): void {
+    const emit = this.#unanswered.shift();
+    if (emit !== undefined) for (const hook of this.#emitHooks) hook.emit?.({ ...emit, outTasks });
+  }
+
+  override setHooks(hooks: readonly TaskHook[]): void {
+    this.#emitHooks = hooks.filter((hook) => hook.emit !== undefined);
+  }
+
+  override emitUntracked(out: OutStream, values: readonly unknown[]): readonly number[] {
+    return this.#emit(out, values, { anchors: noAnchors });
+  }
+
+  override emitRoot(out: OutStream, values: readonly unknown[], root: Root): readonly number[] {
+    return this.#emit(out, values, { id: toRootNumber(root) });
+  }
+
+  override emitRootTo(out: OutStream, values: readonly unknown[], root: Root, target: Target): void {
+    this.#emitTo(out, values, target, { id: toRootNumber(root) });
+  }
+
+  override emitAnchored(out: OutStream, values: readonly unknown[], anchor: TaskTuple): readonly number[] {
+    return this.#emit(out, values, { anchors: [(anchor as ChildTuple).id] });
+  }
+
+  override emitMultiAnchored(
+    out: OutStream,
+    values: readonly unknown[],
+    anchors: readonly TaskTuple[],
+  ): readonly number[] {
+    return this.#emit(out, values, { anchors: toAnchorIds(anchors) });
+  }
+
+  override emitDirectUntracked(out: OutStream, values: readonly unknown[], target: Target): void {
+    this.#emitTo(out, values, target, { anchors: noAnchors });
+  }
+
+  override emitDirect(out: OutStream, values: readonly unknown[], anchors: readonly TaskTuple[], target: Target): void {
+    this.#emitTo(out, values, target, { anchors: toAnchorIds(anchors) });
+  }
+
+  #emit(out: OutStream, tuple: readonly unknown[], tracked: Tracked): readonly number[] {
+    out.emitted++;
+    const isAwaited = this.#emitHooks.length > 0;
+    const { streamId } = out.info;
+    const stream = streamId === defaultStreamId ? undefined : streamId;
+    // Each answer would be one more message, and a component could not wait for it without blocking.
+    this.#send({ command: "emit", need_task_ids: isAwaited, stream, ...tracked, tuple } as ChildMessage);
+    if (isAwaited) this.#unanswered.push({ values: tuple, stream: streamId, taskId: this.taskId });
+    return this.#taskIds;
+  }
+
+  #emitTo(out: OutStream, tuple: readonly unknown[], { taskId: task, only: outTasks }: Target, tracked: Tracked): void {
+    out.emitted++;
+    const { streamId: stream } = out.info;
+    this.#send({ command: "emit", need_task_ids: false, stream, task: task + aboveInt, ...tracked, tuple });
+    for (const hook of this.#emitHooks) hook.emit?.({ values: tuple, stream, taskId: this.taskId, outTasks });
+  }
+}
+
+/**
+ * For a direct emit, Apache Storm 2.8 needs a task id that Java reads as a Long; an Integer ends its worker. Every Storm then uses only the
+ * lower half of the Long.
+ */
+const aboveInt = 2 ** 32;
+
+type Tracked = Pick<ChildMessage, "anchors" | "id">;
+
+const noAnchors: readonly string[] = [];
+
+function toAnchorIds(anchors: readonly TaskTuple[]): string[] {
+  return anchors.map((anchor) => (anchor as ChildTuple).id);
+}
+
+/** `emit` returns this list. Reading it throws, since the task ids are unknown; an empty list would mean that no task got the tuple. */
+function createUnknownTaskList(componentId: string): readonly number[] {
+  return new Proxy<readonly number[]>([], {
+    get: (_list, key) => {
+      // Code that awaits or prints the list asks for these.
+      if (key === "then" || (typeof key === "symbol" && key !== Symbol.iterator)) return undefined;
+      throw notInHandshakeError(`component "${componentId}" asked to which tasks its tuple went`);
+    },
+  });
+}

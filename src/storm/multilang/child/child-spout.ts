@@ -1,0 +1,110 @@
+/** Runs a spout on the worker's commands. Each command is answered with `sync`, after everything that the spout said because of it. */
+import type { AsyncResource } from "node:async_hooks";
+import { BoundedQueue, exitCodes, StormLabError } from "../../../platform/base/index.ts";
+import type { SpoutCommand } from "../../../platform/wire/multilang/index.ts";
+import {
+  ackAck,
+  ackFail,
+  openTaskScope,
+  SpoutTask,
+  StreamInfo,
+  snapshotSpout,
+  summarizeTask,
+  type TaskMetrics,
+  TaskTuple,
+} from "../../executor/index.ts";
+import type { IRichSpout } from "../../topology/index.ts";
+import { type ChildOutputs, RootNumbers, toRootId } from "./child-outputs.ts";
+import { type ChildTask, createOutputs, type TaskParts } from "./child-task.ts";
+
+/** When more commands wait here, the worker is told to wait; it may send them in advance. */
+const commandsMax = 1024;
+
+export class ChildSpout implements ChildTask {
+  readonly outputs: ChildOutputs;
+  readonly #parts: TaskParts;
+  readonly #task: SpoutTask;
+  readonly #scope: AsyncResource;
+  readonly #commands = new BoundedQueue<SpoutCommand>(commandsMax);
+  readonly #ackerStreams: Readonly<Record<"ack" | "fail", StreamInfo>>;
+
+  constructor(parts: TaskParts<IRichSpout>) {
+    const { component, context, environment, runtime } = parts;
+    const { thisComponentId: componentId, thisTaskId } = context;
+    this.#parts = parts;
+    this.outputs = createOutputs(parts);
+    // The worker knows whether there are ackers, and acks in any case.
+    const isTracked = true;
+    const numbers = new RootNumbers(runtime.random);
+    this.#task = new SpoutTask(component, context, this.outputs, isTracked, numbers, environment);
+    this.#task.settled = () => this.#sendSync();
+    this.#scope = openTaskScope({ componentId, taskIds: [thisTaskId] });
+    const createAckerStream = (streamId: string) => new StreamInfo(0, componentId, streamId, [], true);
+    this.#ackerStreams = { ack: createAckerStream(ackAck), fail: createAckerStream(ackFail) };
+  }
+
+  open(): Promise<void> {
+    return this.#task.open();
+  }
+
+  receive(message: unknown): void {
+    this.#commands.push(message as SpoutCommand);
+    if (this.#commands.full) this.#reportPressure(true);
+    this.#parts.loop.wake();
+  }
+
+  step(): boolean {
+    const command = this.#task.awaiting ? undefined : this.#commands.shift();
+    if (command === undefined) return false;
+    if (this.#commands.size === commandsMax - 1) this.#reportPressure(false);
+    this.#scope.runInAsyncScope(this.#handleCommand, this, command);
+    if (!this.#task.awaiting) this.#sendSync();
+    return true;
+  }
+
+  metrics(): TaskMetrics {
+    return summarizeTask(snapshotSpout(this.#task), this.#task.context.userMetrics());
+  }
+
+  close(): Promise<void> {
+    return this.#task.close();
+  }
+
+  #handleCommand({ command, id }: SpoutCommand): void {
+    switch (command) {
+      case "next":
+        this.#task.nextTuple();
+        return;
+      case "ack":
+      case "fail":
+        this.#task.receive(new TaskTuple(toRootId(Number(id)), this.#ackerStreams[command], 0, 0, null, 0, 0));
+        return;
+      case "activate":
+        this.#task.activate();
+        return;
+      case "deactivate":
+        this.#task.deactivate();
+        return;
+      default:
+        throw unknownCommandError(command);
+    }
+  }
+
+  #sendSync(): void {
+    this.#parts.send({ command: "sync" });
+  }
+
+  #reportPressure(isFull: boolean): void {
+    this.#parts.environment.listener.onPressure([this.#parts.handshakeContext.taskid], isFull);
+  }
+}
+
+function unknownCommandError(command: unknown): StormLabError {
+  return new StormLabError({
+    code: "SL-CHILD-TALK",
+    what: `a spout was told ${JSON.stringify(command)}`,
+    why: "Storm's multilang protocol has next, ack, fail, activate and deactivate for spouts",
+    hint: "start a spout by ShellSpout, and a bolt by ShellBolt",
+    exitCode: exitCodes.usage,
+  });
+}

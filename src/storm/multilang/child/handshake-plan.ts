@@ -1,0 +1,105 @@
+/** Builds a topology plan, as a worker has it, from what the handshake tells. */
+
+import type { Handshake, HandshakeContext, HandshakeGrouping } from "../../../platform/wire/multilang/index.ts";
+import {
+  ackerId,
+  type PlannedComponent,
+  StreamInfo,
+  type Target,
+  type TopologyPlan,
+  tickStream,
+} from "../../executor/index.ts";
+import {
+  type ComponentKind,
+  type GroupingSpec,
+  type InputSpec,
+  isSystemId,
+  mergeConf,
+  topologyDefaults,
+} from "../../topology/index.ts";
+
+/** `kind`: that of the component in this process. */
+export function planFromHandshake({ conf: handshakeConf, context }: Handshake, kind: ComponentKind): TopologyPlan {
+  const conf = mergeConf(topologyDefaults, handshakeConf);
+  const componentOfTask = listTaskComponents(context);
+  const streams: StreamInfo[] = [];
+  const components = new Map<string, PlannedComponent>();
+  for (const id of new Set(componentOfTask.filter((name) => name !== ""))) {
+    const isSystem = isSystemId(id);
+    const own = listStreams(context, id).map(([streamId, fields]) => {
+      const isDirect = listTargets(context, streamId).some(({ grouping }) => grouping.type === "direct");
+      return new StreamInfo(streams.length, id, streamId, fields, id === context.componentid && isDirect);
+    });
+    streams.push(...own);
+    components.set(id, {
+      id,
+      kind: isSystem ? "acker" : id === context.componentid ? kind : "rich-bolt",
+      conf,
+      inputs: listInputs(context, id),
+      tasks: componentOfTask.flatMap((name, index) => (name === id ? [index + 1] : [])),
+      streams: own,
+    });
+  }
+  const tick = new StreamInfo(streams.length, "__system", tickStream, ["rate_secs"], false);
+  streams.push(tick);
+  const ackerTasks = components.get(ackerId)?.tasks ?? [];
+  return { conf, components, componentOfTask, streams, executors: [], ackerTasks, tick };
+}
+
+/** Returns the tasks that read the stream by direct grouping. */
+export function findDirectTargets(
+  plan: TopologyPlan,
+  context: HandshakeContext,
+  streamId: string,
+): Map<number, Target> {
+  const readers = listTargets(context, streamId).filter(({ grouping }) => grouping.type === "direct");
+  const tasks = readers.flatMap(({ componentId }) => plan.components.get(componentId)?.tasks ?? []);
+  return new Map(tasks.map((taskId) => [taskId, { taskId, queue: null, only: [taskId] }]));
+}
+
+/** Returns the component of each task, at the index task id − 1. */
+function listTaskComponents(context: HandshakeContext): string[] {
+  const entries = Object.entries(context["task->component"]).map(([id, name]) => [Number(id), name] as const);
+  const names = new Array<string>(Math.max(0, ...entries.map(([id]) => id))).fill("");
+  // The system's own task is −1.
+  for (const [id, name] of entries) if (id > 0) names[id - 1] = name;
+  return names;
+}
+
+function listStreams(context: HandshakeContext, id: string): [string, readonly string[]][] {
+  if (id !== context.componentid) return Object.entries(context["source->stream->fields"][id] ?? {});
+  return context.streams.map((streamId) => [streamId, context["stream->outputfields"][streamId] ?? []]);
+}
+
+function listInputs(context: HandshakeContext, id: string): InputSpec[] {
+  const { componentid, streams } = context;
+  if (id === componentid) {
+    return Object.entries(context["source->stream->grouping"]).flatMap(([componentId, read]) =>
+      Object.entries(read).map(([streamId, raw]) => ({ componentId, streamId, grouping: toGroupingSpec(raw) })),
+    );
+  }
+  return streams.flatMap((streamId) =>
+    listTargets(context, streamId)
+      .filter(({ componentId }) => componentId === id)
+      .map(({ grouping }) => ({ componentId: componentid, streamId, grouping })),
+  );
+}
+
+function listTargets(context: HandshakeContext, streamId: string): { componentId: string; grouping: GroupingSpec }[] {
+  const targets = Object.entries(context["stream->target->grouping"][streamId] ?? {});
+  return targets.map(([componentId, raw]) => ({ componentId, grouping: toGroupingSpec(raw) }));
+}
+
+const plainGroupings: Readonly<Record<string, GroupingSpec>> = {
+  SHUFFLE: { type: "shuffle" },
+  ALL: { type: "all" },
+  NONE: { type: "none" },
+  DIRECT: { type: "direct" },
+  LOCAL_OR_SHUFFLE: { type: "local-or-shuffle" },
+};
+
+function toGroupingSpec({ type, fields = [] }: HandshakeGrouping): GroupingSpec {
+  // Storm writes global grouping as fields grouping without fields.
+  if (type === "FIELDS") return fields.length === 0 ? { type: "global" } : { type: "fields", fields };
+  return plainGroupings[type] ?? { type: "custom", className: type };
+}

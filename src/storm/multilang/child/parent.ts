@@ -1,0 +1,178 @@
+/** Talks to the worker that has started this process, in messages over standard input and output. */
+import { exitCodes, StormLabError } from "../../../platform/base/index.ts";
+import {
+  type ChildMessage,
+  type Handshake,
+  jsonCodec,
+  loadMsgpackCodec,
+  MalformedMessageError,
+  type MessageReader,
+  type MessageWriter,
+} from "../../../platform/wire/multilang/index.ts";
+import type { Pipe, Runtime } from "../../../runtime/index.ts";
+
+export interface ParentHandlers {
+  onMessage(message: unknown): void;
+  /** The worker reads again after `isFull`. */
+  onDrain(): void;
+}
+
+export class Parent {
+  /** Resolves when the worker has closed standard input: it has ended, or wants this process to end. Rejects with SL-CHILD-TALK. */
+  readonly ended: Promise<void>;
+  /** True: the worker has not read what was sent, so nothing more should be made. */
+  isFull = false;
+  /** True: the worker knows this process, so messages may be sent. */
+  isGreeted = false;
+  readonly #runtime: Runtime;
+  readonly #pipe: Pipe;
+  #reader: MessageReader = jsonCodec.createReader();
+  #writer: MessageWriter = jsonCodec.createWriter();
+  readonly #over = Promise.withResolvers<void>();
+  readonly #first = Promise.withResolvers<Handshake | null>();
+  #hasCodec = false;
+  #hasHandshake = false;
+  #isPaused = false;
+  #handlers: ParentHandlers | null = null;
+
+  /** Takes standard input and output. Messages wait until a handler is set. */
+  constructor(runtime: Runtime) {
+    this.#runtime = runtime;
+    this.#pipe = runtime.processes.openStdio();
+    this.ended = this.#over.promise;
+    // Whoever waits for the handshake gets the error, too.
+    this.ended.catch(() => {});
+    const end = (): void => {
+      this.#first.resolve(null);
+      this.#over.resolve();
+    };
+    this.#pipe.handle({
+      data: (bytes) => {
+        if (this.#hasCodec || !isMsgpack(bytes)) this.#read(bytes);
+        else this.#switchToMsgpack(bytes).catch((thrown: unknown) => this.#fail(thrown));
+      },
+      drain: () => {
+        this.isFull = false;
+        this.#handlers?.onDrain();
+      },
+      end,
+      close: end,
+    });
+  }
+
+  /** Returns null when the worker has ended without a message. Throws SL-CHILD-TALK. */
+  readHandshake(): Promise<Handshake | null> {
+    return this.#first.promise;
+  }
+
+  /** Tells the worker this process's id. From then on both may talk. */
+  async sendPid({ pidDir }: Handshake): Promise<void> {
+    const { fs, processes, log } = this.#runtime;
+    const { pid } = processes;
+    // A supervisor uses these files to kill processes that outlive their worker. This process ends with its standard input anyway.
+    await fs
+      .writeFile(`${pidDir}/${pid}`, new Uint8Array())
+      .catch((error: unknown) => log.warn(`${pidDir} has no file for this process: ${String(error)}`));
+    this.#writer.write({ pid });
+    this.flush();
+    this.isGreeted = true;
+  }
+
+  handle(handlers: ParentHandlers): void {
+    this.#handlers = handlers;
+    this.resume();
+  }
+
+  /** The message leaves with the next `flush`. */
+  send(message: ChildMessage): void {
+    this.#writer.write(message);
+  }
+
+  flush(): void {
+    if (this.#writer.size > 0 && !this.#pipe.write(this.#writer.take())) this.isFull = true;
+  }
+
+  /** Handles no message until `resume`. */
+  pause(): void {
+    this.#isPaused = true;
+    this.#pipe.pause();
+  }
+
+  resume(): void {
+    this.#isPaused = false;
+    this.#deliver();
+    if (!this.#isPaused) this.#pipe.resume();
+  }
+
+  #read(bytes: Uint8Array): void {
+    this.#hasCodec = true;
+    try {
+      this.#reader.push(bytes);
+      this.#deliver();
+    } catch (thrown) {
+      this.#fail(thrown instanceof MalformedMessageError ? notAMessageError(thrown) : thrown);
+    }
+  }
+
+  /** The handshake contains `topology.multilang.serializer`, and is itself written with it. */
+  async #switchToMsgpack(first: Uint8Array): Promise<void> {
+    this.#pipe.pause();
+    const codec = await loadMsgpackCodec();
+    this.#reader = codec.createReader();
+    this.#writer = codec.createWriter();
+    this.#pipe.resume();
+    this.#read(first);
+  }
+
+  #fail(thrown: unknown): void {
+    this.#pipe.pause();
+    this.#first.reject(thrown);
+    this.#over.reject(thrown);
+  }
+
+  #deliver(): void {
+    if (!this.#hasHandshake) this.#onFirstMessage(this.#reader.next());
+    while (this.#handlers !== null && !this.#isPaused) {
+      const message = this.#reader.next();
+      if (message === undefined) return;
+      this.#handlers.onMessage(message);
+    }
+  }
+
+  #onFirstMessage(first: unknown): void {
+    if (first === undefined) return;
+    this.#hasHandshake = true;
+    this.#first.resolve(parseHandshake(first));
+    // Later messages are for the component, and wait until it is ready.
+    this.pause();
+  }
+}
+
+/** Maps of MessagePack begin with these bytes; a JSON text never does. */
+function isMsgpack([first = 0]: Uint8Array): boolean {
+  return first >= 0x80;
+}
+
+/** Throws SL-CHILD-TALK. */
+function parseHandshake(message: unknown): Handshake {
+  const { conf, context, pidDir } = (message ?? {}) as Partial<Handshake>;
+  const isValid = typeof pidDir === "string" && typeof conf === "object" && typeof context?.componentid === "string";
+  if (isValid) return message as Handshake;
+  throw protocolError(`the first message is not a handshake: ${JSON.stringify(message)?.slice(0, shownMax)}`);
+}
+
+const shownMax = 200;
+
+function notAMessageError({ message, text }: MalformedMessageError): StormLabError {
+  return protocolError(`standard input had text that is not a message (${message}): ${text.slice(0, shownMax)}`);
+}
+
+function protocolError(what: string): StormLabError {
+  return new StormLabError({
+    code: "SL-CHILD-TALK",
+    what,
+    why: "standard input must have messages of Storm's multilang protocol: JSON, then a line with the word end",
+    hint: "let Storm's ShellBolt or ShellSpout start it; to run a topology: storm-lab local FILE",
+    exitCode: exitCodes.usage,
+  });
+}

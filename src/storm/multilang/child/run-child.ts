@@ -1,0 +1,238 @@
+/** Runs one task of one component, from the handshake to the worker's end. Everything that it says in a turn leaves in one write. */
+import { getErrorMessage, type StormLabError } from "../../../platform/base/index.ts";
+import { type ChildMessage, type Handshake, logLevels } from "../../../platform/wire/multilang/index.ts";
+import type { Runtime, Timer } from "../../../runtime/index.ts";
+import {
+  type ComponentFailure,
+  Loop,
+  type TaskEnvironment,
+  type TaskMetrics,
+  type TaskTuple,
+} from "../../executor/index.ts";
+import type { AnyComponent, Published } from "../../topology/index.ts";
+import { ChildBolt } from "./child-bolt.ts";
+import { ChildContext, type TaskDirectories } from "./child-context.ts";
+import type { ChildTuple } from "./child-outputs.ts";
+import { ChildSpout } from "./child-spout.ts";
+import type { ChildTask, TaskParts } from "./child-task.ts";
+import { planFromHandshake } from "./handshake-plan.ts";
+import type { Parent } from "./parent.ts";
+
+export interface ChildOptions {
+  readonly runtime: Runtime;
+  /** The worker must have been greeted. */
+  readonly parent: Parent;
+  readonly handshake: Handshake;
+  readonly component: AnyComponent;
+  readonly directories: Omit<TaskDirectories, "pidDirectory">;
+  readonly errors: ErrorFormatter;
+}
+
+/** Turns a component's errors into texts for people. */
+export interface ErrorFormatter {
+  /** The error that ends the component. */
+  toFatalError(failure: ComponentFailure): StormLabError;
+  /** An error that the component gave to `reportError`. */
+  toReportedError(failure: ComponentFailure): StormLabError;
+  /** The text for the worker's log and Storm's UI. */
+  format(error: StormLabError): string;
+}
+
+/** After this long a turn ends, so that new messages are read and answers written. */
+const turnMsMax = 2;
+/** How long `cleanup` and `close` may take when the worker has gone. */
+const closeMsMax = 5000;
+const msPerSecond = 1000;
+/** Storm's default for `topology.builtin.metrics.bucket.size.secs`. */
+const bucketSecs = 60;
+
+export class ComponentProcess {
+  readonly #options: ChildOptions;
+  readonly #loop: Loop;
+  readonly #context: ChildContext;
+  readonly #task: ChildTask;
+  readonly #failed = Promise.withResolvers<StormLabError>();
+  #turnStartMs = 0;
+  #isReady = false;
+  #isOver = false;
+
+  constructor(options: ChildOptions) {
+    const { runtime, parent, handshake, component, directories } = options;
+    this.#options = options;
+    this.#loop = new Loop(runtime.timers, () => this.#runTurn());
+    const plan = planFromHandshake(handshake, component.componentKind);
+    const { context: handshakeContext, pidDir: pidDirectory } = handshake;
+    this.#context = new ChildContext(
+      plan,
+      handshakeContext,
+      { ...directories, pidDirectory },
+      {
+        runtime,
+        // The worker decides when it asks a spout for tuples.
+        wakeUp: () => {},
+        fail: (thrown) => this.#onThrown(thrown),
+        reportError: (error) => runtime.log.error(getErrorMessage(error)),
+        isBlocked: () => parent.isFull,
+        // The process ends, and everything that it has started ends with it.
+        addFailureCleanup: () => {},
+      },
+    );
+    const parts: Omit<TaskParts, "component"> = {
+      ...{ runtime, plan, handshakeContext, context: this.#context, loop: this.#loop },
+      environment: this.#createEnvironment(),
+      send: (message) => this.#send(message),
+    };
+    this.#task =
+      component.componentKind === "spout"
+        ? new ChildSpout({ ...parts, component })
+        : new ChildBolt({ ...parts, component });
+    // Heartbeats are answered from now on. Other messages wait until the component is ready.
+    parent.handle({
+      onMessage: (message) => {
+        if (Array.isArray(message)) this.#task.outputs.onTaskIds(message as number[]);
+        else this.#task.receive(message);
+      },
+      onDrain: () => this.#loop.wake(),
+    });
+  }
+
+  /** Resolves with the error that ends the component, which the worker then knows, or with null once `ended` has settled. */
+  async run(ended: Promise<unknown>): Promise<StormLabError | null> {
+    const metrics = this.#startMetricsTimer();
+    this.#task.open().then(
+      () => {
+        this.#isReady = true;
+        this.#loop.start();
+      },
+      (thrown: unknown) => this.#onThrown(thrown),
+    );
+    try {
+      const error = await Promise.race([this.#failed.promise, ended.then(() => null)]);
+      if (error === null) await this.#close();
+      return error;
+    } finally {
+      metrics.cancel();
+      this.#isOver = true;
+      this.#loop.stop();
+    }
+  }
+
+  metrics(): TaskMetrics[] {
+    return [this.#task.metrics()];
+  }
+
+  /** Returns what the component has published, by name. Throws errors of the author's code. */
+  results(): Map<string, Published[]> {
+    return new Map([...this.#context.results()].map(([name, value]) => [name, [value]]));
+  }
+
+  /** Ends the component, for instance with an error of code that it has left running. */
+  fail(error: StormLabError): void {
+    if (this.#isOver) return;
+    this.#isOver = true;
+    const { parent, errors } = this.#options;
+    parent.send({ command: "error", msg: errors.format(error) });
+    parent.flush();
+    this.#failed.resolve(error);
+  }
+
+  /** Passes a line that the component has printed to the worker. */
+  print(msg: string): void {
+    this.#send({ command: "log", msg, level: infoLevel });
+  }
+
+  #runTurn(): boolean {
+    const { runtime, parent } = this.#options;
+    this.#turnStartMs = runtime.clock.monotonicMs();
+    let isMore = true;
+    try {
+      while (isMore && !this.#isOver && !parent.isFull) {
+        isMore = this.#task.step();
+        if (!this.#hasTime()) break;
+      }
+    } catch (thrown) {
+      this.#onThrown(thrown);
+    }
+    parent.flush();
+    return isMore && !this.#isOver && !parent.isFull;
+  }
+
+  #hasTime(): boolean {
+    return this.#options.runtime.clock.monotonicMs() - this.#turnStartMs < turnMsMax;
+  }
+
+  #send(message: ChildMessage): void {
+    this.#options.parent.send(message);
+    if (this.#isReady) this.#loop.wake();
+    else this.#options.parent.flush();
+  }
+
+  #onThrown(thrown: unknown): void {
+    const { thisComponentId: componentId, thisTaskId: taskId } = this.#context;
+    this.fail(this.#options.errors.toFatalError({ componentId, taskId, thrown }));
+  }
+
+  async #close(): Promise<void> {
+    const { runtime } = this.#options;
+    const { promise: tooLong, resolve: giveUp } = Promise.withResolvers<void>();
+    const timer = runtime.timers.after(closeMsMax, giveUp);
+    const closed = this.#task.close().catch((thrown: unknown) => {
+      runtime.log.warn(`a component failed while it was closed: ${getErrorMessage(thrown)}`);
+    });
+    await Promise.race([closed, tooLong]);
+    timer.cancel();
+  }
+
+  /** Metrics go to the worker's log. Storm's worker accepts a child's metric only under a registered name, and dies of any other. */
+  #startMetricsTimer(): Timer {
+    const seconds = Number(this.#context.conf["topology.builtin.metrics.bucket.size.secs"] ?? bucketSecs);
+    return this.#options.runtime.timers.every(seconds * msPerSecond, () => {
+      const { counters, gauges } = this.#context.userMetrics();
+      const numbers = { ...counters, ...gauges };
+      if (Object.keys(numbers).length > 0) this.print(`metrics ${JSON.stringify(numbers)}`);
+    });
+  }
+
+  #createEnvironment(): TaskEnvironment {
+    const { runtime, parent, errors } = this.#options;
+    const getTupleId = (tuple: TaskTuple): string => (tuple as ChildTuple).id;
+    let hasReportedTimeout = false;
+    return {
+      log: runtime.log,
+      random: runtime.random,
+      // Every tuple leaves as a message.
+      remote: { send: () => {} },
+      acks: {
+        chooseLowHalf: (_hi, lo) => lo,
+        start: () => {},
+        ack: (tuple) => this.#send({ command: "ack", id: getTupleId(tuple) }),
+        // Storm ends the worker of a process that settles a tuple twice.
+        prepareRepeat: () => false,
+        fail: (tuple) => this.#send({ command: "fail", id: getTupleId(tuple) }),
+        resetTimeout: () => {
+          if (!hasReportedTimeout) this.#send({ command: "log", msg: noResetTimeout, level: warnLevel });
+          hasReportedTimeout = true;
+        },
+      },
+      listener: {
+        onFailure: () => {},
+        onReportedError: (failure) =>
+          this.#send({ command: "error", msg: errors.format(errors.toReportedError(failure)) }),
+        onPressure: (_taskIds, isFull) => (isFull ? parent.pause() : parent.resume()),
+      },
+      nowMs: () => runtime.clock.monotonicMs(),
+      wake: () => this.#loop.wake(),
+      resume: (executor) => {
+        if (this.#hasTime() && !this.#isOver && !parent.isFull) executor.step(1);
+        this.#loop.wake();
+      },
+      wakeAfter: (delayMs) => this.#loop.wakeAfter(delayMs),
+      fail: (failure) => this.fail(errors.toFatalError(failure)),
+    };
+  }
+}
+
+const noResetTimeout =
+  "resetTimeout does nothing here, because Storm's multilang protocol does not support it; raise topology.message.timeout.secs";
+const infoLevel = logLevels.indexOf("info");
+const warnLevel = logLevels.indexOf("warn");

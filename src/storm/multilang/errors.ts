@@ -1,0 +1,168 @@
+/** The errors of a component's process. */
+import { isAbsolute, join } from "node:path";
+import {
+  escapeControls,
+  exitCodes,
+  getErrorMessage,
+  quoteShellArg,
+  StormLabError,
+  truncateText,
+} from "../../platform/base/index.ts";
+
+/** The command and the process id, as people search for them. */
+export interface ProcessName {
+  readonly command: readonly string[];
+  /** Null before the start. */
+  readonly pid: number | null;
+}
+
+/** A program may be given as a whole script, so its text is shortened. */
+const argLengthMax = 60;
+
+export function formatArgs({ command }: ProcessName): string[] {
+  return command.map((arg) => escapeControls(truncateText(arg, argLengthMax)));
+}
+
+function formatProcess(name: ProcessName): string {
+  const commandLine = formatArgs(name).join(" ");
+  return name.pid === null ? commandLine : `${commandLine} (pid ${name.pid})`;
+}
+
+export function cannotStartError(
+  name: ProcessName,
+  directory: string,
+  hasDirectory: boolean,
+  cause: unknown,
+): StormLabError {
+  const why = hasDirectory
+    ? {
+        en: `${name.command[0]} is not on this machine's PATH, or may not be run: ${getErrorMessage(cause)}`,
+        zh: `本机的 PATH 中没有 ${name.command[0]}，或者不允许运行它：${getErrorMessage(cause)}`,
+      }
+    : { en: `its working directory ${directory} does not exist`, zh: `它的工作目录 ${directory} 不存在` };
+  const hint = hasDirectory
+    ? { en: "install it on every node where workers run", zh: "在每个运行 worker 的节点上安装它" }
+    : {
+        en: "make a folder `resources` beside the topology's file and put the scripts there",
+        zh: "在 topology 文件旁边建一个 `resources` 文件夹，把脚本放进去",
+      };
+  const what = { en: `${formatProcess(name)} cannot be started`, zh: `无法启动 ${formatProcess(name)}` };
+  return new StormLabError({ code: "SL-MULTILANG-START", what, why, hint, exitCode: exitCodes.refused, cause });
+}
+
+/** `last`: the last message on standard error or by `error`; empty: none. */
+export function processEndedError(name: ProcessName, status: string, last: string): StormLabError {
+  return new StormLabError({
+    code: "SL-MULTILANG-ENDED",
+    what: { en: `${formatProcess(name)} ended: ${status}`, zh: `${formatProcess(name)} 结束了：${status}` },
+    why:
+      last === ""
+        ? { en: "it printed no reason", zh: "它没有说明原因" }
+        : { en: `its last message: ${last}`, zh: `它的最后一条消息：${last}` },
+    hint: {
+      en: `correct ${getScriptPath(name)}; the worker's log has all its messages`,
+      zh: `改正 ${getScriptPath(name)}；worker 的日志里有它的全部消息`,
+    },
+    exitCode: exitCodes.refused,
+  });
+}
+
+export function processTimeoutError(name: ProcessName, seconds: number, awaited: string): StormLabError {
+  return new StormLabError({
+    code: "SL-MULTILANG-SILENT",
+    what: {
+      en: `subprocess heartbeat timeout: ${formatProcess(name)} has said nothing for ${seconds} s`,
+      zh: `subprocess heartbeat timeout：${formatProcess(name)} 已有 ${seconds} 秒没有任何消息`,
+    },
+    why: {
+      en: `it hangs, or needs more time for ${awaited}`,
+      zh: "它卡住了，或者需要更长的处理时间",
+    },
+    hint: {
+      en: "make it answer sooner, or raise topology.subprocess.timeout.secs",
+      zh: "让它更快地应答，或调大 topology.subprocess.timeout.secs",
+    },
+    exitCode: exitCodes.refused,
+  });
+}
+
+export function tooLargeError(name: ProcessName, bytes: number, bytesMax: number): StormLabError {
+  const [mb, mbMax] = [bytes, bytesMax].map((each) => Math.round(each / 1024 / 1024));
+  return new StormLabError({
+    code: "SL-MULTILANG-MEMORY",
+    what: { en: `${formatProcess(name)} holds ${mb} MB of memory`, zh: `${formatProcess(name)} 占用了 ${mb} MB 内存` },
+    why: {
+      en: `it may use at most ${mbMax} MB; it has a memory leak, or really needs more`,
+      zh: `不允许超过 ${mbMax} MB：它有内存泄漏，或者确实需要更多`,
+    },
+    hint: {
+      en: "correct it, or raise storm-lab.subprocess.memory.max.mb in the topology's conf",
+      zh: "修好它，或在 topology 的配置里调大 storm-lab.subprocess.memory.max.mb",
+    },
+    exitCode: exitCodes.refused,
+  });
+}
+
+export function invalidOutputError(name: ProcessName, text: string, reason: string): StormLabError {
+  return new StormLabError({
+    code: "SL-MULTILANG-NOISE",
+    what: {
+      en: `${formatProcess(name)} printed text that is not a message: ${escapeControls(text)}`,
+      zh: `${formatProcess(name)} 输出的不是协议消息：${escapeControls(text)}`,
+    },
+    why: {
+      en: `it may write only messages of the protocol to standard output (${reason})`,
+      zh: `它的标准输出只能用于协议（${reason}）`,
+    },
+    hint: {
+      en: `print to standard error, or log; try in the topology's folder: storm-lab doctor multilang ${quoteShellArg(getScriptPath(name))}`,
+      zh: `打印到标准错误，或用协议写日志；在 topology 的文件夹里试试：storm-lab doctor multilang ${quoteShellArg(getScriptPath(name))}`,
+    },
+    exitCode: exitCodes.refused,
+  });
+}
+
+export function noHandshakeError(name: ProcessName, got: string): StormLabError {
+  return new StormLabError({
+    code: "SL-MULTILANG-HANDSHAKE",
+    what: {
+      en: `${formatProcess(name)} did not send its pid: ${got}`,
+      zh: `${formatProcess(name)} 没有发送它的 pid：${got}`,
+    },
+    why: {
+      en: 'a component must answer the first message with {"pid": …}',
+      zh: '组件收到第一条消息后，必须先回答 {"pid": …}',
+    },
+    hint: {
+      en: `in the folder of the topology's file: storm-lab doctor multilang ${quoteShellArg(getScriptPath(name))}`,
+      zh: `在 topology 文件所在的文件夹里：storm-lab doctor multilang ${quoteShellArg(getScriptPath(name))}`,
+    },
+    exitCode: exitCodes.refused,
+  });
+}
+
+export function wrongMessageError(name: ProcessName, what: string): StormLabError {
+  return new StormLabError({
+    code: "SL-MULTILANG-MESSAGE",
+    what: `${formatProcess(name)} ${what}`,
+    why: "a component must ack or fail each tuple once, and anchor only to tuples that are not acked or failed yet",
+    hint: 'correct the component; the protocol is Storm\'s "Multi-Language Protocol"',
+    exitCode: exitCodes.refused,
+  });
+}
+
+export function unknownSerializerError(className: string): StormLabError {
+  return new StormLabError({
+    code: "SL-MULTILANG-SERIALIZER",
+    what: `topology.multilang.serializer is ${className}, but storm-lab does not know this class`,
+    why: "storm-lab supports JSON, the default, and any class named MessagePackSerializer",
+    hint: "remove topology.multilang.serializer from the conf, and let the script speak JSON",
+    exitCode: exitCodes.usage,
+  });
+}
+
+/** Returns the script's path from the topology's folder. The program runs in `resources`, and its options come before the script. */
+function getScriptPath({ command: [program = "", ...args] }: ProcessName): string {
+  const script = args.find((arg) => !arg.startsWith("-")) ?? program;
+  return isAbsolute(script) ? script : join("resources", script);
+}

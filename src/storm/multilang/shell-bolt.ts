@@ -1,0 +1,165 @@
+/** A bolt in any language. Source: ShellBolt of Storm 2.8. */
+
+import { type ChildMessage, heartbeatStream, type TupleMessage } from "../../platform/wire/multilang/index.ts";
+import {
+  BaseRichBolt,
+  type Conf,
+  type OutputCollector,
+  type SystemContext,
+  type TopologyContext,
+  type Tuple,
+  toSystemContext,
+} from "../topology/index.ts";
+import { wrongMessageError } from "./errors.ts";
+import { PendingTuples } from "./pending-tuples.ts";
+import { loadShellSettings } from "./settings.ts";
+import { createShellCommand, type ShellCommand, toShellComponent } from "./shell-command.ts";
+import { ShellProcess } from "./shell-process.ts";
+
+/**
+ * Gives each tuple to a process and does what the process says. Extend it and declare what the process emits, as in Storm.
+ *
+ * The process works in the folder `resources` beside the topology's file, which travels with it. When the process ends, hangs or breaks the
+ * protocol, the worker ends and starts again (SL-MULTILANG-…), and tuples that were not acked are replayed.
+ *
+ * @example
+ * class SplitSentence extends ShellBolt {
+ *   constructor() {
+ *     super("python3", "splitsentence.py");
+ *   }
+ *   override declareOutputFields(declarer: OutputFieldsDeclarer) {
+ *     return declarer.declare(["word"]);
+ *   }
+ * }
+ */
+export class ShellBolt extends BaseRichBolt {
+  /** How its process is started; `setEnv` and `changeChildCWD` change it. */
+  command: ShellCommand;
+  private context!: SystemContext;
+  private collector!: OutputCollector;
+  private process: ShellProcess | null = null;
+  private inputs!: PendingTuples;
+  private lastId = 0;
+  private isBeating = false;
+  /** True: another heartbeat must follow. */
+  private beatsAgain = false;
+
+  /** The program and its arguments. */
+  constructor(...command: readonly string[]) {
+    super();
+    this.command = createShellCommand(command);
+  }
+
+  /** The program and its script, as in Storm's `ShellComponent`. */
+  get shellCommand(): readonly [string, string] | undefined {
+    return toShellComponent(this.command);
+  }
+
+  /** Adds variables to the process's environment, which has those of the worker. */
+  setEnv(env: Readonly<Record<string, string>>): this {
+    this.command = { ...this.command, env };
+    return this;
+  }
+
+  /** True (default): the process works in `resources`. False: in the worker's own folder. */
+  changeChildCWD(inResources: boolean): this {
+    this.command = { ...this.command, inResources };
+    return this;
+  }
+
+  /** Starts the process of this task. */
+  override async prepare(conf: Conf, context: TopologyContext, collector: OutputCollector): Promise<void> {
+    this.context = toSystemContext(context);
+    this.collector = collector;
+    this.inputs = new PendingTuples(() => this.sendHeartbeat());
+    this.process = await ShellProcess.launch(this.command, this.context, await loadShellSettings(conf), {
+      emit: (message, stream, task) => this.emit(message, stream, task),
+      reportError: (error) => collector.reportError(error),
+      onMessage: (message) => this.onMessage(message),
+      checkLiveness: () => this.checkLiveness(),
+    });
+  }
+
+  override execute(tuple: Tuple): void | Promise<void> {
+    const process = this.process as ShellProcess;
+    const id = String(++this.lastId);
+    this.inputs.add(id, tuple);
+    this.context.unfinished++;
+    process.send({
+      id,
+      comp: tuple.getSourceComponent(),
+      stream: tuple.getSourceStreamId(),
+      task: tuple.getSourceTask(),
+      tuple: tuple.getValues(),
+    } satisfies TupleMessage);
+    return process.busy ?? this.inputs.whenNotFull ?? undefined;
+  }
+
+  /** Ends the process. */
+  override async cleanup(): Promise<void> {
+    await this.process?.close();
+  }
+
+  private onMessage(message: ChildMessage): void {
+    if (message.command === "ack") this.collector.ack(this.takeInput(message));
+    else if (message.command === "fail") this.collector.fail(this.takeInput(message));
+    else if (message.command === "sync") this.onSync();
+  }
+
+  private emit(message: ChildMessage, stream: string, task: number): readonly number[] | null {
+    const { tuple = [] } = message;
+    const ids = message.anchors ?? [];
+    // There is nearly always one anchor.
+    const anchors =
+      typeof ids === "string"
+        ? this.getAnchor(ids)
+        : ids.length === 1
+          ? this.getAnchor(ids[0] as string)
+          : ids.map((id) => this.getAnchor(id));
+    if (task === 0) return this.collector.emit(stream, anchors, tuple);
+    this.collector.emitDirect(task, stream, anchors, tuple);
+    return null;
+  }
+
+  private getAnchor(id: string): Tuple {
+    return this.inputs.get(id) ?? this.refuse(`anchored a tuple to ${id}, which is acked, failed or unknown`);
+  }
+
+  private takeInput({ command, id }: ChildMessage): Tuple {
+    const key = String(id);
+    const tuple =
+      this.inputs.get(key) ?? this.refuse(`sent ${command} for the tuple ${key}, which is acked, failed or unknown`);
+    this.inputs.delete(key);
+    this.context.unfinished--;
+    return tuple;
+  }
+
+  private refuse(what: string): never {
+    throw wrongMessageError((this.process as ShellProcess).name, what);
+  }
+
+  private checkLiveness(): string {
+    if (!this.isBeating) this.sendHeartbeat();
+    return "a tuple";
+  }
+
+  /** Sends one heartbeat at a time: behind many tuples, more of them would show nothing new. */
+  private sendHeartbeat(): void {
+    this.beatsAgain = this.isBeating;
+    if (this.isBeating) return;
+    this.isBeating = true;
+    this.process?.send({
+      id: String(++this.lastId),
+      comp: null,
+      stream: heartbeatStream,
+      task: -1,
+      tuple: [],
+    } satisfies TupleMessage);
+  }
+
+  private onSync(): void {
+    this.isBeating = false;
+    if (this.beatsAgain) this.sendHeartbeat();
+    else this.inputs.hasRead();
+  }
+}

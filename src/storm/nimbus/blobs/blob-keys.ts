@@ -1,0 +1,31 @@
+/** A blob's key becomes the name of a file and of a znode, so some characters are not allowed. */
+import { AuthorizationException } from "../../../platform/wire/thrift/index.ts";
+
+/** Returns Storm's names for the three blobs of a topology. */
+export function getTopologyBlobKeys(id: string) {
+  return { jar: `${id}-stormjar.jar`, code: `${id}-stormcode.ser`, conf: `${id}-stormconf.ser` };
+}
+
+/** Returns the id of the topology that the blob belongs to, or null. */
+export function findBlobTopologyId(key: string): string | null {
+  return /^(.+)-storm(?:jar\.jar|code\.ser|conf\.ser)$/.exec(key)?.[1] ?? null;
+}
+
+/** Storm allows letters, digits, spaces, `.`, `_` and `-`. Here the letters may be of any language. */
+export function isBlobKey(key: string): boolean {
+  const legal = /^[\p{L}\p{M}\p{N}_ \t.-]+$/u.test(key) && key !== "." && key !== "..";
+  return legal && Buffer.byteLength(key) <= keyBytesMax;
+}
+
+/** A file name has at most 255 bytes, and `data_` stands before the key. */
+const keyBytesMax = 240;
+
+/** Throws AuthorizationException, since every call of the blob store declares it. */
+export function checkBlobKey(key: string): void {
+  if (isBlobKey(key)) return;
+  throw AuthorizationException.error({
+    msg:
+      `"${key.slice(0, keyBytesMax)}" does not appear to be a valid blob key: ` +
+      `letters, digits, blanks, . _ and -, at most ${keyBytesMax} bytes`,
+  });
+}

@@ -1,0 +1,135 @@
+/**
+ * Keeps the blobs of a nimbus that does not lead up to date, so that it can take over when the leader dies. It copies missing blobs from
+ * nimbuses that have the newest version, and removes deleted ones. Source: LocalFsBlobStoreSynchronizer.
+ */
+import { getErrorMessage } from "../../../platform/base/index.ts";
+import type { Runtime } from "../../../runtime/index.ts";
+import { type BlobHolder, type ClusterState, watchZnodes, type ZnodeWatcher } from "../../cluster-state/index.ts";
+import { withPeerBlob } from "./blob-peer.ts";
+import { BlobStore } from "./blob-store.ts";
+
+/** For each key, the nimbuses that have the blob, with their versions. */
+type KnownBlobs = ReadonlyMap<string, readonly BlobHolder[]>;
+
+export class BlobSync {
+  readonly #runtime: Runtime;
+  readonly #state: ClusterState;
+  readonly #store: BlobStore;
+  readonly #nimbusId: string;
+  readonly #pollMs: number;
+  readonly #onEqual: () => Promise<void>;
+  #watcher: ZnodeWatcher | null = null;
+  #running: Promise<void> = Promise.resolve();
+  /** The last trouble that was logged. */
+  #trouble: string | null = null;
+
+  /** `onEqual` is called each time that nothing is missing. */
+  constructor(
+    runtime: Runtime,
+    state: ClusterState,
+    store: BlobStore,
+    options: { readonly nimbusId: string; readonly pollMs: number; readonly onEqual: () => Promise<void> },
+  ) {
+    this.#runtime = runtime;
+    this.#state = state;
+    this.#store = store;
+    this.#nimbusId = options.nimbusId;
+    this.#pollMs = options.pollMs;
+    this.#onEqual = options.onEqual;
+  }
+
+  start(): void {
+    this.#watcher ??= watchZnodes(this.#runtime, {
+      name: "the blobs of the other nimbuses",
+      pollMs: this.#pollMs,
+      read: (watch) => this.#read(watch),
+      onValue: (known) => {
+        this.#running = this.#reconcile(known);
+        return this.#running;
+      },
+    });
+  }
+
+  /** When it resolves, no part of it runs any more. */
+  async stop(): Promise<void> {
+    this.#watcher?.stop();
+    this.#watcher = null;
+    await this.#running.catch(() => undefined);
+  }
+
+  /**
+   * Copies blobs that are missing here or newer elsewhere. Returns the keys that no running nimbus could give, with the reasons. Call it
+   * before this nimbus leads, while the sync is stopped.
+   */
+  async complete(keys: readonly string[]): Promise<Map<string, string>> {
+    const missing = new Map<string, string>();
+    for (const key of keys) {
+      const trouble = await this.#copyIfNewer(key, await this.#state.listBlobHolders(key));
+      if (trouble !== null && !this.#store.has(key)) missing.set(key, trouble);
+    }
+    return missing;
+  }
+
+  async #read(watch: () => void): Promise<KnownBlobs> {
+    const known = new Map<string, readonly BlobHolder[]>();
+    for (const key of await this.#state.listBlobKeys(watch))
+      known.set(key, await this.#state.listBlobHolders(key, watch));
+    return known;
+  }
+
+  async #reconcile(known: KnownBlobs): Promise<void> {
+    for (const key of this.#store.keys) {
+      if (this.#watcher === null) return;
+      if (!known.has(key)) await this.#store.drop(key);
+    }
+    let trouble: string | null = null;
+    for (const [key, holders] of known) {
+      if (this.#watcher === null) return;
+      const why = await this.#copyIfNewer(key, holders);
+      if (why !== null) trouble ??= `Could not copy blob ${key}: ${why}`;
+    }
+    if (trouble !== null && trouble !== this.#trouble) this.#runtime.log.warn(trouble);
+    this.#trouble = trouble;
+    if (trouble === null) await this.#onEqual();
+    else this.#runtime.timers.after(retryMs, () => this.#watcher?.refresh());
+  }
+
+  /** Returns null when this nimbus has the newest version, or else why it has not. */
+  async #copyIfNewer(key: string, holders: readonly BlobHolder[]): Promise<string | null> {
+    const peers = BlobStore.findNewestPeers(holders, this.#nimbusId);
+    const version = peers[0]?.version ?? 0;
+    if (version <= this.#store.getHeldVersion(key)) return this.#keepOwn(key);
+    let trouble = "";
+    for (const { nimbusId } of peers) {
+      try {
+        await this.#copy(key, nimbusId, version);
+        return null;
+      } catch (error) {
+        trouble = getErrorMessage(error);
+      }
+    }
+    return trouble;
+  }
+
+  async #keepOwn(key: string): Promise<string | null> {
+    if (!this.#store.has(key)) return "no nimbus that is alive has it";
+    await this.#store.holdAsNewest(key);
+    return null;
+  }
+
+  async #copy(key: string, nimbusId: string, version: number): Promise<void> {
+    await withPeerBlob(this.#runtime, nimbusId, key, async ({ meta, checksum, chunks }) => {
+      if (this.#store.has(key) && (await this.#store.readMeta(key)).version === checksum) {
+        await this.#store.hold(key, version);
+        return;
+      }
+      const draft = await this.#store.createCopyDraft(key);
+      await this.#store.fill(draft, chunks);
+      await this.#store.copy(key, draft, meta, version);
+      this.#runtime.log.info(`Copied blob ${key} of ${draft.bytes} bytes from ${nimbusId}`);
+    });
+  }
+}
+
+/** After a failed copy, the next try comes this late. The holder may be dying, or answer in a moment. */
+const retryMs = 2000;

@@ -1,0 +1,174 @@
+/** The calls that only read. Any nimbus answers them from ZooKeeper and its own copy of the code. Source: Nimbus of Storm 2.8. */
+import packageFile from "../../../../package.json" with { type: "json" };
+import { writeJson } from "../../../platform/base/index.ts";
+import { noJavaReasonKey, oldestJavaKey, ownNimbusKey } from "../../../platform/rpc/index.ts";
+import {
+  AlreadyAliveException,
+  type ErrorInfo,
+  InvalidTopologyException,
+  type NumErrorsChoice,
+  type ProfileRequest,
+  type StormTopology,
+  type TopologyInfo,
+} from "../../../platform/wire/thrift/index.ts";
+import { explainNoJava, findOldestJava } from "../../cluster-state/index.ts";
+import { redactConf } from "../../conf/index.ts";
+import { parseJsonObject } from "../conf-values.ts";
+import { formatExecutor } from "../heartbeats.ts";
+import type { NimbusContext } from "../nimbus-context.ts";
+import type { NimbusCalls } from "../readiness.ts";
+import { type ExecutorLocation, formatSlotName } from "../stats/executor-beats.ts";
+import { buildSystemTopology, systemId, withCommon } from "../system-topology.ts";
+import { notAliveError, resolveTopologyId } from "../topology-names.ts";
+import { validateName } from "../validate-topology.ts";
+import {
+  buildClusterSummary,
+  buildTopologySummary,
+  listNimbusSummaries,
+  listOwnerSummaries,
+  listTopologySummaries,
+} from "./summaries.ts";
+import { requireStored } from "./topology-calls.ts";
+import { optionalField, readTopologyView, type TopologyView } from "./topology-view.ts";
+
+export function createQueryCalls(parts: NimbusContext) {
+  const { state, conf, submissions, history } = parts;
+  const publicConf = { ...redactConf(conf.values), [ownNimbusKey]: packageFile.version };
+  const readInfo = async (id: string, choice: NumErrorsChoice = "ALL") =>
+    buildTopologyInfo(parts, await readTopologyView(parts, id), choice);
+  const readSummary = async (id: string, requested: string) => {
+    const base = await state.getStormBase(id);
+    if (base === null) throw notAliveError(requested);
+    return buildTopologySummary(parts, id, base);
+  };
+  return {
+    getNimbusConf: async () => {
+      const nodes = await state.getSupervisorInfos();
+      return writeJson({
+        ...publicConf,
+        [noJavaReasonKey]: explainNoJava(nodes),
+        [oldestJavaKey]: findOldestJava(nodes),
+      });
+    },
+    getClusterInfo: () => buildClusterSummary(parts),
+    getTopologySummaries: () => listTopologySummaries(parts),
+    getTopologySummaryByName: async ({ name }) => readSummary(await resolveTopologyId(state, name), name),
+    getTopologySummary: ({ id }) => readSummary(id, id),
+    getLeader: async () => (await listNimbusSummaries(parts)).find(({ isLeader }) => isLeader) ?? null,
+    async isTopologyNameAllowed({ name }) {
+      try {
+        validateName(name);
+        await submissions.assertFree(name);
+        return true;
+      } catch (error) {
+        if (InvalidTopologyException.is(error) || AlreadyAliveException.is(error)) return false;
+        throw error;
+      }
+    },
+    getTopologyInfo: ({ id }) => readInfo(id),
+    getTopologyInfoByName: async ({ name }) => readInfo(await resolveTopologyId(state, name)),
+    getTopologyInfoWithOpts: ({ id, options }) => readInfo(id, options.num_err_choice),
+    getTopologyInfoByNameWithOpts: async ({ name, options }) =>
+      readInfo(await resolveTopologyId(state, name), options.num_err_choice),
+    getTopologyConf: async ({ id }) => writeJson(redactConf((await requireStored(parts, id)).conf)),
+    async getTopology({ id }) {
+      const found = await requireStored(parts, id);
+      return redactTopology(buildSystemTopology({ ...conf.values, ...found.conf }, found.topology));
+    },
+    getUserTopology: async ({ id }) => redactTopology((await requireStored(parts, id)).topology),
+    async getLogConfig({ name: id }) {
+      await requireStored(parts, id);
+      return (await state.logConfig(id)) ?? {};
+    },
+    getComponentPendingProfileActions: async ({ id, component_id, action }) =>
+      listPendingProfileActions(
+        await readTopologyView(parts, id),
+        await state.listProfileRequests(id),
+        component_id,
+        action,
+      ),
+    async getTopologyHistory() {
+      const past = (await history.list()).map(({ topology_id }) => topology_id);
+      return { topo_ids: [...new Set([...(await state.listAssignmentIds()), ...past])] };
+    },
+    getOwnerResourceSummaries: ({ owner }) => listOwnerSummaries(parts, owner),
+  } satisfies Partial<NimbusCalls>;
+}
+
+/** Leaves secrets out: the conf of a component may hold some, and only its workers need them. */
+function redactTopology(topology: StormTopology): StormTopology {
+  return withCommon(topology, ({ common }) => {
+    const { json_conf } = common;
+    if (json_conf === undefined || json_conf === "") return common;
+    return { ...common, json_conf: writeJson(redactConf(parseJsonObject(json_conf))) };
+  });
+}
+
+async function buildTopologyInfo(
+  parts: NimbusContext,
+  view: TopologyView,
+  choice: NumErrorsChoice,
+): Promise<TopologyInfo> {
+  const { base, topology, locations, beats } = view;
+  const beatOf = new Map(beats.map((beat) => [formatExecutor(beat.executor), beat]));
+  return {
+    id: view.id,
+    name: view.name,
+    uptime_secs: view.uptimeSecs,
+    status: base.status,
+    executors: locations.map(({ executor, componentId, host, port }) => {
+      const beat = beatOf.get(formatExecutor(executor));
+      return {
+        executor_info: { task_start: executor[0], task_end: executor[1] },
+        component_id: componentId,
+        host,
+        port,
+        uptime_secs: beat?.uptimeSecs ?? 0,
+        ...optionalField("stats", beat?.stats),
+      };
+    }),
+    errors: await readErrors(parts, view, choice),
+    replication_count: view.replication,
+    ...optionalField("component_debug", base.component_debug),
+    ...optionalField("storm_version", topology.storm_version),
+    ...optionalField("sched_status", view.schedStatus),
+    ...optionalField("owner", base.owner),
+    ...view.resources,
+  };
+}
+
+async function readErrors(
+  { state }: NimbusContext,
+  { id, components }: TopologyView,
+  choice: NumErrorsChoice,
+): Promise<Map<string, readonly ErrorInfo[]>> {
+  const read = async (component: string): Promise<readonly ErrorInfo[]> => {
+    if (choice === "NONE") return [];
+    if (choice === "ALL") return state.listErrors(id, component);
+    const last = await state.getLastError(id, component);
+    return last === null ? [] : [last];
+  };
+  const ids = [...new Set(components.values())];
+  const [ofWorkers, ...errors] = await Promise.all([systemId, ...ids].map(read));
+  const entries = ids.map((component, index) => [component, errors[index] ?? []] as const);
+  // The system's component has no task, and no entry in Storm; here its errors tell what workers died of.
+  return new Map(ofWorkers?.length ? [...entries, [systemId, ofWorkers]] : entries);
+}
+
+/** Returns the newest request of this action for each worker that runs the component. */
+function listPendingProfileActions(
+  { locations }: { readonly locations: readonly ExecutorLocation[] },
+  requests: readonly ProfileRequest[],
+  componentId: string,
+  action: ProfileRequest["action"],
+): ProfileRequest[] {
+  const workers = new Set(
+    locations
+      .filter((location) => location.componentId === componentId)
+      .map(({ host, port }) => formatSlotName(host, port)),
+  );
+  return requests.filter(({ nodeInfo, action: each }) => {
+    const port = [...nodeInfo.port][0] ?? 0;
+    return each === action && workers.has(formatSlotName(nodeInfo.node, port));
+  });
+}

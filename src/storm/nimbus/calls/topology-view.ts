@@ -1,0 +1,74 @@
+/** Collects everything that answers about one topology need. Source: Nimbus.getCommonTopoInfo of Storm 2.8. */
+import {
+  type Assignment,
+  isJavaTopology,
+  type StormBase,
+  type StormTopology,
+} from "../../../platform/wire/thrift/index.ts";
+import type { ConfObject } from "../conf-values.ts";
+import { type NimbusContext, nowSecs } from "../nimbus-context.ts";
+import { computeTopologyResources, type TopologyResources } from "../resources.ts";
+import { type ExecutorBeat, type ExecutorLocation, listExecutorLocations, readBeats } from "../stats/executor-beats.ts";
+import { buildSystemTopology, mapTasksToComponents } from "../system-topology.ts";
+import { notAliveError } from "../topology-names.ts";
+import { requireStored } from "./topology-calls.ts";
+
+export interface TopologyView {
+  readonly id: string;
+  readonly name: string;
+  readonly base: StormBase;
+  /** The cluster's conf, overridden by the topology's. */
+  readonly conf: ConfObject;
+  /** The topology with the system's components. */
+  readonly topology: StormTopology;
+  readonly isJava: boolean;
+  /** The component of each task. */
+  readonly components: ReadonlyMap<number, string>;
+  readonly assignment: Assignment | null;
+  readonly locations: readonly ExecutorLocation[];
+  readonly beats: readonly ExecutorBeat[];
+  readonly uptimeSecs: number;
+  readonly schedStatus: string | undefined;
+  readonly replication: number;
+  readonly resources: TopologyResources;
+}
+
+/** Throws NotAliveException. */
+export async function readTopologyView(parts: NimbusContext, id: string): Promise<TopologyView> {
+  const { state, conf: cluster } = parts;
+  const [{ conf: own, topology }, base, assignment] = await Promise.all([
+    requireStored(parts, id),
+    state.getStormBase(id),
+    state.getAssignment(id),
+  ]);
+  if (base === null) throw notAliveError(id);
+  const conf: ConfObject = { ...cluster.values, ...own };
+  const components = mapTasksToComponents(conf, topology);
+  const locations = listExecutorLocations(assignment, components);
+  return {
+    id,
+    name: base.name,
+    base,
+    conf,
+    topology: buildSystemTopology(conf, topology),
+    isJava: isJavaTopology(topology),
+    components,
+    assignment,
+    locations,
+    beats: await readBeats(state, id, locations),
+    uptimeSecs: nowSecs(parts) - (base.launch_time_secs ?? nowSecs(parts)),
+    schedStatus: parts.scheduling.getStatus(id),
+    replication: await countReplicas(parts, id),
+    resources: computeTopologyResources(conf, topology, base, assignment),
+  };
+}
+
+/** The number of nimbuses that have the topology's code. */
+export async function countReplicas({ state }: Pick<NimbusContext, "state">, id: string): Promise<number> {
+  return (await state.listBlobHolders(`${id}-stormcode.ser`)).length;
+}
+
+/** Leaves out an optional field without a value. */
+export function optionalField<K extends string, V>(key: K, value: V | undefined): { readonly [P in K]?: V } {
+  return value === undefined ? {} : ({ [key]: value } as { readonly [P in K]?: V });
+}

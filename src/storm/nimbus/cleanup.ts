@@ -1,0 +1,76 @@
+/**
+ * Removes what topologies leave behind: heartbeats, errors and back-pressure in ZooKeeper, and blobs. It removes only what has belonged to
+ * no topology for a while, since a submission stores its blobs before its topology is known. Source: Nimbus.doCleanup of Storm 2.8.
+ */
+import { getErrorMessage } from "../../platform/base/index.ts";
+import type { Timer } from "../../runtime/index.ts";
+import { findBlobTopologyId, getTopologyBlobKeys } from "./blobs/blob-keys.ts";
+import type { Term } from "./leader-role.ts";
+import type { NimbusContext } from "./nimbus-context.ts";
+
+export interface CleanupContext extends Pick<NimbusContext, "runtime" | "state" | "blobs" | "store" | "heartbeats"> {
+  /** Topologies that are being submitted. */
+  readonly inFlight: () => Iterable<string>;
+  /** `nimbus.topology.blobstore.deletion.delay.ms`. */
+  readonly delayMs: number;
+  readonly everyMs: number;
+}
+
+export class Cleanup {
+  readonly #parts: CleanupContext;
+  /** When each topology was first found dead (monotonic). */
+  readonly #deadSinceMs = new Map<string, number>();
+  #running = false;
+
+  constructor(parts: CleanupContext) {
+    this.#parts = parts;
+  }
+
+  begin(term: Term): void {
+    this.#deadSinceMs.clear();
+    const timer: Timer = this.#parts.runtime.timers.every(this.#parts.everyMs, () => void this.#sweep(term));
+    term.over.addEventListener("abort", () => timer.cancel(), { once: true });
+  }
+
+  async #sweep(term: Term): Promise<void> {
+    if (this.#running) return;
+    this.#running = true;
+    try {
+      for (const id of await this.#listDue()) {
+        this.#parts.runtime.log.info(`Cleaning up ${id}`);
+        await this.#clean(term, id);
+      }
+    } catch (error) {
+      if (!term.over.aborted) this.#parts.runtime.log.warn(`Could not clean up: ${getErrorMessage(error)}`);
+    } finally {
+      this.#running = false;
+    }
+  }
+
+  async #listDue(): Promise<string[]> {
+    const { runtime, state, blobs, heartbeats, delayMs } = this.#parts;
+    const coming = [...this.#parts.inFlight()];
+    const found = new Set([...(await state.listIdsWithData()), ...blobs.topologyIds, ...heartbeats.topologies]);
+    // Another nimbus may have announced a blob again just after it was deleted.
+    for (const key of await state.listBlobKeys()) found.add(findBlobTopologyId(key) ?? "");
+    found.delete("");
+    // The running topologies are read last, so that a new one does not count as dead.
+    for (const id of [...coming, ...(await state.listTopologyIds())]) found.delete(id);
+    const nowMs = runtime.clock.monotonicMs();
+    for (const id of this.#deadSinceMs.keys()) if (!found.has(id)) this.#deadSinceMs.delete(id);
+    for (const id of found) if (!this.#deadSinceMs.has(id)) this.#deadSinceMs.set(id, nowMs);
+    return [...this.#deadSinceMs].filter(([, sinceMs]) => nowMs - sinceMs >= delayMs).map(([id]) => id);
+  }
+
+  async #clean(term: Term, id: string): Promise<void> {
+    const { blobs, store, heartbeats } = this.#parts;
+    await term.writes.removeRemains(id);
+    for (const key of Object.values(getTopologyBlobKeys(id))) {
+      if (blobs.has(key)) await blobs.delete(key, term.writes);
+      else await term.writes.removeBlob(key);
+    }
+    store.forget(id);
+    heartbeats.forget(id);
+    this.#deadSinceMs.delete(id);
+  }
+}

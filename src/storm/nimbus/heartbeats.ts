@@ -1,0 +1,117 @@
+/**
+ * Decides which executors are alive, from the heartbeats that supervisors and workers send over Thrift. Nimbus uses its own clock from the
+ * moment a heartbeat arrives, so a wrong clock on a worker does no harm. Source: HeartbeatCache of Storm 2.8, and the rules of
+ * nimbus.task.timeout.secs and nimbus.task.launch.secs.
+ */
+
+import type { Assignment, SupervisorWorkerHeartbeat } from "../../platform/wire/thrift/index.ts";
+import type { Clock } from "../../runtime/index.ts";
+import type { Executor } from "./system-topology.ts";
+
+export interface LivenessRules {
+  /** An executor that is silent this long is dead. */
+  readonly timeoutSecs: number;
+  /** An executor that was assigned to a running supervisor less than this ago is alive even without a heartbeat. */
+  readonly launchSecs: number;
+}
+
+interface LastHeartbeat {
+  /** On the monotonic clock. */
+  readonly atMs: number;
+  readonly node: string | null;
+}
+
+/** Heartbeats come from outside, so heartbeats for unknown topologies must not fill the memory. */
+const topologiesMax = 10_000;
+const executorsMax = 100_000;
+
+export class HeartbeatCache {
+  readonly #clock: Clock;
+  /** The last heartbeat of each executor, by topology. */
+  readonly #lastBeats = new Map<string, Map<string, LastHeartbeat>>();
+  /** A new leader has no heartbeats yet. Every executor counts as heard at this moment. */
+  #sinceMs = Number.NEGATIVE_INFINITY;
+
+  /** When this nimbus has joined the cluster, on both clocks. */
+  #start = { monotonicMs: Number.NEGATIVE_INFINITY, secs: Number.NEGATIVE_INFINITY };
+
+  constructor(clock: Clock) {
+    this.#clock = clock;
+  }
+
+  /**
+   * Call it when nimbus has started and reached ZooKeeper. The whole cluster may be starting, one host after the other. So executors that
+   * were assigned earlier get the time of a launch for their first heartbeat, and stay where they were.
+   */
+  recordStart(): void {
+    this.#start = { monotonicMs: this.#clock.monotonicMs(), secs: Math.floor(this.#clock.nowMs() / 1000) };
+  }
+
+  begin(): void {
+    this.#lastBeats.clear();
+    this.#sinceMs = this.#clock.monotonicMs();
+  }
+
+  /** `node`: the supervisor that sent it; null when the worker itself did. */
+  record({ storm_id, executors }: SupervisorWorkerHeartbeat, node: string | null): void {
+    const known = this.#lastBeats.get(storm_id);
+    if (known === undefined && this.#lastBeats.size >= topologiesMax) return;
+    const beats = known ?? new Map<string, LastHeartbeat>();
+    this.#lastBeats.set(storm_id, beats);
+    const atMs = this.#clock.monotonicMs();
+    for (const { task_start, task_end } of executors) {
+      const name = formatExecutor([task_start, task_end]);
+      if (beats.has(name) || beats.size < executorsMax) beats.set(name, { atMs, node });
+    }
+  }
+
+  /**
+   * Returns the executors that are alive. An executor without a start time in the assignment is not placed, and so not alive. `present`:
+   * the supervisors that can launch workers. Nobody waits for another one to launch a worker.
+   */
+  findAlive(
+    id: string,
+    executors: readonly Executor[],
+    assignment: Assignment,
+    rules: LivenessRules,
+    present: ReadonlyMap<string, unknown>,
+  ): Executor[] {
+    const beats = this.#lastBeats.get(id);
+    const nowSecs = Math.floor(this.#clock.nowMs() / 1000);
+    const starts = new Map(
+      assignment.executor_start_time_secs.map(([[first = 0, last = 0], secs]) => [formatExecutor([first, last]), secs]),
+    );
+    const nodes = new Map(
+      assignment.executor_node_port.map(([[first = 0, last = 0], { node }]) => [formatExecutor([first, last]), node]),
+    );
+    const isStarting = this.#clock.monotonicMs() - this.#start.monotonicMs < rules.launchSecs * 1000;
+    return executors.filter((executor) => {
+      const name = formatExecutor(executor);
+      const startSecs = starts.get(name);
+      if (startSecs === undefined) return false;
+      if (isStarting && startSecs < this.#start.secs && beats?.has(name) !== true) return true;
+      const node = nodes.get(name);
+      if (nowSecs - startSecs < rules.launchSecs && node !== undefined && present.has(node)) return true;
+      return this.#clock.monotonicMs() - this.#getLastMs(beats?.get(name), node) < rules.timeoutSecs * 1000;
+    });
+  }
+
+  /** A worker that still runs at the executor's old place does not count. */
+  #getLastMs(beat: LastHeartbeat | undefined, node: string | undefined): number {
+    const counts = beat !== undefined && (beat.node === null || beat.node === node);
+    return counts ? Math.max(beat.atMs, this.#sinceMs) : this.#sinceMs;
+  }
+
+  forget(id: string): void {
+    this.#lastBeats.delete(id);
+  }
+
+  /** The topologies that have sent heartbeats. */
+  get topologies(): readonly string[] {
+    return [...this.#lastBeats.keys()];
+  }
+}
+
+export function formatExecutor([first, last]: Executor): string {
+  return `${first}-${last}`;
+}

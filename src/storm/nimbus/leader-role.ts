@@ -1,0 +1,147 @@
+/**
+ * Decides whether this nimbus leads. The latch says who is first in line. The first one leads only if it has the code of every topology;
+ * otherwise it steps back and lets another one try. Source: LeaderListenerCallback and LeaderElectorImp of Storm 2.8.
+ */
+import { getErrorMessage } from "../../platform/base/index.ts";
+import { applicationError } from "../../platform/wire/thrift/index.ts";
+import type { Runtime } from "../../runtime/index.ts";
+import {
+  type ClusterState,
+  formatNimbusInfo,
+  type LeaderLatch,
+  type Leadership,
+  type LeaderWrites,
+  type NimbusInfo,
+  parseNimbusInfo,
+} from "../cluster-state/index.ts";
+import { SerialQueue } from "./serial-queue.ts";
+
+/** The time from the moment this nimbus leads until it no longer does. */
+export interface Term {
+  readonly writes: LeaderWrites;
+  /** Aborted when the term ends. */
+  readonly over: AbortSignal;
+}
+
+export interface LeaderRoleOptions {
+  readonly info: NimbusInfo;
+  /** Called before this nimbus leads. Returns a reason against it in words, or null. */
+  readonly prepare: () => Promise<string | null>;
+  readonly begun: (term: Term) => void;
+  /** Called when this nimbus no longer leads, or did not come to lead. */
+  readonly ended: () => void;
+  /** How long this nimbus steps back when it lacks code, so that another one can try. */
+  readonly stepBackMs: number;
+}
+
+/** The next try after an error that has nothing to do with code. */
+const troubleMs = 1000;
+
+export class LeaderRole {
+  readonly #runtime: Runtime;
+  readonly #state: ClusterState;
+  readonly #options: LeaderRoleOptions;
+  readonly #queue = new SerialQueue();
+  #latch: LeaderLatch | null = null;
+  #current: { readonly term: Term; readonly leadership: Leadership } | null = null;
+  #stopped = false;
+  #isBack = false;
+
+  constructor(runtime: Runtime, state: ClusterState, options: LeaderRoleOptions) {
+    this.#runtime = runtime;
+    this.#state = state;
+    this.#options = options;
+  }
+
+  /** Joins the line. This nimbus must listen on its port by then. */
+  start(): void {
+    this.#latch = this.#state.joinLeaderLatch({
+      id: formatNimbusInfo(this.#options.info),
+      // The latch may be lost and gained again before the first `#onLeadershipGained` is over, so they run one after the other.
+      onGained: (leadership) => void this.#queue.run(() => this.#onLeadershipGained(leadership)),
+    });
+    this.#runtime.log.info("Queued up for leader lock.");
+  }
+
+  /** Null while this nimbus does not lead. */
+  get term(): Term | null {
+    return this.#current?.leadership.held === true ? this.#current.term : null;
+  }
+
+  /** Throws Storm's error when this nimbus does not lead. */
+  async require(): Promise<Term> {
+    const { term } = this;
+    if (term !== null) return term;
+    const leader = await this.findLeader();
+    const name =
+      leader === null
+        ? "none"
+        : `NimbusInfo{host='${leader.host}', port=${leader.port}, tlsPort=${leader.tlsPort}, isLeader=true}`;
+    throw applicationError("INTERNAL_ERROR", `not a leader, current leader is ${name}`);
+  }
+
+  /** The nimbus that is first in line. Null: none. */
+  async findLeader(): Promise<NimbusInfo | null> {
+    const [first] = await this.#state.listLeaderQueue();
+    return first === undefined ? null : parseNimbusInfo(first);
+  }
+
+  /** True while it steps back because it lacks code. */
+  get isBack(): boolean {
+    return this.#isBack;
+  }
+
+  /** Call it when nothing is missing any more. */
+  rejoinElection(): void {
+    if (!this.#isBack) return;
+    this.#isBack = false;
+    this.#runtime.log.info("All active topologies found locally now, queueing up for leader lock again.");
+    this.#latch?.requeue();
+  }
+
+  /** Leaves the line. */
+  async stop(): Promise<void> {
+    this.#stopped = true;
+    await this.#latch?.close();
+  }
+
+  async #onLeadershipGained(leadership: Leadership): Promise<void> {
+    this.#isBack = false;
+    const { host, port } = this.#options.info;
+    this.#runtime.log.info(`${host}:${port} gained leadership, checking whether it has all topologies' code`);
+    const objection = await this.#findObjection();
+    if (leadership.lost.aborted || this.#stopped) {
+      this.#options.ended();
+      return;
+    }
+    if (objection !== null) {
+      this.#runtime.log.warn(`Giving up leadership: ${objection.why}`);
+      this.#latch?.quitFor(objection.stepBackMs);
+      this.#isBack = true;
+      this.#options.ended();
+      return;
+    }
+    this.#runtime.log.info("Accepting leadership, all active topologies found locally.");
+    const term = { writes: this.#state.createLeaderWrites(leadership), over: leadership.lost };
+    this.#current = { term, leadership };
+    leadership.lost.addEventListener("abort", () => this.#onLeadershipLost(term), { once: true });
+    this.#options.begun(term);
+  }
+
+  async #findObjection(): Promise<{ readonly why: string; readonly stepBackMs: number } | null> {
+    try {
+      const why = await this.#options.prepare();
+      return why === null ? null : { why, stepBackMs: this.#options.stepBackMs };
+    } catch (error) {
+      return { why: getErrorMessage(error), stepBackMs: troubleMs };
+    }
+  }
+
+  #onLeadershipLost(term: Term): void {
+    if (this.#current?.term !== term) return;
+    this.#current = null;
+    if (!this.#stopped)
+      this.#runtime.log.info(`${this.#options.info.host}:${this.#options.info.port} lost leadership.`);
+    this.#options.ended();
+  }
+}

@@ -1,0 +1,101 @@
+/**
+ * The leader's metrics about the whole cluster. They are read from ZooKeeper when Prometheus asks, once for everybody who asks meanwhile,
+ * and left out when ZooKeeper does not answer in time. Only the leader reports them, as in Storm; otherwise every nimbus would report the
+ * same numbers.
+ */
+import { getErrorMessage } from "../../../platform/base/index.ts";
+import { gauge, type MetricFamily } from "../../../platform/metrics/index.ts";
+import type { StormBase, SupervisorInfo, TopologyStatus } from "../../../platform/wire/thrift/index.ts";
+import { withTimeout } from "../../../runtime/index.ts";
+import type { NimbusContext } from "../nimbus-context.ts";
+import { listExecutorLocations, readBeats } from "../stats/executor-beats.ts";
+import { mapTasksToComponents } from "../system-topology.ts";
+import { readTopologyBases } from "../topology-names.ts";
+import { buildTopologyFamilies, type MeasuredTopology } from "./topology-families.ts";
+
+type Sources = Pick<NimbusContext, "runtime" | "conf" | "state" | "store" | "leader">;
+
+/** Prometheus gives up after ten seconds by default. */
+const timeoutMs = 5000;
+
+export class ClusterCollector {
+  readonly #sources: Sources;
+  #inFlight: Promise<MetricFamily[] | null> | null = null;
+
+  constructor(sources: Sources) {
+    this.#sources = sources;
+  }
+
+  async collectFamilies(): Promise<MetricFamily[]> {
+    const leads = this.#sources.leader.term !== null;
+    const found = leads ? await this.#readWithTimeout() : [];
+    return [
+      gauge("storm_nimbus_leader", "1 if this nimbus leads.", Number(leads)),
+      gauge(
+        "storm_nimbus_cluster_unread",
+        "1 if this nimbus leads but could not read the cluster's numbers from ZooKeeper.",
+        Number(found === null),
+      ),
+      ...(found ?? []),
+    ];
+  }
+
+  #readWithTimeout(): Promise<MetricFamily[] | null> {
+    this.#inFlight ??= this.#read().finally(() => {
+      this.#inFlight = null;
+    });
+    return withTimeout(this.#sources.runtime.timers, timeoutMs, this.#inFlight, () => null);
+  }
+
+  /** Returns null when the cluster cannot be read. */
+  async #read(): Promise<MetricFamily[] | null> {
+    const { state, runtime } = this.#sources;
+    try {
+      const [supervisors, nimbuses, bases] = await Promise.all([
+        state.getSupervisorInfos(),
+        state.listNimbuses(),
+        readTopologyBases(state),
+      ]);
+      const topologies = await Promise.all([...bases].map(([id, base]) => this.#measure(id, base)));
+      return [
+        gauge("storm_cluster_nimbuses", "Nimbuses.", nimbuses.length),
+        gauge("storm_cluster_supervisors", "Supervisors.", supervisors.size),
+        buildSlotsFamily([...supervisors.values()]),
+        buildStatusFamily([...bases.values()]),
+        ...buildTopologyFamilies(topologies.filter((each) => each !== null)),
+      ];
+    } catch (error) {
+      runtime.log.debug(`Could not read the cluster's numbers: ${getErrorMessage(error)}`);
+      return null;
+    }
+  }
+
+  /** Returns null when the topology's code is gone, or not here yet. */
+  async #measure(id: string, { name }: StormBase): Promise<MeasuredTopology | null> {
+    const { state, store, conf } = this.#sources;
+    const [stored, assignment] = await Promise.all([store.read(id), state.getAssignment(id)]);
+    if (stored === null) return null;
+    const components = mapTasksToComponents({ ...conf.values, ...stored.conf }, stored.topology);
+    const locations = listExecutorLocations(assignment, components);
+    return { name, locations, beats: await readBeats(state, id, locations) };
+  }
+}
+
+function buildSlotsFamily(supervisors: readonly SupervisorInfo[]): MetricFamily {
+  const sum = (of: (info: SupervisorInfo) => number) => supervisors.reduce((total, info) => total + of(info), 0);
+  const used = sum(({ used_ports }) => used_ports?.length ?? 0);
+  const free = sum(({ meta, used_ports }) => Math.max(0, (meta?.length ?? 0) - (used_ports?.length ?? 0)));
+  return gauge("storm_cluster_slots", "Slots of all supervisors.", [
+    [{ state: "used" }, used],
+    [{ state: "free" }, free],
+  ]);
+}
+
+function buildStatusFamily(bases: readonly StormBase[]): MetricFamily {
+  const each: readonly TopologyStatus[] = ["ACTIVE", "INACTIVE", "REBALANCING", "KILLED"];
+  return gauge(
+    "storm_cluster_topologies",
+    "Topologies, by status.",
+    each.map((status) => [{ status }, bases.filter((base) => base.status === status).length] as const),
+  );
+}

@@ -1,0 +1,114 @@
+/**
+ * The counters of topologies, by component and worker, from the workers' last heartbeats. A restarted worker counts from 0 again. So each
+ * worker has its own series: Prometheus then sees a new counter, not a sum that falls a little. The system's own components and streams are
+ * left out.
+ */
+import { counter, gauge, type Labels, type MetricFamily } from "../../../platform/metrics/index.ts";
+import { isSystemId } from "../../topology/index.ts";
+import { type ExecutorBeat, type ExecutorLocation, formatSlotName } from "../stats/executor-beats.ts";
+import { average, computeCapacity } from "../stats/sums.ts";
+import { addCounted, createEmptyTotals, getWindowTotals, type Totals } from "../stats/totals.ts";
+
+export interface MeasuredTopology {
+  readonly name: string;
+  readonly locations: readonly ExecutorLocation[];
+  readonly beats: readonly ExecutorBeat[];
+}
+
+interface MeasuredComponent {
+  readonly labels: Labels;
+  readonly isBolt: boolean;
+  readonly allTime: Totals;
+  readonly lately: Totals;
+}
+
+const latelyWindow = "600";
+
+export function buildTopologyFamilies(topologies: readonly MeasuredTopology[]): MetricFamily[] {
+  const measured = topologies.flatMap(measure);
+  const bolts = measured.filter(({ isBolt }) => isBolt);
+  const spouts = measured.filter(({ isBolt }) => !isBolt);
+  const toSamples = (some: readonly MeasuredComponent[], number: (measured: MeasuredComponent) => number) =>
+    some.map((each) => [each.labels, number(each)] as const);
+  const toAverageSecs = (totalMs: number, count: number) => average(totalMs, count) / 1000;
+  const toTopologySamples = (number: (topology: MeasuredTopology) => number) =>
+    topologies.map((each) => [{ topology: each.name }, number(each)] as const);
+  return [
+    gauge("storm_topology_workers", "Workers that are assigned to the topology.", toTopologySamples(countWorkers)),
+    gauge(
+      "storm_topology_executors",
+      "Executors that are assigned.",
+      toTopologySamples(({ locations }) => locations.length),
+    ),
+    counter(
+      "storm_topology_emitted_total",
+      "Tuples emitted.",
+      toSamples(measured, ({ allTime }) => allTime.emitted),
+    ),
+    counter(
+      "storm_topology_transferred_total",
+      "Tuples sent, counted for each task that they go to.",
+      toSamples(measured, ({ allTime }) => allTime.transferred),
+    ),
+    counter(
+      "storm_topology_acked_total",
+      "Tuples that a bolt acked, or trees of a spout that were acked.",
+      toSamples(measured, ({ allTime }) => allTime.acked),
+    ),
+    counter(
+      "storm_topology_failed_total",
+      "Tuples or trees that failed.",
+      toSamples(measured, ({ allTime }) => allTime.failed),
+    ),
+    counter(
+      "storm_topology_executed_total",
+      "Tuples that a bolt executed.",
+      toSamples(bolts, ({ allTime }) => allTime.executed),
+    ),
+    gauge(
+      "storm_topology_capacity",
+      "How busy the busiest executor was in the last ten minutes. If it is near 1, the component needs more executors.",
+      toSamples(bolts, ({ lately }) => lately.capacity),
+    ),
+    gauge(
+      "storm_topology_execute_latency_seconds",
+      "Mean time of execute in the last ten minutes.",
+      toSamples(bolts, ({ lately }) => toAverageSecs(lately.executeMs, lately.executed)),
+    ),
+    gauge(
+      "storm_topology_process_latency_seconds",
+      "Mean time from execute to ack in the last ten minutes.",
+      toSamples(bolts, ({ lately }) => toAverageSecs(lately.processMs, lately.executed)),
+    ),
+    gauge(
+      "storm_topology_complete_latency_seconds",
+      "Mean time from emit until the whole tree was acked in the last ten minutes.",
+      toSamples(spouts, ({ lately }) => toAverageSecs(lately.completeMs, lately.acked)),
+    ),
+  ];
+}
+
+function countWorkers({ locations }: MeasuredTopology): number {
+  return new Set(locations.map(({ node, port }) => formatSlotName(node, port))).size;
+}
+
+function measure({ name, beats }: MeasuredTopology): MeasuredComponent[] {
+  const found = new Map<string, MeasuredComponent>();
+  for (const { componentId, host, port, uptimeSecs, stats } of beats) {
+    if (isSystemId(componentId)) continue;
+    const labels = { topology: name, component: componentId, worker: `${host}:${port}` };
+    const key = JSON.stringify([componentId, labels.worker]);
+    const { bolt } = stats.specific;
+    const measured = found.get(key) ?? {
+      labels,
+      isBolt: bolt !== undefined,
+      allTime: createEmptyTotals(),
+      lately: createEmptyTotals(),
+    };
+    found.set(key, measured);
+    addCounted(measured.allTime, getWindowTotals(stats, ":all-time", false));
+    addCounted(measured.lately, getWindowTotals(stats, latelyWindow, false));
+    if (bolt !== undefined) addCounted(measured.lately, { capacity: computeCapacity(bolt, uptimeSecs) });
+  }
+  return [...found.values()];
+}

@@ -1,0 +1,47 @@
+/** The parts of a nimbus that its calls use. */
+import type { MaybeAsync } from "../../platform/base/index.ts";
+import type { Runtime } from "../../runtime/index.ts";
+import type { ClusterState, NimbusInfo } from "../cluster-state/index.ts";
+import type { StormConf } from "../conf/index.ts";
+import type { BlacklistScheduler, Schedule } from "../scheduler/index.ts";
+import type { BlobStore } from "./blobs/blob-store.ts";
+import type { HeartbeatCache } from "./heartbeats.ts";
+import type { TopologyHistory } from "./history.ts";
+import type { Inbox } from "./inbox.ts";
+import type { LeaderRole } from "./leader-role.ts";
+import type { Scheduling } from "./scheduling/scheduling.ts";
+import type { NimbusSettings } from "./settings.ts";
+import type { Submissions } from "./submission.ts";
+import type { TopologyActions } from "./topology-actions.ts";
+import type { TopologyStore } from "./topology-store.ts";
+
+export interface NimbusOptions {
+  readonly runtime: Runtime;
+  readonly conf: StormConf;
+  /** The machine's name, by which others reach it. `storm.local.hostname` overrides it. */
+  readonly hostName: string;
+  /** The owner of all topologies. Security is off, so everybody is the user that nimbus runs as. */
+  readonly user: string;
+}
+
+export interface NimbusContext {
+  readonly runtime: Runtime;
+  readonly conf: StormConf;
+  readonly settings: NimbusSettings;
+  readonly info: NimbusInfo;
+  readonly state: ClusterState;
+  readonly blobs: BlobStore;
+  readonly store: TopologyStore;
+  readonly inbox: Inbox;
+  readonly heartbeats: HeartbeatCache;
+  readonly leader: LeaderRole;
+  readonly actions: TopologyActions;
+  readonly submissions: Submissions;
+  readonly scheduler: BlacklistScheduler<MaybeAsync<Schedule>>;
+  readonly scheduling: Scheduling;
+  readonly history: TopologyHistory;
+}
+
+export function nowSecs({ runtime }: Pick<NimbusContext, "runtime">): number {
+  return Math.floor(runtime.clock.nowMs() / 1000);
+}

@@ -1,0 +1,218 @@
+/**
+ * The life of a nimbus from its first connection to its end: it waits, follows or leads. Everything in its memory can be read again after a
+ * restart.
+ */
+import { exitCodes, getErrorMessage, isStormLabError, StormLabError } from "../../platform/base/index.ts";
+import type { MetricFamily } from "../../platform/metrics/index.ts";
+import type { Runtime } from "../../runtime/index.ts";
+import { formatNimbusInfo, type NimbusInfo, openClusterState, stormVersion } from "../cluster-state/index.ts";
+import { getConnectString, getZooKeeperSettings } from "../conf/index.ts";
+import { getTopologyBlobKeys } from "./blobs/blob-keys.ts";
+import { BlobSync } from "./blobs/blob-sync.ts";
+import { BlobService } from "./calls/blob-calls.ts";
+import { createPageCalls } from "./calls/page-calls.ts";
+import { createQueryCalls } from "./calls/query-calls.ts";
+import { createTopologyCalls } from "./calls/topology-calls.ts";
+import { createWorkerCalls } from "./calls/worker-calls.ts";
+import { Cleanup } from "./cleanup.ts";
+import { createNimbusContext } from "./compose.ts";
+import { LeaderRole, type Term } from "./leader-role.ts";
+import { ClusterCollector } from "./metrics/cluster-collector.ts";
+import { type NimbusContext, type NimbusOptions, nowSecs } from "./nimbus-context.ts";
+import type { Readiness } from "./readiness.ts";
+import { AssignmentPush } from "./scheduling/assignment-push.ts";
+import type { NimbusSettings } from "./settings.ts";
+import { readTopologyBases } from "./topology-names.ts";
+
+/** A cleanup reads three lists from ZooKeeper, and nothing that it removes is urgent. */
+const cleanupEveryMinMs = 10_000;
+const retryMs = 1000;
+
+export class NimbusDaemon {
+  readonly #runtime: Runtime;
+  readonly #servers: string;
+  readonly #push: AssignmentPush;
+  readonly #parts: NimbusContext;
+  readonly #sync: BlobSync;
+  readonly #blobService: BlobService;
+  readonly #cleanup: Cleanup;
+  readonly #reading: ClusterCollector;
+  readonly #stopping = Promise.withResolvers<void>();
+  #stopped = false;
+
+  constructor(options: NimbusOptions, settings: NimbusSettings, info: NimbusInfo) {
+    const { runtime, conf } = options;
+    this.#runtime = runtime;
+    this.#servers = getConnectString(conf);
+    const state = openClusterState(runtime, getZooKeeperSettings(conf));
+    const leader = new LeaderRole(runtime, state, {
+      info,
+      stepBackMs: settings.codeSyncMs,
+      prepare: () => this.#prepare(),
+      begun: (term) => this.#begin(term),
+      ended: () => this.#startWatching(),
+    });
+    this.#push = new AssignmentPush(runtime);
+    this.#parts = createNimbusContext({ options, settings, info, state, leader, push: this.#push });
+    this.#sync = new BlobSync(runtime, state, this.#parts.blobs, {
+      nimbusId: formatNimbusInfo(info),
+      pollMs: settings.codeSyncMs,
+      onEqual: () => this.#rejoinElection(),
+    });
+    this.#blobService = new BlobService(this.#parts);
+    this.#reading = new ClusterCollector(this.#parts);
+    this.#cleanup = new Cleanup({
+      ...this.#parts,
+      inFlight: () => this.#parts.submissions.inFlight,
+      delayMs: settings.blobDeletionDelayMs,
+      everyMs: Math.max(settings.monitorMs, cleanupEveryMinMs),
+    });
+  }
+
+  get leads(): boolean {
+    return this.#parts.leader.term !== null;
+  }
+
+  collectFamilies(): Promise<MetricFamily[]> {
+    return this.#reading.collectFamilies();
+  }
+
+  /** Runs until it is stopped or cannot go on. */
+  async run(readiness: Readiness): Promise<void> {
+    const failed = this.#waitForConnectionFailure();
+    const inboxTimer = this.#runtime.timers.every(this.#parts.settings.inboxCleanMs, () => void this.#cleanInbox());
+    try {
+      await Promise.race([this.#start(readiness), failed, this.#stopping.promise]);
+      await Promise.race([failed, this.#stopping.promise]);
+    } finally {
+      this.#stopped = true;
+      inboxTimer.cancel();
+      await this.#close();
+    }
+  }
+
+  async stop(): Promise<void> {
+    if (!this.#stopped) this.#runtime.log.info("Shutting down master");
+    this.#stopped = true;
+    this.#stopping.resolve();
+  }
+
+  async #start(readiness: Readiness): Promise<void> {
+    await this.#waitForZooKeeper();
+    if (this.#stopped) return;
+    this.#parts.heartbeats.recordStart();
+    await this.#parts.blobs.load();
+    const { host, port, tlsPort } = this.#parts.info;
+    const uptime_secs = nowSecs(this.#parts);
+    const summary = { host, port, uptime_secs, isLeader: false, version: stormVersion, tlsPort };
+    this.#parts.state.keepNimbus(`${host}:${port}`, summary);
+    readiness.set({
+      ...createTopologyCalls(this.#parts),
+      ...createQueryCalls(this.#parts),
+      ...createPageCalls(this.#parts),
+      ...createWorkerCalls(this.#parts),
+      ...this.#blobService.calls,
+    });
+    if (this.#stopped) return;
+    this.#parts.leader.start();
+    this.#startWatching();
+  }
+
+  /** Waits for ZooKeeper, since the daemons of a cluster may start in any order. */
+  async #waitForZooKeeper(): Promise<void> {
+    for (let attempt = 1; !this.#stopped; attempt++) {
+      try {
+        await this.#parts.state.makeBaseNodes();
+        await this.#parts.state.takeOver();
+        return;
+      } catch (error) {
+        if (!isStormLabError(error) || !error.retriable || this.#stopped) throw error;
+        this.#runtime.log.warn(`Waiting for ZooKeeper at ${this.#servers} (try ${attempt}): ${getErrorMessage(error)}`);
+      }
+    }
+  }
+
+  /** Returns a reason against leading: code that no running nimbus has. */
+  async #prepare(): Promise<string | null> {
+    await this.#sync.stop();
+    const missing = await this.#sync.complete(await this.#listCodeKeys());
+    if (missing.size > 0) {
+      const [[key, why] = ["", ""]] = missing;
+      return `code for all active topologies not available locally: ${key} (${why}), and ${missing.size - 1} more`;
+    }
+    for (const key of this.#parts.blobs.keys) await this.#parts.blobs.holdAsNewest(key);
+    return null;
+  }
+
+  async #listCodeKeys(): Promise<string[]> {
+    const bases = await readTopologyBases(this.#parts.state);
+    return [...bases.keys()].flatMap((id) => Object.values(getTopologyBlobKeys(id)));
+  }
+
+  /** Storm's nimbus waits `nimbus.code.sync.freq.secs`, two minutes. Nobody could take over in that time. */
+  async #rejoinElection(): Promise<void> {
+    const { leader, blobs } = this.#parts;
+    if (leader.isBack && (await this.#listCodeKeys()).every((key) => blobs.has(key))) leader.rejoinElection();
+  }
+
+  #begin(term: Term): void {
+    const { heartbeats, scheduling } = this.#parts;
+    heartbeats.begin();
+    scheduling.begin(term);
+    this.#cleanup.begin(term);
+    this.#armDelays(term);
+  }
+
+  /** Repeated until it succeeds: a topology whose kill is not scheduled again would run for ever. */
+  #armDelays(term: Term): void {
+    this.#parts.actions.begin(term).catch((error: unknown) => {
+      if (term.over.aborted) return;
+      this.#runtime.log.warn(`Could not arm the delays of the leader before: ${getErrorMessage(error)}`);
+      this.#runtime.timers.after(retryMs, () => {
+        if (!term.over.aborted) this.#armDelays(term);
+      });
+    });
+  }
+
+  /** Copies the other nimbuses' blobs while this one does not lead. */
+  #startWatching(): void {
+    if (!this.#stopped && this.#parts.leader.term === null) this.#sync.start();
+  }
+
+  async #cleanInbox(): Promise<void> {
+    try {
+      await this.#parts.inbox.clean(this.#parts.settings.inboxExpirationMs);
+    } catch (error) {
+      this.#runtime.log.warn(`Could not clean the inbox: ${getErrorMessage(error)}`);
+    }
+  }
+
+  #waitForConnectionFailure(): Promise<never> {
+    return new Promise((_, reject) => {
+      this.#parts.state.onConnection((connection) => {
+        this.#runtime.log.info(`Zookeeper connection state has changed to ${connection}`);
+        if (connection === "failed") reject(zooKeeperRefusedError(this.#servers));
+      });
+    });
+  }
+
+  /** Calls that wait for ZooKeeper end when the connection closes, so they are awaited after that. */
+  async #close(): Promise<void> {
+    this.#push.stop();
+    const parts = [this.#parts.leader, this.#sync, this.#blobService, this.#parts.inbox];
+    const stopped = Promise.allSettled(parts.map((part) => part.stop()));
+    await this.#parts.state.close();
+    await stopped;
+    this.#runtime.log.info("Shut down master");
+  }
+}
+
+function zooKeeperRefusedError(servers: string): StormLabError {
+  return new StormLabError({
+    code: "SL-NIMBUS-LOST-AUTH",
+    what: `ZooKeeper at ${servers} refuses nimbus' credentials`,
+    why: "the user or password is not the one that ZooKeeper accepts",
+    hint: "check storm.zookeeper.auth.scheme and storm.zookeeper.auth.payload in nimbus' storm.yaml",
+    exitCode: exitCodes.access,
+  });
+}

@@ -1,0 +1,121 @@
+/**
+ * Completes a submission before it is stored, so that every worker sees the same values, whatever its own defaults are. Source:
+ * Nimbus.normalizeConf and normalizeTopology, ServerUtils.getComponentParallelism of Storm 2.8.
+ */
+import { writeJson } from "../../platform/base/index.ts";
+import type { StormTopology } from "../../platform/wire/thrift/index.ts";
+import type { StormConf } from "../conf/index.ts";
+import { countTasks } from "../topology/index.ts";
+import { type ConfObject, getConfNumber } from "./conf-values.ts";
+import { getAllComponents, getComponentConf, getParallelismHint, withCommon } from "./system-topology.ts";
+
+export interface Submission {
+  readonly id: string;
+  readonly name: string;
+  /** The user that the topology belongs to. */
+  readonly owner: string;
+  readonly conf: ConfObject;
+  readonly topology: StormTopology;
+}
+
+/**
+ * Storm's client sends these keys so that workers can authenticate to ZooKeeper. Here a worker gets its login from its supervisor: the
+ * supervisor's own, or for Java the result of `deriveTopologyLogin`.
+ */
+export const proofsOfWorkers = [
+  "storm.zookeeper.superACL",
+  "storm.zookeeper.topology.auth.scheme",
+  "storm.zookeeper.topology.auth.payload",
+];
+
+/** Keys that belong to the submitting machine, or that only nimbus sets. */
+const notTheTopologys = [
+  "storm.local.hostname",
+  "storm.workers.artifacts.dir",
+  "topology.classpath.beginning",
+  ...proofsOfWorkers,
+];
+
+/**
+ * Returns the conf to store: the topology's own, with the cluster's values below it. Storm's client sends all of them, and every reader of
+ * the conf expects them, even Apache's nimbus.
+ */
+export function normalizeConf(cluster: StormConf, { id, name, owner, conf, topology }: Submission): ConfObject {
+  const merged: ConfObject = { ...cluster.values, ...conf };
+  const workers = getConfNumber(merged, "topology.workers", 1);
+  const users = Array.isArray(conf["topology.users"]) ? conf["topology.users"] : [];
+  // Storm's workers ask for some keys only whether they are there, so a key without a value is left out.
+  const ofEveryTopology = Object.entries(cluster.values).filter(
+    ([key, value]) => key.startsWith("topology.") && value !== null,
+  );
+  const confs = [...[...getAllComponents(topology).values()].map(getComponentConf), merged];
+  const normalized: Record<string, unknown> = {
+    ...Object.fromEntries(ofEveryTopology),
+    ...conf,
+    "storm.id": id,
+    "topology.name": name,
+    "topology.workers": workers,
+    "topology.acker.executors": getConfNumber(merged, "topology.acker.executors", workers),
+    "topology.eventlogger.executors": getConfNumber(merged, "topology.eventlogger.executors", workers),
+    "topology.max.task.parallelism": merged["topology.max.task.parallelism"] ?? null,
+    "topology.kryo.register": Object.assign({}, ...confs.map(normalizeKryoRegister)),
+    "topology.kryo.decorators": [...new Set(confs.flatMap((each) => each["topology.kryo.decorators"] ?? []))],
+    "topology.submitter.principal": "",
+    "topology.submitter.user": owner,
+    "topology.users": [...new Set([...users, owner])],
+  };
+  const timeoutSecs = getConfNumber(merged, "topology.worker.timeout.secs", 0);
+  const timeoutMaxSecs = getConfNumber(merged, "worker.max.timeout.secs", timeoutSecs);
+  if (timeoutSecs > timeoutMaxSecs) normalized["topology.worker.timeout.secs"] = timeoutMaxSecs;
+  for (const key of notTheTopologys) delete normalized[key];
+  return normalized;
+}
+
+/** Returns the serializers by class. Null: Kryo's own. In a list, a class stands alone or with its serializer. */
+function normalizeKryoRegister(conf: ConfObject): object {
+  const classes = conf["topology.kryo.register"] ?? {};
+  if (!Array.isArray(classes)) return classes;
+  return Object.assign({}, ...classes.map((each) => (typeof each === "string" ? { [each]: null } : each)));
+}
+
+/** Writes the number of tasks into each component's conf. `conf`: the cluster's, overridden by the topology's. */
+export function normalizeTopology(conf: ConfObject, topology: StormTopology, version: string): StormTopology {
+  const counted = withCommon(topology, (component) => {
+    const own = getComponentConf(component);
+    const tasks = countTasks(getParallelismHint(component), { ...conf, ...own });
+    const json_conf = writeJson({ ...own, "topology.tasks": tasks });
+    return { ...component.common, json_conf };
+  });
+  return { ...counted, storm_version: topology.storm_version ?? version };
+}
+
+/** Sets the components' resources for a rebalance. Source: ResourceUtils.updateStormTopologyResources. */
+export function overrideResources(
+  topology: StormTopology,
+  overrides: ReadonlyMap<string, ReadonlyMap<string, number>>,
+): StormTopology {
+  return withCommon(topology, (component, id) => {
+    const updates = overrides.get(id);
+    if (updates === undefined) return component.common;
+    const conf: Record<string, unknown> = { ...getComponentConf(component) };
+    const before = conf[resourcesMap];
+    const resources: Record<string, unknown> = typeof before === "object" ? { ...before } : {};
+    for (const [name, amount] of updates) {
+      const normal = normalNames[name] ?? name;
+      for (const [legacy, each] of Object.entries(normalNames)) {
+        if (each !== normal) continue;
+        delete conf[legacy];
+        delete resources[legacy];
+      }
+      resources[normal] = amount;
+    }
+    return { ...component.common, json_conf: writeJson({ ...conf, [resourcesMap]: resources }) };
+  });
+}
+
+const resourcesMap = "topology.component.resources.map";
+const normalNames: Readonly<Record<string, string>> = {
+  "topology.component.resources.onheap.memory.mb": "onheap.memory.mb",
+  "topology.component.resources.offheap.memory.mb": "offheap.memory.mb",
+  "topology.component.cpu.pcore.percent": "cpu.pcore.percent",
+};

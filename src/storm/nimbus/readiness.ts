@@ -1,0 +1,55 @@
+/** Holds calls back until nimbus has started: before that, it would answer from data that it has not read yet. */
+import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import type { Handlers } from "../../platform/rpc/index.ts";
+import { Nimbus } from "../../platform/wire/thrift/index.ts";
+import { type Runtime, withTimeout } from "../../runtime/index.ts";
+
+/** All methods of nimbus, none optional. */
+export type NimbusCalls = Required<Handlers<typeof Nimbus.methods>>;
+type AnyHandler = (args: never, call: never) => unknown;
+
+export class Readiness {
+  readonly #runtime: Runtime;
+  readonly #timeoutMs: number;
+  readonly #ready = Promise.withResolvers<void>();
+  #calls: Readonly<Record<string, AnyHandler>> | null = null;
+
+  /** `timeoutMs`: how long a call waits. */
+  constructor(runtime: Runtime, timeoutMs: number) {
+    this.#runtime = runtime;
+    this.#timeoutMs = timeoutMs;
+  }
+
+  set(calls: NimbusCalls): void {
+    this.#calls = calls as Readonly<Record<string, AnyHandler>>;
+    this.#ready.resolve();
+  }
+
+  /** Returns handlers for the server, before the real ones exist. */
+  handlers(): Handlers<typeof Nimbus.methods> {
+    const createHandler = (name: string) => (args: never, call: never) =>
+      this.#calls === null
+        ? this.#wait().then(() => this.#calls?.[name]?.(args, call))
+        : this.#calls[name]?.(args, call);
+    return Object.fromEntries(Object.keys(Nimbus.methods).map((name) => [name, createHandler(name)])) as Handlers<
+      typeof Nimbus.methods
+    >;
+  }
+
+  #wait(): Promise<void> {
+    return withTimeout(this.#runtime.timers, this.#timeoutMs, this.#ready.promise, () => {
+      throw notReadyError(this.#timeoutMs);
+    });
+  }
+}
+
+function notReadyError(timeoutMs: number): StormLabError {
+  return new StormLabError({
+    code: "SL-NIMBUS-NOT-READY",
+    what: `nimbus has been starting for more than ${timeoutMs} ms and cannot answer yet`,
+    why: "it waits for ZooKeeper, which keeps all its data",
+    hint: "storm-lab status   shows whether a majority of the ZooKeeper servers runs; storm-lab logs nimbus   shows more",
+    exitCode: exitCodes.noCluster,
+    retriable: true,
+  });
+}

@@ -1,0 +1,104 @@
+/**
+ * Runs the scheduler in the file that nimbus's own `storm.scheduler` names. Each call has a thread of its own. So the code cannot block or
+ * end nimbus, and a changed file counts from the next round on.
+ */
+import { basename, dirname } from "node:path";
+import { getErrorMessage } from "../../../platform/base/index.ts";
+import { type Runtime, readTextIfExists, withTimeout } from "../../../runtime/index.ts";
+import { schedulerFailed } from "../../conf/index.ts";
+import {
+  type ClusterSnapshot,
+  type Schedule,
+  type Scheduler,
+  type SchedulerInput,
+  scheduleByFunction,
+} from "../../scheduler/index.ts";
+
+export interface ToScheduler {
+  readonly path: string;
+  readonly question: SchedulerInput;
+}
+
+export type FromScheduler = SchedulerResponse | { readonly printed: string };
+
+type SchedulerResponse = { readonly answer: unknown } | { readonly fault: string };
+
+const heapMbMax = 128;
+/** This limit is for code that waits. The thread itself tells of an endless loop earlier, even with a twentieth of a core. */
+const responseTimeoutMs = 60_000;
+/** A busy machine may be the cause of a fault. */
+const faultKeptMs = 60_000;
+const faultLengthMax = 300;
+
+export class SchedulerFile implements Scheduler<Promise<Schedule>> {
+  readonly name: string;
+  readonly #runtime: Runtime;
+  readonly #minWorkerCpu: number;
+  #last: { readonly requestKey: string; readonly response: SchedulerResponse; readonly untilMs: number } | null = null;
+  #fault: string | null = null;
+
+  constructor(runtime: Runtime, path: string, minWorkerCpu: number) {
+    this.name = path;
+    this.#runtime = runtime;
+    this.#minWorkerCpu = minWorkerCpu;
+  }
+
+  /** Never rejects for the file's sake: the default scheduler then decides, and each topology's status says why. */
+  async schedule(snapshot: ClusterSnapshot): Promise<Schedule> {
+    const { assignments, status, fault } = await scheduleByFunction(snapshot, this.#minWorkerCpu, (question) =>
+      this.#query(question),
+    );
+    const failed = fault === null ? null : `${schedulerFailed}${fault}`;
+    if (failed !== this.#fault) {
+      if (failed === null) this.#runtime.log.info(`The scheduler ${this.name} works again`);
+      else this.#runtime.log.error(failed);
+    }
+    this.#fault = failed;
+    if (failed === null) return { assignments, status };
+    const statuses = [...status].map(([id, each]) => [id, { ...each, message: `${each.message}. ${failed}` }] as const);
+    return { assignments, status: new Map(statuses) };
+  }
+
+  /** Most rounds find the cluster and the file as they were. */
+  async #query(question: SchedulerInput): Promise<SchedulerResponse> {
+    const { fs, clock } = this.#runtime;
+    const code = await readTextIfExists(fs, this.name).catch(() => null);
+    if (code === null) return { fault: `${this.name} cannot be read` };
+    const requestKey = JSON.stringify([code, question]);
+    if (this.#last?.requestKey === requestKey && clock.monotonicMs() < this.#last.untilMs) return this.#last.response;
+    const came = await this.#call(question).catch(
+      (error: unknown): SchedulerResponse => ({ fault: getErrorMessage(error) }),
+    );
+    // The file may be a copy, so its folder would only mislead.
+    const response =
+      "fault" in came ? { fault: came.fault.replaceAll(`${dirname(this.name)}/`, "").slice(0, faultLengthMax) } : came;
+    this.#last = {
+      requestKey,
+      response,
+      untilMs: "fault" in response ? clock.monotonicMs() + faultKeptMs : Number.POSITIVE_INFINITY,
+    };
+    return response;
+  }
+
+  async #call(question: SchedulerInput): Promise<SchedulerResponse> {
+    const { threads, timers, log } = this.#runtime;
+    const file = basename(this.name);
+    const thread = threads.start({ name: "scheduler", heapMbMax });
+    const response = Promise.withResolvers<SchedulerResponse>();
+    thread.onMessage((message) => {
+      const from = message as FromScheduler;
+      if ("printed" in from) log.info(`${file}: ${from.printed}`);
+      else response.resolve(from);
+    });
+    void thread.exited.then(({ isOutOfMemory }) =>
+      response.resolve({
+        fault: `${file} ${isOutOfMemory ? `needs more than ${heapMbMax} MB` : "ends without an answer"}`,
+      }),
+    );
+    thread.send({ path: this.name, question } satisfies ToScheduler);
+    const onTimeout = (): SchedulerResponse => ({
+      fault: `${file} gives no answer within ${responseTimeoutMs / 1000} s`,
+    });
+    return withTimeout(timers, responseTimeoutMs, response.promise, onTimeout).finally(() => thread.kill());
+  }
+}

@@ -1,0 +1,108 @@
+/**
+ * Clients upload, download and list over several calls. A session keeps their state between the calls. A session that is silent too long is
+ * dropped, as in Storm's TimeCacheMap, and their number is limited.
+ */
+import { exitCodes, getErrorMessage, StormLabError } from "../../platform/base/index.ts";
+import type { Runtime, Timer } from "../../runtime/index.ts";
+import { createUuid } from "../cluster-state/index.ts";
+import { SerialQueue } from "./serial-queue.ts";
+
+export interface SessionsOptions<T> {
+  /** The name in messages, such as `upload`. */
+  readonly name: string;
+  /** A session that is silent this long is dropped. */
+  readonly expiryMs: number;
+  readonly max: number;
+  /** Releases what a dropped session holds. */
+  readonly giveUp: (value: T) => Promise<void>;
+}
+
+interface Session<T> {
+  readonly value: T;
+  readonly queue: SerialQueue;
+  usedMs: number;
+}
+
+/** Sessions are checked this many times within `expiryMs`. */
+const checksPerExpiry = 4;
+
+export class Sessions<T> {
+  readonly #runtime: Runtime;
+  readonly #options: SessionsOptions<T>;
+  readonly #open = new Map<string, Session<T>>();
+  #timer: Timer | null = null;
+
+  constructor(runtime: Runtime, options: SessionsOptions<T>) {
+    this.#runtime = runtime;
+    this.#options = options;
+  }
+
+  /** Returns the session's id. Throws SL-NIMBUS-SESSIONS; the caller then releases the value. `id`: uses this id. */
+  begin(value: T, id = createUuid(this.#runtime.random)): string {
+    const { name, max, expiryMs } = this.#options;
+    if (this.#open.size >= max) throw tooManySessionsError(name, max, expiryMs);
+    this.#open.set(id, { value, queue: new SerialQueue(), usedMs: this.#nowMs() });
+    this.#timer ??= this.#runtime.timers.every(expiryMs / checksPerExpiry, () => this.#checkExpiry());
+    return id;
+  }
+
+  /** Runs the calls of a session one after the other. Returns null when the session does not exist or was dropped. */
+  async use<R>(id: string, work: (value: T) => Promise<R>): Promise<R | null> {
+    return (await this.#open.get(id)?.queue.run(async () => this.#runSerially(id, work))) ?? null;
+  }
+
+  /** Ends the session in good order. */
+  end(id: string): void {
+    this.#open.delete(id);
+    if (this.#open.size > 0) return;
+    this.#timer?.cancel();
+    this.#timer = null;
+  }
+
+  /** Drops all sessions. */
+  async stop(): Promise<void> {
+    for (const id of [...this.#open.keys()]) await this.#abandon(id);
+  }
+
+  async #runSerially<R>(id: string, work: (value: T) => Promise<R>): Promise<R | null> {
+    const session = this.#open.get(id);
+    if (session === undefined) return null;
+    session.usedMs = Number.POSITIVE_INFINITY;
+    try {
+      return await work(session.value);
+    } finally {
+      session.usedMs = this.#nowMs();
+    }
+  }
+
+  #checkExpiry(): void {
+    const beforeMs = this.#nowMs() - this.#options.expiryMs;
+    for (const [id, { usedMs }] of this.#open) if (usedMs < beforeMs) void this.#abandon(id);
+  }
+
+  async #abandon(id: string): Promise<void> {
+    const session = this.#open.get(id);
+    this.end(id);
+    if (session === undefined) return;
+    try {
+      await session.queue.run(() => this.#options.giveUp(session.value));
+    } catch (error) {
+      this.#runtime.log.warn(`Could not give up a ${this.#options.name}: ${getErrorMessage(error)}`);
+    }
+  }
+
+  #nowMs(): number {
+    return this.#runtime.clock.monotonicMs();
+  }
+}
+
+function tooManySessionsError(name: string, max: number, expiryMs: number): StormLabError {
+  return new StormLabError({
+    code: "SL-NIMBUS-SESSIONS",
+    what: `nimbus has ${max} open ${name}s and accepts no more`,
+    why: `clients start ${name}s and do not finish them`,
+    hint: `try again later: nimbus closes an unfinished ${name} after ${expiryMs / 1000} s without data`,
+    exitCode: exitCodes.refused,
+    retriable: true,
+  });
+}

@@ -1,0 +1,226 @@
+/**
+ * Turns a client's submission into a running topology. It is checked and completed, and its blobs are stored and copied to as many nimbuses
+ * as it asks for. Only then the topology becomes known. If something fails, the stored blobs belong to no topology, and a cleanup removes
+ * them.
+ */
+import { getErrorMessage, writeJson } from "../../platform/base/index.ts";
+import {
+  AlreadyAliveException,
+  applicationError,
+  isJavaTopology,
+  type StormBase,
+  type StormTopology,
+  type SubmitOptions,
+} from "../../platform/wire/thrift/index.ts";
+import { pause } from "../../runtime/index.ts";
+import { explainNoJava } from "../cluster-state/index.ts";
+import { redactConf } from "../conf/index.ts";
+import { getTopologyBlobKeys } from "./blobs/blob-keys.ts";
+import { defaultBlobMeta } from "./blobs/blob-store.ts";
+import { type ConfObject, getConfNumber } from "./conf-values.ts";
+import type { Term } from "./leader-role.ts";
+import type { NimbusContext } from "./nimbus-context.ts";
+import { normalizeConf, normalizeTopology } from "./normalize.ts";
+import { startExecutors } from "./system-topology.ts";
+import { findTopology } from "./topology-names.ts";
+import {
+  invalidTopologyError,
+  validateBlobs,
+  validateConfText,
+  validateName,
+  validateStormVersion,
+  validateTopology,
+} from "./validate-topology.ts";
+
+type SharedContext = Pick<
+  NimbusContext,
+  "runtime" | "conf" | "state" | "blobs" | "store" | "inbox" | "leader" | "actions"
+>;
+
+export interface SubmissionContext extends SharedContext {
+  /** The version of Storm for topologies that name none. */
+  readonly stormVersion: string;
+  /** The owner of all topologies. Security is off, so it is the user that nimbus runs as. */
+  readonly user: string;
+  readonly submitted: () => void;
+}
+
+export interface SubmitRequest {
+  readonly name: string;
+  readonly uploadedJarLocation: string;
+  readonly jsonConf: string;
+  readonly topology: StormTopology;
+  readonly options: SubmitOptions;
+}
+
+/** How often nimbus checks who has copied the code. */
+const replicationPollMs = 250;
+
+export class Submissions {
+  readonly #parts: SubmissionContext;
+  /** The names of the topologies that are being submitted. */
+  readonly #names = new Set<string>();
+  readonly #ids = new Set<string>();
+  #count = 0;
+
+  constructor(parts: SubmissionContext) {
+    this.#parts = parts;
+  }
+
+  /** The ids of topologies that are being submitted. */
+  get inFlight(): Iterable<string> {
+    return this.#ids;
+  }
+
+  /**
+   * Throws AlreadyAliveException and InvalidTopologyException. The uploaded archive stays until the inbox expires, as in Storm 2.8.3. So
+   * a corrected submit, or another topology, can name it again.
+   */
+  async submit(request: SubmitRequest): Promise<void> {
+    const { conf, leader } = this.#parts;
+    const { name } = request;
+    const term = await leader.require();
+    validateName(name);
+    await this.assertFree(name);
+    const isJava = isJavaTopology(request.topology);
+    const submittedConf = validateConfText(request.jsonConf, isJava);
+    validateTopology(request.topology, { ...conf.values, ...submittedConf }, conf);
+    validateBlobs(submittedConf, this.#parts.blobs);
+    if (isJava) validateStormVersion(request.topology, this.#parts.stormVersion);
+    const noJava = isJava ? explainNoJava(await this.#parts.state.getSupervisorInfos()) : null;
+    if (noJava !== null)
+      throw invalidTopologyError(`Java topologies need a node with Java 17 or later, and there is none (${noJava})`);
+    if (this.#names.has(name)) throw alreadyAliveError(name, "it is being submitted at this moment");
+    this.#names.add(name);
+    try {
+      await this.#start(request, submittedConf, term);
+    } finally {
+      this.#names.delete(name);
+    }
+    this.#parts.submitted();
+  }
+
+  /** Throws AlreadyAliveException. */
+  async assertFree(name: string): Promise<void> {
+    const id = await findTopology(this.#parts.state, name);
+    if (id === null) return;
+    const base = await this.#parts.state.getStormBase(id);
+    const waitSecs = base?.topology_action_options?.kill_options?.wait_secs ?? 0;
+    const killed = `it is being killed and will be gone within ${waitSecs} s; submit it then`;
+    throw alreadyAliveError(name, base?.status === "KILLED" ? killed : "kill it first, or submit with another name");
+  }
+
+  async #start(request: SubmitRequest, submittedConf: ConfObject, term: Term): Promise<void> {
+    const { runtime, conf, actions } = this.#parts;
+    const { name } = request;
+    const second = Math.floor(runtime.clock.nowMs() / 1000);
+    const id = await this.#findFreeId(name, second);
+    const submission = { id, name, owner: this.#parts.user, conf: submittedConf, topology: request.topology };
+    const topologyConf = normalizeConf(conf, submission);
+    const merged: ConfObject = { ...conf.values, ...topologyConf };
+    const topology = normalizeTopology(merged, request.topology, this.#parts.stormVersion);
+    runtime.log.info(`Received topology submission for ${name} with conf ${writeJson(redactConf(submittedConf))}`);
+    let known = false;
+    this.#ids.add(id);
+    try {
+      await this.#storeCode(id, request.uploadedJarLocation, topologyConf, topology, term);
+      await this.#awaitReplication(id, merged, term);
+      await term.writes.setupTopology(id);
+      // A supervisor opens this node to the login of Java workers when it starts them, so it must exist by then.
+      const { creds = isJavaTopology(topology) ? { creds: new Map() } : undefined } = request.options;
+      if (creds !== undefined) await term.writes.setCredentials(id, creds);
+      const base = this.#buildStormBase(request, merged, topology, second);
+      known = true;
+      const created = await actions.runSerially(() => term.writes.createStorm(id, base));
+      if (!created) throw applicationError("INTERNAL_ERROR", `${id} exists already; submit again`);
+    } catch (error) {
+      // A topology that may have been created keeps its code.
+      if (!known) await this.#discard(id, term);
+      throw error;
+    } finally {
+      this.#ids.delete(id);
+    }
+    runtime.log.info(`Activating ${name}: ${id}`);
+  }
+
+  /** A cleanup removes later what cannot be removed now. */
+  async #discard(id: string, term: Term): Promise<void> {
+    for (const key of Object.values(getTopologyBlobKeys(id))) {
+      await this.#parts.blobs.delete(key, term.writes).catch(() => undefined);
+    }
+  }
+
+  /** The counter in ids starts again with each leader, so the id may be taken already. */
+  async #findFreeId(name: string, second: number): Promise<string> {
+    const { blobs, state } = this.#parts;
+    const known = new Set([...blobs.topologyIds, ...(await state.listIdsWithData())]);
+    for (;;) {
+      const id = `${name}-${++this.#count}-${second}`;
+      if (!known.has(id)) return id;
+    }
+  }
+
+  async #storeCode(id: string, location: string, conf: ConfObject, topology: StormTopology, term: Term): Promise<void> {
+    const { blobs, inbox, store, runtime } = this.#parts;
+    runtime.log.info(`uploadedJar ${location} for ${id}`);
+    const { jar } = getTopologyBlobKeys(id);
+    const draft = await blobs.create(jar, defaultBlobMeta);
+    try {
+      await blobs.fill(draft, inbox.read(location));
+    } catch (error) {
+      throw applicationError(
+        "INTERNAL_ERROR",
+        `the archive ${location} cannot be read (${getErrorMessage(error)}); upload it again`,
+      );
+    }
+    await blobs.publish(jar, draft, term.writes);
+    await store.write(id, { conf, topology }, term.writes);
+  }
+
+  /** Waits until enough nimbuses have the code, or for as long as the topology allows. */
+  async #awaitReplication(id: string, conf: ConfObject, term: Term): Promise<void> {
+    const { runtime, blobs } = this.#parts;
+    const wanted = getConfNumber(conf, "topology.min.replication.count", 1);
+    const waitSecs = getConfNumber(conf, "topology.max.replication.wait.time.sec", 60);
+    const sinceMs = runtime.clock.monotonicMs();
+    const keys = Object.values(getTopologyBlobKeys(id));
+    for (;;) {
+      const counts = await Promise.all(keys.map((key) => blobs.countReplicas(key)));
+      const reached = Math.min(...counts);
+      if (reached >= wanted) return;
+      if (term.over.aborted) await this.#parts.leader.require();
+      if (waitSecs >= 0 && runtime.clock.monotonicMs() - sinceMs >= waitSecs * 1000) {
+        runtime.log.info(
+          `desired replication count of ${wanted} not achieved for ${id} but we have hit the max wait time ${waitSecs} ` +
+            `so moving on with ${reached}`,
+        );
+        return;
+      }
+      await pause(runtime.timers, replicationPollMs);
+    }
+  }
+
+  #buildStormBase(
+    { name, options }: SubmitRequest,
+    conf: ConfObject,
+    topology: StormTopology,
+    second: number,
+  ): StormBase {
+    const version = conf["topology.version"];
+    return {
+      name,
+      status: options.initial_status,
+      num_workers: getConfNumber(conf, "topology.workers", 1),
+      component_executors: startExecutors(conf, topology),
+      launch_time_secs: second,
+      owner: this.#parts.user,
+      principal: "",
+      component_debug: new Map(),
+      ...(typeof version === "string" ? { topology_version: version } : {}),
+    };
+  }
+}
+
+function alreadyAliveError(name: string, hint: string): Error {
+  return AlreadyAliveException.error({ msg: `${name} is already alive: ${hint}` });
+}

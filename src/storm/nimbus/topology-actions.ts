@@ -1,0 +1,202 @@
+/**
+ * Carries out the transitions of `topology-states.ts`. Changes happen one at a time: each reads the topology, decides, and writes over
+ * exactly the version that it has read, while this nimbus leads. An event with a delay is repeated until it succeeds or the term is over.
+ */
+import { getErrorMessage } from "../../platform/base/index.ts";
+import {
+  type Assignment,
+  applicationError,
+  type KillOptions,
+  type RebalanceOptions,
+  type StormBase,
+} from "../../platform/wire/thrift/index.ts";
+import type { Runtime } from "../../runtime/index.ts";
+import type { ClusterState, Versioned } from "../cluster-state/index.ts";
+import { createEventDelay, type Delay } from "./delayed-events.ts";
+import type { Term } from "./leader-role.ts";
+import { SerialQueue } from "./serial-queue.ts";
+import { type TopologyEvent, type Transition, transitions } from "./topology-states.ts";
+
+export interface TopologyActionsOptions {
+  /** `topology.message.timeout.secs`, the delay when a kill or rebalance names none. */
+  readonly messageTimeoutSecs: (id: string) => Promise<number>;
+  /** Writes the new conf and resources of a rebalance into the blobs. */
+  readonly updateBlobs: (id: string, options: RebalanceOptions, term: Term) => Promise<void>;
+  /** Places this topology anew. When it resolves, the assignment is written. */
+  readonly rescheduleFromScratch: (id: string) => Promise<void>;
+  /** `before`: the last assignment. */
+  readonly removed: (id: string, before: Assignment | null) => void;
+}
+
+/** The options that a user gives with KILL and REBALANCE. */
+export type EventOptions = { readonly kill: KillOptions } | { readonly rebalance: RebalanceOptions } | null;
+
+/** A delayed event that failed is repeated after this time: ZooKeeper may be away for a moment. */
+const retryMs = 1000;
+
+export class TopologyActions {
+  readonly #runtime: Runtime;
+  readonly #state: ClusterState;
+  readonly #options: TopologyActionsOptions;
+  readonly #queue = new SerialQueue();
+  #delayed: { readonly term: Term; readonly delay: Delay } | null = null;
+
+  constructor(runtime: Runtime, state: ClusterState, options: TopologyActionsOptions) {
+    this.#runtime = runtime;
+    this.#state = state;
+    this.#options = options;
+  }
+
+  /** Starts the delays that an earlier leader had started, each in full. */
+  async begin(term: Term): Promise<void> {
+    this.#delayed = { term, delay: createEventDelay(this.#runtime, term.over) };
+    for (const id of await this.#state.listTopologyIds()) await this.#apply(term, id, "GAIN_LEADERSHIP", null, false);
+  }
+
+  /** Handles a user's event. Refuses what the table does not allow, in Storm's words, with the reason. */
+  async request(term: Term, id: string, event: TopologyEvent, options: EventOptions = null): Promise<void> {
+    await this.#apply(term, id, event, options, true);
+  }
+
+  /** Changes the topology's base apart from its status, for instance debug options. Returns false when there is no such topology. */
+  async change(term: Term, id: string, changed: (base: StormBase) => StormBase): Promise<boolean> {
+    return this.#queue.run(async () => {
+      const read = await this.#state.getVersionedStormBase(id);
+      if (read === null) return false;
+      await replaceStormBase(term, id, changed(read.value), read.version);
+      return true;
+    });
+  }
+
+  /** Runs in the same order as all changes, so that nothing can happen to the topology between its check and its start. */
+  runSerially<T>(work: () => Promise<T>): Promise<T> {
+    return this.#queue.run(work);
+  }
+
+  #apply(term: Term, id: string, event: TopologyEvent, options: EventOptions, byUser: boolean): Promise<void> {
+    return this.#queue.run(async () => {
+      const read = await this.#state.getVersionedStormBase(id);
+      if (read === null) {
+        this.#runtime.log.info(`Cannot apply event ${event} to ${id} because topology no longer exists`);
+        return;
+      }
+      const { status } = read.value;
+      const transition = transitions[status][event];
+      if (transition === undefined) {
+        if (byUser) throw noTransitionError(event, status, id);
+        if (event !== "GAIN_LEADERSHIP") this.#runtime.log.info(describeNoTransition(event, status, id));
+        return;
+      }
+      if (transition === "nothing") return;
+      try {
+        await this.#execute(term, id, transition, read, options);
+      } catch (error) {
+        // The change may have been written although the answer was lost. No other call would then start the delay.
+        if (byUser) this.#arm(term, id, "GAIN_LEADERSHIP", retryMs / 1000);
+        throw error;
+      }
+    });
+  }
+
+  async #execute(term: Term, id: string, transition: Transition, read: Versioned<StormBase>, options: EventOptions) {
+    const { value: base, version } = read;
+    switch (transition) {
+      case "nothing":
+        return;
+      case "activate":
+      case "inactivate": {
+        const status = transition === "activate" ? "ACTIVE" : "INACTIVE";
+        await replaceStormBase(term, id, { ...base, status }, version);
+        break;
+      }
+      case "kill": {
+        const requested = options !== null && "kill" in options ? options.kill.wait_secs : undefined;
+        const wait_secs = requested ?? (await this.#options.messageTimeoutSecs(id));
+        const topology_action_options = { kill_options: { wait_secs } };
+        await replaceStormBase(term, id, { ...base, status: "KILLED", topology_action_options }, version);
+        this.#arm(term, id, "REMOVE", wait_secs);
+        break;
+      }
+      case "rebalance": {
+        const requested = options !== null && "rebalance" in options ? options.rebalance : {};
+        const wait_secs = requested.wait_secs ?? (await this.#options.messageTimeoutSecs(id));
+        const topology_action_options = { rebalance_options: { ...requested, wait_secs } };
+        const prev_status = base.status;
+        await replaceStormBase(
+          term,
+          id,
+          { ...base, status: "REBALANCING", prev_status, topology_action_options },
+          version,
+        );
+        this.#arm(term, id, "DO_REBALANCE", wait_secs);
+        break;
+      }
+      case "delay-remove":
+        this.#arm(term, id, "REMOVE", base.topology_action_options?.kill_options?.wait_secs ?? 0);
+        return;
+      case "delay-do-rebalance":
+        this.#arm(term, id, "DO_REBALANCE", base.topology_action_options?.rebalance_options?.wait_secs ?? 0);
+        return;
+      case "do-rebalance":
+        await this.#rebalance(term, id, read);
+        break;
+      case "remove":
+        this.#runtime.log.info(`Killing topology: ${id}`);
+        await this.#remove(term, id);
+        return;
+    }
+    this.#runtime.log.info(`TRANSITION: ${id} ${base.status} ${transition}`);
+  }
+
+  async #remove(term: Term, id: string): Promise<void> {
+    const before = await this.#state.getAssignment(id);
+    await term.writes.removeStorm(id);
+    this.#options.removed(id, before);
+  }
+
+  /** If the leader dies on the way, the topology stays REBALANCING, and the next leader repeats all of it. */
+  async #rebalance(term: Term, id: string, { value: base, version }: Versioned<StormBase>): Promise<void> {
+    const options = base.topology_action_options?.rebalance_options ?? {};
+    await this.#options.updateBlobs(id, options, term);
+    const renewed: StormBase = {
+      ...base,
+      num_workers: options.num_workers ?? base.num_workers,
+      component_executors: new Map([...(base.component_executors ?? []), ...(options.num_executors ?? [])]),
+    };
+    await replaceStormBase(term, id, renewed, version);
+    await this.#options.rescheduleFromScratch(id);
+    const { topology_action_options: _, prev_status: status = "ACTIVE", ...rest } = renewed;
+    await replaceStormBase(term, id, { ...rest, status }, version + 1);
+  }
+
+  #arm(term: Term, id: string, event: "REMOVE" | "DO_REBALANCE" | "GAIN_LEADERSHIP", delaySecs: number): void {
+    if (this.#delayed?.term !== term || term.over.aborted) return;
+    this.#delayed.delay(id, event, delaySecs, () => {
+      this.#apply(term, id, event, null, false).catch((error: unknown) => {
+        if (term.over.aborted) return;
+        this.#runtime.log.warn(`Could not ${event} ${id}, trying again: ${getErrorMessage(error)}`);
+        this.#arm(term, id, event, retryMs / 1000);
+      });
+    });
+  }
+}
+
+async function replaceStormBase(term: Term, id: string, base: StormBase, version: number): Promise<void> {
+  if (await term.writes.replaceStorm(id, base, version)) return;
+  throw applicationError("INTERNAL_ERROR", `somebody else changed ${id} at the same time; try again`);
+}
+
+function describeNoTransition(event: TopologyEvent, status: StormBase["status"], id: string): string {
+  return `No transition for event: ${event}, status: ${status} storm-id: ${id}`;
+}
+
+const refusalReasons: Readonly<Record<StormBase["status"], string>> = {
+  ACTIVE: "",
+  INACTIVE: "",
+  REBALANCING: "it is being rebalanced; wait until that is done, or kill it",
+  KILLED: "it is being killed; wait until it is gone, then submit it again",
+};
+
+function noTransitionError(event: TopologyEvent, status: StormBase["status"], id: string): Error {
+  return applicationError("INTERNAL_ERROR", `${describeNoTransition(event, status, id)}: ${refusalReasons[status]}`);
+}

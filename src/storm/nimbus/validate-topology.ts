@@ -1,0 +1,203 @@
+/**
+ * Checks a topology before nimbus takes it. The texts of the InvalidTopologyException reach the student unchanged, so they say what to
+ * change. Source: StormCommon.validateBasic and validateStructure, Utils.validateTopologyName of Storm 2.8.
+ */
+import { getErrorMessage, isStormLabError, truncateText } from "../../platform/base/index.ts";
+import {
+  type ComponentCommon,
+  InvalidTopologyException,
+  isJavaTopology,
+  type StormTopology,
+} from "../../platform/wire/thrift/index.ts";
+import { checkConf, checkForOwnEngine, listMappedBlobs, type StormConf } from "../conf/index.ts";
+import { isSystemId, parallelismMax, validateTopologyName } from "../topology/index.ts";
+import { topologyFromThrift } from "../user-code/index.ts";
+import { isBlobKey } from "./blobs/blob-keys.ts";
+import { type ConfObject, getConfNumber, parseJsonObject } from "./conf-values.ts";
+import {
+  createMetricsConsumers,
+  createSystemBolt,
+  getAllComponents,
+  getComponentConf,
+  getParallelismHint,
+  systemId,
+} from "./system-topology.ts";
+
+/** The most tasks of a topology. A classroom needs far fewer, and nimbus can handle far more. */
+const tasksMax = 100_000;
+/** A supervisor uses these names in the folders of a topology's code and of its workers. */
+const namesOfNodes = [
+  ...["stormjar.jar", "stormcode.ser", "stormconf.ser", "resources", "dependencies"],
+  ...["pids", "heartbeats", "tmp", "port", "topology", "storm.yaml", "artifacts"],
+];
+
+/** Throws InvalidTopologyException. */
+export function validateName(name: string): void {
+  try {
+    validateTopologyName(name);
+  } catch (error) {
+    const why = isStormLabError(error) ? `${error.why}; ${error.hint}` : getErrorMessage(error);
+    throw invalidTopologyError(`Topology name '${formatName(name)}' is not legal: ${why}`);
+  }
+}
+
+/** Parses the conf's JSON and checks every value. Throws InvalidTopologyException. */
+export function validateConfText(jsonConf: string, isJava = false): ConfObject {
+  let conf: ConfObject;
+  try {
+    conf = parseJsonObject(jsonConf === "" ? "{}" : jsonConf);
+  } catch (error) {
+    throw invalidTopologyError(`The topology's conf is no JSON object: ${getErrorMessage(error)}`);
+  }
+  try {
+    checkForOwnEngine(
+      checkConf(conf, () => "in the topology's conf,"),
+      isJava,
+    );
+  } catch (error) {
+    throw isStormLabError(error) ? invalidTopologyError(`${error.message}: ${error.why}; ${error.hint}`) : error;
+  }
+  return conf;
+}
+
+/** Throws InvalidTopologyException. `conf`: the cluster's, overridden by the topology's. */
+export function validateTopology(topology: StormTopology, conf: ConfObject, cluster: StormConf): void {
+  validateIds(topology);
+  if (topology.spouts.size === 0) {
+    throw invalidTopologyError("The topology has no spout, so it would never emit a tuple: add one with setSpout");
+  }
+  for (const [id, { common }] of topology.spouts) {
+    if (common.inputs.length > 0)
+      throw invalidTopologyError(`May not declare inputs for a spout: "${id}" subscribes to something`);
+  }
+  if (!isJavaTopology(topology)) refuseForeign(topology);
+  for (const [id, { common }] of topology.bolts) validateInputs(id, common, topology);
+  validateSize(topology, conf, cluster);
+}
+
+/** Checks `topology.blobstore.map`. Throws InvalidTopologyException. */
+export function validateBlobs(conf: ConfObject, stored: { has(key: string): boolean }): void {
+  const taken = new Set(namesOfNodes);
+  for (const { key, name } of listMappedBlobs(conf)) {
+    const blob = `The blob "${formatName(key)}" of topology.blobstore.map`;
+    if (!stored.has(key)) throw invalidTopologyError(`${blob} does not exist: store it before the submit`);
+    if (!isBlobKey(name))
+      throw invalidTopologyError(
+        `${blob} cannot be named "${formatName(name)}": a localname has letters, digits, blanks, . _ and -`,
+      );
+    if (taken.has(name)) throw invalidTopologyError(`${blob} needs another localname: "${name}" is taken`);
+    taken.add(name);
+  }
+}
+
+function validateIds(topology: StormTopology): void {
+  for (const [id, { common }] of getAllComponents(topology)) {
+    if (isSystemId(id) || id === "") {
+      throw invalidTopologyError(
+        `"${id}" is not a valid component id: it must not be empty, and must not begin with __`,
+      );
+    }
+    if (topology.spouts.has(id) && topology.bolts.has(id)) {
+      throw invalidTopologyError(`Duplicate component ids: [${id}] is a spout and a bolt; rename one of them`);
+    }
+    for (const streamId of common.streams.keys()) {
+      if (isSystemId(streamId)) {
+        throw invalidTopologyError(
+          `"${streamId}" of "${id}" is not a valid stream id: names that begin with __ are reserved`,
+        );
+      }
+    }
+  }
+  if (topology.state_spouts.size > 0)
+    throw invalidTopologyError("State spouts are not supported, in no version of Storm");
+}
+
+/** Refuses groupings in Java, which only Apache Storm's worker has. */
+function refuseForeign(topology: StormTopology): void {
+  try {
+    topologyFromThrift(topology);
+  } catch (error) {
+    throw isStormLabError(error) ? invalidTopologyError(`${error.message}: ${error.why}; ${error.hint}`) : error;
+  }
+}
+
+function validateInputs(id: string, { inputs }: ComponentCommon, topology: StormTopology): void {
+  const components = getAllComponents(topology);
+  for (const [{ componentId, streamId }, grouping] of inputs) {
+    const source = componentId === systemId ? createSystemBolt() : components.get(componentId);
+    if (source === undefined) {
+      const known = [...components.keys()].join(", ");
+      throw invalidTopologyError(
+        `Component: [${id}] subscribes from non-existent component [${componentId}]; the topology has: ${known}`,
+      );
+    }
+    const stream = source.common.streams.get(streamId);
+    if (stream === undefined) {
+      const known = [...source.common.streams.keys()].join(", ") || "none";
+      throw invalidTopologyError(
+        `Component: [${id}] subscribes from non-existent stream: [${streamId}] of component [${componentId}]; it declares: ${known}`,
+      );
+    }
+    const missing = (grouping.fields ?? []).filter((field) => !stream.output_fields.includes(field));
+    if (missing.length > 0) {
+      throw invalidTopologyError(
+        `Component: [${id}] subscribes from stream: [${streamId}] of component [${componentId}] with non-existent fields: ` +
+          `[${missing.join(", ")}]; its fields are: ${stream.output_fields.join(", ") || "none"}`,
+      );
+    }
+    if ((grouping.direct !== undefined) !== stream.direct) {
+      throw invalidTopologyError(
+        `Component: [${id}] and stream [${streamId}] of component [${componentId}]: a direct stream and a direct grouping need each other`,
+      );
+    }
+  }
+}
+
+function validateSize(topology: StormTopology, conf: ConfObject, cluster: StormConf): void {
+  let tasks = 0;
+  let executors = 0;
+  for (const [id, component] of [...getAllComponents(topology), ...createMetricsConsumers(conf, [])]) {
+    const hint = getParallelismHint(component);
+    const own = getConfNumber(getComponentConf(component), "topology.tasks", hint);
+    if (!Number.isInteger(hint) || hint < 1 || hint > parallelismMax || !Number.isInteger(own) || own < 1) {
+      throw invalidTopologyError(
+        `Component: [${id}] has ${hint} executors and ${own} tasks: both must be whole numbers from 1 to ${parallelismMax}`,
+      );
+    }
+    tasks += own;
+    executors += hint;
+  }
+  if (tasks > tasksMax) throw invalidTopologyError(`The topology has ${tasks} tasks; nimbus takes at most ${tasksMax}`);
+  const workers = getConfNumber(conf, "topology.workers", 1);
+  if (workers < 1 || workers > parallelismMax)
+    throw invalidTopologyError(`topology.workers is ${workers}: take 1 to ${parallelismMax}`);
+  const workersMax = cluster.get("nimbus.slots.perTopology");
+  if (typeof workersMax === "number" && workers > workersMax) {
+    throw invalidTopologyError(`Failed to submit topology. Topology requests more than ${workersMax} workers.`);
+  }
+  const executorsMax = cluster.get("nimbus.executors.perTopology");
+  if (typeof executorsMax === "number" && executors > executorsMax) {
+    throw invalidTopologyError(`Failed to submit topology. Topology requests more than ${executorsMax} executors.`);
+  }
+}
+
+export function invalidTopologyError(msg: string): Error {
+  return InvalidTopologyException.error({ msg });
+}
+
+function formatName(name: string): string {
+  return truncateText(name, 60);
+}
+
+/**
+ * Throws InvalidTopologyException if a client of another major version has serialized the Java topology, since the workers could not read
+ * it. A topology that names no version is accepted. Source: Nimbus.submitTopologyWithOpts of Storm 2.8.
+ */
+export function validateStormVersion({ storm_version: submitted }: StormTopology, ofWorkers: string): void {
+  const [major, workersMajor] = [submitted ?? ofWorkers, ofWorkers].map((version) => Number.parseInt(version, 10));
+  if (Number.isNaN(major) || Number.isNaN(workersMajor) || major === workersMajor) return;
+  throw invalidTopologyError(
+    `Topology submitted with storm version ${submitted}, but the workers run Storm ${workersMajor}; ` +
+      "submit the jar with storm-lab submit, which uses the right client",
+  );
+}

@@ -1,0 +1,138 @@
+/**
+ * A scheduler that a user has written: a function from supervisors and topologies to slots. This file makes its question, checks its
+ * answer, and deals the executors to the slots that it has chosen. docs/cluster.md describes the function.
+ */
+import { inspect } from "node:util";
+import { must } from "../../platform/base/index.ts";
+import { buildSchedule } from "./build-schedule.ts";
+import { buildCluster, type Cluster } from "./cluster.ts";
+import { assignRoundRobin, findBadSlots, scheduleByDefault } from "./even-scheduler.ts";
+import type { ClusterSnapshot, Schedule, Slot } from "./snapshot.ts";
+
+/** The two arguments of the function. A slot is written `host:port`. */
+export interface SchedulerInput {
+  readonly supervisors: readonly {
+    readonly id: string;
+    readonly host: string;
+    /** All that may be given out, taken or not. */
+    readonly slots: readonly string[];
+  }[];
+  /** The oldest first. */
+  readonly topologies: readonly {
+    readonly id: string;
+    readonly name: string;
+    readonly numWorkers: number;
+    /** Where its workers live. A worker outlives its supervisor, so no supervisor may offer such a slot. */
+    readonly slots: readonly string[];
+    /** The ids of supervisors that cannot run it. Absent: all can. */
+    readonly closedSupervisors?: readonly string[];
+  }[];
+}
+
+/** The slots of each topology, by its id. */
+export type SchedulerOutput = Readonly<Record<string, readonly string[]>>;
+
+interface OutputProblem {
+  readonly en: string;
+  readonly zh: string;
+}
+
+/** `ask` resolves with what the function has returned, or with the reason why it has not. */
+export async function scheduleByFunction(
+  snapshot: ClusterSnapshot,
+  minWorkerCpu: number,
+  ask: (question: SchedulerInput) => Promise<{ readonly answer: unknown } | { readonly fault: string }>,
+): Promise<Schedule & { readonly fault: string | null }> {
+  const cluster = buildCluster(snapshot, minWorkerCpu);
+  const question = buildSchedulerInput(cluster);
+  const response = await ask(question);
+  const fault = "fault" in response ? response.fault : (findOutputProblem(question, response.answer)?.en ?? null);
+  // Dead workers still need new slots.
+  if ("fault" in response || fault !== null) {
+    scheduleByDefault(cluster, cluster.topologies);
+    return { ...buildSchedule(cluster), fault };
+  }
+  applyOutput(cluster, response.answer as SchedulerOutput);
+  const lacks = cluster.topologies.flatMap((topology) => {
+    const [got, wanted] = [cluster.getWorkers(topology).length, topology.usefulWorkers];
+    return got < wanted ? [[topology.id, `The scheduler gave it ${got} of ${wanted} slots`] as const] : [];
+  });
+  return { ...buildSchedule(cluster, new Map(lacks)), fault };
+}
+
+/** Says why no cluster can follow this answer. Null: it is a `SchedulerOutput` that can be followed, be it wise or not. */
+export function findOutputProblem({ supervisors, topologies }: SchedulerInput, answer: unknown): OutputProblem | null {
+  if (typeof answer !== "object" || answer === null || Object.getPrototypeOf(answer) !== Object.prototype) {
+    const example = '{ "TOPOLOGY-ID": ["HOST:PORT"] }';
+    return {
+      en: `schedule must return an object like ${example}`,
+      zh: `schedule 必须返回 ${example} 这样的对象`,
+    };
+  }
+  const owners = new Map<string, string>();
+  for (const { id, numWorkers, slots: now, closedSupervisors = [] } of topologies) {
+    const slots: unknown = Object.hasOwn(answer, id) ? (answer as SchedulerOutput)[id] : undefined;
+    if (!Array.isArray(slots))
+      return {
+        en: `the answer has no list of slots for ${id}`,
+        zh: `答案里没有 ${id} 的 slot 列表`,
+      };
+    const offered = supervisors.flatMap((each) => (closedSupervisors.includes(each.id) ? [] : each.slots));
+    for (const slot of slots) {
+      if (!offered.includes(slot) && !now.includes(slot)) {
+        const shown = inspect(slot, { breakLength: Number.POSITIVE_INFINITY }).slice(0, 60);
+        const en = `${id} gets ${shown}, but no supervisor offers it such a slot`;
+        return { en, zh: `${id} 得到了 ${shown}，可是没有 supervisor 向它提供这样的 slot` };
+      }
+      const owner = owners.get(slot);
+      if (owner !== undefined) {
+        const [en, zh] =
+          owner === id ? [`to ${id}`, `两次都给了 ${id}`] : [`to ${owner} and to ${id}`, `给了 ${owner}，又给了 ${id}`];
+        return { en: `slot ${slot} is given twice, ${en}`, zh: `slot ${slot} 分了两次：${zh}` };
+      }
+      owners.set(slot, id);
+    }
+    if (slots.length > Math.max(numWorkers, now.length)) {
+      const en = `${id} gets ${slots.length} slots, but its numWorkers is ${numWorkers}`;
+      return { en, zh: `${id} 得到了 ${slots.length} 个 slot，可它的 numWorkers 是 ${numWorkers}` };
+    }
+  }
+  return null;
+}
+
+function buildSchedulerInput(cluster: Cluster): SchedulerInput {
+  return {
+    supervisors: [...cluster.nodes]
+      .filter(({ supervisor, open }) => supervisor !== undefined && open)
+      .map(({ id, host, ports }) => ({ id, host, slots: ports.map((port) => formatSlot(cluster, { node: id, port })) }))
+      .sort((a, b) => (a.host < b.host ? -1 : a.host > b.host ? 1 : 0)),
+    topologies: cluster.topologies.map((topology) => {
+      const { id, name, closedNodes } = topology.details;
+      const slots = cluster.getWorkers(topology).map(({ slot }) => formatSlot(cluster, slot));
+      const closed = closedNodes === undefined ? {} : { closedSupervisors: [...closedNodes] };
+      return { id, name, numWorkers: topology.usefulWorkers, slots, ...closed };
+    }),
+  };
+}
+
+/** A worker that keeps its slot keeps its executors, too, unless the shares must change. */
+function applyOutput(cluster: Cluster, answer: SchedulerOutput): void {
+  const known = new Map<string, Slot>();
+  for (const { id: node, ports, workers } of cluster.nodes)
+    for (const port of [...ports, ...workers.keys()]) known.set(formatSlot(cluster, { node, port }), { node, port });
+  for (const topology of cluster.topologies)
+    for (const { slot } of cluster.getWorkers(topology))
+      if (!answer[topology.id]?.includes(formatSlot(cluster, slot))) cluster.free(slot);
+  for (const topology of cluster.topologies) {
+    const slots = (answer[topology.id] ?? []).map((name) => must(known.get(name), `slot ${name}`));
+    const workers = cluster.getWorkers(topology);
+    if (workers.length === slots.length && cluster.listUnassigned(topology).length === 0) continue;
+    for (const { slot } of findBadSlots(workers, topology.executors.length, slots.length)) cluster.free(slot);
+    const empty = slots.filter((slot) => cluster.findWorker(slot) === undefined && cluster.mayReassign(slot));
+    assignRoundRobin(cluster, topology, empty);
+  }
+}
+
+function formatSlot(cluster: Cluster, { node, port }: Slot): string {
+  return `${cluster.getNode(node).host}:${port}`;
+}

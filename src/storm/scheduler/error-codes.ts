@@ -1,0 +1,13 @@
+/** The codes of this module's errors. */
+import type { ErrorCodes } from "../../platform/base/index.ts";
+
+export const scheduleErrorCodes: ErrorCodes = {
+  "SL-SCHEDULER": {
+    meaning: "The key storm.scheduler names a scheduler that storm-lab does not have.",
+    hint: "Leave the key out, or take one of the names in docs/storm-yaml.md.",
+    zh: {
+      meaning: "storm-lab 没有 storm.scheduler 指定的调度器。",
+      hint: "去掉这个配置项，或使用 docs/storm-yaml.md 里的一个名字。",
+    },
+  },
+};

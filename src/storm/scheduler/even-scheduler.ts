@@ -1,0 +1,102 @@
+/**
+ * Storm's EvenScheduler and DefaultScheduler. They spread a topology's workers over the nodes, and deal its executors to the workers in
+ * turn. Each topology is placed by itself. Source: their code and the page Storm-Scheduler, 2.8.
+ */
+import { must } from "../../platform/base/index.ts";
+import { type Cluster, compareBySlot, type Node } from "./cluster.ts";
+import type { PlannedExecutor, PlannedTopology } from "./planned-topology.ts";
+import type { Slot } from "./snapshot.ts";
+
+/** Places executors without a slot; running ones stay. */
+export function scheduleEvenly(cluster: Cluster, topologies: readonly PlannedTopology[]): void {
+  for (const topology of listNeedingScheduling(cluster, topologies)) assignEvenly(cluster, topology);
+}
+
+/**
+ * Works like `scheduleEvenly`. But when executors wait, or more workers can be had, it first frees workers that have more or fewer
+ * executors than an even share.
+ */
+export function scheduleByDefault(cluster: Cluster, topologies: readonly PlannedTopology[]): void {
+  for (const topology of listNeedingScheduling(cluster, topologies)) {
+    const workers = cluster.getWorkers(topology);
+    const reassignable = workers.filter(({ slot }) => cluster.mayReassign(slot)).length;
+    const slots = Math.min(
+      topology.details.numWorkers,
+      reassignable + cluster.countFreeSlots(cluster.listUsableNodes(topology)),
+    );
+    if (slots > workers.length || cluster.listUnassigned(topology).length > 0) {
+      for (const { slot } of findBadSlots(workers, topology.executors.length, slots)) cluster.free(slot);
+    }
+    assignEvenly(cluster, topology);
+  }
+}
+
+/** Topologies with waiting executors come before those that only want more workers, so that spreading keeps nobody out. */
+function listNeedingScheduling(cluster: Cluster, topologies: readonly PlannedTopology[]): PlannedTopology[] {
+  const all = topologies.filter((topology) => cluster.needsScheduling(topology));
+  const hasUnassigned = (topology: PlannedTopology) => cluster.listUnassigned(topology).length > 0;
+  return [...all.filter(hasUnassigned), ...all.filter((topology) => !hasUnassigned(topology))];
+}
+
+/**
+ * Returns free slots in the order of their use: the first port of each node, then the second of each. Nodes with more free slots come
+ * first, then those with lower ids.
+ */
+function sortSlots(nodes: readonly Node[], slotsMax: number): Slot[] {
+  const byFree = Map.groupBy(nodes, ({ free }) => free.length);
+  const most = Math.max(0, ...byFree.keys());
+  const slots: Slot[] = [];
+  for (let turn = 0; turn < most; turn++) {
+    for (let free = most; free > turn; free--) {
+      for (const node of byFree.get(free) ?? []) {
+        if (slots.length >= slotsMax) return slots;
+        slots.push({ node: node.id, port: must(node.free[turn], "free port") });
+      }
+    }
+  }
+  return slots;
+}
+
+function assignEvenly(cluster: Cluster, topology: PlannedTopology): void {
+  const slots = sortSlots(
+    cluster.listUsableNodes(topology),
+    topology.details.numWorkers - cluster.getWorkers(topology).length,
+  );
+  assignRoundRobin(cluster, topology, slots);
+}
+
+/** Deals the executors that wait to these free slots, in turn. */
+export function assignRoundRobin(cluster: Cluster, topology: PlannedTopology, slots: readonly Slot[]): void {
+  if (slots.length === 0) return;
+  const hands: PlannedExecutor[][] = slots.map(() => []);
+  for (const [turn, executor] of cluster.listUnassigned(topology).entries()) hands[turn % slots.length]?.push(executor);
+  for (const [index, slot] of slots.entries()) {
+    const executors = hands[index] ?? [];
+    if (executors.length > 0) cluster.assign(slot, topology, executors);
+  }
+}
+
+/** Returns the workers whose number of executors differs from an even share over `slots`. */
+export function findBadSlots<W extends { readonly slot: Slot; readonly executors: readonly unknown[] }>(
+  workers: readonly W[],
+  executors: number,
+  slots: number,
+): W[] {
+  if (slots === 0) return [];
+  const shares = divideEvenly(executors, slots);
+  return [...workers].sort(compareBySlot).filter(({ executors: { length } }) => {
+    const left = shares.get(length) ?? 0;
+    shares.set(length, left - 1);
+    return left <= 0;
+  });
+}
+
+/** Returns how many shares there are of each size. */
+function divideEvenly(items: number, shares: number): Map<number, number> {
+  const smaller = Math.floor(items / shares);
+  const larger = items % shares;
+  return new Map([
+    [smaller, shares - larger],
+    [smaller + 1, larger],
+  ]);
+}

@@ -1,0 +1,66 @@
+/** Finds the scheduler that `storm.scheduler` names. */
+import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import type { Conf } from "../topology/index.ts";
+import { buildSchedule } from "./build-schedule.ts";
+import { buildCluster, type Cluster } from "./cluster.ts";
+import { scheduleByDefault, scheduleEvenly } from "./even-scheduler.ts";
+import { type Machines, scheduleIsolated } from "./isolation-scheduler.ts";
+import { readResourceRules, scheduleByResources } from "./resource-aware/resource-aware-scheduler.ts";
+import type { Scheduler } from "./snapshot.ts";
+
+const defaultName = "org.apache.storm.scheduler.DefaultScheduler";
+
+/** `conf`: that of nimbus. Throws SL-SCHEDULER for a name that Storm does not have. */
+export function createScheduler(conf: Conf): Scheduler {
+  const name = String(conf["storm.scheduler"] ?? defaultName);
+  const strategy = createStrategies(conf)[name];
+  if (strategy === undefined) throw unknownSchedulerError(name);
+  const minWorkerCpu = readNumber(conf, "storm.worker.min.cpu.pcore.percent", 0);
+  return {
+    name,
+    schedule(snapshot) {
+      const cluster = buildCluster(snapshot, minWorkerCpu);
+      return buildSchedule(cluster, strategy(cluster));
+    },
+  };
+}
+
+/** Assigns slots, and returns messages by topology id. */
+type Strategy = (cluster: Cluster) => ReadonlyMap<string, string>;
+
+function createStrategies(conf: Conf): Readonly<Record<string, Strategy>> {
+  return {
+    [defaultName]: withoutMessages(scheduleByDefault),
+    "org.apache.storm.scheduler.EvenScheduler": withoutMessages(scheduleEvenly),
+    "org.apache.storm.scheduler.IsolationScheduler": (cluster) =>
+      scheduleIsolated(cluster, readIsolationMachines(conf)),
+    "org.apache.storm.scheduler.resource.ResourceAwareScheduler": (cluster) =>
+      scheduleByResources(cluster, readResourceRules(conf)),
+  };
+}
+
+function withoutMessages(strategy: typeof scheduleByDefault): Strategy {
+  return (cluster) => {
+    strategy(cluster, cluster.topologies);
+    return new Map();
+  };
+}
+
+function readIsolationMachines(conf: Conf): Machines {
+  return new Map(Object.entries((conf["isolation.scheduler.machines"] ?? {}) as Record<string, number>));
+}
+
+function readNumber(conf: Conf, key: string, missing: number): number {
+  const value = conf[key];
+  return typeof value === "number" ? value : missing;
+}
+
+function unknownSchedulerError(name: string): StormLabError {
+  return new StormLabError({
+    code: "SL-SCHEDULER",
+    what: `storm.scheduler is ${JSON.stringify(name)}`,
+    why: "storm-lab has no scheduler with this name",
+    hint: `remove storm.scheduler, or name one that docs/storm-yaml.md lists, such as ${defaultName}`,
+    exitCode: exitCodes.usage,
+  });
+}

@@ -1,0 +1,128 @@
+/** Prepares a topology for Apache Storm: the storm-lab program goes along, and runs the components there. */
+import { createHash } from "node:crypto";
+import { Readable } from "node:stream";
+import { constants, createGzip } from "node:zlib";
+import packageFile from "../../../package.json" with { type: "json" };
+import { readProcessorType, requireProgram } from "../../../provision/index.ts";
+import { encodeTarEntry, tarEnd } from "../../platform/base/index.ts";
+import type { StormTopology } from "../../platform/wire/thrift/index.ts";
+import { keepBlob } from "../client/index.ts";
+import type { Conf, TopologyDescription } from "../topology/index.ts";
+import {
+  bundledProgram,
+  confToJson,
+  findLimitedFeatures,
+  type PackedCode,
+  topologyToThrift,
+} from "../user-code/index.ts";
+import type { SubmitContext } from "./context.ts";
+
+export interface ApacheSubmissionOptions {
+  readonly description: TopologyDescription;
+  readonly packed: PackedCode;
+  readonly conf: Conf;
+  /** The path of storm-lab as a single executable. Null: there is none. */
+  readonly executable: string | null;
+}
+
+/** The arguments of nimbus' `submitTopology` that depend on the engine. */
+export interface ApacheSubmission {
+  readonly topology: StormTopology;
+  readonly jsonConf: string;
+}
+
+type UploadContext = Omit<SubmitContext, "signal">;
+
+const blobsKey = "topology.blobstore.map";
+
+/** Prepares a topology that Apache Storm can run. Throws SL-HOST-EXECUTABLE if `executable` names no file. */
+export async function prepareForApacheStorm(
+  context: UploadContext,
+  { description, packed, conf, executable }: ApacheSubmissionOptions,
+): Promise<ApacheSubmission> {
+  const { onEvent } = context;
+  for (const { name, why } of findLimitedFeatures(packed.sources))
+    onEvent({ type: "featureLimited", feature: name, reason: why });
+  const needsProgram = description.components.some(({ shell }) => shell === undefined);
+  const key = needsProgram ? await uploadProgram(context, executable) : null;
+  if (needsProgram && key === null) onEvent({ type: "programUnavailable" });
+  const blob = { localname: bundledProgram.program, uncompress: true };
+  const blobs = key === null ? {} : { [blobsKey]: { ...(conf[blobsKey] as Conf | undefined), [key]: blob } };
+  return {
+    topology: topologyToThrift(description, packed.entry, { isBundled: key !== null }),
+    jsonConf: confToJson({ ...createZooKeeperAuth(context), ...conf, ...blobs }, "the topology's conf"),
+  };
+}
+
+/**
+ * Returns the user and password by which a topology's workers authenticate with ZooKeeper. Storm's nimbus demands them if the daemons have
+ * some, and ignores them otherwise. The client's storm.yaml may set them. Otherwise each topology gets its own. Source:
+ * StormSubmitter.prepareZookeeperAuthentication.
+ */
+export function createZooKeeperAuth({ runtime: { random }, client }: Pick<SubmitContext, "runtime" | "client">): Conf {
+  const given = client.conf.get("storm.zookeeper.topology.auth.payload");
+  const scheme = client.conf.get("storm.zookeeper.topology.auth.scheme");
+  if (typeof given === "string" && typeof scheme === "string")
+    return { "storm.zookeeper.topology.auth.scheme": scheme, "storm.zookeeper.topology.auth.payload": given };
+  const [user, password] = [random.bytes(8), random.bytes(16)].map((bytes) => Buffer.from(bytes).toString("hex"));
+  return {
+    "storm.zookeeper.topology.auth.scheme": "digest",
+    "storm.zookeeper.topology.auth.payload": `${user}:${password}`,
+  };
+}
+
+/**
+ * Stores this program as a blob in the cluster, and returns the key. Null: the program is not a single file that another machine could run.
+ */
+async function uploadProgram(
+  { runtime, client, onEvent }: UploadContext,
+  executable: string | null,
+): Promise<string | null> {
+  const path = executable === null ? null : await requireProgram({ runtime, executable });
+  const processor = path === null ? null : await readProcessorType(runtime, path);
+  if (path === null || processor === null) return null;
+  const program = await runtime.fs.readFile(path);
+  const starter = Buffer.from(buildStartScript(`Linux ${processor}`));
+  const digest = createHash("sha256").update(starter).update(program).digest("hex").slice(0, digestLength);
+  // Because of the key's ending, Storm unpacks the blob with tar, which keeps the files executable.
+  const key = `storm-lab-${packageFile.version}-${digest}${keySuffix}`;
+  const buildArchive = () =>
+    zipped([
+      encodeTarEntry({ path: bundledProgram.starter, isExecutable: true, bytes: starter }),
+      encodeTarEntry({ path: "storm-lab", isExecutable: true, bytes: program }),
+      tarEnd,
+    ]);
+  const isNew = await keepBlob(client, key, buildArchive, (sentBytes, totalBytes) =>
+    onEvent({ type: "uploadProgress", sentBytes, totalBytes }),
+  );
+  if (isNew) onEvent({ type: "programUploaded", key });
+  return key;
+}
+
+const digestLength = 16;
+const keySuffix = ".tgz";
+
+/** True: this is the blob key of such a program, or of Apache Storm for nodes of our own engine. */
+export function isProgramKey(key: string): boolean {
+  return /^storm-lab-.+\.(?:tgz|tar)$/.test(key);
+}
+
+/** This is done once for each cluster, so speed matters more than size. */
+async function zipped(entries: readonly Uint8Array[]): Promise<Uint8Array> {
+  return Buffer.concat(
+    await Readable.from(entries)
+      .pipe(createGzip({ level: constants.Z_BEST_SPEED }))
+      .toArray(),
+  );
+}
+
+/** ShellBolt starts the script with one argument: `component FILE#ID`. The script's messages go to the worker's log. */
+function buildStartScript(machine: string): string {
+  return `#!/bin/sh
+here=$(uname -sm)
+[ "$here" = "${machine}" ] && exec "\${0%/*}/storm-lab" "$@"
+command -v storm-lab >/dev/null && exec storm-lab "$@"
+echo "the storm-lab that came with this topology is for ${machine}; this node is $here, and has none on its PATH" >&2
+exit 127
+`;
+}

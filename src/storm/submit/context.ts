@@ -1,0 +1,46 @@
+/** Defines what every step of a submission needs, and what it reports while it works. */
+
+import type { Text } from "../../platform/i18n/index.ts";
+import type { TopologyInfo } from "../../platform/wire/thrift/index.ts";
+import type { Runtime } from "../../runtime/index.ts";
+import type { NimbusClient } from "../client/index.ts";
+import type { Conf, TopologyDescription } from "../topology/index.ts";
+
+export interface SubmitContext {
+  readonly runtime: Runtime;
+  readonly client: NimbusClient;
+  /** Ends the waits for a free name and for slots. */
+  readonly signal: AbortSignal;
+  readonly onEvent: (event: SubmitEvent) => void;
+}
+
+export interface SubmittedTopology {
+  readonly name: string;
+  /** The size of its archive or jar. */
+  readonly codeBytes: number;
+  /** What nimbus knows of it. Null: nobody has waited for its slots. */
+  readonly info: TopologyInfo | null;
+}
+
+/** A topology that has passed the checks, and was not sent. */
+export interface DryRun {
+  readonly name: string;
+  readonly conf: Conf;
+  readonly description: TopologyDescription;
+  readonly codeBytes: number;
+}
+
+export type SubmitEvent =
+  /** The topology is valid, but probably not what its author meant. */
+  | { readonly type: "warning"; readonly text: string }
+  /** The code uses a feature that does less on Apache Storm. */
+  | { readonly type: "featureLimited"; readonly feature: Text; readonly reason: Text }
+  /** A killed topology still holds the name. */
+  | { readonly type: "waitingForName"; readonly name: string }
+  | { readonly type: "uploadProgress"; readonly sentBytes: number; readonly totalBytes: number }
+  /** The storm-lab program is now a blob of Apache Storm's cluster. */
+  | { readonly type: "programUploaded"; readonly key: string }
+  /** There is no executable to upload, so the nodes need a storm-lab of their own. */
+  | { readonly type: "programUnavailable" }
+  | { readonly type: "dryRun"; readonly topology: DryRun }
+  | { readonly type: "submitted"; readonly topology: SubmittedTopology };

@@ -1,0 +1,50 @@
+/** Checks whether a topology's name is free. A killed topology still holds its name for a moment. */
+import { exitCodes, quoteShellArg, StormLabError } from "../../platform/base/index.ts";
+import { pause } from "../../runtime/index.ts";
+import type { SubmitContext } from "./context.ts";
+
+/** A killed topology may still process its tuples, for `topology.message.timeout.secs` by default. nimbus then needs some seconds more. */
+const goneWithinMs = 60_000;
+/** After this long, the user is told what the command waits for. */
+const silentMs = 1000;
+const pollMs = 200;
+
+/** Throws SL-TOPOLOGY-NAME-TAKEN. */
+export async function requireFreeName(
+  { runtime, client: { calls }, signal, onEvent }: SubmitContext,
+  name: string,
+): Promise<void> {
+  const startMs = runtime.clock.monotonicMs();
+  let isReported = false;
+  while (!(await calls.isTopologyNameAllowed({ name }))) {
+    const { topologies } = await calls.getClusterInfo();
+    const old = topologies.find((topology) => topology.name === name);
+    const waitedMs = runtime.clock.monotonicMs() - startMs;
+    const isLate = waitedMs > goneWithinMs;
+    if (old?.status === "ACTIVE" || old?.status === "INACTIVE" || isLate || signal.aborted) throw nameTakenError(name);
+    if (!isReported && waitedMs > silentMs) {
+      onEvent({ type: "waitingForName", name });
+      isReported = true;
+    }
+    await pause(runtime.timers, pollMs);
+  }
+}
+
+function nameTakenError(name: string): StormLabError {
+  return new StormLabError({
+    code: "SL-TOPOLOGY-NAME-TAKEN",
+    what: {
+      en: `Topology with name \`${name}\` either has an invalid name or is already running on the cluster`,
+      zh: `名为 ${name} 的 topology 已经在集群上运行，或名字不合法`,
+    },
+    why: {
+      en: "two topologies cannot have the same name; the old one may still be running",
+      zh: "两个 topology 不能同名；旧的可能还在运行",
+    },
+    hint: {
+      en: `add --name ${quoteShellArg(`${name}-2`)} to the same command, or end the old one first: storm-lab kill ${quoteShellArg(name)} -w 0`,
+      zh: `在同一条命令后加上 --name ${quoteShellArg(`${name}-2`)}，或先终止旧的：storm-lab kill ${quoteShellArg(name)} -w 0`,
+    },
+    exitCode: exitCodes.conflict,
+  });
+}

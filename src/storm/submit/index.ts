@@ -1,0 +1,7 @@
+/**
+ * Submits a topology file to a cluster of either engine. `apache.ts` is a second entry point, for what only Apache Storm needs. Jars are
+ * submitted by `src/storm/java`.
+ */
+export { waitForAssignment } from "./assignment.ts";
+export type { DryRun, SubmitEvent, SubmittedTopology } from "./context.ts";
+export { type SubmittedFromFile, submitFile } from "./submit-file.ts";

@@ -1,0 +1,139 @@
+/** Loads a topology file or a program that calls StormSubmitter, packs its code, and submits each topology that it makes. */
+import { detectEngine, uploadFile } from "../client/index.ts";
+import { isTopologyKey } from "../conf/index.ts";
+import {
+  type Conf,
+  type ConfLike,
+  type StormTopology,
+  toConf,
+  validateConf,
+  validateTopologyName,
+} from "../topology/index.ts";
+import {
+  checkForApacheStorm,
+  checkModuleFile,
+  confToJson,
+  defineTopology,
+  openModule,
+  type PackedCode,
+  packCode,
+  type SubmissionArguments,
+  submissionVariable,
+  topologyToThrift,
+} from "../user-code/index.ts";
+import { waitForAssignment } from "./assignment.ts";
+import type { SubmitContext, SubmittedTopology } from "./context.ts";
+import { requireFreeName } from "./free-name.ts";
+
+export interface SubmitFileOptions extends SubmissionArguments {
+  /** Default: the name that the file gives. */
+  readonly name?: string | undefined;
+  /** Overrides the topology's own conf. Keys that do not belong to a topology are left out. Default: none. */
+  readonly conf?: Conf;
+  /** True: the spouts wait until the topology is activated. Default: false. */
+  readonly inactive?: boolean;
+  /** False: does not wait until the topology has slots. Default: true. */
+  readonly wait?: boolean;
+  /** True: checks each topology and reports it, without a call to nimbus. Default: false. */
+  readonly dryRun?: boolean;
+  /** The path of storm-lab as a single executable, which goes along to Apache Storm. Null: there is none. */
+  readonly executable: string | null;
+}
+
+export interface SubmittedFromFile extends SubmittedTopology {
+  readonly topology: StormTopology;
+}
+
+interface Submission {
+  readonly name: string;
+  readonly conf: ConfLike | null;
+  readonly topology: StormTopology;
+}
+
+/**
+ * Submits every topology that the file makes. Each is also reported as an event at once, since the user's program may go on for long.
+ * Throws SL-TOPOLOGY-NAME-TAKEN, and the errors of loading the file and of nimbus.
+ */
+export async function submitFile(context: SubmitContext, options: SubmitFileOptions): Promise<SubmittedFromFile[]> {
+  const { runtime } = context;
+  const { path, args, workingDirectory } = options;
+  await checkModuleFile(runtime, path);
+  const given: SubmissionArguments = { path, args, workingDirectory };
+  const submitted: SubmittedFromFile[] = [];
+  const only = Number(runtime.processes.environment[submissionVariable] ?? 0);
+  const enough = Promise.withResolvers<void>();
+  let received = 0;
+  const { build, imports } = await openModule({
+    runtime,
+    given,
+    // The user's program continues after its submit, as with Storm. A worker runs the program again only up to the submit that it needs.
+    enough: enough.promise,
+    receive: async (submission, record) => {
+      received++;
+      if (received < only) return;
+      const packed = await packCode({ runtime, given, imports: record, build: "program", name: submission.name });
+      submitted.push(await submitTopology(context, options, submission, packed));
+      if (only === 0) return;
+      enough.resolve();
+      await new Promise(() => {});
+    },
+  });
+  try {
+    if (build !== null) {
+      const { name, conf: own = null, topology } = await defineTopology(given, build);
+      const packed = await packCode({ runtime, given, imports, build: "function", name });
+      submitted.push(await submitTopology(context, options, { name, conf: own, topology }, packed));
+    }
+  } finally {
+    imports.close();
+  }
+  return submitted;
+}
+
+async function submitTopology(
+  context: SubmitContext,
+  options: SubmitFileOptions,
+  submission: Submission,
+  packed: PackedCode,
+): Promise<SubmittedFromFile> {
+  const { client, onEvent } = context;
+  const { archive, entry } = packed;
+  const { topology } = submission;
+  const { description } = topology;
+  const name = options.name ?? submission.name;
+  const codeBytes = archive.length;
+  // The caller overrides the author's conf, as Storm's command line does.
+  const conf = { ...toConf(submission.conf), ...pickTopologyKeys(options.conf ?? {}) };
+  validateTopologyName(name);
+  validateConf(conf, "the topology's conf");
+  const ours = { topology: topologyToThrift(description, entry), jsonConf: confToJson(conf, "the topology's conf") };
+  for (const text of description.warnings) onEvent({ type: "warning", text });
+  if (options.dryRun === true) {
+    onEvent({ type: "dryRun", topology: { name, conf, description, codeBytes } });
+    return { name, codeBytes, info: null, topology };
+  }
+  const isApache = (await detectEngine(client.calls)) === "apache-storm";
+  if (isApache) checkForApacheStorm(description);
+  await requireFreeName(context, name);
+  const { executable } = options;
+  const sent = isApache
+    ? await (await import("./apache.ts")).prepareForApacheStorm(context, { description, packed, conf, executable })
+    : ours;
+  const location = await uploadFile(client, archive, (sentBytes, totalBytes) =>
+    onEvent({ type: "uploadProgress", sentBytes, totalBytes }),
+  );
+  await client.calls.submitTopologyWithOpts({
+    name,
+    uploadedJarLocation: location,
+    ...sent,
+    options: { initial_status: options.inactive === true ? "INACTIVE" : "ACTIVE" },
+  });
+  const info = options.wait === false ? null : await waitForAssignment(context, name);
+  onEvent({ type: "submitted", topology: { name, codeBytes, info } });
+  return { name, codeBytes, info, topology };
+}
+
+/** Leaves out Storm's keys that do not belong to a topology, since they only say where the cluster is. */
+function pickTopologyKeys(conf: Conf): Conf {
+  return Object.fromEntries(Object.entries(conf).filter(([key]) => isTopologyKey(key)));
+}

@@ -1,0 +1,203 @@
+/**
+ * Keeps the code of topologies on this node, in `supervisor/stormdist/<topology id>/` as Storm does. Code is downloaded once, whole or not
+ * at all: the folder gets its name when everything in it is on the disk.
+ */
+import { exitCodes, getErrorMessage, must, StormLabError } from "../../platform/base/index.ts";
+import { gzipThrift, StormTopology } from "../../platform/wire/thrift/index.ts";
+import type { Runtime } from "../../runtime/index.ts";
+import { downloadBlob, type NimbusClient } from "../client/index.ts";
+import { BlobChecksum, createUuid } from "../cluster-state/index.ts";
+import { listMappedBlobs, type MappedBlob } from "../conf/index.ts";
+import { dependenciesFolder } from "../java/worker/index.ts";
+import { type FileTools, localizeBlob } from "./topology-blobs.ts";
+import { readTopologyConf } from "./topology-conf.ts";
+
+/** Unpacks `resources/` of an archive into a new folder. */
+export type Unpack = (runtime: Runtime, archive: Uint8Array, directory: string) => Promise<void>;
+
+/** The files of a topology's blobs, under Storm's names. */
+const files = ["stormjar.jar", "stormcode.ser", "stormconf.ser"] as const;
+/** The files that a rebalance may change. */
+const changing = ["stormcode.ser", "stormconf.ser"] as const;
+/** Nimbus limits the size of a topology's archive to less than this. */
+const blobBytesMax = 1024 * 1024 * 1024;
+
+export class CodeStore {
+  readonly #runtime: Runtime;
+  readonly #root: string;
+  readonly #tmp: string;
+  readonly #nimbus: NimbusClient;
+  readonly #unpack: Unpack;
+  readonly #tools: FileTools | undefined;
+  readonly #present = new Set<string>();
+  readonly #coming = new Map<string, Promise<void>>();
+  /** How often each topology's conf or code has changed here; missing: never. */
+  readonly #generations = new Map<string, number>();
+
+  /** `localDir`: storm.local.dir. Only Java topologies need `tools`. */
+  constructor(runtime: Runtime, localDir: string, nimbus: NimbusClient, unpack: Unpack, tools?: FileTools) {
+    this.#runtime = runtime;
+    this.#root = `${localDir}/supervisor/stormdist`;
+    this.#tmp = `${localDir}/supervisor/tmp`;
+    this.#nimbus = nimbus;
+    this.#unpack = unpack;
+    this.#tools = tools;
+  }
+
+  /** Finds the topologies on the disk, and removes what an interrupted download left. */
+  async open(): Promise<void> {
+    const { fs } = this.#runtime;
+    await fs.remove(this.#tmp);
+    await fs.makeDirectory(this.#tmp);
+    await fs.makeDirectory(this.#root);
+    for (const name of await fs.list(this.#root)) this.#present.add(name);
+  }
+
+  getDirectory(topologyId: string): string {
+    return `${this.#root}/${topologyId}`;
+  }
+
+  getState(topologyId: string): "absent" | "coming" | "present" {
+    if (this.#present.has(topologyId)) return "present";
+    return this.#coming.has(topologyId) ? "coming" : "absent";
+  }
+
+  /** A number that changes whenever the topology's code or conf changes here. */
+  getGeneration(topologyId: string): number {
+    return this.#generations.get(topologyId) ?? 0;
+  }
+
+  /** Downloads what has changed at nimbus. Returns whether workers must restart. Rejects when a download fails; the old files stay. */
+  async refresh(topologyId: string): Promise<boolean> {
+    const { fs, log, random } = this.#runtime;
+    if (!this.#present.has(topologyId)) return false;
+    let hasChanged = false;
+    for (const name of changing) {
+      const key = `${topologyId}-${name}`;
+      const path = `${this.getDirectory(topologyId)}/${name}`;
+      const { version } = await this.#nimbus.calls.getBlobMeta({ key });
+      if (new BlobChecksum().update(await fs.readFile(path)).value === version) continue;
+      const aside = `${this.#tmp}/${createUuid(random)}`;
+      await this.download(key, aside);
+      await fs.rename(aside, path);
+      await fs.syncDirectory(this.getDirectory(topologyId));
+      log.info(`Updated the blob ${key}`);
+      hasChanged = true;
+    }
+    for (const blob of await this.#readBlobMap(this.getDirectory(topologyId))) {
+      try {
+        if ((await this.#localize(blob, this.getDirectory(topologyId))) && blob.workerRestart) hasChanged = true;
+      } catch (error) {
+        log.warn(`Could not update the blob ${blob.key}: ${getErrorMessage(error)}`);
+      }
+    }
+    if (hasChanged) this.#generations.set(topologyId, this.getGeneration(topologyId) + 1);
+    return hasChanged;
+  }
+
+  /** Resolves when the code is here. Several callers share one download. Rejects when the download fails, and leaves nothing behind. */
+  fetch(topologyId: string): Promise<void> {
+    const known = this.#coming.get(topologyId);
+    if (known !== undefined) return known;
+    const coming = this.#fetch(topologyId).finally(() => this.#coming.delete(topologyId));
+    this.#coming.set(topologyId, coming);
+    return coming;
+  }
+
+  async #fetch(topologyId: string): Promise<void> {
+    const { fs, log } = this.#runtime;
+    const directory = `${this.#tmp}/${createUuid(this.#runtime.random)}`;
+    try {
+      log.info(`Downloading code for storm id ${topologyId}`);
+      await fs.makeDirectory(directory);
+      await Promise.all(files.map((name) => this.download(`${topologyId}-${name}`, `${directory}/${name}`)));
+      await this.#unpack(this.#runtime, await fs.readFile(`${directory}/stormjar.jar`), directory);
+      await this.#fetchDependencies(
+        await fs.readFile(`${directory}/stormcode.ser`),
+        `${directory}/${dependenciesFolder}`,
+      );
+      for (const blob of await this.#readBlobMap(directory)) await this.#localize(blob, directory);
+      await fs.syncDirectory(directory);
+      await fs.rename(directory, this.getDirectory(topologyId));
+      await fs.syncDirectory(this.#root);
+      this.#present.add(topologyId);
+      log.info(`Finished downloading code for storm id ${topologyId}`);
+    } catch (error) {
+      await fs.remove(directory);
+      throw error;
+    }
+  }
+
+  async #fetchDependencies(code: Uint8Array, directory: string): Promise<void> {
+    const { dependency_jars: jars = [], dependency_artifacts: artifacts = [] } = gzipThrift(StormTopology).decode(code);
+    const keys = [...jars, ...artifacts];
+    if (keys.length === 0) return;
+    await this.#runtime.fs.makeDirectory(directory);
+    for (const [index, key] of keys.entries()) await this.download(key, `${directory}/${index}.jar`);
+    await this.#runtime.fs.syncDirectory(directory);
+  }
+
+  async #readBlobMap(directory: string): Promise<MappedBlob[]> {
+    return this.#tools === undefined ? [] : listMappedBlobs(await readTopologyConf(this.#runtime, directory));
+  }
+
+  /** Returns whether the blob is new here. */
+  async #localize(blob: MappedBlob, directory: string): Promise<boolean> {
+    const { fs, random } = this.#runtime;
+    const { version } = await this.#nimbus.calls.getBlobMeta({ key: blob.key });
+    const [tools, tempPath] = [must(this.#tools, "tools for blobs"), `${this.#tmp}/${createUuid(random)}`];
+    return localizeBlob({ fs, tools, directory, tempPath, download: this.download.bind(this) }, blob, version);
+  }
+
+  /** Removes the code of all other topologies. */
+  async keepOnly(topologyIds: ReadonlySet<string>): Promise<void> {
+    for (const id of [...this.#present]) {
+      if (topologyIds.has(id)) continue;
+      this.#present.delete(id);
+      this.#generations.delete(id);
+      this.#runtime.log.info(`Removing code for storm id ${id}`);
+      await this.#runtime.fs.remove(this.getDirectory(id));
+    }
+  }
+
+  /** Downloads one whole blob, and compares its bytes with the blob's version, which is their checksum. */
+  async download(key: string, path: string): Promise<void> {
+    const { version, chunks } = await downloadBlob(this.#nimbus, key);
+    const checksum = new BlobChecksum();
+    const { fs } = this.#runtime;
+    const file = await fs.open(path, "create");
+    try {
+      let size = 0;
+      for await (const chunk of chunks) {
+        if (size + chunk.length > blobBytesMax) throw damagedError(key, `it has more than ${blobBytesMax} bytes`);
+        await file.write(chunk, size);
+        size += chunk.length;
+        checksum.update(chunk);
+      }
+      if (checksum.value !== version)
+        throw damagedError(key, `its checksum is ${checksum.value}, nimbus says ${version}`);
+      await file.sync();
+    } catch (error) {
+      await fs.remove(path);
+      throw error;
+    } finally {
+      await file.close();
+    }
+  }
+}
+
+function damagedError(key: string, why: string): StormLabError {
+  return new StormLabError({
+    code: "SL-BLOB-DAMAGED",
+    what: `the blob ${key} differs from the one on nimbus: ${why}`,
+    why: "the download or the file on nimbus' disk is damaged",
+    hint: "the supervisor downloads it again; if that does not help, submit the topology again",
+    exitCode: exitCodes.refused,
+    retriable: true,
+  });
+}
+
+/** Describes the failure for the log of a slot. */
+export function downloadFailure(topologyId: string, error: unknown): string {
+  return `Could not download code for storm id ${topologyId}: ${getErrorMessage(error)}`;
+}

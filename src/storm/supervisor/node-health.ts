@@ -1,0 +1,99 @@
+/** Knows whether this node can run workers: its health checks must pass, and its disk must take writes. Otherwise it offers no slots. */
+import { getErrorMessage } from "../../platform/base/index.ts";
+import { diskFullPrefix, FsError, type Runtime, toShortageError } from "../../runtime/index.ts";
+import { checkHealth } from "./health-check.ts";
+import type { SupervisorSettings } from "./settings.ts";
+
+type HealthSettings = Pick<SupervisorSettings, "localDir" | "logDir" | "healthCheckDir" | "healthCheckTimeoutMs">;
+
+/** A worker's heartbeats and pid files need a few blocks. */
+const probeBytes = 64 * 1024;
+/** A disk may have space for the probe, but not for a topology's code. Nimbus needs this time to place the workers elsewhere. */
+const failedWriteMs = 10_000;
+const diskCodes = ["ENOSPC", "EDQUOT", "EROFS", "EIO"];
+
+export class NodeHealth {
+  readonly #runtime: Runtime;
+  readonly #settings: HealthSettings;
+  readonly #onChange: () => void;
+  #scriptProblem: string | null = null;
+  #diskProblem: string | null = null;
+  #failedWriteAtMs = Number.NEGATIVE_INFINITY;
+
+  /** `onChange` is called when `problem` has changed. */
+  constructor(runtime: Runtime, settings: HealthSettings, onChange: () => void) {
+    this.#runtime = runtime;
+    this.#settings = settings;
+    this.#onChange = onChange;
+  }
+
+  /** Why the node offers no slots, such as `the disk is full: /storm-local`. Null: it offers them. */
+  get problem(): string | null {
+    return this.#diskProblem ?? this.#scriptProblem;
+  }
+
+  /** False: a script has failed, and all workers must end, as in Storm. */
+  get passesScripts(): boolean {
+    return this.#scriptProblem === null;
+  }
+
+  /** Runs the scripts of `storm.health.check.dir`. Never rejects. */
+  async runScripts(): Promise<void> {
+    const { log } = this.#runtime;
+    const { healthCheckDir: directory, healthCheckTimeoutMs: timeoutMs } = this.#settings;
+    const faults = await checkHealth(this.#runtime, { directory, timeoutMs }).catch((error: unknown) => {
+      log.warn(`The supervisor healthchecks could not run: ${getErrorMessage(error)}`);
+      return null;
+    });
+    if (faults === null) return;
+    for (const { script, why } of faults)
+      log.error(`The supervisor healthchecks failed: ${script}: ${why}; ending all workers`);
+    const problem = faults[0] === undefined ? null : `the health check ${faults[0].script} failed: ${faults[0].why}`;
+    if (problem === this.#scriptProblem) return;
+    this.#scriptProblem = problem;
+    this.#onChange();
+  }
+
+  /** Writes a small file and removes it. Never rejects. */
+  async probeDisk(): Promise<void> {
+    const { clock, fs } = this.#runtime;
+    const { localDir, logDir } = this.#settings;
+    for (const directory of this.#diskProblem === null ? [localDir] : [localDir, logDir]) {
+      const path = `${directory}/.write-probe`;
+      try {
+        await fs.makeDirectory(directory);
+        await fs.writeFile(path, new Uint8Array(probeBytes));
+      } catch (error) {
+        this.#recordDiskError(error, directory);
+        return;
+      } finally {
+        await fs.remove(path).catch(() => {});
+      }
+    }
+    if (clock.monotonicMs() - this.#failedWriteAtMs >= failedWriteMs) this.#setDiskProblem(null);
+  }
+
+  /** Takes an error of a slot. It counts only if the disk is its cause. */
+  recordError(error: unknown): void {
+    if (this.#recordDiskError(error, null)) this.#failedWriteAtMs = this.#runtime.clock.monotonicMs();
+  }
+
+  #recordDiskError(error: unknown, directory: string | null): boolean {
+    let cause = error;
+    while (cause instanceof Error && !(cause instanceof FsError)) cause = cause.cause;
+    if (!(cause instanceof FsError) || !diskCodes.includes(cause.code)) return false;
+    const { localDir, logDir } = this.#settings;
+    const folder = directory ?? (cause.path.startsWith(logDir) ? logDir : localDir);
+    const isFull = toShortageError(cause) !== null;
+    this.#setDiskProblem(isFull ? `${diskFullPrefix.en}${folder}` : `${folder} cannot be written: ${cause.code}`);
+    return true;
+  }
+
+  #setDiskProblem(problem: string | null): void {
+    if (problem === this.#diskProblem) return;
+    this.#diskProblem = problem;
+    if (problem === null) this.#runtime.log.info("The disk takes writes again: this supervisor offers its slots");
+    else this.#runtime.log.error(`This supervisor offers no slots: ${problem}`);
+    this.#onChange();
+  }
+}

@@ -1,0 +1,190 @@
+/**
+ * Decides what a slot does next: a pure function of its state and the facts. Source: Storm's Slot (SlotState and its transitions), 2.8.
+ * States that only Storm's blob cache needs are left out.
+ */
+import { assertNever } from "../../platform/base/index.ts";
+import type { LocalAssignment } from "../../platform/wire/thrift/index.ts";
+
+export type SlotState =
+  | { readonly name: "EMPTY" }
+  /** The topology's code is being downloaded. */
+  | { readonly name: "WAITING_FOR_BLOB_LOCALIZATION"; readonly assignment: LocalAssignment }
+  | { readonly name: "WAITING_FOR_WORKER_START"; readonly worker: SlotWorker }
+  | { readonly name: "RUNNING"; readonly worker: SlotWorker }
+  /** `relaunch` true is Storm's KILL_AND_RELAUNCH, false is KILL. */
+  | {
+      readonly name: "KILL" | "KILL_AND_RELAUNCH";
+      readonly worker: SlotWorker;
+      readonly sinceMs: number;
+      /** True: SIGKILL was sent, too. */
+      readonly forced: boolean;
+    };
+
+export interface SlotWorker {
+  readonly workerId: string;
+  readonly assignment: LocalAssignment;
+  /** When the worker was launched, or found again after a restart. */
+  readonly sinceMs: number;
+}
+
+/** The names of Storm's Slot.KillReason in its metrics. */
+export type KillReason = "assignment-changed" | "blob-changed" | "hb-timeout" | "process-exit";
+
+/** The facts that a decision needs. */
+export interface SlotFacts {
+  readonly nowMs: number;
+  /** What the slot should run. Null: nothing. */
+  readonly desired: LocalAssignment | null;
+  /** The state of the wanted topology's code. */
+  readonly code: "absent" | "coming" | "present";
+  /** True: the slot's worker runs. */
+  readonly alive: boolean;
+  /** The age of the worker's newest heartbeat. Null: none yet. */
+  readonly beatAgeMs: number | null;
+  /** The age at which a heartbeat counts as lost. The topology may set it. */
+  readonly beatAgeMsMax: number;
+  /** True: the topology's conf or code has changed since the worker was launched. */
+  readonly isStale: boolean;
+  /** The earliest time of the next launch. */
+  readonly notBeforeMs: number;
+}
+
+export interface SlotTimes {
+  readonly startTimeoutMs: number;
+  /** The time between SIGTERM and SIGKILL. */
+  readonly shutdownMs: number;
+}
+
+export type SlotAction =
+  | { readonly do: "fetch code"; readonly assignment: LocalAssignment }
+  | { readonly do: "launch"; readonly assignment: LocalAssignment }
+  | { readonly do: "terminate"; readonly worker: SlotWorker; readonly reason: KillReason; readonly why: string }
+  | { readonly do: "kill"; readonly worker: SlotWorker }
+  /** The worker's process has ended, so its files can be removed. */
+  | { readonly do: "bury"; readonly worker: SlotWorker; readonly failed: boolean };
+
+export interface SlotStep {
+  readonly state: SlotState;
+  readonly actions: readonly SlotAction[];
+}
+
+/**
+ * Returns the next step. The same state without actions means that there is nothing to do now. After a `launch`, the caller sets the state
+ * WAITING_FOR_WORKER_START.
+ */
+export function nextStep(state: SlotState, facts: SlotFacts, times: SlotTimes): SlotStep {
+  switch (state.name) {
+    case "EMPTY":
+      return handleEmpty(facts);
+    case "WAITING_FOR_BLOB_LOCALIZATION":
+      return handleLocalization(state, facts);
+    case "WAITING_FOR_WORKER_START":
+      return handleStart(state.worker, facts, times);
+    case "RUNNING":
+      return handleRunning(state.worker, facts);
+    case "KILL":
+    case "KILL_AND_RELAUNCH":
+      return handleKill(state, facts, times);
+    default:
+      return assertNever(state);
+  }
+}
+
+/** True for the same topology with the same executors in any order. */
+export function isEquivalent(a: LocalAssignment, b: LocalAssignment): boolean {
+  return a.topology_id === b.topology_id && formatExecutors(a) === formatExecutors(b);
+}
+
+function formatExecutors({ executors }: LocalAssignment): string {
+  return executors
+    .map(({ task_start, task_end }) => `${task_start}-${task_end}`)
+    .sort()
+    .join(" ");
+}
+
+const empty: SlotState = { name: "EMPTY" };
+
+function handleEmpty(facts: SlotFacts): SlotStep {
+  if (facts.desired === null) return { state: empty, actions: [] };
+  return startLocalization(facts.desired, facts);
+}
+
+function startLocalization(assignment: LocalAssignment, facts: SlotFacts): SlotStep {
+  if (facts.code === "present") return startLaunch(assignment, facts);
+  const state: SlotState = { name: "WAITING_FOR_BLOB_LOCALIZATION", assignment };
+  const fetches = facts.code === "absent" && facts.nowMs >= facts.notBeforeMs;
+  return { state, actions: fetches ? [{ do: "fetch code", assignment }] : [] };
+}
+
+function startLaunch(assignment: LocalAssignment, facts: SlotFacts): SlotStep {
+  const state: SlotState = { name: "WAITING_FOR_BLOB_LOCALIZATION", assignment };
+  return { state, actions: facts.nowMs >= facts.notBeforeMs ? [{ do: "launch", assignment }] : [] };
+}
+
+function handleLocalization(
+  state: Extract<SlotState, { name: "WAITING_FOR_BLOB_LOCALIZATION" }>,
+  facts: SlotFacts,
+): SlotStep {
+  const { desired } = facts;
+  if (desired === null) return { state: empty, actions: [] };
+  return startLocalization(isEquivalent(desired, state.assignment) ? state.assignment : desired, facts);
+}
+
+function handleStart(worker: SlotWorker, facts: SlotFacts, times: SlotTimes): SlotStep {
+  const ended = findKillStep(worker, facts);
+  if (ended !== null) return ended;
+  if (facts.isStale) return startKill("KILL_AND_RELAUNCH", worker, facts, stale);
+  if (facts.beatAgeMs !== null) return { state: { name: "RUNNING", worker }, actions: [] };
+  if (facts.nowMs - worker.sinceMs <= times.startTimeoutMs)
+    return { state: { name: "WAITING_FOR_WORKER_START", worker }, actions: [] };
+  const why = `it sent no heartbeat for ${times.startTimeoutMs / 1000} s after its start`;
+  return startKill("KILL_AND_RELAUNCH", worker, facts, { reason: "hb-timeout", why });
+}
+
+function handleRunning(worker: SlotWorker, facts: SlotFacts): SlotStep {
+  const ended = findKillStep(worker, facts);
+  if (ended !== null) return ended;
+  if (facts.isStale) return startKill("KILL_AND_RELAUNCH", worker, facts, stale);
+  const ageMs = facts.beatAgeMs ?? facts.nowMs - worker.sinceMs;
+  if (ageMs <= facts.beatAgeMsMax) return { state: { name: "RUNNING", worker }, actions: [] };
+  const why = `its last heartbeat is ${Math.round(ageMs / 1000)} s old`;
+  return startKill("KILL_AND_RELAUNCH", worker, facts, { reason: "hb-timeout", why });
+}
+
+interface KillCause {
+  readonly reason: KillReason;
+  readonly why: string;
+}
+
+/** Storm's KILL_BLOB_UPDATE. */
+const stale: KillCause = { reason: "blob-changed", why: "the conf or the code of its topology has changed" };
+
+/** Returns the step that ends the worker when it has died or is no longer wanted. Null: it stays. */
+function findKillStep(worker: SlotWorker, facts: SlotFacts): SlotStep | null {
+  const stays = facts.desired !== null && isEquivalent(facts.desired, worker.assignment);
+  if (!facts.alive) return { state: empty, actions: [{ do: "bury", worker, failed: stays }] };
+  if (stays) return null;
+  const why = facts.desired === null ? "its slot must be empty" : "its slot has another assignment";
+  return startKill("KILL", worker, facts, { reason: "assignment-changed", why });
+}
+
+function startKill(
+  name: "KILL" | "KILL_AND_RELAUNCH",
+  worker: SlotWorker,
+  { nowMs }: SlotFacts,
+  cause: KillCause,
+): SlotStep {
+  return { state: { name, worker, sinceMs: nowMs, forced: false }, actions: [{ do: "terminate", worker, ...cause }] };
+}
+
+function handleKill(
+  state: Extract<SlotState, { name: "KILL" | "KILL_AND_RELAUNCH" }>,
+  facts: SlotFacts,
+  times: SlotTimes,
+): SlotStep {
+  const { worker } = state;
+  if (!facts.alive)
+    return { state: empty, actions: [{ do: "bury", worker, failed: state.name === "KILL_AND_RELAUNCH" }] };
+  if (state.forced || facts.nowMs - state.sinceMs < times.shutdownMs) return { state, actions: [] };
+  return { state: { ...state, forced: true }, actions: [{ do: "kill", worker }] };
+}

@@ -1,0 +1,321 @@
+/** One slot of a supervisor: it compares what should run with what runs, and takes the steps in between. */
+import { assertNever, getErrorMessage } from "../../platform/base/index.ts";
+import type { LocalAssignment } from "../../platform/wire/thrift/index.ts";
+import { type Clock, type Runtime, toShortageError } from "../../runtime/index.ts";
+import type { HangReport } from "../cluster-state/index.ts";
+import { type CodeStore, downloadFailure } from "./code-store.ts";
+import type { SlotCounts } from "./slot-counts.ts";
+import {
+  nextStep,
+  type SlotAction,
+  type SlotFacts,
+  type SlotState,
+  type SlotTimes,
+  type SlotWorker,
+} from "./slot-state.ts";
+import { readTopologyConf } from "./topology-conf.ts";
+import type { WorkerFiles } from "./worker-files.ts";
+import type { WorkerLauncher } from "./worker-launcher.ts";
+
+export interface SlotContext {
+  readonly runtime: Runtime;
+  /** Skips pauses of the supervisor: its workers may have been paused with it. */
+  readonly clock: Clock;
+  readonly code: CodeStore;
+  readonly launcher: WorkerLauncher;
+  readonly files: WorkerFiles;
+  readonly times: SlotTimes;
+  /** The counters that all slots share. */
+  readonly counts: SlotCounts;
+  /** A worker that is silent this long is hung, unless its topology allows more. */
+  readonly workerTimeoutMs: number;
+  /** Gets the errors of downloads and launches. A full disk shows in them. */
+  readonly onError: (error: unknown) => void;
+  /** Is told when a worker of this slot has ended. */
+  readonly ended: (topologyId: string, port: number) => void;
+  /** Gets the errors that a worker cannot report itself: a call that does not return, and a start that has failed. */
+  readonly reportError: (topologyId: string, port: number, report: HangReport) => void;
+}
+
+/** A worker that fails again and again is launched less and less often. */
+const backoffMs = [0, 500, 1000, 2000, 5000, 10_000, 30_000] as const;
+/** After this long a worker counts as started; its failures are forgotten. */
+const provenMs = 60_000;
+/** A process that was found again may take this long to write its process id. */
+const numberWithinMs = 5000;
+/**
+ * When a heartbeat is this old, the slot checks whether the worker uses the processor. An author's code that blocks the event loop leaves
+ * no time for heartbeats; its use of the processor shows that it is alive. Storm's workers send heartbeats from a thread of their own. A
+ * worker that does neither is hung.
+ */
+const busyCheckMs = 2000;
+/** The share of a processor that counts as busy. The machine may be busy with other work, too. */
+const busyShare = 0.05;
+
+interface SeenHeartbeat {
+  readonly workerId: string;
+  /** The time in the heartbeat. */
+  readonly timeSecs: number;
+  /** When the heartbeat was seen, or the worker was last seen busy. */
+  readonly atMs: number;
+  /** The worker's processor time when it was last checked. */
+  readonly cpuMs: number | null;
+}
+
+/** Between two launches or downloads there is always another state, so more steps than this in a row are a bug. */
+const stepsMax = 10;
+
+export class Slot {
+  readonly port: number;
+  desired: LocalAssignment | null = null;
+  readonly #parts: SlotContext;
+  #state: SlotState = { name: "EMPTY" };
+  #failures = 0;
+  /** The failures belong to this topology. Another one starts at once in the same slot. */
+  #failedTopology: string | null = null;
+  #notBeforeMs = 0;
+  /** Whether the worker that this process has launched has ended. Null: the worker was found again, and its files tell. */
+  #launched: { ended: boolean } | null = null;
+  /** The generation of the code that the worker was launched with. */
+  #generation = 0;
+  /** The newest sign of life. */
+  #seen: SeenHeartbeat | null = null;
+  /** The timeout of the worker that was asked for last. */
+  #timeout: { readonly workerId: string; readonly ms: number } | null = null;
+  #stepping: Promise<void> | null = null;
+  #again = false;
+  #stopped = false;
+
+  constructor(port: number, parts: SlotContext) {
+    this.port = port;
+    this.#parts = parts;
+  }
+
+  get state(): SlotState {
+    return this.#state;
+  }
+
+  /** The worker with its assignment and its newest sign of life. Null: none runs. */
+  get worker(): SlotWorker | null {
+    return "worker" in this.#state ? this.#state.worker : null;
+  }
+
+  /**
+   * True while a worker starts in place of one that has just ended. A Java process needs longer for that than nimbus waits for heartbeats,
+   * so the supervisor sends them.
+   */
+  get isRestarting(): boolean {
+    const { clock, times } = this.#parts;
+    const lastSeenMs = this.#seen?.atMs ?? Number.NEGATIVE_INFINITY;
+    return this.#state.name === "WAITING_FOR_WORKER_START" && clock.monotonicMs() - lastSeenMs < times.startTimeoutMs;
+  }
+
+  /** Takes over a worker of the supervisor's previous process, with the assignment that it was launched with. */
+  adopt(workerId: string, assignment: LocalAssignment): void {
+    const sinceMs = this.#parts.clock.monotonicMs();
+    this.#state = { name: "WAITING_FOR_WORKER_START", worker: { workerId, assignment, sinceMs } };
+    this.#launched = null;
+    this.#generation = this.#parts.code.getGeneration(assignment.topology_id);
+  }
+
+  /** Takes steps until nothing is left to do now. A call while it works makes it check once more. */
+  step(): Promise<void> {
+    this.#again = true;
+    this.#stepping ??= this.#run().finally(() => {
+      this.#stepping = null;
+    });
+    return this.#stepping;
+  }
+
+  /** No step begins after this. The worker goes on. */
+  async stop(): Promise<void> {
+    this.#stopped = true;
+    await this.#stepping;
+  }
+
+  async #run(): Promise<void> {
+    for (let steps = 0; this.#again && !this.#stopped && steps < stepsMax; steps++) {
+      this.#again = false;
+      try {
+        await this.#stepOnce();
+      } catch (error) {
+        this.#parts.onError(error);
+        // The Runtime has logged the shortage once for all slots.
+        if (toShortageError(error) !== null) return;
+        this.#parts.runtime.log.error(`Error when processing the slot ${this.port}: ${getErrorMessage(error)}`, {
+          error,
+        });
+      }
+    }
+  }
+
+  async #stepOnce(): Promise<void> {
+    const facts = await this.#gatherFacts();
+    const before = this.#state;
+    const { times, files } = this.#parts;
+    const isLate = "forced" in before && facts.alive && facts.nowMs - before.sinceMs >= times.shutdownMs;
+    const shutdownMs = times.shutdownMs + (isLate ? await files.readGraceMs(before.worker.workerId) : 0);
+    const { state, actions } = nextStep(before, facts, { ...times, shutdownMs });
+    this.#state = state;
+    if (state.name !== before.name) this.#parts.runtime.log.info(`SLOT ${this.port}: ${before.name} -> ${state.name}`);
+    if (state.name === "RUNNING" && facts.nowMs - state.worker.sinceMs > provenMs) this.#failures = 0;
+    for (const action of actions) {
+      this.#count(before, action);
+      await this.#perform(action);
+    }
+    if (actions.length > 0 || state.name !== before.name) this.#again = true;
+    // The processor time is read only while heartbeats are missing.
+    if ("worker" in state && this.#seen?.cpuMs != null) await this.#reportHang(state.worker);
+  }
+
+  async #reportHang({ workerId, assignment }: SlotWorker): Promise<void> {
+    const report = await this.#parts.files.takeHang(workerId);
+    if (report !== null) this.#parts.reportError(assignment.topology_id, this.port, report);
+  }
+
+  #count({ name }: SlotState, action: SlotAction): void {
+    const { counts } = this.#parts;
+    const isKilled = name === "KILL" || name === "KILL_AND_RELAUNCH";
+    if (action.do === "terminate") counts.recordKill(action.reason);
+    else if (action.do === "kill") counts.forceKilled++;
+    else if (action.do === "bury" && !isKilled) counts.recordKill("process-exit");
+    const isHung = action.do === "terminate" && action.reason === "hb-timeout";
+    if (isHung && name === "WAITING_FOR_WORKER_START") counts.startTimedOut++;
+  }
+
+  async #gatherFacts(): Promise<SlotFacts> {
+    const { clock, code, files } = this.#parts;
+    const nowMs = clock.monotonicMs();
+    const { worker, desired } = this;
+    const beat = worker === null ? null : await files.readHeartbeat(worker.workerId);
+    const beatAgeMs =
+      worker === null || beat === null ? null : await this.#computeBeatAge(worker.workerId, beat.time_secs, nowMs);
+    return {
+      nowMs,
+      desired,
+      code: desired === null ? "absent" : code.getState(desired.topology_id),
+      alive: worker !== null && (await this.#isAlive(worker, nowMs)),
+      beatAgeMs,
+      isStale: worker !== null && code.getGeneration(worker.assignment.topology_id) !== this.#generation,
+      beatAgeMsMax: worker === null ? 0 : await this.#readTimeoutMs(worker),
+      notBeforeMs: desired?.topology_id === this.#failedTopology ? this.#notBeforeMs : 0,
+    };
+  }
+
+  /** A topology may allow a longer silence, but no shorter one. Source: Slot.getHbTimeoutMs of Storm 2.8. */
+  async #readTimeoutMs({ workerId, assignment }: SlotWorker): Promise<number> {
+    if (this.#timeout?.workerId === workerId) return this.#timeout.ms;
+    const { runtime, code, workerTimeoutMs } = this.#parts;
+    const conf = await readTopologyConf(runtime, code.getDirectory(assignment.topology_id));
+    const own = Number(conf["topology.worker.timeout.secs"] ?? 0) * 1000;
+    this.#timeout = { workerId, ms: Math.max(workerTimeoutMs, Number.isFinite(own) ? own : 0) };
+    return this.#timeout.ms;
+  }
+
+  /**
+   * Measured on this process's monotonic clock, since the heartbeat was first seen. A wall clock that is set forward must not end healthy
+   * workers.
+   */
+  async #computeBeatAge(workerId: string, timeSecs: number, nowMs: number): Promise<number> {
+    const seen = this.#seen;
+    if (seen?.workerId !== workerId || seen.timeSecs !== timeSecs) {
+      this.#seen = { workerId, timeSecs, atMs: nowMs, cpuMs: null };
+      return 0;
+    }
+    if (nowMs - seen.atMs < busyCheckMs) return nowMs - seen.atMs;
+    const cpuMs = await this.#readCpuMs(workerId);
+    const isBusy = cpuMs !== null && seen.cpuMs !== null && cpuMs - seen.cpuMs >= busyShare * (nowMs - seen.atMs);
+    const atMs = isBusy ? nowMs : seen.atMs;
+    if (isBusy || seen.cpuMs === null) this.#seen = { ...seen, cpuMs, atMs };
+    return nowMs - atMs;
+  }
+
+  async #readCpuMs(workerId: string): Promise<number | null> {
+    const [found] = await this.#parts.files.listRunning(workerId);
+    return found === undefined || found.isComponent ? null : this.#parts.runtime.processes.getCpuMs(found.pid);
+  }
+
+  async #isAlive({ workerId, sinceMs }: SlotWorker, nowMs: number): Promise<boolean> {
+    if (this.#launched !== null) return !this.#launched.ended;
+    if ((await this.#parts.files.listRunning(workerId))[0]?.isComponent === false) return true;
+    return nowMs - sinceMs < numberWithinMs && !(await this.#parts.files.hasRecord(workerId));
+  }
+
+  async #perform(action: SlotAction): Promise<void> {
+    const { runtime, launcher } = this.#parts;
+    switch (action.do) {
+      case "fetch code":
+        return this.#fetch(action.assignment.topology_id);
+      case "launch":
+        return this.#launch(action.assignment);
+      case "terminate":
+        runtime.log.info(`SLOT ${this.port}: ending worker ${action.worker.workerId}: ${action.why}`);
+        return launcher.terminate(action.worker.workerId);
+      case "kill":
+        runtime.log.warn(`SLOT ${this.port}: worker ${action.worker.workerId} did not end in time, killing it`);
+        return launcher.kill(action.worker.workerId);
+      case "bury":
+        if (action.failed) this.#recordFailure(action.worker.assignment.topology_id);
+        this.#parts.ended(action.worker.assignment.topology_id, this.port);
+        // A worker that hangs for too long writes its report, and ends itself.
+        if (this.#seen?.cpuMs != null || action.failed) await this.#reportHang(action.worker);
+        await launcher.cleanUp(action.worker.workerId);
+        this.#launched = null;
+        return;
+      default:
+        return assertNever(action);
+    }
+  }
+
+  async #launch(assignment: LocalAssignment): Promise<void> {
+    const { runtime, clock, code, launcher } = this.#parts;
+    this.#generation = code.getGeneration(assignment.topology_id);
+    this.#timeout = null;
+    try {
+      const { workerId, ended } = await launcher.launch(
+        this.port,
+        assignment,
+        code.getDirectory(assignment.topology_id),
+      );
+      this.#parts.counts.launched++;
+      const launched = { ended: false };
+      this.#launched = launched;
+      ended
+        .then((error) => {
+          launched.ended = true;
+          if (error !== null)
+            this.#parts.reportError(assignment.topology_id, this.port, { componentId: "__system", error });
+          return this.step();
+        })
+        .catch(() => {});
+      const sinceMs = clock.monotonicMs();
+      this.#state = { name: "WAITING_FOR_WORKER_START", worker: { workerId, assignment, sinceMs } };
+    } catch (error) {
+      this.#parts.onError(error);
+      this.#recordFailure(assignment.topology_id);
+      runtime.log.error(`SLOT ${this.port}: could not launch a worker: ${getErrorMessage(error)}`, { error });
+    }
+  }
+
+  /** Downloads while the slot takes further steps: it may get another topology meanwhile. */
+  async #fetch(topologyId: string): Promise<void> {
+    const { runtime, code } = this.#parts;
+    code
+      .fetch(topologyId)
+      .catch((error: unknown) => {
+        this.#parts.onError(error);
+        this.#recordFailure(topologyId);
+        runtime.log.warn(downloadFailure(topologyId, error));
+      })
+      .then(() => this.step())
+      .catch(() => {});
+  }
+
+  #recordFailure(topologyId: string): void {
+    if (topologyId !== this.#failedTopology) this.#failures = 0;
+    this.#failedTopology = topologyId;
+    const delayMs = backoffMs[Math.min(this.#failures, backoffMs.length - 1)] as number;
+    this.#failures++;
+    this.#notBeforeMs = this.#parts.clock.monotonicMs() + delayMs;
+  }
+}

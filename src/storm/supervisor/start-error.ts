@@ -1,0 +1,46 @@
+/** Finds out why a Java worker has ended before its components started. Storm's worker writes that only into its log. */
+import type { FileSystem } from "../../runtime/index.ts";
+import { formatJavaException, readJavaException } from "../java/java-exception.ts";
+
+/** A worker logs its configuration first. The error comes within this much. */
+const readBytesMax = 512 * 1024;
+const framesMax = 10;
+/** From these lines on, Storm's worker reports errors itself. Source: BoltExecutor and SpoutExecutor of Storm 2.8. */
+const componentsStarted = /\[INFO\] (Preparing bolt|Opening spout) /;
+
+/**
+ * Call it before the worker starts: earlier workers of the slot have written to the same files in the folder `artifacts`. Returns a
+ * function that reads the new worker's first error.
+ */
+export async function watchStart(fs: FileSystem, artifacts: string): Promise<() => Promise<string | null>> {
+  const paths = ["worker.log", "worker.log.err", "worker.log.out"].map((name) => `${artifacts}/${name}`);
+  const sizes = await Promise.all(paths.map(async (path) => (await fs.stat(path))?.size ?? 0));
+  return async () => {
+    const [log = "", ...printed] = await Promise.all(paths.map((path, index) => readFrom(fs, path, sizes[index] ?? 0)));
+    return findStartError(log, printed.join(""));
+  };
+}
+
+/**
+ * Returns the original cause of the first error, with its frames. `printed` is what Java itself has printed, which counts if nothing was
+ * logged. Null: the components have started, or there is no error.
+ */
+function findStartError(log: string, printed: string): string | null {
+  if (componentsStarted.test(log)) return null;
+  const [, message, details = ""] = /\[ERROR\] (.*)\n((?:(?!\d{4}-\d\d-\d\d ).*\n)*)/.exec(log) ?? [];
+  const cause = readJavaException(message === undefined ? printed : details).at(-1);
+  if (cause !== undefined) return [formatJavaException(cause), ...cause.frames.slice(0, framesMax)].join("\n\tat ");
+  const lines = printed.split("\n").filter((line) => line !== "" && !line.startsWith("Picked up "));
+  return message ?? (log === "" && lines.length > 0 ? lines.slice(0, 2).join("; ") : null);
+}
+
+async function readFrom(fs: FileSystem, path: string, position: number): Promise<string> {
+  if ((await fs.stat(path)) === null) return "";
+  const file = await fs.open(path, "read");
+  try {
+    const bytes = Buffer.alloc(readBytesMax);
+    return bytes.toString("utf8", 0, await file.read(bytes, position));
+  } finally {
+    await file.close();
+  }
+}

@@ -1,0 +1,39 @@
+/** A supervisor keeps its id in its local folder, so it gets its slots' work again after a restart. */
+import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import { LSSupervisorId } from "../../platform/wire/thrift/index.ts";
+import type { Runtime } from "../../runtime/index.ts";
+import { type ClusterState, createUuid, type LocalState } from "../cluster-state/index.ts";
+import type { SupervisorSettings } from "./settings.ts";
+
+/** Storm's key in LocalState. */
+const idKey = "supervisor-id";
+
+/** Returns the saved id, or saves a new one. */
+export async function loadSupervisorId(
+  { random }: Runtime,
+  localState: LocalState,
+  { host }: SupervisorSettings,
+): Promise<string> {
+  const saved = await localState.get(idKey, LSSupervisorId);
+  if (saved !== null) return saved.supervisor_id;
+  const id = `${createUuid(random)}-${host}`;
+  await localState.put(idKey, LSSupervisorId, { supervisor_id: id });
+  return id;
+}
+
+/** A copied local folder gives two supervisors the same id. Each would then take the other's work. Throws SL-SUPERVISOR-ID. */
+export async function requireUniqueId(
+  state: ClusterState,
+  id: string,
+  { host, thriftPort, localDir }: SupervisorSettings,
+): Promise<void> {
+  const other = await state.getSupervisorInfo(id);
+  if (other === null || (other.hostname === host && other.server_port === thriftPort)) return;
+  throw new StormLabError({
+    code: "SL-SUPERVISOR-ID",
+    what: `this supervisor has the same id, ${id}, as the supervisor at ${other.hostname}:${other.server_port}`,
+    why: `the id is kept in ${localDir}, which was copied from that supervisor or is shared with it`,
+    hint: "set storm.local.dir in this node's storm.yaml to a new, empty folder, and start the supervisor again",
+    exitCode: exitCodes.conflict,
+  });
+}

@@ -1,0 +1,380 @@
+/** The supervisor of a node keeps its slots equal to nimbus's assignments, and sends heartbeats for itself and its workers. */
+
+import { getErrorMessage, type StormLabError } from "../../platform/base/index.ts";
+import { servePages } from "../../platform/http/index.ts";
+import { createMetricsPage } from "../../platform/metrics/index.ts";
+import { serveThrift, type ThriftServer } from "../../platform/rpc/index.ts";
+import {
+  type Assignment,
+  LSSupervisorAssignments,
+  NotAliveException,
+  type SupervisorInfo,
+  Supervisor as SupervisorService,
+} from "../../platform/wire/thrift/index.ts";
+import { listenHost, RunningClock, type Runtime, type Timer } from "../../runtime/index.ts";
+import { NimbusClient } from "../client/index.ts";
+import {
+  type ClusterState,
+  javaVersionKey,
+  LocalState,
+  openClusterState,
+  type PersistentNode,
+  problemKey,
+  stormVersion,
+  watchZnodes,
+  type ZnodeWatcher,
+} from "../cluster-state/index.ts";
+import { getZooKeeperSettings, type StormConf } from "../conf/index.ts";
+import type { NodeJava } from "../java/worker/index.ts";
+import { computeAssignedSlots } from "./assigned-slots.ts";
+import { CodeStore, type Unpack } from "./code-store.ts";
+import { JavaRoutes } from "./java-routes.ts";
+import { NodeHealth } from "./node-health.ts";
+import { readSupervisorSettings, type SupervisorSettings } from "./settings.ts";
+import { Slot, type SlotContext } from "./slot.ts";
+import { SlotCounts } from "./slot-counts.ts";
+import { loadSupervisorId, requireUniqueId } from "./supervisor-id.ts";
+import type { FileTools } from "./topology-blobs.ts";
+import { WorkerBeats } from "./worker-beats.ts";
+import { WorkerFiles } from "./worker-files.ts";
+import { WorkerLauncher } from "./worker-launcher.ts";
+
+export interface SupervisorOptions {
+  readonly runtime: Runtime;
+  readonly conf: StormConf;
+  /** The machine's name, used when the conf has no storm.local.hostname. */
+  readonly hostName: string;
+  /** The arguments that give a worker its configuration, such as `--config FILE`. */
+  readonly workerArgs: readonly string[];
+  readonly unpack: Unpack;
+  /** Absent: this node runs no Java topologies. */
+  readonly java?: NodeJava & FileTools;
+}
+
+export interface RunningDaemon {
+  /** Rejects when the supervisor cannot go on. */
+  readonly ended: Promise<void>;
+  /** Stops in good order. The workers go on, as with Storm's supervisor. */
+  stop(): Promise<void>;
+}
+
+/** Storm's key in LocalState. */
+const assignmentsKey = "local-assignments";
+const healthCheckMs = 30_000;
+const diskProbeMs = 5000;
+const retryMs = 1000;
+
+/** Resolves when the slots of its previous process are taken over. ZooKeeper and nimbus may still be absent. */
+export async function startSupervisor(options: SupervisorOptions): Promise<RunningDaemon> {
+  const supervisor = new SupervisorDaemon(options);
+  try {
+    await supervisor.start();
+  } catch (error) {
+    await supervisor.stop();
+    throw error;
+  }
+  return supervisor;
+}
+
+class SupervisorDaemon implements RunningDaemon {
+  readonly ended: Promise<void>;
+  readonly #runtime: Runtime;
+  readonly #options: SupervisorOptions;
+  readonly #settings: SupervisorSettings;
+  readonly #localState: LocalState;
+  readonly #state: ClusterState;
+  readonly #nimbus: NimbusClient;
+  readonly #beats: WorkerBeats;
+  readonly #code: CodeStore;
+  readonly #files: WorkerFiles;
+  readonly #health: NodeHealth;
+  readonly #slots = new Map<number, Slot>();
+  readonly #counts = new SlotCounts();
+  readonly #timers: Timer[] = [];
+  readonly #fail: (error: StormLabError) => void;
+  readonly #startedMs: number;
+  #id = "";
+  #server: ThriftServer | null = null;
+  #metrics: AsyncDisposable | null = null;
+  #watcher: ZnodeWatcher | null = null;
+  #javaRoutes: JavaRoutes | null = null;
+  #assignments: ReadonlyMap<string, Assignment> = new Map();
+  #refreshing = false;
+  #registration: PersistentNode | null = null;
+  /** What nimbus is told about Java here. */
+  #java: readonly (readonly [string, string])[] = [];
+  #stopped = false;
+
+  constructor(options: SupervisorOptions) {
+    const { runtime, conf } = options;
+    const { promise, reject } = Promise.withResolvers<void>();
+    promise.catch(() => {});
+    this.ended = promise;
+    this.#fail = reject;
+    this.#runtime = runtime;
+    this.#options = options;
+    this.#startedMs = runtime.clock.monotonicMs();
+    this.#settings = readSupervisorSettings(conf, options.hostName);
+    const { localDir } = this.#settings;
+    this.#localState = new LocalState(runtime, `${localDir}/supervisor/localstate`);
+    // A failed call is not repeated: the next heartbeat says the same.
+    this.#nimbus = new NimbusClient({ runtime, conf, retryTimes: 0 });
+    this.#code = new CodeStore(runtime, localDir, this.#nimbus, options.unpack, options.java);
+    this.#files = new WorkerFiles(runtime, localDir);
+    this.#beats = new WorkerBeats(runtime, conf, this.#files);
+    this.#health = new NodeHealth(runtime, this.#settings, () => this.#onHealthChange());
+    this.#state = openClusterState(runtime, getZooKeeperSettings(conf));
+  }
+
+  async start(): Promise<void> {
+    const { runtime } = this.#options;
+    this.#id = await loadSupervisorId(runtime, this.#localState, this.#settings);
+    runtime.log.info(`Starting supervisor with id ${this.#id} at host ${this.#settings.host}.`);
+    await this.#code.open();
+    await this.#openSlots();
+    await this.#serve();
+    await this.#serveMetrics();
+    const { monitorMs, workerHeartbeatMs, updateBlobMs } = this.#settings;
+    this.#timers.push(
+      runtime.timers.every(monitorMs, () => this.#monitor()),
+      runtime.timers.every(workerHeartbeatMs, () => void this.#beats.send(this.#id, this.#slots.values())),
+      runtime.timers.every(healthCheckMs, () => void this.#health.runScripts()),
+      runtime.timers.every(diskProbeMs, () => void this.#health.probeDisk()),
+      runtime.timers.every(healthCheckMs, () => void this.#findJava()),
+      runtime.timers.every(updateBlobMs, () => void this.#refreshCode()),
+    );
+    this.#stepAll();
+    this.#join().catch((error: StormLabError) => this.#fail(error));
+  }
+
+  async stop(): Promise<void> {
+    if (this.#stopped) return;
+    this.#stopped = true;
+    for (const timer of this.#timers) timer.cancel();
+    this.#watcher?.stop();
+    this.#javaRoutes?.close();
+    await Promise.all([...this.#slots.values()].map((slot) => slot.stop()));
+    await this.#server?.close();
+    await this.#metrics?.[Symbol.asyncDispose]();
+    await this.#nimbus.close();
+    await this.#beats.close();
+    await this.#state.close();
+  }
+
+  /** Opens the slots, and takes over the workers that still run from the previous process. */
+  async #openSlots(): Promise<void> {
+    const { slotPorts, startTimeoutMs, workerTimeoutMs, shutdownMs } = this.#settings;
+    const launcher = new WorkerLauncher(this.#runtime, this.#files, this.#localState, {
+      ...this.#options,
+      ...this.#settings,
+      supervisorId: this.#id,
+      code: this.#code,
+      state: this.#state,
+    });
+    this.#javaRoutes = new JavaRoutes({ runtime: this.#runtime, code: this.#code, launcher });
+    const parts: SlotContext = {
+      runtime: this.#runtime,
+      clock: new RunningClock(this.#runtime.clock, this.#settings.monitorMs),
+      code: this.#code,
+      launcher,
+      files: this.#files,
+      times: { startTimeoutMs, shutdownMs },
+      counts: this.#counts,
+      workerTimeoutMs,
+      onError: (error) => this.#health.recordError(error),
+      // A worker that was killed has left its last heartbeat: to whoever reads it, it would live on.
+      ended: (topologyId, port) => void this.#state.removeWorkerBeat(topologyId, this.#id, port).catch(() => {}),
+      reportError: (topologyId, port, { componentId, error }) => {
+        const error_time_secs = Math.floor(this.#runtime.clock.nowMs() / 1000);
+        const info = { error, error_time_secs, host: this.#settings.host, port };
+        // The error comes again while its cause lasts.
+        void this.#state.reportError(topologyId, componentId, info).catch(() => {});
+      },
+    };
+    for (const port of slotPorts) this.#slots.set(port, new Slot(port, parts));
+    const saved = await this.#localState.get(assignmentsKey, LSSupervisorAssignments);
+    for (const [port, assignment] of saved?.assignments ?? []) {
+      const slot = this.#slots.get(port);
+      if (slot !== undefined && this.#settings.enabled) slot.desired = assignment;
+    }
+    for (const [workerId, port] of await launcher.open()) await this.#adopt(workerId, port, parts);
+  }
+
+  async #adopt(workerId: string, port: number, parts: SlotContext): Promise<void> {
+    const beat = await this.#files.readHeartbeat(workerId);
+    // A worker on a port that is no slot any more must still be ended.
+    const slot = this.#slots.get(port) ?? new Slot(port, parts);
+    this.#slots.set(port, slot);
+    if (slot.worker !== null) return parts.launcher.kill(workerId);
+    // A worker that has not reached ZooKeeper yet does not know its executors.
+    const isKnown = beat !== null && beat.executors.length > 0;
+    const assignment = isKnown
+      ? { topology_id: beat.topology_id, executors: beat.executors }
+      : (slot.desired ?? { topology_id: "", executors: [] });
+    slot.adopt(workerId, assignment);
+  }
+
+  async #serve(): Promise<void> {
+    const { host, thriftPort, thriftFrameBytesMax } = this.#settings;
+    const listen = listenHost(host);
+    this.#server = await serveThrift({
+      runtime: this.#runtime,
+      ...(listen === null ? {} : { host: listen }),
+      port: thriftPort,
+      service: SupervisorService,
+      limits: { maxFrameBytes: thriftFrameBytesMax },
+      handlers: {
+        // ZooKeeper has the truth; nimbus's call only makes the supervisor read it sooner.
+        sendSupervisorAssignments: () => {
+          this.#watcher?.refresh();
+          return null;
+        },
+        getLocalAssignmentForStorm: ({ id }) => {
+          const assignment = this.#assignments.get(id);
+          if (assignment === undefined) throw NotAliveException.error({ msg: `${id} is not assigned to this node` });
+          return assignment;
+        },
+        sendSupervisorWorkerHeartbeat: ({ heartbeat }) => {
+          for (const slot of this.#slots.values()) {
+            const waits = slot.state.name === "WAITING_FOR_WORKER_START";
+            if (waits && slot.worker?.assignment.topology_id === heartbeat.storm_id) void slot.step();
+          }
+          return null;
+        },
+      },
+    });
+  }
+
+  async #serveMetrics(): Promise<void> {
+    const address = this.#settings.metrics;
+    if (address === null) return;
+    const listStates = () => [...this.#slots.values()].map(({ state }) => state.name);
+    const page = createMetricsPage(this.#runtime, () => this.#counts.collectFamilies(listStates()));
+    this.#metrics = await servePages(
+      this.#runtime,
+      { name: "The supervisor's metrics", ...address },
+      { "/metrics": page },
+    );
+  }
+
+  /** Joins the cluster as soon as ZooKeeper is there, and logs that it waits. */
+  async #join(): Promise<void> {
+    const { log, timers } = this.#runtime;
+    await this.#findJava();
+    for (;;) {
+      try {
+        await this.#state.makeBaseNodes();
+        break;
+      } catch (error) {
+        if (this.#stopped) return;
+        log.warn(`Waiting for ZooKeeper: ${getErrorMessage(error)}`);
+        await new Promise<void>((resolve) => this.#timers.push(timers.after(retryMs, resolve)));
+      }
+    }
+    await requireUniqueId(this.#state, this.#id, this.#settings);
+    if (this.#stopped) return;
+    this.#registration = this.#state.keepSupervisor(this.#id, this.#settings.heartbeatMs, () => this.#buildInfo());
+    this.#watcher = watchZnodes(this.#runtime, {
+      name: "assignments",
+      pollMs: this.#settings.monitorMs,
+      read: (watch) => this.#readAssignments(watch),
+      onValue: (assignments) => this.#onAssignments(assignments),
+    });
+  }
+
+  async #readAssignments(watch: () => void): Promise<Map<string, Assignment>> {
+    const found = new Map<string, Assignment>();
+    for (const [id, read] of await this.#state.getAssignments(watch)) {
+      // The assignment was overwritten with something unreadable. The workers stay until nimbus assigns them anew.
+      const assignment = read ?? this.#assignments.get(id);
+      if (assignment !== undefined) found.set(id, assignment);
+    }
+    return found;
+  }
+
+  async #onAssignments(assignments: ReadonlyMap<string, Assignment>): Promise<void> {
+    this.#assignments = assignments;
+    const wanted =
+      this.#settings.enabled && this.#health.passesScripts ? computeAssignedSlots(this.#id, assignments) : new Map();
+    let changed = false;
+    for (const [port, slot] of this.#slots) {
+      const next = wanted.get(port) ?? null;
+      changed ||= JSON.stringify(next) !== JSON.stringify(slot.desired);
+      slot.desired = next;
+    }
+    if (changed) await this.#localState.put(assignmentsKey, LSSupervisorAssignments, { assignments: wanted });
+    this.#stepAll();
+  }
+
+  #stepAll(): void {
+    for (const slot of this.#slots.values()) void slot.step();
+  }
+
+  #monitor(): void {
+    this.#stepAll();
+    if (this.#watcher === null) return;
+    const workers = [...this.#slots.values()].flatMap(({ worker }) => worker ?? []);
+    if (this.#java.length > 0) this.#javaRoutes?.update(workers, this.#assignments);
+    const used = new Set<string>();
+    for (const { desired, worker } of this.#slots.values()) {
+      if (desired !== null) used.add(desired.topology_id);
+      if (worker !== null) used.add(worker.assignment.topology_id);
+    }
+    this.#code
+      .keepOnly(used)
+      .catch((error: unknown) => this.#runtime.log.warn(`Cleaning up: ${getErrorMessage(error)}`));
+  }
+
+  /** A rebalance may change a topology's conf while its workers stay where they are. */
+  async #refreshCode(): Promise<void> {
+    if (this.#refreshing) return;
+    this.#refreshing = true;
+    const running = [...this.#slots.values()].filter(({ state }) => state.name === "RUNNING");
+    const ids = new Set(running.flatMap(({ worker }) => worker?.assignment.topology_id ?? []));
+    for (const id of ids) {
+      try {
+        if (await this.#code.refresh(id)) this.#stepAll();
+      } catch (error) {
+        this.#runtime.log.debug(`Could not see whether the code of ${id} has changed: ${getErrorMessage(error)}`);
+      }
+    }
+    this.#refreshing = false;
+  }
+
+  #onHealthChange(): void {
+    const changed = Promise.all([
+      this.#registration?.refresh(),
+      this.#watcher && this.#onAssignments(this.#assignments),
+    ]);
+    changed.catch((error: unknown) => this.#runtime.log.warn(`After a change of health: ${getErrorMessage(error)}`));
+  }
+
+  /** Java may be installed while the supervisor runs. */
+  async #findJava(): Promise<void> {
+    if (this.#java.length > 0) return;
+    const version = (await this.#options.java?.readVersion().catch(() => null)) ?? null;
+    if (version !== null) this.#java = [[javaVersionKey, `${version}`]];
+  }
+
+  #buildInfo(): SupervisorInfo {
+    const { host, slotPorts, thriftPort, resources, schedulerMeta } = this.#settings;
+    const used = [...this.#slots.values()].filter(({ worker }) => worker !== null).map(({ port }) => port);
+    const { problem } = this.#health;
+    return {
+      time_secs: Math.floor(this.#runtime.clock.nowMs() / 1000),
+      hostname: host,
+      assignment_id: this.#id,
+      used_ports: used,
+      meta: problem === null ? [...slotPorts] : [],
+      scheduler_meta: new Map([
+        ...schedulerMeta,
+        ...this.#java,
+        ...(problem === null ? [] : [[problemKey, problem] as const]),
+      ]),
+      uptime_secs: Math.floor((this.#runtime.clock.monotonicMs() - this.#startedMs) / 1000),
+      version: stormVersion,
+      resources_map: resources,
+      server_port: this.#server?.port ?? thriftPort,
+    };
+  }
+}

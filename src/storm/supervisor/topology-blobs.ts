@@ -1,0 +1,57 @@
+/**
+ * Keeps the blobs of `topology.blobstore.map` beside a topology's code. `NAME` is a link to `NAME.VERSION`, so a worker sees either the old
+ * blob or the new one. Source: LocalizedResource and ServerUtils.unpack of Storm 2.8.
+ */
+import type { FileSystem } from "../../runtime/index.ts";
+import type { MappedBlob } from "../conf/index.ts";
+
+export interface FileTools {
+  /** Both unpack a file into a folder that exists. */
+  untar(file: string, directory: string): Promise<void>;
+  unzip(file: string, directory: string): Promise<void>;
+}
+
+export interface BlobContext {
+  readonly fs: FileSystem;
+  readonly tools: FileTools;
+  /** The folder of the topology's code. */
+  readonly directory: string;
+  /** A free path on the same disk. */
+  readonly tempPath: string;
+  readonly download: (key: string, path: string) => Promise<void>;
+}
+
+/** Returns false when this version is there already. Rejects when the blob cannot be had; the old version then stays. */
+export async function localizeBlob(
+  context: BlobContext,
+  { key, name, uncompress }: MappedBlob,
+  version: number,
+): Promise<boolean> {
+  const { fs, tools, directory, tempPath } = context;
+  const versioned = `${name}.${version}`;
+  const before = await fs.realPath(`${directory}/${name}`);
+  if (before?.endsWith(`/${versioned}`)) return false;
+  const [file, folder, link] = [`${tempPath}/file`, `${tempPath}/folder`, `${tempPath}/link`];
+  const unpack = uncompress ? findUnpacker(key) : null;
+  try {
+    await fs.makeDirectory(folder);
+    await context.download(key, file);
+    if (unpack !== null) await tools[unpack](file, folder);
+    await fs.link(versioned, link);
+    // A supervisor may have died between the two renames.
+    await fs.remove(`${directory}/${versioned}`);
+    await fs.rename(unpack === null ? file : folder, `${directory}/${versioned}`);
+    await fs.rename(link, `${directory}/${name}`);
+    await fs.syncDirectory(directory);
+  } finally {
+    await fs.remove(tempPath);
+  }
+  if (before !== null) await fs.remove(`${directory}/${name}${before.slice(before.lastIndexOf("."))}`);
+  return true;
+}
+
+/** Storm tells an archive by the end of its key. Null: the blob stays one file. */
+function findUnpacker(key: string): "unzip" | "untar" | null {
+  if (/[._](zip|jar)$/i.test(key)) return "unzip";
+  return /[._](tar|tgz|tar[._]gz)$/i.test(key) ? "untar" : null;
+}

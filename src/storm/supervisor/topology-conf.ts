@@ -1,0 +1,24 @@
+/** Reads the conf of a topology from `stormconf.ser`, which is gzipped JSON. */
+import { gunzipSync } from "node:zlib";
+import { getErrorMessage } from "../../platform/base/index.ts";
+import type { Runtime } from "../../runtime/index.ts";
+
+/** `topology.environment` is small. */
+const confBytesMax = 16 * 1024 * 1024;
+
+/** Returns an empty conf and logs it when the file cannot be read. */
+export async function readTopologyConf(
+  { fs, log }: Runtime,
+  codeDirectory: string,
+): Promise<Readonly<Record<string, unknown>>> {
+  const file = `${codeDirectory}/stormconf.ser`;
+  try {
+    const bytes = gunzipSync(await fs.readFile(file), { maxOutputLength: confBytesMax });
+    return JSON.parse(new TextDecoder().decode(bytes)) as Readonly<Record<string, unknown>>;
+  } catch (error) {
+    log.warn(
+      `${file} cannot be read, so the topology's settings for its workers are unknown: ${getErrorMessage(error)}`,
+    );
+    return {};
+  }
+}

@@ -1,0 +1,115 @@
+/**
+ * The files that a node keeps for each worker that it has launched, in `workers/<worker id>/` as in Storm. `pids/<pid>` holds what tells
+ * the process from a later one with the same id. The worker writes `heartbeats/`. `port` and `topology` say what it runs.
+ */
+
+import { LSWorkerHeartbeat } from "../../platform/wire/thrift/index.ts";
+import { listFolderIfExists, type Runtime, readTextIfExists } from "../../runtime/index.ts";
+import { type HangReport, hangFile, LocalState } from "../cluster-state/index.ts";
+
+export interface WorkerPid {
+  readonly pid: number;
+  readonly identity: string;
+  /** True for a component's process, which the worker has started; false for the worker itself. */
+  readonly isComponent: boolean;
+}
+
+/** Storm's key in a worker's heartbeat files. */
+const heartbeatKey = "worker-heartbeat";
+/**
+ * A Java worker gets this much more time to end. It needs about four seconds to close Netty, and calls its hooks only after that. With
+ * Storm's three seconds this makes the ten that `storm-lab down` waits.
+ */
+export const javaShutdownSecs = 7;
+
+export class WorkerFiles {
+  readonly #runtime: Runtime;
+  readonly #root: string;
+
+  constructor(runtime: Runtime, localDir: string) {
+    this.#runtime = runtime;
+    this.#root = `${localDir}/workers`;
+  }
+
+  /** Returns the worker ids. */
+  list(): Promise<string[]> {
+    return this.#listNames(this.#root);
+  }
+
+  async prepare(workerId: string, port: number, topologyId: string): Promise<void> {
+    const { fs } = this.#runtime;
+    const home = this.getHome(workerId);
+    for (const name of ["pids", "heartbeats", "tmp"]) await fs.makeDirectory(`${home}/${name}`);
+    await fs.writeFile(`${home}/port`, Buffer.from(`${port}\n`));
+    await fs.writeFile(`${home}/topology`, Buffer.from(`${topologyId}\n`));
+  }
+
+  async readPort(workerId: string): Promise<number | null> {
+    const text = await this.#readText(`${this.getHome(workerId)}/port`);
+    return text === null ? null : Number(text);
+  }
+
+  async recordPid(workerId: string, pid: number): Promise<void> {
+    const identity = this.#runtime.processes.getIdentity(pid);
+    if (identity === null) return;
+    await this.#runtime.fs.writeFile(`${this.getHome(workerId)}/pids/${pid}`, Buffer.from(identity));
+  }
+
+  /** Returns the worker's running processes, the worker itself first. */
+  async listRunning(workerId: string): Promise<WorkerPid[]> {
+    const folder = `${this.getHome(workerId)}/pids`;
+    const found: WorkerPid[] = [];
+    for (const name of await this.#listNames(folder)) {
+      const pid = Number(name);
+      const [identity = "", component] = ((await this.#readText(`${folder}/${name}`)) ?? "").split(" ");
+      if (identity !== "" && this.#runtime.processes.getIdentity(pid) === identity)
+        found.push({ pid, identity, isComponent: component !== undefined });
+    }
+    return found.sort((a, b) => Number(a.isComponent) - Number(b.isComponent));
+  }
+
+  /** Returns the worker's newest report of a call that does not return, once. Null: there is none. */
+  async takeHang(workerId: string): Promise<HangReport | null> {
+    const path = `${this.getHome(workerId)}/${hangFile}`;
+    const line = (await readTextIfExists(this.#runtime.fs, path))?.split("\n").at(-2);
+    if (line === undefined) return null;
+    await this.#runtime.fs.remove(path);
+    return JSON.parse(line) as HangReport;
+  }
+
+  /** True when the worker has once recorded its process. */
+  async hasRecord(workerId: string): Promise<boolean> {
+    return (await this.#listNames(`${this.getHome(workerId)}/pids`)).length > 0;
+  }
+
+  /**
+   * Returns null when there is no readable heartbeat yet. Storm's own worker also names the executor of `__system`, which nimbus never
+   * assigns.
+   */
+  async readHeartbeat(workerId: string): Promise<LSWorkerHeartbeat | null> {
+    const state = new LocalState(this.#runtime, `${this.getHome(workerId)}/heartbeats`);
+    const beat = await state.get(heartbeatKey, LSWorkerHeartbeat);
+    return beat === null ? null : { ...beat, executors: beat.executors.filter(({ task_start }) => task_start > 0) };
+  }
+
+  /** Returns how much longer than others this worker may take to end. Only a Java worker has a storm.yaml of its own. */
+  async readGraceMs(workerId: string): Promise<number> {
+    return (await this.#runtime.fs.stat(`${this.getHome(workerId)}/storm.yaml`)) === null ? 0 : javaShutdownSecs * 1000;
+  }
+
+  remove(workerId: string): Promise<void> {
+    return this.#runtime.fs.remove(this.getHome(workerId));
+  }
+
+  getHome(workerId: string): string {
+    return `${this.#root}/${workerId}`;
+  }
+
+  #listNames(folder: string): Promise<string[]> {
+    return listFolderIfExists(this.#runtime.fs, folder);
+  }
+
+  async #readText(path: string): Promise<string | null> {
+    return (await readTextIfExists(this.#runtime.fs, path))?.trim() ?? null;
+  }
+}

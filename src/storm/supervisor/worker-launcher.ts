@@ -1,0 +1,189 @@
+/** Starts worker processes, finds them again after a restart of the supervisor, and ends them. */
+import { resolve } from "node:path";
+import { must, writeJson } from "../../platform/base/index.ts";
+import { type LocalAssignment, LSApprovedWorkers } from "../../platform/wire/thrift/index.ts";
+import type { Child, Runtime } from "../../runtime/index.ts";
+import { type ClusterState, createUuid, type LocalState } from "../cluster-state/index.ts";
+import { listMappedBlobs, type StormConf } from "../conf/index.ts";
+import {
+  buildJavaCommand,
+  buildJavaWorkerConf,
+  findLogin,
+  type JavaPrograms,
+  type JavaWorker,
+  type NodeJava,
+  readJavaComponents,
+} from "../java/worker/index.ts";
+import type { CodeStore } from "./code-store.ts";
+import { watchStart } from "./start-error.ts";
+import { readTopologyConf } from "./topology-conf.ts";
+import { javaShutdownSecs, type WorkerFiles, type WorkerPid } from "./worker-files.ts";
+
+export interface LauncherOptions {
+  readonly supervisorId: string;
+  /** storm.log.dir. */
+  readonly logDir: string;
+  /** The arguments after those that name the worker: its configuration, such as `--config FILE`. */
+  readonly workerArgs: readonly string[];
+  readonly conf: StormConf;
+  readonly thriftPort: number;
+  readonly localDir: string;
+  readonly java?: NodeJava;
+  readonly code: CodeStore;
+  readonly state: Pick<ClusterState, "admit">;
+}
+
+export interface LaunchedWorker {
+  readonly workerId: string;
+  /** Resolves when the worker's process has ended: with the error of a Java worker that failed at its start, otherwise with null. */
+  readonly ended: Promise<string | null>;
+}
+
+/** Storm's key for the ids and ports of the workers that this supervisor has launched. */
+const approvedKey = "approved-workers";
+/** Storm's worker halts itself after this time. */
+const shutdownKey = "supervisor.worker.shutdown.sleep.secs";
+/** Java's exit code after SIGTERM. */
+const terminatedJavaCode = 143;
+
+export class WorkerLauncher {
+  readonly #runtime: Runtime;
+  readonly #files: WorkerFiles;
+  readonly #localState: LocalState;
+  readonly #options: LauncherOptions;
+  #approved = new Map<string, number>();
+
+  constructor(runtime: Runtime, files: WorkerFiles, localState: LocalState, options: LauncherOptions) {
+    this.#runtime = runtime;
+    this.#files = files;
+    this.#localState = localState;
+    this.#options = options;
+  }
+
+  /** Returns the ids and ports of the workers that the supervisor's previous process has launched and not removed. */
+  async open(): Promise<ReadonlyMap<string, number>> {
+    const saved = await this.#localState.get(approvedKey, LSApprovedWorkers);
+    this.#approved = new Map(saved?.approved_workers);
+    // A folder without an approved worker belongs to a launch that never started a process.
+    for (const workerId of await this.#files.list()) {
+      const port = await this.#files.readPort(workerId);
+      if (!this.#approved.has(workerId) && port !== null) this.#approved.set(workerId, port);
+    }
+    return new Map(this.#approved);
+  }
+
+  /** The worker is recorded as approved first, so that a supervisor that dies on the way finds it again. */
+  async launch(port: number, assignment: LocalAssignment, codeDirectory: string): Promise<LaunchedWorker> {
+    const { fs, processes, log, random } = this.#runtime;
+    const { supervisorId, logDir, workerArgs } = this.#options;
+    const topologyId = assignment.topology_id;
+    const topologyConf = await readTopologyConf(this.#runtime, codeDirectory);
+    const java = await this.#prepareJava(topologyId, codeDirectory, topologyConf);
+    const workerId = createUuid(random);
+    await this.#approve(workerId, port);
+    await this.#files.prepare(workerId, port, topologyId);
+    const artifacts = `${logDir}/workers-artifacts/${topologyId}/${port}`;
+    await fs.makeDirectory(artifacts);
+    const home = this.#files.getHome(workerId);
+    const worker = { ...this.#options, topologyConf, assignment, port, workerId, codeDirectory, artifacts, home };
+    const env = buildEnvironment(topologyConf);
+    if (java !== undefined) env.PATH = await this.#prepareFolder({ ...worker, ...java }, env.PATH);
+    log.info(
+      `Launching worker with assignment ${topologyId} for this supervisor ${supervisorId} on port ${port} with id ${workerId}`,
+    );
+    const readStartError = java === undefined ? null : await watchStart(fs, artifacts);
+    const child: Child = await processes.spawn({
+      ...(java === undefined
+        ? { program: "storm-lab", args: ["worker", topologyId, supervisorId, String(port), workerId, ...workerArgs] }
+        : buildJavaCommand({ ...worker, ...java })),
+      env,
+      detached: true,
+      output: { stdout: `${artifacts}/worker.log.out`, stderr: `${artifacts}/worker.log.err` },
+    });
+    await this.#files.recordPid(workerId, child.pid);
+    const ended = child.exited.then(({ code, signal }) => {
+      this.#onExit(workerId, port, code, signal);
+      const hasFailed = code !== null && code !== 0 && code !== terminatedJavaCode;
+      return hasFailed && readStartError !== null ? readStartError().catch(() => null) : null;
+    });
+    return { workerId, ended };
+  }
+
+  /** Gets the programs for a Java topology, and opens its nodes in ZooKeeper to its workers. Undefined: it is no Java topology. */
+  async #prepareJava(
+    topologyId: string,
+    codeDirectory: string,
+    topologyConf: JavaWorker["topologyConf"],
+  ): Promise<JavaPrograms | undefined> {
+    const { conf, code, state, java } = this.#options;
+    const components = await readJavaComponents(this.#runtime, codeDirectory);
+    if (components === null) return undefined;
+    const login = findLogin(conf, topologyId);
+    const transactionalRoot = String({ ...conf.values, ...topologyConf }["transactional.zookeeper.root"]);
+    if (login !== null) await state.admit({ topologyId, login, transactionalRoot, components });
+    return java?.fetchPrograms((key, path) => code.download(key, path));
+  }
+
+  /** Fills the working folder of a Java worker, and returns its PATH. Source: Container.setup of Storm 2.8. */
+  async #prepareFolder(worker: JavaWorker, path?: string): Promise<string> {
+    const { home, codeDirectory, artifacts, topologyConf } = worker;
+    const { fs } = this.#runtime;
+    const java = must(this.#options.java, "Java on this node");
+    const conf = {
+      ...buildJavaWorkerConf(worker),
+      [shutdownKey]: worker.conf.getNumber(shutdownKey) + javaShutdownSecs,
+    };
+    await fs.writeFile(`${home}/storm.yaml`, Buffer.from(writeJson(conf)));
+    await fs.link(resolve(artifacts), `${home}/artifacts`);
+    for (const name of ["resources", ...listMappedBlobs(topologyConf).map((blob) => blob.name)])
+      await fs.link(resolve(codeDirectory, name), `${home}/${name}`);
+    return java.preparePath(`${home}/tmp/bin`, path);
+  }
+
+  /** Ends only the worker: the worker ends its components' processes itself. */
+  async terminate(workerId: string): Promise<void> {
+    const running = await this.#files.listRunning(workerId);
+    this.#signal(
+      running.filter(({ isComponent }) => !isComponent),
+      "SIGTERM",
+    );
+  }
+
+  async kill(workerId: string): Promise<void> {
+    this.#signal(await this.#files.listRunning(workerId), "SIGKILL");
+  }
+
+  /** Removes the files of a worker that has ended, and ends the processes of its components, which may hang. */
+  async cleanUp(workerId: string): Promise<void> {
+    await this.kill(workerId);
+    await this.#files.remove(workerId);
+    this.#approved.delete(workerId);
+    await this.#save();
+  }
+
+  async #approve(workerId: string, port: number): Promise<void> {
+    this.#approved.set(workerId, port);
+    await this.#save();
+  }
+
+  #save(): Promise<void> {
+    return this.#localState.put(approvedKey, LSApprovedWorkers, { approved_workers: new Map(this.#approved) });
+  }
+
+  #signal(pids: readonly WorkerPid[], signal: "SIGTERM" | "SIGKILL"): void {
+    for (const { pid } of pids) {
+      this.#runtime.processes.signal(pid, signal);
+      // A stopped process gets SIGTERM only after it continues.
+      this.#runtime.processes.signal(pid, "SIGCONT");
+    }
+  }
+
+  #onExit(workerId: string, port: number, code: number | null, signal: string | null): void {
+    this.#runtime.log.info(`Worker process ${workerId} on port ${port} exited with ${signal ?? `code: ${code}`}`);
+  }
+}
+
+function buildEnvironment(topologyConf: Readonly<Record<string, unknown>>): Record<string, string> {
+  const wanted = (topologyConf["topology.environment"] ?? {}) as Readonly<Record<string, unknown>>;
+  return Object.fromEntries(Object.entries(wanted).map(([name, value]) => [name, String(value)]));
+}

@@ -1,0 +1,57 @@
+/** Keeps a task on the host whose disk has its data: a SQLite file, or the files that it reads (docs/decisions/069). */
+import { exitCodes, isStormLabError, quoteShellArg, StormLabError } from "../../platform/base/index.ts";
+import { isLoopback } from "../../runtime/index.ts";
+import type { SystemContext } from "./system-context.ts";
+
+/** The conf key that lets all workers of a topology run on one host. */
+export const topologyHostKey = "storm-lab.topology.host";
+
+type Task = Pick<SystemContext, "host" | "conf" | "topologyName" | "reportError">;
+
+/** The nodes of a cluster on one machine have different loopback addresses, and one disk. */
+export function isSameMachine(a: string, b: string): boolean {
+  return a === b || (isLoopback(a) && isLoopback(b));
+}
+
+/**
+ * Call it when `path` was last used on `dataHost`, which is another machine. It throws SL-DATA-ELSEWHERE, and the worker then asks nimbus
+ * to move the topology there. If the topology's conf names this host, the user has decided: it reports SL-DATA-LEFT, and returns.
+ */
+export function requireDataHost({ host, conf, topologyName, reportError }: Task, path: string, dataHost: string): void {
+  if (conf[topologyHostKey] !== host) {
+    const command = `storm-lab rebalance ${quoteShellArg(topologyName)} -w 0 -t ${quoteShellArg(JSON.stringify({ [topologyHostKey]: dataHost }))}`;
+    throw new StormLabError({
+      code: "SL-DATA-ELSEWHERE",
+      what: {
+        en: `${path} is on ${dataHost}, but this task runs on ${host}`,
+        zh: `${path} 在 ${dataHost} 上，而这个 task 在 ${host} 上`,
+      },
+      why: { en: "here the task would go on with empty or old data", zh: "在这里继续，用到的会是空的或过时的数据" },
+      hint: command,
+      exitCode: exitCodes.conflict,
+      details: { dataHost },
+    });
+  }
+  reportError(
+    new StormLabError({
+      code: "SL-DATA-LEFT",
+      what: {
+        en: `${path} was last used on ${dataHost}; the task now uses what it finds on ${host}`,
+        zh: `${path} 上次是在 ${dataHost} 上使用的；task 现在改用 ${host} 上现有的内容`,
+      },
+      why: {
+        en: `the topology runs only on ${host}, by your choice or for another of its files (${topologyHostKey})`,
+        zh: `topology 只在 ${host} 上运行：这是你指定的，或因为它的另一个文件在这里（${topologyHostKey}）`,
+      },
+      hint: {
+        en: `if you have not copied the data from ${dataHost}, the results lack it`,
+        zh: `如果你没有从 ${dataHost} 复制数据，结果里就缺少这部分`,
+      },
+    }),
+  );
+}
+
+/** Returns the host that an SL-DATA-ELSEWHERE names. Null: something else was thrown. */
+export function readDataHost(thrown: unknown): string | null {
+  return isStormLabError(thrown, "SL-DATA-ELSEWHERE") ? (thrown.details.dataHost ?? null) : null;
+}

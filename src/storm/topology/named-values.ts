@@ -1,0 +1,138 @@
+/** Getters for values with names. All kinds of tuples share them. */
+import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import type { Fields } from "./fields.ts";
+
+/** Throws SL-TUPLE-FIELD for an unknown name or index, and SL-TUPLE-TYPE for a value of another type. */
+export abstract class NamedValues {
+  abstract readonly values: readonly unknown[];
+
+  abstract getFields(): Fields;
+
+  /** Says in an error whose values these are, such as `a tuple of split`. */
+  protected abstract describe(): string;
+
+  /** The number of values. */
+  get size(): number {
+    return this.values.length;
+  }
+
+  /** Returns all values, in the order of the fields. Do not change them. */
+  getValues(): readonly unknown[] {
+    return this.values;
+  }
+
+  /** Returns the value at an index, counted from 0. Throws SL-TUPLE-FIELD if there is no such index. */
+  getValue(index: number): unknown {
+    if (index >= 0 && index < this.values.length) return this.values[index];
+    throw this.noFieldError(`index ${index}`);
+  }
+
+  /** Returns the value of a field, whatever its type. Throws SL-TUPLE-FIELD if there is no such field. */
+  getValueByField(field: string): unknown {
+    const index = this.getFields().indexOf(field);
+    if (index < 0) throw this.noFieldError(`field "${field}"`);
+    return this.values[index];
+  }
+
+  /** Returns whether the tuple has a field with this name. */
+  contains(field: string): boolean {
+    return this.getFields().contains(field);
+  }
+
+  /**
+   * Returns the string at an index, counted from 0. Throws SL-TUPLE-FIELD if there is no such index, and SL-TUPLE-TYPE if the value has
+   * another type.
+   */
+  getString(index: number): string {
+    const value = this.values[index];
+    if (typeof value === "string") return value;
+    throw this.wrongTypeError(`value ${index}`, "a string", this.getValue(index));
+  }
+
+  /** Returns the string in a field. Throws SL-TUPLE-FIELD if there is no such field, and SL-TUPLE-TYPE if the value has another type. */
+  getStringByField(field: string): string {
+    const value = this.getValueByField(field);
+    if (typeof value !== "string") throw this.wrongTypeError(`field "${field}"`, "a string", value);
+    return value;
+  }
+
+  /**
+   * Returns the number at an index, counted from 0. Throws SL-TUPLE-FIELD if there is no such index, and SL-TUPLE-TYPE if the value has
+   * another type. It stands for Storm's `getInteger`, `getLong` and `getDouble`.
+   */
+  getNumber(index: number): number {
+    const value = this.values[index];
+    if (typeof value === "number") return value;
+    throw this.wrongTypeError(`value ${index}`, "a number", this.getValue(index));
+  }
+
+  /**
+   * Returns the number in a field. Throws SL-TUPLE-FIELD if there is no such field, and SL-TUPLE-TYPE if the value has another type. It
+   * stands for Storm's `getIntegerByField`, `getLongByField` and `getDoubleByField`.
+   */
+  getNumberByField(field: string): number {
+    const value = this.getValueByField(field);
+    if (typeof value !== "number") throw this.wrongTypeError(`field "${field}"`, "a number", value);
+    return value;
+  }
+
+  /**
+   * Returns the boolean at an index, counted from 0. Throws SL-TUPLE-FIELD if there is no such index, and SL-TUPLE-TYPE if the value has
+   * another type.
+   */
+  getBoolean(index: number): boolean {
+    const value = this.values[index];
+    if (typeof value === "boolean") return value;
+    throw this.wrongTypeError(`value ${index}`, "a boolean", this.getValue(index));
+  }
+
+  /** Returns the boolean in a field. Throws SL-TUPLE-FIELD if there is no such field, and SL-TUPLE-TYPE if the value has another type. */
+  getBooleanByField(field: string): boolean {
+    const value = this.getValueByField(field);
+    if (typeof value !== "boolean") throw this.wrongTypeError(`field "${field}"`, "a boolean", value);
+    return value;
+  }
+
+  /**
+   * Returns the bytes at an index, counted from 0. Throws SL-TUPLE-FIELD if there is no such index, and SL-TUPLE-TYPE if the value has
+   * another type.
+   */
+  getBinary(index: number): Uint8Array {
+    const value = this.getValue(index);
+    if (!(value instanceof Uint8Array)) throw this.wrongTypeError(`value ${index}`, "bytes", value);
+    return value;
+  }
+
+  /** Returns the bytes in a field. Throws SL-TUPLE-FIELD if there is no such field, and SL-TUPLE-TYPE if the value has another type. */
+  getBinaryByField(field: string): Uint8Array {
+    const value = this.getValueByField(field);
+    if (!(value instanceof Uint8Array)) throw this.wrongTypeError(`field "${field}"`, "bytes", value);
+    return value;
+  }
+
+  /** Returns the values of the given fields, in their order. Throws SL-TUPLE-FIELD. */
+  select(fields: Fields): unknown[] {
+    return fields.names.map((field) => this.getValueByField(field));
+  }
+
+  private noFieldError(wanted: string): StormLabError {
+    return new StormLabError({
+      code: "SL-TUPLE-FIELD",
+      what: `${this.describe()} has no ${wanted}`,
+      why: `it has these fields: ${this.getFields().names.join(", ") || "none"}`,
+      hint: "correct the field's name or index",
+      exitCode: exitCodes.refused,
+    });
+  }
+
+  private wrongTypeError(where: string, wanted: string, got: unknown): StormLabError {
+    const kind = got === null ? "null" : Array.isArray(got) ? "a list" : `of type ${typeof got}`;
+    return new StormLabError({
+      code: "SL-TUPLE-TYPE",
+      what: `${where} of ${this.describe()} is ${kind}, not ${wanted}`,
+      why: "a typed getter returns only values of its type",
+      hint: "use getValue, or emit the value in the type that is read",
+      exitCode: exitCodes.refused,
+    });
+  }
+}

@@ -1,0 +1,49 @@
+/** The further methods that storm-lab's own components may use in their context. */
+import { must } from "../../platform/base/index.ts";
+import type { Runtime } from "../../runtime/index.ts";
+import type { TopologyContext } from "./context.ts";
+import type { TransactionalState } from "./transactional-state.ts";
+
+export interface SystemContext extends TopologyContext {
+  readonly runtime: Runtime;
+  /** Says that there is something to emit. The spout's `nextTuple` is then called now, not after its wait. */
+  wakeUp(): void;
+  /** Ends the worker, as if a component had thrown. */
+  fail(thrown: unknown): void;
+  /** Shows an error in the UI and the log, like a collector's `reportError`. The task goes on. */
+  reportError(error: unknown): void;
+  /** The name of the worker's host in its cluster. Null: a local run, or a component in a process of its own. */
+  readonly host: string | null;
+  /** True: the queues that this task emits to are full. The task is not called meanwhile, and should not emit by itself. */
+  isBlocked(): boolean;
+  /** Calls `end` once when the worker has failed, and logs its error. `cleanup` and `close` are not called then. */
+  addFailureCleanup(end: () => Promise<unknown>): void;
+  /**
+   * True: the component runs in a process of its own, where `emit` cannot return the task ids. Hooks are told them later, when the worker
+   * has sent them.
+   */
+  readonly defersTaskIds: boolean;
+  /** The number of tuples that the component still works on after `execute` has returned. A local run does not end before it is 0. */
+  unfinished: number;
+  readonly transactional: TransactionalState;
+  /** Set by a component that holds tuples while it waits for more. */
+  holder: TupleHolder | null;
+  /** The topology's `resources` directory. A component that is a process works there. */
+  readonly resourcesDirectory: string;
+  /** The directory where such a process leaves a file with its id, so that it can be ended with the worker. Null: nobody looks. */
+  readonly pidDirectory: string | null;
+}
+
+/** Holds tuples until others come, or until their time is over. */
+export interface TupleHolder {
+  /** The number of tuples that it holds now. */
+  readonly size: number;
+  /** Called at the end of a local run, when nothing else is under way: no further tuples will come. Then `size` becomes 0 by itself. */
+  releaseHeld(): void;
+}
+
+/** Returns the context as the runtime made it. The context of a unit test has no such methods. */
+export function toSystemContext(context: TopologyContext): SystemContext {
+  must((context as Partial<SystemContext>).runtime, "a runtime in the context of a component of storm-lab's own");
+  return context as SystemContext;
+}

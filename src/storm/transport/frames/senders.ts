@@ -1,0 +1,74 @@
+/** Finds frames that are missing, for each sender. A restarted sender or a new connection does not count as lost frames. */
+import type { FrameHeader } from "../../../platform/wire/tuple/index.ts";
+
+/** `late`: the frame comes from a connection that a newer one has replaced, or was overtaken within its own connection. */
+export type Arrival = "next" | "late";
+
+/** A sender's process from its start to its end. */
+interface Incarnation {
+  readonly session: number;
+  connection: number;
+  nextSequence: number;
+}
+
+export interface SenderEvents {
+  /** The first frame of a process. */
+  onPeerUp(peer: number): void;
+  /** The peer is another process than before. */
+  onRestart(peer: number): void;
+  onFramesLost(peer: number, frames: number): void;
+}
+
+/**
+ * Frames of a dead process may still arrive, even after the first ones of its successor, and even if none of it was seen before. The
+ * receiver cannot tell the two apart. So it counts the lives of a sender side by side, each in its own order, and remembers as many lives
+ * as can have frames under way.
+ */
+const incarnationsMax = 4;
+
+export class Senders {
+  readonly #events: SenderEvents;
+  readonly #incarnations = new Map<number, Incarnation[]>();
+
+  constructor(events: SenderEvents) {
+    this.#events = events;
+  }
+
+  /** Call it for every frame of the topology, in order of arrival. */
+  recordFrame(header: FrameHeader): Arrival {
+    const { sender: peer, session, connection, sequence, kind } = header;
+    const carries = kind === "tuples" ? 1 : 0;
+    const lives = this.#incarnations.get(peer);
+    if (lives === undefined) {
+      // The receiver may itself have been restarted: it cannot know what was lost before.
+      this.#incarnations.set(peer, [{ session, connection, nextSequence: sequence + carries }]);
+      this.#events.onPeerUp(peer);
+      return "next";
+    }
+    const life = lives.find((known) => known.session === session) ?? this.#begin(peer, lives, session, connection);
+    if (connection !== life.connection) {
+      if (!isAfter(connection, life.connection)) return "late";
+      life.connection = connection;
+      life.nextSequence = 0;
+    }
+    const missing = (sequence - life.nextSequence) | 0;
+    if (missing < 0) return kind === "tuples" ? "late" : "next";
+    if (missing > 0) this.#events.onFramesLost(peer, missing);
+    life.nextSequence = (sequence + carries) >>> 0;
+    return "next";
+  }
+
+  #begin(peer: number, lives: Incarnation[], session: number, connection: number): Incarnation {
+    const life = { session, connection, nextSequence: 0 };
+    lives.push(life);
+    if (lives.length > incarnationsMax) lives.shift();
+    this.#events.onRestart(peer);
+    this.#events.onPeerUp(peer);
+    return life;
+  }
+}
+
+/** Compares in a counter that wraps at 32 bits. */
+function isAfter(a: number, b: number): boolean {
+  return ((a - b) | 0) > 0;
+}

@@ -1,0 +1,135 @@
+/**
+ * Collects every file that an author's module needs elsewhere: its imports, files that they name for later, and the package.json files that
+ * Node reads.
+ */
+import { basename, dirname, join, relative } from "node:path";
+import { fileURLToPath, pathToFileURL } from "node:url";
+import type { Runtime } from "../../../runtime/index.ts";
+import { codeTooLargeError } from "../errors/code-errors.ts";
+import { codeBytesMax, codeFilesMax } from "./code-limits.ts";
+import type { ImportRecord, RecordedImport } from "./import-record.ts";
+import { findReferences } from "./source-scan.ts";
+
+/** Throws SL-CODE-TOO-LARGE. */
+export async function collectCode(runtime: Runtime, imports: ImportRecord) {
+  const collected = new FileCollector(runtime, imports);
+  await collected.addAll();
+  const root = findCommonFolder([...collected.files.keys()]);
+  const toRelative = (path: string): string => relative(root, path);
+  const files = [...collected.files].map(([path, bytes]) => [toRelative(path), bytes] as const);
+  // Without a package.json, Node would use the one above the folder where the archive is unpacked.
+  if (collected.lacksPackageFile) files.push([packageFile, new TextEncoder().encode("{}\n")]);
+  return {
+    /** The folder that contains all of them. */
+    root,
+    /** The path of the module from the root, with `/`. */
+    entry: toRelative(imports.entry),
+    files: new Map(files.sort(([a], [b]) => (a < b ? -1 : 1))),
+    /** Imports that Node would not find among these files by itself, such as linked packages. Paths start at the root. */
+    imports: [...imports.imports]
+      .filter(({ from, to }) => collected.files.has(from) && collected.files.has(to))
+      .filter((each) => !isFoundByNode(each))
+      .map(({ from, to, ...rest }) => ({ from: toRelative(from), to: toRelative(to), ...rest }))
+      .sort((a, b) => (toSortKey(a) < toSortKey(b) ? -1 : 1)),
+  };
+}
+
+const packageFile = "package.json";
+export const sourceName = /\.[cm]?[jt]s$/;
+
+class FileCollector {
+  readonly files = new Map<string, Uint8Array>();
+  lacksPackageFile = false;
+  readonly #runtime: Runtime;
+  readonly #imports: ImportRecord;
+  readonly #packageFiles = new Map<string, Promise<boolean>>();
+  #bytes = 0;
+
+  constructor(runtime: Runtime, imports: ImportRecord) {
+    this.#runtime = runtime;
+    this.#imports = imports;
+  }
+
+  async addAll(): Promise<void> {
+    const waiting = [...this.#imports.files];
+    for (let path = waiting.pop(); path !== undefined; path = waiting.pop()) {
+      if (this.files.has(path) || !(await this.#isFile(path))) continue;
+      const bytes = await this.#add(path);
+      if (sourceName.test(path)) waiting.push(...this.#findReferencedFiles(path, new TextDecoder().decode(bytes)));
+      if (!(await this.#hasPackageFile(dirname(path)))) this.lacksPackageFile = true;
+    }
+  }
+
+  #findReferencedFiles(path: string, source: string): string[] {
+    return findReferences(source).flatMap(({ kind, specifier }) => {
+      if (kind === "data") return findDataFile(path, specifier);
+      const found = this.#imports.resolve(specifier, path, kind === "require");
+      return found === undefined ? [] : [found];
+    });
+  }
+
+  /**
+   * Node reads the nearest package.json to learn the kind of a module, and a package's own to learn what it exports. Returns false when
+   * there is none.
+   */
+  #hasPackageFile(folder: string): Promise<boolean> {
+    const known = this.#packageFiles.get(folder);
+    if (known !== undefined) return known;
+    const lookup = this.#findPackageFile(folder);
+    this.#packageFiles.set(folder, lookup);
+    return lookup;
+  }
+
+  async #findPackageFile(folder: string): Promise<boolean> {
+    // Node does not search above this folder.
+    if (basename(folder) === "node_modules") return true;
+    const file = join(folder, packageFile);
+    const found = await this.#isFile(file);
+    if (found && !this.files.has(file)) await this.#add(file);
+    if (found && !folder.includes("/node_modules/")) return true;
+    const above = dirname(folder);
+    return above === folder ? found : (await this.#hasPackageFile(above)) || found;
+  }
+
+  async #isFile(path: string): Promise<boolean> {
+    return (await this.#runtime.fs.stat(path))?.kind === "file";
+  }
+
+  async #add(path: string): Promise<Uint8Array> {
+    const bytes = this.#imports.contents.get(path) ?? (await this.#runtime.fs.readFile(path));
+    this.files.set(path, bytes);
+    this.#bytes += bytes.length;
+    if (this.#bytes > codeBytesMax || this.files.size > codeFilesMax)
+      throw codeTooLargeError(this.#imports.entry, this.files);
+    return bytes;
+  }
+}
+
+/** Finds data files beside the code, however they are written. Web addresses and absolute paths do not count. */
+function findDataFile(from: string, specifier: string): string[] {
+  if (specifier.startsWith("/") || specifier.includes(":")) return [];
+  return [fileURLToPath(new URL(specifier, pathToFileURL(from)))];
+}
+
+function isFoundByNode({ from, to, specifier }: RecordedImport): boolean {
+  if (/^(#|\.{1,2}(\/|$))/.test(specifier)) return true;
+  const [scope = "", rest] = specifier.split("/");
+  const name = scope.startsWith("@") ? `${scope}/${rest}` : scope;
+  for (let folder = dirname(from); ; folder = dirname(folder)) {
+    if (to.startsWith(`${join(folder, "node_modules", name)}/`)) return true;
+    if (folder === dirname(folder)) return false;
+  }
+}
+
+function findCommonFolder(paths: readonly string[]): string {
+  const [first = "/", ...others] = paths.map(dirname);
+  return others.reduce((common, folder) => {
+    let above = common;
+    while (above !== folder && !folder.startsWith(above === "/" ? above : `${above}/`)) above = dirname(above);
+    return above;
+  }, first);
+}
+
+function toSortKey({ from, specifier, require }: RecordedImport): string {
+  return JSON.stringify([from, specifier, require]);
+}

@@ -1,0 +1,82 @@
+/** The archive's file `resources/storm-lab.json` says what the archive contains, and how a worker makes the submitted topology from it. */
+import { createHash } from "node:crypto";
+import packageFile from "../../../../package.json" with { type: "json" };
+import { getErrorMessage } from "../../../platform/base/index.ts";
+import { invalidArchiveError, manifestVersionError } from "../errors/code-errors.ts";
+import type { RecordedImport } from "./import-record.ts";
+
+export interface Manifest {
+  /** The version of this file's format. */
+  readonly version: number;
+  /** The path of the module from `resources`. */
+  readonly entry: string;
+  /** `function`: the module exports a function. `program`: it runs until it submits. */
+  readonly build: "function" | "program";
+  /** The topology's name, since a program may submit several. */
+  readonly name: string;
+  readonly args: readonly string[];
+  /** The working folder at the submission. */
+  readonly workingDirectory: string;
+  /** True: the module is a YAML topology whose variables and includes were filled in. */
+  readonly resolved?: boolean;
+  /** The author's folder that became `codeFolder`; errors name it. */
+  readonly root: string;
+  /** Imports that lead elsewhere than Node would look. Paths start at `resources`. */
+  readonly imports: readonly RecordedImport[];
+  /** The SHA-256 of each file, by its path from `resources`. */
+  readonly files: Readonly<Record<string, string>>;
+  /** The versions that packed it, for people. */
+  readonly packedBy: { readonly stormLab: string; readonly node: string };
+}
+
+export const resourcesFolder = "resources";
+export const manifestFile = "storm-lab.json";
+/** The folder in `resources` for the module and its imports. It keeps them apart from other files, which may have another package.json. */
+export const codeFolder = "storm-lab";
+export const formVersion = 2;
+export const packedBy: Manifest["packedBy"] = { stormLab: packageFile.version, node: process.versions.node };
+
+export function computeChecksum(bytes: Uint8Array): string {
+  return createHash("sha256").update(bytes).digest("hex");
+}
+
+export function formatManifest(manifest: Manifest): string {
+  return `${JSON.stringify(manifest, null, 2)}\n`;
+}
+
+/** Throws SL-CODE-ARCHIVE when the text is no manifest, and SL-CODE-VERSION when it has another format. */
+export function readManifest(text: string): Manifest {
+  let value: Partial<Record<keyof Manifest, unknown>> | null;
+  try {
+    value = JSON.parse(text) as typeof value;
+  } catch (error) {
+    throw invalidArchiveError(`its ${manifestFile} is not JSON: ${getErrorMessage(error)}`);
+  }
+  if (typeof value !== "object" || value === null) throw invalidArchiveError(`its ${manifestFile} is not an object`);
+  if (value.version !== formVersion) throw manifestVersionError(value.version, value.packedBy);
+  const wrong = Object.entries(shape).find(([key, holds]) => !holds(value[key as keyof Manifest]));
+  if (wrong !== undefined) throw invalidArchiveError(`its ${manifestFile} has a wrong "${wrong[0]}"`);
+  return value as unknown as Manifest;
+}
+
+const isText = (value: unknown): value is string => typeof value === "string";
+const isObject = (value: unknown): value is Record<string, unknown> => typeof value === "object" && value !== null;
+
+const shape: Readonly<Record<keyof Manifest, (value: unknown) => boolean>> = {
+  version: (value) => typeof value === "number",
+  entry: isText,
+  build: (value) => value === "function" || value === "program",
+  name: isText,
+  args: (value) => Array.isArray(value) && value.every(isText),
+  workingDirectory: isText,
+  resolved: (value) => value === undefined || typeof value === "boolean",
+  root: isText,
+  imports: (value) => Array.isArray(value) && value.every(isImport),
+  files: (value) => isObject(value) && Object.values(value).every(isText),
+  packedBy: isObject,
+};
+
+function isImport(value: unknown): boolean {
+  if (!isObject(value)) return false;
+  return isText(value.from) && isText(value.to) && isText(value.specifier) && typeof value.require === "boolean";
+}

@@ -1,0 +1,82 @@
+/** Packs an author's module into the archive that is submitted with the topology. */
+import { dirname, join } from "node:path";
+import type { Runtime } from "../../../runtime/index.ts";
+import { reservedFileError } from "../errors/code-errors.ts";
+import type { SubmissionArguments } from "../load/submission-arguments.ts";
+import { collectCode, sourceName } from "./code-files.ts";
+import type { ImportRecord } from "./import-record.ts";
+import {
+  codeFolder,
+  computeChecksum,
+  formatManifest,
+  formVersion,
+  type Manifest,
+  manifestFile,
+  packedBy,
+  resourcesFolder,
+} from "./manifest.ts";
+import { collectResources } from "./resource-files.ts";
+
+export interface PackOptions extends Pick<Manifest, "build" | "name"> {
+  readonly runtime: Runtime;
+  readonly given: SubmissionArguments;
+  readonly imports: ImportRecord;
+}
+
+export interface PackedCode {
+  /** A zip file, which Storm calls a jar. The same files and arguments always give the same bytes. */
+  readonly archive: Uint8Array<ArrayBuffer>;
+  /** The module's path in the archive, for `topologyToThrift`. */
+  readonly entry: string;
+  /** The author's own source texts, without packages. */
+  readonly sources: readonly string[];
+}
+
+/** The folder `resources` beside the module is included. Throws SL-CODE-TOO-LARGE and SL-CODE-RESERVED. */
+export async function packCode({ runtime, given, imports, build, name }: PackOptions): Promise<PackedCode> {
+  const [code, resources, { zip }] = await Promise.all([
+    collectCode(runtime, imports),
+    collectResources(runtime, given.path),
+    import("./zip.ts"),
+  ]);
+  for (const path of resources.keys())
+    if (path === manifestFile || path.split("/")[0] === codeFolder)
+      throw reservedFileError(join(dirname(given.path), resourcesFolder, path));
+  const files = new Map([
+    ...resources,
+    ...[...code.files].map(([path, bytes]) => [toArchivePath(path), bytes] as const),
+  ]);
+  const entry = toArchivePath(code.entry);
+  const { args, workingDirectory } = given;
+  const checksums = Object.fromEntries([...files].map(([path, bytes]) => [path, computeChecksum(bytes)]));
+  const manifest: Manifest = {
+    version: formVersion,
+    entry,
+    build,
+    name,
+    args,
+    workingDirectory,
+    ...(imports.contents.size > 0 ? { resolved: true } : {}),
+    root: code.root,
+    imports: code.imports.map(({ from, to, ...rest }) => ({
+      from: toArchivePath(from),
+      to: toArchivePath(to),
+      ...rest,
+    })),
+    files: checksums,
+    packedBy,
+  };
+  const entries = [...files].map(([path, bytes]) => [`${resourcesFolder}/${path}`, bytes] as const);
+  const first = [`${resourcesFolder}/${manifestFile}`, new TextEncoder().encode(formatManifest(manifest))] as const;
+  return { archive: zip(new Map([first, ...entries])), entry, sources: listUserSources(code.files) };
+}
+
+/** `files`: by path. Returns the author's own texts. */
+export function listUserSources(files: ReadonlyMap<string, Uint8Array>): string[] {
+  const own = [...files].filter(([path]) => sourceName.test(path) && !path.split("/").includes("node_modules"));
+  return own.map(([, bytes]) => new TextDecoder().decode(bytes));
+}
+
+function toArchivePath(path: string): string {
+  return `${codeFolder}/${path}`;
+}

@@ -1,0 +1,16 @@
+/** Reads a topology's archive, so that the topology can be submitted again to another cluster, whose workers need other commands. */
+import { codeBytesMax, codeFilesMax } from "./code-limits.ts";
+import { codeFolder, manifestFile, readManifest, resourcesFolder } from "./manifest.ts";
+import { listUserSources, type PackedCode } from "./pack.ts";
+
+/** Throws SL-CODE-ARCHIVE and SL-CODE-VERSION. */
+export async function readArchive(archive: Uint8Array<ArrayBuffer>): Promise<PackedCode> {
+  const { unzip } = await import("./zip.ts");
+  const [manifestPath, codePrefix] = [`${resourcesFolder}/${manifestFile}`, `${resourcesFolder}/${codeFolder}/`];
+  const shouldExtract = (path: string) => path === manifestPath || path.startsWith(codePrefix);
+  const files = unzip(archive, shouldExtract, { bytesMax: 2 * codeBytesMax, filesMax: codeFilesMax + 1 });
+  const manifest = files.get(manifestPath);
+  // Archives of other programs contain executables, which need no module.
+  const entry = manifest === undefined ? "" : readManifest(new TextDecoder().decode(manifest)).entry;
+  return { archive, entry, sources: listUserSources(files) };
+}

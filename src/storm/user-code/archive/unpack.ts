@@ -1,0 +1,76 @@
+/** Unpacks `resources/` of an archive on a node. Everything is checked before anything is written. */
+import { dirname, join } from "node:path";
+import type { FileSystem } from "../../../runtime/index.ts";
+import { invalidArchiveError } from "../errors/code-errors.ts";
+import { codeBytesMax, codeFilesMax } from "./code-limits.ts";
+import { computeChecksum, manifestFile, readManifest, resourcesFolder } from "./manifest.ts";
+
+const prefix = `${resourcesFolder}/`;
+/** The manifest names every file, so the archive may be a little larger than the code. */
+const bounds = { bytesMax: codeBytesMax + 8 * 1024 * 1024, filesMax: codeFilesMax + 10 };
+
+/**
+ * Writes `<directory>/resources/…` into a folder that should be new. Archives of other programs are unpacked, too; storm-lab's own must be
+ * unchanged. Everything is on stable storage when it resolves. Throws SL-CODE-ARCHIVE and SL-CODE-VERSION.
+ */
+export async function unpackCode(fs: FileSystem, archive: Uint8Array, directory: string): Promise<void> {
+  const { unzip } = await import("./zip.ts");
+  const files = unzip(archive, (path) => checkPath(path).startsWith(prefix), bounds);
+  const manifest = files.get(prefix + manifestFile);
+  if (manifest !== undefined) checkFiles(files, readManifest(new TextDecoder().decode(manifest)).files);
+  await fs.makeDirectory(join(directory, resourcesFolder));
+  await writeFiles(fs, files, directory);
+}
+
+/** Unpacks all files of a zip archive, within the same bounds. Throws SL-CODE-ARCHIVE. */
+export async function unpackZip(fs: FileSystem, file: string, directory: string): Promise<void> {
+  const { unzip } = await import("./zip.ts");
+  const files = unzip(await fs.readFile(file), () => true, bounds);
+  if (files.size === 0) throw invalidArchiveError("it has no files");
+  for (const path of files.keys()) checkPath(path);
+  await writeFiles(fs, files, directory);
+}
+
+async function writeFiles(fs: FileSystem, files: ReadonlyMap<string, Uint8Array>, directory: string): Promise<void> {
+  const folders = new Set([...files.keys()].map(dirname));
+  for (const folder of folders) await fs.makeDirectory(join(directory, folder));
+  for (const [path, bytes] of files) await writeSynced(fs, join(directory, path), bytes);
+  for (const folder of new Set([...folders].flatMap(withParents))) await fs.syncDirectory(join(directory, folder));
+}
+
+async function writeSynced(fs: FileSystem, path: string, bytes: Uint8Array): Promise<void> {
+  const file = await fs.open(path, "create");
+  try {
+    await file.write(bytes, 0);
+    await file.sync();
+  } finally {
+    await file.close();
+  }
+}
+
+/** Returns `a/b` and `a`. */
+function withParents(folder: string): string[] {
+  const parts = folder.split("/");
+  return parts.map((_, index) => parts.slice(0, parts.length - index).join("/"));
+}
+
+/** A path that leads out of the folder makes the whole archive suspect. */
+function checkPath(path: string): string {
+  const parts = path.split("/");
+  const leadsOut = parts.some((part) => part === "" || part === "." || part === "..");
+  if (leadsOut || /[\\\0]|^[A-Za-z]:/.test(path))
+    throw invalidArchiveError(`it has a file named ${JSON.stringify(path)}`);
+  return path;
+}
+
+function checkFiles(files: ReadonlyMap<string, Uint8Array>, wanted: Readonly<Record<string, string>>): void {
+  for (const [path, sum] of Object.entries(wanted)) {
+    const bytes = files.get(prefix + path);
+    if (bytes === undefined) throw invalidArchiveError(`${path} is missing`);
+    if (computeChecksum(bytes) !== sum) throw invalidArchiveError(`${path} is not what was packed`);
+  }
+  for (const path of files.keys()) {
+    const name = path.slice(prefix.length);
+    if (name !== manifestFile && !Object.hasOwn(wanted, name)) throw invalidArchiveError(`${name} was not packed`);
+  }
+}

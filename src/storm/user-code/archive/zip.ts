@@ -1,0 +1,97 @@
+/** Writes and reads zip archives, which Storm calls jars. Only this file knows fflate, and it is loaded only when needed. */
+import { Unzip, UnzipInflate, UnzipPassThrough, type Zippable, zipSync } from "fflate";
+import { getErrorMessage, isStormLabError, type StormLabError } from "../../../platform/base/index.ts";
+import { invalidArchiveError } from "../errors/code-errors.ts";
+
+export interface UnzipBounds {
+  readonly bytesMax: number;
+  readonly filesMax: number;
+}
+
+/** The oldest date that the format allows. A fixed date gives the same bytes for the same files. */
+const everyTime = new Date(1980, 0, 1);
+const unix = 3;
+const plainFile = 0o100644 << 16;
+/** Compressing these again would only cost time. */
+const packed = /\.(br|gz|zip|zst|png|jpe?g|webp|mp[34]|node|wasm)$/;
+
+/** `files`: by path, in this order. */
+export function zip(files: ReadonlyMap<string, Uint8Array>): Uint8Array<ArrayBuffer> {
+  const entries: Zippable = Object.create(null) as Zippable;
+  for (const [path, bytes] of files) entries[path] = [bytes, { level: packed.test(path) ? 0 : 6 }];
+  return zipSync(entries, { mtime: everyTime, os: unix, attrs: plainFile }) as Uint8Array<ArrayBuffer>;
+}
+
+/**
+ * Returns the files that `wanted` accepts, by path. The unpacked size is counted while it grows, whatever the archive claims. Throws
+ * SL-CODE-ARCHIVE.
+ */
+export function unzip(
+  archive: Uint8Array,
+  wanted: (path: string) => boolean,
+  bounds: UnzipBounds,
+): Map<string, Uint8Array> {
+  const unpacked = new Extractor(wanted, bounds);
+  const unzipper = new Unzip((file) => unpacked.begin(file));
+  unzipper.register(UnzipInflate);
+  unzipper.register(UnzipPassThrough);
+  try {
+    for (let at = 0; at < archive.length; at += chunkBytes)
+      unzipper.push(archive.subarray(at, at + chunkBytes), at + chunkBytes >= archive.length);
+  } catch (error) {
+    if (isStormLabError(error)) throw error;
+    throw invalidArchiveError(`it is broken: ${getErrorMessage(error)}`);
+  }
+  return unpacked.complete();
+}
+
+/** A piece may expand a thousandfold, and that still fits into memory. */
+const chunkBytes = 16 * 1024;
+
+type UnzipFile = Parameters<ConstructorParameters<typeof Unzip>[0] & object>[0];
+
+class Extractor {
+  #refusal: StormLabError | null = null;
+  readonly #shouldExtract: (path: string) => boolean;
+  readonly #bounds: UnzipBounds;
+  readonly #files = new Map<string, Uint8Array[] | Uint8Array>();
+  #bytes = 0;
+
+  constructor(wanted: (path: string) => boolean, bounds: UnzipBounds) {
+    this.#shouldExtract = wanted;
+    this.#bounds = bounds;
+  }
+
+  begin(file: UnzipFile): void {
+    const { filesMax } = this.#bounds;
+    const path = file.name;
+    if (path.endsWith("/") || !this.#shouldExtract(path)) return;
+    if (this.#files.size >= filesMax) this.#refuse(`it has more than ${filesMax} files`);
+    if (this.#files.has(path)) this.#refuse(`${path} is in it twice`);
+    const pieces: Uint8Array[] = [];
+    this.#files.set(path, pieces);
+    file.ondata = (error, piece, final) => {
+      if (error !== null) throw this.#refusal ?? error;
+      this.#bytes += piece.length;
+      const { bytesMax } = this.#bounds;
+      if (this.#bytes > bytesMax) this.#refuse(`it unpacks to more than ${bytesMax} bytes`);
+      pieces.push(piece);
+      if (final) this.#files.set(path, Buffer.concat(pieces));
+    };
+    file.start();
+  }
+
+  complete(): Map<string, Uint8Array> {
+    const files = new Map<string, Uint8Array>();
+    for (const [path, bytes] of this.#files) {
+      if (Array.isArray(bytes)) throw invalidArchiveError(`it ends in the middle of ${path}`);
+      files.set(path, bytes);
+    }
+    return files;
+  }
+
+  #refuse(reason: string): never {
+    this.#refusal = invalidArchiveError(reason);
+    throw this.#refusal;
+  }
+}

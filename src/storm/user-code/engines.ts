@@ -1,0 +1,198 @@
+/**
+ * Lists which features of a topology work on which engine. storm-lab's workers support all of them. Apache Storm's workers run a component
+ * in TypeScript as a process, and know only what Thrift can say about a topology. docs/engines.md is made from this table.
+ */
+import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import type { Text } from "../../platform/i18n/index.ts";
+import type { ComponentSpec, GroupingSpec, TopologyDescription } from "../topology/index.ts";
+import { isFirstField } from "./thrift/grouping.ts";
+
+export type Feature = { readonly name: Text } & (
+  | { readonly onApacheStorm: "yes" }
+  /** `word`: finds the feature in an author's source. */
+  | { readonly onApacheStorm: "less"; readonly why: Text; readonly pattern?: RegExp }
+  | {
+      readonly onApacheStorm: "no";
+      readonly why: Text;
+      /** Returns whether a subscription to a stream of `source` uses the feature. */
+      isUsed(grouping: GroupingSpec, source: ComponentSpec, streamId: string): boolean;
+    }
+);
+
+export const features = {
+  groupings: {
+    name: {
+      en: "shuffle, fields, all, global, none and local-or-shuffle grouping",
+      zh: "shuffle、fields、all、global、none、local-or-shuffle grouping",
+    },
+    onApacheStorm: "yes",
+  },
+  partialKey: {
+    name: { en: "partial-key grouping by a stream's first field", zh: "按 stream 第一个字段的 partial-key grouping" },
+    onApacheStorm: "yes",
+  },
+  partialKeyElse: {
+    name: { en: "partial-key grouping by other fields", zh: "按其他字段的 partial-key grouping" },
+    onApacheStorm: "no",
+    why: {
+      en: "Storm's Thrift cannot pass these fields to Storm's grouping class",
+      zh: "Storm 的 Thrift 结构无法把这些字段传给它内置的 grouping 类",
+    },
+    isUsed: (grouping, source, streamId) =>
+      grouping.type === "partial-key" && !isFirstField(grouping.fields, source.streams[streamId]?.fields ?? []),
+  },
+  customGrouping: {
+    name: { en: "a grouping of one's own (customGrouping)", zh: "自定义 grouping（customGrouping）" },
+    onApacheStorm: "no",
+    why: {
+      en: "groupings run inside of Storm's worker, which is Java",
+      zh: "grouping 在 Storm 的 worker 里运行，而 worker 是 Java 程序",
+    },
+    isUsed: ({ type }) => type === "custom",
+  },
+  direct: {
+    name: {
+      en: "direct grouping, and emitDirect of spouts and bolts in TypeScript",
+      zh: "direct grouping，以及 TypeScript 的 spout 和 bolt 的 emitDirect",
+    },
+    onApacheStorm: "yes",
+  },
+  directOfPrograms: {
+    name: {
+      en: "direct grouping of what a program in another language emits",
+      zh: "对其他语言程序所发 tuple 的 direct grouping",
+    },
+    onApacheStorm: "no",
+    why: {
+      en: "Apache Storm 2.8 ends the worker when such a program names a task",
+      zh: "这种程序一指定 task，Apache Storm 2.8 就会结束 worker",
+    },
+    isUsed: ({ type }, { shell }) => type === "direct" && shell !== undefined,
+  },
+  coordination: {
+    name: {
+      en: "DRPC functions by LinearDRPCTopologyBuilder, batch bolts",
+      zh: "用 LinearDRPCTopologyBuilder 写的 DRPC 函数、batch bolt",
+    },
+    onApacheStorm: "yes",
+  },
+  functions: {
+    name: { en: "DRPC functions by DRPCSpout and ReturnResults", zh: "用 DRPCSpout 和 ReturnResults 写的 DRPC 函数" },
+    onApacheStorm: "yes",
+  },
+  trident: {
+    name: { en: "Trident", zh: "Trident" },
+    onApacheStorm: "no",
+    why: {
+      en: "Apache Storm has a Trident of its own, for Java; ours needs the task ids that emit returns",
+      zh: "Apache Storm 有自己的 Trident（Java）；我们的 Trident 需要 emit 返回的 task id",
+    },
+    // Source: the names of the streams in src/extensions/trident.
+    isUsed: (_grouping, _source, streamId) => /^\$(batch|coord)-/.test(streamId),
+  },
+  sinks: {
+    name: { en: "RedisStoreBolt, SqliteInsertBolt", zh: "RedisStoreBolt、SqliteInsertBolt" },
+    onApacheStorm: "yes",
+  },
+  kafka: { name: { en: "KafkaSpout", zh: "KafkaSpout" }, onApacheStorm: "yes" },
+  files: {
+    name: { en: "FileSpout", zh: "FileSpout" },
+    onApacheStorm: "less",
+    why: {
+      en: "it forgets how far it has read when its process ends, and begins anew",
+      zh: "进程结束后它会忘记读到哪里，并从头开始",
+    },
+    pattern: /\bFileSpout\b/,
+  },
+  tracking: {
+    name: { en: "message ids, anchoring, ack and fail", zh: "消息 id、锚定、ack 和 fail" },
+    onApacheStorm: "yes",
+  },
+  windows: { name: { en: "windowed bolts", zh: "窗口 bolt" }, onApacheStorm: "yes" },
+  states: {
+    name: { en: "stateful bolts, saved in SQLite or Redis", zh: "带状态的 bolt，状态保存在 SQLite 或 Redis" },
+    onApacheStorm: "less",
+    why: {
+      en: "with SQLite, a task that moves to another host finds an empty or an old file there; use Redis on several hosts",
+      zh: "使用 SQLite 时，task 换到另一台主机后会用到空的或过时的文件；多台主机请使用 Redis",
+    },
+    pattern: /(state\.provider|STATE_PROVIDER)\W+sqlite/,
+  },
+  ticks: { name: { en: "tick tuples", zh: "tick tuple" }, onApacheStorm: "yes" },
+  hooks: { name: { en: "hooks of a task", zh: "task 的 hook" }, onApacheStorm: "yes" },
+  errors: { name: { en: "reportError", zh: "reportError" }, onApacheStorm: "yes" },
+  programs: { name: { en: "components in other languages", zh: "其他语言的组件" }, onApacheStorm: "yes" },
+  emitAnswer: {
+    name: { en: "the task ids that emit returns", zh: "emit 返回的 task id" },
+    onApacheStorm: "less",
+    why: {
+      en: "to look at them is an error (SL-CHILD-UNTOLD); hooks are told them later",
+      zh: "读取它们会出错（SL-CHILD-UNTOLD）；hook 稍后会得知",
+    },
+  },
+  workerFacts: {
+    name: { en: "thisWorkerPort and thisWorkerTasks", zh: "thisWorkerPort 和 thisWorkerTasks" },
+    onApacheStorm: "less",
+    why: { en: "to ask for them is an error (SL-CHILD-UNTOLD)", zh: "读取它们会出错（SL-CHILD-UNTOLD）" },
+    pattern: /\.thisWorker(Port|Tasks)\b/,
+  },
+  resetTimeout: {
+    name: { en: "resetTimeout", zh: "resetTimeout" },
+    onApacheStorm: "less",
+    why: {
+      en: "it does nothing; raise topology.message.timeout.secs",
+      zh: "它不起作用；请调大 topology.message.timeout.secs",
+    },
+    pattern: /\.resetTimeout\(/,
+  },
+  publish: {
+    name: { en: "results that a component publishes", zh: "组件 publish 的结果" },
+    onApacheStorm: "yes",
+  },
+  metrics: {
+    name: { en: "counters and gauges", zh: "计数器和 gauge" },
+    onApacheStorm: "less",
+    why: { en: "they go to the worker's log, each minute", zh: "每分钟写进 worker 的日志" },
+    pattern: /\.register(Counter|Gauge)\(/,
+  },
+} as const satisfies Readonly<Record<string, Feature>>;
+
+const all: readonly Feature[] = Object.values(features);
+
+/** Throws SL-ENGINE-LACKS for a feature that Apache Storm cannot run. */
+export function checkForApacheStorm({ components }: TopologyDescription): void {
+  const byId = new Map(components.map((component) => [component.id, component]));
+  for (const { id, inputs } of components) {
+    for (const { componentId, streamId, grouping } of inputs) {
+      const source = byId.get(componentId);
+      for (const feature of all)
+        if (feature.onApacheStorm === "no" && source !== undefined && feature.isUsed(grouping, source, streamId))
+          throw unsupportedFeatureError(id, componentId, feature.name, feature.why);
+    }
+  }
+}
+
+/** Returns the features in the author's sources that work only partly on Apache Storm, each once. */
+export function findLimitedFeatures(sources: readonly string[]): { readonly name: Text; readonly why: Text }[] {
+  return all.flatMap((feature) => {
+    if (feature.onApacheStorm !== "less" || feature.pattern === undefined) return [];
+    const { pattern } = feature;
+    return sources.some((source) => pattern.test(source)) ? [feature] : [];
+  });
+}
+
+function unsupportedFeatureError(id: string, sourceId: string, name: Text, why: Text): StormLabError {
+  return new StormLabError({
+    code: "SL-ENGINE-LACKS",
+    what: {
+      en: `this cluster is Apache Storm, which lacks what bolt "${id}" does with "${sourceId}": ${name.en}`,
+      zh: `这个集群是 Apache Storm，不支持 bolt "${id}" 对 "${sourceId}" 的用法：${name.zh}`,
+    },
+    why,
+    hint: {
+      en: "do without this feature, or submit the topology to a cluster of storm-lab's own; docs/engines.md tells what works where",
+      zh: "不用这个功能，或把 topology 提交到 storm-lab 自己的集群；各引擎支持的功能见 docs/engines.md",
+    },
+    exitCode: exitCodes.unsupported,
+  });
+}

@@ -1,0 +1,75 @@
+/** Knows slips of people who write Storm in Java, or misspell its names, and says the right form. */
+import { createRequire } from "node:module";
+import { findNearest } from "../../../platform/base/index.ts";
+import {
+  BoltDeclarer,
+  type OutputCollector,
+  type SpoutOutputCollector,
+  TopologyBuilder,
+  type Tuple,
+} from "../../topology/index.ts";
+
+interface Hint {
+  readonly en: string;
+  readonly zh: string;
+}
+
+type Member = keyof OutputCollector | keyof SpoutOutputCollector | keyof Tuple;
+
+const members: readonly Member[] = [
+  ...(["emit", "emitDirect", "ack", "fail", "resetTimeout", "reportError", "exhausted"] as const),
+  ...(["getString", "getStringByField", "getNumber", "getNumberByField", "getValue", "getValueByField"] as const),
+];
+
+/** Methods of Storm's Java classes that have another form here. */
+const stormsMethods: ReadonlyMap<string, string> = new Map(
+  Object.entries({
+    getThisComponentId: "context.thisComponentId",
+    getThisTaskId: "context.thisTaskId",
+    getThisTaskIndex: "context.thisTaskIndex",
+    getThisWorkerPort: "context.thisWorkerPort",
+    getThisWorkerTasks: "context.thisWorkerTasks",
+    getStormId: "context.topologyId",
+    getCodeDir: "context.codeDirectory",
+    getConf: "context.conf",
+    getThisStreams: "context.getComponentStreams(context.thisComponentId)",
+    getThisOutputFields: "context.getComponentOutputFields(context.thisComponentId, streamId)",
+    getThisSources: "context.getSources(context.thisComponentId)",
+    getThisTargets: "context.getTargets(context.thisComponentId)",
+    registerMeter: "context.registerCounter(name)",
+    registerMetric: "context.registerGauge(name, () => value)",
+    inc: "counter.increment()",
+    dec: "counter.increment(-1)",
+    ...Object.fromEntries(
+      ["Integer", "Long", "Short", "Byte", "Double", "Float"].flatMap((type) => [
+        [`get${type}`, "tuple.getNumber(index)"],
+        [`get${type}ByField`, "tuple.getNumberByField(field)"],
+      ]),
+    ),
+  }),
+);
+
+/** Returns null when the error comes from no such slip. */
+export function findMistakeHint(thrown: unknown): Hint | null {
+  const message = thrown instanceof Error ? thrown.message : "";
+  const [, missing = ""] = /^(\w+) is not defined$/.exec(message) ?? [];
+  if (missing !== "" && listOwnExports().includes(missing))
+    return {
+      en: `import it: import { ${missing} } from "storm-lab"`,
+      zh: `先 import：import { ${missing} } from "storm-lab"`,
+    };
+  const [, called = ""] = /(\w+) is not a function$/.exec(message) ?? [];
+  const ours = stormsMethods.get(called);
+  if (ours !== undefined)
+    return { en: `write ${ours} for Storm's ${called}()`, zh: `Storm 的 ${called}() 在这里写作 ${ours}` };
+  const calls = [TopologyBuilder, BoltDeclarer, Object.getPrototypeOf(BoltDeclarer) as typeof BoltDeclarer].flatMap(
+    ({ prototype }) => Object.getOwnPropertyNames(prototype),
+  );
+  const near = findNearest(called, [...calls, ...members], Math.floor(called.length / 4));
+  return near === null || near === called ? null : { en: `did you mean ${near}?`, zh: `是不是想写 ${near}？` };
+}
+
+/** The author's file has loaded the package already. */
+function listOwnExports(): readonly string[] {
+  return Object.keys(createRequire(import.meta.url)("storm-lab") as object);
+}

@@ -1,0 +1,113 @@
+/** Loads a submitted topology on a worker: the unpacked code of the author makes its components. */
+import { dirname, join, resolve } from "node:path";
+import { type ErrorData, fromErrorData, isStormLabError, must, toErrorData } from "../../../platform/base/index.ts";
+import type { StormTopology as ThriftTopology } from "../../../platform/wire/thrift/index.ts";
+import type { Runtime } from "../../../runtime/index.ts";
+import { ShellBolt, ShellSpout } from "../../multilang/index.ts";
+import type { StormTopology, TopologyDescription } from "../../topology/index.ts";
+import { codeFolder, type Manifest, manifestFile, readManifest, resourcesFolder } from "../archive/manifest.ts";
+import { codeDiffersError, invalidArchiveError } from "../errors/code-errors.ts";
+import { createUserPathMapper } from "../errors/user-paths.ts";
+import { topologyFromThrift } from "../thrift/from-thrift.ts";
+import { findDifference } from "./code-difference.ts";
+import { redirectImports } from "./import-redirects.ts";
+import { createTopology } from "./load-topology.ts";
+
+export interface LoadedCode {
+  readonly topology: StormTopology;
+  /** The folder of the module. */
+  readonly codeDirectory: string;
+  /** The paths of the author's modules. Default: none. */
+  readonly files?: readonly string[];
+  /** Replaces file names in a text, such as a stack, by those on the author's machine. */
+  mapUserPaths(text: string): string;
+}
+
+/**
+ * `directory`: the folder that `unpackCode` has filled. `topology`: nimbus's version, whose conf and parallelism count. Throws
+ * SL-CODE-ARCHIVE, SL-CODE-VERSION, SL-CODE-DIFFERS, SL-TOPOLOGY-FOREIGN, and errors of loading the module.
+ */
+export async function loadCode(runtime: Runtime, directory: string, topology: ThriftTopology): Promise<LoadedCode> {
+  const given = topologyFromThrift(topology);
+  // The path must be absolute, since the author's code will see another working folder.
+  const resources = resolve(directory, resourcesFolder);
+  const manifest = await findManifest(runtime, resources);
+  if (manifest === null)
+    return { topology: createShellTopology(given), codeDirectory: resources, mapUserPaths: (text) => text };
+  return loadUnpacked(runtime, resources, manifest, (made, path) => {
+    const difference = findDifference(given, made.description);
+    if (difference !== null) throw codeDiffersError(path, difference);
+    return withSubmittedDescription(given, made);
+  });
+}
+
+/** `resources`: an absolute path. `ready` gets the topology that the module has made. Throws like `loadCode`. */
+export async function loadUnpacked(
+  runtime: Runtime,
+  resources: string,
+  manifest: Manifest,
+  ready: (made: StormTopology, path: string) => StormTopology,
+): Promise<LoadedCode> {
+  const path = join(resources, manifest.entry);
+  const mapPaths = createUserPathMapper(path, join(resources, codeFolder), manifest.root);
+  if (manifest.imports.length > 0) redirectImports(resources, manifest.imports);
+  try {
+    const { args, workingDirectory, resolved: isResolved = false } = manifest;
+    const given = { path, args, workingDirectory, isResolved };
+    const { topology: made, files } = await createTopology(runtime, given, manifest.name);
+    return { topology: ready(made, path), codeDirectory: dirname(path), files, mapUserPaths: mapPaths };
+  } catch (thrown) {
+    throw isStormLabError(thrown) ? fromErrorData(mapErrorTexts(toErrorData(thrown), mapPaths)) : thrown;
+  }
+}
+
+/** Returns null when another program has made the archive. */
+export async function findManifest(runtime: Runtime, resources: string): Promise<Manifest | null> {
+  const file = join(resources, manifestFile);
+  if ((await runtime.fs.stat(file)) === null) return null;
+  return readManifest(new TextDecoder().decode(await runtime.fs.readFile(file)));
+}
+
+/** Makes a topology whose components are all processes, which needs no module. Throws SL-CODE-ARCHIVE when one is not. */
+function createShellTopology(description: TopologyDescription): StormTopology {
+  const commands = new Map(description.components.map(({ id, kind, shell }) => [id, { kind, shell }]));
+  for (const [id, { shell }] of commands)
+    if (shell === undefined)
+      throw invalidArchiveError(`it has no ${manifestFile}, which says what component "${id}" is made from`);
+  return {
+    description,
+    makeComponent: (id) => {
+      const { kind, shell = [] } = must(commands.get(id), `component ${id}`);
+      return kind === "spout" ? new ShellSpout(...shell) : new ShellBolt(...shell);
+    },
+    makeGrouping: (id) => {
+      throw invalidArchiveError(
+        `it has no ${manifestFile}, which says what a grouping of component "${id}" is made from`,
+      );
+    },
+  };
+}
+
+/** Thrift does not say which bolts are basic, nor which custom grouping is which. The code does. */
+function withSubmittedDescription(given: TopologyDescription, made: StormTopology): StormTopology {
+  const specs = new Map(made.description.components.map((spec) => [spec.id, spec]));
+  const components = given.components.map((spec) => ({ ...spec, kind: specs.get(spec.id)?.kind ?? spec.kind }));
+  return {
+    description: { ...given, components },
+    makeComponent: (id) => made.makeComponent(id),
+    makeGrouping: (id, inputIndex) => {
+      const input = components.find((spec) => spec.id === id)?.inputs[inputIndex];
+      const index = specs
+        .get(id)
+        ?.inputs.findIndex((each) => each.componentId === input?.componentId && each.streamId === input.streamId);
+      return made.makeGrouping(id, must(index, `the grouping of ${id} at ${inputIndex}`));
+    },
+  };
+}
+
+function mapErrorTexts(data: ErrorData, mapPaths: (text: string) => string): ErrorData {
+  const { what, why, hint, trace } = data;
+  const mapText = (text: ErrorData["what"]): ErrorData["what"] =>
+    typeof text === "string" ? mapPaths(text) : { en: mapPaths(text.en), zh: mapPaths(text.zh) };
+  return { ...data, what: mapText(what), why: mapText(why), hint: mapText(hint), trace: (trace ?? []).map(mapPaths) };
+}

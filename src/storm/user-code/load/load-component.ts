@@ -1,0 +1,51 @@
+/** Loads one component of a topology, for a process of its own. */
+import { join, resolve } from "node:path";
+import { exitCodes, findNearest, quoteShellArg, StormLabError } from "../../../platform/base/index.ts";
+import type { Runtime } from "../../../runtime/index.ts";
+import type { AnyComponent, ComponentSpec } from "../../topology/index.ts";
+import { resourcesFolder } from "../archive/manifest.ts";
+import { findManifest, type LoadedCode, loadUnpacked } from "./load-code.ts";
+import { loadTopology } from "./load-topology.ts";
+
+export interface LoadedComponent extends Pick<LoadedCode, "codeDirectory" | "mapUserPaths"> {
+  readonly component: AnyComponent;
+  /** The topology's `resources`, where components that are processes work. */
+  readonly resourcesDirectory: string;
+}
+
+/**
+ * `file`: a topology's module, or the module in an archive that Storm's worker has unpacked into the working folder; then `args` are those
+ * of the submission. Throws SL-COMPONENT-UNKNOWN, the errors of `loadTopology` and `loadCode`, and those of the component.
+ */
+export async function loadComponent(
+  runtime: Runtime,
+  file: string,
+  id: string,
+  args: readonly string[],
+): Promise<LoadedComponent> {
+  const resources = resolve(".");
+  const manifest = await findManifest(runtime, resources);
+  const { topology, codeDirectory, mapUserPaths } =
+    manifest === null
+      ? { ...(await loadTopology(runtime, file, args)), mapUserPaths: (text: string) => text }
+      : await loadUnpacked(runtime, resources, manifest, (made) => made);
+  const { components } = topology.description;
+  if (!components.some((each) => each.id === id)) throw unknownComponentError(file, id, components);
+  const resourcesDirectory = manifest === null ? join(codeDirectory, resourcesFolder) : resources;
+  return { component: topology.makeComponent(id), codeDirectory, resourcesDirectory, mapUserPaths };
+}
+
+function unknownComponentError(file: string, id: string, components: readonly ComponentSpec[]): StormLabError {
+  const ids = components.map((each) => each.id);
+  const near = findNearest(id, ids, Math.max(2, Math.floor(id.length / 3))) ?? ids[0] ?? "";
+  return new StormLabError({
+    code: "SL-COMPONENT-UNKNOWN",
+    what: {
+      en: `the topology of ${file} has no component "${id}"`,
+      zh: `${file} 的 topology 里没有组件 "${id}"`,
+    },
+    why: { en: `it has: ${ids.join(", ")}`, zh: `它有：${ids.join("、")}` },
+    hint: `storm-lab component ${quoteShellArg(`${file}#${near}`)}`,
+    exitCode: exitCodes.usage,
+  });
+}

@@ -1,0 +1,99 @@
+/** Loads a topology from a file of any form. Each task gets newly made components. */
+import { dirname, resolve } from "node:path";
+import { must } from "../../../platform/base/index.ts";
+import type { Runtime } from "../../../runtime/index.ts";
+import {
+  type StormTopology,
+  type TopologyDefinition,
+  type TopologyFunction,
+  toConf,
+  validateConf,
+  validateTopologyName,
+  withRebuildPerTask,
+} from "../../topology/index.ts";
+import type { Submission } from "../submit/submission-receiver.ts";
+import { checkModuleFile } from "./module-file.ts";
+import { isPromise, type SubmissionArguments } from "./submission-arguments.ts";
+import { defineTopology, openModule } from "./user-module.ts";
+
+export type LoadedTopology = Awaited<ReturnType<typeof loadTopology>>;
+
+/**
+ * `args`: the arguments for the module's function, or for a program's `process.argv`. Throws SL-FILE-MISSING, SL-FILE-DIRECTORY,
+ * SL-FILE-UNREADABLE, SL-TOPOLOGY-PARSE, SL-TOPOLOGY-LOAD, SL-TOPOLOGY-EXPORT, SL-PROGRAM-SILENT, and the errors of `createTopology`.
+ */
+export async function loadTopology(runtime: Runtime, file: string, args: readonly string[]) {
+  const path = resolve(file);
+  await checkModuleFile(runtime, path);
+  const given = { path, args, workingDirectory: process.cwd() };
+  const { name, conf, topology, files } = await createTopology(runtime, given);
+  const plain = toConf(conf);
+  validateTopologyName(name);
+  validateConf(plain, "the topology's conf");
+  return {
+    name,
+    conf: plain,
+    topology,
+    files,
+    /** The folder of the module. */
+    codeDirectory: dirname(path),
+  };
+}
+
+/** When a program submits several topologies, returns the one with that name, or the first. `files`: the modules that it has imported. */
+export async function createTopology(
+  runtime: Runtime,
+  given: SubmissionArguments,
+  wanted?: string,
+): Promise<TopologyDefinition & { readonly files: readonly string[] }> {
+  const { promise: captured, resolve: capture } = Promise.withResolvers<Submission>();
+  const { build, imports } = await openModule({
+    runtime,
+    given,
+    enough: captured,
+    receive: (submission) => {
+      if (wanted !== undefined && submission.name !== wanted) return Promise.resolve();
+      capture(submission);
+      // The program stops here. What it does after a submission concerns only the process that submits.
+      return new Promise(() => {});
+    },
+  });
+  imports.close();
+  const files = [...imports.files];
+  if (build === null) {
+    const { name, conf, topology } = await captured;
+    return { name, conf: conf ?? {}, topology, files };
+  }
+  const pending = defineTopology(given, build);
+  const first = await pending;
+  const topology = isPromise(pending)
+    ? await prebuild(given, build, first)
+    : rebuildOnDemand(given, build, first.topology);
+  return { ...first, topology, files };
+}
+
+function rebuildOnDemand(given: SubmissionArguments, build: TopologyFunction, first: StormTopology): StormTopology {
+  return withRebuildPerTask(first, () => (defineTopology(given, build) as TopologyDefinition).topology);
+}
+
+/** The author's function may be asynchronous, but making a component is not. So one topology for each task is built in advance. */
+async function prebuild(
+  given: SubmissionArguments,
+  build: TopologyFunction,
+  first: TopologyDefinition,
+): Promise<StormTopology> {
+  const wanted = countComponentUses(first);
+  const spare: StormTopology[] = [];
+  for (let made = 0; made < wanted; made++) spare.push((await defineTopology(given, build)).topology);
+  return withRebuildPerTask(first.topology, () => must(spare.pop(), "a build of the topology for each task"));
+}
+
+/** At most as many as there are tasks and custom groupings of tasks. */
+function countComponentUses({ topology }: TopologyDefinition): number {
+  const { components } = topology.description;
+  const tasks = components.map(({ conf, parallelismHint }) =>
+    Math.max(parallelismHint, (conf["topology.tasks"] as number | undefined) ?? 0),
+  );
+  const custom = components.flatMap(({ inputs }) => inputs.filter(({ grouping }) => grouping.type === "custom"));
+  return tasks.reduce((sum, count) => sum + count, 0) * (1 + custom.length);
+}

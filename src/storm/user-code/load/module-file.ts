@@ -1,0 +1,208 @@
+/** Checks and imports an author's module, and explains in words what is wrong with it. */
+import { stripTypeScriptTypes } from "node:module";
+import { extname } from "node:path";
+import { pathToFileURL } from "node:url";
+import {
+  type ErrorParts,
+  exitCodes,
+  getErrorMessage,
+  isStormLabError,
+  StormLabError,
+} from "../../../platform/base/index.ts";
+import { FsError, type Runtime } from "../../../runtime/index.ts";
+import { findMistakeHint } from "../errors/mistake-hints.ts";
+import { listUserFrames } from "../errors/user-frames.ts";
+
+export type ModuleExports = Readonly<Record<string, unknown>>;
+
+/** Throws SL-FILE-MISSING, SL-FILE-DIRECTORY and SL-FILE-UNREADABLE. */
+export async function checkModuleFile(runtime: Runtime, path: string): Promise<void> {
+  const stat = await runtime.fs.stat(path).catch((error: unknown) => {
+    throw unreadableModuleError(path, error);
+  });
+  const hint = {
+    en: "give the path of a .ts or .js file",
+    zh: "指定一个 .ts 或 .js 文件的路径",
+  };
+  if (stat === null)
+    throw usageError(
+      "SL-FILE-MISSING",
+      { en: `there is no file ${path}`, zh: `没有文件 ${path}` },
+      { en: "the path is wrong, or relative to another folder", zh: "路径写错了，或相对路径的起点不对" },
+      hint,
+    );
+  if (stat.kind === "directory")
+    throw usageError(
+      "SL-FILE-DIRECTORY",
+      { en: `${path} is a folder`, zh: `${path} 是文件夹` },
+      { en: "a program is one file", zh: "程序必须是一个文件" },
+      hint,
+    );
+  await runtime.fs.readFile(path).catch((error: unknown) => {
+    throw unreadableModuleError(path, error);
+  });
+  const language = { ".java": "Java", ".py": "Python" }[extname(path)];
+  if (language !== undefined) throw otherLanguageError(path, language);
+}
+
+function otherLanguageError(path: string, language: string): StormLabError {
+  const hint =
+    language === "Java"
+      ? {
+          en: "build a jar with mvn package, then: storm-lab submit APP.jar CLASS   or begin a project: storm-lab new java my-topology",
+          zh: "先用 mvn package 打成 jar，再运行：storm-lab submit APP.jar 类名   或新建一个项目：storm-lab new java my-topology",
+        }
+      : {
+          en: "write the topology in TypeScript or YAML; its components may be programs in Python (docs/multilang.md)",
+          zh: "用 TypeScript 或 YAML 写 topology；组件可以是 Python 程序（docs/multilang.md）",
+        };
+  return usageError(
+    "SL-TOPOLOGY-PARSE",
+    { en: `${path} is written in ${language}`, zh: `${path} 是用 ${language} 写的` },
+    { en: "a topology file is TypeScript, JavaScript or YAML", zh: "topology 文件是 TypeScript、JavaScript 或 YAML" },
+    hint,
+  );
+}
+
+/**
+ * `imported` has the files that the module has imported when it fails. Throws SL-TOPOLOGY-PARSE, SL-TOPOLOGY-LOAD, and storm-lab's errors
+ * that the module's code has caused.
+ */
+export async function importModule(runtime: Runtime, path: string, imported: Iterable<string>): Promise<ModuleExports> {
+  try {
+    return (await import(pathToFileURL(path).href)) as ModuleExports;
+  } catch (thrown) {
+    if (isStormLabError(thrown)) throw thrown;
+    // A SyntaxError with lines of the author's was thrown by code that ran, such as `JSON.parse`.
+    const isAboutText = isSyntaxError(thrown) && listUserFrames(thrown).length === 0;
+    throw isAboutText
+      ? await sourceError(runtime, path, thrown, imported)
+      : loadError(path, thrown, "failed while it was loaded");
+  }
+}
+
+export function loadError(path: string, thrown: unknown, what: string): StormLabError {
+  const trace = listUserFrames(thrown);
+  return new StormLabError({
+    code: "SL-TOPOLOGY-LOAD",
+    what: {
+      en: `${path} ${what}: ${getErrorMessage(thrown).split("\n")[0]}`,
+      zh: `${path} 加载或运行时出错：${getErrorMessage(thrown).split("\n")[0]}`,
+    },
+    why:
+      trace.length > 0
+        ? { en: `it was thrown ${trace[0]}`, zh: `抛出的位置：${trace[0]}` }
+        : {
+            en: "an import is missing, or code at the top of the file threw an error",
+            zh: "缺少某个 import，或文件顶层的代码抛出了错误",
+          },
+    hint: findMistakeHint(thrown) ?? {
+      en: "correct the file, or what it imports",
+      zh: "改正这个文件，或它 import 的文件",
+    },
+    exitCode: exitCodes.usage,
+    trace,
+    cause: thrown,
+  });
+}
+
+function unreadableModuleError(path: string, error: unknown): StormLabError {
+  const why = error instanceof FsError ? `the system says ${error.code}` : getErrorMessage(error);
+  return usageError("SL-FILE-UNREADABLE", `${path} cannot be read`, why, `check its permissions: ls -l ${path}`);
+}
+
+function isSyntaxError(thrown: unknown): thrown is Error {
+  if (!(thrown instanceof Error)) return false;
+  const code = "code" in thrown ? String(thrown.code) : "";
+  return thrown.name === "SyntaxError" || code.includes("TYPESCRIPT_SYNTAX");
+}
+
+async function sourceError(
+  runtime: Runtime,
+  path: string,
+  error: Error,
+  imported: Iterable<string>,
+): Promise<StormLabError> {
+  // Node often puts the place and the source line above the message.
+  const [first = ""] = (error.stack ?? "").split("\n");
+  const location =
+    /^(?:file:\/\/)?(\/.*:\d+)$/.exec(first)?.[1] ?? (await locateSyntaxError(runtime, imported)) ?? path;
+  const [, from, name] =
+    /^The requested module '(.*)' does not provide an export named '(.*)'/.exec(error.message) ?? [];
+  return name === undefined || from === undefined
+    ? parseError(location, error)
+    : missingExportError(location, from, name, error);
+}
+
+/** Node does not tell where a module of JavaScript is wrong, but where one of TypeScript is. Null: no file is wrong as such. */
+async function locateSyntaxError({ fs }: Runtime, files: Iterable<string>): Promise<string | null> {
+  for (const file of files) {
+    if (!/\.[cm]?js$/.test(file) || file.includes("/node_modules/")) continue;
+    const line = findErrorLine(new TextDecoder().decode(await fs.readFile(file)));
+    if (line !== null) return `${file}:${line}`;
+  }
+  return null;
+}
+
+function findErrorLine(text: string): string | null {
+  const { emitWarning } = process;
+  // Node warns that the function is new.
+  process.emitWarning = () => {};
+  try {
+    stripTypeScriptTypes(text);
+    return null;
+  } catch (error) {
+    return /^.*:(\d+)\n/.exec((error as Error).stack ?? "")?.[1] ?? null;
+  } finally {
+    process.emitWarning = emitWarning;
+  }
+}
+
+function missingExportError(location: string, from: string, name: string, cause: Error): StormLabError {
+  const isTyped = /\.[cm]?ts:\d+$/.test(location);
+  return new StormLabError({
+    code: "SL-TOPOLOGY-LOAD",
+    what: {
+      en: `${location} imports ${name}, but "${from}" has no ${name}`,
+      zh: `${location} import 了 ${name}，但 "${from}" 里没有 ${name}`,
+    },
+    why: {
+      en: "the name is wrong, or it is a type: types are not there when the program runs",
+      zh: "名字写错了，或它是一个类型：程序运行时没有类型",
+    },
+    hint: isTyped
+      ? {
+          en: `correct the name; a type is imported by   import { type ${name} } from "${from}"`,
+          zh: `改正这个名字；类型要写成   import { type ${name} } from "${from}"`,
+        }
+      : { en: "correct the name, or leave it out", zh: "改正或去掉这个名字" },
+    exitCode: exitCodes.usage,
+    cause,
+  });
+}
+
+function parseError(location: string, error: Error): StormLabError {
+  const unsupported = "code" in error && String(error.code).includes("UNSUPPORTED");
+  return new StormLabError({
+    code: "SL-TOPOLOGY-PARSE",
+    what: {
+      en: `${location} does not parse: ${error.message.split("\n")[0]}`,
+      zh: `${location} 有语法错误：${error.message.split("\n")[0]}`,
+    },
+    why: unsupported
+      ? {
+          en: "types are only removed, so enums, parameter properties, namespaces and decorators cannot be used",
+          zh: "运行时只擦除类型、不做编译，所以不能使用 enum、参数属性、namespace 和装饰器",
+        }
+      : { en: "this line is not valid TypeScript or JavaScript", zh: "这一行不是合法的 TypeScript 或 JavaScript" },
+    hint: { en: "correct this line, or the one before it", zh: "改正这一行，或它的上一行" },
+    exitCode: exitCodes.usage,
+    cause: error,
+  });
+}
+
+type Message = ErrorParts["what"];
+
+function usageError(code: string, what: Message, why: Message, hint: Message): StormLabError {
+  return new StormLabError({ code, what, why, hint, exitCode: exitCodes.usage });
+}

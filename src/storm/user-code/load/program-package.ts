@@ -1,0 +1,51 @@
+/**
+ * Lets `import … from "storm-lab"` in an author's file mean the running program, wherever the file lies. It also allows TypeScript below
+ * node_modules, which Node alone refuses: a topology may be installed as part of a package.
+ */
+import { registerHooks, stripTypeScriptTypes } from "node:module";
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import { getPackageFolder } from "../../../runtime/index.ts";
+
+const bundled = !import.meta.url.endsWith(".ts");
+
+/** The files that the package's specifiers stand for. */
+const entryPoints = new Map<string, () => URL>([
+  ["storm-lab", () => new URL(bundled ? "./index.js" : "../../../index.ts", import.meta.url)],
+  [
+    "storm-lab/trident",
+    () => new URL(bundled ? "./trident.js" : "../../../extensions/trident/index.ts", import.meta.url),
+  ],
+  ["storm-lab/zeromq", () => new URL(bundled ? "./zeromq.js" : "../../transport/zeromq/library.ts", import.meta.url)],
+  [
+    "storm-lab/zookeeper",
+    () => new URL(bundled ? "./zookeeper.js" : "../../../zookeeper/client/package-library.ts", import.meta.url),
+  ],
+  ["storm-lab/package.json", () => pathToFileURL(join(getPackageFolder(), "package.json"))],
+]);
+
+let resolving = false;
+
+export function resolvePackageToThisProgram(): void {
+  if (resolving) return;
+  resolving = true;
+  registerHooks({
+    resolve: (specifier, context, next) => {
+      const entryPoint = entryPoints.get(specifier);
+      return entryPoint === undefined ? next(specifier, context) : { url: entryPoint().href, shortCircuit: true };
+    },
+    load: (url, context, next) => {
+      if (!/\.m?ts$/.test(url) || !url.includes("/node_modules/")) return next(url, context);
+      const { source } = next(url, { ...context, format: "module" });
+      return { format: "module", source: stripTypeScriptTypes(decodeSource(source)), shortCircuit: true };
+    },
+  });
+}
+
+export function isOwnPackage(specifier: string): boolean {
+  return entryPoints.has(specifier);
+}
+
+function decodeSource(source: string | ArrayBuffer | NodeJS.TypedArray | undefined): string {
+  return typeof source === "string" ? source : new TextDecoder().decode(source);
+}

@@ -1,0 +1,169 @@
+/**
+ * Imports a topology's module. It either exports a function that makes the topology, or it is a program that submits it, like Storm's own
+ * drivers. A YAML file counts as a function.
+ */
+import { exitCodes, isStormLabError, quoteShellArg, StormLabError } from "../../../platform/base/index.ts";
+import { type Runtime, withTimeout } from "../../../runtime/index.ts";
+import type { TopologyDefinition, TopologyFunction } from "../../topology/index.ts";
+import { ImportRecord } from "../archive/import-record.ts";
+import { hasLocalRun, waitForLocalRun, waitForLocalRunsEnd } from "../submit/runs-local-cluster.ts";
+import { receiveSubmissions, type Submission } from "../submit/submission-receiver.ts";
+import { importModule, loadError, type ModuleExports } from "./module-file.ts";
+import { resolvePackageToThisProgram } from "./program-package.ts";
+import { isPromise, type SubmissionArguments, useArguments, withArguments } from "./submission-arguments.ts";
+import { isYaml, openYaml } from "./yaml-topology.ts";
+
+export interface OpenOptions {
+  readonly runtime: Runtime;
+  readonly given: SubmissionArguments;
+  /** Gets every topology that the module submits, now or later in this process. */
+  readonly receive: (submission: Submission, imports: ImportRecord) => Promise<void>;
+  /** Settles when no further submission is needed. The program may then stand still in the middle. */
+  readonly enough: Promise<unknown>;
+}
+
+export interface UserModule {
+  /** Null: the module is a program, and has submitted something. */
+  readonly build: TopologyFunction | null;
+  readonly imports: ImportRecord;
+}
+
+/** How long a program may take until its first submission, once its code is loaded. */
+const submissionMs = 30_000;
+
+/**
+ * Throws SL-TOPOLOGY-PARSE, SL-TOPOLOGY-LOAD, SL-TOPOLOGY-EXPORT, SL-PROGRAM-SILENT, SL-PROGRAM-RAN-ITSELF, and errors that the code has
+ * caused.
+ */
+export async function openModule({ runtime, given, receive, enough }: OpenOptions): Promise<UserModule> {
+  resolvePackageToThisProgram();
+  const imports = new ImportRecord(given.path);
+  if (isYaml(given.path)) return { build: await openYaml(runtime, given, imports), imports };
+  const { promise: submitted, resolve: onSubmitted } = Promise.withResolvers<void>();
+  let submissions = 0;
+  receiveSubmissions((submission) => {
+    submissions++;
+    onSubmitted();
+    return receive(submission, imports);
+  });
+  const leave = useArguments(given);
+  try {
+    const evaluated = importModule(runtime, given.path, imports.files);
+    // Errors after the program was stopped do not matter.
+    evaluated.catch(() => {});
+    const module = await Promise.race([evaluated, enough.then(() => null)]);
+    if (module === null || submissions > 0) return { build: null, imports };
+    const isProgram =
+      typeof module.default !== "function" && (hasLocalRun() || (await mentionsSubmitter(runtime, imports)));
+    if (isProgram) {
+      await withTimeout(runtime.timers, submissionMs, Promise.race([submitted, waitForLocalRun()]), () => {
+        throw nothingSubmittedError(given.path);
+      });
+      // A program may run its own LocalClusters as long as it likes, and submit afterwards.
+      if (submissions === 0) await Promise.race([submitted, waitForLocalRunsEnd()]);
+      if (submissions === 0) throw ranItselfError(given.path);
+      return { build: null, imports };
+    }
+    return { build: getTopologyFunction(given.path, module), imports };
+  } finally {
+    leave();
+  }
+}
+
+/** Calls the author's function, which may be asynchronous. Throws SL-TOPOLOGY-LOAD, SL-TOPOLOGY-EXPORT and the builder's errors. */
+export function defineTopology(
+  given: SubmissionArguments,
+  build: TopologyFunction,
+): TopologyDefinition | Promise<TopologyDefinition> {
+  const rethrow = (thrown: unknown): never => {
+    if (isStormLabError(thrown)) throw thrown;
+    throw loadError(given.path, thrown, "threw while it made its topology");
+  };
+  let definition: TopologyDefinition | Promise<TopologyDefinition>;
+  try {
+    definition = withArguments(given, () => build(given.args));
+  } catch (thrown) {
+    return rethrow(thrown);
+  }
+  if (isPromise(definition)) return definition.then((made) => checkDefinition(given.path, made), rethrow);
+  return checkDefinition(given.path, definition);
+}
+
+function checkDefinition(path: string, definition: TopologyDefinition): TopologyDefinition {
+  const topology = (definition as Partial<TopologyDefinition> | null | undefined)?.topology;
+  if (typeof topology?.makeComponent === "function") return definition;
+  throw noTopologyError(
+    `the default export of ${path} did not return a topology`,
+    "it must return { name, conf, topology }",
+  );
+}
+
+function getTopologyFunction(path: string, module: ModuleExports): TopologyFunction {
+  if (typeof module.default === "function") return module.default as TopologyFunction;
+  // Node treats a file without import and export as CommonJS. The default export is then the empty `module.exports`.
+  const isEmpty = isObject(module.default) && Object.keys(module.default).length === 0;
+  const exported = Object.keys(module).filter((name) => name !== "default" && name !== "module.exports");
+  const why =
+    module.default === undefined || isEmpty
+      ? `it exports ${exported.join(", ") || "nothing"}`
+      : `its default export is ${isObject(module.default) ? "an object" : `of type ${typeof module.default}`}, not a function`;
+  throw noTopologyError(`${path} has no default export that makes a topology`, why);
+}
+
+/** A program that never names the submitter lacks a default export. One that does may still be reading its data. */
+async function mentionsSubmitter(runtime: Runtime, imports: ImportRecord): Promise<boolean> {
+  for (const path of imports.files) {
+    if (path.includes("/node_modules/")) continue;
+    const bytes = await runtime.fs.readFile(path);
+    if (/\b(StormSubmitter|LocalCluster)\b/.test(new TextDecoder().decode(bytes))) return true;
+  }
+  return false;
+}
+
+function nothingSubmittedError(path: string): StormLabError {
+  return new StormLabError({
+    code: "SL-PROGRAM-SILENT",
+    what: {
+      en: `${path} submitted no topology within ${submissionMs / 1000} s`,
+      zh: `${path} 在 ${submissionMs / 1000} 秒内没有提交 topology`,
+    },
+    why: {
+      en: "a worker loads the program again and takes the topology that it gives to StormSubmitter.submitTopology",
+      zh: "worker 会重新加载这个程序，使用它交给 StormSubmitter.submitTopology 的 topology",
+    },
+    hint: {
+      en: "call submitTopology whenever the file is loaded, not only under import.meta.main; do not wait for input first",
+      zh: "每次运行文件都要调用它，不要只在 import.meta.main 时调用，也不要等人输入",
+    },
+    exitCode: exitCodes.deadline,
+  });
+}
+
+function ranItselfError(path: string): StormLabError {
+  return new StormLabError({
+    code: "SL-PROGRAM-RAN-ITSELF",
+    what: {
+      en: `${path} ran its topologies in a LocalCluster of its own, and submitted none`,
+      zh: `${path} 在自己的 LocalCluster 里运行了 topology，没有提交`,
+    },
+    why: {
+      en: "with these arguments it does not call StormSubmitter.submitTopology",
+      zh: "用这些参数时，它不会调用 StormSubmitter.submitTopology",
+    },
+    hint: {
+      en: `give it the arguments that make it submit; to run it here: storm-lab local ${quoteShellArg(path)}`,
+      zh: `加上让它提交的参数；要在这里运行：storm-lab local ${quoteShellArg(path)}`,
+    },
+    exitCode: exitCodes.usage,
+  });
+}
+
+function noTopologyError(what: string, why: string): StormLabError {
+  const hint =
+    'give the file one default export, such as: export default () => ({ name: "mine", conf: {}, topology: builder.createTopology() })';
+  return new StormLabError({ code: "SL-TOPOLOGY-EXPORT", what, why, hint, exitCode: exitCodes.usage });
+}
+
+function isObject(value: unknown): value is object {
+  return typeof value === "object" && value !== null;
+}

@@ -1,0 +1,41 @@
+/** Opens a topology in YAML. `src/extensions/flux` reads it, and the author's modules that it names are imported like those of any topology. */
+import type { Runtime } from "../../../runtime/index.ts";
+import type { TopologyFunction } from "../../topology/index.ts";
+import type { ImportRecord } from "../archive/import-record.ts";
+import { importModule, type ModuleExports } from "./module-file.ts";
+import { type SubmissionArguments, useArguments } from "./submission-arguments.ts";
+
+export function isYaml(path: string): boolean {
+  return /\.ya?ml$/i.test(path);
+}
+
+/**
+ * Throws the errors of `readFlux`, of the modules and of making the topology. The file travels with its variables and includes filled in,
+ * since these belong to this machine.
+ */
+export async function openYaml(
+  runtime: Runtime,
+  given: SubmissionArguments,
+  imports: ImportRecord,
+): Promise<TopologyFunction> {
+  const { buildTopology, resolveModules, readFlux, formatResolvedYaml } = await import(
+    "../../../extensions/flux/index.ts"
+  );
+  // Node resolves links to the modules, so the file's own path must be resolved, too.
+  const path = (await runtime.fs.realPath(given.path)) ?? given.path;
+  const flux = await readFlux(runtime, { ...given, path, isResolved: given.isResolved ?? false });
+  imports.entry = path;
+  imports.files.add(path);
+  imports.contents.set(path, new TextEncoder().encode(formatResolvedYaml(flux)));
+  const modules = new Map<string, ModuleExports>();
+  const leave = useArguments(given);
+  try {
+    for (const [name, module] of await resolveModules(runtime, flux)) {
+      imports.beginAt(module);
+      modules.set(name, await importModule(runtime, module, imports.files));
+    }
+  } finally {
+    leave();
+  }
+  return () => buildTopology(flux, modules);
+}

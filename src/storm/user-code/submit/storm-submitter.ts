@@ -1,0 +1,43 @@
+/**
+ * `StormSubmitter` works as in Storm: a program makes a topology and submits it. `storm-lab submit` sends it to the cluster, `storm-lab
+ * local` runs it here, and a worker runs its own part of it. A program that was started by itself calls `storm-lab submit`.
+ */
+import { type ConfLike, type StormTopology, toConf, validateConf, validateTopologyName } from "../../topology/index.ts";
+import { getSubmissionReceiver } from "./submission-receiver.ts";
+import { submitAlone } from "./submit-alone.ts";
+
+/**
+ * Submits a topology from a program, as in Storm. Run the program by `storm-lab submit FILE`.
+ *
+ * @example
+ * const builder = new TopologyBuilder();
+ * builder.setSpout("lines", new FileSpout("texts"));
+ * await StormSubmitter.submitTopology("read-lines", { "topology.workers": 2 }, builder.createTopology());
+ */
+export const StormSubmitter = {
+  /**
+   * Resolves when the cluster has taken the topology. On a worker it never resolves: the program stands still where it submits the running
+   * topology. Rejects with SL-TOPOLOGY-NAME, SL-CONF-VALUE, SL-PROGRAM-ALONE, SL-PROGRAM-SUBMIT, and the cluster's refusals.
+   */
+  submitTopology(name: string, conf: ConfLike | null, topology: StormTopology): Promise<void> {
+    return submit(name, conf, topology, false);
+  },
+
+  /** The same as `submitTopology`: `storm-lab submit` shows the progress anyway. */
+  submitTopologyWithProgressBar(name: string, conf: ConfLike | null, topology: StormTopology): Promise<void> {
+    return submit(name, conf, topology, true);
+  },
+} as const;
+
+async function submit(
+  name: string,
+  conf: ConfLike | null,
+  topology: StormTopology,
+  progressBar: boolean,
+): Promise<void> {
+  validateTopologyName(name);
+  validateConf(toConf(conf), "the topology's conf");
+  const receive = getSubmissionReceiver();
+  if (receive === null) await submitAlone(name);
+  else await receive({ name, conf, topology, progressBar });
+}

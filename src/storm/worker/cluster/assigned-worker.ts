@@ -1,0 +1,321 @@
+/**
+ * Runs the executors of a slot: connects them to the workers of the other slots, opens them when all of those are there, reports their
+ * counters, and closes them.
+ */
+import { formatErrorLine, getErrorMessage } from "../../../platform/base/index.ts";
+import type { DebugOptions } from "../../../platform/wire/thrift/index.ts";
+import { listenHost, type Runtime } from "../../../runtime/index.ts";
+import { type ClusterState, TransactionalZnodes, tupleStepsFile } from "../../cluster-state/index.ts";
+import { getTransactionalSettings, type StormConf } from "../../conf/index.ts";
+import { type ComponentFailure, planTopology, readTracingConf, type TopologyPlan } from "../../executor/index.ts";
+import { type Conf, mergeConf, type TupleStep, topologyDefaults } from "../../topology/index.ts";
+import { createFrameTransport } from "../../transport/index.ts";
+import type { LoadedCode } from "../../user-code/index.ts";
+import { ResultsFile } from "../results-file.ts";
+import { type ThreadOptions, Worker } from "../worker.ts";
+import { createErrorReporter } from "./error-reporter.ts";
+import { LineFile } from "./line-file.ts";
+import { countWorkersOnHost, type Placement, toPeerNumber, toTcpAddress } from "./placement.ts";
+import { serveMetrics } from "./prometheus-reporter.ts";
+import { getLocalHostname, type WorkerSlot } from "./registration.ts";
+import { SpanExporter } from "./span-exporter.ts";
+import { Statistics } from "./statistics.ts";
+import type { TopologyFiles } from "./topology-files.ts";
+import type { StartWorkerOptions } from "./worker-options.ts";
+
+export interface AssignedWorkerOptions {
+  readonly runtime: Runtime;
+  readonly conf: StormConf;
+  readonly state: ClusterState;
+  readonly slot: WorkerSlot;
+  readonly files: TopologyFiles;
+  readonly code: LoadedCode;
+  readonly placement: Placement;
+  /** The folder of its logs. */
+  readonly artifacts: string;
+  readonly openFile: StartWorkerOptions["openFile"];
+  /** The topology's folder in `stormdist`. */
+  readonly directory: string;
+  readonly hangs: Pick<ThreadOptions, "hangSecs" | "onHang">;
+  /** The topology's `resources`, and the folder that keeps the ids of the worker's processes. */
+  readonly resourcesDirectory: string;
+  readonly pidDirectory: string;
+  /** True while the topology is ACTIVE. */
+  readonly active: boolean;
+  /** Called when a component has thrown. Nothing of the worker runs any more then. */
+  readonly failed: (failure: ComponentFailure) => void;
+}
+
+/** How often absent workers are asked for a sign of life. */
+const probeIntervalMs = 500;
+/** The size at which the file of followed tuples is rotated; one older file is kept. */
+const tupleStepsBytesMax = 1024 * 1024;
+/** Sent tuples have this long to leave when the worker ends. */
+const lingerMs = 1000;
+
+export class AssignedWorker {
+  readonly #options: AssignedWorkerOptions;
+  readonly #worker: Worker;
+  readonly #report: ReturnType<typeof createErrorReporter>;
+  readonly #statistics: Statistics;
+  readonly #results: ResultsFile;
+  readonly #events: LineFile;
+  readonly #steps: LineFile;
+  readonly #transactional: TransactionalZnodes;
+  #metrics: Promise<AsyncDisposable | null> | null = null;
+  #spans: SpanExporter | null = null;
+  #debugged = "";
+  #isDebugged = false;
+  #placement: Placement;
+  #active: boolean;
+  #listens = false;
+  #life: "joining" | "joined" | "opening" | "running" | "over" = "joining";
+  /** Called when something happens that `join` or `open` waits for. */
+  #wake: () => void = () => undefined;
+
+  constructor(options: AssignedWorkerOptions) {
+    const { runtime, conf, state, slot, files, code, placement, active } = options;
+    this.#options = options;
+    this.#active = active;
+    this.#placement = placement;
+    const topologyConf = mergeConf(conf.values, files.conf, getClusterWideConf(files.conf));
+    const plan = planTopology(code.topology.description, topologyConf, placement.executors);
+    const number = toPeerNumber(slot);
+    this.#report = createErrorReporter({
+      runtime,
+      state,
+      conf: topologyConf,
+      topologyId: slot.topologyId,
+      host: getLocalHostname(conf) ?? slot.node,
+      port: slot.port,
+      executorOf: (taskId) => formatExecutorName(plan, taskId),
+      mapUserPaths: (text) => code.mapUserPaths(text),
+    });
+    const eventsBytesMax = (topologyConf["topology.eventlogger.rotation.size.mb"] as number) * 1024 * 1024;
+    const eventFilesMax = topologyConf["topology.eventlogger.max.retained.files"] as number;
+    this.#events = openLineFile(options, "events.log", eventsBytesMax, eventFilesMax);
+    this.#steps = openLineFile(options, tupleStepsFile, tupleStepsBytesMax, 1);
+    this.#transactional = new TransactionalZnodes(runtime, getTransactionalSettings(conf));
+    this.#worker = new Worker({
+      runtime,
+      topologyId: slot.topologyId,
+      topologyName: String(files.conf["topology.name"] ?? slot.topologyId),
+      topology: code.topology,
+      plan,
+      assignment: placement.tasks,
+      worker: number,
+      host: placement.host,
+      port: slot.port,
+      codeDirectory: code.codeDirectory,
+      resourcesDirectory: options.resourcesDirectory,
+      pidDirectory: options.pidDirectory,
+      transactional: this.#transactional,
+      transport: createFrameTransport(runtime, {
+        worker: number,
+        topologyId: slot.topologyId,
+        listen: toTcpAddress(listenHost(getLocalHostname(conf) ?? "") ?? "0.0.0.0", slot.port),
+      }),
+      listener: {
+        onFailure: (failure) => options.failed(failure),
+        onReportedError: (failure) => void this.#report(failure),
+        onProblem: (error) => runtime.log.warn(formatErrorLine(error)),
+        onPeerUp: () => this.#wake(),
+      },
+      threads: createThreadOptions(options, topologyConf),
+      sightings: {
+        event: (line) => this.#events.add(line),
+        step: (step) => this.#step(step),
+      },
+    });
+    this.#results = new ResultsFile(runtime, `${options.artifacts}/results.json`, runtime.processes.pid, this.#worker);
+    this.#statistics = new Statistics({
+      runtime,
+      conf,
+      state,
+      slot,
+      executors: placement.executors,
+      rate: topologyConf["topology.stats.sample.rate"] as number,
+      counters: () => this.#worker.counters(),
+      threads: () => this.#worker.threadFacts,
+      cores: createThreadOptions(options, topologyConf).cores,
+      gather: () => this.#worker.gather(false),
+      written: () => this.#writeResults(),
+    });
+    this.#startMonitoring(plan);
+  }
+
+  get conf(): Conf {
+    return this.#worker.conf;
+  }
+
+  get threadName(): string | null {
+    return this.#worker.threadName;
+  }
+
+  /** Resolves when all other workers are there, or after a while without them. Rejects with `NetError`. */
+  async join(): Promise<void> {
+    await this.#worker.listen();
+    this.#listens = true;
+    this.reassign(this.#placement);
+    const { runtime, conf } = this.#options;
+    const dueMs = runtime.clock.monotonicMs() + conf.getNumber("nimbus.task.launch.secs") * 1000;
+    let hasLogged = false;
+    for (let absent = this.#worker.probeAbsentPeers(); absent.length > 0 && !this.#isOver(); ) {
+      if (runtime.clock.monotonicMs() > dueMs) {
+        runtime.log.warn(`Starting, although ${this.#formatPeers(absent)} cannot be reached; their tuples wait`);
+        break;
+      }
+      if (!hasLogged) runtime.log.info(`Waiting for the other workers to start: ${this.#formatPeers(absent)}`);
+      hasLogged = true;
+      await this.#waitForWakeUp(probeIntervalMs);
+      absent = this.#worker.probeAbsentPeers();
+    }
+    if (this.#life === "joining") this.#life = "joined";
+  }
+
+  /** Prepares bolts and opens spouts once the topology is active, as in Storm, and resolves then. Reports a component that throws. */
+  async open(): Promise<void> {
+    const { runtime } = this.#options;
+    if (!this.#active) runtime.log.info("The topology is not active: its components are opened when it is activated");
+    while (!this.#active && this.#life === "joined") await this.#waitForWakeUp(null);
+    if (this.#life !== "joined") return;
+    this.#life = "opening";
+    if (!(await this.#worker.open()) || this.#isOver()) return;
+    this.#life = "running";
+    this.#worker.start(this.#active);
+  }
+
+  setActive(active: boolean): void {
+    if (active === this.#active) return;
+    this.#active = active;
+    this.#options.runtime.log.info(active ? "Activating spouts" : "Deactivating spouts");
+    this.#wake();
+    if (this.#life === "running") this.#worker.setActive(active);
+  }
+
+  /** Sets Storm's debug sampling. `options`: by component id. The topology's own id holds the default. */
+  setDebug(options: ReadonlyMap<string, DebugOptions>): void {
+    const optionsJson = JSON.stringify([...options]);
+    if (optionsJson === this.#debugged) return;
+    this.#debugged = optionsJson;
+    this.#isDebugged = [...options.values()].some(({ enable }) => enable === true);
+    const { topologyId } = this.#options.slot;
+    this.#worker.setDebug((componentId) => {
+      const requested = options.get(componentId) ?? options.get(topologyId);
+      return requested?.enable === true ? (requested.samplingpct ?? 0) : 0;
+    });
+  }
+
+  /** Takes a new placement. This worker's executors are the same; others may have moved. */
+  reassign(placement: Placement): void {
+    this.#placement = placement;
+    if (!this.#listens || this.#life === "over") return;
+    const { tasks, addresses } = placement;
+    this.#worker.reassign(tasks, addresses);
+    this.#wake();
+  }
+
+  report(failure: ComponentFailure): Promise<void> {
+    return this.#report(failure);
+  }
+
+  async stop(): Promise<void> {
+    const gathered = this.#worker.gather(false);
+    if (gathered !== null) await gathered;
+    await this.#writeResults();
+    this.#life = "over";
+    this.#wake();
+    await this.#worker.stop(lingerMs).catch((error: unknown) => {
+      this.#options.runtime.log.warn(`The executors were not closed in order: ${getErrorMessage(error)}`);
+    });
+    this.#events.close();
+    this.#steps.close();
+    await Promise.all([
+      this.#statistics.stop(),
+      this.#transactional.close(),
+      this.#spans?.close(),
+      (await this.#metrics)?.[Symbol.asyncDispose](),
+    ]);
+  }
+
+  /** Serves metrics and sends spans, if the conf asks for them. */
+  #startMonitoring(plan: TopologyPlan): void {
+    const readMetrics = () => (this.#life === "running" ? this.#worker.metrics() : []);
+    const readCounters = async () => {
+      await this.#worker.gather(false);
+      return this.#worker.counters();
+    };
+    this.#metrics = serveMetrics({
+      ...this.#options,
+      topologyConf: plan.conf,
+      counters: readCounters,
+      registered: readMetrics,
+    });
+    const { runtime, conf, slot } = this.#options;
+    const tracing = readTracingConf(plan.conf);
+    const topology = { id: slot.topologyId, name: String(plan.conf["topology.name"]) };
+    const worker = { host: getLocalHostname(conf) ?? slot.node, port: slot.port };
+    if (tracing !== null) this.#spans = new SpanExporter(runtime, tracing, { plan, topology, worker });
+  }
+
+  #step(step: TupleStep): void {
+    this.#spans?.add(step);
+    if (this.#isDebugged) this.#steps.add(JSON.stringify(step));
+  }
+
+  /** Writes only the results of components that are open. */
+  async #writeResults(): Promise<void> {
+    if (this.#life === "running") await this.#results.write();
+  }
+
+  #isOver(): boolean {
+    return this.#life === "over";
+  }
+
+  #formatPeers(peers: readonly number[]): string {
+    return peers.map((peer) => this.#placement.addresses.get(peer) ?? `worker ${peer}`).join(", ");
+  }
+
+  /** Resolves when something happens, or after `timeMs`. */
+  async #waitForWakeUp(timeMs: number | null): Promise<void> {
+    const { promise, resolve } = Promise.withResolvers<void>();
+    this.#wake = resolve;
+    const timer = timeMs === null ? null : this.#options.runtime.timers.after(timeMs, resolve);
+    await promise;
+    timer?.cancel();
+  }
+}
+
+function openLineFile(
+  { runtime, openFile, artifacts }: AssignedWorkerOptions,
+  name: string,
+  bytesMax: number,
+  keptMax: number,
+): LineFile {
+  return new LineFile(runtime, () => openFile?.({ path: `${artifacts}/${name}`, bytesMax, keptMax }) ?? null);
+}
+
+function createThreadOptions(
+  { runtime, hangs, directory, files, placement, slot }: AssignedWorkerOptions,
+  conf: Conf,
+): ThreadOptions {
+  const cores = Math.floor(runtime.threads.cores / countWorkersOnHost(placement, toPeerNumber(slot)));
+  return { ...hangs, code: { directory, topology: files.topology, conf }, cores };
+}
+
+/** All workers must number the tasks alike. So only the topology's own conf decides, never a node's storm.yaml. */
+function getClusterWideConf(topologyConf: Conf): Conf {
+  const keys = [
+    "topology.workers",
+    "topology.acker.executors",
+    "topology.eventlogger.executors",
+    "topology.tasks",
+    "topology.max.task.parallelism",
+  ];
+  return Object.fromEntries(keys.map((key) => [key, topologyConf[key] ?? topologyDefaults[key]]));
+}
+
+function formatExecutorName(plan: TopologyPlan, taskId: number): string {
+  const executor = plan.executors.find(({ tasks }) => tasks.includes(taskId));
+  return `${executor?.componentId ?? ""} ${executor?.tasks[0] ?? taskId}`;
+}

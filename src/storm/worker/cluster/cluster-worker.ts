@@ -1,0 +1,392 @@
+/**
+ * A worker of a cluster: one process that its supervisor has started for one slot. It sends heartbeats, loads the author's code, connects
+ * to the other workers, and runs its executors until it is stopped, loses its assignment, or a component throws. The order and the log
+ * lines are those of Storm's Worker.
+ */
+import { getErrorMessage, isStormLabError, StormLabError } from "../../../platform/base/index.ts";
+import type { Assignment, DebugOptions, LogConfig } from "../../../platform/wire/thrift/index.ts";
+import { listenHost, NetError, type Runtime, type Timer, withTimeout } from "../../../runtime/index.ts";
+import {
+  type ClusterState,
+  type HangReport,
+  hangFile,
+  NodePaths,
+  openClusterState,
+  type ZnodeWatcher,
+} from "../../cluster-state/index.ts";
+import { getZooKeeperSettings, type StormConf } from "../../conf/index.ts";
+import { type ComponentFailure, type ExecutorRange, getUserCodeScope } from "../../executor/index.ts";
+import { Constants, readDataHost, topologyHostKey } from "../../topology/index.ts";
+import { type LoadedCode, loadCode } from "../../user-code/index.ts";
+import { componentError } from "../component-error.ts";
+import { createHangDetector, type Hang, hangError } from "../hangs.ts";
+import { AssignedWorker } from "./assigned-worker.ts";
+import { formatError, writeError } from "./error-reporter.ts";
+import { Heartbeats } from "./heartbeats.ts";
+import { moveToHost } from "./move-to-host.ts";
+import { computePlacement, hasSameExecutors, type Placement } from "./placement.ts";
+import { getLocalHostname, register, unwantedWorkerError, type WorkerSlot } from "./registration.ts";
+import { readTopologyFiles, type TopologyFiles } from "./topology-files.ts";
+import { watchCluster } from "./watch-cluster.ts";
+import type { WorkerLog } from "./worker-log.ts";
+import type { LoadCode, PortHolder, StartWorkerOptions } from "./worker-options.ts";
+
+/** A new worker waits this long for an assignment of its slot. */
+const unassignedMsMax = 10_000;
+/** When ZooKeeper has not answered within this time, the worker asks its supervisor. */
+const supervisorFallbackMs = 1_000;
+/** When the assignment has changed, a supervisor that answers has this long to end the worker. */
+const leavingMsMax = 2_000;
+/** A call of the author's code that lasts this long is reported as an error. */
+const hangSecs = 20;
+/** The file of such reports grows only while the supervisor is away. */
+const hangBytesMax = 64 * 1024;
+
+export class ClusterWorker {
+  /**
+   * Resolves when the worker has ended in good order: it was stopped, or has lost its slot. Rejects when it cannot go on: a component
+   * threw, the code cannot be loaded, or a port is taken.
+   */
+  readonly ended: Promise<void>;
+  /** The function for `startLoopWatchdog`. */
+  readonly blocked = createHangDetector(
+    hangSecs,
+    (hang) => this.#reportHang(hang),
+    () => this.#worker?.conf["storm-lab.executor.hang.secs"],
+  );
+  readonly #runtime: Runtime;
+  readonly #conf: StormConf;
+  readonly #slot: WorkerSlot;
+  readonly #loadCode: LoadCode;
+  readonly #log: WorkerLog | null;
+  readonly #portHolder: PortHolder;
+  readonly #openFile: StartWorkerOptions["openFile"];
+  readonly #paths: NodePaths;
+  readonly #state: ClusterState;
+  readonly #heartbeats: Heartbeats;
+  readonly #end = Promise.withResolvers<void>();
+  readonly #firstPlacement = Promise.withResolvers<Placement>();
+  #executors: readonly ExecutorRange[] = [];
+  #stands: (() => Promise<boolean>) | null = null;
+  #watcher: ZnodeWatcher | null = null;
+  #worker: AssignedWorker | null = null;
+  #code: LoadedCode | null = null;
+  #active = false;
+  #debugOptions: ReadonlyMap<string, DebugOptions> = new Map();
+  /** How long the worker may stay although its slot belongs to another topology, or to none. */
+  #leaving: Timer | null = null;
+  #fallbackTimer: Timer | null = null;
+  readonly #loaded = Promise.withResolvers<void>();
+  #hasPlacement = false;
+  #over = false;
+
+  constructor({ runtime, conf, slot, loadCode: load, log, portHolder, openFile }: StartWorkerOptions) {
+    this.#runtime = runtime;
+    this.#conf = conf;
+    this.#slot = slot;
+    this.#loadCode = load ?? loadCode;
+    this.#log = log ?? null;
+    this.#openFile = openFile;
+    this.#portHolder = portHolder ?? (() => Promise.resolve(null));
+    this.#paths = new NodePaths(conf.getString("storm.local.dir"), conf.getString("storm.log.dir"));
+    this.#state = openClusterState(runtime, {
+      ...getZooKeeperSettings(conf),
+      // Unreadable data in ZooKeeper ends no worker: it goes on with what it has read before.
+      isStrict: true,
+    });
+    this.#heartbeats = new Heartbeats({
+      runtime,
+      conf,
+      paths: this.#paths,
+      slot,
+      executors: () => this.#executors,
+      check: () => this.#checkRegistration(),
+      failed: (error) => void this.#onFatalError(error),
+    });
+    this.ended = this.#run();
+    this.ended.catch(() => undefined);
+  }
+
+  /** Resolves when all spouts and bolts are open. Never settles when the worker ends before that. */
+  get loaded(): Promise<void> {
+    return this.#loaded.promise;
+  }
+
+  async #run(): Promise<void> {
+    const starting = this.#start();
+    starting.catch((error: unknown) => this.#onFatalError(error));
+    try {
+      await this.#end.promise;
+    } finally {
+      this.#over = true;
+      await this.#close();
+    }
+  }
+
+  /** Closes spouts and bolts, as far as `supervisor.worker.shutdown.sleep.secs` allows. Idempotent. */
+  async stop(): Promise<void> {
+    if (!this.#over) this.#runtime.log.info(`Shutting down worker ${this.#name}`);
+    this.#end.resolve();
+    await this.ended.catch(() => undefined);
+  }
+
+  /** Ends it for an error that nobody caught. To be called by whom Node tells of it: then it is known whose code ran. */
+  handleUncaught(thrown: unknown): void {
+    const scope = getUserCodeScope();
+    if (scope === null || scope === "module") void this.#onFatalError(thrown);
+    else this.#onComponentFailure({ componentId: scope.componentId, taskId: scope.taskIds[0] ?? 0, thrown });
+  }
+
+  get #name(): string {
+    const { topologyId, node, port } = this.#slot;
+    return `${topologyId} ${node} ${port}`;
+  }
+
+  async #start(): Promise<void> {
+    const { topologyId, node, port, workerId } = this.#slot;
+    const { log } = this.#runtime;
+    log.info(`Launching worker for ${topologyId} on ${node}:${port} with id ${workerId}`);
+    this.#stands = await register(this.#runtime, this.#paths, this.#slot);
+    if (this.#over) return;
+    const { monotonicMs } = this.#runtime.clock;
+    const startMs = monotonicMs();
+    this.#watchCluster();
+    this.#scheduleFallback();
+    const [placement, files, code] = await Promise.all([
+      this.#firstPlacement.promise,
+      ...this.#load(),
+      this.#heartbeats.start(),
+    ]);
+    if (this.#over) return;
+    this.#worker = this.#makeWorker(placement, files, code);
+    await this.#worker.join();
+    if (this.#over) return;
+    await this.#worker.open();
+    if (this.#over) return;
+    const tookMs = Math.round(monotonicMs() - startMs);
+    log.info(`Worker ${workerId} for storm ${topologyId} on ${node}:${port} has finished loading in ${tookMs} ms`);
+    this.#loaded.resolve();
+  }
+
+  /** Loads the topology's structure, conf and code while ZooKeeper answers. */
+  #load(): [Promise<TopologyFiles>, Promise<LoadedCode>] {
+    const directory = this.#paths.stormDist(this.#slot.topologyId);
+    const files = readTopologyFiles(this.#runtime, directory);
+    return [files, files.then(({ topology }) => this.#loadCode(this.#runtime, directory, topology))];
+  }
+
+  #makeWorker(placement: Placement, files: TopologyFiles, code: LoadedCode): AssignedWorker {
+    this.#executors = placement.executors;
+    this.#code = code;
+    this.#heartbeats.beat();
+    const worker = new AssignedWorker({
+      runtime: this.#runtime,
+      conf: this.#conf,
+      state: this.#state,
+      slot: this.#slot,
+      files,
+      code,
+      placement,
+      artifacts: this.#paths.artifacts(this.#slot.topologyId, this.#slot.port),
+      openFile: this.#openFile,
+      directory: this.#paths.stormDist(this.#slot.topologyId),
+      hangs: { hangSecs, onHang: (hang) => void this.#onThreadHang(hang) },
+      resourcesDirectory: `${this.#paths.stormDist(this.#slot.topologyId)}/resources`,
+      pidDirectory: this.#paths.workerPids(this.#slot.workerId),
+      active: this.#active,
+      failed: (failure) => this.#onComponentFailure(failure),
+    });
+    worker.setDebug(this.#debugOptions);
+    if (this.#log !== null) this.#log.threadName = () => worker.threadName;
+    return worker;
+  }
+
+  #watchCluster(): void {
+    this.#watcher = watchCluster({
+      runtime: this.#runtime,
+      conf: this.#conf,
+      state: this.#state,
+      slot: this.#slot,
+      assignment: (assignment) => this.#onAssignment(assignment),
+      base: (base) => {
+        // Spouts emit only while the topology is ACTIVE.
+        this.#active = base?.status === "ACTIVE";
+        this.#worker?.setActive(this.#active && this.#leaving === null);
+        this.#debugOptions = base?.component_debug ?? new Map();
+        this.#worker?.setDebug(this.#debugOptions);
+      },
+      logConfig: (config) => this.#setLogLevels(config),
+    });
+  }
+
+  /** Asks the supervisor for the worker's executors when ZooKeeper does not answer. */
+  #scheduleFallback(): void {
+    this.#fallbackTimer = this.#runtime.timers.after(supervisorFallbackMs, () => {
+      this.#useLocalAssignment().catch((error: unknown) => this.#fail(error));
+    });
+  }
+
+  async #useLocalAssignment(): Promise<void> {
+    const assignment = await this.#heartbeats.fetchLocalAssignment();
+    if (this.#hasPlacement || this.#over) return;
+    if (assignment !== null && computePlacement(assignment, this.#slot).executors.length > 0)
+      this.#onAssignment(assignment);
+    else this.#scheduleFallback();
+  }
+
+  #onAssignment(assignment: Assignment | null): void {
+    if (this.#over) return;
+    const placement = assignment === null ? null : computePlacement(assignment, this.#slot);
+    const executors = placement?.executors ?? [];
+    const isOurs = this.#executors.length === 0 ? executors.length > 0 : hasSameExecutors(executors, this.#executors);
+    if (placement === null || !isOurs) {
+      this.#leave(executors);
+      return;
+    }
+    if (this.#leaving !== null) {
+      this.#leaving.cancel();
+      this.#leaving = null;
+      this.#worker?.setActive(this.#active);
+    }
+    this.#hasPlacement = true;
+    this.#firstPlacement.resolve(placement);
+    this.#worker?.reassign(placement);
+  }
+
+  /**
+   * Storm's worker ends itself at once here. With a running supervisor, storm-lab's worker waits to be ended, since the supervisor would
+   * otherwise restart it in vain.
+   */
+  #leave(assigned: readonly ExecutorRange[]): void {
+    if (this.#leaving !== null) return;
+    const format = (executors: readonly ExecutorRange[]) => JSON.stringify(executors);
+    const isNew = this.#executors.length === 0;
+    if (!isNew) {
+      this.#runtime.log.info(
+        `Found conflicting assignments. We shouldn't be alive! Assigned: ${format(assigned)}, Current: ${format(this.#executors)}`,
+      );
+    }
+    this.#worker?.setActive(false);
+    const delayMs = isNew ? unassignedMsMax : this.#heartbeats.isSupervisorUp ? leavingMsMax : 0;
+    this.#leaving = this.#runtime.timers.after(delayMs, () => {
+      this.#runtime.log.info(`The slot is not assigned to this worker: ${this.#name} ends`);
+      this.#end.resolve();
+    });
+  }
+
+  #setLogLevels(config: LogConfig | null): void {
+    const { clock, log } = this.#runtime;
+    const levels = this.#log?.levels;
+    if (levels === undefined) return;
+    for (const line of [...levels.apply(config, clock.nowMs()), ...levels.expire(clock.nowMs())]) log.info(line);
+  }
+
+  async #checkRegistration(): Promise<void> {
+    if (this.#stands !== null && !(await this.#stands())) throw unwantedWorkerError(this.#slot);
+  }
+
+  #onComponentFailure(failure: ComponentFailure): void {
+    const report = () => this.#worker?.report(failure) ?? Promise.resolve();
+    const dataHost = this.#worker?.conf[topologyHostKey] == null ? readDataHost(failure.thrown) : null;
+    // A topology that moves to its data has no error to show.
+    const reported =
+      dataHost === null
+        ? report()
+        : moveToHost(this.#runtime, this.#conf, this.#slot.topologyId, dataHost).then((moves) =>
+            moves ? undefined : report(),
+          );
+    void reported.then(() => this.#fail(componentError(failure)));
+  }
+
+  /** The event loop is blocked, so ZooKeeper is out of reach. The supervisor takes the report from a file. */
+  #reportHang(hang: Hang): void {
+    const { componentId } = hang;
+    const error = this.#logHang(hang);
+    const path = `${this.#paths.worker(this.#slot.workerId)}/${hangFile}`;
+    const file = this.#openFile?.({ path, bytesMax: hangBytesMax, keptMax: 0 });
+    file?.write(JSON.stringify({ componentId, error } satisfies HangReport));
+    file?.close();
+    if (!hang.isFatal) return;
+    this.#fail(hangError(hang));
+    this.#runtime.processes.signal(this.#runtime.processes.pid, "SIGKILL");
+  }
+
+  async #onThreadHang(hang: Hang): Promise<void> {
+    await this.#writeError(hang.componentId, this.#logHang(hang));
+    if (hang.isFatal) this.#fail(hangError(hang));
+  }
+
+  #logHang({ text }: Hang): string {
+    const error = this.#code?.mapUserPaths(text.en) ?? text.en;
+    this.#runtime.log.error(error);
+    return error;
+  }
+
+  #writeError(componentId: string, error: string): Promise<void> {
+    const { topologyId, node, port } = this.#slot;
+    return writeError(this.#runtime, this.#state, topologyId, componentId, {
+      error,
+      host: getLocalHostname(this.#conf) ?? node,
+      port,
+    });
+  }
+
+  /** No component is to blame, so nobody has told of it yet. */
+  async #onFatalError(thrown: unknown): Promise<void> {
+    const error = thrown instanceof NetError ? await this.#portError(thrown) : thrown;
+    const isWanted = !isStormLabError(error) || error.code !== "SL-WORKER-UNWANTED";
+    if (isWanted && !this.#over) await this.#writeError(Constants.SYSTEM_COMPONENT_ID, formatError(error));
+    this.#fail(error);
+  }
+
+  #fail(error: unknown): void {
+    if (this.#over) return;
+    const lines = isStormLabError(error)
+      ? [error.message, error.why, error.hint, ...error.trace]
+      : [getErrorMessage(error)];
+    this.#runtime.log.error(`Halting process: Worker died: ${lines.join("\n    ")}`);
+    this.#end.reject(error);
+  }
+
+  async #portError(error: NetError): Promise<StormLabError> {
+    const { port } = this.#slot;
+    const holder = await this.#portHolder(listenHost(getLocalHostname(this.#conf) ?? "") ?? "0.0.0.0", port);
+    const isTaken = error.code === "EADDRINUSE";
+    return new StormLabError({
+      code: "SL-WORKER-PORT",
+      what: isTaken
+        ? `port ${port} is taken by ${holder ?? "another program"}`
+        : `the worker cannot listen on port ${port}: ${error.code}`,
+      why: "a worker listens on the port of its slot",
+      hint: isTaken
+        ? "end that program; the supervisor then starts the worker again"
+        : "in storm.yaml, storm.local.hostname must name this machine, and supervisor.slots.ports must be above 1023",
+      retriable: true,
+      cause: error,
+    });
+  }
+
+  /** Closes in limited time: an author's `close` may never return, and the supervisor does not wait longer either. */
+  async #close(): Promise<void> {
+    const runtime = this.#runtime;
+    const limitMs = this.#conf.getNumber("supervisor.worker.shutdown.sleep.secs") * 1000;
+    await withTimeout(runtime.timers, limitMs, this.#closeParts(), () =>
+      runtime.log.warn(`Forcing the end of worker ${this.#name}: its parts were not closed in time`),
+    );
+    runtime.log.info(`Shut down worker ${this.#name}`);
+  }
+
+  async #closeParts(): Promise<void> {
+    this.#leaving?.cancel();
+    this.#fallbackTimer?.cancel();
+    this.#watcher?.stop();
+    const parts = [() => this.#worker?.stop(), () => this.#heartbeats.stop(), () => this.#state.close()];
+    for (const close of parts) {
+      try {
+        await close();
+      } catch (error) {
+        this.#runtime.log.warn(`A part of the worker failed while it was closed: ${getErrorMessage(error)}`);
+      }
+    }
+  }
+}

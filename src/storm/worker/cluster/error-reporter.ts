@@ -1,0 +1,65 @@
+/** Reports the errors of an author's components: to the worker's log, with the author's lines, and to ZooKeeper for the UI. */
+import { getErrorMessage, isStormLabError } from "../../../platform/base/index.ts";
+import type { ErrorInfo } from "../../../platform/wire/thrift/index.ts";
+import { type Runtime, withTimeout } from "../../../runtime/index.ts";
+import type { ClusterState } from "../../cluster-state/index.ts";
+import type { ComponentFailure } from "../../executor/index.ts";
+import type { Conf } from "../../topology/index.ts";
+import { listUserFrames } from "../../user-code/index.ts";
+import { ErrorThrottle } from "./error-throttle.ts";
+
+export interface ErrorReporterOptions {
+  readonly runtime: Runtime;
+  readonly state: ClusterState;
+  /** Must hold every topology key. */
+  readonly conf: Conf;
+  readonly topologyId: string;
+  /** This worker's host, as the UI shows it. */
+  readonly host: string;
+  readonly port: number;
+  /** A name for the executor that has the task. */
+  readonly executorOf: (taskId: number) => string;
+  /** Replaces file names by those on the author's machine. */
+  readonly mapUserPaths: (text: string) => string;
+}
+
+/** When the worker is about to end with the error, it waits this long for ZooKeeper. */
+const reportMsMax = 2000;
+
+/**
+ * Returns a function that reports. It never rejects, and resolves when the error is in ZooKeeper, after two seconds, or at once when the
+ * error is not meant for ZooKeeper.
+ */
+export function createErrorReporter(options: ErrorReporterOptions): (failure: ComponentFailure) => Promise<void> {
+  const { runtime, state, topologyId, host, port, executorOf, mapUserPaths } = options;
+  const throttle = new ErrorThrottle(options.conf);
+  return async ({ componentId, taskId, thrown }) => {
+    const error = mapUserPaths(formatError(thrown));
+    runtime.log.error(`Error in component "${componentId}" (task ${taskId}): ${error}`);
+    if (!throttle.shouldReport(executorOf(taskId), runtime.clock.monotonicMs())) return;
+    await writeError(runtime, state, topologyId, componentId, { error, host, port });
+  };
+}
+
+/** Never rejects; resolves when it is in ZooKeeper, or cannot be within two seconds. */
+export async function writeError(
+  { clock, log, timers }: Runtime,
+  state: ClusterState,
+  topologyId: string,
+  componentId: string,
+  error: Omit<ErrorInfo, "error_time_secs">,
+): Promise<void> {
+  const error_time_secs = Math.floor(clock.nowMs() / 1000);
+  const written = state.reportError(topologyId, componentId, { ...error, error_time_secs });
+  await withTimeout(timers, reportMsMax, written, () => {}).catch((failure: unknown) => {
+    log.warn(`Could not report the error to ZooKeeper: ${getErrorMessage(failure)}`);
+  });
+}
+
+/** The UI shows the first line. */
+export function formatError(thrown: unknown): string {
+  const frames = listUserFrames(thrown).map((frame) => `\n    ${frame}`);
+  if (isStormLabError(thrown)) return `${thrown.message}: ${thrown.why}${frames.join("")}`;
+  const head = thrown instanceof Error ? `${thrown.name}: ${thrown.message}` : String(thrown);
+  return `${head}${frames.join("")}`;
+}

@@ -1,0 +1,167 @@
+/**
+ * Sends the worker's heartbeats every `worker.heartbeat.frequency.secs`. Each goes into a file for the supervisor and into a call to it, or
+ * to nimbus while the supervisor does not answer. Source: Worker.doHeartBeat of Storm 2.8.
+ */
+import { getErrorMessage } from "../../../platform/base/index.ts";
+import { connectThrift, type ThriftClient } from "../../../platform/rpc/index.ts";
+import { type Assignment, LSWorkerHeartbeat, Supervisor } from "../../../platform/wire/thrift/index.ts";
+import { listenHost, type Runtime, type Timer } from "../../../runtime/index.ts";
+import { NimbusClient } from "../../client/index.ts";
+import { LocalState, localStateKeys, type NodePaths } from "../../cluster-state/index.ts";
+import type { StormConf } from "../../conf/index.ts";
+import type { ExecutorRange } from "../../executor/index.ts";
+import { toExecutorInfo } from "./executor-stats.ts";
+import { getLocalHostname, type WorkerSlot } from "./registration.ts";
+
+export interface HeartbeatsOptions {
+  readonly runtime: Runtime;
+  readonly conf: StormConf;
+  readonly paths: NodePaths;
+  readonly slot: WorkerSlot;
+  /** The executors that the worker runs; none until it knows them. */
+  readonly executors: () => readonly ExecutorRange[];
+  /** Called when the worker has to end: its heartbeat cannot be written, or it is not wanted any more. */
+  readonly failed: (error: unknown) => void;
+  /** Rejects when the worker has lost its place. */
+  readonly check: () => Promise<void>;
+}
+
+/** A supervisor on the same machine answers at once, or hangs. */
+const requestTimeoutMs = 2000;
+
+export class Heartbeats {
+  readonly #options: HeartbeatsOptions;
+  readonly #file: LocalState;
+  readonly #nimbus: NimbusClient;
+  #supervisor: ThriftClient<typeof Supervisor.methods> | null = null;
+  #timer: Timer | null = null;
+  #beating: Promise<void> | null = null;
+  #reporting: Promise<void> | null = null;
+  #isSupervisorUp = true;
+  #stopped = false;
+
+  constructor(options: HeartbeatsOptions) {
+    const { runtime, conf, paths, slot } = options;
+    this.#options = options;
+    this.#file = new LocalState(runtime, paths.workerHeartbeats(slot.workerId), { synced: false });
+    this.#nimbus = new NimbusClient({ runtime, conf, retryTimes: 0 });
+  }
+
+  /** True: the supervisor took the last heartbeat. */
+  get isSupervisorUp(): boolean {
+    return this.#isSupervisorUp;
+  }
+
+  /**
+   * Asks the supervisor for the topology's assignment, when ZooKeeper does not answer. Null: the supervisor does not know it, or does not
+   * answer.
+   */
+  async fetchLocalAssignment(): Promise<Assignment | null> {
+    const { slot, runtime } = this.#options;
+    try {
+      const { calls } = await this.#getClient();
+      return await calls.getLocalAssignmentForStorm({ id: slot.topologyId }, { timeoutMs: requestTimeoutMs });
+    } catch (error) {
+      runtime.log.debug(`The supervisor tells no assignment: ${getErrorMessage(error)}`);
+      return null;
+    }
+  }
+
+  /** Resolves when the first heartbeat is written. */
+  async start(): Promise<void> {
+    const { runtime, conf } = this.#options;
+    await this.#write();
+    const everyMs = conf.getNumber("worker.heartbeat.frequency.secs") * 1000;
+    this.#report();
+    this.#timer = runtime.timers.every(everyMs, () => this.beat());
+  }
+
+  /** Writes one heartbeat at a time, so a slow disk gets fewer. */
+  beat(): void {
+    if (this.#beating !== null || this.#stopped) return;
+    this.#beating = this.#write()
+      .catch((error: unknown) => {
+        if (!this.#stopped) this.#options.failed(error);
+      })
+      .finally(() => {
+        this.#beating = null;
+      });
+    this.#report();
+  }
+
+  async stop(): Promise<void> {
+    this.#stopped = true;
+    this.#timer?.cancel();
+    await this.#beating;
+    await this.#supervisor?.close();
+    await this.#nimbus.close();
+    await this.#reporting;
+  }
+
+  async #write(): Promise<void> {
+    await this.#options.check();
+    const { port } = this.#options.slot;
+    await this.#file.put(localStateKeys.workerHeartbeat, LSWorkerHeartbeat, { ...this.#createHeartbeat(), port });
+  }
+
+  #report(): void {
+    if (this.#reporting !== null) return;
+    this.#reporting = this.#sendToSupervisor().finally(() => {
+      this.#reporting = null;
+    });
+  }
+
+  async #sendToSupervisor(): Promise<void> {
+    const { topology_id: storm_id, executors, time_secs } = this.#createHeartbeat();
+    const heartbeat = { storm_id, executors, time_secs };
+    try {
+      await (await this.#getClient()).calls.sendSupervisorWorkerHeartbeat(
+        { heartbeat },
+        { timeoutMs: requestTimeoutMs },
+      );
+      this.#isSupervisorUp = true;
+    } catch (error) {
+      if (this.#stopped) return;
+      this.#logFailure("Exception when send heartbeat to local supervisor", error);
+      this.#isSupervisorUp = false;
+      await this.#supervisor?.close();
+      this.#supervisor = null;
+      await this.#nimbus.calls
+        .sendSupervisorWorkerHeartbeat({ heatbeat: heartbeat }, { timeoutMs: requestTimeoutMs })
+        .catch((other: unknown) => {
+          if (this.#stopped) return;
+          this.#options.runtime.log.debug(`Exception when send heartbeat to master: ${getErrorMessage(other)}`);
+          return this.#nimbus.resetLeader();
+        });
+    }
+  }
+
+  /** Storm logs this every second. Here it is logged once, each time that the supervisor stops answering. */
+  #logFailure(message: string, error: unknown): void {
+    if (this.#isSupervisorUp) this.#options.runtime.log.warn(`${message}: ${getErrorMessage(error)}`);
+  }
+
+  async #getClient(): Promise<ThriftClient<typeof Supervisor.methods>> {
+    if (this.#supervisor?.isOpen === true) return this.#supervisor;
+    const { runtime, conf } = this.#options;
+    const host = listenHost(getLocalHostname(conf) ?? "") ?? "127.0.0.1";
+    const port = conf.getNumber("supervisor.thrift.port");
+    this.#supervisor = await connectThrift({
+      runtime,
+      host,
+      port,
+      service: Supervisor,
+      connectTimeoutMs: requestTimeoutMs,
+    });
+    return this.#supervisor;
+  }
+
+  #createHeartbeat() {
+    const { runtime, slot, executors } = this.#options;
+    return {
+      time_secs: Math.floor(runtime.clock.nowMs() / 1000),
+      topology_id: slot.topologyId,
+      executors: executors().map(toExecutorInfo),
+    };
+  }
+}

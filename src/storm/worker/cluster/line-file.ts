@@ -1,0 +1,46 @@
+/** A file beside a worker's log. Lines are collected and written four times a second, so that no tuple waits for the disk. */
+import { getErrorMessage } from "../../../platform/base/index.ts";
+import type { RotatingFile, Runtime, Timer } from "../../../runtime/index.ts";
+
+/** Readers look at the file once a second, so this is often enough. */
+const flushMs = 250;
+const waitingMax = 10_000;
+
+export class LineFile {
+  readonly #runtime: Runtime;
+  readonly #open: () => RotatingFile | null;
+  #file: RotatingFile | null = null;
+  #waiting: string[] = [];
+  #timer: Timer | null = null;
+
+  /** `open` is called when there is something to write. Null: nothing is kept. */
+  constructor(runtime: Runtime, open: () => RotatingFile | null) {
+    this.#runtime = runtime;
+    this.#open = open;
+  }
+
+  /** Drops a line when too many are waiting. */
+  add(line: string): void {
+    if (this.#waiting.length < waitingMax) this.#waiting.push(line);
+    this.#timer ??= this.#runtime.timers.after(flushMs, () => this.#flush());
+  }
+
+  close(): void {
+    this.#flush();
+    this.#file?.close();
+  }
+
+  #flush(): void {
+    this.#timer?.cancel();
+    this.#timer = null;
+    const lines = this.#waiting.splice(0);
+    if (lines.length === 0) return;
+    if (lines.length === waitingMax) this.#runtime.log.warn("Some events of tuples came too fast and were not written");
+    try {
+      this.#file ??= this.#open();
+      this.#file?.write(lines.join("\n"));
+    } catch (error) {
+      this.#runtime.log.warn(`Events of tuples cannot be written: ${getErrorMessage(error)}`);
+    }
+  }
+}

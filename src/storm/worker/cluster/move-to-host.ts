@@ -1,0 +1,38 @@
+/** Asks nimbus to run a topology on the host that has its data. It is the rebalance that a user could type (docs/decisions/069). */
+import { getErrorMessage } from "../../../platform/base/index.ts";
+import type { Runtime } from "../../../runtime/index.ts";
+import { NimbusClient } from "../../client/index.ts";
+import type { StormConf } from "../../conf/index.ts";
+import { topologyHostKey } from "../../topology/index.ts";
+
+/** The worker cannot run meanwhile, and its successor tries again. */
+const timeoutMs = 3000;
+
+/** Returns whether nimbus is moving the topology now, at this request or another. Never rejects. */
+export async function moveToHost(
+  runtime: Runtime,
+  conf: StormConf,
+  topologyId: string,
+  host: string,
+): Promise<boolean> {
+  const nimbus = new NimbusClient({ runtime, conf, retryTimes: 0 });
+  const fetchState = async () => {
+    const { name, status } = await nimbus.calls.getTopologySummary({ id: topologyId }, { timeoutMs });
+    const stored = JSON.parse(await nimbus.calls.getTopologyConf({ id: topologyId }, { timeoutMs }));
+    return { name, isMoving: status === "REBALANCING" || stored[topologyHostKey] != null };
+  };
+  try {
+    const { name, isMoving } = await fetchState();
+    if (isMoving) return true;
+    const options = { wait_secs: 0, topology_conf_overrides: JSON.stringify({ [topologyHostKey]: host }) };
+    await nimbus.calls.rebalance({ name, options }, { timeoutMs });
+    return true;
+  } catch (error) {
+    // Another worker may have asked at the same moment.
+    if ((await fetchState().catch(() => null))?.isMoving) return true;
+    runtime.log.warn(`Could not ask nimbus to move the topology to ${host}: ${getErrorMessage(error)}`);
+    return false;
+  } finally {
+    await nimbus.close();
+  }
+}

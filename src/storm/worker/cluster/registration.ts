@@ -1,0 +1,64 @@
+/**
+ * Registers a worker on its node's disk. The supervisor makes the worker's folder before it starts the process, and removes it when it
+ * gives the worker up. So a worker without its folder ends itself, even if it was started just before its supervisor died.
+ */
+import { exitCodes, StormLabError } from "../../../platform/base/index.ts";
+import { FsError, type Runtime } from "../../../runtime/index.ts";
+import type { NodePaths } from "../../cluster-state/index.ts";
+import type { StormConf } from "../../conf/index.ts";
+
+export interface WorkerSlot {
+  readonly topologyId: string;
+  /** The supervisor's id. */
+  readonly node: string;
+  readonly port: number;
+  readonly workerId: string;
+}
+
+/** Returns the node's name in its conf. Null: the machine's own name counts. */
+export function getLocalHostname(conf: StormConf): string | null {
+  const name = conf.get("storm.local.hostname");
+  return typeof name === "string" ? name : null;
+}
+
+/**
+ * Writes the process id into the worker's folder, and into `worker.pid` among the logs. Resolves to a function that tells whether the
+ * folder still stands. Rejects with SL-WORKER-UNWANTED.
+ */
+export async function register(
+  { fs, processes }: Runtime,
+  paths: NodePaths,
+  slot: WorkerSlot,
+): Promise<() => Promise<boolean>> {
+  const { pid } = processes;
+  const pidFile = `${paths.workerPids(slot.workerId)}/${pid}`;
+  try {
+    await fs.writeFile(pidFile, Buffer.from(processes.getIdentity(pid) ?? "ended"));
+  } catch (error) {
+    if (error instanceof FsError && error.code === "ENOENT") throw unwantedWorkerError(slot);
+    throw error;
+  }
+  const artifacts = paths.artifacts(slot.topologyId, slot.port);
+  await fs.makeDirectory(artifacts);
+  await fs.writeFile(`${artifacts}/worker.pid`, Buffer.from(`${pid}`));
+  await fs.writeFile(`${artifacts}/worker.yaml`, Buffer.from(formatWorkerYaml(slot)));
+  return async () => (await fs.stat(pidFile)) !== null;
+}
+
+/** Tells whoever reads the logs which worker they belong to. */
+function formatWorkerYaml({ topologyId, node, port, workerId }: WorkerSlot): string {
+  const values = { "topology.id": topologyId, "supervisor.id": node, "worker.port": port, "worker-id": workerId };
+  return Object.entries(values)
+    .map(([key, value]) => `${key}: ${JSON.stringify(value)}\n`)
+    .join("");
+}
+
+export function unwantedWorkerError({ workerId, topologyId, port }: WorkerSlot): StormLabError {
+  return new StormLabError({
+    code: "SL-WORKER-UNWANTED",
+    what: `worker ${workerId} of ${topologyId} on port ${port} has no folder below storm.local.dir`,
+    why: "its supervisor has removed it, or somebody started it by hand",
+    hint: "you need not do anything: the supervisor starts all assigned workers",
+    exitCode: exitCodes.conflict,
+  });
+}

@@ -1,0 +1,51 @@
+/**
+ * Writes the lines of worker.log in Storm's order: time, logger, thread, level, message. What the author's code prints appears under the
+ * logger STDIO, in the thread of the executor that runs.
+ */
+import type { LogLine, LogSink } from "../../../runtime/index.ts";
+import { LogLevels } from "./log-levels.ts";
+
+export interface WorkerLogOptions {
+  readonly nowMs: () => number;
+  /** Takes a line without its end. */
+  readonly write: (text: string) => void;
+}
+
+export class WorkerLog {
+  readonly levels = new LogLevels();
+  /** The thread whose code runs now. Set once there are executors. */
+  threadName: () => string | null = () => null;
+  readonly #options: WorkerLogOptions;
+
+  constructor(options: WorkerLogOptions) {
+    this.#options = options;
+  }
+
+  /** Takes the worker's own lines. The log of the worker's runtime must let every level through. */
+  readonly sink: LogSink = (line) => {
+    if (!this.levels.isEnabled("worker", line.level)) return;
+    this.#options.write(formatStormLine(line, "worker", this.threadName() ?? "main"));
+  };
+
+  /** Writes a line that the author's code has printed. */
+  writeOutput(text: string): void {
+    if (!this.levels.isEnabled("STDIO", "info")) return;
+    const line: LogLine = { timeMs: this.#options.nowMs(), level: "info", name: "", message: text, fields: {} };
+    this.#options.write(formatStormLine(line, "STDIO", this.threadName() ?? "main"));
+  }
+}
+
+/**
+ * Returns `2026-01-31 12:00:00.000 worker main [INFO] Worker has finished loading`, followed by the fields. A message of several lines
+ * keeps them.
+ */
+function formatStormLine({ timeMs, level, message, fields }: LogLine, logger: string, thread: string): string {
+  const time = new Date(timeMs).toISOString().replace("T", " ").slice(0, 23);
+  const shown = Object.entries(fields).map(([key, value]) => ` ${key}=${formatValue(value)}`);
+  return `${time} ${logger} ${thread} [${level.toUpperCase()}] ${message}${shown.join("")}`;
+}
+
+function formatValue(value: unknown): string {
+  if (value instanceof Error) return value.stack ?? value.message;
+  return typeof value === "object" && value !== null ? JSON.stringify(value) : String(value);
+}

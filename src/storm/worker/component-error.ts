@@ -1,0 +1,91 @@
+/** Turns what an author's code threw into the error that the author reads: which component, and which line of the author's file. */
+import {
+  type ErrorParts,
+  exitCodes,
+  getErrorMessage,
+  isStormLabError,
+  StormLabError,
+} from "../../platform/base/index.ts";
+import { type ComponentFailure, getUserCodeScope, type UserCodeScope } from "../executor/index.ts";
+import { findErrorOrigin, findMistakeHint, listUserFrames } from "../user-code/index.ts";
+
+/** Returns the error that ended the run. */
+export function componentError({ componentId, taskId, thrown }: ComponentFailure): StormLabError {
+  return userCodeError({ componentId, taskIds: [taskId] }, thrown, (where, kind, message, trace) => ({
+    ...describeFailure(where, kind, message, trace),
+    hint: findMistakeHint(thrown) ?? {
+      en: "correct the component; to fail only the tuple, throw FailedException in a basic bolt or call collector.fail",
+      zh: "改正这个组件；只想让 tuple 失败时，在 basic bolt 里抛出 FailedException，或调用 collector.fail",
+    },
+  }));
+}
+
+/**
+ * Returns the error for something that nobody caught, such as an error in a timer's callback, if the author's code is to blame; null if it
+ * is storm-lab's. Call it from Node's own event: only then it is known whose code ran.
+ */
+export function uncaughtError(thrown: unknown): StormLabError | null {
+  const scope = getUserCodeScope();
+  const by = findErrorOrigin(thrown) ?? (scope !== null || !(thrown instanceof Error) ? "author" : "storm-lab");
+  if (by === "storm-lab") return null;
+  return userCodeError(scope ?? "module", thrown, (where, kind, message, trace) => ({
+    ...describeFailure(where, kind, message, trace),
+    hint: {
+      en: "catch the error where it is thrown: no other code waits for this callback or promise",
+      zh: "在抛出的地方捕获它：没有别的代码在等这个回调或 promise",
+    },
+  }));
+}
+
+/** Returns the error that a component gave to `reportError`; the run goes on. */
+export function reportedError({ componentId, taskId, thrown }: ComponentFailure): StormLabError {
+  return userCodeError({ componentId, taskIds: [taskId] }, thrown, (where, kind, message, trace) => ({
+    code: "SL-COMPONENT-REPORTED",
+    what: { en: `${where} reported ${kind}: ${message}`, zh: `${where} 报告了 ${kind}：${message}` },
+    why: {
+      en: trace.length > 0 ? `it was made ${trace[0]}` : "the component called reportError",
+      zh: trace.length > 0 ? `产生的位置：${trace[0]}` : "组件调用了 reportError",
+    },
+    hint: {
+      en: "the run goes on; look for the cause in the component",
+      zh: "运行会继续；请到组件的代码里找原因",
+    },
+  }));
+}
+
+type DescribeError = (where: string, kind: string, message: string, trace: readonly string[]) => ErrorParts;
+
+function describeFailure(
+  where: string,
+  kind: string,
+  message: string,
+  trace: readonly string[],
+): Omit<ErrorParts, "hint"> {
+  return {
+    code: "SL-COMPONENT-FAILED",
+    what: { en: `${where} threw ${kind}: ${message}`, zh: `${where} 抛出了 ${kind}：${message}` },
+    why: {
+      en: trace.length > 0 ? `it was thrown ${trace[0]}` : "its stack trace has no line of your code",
+      zh: trace.length > 0 ? `抛出的位置：${trace[0]}` : "调用栈里没有你的代码",
+    },
+  };
+}
+
+function userCodeError(scope: UserCodeScope, thrown: unknown, describe: DescribeError): StormLabError {
+  const where = describeScope(scope);
+  const trace = listUserFrames(thrown);
+  // Errors of storm-lab that the author's call caused, such as a wrong emit, already say what and why.
+  if (isStormLabError(thrown)) {
+    const { code, why, hint, exitCode } = thrown;
+    return new StormLabError({ code, what: `${where}: ${thrown.message}`, why, hint, exitCode, trace, cause: thrown });
+  }
+  const kind = thrown instanceof Error ? thrown.name : typeof thrown;
+  const parts = describe(where, kind, getErrorMessage(thrown), trace);
+  return new StormLabError({ ...parts, exitCode: exitCodes.refused, trace, cause: thrown });
+}
+
+export function describeScope(scope: UserCodeScope): string {
+  if (scope === "module") return "code of the topology";
+  const { componentId, taskIds } = scope;
+  return `component "${componentId}" (${taskIds.length === 1 ? "task" : "one of tasks"} ${taskIds.join(", ")})`;
+}

@@ -1,0 +1,86 @@
+/** Names an author's call that does not return: its component, its task, its method and its line. */
+import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import { getUserCodeScope, type UserCodeScope } from "../executor/index.ts";
+import { Constants } from "../topology/index.ts";
+import { listUserFrames } from "../user-code/index.ts";
+import { describeScope } from "./component-error.ts";
+
+export interface Hang {
+  /** `__system` stands for the module that makes the topology. */
+  readonly componentId: string;
+  /** One sentence, then the author's lines of the stack. */
+  readonly text: { readonly en: string; readonly zh: string };
+  /** True: the call has lasted as long as `storm-lab.executor.hang.secs` allows. */
+  readonly isFatal: boolean;
+}
+
+/** The method that storm-lab has called lies at the bottom of the stack. */
+const framesMax = 200;
+const framesShownMax = 5;
+
+/**
+ * Returns the function for `startLoopWatchdog`. It calls `onHang` when one call has lasted `afterSecs`, and again whenever this time has
+ * doubled, or a minute has passed. Many slow calls in a row are no hang. It also calls `onHang` when a component's call has
+ * lasted `fatalSecs`.
+ */
+export function createHangDetector(
+  afterSecs: number,
+  onHang: (hang: Hang) => void,
+  fatalSecs: () => unknown = () => null,
+): (blockedSecs: number) => void {
+  let last: { scope: UserCodeScope | null; calls: number | undefined; blockedSecs: number } | null = null;
+  let sinceSecs = 0;
+  let dueSecs = afterSecs;
+  return (blockedSecs) => {
+    const scope = getUserCodeScope();
+    const calls = scope === "module" ? undefined : scope?.calls;
+    const isSameCall = last?.scope === scope && last.calls === calls && last.blockedSecs < blockedSecs;
+    if (!isSameCall) [sinceSecs, dueSecs] = [blockedSecs, afterSecs];
+    last = { scope, calls, blockedSecs };
+    const secs = blockedSecs - sinceSecs;
+    const isFatal = scope !== "module" && secs >= Number(fatalSecs() ?? Number.POSITIVE_INFINITY);
+    if (scope === null || (secs < dueSecs && !isFatal)) return;
+    const frames = captureFrames();
+    if (frames.length === 0) return;
+    dueSecs = secs + Math.min(secs, 60);
+    onHang({ ...describeHang(scope, Math.floor(secs), frames), isFatal });
+  };
+}
+
+/** Returns the error that ends a worker whose call has lasted too long. */
+export function hangError({ text }: Hang): StormLabError {
+  const [en = "", ...trace] = text.en.split("\n    ");
+  return new StormLabError({
+    code: "SL-EXECUTOR-HANGS",
+    what: { en, zh: text.zh.split("\n")[0] ?? "" },
+    why: {
+      en: "a call may not last longer than storm-lab.executor.hang.secs",
+      zh: "这次调用超过了 storm-lab.executor.hang.secs 的限制",
+    },
+    hint: {
+      en: "look for an endless loop at this line; if the call needs the time, raise the limit in the topology's conf",
+      zh: "在这一行附近找死循环；如果调用确实需要这么久，在 topology 的 conf 里调高这个上限",
+    },
+    exitCode: exitCodes.refused,
+    trace,
+  });
+}
+
+function captureFrames(): string[] {
+  const { stackTraceLimit } = Error;
+  Error.stackTraceLimit = framesMax;
+  const here = new Error();
+  Error.stackTraceLimit = stackTraceLimit;
+  // The inspector's own line has no file.
+  return listUserFrames(here).filter((frame) => !frame.startsWith("at <anonymous>:"));
+}
+
+function describeHang(scope: UserCodeScope, secs: number, frames: readonly string[]): Omit<Hang, "isFatal"> {
+  const method = /([\w$]+) \(/.exec(frames.at(-1) ?? "")?.[1];
+  const lines = frames.slice(0, framesShownMax).map((frame) => `\n    ${frame}`);
+  const text = {
+    en: `${describeScope(scope)} has been in ${method ?? "one call"} for ${secs} s${lines.join("")}`,
+    zh: `${describeScope(scope)} 的 ${method ?? "一次调用"} 已经 ${secs} 秒没有返回${lines.join("")}`,
+  };
+  return { componentId: scope === "module" ? Constants.SYSTEM_COMPONENT_ID : scope.componentId, text };
+}

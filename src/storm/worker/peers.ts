@@ -1,0 +1,267 @@
+/**
+ * Connects the tasks of this worker to the transport. It knows which worker has which task, sends and receives tuples, and handles
+ * back-pressure in both directions. Tuples for a task of another worker wait while that task is under pressure, or while its worker's
+ * outbox is full. The first thread of a worker has two of these, one for the other workers and one for its further threads. Each passes on
+ * the tuples and the pressure that concern the other.
+ */
+import { StormLabError } from "../../platform/base/index.ts";
+import {
+  type ExtraAnchor,
+  type RemoteOutlet,
+  Root,
+  type TaskRunner,
+  TaskTuple,
+  type TopologyPlan,
+} from "../executor/index.ts";
+import type { AddressedTuple, Endpoint, TransportHandlers } from "../transport/index.ts";
+import type { TasksByWorker, WorkerListener } from "./worker.ts";
+
+/** The root and edge ids of each further tree: rootHi, rootLo, edgeHi, edgeLo … */
+type ExtraAnchors = NonNullable<AddressedTuple["more"]>;
+
+/** Means that no other worker has the task. */
+const noWorker = -1;
+/** Means that the task is on this side of the transport. */
+const here = -2;
+
+export class Peers implements RemoteOutlet, TransportHandlers {
+  endpoint: Endpoint | null = null;
+  sending = false;
+  /** Workers that have sent something. */
+  readonly present = new Set<number>();
+  readonly #worker: number;
+  readonly #plan: TopologyPlan;
+  readonly #runner: () => TaskRunner;
+  readonly #listener: Pick<WorkerListener, "onProblem" | "onPeerUp">;
+  /** The worker of each task, by task id. */
+  readonly #workerOfTask: Int32Array;
+  #tasksOfWorker: TasksByWorker = new Map();
+  readonly #pressed = new Map<number, ReadonlySet<number>>();
+  readonly #congested = new Set<number>();
+  /** The tasks on this side that take no more tuples. */
+  readonly #ownPressure = new Set<number>();
+  /** Tuples of one tree usually follow each other. They share this root, so that their acks can be combined. */
+  #lastRoot = new Root(0, 0);
+  #strays = 0;
+  #bridged: Peers | null = null;
+
+  constructor(
+    worker: number,
+    assignment: TasksByWorker,
+    plan: TopologyPlan,
+    runner: () => TaskRunner,
+    listener: Pick<WorkerListener, "onProblem" | "onPeerUp">,
+  ) {
+    this.#worker = worker;
+    this.#plan = plan;
+    this.#runner = runner;
+    this.#listener = listener;
+    this.#workerOfTask = new Int32Array(plan.componentOfTask.length + 1).fill(noWorker);
+    this.#setRoutes(assignment);
+  }
+
+  /** From now on, these two pass on what concerns the other. `threads` is new, and learns of the pressure that holds now. */
+  bridge(threads: Peers): void {
+    this.#bridged = threads;
+    threads.#bridged = this;
+    const held = [...this.#workerOfTask.keys()].filter((taskId) => this.#isHeld(taskId));
+    threads.#reportOwnPressure([...this.#ownPressure, ...held], true);
+  }
+
+  /** Sends tuples by this assignment from now on. All its workers must be connected. */
+  reroute(assignment: TasksByWorker): void {
+    const before = this.#workerOfTask.slice();
+    this.#setRoutes(assignment);
+    for (const [taskId, peer] of this.#workerOfTask.entries()) if (peer !== before[taskId]) this.#updateHeld(taskId);
+  }
+
+  /** Forgets a worker that the topology no longer has. No task is routed to it. */
+  forget(peer: number): void {
+    this.present.delete(peer);
+    this.#pressed.delete(peer);
+    this.#congested.delete(peer);
+  }
+
+  send(tuple: TaskTuple): void {
+    const peer = this.#workerOfTask[tuple.targetTask] as number;
+    const { root } = tuple;
+    const endpoint = this.endpoint;
+    if (endpoint === null || peer === noWorker) return;
+    this.sending = true;
+    if (peer === here) {
+      this.#bridged?.send(tuple);
+      return;
+    }
+    if (tuple.stream.acks) {
+      sendAck(endpoint, peer, tuple);
+      return;
+    }
+    endpoint.send(peer, {
+      targetTask: tuple.targetTask,
+      sourceTask: tuple.sourceTask,
+      stream: tuple.stream.index,
+      rootHi: root === null ? 0 : root.hi,
+      rootLo: root === null ? 0 : root.lo,
+      edgeHi: tuple.edgeHi,
+      edgeLo: tuple.edgeLo,
+      more: tuple.more === null ? null : flatten(tuple.more),
+      values: tuple.values,
+    });
+  }
+
+  flush(): void {
+    this.sending = false;
+    this.endpoint?.flush();
+    this.#bridged?.endpoint?.flush();
+  }
+
+  loadOf = (taskId: number): number => (this.#isHeld(taskId) ? 1 : 0);
+
+  onTuple({ targetTask, sourceTask, stream, rootHi, rootLo, edgeHi, edgeLo, more, values }: AddressedTuple): void {
+    const info = this.#plan.streams[stream];
+    if (info === undefined) {
+      this.#reportStray(targetTask);
+      return;
+    }
+    const root = info.acks || (rootHi === 0 && rootLo === 0) ? null : this.#getRoot(rootHi, rootLo);
+    const tuple = info.acks
+      ? new TaskTuple([rootHi, rootLo, edgeHi, edgeLo, sourceTask], info, sourceTask, targetTask, null, 0, 0)
+      : new TaskTuple(values, info, sourceTask, targetTask, root, edgeHi, edgeLo);
+    if (more !== null) tuple.more = unflatten(more);
+    if (!this.#runner().receive(tuple)) this.#forward(tuple);
+  }
+
+  onPressure(peer: number, tasks: readonly number[]): void {
+    const before = this.#pressed.get(peer) ?? new Set<number>();
+    const now = new Set(tasks);
+    this.#pressed.set(peer, now);
+    for (const taskId of before) if (!now.has(taskId)) this.#updateHeld(taskId);
+    for (const taskId of now) if (!before.has(taskId)) this.#updateHeld(taskId);
+  }
+
+  onCongestion(peer: number, congested: boolean): void {
+    if (congested) this.#congested.add(peer);
+    else this.#congested.delete(peer);
+    for (const taskId of this.#tasksOfWorker.get(peer) ?? []) this.#updateHeld(taskId);
+  }
+
+  onPeerUp(peer: number): void {
+    this.present.add(peer);
+    this.#listener.onPeerUp?.(peer);
+  }
+
+  onFramesLost(peer: number, frames: number): void {
+    this.onProblem(
+      new StormLabError({
+        code: "SL-FRAMES-LOST",
+        what: `${frames} frame(s) of tuples from worker ${peer} were lost`,
+        why: "the worker, or the network between the workers, failed before they arrived",
+        hint: "you need not do anything: tracked tuples time out, and their spout emits them again",
+      }),
+    );
+  }
+
+  onProblem(error: StormLabError): void {
+    this.#listener.onProblem(error);
+  }
+
+  reportPressure(taskIds: readonly number[], full: boolean): void {
+    this.#reportOwnPressure(taskIds, full);
+    if (this.#bridged !== null) this.#bridged.#reportOwnPressure(taskIds, full);
+  }
+
+  #reportOwnPressure(taskIds: readonly number[], full: boolean): void {
+    for (const taskId of taskIds) {
+      if (full) this.#ownPressure.add(taskId);
+      else this.#ownPressure.delete(taskId);
+    }
+    this.endpoint?.sendPressure([...this.#ownPressure]);
+  }
+
+  #setRoutes(assignment: TasksByWorker): void {
+    this.#tasksOfWorker = assignment;
+    this.#workerOfTask.fill(noWorker);
+    for (const [peer, tasks] of assignment) {
+      for (const taskId of tasks) this.#workerOfTask[taskId] = peer === this.#worker ? here : peer;
+    }
+  }
+
+  #updateHeld(taskId: number): void {
+    if (this.#workerOfTask[taskId] === here) return;
+    const isHeld = this.#isHeld(taskId);
+    this.#runner().setHeld(taskId, isHeld);
+    if (this.#bridged !== null) this.#bridged.#reportOwnPressure([taskId], isHeld);
+  }
+
+  /** The next turn ends with a flush. */
+  #forward(tuple: TaskTuple): void {
+    if (this.#bridged === null || (this.#bridged.#workerOfTask[tuple.targetTask] ?? noWorker) < 0) {
+      this.#reportStray(tuple.targetTask);
+      return;
+    }
+    this.#bridged.send(tuple);
+    this.#runner().loop.wake();
+  }
+
+  #isHeld(taskId: number): boolean {
+    const peer = this.#workerOfTask[taskId];
+    if (peer === undefined || peer < 0) return false;
+    return this.#congested.has(peer) || this.#pressed.get(peer)?.has(taskId) === true;
+  }
+
+  /** Reports the 1st, 2nd, 4th, 8th … tuple for a task that is not here. */
+  #reportStray(taskId: number): void {
+    const strays = ++this.#strays;
+    if ((strays & (strays - 1)) === 0) this.onProblem(strayTuplesError(taskId, strays));
+  }
+
+  #getRoot(hi: number, lo: number): Root {
+    if (this.#lastRoot.hi !== hi || this.#lastRoot.lo !== lo) this.#lastRoot = new Root(hi, lo);
+    return this.#lastRoot;
+  }
+}
+
+const noValues: readonly unknown[] = [];
+
+/**
+ * An ack has four integers at most, and an init also the spout's task, which is its source. They travel where other tuples have their root
+ * and edge.
+ */
+function sendAck(endpoint: Endpoint, peer: number, { targetTask, sourceTask, stream, values }: TaskTuple): void {
+  const numbers = values as readonly number[];
+  const xorHi = numbers.length > 2 ? (numbers[2] as number) : 0;
+  const xorLo = numbers.length > 3 ? (numbers[3] as number) : 0;
+  endpoint.send(peer, {
+    targetTask,
+    sourceTask,
+    stream: stream.index,
+    rootHi: numbers[0] as number,
+    rootLo: numbers[1] as number,
+    edgeHi: xorHi,
+    edgeLo: xorLo,
+    more: null,
+    values: noValues,
+  });
+}
+
+function strayTuplesError(taskId: number, count: number): StormLabError {
+  return new StormLabError({
+    code: "SL-TUPLES-STRAY",
+    what: `${count} tuple(s) so far came for tasks that this worker does not run, the last one for task ${taskId}; they are dropped`,
+    why: "the task has moved, but the sending worker does not know the new assignment yet",
+    hint: "you need not do anything: tracked tuples time out, and their spout emits them again",
+  });
+}
+
+function flatten(more: readonly ExtraAnchor[]): ExtraAnchors {
+  return more.flatMap(({ root, edgeHi, edgeLo }) => [root.hi, root.lo, edgeHi, edgeLo]);
+}
+
+function unflatten(more: ExtraAnchors): ExtraAnchor[] {
+  const anchors: ExtraAnchor[] = [];
+  for (let i = 0; i + 3 < more.length; i += 4) {
+    const [rootHi, rootLo, edgeHi, edgeLo] = [more[i], more[i + 1], more[i + 2], more[i + 3]] as number[];
+    anchors.push({ root: new Root(rootHi ?? 0, rootLo ?? 0), edgeHi: edgeHi ?? 0, edgeLo: edgeLo ?? 0 });
+  }
+  return anchors;
+}

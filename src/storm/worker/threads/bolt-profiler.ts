@@ -1,0 +1,86 @@
+/**
+ * Finds out whether a bolt computes. A task cannot move once it is prepared, since its memory would be lost. So one executor begins and is
+ * timed, while the tuples for the bolt's other executors wait.
+ */
+import { isStormLabError } from "../../../platform/base/index.ts";
+import { FrameWriter } from "../../../platform/wire/tuple/index.ts";
+import type { Clock } from "../../../runtime/index.ts";
+import type { BoltExecutor } from "../../executor/index.ts";
+import type { TaskHook } from "../../topology/index.ts";
+import { isCpuBound, isLikelyCpuBound } from "./layout.ts";
+
+/** This many tuples that come and go are tried on the codec. */
+const samplesMax = 256;
+
+export class BoltProfiler {
+  /** Resolves with true when the bolt computes. */
+  readonly verdict: Promise<boolean>;
+  readonly #probe: BoltExecutor;
+  readonly #clock: Clock;
+  readonly #timesMs: number[] = [];
+  readonly #samples: (readonly unknown[])[] = [];
+  readonly #resolve: (computes: boolean) => void;
+  #listens = false;
+
+  /** `probe` is prepared. */
+  constructor(probe: BoltExecutor, clock: Clock) {
+    const { promise, resolve } = Promise.withResolvers<boolean>();
+    this.verdict = promise;
+    this.#resolve = resolve;
+    this.#probe = probe;
+    this.#clock = clock;
+    probe.timed = (limit) => this.#step(limit);
+  }
+
+  /** Says why a tuple of the bolt cannot cross threads. Null: those that were seen can. */
+  get refusal(): string | null {
+    const writer = new FrameWriter({ topology: 0, session: 0, sender: 0 });
+    const header = { targetTask: 0, sourceTask: 0, stream: 0, rootHi: 0, rootLo: 0, edgeHi: 0, edgeLo: 0, more: null };
+    try {
+      for (const values of this.#samples) writer.append({ ...header, values });
+      return null;
+    } catch (thrown) {
+      if (!isStormLabError(thrown, "SL-TUPLE-VALUE")) throw thrown;
+      return thrown.message;
+    }
+  }
+
+  /** Ends the timing. A bolt that has not shown that it computes counts as light. */
+  end(): void {
+    this.#probe.timed = null;
+    if (this.#listens) for (const { outputs, context } of this.#probe.tasks) outputs.setHooks(context.hooks);
+    this.#resolve(isCpuBound(this.#timesMs, true) === true);
+  }
+
+  #step(limit: number): boolean {
+    const probe = this.#probe;
+    let done = 0;
+    for (
+      let tuple = probe.queue.first;
+      tuple !== undefined && done < limit && probe.timed !== null;
+      tuple = probe.queue.first
+    ) {
+      const startMs = this.#clock.monotonicMs();
+      if (!probe.step(1)) break;
+      done++;
+      if (tuple.stream.system) continue;
+      this.#timesMs.push(this.#clock.monotonicMs() - startMs);
+      this.#keep(tuple.values);
+      const verdict = isCpuBound(this.#timesMs);
+      if (verdict === false || (verdict === true && this.#listens)) this.end();
+      else if (!this.#listens && (verdict === true || isLikelyCpuBound(this.#timesMs))) this.#listen();
+    }
+    return done > 0;
+  }
+
+  /** A hook takes emits off their fast path, and V8 remembers that. So a light bolt never gets one. */
+  #listen(): void {
+    const listener: TaskHook = { emit: ({ values }) => this.#keep(values) };
+    for (const { outputs, context } of this.#probe.tasks) outputs.setHooks([...context.hooks, listener]);
+    this.#listens = true;
+  }
+
+  #keep(values: readonly unknown[]): void {
+    if (this.#samples.length < samplesMax) this.#samples.push(values);
+  }
+}

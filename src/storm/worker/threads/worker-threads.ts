@@ -1,0 +1,263 @@
+/**
+ * Gives executors of a worker to further threads, before they are prepared (docs/decisions/058). `storm-lab.worker.threads` spreads all of
+ * them. Without it, only bolts that compute are spread, and a worker whose components are light keeps its one thread.
+ */
+import { getErrorMessage, type StormLabError } from "../../../platform/base/index.ts";
+import { type Timer, withTimeout } from "../../../runtime/index.ts";
+import {
+  BoltExecutor,
+  type Executor,
+  type ExecutorRange,
+  type TaskRunner,
+  type WorkerIdentity,
+} from "../../executor/index.ts";
+import { createRingMemory, createRingTransport, type Endpoint, formatRingAddress } from "../../transport/index.ts";
+import { Peers } from "../peers.ts";
+import type { LocalProgress, ThreadOptions, WorkerOptions } from "../worker.ts";
+import { BoltProfiler } from "./bolt-profiler.ts";
+import { describeCopiedVariable, moduleVariableError, threadsUnusedError } from "./errors.ts";
+import { assignToThreads } from "./layout.ts";
+import type { ThreadState } from "./messages.ts";
+import { type ThreadPlan, ThreadPool } from "./thread-pool.ts";
+
+export interface WorkerThreadsOptions extends WorkerOptions {
+  readonly threads: ThreadOptions;
+  readonly identity: WorkerIdentity;
+  readonly runner: TaskRunner;
+  /** The connection to the other workers. */
+  readonly peers: Peers;
+}
+
+/** Tuples wait 250 ms for the verdict on their bolt. The time is counted in parts, so one pause of the process does not use it up. */
+const profileSliceMs = 50;
+const profileSlices = 5;
+/** A further thread has this long to load the code that the first one has loaded. */
+const loadMsMax = 60_000;
+/** An executor that asks for this share of a core with `setCPULoad` computes, in percent. Storm's default is 10. */
+const computingPercent = 50;
+const threadsMax = 64;
+
+export class WorkerThreads {
+  /** Null: no further thread runs executors. */
+  pool: ThreadPool | null = null;
+  readonly #options: WorkerThreadsOptions;
+  readonly #configuredThreads: number | null;
+  /** The executors of each bolt that is on trial. All but the first are withheld. */
+  #tried: BoltExecutor[][] = [];
+  /** The executors that compute, as their author says. They are withheld, too. */
+  #declared: BoltExecutor[] = [];
+  #state: ThreadState = { started: false, active: false, debug: new Map() };
+  #loading: ThreadPool | null = null;
+  #endpoint: Endpoint | null = null;
+  #limit: Timer | null = null;
+  #isDeciding = false;
+  #isOver = false;
+
+  constructor(options: WorkerThreadsOptions) {
+    this.#options = options;
+    this.#configuredThreads = options.plan.conf["storm-lab.worker.threads"] as number | null;
+  }
+
+  /**
+   * Call it before the runner opens, which must wait for `released`. `done` resolves when the further threads have opened their
+   * components. Both resolve with false after a failure. Null: there is nothing to wait for.
+   */
+  open(): { readonly released: Promise<boolean>; readonly done: Promise<boolean> } | null {
+    const { runner, threads } = this.#options;
+    if (this.#configuredThreads === null) {
+      if (threads.cores > 1) this.#withhold();
+      return null;
+    }
+    const dealt = assignToThreads<Executor>(runner.executors, 0, Math.min(this.#configuredThreads, threadsMax));
+    if (dealt.length === 0) return null;
+    const released = this.#spread(dealt).then(() => !this.#isOver);
+    return { released, done: released.then(() => this.pool?.waitForPhase("opened") ?? false) };
+  }
+
+  start(active: boolean): void {
+    this.update({ started: true, active });
+    if (this.#isDeciding)
+      this.#decide().catch((thrown: unknown) => this.#fail(this.#options.identity.tasks[0] ?? 0, thrown));
+  }
+
+  update(change: Partial<ThreadState>): void {
+    this.#state = { ...this.#state, ...change };
+    this.pool?.broadcast({ type: "state", state: this.#state });
+  }
+
+  /** Adds the further threads to the first one's progress. A tuple between threads counts as sent and as received. */
+  mergeProgress(own: LocalProgress): LocalProgress {
+    const stats = this.#endpoint?.stats();
+    const all = [own, ...(this.pool?.responses.map(({ progress }) => progress) ?? [])];
+    const depths = all.flatMap(({ keptAt }) => keptAt ?? []);
+    return {
+      quiet: !this.#isDeciding && all.every(({ quiet }) => quiet),
+      resting: !this.#isDeciding && all.every(({ resting }) => resting),
+      keptAt: depths.length === 0 ? null : Math.min(...depths),
+      sent: all.reduce((sum, { sent }) => sum + sent, stats?.tuplesSent ?? 0),
+      received: all.reduce((sum, { received }) => sum + received, stats?.tuplesReceived ?? 0),
+    };
+  }
+
+  abandon(): void {
+    this.#end();
+    this.pool?.broadcast({ type: "abandon" });
+  }
+
+  /** Null: there is nothing to wait for. */
+  stop(): Promise<void> | null {
+    this.#end();
+    return this.pool?.stop().then(() => this.#endpoint?.close(0)) ?? null;
+  }
+
+  #end(): void {
+    this.#isOver = true;
+    this.#limit?.cancel();
+    this.#loading?.kill();
+  }
+
+  #withhold(): void {
+    const { runner, plan, topology } = this.#options;
+    // A component that is a process has its own core already.
+    const shells = topology.description.components.flatMap(({ id, shell }) => (shell === undefined ? [] : [id]));
+    const bolts = runner.executors
+      .filter((each) => each instanceof BoltExecutor)
+      .filter((bolt) => !shells.includes(bolt.componentId));
+    const isDeclared = ({ componentId }: Executor): boolean =>
+      Number(plan.components.get(componentId)?.conf["topology.component.cpu.pcore.percent"]) >= computingPercent;
+    const others = Map.groupBy(
+      bolts.filter((bolt) => !isDeclared(bolt)),
+      ({ componentId }) => componentId,
+    );
+    this.#declared = bolts.filter(isDeclared);
+    this.#tried = [...others.values()].filter((executors) => executors.length > 1);
+    const withheld = [...this.#declared, ...this.#tried.flatMap((executors) => executors.slice(1))];
+    for (const executor of withheld) runner.withhold(executor);
+    this.#isDeciding = withheld.length > 0;
+  }
+
+  async #decide(): Promise<void> {
+    const { runtime, threads, listener } = this.#options;
+    const trials = this.#tried.map(([probe, ...rest]) => ({
+      trial: new BoltProfiler(probe as BoltExecutor, runtime.clock),
+      rest,
+    }));
+    let parts = 0;
+    this.#limit = runtime.timers.every(profileSliceMs, () => {
+      if (++parts === profileSlices) for (const { trial } of trials) trial.end();
+    });
+    const judged = trials.map(async ({ trial, rest }) => {
+      const computes = await trial.verdict;
+      const refusal = computes ? trial.refusal : null;
+      if (refusal !== null) listener.onProblem(threadsUnusedError(listComponentIds(rest), refusal));
+      if (computes && refusal === null) return rest;
+      await this.#admit(rest);
+      return [];
+    });
+    const computing = (await Promise.all(judged)).filter((executors) => executors.length > 0);
+    this.#limit.cancel();
+    const movable = [...computing.flat(), ...this.#declared];
+    const dealt = assignToThreads(movable, computing.length, Math.min(threads.cores, threadsMax));
+    await this.#admit(movable.filter((executor) => !dealt.flat().includes(executor)));
+    if (dealt.length > 0 && !this.#isOver) await this.#spread(dealt);
+    if (this.pool === null) await this.#admit(dealt.flat());
+    this.#isDeciding = false;
+  }
+
+  async #admit(executors: readonly BoltExecutor[]): Promise<void> {
+    // The runner has told the listener whose error it was.
+    for (const executor of executors) await this.#options.runner.admit(executor).catch(() => {});
+  }
+
+  /** Leaves `pool` null if the threads cannot be used. */
+  async #spread(dealt: readonly (readonly Executor[])[]): Promise<void> {
+    const { runtime, runner, peers, plan, listener, identity, sightings, threads } = this.#options;
+    const plans = this.#createPlans(dealt);
+    const { memory, assignment } = (plans[0] as ThreadPlan).order;
+    let trouble = `a thread has not loaded the topology within ${loadMsMax / 1000} s`;
+    const pool: ThreadPool = new ThreadPool(
+      {
+        runtime,
+        heapMbMax: plan.conf["storm-lab.worker.thread.memory.max.mb"] as number,
+        transactional: identity.transactional,
+        sightings,
+        onFailure: (taskId, thrown) => {
+          if (this.pool === pool || this.#configuredThreads !== null) this.#fail(taskId, thrown);
+          else trouble = `a further thread cannot load the topology: ${getErrorMessage(thrown)}`;
+        },
+        onReportedError: (taskId, thrown) =>
+          listener.onReportedError({ componentId: plan.componentOfTask[taskId - 1] ?? "", taskId, thrown }),
+        onProblem: (error) => listener.onProblem(error),
+        onHang: (hang) => threads.onHang(hang),
+      },
+      plans,
+    );
+    this.#loading = pool;
+    const inner = new Peers(0, assignment, plan, () => runner, { onProblem: (error) => listener.onProblem(error) });
+    const endpoint = await createRingTransport(runtime, { memory, thread: 0 }).open(inner);
+    const isLoaded = await withTimeout(runtime.timers, loadMsMax, pool.waitForPhase("loaded"), () => false);
+    if (this.#isOver || !this.#canUseThreads(dealt.flat(), isLoaded ? null : trouble, pool.variable)) {
+      pool.kill();
+      return endpoint.close(0);
+    }
+    [this.pool, this.#loading, this.#endpoint, inner.endpoint] = [pool, null, endpoint, endpoint];
+    for (const { order } of plans) endpoint.connect(order.thread, formatRingAddress(order.thread));
+    peers.bridge(inner);
+    for (const executor of dealt.flat()) runner.release(executor);
+    runtime.log.debug(`Running ${listComponentIds(dealt.flat()).join(", ")} in ${dealt.length} further thread(s)`);
+    pool.broadcast({ type: "open" });
+    this.update({});
+  }
+
+  /** The author's own number counts in spite of a variable. A number that storm-lab has chosen must not change what a program does. */
+  #canUseThreads(executors: readonly Executor[], trouble: string | null, variable: string | null): boolean {
+    const reportProblem = (error: StormLabError) => this.#options.listener.onProblem(error);
+    if (this.#configuredThreads === null) {
+      const why = trouble ?? (variable === null ? null : describeCopiedVariable(variable));
+      if (why !== null) reportProblem(threadsUnusedError(listComponentIds(executors), why));
+      return why === null;
+    }
+    if (trouble !== null) this.#fail(executors[0]?.taskIds[0] ?? 0, new Error(trouble));
+    else if (variable !== null) reportProblem(moduleVariableError(variable));
+    return trouble === null;
+  }
+
+  #createPlans(dealt: readonly (readonly Executor[])[]): ThreadPlan[] {
+    const { plan, runner, threads, sightings } = this.#options;
+    const { transactional: _, ...identity } = this.#options.identity;
+    const tasksOf = dealt.map((executors) => executors.flatMap(({ taskIds }) => taskIds));
+    const given = new Set(tasksOf.flat());
+    const others = plan.componentOfTask.map((_, index) => index + 1).filter((taskId) => !given.has(taskId));
+    const common = {
+      code: threads.code,
+      hangSecs: threads.hangSecs,
+      identity,
+      executors: plan.executors.map(({ tasks }): ExecutorRange => [tasks[0] as number, tasks.at(-1) as number]),
+      assignment: new Map([others, ...tasksOf].entries()),
+      memory: createRingMemory(dealt.length + 1),
+      isWatched: sightings !== undefined,
+    };
+    const counters = runner.counters();
+    return tasksOf.map((tasks, index) => ({
+      order: { ...common, thread: index + 1 },
+      componentIds: listComponentIds(dealt[index] ?? []),
+      response: {
+        progress: { quiet: false, resting: false, keptAt: null, sent: 0, received: 0 },
+        counters: counters.filter(({ taskId }) => tasks.includes(taskId)),
+        report: { results: {}, tasks: [] },
+        facts: { busy: 0, tasks },
+      },
+    }));
+  }
+
+  #fail(taskId: number, thrown: unknown): void {
+    const { runner, plan, listener } = this.#options;
+    runner.abandon();
+    this.abandon();
+    listener.onFailure({ componentId: plan.componentOfTask[taskId - 1] ?? "", taskId, thrown });
+  }
+}
+
+function listComponentIds(executors: readonly Executor[]): string[] {
+  return [...new Set(executors.map(({ componentId }) => componentId))];
+}

@@ -1,0 +1,304 @@
+/**
+ * One worker of a topology: its tasks, connected to those of the other workers. A cluster gives each worker a process; LocalCluster runs
+ * several in one.
+ */
+import { must, type StormLabError } from "../../platform/base/index.ts";
+import type { Runtime } from "../../runtime/index.ts";
+import {
+  type DebugSink,
+  type RunnerListener,
+  type TaskCounters,
+  type TaskMetrics,
+  TaskRunner,
+  type TopologyPlan,
+} from "../executor/index.ts";
+import {
+  type Conf,
+  MemoryTransactionalState,
+  type StormTopology,
+  type TaskHook,
+  type TransactionalState,
+} from "../topology/index.ts";
+import type { Endpoint, Transport } from "../transport/index.ts";
+import type { Hang } from "./hangs.ts";
+import { Peers } from "./peers.ts";
+import { createWorkerReport, joinReports, type WorkerReport } from "./results.ts";
+import type { ThreadCode, ThreadInfo } from "./threads/messages.ts";
+import { WorkerThreads } from "./threads/worker-threads.ts";
+
+/** The tasks of each worker. All workers know the same numbers, 0 … 2³¹−1. */
+export type TasksByWorker = ReadonlyMap<number, readonly number[]>;
+
+export interface WorkerOptions {
+  readonly runtime: Runtime;
+  readonly topologyId: string;
+  readonly topologyName: string;
+  readonly topology: StormTopology;
+  readonly plan: TopologyPlan;
+  readonly assignment: TasksByWorker;
+  /** This worker's number. */
+  readonly worker: number;
+  /** The name of its host in the cluster. Default: there is no cluster. */
+  readonly host?: string | null;
+  /** The port of its slot; 0: none. */
+  readonly port: number;
+  readonly codeDirectory: string;
+  /** The working folder of components that are processes. Default: `resources` in the folder of the code. */
+  readonly resourcesDirectory?: string;
+  /** The folder that keeps their process ids, for whoever ends this worker. Default: none. */
+  readonly pidDirectory?: string | null;
+  /** Trident's state. Default: in memory. */
+  readonly transactional?: TransactionalState;
+  readonly transport: Transport;
+  readonly listener: WorkerListener;
+  /** Hooks that every task gets. Default: none. */
+  readonly hooks?: readonly TaskHook[];
+  /** Gets what debugging shows. Default: nobody. */
+  readonly sightings?: DebugSink;
+  /** Default: all executors run in this thread. */
+  readonly threads?: ThreadOptions;
+  /** Only in a further thread, to which the other threads are workers: the tasks of the whole worker. */
+  readonly workerTasks?: readonly number[];
+}
+
+export interface ThreadOptions {
+  /** Tells a further thread how to load the topology. */
+  readonly code: ThreadCode;
+  /** The cores that the node has for this worker. */
+  readonly cores: number;
+  /** A thread's call is named when it has lasted this long. */
+  readonly hangSecs: number;
+  onHang(hang: Hang): void;
+}
+
+export interface WorkerListener extends Omit<RunnerListener, "onPressure"> {
+  /** Reports a link that cannot send, frames that cannot be read, and lost frames. */
+  onProblem(error: StormLabError): void;
+  /** Another worker's process is there. Called again after each of its restarts. */
+  onPeerUp?(worker: number): void;
+}
+
+/** When all workers give the same answer twice in a row, and the sums of `sent` and `received` are equal, nothing is left to do. */
+export interface WorkerProgress {
+  /** True: nothing is queued or pending, and the spouts are exhausted. */
+  readonly quiet: boolean;
+  /** Tuples sent to and received from other workers. */
+  readonly sent: number;
+  readonly received: number;
+}
+
+/** The progress of a local run. It has ended when nothing moves and no component holds tuples any more. */
+export interface LocalProgress extends WorkerProgress {
+  /** True: the worker is quiet, except that components may hold tuples until others come. */
+  readonly resting: boolean;
+  /** The smallest depth of a component that holds tuples. Null: none does. */
+  readonly keptAt: number | null;
+}
+
+export class Worker {
+  readonly #options: WorkerOptions;
+  readonly runner: TaskRunner;
+  readonly #peers: Peers;
+  readonly #connected = new Set<number>();
+  readonly #threads: WorkerThreads | null;
+  #endpoint: Endpoint | null = null;
+
+  constructor(options: WorkerOptions) {
+    const { runtime, plan, topology, listener } = options;
+    this.#options = options;
+    this.#peers = new Peers(options.worker, options.assignment, plan, () => this.runner, options.listener);
+    const tasks = must(options.assignment.get(options.worker), `tasks of worker ${options.worker}`);
+    const identity = {
+      topologyId: options.topologyId,
+      topologyName: options.topologyName,
+      host: options.host ?? null,
+      port: options.port,
+      tasks: options.workerTasks ?? tasks,
+      codeDirectory: options.codeDirectory,
+      resourcesDirectory: options.resourcesDirectory ?? `${options.codeDirectory}/resources`,
+      pidDirectory: options.pidDirectory ?? null,
+      transactional: options.transactional ?? new MemoryTransactionalState(),
+    };
+    this.runner = new TaskRunner({
+      runtime,
+      plan,
+      topology,
+      worker: identity,
+      ...(options.workerTasks === undefined ? {} : { threadTasks: tasks }),
+      remote: this.#peers,
+      hooks: options.hooks ?? [],
+      ...(options.sightings === undefined ? {} : { sightings: options.sightings }),
+      listener: {
+        onFailure: (failure) => {
+          this.#threads?.abandon();
+          listener.onFailure(failure);
+        },
+        onReportedError: (failure) => listener.onReportedError(failure),
+        onPressure: (taskIds, full) => this.#peers.reportPressure(taskIds, full),
+      },
+    });
+    const runner = this.runner;
+    const peers = this.#peers;
+    const { threads } = options;
+    this.#threads = threads === undefined ? null : new WorkerThreads({ ...options, threads, identity, runner, peers });
+  }
+
+  /** The topology's conf, with every key. */
+  get conf(): Conf {
+    return this.#options.plan.conf;
+  }
+
+  /** Listens. Resolves with the address for the other workers. */
+  async listen(): Promise<string> {
+    this.#endpoint = await this.#options.transport.open(this.#peers);
+    this.#peers.endpoint = this.#endpoint;
+    return this.#endpoint.address;
+  }
+
+  /** Takes the addresses of all workers by number. Call it again when one has moved. */
+  connect(addresses: ReadonlyMap<number, string>): void {
+    const endpoint = must(this.#endpoint, "an open endpoint");
+    for (const [peer, address] of addresses) {
+      if (peer === this.#options.worker) continue;
+      endpoint.connect(peer, address);
+      this.#connected.add(peer);
+    }
+  }
+
+  /**
+   * Takes a new assignment for the tasks of other workers; this worker's own stay. Drops what waits for workers that are gone: its tracked
+   * tuples time out and are replayed.
+   */
+  reassign(assignment: TasksByWorker, addresses: ReadonlyMap<number, string>): void {
+    this.connect(addresses);
+    this.#peers.reroute(assignment);
+    for (const peer of this.#connected) {
+      if (addresses.has(peer)) continue;
+      this.#connected.delete(peer);
+      this.#endpoint?.disconnect(peer);
+      this.#peers.forget(peer);
+    }
+  }
+
+  /** Returns connected workers that have sent nothing yet, and asks them for a sign of life. */
+  probeAbsentPeers(): number[] {
+    const absent = [...this.#connected].filter((peer) => !this.#peers.present.has(peer));
+    for (const peer of absent) this.#endpoint?.greet(peer);
+    return absent;
+  }
+
+  /** Prepares bolts and opens spouts. Returns false when the author's code threw; the listener knows by then. */
+  async open(): Promise<boolean> {
+    try {
+      const opened = this.#threads?.open() ?? null;
+      if (opened !== null && !(await opened.released)) return false;
+      await this.runner.open();
+      return opened === null || (await opened.done);
+    } catch {
+      // The runner has told the listener whose error it was.
+      return false;
+    }
+  }
+
+  /** Starts the turns. Spouts emit at once if `active` is true. */
+  start(active: boolean): void {
+    this.runner.start(active);
+    this.#threads?.start(active);
+  }
+
+  setActive(active: boolean): void {
+    if (active) this.runner.activate();
+    else this.runner.deactivate();
+    this.#threads?.update({ active });
+  }
+
+  /** Sets the share of each component's emits that is sampled, in percent. */
+  setDebug(percentOf: (componentId: string) => number): void {
+    this.runner.setDebug(percentOf);
+    this.#threads?.update({
+      debug: new Map([...this.#options.plan.components.keys()].map((id) => [id, percentOf(id)])),
+    });
+  }
+
+  /** Tells the components at this depth that no further tuples will come. */
+  releaseHeld(depth: number): void {
+    this.runner.idleCheck.releaseHeld(depth);
+    this.#threads?.pool?.broadcast({ type: "let-go", depth });
+  }
+
+  /** Stops at once and for good, in all threads. */
+  abandon(): void {
+    this.runner.abandon();
+    this.#threads?.abandon();
+  }
+
+  /** Storm's name for the thread that would run the author's code now, such as `split-executor[3, 4]`. Null: none does. */
+  get threadName(): string | null {
+    const executing = this.runner.executing;
+    if (executing === null) return this.#threads?.pool?.speaker ?? null;
+    const { componentId, tasks } = executing;
+    return `${componentId}-executor[${tasks[0]}, ${tasks.at(-1)}]`;
+  }
+
+  get progress(): WorkerProgress {
+    const { quiet, sent, received } = this.#readProgress();
+    return { quiet, sent, received };
+  }
+
+  /** Further threads count with their answers to the previous call. Until these have come, the worker counts as busy. */
+  get localProgress(): LocalProgress {
+    const progress = this.#readProgress();
+    return this.#threads?.pool?.requestProgress() === false ? { ...progress, quiet: false, resting: false } : progress;
+  }
+
+  /**
+   * Asks the further threads for what `progress`, `counters`, `report` and `threadFacts` tell. Never rejects, and waits for a limited time.
+   * Null: there is only this thread.
+   */
+  gather(results: boolean): Promise<void> | null {
+    return this.#threads?.pool?.gather(results) ?? null;
+  }
+
+  counters(): TaskCounters[] {
+    return [...this.runner.counters(), ...this.#further.flatMap(({ counters }) => counters)];
+  }
+
+  metrics(): TaskMetrics[] {
+    return [...this.runner.metrics(), ...this.#further.flatMap(({ report }) => report.tasks)];
+  }
+
+  /** Throws what the author's code throws while its values are read, after the listener was told. */
+  report(results: boolean): WorkerReport {
+    const own = createWorkerReport(results ? this.runner.results() : new Map(), this.runner.metrics());
+    return joinReports([own, ...this.#further.map(({ report }) => (results ? report : { ...report, results: {} }))]);
+  }
+
+  /** One entry for each thread, this one first. */
+  get threadFacts(): ThreadInfo[] {
+    const own = { busy: this.runner.load, tasks: this.runner.executors.flatMap(({ taskIds }) => taskIds) };
+    return [own, ...this.#further.map(({ facts }) => facts)];
+  }
+
+  /** Closes spouts, cleans up bolts, then closes the endpoint after `lingerMs` at most. */
+  async stop(lingerMs = 0): Promise<void> {
+    const stopped = this.#threads?.stop() ?? null;
+    await this.runner.stop();
+    if (stopped !== null) {
+      // A `nextTuple` that was waiting may still emit while the other threads close. That is no error of the run.
+      this.runner.abandon();
+      await stopped;
+    }
+    await this.#endpoint?.close(lingerMs);
+  }
+
+  get #further() {
+    return this.#threads?.pool?.responses ?? [];
+  }
+
+  #readProgress(): LocalProgress {
+    const { quiet, resting, keptAt } = this.runner.idleCheck;
+    const stats = this.#endpoint?.stats();
+    const own = { quiet, resting, keptAt, sent: stats?.tuplesSent ?? 0, received: stats?.tuplesReceived ?? 0 };
+    return this.#threads?.mergeProgress(own) ?? own;
+  }
+}

@@ -1,0 +1,67 @@
+/** Draws a run for a terminal: a line for each process, and a row for each event, with its words at the right. This code is pure. */
+import { displayWidth, type Language, localize, padEnd, truncateLine, wrapText } from "../../platform/i18n/index.ts";
+import type { Row, Run } from "./trial.ts";
+
+/** No line of a diagram is wider, so none wraps on a terminal of 80 columns. */
+export const diagramColumns = 79;
+/** The lines of all processes together take no more. */
+const lanesWidthMax = 42;
+const numberWidth = 4;
+
+export const diagramMessages = {
+  lost: { en: "lost: ", zh: "丢失：" },
+  printed: { en: "printed: ", zh: "打印：" },
+  broken: { en: "broken promise: ", zh: "违反了保证：" },
+} as const;
+
+/** Returns the names of the processes, the lines of each row, and at last those of the broken promise. */
+export function renderDiagram({ processes, rows, broken }: Run, promise: string, language: Language): string[][] {
+  const width = Math.min(
+    Math.max(5, ...processes.map(displayWidth)) + 1,
+    Math.floor(lanesWidthMax / Math.max(1, processes.length)),
+  );
+  const dead = new Set<string>();
+  const getColumn = (name: string) => processes.indexOf(name) * width + 1;
+  const renderLanes = () => processes.flatMap((name) => [...` ${dead.has(name) ? " " : "│"}`.padEnd(width)]);
+  const renderLines = (number: string, drawn: readonly string[], texts: readonly string[]) =>
+    texts
+      .flatMap((text) => wrapText(text, diagramColumns - numberWidth - drawn.length, { indent: " " }))
+      .map((text, index) =>
+        `${(index === 0 ? `${number} ` : "").padStart(numberWidth)}${(index === 0 ? drawn : renderLanes()).join("")}${text}`.trimEnd(),
+      );
+  const events = rows.map((row, index) => {
+    if (row.kind === "start") dead.delete(row.at);
+    const drawn = renderLanes();
+    if ("at" in row) drawn[getColumn(row.at)] = marks[row.kind];
+    else drawArrow(drawn, getColumn(row.from), getColumn(row.to), row.kind === "lost");
+    if (row.kind === "death") dead.add(row.at);
+    return renderLines(String(index + 1), drawn, getRowTexts(row, language));
+  });
+  const last = renderLanes();
+  if (processes.includes(broken.at)) last[getColumn(broken.at)] = "!";
+  const names = processes.map((name) => padEnd(truncateLine(name, width - 1), width));
+  const head = `${" ".repeat(numberWidth)}${names.join("")}`.trimEnd();
+  return [[head], ...events, renderLines("!!", last, [`${diagramMessages.broken[language]}${promise}`])];
+}
+
+/** The words of a row, and what the student's code has printed. */
+export function getRowTexts(row: Row, language: Language): string[] {
+  const text = `${row.kind === "lost" ? diagramMessages.lost[language] : ""}${localize(language, row.text)}`;
+  return [text, ...(row.printed ?? []).map((line) => `${diagramMessages.printed[language]}${line}`)];
+}
+
+/** Replaces the characters of a diagram by ASCII characters of the same width. */
+export function toAsciiDiagram(text: string): string {
+  return text.replaceAll(/[│─├┤✗●○]/g, (character) => "|-++X*o"["│─├┤✗●○".indexOf(character)] ?? "");
+}
+
+const marks = { note: "●", death: "✗", start: "○" } as const;
+
+function drawArrow(drawn: string[], from: number, to: number, isLost: boolean): void {
+  const direction = to < from ? -1 : 1;
+  // A message to the sender itself is a short arrow that comes back.
+  const head = from === to ? from + 1 : to - direction * (isLost ? 2 : 1);
+  for (let at = from; at !== head; at += direction) drawn[at] = "─";
+  drawn[from] = direction === 1 ? "├" : "┤";
+  drawn[head] = isLost ? "✗" : to > from ? ">" : "<";
+}

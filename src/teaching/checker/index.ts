@@ -1,0 +1,7 @@
+/** Tries a part that the student has written on many seeds, and shows the shortest run that breaks a promise. */
+export type { SeededRandom } from "../../runtime/index.ts";
+export { diagramColumns, renderDiagram, toAsciiDiagram } from "./diagram.ts";
+export { type Label, mistake, type Part, type RunEvent, type Violation, violation } from "./part.ts";
+export { type CheckerRequest, createPartSteps, listPartMistakes, runFile } from "./part-steps.ts";
+export { shrinkList } from "./shrink-list.ts";
+export { type Run, Trial, type Verdict, withVariable } from "./trial.ts";

@@ -1,0 +1,160 @@
+/** Makes the steps of a lab from a part. A check tries the student's file in a thread, and leaves the failing run in the folder. */
+
+import { type Language, languages, type Text, wrapText } from "../../platform/i18n/index.ts";
+import { listFolderIfExists, type Runtime, readTextIfExists, withTimeout } from "../../runtime/index.ts";
+import type { Evidence, FolderCheckContext, LabStep, Mistakes } from "../lab-engine/index.ts";
+import { diagramColumns, renderDiagram } from "./diagram.ts";
+import type { Part } from "./part.ts";
+import { renderSvg } from "./svg-diagram.ts";
+import { codePromises, type Run, type Verdict } from "./trial.ts";
+
+/** What the checker's thread is told to do. */
+export interface CheckerRequest {
+  readonly lab: string;
+  readonly path: string;
+  readonly world: string;
+  readonly seeds: number;
+}
+
+/** This file in the student's folder has the failing `run`, and its `promise` in words. */
+export const runFile = "failing-run.json";
+const diagramFiles: Text = { en: "failing-run.svg", zh: "failing-run.zh.svg" };
+const stepCommand = "storm-lab simulate --step failure";
+const heapMbMax = 512;
+/** A terminal shows the end of a longer run. */
+const rowsMax = 40;
+/** The thread finds loops itself. This limit is for code that waits, and it blames nobody. */
+const waitMs = (seeds: number) => 60_000 + seeds * 50;
+
+/** Returns one `do` step for each world of the part, with the world's name. */
+export function createPartSteps(part: Part): LabStep<FolderCheckContext>[] {
+  return Object.entries(part.worlds).map(([world, { seeds, provenSeeds = 10_000, starter }]) => ({
+    id: world,
+    kind: "do",
+    promises: { ...codePromises, ...part.promises },
+    check: createCheck(part, world, seeds),
+    proof: {
+      starter: ["starter"],
+      fails: starter,
+      solution: ["solution"],
+      thorough: createCheck(part, world, provenSeeds),
+    },
+  }));
+}
+
+/** Returns the part's mistakes for the steps of `createPartSteps`. Each is an edit of the solution. */
+export function listPartMistakes({ worlds, mistakes, file }: Part): Mistakes {
+  const list = (world: string) =>
+    mistakes
+      .filter((mistake) => mistake.world === world)
+      .map(({ name, edits, expected }) => ({
+        name,
+        actions: ["solution" as const, ...edits.map(([from, to]) => ({ edit: file, from, to }))],
+        fails: expected,
+        holdMs: 0,
+      }));
+  return Object.fromEntries(Object.keys(worlds).map((world) => [world, list(world)]));
+}
+
+/** Checks come every two seconds, and the same files always get the same answer. */
+function createCheck(part: Part, world: string, seeds: number): (context: FolderCheckContext) => Promise<Evidence> {
+  let last: { readonly sources: string; readonly evidence: Promise<Evidence> } | null = null;
+  return async ({ runtime, folder }) => {
+    const names = (await listFolderIfExists(runtime.fs, folder)).filter((name) => /^[^.].*\.m?[jt]s$/.test(name));
+    const texts = await Promise.all(names.map((name) => readTextIfExists(runtime.fs, `${folder}/${name}`)));
+    const sources = JSON.stringify([folder, names, texts]);
+    const file = names.find((name) => name === part.file.replace(/ts$/, "js")) ?? part.file;
+    const judge = async () => {
+      const verdict = await runInThread(runtime, { lab: part.lab, path: `${folder}/${file}`, world, seeds });
+      return toEvidence({ runtime, folder }, part, verdict, file, seeds);
+    };
+    if (last?.sources !== sources) last = { sources, evidence: judge() };
+    return last.evidence;
+  };
+}
+
+async function runInThread({ threads, timers }: Runtime, order: CheckerRequest): Promise<Verdict> {
+  const thread = threads.start({ name: "checker", heapMbMax });
+  const answered = new Promise<Verdict>((resolve) => thread.onMessage((verdict) => resolve(verdict as Verdict)));
+  const createHangVerdict = (en: string, zh: string): Verdict => ({
+    broken: { promise: "hangs", at: "", sentence: { en, zh } },
+    run: null,
+    failed: 0,
+  });
+  const ended = thread.exited.then(({ isOutOfMemory, reason }) =>
+    isOutOfMemory
+      ? createHangVerdict(
+          "Your code fills the memory: look for a loop that adds without end.",
+          "你的代码把内存用完了：找找哪个循环在不停地添加东西。",
+        )
+      : createHangVerdict(
+          `The runs stopped (${reason}): does your code exit, or wait for a promise?`,
+          `运行中断了（${reason}）：你的代码是不是退出了，或者在等一个 Promise？`,
+        ),
+  );
+  const secs = waitMs(order.seeds) / 1000;
+  const onTimeout = () =>
+    createHangVerdict(`The runs did not end in ${secs} s. Save again.`, `运行在 ${secs} 秒内没有结束。请再保存一次。`);
+  thread.send(order);
+  try {
+    return await withTimeout(timers, waitMs(order.seeds), Promise.race([answered, ended]), onTimeout);
+  } finally {
+    thread.kill();
+  }
+}
+
+async function toEvidence(
+  context: Pick<FolderCheckContext, "runtime" | "folder">,
+  part: Part,
+  { broken, run, failed }: Verdict,
+  file: string,
+  seeds: number,
+): Promise<Evidence> {
+  const expected = {
+    en: `${file} keeps every promise in ${seeds} runs`,
+    zh: `${file} 在 ${seeds} 次运行中满足所有保证`,
+  };
+  const promises: Part["promises"] = { ...codePromises, ...part.promises };
+  const promise = promises[broken?.promise ?? ""] ?? expected;
+  await keep(context, run, promise);
+  if (broken === null) {
+    const seen = { en: `${seeds} runs, and no promise was broken`, zh: `${seeds} 次运行，没有违反任何保证` };
+    return { met: true, expected, seen, where: file };
+  }
+  const evidence = { met: false, expected, seen: broken.sentence, broken: broken.promise };
+  if (run === null) return { ...evidence, where: file };
+  const heads =
+    failed === 0
+      ? { en: "The run so far:", zh: "到目前为止的运行：" }
+      : {
+          en: `Wrong in ${failed} of ${seeds} runs. The shortest:`,
+          zh: `${seeds} 次运行中有 ${failed} 次出错。最短的一次：`,
+        };
+  const feet = {
+    en: `Picture: ${diagramFiles.en}. Step by step: ${stepCommand}`,
+    zh: `图片：${diagramFiles.zh}。单步查看：${stepCommand}`,
+  };
+  const render = (language: Language) => {
+    const [names = [], ...rows] = renderDiagram(run, promise[language], language);
+    const shown = rows.length > rowsMax ? [["    ..."], ...rows.slice(-rowsMax)] : rows;
+    return [heads[language], ...names, ...shown.flat(), ...wrapText(feet[language], diagramColumns)].join("\n");
+  };
+  return { ...evidence, where: stepCommand, diagram: { en: render("en"), zh: render("zh") } };
+}
+
+/** Without a failing run, the files of the last one are removed. */
+async function keep(
+  { runtime: { fs }, folder }: Pick<FolderCheckContext, "runtime" | "folder">,
+  run: Run | null,
+  promise: Text,
+) {
+  const files = [
+    [runFile, run && JSON.stringify({ run, promise })],
+    ...languages.map((language) => [diagramFiles[language], run && renderSvg(run, promise[language], language)]),
+  ];
+  for (const [name, text] of files) {
+    const path = `${folder}/${name}`;
+    if (typeof text === "string") await fs.writeFile(path, new TextEncoder().encode(text));
+    else if ((await fs.stat(path)) !== null) await fs.remove(path);
+  }
+}

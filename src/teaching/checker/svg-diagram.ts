@@ -1,0 +1,67 @@
+/** Draws a run as an SVG picture. An arrow begins in the row in which its message was sent. This code is pure. */
+import { escapeMarkup } from "../../platform/base/index.ts";
+import { displayWidth, type Language, wrapText } from "../../platform/i18n/index.ts";
+import { diagramMessages, getRowTexts } from "./diagram.ts";
+import type { Run } from "./trial.ts";
+
+/** In pixels. A character is a cell wide, or two. */
+const [cell, rowHeight, margin, laneMin] = [8.5, 28, 24, 84];
+const [ink, faint, red] = ["#1f2937", "#9ca3af", "#c0262d"];
+
+export function renderSvg({ processes, rows, broken }: Run, promise: string, language: Language): string {
+  const lane = Math.max(laneMin, ...processes.map((name) => (displayWidth(name) + 2) * cell));
+  const getX = (name: string) => margin + (processes.indexOf(name) + 0.5) * lane;
+  const textX = margin + processes.length * lane;
+  const labels = rows.map((row, index) => `${index + 1}  ${getRowTexts(row, language).join(" · ")}`);
+  const last = `${diagramMessages.broken[language]}${promise}`;
+  const width = Math.ceil(textX + Math.max(...[last, ...labels].map(displayWidth)) * cell + margin);
+  const title = wrapText(broken.sentence[language], Math.floor((width - 2 * margin) / cell));
+  const getY = (row: number) => margin + (title.length + 2 + row) * rowHeight;
+  const end = getY(rows.length);
+  const drawn = title.map((line, index) => renderText(margin, margin + index * rowHeight * 0.8, line, red));
+  for (const name of processes) {
+    // The line of a process has a gap while it is dead.
+    const turns = rows.flatMap((row, index) =>
+      (row.kind === "death" || row.kind === "start") && row.at === name
+        ? [`${row.kind === "death" ? `V${getY(index)}` : ""}M${getX(name)} ${getY(index)}`]
+        : [],
+    );
+    const isDead = rows.findLast((row) => "at" in row && row.at === name && row.kind !== "note")?.kind === "death";
+    drawn.push(renderText(getX(name), getY(-1.2), name, ink, ' text-anchor="middle" font-weight="bold"'));
+    drawn.push(`<path d="M${getX(name)} ${getY(-0.7)}${turns.join("")}${isDead ? "" : `V${end}`}" stroke="${faint}"/>`);
+  }
+  for (const [index, row] of rows.entries()) {
+    drawn.push(
+      renderText(textX, getY(index), labels[index] ?? "", row.kind === "lost" || row.kind === "death" ? red : ink),
+    );
+    if ("at" in row) {
+      const dot = `<circle cx="${getX(row.at)}" cy="${getY(index)}" r="5" stroke="${ink}" fill="${row.kind === "note" ? ink : "white"}"/>`;
+      drawn.push(row.kind === "death" ? renderCross(getX(row.at), getY(index)) : dot);
+      continue;
+    }
+    const [fromX, fromY] = [getX(row.from), getY(Math.min(index, (row.sent ?? index + 1) - 0.85))];
+    const toX = getX(row.to) - (row.kind === "lost" ? Math.sign(getX(row.to) - fromX) * lane * 0.3 : 0);
+    const pathData = `d="M${fromX} ${fromY}${row.from === row.to ? `Q${fromX + lane / 2} ${fromY} ` : "L"}${toX} ${getY(index)}"`;
+    if (row.kind === "message") drawn.push(`<path ${pathData} stroke="${ink}" marker-end="url(#head)"/>`);
+    else drawn.push(`<path ${pathData} stroke="${red}" stroke-dasharray="4 3"/>`, renderCross(toX, getY(index)));
+  }
+  if (processes.includes(broken.at)) {
+    drawn.push(`<circle cx="${getX(broken.at)}" cy="${end}" r="11" fill="${red}"/>`);
+    drawn.push(renderText(getX(broken.at), end, "!", "white", ' text-anchor="middle" font-weight="bold"'));
+  }
+  return `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${end + margin}" fill="none" stroke-width="1.4"
+ font-family="monospace" font-size="14" role="img"><title>${escapeMarkup(broken.sentence[language])}</title>
+<marker id="head" refX="7" refY="3" markerWidth="7" markerHeight="6" orient="auto"><path d="M0 0L7 3L0 6z" fill="${ink}"/></marker>
+<rect width="100%" height="100%" fill="white"/>
+${[...drawn, renderText(textX, end, last, red, ' font-weight="bold"')].join("\n")}
+</svg>
+`;
+}
+
+function renderText(x: number, y: number, content: string, colour: string, more = ""): string {
+  return `<text x="${x}" y="${y + 5}" fill="${colour}"${more}>${escapeMarkup(content)}</text>`;
+}
+
+function renderCross(x: number, y: number): string {
+  return `<path d="M${x - 6} ${y - 6}l12 12m0 -12l-12 12" stroke="${red}" stroke-width="2.5"/>`;
+}

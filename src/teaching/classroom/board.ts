@@ -1,0 +1,161 @@
+/** Computes the board of a class: a row for each student, a cell for each step, and numbers about the whole class. This code is pure. */
+import type { LabProgress } from "../lab-engine/index.ts";
+import type { Student } from "./student.ts";
+
+/** What the board needs to know about a lab. */
+export interface BoardLab {
+  readonly id: string;
+  readonly number: number;
+  readonly title: string;
+  readonly steps: readonly {
+    readonly id: string;
+    readonly title: string;
+    readonly promises?: ReadonlyMap<string, string>;
+  }[];
+}
+
+/** `left`: the student went on without finishing the step. `stuck`: has worked on it for too long. `hint`: works on it, with a hint. */
+export type StepState = "new" | "working" | "hint" | "stuck" | "done" | "left";
+
+export interface BoardRow {
+  readonly student: Student;
+  readonly cells: readonly StepState[];
+  /** The step's index, from 0. Null: the student has not begun, or has finished. */
+  readonly step: number | null;
+  /** How long the student has worked on this step. Null: it is done. */
+  readonly atStepMs: number | null;
+  readonly isStuck: boolean;
+  readonly isFinished: boolean;
+  readonly doneSteps: number;
+  readonly hints: number;
+  /** What the last check saw. */
+  readonly seen: string;
+  /** The same in Chinese. */
+  readonly seenZh: string;
+  /** The promise that the student's code breaks at this step, in words. */
+  readonly broken: string | null;
+  readonly concern: Concern | null;
+}
+
+/**
+ * A reason to go to a student, and how long it has lasted. `silent`: their machine sends nothing. `not-begun`: they have joined, but have
+ * begun no lab. `idle`: nothing has happened at their step, not even a check that sees something new.
+ */
+export interface Concern {
+  readonly kind: "silent" | "not-begun" | "idle";
+  readonly forMs: number;
+}
+
+/** A student gets this long to begin, or to do something. */
+const idleMsMax = 2 * 60_000;
+
+export interface Board {
+  readonly lab: BoardLab;
+  readonly rows: readonly BoardRow[];
+  /** The number of students at each step. */
+  readonly histogram: readonly number[];
+  readonly finished: number;
+  readonly stuck: number;
+  /** How long each step took the students who have finished it. Null: nobody has. */
+  readonly medianMs: readonly (number | null)[];
+}
+
+export interface BoardOptions {
+  readonly nowMs: number;
+  readonly stuckMs: number;
+  readonly order: BoardOrder;
+}
+
+/** `stuck`: the student who has been at a step longest comes first. `steps`: the most advanced student comes last. */
+export type BoardOrder = "stuck" | "name" | "steps";
+
+export function buildBoard(students: readonly Student[], lab: BoardLab, choice: BoardOptions): Board {
+  const rows = students.map((student) => buildRow(student, lab, choice));
+  return {
+    lab,
+    rows: rows.toSorted(orders[choice.order]),
+    histogram: lab.steps.map((_, index) => rows.filter(({ step }) => step === index).length),
+    finished: rows.filter(({ isFinished }) => isFinished).length,
+    stuck: rows.filter(({ isStuck }) => isStuck).length,
+    medianMs: lab.steps.map(({ id }) =>
+      median(students.flatMap((student) => getStepDurations(findProgress(student, lab), id))),
+    ),
+  };
+}
+
+/** Returns the lab that most students work on now, or the first lab when nobody works on any. */
+export function findBusiestLab(students: readonly Student[], labs: readonly BoardLab[]): BoardLab {
+  const count = ({ id }: BoardLab) => students.filter(({ progress }) => progress.current === id).length;
+  return labs.reduce((best, lab) => (count(lab) > count(best) ? lab : best));
+}
+
+const orders: Readonly<Record<BoardOrder, (a: BoardRow, b: BoardRow) => number>> = {
+  stuck: (a, b) => computeUrgency(b) - computeUrgency(a) || byName(a, b),
+  name: byName,
+  steps: (a, b) => a.doneSteps - b.doneSteps || byName(a, b),
+};
+
+/** The longest wait comes first. Students at other labs follow, then those who have finished, then those who have left. */
+function computeUrgency({ student, atStepMs, isFinished, concern }: BoardRow): number {
+  if (student.hasLeft) return -4;
+  return atStepMs ?? concern?.forMs ?? (isFinished ? -3 : -2);
+}
+
+function byName(a: BoardRow, b: BoardRow): number {
+  return a.student.name.localeCompare(b.student.name) || (a.student.id < b.student.id ? -1 : 1);
+}
+
+function buildRow(student: Student, lab: BoardLab, { nowMs, stuckMs }: BoardOptions): BoardRow {
+  const progress = findProgress(student, lab);
+  const isFinished = progress?.finishedMs != null;
+  const index = isFinished ? -1 : lab.steps.findIndex(({ id }) => id === progress?.step);
+  const current = progress?.steps.get(lab.steps[index]?.id ?? "");
+  const isAtIt = current !== undefined && current.doneMs === null && !student.hasLeft;
+  const atStepMs = isAtIt ? Math.max(0, nowMs - current.begunMs) : null;
+  const isStuck = atStepMs !== null && atStepMs > stuckMs;
+  const steps = lab.steps.map(({ id }) => progress?.steps.get(id));
+  const cells = steps.map((step, at): StepState => {
+    if (step === undefined) return "new";
+    if (step.doneMs !== null) return "done";
+    if (at !== index) return "left";
+    return isStuck ? "stuck" : step.hints > 0 ? "hint" : "working";
+  });
+  return {
+    student,
+    cells,
+    step: index < 0 ? null : index,
+    atStepMs,
+    isStuck,
+    isFinished,
+    doneSteps: cells.filter((cell) => cell === "done").length,
+    hints: steps.reduce((sum, step) => sum + (step?.hints ?? 0), 0),
+    seen: current?.seen ?? "",
+    seenZh: current?.seenZh ?? "",
+    broken: isAtIt ? (lab.steps[index]?.promises?.get(current.broken ?? "") ?? null) : null,
+    concern: findConcern(student, isAtIt, nowMs),
+  };
+}
+
+function findConcern(
+  { progress, hasLeft, lastMs, silentSinceMs }: Student,
+  isAtIt: boolean,
+  nowMs: number,
+): Concern | null {
+  if (isAtIt && silentSinceMs !== null) return { kind: "silent", forMs: nowMs - silentSinceMs };
+  const kind = isAtIt ? "idle" : progress.current === null && !hasLeft ? "not-begun" : null;
+  return kind === null || nowMs - lastMs <= idleMsMax ? null : { kind, forMs: nowMs - lastMs };
+}
+
+function findProgress({ progress }: Student, { id }: BoardLab): LabProgress | undefined {
+  return progress.labs.get(id);
+}
+
+function getStepDurations(progress: LabProgress | undefined, step: string): number[] {
+  const { begunMs = 0, doneMs = null } = progress?.steps.get(step) ?? {};
+  return doneMs === null ? [] : [Math.max(0, doneMs - begunMs)];
+}
+
+/** The lower one of two middle values counts. */
+function median(values: readonly number[]): number | null {
+  return values.toSorted((a, b) => a - b)[Math.floor((values.length - 1) / 2)] ?? null;
+}

@@ -1,0 +1,56 @@
+/** Opens the class that this machine serves or has joined, and reads the labs for its board. */
+import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import type { Language, Text } from "../../platform/i18n/index.ts";
+import type { Runtime } from "../../runtime/index.ts";
+import { type Lab, readLabTexts } from "../lab-engine/index.ts";
+import type { BoardLab } from "./board.ts";
+import { ClassStore } from "./class-store.ts";
+import { ClassMember, type MemberContext } from "./member.ts";
+
+/** Throws SL-CLASS-NONE. */
+export async function openServedClass(runtime: Runtime, folder: string): Promise<ClassStore> {
+  const book = await ClassStore.open(runtime, folder);
+  if (book !== null) return book;
+  throw noClassError({ en: "no class was served on this machine", zh: "本机没有开放过课堂" }, "storm-lab class serve");
+}
+
+/** Throws SL-CLASS-NONE. */
+export async function openJoinedClass(files: MemberContext): Promise<ClassMember> {
+  const member = await ClassMember.openLast(files);
+  if (member !== null) return member;
+  throw noClassError(
+    { en: "you are in no class", zh: "你没有加入课堂" },
+    {
+      en: "join with the word on the teacher's screen: storm-lab class join WORD",
+      zh: "用老师屏幕上的口令加入：storm-lab class join 口令",
+    },
+  );
+}
+
+/** `root` is the package's folder `labs/`. */
+export function readBoardLabs(
+  runtime: Runtime,
+  root: string,
+  labs: readonly Lab[],
+  language: Language,
+): Promise<BoardLab[]> {
+  return Promise.all(
+    labs.map(async (lab) => {
+      const text = (await readLabTexts(runtime, root, lab))[language];
+      const steps = lab.steps.map(({ id, promises = {} }) => ({
+        id,
+        title: text.steps.get(id)?.title ?? id,
+        promises: new Map(Object.entries(promises).map(([name, message]) => [name, message[language]])),
+      }));
+      return { id: lab.id, number: lab.number, title: text.title, steps };
+    }),
+  );
+}
+
+function noClassError(what: Text, hint: string | Text): StormLabError {
+  const why = {
+    en: "the teacher's machine serves a class, the students' machines join it",
+    zh: "老师的电脑开放课堂，学生的电脑加入课堂",
+  };
+  return new StormLabError({ code: "SL-CLASS-NONE", what, why, hint, exitCode: exitCodes.noCluster });
+}

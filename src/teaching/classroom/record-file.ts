@@ -1,0 +1,16 @@
+/** Stores one small record as JSON. The file is complete even after a power failure. */
+import { isRecord } from "../../platform/base/index.ts";
+import { makeDurableDirectory, type Runtime, replaceFile } from "../../runtime/index.ts";
+import { parseJson } from "./student.ts";
+
+/** Returns null when there is no file, or one of a later version. */
+export async function readRecord({ fs }: Runtime, path: string): Promise<Readonly<Record<string, unknown>> | null> {
+  if ((await fs.stat(path)) === null) return null;
+  const value = parseJson(new TextDecoder().decode(await fs.readFile(path)));
+  return isRecord(value) && value.v === 1 ? value : null;
+}
+
+export async function writeRecord({ fs }: Runtime, folder: string, name: string, record: object): Promise<void> {
+  await makeDurableDirectory(fs, folder);
+  await replaceFile(fs, `${folder}/${name}`, new TextEncoder().encode(`${JSON.stringify({ v: 1, ...record })}\n`));
+}

@@ -1,0 +1,159 @@
+/** Serves a class to its students. What they have sent is kept, even after a crash. */
+import type { NetworkInterfaceInfo } from "node:os";
+import { basename, dirname, join } from "node:path";
+import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import { isLoopback, listFolderIfExists, NetError, pause, type ReplyLink, type Runtime } from "../../runtime/index.ts";
+import { listReachableAddresses } from "./addresses.ts";
+import { type ClassHandlerOptions, createClassHandler } from "./class-handler.ts";
+import { ClassStore } from "./class-store.ts";
+import { toJoinCode, usualPort } from "./join-code.ts";
+import { messageBytes } from "./messages.ts";
+
+/** A teacher may join a network, or change it, while the class is open. */
+const addressesEveryMs = 2000;
+
+export interface ServeOptions {
+  /** The folder of the class. */
+  readonly folder: string;
+  /** True: an existing class is put away, and a new one begins. */
+  readonly startNew: boolean;
+  /** Null: the port that the class had before, or the usual one. */
+  readonly port: number | null;
+  /** The address to listen on. Null: all addresses of this machine. */
+  readonly address: string | null;
+  /** The maximum number of students from one address. */
+  readonly perAddress: number;
+  /** Reads the network interfaces of this machine. */
+  readonly networkInterfaces: () => NodeJS.Dict<NetworkInterfaceInfo[]>;
+  /** Ends the serving. */
+  readonly signal: AbortSignal;
+  /** Called when students can join, and again whenever the first join code changes. */
+  readonly onOpen: (access: ClassAccess) => void;
+  /** `count` is the number of students, with the new one. */
+  readonly onJoin: (name: string, count: number) => void;
+}
+
+/** How students reach a class. */
+export interface ClassAccess {
+  /** One for each address of this machine, the most likely first. */
+  readonly joinCodes: readonly string[];
+  readonly port: number;
+  /** True: this machine has no network, so nobody else can join. */
+  readonly isAlone: boolean;
+  /** True: students have joined with a code that no longer works. */
+  readonly hasMoved: boolean;
+}
+
+/** Resolves after the signal has aborted. Throws SL-CLASS-PORT. */
+export async function serveClass(runtime: Runtime, options: ServeOptions): Promise<void> {
+  const { folder, address, perAddress, signal } = options;
+  const former = await ClassStore.open(runtime, folder);
+  // A second server would write into the same files and take the class away from the first.
+  if (former?.isServed === true) throw isServed(former);
+  const isNew = former === null || options.startNew;
+  if (isNew) await archiveFormerClass(runtime, folder);
+  const book = isNew ? await ClassStore.create(runtime, folder, options.port ?? usualPort) : former;
+  const served = new AbortController();
+  using _watching = { [Symbol.dispose]: () => served.abort() };
+  const link = await listen(runtime, book, address ?? "0.0.0.0", options.port, {
+    onJoin: ({ name }) => options.onJoin(name, book.students.length),
+    perAddress,
+    whileServed: served.signal,
+  });
+  try {
+    const { port } = book.facts;
+    const { pid } = runtime.processes;
+    for (let announced = ""; !signal.aborted; await pause(runtime.timers, addressesEveryMs, signal)) {
+      const hosts = address === null ? listReachableAddresses(options.networkInterfaces()) : [address];
+      const joinCodes = hosts.map((host) => toJoinCode({ host, port }) ?? `${host}:${port}`);
+      const [first = ""] = joinCodes;
+      if (first === announced) continue;
+      announced = first;
+      const isAlone = address === null && isLoopback(hosts[0] ?? "");
+      const hasMoved = book.students.length > 0 && !book.facts.words.includes(first);
+      await book.keep({ words: joinCodes, server: `${pid} ${runtime.processes.getIdentity(pid)}` });
+      options.onOpen({ joinCodes, port, isAlone, hasMoved });
+    }
+  } finally {
+    await link.close();
+  }
+}
+
+/**
+ * Deletes the class in `folder` and all earlier ones, and returns their folders. If there are any, `confirm` is called first, and may
+ * reject. Throws SL-CLASS-PORT while the class is served.
+ */
+export async function forgetClasses(
+  runtime: Runtime,
+  folder: string,
+  confirm: (folders: readonly string[]) => Promise<void>,
+): Promise<string[]> {
+  const book = await ClassStore.open(runtime, folder);
+  if (book?.isServed === true) throw isServed(book);
+  const [parent, prefix] = [dirname(folder), basename(folder)];
+  const folders = (await listFolderIfExists(runtime.fs, parent))
+    .filter((name) => name === prefix || name.startsWith(`${prefix}-until-`))
+    .map((name) => join(parent, name));
+  if (folders.length > 0) await confirm(folders);
+  for (const each of folders) await runtime.fs.remove(each);
+  return folders;
+}
+
+/** Listens on the port that the class had before. A class without students may take another port. */
+async function listen(
+  runtime: Runtime,
+  store: ClassStore,
+  host: string,
+  wanted: number | null,
+  answering: ClassHandlerOptions,
+): Promise<ReplyLink> {
+  const bind = (port: number): Promise<ReplyLink> =>
+    runtime.links.reply(`tcp://${host}:${port}`, createClassHandler(runtime, store, answering), messageBytes);
+  const port = wanted ?? store.facts.port;
+  const link = await bind(port).catch((error: unknown) => {
+    if (!(error instanceof NetError)) throw error;
+    const isFree = error.code === "EADDRINUSE" && wanted === null && store.students.length === 0;
+    if (isFree) return bind(0);
+    throw listenError(host, port, error);
+  });
+  await store.keep({ port: Number(link.address.slice(link.address.lastIndexOf(":") + 1)) });
+  return link;
+}
+
+/** Renames the folder of the former class. The new name holds the current date and time. */
+async function archiveFormerClass({ fs, clock }: Runtime, folder: string): Promise<void> {
+  if ((await fs.stat(folder)) === null) return;
+  const time = new Date(clock.nowMs()).toISOString().slice(0, 19).replaceAll(":", "-");
+  await fs.rename(folder, `${folder}-until-${time}`);
+}
+
+function isServed({ facts: { port, server } }: ClassStore): StormLabError {
+  const [pid = ""] = server.split(" ");
+  return new StormLabError({
+    code: "SL-CLASS-PORT",
+    what: {
+      en: `class serve runs already: process ${pid}, port ${port}`,
+      zh: `class serve 已经在运行：进程 ${pid}，端口 ${port}`,
+    },
+    why: { en: "a machine serves one class at a time", zh: "一台机器同时只能开放一个课堂" },
+    hint: {
+      en: "storm-lab class board   shows that class; Ctrl-C in its terminal ends it, and keeps it",
+      zh: "storm-lab class board   查看那个课堂；在它的终端按 Ctrl-C 结束，内容会保留",
+    },
+    exitCode: exitCodes.conflict,
+  });
+}
+
+function listenError(host: string, port: number, cause: NetError): StormLabError {
+  const isBusy = cause.code === "EADDRINUSE";
+  return new StormLabError({
+    code: "SL-CLASS-PORT",
+    what: isBusy ? `port ${port} is taken` : `this machine cannot listen at ${host}:${port} (${cause.code})`,
+    why: isBusy ? "another program listens there" : "the address is not one of this machine, or the port needs root",
+    hint: isBusy
+      ? `storm-lab class serve --port ${port === 65_535 ? port - 1 : port + 1}`
+      : "storm-lab class serve   finds an address and a port itself",
+    exitCode: exitCodes.conflict,
+    cause,
+  });
+}

@@ -1,0 +1,157 @@
+/** Does what a student would do, to prove a lab: types commands, keeps some of them running, and writes files. */
+
+import type { Text } from "../../platform/i18n/index.ts";
+import { type Child, pause, type Runtime } from "../../runtime/index.ts";
+import { actionFailedError, applyEdit } from "./apply-edit.ts";
+import type { Action, EditAction, Lab, StartAction } from "./lab.ts";
+import { installFiles, readLabFiles } from "./lab-files.ts";
+import { movePorts } from "./lab-ports.ts";
+
+export interface ActionContext {
+  readonly runtime: Runtime;
+  readonly lab: Lab;
+  /** `labs/` of the installed package. */
+  readonly root: string;
+  /** The student's folder. */
+  readonly folder: string;
+  /** Environment variables that tell the commands which cluster they use. */
+  readonly env: Readonly<Record<string, string>>;
+  /** How far the lab's ports have moved. */
+  readonly move: number;
+  /** Called when a person must do something. */
+  readonly onHands: (what: Text) => void;
+}
+
+const readyMs = 60_000;
+const endMs = 10_000;
+const linesMax = 20;
+
+/** Disposing of it ends everything that it has started. */
+export class ActionRunner implements AsyncDisposable {
+  readonly #context: ActionContext;
+  readonly #running = new Map<string, RunningCommand>();
+
+  constructor(context: ActionContext) {
+    this.#context = context;
+  }
+
+  /** Throws SL-LAB-VERIFY when the command does not do what the author says. */
+  async run(action: Action): Promise<void> {
+    if (typeof action === "string") await this.#installFiles(action);
+    else if ("start" in action) await this.#start(action);
+    else if ("stop" in action) await this.#stop(action.stop);
+    else if ("write" in action) await this.#write(action.write, action.text);
+    else if ("edit" in action) await this.#edit(action);
+    else if ("shell" in action) await this.#finish(["bash", "-c", action.shell]);
+    else if ("hands" in action) this.#context.onHands(action.hands);
+    else await this.#finish(["storm-lab", ...action]);
+  }
+
+  /** Saves the files that these acts would write. The returned function restores them, and removes those that were not there. */
+  async snapshot(acts: readonly Action[]): Promise<() => Promise<void>> {
+    const { runtime, folder } = this.#context;
+    const { fs } = runtime;
+    const names = (await Promise.all(acts.map((action) => this.#listWritten(action)))).flat();
+    const saved = new Map<string, Uint8Array | null>();
+    for (const path of names.map((name) => `${folder}/${name}`))
+      saved.set(path, (await fs.stat(path)) === null ? null : await fs.readFile(path));
+    return async () => {
+      for (const [path, bytes] of saved) await (bytes === null ? fs.remove(path) : fs.writeFile(path, bytes));
+    };
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    await Promise.all([...this.#running.keys()].map((name) => this.#stop(name)));
+  }
+
+  async #listWritten(action: Action): Promise<string[]> {
+    const { runtime, root, lab, move } = this.#context;
+    if (typeof action === "string") return [...(await readLabFiles(runtime, root, lab, action, move)).keys()];
+    if ("write" in action) return [this.#movePorts(action.write)];
+    return "edit" in action ? [this.#movePorts(action.edit)] : [];
+  }
+
+  async #installFiles(which: "starter" | "solution"): Promise<void> {
+    const { runtime, root, lab, folder, move } = this.#context;
+    await installFiles(runtime, await readLabFiles(runtime, root, lab, which, move), folder);
+  }
+
+  async #write(name: string, text: string): Promise<void> {
+    const { runtime, folder } = this.#context;
+    const path = `${folder}/${this.#movePorts(name)}`;
+    await runtime.fs.makeDirectory(path.slice(0, path.lastIndexOf("/")));
+    await runtime.fs.writeFile(path, new TextEncoder().encode(this.#movePorts(text)));
+  }
+
+  async #edit(action: EditAction): Promise<void> {
+    const { runtime, folder } = this.#context;
+    const text = new TextDecoder().decode(await runtime.fs.readFile(`${folder}/${this.#movePorts(action.edit)}`));
+    await this.#write(action.edit, applyEdit(text, { ...action, from: this.#movePorts(action.from) }));
+  }
+
+  async #finish(command: readonly string[]): Promise<void> {
+    const { child, lines } = await this.#spawn(command);
+    const { code } = await child.exited;
+    if (code !== 0) throw actionFailedError(command, lines);
+  }
+
+  async #start({ start: command, name, ready }: StartAction): Promise<void> {
+    if (this.#running.has(name)) await this.#stop(name);
+    const isReady = Promise.withResolvers<true>();
+    const typed = await this.#spawn(
+      ["storm-lab", ...command],
+      (line) => ready?.test(line) === true && isReady.resolve(true),
+    );
+    this.#running.set(name, typed);
+    if (ready === undefined) return;
+    const ended = typed.child.exited.then(() => false);
+    if (!(await this.#withTimeout(readyMs, Promise.race([isReady.promise, ended]))))
+      throw actionFailedError(["storm-lab", ...command], typed.lines);
+  }
+
+  async #stop(name: string): Promise<void> {
+    const typed = this.#running.get(name);
+    if (typed === undefined) throw actionFailedError(["stop", name], ["nothing of this name was started"]);
+    this.#running.delete(name);
+    typed.child.signal("SIGINT");
+    const ended = typed.child.exited.then(() => true);
+    if (await this.#withTimeout(endMs, ended)) return;
+    typed.child.signal("SIGKILL");
+    await ended;
+  }
+
+  async #spawn(
+    [program = "", ...rawArgs]: readonly string[],
+    onLine: (line: string) => void = () => {},
+  ): Promise<RunningCommand> {
+    const { runtime, folder, env } = this.#context;
+    const args = rawArgs.map((arg) => this.#movePorts(arg));
+    const options = { program, args, cwd: folder, env, output: "pipe" } as const;
+    const child = await runtime.processes.spawn(options);
+    const lines: string[] = [];
+    child.onOutput((_stream, line) => {
+      if (lines.push(line) > linesMax) lines.shift();
+      onLine(line);
+    });
+    return { child, lines };
+  }
+
+  #movePorts(text: string): string {
+    return movePorts(text, this.#context.lab, this.#context.move);
+  }
+
+  /** Returns false when it takes longer. */
+  async #withTimeout(limitMs: number, wanted: Promise<boolean>): Promise<boolean> {
+    const isOver = new AbortController();
+    const tooLong = pause(this.#context.runtime.timers, limitMs, isOver.signal).then(() => false);
+    const came = await Promise.race([wanted, tooLong]);
+    isOver.abort();
+    return came;
+  }
+}
+
+interface RunningCommand {
+  readonly child: Child;
+  /** The last lines of output. */
+  readonly lines: readonly string[];
+}

@@ -1,0 +1,23 @@
+/** Changes a file as a lab's text tells the student to. */
+import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import type { EditAction } from "./lab.ts";
+
+/** Throws SL-LAB-VERIFY when the old text does not occur exactly once. */
+export function applyEdit(text: string, { edit: name, from, to }: EditAction): string {
+  const parts = text.split(from);
+  if (parts.length === 2) return parts.join(to);
+  throw actionFailedError(
+    ["edit", name],
+    [`${JSON.stringify(from)} is in the file ${parts.length - 1} times, but must be there once`],
+  );
+}
+
+export function actionFailedError(command: readonly string[], lines: readonly string[]): StormLabError {
+  return new StormLabError({
+    code: "SL-LAB-VERIFY",
+    what: `${command.join(" ")} did not do what the lab's author says it does`,
+    why: lines.join(" · ") || "it said nothing",
+    hint: "correct this action in the lab's definition (the step's proof), or the files that it uses",
+    exitCode: exitCodes.labNotMet,
+  });
+}

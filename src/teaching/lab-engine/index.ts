@@ -1,0 +1,41 @@
+/** Runs labs for students: describes them, keeps each student's progress, and checks the live cluster. */
+
+export { translateScheduling } from "../../platform/i18n/index.ts";
+export { pause } from "../../runtime/index.ts";
+export { findJavaLab, findLab, type LabLanguage } from "./catalog.ts";
+export { describeError } from "./error-text.ts";
+export { type JavaParts, javaEdit, mavenBuild, withJava } from "./java-lab.ts";
+export type {
+  Action,
+  Check,
+  CheckContext,
+  ClusterLab,
+  EditAction,
+  Evidence,
+  FolderCheckContext,
+  FolderLab,
+  Lab,
+  LabStep,
+  Mistake,
+  Mistakes,
+} from "./lab.ts";
+export { getSpoutError, LabCluster } from "./lab-cluster.ts";
+export {
+  findLastChangeMs,
+  installFiles,
+  type LabTexts,
+  readLabFiles,
+  readLabTexts,
+} from "./lab-files.ts";
+export { movePorts } from "./lab-ports.ts";
+export { type LabText, setText } from "./lab-text.ts";
+export { LineFile } from "./line-file.ts";
+export { applyEvent, findLabAt, type LabEvent, type LabProgress, noProgress, type Progress } from "./progress.ts";
+export { type NewLabEvent, ProgressFile } from "./progress-file.ts";
+export { buildLabReport, reportHtml, reportMarkdown } from "./report.ts";
+export { healCluster, resetLab } from "./reset.ts";
+export { describeResubmit } from "./resubmit.ts";
+export { hintsPerStep, LabSession } from "./session.ts";
+export { requireCapacity, startLab } from "./start.ts";
+export { stepMessages } from "./step-messages.ts";
+export { lintLabs, verifyLabs } from "./verify-labs.ts";

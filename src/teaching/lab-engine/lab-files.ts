@@ -1,0 +1,147 @@
+/** Reads a lab's texts, and writes its files into the student's folder. */
+
+import { createHash } from "node:crypto";
+import { dirname } from "node:path";
+import { exitCodes, quoteShellArg, StormLabError } from "../../platform/base/index.ts";
+import { type Language, languages } from "../../platform/i18n/index.ts";
+import type { Runtime } from "../../runtime/index.ts";
+import { applyEdit } from "./apply-edit.ts";
+import type { Lab } from "./lab.ts";
+import { getLabFolderName } from "./lab.ts";
+import { movePorts } from "./lab-ports.ts";
+import { type LabText, parseLabText } from "./lab-text.ts";
+
+/** A reset moves the student's own files there. A later reset uses `before-reset-2`, and so on. */
+const keptFolder = "before-reset";
+const keptFolders = /^before-reset(-\d+)?$/;
+
+export type LabTexts = Readonly<Record<Language, LabText>>;
+
+/** Returns the name of a lab's text in its folder: `en.md`, or `java.en.md` for its Java form. */
+export function textFileName(lab: Lab, language: Language): string {
+  return lab.in === undefined ? `${language}.md` : `${lab.in}.${language}.md`;
+}
+
+/** `root`: the folder `labs/` of the installed package. `move`: how far the lab's ports have moved. */
+export async function readLabTexts(runtime: Runtime, root: string, lab: Lab, move = 0): Promise<LabTexts> {
+  const read = async (language: Language) => {
+    const bytes = await runtime.fs.readFile(`${root}/${getLabFolderName(lab)}/${textFileName(lab, language)}`);
+    return [language, parseLabText(new TextDecoder().decode(withMovedPorts(bytes, lab, move)))] as const;
+  };
+  return Object.fromEntries(await Promise.all(languages.map(read))) as LabTexts;
+}
+
+/** Returns the files of the starter or the solution, by their paths in the student's folder. */
+export async function readLabFiles(
+  { fs }: Runtime,
+  root: string,
+  lab: Lab,
+  which: "starter" | "solution",
+  move = 0,
+): Promise<ReadonlyMap<string, Uint8Array>> {
+  const files = new Map<string, Uint8Array>();
+  const edits = which === "solution" ? lab.edits : undefined;
+  const add = async (from: string, name: string) => {
+    const path = `${from}/${name}`;
+    const kind = (await fs.stat(path))?.kind;
+    if (kind === "directory") for (const each of await fs.list(path)) await add(from, `${name}/${each}`);
+    else if (kind === "file") files.set(movePorts(name, lab, move), withMovedPorts(await fs.readFile(path), lab, move));
+  };
+  const getFolder = (kind: typeof which) => `${root}/${lab[kind] ?? `${getLabFolderName(lab)}/${kind}`}`;
+  for (const folder of edits === undefined ? [getFolder(which)] : [getFolder("starter"), getFolder(which)])
+    for (const name of (await fs.stat(folder)) === null ? [] : await fs.list(folder)) await add(folder, name);
+  for (const path of which === "starter" ? (lab.files ?? []) : []) {
+    const slash = path.lastIndexOf("/");
+    await add(`${root}/${path.slice(0, slash)}`, path.slice(slash + 1));
+  }
+  for (const edit of (which === "starter" ? lab.starterEdits : edits) ?? []) {
+    const text = new TextDecoder().decode(files.get(edit.edit));
+    files.set(edit.edit, new TextEncoder().encode(applyEdit(text, edit)));
+  }
+  return files;
+}
+
+function withMovedPorts(bytes: Uint8Array, lab: Lab, move: number): Uint8Array {
+  return move === 0 ? bytes : new TextEncoder().encode(movePorts(new TextDecoder().decode(bytes), lab, move));
+}
+
+/** Returns a hash of everything that a student sees of the lab, to tell its versions apart. */
+export async function hashLabContent(runtime: Runtime, root: string, lab: Lab): Promise<string> {
+  const hash = createHash("sha256");
+  for (const language of languages)
+    hash.update(await runtime.fs.readFile(`${root}/${getLabFolderName(lab)}/${textFileName(lab, language)}`));
+  for (const which of ["starter", "solution"] as const)
+    for (const [name, bytes] of await readLabFiles(runtime, root, lab, which))
+      hash.update(`${which} ${name}\n`).update(bytes);
+  return hash.digest("hex").slice(0, 16);
+}
+
+/** Writes files into a folder. An existing file with other contents is moved to `before-reset/`, and its new place is returned. */
+export async function installFiles(
+  { fs }: Runtime,
+  files: ReadonlyMap<string, Uint8Array>,
+  folder: string,
+): Promise<string[]> {
+  await fs.makeDirectory(folder);
+  const kept: string[] = [];
+  for (const [name, bytes] of files) {
+    const path = `${folder}/${name}`;
+    await fs.makeDirectory(dirname(path));
+    const isThere = (await fs.stat(path)) !== null;
+    if (isThere && Buffer.compare(await fs.readFile(path), bytes) === 0) continue;
+    if (isThere) {
+      kept.push(await keep(fs, folder, name));
+    }
+    await fs.writeFile(path, bytes);
+  }
+  return kept;
+}
+
+/** Moves files that the student has added to `before-reset/`, too. */
+export async function clearFolder(
+  { fs }: Runtime,
+  files: ReadonlyMap<string, Uint8Array>,
+  folder: string,
+): Promise<string[]> {
+  if ((await fs.stat(folder)) === null) return [];
+  const given = new Set([...files.keys()].map((name) => name.split("/")[0]));
+  const added = (await fs.list(folder)).filter((name) => !keptFolders.test(name) && !given.has(name));
+  const kept: string[] = [];
+  for (const name of added) kept.push(await keep(fs, folder, name));
+  return kept;
+}
+
+/** Returns the file's new place. */
+async function keep(fs: Runtime["fs"], folder: string, name: string): Promise<string> {
+  for (let time = 1; ; time++) {
+    const backupPath = `${keptFolder}${time === 1 ? "" : `-${time}`}/${name}`;
+    const path = `${folder}/${backupPath}`;
+    if ((await fs.stat(path)) !== null) continue;
+    await fs.makeDirectory(dirname(path));
+    await fs.rename(`${folder}/${name}`, path);
+    return backupPath;
+  }
+}
+
+/** Throws SL-LAB-FOLDER when the folder contains something. */
+export async function requireEmpty({ fs }: Runtime, folder: string, { number, in: language }: Lab): Promise<void> {
+  const stat = await fs.stat(folder);
+  if (stat === null || (stat.kind === "directory" && (await fs.list(folder)).length === 0)) return;
+  throw new StormLabError({
+    code: "SL-LAB-FOLDER",
+    what: { en: `${folder} exists already, and is not empty`, zh: `${folder} 已经存在，而且不是空的` },
+    why: {
+      en: "a new or finished lab begins at its first step, and needs an empty folder for its files",
+      zh: "新的实验和已完成的实验都从第一步开始，需要一个空文件夹来放文件",
+    },
+    hint: `storm-lab lab start ${number}${language === undefined ? "" : ` --in ${language}`} --folder ${quoteShellArg(`${folder}-again`)}`,
+    exitCode: exitCodes.conflict,
+  });
+}
+
+/** Returns when a file in the folder last changed; 0: there is none. */
+export async function findLastChangeMs({ fs }: Runtime, folder: string): Promise<number> {
+  if ((await fs.stat(folder))?.kind !== "directory") return 0;
+  const stats = await Promise.all((await fs.list(folder)).map((name) => fs.stat(`${folder}/${name}`)));
+  return Math.max(0, ...stats.flatMap((stat) => (stat?.kind === "file" ? [stat.modifiedMs] : [])));
+}

@@ -1,0 +1,81 @@
+/**
+ * Reads a lab's text in one language from Markdown: `# Title`, an introduction, and its goals as a list. Then each step has `## step:
+ * Title`, its text, three `### hint`, and possibly `### why` for after the step. This code is pure.
+ */
+import { unwrapLines, wrapText } from "../../platform/i18n/index.ts";
+
+export interface LabText {
+  readonly title: string;
+  readonly about: string;
+  readonly goals: readonly string[];
+  readonly steps: ReadonlyMap<string, StepText>;
+}
+
+export interface StepText {
+  readonly title: string;
+  readonly body: string;
+  readonly hints: readonly string[];
+  /** Explains what has just happened, and why it matters. */
+  readonly why: string;
+}
+
+export function parseLabText(markdown: string): LabText {
+  const [head = "", ...parts] = markdown.split(/^## /m);
+  const title = /^# (.*)$/m.exec(head)?.[1]?.trim() ?? "";
+  const lines = head
+    .replace(/^# .*$/m, "")
+    .trim()
+    .split("\n");
+  const goals = lines.flatMap((line) => (line.startsWith("- ") ? [line.slice(2).trim()] : []));
+  const about = lines
+    .filter((line) => !line.startsWith("- "))
+    .join("\n")
+    .trim();
+  return { title, about, goals, steps: new Map(parts.map(parseStep)) };
+}
+
+function parseStep(part: string): [string, StepText] {
+  const [heading = "", ...rest] = part.split("\n");
+  const colon = heading.indexOf(":");
+  const id = heading.slice(0, colon < 0 ? undefined : colon).trim();
+  const title = colon < 0 ? "" : heading.slice(colon + 1).trim();
+  const [body = "", ...sections] = rest.join("\n").split(/^### /m);
+  const findSections = (name: string) =>
+    sections.flatMap((section) => {
+      const [first = "", ...text] = section.split("\n");
+      return first.trim() === name ? [trimText(text.join("\n"))] : [];
+    });
+  return [id, { title, body: trimText(body), hints: findSections("hint"), why: findSections("why").join("\n\n") }];
+}
+
+/** A block at the beginning keeps its indentation. */
+function trimText(text: string): string {
+  return text.replace(/^\n+/, "").trimEnd();
+}
+
+export interface TextLine {
+  readonly text: string;
+  /** True for a command or a program, which must not be wrapped. */
+  readonly isCode: boolean;
+}
+
+/** Wraps text to a width. Blocks that are indented by four stay as they are, and each entry of a list begins a line. */
+export function setText(text: string, width: number): TextLine[] {
+  const blocks = text.split(/\n\n+/).filter((block) => block !== "");
+  return blocks.flatMap((block, index) => {
+    const isCode = /^ {4}/.test(block);
+    const lines = isCode ? block.split("\n") : setBlock(block, width);
+    const gap = index === 0 ? [] : [""];
+    return [...gap, ...lines].map((line) => ({ text: line, isCode: isCode && line !== "" }));
+  });
+}
+
+function setBlock(block: string, width: number): string[] {
+  if (!/^(\d+\.|-) /.test(block)) return wrapText(unwrapLines(block.split("\n")), width);
+  const entries: string[][] = [];
+  for (const line of block.split("\n")) {
+    if (/^(\d+\.|-) /.test(line) || entries.length === 0) entries.push([line]);
+    else entries.at(-1)?.push(line.trim());
+  }
+  return entries.flatMap((lines) => wrapText(unwrapLines(lines), width, { indent: "   " }));
+}

@@ -1,0 +1,38 @@
+/** Checks that this machine has the tools that a lab needs. */
+import { delimiter, join } from "node:path";
+import { findLocalJava, javaMin } from "../../../provision/index.ts";
+import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import type { Runtime } from "../../runtime/index.ts";
+import type { Lab } from "./lab.ts";
+
+/** Returns the missing programs that the lab needs besides storm-lab. */
+export async function findMissingPrograms(runtime: Runtime, lab: Lab): Promise<string[]> {
+  const absent: string[] = [];
+  for (const program of lab.programs ?? []) if (!(await isOnPath(runtime, program))) absent.push(program);
+  if (absent.length > 0 || lab.in !== "java") return absent;
+  const java = await findLocalJava(runtime);
+  return typeof java === "string" || java.version < javaMin ? [`Java ${javaMin}`] : [];
+}
+
+/** Throws SL-LAB-NEEDS. */
+export async function requirePrograms(runtime: Runtime, lab: Lab): Promise<void> {
+  const absent = await findMissingPrograms(runtime, lab);
+  if (absent.length === 0) return;
+  const packages = lab.programs?.includes("mvn") ? `openjdk-${javaMin}-jdk-headless maven` : absent.join(" ");
+  throw new StormLabError({
+    code: "SL-LAB-NEEDS",
+    what: { en: `lab ${lab.number} needs ${absent.join(", ")}`, zh: `实验 ${lab.number} 需要 ${absent.join("、")}` },
+    why: { en: "it is not on the PATH of this machine", zh: "本机的 PATH 里没有它" },
+    hint: {
+      en: `sudo apt-get install ${packages}   then the same command again`,
+      zh: `sudo apt-get install ${packages}   然后再运行同一条命令`,
+    },
+    exitCode: exitCodes.preflight,
+  });
+}
+
+async function isOnPath({ fs, processes }: Runtime, program: string): Promise<boolean> {
+  const folders = (processes.environment.PATH ?? "").split(delimiter).filter((folder) => folder !== "");
+  const found = await Promise.all(folders.map((folder) => fs.stat(join(folder, program)).catch(() => null)));
+  return found.some((stat) => stat !== null);
+}

@@ -1,0 +1,51 @@
+/** The file of a student's events, with one in each line. A line that a crash has cut short is skipped, which loses no work. */
+import type { Runtime } from "../../runtime/index.ts";
+import { LineFile } from "./line-file.ts";
+import { applyEvent, type LabEvent, noProgress, type Progress } from "./progress.ts";
+
+/** An event without its time and the version of its format. */
+export type NewLabEvent = LabEvent extends infer E ? (E extends LabEvent ? Omit<E, "v" | "atMs"> : never) : never;
+
+export class ProgressFile {
+  readonly #runtime: Runtime;
+  readonly #folder: string;
+  readonly #file: LineFile;
+  #progress: Progress = noProgress;
+
+  private constructor(runtime: Runtime, folder: string) {
+    this.#runtime = runtime;
+    this.#folder = folder;
+    this.#file = new LineFile(runtime, `${folder}/events.ndjson`);
+  }
+
+  /** The first event makes the folder. */
+  static async open(runtime: Runtime, folder: string): Promise<ProgressFile> {
+    const file = new ProgressFile(runtime, folder);
+    file.#progress = (await file.#file.read()).flatMap(parseEvent).reduce(applyEvent, noProgress);
+    return file;
+  }
+
+  get path(): string {
+    return this.#file.path;
+  }
+
+  get progress(): Progress {
+    return this.#progress;
+  }
+
+  async add(event: NewLabEvent): Promise<void> {
+    const fullEvent = { v: 1, atMs: this.#runtime.clock.nowMs(), ...event } as LabEvent;
+    await this.#runtime.fs.makeDirectory(this.#folder);
+    await this.#file.append([JSON.stringify(fullEvent)]);
+    this.#progress = applyEvent(this.#progress, fullEvent);
+  }
+}
+
+function parseEvent(line: string): LabEvent[] {
+  try {
+    const event = JSON.parse(line) as LabEvent;
+    return event.v === 1 && typeof event.lab === "string" ? [event] : [];
+  } catch {
+    return [];
+  }
+}

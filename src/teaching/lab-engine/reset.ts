@@ -1,0 +1,112 @@
+/** Takes a lab back: it restores the student's files, and repairs the cluster. */
+import {
+  createSite,
+  healNetwork,
+  healProcesses,
+  type UpCallbacks,
+  useDefaultScheduler,
+} from "../../../provision/index.ts";
+import { isStormLabError } from "../../platform/base/index.ts";
+import type { Runtime } from "../../runtime/index.ts";
+import { hasSchedulerIn } from "../../storm/conf/index.ts";
+import type { OpenCluster } from "./check-context.ts";
+import type { ClusterLab, Lab } from "./lab.ts";
+import type { LabCluster } from "./lab-cluster.ts";
+import { clearFolder, installFiles, readLabFiles } from "./lab-files.ts";
+import type { LabSession } from "./session.ts";
+
+export interface ResetOptions {
+  /** A whole `lab` also loses its topologies, its scheduler, and the files that the student has added. */
+  readonly scope: "step" | "lab";
+  /** The package's folder `labs/`. */
+  readonly root: string;
+  readonly openCluster: OpenCluster;
+  /** Used when nimbus restarts with Storm's scheduler. */
+  readonly up: UpCallbacks;
+}
+
+export interface ResetResult {
+  /** The faults and processes that were repaired. */
+  readonly healed: readonly string[];
+  /** The names of the topologies that were killed. */
+  readonly killed: readonly string[];
+  readonly schedulerRemoved: boolean;
+  /** The copies of the student's files that were replaced or removed. */
+  readonly kept: readonly string[];
+}
+
+export async function resetLab(runtime: Runtime, session: LabSession, options: ResetOptions): Promise<ResetResult> {
+  const { lab, progress } = session;
+  const { folder = "", move = 0 } = progress ?? {};
+  const isWhole = options.scope === "lab";
+  const healed = await healCluster(lab, options.openCluster);
+  const killed = isWhole ? await killOwn(lab, options.openCluster) : [];
+  const schedulerRemoved = isWhole && (await removeScheduler(runtime, lab, folder, options));
+  const files = await readLabFiles(runtime, options.root, lab, "starter", move);
+  const added = isWhole ? await clearFolder(runtime, files, folder) : [];
+  const kept = [...added, ...(await installFiles(runtime, files, folder))];
+  if (isWhole) await session.resetLab();
+  else await session.resetStep();
+  return { healed, killed, schedulerRemoved, kept };
+}
+
+/** Kills the topologies that the lab has put onto the cluster. Resolves with the names of those that ran. */
+export async function killTopologies({ topologies }: ClusterLab, cluster: LabCluster): Promise<string[]> {
+  const killed: string[] = [];
+  for (const name of topologies) {
+    const running = await cluster.findTopology(name);
+    if (running === null) continue;
+    await cluster.ui.post(`topology/${encodeURIComponent(running.id)}/kill/0`);
+    killed.push(name);
+  }
+  return killed;
+}
+
+/** Removes network faults, resumes paused processes, and starts daemons that do not run. Without a cluster there is nothing to repair. */
+export function healCluster(lab: Lab, open: OpenCluster): Promise<string[]> {
+  return onCluster(lab, open, [], async ({ context, layout }) => {
+    const network = await healNetwork(context, layout, null);
+    const processes = await healProcesses(context, layout, await createSite(context, layout).list());
+    return [...network.map(({ kind, a, b }) => `${kind} ${a.join()} ${b.join()}`), ...processes];
+  });
+}
+
+function killOwn(lab: Lab, open: OpenCluster): Promise<string[]> {
+  return onCluster(lab, open, [], (cluster, lab) =>
+    killTopologies(lab, cluster).catch((error: unknown) => {
+      if (isStormLabError(error, "SL-UI-AWAY")) return [];
+      throw error;
+    }),
+  );
+}
+
+/** Goes back to Storm's scheduler, if nimbus has one from the lab's folder. Any other scheduler is the user's own choice, and stays. */
+function removeScheduler(
+  { fs }: Runtime,
+  lab: Lab,
+  folder: string,
+  { openCluster: open, up }: ResetOptions,
+): Promise<boolean> {
+  return onCluster(lab, open, false, async ({ context, layout, name }) => {
+    const folders = [folder, (await fs.realPath(folder)) ?? ""];
+    if (!folders.some((each) => hasSchedulerIn(layout.spec.storm, each))) return false;
+    await useDefaultScheduler(context, name, up);
+    return true;
+  });
+}
+
+/** Returns `none` if the lab has no cluster. */
+async function onCluster<Result>(
+  lab: Lab,
+  open: OpenCluster,
+  none: NoInfer<Result>,
+  work: (cluster: LabCluster, lab: ClusterLab) => Promise<Result>,
+): Promise<Result> {
+  if (lab.needs === null) return none;
+  try {
+    return await work(await open(), lab);
+  } catch (error) {
+    if (isStormLabError(error, "SL-CLUSTER-NONE")) return none;
+    throw error;
+  }
+}

@@ -1,0 +1,19 @@
+/** A new submit replaces all processes of a topology, too. A check that waits for a killed process must not take one for the other. */
+import type { Text } from "../../platform/i18n/index.ts";
+
+/**
+ * Compares the topology's id at the beginning of the step with its id now; undefined: it did not run, or does not. Returns what the student
+ * must do if the topology itself was killed, and otherwise null.
+ */
+export function describeResubmit(name: string, beforeId: string | undefined, nowId: string | undefined): Text | null {
+  if (nowId === undefined)
+    return {
+      en: `the topology ${name} is gone, but this step kills only a process. Submit it again, then type storm-lab lab reset step`,
+      zh: `topology ${name} 已经不在了，但这一步只需要杀掉进程。请重新提交，再输入 storm-lab lab reset step`,
+    };
+  if (beforeId === undefined || beforeId === nowId) return null;
+  return {
+    en: `${name} was submitted again, but this step kills only a process. Type storm-lab lab reset step`,
+    zh: `${name} 被重新提交了，但这一步只需要杀掉进程。请输入 storm-lab lab reset step`,
+  };
+}

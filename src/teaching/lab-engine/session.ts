@@ -1,0 +1,191 @@
+/**
+ * Leads a student through a lab: begin, check, predict, hint, go on, begin again. It records what happens and asks the cluster, but prints
+ * nothing.
+ */
+import { getErrorMessage, isStormLabError, type StormLabError } from "../../platform/base/index.ts";
+import { localize } from "../../platform/i18n/index.ts";
+import type { Runtime } from "../../runtime/index.ts";
+import { createCheckContext, type OpenCluster } from "./check-context.ts";
+import type { CheckContext, Evidence, Lab, LabStep } from "./lab.ts";
+import type { LabProgress, StepProgress } from "./progress.ts";
+import type { ProgressFile } from "./progress-file.ts";
+
+export const hintsPerStep = 3;
+
+export class LabSession {
+  readonly lab: Lab;
+  readonly #runtime: Runtime;
+  readonly #file: ProgressFile;
+  readonly #open: OpenCluster;
+
+  constructor(runtime: Runtime, lab: Lab, file: ProgressFile, open: OpenCluster) {
+    this.lab = lab;
+    this.#runtime = runtime;
+    this.#file = file;
+    this.#open = open;
+  }
+
+  get progress(): LabProgress | null {
+    return this.#file.progress.labs.get(this.lab.id) ?? null;
+  }
+
+  /** The student's present step. In a lab that has just been started, this is the first. */
+  get step(): LabStep {
+    const { steps } = this.lab;
+    return steps.find(({ id }) => id === this.progress?.step) ?? (steps[0] as LabStep);
+  }
+
+  get stepProgress(): StepProgress | null {
+    return this.progress?.steps.get(this.step.id) ?? null;
+  }
+
+  get number(): number {
+    return this.lab.steps.findIndex(({ id }) => id === this.step.id) + 1;
+  }
+
+  get isDone(): boolean {
+    return this.stepProgress?.doneMs != null;
+  }
+
+  /** True: a screen should check this step. A student may go on changing code that has kept its promises, so that is always checked. */
+  get isWatched(): boolean {
+    return this.step.check !== undefined && (!this.isDone || this.step.promises !== undefined);
+  }
+
+  /** True: the teacher lets the student go on from this step. */
+  get isUnlocked(): boolean {
+    return this.#file.progress.unlocked.has(`${this.lab.id}/${this.step.id}`);
+  }
+
+  get isFinished(): boolean {
+    return this.progress?.finishedMs != null;
+  }
+
+  async start(begun: Pick<LabProgress, "folder" | "cluster" | "content" | "move">): Promise<void> {
+    await this.#file.add({ lab: this.lab.id, event: "started", ...begun, ...(this.lab.in && { in: this.lab.in }) });
+    if (this.progress?.step == null) await this.#begin(this.step);
+  }
+
+  /** Returns null when the step has nothing to check. */
+  async check(): Promise<Evidence | null> {
+    const { step } = this;
+    if (step.check === undefined) return null;
+    const evidence = await this.#runCheck(step);
+    const { met, reality, broken } = evidence;
+    const { en: seen, zh: seenZh } = evidence.seen;
+    const before = this.stepProgress;
+    // Checks run every two seconds, so an unchanged result is not recorded again.
+    if (before?.seen === seen && (before.doneMs !== null || !met)) return evidence;
+    const optionalFields = {
+      ...(reality === undefined ? {} : { reality }),
+      ...(broken === undefined ? {} : { broken }),
+    };
+    await this.#file.add({ lab: this.lab.id, event: "checked", step: step.id, met, seen, seenZh, ...optionalFields });
+    return evidence;
+  }
+
+  /** Goes to the next step, when this one is finished. Returns false when it was the last one. */
+  async next(): Promise<boolean> {
+    const next = this.lab.steps[this.number];
+    if (next !== undefined) await this.#begin(next);
+    else if (!this.isFinished) await this.#file.add({ lab: this.lab.id, event: "finished" });
+    return next !== undefined;
+  }
+
+  /** Finishes a step that only had to be read. */
+  async markRead(): Promise<void> {
+    await this.#file.add({ lab: this.lab.id, event: "step-done", step: this.step.id });
+  }
+
+  /** Returns false when `answer` is not one of the choices. */
+  async predict(answer: string): Promise<boolean> {
+    if (this.step.choices?.includes(answer) !== true) return false;
+    await this.#file.add({ lab: this.lab.id, event: "predicted", step: this.step.id, answer });
+    return true;
+  }
+
+  /** Returns the number of the next hint. After the last one, returns that one again. */
+  async takeHint(): Promise<number> {
+    const hint = Math.min((this.stepProgress?.hints ?? 0) + 1, hintsPerStep);
+    await this.#file.add({ lab: this.lab.id, event: "hinted", step: this.step.id, hint });
+    return hint;
+  }
+
+  async showSolution(): Promise<void> {
+    await this.#file.add({ lab: this.lab.id, event: "solution-shown", step: this.step.id });
+  }
+
+  async resetStep(): Promise<void> {
+    const { step } = this;
+    await this.#file.add({ lab: this.lab.id, event: "step-reset", step: step.id });
+    await this.#begin(step);
+  }
+
+  async resetLab(): Promise<void> {
+    await this.#file.add({ lab: this.lab.id, event: "lab-reset" });
+    await this.#begin(this.step);
+  }
+
+  /** The student's prediction and the right answer. Null: there was no prediction, or the answer is not known yet. */
+  get prediction(): { readonly answer: string; readonly reality: string } | null {
+    const { reveals } = this.step;
+    const answer = reveals === undefined ? null : (this.progress?.steps.get(reveals)?.prediction ?? null);
+    const reality = this.stepProgress?.reality ?? null;
+    return answer === null || reality === null ? null : { answer, reality };
+  }
+
+  async #begin(step: LabStep): Promise<void> {
+    const baseline = await this.#readBaseline(step);
+    await this.#file.add({ lab: this.lab.id, event: "step-begun", step: step.id, ...baseline });
+  }
+
+  /** If the cluster cannot be asked now, there was nothing before. */
+  async #readBaseline({ baseline }: LabStep): Promise<{ readonly baseline?: unknown }> {
+    if (baseline === undefined) return {};
+    try {
+      return { baseline: await baseline(await this.#createContext()) };
+    } catch (error) {
+      this.#runtime.log.debug(`the cluster could not be asked: ${getErrorMessage(error)}`);
+      return {};
+    }
+  }
+
+  async #runCheck({ check }: LabStep): Promise<Evidence> {
+    try {
+      const given = await this.#createContext();
+      const evidence = await (check as NonNullable<LabStep["check"]>)(given);
+      if (evidence.met || this.lab.needs === null) return evidence;
+      return withError(evidence, await given.cluster.findNewestError(this.lab.topologies));
+    } catch (error) {
+      if (!isStormLabError(error)) throw error;
+      return toErrorEvidence(this.lab, error);
+    }
+  }
+
+  #createContext(): Promise<CheckContext> {
+    const { folder = "", steps = [] } = this.progress ?? {};
+    const baselines = new Map([...steps].map(([id, { baseline }]) => [id, baseline]));
+    return createCheckContext(this.lab, { runtime: this.#runtime, folder, baselines }, this.#open);
+  }
+}
+
+/** A topology that fails does not get to what the step waits for. */
+function withError(evidence: Evidence, error: string | null): Evidence {
+  const { en, zh } = evidence.seen;
+  if (error === null || en.includes(error)) return evidence;
+  return { ...evidence, seen: { en: `${en}; newest error: ${error}`, zh: `${zh}；最近的错误：${error}` } };
+}
+
+/** The cluster could not be asked; the error says why. */
+function toErrorEvidence({ needs }: Lab, { code, message, words, hint }: StormLabError): Evidence {
+  const expected =
+    needs === null ? { en: "an answer", zh: "有应答" } : { en: "a cluster that answers", zh: "一个有应答的集群" };
+  const seen =
+    code === "SL-UI-AWAY"
+      ? {
+          en: `${message}; is the cluster restarting?`,
+          zh: `集群没有应答，可能正在重启（${localize("zh", words.what)}）`,
+        }
+      : { en: message, zh: localize("zh", words.what) };
+  return { met: false, expected, seen, where: hint };
+}

@@ -1,0 +1,80 @@
+/** Starts a lab, or resumes it: it checks the machine, has the cluster prepared, and writes the starter files. */
+import { resolve } from "node:path";
+import { type ProvisionContext, requireProgram } from "../../../provision/index.ts";
+import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import type { Runtime } from "../../runtime/index.ts";
+import type { ClusterLab } from "./lab.ts";
+import type { LabCluster } from "./lab-cluster.ts";
+import { hashLabContent, installFiles, readLabFiles, requireEmpty } from "./lab-files.ts";
+import { findPortOffset } from "./lab-ports.ts";
+import { requirePrograms } from "./programs.ts";
+import type { LabSession } from "./session.ts";
+
+export interface StartOptions {
+  /** The package's folder `labs/`. */
+  readonly root: string;
+  /** An empty folder, in which the lab begins anew. Default: the folder of an unfinished attempt, or a new one in `workingDirectory`. */
+  readonly folder: string | undefined;
+  readonly workingDirectory: string;
+  /** Called after the checks, before any file is written. Resolves with the cluster's name. Null: the lab has no cluster yet. */
+  readonly prepareCluster: () => Promise<string | null>;
+}
+
+/** `resumed` is true if an unfinished attempt continues with its files. Throws SL-LAB-NEEDS, and refuses a folder that is not empty. */
+export async function startLab(
+  context: ProvisionContext,
+  session: LabSession,
+  options: StartOptions,
+): Promise<{ readonly resumed: boolean }> {
+  const { runtime } = context;
+  const { root, workingDirectory } = options;
+  const { lab } = session;
+  const resumed = options.folder === undefined && (await isInProgress(runtime, session));
+  if (lab.machines !== undefined) await requireProgram(context);
+  await requirePrograms(runtime, lab);
+  const folder = resumed
+    ? (session.progress?.folder ?? "")
+    : resolve(workingDirectory, options.folder ?? `lab-${lab.number}-${lab.id}${lab.in === "java" ? "-java" : ""}`);
+  if (!resumed) await requireEmpty(runtime, folder, lab);
+  const cluster = await options.prepareCluster();
+  // If the student continues a lab, the lab's own processes may use the ports.
+  const move = resumed ? (session.progress?.move ?? 0) : await findPortOffset(runtime, lab);
+  if (!resumed) await installFiles(runtime, await readLabFiles(runtime, root, lab, "starter", move), folder);
+  if (session.isFinished || (!resumed && session.progress !== null)) await session.resetLab();
+  await session.start({ folder, cluster, content: await hashLabContent(runtime, root, lab), move });
+  return { resumed };
+}
+
+/** True: the lab is not finished, its folder still exists, and the user names no other language. */
+async function isInProgress({ fs }: Runtime, { lab, progress }: LabSession): Promise<boolean> {
+  if (progress === null || progress.finishedMs !== null) return false;
+  if (progress.isJava !== (lab.in === "java")) return false;
+  return (await fs.stat(progress.folder))?.kind === "directory";
+}
+
+/** Throws SL-LAB-NEEDS if the cluster has too few supervisors or free slots for the lab. */
+export async function requireCapacity(lab: ClusterLab, cluster: LabCluster): Promise<void> {
+  const { supervisors, slotsFree } = await cluster.ui.get("cluster/summary");
+  // Slots of the lab's own topologies do not count as missing, since the student continues with them.
+  const own = await Promise.all(lab.topologies.map((topology) => cluster.listWorkers(topology)));
+  const slots = slotsFree + own.flat().length;
+  if (supervisors < lab.needs.supervisors || slots < lab.needs.freeSlots)
+    throw clusterTooSmallError(lab, cluster.name, supervisors, slots);
+}
+
+function clusterTooSmallError(
+  { needs: wanted, number }: ClusterLab,
+  name: string,
+  supervisors: number,
+  slots: number,
+): StormLabError {
+  return new StormLabError({
+    code: "SL-LAB-NEEDS",
+    what:
+      `lab ${number} needs ${wanted.supervisors} supervisors and ${wanted.freeSlots} free slots, ` +
+      `but the cluster ${name} has ${supervisors} and ${slots}`,
+    why: "other topologies have the slots, or supervisors are down",
+    hint: `storm-lab scale supervisor=+1 --cluster ${name}   makes room; or: storm-lab lab start ${number} --cluster another`,
+    exitCode: exitCodes.preflight,
+  });
+}

@@ -1,0 +1,135 @@
+/** Verifies labs: it checks their texts and imports, and then solves each for real. Labs that need a Storm cluster share one. */
+import { loadCluster, type ProvisionContext, requireProgram } from "../../../provision/index.ts";
+import type { Text } from "../../platform/i18n/index.ts";
+import { createTemporaryFolder, type Runtime } from "../../runtime/index.ts";
+import { findJavaLab, type LabLanguage } from "./catalog.ts";
+import type { Lab } from "./lab.ts";
+import { LabCluster } from "./lab-cluster.ts";
+import { readLabFiles, readLabTexts } from "./lab-files.ts";
+import { findRandomPortOffset } from "./lab-ports.ts";
+import { findMissingPrograms, requirePrograms } from "./programs.ts";
+import { killTopologies } from "./reset.ts";
+import { listForeignImports, proveLab, type StageReport, validateLabs } from "./verify.ts";
+
+/** Returns what is wrong in the texts and imports of the labs and of their Java versions. `root` is the package's folder `labs/`. */
+export async function lintLabs(runtime: Runtime, root: string, labs: readonly Lab[]): Promise<string[]> {
+  const inJava = labs.flatMap(({ java }) => java ?? []);
+  return [
+    ...(await findDefinitionProblems(runtime, root, labs)),
+    ...(await findDefinitionProblems(runtime, root, inJava)),
+  ];
+}
+
+async function findDefinitionProblems(runtime: Runtime, root: string, labs: readonly Lab[]): Promise<string[]> {
+  const texts = new Map(
+    await Promise.all(labs.map(async (lab) => [lab.id, await readLabTexts(runtime, root, lab)] as const)),
+  );
+  const foreign = await Promise.all(
+    labs.map(async (lab) => {
+      const files = await Promise.all(
+        (["starter", "solution"] as const).map((which) => readLabFiles(runtime, root, lab, which)),
+      );
+      return files.flatMap(listForeignImports).map((found) => `${lab.id}: ${found}`);
+    }),
+  );
+  return [...validateLabs(labs, texts), ...foreign.flat()];
+}
+
+export interface VerifyOptions {
+  /** The package's folder `labs/`. */
+  readonly root: string;
+  readonly allLabs: readonly Lab[];
+  /** Empty: all labs, except those that need the user's own machines or a download. */
+  readonly named: readonly Lab[];
+  /** Default: each language that a lab has. */
+  readonly language: LabLanguage | undefined;
+  /** An existing cluster. Null: a cluster is created if a lab needs one, and removed at the end. */
+  readonly cluster: string | null;
+  readonly signal: AbortSignal;
+}
+
+export interface VerifyCallbacks {
+  createCluster(name: string): Promise<void>;
+  /** Also called when `createCluster` has failed. */
+  removeCluster(name: string): Promise<void>;
+  /** `needs` names what this machine lacks, or what the user has not asked for. */
+  onSkipped(lab: Lab, needs: readonly string[]): void;
+  onStage(lab: Lab, stage: StageReport): void;
+  /** Called when the user must do something by hand. */
+  onManualAction(action: Text): void;
+}
+
+const ownCluster = "lab-verify";
+
+/** Returns every stage that was tried. Throws SL-LAB-NEEDS and SL-LAB-UNKNOWN for a named lab that cannot be solved here. */
+export async function verifyLabs(
+  context: ProvisionContext,
+  options: VerifyOptions,
+  callbacks: VerifyCallbacks,
+): Promise<StageReport[]> {
+  const labs = await selectLabs(context.runtime, options, callbacks);
+  const stages: StageReport[] = [];
+  const cluster = options.cluster ?? ownCluster;
+  const isOwn = options.cluster === null && labs.some(({ needs }) => needs !== null);
+  try {
+    if (isOwn) await callbacks.createCluster(cluster);
+    for (const lab of labs) {
+      const onStage = (stage: StageReport) => {
+        stages.push(stage);
+        callbacks.onStage(lab, stage);
+      };
+      const ok = await solveLab(context, lab, { ...options, cluster }, onStage, callbacks.onManualAction);
+      if (!ok && options.signal.aborted) break;
+    }
+  } finally {
+    if (isOwn) await callbacks.removeCluster(cluster);
+  }
+  return stages;
+}
+
+/** Returns the labs in each wanted language. A lab that needs the user's own machines or a download must be named. */
+async function selectLabs(
+  runtime: Runtime,
+  { allLabs, named, language }: VerifyOptions,
+  callbacks: VerifyCallbacks,
+): Promise<Lab[]> {
+  const areNamed = named.length > 0;
+  const offered = areNamed ? named : allLabs.filter(({ java }) => language !== "java" || java !== undefined);
+  const wanted = offered.flatMap((lab) => {
+    if (language === "java") return [findJavaLab(allLabs, lab)];
+    return lab.java === undefined || language === "typescript" ? [lab] : [lab, lab.java];
+  });
+  const selected: Lab[] = [];
+  for (const lab of wanted) {
+    if (language === "java" || (areNamed && lab.in === undefined)) await requirePrograms(runtime, lab);
+    const fetched = lab.fetches === undefined ? [] : [lab.fetches];
+    const unasked = areNamed || language === "java" ? [] : [...(lab.machines ?? []), ...fetched];
+    const needs = [...(await findMissingPrograms(runtime, lab)), ...unasked];
+    if (needs.length === 0) selected.push(lab);
+    else callbacks.onSkipped(lab, needs);
+  }
+  return selected;
+}
+
+async function solveLab(
+  context: ProvisionContext,
+  lab: Lab,
+  { root, cluster, signal: interrupted }: VerifyOptions & { readonly cluster: string },
+  onStage: (stage: StageReport) => void,
+  onHands: (action: Text) => void,
+): Promise<boolean> {
+  const { runtime } = context;
+  await using work = await createTemporaryFolder(runtime, "storm-lab-verify-");
+  const env = {
+    STORM_LAB_HOME: context.home,
+    STORM_LAB_OUTPUT: "text",
+    NO_COLOR: "1",
+    ...(lab.needs === null ? {} : { STORM_LAB_CLUSTER: cluster }),
+    ...(lab.machines === undefined ? {} : { STORM_LAB_EXECUTABLE: await requireProgram(context) }),
+  };
+  const open = async () => new LabCluster(context, await loadCluster(context, cluster), interrupted);
+  const move = await findRandomPortOffset(runtime, lab.ports ?? []);
+  const ok = await proveLab({ runtime, lab, root, folder: work.path, env, move, open, interrupted, onStage, onHands });
+  if (lab.needs !== null) await killTopologies(lab, await open());
+  return ok;
+}

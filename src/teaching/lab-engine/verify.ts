@@ -1,0 +1,252 @@
+/**
+ * Proves labs, for authors and CI. A lab must be complete. At the beginning of a step its check must fail with the intended words, and when
+ * the step is done it must succeed. In between, it must refuse each half-right answer.
+ */
+import { getErrorMessage } from "../../platform/base/index.ts";
+import { languages } from "../../platform/i18n/index.ts";
+import { pause } from "../../runtime/index.ts";
+import { type ActionContext, ActionRunner } from "./action-runner.ts";
+import { createCheckContext, type OpenCluster } from "./check-context.ts";
+import type { Action, CheckContext, Evidence, Lab, LabStep, Mistake } from "./lab.ts";
+import type { LabCluster } from "./lab-cluster.ts";
+import { type LabTexts, textFileName } from "./lab-files.ts";
+import { hintsPerStep } from "./session.ts";
+
+export interface StageReport {
+  readonly lab: string;
+  readonly step: string;
+  /** `starter`, `solution`, or `mistake "NAME"`. */
+  readonly stage: string;
+  readonly ok: boolean;
+  readonly seen: string;
+}
+
+export interface ProofContext extends ActionContext {
+  readonly open: OpenCluster;
+  readonly interrupted: AbortSignal;
+  readonly onStage: (report: StageReport) => void;
+}
+
+/** Apache Storm's Java workers are slow to start. */
+const stageTimeoutMs = 120_000;
+const pollIntervalMs = 500;
+/** How long a topology may take to reach its supervisors. */
+const fetchedMs = 60_000;
+/** A growing count may pass the right number by chance. So a starter is wrong only when its check succeeds this many times in a row. */
+const metPollsMax = 10;
+/** A lab in which the student writes a part names at least this many mistakes. */
+const mistakesMin = 6;
+/** Workers publish about every second, so a state that lasts this long is no mere stop on the way. */
+const defaultHoldMs = 1000;
+
+/** Returns what is wrong with the labs' files; empty: nothing. */
+export function validateLabs(labs: readonly Lab[], texts: ReadonlyMap<string, LabTexts>): string[] {
+  return [
+    ...findDuplicates(labs.map(({ id }) => id)).map((id) => `two labs are called ${id}`),
+    ...findDuplicates(labs.map(({ number }) => String(number))).map((number) => `two labs have the number ${number}`),
+    ...labs.flatMap((lab) =>
+      [...stepFaults(lab), ...findMistakeFaults(lab), ...validateTexts(lab, texts.get(lab.id))].map(
+        (fault) => `${lab.id}: ${fault}`,
+      ),
+    ),
+  ];
+}
+
+/** Returns imports of a student's files that are neither the published package, nor Node's, nor files beside them. */
+export function listForeignImports(files: ReadonlyMap<string, Uint8Array>): string[] {
+  return [...files].flatMap(([name, bytes]) => {
+    if (!name.endsWith(".ts")) return [];
+    const found = [
+      ...new TextDecoder().decode(bytes).matchAll(/^(?:import|export)\s+(?:[^"';()]*?\sfrom\s+)?["']([^"']+)["']/gm),
+    ];
+    return found.flatMap(([, from = ""]) =>
+      /^(storm-lab(\/(trident|zeromq|zookeeper))?$|node:|\.\/)/.test(from) ? [] : [`${name} imports ${from}`],
+    );
+  });
+}
+
+/** Returns false when a stage did not end as intended. It stops there, since later steps need the earlier ones. */
+export async function proveLab(proving: ProofContext): Promise<boolean> {
+  const { lab, runtime, folder, open } = proving;
+  const baselines = new Map<string, unknown>();
+  const getContext = () => createCheckContext(lab, { runtime, folder, baselines }, open);
+  await using acts = new ActionRunner(proving);
+  const runAction = async (each: Action): Promise<void> => {
+    await acts.run(each);
+    if ("topologies" in lab && lab.needs.cluster) await waitUntilFetched(proving, lab.topologies, await open());
+  };
+  await acts.run("starter");
+  for (const step of lab.steps) {
+    const { proof } = step;
+    for (const each of proof?.starter ?? []) await runAction(each);
+    // The baseline is taken when the step begins, before anything of it is done.
+    baselines.set(step.id, await step.baseline?.(await getContext()));
+    if (proof === undefined) continue;
+    const isIntended = (evidence: Evidence) => !evidence.met && proof.fails.test(evidence.seen.en);
+    if (!(await runStage(proving, step, getContext, "starter", isIntended))) return false;
+    const mistakes = lab.mistakes[step.id] ?? [];
+    for (const mistake of "none" in mistakes ? [] : mistakes) {
+      const restore = await acts.snapshot(mistake.actions);
+      for (const each of mistake.actions) await runAction(each);
+      if (!(await proveMistake(proving, step, getContext, mistake))) return false;
+      await restore();
+      for (const each of mistake.undo ?? []) await runAction(each);
+      if (mistake.resetsStep === true) baselines.set(step.id, await step.baseline?.(await getContext()));
+    }
+    for (const each of proof.solution) await runAction(each);
+    if (!(await runStage(proving, step, getContext, "solution", ({ met }) => met))) return false;
+    if (proof.thorough === undefined) continue;
+    const ok = await runStage(proving, { ...step, check: proof.thorough }, getContext, "solution", ({ met }) => met, 0);
+    if (!ok || proving.interrupted.aborted) return false;
+  }
+  return true;
+}
+
+/**
+ * Apache Storm's supervisor ends itself when a topology changes while it is being downloaded, and must be started again. A person is slower
+ * than a proof, so this waits for the workers.
+ */
+async function waitUntilFetched(
+  { runtime, interrupted }: ProofContext,
+  topologies: readonly string[],
+  cluster: LabCluster,
+): Promise<void> {
+  if (cluster.layout.spec.engine !== "apache-storm") return;
+  const deadlineMs = runtime.clock.monotonicMs() + fetchedMs;
+  const isFetched = async (name: string) => {
+    const topology = await cluster.findTopology(name);
+    return topology === null || (await cluster.listWorkers(name)).length >= topology.workersTotal;
+  };
+  while (!interrupted.aborted && runtime.clock.monotonicMs() < deadlineMs) {
+    const fetched = await Promise.all(topologies.map(isFetched));
+    if (!fetched.includes(false)) return;
+    await pause(runtime.timers, pollIntervalMs, interrupted);
+  }
+}
+
+/** Asks repeatedly until the result is as intended, for a limited time. */
+async function runStage(
+  { lab, runtime, interrupted, onStage }: ProofContext,
+  step: LabStep,
+  given: () => Promise<CheckContext>,
+  name: StageReport["stage"],
+  wanted: (evidence: Evidence) => boolean,
+  limitMs = stageTimeoutMs,
+): Promise<boolean> {
+  const { clock, timers } = runtime;
+  const deadlineMs = clock.monotonicMs() + limitMs;
+  let metPolls = 0;
+  for (;;) {
+    const evidence = await runCheck(step, given);
+    const ok = wanted(evidence);
+    metPolls = evidence.met ? metPolls + 1 : 0;
+    const isOver = ok || metPolls > metPollsMax || interrupted.aborted || clock.monotonicMs() >= deadlineMs;
+    if (isOver) {
+      onStage({ lab: lab.id, step: step.id, stage: name, ok, seen: evidence.seen.en });
+      return ok;
+    }
+    await pause(timers, pollIntervalMs, interrupted);
+  }
+}
+
+/** A student's step is done at the first check that succeeds. So one success is enough to show that the lab judges wrongly. */
+async function proveMistake(
+  { lab, runtime: { clock, timers }, interrupted, onStage }: ProofContext,
+  step: LabStep,
+  given: () => Promise<CheckContext>,
+  { name, fails, holdMs = defaultHoldMs }: Mistake,
+): Promise<boolean> {
+  const deadlineMs = clock.monotonicMs() + (holdMs === 0 ? 0 : stageTimeoutMs);
+  let sinceMs: number | null = null;
+  for (;;) {
+    const { met, seen } = await runCheck(step, given);
+    const nowMs = clock.monotonicMs();
+    sinceMs = !met && fails.test(seen.en) ? (sinceMs ?? nowMs) : null;
+    const ok = sinceMs !== null && nowMs - sinceMs >= holdMs;
+    if (ok || met || interrupted.aborted || nowMs >= deadlineMs) {
+      onStage({ lab: lab.id, step: step.id, stage: `mistake "${name}"`, ok, seen: seen.en });
+      return ok && !interrupted.aborted;
+    }
+    await pause(timers, pollIntervalMs, interrupted);
+  }
+}
+
+async function runCheck(step: LabStep, given: () => Promise<CheckContext>): Promise<Evidence> {
+  try {
+    return await (step.check as NonNullable<LabStep["check"]>)(await given());
+  } catch (error) {
+    const seen = getErrorMessage(error);
+    return { met: false, expected: { en: "", zh: "" }, seen: { en: seen, zh: seen }, where: "" };
+  }
+}
+
+function stepFaults({ steps }: Lab): string[] {
+  const needsCheck = ({ kind }: LabStep) => kind === "do" || kind === "break" || kind === "observe";
+  return [
+    ...findDuplicates(steps.map(({ id }) => id)).map((id) => `two steps are called ${id}`),
+    ...steps.flatMap((step, index) => [
+      ...(needsCheck(step) === (step.check !== undefined)
+        ? []
+        : [`${step.id}: a ${step.kind} step ${needsCheck(step) ? "needs" : "has"} a check`]),
+      ...(needsCheck(step) && step.proof === undefined ? [`${step.id}: its check is not proven`] : []),
+      ...((step.kind === "predict") === (step.choices?.length ?? 0) > 1
+        ? []
+        : [`${step.id}: predict steps have choices`]),
+      ...(step.reveals === undefined ||
+      steps.slice(0, index).some(({ id, kind }) => id === step.reveals && kind === "predict")
+        ? []
+        : [`${step.id}: reveals ${step.reveals}, which is no predict step before it`]),
+      ...(step.kind === "predict" && !steps.some(({ reveals }) => reveals === step.id)
+        ? [`${step.id}: no step reveals what comes of it`]
+        : []),
+    ]),
+  ];
+}
+
+/** Read steps and predictions are not judged, so they need no mistakes. */
+function findMistakeFaults({ steps, mistakes }: Lab): string[] {
+  const checked = steps.filter(({ check }) => check !== undefined);
+  const count = (id: string) => {
+    const entry = mistakes[id] ?? [];
+    return "none" in entry ? 0 : entry.length;
+  };
+  const hasReason = (id: string) => {
+    const entry = mistakes[id] ?? [];
+    return "none" in entry && entry.none !== "";
+  };
+  const worlds = checked.filter(({ promises }) => promises !== undefined);
+  const ofPart = worlds.reduce((sum, { id }) => sum + count(id), 0);
+  return [
+    ...(worlds.length > 0 && ofPart < mistakesMin ? [`it proves ${ofPart} typical mistakes of ${mistakesMin}`] : []),
+    ...checked
+      .filter(({ id }) => count(id) === 0 && !hasReason(id))
+      .map(({ id }) => `${id}: it has no half-right answer in mistakes, and no reason for that`),
+    ...Object.keys(mistakes)
+      .filter((id) => !checked.some((step) => step.id === id))
+      .map((id) => `mistakes names ${id}, which is no step with a check`),
+  ];
+}
+
+function validateTexts(lab: Lab, texts: LabTexts | undefined): string[] {
+  if (texts === undefined) return ["it has no texts"];
+  const { steps } = lab;
+  return languages.flatMap((language) => {
+    const file = textFileName(lab, language);
+    const { title, goals, steps: stepTexts } = texts[language];
+    const unknown = [...stepTexts.keys()].filter((id) => !steps.some((step) => step.id === id));
+    return [
+      ...(title === "" || goals.length === 0 ? [`${file} has no title or no goals`] : []),
+      ...unknown.map((id) => `${file} tells of a step ${id} that there is not`),
+      ...steps.flatMap(({ id }) => {
+        const text = stepTexts.get(id);
+        if (text === undefined || text.title === "" || text.body === "") return [`${file} does not tell step ${id}`];
+        const { length } = text.hints.filter((hint) => hint !== "");
+        return length === hintsPerStep ? [] : [`${file}: step ${id} has ${length} hints of ${hintsPerStep}`];
+      }),
+    ];
+  });
+}
+
+function findDuplicates(names: readonly string[]): string[] {
+  return [...new Set(names.filter((name, index) => names.indexOf(name) !== index))];
+}

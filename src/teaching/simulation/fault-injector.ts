@@ -1,0 +1,214 @@
+/** The disturber causes the planned faults in a simulated cluster, ends them, and knows which hosts are in trouble. */
+import type { Action } from "./actions.ts";
+import type { EventBody, FaultKind, Victim } from "./events.ts";
+import type { PlannedFault } from "./faults.ts";
+import type { SimulatedCluster } from "./simulated-cluster.ts";
+
+type EventReporter = (who: string, event: EventBody) => void;
+
+interface Target {
+  readonly host: string;
+  /** The port of a worker; other processes have none. */
+  readonly port?: number;
+  readonly pids: readonly number[];
+}
+
+interface ActiveFault {
+  readonly host: string;
+  readonly undo: () => void;
+  /** Set for a fault that was caused by hand. `peers`: the hosts that it cuts `host` from. */
+  readonly manual?: { readonly fault: FaultKind; readonly victim: Victim; readonly peers: readonly string[] };
+}
+
+const skewMsMax = 60_000;
+/** A daemon that is to crash dies at one of its next calls to the Runtime, this many at most. */
+const callsMax = 150;
+
+export class FaultInjector {
+  readonly counts = new Map<FaultKind, number>();
+  readonly #cluster: SimulatedCluster;
+  readonly #report: EventReporter;
+  /** Faults that last: the host of each, and how to end it. */
+  readonly #lasting = new Map<number, ActiveFault>();
+  readonly #lastMs = new Map<string, number>();
+  #number = 0;
+
+  constructor(cluster: SimulatedCluster, report: EventReporter) {
+    this.#cluster = cluster;
+    this.#report = report;
+  }
+
+  /** When the host, nimbus or ZooKeeper was last in trouble, in virtual ms. While they are in trouble, that is now. */
+  getLastFaultMs(host: string): number {
+    const { world, nimbusHosts, zooKeeper } = this.#cluster;
+    const concerned = [host, ...nimbusHosts, ...zooKeeper.hosts];
+    if ([...this.#lasting.values()].some((each) => concerned.includes(each.host))) return world.nowMs;
+    return Math.max(0, ...concerned.map((each) => this.#lastMs.get(each) ?? 0));
+  }
+
+  begin(planned: PlannedFault): void {
+    const target = this.#pickTarget(planned);
+    if (target === null) return;
+    const { fault, victim, forMs, detail } = planned;
+    const { world } = this.#cluster;
+    const skewMs = fault === "clock-skew" ? Math.round((detail * 2 - 1) * skewMsMax) : null;
+    this.counts.set(fault, (this.counts.get(fault) ?? 0) + 1);
+    this.#report(target.host, {
+      event: "fault",
+      fault,
+      victim,
+      forMs,
+      ...(skewMs === null ? {} : { skewMs }),
+      ...(target.port === undefined ? {} : { port: target.port }),
+    });
+    const undo = this.#inject(planned, target, skewMs ?? 0);
+    this.#lastMs.set(target.host, world.nowMs);
+    if (undo === null) return;
+    const number = ++this.#number;
+    this.#lasting.set(number, { host: target.host, undo });
+    world.at(world.nowMs + forMs, () => {
+      if (!this.#lasting.delete(number)) return;
+      undo();
+      this.#lastMs.set(target.host, world.nowMs);
+      this.#report(target.host, { event: "fault-over", fault, victim });
+    });
+  }
+
+  /** Causes a fault that lasts until `heal`. Nothing happens when the named process does not run. */
+  injectManual({ verb, host, port, peer }: Action): void {
+    const { world, workers, zooKeeper, hosts } = this.#cluster;
+    const worker = workers.find((each) => each.host === host && each.port === port);
+    const target = port === undefined ? this.#cluster.findDaemon(host) : (worker?.process ?? null);
+    const fault = verb === "kill" ? "crash" : verb === "pause" ? "pause" : "partition";
+    if (fault !== "partition" && (target === null || (fault === "pause" && target.stopped))) return;
+    const victim = port === undefined ? this.#cluster.getRole(host) : "worker";
+    const details = { ...(port === undefined ? {} : { port }), ...(peer === undefined ? {} : { peer }) };
+    this.counts.set(fault, (this.counts.get(fault) ?? 0) + 1);
+    this.#report(host, { event: "fault", fault, victim, forMs: null, ...details });
+    this.#lastMs.set(host, world.nowMs);
+    const pid = target?.pid ?? 0;
+    const peers = fault !== "partition" ? [] : peer === undefined ? [...hosts, "client"] : [peer];
+    let undo = () => world.resume(pid);
+    if (fault === "pause") world.pause(pid);
+    else if (fault === "partition") undo = this.#partition(host, peers, false);
+    else {
+      world.kill(pid);
+      // A supervisor starts its worker again.
+      if (victim === "worker") return;
+      undo = () => (victim === "zookeeper" ? zooKeeper.start(host) : this.#cluster.start(host));
+    }
+    this.#lasting.set(++this.#number, { host, undo, manual: { fault, victim, peers } });
+  }
+
+  /** True: `heal` would do something for this host. */
+  canHeal(host: string): boolean {
+    return [...this.#lasting.values()].some((each) => each.host === host && each.manual !== undefined);
+  }
+
+  /** Ends the faults that were caused by hand on this host. */
+  heal(host: string): void {
+    const { world } = this.#cluster;
+    for (const [number, { host: where, undo, manual }] of this.#lasting) {
+      if (where !== host || manual === undefined) continue;
+      this.#lasting.delete(number);
+      undo();
+      this.#lastMs.set(host, world.nowMs);
+      this.#report(host, { event: "fault-over", fault: manual.fault, victim: manual.victim });
+    }
+    // Another host's partition may include this one, and that goes on.
+    for (const other of this.#lasting.values())
+      if (other.manual?.peers.includes(host) === true) world.partition([other.host], [host]);
+  }
+
+  /** Ends all faults at once. From now on everything that should run does. */
+  healAll(): void {
+    const { world, nimbusHosts, supervisorHosts, zooKeeper } = this.#cluster;
+    for (const { host, undo } of this.#lasting.values()) {
+      undo();
+      this.#lastMs.set(host, world.nowMs);
+    }
+    this.#lasting.clear();
+    world.heal();
+    for (const { pid } of world.processes) {
+      world.resume(pid);
+      world.killAtOperation(pid, Number.POSITIVE_INFINITY);
+    }
+    for (const host of zooKeeper.hosts) zooKeeper.start(host);
+    for (const host of [...nimbusHosts, ...supervisorHosts]) this.#cluster.start(host);
+  }
+
+  /** Returns null when nobody can have this fault now. */
+  #pickTarget({ victim, which }: PlannedFault): Target | null {
+    const { nimbusHosts, supervisorHosts, zooKeeper, workers, world } = this.#cluster;
+    const pickOne = <T>(all: readonly T[]): T | undefined => all[Math.floor(which * all.length)];
+    if (victim === "worker") {
+      const worker = pickOne(workers);
+      return worker === undefined ? null : { host: worker.host, port: worker.port, pids: [worker.process.pid] };
+    }
+    const hosts: Readonly<Record<Exclude<Victim, "worker">, readonly string[]>> = {
+      nimbus: nimbusHosts,
+      supervisor: supervisorHosts,
+      zookeeper: zooKeeper.hosts,
+      node: supervisorHosts,
+    };
+    // A host that is in trouble gets no further faults.
+    const troubled = new Set([...this.#lasting.values()].map(({ host }) => host));
+    const host = pickOne(hosts[victim].filter((each) => !troubled.has(each)));
+    if (host === undefined || !world.host(host).up) return null;
+    const daemon = this.#cluster.findDaemon(host);
+    const pids =
+      victim === "node"
+        ? world.processes.filter((process) => process.host.name === host).map(({ pid }) => pid)
+        : daemon === null
+          ? []
+          : [daemon.pid];
+    return { host, pids };
+  }
+
+  /** Causes the fault. Returns what ends it, or null when it ends by itself. */
+  #inject({ fault, victim, detail }: PlannedFault, target: Target, skewMs: number): (() => void) | null {
+    const { world, zooKeeper, hosts } = this.#cluster;
+    const { host, pids } = target;
+    switch (fault) {
+      case "crash":
+        return this.#crash(victim, target, detail);
+      case "pause":
+        for (const pid of pids) world.pause(pid);
+        return () => {
+          for (const pid of pids) world.resume(pid);
+        };
+      case "partition":
+        return this.#partition(host, [...hosts, "client"], detail < 0.25);
+      case "session-expiry":
+        return this.#partition(host, zooKeeper.hosts, false);
+      case "clock-skew":
+        world.setClockSkew(host, skewMs);
+        return () => world.setClockSkew(host, 0);
+    }
+  }
+
+  #partition(host: string, from: readonly string[], oneWay: boolean): () => void {
+    const { world } = this.#cluster;
+    const others = from.filter((other) => other !== host);
+    world.partition([host], others, { oneWay });
+    return () => world.heal([host], others);
+  }
+
+  #crash(victim: Victim, { host, pids }: Target, detail: number): (() => void) | null {
+    const { world, zooKeeper } = this.#cluster;
+    if (victim === "worker") {
+      for (const pid of pids) world.kill(pid);
+      return null;
+    }
+    if (victim === "node") world.powerOff(host);
+    else if (victim === "zookeeper") for (const pid of pids) world.kill(pid);
+    else for (const pid of pids) world.killAtOperation(pid, 1 + Math.floor(detail * callsMax));
+    return () => {
+      if (victim === "node") world.powerOn(host);
+      // A process that has made too few calls to crash is killed now.
+      for (const pid of pids) world.kill(pid);
+      if (victim === "zookeeper") zooKeeper.start(host);
+      else this.#cluster.start(host);
+    };
+  }
+}

@@ -1,0 +1,208 @@
+/**
+ * The observer watches the cluster all the time, from outside of every process. It reports what happens, and records what must never
+ * happen.
+ */
+import type { Assignment, StormBase } from "../../platform/wire/thrift/index.ts";
+import type { EventBody, SlotAddress } from "./events.ts";
+import type { FaultInjector } from "./fault-injector.ts";
+import type { SimulatedCluster, WorkerProcess } from "./simulated-cluster.ts";
+import { listSlots, StateTracker } from "./state-tracker.ts";
+
+export const pollIntervalMs = 5;
+const workersEveryMs = 500;
+/** On a large cluster, one line reports everything that happened to workers of a topology within this time. */
+const gatherMs = 1000;
+const reportEachMax = 20;
+
+interface WorkerEventBatch {
+  readonly event: "workers-started" | "workers-ended";
+  readonly id: string;
+  readonly places: SlotAddress[];
+}
+
+export class Observer {
+  readonly tracker: StateTracker;
+  readonly violations = new Set<string>();
+  /** Acked sentences since the last `forgetAcks`, by topology. */
+  readonly acked = new Map<string, number>();
+  ackedInAll = 0;
+  /** Called after each look. Looks happen at the same moments in every run. */
+  afterPoll: (() => void) | null = null;
+  readonly #cluster: SimulatedCluster;
+  readonly #injector: FaultInjector;
+  readonly #report: (who: string, event: EventBody) => void;
+  readonly #removedMs = new Map<string, number>();
+  readonly #gathered = new Map<string, WorkerEventBatch>();
+  #joined = 0;
+  #settled = false;
+  /** When there was last at most one leader. */
+  #oneLeadsMs = 0;
+  #leader = "";
+  #ensembleLeader = "";
+  /** A leader that is cut off believes for a while that it leads. The timeline tells each leadership only once. */
+  readonly #reportedRoles = new WeakSet<object>();
+  #workersMs = 0;
+
+  constructor(cluster: SimulatedCluster, disturber: FaultInjector, report: (who: string, event: EventBody) => void) {
+    this.#cluster = cluster;
+    this.#injector = disturber;
+    this.#report = report;
+    this.tracker = new StateTracker({
+      onSupervisorJoined: (host) => this.#onSupervisorJoined(host),
+      onSupervisorLost: (host) => report(host, { event: "supervisor-lost" }),
+      onTopology: (id, before, after) => this.#onTopology(id, before, after),
+      onAssignment: (id, before, after) => this.#onAssignment(id, before, after),
+      onViolation: (what) => this.reportViolation(what),
+    });
+    cluster.listener = {
+      onWorkerStarted: (worker) => this.#reportWorker("workers-started", worker),
+      onWorkerEnded: (worker) => this.#reportWorker("workers-ended", worker),
+      onAcked: (id) => this.#ack(id),
+    };
+    this.#schedulePoll();
+  }
+
+  /** Call it when all supervisors have joined: from now on each later one is reported by itself. */
+  markSettled(): void {
+    this.#settled = true;
+    this.#report("cluster", { event: "supervisors-joined", count: this.#joined });
+  }
+
+  reportViolation(what: string): void {
+    if (this.violations.has(what)) return;
+    this.violations.add(what);
+    this.#report("cluster", { event: "violation", what });
+  }
+
+  forgetAcks(): void {
+    this.acked.clear();
+  }
+
+  #schedulePoll(): void {
+    const { world } = this.#cluster;
+    world.at(world.nowMs + pollIntervalMs, () => {
+      this.#poll();
+      this.afterPoll?.();
+      this.#schedulePoll();
+    });
+  }
+
+  #poll(): void {
+    const { zooKeeper, leaders, world } = this.#cluster;
+    for (const [host, server] of zooKeeper.serving) {
+      this.tracker.read(server);
+      if (server.role?.mode !== "leader" || host === this.#ensembleLeader) continue;
+      if (this.#reportedRoles.has(server.role)) continue;
+      // A leader that was paused does not know yet that there is another one.
+      if (zooKeeper.process(host)?.stopped === true) continue;
+      this.#ensembleLeader = host;
+      this.#reportedRoles.add(server.role);
+      this.#report(host, { event: "ensemble-leader" });
+    }
+    this.#checkLeaders(leaders);
+    const [leader = ""] = leaders;
+    if (leader !== "" && leader !== this.#leader) {
+      this.#leader = leader;
+      this.#report(leader, { event: "nimbus-leader" });
+    }
+    if (world.nowMs - this.#workersMs < workersEveryMs) return;
+    this.#workersMs = world.nowMs;
+    this.#checkWorkers();
+  }
+
+  /**
+   * Two nimbuses may think that they lead while one's ZooKeeper server is cut off, for as long as that server does not notice. The same
+   * happens with Apache ZooKeeper. If the wrong one wrote anything, the ledger would see it.
+   */
+  #checkLeaders(leaders: readonly string[]): void {
+    const { world, zooKeeper } = this.#cluster;
+    if (leaders.length < 2) this.#oneLeadsMs = world.nowMs;
+    else if (world.nowMs - this.#oneLeadsMs > zooKeeper.followerTimeoutMs + pollIntervalMs)
+      this.reportViolation(`${leaders.join(" and ")} lead at once`);
+  }
+
+  #checkWorkers(): void {
+    const { workers, world, timing } = this.#cluster;
+    const owners = new Map<string, string>();
+    for (const { host, port, topologyId } of workers) {
+      const slot = `${host}:${port}`;
+      const other = owners.get(slot);
+      if (other !== undefined) this.reportViolation(`two workers run on ${slot}, of ${other} and of ${topologyId}`);
+      owners.set(slot, topologyId);
+      const removedMs = this.#removedMs.get(topologyId);
+      if (removedMs === undefined) continue;
+      const sinceMs = world.nowMs - Math.max(removedMs, this.#injector.getLastFaultMs(host));
+      if (sinceMs > timing.goneMsMax)
+        this.reportViolation(
+          `a worker on ${slot} runs ${topologyId}, which was killed ${Math.round(sinceMs / 1000)} s ago`,
+        );
+    }
+  }
+
+  #onSupervisorJoined(host: string): void {
+    this.#joined++;
+    if (this.#settled) this.#report(host, { event: "supervisor-joined" });
+  }
+
+  #onTopology(id: string, before: StormBase | null, after: StormBase | null): void {
+    if (after === null) {
+      this.#removedMs.set(id, this.#cluster.world.nowMs);
+      this.#report("nimbus", { event: "topology-removed", id });
+    } else if (before === null) this.#report("nimbus", { event: "topology-created", id });
+    else if (before.status !== after.status)
+      this.#report("nimbus", { event: "topology-status", id, status: after.status });
+  }
+
+  #onAssignment(id: string, before: Assignment | null, after: Assignment | null): void {
+    if (after === null) return;
+    const had = before === null ? new Set<string>() : listSlots(before);
+    const has = listSlots(after);
+    const toAddresses = (slots: Iterable<string>) => [...slots].map((slot) => this.#toAddress(slot)).sort(compareSlots);
+    if (before === null || before.executor_node_port.length === 0) {
+      this.#report("nimbus", { event: "assigned", id, places: toAddresses(has) });
+      return;
+    }
+    const given = toAddresses([...has].filter((slot) => !had.has(slot)));
+    const taken = toAddresses([...had].filter((slot) => !has.has(slot)));
+    this.#report("nimbus", { event: "reassigned", id, given, taken, workers: has.size });
+  }
+
+  #toAddress(slot: string): SlotAddress {
+    const at = slot.lastIndexOf(":");
+    return { host: this.tracker.getHost(slot.slice(0, at)), port: Number(slot.slice(at + 1)) };
+  }
+
+  /** A small cluster reports each worker with its node; a large one reports a line for each topology. */
+  #reportWorker(event: WorkerEventBatch["event"], { topologyId: id, host, port }: WorkerProcess): void {
+    const { world, supervisorHosts } = this.#cluster;
+    if (supervisorHosts.length <= reportEachMax) {
+      this.#report(host, { event, id, places: [{ host, port }] });
+      return;
+    }
+    const name = `${event} ${id}`;
+    const known = this.#gathered.get(name);
+    if (known !== undefined) {
+      known.places.push({ host, port });
+      return;
+    }
+    const gathered: WorkerEventBatch = { event, id, places: [{ host, port }] };
+    this.#gathered.set(name, gathered);
+    world.at(world.nowMs + gatherMs, () => {
+      this.#gathered.delete(name);
+      this.#report("nodes", { ...gathered, places: gathered.places.sort(compareSlots) });
+    });
+  }
+
+  #ack(id: string): void {
+    this.ackedInAll++;
+    const count = (this.acked.get(id) ?? 0) + 1;
+    this.acked.set(id, count);
+    if (count === 1) this.#report("nodes", { event: "tuples-flow", id });
+  }
+}
+
+/** Sorts node2 before node10. */
+function compareSlots(a: SlotAddress, b: SlotAddress): number {
+  const getHostNumber = (host: string) => Number(/\d+$/.exec(host)?.[0] ?? 0);
+  return getHostNumber(a.host) - getHostNumber(b.host) || a.port - b.port;
+}

@@ -1,0 +1,151 @@
+/** The playground's world takes orders from a page. It runs a simulation only as far as it is told, and answers with pictures. */
+import { must, StormLabError } from "../../../platform/base/index.ts";
+import { createTranslator } from "../../../platform/i18n/index.ts";
+import { type Action, formatActions, parseActions } from "../actions.ts";
+import { checkLine, formatEventLine, type TimelineMessages } from "../english-messages.ts";
+import { faultKinds, type SimulationEvent, type SimulationReport } from "../events.ts";
+import { pollIntervalMs } from "../observer.ts";
+import { formatCommand, type Run } from "../saved-run.ts";
+import { Simulation } from "../simulate.ts";
+import { formatChoice } from "../stepping/choice.ts";
+import { renderState, stepLines } from "../stepping/pages/step-page.ts";
+import { steppingMessages } from "../stepping/pages/stepping-messages.ts";
+import { Walk } from "../stepping/walk.ts";
+import { timelineMessages } from "../timeline-messages.ts";
+import { snapshotHosts } from "./host-snapshots.ts";
+import type { ClusterRequest, ClusterSnapshot, Setup, TimelineLine, WalkRequest, WalkSnapshot } from "./messages.ts";
+
+/** A step ends after this long, even if the timeline has no new line. */
+const stepMsMax = 30_000;
+/** This is the default of `storm-lab simulate --topologies`. */
+const randomTopologies = 2;
+
+/** Give it the next order when it has answered the last one. */
+export class Playground {
+  #run: PausedRun | null = null;
+
+  /** Throws SL-SIM-ACT. */
+  async handleCluster(order: ClusterRequest): Promise<ClusterSnapshot> {
+    if (order.order === "open") this.#run = new PausedRun(order.setup, timelineMessages[order.language]);
+    const run = must(this.#run, "an open run");
+    if (order.order === "act") await run.perform(order.action);
+    else await (order.order === "step" ? run.step() : run.advanceTo(order.untilMs));
+    return run.takeSnapshot();
+  }
+
+  /** Throws SL-STEP-CHOICE. */
+  async walk(order: WalkRequest): Promise<WalkSnapshot> {
+    const walk = await Walk.replay(order);
+    const t = createTranslator(steppingMessages, order.language);
+    return { lines: renderState(walk, t), events: stepLines(walk, t), possible: walk.scene.possible.map(formatChoice) };
+  }
+}
+
+/** A simulation that stands still between orders. One that gets no further order never ends, and is collected as garbage. */
+class PausedRun {
+  readonly #run: Run;
+  readonly #actions: Action[];
+  readonly #timelineMessages: TimelineMessages;
+  readonly #simulation: Simulation;
+  readonly #ended: Promise<void>;
+  readonly #messages = new Map<string, [string, string]>();
+  #lines: TimelineLine[] = [];
+  #report: SimulationReport | null = null;
+  #isAtTarget = (): boolean => true;
+  #arrived = (): void => {};
+  #goOn = (): void => {};
+
+  constructor({ seed, nodes, isRandom, durationSecs, actions }: Setup, messages: TimelineMessages) {
+    this.#actions = requireActions(actions, nodes);
+    this.#timelineMessages = messages;
+    const bySeed = isRandom ? { topologies: randomTopologies, faults: faultKinds } : { topologies: 0, faults: [] };
+    this.#run = { seed, nodes, ...bySeed, durationMs: durationSecs * 1000, actions: this.#actions };
+    this.#simulation = new Simulation({ ...this.#run, onEvent: (event) => this.#recordEvent(event) });
+    const { world } = this.#simulation.cluster;
+    world.watchNetwork((from, to) => {
+      if (from !== to) this.#messages.set(`${from} ${to}`, [from, to]);
+    });
+    world.holdBy(() => (this.#isAtTarget() ? this.#pause() : null));
+    this.#ended = this.#simulation.run().then((report) => {
+      this.#report = report;
+    });
+  }
+
+  advanceTo(untilMs: number): Promise<void> {
+    return this.#runUntil(() => this.#nowMs >= untilMs);
+  }
+
+  step(): Promise<void> {
+    const endMs = this.#nowMs + stepMsMax;
+    return this.#runUntil(() => this.#lines.length > 0 || this.#nowMs >= endMs);
+  }
+
+  /** The act gets a time that is still to come. So a later run from the same text does it in the same turn. */
+  async perform(text: string): Promise<void> {
+    if (this.#simulation.faultySinceMs === null) return;
+    const atMs = (Math.floor(this.#nowMs / pollIntervalMs) + 1) * pollIntervalMs;
+    const acts = requireActions(`${atMs / 1000} ${text}`, this.#run.nodes);
+    const past = this.#actions.filter((action) => action.atMs <= this.#nowMs).length;
+    this.#actions.splice(past, this.#actions.length, ...acts);
+    await this.advanceTo(atMs + pollIntervalMs);
+  }
+
+  takeSnapshot(): ClusterSnapshot {
+    const { cluster, injector, observer, faultySinceMs } = this.#simulation;
+    const [messages, lines] = [[...this.#messages.values()], this.#lines];
+    this.#messages.clear();
+    this.#lines = [];
+    return {
+      ...{ atMs: this.#nowMs, hosts: snapshotHosts(cluster, injector), messages, lines, acked: observer.ackedInAll },
+      ...{
+        faultySinceMs,
+        actions: formatActions(this.#actions),
+        command: formatCommand(this.#run),
+        verdict: this.#formatVerdict(),
+      },
+    };
+  }
+
+  get #nowMs(): number {
+    return this.#simulation.cluster.world.nowMs;
+  }
+
+  async #runUntil(isThere: () => boolean): Promise<void> {
+    if (this.#report !== null) return;
+    const { promise, resolve } = Promise.withResolvers<void>();
+    [this.#isAtTarget, this.#arrived] = [isThere, resolve];
+    this.#goOn();
+    await Promise.race([promise, this.#ended]);
+  }
+
+  #pause(): Promise<void> {
+    const { promise, resolve } = Promise.withResolvers<void>();
+    this.#goOn = resolve;
+    this.#arrived();
+    return promise;
+  }
+
+  #recordEvent(event: SimulationEvent): void {
+    const isFault = event.event === "fault" || event.event === "violation";
+    this.#lines.push({ atMs: event.atMs, text: formatEventLine(event, this.#timelineMessages), isFault });
+  }
+
+  #formatVerdict(): string[] | null {
+    if (this.#report === null) return null;
+    const checks = this.#report.checks.map(
+      (check) => `${check.holds ? "✓" : "✗"} ${checkLine(check, this.#timelineMessages)}`,
+    );
+    return [this.#timelineMessages.verdict(this.#report), ...checks];
+  }
+}
+
+function requireActions(text: string, nodes: number): Action[] {
+  const acts = parseActions(text, nodes);
+  if (typeof acts !== "string") return acts;
+  throw new StormLabError({
+    code: "SL-SIM-ACT",
+    what: { en: `"${acts}" cannot be done in this cluster`, zh: `在这个集群里做不了 “${acts}”` },
+    why: { en: "the link was changed, or was cut off", zh: "链接被改动过，或者不完整" },
+    hint: { en: "ask for the link again, or begin a new run", zh: "重新索取链接，或者开始新的一次运行" },
+  });
+}

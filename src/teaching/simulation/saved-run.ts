@@ -1,0 +1,57 @@
+/** A file keeps a run: its command and its timeline. Whoever has the file can repeat the run and see that it is the same. */
+import { formatActions, parseActions } from "./actions.ts";
+import { formatEventLine, type TimelineMessages } from "./english-messages.ts";
+import { type FaultKind, faultKinds, type SimulationEvent } from "./events.ts";
+import { type SimulateOptions, simulate } from "./simulate.ts";
+import { timelineMessages } from "./timeline-messages.ts";
+
+export type Run = Pick<SimulateOptions, "nodes" | "seed" | "topologies" | "faults" | "durationMs" | "actions">;
+
+export interface ReplayResult {
+  readonly run: Run;
+  readonly events: readonly SimulationEvent[];
+  /** True: the run gave the file's text again, to the byte, in one of the languages. */
+  readonly isSame: boolean;
+}
+
+export function formatSavedRun(run: Run, events: readonly SimulationEvent[], messages: TimelineMessages): string {
+  return `${[formatCommand(run), ...events.map((event) => formatEventLine(event, messages))].join("\n")}\n`;
+}
+
+/** Returns null when the file does not begin with a run's command. */
+export async function replay(text: string, signal?: AbortSignal): Promise<ReplayResult | null> {
+  const run = parseCommand(text.split("\n", 1)[0] ?? "");
+  if (run === null) return null;
+  const events: SimulationEvent[] = [];
+  const onEvent = (event: SimulationEvent) => events.push(event);
+  await simulate({ ...run, onEvent, ...(signal === undefined ? {} : { signal }) });
+  return {
+    run,
+    events,
+    isSame: Object.values(timelineMessages).some((messages) => formatSavedRun(run, events, messages) === text),
+  };
+}
+
+export function formatCommand({ nodes, seed, topologies, faults, durationMs, actions = [] }: Run): string {
+  const kinds = faults.length === 0 ? "--no-faults" : `--faults ${faults.join(",")}`;
+  const byHand = actions.length === 0 ? "" : ` --do "${formatActions(actions)}"`;
+  const size = `--nodes ${nodes} --topologies ${topologies}`;
+  return `storm-lab simulate --seed ${seed} --duration ${durationMs / 1000} ${size}${byHand} ${kinds}`;
+}
+
+function parseCommand(command: string): Run | null {
+  const parseOption = (option: string) => Number(new RegExp(`${option} (\\d+)`).exec(command)?.[1]);
+  const kinds = / --faults (\S+)$/.exec(command)?.[1]?.split(",") ?? [];
+  const actions = parseActions(/ --do "([^"]*)"/.exec(command)?.[1] ?? "", parseOption("--nodes"));
+  if (typeof actions === "string") return null;
+  const run: Run = {
+    actions,
+    seed: parseOption("--seed"),
+    durationMs: parseOption("--duration") * 1000,
+    nodes: parseOption("--nodes"),
+    topologies: parseOption("--topologies"),
+    faults: kinds.filter((kind): kind is FaultKind => faultKinds.some((each) => each === kind)),
+  };
+  // Only the exact form that `formatCommand` writes is accepted.
+  return formatCommand(run) === command ? run : null;
+}

@@ -1,0 +1,254 @@
+/**
+ * Runs one simulation from beginning to end. A cluster comes up, topologies are submitted, and faults disturb it while a student uses it.
+ * Then the faults stop, and everything has to be right again in time. The same seed gives the same run, to the byte.
+ */
+import { isStormLabError } from "../../platform/base/index.ts";
+import { type LogLine, SeededRandom, type SimulatedProcess } from "../../runtime/index.ts";
+import type { Action } from "./actions.ts";
+import { getTiming, nimbuses, slotPorts, zooKeepers } from "./cluster-conf.ts";
+import { findDivergence } from "./convergence.ts";
+import type { Check, EventBody, FaultKind, SimulationEvent, SimulationReport } from "./events.ts";
+import { FaultInjector } from "./fault-injector.ts";
+import { planFaults } from "./faults.ts";
+import { Observer } from "./observer.ts";
+import { SimulatedCluster } from "./simulated-cluster.ts";
+import { listLeftovers } from "./state-tracker.ts";
+import { Student } from "./student.ts";
+
+export interface SimulateOptions {
+  readonly nodes: number;
+  readonly seed: number;
+  readonly topologies: number;
+  readonly faults: readonly FaultKind[];
+  /** How long faults happen, in virtual time. */
+  readonly durationMs: number;
+  /** What somebody does by hand, in the order of time. Acts are done only while faults happen, and may be added during the run. */
+  readonly actions?: readonly Action[];
+  readonly onEvent?: (event: SimulationEvent) => void;
+  /** Gets every line that a daemon logs. */
+  readonly log?: (atMs: number, line: LogLine, process: SimulatedProcess) => void;
+  /** Ends the simulation early. The report then covers what was seen so far. */
+  readonly signal?: AbortSignal;
+}
+
+/** A cluster without faults is up in a few seconds; a thousand nodes need more. */
+const upMsMax = 120_000;
+/** Supervisors are switched on one after the other. */
+const startGapMs = 2;
+/** Conditions are checked this often. */
+const pollIntervalMs = 20;
+
+export async function simulate(options: SimulateOptions): Promise<SimulationReport> {
+  return new Simulation(options).run();
+}
+
+/** The number of workers of each topology: a few on a small cluster, more on a large one. */
+function computeWorkerCount(nodes: number, topologies: number): number {
+  const fair = Math.floor((nodes * slotPorts.length) / (topologies + 1));
+  return Math.max(1, Math.min(fair, nodes <= 20 ? 3 : Math.min(20, Math.round(nodes / 10))));
+}
+
+export class Simulation {
+  /** When the time of faults began, in virtual ms. Null: it has not begun, or it is over. */
+  faultySinceMs: number | null = null;
+  readonly #options: SimulateOptions;
+  readonly cluster: SimulatedCluster;
+  readonly injector: FaultInjector;
+  readonly observer: Observer;
+  readonly #student: Student;
+  #convergedMs = Number.POSITIVE_INFINITY;
+  #left: readonly string[] = [];
+  #wants: string | null = null;
+
+  constructor(options: SimulateOptions) {
+    const { nodes, seed, topologies, log } = options;
+    this.#options = options;
+    const timing = getTiming(nodes);
+    this.cluster = new SimulatedCluster({
+      ...{ seed, nodes, nimbuses, zooKeepers, timing },
+      ...(log === undefined ? {} : { log: (line, process) => log(this.cluster.world.nowMs, line, process) }),
+    });
+    const report = (who: string, event: EventBody) => this.#report(who, event);
+    this.injector = new FaultInjector(this.cluster, report);
+    this.observer = new Observer(this.cluster, this.injector, report);
+    this.#student = new Student({
+      runtime: this.cluster.world.start({ host: "client", name: "student" }).runtime,
+      conf: this.cluster.createConf("client"),
+      random: new SeededRandom(seed, "student"),
+      topologies,
+      workers: computeWorkerCount(nodes, Math.max(1, topologies)),
+      slots: nodes * slotPorts.length,
+      report: (event) => report("student", event),
+    });
+  }
+
+  async run(): Promise<SimulationReport> {
+    const { world } = this.cluster;
+    try {
+      await this.#startCluster();
+      const ceasedMs = await this.#runFaults();
+      await this.#waitForConvergence(ceasedMs);
+    } catch (error) {
+      if (!isStormLabError(error)) throw error;
+      this.observer.reportViolation(error.message);
+    }
+    const checks = this.#buildChecks();
+    return {
+      nodes: this.#options.nodes,
+      seed: this.#options.seed,
+      well: checks.every(({ holds }) => holds) && this.observer.violations.size === 0,
+      checks,
+      violations: [...this.observer.violations],
+      faults: Object.fromEntries(this.injector.counts),
+      virtualMs: Math.round(world.nowMs),
+      trace: world.trace.hash,
+    };
+  }
+
+  async #startCluster(): Promise<void> {
+    const { world, zooKeeper, nimbusHosts, supervisorHosts } = this.cluster;
+    const { nodes, seed } = this.#options;
+    this.#report("cluster", { event: "begun", nodes, nimbuses, zooKeepers, seed });
+    await zooKeeper.waitUntilHealthy();
+    for (const host of nimbusHosts) this.cluster.start(host);
+    for (const [index, host] of supervisorHosts.entries())
+      world.at(world.nowMs + index * startGapMs, () => this.cluster.start(host));
+    const { tracker } = this.observer;
+    const isUp = () => this.cluster.leaders.length === 1 && tracker.supervisors.size === nodes;
+    await this.#runUntil(isUp, "a nimbus leads and every supervisor is in ZooKeeper", upMsMax);
+    this.observer.markSettled();
+    await this.#finish(this.#student.begin(), "every topology is submitted", upMsMax);
+    await this.#runUntil(() => this.#findDivergence() === null, "every topology runs", upMsMax);
+  }
+
+  /** Returns when the faults ended, in virtual ms. */
+  async #runFaults(): Promise<number> {
+    const { world } = this.cluster;
+    const { seed, nodes, faults, durationMs } = this.#options;
+    const sessionMs = this.cluster.createConf("client").getNumber("storm.zookeeper.session.timeout");
+    const planned = planFaults(new SeededRandom(seed, "faults"), { kinds: faults, nodes, durationMs, sessionMs });
+    const startMs = world.nowMs;
+    for (const fault of planned) world.at(startMs + fault.startMs, () => this.injector.begin(fault));
+    const using = this.#student.run(durationMs);
+    const submits = this.#scheduleActions();
+    this.faultySinceMs = startMs;
+    await this.#runUntil(() => false, "the end of the faulty time", durationMs, true);
+    this.faultySinceMs = null;
+    this.observer.afterPoll = null;
+    this.injector.healAll();
+    this.#student.stopRetrying();
+    this.#report("cluster", { event: "faults-cease" });
+    this.observer.forgetAcks();
+    const ceasedMs = world.nowMs;
+    const calls = submits.length === 0 ? using : Promise.all([using, ...submits]);
+    await this.#finish(calls, "the student's last call is answered", this.cluster.timing.convergeMsMax);
+    return ceasedMs;
+  }
+
+  /** Does each act when its time has come. The list that it returns gets the submits among them. */
+  #scheduleActions(): readonly Promise<void>[] {
+    const { actions = [] } = this.#options;
+    const submits: Promise<void>[] = [];
+    let done = 0;
+    this.observer.afterPoll = () => {
+      for (
+        let action = actions[done];
+        action !== undefined && action.atMs <= this.cluster.world.nowMs;
+        action = actions[++done]
+      ) {
+        if (action.verb === "submit") submits.push(this.#student.submitAnother());
+        else if (action.verb === "heal") this.injector.heal(action.host);
+        else this.injector.injectManual(action);
+      }
+    };
+    return submits;
+  }
+
+  /** Waits until the cluster is right, stays right, and has removed everything of killed topologies. */
+  async #waitForConvergence(ceasedMs: number): Promise<void> {
+    const { world, zooKeeper, timing } = this.cluster;
+    const { removed } = this.observer.tracker;
+    let [last, rightMs]: [string | null, number] = ["nothing was looked at", Number.POSITIVE_INFINITY];
+    const isOver = () => {
+      last = this.#findDivergence();
+      rightMs = last === null ? Math.min(rightMs, world.nowMs) : Number.POSITIVE_INFINITY;
+      if (world.nowMs - rightMs < timing.stayMs) return false;
+      const [server] = zooKeeper.serving.values();
+      this.#left = server === undefined ? ["/storm"] : listLeftovers(server, removed);
+      return this.#left.length === 0;
+    };
+    const endMs = ceasedMs + timing.convergeMsMax + timing.stayMs;
+    await this.#runUntil(isOver, "the cluster comes right", Math.max(0, endMs - world.nowMs), true);
+    const within = `${timing.convergeMsMax / 1000} s without faults`;
+    if (last !== null || rightMs - ceasedMs > timing.convergeMsMax) {
+      this.#wants = last;
+      this.observer.reportViolation(`after ${within}: ${last ?? "it had only just come right"}`);
+      return;
+    }
+    this.#convergedMs = rightMs - ceasedMs;
+    this.#report("cluster", { event: "healed", tookMs: Math.round(this.#convergedMs) });
+    for (const path of this.#left) this.observer.reportViolation(`after ${within} this is left: ${path}`);
+    if (this.#left.length === 0 && removed.size > 0)
+      this.#report("nimbus", { event: "swept", topologies: removed.size });
+  }
+
+  #findDivergence(): string | null {
+    return findDivergence(this.cluster, this.observer, this.#student);
+  }
+
+  #buildChecks(): Check[] {
+    const { tracker, violations, ackedInAll } = this.observer;
+    const hasNone = (pattern: RegExp) => ![...violations].some((what) => pattern.test(what));
+    const converged = Number.isFinite(this.#convergedMs);
+    const { writes, leaders, transactions, assignmentWrites: assignments, removed } = tracker;
+    const { convergeMsMax: withinMs } = this.cluster.timing;
+    const tookMs = converged ? Math.round(this.#convergedMs) : withinMs;
+    return [
+      { check: "converged", holds: converged, tookMs, withinMs },
+      { check: "one-owner-a-slot", holds: hasNone(/is given to|two workers run/), assignments },
+      { check: "killed-is-killed", holds: hasNone(/which was killed|and is no more/), topologies: removed.size },
+      { check: "nothing-left", holds: this.#left.length === 0 && converged, topologies: removed.size },
+      {
+        ...{ check: "one-writer", holds: hasNone(/does not lead|lead at once|not seen/), writes },
+        ...{ leaders: leaders.size, transactions },
+      },
+      { check: "as-told", holds: !/nimbus said so/.test(this.#wants ?? ""), answers: this.#student.responseCount },
+      { check: "tuples", holds: converged && (ackedInAll > 0 || assignments === 0), acked: ackedInAll },
+    ];
+  }
+
+  #report(who: string, event: EventBody): void {
+    this.#options.onEvent?.({ atMs: Math.round(this.cluster.world.nowMs), who, ...event });
+  }
+
+  /** `lenient`: reaching the deadline is no error. */
+  async #runUntil(condition: () => boolean, what: string, deadlineMs: number, lenient = false): Promise<void> {
+    const { world } = this.cluster;
+    const endMs = world.nowMs + deadlineMs;
+    let polledMs = 0;
+    let holds = false;
+    const poll = () => {
+      if (this.#options.signal?.aborted === true) return true;
+      if (world.nowMs - polledMs < pollIntervalMs) return holds;
+      polledMs = world.nowMs;
+      holds = condition();
+      return holds;
+    };
+    try {
+      await world.until(poll, { what, deadlineMs: endMs - world.nowMs });
+    } catch (error) {
+      if (!lenient || !isStormLabError(error, "SL-SIM-DEADLINE")) throw error;
+    }
+    this.#options.signal?.throwIfAborted();
+  }
+
+  async #finish(promise: Promise<unknown>, what: string, deadlineMs: number): Promise<void> {
+    let settled = false;
+    const markSettled = () => {
+      settled = true;
+    };
+    promise.then(markSettled, markSettled);
+    await this.#runUntil(() => settled, what, deadlineMs);
+    await promise;
+  }
+}

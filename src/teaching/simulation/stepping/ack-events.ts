@@ -1,0 +1,119 @@
+/** Describes the messages of one sentence, and what each step has changed. This code is pure. */
+import type { TupleStep } from "../../../storm/topology/index.ts";
+import type { Envelope } from "./mailbox.ts";
+
+/**
+ * `tuple` goes from task to task; `init`, `ack` and `fail` go to the acker; with `complete` and `failed` the acker answers the spout. `xor`
+ * has 16 hexadecimal digits: the tuple's own id, or the number that the acker XORs into its ledger.
+ */
+export interface Message {
+  readonly kind: "tuple" | "init" | "ack" | "fail" | "complete" | "failed";
+  /** The root id of the tree that the message belongs to. */
+  readonly root: string;
+  readonly xor: string;
+  /** The text of a tuple; empty for other messages. */
+  readonly text: string;
+}
+
+export interface TupleView {
+  readonly id: string;
+  readonly from: string;
+  readonly to: string;
+  readonly values: string;
+  /** How many tuples are above it in its tree. */
+  readonly depth: number;
+  readonly state: "emitted" | "executed" | "acked" | "failed";
+}
+
+export interface AckView {
+  /** Virtual time since the spout has emitted. */
+  readonly atMs: number;
+  /** The root id of the sentence's last emit. */
+  readonly root: string;
+  /** The tuples of that emit, in the order in which they were emitted. */
+  readonly tree: readonly TupleView[];
+  /** The acker's value for this tree, 16 hexadecimal digits. Null: it has none yet, or no longer. */
+  readonly ledger: string | null;
+  /** Messages on their way, oldest first. */
+  readonly messages: readonly (Message & { readonly from: string; readonly to: string })[];
+  /** The counting bolt's count for each word. */
+  readonly counts: Readonly<Record<string, number>>;
+  /** How often the spout's `ack` and `fail` were called. */
+  readonly acked: number;
+  readonly failed: number;
+}
+
+export type AckEvent =
+  /** `emitted`: the tuples that the bolt has emitted for it. */
+  | { readonly news: "executed"; readonly by: string; readonly text: string; readonly emitted: number }
+  /** A bolt has executed a tuple of a tree that the spout has given up, so it is processed twice. */
+  | { readonly news: "executed-twice"; readonly by: string; readonly text: string }
+  /** `ledger`: the acker's new value. Null: it became zero, and the acker has forgotten the tree. */
+  | { readonly news: "told"; readonly by: string; readonly ledger: string | null }
+  /** The acker heard of a tree that the spout has given up. */
+  | { readonly news: "told-too-late"; readonly by: string }
+  | { readonly news: "acked" | "emitted-again" }
+  | { readonly news: "lost"; readonly from: string; readonly to: string }
+  | { readonly news: "failed" | "nothing"; readonly forMs: number };
+
+const kinds: Readonly<Record<string, Message["kind"]>> = {
+  __ack_init: "init",
+  __ack_ack: "ack",
+  __ack_fail: "fail",
+};
+
+/** The acker's answers to the spout use streams of the same names. */
+export function createMessage(streamId: string, isAnswer: boolean, fields: Omit<Message, "kind">): Message {
+  const kind = kinds[streamId] ?? "tuple";
+  return { ...fields, kind: !isAnswer ? kind : kind === "ack" ? "complete" : "failed" };
+}
+
+/** Returns the tree that was begun last. */
+export function buildTree(steps: readonly TupleStep[]): {
+  readonly root: string;
+  readonly tuples: readonly TupleView[];
+} {
+  const root = steps.findLast(({ step }) => step === "rooted")?.root ?? "";
+  const tuples = new Map<string, TupleView>();
+  for (const step of steps) {
+    if (step.root !== root) continue;
+    if (step.step === "emitted") {
+      const depth = Math.max(0, ...step.anchors.map((id) => (tuples.get(id)?.depth ?? 0) + 1));
+      const { id, component: from, toComponent: to, values } = step;
+      tuples.set(id, { id, from, to, values, depth, state: "emitted" });
+    } else if ("id" in step) {
+      const tuple = tuples.get(step.id);
+      if (tuple !== undefined) tuples.set(step.id, { ...tuple, state: step.step });
+    }
+  }
+  return { root, tuples: [...tuples.values()] };
+}
+
+/** Returns the ids whose XOR is `xor`, or null when no choice of them fits. */
+export function findXorIds(xor: string, ids: readonly string[]): readonly string[] | null {
+  const wanted = BigInt(`0x${xor}`);
+  for (let chosen = 0; chosen < 2 ** ids.length; chosen++) {
+    const some = ids.filter((_, index) => (chosen & (1 << index)) !== 0);
+    if (some.reduce((sum, id) => sum ^ BigInt(`0x${id}`), 0n) === wanted) return some;
+  }
+  return null;
+}
+
+/** `arrived`: the message that arrived in this step. */
+export function computeAckEvents(before: AckView, after: AckView, arrived: Envelope<Message> | null): AckEvent[] {
+  const events: AckEvent[] = arrived === null ? [] : onArrival(before, after, arrived);
+  if (after.acked > before.acked) events.push({ news: "acked" });
+  if (after.failed > before.failed) events.push({ news: "failed", forMs: after.atMs - before.atMs });
+  if (after.root !== before.root) events.push({ news: "emitted-again" });
+  return events;
+}
+
+function onArrival(before: AckView, after: AckView, { from, to, payload }: Envelope<Message>): AckEvent[] {
+  const isOld = payload.root !== before.root;
+  if (payload.kind === "tuple") {
+    if (isOld) return [{ news: "executed-twice", by: to, text: payload.text }];
+    return [{ news: "executed", by: to, text: payload.text, emitted: after.tree.length - before.tree.length }];
+  }
+  if (isOld) return [{ news: "told-too-late", by: from }];
+  return to === "acker" ? [{ news: "told", by: from, ledger: after.ledger }] : [];
+}

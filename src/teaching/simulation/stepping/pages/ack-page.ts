@@ -1,0 +1,87 @@
+/**
+ * Shows the tree of one sentence as text: its tuples, the acker's ledger, the messages on their way, and the last event. This code is pure.
+ */
+import type { Translate } from "../../../../platform/i18n/index.ts";
+import { formatLeftTable, type Row } from "../../../../platform/i18n/index.ts";
+import { type AckEvent, type AckView, findXorIds, type Message } from "../ack-events.ts";
+import type { SteppingKey } from "./stepping-messages.ts";
+
+const kindKeys = {
+  tuple: "tuple",
+  init: "init",
+  ack: "tellsAck",
+  fail: "tellsFail",
+  complete: "complete",
+  failed: "failed",
+} as const satisfies Readonly<Record<Message["kind"], SteppingKey>>;
+
+/** Each tuple has a letter, so that people can follow which ids are XORed. */
+export function ackLines({ tree, ledger, messages, root, counts }: AckView, t: Translate<SteppingKey>): string[] {
+  const letters = new Map(tree.map(({ id }, index) => [id, String.fromCharCode(firstLetter + index)]));
+  const sum = (xor: string): string => {
+    const ids = findXorIds(xor, [...letters.keys()]) ?? [];
+    return ids.map((id) => letters.get(id)).join(" ^ ");
+  };
+  const head = ["", t("way"), t("tuple"), t("id"), t("state")];
+  const tuples: Row[] = tree.map(({ id, from, to, values, depth, state }) => [
+    letters.get(id) ?? "",
+    `${"  ".repeat(depth)}${from} → ${to}`,
+    values.replace(/^\[(.*)\]$/, "$1"),
+    id,
+    t(state),
+  ]);
+  const counted = Object.entries(counts).map(([word, count]) => `${word} ${count}`);
+  const known: Row[] = [
+    ["", "", t("ledger"), ledger ?? t("ledgerEmpty"), ledger === null ? "" : `= ${sum(ledger)}`],
+    ["", "", t("counted"), counted.join(", ") || "–", ""],
+  ];
+  const waiting = messages.filter(({ from, to }, index) => index === findFirstIndex(messages, from, to));
+  const coming: Row[] = waiting.map(({ from, to, kind, xor, text, root: of }, index) => {
+    const isAnswer = kind === "complete" || kind === "failed";
+    const what = kind === "tuple" ? text : t(kindKeys[kind]);
+    const behind = messages.filter((other) => other.from === from && other.to === to).length - 1;
+    const remark = of !== root ? t("givenUp") : isAnswer ? "" : `= ${sum(xor)}`;
+    return [
+      String(index + 1),
+      `${from} → ${to}`,
+      what,
+      isAnswer ? "" : xor,
+      behind > 0 ? `${remark}, ${t("behind", { count: behind })}` : remark,
+    ];
+  });
+  const [headLine = "", ...lines] = formatLeftTable([head, ...tuples, ...known, ...coming]);
+  const title = t(coming.length === 0 ? "nothingOnTheWay" : "onTheWay");
+  const knownAt = tuples.length;
+  const comingAt = knownAt + known.length;
+  const [above, between] = [lines.slice(0, knownAt), lines.slice(knownAt, comingAt)];
+  return [headLine, ...above, "", ...between, "", title, ...lines.slice(comingAt)];
+}
+
+export function formatAckEvent(event: AckEvent, t: Translate<SteppingKey>): string {
+  switch (event.news) {
+    case "executed":
+      return t(event.emitted === 0 ? "executes" : "executesAndEmits", event);
+    case "executed-twice":
+      return t("executesTwice", event);
+    case "told":
+      return t(event.ledger === null ? "zero" : "toldAcker", { by: event.by });
+    case "told-too-late":
+      return t("toldTooLate");
+    case "acked":
+      return t("spoutAcked");
+    case "failed":
+      return t("spoutFailed", { seconds: Math.round(event.forMs / 1000) });
+    case "emitted-again":
+      return t("emittedAgain");
+    case "lost":
+      return t("lostMessage", event);
+    case "nothing":
+      return t("nothing", { seconds: (event.forMs / 1000).toFixed(1) });
+  }
+}
+
+const firstLetter = "a".charCodeAt(0);
+
+function findFirstIndex(messages: AckView["messages"], from: string, to: string): number {
+  return messages.findIndex((message) => message.from === from && message.to === to);
+}

@@ -1,0 +1,56 @@
+/** Shows the election of three servers as text: their state, the votes on their way, and the last event. This code is pure. */
+import type { Translate } from "../../../../platform/i18n/index.ts";
+import { formatLeftTable, type Row } from "../../../../platform/i18n/index.ts";
+import type { ElectionView } from "../election.ts";
+import type { ElectionEvent } from "../election-events.ts";
+import type { SteppingKey } from "./stepping-messages.ts";
+
+type Vote = NonNullable<ElectionView["servers"][number]["standing"]>["vote"];
+
+/** Servers and votes share one table, so that compared values are in the same column. */
+export function renderElection({ servers, votes }: ElectionView, t: Translate<SteppingKey>): string[] {
+  const head = ["", t("server"), t("state"), t("votesFor"), t("epoch"), t("zxid"), t("round"), ""];
+  const own: Row[] = servers.map(({ name, standing, serves }) => {
+    if (standing === null) return ["", name, t("down"), "", "", "", "", ""];
+    const remark = serves ? t("serving") : standing.isAboutToDecide ? t("decides") : "";
+    return ["", name, standing.state, ...formatVoteCells(standing.vote), remark];
+  });
+  const waiting = votes.filter(({ from, to }, index) => index === findFirstIndex(votes, from, to));
+  const numbers = new Map(waiting.filter(({ isCut }) => !isCut).map((vote, index) => [vote, String(index + 1)]));
+  const coming: Row[] = waiting.map((each) => {
+    const { from, to, state, vote, isCut } = each;
+    const behind = votes.filter((other) => other.from === from && other.to === to).length - 1;
+    const remark = isCut ? t("isCut") : behind > 0 ? t("behind", { count: behind }) : "";
+    return [numbers.get(each) ?? "", `${from} → ${to}`, state, ...formatVoteCells(vote), remark];
+  });
+  const [headLine = "", ...lines] = formatLeftTable([head, ...own, ...coming]);
+  const title = t(coming.length === 0 ? "nothingOnTheWay" : "onTheWay");
+  return [headLine, ...lines.slice(0, own.length), "", title, ...lines.slice(own.length)];
+}
+
+export function formatElectionEvent(event: ElectionEvent, t: Translate<SteppingKey>): string {
+  switch (event.news) {
+    case "changed-vote":
+      return t(event.by === "same" || event.by === "earlier-round" ? "kept.same" : `changed.${event.by}`, event);
+    case "kept-vote":
+      return t(`kept.${event.by}`, event);
+    case "decides-soon":
+      return t("decidesSoon", event);
+    case "lost":
+      return t("lostVote");
+    case "voted-again":
+      return t("votedAgain");
+    case "nothing":
+      return t("nothing", { seconds: (event.forMs / 1000).toFixed(1) });
+    default:
+      return t(event.news, { ...event });
+  }
+}
+
+function formatVoteCells({ leader, peerEpoch, zxid, electionEpoch }: Vote): string[] {
+  return [`zk${leader}`, String(peerEpoch), `0x${zxid.toString(16)}`, String(electionEpoch)];
+}
+
+function findFirstIndex(votes: ElectionView["votes"], from: string, to: string): number {
+  return votes.findIndex((vote) => vote.from === from && vote.to === to);
+}

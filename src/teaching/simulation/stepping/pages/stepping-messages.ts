@@ -1,0 +1,148 @@
+/** The texts of stepped worlds. */
+import type { Catalogue } from "../../../../platform/i18n/index.ts";
+
+export type SteppingKey = keyof typeof steppingMessages;
+
+export const steppingMessages = {
+  election: { en: "Three ZooKeeper servers elect a leader", zh: "三个 ZooKeeper 服务器选举 leader" },
+  ack: { en: "One sentence, and the acks of its tuples", zh: "一个句子，以及它的 tuple 的 ack" },
+  place: { en: "seed {seed} · step {step}", zh: "种子 {seed} · 第 {step} 步" },
+  onTheWay: { en: "On their way", zh: "在路上" },
+  nothingOnTheWay: { en: "Nothing is on its way.", zh: "路上没有消息。" },
+  behind: { en: "and {count} behind it", zh: "后面还有 {count} 条" },
+
+  server: { en: "server", zh: "服务器" },
+  state: { en: "state", zh: "状态" },
+  votesFor: { en: "votes for", zh: "投给" },
+  epoch: { en: "epoch", zh: "epoch" },
+  zxid: { en: "last zxid", zh: "最后的 zxid" },
+  round: { en: "round", zh: "轮次" },
+  down: { en: "down", zh: "已停止" },
+  decides: { en: "has a majority", zh: "已有过半数" },
+  serving: { en: "serves clients", zh: "正在服务" },
+  isCut: { en: "network is cut", zh: "网络已断开" },
+
+  tuple: { en: "tuple", zh: "tuple" },
+  way: { en: "from, to", zh: "从哪到哪" },
+  id: { en: "id", zh: "id" },
+  emitted: { en: "emitted", zh: "已发出" },
+  executed: { en: "executed", zh: "已执行" },
+  acked: { en: "acked", zh: "已 ack" },
+  failed: { en: "failed", zh: "已 fail" },
+  ledger: { en: "acker's ledger", zh: "acker 的账本" },
+  counted: { en: "counted so far", zh: "目前的计数" },
+  ledgerEmpty: { en: "no entry of this tree", zh: "没有这棵树的记录" },
+  init: { en: "new tree", zh: "新的树" },
+  tellsAck: { en: "ack", zh: "ack" },
+  tellsFail: { en: "fail", zh: "fail" },
+  complete: { en: "the tree is complete", zh: "整棵树已完成" },
+  givenUp: { en: "belongs to a tree that was given up", zh: "属于已放弃的那棵树" },
+
+  "changed.epoch": {
+    en: "{server} votes for {leader} now: its epoch is newer.",
+    zh: "{server} 改投 {leader}：它的 epoch 更大。",
+  },
+  "changed.zxid": {
+    en: "{server} votes for {leader} now: it has a newer transaction (higher zxid).",
+    zh: "{server} 改投 {leader}：它有更新的事务（zxid 更大）。",
+  },
+  "changed.id": {
+    en: "{server} votes for {leader} now: same history, higher id.",
+    zh: "{server} 改投 {leader}：历史相同，但 id 更大。",
+  },
+  "changed.later-round": {
+    en: "{server} joins the later round, and votes for {leader}.",
+    zh: "{server} 进入更新的一轮，投给 {leader}。",
+  },
+  "kept.epoch": {
+    en: "{server} stays with {leader}: its epoch is newer.",
+    zh: "{server} 仍投 {leader}：它的 epoch 更大。",
+  },
+  "kept.zxid": {
+    en: "{server} stays with {leader}: it has a newer transaction (higher zxid).",
+    zh: "{server} 仍投 {leader}：它有更新的事务（zxid 更大）。",
+  },
+  "kept.id": {
+    en: "{server} stays with {leader}: same history, higher id.",
+    zh: "{server} 仍投 {leader}：历史相同，但 id 更大。",
+  },
+  "kept.same": {
+    en: "{server} hears of one more vote for {leader}.",
+    zh: "{server} 又收到一票，投给 {leader}。",
+  },
+  "kept.earlier-round": {
+    en: "{server} stays with {leader}: that vote is of an earlier round.",
+    zh: "{server} 仍投 {leader}：那一票属于更早的一轮。",
+  },
+  "kept.later-round": {
+    en: "{server} joins the later round, and votes for {leader}.",
+    zh: "{server} 进入更新的一轮，投给 {leader}。",
+  },
+  decidesSoon: {
+    en: "{server} knows of a majority: it decides in 0.2 s, unless a better vote comes.",
+    zh: "{server} 已收到过半数的票：0.2 秒内没有更好的票，它就确定结果。",
+  },
+  leading: { en: "{server} is LEADING.", zh: "{server} 成为 LEADING。" },
+  following: { en: "{server} is FOLLOWING {leader}.", zh: "{server} 开始 FOLLOWING {leader}。" },
+  serves: { en: "{server} serves clients.", zh: "{server} 开始为客户端服务。" },
+  looking: { en: "{server} is LOOKING for a leader again.", zh: "{server} 又在 LOOKING，寻找 leader。" },
+  started: { en: "{server} has started.", zh: "{server} 已启动。" },
+  ended: { en: "{server} is dead (kill -9).", zh: "{server} 被杀掉了（kill -9）。" },
+  cut: { en: "Nothing passes between {from} and {to} any more.", zh: "{from} 和 {to} 之间的网络断开了。" },
+  healed: { en: "{from} and {to} reach each other again.", zh: "{from} 和 {to} 又能互相连接了。" },
+  lostVote: {
+    en: "The vote is lost, and the connection with it. They will connect again.",
+    zh: "这一票丢了，连接也断了。它们之后会重新连接。",
+  },
+  votedAgain: { en: "Nobody answered: votes are told again.", zh: "没有人回应，于是再次发出自己的票。" },
+  nothing: { en: "Nothing happens for {seconds} s.", zh: "{seconds} 秒内什么都没有发生。" },
+
+  executes: { en: '{by} executes "{text}", and acks it.', zh: "{by} 执行 “{text}”，并 ack 它。" },
+  executesAndEmits: {
+    en: '{by} executes "{text}": emits {emitted} tuples, then acks it.',
+    zh: "{by} 执行 “{text}”：发出 {emitted} 个 tuple，然后 ack 它。",
+  },
+  executesTwice: {
+    en: '{by} executes "{text}" from the tree that was given up: it will be processed twice.',
+    zh: "{by} 执行了已放弃的那棵树的 “{text}”：它会被处理两次。",
+  },
+  toldAcker: {
+    en: "The acker XORs what {by} says into its ledger.",
+    zh: "acker 把 {by} 发来的值异或进账本。",
+  },
+  zero: {
+    en: "That makes 0: every tuple is acked. The acker strikes the entry, and tells the spout.",
+    zh: "结果为 0：所有 tuple 都已 ack。acker 删掉这条记录，并通知 spout。",
+  },
+  toldTooLate: { en: "Too late: the spout has given up that tree.", zh: "太晚了：spout 已经放弃了那棵树。" },
+  spoutAcked: {
+    en: "ack() of the spout is called: the sentence is done.",
+    zh: "spout 的 ack() 被调用：这个句子处理完了。",
+  },
+  spoutFailed: {
+    en: "No end after {seconds} s: fail() of the spout is called.",
+    zh: "{seconds} 秒后仍未完成：spout 的 fail() 被调用。",
+  },
+  emittedAgain: { en: "It emits the sentence again, as a new tree.", zh: "它再次发出这个句子，成为一棵新的树。" },
+  lostMessage: { en: "What {from} told {to} is lost.", zh: "{from} 发给 {to} 的消息丢了。" },
+
+  keyNext: { en: "Enter next", zh: "回车 下一步" },
+  keyDeliver: { en: "1-{count} deliver that one", zh: "1-{count} 送达那一条" },
+  keyWait: { en: "w wait", zh: "w 等待" },
+  keyDrop: { en: "d drop", zh: "d 丢弃" },
+  keyKill: { en: "k kill", zh: "k 杀掉" },
+  keyStart: { en: "s start", zh: "s 启动" },
+  keyPartition: { en: "p partition", zh: "p 断网" },
+  keyHeal: { en: "h heal", zh: "h 恢复网络" },
+  keyBack: { en: "b back", zh: "b 后退" },
+  keyQuit: { en: "q quit", zh: "q 退出" },
+  which: { en: "{what}: which?  {choices}  Esc none", zh: "{what}：哪一个？  {choices}  Esc 取消" },
+  stepsAreIn: {
+    en: "Your steps are in {file}: the same command goes on there.",
+    zh: "你的步骤保存在 {file}，再次运行同一条命令会从那里继续。",
+  },
+  notKept: {
+    en: "Your steps were not kept: --steps FILE keeps them.",
+    zh: "步骤没有保存。用 --steps FILE 可以保存。",
+  },
+} as const satisfies Catalogue<string>;

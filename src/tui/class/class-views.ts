@@ -1,0 +1,24 @@
+/** Makes views of a class for the dashboard: the board, and each student's way through the lab. This code is pure. */
+import type { View } from "../dashboard/view.ts";
+import { buildBoardView, buildStudentView } from "./board-view.ts";
+import type { BoardTranslator } from "./messages.ts";
+import { type ClassSnapshot, computeBoard, createBoardState, createNameFormatter } from "./state.ts";
+
+export interface ClassViews {
+  readonly board: View;
+  /** The students' views, by student id. */
+  readonly students: ReadonlyMap<string, View>;
+}
+
+/** If `snapshot` is null, there is no class. */
+export function buildClassViews(snapshot: ClassSnapshot | null, t: BoardTranslator): ClassViews {
+  if (snapshot === null) {
+    const board = { crumbs: [t("class")], columns: [], rows: [], empty: t("noClass") };
+    return { board, students: new Map() };
+  }
+  const state = createBoardState({ lab: null, order: "stuck", isAnonymous: false });
+  const board = computeBoard(snapshot, state);
+  const names = { t, nameOf: createNameFormatter(snapshot, state, t), joinCode: snapshot.joinCode };
+  const students = board.rows.map((row) => [row.student.id, buildStudentView(board, row, names)] as const);
+  return { board: buildBoardView(board, names), students: new Map(students) };
+}

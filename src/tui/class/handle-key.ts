@@ -1,0 +1,141 @@
+/** Decides what a key does at the board. It returns the new state and the effects to carry out. This code is pure. */
+import { type Board, type BoardOrder, type NewNote, noteLength } from "../../teaching/classroom/index.ts";
+import { applyTypedKey, getScrollStep, parseClickedRow } from "../keys.ts";
+import type { BoardTranslator } from "./messages.ts";
+import {
+  type BoardState,
+  type ClassSnapshot,
+  computeBoard,
+  formatRemovedNames,
+  getSelectedIndex,
+  listMenuItems,
+} from "./state.ts";
+
+export type BoardEffect =
+  | { readonly kind: "quit" }
+  | { readonly kind: "redraw" }
+  | { readonly kind: "say"; readonly note: NewNote }
+  | { readonly kind: "table" };
+
+export interface BoardKeyResult {
+  readonly state: BoardState;
+  readonly effects: readonly BoardEffect[];
+}
+
+const orders: readonly BoardOrder[] = ["stuck", "name", "steps"];
+const orderMessageKeys = { stuck: "byStuck", name: "byName", steps: "bySteps" } as const;
+const pageRows = 10;
+
+export function handleBoardKey(
+  state: BoardState,
+  key: string,
+  snapshot: ClassSnapshot,
+  t: BoardTranslator,
+): BoardKeyResult {
+  const calm = { ...state, message: "" };
+  const board = computeBoard(snapshot, state);
+  if (key === "C-c") return { state: calm, effects: [{ kind: "quit" }] };
+  if (key === "C-l") return { state: calm, effects: [{ kind: "redraw" }] };
+  if (calm.note !== null) return handleNoteKey(calm, calm.note, key, t);
+  if (calm.removing.length > 0) return handleRemoveKey(calm, key, snapshot, t);
+  if (calm.menu !== null) return handleMenuKey(calm, calm.menu, key, board, t);
+  return handleTableKey(calm, key, board, snapshot, t);
+}
+
+function handleTableKey(
+  state: BoardState,
+  key: string,
+  board: Board,
+  snapshot: ClassSnapshot,
+  t: BoardTranslator,
+): BoardKeyResult {
+  const clicked = parseClickedRow(key);
+  const at = getSelectedIndex(board, state);
+  const move = clicked === null ? getScrollStep(key, pageRows) : clicked - at;
+  if (move === 0) return withoutEffects({ ...state, isOpen: true });
+  if (move !== undefined) {
+    const row = board.rows[Math.max(0, Math.min(at + move, board.rows.length - 1))];
+    return withoutEffects({ ...state, student: row?.student.id ?? null });
+  }
+  switch (key) {
+    case "q":
+      return { state, effects: [{ kind: "quit" }] };
+    case "x":
+      return { state, effects: [{ kind: "table" }] };
+    case "enter":
+      return withoutEffects({ ...state, isOpen: board.rows.length > 0, student: board.rows[at]?.student.id ?? null });
+    case "escape":
+      return withoutEffects({ ...state, isOpen: false });
+    case "b":
+      return withoutEffects({ ...state, menu: { kind: "say", chosen: 0 } });
+    case "f":
+      return withoutEffects({ ...state, menu: { kind: "fault", chosen: 0 } });
+    case "a":
+      return withoutEffects({ ...state, isAnonymous: !state.isAnonymous });
+    case "d":
+      return withoutEffects({ ...state, removing: board.rows.slice(at, at + 1).map(({ student }) => student.id) });
+    case "D": {
+      const chosen = board.rows[at]?.student;
+      // Older versions stored no address.
+      const theirs = snapshot.students.filter(
+        (each) => each === chosen || (each.from !== "" && each.from === chosen?.from),
+      );
+      return withoutEffects({ ...state, removing: theirs.map(({ id }) => id) });
+    }
+    case "s": {
+      const order = orders[(orders.indexOf(state.order) + 1) % orders.length] ?? "stuck";
+      return withoutEffects({ ...state, order, message: t(orderMessageKeys[order]) });
+    }
+    case "left":
+    case "right": {
+      const lab = snapshot.labs.findIndex(({ id }) => id === board.lab.id) + (key === "left" ? -1 : 1);
+      return withoutEffects({ ...state, lab: snapshot.labs.at(lab % snapshot.labs.length)?.id ?? null });
+    }
+    default:
+      return withoutEffects(state);
+  }
+}
+
+function handleMenuKey(
+  state: BoardState,
+  menu: NonNullable<BoardState["menu"]>,
+  key: string,
+  board: Board,
+  t: BoardTranslator,
+): BoardKeyResult {
+  const items = listMenuItems(menu.kind, board, t);
+  const clicked = parseClickedRow(key);
+  if (key === "escape" || key === "q") return withoutEffects({ ...state, menu: null });
+  if (key !== "enter" && clicked === null) {
+    const chosen = Math.max(0, Math.min(menu.chosen + (getScrollStep(key, pageRows) ?? 0), items.length - 1));
+    return withoutEffects({ ...state, menu: { ...menu, chosen } });
+  }
+  const note = items[clicked ?? menu.chosen]?.note ?? null;
+  const closed = { ...state, menu: null };
+  if (note === null) return withoutEffects({ ...closed, note: "" });
+  const message = t(note.kind === "fault" ? "sentFault" : "sent");
+  return { state: { ...closed, message }, effects: [{ kind: "say", note }] };
+}
+
+function handleNoteKey(state: BoardState, text: string, key: string, t: BoardTranslator): BoardKeyResult {
+  if (key === "escape") return withoutEffects({ ...state, note: null });
+  if (key === "enter") {
+    const closed = { ...state, note: null };
+    if (text.trim() === "") return withoutEffects(closed);
+    return { state: { ...closed, message: t("sent") }, effects: [{ kind: "say", note: { kind: "text", text } }] };
+  }
+  const note = applyTypedKey(text, key);
+  return withoutEffects(note.length <= noteLength ? { ...state, note } : state);
+}
+
+function handleRemoveKey(state: BoardState, key: string, snapshot: ClassSnapshot, t: BoardTranslator): BoardKeyResult {
+  const closed = { ...state, removing: [] };
+  if (key !== "y") return withoutEffects(closed);
+  const message = t("removed", { names: formatRemovedNames(snapshot, state, t) });
+  const effects = state.removing.map((student): BoardEffect => ({ kind: "say", note: { kind: "remove", student } }));
+  return { state: { ...closed, isOpen: false, message }, effects };
+}
+
+function withoutEffects(state: BoardState): BoardKeyResult {
+  return { state, effects: [] };
+}

@@ -1,0 +1,182 @@
+/** Updates the model: it always reads the event stream, and once a second it sends the requests of the current view. */
+import { getErrorMessage, isStormLabError } from "../../platform/base/index.ts";
+import type { Runtime } from "../../runtime/index.ts";
+import {
+  applyClusterEvent,
+  getEdgeKey,
+  Rates,
+  type UiClient,
+  type UiClusterEvent,
+  type UiSnapshot,
+  type UiTopology,
+} from "../../storm/client/index.ts";
+import { type ClusterModel, sortByUrgency, type TopologyLoad, topologiesShown } from "./model.ts";
+import { startPolling } from "./polling.ts";
+import type { Focus } from "./state.ts";
+
+const pollIntervalMs = 1000;
+/** The maximum number of events that are shown. */
+const eventsMax = 500;
+const loadsMs = 5000;
+const logBytes = 65_536;
+export class ClusterFeed {
+  #model: ClusterModel;
+  readonly #runtime: Runtime;
+  readonly #client: UiClient;
+  readonly #focus: () => Focus;
+  readonly #changed: () => void;
+  #loadsMs = Number.NEGATIVE_INFINITY;
+  readonly #rates = new Rates();
+  readonly #poller;
+
+  constructor(options: {
+    readonly runtime: Runtime;
+    readonly client: UiClient;
+    readonly model: ClusterModel;
+    readonly focus: () => Focus;
+    readonly changed: () => void;
+  }) {
+    this.#runtime = options.runtime;
+    this.#client = options.client;
+    this.#model = options.model;
+    this.#focus = options.focus;
+    this.#changed = options.changed;
+    this.#poller = startPolling(options.runtime.timers, pollIntervalMs, () => this.#poll(this.#focus()));
+  }
+
+  get model(): ClusterModel {
+    return { ...this.#model, nowMs: this.#runtime.clock.nowMs() };
+  }
+
+  patch(change: Partial<ClusterModel>): void {
+    this.#model = { ...this.#model, ...change };
+    this.#changed();
+  }
+
+  /** Sends the requests at once, because another view was opened. */
+  refresh(): void {
+    this.#poller.now();
+  }
+
+  /** Runs until `signal` is aborted. */
+  async run(signal: AbortSignal): Promise<void> {
+    const stream = this.#client.subscribe("events", {
+      onEvent: (name, data) => this.#onEvent(name, data),
+      onConnected: () => this.patch({ connection: "live" }),
+      onDisconnected: () => this.patch({ connection: "away" }),
+    });
+    await this.#poller.run(signal);
+    await stream.stop();
+  }
+
+  #onEvent(name: string, data: unknown): void {
+    const lastReceivedMs = this.#runtime.clock.nowMs();
+    if (name === "picture") {
+      this.patch({ snapshot: data as UiSnapshot, lastReceivedMs });
+      void this.#loadPastEvents();
+    } else if (name === "happening") {
+      const clusterEvent = data as UiClusterEvent;
+      const events = [clusterEvent, ...this.#model.events].slice(0, eventsMax);
+      this.patch({ snapshot: applyClusterEvent(this.#model.snapshot, clusterEvent), events, lastReceivedMs });
+    }
+  }
+
+  /** Reads the events from before the dashboard was opened. */
+  async #loadPastEvents(): Promise<void> {
+    const answer = await this.#client.get("storm-lab/happenings").catch(() => null);
+    if (answer === null) return;
+    const known = new Set(this.#model.events.map(({ seq, atMs }) => `${seq} ${atMs}`));
+    const more = answer.happenings.filter(({ seq, atMs }) => !known.has(`${seq} ${atMs}`));
+    const all = [...this.#model.events, ...more].sort((a, b) => b.atMs - a.atMs || b.seq - a.seq);
+    this.patch({ events: all.slice(0, eventsMax) });
+  }
+
+  async #poll(focus: Focus): Promise<void> {
+    try {
+      const answers = await this.#fetchViewData(focus);
+      this.patch({ ...answers, failure: null, lastReceivedMs: this.#runtime.clock.nowMs() });
+    } catch (error) {
+      const failure = isStormLabError(error) ? `${error.message}: ${error.why}` : getErrorMessage(error);
+      // If the daemon is away, the state of the connection already says so.
+      this.patch(isStormLabError(error, "SL-UI-AWAY") ? { connection: "away", failure } : { failure });
+    }
+  }
+
+  async #fetchViewData({ view, topology, component, znode, log }: Focus): Promise<Partial<ClusterModel>> {
+    const client = this.#client;
+    const { topologies } = await client.get("topology/summary");
+    switch (view) {
+      case "overview": {
+        const [{ nimbuses }, { supervisors }, { members }] = await Promise.all([
+          client.get("nimbus/summary"),
+          client.get("supervisor/summary"),
+          client.get("storm-lab/ensemble"),
+        ]);
+        return { topologies, nimbuses, supervisors, members, loads: await this.#fetchLoads() };
+      }
+      case "graph": {
+        const id = topology ?? topologies[0]?.id;
+        if (id === undefined) return { topologies, topology: null, graph: null };
+        const [page, graph, metrics, curves] = await Promise.all([
+          client.getTopology(id),
+          client.getGraph(id),
+          client.getTopologyMetrics(id),
+          client.getCurves(id),
+        ]);
+        const rates = new Map<string, number>();
+        const nowMs = this.#runtime.clock.monotonicMs();
+        for (const bolt of metrics.bolts)
+          for (const { component_id, stream_id, value } of bolt.executed) {
+            const key = getEdgeKey(component_id, stream_id, bolt.id);
+            const rate = this.#rates.add(`${id} ${key}`, value, nowMs);
+            if (rate !== null) rates.set(key, rate);
+          }
+        return { topologies, topology: page, graph, rates, curves, cores: metrics };
+      }
+      case "component": {
+        const id = topology ?? topologies[0]?.id;
+        if (id === undefined) return { topologies, component: null };
+        const name = component ?? Object.keys(await client.getGraph(id))[0];
+        const page = name === undefined ? null : await client.getComponent(id, name);
+        return { topologies, component: page, curves: await client.getCurves(id) };
+      }
+      case "zookeeper": {
+        const [{ members }, { sessions }, found] = await Promise.all([
+          client.get("storm-lab/ensemble"),
+          client.get("storm-lab/sessions"),
+          client.get("storm-lab/znode", { query: { path: znode } }),
+        ]);
+        return { topologies, members, sessions, znode: found.znode };
+      }
+      case "logs": {
+        if (log === null) return { topologies, logs: (await client.get("storm-lab/logs")).logs };
+        const query = { file: log.name, host: log.host, length: String(logBytes) };
+        const { text } = await client.log(log.isDaemon ? "daemonlog" : "log", { query });
+        return { topologies, logLines: text.replace(/\n$/, "").split("\n") };
+      }
+      default:
+        return { topologies };
+    }
+  }
+
+  /** Loads only the topologies that the overview has room for, and only when the data is old, because each answer is long. */
+  async #fetchLoads(): Promise<ClusterModel["loads"]> {
+    const nowMs = this.#runtime.clock.monotonicMs();
+    if (nowMs - this.#loadsMs < loadsMs) return this.#model.loads;
+    this.#loadsMs = nowMs;
+    const shown = sortByUrgency(this.#model.snapshot).slice(0, topologiesShown);
+    const loads = await Promise.all(
+      // If the topology was killed meanwhile, it has no load.
+      shown.map(async ({ id }) => [id, await this.#client.getTopology(id).then(computeLoad, () => null)] as const),
+    );
+    return new Map(loads.flatMap(([id, load]) => (load === null ? [] : [[id, load]])));
+  }
+}
+
+function computeLoad({ topologyStats: [lately], bolts }: UiTopology): TopologyLoad {
+  const [busiest] = bolts
+    .map(({ boltId, capacity }) => ({ bolt: boltId, capacity: Number(capacity) }))
+    .sort((a, b) => b.capacity - a.capacity);
+  const latencyMs = lately === undefined || lately.acked === 0 ? null : lately.completeLatency;
+  return { latencyMs, busiest: busiest ?? null };
+}

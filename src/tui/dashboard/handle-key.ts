@@ -1,0 +1,146 @@
+/** Decides what a key or a click does. It returns the new state and the effects to carry out. This code is pure. */
+import { type Theme, toPlainText } from "../cells.ts";
+import { getScrollStep, parseClickedRow } from "../keys.ts";
+import { findLabCommand, handleActionKey, listFaultCommands, requestCommand } from "./actions.ts";
+import { buildCurrentView, getSelectedRowIndex } from "./current-view.ts";
+import { type KeyResult, withoutEffects } from "./key-result.ts";
+import {
+  changeZoom,
+  cycleSort,
+  enterTarget,
+  getAdjacentView,
+  getSelectedRow,
+  goBack,
+  type KeyContext,
+  moveSelection,
+  next,
+  openView,
+  selectRow,
+} from "./navigation.ts";
+import { handlePromptKey } from "./prompt.ts";
+import { type Menu, type UiState, viewKeys } from "./state.ts";
+
+const themes: readonly Theme[] = ["dark", "light", "plain"];
+
+export function handleKey(state: UiState, key: string, around: KeyContext): KeyResult {
+  const calm = state.message === "" ? state : { ...state, message: "" };
+  if (key === "C-c") return { state: calm, effects: [{ kind: "quit" }] };
+  if (key === "C-l") return { state: calm, effects: [{ kind: "redraw" }] };
+  if (calm.prompt !== null) return handlePromptKey(calm, calm.prompt, key, around);
+  if (calm.menu !== null) return handleMenuKey(calm, calm.menu, key);
+  if (calm.isHelp) return withoutEffects({ ...calm, isHelp: false });
+  return handleViewKey(calm, key, around);
+}
+
+/** `key` is the key of the text under the pointer (`Span.press`). While the person types, clicks do nothing. */
+export function handleClick(state: UiState, key: string, around: KeyContext): KeyResult {
+  return state.prompt !== null ? withoutEffects(state) : handleKey({ ...state, isHelp: false }, key, around);
+}
+
+function handleViewKey(state: UiState, key: string, around: KeyContext): KeyResult {
+  if (state.view === "lab") {
+    const args = findLabCommand(key, getSelectedRow(state, around), around.model.lab);
+    // The row is no longer fixed, so that the view scrolls to the command's result.
+    const { lab: _, ...rows } = state.rows;
+    if (args !== null) return requestCommand({ ...state, rows }, args, around);
+  }
+  const name = viewKeys[key];
+  if (name !== undefined) return withoutEffects(openView(state, name));
+  const row = parseClickedRow(key);
+  if (row !== null) return withoutEffects(handleRowClick(state, row, around));
+  const there = moveSelection(state, key, around);
+  if (there !== null) return withoutEffects(there);
+  switch (key) {
+    case "q":
+      return { state, effects: [{ kind: "quit" }] };
+    case ":":
+      return withoutEffects({ ...state, prompt: { kind: "command", text: "" } });
+    case "/":
+      return withoutEffects({ ...state, prompt: { kind: "filter", text: state.filter } });
+    case "f":
+      return withoutEffects({ ...state, menu: { kind: "fault", items: listFaultCommands(state, around), chosen: 0 } });
+    case "x":
+      return withoutEffects({ ...state, menu: { kind: "export", items: listExportChoices(state, around), chosen: 0 } });
+    case "!":
+      if (state.isReadOnly) return withoutEffects({ ...state, message: around.t("refusedReadOnly", { command: "!" }) });
+      return { state, effects: [{ kind: "shell" }] };
+    case "y": {
+      const cells = getSelectedRow(state, around)?.cells.map((each) => ({ ...each, text: `${each.text}  ` })) ?? [];
+      const text = toPlainText(cells).trim();
+      return { state: { ...state, message: around.t("copied") }, effects: [{ kind: "copy", text }] };
+    }
+    case "K":
+    case "r":
+    case "p":
+    case "a":
+      return handleActionKey(state, key, around);
+    default:
+      return withoutEffects(handleDisplayKey(state, key, around));
+  }
+}
+
+/** Handles the keys that only change what is shown. */
+function handleDisplayKey(state: UiState, key: string, around: KeyContext): UiState {
+  switch (key) {
+    case "?":
+      return { ...state, isHelp: true };
+    case "tab":
+    case "S-tab":
+      return openView(state, getAdjacentView(state.view, key === "tab" ? 1 : -1));
+    case "enter":
+    case "right":
+      return enterTarget(state, getSelectedRow(state, around)?.target);
+    case "escape":
+    case "left":
+    case "h":
+      return goBack(state, around);
+    case "s":
+      return cycleSort(state, around);
+    case "+":
+    case "_":
+      return changeZoom(state, key === "+" ? 1 : -1);
+    case " ":
+      return { ...state, frozen: state.frozen === null ? around.model : null };
+    case "t":
+      return { ...state, theme: next(themes, state.theme) };
+    case "M":
+      return { ...state, isMouse: !state.isMouse, message: around.t(state.isMouse ? "mouseOff" : "mouseOn") };
+    case "R":
+      return { ...state, isReadOnly: !state.isReadOnly };
+    case "l":
+      return openView(state, "logs");
+    case "e":
+      return openView(state, "events");
+    default:
+      return state;
+  }
+}
+
+/** The first click chooses a row, and the next one opens it. */
+function handleRowClick(state: UiState, row: number, around: KeyContext): UiState {
+  const view = buildCurrentView(around.model, state, around.t);
+  return getSelectedRowIndex(view, state) === row
+    ? enterTarget(state, view.rows[row]?.target)
+    : selectRow(state, around, row);
+}
+
+function listExportChoices({ isRecording }: UiState, { t }: KeyContext): string[] {
+  return [t("exportText"), t("exportJson"), t(isRecording ? "recordEnd" : "recordStart")];
+}
+
+function handleMenuKey(state: UiState, menu: Menu, key: string): KeyResult {
+  const row = parseClickedRow(key);
+  if (row !== null) return applyMenuChoice(state, { ...menu, chosen: row });
+  const step = Math.sign(getScrollStep(key, 1) ?? 0);
+  if (key === "enter") return applyMenuChoice(state, menu);
+  if (step === 0) return withoutEffects(key === "escape" || key === "q" ? { ...state, menu: null } : state);
+  const there = Math.max(0, Math.min(menu.chosen + step, menu.items.length - 1));
+  return withoutEffects({ ...state, menu: { ...menu, chosen: there } });
+}
+
+function applyMenuChoice(state: UiState, { kind, items, chosen: index }: Menu): KeyResult {
+  const closed = { ...state, menu: null };
+  if (kind === "fault") return withoutEffects({ ...closed, prompt: { kind: "command", text: items[index] ?? "" } });
+  if (index === 2) return { state: closed, effects: [{ kind: "record" }] };
+  return { state: closed, effects: [{ kind: "export", format: index === 0 ? "text" : "json" }] };
+}

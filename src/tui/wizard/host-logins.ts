@@ -1,0 +1,226 @@
+/**
+ * Logs in to the hosts that the person has typed, and asks what a login needs. It shows the keys of new machines. If a host accepts only a
+ * password, it copies the public key there, as the tutorial recommends. It also writes missing host names to the hosts if the person
+ * agrees.
+ */
+import {
+  canCreateFolder,
+  findMissingNames,
+  type Host,
+  type MissingNames,
+  openSshHost,
+  type ProvisionContext,
+  type SshHostOptions,
+  setUpKeys,
+  toSshEntry,
+  writeNames,
+} from "../../../provision/index.ts";
+import { isStormLabError, type StormLabError } from "../../platform/base/index.ts";
+import { type Language, localize } from "../../platform/i18n/index.ts";
+import type { Answers } from "./answers.ts";
+import { parseHosts } from "./host-names.ts";
+import type { SubPrompt, SubPromptQuestion } from "./sub-prompt.ts";
+import type { WizardTranslator } from "./texts.ts";
+
+type LoginOptions = Required<Pick<SshHostOptions, "askSecret" | "acceptHostKey">>;
+type NewKey = Parameters<LoginOptions["acceptHostKey"]>[0];
+
+/** `left`: the person has gone back. */
+export type ConnectResult = "reached" | "left" | { readonly fault: string };
+
+export interface HostsOptions {
+  readonly context: ProvisionContext;
+  readonly localUser: SshHostOptions["localUser"];
+  readonly language: Language;
+  /** Hosts with more details than a person can type. */
+  readonly known: Parameters<typeof parseHosts>[1];
+}
+
+/** Each jump host on the way may also be new. */
+const roundsMax = 8;
+
+export class HostLogins implements AsyncDisposable {
+  readonly #options: HostsOptions;
+  readonly #subPrompt: SubPrompt;
+  readonly #t: WizardTranslator;
+  #hosts: readonly Host[] = [];
+  #password: string | null = null;
+
+  constructor(options: HostsOptions, aside: SubPrompt, t: WizardTranslator) {
+    this.#options = options;
+    this.#subPrompt = aside;
+    this.#t = t;
+  }
+
+  /** The hosts that were reached last. */
+  get hosts(): readonly Host[] {
+    return this.#hosts;
+  }
+
+  async reach(answers: Answers): Promise<ConnectResult> {
+    await this[Symbol.asyncDispose]();
+    const entries = (parseHosts(answers.hosts, this.#options.known) ?? []).map(toSshEntry);
+    const options = entries.map((entry, index): SshHostOptions => {
+      const { context, localUser } = this.#options;
+      // The home folder already exists, so nothing is created on the host.
+      return { ...entry, runtime: context.runtime, localUser, name: `node${index + 1}`, home: "." };
+    });
+    this.#subPrompt.showStatus(this.#t("hostsTrying", { hosts: answers.hosts }));
+    const opened = await this.#logIn(options);
+    if (!Array.isArray(opened)) return opened as ConnectResult;
+    this.#hosts = opened;
+    return this.#shareHostNames(entries.map(({ address }) => address));
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    const before = this.#hosts;
+    this.#hosts = [];
+    await Promise.all(before.map((host) => host[Symbol.asyncDispose]()));
+  }
+
+  /** Returns those of the folders that can be created on every host, in the same order. */
+  async filterCreatableHomes(paths: readonly string[]): Promise<string[]> {
+    const could = await Promise.all(paths.map(async (path) => (await this.findRefusingHost(path)) === null));
+    return paths.filter((_, index) => could[index]);
+  }
+
+  /** Returns the name of a host on which the folder cannot be created. Null: there is none. */
+  async findRefusingHost(path: string): Promise<string | null> {
+    const could = await Promise.all(this.#hosts.map((host) => canCreateFolder(host, path)));
+    return this.#hosts.find((_, index) => could[index] === false)?.name ?? null;
+  }
+
+  async #logIn(options: readonly SshHostOptions[]): Promise<Host[] | ConnectResult> {
+    const agreed = new Set<string>();
+    const opened = options.map((): Host | StormLabError | null => null);
+    for (let round = 0; round < roundsMax; round++) {
+      const fresh = new Map<string, NewKey>();
+      const acceptHostKey = async (key: NewKey): Promise<boolean> => {
+        if (!agreed.has(key.fingerprint)) fresh.set(key.fingerprint, key);
+        return agreed.has(key.fingerprint);
+      };
+      await Promise.all(
+        options.map(async (one, index) => {
+          if (opened[index] === null || isStormLabError(opened[index], "SL-HOST-KEY-UNKNOWN"))
+            opened[index] = await openSshHost({ ...one, acceptHostKey }).catch(toStormLabError);
+        }),
+      );
+      if (fresh.size === 0) break;
+      if (!(await this.#confirmHostKeys([...fresh.values()].sort((one, other) => one.host.localeCompare(other.host)))))
+        return this.#closeAndReturn(opened, "left");
+      for (const fingerprint of fresh.keys()) agreed.add(fingerprint);
+    }
+    const problem = opened.find((one) => isStormLabError(one) && one.code !== "SL-HOST-LOGIN");
+    if (isStormLabError(problem)) return this.#closeAndReturn(opened, this.#toFailure(problem));
+    const locked = options.filter((_, index) => isStormLabError(opened[index]));
+    const keys = locked.length === 0 ? "" : await this.#askLoginMethod(locked);
+    if (keys === null) return this.#closeAndReturn(opened, "left");
+    for (const [index, one] of options.entries()) {
+      if (!isStormLabError(opened[index])) continue;
+      opened[index] = await this.#enter(one, keys === "keys").catch(toStormLabError);
+      const failed = opened[index];
+      if (isStormLabError(failed)) return this.#closeAndReturn(opened, this.#toFailure(failed));
+    }
+    return opened as Host[];
+  }
+
+  /** Closes the connections, since the person must change the answer. */
+  async #closeAndReturn(opened: readonly unknown[], answer: ConnectResult): Promise<ConnectResult> {
+    this.#hosts = opened.filter((one): one is Host => one !== null && !isStormLabError(one));
+    await this[Symbol.asyncDispose]();
+    return answer;
+  }
+
+  #toFailure({ words }: StormLabError): ConnectResult {
+    const [what, why, hint] = [words.what, words.why, words.hint].map((text) => localize(this.#options.language, text));
+    return { fault: this.#t("hostFault", { what: what ?? "", why: why ?? "", hint: hint ?? "" }) };
+  }
+
+  async #confirmHostKeys(keys: readonly NewKey[]): Promise<boolean> {
+    const t = this.#t;
+    const answer = await this.#subPrompt.choose({
+      message: t("newKeysAsk"),
+      notes: keys.map(({ host, type, fingerprint }) => `${host}  ${type}  ${fingerprint}`),
+      choices: [
+        { text: "yes", label: t("newKeysYes"), note: t("newKeysYesNote") },
+        { text: "no", label: t("newKeysNo"), note: "" },
+      ],
+      help: t("newKeysHelp"),
+    });
+    return answer === "yes";
+  }
+
+  #askLoginMethod(locked: readonly SshHostOptions[]): Promise<string | null> {
+    const t = this.#t;
+    return this.#subPrompt.choose({
+      message: t("keysAsk"),
+      notes: [t("keysMissing", { hosts: locked.map(({ address }) => address).join(", ") })],
+      choices: [
+        { text: "keys", label: t("keysSetUp"), note: t("keysSetUpNote") },
+        { text: "password", label: t("keysPassword"), note: t("keysPasswordNote") },
+      ],
+      help: t("keysHelp"),
+    });
+  }
+
+  /** All hosts of a classroom have the same password. If it is wrong on one of them, it is asked again. */
+  async #enter(options: SshHostOptions, bringsKey: boolean): Promise<Host> {
+    const askSecret: LoginOptions["askSecret"] = async ({ kind, of, attempt }) => {
+      if (kind === "password" && attempt === 1 && this.#password !== null) return this.#password;
+      const isWrong = kind === "password" && this.#password !== null;
+      const message = this.#t(kind === "password" ? "passwordOf" : "passphraseOf", { of });
+      const typed = await this.#subPrompt.askSecret(message, isWrong ? this.#t("passwordWrong") : null);
+      if (kind === "password") this.#password = typed;
+      return typed;
+    };
+    if (bringsKey) await setUpKeys({ ...options, askSecret });
+    return openSshHost({ ...options, askSecret });
+  }
+
+  /** Makes the hosts known to each other. It repeats this until all know all, or until the person goes on without it. */
+  async #shareHostNames(addresses: readonly string[]): Promise<ConnectResult> {
+    const t = this.#t;
+    // A host that is called by its address needs no name, but may get the usual one.
+    const isNeeded = addresses.some((address) => !isAddress(address));
+    const named = this.#hosts.map((host, index) => {
+      const address = addresses[index] ?? "";
+      return { host, name: isAddress(address) ? host.name : address };
+    });
+    for (;;) {
+      const missing = await findMissingNames(named);
+      const writable = missing.filter(({ mayWrite }) => mayWrite);
+      if (missing.length === 0 || (writable.length === 0 && !isNeeded)) return "reached";
+      const answer = await this.#subPrompt.choose(this.#buildNamesQuestion(missing, writable.length > 0, isNeeded));
+      if (answer === null) return "left";
+      if (answer === "leave") return "reached";
+      if (answer === "write") await Promise.all(writable.map(writeNames));
+      this.#subPrompt.showStatus(t("namesTrying"));
+    }
+  }
+
+  #buildNamesQuestion(missing: readonly MissingNames[], isWritable: boolean, isNeeded: boolean): SubPromptQuestion {
+    const t = this.#t;
+    const lines = [...new Set(missing.flatMap((one) => one.lines))];
+    const hosts = missing.map(({ host }) => host.name).join(", ");
+    const go = isWritable
+      ? { text: "write", label: t("namesWrite"), note: t("namesWriteNote") }
+      : { text: "again", label: t("namesAgain"), note: t("namesAgainNote") };
+    const leave = { text: "leave", label: t("namesLeave"), note: t(isNeeded ? "namesNeeded" : "namesLeaveNote") };
+    return {
+      message: t("namesAsk"),
+      notes: [t(isWritable ? "namesMissing" : "namesByHand", { hosts }), ...lines.map((line) => `  ${line}`)],
+      choices: [go, leave],
+      help: t("namesHelp"),
+    };
+  }
+}
+
+/** True: the text is an address, not a name. */
+function isAddress(text: string): boolean {
+  return /^[\d.]+$|:/.test(text);
+}
+
+function toStormLabError(error: unknown): StormLabError {
+  if (isStormLabError(error)) return error;
+  throw error;
+}

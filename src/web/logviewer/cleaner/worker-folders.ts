@@ -1,0 +1,59 @@
+/** Lists the workers' folders among a node's logs, and their contents. Links are ignored, since they may lead to other files. */
+import { type FileSystem, listFolderIfExists } from "../../../runtime/index.ts";
+
+export interface Entry {
+  readonly name: string;
+  readonly path: string;
+  readonly kind: "file" | "directory" | "other";
+  /** The size with everything inside. */
+  readonly size: number;
+  readonly modifiedMs: number;
+}
+
+export interface WorkerFolder {
+  readonly path: string;
+  /** The slot as `<topology id>/<port>`. */
+  readonly slot: string;
+}
+
+/** The size of deeper folders is not counted. No log lies deeper, and deep nesting could be a trap. */
+const depthMax = 16;
+
+/** `root`: the real path of a node's workers-artifacts. */
+export async function listWorkerFolders(fs: FileSystem, root: string): Promise<WorkerFolder[]> {
+  const found: WorkerFolder[] = [];
+  for (const topology of await listDirectories(fs, root)) {
+    for (const name of await listDirectories(fs, `${root}/${topology}`))
+      if (/^\d{1,5}$/.test(name)) found.push({ path: `${root}/${topology}/${name}`, slot: `${topology}/${name}` });
+  }
+  return found;
+}
+
+/** `folder`: its real path. Entries that vanish meanwhile are left out. */
+export async function listEntries(fs: FileSystem, folder: string, depth = 0): Promise<Entry[]> {
+  const found: Entry[] = [];
+  for (const name of await listFolderIfExists(fs, folder)) {
+    const path = `${folder}/${name}`;
+    if ((await fs.realPath(path)) !== path) continue;
+    const stat = await fs.stat(path);
+    if (stat === null) continue;
+    const size = stat.kind === "directory" ? await computeSize(fs, path, depth + 1) : stat.size;
+    found.push({ name, path, kind: stat.kind, size, modifiedMs: stat.modifiedMs });
+  }
+  return found;
+}
+
+export async function computeSize(fs: FileSystem, folder: string, depth = 0): Promise<number> {
+  if (depth > depthMax) return 0;
+  const entries = await listEntries(fs, folder, depth);
+  return entries.reduce((sum, { size }) => sum + size, 0);
+}
+
+async function listDirectories(fs: FileSystem, folder: string): Promise<string[]> {
+  const found: string[] = [];
+  for (const name of await listFolderIfExists(fs, folder)) {
+    const path = `${folder}/${name}`;
+    if ((await fs.realPath(path)) === path && (await fs.stat(path))?.kind === "directory") found.push(name);
+  }
+  return found;
+}

@@ -1,0 +1,4 @@
+/** Serves and cleans the logs of workers and daemons, like Storm's logviewer. */
+export { type CleanedNode, type CleanerSettings, type LiveWorkers, LogCleaner } from "./cleaner/log-cleaner.ts";
+export type { LogFile, LogFolders } from "./log-locator.ts";
+export { LogViewer } from "./log-viewer.ts";

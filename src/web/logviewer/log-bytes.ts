@@ -1,0 +1,149 @@
+/**
+ * Reads the text of a log, plain or compressed after rotation (`worker.log.1.gz`). Only the requested part is in memory. Positions count
+ * bytes of the text. Source: LogviewerLogPageHandler and LogviewerLogSearchHandler of Storm 2.8.
+ */
+import { createGunzip, type Gunzip } from "node:zlib";
+import type { FileHandle, FileSystem } from "../../runtime/index.ts";
+
+export interface LogBytes extends AsyncDisposable {
+  /** For a compressed log, the size at its end, as in Storm: modulo 2³², and only of the last part when several were joined. */
+  readonly size: number;
+  /** Returns fewer bytes at the end. A compressed log is read again from its start when `position` is far before an earlier one. */
+  read(position: number, length: number): Promise<Buffer>;
+}
+
+export async function openLog(fs: FileSystem, path: string): Promise<LogBytes> {
+  const file = await fs.open(path, "read");
+  try {
+    return path.endsWith(".gz")
+      ? new CompressedLog(file, await readUncompressedSize(file))
+      : new PlainLog(file, await file.size());
+  } catch (error) {
+    await file.close();
+    throw error;
+  }
+}
+
+const chunkBytes = 64 * 1024;
+/** A search reads back less than this, for the text around a match. */
+const lookBackBytes = 4 * 1024;
+/** Every gzip file ends with the length of its text (RFC 1952, ISIZE). */
+const sizeBytes = 4;
+const shortestGzipBytes = 18;
+
+class PlainLog implements LogBytes {
+  readonly size: number;
+  readonly #file: FileHandle;
+
+  constructor(file: FileHandle, size: number) {
+    this.#file = file;
+    this.size = size;
+  }
+
+  read(position: number, length: number): Promise<Buffer> {
+    return readAt(this.#file, position, length);
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.#file.close();
+  }
+}
+
+class CompressedLog implements LogBytes {
+  readonly size: number;
+  readonly #file: FileHandle;
+  #chunks: AsyncGenerator<Buffer>;
+  #held: Buffer[] = [];
+  /** The range of text that is in memory. */
+  #from = 0;
+  #end = 0;
+
+  constructor(file: FileHandle, size: number) {
+    this.#file = file;
+    this.size = size;
+    this.#chunks = gunzipChunks(file);
+  }
+
+  async read(position: number, length: number): Promise<Buffer> {
+    if (position < this.#from) await this.#restart();
+    while (this.#end < position + length) {
+      this.#forget(position - lookBackBytes);
+      const { done, value } = await this.#chunks.next();
+      if (done === true) break;
+      this.#held.push(value);
+      this.#end += value.length;
+    }
+    const start = position - this.#from;
+    // Joining everything is cheap, since little more than the requested part is in memory.
+    return Buffer.from(Buffer.concat(this.#held).subarray(start, start + length));
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    await this.#chunks.return(undefined);
+    await this.#file.close();
+  }
+
+  async #restart(): Promise<void> {
+    await this.#chunks.return(undefined);
+    this.#chunks = gunzipChunks(this.#file);
+    this.#held = [];
+    this.#from = 0;
+    this.#end = 0;
+  }
+
+  #forget(before: number): void {
+    for (let first = this.#held[0]; first !== undefined && this.#from + first.length <= before; first = this.#held[0]) {
+      this.#from += first.length;
+      this.#held.shift();
+    }
+  }
+}
+
+/** Throws zlib's error when the file is damaged. */
+async function* gunzipChunks(file: FileHandle): AsyncGenerator<Buffer, void, void> {
+  const gunzip = createGunzip({ chunkSize: chunkBytes });
+  const fed = feed(file, gunzip).catch((error: unknown) => {
+    gunzip.destroy(error instanceof Error ? error : new Error(String(error)));
+  });
+  try {
+    for await (const piece of gunzip) yield piece as Buffer;
+  } finally {
+    gunzip.destroy();
+    await fed;
+  }
+}
+
+async function feed(file: FileHandle, gunzip: Gunzip): Promise<void> {
+  for (let position = 0; !gunzip.destroyed; ) {
+    const piece = await readAt(file, position, chunkBytes);
+    position += piece.length;
+    if (gunzip.destroyed) return;
+    if (piece.length === 0) {
+      gunzip.end();
+      return;
+    }
+    if (!gunzip.write(piece)) await waitForDrain(gunzip);
+  }
+}
+
+/** Also resolves when nothing will drain it any more. */
+function waitForDrain(gunzip: Gunzip): Promise<void> {
+  const { promise, resolve } = Promise.withResolvers<void>();
+  const onDone = (): void => {
+    gunzip.off("drain", onDone).off("close", onDone);
+    resolve();
+  };
+  gunzip.on("drain", onDone).on("close", onDone);
+  return promise;
+}
+
+async function readUncompressedSize(file: FileHandle): Promise<number> {
+  const size = await file.size();
+  if (size < shortestGzipBytes) return 0;
+  return (await readAt(file, size - sizeBytes, sizeBytes)).readUInt32LE(0);
+}
+
+async function readAt(file: FileHandle, position: number, length: number): Promise<Buffer> {
+  const bytes = Buffer.alloc(length);
+  return bytes.subarray(0, await file.read(bytes, position));
+}

@@ -1,0 +1,119 @@
+/**
+ * Finds logs by name: `<topology id>/<port>/worker.log` and similar files under a node's workers-artifacts, and daemons' logs in a node's
+ * log folder. A name never leads outside of these folders, even through a link that a worker has made.
+ */
+import type { Runtime } from "../../runtime/index.ts";
+
+/** A node's folders of logs, by its host name in the UI. */
+export type LogFolders = Readonly<Record<string, readonly string[]>>;
+
+export interface LogFile {
+  readonly host: string;
+  /** The name by which a client requests it. */
+  readonly name: string;
+  readonly isDaemon: boolean;
+  readonly size: number;
+  readonly modifiedMs: number;
+}
+
+export interface LogLocation {
+  readonly host: string;
+  readonly path: string;
+  readonly size: number;
+}
+
+const artifacts = "workers-artifacts";
+/** File systems know no longer names. They would report an error, not a missing file. */
+const nameBytesMax = 255;
+/** The files that workers and daemons write as logs. Other files in the folder (pids, results, the author's own) are not served. */
+const workerLog = /^(?:worker\.log|events\.log|gc\.log|tuple-steps\.jsonl)(?:\.[\w.]+)?$/;
+const daemonLog = /^[\w-]+\.(?:log|out)(?:\.[\w.]+)?$/;
+
+export class LogLocator {
+  readonly #runtime: Runtime;
+  readonly #folders: () => Promise<LogFolders>;
+
+  constructor(runtime: Runtime, folders: () => Promise<LogFolders>) {
+    this.#runtime = runtime;
+    this.#folders = folders;
+  }
+
+  /** Finds the log on this host, or on the first that has it. Null: there is none, or the name cannot belong to a log. */
+  async find(name: string, isDaemon: boolean, host: string | null): Promise<LogLocation | null> {
+    const inside = isDaemon ? toDaemonPath(name) : toWorkerPath(name);
+    if (inside === null) return null;
+    for (const [each, folder] of await this.#listFolders()) {
+      if (host !== null && each !== host) continue;
+      const path = await this.#resolveWithin(folder, inside);
+      const stat = path === null ? null : await this.#runtime.fs.stat(path);
+      if (path !== null && stat?.kind === "file") return { host: each, path, size: stat.size };
+    }
+    return null;
+  }
+
+  /** Returns the logs of all workers, of one topology, or of one of its ports. */
+  async listWorkerLogs(topologyId?: string, port?: string): Promise<LogFile[]> {
+    const found: LogFile[] = [];
+    for (const [host, folder] of await this.#listFolders()) {
+      for (const id of await this.#list(`${folder}/${artifacts}`, topologyId)) {
+        for (const slot of await this.#list(`${folder}/${artifacts}/${id}`, port))
+          found.push(...(await this.#listLogs(host, folder, `${id}/${slot}`, false)));
+      }
+    }
+    return found;
+  }
+
+  async listDaemonLogs(): Promise<LogFile[]> {
+    const folders = await this.#listFolders();
+    const found = await Promise.all(folders.map(([host, folder]) => this.#listLogs(host, folder, "", true)));
+    return found.flat();
+  }
+
+  async #listFolders(): Promise<(readonly [host: string, folder: string])[]> {
+    return Object.entries(await this.#folders()).flatMap(([host, all]) => all.map((folder) => [host, folder] as const));
+  }
+
+  async #listLogs(host: string, folder: string, below: string, isDaemon: boolean): Promise<LogFile[]> {
+    const names = await this.#list(isDaemon ? folder : `${folder}/${artifacts}/${below}`);
+    const found: LogFile[] = [];
+    for (const each of names) {
+      const name = isDaemon ? each : `${below}/${each}`;
+      const inside = isDaemon ? toDaemonPath(name) : toWorkerPath(name);
+      const path = inside === null ? null : await this.#resolveWithin(folder, inside);
+      const stat = path === null ? null : await this.#runtime.fs.stat(path);
+      if (stat?.kind === "file") found.push({ host, name, isDaemon, size: stat.size, modifiedMs: stat.modifiedMs });
+    }
+    return found;
+  }
+
+  /** Returns the names in a folder, or only the wanted one. Returns none when the folder is missing. */
+  async #list(folder: string, wanted?: string): Promise<string[]> {
+    const names = await this.#runtime.fs.list(folder).catch((): string[] => []);
+    return wanted === undefined ? names : names.filter((name) => name === wanted);
+  }
+
+  /** Returns null when nothing is there, or when the real path lies elsewhere. */
+  async #resolveWithin(folder: string, inside: string): Promise<string | null> {
+    const { fs } = this.#runtime;
+    const [root, path] = await Promise.all([fs.realPath(folder), fs.realPath(`${folder}/${inside}`)]);
+    return root !== null && path?.startsWith(`${root}/`) === true ? path : null;
+  }
+}
+
+function toWorkerPath(name: string): string | null {
+  const parts = name.split("/");
+  const [id = "", port = "", file = ""] = parts;
+  const isPlain = parts.length === 3 && isName(id) && isName(file) && /^\d{1,5}$/.test(port) && workerLog.test(file);
+  return isPlain ? `${artifacts}/${id}/${port}/${file}` : null;
+}
+
+function toDaemonPath(name: string): string | null {
+  return isName(name) && daemonLog.test(name) ? name : null;
+}
+
+/** True for one part of a path that does not lead upwards. */
+function isName(part: string): boolean {
+  return (
+    part !== "" && Buffer.byteLength(part) <= nameBytesMax && !/[/\\\0]/.test(part) && part !== "." && part !== ".."
+  );
+}

@@ -1,0 +1,307 @@
+/**
+ * Serves the paths of Storm's logviewer daemon: list, page, search, deep search, download. Storm answers with HTML. This answers with plain
+ * text, since a log may contain anything and text cannot run in a browser. Source of paths and fields: LogviewerResource and its handlers,
+ * Storm 2.8.
+ */
+import { getErrorMessage, isStormLabError } from "../../platform/base/index.ts";
+import { errorResponse, type HttpBytes, type HttpResponse } from "../../platform/http/index.ts";
+import type { Runtime } from "../../runtime/index.ts";
+import { type LogBytes, openLog } from "./log-bytes.ts";
+import { type LogFile, type LogFolders, type LogLocation, LogLocator } from "./log-locator.ts";
+import { grep, pageBytes, pageBytesMax, readPage } from "./pages.ts";
+import { type SearchResult, searchBytesMax, searchLog } from "./search.ts";
+
+export interface LogViewerOptions {
+  /** Returns the current folders. */
+  readonly folders: () => Promise<LogFolders>;
+  /** Returns the URL of the page that shows these bytes of a log in the middle. */
+  readonly urlOf: (location: { readonly host: string; readonly name: string; readonly isDaemon: boolean }) => string;
+}
+
+type Query = ReadonlyMap<string, string>;
+type LogResponse = HttpResponse | HttpBytes;
+
+const usualMatches = 10;
+const matchesMax = 1000;
+const textBytesMax = 4 * 1024 * 1024;
+/** The most logs that a deep search reads; a classroom has fewer. */
+const deepFilesMax = 2000;
+
+export class LogViewer {
+  readonly #runtime: Runtime;
+  readonly #locator: LogLocator;
+  readonly #options: LogViewerOptions;
+
+  constructor(runtime: Runtime, options: LogViewerOptions) {
+    this.#runtime = runtime;
+    this.#locator = new LogLocator(runtime, options.folders);
+    this.#options = options;
+  }
+
+  /** `parts`: the path after `/api/v1/`. Returns null for other paths. Never rejects. */
+  async handle(parts: readonly string[], query: Query): Promise<LogResponse | null> {
+    const run = this.#findHandler(parts);
+    if (run === null) return null;
+    try {
+      return await run(query);
+    } catch (error) {
+      if (error instanceof BadQueryError) return errorResponse(400, error.message, "400 Bad Request");
+      return errorResponse(500, isStormLabError(error) ? error.message : getErrorMessage(error), "500 Server Error");
+    }
+  }
+
+  #findHandler([endpoint, ...rest]: readonly string[]): ((query: Query) => Promise<LogResponse>) | null {
+    if (endpoint === "deepSearch" && rest.length === 1) return (query) => this.#deepSearch(rest[0] ?? "", query);
+    if (endpoint === "dumps" && rest.length > 1) return () => this.#listDumps(rest);
+    if (rest.length > 0) return null;
+    switch (endpoint) {
+      case "log":
+        return (query) => this.#readPage(query, false);
+      case "daemonlog":
+        return (query) => this.#readPage(query, true);
+      case "download":
+        return (query) => this.#download(query, false);
+      case "daemondownload":
+        return (query) => this.#download(query, true);
+      case "listLogs":
+      case "searchLogs":
+        return (query) => this.#list(query);
+      case "search":
+        return (query) => this.#search(query);
+      default:
+        return null;
+    }
+  }
+
+  /** Returns every log, for the page. */
+  async listAll(): Promise<LogFile[]> {
+    return [...(await this.#locator.listDaemonLogs()), ...(await this.#locator.listWorkerLogs())];
+  }
+
+  /** Returns the logs of one topology's workers. */
+  listByTopology(topologyId: string): Promise<LogFile[]> {
+    return this.#locator.listWorkerLogs(topologyId);
+  }
+
+  /** Returns the end of a worker's log, at most 4 MB; empty: there is none. */
+  async readText(name: string, host: string): Promise<string> {
+    const location = await this.#locator.find(name, false, host);
+    if (location === null) return "";
+    const file = await this.#runtime.fs.open(location.path, "read");
+    try {
+      const bytes = Buffer.alloc(Math.min(location.size, textBytesMax));
+      let filled = 0;
+      for (let read = 1; read > 0 && filled < bytes.length; filled += read)
+        read = await file.read(bytes.subarray(filled), location.size - bytes.length + filled);
+      return bytes.toString("utf8", 0, filled);
+    } finally {
+      await file.close();
+    }
+  }
+
+  async #readPage(query: Query, isDaemon: boolean): Promise<LogResponse> {
+    const length = Math.min(pageBytesMax, parseInteger(query, "length") ?? pageBytes);
+    const wantedStart = parseInteger(query, "start");
+    return this.#with(query, isDaemon, async (log) => {
+      const { size } = log;
+      // Storm refuses the very end, too. A client that follows a log asks for it.
+      if (wantedStart !== null && wantedStart > size) throw new BadQueryError("Cannot start past the end of the file");
+      const { start, text } = await readPage(log, wantedStart, length);
+      const wanted = query.get("grep") ?? "";
+      return {
+        status: 200,
+        contentType: "text/plain;charset=utf-8",
+        headers: { "X-Log-Start": `${start}`, "X-Log-Size": `${size}` },
+        body: wanted === "" ? text : grep(text, wanted),
+      };
+    });
+  }
+
+  async #download(query: Query, isDaemon: boolean): Promise<LogResponse> {
+    const location = await this.#find(query, isDaemon);
+    if (location === null) return notFound;
+    const file = await this.#runtime.fs.open(location.path, "read");
+    const name = `${location.host}-${query.get("file") ?? ""}`.replace(/[^\w.-]+/g, "-");
+    return {
+      status: 200,
+      contentType: "application/octet-stream",
+      headers: { "Content-Disposition": `attachment; filename="${name}"` },
+      // Text that is written meanwhile is left out.
+      length: location.size,
+      read: async (position, max) => {
+        const bytes = Buffer.alloc(max);
+        return bytes.subarray(0, await file.read(bytes, position));
+      },
+      close: () => void file.close().catch(() => {}),
+    };
+  }
+
+  async #list(query: Query): Promise<LogResponse> {
+    const port = parseInteger(query, "port");
+    const logs = await this.#locator.listWorkerLogs(query.get("topoId"), port === null ? undefined : `${port}`);
+    return toJsonResponse([...new Set(logs.map(({ name }) => name))].sort());
+  }
+
+  /** Workers here are no Java processes, so the list of each worker's dumps is empty. */
+  async #listDumps([topologyId = "", hostPort = "", file]: readonly string[]): Promise<LogResponse> {
+    const [, host, port] = /^(.+):(\d+)$/.exec(hostPort) ?? [];
+    const logs = port === undefined ? [] : await this.#locator.listWorkerLogs(topologyId, port);
+    const isThere = file === undefined && logs.some((log) => log.host === host);
+    return isThere ? { status: 200, contentType: "text/plain;charset=utf-8", body: "" } : notFound;
+  }
+
+  async #search(query: Query): Promise<LogResponse> {
+    const isDaemon = query.get("is-daemon") === "yes";
+    const wanted = parseSearchString(query);
+    const from = parseInteger(query, "start-byte-offset", describeBadSearchParam) ?? 0;
+    const count = parseMatchCount(query, usualMatches);
+    return this.#with(query, isDaemon, async (log, { host }) => {
+      if (from > log.size) throw new BadQueryError("Cannot search past the end of the file");
+      const found = await searchLog(log, wanted, { from, count });
+      return toJsonResponse(
+        this.#toSearchResponse(found, { host, name: query.get("file") ?? "", isDaemon }, wanted, from),
+      );
+    });
+  }
+
+  /** Searches the newest logs of each worker first. `search-archived`: also rotated ones. */
+  async #deepSearch(topologyId: string, query: Query): Promise<LogResponse> {
+    if ((query.get("search-string") ?? "") === "") return toJsonResponse([]);
+    const wanted = parseSearchString(query);
+    const count = parseMatchCount(query, 1);
+    const isOne = !["*", ""].includes(query.get("port") ?? "");
+    const port = isOne ? `${parseInteger(query, "port")}` : undefined;
+    const archived = isTrue(query.get("search-archived") ?? "");
+    const host = query.get("host");
+    const all = await this.#locator.listWorkerLogs(topologyId, port);
+    const logs = host === undefined ? all : all.filter((log) => log.host === host);
+    const workers = groupByWorker(logs.slice(0, deepFilesMax)).map((each) => (archived ? each : each.slice(0, 1)));
+    const fileOffset = archived && isOne ? (parseInteger(query, "start-file-offset") ?? 0) : 0;
+    const from = isOne ? (parseInteger(query, "start-byte-offset") ?? 0) : 0;
+    const found = [];
+    for (const each of workers) found.push(await this.#searchWorker(each, wanted, { count, fileOffset, from }));
+    return toJsonResponse(isOne ? (found[0] ?? []) : found);
+  }
+
+  async #searchWorker(
+    logs: readonly LogFile[],
+    wanted: string,
+    { count, fileOffset, from }: { readonly count: number; readonly fileOffset: number; readonly from: number },
+  ) {
+    const matches = [];
+    let left = count;
+    let offset = fileOffset;
+    for (const log of logs.slice(fileOffset)) {
+      const start = offset === fileOffset ? from : 0;
+      const found = await this.#searchLog(log, wanted, start, left);
+      if (found !== null && found.matches.length > 0) matches.push(found);
+      left -= found?.matches.length ?? 0;
+      if (left <= 0) break;
+      offset++;
+    }
+    return { fileOffset: offset, searchString: wanted, matches };
+  }
+
+  /** Returns null when the log is gone or unreadable, so that the others are still searched. */
+  async #searchLog({ host, name }: LogFile, wanted: string, from: number, count: number) {
+    const location = await this.#locator.find(name, false, host);
+    if (location === null) return null;
+    try {
+      await using log = await openLog(this.#runtime.fs, location.path);
+      if (from > log.size) return null;
+      const found = await searchLog(log, wanted, { from, count });
+      const port = name.split("/")[1] ?? "";
+      return {
+        ...this.#toSearchResponse(found, { host, name, isDaemon: false }, wanted, from),
+        fileName: name,
+        port,
+        host,
+      };
+    } catch (error) {
+      this.#runtime.log.warn(`Could not search ${location.path}: ${getErrorMessage(error)}`);
+      return null;
+    }
+  }
+
+  #toSearchResponse(
+    { matches, nextByteOffset }: SearchResult,
+    location: { readonly host: string; readonly name: string; readonly isDaemon: boolean },
+    searchString: string,
+    startByteOffset: number,
+  ) {
+    const url = this.#options.urlOf(location);
+    const getCentredUrl = (at: number) => `${url}&start=${Math.max(0, at - pageBytes / 2)}&length=${pageBytes}`;
+    return {
+      searchString,
+      startByteOffset,
+      isDaemon: location.isDaemon ? "yes" : "no",
+      matches: matches.map((match) => ({ ...match, logviewerURL: getCentredUrl(match.byteOffset) })),
+      ...(nextByteOffset === null ? {} : { nextByteOffset }),
+    };
+  }
+
+  async #with(
+    query: Query,
+    isDaemon: boolean,
+    use: (log: LogBytes, location: LogLocation) => Promise<LogResponse>,
+  ): Promise<LogResponse> {
+    const location = await this.#find(query, isDaemon);
+    if (location === null) return notFound;
+    await using log = await openLog(this.#runtime.fs, location.path);
+    return await use(log, location);
+  }
+
+  #find(query: Query, isDaemon: boolean): Promise<LogLocation | null> {
+    return this.#locator.find(query.get("file") ?? "", isDaemon, query.get("host") ?? null);
+  }
+}
+
+/** The error's message is sent to the client. */
+class BadQueryError extends Error {}
+
+const notFound = errorResponse(404, "The file was not found on this node.", "Not Found");
+
+function toJsonResponse(value: unknown): HttpResponse {
+  return { status: 200, contentType: "application/json;charset=utf-8", body: JSON.stringify(value) };
+}
+
+/** Storm uses one of these texts for pages, and the other for searches. */
+const describeBadPageParam = (name: string): string => `Could not make an integer out of the query parameter '${name}'`;
+const describeBadSearchParam = (name: string): string => `Could not parse ${name} to an integer`;
+
+/** Returns null when the parameter is missing. Throws BadQueryError. */
+function parseInteger(query: Query, name: string, describe = describeBadPageParam): number | null {
+  const text = query.get(name) ?? "";
+  if (text === "") return null;
+  if (!/^\d{1,15}$/.test(text)) throw new BadQueryError(describe(name));
+  return Number(text);
+}
+
+/** Accepts what Storm accepts (commons-lang's toBooleanObject); a form sends `on`. */
+function isTrue(text: string): boolean {
+  return ["true", "on", "yes", "y", "t"].includes(text.toLowerCase());
+}
+
+function parseMatchCount(query: Query, usual: number): number {
+  return Math.min(matchesMax, Math.max(1, parseInteger(query, "num-matches", describeBadSearchParam) ?? usual));
+}
+
+function parseSearchString(query: Query): string {
+  const wanted = query.get("search-string") ?? "";
+  const bytes = Buffer.byteLength(wanted);
+  if (bytes === 0 || bytes > searchBytesMax)
+    throw new BadQueryError(`Search substring must be between 1 and ${searchBytesMax} UTF-8 bytes in size (inclusive)`);
+  return wanted;
+}
+
+/** Returns the worker.logs of each worker, newest first. */
+function groupByWorker(logs: readonly LogFile[]): LogFile[][] {
+  const workers = new Map<string, LogFile[]>();
+  for (const log of logs) {
+    const [id = "", port = "", file = ""] = log.name.split("/");
+    if (!file.startsWith("worker.log")) continue;
+    const key = `${log.host} ${id} ${port}`;
+    workers.set(key, [...(workers.get(key) ?? []), log]);
+  }
+  return [...workers.values()].map((all) => all.sort((a, b) => b.modifiedMs - a.modifiedMs));
+}

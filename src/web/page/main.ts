@@ -1,0 +1,150 @@
+/** The page: its frame, and the view that its address names. It talks with the ui daemon only over HTTP. */
+import { type LiveState, useLive } from "./client.ts";
+import { createPageTranslator, type Translate } from "./messages.ts";
+import { formatRoute, parseRoute, type Route } from "./route.ts";
+import { keepSettings, readSettings, type Settings, showSettings } from "./settings.ts";
+import { h, mount, render, useEffect, useMemo, useState, type View } from "./view.ts";
+import { ClusterView } from "./views/cluster.ts";
+import { ComponentView } from "./views/component.ts";
+import { ConfigurationView } from "./views/configuration.ts";
+import { DrpcView } from "./views/drpc.ts";
+import { EventsView } from "./views/events.ts";
+import { LogsView, logView } from "./views/logs.ts";
+import { TopologyView } from "./views/topology.ts";
+import { ZooKeeperView } from "./views/zookeeper.ts";
+import { renderBadge } from "./widgets.ts";
+
+function renderApp(): View {
+  const [settings, setSettings] = useState(readSettings);
+  const [route, setRoute] = useState(() => parseRoute(location.hash));
+  const live = useLive();
+  useEffect(() => {
+    const onHashChange = (): void => setRoute(parseRoute(location.hash));
+    addEventListener("hashchange", onHashChange);
+    addEventListener("keydown", toSearch);
+    return () => {
+      removeEventListener("hashchange", onHashChange);
+      removeEventListener("keydown", toSearch);
+    };
+  }, []);
+  useEffect(() => {
+    keepSettings(settings);
+    showSettings(settings);
+  }, [settings]);
+  const t = useMemo(() => createPageTranslator(settings.language), [settings.language]);
+  useEffect(() => {
+    document.title = `${getTitle(t, route)} · storm-lab`;
+  });
+  return h(
+    "div",
+    null,
+    h("a", { href: "#content", class: "skip", onClick: toContent }, t("skip")),
+    renderHeader(t, route, live, settings, (change) => setSettings((before) => ({ ...before, ...change }))),
+    h("main", { id: "content", tabindex: -1 }, renderRoute(t, route, live)),
+  );
+}
+
+function renderHeader(
+  t: Translate,
+  route: Route,
+  { isConnected }: LiveState,
+  settings: Settings,
+  change: (change: Partial<Settings>) => void,
+): View {
+  const renderLink = (to: Route, text: string) =>
+    h("a", { href: formatRoute(to), ...(to.view === route.view ? { "aria-current": "page" } : {}) }, text);
+  const { theme, projector, language } = settings;
+  const isDark = theme === "dark" || (theme === "auto" && matchMedia("(prefers-color-scheme: dark)").matches);
+  return h(
+    "header",
+    null,
+    h("h1", null, h("a", { href: "#/" }, "storm-lab")),
+    h(
+      "nav",
+      { "aria-label": "storm-lab" },
+      renderLink({ view: "cluster" }, t("cluster")),
+      renderLink({ view: "events" }, t("events")),
+      renderLink({ view: "zookeeper", path: "/" }, t("zookeeper")),
+      renderLink({ view: "drpc" }, t("drpc")),
+      renderLink({ view: "logs" }, t("logs")),
+      renderLink({ view: "configuration" }, t("configuration")),
+    ),
+    h(
+      "span",
+      { role: "status", class: "live" },
+      isConnected ? renderBadge("good", t("connected")) : renderBadge("bad", t("disconnected")),
+    ),
+    h(
+      "div",
+      { class: "settings" },
+      h(
+        "button",
+        { type: "button", onClick: () => change({ theme: isDark ? "light" : "dark" }) },
+        t(isDark ? "light" : "dark"),
+      ),
+      h(
+        "button",
+        { type: "button", "aria-pressed": `${projector}`, onClick: () => change({ projector: !projector }) },
+        t("projector"),
+      ),
+      h(
+        "button",
+        {
+          type: "button",
+          lang: language === "en" ? "zh-CN" : "en",
+          onClick: () => change({ language: language === "en" ? "zh" : "en" }),
+        },
+        t("language"),
+      ),
+    ),
+  );
+}
+
+function renderRoute(t: Translate, route: Route, live: LiveState): View {
+  switch (route.view) {
+    case "topology":
+      return mount(TopologyView, { t, id: route.id, snapshot: live.snapshot }, route.id);
+    case "component":
+      return mount(ComponentView, { t, id: route.id, component: route.component }, `${route.id}/${route.component}`);
+    case "events":
+      return mount(EventsView, { t, live });
+    case "zookeeper":
+      return mount(ZooKeeperView, { t, path: route.path }, route.path);
+    case "drpc":
+      return mount(DrpcView, { t });
+    case "logs":
+      return mount(LogsView, { t });
+    case "log":
+      return mount(logView, { t, host: route.host, kind: route.kind, name: route.name }, formatRoute(route));
+    case "configuration":
+      return mount(ConfigurationView, { t });
+    default:
+      return mount(ClusterView, { t, live });
+  }
+}
+
+function getTitle(t: Translate, route: Route): string {
+  if (route.view === "component") return route.component;
+  if (route.view === "log") return route.name;
+  return route.view === "topology" ? route.id : t(route.view);
+}
+
+/** The address names the view, so a link to a part of the page must not change it. */
+function toContent(event: Event): void {
+  event.preventDefault();
+  document.getElementById("content")?.focus();
+}
+
+/** The key `/` goes to the search field, as on many pages, unless the person is typing. */
+function toSearch(event: KeyboardEvent): void {
+  const isWriting = event.target instanceof HTMLElement && event.target.matches("input, select, textarea");
+  const box = document.querySelector<HTMLInputElement>("main input[type=search]");
+  if (event.key !== "/" || event.ctrlKey || event.metaKey || event.altKey || isWriting || box === null) return;
+  event.preventDefault();
+  box.focus();
+  box.select();
+}
+
+showSettings(readSettings());
+const root = document.getElementById("root");
+if (root !== null) render(mount(renderApp, {}) as never, root);

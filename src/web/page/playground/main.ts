@@ -1,0 +1,95 @@
+/** The playground is a page with a simulated cluster inside. It shows the scene that its address names. */
+import { createTranslator } from "../../../platform/i18n/index.ts";
+import { keepSettings, readSettings, type Settings, showSettings } from "../settings.ts";
+import { h, mount, render, useEffect, useMemo, useState, type View } from "../view.ts";
+import { ClusterScene } from "./cluster.ts";
+import { messages, type PlaygroundTranslator } from "./messages.ts";
+import { formatRoute, getDefaultSecs, nodesMax, type PlaygroundRoute, parseRoute, scenes } from "./route.ts";
+import { WalkScene } from "./walk.ts";
+
+function Playground(): View {
+  const [settings, setSettings] = useState(readSettings);
+  const [{ route, count }, setOpened] = useState({ route: parseRoute(location.hash), count: 0 });
+  const reopen = () => setOpened((last) => ({ route: parseRoute(location.hash), count: last.count + 1 }));
+  useEffect(() => addEventListener("hashchange", reopen), []);
+  useEffect(() => showSettings(settings), [settings]);
+  const { language, projector } = settings;
+  const t = useMemo(() => createTranslator(messages, language), [language]);
+  const change = (changes: Partial<Settings>) => {
+    keepSettings({ ...settings, ...changes });
+    setSettings({ ...settings, ...changes });
+    // The world writes the timeline, so it has to run again in the other language.
+    if (changes.language !== undefined) reopen();
+  };
+  const begin = (next: PlaygroundRoute) => {
+    history.pushState(null, "", formatRoute(next));
+    reopen();
+  };
+  const links = scenes.map((scene) => {
+    const href = formatRoute({ ...parseRoute(""), scene, seed: route.seed });
+    return h("a", { href, "aria-current": scene === route.scene ? "page" : null }, t(scene));
+  });
+  return [
+    h(
+      "header",
+      null,
+      h("h1", null, "storm-lab playground"),
+      h("nav", null, ...links),
+      h(
+        "div",
+        { class: "settings" },
+        h("button", { onClick: () => change({ language: language === "en" ? "zh" : "en" }) }, t("otherLanguage")),
+        h("button", { "aria-pressed": projector, onClick: () => change({ projector: !projector }) }, t("projector")),
+      ),
+    ),
+    h(
+      "main",
+      { key: count },
+      mount(route.scene === "cluster" ? ClusterScene : WalkScene, { route, language, t }),
+      renderNewRunForm(route, begin, t),
+    ),
+  ];
+}
+
+function renderNewRunForm(
+  route: PlaygroundRoute,
+  begin: (route: PlaygroundRoute) => void,
+  t: PlaygroundTranslator,
+): View {
+  const onSubmit = (event: SubmitEvent) => {
+    event.preventDefault();
+    const values = new FormData(event.currentTarget as HTMLFormElement);
+    const isRandom = values.has("isRandom");
+    const [seed, nodes] = [Number(values.get("seed")), Number(values.get("nodes"))];
+    begin({
+      scene: route.scene,
+      seed,
+      nodes,
+      isRandom,
+      durationSecs: getDefaultSecs(isRandom),
+      actions: "",
+      atMs: null,
+    });
+  };
+  const renderField = (name: "seed" | "nodes" | "isRandom", attributes: object) =>
+    h("label", null, t(name), " ", h("input", { name, ...attributes }));
+  const ofCluster = [
+    renderField("nodes", { type: "number", required: true, min: 1, max: nodesMax, defaultValue: route.nodes }),
+    renderField("isRandom", { type: "checkbox", defaultChecked: route.isRandom }),
+  ];
+  return h(
+    "form",
+    { class: "bar", onSubmit },
+    renderField("seed", {
+      type: "number",
+      required: true,
+      min: 0,
+      max: Number.MAX_SAFE_INTEGER,
+      defaultValue: route.seed,
+    }),
+    ...(route.scene === "cluster" ? ofCluster : []),
+    h("button", null, t("anew")),
+  );
+}
+
+render(mount(Playground, {}), document.getElementById("root") as HTMLElement);

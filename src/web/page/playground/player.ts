@@ -1,0 +1,118 @@
+/** The player lets a simulated cluster run with the browser's frames. It keeps the last picture, the timeline and the address. */
+import type { Language, Text } from "../../../platform/i18n/index.ts";
+import type {
+  ClusterRequest,
+  ClusterSnapshot,
+  TimelineLine,
+} from "../../../teaching/simulation/playground/messages.ts";
+import { formatRoute, type PlaygroundRoute } from "./route.ts";
+import { WorldClient } from "./world-client.ts";
+
+/** The world is asked to go on this often, in real ms. */
+const snapshotIntervalMs = 50;
+/** A world that cannot keep up runs slower; it does not try to catch up more than this. */
+const behindMsMax = 200;
+
+export class Player {
+  snapshot: ClusterSnapshot | null = null;
+  lines: readonly TimelineLine[] = [];
+  failure: readonly (string | Text)[] | null = null;
+  isPlaying: boolean;
+  /** True: the run is being repeated up to the wanted time. */
+  isReplaying = false;
+  /** Virtual seconds in each real second. */
+  speed = 1;
+  #route: PlaygroundRoute;
+  readonly #language: Language;
+  readonly #changed: () => void;
+  #world = new WorldClient();
+  #frame = 0;
+  #requestedMs = 0;
+  #waiting = 0;
+
+  constructor(route: PlaygroundRoute, language: Language, changed: () => void) {
+    [this.#route, this.#language, this.#changed] = [route, language, changed];
+    this.isPlaying = route.atMs === null;
+    this.#open(route.atMs ?? 0);
+    this.#frame = requestAnimationFrame(this.#onFrame);
+  }
+
+  play(isPlaying: boolean): void {
+    this.isPlaying = isPlaying;
+    this.#keepAddress();
+    this.#changed();
+  }
+
+  step(): void {
+    this.isPlaying = false;
+    this.#request({ order: "step" });
+  }
+
+  perform(action: string): void {
+    this.#request({ order: "act", action });
+  }
+
+  /** A world cannot run backwards. A new one repeats the run from its seed up to this time. */
+  goTo(atMs: number, change: Partial<PlaygroundRoute> = {}): void {
+    this.#route = { ...this.#route, ...change };
+    this.isPlaying = false;
+    this.#world.close();
+    this.#world = new WorldClient();
+    this.#waiting = 0;
+    this.#open(Math.max(0, atMs));
+  }
+
+  /** Ends the time of faults at the next whole second. Then the run goes to its end and its checks, as fast as it can. */
+  finish(): void {
+    const { atMs = 0, faultySinceMs = null } = this.snapshot ?? {};
+    if (faultySinceMs === null) return;
+    this.goTo(Number.POSITIVE_INFINITY, { durationSecs: Math.floor((atMs - faultySinceMs) / 1000) + 1 });
+  }
+
+  close(): void {
+    cancelAnimationFrame(this.#frame);
+    this.#world.close();
+  }
+
+  #open(untilMs: number): void {
+    this.isReplaying = untilMs > 0;
+    this.#request({ order: "open", setup: this.#route, language: this.#language, untilMs });
+    this.#changed();
+  }
+
+  readonly #onFrame = (nowMs: number): void => {
+    this.#frame = requestAnimationFrame(this.#onFrame);
+    const passedMs = nowMs - this.#requestedMs;
+    if (!this.isPlaying || this.snapshot === null || this.#waiting > 0 || passedMs < snapshotIntervalMs) return;
+    this.#requestedMs = nowMs;
+    this.#request({ order: "run", untilMs: this.snapshot.atMs + Math.min(passedMs, behindMsMax) * this.speed });
+  };
+
+  #request(order: ClusterRequest): void {
+    this.#waiting++;
+    void this.#world.request(order).then((answer) => {
+      this.#waiting--;
+      if ("texts" in answer) [this.failure, this.isPlaying] = [answer.texts, false];
+      else this.#show(answer.snapshot, order.order === "open");
+      this.#changed();
+    });
+  }
+
+  #show(snapshot: ClusterSnapshot, isFirst: boolean): void {
+    const hasActed = snapshot.actions !== this.#route.actions;
+    this.snapshot = snapshot;
+    this.isReplaying = false;
+    this.#route = { ...this.#route, actions: snapshot.actions };
+    if (isFirst || snapshot.lines.length > 0) this.lines = [...(isFirst ? [] : this.lines), ...snapshot.lines];
+    if (snapshot.verdict !== null) this.isPlaying = false;
+    if (hasActed || isFirst || !this.isPlaying) this.#keepAddress();
+  }
+
+  /** The address of a run that stands still leads to this moment. The address of a run that plays leads to its beginning. */
+  #keepAddress(): void {
+    const { atMs: nowMs = 0, verdict = null } = this.snapshot ?? {};
+    // A world that stops at the run's last moment has not made its checks yet.
+    const atMs = this.isPlaying ? null : Math.ceil(nowMs) + (verdict === null ? 0 : 1);
+    history.replaceState(null, "", formatRoute({ ...this.#route, atMs }));
+  }
+}

@@ -1,0 +1,57 @@
+/** Shows an election, or the acks of one sentence, step by step. `storm-lab simulate --step` shows the same in a terminal. */
+import type { WalkSnapshot } from "../../../teaching/simulation/playground/messages.ts";
+import { h, useEffect, useMemo, useState, type View } from "../view.ts";
+import type { MessageKey, PlaygroundTranslator } from "./messages.ts";
+import { formatRoute } from "./route.ts";
+import { renderActionButton, renderFailure, type SceneProps } from "./scene.ts";
+import { WorldClient, type WorldResponse } from "./world-client.ts";
+
+const verbKeys: Readonly<Record<string, MessageKey>> = {
+  ...{ deliver: "deliver", drop: "drop", wait: "wait" },
+  ...{ kill: "killOne", start: "start", partition: "cutLink", heal: "healLink" },
+};
+
+export function WalkScene({ route, language, t }: SceneProps): View {
+  const world = useMemo(() => new WorldClient(), []);
+  const [choices, setChoices] = useState(route.actions === "" ? [] : route.actions.split(", "));
+  const [shown, setShown] = useState<{
+    readonly response: WorldResponse<WalkSnapshot>;
+    readonly choices: string[];
+  } | null>(null);
+  useEffect(() => () => world.close(), []);
+  useEffect(() => {
+    const scene = route.scene === "election" ? "election" : "ack";
+    history.replaceState(null, "", formatRoute({ ...route, actions: choices.join(", ") }));
+    void world
+      .request({ order: "walk", scene, seed: route.seed, choices, language })
+      .then((response) => setShown({ response, choices }));
+  }, [choices]);
+  if (shown === null) return null;
+  if ("texts" in shown.response) return renderFailure(shown.response.texts, language);
+  const { lines, events, possible } = shown.response.snapshot;
+  // A choice follows what is on the screen, even if the world still works on an earlier click.
+  const take = (choice: string) => () => setChoices([...shown.choices, choice]);
+  const undo = () => setChoices(shown.choices.slice(0, -1));
+  return [
+    h("h2", null, lines[0]),
+    h(
+      "div",
+      { class: "bar" },
+      h("button", { onClick: take(possible[0] ?? "wait") }, t("next")),
+      renderActionButton(t("undo"), shown.choices.length > 0, undo),
+    ),
+    h("pre", { tabIndex: 0 }, lines.slice(2).join("\n")),
+    h("div", { class: "news", role: "status" }, ...events.slice(1).map((line) => h("div", null, line))),
+    h("p", null, t("choices")),
+    h(
+      "div",
+      { class: "bar" },
+      ...possible.map((choice) => h("button", { onClick: take(choice) }, getLabel(choice, t))),
+    ),
+  ];
+}
+
+function getLabel(choice: string, t: PlaygroundTranslator): string {
+  const [verb = "", ...names] = choice.split(" ");
+  return `${t(verbKeys[verb] ?? "next")} ${names.join(verb === "deliver" || verb === "drop" ? " → " : " – ")}`;
+}

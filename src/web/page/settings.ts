@@ -1,0 +1,45 @@
+/** The settings that this browser remembers: language, theme and size. */
+import type { Language } from "../../platform/i18n/index.ts";
+
+export interface Settings {
+  readonly language: Language;
+  /** `auto` follows the system. */
+  readonly theme: "auto" | "light" | "dark";
+  /** True: everything is large, so that people at the far end of a room can read it. */
+  readonly projector: boolean;
+}
+
+const storageKey = "storm-lab.settings";
+
+export function readSettings(): Settings {
+  const byDefault: Settings = {
+    language: navigator.language.toLowerCase().startsWith("zh") ? "zh" : "en",
+    theme: "auto",
+    projector: false,
+  };
+  try {
+    const kept = JSON.parse(localStorage.getItem(storageKey) ?? "{}") as Partial<Settings>;
+    return {
+      language: kept.language === "zh" || kept.language === "en" ? kept.language : byDefault.language,
+      theme: kept.theme === "light" || kept.theme === "dark" ? kept.theme : "auto",
+      projector: kept.projector === true,
+    };
+  } catch {
+    return byDefault;
+  }
+}
+
+export function keepSettings(settings: Settings): void {
+  try {
+    localStorage.setItem(storageKey, JSON.stringify(settings));
+  } catch {
+    // If the browser stores nothing, the page still works.
+  }
+}
+
+export function showSettings({ language, theme, projector }: Settings): void {
+  const { documentElement: root } = document;
+  root.lang = language === "zh" ? "zh-CN" : "en";
+  root.dataset.theme = theme;
+  root.dataset.size = projector ? "projector" : "usual";
+}

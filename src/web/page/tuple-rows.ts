@@ -1,0 +1,37 @@
+/** Turns the tree of a followed tuple into rows, with each child below its anchor. This code is pure. */
+import type { UiTreeTuple, UiTupleTree } from "../../storm/client/index.ts";
+
+export interface TupleRow {
+  readonly tuple: UiTreeTuple;
+  /** 0: the spout has emitted it. */
+  readonly depth: number;
+  /** True: it has several anchors. It is shown below the first. */
+  readonly isJoined: boolean;
+}
+
+/** If a tuple's anchor is missing because a file was rotated, the tuple is shown at the top. */
+export function buildRows({ tuples }: UiTupleTree): TupleRow[] {
+  const known = new Set(tuples.map(({ id }) => id));
+  const below = new Map<string, UiTreeTuple[]>();
+  for (const tuple of tuples) {
+    const anchor = tuple.anchors.find((each) => known.has(each)) ?? "";
+    below.set(anchor, [...(below.get(anchor) ?? []), tuple]);
+  }
+  const rows: TupleRow[] = [];
+  const shown = new Set<string>();
+  const add = (anchor: string, depth: number): void => {
+    for (const tuple of below.get(anchor) ?? []) {
+      if (shown.has(tuple.id)) continue;
+      shown.add(tuple.id);
+      rows.push({ tuple, depth, isJoined: tuple.anchors.length > 1 });
+      add(tuple.id, depth + 1);
+    }
+  };
+  add("", 0);
+  return rows;
+}
+
+/** Formats the time since the spout's emit, such as `+0.42 ms`. Null gives a dash. */
+export function formatSinceStart({ startMs }: UiTupleTree, timeMs: number | null): string {
+  return timeMs === null ? "–" : `+${Math.max(0, timeMs - startMs).toFixed(2)} ms`;
+}

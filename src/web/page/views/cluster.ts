@@ -1,0 +1,175 @@
+/** The view of the cluster: its daemons, the use of its slots, and the latest events. Each section loads and draws its own data. */
+
+import { translateDuration, translateScheduling } from "../../../platform/i18n/index.ts";
+import type {
+  UiClusterSummary,
+  UiMember,
+  UiNimbus,
+  UiSnapshot,
+  UiTopologySummary,
+} from "../../../storm/client/index.ts";
+import { type LiveState, useQuery } from "../client.ts";
+import type { Translate } from "../messages.ts";
+import { formatRoute } from "../route.ts";
+import { type Column, inOrder, renderTable } from "../table.ts";
+import { h, memo, mount, useMemo, useState, type View } from "../view.ts";
+import { count, has, renderBadge, renderHeading, renderLoading, renderStatusBadge, search } from "../widgets.ts";
+import { renderEventList } from "./events.ts";
+import { NodesView } from "./nodes.ts";
+import { renderProblems } from "./problems.ts";
+
+interface TranslatedProps {
+  readonly t: Translate;
+}
+
+const everyMs = 2000;
+/** With more rows than this, there is a search field. */
+const searchableFrom = 10;
+const newestMax = 8;
+
+export function ClusterView({
+  t,
+  live: { snapshot, events },
+}: {
+  readonly t: Translate;
+  readonly live: LiveState;
+}): View {
+  return h(
+    "div",
+    null,
+    mount(Tiles, { t, snapshot }),
+    renderProblems(t, snapshot.topologies),
+    h(
+      "div",
+      { class: "columns" },
+      h("section", null, renderHeading(t("nodes")), mount(NodesView, { t, snapshot })),
+      h(
+        "section",
+        null,
+        renderHeading(t("nimbus")),
+        mount(nimbusList, { t }),
+        renderHeading(t("zookeeper")),
+        mount(ensemble, { t }),
+      ),
+    ),
+    h("section", null, mount(topologyTable, { t })),
+    h("section", null, renderHeading(t("happened")), renderEventList(t, events.slice(0, newestMax))),
+  );
+}
+
+/** A slot counts as used from its assignment on. Nimbus would count it only a heartbeat later. */
+function Tiles({ t, snapshot: { topologies } }: { readonly t: Translate; readonly snapshot: UiSnapshot }): View {
+  const { value: summary, failure } = useQuery<UiClusterSummary>("cluster/summary", everyMs);
+  if (summary === null) return renderLoading(t, failure);
+  const used = topologies.reduce((sum, { slots }) => sum + slots.length, 0);
+  const renderTile = (label: string, value: string) =>
+    h("div", { class: "tile" }, h("dt", null, label), h("dd", null, value));
+  return h(
+    "div",
+    null,
+    failure === null ? null : renderLoading(t, failure),
+    h(
+      "dl",
+      { class: "tiles" },
+      renderTile(t("supervisors"), count(summary.supervisors)),
+      renderTile(t("slots"), `${count(used)} / ${count(summary.slotsTotal)}`),
+      renderTile(t("topologies"), count(summary.topologies)),
+      renderTile(t("executors"), count(summary.executorsTotal)),
+      renderTile(t("tasks"), count(summary.tasksTotal)),
+    ),
+  );
+}
+
+const nimbusList = memo(({ t }: TranslatedProps) => {
+  const nimbuses = useQuery<{ nimbuses: readonly UiNimbus[] }>("nimbus/summary", everyMs).value?.nimbuses ?? [];
+  return h(
+    "ul",
+    { class: "plain" },
+    nimbuses.map(({ host, port, status, nimbusUpTime }) =>
+      h(
+        "li",
+        { key: `${host}:${port}` },
+        h("code", null, `${host}:${port}`),
+        " ",
+        status === "Leader"
+          ? renderBadge("good", t("leads"))
+          : status === "Offline"
+            ? renderBadge("bad", t("offline"))
+            : renderBadge("idle", t("ready")),
+        h("span", { class: "note" }, ` ${translateDuration(nimbusUpTime, t.language)}`),
+      ),
+    ),
+  );
+});
+
+const ensemble = memo(({ t }: TranslatedProps) => {
+  const members = useQuery<{ members: readonly UiMember[] }>("storm-lab/ensemble", everyMs).value?.members ?? [];
+  return h(
+    "ul",
+    { class: "plain" },
+    members.map(({ server, mode, zxid }) =>
+      h(
+        "li",
+        { key: server },
+        h("code", null, server),
+        " ",
+        mode === "leader" || mode === "standalone"
+          ? renderBadge("good", mode === "standalone" ? t(mode) : mode)
+          : mode === "follower" || mode === "observer"
+            ? renderBadge("idle", mode)
+            : renderBadge("bad", t("offline")),
+        zxid === null ? null : h("span", { class: "note" }, ` zxid ${zxid}`),
+      ),
+    ),
+  );
+});
+
+const topologyTable = memo(({ t }: TranslatedProps) => {
+  const [wanted, setWanted] = useState("");
+  const { value } = useQuery<{ topologies: readonly UiTopologySummary[] }>("topology/summary", everyMs);
+  const columns = useMemo(() => createTopologyColumns(t), [t]);
+  const topologies = value?.topologies ?? [];
+  if (topologies.length === 0)
+    return h(
+      "div",
+      null,
+      renderHeading(t("topologies")),
+      value === null ? null : h("p", { class: "note" }, t("noTopologies")),
+    );
+  const shown = topologies.filter(({ name, id, status }) => has(wanted, name, id, status));
+  const found = [shown.length, topologies.length] as const;
+  return h(
+    "div",
+    null,
+    topologies.length > searchableFrom ? search(t, wanted, setWanted, { description: t("topologies"), found }) : null,
+    renderTable(
+      t("topologies"),
+      columns,
+      shown.sort((a, b) => inOrder(a.name, b.name)),
+      ({ id }) => id,
+    ),
+  );
+});
+
+function createTopologyColumns(t: Translate): Column<UiTopologySummary>[] {
+  const createNumberColumn = (title: string, of: (row: UiTopologySummary) => number): Column<UiTopologySummary> => ({
+    title,
+    cell: (row) => count(of(row)),
+    isNumber: true,
+    sortBy: of,
+  });
+  const renderLink = ({ id, name }: UiTopologySummary) => h("a", { href: formatRoute({ view: "topology", id }) }, name);
+  return [
+    { title: t("name"), cell: renderLink, sortBy: ({ name }) => name },
+    { title: t("status"), cell: ({ status }) => renderStatusBadge(status), sortBy: ({ status }) => status },
+    {
+      title: t("uptime"),
+      cell: ({ uptime }) => translateDuration(uptime, t.language),
+      sortBy: ({ uptimeSeconds }) => uptimeSeconds,
+    },
+    createNumberColumn(t("workers"), ({ workersTotal }) => workersTotal),
+    createNumberColumn(t("executors"), ({ executorsTotal }) => executorsTotal),
+    createNumberColumn(t("tasks"), ({ tasksTotal }) => tasksTotal),
+    { title: t("scheduling"), cell: ({ schedulerInfo }) => translateScheduling(schedulerInfo ?? "", t.language) },
+  ];
+}

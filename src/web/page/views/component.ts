@@ -1,0 +1,157 @@
+/** The view of one spout or bolt: its windows, streams, executors and errors. */
+
+import { translateDuration } from "../../../platform/i18n/index.ts";
+import type { UiComponent, UiExecutor } from "../../../storm/client/index.ts";
+import { encodePathPart, useQuery } from "../client.ts";
+import type { Translate } from "../messages.ts";
+import { formatRoute } from "../route.ts";
+import { createNumberColumns, renderTable } from "../table.ts";
+import { h, type View } from "../view.ts";
+import { renderHeading, renderLoading } from "../widgets.ts";
+
+const everyMs = 2000;
+
+export function ComponentView({
+  t,
+  id,
+  component,
+}: {
+  readonly t: Translate;
+  readonly id: string;
+  readonly component: string;
+}): View {
+  const path = `topology/${encodePathPart(id)}/component/${encodePathPart(component)}?sys=true`;
+  const { value: page, failure } = useQuery<UiComponent>(path, everyMs);
+  if (page === null) return renderLoading(t, failure);
+  return h(
+    "div",
+    null,
+    failure === null ? null : renderLoading(t, failure),
+    h(
+      "h2",
+      { class: "title" },
+      h("a", { href: formatRoute({ view: "topology", id }) }, page.name),
+      ` › ${page.id} `,
+      h("span", { class: "note" }, page.componentType),
+    ),
+    h("section", null, renderWindowTable(t, page)),
+    h("section", null, renderHeading(t("latencies")), renderLatencyBars(t, page.executorStats)),
+    h("section", null, renderExecutorTable(t, page.executorStats)),
+    h("div", { class: "columns" }, renderInputTable(t, page), renderOutputTable(t, page)),
+    h("section", null, renderHeading(t("errors")), renderErrorList(t, page)),
+  );
+}
+
+function renderWindowTable(t: Translate, page: UiComponent): View {
+  const rows = page.boltStats ?? page.spoutSummary ?? [];
+  const isBolt = page.boltStats !== undefined;
+  return renderTable(
+    t("window"),
+    [
+      { title: t("window"), cell: ({ windowPretty }) => translateDuration(windowPretty, t.language) },
+      ...createNumberColumns(t, ["emitted", "transferred", "acked", "failed"]),
+      ...createNumberColumns(t, isBolt ? ["executeLatency", "processLatency"] : ["completeLatency"]),
+    ],
+    rows.map((row) => ({ ...row, completeLatency: row.completeLatency?.toFixed(3) })),
+    ({ window }) => window,
+  );
+}
+
+/** Shows at a glance which executor is slower than the others. */
+function renderLatencyBars(t: Translate, executors: readonly UiExecutor[]): View {
+  const latencies = executors.map(getLatency);
+  const longest = Math.max(0.001, ...latencies);
+  return h(
+    "ul",
+    { class: "bars" },
+    executors.map((each, index) => {
+      const ms = latencies[index] ?? 0;
+      return h(
+        "li",
+        { key: each.id },
+        h("span", { class: "bar-name" }, `${each.id} ${each.host}:${each.port}`),
+        h("meter", { min: 0, max: longest, value: ms, "aria-label": `${each.id} ${ms.toFixed(3)} ms` }),
+        h("span", { class: "number" }, `${ms.toFixed(3)} ms`),
+      );
+    }),
+    executors.length === 0 ? h("li", { class: "note" }, t("none")) : null,
+  );
+}
+
+function getLatency({ executeLatency, completeLatency }: UiExecutor): number {
+  return Number(executeLatency ?? completeLatency ?? 0);
+}
+
+function renderExecutorTable(t: Translate, executors: readonly UiExecutor[]): View {
+  return renderTable(
+    t("executors"),
+    [
+      { title: t("id"), cell: ({ id }) => id, sortBy: ({ id }) => id },
+      {
+        title: t("worker"),
+        cell: ({ host, port }) => h("code", null, `${host}:${port}`),
+        sortBy: ({ host, port }) => `${host}:${port}`,
+      },
+      { title: t("uptime"), cell: ({ uptime }) => translateDuration(uptime, t.language) },
+      ...createNumberColumns(t, ["emitted", "executed", "acked", "failed", "capacity"], true),
+    ],
+    executors,
+    ({ id }) => id,
+  );
+}
+
+function renderInputTable(t: Translate, { inputStats }: UiComponent): View {
+  if (inputStats === undefined) return null;
+  return h(
+    "section",
+    null,
+    renderTable(
+      t("inputs"),
+      [
+        { title: t("component"), cell: ({ component }) => component },
+        { title: t("stream"), cell: ({ stream }) => stream },
+        ...createNumberColumns(t, ["executed", "executeLatency", "acked", "failed"]),
+      ],
+      inputStats,
+      ({ component, stream }) => `${component} ${stream}`,
+    ),
+  );
+}
+
+function renderOutputTable(t: Translate, { outputStats }: UiComponent): View {
+  return h(
+    "section",
+    null,
+    renderTable(
+      t("outputs"),
+      [{ title: t("stream"), cell: ({ stream }) => stream }, ...createNumberColumns(t, ["emitted", "transferred"])],
+      outputStats,
+      ({ stream }) => stream,
+    ),
+  );
+}
+
+/** Newest first. The first line that names one of the author's files shows where to look. */
+function renderErrorList(t: Translate, { componentErrors }: UiComponent): View {
+  if (componentErrors.length === 0) return h("p", { class: "note" }, t("noErrors"));
+  return h(
+    "ol",
+    { class: "errors" },
+    [...componentErrors].reverse().map(({ time, error, errorHost, errorPort, errorLapsedSecs }, index) =>
+      h(
+        "li",
+        { key: `${time} ${index}` },
+        h("p", { class: "note" }, `${errorHost}:${errorPort ?? ""} · ${t("secondsAgo", { secs: errorLapsedSecs })}`),
+        h(
+          "pre",
+          { tabindex: 0 },
+          error.split("\n").map((line) => (isSource(line) ? h("strong", null, `${line}\n`) : `${line}\n`)),
+        ),
+      ),
+    ),
+  );
+}
+
+function isSource(line: string): boolean {
+  return /\.[cm]?[jt]s:\d+/.test(line) && !/node:|\/dist\/|node_modules/.test(line);
+}

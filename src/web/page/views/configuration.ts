@@ -1,0 +1,40 @@
+/** The view of nimbus' storm.yaml. */
+import { useQuery } from "../client.ts";
+import type { Translate } from "../messages.ts";
+import { renderTable } from "../table.ts";
+import { h, mount, useState, type View } from "../view.ts";
+import { has, renderHeading, renderLoading, search } from "../widgets.ts";
+
+type Configuration = Readonly<Record<string, unknown>>;
+
+const everyMs = 30_000;
+
+export function ConfigurationView({ t }: { readonly t: Translate }): View {
+  const { value, failure } = useQuery<Configuration>("cluster/configuration", everyMs);
+  if (value === null) return renderLoading(t, failure);
+  return h("section", null, renderHeading(t("configuration")), renderConfigurationTable(t, value));
+}
+
+export function renderConfigurationTable(t: Translate, configuration: Configuration): View {
+  return mount(SearchableTable, { t, configuration });
+}
+
+function SearchableTable({ t, configuration }: { readonly t: Translate; readonly configuration: Configuration }): View {
+  const [wanted, setWanted] = useState("");
+  const all = Object.entries(configuration);
+  const rows = all.filter(([key]) => has(wanted, key)).sort(([a], [b]) => (a < b ? -1 : 1));
+  return h(
+    "div",
+    null,
+    search(t, wanted, setWanted, { found: [rows.length, all.length] }),
+    renderTable(
+      t("configuration"),
+      [
+        { title: t("key"), cell: ([key]) => h("code", null, key) },
+        { title: t("value"), cell: ([, value]) => h("code", null, JSON.stringify(value)) },
+      ],
+      rows,
+      ([key]) => key,
+    ),
+  );
+}

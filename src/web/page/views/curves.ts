@@ -1,0 +1,61 @@
+/** Shows the last hour of a topology as curves, with marks for what has happened to it. */
+import type { UiCurves } from "../../../storm/client/index.ts";
+import {
+  buildCharts,
+  buildLegend,
+  type ChartShape,
+  chartSize,
+  formatClockTime,
+  toSvgElement,
+} from "../../../storm/client/ui-snapshot.ts";
+import { encodePathPart, useQuery } from "../client.ts";
+import type { Translate } from "../messages.ts";
+import { h, useMemo, type View } from "../view.ts";
+import { renderHeading } from "../widgets.ts";
+
+/** The daemon adds a point this often. */
+const everyMs = 5000;
+const listedMax = 5;
+
+export function CurvesView({ t, id }: { readonly t: Translate; readonly id: string }): View {
+  const curves = useQuery<{ curves: UiCurves | null }>(`storm-lab/topology/${encodePathPart(id)}/curves`, everyMs).value
+    ?.curves;
+  const drawn = useMemo(
+    () => (curves?.components.length ? renderCharts(t, curves) : h("p", { class: "note" }, t("noCurves"))),
+    [t, curves],
+  );
+  return h("section", { class: "curves" }, renderHeading(t("curves")), drawn);
+}
+
+function renderCharts(t: Translate, curves: UiCurves): View {
+  const viewBox = `0 0 ${chartSize.width} ${chartSize.height}`;
+  const sample = [0, 24].map((x) => [x, 5] as const);
+  const legend = buildLegend(curves, t).map(({ text, ...line }) =>
+    h(
+      "li",
+      null,
+      h("svg", { viewBox: "0 0 24 10", "aria-hidden": "true" }, renderShape({ points: sample, ...line })),
+      text,
+    ),
+  );
+  const figures = buildCharts(curves).map(({ title, shapes }) =>
+    h(
+      "figure",
+      null,
+      h("figcaption", null, t(title)),
+      h("svg", { viewBox, role: "img", "aria-label": t(title) }, shapes.map(renderShape)),
+    ),
+  );
+  const marks = curves.marks
+    .slice(-listedMax)
+    .map(({ atMs, kind, text }) => h("li", null, `${formatClockTime(atMs)} ${t(`${kind}-mark`)} ${text}`));
+  return [
+    h("ul", { class: "legend" }, legend),
+    h("div", { class: "charts" }, figures),
+    marks.length === 0 ? null : h("ul", { class: "note" }, marks),
+  ];
+}
+
+function renderShape(shape: ChartShape): View {
+  return h(...toSvgElement(shape));
+}

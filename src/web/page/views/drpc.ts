@@ -1,0 +1,64 @@
+/** The view for trying out functions that topologies answer. */
+import { call, getErrorMessage } from "../client.ts";
+import type { Translate } from "../messages.ts";
+import { h, useState, type View } from "../view.ts";
+import { renderHeading } from "../widgets.ts";
+
+interface CallRecord {
+  readonly number: number;
+  readonly call: string;
+  readonly result: string;
+  readonly isFailure: boolean;
+}
+
+const keptMax = 20;
+
+export function DrpcView({ t }: { readonly t: Translate }): View {
+  const [calls, setCalls] = useState<readonly CallRecord[]>([]);
+  const [waits, setWaits] = useState(0);
+  const submit = (event: SubmitEvent): void => {
+    event.preventDefault();
+    const given = new FormData(event.target as HTMLFormElement);
+    const functionName = String(given.get("function"));
+    const args = String(given.get("args"));
+    const recordResult = (answer: string, isFailure: boolean): void => {
+      const what = `${functionName}(${JSON.stringify(args)})`;
+      setCalls((before) =>
+        [{ number: (before[0]?.number ?? 0) + 1, call: what, result: answer, isFailure }, ...before].slice(0, keptMax),
+      );
+      setWaits((before) => before - 1);
+    };
+    setWaits((before) => before + 1);
+    call(functionName, args)
+      .then(({ result, ms }) => recordResult(`${result}  (${ms.toFixed(1)} ms)`, false))
+      .catch((error: unknown) => recordResult(getErrorMessage(error), true));
+  };
+  return h(
+    "div",
+    null,
+    renderHeading(t("drpc")),
+    h("p", { class: "note" }, t("drpcNote")),
+    h(
+      "form",
+      { class: "actions", onSubmit: submit },
+      h("label", null, `${t("function")} `, h("input", { name: "function", required: true, maxlength: 256 })),
+      h("label", null, `${t("arguments")} `, h("input", { name: "args", size: 40 })),
+      h("button", { type: "submit", class: "strong" }, t("call")),
+      h("span", { role: "status", class: "note" }, waits > 0 ? t("waitsForAnswer", { count: waits }) : ""),
+    ),
+    h(
+      "ol",
+      { class: "happenings", "aria-live": "polite" },
+      calls.map(({ number, call, result, isFailure }) =>
+        h(
+          "li",
+          { key: `${number}`, class: `happening ${isFailure ? "bad" : "good"}` },
+          h("code", null, call),
+          " → ",
+          h("span", null, result),
+        ),
+      ),
+      calls.length === 0 ? h("li", { class: "note" }, t("none")) : null,
+    ),
+  );
+}

@@ -1,0 +1,106 @@
+/** The view of the events, newest first, and of the leaders over time. */
+import type { UiAddress, UiClusterEvent } from "../../../storm/client/index.ts";
+import { formatClockTime, formatClusterEvent } from "../../../storm/client/ui-snapshot.ts";
+import type { LiveState } from "../client.ts";
+import { type Translate, translateEventName } from "../messages.ts";
+import { h, memo, mount, useGrowing, useState, type View } from "../view.ts";
+import { renderHeading } from "../widgets.ts";
+
+export function EventsView({ t, live }: { readonly t: Translate; readonly live: LiveState }): View {
+  const [kind, setKind] = useState("");
+  const kinds = [...new Set(live.events.map(({ event }) => event))].sort();
+  const shown = live.events.filter(({ event }) => kind === "" || event === kind);
+  return h(
+    "div",
+    null,
+    renderHeading(t("elections")),
+    renderElections(t, live),
+    renderHeading(t("happened")),
+    h(
+      "select",
+      {
+        "aria-label": t("happened"),
+        value: kind,
+        onChange: (event: Event) => setKind((event.target as HTMLSelectElement).value),
+      },
+      h("option", { value: "" }, t("all")),
+      kinds.map((each) => h("option", { key: each, value: each }, translateEventName(each, t.language))),
+    ),
+    renderEventList(t, shown),
+  );
+}
+
+export function renderEventList(t: Translate, events: readonly UiClusterEvent[]): View {
+  return mount(list, { t, events });
+}
+
+function list({ t, events }: { readonly t: Translate; readonly events: readonly UiClusterEvent[] }): View {
+  const drawn = useGrowing(events.length);
+  if (events.length === 0) return h("p", { class: "note" }, t("nothingHappened"));
+  return h(
+    "ol",
+    { class: "happenings" },
+    events.slice(0, drawn).map((each) => mount(item, { t, event: each }, `${each.seq} ${each.atMs}`)),
+  );
+}
+
+const item = memo(({ t, event }: { readonly t: Translate; readonly event: UiClusterEvent }) =>
+  h(
+    "li",
+    { class: `happening ${getTone(event.event)}` },
+    h("time", { datetime: new Date(event.atMs).toISOString() }, formatClockTime(event.atMs)),
+    " ",
+    formatClusterEvent(event, t, (host, port) => (port === null ? host : formatAddress({ host, port }))),
+  ),
+);
+
+/** Shows each leader as a bar, from its election to its end or until now. */
+function renderElections(t: Translate, { events, snapshot }: LiveState): View {
+  const changes = events.filter(({ event }) => event === "leader-elected" || event === "leader-lost");
+  const reigns = listLeaderTerms([...changes].reverse());
+  const leader = snapshot.leader === null ? t("none") : formatAddress(snapshot.leader);
+  if (reigns.length === 0)
+    return h(
+      "ol",
+      { class: "reigns" },
+      h("li", null, h("span", { class: "reign" }, leader), ` ${t("sincePageOpened")}`),
+    );
+  return h(
+    "ol",
+    { class: "reigns" },
+    reigns.map(({ leader, fromMs, toMs }) =>
+      h(
+        "li",
+        { key: `${fromMs}` },
+        h("span", { class: toMs === null ? "reign" : "reign over" }, leader),
+        ` ${formatClockTime(fromMs)} – ${toMs === null ? "" : formatClockTime(toMs)}`,
+      ),
+    ),
+  );
+}
+
+interface LeaderTerm {
+  readonly leader: string;
+  readonly fromMs: number;
+  readonly toMs: number | null;
+}
+
+function listLeaderTerms(oldestFirst: readonly UiClusterEvent[]): LeaderTerm[] {
+  const reigns: LeaderTerm[] = [];
+  for (const { event, atMs, host = "", port = 0 } of oldestFirst) {
+    const leader = formatAddress({ host, port });
+    const last = reigns.at(-1);
+    if (event === "leader-elected") reigns.push({ leader, fromMs: atMs, toMs: null });
+    else if (last?.leader === leader && last.toMs === null) reigns[reigns.length - 1] = { ...last, toMs: atMs };
+  }
+  return reigns.reverse();
+}
+
+function getTone(event: string): string {
+  if (event === "error" || event.endsWith("-lost") || event === "worker-ended") return "bad";
+  return ["topology-status", "topology-scheduled", "tuple-sampled"].includes(event) ? "" : "good";
+}
+
+export function formatAddress({ host, port }: UiAddress): string {
+  return `${host}:${port}`;
+}

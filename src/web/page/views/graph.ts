@@ -1,0 +1,132 @@
+/** The graph of a topology. Tuples move along its edges at their real rate, and components are marked by their capacity. */
+import type {
+  UiBoltNumbers,
+  UiGraph,
+  UiSpoutNumbers,
+  UiTopology,
+  UiTopologyMetrics,
+} from "../../../storm/client/index.ts";
+import { formatShortNumber, getEdgeKey, Rates } from "../../../storm/client/ui-snapshot.ts";
+import { type LayoutEdge, type LayoutNode, layoutGraph, nodeHeight, nodeWidth } from "../graph-layout.ts";
+import type { Translate } from "../messages.ts";
+import { formatRoute } from "../route.ts";
+import { h, useMemo, useRef, type View } from "../view.ts";
+
+interface GraphProps {
+  readonly t: Translate;
+  readonly page: UiTopology;
+  readonly shape: UiGraph;
+  readonly metrics: UiTopologyMetrics;
+  readonly withSystem: boolean;
+}
+
+export function GraphView({ t, page, shape, metrics, withSystem }: GraphProps): View {
+  const form = JSON.stringify(Object.entries(shape).map(([id, each]) => [id, each[":inputs"]]));
+  const graph = useMemo(() => layoutGraph(shape, withSystem), [form, withSystem]);
+  const rates = useRef(new Rates()).current;
+  const nowMs = performance.now();
+  const rateOf = new Map(
+    metrics.bolts.flatMap(({ id, executed }) =>
+      executed.map(({ component_id: from = "", stream_id: stream, value }) => {
+        const key = getEdgeKey(from, stream, id);
+        return [key, rates.add(key, value, nowMs) ?? 0] as const;
+      }),
+    ),
+  );
+  const label = t("graphLabel", { name: page.name, nodes: graph.nodes.length, edges: graph.edges.length });
+  return h(
+    "div",
+    { class: "graph", tabindex: 0, role: "group", "aria-label": label },
+    h(
+      "svg",
+      { viewBox: `0 0 ${graph.width} ${graph.height}`, style: { maxWidth: `${graph.width * 1.4}px` } },
+      h(
+        "defs",
+        null,
+        h(
+          "marker",
+          {
+            id: "arrow",
+            viewBox: "0 0 10 10",
+            refX: 8,
+            refY: 5,
+            markerWidth: 14,
+            markerHeight: 14,
+            markerUnits: "userSpaceOnUse",
+            orient: "auto",
+          },
+          h("path", { d: "M0 0L10 5L0 10z" }),
+        ),
+      ),
+      graph.edges.map((edge) => renderEdge(t, edge, rateOf.get(edge.key) ?? 0)),
+      graph.nodes.map((node) => renderNode(t, node, page)),
+    ),
+  );
+}
+
+function renderEdge(t: Translate, { key, from, to, grouping, points }: LayoutEdge, rate: number): View {
+  const path = points.map(({ x, y }, index) => `${index === 0 ? "M" : "L"}${x} ${y}`).join(" ");
+  const middle = points[Math.floor(points.length / 2)] ?? { x: 0, y: 0 };
+  const text = t("perSecond", { rate: formatShortNumber(rate) });
+  const label = t("edgeLabel", { from, to, grouping, rate: formatShortNumber(rate) });
+  return h(
+    "g",
+    { key, class: rate > 0 ? "edge moving" : "edge", role: "img", "aria-label": label },
+    h("title", null, label),
+    h("path", { d: path, class: "line", "marker-end": "url(#arrow)" }),
+    rate > 0
+      ? h("path", { d: path, class: "tuples", style: { animationDuration: `${computeDashSecs(rate)}s` } })
+      : null,
+    h("text", { x: middle.x, y: middle.y - 8, class: "rate" }, text),
+    h("text", { x: middle.x, y: middle.y + 16, class: "grouping" }, grouping),
+  );
+}
+
+/** One dash passes in the time of one tuple. If this is too fast to see, the number tells the rate. */
+function computeDashSecs(rate: number): number {
+  return Math.round(Math.min(4, Math.max(0.15, 1 / rate)) * 100) / 100;
+}
+
+function renderNode(t: Translate, { id, type, x, y }: LayoutNode, page: UiTopology): View {
+  const bolt = page.bolts.find(({ boltId }) => boltId === id);
+  const numbers: UiSpoutNumbers | UiBoltNumbers | undefined = bolt ?? page.spouts.find(({ spoutId }) => spoutId === id);
+  const capacity = Number(bolt?.capacity ?? 0);
+  const level = numbers?.lastError ? "bad" : getCapacityLevel(capacity);
+  const { executors = 0, tasks = 0 } = numbers ?? {};
+  const below =
+    bolt === undefined
+      ? `${numbers === undefined ? "" : `${(numbers as UiSpoutNumbers).completeLatency} ms`}`
+      : `${marks[level]} ${capacity.toFixed(2)}`;
+  const label = t("nodeLabel", { type, id, executors, tasks, capacity: capacity.toFixed(2) });
+  const renderLine = (dy: number, kind: string, text: string) =>
+    h("text", { x, y: y + dy, class: kind, "aria-hidden": "true" }, text);
+  return h(
+    "a",
+    {
+      key: id,
+      href: formatRoute({ view: "component", id: page.id, component: id }),
+      class: `component ${type} ${level}`,
+    },
+    h("title", null, label),
+    h("rect", {
+      x: x - nodeWidth / 2,
+      y: y - nodeHeight / 2,
+      width: nodeWidth,
+      height: nodeHeight,
+      rx: type === "spout" ? nodeHeight / 2 : 10,
+    }),
+    renderLine(-12, "id", id.length > nameMax ? `${id.slice(0, nameMax - 1)}…` : id),
+    renderLine(8, "small", `${executors} × ${tasks}`),
+    renderLine(27, "small", below),
+  );
+}
+
+const nameMax = 18;
+
+type Level = "good" | "warn" | "bad";
+const marks: Readonly<Record<Level, string>> = { good: "○", warn: "◐", bad: "●" };
+
+/** Above one half, the bolt needs attention. Near 1, it slows down the whole topology. */
+function getCapacityLevel(capacity: number): Level {
+  return capacity >= 0.8 ? "bad" : capacity >= 0.5 ? "warn" : "good";
+}

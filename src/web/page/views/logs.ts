@@ -1,0 +1,164 @@
+/** The list of all logs of the cluster, and the view of one log: its growing end, a place in it, or a search. */
+import type { UiLog, UiLogMatch } from "../../../storm/client/index.ts";
+import { fetchOnce, getErrorMessage, type LogText, readLog, useQuery } from "../client.ts";
+import type { Translate } from "../messages.ts";
+import { formatRoute } from "../route.ts";
+import { renderTable } from "../table.ts";
+import { h, useEffect, useState, type View } from "../view.ts";
+import { count, has, renderHeading, renderLoading, search } from "../widgets.ts";
+
+const listEveryMs = 5000;
+const tailEveryMs = 2000;
+const shownBytes = 51_200;
+const matchesShown = 50;
+
+export function LogsView({ t }: { readonly t: Translate }): View {
+  const [wanted, setWanted] = useState("");
+  const { value, failure } = useQuery<{ logs: readonly UiLog[] }>("storm-lab/logs", listEveryMs);
+  if (value === null) return renderLoading(t, failure);
+  const shown = value.logs.filter(({ host, name }) => has(wanted, `${host} ${name}`));
+  return h(
+    "div",
+    null,
+    search(t, wanted, setWanted, { found: [shown.length, value.logs.length] }),
+    renderTable<UiLog>(
+      t("logs"),
+      [
+        { title: t("host"), cell: ({ host }) => h("code", null, host), sortBy: ({ host }) => host },
+        {
+          title: t("name"),
+          cell: (row) => h("a", { href: formatRoute(toLogRoute(row)) }, row.name),
+          sortBy: ({ name }) => name,
+        },
+        { title: t("size"), cell: ({ size }) => count(size), isNumber: true, sortBy: ({ size }) => size },
+        {
+          title: t("changed"),
+          cell: ({ modifiedMs }) => new Date(modifiedMs).toLocaleString("en-GB"),
+          sortBy: ({ modifiedMs }) => modifiedMs,
+        },
+      ],
+      [...shown].sort((a, b) => b.modifiedMs - a.modifiedMs),
+      ({ host, name }) => `${host} ${name}`,
+    ),
+  );
+}
+
+interface LogViewProps {
+  readonly t: Translate;
+  readonly host: string;
+  readonly kind: "daemon" | "worker";
+  readonly name: string;
+}
+
+export function logView({ t, host, kind, name }: LogViewProps): View {
+  const [start, setStart] = useState<number | null>(null);
+  const [wanted, setWanted] = useState("");
+  const [matches, setMatches] = useState<readonly UiLogMatch[] | null>(null);
+  const [message, setMessage] = useState("");
+  const file = `file=${encodeURIComponent(name)}&host=${encodeURIComponent(host)}`;
+  const shown = useLog(`${kind === "daemon" ? "daemonlog" : "log"}?${file}&length=${shownBytes}`, start);
+  const find = (event: SubmitEvent): void => {
+    event.preventDefault();
+    const daemon = kind === "daemon" ? "&is-daemon=yes" : "";
+    const path = `search?${file}${daemon}&num-matches=${matchesShown}&search-string=${encodeURIComponent(wanted)}`;
+    fetchOnce<{ matches: readonly UiLogMatch[] }>(path)
+      .then(({ matches: found }) => {
+        setMatches(found);
+        setMessage(t("found", { count: found.length }));
+      })
+      .catch((error: unknown) => setMessage(t("refused", { why: getErrorMessage(error) })));
+  };
+  return h(
+    "div",
+    null,
+    renderHeading(`${host} › ${name}`),
+    h(
+      "form",
+      { class: "actions", onSubmit: find },
+      search(t, wanted, setWanted),
+      h("button", { type: "submit" }, t("find")),
+      h("button", { type: "button", "aria-pressed": `${start === null}`, onClick: () => setStart(null) }, t("follow")),
+      h("a", { href: `/api/v1/${kind === "daemon" ? "daemon" : ""}download?${file}`, download: "" }, t("download")),
+      h("span", { role: "status", class: "note" }, message),
+    ),
+    matches === null ? null : matchList(t, matches, (offset) => setStart(Math.max(0, offset - shownBytes / 2))),
+    "failure" in shown ? renderLoading(t, shown.failure) : logText(t, shown),
+  );
+}
+
+export function toLogRoute({ host, name, isDaemon }: Pick<UiLog, "host" | "name" | "isDaemon">) {
+  return { view: "log", host, kind: isDaemon ? "daemon" : "worker", name } as const;
+}
+
+/** Reads the end of the log again and again, or the part from `start` once. */
+function useLog(path: string, start: number | null): LogText | { readonly failure: string | null } {
+  const [shown, setShown] = useState<LogText | { readonly failure: string | null }>({ failure: null });
+  useEffect(() => {
+    let timer = 0;
+    let isOver = false;
+    const read = async (): Promise<void> => {
+      try {
+        const text = await readLog(start === null ? path : `${path}&start=${start}`);
+        if (!isOver) setShown(text);
+      } catch (error) {
+        if (!isOver) setShown({ failure: getErrorMessage(error) });
+      }
+      if (!isOver && start === null) timer = window.setTimeout(() => void read(), tailEveryMs);
+    };
+    void read();
+    return () => {
+      isOver = true;
+      window.clearTimeout(timer);
+    };
+  }, [path, start]);
+  return shown;
+}
+
+/** The text begins at the start of a line, since the first line is rarely complete. */
+function logText(t: Translate, { text, start, size }: LogText): View {
+  const completeLines = start === 0 ? text : text.slice(text.indexOf("\n") + 1);
+  const part = t("partOfLog", {
+    start: count(start),
+    end: count(Math.min(size, start + shownBytes)),
+    size: count(size),
+  });
+  return h(
+    "div",
+    null,
+    h("p", { class: "note" }, part),
+    h(
+      "pre",
+      { class: "log", tabindex: 0 },
+      completeLines
+        .split("\n")
+        .map((line, index) => h("span", { key: `${index}`, class: getLevel(line) }, `${line}\n`)),
+    ),
+  );
+}
+
+function getLevel(line: string): string {
+  if (/ (ERROR|FATAL) /.test(line)) return "bad";
+  return / WARN /.test(line) ? "warn" : "";
+}
+
+function matchList(t: Translate, matches: readonly UiLogMatch[], go: (offset: number) => void): View {
+  return h(
+    "ol",
+    { class: "happenings" },
+    matches.map(({ byteOffset, beforeString, matchString, afterString }) =>
+      h(
+        "li",
+        { key: `${byteOffset}` },
+        h(
+          "button",
+          { type: "button", class: "link", onClick: () => go(byteOffset) },
+          t("atByte", { at: count(byteOffset) }),
+        ),
+        " ",
+        beforeString.split("\n").at(-1) ?? "",
+        h("mark", null, matchString),
+        afterString.split("\n")[0],
+      ),
+    ),
+  );
+}

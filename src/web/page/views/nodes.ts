@@ -1,0 +1,111 @@
+/** The nodes of a cluster, with a square for each slot. */
+import type { UiSnapshot, UiSupervisor } from "../../../storm/client/index.ts";
+import { useQuery } from "../client.ts";
+import type { Translate } from "../messages.ts";
+import { formatRoute } from "../route.ts";
+import { inOrder } from "../table.ts";
+import { h, memo, mount, useGrowing, useState, type View } from "../view.ts";
+import { has, renderBadge, search } from "../widgets.ts";
+
+const everyMs = 2000;
+/** With more nodes than this, there is a search field. */
+const searchableFrom = 10;
+/** With more nodes than this, they scroll in a box of their own, so that the content below stays near. */
+const boxedFrom = 24;
+
+export function NodesView({ t, snapshot }: { readonly t: Translate; readonly snapshot: UiSnapshot }): View {
+  const [wanted, setWanted] = useState("");
+  const { value } = useQuery<{ supervisors: readonly UiSupervisor[] }>("supervisor/summary", everyMs);
+  const supervisors = value?.supervisors ?? [];
+  const slots = groupSlotsByHost(snapshot);
+  const getUsedSlots = ({ host }: UiSupervisor) => slots.get(host) ?? [];
+  const shown = supervisors
+    .filter((each) => has(wanted, each.host, ...getUsedSlots(each).map(({ name }) => name)))
+    .sort((a, b) => inOrder(a.host, b.host));
+  const drawn = useGrowing(shown.length);
+  const sought = { description: t("nodesAndTopologies"), found: [shown.length, supervisors.length] as const };
+  const isBoxed = supervisors.length > boxedFrom;
+  const box = isBoxed ? { class: "nodes boxed", tabindex: 0, "aria-label": t("nodes") } : { class: "nodes" };
+  return h(
+    "div",
+    null,
+    supervisors.length > searchableFrom ? search(t, wanted, setWanted, sought) : null,
+    h(
+      "ul",
+      box,
+      shown.slice(0, drawn).map((each) => {
+        const { id, host, slotsTotal, blacklisted } = each;
+        return mount(node, { t, host, slotsTotal, blacklisted, used: getUsedSlots(each) }, id);
+      }),
+    ),
+  );
+}
+
+interface UsedSlot {
+  readonly port: number;
+  readonly name: string;
+  readonly id: string;
+  readonly isBeating: boolean;
+  readonly colour: number;
+}
+
+/** Goes through the picture only once, however many nodes there are. */
+function groupSlotsByHost({ topologies }: UiSnapshot): Map<string, UsedSlot[]> {
+  const byHost = new Map<string, UsedSlot[]>();
+  for (const [index, { id, name, slots, beating }] of topologies.entries()) {
+    const alive = new Set(beating.map(({ host, port }) => `${host} ${port}`));
+    for (const { host, port } of slots) {
+      const slot = { port, name, id, isBeating: alive.has(`${host} ${port}`), colour: index % colours };
+      byHost.set(host, [...(byHost.get(host) ?? []), slot]);
+    }
+  }
+  return byHost;
+}
+
+const colours = 8;
+
+interface NodeProps {
+  readonly t: Translate;
+  readonly host: string;
+  readonly slotsTotal: number;
+  readonly blacklisted: boolean;
+  readonly used: readonly UsedSlot[];
+}
+
+const node = memo(
+  ({ t, host, slotsTotal, blacklisted, used }: NodeProps) =>
+    h(
+      "li",
+      { class: "node" },
+      h("h3", null, host),
+      blacklisted ? renderBadge("bad", t("blacklisted")) : null,
+      h("p", { class: "note" }, t("slotsUsed", { used: used.length, total: slotsTotal })),
+      renderSlotSquares(t, slotsTotal, used),
+    ),
+  ["used"],
+);
+
+function renderSlotSquares(t: Translate, slotsTotal: number, used: readonly UsedSlot[]): View {
+  const free = Math.max(0, slotsTotal - used.length);
+  return h(
+    "ul",
+    { class: "slots" },
+    [...used]
+      .sort((a, b) => a.port - b.port)
+      .map(({ port, name, id, isBeating, colour }) => {
+        const label = t(isBeating ? "slotUsed" : "slotDead", { port, name });
+        const kind = isBeating ? `used c${colour}` : "dead";
+        const mark = isBeating ? name.slice(0, 2) : "×";
+        const link = { href: formatRoute({ view: "topology", id }), class: `slot ${kind}`, title: label };
+        const hidden = h("span", { class: "unseen" }, label);
+        return h("li", { key: `${port}` }, h("a", link, h("span", { "aria-hidden": "true" }, mark), hidden));
+      }),
+    Array.from({ length: free }, (_, index) =>
+      h(
+        "li",
+        { key: `free${index}` },
+        h("span", { class: "slot free", title: t("slotFree"), role: "img", "aria-label": t("slotFree") }),
+      ),
+    ),
+  );
+}

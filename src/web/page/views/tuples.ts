@@ -1,0 +1,134 @@
+/** Follows a tuple: the person picks one that a spout has emitted, and sees how its tree grows and is acked. */
+import type { UiTopology, UiTupleTree } from "../../../storm/client/index.ts";
+import { encodePathPart, getErrorMessage, postAction, useQuery } from "../client.ts";
+import type { Translate } from "../messages.ts";
+import { renderTable } from "../table.ts";
+import { buildRows, formatSinceStart, type TupleRow } from "../tuple-rows.ts";
+import { h, useState, type View } from "../view.ts";
+import { renderBadge, renderHeading } from "../widgets.ts";
+
+const everyMs = 1000;
+/** The maximum number of tuples in the list. */
+const listedMax = 12;
+
+export function TuplesView({ t, page }: { readonly t: Translate; readonly page: UiTopology }): View {
+  const [chosen, setChosen] = useState<UiTupleTree | null>(null);
+  const [message, setMessage] = useState("");
+  const path = `topology/${encodePathPart(page.id)}`;
+  const result = useQuery<{ trees: readonly UiTupleTree[] }>(page.debug ? `storm-lab/${path}/tuples` : null, everyMs);
+  const trees = result.value?.trees ?? [];
+  const shown = trees.find(({ root }) => root === chosen?.root) ?? chosen;
+  const change = (action: "enable" | "disable", percent: number): void => {
+    postAction(`${path}/debug/${action}/${percent}`)
+      .then(() => setMessage(""))
+      .catch((error: unknown) => setMessage(t("refused", { why: getErrorMessage(error) })));
+  };
+  return h(
+    "section",
+    { class: "followed" },
+    renderHeading(t("followTuple")),
+    h("p", { class: "note" }, t("followNote")),
+    h(
+      "div",
+      { class: "actions" },
+      page.debug
+        ? h("button", { type: "button", onClick: () => change("disable", 0) }, t("followStop"))
+        : h("button", { type: "button", onClick: () => change("enable", 100) }, t("followStart")),
+      h(
+        "span",
+        { role: "status", class: "note" },
+        message || (page.debug && trees.length === 0 ? t("followWaits") : ""),
+      ),
+    ),
+    trees.length === 0 ? null : renderPicker(t, trees, shown, setChosen),
+    shown === null ? null : renderTree(t, shown),
+  );
+}
+
+function renderPicker(
+  t: Translate,
+  trees: readonly UiTupleTree[],
+  shown: UiTupleTree | null,
+  choose: (tree: UiTupleTree) => void,
+): View {
+  return h(
+    "ul",
+    { class: "happenings", "aria-label": t("followPick") },
+    trees.slice(0, listedMax).map((tree) =>
+      h(
+        "li",
+        { key: tree.root },
+        h(
+          "button",
+          {
+            type: "button",
+            class: "link",
+            "aria-pressed": `${tree.root === shown?.root}`,
+            onClick: () => choose(tree),
+          },
+          tree.tuples[0]?.values ?? tree.messageId,
+        ),
+        " ",
+        renderState(t, tree),
+      ),
+    ),
+  );
+}
+
+function renderState(t: Translate, tree: UiTupleTree): View {
+  if (tree.end === "completed") return renderBadge("good", `${t("acked")} ${formatSinceStart(tree, tree.endMs)}`);
+  if (tree.end === "given-up") return renderBadge("bad", `${t("failed")} ${formatSinceStart(tree, tree.endMs)}`);
+  return renderBadge("idle", t("underWay"));
+}
+
+function renderTree(t: Translate, tree: UiTupleTree): View {
+  return h(
+    "div",
+    { "aria-live": "polite" },
+    h(
+      "p",
+      null,
+      h("strong", null, tree.component),
+      ` ${t("task", { task: tree.task })} · `,
+      h("code", null, tree.worker),
+      ` · ${t("messageId")} `,
+      h("code", null, tree.messageId),
+      " · ",
+      h("code", null, tree.root),
+      " ",
+      renderState(t, tree),
+    ),
+    renderTable<TupleRow>(
+      t("tupleTree"),
+      [
+        { title: t("tuple"), cell: (row) => renderTupleCell(t, row) },
+        { title: t("goesTo"), cell: ({ tuple }) => `${tuple.toComponent} ${tuple.toTask}` },
+        { title: t("worker"), cell: ({ tuple }) => h("code", null, tuple.worker ?? "–") },
+        { title: t("emitted"), cell: ({ tuple }) => formatSinceStart(tree, tuple.emittedMs), isNumber: true },
+        { title: t("executed"), cell: ({ tuple }) => formatSinceStart(tree, tuple.executedMs), isNumber: true },
+        { title: t("acked"), cell: ({ tuple }) => renderSettledCell(t, tree, tuple), isNumber: true },
+      ],
+      buildRows(tree),
+      ({ tuple }) => tuple.id,
+    ),
+  );
+}
+
+function renderTupleCell(t: Translate, { tuple, depth, isJoined }: TupleRow): View {
+  return h(
+    "span",
+    { class: "branch", style: `--depth: ${depth}` },
+    depth === 0 ? null : h("span", { "aria-hidden": "true" }, "└ "),
+    h("code", null, tuple.values),
+    isJoined ? ` ${t("joined", { count: tuple.anchors.length })}` : "",
+  );
+}
+
+function renderSettledCell(
+  t: Translate,
+  tree: UiTupleTree,
+  { settled, settledMs }: UiTupleTree["tuples"][number],
+): View {
+  if (settled === null) return renderBadge("idle", "–");
+  return renderBadge(settled === "acked" ? "good" : "bad", `${t(settled)} ${formatSinceStart(tree, settledMs)}`);
+}

@@ -1,0 +1,137 @@
+/** Shows ZooKeeper's tree, one node at a time. When a watch of the shown node fires, the view changes and says so. */
+
+import type { UiZnode } from "../../../storm/client/index.ts";
+import { formatClockTime } from "../../../storm/client/ui-snapshot.ts";
+import { type Translate, translateEncoding } from "../messages.ts";
+import { formatRoute } from "../route.ts";
+import { renderTable } from "../table.ts";
+import { h, useEffect, useState, type View } from "../view.ts";
+import { renderBadge, renderHeading, renderLoading } from "../widgets.ts";
+
+interface ZnodeWatchState {
+  /** Undefined: there is no answer yet. Null: there is no such node. */
+  readonly znode: UiZnode | null | undefined;
+  /** Newest first. */
+  readonly firings: readonly { readonly atMs: number; readonly change: string }[];
+}
+
+const firingsMax = 20;
+
+export function ZooKeeperView({ t, path }: { readonly t: Translate; readonly path: string }): View {
+  const { znode, firings } = useZnode(t, path);
+  return h(
+    "div",
+    null,
+    h("h2", { class: "title" }, ...renderBreadcrumbs(path)),
+    znode === undefined
+      ? renderLoading(t, null)
+      : znode === null
+        ? h("p", { class: "note" }, t("noZnode"))
+        : renderZnode(t, znode),
+    renderHeading(t("watches")),
+    firings.length === 0
+      ? h("p", { class: "note" }, t("noWatchFired"))
+      : h(
+          "ol",
+          { class: "happenings", "aria-live": "polite" },
+          firings.map(({ atMs, change }) =>
+            h("li", { key: `${atMs} ${change}` }, h("time", null, formatClockTime(atMs)), ` ${change}`),
+          ),
+        ),
+  );
+}
+
+/** The path from the root, with a link for each step. */
+function renderBreadcrumbs(path: string): View[] {
+  const steps = path.split("/").filter((step) => step !== "");
+  const renderLink = (to: string, text: string) => h("a", { href: formatRoute({ view: "zookeeper", path: to }) }, text);
+  return [
+    renderLink("/", "/"),
+    ...steps.flatMap((step, index) => [
+      index === 0 ? " " : " / ",
+      renderLink(`/${steps.slice(0, index + 1).join("/")}`, step),
+    ]),
+  ];
+}
+
+function renderZnode(t: Translate, { path, children, encoding, data, stat }: UiZnode): View {
+  const getChildPath = (child: string) => (path === "/" ? `/${child}` : `${path}/${child}`);
+  const text = typeof data === "string" ? data : JSON.stringify(data, null, 2);
+  const isEphemeral = stat.ephemeralOwner !== "0x0";
+  return h(
+    "div",
+    { class: "columns" },
+    h(
+      "section",
+      null,
+      renderHeading(t("children")),
+      children.length === 0
+        ? h("p", { class: "note" }, t("none"))
+        : h(
+            "ul",
+            { class: "plain" },
+            children.map((child) =>
+              h(
+                "li",
+                { key: child },
+                h("a", { href: formatRoute({ view: "zookeeper", path: getChildPath(child) }) }, child),
+              ),
+            ),
+          ),
+    ),
+    h(
+      "section",
+      null,
+      renderHeading(t("data")),
+      h(
+        "p",
+        { class: "note" },
+        translateEncoding(encoding, t.language),
+        " ",
+        isEphemeral ? renderBadge("good", t("ephemeral")) : null,
+      ),
+      data === null ? null : h("pre", { class: "log", tabindex: 0 }, text),
+      renderTable(
+        t("stat"),
+        [
+          { title: t("key"), cell: ([key]) => h("code", null, key) },
+          { title: t("value"), cell: ([, value]) => h("code", null, `${value}`) },
+        ],
+        Object.entries(stat),
+        ([key]) => key,
+      ),
+    ),
+  );
+}
+
+function useZnode(t: Translate, path: string): ZnodeWatchState {
+  const [watched, setWatched] = useState<ZnodeWatchState>({ znode: undefined, firings: [] });
+  useEffect(() => {
+    setWatched({ znode: undefined, firings: [] });
+    const source = new EventSource(`/api/v1/storm-lab/znode-changes?path=${encodeURIComponent(path)}`);
+    source.addEventListener("znode", (event) => {
+      const znode = JSON.parse((event as MessageEvent<string>).data) as UiZnode | null;
+      setWatched(({ znode: before, firings }) => {
+        const what = before === undefined ? null : describeChange(t, before, znode);
+        return {
+          znode,
+          firings: what === null ? firings : [{ atMs: Date.now(), change: what }, ...firings].slice(0, firingsMax),
+        };
+      });
+    });
+    return () => source.close();
+  }, [path]);
+  return watched;
+}
+
+/** Names the change in ZooKeeper's words for watch events. Null: nothing has changed. */
+function describeChange(t: Translate, before: UiZnode | null, after: UiZnode | null): string | null {
+  if (before === null) return after === null ? null : "NodeCreated";
+  if (after === null) return "NodeDeleted";
+  const came = after.children.filter((child) => !before.children.includes(child));
+  const went = before.children.filter((child) => !after.children.includes(child));
+  if (came.length + went.length > 0)
+    return `NodeChildrenChanged ${[...came.map((child) => `+${child}`), ...went.map((child) => `−${child}`)].join(" ")}`;
+  if (after.stat.mzxid !== before.stat.mzxid) return `NodeDataChanged ${t("version")} ${after.stat.version}`;
+  return null;
+}

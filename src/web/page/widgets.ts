@@ -1,0 +1,71 @@
+/** Small elements that several views share. */
+
+import type { Translate } from "./messages.ts";
+import { h, type View } from "./view.ts";
+
+/** Shows a state by its colour, a symbol and a word. */
+export function renderBadge(kind: "good" | "warn" | "bad" | "idle", text: string): View {
+  return h("span", { class: `badge ${kind}` }, h("span", { "aria-hidden": "true" }, marks[kind]), ` ${text}`);
+}
+
+const marks = { good: "●", warn: "◐", bad: "▲", idle: "○" } as const;
+
+export function renderStatusBadge(status: string): View {
+  return renderBadge(status === "ACTIVE" ? "good" : status === "INACTIVE" ? "idle" : "warn", status);
+}
+
+export function renderLoading(t: Translate, failure: string | null): View {
+  if (failure === null) return h("p", { class: "note", role: "status" }, t("asking"));
+  return h("div", { class: "failure", role: "alert" }, h("strong", null, t("cannotAsk")), h("pre", null, failure));
+}
+
+export function count(value: number): string {
+  return value.toLocaleString("en-US");
+}
+
+export function renderHeading(text: string): View {
+  return h("h2", null, text);
+}
+
+export interface SearchProps {
+  /** A description of what can be found here. */
+  readonly description?: string;
+  /** The number of rows shown, and the number of all rows. */
+  readonly found?: readonly [shown: number, total: number];
+}
+
+/** A search field. `/` goes to the first one of a view, and Escape empties it. */
+export function search(
+  t: Translate,
+  wanted: string,
+  setWanted: (wanted: string) => void,
+  { description, found }: SearchProps = {},
+): View {
+  const onInput = (event: InputEvent): void => setWanted((event.target as HTMLInputElement).value);
+  const onKeyDown = (event: KeyboardEvent): void => {
+    if (event.key === "Escape") setWanted("");
+  };
+  const input = { type: "search", value: wanted, onInput, onKeyDown, "aria-keyshortcuts": "/" };
+  return h(
+    "div",
+    { class: "search" },
+    h(
+      "label",
+      null,
+      description === undefined ? t("search") : t("searchIn", { what: description }),
+      " ",
+      h("input", input),
+    ),
+    h(
+      "span",
+      { role: "status", class: "note" },
+      found === undefined || wanted === "" ? "" : t("shownOf", { shown: found[0], total: found[1] }),
+    ),
+  );
+}
+
+/** True: one of the texts contains the search text. Upper and lower case do not matter. */
+export function has(wanted: string, ...texts: readonly string[]): boolean {
+  const small = wanted.trim().toLowerCase();
+  return texts.some((text) => text.toLowerCase().includes(small));
+}

@@ -1,0 +1,98 @@
+/** Keeps the curves of all topologies for an hour, whether or not a page is open. It also keeps those of topologies that have ended. */
+import type { Runtime, Timer } from "../../../runtime/index.ts";
+import type { NimbusCalls, UiClusterEvent, UiCurves } from "../../../storm/client/index.ts";
+import type { ClusterWatcher } from "../events/cluster-watcher.ts";
+import { TopologyCurves } from "./topology-curves.ts";
+
+type Mark = UiCurves["marks"][number];
+
+interface WatchedTopology {
+  readonly name: string;
+  readonly curves: TopologyCurves;
+  marks: Mark[];
+}
+
+const stepMs = 5000;
+const keptMs = 3_600_000;
+/** A component that fails all the time reports an error every second. The newest marks stay. */
+const marksMax = 200;
+
+export class CurveWatcher {
+  readonly #runtime: Runtime;
+  readonly #nimbus: Pick<NimbusCalls, "getTopologyInfoWithOpts">;
+  readonly #cluster: Pick<ClusterWatcher, "snapshot" | "log">;
+  /** The topologies by id, oldest first. */
+  readonly #topologies = new Map<string, WatchedTopology>();
+  readonly #timer: Timer;
+  readonly #forget: () => void;
+  #isPolling = false;
+
+  constructor(
+    runtime: Runtime,
+    nimbus: Pick<NimbusCalls, "getTopologyInfoWithOpts">,
+    cluster: Pick<ClusterWatcher, "snapshot" | "log">,
+  ) {
+    this.#runtime = runtime;
+    this.#nimbus = nimbus;
+    this.#cluster = cluster;
+    this.#timer = runtime.timers.every(stepMs, () => void this.#poll());
+    this.#forget = cluster.log.listen((event) => this.#mark(event));
+  }
+
+  /** Takes an id, or a name for the newest topology of that name. Null: none has run within the last hour. */
+  find(wanted: string): UiCurves | null {
+    this.#enter();
+    const found = [...this.#topologies].findLast(([id, { name }]) => id === wanted || name === wanted);
+    if (found === undefined) return null;
+    const [id, { name, curves, marks }] = found;
+    return { id, name, stepMs, ...curves.points, marks };
+  }
+
+  stop(): void {
+    this.#timer.cancel();
+    this.#forget();
+  }
+
+  #enter(): void {
+    for (const [id, { name }] of this.#cluster.snapshot.topologies)
+      if (!this.#topologies.has(id)) this.#topologies.set(id, { name, curves: new TopologyCurves(), marks: [] });
+  }
+
+  #mark(event: UiClusterEvent): void {
+    this.#enter();
+    const watched = this.#topologies.get(event.id ?? "");
+    const mark = toMark(event);
+    if (watched !== undefined && mark !== null) watched.marks = [...watched.marks.slice(1 - marksMax), mark];
+  }
+
+  async #poll(): Promise<void> {
+    if (this.#isPolling) return;
+    this.#isPolling = true;
+    this.#enter();
+    const { clock } = this.#runtime;
+    for (const [id, watched] of this.#topologies) {
+      const { topologies, leader } = this.#cluster.snapshot;
+      if (topologies.has(id))
+        watched.curves.add(clock.nowMs(), leader === null ? null : await this.#fetchExecutors(id));
+      const startMs = clock.nowMs() - keptMs;
+      watched.marks = watched.marks.filter(({ atMs }) => atMs >= startMs);
+      if (!watched.curves.keepFrom(startMs)) this.#topologies.delete(id);
+    }
+    this.#isPolling = false;
+  }
+
+  #fetchExecutors(id: string) {
+    return this.#nimbus.getTopologyInfoWithOpts({ id, options: { num_err_choice: "NONE" } }).then(
+      ({ executors }) => executors,
+      () => null,
+    );
+  }
+}
+
+function toMark({ atMs, event, status, place, component, error }: UiClusterEvent): Mark | null {
+  if (event === "worker-ended") return { atMs, kind: "worker-ended", text: `${place?.host}:${place?.port}` };
+  if (event === "error") return { atMs, kind: "error", text: `${component}: ${error}` };
+  if (event !== "topology-status") return null;
+  const kind = status === "REBALANCING" ? "rebalance" : status === "KILLED" ? "kill" : null;
+  return kind === null ? null : { atMs, kind, text: "" };
+}

@@ -1,0 +1,133 @@
+/**
+ * Turns the growing counts of a topology's executors into points of curves. Each executor is compared with its own last heartbeat, by its
+ * own clock. So a restarted worker makes no jump, and it does not matter when the daemon looks. This code is pure.
+ */
+
+import type { ExecutorSummary } from "../../../platform/wire/thrift/index.ts";
+import type { UiCurves } from "../../../storm/client/index.ts";
+import { isSystemId } from "../../../storm/client/ui-snapshot.ts";
+import { allTime } from "../rest/format.ts";
+import { type InputNumber, streamNumbers } from "../rest/responses/stream-numbers.ts";
+
+/** What an executor has done since its start, or in one second. */
+interface Work {
+  /** A spout emits them, and a bolt executes them. */
+  readonly tuples: number;
+  /** The number of completed trees or executed tuples, and their time. */
+  readonly timed: number;
+  readonly timeMs: number;
+}
+
+interface ExecutorSample {
+  readonly slot: string;
+  readonly uptimeSecs: number;
+  readonly total: Work;
+  readonly perSecond: Work;
+  /** Until then the next heartbeat is not overdue. */
+  readonly holdsUntilMs: number;
+}
+
+interface ComponentSeries {
+  readonly type: "spout" | "bolt";
+  readonly tuplesPerSecond: (number | null)[];
+  readonly latencyMs: (number | null)[];
+  readonly capacity: (number | null)[];
+}
+
+const noWork: Work = { tuples: 0, timed: 0, timeMs: 0 };
+
+export class TopologyCurves {
+  readonly #timesMs: number[] = [];
+  readonly #components = new Map<string, ComponentSeries>();
+  /** The last heartbeats, by the executor's first task. */
+  #beats = new Map<number, ExecutorSample>();
+
+  get points(): Pick<UiCurves, "timesMs" | "components"> {
+    const components = [...this.#components].map(([id, kept]) => ({ id, ...kept }));
+    return { timesMs: this.#timesMs, components };
+  }
+
+  /** Adds a point to each curve. Null: nimbus did not answer, so the curves get a gap. */
+  add(nowMs: number, executors: readonly ExecutorSummary[] | null): void {
+    const own = (executors ?? [])
+      .filter(({ component_id }) => !isSystemId(component_id))
+      .sort((a, b) => a.executor_info.task_start - b.executor_info.task_start);
+    const beats = new Map<number, ExecutorSample>();
+    const work = new Map<string, Work[]>();
+    for (const executor of own) {
+      const { component_id: id, executor_info: info, stats } = executor;
+      if (stats === undefined) continue;
+      const beat = toSample(executor, this.#beats.get(info.task_start), nowMs);
+      beats.set(info.task_start, beat);
+      work.set(id, [...(work.get(id) ?? []), nowMs < beat.holdsUntilMs ? beat.perSecond : noWork]);
+      if (this.#components.has(id)) continue;
+      const createGap = () => this.#timesMs.map(() => null);
+      const type = stats.specific.spout === undefined ? "bolt" : "spout";
+      this.#components.set(id, { type, tuplesPerSecond: createGap(), latencyMs: createGap(), capacity: createGap() });
+    }
+    if (executors !== null) this.#beats = beats;
+    this.#timesMs.push(nowMs);
+    for (const [id, kept] of this.#components) addPoint(kept, executors === null ? null : (work.get(id) ?? []));
+  }
+
+  /** Forgets all points before this time. Returns false when none is left. */
+  keepFrom(startMs: number): boolean {
+    const count = this.#timesMs.findLastIndex((timeMs) => timeMs < startMs) + 1;
+    this.#timesMs.splice(0, count);
+    for (const { tuplesPerSecond, latencyMs, capacity } of this.#components.values())
+      for (const curve of [tuplesPerSecond, latencyMs, capacity]) curve.splice(0, count);
+    return this.#timesMs.length > 0;
+  }
+}
+
+function addPoint(kept: ComponentSeries, work: readonly Work[] | null): void {
+  const pluck = (name: keyof Work) => (work ?? []).map((each) => each[name]);
+  const timed = sum(pluck("timed"));
+  kept.tuplesPerSecond.push(work === null ? null : round(sum(pluck("tuples"))));
+  kept.latencyMs.push(timed === 0 ? null : round(sum(pluck("timeMs")) / timed));
+  kept.capacity.push(work === null || kept.type === "spout" ? null : round(Math.max(0, ...pluck("timeMs")) / 1000));
+}
+
+function toSample(executor: ExecutorSummary, last: ExecutorSample | undefined, nowMs: number): ExecutorSample {
+  const { uptime_secs: uptimeSecs, host, port } = executor;
+  const slot = `${host}:${port}`;
+  const total = sumWork(executor);
+  const isSame = last?.slot === slot && uptimeSecs >= last.uptimeSecs && total.tuples >= last.total.tuples;
+  if (isSame && uptimeSecs === last.uptimeSecs) return last;
+  const before = isSame ? last : { uptimeSecs: 0, total: noWork };
+  const secs = Math.max(1, uptimeSecs - before.uptimeSecs);
+  // Times are estimated from samples, so their sum can shrink.
+  const computeRate = (name: keyof Work) => Math.max(0, total[name] - before.total[name]) / secs;
+  const perSecond = { tuples: computeRate("tuples"), timed: computeRate("timed"), timeMs: computeRate("timeMs") };
+  return { slot, uptimeSecs, total, perSecond, holdsUntilMs: nowMs + Math.min(secs, beatSecsMax) * 1000 };
+}
+
+/** Storm's default time between two heartbeats with statistics. */
+const beatSecsMax = 60;
+
+function sumWork(executor: ExecutorSummary): Work {
+  const { emitted, spout, bolt } = streamNumbers([executor], allTime);
+  const filterStreams = (numbers: ReadonlyMap<string, number>) =>
+    [...numbers].filter(([stream]) => !isSystemId(stream));
+  const filterInputs = (numbers: readonly InputNumber[]) =>
+    numbers.flatMap((each) =>
+      isSystemId(each.streamId) ? [] : [[`${each.componentId}\n${each.streamId}`, each.value] as const],
+    );
+  const isSpout = executor.stats?.specific.spout !== undefined;
+  const counts = isSpout ? filterStreams(spout.acked) : filterInputs(bolt.executed);
+  const meansMs = isSpout ? spout.completeMs : new Map(filterInputs(bolt.executeMs));
+  return {
+    tuples: sum((isSpout ? filterStreams(emitted) : counts).map(([, count]) => count)),
+    timed: sum(counts.map(([, count]) => count)),
+    timeMs: sum(counts.map(([key, count]) => count * (meansMs.get(key) ?? 0))),
+  };
+}
+
+function sum(values: readonly number[]): number {
+  return values.reduce((total, value) => total + value, 0);
+}
+
+/** More digits would only make the answer longer. */
+function round(value: number): number {
+  return Number(value.toPrecision(4));
+}

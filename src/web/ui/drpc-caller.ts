@@ -1,0 +1,38 @@
+/** Calls functions for people who try them out. The first call opens the connections. */
+import { exitCodes, StormLabError } from "../../platform/base/index.ts";
+import type { Runtime } from "../../runtime/index.ts";
+import { DRPCClient, listDrpcServers } from "../../storm/client/index.ts";
+import type { StormConf } from "../../storm/conf/index.ts";
+
+/** Nobody looks longer than this at a page that does nothing. */
+const timeoutMs = 60_000;
+const waitingMax = 100;
+
+export function createDrpcCaller(runtime: Runtime, conf: StormConf) {
+  let client: DRPCClient | null = null;
+  let waiting = 0;
+  return {
+    /** Rejects with SL-UI-BUSY and the errors of a DRPCClient. */
+    call: async (functionName: string, args: string): Promise<string> => {
+      if (waiting >= waitingMax) throw busyError();
+      client ??= new DRPCClient(listDrpcServers(conf), undefined, { runtime, timeoutMs });
+      waiting++;
+      try {
+        return await client.execute(functionName, args);
+      } finally {
+        waiting--;
+      }
+    },
+    close: async () => client?.[Symbol.asyncDispose](),
+  };
+}
+
+function busyError(): StormLabError {
+  return new StormLabError({
+    code: "SL-UI-BUSY",
+    what: `${waitingMax} DRPC calls from the UI are still waiting for their answers`,
+    why: "the UI is there to try functions out, not to call them by the thousand",
+    hint: "wait until they end, or call the DRPC server itself: storm-lab drpc call FUNCTION ARGUMENT",
+    exitCode: exitCodes.conflict,
+  });
+}

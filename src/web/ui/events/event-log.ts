@@ -1,0 +1,57 @@
+/** Numbers the events and keeps the latest ones, for listeners, and for clients that come back and ask what they have missed. */
+import type { Clock } from "../../../runtime/index.ts";
+import type { UiClusterEvent } from "../../../storm/client/index.ts";
+
+export type NewEvent = Omit<UiClusterEvent, "seq" | "atMs">;
+
+/** The number of events in about an hour of a busy classroom. */
+const keptMax = 10_000;
+
+export class EventLog {
+  readonly #clock: Clock;
+  readonly #keptMax: number;
+  #events: UiClusterEvent[] = [];
+  #lastSeq = 0;
+  readonly #listeners = new Set<(event: UiClusterEvent) => void>();
+
+  constructor(clock: Clock, kept = keptMax) {
+    this.#clock = clock;
+    this.#keptMax = kept;
+  }
+
+  /** The number of the newest event. 0: there was none. */
+  get lastSeq(): number {
+    return this.#lastSeq;
+  }
+
+  add(events: readonly NewEvent[]): void {
+    const atMs = this.#clock.nowMs();
+    for (const clusterEvent of events) {
+      const event: UiClusterEvent = { seq: ++this.#lastSeq, atMs, ...clusterEvent };
+      this.#events.push(event);
+      for (const listener of this.#listeners) listener(event);
+    }
+    // Old events are removed many at once, since moving the rest takes time each time.
+    if (this.#events.length >= this.#keptMax * 2) this.#events = this.#events.slice(-this.#keptMax);
+  }
+
+  /** Returns the events after `seq`, oldest first. Null: some of them are no longer stored, or `seq` is in the future. */
+  listAfter(seq: number): readonly UiClusterEvent[] | null {
+    const first = this.#events[0]?.seq ?? this.#lastSeq + 1;
+    if (seq > this.#lastSeq || seq < first - 1) return null;
+    return this.#events.slice(seq - first + 1);
+  }
+
+  /** Returns at most `count` events, oldest first. */
+  listNewest(count: number): readonly UiClusterEvent[] {
+    return this.#events.slice(-count);
+  }
+
+  /** Returns a function that ends the listening. */
+  listen(listener: (event: UiClusterEvent) => void): () => void {
+    this.#listeners.add(listener);
+    return () => {
+      this.#listeners.delete(listener);
+    };
+  }
+}

@@ -1,0 +1,92 @@
+/**
+ * Sends the events as server-sent events. A new client first gets a `snapshot` of the cluster, then each event with an id. A client that
+ * comes back with its last id (`Last-Event-ID`) gets the events that it has missed, or a picture if they are no longer stored. Source: HTML
+ * standard, "Server-sent events".
+ */
+
+import type { HttpStream } from "../../../platform/http/index.ts";
+import type { HttpRequest } from "../../../platform/wire/http/index.ts";
+import type { Runtime } from "../../../runtime/index.ts";
+import type { UiClusterEvent } from "../../../storm/client/index.ts";
+import type { ClusterSnapshot } from "./cluster-snapshot.ts";
+import type { ClusterWatcher } from "./cluster-watcher.ts";
+
+export interface StreamStart {
+  /** The text that is sent first. */
+  readonly text: string;
+  /** The text contains all events up to this number. */
+  readonly seq: number;
+}
+
+/** Makes the answer to a request for the stream. `life` identifies this run of the daemon. */
+export function createEventStream(
+  { timers }: Runtime,
+  watch: ClusterWatcher,
+  life: string,
+): (request: Pick<HttpRequest, "headers">) => HttpStream {
+  return ({ headers }) => ({
+    status: 200,
+    contentType: "text/event-stream;charset=utf-8",
+    begin: (write) => {
+      write(streamStart(watch, life, headers.get("last-event-id") ?? null).text);
+      const forget = watch.log.listen((event) => write(formatEvent(life, event)));
+      const timer = timers.every(keepAliveEveryMs, () => write(keepAliveText));
+      return () => {
+        forget();
+        timer.cancel();
+      };
+    },
+  });
+}
+
+/** This is shorter than the usual timeouts of proxies and sockets. */
+const keepAliveEveryMs = 15_000;
+
+/** `life` identifies this run of the daemon, since ids of another run have no meaning. `lastEventId` comes from a client that returns. */
+export function streamStart({ log, snapshot }: ClusterWatcher, life: string, lastEventId: string | null): StreamStart {
+  const seq = log.lastSeq;
+  const missed = listMissed(log, life, lastEventId);
+  const text =
+    missed === null
+      ? formatMessage(`${life}-${seq}`, "picture", toSnapshotJson(snapshot))
+      : missed.map((event) => formatEvent(life, event)).join("");
+  return { text: `retry: ${retryMs}\n\n${text}`, seq };
+}
+
+export function formatEvent(life: string, event: UiClusterEvent): string {
+  return formatMessage(`${life}-${event.seq}`, "happening", event);
+}
+
+/** Sent when there are no events, so that both sides notice a broken connection. */
+const keepAliveText = ": still here\n\n";
+
+const retryMs = 1000;
+
+function listMissed(
+  log: ClusterWatcher["log"],
+  life: string,
+  lastEventId: string | null,
+): readonly UiClusterEvent[] | null {
+  const [, itsLife, seq] = /^(.+)-(\d{1,15})$/.exec(lastEventId ?? "") ?? [];
+  return itsLife === life ? log.listAfter(Number(seq)) : null;
+}
+
+function formatMessage(id: string, event: string, data: unknown): string {
+  return `id: ${id}\nevent: ${event}\ndata: ${JSON.stringify(data)}\n\n`;
+}
+
+/** Turns maps into objects, or into lists if the key is part of the value. */
+function toSnapshotJson({ nimbuses, leader, supervisors, topologies }: ClusterSnapshot): unknown {
+  return {
+    nimbuses: [...nimbuses.values()],
+    leader: leader === null ? null : (nimbuses.get(leader) ?? null),
+    supervisors: [...supervisors].map(([id, supervisor]) => ({ id, ...supervisor })),
+    topologies: [...topologies].map(([id, { slots, beating, errors, ...topology }]) => ({
+      id,
+      ...topology,
+      slots: [...slots.values()],
+      beating: [...beating.values()],
+      errors: [...errors].map(([component, error]) => ({ component, ...error })),
+    })),
+  };
+}

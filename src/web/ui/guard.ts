@@ -1,0 +1,33 @@
+/**
+ * Decides who may change something. Each HTTP port has its own guard against foreign requests. If the daemon can be reached from other
+ * machines, changes also need a token.
+ */
+import { isSameSecret } from "../../platform/base/index.ts";
+import { forbiddenResponse, type HttpResponse } from "../../platform/http/index.ts";
+import type { HttpRequest } from "../../platform/wire/http/index.ts";
+
+export interface GuardSettings {
+  readonly actionsEnabled: boolean;
+  /** True: the daemon listens on more than loopback addresses. */
+  readonly isOpen: boolean;
+  /** The value of `storm-lab.ui.token`. */
+  readonly token: string | null;
+}
+
+/** Null: the request is permitted. */
+export function checkRequest(request: HttpRequest, settings: GuardSettings): HttpResponse | null {
+  if (request.method === "GET" || request.method === "HEAD") return null;
+  if (!settings.actionsEnabled) return forbiddenResponse("ui.actions.enabled is false");
+  return settings.isOpen ? checkToken(request, settings.token) : null;
+}
+
+function checkToken({ headers }: HttpRequest, token: string | null): HttpResponse | null {
+  if (token === null)
+    return forbiddenResponse(
+      "it listens on more than this machine: set storm-lab.ui.token, and send it as Authorization: Bearer",
+    );
+  const [, sent = ""] = /^Bearer (.+)$/.exec(headers.get("authorization") ?? "") ?? [];
+  return isSameSecret(sent, token)
+    ? null
+    : { ...forbiddenResponse("Authorization: Bearer has another token"), status: 401 };
+}

@@ -1,0 +1,43 @@
+/**
+ * Finds the live workers of a node in its storm.local.dir. A worker is alive if its process runs, if its last heartbeat is recent, or if it
+ * is being launched. Source: WorkerLogs.getAliveIds of Storm 2.8, which uses only heartbeats. A paused worker sends none.
+ */
+
+import { LSWorkerHeartbeat } from "../../platform/wire/thrift/index.ts";
+import { listFolderIfExists, type Runtime, readTextIfExists } from "../../runtime/index.ts";
+import { LocalState, localStateKeys } from "../../storm/cluster-state/index.ts";
+import type { LiveWorkers } from "../logviewer/index.ts";
+
+/**
+ * `silentMs` is the age at which a heartbeat no longer counts: supervisor.worker.timeout.secs. Rejects if the workers cannot be found out.
+ */
+export async function findLiveWorkers(runtime: Runtime, localDir: string, silentMs: number): Promise<LiveWorkers> {
+  const ids = new Set<string>();
+  const slots = new Set<string>();
+  for (const id of await listFolderIfExists(runtime.fs, `${localDir}/workers`)) {
+    const home = `${localDir}/workers/${id}`;
+    const beat = await new LocalState(runtime, `${home}/heartbeats`).get(
+      localStateKeys.workerHeartbeat,
+      LSWorkerHeartbeat,
+    );
+    const hasHeartbeat = beat !== null && runtime.clock.nowMs() - beat.time_secs * 1000 < silentMs;
+    if (!hasHeartbeat && !(await isRunning(runtime, `${home}/pids`))) continue;
+    ids.add(id);
+    const [topologyId, port] = await Promise.all(
+      ["topology", "port"].map((name) => readTextIfExists(runtime.fs, `${home}/${name}`)),
+    );
+    if (topologyId && port) slots.add(`${topologyId.trim()}/${port.trim()}`);
+    if (beat !== null) slots.add(`${beat.topology_id}/${beat.port}`);
+  }
+  return { ids, slots };
+}
+
+/** Also returns true if no process is recorded yet. */
+async function isRunning(runtime: Runtime, pids: string): Promise<boolean> {
+  const all = await listFolderIfExists(runtime.fs, pids);
+  for (const name of all) {
+    const identity = await readTextIfExists(runtime.fs, `${pids}/${name}`);
+    if (identity !== null && runtime.processes.getIdentity(Number(name)) === identity.trim()) return true;
+  }
+  return all.length === 0;
+}

@@ -1,0 +1,84 @@
+/**
+ * Finds the log folders that this daemon serves and cleans: those of its own node, or of all current nodes of a cluster on this machine.
+ */
+import type { Runtime } from "../../runtime/index.ts";
+import { parseStormYaml } from "../../storm/conf/index.ts";
+import type { CleanedNode, LogFolders } from "../logviewer/index.ts";
+import { findLiveWorkers } from "./live-workers.ts";
+import type { UiSettings } from "./settings.ts";
+
+/** How long a result is used again. The commands that add or remove nodes take longer. */
+const freshMs = 1000;
+
+export function logFolders(runtime: Runtime, { clusterFolder, ownLogs }: UiSettings): () => Promise<LogFolders> {
+  if (clusterFolder === null) return () => Promise.resolve({ [ownLogs.host]: [ownLogs.folder] });
+  let seen: { readonly atMs: number; readonly folders: Promise<LogFolders> } | null = null;
+  return () => {
+    const nowMs = runtime.clock.monotonicMs();
+    if (seen === null || nowMs - seen.atMs > freshMs)
+      seen = { atMs: nowMs, folders: listClusterFolders(runtime, clusterFolder) };
+    return seen.folders;
+  };
+}
+
+/**
+ * Returns the folders to clean. If a node's state folder is unknown, its logs are not cleaned, because nobody can tell which of its workers
+ * are alive.
+ */
+export async function listNodesToClean(runtime: Runtime, settings: UiSettings): Promise<CleanedNode[]> {
+  const { clusterFolder, ownLogs, localDir, workerSilentMs } = settings;
+  const toCleanedNode = (folder: string, local: string): CleanedNode => {
+    return { folder, live: () => findLiveWorkers(runtime, local, workerSilentMs) };
+  };
+  if (clusterFolder === null) return [toCleanedNode(ownLogs.folder, localDir)];
+  return (await listNodes(runtime, clusterFolder)).flatMap(({ values }) => {
+    const { "storm.log.dir": folder, "storm.local.dir": local } = values;
+    return typeof folder === "string" && typeof local === "string" ? [toCleanedNode(folder, local)] : [];
+  });
+}
+
+/** Returns `nodeN/logs` by the node's own host name. The logs of the ensemble's server N belong to the same node. */
+async function listClusterFolders(runtime: Runtime, folder: string): Promise<LogFolders> {
+  const servers = await list(runtime, `${folder}/zk-cluster`);
+  const folders: Record<string, string[]> = {};
+  for (const { number, node, values } of await listNodes(runtime, folder)) {
+    const host = values["storm.local.hostname"];
+    const server = servers[number - 1];
+    const own = [`${node}/logs`, ...(server === undefined ? [] : [`${folder}/zk-cluster/${server}/logs`])];
+    if (typeof host === "string") folders[host] = [...(folders[host] ?? []), ...own];
+  }
+  return folders;
+}
+
+interface ClusterNode {
+  readonly number: number;
+  /** The node's folder. */
+  readonly node: string;
+  /** The values of its storm.yaml. Empty: the file cannot be read. */
+  readonly values: Readonly<Record<string, unknown>>;
+}
+
+async function listNodes(runtime: Runtime, folder: string): Promise<ClusterNode[]> {
+  const numbers = (await list(runtime, folder))
+    .flatMap((name) => /^node(\d+)$/.exec(name)?.[1] ?? [])
+    .map(Number)
+    .sort((a, b) => a - b);
+  const nodes: ClusterNode[] = [];
+  for (const number of numbers) {
+    const node = `${folder}/node${number}`;
+    nodes.push({ number, node, values: await readStormYaml(runtime, `${node}/conf/storm.yaml`) });
+  }
+  return nodes;
+}
+
+async function readStormYaml({ fs }: Runtime, path: string): Promise<Readonly<Record<string, unknown>>> {
+  try {
+    return parseStormYaml(Buffer.from(await fs.readFile(path)).toString("utf8"), path).values;
+  } catch {
+    return {};
+  }
+}
+
+function list({ fs }: Runtime, path: string): Promise<string[]> {
+  return fs.list(path).catch((): string[] => []);
+}

@@ -1,0 +1,42 @@
+/** What the REST API uses to make its answers. */
+
+import type { KafkaLag } from "../../../extensions/connectors/index.ts";
+import type {
+  NimbusCalls,
+  UiClusterEvent,
+  UiCurves,
+  UiMember,
+  UiSessions,
+  UiTupleTree,
+  UiZnode,
+} from "../../../storm/client/index.ts";
+import type { StormConf } from "../../../storm/conf/index.ts";
+import type { LogFile } from "../../logviewer/index.ts";
+import type { LogLinks } from "./links.ts";
+
+export interface ApiContext {
+  readonly nimbus: NimbusCalls;
+  readonly conf: StormConf;
+  readonly links: LogLinks;
+  /** The value of `scheduler.display.resource`. */
+  readonly displaysResources: boolean;
+  /** Asks the ZooKeeper servers. */
+  fetchEnsemble(): Promise<readonly UiMember[]>;
+  /** Null: the servers do not tell them. */
+  fetchSessions(): Promise<UiSessions["sessions"]>;
+  /** Returns the latest events, oldest first. */
+  listEvents(): readonly UiClusterEvent[];
+  /** Null: there is no node at this path. */
+  readZnode(path: string): Promise<UiZnode | null>;
+  /** Calls a topology's function through a DRPC server. */
+  callFunction(functionName: string, args: string): Promise<string>;
+  /** Returns all logs that this daemon serves. */
+  listLogs(): Promise<readonly LogFile[]>;
+  /** Returns the followed tuples of a topology, newest first. */
+  readTupleTrees(topologyId: string): Promise<readonly UiTupleTree[]>;
+  /** Takes an id or a name. Null: no such topology has run within the last hour. */
+  findCurves(topology: string): UiCurves | null;
+  /** Asks Kafka how far the spout with this conf is behind. Null: it is no Kafka spout. */
+  fetchKafkaLag(spoutConf: Readonly<Record<string, unknown>>): Promise<KafkaLag | null>;
+  nowMs(): number;
+}

@@ -1,0 +1,130 @@
+/** The REST API. It turns a request into its answer. */
+import { getErrorMessage, isStormLabError, writeJson } from "../../../platform/base/index.ts";
+import { errorResponse, type HttpResponse } from "../../../platform/http/index.ts";
+import type { HttpRequest } from "../../../platform/wire/http/index.ts";
+import { findSchemaError } from "../../../storm/client/ui-api/index.ts";
+import { actionRoutes, BadPathError } from "./action-routes.ts";
+import type { ApiContext } from "./api-context.ts";
+import { openApiDocument } from "./openapi.ts";
+import { ownRoutes } from "./own-routes.ts";
+import { readRoutes } from "./read-routes.ts";
+import { getWindow, matchPath, queryShapes, type Route } from "./route.ts";
+
+export const routes: readonly Route[] = [...readRoutes, ...actionRoutes, ...ownRoutes];
+
+export const apiRoot = "/api/v1/";
+
+export interface ApiRequest {
+  readonly request: HttpRequest;
+  /** The decoded parts after `/api/v1/`. */
+  readonly parts: readonly string[];
+  readonly query: ReadonlyMap<string, string>;
+}
+
+export class Api {
+  readonly #world: ApiContext;
+  /** Requests that are being answered, by path and query. Equal requests get the same answer. */
+  readonly #inFlight = new Map<string, Promise<HttpResponse>>();
+  readonly #openApi = JSON.stringify(openApiDocument(routes));
+
+  constructor(world: ApiContext) {
+    this.#world = world;
+  }
+
+  /** Never rejects. */
+  handle(apiRequest: ApiRequest): Promise<HttpResponse> {
+    const { request, parts } = apiRequest;
+    if (request.method !== "GET") return this.#dispatch(apiRequest);
+    if (parts.join("/") === "openapi.json") return Promise.resolve(toJsonResponse(this.#openApi));
+    const before = this.#inFlight.get(request.target);
+    if (before !== undefined) return before;
+    const answer = this.#dispatch(apiRequest).finally(() => this.#inFlight.delete(request.target));
+    this.#inFlight.set(request.target, answer);
+    return answer;
+  }
+
+  async #dispatch({ request: { method, body }, parts, query }: ApiRequest): Promise<HttpResponse> {
+    const found = routeFor(method, parts);
+    if (Array.isArray(found))
+      return found.length > 0
+        ? createNotAllowedResponse(found)
+        : errorResponse(404, `there is no ${apiRoot}${parts.join("/")}`, "Not found");
+    const { route, params } = found;
+    const fault = validateQuery(route, query);
+    if (fault !== null) return errorResponse(400, fault);
+    try {
+      const read = parseBody(route, body);
+      const sys = query.get("sys")?.toLowerCase() === "true";
+      const answer = await route.run(this.#world, { params, window: getWindow(query), sys, query, body: read });
+      return toJsonResponse(writeJson(answer));
+    } catch (error) {
+      if (error instanceof BadPathError) return errorResponse(400, error.message);
+      return toErrorResponse(error);
+    }
+  }
+}
+
+interface FoundRoute {
+  readonly route: Route;
+  readonly params: Readonly<Record<string, string>>;
+}
+
+/**
+ * Returns the route, or the methods that this path permits. An empty list means that there is no such path. A fixed word wins over a
+ * parameter: in topology/summary, `summary` is not a topology.
+ */
+export function routeFor(method: string, parts: readonly string[]): FoundRoute | string[] {
+  const known = routes.flatMap((route) => {
+    const params = matchPath(route.path, parts);
+    return params === null ? [] : [{ route, params }];
+  });
+  const [found] = known
+    .filter(({ route }) => route.method === method)
+    .sort((a, b) => countParams(a.route) - countParams(b.route));
+  return found ?? known.map(({ route }) => route.method);
+}
+
+function toJsonResponse(body: string): HttpResponse {
+  return { status: 200, contentType: "application/json;charset=utf-8", body };
+}
+
+function countParams({ path }: Route): number {
+  return path.split("{").length;
+}
+
+function validateQuery({ queryNames }: Route, query: ReadonlyMap<string, string>): string | null {
+  if (query.has("callback")) return "JSONP is not answered: it gives what is asked to any page";
+  for (const name of queryNames) {
+    const fault = query.has(name) ? findSchemaError(queryShapes[name], query.get(name), name) : null;
+    if (fault !== null && query.get(name) !== "") return fault;
+  }
+  return null;
+}
+
+/** Throws BadPathError. */
+function parseBody({ body: shape }: Route, bytes: Uint8Array): unknown {
+  if (shape === null) return undefined;
+  let value: unknown;
+  try {
+    value = bytes.length === 0 ? undefined : JSON.parse(Buffer.from(bytes).toString("utf8"));
+  } catch (error) {
+    throw new BadPathError(`the body is no JSON: ${getErrorMessage(error)}`);
+  }
+  const fault = findSchemaError(shape, value, "the body");
+  if (fault !== null) throw new BadPathError(fault);
+  // The handler gets zod's copy, which holds only what was checked.
+  return shape.parse(value);
+}
+
+/** Returns status 500 for everything that nimbus refuses, like Storm. */
+function toErrorResponse(error: unknown): HttpResponse {
+  const message = isStormLabError(error)
+    ? `${error.message}\n${error.why}\n${error.hint} (${error.code})`
+    : getErrorMessage(error);
+  return errorResponse(500, message, "500 Server Error");
+}
+
+function createNotAllowedResponse(methods: readonly string[]): HttpResponse {
+  const allowed = [...new Set(methods)].join(", ");
+  return { ...errorResponse(405, `it is asked by ${allowed}`, "Method not allowed"), headers: { Allow: allowed } };
+}

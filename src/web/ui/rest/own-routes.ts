@@ -1,0 +1,62 @@
+/** The routes that Storm's UI does not have: the ensemble, ZooKeeper's tree, the events, all logs, and function calls. */
+import {
+  callShape,
+  curvesShape,
+  ensembleShape,
+  happeningsShape,
+  logsShape,
+  resultShape,
+  sessionsShape,
+  treesShape,
+  znodeShape,
+} from "../../../storm/client/ui-api/index.ts";
+import type { ApiContext } from "./api-context.ts";
+import { get, post, type Route } from "./route.ts";
+
+export const ownRoutes: readonly Route[] = [
+  get("storm-lab/ensemble", "the ZooKeeper servers, and who leads", ensembleShape, async ({ fetchEnsemble }) => ({
+    members: await fetchEnsemble(),
+  })),
+  get(
+    "storm-lab/sessions",
+    "ZooKeeper's sessions, with the nodes that go with them; null where 4lw.commands.whitelist does not allow it",
+    sessionsShape,
+    async ({ fetchSessions }) => ({ sessions: await fetchSessions() }),
+  ),
+  get("storm-lab/logs", "every log there is, with a link to it", logsShape, async ({ listLogs, links }) => ({
+    logs: (await listLogs()).map((each) => ({ ...each, link: links.getFileLink(each.host, each.name, each.isDaemon) })),
+  })),
+  get(
+    "storm-lab/znode",
+    "a node of ZooKeeper with its children",
+    znodeShape,
+    async ({ readZnode }, { query }) => ({ znode: await readZnode(query.get("path") ?? "/") }),
+    ["path"],
+  ),
+  get(
+    "storm-lab/topology/{id}/tuples",
+    "tuples of a debugged spout, with all that became of them, newest first",
+    treesShape,
+    async ({ readTupleTrees }, { params: { id = "" } }) => ({ trees: await readTupleTrees(id) }),
+  ),
+  get(
+    "storm-lab/topology/{id}/curves",
+    "the last hour of each component, with marks; a name works as the id, too",
+    curvesShape,
+    async ({ findCurves }, { params: { id = "" } }) => ({ curves: findCurves(id) }),
+  ),
+  post(
+    "storm-lab/drpc",
+    "call a function that a topology answers",
+    { body: callShape, answer: resultShape },
+    async ({ callFunction, nowMs }, { body: { functionName, args } }) => {
+      const startMs = nowMs();
+      return { result: await callFunction(functionName, args), ms: nowMs() - startMs };
+    },
+  ),
+  get("storm-lab/happenings", "what has happened of late, oldest first", happeningsShape, getEvents),
+];
+
+async function getEvents({ listEvents }: ApiContext) {
+  return { happenings: listEvents() };
+}

@@ -1,0 +1,78 @@
+/** Puts the trees of followed tuples together from the steps that the workers have written. Apart from the reading, this code is pure. */
+import type { UiTupleTree } from "../../storm/client/index.ts";
+import { parseTupleStep, type TupleStep, tupleStepsFile } from "../../storm/cluster-state/index.ts";
+import type { LogViewer } from "../logviewer/index.ts";
+
+export interface WorkerSteps {
+  /** The worker's `host:port`. */
+  readonly worker: string;
+  readonly steps: readonly TupleStep[];
+}
+
+/** The page shows this many. */
+const treesMax = 50;
+
+/** Newest first. A tree is left out if its beginning is no longer in the files. */
+export function buildTrees(all: readonly WorkerSteps[]): UiTupleTree[] {
+  const found = new Map<string, { worker: string; step: TupleStep }[]>();
+  for (const { worker, steps } of all) {
+    for (const step of steps) {
+      const known = found.get(step.root);
+      if (known === undefined) found.set(step.root, [{ worker, step }]);
+      else known.push({ worker, step });
+    }
+  }
+  return [...found.values()]
+    .flatMap((steps) => buildTree(steps) ?? [])
+    .sort((a, b) => b.startMs - a.startMs)
+    .slice(0, treesMax);
+}
+
+function buildTree(all: readonly { readonly worker: string; readonly step: TupleStep }[]): UiTupleTree | null {
+  const findStep = (...kinds: TupleStep["step"][]) => all.find(({ step }) => kinds.includes(step.step));
+  const first = findStep("rooted");
+  if (first === undefined || first.step.step !== "rooted") return null;
+  const last = findStep("completed", "given-up")?.step;
+  const end = last?.step === "completed" || last?.step === "given-up" ? last.step : null;
+  const endsOf = new Map<string, { worker: string; step: TupleStep }[]>();
+  for (const each of all) {
+    const { step } = each;
+    if (step.step === "executed" || step.step === "acked" || step.step === "failed")
+      endsOf.set(step.id, [...(endsOf.get(step.id) ?? []), each]);
+  }
+  const tuples = all.flatMap(({ step }) => {
+    if (step.step !== "emitted") return [];
+    const { step: _, root: __, timeMs: emittedMs, ...fields } = step;
+    const ends = endsOf.get(step.id) ?? [];
+    const executed = ends.find((each) => each.step.step === "executed");
+    const settled = ends.find((each) => each.step.step !== "executed");
+    return {
+      ...fields,
+      worker: executed?.worker ?? settled?.worker ?? null,
+      emittedMs,
+      executedMs: executed?.step.timeMs ?? null,
+      settled: settled === undefined ? null : settled.step.step === "acked" ? ("acked" as const) : ("failed" as const),
+      settledMs: settled?.step.timeMs ?? null,
+    };
+  });
+  const { root, component, task, messageId, timeMs: startMs } = first.step;
+  const endMs = last?.timeMs ?? null;
+  const inOrder = tuples.sort((a, b) => a.emittedMs - b.emittedMs);
+  return { root, component, task, messageId, worker: first.worker, startMs, end, endMs, tuples: inOrder };
+}
+
+/** Reads the files of all workers of a topology. */
+export async function readTrees(
+  logs: Pick<LogViewer, "listByTopology" | "readText">,
+  topologyId: string,
+): Promise<UiTupleTree[]> {
+  const files = (await logs.listByTopology(topologyId)).filter(({ name }) => name.includes(`/${tupleStepsFile}`));
+  const read = files.map(async ({ host, name }): Promise<WorkerSteps> => {
+    const text = await logs.readText(name, host);
+    return {
+      worker: `${host}:${name.split("/")[1] ?? ""}`,
+      steps: text.split("\n").flatMap((line) => (line === "" ? [] : (parseTupleStep(line) ?? []))),
+    };
+  });
+  return buildTrees(await Promise.all(read));
+}

@@ -1,0 +1,167 @@
+/**
+ * The ui daemon. It serves the page, Storm's REST API from nimbus' answers, the event stream from ZooKeeper's data, and logs from folders.
+ * It writes no data, so any number of these daemons may run.
+ */
+import { createShutdown, type Shutdown } from "../../platform/base/index.ts";
+import { type HttpHandler, serveHttp } from "../../platform/http/index.ts";
+import { createMetricsPage } from "../../platform/metrics/index.ts";
+import type { Runtime } from "../../runtime/index.ts";
+import { NimbusClient, type UiMember } from "../../storm/client/index.ts";
+import { createUuid, openClusterState } from "../../storm/cluster-state/index.ts";
+import { getZooKeeperSettings, type StormConf } from "../../storm/conf/index.ts";
+import { formatHost, parseConnectString, sendFourLetterWord } from "../../zookeeper/index.ts";
+import { LogCleaner, LogViewer } from "../logviewer/index.ts";
+import { CurveWatcher } from "./curves/curve-watcher.ts";
+import { createDrpcCaller } from "./drpc-caller.ts";
+import { ClusterWatcher } from "./events/cluster-watcher.ts";
+import { createEventStream } from "./events/event-stream.ts";
+import { listNodesToClean, logFolders } from "./log-folders.ts";
+import { createHandler, createLogHandler, type UiServices } from "./request-handlers.ts";
+import { Api } from "./rest/api.ts";
+import { logLinks } from "./rest/links.ts";
+import { fetchSessions } from "./sessions.ts";
+import { readSettings, type UiSettings } from "./settings.ts";
+import { readStaticFiles, type StaticFiles } from "./static-files.ts";
+import { readTrees } from "./tuple-trees.ts";
+import { watchTuples } from "./tuple-watch.ts";
+import { Znodes } from "./znodes.ts";
+
+export interface RunningUi extends Shutdown {
+  readonly ports: Readonly<Record<"port" | "logviewerPort", number>>;
+}
+
+/** The headers of every answer. */
+const headers = {
+  "X-Content-Type-Options": "nosniff",
+  "Cache-Control": "no-cache, no-store",
+  "Referrer-Policy": "no-referrer",
+  "Cross-Origin-Resource-Policy": "same-origin",
+} as const;
+
+export interface UiOptions {
+  readonly runtime: Runtime;
+  readonly conf: StormConf;
+  /** The folder with the page's files. Null: there is only the API. */
+  readonly pageFolder: string | null;
+}
+
+const bodyBytesMax = 1024 * 1024;
+const connectionsMax = 1000;
+/** The number of past events that a new page gets. */
+const recentEventsMax = 500;
+
+/** Resolves when it listens. Throws SL-HTTP-LISTEN. */
+export async function startUi({ runtime, conf, pageFolder }: UiOptions): Promise<RunningUi> {
+  const settings = readSettings(conf);
+  const page: StaticFiles = pageFolder === null ? new Map() : await readStaticFiles(runtime, pageFolder);
+  const { served, close: closeParts } = openParts(runtime, conf, settings, page);
+  const opened: AsyncDisposable[] = [];
+  const close = async (): Promise<void> => {
+    await Promise.all(opened.map((server) => server[Symbol.asyncDispose]()));
+    await closeParts();
+  };
+  const { host, port, logviewerPort, names } = settings;
+  const listen = async (name: string, portKey: string, wanted: number, handler: HttpHandler): Promise<number> => {
+    const options = { name, portKey, host, port: wanted, bodyBytesMax, connectionsMax, headers, handler, names };
+    const server = await serveHttp(runtime, options);
+    opened.push(server);
+    return server.port;
+  };
+  try {
+    const ports = {
+      port: await listen("The UI", "ui.port", port, createHandler(runtime, served)),
+      logviewerPort:
+        logviewerPort === null
+          ? -1
+          : await listen("The log viewer", "logviewer.port", logviewerPort, createLogHandler(served)),
+    };
+    const cleaner = new LogCleaner(runtime, settings.cleaner, () => listNodesToClean(runtime, settings));
+    opened.push(cleaner);
+    cleaner.start();
+    runtime.log.info(`Starting ui server on ${host ?? "*"}:${ports.port}, logs on ${ports.logviewerPort}`);
+    const stop = () => {
+      runtime.log.info("Shutting down ui server");
+      return close();
+    };
+    return { ports, ...createShutdown(stop) };
+  } catch (error) {
+    await close();
+    throw error;
+  }
+}
+
+interface UiParts {
+  readonly served: UiServices;
+  close(): Promise<void>;
+}
+
+function openParts(runtime: Runtime, conf: StormConf, settings: UiSettings, page: StaticFiles): UiParts {
+  const memory = getZooKeeperSettings(conf);
+  const state = openClusterState(runtime, memory);
+  const nimbus = new NimbusClient({ runtime, conf, retryTimes: 0 });
+  const watch = new ClusterWatcher(runtime, state);
+  const { servers } = memory;
+  const links = logLinks({ port: settings.logviewerPort ?? settings.port, ownHost: settings.host ?? "127.0.0.1" });
+  const logs = new LogViewer(runtime, {
+    folders: logFolders(runtime, settings),
+    urlOf: ({ host, name, isDaemon }) => links.getFileLink(host, name, isDaemon),
+  });
+  const tuples = watchTuples(runtime, watch, (topologyId) => readTrees(logs, topologyId));
+  const curves = new CurveWatcher(runtime, nimbus.calls, watch);
+  const znodes = new Znodes(runtime, memory);
+  const drpc = createDrpcCaller(runtime, conf);
+  const api = new Api({
+    readZnode: (path) => znodes.read(path),
+    callFunction: (name, args) => drpc.call(name, args),
+    nimbus: nimbus.calls,
+    conf,
+    links,
+    listLogs: () => logs.listAll(),
+    readTupleTrees: (topologyId) => readTrees(logs, topologyId),
+    findCurves: (topology) => curves.find(topology),
+    displaysResources: conf.getBoolean("scheduler.display.resource"),
+    fetchEnsemble: () => fetchEnsemble(runtime, servers),
+    fetchSessions: () => fetchSessions(runtime, servers),
+    listEvents: () => watch.log.listNewest(recentEventsMax),
+    // Most daemons are never asked, so they do not load the connectors.
+    fetchKafkaLag: async (spoutConf) =>
+      (await import("../../extensions/connectors/index.ts")).fetchKafkaLag(runtime, spoutConf),
+    nowMs: () => runtime.clock.nowMs(),
+  });
+  const events = createEventStream(runtime, watch, createUuid(runtime.random));
+  const metrics = createMetricsPage(runtime, () => []);
+  return {
+    served: { api, events, metrics, page, guard: settings.guard, logs, znodes },
+    close: async () => {
+      tuples.cancel();
+      curves.stop();
+      watch.stop();
+      await Promise.all([nimbus.close(), state.close(), znodes[Symbol.asyncDispose](), drpc.close()]);
+    },
+  };
+}
+
+const responseTimeoutMs = 2000;
+
+/** Asks each server of the ensemble for its role. `servers` is ZooKeeper's connect string. */
+function fetchEnsemble(runtime: Runtime, servers: string): Promise<UiMember[]> {
+  return Promise.all(
+    parseConnectString(servers).map(async (host) =>
+      parseMember(
+        formatHost(host),
+        await sendFourLetterWord(runtime, host, "srvr", responseTimeoutMs).catch(() => null),
+      ),
+    ),
+  );
+}
+
+function parseMember(server: string, text: string | null): UiMember {
+  const getField = (name: string) => new RegExp(`^${name}: (.*)$`, "m").exec(text ?? "")?.[1] ?? null;
+  const connections = getField("Connections");
+  return {
+    server,
+    mode: text === null ? "no answer" : (getField("Mode") ?? "not serving"),
+    zxid: getField("Zxid"),
+    connections: connections === null ? null : Number(connections),
+  };
+}

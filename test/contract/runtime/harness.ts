@@ -1,0 +1,123 @@
+/** The two implementations of the Runtime, simulated and real. The contract suites run the same code on both. */
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+import {
+  createFaultyLinks,
+  createFaultyNet,
+  createRealRuntime,
+  Gates,
+  type Links,
+  type Runtime,
+  SimulatedWorld,
+} from "../../../src/runtime/index.ts";
+import { createTemporaryDirectory, timeouts, withDeadline } from "../../kit/index.ts";
+import { runChildProgram } from "./child-program.ts";
+
+export interface RuntimeContext {
+  readonly runtime: Runtime;
+  /** The runtime of another process, on another host if possible. */
+  readonly peer: Runtime;
+  /** The name by which `peer` reaches a listener of `runtime`. */
+  readonly host: string;
+  /** An empty folder of `runtime`. */
+  readonly directory: string;
+}
+
+export interface RuntimeHarness {
+  readonly name: string;
+  /** Runs the body to its end. It fails if that takes too long. */
+  run(body: (context: RuntimeContext) => Promise<void>): Promise<void>;
+}
+
+/** `seed` decides what the network and the disk do within their rules. */
+export function createSimulatedHarness(seed: number): RuntimeHarness {
+  return {
+    name: `simulated, seed ${seed}`,
+    run: async (body) => {
+      const world = new SimulatedWorld({ seed });
+      world.registerProgram("storm-lab", runChildProgram);
+      const { runtime } = world.start({ host: "a" });
+      const { runtime: peer } = world.start({ host: "b" });
+      await world.finish(runtime.fs.makeDirectory("/place"), { what: "the folder of the test" });
+      await world.finish(body({ runtime, peer, host: "a", directory: "/place" }), {
+        what: "the end of the test's body",
+      });
+    },
+  };
+}
+
+export function createRealHarness(options: { readonly name?: string; readonly links?: Links } = {}): RuntimeHarness {
+  return {
+    name: options.name ?? "real",
+    run: async (body) => {
+      await using directory = await createTemporaryDirectory();
+      const self = { command: [process.execPath, ...process.execArgv.filter(isCondition), childFile] };
+      const runtime = createRealRuntime({
+        name: "test",
+        self,
+        sink: () => {},
+        ...(options.links === undefined ? {} : { links: options.links }),
+      });
+      const context = { runtime, peer: runtime, host: "127.0.0.1", directory: directory.path };
+      await withDeadline(body(context), timeouts.command, "the end of the test's body");
+    },
+  };
+}
+
+/** Makes the same side with gates in its network, through which a cluster on one machine gets its faults. None of them is closed. */
+export function withFaultGates(side: RuntimeHarness): RuntimeHarness {
+  return {
+    name: `${side.name}, gated`,
+    run: (body) =>
+      side.run(async (context) => {
+        const gates: Gates[] = [];
+        const addGates = (runtime: Runtime): Runtime => {
+          const { timers, clock, net, links, fs } = runtime;
+          const own = new Gates("node1", `${context.directory}/faults.json`, fs, timers);
+          gates.push(own);
+          const nowMs = () => clock.monotonicMs();
+          const overrides = {
+            net: createFaultyNet(net, own, timers, nowMs),
+            links: createFaultyLinks(links, own, timers, nowMs),
+          };
+          return { ...copyRuntime(runtime), ...overrides };
+        };
+        try {
+          await body({ ...context, runtime: addGates(context.runtime), peer: addGates(context.peer) });
+        } finally {
+          for (const one of gates) one.close();
+        }
+      }),
+  };
+}
+
+/** A simulated runtime has getters for its parts. */
+function copyRuntime({
+  name,
+  clock,
+  timers,
+  random,
+  net,
+  links,
+  fs,
+  databases,
+  processes,
+  threads,
+  log,
+}: Runtime): Runtime {
+  return { name, clock, timers, random, net, links, fs, databases, processes, threads, log };
+}
+
+/** Both sides. The simulated one has several seeds, because its network and disk behave differently with each. */
+export const bothSides: readonly RuntimeHarness[] = [
+  createSimulatedHarness(1),
+  createSimulatedHarness(2),
+  createSimulatedHarness(3),
+  createRealHarness(),
+];
+
+const childFile = join(fileURLToPath(new URL(".", import.meta.url)), "child.ts");
+
+function isCondition(argument: string): boolean {
+  return argument.startsWith("--conditions=");
+}

@@ -1,0 +1,38 @@
+/** Opens workers on a stage, connects them and closes them. */
+import assert from "node:assert/strict";
+import type { Endpoint } from "../../../../src/storm/transport/index.ts";
+import { Recorder, type TransportHarness, type WorkerOptions } from "./harness.ts";
+
+export interface Worker {
+  readonly endpoint: Endpoint;
+  readonly seen: Recorder;
+}
+
+export type Play = (title: string, act: (stage: TransportHarness) => Promise<void>) => void;
+
+export async function open(stage: TransportHarness, worker: number, options?: WorkerOptions): Promise<Worker> {
+  const seen = new Recorder();
+  const endpoint = await stage.finish(stage.createTransport(worker, options).open(seen), `worker ${worker} is open`);
+  assert.equal(endpoint.address, stage.getAddress(worker, options));
+  return { endpoint, seen };
+}
+
+/** Two workers that know each other. */
+export async function openPair(stage: TransportHarness, options?: WorkerOptions): Promise<[Worker, Worker]> {
+  const one = await open(stage, 1, options);
+  const two = await open(stage, 2, options);
+  one.endpoint.connect(2, two.endpoint.address);
+  two.endpoint.connect(1, one.endpoint.address);
+  return [one, two];
+}
+
+export async function closeAll(stage: TransportHarness, ...workers: Worker[]): Promise<void> {
+  for (const { endpoint, seen } of workers) {
+    await stage.finish(endpoint.close(0), "the endpoint closes");
+    assert.deepEqual(seen.problems, []);
+  }
+}
+
+export function range(count: number): number[] {
+  return Array.from({ length: count }, (_, index) => index);
+}

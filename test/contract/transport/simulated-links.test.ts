@@ -1,4 +1,0 @@
-import { createSimulatedHarness } from "./stage.ts";
-import { defineTransportContract } from "./transport-suite.ts";
-
-defineTransportContract("frames over simulated links", createSimulatedHarness);

@@ -1,4 +1,0 @@
-import { defineTransportContract } from "./transport-suite.ts";
-import { createIpcHarness } from "./zeromq-stage.ts";
-
-defineTransportContract("frames over ZeroMQ, ipc", createIpcHarness);

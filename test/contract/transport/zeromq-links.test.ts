@@ -1,6 +1,0 @@
-import { createZeromqLinks } from "../../../src/transport/index.ts";
-import { defineLinksSuite, type LinksSuiteOptions } from "../runtime/links-suite.ts";
-import { createRealHarness } from "../runtime/sides.ts";
-
-const all: readonly LinksSuiteOptions[] = [{ scheme: "tcp" }, { scheme: "ipc" }, { scheme: "tcp", host: "0.0.0.0" }];
-for (const options of all) defineLinksSuite(createRealHarness({ name: "ZeroMQ", links: createZeromqLinks() }), options);

@@ -1,0 +1,115 @@
+/**
+ * Tests storm-lab's DRPC topology over the network, with storm-lab's server, which pushes calls, and with one that knows only Storm's
+ * calls.
+ */
+import assert from "node:assert/strict";
+import { describe, it } from "node:test";
+import { type Conf, LocalCluster, type StormTopology } from "../../../../src/index.ts";
+import { type Handlers, serveThrift } from "../../../../src/platform/rpc/index.ts";
+import { DistributedRPC, DistributedRPCInvocations } from "../../../../src/platform/wire/thrift/index.ts";
+import { SimulatedWorld } from "../../../../src/runtime/index.ts";
+import { DRPCClient } from "../../../../src/storm/client/index.ts";
+import { DRPC } from "../../../../src/storm/drpc/drpc.ts";
+import { createClientHandlers, createInvocationHandlers } from "../../../../src/storm/drpc/thrift-calls.ts";
+import { buildExclamation, buildUniqueWords } from "../../../unit/storm/drpc/functions.ts";
+
+const conf: Conf = { "drpc.servers": ["one", "two"], "topology.message.timeout.secs": 10 };
+const limits = { requestTimeoutMs: 60_000, functionWaitingMax: 20_000, heldCharactersMax: 10_000_000 };
+
+type Methods = typeof DistributedRPCInvocations.methods;
+
+function createFixture(kind: "ours" | "stock", seed = 1) {
+  const world = new SimulatedWorld({ seed, logLevel: "error" });
+  let asked = 0;
+  world.registerProgram("server", async (runtime) => {
+    const drpc = new DRPC(runtime, limits);
+    const allCalls = createInvocationHandlers(drpc);
+    const { result, failRequest, failRequestV2 } = allCalls;
+    const fetchRequest: typeof allCalls.fetchRequest = (args, call) => {
+      asked++;
+      return allCalls.fetchRequest?.(args, call) ?? { func_args: "", request_id: "" };
+    };
+    // A method without a handler gives UNKNOWN_METHOD.
+    const stock = { result, failRequest, failRequestV2, fetchRequest } as Handlers<Methods>;
+    const handlers = kind === "stock" ? stock : { ...allCalls, fetchRequest };
+    await serveThrift({ runtime, port: 3773, service: DistributedRPCInvocations, handlers });
+    await serveThrift({ runtime, port: 3772, service: DistributedRPC, handlers: createClientHandlers(drpc) });
+    return new Promise<number>(() => {});
+  });
+  const servers = ["one", "two"].map((host) => world.start({ host, program: "server" }));
+  const startTopology = (made: () => StormTopology, host = "worker") =>
+    world.start({
+      host,
+      program: async (runtime) => {
+        const cluster = new LocalCluster({ runtime, onError: () => {} });
+        await cluster.submitTopology("functions", { ...conf, "topology.workers": 2 }, made());
+        return new Promise<number>(() => {});
+      },
+    });
+  const { runtime } = world.start({ host: "client", name: "client" });
+  const createClient = (host: string) => new DRPCClient(host, 3772, { runtime });
+  const finishAll = (calls: readonly Promise<string>[]) =>
+    world.finish(Promise.all(calls), { what: "all answer", deadlineMs: 120_000 });
+  return { world, servers, topology: startTopology, clientOf: createClient, all: finishAll, asked: () => asked };
+}
+
+for (const kind of ["ours", "stock"] as const) {
+  describe(`a DRPC topology served by ${kind === "ours" ? "our server" : "one that knows Storm's calls alone"}`, () => {
+    it("answers the calls of several servers", async () => {
+      const { topology, clientOf, all, asked } = createFixture(kind);
+      topology(() => buildUniqueWords().createRemoteTopology());
+      const [one, two] = [clientOf("one"), clientOf("two")];
+      const calls = Array.from({ length: 200 }, (_, size) => {
+        const text = Array.from({ length: size }, (_, each) => `w${each}`).join(" ");
+        return (size % 2 === 0 ? one : two).execute("unique-words", text);
+      });
+      assert.deepEqual(
+        await all(calls),
+        calls.map((_, size) => String(size)),
+      );
+      assert.equal(asked() > 0, kind === "stock", `it was asked ${asked()} times`);
+    });
+
+    it("reports a failed request, and a result that exceeds drpc.max_buffer_size", async () => {
+      const { world, topology, clientOf } = createFixture(kind);
+      topology(() => buildExclamation().createRemoteTopology());
+      const client = clientOf("one");
+      const finish = (call: Promise<string>) => world.finish(call, { what: "it ends", deadlineMs: 60_000 });
+      await assert.rejects(finish(client.execute("exclamation", "fail")), { message: "Request failed" });
+      const long = "x".repeat(1_048_576 - 200);
+      await assert.rejects(
+        finish(client.execute("exclamation", long)),
+        /The result has \d+ bytes; drpc.max_buffer_size/,
+      );
+      const fitting = "x".repeat(1_000_000);
+      assert.equal(await finish(client.execute("exclamation", fitting)), `${fitting}!`);
+    });
+
+    it("reconnects to a server that was killed and restarted", async () => {
+      const { world, servers, topology, clientOf, all } = createFixture(kind);
+      topology(() => buildExclamation().createRemoteTopology());
+      assert.deepEqual(await all([clientOf("one").execute("exclamation", "a")]), ["a!"]);
+      world.kill(servers[0]?.pid ?? 0);
+      world.start({ host: "one", program: "server" });
+      assert.deepEqual(await all([clientOf("one").execute("exclamation", "b")]), ["b!"]);
+    });
+  });
+}
+
+describe("calls that were pushed to a worker that is killed", () => {
+  it("are answered by another worker", async () => {
+    const { world, topology, clientOf, all } = createFixture("ours");
+    const silent = topology(() => buildExclamation().createRemoteTopology(), "first");
+    const client = clientOf("one");
+    assert.deepEqual(await all([client.execute("exclamation", "before")]), ["before!"]);
+    world.pause(silent.pid);
+    const calls = Array.from({ length: 50 }, (_, each) => client.execute("exclamation", `w${each}`));
+    // The calls are in the paused worker by then.
+    world.at(world.nowMs + 1000, () => void topology(() => buildExclamation().createRemoteTopology(), "second"));
+    world.at(world.nowMs + 3000, () => world.kill(silent.pid));
+    assert.deepEqual(
+      await all(calls),
+      calls.map((_, each) => `w${each}!`),
+    );
+  });
+});

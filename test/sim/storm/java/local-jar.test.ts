@@ -1,0 +1,51 @@
+/** Tests the local mode of a jar with a simulated `java`. */
+import assert from "node:assert/strict";
+import { describe, it } from "node:test";
+import { prepareLocalJar } from "../../../../src/storm/java/local/index.ts";
+import { createMachine, failingJava, type Java, jarOptions, readProperty } from "./machine.ts";
+
+async function setUp(java: Java) {
+  const machine = await createMachine(java);
+  const lines: string[] = [];
+  const prepared = prepareLocalJar(
+    { runtime: machine.runtime, labHome: "/lab", onEvent: () => assert.fail("Storm is installed already") },
+    { ...jarOptions, onOutput: (_stream, line) => lines.push(line), onOpenPort: () => {} },
+  );
+  const { program } = await machine.world.finish(prepared, { what: "the checks" });
+  return { ...machine, program, lines };
+}
+
+describe("a jar in local mode", () => {
+  it("runs in Storm's LocalCluster with a ZooKeeper on loopback, and shows only the program's own lines", async () => {
+    const { world, program, started, lines } = await setUp(async ({ log }) => {
+      log.info("hello");
+      log.info("storm-lab: RUNNING LOCAL CLUSTER");
+      return 0;
+    });
+    assert.equal(await world.finish(program.run(), { what: "the run" }), null);
+    const [args = []] = started;
+    assert.deepEqual(args.slice(-4), ["org.apache.storm.LocalCluster", "StormLabLauncher", "a.Main", "first"]);
+    assert.match(args[1] ?? "", /:\/storm\/lib\/\*:/);
+    assert.match(readProperty(args, "storm.local.zookeeper"), /^127\.0\.0\.1:[1-9]\d*$/);
+    assert.deepEqual(lines, ["hello"]);
+  });
+
+  it("fails with the exception of main, not a later one", async () => {
+    const { world, program } = await setUp(failingJava);
+    await assert.rejects(world.finish(program.run(), { what: "the run" }), {
+      code: "SL-JAR-FAILED",
+      message: /threw IllegalStateException: no input/,
+    });
+  });
+
+  it("leaves no process and no file when it is stopped before it has a topology", async () => {
+    const { world, runtime, program, started } = await setUp(() => new Promise(() => {}));
+    const failed = assert.rejects(program.run(), { code: "SL-JAR-FAILED" });
+    await world.run({ forMs: 3000 });
+    const listFolders = () => world.finish(runtime.fs.list(runtime.fs.temporaryDirectory), { what: "the list" });
+    assert.deepEqual([started.length, world.processes.length, (await listFolders()).length], [1, 2, 1]);
+    assert.equal(await world.finish(program.stop(), { what: "the stop" }), null);
+    assert.deepEqual([world.processes.length, await listFolders()], [1, []]);
+    await world.finish(failed, { what: "the end of the run" });
+  });
+});

@@ -1,0 +1,70 @@
+/** A simulated machine with Java 17, Apache Storm 2.8.3 and a jar. The test gives `java` as a function. */
+import { type Runtime, SimulatedWorld } from "../../../../src/runtime/index.ts";
+import { zipFiles } from "../../../../src/storm/user-code/index.ts";
+
+/** Resolves with the exit code. `runtime.log.info` prints a line to standard error. */
+export type Java = (runtime: Runtime, args: readonly string[]) => Promise<number>;
+
+export const jarOptions = { jar: "/app.jar", argv: ["a.Main", "first"], stormHome: "/storm" };
+
+export interface Machine {
+  readonly world: SimulatedWorld;
+  readonly runtime: Runtime;
+  /** The arguments of each `java` that was started. */
+  readonly started: readonly (readonly string[])[];
+}
+
+/** `compiledFor` is the Java version of the jar's class. */
+export async function createMachine(java: Java, compiledFor = 17): Promise<Machine> {
+  const world = new SimulatedWorld({ seed: 1 });
+  const started: (readonly string[])[] = [];
+  world.registerProgram("/jdk/bin/java", (runtime, args) => {
+    started.push(args);
+    return java(runtime, args);
+  });
+  world.registerProgram("chmod", async () => 0);
+  // The script that looks for Java prints these lines.
+  world.registerProgram("sh", async ({ log }) => {
+    log.info("java-home /jdk");
+    log.info("java-version 17");
+    return 0;
+  });
+  const runtime = withPlainOutput(world.start({ host: "laptop" }).runtime);
+  const mainClass = Buffer.concat([Buffer.from("cafebabe000000", "hex"), Buffer.of(44 + compiledFor)]);
+  const jar = await zipFiles(new Map([["a/Main.class", mainClass]]));
+  const install = async () => {
+    await runtime.fs.makeDirectory("/storm/lib");
+    await runtime.fs.writeFile("/storm/lib/storm-client-2.8.3.jar", new Uint8Array());
+    await runtime.fs.writeFile(jarOptions.jar, jar);
+  };
+  await world.finish(install(), { what: "the files" });
+  return { world, runtime, started };
+}
+
+/** Returns the value of a system property among the arguments of `java`. */
+export function readProperty(args: readonly string[], name: string): string {
+  return args.find((arg) => arg.startsWith(`-D${name}=`))?.slice(`-D${name}=`.length) ?? "";
+}
+
+/** Prints an exception of `main` as Java 17 does, and then one that a shutdown hook throws. */
+export const failingJava: Java = async ({ log }) => {
+  log.info('Exception in thread "main" java.lang.IllegalStateException: no input');
+  log.info("    at a.Main.main(Main.java:7)");
+  log.info('Exception in thread "hook" java.lang.NullPointerException');
+  return 1;
+};
+
+/** A simulated program prints through its log. This takes the time, the level and the name off each line. */
+function withPlainOutput(runtime: Runtime): Runtime {
+  const { processes } = runtime;
+  const spawn: typeof processes.spawn = async (options) => {
+    const child = await processes.spawn(options);
+    const onOutput = child.onOutput.bind(child);
+    child.onOutput = (handler) => onOutput((stream, line) => handler(stream, line.replace(/^\S+ \S+ \w+ +\S+ /, "")));
+    return child;
+  };
+  return {
+    ...runtime,
+    processes: { spawn, pid: processes.pid, environment: processes.environment } as typeof processes,
+  };
+}

@@ -1,0 +1,133 @@
+/** Tests `submitJar` with a simulated `java` and a nimbus that only keeps a list of topologies. */
+import assert from "node:assert/strict";
+import { describe, it } from "node:test";
+import { type Handlers, ownNimbusKey, serveThrift } from "../../../../src/platform/rpc/index.ts";
+import { Nimbus } from "../../../../src/platform/wire/thrift/index.ts";
+import { readTextIfExists } from "../../../../src/runtime/index.ts";
+import { NimbusClient } from "../../../../src/storm/client/index.ts";
+import { StormConf } from "../../../../src/storm/conf/index.ts";
+import { type JavaEvent, submitJar } from "../../../../src/storm/java/index.ts";
+import type { SubmitJarContext, SubmitJarOptions } from "../../../../src/storm/java/submit/submit-jar.ts";
+import { createMachine, failingJava, type Java, jarOptions, readProperty } from "./machine.ts";
+
+const port = 6627;
+const never = () => new Promise<number>(() => {});
+
+async function setUp(java: Java, compiledFor?: number) {
+  const machine = await createMachine(java, compiledFor);
+  const { world, runtime } = machine;
+  /** The conf of each topology, by its name, which is also its id. No topology gets a slot. */
+  const topologies = new Map<string, object>();
+  const describeTopology = (name: string) => ({ id: name, name, uptime_secs: 0, status: "ACTIVE" });
+  const handlers: Handlers<typeof Nimbus.methods> = {
+    getLeader: () => ({ host: "nimbus", port, uptime_secs: 1, isLeader: true, version: "2.8.3" }),
+    getNimbusConf: () => JSON.stringify({ [ownNimbusKey]: "0.1.0" }),
+    getTopologySummaries: () =>
+      [...topologies.keys()].map((name) => ({
+        ...describeTopology(name),
+        num_tasks: 1,
+        num_executors: 1,
+        num_workers: 1,
+      })),
+    getTopologyConf: ({ id }) => JSON.stringify(topologies.get(id)),
+    getTopologyInfoByName: ({ name }) => ({ ...describeTopology(name), executors: [], errors: new Map() }),
+  };
+  const nimbus = world.start({ host: "nimbus" }).runtime;
+  await world.finish(serveThrift({ runtime: nimbus, port, service: Nimbus, handlers }), { what: "nimbus" });
+  const events: JavaEvent[] = [];
+  const controller = new AbortController();
+  const submit = (options: Partial<SubmitJarOptions> = {}, changes: Partial<SubmitJarContext> = {}) => {
+    const context: SubmitJarContext = {
+      ...{ runtime, labHome: "/lab", confFile: null, isBehindJump: false, signal: controller.signal },
+      client: new NimbusClient({ runtime, conf: new StormConf({ "nimbus.seeds": ["nimbus"] }) }),
+      site: { javaSource: "local", sharesDownloads: true, software: [] },
+      openPrivateRuntime: () => runtime,
+      onEvent: (event) => events.push(event),
+      ...changes,
+    };
+    return world.finish(submitJar(context, { ...jarOptions, ...options }), { what: "the submission" });
+  };
+  return { ...machine, topologies, events, controller, submit };
+}
+
+/** Returns the conf that Storm's StormSubmitter takes from the command line. */
+function readOverrides(args: readonly string[]): object {
+  const pairs = readProperty(args, "storm.options").split(",");
+  return Object.fromEntries(pairs.map((pair) => decodeURIComponent(pair).split("=")));
+}
+
+describe("submitJar", () => {
+  it("starts the class through the launcher, with Storm's jars, the overrides and the options of Java", async () => {
+    const { submit, started } = await setUp(async () => 0);
+    const result = await submit({ overrides: ["topology.workers=2"], jvmOptions: ["-Xmx1g"] });
+    assert.deepEqual(result, { status: "finished", mainClass: "a.Main", topologies: [] });
+    const [args = []] = started;
+    assert.deepEqual(args.slice(0, 2), [
+      "-cp",
+      "/storm/*:/storm/lib-common/*:/storm/lib-worker/*:/storm/extlib/*:/app.jar:/lab/launcher",
+    ]);
+    assert.deepEqual(args.slice(-4), ["-Xmx1g", "StormLabLauncher", "a.Main", "first"]);
+    assert.match(readProperty(args, "storm.options"), /^topology\.workers%3D2,storm-lab\.submit\.run%3Drun-\d+$/);
+  });
+
+  it("returns only the topologies of this run, and waits 30 s at most for their slots", async () => {
+    const { submit, topologies, world, events } = await setUp(async (_runtime, args) => {
+      topologies.set("mine", readOverrides(args));
+      topologies.set("theirs", { "storm-lab.submit.run": "run-of-another" });
+      return 0;
+    });
+    const startMs = world.nowMs;
+    const result = await submit();
+    assert.ok(result.status === "finished");
+    assert.deepEqual(
+      result.topologies.map(({ name, info }) => [name, info?.executors]),
+      [["mine", []]],
+    );
+    assert.deepEqual(events, [{ type: "submitted", topology: result.topologies[0] }]);
+    assert.equal(Math.floor((world.nowMs - startMs) / 1000), 30);
+  });
+
+  it("reports the exception of main, not a later one, and passes on every line", async () => {
+    const { submit, events } = await setUp(failingJava);
+    await assert.rejects(submit(), {
+      code: "SL-JAR-FAILED",
+      message: /a\.Main of app\.jar threw IllegalStateException: no input/,
+      why: "it was thrown at a.Main.main(Main.java:7)",
+    });
+    assert.deepEqual(
+      events.map(({ type }) => type),
+      ["output", "output", "output"],
+    );
+  });
+
+  it("refuses a jar for a newer Java before it starts any", async () => {
+    const { submit, started } = await setUp(async () => 0, 21);
+    await assert.rejects(submit(), { code: "SL-JAR-JAVA" });
+    assert.deepEqual(started, []);
+  });
+
+  it("ends a program that never returns when it is interrupted", async () => {
+    const { submit, controller, world } = await setUp(never);
+    world.at(world.nowMs + 5000, () => controller.abort());
+    assert.deepEqual(await submit(), { status: "interrupted" });
+    assert.equal(world.processes.filter(({ name }) => name === "-cp").length, 0);
+  });
+
+  it("gives the program a proxy to a nimbus behind a jump host, and removes its storm.yaml after a failure", async () => {
+    let yaml = "";
+    let leader = "";
+    const { submit, runtime, world, started } = await setUp(async (own, args) => {
+      yaml = (await readTextIfExists(own.fs, readProperty(args, "storm.conf.file"))) ?? "";
+      const proxyPort = Number(/nimbus\.thrift\.port: (\d+)/.exec(yaml)?.[1]);
+      const conf = new StormConf({ "nimbus.seeds": ["127.0.0.1"], "nimbus.thrift.port": proxyPort });
+      leader = (await new NimbusClient({ runtime: own, conf }).calls.getLeader()).host;
+      return 1;
+    });
+    await world.finish(runtime.fs.writeFile("/storm.yaml", Buffer.from("a: 1")), { what: "the file" });
+    await assert.rejects(submit({}, { confFile: "/storm.yaml", isBehindJump: true }), { code: "SL-JAR-FAILED" });
+    assert.match(yaml, /^a: 1\nnimbus\.seeds: \[127\.0\.0\.1\]\n/);
+    assert.equal(leader, "127.0.0.1");
+    const copy = readProperty(started[0] ?? [], "storm.conf.file");
+    assert.equal(await world.finish(runtime.fs.stat(copy), { what: "the copy" }), null);
+  });
+});

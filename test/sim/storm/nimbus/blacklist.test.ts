@@ -1,0 +1,42 @@
+/** Checks that a supervisor which was often away is avoided until its slots are needed, as in Storm's BlacklistScheduler. */
+import assert from "node:assert/strict";
+import { describe, it } from "node:test";
+import { buildWordCountThrift } from "../../../kit/word-count-thrift.ts";
+import { NimbusFixture } from "./nimbus-fixture.ts";
+
+describe("a supervisor that was missing in too many rounds", () => {
+  it("is blacklisted, and gets new workers only when no other slot is free", async () => {
+    const stage = new NimbusFixture(1);
+    stage.startNimbus("n1", { "blacklist.scheduler.resume.time.secs": 120 });
+    const [, s2] = ["s1", "s2"].map((id) => stage.startSupervisor(id));
+    await stage.eventually(async () => (await stage.state.listLeaderQueue()).length > 0, "nimbus leads");
+    const countRegistered = async () => (await stage.state.listSupervisorIds()).length;
+    await stage.eventually(async () => (await countRegistered()) === 2, "the supervisors are there");
+    await stage.world.run({ forMs: 2000 });
+    s2?.kill();
+    await stage.eventually(async () => (await countRegistered()) === 1, "one of them is gone");
+    await stage.world.run({ forMs: 4000 });
+    s2?.start();
+    await stage.eventually(async () => (await countRegistered()) === 2, "it is back");
+    await stage.world.run({ forMs: 1500 });
+    const summary = await stage.call((calls) => calls.getClusterInfo());
+    assert.deepEqual(summary.supervisors.map(({ supervisor_id, blacklisted }) => [supervisor_id, blacklisted]).sort(), [
+      ["s1", false],
+      ["s2", true],
+    ]);
+    await stage.submit("two", buildWordCountThrift(), { "topology.workers": 2 });
+    assert.deepEqual(await listNodes(stage, "two"), ["s1"]);
+    await stage.submit("more", buildWordCountThrift(), { "topology.workers": 1 });
+    assert.deepEqual(await listNodes(stage, "more"), ["s2"]);
+    assert.ok(
+      stage.logs.some((line) => line.includes("Supervisor s2 was missing, or missed slots, in 3 of the last 300")),
+    );
+  });
+});
+
+async function listNodes(stage: NimbusFixture, name: string): Promise<string[]> {
+  const topologies = await stage.finish(stage.state.listTopologyIds());
+  const id = topologies.find((one) => one.startsWith(`${name}-`)) ?? "";
+  const assignment = await stage.eventually(() => stage.state.getAssignment(id), `${name} is assigned`);
+  return [...assignment.node_host.keys()].sort();
+}

@@ -1,0 +1,106 @@
+/** Tests the event stream while daemons change the cluster's data in ZooKeeper. */
+import assert from "node:assert/strict";
+import { describe, it } from "node:test";
+import type { Assignment, StormBase } from "../../../../src/platform/wire/thrift/index.ts";
+import { SimulatedWorld } from "../../../../src/runtime/index.ts";
+import { type ClusterState, type Leadership, openClusterState } from "../../../../src/storm/cluster-state/index.ts";
+import { SimulatedZooKeeper } from "../../../../src/teaching/simulation/index.ts";
+import { ClusterWatcher } from "../../../../src/web/ui/events/cluster-watcher.ts";
+import { formatEvent, streamStart } from "../../../../src/web/ui/events/event-stream.ts";
+
+const id = "wc-1-1";
+const base: StormBase = { name: "wc", status: "ACTIVE", num_workers: 1, component_executors: new Map([["split", 2]]) };
+const assignment: Assignment = {
+  master_code_dir: "storm-local",
+  node_host: new Map([["s1", "node1"]]),
+  executor_node_port: [[[1, 2], { node: "s1", port: new Set([6700]) }]],
+  executor_start_time_secs: [[[1, 2], 1700000000]],
+  worker_resources: [],
+  total_shared_off_heap: new Map(),
+};
+
+async function createFixture() {
+  const world = new SimulatedWorld({ seed: 5, logLevel: "error" });
+  const zooKeeper = new SimulatedZooKeeper(world);
+  const startDaemon = (host: string) => {
+    const process = world.start({ host });
+    const options = { servers: zooKeeper.servers, root: "/storm", sessionTimeoutMs: 2000, connectionTimeoutMs: 20_000 };
+    return { process, state: openClusterState(process.runtime, options) };
+  };
+  const finish = <T>(promise: Promise<T>) => world.finish(promise, { what: "an answer" });
+  const lead = async (host: string) => {
+    const { process, state } = startDaemon(host);
+    const gained = Promise.withResolvers<Leadership>();
+    state.joinLeaderLatch({ id: `${host}:6627:0`, onGained: (leadership) => void gained.resolve(leadership) });
+    return { process, state, writes: state.createLeaderWrites(await finish(gained.promise)) };
+  };
+  const ui = startDaemon("ui");
+  await finish(ui.state.makeBaseNodes());
+  const watch = new ClusterWatcher(ui.process.runtime, ui.state);
+  const waitForEvent = (event: string) =>
+    world.until(() => watch.log.listAfter(0)?.some((each) => each.event === event) === true, { what: event });
+  return { world, daemon: startDaemon, finish, lead, watch, until: waitForEvent };
+}
+
+function sendHeartbeat(state: ClusterState, startedSecs: number): Promise<void> {
+  return state.setWorkerBeat(id, "s1", 6700, {
+    storm_id: id,
+    executor_stats: [],
+    time_secs: startedSecs + 5,
+    uptime_secs: 5,
+  });
+}
+
+describe("the event stream", () => {
+  it("sends daemon events in order, and resumes after a client's last event id", async () => {
+    const { daemon, finish, lead, watch, until } = await createFixture();
+    const nimbus = await lead("nimbus1");
+    await until("leader-elected");
+    const node = daemon("node1");
+    const info = { time_secs: 1, hostname: "node1", meta: [6700, 6701] };
+    node.state.keepSupervisor("s1", 1000, () => info);
+    await until("supervisor-joined");
+    await finish(nimbus.writes.setupTopology(id));
+    await finish(nimbus.writes.createStorm(id, base));
+    await finish(nimbus.writes.setAssignment(id, assignment));
+    await until("topology-scheduled");
+    await finish(sendHeartbeat(node.state, 100));
+    await until("worker-started");
+    const seen = streamStart(watch, "life", null);
+    assert.match(seen.text, /^retry: 1000\n\nid: life-\d+\nevent: picture\ndata: \{.*"startedSecs":100.*\}\n\n$/);
+    await finish(
+      node.state.reportError(id, "split", { error: "no\n  at split", error_time_secs: 9, host: "node1", port: 6700 }),
+    );
+    await until("error");
+    await finish(sendHeartbeat(node.state, 200));
+    await until("worker-ended");
+    const missed = watch.log.listAfter(seen.seq) ?? [];
+    assert.deepEqual(
+      missed.map(({ event }) => event),
+      ["error", "worker-ended", "worker-started"],
+    );
+    const again = streamStart(watch, "life", `life-${seen.seq}`);
+    assert.equal(again.text, `retry: 1000\n\n${missed.map((event) => formatEvent("life", event)).join("")}`);
+    assert.match(streamStart(watch, "life", "other-3").text, /event: picture/);
+    assert.match(streamStart(watch, "life", "life-999999").text, /event: picture/);
+    assert.match(streamStart(watch, "life", "nonsense\n").text, /event: picture/);
+    assert.deepEqual(
+      (watch.log.listAfter(0) ?? []).slice(0, 3).map(({ event }) => event),
+      ["nimbus-joined", "leader-elected", "supervisor-joined"],
+    );
+  });
+
+  it("reports a lost leader and a lost supervisor when their sessions expire", async () => {
+    const { world, daemon, lead, until } = await createFixture();
+    const nimbus = await lead("nimbus1");
+    const node = daemon("node1");
+    node.state.keepSupervisor("s1", 1000, () => ({ time_secs: 1, hostname: "node1", meta: [] }));
+    await until("supervisor-joined");
+    world.kill(node.process.pid);
+    world.kill(nimbus.process.pid);
+    await until("supervisor-lost");
+    await until("leader-lost");
+    await lead("nimbus2");
+    await until("nimbus-lost");
+  });
+});

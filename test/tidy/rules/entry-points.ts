@@ -1,0 +1,84 @@
+/** Rules for imports between modules: they go to a module's index.ts, and only from modules that may import it. */
+import { canImportInternals, findModule, getModuleName, isEntryPoint, toolFolders } from "../modules.ts";
+import { listImports, type Rule } from "../rule.ts";
+
+export const entryPointRules: readonly Rule[] = [
+  {
+    name: "opens only entry points that the table of modules allows",
+    check: (file) => {
+      const own = findModule(file.path);
+      if (own === undefined) return [];
+      return listImports(file).flatMap(({ target, line }) => {
+        const other = target === undefined ? undefined : findModule(target);
+        if (target === undefined || other === own) return [];
+        if (other === undefined) {
+          return target === "package.json" ? [] : [`line ${line}: ${target} belongs to no module`];
+        }
+        if (own.mayImport.includes(getModuleName(other))) return [];
+        return [`line ${line}: ${own.path} may not import ${other.path}`];
+      });
+    },
+    bad: [
+      ["src/platform/base/a.ts", 'import { x } from "../../storm/topology/index.ts";'],
+      ["src/storm/executor/a.ts", 'import type { X } from "../transport/index.ts";'],
+      ["src/storm/topology/deep/a.ts", 'export { x } from "../../../zookeeper/index.ts";'],
+      ["src/storm/transport/a.ts", 'const { x } = await import("../../cli/index.ts");'],
+      ["src/platform/base/a.ts", 'import { x } from "../../../test/kit/index.ts";'],
+      ["labs/02-word-count/a.ts", 'import { x } from "../../src/storm/topology/index.ts";'],
+      ["src/platform/base/a.ts", 'type X = import("../../storm/topology/index.ts").X;'],
+    ],
+    good: [
+      ["src/storm/topology/a.ts", 'import { x } from "../../platform/base/index.ts";'],
+      ["src/platform/base/a.ts", 'import { x } from "./b.ts"; import "node:path";'],
+      ["labs/02-word-count/a.ts", 'import { x } from "storm-lab"; import { y } from "./b.ts";'],
+    ],
+  },
+  {
+    name: "enters another module by its entry point",
+    check: (file) =>
+      listImports(file).flatMap(({ target, line }) => {
+        const other = target === undefined ? undefined : findModule(target);
+        if (
+          target === undefined ||
+          other === undefined ||
+          other === findModule(file.path) ||
+          isEntryPoint(other, target)
+        )
+          return [];
+        if (canImportInternals(file.path, other)) return [];
+        return [`line ${line}: ${target} is not an entry point of ${other.path}: ${other.entryPoints.join(", ")}`];
+      }),
+    bad: [
+      ["src/storm/topology/a.ts", 'import { x } from "../../platform/base/errors.ts";'],
+      ["scripts/a.ts", 'import { x } from "../src/platform/base/errors.ts";'],
+      ["bench/a.ts", 'import { x } from "../src/platform/base/errors.ts";'],
+      ["test/unit/storm/topology/a.test.ts", 'import { x } from "../../../../src/platform/base/errors.ts";'],
+      ["test/e2e/platform/base/a.test.ts", 'import { x } from "../../../../src/platform/base/errors.ts";'],
+    ],
+    good: [
+      ["src/storm/transport/a.ts", 'import { x } from "../../platform/wire/tuple/index.ts";'],
+      ["test/unit/platform/base/a.test.ts", 'import { x } from "../../../../src/platform/base/errors.ts";'],
+      ["bench/a.ts", 'import { x } from "../src/platform/base/index.ts";'],
+      ["bench/micro/a.ts", 'import { x } from "../../src/platform/base/errors.ts";'],
+    ],
+  },
+  {
+    name: "lies in a module or an outbuilding",
+    check: ({ path }) => {
+      const known =
+        findModule(path) !== undefined || ["bin", ...toolFolders].some((folder) => path.startsWith(`${folder}/`));
+      return known
+        ? []
+        : ["no row of the table of modules (test/tidy/modules.ts, docs/architecture.md) has this folder"];
+    },
+    bad: [
+      ["src/attic/a.ts", ""],
+      ["src/loose.ts", ""],
+    ],
+    good: [
+      ["src/platform/base/a.ts", ""],
+      ["scripts/a.ts", ""],
+      ["src/index.ts", ""],
+    ],
+  },
+];

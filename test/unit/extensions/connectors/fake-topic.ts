@@ -1,0 +1,100 @@
+/** Imitates a topic of Kafka for the spout. */
+
+import {
+  type Fetched,
+  formatPartition,
+  type KafkaReader,
+  type KafkaRecord,
+  type PartitionInfo,
+  type PartitionOffset,
+} from "../../../../src/extensions/connectors/kafka/kafka-reader.ts";
+import { KafkaSpout, type KafkaSpoutConfig } from "../../../../src/index.ts";
+import { pause, type Runtime } from "../../../../src/runtime/index.ts";
+
+/** A broker without records answers after this time. */
+export const idleFetchMs = 500;
+const notLeader = { kind: "refused", errorCode: 6 } as const;
+
+/** A topic in memory; its reader sees at most three records at a time. */
+export class Topic {
+  /** The offsets and values of each partition. There may be gaps. */
+  readonly partitions: [offset: number, value: string][][];
+  readonly committed = new Map<string, number>();
+  /** The first offset that was not removed. */
+  firstOffset = 0;
+  isAway = false;
+  /** The broker of each partition. Default: 1. */
+  readonly leaders: (number | null)[] = [];
+  /** An open transaction holds back the records from this offset on. */
+  stableOffset = Number.POSITIVE_INFINITY;
+
+  constructor(...partitions: [offset: number, value: string][][]) {
+    this.partitions = partitions;
+  }
+
+  createReader(runtime: Runtime): KafkaReader {
+    const respond = async <T>(look: () => T): Promise<T> => {
+      await pause(runtime.timers, 1 + runtime.random.below(20));
+      if (this.isAway) throw new Error("away");
+      return look();
+    };
+    const listPartitions = (): readonly PartitionInfo[] =>
+      this.partitions.map((_, partition) => {
+        const { [partition]: leader = 1 } = this.leaders;
+        return { topic: "t", partition, leader };
+      });
+    const mapOffsets = (offsetOf: (partition: number) => number) =>
+      new Map(listPartitions().map((each) => [formatPartition(each), offsetOf(each.partition)]));
+    return {
+      listPartitions: () => respond(listPartitions),
+      fetchCommitted: () => respond(() => new Map(this.committed)),
+      listOffsets: (which) =>
+        respond(() => mapOffsets(which === "earliest" ? () => this.firstOffset : (each) => this.#getEndOffset(each))),
+      fetch: async (leader, offsets) => {
+        if (offsets.every(({ partition, offset }) => offset >= this.#getEndOffset(partition)))
+          await pause(runtime.timers, idleFetchMs);
+        const isLeader = ({ partition }: PartitionOffset) => listPartitions()[partition]?.leader === leader;
+        return respond(() =>
+          offsets.map((position) =>
+            isLeader(position) ? this.#fetchPartition(position) : { ...position, ...notLeader },
+          ),
+        );
+      },
+      commit: (offsets) =>
+        respond(() => {
+          for (const position of offsets) this.committed.set(formatPartition(position), position.offset);
+        }),
+      close: async () => {},
+    };
+  }
+
+  #getEndOffset(partition: number): number {
+    return (this.partitions[partition]?.at(-1)?.[0] ?? -1) + 1;
+  }
+
+  #fetchPartition({ topic, partition, offset }: PartitionOffset): Fetched {
+    if (offset < this.firstOffset) return { topic, partition, offset, kind: "out of range" };
+    const records = (this.partitions[partition] ?? [])
+      .filter(([each]) => each >= offset && each < this.stableOffset)
+      .slice(0, 3)
+      .map(([each, value]): KafkaRecord => ({ offset: each, key: null, value }));
+    const next = (records.at(-1)?.offset ?? offset - 1) + 1;
+    const isAtEnd = next >= this.#getEndOffset(partition);
+    return { topic, partition, offset, kind: "records", records, next, isAtEnd, isBlocked: next >= this.stableOffset };
+  }
+}
+
+/** A spout that reads the topic in the world of `runtime`. */
+export function createSpout(topic: Topic, runtime: Runtime, options: Partial<KafkaSpoutConfig> = {}): KafkaSpout {
+  class Spout extends KafkaSpout {
+    protected override openReader(): Promise<KafkaReader> {
+      return Promise.resolve(topic.createReader(runtime));
+    }
+  }
+  return new Spout({ bootstrapServers: "none", topics: ["t"], groupId: "g", offsetCommitPeriodMs: 1000, ...options });
+}
+
+/** Offsets, and values that begin with `name`. */
+export function createRecords(offsets: readonly number[], name: string): [number, string][] {
+  return offsets.map((each) => [each, `${name}${each}`]);
+}

@@ -1,0 +1,71 @@
+/** Tests windows by the tuples' own time in whole topologies on virtual time. */
+import assert from "node:assert/strict";
+import { describe, it } from "node:test";
+import { Count, Duration, TopologyBuilder } from "../../../../src/index.ts";
+import { ListRecord, listSpout } from "../../../kit/list-spout.ts";
+import { VirtualCluster, withCode } from "../../../kit/virtual-cluster.ts";
+import { createSlowSpout, Join, Seen } from "./components.ts";
+
+const fields = ["name", "ts"];
+const createReadings = (...seconds: readonly number[]) => seconds.map((at) => [`at ${at}`, 1000 * at]);
+const createTumbling = () => new Join().withTumblingWindow(Duration.seconds(5)).withTimestampField("ts");
+
+describe("event-time windows", () => {
+  it("order tuples by timestamp, and emit late ones on a separate, type-checked stream", async () => {
+    const cluster = new VirtualCluster();
+    const [seen, late] = [new Seen(), new Seen()];
+    const builder = new TopologyBuilder();
+    builder.setSpout("readings", createSlowSpout(cluster, createReadings(1, 4, 3, 8, 2, 12, 6, 10, 17, 1), fields));
+    const join = createTumbling().withLag(Duration.seconds(6)).withLateTupleStream("late");
+    const joined = builder.setBolt("join", join).shuffleGrouping("readings");
+    builder.setBolt("seen", seen.bolt).fieldsGrouping(joined, ["joined"]);
+    builder.setBolt("late", late.bolt).fieldsGrouping(joined, "late", ["late_tuple"]);
+    // @ts-expect-error no such stream
+    const subscribeWrongly = () => builder.setBolt("early", late.bolt).shuffleGrouping(joined, "early");
+    assert.equal(typeof subscribeWrongly, "function");
+    const running = await cluster.submit(builder.createTopology());
+    await cluster.runUntil(() => late.values.length > 0, "the late one");
+    assert.deepEqual(late.values, [{ name: "at 1", ts: 1000 }]);
+    assert.deepEqual(seen.values, ["at 1 at 2 at 3 at 4", "at 6 at 8 at 10"]);
+    assert.equal(running.report().components.join?.acked, 8);
+    await cluster.finish(running.kill(), "the end");
+  });
+
+  it("all fire at the end of a run, as if the watermark had passed them", async () => {
+    const cluster = new VirtualCluster();
+    const seen = new Seen();
+    const record = new ListRecord();
+    const builder = new TopologyBuilder();
+    builder.setSpout("readings", listSpout(createReadings(7, 1, 3, 12, 2), record, { fields }));
+    builder.setBolt("join", createTumbling()).shuffleGrouping("readings");
+    builder.setBolt("seen", seen.bolt).shuffleGrouping("join");
+    await cluster.complete(builder.createTopology());
+    assert.deepEqual(seen.values, ["at 1 at 2 at 3", "at 7", "at 12"]);
+    assert.deepEqual([record.acks.length, record.fails.length], [5, 0]);
+  });
+
+  it("by count also order tuples by timestamp", async () => {
+    const cluster = new VirtualCluster();
+    const seen = new Seen();
+    const builder = new TopologyBuilder();
+    builder.setSpout("readings", listSpout(createReadings(5, 4, 3, 2, 1), new ListRecord(), { fields }));
+    const counted = new Join().withTumblingWindow(Count.of(2)).withTimestampExtractor((tuple) => tuple.getNumber(1));
+    builder.setBolt("join", counted).shuffleGrouping("readings");
+    builder.setBolt("seen", seen.bolt).shuffleGrouping("join");
+    await cluster.complete(builder.createTopology());
+    assert.deepEqual(seen.values, ["at 1 at 2", "at 3 at 4", "at 5"]);
+  });
+
+  it("fail on a tuple whose timestamp is missing or not a number", async () => {
+    const run = async (windowed: Join) => {
+      const builder = new TopologyBuilder();
+      builder.setSpout("readings", listSpout(createReadings(1), new ListRecord(), { fields }));
+      builder.setBolt("join", windowed).shuffleGrouping("readings");
+      await new VirtualCluster().complete(builder.createTopology());
+    };
+    const createWindow = () => new Join().withTumblingWindow(Duration.seconds(5));
+    await assert.rejects(run(createWindow().withTimestampField("time")), withCode("SL-TUPLE-FIELD"));
+    const none = createWindow().withTimestampExtractor(() => Number.NaN);
+    await assert.rejects(run(none), withCode("SL-WINDOW-TIMESTAMP"));
+  });
+});

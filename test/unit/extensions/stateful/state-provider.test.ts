@@ -1,0 +1,68 @@
+import assert from "node:assert/strict";
+import { describe, it } from "node:test";
+import { inspect } from "node:util";
+import { findState, getStateAddress } from "../../../../src/extensions/stateful/state-provider.ts";
+import { MemoryStore } from "../../../../src/extensions/stateful/state-store.ts";
+import { type TopologyContext, topologyDefaults } from "../../../../src/storm/topology/index.ts";
+
+function getAddress(provider?: string, config?: string): string | null {
+  const given = provider === undefined ? {} : { "topology.state.provider": provider };
+  const conf = { ...topologyDefaults, ...given, "topology.state.provider.config": config ?? null };
+  return getStateAddress(conf, "/srv/storm-lab", "word-count");
+}
+
+describe("the state provider", () => {
+  it("is memory by default", () => {
+    assert.equal(getAddress(), null);
+    assert.equal(getAddress("memory"), null);
+  });
+
+  it("sqlite uses one file for each topology, unless a file is configured", () => {
+    assert.equal(getAddress("sqlite"), "sqlite:/srv/storm-lab/state/word-count.db");
+    assert.equal(getAddress("sqlite", "sqlite:/data/counts.db"), "sqlite:/data/counts.db");
+  });
+
+  it("redis takes a URL, or the JSON config of Storm's own provider", () => {
+    const provider = "org.apache.storm.redis.state.RedisKeyValueStateProvider";
+    assert.equal(getAddress("redis"), "redis://127.0.0.1:6379/0");
+    assert.equal(getAddress("redis", "redis://db:7000/1"), "redis://db:7000/1");
+    const pool = { host: "db", port: 7000, database: 2, password: "a:b@c" };
+    assert.equal(getAddress(provider, JSON.stringify({ jedisPoolConfig: pool })), "redis://:a%3Ab%40c@db:7000/2");
+    assert.equal(getAddress(provider, "{}"), "redis://127.0.0.1:6379/0");
+  });
+
+  it("is rejected if it is unknown or its config is malformed, without leaking a password", () => {
+    assert.throws(() => getAddress("org.apache.storm.hbase.state.HBaseKeyValueStateProvider"), {
+      code: "SL-STATEFUL-PROVIDER",
+    });
+    assert.throws(() => getAddress("redis", "{host"), { code: "SL-STATEFUL-PROVIDER" });
+    assert.throws(
+      () => getAddress("redis", '{"password": sesame}'),
+      (error) => !inspect(error).includes("sesame"),
+    );
+  });
+});
+
+describe("a state that an older storm-lab saved under a task's id", () => {
+  const createContext = (thisTaskId: number) =>
+    ({ topologyName: "wc", thisComponentId: "count", thisTaskId, thisTaskIndex: 0 }) as TopologyContext;
+
+  it("moves to the task's index, and never replaces a state that is there", async () => {
+    const store = new MemoryStore();
+    const others = { "wc/count-30/value/a": "30", "wc/count-4/value/a": "4" };
+    await store.write(new Map(Object.entries({ "wc/count-3/value/a": "3", ...others })));
+    for (const id of [3, 3, 4]) {
+      assert.equal(await findState(store, createContext(id)), "wc/count#0");
+      assert.deepEqual(Object.fromEntries(await store.scan("")), { "wc/count#0/value/a": "3", ...others });
+    }
+  });
+});
+
+it("a Redis cluster in Storm's JSON is refused, instead of using 127.0.0.1", () => {
+  const config = JSON.stringify({ jedisClusterConfig: { nodes: ["node1:7000"] } });
+  const conf = { "topology.state.provider": "redis", "topology.state.provider.config": config };
+  assert.throws(() => getStateAddress(conf, "/lab", "words"), {
+    code: "SL-STATEFUL-PROVIDER",
+    message: /jedisClusterConfig/,
+  });
+});

@@ -1,0 +1,26 @@
+/** Runs Trident topologies to their end on virtual time. */
+
+import { FixedBatchSpout, type Stream, TridentTopology } from "../../../../src/extensions/trident/index.ts";
+import type { Values } from "../../../../src/storm/topology/index.ts";
+import { VirtualCluster } from "../../../kit/virtual-cluster.ts";
+
+export const quick = { "topology.trident.batch.emit.interval.millis": 1, "topology.workers": 2 };
+
+/** Returns the tuples of the stream that `make` makes, in any order. */
+export async function collectOutput(
+  make: (topology: TridentTopology) => Stream,
+  conf = {},
+): Promise<readonly Values[]> {
+  const topology = new TridentTopology();
+  const seen: Values[] = [];
+  make(topology).peek(({ values }) => seen.push(values));
+  const cluster = new VirtualCluster();
+  await cluster.complete(topology.build(), { ...quick, ...conf });
+  return seen.sort((a, b) => (JSON.stringify(a) < JSON.stringify(b) ? -1 : 1));
+}
+
+/** Makes a spout. Each list is a batch. */
+export function createBatchSpout(fields: readonly string[], ...lists: readonly (readonly Values[])[]): FixedBatchSpout {
+  const size = lists[0]?.length ?? 1;
+  return new FixedBatchSpout(fields, size, ...lists.flat());
+}

@@ -1,0 +1,18 @@
+import assert from "node:assert/strict";
+import { it } from "node:test";
+import { getErrorHeadline } from "../../../../src/platform/base/index.ts";
+
+it("an error's headline is its first line, or the component's own error inside a Java exception", () => {
+  const message = `component "spout" (task 4) threw Error: ENOENT: no such file or directory, open '/no'`;
+  const java = [
+    "java.lang.RuntimeException: pid:20209, name:spout exitCode:11, errorString: ",
+    "\tat org.apache.storm.spout.ShellSpout.querySubprocess(ShellSpout.java:223)",
+    "Caused by: java.lang.RuntimeException: org.apache.storm.multilang.NoOutputException: Pipe to subprocess seems to be broken!",
+    "Serializer Exception:",
+    `✗ SL-COMPONENT-FAILED ${message}`,
+    "  why  its stack trace has no line of your code",
+  ];
+  assert.equal(getErrorHeadline(java.join("\n")), `SL-COMPONENT-FAILED ${message}`);
+  assert.equal(getErrorHeadline("java.lang.Error: no\n\tat Other.run"), "java.lang.Error: no");
+  assert.equal(getErrorHeadline(""), "");
+});

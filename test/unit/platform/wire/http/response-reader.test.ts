@@ -1,0 +1,106 @@
+/**
+ * Reads answers from bytes that come in pieces of any size: by length, by chunks, and by the connection's end. Invalid answers are refused.
+ */
+import assert from "node:assert/strict";
+import { describe, it } from "node:test";
+import fc from "fast-check";
+import { EventParser, HttpResponseReader } from "../../../../../src/platform/wire/http/index.ts";
+
+/** Returns `status [body] end`, or a text with `fault: …`. The bytes come in pieces with these cuts. */
+function readAll(text: string, cuts: readonly number[] = []): string {
+  let received = "";
+  let body = "";
+  const reader = new HttpResponseReader({
+    onHead: ({ status, headers }) => {
+      received += `${status} ${headers.get("x") ?? "-"} `;
+    },
+    onBody: (piece) => {
+      body += Buffer.from(piece).toString("latin1");
+    },
+    end: () => {
+      received += `[${body}] end`;
+    },
+    onError: (message) => {
+      received += `[${body}] fault: ${message}`;
+    },
+  });
+  for (const piece of splitAt(Buffer.from(text, "latin1"), cuts)) reader.push(piece);
+  reader.onClose();
+  return received;
+}
+
+function splitAt(bytes: Buffer, cuts: readonly number[]): Buffer[] {
+  const at = [0, ...[...cuts].map((cut) => cut % (bytes.length + 1)).sort((a, b) => a - b), bytes.length];
+  return at.slice(1).map((end, index) => bytes.subarray(at[index], end));
+}
+
+const ok = "HTTP/1.1 200 OK\r\nX: y\r\n";
+const answers: readonly (readonly [string, string])[] = [
+  [`${ok}Content-Length: 5\r\n\r\nhello`, "200 y [hello] end"],
+  [`${ok}Content-Length: 5\r\n\r\nhello, and what is not of it`, "200 y [hello] end"],
+  [`${ok}Content-Length: 0\r\n\r\n`, "200 y [] end"],
+  [`${ok}\r\nall there is`, "200 y [all there is] end"],
+  [
+    `${ok}Transfer-Encoding: chunked\r\n\r\n3\r\nabc\r\n0A;x=y\r\n0123456789\r\n0\r\nT: t\r\n\r\n`,
+    "200 y [abc0123456789] end",
+  ],
+  ["HTTP/1.1 100 Continue\r\n\r\nHTTP/1.1 404 Not Found\r\nContent-Length: 2\r\n\r\nno", "404 - [no] end"],
+  ["HTTP/1.0 500 \r\n\r\n", "500 - [] end"],
+  [`${ok}Content-Length: 5\r\n\r\nhell`, "200 y [hell] fault: the connection ended before the answer did"],
+  [`${ok}Content-Length: five\r\n\r\nhello`, "[] fault: its length is no number"],
+  [`${ok}Transfer-Encoding: chunked\r\n\r\nxyz\r\n`, "200 y [] fault: a chunk has no size"],
+  [`${ok}Transfer-Encoding: chunked\r\n\r\n3\r\nabcd\r\n`, "200 y [abc] fault: a chunk is longer than its size"],
+  ["HTTP/1.1 200 OK\r\nno colon\r\n\r\n", "[] fault: it is no answer of HTTP"],
+  ["220 smtp.example ESMTP\r\n\r\n", "[] fault: it is no answer of HTTP"],
+  ["", "[] fault: the connection ended before the answer did"],
+];
+
+describe("an HTTP response", () => {
+  it("is parsed the same however it is chunked", () => {
+    for (const [text, expected] of answers) {
+      assert.equal(readAll(text), expected);
+      fc.assert(
+        fc.property(fc.array(fc.nat(), { maxLength: 20 }), (cuts) => assert.equal(readAll(text, cuts), expected)),
+      );
+    }
+  });
+
+  it("is rejected if its head or a chunk-size line is too long", () => {
+    assert.equal(readAll(`${ok}Y: ${"y".repeat(100_000)}`), "[] fault: the head is too long");
+    const chunk = `${ok}Transfer-Encoding: chunked\r\n\r\n${"1".repeat(2000)}`;
+    assert.equal(readAll(chunk), "200 y [] fault: a line between chunks is too long");
+  });
+});
+
+describe("server-sent events", () => {
+  const stream = [
+    ": a comment\n\n",
+    "retry: 1000\n\n",
+    'id: life-1\nevent: picture\ndata: {"a":\ndata: 1}\n\n',
+    "data:\u6c49 two bytes and more\r\n\r\n",
+    "event: left without data\n\n",
+    "id\ndata: x\rdata: y\r\r",
+    "data: has no end",
+  ].join("");
+  const expected = [
+    "retry 1000",
+    'life-1 picture {"a":\n1}',
+    "life-1 message \u6c49 two bytes and more",
+    " message x\ny",
+  ];
+
+  it("are parsed the same however they are chunked", () => {
+    fc.assert(
+      fc.property(fc.array(fc.nat(), { maxLength: 30 }), (cuts) => {
+        const events: string[] = [];
+        const parser = new EventParser({
+          onEvent: ({ id, event, data }) => void events.push(`${id} ${event} ${data}`),
+          retry: (delayMs) => void events.push(`retry ${delayMs}`),
+        });
+        for (const piece of splitAt(Buffer.from(stream), cuts)) parser.push(piece);
+        assert.deepEqual(events, expected);
+        assert.equal(parser.heldLength, "data: has no end".length);
+      }),
+    );
+  });
+});

@@ -1,0 +1,88 @@
+/** Exports a small installation and imports it again. No process is started: Maven and the other tools count as missing. */
+import assert from "node:assert/strict";
+import { mkdir, readdir, readFile, stat, writeFile } from "node:fs/promises";
+import { dirname } from "node:path";
+import { describe, it } from "node:test";
+import { exportBundle, type Installation, importBundle } from "../../../../provision/bundle/index.ts";
+import type { ProvisionContext } from "../../../../provision/index.ts";
+import { listFiles, realFileSystem, SeededRandom } from "../../../../src/runtime/index.ts";
+import { createTemporaryDirectory } from "../../../kit/index.ts";
+
+const installed: Readonly<Record<string, string>> = {
+  "package.json": JSON.stringify({ dependencies: { a: "1" }, optionalDependencies: { absent: "1" } }),
+  "bin/storm-lab.mjs": "launcher",
+  "dist/cli.js": "program",
+  "labs/projects/java/pom.xml": "<project/>",
+  "node_modules/a/package.json": JSON.stringify({ dependencies: { b: "1" } }),
+  "node_modules/a/node_modules/b/package.json": "{}",
+};
+const notBundled = ["test/a.test.ts", "node_modules/unused/package.json", "node_modules/a/node_modules/c/package.json"];
+
+async function setUp(missing: string | null = null) {
+  const directory = await createTemporaryDirectory();
+  const files = [...Object.entries(installed), ...notBundled.map((path) => [path, "{}"] as const)];
+  for (const [path, text] of files.filter(([path]) => path !== missing)) {
+    await mkdir(dirname(directory.join("package", path)), { recursive: true });
+    await writeFile(directory.join("package", path), text, { mode: path.startsWith("bin/") ? 0o755 : 0o644 });
+  }
+  const processes = { pid: 1, spawn: () => Promise.reject(new Error("no such program")) };
+  const fs = { ...realFileSystem, temporaryDirectory: directory.path };
+  const place = {
+    runtime: { fs, processes, random: new SeededRandom(1) },
+    home: directory.join("home"),
+  } as unknown as ProvisionContext;
+  const installation: Installation = {
+    packageFolder: directory.join("package"),
+    system: "linux-x64",
+    singleFile: null,
+    userHome: directory.join("user"),
+    fs,
+  };
+  const options = { file: directory.join("lab.tar.gz"), signal: new AbortController().signal };
+  return { directory, place, installation, options, [Symbol.asyncDispose]: () => directory[Symbol.asyncDispose]() };
+}
+
+describe("bundle export and import", () => {
+  it("carry the program and the packages that it needs, and keep executables executable", async () => {
+    await using test = await setUp();
+    const { directory, place, installation, options } = test;
+    const exported = await exportBundle(place, installation, options);
+    assert.equal(exported.files, Object.keys(installed).length);
+    assert.equal(exported.bytes, (await stat(options.file)).size);
+    const folder = directory.join("unpacked");
+    await mkdir(folder);
+    const imported = await importBundle(place, installation, { file: options.file, folder });
+    assert.deepEqual(imported, { folder, files: exported.files + 2, software: [], maven: null });
+    const expected = [...Object.keys(installed), "SHA256SUMS", "storm-lab"];
+    assert.deepEqual((await listFiles(realFileSystem, folder)).sort(), expected.sort());
+    for (const [path, text] of Object.entries(installed)) {
+      assert.equal(await readFile(`${folder}/${path}`, "utf8"), text);
+      assert.equal(((await stat(`${folder}/${path}`)).mode & 0o100) !== 0, path.startsWith("bin/"), path);
+    }
+  });
+
+  it("overwrite neither an archive nor a folder with files", async () => {
+    await using test = await setUp();
+    const { place, installation, options } = test;
+    await exportBundle(place, installation, options);
+    await assert.rejects(exportBundle(place, installation, options), { code: "SL-BUNDLE-EXISTS" });
+    const occupied = { file: options.file, folder: installation.packageFolder };
+    await assert.rejects(importBundle(place, installation, occupied), { code: "SL-BUNDLE-EXISTS" });
+  });
+});
+
+describe("a failed bundle export", () => {
+  const failures = [
+    ["the program is not built", "dist/cli.js", {}, "SL-BUNDLE-INCOMPLETE"],
+    ["a package is missing", "node_modules/a/node_modules/b/package.json", {}, "SL-BUNDLE-INCOMPLETE"],
+    ["npm is missing for another system's Node", null, { system: "darwin-arm64" }, "SL-BUNDLE-INCOMPLETE"],
+    ["Maven is missing", null, { java: true }, "SL-APACHE-MAVEN"],
+    ["it is interrupted", null, { signal: AbortSignal.abort() }, "ABORT_ERR"],
+  ] as const;
+  for (const [cause, missing, more, code] of failures)
+    it(`throws ${code} and leaves no file when ${cause}`, async () => {
+      await using test = await setUp(missing);
+      await assert.rejects(exportBundle(test.place, test.installation, { ...test.options, ...more }), { code });
+      assert.deepEqual(await readdir(test.directory.path), ["package"]);
+    });
+});

@@ -1,0 +1,289 @@
+/**
+ * Checks that each problem gives its finding and no other, that each finding has texts in both languages, and that only safe fixes are
+ * applied without a question.
+ */
+import assert from "node:assert/strict";
+import { describe, it } from "node:test";
+import { type ClusterFacts, checkCluster } from "../../../../provision/doctor/cluster-checks.ts";
+import { checkHosts } from "../../../../provision/doctor/host-checks.ts";
+import {
+  checkMachine,
+  doctorTexts,
+  type Finding,
+  localizeFinding,
+  type MachineFacts,
+} from "../../../../provision/doctor/index.ts";
+import type { ServiceFacts } from "../../../../provision/doctor/storm/service-facts.ts";
+import { checkPeers } from "../../../../provision/doctor/zookeeper/peer-checks.ts";
+import { checkServers } from "../../../../provision/doctor/zookeeper/server-checks.ts";
+import type { ServerResponse } from "../../../../provision/doctor/zookeeper/server-facts.ts";
+import { StormLabError } from "../../../../src/platform/base/index.ts";
+import * as good from "./good-facts.ts";
+
+type TopologyCode = Finding["code"];
+/** Codes about things that could not be asked. Other tests check them. */
+type Unasked = "SL-DOCTOR-UNCHECKED" | "SL-DOCTOR-CLUSTER-FILE";
+/** Codes about components that the doctor talks with. Other tests check them. */
+type Talked = Extract<TopologyCode, `SL-DOCTOR-SHELL-${string}`>;
+
+const { machine, createServerFacts, createYamlFacts } = good;
+const onMachine = (changes: Partial<MachineFacts>) => checkMachine({ ...machine, ...changes });
+const onCluster = (changes: Partial<ClusterFacts>) => checkCluster({ ...good.cluster, ...changes });
+const onServices = (changes: Partial<ServiceFacts>) => onCluster({ services: { ...good.services, ...changes } });
+const onMemory = (changes: Partial<ServiceFacts["memory"]>) =>
+  onServices({ memory: { ...good.services.memory, ...changes } });
+const onTopology = (changes: Partial<typeof good.topology>) =>
+  onServices({ topologies: [{ ...good.topology, ...changes }] });
+const onFirst = (...changes: Parameters<typeof createServerFacts> extends [number, ...infer Rest] ? Rest : never) =>
+  checkServers([createServerFacts(1, ...changes), createServerFacts(2), createServerFacts(3)]);
+const onHost = (changes: Readonly<Record<string, string | null>>) => [
+  ...checkHosts([good.createHostFacts("node2", changes), good.createHostFacts("node3")], "x86_64").findings,
+];
+const withState = (state: ServerResponse["state"]) => ({ answer: { state, counters: null } });
+const withCounters = (counters: Readonly<Record<string, number>>) => ({
+  answer: { state: "follower", counters: new Map(Object.entries(counters)) } as const,
+});
+const taken = {
+  host: "127.0.0.1",
+  port: 8080,
+  use: "the UI",
+  holder: { pid: 7, command: "java" },
+  isAdminServer: false,
+};
+const failure = { component: "spout", worker: "127.0.0.2:6700", secondsAgo: 3 };
+const peer = { id: 3, host: "node3", electionPort: 3888, configFile: "/zoo.cfg", address: "10.0.0.3", problem: null };
+
+const faults: Readonly<Record<Exclude<TopologyCode, Unasked | Talked>, () => Finding[]>> = {
+  "SL-DOCTOR-NODE": () => onMachine({ nodeVersion: "v22.0.0" }),
+  "SL-DOCTOR-LIBC": () => onMachine({ glibc: "2.17" }),
+  "SL-DOCTOR-JAVA": () => onMachine({ java: "missing" }),
+  "SL-DOCTOR-JAVA-OLD": () => onHost({ "java-home": "/opt/jre", "java-version": "1.8" }),
+  "SL-DOCTOR-MEMORY": () => onMachine({ availableBytes: 1e8 }),
+  "SL-DOCTOR-OPEN-FILES": () => onMachine({ openFilesMax: 1024 }),
+  "SL-DOCTOR-DISK": () => onMachine({ disk: { path: "/home", freeBytes: 1e6 } }),
+  "SL-DOCTOR-TEMP": () => onMachine({ temp: { path: "/none", problem: "ENOENT" } }),
+  "SL-DOCTOR-HOST-NAME": () => onMachine({ hostName: { name: "lost", problem: "ENOTFOUND" } }),
+  "SL-DOCTOR-CLOCK": () => onMachine({ nowMs: 0 }),
+  "SL-DOCTOR-PORT": () => onMachine({ takenPorts: [taken] }),
+  "SL-DOCTOR-ADMIN-PORT": () => onMachine({ takenPorts: [{ ...taken, isAdminServer: true }] }),
+  "SL-DOCTOR-PID-FILE": () => onMachine({ leftPidFiles: [{ path: "/run/nimbus1.pid", pid: 8 }] }),
+  "SL-DOCTOR-PROCESS-LEFT": () =>
+    onMachine({ leftProcesses: [{ pid: 9, command: "storm-lab nimbus", cluster: "old" }] }),
+
+  "SL-DOCTOR-HOST-SYSTEM": () => onHost({ processor: "aarch64", libc: null }),
+  "SL-DOCTOR-HOST-LIBRARY": () => onHost({ "libstdc++": null }),
+  "SL-DOCTOR-HOST-HOME": () => onHost({ home: "sh: 17: /export/.storm-lab-try-1: Permission denied" }),
+  "SL-DOCTOR-HOST-MEMORY": () => onHost({ memory: "300000" }),
+  "SL-DOCTOR-HOST-UNKNOWN": () => onHost({ unknown: "node1/nimbus/6627" }),
+  "SL-DOCTOR-HOST-LOOPBACK": () => onHost({ address: "127.0.1.1" }),
+  "SL-DOCTOR-HOST-FOREIGN": () => onHost({ foreign: "10.0.0.2" }),
+  "SL-DOCTOR-HOST-AWAY": () => onHost({ away: "node1/10.0.0.1/6627 No route to host" }),
+  "SL-DOCTOR-HOST-CLOCK": () => onHost({ time: "1767225000.000000000" }),
+
+  "SL-DOCTOR-ZOO-SAMPLE": () =>
+    onFirst({ config: null, problem: { what: "none", hint: "", sample: "/zoo_sample.cfg" } }),
+  "SL-DOCTOR-ZOO-CFG-BROKEN": () =>
+    onFirst({ config: null, problem: { what: "line 3", hint: "mend it", sample: null } }),
+  "SL-DOCTOR-ZOO-CFG": () => onFirst({}, { serverLines: ["server.1=x"] }),
+  "SL-DOCTOR-ZK-SHARED": () => onFirst({}, { clientPort: 2182 }),
+  "SL-DOCTOR-MYID-MISSING": () => onFirst({ myid: null }),
+  "SL-DOCTOR-MYID": () => onFirst({ myid: "7" }),
+  "SL-DOCTOR-MYID-TWICE": () => onFirst({ myid: "2" }),
+  "SL-DOCTOR-ZK-ABSENT": () => onFirst(withState("absent")),
+  "SL-DOCTOR-ZK-DOWN": () => onFirst(withState("looking")),
+  "SL-DOCTOR-ZK-CONNECTIONS": () => onFirst(withState("closed")),
+  "SL-DOCTOR-ZK-MAJORITY": () =>
+    checkServers([
+      createServerFacts(1, withState("looking")),
+      createServerFacts(2, withState("absent")),
+      createServerFacts(3, withState("absent")),
+    ]),
+  "SL-DOCTOR-ZK-APART": () => checkServers([1, 2, 3].map((id) => createServerFacts(id, withState("looking")))),
+  "SL-DOCTOR-ZK-LEADERS": () => onFirst(withState("leader")),
+  "SL-DOCTOR-ZK-HOST": () => checkPeers([{ ...peer, address: null }]),
+  "SL-DOCTOR-ZK-LOOPBACK": () =>
+    checkPeers(
+      [{ ...peer, problem: "ECONNREFUSED" }],
+      [{ host: "node1", address: "127.0.1.1", configFile: "/zoo.cfg" }],
+    ),
+  "SL-DOCTOR-ZK-PEER": () => checkPeers([{ ...peer, problem: "ECONNREFUSED" }]),
+  "SL-DOCTOR-ZK-REFUSED": () => onFirst(withCounters({ connection_rejected: 4 })),
+  "SL-DOCTOR-ZK-FSYNC": () => onFirst(withCounters({ avg_fsynctime: 250.5, cnt_fsynctime: 40, max_fsynctime: 900 })),
+  "SL-DOCTOR-ZK-SESSIONS": () => onFirst({ lateClients: 10 }),
+  "SL-DOCTOR-ZK-PURGE": () => onFirst({ dataBytes: 3e9 }),
+
+  "SL-DOCTOR-STOPPED": () => onCluster({ processes: [{ ...good.supervisor, state: "stopped" }] }),
+  "SL-DOCTOR-ENDED": () =>
+    onCluster({ processes: [{ ...good.supervisor, state: "stopped", lastError: "SL-RPC-LISTEN port 6628" }] }),
+  "SL-DOCTOR-PAUSED": () => onCluster({ processes: [{ ...good.supervisor, state: "paused" }] }),
+  "SL-DOCTOR-OLD-ADDRESS": () =>
+    onCluster({
+      processes: [{ ...good.supervisor, staleListener: { id: "supervisor1", address: "10.0.0.2", port: 6628 } }],
+    }),
+  "SL-DOCTOR-NETWORK-FAULT": () => onCluster({ faults: 2 }),
+  "SL-DOCTOR-SUPERVISOR": () => onServices({ supervisors: [] }),
+  "SL-DOCTOR-NO-SLOTS": () =>
+    onServices({
+      supervisors: [{ host: "127.0.0.2", slots: 0, usedSlots: 0, problem: "the disk is full: /storm-local" }],
+    }),
+  "SL-DOCTOR-SUPERVISOR-ID": () =>
+    onCluster({ yamls: [createYamlFacts("node2"), createYamlFacts("node3", { supervisorId: "id-of-node2" })] }),
+  "SL-DOCTOR-STORM-YAML": () =>
+    onCluster({
+      yamls: [
+        createYamlFacts("node1"),
+        createYamlFacts("node2"),
+        createYamlFacts("node3", { shared: { ...createYamlFacts("node3").shared, "storm.zookeeper.root": "x" } }),
+      ],
+    }),
+  "SL-DOCTOR-DRPC-SERVERS": () =>
+    onCluster({
+      yamls: [
+        createYamlFacts("node1"),
+        createYamlFacts("node2"),
+        createYamlFacts("node3", { shared: { ...createYamlFacts("node3").shared, "drpc.servers": "null" } }),
+      ],
+    }),
+  "SL-DOCTOR-YAML-BROKEN": () =>
+    onCluster({ yamls: [createYamlFacts("node1", { problem: { what: "line 3", hint: "mend it" } })] }),
+  "SL-DOCTOR-YAML-KEY": () => {
+    const misspelt = [{ key: "nimbus.seed", guess: "nimbus.seeds" }];
+    return onCluster({ yamls: [createYamlFacts("node1", { misspelt }), createYamlFacts("node2", { misspelt })] });
+  },
+  "SL-DOCTOR-NAME": () =>
+    onCluster({
+      yamls: [createYamlFacts("node1", { hosts: [{ key: "nimbus.seeds", host: "nmbus", address: null }] })],
+    }),
+  "SL-DOCTOR-LOOPBACK": () => {
+    const hosts = [
+      { key: "nimbus.seeds", host: "node1", address: "127.0.1.1" },
+      { key: "nimbus.seeds", host: "node2", address: "10.0.0.2" },
+    ];
+    return onCluster({ yamls: [createYamlFacts("node1", { hosts })] });
+  },
+  "SL-DOCTOR-ZK-AWAY": () => onMemory({ state: "away" }),
+  "SL-DOCTOR-ZK-ROOT": () => onMemory({ state: "missing" }),
+  "SL-DOCTOR-ZK-ROOT-REFUSED": () => onMemory({ state: "refused" }),
+  "SL-DOCTOR-SKEW": () => onMemory({ clocks: [{ id: "a", host: "node2", aheadMs: -60_000 }] }),
+  "SL-DOCTOR-NIMBUS-LEADER": () => onServices({ leader: null }),
+  "SL-DOCTOR-NIMBUS-NAME": () =>
+    onServices({ leader: { host: "c0ffee", port: 6627, seed: "nimbus:6627", problem: "ENOTFOUND" } }),
+  "SL-DOCTOR-ZNODE": () =>
+    onServices({ unreadable: [{ path: "/storm/storms/test", what: "/storm/storms/test holds no StormBase" }] }),
+  "SL-DOCTOR-DRPC": () => onServices({ silent: [{ place: "127.0.0.1:3773", key: "drpc.invocations.port" }] }),
+  "SL-DOCTOR-DRPC-FUNCTION": () => onServices({ unfetched: [{ name: "reach", seconds: 12, place: "127.0.0.1:3774" }] }),
+  "SL-DOCTOR-DRPC-TIMEOUT": () =>
+    onCluster({ yamls: [createYamlFacts("node1", { callSecs: 10 }), createYamlFacts("node2", { callSecs: 10 })] }),
+
+  "SL-DOCTOR-SLOTS": () => onTopology({ workers: 1 }),
+  "SL-DOCTOR-TOPOLOGY-HOST": () => onTopology({ workers: 0, host: "nod3" }),
+  "SL-DOCTOR-FILE-MISSING": () =>
+    onTopology({ errors: [{ ...failure, text: "ENOENT: no such file, open 'words.txt'" }] }),
+  "SL-DOCTOR-COMPONENT-ERROR": () => onTopology({ errors: [{ ...failure, text: "TypeError: x" }] }),
+  "SL-DOCTOR-TUPLES-FAILED": () => onTopology({ spouts: [{ id: "spout", failed: 12, completeMs: 20_000 }] }),
+  "SL-DOCTOR-TUPLES-LATE": () => onTopology({ spouts: [{ id: "spout", failed: 0, completeMs: 20_000 }] }),
+  "SL-DOCTOR-WORKER-START": () =>
+    onTopology({ hasStarted: false, errors: [{ ...failure, component: "__system", text: "InvalidClassException" }] }),
+  "SL-DOCTOR-WORKER-LOOP": () =>
+    onCluster({
+      exits: [
+        { topologyId: "wc-1-1", slot: "node2:6700", count: 3, lastError: "no such table", logFile: "/worker.log" },
+      ],
+    }),
+};
+
+describe("the doctor", () => {
+  it("finds nothing on a healthy machine and cluster", () => {
+    assert.deepEqual([...checkMachine(machine), ...checkCluster(good.cluster), ...checkPeers([peer])], []);
+  });
+
+  for (const [code, make] of Object.entries(faults)) {
+    it(`reports only ${code} for its fault, with a complete text in both languages`, () => {
+      const [finding, ...more] = make();
+      assert.ok(finding !== undefined);
+      assert.deepEqual([finding.code, more.map((other) => other.code)], [code, []]);
+      for (const language of ["en", "zh"] as const) {
+        const description = localizeFinding(finding, language);
+        assert.doesNotMatch(
+          `${description.what} ${description.why} ${description.fix}`,
+          /\{\w+\}|undefined|null/,
+          "every value is there",
+        );
+        assert.equal(/\p{Script=Han}/u.test(description.why), language === "zh");
+      }
+    });
+  }
+
+  it("checks each host, and merges a finding that several hosts share", () => {
+    const off = {
+      ...good.createHostFacts("node1"),
+      found: new StormLabError({ code: "SL-HOST-LOST", what: "", why: "", hint: "" }),
+    };
+    const changes = { away: "node1/10.0.0.1/6627 no answer", taken: "6700 12", libc: "glibc 2.17" };
+    const looks = [off, good.createHostFacts("node2", changes), good.createHostFacts("node3", { libc: "glibc 2.17" })];
+    const { findings, lost } = checkHosts(looks, "x86_64");
+    assert.deepEqual(
+      findings.map((finding) => localizeFinding(finding, "en").what),
+      ["node2, node3: the C library is 2.17", "node2: port 6700 on node2 for a worker of node2 is taken by ?"],
+    );
+    assert.deepEqual(
+      lost.map(({ node }) => node),
+      ["node1"],
+    );
+  });
+
+  it("does not report a port that the cluster's own process holds", () => {
+    const holder = "12 77 storm-lab worker /export/clusters/three/node2";
+    assert.deepEqual(onHost({ taken: "6700 12", holder, memory: "1000" }), []);
+    assert.equal(onHost({ taken: "6700 12", holder: "12 77 java" })[0]?.values.holder, "77 (java)");
+  });
+
+  it("has general explanations of its codes that need no template values", () => {
+    for (const [code, { why, hint }] of Object.entries(doctorTexts))
+      assert.doesNotMatch(`${why.en} ${hint.en} ${why.zh} ${hint.zh}`, /\{\w+\}/, code);
+  });
+
+  it("infers a server's myid from its folder or by elimination", () => {
+    const listSuggestedIds = (...changes: { myid: string | null; ownId: number | null }[]) =>
+      checkServers(changes.map((change, index) => createServerFacts(index + 1, change))).map(
+        ({ fix }) => /echo (\d)/.exec(fix ?? "")?.[1],
+      );
+    const none = { myid: null, ownId: null };
+    assert.deepEqual(listSuggestedIds({ myid: "1", ownId: 1 }, { myid: "1", ownId: 2 }, { myid: "3", ownId: 3 }), [
+      "2",
+    ]);
+    assert.deepEqual(listSuggestedIds({ myid: "3", ownId: null }, none, { myid: "1", ownId: null }), ["2"]);
+    assert.deepEqual(
+      listSuggestedIds(none, none, { myid: "1", ownId: null }),
+      [undefined, undefined],
+      "nobody can tell",
+    );
+  });
+
+  it("accepts a standalone server without myid, and a server that may not report its mode", () => {
+    const alone = createServerFacts(
+      1,
+      { myid: null, answer: { state: "standalone", counters: null } },
+      { servers: [], serverLines: [] },
+    );
+    assert.deepEqual(checkServers([alone]), []);
+    assert.deepEqual(onFirst(withState("mute")), []);
+  });
+
+  it("reports a lost quorum, or a stopped ZooKeeper process, as a single finding", () => {
+    const down = [1, 2, 3].map((id) => createServerFacts(id, withState("absent")));
+    const listCodes = (changes: Partial<ClusterFacts>) => onCluster(changes).map(({ code }) => code);
+    assert.deepEqual(listCodes({ servers: down, services: { ...good.services, leader: null } }), [
+      "SL-DOCTOR-ZK-MAJORITY",
+    ]);
+    const process = { ...good.supervisor, id: "zookeeper1", role: "zookeeper", state: "stopped" } as const;
+    const one = [createServerFacts(1, withState("absent")), createServerFacts(2), createServerFacts(3)];
+    assert.deepEqual(listCodes({ servers: one, processes: [good.supervisor, process] }), ["SL-DOCTOR-STOPPED"]);
+  });
+
+  it("has only automatic fixes that kill no process and delete no data", () => {
+    const kinds = Object.values(faults).flatMap((make) => make().flatMap(({ safe }) => safe?.kind ?? []));
+    const safe = ["copy-file", "remove-pid-file", "resume", "start", "write-file"];
+    assert.deepEqual([...new Set(kinds)].sort(), safe);
+  });
+});

@@ -1,0 +1,33 @@
+import assert from "node:assert/strict";
+import { join } from "node:path";
+import { it } from "node:test";
+import { repositoryRoot, startProcess, timeouts } from "../../kit/index.ts";
+
+const base = join(repositoryRoot, "src", "platform", "base", "index.ts");
+const program = `
+  const { createRealRuntime, toShortageError } = await import(${JSON.stringify(base)});
+  const told = [];
+  const { fs, processes } = createRealRuntime({ name: "n", self: { command: [] }, sink: ({ message }) => told.push(message) });
+  const open = [];
+  let refusal;
+  while (refusal === undefined) await fs.open("/dev/null", "read").then((file) => open.push(file), (error) => (refusal = error));
+  const looks = [() => processes.identity(process.pid), () => processes.identity(process.pid)];
+  const codes = looks.map((look) => { try { return look(); } catch (error) { return toShortageError(error)?.code; } });
+  for (const file of open) await file.close();
+  console.log(JSON.stringify({ told, codes, is: processes.identity(process.pid) !== null }));`;
+
+it("a process that is out of file descriptors reports it once, and does not take a live process for dead", {
+  skip: process.platform !== "linux",
+}, async () => {
+  const args = ["--conditions=storm-lab-source", "--input-type=module", "--eval", program];
+  await using child = startProcess("sh", ["-c", 'ulimit -n 100 && exec "$0" "$@"', process.execPath, ...args]);
+  await child.assertExit(0, timeouts.response);
+  const { told, codes, is } = JSON.parse(child.stdout) as { told: string[]; codes: string[]; is: boolean };
+  assert.deepEqual(codes, ["SL-OPEN-FILES", "SL-OPEN-FILES"]);
+  assert.equal(is, true);
+  assert.equal(told.length, 1);
+  assert.match(
+    told[0] ?? "",
+    /^SL-OPEN-FILES this process has reached its limit of open files and connections\. Why: .*ulimit -n.*\. Try: raise/,
+  );
+});

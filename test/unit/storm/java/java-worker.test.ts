@@ -1,0 +1,60 @@
+import assert from "node:assert/strict";
+import { describe, it } from "node:test";
+import { StormConf } from "../../../../src/storm/conf/index.ts";
+import { buildJavaCommand, buildJavaWorkerConf, type JavaWorker } from "../../../../src/storm/java/worker/index.ts";
+
+const conf = new StormConf({
+  "storm.zookeeper.servers": ["127.0.0.1:2181", "127.0.0.1:2182"],
+  "storm.zookeeper.auth.scheme": "digest",
+  "storm.zookeeper.auth.payload": "super:secret",
+  "worker.childopts": "-Xmx%HEAP-MEM%m -Xloggc:artifacts/gc.log",
+});
+const worker: JavaWorker = {
+  ...{ java: "/jdk/bin/java", storm: "/storm", logging: "/storm/worker.xml", quickStart: [], conf, topologyConf: {} },
+  assignment: { topology_id: "words-1-2", executors: [] },
+  ...{ supervisorId: "s1", thriftPort: 6628, port: 6701, workerId: "w1" },
+  ...{
+    codeDirectory: "/code",
+    logDir: "/logs",
+    artifacts: "/logs/words",
+    home: "/local/workers/w1",
+    localDir: "/local",
+  },
+};
+
+describe("a Java worker", () => {
+  it("gets the childopts of its node and its topology, with %ID% and the like substituted", () => {
+    const childopts = ["-Da=%ID%,%WORKER-PORT%", "-Db=%WORKER-ID% %TOPOLOGY-ID%", "-Dc=%OTHER%"];
+    const { args } = buildJavaCommand({ ...worker, topologyConf: { "topology.worker.childopts": childopts } });
+    const wanted = ["-Xmx768m", "-Xloggc:/logs/words/gc.log", "-Da=6701,6701", "-Db=w1 words-1-2", "-Dc=%OTHER%"];
+    assert.deepEqual(args.slice(args.indexOf("-Xmx768m"), args.indexOf("-cp")), wanted);
+    assert.deepEqual(args.slice(-6), [
+      "org.apache.storm.daemon.worker.Worker",
+      ...["words-1-2", "s1", "6628", "6701", "w1"],
+    ]);
+  });
+
+  it("has the heap that nimbus has planned, or else that of the topology", () => {
+    const getHeapArg = (parts: Partial<JavaWorker>) =>
+      buildJavaCommand({ ...worker, ...parts }).args.find((arg) => /^-Xmx/.test(arg));
+    const resources = { mem_on_heap: 255.5 };
+    assert.equal(getHeapArg({ topologyConf: { "worker.heap.memory.mb": 512 } }), "-Xmx512m");
+    assert.equal(getHeapArg({ assignment: { ...worker.assignment, resources } }), "-Xmx256m");
+  });
+
+  it("gets each ZooKeeper server's port, and Netty authentication with its topology's own secret", () => {
+    assert.deepEqual(buildJavaWorkerConf(worker), {
+      "storm.zookeeper.servers": ["127.0.0.1:2181,127.0.0.1"],
+      "storm.zookeeper.port": 2182,
+      // Source: ZooKeeper's own DigestAuthenticationProvider.
+      "storm.zookeeper.superACL": "digest:super:lK75jTNcA+U9vtVEw5vB51mj/w4=",
+      "storm.zookeeper.topology.auth.scheme": "digest",
+      // Source: printf words | openssl dgst -sha256 -hmac super:secret
+      "storm.zookeeper.topology.auth.payload":
+        "topology-words:a7280c007a5b797850099d48d4b1b246ed74aa110a168d269eb117d056c6f33c",
+      "storm.messaging.netty.authentication": true,
+      "storm.local.dir": "/local",
+      "worker.childopts": "-Xmx%HEAP-MEM%m -Xloggc:artifacts/gc.log",
+    });
+  });
+});

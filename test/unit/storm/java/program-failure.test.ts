@@ -1,0 +1,94 @@
+/** Tests the errors of programs in jars. The exceptions have the form that Java 17 prints with Apache Storm 2.8.3. */
+import assert from "node:assert/strict";
+import { describe, it } from "node:test";
+import { requireClass } from "../../../../src/storm/java/jar-errors.ts";
+import { parseJavaOptions } from "../../../../src/storm/java/jvm.ts";
+import { ErrorOutput, type ProgramRun, programFailedError } from "../../../../src/storm/java/program-failure.ts";
+
+const run: ProgramRun = {
+  command: "submit",
+  jar: "/p/app.jar",
+  mainClass: "a.Main",
+  args: ["x y"],
+  stormVersion: "2.8.3",
+};
+
+function explain(exception: string, changes: Partial<ProgramRun> = {}): string {
+  const output = new ErrorOutput();
+  const printed = `java.io.IOException: only logged\nException in thread "main" ${exception}\n\tat a.Main.main(Main.java:9)`;
+  for (const line of printed.split("\n")) output.add(line);
+  const { message, why, hint } = programFailedError({ ...run, ...changes }, 1, output.text);
+  return [message, why, hint].join("\n");
+}
+
+describe("the error of a program that has failed", () => {
+  const cases: [cause: string, exception: string, expected: RegExp][] = [
+    [
+      "a name that is taken",
+      "java.lang.RuntimeException: Topology name wc is either not allowed or it already exists on the cluster",
+      /^storm-lab kill wc -w 0 /m,
+    ],
+    [
+      "a name with a dot",
+      "java.lang.RuntimeException: Topology name w.c is either not allowed or it already exists on the cluster",
+      /must not contain/,
+    ],
+    ["a name that nimbus has", "AlreadyAliveException(msg:wc is already active)", /^storm-lab kill wc -w 0 /m],
+    [
+      "Storm 0.9",
+      "java.lang.NoClassDefFoundError: backtype/storm/topology/IRichSpout",
+      /org\.apache\.storm for backtype\.storm/,
+    ],
+    [
+      "a call of Storm 1",
+      "java.lang.NoSuchMethodError: 'void org.apache.storm.LocalCluster.submitTopology(java.lang.String, java.util.Map)'",
+      /another version of Storm.*\nname Storm 2\.8\.3 in pom\.xml/,
+    ],
+    [
+      "a LocalCluster",
+      "java.lang.NoClassDefFoundError: org/apache/storm/LocalCluster",
+      /^storm-lab local \/p\/app\.jar a\.Main 'x y'$/m,
+    ],
+    ["a missing library", "java.lang.NoClassDefFoundError: com/google/gson/Gson", /gson\/Gson\n.*\n.*--jars/],
+    [
+      "a missing argument",
+      "java.lang.ArrayIndexOutOfBoundsException: Index 1 out of bounds for length 1",
+      /got 1 argument/,
+    ],
+    ["a class without main", "java.lang.NoSuchMethodException: a.Main.main([Ljava.lang.String;)", /has no method/],
+  ];
+  for (const [cause, exception, expected] of cases)
+    it(`has a hint for ${cause}`, () => assert.match(explain(exception), expected));
+
+  it("names the original cause and the user's own line", () => {
+    const exception = [
+      "java.lang.RuntimeException: wrapped",
+      "Caused by: java.io.FileNotFoundException: words.txt (No such file or directory)",
+      "\tat java.base/java.io.FileInputStream.open0(Native Method)",
+      "\tat a.Words.<init>(Words.java:4)",
+    ];
+    assert.deepEqual(explain(exception.join("\n")).split("\n"), [
+      "a.Main of app.jar threw FileNotFoundException: words.txt (No such file or directory)",
+      "it was thrown at a.Words.<init>(Words.java:4)",
+      "correct the program or its arguments",
+    ]);
+  });
+
+  it("does not suggest --jars for storm-lab local", () => {
+    assert.doesNotMatch(explain("java.lang.NoClassDefFoundError: b/C", { command: "local" }), /--jars/);
+  });
+
+  it("does not blame an exception that was only logged", () => {
+    assert.match(programFailedError(run, 3, "java.io.IOException: only logged\n").message, /ended with exit code 3$/);
+  });
+});
+
+it("the corrected command for a wrong class keeps the program's arguments", () => {
+  assert.throws(() => requireClass("local", "app.jar", ["Main", "my words", "-n"], new Set(["a.Main"])), {
+    hint: "storm-lab local app.jar a.Main -- 'my words' -n",
+  });
+});
+
+it("Java's options keep the blanks within quotes, as STORM_JAR_JVM_OPTS does with Storm 2.8.3", () => {
+  assert.deepEqual(parseJavaOptions(` -Dx="a b"  -Xmx1g '-Dy=c "d"'`), ["-Dx=a b", "-Xmx1g", '-Dy=c "d"']);
+});

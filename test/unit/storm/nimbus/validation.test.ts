@@ -1,0 +1,188 @@
+import assert from "node:assert/strict";
+import { describe, it } from "node:test";
+import {
+  type Bolt,
+  type ComponentCommon,
+  InvalidTopologyException,
+  type SpoutSpec,
+  type StormTopology,
+} from "../../../../src/platform/wire/thrift/index.ts";
+import { StormConf } from "../../../../src/storm/conf/index.ts";
+import {
+  validateBlobs,
+  validateConfText,
+  validateName,
+  validateStormVersion,
+  validateTopology,
+} from "../../../../src/storm/nimbus/validate-topology.ts";
+
+const cluster = new StormConf({});
+const shell = (id: string) => ({ shell: { execution_command: "storm-lab", script: `component topology.ts#${id}` } });
+const common = (parts: Partial<ComponentCommon> = {}): ComponentCommon => ({
+  inputs: [],
+  streams: new Map(),
+  parallelism_hint: 1,
+  ...parts,
+});
+
+function spout(id: string, parts: Partial<ComponentCommon> = {}): SpoutSpec {
+  const streams = new Map([["default", { output_fields: ["word"], direct: false }]]);
+  return { spout_object: shell(id), common: common({ streams, ...parts }) };
+}
+
+function bolt(id: string, parts: Partial<ComponentCommon> = {}): Bolt {
+  const inputs = [[{ componentId: "s", streamId: "default" }, { shuffle: {} }] as const];
+  return { bolt_object: shell(id), common: common({ inputs, ...parts }) };
+}
+
+function topology(parts: Partial<StormTopology> = {}): StormTopology {
+  return {
+    spouts: new Map([["s", spout("s")]]),
+    bolts: new Map([["b", bolt("b")]]),
+    state_spouts: new Map(),
+    ...parts,
+  };
+}
+
+function assertRejected(check: () => unknown, message: RegExp): void {
+  assert.throws(check, (error) => {
+    assert.ok(InvalidTopologyException.is(error), String(error));
+    assert.match(error.value.msg, message);
+    return true;
+  });
+}
+
+const check = (parts: Partial<StormTopology>, conf = {}) => validateTopology(topology(parts), conf, cluster);
+const createInputs = (componentId: string, streamId = "default", grouping: object = { shuffle: {} }) =>
+  [[{ componentId, streamId }, grouping]] as never;
+
+describe("a topology's name", () => {
+  it("may be plain text in any language, with spaces and hyphens", () => {
+    for (const name of ["word-count", "wc 2", "词频统计", "a".repeat(150)]) validateName(name);
+  });
+
+  it("is rejected if it is blank, too long, or has characters that Storm or a file name forbids", () => {
+    for (const name of ["", "a/b", "a.b", "a:b", "a\\b", " ", "a\nb", "a\0b", "x".repeat(300), "<b>"]) {
+      assertRejected(() => validateName(name), /Topology name/);
+    }
+  });
+});
+
+describe("a topology's conf", () => {
+  it("must be a JSON object whose values are valid for their keys", () => {
+    assert.deepEqual(validateConfText('{"topology.workers": 3, "my.key": [1]}'), {
+      "topology.workers": 3,
+      "my.key": [1],
+    });
+    assert.deepEqual(validateConfText(""), {});
+    assertRejected(() => validateConfText("{"), /no JSON object/);
+    assertRejected(() => validateConfText("[]"), /no JSON object/);
+    assertRejected(() => validateConfText("null"), /no JSON object/);
+    assertRejected(() => validateConfText('{"topology.workers": "three"}'), /topology\.workers.*whole number/);
+    assertRejected(() => validateConfText('{"topology.blobstore.map": {}}'), /topology\.blobstore\.map/);
+  });
+
+  it("may name only existing blobs, each with an unused local name inside the worker's folder", () => {
+    const checkBlobs = (map: object) => () =>
+      validateBlobs(validateConfText(JSON.stringify({ "topology.blobstore.map": map }), true), new Set(["a", "b"]));
+    checkBlobs({ a: {}, b: { localname: "./words.txt", uncompress: true } })();
+    assertRejected(checkBlobs({ c: {} }), /"c" .* does not exist/);
+    for (const a of [null, { localname: 1 }, { uncompress: "yes" }])
+      assertRejected(checkBlobs({ a }), /must be a mapping such as/);
+    for (const localname of ["", "..", "../x", "/x"])
+      assertRejected(checkBlobs({ a: { localname } }), /cannot be named/);
+    for (const localname of ["a", "storm.yaml"]) assertRejected(checkBlobs({ a: {}, b: { localname } }), /is taken/);
+  });
+
+  it("has metrics consumers only in Java, each with a class and a bounded number of tasks", () => {
+    const conf = (consumer: unknown) => ({ "topology.metrics.consumer.register": [consumer] });
+    validateConfText(JSON.stringify(conf({ class: "A" })), true);
+    assertRejected(() => validateConfText(JSON.stringify(conf({ class: "A" }))), /only a Java topology/);
+    for (const wrong of [null, "A", { class: "A", "parallelism.hint": 0 }])
+      assertRejected(() => validateConfText(JSON.stringify(conf(wrong)), true), /must be a list such as/);
+    assertRejected(() => check({}, conf({ class: "A", "parallelism.hint": 200_000 })), /\[__metrics_A\] has 200000/);
+    assertRejected(() => validateConfText('{"topology.groups": ["a"]}', true), /does not check users/);
+  });
+});
+
+describe("a topology's structure", () => {
+  it("is accepted when it is valid, also without bolts", () => {
+    check({});
+    check({ bolts: new Map() });
+  });
+
+  it("needs a spout without inputs, and valid, unique ids", () => {
+    assertRejected(() => check({ spouts: new Map() }), /no spout.*add one with setSpout/);
+    assertRejected(() => check({ bolts: new Map([["__b", bolt("__b")]]) }), /"__b" is not a valid component id/);
+    assertRejected(() => check({ bolts: new Map([["s", bolt("s")]]) }), /Duplicate component ids: \[s\]/);
+    const streams = new Map([["__x", { output_fields: [], direct: false }]]);
+    assertRejected(
+      () => check({ bolts: new Map([["b", bolt("b", { streams })]]) }),
+      /"__x" of "b" is not a valid stream id/,
+    );
+    assertRejected(
+      () => check({ spouts: new Map([["s", spout("s", { inputs: createInputs("b") })]]) }),
+      /May not declare inputs for a spout/,
+    );
+  });
+
+  it("may subscribe only to existing components, streams and fields", () => {
+    const with_ = (inputs: ComponentCommon["inputs"]) => () =>
+      check({ bolts: new Map([["b", bolt("b", { inputs })]]) });
+    assertRejected(with_(createInputs("nobody")), /non-existent component \[nobody\]; the topology has: b, s/);
+    assertRejected(
+      with_(createInputs("s", "other")),
+      /non-existent stream: \[other\] of component \[s\]; it declares: default/,
+    );
+    assertRejected(
+      with_(createInputs("s", "default", { fields: ["line"] })),
+      /non-existent fields: \[line\]; its fields are: word/,
+    );
+    assertRejected(
+      with_(createInputs("s", "default", { direct: {} })),
+      /a direct stream and a direct grouping need each other/,
+    );
+    with_(createInputs("s", "default", { fields: ["word"] }))();
+    with_(createInputs("s", "default", { fields: [] }))();
+    with_(createInputs("__system", "__tick"))();
+    // Such a bolt may get ticks.
+    with_([])();
+  });
+
+  it("may have shell and Java components, but no Java grouping on a non-Java bolt", () => {
+    const checkForeign = (object: object) => () =>
+      check({ bolts: new Map([["b", { ...bolt("b"), bolt_object: object as never }]]) });
+    checkForeign({ shell: { execution_command: "python3", script: "bolt.py" } })();
+    checkForeign({ serialized_java: Buffer.from("x") })();
+    checkForeign({ java_object: { full_class_name: "org.example.B", args_list: [] } })();
+    const inJava = createInputs("s", "default", { custom_object: { full_class_name: "org.example.G", args_list: [] } });
+    const checkGrouping = () => check({ bolts: new Map([["b", bolt("b", { inputs: inJava })]]) });
+    assertRejected(checkGrouping, /a grouping of component "b" is .*org\.example\.G/);
+  });
+
+  it("is rejected if its numbers of executors, tasks or workers are out of range", () => {
+    const checkHint =
+      (parallelism_hint: number, json_conf = "{}") =>
+      () =>
+        check({ bolts: new Map([["b", bolt("b", { parallelism_hint, json_conf })]]) });
+    for (const hint of [0, -1, 2_000_000_000]) assertRejected(checkHint(hint), /has .* executors/);
+    assertRejected(checkHint(1, '{"topology.tasks": 0}'), /0 tasks/);
+    assertRejected(checkHint(1, '{"topology.tasks": 1e9}'), /tasks/);
+    assertRejected(checkHint(1, "not json"), /JSON/);
+    assertRejected(() => check({}, { "topology.workers": 0 }), /topology\.workers is 0/);
+    const small = new StormConf({ "nimbus.slots.perTopology": 2, "nimbus.executors.perTopology": 3 });
+    assertRejected(() => validateTopology(topology(), { "topology.workers": 3 }, small), /more than 2 workers/);
+    assertRejected(
+      () => validateTopology(topology({ bolts: new Map([["b", bolt("b", { parallelism_hint: 3 })]]) }), {}, small),
+      /more than 3 executors/,
+    );
+  });
+});
+
+it("a Java topology is refused if its client has another major version than the workers, as by Apache Storm 2.8.3", () => {
+  const validate = (version: object) => () => validateStormVersion(version as never, "2.8.8+storm-lab");
+  for (const storm_version of ["1.2.3", "3.0.0"])
+    assert.throws(validate({ storm_version }), /submitted with storm version/);
+  for (const version of [{}, { storm_version: "2.4.0" }, { storm_version: "Unknown" }])
+    assert.doesNotThrow(validate(version));
+});

@@ -1,0 +1,46 @@
+/** Tests what a supervisor reads in the files of a Java worker that has ended. test/interop has a real worker's. */
+import assert from "node:assert/strict";
+import { describe, it } from "node:test";
+import { SimulatedWorld } from "../../../../src/runtime/index.ts";
+import { watchStart } from "../../../../src/storm/supervisor/start-error.ts";
+
+const logLine = (level: string, message: string) =>
+  `2026-01-02 03:04:05.678 o.a.s.u.Utils main [${level}] ${message}\n`;
+const earlier = logLine("ERROR", "an error of the slot's previous worker");
+
+function readAfter(log: string, printed = ""): Promise<string | null> {
+  const world = new SimulatedWorld({ seed: 1, logLevel: "error" });
+  const { fs } = world.start({ host: "node" }).runtime;
+  const read = async () => {
+    await fs.makeDirectory("/logs");
+    await fs.writeFile("/logs/worker.log", Buffer.from(earlier));
+    const readError = await watchStart(fs, "/logs");
+    await fs.writeFile("/logs/worker.log", Buffer.from(earlier + log));
+    await fs.writeFile("/logs/worker.log.err", Buffer.from(printed));
+    return readError();
+  };
+  return world.finish(read(), { what: "the error is read" });
+}
+
+describe("a Java worker's startup error", () => {
+  const failure = `${logLine("ERROR", "Received error in thread main.. terminating worker...")}java.lang.Error: wrapped
+\tat org.apache.storm.utils.Utils.handleUncaughtException(Utils.java:674) ~[storm-client-2.8.3.jar:2.8.3]
+Caused by: java.io.InvalidClassException: Count; local class incompatible
+\tat java.base/java.io.ObjectStreamClass.initNonProxy(ObjectStreamClass.java:597) ~[?:?]
+${logLine("ERROR", "Halting process: Worker died")}java.lang.RuntimeException: Halting process
+`;
+
+  it("is the root cause of this worker's first logged error", async () => {
+    const frame = "java.io.ObjectStreamClass.initNonProxy(ObjectStreamClass.java:597)";
+    assert.equal(await readAfter(failure), `InvalidClassException: Count; local class incompatible\n\tat ${frame}`);
+  });
+
+  it("is what Java has printed if nothing was logged", async () => {
+    const printed = "Picked up JAVA_TOOL_OPTIONS: -Xss1m\nUnrecognized VM option 'UseConcMarkSweepGC'\n";
+    assert.equal(await readAfter("", printed), "Unrecognized VM option 'UseConcMarkSweepGC'");
+  });
+
+  it("is not reported by the supervisor once a component has started", async () => {
+    assert.equal(await readAfter(logLine("INFO", "Preparing bolt count:[2]") + failure), null);
+  });
+});

@@ -1,0 +1,12 @@
+import assert from "node:assert/strict";
+import { it } from "node:test";
+import { findMistakeHint } from "../../../../src/storm/user-code/errors/mistake-hints.ts";
+
+it("a call of one of Storm's Java methods gets a hint with the form that works here", () => {
+  const getHint = (call: string) => findMistakeHint(new TypeError(`${call} is not a function`))?.en;
+  assert.equal(getHint("context.getThisComponentId"), "write context.thisComponentId for Storm's getThisComponentId()");
+  assert.equal(getHint("context.getThisTaskIndex"), "write context.thisTaskIndex for Storm's getThisTaskIndex()");
+  assert.equal(getHint("this.words.inc"), "write counter.increment() for Storm's inc()");
+  assert.equal(getHint("input.getLongByField"), "write tuple.getNumberByField(field) for Storm's getLongByField()");
+  assert.equal(getHint("this.ownMethod"), undefined);
+});

@@ -1,0 +1,36 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { SimulatedWorld } from "../../../../src/runtime/index.ts";
+import { findModuleVariable } from "../../../../src/storm/user-code/index.ts";
+
+const lines: readonly (readonly [line: string, name: string | null])[] = [
+  ["let total = 0;", "total"],
+  ["export var seen;", "seen"],
+  ["export const counts = new Map<string, number>();", "counts"],
+  ["const all: string[] = [];", "all"],
+  ["const stats = { name: 'a', hits: 0 };", "stats"],
+  ["  private static count = 0;", "count"],
+  ["  static readonly cache = new Map();", "cache"],
+  ['const words = ["a", "b"];', null],
+  ['const stop = new Set(["the"]);', null],
+  ["const limits = { share: 0.5 };", null],
+  ["  let inner = 0;", null],
+  ['  static readonly streams = ["a"];', null],
+  ["  static make() {}", null],
+];
+
+test("module-level variables are found in user code, but not in packages", async () => {
+  const world = new SimulatedWorld({ seed: 1 });
+  const { runtime } = world.start({ host: "a" });
+  const files = ["/topology.ts", "/node_modules/index.js"] as const;
+  await world.finish(runtime.fs.makeDirectory("/node_modules"), { what: "a folder" });
+  await world.finish(runtime.fs.writeFile(files[1], Buffer.from("let theirs;")), { what: "a package" });
+  for (const [line, name] of lines) {
+    await world.finish(runtime.fs.writeFile(files[0], Buffer.from(`// A module.\n${line}\n`)), { what: "a file" });
+    assert.equal(
+      await world.finish(findModuleVariable(runtime, files), { what: line }),
+      name && `${name} (topology.ts:2)`,
+      line,
+    );
+  }
+});

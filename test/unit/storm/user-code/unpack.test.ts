@@ -1,0 +1,126 @@
+import assert from "node:assert/strict";
+import { readdir } from "node:fs/promises";
+import { describe, it } from "node:test";
+import { deflateRawSync } from "node:zlib";
+import { unzip, zip } from "../../../../src/storm/user-code/archive/zip.ts";
+import { unpackCode, unpackZip } from "../../../../src/storm/user-code/index.ts";
+import { createTemporaryDirectory } from "../../../kit/index.ts";
+import { buildSpoutSource, buildTopologySource, pack, runtime, writeFiles } from "./user-code.ts";
+
+const toBytes = (text: string) => new TextEncoder().encode(text);
+
+/** Returns the paths that are written for an archive. */
+async function listUnpacked(archive: Uint8Array): Promise<string[]> {
+  await using worker = await createTemporaryDirectory();
+  await unpackCode(runtime.fs, archive, worker.join("new"));
+  return (await readdir(worker.path, { recursive: true })).sort();
+}
+
+async function assertRefused(archive: Uint8Array, expected: RegExp): Promise<void> {
+  await using worker = await createTemporaryDirectory();
+  await assert.rejects(unpackCode(runtime.fs, archive, worker.path), { code: "SL-CODE-ARCHIVE", message: expected });
+  assert.deepEqual(await readdir(worker.path), [], "nothing was written");
+}
+
+async function packTopology(): Promise<Map<string, Uint8Array>> {
+  await using userDir = await createTemporaryDirectory();
+  await writeFiles(userDir, { "topology.mjs": buildTopologySource(buildSpoutSource("1")) });
+  const [packed] = await pack(userDir.join("topology.mjs"));
+  assert.ok(packed !== undefined);
+  return unzip(packed.archive, () => true, { bytesMax: 1 << 30, filesMax: 1 << 20 });
+}
+
+describe("an archive", () => {
+  it("without a storm-lab manifest has only its resources folder unpacked", async () => {
+    const jar = zip(
+      new Map([
+        ["META-INF/MANIFEST.MF", toBytes("x")],
+        ["resources/split.py", toBytes("print()")],
+      ]),
+    );
+    assert.deepEqual(await listUnpacked(jar), ["new", "new/resources", "new/resources/split.py"]);
+    assert.deepEqual(await listUnpacked(zip(new Map([["a.class", toBytes("x")]]))), ["new", "new/resources"]);
+  });
+
+  for (const path of [
+    "resources/../../x",
+    "../resources/x",
+    "/resources/x",
+    "resources//x",
+    "resources/./x",
+    "resources\\x",
+    "C:/x",
+  ]) {
+    it(`with a path outside its folder is refused: ${path}`, async () => {
+      const archive = zip(
+        new Map([
+          ["resources/a", toBytes("a")],
+          [path, toBytes("x")],
+        ]),
+      );
+      await assertRefused(archive, /it has a file named/);
+    });
+  }
+
+  it("is refused when a file is changed, missing or extra, or its manifest is invalid", async () => {
+    const files = await packTopology();
+    const topology = "resources/storm-lab/topology.mjs";
+    const other = Uint8Array.from(files.get(topology) ?? []);
+    other[0] = 32;
+    await assertRefused(zip(new Map([...files, [topology, other]])), /topology\.mjs is not what was packed/);
+    await assertRefused(zip(new Map([...files].filter(([path]) => path !== topology))), /topology\.mjs is missing/);
+    await assertRefused(zip(new Map([...files, ["resources/b.mjs", other]])), /b\.mjs was not packed/);
+    const manifest = "resources/storm-lab.json";
+    await assertRefused(zip(new Map([...files, [manifest, toBytes("{")]])), /is not JSON/);
+    await assertRefused(zip(new Map([...files, [manifest, toBytes('{ "version": 2 }')]])), /has a wrong "entry"/);
+    const newer = zip(new Map([...files, [manifest, toBytes('{ "version": 3 }')]]));
+    await assert.rejects(listUnpacked(newer), { code: "SL-CODE-VERSION" });
+  });
+
+  it("is refused when it is truncated at any point", async () => {
+    const archive = zip(await packTopology());
+    const directory = Buffer.from(archive).indexOf("PK\x01\x02");
+    for (let length = 60; length < directory; length += 97)
+      await assert.rejects(listUnpacked(archive.subarray(0, length)), { code: "SL-CODE-ARCHIVE" }, `${length}`);
+  });
+
+  it("of random bytes unpacks to an empty resources folder", async () => {
+    const noise = Uint8Array.from({ length: 10_000 }, (_, index) => (index * 7919) % 251);
+    assert.deepEqual(await listUnpacked(noise), ["new", "new/resources"]);
+  });
+
+  it("that understates its size is refused when unpacking reaches the limit", () => {
+    const bomb = forgeEntry("resources/bomb", deflateRawSync(new Uint8Array(8 * 1024 * 1024)), 10);
+    const open = () => unzip(bomb, () => true, { bytesMax: 1024 * 1024, filesMax: 1 });
+    assert.throws(open, { code: "SL-CODE-ARCHIVE", message: /unpacks to more than 1048576 bytes/ });
+  });
+
+  it("in a blob is refused when a path leaves its folder, or when it is not a zip file", async () => {
+    await using node = await createTemporaryDirectory();
+    for (const blob of [zip(new Map([["../x", toBytes("x")]])), toBytes("no archive")]) {
+      await runtime.fs.writeFile(node.join("blob"), blob);
+      await assert.rejects(unpackZip(runtime.fs, node.join("blob"), node.join("new")), { code: "SL-CODE-ARCHIVE" });
+    }
+    assert.deepEqual(await readdir(node.path), ["blob"]);
+  });
+
+  it("with too many files to unpack is refused", () => {
+    const many = zip(new Map(Array.from({ length: 11 }, (_, index) => [`resources/${index}`, toBytes("")] as const)));
+    const open = () => unzip(many, () => true, { bytesMax: 10, filesMax: 10 });
+    assert.throws(open, { code: "SL-CODE-ARCHIVE", message: /more than 10 files/ });
+    const one = unzip(many, (path) => path === "resources/10", { bytesMax: 10, filesMax: 10 });
+    assert.equal(one.size, 1, "files that stay packed do not count, such as the classes of a jar");
+  });
+});
+
+/** Makes a file whose header claims another size. */
+function forgeEntry(path: string, packed: Uint8Array, claimed: number): Uint8Array {
+  const header = Buffer.alloc(30);
+  header.writeUInt32LE(0x04034b50, 0);
+  header.writeUInt16LE(20, 4);
+  header.writeUInt16LE(8, 8);
+  header.writeUInt32LE(packed.length, 18);
+  header.writeUInt32LE(claimed, 22);
+  header.writeUInt16LE(path.length, 26);
+  return Buffer.concat([header, Buffer.from(path), packed]);
+}

@@ -1,0 +1,49 @@
+/** Tests which lines of a stack belong to the author, and whose code has caused an error. */
+import assert from "node:assert/strict";
+import { describe, it } from "node:test";
+import { StormLabError } from "../../../../src/platform/base/index.ts";
+import { findErrorOrigin, listUserFrames } from "../../../../src/storm/user-code/index.ts";
+
+const program = new URL("../../../../src/", import.meta.url).href;
+const ours = `at TaskRunner.turn (${program}executor/runner.ts:10:5)`;
+const userFrame = "at Bolt.execute (file:///lab/topology.ts:13:11)";
+const packaged = "at parse (/lab/node_modules/parser/index.js:1:1)";
+const nodes = [
+  "at listOnTimeout (node:internal/timers:685:17)",
+  "at TCPConnectWrap.afterConnect [as oncomplete] (node:net:1637:16)",
+  "at async node:internal/modules/run_main:1:1",
+  "at async Promise.all (index 0)",
+  "at Array.map (<anonymous>)",
+  "at <anonymous>",
+  "at Array.forEach (native)",
+];
+
+function withStack(frames: readonly string[], error: Error = new Error("odd")): Error {
+  error.stack = ["Error: odd", ...frames.map((frame) => `    ${frame}`)].join("\n");
+  return error;
+}
+
+describe("the stack frames of user code", () => {
+  it("exclude those of storm-lab, of Node and of JavaScript's built-ins", () => {
+    assert.deepEqual(listUserFrames(withStack([...nodes, userFrame, ours, packaged])), [userFrame, packaged]);
+    for (const none of [new Error("odd"), "odd", null]) {
+      if (none instanceof Error) delete none.stack;
+      assert.deepEqual(listUserFrames(none), []);
+    }
+  });
+});
+
+describe("an error is attributed to", () => {
+  const createError = () => new StormLabError({ code: "SL-X", what: "w", why: "y", hint: "h" });
+  const cases: ReadonlyArray<readonly [what: string, error: unknown, by: ReturnType<typeof findErrorOrigin>]> = [
+    ["the author, whose line is uppermost", withStack([...nodes, userFrame, ours]), "author"],
+    ["the author, who calls a package", withStack([packaged, userFrame, ours]), "author"],
+    ["this program, whose line is uppermost", withStack([ours, userFrame]), "storm-lab"],
+    ["this program, which calls a package", withStack([packaged, ours, userFrame]), "storm-lab"],
+    ["the author, for whom this program made it", withStack([ours, userFrame, ours], createError()), "author"],
+    ["this program, when it made it with no author near", withStack([ours, ...nodes], createError()), "storm-lab"],
+    ["nobody known, when only Node and packages are in it", withStack([...nodes, packaged]), null],
+    ["nobody known, when it has no stack", "odd", null],
+  ];
+  for (const [what, error, by] of cases) it(what, () => assert.equal(findErrorOrigin(error), by));
+});

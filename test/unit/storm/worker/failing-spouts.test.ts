@@ -1,0 +1,43 @@
+import assert from "node:assert/strict";
+import { describe, it } from "node:test";
+import { type ExecutorStats, findFailingSpouts } from "../../../../src/platform/wire/thrift/index.ts";
+import { FailingSpouts } from "../../../../src/storm/worker/cluster/failing-spouts.ts";
+
+const executor = { task_start: 1, task_end: 1 };
+
+function makeStats(acked: number, failed: number): ExecutorStats {
+  const toWindows = (count: number) =>
+    new Map(["600", ":all-time"].map((name) => [name, new Map([["default", count]])]));
+  const spout = { acked: toWindows(acked), failed: toWindows(failed), complete_ms_avg: new Map() };
+  return { emitted: new Map(), transferred: new Map(), specific: { spout }, rate: 1 };
+}
+
+function isNamed(stats: ExecutorStats | undefined): boolean {
+  assert.ok(stats);
+  const summary = { executor_info: executor, component_id: "lines", host: "node2", port: 6700, uptime_secs: 60, stats };
+  return findFailingSpouts({ executors: [summary] }).includes("lines");
+}
+
+describe("status", () => {
+  it("flags a spout as failing from four seconds after its tuples began to fail, until the next ack", () => {
+    const failing = new FailingSpouts();
+    const readings = [
+      [10, 0],
+      [10, 0],
+      [10, 5],
+      [10, 5],
+      [10, 9],
+      [11, 12],
+      [11, 12],
+      [11, 12],
+    ] as const;
+    const named = readings.map(([acked, failed], turn) =>
+      isNamed(failing.mark([[executor, makeStats(acked, failed)]], turn * 2000)[0]?.[1]),
+    );
+    assert.deepEqual(named, [false, false, false, false, true, false, false, false]);
+  });
+
+  it("flags a Java spout that has failures and no ack in the last ten minutes", () => {
+    assert.deepEqual([makeStats(0, 20), makeStats(20, 20), makeStats(0, 0)].map(isNamed), [true, false, false]);
+  });
+});

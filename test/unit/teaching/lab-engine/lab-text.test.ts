@@ -1,0 +1,65 @@
+import assert from "node:assert/strict";
+import { describe, it } from "node:test";
+import { labTable } from "../../../../labs/lab-table.ts";
+import { parseLabText } from "../../../../src/teaching/lab-engine/lab-text.ts";
+import { listForeignImports, validateLabs } from "../../../../src/teaching/lab-engine/verify.ts";
+
+const markdown = `# Title
+
+About it.
+
+- one goal
+- another
+
+## up: Bring it up
+
+Type:
+
+    storm-lab up
+
+### hint
+first
+
+### hint
+second
+
+### why
+because
+`;
+
+describe("a lab's text", () => {
+  it("is parsed into a title, an introduction, goals, and steps with hints and a reason", () => {
+    const text = parseLabText(markdown);
+    assert.deepEqual([text.title, text.about, text.goals], ["Title", "About it.", ["one goal", "another"]]);
+    const step = text.steps.get("up");
+    assert.equal(step?.title, "Bring it up");
+    assert.equal(step?.body, "Type:\n\n    storm-lab up");
+    assert.deepEqual(step?.hints, ["first", "second"]);
+    assert.equal(step?.why, "because");
+  });
+});
+
+describe("the validation of labs", () => {
+  it("reports duplicate labs, missing step texts and too few hints", () => {
+    const [lab] = labTable;
+    if (lab === undefined) throw new Error("no labs");
+    const text = parseLabText(markdown);
+    const faults = validateLabs([lab, lab], new Map([[lab.id, { en: text, zh: text }]]));
+    assert.ok(faults.includes(`two labs are called ${lab.id}`));
+    assert.ok(faults.includes(`${lab.id}: en.md: step up has 2 hints of 3`));
+    assert.ok(faults.includes(`${lab.id}: zh.md does not tell step count`));
+  });
+
+  it("reports imports of storm-lab's internal files", () => {
+    const createFiles = (text: string) => new Map([["a.ts", new TextEncoder().encode(text)]]);
+    assert.deepEqual(
+      listForeignImports(
+        createFiles('import {\n  x,\n} from "storm-lab";\nimport y from "./y.ts";\nexport class A {\n  b = "c";\n}'),
+      ),
+      [],
+    );
+    assert.deepEqual(listForeignImports(createFiles('import { x } from "../../src/platform/base/index.ts";')), [
+      "a.ts imports ../../src/platform/base/index.ts",
+    ]);
+  });
+});

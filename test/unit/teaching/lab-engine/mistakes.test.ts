@@ -1,0 +1,26 @@
+/** Tests that each step that is judged has a half-right answer, or a reason why it has none. */
+import assert from "node:assert/strict";
+import { describe, it } from "node:test";
+import { labTable } from "../../../../labs/lab-table.ts";
+import type { Lab } from "../../../../src/teaching/lab-engine/index.ts";
+import { validateLabs } from "../../../../src/teaching/lab-engine/verify.ts";
+
+const findFaults = (lab: Lab) => validateLabs([lab], new Map()).filter((fault) => !fault.endsWith("it has no texts"));
+
+describe("the half-right answers of the labs", () => {
+  it("cover each step with a check, in TypeScript and in Java", () => {
+    const labs = labTable.flatMap((lab) => (lab.java === undefined ? [lab] : [lab, lab.java]));
+    assert.deepEqual(labs.flatMap(findFaults), []);
+  });
+
+  it("are reported as missing when a step has none, an empty list or an empty reason", () => {
+    const lab = labTable[0] ?? assert.fail("there is a lab");
+    const { up = [], count, kill, ...rest } = lab.mistakes;
+    assert.deepEqual(findFaults({ ...lab, mistakes: { ...rest, count: [], kill: { none: "" }, guess: up } }), [
+      ...["up", "count", "kill"].map(
+        (id) => `five-minutes: ${id}: it has no half-right answer in mistakes, and no reason for that`,
+      ),
+      "five-minutes: mistakes names guess, which is no step with a check",
+    ]);
+  });
+});

@@ -1,0 +1,127 @@
+import assert from "node:assert/strict";
+import { describe, it } from "node:test";
+import { pause, type Runtime, SimulatedWorld, waitForAbort } from "../../../../src/runtime/index.ts";
+import type { FolderCheckContext, FolderLab } from "../../../../src/teaching/lab-engine/index.ts";
+import type { Mistake, Proof } from "../../../../src/teaching/lab-engine/lab.ts";
+import { proveLab, type StageReport } from "../../../../src/teaching/lab-engine/verify.ts";
+
+const folder = "/student";
+const root = "/labs";
+
+/** Checks whether a lamp is lit. It is lit if the file `lamp` exists. */
+async function isLit({ runtime, folder: where, baselines }: FolderCheckContext) {
+  const lit = (await runtime.fs.stat(`${where}/lamp`)) !== null;
+  const text = `${lit ? "lit" : "dark"}, before: ${baselines.get("light")}`;
+  return { met: lit, expected: { en: "lit", zh: "" }, seen: { en: text, zh: "" }, where: "" };
+}
+
+/** `lamp` lights the lamp until Ctrl-C, `late-lamp` does so after a moment, and `fail` fails. */
+async function runStormLab(runtime: Runtime, [command]: readonly string[]): Promise<number> {
+  if (command === "late-lamp") await pause(runtime.timers, 700);
+  else if (command !== "lamp") return 1;
+  const end = new AbortController();
+  runtime.processes.onSignal("SIGINT", () => end.abort());
+  await runtime.fs.writeFile(`${folder}/lamp`, new Uint8Array());
+  runtime.log.info("the lamp burns");
+  await waitForAbort(end.signal);
+  await runtime.fs.remove(`${folder}/lamp`);
+  return 0;
+}
+
+async function prove(proof: Proof, mistakes: readonly Mistake[] = []) {
+  const world = new SimulatedWorld({ seed: 1 });
+  world.registerProgram("storm-lab", runStormLab);
+  const { runtime } = world.start({ host: "desk" });
+  const lab: FolderLab = {
+    id: "lamp",
+    number: 1,
+    minutes: 1,
+    needs: null,
+    starter: "lamp/starter",
+    solution: "lamp/solution",
+    mistakes: { light: mistakes },
+    steps: [{ id: "light", kind: "do", baseline: async () => "night", check: isLit, proof }],
+  };
+  const stages: StageReport[] = [];
+  const proving = {
+    runtime,
+    lab,
+    root,
+    folder,
+    env: {},
+    move: 0,
+    open: () => Promise.reject(new Error("nobody may ask for a cluster")),
+    interrupted: new AbortController().signal,
+    onHands: () => {},
+    onStage: (stage: StageReport) => stages.push(stage),
+  };
+  const proven = runtime.fs.makeDirectory(`${root}/lamp/starter`).then(() => proveLab(proving));
+  const isProven = await world.finish(proven, { what: "the proof", deadlineMs: 300_000 });
+  const hasBulb =
+    (await world.finish(runtime.fs.stat(`${folder}/bulb`), { what: "the file", deadlineMs: 1000 })) !== null;
+  return {
+    isProven,
+    hasBulb,
+    stages: stages.map(({ stage, ok, seen }) => `${stage} ${ok} ${seen}`),
+    left: world.processes,
+  };
+}
+
+const lamp = { start: ["lamp"], name: "lamp", ready: /burns/ };
+
+describe("the verification of a lab without a cluster", () => {
+  it("keeps a background command running for the check, and stops it at the end", async () => {
+    const { isProven, stages, left } = await prove({ starter: [], fails: /^dark/, solution: [lamp] });
+    assert.deepEqual(stages, ["starter true dark, before: night", "solution true lit, before: night"]);
+    assert.ok(isProven);
+    assert.equal(left.length, 1);
+  });
+
+  it("stops a command where a student presses Ctrl-C, and writes files", async () => {
+    const starter = [lamp, { stop: "lamp" }];
+    const { stages } = await prove({ starter, fails: /^dark/, solution: [{ write: "lamp", text: "by hand" }] });
+    assert.deepEqual(stages, ["starter true dark, before: night", "solution true lit, before: night"]);
+  });
+
+  it("fails when the starter passes the check, or the solution does not", async () => {
+    const early = await prove({ starter: [lamp], fails: /^dark/, solution: [] });
+    assert.deepEqual([early.isProven, early.stages], [false, ["starter false lit, before: night"]]);
+    assert.equal(early.left.length, 1);
+    const never = await prove({ starter: [], fails: /^dark/, solution: [] });
+    assert.deepEqual(never.stages.at(-1), "solution false dark, before: night");
+  });
+
+  it("tries a half-right answer before the solution, and then restores its files", async () => {
+    const mistake = { name: "buys a bulb", actions: [{ write: "bulb", text: "" }], fails: /^dark/ };
+    const { isProven, stages, hasBulb } = await prove({ fails: /^dark/, solution: [lamp] }, [mistake]);
+    assert.deepEqual(stages.slice(1), [
+      'mistake "buys a bulb" true dark, before: night',
+      "solution true lit, before: night",
+    ]);
+    assert.deepEqual([isProven, hasBulb], [true, false]);
+  });
+
+  it("fails when a half-right answer passes, or fails with an unexpected message", async () => {
+    const proof = { fails: /^dark/, solution: [lamp] };
+    const passes = await prove(proof, [{ name: "it", actions: [lamp], fails: /./ }]);
+    assert.deepEqual([passes.isProven, passes.stages.at(-1)], [false, 'mistake "it" false lit, before: night']);
+    const other = await prove(proof, [{ name: "it", actions: [], fails: /^dim/ }]);
+    assert.deepEqual([other.isProven, other.stages.at(-1)], [false, 'mistake "it" false dark, before: night']);
+  });
+
+  it("fails when a half-right answer passes shortly after it got the expected message", async () => {
+    const late = { name: "it", actions: [{ start: ["late-lamp"], name: "lamp" }], fails: /^dark/ };
+    assert.equal(
+      (await prove({ fails: /^dark/, solution: [] }, [late])).stages.at(-1),
+      'mistake "it" false lit, before: night',
+    );
+  });
+
+  it("rejects when a command fails, exits before it is ready, or is stopped without being started", async () => {
+    const failed = { code: "SL-LAB-VERIFY" };
+    await assert.rejects(prove({ starter: [["fail"]], fails: /^dark/, solution: [] }), failed);
+    const early = { start: ["fail"], name: "it", ready: /ready/ };
+    await assert.rejects(prove({ starter: [early], fails: /^dark/, solution: [] }), failed);
+    await assert.rejects(prove({ starter: [{ stop: "lamp" }], fails: /^dark/, solution: [] }), failed);
+  });
+});

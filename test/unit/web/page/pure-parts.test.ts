@@ -1,0 +1,131 @@
+/** Tests without a browser what the page makes of numbers, events and addresses. */
+
+import assert from "node:assert/strict";
+import { describe, it } from "node:test";
+import type { UiGraph } from "../../../../src/storm/client/index.ts";
+import { formatShortNumber, Rates } from "../../../../src/storm/client/index.ts";
+import { applyClusterEvent, emptyUiSnapshot } from "../../../../src/storm/client/ui-snapshot.ts";
+import { layoutGraph } from "../../../../src/web/page/graph-layout.ts";
+import { createPageTranslator } from "../../../../src/web/page/messages.ts";
+import { formatRoute, parseRoute } from "../../../../src/web/page/route.ts";
+import { assertEvery } from "../../../kit/index.ts";
+
+const createEvent = (event: string, more: object = {}) => ({ seq: 1, atMs: 0, event, ...more });
+const slot = (port: number) => ({ host: "n1", port });
+
+describe("the page's cluster snapshot", () => {
+  it("applies topology, worker and error events, from submission to removal", () => {
+    const id = "wc-1-1";
+    let snapshot = applyClusterEvent(
+      emptyUiSnapshot,
+      createEvent("topology-submitted", { id, name: "wc", status: "ACTIVE" }),
+    );
+    snapshot = applyClusterEvent(
+      snapshot,
+      createEvent("topology-scheduled", { id, given: [slot(1), slot(2)], taken: [] }),
+    );
+    snapshot = applyClusterEvent(snapshot, createEvent("worker-started", { id, place: slot(1) }));
+    const alive = snapshot.topologies[0];
+    assert.deepEqual([alive?.slots, alive?.beating], [[slot(1), slot(2)], [slot(1)]]);
+    snapshot = applyClusterEvent(snapshot, createEvent("worker-ended", { id, place: slot(1) }));
+    assert.deepEqual(snapshot.topologies[0]?.beating, []);
+    for (const error of ["first", "second"])
+      snapshot = applyClusterEvent(snapshot, createEvent("error", { id, component: "split", error, place: slot(2) }));
+    const errors = [{ component: "split", error: "second", timeSecs: 0, place: slot(2) }];
+    assert.deepEqual(snapshot.topologies[0]?.errors, errors, "the last one of each component");
+    snapshot = applyClusterEvent(
+      snapshot,
+      createEvent("topology-scheduled", { id, given: [slot(3)], taken: [slot(1)] }),
+    );
+    assert.deepEqual(snapshot.topologies[0]?.slots, [slot(3), slot(2)]);
+    snapshot = applyClusterEvent(snapshot, createEvent("topology-status", { id, status: "KILLED" }));
+    assert.equal(snapshot.topologies[0]?.status, "KILLED");
+    assert.deepEqual(applyClusterEvent(snapshot, createEvent("topology-removed", { id })).topologies, []);
+  });
+
+  it("tracks the leader, nimbuses and supervisors, and ignores unknown events", () => {
+    const n1 = { host: "n1", port: 6627 };
+    let snapshot = applyClusterEvent(emptyUiSnapshot, createEvent("nimbus-joined", n1));
+    snapshot = applyClusterEvent(snapshot, createEvent("leader-elected", n1));
+    assert.deepEqual([snapshot.leader, snapshot.nimbuses], [n1, [n1]]);
+    assert.equal(
+      applyClusterEvent(snapshot, createEvent("leader-lost", { host: "n2", port: 6627 })).leader,
+      snapshot.leader,
+    );
+    assert.equal(applyClusterEvent(snapshot, createEvent("leader-lost", n1)).leader, null);
+    snapshot = applyClusterEvent(snapshot, createEvent("supervisor-joined", { id: "s", host: "n2", slots: 4 }));
+    assert.deepEqual(snapshot.supervisors, [{ id: "s", host: "n2", slots: 4 }]);
+    assert.deepEqual(applyClusterEvent(snapshot, createEvent("supervisor-lost", { id: "s" })).supervisors, []);
+    assert.deepEqual(applyClusterEvent(snapshot, createEvent("something-new", { id: "s" })), snapshot);
+  });
+});
+
+describe("a rate", () => {
+  it("is the increase per second between two heartbeats, kept until the next, and 0 if they stop", () => {
+    const rates = new Rates();
+    assert.deepEqual(
+      [
+        [0, 1000],
+        [0, 2000],
+        [500, 3000],
+        [500, 4000],
+        [700, 5000],
+        [700, 14_900],
+        [700, 15_100],
+        [10, 16_000],
+      ].map(([value = 0, nowMs = 0]) => rates.add("k", value, nowMs)),
+      [null, null, 250, 250, 100, 100, 0, null],
+      "a count that falls is another worker's",
+    );
+  });
+
+  it("is formatted briefly, with k, M or G for large values", () => {
+    const texts = [0, 0.25, 7, 12.34, 999, 1234, 12_345, 123_456, 1_234_567, 12e9].map(formatShortNumber);
+    assert.deepEqual(texts, ["0", "0.3", "7", "12.3", "999", "1234", "12.3k", "123k", "1.2M", "12.0G"]);
+  });
+});
+
+describe("a URL of the page", () => {
+  it("round-trips its view, also with special characters, and falls back to the cluster view", () => {
+    const route = { view: "component", id: "a/b-1", component: "c%d #é" } as const;
+    assert.deepEqual(parseRoute(formatRoute(route)), route);
+    assert.deepEqual(parseRoute("#/topology/x"), { view: "topology", id: "x" });
+    for (const hash of ["", "#", "#/", "#/nothing", "#/topology", "#/%ff"])
+      assert.deepEqual(parseRoute(hash), { view: "cluster" });
+  });
+});
+
+describe("the graph of the page", () => {
+  const input = (component: string, stream = "default") => ({
+    ":component": component,
+    ":stream": stream,
+    ":grouping": "shuffle",
+  });
+  const shape = {
+    spout: { ":type": "spout" as const, ":inputs": [] },
+    split: { ":type": "bolt" as const, ":inputs": [input("spout"), input("count", "again")] },
+    count: { ":type": "bolt" as const, ":inputs": [input("split"), input("split", "odd")] },
+    __acker: { ":type": "bolt" as const, ":inputs": [input("spout", "__ack_init")] },
+  } as unknown as UiGraph;
+
+  it("is laid out from left to right, with an edge for every stream, also with a cycle", () => {
+    const { nodes, edges } = layoutGraph(shape, false);
+    const x = Object.fromEntries(nodes.map((node) => [node.id, node.x]));
+    assert.deepEqual(Object.keys(x), ["spout", "split", "count"]);
+    assert.ok((x.spout ?? 0) < (x.split ?? 0) && (x.split ?? 0) < (x.count ?? 0));
+    assert.deepEqual(
+      edges.map(({ from, stream, to }) => `${from} ${stream} ${to}`),
+      ["spout default split", "count again split", "split default count", "split odd count"],
+    );
+    assertEvery(edges, ({ points }) => points.length >= 2);
+    assert.equal(layoutGraph(shape, true).nodes.length, 4);
+  });
+});
+
+describe("the page's messages", () => {
+  it("interpolate values in both languages", () => {
+    const values = { name: "wc", place: "n1:6700" };
+    assert.equal(createPageTranslator("en")("worker-ended", values), "wc: the worker on n1:6700 ended");
+    assert.equal(createPageTranslator("zh")("worker-ended", values), "wc：n1:6700 上的 worker 结束");
+  });
+});
