@@ -5,7 +5,7 @@ import { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import { createGzip } from "node:zlib";
 import packageFile from "../../package.json" with { type: "json" };
-import { encodeTarEntry, type TarFile, tarEnd } from "../../src/platform/base/index.ts";
+import { encodeTarEntry, type TarFile, tarEnd } from "../../src/platform/base/tar.ts";
 import { type FileSystem, listFiles } from "../../src/runtime/index.ts";
 import type { ProvisionContext } from "../index.ts";
 import { listMavenFiles } from "./bundled-maven.ts";

@@ -2,7 +2,8 @@
 import { createHash } from "node:crypto";
 import { dirname, join } from "node:path";
 import { gunzipSync } from "node:zlib";
-import { exitCodes, readTar, StormLabError, type TarFile } from "../../src/platform/base/index.ts";
+import { exitCodes, StormLabError } from "../../src/platform/base/index.ts";
+import { readTar, type TarFile } from "../../src/platform/base/tar.ts";
 import type { FileSystem } from "../../src/runtime/index.ts";
 import type { ProvisionContext } from "../index.ts";
 import { installMavenFiles } from "./bundled-maven.ts";

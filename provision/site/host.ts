@@ -96,8 +96,8 @@ export interface Hosts {
   /** Returns the address by which this machine reaches a node over SSH. The other nodes may use another name. */
   resolveAddress(spec: ClusterSpec, number: number): Promise<string>;
   /**
-   * Connects to a daemon behind a jump host, from one of the cluster's hosts. Knows the addresses that `resolveAddress` has returned. Null: this
-   * machine can connect directly.
+   * Connects to a daemon behind a jump host, from one of the cluster's hosts. Knows the addresses that `resolveAddress` has returned. Null:
+   * this machine can connect directly.
    */
   connect(options: ConnectOptions): Promise<Socket | null>;
   /** Logs in to a cluster behind a jump host, so that `connect` need not ask or wait for a login. False: it needs none. */

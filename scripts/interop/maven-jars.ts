@@ -1,6 +1,6 @@
 /**
- * Fetches jars with the ordinary `runMaven` client into a folder below the system's temporary directory, never into the repository. Tests and
- * benchmarks use them to run other people's programs.
+ * Fetches jars with the ordinary `runMaven` client into a folder below the system's temporary directory, never into the repository. Tests
+ * and benchmarks use them to run other people's programs.
  */
 
 import { execFile } from "node:child_process";

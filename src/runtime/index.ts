@@ -1,6 +1,6 @@
 /**
- * The Runtime is the only way to time, random numbers, sockets, files, databases, processes, threads and the log. `real/` implements it with
- * Node. `simulated/` implements it with virtual time, a network and disks that fail, all determined by one seed.
+ * The Runtime is the only way to time, random numbers, sockets, files, databases, processes, threads and the log. `real/` implements it
+ * with Node. `simulated/` implements it with virtual time, and with a network and disks that fail, all determined by one seed.
  */
 
 export {
@@ -15,8 +15,6 @@ export { ConnectionTable, TableConnection } from "./connection-table.ts";
 export { parseDatabaseAddress } from "./databases/address.ts";
 export { findRefusedStatements } from "./databases/errors.ts";
 export { computeGateState, type FaultPlan, type NetworkFault, parseFaultPlan } from "./faults/fault-plan.ts";
-export { createFaultyLinks, createFaultyNet } from "./faults/faulty-network.ts";
-export { Gates } from "./faults/gates.ts";
 export { copyFolder, createTemporaryFolder, listFiles } from "./folders.ts";
 export { ForwardingSocket } from "./forwarding-socket.ts";
 export type { LogLine, LogSink } from "./log.ts";

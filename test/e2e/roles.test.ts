@@ -8,9 +8,9 @@ import { repositoryRoot } from "../kit/index.ts";
 const dist = join(repositoryRoot, "dist");
 
 describe("the CLI, before it dispatches a command", () => {
-  it("has loaded no package except commander", () => {
+  it("has loaded no package except commander, and the table of widths that help needs", () => {
     const { packages, chunks } = listLoadedModules("cli.js");
-    assert.deepEqual(packages, ["commander"]);
+    assert.deepEqual(packages, ["commander", "get-east-asian-width"]);
     assert.ok(chunks.length > 1, "it is cut into chunks at all");
   });
 

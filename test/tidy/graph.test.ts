@@ -28,22 +28,22 @@ const free = [
 
 /** Pure parts of a file that tests try alone. This list may only become shorter. */
 const triedAlone = [
-  "src/runtime/real/embedded-files.ts: filesOf",
+  "src/runtime/real/embedded-files.ts: splitFiles",
   "src/storm/scheduler/blacklist.ts: emptyBlacklist",
   "src/storm/scheduler/blacklist.ts: nextBlacklist",
   "src/extensions/stateful/state-provider.ts: getStateAddress",
-  "src/storm/supervisor/slot-state.ts: equivalent",
+  "src/storm/supervisor/slot-state.ts: isEquivalent",
   "src/web/ui/events/event-stream.ts: streamStart",
   "src/web/ui/events/event-stream.ts: formatEvent",
   "src/web/ui/sessions.ts: parseSessions",
-  "src/web/ui/sessions.ts: ephemeralsOf",
+  "src/web/ui/sessions.ts: parseEphemerals",
   "src/web/ui/tuple-trees.ts: buildTrees",
   "src/zookeeper/server/disk/purge.ts: purge",
-  "src/zookeeper/server/requests/node-reaper.ts: reapable",
+  "src/zookeeper/server/requests/node-reaper.ts: listReapable",
   "provision/apache/get-artifacts.ts: parseArtifactList",
   "provision/bundle/import.ts: readVerifiedFiles",
   "provision/hosts/containers/node-image.ts: parseLddOutput",
-  "provision/operations/log-reader.ts: entriesOf",
+  "provision/operations/log-reader.ts: parseLogEntries",
   "src/teaching/classroom/class-handler.ts: studentsMax",
 ];
 
@@ -68,7 +68,7 @@ describe("the files of the repository", () => {
       .filter(({ path }) => path.startsWith("test/"))
       .filter(({ path }) => codeFiles.some(({ text }) => text.includes(`"${path.slice(path.lastIndexOf("/") + 1)}"`)))
       .map(({ path }) => path);
-    assert.deepEqual(findUnusedExports(codeFiles, [...free, ...startedByTests]), triedAlone);
+    assert.deepEqual(findUnusedExports(codeFiles, [...free, ...startedByTests]).sort(), triedAlone.toSorted());
   });
 
   it("load only the modules cli, base and language before the command is parsed", () => {
@@ -99,7 +99,7 @@ describe("the files of the repository", () => {
     const program = codeFiles.filter(({ path }) => /^(src|provision)\//.test(path));
     const importers = mapPackageUsers(program).get("zod") ?? [];
     assert.deepEqual(
-      importers.filter((path) => !/^src\/(client\/ui-api|ui\/rest)\//.test(path)),
+      importers.filter((path) => !/^src\/(storm\/client\/ui-api|web\/ui\/rest)\//.test(path)),
       ["provision/cluster/cluster-schema.ts"],
     );
     for (const entry of [

@@ -1,6 +1,6 @@
 /**
- * The modules of the code, and which modules each may import. docs/architecture.md has the same table with the reasons, and a test compares the
- * two.
+ * The modules of the code, and which modules each may import. docs/architecture.md has the same table with the reasons, and a test compares
+ * the two.
  */
 
 export interface Module {
@@ -14,7 +14,7 @@ export interface Module {
 
 export const modules: readonly Module[] = [
   { path: "src/platform/i18n", mayImport: [], entryPoints: ["index.ts"] },
-  { path: "src/platform/base", mayImport: ["i18n"], entryPoints: ["index.ts"] },
+  { path: "src/platform/base", mayImport: ["i18n"], entryPoints: ["index.ts", "tar.ts"] },
   { path: "src/runtime", mayImport: ["base", "i18n"], entryPoints: ["index.ts", "real/machine.ts"] },
   {
     path: "src/platform/wire",
@@ -337,7 +337,10 @@ export function getModuleName(module: Module): string {
   return module.path.slice(module.path.lastIndexOf("/") + 1);
 }
 
-/** Besides its entry points, each module shows its error codes. They are texts alone, so that `src/cli` can read all of them and load no module. */
+/**
+ * Besides its entry points, each module shows its error codes. They are texts alone, so that `src/cli` can read all of them and load no
+ * module.
+ */
 export function isEntryPoint(module: Module, path: string): boolean {
   const isShown = path === module.path || path.endsWith("/error-codes.ts");
   return isShown || module.entryPoints.some((entryPoint) => path === `${module.path}/${entryPoint}`);

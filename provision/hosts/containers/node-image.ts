@@ -4,7 +4,8 @@
  */
 import { createHash } from "node:crypto";
 import { posix } from "node:path";
-import { must, type TarContent, type TarEntry, toTarContent, writeTar } from "../../../src/platform/base/index.ts";
+import { must } from "../../../src/platform/base/index.ts";
+import { type TarContent, type TarEntry, toTarContent, writeTar } from "../../../src/platform/base/tar.ts";
 import type { Runtime } from "../../../src/runtime/index.ts";
 import { readFrom } from "../../machine/local-file.ts";
 import { runTool } from "../../machine/tool.ts";

@@ -28,13 +28,3 @@ export { isSameSecret } from "./same-secret.ts";
 export { findSecrets, hiddenText, isSecretName, redactSecrets } from "./secrets.ts";
 export { quoteShellArg } from "./shell-quote.ts";
 export { createShutdown, type Shutdown } from "./shutdown.ts";
-export {
-  encodeTarEntry,
-  readTar,
-  type TarContent,
-  type TarEntry,
-  type TarFile,
-  tarEnd,
-  toTarContent,
-  writeTar,
-} from "./tar.ts";

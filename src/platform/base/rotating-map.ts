@@ -6,21 +6,21 @@ import { LongMap } from "./long-map.ts";
 
 export class RotatingMap<V> {
   /** Newest first. */
-  readonly #buckets: LongMap<V>[];
+  private readonly buckets: LongMap<V>[];
 
   constructor(bucketCount: number) {
-    this.#buckets = Array.from({ length: bucketCount }, () => new LongMap<V>());
+    this.buckets = Array.from({ length: bucketCount }, () => new LongMap<V>());
   }
 
   get size(): number {
     let size = 0;
-    for (let i = 0; i < this.#buckets.length; i++) size += (this.#buckets[i] as LongMap<V>).size;
+    for (let i = 0; i < this.buckets.length; i++) size += (this.buckets[i] as LongMap<V>).size;
     return size;
   }
 
   get(hi: number, lo: number): V | undefined {
-    for (let i = 0; i < this.#buckets.length; i++) {
-      const value = (this.#buckets[i] as LongMap<V>).get(hi, lo);
+    for (let i = 0; i < this.buckets.length; i++) {
+      const value = (this.buckets[i] as LongMap<V>).get(hi, lo);
       if (value !== undefined) return value;
     }
     return undefined;
@@ -28,12 +28,12 @@ export class RotatingMap<V> {
 
   /** Adds to the newest bucket. The id must not be in another bucket: see `renew`. */
   set(hi: number, lo: number, value: V): void {
-    (this.#buckets[0] as LongMap<V>).set(hi, lo, value);
+    (this.buckets[0] as LongMap<V>).set(hi, lo, value);
   }
 
   take(hi: number, lo: number): V | undefined {
-    for (let i = 0; i < this.#buckets.length; i++) {
-      const value = (this.#buckets[i] as LongMap<V>).take(hi, lo);
+    for (let i = 0; i < this.buckets.length; i++) {
+      const value = (this.buckets[i] as LongMap<V>).take(hi, lo);
       if (value !== undefined) return value;
     }
     return undefined;
@@ -47,12 +47,12 @@ export class RotatingMap<V> {
   }
 
   forEach(visit: (value: V, hi: number, lo: number) => void): void {
-    for (const bucket of this.#buckets) bucket.forEach(visit);
+    for (const bucket of this.buckets) bucket.forEach(visit);
   }
 
   rotate(): LongMap<V> {
-    const oldest = this.#buckets.pop() as LongMap<V>;
-    this.#buckets.unshift(new LongMap<V>());
+    const oldest = this.buckets.pop() as LongMap<V>;
+    this.buckets.unshift(new LongMap<V>());
     return oldest;
   }
 }

@@ -38,7 +38,7 @@ export function formatClusterEvent(
   if (!Object.hasOwn(clusterEventTexts, event)) return event;
   const { slots = 0, from = "", status = "", component = "", error = "", values = "" } = clusterEvent;
   const { host = "", port = null } = clusterEvent.place ?? clusterEvent;
-  const placeholders = {
+  const fields = {
     name,
     slots,
     from,
@@ -49,5 +49,5 @@ export function formatClusterEvent(
     given: given.length,
     taken: taken.length,
   };
-  return t(event as keyof typeof clusterEventTexts, { ...placeholders, place: formatAddress(host, port) });
+  return t(event as keyof typeof clusterEventTexts, { ...fields, place: formatAddress(host, port) });
 }

@@ -4,7 +4,7 @@ import { Readable } from "node:stream";
 import { constants, createGzip } from "node:zlib";
 import packageFile from "../../../package.json" with { type: "json" };
 import { readProcessorType, requireProgram } from "../../../provision/index.ts";
-import { encodeTarEntry, tarEnd } from "../../platform/base/index.ts";
+import { encodeTarEntry, tarEnd } from "../../platform/base/tar.ts";
 import type { StormTopology } from "../../platform/wire/thrift/index.ts";
 import { keepBlob } from "../client/index.ts";
 import type { Conf, TopologyDescription } from "../topology/index.ts";

@@ -21,18 +21,18 @@ import { DelayingProxy } from "./delaying-proxy.ts";
 import { RedisServer } from "./redis-server.ts";
 
 class Mapper implements RedisStoreMapper {
-  readonly #description: RedisDataTypeDescription;
+  private readonly description: RedisDataTypeDescription;
 
   constructor(dataType: RedisDataType) {
-    this.#description = new RedisDataTypeDescription(dataType, `all of ${dataType}`);
+    this.description = new RedisDataTypeDescription(dataType, `all of ${dataType}`);
   }
 
   getDataTypeDescription(): RedisDataTypeDescription {
-    return this.#description;
+    return this.description;
   }
 
   getKeyFromTuple(tuple: Tuple): string {
-    return `${this.#description.dataType} ${tuple.getString(0)}`;
+    return `${this.description.dataType} ${tuple.getString(0)}`;
   }
 
   getValueFromTuple(tuple: Tuple): string {

@@ -19,7 +19,7 @@ export const commandLineRules: readonly Rule[] = [
     },
     bad: [
       ["provision/migrate/a.ts", 'import type { CommandContext } from "../../src/cli/command.ts";'],
-      ["src/teaching/lab-engine/a.ts", 'const { x } = await import("../../src/cli/index.ts");'],
+      ["src/teaching/lab-engine/a.ts", 'const { x } = await import("../../cli/index.ts");'],
       ["provision/doctor/a.ts", 'export { x } from "../cli/error-codes.ts";'],
     ],
     good: [

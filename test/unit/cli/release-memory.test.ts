@@ -9,7 +9,7 @@ const megabyte = 1024 * 1024;
 it("an idle worker releases memory after loading and after work, but not while it is busy", () => {
   let poll = (): void => assert.fail("no timer");
   let [cpuMs, held, times] = [0, 100 * megabyte, 0];
-  const processes = { pid: 7, cpuMs: () => cpuMs, residentBytes: () => held };
+  const processes = { pid: 7, getCpuMs: () => cpuMs, getResidentBytes: () => held };
   const timers = { every: (_: number, callback: () => void) => (poll = callback) };
   releaseMemoryWhenIdle({ processes, timers } as unknown as Runtime, () => {
     times++;

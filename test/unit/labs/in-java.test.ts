@@ -61,17 +61,17 @@ describe("the checks of a word count in Java", () => {
     const cluster = {
       context: { runtime },
       isJava: async () => true,
-      topology: async () => ({
+      findTopology: async () => ({
         id: "wordcount2-1",
         workers: [{ host: "node2", port: 6700 }],
         spouts: [{ spoutId: "lines" }],
         bolts: [{ boltId: "count" }],
       }),
-      workerLog: async () => log,
-      ui: { component: async () => ({ executors, inputStats, outputStats, executorStats: [{ emitted: 8 }] }) },
+      readWorkerLog: async () => log,
+      ui: { getComponent: async () => ({ executors, inputStats, outputStats, executorStats: [{ emitted: 8 }] }) },
     } as unknown as LabCluster;
     const found = must(getJavaLab("word-count").steps.find(({ id }) => id === step)?.check, "a check");
-    return found({ runtime, cluster, folder: `${root}/word-count/text`, baselines: new Map() });
+    return found({ runtime, cluster, folder: `${root}/02-word-count/text`, baselines: new Map() });
   }
   const printed = "task 7: {the=1}\ntask 8: {the=9}\ntask 7: {the=40, 千=10}\n";
 

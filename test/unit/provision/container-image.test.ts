@@ -9,7 +9,7 @@ import {
   tarEnd,
   toTarContent,
   writeTar,
-} from "../../../src/platform/base/index.ts";
+} from "../../../src/platform/base/tar.ts";
 import { SimulatedWorld } from "../../../src/runtime/index.ts";
 import { assertEvery } from "../../kit/index.ts";
 

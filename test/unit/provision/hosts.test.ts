@@ -40,7 +40,7 @@ describe("down on hosts", () => {
       const released: boolean[] = [];
       const host = { run: async ([, , script = ""]: string[]) => void scripts.push(script) };
       const hosts = {
-        hostOf: async () => host,
+        getHost: async () => host,
         release: async (_: unknown, keep: boolean) => void released.push(keep),
       };
       const parts = listClusterParts(layout).map((part) => ({ ...part, actions: [] }));

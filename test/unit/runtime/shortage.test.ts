@@ -3,18 +3,18 @@ import { join } from "node:path";
 import { it } from "node:test";
 import { repositoryRoot, startProcess, timeouts } from "../../kit/index.ts";
 
-const base = join(repositoryRoot, "src", "platform", "base", "index.ts");
+const entryPoint = join(repositoryRoot, "src", "runtime", "index.ts");
 const program = `
-  const { createRealRuntime, toShortageError } = await import(${JSON.stringify(base)});
+  const { createRealRuntime, toShortageError } = await import(${JSON.stringify(entryPoint)});
   const told = [];
   const { fs, processes } = createRealRuntime({ name: "n", self: { command: [] }, sink: ({ message }) => told.push(message) });
   const open = [];
   let refusal;
   while (refusal === undefined) await fs.open("/dev/null", "read").then((file) => open.push(file), (error) => (refusal = error));
-  const looks = [() => processes.identity(process.pid), () => processes.identity(process.pid)];
+  const looks = [() => processes.getIdentity(process.pid), () => processes.getIdentity(process.pid)];
   const codes = looks.map((look) => { try { return look(); } catch (error) { return toShortageError(error)?.code; } });
   for (const file of open) await file.close();
-  console.log(JSON.stringify({ told, codes, is: processes.identity(process.pid) !== null }));`;
+  console.log(JSON.stringify({ told, codes, is: processes.getIdentity(process.pid) !== null }));`;
 
 it("a process that is out of file descriptors reports it once, and does not take a live process for dead", {
   skip: process.platform !== "linux",

@@ -33,7 +33,9 @@ export class ExceptionType<V extends Message> extends StructType<V> {
     this.#messages = messages;
   }
 
-  /** Makes the error to throw. `messages` replaces the usual reason and hint. Only this process sees them: the wire carries only the value. */
+  /**
+   * Makes the error to throw. `messages` replaces the usual reason and hint. Only this process sees them: the wire carries only the value.
+   */
   error(value: V, overrides: Partial<Pick<ErrorParts, "why" | "hint" | "cause">> = {}): ThriftException<V> {
     return new ThriftException({ ...this.#messages, what: value.msg, ...overrides }, value);
   }

@@ -150,6 +150,6 @@ function substitute(option: string, { port, workerId, assignment, artifacts }: J
     "OFF-HEAP-MEM": Math.ceil(offHeap),
   };
   return option
-    .replace(/%([A-Z-]+)%/g, (placeholder, name: string) => String(values[name] ?? placeholder))
+    .replace(/%([A-Z-]+)%/g, (variable, name: string) => String(values[name] ?? variable))
     .replace(/([:=])artifacts\//, (_, before: string) => `${before}${artifacts}/`);
 }

@@ -1,4 +1,6 @@
-/** Opens a topology in YAML. `src/extensions/flux` reads it, and the author's modules that it names are imported like those of any topology. */
+/**
+ * Opens a topology in YAML. `src/extensions/flux` reads it, and the author's modules that it names are imported like those of any topology.
+ */
 import type { Runtime } from "../../../runtime/index.ts";
 import type { TopologyFunction } from "../../topology/index.ts";
 import type { ImportRecord } from "../archive/import-record.ts";

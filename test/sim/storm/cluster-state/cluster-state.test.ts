@@ -363,7 +363,9 @@ describe("a watcher of cluster state", () => {
   it("sees a change by polling when no watch fires", async () => {
     const stage = new StateFixture(11);
     const { state } = stage.startDaemon("n1");
-    const deaf = Object.create(state, { supervisors: { value: () => state.listSupervisorIds() } }) as ClusterState;
+    const deaf = Object.create(state, {
+      listSupervisorIds: { value: () => state.listSupervisorIds() },
+    }) as ClusterState;
     const { seen } = startWatcher(stage, deaf, 1000);
     await stage.world.until(() => seen.length === 1, { what: "the first reading" });
     await stage.finish(state.keepSupervisor("s1", 5000, () => createSupervisorInfo(1)).refresh());

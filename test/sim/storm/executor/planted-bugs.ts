@@ -65,14 +65,14 @@ function withoutFails(inner: Method<Acker, "execute">): Method<Acker, "execute">
 /** Treats the failed tuple and everything below it as acked. */
 function treatFailsAsAcks(inner: Method<Acker, "execute">): Method<Acker, "execute"> {
   return function (tuple) {
-    const { ledger, tell } = this as unknown as {
-      ledger: { take(hi: unknown, lo: unknown): { spoutTask: number } | undefined };
-      tell(task: number, stream: string, hi: unknown, lo: unknown, ms: number): void;
+    const { pending, notifySpout } = this as unknown as {
+      pending: { take(hi: unknown, lo: unknown): { spoutTask: number } | undefined };
+      notifySpout(task: number, stream: string, hi: unknown, lo: unknown, ms: number): void;
     };
     if (tuple.getSourceStreamId() !== "__ack_fail") return inner.call(this, tuple);
     const [hi, lo] = tuple.getValues();
-    const entry = ledger.take(hi, lo);
-    if (entry !== undefined) tell.call(this, entry.spoutTask, "__ack_ack", hi, lo, 0);
+    const entry = pending.take(hi, lo);
+    if (entry !== undefined) notifySpout.call(this, entry.spoutTask, "__ack_ack", hi, lo, 0);
   };
 }
 

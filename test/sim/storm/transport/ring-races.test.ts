@@ -106,22 +106,27 @@ test("every frame arrives intact and in order, however the reader and the writer
   assert.equal(await findFirstFault(ringLinks), null);
 });
 
-const publish = "Atomics.store(cells, writtenCell, written + pieceBytes(length));";
-const release = "Atomics.store(cells, readCell, read + pieceBytes(length));";
+const publish = "Atomics.store(cells, writtenCell, written + computeChunkBytes(length));";
+const release = "Atomics.store(cells, readCell, read + computeChunkBytes(length));";
 const plantedBugs: readonly [name: string, fault: string, ...changes: [string, string][]][] = [
   [
     "a bell that is read after the rings",
     "both sides sleep",
-    ["this.#sleep(seen);", "this.#sleep(Atomics.load(this.#bells, this.#seat * bellCells));"],
+    ["this.#sleep(seen);", "this.#sleep(Atomics.load(this.#bells, this.#slot * bellCells));"],
   ],
   ["a writer that does not look again after its wish", "both sides sleep", ["=== 0) continue;", "=== 0) break;"]],
   [
-    "a piece that is told before it is written",
+    "a piece that is published before it is written",
     "a frame is torn",
     [publish, ""],
     ["this.#bytes.set(", `${publish} this.#bytes.set(`],
   ],
-  ["room that is given before it is read", "a frame is torn", [release, ""], ["frame?.set(", `${release} frame?.set(`]],
+  [
+    "space that is released before it is read",
+    "a frame is torn",
+    [release, ""],
+    ["frame?.set(", `${release} frame?.set(`],
+  ],
   [
     "a reader that takes the newest frame first",
     "frames are out of order",
@@ -132,12 +137,15 @@ const plantedBugs: readonly [name: string, fault: string, ...changes: [string, s
 for (const [name, fault, ...changes] of plantedBugs) {
   test(`the seeded interleavings detect a planted bug: ${name}`, async () => {
     await using directory = await createTemporaryDirectory();
+    const unapplied = new Set(changes);
     for (const file of ["ring", "links"]) {
       const url = new URL(`../../../../src/storm/transport/rings/${file}.ts`, import.meta.url);
-      const source = (await readFile(url, "utf8")).replace("../../base/", new URL("../../base/", url).href);
+      const source = (await readFile(url, "utf8")).replaceAll("../../../", new URL("../../../", url).href);
+      for (const change of changes) if (source.includes(change[0])) unapplied.delete(change);
       const changed = changes.reduce((text, [before, after]) => text.replace(before, after), source);
       await writeFile(join(directory.path, `${file}.mts`), changed.replace("./ring.ts", "./ring.mts"));
     }
+    assert.deepEqual([...unapplied], [], "the sources no longer have these lines");
     assert.equal(await findFirstFault(await import(join(directory.path, "links.mts"))), fault);
   });
 }

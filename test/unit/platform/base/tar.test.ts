@@ -11,7 +11,7 @@ import {
   tarEnd,
   toTarContent,
   writeTar,
-} from "../../../../src/platform/base/index.ts";
+} from "../../../../src/platform/base/tar.ts";
 import { createTemporaryDirectory, startProcess, timeouts, waitForOutput } from "../../../kit/index.ts";
 
 const paths = ["bin/run", `a/${"文".repeat(40)}/c`, `${"a".repeat(150)}/${"b".repeat(100)}`, `c/${"d".repeat(98)}`];

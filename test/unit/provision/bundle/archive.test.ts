@@ -4,7 +4,8 @@ import { createHash } from "node:crypto";
 import { describe, it } from "node:test";
 import { gzipSync } from "node:zlib";
 import { readVerifiedFiles } from "../../../../provision/bundle/import.ts";
-import { encodeTarEntry, isStormLabError, readTar, tarEnd } from "../../../../src/platform/base/index.ts";
+import { isStormLabError } from "../../../../src/platform/base/index.ts";
+import { encodeTarEntry, readTar, tarEnd } from "../../../../src/platform/base/tar.ts";
 
 const long = `node_modules/${"a".repeat(80)}/${"b".repeat(90)}`;
 const contents: readonly (readonly [string, string])[] = [

@@ -46,39 +46,39 @@ abstract class Aggregating extends BaseBatchBolt {
 }
 
 class UniqueBolt extends Aggregating {
-  readonly #words = new Set<string>();
+  private readonly words = new Set<string>();
   override execute(tuple: Tuple): void {
     const word = tuple.getString(1);
     if (word === "fail") throw new FailedException(word);
-    this.#words.add(word);
+    this.words.add(word);
   }
   override finishBatch(): void {
-    this.collector.emit([this.id, this.#words.size]);
+    this.collector.emit([this.id, this.words.size]);
   }
 }
 
 class SumBolt extends Aggregating {
-  #sum = 0;
+  private sum = 0;
   override execute(tuple: Tuple): void {
-    this.#sum += tuple.getNumber(1);
+    this.sum += tuple.getNumber(1);
   }
   override async finishBatch(): Promise<void> {
     await Promise.resolve();
-    this.collector.emit([this.id, this.#sum]);
+    this.collector.emit([this.id, this.sum]);
   }
 }
 
 /** Collects the words of a request, or of lists of words. Each is kept once and in order. */
 class WordsBolt extends Aggregating {
-  readonly #words = new Set<string>();
+  private readonly words = new Set<string>();
   override execute(tuple: Tuple): void {
     for (const word of tuple.getString(1).split(" ")) {
       if (word === "fail") throw new FailedException(word);
-      if (word !== "") this.#words.add(word);
+      if (word !== "") this.words.add(word);
     }
   }
   override finishBatch(): void {
-    this.collector.emit([this.id, [...this.#words].sort().join(" ")]);
+    this.collector.emit([this.id, [...this.words].sort().join(" ")]);
   }
 }
 
