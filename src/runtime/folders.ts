@@ -32,12 +32,12 @@ export interface TemporaryFolder extends AsyncDisposable {
   readonly path: string;
 }
 
-/** Creates an empty folder in the temporary directory. The name is `prefix` and 16 random digits. */
+/** Creates an empty folder in the temporary directory, for its owner alone (0700). The name is `prefix` and 16 random digits. */
 export async function createTemporaryFolder(
   { fs, random }: Pick<Runtime, "fs" | "random">,
   prefix: string,
 ): Promise<TemporaryFolder> {
   const path = join(fs.temporaryDirectory, `${prefix}${Buffer.from(random.bytes(8)).toString("hex")}`);
-  await fs.makeDirectory(path);
+  await fs.makeDirectory(path, 0o700);
   return { path, [Symbol.asyncDispose]: () => fs.remove(path) };
 }

@@ -203,8 +203,8 @@ export interface FileSystem {
   link(target: string, path: string): Promise<void>;
   /** A file, or a folder with all that is in it; nothing there is not an error. */
   remove(path: string): Promise<void>;
-  /** Makes the folder and its parents. An existing folder is no error. */
-  makeDirectory(path: string): Promise<void>;
+  /** Makes the folder and its parents. An existing folder is no error. `mode`: the permission bits of new folders, before the umask. */
+  makeDirectory(path: string, mode?: number): Promise<void>;
   /** Names, sorted. */
   list(path: string): Promise<string[]>;
   stat(path: string): Promise<FileStat | null>;

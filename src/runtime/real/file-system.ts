@@ -36,8 +36,8 @@ function createFileSystem(rights: { readonly file: number; readonly folder: numb
     link: (target, path) => call(path, (done) => fs.symlink(target, path, done)),
     // A process that is about to end may still write into the folder; removing it is then tried again.
     remove: (path) => call(path, (done) => fs.rm(path, { recursive: true, force: true, maxRetries: 10 }, done)),
-    makeDirectory: async (path) => {
-      await call<string | undefined>(path, (done) => fs.mkdir(path, { recursive: true, mode: rights.folder }, done));
+    makeDirectory: async (path, mode = rights.folder) => {
+      await call<string | undefined>(path, (done) => fs.mkdir(path, { recursive: true, mode }, done));
     },
     list: async (path) => (await call<string[]>(path, (done) => fs.readdir(path, done))).sort(),
     stat,
