@@ -1,6 +1,6 @@
 /** Hints keep the options that say where the cluster is, so that they work as printed. Pure. */
 import { quoteShellArg } from "../platform/base/index.ts";
-import type { CommandInput, CommandSpec } from "./command.ts";
+import type { CommandSpec, ParsedInput } from "./command.ts";
 
 /** These options say where a cluster is. */
 const addressOptions = ["cluster", "config", "conf", "server", "file"];
@@ -12,7 +12,7 @@ const command = /storm-lab( [a-z][\w-]*)( [a-z][\w-]*)?(?:(?! {3}|[;，；：]|s
 /** `options` are those of the command that was typed. A command in the text that has such options already stays as it is. */
 export function withClusterOptions(
   text: string,
-  options: CommandInput["options"],
+  options: ParsedInput["options"],
   table: readonly CommandSpec[],
 ): string {
   const given = addressOptions.flatMap((name) =>

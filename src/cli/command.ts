@@ -26,7 +26,7 @@ export interface CommandSpec {
   /** A command with subcommands may also have a `run`, for a call without a subcommand. */
   readonly subcommands?: readonly CommandSpec[];
   /** May resolve with an exit code. A thrown error decides the exit code itself. */
-  readonly run?: (context: CommandContext, input: CommandInput) => Promise<number | undefined> | Promise<void>;
+  readonly run?: (context: CommandContext, input: ParsedInput) => Promise<number | undefined> | Promise<void>;
 }
 
 /** The words after `storm-lab`, and what the example does. */
@@ -36,6 +36,8 @@ export interface ArgumentSpec {
   /** `<file>`, or `[server]` if it may be omitted, or `[servers...]` if there may be several. */
   readonly name: string;
   readonly summary: Text;
+  /** Converts and checks the value. Without it the value is a string. */
+  readonly type?: ValueType<unknown>;
   /** What a shell completes it with. */
   readonly completes?: CompletionKind;
 }
@@ -47,7 +49,10 @@ export interface OptionSpec {
   /** Such as `-w, --workers <count>`, or `--background` for a switch. */
   readonly flags: string;
   readonly summary: Text;
-  readonly default?: string | boolean;
+  /** Converts and checks the value. Without it the value is a string, or a boolean for a switch. */
+  readonly type?: ValueType<unknown>;
+  /** It is converted like a value that the user has typed. */
+  readonly default?: string | number;
   /** Other values are an error. */
   readonly choices?: readonly string[];
   /** What a shell completes the value with. A `<file>` or `<folder>` does not need it. */
@@ -58,12 +63,16 @@ export interface OptionSpec {
   readonly passedOn?: boolean;
 }
 
-/** What the user has typed. A command checks the values that only it can check. */
-export interface CommandInput {
-  /** The values by the name in the brackets. An omitted argument is missing, and a `...` argument is a list. */
-  readonly args: Readonly<Record<string, string | readonly string[] | undefined>>;
-  /** The values by the long flag in camel case. */
-  readonly options: Readonly<Record<string, string | boolean | readonly string[] | undefined>>;
+/** The type of an option or argument. `commands/option-values.ts` has the common ones. */
+export interface ValueType<T> {
+  /** `name` is the long flag or the argument's name, for the error. Throws SL-COMMAND-VALUE. */
+  parse(text: string, name: string): T;
+}
+
+/** The converted values of any command. `defineCommand` gives one command's `run` their exact types. */
+export interface ParsedInput {
+  readonly args: Readonly<Record<string, unknown>>;
+  readonly options: Readonly<Record<string, unknown>>;
   readonly rest: readonly string[];
 }
 

@@ -2,7 +2,7 @@
 import { exitCodes } from "../platform/base/index.ts";
 import { createRealRuntime, getSelfCommand, type RealRuntimeOptions, type Runtime } from "../runtime/index.ts";
 import { withClusterOptions } from "./cluster-options.ts";
-import type { CommandContext, CommandInput } from "./command.ts";
+import type { CommandContext, ParsedInput } from "./command.ts";
 import { commandTable } from "./command-table.ts";
 import { getCommandTranslator, warn } from "./commands/texts.ts";
 import { version } from "./commands/version.ts";
@@ -20,7 +20,7 @@ const stderr = openTerminal(process.stderr, allowColours);
 const errorGlobals = parseGlobalsForError(argv, process.env);
 const lastResort = installCrashHandler(process, showError);
 /** These are the options of the command, once it is known. */
-let given: CommandInput["options"] = {};
+let given: ParsedInput["options"] = {};
 const interruption = watchForInterruption(process, () => performance.now(), lastResort.end);
 
 await loadExplanations(errorGlobals.language);

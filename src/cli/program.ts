@@ -1,4 +1,5 @@
 /** Reads the command line with the table of commands. Only this file uses commander. */
+
 import { Argument, Command, CommanderError, Help as CommanderHelp, Option } from "commander";
 import {
   createTranslator,
@@ -10,16 +11,17 @@ import {
   wrapText,
 } from "../platform/i18n/index.ts";
 import type {
-  CommandInput,
   CommandSpec,
   ExampleSpec,
   GlobalOptions,
   OptionSpec,
   OutputFormat,
+  ParsedInput,
   Terminal,
 } from "./command.ts";
 import { type GlobalOptionSpec, globalOptionSpecs } from "./global-options.ts";
 import { helpTexts } from "./help-texts.ts";
+import { parseArguments, parseOptions, type RawValue } from "./parse-input.ts";
 import { reorderArgs } from "./reorder-args.ts";
 import { normalizeScriptArgs } from "./storm-script.ts";
 import { usageError } from "./usage-error.ts";
@@ -27,12 +29,12 @@ import { usageError } from "./usage-error.ts";
 export interface Invocation {
   readonly spec: CommandSpec;
   readonly globals: GlobalOptions;
-  readonly input: CommandInput;
+  readonly input: ParsedInput;
 }
 
 /**
  * Returns the command that `words` call. Undefined: they only asked for help, which was printed. Throws `SL-USAGE`, with the most similar
- * known word if there is one.
+ * known word if there is one. Throws `SL-COMMAND-VALUE` for a value that does not fit its declaration.
  */
 export async function parseCommandLine(
   argv: readonly string[],
@@ -50,7 +52,7 @@ export async function parseCommandLine(
     .version(`storm-lab ${version}`, "-V, --version", help.t("versionOption"))
     .helpCommand("help [command]", help.t("helpCommand"));
   for (const spec of globalOptionSpecs) program.addOption(buildOption(spec, help));
-  const onSelect = (spec: CommandSpec, input: CommandInput): void => {
+  const onSelect = (spec: CommandSpec, input: ParsedInput): void => {
     invocation = { spec, input, globals: toGlobalOptions(program.opts(), env) };
   };
   for (const spec of table) program.addCommand(buildCommand(spec, onSelect, help), { hidden: spec.hidden ?? false });
@@ -65,7 +67,7 @@ export async function parseCommandLine(
       return undefined;
     }
     const { findCommandNames } = await import("./completion/candidates.ts");
-    throw usageError(error.message, error.code === "commander.help", findCommandNames(argv, table));
+    throw usageError(error.message, error.code, findCommandNames(argv, table));
   }
   return invocation;
 }
@@ -145,7 +147,7 @@ function createCommand(name: string, { stdout, t }: HelpContext, passedOn: reado
     });
 }
 
-type SelectHandler = (spec: CommandSpec, input: CommandInput) => void;
+type SelectHandler = (spec: CommandSpec, input: ParsedInput) => void;
 
 function buildCommand(spec: CommandSpec, chosen: SelectHandler, help: HelpContext): Command {
   const { language } = help;
@@ -202,18 +204,17 @@ function acceptsExtraArgs({ takesRest = false, takesLine = false }: CommandSpec)
   return takesRest || takesLine;
 }
 
-function toCommandInput(command: Command, spec: CommandSpec): CommandInput {
+function toCommandInput(command: Command, spec: CommandSpec): ParsedInput {
   const declared = command.registeredArguments;
-  const args = Object.fromEntries(declared.map((argument, index) => [argument.name(), command.processedArgs[index]]));
   return {
-    args,
-    options: collectOptions(command),
+    args: parseArguments(spec, command.processedArgs),
+    options: parseOptions(spec, collectOptions(command)),
     rest: acceptsExtraArgs(spec) ? command.args.slice(declared.length) : [],
   };
 }
 
 /** If a command and its parent share an option, commander always gives it to the parent. */
-function collectOptions(command: Command): CommandInput["options"] {
+function collectOptions(command: Command): Record<string, RawValue> {
   const options = { ...command.opts() };
   for (let above = command.parent; above?.parent; above = above.parent) {
     for (const name of command.options.map((option) => option.attributeName())) {

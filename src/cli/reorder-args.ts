@@ -2,7 +2,7 @@
  * Puts the words of a command line into the order in which commander understands them. What stands behind the file of a program or a
  * topology belongs to that, as it was typed. So does the line of `storm-lab ssh node2 df -h`. Pure.
  */
-import type { CommandInput, CommandSpec, OptionSpec } from "./command.ts";
+import type { CommandSpec, OptionSpec, ParsedInput } from "./command.ts";
 import { globalOptionSpecs } from "./global-options.ts";
 
 export function reorderArgs(argv: readonly string[], table: readonly CommandSpec[]): readonly string[] {
@@ -38,7 +38,7 @@ export function findMisplacedShortOptions({
   input,
 }: {
   readonly spec: CommandSpec;
-  readonly input: CommandInput;
+  readonly input: ParsedInput;
 }) {
   if (spec.takesRest !== true || spec.args === undefined) return [];
   const names = listOptions(spec).flatMap((option) => (option.passedOn === true ? [] : [option.flags.split(/[ ,]+/)]));

@@ -28,10 +28,11 @@ const stormsCommands: Readonly<Record<string, string>> = {
 };
 
 /**
- * `message` is commander's message, with its suggestion on a second line. `isHelp` is true if commander has shown help instead. `names` are
+ * `message` is commander's message, with its suggestion on a second line. `commanderCode` is the code of commander's error. `names` are
  * the names of the command that was understood, if any.
  */
-export function usageError(message: string, isHelp: boolean, names: readonly string[]): StormLabError {
+export function usageError(message: string, commanderCode: string, names: readonly string[]): StormLabError {
+  const isHelp = commanderCode === "commander.help";
   const [sentence = "", guess = ""] = message.replace(/^error: /, "").split("\n");
   const [, command = ""] = /^unknown command '(.*)'$/.exec(sentence) ?? [];
   const nearest = Object.hasOwn(stormsCommands, command)
@@ -41,7 +42,7 @@ export function usageError(message: string, isHelp: boolean, names: readonly str
   const help = names.length === 0 ? "storm-lab help" : `${program} --help`;
   const suggestion = nearest === undefined ? null : nearest.startsWith("-") ? nearest : `${program} ${nearest}`;
   return new StormLabError({
-    code: "SL-USAGE",
+    code: commanderCode === "commander.invalidArgument" ? "SL-COMMAND-VALUE" : "SL-USAGE",
     what: isHelp
       ? { en: `${program} needs a subcommand`, zh: `缺少 ${program} 的子命令` }
       : { en: sentence, zh: translateToChinese(sentence) },

@@ -358,7 +358,7 @@ describe("down and init", { concurrency: 2 }, () => {
       await lab.run(["init", "--print", "--drpc", "0", "--slots", "7"]),
       /^ {2}slots: 7$[\s\S]*^ {2}count: 0$/m,
     );
-    assert.match(await lab.run(["init", "--print", "--slots", "many"], 2), /SL-USAGE --slots cannot be many/);
+    assert.match(await lab.run(["init", "--print", "--slots", "many"], 2), /SL-COMMAND-VALUE --slots cannot be many/);
     const hosts = ["--hosts", "node1,student@10.0.0.2:2222"];
     assert.match(
       await lab.run(["init", "--print", "--target", "ssh", ...hosts, "--home", "/srv/storm"]),

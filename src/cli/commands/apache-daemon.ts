@@ -2,45 +2,50 @@
  * Handles `--apache` of the daemons: this process becomes Apache's own program. It keeps its process id. So pid files, `ps`, `down`, the
  * one-key scripts and systemd work as before.
  */
-import { join, resolve } from "node:path";
-import type { CommandContext, CommandInput, OptionSpec } from "../command.ts";
 
-export const apacheOption: OptionSpec = {
+import { join, resolve } from "node:path";
+import type { CommandContext, OptionSpec } from "../command.ts";
+import type { PidFileInput } from "./pid-file.ts";
+import type { ConfInput } from "./storm-conf.ts";
+
+export const apacheOption = {
   flags: "--apache <folder>",
   summary: {
     en: "run Apache's own server instead, from this folder, in Java",
     zh: "改为运行该文件夹里 Apache 自己的服务器（Java）",
   },
-};
+} as const satisfies OptionSpec;
 
 /** Throws SL-APACHE-JAVA and SL-DAEMON-RUNS. Otherwise this program is replaced, and the call never returns. */
 export async function execApacheDaemon(
   context: CommandContext,
-  input: CommandInput,
+  input: ConfInput & PidFileInput,
   daemon: "zookeeper" | "nimbus" | "supervisor",
+  folder: string,
 ): Promise<never> {
   const { writePidFile } = await import("../../../provision/index.ts");
   const { buildApacheDaemonCommand, parseJavaOptions } = await import("../../storm/java/daemon/index.ts");
   const runtime = context.openRuntime({ name: daemon, keepsFilesPrivate: true });
   const { options } = input;
-  const home = resolve(String(options.apache));
+  const home = resolve(folder);
+  const config = resolve(options.config ?? join(process.env.STORM_CONF_DIR ?? "conf", "storm.yaml"));
   const { program, args, env } = await buildApacheDaemonCommand(
     runtime,
     daemon === "zookeeper"
       ? {
           daemon,
           home,
-          config: resolve(String(options.config)),
+          config,
           jvmOptions: parseJavaOptions(process.env.SERVER_JVMFLAGS),
         }
       : {
           daemon,
           home,
-          config: resolve(String(options.config ?? join(process.env.STORM_CONF_DIR ?? "conf", "storm.yaml"))),
-          overrides: (options.conf ?? []) as readonly string[],
+          config,
+          overrides: options.conf ?? [],
         },
   );
-  if (typeof options.pidFile === "string") await writePidFile(runtime, resolve(options.pidFile));
+  if (options.pidFile !== undefined) await writePidFile(runtime, resolve(options.pidFile));
   // Node replaces its own process here, and the call does not return.
   process.execve?.(program, [program, ...args], env);
   throw new Error("this Node cannot become another program");

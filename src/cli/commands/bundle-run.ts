@@ -1,20 +1,26 @@
 /** Runs `storm-lab bundle export` and `storm-lab bundle import`, and prints their results. */
+
 import { homedir } from "node:os";
 import { basename, resolve } from "node:path";
 import { exportBundle, type Installation, importBundle } from "../../../provision/bundle/index.ts";
 import { quoteShellArg } from "../../platform/base/index.ts";
 import { getPackageFolder, isSingleFile, realFileSystem } from "../../runtime/index.ts";
-import type { CommandContext, CommandInput } from "../command.ts";
+import type { CommandContext } from "../command.ts";
+import type { SubcommandInput } from "../define-command.ts";
+import type { bundleCommand } from "./bundle.ts";
 import { openProvisionContext } from "./cluster/provision-context.ts";
 import { getCommandTranslator, printResult } from "./texts.ts";
 
-export async function runExport(context: CommandContext, { args, options }: CommandInput): Promise<void> {
+export async function runExport(
+  context: CommandContext,
+  { args, options }: SubcommandInput<typeof bundleCommand, "export">,
+): Promise<void> {
   const translate = getCommandTranslator(context);
-  const java = options.java === true;
+  const java = options.java;
   const result = await exportBundle(openProvisionContext(context, "bundle"), describeInstallation(), {
-    file: resolve(String(args.file)),
-    system: typeof options.for === "string" ? options.for : undefined,
-    clusterFile: options.file === undefined ? undefined : resolve(String(options.file)),
+    file: resolve(args.file),
+    system: options.for,
+    clusterFile: options.file === undefined ? undefined : resolve(options.file),
     java,
     onJavaDownload: () => context.stderr.write(`${translate("bundleGetsJava")}\n`),
     signal: context.interrupted,
@@ -27,11 +33,14 @@ export async function runExport(context: CommandContext, { args, options }: Comm
   printResult(context, { v: 1, type: "bundle", ...result }, `${written}\n\n${translate("next")}  ${next}\n`);
 }
 
-export async function runImport(context: CommandContext, { args, options }: CommandInput): Promise<void> {
+export async function runImport(
+  context: CommandContext,
+  { args, options }: SubcommandInput<typeof bundleCommand, "import">,
+): Promise<void> {
   const translate = getCommandTranslator(context);
   const result = await importBundle(openProvisionContext(context, "bundle"), describeInstallation(), {
-    file: resolve(String(args.file)),
-    folder: resolve(String(options.dir)),
+    file: resolve(args.file),
+    folder: resolve(options.dir),
   });
   const { folder, files, software, maven } = result;
   const lines = [

@@ -1,7 +1,7 @@
 /** `storm-lab bundle export|import FILE` carries the program in one archive, for classrooms without a network. */
-import type { CommandSpec } from "../command.ts";
+import { defineCommand } from "../define-command.ts";
 
-export const bundleCommand: CommandSpec = {
+export const bundleCommand = defineCommand({
   name: "bundle",
   summary: {
     en: "carry the program to machines without a network: export writes one archive, import unpacks it",
@@ -15,7 +15,7 @@ export const bundleCommand: CommandSpec = {
     zh: "离线包是 .tar.gz，包含程序、npm 随它安装的 Node、需要的所有包、实验和文档，适用于一种系统和处理器。在还没有 storm-lab 的机器上，用 tar xzf FILE 解压，用 sha256sum -c SHA256SUMS 检查。",
   },
   subcommands: [
-    {
+    defineCommand({
       name: "export",
       summary: { en: "write the archive", zh: "生成离线包" },
       examples: [
@@ -58,9 +58,9 @@ export const bundleCommand: CommandSpec = {
           completes: "file",
         },
       ],
-      run: async (context, input) => (await import("./bundle-run.ts")).runExport(context, input),
-    },
-    {
+      run: async (context, input): Promise<void> => (await import("./bundle-run.ts")).runExport(context, input),
+    }),
+    defineCommand({
       name: "import",
       summary: {
         en: "check an archive and unpack it into a folder of its own",
@@ -83,7 +83,7 @@ export const bundleCommand: CommandSpec = {
           default: "storm-lab",
         },
       ],
-      run: async (context, input) => (await import("./bundle-run.ts")).runImport(context, input),
-    },
+      run: async (context, input): Promise<void> => (await import("./bundle-run.ts")).runImport(context, input),
+    }),
   ],
-};
+});

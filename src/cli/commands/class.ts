@@ -1,19 +1,22 @@
 /** `storm-lab class …` connects a classroom that does labs together, and shows its teacher a board of everybody's progress. */
-import type { BoardOrder, ClassFault } from "../../teaching/classroom/index.ts";
-import type { CommandSpec, OptionSpec } from "../command.ts";
-import { yesOption } from "./cluster/provision-context.ts";
 
-const lab: OptionSpec = {
+import type { BoardOrder, ClassFault } from "../../teaching/classroom/index.ts";
+import type { OptionSpec } from "../command.ts";
+import { defineCommand } from "../define-command.ts";
+import { yesOption } from "./cluster/provision-context.ts";
+import { integer, positiveNumber } from "./option-values.ts";
+
+const lab = {
   flags: "--lab <lab>",
   summary: {
     en: "the lab's number or name. Default: the lab that most students work on",
     zh: "实验的编号或名字；省略时取人数最多的实验",
   },
-};
-const anonymous: OptionSpec = {
+} as const satisfies OptionSpec;
+const anonymous = {
   flags: "--anonymous",
   summary: { en: "numbers in place of names", zh: "用编号代替名字" },
-};
+} as const satisfies OptionSpec;
 const orders = ["stuck", "name", "steps"] as const satisfies readonly BoardOrder[];
 const faults = [
   "kill-worker",
@@ -22,7 +25,7 @@ const faults = [
   "pause-supervisor",
 ] as const satisfies readonly ClassFault[];
 
-export const classCommand: CommandSpec = {
+export const classCommand = defineCommand({
   name: "class",
   summary: {
     en: "do labs with a class: students join by a word, the teacher has a board",
@@ -37,7 +40,7 @@ export const classCommand: CommandSpec = {
       "docs/class.md 是写给老师的说明。",
   },
   subcommands: [
-    {
+    defineCommand({
       name: "serve",
       summary: {
         en: "open the class and show its join word; Ctrl-C closes it",
@@ -65,6 +68,7 @@ export const classCommand: CommandSpec = {
         },
         {
           flags: "--port <port>",
+          type: integer(1, 65_535),
           summary: {
             en: "where the class listens; 7800 gives the shortest word",
             zh: "课堂监听的端口；7800 的口令最短",
@@ -72,16 +76,17 @@ export const classCommand: CommandSpec = {
         },
         {
           flags: "--per-address <students>",
+          type: integer(1, 999),
           summary: {
             en: "how many students may join from one address",
             zh: "同一个地址最多可以加入多少名学生",
           },
-          default: "60",
+          default: 60,
         },
       ],
-      run: async (context, input) => (await import("./class/serve.ts")).runServe(context, input),
-    },
-    {
+      run: async (context, input): Promise<void> => (await import("./class/serve.ts")).runServe(context, input),
+    }),
+    defineCommand({
       name: "join",
       summary: { en: "let your teacher see how you get on in the labs", zh: "加入课堂，让老师看到你的实验进度" },
       description: {
@@ -113,9 +118,9 @@ export const classCommand: CommandSpec = {
           summary: { en: "let the teacher break things on your cluster", zh: "允许老师在你的集群上制造故障" },
         },
       ],
-      run: async (context, input) => (await import("./class/membership.ts")).runJoin(context, input),
-    },
-    {
+      run: async (context, input): Promise<void> => (await import("./class/membership.ts")).runJoin(context, input),
+    }),
+    defineCommand({
       name: "leave",
       summary: { en: "stop sending your progress to the class", zh: "不再向课堂发送任何内容" },
       examples: [
@@ -123,15 +128,15 @@ export const classCommand: CommandSpec = {
         ["class leave --forget", { en: "the class also deletes your data", zh: "同时删除你在课堂里的全部数据" }],
       ],
       options: [{ flags: "--forget", summary: { en: "delete your data from the class", zh: "删除你在课堂里的数据" } }],
-      run: async (context, input) => (await import("./class/membership.ts")).runLeave(context, input),
-    },
-    {
+      run: async (context, input): Promise<void> => (await import("./class/membership.ts")).runLeave(context, input),
+    }),
+    defineCommand({
       name: "data",
       summary: { en: "show the data that the class keeps about you", zh: "显示课堂保存的你的全部数据" },
       examples: [["class data", { en: "a line of JSON for each event", zh: "每个事件一行 JSON" }]],
-      run: async (context) => (await import("./class/membership.ts")).runData(context),
-    },
-    {
+      run: async (context): Promise<void> => (await import("./class/membership.ts")).runData(context),
+    }),
+    defineCommand({
       name: "board",
       summary: { en: "show who is where in a lab", zh: "显示每个人做到实验的哪一步" },
       examples: [
@@ -143,11 +148,12 @@ export const classCommand: CommandSpec = {
         anonymous,
         {
           flags: "--stuck <minutes>",
+          type: positiveNumber,
           summary: {
             en: "a student counts as stuck after this long at one step",
             zh: "在一步上停留超过多少分钟算卡住",
           },
-          default: "5",
+          default: 5,
         },
         {
           flags: "--sort <order>",
@@ -156,9 +162,9 @@ export const classCommand: CommandSpec = {
           default: "stuck",
         },
       ],
-      run: async (context, input) => (await import("./class/board.ts")).runBoard(context, input),
-    },
-    {
+      run: async (context, input): Promise<void> => (await import("./class/board.ts")).runBoard(context, input),
+    }),
+    defineCommand({
       name: "broadcast",
       summary: {
         en: "say something to everyone, let them go on from a step, or break something on every cluster",
@@ -194,9 +200,9 @@ export const classCommand: CommandSpec = {
           choices: faults,
         },
       ],
-      run: async (context, input) => (await import("./class/broadcast.ts")).runBroadcast(context, input),
-    },
-    {
+      run: async (context, input): Promise<void> => (await import("./class/broadcast.ts")).runBroadcast(context, input),
+    }),
+    defineCommand({
       name: "export",
       summary: {
         en: "write the class as a table (CSV): one line for each student",
@@ -211,16 +217,16 @@ export const classCommand: CommandSpec = {
           summary: { en: "the file to write. Default: standard output", zh: "要写入的文件；省略时输出到标准输出" },
         },
       ],
-      run: async (context, input) => (await import("./class/export.ts")).runExport(context, input),
-    },
-    {
+      run: async (context, input): Promise<void> => (await import("./class/export.ts")).runExport(context, input),
+    }),
+    defineCommand({
       name: "forget",
       summary: { en: "delete all that this machine keeps of its classes", zh: "删除本机保存的所有课堂数据" },
       examples: [
         ["class forget", { en: "earlier classes go, too; this asks first", zh: "以前的课堂也一并删除；会先询问" }],
       ],
       options: [yesOption],
-      run: async (context, input) => (await import("./class/forget.ts")).runForget(context, input),
-    },
+      run: async (context, input): Promise<void> => (await import("./class/forget.ts")).runForget(context, input),
+    }),
   ],
-};
+});

@@ -1,7 +1,9 @@
 /** `storm-lab completion SHELL` prints the script that completes commands in a shell. That script then asks `complete`. */
-import type { CommandContext, CommandInput, CommandSpec } from "../command.ts";
 
-export const completionCommand: CommandSpec = {
+import type { CommandContext, CommandSpec } from "../command.ts";
+import { defineCommand } from "../define-command.ts";
+
+export const completionCommand = defineCommand({
   name: "completion",
   summary: {
     en: "print a script that lets bash, zsh or fish complete commands, options and names",
@@ -17,24 +19,26 @@ export const completionCommand: CommandSpec = {
       '只用于当前 shell：eval "$(storm-lab completion bash)"；想每次都有，' +
       "就把这一行写进 ~/.bashrc 或 ~/.zshrc。fish 读取 ~/.config/fish/completions/storm-lab.fish。",
   },
-  subcommands: (["bash", "zsh", "fish"] as const).map((shell) => ({
-    name: shell,
-    summary: { en: `print it for ${shell}`, zh: `打印 ${shell} 的补全脚本` },
-    examples: [
-      [
-        `completion ${shell}`,
-        shell === "fish"
-          ? { en: "into ~/.config/fish/completions", zh: "写到 ~/.config/fish/completions" }
-          : { en: `to be read with eval in ~/.${shell}rc`, zh: `在 ~/.${shell}rc 里用 eval 读取` },
+  subcommands: (["bash", "zsh", "fish"] as const).map(
+    (shell): CommandSpec => ({
+      name: shell,
+      summary: { en: `print it for ${shell}`, zh: `打印 ${shell} 的补全脚本` },
+      examples: [
+        [
+          `completion ${shell}`,
+          shell === "fish"
+            ? { en: "into ~/.config/fish/completions", zh: "写到 ~/.config/fish/completions" }
+            : { en: `to be read with eval in ~/.${shell}rc`, zh: `在 ~/.${shell}rc 里用 eval 读取` },
+        ],
       ],
-    ],
-    run: async ({ stdout }) => {
-      stdout.write((await import("../completion/scripts.ts")).completionScripts[shell]);
-    },
-  })),
-};
+      run: async ({ stdout }) => {
+        stdout.write((await import("../completion/scripts.ts")).completionScripts[shell]);
+      },
+    }),
+  ),
+});
 
-export const completeCommand: CommandSpec = {
+export const completeCommand = defineCommand({
   name: "complete",
   summary: {
     en: "print the completions of the last word; shells call this",
@@ -42,10 +46,10 @@ export const completeCommand: CommandSpec = {
   },
   hidden: true,
   takesRest: true,
-  run: complete,
-};
+  run: (context, { rest }) => complete(context, rest),
+});
 
-async function complete(context: CommandContext, { rest }: CommandInput): Promise<void> {
+async function complete(context: CommandContext, rest: readonly string[]): Promise<void> {
   const [{ computeCompletion }, { commandTable }] = await Promise.all([
     import("../completion/candidates.ts"),
     import("../command-table.ts"),

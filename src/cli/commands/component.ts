@@ -1,9 +1,10 @@
 /** `storm-lab component FILE#ID` is what Storm starts for each task of a topology that storm-lab has packed. */
+
 import { exitCodes, quoteShellArg, StormLabError } from "../../platform/base/index.ts";
-import type { CommandSpec } from "../command.ts";
+import { defineCommand } from "../define-command.ts";
 import { badOptionError } from "./option-values.ts";
 
-export const componentCommand: CommandSpec = {
+export const componentCommand = defineCommand({
   name: "component",
   examples: [
     [
@@ -39,7 +40,7 @@ export const componentCommand: CommandSpec = {
   ],
   takesRest: true,
   run: async (context, { args, rest }) => {
-    const componentArg = String(args.component);
+    const componentArg = args.component;
     const at = componentArg.lastIndexOf("#");
     if (at <= 0 || at === componentArg.length - 1)
       throw badOptionError("<component>", componentArg, {
@@ -50,7 +51,7 @@ export const componentCommand: CommandSpec = {
     const { runComponent } = await import("./component/run-component.ts");
     return runComponent(context, { file: componentArg.slice(0, at), id: componentArg.slice(at + 1), args: rest });
   },
-};
+});
 
 function startedManuallyError(file: string): StormLabError {
   return new StormLabError({

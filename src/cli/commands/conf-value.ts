@@ -1,9 +1,11 @@
 /** `storm-lab localconfvalue KEY` does the same as Storm's command. */
+
 import { exitCodes, findNearest, StormLabError, writeJson } from "../../platform/base/index.ts";
-import type { CommandContext, CommandSpec } from "../command.ts";
+import type { CommandContext } from "../command.ts";
+import { defineCommand } from "../define-command.ts";
 import { confOptions, parseConfSource, readConf } from "./storm-conf.ts";
 
-export const localConfValueCommand: CommandSpec = {
+export const localConfValueCommand = defineCommand({
   name: "localconfvalue",
   examples: [
     ["localconfvalue nimbus.seeds", { en: "where a client here looks for nimbus", zh: "这里的客户端到哪里找 nimbus" }],
@@ -19,7 +21,7 @@ export const localConfValueCommand: CommandSpec = {
       parseConfSource(input),
       "client",
     );
-    const key = String(input.args.key);
+    const key = input.args.key;
     if (!Object.hasOwn(conf.values, key)) {
       throw unknownKeyError(key, Object.keys(knownKeys), "localconfvalue", {
         what: `"${key}" is not set, and Storm has no such key`,
@@ -28,7 +30,7 @@ export const localConfValueCommand: CommandSpec = {
     }
     printConfValue(context, key, conf.values[key]);
   },
-};
+});
 
 /** Prints a value as Storm does: a text without quotes, and anything else as JSON. */
 export function printConfValue({ globals, stdout }: CommandContext, key: string, value: unknown): void {

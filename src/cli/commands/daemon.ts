@@ -1,8 +1,11 @@
 /** Runs a daemon in the foreground, until Ctrl-C or SIGTERM, or until it cannot go on. */
+
 import { type Runtime, waitForAbort } from "../../runtime/index.ts";
 import type { StormConf } from "../../storm/conf/index.ts";
-import type { CommandContext, CommandInput } from "../command.ts";
+import type { CommandContext } from "../command.ts";
+import type { PidFileInput } from "./pid-file.ts";
 import { withPidFile } from "./pid-file.ts";
+import type { ConfInput } from "./storm-conf.ts";
 import { parseConfSource, readConf } from "./storm-conf.ts";
 import { getCommandTranslator, printResult } from "./texts.ts";
 
@@ -19,14 +22,14 @@ const apacheCompatibleDaemons: ReadonlySet<string> = new Set(["ui", "drpc"]);
 
 export async function runDaemon(
   context: CommandContext,
-  input: CommandInput,
+  input: ConfInput & PidFileInput & { readonly options: { readonly standalone?: boolean } },
   name: string,
   start: (runtime: Runtime, conf: StormConf) => Promise<RunningDaemon>,
   /** Each is `key=value`. They override storm.yaml, and the user's `-c` overrides them. */
   presets: readonly string[] = [],
 ): Promise<void> {
   const runtime = context.openRuntime({ name, keepsFilesPrivate: true });
-  const role = input.options.standalone === true ? "standalone" : "daemon";
+  const role = input.options.standalone ? "standalone" : "daemon";
   return withPidFile(runtime, input, async () => {
     const source = parseConfSource(input);
     const overrides = [...presets, ...(source.overrides ?? [])];

@@ -1,9 +1,9 @@
 /** `storm-lab doctor` says what is wrong with this machine, its clusters or some files, why, and how to fix it. */
-import type { CommandSpec } from "../command.ts";
+import { defineCommand } from "../define-command.ts";
 import { clusterOption } from "./cluster/provision-context.ts";
 import { doctorMultilangCommand } from "./doctor/multilang.ts";
 
-export const doctorCommand: CommandSpec = {
+export const doctorCommand = defineCommand({
   name: "doctor",
   summary: {
     en: "find out what is wrong with this machine or a cluster on it, and how to repair it",
@@ -82,5 +82,5 @@ export const doctorCommand: CommandSpec = {
     },
   ],
   subcommands: [doctorMultilangCommand],
-  run: async (context, input) => (await import("./doctor/doctor-run.ts")).runDoctor(context, input),
-};
+  run: async (context, input): Promise<number> => (await import("./doctor/doctor-run.ts")).runDoctor(context, input),
+});

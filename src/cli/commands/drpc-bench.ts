@@ -1,12 +1,13 @@
 /** `storm-lab drpc bench` measures how many calls a second a function answers, and how long each takes for its clients. */
+
 import { exitCodes } from "../../platform/base/index.ts";
 import type { DRPCBenchmarkReport } from "../../storm/client/index.ts";
-import type { CommandSpec } from "../command.ts";
+import { defineCommand } from "../define-command.ts";
 import { callOptions, openServers, parseTimeoutMs } from "./drpc-call.ts";
-import { parseInteger, parseOptionalInteger } from "./option-values.ts";
+import { integer } from "./option-values.ts";
 import { type CommandTranslator, getCommandTranslator, printResult } from "./texts.ts";
 
-export const drpcBenchCommand: CommandSpec = {
+export const drpcBenchCommand = defineCommand({
   name: "bench",
   examples: [
     [
@@ -31,33 +32,36 @@ export const drpcBenchCommand: CommandSpec = {
     { flags: "-a, --arguments <text>", summary: { en: "the function's argument", zh: "参数" }, default: "hello" },
     {
       flags: "--clients <count>",
+      type: integer(1),
       summary: { en: "clients that call at the same time", zh: "同时调用的客户端数" },
-      default: "32",
+      default: 32,
     },
     {
       flags: "--calls <count>",
+      type: integer(1),
       summary: { en: "calls of all clients together", zh: "所有客户端一共调用多少次" },
-      default: "10000",
+      default: 10000,
     },
     {
       flags: "--seconds <count>",
+      type: integer(1),
       summary: { en: "stop after this time, even if calls are left", zh: "到这个时间就结束，不管还剩多少次调用" },
     },
     ...callOptions,
   ],
   run: async (context, input) => {
-    const clientCount = parseInteger("--clients", input.options.clients, 1);
-    const callCount = parseInteger("--calls", input.options.calls, 1);
-    const seconds = parseOptionalInteger("--seconds", input.options.seconds, 1) ?? Number.POSITIVE_INFINITY;
+    const clientCount = input.options.clients;
+    const callCount = input.options.calls;
+    const seconds = input.options.seconds ?? Number.POSITIVE_INFINITY;
     const timeoutMs = parseTimeoutMs(input);
-    const functionName = String(input.options.function);
+    const functionName = input.options.function;
     const { benchmarkDRPC } = await import("../../storm/client/index.ts");
     const { runtime, servers } = await openServers(context, input, "drpc-bench");
     const translate = getCommandTranslator(context);
     const report = await benchmarkDRPC(runtime, {
       servers,
       functionName,
-      args: String(input.options.arguments),
+      args: input.options.arguments,
       clients: clientCount,
       calls: callCount,
       durationMs: seconds * 1000,
@@ -69,7 +73,7 @@ export const drpcBenchCommand: CommandSpec = {
     printResult(context, report, textOf(report, translate));
     return Object.keys(report.failed).length === 0 ? exitCodes.done : exitCodes.partlyDone;
   },
-};
+});
 
 function textOf(
   { calls, callsPerSecond, p50Ms, p99Ms, maxMs, failed }: DRPCBenchmarkReport,

@@ -1,13 +1,15 @@
 /** `storm-lab drpc call` calls a function once and prints the result. */
+
 import type { Runtime } from "../../runtime/index.ts";
 import type { DRPCServerAddress } from "../../storm/client/index.ts";
-import type { CommandContext, CommandInput, CommandSpec, OptionSpec } from "../command.ts";
-import { badOptionError, parseInteger } from "./option-values.ts";
+import type { CommandContext, OptionSpec } from "../command.ts";
+import { defineCommand, type OptionsInput } from "../define-command.ts";
+import { badOptionError, integer } from "./option-values.ts";
 import { clientOptions, openClient } from "./storm-conf.ts";
 import { printResult } from "./texts.ts";
 
 /** The options of all commands that call a function. */
-export const callOptions: readonly OptionSpec[] = [
+export const callOptions = [
   {
     flags: "--server <host:port>",
     summary: {
@@ -18,13 +20,14 @@ export const callOptions: readonly OptionSpec[] = [
   },
   {
     flags: "--timeout <seconds>",
+    type: integer(1),
     summary: { en: "how long to wait for the answer", zh: "等待结果的秒数" },
-    default: "60",
+    default: 60,
   },
   ...clientOptions,
-];
+] as const satisfies readonly OptionSpec[];
 
-export const drpcCallCommand: CommandSpec = {
+export const drpcCallCommand = defineCommand({
   name: "call",
   examples: [
     ["drpc call exclamation hello", { en: "prints hello!", zh: "打印 hello!" }],
@@ -40,8 +43,8 @@ export const drpcCallCommand: CommandSpec = {
   ],
   options: callOptions,
   run: async (context, input) => {
-    const functionName = String(input.args.function);
-    const args = String(input.args.arguments ?? "");
+    const functionName = input.args.function;
+    const args = input.args.arguments ?? "";
     const timeoutMs = parseTimeoutMs(input);
     const { DRPCClient } = await import("../../storm/client/index.ts");
     const { runtime, servers } = await openServers(context, input, "drpc-call");
@@ -51,20 +54,20 @@ export const drpcCallCommand: CommandSpec = {
     const tookMs = Number((runtime.clock.monotonicMs() - beganMs).toFixed(3));
     printResult(context, { function: functionName, arguments: args, result, tookMs }, `${result}\n`);
   },
-};
+});
 
-export function parseTimeoutMs({ options }: CommandInput): number {
-  return parseInteger("--timeout", options.timeout, 1) * 1000;
+export function parseTimeoutMs({ options }: OptionsInput<(typeof callOptions)[number]>): number {
+  return options.timeout * 1000;
 }
 
 /** Opens the servers that the user names, or else those of the configuration, or else one on this machine. */
 export async function openServers(
   context: CommandContext,
-  input: CommandInput,
+  input: OptionsInput<(typeof callOptions)[number]>,
   name: string,
 ): Promise<{ readonly runtime: Runtime; readonly servers: readonly DRPCServerAddress[] }> {
   const { listDrpcServers, drpcPort } = await import("../../storm/client/index.ts");
-  const named = (input.options.server ?? []) as readonly string[];
+  const named = input.options.server;
   if (named.length > 0) {
     const servers = named.map((server) => parseAddress(server, drpcPort));
     return { runtime: context.openRuntime({ name, level: "error" }), servers };

@@ -1,12 +1,12 @@
 /** `storm-lab drpc` runs the daemon in the foreground until Ctrl-C. */
-import type { CommandSpec } from "../command.ts";
+import { defineCommand } from "../define-command.ts";
 import { runDaemon } from "./daemon.ts";
 import { drpcBenchCommand } from "./drpc-bench.ts";
 import { drpcCallCommand } from "./drpc-call.ts";
 import { pidFileOption } from "./pid-file.ts";
 import { confOptions } from "./storm-conf.ts";
 
-export const drpcCommand: CommandSpec = {
+export const drpcCommand = defineCommand({
   name: "drpc",
   examples: [
     ["drpc --standalone", { en: "a server without a cluster", zh: "不属于集群的服务器" }],
@@ -36,9 +36,9 @@ export const drpcCommand: CommandSpec = {
   subcommands: [drpcCallCommand, drpcBenchCommand],
   run: async (context, input) => {
     const { startDRPC } = await import("../../storm/drpc/index.ts");
-    const presets = input.options.standalone === true ? [hereOnly] : [];
+    const presets = input.options.standalone ? [hereOnly] : [];
     return runDaemon(context, input, "drpc", (runtime, conf) => startDRPC({ runtime, conf }), presets);
   },
-};
+});
 
 const hereOnly = "storm.local.hostname=localhost";

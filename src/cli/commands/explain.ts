@@ -1,11 +1,13 @@
 /** `storm-lab explain CODE` prints the long text of an error code. Without a code it lists them all. */
+
 import { type Explanation, exitCodes, StormLabError } from "../../platform/base/index.ts";
-import type { CommandContext, CommandSpec } from "../command.ts";
+import type { CommandContext } from "../command.ts";
+import { defineCommand } from "../define-command.ts";
 import { printResult } from "./texts.ts";
 
 type Explanations = Readonly<Record<string, Explanation>>;
 
-export const explainCommand: CommandSpec = {
+export const explainCommand = defineCommand({
   name: "explain",
   examples: [
     ["explain SL-PORT-BUSY", { en: "what it means and what helps", zh: "它的意思和解决办法" }],
@@ -25,9 +27,9 @@ export const explainCommand: CommandSpec = {
   run: async (context, { args }) => {
     const codes = (await import("../error-registry.ts")).getErrorExplanations(context.globals.language);
     if (args.code === undefined) listCodes(context, codes);
-    else explainCode(context, codes, String(args.code));
+    else explainCode(context, codes, args.code);
   },
-};
+});
 
 function listCodes(context: CommandContext, entries: Explanations): void {
   const width = Math.max(...Object.keys(entries).map((code) => code.length));

@@ -1,7 +1,7 @@
 /** The options for a topology in YAML. The code that reads the file takes them from the words after the file, here and on every worker. */
 import type { OptionSpec } from "../command.ts";
 
-export const fluxOptions: readonly OptionSpec[] = [
+export const fluxOptions = [
   {
     flags: "-f, --filter <file>",
     summary: {
@@ -18,4 +18,4 @@ export const fluxOptions: readonly OptionSpec[] = [
     },
     passedOn: true,
   },
-];
+] as const satisfies readonly OptionSpec[];

@@ -2,10 +2,10 @@
  * Reads the options of `submit` that concern jars. `--artifacts` and `--artifactRepositories` have the form of `storm jar`. Source: Storm's
  * `bin/storm.py` and AetherUtils, 2.8.
  */
+
 import { basename } from "node:path";
 import type { Artifact, ArtifactRepository } from "../../../provision/index.ts";
 import { exitCodes, StormLabError } from "../../platform/base/index.ts";
-import type { CommandInput } from "../command.ts";
 import { badOptionError } from "./option-values.ts";
 
 export interface ArtifactsOptions {
@@ -57,15 +57,21 @@ export function notForJarsError(option: string): StormLabError {
 }
 
 /** Throws SL-COMMAND-VALUE. */
-export function parseArtifactsOptions({ artifacts, artifactRepositories }: CommandInput["options"]): ArtifactsOptions {
+export function parseArtifactsOptions({
+  artifacts,
+  artifactRepositories,
+}: {
+  readonly artifacts?: string | undefined;
+  readonly artifactRepositories?: string | undefined;
+}): ArtifactsOptions {
   return {
     artifacts: splitList(artifacts).map(parseArtifact),
     repositories: splitList(artifactRepositories).map(parseRepository),
   };
 }
 
-function splitList(option: unknown): string[] {
-  return String(option ?? "")
+function splitList(option = ""): string[] {
+  return option
     .split(",")
     .map((item) => item.trim())
     .filter((item) => item !== "");

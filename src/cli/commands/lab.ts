@@ -1,12 +1,18 @@
 /** `storm-lab lab …` runs labs on a terminal. A real cluster checks them. */
+
 import type { Text } from "../../platform/i18n/index.ts";
-import type { ArgumentSpec, CommandContext, CommandInput, CommandSpec, ExampleSpec, OptionSpec } from "../command.ts";
+import type { ArgumentSpec, CommandSpec, ExampleSpec, OptionSpec } from "../command.ts";
+import { defineCommand, type Input } from "../define-command.ts";
+import type { ClusterInput } from "./cluster/provision-context.ts";
 import { clusterOption } from "./cluster/provision-context.ts";
 
 type LabContext = import("./lab/lab-context.ts").LabContext;
-type Run = (labContext: LabContext) => Promise<number> | Promise<void>;
+type Run<I> = (labContext: LabContext, input: I) => Promise<number> | Promise<void>;
 
-const lab: ArgumentSpec = { name: "[lab]", summary: { en: "its number or name", zh: "实验的编号或名字" } };
+const lab = {
+  name: "[lab]",
+  summary: { en: "its number or name", zh: "实验的编号或名字" },
+} as const satisfies ArgumentSpec;
 
 const examples = {
   list: [["lab list", { en: "list all labs", zh: "有哪些实验" }]],
@@ -37,7 +43,7 @@ const examples = {
   ],
 } as const satisfies Readonly<Record<string, readonly ExampleSpec[]>>;
 
-export const labCommand: CommandSpec = {
+export const labCommand = defineCommand({
   name: "lab",
   summary: {
     en: "go through a lab: steps, predictions, faults, checked by the live cluster",
@@ -163,14 +169,14 @@ export const labCommand: CommandSpec = {
       ],
     ),
   ],
-};
+});
 
-function createLabSubcommand(
+function createLabSubcommand<const Arg extends ArgumentSpec = never, const Option extends OptionSpec = never>(
   name: keyof typeof examples,
   summary: Text,
-  load: () => Promise<Run>,
-  args: readonly ArgumentSpec[] = [],
-  options: readonly OptionSpec[] = [],
+  load: () => Promise<Run<NoInfer<Input<Arg, Option>>>>,
+  args: readonly Arg[] = [],
+  options: readonly Option[] = [],
 ): CommandSpec {
   return {
     name,
@@ -178,12 +184,14 @@ function createLabSubcommand(
     examples: examples[name],
     args,
     options: [clusterOption, ...options],
-    run: async (context: CommandContext, input: CommandInput) => {
+    run: async (context, parsed) => {
+      // The compiler cannot infer the values of options that are still generic.
+      const input = parsed as Input<Arg, Option> & ClusterInput;
       const { openLabContext } = await import("./lab/lab-context.ts");
       const run = await load();
       const labContext = await openLabContext(context, input);
       try {
-        const exitCode = await run(labContext);
+        const exitCode = await run(labContext, input);
         return typeof exitCode === "number" ? exitCode : undefined;
       } finally {
         await (await import("./lab/class-link.ts")).syncWithClass(labContext);

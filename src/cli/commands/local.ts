@@ -1,13 +1,14 @@
 /** `storm-lab local FILE` runs a topology to its end, without a cluster. */
+
 import { exitCodes, StormLabError } from "../../platform/base/index.ts";
 import { startLoopWatchdog } from "../../runtime/index.ts";
-import type { CommandSpec } from "../command.ts";
+import { defineCommand } from "../define-command.ts";
 import { fluxOptions } from "./flux-options.ts";
-import { parseInteger } from "./option-values.ts";
+import { integer } from "./option-values.ts";
 
 const workersMax = 64;
 
-export const localCommand: CommandSpec = {
+export const localCommand = defineCommand({
   name: "local",
   examples: [
     [
@@ -55,26 +56,27 @@ export const localCommand: CommandSpec = {
   options: [
     {
       flags: "-w, --workers <count>",
+      type: integer(1, workersMax),
       summary: { en: "worker processes, with ZeroMQ between them", zh: "worker 进程数；进程之间用 ZeroMQ" },
-      default: "1",
+      default: 1,
     },
     ...fluxOptions,
   ],
   takesRest: true,
   run: async (context, input) => {
-    const file = String(input.args.file);
+    const file = input.args.file;
     if (file.endsWith(".jar")) {
       const { runLocalJar } = await import("./local/local-jar.ts");
       return runLocalJar(context, file, input.rest);
     }
     const { runLocal } = await import("./local/run-local.ts");
-    const workers = parseInteger("--workers", input.options.workers, 1, workersMax);
+    const workers = input.options.workers;
     return runLocal(context, { file, args: input.rest, workers });
   },
-};
+});
 
 /** A worker of `local --workers N`, which starts it. */
-export const localWorkerCommand: CommandSpec = {
+export const localWorkerCommand = defineCommand({
   name: "local-worker",
   summary: { en: "a worker process of storm-lab local", zh: "storm-lab local 的一个 worker 进程" },
   hidden: true,
@@ -96,7 +98,7 @@ export const localWorkerCommand: CommandSpec = {
       onHang: ({ text }) => context.stderr.write(`! ${text[context.globals.language]}\n`),
     });
   },
-};
+});
 
 function startedManuallyError(): StormLabError {
   return new StormLabError({

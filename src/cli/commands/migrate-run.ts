@@ -1,4 +1,5 @@
 /** Runs `storm-lab migrate`: it shows the plan, asks, and prints the progress. */
+
 import {
   type Engine,
   type MigrateOptions,
@@ -7,13 +8,15 @@ import {
   titles,
 } from "../../../provision/migrate/index.ts";
 import { type Catalogue, createTranslator } from "../../platform/i18n/index.ts";
-import type { CommandContext, CommandInput } from "../command.ts";
+import type { CommandContext } from "../command.ts";
+import type { CommandInput } from "../define-command.ts";
 import { canPrompt, confirm, needsYesError, notConfirmedError } from "./cluster/confirm.ts";
 import { openProvisionContext, resolveTargetCluster } from "./cluster/provision-context.ts";
 import { showLines } from "./cluster/steps.ts";
 import { createUpCallbacks, printUpResult } from "./cluster/up-output.ts";
 import { printJavaEvent } from "./java-output.ts";
-import { badOptionError, parseOptionalInteger } from "./option-values.ts";
+import type { migrateCommand } from "./migrate.ts";
+import { badOptionError } from "./option-values.ts";
 import { printSubmitEvent } from "./submit-output.ts";
 import { getCommandTranslator, printResult, warn } from "./texts.ts";
 
@@ -29,7 +32,7 @@ const texts = {
   done: { en: "The cluster {name} runs by {engine} now.", zh: "集群 {name} 现在由 {engine} 运行。" },
 } satisfies Catalogue<string>;
 
-export async function runMigrate(context: CommandContext, input: CommandInput): Promise<void> {
+export async function runMigrate(context: CommandContext, input: CommandInput<typeof migrateCommand>): Promise<void> {
   const options = parseOptions(input);
   const { engine } = options;
   const provisionContext = openProvisionContext(context, "migrate");
@@ -52,15 +55,15 @@ export async function runMigrate(context: CommandContext, input: CommandInput): 
   printResult(context, { v: 1, type: "migrate", name, engine, changed }, `${changed ? "\n" : ""}${text}\n`);
 }
 
-function parseOptions({ args, options }: CommandInput): MigrateOptions {
-  const engine = String(args.engine);
+function parseOptions({ args, options }: CommandInput<typeof migrateCommand>): MigrateOptions {
+  const engine = args.engine;
   if (!Object.hasOwn(titles, engine)) throw badOptionError("<engine>", engine, Object.keys(titles).join(" / "));
   return {
     engine: engine as Engine,
-    zookeeper: options.zookeeper as MigrateOptions["zookeeper"],
-    waitSecs: parseOptionalInteger("--wait-time-secs", options.waitTimeSecs, 0),
-    dryRun: options.dryRun === true,
-    yes: options.yes === true,
+    zookeeper: options.zookeeper,
+    waitSecs: options.waitTimeSecs,
+    dryRun: options.dryRun,
+    yes: options.yes,
   };
 }
 

@@ -1,8 +1,10 @@
 /** `storm-lab migrate ENGINE` moves a cluster to the other engine, and back. The topologies and the ZooKeeper data stay. */
-import type { CommandSpec } from "../command.ts";
-import { clusterOption, dryRunOption, yesOption } from "./cluster/provision-context.ts";
 
-export const migrateCommand: CommandSpec = {
+import { defineCommand } from "../define-command.ts";
+import { clusterOption, dryRunOption, yesOption } from "./cluster/provision-context.ts";
+import { integer } from "./option-values.ts";
+
+export const migrateCommand = defineCommand({
   name: "migrate",
   examples: [
     [
@@ -43,6 +45,7 @@ export const migrateCommand: CommandSpec = {
     },
     {
       flags: "-w, --wait-time-secs <seconds>",
+      type: integer(0),
       summary: {
         en: "how long pending tuples may take to finish. Default: each topology's message timeout",
         zh: "等在途的 tuple 处理完的秒数；省略时为各 topology 的消息超时",
@@ -51,5 +54,5 @@ export const migrateCommand: CommandSpec = {
     dryRunOption,
     yesOption,
   ],
-  run: async (context, input) => (await import("./migrate-run.ts")).runMigrate(context, input),
-};
+  run: async (context, input): Promise<void> => (await import("./migrate-run.ts")).runMigrate(context, input),
+});

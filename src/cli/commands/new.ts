@@ -1,8 +1,10 @@
 /** `storm-lab new java NAME` and `storm-lab new typescript NAME` write a project that builds and runs as it is. */
+
 import { join } from "node:path";
 import { quoteShellArg } from "../../platform/base/index.ts";
 import { getPackageFolder, realFileSystem } from "../../runtime/index.ts";
-import type { CommandContext, CommandInput, CommandSpec } from "../command.ts";
+import type { CommandContext, CommandSpec } from "../command.ts";
+import { defineCommand } from "../define-command.ts";
 import { requireNewFile } from "./new-file.ts";
 import { badOptionError } from "./option-values.ts";
 import { getCommandTranslator, printResult } from "./texts.ts";
@@ -10,7 +12,7 @@ import { getCommandTranslator, printResult } from "./texts.ts";
 /** What Maven takes. */
 const namePattern = /^[a-z0-9][a-z0-9._-]*$/;
 
-export const newCommand: CommandSpec = {
+export const newCommand = defineCommand({
   name: "new",
   summary: {
     en: "write a project with a word count, a test and a README, to begin with",
@@ -26,26 +28,21 @@ export const newCommand: CommandSpec = {
       zh: "TypeScript 项目；不需要别的软件",
     }),
   ],
-};
+});
 
 function createProjectCommand(language: "java" | "typescript", summary: CommandSpec["summary"]): CommandSpec {
-  return {
+  return defineCommand({
     name: language,
     summary,
     examples: [
       [`new ${language} my-topology`, { en: "in a new folder my-topology", zh: "放在新文件夹 my-topology 里" }],
     ],
     args: [{ name: "<name>", summary: { en: "the project's name, and its folder", zh: "项目名，也是文件夹名" } }],
-    run: (context, input) => writeProject(context, input, language),
-  };
+    run: (context, input) => writeProject(context, input.args.name, language),
+  });
 }
 
-async function writeProject(
-  context: CommandContext,
-  { args }: CommandInput,
-  language: "java" | "typescript",
-): Promise<void> {
-  const name = String(args.name);
+async function writeProject(context: CommandContext, name: string, language: "java" | "typescript"): Promise<void> {
   if (!namePattern.test(name))
     throw badOptionError("<name>", name, {
       en: "small letters, digits, dots, - and _, with a letter or digit first",

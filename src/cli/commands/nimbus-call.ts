@@ -1,16 +1,18 @@
 /** Holds what all commands that ask nimbus share: the configuration, the leader, and messages while they wait. */
+
 import { isStormLabError } from "../../platform/base/index.ts";
 import { localize } from "../../platform/i18n/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import type { NimbusCalls } from "../../storm/client/index.ts";
-import type { CommandContext, CommandInput } from "../command.ts";
+import type { CommandContext } from "../command.ts";
+import type { ConfInput } from "./storm-conf.ts";
 import { type OwnEngineProblems, openClient, reportConfProblems } from "./storm-conf.ts";
 import { getCommandTranslator } from "./texts.ts";
 
 /** `command` is the process's name in logs. */
 export async function withNimbus<T>(
   context: CommandContext,
-  input: CommandInput,
+  input: ConfInput,
   command: string,
   work: (calls: NimbusCalls, runtime: Runtime) => Promise<T>,
 ): Promise<T> {

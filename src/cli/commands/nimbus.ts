@@ -1,12 +1,13 @@
 /** `storm-lab nimbus` runs the daemon in the foreground until Ctrl-C. */
+
 import { hostname, userInfo } from "node:os";
-import type { CommandSpec } from "../command.ts";
+import { defineCommand } from "../define-command.ts";
 import { apacheOption, execApacheDaemon } from "./apache-daemon.ts";
 import { runDaemon } from "./daemon.ts";
 import { pidFileOption } from "./pid-file.ts";
 import { confOptions } from "./storm-conf.ts";
 
-export const nimbusCommand: CommandSpec = {
+export const nimbusCommand = defineCommand({
   name: "nimbus",
   examples: [
     ["nimbus", { en: "with conf/storm.yaml here", zh: "使用当前文件夹的 conf/storm.yaml" }],
@@ -27,13 +28,13 @@ export const nimbusCommand: CommandSpec = {
   },
   options: [...confOptions, pidFileOption, apacheOption],
   run: async (context, input) => {
-    if (input.options.apache !== undefined) return execApacheDaemon(context, input, "nimbus");
+    if (input.options.apache !== undefined) return execApacheDaemon(context, input, "nimbus", input.options.apache);
     const { startNimbus } = await import("../../storm/nimbus/index.ts");
     return runDaemon(context, input, "nimbus", (runtime, conf) =>
       startNimbus({ runtime, conf, hostName: hostname(), user: getUserName() }),
     );
   },
-};
+});
 
 /** In a container, a user may be a number without a name. */
 function getUserName(): string {

@@ -1,30 +1,42 @@
-/** Checks the values of options and arguments. */
+/** The common types of options and arguments, and the error for a bad value. */
+
 import { exitCodes, StormLabError } from "../../platform/base/index.ts";
 import type { Text } from "../../platform/i18n/index.ts";
+import type { ValueType } from "../command.ts";
 
-/** Returns undefined if the option was omitted. Throws SL-COMMAND-VALUE. */
-export function parseOptionalInteger(option: string, value: unknown, min: number): number | undefined {
-  return value === undefined ? undefined : parseInteger(option, value, min);
+/** Both bounds are included. */
+export function integer(min: number, max?: number): ValueType<number> {
+  return { parse: (text, name) => parseInteger(name, text, min, max) };
 }
 
-/** Throws SL-COMMAND-VALUE. */
-export function parseInteger(option: string, value: unknown, min: number, max?: number): number {
+/** For a bound that depends on another option. Throws SL-COMMAND-VALUE. */
+export function requireInRange(name: string, value: number, min: number, max: number): number {
+  return parseInteger(name, String(value), min, max);
+}
+
+export const positiveNumber: ValueType<number> = {
+  parse(text, name) {
+    if (Number(text) > 0) return Number(text);
+    throw badOptionError(name, text, { en: "a number above 0", zh: "大于 0 的数" });
+  },
+};
+
+/** Items with commas between them. Empty items are dropped. */
+export const commaList: ValueType<readonly string[]> = {
+  parse: (text) => text.split(",").filter((item) => item !== ""),
+};
+
+function parseInteger(option: string, value: string, min: number, max?: number): number {
   const number = Number(value);
   const fits = Number.isInteger(number) && number >= min && number <= (max ?? Number.MAX_SAFE_INTEGER);
-  if (fits && String(value).trim() !== "") return number;
+  if (fits && value.trim() !== "") return number;
   throw badOptionError(
     option,
-    String(value),
+    value,
     max === undefined
       ? { en: `a whole number, ${min} or more`, zh: `不小于 ${min} 的整数` }
       : { en: `a whole number, ${min} to ${max}`, zh: ` ${min} 到 ${max} 的整数` },
   );
-}
-
-/** Throws SL-COMMAND-VALUE. */
-export function parsePositiveNumber(option: string, value: unknown): number {
-  if (Number(value) > 0) return Number(value);
-  throw badOptionError(option, String(value), { en: "a number above 0", zh: "大于 0 的数" });
 }
 
 /** `wants` is a pattern such as COMPONENT=COUNT, or a text. */

@@ -1,19 +1,21 @@
 /** Handles `--pid-file` of the daemons. `up`, `ps` and the one-key scripts find processes by these files. */
+
 import { resolve } from "node:path";
 import type { Runtime } from "../../runtime/index.ts";
-import type { CommandInput, OptionSpec } from "../command.ts";
+import type { OptionSpec } from "../command.ts";
+import type { OptionsInput } from "../define-command.ts";
 
-export const pidFileOption: OptionSpec = {
+export const pidFileOption = {
   flags: "--pid-file <file>",
   summary: {
     en: "write the process id and its start time into this file",
     zh: "把进程号和进程的启动时间写入这个文件",
   },
-};
+} as const satisfies OptionSpec;
 
 /** Runs a daemon with its pid file. The file is deleted when the daemon ends in an orderly way. */
-export async function withPidFile<T>(runtime: Runtime, { options }: CommandInput, run: () => Promise<T>): Promise<T> {
-  if (typeof options.pidFile !== "string") return run();
+export async function withPidFile<T>(runtime: Runtime, { options }: PidFileInput, run: () => Promise<T>): Promise<T> {
+  if (options.pidFile === undefined) return run();
   const { writePidFile, removePidFile } = await import("../../../provision/index.ts");
   const file = resolve(options.pidFile);
   await writePidFile(runtime, file);
@@ -23,3 +25,5 @@ export async function withPidFile<T>(runtime: Runtime, { options }: CommandInput
     await removePidFile(runtime, file);
   }
 }
+
+export type PidFileInput = OptionsInput<typeof pidFileOption>;

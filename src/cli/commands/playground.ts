@@ -1,12 +1,14 @@
 /** `storm-lab playground` writes the playground: one HTML file with a whole simulated cluster inside. */
+
 import { join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { getPackageFolder } from "../../runtime/index.ts";
-import type { CommandContext, CommandInput, CommandSpec } from "../command.ts";
+import type { CommandContext } from "../command.ts";
+import { type CommandInput, defineCommand } from "../define-command.ts";
 import { requireNewFile } from "./new-file.ts";
 import { printResult } from "./texts.ts";
 
-export const playgroundCommand: CommandSpec = {
+export const playgroundCommand = defineCommand({
   name: "playground",
   examples: [
     ["playground", { en: "writes playground.html into this folder", zh: "在当前文件夹写出 playground.html" }],
@@ -23,11 +25,11 @@ export const playgroundCommand: CommandSpec = {
   options: [
     { flags: "--to <file>", summary: { en: "the file to write", zh: "要写的文件" }, default: "playground.html" },
   ],
-  run,
-};
+  run: (context, input): Promise<void> => run(context, input),
+});
 
-async function run(context: CommandContext, { options }: CommandInput): Promise<void> {
-  const file = resolve(String(options.to));
+async function run(context: CommandContext, { options }: CommandInput<typeof playgroundCommand>): Promise<void> {
+  const file = resolve(options.to);
   await requireNewFile(file, /<title>storm-lab playground</);
   const { fs } = context.openRuntime({ name: "playground" });
   await fs.writeFile(file, await fs.readFile(join(getPackageFolder(), "dist", "playground.html")));

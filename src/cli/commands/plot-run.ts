@@ -1,20 +1,23 @@
 /** Runs `storm-lab plot`: it checks the options, and writes the image. */
+
 import { writeFile } from "node:fs/promises";
 import { exitCodes, getErrorMessage, StormLabError } from "../../platform/base/index.ts";
 import { UiClient } from "../../storm/client/index.ts";
 import { fetchCurves, madeBy, renderPlot } from "../../web/plot/index.ts";
-import type { CommandContext, CommandInput } from "../command.ts";
+import type { CommandContext } from "../command.ts";
+import type { CommandInput } from "../define-command.ts";
 import { findUiUrl } from "./cluster/open.ts";
 import { openProvisionContext, resolveLayout } from "./cluster/provision-context.ts";
 import { requireNewFile } from "./new-file.ts";
+import type { plotCommand } from "./plot.ts";
 import { printResult } from "./texts.ts";
 
-export async function runPlot(context: CommandContext, input: CommandInput): Promise<void> {
-  const name = String(input.args.name);
-  const file = String(input.options.file ?? `${name}.png`);
-  const minutes = Number(input.options.minutes ?? 60);
+export async function runPlot(context: CommandContext, input: CommandInput<typeof plotCommand>): Promise<void> {
+  const name = input.args.name;
+  const file = input.options.file ?? `${name}.png`;
+  const minutes = input.options.minutes ?? 60;
   if (!/\.(png|svg)$/i.test(file)) throw wrongOptionError("--file", file, `${name}.svg`);
-  if (!(minutes > 0)) throw wrongOptionError("--minutes", String(input.options.minutes), "5");
+
   const provisionContext = openProvisionContext(context, "plot");
   const url = await findUiUrl(await resolveLayout(provisionContext, input));
   const curves = await fetchCurves(new UiClient({ runtime: provisionContext.runtime, url }), name, minutes * 60_000);
@@ -30,15 +33,12 @@ export async function runPlot(context: CommandContext, input: CommandInput): Pro
 
 function wrongOptionError(option: string, value: string, example: string): StormLabError {
   return new StormLabError({
-    code: "SL-USAGE",
+    code: "SL-COMMAND-VALUE",
     what: { en: `${option} cannot be ${value}`, zh: `${option} 不能是 ${value}` },
-    why:
-      option === "--file"
-        ? {
-            en: "the file must end in .png or .svg, and its folder must be writable",
-            zh: "文件必须以 .png 或 .svg 结尾，所在的文件夹必须可写",
-          }
-        : { en: "the minutes must be a number above 0", zh: "分钟数必须大于 0" },
+    why: {
+      en: "the file must end in .png or .svg, and its folder must be writable",
+      zh: "文件必须以 .png 或 .svg 结尾，所在的文件夹必须可写",
+    },
     hint: { en: `write it like this: ${option} ${example}`, zh: `这样写：${option} ${example}` },
     exitCode: exitCodes.usage,
   });

@@ -1,8 +1,10 @@
 /** `storm-lab plot NAME` writes the curves of a topology into a picture. */
-import type { CommandSpec } from "../command.ts";
-import { clusterOption } from "./cluster/provision-context.ts";
 
-export const plotCommand: CommandSpec = {
+import { defineCommand } from "../define-command.ts";
+import { clusterOption } from "./cluster/provision-context.ts";
+import { positiveNumber } from "./option-values.ts";
+
+export const plotCommand = defineCommand({
   name: "plot",
   examples: [
     ["plot word-count", { en: "writes word-count.png", zh: "写出 word-count.png" }],
@@ -31,9 +33,10 @@ export const plotCommand: CommandSpec = {
     },
     {
       flags: "--minutes <count>",
+      type: positiveNumber,
       summary: { en: "only the last minutes; default: 60", zh: "只画最后几分钟；默认：60" },
     },
     clusterOption,
   ],
-  run: async (context, input) => (await import("./plot-run.ts")).runPlot(context, input),
-};
+  run: async (context, input): Promise<void> => (await import("./plot-run.ts")).runPlot(context, input),
+});

@@ -1,11 +1,12 @@
 /** `up` starts Prometheus with this command. The process becomes Prometheus and keeps its id, so its pid file stays right. */
+
 import { resolve } from "node:path";
 import { exitCodes, StormLabError } from "../../platform/base/index.ts";
-import type { CommandSpec } from "../command.ts";
+import { defineCommand } from "../define-command.ts";
 import { onPath } from "../shell.ts";
 import { pidFileOption } from "./pid-file.ts";
 
-export const prometheusCommand: CommandSpec = {
+export const prometheusCommand = defineCommand({
   name: "prometheus",
   hidden: true,
   summary: { en: "run this machine's Prometheus for a cluster", zh: "为集群运行本机的 Prometheus" },
@@ -19,16 +20,16 @@ export const prometheusCommand: CommandSpec = {
     if (program === null) throw notInstalledError();
     const runtime = context.openRuntime({ name: "prometheus" });
     const { writePidFile } = await import("../../../provision/index.ts");
-    if (typeof options.pidFile === "string") await writePidFile(runtime, resolve(options.pidFile));
+    if (options.pidFile !== undefined) await writePidFile(runtime, resolve(options.pidFile));
     const args = [
-      `--config.file=${String(options.config)}`,
-      `--web.listen-address=${String(options.listen)}`,
+      `--config.file=${options.config}`,
+      `--web.listen-address=${options.listen}`,
       `--storage.tsdb.path=${resolve("prometheus-data")}`,
     ];
     process.execve?.(program, [program, ...args]);
     throw new Error("this Node cannot become another program");
   },
-};
+});
 
 function notInstalledError(): StormLabError {
   return new StormLabError({

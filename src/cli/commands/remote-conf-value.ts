@@ -1,11 +1,12 @@
 /** `storm-lab remoteconfvalue KEY` prints nimbus' value of a key, like Storm's command. */
+
 import { readJson } from "../../platform/base/index.ts";
-import type { CommandSpec } from "../command.ts";
+import { defineCommand } from "../define-command.ts";
 import { printConfValue, unknownKeyError } from "./conf-value.ts";
 import { withNimbus } from "./nimbus-call.ts";
 import { clientOptions } from "./storm-conf.ts";
 
-export const remoteConfValueCommand: CommandSpec = {
+export const remoteConfValueCommand = defineCommand({
   name: "remoteconfvalue",
   examples: [
     [
@@ -20,7 +21,7 @@ export const remoteConfValueCommand: CommandSpec = {
   args: [{ name: "<key>", summary: { en: "such as nimbus.thrift.port", zh: "例如 nimbus.thrift.port" } }],
   options: clientOptions,
   run: async (context, input) => {
-    const key = String(input.args.key);
+    const key = input.args.key;
     const json = await withNimbus(context, input, "remoteconfvalue", (calls) => calls.getNimbusConf());
     const conf = readJson(json) as Readonly<Record<string, unknown>>;
     if (!Object.hasOwn(conf, key)) {
@@ -31,4 +32,4 @@ export const remoteConfValueCommand: CommandSpec = {
     }
     printConfValue(context, key, conf[key]);
   },
-};
+});

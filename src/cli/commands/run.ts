@@ -1,10 +1,11 @@
 /** `storm-lab run FILE` runs a program like `node FILE`. The program can import `storm-lab` even if nobody has installed it there. */
+
 import { join, resolve } from "node:path";
 import { must } from "../../platform/base/index.ts";
 import { asNodeVariable, getPackageFolder, isSingleFile } from "../../runtime/index.ts";
-import type { CommandSpec } from "../command.ts";
+import { defineCommand } from "../define-command.ts";
 
-export const runCommand: CommandSpec = {
+export const runCommand = defineCommand({
   name: "run",
   examples: [
     [
@@ -35,7 +36,7 @@ export const runCommand: CommandSpec = {
   takesLine: true,
   run: async (context, { args, rest }) => {
     const { checkModuleFile } = await import("../../storm/user-code/index.ts");
-    const file = resolve(String(args.file));
+    const file = resolve(args.file);
     const runtime = context.openRuntime({ name: "run" });
     await checkModuleFile(runtime, file);
     const nodeArgs = isSingleFile()
@@ -47,4 +48,4 @@ export const runCommand: CommandSpec = {
     // Replaces this process, so the terminal, the signals and the exit code are the program's.
     return must(process.execve, "a system that replaces programs")(execPath, [execPath, ...nodeArgs, ...rest], env);
   },
-};
+});

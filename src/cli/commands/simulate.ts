@@ -2,14 +2,20 @@
  * `storm-lab simulate` runs a whole cluster on virtual time, with faults, and prints a timeline. The same seed always gives the same
  * timeline.
  */
+
 import { exitCodes } from "../../platform/base/index.ts";
 import type { FaultKind, SimulationEvent, SimulationReport } from "../../teaching/simulation/index.ts";
-import type { CommandContext, CommandInput, CommandSpec } from "../command.ts";
+import type { CommandContext } from "../command.ts";
+import { type CommandInput, defineCommand } from "../define-command.ts";
 import { requireNewFile } from "./new-file.ts";
-import { badOptionError, parseInteger } from "./option-values.ts";
+import { badOptionError, integer, requireInRange } from "./option-values.ts";
 import { renderStatusMark } from "./texts.ts";
 
-export const simulateCommand: CommandSpec = {
+const nodesMax = 1000;
+const topologiesMax = 20;
+const durationSecsMax = 3600;
+
+export const simulateCommand = defineCommand({
   name: "simulate",
   examples: [
     ["simulate", { en: "three nodes, half a minute of faults", zh: "三个节点，半分钟的故障" }],
@@ -50,23 +56,27 @@ export const simulateCommand: CommandSpec = {
   options: [
     {
       flags: "-n, --nodes <count>",
+      type: integer(1, nodesMax),
       summary: { en: "supervisors, 1 to 1000", zh: "supervisor 数，1 到 1000" },
-      default: "3",
+      default: 3,
     },
     {
       flags: "--seed <number>",
+      type: integer(0, Number.MAX_SAFE_INTEGER),
       summary: { en: "the random seed; the same seed gives the same run", zh: "随机种子；种子相同，运行就相同" },
-      default: "1",
+      default: 1,
     },
     {
       flags: "--topologies <count>",
+      type: integer(0, topologiesMax),
       summary: { en: "how many topologies are submitted", zh: "提交几个 topology" },
-      default: "2",
+      default: 2,
     },
     {
       flags: "--duration <seconds>",
+      type: integer(1, durationSecsMax),
       summary: { en: "how long faults happen, in virtual time", zh: "故障持续多久（虚拟时间）" },
-      default: "30",
+      default: 30,
     },
     {
       flags: "--faults <kinds>",
@@ -106,29 +116,25 @@ export const simulateCommand: CommandSpec = {
       },
     },
   ],
-  run,
-};
+  run: (context, input): Promise<number | undefined> => run(context, input),
+});
 
 type Simulation = typeof import("../../teaching/simulation/index.ts");
 
-const nodesMax = 1000;
-const topologiesMax = 20;
-const durationSecsMax = 3600;
-
-async function run(context: CommandContext, input: CommandInput): Promise<number | undefined> {
+async function run(context: CommandContext, input: CommandInput<typeof simulateCommand>): Promise<number | undefined> {
   const { options } = input;
-  if (options.step === "failure") return (await import("./lab/step-failure.ts")).stepFailure(context, input);
+  if (options.step === "failure") return (await import("./lab/step-failure.ts")).stepFailure(context);
   const simulation = await import("../../teaching/simulation/index.ts");
-  const seed = parseInteger("--seed", options.seed, 0, Number.MAX_SAFE_INTEGER);
+  const seed = options.seed;
   const scene = simulation.sceneNames.find((name) => name === options.step);
   if (scene === undefined) return runFullSimulation(context, options, simulation, seed);
   const { runSteps } = await import("./simulate-steps.ts");
-  await runSteps(context, { scene, seed, file: typeof options.steps === "string" ? options.steps : null });
+  await runSteps(context, { scene, seed, file: options.steps ?? null });
 }
 
 async function runFullSimulation(
   context: CommandContext,
-  options: CommandInput["options"],
+  options: CommandInput<typeof simulateCommand>["options"],
   simulation: Simulation,
   seed: number,
 ): Promise<number> {
@@ -136,12 +142,12 @@ async function runFullSimulation(
   const { globals, stdout, interrupted: signal } = context;
   const { output, language } = globals;
   const messages = timelineMessages[language];
-  const nodes = parseInteger("--nodes", options.nodes, 1, nodesMax);
+  const nodes = options.nodes;
   // One slot stays free, so that a topology can move to it.
   const topologiesHere = Math.min(topologiesMax, nodes * slotPorts.length - 1);
-  const topologies = parseInteger("--topologies", options.topologies, 0, topologiesHere);
-  const durationMs = parseInteger("--duration", options.duration, 1, durationSecsMax) * 1000;
-  const actions = simulation.parseActions(typeof options.do === "string" ? options.do : "", nodes);
+  const topologies = requireInRange("--topologies", options.topologies, 0, topologiesHere);
+  const durationMs = options.duration * 1000;
+  const actions = simulation.parseActions(options.do ?? "", nodes);
   if (typeof actions === "string")
     throw badOptionError("--do", actions, "acts in the order of time, such as 5 submit, 9.5 kill zk1");
   const run = { nodes, seed, topologies, faults: parseFaultKinds(options.faults, faultKinds), durationMs, actions };
@@ -152,12 +158,12 @@ async function runFullSimulation(
     else if (output === "ndjson") stdout.write(`${JSON.stringify(event)}\n`);
   };
   // A repeated run replaces the file of the earlier one.
-  if (typeof options.save === "string") await requireNewFile(options.save, /^storm-lab simulate --seed /);
+  if (options.save !== undefined) await requireNewFile(options.save, /^storm-lab simulate --seed /);
   const report = await simulate({ ...run, onEvent, signal });
   if (output === "json") stdout.write(`${JSON.stringify({ events, ...report })}\n`);
   else if (output === "ndjson") stdout.write(`${JSON.stringify({ event: "verdict", ...report })}\n`);
   else printReport(context, report, simulation);
-  if (typeof options.save === "string") {
+  if (options.save !== undefined) {
     const { fs } = context.openRuntime({ name: "simulate" });
     await fs.writeFile(options.save, new TextEncoder().encode(formatSavedRun(run, events, messages)));
   }
@@ -177,7 +183,7 @@ function printReport(
   for (const what of report.violations) stdout.write(`${renderStatusMark(context, false)} ${what}\n`);
 }
 
-function parseFaultKinds(value: unknown, kinds: readonly FaultKind[]): readonly FaultKind[] {
+function parseFaultKinds(value: string | boolean | undefined, kinds: readonly FaultKind[]): readonly FaultKind[] {
   if (value === false) return [];
   if (typeof value !== "string") return kinds;
   const names = value.split(",").map((name) => name.trim());

@@ -1,11 +1,13 @@
 /** Handles `--config` and `-c`, the options by which every Storm command finds its configuration. */
+
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { homedir } from "node:os";
 import { basename, dirname, join, resolve } from "node:path";
 import { exitCodes, StormLabError } from "../../platform/base/index.ts";
 import type { Runtime } from "../../runtime/index.ts";
 import type { CheckedConf, ReadConf, StormConf } from "../../storm/conf/index.ts";
-import type { CommandContext, CommandInput, OptionSpec } from "../command.ts";
+import type { CommandContext, OptionSpec } from "../command.ts";
+import type { OptionValues } from "../define-command.ts";
 import {
   createProvisionContext,
   getClusterHome,
@@ -14,24 +16,24 @@ import {
 } from "./cluster/provision-context.ts";
 import { warn } from "./texts.ts";
 
-const fileOption: OptionSpec = {
+const fileOption = {
   flags: "--config <file>",
   summary: {
     en: "the storm.yaml to read. Default: the one in $STORM_CONF_DIR, or in conf/",
     zh: "要读取的 storm.yaml；默认用 $STORM_CONF_DIR 或当前文件夹 conf/ 里的",
   },
-};
+} as const satisfies OptionSpec;
 
-const clusterOption: OptionSpec = {
+const clusterOption = {
   flags: "--cluster <name>",
   summary: {
     en: "the name of a cluster on this machine (env: STORM_LAB_CLUSTER)",
     zh: "本机集群的名字（环境变量 STORM_LAB_CLUSTER）",
   },
   completes: "cluster",
-};
+} as const satisfies OptionSpec;
 
-export const confOptions: readonly OptionSpec[] = [
+export const confOptions = [
   fileOption,
   {
     flags: "-c, --conf <key=value>",
@@ -41,13 +43,18 @@ export const confOptions: readonly OptionSpec[] = [
     },
     repeatable: true,
   },
-];
+] as const satisfies readonly OptionSpec[];
 
 /** The options of commands that talk to a cluster. A cluster that `up` has made is found by its name, or because it is the only one. */
-export const clientOptions: readonly OptionSpec[] = [...confOptions, clusterOption];
+export const clientOptions = [...confOptions, clusterOption] as const satisfies readonly OptionSpec[];
 
 /** The options of commands that only need a cluster's place. */
-export const clusterSelectionOptions: readonly OptionSpec[] = [fileOption, clusterOption];
+export const clusterSelectionOptions = [fileOption, clusterOption] as const satisfies readonly OptionSpec[];
+
+/** The input of a command that has some of `clientOptions`. */
+export interface ConfInput {
+  readonly options: Partial<OptionValues<(typeof clientOptions)[number]>> & { readonly dryRun?: boolean };
+}
 
 /** Where a configuration comes from. */
 export interface ConfSource {
@@ -61,12 +68,12 @@ export interface ConfSource {
   readonly dryRun?: boolean;
 }
 
-export function parseConfSource({ options: { config, cluster, conf = [], dryRun } }: CommandInput): ConfSource {
+export function parseConfSource({ options: { config, cluster, conf = [], dryRun = false } }: ConfInput): ConfSource {
   return {
-    file: config === undefined ? undefined : String(config),
-    cluster: cluster === undefined ? undefined : String(cluster),
-    overrides: conf as readonly string[],
-    dryRun: dryRun === true,
+    file: config,
+    cluster,
+    overrides: conf,
+    dryRun,
   };
 }
 
@@ -120,7 +127,7 @@ export interface ClientContext {
 }
 
 /** Opens what commands need to talk to a cluster's daemons. `name` is the process's name in logs. */
-export function openClient(context: CommandContext, input: CommandInput, name: string): Promise<ClientContext> {
+export function openClient(context: CommandContext, input: ConfInput, name: string): Promise<ClientContext> {
   return openClientFrom(context, parseConfSource(input), name);
 }
 

@@ -1,24 +1,32 @@
 /** Runs `storm-lab submit APP.jar CLASS`: it reads the options, and prints what `submitJar` reports. */
+
 import { resolve } from "node:path";
 import { createSite, listClusterNames, loadCluster } from "../../../provision/index.ts";
 import { exitCodes } from "../../platform/base/index.ts";
 import { NimbusClient } from "../../storm/client/index.ts";
 import { parseJavaOptions, submitJar } from "../../storm/java/index.ts";
-import type { CommandContext, CommandInput } from "../command.ts";
+import type { CommandContext } from "../command.ts";
+import type { CommandInput } from "../define-command.ts";
 import { createProvisionContext } from "./cluster/provision-context.ts";
 import { notForJarsError, parseArtifactsOptions } from "./jar-options.ts";
 import { printJavaEvent } from "./java-output.ts";
 import { createRetryReporter } from "./nimbus-call.ts";
 import { openClient } from "./storm-conf.ts";
+import type { submitCommand } from "./submit.ts";
 import { printNextCommands } from "./submit-output.ts";
 import { getCommandTranslator, warn } from "./texts.ts";
 
 /** `storm jar` handles these options itself. */
 const mavensOptions = ["--mavenLocalRepositoryDirectory", "--proxyUrl", "--proxyUsername", "--proxyPassword"];
 
-export async function runSubmitJar(context: CommandContext, input: CommandInput, jar: string): Promise<number> {
+export async function runSubmitJar(
+  context: CommandContext,
+  input: CommandInput<typeof submitCommand>,
+  jar: string,
+): Promise<number> {
   const { options, rest } = input;
-  for (const option of ["name", "inactive", "dryRun"]) if (options[option] !== undefined) throw notForJarsError(option);
+  if (options.name !== undefined) throw notForJarsError("name");
+  for (const option of ["inactive", "dryRun"] as const) if (options[option]) throw notForJarsError(option);
   for (const option of mavensOptions) {
     if (rest.includes(option)) warn(context, getCommandTranslator(context)("mavensOption", { option }));
   }
@@ -39,15 +47,12 @@ export async function runSubmitJar(context: CommandContext, input: CommandInput,
     {
       jar,
       argv: rest,
-      jars: String(options.jars ?? "")
-        .split(",")
-        .filter((path) => path !== "")
-        .map((path) => resolve(path)),
+      jars: (options.jars ?? []).map((path) => resolve(path)),
       ...artifacts,
-      overrides: (options.conf ?? []) as readonly string[],
-      stormHome: options.stormHome?.toString() ?? process.env.STORM_HOME,
+      overrides: options.conf,
+      stormHome: options.stormHome ?? process.env.STORM_HOME,
       jvmOptions: parseJavaOptions(process.env.STORM_JAR_JVM_OPTS),
-      wait: options.wait !== false,
+      wait: options.wait,
       // With JSON, standard output is only for the list of submitted topologies.
       inheritStdout: context.globals.output === "text",
     },

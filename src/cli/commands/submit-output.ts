@@ -1,9 +1,11 @@
 /** Prints what a submission reports: its progress, what runs where, and what to do next. */
+
 import { escapeControls, quoteShellArg } from "../../platform/base/index.ts";
 import { translateScheduling } from "../../platform/i18n/index.ts";
 import type { ExecutorSummary } from "../../platform/wire/thrift/index.ts";
 import type { SubmitEvent, SubmittedTopology } from "../../storm/submit/index.ts";
-import type { CommandContext, CommandInput } from "../command.ts";
+import type { CommandContext } from "../command.ts";
+import type { ConfInput } from "./storm-conf.ts";
 import { printDryRun } from "./submit-dry-run.ts";
 import { getCommandTranslator, printText, warn } from "./texts.ts";
 
@@ -79,11 +81,7 @@ function groupByWorker(
     .map(([place, own]) => ({ place, executors: own.map(formatExecutor) }));
 }
 
-export function printNextCommands(
-  context: CommandContext,
-  topology: string,
-  { config }: CommandInput["options"],
-): void {
+export function printNextCommands(context: CommandContext, topology: string, { config }: ConfInput["options"]): void {
   // `status` looks at a cluster that `up` made.
   const suggestions = ["list", ...(config === undefined ? ["status"] : []), `kill ${quoteShellArg(topology)} -w 0`];
   const commands = suggestions.map((suggestion) => `storm-lab ${suggestion}`).join("   ");

@@ -1,25 +1,28 @@
 /** Runs `storm-lab submit`: it reads the options, and prints what `submitFile` reports. */
+
 import { resolve } from "node:path";
 import { exitCodes } from "../../platform/base/index.ts";
 import { NimbusClient } from "../../storm/client/index.ts";
 import { parseOverrides } from "../../storm/conf/index.ts";
 import { submitFile } from "../../storm/submit/index.ts";
-import type { CommandContext, CommandInput } from "../command.ts";
+import type { CommandContext } from "../command.ts";
+import type { CommandInput } from "../define-command.ts";
 import { findOwnExecutable } from "./cluster/provision-context.ts";
 import { refuseJarsOptions } from "./jar-options.ts";
 import { checkConfForEngine, createRetryReporter } from "./nimbus-call.ts";
 import { openClient } from "./storm-conf.ts";
+import type { submitCommand } from "./submit.ts";
 import { printNextCommands, printSubmitEvent } from "./submit-output.ts";
 
-export async function runSubmit(context: CommandContext, input: CommandInput): Promise<number> {
+export async function runSubmit(context: CommandContext, input: CommandInput<typeof submitCommand>): Promise<number> {
   const { options } = input;
-  const path = resolve(String(input.args.file));
+  const path = resolve(input.args.file);
   if (path.endsWith(".jar")) return (await import("./submit-jar.ts")).runSubmitJar(context, input, path);
   refuseJarsOptions(options, path);
   const { runtime, conf, cluster, ifOwn } = await openClient(context, input, "submit");
   const signal = context.interrupted;
   await using client = new NimbusClient({ runtime, conf, signal, onRetry: createRetryReporter(context) });
-  const dryRun = options.dryRun === true;
+  const dryRun = options.dryRun;
   // A dry run needs no cluster.
   if (!dryRun) await checkConfForEngine(context, ifOwn, client.calls);
   const [submitted] = await submitFile(
@@ -28,10 +31,10 @@ export async function runSubmit(context: CommandContext, input: CommandInput): P
       path,
       args: input.rest,
       workingDirectory: process.cwd(),
-      name: options.name?.toString(),
-      conf: parseOverrides((options.conf ?? []) as readonly string[]),
-      inactive: options.inactive === true,
-      wait: options.wait !== false,
+      name: options.name,
+      conf: parseOverrides(options.conf),
+      inactive: options.inactive,
+      wait: options.wait,
       dryRun,
       executable: findOwnExecutable(),
     },

@@ -1,9 +1,11 @@
 /** `storm-lab submit FILE [args]` submits a topology file, or a program that submits a topology itself, to a cluster. */
-import type { CommandSpec } from "../command.ts";
+
+import { defineCommand } from "../define-command.ts";
 import { fluxOptions } from "./flux-options.ts";
+import { commaList } from "./option-values.ts";
 import { clientOptions } from "./storm-conf.ts";
 
-export const submitCommand: CommandSpec = {
+export const submitCommand = defineCommand({
   name: "submit",
   examples: [
     ["submit labs/02-word-count/solution/topology.ts", { en: "the word count", zh: "word count" }],
@@ -78,6 +80,7 @@ export const submitCommand: CommandSpec = {
     },
     {
       flags: "--jars <files>",
+      type: commaList,
       summary: {
         en: "other jars that the jar needs, here and in the workers, with commas between them",
         zh: "用于 jar：本机和 worker 都需要的其他 jar，用逗号分隔",
@@ -99,5 +102,5 @@ export const submitCommand: CommandSpec = {
     },
   ],
   takesRest: true,
-  run: async (context, input) => (await import("./submit-run.ts")).runSubmit(context, input),
-};
+  run: async (context, input): Promise<number> => (await import("./submit-run.ts")).runSubmit(context, input),
+});

@@ -1,8 +1,10 @@
 /** `storm-lab supervisor`, `kill_workers` and `node-health-check` are the commands of a worker node. */
+
 import { hostname } from "node:os";
 import { resolve } from "node:path";
 import { exitCodes } from "../../platform/base/index.ts";
-import type { CommandContext, CommandInput, CommandSpec } from "../command.ts";
+import type { CommandContext } from "../command.ts";
+import { defineCommand, type OptionsInput } from "../define-command.ts";
 import { apacheOption, execApacheDaemon } from "./apache-daemon.ts";
 import { getClusterHome } from "./cluster/provision-context.ts";
 import { runDaemon } from "./daemon.ts";
@@ -10,7 +12,7 @@ import { pidFileOption } from "./pid-file.ts";
 import { confOptions, parseConfSource, readConf } from "./storm-conf.ts";
 import { getCommandTranslator, printResult } from "./texts.ts";
 
-export const supervisorCommand: CommandSpec = {
+export const supervisorCommand = defineCommand({
   name: "supervisor",
   examples: [["supervisor", { en: "with conf/storm.yaml here", zh: "使用当前文件夹的 conf/storm.yaml" }]],
   summary: {
@@ -19,7 +21,7 @@ export const supervisorCommand: CommandSpec = {
   },
   options: [...confOptions, pidFileOption, apacheOption],
   run: async (context, input) => {
-    if (input.options.apache !== undefined) return execApacheDaemon(context, input, "supervisor");
+    if (input.options.apache !== undefined) return execApacheDaemon(context, input, "supervisor", input.options.apache);
     const [{ startSupervisor }, { isSecretKey }, { createNodeJava }] = await Promise.all([
       import("../../storm/supervisor/index.ts"),
       import("../../storm/conf/index.ts"),
@@ -41,9 +43,9 @@ export const supervisorCommand: CommandSpec = {
       }),
     );
   },
-};
+});
 
-export const killWorkersCommand: CommandSpec = {
+export const killWorkersCommand = defineCommand({
   name: "kill_workers",
   examples: [["kill_workers --config storm.yaml", { en: "all workers of this node", zh: "本节点的所有 worker" }]],
   summary: {
@@ -60,9 +62,9 @@ export const killWorkersCommand: CommandSpec = {
     const message = ports.length === 0 ? t("noWorkersRan") : t("endedWorkers", { ports: ports.join(", ") });
     printResult(context, { killed: ports }, `${message}\n`);
   },
-};
+});
 
-export const nodeHealthCheckCommand: CommandSpec = {
+export const nodeHealthCheckCommand = defineCommand({
   name: "node-health-check",
   examples: [
     [
@@ -73,9 +75,12 @@ export const nodeHealthCheckCommand: CommandSpec = {
   summary: { en: "run the health check scripts of this node once", zh: "运行一次本节点的健康检查脚本" },
   options: confOptions,
   run: runHealthCheck,
-};
+});
 
-async function runHealthCheck(context: CommandContext, input: CommandInput): Promise<number> {
+async function runHealthCheck(
+  context: CommandContext,
+  input: OptionsInput<(typeof confOptions)[number]>,
+): Promise<number> {
   const { checkHealth, readSupervisorSettings } = await import("../../storm/supervisor/index.ts");
   const runtime = context.openRuntime({ name: "node-health-check", level: "error" });
   const conf = await readConf(context, runtime, parseConfSource(input), "daemon");
@@ -93,9 +98,12 @@ async function runHealthCheck(context: CommandContext, input: CommandInput): Pro
 /**
  * A worker reads the same configuration as its supervisor. All users of the machine can see a process's arguments, so secrets are left out.
  */
-function buildWorkerArgs({ options }: CommandInput, isSecretKey: (key: string) => boolean): string[] {
-  const file = options.config === undefined ? [] : ["--config", resolve(String(options.config))];
-  const confArgs = (options.conf ?? []) as readonly string[];
+function buildWorkerArgs(
+  { options }: OptionsInput<(typeof confOptions)[number]>,
+  isSecretKey: (key: string) => boolean,
+): string[] {
+  const file = options.config === undefined ? [] : ["--config", resolve(options.config)];
+  const confArgs = options.conf;
   const overrides = confArgs
     .filter((confArg) => !isSecretKey(confArg.split("=")[0]?.trim() ?? ""))
     .flatMap((confArg) => ["-c", confArg]);

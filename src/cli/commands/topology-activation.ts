@@ -1,6 +1,8 @@
 /** `storm-lab activate NAME` and `deactivate NAME` decide whether a topology's spouts emit. */
+
 import type { Text } from "../../platform/i18n/index.ts";
 import type { CommandSpec } from "../command.ts";
+import { defineCommand } from "../define-command.ts";
 import { checkNames, withNimbus } from "./nimbus-call.ts";
 import { clientOptions } from "./storm-conf.ts";
 import { printResult } from "./texts.ts";
@@ -17,17 +19,17 @@ export const deactivateCommand = createActivationCommand(
 );
 
 function createActivationCommand(name: "activate" | "deactivate", summary: Text, done: string): CommandSpec {
-  return {
+  return defineCommand({
     name,
     summary,
     examples: [[`${name} word-count`, summary]],
     args: [{ name: "<name>", summary: { en: "the topology's name", zh: "topology 的名字" }, completes: "topology" }],
     options: clientOptions,
     run: async (context, input) => {
-      const topology = String(input.args.name);
+      const topology = input.args.name;
       await checkNames([topology]);
       await withNimbus(context, input, name, (calls) => calls[name]({ name: topology }));
       printResult(context, { [name]: topology }, `${done}: ${topology}\n`);
     },
-  };
+  });
 }

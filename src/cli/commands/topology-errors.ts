@@ -1,9 +1,9 @@
 /** `storm-lab get-errors NAME` prints the newest error of each component, in Storm's JSON format. */
-import type { CommandSpec } from "../command.ts";
+import { defineCommand } from "../define-command.ts";
 import { withNimbus } from "./nimbus-call.ts";
 import { clientOptions } from "./storm-conf.ts";
 
-export const getErrorsCommand: CommandSpec = {
+export const getErrorsCommand = defineCommand({
   name: "get-errors",
   examples: [["get-errors word-count", { en: "the newest error of each component", zh: "每个组件最近的一个" }]],
   summary: {
@@ -13,7 +13,7 @@ export const getErrorsCommand: CommandSpec = {
   args: [{ name: "<name>", summary: { en: "the topology's name", zh: "topology 的名字" }, completes: "topology" }],
   options: clientOptions,
   run: async (context, input) => {
-    const name = String(input.args.name);
+    const name = input.args.name;
     const { NotAliveException } = await import("../../platform/wire/thrift/index.ts");
     const answer = await withNimbus(context, input, "get-errors", async (calls) => {
       try {
@@ -28,4 +28,4 @@ export const getErrorsCommand: CommandSpec = {
     });
     context.stdout.write(`${JSON.stringify(answer)}\n`);
   },
-};
+});

@@ -1,12 +1,13 @@
 /** `storm-lab kill NAME…` kills topologies, with Storm's options. */
+
 import { exitCodes, getErrorMessage, isStormLabError } from "../../platform/base/index.ts";
-import type { CommandSpec } from "../command.ts";
+import { defineCommand } from "../define-command.ts";
 import { checkNames, withNimbus } from "./nimbus-call.ts";
-import { parseOptionalInteger } from "./option-values.ts";
+import { integer } from "./option-values.ts";
 import { clientOptions } from "./storm-conf.ts";
 import { printText } from "./texts.ts";
 
-export const killCommand: CommandSpec = {
+export const killCommand = defineCommand({
   name: "kill",
   examples: [
     ["kill word-count", { en: "after the message time-out", zh: "等消息超时之后" }],
@@ -27,6 +28,7 @@ export const killCommand: CommandSpec = {
     ...clientOptions,
     {
       flags: "-w, --wait-time-secs <seconds>",
+      type: integer(0),
       summary: {
         en: "how long the workers run after the spouts have stopped",
         zh: "从 spout 停止到 worker 结束的秒数",
@@ -38,9 +40,9 @@ export const killCommand: CommandSpec = {
     },
   ],
   run: async (context, input) => {
-    const names = input.args.names as readonly string[];
+    const names = input.args.names;
     await checkNames(names);
-    const wait = parseOptionalInteger("--wait-time-secs", input.options.waitTimeSecs, 0);
+    const wait = input.options.waitTimeSecs;
     const killed: string[] = [];
     await withNimbus(context, input, "kill", async (calls) => {
       for (const name of names) {
@@ -49,7 +51,7 @@ export const killCommand: CommandSpec = {
           killed.push(name);
           printText(context, `Killed topology: ${name}\n`);
         } catch (error) {
-          if (input.options.ignoreErrors !== true) throw error;
+          if (!input.options.ignoreErrors) throw error;
           const code = isStormLabError(error) ? `${error.code} ` : "";
           context.stderr.write(`${code}${getErrorMessage(error)}\n`);
         }
@@ -58,4 +60,4 @@ export const killCommand: CommandSpec = {
     if (context.globals.output !== "text") context.stdout.write(`${JSON.stringify({ killed })}\n`);
     return killed.length === names.length ? exitCodes.done : exitCodes.partlyDone;
   },
-};
+});

@@ -1,10 +1,11 @@
 /** `storm-lab list` prints the cluster's topologies in Storm's format. */
+
 import type { TopologySummary } from "../../platform/wire/thrift/index.ts";
-import type { CommandSpec } from "../command.ts";
+import { defineCommand } from "../define-command.ts";
 import { withNimbus } from "./nimbus-call.ts";
 import { clientOptions } from "./storm-conf.ts";
 
-export const listCommand: CommandSpec = {
+export const listCommand = defineCommand({
   name: "list",
   examples: [
     ["list", { en: "in the format of storm list", zh: "格式和 Storm 一样" }],
@@ -18,7 +19,7 @@ export const listCommand: CommandSpec = {
     if (output === "text") context.stdout.write(listText(topologies));
     else context.stdout.write(`${JSON.stringify(topologies, replaceMaps)}\n`);
   },
-};
+});
 
 const heads = ["Topology_name", "Status", "Num_tasks", "Num_workers", "Uptime_secs", "Topology_Id", "Owner"];
 const widths = [20, 10, 10, 12, 12, 20, 20];

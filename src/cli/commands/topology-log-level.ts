@@ -1,14 +1,15 @@
 /** `storm-lab set_log_level NAME` changes the log levels of a topology's workers, with Storm's options. */
+
 import type { LogLevel } from "../../platform/wire/thrift/index.ts";
-import type { CommandInput, CommandSpec } from "../command.ts";
+import { type CommandInput, defineCommand } from "../define-command.ts";
 import { checkNames, withNimbus } from "./nimbus-call.ts";
-import { badOptionError, parseOptionalInteger } from "./option-values.ts";
+import { badOptionError, integer } from "./option-values.ts";
 import { clientOptions } from "./storm-conf.ts";
 import { printResult } from "./texts.ts";
 
 const levels = ["ALL", "TRACE", "DEBUG", "INFO", "WARN", "ERROR", "FATAL", "OFF"];
 
-export const setLogLevelCommand: CommandSpec = {
+export const setLogLevelCommand = defineCommand({
   name: "set_log_level",
   examples: [
     ["set_log_level word-count -l ROOT=DEBUG:30", { en: "more lines for half a minute", zh: "半分钟内记录更多日志" }],
@@ -20,6 +21,7 @@ export const setLogLevelCommand: CommandSpec = {
     ...clientOptions,
     {
       flags: "-l, --log-setting <logger=LEVEL[:seconds]>",
+      type: { parse: parseSetting },
       summary: { en: "such as ROOT=DEBUG:30; may be given again", zh: "例如 ROOT=DEBUG:30；可以多次使用" },
       repeatable: true,
     },
@@ -29,8 +31,8 @@ export const setLogLevelCommand: CommandSpec = {
       repeatable: true,
     },
   ],
-  run: async (context, input) => {
-    const name = String(input.args.name);
+  run: async (context, input): Promise<void> => {
+    const name = input.args.name;
     await checkNames([name]);
     const settings = parseSettings(input);
     await withNimbus(context, input, "set_log_level", async (calls) => {
@@ -41,14 +43,11 @@ export const setLogLevelCommand: CommandSpec = {
     const data = { topology: name, settings: Object.fromEntries(settings) };
     printResult(context, data, `Log config ${changes.join(", ")} is sent for topology ${name}\n`);
   },
-};
+});
 
-function parseSettings({ options }: CommandInput): Map<string, LogLevel> {
-  const set = ((options.logSetting ?? []) as readonly string[]).map(parseSetting);
-  const removed = ((options.removeLogSetting ?? []) as readonly string[]).map((logger): [string, LogLevel] => [
-    logger,
-    { action: "REMOVE" },
-  ]);
+function parseSettings({ options }: CommandInput<typeof setLogLevelCommand>): Map<string, LogLevel> {
+  const set = options.logSetting;
+  const removed = options.removeLogSetting.map((logger): [string, LogLevel] => [logger, { action: "REMOVE" }]);
   if (set.length + removed.length === 0)
     throw badOptionError("--log-setting", "", {
       en: "given, such as ROOT=DEBUG:30, unless you give --remove-log-setting",
@@ -61,6 +60,6 @@ function parseSetting(arg: string): [string, LogLevel] {
   const [, logger = "", level = "", , seconds] = /^([^=]+)=([^:=]+)(:([^:=]+))?$/.exec(arg) ?? [];
   if (!levels.includes(level))
     throw badOptionError("--log-setting", arg, `LOGGER=LEVEL[:SECONDS] (LEVEL: ${levels.join(" ")})`);
-  const timeout = parseOptionalInteger("--log-setting", seconds, 0) ?? 0;
+  const timeout = integer(0).parse(seconds ?? "0", "--log-setting");
   return [logger, { action: "UPDATE", target_log_level: level, reset_log_level_timeout_secs: timeout }];
 }

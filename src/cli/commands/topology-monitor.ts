@@ -1,15 +1,16 @@
 /** `storm-lab monitor NAME` prints how much a component emits, line by line, in the format of Storm's Monitor. */
+
 import { exitCodes, quoteShellArg, StormLabError } from "../../platform/base/index.ts";
 import type { ExecutorStats, ExecutorSummary } from "../../platform/wire/thrift/index.ts";
 import { pause } from "../../runtime/index.ts";
-import type { CommandSpec } from "../command.ts";
+import { defineCommand } from "../define-command.ts";
 import { checkNames, withNimbus } from "./nimbus-call.ts";
-import { parseInteger } from "./option-values.ts";
+import { integer } from "./option-values.ts";
 import { clientOptions } from "./storm-conf.ts";
 
 type WatchedMetric = "emitted" | "transferred" | "acked" | "failed";
 
-export const monitorCommand: CommandSpec = {
+export const monitorCommand = defineCommand({
   name: "monitor",
   examples: [
     ["monitor word-count", { en: "list the topology's components", zh: "它有哪些组件" }],
@@ -28,8 +29,9 @@ export const monitorCommand: CommandSpec = {
     ...clientOptions,
     {
       flags: "-i, --interval <seconds>",
+      type: integer(1),
       summary: { en: "seconds between two lines of output", zh: "两行之间的秒数" },
-      default: "4",
+      default: 4,
     },
     { flags: "-m, --component <id>", summary: { en: "the component to monitor", zh: "哪个组件" } },
     { flags: "-s, --stream <id>", summary: { en: "the stream to monitor", zh: "它的哪个 stream" }, default: "default" },
@@ -41,12 +43,12 @@ export const monitorCommand: CommandSpec = {
     },
   ],
   run: async (context, input) => {
-    const name = String(input.args.name);
+    const name = input.args.name;
     await checkNames([name]);
-    const intervalMs = parseInteger("--interval", input.options.interval, 1) * 1000;
+    const intervalMs = input.options.interval * 1000;
     const { component } = input.options;
-    const stream = String(input.options.stream);
-    const watch = String(input.options.watch) as WatchedMetric;
+    const stream = input.options.stream;
+    const watch = input.options.watch;
     const isText = context.globals.output === "text";
     const write = (text: string) => context.stdout.write(`${text}\n`);
     await withNimbus(context, input, "monitor", async (calls, { timers }) => {
@@ -61,7 +63,7 @@ export const monitorCommand: CommandSpec = {
       let [lastMs, nowMs, last] = [startMs, startMs, 0];
       for (let nextMs = startMs; !context.interrupted.aborted; ) {
         const own = (await fetchExecutors()).filter(({ component_id }) => component_id === component);
-        if (own.length === 0) throw unknownComponentError(name, String(component));
+        if (own.length === 0) throw unknownComponentError(name, component);
         const count = own.reduce((sum, { stats }) => sum + getCount(stats, watch, stream), 0);
         const elapsed = Math.round(nowMs - lastMs);
         const throughput = count === last || elapsed === 0 ? 0 : (count - last) / elapsed;
@@ -83,7 +85,7 @@ export const monitorCommand: CommandSpec = {
       }
     });
   },
-};
+});
 
 const allTime = ":all-time";
 

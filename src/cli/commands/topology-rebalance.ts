@@ -1,13 +1,14 @@
 /** `storm-lab rebalance NAME` changes the numbers of workers and executors, the resources and the conf, with Storm's options. */
+
 import { getErrorMessage, isRecord, readJson, writeJson } from "../../platform/base/index.ts";
 import type { RebalanceOptions } from "../../platform/wire/thrift/index.ts";
-import type { CommandInput, CommandSpec } from "../command.ts";
+import { type CommandInput, defineCommand } from "../define-command.ts";
 import { checkNames, withNimbus } from "./nimbus-call.ts";
-import { badOptionError, parseOptionalInteger } from "./option-values.ts";
+import { badOptionError, integer } from "./option-values.ts";
 import { clientOptions } from "./storm-conf.ts";
 import { printResult } from "./texts.ts";
 
-export const rebalanceCommand: CommandSpec = {
+export const rebalanceCommand = defineCommand({
   name: "rebalance",
   examples: [
     ["rebalance word-count -n 3 -w 1", { en: "over three workers", zh: "分到三个 worker" }],
@@ -26,42 +27,53 @@ export const rebalanceCommand: CommandSpec = {
     ...clientOptions,
     {
       flags: "-w, --wait-time-secs <seconds>",
+      type: integer(0),
       summary: { en: "how long nimbus waits after the spouts have stopped", zh: "从 spout 停止到重新分配的秒数" },
     },
-    { flags: "-n, --num-workers <count>", summary: { en: "the new number of workers", zh: "worker 进程数" } },
+    {
+      flags: "-n, --num-workers <count>",
+      type: integer(1),
+      summary: { en: "the new number of workers", zh: "worker 进程数" },
+    },
     {
       flags: "-e, --executor <component=count>",
+      type: { parse: parseExecutorCount },
       summary: { en: "executors of a component; may be given again", zh: "某个组件的 executor 数；可以多次使用" },
       repeatable: true,
     },
     {
       flags: "-r, --resources <json>",
+      type: { parse: parseResources },
       summary: { en: 'such as {"split": {"cpu.pcore.percent": 50}}', zh: '例如 {"split": {"cpu.pcore.percent": 50}}' },
     },
-    { flags: "-t, --topology-conf <json>", summary: { en: "keys of the topology's conf", zh: "topology 的配置项" } },
+    {
+      flags: "-t, --topology-conf <json>",
+      type: { parse: parseJsonObject },
+      summary: { en: "keys of the topology's conf", zh: "topology 的配置项" },
+    },
   ],
-  run: async (context, input) => {
-    const name = String(input.args.name);
+  run: async (context, input): Promise<void> => {
+    const name = input.args.name;
     await checkNames([name]);
     const options = await parseRebalanceOptions(input);
     await withNimbus(context, input, "rebalance", (calls) => calls.rebalance({ name, options }));
     printResult(context, { rebalance: name }, `Topology ${name} is rebalancing\n`);
   },
-};
+});
 
-async function parseRebalanceOptions({ options }: CommandInput): Promise<RebalanceOptions> {
+async function parseRebalanceOptions({ options }: CommandInput<typeof rebalanceCommand>): Promise<RebalanceOptions> {
   const { parseOverrides } = await import("../../storm/conf/index.ts");
-  const executors = (options.executor ?? []) as readonly string[];
-  const own = parseOverrides((options.conf ?? []) as readonly string[]);
+  const executors = options.executor;
+  const own = parseOverrides(options.conf);
   const conf = {
-    ...(options.topologyConf === undefined ? {} : parseJsonOption("--topology-conf", options.topologyConf)),
+    ...options.topologyConf,
     ...own,
   };
   return {
-    wait_secs: parseOptionalInteger("--wait-time-secs", options.waitTimeSecs, 0),
-    num_workers: parseOptionalInteger("--num-workers", options.numWorkers, 1),
-    num_executors: executors.length === 0 ? undefined : new Map(executors.map(parseExecutorCount)),
-    topology_resources_overrides: options.resources === undefined ? undefined : parseResources(options.resources),
+    wait_secs: options.waitTimeSecs,
+    num_workers: options.numWorkers,
+    num_executors: executors.length === 0 ? undefined : new Map(executors),
+    topology_resources_overrides: options.resources,
     topology_conf_overrides: Object.keys(conf).length === 0 ? undefined : writeJson(conf),
   };
 }
@@ -69,17 +81,17 @@ async function parseRebalanceOptions({ options }: CommandInput): Promise<Rebalan
 /** A component id may contain an equals sign, so the last one separates, as in Storm. */
 function parseExecutorCount(arg: string): readonly [string, number] {
   const at = arg.lastIndexOf("=");
-  const count = parseOptionalInteger("--executor", at > 0 ? arg.slice(at + 1) : "", 1);
-  if (at <= 0 || count === undefined) throw badOptionError("--executor", arg, "COMPONENT=COUNT");
-  return [arg.slice(0, at), count];
+
+  if (at <= 0) throw badOptionError("--executor", arg, "COMPONENT=COUNT");
+  return [arg.slice(0, at), integer(1).parse(arg.slice(at + 1), "--executor")];
 }
 
-function parseResources(text: unknown): Map<string, Map<string, number>> {
+function parseResources(text: string): Map<string, Map<string, number>> {
   return new Map(
-    Object.entries(parseJsonOption("--resources", text)).map(([component, amounts]) => {
+    Object.entries(parseJsonObject(text, "--resources")).map(([component, amounts]) => {
       const entries = Object.entries((amounts ?? {}) as Record<string, unknown>);
       if (entries.some(([, amount]) => typeof amount !== "number"))
-        throw badOptionError("--resources", String(text), {
+        throw badOptionError("--resources", text, {
           en: 'such as {"split": {"cpu.pcore.percent": 50}}',
           zh: '这样的形式：{"split": {"cpu.pcore.percent": 50}}',
         });
@@ -88,16 +100,16 @@ function parseResources(text: unknown): Map<string, Map<string, number>> {
   );
 }
 
-function parseJsonOption(option: string, text: unknown): Record<string, unknown> {
+function parseJsonObject(text: string, option: string): Record<string, unknown> {
   let value: unknown;
   try {
-    value = readJson(String(text));
+    value = readJson(text);
   } catch (error) {
-    throw badOptionError(option, String(text), {
+    throw badOptionError(option, text, {
       en: `a JSON object (${getErrorMessage(error)})`,
       zh: `一个 JSON 对象（${getErrorMessage(error)}）`,
     });
   }
   if (isRecord(value)) return value;
-  throw badOptionError(option, String(text), { en: "a JSON object", zh: "一个 JSON 对象" });
+  throw badOptionError(option, text, { en: "a JSON object", zh: "一个 JSON 对象" });
 }

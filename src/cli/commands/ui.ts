@@ -1,12 +1,13 @@
 /** `storm-lab ui` runs the daemon in the foreground until Ctrl-C. */
+
 import { join } from "node:path";
 import { getPackageFolder } from "../../runtime/index.ts";
-import type { CommandSpec } from "../command.ts";
+import { defineCommand } from "../define-command.ts";
 import { runDaemon } from "./daemon.ts";
 import { pidFileOption } from "./pid-file.ts";
 import { confOptions } from "./storm-conf.ts";
 
-export const uiCommand: CommandSpec = {
+export const uiCommand = defineCommand({
   name: "ui",
   examples: [
     ["ui", { en: "with conf/storm.yaml here", zh: "使用当前文件夹的 conf/storm.yaml" }],
@@ -30,4 +31,4 @@ export const uiCommand: CommandSpec = {
     const pageFolder = join(getPackageFolder(), "dist");
     return runDaemon(context, input, "ui", (runtime, conf) => startUi({ runtime, conf, pageFolder }));
   },
-};
+});

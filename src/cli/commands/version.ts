@@ -1,11 +1,12 @@
 /** `storm-lab version` prints the versions of storm-lab and of what it runs on. */
+
 import packageFile from "../../../package.json" with { type: "json" };
-import type { CommandSpec } from "../command.ts";
+import { defineCommand } from "../define-command.ts";
 import { printResult } from "./texts.ts";
 
 export const version: string = packageFile.version;
 
-export const versionCommand: CommandSpec = {
+export const versionCommand = defineCommand({
   name: "version",
   examples: [
     ["version", { en: "the versions of storm-lab and Node", zh: "storm-lab 和 Node 的版本" }],
@@ -20,4 +21,4 @@ export const versionCommand: CommandSpec = {
       `storm-lab ${version} (Node ${node}, ${platform} ${arch})\n`,
     );
   },
-};
+});

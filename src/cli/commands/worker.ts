@@ -1,26 +1,28 @@
 /** `storm-lab worker` is the process that a supervisor starts for a slot. */
+
 import { basename } from "node:path";
 import { exitCodes } from "../../platform/base/index.ts";
 import { openRotatingFile, type RotatingFile, startLoopWatchdog, waitForAbort } from "../../runtime/index.ts";
-import type { CommandContext, CommandInput, CommandSpec } from "../command.ts";
+import type { CommandContext } from "../command.ts";
+import { type CommandInput, defineCommand } from "../define-command.ts";
 import { captureOutput } from "../user-code-output.ts";
-import { parseInteger } from "./option-values.ts";
+import { integer } from "./option-values.ts";
 import { releaseMemoryWhenIdle } from "./release-memory.ts";
 import { confOptions, parseConfSource, readConf } from "./storm-conf.ts";
 
-export const workerCommand: CommandSpec = {
+export const workerCommand = defineCommand({
   name: "worker",
   summary: { en: "a worker of a cluster; its supervisor starts it", zh: "集群的一个 worker；由它的 supervisor 启动" },
   hidden: true,
   args: [
     { name: "<storm_id>", summary: { en: "the topology's id", zh: "topology 的 id" } },
     { name: "<node>", summary: { en: "the supervisor's id", zh: "supervisor 的 id" } },
-    { name: "<port>", summary: { en: "the slot's port", zh: "slot 的端口" } },
+    { name: "<port>", type: integer(1, 65_535), summary: { en: "the slot's port", zh: "slot 的端口" } },
     { name: "<worker_id>", summary: { en: "its folder below storm.local.dir", zh: "它在 storm.local.dir 下的文件夹" } },
   ],
   options: confOptions,
-  run,
-};
+  run: (context, input): Promise<number> => run(context, input),
+});
 
 /**
  * The size at which worker.log is rotated, and the number of old files. Storm's log4j2 keeps the same number, but each is ten times as
@@ -29,14 +31,13 @@ export const workerCommand: CommandSpec = {
 const logBytesMax = 10 * 1024 * 1024;
 const logsKeptMax = 9;
 
-async function run(context: CommandContext, input: CommandInput): Promise<number> {
+async function run(context: CommandContext, input: CommandInput<typeof workerCommand>): Promise<number> {
   const [{ ClusterWorker, WorkerLog }, { createZeromqLinks }, { userCodeExitError }] = await Promise.all([
     import("../../storm/worker/cluster/index.ts"),
     import("../../storm/transport/index.ts"),
     import("../../storm/user-code/index.ts"),
   ]);
-  const { storm_id: topologyId, node, worker_id: workerId } = input.args as Readonly<Record<string, string>>;
-  const port = parseInteger("port", input.args.port, 1, 65_535);
+  const { storm_id: topologyId, node, port, worker_id: workerId } = input.args;
   let file: RotatingFile | null = null;
   const log = new WorkerLog({
     nowMs: () => Date.now(),
@@ -49,7 +50,7 @@ async function run(context: CommandContext, input: CommandInput): Promise<number
   const artifacts = `${conf.getString("storm.log.dir")}/workers-artifacts/${topologyId}/${port}`;
   file = openRotatingFile({ path: `${artifacts}/worker.log`, bytesMax: logBytesMax, keptMax: logsKeptMax });
   const release = captureOutput(process, (_stream, line) => log.writeOutput(line));
-  const slot = { topologyId: topologyId ?? "", node: node ?? "", port, workerId: workerId ?? "" };
+  const slot = { topologyId, node, port, workerId };
   const worker = new ClusterWorker({
     runtime,
     conf,

@@ -1,4 +1,5 @@
 /** Runs the `zk` commands, and prints their results. Each command opens a client of its own. */
+
 import { quoteShellArg } from "../../platform/base/index.ts";
 import { formatData, formatStat, toDataJson, toStatJson } from "../../storm/cluster-state/index.ts";
 import {
@@ -16,15 +17,23 @@ import {
   type WatchEvent,
   type ZooKeeperClient,
 } from "../../zookeeper/index.ts";
-import type { CommandContext, CommandInput } from "../command.ts";
-import { badOptionError, parseInteger, parseOptionalInteger } from "./option-values.ts";
+import type { CommandContext } from "../command.ts";
+import type { SubcommandInput } from "../define-command.ts";
+import { badOptionError } from "./option-values.ts";
+import type { ConfInput } from "./storm-conf.ts";
 import { type ClientContext, openClient } from "./storm-conf.ts";
 import { printResult } from "./texts.ts";
+import type { ZkAction, ZkInputs, zkCommand } from "./zk.ts";
 
 /** Runs one `zk` command. */
-export async function runZk(name: keyof typeof zkActions, context: CommandContext, input: CommandInput): Promise<void> {
+export async function runZk<Name extends ZkAction>(
+  name: Name,
+  context: CommandContext,
+  input: ZkInputs[Name],
+): Promise<void> {
+  const { args, options }: ZkInputs[ZkAction] = input;
   const { runtime, isBehindJump, servers, auth: own } = await openServers(context, input);
-  const auth = [...own, ...[input.options.auth ?? []].flat().map((text) => parseAuth(String(text)))];
+  const auth = [...own, ...options.auth.map(parseAuth)];
   const adapter = isOldProtocol(name, input) && !isBehindJump ? await loadPackageSessionAdapter() : ownSessionAdapter;
   await using client = openZooKeeper(
     runtime,
@@ -32,18 +41,21 @@ export async function runZk(name: keyof typeof zkActions, context: CommandContex
     adapter,
   );
   context.interrupted.addEventListener("abort", () => void client.close());
-  await zkActions[name]({ context, client, input, path: String(input.args.path ?? "/") });
+  await zkActions[name]({ context, client, input, path: args.path ?? "/" });
 }
 
 /** The package speaks the protocol of ZooKeeper 3.4. Containers, TTLs and lasting watches are newer, and its `setData` needs data. */
-function isOldProtocol(name: keyof typeof zkActions, { args, options }: CommandInput): boolean {
-  if (name === "create") return options.container !== true && options.ttl === undefined;
-  return name !== "watch" && !(name === "set" && args.data === undefined);
+function isOldProtocol(name: ZkAction, { args, options }: ZkInputs[ZkAction]): boolean {
+  if ("container" in options) return !options.container && options.ttl === undefined;
+  return name !== "watch" && !(name === "set" && "data" in args && args.data === undefined);
 }
 
 /** `zk four-letter` opens no session, so servers without a quorum answer too. */
-export async function runFourLetter(context: CommandContext, input: CommandInput): Promise<void> {
-  const word = String(input.args.word);
+export async function runFourLetter(
+  context: CommandContext,
+  input: SubcommandInput<typeof zkCommand, "four-letter">,
+): Promise<void> {
+  const word = input.args.word;
   if (!/^[a-z]{4}$/.test(word))
     throw badOptionError("the word", word, { en: "four small letters, such as srvr", zh: "四个小写字母，例如 srvr" });
   const { runtime, servers } = await openServers(context, input);
@@ -59,12 +71,12 @@ export async function runFourLetter(context: CommandContext, input: CommandInput
 
 async function openServers(
   context: CommandContext,
-  input: CommandInput,
+  input: ConfInput & { readonly options: { readonly server: string | undefined } },
 ): Promise<Pick<ClientContext, "runtime" | "isBehindJump"> & { servers: string; auth: readonly AuthInfo[] }> {
   const { server } = input.options;
   if (server !== undefined) {
     const runtime = context.openRuntime({ name: "zk", level: "error" });
-    return { runtime, isBehindJump: false, servers: String(server), auth: [] };
+    return { runtime, isBehindJump: false, servers: server, auth: [] };
   }
   const { getZooKeeperAuth, getConnectString } = await import("../../storm/conf/index.ts");
   const { runtime, isBehindJump, conf } = await openClient(context, input, "zk");
@@ -75,17 +87,25 @@ async function openServers(
 const timeoutMs = 3000;
 const sessionTimeoutMs = 10_000;
 
-interface ZkCallContext {
+interface ZkCallContext<Name extends ZkAction> {
   readonly context: CommandContext;
   readonly client: ZooKeeperClient;
-  readonly input: CommandInput;
+  readonly input: ZkInputs[Name];
   readonly path: string;
 }
 
-export const zkActions = { ls, get, stat, create, set, delete: remove, watch } as const;
+const zkActions: { readonly [Name in ZkAction]: (call: ZkCallContext<Name>) => Promise<void> } = {
+  ls,
+  get,
+  stat,
+  create,
+  set,
+  delete: remove,
+  watch,
+};
 
-async function ls({ context, client, input, path }: ZkCallContext): Promise<void> {
-  if (input.options.recursive === true) {
+async function ls({ context, client, input, path }: ZkCallContext<"ls">): Promise<void> {
+  if (input.options.recursive) {
     const paths = await listSubtree(client, path);
     printResult(context, { path, paths }, paths.map((one) => `${one}\n`).join(""));
     return;
@@ -96,48 +116,48 @@ async function ls({ context, client, input, path }: ZkCallContext): Promise<void
   printResult(context, { path, children }, children.map((name) => `${name}\n`).join(""));
 }
 
-async function get({ context, client, input, path }: ZkCallContext): Promise<void> {
+async function get({ context, client, input, path }: ZkCallContext<"get">): Promise<void> {
   const node = await client.getData(path);
   if (node === null) throw noNodeError(path);
-  const raw = input.options.raw === true;
-  const stat = input.options.stat === true ? formatStat(node.stat) : "";
+  const raw = input.options.raw;
+  const stat = input.options.stat ? formatStat(node.stat) : "";
   const data = { path, ...toDataJson(path, node.data, raw), stat: toStatJson(node.stat) };
   printResult(context, data, `${formatData(path, node.data, raw)}${stat}`);
 }
 
-async function stat({ context, client, path }: ZkCallContext): Promise<void> {
+async function stat({ context, client, path }: ZkCallContext<"stat">): Promise<void> {
   const found = await client.exists(path);
   if (found === null) throw noNodeError(path);
   printResult(context, { path, stat: toStatJson(found) }, formatStat(found));
 }
 
-async function create({ context, client, input, path }: ZkCallContext): Promise<void> {
+async function create({ context, client, input, path }: ZkCallContext<"create">): Promise<void> {
   const { sequential, container, ttl, parents } = input.options;
-  if (container === true && (sequential === true || ttl !== undefined)) {
+  if (container && (sequential || ttl !== undefined)) {
     throw badOptionError("--container", "true", {
       en: "used without --sequential and --ttl",
       zh: "单独使用的，不能和 --sequential 或 --ttl 一起",
     });
   }
-  const numbered = sequential === true ? "persistentSequential" : "persistent";
-  const mode = container === true ? "container" : ttl === undefined ? numbered : (`${numbered}WithTtl` as const);
-  if (parents === true) await createParents(client, path);
-  const ttlMs = ttl === undefined ? {} : { ttlMs: parseInteger("--ttl", ttl, 0) };
+  const numbered = sequential ? "persistentSequential" : "persistent";
+  const mode = container ? "container" : ttl === undefined ? numbered : (`${numbered}WithTtl` as const);
+  if (parents) await createParents(client, path);
+  const ttlMs = ttl === undefined ? {} : { ttlMs: ttl };
   const made = await client.create(path, parseData(input), { mode, ...ttlMs });
   printResult(context, { path: made }, `${made}\n`);
 }
 
-async function set({ context, client, input, path }: ZkCallContext): Promise<void> {
+async function set({ context, client, input, path }: ZkCallContext<"set">): Promise<void> {
   const found = await client.setData(path, parseData(input), parseVersion(input));
   printResult(context, { path, stat: toStatJson(found) }, `${path} version ${found.version}\n`);
 }
 
-async function remove({ context, client, input, path }: ZkCallContext): Promise<void> {
+async function remove({ context, client, input, path }: ZkCallContext<"delete">): Promise<void> {
   const deleted = await deleteNodes(client, path, {
-    recursive: input.options.recursive === true,
+    recursive: input.options.recursive,
     version: parseVersion(input),
     confirm: async (count) => {
-      if (input.options.yes !== true) await confirmDelete(context, path, count);
+      if (!input.options.yes) await confirmDelete(context, path, count);
     },
   });
   printResult(context, { path, deleted }, `deleted ${deleted === 1 ? path : `${deleted} nodes`}\n`);
@@ -159,8 +179,8 @@ async function confirmDelete(context: CommandContext, path: string, count: numbe
     });
 }
 
-async function watch({ context, client, input, path }: ZkCallContext): Promise<void> {
-  const max = parseOptionalInteger("--count", input.options.count, 0) ?? Number.POSITIVE_INFINITY;
+async function watch({ context, client, input, path }: ZkCallContext<"watch">): Promise<void> {
+  const max = input.options.count ?? Number.POSITIVE_INFINITY;
   const { promise: enough, resolve } = Promise.withResolvers<void>();
   let printedCount = 0;
   const printEvent = (event: WatchEvent) => {
@@ -169,19 +189,19 @@ async function watch({ context, client, input, path }: ZkCallContext): Promise<v
     printResult(context, { type: text, path: event.path }, `${text} ${event.path}\n`);
     if (++printedCount >= max) resolve();
   };
-  const mode = input.options.recursive === true ? "persistentRecursive" : "persistent";
+  const mode = input.options.recursive ? "persistentRecursive" : "persistent";
   await client.addWatch(path, mode, printEvent);
   client.onState((state) => (state === "closed" || state === "failed") && resolve());
   context.stderr.write(`watching ${path}\n`);
   await enough;
 }
 
-function parseData({ args }: CommandInput): Buffer | null {
-  return args.data === undefined ? null : Buffer.from(String(args.data));
+function parseData({ args }: ZkInputs["create" | "set"]): Buffer | null {
+  return args.data === undefined ? null : Buffer.from(args.data);
 }
 
-function parseVersion({ options }: CommandInput): number {
-  return parseOptionalInteger("--expect-version", options.expectVersion, 0) ?? -1;
+function parseVersion({ options }: ZkInputs["set" | "delete"]): number {
+  return options.expectVersion ?? -1;
 }
 
 function parseAuth(text: string): { scheme: string; auth: Buffer } {

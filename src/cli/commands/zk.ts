@@ -1,36 +1,42 @@
 /** `storm-lab zk …` reads and changes the data of a ZooKeeper by hand, storm-lab's or Apache's. */
+
 import type { Text } from "../../platform/i18n/index.ts";
-import type { ArgumentSpec, CommandSpec, ExampleSpec, OptionSpec } from "../command.ts";
+import type { ArgumentSpec, ExampleSpec, OptionSpec } from "../command.ts";
+import { type Command, defineCommand, type Input, type SubcommandInput } from "../define-command.ts";
+import { integer } from "./option-values.ts";
 import { clusterSelectionOptions } from "./storm-conf.ts";
 
-type Action = keyof typeof import("./zk-actions.ts").zkActions;
+export type ZkAction = "ls" | "get" | "stat" | "create" | "set" | "delete" | "watch";
+export type ZkInputs = { readonly [Name in ZkAction]: SubcommandInput<typeof zkCommand, Name> };
+type SharedOption = typeof server | typeof auth | (typeof clusterSelectionOptions)[number];
 
-const server: OptionSpec = {
+const server = {
   flags: "--server <host:port>",
   summary: {
     en: "the ZooKeeper servers, separated by commas; a suffix like /app is the root of paths. Default: storm.yaml, else localhost:2181",
     zh: "ZooKeeper 服务器，用逗号分开；后面加 /app，路径就从那里开始。默认用 storm.yaml 里的，否则是 localhost:2181",
   },
-};
-const auth: OptionSpec = {
+} as const satisfies OptionSpec;
+const auth = {
   flags: "--auth <scheme:credentials>",
   summary: { en: "authenticate first, such as digest:user:password", zh: "先认证，例如 digest:user:password" },
   repeatable: true,
-};
-const version: OptionSpec = {
+} as const satisfies OptionSpec;
+const version = {
   flags: "--expect-version <number>",
+  type: integer(0),
   summary: { en: "only if the node still has this version", zh: "仅当节点还是这个版本时" },
-};
-const path: ArgumentSpec = {
+} as const satisfies OptionSpec;
+const path = {
   name: "<path>",
   summary: { en: "the node's path, such as /storm/supervisors", zh: "节点的路径，例如 /storm/supervisors" },
-};
-const data: ArgumentSpec = {
+} as const satisfies ArgumentSpec;
+const data = {
   name: "[data]",
   summary: { en: "the node's data as text. Default: no data", zh: "节点的数据（文本）；省略时为空" },
-};
+} as const satisfies ArgumentSpec;
 
-const zkExamples: Readonly<Record<Action, readonly ExampleSpec[]>> = {
+const zkExamples: Readonly<Record<ZkAction, readonly ExampleSpec[]>> = {
   ls: [
     ["zk ls /storm", { en: "what Storm keeps there", zh: "Storm 在那里存了什么" }],
     ["zk ls / -R", { en: "everything", zh: "列出所有节点" }],
@@ -48,7 +54,7 @@ const zkExamples: Readonly<Record<Action, readonly ExampleSpec[]>> = {
   watch: [["zk watch /storm/supervisors -R", { en: "supervisors that come and go", zh: "supervisor 的出现和消失" }]],
 };
 
-export const zkCommand: CommandSpec = {
+export const zkCommand = defineCommand({
   name: "zk",
   summary: {
     en: "look into ZooKeeper: ls, get, stat, create, set, delete, watch, four-letter",
@@ -94,6 +100,7 @@ export const zkCommand: CommandSpec = {
         },
         {
           flags: "-t, --ttl <milliseconds>",
+          type: integer(0),
           summary: {
             en: "ZooKeeper deletes the node when it has had no child and no change for this long",
             zh: "节点没有子节点，且在这段时间内没有被修改，就自动删除",
@@ -124,11 +131,12 @@ export const zkCommand: CommandSpec = {
         },
         {
           flags: "-n, --count <number>",
+          type: integer(0),
           summary: { en: "stop after this many changes", zh: "收到这么多次变化后退出" },
         },
       ],
     ),
-    {
+    defineCommand({
       name: "four-letter",
       examples: [
         ["zk four-letter srvr", { en: "is it leader or follower?", zh: "它是 leader 还是 follower？" }],
@@ -137,23 +145,28 @@ export const zkCommand: CommandSpec = {
       summary: { en: "ask a server one of ZooKeeper's four-letter words", zh: "向服务器发送 ZooKeeper 的四字命令" },
       args: [{ name: "<word>", summary: { en: "such as srvr, mntr, ruok", zh: "例如 srvr、mntr、ruok" } }],
       options: [server, ...clusterSelectionOptions],
-      run: async (context, input) => (await import("./zk-actions.ts")).runFourLetter(context, input),
-    },
+      run: async (context, input): Promise<void> => (await import("./zk-actions.ts")).runFourLetter(context, input),
+    }),
   ],
-};
+});
 
-function createZkSubcommand(
-  name: Action,
+function createZkSubcommand<
+  Name extends ZkAction,
+  const Arg extends ArgumentSpec,
+  const Option extends OptionSpec = never,
+>(
+  name: Name,
   summary: Text,
-  args: readonly ArgumentSpec[],
-  options: readonly OptionSpec[],
-): CommandSpec {
+  args: readonly Arg[],
+  options: readonly Option[],
+): NoInfer<Command<Name, Input<Arg, Option | SharedOption>>> {
   return {
     name,
     summary,
     examples: zkExamples[name],
     args,
     options: [server, auth, ...options, ...clusterSelectionOptions],
-    run: async (context, input) => (await import("./zk-actions.ts")).runZk(name, context, input),
+    run: async (context, input) =>
+      (await import("./zk-actions.ts")).runZk(name, context, input as unknown as ZkInputs[Name]),
   };
 }

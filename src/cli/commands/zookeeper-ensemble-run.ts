@@ -1,4 +1,5 @@
 /** Runs `storm-lab zookeeper ensemble` and its subcommands, and prints the roles of the servers. */
+
 import { resolve as absolute } from "node:path";
 import {
   connectString,
@@ -9,22 +10,25 @@ import {
   type ServerSelection,
   type ServerStatus,
   selectServers,
-  serversMax,
   startServers,
   stopServers,
 } from "../../../provision/index.ts";
 import { getSelfCommand, type Runtime } from "../../runtime/index.ts";
-import type { CommandContext, CommandInput } from "../command.ts";
-import { parseInteger } from "./option-values.ts";
+import type { CommandContext } from "../command.ts";
+import type { CommandInput, SubcommandInput } from "../define-command.ts";
 import { type CommandTranslator, getCommandTranslator, printResult, printText } from "./texts.ts";
+import type { ensembleCommand } from "./zookeeper-ensemble.ts";
 
-export async function runEnsemble(context: CommandContext, { options }: CommandInput): Promise<void> {
+export async function runEnsemble(
+  context: CommandContext,
+  { options }: CommandInput<typeof ensembleCommand>,
+): Promise<void> {
   const runtime = openRuntime(context);
-  const dir = absolute(String(options.dir ?? "."));
-  const count = parseInteger("--servers", options.servers, 1, serversMax);
-  const portBase = options.portBase === undefined ? null : parseInteger("--port-base", options.portBase, 1023, 65_500);
-  const tickTimeMs = parseInteger("--tick-time", options.tickTime, 10, 60_000);
-  const background = options.background === true;
+  const dir = absolute(options.dir);
+  const count = options.servers;
+  const portBase = options.portBase ?? null;
+  const tickTimeMs = options.tickTime;
+  const background = options.background;
   await launchEnsemble(runtime, layoutEnsemble(dir, count, { portBase, tickTimeMs }), {
     program: getSelfCommand(),
     background,
@@ -39,16 +43,22 @@ export async function runEnsemble(context: CommandContext, { options }: CommandI
   });
 }
 
-export async function runEnsembleStart(context: CommandContext, input: CommandInput): Promise<void> {
+export async function runEnsembleStart(
+  context: CommandContext,
+  input: SubcommandInput<typeof ensembleCommand, "start">,
+): Promise<void> {
   const runtime = openRuntime(context);
-  const selection = await parseSelection(runtime, input);
+  const selection = await parseSelection(runtime, input.options.dir, input.args.server);
   await startServers(runtime, selection, context.interrupted);
   report(context, selection.layout, await ensembleStatus(runtime, selection.layout));
 }
 
-export async function runEnsembleStop(context: CommandContext, input: CommandInput): Promise<void> {
+export async function runEnsembleStop(
+  context: CommandContext,
+  input: SubcommandInput<typeof ensembleCommand, "stop">,
+): Promise<void> {
   const runtime = openRuntime(context);
-  const selection = await parseSelection(runtime, input);
+  const selection = await parseSelection(runtime, input.options.dir, input.args.server);
   await stopServers(runtime, selection, (id, ran) =>
     printMessage(context, ran ? "serverStopped" : "serverDidNotRun", { id }),
   );
@@ -56,9 +66,12 @@ export async function runEnsembleStop(context: CommandContext, input: CommandInp
     report(context, selection.layout, await ensembleStatus(runtime, selection.layout));
 }
 
-export async function runEnsembleStatus(context: CommandContext, input: CommandInput): Promise<void> {
+export async function runEnsembleStatus(
+  context: CommandContext,
+  input: SubcommandInput<typeof ensembleCommand, "status">,
+): Promise<void> {
   const runtime = openRuntime(context);
-  const { layout } = await parseSelection(runtime, input);
+  const { layout } = await parseSelection(runtime, input.options.dir);
   report(context, layout, await ensembleStatus(runtime, layout));
 }
 
@@ -66,9 +79,8 @@ function openRuntime(context: CommandContext): Runtime {
   return context.openRuntime({ name: "zookeeper-ensemble", level: "error", keepsFilesPrivate: true });
 }
 
-function parseSelection(runtime: Runtime, { args, options }: CommandInput): Promise<ServerSelection> {
-  const id = args.server === undefined ? undefined : parseInteger("server", args.server, 1, serversMax);
-  return selectServers(runtime, absolute(String(options.dir ?? ".")), id);
+function parseSelection(runtime: Runtime, dir: string, id?: number): Promise<ServerSelection> {
+  return selectServers(runtime, absolute(dir), id);
 }
 
 function report(context: CommandContext, layout: EnsembleLayout, states: readonly ServerStatus[]): void {

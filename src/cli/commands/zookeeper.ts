@@ -1,13 +1,15 @@
 /** `storm-lab zookeeper` runs one ZooKeeper server in the foreground until Ctrl-C. */
+
 import { type Runtime, waitForAbort } from "../../runtime/index.ts";
 import type { RunningServer } from "../../zookeeper/index.ts";
-import type { CommandContext, CommandInput, CommandSpec } from "../command.ts";
+import type { CommandContext } from "../command.ts";
+import { type CommandInput, defineCommand } from "../define-command.ts";
 import { apacheOption, execApacheDaemon } from "./apache-daemon.ts";
 import { pidFileOption, withPidFile } from "./pid-file.ts";
 import { getCommandTranslator, printResult } from "./texts.ts";
 import { ensembleCommand } from "./zookeeper-ensemble.ts";
 
-export const zookeeperCommand: CommandSpec = {
+export const zookeeperCommand = defineCommand({
   name: "zookeeper",
   examples: [
     ["zookeeper", { en: "with zoo.cfg here", zh: "使用当前文件夹的 zoo.cfg" }],
@@ -25,16 +27,16 @@ export const zookeeperCommand: CommandSpec = {
     pidFileOption,
     apacheOption,
   ],
-  run,
+  run: (context, input): Promise<void> => run(context, input),
   subcommands: [ensembleCommand],
-};
+});
 
-async function run(context: CommandContext, input: CommandInput): Promise<void> {
-  if (input.options.apache !== undefined) return execApacheDaemon(context, input, "zookeeper");
+async function run(context: CommandContext, input: CommandInput<typeof zookeeperCommand>): Promise<void> {
+  if (input.options.apache !== undefined) return execApacheDaemon(context, input, "zookeeper", input.options.apache);
   const { loadZooKeeperServer } = await import("../../zookeeper/index.ts");
   const { readZooConfig, startServer } = await loadZooKeeperServer();
   const runtime = context.openRuntime({ name: "zookeeper", keepsFilesPrivate: true });
-  const config = await readZooConfig(runtime, String(input.options.config));
+  const config = await readZooConfig(runtime, input.options.config);
   return withPidFile(runtime, input, async () => {
     const running = await startServer(runtime, config);
     printStarted(context, runtime, running);

@@ -8,7 +8,7 @@ import { formatHosts, parseHosts } from "./host-names.ts";
 /** The flags by their long names in camel case, as the command line was read. */
 export type Flags = Readonly<Record<string, string | boolean | readonly string[] | undefined>>;
 
-/** Returns only the answers whose flags were given. Throws SL-USAGE. */
+/** Returns only the answers whose flags were given. Throws SL-COMMAND-VALUE, or SL-USAGE for flags that conflict. */
 export async function parseAnswerFlags(runtime: Runtime, options: Flags): Promise<Partial<Answers>> {
   if (options.nodes !== undefined && options.supervisors !== undefined)
     throw conflictingFlagsError("--nodes", "--supervisors");
@@ -44,7 +44,7 @@ function parseHostsFlag(text: string): string {
   const hosts = parseHosts(text);
   if (hosts !== null) return formatHosts(hosts);
   throw new StormLabError({
-    code: "SL-USAGE",
+    code: "SL-COMMAND-VALUE",
     what: { en: `--hosts cannot be ${text}`, zh: `--hosts 不能是 ${text}` },
     why: {
       en: "it must be a list of names or addresses with commas, such as node1,student@node2,192.168.1.13:2222",
@@ -62,7 +62,7 @@ function parseInteger(flag: string, value: unknown): number {
   if (/^\d{1,6}$/.test(String(value))) return Number(value);
   const example = `${flag} ${flag === "--ports" ? "free" : 3}`;
   throw new StormLabError({
-    code: "SL-USAGE",
+    code: "SL-COMMAND-VALUE",
     what: { en: `${flag} cannot be ${String(value)}`, zh: `${flag} 不能是 ${String(value)}` },
     why:
       flag === "--ports"

@@ -54,7 +54,33 @@ export const commandLineRules: readonly Rule[] = [
       ["src/cli/commands/a.ts", "await up(place, { ...parseOptions(input), yes: true });"],
     ],
   },
+  {
+    name: "of src/cli/commands declares the type of an option or argument, and does not convert its value",
+    check: (file) => (file.path.startsWith(`${cli}/commands/`) ? findCoercions(file) : []),
+    bad: [
+      ["src/cli/commands/a.ts", "const file = String(input.args.file);"],
+      ["src/cli/commands/a.ts", "const count = Number(options.count ?? 1);"],
+      ["src/cli/commands/a.ts", 'const isGiven = typeof options.file === "string";'],
+      ["src/cli/commands/a.ts", "const names = input.args.names as string[];"],
+    ],
+    good: [["src/cli/commands/a.ts", "const text = String(result.count) + (options.file ?? args.name);"]],
+  },
 ];
+
+function findCoercions(file: SourceFile): string[] {
+  const found: string[] = [];
+  walk(file.tree, (node) => {
+    if (/^\(?(\w+\.)*(args|options)\.\w+( \?\? .*)?$/.test(getCoercedOperand(node)?.getText() ?? ""))
+      found.push(`line ${getLineNumber(file, node)}: converts a value by hand; declare its type`);
+  });
+  return found;
+}
+
+function getCoercedOperand(node: ts.Node): ts.Node | undefined {
+  if (ts.isTypeOfExpression(node) || ts.isAsExpression(node)) return node.expression;
+  const isConversion = ts.isCallExpression(node) && ["String", "Number", "Boolean"].includes(node.expression.getText());
+  return isConversion ? node.arguments[0] : undefined;
+}
 
 function findCommandCalls(file: SourceFile): string[] {
   const found: string[] = [];
@@ -74,7 +100,7 @@ function isCommandRun(node: ts.Node): boolean {
   return hasTwoArgs || node.expression.getText().endsWith("Command");
 }
 
-/** Finds an object that has `options` and only the fields of a `CommandInput`, and a changed copy of a real input. */
+/** Finds an object that has `options` and only the fields of a `ParsedInput`, and a changed copy of a real input. */
 function isCommandInput(node: ts.Node): boolean {
   if (ts.isSpreadAssignment(node)) return /(^|\.)input(\.(args|options))?$/.test(node.expression.getText());
   if (!ts.isObjectLiteralExpression(node)) return false;

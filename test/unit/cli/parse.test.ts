@@ -75,7 +75,7 @@ describe("the command-line parser", () => {
     assert.deepEqual(found?.input.rest, program);
     const notOurs = found === undefined ? [] : findMisplacedShortOptions(found).map(([short]) => short);
     assert.deepEqual(notOurs, ["-w", "-o", "-h"], "a warning names them");
-    assert.deepEqual({ ...found?.input.options }, { workers: "2", pace: "storm" });
+    assert.deepEqual({ ...found?.input.options }, { workers: "2", conf: [], pace: "storm" });
     assert.deepEqual([found?.globals.ascii, found?.globals.output, found?.globals.verbose], [true, "text", false]);
     assert.equal(await parse("local", "t.ts", "--help"), undefined);
     await assert.rejects(parse("local", "t.ts", "-x", "--workers"), {
@@ -189,7 +189,7 @@ describe("help", () => {
 });
 
 describe("a usage error", () => {
-  const cases: [words: string[], what: RegExp, hint: RegExp][] = [
+  const cases: [words: string[], what: RegExp, hint: RegExp, code?: string][] = [
     [["locl"], /unknown command 'locl'/, /^storm-lab local /],
     [["jar", "app.jar", "Main"], /unknown command 'jar'/, /^storm-lab submit APP\.jar CLASS /],
     [["local"], /missing required argument 'file'/, /^storm-lab local --help$/],
@@ -197,15 +197,25 @@ describe("a usage error", () => {
     [["zk", "gte", "/a"], /unknown command 'gte'/, /^storm-lab zk get {3}or {3}storm-lab zk --help$/],
     [["zk", "get", "/a", "--wach"], /unknown option '--wach'/, /storm-lab zk get --help$/],
     [["local", "t.ts", "--workers"], /argument missing/, /^storm-lab local --help$/],
-    [["local", "t.ts", "--pace", "slow"], /Allowed choices are classroom, storm/, /^storm-lab local --help$/],
-    [["-o", "xml", "local", "t.ts"], /Allowed choices are text, json, ndjson/, /^storm-lab local --help$/],
+    [
+      ["local", "t.ts", "--pace", "slow"],
+      /Allowed choices are classroom, storm/,
+      /^storm-lab local --help$/,
+      "SL-COMMAND-VALUE",
+    ],
+    [
+      ["-o", "xml", "local", "t.ts"],
+      /Allowed choices are text, json, ndjson/,
+      /^storm-lab local --help$/,
+      "SL-COMMAND-VALUE",
+    ],
     [["--verbos", "local", "t.ts"], /unknown option '--verbos'/, /^--verbose /],
     [["zk"], /storm-lab zk needs a subcommand/, /^storm-lab zk --help$/],
   ];
-  for (const [args, what, hint] of cases) {
+  for (const [args, what, hint, code = "SL-USAGE"] of cases) {
     it(`is thrown with a hint for "storm-lab ${args.join(" ")}"`, async () => {
       await assert.rejects(parse(...args), (error) => {
-        assert.ok(isStormLabError(error, "SL-USAGE") && error instanceof StormLabError);
+        assert.ok(isStormLabError(error, code) && error instanceof StormLabError);
         assert.match(error.message, what);
         assert.match(error.hint, hint);
         assert.equal(error.exitCode, 2);

@@ -90,7 +90,7 @@ describe("the flow of the wizard", () => {
     assert.match(file, /^home: \/home\/me$/m);
     assert.equal((await parseClusterFile(file, "cluster.yaml")).supervisors.count, 2);
     await assert.rejects(buildFileFromFlags(["--hosts", "a", "--target", "containers"]), { code: "SL-USAGE" });
-    await assert.rejects(buildFileFromFlags(["--hosts", "a b@"]), { code: "SL-USAGE" });
+    await assert.rejects(buildFileFromFlags(["--hosts", "a b@"]), { code: "SL-COMMAND-VALUE" });
   });
 
   it("gives a valid file, and the same bytes by flags, after any sequence of answers and steps back", async () => {

@@ -1,14 +1,19 @@
 /** `storm-lab class board` shows how far each student is in a lab. It fills a terminal, and prints the board once where there is none. */
-import type { Board, BoardOrder, BoardRow } from "../../../teaching/classroom/index.ts";
-import type { CommandContext, CommandInput } from "../../command.ts";
+
+import type { Board, BoardRow } from "../../../teaching/classroom/index.ts";
+import type { CommandContext } from "../../command.ts";
+import type { SubcommandInput } from "../../define-command.ts";
 import { canUseFullScreen, createRestoreHook, resolveTheme } from "../../full-screen.ts";
+import type { classCommand } from "../class.ts";
 import { requireLab } from "../lab/lab-context.ts";
-import { parsePositiveNumber } from "../option-values.ts";
 import { loadBoardLabs, openClassRuntime, requireServedClass } from "./class-context.ts";
 
 const minuteMs = 60_000;
 
-export async function runBoard(context: CommandContext, input: CommandInput): Promise<void> {
+export async function runBoard(
+  context: CommandContext,
+  input: SubcommandInput<typeof classCommand, "board">,
+): Promise<void> {
   const {
     computeBoard,
     renderBoardLines,
@@ -23,10 +28,10 @@ export async function runBoard(context: CommandContext, input: CommandInput): Pr
   const runtime = openClassRuntime(context);
   const store = await requireServedClass(runtime);
   const labs = await loadBoardLabs(runtime, language);
-  const stuckMs = parsePositiveNumber("--stuck", input.options.stuck) * minuteMs;
-  const lab = input.options.lab === undefined ? null : requireLab(String(input.options.lab)).id;
-  const isAnonymous = input.options.anonymous === true;
-  const start = createBoardState({ lab, order: input.options.sort as BoardOrder, isAnonymous });
+  const stuckMs = input.options.stuck * minuteMs;
+  const lab = input.options.lab === undefined ? null : requireLab(input.options.lab).id;
+  const isAnonymous = input.options.anonymous;
+  const start = createBoardState({ lab, order: input.options.sort, isAnonymous });
   if (globals.output === "text" && canUseFullScreen(context)) {
     const onOpen = createRestoreHook(context);
     const shown = { language, theme: resolveTheme("dark"), onlyAscii: ascii, signal: interrupted, onOpen };

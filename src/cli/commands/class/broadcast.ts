@@ -1,27 +1,32 @@
 /** `storm-lab class broadcast` sends the teacher's messages without the board. */
 
 import { exitCodes, StormLabError } from "../../../platform/base/index.ts";
-import { type BoardLab, type ClassFault, findBusiestLab, type NewNote } from "../../../teaching/classroom/index.ts";
-import type { CommandContext, CommandInput } from "../../command.ts";
+import { type BoardLab, findBusiestLab, type NewNote } from "../../../teaching/classroom/index.ts";
+import type { CommandContext } from "../../command.ts";
+import type { SubcommandInput } from "../../define-command.ts";
+import type { classCommand } from "../class.ts";
 import { requireLab } from "../lab/lab-context.ts";
 import { badOptionError } from "../option-values.ts";
 import { printResult } from "../texts.ts";
 import { loadBoardLabs, openClassRuntime, requireServedClass } from "./class-context.ts";
 import { getClassTranslator } from "./texts.ts";
 
-export async function runBroadcast(context: CommandContext, input: CommandInput): Promise<void> {
+export async function runBroadcast(
+  context: CommandContext,
+  input: SubcommandInput<typeof classCommand, "broadcast">,
+): Promise<void> {
   const { globals } = context;
   const runtime = openClassRuntime(context);
   const store = await requireServedClass(runtime);
-  const text = ((input.args.words ?? []) as readonly string[]).join(" ").trim();
+  const text = input.args.words.join(" ").trim();
   const { unlock, fault, lab } = input.options;
   const labs = await loadBoardLabs(runtime, globals.language);
   const meant =
-    lab === undefined ? findBusiestLab(store.students, labs) : labs.find(({ id }) => id === requireLab(String(lab)).id);
+    lab === undefined ? findBusiestLab(store.students, labs) : labs.find(({ id }) => id === requireLab(lab).id);
   const notes: NewNote[] = [
     ...(text === "" ? [] : [{ kind: "text", text } as const]),
-    ...(unlock === undefined ? [] : [{ kind: "unlock", ...findStep(meant as BoardLab, String(unlock)) } as const]),
-    ...(fault === undefined ? [] : [{ kind: "fault", fault: fault as ClassFault } as const]),
+    ...(unlock === undefined ? [] : [{ kind: "unlock", ...findStep(meant as BoardLab, unlock) } as const]),
+    ...(fault === undefined ? [] : [{ kind: "fault", fault } as const]),
   ];
   if (notes.length === 0) throw emptyBroadcastError();
   for (const note of notes) await store.postNote(note);

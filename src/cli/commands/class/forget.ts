@@ -1,16 +1,22 @@
 /** `storm-lab class forget` deletes the class that this machine has served, and all earlier ones. */
+
 import { forgetClasses } from "../../../teaching/classroom/index.ts";
-import type { CommandContext, CommandInput } from "../../command.ts";
+import type { CommandContext } from "../../command.ts";
+import type { SubcommandInput } from "../../define-command.ts";
+import type { classCommand } from "../class.ts";
 import { canPrompt, confirm, needsYesError, notConfirmedError } from "../cluster/confirm.ts";
 import { printResult } from "../texts.ts";
 import { getServedClassFolder, openClassRuntime } from "./class-context.ts";
 import { getClassTranslator } from "./texts.ts";
 
-export async function runForget(context: CommandContext, { options }: CommandInput): Promise<void> {
+export async function runForget(
+  context: CommandContext,
+  { options }: SubcommandInput<typeof classCommand, "forget">,
+): Promise<void> {
   const { stdout, globals } = context;
   const t = getClassTranslator(globals.language);
   const folders = await forgetClasses(openClassRuntime(context), getServedClassFolder(), async (folders) => {
-    if (options.yes === true) return;
+    if (options.yes) return;
     if (!canPrompt(context))
       throw needsYesError(folders.map((folder) => ({ en: `delete ${folder}`, zh: `删除 ${folder}` })));
     stdout.write(`${folders.join("\n")}\n`);

@@ -3,7 +3,9 @@
 import { quoteShellArg } from "../../../platform/base/index.ts";
 import type { Runtime } from "../../../runtime/index.ts";
 import { ClassMember, parseClassAddress } from "../../../teaching/classroom/index.ts";
-import type { CommandContext, CommandInput } from "../../command.ts";
+import type { CommandContext } from "../../command.ts";
+import type { SubcommandInput } from "../../define-command.ts";
+import type { classCommand } from "../class.ts";
 import { confirm, notConfirmedError, promptLine } from "../cluster/confirm.ts";
 import { canRunWizard } from "../cluster/wizard.ts";
 import { printResult } from "../texts.ts";
@@ -12,27 +14,33 @@ import { type ClassTranslator, getClassTranslator } from "./texts.ts";
 
 const syncMs = 5_000;
 
-export async function runJoin(context: CommandContext, input: CommandInput): Promise<void> {
+export async function runJoin(
+  context: CommandContext,
+  input: SubcommandInput<typeof classCommand, "join">,
+): Promise<void> {
   const { stdout, globals } = context;
   const t = getClassTranslator(globals.language);
-  const meeting = parseClassAddress(String(input.args.word));
+  const meeting = parseClassAddress(input.args.word);
   const runtime = openClassRuntime(context);
   const known = (await ClassMember.open(createMemberContext(runtime)))?.membership;
   if (globals.output === "text") stdout.write(`${t("joinNotice")}\n`);
-  const asks = canRunWizard(context, input) && input.options.name === undefined;
+  const asks = canRunWizard(context) && input.options.name === undefined;
   const usual = known?.name ?? generateName(runtime, t);
-  const name = asks ? await promptLine(context, t("askName"), usual) : String(input.options.name ?? usual);
-  if (name === null) throw notConfirmedError(`storm-lab class join ${quoteShellArg(String(input.args.word))}`);
-  const takesFaults = input.options.faults === true || (asks && (await confirm(context, t("askFaults"))));
+  const name = asks ? await promptLine(context, t("askName"), usual) : (input.options.name ?? usual);
+  if (name === null) throw notConfirmedError(`storm-lab class join ${quoteShellArg(input.args.word)}`);
+  const takesFaults = input.options.faults || (asks && (await confirm(context, t("askFaults"))));
   await using member = await ClassMember.join(createMemberContext(runtime), { meeting, name, takesFaults });
   await member.sync(syncMs);
   printResult(context, { v: 1, type: "class-joined", name, takesFaults }, `${t("welcome", { name })}\n`);
 }
 
-export async function runLeave(context: CommandContext, input: CommandInput): Promise<void> {
+export async function runLeave(
+  context: CommandContext,
+  input: SubcommandInput<typeof classCommand, "leave">,
+): Promise<void> {
   const t = getClassTranslator(context.globals.language);
   await using member = await requireJoinedClass(openClassRuntime(context));
-  const forget = input.options.forget === true;
+  const forget = input.options.forget;
   await member.leave(forget);
   printResult(context, { v: 1, type: "class-left", forgotten: forget }, `${t(forget ? "forgotten" : "left")}\n`);
 }

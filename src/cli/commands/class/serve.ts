@@ -1,22 +1,27 @@
 /** `storm-lab class serve` shows the join code and the students who join, until Ctrl-C. */
+
 import { networkInterfaces } from "node:os";
 import { serveClass } from "../../../teaching/classroom/index.ts";
-import type { CommandContext, CommandInput } from "../../command.ts";
-import { parseInteger } from "../option-values.ts";
+import type { CommandContext } from "../../command.ts";
+import type { SubcommandInput } from "../../define-command.ts";
+import type { classCommand } from "../class.ts";
 import { printResult } from "../texts.ts";
 import { getServedClassFolder, openClassRuntime } from "./class-context.ts";
 import { renderQrCode } from "./qr.ts";
 import { type ClassTranslator, getClassTranslator } from "./texts.ts";
 
-export async function runServe(context: CommandContext, { options }: CommandInput): Promise<void> {
+export async function runServe(
+  context: CommandContext,
+  { options }: SubcommandInput<typeof classCommand, "serve">,
+): Promise<void> {
   const t = getClassTranslator(context.globals.language);
   const runtime = openClassRuntime(context);
   await serveClass(runtime, {
     folder: getServedClassFolder(),
-    startNew: options.new === true,
-    port: options.port === undefined ? null : parseInteger("--port", options.port, 1, 65_535),
-    address: options.address === undefined ? null : String(options.address),
-    perAddress: parseInteger("--per-address", options.perAddress, 1, 999),
+    startNew: options.new,
+    port: options.port ?? null,
+    address: options.address ?? null,
+    perAddress: options.perAddress,
     networkInterfaces,
     signal: context.interrupted,
     onOpen: ({ joinCodes, port, isAlone, hasMoved }) => {

@@ -1,6 +1,8 @@
 /** `storm-lab scale`, `storm-lab reload` and `storm-lab upgrade` change a running cluster. */
+
 import type { ProvisionContext, ScaleChange, UpCallbacks, UpOptions, UpResult } from "../../../../provision/index.ts";
-import type { CommandContext, CommandInput, CommandSpec } from "../../command.ts";
+import type { CommandContext } from "../../command.ts";
+import { defineCommand } from "../../define-command.ts";
 import { badOptionError } from "../option-values.ts";
 import {
   clusterOption,
@@ -10,9 +12,10 @@ import {
   retainOption,
   yesOption,
 } from "./provision-context.ts";
+import type { UpInput } from "./up.ts";
 import { parseUpOptions } from "./up.ts";
 
-export const scaleCommand: CommandSpec = {
+export const scaleCommand = defineCommand({
   name: "scale",
   examples: [
     ["scale supervisor=+1", { en: "one more supervisor", zh: "多一个 supervisor" }],
@@ -28,6 +31,7 @@ export const scaleCommand: CommandSpec = {
   args: [
     {
       name: "<changes...>",
+      type: { parse: parseChange },
       summary: {
         en: "such as supervisor=+1, supervisor=4, zookeeper=5",
         zh: "例如 supervisor=+1、supervisor=4、zookeeper=5",
@@ -37,14 +41,14 @@ export const scaleCommand: CommandSpec = {
   options: [clusterOption, dryRunOption, yesOption, retainOption],
   run: async (context, input) => {
     const { createScale } = await import("../../../../provision/index.ts");
-    const changes = (input.args.changes as readonly string[]).map(parseChange);
+    const { changes } = input.args;
     return runChange(context, input, "scale", (place, name, options, callbacks) =>
       createScale(place, name, changes, options, callbacks),
     );
   },
-};
+});
 
-export const reloadCommand: CommandSpec = {
+export const reloadCommand = defineCommand({
   name: "reload",
   examples: [["reload", { en: "after a change of its cluster.yaml", zh: "改过它的 cluster.yaml 之后" }]],
   summary: {
@@ -54,9 +58,9 @@ export const reloadCommand: CommandSpec = {
   options: [clusterOption, dryRunOption, yesOption, retainOption],
   run: async (context, input) =>
     runChange(context, input, "reload", (await import("../../../../provision/index.ts")).reload),
-};
+});
 
-export const upgradeCommand: CommandSpec = {
+export const upgradeCommand = defineCommand({
   name: "upgrade",
   examples: [["upgrade --yes", { en: "topologies go on meanwhile", zh: "期间 topology 继续运行" }]],
   summary: {
@@ -70,11 +74,11 @@ export const upgradeCommand: CommandSpec = {
   options: [clusterOption, dryRunOption, yesOption],
   run: async (context, input) =>
     runChange(context, input, "upgrade", (await import("../../../../provision/index.ts")).upgrade),
-};
+});
 
 async function runChange(
   context: CommandContext,
-  input: CommandInput,
+  input: UpInput,
   command: string,
   change: (place: ProvisionContext, name: string, options: UpOptions, callbacks: UpCallbacks) => Promise<UpResult>,
 ): Promise<void> {

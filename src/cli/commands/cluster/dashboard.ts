@@ -1,14 +1,16 @@
 /** `storm-lab dashboard` shows the cluster in this terminal. Without a terminal it prints the status line by line. */
+
 import type { ClusterLayout, ProvisionContext } from "../../../../provision/index.ts";
 import { exitCodes, StormLabError } from "../../../platform/base/index.ts";
 import { pause } from "../../../runtime/index.ts";
-import type { CommandContext, CommandInput, CommandSpec } from "../../command.ts";
+import type { CommandContext } from "../../command.ts";
+import { type CommandInput, defineCommand } from "../../define-command.ts";
 import { canUseFullScreen, createRestoreHook, resolveTheme } from "../../full-screen.ts";
 import { buildAlias, getProgramFile } from "../../shell.ts";
 import { findUiUrl } from "./open.ts";
 import { clusterOption, openProvisionContext, resolveLayout } from "./provision-context.ts";
 
-export const dashboardCommand: CommandSpec = {
+export const dashboardCommand = defineCommand({
   name: "dashboard",
   summary: { en: "follow a cluster in this terminal, and act on it", zh: "在这个终端里观察集群，并可以操作它" },
   description: {
@@ -32,12 +34,12 @@ export const dashboardCommand: CommandSpec = {
       default: "dark",
     },
   ],
-  run,
-};
+  run: (context, input): Promise<void> => run(context, input),
+});
 
 const pollIntervalMs = 2000;
 
-async function run(context: CommandContext, input: CommandInput): Promise<void> {
+async function run(context: CommandContext, input: CommandInput<typeof dashboardCommand>): Promise<void> {
   if (context.globals.output !== "text") throw unsupportedFormatError(context.globals.output);
   const { listClusterNames, toInternalLayout } = await import("../../../../provision/index.ts");
   const provisionContext = openProvisionContext(context, "dashboard", { isReadOnly: true });
@@ -63,8 +65,8 @@ async function run(context: CommandContext, input: CommandInput): Promise<void> 
       zooKeeperPorts: listNodePorts(layout, name),
     })),
     language: context.globals.language,
-    theme: resolveTheme(input.options.theme as "dark" | "light" | "plain"),
-    isReadOnly: input.options.readOnly === true,
+    theme: resolveTheme(input.options.theme),
+    isReadOnly: input.options.readOnly,
     onlyAscii: context.globals.ascii,
     folder: process.cwd(),
     shell: process.env.SHELL ?? "/bin/sh",

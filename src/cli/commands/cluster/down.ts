@@ -1,7 +1,9 @@
 /** `storm-lab down` removes a cluster with everything that belongs to it. */
+
 import type { DownOptions, Plan, ProvisionContext } from "../../../../provision/index.ts";
 import { localize } from "../../../platform/i18n/index.ts";
-import type { CommandContext, CommandInput, CommandSpec } from "../../command.ts";
+import type { CommandContext } from "../../command.ts";
+import { type CommandInput, defineCommand } from "../../define-command.ts";
 import { getCommandTranslator, printResult, warn } from "../texts.ts";
 import { canPrompt, confirm, needsYesError, notConfirmedError } from "./confirm.ts";
 import {
@@ -13,7 +15,7 @@ import {
   yesOption,
 } from "./provision-context.ts";
 
-export const downCommand: CommandSpec = {
+export const downCommand = defineCommand({
   name: "down",
   examples: [
     ["down", { en: "remove the only cluster; this asks first", zh: "删除本机唯一的集群；会先询问" }],
@@ -46,18 +48,17 @@ export const downCommand: CommandSpec = {
     dryRunOption,
     yesOption,
   ],
-  run,
-};
+  run: (context, input): Promise<void> => run(context, input),
+});
 
-async function run(context: CommandContext, input: CommandInput): Promise<void> {
+async function run(context: CommandContext, input: CommandInput<typeof downCommand>): Promise<void> {
   const { listClusterNames } = await import("../../../../provision/index.ts");
   const { all, file, keepData, forget, dryRun, yes } = input.options;
   const provisionContext = openProvisionContext(context, "down");
-  const options = { keepData: keepData === true, forget: forget === true, dryRun: dryRun === true, yes: yes === true };
-  const names =
-    all === true
-      ? await listClusterNames(provisionContext)
-      : [await resolveTargetCluster(provisionContext, input, file)];
+  const options = { keepData, forget, dryRun, yes };
+  const names = all
+    ? await listClusterNames(provisionContext)
+    : [await resolveTargetCluster(provisionContext, input, file)];
   for (const name of names) await takeDown(context, options, provisionContext, name);
 }
 

@@ -1,7 +1,9 @@
 /** `storm-lab fault …` breaks something on purpose, and says how to repair it. */
+
 import type { ClusterLayout, NetworkFault, ProcessRow, ProvisionContext, Site } from "../../../../provision/index.ts";
-import type { ArgumentSpec, CommandInput, CommandSpec } from "../../command.ts";
-import { parseInteger } from "../option-values.ts";
+import type { ArgumentSpec, CommandSpec, ValueType } from "../../command.ts";
+import { defineCommand, type Input } from "../../define-command.ts";
+import { integer } from "../option-values.ts";
 import { type CommandTranslator, getCommandTranslator, getResultTranslator, printResult } from "../texts.ts";
 import { clusterOption, openProvisionContext, resolveLayout } from "./provision-context.ts";
 
@@ -17,26 +19,31 @@ interface FaultResult {
   readonly text: string;
   readonly undo: string | null;
 }
-type FaultAction = (doing: FaultContext, input: CommandInput) => Promise<FaultResult>;
+type FaultAction<Args> = (doing: FaultContext, args: Args) => Promise<FaultResult>;
 
-const target: ArgumentSpec = {
+const target = {
   name: "<target>",
   summary: { en: "node2, supervisor1, worker, nimbus …", zh: "node2、supervisor1、worker、nimbus……" },
   completes: "process",
-};
-const one: ArgumentSpec = {
+} as const satisfies ArgumentSpec;
+const one = {
   name: "<node>",
   summary: { en: "the node to cut off, such as node2", zh: "要隔离的节点，例如 node2" },
-};
-const others: ArgumentSpec = {
+} as const satisfies ArgumentSpec;
+const others = {
   name: "[others...]",
   summary: {
     en: "cut it off from these nodes only. Default: all other nodes",
     zh: "只断开与这些节点的连接；省略时断开与其他所有节点的连接",
   },
+} as const satisfies ArgumentSpec;
+
+/** The unit may be written too, as in `200ms`. */
+const milliseconds: ValueType<number> = {
+  parse: (text, name) => integer(1, 999_999).parse(text.replace(/ms$/, ""), name),
 };
 
-export const faultCommand: CommandSpec = {
+export const faultCommand = defineCommand({
   name: "fault",
   summary: {
     en: "break something on purpose: kill, pause, partition, delay; heal undoes it",
@@ -79,7 +86,11 @@ export const faultCommand: CommandSpec = {
       examples: [["fault delay node2 200", { en: "200 milliseconds each way", zh: "单程 200 毫秒" }]],
       args: [
         one,
-        { name: "<milliseconds>", summary: { en: "the delay in each direction", zh: "单程的毫秒数" } },
+        {
+          name: "<milliseconds>",
+          type: milliseconds,
+          summary: { en: "the delay in each direction", zh: "单程的毫秒数" },
+        },
         others,
       ],
     }),
@@ -101,6 +112,7 @@ export const faultCommand: CommandSpec = {
       args: [
         {
           name: "[id]",
+          type: integer(1),
           summary: {
             en: "a number that fault list shows. Default: all faults",
             zh: "fault list 里的编号；省略时全部恢复",
@@ -109,10 +121,13 @@ export const faultCommand: CommandSpec = {
       ],
     }),
   ],
-};
+});
 
-function createSubcommand(action: FaultAction, spec: CommandSpec): CommandSpec {
-  return {
+function createSubcommand<const Arg extends ArgumentSpec = never>(
+  action: FaultAction<NoInfer<Input<Arg, never>["args"]>>,
+  spec: Omit<CommandSpec, "args"> & { readonly args?: readonly Arg[] },
+): CommandSpec {
+  return defineCommand({
     ...spec,
     options: [clusterOption],
     run: async (context, input) => {
@@ -126,16 +141,16 @@ function createSubcommand(action: FaultAction, spec: CommandSpec): CommandSpec {
         layout,
         site: provision.createSite(provisionContext, layout),
       };
-      const { text, undo: undoCommand } = await action(doing, input);
+      const { text, undo: undoCommand } = await action(doing, input.args);
       const undo = undoCommand === null ? null : context.formatHint(undoCommand);
       const undoLine = undo === null ? "" : `${getCommandTranslator(context)("undo")}  ${undo}\n`;
       printResult(context, { text, undo }, `${text}\n${undoLine}`);
     },
-  };
+  });
 }
 
-async function kill({ t, provision, site }: FaultContext, { args }: CommandInput): Promise<FaultResult> {
-  const selector = String(args.target);
+async function kill({ t, provision, site }: FaultContext, args: { readonly target: string }): Promise<FaultResult> {
+  const selector = args.target;
   const rows = provision.chooseProcesses(await site.list(), selector);
   const ids = await site.signal(rows, "SIGKILL");
   if (ids.length === 0) return { text: t("noneRuns", { what: selector }), undo: null };
@@ -144,19 +159,20 @@ async function kill({ t, provision, site }: FaultContext, { args }: CommandInput
   return { text: t(onlyWorkers ? "killedWorkers" : "killed", { ids: ids.join(", ") }), undo };
 }
 
-async function pause({ t, provision, site }: FaultContext, { args }: CommandInput): Promise<FaultResult> {
-  const selector = String(args.target);
+async function pause({ t, provision, site }: FaultContext, args: { readonly target: string }): Promise<FaultResult> {
+  const selector = args.target;
   const rows = provision.chooseProcesses(await site.list(), selector);
   const ids = await site.signal(rows, "SIGSTOP");
   if (ids.length === 0) return { text: t("noneRuns", { what: selector }), undo: null };
   return { text: t("paused", { ids: ids.join(", ") }), undo: `storm-lab resume ${selector}` };
 }
 
-function createNetworkAction(kind: NetworkFault["kind"]): FaultAction {
-  return async ({ t, provision, provisionContext, layout }, { args }) => {
-    const delayMs =
-      kind === "delay" ? parseInteger("milliseconds", String(args.milliseconds).replace(/ms$/, ""), 1, 999_999) : 0;
-    const wanted = { kind, delayMs, a: [String(args.node)], b: (args.others ?? []) as readonly string[] };
+function createNetworkAction(
+  kind: NetworkFault["kind"],
+): FaultAction<{ readonly node: string; readonly others: readonly string[]; readonly milliseconds?: number }> {
+  return async ({ t, provision, provisionContext, layout }, args) => {
+    const delayMs = args.milliseconds ?? 0;
+    const wanted = { kind, delayMs, a: [args.node], b: args.others };
     const { fault, isForAll } = await provision.addNetworkFault(provisionContext, layout, wanted);
     const text = t(isForAll ? "firewalls" : "inProcessFault", { fault: describeFault(fault, t) });
     return { text, undo: `storm-lab fault heal ${fault.id}` };
@@ -175,9 +191,9 @@ async function list({ t, provision, provisionContext, layout, site }: FaultConte
 
 async function heal(
   { t, provision, provisionContext, layout, site }: FaultContext,
-  { args }: CommandInput,
+  args: { readonly id: number | undefined },
 ): Promise<FaultResult> {
-  const id = args.id === undefined ? null : parseInteger("id", args.id, 1);
+  const id = args.id ?? null;
   const network = await provision.healNetwork(provisionContext, layout, id);
   const rows = id === null ? (await site.list()).filter(isFaulty) : [];
   const healed = [

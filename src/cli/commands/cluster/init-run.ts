@@ -1,4 +1,5 @@
 /** Collects the answers of `storm-lab init` from its flags or from the wizard, and prints what was saved. */
+
 import { dirname, resolve } from "node:path";
 import { requireJava } from "../../../../provision/doctor/preflight.ts";
 import {
@@ -29,16 +30,18 @@ import {
   newDraft,
   parseAnswerFlags,
 } from "../../../tui/wizard/index.ts";
-import type { CommandContext, CommandInput } from "../../command.ts";
+import type { CommandContext } from "../../command.ts";
+import type { CommandInput } from "../../define-command.ts";
 import { getCommandTranslator, printResult, printText, warn } from "../texts.ts";
+import type { initCommand } from "./init.ts";
 import { cannotEditError, nameMissingError, nameTakenError } from "./init-errors.ts";
 import { getLocalUser } from "./open-hosts.ts";
 import { openProvisionContext } from "./provision-context.ts";
 import { createUpCallbacks, nextCommands, printUpResult } from "./up-output.ts";
 import { canRunWizard, promptForCluster } from "./wizard.ts";
 
-export async function runInit(context: CommandContext, input: CommandInput): Promise<number> {
-  if (input.options.schema === true) {
+export async function runInit(context: CommandContext, input: CommandInput<typeof initCommand>): Promise<number> {
+  if (input.options.schema) {
     context.stdout.write(`${JSON.stringify(await loadClusterJsonSchema(), null, 2)}\n`);
     return exitCodes.done;
   }
@@ -46,7 +49,7 @@ export async function runInit(context: CommandContext, input: CommandInput): Pro
   const given = await parseAnswerFlags(provisionContext.runtime, input.options);
   const { usesHostList } = getTraits({ target: given.target ?? defaultSpec.target });
   if (given.engine === "apache-storm" && !usesHostList) await warnIfJavaMissing(context, provisionContext);
-  return (input.options.edit === true ? edit : create)(context, input, provisionContext, given);
+  return (input.options.edit ? edit : create)(context, input, provisionContext, given);
 }
 
 /** Tells a missing Java at once, not after all questions. The file may be for another machine, so only `up` insists on Java. */
@@ -61,18 +64,18 @@ async function warnIfJavaMissing(context: CommandContext, provisionContext: Prov
 /** `given`: the answers of the flags. */
 async function create(
   context: CommandContext,
-  input: CommandInput,
+  input: CommandInput<typeof initCommand>,
   provisionContext: ProvisionContext,
   given: Partial<Answers>,
 ) {
-  const [file, names] = [String(input.options.file), await listClusterNames(provisionContext)];
+  const [file, names] = [input.options.file, await listClusterNames(provisionContext)];
   const presetAnswers = mergeAnswers(newDraft.start, given);
   await parseClusterFile(newDraft.fileOf(presetAnswers), null);
   const writes = presetAnswers.ending !== "print";
   if (writes) await requireCreatable(provisionContext, resolve(file));
   if (given.name !== undefined && names.includes(given.name) && writes) throw nameTakenError(given.name);
   const target: InitTarget = { draft: newDraft, file: resolve(file), clusterExists: false, yes: true };
-  if (!canRunWizard(context, input)) {
+  if (!canRunWizard(context, input.options)) {
     if (names.includes(presetAnswers.name) && writes) throw nameMissingError(presetAnswers.name);
     return finish(context, provisionContext, target, await withDefaultHome(context, provisionContext, newDraft, given));
   }
@@ -87,11 +90,11 @@ async function create(
 
 async function edit(
   context: CommandContext,
-  input: CommandInput,
+  input: CommandInput<typeof initCommand>,
   provisionContext: ProvisionContext,
   given: Partial<Answers>,
 ) {
-  const [file, names] = [String(input.options.file), await listClusterNames(provisionContext)];
+  const [file, names] = [input.options.file, await listClusterNames(provisionContext)];
   const { text, spec } = await readForEditing(provisionContext, file);
   const draft = createDraft(text, spec, file);
   if (!(await canEditInPlace(draft))) throw cannotEditError(file);
@@ -102,8 +105,8 @@ async function edit(
   if (wanted !== name && (clusterExists || names.includes(wanted))) throw nameTakenError(clusterExists ? name : wanted);
   const presetAnswers = mergeAnswers(draft.start, given);
   await parseClusterFile(draft.fileOf(presetAnswers), file);
-  const target: InitTarget = { draft, file: resolve(file), clusterExists, yes: input.options.yes === true };
-  if (!canRunWizard(context, input))
+  const target: InitTarget = { draft, file: resolve(file), clusterExists, yes: input.options.yes };
+  if (!canRunWizard(context, input.options))
     return finish(context, provisionContext, target, await withDefaultHome(context, provisionContext, draft, given));
   const fixed = clusterExists ? { ...given, name, target: draft.start.target, home: draft.start.home } : given;
   const answers = await promptForCluster(context, provisionContext, { draft, given: fixed, clusterExists });

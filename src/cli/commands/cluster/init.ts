@@ -1,8 +1,8 @@
 /** `storm-lab init` plans a cluster, with questions on a terminal or with flags. */
-import type { CommandSpec } from "../../command.ts";
+import { defineCommand } from "../../define-command.ts";
 import { paceOption, portsOption } from "./provision-context.ts";
 
-export const initCommand: CommandSpec = {
+export const initCommand = defineCommand({
   name: "init",
   examples: [
     ["init", { en: "ask questions, then write cluster.yaml here", zh: "在终端上提问，把 cluster.yaml 写到当前文件夹" }],
@@ -121,5 +121,5 @@ export const initCommand: CommandSpec = {
       },
     },
   ],
-  run: async (context, input) => (await import("./init-run.ts")).runInit(context, input),
-};
+  run: async (context, input): Promise<number> => (await import("./init-run.ts")).runInit(context, input),
+});

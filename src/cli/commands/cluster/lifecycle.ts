@@ -1,6 +1,8 @@
 /** `storm-lab start|stop|pause|resume|restart [what]` acts on a whole cluster, a node, a role or one process. All data is kept. */
+
 import type { ProcessRow, Site } from "../../../../provision/index.ts";
 import type { CommandSpec } from "../../command.ts";
+import { defineCommand } from "../../define-command.ts";
 import { type CommandTranslator, getCommandTranslator, printResult } from "../texts.ts";
 import { clusterOption, openProvisionContext, resolveTargetCluster } from "./provision-context.ts";
 
@@ -80,7 +82,7 @@ function isPaused({ state }: ProcessRow): boolean {
 }
 
 function createLifecycleCommand({ messageKeys: [done, nothing], action, ...spec }: Lifecycle): CommandSpec {
-  return {
+  return defineCommand({
     ...spec,
     args: [
       {
@@ -101,11 +103,11 @@ function createLifecycleCommand({ messageKeys: [done, nothing], action, ...spec 
       const name = await resolveTargetCluster(provisionContext, input);
       const site = createSite(provisionContext, await loadCluster(provisionContext, name));
       return withClusterLock(provisionContext, name, async () => {
-        const selector = input.args.what === undefined ? undefined : String(input.args.what);
+        const selector = input.args.what;
         const ids = await action(site, chooseProcesses(await site.list(), selector));
         const message = getCommandTranslator(context)(ids.length === 0 ? nothing : done, { ids: ids.join(", ") });
         printResult(context, { [done]: ids }, `${message}\n`);
       });
     },
-  };
+  });
 }

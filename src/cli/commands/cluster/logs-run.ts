@@ -1,21 +1,24 @@
 /** Parses the options of `storm-lab logs`, and prints the entries. */
+
 import { type NamedEntry, readLogs } from "../../../../provision/index.ts";
 import { exitCodes, getErrorMessage, sanitizeOutputLine } from "../../../platform/base/index.ts";
-import type { CommandContext, CommandInput } from "../../command.ts";
-import { badOptionError, parseInteger } from "../option-values.ts";
+import type { CommandContext } from "../../command.ts";
+import type { CommandInput } from "../../define-command.ts";
+import { badOptionError } from "../option-values.ts";
 import { getCommandTranslator } from "../texts.ts";
+import type { logsCommand } from "./logs.ts";
 import { openProvisionContext, resolveLayout } from "./provision-context.ts";
 
-export async function runLogs(context: CommandContext, input: CommandInput): Promise<number> {
+export async function runLogs(context: CommandContext, input: CommandInput<typeof logsCommand>): Promise<number> {
   const { args, options } = input;
   const provisionContext = openProvisionContext(context, "logs", { isReadOnly: true });
   const layout = await resolveLayout(provisionContext, input);
   const query = {
-    source: args.target?.toString(),
-    grep: options.grep === undefined ? undefined : validatePattern(String(options.grep)),
-    level: options.level?.toString(),
-    count: parseInteger("--lines", options.lines, 0),
-    follow: options.follow === true,
+    source: args.target,
+    grep: options.grep === undefined ? undefined : validatePattern(options.grep),
+    level: options.level,
+    count: options.lines,
+    follow: options.follow,
     signal: context.interrupted,
   };
   const { lostNodes, hostError } = await readLogs(provisionContext, layout, query, (entry, isMerged) =>

@@ -1,8 +1,10 @@
 /** `storm-lab logs` shows what the daemons and workers of a cluster have written, and what they write now. */
-import type { CommandSpec } from "../../command.ts";
+
+import { defineCommand } from "../../define-command.ts";
+import { integer } from "../option-values.ts";
 import { clusterOption } from "./provision-context.ts";
 
-export const logsCommand: CommandSpec = {
+export const logsCommand = defineCommand({
   name: "logs",
   examples: [
     ["logs", { en: "the last lines of all logs", zh: "所有日志的最后几行" }],
@@ -40,8 +42,9 @@ export const logsCommand: CommandSpec = {
     },
     {
       flags: "-n, --lines <count>",
+      type: integer(0),
       summary: { en: "how many of the last entries", zh: "显示最后多少条" },
-      default: "50",
+      default: 50,
     },
     {
       flags: "--grep <pattern>",
@@ -53,5 +56,5 @@ export const logsCommand: CommandSpec = {
       choices: ["debug", "info", "warn", "error"],
     },
   ],
-  run: async (context, input) => (await import("./logs-run.ts")).runLogs(context, input),
-};
+  run: async (context, input): Promise<number> => (await import("./logs-run.ts")).runLogs(context, input),
+});

@@ -1,11 +1,12 @@
 /** `storm-lab node` runs one request on a host. The machine that manages a cluster on several hosts sends it. */
+
 import { homedir } from "node:os";
 import { text } from "node:stream/consumers";
 import { writeJson } from "../../../platform/base/index.ts";
-import type { CommandSpec } from "../../command.ts";
+import { defineCommand } from "../../define-command.ts";
 import { openProvisionContext } from "./provision-context.ts";
 
-export const nodeCommand: CommandSpec = {
+export const nodeCommand = defineCommand({
   name: "node",
   summary: {
     en: "a node of a cluster on several hosts; storm-lab up calls it there",
@@ -23,4 +24,4 @@ export const nodeCommand: CommandSpec = {
     };
     await serveNode({ context: place, interrupted: context.interrupted, write, examine }, await text(process.stdin));
   },
-};
+});

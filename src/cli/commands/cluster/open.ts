@@ -3,11 +3,12 @@
 import type { ClusterLayout } from "../../../../provision/index.ts";
 import { exitCodes, getErrorMessage, StormLabError } from "../../../platform/base/index.ts";
 import type { Runtime } from "../../../runtime/index.ts";
-import type { CommandContext, CommandInput, CommandSpec } from "../../command.ts";
+import type { CommandContext } from "../../command.ts";
+import { type CommandInput, defineCommand } from "../../define-command.ts";
 import { getCommandTranslator, printResult } from "../texts.ts";
 import { clusterOption, openProvisionContext, resolveLayout } from "./provision-context.ts";
 
-export const openCommand: CommandSpec = {
+export const openCommand = defineCommand({
   name: "open",
   examples: [
     ["open", { en: "the page in a browser", zh: "在浏览器里打开网页" }],
@@ -15,14 +16,14 @@ export const openCommand: CommandSpec = {
   ],
   summary: { en: "open the cluster's web page in a browser", zh: "在浏览器里打开集群的网页" },
   options: [clusterOption, { flags: "--print", summary: { en: "only print its address", zh: "只打印网址" } }],
-  run,
-};
+  run: (context, input): Promise<void> => run(context, input),
+});
 
-async function run(context: CommandContext, input: CommandInput): Promise<void> {
+async function run(context: CommandContext, input: CommandInput<typeof openCommand>): Promise<void> {
   const provisionContext = openProvisionContext(context, "open");
   const address = `${await findUiUrl(await resolveLayout(provisionContext, input))}/`;
   printResult(context, { v: 1, type: "open", url: address }, `${address}\n`);
-  if (input.options.print === true) return;
+  if (input.options.print) return;
   const failure = await openBrowser(provisionContext.runtime, address);
   if (failure !== null) context.stderr.write(`${getCommandTranslator(context)("noBrowser", { failure })}\n`);
 }

@@ -1,4 +1,5 @@
 /** Finds the cluster that a command means, and its folder. */
+
 import { existsSync } from "node:fs";
 import { homedir } from "node:os";
 import { join, resolve } from "node:path";
@@ -11,50 +12,54 @@ import {
   type Net,
   type Runtime,
 } from "../../../runtime/index.ts";
-import type { CommandContext, CommandInput, OptionSpec } from "../../command.ts";
+import type { CommandContext, OptionSpec } from "../../command.ts";
+import type { OptionsInput } from "../../define-command.ts";
 
-export const clusterOption: OptionSpec = {
+export const clusterOption = {
   flags: "--cluster <name>",
   summary: {
     en: "the cluster's name. Default: the only cluster (env: STORM_LAB_CLUSTER)",
     zh: "哪个集群；只有一个时可以省略（环境变量 STORM_LAB_CLUSTER）",
   },
   completes: "cluster",
-};
+} as const satisfies OptionSpec;
 
-export const fileOption: OptionSpec = {
+export const fileOption = {
   flags: "-f, --file <file>",
   summary: {
     en: "the cluster file. It is enough for a cluster on hosts that another machine has made",
     zh: "集群文件；即使主机上的集群是别的机器创建的，有这个文件就够了",
   },
-};
+} as const satisfies OptionSpec;
 
-export const yesOption: OptionSpec = { flags: "-y, --yes", summary: { en: "do not ask", zh: "不再询问" } };
-export const dryRunOption: OptionSpec = {
+export const yesOption = {
+  flags: "-y, --yes",
+  summary: { en: "do not ask", zh: "不再询问" },
+} as const satisfies OptionSpec;
+export const dryRunOption = {
   flags: "--dry-run",
   summary: { en: "show the plan and change nothing", zh: "只显示计划，不做任何改动" },
-};
-export const retainOption: OptionSpec = {
+} as const satisfies OptionSpec;
+export const retainOption = {
   flags: "--retain",
   summary: {
     en: "keep processes and files after a failure, so that you can examine them",
     zh: "失败后保留现场，便于查看",
   },
-};
+} as const satisfies OptionSpec;
 
-export const paceOption: OptionSpec = {
+export const paceOption = {
   flags: "--pace <pace>",
   summary: { en: "time-outs: short ones, or Storm's own", zh: "超时：classroom 较短，storm 为 Storm 的默认值" },
   choices: ["classroom", "storm"],
-};
-export const portsOption: OptionSpec = {
+} as const satisfies OptionSpec;
+export const portsOption = {
   flags: "--ports <ports>",
   summary: {
     en: "classic (Storm's usual ports), free (any free ports), or the first port of a block of 200",
     zh: "classic（Storm 的常用端口）、free（任意空闲端口），或端口段（200 个端口）的起始端口",
   },
-};
+} as const satisfies OptionSpec;
 
 /** Clusters are in `STORM_LAB_HOME`, or in `.storm-lab` in the user's home folder. */
 export function getClusterHome(): string {
@@ -139,12 +144,8 @@ export function openProvisionContext(
  * Decides which cluster a command is for: the one that is named, else that of `--file`, else the only one there is. A cluster that this
  * machine does not know is looked for on the hosts of its cluster.yaml. Throws SL-CLUSTER-NONE, SL-CLUSTER-WHICH and the errors of hosts.
  */
-export function resolveTargetCluster(
-  place: ProvisionContext,
-  input: Pick<CommandInput, "options">,
-  file?: unknown,
-): Promise<string> {
-  return resolveCluster(place, getClusterOption(input), file === undefined ? null : String(file));
+export function resolveTargetCluster(place: ProvisionContext, input: ClusterInput, file?: string): Promise<string> {
+  return resolveCluster(place, getClusterOption(input), file ?? null);
 }
 
 /** Like `resolveTargetCluster`, for a name and a file that are already parsed. */
@@ -161,8 +162,8 @@ export async function resolveCluster(
 /** Loads the cluster that `resolveTargetCluster` chooses. */
 export async function resolveLayout(
   provisionContext: ProvisionContext,
-  input: Pick<CommandInput, "options">,
-  file?: unknown,
+  input: ClusterInput,
+  file?: string,
 ): Promise<ClusterLayout> {
   return (await import("../../../../provision/index.ts")).loadCluster(
     provisionContext,
@@ -182,8 +183,8 @@ export async function formatClusterHint(
 }
 
 /** Returns the name that the option or the environment gives. Null: neither does. */
-export function getClusterOption({ options }: Pick<CommandInput, "options">): string | null {
-  return resolveClusterName(options.cluster === undefined ? undefined : String(options.cluster));
+export function getClusterOption({ options }: ClusterInput): string | null {
+  return resolveClusterName(options.cluster);
 }
 
 /** Returns `given`, or else the name in STORM_LAB_CLUSTER. Null: there is neither. */
@@ -191,3 +192,6 @@ export function resolveClusterName(given: string | undefined): string | null {
   const name = given ?? process.env.STORM_LAB_CLUSTER ?? "";
   return name === "" ? null : name;
 }
+
+/** The input of a command that has `--cluster`. */
+export type ClusterInput = OptionsInput<typeof clusterOption>;

@@ -1,9 +1,12 @@
 /** `storm-lab ps` and `storm-lab clusters` list what runs on this machine. */
-import type { CommandContext, CommandInput, CommandSpec } from "../../command.ts";
+
+import type { CommandContext } from "../../command.ts";
+import { defineCommand } from "../../define-command.ts";
 import { formatTextTable, getCommandTranslator, printResult } from "../texts.ts";
+import type { ClusterInput } from "./provision-context.ts";
 import { clusterOption, openProvisionContext, resolveLayout } from "./provision-context.ts";
 
-export const psCommand: CommandSpec = {
+export const psCommand = defineCommand({
   name: "ps",
   examples: [
     ["ps", { en: "every process of the cluster", zh: "集群的每个进程" }],
@@ -15,16 +18,16 @@ export const psCommand: CommandSpec = {
   },
   options: [clusterOption],
   run: runPs,
-};
+});
 
-export const clustersCommand: CommandSpec = {
+export const clustersCommand = defineCommand({
   name: "clusters",
   examples: [["clusters", { en: "what runs on this machine", zh: "本机在运行什么" }]],
   summary: { en: "list the clusters of this machine", zh: "列出本机的集群" },
   run: runClusters,
-};
+});
 
-async function runPs(context: CommandContext, input: CommandInput): Promise<void> {
+async function runPs(context: CommandContext, input: ClusterInput): Promise<void> {
   const { toPortRanges, createSite } = await import("../../../../provision/index.ts");
   const provisionContext = openProvisionContext(context, "ps", { isReadOnly: true });
   const layout = await resolveLayout(provisionContext, input);

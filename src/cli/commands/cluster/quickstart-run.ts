@@ -2,6 +2,7 @@
  * Does the work of `storm-lab quickstart`: it starts a cluster, submits a topology and watches it until it is done. It removes the cluster
  * again unless a person may want to look around.
  */
+
 import { join, resolve } from "node:path";
 import {
   type ClusterLayout,
@@ -27,7 +28,8 @@ import { sortByFlow } from "../../../storm/local/index.ts";
 import { type SubmittedFromFile, submitFile } from "../../../storm/submit/index.ts";
 import { mergeReports, type WorkerProgress, type WorkerReport } from "../../../storm/worker/index.ts";
 import { type Answers, findFreeName, newDraft, toClusterFileText } from "../../../tui/wizard/index.ts";
-import type { CommandContext, CommandInput } from "../../command.ts";
+import type { CommandContext } from "../../command.ts";
+import type { CommandInput } from "../../define-command.ts";
 import { buildAlias, getProgramFile } from "../../shell.ts";
 import { LiveTable } from "../local/live-table.ts";
 import { renderProgress } from "../local/report-text.ts";
@@ -37,6 +39,7 @@ import { getCommandTranslator, printText } from "../texts.ts";
 import { removeCluster } from "./down.ts";
 import { finish } from "./init-run.ts";
 import { formatClusterHint, openProvisionContext } from "./provision-context.ts";
+import type { quickstartCommand } from "./quickstart.ts";
 import { createUpCallbacks, printUpResult } from "./up-output.ts";
 import { canRunWizard, promptForCluster } from "./wizard.ts";
 
@@ -54,12 +57,15 @@ interface Results extends WorkerProgress {
   readonly report: WorkerReport;
 }
 
-export async function runQuickstart(context: CommandContext, input: CommandInput): Promise<number> {
+export async function runQuickstart(
+  context: CommandContext,
+  input: CommandInput<typeof quickstartCommand>,
+): Promise<number> {
   const provisionContext = openProvisionContext(context, "quickstart");
-  const keeps = context.stdout.interactive || input.options.keep === true;
+  const keeps = context.stdout.interactive || input.options.keep;
   const names = await listClusterNames(provisionContext);
   const again = names.includes(usualName) && (await canCount(provisionContext));
-  const asks = !again && input.options.ask === true && canRunWizard(context, input);
+  const asks = !again && input.options.ask && canRunWizard(context, input.options);
   const wizardAnswers = asks ? await runWizardFirst(context, provisionContext) : null;
   if (typeof wizardAnswers === "number") return wizardAnswers;
   const name = wizardAnswers?.name ?? (again ? usualName : findFreeName(names, usualName));
@@ -151,13 +157,13 @@ async function count(
   context: CommandContext,
   provisionContext: ProvisionContext,
   name: string,
-  input: CommandInput,
+  input: CommandInput<typeof quickstartCommand>,
 ): Promise<void> {
   const { runtime } = provisionContext;
   const file =
     input.args.file === undefined
       ? join(getPackageFolder(), "labs", "02-word-count", "solution", "topology.ts")
-      : resolve(String(input.args.file));
+      : resolve(input.args.file);
   const layout = await loadCluster(provisionContext, name);
   const yaml = Buffer.from(await runtime.fs.readFile(layout.clientYaml)).toString();
   const conf = new StormConf(parseStormYaml(yaml, layout.clientYaml).values);

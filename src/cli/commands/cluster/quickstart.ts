@@ -1,7 +1,7 @@
 /** `storm-lab quickstart`, which is also `npm start`, runs a whole cluster with the word count on it. */
-import type { CommandSpec } from "../../command.ts";
+import { defineCommand } from "../../define-command.ts";
 
-export const quickstartCommand: CommandSpec = {
+export const quickstartCommand = defineCommand({
   name: "quickstart",
   examples: [
     ["quickstart", { en: "a cluster that counts words", zh: "一个数单词的集群" }],
@@ -47,5 +47,5 @@ export const quickstartCommand: CommandSpec = {
     { flags: "-y, --yes", summary: { en: "ask nothing", zh: "不提问" } },
   ],
   takesRest: true,
-  run: async (context, input) => (await import("./quickstart-run.ts")).runQuickstart(context, input),
-};
+  run: async (context, input): Promise<number> => (await import("./quickstart-run.ts")).runQuickstart(context, input),
+});

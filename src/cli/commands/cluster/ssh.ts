@@ -1,10 +1,12 @@
 /** `storm-lab ssh NODE` opens a shell on a node of a cluster, wherever the node is. */
+
 import type { UserTerminal } from "../../../../provision/index.ts";
 import { exitCodes, StormLabError } from "../../../platform/base/index.ts";
-import type { CommandContext, CommandInput, CommandSpec } from "../../command.ts";
+import type { CommandContext } from "../../command.ts";
+import { type CommandInput, defineCommand } from "../../define-command.ts";
 import { clusterOption, openProvisionContext, resolveLayout } from "./provision-context.ts";
 
-export const sshCommand: CommandSpec = {
+export const sshCommand = defineCommand({
   name: "ssh",
   summary: { en: "open a shell on a node, or run one command there", zh: "在某个节点上打开 shell，或运行一行命令" },
   description: {
@@ -18,18 +20,17 @@ export const sshCommand: CommandSpec = {
   args: [{ name: "<node>", summary: { en: "such as node2", zh: "例如 node2" } }],
   takesLine: true,
   options: [clusterOption],
-  run,
-};
+  run: (context, input): Promise<number> => run(context, input),
+});
 
-async function run(context: CommandContext, input: CommandInput): Promise<number> {
+async function run(context: CommandContext, input: CommandInput<typeof sshCommand>): Promise<number> {
   const { requireNode, createSite } = await import("../../../../provision/index.ts");
   const { stdout, stderr, interrupted } = context;
   const line = input.rest.length === 0 ? null : input.rest.join(" ");
-  if (line === null && !(stdout.interactive && process.stdin.isTTY === true))
-    throw noTerminalError(String(input.args.node));
+  if (line === null && !(stdout.interactive && process.stdin.isTTY === true)) throw noTerminalError(input.args.node);
   const provisionContext = openProvisionContext(context, "ssh");
   const layout = await resolveLayout(provisionContext, input);
-  const node = requireNode(layout, String(input.args.node));
+  const node = requireNode(layout, input.args.node);
   const code = await createSite(provisionContext, layout)
     .runOnNode(node, line, {
       terminal: getLocalTerminal(),

@@ -1,12 +1,14 @@
 /** `storm-lab status` tells whether a cluster is healthy, and what runs on it. */
+
 import type { ClusterStatus } from "../../../../provision/index.ts";
 import { escapeControls, exitCodes, quoteShellArg } from "../../../platform/base/index.ts";
 import { formatTable } from "../../../platform/i18n/index.ts";
-import type { CommandContext, CommandInput, CommandSpec } from "../../command.ts";
+import type { CommandContext } from "../../command.ts";
+import { type CommandInput, defineCommand } from "../../define-command.ts";
 import { formatTextTable, getCommandTranslator, renderStatusMark } from "../texts.ts";
 import { clusterOption, fileOption, openProvisionContext, resolveLayout } from "./provision-context.ts";
 
-export const statusCommand: CommandSpec = {
+export const statusCommand = defineCommand({
   name: "status",
   examples: [
     ["status", { en: "is everything well?", zh: "一切正常吗？" }],
@@ -24,13 +26,13 @@ export const statusCommand: CommandSpec = {
     fileOption,
     { flags: "--exit-code", summary: { en: "exit with code 4 if something is wrong", zh: "有问题时退出码为 4" } },
   ],
-  run,
-};
+  run: (context, input): Promise<number> => run(context, input),
+});
 
 /** A single thread is shown from this load on. */
 const shownPercent = 50;
 
-async function run(context: CommandContext, input: CommandInput): Promise<number> {
+async function run(context: CommandContext, input: CommandInput<typeof statusCommand>): Promise<number> {
   const { fetchClusterStatus } = await import("../../../../provision/index.ts");
   const provisionContext = openProvisionContext(context, "status", { isReadOnly: true });
   const layout = await resolveLayout(provisionContext, input, input.options.file);
@@ -40,7 +42,7 @@ async function run(context: CommandContext, input: CommandInput): Promise<number
       `${JSON.stringify({ ...status, parts: status.parts.map(({ well, text }) => ({ well, text: text.en })) })}\n`,
     );
   else await show(context, status);
-  return input.options.exitCode === true && !status.well ? exitCodes.noCluster : exitCodes.done;
+  return input.options.exitCode && !status.well ? exitCodes.noCluster : exitCodes.done;
 }
 
 async function show(context: CommandContext, status: ClusterStatus): Promise<void> {

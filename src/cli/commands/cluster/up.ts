@@ -1,8 +1,10 @@
 /** `storm-lab up` makes a whole cluster on this machine, or changes it to what its file describes. */
+
 import type { ClusterRequest, UpOptions } from "../../../../provision/index.ts";
-import type { CommandContext, CommandInput, CommandSpec } from "../../command.ts";
+import type { CommandContext } from "../../command.ts";
+import { type CommandInput, defineCommand, type OptionsInput } from "../../define-command.ts";
 import { isOnPath } from "../../shell.ts";
-import { badOptionError } from "../option-values.ts";
+import { badOptionError, integer } from "../option-values.ts";
 import { printText } from "../texts.ts";
 import {
   clusterOption,
@@ -15,7 +17,7 @@ import {
   yesOption,
 } from "./provision-context.ts";
 
-export const upCommand: CommandSpec = {
+export const upCommand = defineCommand({
   name: "up",
   examples: [
     ["up", { en: "a cluster of the usual size", zh: "默认规模的集群" }],
@@ -49,8 +51,12 @@ export const upCommand: CommandSpec = {
     retainOption,
     paceOption,
     portsOption,
-    { flags: "--supervisors <count>", summary: { en: "how many supervisors", zh: "supervisor 数" } },
-    { flags: "--zookeeper <count>", summary: { en: "how many ZooKeeper servers", zh: "ZooKeeper 服务器数" } },
+    { flags: "--supervisors <count>", type: integer(0), summary: { en: "how many supervisors", zh: "supervisor 数" } },
+    {
+      flags: "--zookeeper <count>",
+      type: integer(0),
+      summary: { en: "how many ZooKeeper servers", zh: "ZooKeeper 服务器数" },
+    },
     {
       flags: "--scheduler <file>",
       summary: {
@@ -67,10 +73,10 @@ export const upCommand: CommandSpec = {
       },
     },
   ],
-  run,
-};
+  run: (context, input): Promise<void> => run(context, input),
+});
 
-async function run(context: CommandContext, input: CommandInput): Promise<void> {
+async function run(context: CommandContext, input: CommandInput<typeof upCommand>): Promise<void> {
   const { up } = await import("../../../../provision/index.ts");
   const { createUpCallbacks, nextCommands, printUpResult } = await import("./up-output.ts");
   const provisionContext = openProvisionContext(context, "up");
@@ -86,15 +92,15 @@ async function run(context: CommandContext, input: CommandInput): Promise<void> 
 }
 
 /** Reads the options that all commands which change a cluster share. */
-export function parseUpOptions({ options }: CommandInput): UpOptions {
-  return { dryRun: options.dryRun === true, yes: options.yes === true, retain: options.retain === true };
+export function parseUpOptions({ options }: UpInput): UpOptions {
+  return { dryRun: options.dryRun, yes: options.yes, retain: options.retain ?? false };
 }
 
 /** Throws SL-COMMAND-VALUE. */
-async function parseRequest(input: CommandInput): Promise<ClusterRequest> {
+async function parseRequest(input: CommandInput<typeof upCommand>): Promise<ClusterRequest> {
   const { findSchedulerFile } = await import("../../../storm/conf/index.ts");
   const { options } = input;
-  const scheduler = options.scheduler?.toString();
+  const scheduler = options.scheduler;
   if (
     scheduler !== undefined &&
     scheduler !== "default" &&
@@ -106,11 +112,11 @@ async function parseRequest(input: CommandInput): Promise<ClusterRequest> {
     });
   return {
     name: getClusterOption(input),
-    file: options.file?.toString() ?? null,
-    pace: options.pace?.toString(),
-    ports: parseNumberOrText(options.ports?.toString()),
-    supervisors: parseNumberOrText(options.supervisors?.toString()),
-    zooKeeperServers: parseNumberOrText(options.zookeeper?.toString()),
+    file: options.file ?? null,
+    pace: options.pace,
+    ports: parseNumberOrText(options.ports),
+    supervisors: options.supervisors,
+    zooKeeperServers: options.zookeeper,
     scheduler,
     prometheus: options.with === "prometheus" ? { isInstalled: isOnPath("prometheus") } : undefined,
   };
@@ -120,3 +126,8 @@ async function parseRequest(input: CommandInput): Promise<ClusterRequest> {
 function parseNumberOrText(text: string | undefined): number | string | undefined {
   return text !== undefined && /^\d+$/.test(text) ? Number(text) : text;
 }
+
+/** The input of a command that changes a cluster. `upgrade` has no `--retain`. */
+export type UpInput = OptionsInput<typeof clusterOption | typeof dryRunOption | typeof yesOption> & {
+  readonly options: { readonly retain?: boolean };
+};

@@ -1,13 +1,17 @@
 /** Runs the wizard on this process's terminal. */
+
 import type { ProvisionContext } from "../../../../provision/index.ts";
 import type { Answers, WizardOptions } from "../../../tui/wizard/index.ts";
-import type { CommandContext, CommandInput } from "../../command.ts";
+import type { CommandContext } from "../../command.ts";
 
 /** True: a person who can answer sits at the terminal. */
-export function canRunWizard({ globals, stdout }: CommandContext, { options }: CommandInput): boolean {
+export function canRunWizard(
+  { globals, stdout }: CommandContext,
+  options: { readonly yes?: boolean; readonly nonInteractive?: boolean } = {},
+): boolean {
   const { CI = "", TERM = "" } = process.env;
   const isCi = !["", "0", "false"].includes(CI);
-  const asksNot = options.yes === true || options.nonInteractive === true || globals.output !== "text";
+  const asksNot = options.yes || options.nonInteractive || globals.output !== "text";
   return stdout.interactive && process.stdin.isTTY === true && !isCi && TERM !== "dumb" && !asksNot;
 }
 

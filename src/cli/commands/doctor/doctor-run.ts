@@ -1,4 +1,5 @@
 /** Runs the doctor: it collects facts, checks them, shows the findings, and applies safe fixes if told to. */
+
 import { homedir } from "node:os";
 import { resolve } from "node:path";
 import * as doctor from "../../../../provision/doctor/index.ts";
@@ -6,8 +7,10 @@ import type * as provision from "../../../../provision/index.ts";
 import { exitCodes } from "../../../platform/base/index.ts";
 import { createTranslator } from "../../../platform/i18n/index.ts";
 import { thisMachine } from "../../../runtime/real/machine.ts";
-import type { CommandContext, CommandInput } from "../../command.ts";
+import type { CommandContext } from "../../command.ts";
+import type { CommandInput } from "../../define-command.ts";
 import { getClusterOption, openProvisionContext } from "../cluster/provision-context.ts";
+import type { doctorCommand } from "../doctor.ts";
 import { requireNewFile } from "../new-file.ts";
 import { version } from "../version.ts";
 import { applyFixes } from "./apply-fixes.ts";
@@ -15,12 +18,12 @@ import { type DoctorTranslator, doctorMessages } from "./doctor-texts.ts";
 import { renderHosts, toHostsJson } from "./host-lines.ts";
 import { showFindings } from "./show-findings.ts";
 
-export async function runDoctor(context: CommandContext, input: CommandInput): Promise<number> {
+export async function runDoctor(context: CommandContext, input: CommandInput<typeof doctorCommand>): Promise<number> {
   const { globals, stdout } = context;
   const provisionContext = openProvisionContext(context, "doctor");
   const t = createTranslator(doctorMessages, globals.language);
-  if (typeof input.options.report === "string") await requireNewFile(input.options.report);
-  const files = [input.args.files ?? []].flat().map((path) => resolve(path));
+  if (input.options.report !== undefined) await requireNewFile(input.options.report);
+  const files = input.args.files.map((path) => resolve(path));
   const examined =
     files.length > 0
       ? await doctor.examineFiles(provisionContext, thisMachine, files)
@@ -41,10 +44,10 @@ export async function runDoctor(context: CommandContext, input: CommandInput): P
       stdout.write(`${renderHosts(inspections, t).join("\n")}\n\n`);
     showFindings(context, localized, t);
   } else showData(context, localized, hosts);
-  if (typeof input.options.report === "string")
+  if (input.options.report !== undefined)
     await report(context, provisionContext, examined, localized, resolve(input.options.report), t);
-  const yes = input.options.yes === true;
-  const mended = input.options.fix === true ? await applyFixes(context, provisionContext, findings, yes, t) : new Set();
+  const yes = input.options.yes;
+  const mended = input.options.fix ? await applyFixes(context, provisionContext, findings, yes, t) : new Set();
   const isLeft = findings.some((finding) => finding.severity === "error" && !mended.has(finding));
   return isLeft || lost.length > 0 ? exitCodes.preflight : exitCodes.done;
 }

@@ -4,9 +4,11 @@ import { examineComponent, localizeFinding, resolveCommand } from "../../../../p
 import { escapeControls, exitCodes, getErrorMessage } from "../../../platform/base/index.ts";
 import { createTranslator } from "../../../platform/i18n/index.ts";
 import { parseOverrides } from "../../../storm/conf/index.ts";
-import type { CommandContext, CommandInput } from "../../command.ts";
-import { badOptionError, parsePositiveNumber } from "../option-values.ts";
+import type { CommandContext } from "../../command.ts";
+import type { CommandInput } from "../../define-command.ts";
+import { badOptionError } from "../option-values.ts";
 import { doctorMessages } from "./doctor-texts.ts";
+import type { doctorMultilangCommand } from "./multilang.ts";
 import { showFindings } from "./show-findings.ts";
 
 /** At most this many of its tuples are shown. */
@@ -15,14 +17,14 @@ const msPerSecond = 1000;
 
 export async function runDoctorMultilang(
   context: CommandContext,
-  { args, options, rest }: CommandInput,
+  { args, options, rest }: CommandInput<typeof doctorMultilangCommand>,
 ): Promise<number> {
   const { globals, stdout } = context;
   const runtime = context.openRuntime({ name: "doctor" });
-  const tuple = parseTuple(String(options.tuple));
-  const timeoutMs = parsePositiveNumber("--timeout-secs", options.timeoutSecs) * msPerSecond;
-  const conf = parseOverrides((options.conf ?? []) as readonly string[]);
-  const command = await resolveCommand(runtime, String(args.file), rest);
+  const tuple = parseTuple(options.tuple);
+  const timeoutMs = options.timeoutSecs * msPerSecond;
+  const conf = parseOverrides(options.conf);
+  const command = await resolveCommand(runtime, args.file, rest);
   const { role, emitted, findings } = await examineComponent(runtime, { ...command, tuple, conf, timeoutMs });
   const localized = findings.map((finding) => localizeFinding(finding, globals.language));
   if (globals.output === "text") {

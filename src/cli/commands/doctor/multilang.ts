@@ -1,7 +1,9 @@
 /** `storm-lab doctor multilang FILE` shows what a worker will meet when it starts a component in another language. */
-import type { CommandSpec } from "../../command.ts";
 
-export const doctorMultilangCommand: CommandSpec = {
+import { defineCommand } from "../../define-command.ts";
+import { positiveNumber } from "../option-values.ts";
+
+export const doctorMultilangCommand = defineCommand({
   name: "multilang",
   summary: {
     en: "try a spout or bolt in another language, and say what is wrong with it",
@@ -52,10 +54,12 @@ export const doctorMultilangCommand: CommandSpec = {
     },
     {
       flags: "--timeout-secs <seconds>",
+      type: positiveNumber,
       summary: { en: "how long each answer may take", zh: "每次应答最多等多久" },
-      default: "5",
+      default: 5,
     },
   ],
   takesRest: true,
-  run: async (context, input) => (await import("./multilang-run.ts")).runDoctorMultilang(context, input),
-};
+  run: async (context, input): Promise<number> =>
+    (await import("./multilang-run.ts")).runDoctorMultilang(context, input),
+});

@@ -1,4 +1,5 @@
 /** Holds what every lab command needs: the labs, the student's progress, and the cluster. */
+
 import { join } from "node:path";
 import { labTable } from "../../../../labs/lab-table.ts";
 import { listClusterNames, loadCluster, type ProvisionContext, requireProgram } from "../../../../provision/index.ts";
@@ -17,8 +18,9 @@ import {
   ProgressFile,
   readLabTexts,
 } from "../../../teaching/lab-engine/index.ts";
-import type { CommandContext, CommandInput } from "../../command.ts";
+import type { CommandContext } from "../../command.ts";
 import { buildAlias, getProgramFile } from "../../shell.ts";
+import type { ClusterInput } from "../cluster/provision-context.ts";
 import { getClusterOption, openProvisionContext, resolveTargetCluster } from "../cluster/provision-context.ts";
 import { badOptionError } from "../option-values.ts";
 import { printResult } from "../texts.ts";
@@ -27,7 +29,7 @@ import { type LabMessageKey, labMessages } from "./texts.ts";
 
 export interface LabContext {
   readonly context: CommandContext;
-  readonly input: CommandInput;
+  readonly input: ClusterInput;
   readonly provisionContext: ProvisionContext;
   readonly runtime: Runtime;
   readonly t: Translate<LabMessageKey>;
@@ -36,13 +38,21 @@ export interface LabContext {
   readonly file: ProgressFile;
 }
 
-export async function openLabContext(context: CommandContext, input: CommandInput): Promise<LabContext> {
+export async function openLabContext(context: CommandContext, input?: ClusterInput): Promise<LabContext> {
   const { createZeromqLinks } = await import("../../../storm/transport/index.ts");
   const provisionContext = openProvisionContext(context, "lab", { links: createZeromqLinks(), sharesFiles: true });
   const { runtime } = provisionContext;
   const file = await ProgressFile.open(runtime, `${provisionContext.home}/labs`);
   const t = createTranslator(labMessages, context.globals.language);
-  return { context, input, provisionContext, runtime, t, root: getLabsRoot(), file };
+  return {
+    context,
+    input: input ?? { options: { cluster: undefined } },
+    provisionContext,
+    runtime,
+    t,
+    root: getLabsRoot(),
+    file,
+  };
 }
 
 /** Throws SL-LAB-UNKNOWN. */

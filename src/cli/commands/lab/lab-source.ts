@@ -3,10 +3,11 @@
 import { labTable } from "../../../../labs/lab-table.ts";
 import { type Lab, type LabText, ProgressFile } from "../../../teaching/lab-engine/index.ts";
 import type { LabSource } from "../../../tui/dashboard/index.ts";
-import type { CommandContext, CommandInput } from "../../command.ts";
+import type { CommandContext } from "../../command.ts";
+import type { ClusterInput } from "../cluster/provision-context.ts";
 import { createSession, loadLabTexts, openLabContext } from "./lab-context.ts";
 
-export async function openLabSource(context: CommandContext, input: CommandInput): Promise<LabSource> {
+export async function openLabSource(context: CommandContext, input: ClusterInput): Promise<LabSource> {
   const labContext = await openLabContext(context, input);
   const texts = new Map<Lab, Promise<LabText>>();
   const loadText = (lab: Lab): Promise<LabText> => {

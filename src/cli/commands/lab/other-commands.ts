@@ -68,10 +68,13 @@ export async function runList(labContext: LabContext): Promise<void> {
 }
 
 /** Resets a `step` or the whole `lab`: it restores the files and repairs the faults. A whole lab loses its topologies and scheduler. */
-export async function runReset(labContext: LabContext): Promise<void> {
-  const { t, input, runtime, root } = labContext;
+export async function runReset(
+  labContext: LabContext,
+  input: { readonly args: { readonly what: string | undefined } },
+): Promise<void> {
+  const { t, runtime, root } = labContext;
   const session = getCurrentSession(labContext);
-  const isEntireLab = String(input.args.what ?? "step") === "lab";
+  const isEntireLab = input.args.what === "lab";
   const { healed, killed, schedulerRemoved, kept } = await resetLab(runtime, session, {
     scope: isEntireLab ? "lab" : "step",
     root,
@@ -110,11 +113,14 @@ export async function runUndo(labContext: LabContext): Promise<void> {
 }
 
 /** Writes the solution into `solution/` next to the student's own files, and prints the commands of this step. */
-export async function runSolution(labContext: LabContext): Promise<void> {
-  const { t, runtime, root, input, context } = labContext;
+export async function runSolution(
+  labContext: LabContext,
+  input: { readonly options: { readonly anyway: boolean } },
+): Promise<void> {
+  const { t, runtime, root, context } = labContext;
   const session = getCurrentSession(labContext);
   const { lab, step, progress, isDone, isUnlocked } = session;
-  if (!isDone && !isUnlocked && input.options.anyway !== true) throw tooEarlyError();
+  if (!isDone && !isUnlocked && !input.options.anyway) throw tooEarlyError();
   const folder = `${progress?.folder}/solution`;
   await installFiles(runtime, await readLabFiles(runtime, root, lab, "solution", progress?.move), folder);
   await session.showSolution();
@@ -136,12 +142,15 @@ export async function runSolution(labContext: LabContext): Promise<void> {
 }
 
 /** Prints Markdown, or writes three files into the lab's folder. */
-export async function runReport(labContext: LabContext): Promise<void> {
-  const { context, input, t, runtime } = labContext;
+export async function runReport(
+  labContext: LabContext,
+  input: { readonly args: { readonly lab: string | undefined }; readonly options: { readonly write: boolean } },
+): Promise<void> {
+  const { context, t, runtime } = labContext;
   const session =
     input.args.lab === undefined
       ? getCurrentSession(labContext)
-      : createSession(labContext, requireLab(String(input.args.lab)));
+      : createSession(labContext, requireLab(input.args.lab));
   const { lab, progress } = session;
   if (progress === null) throw notStartedError(lab.number);
   const { version } = await import("../version.ts");
@@ -150,7 +159,7 @@ export async function runReport(labContext: LabContext): Promise<void> {
   const report = buildLabReport(lab, text, progress, version, language);
   const markdown = reportMarkdown(report, language);
   const json = `${JSON.stringify(report)}\n`;
-  if (input.options.write !== true) {
+  if (!input.options.write) {
     context.stdout.write(context.globals.output === "text" ? markdown : json);
     return;
   }

@@ -20,22 +20,30 @@ import { renderIntroPage, stepPage } from "./pages.ts";
 import { describeNextAction, stepData } from "./step-commands.ts";
 import { watchLab } from "./watch.ts";
 
-export async function runStart(labContext: LabContext): Promise<void> {
+export async function runStart(
+  labContext: LabContext,
+  input: {
+    readonly args: { readonly lab: string | undefined };
+    readonly options: {
+      readonly folder: string | undefined;
+      readonly in: string | undefined;
+      readonly manual: boolean;
+    };
+  },
+): Promise<void> {
   const { context, t } = labContext;
-  const [wanted, language] = [resolveLab(labContext), labContext.input.options.in];
-  const lab =
-    language === undefined ? createSession(labContext, wanted).lab : selectLabVariant(wanted, String(language));
+  const [wanted, language] = [resolveLab(labContext, input.args.lab), input.options.in];
+  const lab = language === undefined ? createSession(labContext, wanted).lab : selectLabVariant(wanted, language);
   const session = new LabSession(labContext.runtime, lab, labContext.file, () => openCluster(labContext, lab));
-  const { folder } = labContext.input.options;
+  const { folder } = input.options;
   const { resumed: goesOn } = await startLab(labContext.provisionContext, session, {
     root: labContext.root,
-    folder: folder === undefined ? undefined : resolve(String(folder)),
+    folder: folder === undefined ? undefined : resolve(folder),
     workingDirectory: process.cwd(),
     prepareCluster: () => prepareCluster(labContext, lab),
   });
   const page = await loadPage(labContext, lab);
-  const watches =
-    context.stdout.interactive && process.stdin.isTTY === true && labContext.input.options.manual !== true;
+  const watches = context.stdout.interactive && process.stdin.isTTY === true && !input.options.manual;
   const resumed = goesOn ? `${t("resumed")}\n\n` : "";
   const isText = context.globals.output === "text";
   const next = watches && isText ? "" : `\n${describeNextAction(page, session)}\n`;
@@ -48,8 +56,8 @@ export async function runStart(labContext: LabContext): Promise<void> {
 }
 
 /** Returns the lab that the user names, or else the current one, or else the first unfinished one. */
-function resolveLab(labContext: LabContext): Lab {
-  if (labContext.input.args.lab !== undefined) return requireLab(String(labContext.input.args.lab));
+function resolveLab(labContext: LabContext, named: string | undefined): Lab {
+  if (named !== undefined) return requireLab(named);
   const under = labTable.find(
     (lab) => lab.id === labContext.file.progress.current && !createSession(labContext, lab).isFinished,
   );

@@ -58,9 +58,12 @@ export async function runNext(labContext: LabContext): Promise<number> {
   return exitCodes.done;
 }
 
-export async function runPredict(labContext: LabContext): Promise<void> {
+export async function runPredict(
+  labContext: LabContext,
+  input: { readonly args: { readonly answer: string } },
+): Promise<void> {
   const session = getCurrentSession(labContext);
-  const answer = String(labContext.input.args.answer);
+  const answer = input.args.answer;
   if (!(await session.predict(answer))) throw invalidAnswerError(answer, session);
   const page = await loadPage(labContext, session.lab);
   const text = `${page.t("predicted", { answer })}\n${page.t("goOn")}\n`;

@@ -4,17 +4,17 @@ import { exitCodes, StormLabError } from "../../../platform/base/index.ts";
 import { localize, type Text, wrapText } from "../../../platform/i18n/index.ts";
 import { readTextIfExists, waitForAbort } from "../../../runtime/index.ts";
 import { diagramColumns, type Run, renderDiagram, runFile, toAsciiDiagram } from "../../../teaching/checker/index.ts";
-import type { CommandContext, CommandInput } from "../../command.ts";
+import type { CommandContext } from "../../command.ts";
 import { KeyReader } from "../../key-reader.ts";
 import { getCurrentSession, openLabContext, printLabResult } from "./lab-context.ts";
 
 const clearScreen = "\u001b[H\u001b[J";
 
 /** Without a terminal it prints all steps. Throws SL-LAB-NONE and SL-STEP-RECORD. */
-export async function stepFailure(context: CommandContext, input: CommandInput): Promise<undefined> {
+export async function stepFailure(context: CommandContext): Promise<undefined> {
   const { stdout, globals, interrupted } = context;
   const { language } = globals;
-  const labContext = await openLabContext(context, input);
+  const labContext = await openLabContext(context);
   const path = `${getCurrentSession(labContext).progress?.folder}/${runFile}`;
   const text = await readTextIfExists(labContext.runtime.fs, path);
   if (text === null) throw noSavedRunError(path);

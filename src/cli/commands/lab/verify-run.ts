@@ -18,20 +18,25 @@ import { getClusterOption } from "../cluster/provision-context.ts";
 import { createUpCallbacks, printUpResult } from "../cluster/up-output.ts";
 import { createMutedContext, type LabContext, parseLabLanguage, printLabResult, requireLab } from "./lab-context.ts";
 
-export async function runVerify(labContext: LabContext): Promise<number> {
-  const { input, context, root } = labContext;
-  const named = ((input.args.labs ?? []) as readonly string[]).map(requireLab);
+export async function runVerify(
+  labContext: LabContext,
+  input: {
+    readonly args: { readonly labs: readonly string[] };
+    readonly options: { readonly in: string | undefined; readonly static: boolean };
+  },
+): Promise<number> {
+  const { context, root } = labContext;
+  const named = input.args.labs.map(requireLab);
   const faults = await lintLabs(labContext.runtime, root, named.length === 0 ? labTable : named);
   for (const fault of faults) printLabResult(labContext, `✗ ${fault}\n`, { type: "lab-fault", fault });
-  if (faults.length > 0 || input.options.static === true)
-    return faults.length === 0 ? exitCodes.done : exitCodes.labNotMet;
-  const language = input.options.in === undefined ? undefined : parseLabLanguage(String(input.options.in));
+  if (faults.length > 0 || input.options.static) return faults.length === 0 ? exitCodes.done : exitCodes.labNotMet;
+  const language = input.options.in === undefined ? undefined : parseLabLanguage(input.options.in);
   const options = {
     root,
     allLabs: labTable,
     named,
     language,
-    cluster: getClusterOption(input),
+    cluster: getClusterOption(labContext.input),
     signal: context.interrupted,
   };
   const stages = await verifyLabs(labContext.provisionContext, options, {

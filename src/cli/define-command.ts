@@ -1,0 +1,93 @@
+/** Infers the types of a command's arguments and options from their declaration. `parse-input.ts` makes values of these types. */
+import type { ArgumentSpec, CommandContext, CommandSpec, OptionSpec, ValueType } from "./command.ts";
+
+/** What `run` gets. `Arg` and `Option` are unions of declarations. */
+export interface Input<Arg, Option> {
+  /** The values by the name in the brackets. */
+  readonly args: { readonly [A in Arg as ArgumentName<A>]: ArgumentValue<A> };
+  /** The values by the long flag in camel case. */
+  readonly options: OptionValues<Option>;
+  readonly rest: readonly string[];
+}
+
+export type OptionValues<Option> = { readonly [O in Option as OptionName<O>]: OptionValue<O> };
+
+/** The input of any command that has these options. For functions that commands share. */
+export interface OptionsInput<Option> {
+  readonly options: OptionValues<Option>;
+}
+
+/** The input of a command, as in `CommandInput<typeof upCommand>`. */
+export type CommandInput<C> = C extends Command<string, infer I, unknown> ? I : never;
+
+/** The input of a subcommand, as in `SubcommandInput<typeof classCommand, "serve">`. */
+export type SubcommandInput<C, Name extends string> =
+  C extends Command<string, unknown, infer Sub> ? CommandInput<Extract<Sub, { readonly name: Name }>> : never;
+
+export interface Command<Name extends string, I, Sub = never> extends CommandSpec {
+  readonly name: Name;
+  /** Only for the compiler. It is never set. */
+  readonly types?: { readonly input: I; readonly subcommand: Sub };
+}
+
+interface Declaration<Name, Arg, Option, Sub>
+  extends Omit<CommandSpec, "name" | "args" | "options" | "subcommands" | "run"> {
+  readonly name: Name;
+  readonly args?: readonly Arg[];
+  readonly options?: readonly Option[];
+  readonly subcommands?: readonly Sub[];
+  readonly run?: (
+    context: CommandContext,
+    input: NoInfer<Input<Arg, Option>>,
+  ) => Promise<number | undefined> | Promise<void>;
+}
+
+/**
+ * Declares a command whose `run` gets typed values. If `run` calls a function that takes a `CommandInput` of this command, write the return
+ * type of `run`. Otherwise the type of the command would depend on itself.
+ */
+export function defineCommand<
+  const Name extends string,
+  const Arg extends ArgumentSpec = never,
+  const Option extends OptionSpec = never,
+  Sub extends CommandSpec = never,
+>(declaration: Declaration<Name, Arg, Option, Sub>): NoInfer<Command<Name, Input<Arg, Option>, Sub>> {
+  // The parser makes the input from the same declaration.
+  return declaration as unknown as CommandSpec & { readonly name: Name };
+}
+
+type Value<Spec> = Spec extends { readonly type: ValueType<infer T> }
+  ? T
+  : Spec extends { readonly choices: readonly (infer Choice)[] }
+    ? Choice
+    : string;
+
+type ArgumentName<A> = A extends { readonly name: `${"<" | "["}${infer Name}${">" | "]"}` }
+  ? Name extends `${infer List}...`
+    ? List
+    : Name
+  : never;
+
+type ArgumentValue<A> = A extends { readonly name: `${string}...${string}` }
+  ? readonly Value<A>[]
+  : A extends { readonly name: `<${string}` }
+    ? Value<A>
+    : Value<A> | undefined;
+
+type OptionName<O> = O extends { readonly passedOn: true }
+  ? never
+  : O extends { readonly flags: `${string}--${infer Long}` }
+    ? CamelCase<Long extends `${infer Name} ${string}` ? Name : Long extends `no-${infer Name}` ? Name : Long>
+    : never;
+
+type OptionValue<O> = O extends { readonly flags: `${string}<${string}` }
+  ? O extends { readonly repeatable: true }
+    ? readonly Value<O>[]
+    : O extends { readonly default: string | number }
+      ? Value<O>
+      : Value<O> | undefined
+  : boolean;
+
+type CamelCase<Name> = Name extends `${infer Head}-${infer Tail}`
+  ? `${Head}${Capitalize<CamelCase<Tail>>}`
+  : Name & string;

@@ -1,0 +1,45 @@
+/** Converts the text of arguments and options to their declared types. `define-command.ts` has the same rules for the compiler. Pure. */
+import type { ArgumentSpec, CommandSpec, OptionSpec, ParsedInput } from "./command.ts";
+
+/** A value as commander gives it. */
+export type RawValue = string | number | boolean | readonly string[] | undefined;
+
+/** `values` are in the order of the declaration. An omitted list is empty. Throws SL-COMMAND-VALUE. */
+export function parseArguments({ args = [] }: CommandSpec, values: readonly RawValue[]): ParsedInput["args"] {
+  return Object.fromEntries(
+    args.map((spec, index) => {
+      const name = spec.name.replace(/^[<[]|(\.{3})?[>\]]$/g, "");
+      return [name, parseValue(spec, name, values[index])];
+    }),
+  );
+}
+
+/** An omitted switch is false, and an omitted repeatable option is an empty list. Throws SL-COMMAND-VALUE. */
+export function parseOptions(
+  { options = [] }: CommandSpec,
+  values: Readonly<Record<string, RawValue>>,
+): ParsedInput["options"] {
+  const parsed: Record<string, unknown> = {};
+  for (const spec of options) {
+    const [flag = ""] = /--[\w-]+/.exec(spec.flags) ?? [];
+    // `--no-faults` beside `--faults <kinds>` only gives that option one more value.
+    const isSecondForm = options.some(
+      ({ flags }) => flags.includes(`${flag.replace("--no-", "--")} <`) && flags !== spec.flags,
+    );
+    if (spec.passedOn === true || isSecondForm) continue;
+    const name = flag.replace(/^--(no-)?/, "").replace(/-(.)/g, (_all, letter: string) => letter.toUpperCase());
+    const value = parseValue(spec, flag, values[name] ?? getOmittedValue(spec));
+    if (value !== undefined) parsed[name] = value;
+  }
+  return parsed;
+}
+
+function getOmittedValue({ flags, repeatable = false }: OptionSpec): RawValue {
+  if (!flags.includes("<")) return false;
+  return repeatable ? [] : undefined;
+}
+
+function parseValue({ type }: ArgumentSpec | OptionSpec, name: string, value: RawValue): unknown {
+  if (type === undefined || value === undefined || typeof value === "boolean") return value;
+  return typeof value === "object" ? value.map((text) => type.parse(text, name)) : type.parse(String(value), name);
+}
