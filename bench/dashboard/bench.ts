@@ -60,7 +60,8 @@ for (let round = 1; round <= Number(values.rounds); round++) {
   times.sort((a, b) => a - b);
   const formatQuantile = (share: number) => (times[Math.floor((times.length - 1) * share)] ?? Number.NaN).toFixed(2);
   print(
-    `round ${round}: a key is answered after ${formatQuantile(0.5)} ms (p50), ${formatQuantile(0.99)} ms (p99), ${formatQuantile(1)} ms (longest)`,
+    `round ${round}: a key is answered after ${formatQuantile(0.5)} ms (p50), ` +
+      `${formatQuantile(0.99)} ms (p99), ${formatQuantile(1)} ms (longest)`,
   );
 }
 await lab.run("kill", "bench-word-count", "--wait-time-secs", "0");

@@ -42,7 +42,8 @@ for (let round = 0; round < Number(values.rounds); round++) await measure();
 print(`\n${"".padEnd(46)}${"calls/s".padStart(10)}${"p50 ms".padStart(10)}${"p99 ms".padStart(10)}`);
 for (const name of found.keys())
   print(
-    `${name.padEnd(46)}${getFigure(name, "callsPerSecond").toFixed(0).padStart(10)}${formatCell(name, "p50Ms")}${formatCell(name, "p99Ms")}`,
+    `${name.padEnd(46)}${getFigure(name, "callsPerSecond").toFixed(0).padStart(10)}` +
+      `${formatCell(name, "p50Ms")}${formatCell(name, "p99Ms")}`,
   );
 print("");
 const goals: readonly (readonly [what: string, value: number, goal: string])[] = [

@@ -39,11 +39,8 @@ describe("a cluster", { concurrency: 2 }, () => {
     );
     for (const { id, pid, ports } of process.platform === "linux" ? rows : []) {
       const listened = findListeningSockets(pid ?? 0);
-      const first = ports[0] ?? 0;
-      assert.ok(
-        listened.some(({ port, isLoopback }) => port === first && isLoopback),
-        `${id} listens on ${first} for this machine`,
-      );
+      const isListening = listened.some(({ port, isLoopback }) => port === ports[0] && isLoopback);
+      assert.ok(isListening, `${id} listens on ${ports[0]} for this machine`);
     }
     await lab.waitUntilAllServe();
     const status = await lab.run(["status", "--exit-code"]);

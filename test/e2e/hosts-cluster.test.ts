@@ -107,12 +107,7 @@ describe("a cluster on three hosts", { skip: why ?? false }, () => {
       assert.equal((await hosts[1]?.run(["test", "-x", `${layout.folder}/start-all.sh`]))?.code, 0);
 
       const topologyPath = join(repositoryRoot, "labs", "02-word-count", "solution", "topology.ts");
-      await using submit = startStormLab(["submit", topologyPath, "--config", layout.clientYaml]);
-      await submit.assertExit(0, timeouts.command);
-      assert.ok(
-        submit.stdout.includes(`storm-lab list --config ${layout.clientYaml}   storm-lab kill `),
-        submit.stdout,
-      );
+      await assertSubmits(topologyPath, layout.clientYaml);
 
       const [, , last] = hosts;
       assert.ok(last);
@@ -199,3 +194,9 @@ describe("a cluster on three hosts", { skip: why ?? false }, () => {
     }
   });
 });
+
+async function assertSubmits(topologyPath: string, clientYaml: string): Promise<void> {
+  await using submit = startStormLab(["submit", topologyPath, "--config", clientYaml]);
+  await submit.assertExit(0, timeouts.command);
+  assert.ok(submit.stdout.includes(`storm-lab list --config ${clientYaml}   storm-lab kill `), submit.stdout);
+}

@@ -107,6 +107,10 @@ it("every daemon serves Prometheus metrics, and the counters rise while a word c
 
   await assertCountsWhileRunning(lab, nimbus);
 
+  await assertWaitingCallIsCounted(drpc);
+});
+
+async function assertWaitingCallIsCounted(drpc: string): Promise<void> {
   const [host = "", port = ""] = drpc.split(":");
   const refused = fetch(`http://${host}:${port}/drpc/nobody/x`, { signal: AbortSignal.timeout(timeouts.cluster) });
   refused.catch(() => {});
@@ -116,4 +120,4 @@ it("every daemon serves Prometheus metrics, and the counters rise while a word c
     timeouts.cluster,
     "the call to wait",
   );
-});
+}

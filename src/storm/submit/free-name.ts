@@ -42,7 +42,9 @@ function nameTakenError(name: string): StormLabError {
       zh: "两个 topology 不能同名；旧的可能还在运行",
     },
     hint: {
-      en: `add --name ${quoteShellArg(`${name}-2`)} to the same command, or end the old one first: storm-lab kill ${quoteShellArg(name)} -w 0`,
+      en:
+        `add --name ${quoteShellArg(`${name}-2`)} to the same command, or end the old one first: ` +
+        `storm-lab kill ${quoteShellArg(name)} -w 0`,
       zh: `在同一条命令后加上 --name ${quoteShellArg(`${name}-2`)}，或先终止旧的：storm-lab kill ${quoteShellArg(name)} -w 0`,
     },
     exitCode: exitCodes.conflict,

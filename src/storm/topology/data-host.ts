@@ -19,7 +19,8 @@ export function isSameMachine(a: string, b: string): boolean {
  */
 export function requireDataHost({ host, conf, topologyName, reportError }: Task, path: string, dataHost: string): void {
   if (conf[topologyHostKey] !== host) {
-    const command = `storm-lab rebalance ${quoteShellArg(topologyName)} -w 0 -t ${quoteShellArg(JSON.stringify({ [topologyHostKey]: dataHost }))}`;
+    const conf = JSON.stringify({ [topologyHostKey]: dataHost });
+    const command = `storm-lab rebalance ${quoteShellArg(topologyName)} -w 0 -t ${quoteShellArg(conf)}`;
     throw new StormLabError({
       code: "SL-DATA-ELSEWHERE",
       what: {

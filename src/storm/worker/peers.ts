@@ -34,7 +34,7 @@ export class Peers implements RemoteOutlet, TransportHandlers {
   readonly #runner: () => TaskRunner;
   readonly #listener: Pick<WorkerListener, "onProblem" | "onPeerUp">;
   /** The worker of each task, by task id. */
-  readonly #workerOfTask: Int32Array;
+  readonly workerOfTask: Int32Array;
   #tasksOfWorker: TasksByWorker = new Map();
   readonly #pressed = new Map<number, ReadonlySet<number>>();
   readonly #congested = new Set<number>();
@@ -56,7 +56,7 @@ export class Peers implements RemoteOutlet, TransportHandlers {
     this.#plan = plan;
     this.#runner = runner;
     this.#listener = listener;
-    this.#workerOfTask = new Int32Array(plan.componentOfTask.length + 1).fill(noWorker);
+    this.workerOfTask = new Int32Array(plan.componentOfTask.length + 1).fill(noWorker);
     this.#setRoutes(assignment);
   }
 
@@ -64,15 +64,15 @@ export class Peers implements RemoteOutlet, TransportHandlers {
   bridge(threads: Peers): void {
     this.#bridged = threads;
     threads.#bridged = this;
-    const held = [...this.#workerOfTask.keys()].filter((taskId) => this.#isHeld(taskId));
-    threads.#reportOwnPressure([...this.#ownPressure, ...held], true);
+    const held = [...this.workerOfTask.keys()].filter((taskId) => this.#isHeld(taskId));
+    threads.reportOwnPressure([...this.#ownPressure, ...held], true);
   }
 
   /** Sends tuples by this assignment from now on. All its workers must be connected. */
   reroute(assignment: TasksByWorker): void {
-    const before = this.#workerOfTask.slice();
+    const before = this.workerOfTask.slice();
     this.#setRoutes(assignment);
-    for (const [taskId, peer] of this.#workerOfTask.entries()) if (peer !== before[taskId]) this.#updateHeld(taskId);
+    for (const [taskId, peer] of this.workerOfTask.entries()) if (peer !== before[taskId]) this.#updateHeld(taskId);
   }
 
   /** Forgets a worker that the topology no longer has. No task is routed to it. */
@@ -83,7 +83,7 @@ export class Peers implements RemoteOutlet, TransportHandlers {
   }
 
   send(tuple: TaskTuple): void {
-    const peer = this.#workerOfTask[tuple.targetTask] as number;
+    const peer = this.workerOfTask[tuple.targetTask] as number;
     const { root } = tuple;
     const endpoint = this.endpoint;
     if (endpoint === null || peer === noWorker) return;
@@ -166,11 +166,11 @@ export class Peers implements RemoteOutlet, TransportHandlers {
   }
 
   reportPressure(taskIds: readonly number[], full: boolean): void {
-    this.#reportOwnPressure(taskIds, full);
-    if (this.#bridged !== null) this.#bridged.#reportOwnPressure(taskIds, full);
+    this.reportOwnPressure(taskIds, full);
+    this.#bridged?.reportOwnPressure(taskIds, full);
   }
 
-  #reportOwnPressure(taskIds: readonly number[], full: boolean): void {
+  reportOwnPressure(taskIds: readonly number[], full: boolean): void {
     for (const taskId of taskIds) {
       if (full) this.#ownPressure.add(taskId);
       else this.#ownPressure.delete(taskId);
@@ -180,22 +180,22 @@ export class Peers implements RemoteOutlet, TransportHandlers {
 
   #setRoutes(assignment: TasksByWorker): void {
     this.#tasksOfWorker = assignment;
-    this.#workerOfTask.fill(noWorker);
+    this.workerOfTask.fill(noWorker);
     for (const [peer, tasks] of assignment) {
-      for (const taskId of tasks) this.#workerOfTask[taskId] = peer === this.#worker ? here : peer;
+      for (const taskId of tasks) this.workerOfTask[taskId] = peer === this.#worker ? here : peer;
     }
   }
 
   #updateHeld(taskId: number): void {
-    if (this.#workerOfTask[taskId] === here) return;
+    if (this.workerOfTask[taskId] === here) return;
     const isHeld = this.#isHeld(taskId);
     this.#runner().setHeld(taskId, isHeld);
-    if (this.#bridged !== null) this.#bridged.#reportOwnPressure([taskId], isHeld);
+    this.#bridged?.reportOwnPressure([taskId], isHeld);
   }
 
   /** The next turn ends with a flush. */
   #forward(tuple: TaskTuple): void {
-    if (this.#bridged === null || (this.#bridged.#workerOfTask[tuple.targetTask] ?? noWorker) < 0) {
+    if (this.#bridged === null || (this.#bridged.workerOfTask[tuple.targetTask] ?? noWorker) < 0) {
       this.#reportStray(tuple.targetTask);
       return;
     }
@@ -204,7 +204,7 @@ export class Peers implements RemoteOutlet, TransportHandlers {
   }
 
   #isHeld(taskId: number): boolean {
-    const peer = this.#workerOfTask[taskId];
+    const peer = this.workerOfTask[taskId];
     if (peer === undefined || peer < 0) return false;
     return this.#congested.has(peer) || this.#pressed.get(peer)?.has(taskId) === true;
   }

@@ -64,7 +64,8 @@ export const english: TimelineMessages = {
   actors: { cluster: "cluster", nodes: "workers", nimbus: "nimbus", student: "student" },
   verdict: ({ well, checks, faults, nodes, seed, virtualMs }) => {
     const count = Object.values(faults).reduce((sum, each) => sum + each, 0);
-    const what = `${pluralize(count, "fault")} on ${pluralize(nodes, "node")} in ${formatSeconds(virtualMs)} of virtual time (seed ${seed})`;
+    const size = `${pluralize(count, "fault")} on ${pluralize(nodes, "node")}`;
+    const what = `${size} in ${formatSeconds(virtualMs)} of virtual time (seed ${seed})`;
     const held = checks.filter(({ holds }) => holds).length;
     return well ? `All ${held} promises held: ${what}` : `${held} of ${checks.length} promises held: ${what}`;
   },

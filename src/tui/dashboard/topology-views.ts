@@ -176,18 +176,11 @@ export function buildComponentView(model: ClusterModel, t: DashboardTranslator):
     const [error = ""] = each.error.split("\n");
     return [span(`✗ ${t("errorAgo", { seconds: each.errorLapsedSecs, where, error: escapeControls(error) })}`, "bad")];
   });
+  const sizes = (["executors", "tasks"] as const).map((noun) => formatCountWithNoun(component[noun], noun, t));
   const name = topologies?.find(({ id }) => id === component.topologyId)?.name ?? component.name;
   return {
     crumbs: [escapeControls(name), `${escapeControls(component.id)} ${component.componentType}`],
-    top: [
-      ...top,
-      [
-        span(
-          `${formatCountWithNoun(component.executors, "executors", t)}   ${formatCountWithNoun(component.tasks, "tasks", t)}`,
-          "dim",
-        ),
-      ],
-    ],
+    top: [...top, [span(sizes.join("   "), "dim")]],
     columns,
     rows: component.executorStats.map(
       (each): Row => ({

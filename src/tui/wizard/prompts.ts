@@ -76,13 +76,18 @@ export function promptText(
   return ask(keys, promptStyle, {
     type: "input",
     name: "answer",
-    message: `${promptStyle.style("ask", message)}\n${promptStyle.style("quiet", wrapToWidth(promptStyle, tip))}\n${promptStyle.ascii ? ">" : "❯"}`,
+    message: formatPrompt(promptStyle, message, tip),
     default: current,
     prefill: mend ? "editable" : "tab",
     // The typed text must be last on its line, because inquirer puts the cursor there.
     transformer: (typed: string) => `${lead(typed)}${typed}`,
     theme: { ...buildTheme(promptStyle), style: { ...buildStyles(promptStyle), message: (text: string) => text } },
   });
+}
+
+function formatPrompt(promptStyle: PromptStyle, message: string, tip: string): string {
+  const tipLines = promptStyle.style("quiet", wrapToWidth(promptStyle, tip));
+  return `${promptStyle.style("ask", message)}\n${tipLines}\n${promptStyle.ascii ? ">" : "❯"}`;
 }
 
 /** Nobody sees the typed text. A question mark is part of it. */
@@ -95,7 +100,7 @@ export function promptSecret(
   const question = {
     type: "password",
     name: "answer",
-    message: `${promptStyle.style("ask", message)}\n${promptStyle.style("quiet", wrapToWidth(promptStyle, tip))}\n${promptStyle.ascii ? ">" : "❯"}`,
+    message: formatPrompt(promptStyle, message, tip),
     mask: "*",
     toggleMask: false,
     theme: { ...buildTheme(promptStyle), style: { ...buildStyles(promptStyle), message: (text: string) => text } },

@@ -192,7 +192,8 @@ export class ZooKeeperServer implements RoleHost, ReadContext {
     connection.legacy = !request.hasReadOnlyByte;
     if (request.lastZxidSeen > this.lastZxid) {
       log.info(
-        `Refusing session(0x${formatSessionHex(request.sessionId)}) request for client ${formatClientAddress(connection)} as it has seen zxid ` +
+        `Refusing session(0x${formatSessionHex(request.sessionId)}) request for client ` +
+          `${formatClientAddress(connection)} as it has seen zxid ` +
           `0x${request.lastZxidSeen.toString(16)} our last zxid is 0x${this.lastZxid.toString(16)} client must try another server`,
       );
       connection.close("client has seen a later zxid");
@@ -331,7 +332,8 @@ export class ZooKeeperServer implements RoleHost, ReadContext {
     );
     if (valid) {
       this.runtime.log.debug(
-        `Established session 0x${formatSessionHex(sessionId)} with negotiated timeout ${timeoutMs} for client ${formatClientAddress(connection)}`,
+        `Established session 0x${formatSessionHex(sessionId)} with negotiated timeout ${timeoutMs} ` +
+          `for client ${formatClientAddress(connection)}`,
       );
       connection.onOpen();
     } else {

@@ -135,6 +135,14 @@ async function compareWithZooKeeper(state: ClusterState, port: number): Promise<
   );
 }
 
+const quickConf = {
+  "nimbus.monitor.freq.secs": 2,
+  "supervisor.monitor.frequency.secs": 1,
+  "executor.metrics.frequency.secs": 1,
+  "topology.stats.sample.rate": 1,
+  "topology.component.resources.onheap.memory.mb": 64,
+};
+
 test("Apache Storm counts words while our ensemble loses its leader", { skip: interopSkipped }, async () => {
   await useClassArchive();
   await using directory = await createTemporaryDirectory();
@@ -161,11 +169,7 @@ test("Apache Storm counts words while our ensemble loses its leader", { skip: in
     conf: {
       "supervisor.slots.ports": [slot],
       "supervisor.thrift.port": supervisorPort,
-      "nimbus.monitor.freq.secs": 2,
-      "supervisor.monitor.frequency.secs": 1,
-      "executor.metrics.frequency.secs": 1,
-      "topology.stats.sample.rate": 1,
-      "topology.component.resources.onheap.memory.mb": 64,
+      ...quickConf,
     },
   });
   try {
@@ -174,11 +178,8 @@ test("Apache Storm counts words while our ensemble loses its leader", { skip: in
     await nimbus.waitForLine(/gained leadership/, timeouts.cluster);
     await using supervisor = start(storm.supervisor, directory.path);
     await supervisor.waitForLine(/Starting supervisor with id/, timeouts.cluster);
-    const submitted = await runCommand(
-      storm.submit(jar, "WordCount", ["words", results, `${lines}`, `${pauseMs}`]),
-      home,
-    );
-    assert.match(submitted, /Finished submitting topology: words/);
+    const submit = storm.submit(jar, "WordCount", ["words", results, `${lines}`, `${pauseMs}`]);
+    assert.match(await runCommand(submit, home), /Finished submitting topology: words/);
 
     await eventually(
       async () => ((await readSpoutCounts(results))[1] ?? 0) > 0 || undefined,

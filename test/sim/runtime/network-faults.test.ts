@@ -1,14 +1,9 @@
 /** Tests a partition and a slow network between nodes of one machine, as the processes of a cluster see them. */
 import assert from "node:assert/strict";
 import { describe, it } from "node:test";
-import {
-  createFaultyLinks,
-  createFaultyNet,
-  type FaultPlan,
-  Gates,
-  type Runtime,
-  SimulatedWorld,
-} from "../../../src/runtime/index.ts";
+import { createFaultyLinks, createFaultyNet } from "../../../src/runtime/faults/faulty-network.ts";
+import { Gates } from "../../../src/runtime/faults/gates.ts";
+import { type FaultPlan, type Runtime, SimulatedWorld } from "../../../src/runtime/index.ts";
 import { Conversation, getErrorCode, toBytes } from "../../contract/runtime/conversation.ts";
 
 const planFile = "/cluster/faults.json";

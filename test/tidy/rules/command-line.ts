@@ -20,11 +20,11 @@ export const commandLineRules: readonly Rule[] = [
     bad: [
       ["provision/migrate/a.ts", 'import type { CommandContext } from "../../src/cli/command.ts";'],
       ["src/teaching/lab-engine/a.ts", 'const { x } = await import("../../cli/index.ts");'],
-      ["provision/doctor/a.ts", 'export { x } from "../cli/error-codes.ts";'],
+      ["provision/doctor/a.ts", 'export { x } from "../../src/cli/error-codes.ts";'],
     ],
     good: [
       ["src/cli/commands/a.ts", 'import type { CommandContext } from "../command.ts";'],
-      ["provision/doctor/a.ts", 'import { x } from "../client/index.ts";'],
+      ["provision/doctor/a.ts", 'import { x } from "../../src/storm/client/index.ts";'],
       ["scripts/a.ts", 'import { x } from "../src/cli/index.ts";'],
     ],
   },

@@ -15,9 +15,10 @@ import { type Page, renderEvidence, renderExplanation, renderHint, renderIntroPa
 export async function runShow(labContext: LabContext): Promise<void> {
   const session = getCurrentSession(labContext);
   const page = await loadPage(labContext, session.lab);
+  const intro = renderIntroPage(page, session, await buildShellSetup(labContext, session));
   printLabResult(
     labContext,
-    `${renderIntroPage(page, session, await buildShellSetup(labContext, session))}${stepPage(page, session)}\n${describeNextAction(page, session)}\n`,
+    `${intro}${stepPage(page, session)}\n${describeNextAction(page, session)}\n`,
     stepData(page, session),
   );
 }

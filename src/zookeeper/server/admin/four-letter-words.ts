@@ -113,7 +113,8 @@ function renderFullLine(connection: Connection): string {
   if (connection.state !== "open") return brief;
   const lastCxid = counters.lastCxid < 0 ? "" : `lcxid=0x${counters.lastCxid.toString(16)},`;
   return (
-    `${brief.slice(0, -1)},sid=0x${formatSessionHex(connection.sessionId)},lop=${counters.lastOp},est=${Math.round(connection.establishedMs)},` +
+    `${brief.slice(0, -1)},sid=0x${formatSessionHex(connection.sessionId)},lop=${counters.lastOp},` +
+    `est=${Math.round(connection.establishedMs)},` +
     `to=${connection.timeoutMs},${lastCxid}lzxid=0x${formatSessionHex(BigInt(counters.lastZxid))},` +
     `lresp=${Math.round(connection.lastReceivedMs)},llat=${counters.lastLatencyMs},minlat=${counters.minLatencyMs},` +
     `avglat=${counters.averageLatencyMs},maxlat=${counters.maxLatencyMs})`
