@@ -126,7 +126,7 @@ async function findRejected(lines: readonly Hinted[]): Promise<string[]> {
   return refused;
 }
 
-/** Returns each text of each `hint`. An `x` stands for every value in it. */
+/** Returns each text of each `hint`. A `1` stands for every value in it, since it is both a name and a number. */
 function findHints(node: ts.Node): string[] {
   if (!ts.isPropertyAssignment(node) || node.name.getText() !== "hint") {
     const found: string[] = [];
@@ -137,7 +137,7 @@ function findHints(node: ts.Node): string[] {
   const collect = (part: ts.Node): void => {
     if (ts.isStringLiteralLike(part)) texts.push(part.text);
     else if (ts.isTemplateExpression(part))
-      texts.push(part.head.text + part.templateSpans.map(({ literal }) => `x${literal.text}`).join(""));
+      texts.push(part.head.text + part.templateSpans.map(({ literal }) => `1${literal.text}`).join(""));
     else ts.forEachChild(part, collect);
   };
   collect(node.initializer);
