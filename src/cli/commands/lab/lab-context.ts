@@ -21,7 +21,7 @@ import {
 import type { CommandContext } from "../../command.ts";
 import { buildAlias, getProgramFile } from "../../shell.ts";
 import type { ClusterInput } from "../cluster/provision-context.ts";
-import { getClusterOption, openProvisionContext, resolveTargetCluster } from "../cluster/provision-context.ts";
+import { openProvisionContext, resolveCluster, resolveClusterName } from "../cluster/provision-context.ts";
 import { badOptionError } from "../option-values.ts";
 import { printResult } from "../texts.ts";
 import type { Page } from "./pages.ts";
@@ -29,7 +29,8 @@ import { type LabMessageKey, labMessages } from "./texts.ts";
 
 export interface LabContext {
   readonly context: CommandContext;
-  readonly input: ClusterInput;
+  /** The cluster of `--cluster` or STORM_LAB_CLUSTER, or null if neither names one. */
+  readonly namedCluster: string | null;
   readonly provisionContext: ProvisionContext;
   readonly runtime: Runtime;
   readonly t: Translate<LabMessageKey>;
@@ -46,7 +47,7 @@ export async function openLabContext(context: CommandContext, input?: ClusterInp
   const t = createTranslator(labMessages, context.globals.language);
   return {
     context,
-    input: input ?? { options: { cluster: undefined } },
+    namedCluster: resolveClusterName(input?.options.cluster),
     provisionContext,
     runtime,
     t,
@@ -98,11 +99,11 @@ export function createSession(labContext: LabContext, lab: Lab): LabSession {
 
 /** Opens the cluster that the command names, or else the lab's own, or else the only one. Throws SL-CLUSTER-NONE and SL-CLUSTER-WHICH. */
 export async function openCluster(
-  { context, input, provisionContext, file }: LabContext,
+  { context, namedCluster, provisionContext, file }: LabContext,
   lab: Lab,
 ): Promise<LabCluster> {
   const own = file.progress.labs.get(lab.id)?.cluster ?? null;
-  const name = getClusterOption(input) ?? own ?? (await resolveTargetCluster(provisionContext, input));
+  const name = namedCluster ?? own ?? (await resolveCluster(provisionContext, null, null));
   return new LabCluster(provisionContext, await loadCluster(provisionContext, name), context.interrupted);
 }
 

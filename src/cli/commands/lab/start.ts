@@ -3,7 +3,7 @@ import { resolve } from "node:path";
 import { labTable } from "../../../../labs/lab-table.ts";
 import { defaultSpec, ensureUp, listClusterNames, loadCluster } from "../../../../provision/index.ts";
 import { type Lab, LabCluster, LabSession, requireCapacity, startLab } from "../../../teaching/lab-engine/index.ts";
-import { getClusterOption, resolveTargetCluster } from "../cluster/provision-context.ts";
+import { resolveCluster } from "../cluster/provision-context.ts";
 import { createUpCallbacks, printUpResult } from "../cluster/up-output.ts";
 import {
   buildShellSetup,
@@ -66,13 +66,12 @@ function resolveLab(labContext: LabContext, named: string | undefined): Lab {
 
 /** Null: starting the cluster is part of the lab, or the lab needs none. */
 async function prepareCluster(labContext: LabContext, lab: Lab): Promise<string | null> {
-  const { context, provisionContext, input } = labContext;
+  const { context, provisionContext, namedCluster } = labContext;
   if (lab.needs === null) return null;
-  if (!lab.needs.cluster) return getClusterOption(input);
+  if (!lab.needs.cluster) return namedCluster;
   const names = await listClusterNames(provisionContext);
   const name =
-    getClusterOption(input) ??
-    (names.length === 0 ? defaultSpec.name : await resolveTargetCluster(provisionContext, input));
+    namedCluster ?? (names.length === 0 ? defaultSpec.name : await resolveCluster(provisionContext, null, null));
   printUpResult(context, await ensureUp(provisionContext, name, createUpCallbacks(context)));
   await requireCapacity(
     lab,

@@ -14,7 +14,6 @@ import {
 import { exitCodes } from "../../../platform/base/index.ts";
 import { type Lab, lintLabs, verifyLabs } from "../../../teaching/lab-engine/index.ts";
 import { removeCluster } from "../cluster/down.ts";
-import { getClusterOption } from "../cluster/provision-context.ts";
 import { createUpCallbacks, printUpResult } from "../cluster/up-output.ts";
 import { createMutedContext, type LabContext, parseLabLanguage, printLabResult, requireLab } from "./lab-context.ts";
 
@@ -36,7 +35,7 @@ export async function runVerify(
     allLabs: labTable,
     named,
     language,
-    cluster: getClusterOption(labContext.input),
+    cluster: labContext.namedCluster,
     signal: context.interrupted,
   };
   const stages = await verifyLabs(labContext.provisionContext, options, {
