@@ -13,7 +13,7 @@ export const bundleErrorCodes: ErrorCodes = {
   },
   "SL-BUNDLE-EXISTS": {
     meaning: "The file or folder for a bundle exists already.",
-    hint: "Name another place, or move away what is there.",
+    hint: "Name another path, or move away what is there.",
     zh: { meaning: "离线包的目标文件或目标文件夹已经存在。", hint: "换一个位置，或移走那里的东西。" },
   },
   "SL-BUNDLE-INCOMPLETE": {

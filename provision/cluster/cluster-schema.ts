@@ -26,7 +26,7 @@ const highestPort = 65_535 - portsInBlock;
 
 /** The name becomes a folder, and a part of titles. */
 const name = z
-  .string(encodeMessage("must be a text", "必须是文本"))
+  .string(encodeMessage("must be a string", "必须是文本"))
   .regex(
     /^[a-z0-9][a-z0-9-]{0,31}$/,
     encodeMessage(

@@ -73,7 +73,7 @@ function noResponseError(host: Host, code: number | null, stderr: string): Storm
   return new StormLabError({
     code: "SL-HOST-PROGRAM",
     what: {
-      en: `storm-lab on ${host.name} (${host.address}) ended without an answer (code ${code}): ${output || "it said nothing"}`,
+      en: `storm-lab on ${host.name} (${host.address}) ended without an answer (code ${code}): ${output || "it printed nothing"}`,
       zh: `${host.name}（${host.address}）上的 storm-lab 没有应答就结束了（退出码 ${code}）：${output || "没有任何输出"}`,
     },
     why: {

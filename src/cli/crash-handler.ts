@@ -37,7 +37,7 @@ export function installCrashHandler(process: NodeJS.Process, render: (error: unk
   process.on("unhandledRejection", onUncaught);
   process.on("exit", (code) => {
     if (code === unsettledExitCode && !ending)
-      process.exitCode = render(new Error("the command waits for something that can no more come"));
+      process.exitCode = render(new Error("the command waits for an event that can never happen"));
     else if (!ending && exitClaim !== null) process.exitCode = exitClaim(code);
   });
   return {

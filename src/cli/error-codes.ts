@@ -134,7 +134,7 @@ export const cliErrorCodes: ErrorCodes = {
     },
   },
   "SL-BUILD-FAILED": {
-    meaning: "The sources could not be bundled into dist/; the place is named above the error.",
+    meaning: "The sources could not be bundled into dist/; the file and line are shown above the error.",
     hint: "Repair the named source, then npm run build.",
     zh: { meaning: "源码没能打包到 dist/；出错的位置写在错误上方。", hint: "改正出错的源文件，再运行 npm run build。" },
   },

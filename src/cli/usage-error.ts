@@ -45,7 +45,10 @@ export function usageError(message: string, isHelp: boolean, names: readonly str
     what: isHelp
       ? { en: `${program} needs a subcommand`, zh: `缺少 ${program} 的子命令` }
       : { en: sentence, zh: translateToChinese(sentence) },
-    why: { en: "a word of the command is misspelt, missing or not needed", zh: "命令里有词写错了、漏掉了，或是多余的" },
+    why: {
+      en: "an argument of the command is misspelt, missing or not needed",
+      zh: "命令里有词写错了、漏掉了，或是多余的",
+    },
     hint: suggestion === null ? help : { en: `${suggestion}   or   ${help}`, zh: `${suggestion}   或   ${help}` },
     exitCode: exitCodes.usage,
   });

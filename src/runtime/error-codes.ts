@@ -100,7 +100,7 @@ export const runtimeErrorCodes: ErrorCodes = {
     zh: { meaning: "模拟世界里有进程陷入循环，虚拟时间无法前进。", hint: "在这个种子的时间线里找出不停重复的进程。" },
   },
   "SL-SIM-RUNNING": {
-    meaning: "The simulated world was told to run while it was running.",
+    meaning: "The simulated world was started again while it was running.",
     hint: "Await each call before the next one.",
     zh: { meaning: "模拟世界正在运行时又被要求运行。", hint: "每次调用都先 await，再做下一次。" },
   },

@@ -219,7 +219,7 @@ describe("faults of a cluster", () => {
     await lab.up();
     assert.match(
       await lab.run(["fault", "partition", "node2"]),
-      /^no network between node2 and node1, node3, in these nodes' own network doors\nundo {2}storm-lab fault heal 1\n$/,
+      /^no network between node2 and node1, node3, in the network proxies of these nodes only\nundo {2}storm-lab fault heal 1\n$/,
     );
     await lab.run(["fault", "delay", "node3", "200ms", "node1"]);
     const list = await lab.run(["fault", "list"]);

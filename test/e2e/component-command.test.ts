@@ -170,6 +170,6 @@ describe("storm-lab component", () => {
     // Gives it a terminal.
     await using shell = startProcess("script", ["-qec", command, "/dev/null"], { cwd: folder.path });
     await shell.assertExit(2, timeouts.process);
-    assert.match(shell.stdout, /SL-COMPONENT-ALONE.*not with a person[\s\S]*storm-lab local 'my code\/topology\.ts'/);
+    assert.match(shell.stdout, /SL-COMPONENT-ALONE.*not by hand[\s\S]*storm-lab local 'my code\/topology\.ts'/);
   });
 });

@@ -51,8 +51,8 @@ test("a scheduler file cannot crash nimbus, is reported with its error's line, a
     ["return all[7].id;", /^Not enough slots .* DefaultScheduler decides: mine\.ts:2 throws: Cannot read/],
     ["for (;;) all.reverse();", /decides: mine\.ts:2 does not return$/],
     ["return {;", /decides: mine\.ts:2 does not parse/],
-    ["process.exit(1);", /decides: mine\.ts ends without an answer$/],
-    ["return {};", /decides: the answer has no list of slots for wc-1-/],
+    ["process.exit(1);", /decides: mine\.ts ends without a result$/],
+    ["return {};", /decides: the result has no list of slots for wc-1-/],
     [`console.log("it is me"); ${none}`, /^The scheduler gave it 0 of 1 slots$/],
   ] as const) {
     await write(body);
@@ -139,7 +139,7 @@ async function sendHostileRequests(nimbus: NimbusProcess, child: RunningProcess)
     `${own.slice(0, own.lastIndexOf("/"))}/../../nimbus.yaml`,
     "",
   ]) {
-    await assert.rejects(submit(location), /is no file of nimbus' inbox/, location);
+    await assert.rejects(submit(location), /is not a file in nimbus' inbox/, location);
   }
   for (const key of ["../../../etc/passwd", "a/b", ".", "..", "", "x".repeat(300), "a\0b"]) {
     const meta = { acl: [] };

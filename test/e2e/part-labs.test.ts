@@ -17,7 +17,7 @@ describe("a lab in which the student implements a part of Storm", () => {
       return run.stdout;
     };
     const wrong = await check();
-    const [drawn = ""] = /^Wrong in .*^Picture: .*?$/ms.exec(wrong) ?? assert.fail(wrong);
+    const [drawn = ""] = /^Wrong in .*^Diagram: .*?$/ms.exec(wrong) ?? assert.fail(wrong);
     assert.ok((await readFile(`${repositoryRoot}/docs/labs.md`, "utf8")).includes(drawn), drawn);
     assert.match(await readFile(`${folder}/failing-run.zh.svg`, "utf8"), /违反了保证：ack 就表示处理完了/);
     const [, command = ""] = /Step by step: storm-lab (.*)/.exec(drawn) ?? [];

@@ -9,8 +9,17 @@ import { lateStart, walk } from "./rule.ts";
 const unclearMax = 0;
 
 /** Phrases that readers of Storm's manual did not understand. */
-const phrases =
+const unclearPhrases =
   /nothing comes of|cannot be had|be called so|lived so long|is acted|word is missing|told nothing|[Ii]n earnest|stands behind|您|为它提交/g;
+
+/** Phrases that were replaced by the terms of docs/glossary.md, or by plain English. */
+const replacedPhrases = [
+  /join WORD|join word|[Ii]t shows a word|the new word|word on the teacher|word of a class|teacher's word/,
+  /no more come|leads no more|has another token|the same of\b|network doors|\ba seat\b|Picture:/,
+  /^a text$|\b(is|be|not) a text\b(?! file)|list of texts|: texts,|names (another|no) place/,
+  /\b(is|are|was) told\b|said nothing|tells what works|is no (key|JSON|number|string|file|answer|request) ?(of|object|$)/,
+];
+const phrases = new RegExp([unclearPhrases, ...replacedPhrases].map(({ source }) => source).join("|"), "g");
 
 /** The help of an option or argument, such as "of the topology", that needs the word before it. */
 const fragment = /^of (?!type)/g;

@@ -68,10 +68,7 @@ export const hostTexts = {
     ],
   ),
   "SL-DOCTOR-HOST-FOREIGN": text(
-    [
-      "{name} is {address}, which is no address of that machine itself",
-      "{name} 是 {address}，但这不是那台机器自己的地址",
-    ],
+    ["{name} is {address}, which is not an address of that machine", "{name} 是 {address}，但这不是那台机器自己的地址"],
     [
       "a router or a cloud forwards connections from that address (NAT): the machine cannot listen on it",
       "连接是由路由器或云平台从那里转发的：机器自己无法在这个地址上监听",

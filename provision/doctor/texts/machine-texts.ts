@@ -84,7 +84,7 @@ export const machineTexts = {
   "SL-DOCTOR-HOST-NAME": text(
     ["the name of this machine, {name}, does not resolve ({problem})", "本机名 {name} 无法解析（{problem}）"],
     [
-      "daemons tell each other their host's name; without storm.local.hostname it is this one",
+      "daemons send each other their host's name; without storm.local.hostname it is this one",
       "守护进程互相告知主机名；没有 storm.local.hostname 时用的就是它",
     ],
     [
@@ -112,7 +112,7 @@ export const machineTexts = {
     ],
   ),
   "SL-DOCTOR-PID-FILE": text(
-    ["a pid file tells of process {pid}, which is gone", "pid 文件里的进程 {pid} 已经不在了"],
+    ["a pid file names process {pid}, which is gone", "pid 文件里的进程 {pid} 已经不在了"],
     [
       "its daemon was killed, and the cluster has no such daemon any more",
       "它的守护进程被杀掉了，而且集群里已经没有这个守护进程",

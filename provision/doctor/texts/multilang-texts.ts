@@ -14,7 +14,7 @@ export const multilangTexts = {
     ],
   ),
   "SL-DOCTOR-SHELL-START": text(
-    ["{command} ended with {status} before it had said its pid", "{command} 还没有发送自己的 pid 就以 {status} 退出了"],
+    ["{command} ended with {status} before it had sent its pid", "{command} 还没有发送自己的 pid 就以 {status} 退出了"],
     [
       "it failed to start, usually on a missing import: Storm's adapter (storm.py, storm.rb, storm.js) is not on the search path",
       "启动时出错，多半是缺少 import：Storm 的适配文件（storm.py、storm.rb、storm.js）不会自动加入搜索路径",
@@ -25,7 +25,7 @@ export const multilangTexts = {
     ],
   ),
   "SL-DOCTOR-SHELL-PID": text(
-    ["{command} said nothing within {seconds} s", "{command} 在 {seconds} 秒内没有任何输出"],
+    ["{command} sent nothing within {seconds} s", "{command} 在 {seconds} 秒内没有任何输出"],
     [
       "a worker sends the handshake and waits for the pid: the script does not read it, or its answer stays in a buffer",
       "worker 发送握手消息后等待 pid：脚本没有读它，或回答留在缓冲区里",
@@ -36,12 +36,12 @@ export const multilangTexts = {
     ],
   ),
   "SL-DOCTOR-SHELL-FIRST": text(
-    ["{command} said {text} where its pid belongs", "{command} 应该先发送 pid，却发送了 {text}"],
+    ["{command} sent {text} where its pid belongs", "{command} 应该先发送 pid，却发送了 {text}"],
     ["the first message to a worker must be the pid", "发给 worker 的第一条消息必须是 pid"],
     ["log, emit and report errors only after it", "在它之后再写日志、emit 和报告错误"],
   ),
   "SL-DOCTOR-SHELL-END": text(
-    ['{command} said {text}, and no line "end" after it', '{command} 发送了 {text}，后面没有 "end" 行'],
+    ['{command} sent {text}, and no line "end" after it', '{command} 发送了 {text}，后面没有 "end" 行'],
     [
       "a message is JSON and then a line with the word end; without that the worker waits for the rest of it",
       "一条消息是 JSON，再加一行 end；没有这一行，worker 会一直等",
@@ -107,7 +107,7 @@ export const multilangTexts = {
     ["call storm.ack(tup), or extend BasicBolt, which does", "调用 storm.ack(tup)，或继承会自动 ack 的 BasicBolt"],
   ),
   "SL-DOCTOR-SHELL-ENDED": text(
-    ["{command} ended with {status} when it was told {message}", "{command} 收到 {message} 后以 {status} 退出了"],
+    ["{command} ended with {status} when it received {message}", "{command} 收到 {message} 后以 {status} 退出了"],
     [
       "an error that nothing caught: the worker ends with the process, and its supervisor starts it again",
       "没有捕获的错误：worker 会随进程一起退出，supervisor 再启动它",
@@ -129,7 +129,7 @@ export const multilangTexts = {
     ],
   ),
   "SL-DOCTOR-SHELL-MESSAGE": text(
-    ["{command} said {text}, which has no meaning here", "{command} 发送了无效的消息 {text}"],
+    ["{command} sent {text}, which has no meaning here", "{command} 发送了无效的消息 {text}"],
     [
       "each tuple may be acked or failed once, and only a pending tuple can be an anchor; anything else ends the worker",
       "每个 tuple 只能 ack 或 fail 一次，只有尚未结束的才能被锚定；其他情况下 worker 会退出",

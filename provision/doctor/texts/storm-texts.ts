@@ -106,7 +106,7 @@ export const stormTexts = {
   "SL-DOCTOR-ZK-AWAY": text(
     ["no ZooKeeper answers at {servers}", "{servers} 上没有 ZooKeeper 应答"],
     [
-      "it was not started, or no majority of its servers runs, or storm.zookeeper.servers names another place",
+      "it was not started, or no majority of its servers runs, or storm.zookeeper.servers has another address",
       "它没有启动，或运行的服务器没有过半数，或 storm.zookeeper.servers 写错了地方",
     ],
     [
@@ -167,7 +167,7 @@ export const stormTexts = {
     ],
   ),
   "SL-DOCTOR-DRPC": text(
-    ["nobody listens at {place}, the {key} of a DRPC server", "{place} 没有程序监听，它是 DRPC 服务器的 {key}"],
+    ["nothing listens at {place}, the {key} of a DRPC server", "{place} 没有程序监听，它是 DRPC 服务器的 {key}"],
     [
       "the DRPC server does not run, or a firewall is between: clients need one port, topologies the other",
       "DRPC 服务器没有运行，或被防火墙挡住：客户端用一个端口，topology 用另一个",

@@ -5,7 +5,7 @@ export const zooKeeperTexts = {
   "SL-DOCTOR-ZOO-SAMPLE": text(
     ["there is no {file}, only ZooKeeper's example", "没有 {file}，只有 ZooKeeper 自带的示例文件"],
     [
-      "ZooKeeper reads zoo.cfg and not zoo_sample.cfg: no server starts, and clients are told Connection refused",
+      "ZooKeeper reads zoo.cfg and not zoo_sample.cfg: no server starts, and clients get Connection refused",
       "ZooKeeper 只读 zoo.cfg，不读 zoo_sample.cfg：服务器启动不了，客户端会看到 Connection refused",
     ],
     ["copy zoo_sample.cfg to zoo.cfg", "把 zoo_sample.cfg 复制成 zoo.cfg"],
@@ -57,11 +57,11 @@ export const zooKeeperTexts = {
   ),
   "SL-DOCTOR-ZK-ABSENT": text(
     [
-      "nobody listens at {place}, where clients of this ZooKeeper connect",
+      "nothing listens at {place}, where clients of this ZooKeeper connect",
       "{place} 没有程序监听，这里应该是 ZooKeeper 的客户端端口",
     ],
     [
-      "the server was not started, or has ended: its clients are told Connection refused",
+      "the server was not started, or has ended: its clients get Connection refused",
       "服务器没有启动，或已经退出：客户端会看到 Connection refused",
     ],
     ["start it, and read what it says", "启动它，并看它的输出"],

@@ -15,7 +15,7 @@ export function noEngineError(tried: readonly { readonly address: string; readon
     why: isClosed
       ? { en: "Docker runs, but you may not use it", zh: "Docker 在运行，但你没有使用它的权限" }
       : {
-          en: "neither Docker nor Podman runs here, or DOCKER_HOST names another place",
+          en: "neither Docker nor Podman runs here, or DOCKER_HOST has a wrong address",
           zh: "这里没有运行 Docker 或 Podman，或者 DOCKER_HOST 指向了别处",
         },
     hint: isClosed

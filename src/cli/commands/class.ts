@@ -25,12 +25,12 @@ const faults = [
 export const classCommand: CommandSpec = {
   name: "class",
   summary: {
-    en: "do labs with a class: students join by a word, the teacher has a board",
+    en: "do labs with a class: students join with a code, and the teacher has a board",
     zh: "全班一起做实验：学生用口令加入，老师有看板",
   },
   description: {
     en:
-      "The teacher runs class serve and shows its word; students type class join WORD. It works without the internet, and " +
+      "The teacher runs class serve and shows its join code; students type class join CODE. It works without the internet, and " +
       "nothing that a student does is lost while the teacher's machine is away. docs/class.md is the page for teachers.",
     zh:
       "老师运行 class serve 并展示口令，学生输入 class join 口令。不需要互联网；老师的电脑不在线时，学生的进度也不会丢。" +
@@ -40,11 +40,11 @@ export const classCommand: CommandSpec = {
     {
       name: "serve",
       summary: {
-        en: "open the class and show its join word; Ctrl-C closes it",
+        en: "open the class and show its join code; Ctrl-C closes it",
         zh: "开放课堂并显示口令；在前台运行，按 Ctrl-C 结束",
       },
       description: {
-        en: "Run it again after a break or a crash: the word and the board stay the same.",
+        en: "Run it again after a break or a crash: the join code and the board stay the same.",
         zh: "课间休息或崩溃后再运行一次即可：口令和看板不变。",
       },
       examples: [
@@ -66,7 +66,7 @@ export const classCommand: CommandSpec = {
         {
           flags: "--port <port>",
           summary: {
-            en: "where the class listens; 7800 gives the shortest word",
+            en: "where the class listens; 7800 gives the shortest join code",
             zh: "课堂监听的端口；7800 的口令最短",
           },
         },
@@ -99,9 +99,9 @@ export const classCommand: CommandSpec = {
       ],
       args: [
         {
-          name: "<word>",
+          name: "<code>",
           summary: {
-            en: "the word on the teacher's screen, or HOST:PORT",
+            en: "the join code on the teacher's screen, or HOST:PORT",
             zh: "老师屏幕上的口令；也可以写 主机:端口",
           },
         },

@@ -19,7 +19,7 @@ export const componentCommand: CommandSpec = {
     en:
       "Speaks Storm's multilang protocol over standard input and output. So a topology of yours runs on Apache Storm, too:\n" +
       "storm-lab submit writes this command into it, and sends storm-lab along.\n" +
-      "Storm tells such a process less than a worker of storm-lab's own tells a component: emit does not return task ids, " +
+      "Such a process gets less information than a component in storm-lab's own worker: emit does not return task ids, " +
       "resetTimeout does nothing, and counters and gauges go to the worker's log. " +
       "What the component prints goes there, too.",
     zh:
@@ -56,11 +56,11 @@ function startedManuallyError(file: string): StormLabError {
   return new StormLabError({
     code: "SL-COMPONENT-ALONE",
     what: {
-      en: "storm-lab component talks with a worker of Storm, not with a person",
+      en: "storm-lab component is run by a Storm worker, not by hand",
       zh: "storm-lab component 供 Storm 的 worker 调用，不能手动运行",
     },
     why: {
-      en: "standard input is a terminal; Storm's ShellSpout and ShellBolt start this command, and tell it what to do",
+      en: "standard input is a terminal; Storm's ShellSpout and ShellBolt start this command, and send it requests",
       zh: "标准输入是终端；这条命令由 Storm 的 ShellSpout 和 ShellBolt 启动和控制",
     },
     hint: {

@@ -36,7 +36,7 @@ export const confOptions: readonly OptionSpec[] = [
   {
     flags: "-c, --conf <key=value>",
     summary: {
-      en: "override a key of storm.yaml with JSON or a text; repeat it for several keys",
+      en: "override a key of storm.yaml with JSON or a string; repeat it for several keys",
       zh: "覆盖 storm.yaml 的一个配置项，值可以是 JSON 或字符串；可以多次使用",
     },
     repeatable: true,

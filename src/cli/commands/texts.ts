@@ -145,7 +145,10 @@ const texts = {
   cut: { en: "no network between {a} and {b}", zh: "{a} 与 {b} 之间网络不通" },
   slowed: { en: "{ms} ms each way between {a} and {b}", zh: "{a} 与 {b} 之间单程延迟 {ms} 毫秒" },
   firewalls: { en: "{fault}: firewalls let nothing but SSH through", zh: "{fault}：防火墙只放行 SSH" },
-  inProcessFault: { en: "{fault}, in these nodes' own network doors", zh: "{fault}（只影响这些节点自己的网络出入口）" },
+  inProcessFault: {
+    en: "{fault}, in the network proxies of these nodes only",
+    zh: "{fault}（只影响这些节点自己的网络出入口）",
+  },
   noFaults: { en: "no faults", zh: "没有故障" },
   processPaused: { en: "{id} is paused", zh: "{id} 被暂停" },
   hasDied: { en: "{id} was killed, or died", zh: "{id} 被杀掉了，或自己崩溃了" },

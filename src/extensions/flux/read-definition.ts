@@ -184,7 +184,7 @@ function listConfWarnings({ config = {}, spouts = [], bolts = [] }: TopologyDef,
       const location = locations.get(conf, key);
       validateConf({ [key]: value }, location);
       const guess = suggestKey(key);
-      return guess === null ? [] : [`${location} ${key} is no key of Storm's; is ${guess} meant?`];
+      return guess === null ? [] : [`${location} ${key} is not a Storm key; did you mean ${guess}?`];
     }),
   );
 }

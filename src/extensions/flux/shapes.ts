@@ -26,7 +26,7 @@ export type Shape<T> = (value: unknown, spot: Spot) => T;
 export const text: Shape<string> = (value, spot) =>
   typeof value === "string" || typeof value !== "object" || value instanceof Date
     ? (spot.getRawText(spot.path) ?? String(value))
-    : wrong(spot, value, { en: "a text", zh: "文本" });
+    : wrong(spot, value, { en: "a string", zh: "文本" });
 
 export const className: Shape<string> = (value, spot) => spot.classNameHere(text(value, spot));
 

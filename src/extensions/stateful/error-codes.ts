@@ -45,7 +45,7 @@ export const statefulErrorCodes: ErrorCodes = {
     },
   },
   "SL-STATEFUL-PROVIDER": {
-    meaning: "`topology.state.provider` or its config names no place where states can be kept.",
+    meaning: "`topology.state.provider` or its config does not name a valid state store.",
     hint: "Set it to memory, sqlite or redis.",
     zh: {
       meaning: "`topology.state.provider` 或它的配置没有指定有效的状态存储。",
@@ -54,7 +54,7 @@ export const statefulErrorCodes: ErrorCodes = {
   },
   "SL-STATEFUL-VALUE": {
     meaning: "A state has a value that cannot be saved: a function, a symbol, an instance of a class.",
-    hint: "Use plain data: texts, numbers, lists, plain objects, Map, Set, Date or bytes.",
+    hint: "Use plain data: strings, numbers, lists, plain objects, Map, Set, Date or bytes.",
     zh: {
       meaning: "状态里有无法保存的值：函数、symbol、类的实例。",
       hint: "保存普通数据：字符串、数字、列表、普通对象、Map、Set、Date 或字节。",

@@ -75,7 +75,7 @@ function invalidValueError(path: string, kind: string): StormLabError {
     code: "SL-STATEFUL-VALUE",
     what: path === "" ? `a value of a state ${kind}` : `a value of a state has something at ${path} that ${kind}`,
     why: "a state is saved as text, which cannot hold functions and instances of classes",
-    hint: "use plain data: texts, numbers, lists, plain objects, Map, Set, Date or bytes",
+    hint: "use plain data: strings, numbers, lists, plain objects, Map, Set, Date or bytes",
     exitCode: exitCodes.refused,
   });
 }

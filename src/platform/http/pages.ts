@@ -30,7 +30,10 @@ export function createPagesHandler({ log }: Pick<Runtime, "log">, answers: HttpP
     const page = paths.get(target.split("?")[0] ?? "");
     if (page === undefined) answer(errorResponse(404, `there is ${[...paths.keys()].join(", ")}`, "Not found"));
     else if (method !== "GET")
-      answer({ ...errorResponse(405, `${method} is none of GET`, "Method not allowed"), headers: { Allow: "GET" } });
+      answer({
+        ...errorResponse(405, `${method} is not allowed; use GET`, "Method not allowed"),
+        headers: { Allow: "GET" },
+      });
     else
       page().then(answer, (error: unknown) => {
         log.error(`GET ${target} failed: ${getErrorMessage(error)}`);

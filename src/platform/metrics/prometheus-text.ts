@@ -15,7 +15,7 @@ export function formatPrometheus(families: readonly MetricFamily[]): string {
 }
 
 function formatFamily({ name, help, type, series }: MetricFamily, before: MetricFamily | undefined): string {
-  assert(name !== before?.name, `the metric ${name} is told twice`);
+  assert(name !== before?.name, `the metric ${name} is reported twice`);
   const texts = series.map(({ labels, value }): [string, Series["value"]] => [formatLabels(labels), value]);
   texts.sort(([a], [b]) => compare(a, b));
   const lines = texts.flatMap(([labels, value]) =>

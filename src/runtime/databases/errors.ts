@@ -121,7 +121,7 @@ export function databaseEvictsError(shown: string, policy: string): StormLabErro
       zh: `数据库 ${shown} 不能用来保存状态：它的 maxmemory-policy 是 ${policy}。`,
     },
     why: {
-      en: "When its memory is full, it removes keys without a word, although their tuples were acked.",
+      en: "When its memory is full, it removes keys silently, although their tuples were acked.",
       zh: "内存满了以后，它会悄悄删除 key，即使对应的 tuple 已经 ack。",
     },
     hint: {

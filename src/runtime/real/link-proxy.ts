@@ -78,7 +78,7 @@ class ProxyConnection extends TableConnection {
     if (this.#inner?.write(bytes) === false) this.pause(true);
     const most = unfinished.greediest as ProxyConnection | null;
     if (most !== null)
-      most.#reject(`its message of ${most.#meter.heldBytes} bytes does not end, and there is no more room`);
+      most.#reject(`its message of ${most.#meter.heldBytes} bytes does not end, and the buffer is full`);
   }
 
   protected onDrain(): void {

@@ -6,7 +6,7 @@ export const clusterEventTexts = {
   "nimbus-joined": { en: "nimbus {place} joined", zh: "nimbus {place} 加入" },
   "nimbus-lost": { en: "nimbus {place} is gone", zh: "nimbus {place} 离线" },
   "leader-elected": { en: "nimbus {place} leads", zh: "nimbus {place} 成为 leader" },
-  "leader-lost": { en: "nimbus {place} leads no more", zh: "nimbus {place} 不再是 leader" },
+  "leader-lost": { en: "nimbus {place} is no longer the leader", zh: "nimbus {place} 不再是 leader" },
   "supervisor-joined": {
     en: "supervisor {place} joined with {slots|slot}",
     zh: "supervisor {place} 加入，有 {slots} 个 slot",

@@ -35,7 +35,7 @@ export const clientErrorCodes: ErrorCodes = {
   },
   "SL-UI-AWAY": {
     meaning: "The ui daemon did not answer: none runs there, or it is busy or frozen.",
-    hint: "`storm-lab status` tells whether it runs, `storm-lab start ui1` starts it.",
+    hint: "`storm-lab status` shows whether it runs, `storm-lab start ui1` starts it.",
     zh: {
       meaning: "UI 守护进程没有应答：它没有运行、太忙，或被冻结了。",
       hint: "storm-lab status 显示它是否在运行，storm-lab start ui1 启动它。",

@@ -48,10 +48,10 @@ export function secret(spec: KeySpec): KeySpec {
 }
 
 export const anything: Rule = { wants: "a value", isValid: () => true };
-export const text: Rule = { wants: "a text", isValid: (value) => typeof value === "string" };
+export const text: Rule = { wants: "a string", isValid: (value) => typeof value === "string" };
 /** A user and a password, as ZooKeeper's digest scheme wants them. */
 export const userAndPassword: Rule = {
-  wants: "a text, user:password",
+  wants: "a string, user:password",
   isValid: (value) => typeof value === "string" && /^[^:\s]+:\S+$/.test(value),
 };
 export const boolean: Rule = { wants: "true or false", isValid: (value) => typeof value === "boolean" };
@@ -85,7 +85,7 @@ export const ports: Rule = {
   isValid: (value) => Array.isArray(value) && value.every(isPort) && new Set(value).size === value.length,
 };
 export const texts: Rule = {
-  wants: "a list of texts",
+  wants: "a list of strings",
   isValid: (value) =>
     Array.isArray(value) && value.length > 0 && value.every((one) => typeof one === "string" && one !== ""),
 };
@@ -94,7 +94,7 @@ export const mapping: Rule = {
   isValid: isRecord,
 };
 export const textOrTexts: Rule = {
-  wants: "a text or a list of texts",
+  wants: "a string or a list of strings",
   isValid: (value) => text.isValid(value) || texts.isValid(value),
 };
 

@@ -27,7 +27,7 @@ export class StormConf {
 
   getString(key: string): string {
     const value = this.get(key);
-    assert(typeof value === "string", `${key} is a text`);
+    assert(typeof value === "string", `${key} is a string`);
     return value;
   }
 
@@ -123,7 +123,7 @@ export function checkConf(values: Conf, locate: LocateKey): CheckedConf {
     const spec = Object.hasOwn(knownKeys, key) ? knownKeys[key] : undefined;
     if (spec === undefined) {
       const guess = suggestKey(key);
-      if (guess !== null) warnings.push(`${locate(key)} ${key} is no key of Storm's; is ${guess} meant?`);
+      if (guess !== null) warnings.push(`${locate(key)} ${key} is not a Storm key; did you mean ${guess}?`);
       else if (families.has(getFamily(key)))
         ignored[key] = `${locate(key)} ${key} is ignored: storm-lab does not use it`;
       continue;

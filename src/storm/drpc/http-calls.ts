@@ -49,7 +49,7 @@ function parseCall({ method, target, body }: HttpRequest): Call | HttpResponse {
   if (method === "POST" && args === undefined) return { functionName, args: Buffer.from(body).toString("utf8") };
   const allowed = args === undefined ? "GET, POST" : "GET";
   return {
-    ...errorResponse(405, `${method} is none of ${allowed}`, "Method not allowed"),
+    ...errorResponse(405, `${method} is not allowed; use ${allowed}`, "Method not allowed"),
     headers: { Allow: allowed },
   };
 }

@@ -150,7 +150,7 @@ export class CustomRoute extends Route {
     this.picked = this.#grouping.chooseTasks(this.#taskId, values).map((taskId) => {
       const index = this.#indexOf.get(taskId);
       if (index === undefined)
-        throw new RangeError(`the custom grouping chose task ${taskId}, which is no target of the stream`);
+        throw new RangeError(`the custom grouping chose task ${taskId}, which is not a target of the stream`);
       return index;
     });
     return -1;

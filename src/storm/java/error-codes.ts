@@ -35,7 +35,7 @@ export const javaErrorCodes: ErrorCodes = {
     },
   },
   "SL-JAR-FAILED": {
-    meaning: "A Java program ended with an error. The message of Java tells why.",
+    meaning: "A Java program ended with an error. Java's message shows why.",
     hint: "Correct the program, or write its arguments after its class.",
     zh: {
       meaning: "Java 程序出错退出了，原因见 Java 的输出。",

@@ -18,7 +18,7 @@ function deadlineError(name: string, deadlineMs: number): StormLabError {
   return new StormLabError({
     code: "SL-DEADLINE",
     what: `topology "${name}" was not complete after ${deadlineMs} ms`,
-    why: "a spout has not said exhausted(), or a tracked tuple is neither acked nor failed",
+    why: "a spout has not called exhausted(), or a tracked tuple is neither acked nor failed",
     hint: "check that every bolt acks or fails every tuple, or give a larger deadlineMs to waitForCompletion or completeTopology",
     exitCode: exitCodes.deadline,
   });

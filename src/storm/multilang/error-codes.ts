@@ -27,7 +27,7 @@ export const multilangErrorCodes: ErrorCodes = {
     },
   },
   "SL-MULTILANG-SILENT": {
-    meaning: "The process of a spout or bolt has said nothing for longer than `topology.subprocess.timeout.secs`.",
+    meaning: "The process of a spout or bolt has sent nothing for longer than `topology.subprocess.timeout.secs`.",
     hint: "Let it answer each tuple sooner, or raise the time-out.",
     zh: {
       meaning: "spout 或 bolt 的进程没有应答的时间超过了 `topology.subprocess.timeout.secs`。",

@@ -71,7 +71,7 @@ export function processTimeoutError(name: ProcessName, seconds: number, awaited:
   return new StormLabError({
     code: "SL-MULTILANG-SILENT",
     what: {
-      en: `subprocess heartbeat timeout: ${formatProcess(name)} has said nothing for ${seconds} s`,
+      en: `subprocess heartbeat timeout: ${formatProcess(name)} has sent nothing for ${seconds} s`,
       zh: `subprocess heartbeat timeout：${formatProcess(name)} 已有 ${seconds} 秒没有任何消息`,
     },
     why: {

@@ -234,7 +234,7 @@ export class ShellProcess {
   #take(message: ChildMessage): void {
     if (!this.#isGreeted) {
       const { pid } = message as { readonly pid?: unknown };
-      if (typeof pid !== "number") throw noHandshakeError(this.name, `it said ${JSON.stringify(message)}`);
+      if (typeof pid !== "number") throw noHandshakeError(this.name, `it sent ${JSON.stringify(message)}`);
       this.#isGreeted = true;
       this.#pid = pid;
       this.#greeted.resolve();

@@ -8,7 +8,7 @@ export type ConfObject = Readonly<Record<string, unknown>>;
 export function parseJsonObject(text: string): ConfObject {
   const parsed: unknown = readJson(text);
   if (typeof parsed !== "object" || parsed === null || Array.isArray(parsed)) {
-    throw new SyntaxError("it is no JSON object");
+    throw new SyntaxError("it is not a JSON object");
   }
   return parsed as ConfObject;
 }

@@ -121,7 +121,7 @@ export class Inbox {
   }
 
   #requireInboxFile(location: string): string {
-    if (!this.#isOwn(location)) throw applicationError("INTERNAL_ERROR", `${location} is no file of nimbus' inbox`);
+    if (!this.#isOwn(location)) throw applicationError("INTERNAL_ERROR", `${location} is not a file in nimbus' inbox`);
     return location;
   }
 

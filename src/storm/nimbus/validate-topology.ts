@@ -47,7 +47,7 @@ export function validateConfText(jsonConf: string, isJava = false): ConfObject {
   try {
     conf = parseJsonObject(jsonConf === "" ? "{}" : jsonConf);
   } catch (error) {
-    throw invalidTopologyError(`The topology's conf is no JSON object: ${getErrorMessage(error)}`);
+    throw invalidTopologyError(`The topology's conf is not a JSON object: ${getErrorMessage(error)}`);
   }
   try {
     checkForOwnEngine(

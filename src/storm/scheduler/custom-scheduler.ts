@@ -74,7 +74,7 @@ export function findOutputProblem({ supervisors, topologies }: SchedulerInput, a
     const slots: unknown = Object.hasOwn(answer, id) ? (answer as SchedulerOutput)[id] : undefined;
     if (!Array.isArray(slots))
       return {
-        en: `the answer has no list of slots for ${id}`,
+        en: `the result has no list of slots for ${id}`,
         zh: `答案里没有 ${id} 的 slot 列表`,
       };
     const offered = supervisors.flatMap((each) => (closedSupervisors.includes(each.id) ? [] : each.slots));

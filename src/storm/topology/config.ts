@@ -222,13 +222,13 @@ export const topologyRules: Readonly<Record<string, ConfRule>> = {
   "topology.trident.batch.emit.interval.millis": positive,
   "topology.state.checkpoint.interval.ms": positive,
   "topology.state.provider": className,
-  "topology.state.provider.config": { wants: "a text", isValid: (v) => typeof v === "string" },
+  "topology.state.provider.config": { wants: "a string", isValid: (v) => typeof v === "string" },
   "storm-lab.subprocess.memory.max.mb": positive,
   "storm-lab.task.execute.max.in.flight": positiveInteger,
   "storm-lab.worker.threads": positiveInteger,
   "storm-lab.worker.thread.memory.max.mb": positive,
   "storm-lab.executor.hang.secs": positive,
-  "storm-lab.topology.host": { wants: "a text", isValid: (v) => typeof v === "string" },
+  "storm-lab.topology.host": { wants: "a string", isValid: (v) => typeof v === "string" },
 };
 
 /** These keys count in the conf of a single component, too. Source: Executor.normalizedComponentConf of Storm 2.8. */

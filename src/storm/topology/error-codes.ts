@@ -47,7 +47,7 @@ export const topologyErrorCodes: ErrorCodes = {
     },
   },
   "SL-COMPONENT-ID": {
-    meaning: "A component's id is not a text or is empty.",
+    meaning: "A component's id is not a string or is empty.",
     hint: "Name the component after what it does.",
     zh: { meaning: "组件的 id 不是字符串，或为空。", hint: "按组件的作用给它取名。" },
   },

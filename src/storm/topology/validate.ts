@@ -99,7 +99,7 @@ function validateId(id: unknown): void {
     throw usageError(
       "SL-COMPONENT-ID",
       `a component's id is ${JSON.stringify(id)}`,
-      "an id is a text with at least one character",
+      "an id is a string with at least one character",
       "name it after what it does, such as split",
     );
   }

@@ -126,7 +126,7 @@ export const features = {
     name: { en: "the task ids that emit returns", zh: "emit 返回的 task id" },
     onApacheStorm: "less",
     why: {
-      en: "to look at them is an error (SL-CHILD-UNTOLD); hooks are told them later",
+      en: "reading them is an error (SL-CHILD-UNTOLD); hooks get them later",
       zh: "读取它们会出错（SL-CHILD-UNTOLD）；hook 稍后会得知",
     },
   },
@@ -190,7 +190,7 @@ function unsupportedFeatureError(id: string, sourceId: string, name: Text, why: 
     },
     why,
     hint: {
-      en: "do without this feature, or submit the topology to a cluster of storm-lab's own; docs/engines.md tells what works where",
+      en: "do without this feature, or submit the topology to a cluster of storm-lab's own; docs/engines.md lists what works where",
       zh: "不用这个功能，或把 topology 提交到 storm-lab 自己的集群；各引擎支持的功能见 docs/engines.md",
     },
     exitCode: exitCodes.unsupported,

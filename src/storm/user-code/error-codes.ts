@@ -73,7 +73,7 @@ export const codeErrorCodes: ErrorCodes = {
     },
   },
   "SL-PROGRAM-SUBMIT": {
-    meaning: "A program that you started directly called `storm-lab submit`, which failed and said why.",
+    meaning: "A program that you started directly called `storm-lab submit`, which failed and printed the reason.",
     hint: "Correct what the message names. To run without a cluster: `npx storm-lab local FILE`.",
     zh: {
       meaning: "直接运行的程序调用了 storm-lab submit，但提交失败，原因见它的输出。",
@@ -92,7 +92,7 @@ export const codeErrorCodes: ErrorCodes = {
   },
   "SL-ENGINE-LACKS": {
     meaning: "The topology uses something that Apache Storm cannot run.",
-    hint: "Do without it, or submit the topology to a cluster that `storm-lab up` made; docs/engines.md tells what works where.",
+    hint: "Do without it, or submit the topology to a cluster that `storm-lab up` made; docs/engines.md lists what works where.",
     zh: {
       meaning: "这个 topology 用到了 Apache Storm 不支持的功能。",
       hint: "去掉这个功能，或把 topology 提交到 storm-lab up 建立的集群；各引擎支持的功能见 docs/engines.md。",
@@ -101,7 +101,7 @@ export const codeErrorCodes: ErrorCodes = {
   "SL-CONF-JSON": {
     meaning:
       "A conf has a value that JSON cannot carry: a function, a number that is not finite, an object of a class.",
-    hint: "Give texts, finite numbers, true, false, null, lists and plain objects; make the rest in open or prepare.",
+    hint: "Use strings, finite numbers, true, false, null, lists and plain objects; make the rest in open or prepare.",
     zh: {
       meaning: "配置里有 JSON 无法表示的值：函数、NaN 或 Infinity、类的实例。",
       hint: "只用字符串、有限的数字、true、false、null、列表和普通对象；其余的在 open 或 prepare 里创建。",

@@ -70,8 +70,7 @@ export const workerErrorCodes: ErrorCodes = {
     },
   },
   "SL-TUPLES-STRAY": {
-    meaning:
-      "Tuples came for tasks that this worker does not run: another worker has not yet heard of a new assignment.",
+    meaning: "Tuples came for tasks that this worker does not run: another worker has not yet read a new assignment.",
     hint: "Nothing to do: tracked tuples among them time out and are replayed by their spout.",
     zh: {
       meaning: "这个 worker 收到了发给其他 task 的 tuple：发送方 worker 还不知道新的分配。",

@@ -131,7 +131,7 @@ async function toEvidence(
           zh: `${seeds} 次运行中有 ${failed} 次出错。最短的一次：`,
         };
   const feet = {
-    en: `Picture: ${diagramFiles.en}. Step by step: ${stepCommand}`,
+    en: `Diagram: ${diagramFiles.en}. Step by step: ${stepCommand}`,
     zh: `图片：${diagramFiles.zh}。单步查看：${stepCommand}`,
   };
   const render = (language: Language) => {

@@ -43,7 +43,7 @@ export class Attendance {
     for (; !signal.aborted; await pause(timers, pollIntervalMs, signal))
       await this.#enqueueWrite(() => this.#poll(startMs)).catch((error: unknown) => {
         if (!(error instanceof FsError)) throw error;
-        log.error(`the class could not keep who is silent: ${error.message}`);
+        log.error(`the class could not save which students are offline: ${error.message}`);
       });
   }
 

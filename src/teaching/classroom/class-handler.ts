@@ -48,7 +48,7 @@ export function createClassHandler(
     const reply = await attendance.track(question.id, respond).catch((error: unknown) => {
       // A full disk must not end the class. Events that were not stored are sent again.
       if (!(error instanceof FsError)) throw error;
-      runtime.log.error(`the class could not keep what ${question.id} said: ${error.message}`);
+      runtime.log.error(`the class could not save the events of ${question.id}: ${error.message}`);
       return createRefusal("full");
     });
     const student = store.findStudent(question.id);

@@ -3,7 +3,7 @@ import type { ErrorCodes } from "../../platform/base/index.ts";
 
 export const classErrorCodes: ErrorCodes = {
   "SL-CLASS-WORD": {
-    meaning: "You typed a wrong join word: a letter is wrong, missing or in another place.",
+    meaning: "You typed a wrong join code: a letter is wrong, missing or out of order.",
     hint: "Look again at the teacher's screen. An address such as 192.168.1.20:7800 works too.",
     zh: {
       meaning: "输入的不是课堂口令：有字母写错、漏掉或换了位置。",
@@ -20,23 +20,23 @@ export const classErrorCodes: ErrorCodes = {
   },
   "SL-CLASS-REFUSED": {
     meaning: "The class refused the request: the name is taken, the class is full, or it does not know you.",
-    hint: "storm-lab class join WORD --name ANOTHER",
+    hint: "storm-lab class join CODE --name ANOTHER",
     zh: {
       meaning: "课堂拒绝了请求：名字已被占用、人数已满，或课堂里没有你的记录。",
-      hint: "storm-lab class join WORD --name ANOTHER",
+      hint: "storm-lab class join CODE --name ANOTHER",
     },
   },
   "SL-CLASS-NONE": {
     meaning: "The command needs a class, but this machine neither serves one nor has joined one.",
-    hint: "Teachers: storm-lab class serve. Students: storm-lab class join WORD.",
+    hint: "Teachers: storm-lab class serve. Students: storm-lab class join CODE.",
     zh: {
       meaning: "这条命令需要一个课堂，但本机既没有开放课堂，也没有加入课堂。",
-      hint: "老师：storm-lab class serve。学生：storm-lab class join WORD。",
+      hint: "老师：storm-lab class serve。学生：storm-lab class join CODE。",
     },
   },
   "SL-CLASS-PORT": {
     meaning: "class serve cannot listen on the port that the students connect to.",
-    hint: "End the other class serve or program, or give --port; students then join again with the new word.",
+    hint: "End the other class serve or program, or give --port; students then join again with the new join code.",
     zh: {
       meaning: "class serve 无法在学生连接的端口上监听。",
       hint: "结束另一个 class serve 或占用端口的程序，或用 --port 换一个端口，学生再用新口令加入。",

@@ -101,13 +101,13 @@ function toBits(value: number, width: number): string {
 function invalidJoinCodeError(typed: string): StormLabError {
   return new StormLabError({
     code: "SL-CLASS-WORD",
-    what: { en: `"${typed}" is not the word of a class`, zh: `“${typed}”不是课堂口令` },
+    what: { en: `"${typed}" is not the join code of a class`, zh: `“${typed}”不是课堂口令` },
     why: {
-      en: "a letter is wrong, missing or in the wrong place",
+      en: "a letter is wrong, missing or out of order",
       zh: "有字母写错、漏掉或换了位置",
     },
     hint: {
-      en: "look at the teacher's screen again; the word has 6 to 13 letters and digits, such as 00H-8YY",
+      en: "look at the teacher's screen again; a join code has 6 to 13 letters and digits, such as 00H-8YY",
       zh: "再看一遍老师的屏幕；口令由 6 到 13 个字母和数字组成，例如 00H-8YY",
     },
     exitCode: exitCodes.usage,

@@ -297,7 +297,7 @@ function unreachableError({ host, port }: ClassAddress): StormLabError {
       zh: "那里没有运行 storm-lab class serve，或本机在另一个网络，或被防火墙挡住",
     },
     hint: {
-      en: "ask your teacher whether class serve runs and shows the same word; you can do your labs without it",
+      en: "ask your teacher whether class serve runs and shows the same join code; you can do your labs without it",
       zh: "问问老师 class serve 是否在运行、口令是否相同；没有它实验也照常进行",
     },
     exitCode: exitCodes.noCluster,
@@ -317,7 +317,7 @@ function refusedError(why: RefusalReason, name: string): StormLabError {
     }[why],
     why: {
       name: { en: "each name belongs to one student", zh: "每个名字只属于一名学生" },
-      full: { en: "the class has a limited number of places", zh: "名额有限" },
+      full: { en: "the class has a limit on its number of students", zh: "名额有限" },
       address: { en: "one machine may not fill the whole board", zh: "一台电脑不能占满整个看板" },
       unknown: { en: "the class is a new one, or your row was removed", zh: "这是新的课堂，或你的记录已被移除" },
       unreadable: { en: "your teacher has another version", zh: "老师用的是另一个版本" },
@@ -333,7 +333,7 @@ function refusedError(why: RefusalReason, name: string): StormLabError {
         zh: "请老师重新运行   storm-lab class serve --per-address 120",
       },
       unknown: {
-        en: "join again with the word on the teacher's screen: storm-lab class join WORD",
+        en: "join again with the code on the teacher's screen: storm-lab class join CODE",
         zh: "用老师屏幕上的口令重新加入：storm-lab class join 口令",
       },
       unreadable: { en: "install the version that your teacher has", zh: "安装和老师相同的版本" },

@@ -21,7 +21,7 @@ export async function openJoinedClass(files: MemberContext): Promise<ClassMember
   throw noClassError(
     { en: "you are in no class", zh: "你没有加入课堂" },
     {
-      en: "join with the word on the teacher's screen: storm-lab class join WORD",
+      en: "join with the code on the teacher's screen: storm-lab class join CODE",
       zh: "用老师屏幕上的口令加入：storm-lab class join 口令",
     },
   );

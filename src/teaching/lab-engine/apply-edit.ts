@@ -16,7 +16,7 @@ export function actionFailedError(command: readonly string[], lines: readonly st
   return new StormLabError({
     code: "SL-LAB-VERIFY",
     what: `${command.join(" ")} did not do what the lab's author says it does`,
-    why: lines.join(" · ") || "it said nothing",
+    why: lines.join(" · ") || "it printed nothing",
     hint: "correct this action in the lab's definition (the step's proof), or the files that it uses",
     exitCode: exitCodes.labNotMet,
   });

@@ -195,7 +195,7 @@ function stepFaults({ steps }: Lab): string[] {
       ...(step.reveals === undefined ||
       steps.slice(0, index).some(({ id, kind }) => id === step.reveals && kind === "predict")
         ? []
-        : [`${step.id}: reveals ${step.reveals}, which is no predict step before it`]),
+        : [`${step.id}: reveals ${step.reveals}, which is not an earlier predict step`]),
       ...(step.kind === "predict" && !steps.some(({ reveals }) => reveals === step.id)
         ? [`${step.id}: no step reveals what comes of it`]
         : []),
@@ -223,7 +223,7 @@ function findMistakeFaults({ steps, mistakes }: Lab): string[] {
       .map(({ id }) => `${id}: it has no half-right answer in mistakes, and no reason for that`),
     ...Object.keys(mistakes)
       .filter((id) => !checked.some((step) => step.id === id))
-      .map((id) => `mistakes names ${id}, which is no step with a check`),
+      .map((id) => `mistakes names ${id}, which is not a step with a check`),
   ];
 }
 
@@ -236,10 +236,11 @@ function validateTexts(lab: Lab, texts: LabTexts | undefined): string[] {
     const unknown = [...stepTexts.keys()].filter((id) => !steps.some((step) => step.id === id));
     return [
       ...(title === "" || goals.length === 0 ? [`${file} has no title or no goals`] : []),
-      ...unknown.map((id) => `${file} tells of a step ${id} that there is not`),
+      ...unknown.map((id) => `${file} describes a step ${id} that does not exist`),
       ...steps.flatMap(({ id }) => {
         const text = stepTexts.get(id);
-        if (text === undefined || text.title === "" || text.body === "") return [`${file} does not tell step ${id}`];
+        if (text === undefined || text.title === "" || text.body === "")
+          return [`${file} does not describe step ${id}`];
         const { length } = text.hints.filter((hint) => hint !== "");
         return length === hintsPerStep ? [] : [`${file}: step ${id} has ${length} hints of ${hintsPerStep}`];
       }),

@@ -22,7 +22,7 @@ const boardMessages = {
   hasLeft: { en: "left the class", zh: "已离开" },
   nobody: { en: "Nobody has joined yet: storm-lab class join {word}", zh: "还没有人加入：storm-lab class join {word}" },
   noClass: {
-    en: "There is no class yet. Teachers type storm-lab class serve, students storm-lab class join WORD",
+    en: "There is no class yet. Teachers type storm-lab class serve, students storm-lab class join CODE",
     zh: "还没有课堂。教师输入 storm-lab class serve，学生输入 storm-lab class join 口令",
   },
   step: { en: "step", zh: "步骤" },

@@ -29,5 +29,5 @@ function checkToken({ headers }: HttpRequest, token: string | null): HttpRespons
   const [, sent = ""] = /^Bearer (.+)$/.exec(headers.get("authorization") ?? "") ?? [];
   return isSameSecret(sent, token)
     ? null
-    : { ...forbiddenResponse("Authorization: Bearer has another token"), status: 401 };
+    : { ...forbiddenResponse("the token in the Authorization header is missing or wrong"), status: 401 };
 }

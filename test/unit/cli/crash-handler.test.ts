@@ -31,7 +31,7 @@ describe("the handler of uncaught errors", () => {
     [
       "a wait that cannot end",
       "await new Promise(() => {});",
-      "caught: the command waits for something that can no more come\n",
+      "caught: the command waits for an event that can never happen\n",
     ],
     [
       "a fault while an error is shown",

@@ -15,14 +15,14 @@ const syncMs = 5_000;
 export async function runJoin(context: CommandContext, input: CommandInput): Promise<void> {
   const { stdout, globals } = context;
   const t = getClassTranslator(globals.language);
-  const meeting = parseClassAddress(String(input.args.word));
+  const meeting = parseClassAddress(String(input.args.code));
   const runtime = openClassRuntime(context);
   const known = (await ClassMember.open(createMemberContext(runtime)))?.membership;
   if (globals.output === "text") stdout.write(`${t("joinNotice")}\n`);
   const asks = canRunWizard(context, input) && input.options.name === undefined;
   const usual = known?.name ?? generateName(runtime, t);
   const name = asks ? await promptLine(context, t("askName"), usual) : String(input.options.name ?? usual);
-  if (name === null) throw notConfirmedError(`storm-lab class join ${quoteShellArg(String(input.args.word))}`);
+  if (name === null) throw notConfirmedError(`storm-lab class join ${quoteShellArg(String(input.args.code))}`);
   const takesFaults = input.options.faults === true || (asks && (await confirm(context, t("askFaults"))));
   await using member = await ClassMember.join(createMemberContext(runtime), { meeting, name, takesFaults });
   await member.sync(syncMs);

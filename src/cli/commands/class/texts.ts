@@ -7,11 +7,11 @@ const classMessages = {
   open: { en: "The class is open. Students type", zh: "课堂已开放。学生输入" },
   others: { en: "in other networks of this machine", zh: "本机的其他网络" },
   moved: {
-    en: "This machine's address has changed: students join again with the new word and keep their rows.",
+    en: "This machine's address has changed: students join again with the new join code and keep their rows.",
     zh: "本机地址变了：学生用新的口令重新加入，原来的进度保留。",
   },
   alone: {
-    en: "This machine is in no network, so this word works only on this machine. Join a network: a new word will appear here.",
+    en: "This machine is in no network, so this join code works only on this machine. Join a network: a new code will appear here.",
     zh: "本机没有连接网络，所以这个口令只能在本机使用。请连接网络，新的口令会显示在这里。",
   },
   askForget: { en: "Delete these folders with all their students' data?", zh: "删除这些文件夹以及其中全部学生数据？" },
@@ -44,15 +44,15 @@ const classMessages = {
   },
   left: { en: "You have left the class. It gets nothing more.", zh: "你已离开课堂，不再发送任何内容。" },
   forgotten: {
-    en: "You have left the class, and it has deleted what it had of you.",
+    en: "You have left the class, and it has deleted your data.",
     zh: "你已离开课堂，课堂也删除了你的全部数据。",
   },
   broadcastSent: {
-    en: "Said to {count|student}; it shows with their labs.",
+    en: "Sent to {count|student}; it shows with their labs.",
     zh: "已发送给 {count} 名学生，会显示在他们的实验里。",
   },
   broadcastQueued: {
-    en: "Kept for {count|student}: they hear it once storm-lab class serve runs.",
+    en: "Kept for {count|student}: they get it once storm-lab class serve runs.",
     zh: "已为 {count} 名学生保存：storm-lab class serve 运行后他们就会看到。",
   },
   student: { en: "student {number}", zh: "学生 {number}" },

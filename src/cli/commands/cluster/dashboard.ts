@@ -121,7 +121,7 @@ function unsupportedFormatError(format: string): StormLabError {
   return new StormLabError({
     code: "SL-USAGE",
     what: `the dashboard has no ${format} form`,
-    why: "it is a picture for a person at a terminal",
+    why: "it is a full-screen view for a person at a terminal",
     hint: "storm-lab status -o json   or   the event stream at /api/v1/events (docs/ui.md)",
     exitCode: exitCodes.usage,
   });

@@ -340,7 +340,7 @@ function timeoutError(topology: string, { folder }: ClusterLayout): StormLabErro
   return new StormLabError({
     code: "SL-QUICKSTART",
     what: {
-      en: `${topology} did not come to an end within ${timeoutMs / 1000} s`,
+      en: `${topology} did not finish within ${timeoutMs / 1000} s`,
       zh: `${topology} 在 ${timeoutMs / 1000} 秒内没有运行结束`,
     },
     why: {

@@ -16,7 +16,7 @@ export const statusCommand: CommandSpec = {
     ],
   ],
   summary: {
-    en: "tell whether a cluster is well: ZooKeeper, nimbus, supervisors, topologies",
+    en: "show whether a cluster is healthy: ZooKeeper, nimbus, supervisors, topologies",
     zh: "查看集群是否正常：ZooKeeper、nimbus、supervisor、topology",
   },
   options: [

@@ -54,7 +54,7 @@ export const upCommand: CommandSpec = {
     {
       flags: "--scheduler <file>",
       summary: {
-        en: "a .ts or .js file with a scheduler of your own; the word default goes back to Storm's",
+        en: "a .ts or .js file with a scheduler of your own; the value default goes back to Storm's",
         zh: "你自己写的调度器（.ts 或 .js 文件）；写 default 则换回 Storm 的",
       },
     },

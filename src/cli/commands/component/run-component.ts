@@ -117,11 +117,11 @@ function noParentProcessError(file: string): StormLabError {
   return new StormLabError({
     code: "SL-COMPONENT-ALONE",
     what: {
-      en: "standard input ended before a worker had said anything",
+      en: "standard input ended before a worker had sent anything",
       zh: "还没有收到 worker 的消息，标准输入就结束了",
     },
     why: {
-      en: "Storm's ShellSpout and ShellBolt start this command, and tell it over standard input what to do",
+      en: "Storm's ShellSpout and ShellBolt start this command, and send it requests over standard input",
       zh: "这条命令由 Storm 的 ShellSpout 和 ShellBolt 启动，并从标准输入接收指令",
     },
     hint: {

@@ -39,7 +39,7 @@ export async function runDoctorMultilang(
 }
 
 function parseTuple(text: string): readonly unknown[] {
-  let reason = "it is no list";
+  let reason = "it is not a list";
   try {
     const value: unknown = JSON.parse(text);
     if (Array.isArray(value)) return value;

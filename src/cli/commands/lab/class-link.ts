@@ -78,7 +78,7 @@ export class ClassLink implements AsyncDisposable {
 async function receiveNotes({ context, runtime, t }: LabContext, member: ClassMember): Promise<readonly SentNote[]> {
   const response = await member.sync(timeoutMs).catch((error: unknown) => {
     if (!isStormLabError(error)) throw error;
-    runtime.log.debug(`the class was not told: ${error.message}`);
+    runtime.log.debug(`your progress was not sent to the class: ${error.message}`);
     return null;
   });
   if (response?.kind === "refused" && response.why === "unknown") {

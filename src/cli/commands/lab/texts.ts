@@ -53,7 +53,7 @@ export const labMessages = {
   keysWait: { en: "h hint · q quit · checked automatically", zh: "h 提示 · q 退出 · 自动检查" },
   keysPredict: { en: "{choices} your prediction · h hint · q quit", zh: "{choices} 你的预测 · h 提示 · q 退出" },
   left: {
-    en: "Your place is kept: storm-lab lab start goes on here. What runs stays up.",
+    en: "Your progress is saved: storm-lab lab start goes on here. What runs stays up.",
     zh: "进度已保存，storm-lab lab start 从这里继续。集群仍在运行。",
   },
   kept: { en: "your own files are kept: {files}", zh: "你自己的文件已保留：{files}" },
@@ -95,7 +95,7 @@ export const labMessages = {
     zh: "{command} 面向全班；你现在没有集群。",
   },
   classOver: {
-    en: "The class that you had joined is over, or your row was removed. storm-lab class join WORD joins another.",
+    en: "The class that you had joined is over, or your row was removed. storm-lab class join CODE joins another.",
     zh: "你加入的课堂已结束，或你的记录已被移除。用 storm-lab class join 口令 重新加入。",
   },
   stateNew: { en: "not begun", zh: "未开始" },

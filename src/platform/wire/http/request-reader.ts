@@ -151,7 +151,7 @@ export class HttpRequestReader {
 function parseHead(text: string): Head | HttpParseFailure {
   const [first = "", ...lines] = text.split(lineEnd);
   const [, method = "", target = "", major, minor] = /^([A-Z]+) ([!-~]+) HTTP\/(\d)\.(\d)$/.exec(first) ?? [];
-  if (major === undefined) return badRequestError("the first line is no request of HTTP");
+  if (major === undefined) return badRequestError("the first line is not an HTTP request");
   if (major !== "1") return { status: 505, message: "only HTTP/1 is spoken here" };
   const headers = new Map<string, string>();
   for (const line of lines) {
@@ -176,10 +176,10 @@ function parseBodyLength(headers: ReadonlyMap<string, string>): number | null | 
   const length = headers.get("content-length");
   if (coding === undefined) {
     if (length === undefined) return 0;
-    return /^\d{1,15}$/.test(length) ? Number(length) : badRequestError("the length is no number");
+    return /^\d{1,15}$/.test(length) ? Number(length) : badRequestError("the length is not a number");
   }
   if (length !== undefined) return badRequestError("there are two lengths");
-  return coding === "chunked" ? null : { status: 501, message: `${coding} is no transfer coding that is known here` };
+  return coding === "chunked" ? null : { status: 501, message: `${coding} is not a supported transfer coding` };
 }
 
 function badRequestError(message: string): HttpParseFailure {

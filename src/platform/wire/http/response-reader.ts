@@ -78,7 +78,7 @@ export class HttpResponseReader {
     if (end > headBytesMax || (end < 0 && this.#bytes.length > headBytesMax)) return this.#fail("the head is too long");
     if (end < 0) return false;
     const head = parseHead(this.#bytes.take(end + 4).toString("latin1", 0, end));
-    if (head === null) return this.#fail("it is no answer of HTTP");
+    if (head === null) return this.#fail("it is not an HTTP response");
     // After a 1xx status the real answer follows.
     if (head.status < 200) return true;
     const { headers } = head;
@@ -88,7 +88,7 @@ export class HttpResponseReader {
     else if (/^\d{1,15}$/.test(length)) {
       this.#position = "length";
       this.#left = Number(length);
-    } else return this.#fail("its length is no number");
+    } else return this.#fail("its length is not a number");
     this.#parts.onHead(head);
     if (this.#position === "length" && this.#left === 0) this.#finish();
     return true;

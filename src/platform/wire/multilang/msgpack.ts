@@ -43,7 +43,7 @@ class MsgpackReader implements MessageReader {
   push(bytes: Uint8Array): void {
     const all = this.#bytes.length === 0 ? bytes : Buffer.concat([this.#bytes, bytes]);
     if (all.length > messageBytesMax)
-      throw new MalformedMessageError(this.rest, `${all.length} bytes that are no whole message`);
+      throw new MalformedMessageError(this.rest, `${all.length} bytes that are not a complete message`);
     try {
       this.#add(unpackr.unpackMultiple(all) as unknown[]);
       this.#bytes = new Uint8Array();
@@ -65,7 +65,7 @@ class MsgpackReader implements MessageReader {
     const message = this.#messages[this.#next++];
     // Printed text would read as small numbers.
     if (message !== undefined && typeof message !== "object")
-      throw new MalformedMessageError(String(message), "it is no map");
+      throw new MalformedMessageError(String(message), "it is not a map");
     return message;
   }
 

@@ -100,14 +100,14 @@ export class ValueReader {
 
   #defineString(number: number): string {
     const text = this.bytes[this.position] === tags.learn ? null : this.read(maxDepth);
-    if (typeof text !== "string") throw tupleFrameError("it gives a number to a value that is no string");
+    if (typeof text !== "string") throw tupleFrameError("it gives a number to a value that is not a string");
     this.#dictionary.set(number, text);
     return text;
   }
 
   #lookUpString(number: number): string {
     const text = this.#dictionary.get(number);
-    if (text === null) throw tupleFrameError(`it has brought no string with the number ${number}`);
+    if (text === null) throw tupleFrameError(`it has not defined the string with the number ${number}`);
     return text;
   }
 
@@ -159,7 +159,7 @@ export class ValueReader {
     const object: Record<string, unknown> = {};
     for (let left = this.#itemCount(2); left > 0; left--) {
       const key = this.read(maxDepth);
-      if (typeof key !== "string") throw tupleFrameError("an object in it has a key that is no string");
+      if (typeof key !== "string") throw tupleFrameError("an object in it has a key that is not a string");
       const value = this.read(depth);
       if (key === "__proto__") define(object, key, value);
       else object[key] = value;

@@ -249,6 +249,6 @@ function toRichBolt(functionName: string, bolt: LinearBolt): IRichBolt {
     case "batch-bolt":
       return new BatchBoltExecutor(bolt as IBatchBolt);
     default:
-      throw notABoltError(functionName, kind === undefined ? "something that is no bolt" : `a ${String(kind)}`);
+      throw notABoltError(functionName, kind === undefined ? "something that is not a bolt" : `a ${String(kind)}`);
   }
 }

@@ -86,7 +86,7 @@ export function notInHandshakeError(what: string): StormLabError {
   return new StormLabError({
     code: "SL-CHILD-UNTOLD",
     what,
-    why: "it runs as a separate process, and Storm's multilang protocol does not tell such processes that",
+    why: "it runs as a separate process, and Storm's multilang protocol does not give such processes this information",
     hint: "do without it here, or run the topology on storm-lab, where the component gets it: storm-lab submit FILE",
     exitCode: exitCodes.refused,
   });

@@ -102,7 +102,7 @@ export class ChildSpout implements ChildTask {
 function unknownCommandError(command: unknown): StormLabError {
   return new StormLabError({
     code: "SL-CHILD-TALK",
-    what: `a spout was told ${JSON.stringify(command)}`,
+    what: `a spout received the command ${JSON.stringify(command)}`,
     why: "Storm's multilang protocol has next, ack, fail, activate and deactivate for spouts",
     hint: "start a spout by ShellSpout, and a bolt by ShellBolt",
     exitCode: exitCodes.usage,

@@ -92,12 +92,12 @@ export class SchedulerFile implements Scheduler<Promise<Schedule>> {
     });
     void thread.exited.then(({ isOutOfMemory }) =>
       response.resolve({
-        fault: `${file} ${isOutOfMemory ? `needs more than ${heapMbMax} MB` : "ends without an answer"}`,
+        fault: `${file} ${isOutOfMemory ? `needs more than ${heapMbMax} MB` : "ends without a result"}`,
       }),
     );
     thread.send({ path: this.name, question } satisfies ToScheduler);
     const onTimeout = (): SchedulerResponse => ({
-      fault: `${file} gives no answer within ${responseTimeoutMs / 1000} s`,
+      fault: `${file} returns no result within ${responseTimeoutMs / 1000} s`,
     });
     return withTimeout(timers, responseTimeoutMs, response.promise, onTimeout).finally(() => thread.kill());
   }

@@ -53,7 +53,7 @@ export class RingLinks {
   }
 
   pull(address: string, onFrame: (frame: Uint8Array) => void): Promise<PullLink> {
-    assert(address === formatRingAddress(this.#slot), "a seat pulls at its own address");
+    assert(address === formatRingAddress(this.#slot), "a thread pulls at its own address");
     this.#onFrame = onFrame;
     this.#keepPolling();
     return Promise.resolve({
@@ -74,7 +74,7 @@ export class RingLinks {
 
   push(address: string): PushLink {
     const to = Number(address.slice(scheme.length));
-    assert(to < this.#memory.slots, "a link leads to a seat");
+    assert(to < this.#memory.slots, "a link leads to a thread");
     const ring = this.#createRing(this.#slot, to);
     let finish = (): void => {};
     const send = (frame: Uint8Array): Promise<void> => {

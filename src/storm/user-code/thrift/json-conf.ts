@@ -42,8 +42,8 @@ function check(value: unknown, path: string, where: string, above: readonly unkn
 function confJsonError(where: string, reason: string): StormLabError {
   return new StormLabError({
     code: "SL-CONF-JSON",
-    what: `${where} cannot be carried as JSON: ${reason}`,
-    why: "a conf reaches the workers as JSON: texts, finite numbers, true, false, null, lists and plain objects",
+    what: `${where} cannot be written as JSON: ${reason}`,
+    why: "a conf reaches the workers as JSON: strings, finite numbers, true, false, null, lists and plain objects",
     hint: "give a value of these kinds, or make the object in open or prepare",
     exitCode: exitCodes.usage,
   });

@@ -30,7 +30,7 @@ export const actionRoutes: readonly Route[] = [
   }),
   post(
     "topology/{id}/rebalance/{wait}",
-    "place it anew after so many seconds, with other numbers of workers and executors",
+    "assign it again after this many seconds, with other numbers of workers and executors",
     { body: rebalanceBody, answer: done },
     rebalance,
   ),

@@ -93,7 +93,7 @@ function countParams({ path }: Route): number {
 }
 
 function validateQuery({ queryNames }: Route, query: ReadonlyMap<string, string>): string | null {
-  if (query.has("callback")) return "JSONP is not answered: it gives what is asked to any page";
+  if (query.has("callback")) return "JSONP is not supported: it would let any web page read the response";
   for (const name of queryNames) {
     const fault = query.has(name) ? findSchemaError(queryShapes[name], query.get(name), name) : null;
     if (fault !== null && query.get(name) !== "") return fault;
@@ -108,7 +108,7 @@ function parseBody({ body: shape }: Route, bytes: Uint8Array): unknown {
   try {
     value = bytes.length === 0 ? undefined : JSON.parse(Buffer.from(bytes).toString("utf8"));
   } catch (error) {
-    throw new BadPathError(`the body is no JSON: ${getErrorMessage(error)}`);
+    throw new BadPathError(`the body is not JSON: ${getErrorMessage(error)}`);
   }
   const fault = findSchemaError(shape, value, "the body");
   if (fault !== null) throw new BadPathError(fault);
@@ -126,5 +126,8 @@ function toErrorResponse(error: unknown): HttpResponse {
 
 function createNotAllowedResponse(methods: readonly string[]): HttpResponse {
   const allowed = [...new Set(methods)].join(", ");
-  return { ...errorResponse(405, `it is asked by ${allowed}`, "Method not allowed"), headers: { Allow: allowed } };
+  return {
+    ...errorResponse(405, `the method is not allowed; use ${allowed}`, "Method not allowed"),
+    headers: { Allow: allowed },
+  };
 }

@@ -114,7 +114,7 @@ export const keysWithoutEffect: Readonly<Record<string, string>> = {
   quorumCnxnTimeoutMs: "election connections have no timeout",
   "readonlymode.enabled": "a server without a quorum never serves clients",
   serverCnxnFactory: "the server has only one kind of client connection",
-  "serializeLastProcessedZxid.enabled": "the name of a snapshot always tells its last zxid",
+  "serializeLastProcessedZxid.enabled": "the name of a snapshot always contains its last zxid",
   "snapshot.compression.method": "the server writes snapshots without compression, but can read compressed ones",
   syncEnabled: "observers always write a log",
   tcpKeepAlive: "the server finds dead connections by their session timeout",

@@ -84,7 +84,7 @@ streams:
   it("has its conf validated with line numbers, and gets a warning for a misspelt conf key", async () => {
     const text = "name: a\nconfig:\n  topology.wokers: 2\n  my.own: 1\n";
     assert.deepEqual((await readFiles({ "topology.yaml": text })).warnings, [
-      "topology.yaml:3 topology.wokers is no key of Storm's; is topology.workers meant?",
+      "topology.yaml:3 topology.wokers is not a Storm key; did you mean topology.workers?",
     ]);
     const wrong = "name: a\nspouts:\n  - id: s\n    className: a.S\n    config:\n      topology.debug: 3\n";
     assert.match(

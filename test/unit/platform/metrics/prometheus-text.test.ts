@@ -92,6 +92,9 @@ t_seconds_count{f="x"} 4
   });
 
   it("throw when two families have the same name", () => {
-    assert.throws(() => formatPrometheus([gauge("g", "One.", 1), gauge("g", "Two.", 2)]), /the metric g is told twice/);
+    assert.throws(
+      () => formatPrometheus([gauge("g", "One.", 1), gauge("g", "Two.", 2)]),
+      /the metric g is reported twice/,
+    );
   });
 });

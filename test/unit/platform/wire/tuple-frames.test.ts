@@ -201,7 +201,7 @@ test("a length field that claims gigabytes is rejected without allocating memory
 
 test("containers nested more than 64 deep are rejected", () => {
   assert.throws(() => decodeRows(encodeFrameWithValue("cc01000000".repeat(100_000))), /nested more than 64 deep/);
-  assert.throws(() => decodeRows(encodeFrameWithValue("d000".repeat(100_000))), /a value that is no string/);
+  assert.throws(() => decodeRows(encodeFrameWithValue("d000".repeat(100_000))), /a value that is not a string/);
 });
 
 const long = "a sentence that is too long for a word";
@@ -242,7 +242,7 @@ test("a frame cannot refer to a string of another frame", () => {
   const reader = new FrameReader();
   const read = (value: string) => reader.read(encodeFrameWithValue(value), { onTuple: () => {} });
   assert.throws(() => read("d0 07 83 666f78 00"), /goes on after/);
-  assert.throws(() => read("d1 07"), /no string with the number 7/);
+  assert.throws(() => read("d1 07"), /not defined the string with the number 7/);
 });
 
 test("a received object with a __proto__ key cannot change a prototype", () => {

@@ -156,7 +156,9 @@ describe("storm.yaml", () => {
   it("warns of keys that are probably misspelt, and of keys that are ignored", () => {
     const text = "nimbus.thrift.prot: 1\nnimbus.childopts: -Xmx1g\nmine: 1\nstorm.quantum.leaps: 1\nui.users: null\n";
     const { warnings, ignored } = parseStormYaml(text, "storm.yaml");
-    assert.deepEqual(warnings, ["storm.yaml:1 nimbus.thrift.prot is no key of Storm's; is nimbus.thrift.port meant?"]);
+    assert.deepEqual(warnings, [
+      "storm.yaml:1 nimbus.thrift.prot is not a Storm key; did you mean nimbus.thrift.port?",
+    ]);
     assert.deepEqual(ignored, {
       "nimbus.childopts": "storm.yaml:2 nimbus.childopts is ignored: storm-lab's daemons are not Java processes",
       "storm.quantum.leaps": "storm.yaml:4 storm.quantum.leaps is ignored: storm-lab does not use it",

@@ -75,9 +75,9 @@ describe("a topology's conf", () => {
       "my.key": [1],
     });
     assert.deepEqual(validateConfText(""), {});
-    assertRejected(() => validateConfText("{"), /no JSON object/);
-    assertRejected(() => validateConfText("[]"), /no JSON object/);
-    assertRejected(() => validateConfText("null"), /no JSON object/);
+    assertRejected(() => validateConfText("{"), /not a JSON object/);
+    assertRejected(() => validateConfText("[]"), /not a JSON object/);
+    assertRejected(() => validateConfText("null"), /not a JSON object/);
     assertRejected(() => validateConfText('{"topology.workers": "three"}'), /topology\.workers.*whole number/);
     assertRejected(() => validateConfText('{"topology.blobstore.map": {}}'), /topology\.blobstore\.map/);
   });

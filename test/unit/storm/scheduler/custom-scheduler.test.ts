@@ -60,7 +60,7 @@ describe("a user's scheduler", () => {
     for (const [answer, expected] of [
       [undefined, /^schedule must return an object/],
       [new Map(), /^schedule must return an object/],
-      [{ t: [] }, /^the answer has no list of slots for u$/],
+      [{ t: [] }, /^the result has no list of slots for u$/],
       [{ t: [6700], u: [] }, /^t gets 6700, but no supervisor offers/],
       [{ t: [1n], u: [] }, /^t gets 1n, but no supervisor offers/],
       [two, /^u gets 'host-b:6700', but no supervisor offers/],

@@ -86,7 +86,7 @@ test("an empty or non-string component id throws SL-COMPONENT-ID", () => {
       {
         code: "SL-COMPONENT-ID",
         what: `a component's id is ${shown}`,
-        why: "an id is a text with at least one character",
+        why: "an id is a string with at least one character",
         hint: "name it after what it does, such as split",
       },
     );

@@ -47,7 +47,7 @@ describe("the validation of labs", () => {
     const faults = validateLabs([lab, lab], new Map([[lab.id, { en: text, zh: text }]]));
     assert.ok(faults.includes(`two labs are called ${lab.id}`));
     assert.ok(faults.includes(`${lab.id}: en.md: step up has 2 hints of 3`));
-    assert.ok(faults.includes(`${lab.id}: zh.md does not tell step count`));
+    assert.ok(faults.includes(`${lab.id}: zh.md does not describe step count`));
   });
 
   it("reports imports of storm-lab's internal files", () => {

@@ -20,7 +20,7 @@ describe("the half-right answers of the labs", () => {
       ...["up", "count", "kill"].map(
         (id) => `five-minutes: ${id}: it has no half-right answer in mistakes, and no reason for that`,
       ),
-      "five-minutes: mistakes names guess, which is no step with a check",
+      "five-minutes: mistakes names guess, which is not a step with a check",
     ]);
   });
 });
