@@ -22,7 +22,7 @@ const isData = (path: string): boolean => /\.txt$/.test(path);
 
 export const bannedTextRules: readonly Rule[] = [
   {
-    name: "is finished",
+    name: "has no marker of unfinished work",
     check: ({ path, text }) =>
       isData(path) ? [] : findMatchingLines(text, new RegExp(unfinished.join("|")), "finish it, or leave it out"),
     bad: [
@@ -34,7 +34,7 @@ export const bannedTextRules: readonly Rule[] = [
     good: [["src/platform/base/a.ts", "// stubborn, todo, implemented"]],
   },
   {
-    name: "names no machine's own paths and no package registry",
+    name: "contains no path of a developer's machine and no host of a package registry",
     check: ({ path, text }) => [
       ...findMatchingLines(
         text,

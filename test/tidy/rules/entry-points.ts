@@ -4,7 +4,7 @@ import { listImports, type Rule } from "../rule.ts";
 
 export const entryPointRules: readonly Rule[] = [
   {
-    name: "opens only entry points that the table of modules allows",
+    name: "imports only the entry points that the table of modules allows",
     check: (file) => {
       const own = findModule(file.path);
       if (own === undefined) return [];
@@ -34,7 +34,7 @@ export const entryPointRules: readonly Rule[] = [
     ],
   },
   {
-    name: "enters another module by its entry point",
+    name: "imports another module only through its entry point",
     check: (file) =>
       listImports(file).flatMap(({ target, line }) => {
         const other = target === undefined ? undefined : findModule(target);
@@ -63,7 +63,7 @@ export const entryPointRules: readonly Rule[] = [
     ],
   },
   {
-    name: "lies in a module or an outbuilding",
+    name: "is in a module, or in a folder for tests, scripts or benchmarks",
     check: ({ path }) => {
       const known =
         findModule(path) !== undefined || ["bin", ...toolFolders].some((folder) => path.startsWith(`${folder}/`));

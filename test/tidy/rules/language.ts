@@ -14,7 +14,7 @@ const mayExportDefault = [
 
 export const languageRules: readonly Rule[] = [
   {
-    name: "gives every export a name",
+    name: "has no default export",
     check: (file) => (mayExportDefault.some((pattern) => pattern.test(file.path)) ? [] : findDefaultExports(file)),
     bad: [
       ["src/platform/base/a.ts", "export default function f() {}"],
@@ -27,7 +27,7 @@ export const languageRules: readonly Rule[] = [
     ],
   },
   {
-    name: "says what it holds: no any",
+    name: "does not use the type any",
     check: (file) =>
       findMatchingNodes(file, (node) => node.kind === ts.SyntaxKind.AnyKeyword, "any; use unknown, or the type"),
     bad: [["src/platform/base/a.ts", "const a: any = 1;"]],
@@ -62,7 +62,7 @@ export const languageRules: readonly Rule[] = [
     good: [["test/unit/platform/base/a.test.ts", "// @ts-expect-error no such field\nf();"]],
   },
   {
-    name: "begins by saying why it exists",
+    name: "begins with a doc comment",
     check: ({ path, text }) => {
       // The name of a test file says what it tests, and its describe repeats it.
       if (path.endsWith(".test.ts")) return [];

@@ -7,7 +7,7 @@ const kinds = ["unit", "scenarios", "contract", "sim", "e2e", "tui", "web", "hos
 
 export const nameRules: readonly Rule[] = [
   {
-    name: "has a name in kebab-case that says something",
+    name: "has a descriptive name in kebab-case",
     check: ({ path }) =>
       path.split("/").flatMap((part) => {
         const [stem = ""] = part.split(".");
@@ -27,7 +27,7 @@ export const nameRules: readonly Rule[] = [
     ],
   },
   {
-    name: "lies where the runner finds it, if it is a test",
+    name: "has a path that the test runner finds, if it is a test",
     check: ({ path }) => {
       // These go into a user's new project.
       if (path.startsWith("labs/projects/")) return [];

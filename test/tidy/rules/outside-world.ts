@@ -69,7 +69,7 @@ const openInLabs = ["console.*", "performance.now"];
 
 export const outsideWorldRules: readonly Rule[] = [
   {
-    name: "leaves Node's own entry points to the outside to src/runtime/real",
+    name: "outside src/runtime/real imports none of Node's I/O modules",
     check: (file) => {
       if (isOpen(file.path) || file.path.startsWith("test/") || file.path.startsWith("labs/")) return [];
       return listImports(file)
@@ -89,7 +89,7 @@ export const outsideWorldRules: readonly Rule[] = [
     ],
   },
   {
-    name: "asks the Runtime for time, chance, environment and output",
+    name: "gets time, randomness, environment and output from the Runtime",
     check: (file) => (isOpen(file.path) ? [] : findBannedUses(file)),
     bad: [
       ...closed.map(([banned]): [string, string] => [

@@ -9,7 +9,7 @@ const allowed = ["provision/operations/create-site.ts", "provision/cluster/clust
 
 export const siteRules: readonly Rule[] = [
   {
-    name: "asks the Site or getTraits, and does not compare a cluster's target",
+    name: "uses the Site or getTraits, and does not compare a cluster's target",
     check: (file) => {
       if (!/^(src|provision|labs)\//.test(file.path) || allowed.some((path) => file.path.startsWith(path))) return [];
       const found: string[] = [];

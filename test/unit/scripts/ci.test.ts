@@ -14,17 +14,27 @@ const failedFile = { name: "b.test.ts", passed: 1, failed: 2 };
 describe("a step of the gate", () => {
   const addFailedFile = `echo '${JSON.stringify(failedFile)}' >> "$2"`;
   const cases: [title: string, script: string, runsTestFiles: boolean, expected: object[]][] = [
-    ["has the counts of its last line", "echo 4 passed, 0 failed", false, [{ name: "step", passed: 4, failed: 0 }]],
     [
-      "has the failures of its last line",
+      "reports the counts in the last line of its output",
+      "echo 4 passed, 0 failed",
+      false,
+      [{ name: "step", passed: 4, failed: 0 }],
+    ],
+    [
+      "reports the failures in the last line of its output",
       "echo 1 passed, 3 failed; exit 1",
       false,
       [{ name: "step", passed: 1, failed: 3 }],
     ],
-    ["fails if its exit code does", "echo 4 passed, 0 failed; exit 1", false, [{ name: "step", passed: 4, failed: 1 }]],
-    ["fails if it counts nothing", "echo fine", false, [{ name: "step", passed: 0, failed: 1 }]],
+    [
+      "fails if its exit code is not 0",
+      "echo 4 passed, 0 failed; exit 1",
+      false,
+      [{ name: "step", passed: 4, failed: 1 }],
+    ],
+    ["fails if it prints no counts", "echo fine", false, [{ name: "step", passed: 0, failed: 1 }]],
     ["fails if the runner is killed", "kill -9 $$", true, [{ name: "step", passed: 0, failed: 1 }]],
-    ["counts a failed file once, and stays open", `${addFailedFile}; exit 1`, true, [failedFile]],
+    ["does not count a failed test file twice", `${addFailedFile}; exit 1`, true, [failedFile]],
   ];
   for (const [title, script, runsTestFiles, expected] of cases) {
     it(title, async () => {

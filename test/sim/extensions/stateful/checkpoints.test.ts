@@ -29,7 +29,7 @@ const inside = StatefulBoltExecutor.prototype as unknown as Inside;
 
 const plantedBugs = [
   {
-    name: "keep their windows when their state goes back",
+    name: "keep their windows when their state is rolled back",
     plant: () => {
       const { startAnew } = WindowedBoltExecutor.prototype;
       WindowedBoltExecutor.prototype.startAnew = async () => {};

@@ -28,8 +28,8 @@ describe("Trident counts each tuple once", () => {
 /** Each function puts a bug into the running code, and returns a function that removes it. */
 const plantedBugs: Readonly<Record<string, { readonly isOpaque: boolean; readonly plant: () => () => void }>> = {
   "a state forgets what it has committed": { isOpaque: false, plant: () => plantAmnesia("last") },
-  "a batch that comes again is added to what it did before": { isOpaque: true, plant: () => plantAmnesia("before") },
-  "a coordinator goes on with what came after a batch that failed": {
+  "a replayed batch is added to its own earlier result": { isOpaque: true, plant: () => plantAmnesia("before") },
+  "a coordinator keeps the batches after a failed batch": {
     isOpaque: true,
     plant: () => {
       const { fail } = MasterBatchCoordinator.prototype;
@@ -42,7 +42,7 @@ const plantedBugs: Readonly<Record<string, { readonly isOpaque: boolean; readonl
       };
     },
   },
-  "a spout does not remember how far it is": {
+  "a spout does not store its offset": {
     isOpaque: true,
     plant: () => {
       const { finish } = SourceStep.prototype;

@@ -15,21 +15,21 @@ const limits: DRPCLimits = { requestTimeoutMs, functionWaitingMax: 10_000, heldC
 
 export const serverKinds = {
   whole: (runtime: World) => new DRPC(runtime, limits),
-  "it does not see that a client has gone": (runtime: World) => {
+  "it does not notice that a client has disconnected": (runtime: World) => {
     const drpc = new DRPC(runtime, limits);
     drpc.cancel = () => {};
     return drpc;
   },
-  "it does not see that a spout has gone": (runtime: World) => {
+  "it does not notice that a spout has disconnected": (runtime: World) => {
     const drpc = new DRPC(runtime, limits);
     drpc.onFetcherGone = () => {};
     return drpc;
   },
-  "its ids begin anew in each life": ({ clock, timers }: World) =>
+  "it reuses its request ids after a restart": ({ clock, timers }: World) =>
     new DRPC({ clock, timers, random: { uint32: () => 0 } as World["random"] }, limits),
-  "it looks for what is late now and then": (runtime: World) =>
+  "it checks for timeouts only periodically": (runtime: World) =>
     new DRPC(runtime, { ...limits, requestTimeoutMs: requestTimeoutMs * 3 }),
-  "it answers whoever waits longest": (runtime: World) => new Mistaken(runtime, limits),
+  "it gives a result to the oldest request": (runtime: World) => new Mistaken(runtime, limits),
 };
 
 /** Sometimes gives a result to the oldest call of the function instead of the right one. */

@@ -34,7 +34,7 @@ it("each call to a DRPC topology completes once, correctly and in time, while pr
 
 /** Each function puts a bug into the running code, and returns a function that removes it. */
 const plantedBugs: Readonly<Record<string, () => () => void>> = {
-  "it expects one tuple of a request less": () => {
+  "it expects one tuple too few for a request": () => {
     const { execute } = CoordinatedBolt.prototype;
     CoordinatedBolt.prototype.execute = function (this: CoordinatedBolt, tuple) {
       if (tuple.getSourceStreamId() !== coordinatedStreamId) return execute.call(this, tuple);
@@ -45,14 +45,14 @@ const plantedBugs: Readonly<Record<string, () => () => void>> = {
       CoordinatedBolt.prototype.execute = execute;
     };
   },
-  "its spout forgets to tell of failures": () => {
+  "its spout does not report failures": () => {
     const { fail } = DRPCSpout.prototype;
     DRPCSpout.prototype.fail = () => {};
     return () => {
       DRPCSpout.prototype.fail = fail;
     };
   },
-  "results are brought for the call before": () => {
+  "results are returned for the previous call": () => {
     const { send } = RemoteSender.prototype;
     let last = "";
     let count = 0;
@@ -65,7 +65,7 @@ const plantedBugs: Readonly<Record<string, () => () => void>> = {
       RemoteSender.prototype.send = send;
     };
   },
-  "results meet the wrong return information": () => {
+  "results are joined with the wrong return information": () => {
     const { execute } = JoinResult.prototype;
     let kept: Parameters<typeof execute>[0] | null = null;
     JoinResult.prototype.execute = function (this: JoinResult, tuple) {

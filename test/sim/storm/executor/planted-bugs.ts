@@ -18,7 +18,7 @@ export interface PlantedBug {
 export const plantedBugs: readonly PlantedBug[] = [
   { name: "an acker that drops fails", faults: false, plant: () => replace(Acker, "execute", withoutFails) },
   {
-    name: "an acker that acks what has failed",
+    name: "an acker that acks a failed tuple tree",
     faults: false,
     plant: () => replace(Acker, "execute", treatFailsAsAcks),
   },
@@ -28,17 +28,17 @@ export const plantedBugs: readonly PlantedBug[] = [
     plant: () => replace(ExecutorQueue, "push", dropTuples),
   },
   {
-    name: "acks that leave the children out",
+    name: "acks that omit the ids of child tuples",
     faults: false,
     plant: () => replace(TaskOutputs, "emitAnchored", withoutChildren),
   },
   {
-    name: "acks that leave out all trees but the first",
+    name: "acks that reach only the first tuple tree",
     faults: false,
     plant: () => replace(AckBatcher, "ack", ackFirstTreeOnly),
   },
   {
-    name: "emits that are anchored to the first alone",
+    name: "emits that are anchored only to the first anchor",
     faults: true,
     plant: () => replace(TaskOutputs, "emitMultiAnchored", toTheFirst),
   },

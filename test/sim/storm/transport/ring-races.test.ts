@@ -110,11 +110,15 @@ const publish = "Atomics.store(cells, writtenCell, written + computeChunkBytes(l
 const release = "Atomics.store(cells, readCell, read + computeChunkBytes(length));";
 const plantedBugs: readonly [name: string, fault: string, ...changes: [string, string][]][] = [
   [
-    "a bell that is read after the rings",
+    "a wake-up counter that is read after the rings",
     "both sides sleep",
     ["this.#sleep(seen);", "this.#sleep(Atomics.load(this.#bells, this.#slot * bellCells));"],
   ],
-  ["a writer that does not look again after its wish", "both sides sleep", ["=== 0) continue;", "=== 0) break;"]],
+  [
+    "a writer that does not check for space again after it asks to be woken",
+    "both sides sleep",
+    ["=== 0) continue;", "=== 0) break;"],
+  ],
   [
     "a piece that is published before it is written",
     "a frame is torn",

@@ -19,12 +19,12 @@ export const plantedBugs: readonly PlantedBug[] = [
     plant: () => replace(ClusterState, "createLeaderWrites", withoutFence),
   },
   {
-    name: "a scheduler that gives one slot twice",
+    name: "a scheduler that assigns one slot twice",
     breaks: "one-owner-a-slot",
     plant: () => replace(BlacklistScheduler, "schedule", assignSlotTwice),
   },
   {
-    name: "supervisors and workers that go by old assignments",
+    name: "supervisors and workers that use stale assignments",
     breaks: "killed-is-killed",
     plant: plantOldAssignments,
   },
@@ -34,7 +34,7 @@ export const plantedBugs: readonly PlantedBug[] = [
     plant: () => replace(ClusterState, "createLeaderWrites", withoutCleaning),
   },
   {
-    name: "a nimbus that says yes to a topology and forgets it",
+    name: "a nimbus that accepts a topology and does not store it",
     breaks: "as-told",
     plant: plantForgetting,
   },
