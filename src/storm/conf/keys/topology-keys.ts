@@ -43,6 +43,12 @@ const known: Keys = Object.fromEntries(
 
 export const topologyKeys: Keys = {
   ...known,
+  "topology.debug": ignored(
+    false,
+    boolean,
+    "whether workers log every tuple",
+    "only Apache Storm's workers, which also run Java topologies, do so; see Debugging in docs/topologies.md",
+  ),
   "topology.eventlogger.rotation.size.mb": supported(100, positive, "at this size, in MB, a new events.log begins"),
   "topology.eventlogger.max.retained.files": supported(5, count, "how many old events.log files are kept"),
   "topology.builtin.metrics.bucket.size.secs": ignored(

@@ -33,6 +33,10 @@ describe("the known keys", () => {
     for (const [key, spec] of Object.entries(knownKeys)) assert.equal(spec.why === "", spec.honoured === "yes", key);
   });
 
+  it("list topology.debug as ignored, because storm-lab's workers do not read it", () => {
+    assert.equal(knownKeys["topology.debug"]?.honoured, "no");
+  });
+
   it("have Storm's default values", () => {
     const conf = new StormConf({});
     assert.equal(conf.getNumber("nimbus.thrift.port"), 6627);
