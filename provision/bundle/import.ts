@@ -75,7 +75,7 @@ export function readVerifiedFiles(file: string, archive: Uint8Array): TarFile[] 
   const carried = files.filter((one) => one !== sums);
   const unsafe = carried.find(({ path }) => !isSafe(path));
   if (unsafe !== undefined)
-    throw bundleDamagedError(file, `${JSON.stringify(unsafe.path)} would lie outside of the folder`);
+    throw bundleDamagedError(file, `${JSON.stringify(unsafe.path)} would be outside the folder`);
   const changed = carried.find(
     ({ path, bytes }) => expected.get(path) !== createHash("sha256").update(bytes).digest("hex"),
   );

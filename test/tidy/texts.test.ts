@@ -16,8 +16,8 @@ const unclearPhrases =
 const replacedPhrases = [
   /join WORD|join word|[Ii]t shows a word|the new word|word on the teacher|word of a class|teacher's word/,
   /no more come|leads no more|has another token|the same of\b|network doors|\ba seat\b|Picture:/,
-  /^a text$|\b(is|be|not) a text\b(?! file)|list of texts|: texts,|names (another|no) place/,
-  /\b(is|are|was) told\b|said nothing|tells what works|is no (key|JSON|number|string|file|answer|request) ?(of|object|$)/,
+  /^a text$|\b(is|be|not) a text\b(?! file)|list of texts|(data|JSON): texts,|names (another|no) place/,
+  /\b(is|was|clients are) told\b|said nothing|tells what works|is no (key|JSON|number|string|file|answer|request) ?(of|object|$)/,
 ];
 const phrases = new RegExp([unclearPhrases, ...replacedPhrases].map(({ source }) => source).join("|"), "g");
 

@@ -21,7 +21,7 @@ export const stormTexts = {
     ["storm-lab resume", "storm-lab resume"],
   ),
   "SL-DOCTOR-NETWORK-FAULT": text(
-    ["{faults} fault(s) lie on the network", "网络上有 {faults} 个故障"],
+    ["{faults} network fault(s) are active", "网络上有 {faults} 个故障"],
     [
       "storm-lab fault partition or fault delay made them, and nobody has healed them",
       "它们是 storm-lab fault partition 或 fault delay 造成的，还没有修复",

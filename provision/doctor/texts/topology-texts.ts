@@ -19,7 +19,7 @@ export const topologyTexts = {
       "{topology} 只能在 {host} 上运行，而那里没有 slot 可用；有空闲 slot 的主机：{hosts}",
     ],
     [
-      "storm-lab.topology.host names that host: you have set it, or the topology's files lie there",
+      "storm-lab.topology.host names that host: you have set it, or the topology's files are there",
       "storm-lab.topology.host 指定了那台主机：可能是你设置的，也可能 topology 的文件在那里",
     ],
     [

@@ -83,7 +83,7 @@ export const classCommand: CommandSpec = {
     },
     {
       name: "join",
-      summary: { en: "let your teacher see how you get on in the labs", zh: "加入课堂，让老师看到你的实验进度" },
+      summary: { en: "let your teacher see your progress in the labs", zh: "加入课堂，让老师看到你的实验进度" },
       description: {
         en:
           "Under a name that you choose the class gets your steps, checks, hints, predictions and times, as plain text, and " +

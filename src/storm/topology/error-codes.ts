@@ -15,7 +15,7 @@ export const topologyErrorCodes: ErrorCodes = {
   },
   "SL-DATA-ELSEWHERE": {
     meaning:
-      "A task runs on one host, and its SQLite file, or the files that it reads, lie on another. The worker asks nimbus to run the " +
+      "A task runs on one host, and its SQLite file, or the files that it reads, are on another. The worker asks nimbus to run the " +
       "whole topology there. You see this error only if that fails.",
     hint: "Run the rebalance that the error shows. For states on several hosts, use Redis.",
     zh: {

@@ -197,7 +197,7 @@ function stepFaults({ steps }: Lab): string[] {
         ? []
         : [`${step.id}: reveals ${step.reveals}, which is not an earlier predict step`]),
       ...(step.kind === "predict" && !steps.some(({ reveals }) => reveals === step.id)
-        ? [`${step.id}: no step reveals what comes of it`]
+        ? [`${step.id}: no step reveals its result`]
         : []),
     ]),
   ];

@@ -281,7 +281,7 @@ const texts = {
   resumeAsk: { en: "You have answers from last time. Go on with them?", zh: "上次的回答还在。接着来吗？" },
   resumeYes: { en: "go on", zh: "接着来" },
   resumeYesNote: { en: "You go on at the question where you stopped.", zh: "从上次停下的那一题继续。" },
-  resumeNo: { en: "begin anew", zh: "重新开始" },
+  resumeNo: { en: "start over", zh: "重新开始" },
   resumeNoNote: { en: "Your answers from last time are deleted.", zh: "上次的回答将被丢弃。" },
   resumeHelp: {
     en: "If you press Ctrl-C, your answers are saved, and you can use them next time.",

@@ -105,7 +105,7 @@ const texts = {
     zh: "终止 {name}？spout 会立即停止，等待时间过后 worker 结束。",
   },
   rebalanceQuestion: {
-    en: "Place {name} anew: over how many workers, after which wait?",
+    en: "Rebalance {name}: over how many workers, after which wait?",
     zh: "重新分配 {name}：使用多少 worker，等待多久？",
   },
   done: { en: "Done: {what}", zh: "完成：{what}" },

@@ -49,7 +49,7 @@ describe("a bundle", () => {
 
   it("is refused when a path leaves the folder", () => {
     for (const path of ["../evil", "/evil", "a/../../evil", "a//b", "./a", "a\\..\\b"])
-      assertRejected(createBundle([[path, "x"]]), /outside of the folder/);
+      assertRejected(createBundle([[path, "x"]]), /outside the folder/);
   });
 
   it("is refused when it holds a link", () => {

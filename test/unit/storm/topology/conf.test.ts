@@ -18,7 +18,7 @@ const wants = {
   fraction: "a number above 0 and up to 1",
   yesOrNo: "true or false",
   className: "the name of a class",
-  text: "a text",
+  text: "a string",
 };
 
 /** The rule for the value of each key. */
