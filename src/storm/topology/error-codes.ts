@@ -15,7 +15,7 @@ export const topologyErrorCodes: ErrorCodes = {
   },
   "SL-DATA-ELSEWHERE": {
     meaning:
-      "A task runs on one host, and its SQLite file, or the files that it reads, lie on another. The worker asks nimbus to run the " +
+      "A task runs on one host, and its SQLite file, or the files that it reads, are on another. The worker asks nimbus to run the " +
       "whole topology there. You see this error only if that fails.",
     hint: "Run the rebalance that the error shows. For states on several hosts, use Redis.",
     zh: {
@@ -47,7 +47,7 @@ export const topologyErrorCodes: ErrorCodes = {
     },
   },
   "SL-COMPONENT-ID": {
-    meaning: "A component's id is not a text or is empty.",
+    meaning: "A component's id is not a string or is empty.",
     hint: "Name the component after what it does.",
     zh: { meaning: "组件的 id 不是字符串，或为空。", hint: "按组件的作用给它取名。" },
   },

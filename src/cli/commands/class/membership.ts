@@ -20,14 +20,14 @@ export async function runJoin(
 ): Promise<void> {
   const { stdout, globals } = context;
   const t = getClassTranslator(globals.language);
-  const meeting = parseClassAddress(input.args.word);
+  const meeting = parseClassAddress(input.args.code);
   const runtime = openClassRuntime(context);
   const known = (await ClassMember.open(createMemberContext(runtime)))?.membership;
   if (globals.output === "text") stdout.write(`${t("joinNotice")}\n`);
   const asks = canRunWizard(context) && input.options.name === undefined;
   const usual = known?.name ?? generateName(runtime, t);
   const name = asks ? await promptLine(context, t("askName"), usual) : (input.options.name ?? usual);
-  if (name === null) throw notConfirmedError(`storm-lab class join ${quoteShellArg(input.args.word)}`);
+  if (name === null) throw notConfirmedError(`storm-lab class join ${quoteShellArg(input.args.code)}`);
   const takesFaults = input.options.faults || (asks && (await confirm(context, t("askFaults"))));
   await using member = await ClassMember.join(createMemberContext(runtime), { meeting, name, takesFaults });
   await member.sync(syncMs);
